@@ -43,7 +43,7 @@ func TestCheckDisplay(t *testing.T) {
 		{"linux", "", "", true}, {"linux", ":0", "", false}, {"linux", "", "wayland-0", false}, {"windows", "", "", false}, {"js", "", "", false},
 	} {
 		env := map[string]string{"DISPLAY": c.x11, "WAYLAND_DISPLAY": c.wayland}
-		if err := checkDisplay(c.system, func(name string) string { return env[name] }); (err != nil) != c.none {
+		if err := checkDisplayIsAvailable(c.system, func(name string) string { return env[name] }); (err != nil) != c.none {
 			t.Errorf("%+v: %v", c, err)
 		}
 	}
@@ -73,7 +73,7 @@ func TestPreferencesCarryOverFromAnotherRoom(t *testing.T) {
 	}
 }
 
-func TestPreferencesSurviveAndStayInBounds(t *testing.T) {
+func TestPreferencesAreSavedAndKeptWithinLimits(t *testing.T) {
 	prefs := test.NewTempApp(t).Preferences()
 	s := settings{}
 	if p := s.preferences(prefs); p.Language != i18n.Vietnamese || p.Scale != 1 || p.Mode != theme.Light {
@@ -96,12 +96,12 @@ func TestPreferencesSurviveAndStayInBounds(t *testing.T) {
 
 // fakeSignInFlow records calls and returns the stage set by the test.
 type fakeSignInFlow struct {
-	stage device.Stage
+	stage device.SignInStage
 	view  device.SignInView
 	calls []string
 }
 
-func (d *fakeSignInFlow) Stage() device.Stage       { return d.stage }
+func (d *fakeSignInFlow) Stage() device.SignInStage { return d.stage }
 func (d *fakeSignInFlow) SignIn() device.SignInView { return d.view }
 func (d *fakeSignInFlow) JoinRoomAtAddress(text string) error {
 	d.calls = append(d.calls, "enter "+text)
@@ -118,16 +118,16 @@ func (d *fakeSignInFlow) SignInAs(p meeting.PersonID, pin string, _ bool) {
 func TestAutoSignInRunsOnce(t *testing.T) {
 	d := &fakeSignInFlow{stage: device.StageRoomList}
 	auto := newAutoSignIn(settings{Server: "room", As: "lê thu hà", PIN: "135790"})
-	auto.step(d)
-	auto.step(d)
+	auto.performNextStep(d)
+	auto.performNextStep(d)
 	d.stage, d.view = device.StageSignIn, device.SignInView{IsFirstVisit: true}
-	auto.step(d) // nobody is listed yet
+	auto.performNextStep(d) // nobody is listed yet
 	d.view.People = []device.PersonRow{{ID: "p1", Name: "Trần Minh Khôi"}, {ID: "p2", Name: "Lê Thu Hà"}}
-	auto.step(d)
+	auto.performNextStep(d)
 	d.view.ErrorCode = "wrong_pin"
-	auto.step(d)
+	auto.performNextStep(d)
 	d.stage = device.StageRoomList // a manual leave must not trigger another sign-in
-	auto.step(d)
+	auto.performNextStep(d)
 	if want := []string{"enter room", "confirm", "sign in p2 135790"}; !slices.Equal(d.calls, want) {
 		t.Errorf("%q, want %q", d.calls, want)
 	}
@@ -151,7 +151,7 @@ func TestFindPersonRejectsAmbiguousName(t *testing.T) {
 
 func TestAutoSignInNeedsServer(t *testing.T) {
 	d := &fakeSignInFlow{stage: device.StageRoomList}
-	newAutoSignIn(settings{}).step(d)
+	newAutoSignIn(settings{}).performNextStep(d)
 	if d.calls != nil {
 		t.Errorf("%q", d.calls)
 	}

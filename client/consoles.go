@@ -23,17 +23,17 @@ import (
 )
 
 // newConsoles returns the factories for the chair's and secretary's screens.
-func newConsoles(ctrl *controller.Controller) shell.Consoles {
+func newConsoles(ctrl *controller.Controller) shell.ConsoleConstructors {
 	newVotePanel := func(id string, on fyne.Window) *votescreen.ChairPanel {
 		return votescreen.NewChairPanel(ctrl.Votes, ctrl.Annotations, id, votescreen.NewSaver(on))
 	}
-	return shell.Consoles{
+	return shell.ConsoleConstructors{
 		Ballot: func(on fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
 			b := votescreen.NewBallot(ctrl.Votes, ctrl.Annotations)
 			b.OnViewDocument, b.SaveFile = onViewDocument, votescreen.NewSaver(on)
 			return b
 		},
-		Chair: func(id string, on fyne.Window, nav shell.Navigation) shell.Console {
+		Chair: func(id string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			services := chairscreen.Services{Chair: ctrl.Chair, Reader: ctrl.Reader, Conclusions: ctrl.Conclusions,
 				RollCall: ctrl.RollCall, Drafts: ctrl.Annotations}
 			return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnOpenDocuments: func(item meeting.ItemID) { nav.OpenDocument(id, item, "") },
@@ -41,14 +41,14 @@ func newConsoles(ctrl *controller.Controller) shell.Consoles {
 				OnOpenConclusion: func(item meeting.ItemID) { nav.OpenConclusion(id, item) },
 				Votes:            newVotePanel(id, on), SpeakerQueue: floorscreen.NewSection(ctrl.Speakers, id)})
 		},
-		Secretary: func(id string, on fyne.Window, nav shell.Navigation) shell.Console {
-			desk := deskscreen.New(deskServices(ctrl), id, filepicker.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
+		Secretary: func(id string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
+			desk := deskscreen.New(deskServices(ctrl), id, filepicker.FileDialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
 				Votes: votescreen.NewSecretaryPanel(ctrl.Votes, newVotePanel("", on), ctrl.RoomAdmin.Rules), SaveFile: votescreen.NewPrintSaver(on)})
-			target := &dropTarget{Screen: desk}
+			target := &fileDropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target
 		},
-		ServerStatus: func(on fyne.Window, nav shell.Navigation) shell.Console {
+		ServerStatus: func(on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			return serverstatus.New(ctrl.RoomAdmin, nav.Leave, votescreen.NewPrintSaver(on))
 		},
 	}
@@ -58,8 +58,8 @@ func newConsoles(ctrl *controller.Controller) shell.Consoles {
 func deskServices(c *controller.Controller) deskscreen.Services {
 	agenda, meetings, room := c.Agenda, c.MeetingAdmin, c.RoomAdmin
 	return deskscreen.Services{Agenda: agenda, Device: c.Device, Drafts: c.Annotations, Rules: room,
-		Forms: meetingform.Services{Device: c.Device, MeetingAdmin: meetings, RoomAdmin: room},
-		Room:  roomadmin.Services{Agenda: agenda, RoomAdmin: room},
+		MeetingForms: meetingform.Services{Device: c.Device, MeetingAdmin: meetings, RoomAdmin: room},
+		Room:         roomadmin.Services{Agenda: agenda, RoomAdmin: room},
 		Editor: editor.Services{Agenda: agenda, Chair: c.Chair, MeetingAdmin: meetings, RoomAdmin: room, Tasks: c.Tasks,
 			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.Reader, RoomAdmin: room},
 			Participants: participants.Services{Agenda: agenda, MeetingAdmin: meetings, RoomAdmin: room},
@@ -71,24 +71,24 @@ func saveFile(window fyne.Window, name string, data []byte, done func(error)) {
 }
 
 func pickFiles(window fyne.Window, onChosen func([]admin.File)) {
-	filepicker.Dialogs{Window: window}.Pick(onChosen)
+	filepicker.FileDialogs{Window: window}.Pick(onChosen)
 }
 
-// dropTarget is a meeting editor that accepts files dropped on the window until the editor is closed. Close does not
-// remove the window's drop handler, because the window may already be destroyed when the program exits.
-type dropTarget struct {
+// fileDropTarget is a meeting editor that accepts files dropped on the window until the editor is closed. Close does
+// not remove the window's drop handler, because the window may already be destroyed when the program exits.
+type fileDropTarget struct {
 	*deskscreen.Screen
 	closed bool
 }
 
-func (d *dropTarget) drop(files []fyne.URI) {
+func (d *fileDropTarget) drop(files []fyne.URI) {
 	if !d.closed {
 		d.DropFiles(files)
 	}
 }
 
 // Close closes the editor.
-func (d *dropTarget) Close() {
+func (d *fileDropTarget) Close() {
 	d.closed = true
 	d.Screen.Close()
 }

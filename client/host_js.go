@@ -32,9 +32,9 @@ func loadSettings() (settings, error) {
 		}
 		return ""
 	}
-	s.linkTarget = shell.QRCodeTarget{MeetingID: id("here"), Person: meeting.PersonID(id("as"))}
+	s.scannedQRCodeTarget = shell.QRCodeTarget{MeetingID: id("here"), Person: meeting.PersonID(id("as"))}
 	if chosen := id("open"); chosen != "" {
-		s.linkTarget = shell.QRCodeTarget{MeetingID: chosen, OpenEvenIfEnded: true}
+		s.scannedQRCodeTarget = shell.QRCodeTarget{MeetingID: chosen, OpenEvenIfEnded: true}
 	}
 	s.sharedDevice = query.Call("has", "shared").Bool()
 	if look := query.Call("get", "look"); look.Type() == js.TypeString {
@@ -52,7 +52,7 @@ func roomPageOpener(currentPrefs func() shell.Preferences) func(baseURL, meeting
 		query := url.Values{"open": {meeting}, "look": {fmt.Sprintf("%s %d %d", p.Language, p.Mode, int(p.Scale*100))}}
 		if shared {
 			query.Set("shared", "")
-			removeTabItem(tabKeyStarted)
+			removeFromSessionStorage(clientStartedStorageKey)
 		}
 		js.Global().Get("location").Call("assign", base+"/?"+query.Encode())
 	}
@@ -67,19 +67,19 @@ func limitMemory() {
 	time.AfterFunc(10*time.Second, func() { debug.SetGCPercent(50) })
 }
 
-// ignoreRejection is a promise rejection handler for optional features.
-var ignoreRejection = js.FuncOf(func(js.Value, []js.Value) any { return nil })
+// ignorePromiseRejection is a promise rejection handler for optional features.
+var ignorePromiseRejection = js.FuncOf(func(js.Value, []js.Value) any { return nil })
 
-// keepAwake requests a screen wake lock now and whenever the page becomes visible, which Fyne cannot do. It does
+// keepScreenAwake requests a screen wake lock now and whenever the page becomes visible, which Fyne cannot do. It does
 // nothing if the browser lacks the API.
-func keepAwake() {
+func keepScreenAwake() {
 	lock, page := js.Global().Get("navigator").Get("wakeLock"), js.Global().Get("document")
 	if !lock.Truthy() {
 		return
 	}
 	ask := js.FuncOf(func(js.Value, []js.Value) any {
 		if page.Get("visibilityState").String() == "visible" {
-			lock.Call("request", "screen").Call("catch", ignoreRejection) // e.g. low battery
+			lock.Call("request", "screen").Call("catch", ignorePromiseRejection) // e.g. low battery
 		}
 		return nil
 	})
@@ -109,7 +109,7 @@ func fullScreenToggler() func() {
 				done = whole.Call(ask)
 			}
 			if done.Truthy() { // older browsers return no promise
-				done.Call("catch", ignoreRejection)
+				done.Call("catch", ignorePromiseRejection)
 			}
 		}
 	}

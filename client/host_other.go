@@ -33,8 +33,8 @@ func parseArgs(args []string) (settings, error) {
 	return s, s.applyDefaults()
 }
 
-// keepAwake disables screen blanking if the system allows it.
-func keepAwake() { fyne.CurrentApp().Driver().SetDisableScreenBlanking(true) }
+// keepScreenAwake disables screen blanking if the system allows it.
+func keepScreenAwake() { fyne.CurrentApp().Driver().SetDisableScreenBlanking(true) }
 
 // fullScreenToggler returns nil, because the window manager provides full screen.
 func fullScreenToggler() func() { return nil }

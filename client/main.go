@@ -56,7 +56,7 @@ func main() {
 		fmt.Println("phonghop", version)
 		return
 	}
-	if err := checkDisplay(runtime.GOOS, os.Getenv); err != nil {
+	if err := checkDisplayIsAvailable(runtime.GOOS, os.Getenv); err != nil {
 		fmt.Fprintln(os.Stderr, "phonghop:", err)
 		os.Exit(1)
 	}
@@ -74,7 +74,7 @@ func run(settings settings) {
 		mainthread.ClaimCurrentGoroutine() // never released, so that late callbacks do not run after shutdown
 	}
 	widget.ListenToBrowserPointers()
-	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), IsResumedTab: isResumed(), SharedDevice: settings.sharedDevice,
+	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), IsResumedTab: hasAlreadyRunInBrowserTab(), SharedDevice: settings.sharedDevice,
 		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })})
 	defer ctrl.Device.Close()
 
@@ -83,21 +83,21 @@ func run(settings settings) {
 	window.Resize(settings.windowSize)
 	window.SetMaster()
 	ui := app.New(app.ServicesFromController(ctrl), window, shell.Options{
-		Preferences:      settings.preferences(a.Preferences()),
-		SavePreferences:  func(p shell.Preferences) { settings.savePreferences(a.Preferences(), p) },
-		Projector:        settings.Projector,
-		SingleRoom:       settings.homeURL() != "",
-		Routes:           routeStore(),
-		QRCodeTarget:     settings.linkTarget,
-		Unencrypted:      strings.HasPrefix(settings.homeURL(), "http://"),
-		ToggleFullScreen: fullScreenToggler(),
-		SystemNotify:     newNotifier(a, func() bool { return !inBackground.Load() }),
-		SaveFile:         saveFile,
-		PickFiles:        pickFiles,
-		Consoles:         newConsoles(ctrl),
+		Preferences:            settings.preferences(a.Preferences()),
+		SavePreferences:        func(p shell.Preferences) { settings.savePreferences(a.Preferences(), p) },
+		ShowProjectorView:      settings.Projector,
+		DisableRoomSelection:   settings.homeURL() != "",
+		LastScreenStore:        routeStore(),
+		QRCodeTarget:           settings.scannedQRCodeTarget,
+		Unencrypted:            strings.HasPrefix(settings.homeURL(), "http://"),
+		ToggleFullScreen:       fullScreenToggler(),
+		ShowSystemNotification: newNotifier(a, func() bool { return !inBackground.Load() }),
+		SaveFile:               saveFile,
+		PickFiles:              pickFiles,
+		Consoles:               newConsoles(ctrl),
 	}).Shell
 	defer ui.Close()
-	stop := subscribeShell(ctrl, ui, settings)
+	stop := forwardControllerUpdatesToUI(ctrl, ui, settings)
 	defer stop()
 	defer serveUIInspector(window)()
 
@@ -107,12 +107,12 @@ func run(settings settings) {
 		go ctrl.Device.CheckConnection() // browser callbacks must not block
 	})
 	a.Lifecycle().SetOnStarted(func() {
-		keepAwake()
+		keepScreenAwake()
 		if settings.Projector && settings.Size == "" {
 			window.SetFullScreen(true)
 		}
 	})
-	go ui.RunClockUpdates()
+	go ui.UpdateEverySecondUntilClosed()
 	defer startWatchdog(settings, ctrl, ui)()
 	window.ShowAndRun()
 }
@@ -125,25 +125,25 @@ func startWatchdog(settings settings, ctrl *controller.Controller, ui *shell.She
 	if inBrowser || fyne.CurrentDevice().IsMobile() {
 		return stop
 	}
-	go watchdog.Watch(ctx, []watchdog.Probe{
+	go watchdog.Watch(ctx, []watchdog.ResponsivenessProbe{
 		{Component: "the window", Ping: func(answered func()) { mainthread.Do(answered) }},
-		{Component: "the screen", Ping: ui.AfterUpdate},
+		{Component: "the screen", Ping: ui.RunAfterNextUpdate},
 		{Component: "the meeting room", Ping: func(answered func()) { go func() { ctrl.Device.Stage(); answered() }() }},
-	}, watchdog.NewReporter(settings.Data, time.Now, os.Stderr))
+	}, watchdog.NewHangReporter(settings.Data, time.Now, os.Stderr))
 	return stop
 }
 
-// subscribeShell forwards the controller's state changes and notices to the UI. It also runs the steps of the automatic
-// sign-in.
-func subscribeShell(ctrl *controller.Controller, ui *shell.Shell, settings settings) (stop func()) {
+// forwardControllerUpdatesToUI forwards the controller's state changes and notices to the UI. It also runs the steps
+// of the automatic sign-in.
+func forwardControllerUpdatesToUI(ctrl *controller.Controller, ui *shell.Shell, settings settings) (stop func()) {
 	auto := newAutoSignIn(settings)
 	changed := ctrl.Device.Subscribe(func() {
 		reloadOnVersionMismatch(ctrl)
-		auto.step(ctrl.Device)
+		auto.performNextStep(ctrl.Device)
 		ui.ScheduleUpdate()
 	})
-	noticed := ctrl.Device.OnNotice(func(n device.Notice) { ui.ShowErrorToast(device.NewError(n.ErrorCode)) })
-	auto.step(ctrl.Device)
+	noticed := ctrl.Device.OnNotice(func(n device.UserNotice) { ui.ShowErrorToast(device.NewError(n.ErrorCode)) })
+	auto.performNextStep(ctrl.Device)
 	return func() {
 		changed()
 		noticed()

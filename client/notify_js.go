@@ -18,7 +18,7 @@ func newNotifier(fyne.App, func() bool) func(title, text string) {
 		switch api.Get("permission").String() {
 		case "default":
 			if asked := api.Call("requestPermission"); asked.Truthy() {
-				asked.Call("catch", ignoreRejection)
+				asked.Call("catch", ignorePromiseRejection)
 			}
 		case "granted":
 			if !page.Call("hasFocus").Bool() {

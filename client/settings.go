@@ -32,8 +32,9 @@ type settings struct {
 	Size string `hidden:"" help:"Size of the window, e.g. 1280x800." env:"PHONGHOP_SIZE"`
 
 	windowSize fyne.Size
-	// linkTarget holds the parameters in the link of the QR code that the user scanned to open the web client.
-	linkTarget shell.QRCodeTarget
+	// scannedQRCodeTarget holds the parameters in the link of the QR code that the user scanned to open the web
+	// client.
+	scannedQRCodeTarget shell.QRCodeTarget
 	// sharedDevice is true if the web page that linked to this client said that several people share the device.
 	sharedDevice bool
 	// initialPrefs holds the display preferences that are used until the user chooses different ones.
@@ -46,7 +47,7 @@ func (s *settings) parseInitialPrefs(text string) {
 	var language string
 	var mode, percent int
 	if n, err := fmt.Sscanf(text, "%s %d %d", &language, &mode, &percent); n == 3 && err == nil {
-		s.initialPrefs = shell.Preferences{Language: i18n.Parse(language), Mode: theme.Mode(mode), Scale: float32(percent) / 100}
+		s.initialPrefs = shell.Preferences{Language: i18n.ParseLanguage(language), Mode: theme.Mode(mode), Scale: float32(percent) / 100}
 	}
 }
 
@@ -77,9 +78,9 @@ func (s *settings) applyDefaults() error {
 	return nil
 }
 
-// checkDisplay returns an error if there is no display on which to open a window. Without this check, Fyne would crash
-// with a stack trace.
-func checkDisplay(goos string, getenv func(string) string) error {
+// checkDisplayIsAvailable returns an error if there is no display on which to open a window. Without this check, Fyne
+// would crash with a stack trace.
+func checkDisplayIsAvailable(goos string, getenv func(string) string) error {
 	if goos == "linux" && getenv("DISPLAY") == "" && getenv("WAYLAND_DISPLAY") == "" {
 		return errors.New("no display: neither DISPLAY nor WAYLAND_DISPLAY is set")
 	}
@@ -113,57 +114,57 @@ func deviceName() string {
 
 // Preference keys.
 const (
-	keyLanguage     = "language"
-	keyThemeMode    = "mode"
-	keyFontScale    = "scale"
-	keyPageColour   = "paper"
-	keyPageLayout   = "layout"
-	keyCoverPage    = "cover"
-	keyLeftHanded   = "left hand"
-	keyReduceMotion = "still"
-	keyContrast     = "contrast"
+	languagePreferenceKey     = "language"
+	themeModePreferenceKey    = "mode"
+	fontScalePreferenceKey    = "scale"
+	pageColourPreferenceKey   = "paper"
+	pageLayoutPreferenceKey   = "layout"
+	coverPagePreferenceKey    = "cover"
+	leftHandedPreferenceKey   = "left hand"
+	reduceMotionPreferenceKey = "still"
+	contrastPreferenceKey     = "contrast"
 )
 
-// scopedPrefs keeps a separate set of preferences for each data directory. Client instances with different data
-// directories therefore do not share settings such as language and font size.
-type scopedPrefs struct {
+// perDataDirPreferences keeps a separate set of preferences for each data directory. Client instances with different
+// data directories therefore do not share settings such as language and font size.
+type perDataDirPreferences struct {
 	fyne.Preferences
 	keySuffix string
 }
 
-func (s *settings) scopedPrefs(appPrefs fyne.Preferences) scopedPrefs {
+func (s *settings) preferencesForDataDir(appPrefs fyne.Preferences) perDataDirPreferences {
 	if s.Data == "" {
-		return scopedPrefs{Preferences: appPrefs}
+		return perDataDirPreferences{Preferences: appPrefs}
 	}
 	sum := sha256.Sum256([]byte(s.Data))
-	return scopedPrefs{appPrefs, "@" + hex.EncodeToString(sum[:6])}
+	return perDataDirPreferences{appPrefs, "@" + hex.EncodeToString(sum[:6])}
 }
 
 // preferences loads the saved preferences. A language given at startup overrides the saved language.
 func (s *settings) preferences(appPrefs fyne.Preferences) shell.Preferences {
-	prefs, first := s.scopedPrefs(appPrefs), s.initialPrefs
+	prefs, first := s.preferencesForDataDir(appPrefs), s.initialPrefs
 	if first == (shell.Preferences{}) {
 		first = defaultPrefs
 	}
 	p := shell.Preferences{
-		Language: i18n.Parse(prefs.StringWithFallback(keyLanguage+prefs.keySuffix, string(first.Language))),
-		Mode:     theme.Mode(prefs.IntWithFallback(keyThemeMode+prefs.keySuffix, int(first.Mode))),
-		Scale:    float32(prefs.FloatWithFallback(keyFontScale+prefs.keySuffix, float64(first.Scale))),
-		Paper:    pageview.ColorMode(prefs.IntWithFallback(keyPageColour+prefs.keySuffix, int(pageview.ColorModeNormal))),
+		Language: i18n.ParseLanguage(prefs.StringWithFallback(languagePreferenceKey+prefs.keySuffix, string(first.Language))),
+		Mode:     theme.Mode(prefs.IntWithFallback(themeModePreferenceKey+prefs.keySuffix, int(first.Mode))),
+		Scale:    float32(prefs.FloatWithFallback(fontScalePreferenceKey+prefs.keySuffix, float64(first.Scale))),
+		Paper:    pageview.ColorMode(prefs.IntWithFallback(pageColourPreferenceKey+prefs.keySuffix, int(pageview.ColorModeNormal))),
 	}
-	switch l := pageview.PageLayout(prefs.IntWithFallback(keyPageLayout+prefs.keySuffix, int(pageview.OnePage))); l {
+	switch l := pageview.PageLayout(prefs.IntWithFallback(pageLayoutPreferenceKey+prefs.keySuffix, int(pageview.OnePage))); l {
 	case pageview.TwoPages, pageview.Continuous:
 		p.Layout = l
 	}
-	p.Cover = prefs.BoolWithFallback(keyCoverPage+prefs.keySuffix, false)
-	p.LeftHand = prefs.BoolWithFallback(keyLeftHanded+prefs.keySuffix, false)
-	p.Still = prefs.BoolWithFallback(keyReduceMotion+prefs.keySuffix, false)
-	p.Contrast = prefs.BoolWithFallback(keyContrast+prefs.keySuffix, false)
+	p.Cover = prefs.BoolWithFallback(coverPagePreferenceKey+prefs.keySuffix, false)
+	p.LeftHand = prefs.BoolWithFallback(leftHandedPreferenceKey+prefs.keySuffix, false)
+	p.Still = prefs.BoolWithFallback(reduceMotionPreferenceKey+prefs.keySuffix, false)
+	p.Contrast = prefs.BoolWithFallback(contrastPreferenceKey+prefs.keySuffix, false)
 	if p.Paper < pageview.ColorModeNormal || p.Paper > pageview.ColorModeNight {
 		p.Paper = pageview.ColorModeNormal
 	}
 	if s.Lang != "" {
-		p.Language = i18n.Parse(s.Lang)
+		p.Language = i18n.ParseLanguage(s.Lang)
 	}
 	if p.Mode < theme.System || p.Mode > theme.Dark {
 		p.Mode = theme.Light
@@ -173,14 +174,14 @@ func (s *settings) preferences(appPrefs fyne.Preferences) shell.Preferences {
 }
 
 func (s *settings) savePreferences(appPrefs fyne.Preferences, p shell.Preferences) {
-	to := s.scopedPrefs(appPrefs)
-	to.SetString(keyLanguage+to.keySuffix, string(p.Language))
-	to.SetInt(keyThemeMode+to.keySuffix, int(p.Mode))
-	to.SetFloat(keyFontScale+to.keySuffix, float64(p.Scale))
-	to.SetInt(keyPageColour+to.keySuffix, int(p.Paper))
-	to.SetInt(keyPageLayout+to.keySuffix, int(p.Layout))
-	to.SetBool(keyCoverPage+to.keySuffix, p.Cover)
-	to.SetBool(keyLeftHanded+to.keySuffix, p.LeftHand)
-	to.SetBool(keyReduceMotion+to.keySuffix, p.Still)
-	to.SetBool(keyContrast+to.keySuffix, p.Contrast)
+	to := s.preferencesForDataDir(appPrefs)
+	to.SetString(languagePreferenceKey+to.keySuffix, string(p.Language))
+	to.SetInt(themeModePreferenceKey+to.keySuffix, int(p.Mode))
+	to.SetFloat(fontScalePreferenceKey+to.keySuffix, float64(p.Scale))
+	to.SetInt(pageColourPreferenceKey+to.keySuffix, int(p.Paper))
+	to.SetInt(pageLayoutPreferenceKey+to.keySuffix, int(p.Layout))
+	to.SetBool(coverPagePreferenceKey+to.keySuffix, p.Cover)
+	to.SetBool(leftHandedPreferenceKey+to.keySuffix, p.LeftHand)
+	to.SetBool(reduceMotionPreferenceKey+to.keySuffix, p.Still)
+	to.SetBool(contrastPreferenceKey+to.keySuffix, p.Contrast)
 }

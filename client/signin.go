@@ -12,7 +12,7 @@ import (
 
 // signInFlow is the part of the controller that automatic sign-in uses.
 type signInFlow interface {
-	Stage() device.Stage
+	Stage() device.SignInStage
 	JoinRoomAtAddress(text string) error
 	SignIn() device.SignInView
 	ConfirmKeyCode()
@@ -36,8 +36,8 @@ func newAutoSignIn(s settings) *autoSignIn {
 	return &autoSignIn{server: s.Server, idOrName: s.As, pin: s.PIN}
 }
 
-// step performs the next step of the automatic sign-in, if a step remains. It is safe for concurrent use.
-func (a *autoSignIn) step(flow signInFlow) {
+// performNextStep performs the next step of the automatic sign-in, if a step remains. It is safe for concurrent use.
+func (a *autoSignIn) performNextStep(flow signInFlow) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.server == "" {

@@ -15,14 +15,14 @@ import (
 // These are keys in the browser's sessionStorage. Each tab has its own sessionStorage, which survives page reloads and
 // is deleted when the tab closes.
 const (
-	tabKeyStarted    = "phonghop-tab"
-	tabKeyRoute      = "phonghop-stay"
-	tabKeyReloadedAt = "phonghop-loaded"
+	clientStartedStorageKey = "phonghop-tab"
+	routeStorageKey         = "phonghop-stay"
+	reloadTimeStorageKey    = "phonghop-loaded"
 )
 
-// getTabItem reads a value from the browser's sessionStorage. Like setTabItem, it fails silently if the browser has no
-// sessionStorage.
-func getTabItem(name string) (text string) {
+// readSessionStorage reads a value from the browser's sessionStorage. Like writeSessionStorage, it fails silently if
+// the browser has no sessionStorage.
+func readSessionStorage(name string) (text string) {
 	defer func() { _ = recover() }()
 	if v := js.Global().Get("sessionStorage").Call("getItem", name); v.Type() == js.TypeString {
 		return v.String()
@@ -30,37 +30,37 @@ func getTabItem(name string) (text string) {
 	return ""
 }
 
-func setTabItem(name, text string) {
+func writeSessionStorage(name, text string) {
 	defer func() { _ = recover() }()
 	js.Global().Get("sessionStorage").Call("setItem", name, text)
 }
 
-func removeTabItem(name string) {
+func removeFromSessionStorage(name string) {
 	defer func() { _ = recover() }()
 	js.Global().Get("sessionStorage").Call("removeItem", name)
 }
 
-// isResumed reports whether the client already ran in this tab.
-func isResumed() bool {
-	was := getTabItem(tabKeyStarted) != ""
-	setTabItem(tabKeyStarted, "1")
+// hasAlreadyRunInBrowserTab reports whether the client already ran in this tab.
+func hasAlreadyRunInBrowserTab() bool {
+	was := readSessionStorage(clientStartedStorageKey) != ""
+	writeSessionStorage(clientStartedStorageKey, "1")
 	return was
 }
 
 // tabRouteStore saves which screen the user is on. It uses the sessionStorage of the browser tab.
 type tabRouteStore struct{}
 
-func routeStore() shell.RouteStore { return tabRouteStore{} }
+func routeStore() shell.ScreenLocationStore { return tabRouteStore{} }
 
-// Load implements shell.RouteStore.
-func (tabRouteStore) Load() (route shell.Route, ok bool) {
-	return route, json.Unmarshal([]byte(getTabItem(tabKeyRoute)), &route) == nil
+// Load implements shell.ScreenLocationStore.
+func (tabRouteStore) Load() (route shell.SavedScreenLocation, ok bool) {
+	return route, json.Unmarshal([]byte(readSessionStorage(routeStorageKey)), &route) == nil
 }
 
-// Save implements shell.RouteStore.
-func (tabRouteStore) Save(route shell.Route) {
+// Save implements shell.ScreenLocationStore.
+func (tabRouteStore) Save(route shell.SavedScreenLocation) {
 	if data, err := json.Marshal(route); err == nil {
-		setTabItem(tabKeyRoute, string(data))
+		writeSessionStorage(routeStorageKey, string(data))
 	}
 }
 
@@ -74,7 +74,7 @@ func reloadOnVersionMismatch(ctrl *controller.Controller) {
 	why := ctrl.Device.SignIn().ErrorCode
 	if ctrl.Device.Stage() == device.StageSignedIn {
 		st := ctrl.Agenda.Meetings().Status
-		if st.ConnState != session.Ended {
+		if st.ConnState != session.ConnEnded {
 			return
 		}
 		why = st.EndErrorCode
@@ -82,10 +82,10 @@ func reloadOnVersionMismatch(ctrl *controller.Controller) {
 	if !session.IsVersionMismatch(why) {
 		return
 	}
-	last, err := strconv.ParseInt(getTabItem(tabKeyReloadedAt), 10, 64)
+	last, err := strconv.ParseInt(readSessionStorage(reloadTimeStorageKey), 10, 64)
 	if err == nil && time.Since(time.Unix(last, 0)) < minReloadInterval {
 		return
 	}
-	setTabItem(tabKeyReloadedAt, strconv.FormatInt(time.Now().Unix(), 10))
+	writeSessionStorage(reloadTimeStorageKey, strconv.FormatInt(time.Now().Unix(), 10))
 	js.Global().Get("location").Call("reload")
 }

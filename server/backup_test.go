@@ -170,8 +170,8 @@ func TestBackupRunsAtMeetingBreakAndClose(t *testing.T) {
 	}
 }
 
-// writeOldFormat writes a backup in the file format that earlier versions of the server used.
-func writeOldFormat(t *testing.T, dir, file string) {
+// writeBackupInOldFormat writes a backup in the file format that earlier versions of the server used.
+func writeBackupInOldFormat(t *testing.T, dir, file string) {
 	t.Helper()
 	if err := sqlite.Copy(t.Context(), dir, file); err != nil {
 		t.Fatal(err)
@@ -202,7 +202,7 @@ func TestRestorePrintsBackupAgeAndRevokesSessions(t *testing.T) {
 	key := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "show", "--data", dir))
 	encrypted, old := filepath.Join(t.TempDir(), "new.backup"), filepath.Join(t.TempDir(), "old.backup")
 	runCLI(t, 0, "backup", "--data", dir, encrypted)
-	writeOldFormat(t, dir, old)
+	writeBackupInOldFormat(t, dir, old)
 	checkTextContains(t, runCLI(t, 0, "restore", "--check", encrypted), "origin is not checked")
 	checkTextContains(t, runCLI(t, 0, "restore", "--check", "--recovery-key", key, encrypted), "is intact")
 	checkTextContains(t, runCLI(t, 1, "restore", "--data", t.TempDir(), encrypted), "--recovery-key")

@@ -37,7 +37,7 @@ func printRecoverySheetOrReminder(out io.Writer, dataDir, roomName string, isNew
 func printRecoverySheet(out io.Writer, key *backup.RecoveryKey, room string) error {
 	style := discovery.OnLight // for a file or a printer
 	if isInteractive(out) {
-		style = discovery.Colored
+		style = discovery.QRStyleColored
 	}
 	text, err := key.Sheet(room).Text(style)
 	if err == nil {

@@ -58,7 +58,7 @@ func (c serveCommand) clusterConfig(options app.Options) (config cluster.Config,
 	if host, port, err := net.SplitHostPort(c.ClusterAddr); err != nil || host == "" || port == "0" || net.ParseIP(host).IsUnspecified() {
 		return config, errClusterAddress
 	}
-	if _, err := (app.Location{DocumentStoreURL: c.DocumentStoreURL}).ForRoom("", nil); err != nil {
+	if _, err := (app.RoomStorageLocation{DocumentStoreURL: c.DocumentStoreURL}).ForRoom("", nil); err != nil {
 		return config, err
 	}
 	timeouts := cluster.Timeouts(c.clusterTimeouts)
@@ -107,14 +107,14 @@ func (c serveCommand) serveCluster(ctx context.Context, options app.Options, out
 		return fmt.Errorf("listen on %s: %w", c.ClusterAddr, err)
 	}
 	config.Registry = registry
-	node := newNode(config, app.Location{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, VoteKeys: keys, DocumentTools: tools, Registry: registry}, options)
+	node := newNode(config, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, VoteKeys: keys, DocumentTools: tools, Registry: registry}, options)
 	_, err = fmt.Fprintf(out, "Cluster node started; the other nodes reach it at %s\n", c.ClusterAddr)
 	return errors.Join(err, node.Run(ctx))
 }
 
 // newNode returns a cluster node. The "at" argument is the base storage location, from which the node derives the
 // location of each room.
-func newNode(config cluster.Config, at app.Location, options app.Options) (node *cluster.Node) {
+func newNode(config cluster.Config, at app.RoomStorageLocation, options app.Options) (node *cluster.Node) {
 	config.OpenTenant = func(ctx context.Context, r cluster.Room, l net.Listener, lease *cluster.Lease) (cluster.Tenant, error) {
 		location, err := at.ForRoom(r.Name, &r)
 		if err != nil {
@@ -197,7 +197,7 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	at, err := app.Location{Dir: folder, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, Registry: registry}.ForRoom(c.ShortName, nil)
+	at, err := app.RoomStorageLocation{Dir: folder, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, Registry: registry}.ForRoom(c.ShortName, nil)
 	if err != nil {
 		return err
 	}
@@ -220,7 +220,7 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 
 // createSecretaryAndKeys creates the room's first secretary and the room's keys. It returns the room's ID and key
 // fingerprint.
-func (c addRoomCommand) createSecretaryAndKeys(ctx context.Context, location app.Location, log *slog.Logger) (address discovery.Address, err error) {
+func (c addRoomCommand) createSecretaryAndKeys(ctx context.Context, location app.RoomStorageLocation, log *slog.Logger) (address discovery.Address, err error) {
 	f, err := app.Open(ctx, location, log)
 	if err != nil {
 		return address, err

@@ -45,7 +45,7 @@ func freePortOnBothIPs(t *testing.T) string {
 
 // The test kills the node that serves a room while a client is sending commands. The client connects to the second
 // node, keeps its session and resends the unanswered command. Each command must be applied exactly once.
-func TestClusterFailoverMidCommand(t *testing.T) {
+func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("each node needs its own loopback address")
 	}

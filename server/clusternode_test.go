@@ -124,7 +124,7 @@ func (a *apiClient) openSocket(t *testing.T, header http.Header) (ws *websocket.
 		return nil, welcome
 	}
 	t.Cleanup(func() { _, _ = resp.Body.Close(), ws.Close() })
-	if ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: "c"}) != nil || ws.ReadJSON(&welcome) != nil {
+	if ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "c"}) != nil || ws.ReadJSON(&welcome) != nil {
 		return nil, welcome
 	}
 	return ws, welcome
@@ -209,8 +209,8 @@ func TestRoomsShareOnePort(t *testing.T) {
 	c.startNode("127.0.0.2")
 	a := newClientDialingIP("127.0.0.1", urlOf("a.test"), nativeClientTLSConfig()).waitAndSignIn(t, firstSecretaryID)
 	b := newClientDialingIP("127.0.0.2", "https://all.test:"+ownPort, nativeClientTLSConfig()).waitAndSignIn(t, "binh")
-	if _, welcome := a.openSocket(t, http.Header{}); welcome.Address != "a.test:"+c.sharedPort || welcome.Standby != "" {
-		t.Errorf("the QR code would show %q, and the fallback is %q", welcome.Address, welcome.Standby)
+	if _, welcome := a.openSocket(t, http.Header{}); welcome.Address != "a.test:"+c.sharedPort || welcome.StandbyAddress != "" {
+		t.Errorf("the QR code would show %q, and the fallback is %q", welcome.Address, welcome.StandbyAddress)
 	}
 
 	if status, err := b.call("POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: firstSecretaryID}}, nil); status != http.StatusCreated {

@@ -31,7 +31,7 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 	if c.MeetingDay.IsZero() {
 		c.MeetingDay = time.Now().In(workday.VietnamTimeZone) // the time zone that clients use
 	}
-	f, err := app.Open(ctx, app.Location{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, log)
+	f, err := app.Open(ctx, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, log)
 	if err != nil {
 		return err
 	}

@@ -75,9 +75,9 @@ func terminalWidth(out io.Writer) int {
 	return defaultWidth
 }
 
-// resolveFromServiceEnv supplies a value for a flag that the user did not set. It reads the value from the environment
-// file of the installed systemd service. It applies to the doctor and backup-key commands.
-func resolveFromServiceEnv(c *kong.Context, _ *kong.Path, f *kong.Flag) (any, error) {
+// flagValueFromServiceEnvFile supplies a value for a flag that the user did not set. It reads the value from the
+// environment file of the installed systemd service. It applies to the doctor and backup-key commands.
+func flagValueFromServiceEnvFile(c *kong.Context, _ *kong.Path, f *kong.Flag) (any, error) {
 	if c.Selected() == nil || c.Selected().Name != "doctor" && !strings.HasPrefix(c.Command(), "backup-key") || slices.ContainsFunc(f.Envs, func(name string) bool { return os.Getenv(name) != "" }) {
 		return nil, nil
 	}
@@ -86,12 +86,12 @@ func resolveFromServiceEnv(c *kong.Context, _ *kong.Path, f *kong.Flag) (any, er
 		return nil, nil //nolint:nilerr // missing, or readable only by root
 	}
 	defer func() { _ = file.Close() }()
-	return lookupEnvFile(file, f.Envs), nil
+	return findValueInEnvFile(file, f.Envs), nil
 }
 
-// lookupEnvFile searches an environment file for assignments to any of the given variable names. It returns the value
-// of the last such assignment, or nil if there is none.
-func lookupEnvFile(file io.Reader, names []string) (value any) {
+// findValueInEnvFile searches an environment file for assignments to any of the given variable names. It returns the
+// value of the last such assignment, or nil if there is none.
+func findValueInEnvFile(file io.Reader, names []string) (value any) {
 	for lines := bufio.NewScanner(file); lines.Scan(); {
 		name, v, ok := strings.Cut(strings.TrimSpace(lines.Text()), "=")
 		if ok && slices.Contains(names, name) {

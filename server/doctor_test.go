@@ -49,10 +49,10 @@ func TestDoctor(t *testing.T) {
 	}
 }
 
-func TestLookupEnvFile(t *testing.T) {
+func TestFindValueInEnvFile(t *testing.T) {
 	const file = "# PHONGHOP_LISTEN=:1\nPHONGHOP_LISTEN=:9443\n PHONGHOP_NAME=\"hop.example.vn\"\nPHONGHOP_LISTENER=x\n"
 	for name, want := range map[string]any{"PHONGHOP_LISTEN": ":9443", "PHONGHOP_NAME": "hop.example.vn", "PHONGHOP_DATA": nil} {
-		if got := lookupEnvFile(strings.NewReader(file), []string{name}); got != want {
+		if got := findValueInEnvFile(strings.NewReader(file), []string{name}); got != want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}

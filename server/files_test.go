@@ -19,7 +19,7 @@ import (
 func TestDocumentsInS3(t *testing.T) {
 	store, dir := s3test.New(t), filepath.Join(t.TempDir(), "data")
 	open := func(files string) (*app.DataDir, error) {
-		return app.Open(t.Context(), app.Location{Dir: dir, DocumentStoreURL: files}, slog.New(slog.DiscardHandler))
+		return app.Open(t.Context(), app.RoomStorageLocation{Dir: dir, DocumentStoreURL: files}, slog.New(slog.DiscardHandler))
 	}
 	if compiled := pdftest.CacheDir(); os.MkdirAll(compiled, 0o700) == nil && os.MkdirAll(filepath.Join(dir, "cache"), 0o700) == nil {
 		_ = os.Symlink(compiled, filepath.Join(dir, "cache", "code")) // avoids compiling it again

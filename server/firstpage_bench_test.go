@@ -78,7 +78,7 @@ func mustSubmitCommand(b testing.TB, client *apiClient, id string, c meeting.Com
 func largeSampleDocument(b *testing.B) []byte {
 	b.Helper()
 	for _, d := range demodata.Documents() {
-		if d.Key == demodata.DocProjects {
+		if d.Key == demodata.ProjectListDocumentID {
 			var out bytes.Buffer
 			if err := d.WritePDF(&out); err != nil {
 				b.Fatal(err)
@@ -104,7 +104,7 @@ func subscribe(b *testing.B, p *process, client *apiClient, stream string) <-cha
 	}
 	_ = resp.Body.Close()
 	b.Cleanup(func() { _ = ws.Close() })
-	if err := ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: 1, Client: "other", Streams: []protocol.Position{{Stream: stream}}}); err != nil {
+	if err := ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: 1, ClientID: "other", StreamPositions: []protocol.Position{{Stream: stream}}}); err != nil {
 		b.Fatal(err)
 	}
 	out := make(chan string, 1000)

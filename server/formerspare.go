@@ -19,18 +19,18 @@ import (
 const (
 	spareUnsupportedMessage = "the spare machine is no longer supported; use backups, or PostgreSQL replication (docs/admin/high-availability.md)"
 
-	// successorDialTimeout limits the attempt to connect to the successor, which is the standby machine that took over
-	// from this server.
-	successorDialTimeout = 3 * time.Second
+	// replacementServerDialTimeout limits the attempt to connect to the successor, which is the standby machine that
+	// took over from this server.
+	replacementServerDialTimeout = 3 * time.Second
 )
 
-// checkFormerSpareDataDir logs advice for the administrator if the data folder belonged to a primary server or to its
-// spare (a standby machine of earlier versions). It never changes the room's data.
+// checkDataDirForOldStandbySetup logs advice for the administrator if the data folder belonged to a primary server or
+// to its spare (a standby machine of earlier versions). It never changes the room's data.
 //
 // stale is true if another machine may have newer data. The caller must not announce a stale room, or devices would
 // find two servers with one identity. An error is returned only if the machine that replaced this server is reachable
 // now.
-func checkFormerSpareDataDir(ctx context.Context, dataDir string, log *slog.Logger) (stale bool, err error) {
+func checkDataDirForOldStandbySetup(ctx context.Context, dataDir string, log *slog.Logger) (stale bool, err error) {
 	var peer struct{ Other string }
 	if path := filepath.Join(dataDir, "spare.json"); readMarkerFile(path, &peer) {
 		log.Warn(spareUnsupportedMessage+". Nothing is copied to the other machine any more: stop its service. "+
@@ -85,7 +85,7 @@ func removeMarkerFile(path string, log *slog.Logger) {
 }
 
 func isReachable(ctx context.Context, hostPort string) bool {
-	conn, err := (&net.Dialer{Timeout: successorDialTimeout}).DialContext(ctx, "tcp", hostPort)
+	conn, err := (&net.Dialer{Timeout: replacementServerDialTimeout}).DialContext(ctx, "tcp", hostPort)
 	if err != nil {
 		return false
 	}

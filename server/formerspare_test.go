@@ -51,7 +51,7 @@ func TestFormerSpareFoldersWarnOfStaleData(t *testing.T) {
 			writeMarker(t, dir, c.marker, c.text)
 			for _, warns := range []bool{true, c.stale} {
 				var log bytes.Buffer
-				stale, err := checkFormerSpareDataDir(t.Context(), dir, slog.New(slog.NewTextHandler(&log, nil)))
+				stale, err := checkDataDirForOldStandbySetup(t.Context(), dir, slog.New(slog.NewTextHandler(&log, nil)))
 				if err != nil || stale != c.stale || strings.Contains(log.String(), "may be stale") != warns {
 					t.Errorf("stale %v, err %v, log %q", stale, err, &log)
 				}
@@ -60,7 +60,7 @@ func TestFormerSpareFoldersWarnOfStaleData(t *testing.T) {
 	}
 }
 
-func TestDemotedPrimaryDoesNotServeBesideItsSuccessor(t *testing.T) {
+func TestOldPrimaryDoesNotStartWhileItsReplacementRuns(t *testing.T) {
 	successor := httptest.NewServer(nil)
 	defer successor.Close()
 	dir := t.TempDir()

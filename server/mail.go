@@ -42,8 +42,8 @@ func (c serveCommand) mailConfig() (mailqueue.Transport, mail.Address, error) {
 	return out, *from, nil
 }
 
-// webhook returns the webhook for task reminders, or nil if --hook is not set.
-func (c serveCommand) webhook() (*reminder.Webhook, error) {
+// newReminderWebhook returns the webhook for task reminders, or nil if --hook is not set.
+func (c serveCommand) newReminderWebhook() (*reminder.Webhook, error) {
 	if c.WebhookURL == "" {
 		return nil, nil
 	}

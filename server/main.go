@@ -74,7 +74,7 @@ func runWithContext(ctx context.Context, args []string, out, errOut io.Writer) (
 	parser, err := kong.New(&c,
 		kong.Name("phonghop-server"),
 		kong.Description("The server of a paperless meeting room.\n\nA first room:  phonghop-server serve --data ./data\nA sample:      phonghop-server demo --data ./sample && phonghop-server serve --data ./sample"),
-		kong.Resolvers(kong.ResolverFunc(resolveFromServiceEnv)),
+		kong.Resolvers(kong.ResolverFunc(flagValueFromServiceEnvFile)),
 		kong.Configuration(loadConfigFile, service.DefaultSettingsPath()),
 		kong.UsageOnError(), kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
 		kong.Writers(out, errOut), kong.Exit(func(code int) { exited = code }),

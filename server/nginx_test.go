@@ -56,18 +56,18 @@ func newNginx(t *testing.T) *nginx {
 	prereq.RequirePrograms(t, nginxPath)
 	n := &nginx{t: t, dir: t.TempDir(), port: freePortOnBothIPs(t)}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
-	n.must(err)
+	n.failOnError(err)
 	template := &x509.Certificate{DNSNames: []string{"hop.example.vn"}, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().AddDate(1, 0, 0)}
 	cert, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
-	n.must(err)
+	n.failOnError(err)
 	private, err := x509.MarshalPKCS8PrivateKey(key)
-	n.must(err)
+	n.failOnError(err)
 	n.writeFile("fullchain.pem", pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: cert}))
 	n.writeFile("key.pem", pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}))
 	return n
 }
 
-func (n *nginx) must(err error) {
+func (n *nginx) failOnError(err error) {
 	n.t.Helper()
 	if err != nil {
 		n.t.Fatal(err)
@@ -75,14 +75,14 @@ func (n *nginx) must(err error) {
 }
 
 func (n *nginx) writeFile(name string, data []byte) {
-	n.must(os.WriteFile(filepath.Join(n.dir, name), data, 0o600))
+	n.failOnError(os.WriteFile(filepath.Join(n.dir, name), data, 0o600))
 }
 
 // start starts nginx with the shipped configuration. edits are pairs of old and new text to replace in that
 // configuration.
 func (n *nginx) start(upstream string, edits ...string) {
 	shipped, err := os.ReadFile("../packaging/nginx/phonghop.conf")
-	n.must(err)
+	n.failOnError(err)
 	config := string(shipped)
 	edits = append(edits, "listen 443", "listen 127.0.0.1:"+n.port, "/etc/phonghop/tls", n.dir, "https://127.0.0.1:8443", upstream)
 	for i := 0; i < len(edits); i += 2 {
@@ -94,7 +94,7 @@ func (n *nginx) start(upstream string, edits ...string) {
 	n.writeFile("phonghop.conf", []byte(config))
 	n.writeFile("nginx.conf", []byte(nginxMainConfig))
 	cmd := exec.Command(nginxPath, "-p", n.dir, "-c", "nginx.conf", "-e", "error.log") //nolint:gosec,noctx // stopped below
-	n.must(cmd.Start())
+	n.failOnError(cmd.Start())
 	n.stop = sync.OnceFunc(func() { _ = cmd.Process.Signal(syscall.SIGTERM); _ = cmd.Wait() })
 	n.t.Cleanup(n.stop)
 	waitUntil(n.t, "nginx", func() bool {
@@ -148,7 +148,7 @@ func (a *apiClient) obtainSignedBallot(t *testing.T) protocol.SecretBallot {
 		meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
 		meeting.Publish{}, meeting.OpenSitting{}, meeting.SetItemState{Item: "i", To: meeting.Running},
 		meeting.PrepareVote{Item: "i", Vote: "v", Plan: meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
-			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}},
+			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}}},
 		meeting.OpenVote{Item: "i", Vote: "v"},
 	} {
 		mustSubmitCommand(t, a, fmt.Sprint("vote-", i), c)
@@ -163,7 +163,7 @@ func (a *apiClient) obtainSignedBallot(t *testing.T) protocol.SecretBallot {
 	}
 	vote, _ := state.Contents["i"].FindVote("v")
 	key, _ := base64.StdEncoding.DecodeString(vote.Key)
-	request, err := ballot.NewRequest("m/i/v", key, bytes.Repeat([]byte{1}, ballot.SeedSize))
+	request, err := ballot.NewBlindSignatureRequest("m/i/v", key, bytes.Repeat([]byte{1}, ballot.SeedSize))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -217,7 +217,7 @@ func TestShippedNginxConfig(t *testing.T) {
 	}
 }
 
-func TestNginxMisconfigured(t *testing.T) {
+func TestMisconfiguredNginxProducesHint(t *testing.T) {
 	const host, address = "proxy_set_header Host ", "proxy_set_header X-Forwarded-For"
 	for name, c := range map[string]struct {
 		edits []string

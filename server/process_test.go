@@ -253,14 +253,14 @@ func TestFirstStartAndRestart(t *testing.T) {
 // TestAcknowledgedCommandsSurviveKill repeatedly kills the server while commands run. Every acknowledged command must
 // survive and be applied only once.
 func TestAcknowledgedCommandsSurviveKill(t *testing.T) {
-	t.Run("SQLite", checkKillLosesNothing)
+	t.Run("SQLite", checkNoDataIsLostWhenServerIsKilled)
 	t.Run("PostgreSQL", func(t *testing.T) {
 		t.Setenv("PHONGHOP_DATABASE", pgtest.Start(t).Database(t))
-		checkKillLosesNothing(t)
+		checkNoDataIsLostWhenServerIsKilled(t)
 	})
 }
 
-func checkKillLosesNothing(t *testing.T) {
+func checkNoDataIsLostWhenServerIsKilled(t *testing.T) {
 	dir, p := newRoom(t)
 	a := p.signIn(firstSecretaryID, firstPIN)
 	if _, status, err := a.runCommand("create", meeting.Create{Description: meeting.Description{Title: "Họp"}}); status != 200 {
@@ -323,7 +323,7 @@ type stallingBody struct {
 	firstPart     io.Reader
 	firstPartSent chan struct{}
 	once          sync.Once
-	release       chan struct{}
+	resumeReading chan struct{}
 }
 
 func (b *stallingBody) Read(p []byte) (int, error) {
@@ -332,14 +332,14 @@ func (b *stallingBody) Read(p []byte) (int, error) {
 		return n, err
 	}
 	b.once.Do(func() { close(b.firstPartSent) })
-	<-b.release
+	<-b.resumeReading
 	return 0, io.ErrUnexpectedEOF
 }
 
 func TestKillDuringUpload(t *testing.T) {
 	dir, p := newRoom(t)
 	a := p.signIn(firstSecretaryID, firstPIN)
-	body := &stallingBody{firstPart: bytes.NewReader(bytes.Repeat([]byte("%PDF-1.7 "), 100_000)), firstPartSent: make(chan struct{}), release: make(chan struct{})}
+	body := &stallingBody{firstPart: bytes.NewReader(bytes.Repeat([]byte("%PDF-1.7 "), 100_000)), firstPartSent: make(chan struct{}), resumeReading: make(chan struct{})}
 	ended := make(chan error, 1)
 	go func() {
 		status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", body, nil)
@@ -352,7 +352,7 @@ func TestKillDuringUpload(t *testing.T) {
 	}()
 	<-body.firstPartSent
 	p.kill()
-	close(body.release)
+	close(body.resumeReading)
 	if err := <-ended; err != nil {
 		t.Error(err)
 	}
@@ -374,7 +374,7 @@ func TestKillDuringUpload(t *testing.T) {
 	}
 }
 
-func TestHelp(t *testing.T) {
+func TestHelpFlagPrintsUsage(t *testing.T) {
 	var out, errOut bytes.Buffer
 	if code := run([]string{"serve", "--help"}, &out, &errOut); code != 0 || !strings.Contains(out.String(), "--data") {
 		t.Errorf("%d %s %s", code, out.String(), errOut.String())

@@ -90,7 +90,7 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 	if err != nil {
 		return err
 	}
-	hook, err := c.webhook()
+	hook, err := c.newReminderWebhook()
 	if err != nil {
 		return err
 	}
@@ -107,7 +107,7 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 	if c.ClusterAddr != "" {
 		return c.serveCluster(ctx, opt, out)
 	}
-	stale, err := checkFormerSpareDataDir(ctx, c.DataDir, log)
+	stale, err := checkDataDirForOldStandbySetup(ctx, c.DataDir, log)
 	if err != nil {
 		return err
 	}
@@ -118,7 +118,7 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 // serve runs a standalone server for the room in the data folder.
 func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Writer) (err error) {
 	log := options.Log
-	f, err := app.Open(ctx, app.Location{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, log)
+	f, err := app.Open(ctx, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, log)
 	if err != nil {
 		return err
 	}
@@ -245,7 +245,7 @@ func printJoinInfo(out io.Writer, name string, s *app.Server) error {
 	fmt.Fprintf(&b, "  Mã phòng (room's code) %s\n", s.Fingerprint().ShortCode())
 	fmt.Fprintf(&b, "  Khóa (key fingerprint) %s\n\n", s.Fingerprint())
 	if f, ok := out.(*os.File); ok && len(addresses) > 0 && term.IsTerminal(int(f.Fd())) { //nolint:gosec // as above
-		code, err := discovery.TerminalQR(addresses[0].JoinURL(), discovery.Colored)
+		code, err := discovery.TerminalQR(addresses[0].JoinURL(), discovery.QRStyleColored)
 		if err != nil {
 			return fmt.Errorf("draw the QR code: %w", err)
 		}
@@ -285,7 +285,7 @@ var errorHints = []struct {
 	{postgres.ErrRoomExists, "choose a name, a port and a host name that no other room has"},
 	{postgres.ErrForeignDatabase, "create an empty database for the room, and give it with --database"},
 	{postgres.ErrOwnershipLost, "another server may be serving the room now. To serve it here, restart this server; clients reconnect automatically"},
-	{postgres.ErrDirMismatch, useOriginalStoresHint},
+	{postgres.ErrDataDirOfOtherDatabase, useOriginalStoresHint},
 	{app.ErrDocumentStoreMismatch, useOriginalStoresHint},
 	{s3.ErrRefused, "check that the bucket exists, and that the credentials may read, write, delete and list in it"},
 	{app.ErrNoDatabase, "this folder had a room before. If its disk or share is not mounted, mount it. Otherwise move the data folder away, " +

@@ -34,14 +34,14 @@ func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	p := verifyLogPrinter{out: out}
-	p.printChain("meetings", found.Events)
-	p.printChain("sign-ins", found.AuditLog)
+	p.printHashChainReport("meetings", found.Events)
+	p.printHashChainReport("sign-ins", found.AuditLog)
 	broken := found.Events.FirstBreak != nil || found.AuditLog.FirstBreak != nil
 	if found.Events.FirstBreak == nil {
 		p.printReport(found.Report)
 	}
 	for _, head := range c.KnownHeads {
-		p.printKnownHeadHash(head, found.ChainReports)
+		p.printKnownHeadHash(head, found.HashChainReports)
 	}
 	switch {
 	case p.err != nil:
@@ -59,14 +59,14 @@ func (c verifyLogCommand) verify(ctx context.Context, out io.Writer) (result app
 	switch {
 	case c.BackupPath != "":
 		err = c.withExtractedBackup(ctx, c.BackupPath, out, func(dir string) (err error) {
-			result, err = app.Verify(ctx, app.Location{Dir: dir}, "", c.KnownHeads)
+			result, err = app.Verify(ctx, app.RoomStorageLocation{Dir: dir}, "", c.KnownHeads)
 			return err
 		})
 		return result, err
 	case c.DatabaseURL == "" && c.DataDir == "":
 		return result, errors.New("specify --data DIR or a backup file")
 	}
-	return app.Verify(ctx, app.Location{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, c.RoomShortName, c.KnownHeads)
+	return app.Verify(ctx, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, c.RoomShortName, c.KnownHeads)
 }
 
 // verifyLogPrinter writes formatted output and remembers the first write error.
@@ -82,7 +82,7 @@ func (p *verifyLogPrinter) printLine(format string, args ...any) {
 	}
 }
 
-func (p *verifyLogPrinter) printChain(name string, c codec.ChainReport) {
+func (p *verifyLogPrinter) printHashChainReport(name string, c codec.HashChainReport) {
 	if b := c.FirstBreak; b != nil {
 		p.printLine("%s: line %d was modified, or an earlier line is missing: %s, %s\n", name, b.Index, b.Description, b.At.Format("2006-01-02 15:04:05 MST"))
 		if c.LegacyEntries == b.Index {
@@ -118,8 +118,8 @@ func (p *verifyLogPrinter) printReport(r verifylog.Report) {
 	}
 }
 
-func (p *verifyLogPrinter) printKnownHeadHash(head string, reports codec.ChainReports) {
-	for name, c := range map[string]codec.ChainReport{"meetings": reports.Events, "sign-ins": reports.AuditLog} {
+func (p *verifyLogPrinter) printKnownHeadHash(head string, reports codec.HashChainReports) {
+	for name, c := range map[string]codec.HashChainReport{"meetings": reports.Events, "sign-ins": reports.AuditLog} {
 		if n, ok := c.EntryCountByFoundHead[head]; ok {
 			p.printLine("%s: the log of the %s still begins with the %d lines that this head covers\n", head, name, n)
 			return

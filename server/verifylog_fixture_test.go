@@ -28,7 +28,7 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-const editedPassagesKey = kvstore.PassagePrefix + "m/minutes/"
+const editedPassagesKey = kvstore.EditedPassageKeyPrefix + "m/minutes/"
 
 func noError(t *testing.T, err error) {
 	t.Helper()
@@ -42,7 +42,7 @@ func noError(t *testing.T, err error) {
 func newRoomWithAllDataKinds(t *testing.T, database string) (dir string) {
 	t.Helper()
 	dir = filepath.Join(t.TempDir(), "data")
-	f, at := &verifyLogFixture{t: t}, app.Location{Dir: dir, DatabaseURL: database}
+	f, at := &verifyLogFixture{t: t}, app.RoomStorageLocation{Dir: dir, DatabaseURL: database}
 	f.open(at)
 	_, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: firstSecretary, PIN: firstPIN})
 	noError(t, errors.Join(err, f.Close()))
@@ -52,17 +52,17 @@ func newRoomWithAllDataKinds(t *testing.T, database string) (dir string) {
 	f.runSecretVote()
 	f.writePrivateNotes()
 	f.createTasks()
-	for _, name := range []string{editedPassagesKey, kvstore.TemplatePrefix + "minutes", kvstore.TemplatePrefix + "dropped", "calendar/" + firstSecretaryID} {
+	for _, name := range []string{editedPassagesKey, kvstore.TemplateKeyPrefix + "minutes", kvstore.TemplateKeyPrefix + "dropped", "calendar/" + firstSecretaryID} {
 		noError(t, f.KV.Put(t.Context(), kvstore.File{Name: name, Title: "Mẫu", By: firstSecretaryID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
 	}
-	noError(t, f.KV.Delete(t.Context(), kvstore.TemplatePrefix+"dropped"))
+	noError(t, f.KV.Delete(t.Context(), kvstore.TemplateKeyPrefix+"dropped"))
 	noError(t, f.Close())
 	return dir
 }
 
 // putDocument writes a document directly to the store instead of uploading it. An upload would first have to compile
 // the PDF renderer.
-func putDocument(t *testing.T, location app.Location) (hash string) {
+func putDocument(t *testing.T, location app.RoomStorageLocation) (hash string) {
 	t.Helper()
 	ctx := t.Context()
 	files, err := blob.Open(filepath.Join(location.Dir, "documents"))
@@ -79,7 +79,7 @@ func putDocument(t *testing.T, location app.Location) (hash string) {
 	noError(t, errors.Join(
 		store.PutDocument(ctx, document.Record{Hash: pdf.Hash, SizeBytes: pdf.SizeBytes, Info: info}),
 		store.PutUploader(ctx, pdf.Hash, firstSecretaryID),
-		store.PutOriginal(ctx, pdf.Hash, document.Original{Hash: docx.Hash, Name: "a.docx", SizeBytes: docx.SizeBytes}),
+		store.PutOriginal(ctx, pdf.Hash, document.OriginalFile{Hash: docx.Hash, Name: "a.docx", SizeBytes: docx.SizeBytes}),
 		store.PutText(ctx, pdf.Hash, 1, text("hai")), store.PutText(ctx, pdf.Hash, 2, text("chín")),
 		store.PutDocument(ctx, document.Record{Hash: docx.Hash, Info: info}), store.PutText(ctx, docx.Hash, 1, text("xóa")), store.DeleteDocument(ctx, docx.Hash),
 		db.Close(),
@@ -87,7 +87,7 @@ func putDocument(t *testing.T, location app.Location) (hash string) {
 	return pdf.Hash
 }
 
-func documentStore(t *testing.T, location app.Location) (document.Store, io.Closer) {
+func documentStore(t *testing.T, location app.RoomStorageLocation) (document.Store, io.Closer) {
 	t.Helper()
 	if location.DatabaseURL != "" {
 		db, err := postgres.Open(t.Context(), location.DatabaseURL)
@@ -105,7 +105,7 @@ type verifyLogFixture struct {
 	commandCount int
 }
 
-func (f *verifyLogFixture) open(location app.Location) {
+func (f *verifyLogFixture) open(location app.RoomStorageLocation) {
 	var err error
 	f.DataDir, err = app.Open(f.t.Context(), location, slog.New(slog.DiscardHandler))
 	noError(f.t, err)
@@ -119,9 +119,9 @@ func (f *verifyLogFixture) nextCommandKey() engine.CommandKey {
 func (f *verifyLogFixture) mustDo(commands ...meeting.Command) {
 	f.t.Helper()
 	for _, c := range commands {
-		answer := make(chan engine.Result, 1)
+		answer := make(chan engine.CommandResult, 1)
 		noError(f.t, f.Registry.Submit(f.t.Context(), "m", engine.Command{
-			Key: f.nextCommandKey(), Actor: meeting.Actor{Person: firstSecretaryID}, Payload: c, OnResult: func(r engine.Result) { answer <- r },
+			Key: f.nextCommandKey(), Actor: meeting.Actor{Person: firstSecretaryID}, Payload: c, OnResult: func(r engine.CommandResult) { answer <- r },
 		}))
 		if r := <-answer; r.Code != "" {
 			f.t.Fatal(c.Kind(), r)
@@ -143,7 +143,7 @@ func (f *verifyLogFixture) runMeeting(hash string) {
 		meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "cấp 2 tỷ"}},
 		meeting.AttachDocument{Item: "i", Document: "d", Title: "Tờ trình", Hash: hash, Name: "a.pdf"},
 		meeting.RequestSubmission{Item: "i", From: firstSecretaryID, Due: "2099-11-20"},
-		meeting.PrepareVote{Item: "i", Vote: "open", Plan: votePlan(poll.NamedAfterResult)},
+		meeting.PrepareVote{Item: "i", Vote: "open", Plan: votePlan(poll.NamesShownAfterResult)},
 		meeting.PrepareVote{Item: "i", Vote: "secret", Plan: votePlan(poll.Secret)},
 		meeting.Publish{},
 		meeting.OpenSitting{},
@@ -167,9 +167,9 @@ func (f *verifyLogFixture) runSecretVote() {
 	const name = "m/i/secret"
 	ctx := f.t.Context()
 	f.mustDo(meeting.OpenVote{Item: "i", Vote: "secret"}, meeting.TakeBallot{Item: "i", Vote: "secret"})
-	key, err := f.Ballots.Key(ctx, name)
+	key, err := f.Ballots.PublicKey(ctx, name)
 	noError(f.t, err)
-	request, err := ballot.NewRequest(name, key, make([]byte, ballot.SeedSize))
+	request, err := ballot.NewBlindSignatureRequest(name, key, make([]byte, ballot.SeedSize))
 	noError(f.t, err)
 	noError(f.t, f.Ballots.Claim(ctx, name, votePlan(poll.Secret).Poll, 2, firstSecretaryID, request.BlindedToken()))
 	blind, err := f.Ballots.Sign(ctx, name, firstSecretaryID, request.BlindedToken())

@@ -20,7 +20,7 @@ const postgresReplaceSQL = "convert_to(replace(convert_from(%s, 'UTF8'), '%s', '
 
 // checkTamperingIsDetected runs each tampering SQL statement on a fresh copy of a database, and checks that verify-log
 // reports the change.
-func checkTamperingIsDetected(t *testing.T, server *pgtest.Server, original, schema string, cases []tamperCase, args ...string) {
+func checkTamperingIsDetected(t *testing.T, server *pgtest.Server, original, schema string, cases []tamperingTestCase, args ...string) {
 	t.Helper()
 	args = append(args, "--seen", verifyAndReturnHeadHash(t, append(args, "--database", original)...))
 	u, err := url.Parse(original)
@@ -31,8 +31,8 @@ func checkTamperingIsDetected(t *testing.T, server *pgtest.Server, original, sch
 		t.Run(c.sql, func(t *testing.T) {
 			server.Exec(t, "postgres", "DROP DATABASE IF EXISTS tampered WITH (FORCE)")
 			server.Exec(t, "postgres", fmt.Sprintf("CREATE DATABASE tampered TEMPLATE %s OWNER %s", template, u.Query().Get("user")))
-			server.ExecAt(t, u.String(), "SET search_path = "+schema+"; "+c.sql)
-			wantMismatch(t, c.want, append(args, "--database", u.String())...)
+			server.ExecInDatabaseAtURL(t, u.String(), "SET search_path = "+schema+"; "+c.sql)
+			wantVerifyLogMismatch(t, c.want, append(args, "--database", u.String())...)
 		})
 	}
 }
@@ -41,13 +41,13 @@ func TestVerifyLogFindsTamperingInPostgreSQL(t *testing.T) {
 	server := pgtest.Start(t, "fsync=off")
 	database := server.Database(t)
 	dir := newRoomWithAllDataKinds(t, database)
-	checkTamperingIsDetected(t, server, database, "public", append(tamperCases(postgresReplaceSQL),
-		tamperCase{"UPDATE entry SET file = NULL", "wrong file"},
-		tamperCase{"UPDATE entry SET file = 'x' WHERE id = 2", "wrong file"},
-		tamperCase{"UPDATE task SET people = '{other}' WHERE id = 't1'", `task list: "t1"`},
+	checkTamperingIsDetected(t, server, database, "public", append(tamperingTestCases(postgresReplaceSQL),
+		tamperingTestCase{"UPDATE entry SET file = NULL", "wrong file"},
+		tamperingTestCase{"UPDATE entry SET file = 'x' WHERE id = 2", "wrong file"},
+		tamperingTestCase{"UPDATE task SET people = '{other}' WHERE id = 't1'", `task list: "t1"`},
 	), "--data", dir)
 	t.Run("a setting cannot redirect the check of the files", func(t *testing.T) {
-		server.ExecAt(t, database, "UPDATE setting SET value = 'the database' WHERE name = 'document_store'")
+		server.ExecInDatabaseAtURL(t, database, "UPDATE setting SET value = 'the database' WHERE name = 'document_store'")
 		verifyAndReturnHeadHash(t, "--data", dir, "--database", database)
 	})
 	if code, out := verifyLog("--database", database); code != 0 || strings.Count(out, "not checked") != 2 {
@@ -62,7 +62,7 @@ func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	database := server.Database(t)
 	registry, err := postgres.OpenRegistry(t.Context(), database)
 	noError(t, err)
-	at, err := app.Location{Dir: t.TempDir(), DatabaseURL: database, Registry: registry}.ForRoom("a", nil)
+	at, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: database, Registry: registry}.ForRoom("a", nil)
 	noError(t, errors.Join(err, registry.PrepareRoom(t.Context(), cluster.Room{Name: "a", Port: 9001})))
 	noError(t, app.MoveToPostgres(t.Context(), newRoomWithAllDataKinds(t, ""), at, slog.New(slog.DiscardHandler)))
 	f := &verifyLogFixture{t: t}
@@ -70,8 +70,8 @@ func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	_, err = f.Registry.View(t.Context(), firstSecretaryID, "m") // closing then stores its snapshots
 	noError(t, errors.Join(err, f.Close()))
 	registry.Close()
-	checkTamperingIsDetected(t, server, database, postgres.SchemaOf("a"), []tamperCase{
-		tamperCases(postgresReplaceSQL)[0],
+	checkTamperingIsDetected(t, server, database, postgres.RoomSchemaName("a"), []tamperingTestCase{
+		tamperingTestCases(postgresReplaceSQL)[0],
 		{"UPDATE drawer SET title = 'x'", `"drawer/form/minutes" differs`},
 		{"UPDATE ballot_box SET ballots = set_byte(ballots, 40, get_byte(ballots, 40) # 1)", `ballots of "m/i/secret"`},
 		{"UPDATE blob_chunk SET data = set_byte(data, 0, 0)", "does not have that hash"},

@@ -38,29 +38,30 @@ func verifyAndReturnHeadHash(t *testing.T, args ...string) string {
 	return regexp.MustCompile(`head ([0-9a-f]{64})`).FindStringSubmatch(out)[1]
 }
 
-func wantMismatch(t *testing.T, want string, args ...string) {
+func wantVerifyLogMismatch(t *testing.T, want string, args ...string) {
 	t.Helper()
 	if code, out := verifyLog(args...); code != 1 || !strings.Contains(out, want) {
 		t.Errorf("exit %d, want 1 and %q in:\n%s", code, want, out)
 	}
 }
 
-// tamperCase is an SQL statement that alters stored data, and the text that verify-log must print after that change.
-type tamperCase struct{ sql, want string }
+// tamperingTestCase is an SQL statement that alters stored data, and the text that verify-log must print after that
+// change.
+type tamperingTestCase struct{ sql, want string }
 
-// tamperCases returns test cases whose SQL works in both SQLite and PostgreSQL. The replace argument is a format string
-// for an SQL expression that replaces text in a blob column. Its operands are the column, the old text and the new
-// text.
-func tamperCases(replace string) []tamperCase {
+// tamperingTestCases returns test cases whose SQL works in both SQLite and PostgreSQL. The replace argument is a
+// format string for an SQL expression that replaces text in a blob column. Its operands are the column, the old text
+// and the new text.
+func tamperingTestCases(replace string) []tamperingTestCase {
 	edit := func(table, column, old, with string) string {
 		return fmt.Sprintf("UPDATE %s SET %s = "+replace, table, column, column, old, with)
 	}
 	nine := func(table, column string) string { return edit(table, column, "2 tỷ", "9 tỷ") }
 	stream := func(name string) string { return "(SELECT id FROM stream WHERE name = '" + name + "')" }
-	snapshot := func(name, old, with string) tamperCase {
-		return tamperCase{edit("snapshot", "state", old, with) + " WHERE stream = " + stream(name), `snapshot of "` + name + `"`}
+	snapshot := func(name, old, with string) tamperingTestCase {
+		return tamperingTestCase{edit("snapshot", "state", old, with) + " WHERE stream = " + stream(name), `snapshot of "` + name + `"`}
 	}
-	return []tamperCase{
+	return []tamperingTestCase{
 		snapshot("meeting/m", "2 tỷ", "9 tỷ"),
 		snapshot("item/m/i", "2 tỷ", "9 tỷ"),
 		snapshot("item/m/i", `"verdict":"failed"`, `"verdict":"passed"`),
@@ -73,7 +74,7 @@ func tamperCases(replace string) []tamperCase {
 		{"UPDATE snapshot SET seq = seq + 5 WHERE stream = " + stream("item/m/i"), "the log has no event"},
 		{"UPDATE snapshot SET seq = 1 WHERE stream = " + stream("item/m/i"), `snapshot of "item/m/i"`},
 		{"INSERT INTO snapshot SELECT " + stream("task/t1") + ", 1, reducer, state FROM snapshot WHERE stream = " + stream("tasks/"+firstSecretaryID), `snapshot of "task/t1"`},
-		{fmt.Sprintf("INSERT INTO snapshot SELECT %s, 1, %d, state FROM snapshot WHERE stream = %s", stream("room"), engine.NewReplay("room").ReducerVersion(), stream("meeting/m")), `snapshot of "room"`},
+		{fmt.Sprintf("INSERT INTO snapshot SELECT %s, 1, %d, state FROM snapshot WHERE stream = %s", stream("room"), engine.NewEventReplayer("room").ReducerVersion(), stream("meeting/m")), `snapshot of "room"`},
 		{nine("note_snapshot", "state"), "snapshot of the private notes"},
 		{nine("summary", "body"), `meeting list: "m"`},
 		{"UPDATE summary SET changed = 1", `meeting list: "m"`},
@@ -102,19 +103,19 @@ const sqliteReplaceSQL = "CAST(replace(CAST(%s AS TEXT), '%s', '%s') AS BLOB)"
 func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 	original := newRoomWithAllDataKinds(t, "")
 	head := verifyAndReturnHeadHash(t, "--data", original)
-	for _, c := range append(tamperCases(sqliteReplaceSQL),
-		tamperCase{"DELETE FROM task_person WHERE task = 't1'", "wrong people"},
-		tamperCase{"UPDATE task_person SET person = 'other' WHERE task = 't1'", "wrong people"},
-		tamperCase{"INSERT INTO snapshot_part SELECT stream, reducer, seq, 0, x'7b' FROM snapshot", "cannot be decoded"},
-		tamperCase{"DROP TABLE drawer", "is missing"},
+	for _, c := range append(tamperingTestCases(sqliteReplaceSQL),
+		tamperingTestCase{"DELETE FROM task_person WHERE task = 't1'", "wrong people"},
+		tamperingTestCase{"UPDATE task_person SET person = 'other' WHERE task = 't1'", "wrong people"},
+		tamperingTestCase{"INSERT INTO snapshot_part SELECT stream, reducer, seq, 0, x'7b' FROM snapshot", "cannot be decoded"},
+		tamperingTestCase{"DROP TABLE drawer", "is missing"},
 		// Without the primary key, the table can have a duplicate row, and the server reads the first of the two.
-		tamperCase{`CREATE TABLE twins AS SELECT name, title, by, at, x'39' AS data FROM drawer UNION ALL SELECT name, title, by, at, data FROM drawer;
+		tamperingTestCase{`CREATE TABLE twins AS SELECT name, title, by, at, x'39' AS data FROM drawer UNION ALL SELECT name, title, by, at, data FROM drawer;
 			DROP TABLE drawer; ALTER TABLE twins RENAME TO drawer`, `"drawer/form/minutes" differs`},
 	) {
 		t.Run(c.sql, func(t *testing.T) {
 			dir := copyFolder(t, original)
 			sqlitetest.Alter(t, dir, c.sql)
-			wantMismatch(t, c.want, "--data", dir, "--seen", head)
+			wantVerifyLogMismatch(t, c.want, "--data", dir, "--seen", head)
 		})
 	}
 	t.Run("snapshots that are old, absent or differently encoded are no mismatch", func(t *testing.T) {
@@ -135,25 +136,25 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 	t.Run("ballots", func(t *testing.T) {
 		dir := copyFolder(t, original)
 		sqlitetest.AlterFile(t, filepath.Join(dir, ballots.FileName), "UPDATE slot SET ballots = zeroblob(length(ballots))")
-		wantMismatch(t, `ballots of "m/i/secret"`, "--data", dir)
+		wantVerifyLogMismatch(t, `ballots of "m/i/secret"`, "--data", dir)
 	})
 	t.Run("files", func(t *testing.T) {
 		dir := copyFolder(t, original)
 		files, err := filepath.Glob(filepath.Join(dir, "documents", "??", "*"))
 		noError(t, errors.Join(err, os.WriteFile(files[0], []byte("cấp 9 tỷ"), 0o600), os.Remove(files[1])))
-		wantMismatch(t, filepath.Base(files[0])+`" does not have that hash`, "--data", dir)
-		wantMismatch(t, filepath.Base(files[1])+`" is missing`, "--data", dir)
+		wantVerifyLogMismatch(t, filepath.Base(files[0])+`" does not have that hash`, "--data", dir)
+		wantVerifyLogMismatch(t, filepath.Base(files[1])+`" is missing`, "--data", dir)
 		noError(t, os.WriteFile(filepath.Join(dir, "documents-in-s3"), nil, 0o600))
-		wantMismatch(t, "give --files", "--data", dir)
+		wantVerifyLogMismatch(t, "give --files", "--data", dir)
 	})
 	t.Run("neither a restart nor a later edit hides tampering", func(t *testing.T) {
 		dir := copyFolder(t, original)
 		sqlitetest.Alter(t, dir, "UPDATE drawer SET title = 'x'")
 		f := &verifyLogFixture{t: t}
-		f.open(app.Location{Dir: dir})
+		f.open(app.RoomStorageLocation{Dir: dir})
 		noError(t, errors.Join(f.KV.Put(t.Context(), kvstore.File{Name: editedPassagesKey, At: time.Now()}), f.Close()))
-		wantMismatch(t, `"drawer/form/minutes" differs`, "--data", dir)
-		wantMismatch(t, `"drawer/text/m/minutes/" was changed outside the server`, "--data", dir)
+		wantVerifyLogMismatch(t, `"drawer/form/minutes" differs`, "--data", dir)
+		wantVerifyLogMismatch(t, `"drawer/text/m/minutes/" was changed outside the server`, "--data", dir)
 	})
 }
 
@@ -168,13 +169,13 @@ func TestVerifyLogChecksABackup(t *testing.T) {
 		return []string{"--recovery-key", filepath.Join(dir, "backup-key", "recovery-key.txt"), file}
 	}
 	head := verifyAndReturnHeadHash(t, backUp()...)
-	sqlitetest.Alter(t, dir, tamperCases(sqliteReplaceSQL)[0].sql)
-	wantMismatch(t, `snapshot of "meeting/m"`, append(backUp(), "--seen", head)...)
+	sqlitetest.Alter(t, dir, tamperingTestCases(sqliteReplaceSQL)[0].sql)
+	wantVerifyLogMismatch(t, `snapshot of "meeting/m"`, append(backUp(), "--seen", head)...)
 }
 
 func TestVerifyLogChecksFilesInABucket(t *testing.T) {
 	dir, bucket := newRoomWithAllDataKinds(t, ""), s3test.New(t)
-	wantMismatch(t, "is missing", "--data", dir, "--files", bucket.Address)
+	wantVerifyLogMismatch(t, "is missing", "--data", dir, "--files", bucket.Address)
 	files, err := filepath.Glob(filepath.Join(dir, "documents", "??", "*"))
 	noError(t, err)
 	object := func(path string) string { return filepath.Base(path)[:2] + "/" + filepath.Base(path) }
@@ -185,7 +186,7 @@ func TestVerifyLogChecksFilesInABucket(t *testing.T) {
 	}
 	verifyAndReturnHeadHash(t, "--data", dir, "--files", bucket.Address)
 	bucket.Corrupt(object(files[0]), "cấp 9 tỷ")
-	wantMismatch(t, "does not have that hash", "--data", dir, "--files", bucket.Address)
+	wantVerifyLogMismatch(t, "does not have that hash", "--data", dir, "--files", bucket.Address)
 }
 
 // A room created by the previous program version has data that the hash chain does not cover, and rows that lack newer
@@ -197,14 +198,14 @@ func TestFirstStartAddsOldDataToHashChain(t *testing.T) {
 		UPDATE summary SET body = CAST(json_remove(CAST(body AS TEXT), '$.items') AS BLOB);
 		UPDATE task SET body = CAST(json_remove(CAST(body AS TEXT), '$.what') AS BLOB)`)
 	f := &verifyLogFixture{t: t}
-	f.open(app.Location{Dir: dir})
+	f.open(app.RoomStorageLocation{Dir: dir})
 	noError(t, f.Close())
 	head := verifyAndReturnHeadHash(t, "--data", dir)
-	f.open(app.Location{Dir: dir})
+	f.open(app.RoomStorageLocation{Dir: dir})
 	noError(t, f.Close())
 	if again := verifyAndReturnHeadHash(t, "--data", dir); again != head {
 		t.Error("the second start wrote to the log")
 	}
 	sqlitetest.Alter(t, dir, "UPDATE drawer SET title = 'x'")
-	wantMismatch(t, `"drawer/form/minutes" differs`, "--data", dir, "--seen", head)
+	wantVerifyLogMismatch(t, `"drawer/form/minutes" differs`, "--data", dir, "--seen", head)
 }

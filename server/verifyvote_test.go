@@ -27,13 +27,13 @@ func secretBallotList(t *testing.T) protocol.BallotList {
 		t.Fatal(err)
 	}
 	l := protocol.BallotList{Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?\x1b[2J", Taken: 1,
-		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false)},
-		Roll: poll.Roll{Members: []poll.PersonID{"an"}, Voters: []poll.PersonID{"an"}}}
+		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false)},
+		Roll: poll.VoterRoll{Members: []poll.PersonID{"an"}, Voters: []poll.PersonID{"an"}}}
 	l.Poll.Rule, _ = poll.BuiltinRule(poll.RuleSetCommittee)
 	if l.Key, err = x509.MarshalPKIXPublicKey(&k.PublicKey); err != nil {
 		t.Fatal(err)
 	}
-	r, err := ballot.NewRequest(l.Vote, l.Key, make([]byte, ballot.SeedSize))
+	r, err := ballot.NewBlindSignatureRequest(l.Vote, l.Key, make([]byte, ballot.SeedSize))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -29,7 +29,7 @@ func allStreams() []string {
 
 // fetchSnapshots connects as a new client and returns, by stream, the raw snapshot messages that p may read.
 func (tr *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
-	ws, err := tr.dial(p, "snapshot-reader-"+p.id, "https://"+tr.backend.nextAddress(), allStreams()...)
+	ws, err := tr.dial(p, "snapshot-reader-"+p.id, "https://"+tr.backend.nextServerAddress(), allStreams()...)
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +60,7 @@ func (tr *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
 
 // fetchServerState merges the snapshots that all people may read.
 func (tr *testRoom) fetchServerState() (*ledger.State, error) {
-	s := ledger.NewState()
+	s := ledger.NewMeetingState()
 	for _, p := range tr.people {
 		all, err := tr.fetchSnapshots(p)
 		if err != nil {
@@ -118,7 +118,7 @@ func (tr *testRoom) resendAnsweredCommands(p person, clientID string, backupTime
 	if len(all) == 0 {
 		return 0, nil
 	}
-	ws, err := tr.dial(p, clientID, "https://"+tr.backend.nextAddress())
+	ws, err := tr.dial(p, clientID, "https://"+tr.backend.nextServerAddress())
 	if err != nil {
 		return 0, err
 	}
@@ -126,7 +126,7 @@ func (tr *testRoom) resendAnsweredCommands(p person, clientID string, backupTime
 	written := make(chan error, 1)
 	go func() {
 		for _, id := range all {
-			if err := ws.WriteMessage(websocket.TextMessage, tr.ledger.CommandMessage(id)); err != nil {
+			if err := ws.WriteMessage(websocket.TextMessage, tr.ledger.EncodedCommandMessage(id)); err != nil {
 				written <- err
 				return
 			}

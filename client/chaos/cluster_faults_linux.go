@@ -16,10 +16,10 @@ type clusterFaultInjector struct {
 	cluster           *cluster
 	pendingRecoveries sync.WaitGroup // waits for servers that are down or paused
 
-	mu                   sync.Mutex
-	failure              error
-	databaseStateChanges int             // counts stops and restarts of the database
-	failoverDurations    []time.Duration // from killing the owner until another server answered for the room
+	mu                          sync.Mutex
+	joinedErrors                error
+	databaseStopAndRestartCount int             // counts stops and restarts of the database
+	failoverDurations           []time.Duration // from killing the owner until another server answered for the room
 }
 
 // staleReadCheckersPerServer is the number of goroutines that check each server for stale reads.
@@ -71,13 +71,13 @@ func (f *clusterFaultInjector) watchRoomOwner(ctx context.Context) {
 func (f *clusterFaultInjector) err() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.failure
+	return f.joinedErrors
 }
 
 func (f *clusterFaultInjector) recordFailure(err error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.failure = errors.Join(f.failure, err)
+	f.joinedErrors = errors.Join(f.joinedErrors, err)
 }
 
 // pickServerForFault picks the server for the next fault: the room's owner half of the time, otherwise a random
@@ -119,21 +119,21 @@ func (f *clusterFaultInjector) killServer() error {
 // measureFailover records how soon the room answers again after the server that ran the room was killed. It discards
 // the measurement if the database stopped or restarted during that time.
 func (f *clusterFaultInjector) measureFailover() {
-	away, began := f.databaseChangeCount(), time.Now()
+	away, began := f.countDatabaseStopsAndRestarts(), time.Now()
 	if err := f.room.waitHealthy(); err != nil {
 		f.recordFailure(err)
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.databaseStateChanges == away {
+	if f.databaseStopAndRestartCount == away {
 		f.failoverDurations = append(f.failoverDurations, time.Since(began))
 	}
 }
 
-func (f *clusterFaultInjector) databaseChangeCount() int {
+func (f *clusterFaultInjector) countDatabaseStopsAndRestarts() int {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.databaseStateChanges
+	return f.databaseStopAndRestartCount
 }
 
 func (f *clusterFaultInjector) failoverSummary() string {
@@ -173,7 +173,7 @@ func (f *clusterFaultInjector) suspendServer() error {
 func (f *clusterFaultInjector) killDatabase() error {
 	duration := time.Duration(100+f.random.IntN(9900)) * time.Millisecond
 	f.mu.Lock()
-	f.databaseStateChanges++
+	f.databaseStopAndRestartCount++
 	f.mu.Unlock()
 	f.recordFault("database outages", "the database is killed and stays down for %s", duration)
 	f.cluster.database.kill()
@@ -181,7 +181,7 @@ func (f *clusterFaultInjector) killDatabase() error {
 	err := f.cluster.database.start(context.Background())
 	f.room.ledger.AddTimelineNote("the database is back")
 	f.mu.Lock()
-	f.databaseStateChanges++
+	f.databaseStopAndRestartCount++
 	f.mu.Unlock()
 	return err
 }

@@ -150,8 +150,8 @@ func (c *cluster) runningServerCount() (n int) {
 	return n
 }
 
-// nextAddress implements backend. It returns the running servers in round-robin order.
-func (c *cluster) nextAddress() string {
+// nextServerAddress implements backend. It returns the running servers in round-robin order.
+func (c *cluster) nextServerAddress() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for range c.runningByServerIndex {

@@ -121,7 +121,7 @@ func (d *device) waitUntilAllAnswered(deadline time.Time) string {
 	d.session.CheckConnection()
 	for {
 		v := d.session.View()
-		if len(v.Outbox) == 0 && v.ConnState == session.Live {
+		if len(v.Outbox) == 0 && v.ConnState == session.ConnLive {
 			return ""
 		}
 		if time.Now().After(deadline) {

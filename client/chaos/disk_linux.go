@@ -9,14 +9,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// newDisk mounts a small tmpfs at dir. Without permission to mount, it limits the server's file size instead, which
-// the server also treats as a full disk.
-func newDisk(dir string, s *server) disk {
+// newFullDiskSimulator mounts a small tmpfs at dir. Without permission to mount, it limits the server's file size
+// instead, which the server also treats as a full disk.
+func newFullDiskSimulator(dir string, s *server) fullDiskSimulator {
 	const size = "mode=700,size=96m"
 	if os.Geteuid() == 0 && exec.Command("mount", "-t", "tmpfs", "-o", size, "phonghop-faults", dir).Run() == nil { //nolint:noctx,gosec // returns immediately
 		return &tmpfsDisk{dir, filepath.Join(dir, "filler")}
 	}
-	return &fileSizeLimit{server: s}
+	return &sizeLimitedDisk{server: s}
 }
 
 // tmpfsDisk is a small in-memory file system.
@@ -52,13 +52,13 @@ func (d *tmpfsDisk) close() error {
 
 func (d *tmpfsDisk) String() string { return "simulated with a small tmpfs" }
 
-// fileSizeLimit simulates a full disk with RLIMIT_FSIZE.
-type fileSizeLimit struct {
+// sizeLimitedDisk simulates a full disk with RLIMIT_FSIZE.
+type sizeLimitedDisk struct {
 	server        *server
 	originalLimit unix.Rlimit
 }
 
-func (l *fileSizeLimit) fillFreeSpace() error {
+func (l *sizeLimitedDisk) fillFreeSpace() error {
 	if err := unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, nil, &l.originalLimit); err != nil {
 		return err
 	}
@@ -66,11 +66,11 @@ func (l *fileSizeLimit) fillFreeSpace() error {
 	return unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, &none, nil)
 }
 
-func (l *fileSizeLimit) restoreFreeSpace() error {
+func (l *sizeLimitedDisk) restoreFreeSpace() error {
 	return unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, &l.originalLimit, nil)
 }
 
-func (l *fileSizeLimit) close() error { return nil }
-func (l *fileSizeLimit) String() string {
+func (l *sizeLimitedDisk) close() error { return nil }
+func (l *sizeLimitedDisk) String() string {
 	return "simulated with a file size limit (a tmpfs needs root)"
 }

@@ -2,4 +2,4 @@
 
 package main
 
-func newDisk(string, *server) disk { return nil }
+func newFullDiskSimulator(string, *server) fullDiskSimulator { return nil }

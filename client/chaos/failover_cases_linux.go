@@ -31,7 +31,7 @@ var failoverCases = []failoverCase{
 	{"blocked", "replication is blocked for 45 s, then the primary is lost", 3, false, (*failoverRun).blockReplication},
 	{"stale", "a standby misses writes, and returns just as the primary is lost", 3, false, (*failoverRun).injectStaleStandby},
 	{"slow", "the primary's link is slow, then the primary is lost", 3, true, (*failoverRun).injectSlowLink},
-	{"upload", "a document is uploaded and attached, then the primary is killed at once", 3, true, (*failoverRun).uploadThenKill},
+	{"upload", "a document is uploaded and attached, then the primary is killed at once", 3, true, (*failoverRun).uploadDocumentThenKillPrimary},
 	{"vote", "secret ballots are cast before, during and after a failover", 3, true, (*failoverRun).failOverDuringSecretVote},
 	{"two-standby", "two hosts: the standby is lost, and comes back", 2, true, (*failoverRun).injectLossOfOnlyStandby},
 	{"two-primary", "two hosts: the primary is lost, the standby promoted, the old primary comes back", 2, true, (*failoverRun).promoteManually},
@@ -44,7 +44,7 @@ func (t *failoverRun) awaitFailover(ctx context.Context) error {
 		return err
 	}
 	t.logEvent("%s is the new primary", primary.name)
-	return t.awaitWrites(ctx, primary)
+	return t.waitUntilWritesSucceed(ctx, primary)
 }
 
 func (t *failoverRun) killPrimary(ctx context.Context) error {
@@ -85,8 +85,8 @@ func (t *failoverRun) injectNetworkPartition(ctx context.Context) error {
 		return err
 	}
 	// The device connected to the isolated host may have stopped sending, so try a new connection as well.
-	isolated := t.roomConnectedThrough(t.primary.server, nil)
-	isolated.http = newClientWithoutKeepAlive(t.room.serverKeyPin, 3*time.Second)
+	isolated := t.newRoomConnectedThrough(t.primary.server, nil)
+	isolated.http = newHTTPClientWithoutKeepAlive(t.room.serverKeyPin, 3*time.Second)
 	if isolated.sendCommand(isolated.secretary(), "item.add", jsonObject{"id": "i-" + rand.Text(), "type": "vote", "brief": jsonObject{"title": "Thử"}}) == nil {
 		t.fail(splitBrain, "%s accepted a command while it was cut off", t.primary.name)
 	}
@@ -141,7 +141,7 @@ func (t *failoverRun) injectStaleStandby(ctx context.Context) error {
 	if err := waitFor(ctx, "a new synchronous standby", func() bool { return t.hostsByPatroniRole(ctx)["sync_standby"] == current }); err != nil {
 		return err
 	}
-	if err := t.awaitWrites(ctx, t.primary); err != nil {
+	if err := t.waitUntilWritesSucceed(ctx, t.primary); err != nil {
 		return err
 	}
 	if err := errors.Join(t.powerOff(ctx, t.primary), t.powerOn(ctx, stale)); err != nil {
@@ -151,7 +151,7 @@ func (t *failoverRun) injectStaleStandby(ctx context.Context) error {
 		return err
 	}
 	if stale.queryBool(ctx, "SELECT NOT pg_is_in_recovery()") {
-		t.fail(ledger.Lost, "the stale standby %s was promoted", stale.name)
+		t.fail(ledger.ViolationLost, "the stale standby %s was promoted", stale.name)
 	}
 	return nil
 }
@@ -162,13 +162,13 @@ func (t *failoverRun) injectSlowLink(ctx context.Context) error {
 	}
 	t.logEvent("the link of %s is slow", t.primary.name)
 	time.Sleep(8 * time.Second)
-	if err := t.awaitWrites(ctx, t.primary); err != nil {
+	if err := t.waitUntilWritesSucceed(ctx, t.primary); err != nil {
 		return err
 	}
 	return t.powerOffPrimary(ctx)
 }
 
-func (t *failoverRun) uploadThenKill(ctx context.Context) error {
+func (t *failoverRun) uploadDocumentThenKillPrimary(ctx context.Context) error {
 	id := "d-" + rand.Text()
 	var content bytes.Buffer
 	if err := typeset.New(typeset.Options{Title: id}).Write(&content); err != nil {
@@ -182,8 +182,8 @@ func (t *failoverRun) uploadThenKill(ctx context.Context) error {
 	content.Write(trailer)
 	var file struct{ Hash string }
 	secretary := t.room.secretary()
-	uploader := t.roomConnectedThrough(t.deployment, nil)
-	uploader.http = newClientWithoutKeepAlive(t.room.serverKeyPin, 3*time.Minute) // a server compiles pdfium for its first document
+	uploader := t.newRoomConnectedThrough(t.deployment, nil)
+	uploader.http = newHTTPClientWithoutKeepAlive(t.room.serverKeyPin, 3*time.Minute) // a server compiles pdfium for its first document
 	if err := uploader.sendHTTPRequest(secretary.token, "POST", "/v1/documents?name=b.pdf", content.Bytes(), &file); err != nil {
 		return err
 	}
@@ -193,7 +193,7 @@ func (t *failoverRun) uploadThenKill(ctx context.Context) error {
 	t.finalCheck = func(ctx context.Context) error {
 		got, err := t.download(ctx, "/v1/meetings/"+meetingID+"/items/"+runningItemID+"/documents/"+file.Hash)
 		if !bytes.Equal(got, content.Bytes()) {
-			t.fail(ledger.Lost, "the document of %d bytes came back as %d bytes: %.200q", content.Len(), len(got), got)
+			t.fail(ledger.ViolationLost, "the document of %d bytes came back as %d bytes: %.200q", content.Len(), len(got), got)
 		}
 		return err
 	}
@@ -204,7 +204,7 @@ func (t *failoverRun) uploadThenKill(ctx context.Context) error {
 }
 
 func (t *failoverRun) download(ctx context.Context, path string) ([]byte, error) {
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+t.nextAddress()+path, nil)
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+t.nextServerAddress()+path, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -267,7 +267,7 @@ func (t *failoverRun) injectLossOfOnlyStandby(ctx context.Context) error {
 	if err := runSteps(ctx, scriptStep{t.primary, "alone", ""}); err != nil {
 		return err
 	}
-	if err := errors.Join(t.awaitWrites(ctx, t.primary), t.expectStatus(ctx, t.primary, "ALONE"), t.powerOn(ctx, standby)); err != nil {
+	if err := errors.Join(t.waitUntilWritesSucceed(ctx, t.primary), t.expectStatus(ctx, t.primary, "ALONE"), t.powerOn(ctx, standby)); err != nil {
 		return err
 	}
 	if err := runSteps(ctx, scriptStep{standby, "start", ""}, scriptStep{t.primary, "sync", ""}); err != nil {

@@ -181,8 +181,8 @@ func (d *deployment) nextReachableHost() (h *testHost) {
 	return h
 }
 
-// nextAddress implements backend.
-func (d *deployment) nextAddress() string { return d.nextReachableHost().server.address }
+// nextServerAddress implements backend.
+func (d *deployment) nextServerAddress() string { return d.nextReachableHost().server.address }
 
 // checkExited implements backend.
 func (d *deployment) checkExited() (err error) {
@@ -225,7 +225,7 @@ func (d *deployment) awaitReplication(ctx context.Context) error {
 
 // awaitServers waits until the room answers through every host.
 func (d *deployment) awaitServers(ctx context.Context) error {
-	client := newClientWithoutKeepAlive(keypin.New(keypin.Fingerprint{}), 10*time.Second)
+	client := newHTTPClientWithoutKeepAlive(keypin.New(keypin.Fingerprint{}), 10*time.Second)
 	for _, h := range d.hosts {
 		err := waitFor(ctx, "the room at "+h.name, func() bool {
 			return d.checkExited() != nil || getJSON(ctx, client, "https://"+h.server.address+"/healthz", new(any)) == nil
@@ -266,10 +266,10 @@ func (d *deployment) undoFaults(ctx context.Context) error {
 	return d.awaitServers(ctx)
 }
 
-// moveRoom controls which server runs the room. If onPrimary is true, the server on the primary database's host must
-// run it; otherwise a server on another host must. moveRoom forces the move by pausing the servers that must not run
-// the room.
-func (d *deployment) moveRoom(ctx context.Context, primary *testHost, onPrimary bool) error {
+// forceRoomToChangeServer controls which server runs the room. If onPrimary is true, the server on the primary
+// database's host must run it; otherwise a server on another host must. forceRoomToChangeServer forces the move by
+// pausing the servers that must not run the room.
+func (d *deployment) forceRoomToChangeServer(ctx context.Context, primary *testHost, onPrimary bool) error {
 	placed := func() bool {
 		owner, err := primary.database.query(ctx, "phonghop", "SELECT owner FROM phonghop.room")
 		address, _, _ := strings.Cut(owner, ":")

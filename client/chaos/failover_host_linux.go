@@ -18,7 +18,7 @@ import (
 const (
 	testProcessIP = "10.77.0.100" // the test process's address on the bridge that joins the hosts
 	roomPort      = "9001"
-	hostsFolder   = "/run/hosts" // the hosts' disks, in the sandbox's own /run
+	hostDisksDir  = "/run/hosts" // the hosts' disks, in the sandbox's own /run
 )
 
 // runCommand runs a program until it exits. The error includes the program's output.
@@ -54,7 +54,7 @@ func prepareSandbox(ctx context.Context, logDir string) error {
 		ip link set lo up
 		ip link add name lan address 02:00:00:00:00:64 type bridge
 		ip address add "$1/24" dev lan
-		ip link set lan up`, testProcessIP, hostsFolder)
+		ip link set lan up`, testProcessIP, hostDisksDir)
 }
 
 // testHost is a simulated machine. It has its own network, processes, /etc and data folders,
@@ -75,7 +75,7 @@ func newTestHost(ctx context.Context, name, address, logDir string) (*testHost, 
 	if err != nil {
 		return nil, err
 	}
-	h := &testHost{name: name, address: address, rootDir: filepath.Join(hostsFolder, name), logDir: logDir}
+	h := &testHost{name: name, address: address, rootDir: filepath.Join(hostDisksDir, name), logDir: logDir}
 	h.database = &postgres{binDir: programs, dir: filepath.Join(h.rootDir, "run")}
 	h.server = &server{
 		binaryPath: filepath.Join(h.rootDir, "phonghop-server"), dir: logDir, name: name + "-server",
@@ -194,7 +194,7 @@ func (h *testHost) setFirewallRules(ctx context.Context, inputRules, outputRules
 // addLatency delays each packet from and to the host by 30 to 50 ms. It uses VDE's wirefilter, because not every
 // kernel has netem.
 func (h *testHost) addLatency(ctx context.Context) error {
-	folder, err := os.MkdirTemp(hostsFolder, "vde")
+	folder, err := os.MkdirTemp(hostDisksDir, "vde")
 	if err != nil {
 		return err
 	}

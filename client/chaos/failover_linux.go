@@ -156,7 +156,7 @@ const failoverUserCount = 6
 type failoverRun struct {
 	*deployment
 	room                      *testRoom
-	probe                     *commitProbe
+	probe                     *databaseCommitProbe
 	primary                   *testHost // the primary database host when the case began
 	deviceByOnlyReachableHost map[*testHost]*device
 	violations                violationSummary
@@ -169,7 +169,7 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 	if t.primary, err = t.findPrimary(ctx); err != nil {
 		return caseResult{}, err
 	}
-	if err := t.moveRoom(ctx, t.primary, c.roomRunsOnPrimaryHost); err != nil {
+	if err := t.forceRoomToChangeServer(ctx, t.primary, c.roomRunsOnPrimaryHost); err != nil {
 		return caseResult{}, err
 	}
 	r, closeNetworks, err := t.connectDevices(p, baseRoom)
@@ -177,11 +177,11 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 	if err != nil {
 		return caseResult{}, err
 	}
-	t.violations.countByKind, t.probe = map[ledger.Kind]int{}, &commitProbe{}
+	t.violations.countByKind, t.probe = map[ledger.Kind]int{}, &databaseCommitProbe{}
 	var began, ended time.Time
 	err = r.runClients(ctx, func(ctx context.Context) error {
 		defer t.startMonitors(ctx, p)()
-		if err := t.awaitWrites(ctx, t.primary); err != nil {
+		if err := t.waitUntilWritesSucceed(ctx, t.primary); err != nil {
 			return err
 		}
 		began = time.Now()
@@ -196,7 +196,7 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 		err = t.finalCheck(ctx)
 	}
 	if err == nil {
-		err = t.audit(ctx, r)
+		err = t.checkNoDataWasLost(ctx, r)
 	}
 	if err != nil {
 		return caseResult{}, errors.Join(err, errors.New(strings.Join(t.violations.reports[:min(len(t.violations.reports), maxPrintedViolations)], "\n")))
@@ -204,7 +204,7 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 	acks := t.room.ledger.Acks()
 	result := caseResult{name: c.name, violationSummary: t.violations, ackCount: len(acks), databaseOutage: longestGapBetweenAcks(t.probe.copyConfirmedCommits(), began, ended)}
 	// Measure the outage only with the real client, so that the result includes the client's reconnect delay.
-	acks = slices.DeleteFunc(acks, func(a ledger.Ack) bool { return !strings.HasPrefix(a.Client, "device-") })
+	acks = slices.DeleteFunc(acks, func(a ledger.AcknowledgedCommand) bool { return !strings.HasPrefix(a.Client, "device-") })
 	result.deviceOutage = longestGapBetweenAcks(acks, began, ended)
 	return result, nil
 }
@@ -228,18 +228,18 @@ func (t *failoverRun) connectDevices(p config, baseRoom *testRoom) (r *testRun, 
 		}
 		networks = append(networks, n)
 	}
-	t.room = &testRoom{backend: t.deployment, proxy: networks[len(all)], ledger: ledger.New(), serverKeyPin: baseRoom.serverKeyPin, people: baseRoom.people, http: newClientWithoutKeepAlive(baseRoom.serverKeyPin, 30*time.Second)}
+	t.room = &testRoom{backend: t.deployment, proxy: networks[len(all)], ledger: ledger.New(), serverKeyPin: baseRoom.serverKeyPin, people: baseRoom.people, http: newHTTPClientWithoutKeepAlive(baseRoom.serverKeyPin, 30*time.Second)}
 	t.room.ledger.ExpectRestarts()
 	r = &testRun{config: p, room: t.room, maxPauseBetweenCommands: time.Second}
 	t.deviceByOnlyReachableHost = map[*testHost]*device{}
 	for i, who := range baseRoom.people {
 		player := simulatedUser{room: t.room, user: who, random: p.newRandom(i + 1)}
 		if i < len(t.hosts) {
-			player.room = t.roomConnectedThrough(t.deployment, networks[i])
+			player.room = t.newRoomConnectedThrough(t.deployment, networks[i])
 		}
 		if i == len(baseRoom.people)-1 {
-			s := newRawClient(player)
-			r.rawClients, r.clients = append(r.rawClients, s), append(r.clients, s)
+			s := newMinimalProtocolClient(player)
+			r.minimalProtocolClients, r.clients = append(r.minimalProtocolClients, s), append(r.clients, s)
 			continue
 		}
 		d := newDevice(player)
@@ -252,15 +252,15 @@ func (t *failoverRun) connectDevices(p config, baseRoom *testRoom) (r *testRun, 
 	return r, closeNetworks, nil
 }
 
-// roomConnectedThrough returns a testRoom that connects through the given servers and proxy. The returned room records
-// its traffic in the ledger of the current test case.
-func (t *failoverRun) roomConnectedThrough(servers backend, via *proxy) *testRoom {
+// newRoomConnectedThrough returns a testRoom that connects through the given servers and proxy. The returned room
+// records its traffic in the ledger of the current test case.
+func (t *failoverRun) newRoomConnectedThrough(servers roomBackend, via *proxy) *testRoom {
 	return &testRoom{backend: servers, proxy: via, ledger: t.room.ledger, serverKeyPin: t.room.serverKeyPin, people: t.room.people, http: t.room.http}
 }
 
-// newClientWithoutKeepAlive returns an HTTP client without keep-alive, because connections to a failed host would
+// newHTTPClientWithoutKeepAlive returns an HTTP client without keep-alive, because connections to a failed host would
 // hang.
-func newClientWithoutKeepAlive(key *keypin.Pin, timeout time.Duration) *http.Client {
+func newHTTPClientWithoutKeepAlive(key *keypin.Pin, timeout time.Duration) *http.Client {
 	return &http.Client{Timeout: timeout, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(key), DisableKeepAlives: true}}
 }
 
@@ -285,8 +285,8 @@ func (t *failoverRun) fail(kind ledger.Kind, format string, args ...any) {
 	t.violations.reports = append(t.violations.reports, string(kind)+": "+fmt.Sprintf(format, args...))
 }
 
-// awaitWrites waits until a host's database commits, and then until devices get new commands acknowledged.
-func (t *failoverRun) awaitWrites(ctx context.Context, primary *testHost) error {
+// waitUntilWritesSucceed waits until a host's database commits, and then until devices get new commands acknowledged.
+func (t *failoverRun) waitUntilWritesSucceed(ctx context.Context, primary *testHost) error {
 	const enough = 10
 	since := time.Now()
 	err := waitFor(ctx, "a commit on "+primary.name, func() bool {
@@ -313,12 +313,12 @@ func (t *failoverRun) undoFaultsAndWait(ctx context.Context) error {
 		return err
 	}
 	time.Sleep(4 * time.Second)
-	return t.awaitWrites(ctx, primary)
+	return t.waitUntilWritesSucceed(ctx, primary)
 }
 
-// audit checks that the servers and the database now contain the data that the devices, the ledger and the commit probe
-// have recorded.
-func (t *failoverRun) audit(ctx context.Context, r *testRun) error {
+// checkNoDataWasLost checks that the servers and the database now contain the data that the devices, the ledger and
+// the commit probe have recorded.
+func (t *failoverRun) checkNoDataWasLost(ctx context.Context, r *testRun) error {
 	for _, s := range append(ledger.FindSplitBrain(t.room.ledger.Acks()), ledger.FindSplitBrain(t.probe.copyConfirmedCommits())...) {
 		t.fail(splitBrain, "%s", s)
 	}
@@ -331,9 +331,9 @@ func (t *failoverRun) audit(ctx context.Context, r *testRun) error {
 		return err
 	}
 	for _, a := range missing {
-		t.fail(ledger.Lost, "the database lost the probe's commit %s, which %s had confirmed", a.Command, a.Client)
+		t.fail(ledger.ViolationLost, "the database lost the probe's commit %s, which %s had confirmed", a.Command, a.Client)
 	}
-	if err := r.compareReplicas(&t.violations); err != nil {
+	if err := r.compareDevicesWithServer(&t.violations); err != nil {
 		return err
 	}
 	// Audit the state before resending commands. Resending a lost command would execute it again and hide the loss.
@@ -355,14 +355,14 @@ const splitBrain ledger.Kind = "split brain"
 
 // acksBetween returns the client's writes that were both sent and acknowledged between the two given times. An empty
 // client selects the writes of all clients.
-func acksBetween(acks []ledger.Ack, from, to time.Time, client string) []ledger.Ack {
-	return slices.DeleteFunc(acks, func(a ledger.Ack) bool {
+func acksBetween(acks []ledger.AcknowledgedCommand, from, to time.Time, client string) []ledger.AcknowledgedCommand {
+	return slices.DeleteFunc(acks, func(a ledger.AcknowledgedCommand) bool {
 		return a.SentAt.Before(from) || a.ReceivedAt.After(to) || client != "" && a.Client != client
 	})
 }
 
 // longestGapBetweenAcks returns the longest time without an acknowledgement in a period. acks are sorted.
-func longestGapBetweenAcks(acks []ledger.Ack, from, to time.Time) (longest time.Duration) {
+func longestGapBetweenAcks(acks []ledger.AcknowledgedCommand, from, to time.Time) (longest time.Duration) {
 	for _, a := range acks {
 		if a.ReceivedAt.After(from) && a.ReceivedAt.Before(to) {
 			longest, from = max(longest, a.ReceivedAt.Sub(from)), a.ReceivedAt
@@ -385,7 +385,7 @@ func (r caseResult) String() string {
 		note = " (target: at most 1.3)"
 	}
 	return fmt.Sprintf("%-13s acknowledged %4d, lost %d, duplicated %d, reordered %d, diverged %d, split brain %d; recovery %5.1f s, database %5.1f s, ratio %.2f%s",
-		r.name, r.ackCount, r.countByKind[ledger.Lost], r.countByKind[ledger.Duplicated], r.countByKind[ledger.Reordered], r.countByKind[ledger.Diverged], r.countByKind[splitBrain],
+		r.name, r.ackCount, r.countByKind[ledger.ViolationLost], r.countByKind[ledger.ViolationDuplicated], r.countByKind[ledger.ViolationReordered], r.countByKind[ledger.ViolationDiverged], r.countByKind[splitBrain],
 		r.deviceOutage.Seconds(), r.databaseOutage.Seconds(), ratio, note)
 }
 

@@ -24,18 +24,19 @@ const probeSchema = `CREATE TABLE probe (id text PRIMARY KEY);
 		RETURN left(pg_walfile_name(pg_current_wal_lsn()), 8);
 	END $$`
 
-// commitProbe tries to commit a row on every host four times a second. It uses psql and no code of the product. The
-// results show when the database accepts writes again, and whether two hosts confirm commits at the same time.
-type commitProbe struct {
-	attempts atomic.Uint64
+// databaseCommitProbe tries to commit a row on every host four times a second. It uses psql and no code of the
+// product. The results show when the database accepts writes again, and whether two hosts confirm commits at the same
+// time.
+type databaseCommitProbe struct {
+	attemptCount atomic.Uint64
 
 	mu               sync.Mutex
-	confirmedCommits []ledger.Ack
+	confirmedCommits []ledger.AcknowledgedCommand
 }
 
 const probeInterval = 250 * time.Millisecond
 
-func (p *commitProbe) run(ctx context.Context, h *testHost) {
+func (p *databaseCommitProbe) run(ctx context.Context, h *testHost) {
 	for ctx.Err() == nil {
 		p.commitUntilDisconnected(ctx, h)
 		time.Sleep(probeInterval)
@@ -44,7 +45,7 @@ func (p *commitProbe) run(ctx context.Context, h *testHost) {
 
 // commitUntilDisconnected commits rows over one database connection until the connection ends. It never cancels a
 // commit: if a commit is cancelled while it waits for the standby, PostgreSQL still reports success.
-func (p *commitProbe) commitUntilDisconnected(ctx context.Context, h *testHost) {
+func (p *databaseCommitProbe) commitUntilDisconnected(ctx context.Context, h *testHost) {
 	cmd := h.database.newCommand(ctx, "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-h", h.database.dir, "-U", "postgres")
 	in, err := cmd.StdinPipe()
 	if err != nil {
@@ -56,8 +57,8 @@ func (p *commitProbe) commitUntilDisconnected(ctx context.Context, h *testHost) 
 	}
 	defer func() { _ = in.Close(); _ = cmd.Wait() }()
 	for answers := bufio.NewScanner(out); ; time.Sleep(probeInterval) {
-		a := ledger.Ack{Client: h.name, Command: rand.Text(), SentAt: time.Now()}
-		attempt := p.attempts.Add(1)
+		a := ledger.AcknowledgedCommand{Client: h.name, Command: rand.Text(), SentAt: time.Now()}
+		attempt := p.attemptCount.Add(1)
 		if _, err := fmt.Fprintf(in, "SELECT probe('%s');\n", a.Command); err != nil || !answers.Scan() {
 			return
 		}
@@ -74,14 +75,14 @@ func (p *commitProbe) commitUntilDisconnected(ctx context.Context, h *testHost) 
 }
 
 // copyConfirmedCommits returns the confirmed commits in order.
-func (p *commitProbe) copyConfirmedCommits() []ledger.Ack {
+func (p *databaseCommitProbe) copyConfirmedCommits() []ledger.AcknowledgedCommand {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Clone(p.confirmedCommits)
 }
 
 // missingCommits returns the confirmed commits that a host does not have.
-func (p *commitProbe) missingCommits(ctx context.Context, h *testHost) ([]ledger.Ack, error) {
+func (p *databaseCommitProbe) missingCommits(ctx context.Context, h *testHost) ([]ledger.AcknowledgedCommand, error) {
 	rows, err := h.database.query(ctx, "postgres", "SELECT id FROM probe")
-	return slices.DeleteFunc(p.copyConfirmedCommits(), func(a ledger.Ack) bool { return strings.Contains(rows, a.Command) }), err
+	return slices.DeleteFunc(p.copyConfirmedCommits(), func(a ledger.AcknowledgedCommand) bool { return strings.Contains(rows, a.Command) }), err
 }

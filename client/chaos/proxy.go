@@ -121,9 +121,9 @@ func (pc *proxyConn) reset() {
 	}
 }
 
-// scheduleResets selects each open connection with the given probability. Each selected connection is reset after a
-// random number of further bytes. scheduleResets returns the number of selected connections.
-func (px *proxy) scheduleResets(random *rand.Rand, probability float64) (count int) {
+// scheduleConnectionResets selects each open connection with the given probability. Each selected connection is reset
+// after a random number of further bytes. scheduleConnectionResets returns the number of selected connections.
+func (px *proxy) scheduleConnectionResets(random *rand.Rand, probability float64) (count int) {
 	px.mu.Lock()
 	defer px.mu.Unlock()
 	for _, l := range px.conns {

@@ -12,9 +12,10 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// rawClient is a test client that follows only the protocol specification. At random moments it starts to ignore the
-// server's answers, sends more commands and drops the connection. It then resends all unanswered commands [C9].
-type rawClient struct {
+// minimalProtocolClient is a test client that follows only the protocol specification. At random moments it starts to
+// ignore the server's answers, sends more commands and drops the connection. It then resends all unanswered commands
+// [C9].
+type minimalProtocolClient struct {
 	simulatedUser
 	clientID string
 
@@ -27,11 +28,11 @@ type pendingCommand struct {
 	userAction
 }
 
-func newRawClient(user simulatedUser) *rawClient {
-	return &rawClient{simulatedUser: user, clientID: "raw-client-" + user.user.id}
+func newMinimalProtocolClient(user simulatedUser) *minimalProtocolClient {
+	return &minimalProtocolClient{simulatedUser: user, clientID: "raw-client-" + user.user.id}
 }
 
-func (rc *rawClient) generateLoad(ctx context.Context, nextPause func() time.Duration) {
+func (rc *minimalProtocolClient) generateLoad(ctx context.Context, nextPause func() time.Duration) {
 	for ctx.Err() == nil {
 		if ws, err := rc.room.dial(rc.user, rc.clientID, rc.room.proxy.url()); err == nil {
 			rc.runConnection(ctx, ws, nextPause)
@@ -41,7 +42,7 @@ func (rc *rawClient) generateLoad(ctx context.Context, nextPause func() time.Dur
 }
 
 // runConnection sends commands over one connection until it ends.
-func (rc *rawClient) runConnection(ctx context.Context, ws *websocket.Conn, nextPause func() time.Duration) {
+func (rc *minimalProtocolClient) runConnection(ctx context.Context, ws *websocket.Conn, nextPause func() time.Duration) {
 	ended, welcome := make(chan struct{}), make(chan struct{})
 	ignoreAnswers := make(chan struct{})
 	rc.room.openSocketCount.Add(1)
@@ -84,7 +85,7 @@ func (rc *rawClient) runConnection(ctx context.Context, ws *websocket.Conn, next
 }
 
 // resendPending resends all pending commands in order.
-func (rc *rawClient) resendPending(ws *websocket.Conn) error {
+func (rc *minimalProtocolClient) resendPending(ws *websocket.Conn) error {
 	rc.mu.Lock()
 	again := slices.Clone(rc.pendingCommands)
 	rc.mu.Unlock()
@@ -96,7 +97,7 @@ func (rc *rawClient) resendPending(ws *websocket.Conn) error {
 	return nil
 }
 
-func (rc *rawClient) enqueue(a userAction) []byte {
+func (rc *minimalProtocolClient) enqueue(a userAction) []byte {
 	w := pendingCommand{uuid.NewString(), a}
 	rc.mu.Lock()
 	rc.pendingCommands = append(rc.pendingCommands, w)
@@ -106,7 +107,7 @@ func (rc *rawClient) enqueue(a userAction) []byte {
 
 // encode returns the message for a command. The message's "after" field contains the ID of the previous unanswered
 // command [C6].
-func (rc *rawClient) encode(cmd pendingCommand) []byte {
+func (rc *minimalProtocolClient) encode(cmd pendingCommand) []byte {
 	m := jsonObject{"type": "command", "command": cmd.id, "stream": cmd.streamName, "body": cmd.body}
 	private := func(o pendingCommand) bool { return strings.HasPrefix(o.streamName, "person/") }
 	rc.mu.Lock()
@@ -126,7 +127,7 @@ func (rc *rawClient) encode(cmd pendingCommand) []byte {
 	return data
 }
 
-func (rc *rawClient) send(ws *websocket.Conn, data []byte) error {
+func (rc *minimalProtocolClient) send(ws *websocket.Conn, data []byte) error {
 	rc.room.ledger.RecordSent(rc.clientID, rc.user.id, data)
 	_ = ws.SetWriteDeadline(time.Now().Add(5 * time.Second))
 	return ws.WriteMessage(websocket.TextMessage, data)
@@ -134,7 +135,7 @@ func (rc *rawClient) send(ws *websocket.Conn, data []byte) error {
 
 // readLoop reads messages until the connection ends, and records every message in the ledger. After the ignoreAnswers
 // channel is closed, the client no longer processes the messages.
-func (rc *rawClient) readLoop(ws *websocket.Conn, welcome, ignoreAnswers chan struct{}) {
+func (rc *minimalProtocolClient) readLoop(ws *websocket.Conn, welcome, ignoreAnswers chan struct{}) {
 	for {
 		_ = ws.SetReadDeadline(time.Now().Add(12 * time.Second))
 		_, data, err := ws.ReadMessage()
@@ -163,7 +164,7 @@ func (rc *rawClient) readLoop(ws *websocket.Conn, welcome, ignoreAnswers chan st
 }
 
 // waitUntilAllAnswered resends the pending commands until none is left.
-func (rc *rawClient) waitUntilAllAnswered(deadline time.Time) string {
+func (rc *minimalProtocolClient) waitUntilAllAnswered(deadline time.Time) string {
 	never := func() time.Duration { return time.Hour }
 	for timeout := time.Second; ; timeout *= 2 { // a slow machine needs a longer timeout
 		if first := rc.oldestPendingCommandID(); first == "" || time.Now().After(deadline) {
@@ -182,7 +183,7 @@ func (rc *rawClient) waitUntilAllAnswered(deadline time.Time) string {
 }
 
 // oldestPendingCommandID returns the ID of the oldest pending command, or "".
-func (rc *rawClient) oldestPendingCommandID() string {
+func (rc *minimalProtocolClient) oldestPendingCommandID() string {
 	rc.mu.Lock()
 	defer rc.mu.Unlock()
 	if len(rc.pendingCommands) == 0 {

@@ -21,7 +21,7 @@ import (
 
 // testRoom is the room under test, with its people. All simulated clients share it.
 type testRoom struct {
-	backend         backend
+	backend         roomBackend
 	proxy           *proxy
 	ledger          *ledger.Ledger
 	serverKeyPin    *keypin.Pin
@@ -30,11 +30,11 @@ type testRoom struct {
 	openSocketCount atomic.Int64 // sockets that may still deliver server messages
 }
 
-// backend is the server, or the set of servers, that hosts the room.
-type backend interface {
-	nextAddress() string // host:port
-	checkExited() error  // returns an error if a server exited unexpectedly
-	logTail() string     // returns the end of the servers' logs
+// roomBackend is the server, or the set of servers, that hosts the room.
+type roomBackend interface {
+	nextServerAddress() string // host:port
+	checkExited() error        // returns an error if a server exited unexpectedly
+	logTail() string           // returns the end of the servers' logs
 }
 
 // waitSocketsClosed waits, for at most a minute, until the clients have read all messages of a killed server. Without
@@ -60,7 +60,7 @@ const (
 	pageCount         = 5
 )
 
-func newTestRoom(servers backend, px *proxy) *testRoom {
+func newTestRoom(servers roomBackend, px *proxy) *testRoom {
 	h := &testRoom{backend: servers, proxy: px, ledger: ledger.New(), serverKeyPin: keypin.New(keypin.Fingerprint{})}
 	h.http = &http.Client{Timeout: 3 * time.Minute, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(h.serverKeyPin), MaxIdleConnsPerHost: 2}}
 	return h
@@ -80,7 +80,7 @@ func (tr *testRoom) sendHTTPRequest(token, method, path string, request, respons
 			return err
 		}
 	}
-	r, err := http.NewRequestWithContext(context.Background(), method, "https://"+tr.backend.nextAddress()+path, bytes.NewReader(body))
+	r, err := http.NewRequestWithContext(context.Background(), method, "https://"+tr.backend.nextServerAddress()+path, bytes.NewReader(body))
 	if err != nil {
 		return err
 	}

@@ -48,7 +48,7 @@ func (cfg config) runChaosTest(ctx context.Context) (passed bool, err error) {
 		return false, errors.Join(err, os.RemoveAll(dir))
 	}
 	defer func() { err = errors.Join(err, s.close(cfg.keepFiles)) }()
-	fmt.Println(s.describeFaults())
+	fmt.Println(s.describeAvailableFaults())
 	if err := s.start(); err != nil {
 		return false, err
 	}
@@ -77,12 +77,12 @@ func (cfg config) newRandom(sourceID int) *rand.Rand {
 // testRun is the state of one test run.
 type testRun struct {
 	config
-	room       *testRoom
-	schedule   *faultSchedule
-	server     *server // single-server runs only; the backup is restored to it
-	clients    []client
-	devices    []*device
-	rawClients []*rawClient
+	room                   *testRoom
+	schedule               *faultSchedule
+	server                 *server // single-server runs only; the backup is restored to it
+	clients                []client
+	devices                []*device
+	minimalProtocolClients []*minimalProtocolClient
 
 	maxPauseBetweenCommands time.Duration // maximum pause between a client's commands; 0 means 500 ms
 }
@@ -92,8 +92,8 @@ func (r *testRun) runWithFaults(ctx context.Context, inject func(context.Context
 	for i, who := range r.room.people {
 		p := simulatedUser{room: r.room, user: who, random: r.newRandom(i + 1)}
 		if p.random.IntN(3) == 0 {
-			r.rawClients = append(r.rawClients, newRawClient(p))
-			r.clients = append(r.clients, r.rawClients[len(r.rawClients)-1])
+			r.minimalProtocolClients = append(r.minimalProtocolClients, newMinimalProtocolClient(p))
+			r.clients = append(r.clients, r.minimalProtocolClients[len(r.minimalProtocolClients)-1])
 		} else {
 			r.devices = append(r.devices, newDevice(p))
 			r.clients = append(r.clients, r.devices[len(r.devices)-1])
@@ -124,7 +124,7 @@ func (r *testRun) runClients(ctx context.Context, during func(context.Context) e
 	until := time.Now().Add(3 * time.Minute) // generous, for a busy machine
 	for i, c := range r.clients {
 		if pending := c.waitUntilAllAnswered(until); pending != "" {
-			return fmt.Errorf("%s, command %s: %s", r.room.people[i].id, pending, r.room.ledger.FormatViolation(r.room.ledger.UnansweredViolation(pending)))
+			return fmt.Errorf("%s, command %s: %s", r.room.people[i].id, pending, r.room.ledger.FormatViolation(r.room.ledger.ViolationForUnansweredCommand(pending)))
 		}
 	}
 	return nil
@@ -143,7 +143,7 @@ const maxPrintedViolations = 3
 // restoring it.
 func (r *testRun) verify(ctx context.Context) (bool, error) {
 	v := &violationSummary{countByKind: map[ledger.Kind]int{}}
-	if err := r.compareReplicas(v); err != nil {
+	if err := r.compareDevicesWithServer(v); err != nil {
 		return false, err
 	}
 	resent, err := r.resendAnsweredCommands(time.Time{})
@@ -161,21 +161,21 @@ func (r *testRun) verify(ctx context.Context) (bool, error) {
 	}
 	fmt.Printf("%s; %d commands were resent\n", r.schedule, resent)
 	fmt.Printf("acknowledged %d (%d changed state; another %d were refused), lost %d, duplicated %d, reordered %d, diverged replicas %d\n",
-		done, changing, refused, v.countByKind[ledger.Lost], v.countByKind[ledger.Duplicated], v.countByKind[ledger.Reordered], v.countByKind[ledger.Diverged])
+		done, changing, refused, v.countByKind[ledger.ViolationLost], v.countByKind[ledger.ViolationDuplicated], v.countByKind[ledger.ViolationReordered], v.countByKind[ledger.ViolationDiverged])
 	for _, s := range v.reports[:min(len(v.reports), maxPrintedViolations)] {
 		fmt.Println(s)
 	}
 	return len(v.reports) == 0, nil
 }
 
-// compareReplicas compares each device's replica with the server, then closes the devices.
-func (r *testRun) compareReplicas(v *violationSummary) error {
+// compareDevicesWithServer compares each device's replica with the server, then closes the devices.
+func (r *testRun) compareDevicesWithServer(v *violationSummary) error {
 	for _, d := range r.devices {
 		diffs, err := d.diffWithServer()
 		if err != nil {
 			return err
 		}
-		v.countByKind[ledger.Diverged] += len(diffs)
+		v.countByKind[ledger.ViolationDiverged] += len(diffs)
 		v.reports = append(v.reports, diffs...)
 	}
 	for _, d := range r.devices {
@@ -203,7 +203,7 @@ func (r *testRun) resendAnsweredCommands(backupTime time.Time) (count int, err e
 		n, failed := r.room.resendAnsweredCommands(p.user, client, backupTime)
 		count, err = count+n, errors.Join(err, failed)
 	}
-	for _, s := range r.rawClients {
+	for _, s := range r.minimalProtocolClients {
 		each(s.simulatedUser, s.clientID)
 	}
 	for _, d := range r.devices {
@@ -247,7 +247,7 @@ func (r *testRun) verifyRestore(ctx context.Context, v *violationSummary) error 
 	if err := r.runClients(ctx, func(context.Context) error { time.Sleep(time.Second); return nil }); err != nil {
 		return err
 	}
-	if err := r.compareReplicas(v); err != nil {
+	if err := r.compareDevicesWithServer(v); err != nil {
 		return err
 	}
 	return r.audit(v)
@@ -262,7 +262,7 @@ func (r *testRun) signInAgain() (err error) {
 		}
 		byID[p.id] = r.room.people[i]
 	}
-	for _, s := range r.rawClients {
+	for _, s := range r.minimalProtocolClients {
 		s.user = byID[s.user.id]
 	}
 	for _, d := range r.devices {

@@ -13,11 +13,11 @@ import (
 
 // faultSchedule decides which fault is injected when. The seed determines the sequence.
 type faultSchedule struct {
-	room             *testRoom
-	random           *rand.Rand
-	countByFaultKind map[string]int
-	faultInjectors   []func() error // one round of faults; repeated entries occur more often
-	remainingInRound []func() error
+	room                 *testRoom
+	random               *rand.Rand
+	countByFaultKind     map[string]int
+	faultInjectors       []func() error // one round of faults; repeated entries occur more often
+	injectorsLeftInRound []func() error
 	// backupTime is when the backup began. The backup contains every command that was answered before this time.
 	backupTime time.Time
 }
@@ -60,14 +60,14 @@ func (sched *faultSchedule) recordFault(kind, format string, args ...any) {
 
 // injectNext injects the next fault. Each round contains every fault, in shuffled order.
 func (sched *faultSchedule) injectNext() error {
-	if len(sched.remainingInRound) == 0 {
-		sched.remainingInRound = slices.Clone(sched.faultInjectors)
-		sched.random.Shuffle(len(sched.remainingInRound), func(i, j int) {
-			sched.remainingInRound[i], sched.remainingInRound[j] = sched.remainingInRound[j], sched.remainingInRound[i]
+	if len(sched.injectorsLeftInRound) == 0 {
+		sched.injectorsLeftInRound = slices.Clone(sched.faultInjectors)
+		sched.random.Shuffle(len(sched.injectorsLeftInRound), func(i, j int) {
+			sched.injectorsLeftInRound[i], sched.injectorsLeftInRound[j] = sched.injectorsLeftInRound[j], sched.injectorsLeftInRound[i]
 		})
 	}
-	next := sched.remainingInRound[0]
-	sched.remainingInRound = sched.remainingInRound[1:]
+	next := sched.injectorsLeftInRound[0]
+	sched.injectorsLeftInRound = sched.injectorsLeftInRound[1:]
 	return next()
 }
 
@@ -83,7 +83,7 @@ func (sched *faultSchedule) skewClock(s *server) error {
 }
 
 func (sched *faultSchedule) resetConnections() error {
-	sched.countByFaultKind["connection resets"] += sched.room.proxy.scheduleResets(sched.random, 0.5)
+	sched.countByFaultKind["connection resets"] += sched.room.proxy.scheduleConnectionResets(sched.random, 0.5)
 	sched.room.ledger.AddTimelineNote("connections are reset")
 	return nil
 }

@@ -79,7 +79,7 @@ func (tr *testRoom) secretVoteKey() ([]byte, error) {
 func (v *secretVote) castBallot(ctx context.Context, p person, key, seed []byte, option int) error {
 	server := session.NewServer(v.room.proxy.url(), v.room.serverKeyPin)
 	server.SetToken(p.token)
-	request, err := ballot.NewRequest(secretVoteRef.Name(), key, seed)
+	request, err := ballot.NewBlindSignatureRequest(secretVoteRef.Name(), key, seed)
 	if err != nil {
 		return err
 	}
@@ -132,6 +132,6 @@ func (v *secretVote) closeAndVerify(ctx context.Context) error {
 		if is.State != meeting.Tallied {
 			return fmt.Errorf("the secret vote is %s, want tallied", is.State)
 		}
-		return v.room.ledger.CheckTally(v.acceptedBallotsByOption, is.Result)
+		return v.room.ledger.CheckBallotCounts(v.acceptedBallotsByOption, is.Result)
 	})
 }

@@ -17,9 +17,9 @@ import (
 // server is the real server, run as a child process at a fixed address.
 type server struct {
 	binaryPath, dir, name, dataDir, address string
-	args, env                               []string     // additional arguments and environment
-	disk                                    disk         // nil if a full disk cannot be simulated
-	clock                                   *skewedClock // nil if the clock cannot be shifted
+	args, env                               []string          // additional arguments and environment
+	disk                                    fullDiskSimulator // nil if a full disk cannot be simulated
+	clock                                   *skewedClock      // nil if the clock cannot be shifted
 
 	mu      sync.Mutex
 	process *os.Process
@@ -54,12 +54,12 @@ func newServer(ctx context.Context, program, dir string) (*server, error) {
 	if err := os.Mkdir(room, 0o700); err != nil {
 		return nil, err
 	}
-	s.dataDir, s.disk = filepath.Join(room, "data"), newDisk(room, s)
+	s.dataDir, s.disk = filepath.Join(room, "data"), newFullDiskSimulator(room, s)
 	return s, nil
 }
 
-// disk simulates a full disk under the room's data directory.
-type disk interface {
+// fullDiskSimulator simulates a full disk under the room's data directory.
+type fullDiskSimulator interface {
 	fillFreeSpace() error // makes further writes fail
 	restoreFreeSpace() error
 	close() error
@@ -108,8 +108,8 @@ func (s *server) kill() {
 	}
 }
 
-// describeFaults describes which disk and clock faults are available on this machine.
-func (s *server) describeFaults() string {
+// describeAvailableFaults describes which disk and clock faults are available on this machine.
+func (s *server) describeAvailableFaults() string {
 	disk, clock := "none (Linux only)", "enabled"
 	if s.disk != nil {
 		disk = fmt.Sprint(s.disk)
@@ -133,8 +133,8 @@ func (s *server) close(keepFiles bool) (err error) {
 	return errors.Join(err, os.RemoveAll(s.dir))
 }
 
-// nextAddress implements backend.
-func (s *server) nextAddress() string { return s.address }
+// nextServerAddress implements backend.
+func (s *server) nextServerAddress() string { return s.address }
 
 // checkExited implements backend.
 func (s *server) checkExited() error {

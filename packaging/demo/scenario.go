@@ -22,21 +22,21 @@ const (
 // scenario is the state of the scripted meeting.
 type scenario struct {
 	*harness.Env
-	chair         harness.Person
-	meetingID     string
-	item          meeting.ItemID
-	presentedPage meeting.PageRef
-	screenshotDir string
-	screens       []*harness.Screen
-	followers     *harness.FollowerWatcher
+	chair           harness.Person
+	meetingID       string
+	item            meeting.ItemID
+	presentedPage   meeting.PageRef
+	screenshotDir   string
+	screens         []*harness.Screen
+	followerWatcher *harness.FollowerWatcher
 }
 
 // runScenario runs the scripted meeting. A step is complete when every window shows it.
 func runScenario(ctx context.Context, testEnv *harness.Env, screenshotDir string) (err error) {
 	s := &scenario{Env: testEnv, screenshotDir: screenshotDir}
 	defer func() {
-		if s.followers != nil {
-			s.followers.Close()
+		if s.followerWatcher != nil {
+			s.followerWatcher.Close()
 		}
 		if err != nil {
 			err = errors.Join(err, s.saveScreenshots(context.WithoutCancel(ctx), "-failed"))
@@ -53,7 +53,7 @@ func runScenario(ctx context.Context, testEnv *harness.Env, screenshotDir string
 		{"the chair turns to page 3", s.newPageTurnStep(3)},
 		{"a delegate joins late and sees the same page", s.addLateDelegate},
 		{"the chair turns to page 4, and all four windows follow", s.newPageTurnStep(4)},
-		{"the delegate has the floor, and the projector shows their name", s.giveFloor},
+		{"the delegate has the floor, and the projector shows their name", s.letDelegateSpeak},
 		{"saving screenshots", func(ctx context.Context) error { return s.saveScreenshots(ctx, "") }},
 		{"the chair closes the meeting", s.closeMeeting},
 	} {
@@ -110,7 +110,7 @@ func (s *scenario) openMeeting(ctx context.Context) error {
 	if s.item == "" {
 		return errors.New("no item has a document with at least four pages")
 	}
-	if s.followers, err = s.API.WatchFollowers(ctx, s.meetingID, string(s.item)); err != nil {
+	if s.followerWatcher, err = s.API.WatchFollowers(ctx, s.meetingID, string(s.item)); err != nil {
 		return err
 	}
 	err = s.doAndWaitForChange(ctx, s.screens, func() error { return s.API.StartPresenting(ctx, s.meetingID, s.item, s.chair, s.presentedPage) })
@@ -154,7 +154,7 @@ func (s *scenario) newPageTurnStep(page int) func(context.Context) error {
 	return func(ctx context.Context) error {
 		return s.doAndWaitForChange(ctx, s.screens, func() error {
 			s.presentedPage.Page = page
-			return s.API.Do(ctx, s.meetingID, meeting.ShowPage{Item: s.item, PageRef: s.presentedPage})
+			return s.API.SendCommand(ctx, s.meetingID, meeting.ShowPage{Item: s.item, PageRef: s.presentedPage})
 		})
 	}
 }
@@ -171,8 +171,8 @@ func (s *scenario) addLateDelegate(ctx context.Context) error {
 	return s.tapPrimaryButton(ctx, s.screens[len(s.screens)-1])
 }
 
-// giveFloor makes the first delegate ask to speak. Then the chair lets the delegate speak.
-func (s *scenario) giveFloor(ctx context.Context) error {
+// letDelegateSpeak makes the first delegate ask to speak. Then the chair lets the delegate speak.
+func (s *scenario) letDelegateSpeak(ctx context.Context) error {
 	delegate, err := s.PersonFor(initialWindows[1])
 	if err != nil {
 		return err
@@ -181,19 +181,19 @@ func (s *scenario) giveFloor(ctx context.Context) error {
 	if err := own.SignIn(ctx, delegate); err != nil {
 		return err
 	}
-	if err := own.Do(ctx, s.meetingID, meeting.RecordPresence{As: attendance.Present}); err != nil {
+	if err := own.SendCommand(ctx, s.meetingID, meeting.RecordPresence{As: attendance.Present}); err != nil {
 		return err
 	}
-	if err := own.Do(ctx, s.meetingID, meeting.RequestFloor{Item: s.item, Type: floor.NewPoint}); err != nil {
+	if err := own.SendCommand(ctx, s.meetingID, meeting.RequestFloor{Item: s.item, Type: floor.NewPoint}); err != nil {
 		return err
 	}
 	return s.doAndWaitForChange(ctx, s.screens[2:3], func() error {
-		return s.API.Do(ctx, s.meetingID, meeting.GiveFloor{Item: s.item, To: meeting.PersonID(delegate.ID), Seconds: 300})
+		return s.API.SendCommand(ctx, s.meetingID, meeting.GiveFloor{Item: s.item, To: meeting.PersonID(delegate.ID), Seconds: 300})
 	})
 }
 
 func (s *scenario) closeMeeting(ctx context.Context) error {
-	err := s.doAndWaitForChange(ctx, s.screens, func() error { return s.API.Do(ctx, s.meetingID, meeting.Close{}) })
+	err := s.doAndWaitForChange(ctx, s.screens, func() error { return s.API.SendCommand(ctx, s.meetingID, meeting.Close{}) })
 	if err != nil {
 		return err
 	}
@@ -204,7 +204,7 @@ func (s *scenario) closeMeeting(ctx context.Context) error {
 // presenter's page.
 func (s *scenario) waitForFollowerCount(ctx context.Context, minFollowers int64) error {
 	return s.WaitFor(ctx, fmt.Sprintf("%d people follow the presenter", minFollowers), func(context.Context) (bool, error) {
-		return s.followers.Count.Load() >= minFollowers, nil
+		return s.followerWatcher.Count.Load() >= minFollowers, nil
 	})
 }
 

@@ -18,10 +18,10 @@ import (
 	"golang.org/x/image/font/sfnt"
 )
 
-// texts holds the notices for embedded binaries that ship without a notice, by file name.
+// noticeFilesForEmbeddedBinaries holds the notices for embedded binaries that ship without a notice, by file name.
 //
 //go:embed texts
-var texts embed.FS
+var noticeFilesForEmbeddedBinaries embed.FS
 
 // noticeFilePattern matches the names of the files to collect. Each component needs at least one file that matches
 // licenceFilePattern.
@@ -58,7 +58,7 @@ func writeNotices(out io.Writer, linked []goListPackage) error {
 			folders[name] = append(folders[name], own...)
 		}
 		for _, file := range p.EmbedFiles {
-			more, err := embeddedComponents(filepath.Join(p.Dir, file))
+			more, err := componentsOfEmbeddedFile(filepath.Join(p.Dir, file))
 			missing = append(missing, err)
 			parts = append(parts, more...)
 		}
@@ -135,14 +135,14 @@ func readComponent(name string, folders []string) (thirdPartyComponent, error) {
 	return p, nil
 }
 
-// embeddedComponents returns the notices of an embedded font or binary.
-func embeddedComponents(file string) ([]thirdPartyComponent, error) {
+// componentsOfEmbeddedFile returns the notices of an embedded font or binary.
+func componentsOfEmbeddedFile(file string) ([]thirdPartyComponent, error) {
 	name := filepath.Base(file)
 	switch strings.ToLower(filepath.Ext(name)) {
 	case ".ttf", ".otf":
 		return fontComponents(file)
 	case ".wasm", ".so", ".dll", ".dylib", ".a", ".exe":
-		text, err := texts.ReadFile(path.Join("texts", strings.TrimSuffix(name, filepath.Ext(name))+".txt"))
+		text, err := noticeFilesForEmbeddedBinaries.ReadFile(path.Join("texts", strings.TrimSuffix(name, filepath.Ext(name))+".txt"))
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil, fmt.Errorf("%s has no notice: add one to packaging/notices/texts", file)
 		}

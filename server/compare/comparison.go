@@ -20,10 +20,10 @@ import (
 
 // Tolerances and output settings.
 const (
-	minWordSimilarity      = 0.97 // share of a page's words
-	maxTileDiffRatio       = 0.01 // share of a page's tiles
-	renderWidthPixels      = 768  // in pixels
-	maxDifferingWordsShown = 6    // of the words that differ
+	minWordSimilarity           = 0.97 // share of a page's words
+	maxFractionOfDifferingTiles = 0.01 // share of a page's tiles
+	renderWidthPixels           = 768  // in pixels
+	maxDifferingWordsShown      = 6    // of the words that differ
 )
 
 //go:embed known-differences.txt
@@ -42,7 +42,7 @@ func knownDifferences() map[string]string {
 	return out
 }
 
-type comparison struct {
+type pdfRendererComparison struct {
 	ourRenderer                                                     *pdf.Pool
 	popplerRenderer                                                 poppler
 	maxPagesPerFile                                                 int
@@ -53,7 +53,7 @@ type comparison struct {
 }
 
 // compareFile compares our output with Poppler's output for the first pages of a PDF file.
-func (c *comparison) compareFile(ctx context.Context, path string) error {
+func (c *pdfRendererComparison) compareFile(ctx context.Context, path string) error {
 	info, err := c.ourRenderer.Inspect(ctx, path)
 	var refusal *document.Refusal
 	if errors.As(err, &refusal) {
@@ -85,7 +85,7 @@ func (c *comparison) compareFile(ctx context.Context, path string) error {
 
 // comparePage describes how our output for one page differs from Poppler's output. It returns "" if there is no
 // difference.
-func (c *comparison) comparePage(ctx context.Context, path string, page int) (string, error) {
+func (c *pdfRendererComparison) comparePage(ctx context.Context, path string, page int) (string, error) {
 	var out []string
 	read, err := c.ourRenderer.Text(ctx, path, page)
 	if err != nil {
@@ -113,7 +113,7 @@ func (c *comparison) comparePage(ctx context.Context, path string, page int) (st
 	if err != nil {
 		return "", err
 	}
-	if part := imageDiffRatio(a, b); part > maxTileDiffRatio {
+	if part := imageDiffRatio(a, b); part > maxFractionOfDifferingTiles {
 		out = append(out, fmt.Sprintf("%.1f%% of the image differs", 100*part))
 		if err := c.saveImage(path, page, joinImagesSideBySide(a, b)); err != nil {
 			return "", err
@@ -140,7 +140,7 @@ func formatFirstWords(words []string) string {
 	return strings.Join(words, " ")
 }
 
-func (c *comparison) reportDifference(path string, page int, difference string) error {
+func (c *pdfRendererComparison) reportDifference(path string, page int, difference string) error {
 	c.differingPageCount++
 	name := filepath.Base(path)
 	if reason := c.knownDifferenceByFile[name]; reason != "" {
@@ -151,7 +151,7 @@ func (c *comparison) reportDifference(path string, page int, difference string) 
 	return err
 }
 
-func (c *comparison) saveImage(path string, page int, img image.Image) error {
+func (c *pdfRendererComparison) saveImage(path string, page int, img image.Image) error {
 	if c.imageDir == "" {
 		return nil
 	}

@@ -37,12 +37,12 @@ func compareWords(ours, theirs string) (similarity float64, onlyOurs, onlyTheirs
 	return 1 - float64(len(onlyOurs)+len(onlyTheirs))/float64(len(a)+len(b)), onlyOurs, onlyTheirs
 }
 
-// dehyphenate joins words that are hyphenated at the end of a line, as Poppler does.
-var dehyphenate = strings.NewReplacer("-\n", "", "\u00ad\n", "", "\u00ad", "")
+// lineEndHyphenRemover joins words that are hyphenated at the end of a line, as Poppler does.
+var lineEndHyphenRemover = strings.NewReplacer("-\n", "", "\u00ad\n", "", "\u00ad", "")
 
 // splitWords splits the text of a page into words, using the same rules as the server's document search.
 func splitWords(page string) []string {
-	return text.Tokens(text.Canonical(norm.NFKC.String(dehyphenate.Replace(page))))
+	return text.Tokens(text.LowerWithAccents(norm.NFKC.String(lineEndHyphenRemover.Replace(page))))
 }
 
 // tileSizePixels is the width and height, in pixels, of the square tiles into which page images are divided for

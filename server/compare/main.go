@@ -64,12 +64,12 @@ func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args
 		}
 	}
 	// The first start compiles pdfium, which takes minutes on a busy machine.
-	pool, err := pdf.NewPool(pdf.Config{CacheDir: codeCacheDir(dir), StartTimeout: 15 * time.Minute, Timeout: pageTimeout})
+	pool, err := pdf.NewPool(pdf.Config{CacheDir: compiledPDFiumCacheDir(dir), StartTimeout: 15 * time.Minute, Timeout: pageTimeout})
 	if err != nil {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, pool.Close()) }()
-	c := comparison{ourRenderer: pool, popplerRenderer: poppler{dir: dir}, maxPagesPerFile: maxPages, imageDir: imageDir, out: out, knownDifferenceByFile: knownDifferences()}
+	c := pdfRendererComparison{ourRenderer: pool, popplerRenderer: poppler{dir: dir}, maxPagesPerFile: maxPages, imageDir: imageDir, out: out, knownDifferenceByFile: knownDifferences()}
 	for _, f := range files {
 		if err := c.compareFile(ctx, f); err != nil {
 			return 0, err
@@ -79,8 +79,9 @@ func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args
 	return c.differingPageCount - c.knownDifferencePageCount, err
 }
 
-// codeCacheDir returns the directory in which the compiled code of pdfium, the PDF engine, is cached between runs.
-func codeCacheDir(fallback string) string {
+// compiledPDFiumCacheDir returns the directory in which the compiled code of pdfium, the PDF engine, is cached between
+// runs.
+func compiledPDFiumCacheDir(fallback string) string {
 	dir, err := os.UserCacheDir()
 	if err != nil {
 		dir = fallback

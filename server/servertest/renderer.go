@@ -96,7 +96,7 @@ func (r Renderer) Annotate(_ context.Context, file, out string, strokes []annota
 		r.BeforeAnnotate()
 	}
 	if _, _, err := parseFakePDF(file); err != nil {
-		return document.Refuse(document.CodeNoExport, "%v", err)
+		return document.Refuse(document.CodeCannotExportAnnotations, "%v", err)
 	}
 	data, err := os.ReadFile(file) //nolint:gosec // a test file
 	if err != nil {
@@ -112,7 +112,7 @@ func (r Renderer) Annotate(_ context.Context, file, out string, strokes []annota
 // Rotate implements api.Annotator. The output is the input file followed by a comment that describes the rotation.
 func (Renderer) Rotate(_ context.Context, file, out string, pages []int, degrees int) error {
 	if _, _, err := parseFakePDF(file); err != nil {
-		return document.Refuse(document.CodeNoExport, "%v", err)
+		return document.Refuse(document.CodeCannotExportAnnotations, "%v", err)
 	}
 	data, err := os.ReadFile(file) //nolint:gosec // a test file
 	if err != nil {
@@ -134,20 +134,21 @@ func (Renderer) Draw(_ context.Context, file string, page, width int, tile docum
 	if !tile.Empty() {
 		w, h = tile.W, tile.H
 	}
-	data, err := imageKey{w, h, page, strings.HasPrefix(title, TitlePrefixLargeImages)}.encodeImage()
+	data, err := imageCacheKey{w, h, page, strings.HasPrefix(title, TitlePrefixLargeImages)}.encodeImage()
 	return document.Image{ContentType: "image/png", Width: w, Height: h, Data: data}, err
 }
 
-// imageKey holds everything that a rendered image depends on.
-type imageKey struct {
+// imageCacheKey holds everything that a rendered image depends on.
+type imageCacheKey struct {
 	width, height, page int
 	isLargeImage        bool
 }
 
-// imageCache maps an imageKey to its rendered image. It saves time, because most tests request the same few images.
+// imageCache maps an imageCacheKey to its rendered image. It saves time, because most tests request the same few
+// images.
 var imageCache sync.Map
 
-func (s imageKey) encodeImage() ([]byte, error) {
+func (s imageCacheKey) encodeImage() ([]byte, error) {
 	if data, ok := imageCache.Load(s); ok {
 		return bytes.Clone(data.([]byte)), nil
 	}

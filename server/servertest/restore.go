@@ -11,7 +11,7 @@ import (
 	"phonghop/server/internal/store/sqlite/ballots"
 )
 
-// Backup backs up a running room that was created by NewDurable.
+// Backup backs up a running room that was created by NewWithSQLite.
 func (r *Room) Backup() (file string) {
 	r.t.Helper()
 	file = filepath.Join(r.t.TempDir(), "room.backup")

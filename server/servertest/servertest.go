@@ -107,8 +107,8 @@ func (r *Room) NewRoomSharingAccounts() *Room {
 // Port returns the server's port.
 func (r *Room) Port() uint16 { return netip.MustParseAddrPort(r.address).Port() }
 
-// NewDurable is like New, but uses SQLite on disk.
-func NewDurable(t testing.TB) *Room {
+// NewWithSQLite is like New, but uses SQLite on disk.
+func NewWithSQLite(t testing.TB) *Room {
 	t.Helper()
 	dir := t.TempDir()
 	db, err := sqlite.Open(context.Background(), dir)
@@ -214,8 +214,8 @@ func (r *Room) health(_ context.Context, language string) (protocol.HealthReport
 	return r.Health(language), nil
 }
 
-// FailOver stops the server and restarts it at FallbackAddr.
-func (r *Room) FailOver() {
+// RestartAtFallbackAddress stops the server and restarts it at FallbackAddr.
+func (r *Room) RestartAtFallbackAddress() {
 	r.t.Helper()
 	r.Stop()
 	r.address, r.FallbackAddr = r.FallbackAddr, ""
@@ -261,8 +261,8 @@ func (r *Room) DropConnections() { r.listener.resetAllConns() }
 // Services returns the room's services, for direct calls.
 func (r *Room) Services() *app.Services { return r.services }
 
-// Log returns the in-memory event log, for fault injection.
-func (r *Room) Log() *memlog.Log {
+// MemoryEventLog returns the in-memory event log, for fault injection.
+func (r *Room) MemoryEventLog() *memlog.Log {
 	l, ok := r.deps.EventLog.(*memlog.Log)
 	if !ok {
 		r.t.Fatal("the room has no in-memory log")

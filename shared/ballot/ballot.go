@@ -45,9 +45,9 @@ func signedMessage(voteName string, token Token) []byte {
 	return append(m, token[:]...)
 }
 
-// ParseKey parses a vote's public key: a DER SubjectPublicKeyInfo with an RSA key of 2048 to 4096 bits and exponent
-// 65537.
-func ParseKey(der []byte) (*rsa.PublicKey, error) {
+// ParsePublicKey parses a vote's public key: a DER SubjectPublicKeyInfo with an RSA key of 2048 to 4096 bits and
+// exponent 65537.
+func ParsePublicKey(der []byte) (*rsa.PublicKey, error) {
 	k, err := x509.ParsePKIXPublicKey(der)
 	if err != nil {
 		return nil, fmt.Errorf("cannot parse vote key: %w", err)
@@ -59,22 +59,22 @@ func ParseKey(der []byte) (*rsa.PublicKey, error) {
 	return pub, nil
 }
 
-// Request is a blinded token that awaits the server's signature.
-type Request struct {
-	token        Token
-	blindedToken []byte
-	client       blindrsa.Client
-	state        blindrsa.State
+// BlindSignatureRequest is a blinded token that awaits the server's signature.
+type BlindSignatureRequest struct {
+	token         Token
+	blindedToken  []byte
+	client        blindrsa.Client
+	blindingState blindrsa.State
 }
 
-// NewRequest creates a signing request from a vote's name, the vote's public key and a random seed. Each vote needs a
-// new seed, which must stay secret. Equal inputs produce equal requests, so a device that saves the seed can repeat its
-// request after a restart.
-func NewRequest(voteName string, key, seed []byte) (*Request, error) {
+// NewBlindSignatureRequest creates a signing request from a vote's name, the vote's public key and a random seed. Each
+// vote needs a new seed, which must stay secret. Equal inputs produce equal requests, so a device that saves the seed
+// can repeat its request after a restart.
+func NewBlindSignatureRequest(voteName string, key, seed []byte) (*BlindSignatureRequest, error) {
 	if len(seed) != SeedSize {
 		return nil, fmt.Errorf("seed must have %d bytes, got %d", SeedSize, len(seed))
 	}
-	pub, err := ParseKey(key)
+	pub, err := ParsePublicKey(key)
 	if err != nil {
 		return nil, err
 	}
@@ -83,11 +83,11 @@ func NewRequest(voteName string, key, seed []byte) (*Request, error) {
 		return nil, fmt.Errorf("ballot: %w", err)
 	}
 	random := seededReader(voteName, key, seed)
-	r := &Request{client: client}
+	r := &BlindSignatureRequest{client: client}
 	if _, err := io.ReadFull(random, r.token[:]); err != nil {
 		return nil, err
 	}
-	r.blindedToken, r.state, err = client.Blind(random, signedMessage(voteName, r.token))
+	r.blindedToken, r.blindingState, err = client.Blind(random, signedMessage(voteName, r.token))
 	if err != nil {
 		return nil, fmt.Errorf("cannot blind ballot: %w", err)
 	}
@@ -107,14 +107,14 @@ func seededReader(voteName string, key, seed []byte) io.Reader {
 }
 
 // Token returns the ballot's token. It must stay on the device until the ballot is cast.
-func (r *Request) Token() Token { return r.token }
+func (r *BlindSignatureRequest) Token() Token { return r.token }
 
 // BlindedToken returns the message for the server to sign.
-func (r *Request) BlindedToken() []byte { return r.blindedToken }
+func (r *BlindSignatureRequest) BlindedToken() []byte { return r.blindedToken }
 
 // UnblindSignature unblinds the server's response and returns the verified signature of the token.
-func (r *Request) UnblindSignature(blindSig []byte) ([]byte, error) {
-	signature, err := r.client.Finalize(r.state, blindSig)
+func (r *BlindSignatureRequest) UnblindSignature(blindSig []byte) ([]byte, error) {
+	signature, err := r.client.Finalize(r.blindingState, blindSig)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrForgedSignature, err)
 	}
@@ -130,7 +130,7 @@ type Verifier struct {
 
 // NewVerifier creates a Verifier for the vote with the given name and public key.
 func NewVerifier(voteName string, key []byte) (*Verifier, error) {
-	pub, err := ParseKey(key)
+	pub, err := ParsePublicKey(key)
 	if err != nil {
 		return nil, err
 	}

@@ -40,7 +40,7 @@ func newSeed(b byte) []byte { return bytes.Repeat([]byte{b}, ballot.SeedSize) }
 
 func signToken(t testing.TB, k *rsa.PrivateKey, voteName string, s []byte) (ballot.Token, []byte) {
 	t.Helper()
-	r, err := ballot.NewRequest(voteName, publicKeyDER(t, &k.PublicKey), s)
+	r, err := ballot.NewBlindSignatureRequest(voteName, publicKeyDER(t, &k.PublicKey), s)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -91,7 +91,7 @@ func TestBlindSignatureVerifies(t *testing.T) {
 func TestRequestIsDeterministic(t *testing.T) {
 	pub := publicKeyDER(t, &testKey().PublicKey)
 	make := func(vote string, k []byte, s []byte) string {
-		r, err := ballot.NewRequest(vote, k, s)
+		r, err := ballot.NewBlindSignatureRequest(vote, k, s)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -111,8 +111,8 @@ func TestRequestIsDeterministic(t *testing.T) {
 	}
 }
 
-func TestFinishRejectsInvalidResponse(t *testing.T) {
-	r, err := ballot.NewRequest("m/i/v", publicKeyDER(t, &testKey().PublicKey), newSeed(1))
+func TestUnblindRejectsInvalidSignature(t *testing.T) {
+	r, err := ballot.NewBlindSignatureRequest("m/i/v", publicKeyDER(t, &testKey().PublicKey), newSeed(1))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -133,14 +133,14 @@ func TestInvalidKeysAreRejected(t *testing.T) {
 	for name, der := range map[string][]byte{
 		"none": nil, "noise": []byte("key"), "a curve": publicKeyDER(t, &curve.PublicKey), "exponent 3": publicKeyDER(t, &odd),
 	} {
-		if _, err := ballot.NewRequest("v", der, newSeed(1)); err == nil {
+		if _, err := ballot.NewBlindSignatureRequest("v", der, newSeed(1)); err == nil {
 			t.Errorf("%s is taken for a key", name)
 		}
 		if _, err := ballot.NewVerifier("v", der); err == nil {
 			t.Errorf("%s is taken for a key", name)
 		}
 	}
-	if _, err := ballot.NewRequest("v", publicKeyDER(t, &testKey().PublicKey), []byte("short")); err == nil {
+	if _, err := ballot.NewBlindSignatureRequest("v", publicKeyDER(t, &testKey().PublicKey), []byte("short")); err == nil {
 		t.Error("a short seed is taken")
 	}
 }
@@ -156,14 +156,14 @@ func BenchmarkKeySizes(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		r, err := ballot.NewRequest("m/i/v", pub, newSeed(1))
+		r, err := ballot.NewBlindSignatureRequest("m/i/v", pub, newSeed(1))
 		if err != nil {
 			b.Fatal(err)
 		}
 		signer := blindrsa.NewSigner(k)
 		for name, f := range map[string]func() error{
 			"make":  func() error { generateKey(bits); return nil },
-			"blind": func() error { _, err := ballot.NewRequest("m/i/v", pub, newSeed(1)); return err },
+			"blind": func() error { _, err := ballot.NewBlindSignatureRequest("m/i/v", pub, newSeed(1)); return err },
 			"sign":  func() error { _, err := signer.BlindSign(r.BlindedToken()); return err },
 			"check": func() error { return c.Verify(token, signature) },
 		} {

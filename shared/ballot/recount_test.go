@@ -19,8 +19,8 @@ func newBallotList(t testing.TB) (protocol.BallotList, ballot.Token) {
 	members := []poll.PersonID{"a", "b", "c", "d"}
 	l := protocol.BallotList{
 		Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?", Taken: 3, Key: publicKeyDER(t, &testKey().PublicKey),
-		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
-		Roll: poll.Roll{Members: members, Voters: members, Chairman: "a"},
+		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule},
+		Roll: poll.VoterRoll{Members: members, Voters: members, Chairman: "a"},
 	}
 	var list []poll.ListedBallot
 	signatures := map[ballot.Token][]byte{}
@@ -73,11 +73,11 @@ func TestRecountDetectsTampering(t *testing.T) {
 		"digest":       func(l *protocol.BallotList) { l.Digest = "00" + l.Digest[2:] },
 		"result":       func(l *protocol.BallotList) { l.Result.For++ },
 		"verdict":      func(l *protocol.BallotList) { l.Result.Verdict = poll.Passed },
-		"rule":         func(l *protocol.BallotList) { l.Poll.Rule.Need = poll.Share{Num: 1, Den: 3} },
+		"rule":         func(l *protocol.BallotList) { l.Poll.Rule.Need = poll.RequiredFraction{Num: 1, Den: 3} },
 		"roll":         func(l *protocol.BallotList) { l.Roll.Members = l.Roll.Members[:3] },
 		"participants": func(l *protocol.BallotList) { l.Taken = 2 },
 		"key":          func(l *protocol.BallotList) { l.Key = nil },
-		"mode":         func(l *protocol.BallotList) { l.Poll.Mode = poll.NamedLive },
+		"mode":         func(l *protocol.BallotList) { l.Poll.Mode = poll.NamesShownWhileVoting },
 		"form":         func(l *protocol.BallotList) { l.Format = "phonghop ballots 2" },
 	} {
 		l, _ := newBallotList(t)

@@ -52,19 +52,19 @@ func Advertise(ctx context.Context, s Service, onError func(error)) error {
 
 // announcer holds the state of one Advertise call.
 type announcer struct {
-	service           Service
-	onError           func(error)
-	hasNameConflict   bool // another room has the same name
-	server            *zeroconf.Server
-	lastInterfacesKey string // the interfaces when server started
-	lastError         string // last reported error
+	service               Service
+	onError               func(error)
+	hasNameConflict       bool // another room has the same name
+	server                *zeroconf.Server
+	lastInterfacesSummary string // the interfaces when server started
+	lastError             string // last reported error
 }
 
 // refresh updates the announcement to match the current interfaces.
 func (a *announcer) refresh(ctx context.Context) {
 	ifaces := multicastInterfaces()
-	on := interfaceStateKey(ifaces)
-	if a.server != nil && on == a.lastInterfacesKey {
+	on := summarizeInterfaces(ifaces)
+	if a.server != nil && on == a.lastInterfacesSummary {
 		return
 	}
 	if !a.startAnnouncing(ifaces, on) || a.hasNameConflict {
@@ -87,7 +87,7 @@ func (a *announcer) startAnnouncing(ifaces []net.Interface, ifacesKey string) bo
 		}
 		return false
 	}
-	a.server, a.lastInterfacesKey, a.lastError = server, ifacesKey, ""
+	a.server, a.lastInterfacesSummary, a.lastError = server, ifacesKey, ""
 	return true
 }
 
@@ -155,8 +155,8 @@ func HostName(roomID string) string {
 	return "phonghop-" + hex.EncodeToString(sum[:5]) + "." + mdnsDomain
 }
 
-// interfaceStateKey returns a string that changes when the interfaces or their addresses do.
-func interfaceStateKey(ifaces []net.Interface) string {
+// summarizeInterfaces returns a string that changes when the interfaces or their addresses do.
+func summarizeInterfaces(ifaces []net.Interface) string {
 	var parts []string
 	for _, ifi := range ifaces {
 		parts = append(parts, ifi.Name)

@@ -8,15 +8,15 @@ import (
 	"time"
 )
 
-// Prober checks whether the given room responds at addr, for example by requesting /healthz and verifying the room's
-// TLS key. It returns nil if that room responds. A Prober must return when ctx ends and must be safe for concurrent
-// use.
-type Prober func(ctx context.Context, room Room, addr netip.AddrPort) error
+// RoomProbeFunc checks whether the given room responds at addr, for example by requesting /healthz and verifying the
+// room's TLS key. It returns nil if that room responds. A Prober must return when ctx ends and must be safe for
+// concurrent use.
+type RoomProbeFunc func(ctx context.Context, room Room, addr netip.AddrPort) error
 
 // Options configures a Browser. Zero durations select the defaults.
 type Options struct {
 	// Probe checks whether a room responds at an address. It is required.
-	Probe Prober
+	Probe RoomProbeFunc
 	// ProbeInterval is the time between two probes of an address. The default is 10 s.
 	ProbeInterval time.Duration
 	// ProbeTimeout limits one probe. The default is 3 s.
@@ -83,7 +83,7 @@ func browse(ctx context.Context, o Options, src announcementSource, local func()
 	ctx, cancel := context.WithCancel(ctx)
 	b := &Browser{
 		opts:          o,
-		table:         newTable(o.ExpireAfter),
+		table:         newRoomTable(o.ExpireAfter),
 		source:        src,
 		localNetwork:  local,
 		updateSignals: make(chan struct{}, 1),

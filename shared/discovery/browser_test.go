@@ -164,7 +164,7 @@ func TestAnnouncedRoomCanBeUnreachable(t *testing.T) {
 	})
 }
 
-func TestOneRoomOnManyAddresses(t *testing.T) {
+func TestRoomWithManyAddressesIsListedOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &fakeNetwork{
 			rooms:          map[string]announcement{"a": newAnnouncement("a", "A", "10.0.0.5", "fe80::1", "2001:db8::1", "192.168.1.10", "fd00:1::9")},
@@ -237,7 +237,7 @@ func TestSpoofedIDGetsSeparateEntry(t *testing.T) {
 	})
 }
 
-func TestFloodIsBounded(t *testing.T) {
+func TestRoomListStaysLimitedWithManyAnnouncements(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &fakeNetwork{rooms: map[string]announcement{}}
 		for i := range 1000 {

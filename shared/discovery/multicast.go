@@ -86,7 +86,7 @@ func queryAndListen(ctx context.Context, rounds *sync.WaitGroup, ip zeroconf.IPT
 	entries := make(chan *zeroconf.ServiceEntry)
 	rounds.Go(func() {
 		for e := range entries {
-			if a, ok := parseEntry(e); ok {
+			if a, ok := parseMDNSServiceEntry(e); ok {
 				onAdvert(a)
 			}
 		}
@@ -95,7 +95,7 @@ func queryAndListen(ctx context.Context, rounds *sync.WaitGroup, ip zeroconf.IPT
 	return resolver.Browse(ctx, ServiceType, mdnsDomain, entries)
 }
 
-func parseEntry(e *zeroconf.ServiceEntry) (announcement, bool) {
+func parseMDNSServiceEntry(e *zeroconf.ServiceEntry) (announcement, bool) {
 	s, ok := parseService(e.Instance, e.Text, e.Port)
 	if !ok {
 		return announcement{}, false

@@ -115,7 +115,7 @@ func createNamespaces(t *testing.T) (a, b string) {
 		{"-n", a, "addr", "add", "fd77::1/64", "dev", "ph0", "nodad"}, {"-n", b, "addr", "add", "fd77::2/64", "dev", "ph0", "nodad"},
 		{"-n", a, "link", "set", "ph0", "up"}, {"-n", b, "link", "set", "ph0", "up"},
 	} {
-		prereq.Check(t, run(args...)) // fails without root
+		prereq.SkipOrFailIfMissing(t, run(args...)) // fails without root
 	}
 	return a, b
 }
@@ -240,7 +240,7 @@ func TestAdvertiseRejectsInvalidService(t *testing.T) {
 	}
 }
 
-func TestPackQuery(t *testing.T) {
+func TestEncodeDNSQuery(t *testing.T) {
 	b, err := encodeDNSQuery()
 	if err != nil {
 		t.Fatal(err)

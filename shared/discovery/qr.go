@@ -20,8 +20,8 @@ type QRStyle int
 
 // QR styles. Many scanners fail unless the dark modules are darker than the light ones.
 const (
-	// Colored sets black and white with escape sequences, and works on any colour terminal.
-	Colored QRStyle = iota
+	// QRStyleColored sets black and white with escape sequences, and works on any colour terminal.
+	QRStyleColored QRStyle = iota
 	// OnDark draws the QR code without escape sequences, for a terminal with light text on a dark background.
 	OnDark
 	// OnLight draws the QR code without escape sequences, for dark text on a light background, such as a log opened in
@@ -42,7 +42,7 @@ func TerminalQR(text string, style QRStyle) (string, error) {
 	}
 	var b strings.Builder
 	for y := -qrBorderModules; y < code.Size+qrBorderModules; y += 2 {
-		if style == Colored {
+		if style == QRStyleColored {
 			b.WriteString("\x1b[30;107m")
 		}
 		for x := -qrBorderModules; x < code.Size+qrBorderModules; x++ {
@@ -52,7 +52,7 @@ func TerminalQR(text string, style QRStyle) (string, error) {
 			bottom := code.Black(x, y+1)
 			b.WriteString(halfBlockCharacter(top == (style != OnDark), bottom == (style != OnDark)))
 		}
-		if style == Colored {
+		if style == QRStyleColored {
 			b.WriteString("\x1b[0m")
 		}
 		b.WriteByte('\n')

@@ -20,7 +20,7 @@ func parseDarkQRModules(t *testing.T, drawing string, style QRStyle) [][]bool {
 	t.Helper()
 	var rows [][]bool
 	for _, line := range strings.Split(strings.TrimSuffix(drawing, "\n"), "\n") {
-		if style == Colored {
+		if style == QRStyleColored {
 			var ok1, ok2 bool
 			line, ok1 = strings.CutPrefix(line, "\x1b[30;107m")
 			line, ok2 = strings.CutSuffix(line, "\x1b[0m")
@@ -48,7 +48,7 @@ func TestTerminalQR(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, style := range []QRStyle{Colored, OnDark, OnLight} {
+	for _, style := range []QRStyle{QRStyleColored, OnDark, OnLight} {
 		drawing, err := TerminalQR(testJoinURL, style)
 		if err != nil {
 			t.Fatal(err)

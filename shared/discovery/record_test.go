@@ -131,7 +131,7 @@ func TestParseServiceRejectsInvalidRecords(t *testing.T) {
 	}
 }
 
-func FuzzReadService(f *testing.F) {
+func FuzzParseService(f *testing.F) {
 	f.Add(`Ph\195\178ng`, "v=1", "id=a", "fp="+keypin.Fingerprint{1}.String(), "path=/", 8443)
 	f.Fuzz(func(t *testing.T, instance, a, b, c, d string, port int) {
 		s, ok := parseService(instance, []string{a, b, c, d}, port)

@@ -26,19 +26,19 @@ type roomKey struct {
 // roomTable holds the known rooms and their probe results. It has no clock and does no I/O.
 type roomTable struct {
 	expireAfter  time.Duration
-	rooms        map[roomKey]*roomEntry
+	rooms        map[roomKey]*trackedRoom
 	localNetwork network
 }
 
-type roomEntry struct {
+type trackedRoom struct {
 	service    Service
 	lastSeen   time.Time // last announcement or successful probe
-	addrs      map[netip.AddrPort]*addrState
+	addrs      map[netip.AddrPort]*addressReachability
 	chosenAddr netip.AddrPort
 }
 
-// addrState is the probe state of one address of a room.
-type addrState struct {
+// addressReachability is the probe state of one address of a room.
+type addressReachability struct {
 	lastSeen    time.Time // last announcement or successful probe
 	wasProbed   bool      // at least one probe has ended
 	reachable   bool      // result of the last probe
@@ -46,8 +46,8 @@ type addrState struct {
 	isProbing   bool      // a probe is in progress
 }
 
-func newTable(expireAfter time.Duration) *roomTable {
-	return &roomTable{expireAfter: expireAfter, rooms: make(map[roomKey]*roomEntry)}
+func newRoomTable(expireAfter time.Duration) *roomTable {
+	return &roomTable{expireAfter: expireAfter, rooms: make(map[roomKey]*trackedRoom)}
 }
 
 // recordAnnouncement records an announcement and reports whether the list changed.
@@ -59,7 +59,7 @@ func (t *roomTable) recordAnnouncement(a announcement, now time.Time) bool {
 		if len(t.rooms) >= maxDiscoveredRooms || len(candidates) == 0 {
 			return false
 		}
-		e = &roomEntry{addrs: make(map[netip.AddrPort]*addrState)}
+		e = &trackedRoom{addrs: make(map[netip.AddrPort]*addressReachability)}
 		t.rooms[k] = e
 	}
 	changed := !known || e.service != a.Service
@@ -70,7 +70,7 @@ func (t *roomTable) recordAnnouncement(a announcement, now time.Time) bool {
 			if len(e.addrs) >= maxAddrsPerRoom {
 				continue
 			}
-			o = &addrState{nextProbeAt: now}
+			o = &addressReachability{nextProbeAt: now}
 			e.addrs[ap] = o
 			changed = true
 		}
@@ -141,7 +141,7 @@ func (t *roomTable) startDueProbes(now time.Time, limit int) []probe {
 
 // chooseAddr selects the address to connect to. It keeps the current address while that is reachable, so that the room
 // list does not change while the user taps a room.
-func (t *roomTable) chooseAddr(e *roomEntry) {
+func (t *roomTable) chooseAddr(e *trackedRoom) {
 	if o := e.addrs[e.chosenAddr]; o != nil && o.reachable {
 		return
 	}
@@ -157,7 +157,7 @@ func (t *roomTable) chooseAddr(e *roomEntry) {
 	}
 }
 
-func (t *roomTable) sortedAddrs(e *roomEntry) []netip.AddrPort {
+func (t *roomTable) sortedAddrs(e *trackedRoom) []netip.AddrPort {
 	out := make([]netip.AddrPort, 0, len(e.addrs))
 	for ap := range e.addrs {
 		out = append(out, ap)
@@ -168,7 +168,7 @@ func (t *roomTable) sortedAddrs(e *roomEntry) []netip.AddrPort {
 	return out
 }
 
-func (e *roomEntry) status() Status {
+func (e *trackedRoom) status() Status {
 	status := Checking
 	for _, o := range e.addrs {
 		if o.reachable {
@@ -181,7 +181,7 @@ func (e *roomEntry) status() Status {
 	return status
 }
 
-func (t *roomTable) room(e *roomEntry) Room {
+func (t *roomTable) room(e *trackedRoom) Room {
 	return Room{Service: e.service, Status: e.status(), Addr: e.chosenAddr, Addrs: t.sortedAddrs(e)}
 }
 

@@ -11,7 +11,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestCodeIsCrockfordOfFirst60Bits(t *testing.T) {
+func TestShortCodeEncodesFirst60BitsInBase32(t *testing.T) {
 	f := Fingerprint{0x00, 0x44, 0x32, 0x14, 0xC7, 0x42, 0x54, 0xB6, 0xFF}
 	// The first 60 bits, in groups of five, are the numbers 0 to 11.
 	if got, want := f.ShortCode(), "0123-4567-89AB"; got != want {

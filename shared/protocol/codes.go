@@ -13,7 +13,7 @@ const (
 	CodeSignInRequired    = "sign_in"      // no session, or it has ended
 	CodeWrongPIN          = "wrong_pin"
 	CodeWeakPIN           = "weak_pin"
-	CodeSlowDown          = "slow_down" // too many attempts; see Retry-After
+	CodeTooManyAttempts   = "slow_down" // too many attempts; see Retry-After
 	CodeVersionMismatch   = "version"
 	CodeOtherRoom         = "other_room"    // the person belongs to another room of the installation
 	CodeWrongUploadOffset = "upload_offset" // the offset is beyond what has been uploaded
@@ -21,7 +21,7 @@ const (
 
 // IsTransient reports whether a refusal is temporary, so that the same command may succeed when retried.
 func IsTransient(code string) bool {
-	return code == CodeUnavailable || code == CodeStorageFull || code == CodeSlowDown
+	return code == CodeUnavailable || code == CodeStorageFull || code == CodeTooManyAttempts
 }
 
 // These are the WebSocket close codes. The numeric range of a code determines whether and when the client reconnects.
@@ -31,8 +31,8 @@ const (
 	CloseServerRestart = 4001 // the server is restarting
 
 	// After codes 4100-4199, clients reconnect later, with backoff.
-	CloseServerBusy = 4100 // too many connections
-	CloseReplaced   = 4101 // the same client opened a new connection
+	CloseServerBusy              = 4100 // too many connections
+	CloseReplacedByNewConnection = 4101 // the same client opened a new connection
 
 	// After codes 4200-4299, clients do not reconnect automatically.
 	CloseSignInRequired  = 4200 // no session, or it has ended
@@ -61,8 +61,8 @@ const (
 
 // Wipe modes: what a device must delete after its session was revoked remotely.
 const (
-	WipeSynced = "sent" // data that the server has; unsent commands are kept for the next sign-in
-	WipeAll    = "all"  // everything: the device is lost
+	WipeModeKeepUnsentCommands = "sent" // data that the server has; unsent commands are kept for the next sign-in
+	WipeModeDeleteEverything   = "all"  // everything: the device is lost
 )
 
 // RemovedFromRoom is the value of the "what" field in a CodeSignInRequired refusal when the user was removed from this
@@ -101,65 +101,65 @@ func ReconnectPolicyAfterClose(code int) ReconnectPolicy {
 // Kinds of presence message. A presence message carries short-lived status. It has no sequence number and may be lost;
 // only the latest value matters.
 const (
-	// PresenceReading is the kind of message in which a client tells the server whether its user follows the
-	// presenter's page. It is sent on the event stream of an agenda item.
-	PresenceReading = "reading"
-	// PresenceFollowers is the kind of message that reports how many people follow the presenter and how many read
-	// independently. The server sends it to everyone who may see the agenda item.
-	PresenceFollowers = "followers"
-	// PresenceView is the kind of message that reports which part of the page the presenter sees. The server relays it
-	// from the presenter to everyone who may see the agenda item.
-	PresenceView = "view"
-	// PresenceInk carries strokes that are still being drawn. A client sends its current stroke at most 30 times a
-	// second. The server forwards the strokes of all authors to the layer's subscribers. A finished stroke is sent as
-	// an event instead.
-	PresenceInk = "ink"
-	// PresenceLaser is the presenter's pointer on the presented page, sent on the item's stream. It is never stored
-	// and fades unless refreshed.
-	PresenceLaser = "laser"
-	// PresenceMeetings notifies a client, on the room stream, that it must fetch the meeting list again.
-	PresenceMeetings = "meetings"
+	// PresenceKindFollowingStatus is the kind of message in which a client tells the server whether its user follows
+	// the presenter's page. It is sent on the event stream of an agenda item.
+	PresenceKindFollowingStatus = "reading"
+	// PresenceKindFollowerCount is the kind of message that reports how many people follow the presenter and how many
+	// read independently. The server sends it to everyone who may see the agenda item.
+	PresenceKindFollowerCount = "followers"
+	// PresenceKindPresenterViewport is the kind of message that reports which part of the page the presenter sees. The
+	// server relays it from the presenter to everyone who may see the agenda item.
+	PresenceKindPresenterViewport = "view"
+	// PresenceKindLiveStrokes carries strokes that are still being drawn. A client sends its current stroke at most 30
+	// times a second. The server forwards the strokes of all authors to the layer's subscribers. A finished stroke is
+	// sent as an event instead.
+	PresenceKindLiveStrokes = "ink"
+	// PresenceKindLaserPointer is the presenter's pointer on the presented page, sent on the item's stream. It is
+	// never stored and fades unless refreshed.
+	PresenceKindLaserPointer = "laser"
+	// PresenceKindMeetingListChanged notifies a client, on the room stream, that it must fetch the meeting list again.
+	PresenceKindMeetingListChanged = "meetings"
 )
 
 // Presence is the body of a presence message.
 type Presence struct {
 	Kind string `json:"kind"`
-	// Following is true, in a PresenceReading message, if the user follows the presenter.
+	// Following is true, in a PresenceKindFollowingStatus message, if the user follows the presenter.
 	Following bool `json:"following,omitempty"`
-	// Followers and Independent count the people (not devices) who follow the presenter and who read on their own. They
-	// are set in PresenceFollowers messages.
-	Followers   int `json:"follow,omitempty"`
-	Independent int `json:"apart,omitempty"`
-	// These fields are set in PresenceView messages. They identify the page and its visible part. Top and Height are
-	// fractions (0 to 1) of the page height.
-	Document string  `json:"document,omitempty"`
-	Version  int     `json:"version,omitempty"`
-	Page     int     `json:"page,omitempty"`
-	Top      float64 `json:"top,omitempty"`
-	Height   float64 `json:"height,omitempty"`
-	// X and Y are the pointer's position in a PresenceLaser message, in points (1/72 inch). Off is true when the
-	// pointer has left the page.
-	X   float64 `json:"x,omitempty"`
-	Y   float64 `json:"y,omitempty"`
-	Off bool    `json:"off,omitempty"`
-	// Strokes is set in PresenceInk messages.
+	// FollowerCount and Independent count the people (not devices) who follow the presenter and who read on their own.
+	// They are set in PresenceKindFollowerCount messages.
+	FollowerCount          int `json:"follow,omitempty"`
+	IndependentReaderCount int `json:"apart,omitempty"`
+	// These fields are set in PresenceKindPresenterViewport messages. They identify the page and its visible part. Top
+	// and Height are fractions (0 to 1) of the page height.
+	Document       string  `json:"document,omitempty"`
+	Version        int     `json:"version,omitempty"`
+	Page           int     `json:"page,omitempty"`
+	ViewportTop    float64 `json:"top,omitempty"`
+	ViewportHeight float64 `json:"height,omitempty"`
+	// X and Y are the pointer's position in a PresenceKindLaserPointer message, in points (1/72 inch). Off is true
+	// when the pointer has left the page.
+	X               float64 `json:"x,omitempty"`
+	Y               float64 `json:"y,omitempty"`
+	PointerLeftPage bool    `json:"off,omitempty"`
+	// Strokes is set in PresenceKindLiveStrokes messages.
 	Strokes []LiveStroke `json:"strokes,omitempty"`
 }
 
 // LiveStroke is a segment of a stroke in progress.
 type LiveStroke struct {
-	ID      string `json:"id"`
-	By      string `json:"by,omitempty"` // set by the server
-	Page    int    `json:"page"`
-	Version int    `json:"version"`
-	Tool    string `json:"tool"`
-	Colour  int    `json:"colour"`
-	Width   int    `json:"width"`
-	// From is the number of points of the stroke that precede this segment. The receiver needs this offset because
-	// earlier segments may have been lost.
-	From int `json:"from,omitempty"`
-	// Ink holds at most MaxLivePoints points, packed by package ink.
-	Ink string `json:"ink"`
+	ID       string `json:"id"`
+	AuthorID string `json:"by,omitempty"` // set by the server
+	Page     int    `json:"page"`
+	Version  int    `json:"version"`
+	Tool     string `json:"tool"`
+	Colour   int    `json:"colour"`
+	Width    int    `json:"width"`
+	// FirstPointIndex is the number of points of the stroke that precede this segment. The receiver needs this offset
+	// because earlier segments may have been lost.
+	FirstPointIndex int `json:"from,omitempty"`
+	// PackedPoints holds at most MaxLivePoints points, packed by package ink.
+	PackedPoints string `json:"ink"`
 }
 
 // MaxLivePoints is the maximum number of points in a LiveStroke.

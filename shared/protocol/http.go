@@ -411,8 +411,8 @@ type (
 		What    string `json:"what,omitempty"`
 		// RetryAfter is in seconds. It is set on slow_down and busy responses.
 		RetryAfter int `json:"retry_after,omitempty"`
-		// Wipe tells the device which local data it must delete: WipeSynced or WipeAll. It is set only in an error with
-		// the code "sign_in".
+		// Wipe tells the device which local data it must delete: WipeModeKeepUnsentCommands or
+		// WipeModeDeleteEverything. It is set only in an error with the code "sign_in".
 		Wipe string `json:"wipe,omitempty"`
 	}
 )

@@ -45,18 +45,18 @@ const (
 
 // Message types.
 const (
-	TypeHello       = "hello"       // client: first message
-	TypeSubscribe   = "subscribe"   // client: subscribe to more streams
-	TypeUnsubscribe = "unsubscribe" // client
-	TypeCommand     = "command"     // client
-	TypePresence    = "presence"    // both
-	TypeWelcome     = "welcome"     // server: response to hello
-	TypeStream      = "stream"      // server: the state of each requested stream
-	TypeEvent       = "event"       // server
-	TypeEvents      = "events"      // server: several events of one stream; needs RevisionWithEventBatches
-	TypeDone        = "done"        // server: the command is stored durably
-	TypeRefused     = "refused"     // server: the command had no effect
-	TypeDropped     = "dropped"     // server: the user has lost access to the stream
+	TypeHello            = "hello"       // client: first message
+	TypeSubscribe        = "subscribe"   // client: subscribe to more streams
+	TypeUnsubscribe      = "unsubscribe" // client
+	TypeCommand          = "command"     // client
+	TypePresence         = "presence"    // both
+	TypeWelcome          = "welcome"     // server: response to hello
+	TypeStream           = "stream"      // server: the state of each requested stream
+	TypeEvent            = "event"       // server
+	TypeEvents           = "events"      // server: several events of one stream; needs RevisionWithEventBatches
+	TypeCommandDone      = "done"        // server: the command is stored durably
+	TypeCommandRefused   = "refused"     // server: the command had no effect
+	TypeStreamAccessLost = "dropped"     // server: the user has lost access to the stream
 )
 
 // Message is any WebSocket message. Type determines which fields are set.
@@ -68,8 +68,8 @@ type Message struct {
 	Revision int `json:"revision,omitempty"` // hello: the client's revision; welcome: the negotiated one
 
 	// These fields are set in "hello" messages.
-	Client  string `json:"client,omitempty"` // the client's random ID, which persists across restarts
-	Program string `json:"program,omitempty"`
+	ClientID string `json:"client,omitempty"` // the client's random ID, which persists across restarts
+	Program  string `json:"program,omitempty"`
 
 	// These fields are set in "welcome" messages.
 	Now    time.Time `json:"now,omitzero"` // the server's clock
@@ -78,20 +78,20 @@ type Message struct {
 	// Address is the host:port at which other devices reach the room. It is set only if it differs from the address
 	// that this client used to connect.
 	Address string `json:"address,omitempty"`
-	// Standby is the host:port of the server that takes over the room if this one fails.
-	Standby string `json:"spare,omitempty"`
+	// StandbyAddress is the host:port of the server that takes over the room if this one fails.
+	StandbyAddress string `json:"spare,omitempty"`
 	// RenderVersion increases when the server's page rendering or text extraction improves.
 	RenderVersion int `json:"edition,omitempty"`
 
-	// Streams lists stream positions. It is set in "hello", "subscribe" and "unsubscribe" messages.
-	Streams []Position `json:"streams,omitempty"`
+	// StreamPositions lists stream positions. It is set in "hello", "subscribe" and "unsubscribe" messages.
+	StreamPositions []Position `json:"streams,omitempty"`
 
 	// Command is the command's ID in "command", "done" and "refused" messages. In an "event" message, it identifies the
 	// command that caused the event.
 	Command string `json:"command,omitempty"`
-	// After is set in a "command" message. It is the ID of the client's previous command, if that command is still
-	// unanswered. The server must execute the previous command first.
-	After string `json:"after,omitempty"`
+	// PreviousCommandID is set in a "command" message. It is the ID of the client's previous command, if that command
+	// is still unanswered. The server must execute the previous command first.
+	PreviousCommandID string `json:"after,omitempty"`
 
 	// Stream is the stream's name in "stream", "event", "events", "command", "presence" and "dropped" messages.
 	Stream string `json:"stream,omitempty"`
@@ -100,14 +100,14 @@ type Message struct {
 	Seq      uint64          `json:"seq,omitempty"` // stream: the position after its content; event: the event's position
 	Snapshot json.RawMessage `json:"snapshot,omitempty"`
 	Events   []Event         `json:"events,omitempty"` // also set in events messages
-	// Before is set if the client and the server have different epochs. An epoch identifies one history of the event
-	// log and changes, for example, after a restore from a backup. Before is the last position of the previous epoch
-	// that the server's log still contains.
-	Before *Position `json:"before,omitempty"`
+	// PreviousEpochEnd is set if the client and the server have different epochs. An epoch identifies one history of
+	// the event log and changes, for example, after a restore from a backup. Before is the last position of the
+	// previous epoch that the server's log still contains.
+	PreviousEpochEnd *Position `json:"before,omitempty"`
 
-	// Positions is set in a "done" message. It holds the positions that the event streams reached after the command was
-	// executed.
-	Positions []Position `json:"positions,omitempty"`
+	// PositionsAfterCommand is set in a "done" message. It holds the positions that the event streams reached after
+	// the command was executed.
+	PositionsAfterCommand []Position `json:"positions,omitempty"`
 
 	// These fields are set in "event" messages.
 	At  time.Time `json:"at,omitzero"`

@@ -29,8 +29,8 @@ type ReportTemplates struct {
 
 // ReportTemplate is an office's custom template for one report kind.
 type ReportTemplate struct {
-	Report string    `json:"paper"`
-	Name   string    `json:"name"` // file name
-	At     time.Time `json:"at"`
-	By     string    `json:"by,omitempty"` // name of the uploader
+	ReportKind   string    `json:"paper"`
+	Name         string    `json:"name"` // file name
+	UploadedAt   time.Time `json:"at"`
+	UploaderName string    `json:"by,omitempty"` // name of the uploader
 }

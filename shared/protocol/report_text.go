@@ -12,9 +12,9 @@ const (
 // ReportText is the text of a generated report as it will be printed, passage by passage.
 type ReportText struct {
 	Passages []Passage `json:"passages"`
-	// Orphaned holds manually edited passages that were generated from meeting data that no longer exists. These
-	// passages are not printed.
-	Orphaned []Passage `json:"gone,omitempty"`
+	// PassagesWithDeletedSource holds manually edited passages that were generated from meeting data that no longer
+	// exists. These passages are not printed.
+	PassagesWithDeletedSource []Passage `json:"gone,omitempty"`
 	// MayEdit is true if the caller may edit the text.
 	MayEdit bool `json:"may_change,omitempty"`
 }

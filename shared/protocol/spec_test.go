@@ -75,7 +75,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"LayerSnapshot":     reflect.TypeFor[ink.Layer](),
 	"RoomSnapshot":      reflect.TypeFor[roster.State](),
 	"Rule":              reflect.TypeFor[roster.Rule](),
-	"DaysOff":           reflect.TypeFor[workday.Schedule](),
+	"DaysOff":           reflect.TypeFor[workday.HolidaySchedule](),
 	"Name":              reflect.TypeFor[roster.SetRoomName](),
 	"Ticket":            reflect.TypeFor[socketTicket](),
 	"Health":            reflect.TypeFor[protocol.Health](),
@@ -94,7 +94,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"PaperText":         reflect.TypeFor[protocol.ReportText](),
 	"PassageChange":     reflect.TypeFor[protocol.PassageChange](),
 	"PaperForms":        reflect.TypeFor[protocol.ReportTemplates](),
-	"Admission":         reflect.TypeFor[protocol.Admission](),
+	"Admission":         reflect.TypeFor[protocol.SignInUnblockCode](),
 	"Devices":           reflect.TypeFor[protocol.Devices](),
 	"AllDevices":        reflect.TypeFor[protocol.AllDevices](),
 	"Directory":         reflect.TypeFor[protocol.Directory](),
@@ -226,7 +226,7 @@ func sameJSON(fromSpec, fromCode []byte) error {
 }
 
 func checkMessage(m protocol.Message, seen map[string]bool) error {
-	for _, at := range append(slices.Clone(m.Streams), m.Positions...) {
+	for _, at := range append(slices.Clone(m.StreamPositions), m.PositionsAfterCommand...) {
 		if err := checkStream(at.Stream); err != nil {
 			return err
 		}

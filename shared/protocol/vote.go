@@ -59,7 +59,7 @@ type (
 		Vote     string         `json:"vote"`
 		Question string         `json:"question"`
 		Poll     poll.Poll      `json:"poll"`
-		Roll     poll.Roll      `json:"roll"`
+		Roll     poll.VoterRoll `json:"roll"`
 		Taken    int            `json:"taken"` // number of ballots issued
 		Key      []byte         `json:"key"`   // SubjectPublicKeyInfo
 		Ballots  []SecretBallot `json:"ballots"`

@@ -33,8 +33,8 @@ func callAllMethods(t *testing.T, r *replica.Replica) {
 			_, _ = d.Version(0)
 		}
 	}
-	r.Disconnected()
-	for _, m := range r.Connected(noon) {
+	r.HandleDisconnected()
+	for _, m := range r.HandleConnected(noon) {
 		if _, err := json.Marshal(m); err != nil {
 			t.Fatal(err)
 		}
@@ -51,7 +51,7 @@ func callAllMethods(t *testing.T, r *replica.Replica) {
 	if n := r.CompletedCommandCount() + r.PendingCount(); copied.PendingCount() != n {
 		t.Fatalf("%d of %d commands were kept", copied.PendingCount(), n)
 	}
-	r.Evict("m1")
+	r.CloseAndForgetMeeting("m1")
 }
 
 // FuzzImport imports corrupt files. [V6]
@@ -75,7 +75,7 @@ func FuzzImport(f *testing.F) {
 			if err := order(c); err != nil && !errors.Is(err, replica.ErrUnreadableSavedState) && !errors.Is(err, replica.ErrOtherRoom) {
 				t.Fatal(err)
 			}
-			c.Open("m1")
+			c.OpenMeeting("m1")
 			callAllMethods(t, c.Replica)
 		}
 	})
@@ -94,9 +94,9 @@ func FuzzReceive(f *testing.F) {
 		}
 		return out
 	}
-	f.Add(line(pageShownMessage(4, 2, "k1", "member"), protocol.Message{Type: protocol.TypeDone, Command: "k1"}))
+	f.Add(line(pageShownMessage(4, 2, "k1", "member"), protocol.Message{Type: protocol.TypeCommandDone, Command: "k1"}))
 	f.Add(line(snapshotMessage("meeting/m1", "e", 9, newRunningMeetingState()), snapshotMessage("item/m1/i1", "e", 9, newRunningItemContent())))
-	f.Add(line(protocol.Message{Type: protocol.TypeDropped, Stream: "meeting/m1", Code: "not_found"}))
+	f.Add(line(protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: "meeting/m1", Code: "not_found"}))
 	f.Add([]byte(`{"type":"event","stream":"meeting/m1","seq":6,"body":{"kind":"item.moved","v":1,"data":{"id":"i1","before":"i1"}}}`))
 	f.Add([]byte(`{"type":"stream","stream":"meeting/m1","epoch":"e","seq":9,"snapshot":{"phase":"open","agenda":["i1","i1"],"current":"i9","presiding":"x"}}`))
 	f.Add([]byte(`{"type":"stream","stream":"item/m1/i1","seq":1,"snapshot":{"documents":[{"id":"d1"}],"presenter":"member"}}`))

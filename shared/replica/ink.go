@@ -81,7 +81,7 @@ func (r *Replica) evictLayer(sub *meetingSubscription, layerID meeting.LayerID, 
 		effects.markChanged(inkStream(sub.id, layerID))
 	}
 	l.hasCachedState, l.epoch, l.seq = false, "", 0
-	sub.confirmedState = sub.confirmedState.EvictLayer(layerID)
+	sub.confirmedState = sub.confirmedState.WithoutLayer(layerID)
 	if !l.isOpen && l.pendingResponses == 0 {
 		delete(sub.layers, layerID)
 	}

@@ -93,7 +93,7 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 		if m.Type == protocol.TypeHello {
 			out = append(out, protocol.Message{Type: protocol.TypeWelcome, Person: person, Room: "r", Now: midday})
 		}
-		for _, at := range m.Streams {
+		for _, at := range m.StreamPositions {
 			name, _ := protocol.ParseStream(at.Stream)
 			if name.Document != "" && d.state.Layers[testLayer].Hidden && !d.state.MayChair(meeting.PersonID(person)) {
 				out = append(out, protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: "hidden", Snapshot: json.RawMessage(`{"hidden":true}`)})
@@ -103,7 +103,7 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 		}
 	case protocol.TypeCommand:
 		if at, ok := d.positionsByCommandID[m.Command]; ok {
-			return []protocol.Message{{Type: protocol.TypeDone, Command: m.Command, Positions: at}}
+			return []protocol.Message{{Type: protocol.TypeCommandDone, Command: m.Command, PositionsAfterCommand: at}}
 		}
 		c, err := meeting.DecodeCommand(m.Body)
 		if err != nil {
@@ -120,14 +120,14 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 			code = d.execute(person, m.Command, c)
 		}
 		if code != "" {
-			return []protocol.Message{{Type: protocol.TypeRefused, Command: m.Command, Stream: m.Stream, Code: code}}
+			return []protocol.Message{{Type: protocol.TypeCommandRefused, Command: m.Command, Stream: m.Stream, Code: code}}
 		}
 		for s, l := range d.eventsByStream {
 			for _, e := range l[before[s]:] {
 				out = append(out, protocol.Message{Type: protocol.TypeEvent, Stream: s, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
 			}
 		}
-		out = append(out, protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: d.positionsByCommandID[m.Command]})
+		out = append(out, protocol.Message{Type: protocol.TypeCommandDone, Command: m.Command, PositionsAfterCommand: d.positionsByCommandID[m.Command]})
 	}
 	return out
 }
@@ -233,12 +233,12 @@ func (tab *tablet) receive(m protocol.Message) {
 func (tab *tablet) connect() {
 	tab.t.Helper()
 	tab.online = true
-	tab.send(tab.Connected(midday))
+	tab.send(tab.HandleConnected(midday))
 }
 
 func (tab *tablet) disconnect() {
 	tab.online = false
-	tab.Disconnected()
+	tab.HandleDisconnected()
 }
 
 func (tab *tablet) addStroke(stream, id string) {

@@ -16,7 +16,7 @@ import (
 func TestSharedLayerAcrossDisconnect(t *testing.T) {
 	d := newInkServer(t)
 	x := newTablet(t, d, "an")
-	x.applyEffects(x.Open("m1"))
+	x.applyEffects(x.OpenMeeting("m1"))
 	x.connect()
 	x.applyEffects(x.OpenLayer("m1", testLayer))
 	if s, _ := x.Status(layerStream); s != replica.Live {
@@ -31,7 +31,7 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 	if code := d.execute("an", "other", meeting.OpenInk{Item: "i1"}); code != "" {
 		t.Fatal(code)
 	}
-	if code := d.execute("binh", "other2", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[testLayer].StrokesOnPage(0)[0]}); code != string(meeting.Exists) {
+	if code := d.execute("binh", "other2", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[testLayer].StrokesOnPage(0)[0]}); code != string(meeting.IDAlreadyUsed) {
 		t.Fatal(code)
 	}
 	other := d.state.Layers[testLayer].StrokesOnPage(0)[0]
@@ -54,7 +54,7 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 // pendingCommandBody returns the encoded body of a pending command.
 func pendingCommandBody(t *testing.T, tab *tablet, i int) json.RawMessage {
 	t.Helper()
-	data, err := meeting.EncodeCommand(tab.Pending()[i].Command)
+	data, err := meeting.EncodeCommand(tab.PendingCommands()[i].Command)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,7 +67,7 @@ func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 	d := newInkServer(t)
 	chair, x := newTablet(t, d, "an"), newTablet(t, d, "binh")
 	for _, y := range []*tablet{chair, x} {
-		y.applyEffects(y.Open("m1"))
+		y.applyEffects(y.OpenMeeting("m1"))
 		y.connect()
 		y.applyEffects(y.OpenLayer("m1", testLayer))
 	}
@@ -111,14 +111,14 @@ func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
 	d := newInkServer(t)
 	x := newTablet(t, d, "binh")
-	x.applyEffects(x.Open("m1"))
+	x.applyEffects(x.OpenMeeting("m1"))
 	x.applyEffects(x.OpenLayer("m1", testLayer)) // before anything is known
 	x.connect()
 	if s, _ := x.Status(layerStream); s != replica.Live {
 		t.Fatalf("the layer is %v", s)
 	}
 	y := newTablet(t, d, "an")
-	y.applyEffects(y.Open("m1"))
+	y.applyEffects(y.OpenMeeting("m1"))
 	y.applyEffects(y.OpenLayer("m1", testLayer))
 	y.connect()
 	y.addStroke(layerStream, "s1")
@@ -130,7 +130,7 @@ func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	x.receive(protocol.Message{Type: protocol.TypeRefused, Command: "k-no", Stream: layerStream, Code: string(meeting.NotAllowed)})
+	x.receive(protocol.Message{Type: protocol.TypeCommandRefused, Command: "k-no", Stream: layerStream, Code: string(meeting.NotAllowed)})
 	if len(x.refusedCommands) != 1 || x.refusedCommands[0].Command.(meeting.AddStroke).Stroke.ID != "s1" {
 		t.Errorf("refused: %+v", x.refusedCommands)
 	}
@@ -157,7 +157,7 @@ func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
 func TestOfflineNotesSurviveRestart(t *testing.T) {
 	d := newInkServer(t)
 	x := newTablet(t, d, "an")
-	x.applyEffects(x.Open("m1"))
+	x.applyEffects(x.OpenMeeting("m1"))
 	x.applyEffects(x.OpenNotes("m1"))
 	x.connect()
 	x.addStroke(noteStream, "n1")
@@ -190,7 +190,7 @@ func TestOfflineNotesSurviveRestart(t *testing.T) {
 	second.connect()
 	second.addStroke(noteStream, "other")
 
-	again.applyEffects(again.Open("m1"))
+	again.applyEffects(again.OpenMeeting("m1"))
 	again.applyEffects(again.OpenNotes("m1"))
 	again.connect()
 	again.wantNotes("n1", "other", "n2", "n3")
@@ -209,14 +209,14 @@ func TestOfflineNotesSurviveRestart(t *testing.T) {
 	}
 	again.applyEffects(again.CloseNotes("m1"))
 	again.wantNotes("n1", "other", "n2", "n3")
-	again.applyEffects(again.Evict("m1"))
+	again.applyEffects(again.CloseAndForgetMeeting("m1"))
 	again.wantNotes()
 }
 
 func TestCorruptInkIsRejected(t *testing.T) {
 	d := newInkServer(t)
 	x := newTablet(t, d, "an")
-	x.applyEffects(x.Open("m1"))
+	x.applyEffects(x.OpenMeeting("m1"))
 	x.applyEffects(x.OpenNotes("m1"))
 	x.connect()
 	x.applyEffects(x.OpenLayer("m1", testLayer))
@@ -238,9 +238,9 @@ func TestCorruptInkIsRejected(t *testing.T) {
 
 // If several reading positions for one document are waiting to be sent, only the newest is sent. The older position
 // commands are reported as done. Commands of other kinds stay pending.
-func TestPendingReadingPositionsAreSuperseded(t *testing.T) {
+func TestNewReadingPositionReplacesPendingOne(t *testing.T) {
 	r := replica.New(replica.Options{Person: "an"})
-	r.Open("m1")
+	r.OpenMeeting("m1")
 	submit := func(id string, c meeting.Command) replica.Effects {
 		t.Helper()
 		e, err := r.Submit(midday, id, noteStream, c)
@@ -259,7 +259,7 @@ func TestPendingReadingPositionsAreSuperseded(t *testing.T) {
 		t.Errorf("done: %v", e.DoneCommandIDs)
 	}
 	var ids []string
-	for _, p := range r.Pending() {
+	for _, p := range r.PendingCommands() {
 		ids = append(ids, p.ID)
 	}
 	if !slices.Equal(ids, []string{"b", "c", "d"}) {

@@ -30,7 +30,7 @@ func TestContentOfNewItemStaysVisible(t *testing.T) { // [C9]
 		"in a snapshot": func(c *client) { c.receive(snapshotMessage("meeting/m1", "e", 6, meeting.Apply(state, events[0]))) },
 	} {
 		c := newClient(t, "member")
-		c.Open("m1")
+		c.OpenMeeting("m1")
 		c.receiveWelcome()
 		c.receive(snapshotMessage("meeting/m1", "e", 5, state))
 		for i, wish := range []meeting.Command{add, attachDocumentCommand("i2"), attachDocumentCommand("i1")} {
@@ -40,7 +40,7 @@ func TestContentOfNewItemStaysVisible(t *testing.T) { // [C9]
 		}
 		c.receiveWelcome()
 		news(c)
-		c.Disconnected()
+		c.HandleDisconnected()
 		s, _ := c.Meeting("m1")
 		if confirmed, _ := c.ConfirmedMeeting("m1"); len(confirmed.Agenda) != 2 || len(s.Contents["i2"].Documents) != 1 {
 			t.Errorf("%s: the agenda is %v, and the new item has %v", name, confirmed.Agenda, s.Contents["i2"].Documents)

@@ -35,8 +35,8 @@ type pendingCommand struct {
 	needsRetry bool
 }
 
-// Pending describes a command in the outbox.
-type Pending struct {
+// OutboxCommand describes a command in the outbox.
+type OutboxCommand struct {
 	ID      string
 	Stream  string
 	Command meeting.Command // nil if another program version submitted an unknown kind
@@ -47,17 +47,17 @@ type Pending struct {
 	Settled bool
 }
 
-// Pending returns the pending commands in order.
-func (r *Replica) Pending() []Pending {
-	out := make([]Pending, len(r.pending))
-	for i, p := range r.pending {
-		out[i] = Pending{p.id, p.stream, p.command, p.submittedAt, p.acked, p.reportedAsDone}
+// PendingCommands returns the pending commands in order.
+func (r *Replica) PendingCommands() []OutboxCommand {
+	out := make([]OutboxCommand, len(r.pendingCommands))
+	for i, p := range r.pendingCommands {
+		out[i] = OutboxCommand{p.id, p.stream, p.command, p.submittedAt, p.acked, p.reportedAsDone}
 	}
 	return out
 }
 
 // PendingCount returns the number of pending commands.
-func (r *Replica) PendingCount() int { return len(r.pending) }
+func (r *Replica) PendingCount() int { return len(r.pendingCommands) }
 
 // Submit queues a command for one of a meeting's streams and, where possible, shows its effect before the server
 // confirms it. The command is sent now or on the next connection. It later appears exactly once in Effects, in either
@@ -93,7 +93,7 @@ func (r *Replica) Submit(localNow time.Time, commandID, stream string, c meeting
 
 // checkCommandID checks that id is valid and not already pending.
 func (r *Replica) checkCommandID(id string) error {
-	if !text.ValidID(id) || slices.ContainsFunc(r.pending, func(p *pendingCommand) bool { return p.id == id }) {
+	if !text.ValidID(id) || slices.ContainsFunc(r.pendingCommands, func(p *pendingCommand) bool { return p.id == id }) {
 		return fmt.Errorf("%w: id %q", ErrInvalidCommand, id)
 	}
 	return nil
@@ -102,12 +102,12 @@ func (r *Replica) checkCommandID(id string) error {
 // enqueue appends command p to the outbox, the queue of pending commands. The err parameter is the error, if any, from
 // encoding the command.
 func (r *Replica) enqueue(p *pendingCommand, err error) error {
-	if len(r.pending) >= MaxPendingCommands {
-		i := slices.IndexFunc(r.pending, func(p *pendingCommand) bool { return p.reportedAsDone })
+	if len(r.pendingCommands) >= MaxPendingCommands {
+		i := slices.IndexFunc(r.pendingCommands, func(p *pendingCommand) bool { return p.reportedAsDone })
 		if i < 0 {
 			return ErrOutboxFull
 		}
-		r.pending = slices.Delete(r.pending, i, i+1)
+		r.pendingCommands = slices.Delete(r.pendingCommands, i, i+1)
 	}
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrInvalidCommand, err)
@@ -115,7 +115,7 @@ func (r *Replica) enqueue(p *pendingCommand, err error) error {
 	if len(p.body) > MaxCommandSize {
 		return fmt.Errorf("%w: %s of %d bytes", ErrInvalidCommand, p.command.Kind(), len(p.body))
 	}
-	r.pending = append(r.pending, p)
+	r.pendingCommands = append(r.pendingCommands, p)
 	return nil
 }
 
@@ -127,7 +127,7 @@ func (r *Replica) dropOlderReadingPosition(stream string, c meeting.Command, eff
 	if !ok {
 		return
 	}
-	r.pending = slices.DeleteFunc(r.pending, func(p *pendingCommand) bool {
+	r.pendingCommands = slices.DeleteFunc(r.pendingCommands, func(p *pendingCommand) bool {
 		earlier, ok := p.command.(meeting.SaveReadingPosition)
 		if !ok || p.stream != stream || p.acked || meeting.TargetLayer(earlier) != meeting.TargetLayer(later) {
 			return false
@@ -142,12 +142,12 @@ func (r *Replica) dropOlderReadingPosition(stream string, c meeting.Command, eff
 func (r *Replica) commandMessage(p *pendingCommand) protocol.Message {
 	p.needsRetry = false
 	m := protocol.Message{Type: protocol.TypeCommand, Command: p.id, Stream: p.stream, Body: p.body}
-	for _, o := range r.pending {
+	for _, o := range r.pendingCommands {
 		if o == p {
 			break
 		}
 		if !o.acked && o.meetingID == p.meetingID && isPrivateStream(o.stream) == isPrivateStream(p.stream) {
-			m.After = o.id
+			m.PreviousCommandID = o.id
 		}
 	}
 	return m
@@ -161,7 +161,7 @@ func isPrivateStream(stream string) bool {
 // Retry resends, in order, the commands that were refused transiently.
 func (r *Replica) Retry() Effects {
 	var e Effects
-	for _, p := range r.pending {
+	for _, p := range r.pendingCommands {
 		if p.needsRetry && !p.acked && r.phase == ready {
 			e.MessagesToSend = append(e.MessagesToSend, r.commandMessage(p))
 		}
@@ -172,12 +172,12 @@ func (r *Replica) Retry() Effects {
 // handleDone handles a "done" message, in which the server confirms that a command is stored durably. The server sends
 // the command's events on the subscribed streams before this message.
 func (r *Replica) handleDone(m protocol.Message, effects *Effects) {
-	i := slices.IndexFunc(r.pending, func(p *pendingCommand) bool { return p.id == m.Command })
+	i := slices.IndexFunc(r.pendingCommands, func(p *pendingCommand) bool { return p.id == m.Command })
 	if i < 0 {
 		return
 	}
-	p := r.pending[i]
-	p.acked, p.positionsAfterCommand = true, m.Positions
+	p := r.pendingCommands[i]
+	p.acked, p.positionsAfterCommand = true, m.PositionsAfterCommand
 	if p.meetingID == "" {
 		return
 	}
@@ -189,16 +189,16 @@ func (r *Replica) handleDone(m protocol.Message, effects *Effects) {
 }
 
 func (r *Replica) handleRefused(m protocol.Message, effects *Effects) {
-	i := slices.IndexFunc(r.pending, func(p *pendingCommand) bool { return p.id == m.Command })
+	i := slices.IndexFunc(r.pendingCommands, func(p *pendingCommand) bool { return p.id == m.Command })
 	if i < 0 {
 		return
 	}
-	p := r.pending[i]
+	p := r.pendingCommands[i]
 	if protocol.IsTransient(m.Code) {
 		p.needsRetry, effects.TransientRefusalCode = true, m.Code
 		return
 	}
-	r.pending = slices.Delete(r.pending, i, i+1)
+	r.pendingCommands = slices.Delete(r.pendingCommands, i, i+1)
 	effects.RefusedCommands = append(effects.RefusedCommands, RefusedCommand{p.id, p.stream, p.command, m.Code, m.What})
 	effects.SaveOutbox = true
 	r.recomputePredictionFor(p, effects)
@@ -210,7 +210,7 @@ func (r *Replica) markCommandApplied(ev protocol.Event) {
 	if ev.Command == "" || ev.By != string(r.options.Person) {
 		return
 	}
-	for _, p := range r.pending {
+	for _, p := range r.pendingCommands {
 		if p.id == ev.Command {
 			p.hasConfirmedEvent = true
 		}
@@ -221,7 +221,7 @@ func (r *Replica) markCommandApplied(ev protocol.Event) {
 // events have arrived.
 func (r *Replica) completeAcknowledgedCommands(effects *Effects) {
 	var changed []*pendingCommand
-	r.pending = slices.DeleteFunc(r.pending, func(p *pendingCommand) bool {
+	r.pendingCommands = slices.DeleteFunc(r.pendingCommands, func(p *pendingCommand) bool {
 		if !p.acked || !r.hasReachedPositions(p.positionsAfterCommand) {
 			return false
 		}
@@ -295,7 +295,7 @@ func (r *Replica) recomputePrediction(sub *meetingSubscription, effects *Effects
 	effects.markChanged(sub.predictedStreams...)
 	sub.predictedState, sub.predictedStreams = sub.confirmedState, nil
 	sub.notes.predictedNotes = sub.notes.confirmedNotes
-	for _, p := range r.pending {
+	for _, p := range r.pendingCommands {
 		if p.meetingID == sub.id && !p.hasConfirmedEvent {
 			r.predictCommand(sub, p)
 		}
@@ -365,7 +365,7 @@ func (r *Replica) withRosterNames(c meeting.Command) meeting.Command {
 		}
 		return c
 	case meeting.OpenSitting:
-		c.Rule = poll.SittingQuorumRule(r.roster.SortedRules())
+		c.Rule = poll.SittingQuorumRule(r.roster.SortedVotingRules())
 		return c
 	case meeting.SetParticipant:
 		if p, ok := r.roster.People[c.Participant.Person]; ok {

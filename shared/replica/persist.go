@@ -32,7 +32,7 @@ type savedCommand struct {
 	Body      json.RawMessage     `json:"body"`
 	Acked     bool                `json:"acked,omitempty"`
 	Positions []protocol.Position `json:"positions,omitempty"`
-	Settled   bool                `json:"settled,omitempty"`
+	Completed bool                `json:"settled,omitempty"`
 }
 
 type savedState struct {
@@ -43,9 +43,9 @@ type savedState struct {
 	Person              meeting.PersonID `json:"person"`
 	Room                string           `json:"room"`
 	Streams             []savedStream    `json:"streams"`
-	// ToResubmit maps a meeting ID to the commands that must be submitted again to re-create notes that the server
-	// lost.
-	ToResubmit map[string][]json.RawMessage `json:"lapsed,omitempty"`
+	// CommandsToResubmitByMeeting maps a meeting ID to the commands that must be submitted again to re-create notes
+	// that the server lost.
+	CommandsToResubmitByMeeting map[string][]json.RawMessage `json:"lapsed,omitempty"`
 }
 
 type savedStream struct {
@@ -56,9 +56,9 @@ type savedStream struct {
 // ExportOutbox serializes the outbox for storage. The result has the completed commands whose effects are not saved
 // yet, followed by the pending commands.
 func (r *Replica) ExportOutbox() ([]byte, error) {
-	out := savedOutbox{FormatVersion: storageFormatVersion, Person: r.options.Person, Pending: make([]savedCommand, 0, len(r.completedCommands)+len(r.pending))}
-	free := max(0, MaxPendingCommands-len(r.pending)) // settled commands must not crowd out pending ones
-	for _, p := range slices.Concat(r.completedCommands[max(0, len(r.completedCommands)-free):], r.pending) {
+	out := savedOutbox{FormatVersion: storageFormatVersion, Person: r.options.Person, Pending: make([]savedCommand, 0, len(r.completedCommands)+len(r.pendingCommands))}
+	free := max(0, MaxPendingCommands-len(r.pendingCommands)) // settled commands must not crowd out pending ones
+	for _, p := range slices.Concat(r.completedCommands[max(0, len(r.completedCommands)-free):], r.pendingCommands) {
 		out.Pending = append(out.Pending, savedCommand{p.id, p.stream, p.submittedAt, p.body, p.acked, p.positionsAfterCommand, p.reportedAsDone})
 	}
 	return json.Marshal(out)
@@ -77,16 +77,16 @@ func (r *Replica) ImportOutbox(data []byte) (Effects, error) {
 		return e, ErrOtherRoom
 	}
 	taken := map[string]*pendingCommand{}
-	for _, p := range r.pending {
+	for _, p := range r.pendingCommands {
 		taken[p.id] = p
 	}
-	free := MaxPendingCommands - len(r.pending) // space left for settled commands; pending ones have priority
+	free := MaxPendingCommands - len(r.pendingCommands) // space left for settled commands; pending ones have priority
 	for _, k := range in.Pending {
-		if !k.Settled && taken[k.ID] == nil {
+		if !k.Completed && taken[k.ID] == nil {
 			free--
 		}
 	}
-	if free < 0 && len(r.pending) > 0 {
+	if free < 0 && len(r.pendingCommands) > 0 {
 		return e, ErrOutboxFull
 	}
 	var all []*pendingCommand
@@ -100,7 +100,7 @@ func (r *Replica) ImportOutbox(data []byte) (Effects, error) {
 			other.mergeAck(p)
 			continue
 		}
-		if p.reportedAsDone && (free <= 0 || len(p.positionsAfterCommand) == 0) || len(all)+len(r.pending) >= MaxPendingCommands {
+		if p.reportedAsDone && (free <= 0 || len(p.positionsAfterCommand) == 0) || len(all)+len(r.pendingCommands) >= MaxPendingCommands {
 			continue
 		}
 		if p.reportedAsDone {
@@ -109,7 +109,7 @@ func (r *Replica) ImportOutbox(data []byte) (Effects, error) {
 		taken[p.id] = p
 		all = append(all, p)
 	}
-	r.pending = append(all, r.pending...)
+	r.pendingCommands = append(all, r.pendingCommands...)
 	r.addMeetingsOfPendingCommands()
 	r.recomputeAllPredictions(&e)
 	return e, nil
@@ -117,7 +117,7 @@ func (r *Replica) ImportOutbox(data []byte) (Effects, error) {
 
 // addMeetingsOfPendingCommands creates an entry for each meeting that has a pending command.
 func (r *Replica) addMeetingsOfPendingCommands() {
-	for _, p := range r.pending {
+	for _, p := range r.pendingCommands {
 		if p.meetingID != "" {
 			r.meeting(p.meetingID)
 		}
@@ -129,7 +129,7 @@ func (k savedCommand) decode() (*pendingCommand, error) {
 	if !ok || name.Meeting == "" && !name.IsTasks() || len(k.Body) == 0 || len(k.Body) > MaxCommandSize {
 		return nil, fmt.Errorf("%w: command %q", ErrUnreadableSavedState, k.ID)
 	}
-	p := &pendingCommand{id: k.ID, stream: k.Stream, meetingID: name.Meeting, body: k.Body, submittedAt: k.At, acked: k.Acked, positionsAfterCommand: k.Positions, reportedAsDone: k.Acked && k.Settled}
+	p := &pendingCommand{id: k.ID, stream: k.Stream, meetingID: name.Meeting, body: k.Body, submittedAt: k.At, acked: k.Acked, positionsAfterCommand: k.Positions, reportedAsDone: k.Acked && k.Completed}
 	if name.IsTasks() {
 		if c, err := task.DecodeCommand(k.Body); err == nil {
 			p.command = c
@@ -147,9 +147,10 @@ func (p *pendingCommand) mergeAck(other *pendingCommand) {
 	}
 }
 
-// HasUnacknowledged reports whether an exported outbox has commands that no server has acknowledged. It also returns
-// true if the data is unreadable, because the data may hold such commands in the format of another program version.
-func HasUnacknowledged(outbox []byte) bool {
+// HasUnacknowledgedCommands reports whether an exported outbox has commands that no server has acknowledged. It also
+// returns true if the data is unreadable, because the data may hold such commands in the format of another program
+// version.
+func HasUnacknowledgedCommands(outbox []byte) bool {
 	var in savedOutbox
 	if err := json.Unmarshal(outbox, &in); err != nil || in.FormatVersion != storageFormatVersion {
 		return true
@@ -216,7 +217,7 @@ func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 			out.add(protocol.ItemStream(meetingID, string(item)), l, snapshot)
 		}
 	}
-	if err := r.exportSideStreams(f, &out); err != nil {
+	if err := r.exportRestrictedStreams(f, &out); err != nil {
 		return nil, err
 	}
 	if f.notes.hasCachedState {
@@ -231,7 +232,7 @@ func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		out.ToResubmit = map[string][]json.RawMessage{meetingID: lapsed}
+		out.CommandsToResubmitByMeeting = map[string][]json.RawMessage{meetingID: lapsed}
 	}
 	return json.Marshal(out)
 }
@@ -272,7 +273,7 @@ func (r *Replica) Import(data []byte) (Effects, error) {
 		r.roomID = in.Room
 	}
 	r.mergeFrom(trial, &e)
-	for id, all := range in.ToResubmit {
+	for id, all := range in.CommandsToResubmitByMeeting {
 		r.meeting(id).importResubmissions(all)
 	}
 	return e, nil
@@ -293,8 +294,8 @@ func (r *Replica) importStream(k savedStream) error {
 		l = &f.subscription
 		if name.Private {
 			l = &f.notes.subscription
-		} else if isSideStream(name) {
-			l = f.sideStream(name)
+		} else if isRestrictedStream(name) {
+			l = f.restrictedStream(name)
 		} else if name.Item != "" {
 			l = f.item(meeting.ItemID(name.Item))
 		}
@@ -328,7 +329,7 @@ func (r *Replica) mergeFrom(from *Replica, effects *Effects) {
 			continue
 		}
 		mine.hasCachedState, mine.epoch, mine.seq = true, f.epoch, f.seq
-		mine.items, mine.sideStreams, mine.confirmedState = f.items, f.sideStreams, f.confirmedState
+		mine.items, mine.restrictedStreams, mine.confirmedState = f.items, f.restrictedStreams, f.confirmedState
 		mine.confirmedState.RoomProjectors = r.roster.Projectors()
 		effects.markChanged(protocol.MeetingStream(id))
 		for _, item := range sortedItems(mine.items) {

@@ -19,17 +19,17 @@ func (c *client) restart(state, outbox []byte) *client {
 	if _, err := next.ImportOutbox(outbox); err != nil {
 		c.t.Fatal(err)
 	}
-	next.Open("m1")
+	next.OpenMeeting("m1")
 	return next
 }
 
 func doneMessage(command string, seq uint64) protocol.Message {
-	return protocol.Message{Type: protocol.TypeDone, Command: command, Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: seq}}}
+	return protocol.Message{Type: protocol.TypeCommandDone, Command: command, PositionsAfterCommand: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: seq}}}
 }
 
 // After an offline restart, the client shows the same state as before. It does not matter whether the state or the
 // outbox was saved last.
-func TestSettledCommandsLastUntilStateIsSaved(t *testing.T) {
+func TestCompletedCommandsAreKeptUntilStateIsSaved(t *testing.T) {
 	c := newSubscribedClient(t)
 	before := must(c.ExportMeeting("m1"))
 	if _, err := c.Submit(noon, "k1", "item/m1/i1", showPageCommand(3)); err != nil {
@@ -52,7 +52,7 @@ func TestSettledCommandsLastUntilStateIsSaved(t *testing.T) {
 	}
 
 	// After connecting, the completed command is neither resent nor reported again.
-	next.Connected(noon)
+	next.HandleConnected(noon)
 	e := next.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"})
 	for _, m := range e.MessagesToSend {
 		if m.Type == protocol.TypeCommand {
@@ -70,7 +70,7 @@ func TestSettledCommandsLastUntilStateIsSaved(t *testing.T) {
 	}
 }
 
-func TestSettledCommandsDoNotDisplacePending(t *testing.T) {
+func TestCompletedCommandsLeaveRoomForPendingCommands(t *testing.T) {
 	c := newSubscribedClient(t)
 	for i := range 3 {
 		id := fmt.Sprint("k", i)
@@ -89,7 +89,7 @@ func TestSettledCommandsDoNotDisplacePending(t *testing.T) {
 	if _, err := next.ImportOutbox(must(c.ExportOutbox())); err != nil {
 		t.Fatal(err)
 	}
-	all := next.Pending()
+	all := next.PendingCommands()
 	if n := len(all); n != replica.MaxPendingCommands || all[0].ID != "k2" || all[n-1].ID != fmt.Sprint("w", replica.MaxPendingCommands-2) {
 		t.Errorf("%d of %s to %s", n, all[0].ID, all[n-1].ID)
 	}
@@ -109,21 +109,21 @@ func TestImportOutboxIsAllOrNothing(t *testing.T) {
 	}
 	mine, _ := outbox("mine", replica.MaxPendingCommands-10)
 	_, other := outbox("other", 11)
-	if _, err := mine.ImportOutbox(other); !errors.Is(err, replica.ErrOutboxFull) || len(mine.Pending()) != replica.MaxPendingCommands-10 {
-		t.Errorf("%v, %d wait", err, len(mine.Pending()))
+	if _, err := mine.ImportOutbox(other); !errors.Is(err, replica.ErrOutboxFull) || len(mine.PendingCommands()) != replica.MaxPendingCommands-10 {
+		t.Errorf("%v, %d wait", err, len(mine.PendingCommands()))
 	}
 	_, other = outbox("other", 10)
-	if _, err := mine.ImportOutbox(other); err != nil || len(mine.Pending()) != replica.MaxPendingCommands {
-		t.Errorf("what has room: %v, %d wait", err, len(mine.Pending()))
+	if _, err := mine.ImportOutbox(other); err != nil || len(mine.PendingCommands()) != replica.MaxPendingCommands {
+		t.Errorf("what has room: %v, %d wait", err, len(mine.PendingCommands()))
 	}
-	if _, err := mine.ImportOutbox(other); err != nil || len(mine.Pending()) != replica.MaxPendingCommands {
-		t.Errorf("what waits here already: %v, %d wait", err, len(mine.Pending()))
+	if _, err := mine.ImportOutbox(other); err != nil || len(mine.PendingCommands()) != replica.MaxPendingCommands {
+		t.Errorf("what waits here already: %v, %d wait", err, len(mine.PendingCommands()))
 	}
 }
 
 // When space in the outbox is limited, the import prefers pending commands to completed commands. The user must still
 // be able to submit new commands afterwards.
-func TestImportPrefersPendingOverSettled(t *testing.T) {
+func TestImportPrefersPendingCommandsToCompletedOnes(t *testing.T) {
 	c := newSubscribedClient(t)
 	for i := range replica.MaxPendingCommands - 1 {
 		id := fmt.Sprint("k", i)
@@ -144,7 +144,7 @@ func TestImportPrefersPendingOverSettled(t *testing.T) {
 	if _, err := next.ImportOutbox(outbox); err != nil {
 		t.Fatal(err)
 	}
-	if all := next.Pending(); len(all) != replica.MaxPendingCommands || all[len(all)-2].ID != "w" {
+	if all := next.PendingCommands(); len(all) != replica.MaxPendingCommands || all[len(all)-2].ID != "w" {
 		t.Errorf("%d, the last but one %s", len(all), all[len(all)-2].ID)
 	}
 	for i := range 3 {
@@ -152,20 +152,20 @@ func TestImportPrefersPendingOverSettled(t *testing.T) {
 			t.Fatalf("nothing more is taken: %v", err)
 		}
 	}
-	if all := next.Pending(); len(all) != replica.MaxPendingCommands || all[len(all)-5].ID != "w" {
+	if all := next.PendingCommands(); len(all) != replica.MaxPendingCommands || all[len(all)-5].ID != "w" {
 		t.Errorf("%d, %s", len(all), all[len(all)-5].ID)
 	}
 }
 
 // A command that produced no events leaves no trace in the saved meeting state. The replica must therefore ask the
 // caller to save the outbox when the command is done. Otherwise the command would be sent again after a restart.
-func TestDoneWithoutEventsSavesOutbox(t *testing.T) {
+func TestOutboxIsSavedWhenCommandCompletesWithoutEvents(t *testing.T) {
 	c := newSubscribedClient(t)
 	c.receive(pageShownMessage(4, 3, "k0", "head"))
 	if _, err := c.Submit(noon, "k1", "item/m1/i1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
-	if e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1"}); !e.SaveOutbox || len(e.DoneCommandIDs) != 1 {
+	if e := c.receive(protocol.Message{Type: protocol.TypeCommandDone, Command: "k1"}); !e.SaveOutbox || len(e.DoneCommandIDs) != 1 {
 		t.Errorf("%+v", e)
 	}
 	outbox := must(c.ExportOutbox())
@@ -181,13 +181,13 @@ func TestAcknowledgedCopyOfCommandWins(t *testing.T) {
 		t.Fatal(err)
 	}
 	waiting := must(c.ExportOutbox())
-	if !replica.HasUnacknowledged(waiting) || !replica.HasUnacknowledged([]byte("{")) {
+	if !replica.HasUnacknowledgedCommands(waiting) || !replica.HasUnacknowledgedCommands([]byte("{")) {
 		t.Error("taken for answered")
 	}
 	c.receive(pageShownMessage(4, 3, "k1", "member"))
 	c.receive(doneMessage("k1", 4))
 	settled := must(c.ExportOutbox())
-	if replica.HasUnacknowledged(settled) {
+	if replica.HasUnacknowledgedCommands(settled) {
 		t.Error("taken for unanswered")
 	}
 	next := newClient(t, "member")
@@ -196,7 +196,7 @@ func TestAcknowledgedCopyOfCommandWins(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	next.Connected(noon)
+	next.HandleConnected(noon)
 	for _, m := range next.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"}).MessagesToSend {
 		if m.Type == protocol.TypeCommand {
 			t.Errorf("%s is sent again", m.Command)

@@ -28,11 +28,11 @@ func (r *Replica) Receive(localNow time.Time, m protocol.Message) (Effects, erro
 		err = r.handleEvents(localNow, m.Stream, []protocol.Event{one}, &e)
 	case protocol.TypeEvents:
 		err = r.handleEvents(localNow, m.Stream, m.Events, &e)
-	case protocol.TypeDone:
+	case protocol.TypeCommandDone:
 		r.handleDone(m, &e)
-	case protocol.TypeRefused:
+	case protocol.TypeCommandRefused:
 		r.handleRefused(m, &e)
-	case protocol.TypeDropped:
+	case protocol.TypeStreamAccessLost:
 		r.handleStreamDropped(m, &e)
 	case protocol.TypePresence:
 		r.handlePresence(m, &e)
@@ -57,7 +57,7 @@ func (r *Replica) handleWelcome(localNow time.Time, m protocol.Message, effects 
 		r.clockOffset = m.Now.Sub(r.helloSentAt.Add(localNow.Sub(r.helloSentAt) / 2))
 		r.hasClockOffset = true
 	}
-	for _, p := range r.pending {
+	for _, p := range r.pendingCommands {
 		if !p.acked {
 			effects.MessagesToSend = append(effects.MessagesToSend, r.commandMessage(p))
 		}
@@ -89,9 +89,9 @@ func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 	}
 	if l.pendingResponses > 1 || l.ignoreResponses {
 		l.pendingResponses--
-		if l.pendingResponses == 0 && isSideStream(name) {
+		if l.pendingResponses == 0 && isRestrictedStream(name) {
 			if !l.hasCachedState {
-				delete(f.sideStreams, name)
+				delete(f.restrictedStreams, name)
 			}
 		} else if l.pendingResponses == 0 && name.Document != "" {
 			if at := layerIDOf(name); !f.layers[at].isOpen {
@@ -253,7 +253,7 @@ func (r *Replica) handleEvents(localNow time.Time, stream string, events []proto
 	}
 	l.seq = events[len(events)-1].Seq
 	r.onConfirmedStateChange(name, f, effects)
-	hidden := func(ev protocol.Event) bool { return r.hidesLayer(f, layerIDOf(name), ev.Body) }
+	hidden := func(ev protocol.Event) bool { return r.eventHidesLayer(f, layerIDOf(name), ev.Body) }
 	if name.Document != "" && slices.ContainsFunc(events, hidden) {
 		l.wantSnapshot = true // the response has no strokes and replaces the cached ones
 		effects.subscribe(markSubscriptionRequested(l, stream))
@@ -271,8 +271,8 @@ func areContiguous(events []protocol.Event, from uint64) bool {
 	return true
 }
 
-// hidesLayer reports whether the event hides a non-empty layer from the user.
-func (r *Replica) hidesLayer(sub *meetingSubscription, layerID meeting.LayerID, event json.RawMessage) bool {
+// eventHidesLayer reports whether the event hides a non-empty layer from the user.
+func (r *Replica) eventHidesLayer(sub *meetingSubscription, layerID meeting.LayerID, event json.RawMessage) bool {
 	body, err := meeting.DecodeBody(event)
 	h, ok := body.(ink.LayerHidden)
 	return err == nil && ok && h.On && !sub.confirmedState.MayChair(r.options.Person) && sub.confirmedState.Layers[layerID].Len() > 0
@@ -290,7 +290,7 @@ func (r *Replica) onConfirmedStateChange(name protocol.StreamName, sub *meetingS
 		r.recomputeAllPredictions(effects) // names and the right to create meetings come from the roster
 		return
 	}
-	if name.Item == "" && !name.Private && !isSideStream(name) {
+	if name.Item == "" && !name.Private && !isRestrictedStream(name) {
 		if slices.Contains(effects.ReplacedStreams, name.String()) {
 			for _, l := range sub.items {
 				l.refusalCode = "" // the reason for the denial may no longer apply
@@ -298,7 +298,7 @@ func (r *Replica) onConfirmedStateChange(name protocol.StreamName, sub *meetingS
 			for _, l := range sub.layers {
 				l.refusalCode = ""
 			}
-			for _, l := range sub.sideStreams {
+			for _, l := range sub.restrictedStreams {
 				l.refusalCode = ""
 			}
 		}
@@ -337,8 +337,8 @@ func (r *Replica) markStreamDenied(streamSub *subscription, sub *meetingSubscrip
 			effects.LostByServerRestore = append(effects.LostByServerRestore, cmp.Or(sub.confirmedState.Title, sub.title))
 		}
 		r.evictNotes(sub, effects)
-	case isSideStream(name):
-		r.evictSideStream(sub, name, effects)
+	case isRestrictedStream(name):
+		r.evictRestrictedStream(sub, name, effects)
 	case name.Document != "":
 		r.evictLayer(sub, layerIDOf(name), effects)
 	case name.Item == "":
@@ -362,7 +362,7 @@ func (r *Replica) handlePresence(m protocol.Message, effects *Effects) {
 		return // presence may be lost, so ignore what cannot be decoded
 	}
 	effects.Presence = append(effects.Presence, Presence{m.Stream, p})
-	if p.Kind == protocol.PresenceMeetings {
+	if p.Kind == protocol.PresenceKindMeetingListChanged {
 		for _, f := range r.openMeetings() {
 			if f.status() == Denied {
 				effects.subscribe(markSubscriptionRequested(&f.subscription, protocol.MeetingStream(f.id)))

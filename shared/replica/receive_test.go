@@ -37,14 +37,14 @@ func (c *client) receive(m protocol.Message) replica.Effects {
 }
 
 func (c *client) receiveWelcome() {
-	c.Connected(noon)
+	c.HandleConnected(noon)
 	c.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"})
 }
 
 // newSubscribedClient returns the member's client, subscribed to a meeting with one running item and a document.
 func newSubscribedClient(t testing.TB) *client {
 	c := newClient(t, "member")
-	c.Open("m1")
+	c.OpenMeeting("m1")
 	c.receiveWelcome()
 	c.receive(snapshotMessage("meeting/m1", "e", 5, newRunningMeetingState()))
 	c.receive(snapshotMessage("item/m1/i1", "e", 3, newRunningItemContent()))
@@ -98,9 +98,9 @@ func showPageCommand(page int) meeting.Command {
 	return meeting.ShowPage{Item: "i1", PageRef: meeting.PageRef{Document: "d1", Page: page}}
 }
 
-func TestResumeOverlapsCachedEvents(t *testing.T) { // [R5]
+func TestResumedStreamMayRepeatCachedEvents(t *testing.T) { // [R5]
 	c := newSubscribedClient(t)
-	c.Disconnected()
+	c.HandleDisconnected()
 	c.receiveWelcome()
 	body := func(page int) json.RawMessage { return pageShownMessage(0, page, "", "member").Body }
 	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: "item/m1/i1", Epoch: "e", Seq: 5, Events: []protocol.Event{
@@ -122,12 +122,12 @@ func TestMismatchedEventsTriggerSnapshotRequest(t *testing.T) { // [R6]
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newSubscribedClient(t)
-			c.Disconnected()
+			c.HandleDisconnected()
 			c.receiveWelcome()
 			m.Type, m.Stream = protocol.TypeStream, "item/m1/i1"
 			e := c.receive(m)
 			want := protocol.Position{Stream: "item/m1/i1"}
-			if len(e.MessagesToSend) != 1 || e.MessagesToSend[0].Type != protocol.TypeSubscribe || len(e.MessagesToSend[0].Streams) != 1 || e.MessagesToSend[0].Streams[0] != want {
+			if len(e.MessagesToSend) != 1 || e.MessagesToSend[0].Type != protocol.TypeSubscribe || len(e.MessagesToSend[0].StreamPositions) != 1 || e.MessagesToSend[0].StreamPositions[0] != want {
 				t.Fatalf("sent %+v", e.MessagesToSend)
 			}
 			if at, _ := c.Position("item/m1/i1"); at.Seq != 3 || c.presentedPage() != 0 {
@@ -152,7 +152,7 @@ func TestDuplicateEventIsIgnored(t *testing.T) { // [R3]
 
 func TestDroppedStreamIsEvicted(t *testing.T) { // [A6]
 	c := newSubscribedClient(t)
-	e := c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
+	e := c.receive(protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
 	s, _ := c.Meeting("m1")
 	if _, held := s.Contents["i1"]; held || len(e.LostStreams) != 1 {
 		t.Errorf("held %v, lost %+v", held, e.LostStreams)
@@ -162,17 +162,17 @@ func TestDroppedStreamIsEvicted(t *testing.T) { // [A6]
 	}
 	// The refusal code "unavailable" is temporary, so the cached stream is kept.
 	c = newSubscribedClient(t)
-	c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeUnavailable})
+	c.receive(protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: "item/m1/i1", Code: protocol.CodeUnavailable})
 	if s, _ := c.Meeting("m1"); len(s.Contents["i1"].Documents) != 1 {
 		t.Error("the documents are gone")
 	}
 }
 
-func TestStaleDropIsIgnored(t *testing.T) { // [A6]
+func TestOutdatedStreamDroppedMessageIsIgnored(t *testing.T) { // [A6]
 	c := newSubscribedClient(t)
-	c.Disconnected()
+	c.HandleDisconnected()
 	c.receiveWelcome()
-	e := c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
+	e := c.receive(protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
 	if len(e.LostStreams) != 0 {
 		t.Errorf("lost %+v, while the answer is under way", e.LostStreams)
 	}
@@ -191,7 +191,7 @@ func TestConfirmedCommandDoesNotOverrideLaterEvents(t *testing.T) { // [C9]
 	if c.presentedPage() != 7 {
 		t.Errorf("page %d", c.presentedPage())
 	}
-	e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
+	e := c.receive(protocol.Message{Type: protocol.TypeCommandDone, Command: "k1", PositionsAfterCommand: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
 	if len(e.DoneCommandIDs) != 1 || c.presentedPage() != 7 {
 		t.Errorf("done %v, page %d", e.DoneCommandIDs, c.presentedPage())
 	}
@@ -202,9 +202,9 @@ func TestCommandIsDoneOnlyAfterItsEvents(t *testing.T) { // [C9]
 	if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
-	e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
-	if len(e.DoneCommandIDs) != 0 || c.presentedPage() != 3 || !c.Pending()[0].Acknowledged {
-		t.Fatalf("done %v, page %d, %+v", e.DoneCommandIDs, c.presentedPage(), c.Pending())
+	e := c.receive(protocol.Message{Type: protocol.TypeCommandDone, Command: "k1", PositionsAfterCommand: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
+	if len(e.DoneCommandIDs) != 0 || c.presentedPage() != 3 || !c.PendingCommands()[0].Acknowledged {
+		t.Fatalf("done %v, page %d, %+v", e.DoneCommandIDs, c.presentedPage(), c.PendingCommands())
 	}
 	if e = c.receive(pageShownMessage(4, 3, "k1", "member")); len(e.DoneCommandIDs) != 1 || c.presentedPage() != 3 || c.PendingCount() != 0 {
 		t.Errorf("done %v, page %d", e.DoneCommandIDs, c.presentedPage())
@@ -213,7 +213,7 @@ func TestCommandIsDoneOnlyAfterItsEvents(t *testing.T) { // [C9]
 
 func TestCreatedMeetingIsResubscribed(t *testing.T) { // [S6]
 	c := newClient(t, "member")
-	c.Open("m9")
+	c.OpenMeeting("m9")
 	c.receiveWelcome()
 	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: "meeting/m9", Code: protocol.CodeNotFound})
 	if s, code := c.Status("meeting/m9"); s != replica.Denied || code != protocol.CodeNotFound {
@@ -222,7 +222,7 @@ func TestCreatedMeetingIsResubscribed(t *testing.T) { // [S6]
 	if _, err := c.Submit(noon, "k1", "meeting/m9", meeting.Create{Description: meeting.Description{Title: "Họp"}}); err != nil {
 		t.Fatal(err)
 	}
-	e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "meeting/m9", Epoch: "e", Seq: 2}}})
+	e := c.receive(protocol.Message{Type: protocol.TypeCommandDone, Command: "k1", PositionsAfterCommand: []protocol.Position{{Stream: "meeting/m9", Epoch: "e", Seq: 2}}})
 	if len(e.MessagesToSend) != 1 || e.MessagesToSend[0].Type != protocol.TypeSubscribe || len(e.DoneCommandIDs) != 0 {
 		t.Fatalf("sent %+v, done %v", e.MessagesToSend, e.DoneCommandIDs)
 	}
@@ -233,10 +233,10 @@ func TestCreatedMeetingIsResubscribed(t *testing.T) { // [S6]
 
 func TestDeniedItemIsRetriedAfterSnapshot(t *testing.T) { // [A5]
 	c := newSubscribedClient(t)
-	c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
+	c.receive(protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
 	c.receive(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 9, At: noon, Body: []byte(`{"kind":"sitting.paused","v":1}`)})
 	e := c.receive(snapshotMessage("meeting/m1", "e", 9, newRunningMeetingState()))
-	if len(e.MessagesToSend) != 1 || len(e.MessagesToSend[0].Streams) != 1 || e.MessagesToSend[0].Streams[0].Stream != "item/m1/i1" {
+	if len(e.MessagesToSend) != 1 || len(e.MessagesToSend[0].StreamPositions) != 1 || e.MessagesToSend[0].StreamPositions[0].Stream != "item/m1/i1" {
 		t.Errorf("sent %+v", e.MessagesToSend)
 	}
 }
@@ -247,8 +247,8 @@ func TestWelcomeFromOtherRoomIsRejected(t *testing.T) { // [M6]
 		"room":   {Type: protocol.TypeWelcome, Person: "member", Room: "room-2"},
 	} {
 		c := newSubscribedClient(t)
-		c.Disconnected()
-		c.Connected(noon)
+		c.HandleDisconnected()
+		c.HandleConnected(noon)
 		if _, err := c.Receive(noon, m); !errors.Is(err, replica.ErrOtherRoom) {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -286,7 +286,7 @@ func errOf(_ replica.Effects, err error) error { return err }
 
 func TestServerClockOffset(t *testing.T) { // [M5]
 	c := newClient(t, "member")
-	c.Connected(noon)
+	c.HandleConnected(noon)
 	m := protocol.Message{Type: protocol.TypeWelcome, Now: noon.Add(time.Hour), Person: "member", Room: "room-1"}
 	if _, err := c.Receive(noon.Add(2*time.Second), m); err != nil {
 		t.Fatal(err)
@@ -324,7 +324,7 @@ func TestHelloFitsIntoAMessage(t *testing.T) { // [L1]
 		s.Items[id] = meeting.AgendaItem{ID: id, State: meeting.Waiting}
 	}
 	for i := range 3 {
-		c.Open(long("m", i))
+		c.OpenMeeting(long("m", i))
 	}
 	c.receiveWelcome()
 	for i := range 3 {
@@ -334,14 +334,14 @@ func TestHelloFitsIntoAMessage(t *testing.T) { // [L1]
 			c.receive(snapshotMessage(protocol.ItemStream(long("m", i), string(id)), strings.Repeat("e", 64), 1<<62, newRunningItemContent()))
 		}
 	}
-	c.Disconnected()
+	c.HandleDisconnected()
 	streams := 0
-	for _, m := range c.Connected(noon) {
+	for _, m := range c.HandleConnected(noon) {
 		data, err := json.Marshal(m)
 		if err != nil || len(data) > protocol.MaxClientMessage {
 			t.Errorf("%s of %d bytes, %v", m.Type, len(data), err)
 		}
-		streams += len(m.Streams)
+		streams += len(m.StreamPositions)
 	}
 	if streams != protocol.MaxStreams {
 		t.Errorf("%d streams are asked for", streams)

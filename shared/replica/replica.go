@@ -132,11 +132,11 @@ type Replica struct {
 	clockOffset    time.Duration
 	hasClockOffset bool
 
-	rosterSub subscription
-	roster    roster.State
-	meetings  map[string]*meetingSubscription
-	tasks     tasksSubscription
-	pending   []*pendingCommand
+	rosterSub       subscription
+	roster          roster.State
+	meetings        map[string]*meetingSubscription
+	tasks           tasksSubscription
+	pendingCommands []*pendingCommand
 	// completedCommands holds the completed commands until the confirmed state that includes them has been saved.
 	completedCommands []*pendingCommand
 }
@@ -191,7 +191,7 @@ type meetingSubscription struct {
 	isOpen            bool
 	items             map[meeting.ItemID]*subscription
 	layers            map[meeting.LayerID]*layerSubscription
-	sideStreams       map[protocol.StreamName]*subscription // see isSideStream
+	restrictedStreams map[protocol.StreamName]*subscription // see isRestrictedStream
 	locallyAddedItems map[meeting.ItemID]bool               // items that start empty, even before their streams arrive
 	notes             notesSubscription
 	confirmedState    meeting.State
@@ -202,7 +202,7 @@ type meetingSubscription struct {
 func (r *Replica) meeting(id string) *meetingSubscription {
 	f, ok := r.meetings[id]
 	if !ok {
-		f = &meetingSubscription{id: id, items: map[meeting.ItemID]*subscription{}, layers: map[meeting.LayerID]*layerSubscription{}, sideStreams: map[protocol.StreamName]*subscription{}}
+		f = &meetingSubscription{id: id, items: map[meeting.ItemID]*subscription{}, layers: map[meeting.LayerID]*layerSubscription{}, restrictedStreams: map[protocol.StreamName]*subscription{}}
 		f.locallyAddedItems = map[meeting.ItemID]bool{}
 		f.confirmedState.RoomProjectors = r.roster.Projectors()
 		r.meetings[id] = f
@@ -238,8 +238,8 @@ func (r *Replica) findSubscription(name protocol.StreamName) (*subscription, *me
 	switch {
 	case name.Private:
 		return &f.notes.subscription, f
-	case isSideStream(name):
-		return f.sideStreams[name], f
+	case isRestrictedStream(name):
+		return f.restrictedStreams[name], f
 	case name.Document != "":
 		if l, ok := f.layers[layerIDOf(name)]; ok {
 			return &l.subscription, f

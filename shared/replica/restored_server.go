@@ -21,7 +21,7 @@ func (streamSub *subscription) isRolledBack(m protocol.Message) bool {
 	if !streamSub.hasCachedState || streamSub.epoch == m.Epoch {
 		return false
 	}
-	return m.Before == nil || m.Before.Epoch != streamSub.epoch || streamSub.seq > m.Before.Seq
+	return m.PreviousEpochEnd == nil || m.PreviousEpochEnd.Epoch != streamSub.epoch || streamSub.seq > m.PreviousEpochEnd.Seq
 }
 
 // applyRollback handles a server that has lost events which this replica has cached. It replaces the cached state with
@@ -33,11 +33,11 @@ func (r *Replica) applyRollback(name protocol.StreamName, sub *meetingSubscripti
 	}
 	switch {
 	case name.Private:
-		sub.notes.commandsToResubmit = append(sub.notes.commandsToResubmit, sub.notes.confirmedNotes.RecoveryCommands(written)...)
+		sub.notes.commandsToResubmit = append(sub.notes.commandsToResubmit, sub.notes.confirmedNotes.CommandsToRestoreLostNotes(written)...)
 	case name.Secretariat:
 		id := meeting.ItemID(name.Item)
 		sub.notes.commandsToResubmit = append(sub.notes.commandsToResubmit, r.commandsToRestoreLostNotes(id, was.Secretariat[id], sub.confirmedState.Secretariat[id])...)
-	case isSideStream(name) || name.Document != "" || !was.People[r.options.Person].HasRole(meeting.Secretary):
+	case isRestrictedStream(name) || name.Document != "" || !was.People[r.options.Person].HasRole(meeting.Secretary):
 	case name.Item == "":
 		effects.LostByServerRestore = append(effects.LostByServerRestore, lostMeetingChanges(was, sub.confirmedState)...)
 	default:

@@ -11,7 +11,7 @@ import (
 // Notes that a restored server lacks are resubmitted exactly once, even across a restart.
 func TestLostNotesAreResubmitted(t *testing.T) { // [R9]
 	x := newTablet(t, newInkServer(t), "an")
-	x.applyEffects(x.Open("m1"))
+	x.applyEffects(x.OpenMeeting("m1"))
 	x.applyEffects(x.OpenNotes("m1"))
 	x.connect()
 	for _, id := range []string{"s1", "s2", "s3"} {
@@ -34,11 +34,11 @@ func TestLostNotesAreResubmitted(t *testing.T) { // [R9]
 			t.Fatal(err)
 		}
 		begin := func(epoch string, before *protocol.Position) {
-			y.Disconnected()
+			y.HandleDisconnected()
 			y.OpenNotes("m1")
-			y.Connected(midday)
+			y.HandleConnected(midday)
 			y.receive(protocol.Message{Type: protocol.TypeWelcome, Person: "an", Room: "r", Now: midday})
-			y.receive(protocol.Message{Type: protocol.TypeStream, Stream: noteStream, Epoch: epoch, Seq: 1, Snapshot: json.RawMessage(`{"sheets":[]}`), Before: before})
+			y.receive(protocol.Message{Type: protocol.TypeStream, Stream: noteStream, Epoch: epoch, Seq: 1, Snapshot: json.RawMessage(`{"sheets":[]}`), PreviousEpochEnd: before})
 		}
 		epoch := "e3"
 		if name == "it goes on as it was" {

@@ -51,11 +51,11 @@ type fakeServer struct {
 // conn is one simulated connection. Messages in each direction arrive in order. The client and the server may notice a
 // lost connection at different times.
 type conn struct {
-	device     *device
-	in         []protocol.Message // to the server
-	out        []protocol.Message // to the client
-	gotHello   bool
-	subscribed map[string]bool
+	device            *device
+	messagesToServer  []protocol.Message // to the server
+	messagesToClient  []protocol.Message // to the client
+	gotHello          bool
+	subscribedStreams map[string]bool
 }
 
 // logEntry identifies one event in the log.
@@ -181,15 +181,15 @@ func (s *fakeServer) appendEvent(stream string, e protocol.Event) protocol.Event
 
 func (s *fakeServer) broadcast(stream string, e protocol.Event) {
 	for _, c := range s.conns {
-		if !c.subscribed[stream] {
+		if !c.subscribedStreams[stream] {
 			continue
 		}
-		if last := len(c.out) - 1; last >= 0 && c.out[last].Type == protocol.TypeEvents && c.out[last].Stream == stream {
-			c.out[last].Events = append(c.out[last].Events, e)
+		if last := len(c.messagesToClient) - 1; last >= 0 && c.messagesToClient[last].Type == protocol.TypeEvents && c.messagesToClient[last].Stream == stream {
+			c.messagesToClient[last].Events = append(c.messagesToClient[last].Events, e)
 		} else if s.rnd.IntN(3) == 0 {
-			c.out = append(c.out, protocol.Message{Type: protocol.TypeEvents, Stream: stream, Events: []protocol.Event{e}})
+			c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypeEvents, Stream: stream, Events: []protocol.Event{e}})
 		} else {
-			c.out = append(c.out, protocol.Message{Type: protocol.TypeEvent, Stream: stream, Seq: e.Seq,
+			c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypeEvent, Stream: stream, Seq: e.Seq,
 				Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
 		}
 	}
@@ -206,13 +206,13 @@ type unsentBatch struct {
 func (s *fakeServer) handleWaitingMessages(n int) {
 	var b unsentBatch
 	for range n {
-		waiting := slices.DeleteFunc(slices.Clone(s.conns), func(c *conn) bool { return len(c.in) == 0 })
+		waiting := slices.DeleteFunc(slices.Clone(s.conns), func(c *conn) bool { return len(c.messagesToServer) == 0 })
 		if len(waiting) == 0 {
 			break
 		}
 		c := waiting[s.rnd.IntN(len(waiting))]
-		m := c.in[0]
-		c.in = c.in[1:]
+		m := c.messagesToServer[0]
+		c.messagesToServer = c.messagesToServer[1:]
 		s.handle(c, m, &b)
 	}
 	s.flush(&b)
@@ -222,20 +222,20 @@ func (s *fakeServer) handle(c *conn, m protocol.Message, b *unsentBatch) {
 	switch m.Type {
 	case protocol.TypeHello:
 		c.gotHello = true
-		c.out = append(c.out, protocol.Message{Type: protocol.TypeWelcome, Now: s.now, Person: string(c.device.person), Room: "room-1"})
+		c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypeWelcome, Now: s.now, Person: string(c.device.person), Room: "room-1"})
 		s.flush(b)
-		for _, at := range m.Streams {
+		for _, at := range m.StreamPositions {
 			s.subscribe(c, at)
 		}
 	case protocol.TypeSubscribe:
 		s.flush(b)
-		for _, at := range m.Streams {
+		for _, at := range m.StreamPositions {
 			s.subscribe(c, at)
 		}
 	case protocol.TypeUnsubscribe:
 		s.flush(b)
-		for _, at := range m.Streams {
-			delete(c.subscribed, at.Stream)
+		for _, at := range m.StreamPositions {
+			delete(c.subscribedStreams, at.Stream)
 		}
 	case protocol.TypeCommand:
 		s.handleCommand(c, m, b)
@@ -266,13 +266,13 @@ func (s *fakeServer) mayRead(who meeting.PersonID, name protocol.StreamName) boo
 func (s *fakeServer) subscribe(c *conn, at protocol.Position) {
 	name, _ := protocol.ParseStream(at.Stream)
 	if !s.mayRead(c.device.person, name) {
-		c.out = append(c.out, protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Code: protocol.CodeNotFound})
+		c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Code: protocol.CodeNotFound})
 		return
 	}
-	if c.subscribed == nil {
-		c.subscribed = map[string]bool{}
+	if c.subscribedStreams == nil {
+		c.subscribedStreams = map[string]bool{}
 	}
-	c.subscribed[at.Stream] = true
+	c.subscribedStreams[at.Stream] = true
 	events := s.eventsByStream[at.Stream]
 	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: s.epoch, Seq: uint64(len(events))}
 	behind := len(events) - int(at.Seq)
@@ -281,7 +281,7 @@ func (s *fakeServer) subscribe(c *conn, at protocol.Position) {
 	} else {
 		m.Snapshot = s.snapshot(name)
 	}
-	c.out = append(c.out, m)
+	c.messagesToClient = append(c.messagesToClient, m)
 }
 
 func (s *fakeServer) snapshot(name protocol.StreamName) []byte {
@@ -310,14 +310,14 @@ func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *unsentBatch) 
 	key := c.device.name + "/" + m.Command
 	answer := func(a protocol.Message) {
 		a.Command = m.Command
-		b.responses = append(b.responses, func() { c.out = append(c.out, a) })
+		b.responses = append(b.responses, func() { c.messagesToClient = append(c.messagesToClient, a) })
 	}
 	if r, ok := s.resultsByCommandID[key]; ok {
-		answer(protocol.Message{Type: protocol.TypeDone, Positions: s.withEpoch(r.positions)})
+		answer(protocol.Message{Type: protocol.TypeCommandDone, PositionsAfterCommand: s.withEpoch(r.positions)})
 		return
 	}
-	if s.refusals[key] == nil && (m.After != "" && !s.decidedCommands[m.After] || s.rnd.IntN(50) == 0) {
-		answer(protocol.Message{Type: protocol.TypeRefused, Code: protocol.CodeUnavailable})
+	if s.refusals[key] == nil && (m.PreviousCommandID != "" && !s.decidedCommands[m.PreviousCommandID] || s.rnd.IntN(50) == 0) {
+		answer(protocol.Message{Type: protocol.TypeCommandRefused, Code: protocol.CodeUnavailable})
 		return
 	}
 	if !s.decidedCommands[m.Command] {
@@ -339,7 +339,7 @@ func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *unsentBatch) 
 			panic(err)
 		}
 		s.refusals[key] = refusal // a late duplicate from an older connection stays refused
-		answer(protocol.Message{Type: protocol.TypeRefused, Code: string(refusal.Code), What: refusal.What})
+		answer(protocol.Message{Type: protocol.TypeCommandRefused, Code: string(refusal.Code), What: refusal.What})
 		return
 	}
 	positions := s.commit(name.Meeting, m.Command, events, b)
@@ -349,7 +349,7 @@ func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *unsentBatch) 
 	} else {
 		s.noOpCommands[m.Command] = true
 	}
-	answer(protocol.Message{Type: protocol.TypeDone, Positions: s.withEpoch(positions)})
+	answer(protocol.Message{Type: protocol.TypeCommandDone, PositionsAfterCommand: s.withEpoch(positions)})
 }
 
 func (s *fakeServer) commit(id, command string, events []meeting.Event, b *unsentBatch) []protocol.Position {
@@ -450,8 +450,8 @@ func (s *fakeServer) flush(b *unsentBatch) {
 		return
 	}
 	for _, c := range s.conns {
-		if c.subscribed[protocol.RoomStream] {
-			c.out = append(c.out, protocol.Message{Type: protocol.TypePresence, Stream: protocol.RoomStream,
+		if c.subscribedStreams[protocol.RoomStream] {
+			c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypePresence, Stream: protocol.RoomStream,
 				Body: []byte(`{"kind":"meetings"}`)})
 		}
 	}
@@ -459,11 +459,11 @@ func (s *fakeServer) flush(b *unsentBatch) {
 
 func (s *fakeServer) dropUnauthorizedSubscriptions() {
 	for _, c := range s.conns {
-		for stream := range c.subscribed {
+		for stream := range c.subscribedStreams {
 			name, _ := protocol.ParseStream(stream)
 			if !s.mayRead(c.device.person, name) {
-				delete(c.subscribed, stream)
-				c.out = append(c.out, protocol.Message{Type: protocol.TypeDropped, Stream: stream, Code: protocol.CodeNotFound})
+				delete(c.subscribedStreams, stream)
+				c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: stream, Code: protocol.CodeNotFound})
 			}
 		}
 	}

@@ -61,7 +61,7 @@ func (sim *simulation) check() {
 	}
 	for _, d := range sim.devices {
 		if n := d.replica.PendingCount(); n > 0 {
-			sim.failf("%s: %d commands wait: %+v", d.name, n, d.replica.Pending())
+			sim.failf("%s: %d commands wait: %+v", d.name, n, d.replica.PendingCommands())
 		}
 		for id := range d.submittedCommands {
 			n := sim.server.applyCountByCommandID[id]
@@ -88,17 +88,17 @@ func (sim *simulation) checkMeeting(d *device, id string) {
 	}
 	for item := range truth.Contents {
 		if !truth.MaySeeItem(d.person, item) {
-			truth = truth.EvictItem(item)
+			truth = truth.WithoutItemContent(item)
 		}
 	}
 	for item := range truth.Secretariat {
 		if !truth.MaySeeSecretariatStream(d.person, item) {
-			truth = truth.EvictSecretariatStream(item)
+			truth = truth.WithoutSecretariatStream(item)
 		}
 	}
 	for who := range truth.Inboxes {
 		if !truth.MaySeeInbox(d.person, who) {
-			truth = truth.EvictInbox(who)
+			truth = truth.WithoutInbox(who)
 		}
 	}
 	if got, want := stateFingerprint(confirmed), stateFingerprint(truth); got != want {

@@ -70,7 +70,7 @@ type device struct {
 func (d *device) loseConnection(c *conn) {
 	if d.conn == c {
 		d.conn = nil
-		d.replica.Disconnected()
+		d.replica.HandleDisconnected()
 	}
 }
 
@@ -234,7 +234,7 @@ func (sim *simulation) step() {
 		if sim.rnd.IntN(2) == 0 {
 			sim.applyEffects(d, d.replica.Close(id), nil)
 		} else {
-			sim.applyEffects(d, d.replica.Evict(id), nil)
+			sim.applyEffects(d, d.replica.CloseAndForgetMeeting(id), nil)
 		}
 	}
 }
@@ -247,23 +247,23 @@ func (sim *simulation) retry(d *device) {
 
 // dropOrDuplicateMessage drops or duplicates one message to the client.
 func (sim *simulation) dropOrDuplicateMessage(d *device) {
-	if d.conn == nil || len(d.conn.out) == 0 {
+	if d.conn == nil || len(d.conn.messagesToClient) == 0 {
 		return
 	}
-	i := sim.rnd.IntN(len(d.conn.out))
-	if t := d.conn.out[i].Type; t != protocol.TypeEvent && t != protocol.TypeEvents {
+	i := sim.rnd.IntN(len(d.conn.messagesToClient))
+	if t := d.conn.messagesToClient[i].Type; t != protocol.TypeEvent && t != protocol.TypeEvents {
 		return
 	}
 	if sim.rnd.IntN(2) == 0 {
-		d.conn.out = slices.Insert(d.conn.out, i, d.conn.out[i])
+		d.conn.messagesToClient = slices.Insert(d.conn.messagesToClient, i, d.conn.messagesToClient[i])
 	} else {
-		d.conn.out = slices.Delete(d.conn.out, i, i+1)
+		d.conn.messagesToClient = slices.Delete(d.conn.messagesToClient, i, i+1)
 	}
 }
 
 func (sim *simulation) open(d *device, id string) {
 	d.openMeetings[id] = true
-	sim.applyEffects(d, d.replica.Open(id), nil)
+	sim.applyEffects(d, d.replica.OpenMeeting(id), nil)
 }
 
 func (sim *simulation) submit(d *device, id string, c meeting.Command) {
@@ -289,7 +289,7 @@ func (sim *simulation) connect(d *device) {
 	d.conn = &conn{device: d}
 	sim.server.conns = append(sim.server.conns, d.conn)
 	sim.tracef("%s connects", d.name)
-	d.conn.in = append(d.conn.in, d.replica.Connected(sim.server.now)...)
+	d.conn.messagesToServer = append(d.conn.messagesToServer, d.replica.HandleConnected(sim.server.now)...)
 }
 
 func (sim *simulation) disconnect(d *device) {
@@ -329,7 +329,7 @@ func (sim *simulation) restartDevice(d *device) {
 	d.replica = next
 	for _, id := range simulatedMeetingIDs {
 		if d.openMeetings[id] {
-			d.replica.Open(id)
+			d.replica.OpenMeeting(id)
 		}
 	}
 }
@@ -343,11 +343,11 @@ func must(b []byte, err error) []byte {
 
 // deliver delivers the next message to the client.
 func (sim *simulation) deliver(d *device) {
-	if d.conn == nil || len(d.conn.out) == 0 {
+	if d.conn == nil || len(d.conn.messagesToClient) == 0 {
 		return
 	}
-	m := d.conn.out[0]
-	d.conn.out = d.conn.out[1:]
+	m := d.conn.messagesToClient[0]
+	d.conn.messagesToClient = d.conn.messagesToClient[1:]
 	e, err := d.replica.Receive(sim.server.now, m)
 	sim.applyEffects(d, e, err)
 }
@@ -360,7 +360,7 @@ func (sim *simulation) applyEffects(d *device, e replica.Effects, err error) {
 		if d.conn == nil {
 			sim.failf("%s sends %s without a connection", d.name, m.Type)
 		}
-		d.conn.in = append(d.conn.in, m)
+		d.conn.messagesToServer = append(d.conn.messagesToServer, m)
 	}
 	d.needsRetry = d.needsRetry || e.TransientRefusalCode != ""
 	for _, id := range e.DoneCommandIDs {
@@ -407,7 +407,7 @@ func (sim *simulation) runUntilIdle() {
 	for range 100000 {
 		busy := false
 		for _, d := range sim.devices {
-			busy = busy || d.conn == nil || d.needsRetry || len(d.conn.in)+len(d.conn.out) > 0
+			busy = busy || d.conn == nil || d.needsRetry || len(d.conn.messagesToServer)+len(d.conn.messagesToClient) > 0
 			if d.conn == nil {
 				sim.connect(d)
 			} else if d.needsRetry {
@@ -436,10 +436,10 @@ func (sim *simulation) randomCommand(d *device) meeting.Command {
 	brief := meeting.ItemDetails{Title: fmt.Sprint("title ", sim.rnd.IntN(9))}
 	switch sim.rnd.IntN(30) {
 	case 27, 28:
-		return meeting.RequestService{Call: records.ServiceRequestID(fmt.Sprint("c", sim.rnd.IntN(90))), Type: pick(sim, []records.ServiceKind{records.Water, records.Pen})}
+		return meeting.RequestService{Call: records.ServiceRequestID(fmt.Sprint("c", sim.rnd.IntN(90))), Type: pick(sim, []records.ServiceKind{records.ServiceKindWater, records.ServiceKindPen})}
 	case 29:
 		call := records.ServiceRequestID(fmt.Sprint("c", sim.rnd.IntN(90)))
-		return pick(sim, []meeting.Command{meeting.SetServiceState{Call: call, State: records.Served}, meeting.Announce{Notice: records.AnnouncementID(call), To: who, Text: "Mời"}})
+		return pick(sim, []meeting.Command{meeting.SetServiceState{Call: call, State: records.ServiceRequestDone}, meeting.Announce{Notice: records.AnnouncementID(call), To: who, Text: "Mời"}})
 	case 24, 25:
 		return meeting.TakeNote{Item: pick(sim, []meeting.ItemID{"", item, item}), Note: records.NoteID(fmt.Sprint("n", sim.rnd.IntN(30))), Text: fmt.Sprint("Ý ", sim.rnd.IntN(9))}
 	case 26:

@@ -62,8 +62,8 @@ func (sim *simulation) randomVotePlan() meeting.VotePlan {
 	rule.StandIns = sim.rnd.IntN(3) == 0
 	p := meeting.VotePlan{Question: fmt.Sprint("Thông qua ", sim.rnd.IntN(9), "?"), Electors: pick(sim, []meeting.Electors{meeting.Members, meeting.Everybody}),
 		AllowLate: sim.rnd.IntN(4) > 0, AutoClose: sim.rnd.IntN(4) == 0, InAdvance: sim.rnd.IntN(4) == 0,
-		Poll: poll.Poll{Method: poll.Approve, Mode: pick(sim, []poll.Mode{poll.NamedLive, poll.NamedAfterResult}), Options: poll.StandardAnswers(poll.AnswerSetOpinion, true), Rule: rule}}
-	p.Poll.AllowChanges = p.Poll.Mode == poll.NamedLive // a changed sealed ballot emits no event that a client could wait for
+		Poll: poll.Poll{Method: poll.Approve, Mode: pick(sim, []poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult}), Options: poll.StandardAnswers(poll.AnswerSetOpinion, true), Rule: rule}}
+	p.Poll.AllowChanges = p.Poll.Mode == poll.NamesShownWhileVoting // a changed sealed ballot emits no event that a client could wait for
 	if sim.rnd.IntN(3) == 0 {
 		p.Seconds = 1 + sim.rnd.IntN(40)
 	}
@@ -115,7 +115,7 @@ func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 	for _, item := range simulatedItemIDs {
 		for _, v := range s.Contents[item].Votes {
 			switch v.State {
-			case meeting.Polling:
+			case meeting.AcceptingBallots:
 				if d.person == "desk" && sim.rnd.IntN(2) == 0 { // somebody comes late
 					return meeting.SetParticipant{Participant: meeting.Participant{Person: pick(sim, []meeting.PersonID{"deputy", "guest"}), Member: true}}
 				}
@@ -129,7 +129,7 @@ func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 				if v.Cause == meeting.ClosedByManualTally && sim.rnd.IntN(2) == 0 {
 					return meeting.CorrectManualTally{Item: item, Vote: v.ID, Figures: poll.ManualTally{Counts: []int{0, 0, 0}, Chairman: -1}, Reason: "đếm lại"}
 				}
-			case meeting.Prepared, meeting.Posed:
+			case meeting.Prepared, meeting.QuestionDisplayed:
 				if sim.rnd.IntN(2) == 0 {
 					return pick(sim, []meeting.Command{meeting.OpenVote{Item: item, Vote: v.ID}, meeting.OpenVote{Item: item, Vote: v.ID},
 						meeting.EnterManualTally{Item: item, Vote: v.ID, Figures: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1, Chairman: -1}}})

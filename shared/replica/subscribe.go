@@ -9,11 +9,11 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Connected starts a connection and returns the messages to send. The first is the "hello" message, which lists the
-// cached position of each stream. Positions that do not fit into it follow in "subscribe" messages. In each meeting,
-// the agenda item in progress is listed first, so that a device that joins late gets the presented page before other
-// data.
-func (r *Replica) Connected(localNow time.Time) []protocol.Message {
+// HandleConnected starts a connection and returns the messages to send. The first is the "hello" message, which lists
+// the cached position of each stream. Positions that do not fit into it follow in "subscribe" messages. In each
+// meeting, the agenda item in progress is listed first, so that a device that joins late gets the presented page
+// before other data.
+func (r *Replica) HandleConnected(localNow time.Time) []protocol.Message {
 	r.resetConnection()
 	r.phase, r.helloSentAt = awaitingWelcome, localNow
 	var requests []protocol.Position
@@ -25,9 +25,9 @@ func (r *Replica) Connected(localNow time.Time) []protocol.Message {
 			}
 			requests = append(requests, markSubscriptionRequested(f.item(id), protocol.ItemStream(f.id, string(id))))
 		}
-		for _, name := range r.sideStreamsToSubscribe(f) {
+		for _, name := range r.restrictedStreamsToSubscribe(f) {
 			if r.subscriptionCount() < protocol.MaxStreams-1 {
-				requests = append(requests, markSubscriptionRequested(f.sideStream(name), name.String()))
+				requests = append(requests, markSubscriptionRequested(f.restrictedStream(name), name.String()))
 			}
 		}
 		for _, layerID := range sortedLayerIDs(f.layers) {
@@ -48,12 +48,12 @@ func (r *Replica) Connected(localNow time.Time) []protocol.Message {
 	}
 	requests = append(requests, markSubscriptionRequested(&r.rosterSub, protocol.RoomStream))
 	out := splitPositionsIntoMessages(protocol.TypeHello, requests)
-	out[0].Version, out[0].Revision, out[0].Client, out[0].Program = protocol.Version, protocol.Revision, r.options.Client, r.options.Program
+	out[0].Version, out[0].Revision, out[0].ClientID, out[0].Program = protocol.Version, protocol.Revision, r.options.Client, r.options.Program
 	return out
 }
 
-// Disconnected ends the connection. Cached state is kept, and the next connection resumes from it.
-func (r *Replica) Disconnected() { r.resetConnection() }
+// HandleDisconnected ends the connection. Cached state is kept, and the next connection resumes from it.
+func (r *Replica) HandleDisconnected() { r.resetConnection() }
 
 func (r *Replica) resetConnection() {
 	r.phase = offline
@@ -74,18 +74,18 @@ func (r *Replica) resetConnection() {
 				delete(f.items, id)
 			}
 		}
-		for name, l := range f.sideStreams {
+		for name, l := range f.restrictedStreams {
 			l.resetConnection()
 			if !l.hasCachedState {
-				delete(f.sideStreams, name)
+				delete(f.restrictedStreams, name)
 			}
 		}
 	}
 }
 
-// Open subscribes to a meeting and to the agenda items that the user may see. If the server denied the subscription,
-// calling Open again repeats the request.
-func (r *Replica) Open(meetingID string) Effects {
+// OpenMeeting subscribes to a meeting and to the agenda items that the user may see. If the server denied the
+// subscription, calling Open again repeats the request.
+func (r *Replica) OpenMeeting(meetingID string) Effects {
 	var e Effects
 	f := r.meeting(meetingID)
 	f.isOpen = true
@@ -118,12 +118,12 @@ func (r *Replica) Close(meetingID string) Effects {
 			delete(f.items, item)
 		}
 	}
-	f.closeSideStreams(&e)
+	f.closeRestrictedStreams(&e)
 	return e
 }
 
-// Evict closes a meeting and removes its cached state. Pending commands are kept.
-func (r *Replica) Evict(meetingID string) Effects {
+// CloseAndForgetMeeting closes a meeting and removes its cached state. Pending commands are kept.
+func (r *Replica) CloseAndForgetMeeting(meetingID string) Effects {
 	e := r.Close(meetingID)
 	if f, ok := r.meetings[meetingID]; ok {
 		closed := r.CloseNotes(meetingID)
@@ -190,7 +190,7 @@ func (r *Replica) subscriptionCount() int {
 				n++
 			}
 		}
-		for _, l := range f.sideStreams {
+		for _, l := range f.restrictedStreams {
 			if l.isLive || l.pendingResponses > 0 {
 				n++
 			}
@@ -220,7 +220,7 @@ func (r *Replica) reconcileSubscriptions(sub *meetingSubscription, effects *Effe
 			r.evictLayer(sub, layerID, effects)
 		}
 	}
-	defer r.reconcileSideStreams(sub, effects)
+	defer r.reconcileRestrictedStreams(sub, effects)
 	if !sub.isOpen || !sub.isLive {
 		return
 	}
@@ -269,7 +269,7 @@ func (r *Replica) evictItem(sub *meetingSubscription, id meeting.ItemID, effects
 		effects.markChanged(protocol.ItemStream(sub.id, string(id)))
 	}
 	l.hasCachedState, l.epoch, l.seq = false, "", 0
-	sub.confirmedState = sub.confirmedState.EvictItem(id)
+	sub.confirmedState = sub.confirmedState.WithoutItemContent(id)
 	delete(sub.locallyAddedItems, id)
 }
 
@@ -305,7 +305,7 @@ func (effects *Effects) subscribe(requests ...protocol.Position) {
 
 func (effects *Effects) unsubscribe(streams ...protocol.Position) {
 	if len(streams) > 0 {
-		effects.MessagesToSend = append(effects.MessagesToSend, protocol.Message{Type: protocol.TypeUnsubscribe, Streams: streams})
+		effects.MessagesToSend = append(effects.MessagesToSend, protocol.Message{Type: protocol.TypeUnsubscribe, StreamPositions: streams})
 	}
 }
 
@@ -314,7 +314,7 @@ func (effects *Effects) unsubscribe(streams ...protocol.Position) {
 func splitPositionsIntoMessages(firstType string, positions []protocol.Position) []protocol.Message {
 	var out []protocol.Message
 	for part := range slices.Chunk(positions, maxStreamsPerMessage) {
-		out = append(out, protocol.Message{Type: protocol.TypeSubscribe, Streams: part})
+		out = append(out, protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: part})
 	}
 	out[0].Type = firstType
 	return out

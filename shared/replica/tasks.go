@@ -132,7 +132,7 @@ func (r *Replica) predictTaskCommand(p *pendingCommand) {
 func (r *Replica) recomputePredictedTasks(effects *Effects) {
 	was := r.tasks.hasPredictedChanges
 	r.tasks.predictedTasks, r.tasks.hasPredictedChanges = r.tasks.confirmedTasks, false
-	for _, p := range r.pending {
+	for _, p := range r.pendingCommands {
 		if p.meetingID == "" && !p.hasConfirmedEvent {
 			r.predictTaskCommand(p)
 		}

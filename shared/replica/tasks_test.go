@@ -61,7 +61,7 @@ func newTaskClient(t *testing.T) *client {
 // and takes effect exactly once.
 func TestTaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 	c := newTaskClient(t)
-	c.Disconnected()
+	c.HandleDisconnected()
 	if _, err := c.SubmitTask(noon, "k1", task.Accept{Ref: taskRef}); err != nil {
 		t.Fatal(err)
 	}
@@ -95,16 +95,16 @@ func TestTaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 			sent = append(sent, m)
 		}
 	}
-	if len(sent) != 2 || sent[0].Command != "k1" || sent[1].After != "k1" || sent[0].Stream != memberTasksStream {
+	if len(sent) != 2 || sent[0].Command != "k1" || sent[1].PreviousCommandID != "k1" || sent[0].Stream != memberTasksStream {
 		t.Fatalf("sent %+v", sent)
 	}
 	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: memberTasksStream, Epoch: "e", Seq: 1})
 	c.receive(taskEventMessage(t, 2, "k1", "member", task.TaskAccepted{Ref: taskRef}))
-	c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Stream: memberTasksStream, Positions: []protocol.Position{{Stream: memberTasksStream, Epoch: "e", Seq: 2}}})
+	c.receive(protocol.Message{Type: protocol.TypeCommandDone, Command: "k1", Stream: memberTasksStream, PositionsAfterCommand: []protocol.Position{{Stream: memberTasksStream, Epoch: "e", Seq: 2}}})
 	if c.PendingCount() != 1 || len(c.lastEffects.DoneCommandIDs) != 1 {
 		t.Errorf("%d wait, done %v", c.PendingCount(), c.lastEffects.DoneCommandIDs)
 	}
-	c.receive(protocol.Message{Type: protocol.TypeRefused, Command: "k2", Stream: memberTasksStream, Code: "bad_state"})
+	c.receive(protocol.Message{Type: protocol.TypeCommandRefused, Command: "k2", Stream: memberTasksStream, Code: "bad_state"})
 	b, _ := c.Tasks()
 	if x, _ := b.Task("t1"); len(c.lastEffects.RefusedCommands) != 1 || len(x.Steps) != 2 {
 		t.Errorf("refused %+v, steps %+v", c.lastEffects.RefusedCommands, x.Steps)
@@ -160,10 +160,10 @@ func TestTasksLostByServerRestoreAreReported(t *testing.T) { // [R9]
 		accepted.At = noon.Add(time.Minute)
 		x.receive(accepted)
 		x.receive(taskEventMessage(t, 3, "", "head", task.Assigned{Ref: task.Ref{Task: "t2"}, Description: "Việc khác\nvà chi tiết", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: "member"}}))
-		x.Disconnected()
+		x.HandleDisconnected()
 		x.receiveWelcome()
 		back := tasksSnapshotMessage(t, "f", 1, taskList())
-		back.Before = c.before
+		back.PreviousEpochEnd = c.before
 		x.receive(back)
 		if len(x.lastEffects.LostByServerRestore) != c.want || c.want > 0 && x.lastEffects.LostByServerRestore[1] != "Việc khác" {
 			t.Errorf("%s: missing %q", name, x.lastEffects.LostByServerRestore)

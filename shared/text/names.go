@@ -15,7 +15,7 @@ func FilterByName[T any](list []T, input string, name func(T) string) []T {
 	if r := []rune(input); len(r) > MaxQueryRunes {
 		input = string(r[:MaxQueryRunes])
 	}
-	words := Tokens(Fold(input))
+	words := Tokens(LowerWithoutAccents(input))
 	if len(words) == 0 {
 		if strings.TrimSpace(input) == "" {
 			return list
@@ -24,17 +24,17 @@ func FilterByName[T any](list []T, input string, name func(T) string) []T {
 	}
 	var found []T
 	for _, x := range list {
-		if allPrefixesMatch(Tokens(Fold(name(x))), words, strings.HasPrefix) {
+		if allPrefixesMatch(Tokens(LowerWithoutAccents(name(x))), words, strings.HasPrefix) {
 			found = append(found, x)
 		}
 	}
-	if Canonical(input) == Fold(input) {
+	if LowerWithAccents(input) == LowerWithoutAccents(input) {
 		return found
 	}
-	if exact := filterByAccents(found, Tokens(Canonical(input)), name, false); len(exact) > 0 {
+	if exact := filterByAccents(found, Tokens(LowerWithAccents(input)), name, false); len(exact) > 0 {
 		return exact
 	}
-	return filterByAccents(found, Tokens(lower(input)), name, true)
+	return filterByAccents(found, Tokens(lowerCaseNFC(input)), name, true)
 }
 
 // filterByAccents returns the elements whose name matches all the given words, including their accents. A word without
@@ -42,18 +42,18 @@ func FilterByName[T any](list []T, input string, name func(T) string) []T {
 func filterByAccents[T any](list []T, words []string, name func(T) string, partial bool) []T {
 	last := len(words) - 1
 	return slices.DeleteFunc(slices.Clone(list), func(x T) bool {
-		exact, plain := Tokens(Canonical(name(x))), Tokens(Fold(name(x)))
+		exact, plain := Tokens(LowerWithAccents(name(x))), Tokens(LowerWithoutAccents(name(x)))
 		for i, w := range words {
 			switch {
-			case Fold(w) == w:
+			case LowerWithoutAccents(w) == w:
 				if !allPrefixesMatch(plain, words[i:i+1], strings.HasPrefix) {
 					return true
 				}
 			case partial && i == last:
-				if !allPrefixesMatch(append(exact, Tokens(lower(name(x)))...), words[i:], canCompleteTo) {
+				if !allPrefixesMatch(append(exact, Tokens(lowerCaseNFC(name(x)))...), words[i:], matchesPartlyTypedWord) {
 					return true
 				}
-			case !allPrefixesMatch(exact, []string{Canonical(w)}, strings.HasPrefix):
+			case !allPrefixesMatch(exact, []string{LowerWithAccents(w)}, strings.HasPrefix):
 				return true
 			}
 		}
@@ -68,11 +68,11 @@ func allPrefixesMatch(name, words []string, hasPrefix func(name, word string) bo
 	})
 }
 
-func lower(s string) string { return strings.ToLower(norm.NFC.String(s)) }
+func lowerCaseNFC(s string) string { return strings.ToLower(norm.NFC.String(s)) }
 
-// canCompleteTo reports whether a partly typed word can become a prefix of name. That is the case if name starts with
-// the word's letters and has every accent that was already typed.
-func canCompleteTo(name, word string) bool {
+// matchesPartlyTypedWord reports whether a partly typed word can become a prefix of name. That is the case if name
+// starts with the word's letters and has every accent that was already typed.
+func matchesPartlyTypedWord(name, word string) bool {
 	have, want := splitLettersAndAccents(name), splitLettersAndAccents(word)
 	if len(want) > len(have) {
 		return false

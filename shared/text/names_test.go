@@ -54,18 +54,18 @@ func FuzzFilterByName(f *testing.F) {
 	f.Add("\u05bb\ubec5\u05bb", 1)
 	f.Fuzz(func(t *testing.T, name string, n int) {
 		name, ok := CleanLine(name, 1, 100)
-		if !ok || len(Tokens(Fold(name))) == 0 {
+		if !ok || len(Tokens(LowerWithoutAccents(name))) == 0 {
 			t.Skip()
 		}
 		runes := []rune(name)
 		input := string(runes[:1+((n%len(runes))+len(runes))%len(runes)])
 		list := []string{"x", name}
 		same := func(s string) string { return s }
-		if len(Tokens(Fold(input))) > 0 && !slices.Contains(FilterByName(list, input, same), name) {
+		if len(Tokens(LowerWithoutAccents(input))) > 0 && !slices.Contains(FilterByName(list, input, same), name) {
 			t.Errorf("%q does not find %q", input, name)
 		}
-		if len(Tokens(Fold(input))) > 0 && !slices.Contains(FilterByName(list, Fold(input), same), name) {
-			t.Errorf("%q does not find %q", Fold(input), name)
+		if len(Tokens(LowerWithoutAccents(input))) > 0 && !slices.Contains(FilterByName(list, LowerWithoutAccents(input), same), name) {
+			t.Errorf("%q does not find %q", LowerWithoutAccents(input), name)
 		}
 	})
 }

@@ -8,9 +8,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Canonical returns the form of s for accent-sensitive comparison: NFC and lower case. It also unifies the position of
-// the tone mark in oa, oe and uy, because two spellings are in use (hòa and hoà are the same word).
-func Canonical(s string) string {
+// LowerWithAccents returns the form of s for accent-sensitive comparison: NFC and lower case. It also unifies the
+// position of the tone mark in oa, oe and uy, because two spellings are in use (hòa and hoà are the same word).
+func LowerWithAccents(s string) string {
 	if isASCII(s) {
 		return strings.ToLower(s)
 	}
@@ -21,8 +21,8 @@ func Canonical(s string) string {
 	return toneMarkMover.Replace(s)
 }
 
-// Fold removes accents and lowers the case: "Đặng Thị Hòa" becomes "dang thi hoa".
-func Fold(s string) string {
+// LowerWithoutAccents removes accents and lowers the case: "Đặng Thị Hòa" becomes "dang thi hoa".
+func LowerWithoutAccents(s string) string {
 	if isASCII(s) {
 		return strings.ToLower(s)
 	}
@@ -91,7 +91,7 @@ func ParseQuery(input string) (q Query, ok bool) {
 	if !ok {
 		return Query{}, false
 	}
-	exact, folded := Canonical(line), Fold(line)
+	exact, folded := LowerWithAccents(line), LowerWithoutAccents(line)
 	q.accentSensitive = exact != folded
 	if q.accentSensitive {
 		q.tokens = Tokens(exact)
@@ -110,7 +110,7 @@ func (q Query) Phrase() string { return strings.Join(q.tokens, " ") }
 // SearchableForms returns the two forms of a text that Query.Matches needs. Both consist of the text's tokens joined by
 // spaces; exact keeps the accents and folded has none.
 func SearchableForms(page string) (exact, folded string) {
-	return strings.Join(Tokens(Canonical(page)), " "), strings.Join(Tokens(Fold(page)), " ")
+	return strings.Join(Tokens(LowerWithAccents(page)), " "), strings.Join(Tokens(LowerWithoutAccents(page)), " ")
 }
 
 // Matches reports whether a text contains the phrase, given the two forms returned by SearchableForms.
@@ -142,9 +142,9 @@ func (q Query) Find(words []string, limit int) []WordRange {
 	if len(q.tokens) == 0 || limit <= 0 {
 		return nil
 	}
-	form := Fold
+	form := LowerWithoutAccents
 	if q.accentSensitive {
-		form = Canonical
+		form = LowerWithAccents
 	}
 	var all []string
 	var owners []int

@@ -21,10 +21,10 @@ func TestCanonicalAndFold(t *testing.T) {
 		{"KT-XH 2027", "kt-xh 2027", "kt-xh 2027"},
 		{"", "", ""},
 	} {
-		if got := text.Canonical(c.in); got != c.exact {
+		if got := text.LowerWithAccents(c.in); got != c.exact {
 			t.Errorf("Exact(%q) = %q, want %q", c.in, got, c.exact)
 		}
-		if got := text.Fold(c.in); got != c.folded {
+		if got := text.LowerWithoutAccents(c.in); got != c.folded {
 			t.Errorf("Fold(%q) = %q, want %q", c.in, got, c.folded)
 		}
 	}
@@ -36,7 +36,7 @@ func TestFoldOfEveryRune(t *testing.T) {
 		if r >= 0xD800 && r < 0xE000 {
 			continue
 		}
-		alone, among := text.Fold(string(r)), text.Fold("\u4e2d"+string(r))
+		alone, among := text.LowerWithoutAccents(string(r)), text.LowerWithoutAccents("\u4e2d"+string(r))
 		if "\u4e2d"+alone != among {
 			t.Errorf("%q folds to %q alone, to %q among others", r, alone, among)
 		}

@@ -31,34 +31,34 @@ var Palette = []Color{
 
 // plotArea is a chart's plot rectangle and value scale.
 type plotArea struct {
-	x, y, w, h  float64
-	low, high   float64
-	step, unitY float64
+	x, y, w, h       float64
+	axisMin, axisMax float64
+	step, unitY      float64
 }
 
-func (f plotArea) yFor(v float64) float64 { return f.y + f.h - (v-f.low)*f.unitY }
+func (f plotArea) yFor(v float64) float64 { return f.y + f.h - (v-f.axisMin)*f.unitY }
 
 // BarChart draws a grouped vertical bar chart.
 func (d *Doc) BarChart(c Chart) {
-	f := d.openChart(&c, 0)
+	f := d.drawChartTitleAndGrid(&c, 0)
 	group := f.w / float64(len(c.Labels))
 	bar := group * 0.72 / float64(len(c.Series))
 	for si, s := range c.Series {
 		d.pdf.SetFillColor(s.Color.R, s.Color.G, s.Color.B)
 		for i, v := range s.Values {
 			x := f.x + group*float64(i) + group*0.14 + bar*float64(si)
-			d.pdf.Rect(x, f.yFor(v), bar*0.94, f.yFor(f.low)-f.yFor(v), "F")
+			d.pdf.Rect(x, f.yFor(v), bar*0.94, f.yFor(f.axisMin)-f.yFor(v), "F")
 			if c.ShowValues {
-				d.TextIn(x, f.yFor(v)-LineHeight(c.FontSize-1.5), bar, Decimal(v, c.Digits), "", c.FontSize-1.5, "C")
+				d.DrawTextInBox(x, f.yFor(v)-LineHeight(c.FontSize-1.5), bar, FormatDecimal(v, c.Digits), "", c.FontSize-1.5, "C")
 			}
 		}
 	}
-	d.closeChart(c, f)
+	d.drawChartLabelsAndLegend(c, f)
 }
 
 // LineChart draws each series as a line with dots.
 func (d *Doc) LineChart(c Chart) {
-	f := d.openChart(&c, c.AxisMin)
+	f := d.drawChartTitleAndGrid(&c, c.AxisMin)
 	group := f.w / float64(len(c.Labels))
 	for _, s := range c.Series {
 		d.pdf.SetDrawColor(s.Color.R, s.Color.G, s.Color.B)
@@ -71,15 +71,15 @@ func (d *Doc) LineChart(c Chart) {
 			}
 			d.pdf.Circle(x, f.yFor(v), 1, "F")
 			if c.ShowValues {
-				d.TextIn(x-group/2, f.yFor(v)-LineHeight(c.FontSize)-0.8, group, Decimal(v, c.Digits), "", c.FontSize-1, "C")
+				d.DrawTextInBox(x-group/2, f.yFor(v)-LineHeight(c.FontSize)-0.8, group, FormatDecimal(v, c.Digits), "", c.FontSize-1, "C")
 			}
 		}
 	}
-	d.closeChart(c, f)
+	d.drawChartLabelsAndLegend(c, f)
 }
 
-// openChart draws the title, value axis and grid lines.
-func (d *Doc) openChart(c *Chart, low float64) plotArea {
+// drawChartTitleAndGrid draws the title, value axis and grid lines.
+func (d *Doc) drawChartTitleAndGrid(c *Chart, low float64) plotArea {
 	if c.Height == 0 {
 		c.Height = 80
 	}
@@ -88,58 +88,58 @@ func (d *Doc) openChart(c *Chart, low float64) plotArea {
 	}
 	d.EnsureSpace(c.Height)
 	top := d.y
-	d.TextIn(d.Left(), top, d.Width(), c.Title, "B", c.FontSize+2, "C")
-	d.TextIn(d.Left(), top+LineHeight(c.FontSize+2), d.Width(), "Đơn vị tính: "+c.Unit, "I", c.FontSize, "C")
+	d.DrawTextInBox(d.LeftMargin(), top, d.ContentWidth(), c.Title, "B", c.FontSize+2, "C")
+	d.DrawTextInBox(d.LeftMargin(), top+LineHeight(c.FontSize+2), d.ContentWidth(), "Đơn vị tính: "+c.Unit, "I", c.FontSize, "C")
 	high := low
 	for _, s := range c.Series {
 		for _, v := range s.Values {
 			high = max(high, v)
 		}
 	}
-	f := plotArea{low: low, step: niceStep((high - low) * 1.08 / 5)}
-	f.high = low + math.Ceil((high-low)*1.04/f.step)*f.step
+	f := plotArea{axisMin: low, step: roundUpAxisStep((high - low) * 1.08 / 5)}
+	f.axisMax = low + math.Ceil((high-low)*1.04/f.step)*f.step
 	const axis, above = 16.0, 14.0
-	f.x, f.w = d.Left()+axis, d.Width()-axis
+	f.x, f.w = d.LeftMargin()+axis, d.ContentWidth()-axis
 	f.y = top + above
 	f.h = c.Height - above - 2*LineHeight(c.FontSize) - 6
-	f.unitY = f.h / (f.high - f.low)
+	f.unitY = f.h / (f.axisMax - f.axisMin)
 	d.pdf.SetLineWidth(0.1)
 	d.pdf.SetDrawColor(190, 190, 190)
 	digits := 0
 	if f.step != math.Trunc(f.step) {
 		digits = 1
 	}
-	for v := f.low; v <= f.high+f.step/2; v += f.step {
+	for v := f.axisMin; v <= f.axisMax+f.step/2; v += f.step {
 		d.pdf.Line(f.x, f.yFor(v), f.x+f.w, f.yFor(v))
-		d.TextIn(d.Left(), f.yFor(v)-LineHeight(c.FontSize)/2, axis-2, Decimal(v, digits), "", c.FontSize-1, "R")
+		d.DrawTextInBox(d.LeftMargin(), f.yFor(v)-LineHeight(c.FontSize)/2, axis-2, FormatDecimal(v, digits), "", c.FontSize-1, "R")
 	}
 	return f
 }
 
-// closeChart draws the category labels and the legend.
-func (d *Doc) closeChart(c Chart, f plotArea) {
+// drawChartLabelsAndLegend draws the category labels and the legend.
+func (d *Doc) drawChartLabelsAndLegend(c Chart, f plotArea) {
 	group := f.w / float64(len(c.Labels))
 	d.pdf.SetDrawColor(60, 60, 60)
 	d.pdf.SetLineWidth(0.3)
-	d.pdf.Line(f.x, f.yFor(f.low), f.x+f.w, f.yFor(f.low))
+	d.pdf.Line(f.x, f.yFor(f.axisMin), f.x+f.w, f.yFor(f.axisMin))
 	for i, label := range c.Labels {
-		d.TextIn(f.x+group*float64(i), f.y+f.h+0.8, group, label, "", c.FontSize-0.5, "C")
+		d.DrawTextInBox(f.x+group*float64(i), f.y+f.h+0.8, group, label, "", c.FontSize-0.5, "C")
 	}
 	total := 0.0
 	for _, s := range c.Series {
-		total += 10 + d.Measure(s.Name, "", c.FontSize)
+		total += 10 + d.TextWidth(s.Name, "", c.FontSize)
 	}
 	x, y := f.x+(f.w-total)/2, f.y+f.h+LineHeight(c.FontSize)+2.5
 	for _, s := range c.Series {
 		d.pdf.SetFillColor(s.Color.R, s.Color.G, s.Color.B)
 		d.pdf.Rect(x, y+0.9, 4, 3, "F")
-		x += 5.5 + d.TextAt(x+5.5, y, s.Name, "", c.FontSize) + 4.5
+		x += 5.5 + d.DrawTextAt(x+5.5, y, s.Name, "", c.FontSize) + 4.5
 	}
 	d.y = f.y + f.h + 2*LineHeight(c.FontSize) + 6
 }
 
-// niceStep rounds raw, the distance between two axis ticks, up to 1, 2, 2.5 or 5 times a power of ten.
-func niceStep(raw float64) float64 {
+// roundUpAxisStep rounds raw, the distance between two axis ticks, up to 1, 2, 2.5 or 5 times a power of ten.
+func roundUpAxisStep(raw float64) float64 {
 	power := math.Pow(10, math.Floor(math.Log10(raw)))
 	for _, m := range []float64{1, 2, 2.5, 5} {
 		if raw <= m*power {
@@ -149,15 +149,15 @@ func niceStep(raw float64) float64 {
 	return 10 * power
 }
 
-// Slice is one segment of a pie chart.
-type Slice struct {
+// PieSlice is one segment of a pie chart.
+type PieSlice struct {
 	Name  string
 	Value float64
 }
 
 // PieChart draws the slices clockwise from the top, with a legend of values and percentages. size is the font size,
 // which also determines the chart's height. A size of 0 means 10.
-func (d *Doc) PieChart(title, unit string, slices []Slice, size float64) {
+func (d *Doc) PieChart(title, unit string, slices []PieSlice, size float64) {
 	if size == 0 {
 		size = 10
 	}
@@ -165,26 +165,26 @@ func (d *Doc) PieChart(title, unit string, slices []Slice, size float64) {
 	need := max(height, 16+float64(len(slices))*(LineHeight(size)+1))
 	d.EnsureSpace(need)
 	top := d.y
-	d.TextIn(d.Left(), top, d.Width(), title, "B", size+2, "C")
+	d.DrawTextInBox(d.LeftMargin(), top, d.ContentWidth(), title, "B", size+2, "C")
 	total := 0.0
 	for _, s := range slices {
 		total += s.Value
 	}
-	r := min(need-20, d.Width()*0.4) / 2
-	cx, cy := d.Left()+d.Width()*0.24, top+12+r
+	r := min(need-20, d.ContentWidth()*0.4) / 2
+	cx, cy := d.LeftMargin()+d.ContentWidth()*0.24, top+12+r
 	from := 90.0
 	for i, s := range slices {
 		c := Palette[i%len(Palette)]
 		d.pdf.SetFillColor(c.R, c.G, c.B)
 		angle := s.Value / total * 360
-		d.wedge(cx, cy, r, from-angle, from)
+		d.drawPieSlice(cx, cy, r, from-angle, from)
 		from -= angle
 	}
-	d.pieLegend(slices, total, unit, top+14, size)
+	d.drawPieLegend(slices, total, unit, top+14, size)
 	d.y = top + need
 }
 
-func (d *Doc) wedge(cx, cy, r, from, to float64) {
+func (d *Doc) drawPieSlice(cx, cy, r, from, to float64) {
 	d.pdf.SetDrawColor(255, 255, 255)
 	d.pdf.SetLineWidth(0.4)
 	d.pdf.MoveTo(cx, cy)
@@ -197,14 +197,14 @@ func (d *Doc) wedge(cx, cy, r, from, to float64) {
 	d.pdf.DrawPath("FD")
 }
 
-func (d *Doc) pieLegend(slices []Slice, total float64, unit string, y, size float64) {
-	x := d.Left() + d.Width()*0.48
+func (d *Doc) drawPieLegend(slices []PieSlice, total float64, unit string, y, size float64) {
+	x := d.LeftMargin() + d.ContentWidth()*0.48
 	for i, s := range slices {
 		c := Palette[i%len(Palette)]
 		d.pdf.SetFillColor(c.R, c.G, c.B)
 		d.pdf.Rect(x, y+1, 4, 3, "F")
-		text := s.Name + ": " + Decimal(s.Value, 0) + " " + unit + " (" + Decimal(s.Value*100/total, 1) + "%)"
-		d.TextAt(x+6, y, text, "", size)
+		text := s.Name + ": " + FormatDecimal(s.Value, 0) + " " + unit + " (" + FormatDecimal(s.Value*100/total, 1) + "%)"
+		d.DrawTextAt(x+6, y, text, "", size)
 		y += LineHeight(size) + 1
 	}
 }

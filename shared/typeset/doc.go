@@ -23,10 +23,10 @@ type Size struct{ Width, Height float64 }
 
 // Page sizes.
 var (
-	A4   = Size{210, 297}
-	A3   = Size{297, 420}
-	A0   = Size{841, 1189}
-	Wide = Size{190.5, 338.67} // 16:9 in landscape, as used for slides
+	A4            = Size{210, 297}
+	A3            = Size{297, 420}
+	A0            = Size{841, 1189}
+	WideSlideSize = Size{190.5, 338.67} // 16:9 in landscape, as used for slides
 )
 
 // Color is a colour in sRGB.
@@ -59,17 +59,17 @@ type Doc struct {
 	pdf             *fpdf.Fpdf
 	measurer        *textMeasurer
 	opt             Options
-	family          string
-	y               float64 // top of the next block
-	background      func()  // draws under the text of each new page
-	pendingHeadings []block // drawn together with the next block
-	held            block   // the last block, not yet drawn; it follows pendingHeadings
+	fontFamily      string
+	y               float64         // top of the next block
+	drawBackground  func()          // draws under the text of each new page
+	pendingHeadings []measuredBlock // drawn together with the next block
+	deferredBlock   measuredBlock   // the last block, not yet drawn; it follows pendingHeadings
 	err             error
 }
 
 const (
-	pointsPerMM = 72 / 25.4
-	leading     = 1.28 // line height as a multiple of the font size
+	pointsPerMM      = 72 / 25.4
+	lineHeightFactor = 1.28 // line height as a multiple of the font size
 )
 
 // New creates a document with one empty page.
@@ -90,9 +90,9 @@ func New(opt Options) *Doc {
 	pdf.SetMargins(opt.Margins[3], opt.Margins[0], opt.Margins[1])
 	pdf.SetCellMargin(0)
 	pdf.SetAutoPageBreak(false, 0)
-	d := &Doc{pdf: pdf, measurer: newTextMeasurer(), opt: opt, family: "tinos"}
+	d := &Doc{pdf: pdf, measurer: newTextMeasurer(), opt: opt, fontFamily: "tinos"}
 	if opt.Sans {
-		d.family = "noto"
+		d.fontFamily = "noto"
 	}
 	d.NewPage()
 	return d
@@ -120,8 +120,8 @@ func orientation(landscape bool) string {
 	return "P"
 }
 
-// faces maps a pair of font family and style to the contents of the font file.
-var faces = map[[2]string][]byte{
+// fontFilesByFamilyAndStyle maps a pair of font family and style to the contents of the font file.
+var fontFilesByFamilyAndStyle = map[[2]string][]byte{
 	{"tinos", ""}: fonts.TinosRegular, {"tinos", "B"}: fonts.TinosBold, {"tinos", "I"}: fonts.TinosItalic, {"tinos", "BI"}: fonts.TinosBoldItalic,
 	{"noto", ""}: fonts.NotoSansRegular, {"noto", "B"}: fonts.NotoSansBold,
 }
@@ -129,25 +129,25 @@ var faces = map[[2]string][]byte{
 // useFont selects a font. Fonts are loaded only on first use, because loading a font takes longer than typesetting a
 // typical document. fpdf does not load a font twice.
 func useFont(pdf *fpdf.Fpdf, family, style string, size float64) {
-	if data, ok := faces[[2]string{family, style}]; ok {
+	if data, ok := fontFilesByFamilyAndStyle[[2]string{family, style}]; ok {
 		pdf.AddUTF8FontFromBytes(family, style, data)
 	}
 	pdf.SetFont(family, style, size)
 }
 
-// Background sets a function that draws the page background. The function is called at the start of every new page from
-// now on.
-func (d *Doc) Background(draw func()) { d.background = draw }
+// SetBackground sets a function that draws the page background. The function is called at the start of every new page
+// from now on.
+func (d *Doc) SetBackground(draw func()) { d.drawBackground = draw }
 
 // NewPage starts a page in the current format.
 func (d *Doc) NewPage() {
-	d.flush()
+	d.drawDeferredContent()
 	d.startPage(d.opt.Page, d.opt.Landscape)
 }
 
-// NewPageOf starts a page with the given size and orientation. Later pages also use this format.
-func (d *Doc) NewPageOf(page Size, landscape bool) {
-	d.flush()
+// NewPageWithSize starts a page with the given size and orientation. Later pages also use this format.
+func (d *Doc) NewPageWithSize(page Size, landscape bool) {
+	d.drawDeferredContent()
 	d.opt.Page, d.opt.Landscape = page, landscape
 	d.startPage(page, landscape)
 }
@@ -155,56 +155,56 @@ func (d *Doc) NewPageOf(page Size, landscape bool) {
 func (d *Doc) startPage(page Size, landscape bool) {
 	d.pdf.AddPageFormat(orientation(landscape), fpdf.SizeType{Wd: page.Width, Ht: page.Height})
 	d.y = d.opt.Margins[0]
-	if d.background != nil {
-		d.background()
+	if d.drawBackground != nil {
+		d.drawBackground()
 	}
 	if n := d.pdf.PageNo(); n > 1 && !d.opt.Unnumbered {
 		const numberSize, numberTop = 13, 10
-		d.textAt(d.Left(), numberTop, d.Width(), strconv.Itoa(n), "", numberSize, "C")
+		d.drawAlignedText(d.LeftMargin(), numberTop, d.ContentWidth(), strconv.Itoa(n), "", numberSize, "C")
 	}
 }
 
 // PageSize returns the width and height of the current page.
 func (d *Doc) PageSize() (width, height float64) { return d.pdf.GetPageSize() }
 
-// Left returns the left margin.
-func (d *Doc) Left() float64 { return d.opt.Margins[3] }
+// LeftMargin returns the left margin.
+func (d *Doc) LeftMargin() float64 { return d.opt.Margins[3] }
 
-// Width returns the width between the margins.
-func (d *Doc) Width() float64 {
+// ContentWidth returns the width between the margins.
+func (d *Doc) ContentWidth() float64 {
 	w, _ := d.PageSize()
 	return w - d.opt.Margins[1] - d.opt.Margins[3]
 }
 
 // Y returns the vertical position of the next block.
 func (d *Doc) Y() float64 {
-	d.flush()
+	d.drawDeferredContent()
 	return d.y
 }
 
 // SetY sets the vertical position of the next block.
 func (d *Doc) SetY(y float64) {
-	d.flush()
+	d.drawDeferredContent()
 	d.y = y
 }
 
 // RemainingHeight returns the height left on the page.
 func (d *Doc) RemainingHeight() float64 {
-	d.flush()
+	d.drawDeferredContent()
 	_, h := d.PageSize()
 	return h - d.opt.Margins[2] - d.y
 }
 
 // Pages returns the number of pages so far.
 func (d *Doc) Pages() int {
-	d.flush()
+	d.drawDeferredContent()
 	return d.pdf.PageNo()
 }
 
-// Bookmark adds an outline entry for the current position. The top level is 0, and a level may be at most one deeper
-// than the previous one.
-func (d *Doc) Bookmark(text string, level int) {
-	d.flush()
+// AddBookmark adds an outline entry for the current position. The top level is 0, and a level may be at most one
+// deeper than the previous one.
+func (d *Doc) AddBookmark(text string, level int) {
+	d.drawDeferredContent()
 	d.setFont("", d.opt.BodySize)
 	d.pdf.Bookmark(text, level, d.y)
 }
@@ -212,13 +212,13 @@ func (d *Doc) Bookmark(text string, level int) {
 // Canvas returns the underlying fpdf document for custom drawing. The caller should restore the colours and line width
 // afterwards.
 func (d *Doc) Canvas() *fpdf.Fpdf {
-	d.flush()
+	d.drawDeferredContent()
 	return d.pdf
 }
 
 // Write finishes the document and writes it to w as PDF/A-2b.
 func (d *Doc) Write(w io.Writer) error {
-	d.flush()
+	d.drawDeferredContent()
 	if err := errors.Join(d.err, d.pdf.Error()); err != nil {
 		return fmt.Errorf("cannot typeset %q: %w", d.opt.Title, err)
 	}
@@ -239,7 +239,7 @@ func (d *Doc) fail(format string, args ...any) {
 }
 
 func (d *Doc) setFont(style string, size float64) {
-	useFont(d.pdf, d.family, d.effectiveStyle(style), size)
+	useFont(d.pdf, d.fontFamily, d.effectiveStyle(style), size)
 }
 
 // effectiveStyle returns the font style that is actually used for style. It drops italics for Noto Sans, because this

@@ -22,49 +22,49 @@ type Letterhead struct {
 }
 
 const (
-	issuerShare = 0.42 // fraction of the width for the issuing body
-	headSize    = 13.0
-	nationSize  = 12.5
+	issuerWidthFraction   = 0.42 // fraction of the width for the issuing body
+	letterheadFontSize    = 13.0
+	nationalTitleFontSize = 12.5
 )
 
 // DrawLetterhead draws the header of an official document.
 func (d *Doc) DrawLetterhead(h Letterhead) {
-	d.flush()
-	top, lh := d.y, LineHeight(headSize)-0.4
-	leftW := d.Width() * issuerShare
+	d.drawDeferredContent()
+	top, lh := d.y, LineHeight(letterheadFontSize)-0.4
+	leftW := d.ContentWidth() * issuerWidthFraction
 	left := top
 	for _, line := range h.Superior {
-		d.TextIn(d.Left(), left, leftW, line, "", nationSize, "C")
+		d.DrawTextInBox(d.LeftMargin(), left, leftW, line, "", nationalTitleFontSize, "C")
 		left += lh
 	}
 	for _, line := range h.Issuer {
-		d.TextIn(d.Left(), left, leftW, line, "B", nationSize, "C")
+		d.DrawTextInBox(d.LeftMargin(), left, leftW, line, "B", nationalTitleFontSize, "C")
 		left += lh
 	}
-	d.rule(d.Left()+leftW*0.34, left+0.4, leftW*0.32)
+	d.drawHorizontalLine(d.LeftMargin()+leftW*0.34, left+0.4, leftW*0.32)
 	left += 2.6
-	right := d.nationalTitle(top, d.Left()+leftW, d.Width()-leftW)
+	right := d.drawNationalTitle(top, d.LeftMargin()+leftW, d.ContentWidth()-leftW)
 	bottom := max(left, right)
 	if h.Unnumbered {
 		d.y = bottom + 6
 		return
 	}
 	if h.Number+h.Symbol != "" || h.DateLine == "" { // a list has a date but no number
-		d.TextIn(d.Left(), bottom, leftW, "Số: "+h.numberText(), "", headSize, "C")
+		d.DrawTextInBox(d.LeftMargin(), bottom, leftW, "Số: "+h.numberText(), "", letterheadFontSize, "C")
 	}
 	when := h.DateLine
 	if when == "" {
 		when = placeAndDate(h.Place, h.Date)
 	}
-	d.TextIn(d.Left()+leftW, bottom, d.Width()-leftW, when, "I", headSize, "C")
+	d.DrawTextInBox(d.LeftMargin()+leftW, bottom, d.ContentWidth()-leftW, when, "I", letterheadFontSize, "C")
 	d.y = bottom + lh
 	if h.Subject != "" {
-		d.WithColumn(d.Left(), leftW, func() {
+		d.WithColumn(d.LeftMargin(), leftW, func() {
 			d.Paragraph(h.Subject, ParagraphStyle{Size: 12, Align: "C", After: 0.1})
 		})
 	}
 	if h.Draft {
-		d.draftMark(d.Left()+leftW/2, d.y+1)
+		d.drawDraftMark(d.LeftMargin()+leftW/2, d.y+1)
 	}
 	d.y += 6
 }
@@ -76,30 +76,30 @@ func (h Letterhead) numberText() string {
 	return "         " + h.Symbol
 }
 
-// nationalTitle draws the national title and the underlined motto, and returns the y position below them.
-func (d *Doc) nationalTitle(y, x, width float64) float64 {
+// drawNationalTitle draws the national title and the underlined motto, and returns the y position below them.
+func (d *Doc) drawNationalTitle(y, x, width float64) float64 {
 	const name, motto = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "Độc lập - Tự do - Hạnh phúc"
-	lh := LineHeight(headSize) - 0.4
-	d.TextIn(x, y, width, name, "B", nationSize, "C")
-	d.TextIn(x, y+lh, width, motto, "B", headSize, "C")
-	w := d.Measure(motto, "B", headSize)
-	d.rule(x+(width-w)/2, y+2*lh+0.4, w)
+	lh := LineHeight(letterheadFontSize) - 0.4
+	d.DrawTextInBox(x, y, width, name, "B", nationalTitleFontSize, "C")
+	d.DrawTextInBox(x, y+lh, width, motto, "B", letterheadFontSize, "C")
+	w := d.TextWidth(motto, "B", letterheadFontSize)
+	d.drawHorizontalLine(x+(width-w)/2, y+2*lh+0.4, w)
 	return y + 2*lh + 2.6
 }
 
-func (d *Doc) rule(x, y, width float64) {
+func (d *Doc) drawHorizontalLine(x, y, width float64) {
 	d.pdf.SetDrawColor(0, 0, 0)
 	d.pdf.SetLineWidth(0.25)
 	d.pdf.Line(x, y, x+width, y)
 }
 
-func (d *Doc) draftMark(center, y float64) {
+func (d *Doc) drawDraftMark(center, y float64) {
 	const text, size = "DỰ THẢO", 12.0
-	w := d.Measure(text, "B", size) + 6
+	w := d.TextWidth(text, "B", size) + 6
 	d.pdf.SetLineWidth(0.3)
 	d.pdf.SetDrawColor(0, 0, 0)
 	d.pdf.Rect(center-w/2, y, w, LineHeight(size)+1, "D")
-	d.TextIn(center-w/2, y+0.5, w, text, "B", size, "C")
+	d.DrawTextInBox(center-w/2, y+0.5, w, text, "B", size, "C")
 	d.y = y + LineHeight(size) + 1
 }
 
@@ -112,20 +112,21 @@ func placeAndDate(place string, date time.Time) string {
 	return place + ", " + LongDate(date)
 }
 
-// PlaceAndDate writes the place and date on the right, as at the end of a form. The zero time leaves the date blank.
-func (d *Doc) PlaceAndDate(place string, date time.Time) {
-	d.extendHeld(LineHeight(headSize), func() {
-		half := d.Width() / 2
-		d.EnsureSpace(LineHeight(headSize))
-		d.TextIn(d.Left()+half, d.y, half, placeAndDate(place, date), "I", headSize, "C")
-		d.y += LineHeight(headSize)
+// DrawPlaceAndDate writes the place and date on the right, as at the end of a form. The zero time leaves the date
+// blank.
+func (d *Doc) DrawPlaceAndDate(place string, date time.Time) {
+	d.extendDeferredBlock(LineHeight(letterheadFontSize), func() {
+		half := d.ContentWidth() / 2
+		d.EnsureSpace(LineHeight(letterheadFontSize))
+		d.DrawTextInBox(d.LeftMargin()+half, d.y, half, placeAndDate(place, date), "I", letterheadFontSize, "C")
+		d.y += LineHeight(letterheadFontSize)
 	})
 }
 
 // Checkbox writes text with a checkbox before it.
 func (d *Doc) Checkbox(text string, ticked bool) {
 	height := d.paragraphHeight(text, ParagraphStyle{Style: "B", Hang: checkboxIndent})
-	d.hold(height, func() { d.drawCheckbox(text, ticked) })
+	d.deferBlock(height, func() { d.drawCheckbox(text, ticked) })
 }
 
 const (
@@ -137,7 +138,7 @@ func (d *Doc) drawCheckbox(text string, ticked bool) {
 	const side = checkboxSide
 	size := d.opt.BodySize
 	d.EnsureSpace(LineHeight(size))
-	x, y := d.Left()+bodyIndent, d.y+(LineHeight(size)-side)/2
+	x, y := d.LeftMargin()+bodyIndent, d.y+(LineHeight(size)-side)/2
 	d.pdf.SetDrawColor(0, 0, 0)
 	d.pdf.SetLineWidth(0.35)
 	d.pdf.Rect(x, y, side, side, "D")
@@ -149,24 +150,24 @@ func (d *Doc) drawCheckbox(text string, ticked bool) {
 		d.pdf.Line(x+0.8, y+side-0.8, x+side-0.8, y+0.8)
 	}
 	d.Paragraph(text, ParagraphStyle{Style: style, Align: "L", Hang: checkboxIndent})
-	d.drawHeld()
+	d.drawDeferredBlock()
 }
 
-// BlankLines draws dotted lines for handwriting.
-func (d *Doc) BlankLines(lines int) {
+// DrawDottedLines draws dotted lines for handwriting.
+func (d *Doc) DrawDottedLines(lines int) {
 	lh := LineHeight(d.opt.BodySize) * 1.3
 	for range lines {
-		d.hold(lh, func() {
+		d.deferBlock(lh, func() {
 			d.EnsureSpace(lh)
 			d.pdf.SetDrawColor(0, 0, 0)
 			d.pdf.SetLineWidth(0.2)
 			d.pdf.SetDashPattern([]float64{0.4, 1}, 0)
-			d.pdf.Line(d.Left(), d.y+lh-1.5, d.Left()+d.Width(), d.y+lh-1.5)
+			d.pdf.Line(d.LeftMargin(), d.y+lh-1.5, d.LeftMargin()+d.ContentWidth(), d.y+lh-1.5)
 			d.pdf.SetDashPattern(nil, 0)
 			d.y += lh
 		})
 	}
-	d.Space(bodyAfter)
+	d.AddVerticalSpace(spaceAfterBodyParagraph)
 }
 
 // LongDate formats a date as "ngày 05 tháng 9 năm 2026".
@@ -181,13 +182,13 @@ func LongDate(t time.Time) string {
 // WithColumn calls the function draw. During the call, text is laid out in a column that starts at x and has the given
 // width.
 func (d *Doc) WithColumn(x, width float64, draw func()) {
-	d.flush()
+	d.drawDeferredContent()
 	old := d.opt.Margins
 	w, _ := d.PageSize()
 	d.opt.Margins[3] = x
 	d.opt.Margins[1] = w - x - width
 	draw()
-	d.drawHeld()
+	d.drawDeferredBlock()
 	d.opt.Margins = old
 }
 
@@ -201,14 +202,14 @@ func (d *Doc) Title(kind string, subject ...string) {
 		}
 		d.Paragraph(line, ParagraphStyle{Style: "B", Align: "C", After: after})
 	}
-	d.flush()
-	w := d.Width() * 0.36
-	d.rule(d.Left()+(d.Width()-w)/2, d.y, w)
+	d.drawDeferredContent()
+	w := d.ContentWidth() * 0.36
+	d.drawHorizontalLine(d.LeftMargin()+(d.ContentWidth()-w)/2, d.y, w)
 	d.y += 5
 }
 
-// Addressee writes the "Kính gửi: ..." (To:) block.
-func (d *Doc) Addressee(to ...string) {
+// DrawAddressee writes the "Kính gửi: ..." (To:) block.
+func (d *Doc) DrawAddressee(to ...string) {
 	if len(to) == 1 {
 		d.Paragraph("Kính gửi: "+to[0], ParagraphStyle{Align: "C", After: 4})
 		return
@@ -217,7 +218,7 @@ func (d *Doc) Addressee(to ...string) {
 	for _, line := range to {
 		d.Paragraph("- "+line, ParagraphStyle{Hang: 45, Align: "L", After: 0.5})
 	}
-	d.Space(3)
+	d.AddVerticalSpace(3)
 }
 
 // Section writes a bold heading and keeps it on one page with the content that follows. It also adds the heading to the
@@ -226,27 +227,27 @@ func (d *Doc) Section(text string, level int) {
 	d.queueHeading(level, 0, ParagraphStyle{Style: "B", Indent: bodyIndent}, text)
 }
 
-// CenterTitle writes a centred heading, as used for parts and annexes.
-func (d *Doc) CenterTitle(level int, lines ...string) {
+// DrawCenteredHeading writes a centred heading, as used for parts and annexes.
+func (d *Doc) DrawCenteredHeading(level int, lines ...string) {
 	d.queueHeading(level, 2.5, ParagraphStyle{Style: "B", Align: "C", After: 0.5}, lines...)
 }
 
 // queueHeading stores a heading and the space below it without drawing them. They are drawn with the next content, so
 // that a page never ends with a heading.
 func (d *Doc) queueHeading(level int, below float64, p ParagraphStyle, lines ...string) {
-	d.drawHeld()
+	d.drawDeferredBlock()
 	height := below
 	for _, line := range lines {
 		height += d.paragraphHeight(line, p)
 	}
-	d.pendingHeadings = append(d.pendingHeadings, block{height, func() {
+	d.pendingHeadings = append(d.pendingHeadings, measuredBlock{height, func() {
 		if level >= 0 {
-			d.Bookmark(joinTitleLines(lines), level)
+			d.AddBookmark(joinTitleLines(lines), level)
 		}
 		for _, line := range lines {
 			d.Paragraph(line, p)
 		}
-		d.Space(below)
+		d.AddVerticalSpace(below)
 	}})
 }
 
@@ -265,38 +266,38 @@ func joinTitleLines(lines []string) string {
 type Signature struct {
 	Lines      []string // such as "TM. ỦY BAN NHÂN DÂN", "CHỦ TỊCH"
 	Name       string
-	Note       string   // below the position, such as "(Ký, ghi rõ họ tên)"; used only by SignRight
+	Note       string   // below the position, such as "(Ký, ghi rõ họ tên)"; used only by DrawSignatureOnRight
 	Recipients []string // without the leading dash; the last is usually "Lưu: VT."
 }
 
-// Sign writes the signature block. Like SignRight and SignPair, it keeps the block on one page together with the
-// paragraph or table row before it, unless that row is nearly as tall as a page.
-func (d *Doc) Sign(s Signature) {
+// DrawSignatureBlock writes the signature block. Like DrawSignatureOnRight and DrawTwoSignatures, it keeps the block
+// on one page together with the paragraph or table row before it, unless that row is nearly as tall as a page.
+func (d *Doc) DrawSignatureBlock(s Signature) {
 	const signRoom = 26.0
-	lh := LineHeight(headSize)
+	lh := LineHeight(letterheadFontSize)
 	height := max(float64(len(s.Lines)+1)*lh+signRoom, float64(len(s.Recipients)+2)*LineHeight(recipientsFontSize))
 	d.startSignature(3, height)
 	top := d.y
-	half := d.Width() * 0.48
-	d.recipients(s.Recipients, half)
+	half := d.ContentWidth() * 0.48
+	d.drawRecipients(s.Recipients, half)
 	left := d.y
 	y := top
 	for _, line := range s.Lines {
-		d.TextIn(d.Left()+half, y, d.Width()-half, line, "B", headSize, "C")
+		d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, line, "B", letterheadFontSize, "C")
 		y += lh
 	}
 	y += signRoom
-	d.TextIn(d.Left()+half, y, d.Width()-half, s.Name, "B", headSize+0.5, "C")
+	d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, s.Name, "B", letterheadFontSize+0.5, "C")
 	d.y = max(left, y+lh)
 }
 
 const recipientsFontSize = 11.0
 
-// recipients writes the "Nơi nhận" (recipients) list.
-func (d *Doc) recipients(list []string, width float64) {
-	d.TextAt(d.Left(), d.y, "Nơi nhận:", "BI", 12)
+// drawRecipients writes the "Nơi nhận" (recipients) list.
+func (d *Doc) drawRecipients(list []string, width float64) {
+	d.DrawTextAt(d.LeftMargin(), d.y, "Nơi nhận:", "BI", 12)
 	d.y += LineHeight(12)
-	d.WithColumn(d.Left(), width, func() {
+	d.WithColumn(d.LeftMargin(), width, func() {
 		for i, line := range list {
 			end := ";"
 			if i == len(list)-1 {
@@ -307,51 +308,51 @@ func (d *Doc) recipients(list []string, width float64) {
 	})
 }
 
-// SignRight writes one signature on the right, keeping it on one page.
-func (d *Doc) SignRight(s Signature) {
+// DrawSignatureOnRight writes one signature on the right, keeping it on one page.
+func (d *Doc) DrawSignatureOnRight(s Signature) {
 	const signRoom = 26.0
-	lh := LineHeight(headSize)
+	lh := LineHeight(letterheadFontSize)
 	d.startSignature(0, float64(len(s.Lines)+2)*lh+signRoom)
-	half := d.Width() / 2
-	x := d.Left() + half
+	half := d.ContentWidth() / 2
+	x := d.LeftMargin() + half
 	for _, line := range s.Lines {
-		d.TextIn(x, d.y, half, line, "B", headSize, "C")
+		d.DrawTextInBox(x, d.y, half, line, "B", letterheadFontSize, "C")
 		d.y += lh
 	}
 	if s.Note != "" {
-		d.TextIn(x, d.y, half, s.Note, "I", headSize-1, "C")
+		d.DrawTextInBox(x, d.y, half, s.Note, "I", letterheadFontSize-1, "C")
 		d.y += lh
 	}
 	d.y += signRoom
-	d.TextIn(x, d.y, half, s.Name, "B", headSize+0.5, "C")
+	d.DrawTextInBox(x, d.y, half, s.Name, "B", letterheadFontSize+0.5, "C")
 	d.y += lh
 }
 
-// SignPair writes the two signatures at the end of a meeting's minutes, side by side. It writes right.Recipients below
-// them.
-func (d *Doc) SignPair(left, right Signature) {
+// DrawTwoSignatures writes the two signatures at the end of a meeting's minutes, side by side. It writes
+// right.Recipients below them.
+func (d *Doc) DrawTwoSignatures(left, right Signature) {
 	const signRoom, recipientsGap = 26.0, 4.0
-	lh := LineHeight(headSize)
+	lh := LineHeight(letterheadFontSize)
 	height := float64(max(len(left.Lines), len(right.Lines))+1)*lh + signRoom
 	if len(right.Recipients) > 0 {
 		height += recipientsGap + LineHeight(12) + float64(len(right.Recipients))*LineHeight(recipientsFontSize)
 	}
 	d.startSignature(4, height)
 	top, bottom := d.y, d.y
-	half := d.Width() / 2
+	half := d.ContentWidth() / 2
 	for i, s := range []Signature{left, right} {
-		x, y := d.Left()+float64(i)*half, top
+		x, y := d.LeftMargin()+float64(i)*half, top
 		for _, line := range s.Lines {
-			d.TextIn(x, y, half, line, "B", headSize, "C")
+			d.DrawTextInBox(x, y, half, line, "B", letterheadFontSize, "C")
 			y += lh
 		}
 		y += signRoom
-		d.TextIn(x, y, half, s.Name, "B", headSize+0.5, "C")
+		d.DrawTextInBox(x, y, half, s.Name, "B", letterheadFontSize+0.5, "C")
 		bottom = max(bottom, y+lh)
 	}
 	d.y = bottom
 	if len(right.Recipients) > 0 {
 		d.y += recipientsGap
-		d.recipients(right.Recipients, d.Width()*0.48)
+		d.drawRecipients(right.Recipients, d.ContentWidth()*0.48)
 	}
 }

@@ -14,13 +14,13 @@ func (d *Doc) RegisterImage(name string, png []byte) {
 
 // DrawImage draws a registered image in the given rectangle.
 func (d *Doc) DrawImage(name string, x, y, width, height float64) {
-	d.drawHeld()
+	d.drawDeferredBlock()
 	d.pdf.ImageOptions(name, x, y, width, height, false, fpdf.ImageOptions{ImageType: "PNG"}, 0, "")
 }
 
-// CutLine draws a dashed rectangle to cut along.
-func (d *Doc) CutLine(x, y, width, height float64) {
-	d.drawHeld()
+// DrawCutOutRectangle draws a dashed rectangle to cut along.
+func (d *Doc) DrawCutOutRectangle(x, y, width, height float64) {
+	d.drawDeferredBlock()
 	d.pdf.SetDrawColor(150, 150, 150)
 	d.pdf.SetLineWidth(0.2)
 	d.pdf.SetDashPattern([]float64{1.5, 1.5}, 0)

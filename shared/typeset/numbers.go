@@ -23,8 +23,8 @@ func Number(v int64) string {
 	return sign + b.String()
 }
 
-// Decimal formats v with a decimal comma and the given number of decimal places: 8,7.
-func Decimal(v float64, digits int) string {
+// FormatDecimal formats v with a decimal comma and the given number of decimal places: 8,7.
+func FormatDecimal(v float64, digits int) string {
 	scale := math.Pow(10, float64(digits))
 	rounded := math.Round(math.Abs(v)*scale) / scale
 	whole, frac := math.Modf(rounded)
@@ -38,10 +38,10 @@ func Decimal(v float64, digits int) string {
 	return out
 }
 
-// Percent formats part/whole as a percentage with one decimal place: 95,2%. It returns "-" if whole is 0.
-func Percent(part, whole int64) string {
+// FormatPercent formats part/whole as a percentage with one decimal place: 95,2%. It returns "-" if whole is 0.
+func FormatPercent(part, whole int64) string {
 	if whole == 0 {
 		return "-"
 	}
-	return Decimal(float64(part)*100/float64(whole), 1) + "%"
+	return FormatDecimal(float64(part)*100/float64(whole), 1) + "%"
 }

@@ -1,22 +1,23 @@
 package typeset
 
-// block is content that has been measured but not drawn yet. Its draw function inserts page breaks where needed.
-type block struct {
+// measuredBlock is content that has been measured but not drawn yet. Its draw function inserts page breaks where
+// needed.
+type measuredBlock struct {
 	height float64
 	draw   func()
 }
 
-// hold stores a block without drawing it, and draws the block that was stored before. Drawing is delayed because a
-// signature may follow. If the signature needs a new page, the stored block must move to that page too.
-func (d *Doc) hold(height float64, draw func()) {
-	d.drawHeld()
-	d.held = block{height, draw}
+// deferBlock stores a block without drawing it, and draws the block that was stored before. Drawing is delayed because
+// a signature may follow. If the signature needs a new page, the stored block must move to that page too.
+func (d *Doc) deferBlock(height float64, draw func()) {
+	d.drawDeferredBlock()
+	d.deferredBlock = measuredBlock{height, draw}
 }
 
-// extendHeld appends content to the block that hold stored, so that both parts move to a new page together.
-func (d *Doc) extendHeld(height float64, draw func()) {
-	first := d.held.draw
-	d.held = block{d.held.height + height, func() {
+// extendDeferredBlock appends content to the block that hold stored, so that both parts move to a new page together.
+func (d *Doc) extendDeferredBlock(height float64, draw func()) {
+	first := d.deferredBlock.draw
+	d.deferredBlock = measuredBlock{d.deferredBlock.height + height, func() {
 		if first != nil {
 			first()
 		}
@@ -24,18 +25,18 @@ func (d *Doc) extendHeld(height float64, draw func()) {
 	}}
 }
 
-func (d *Doc) drawHeld() {
-	for d.held.draw != nil { // drawing may hold another block
-		draw := d.held.draw
-		d.held = block{}
+func (d *Doc) drawDeferredBlock() {
+	for d.deferredBlock.draw != nil { // drawing may hold another block
+		draw := d.deferredBlock.draw
+		d.deferredBlock = measuredBlock{}
 		draw()
 	}
 }
 
-// flush draws all deferred blocks and headings. Call it before drawing at an explicit position. A deferred heading
-// moves to a new page unless two lines of text fit below it.
-func (d *Doc) flush() {
-	d.drawHeld()
+// drawDeferredContent draws all deferred blocks and headings. Call it before drawing at an explicit position. A
+// deferred heading moves to a new page unless two lines of text fit below it.
+func (d *Doc) drawDeferredContent() {
+	d.drawDeferredBlock()
 	if len(d.pendingHeadings) > 0 {
 		d.EnsureSpace(2 * LineHeight(d.opt.BodySize))
 	}
@@ -43,15 +44,15 @@ func (d *Doc) flush() {
 
 // KeepWithNext keeps the paragraph just written, or the end of a long one, on the same page as what follows.
 func (d *Doc) KeepWithNext() {
-	if d.held.draw != nil {
-		d.pendingHeadings, d.held = append(d.pendingHeadings, d.held), block{}
+	if d.deferredBlock.draw != nil {
+		d.pendingHeadings, d.deferredBlock = append(d.pendingHeadings, d.deferredBlock), measuredBlock{}
 	}
 }
 
 // EnsureSpace starts a new page unless the deferred headings and content of the given height fit on the current page.
 // It then draws the deferred headings.
 func (d *Doc) EnsureSpace(height float64) {
-	d.drawHeld()
+	d.drawDeferredBlock()
 	waiting, total := d.pendingHeadings, height
 	d.pendingHeadings = nil
 	for _, h := range waiting {
@@ -62,7 +63,7 @@ func (d *Doc) EnsureSpace(height float64) {
 	}
 	for _, h := range waiting {
 		h.draw()
-		d.drawHeld()
+		d.drawDeferredBlock()
 	}
 	const roundingError = 0.01
 	if len(waiting) > 0 && d.RemainingHeight() < height-roundingError { // together they are taller than a page
@@ -78,10 +79,10 @@ func (d *Doc) startSignature(space, height float64) {
 	d.y += space
 }
 
-// Space adds vertical space.
-func (d *Doc) Space(height float64) {
-	d.extendHeld(height, func() {
-		d.flush()
+// AddVerticalSpace adds vertical space.
+func (d *Doc) AddVerticalSpace(height float64) {
+	d.extendDeferredBlock(height, func() {
+		d.drawDeferredContent()
 		d.y += height
 	})
 }

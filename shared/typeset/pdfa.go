@@ -16,12 +16,12 @@ import (
 	"codeberg.org/go-pdf/fpdf"
 )
 
-const producer = "phonghop"
+const pdfProducerName = "phonghop"
 
 // outputPDFA returns the finished document as PDF/A-2b (ISO 19005-2), which requires XMP metadata, a colour profile
 // and a file identifier.
 func (d *Doc) outputPDFA() ([]byte, error) {
-	d.pdf.SetProducer(producer, false)
+	d.pdf.SetProducer(pdfProducerName, false)
 	d.pdf.SetXmpMetadata(xmpMetadata(d.opt))
 	d.pdf.AddOutputIntent(fpdf.OutputIntentType{SubtypeIdent: fpdf.OutputIntent_GTS_PDFA1, OutputConditionIdentifier: "sRGB", ICCProfile: srgbProfile()})
 	var out bytes.Buffer
@@ -58,7 +58,7 @@ func xmpMetadata(opt Options) []byte {
 		`<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">` +
 		`<rdf:Description rdf:about="" xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/" xmlns:dc="http://purl.org/dc/elements/1.1/"` +
 		` xmlns:xmp="http://ns.adobe.com/xap/1.0/" xmlns:pdf="http://ns.adobe.com/pdf/1.3/">` +
-		`<pdfaid:part>2</pdfaid:part><pdfaid:conformance>B</pdfaid:conformance><pdf:Producer>` + producer + `</pdf:Producer>`)
+		`<pdfaid:part>2</pdfaid:part><pdfaid:conformance>B</pdfaid:conformance><pdf:Producer>` + pdfProducerName + `</pdf:Producer>`)
 	add := func(format, value string) {
 		var escaped strings.Builder
 		_ = xml.EscapeText(&escaped, []byte(value)) // a Builder never fails
@@ -82,27 +82,27 @@ func srgbProfile() []byte {
 	const headerSize, tagEntrySize = 128, 12
 	white, curve := iccXYZ(0.9642, 1, 0.82491), srgbCurve()
 	tags := []struct{ name, data string }{
-		{"desc", "desc" + uint32s(0, 5) + "sRGB\x00" + strings.Repeat("\x00", 78)}, // empty Unicode and Macintosh names
-		{"cprt", "text" + uint32s(0) + "No copyright\x00"},
+		{"desc", "desc" + encodeBigEndianUint32s(0, 5) + "sRGB\x00" + strings.Repeat("\x00", 78)}, // empty Unicode and Macintosh names
+		{"cprt", "text" + encodeBigEndianUint32s(0) + "No copyright\x00"},
 		{"wtpt", white},
 		{"rXYZ", iccXYZ(0.43607, 0.22249, 0.01392)}, {"gXYZ", iccXYZ(0.38515, 0.71687, 0.09708)}, {"bXYZ", iccXYZ(0.14307, 0.06061, 0.71410)},
 		{"rTRC", curve}, {"gTRC", curve}, {"bTRC", curve},
 	}
-	table, data, start := uint32s(len(tags)), "", headerSize+4+tagEntrySize*len(tags)
+	table, data, start := encodeBigEndianUint32s(len(tags)), "", headerSize+4+tagEntrySize*len(tags)
 	for _, tag := range tags {
-		table += tag.name + uint32s(start+len(data), len(tag.data))
+		table += tag.name + encodeBigEndianUint32s(start+len(data), len(tag.data))
 		data += tag.data + strings.Repeat("\x00", -len(tag.data)&3) // tags start at multiples of 4
 	}
 	header := make([]byte, headerSize)
-	copy(header, uint32s(start+len(data), 0, 0x02100000)+"mntrRGB XYZ "+uint32s(2026<<16|1, 1<<16, 0)+"acsp") // dated 2026-01-01
-	copy(header[68:], white[8:])                                                                              // the illuminant
+	copy(header, encodeBigEndianUint32s(start+len(data), 0, 0x02100000)+"mntrRGB XYZ "+encodeBigEndianUint32s(2026<<16|1, 1<<16, 0)+"acsp") // dated 2026-01-01
+	copy(header[68:], white[8:])                                                                                                            // the illuminant
 	return slices.Concat(header, []byte(table+data))
 }
 
 // srgbCurve returns the sRGB transfer function as an ICC curve.
 func srgbCurve() string {
 	const points = 256
-	out := []byte("curv" + uint32s(0, points))
+	out := []byte("curv" + encodeBigEndianUint32s(0, points))
 	for i := range points {
 		v := float64(i) / (points - 1)
 		linear := v / 12.92
@@ -116,11 +116,11 @@ func srgbCurve() string {
 
 func iccXYZ(x, y, z float64) string {
 	fixed := func(v float64) int { return int(math.Round(v * (1 << 16))) }
-	return "XYZ " + uint32s(0, fixed(x), fixed(y), fixed(z))
+	return "XYZ " + encodeBigEndianUint32s(0, fixed(x), fixed(y), fixed(z))
 }
 
-// uint32s encodes values in big-endian order.
-func uint32s(values ...int) string {
+// encodeBigEndianUint32s encodes values in big-endian order.
+func encodeBigEndianUint32s(values ...int) string {
 	var out []byte
 	for _, v := range values {
 		out = binary.BigEndian.AppendUint32(out, uint32(v)) //nolint:gosec // sizes and constants of the profile

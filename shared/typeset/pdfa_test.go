@@ -16,9 +16,9 @@ import (
 	"phonghop/test/prereq"
 )
 
-// everyFeature returns a PDF with all font styles, an outline, a table, transparency, and characters that the fonts
-// lack.
-func everyFeature(t *testing.T, opt Options) []byte {
+// pdfWithEveryFeature returns a PDF with all font styles, an outline, a table, transparency, and characters that the
+// fonts lack.
+func pdfWithEveryFeature(t *testing.T, opt Options) []byte {
 	t.Helper()
 	var picture, out bytes.Buffer
 	if err := png.Encode(&picture, image.NewNRGBA(image.Rect(0, 0, 4, 4))); err != nil {
@@ -31,9 +31,9 @@ func everyFeature(t *testing.T, opt Options) []byte {
 	d.DrawTable(Table{Columns: []Column{{Title: "Họ và tên", Width: 1}}}, []Row{{Cells: []string{"An"}}})
 	d.RegisterImage("picture", picture.Bytes())
 	d.DrawImage("picture", 10, 10, 5, 5)
-	d.NewPageOf(A3, true)
+	d.NewPageWithSize(A3, true)
 	d.Canvas().SetAlpha(0.5, "Normal")
-	d.Sign(Signature{Lines: []string{"CHỦ TỊCH"}, Name: "An", Recipients: []string{"Lưu: VT"}})
+	d.DrawSignatureBlock(Signature{Lines: []string{"CHỦ TỊCH"}, Name: "An", Recipients: []string{"Lưu: VT"}})
 	if err := d.Write(&out); err != nil {
 		t.Fatal(err)
 	}
@@ -43,8 +43,8 @@ func everyFeature(t *testing.T, opt Options) []byte {
 var fullMetadata = Options{Title: "Biên bản <1> & (2)", Author: "Văn phòng", Subject: "Phiên họp", Date: time.Date(2026, 11, 24, 8, 0, 0, 0, time.UTC)}
 
 func TestOutputIsDeterministicAndKeepsItsInfo(t *testing.T) {
-	file := everyFeature(t, fullMetadata)
-	if !bytes.Equal(file, everyFeature(t, fullMetadata)) {
+	file := pdfWithEveryFeature(t, fullMetadata)
+	if !bytes.Equal(file, pdfWithEveryFeature(t, fullMetadata)) {
 		t.Error("the same calls gave different bytes")
 	}
 	trailer := regexp.MustCompile(`/Info (\d+) 0 R\n/ID \[<\w{32}> <\w{32}>\]`).FindSubmatch(file)
@@ -59,7 +59,7 @@ func TestOutputIsPDFA2b(t *testing.T) {
 		t.Skip("verapdf is not installed; .ci/run all installs it if micromamba is present")
 	}
 	serif, sans := filepath.Join(t.TempDir(), "serif.pdf"), filepath.Join(t.TempDir(), "sans.pdf")
-	if err := errors.Join(os.WriteFile(serif, everyFeature(t, fullMetadata), 0o600), os.WriteFile(sans, everyFeature(t, Options{Sans: true}), 0o600)); err != nil {
+	if err := errors.Join(os.WriteFile(serif, pdfWithEveryFeature(t, fullMetadata), 0o600), os.WriteFile(sans, pdfWithEveryFeature(t, Options{Sans: true}), 0o600)); err != nil {
 		t.Fatal(err)
 	}
 	out, err := exec.CommandContext(t.Context(), "verapdf", "--flavour", "2b", "--format", "text", "--verbose", serif, sans).CombinedOutput()

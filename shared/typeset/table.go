@@ -47,11 +47,11 @@ func GroupFill() *Color { c := groupFill; return &c }
 
 // TableWriter writes a table row by row.
 type TableWriter struct {
-	d          *Doc
-	t          Table
-	widths     []float64
-	rows       int
-	headerPage int // the last page with a header; 0 before the first row
+	d                  *Doc
+	t                  Table
+	widths             []float64
+	rowCount           int
+	lastPageWithHeader int // the last page with a header; 0 before the first row
 }
 
 // StartTable returns a writer for the table's rows. The header is drawn with the first row.
@@ -70,43 +70,43 @@ func (d *Doc) StartTable(t Table) *TableWriter {
 		total += c.Width
 	}
 	for _, c := range t.Columns {
-		s.widths = append(s.widths, c.Width/total*d.Width())
+		s.widths = append(s.widths, c.Width/total*d.ContentWidth())
 	}
 	return s
 }
 
-// headHeight returns the height of the whole header.
-func (s *TableWriter) headHeight() (height float64) {
+// totalHeaderHeight returns the height of the whole header.
+func (s *TableWriter) totalHeaderHeight() (height float64) {
 	if s.t.NumberColumns {
-		height = s.numberHeight()
+		height = s.columnNumberRowHeight()
 	}
-	for _, h := range s.headHeights() {
+	for _, h := range s.headerRowHeights() {
 		height += h
 	}
 	return height
 }
 
-// numberHeight returns the height of the header row that shows the column numbers (1), (2) and so on.
-func (s *TableWriter) numberHeight() float64 { return LineHeight(s.t.Size-1.5) + cellPad }
+// columnNumberRowHeight returns the height of the header row that shows the column numbers (1), (2) and so on.
+func (s *TableWriter) columnNumberRowHeight() float64 { return LineHeight(s.t.Size-1.5) + cellPad }
 
 // DrawTable draws a whole table and a small space below it.
 func (d *Doc) DrawTable(t Table, rows []Row) {
 	s := d.StartTable(t)
 	for _, r := range rows {
-		s.Row(r)
+		s.WriteRow(r)
 	}
 	s.End()
 }
 
 // End finishes the table and adds space below it.
 func (s *TableWriter) End() {
-	if s.rows == 0 {
+	if s.rowCount == 0 {
 		s.EnsureSpace(0) // an empty table still gets its header
 	}
-	s.d.Space(4)
+	s.d.AddVerticalSpace(4)
 }
 
-func (s *TableWriter) headRows() int {
+func (s *TableWriter) headerRowCount() int {
 	rows := 1
 	for _, c := range s.t.Head {
 		rows = max(rows, c.Row+max(c.RowSpan, 1))
@@ -122,10 +122,10 @@ func (s *TableWriter) spanWidth(col, span int) float64 {
 	return w
 }
 
-// headHeights returns the height of each header row. If a cell spans several rows and needs more height, the last of
-// those rows is enlarged.
-func (s *TableWriter) headHeights() []float64 {
-	heights := make([]float64, s.headRows())
+// headerRowHeights returns the height of each header row. If a cell spans several rows and needs more height, the last
+// of those rows is enlarged.
+func (s *TableWriter) headerRowHeights() []float64 {
+	heights := make([]float64, s.headerRowCount())
 	for span := 1; span <= len(heights); span++ {
 		for _, c := range s.t.Head {
 			if max(c.RowSpan, 1) != span {
@@ -146,7 +146,7 @@ func (s *TableWriter) headHeights() []float64 {
 }
 
 func (s *TableWriter) drawHead() {
-	heights := s.headHeights()
+	heights := s.headerRowHeights()
 	top := s.d.y
 	at := make([]float64, len(heights)+1)
 	at[0] = top
@@ -158,23 +158,23 @@ func (s *TableWriter) drawHead() {
 		fill = nil
 	}
 	for _, c := range s.t.Head {
-		x := s.d.Left() + s.spanWidthTo(c.Col)
+		x := s.d.LeftMargin() + s.widthBeforeColumn(c.Col)
 		y, h := at[c.Row], at[c.Row+max(c.RowSpan, 1)]-at[c.Row]
-		s.cell(x, y, s.spanWidth(c.Col, c.ColSpan), h, c.Text, "B", "C", fill)
+		s.drawCellWithBox(x, y, s.spanWidth(c.Col, c.ColSpan), h, c.Text, "B", "C", fill)
 	}
 	s.d.y = at[len(heights)]
 	if s.t.NumberColumns {
-		h := s.numberHeight()
+		h := s.columnNumberRowHeight()
 		for i := range s.widths {
-			x := s.d.Left() + s.spanWidthTo(i)
-			s.box(x, s.d.y, s.widths[i], h, nil)
-			s.d.TextIn(x, s.d.y+cellPad/2, s.widths[i], "("+Number(int64(i+1))+")", "I", s.t.Size-1.5, "C")
+			x := s.d.LeftMargin() + s.widthBeforeColumn(i)
+			s.drawCellBox(x, s.d.y, s.widths[i], h, nil)
+			s.d.DrawTextInBox(x, s.d.y+cellPad/2, s.widths[i], "("+Number(int64(i+1))+")", "I", s.t.Size-1.5, "C")
 		}
 		s.d.y += h
 	}
 }
 
-func (s *TableWriter) spanWidthTo(col int) float64 {
+func (s *TableWriter) widthBeforeColumn(col int) float64 {
 	w := 0.0
 	for i := range col {
 		w += s.widths[i]
@@ -187,7 +187,7 @@ func (s *TableWriter) wrap(text, style string, width float64) [][]word {
 	return s.d.breakLines(s.d.parseWords(text, style, s.t.Size), p, width-2*cellPad)
 }
 
-func (s *TableWriter) box(x, y, w, h float64, fill *Color) {
+func (s *TableWriter) drawCellBox(x, y, w, h float64, fill *Color) {
 	s.d.pdf.SetDrawColor(70, 78, 86)
 	s.d.pdf.SetLineWidth(0.18)
 	mode := "D"
@@ -198,8 +198,8 @@ func (s *TableWriter) box(x, y, w, h float64, fill *Color) {
 	s.d.pdf.Rect(x, y, w, h, mode)
 }
 
-func (s *TableWriter) cell(x, y, w, h float64, text, style, align string, fill *Color) {
-	s.box(x, y, w, h, fill)
+func (s *TableWriter) drawCellWithBox(x, y, w, h float64, text, style, align string, fill *Color) {
+	s.drawCellBox(x, y, w, h, fill)
 	s.drawCell(s.wrap(text, style, w), x, y, w, h, align)
 }
 
@@ -217,27 +217,27 @@ func (s *TableWriter) drawCell(lines [][]word, x, y, w, h float64, align string)
 // EnsureSpace starts a new page if content of the given height does not fit on the current page. It repeats the table
 // header on the new page.
 func (s *TableWriter) EnsureSpace(height float64) {
-	s.d.drawHeld()
-	if s.headerPage == 0 {
-		height = max(height, 3*LineHeight(s.t.Size)) + s.headHeight()
+	s.d.drawDeferredBlock()
+	if s.lastPageWithHeader == 0 {
+		height = max(height, 3*LineHeight(s.t.Size)) + s.totalHeaderHeight()
 	}
 	s.d.EnsureSpace(height)
-	if page := s.d.pdf.PageNo(); page != s.headerPage {
-		s.headerPage = page
+	if page := s.d.pdf.PageNo(); page != s.lastPageWithHeader {
+		s.lastPageWithHeader = page
 		s.drawHead()
 	}
 }
 
-// Row writes one table row. If the row does not fit on the current page, Row starts a new page and repeats the table
-// header first.
-func (s *TableWriter) Row(r Row) {
-	if s.t.Zebra && r.Fill == nil && s.rows%2 == 1 {
+// WriteRow writes one table row. If the row does not fit on the current page, Row starts a new page and repeats the
+// table header first.
+func (s *TableWriter) WriteRow(r Row) {
+	if s.t.Zebra && r.Fill == nil && s.rowCount%2 == 1 {
 		r.Fill = &zebraFill
 	}
-	s.rows++
+	s.rowCount++
 	widths := s.widths
 	if r.Span {
-		widths = []float64{s.widths[0], s.d.Width() - s.widths[0]}
+		widths = []float64{s.widths[0], s.d.ContentWidth() - s.widths[0]}
 	}
 	if len(r.Cells) != len(widths) {
 		s.d.fail("a row has %d cells, the table %d columns", len(r.Cells), len(widths))
@@ -257,12 +257,12 @@ func (s *TableWriter) Row(r Row) {
 		s.splitRow(r, cells, widths)
 		return
 	}
-	s.d.drawHeld()
+	s.d.drawDeferredBlock()
 	total := keep
-	if s.headerPage == 0 {
-		total = max(keep, 3*LineHeight(s.t.Size)) + s.headHeight()
+	if s.lastPageWithHeader == 0 {
+		total = max(keep, 3*LineHeight(s.t.Size)) + s.totalHeaderHeight()
 	}
-	s.d.hold(total, func() {
+	s.d.deferBlock(total, func() {
 		s.EnsureSpace(keep)
 		s.drawRow(r, cells, widths, height)
 	})
@@ -271,7 +271,7 @@ func (s *TableWriter) Row(r Row) {
 // fitsOnPage reports whether a row of this height fits below the header on an empty page.
 func (s *TableWriter) fitsOnPage(height float64) bool {
 	_, page := s.d.PageSize()
-	return height+s.headHeight() <= page-s.d.opt.Margins[0]-s.d.opt.Margins[2]
+	return height+s.totalHeaderHeight() <= page-s.d.opt.Margins[0]-s.d.opt.Margins[2]
 }
 
 // splitRow writes a row that is taller than a page across several pages.
@@ -293,9 +293,9 @@ func (s *TableWriter) splitRow(r Row, cells [][][]word, widths []float64) {
 }
 
 func (s *TableWriter) drawRow(r Row, cells [][][]word, widths []float64, height float64) {
-	x := s.d.Left()
+	x := s.d.LeftMargin()
 	for i, lines := range cells {
-		s.box(x, s.d.y, widths[i], height, r.Fill)
+		s.drawCellBox(x, s.d.y, widths[i], height, r.Fill)
 		align := s.t.Columns[i].Align
 		if align == "" || r.Span && i == 1 {
 			align = "L"

@@ -10,56 +10,57 @@ import (
 // textMeasurer measures text without drawing. It caches word widths, because a long table repeats the same words
 // thousands of times.
 type textMeasurer struct {
-	known map[measureKey]float64
+	cachedWidths map[measureKey]float64
 }
 
 type measureKey struct{ family, style, text string }
 
 func newTextMeasurer() *textMeasurer {
-	return &textMeasurer{known: map[measureKey]float64{}}
+	return &textMeasurer{cachedWidths: map[measureKey]float64{}}
 }
 
-// sharedMetrics holds the fonts that all textMeasurer values share. They are loaded only once, because loading a font
-// takes longer than typesetting a typical document.
-var sharedMetrics struct {
+// sharedFontMetrics holds the fonts that all textMeasurer values share. They are loaded only once, because loading a
+// font takes longer than typesetting a typical document.
+var sharedFontMetrics struct {
 	sync.Mutex
 	pdf *fpdf.Fpdf
 }
 
 // widthInEms returns the width of text as a multiple of the font size.
 func widthInEms(family, style, text string) float64 {
-	sharedMetrics.Lock()
-	defer sharedMetrics.Unlock()
-	if sharedMetrics.pdf == nil || sharedMetrics.pdf.Err() { // one document's error must not affect the next
-		sharedMetrics.pdf = fpdf.New("P", "mm", "A4", "")
+	sharedFontMetrics.Lock()
+	defer sharedFontMetrics.Unlock()
+	if sharedFontMetrics.pdf == nil || sharedFontMetrics.pdf.Err() { // one document's error must not affect the next
+		sharedFontMetrics.pdf = fpdf.New("P", "mm", "A4", "")
 	}
-	useFont(sharedMetrics.pdf, family, style, 10)
-	return float64(sharedMetrics.pdf.GetStringSymbolWidth(text)) / 1000
+	useFont(sharedFontMetrics.pdf, family, style, 10)
+	return float64(sharedFontMetrics.pdf.GetStringSymbolWidth(text)) / 1000
 }
 
 // width returns the width of text in millimetres.
 func (m *textMeasurer) width(family, style, text string, size float64) float64 {
 	key := measureKey{family, style, text}
-	unit, ok := m.known[key]
+	unit, ok := m.cachedWidths[key]
 	if !ok {
 		unit = widthInEms(family, style, text)
-		m.known[key] = unit
+		m.cachedWidths[key] = unit
 	}
 	return unit * size / pointsPerMM
 }
 
-// Measure returns the width of text in a style ("", "B", "I" or "BI").
-func (d *Doc) Measure(text, style string, size float64) float64 {
-	return d.measurer.width(d.family, d.effectiveStyle(style), text, size)
+// TextWidth returns the width of text in a style ("", "B", "I" or "BI").
+func (d *Doc) TextWidth(text, style string, size float64) float64 {
+	return d.measurer.width(d.fontFamily, d.effectiveStyle(style), text, size)
 }
 
 // LineHeight returns the line height for a font size.
-func LineHeight(size float64) float64 { return size * leading / pointsPerMM }
+func LineHeight(size float64) float64 { return size * lineHeightFactor / pointsPerMM }
 
-// textAt draws one line of text in a box of the given width. align is "L" (left), "C" (centre) or "R" (right).
-func (d *Doc) textAt(x, y, width float64, text, style string, size float64, align string) {
+// drawAlignedText draws one line of text in a box of the given width. align is "L" (left), "C" (centre) or "R"
+// (right).
+func (d *Doc) drawAlignedText(x, y, width float64, text, style string, size float64, align string) {
 	d.setFont(style, size)
-	natural := d.Measure(text, style, size)
+	natural := d.TextWidth(text, style, size)
 	switch align {
 	case "C":
 		x += (width - natural) / 2
@@ -70,17 +71,18 @@ func (d *Doc) textAt(x, y, width float64, text, style string, size float64, alig
 	d.pdf.Text(x, baseline, text)
 }
 
-// TextAt draws one line with its top-left corner at (x, y) and returns its width.
-func (d *Doc) TextAt(x, y float64, text, style string, size float64) float64 {
-	d.flush()
-	d.textAt(x, y, 0, text, style, size, "L")
-	return d.Measure(text, style, size)
+// DrawTextAt draws one line with its top-left corner at (x, y) and returns its width.
+func (d *Doc) DrawTextAt(x, y float64, text, style string, size float64) float64 {
+	d.drawDeferredContent()
+	d.drawAlignedText(x, y, 0, text, style, size, "L")
+	return d.TextWidth(text, style, size)
 }
 
-// TextIn draws one line of text in a box of the given width. The alignment is "L" (left), "C" (centre) or "R" (right).
-func (d *Doc) TextIn(x, y, width float64, text, style string, size float64, align string) {
-	d.flush()
-	d.textAt(x, y, width, text, style, size, align)
+// DrawTextInBox draws one line of text in a box of the given width. The alignment is "L" (left), "C" (centre) or "R"
+// (right).
+func (d *Doc) DrawTextInBox(x, y, width float64, text, style string, size float64, align string) {
+	d.drawDeferredContent()
+	d.drawAlignedText(x, y, width, text, style, size, align)
 }
 
 // word is an unbreakable run of text in one style.
@@ -101,16 +103,16 @@ type ParagraphStyle struct {
 }
 
 const (
-	bodyIndent = 12.7 // 1.27 cm, from Decree 30/2020
-	bodyAfter  = 2.2  // a little over 6 pt
+	bodyIndent              = 12.7 // 1.27 cm, from Decree 30/2020
+	spaceAfterBodyParagraph = 2.2  // a little over 6 pt
 )
 
 // Text writes a justified body paragraph with the standard indent. All paragraph text supports **bold** and __italic__
 // markup.
 func (d *Doc) Text(text string) { d.Paragraph(text, ParagraphStyle{Indent: bodyIndent}) }
 
-// Texts writes several body paragraphs.
-func (d *Doc) Texts(texts ...string) {
+// WriteParagraphs writes several body paragraphs.
+func (d *Doc) WriteParagraphs(texts ...string) {
 	for _, text := range texts {
 		d.Text(text)
 	}
@@ -119,15 +121,15 @@ func (d *Doc) Texts(texts ...string) {
 // Paragraph writes text in style p, across as many pages as needed.
 func (d *Doc) Paragraph(text string, p ParagraphStyle) {
 	const maxWholeLines, heldLines = 4, 2 // of a longer paragraph, only the last lines move with a signature
-	d.drawHeld()
+	d.drawDeferredBlock()
 	p = d.withParagraphDefaults(p)
-	lines := d.breakLines(d.parseWords(text, p.Style, p.Size), p, d.Width())
+	lines := d.breakLines(d.parseWords(text, p.Style, p.Size), p, d.ContentWidth())
 	split := 0
 	if len(lines) > maxWholeLines {
 		split = len(lines) - heldLines
 	}
 	d.drawLines(lines, 0, split, p)
-	d.hold(float64(len(lines)-split)*LineHeight(p.Size)+p.After, func() {
+	d.deferBlock(float64(len(lines)-split)*LineHeight(p.Size)+p.After, func() {
 		d.drawLines(lines, split, len(lines), p)
 		d.y += p.After
 	})
@@ -142,7 +144,7 @@ func (d *Doc) drawLines(lines [][]word, from, to int, p ParagraphStyle) {
 			indent, needed = p.Hang+p.Indent, lh*float64(min(2, len(lines)))
 		}
 		d.EnsureSpace(needed)
-		d.drawLine(lines[i], d.Left()+indent, d.Width()-indent, p, i == len(lines)-1)
+		d.drawLine(lines[i], d.LeftMargin()+indent, d.ContentWidth()-indent, p, i == len(lines)-1)
 		d.y += lh
 	}
 }
@@ -152,7 +154,7 @@ func (d *Doc) withParagraphDefaults(p ParagraphStyle) ParagraphStyle {
 		p.Size = d.opt.BodySize
 	}
 	if p.After == 0 {
-		p.After = bodyAfter
+		p.After = spaceAfterBodyParagraph
 	}
 	if p.Align == "" {
 		p.Align = "J"
@@ -163,7 +165,7 @@ func (d *Doc) withParagraphDefaults(p ParagraphStyle) ParagraphStyle {
 // paragraphHeight returns a paragraph's height, including the space below it.
 func (d *Doc) paragraphHeight(text string, p ParagraphStyle) float64 {
 	p = d.withParagraphDefaults(p)
-	lines := d.breakLines(d.parseWords(text, p.Style, p.Size), p, d.Width())
+	lines := d.breakLines(d.parseWords(text, p.Style, p.Size), p, d.ContentWidth())
 	return float64(len(lines))*LineHeight(p.Size) + p.After
 }
 
@@ -184,7 +186,7 @@ func (d *Doc) parseWords(text, style string, size float64) []word {
 		for i, w := range strings.Fields(strings.ReplaceAll(part, "\u00a0", "\ue000")) {
 			w = strings.ReplaceAll(w, "\ue000", "\u00a0")
 			st := styleOf(bold, italic)
-			out = append(out, word{w, st, d.Measure(w, st, size), i == 0 && glue && !strings.HasPrefix(part, " ")})
+			out = append(out, word{w, st, d.TextWidth(w, st, size), i == 0 && glue && !strings.HasPrefix(part, " ")})
 		}
 		if part != "" {
 			glue = !strings.HasSuffix(part, " ")
@@ -220,7 +222,7 @@ func (d *Doc) breakLines(words []word, p ParagraphStyle, width float64) [][]word
 	for _, w := range words {
 		gap := 0.0
 		if len(line) > 0 && !w.noSpaceBefore {
-			gap = d.Measure(" ", w.style, p.Size)
+			gap = d.TextWidth(" ", w.style, p.Size)
 		}
 		if len(line) > 0 && used+gap+w.width > available && !w.noSpaceBefore {
 			lines = append(lines, line)
@@ -244,7 +246,7 @@ func (d *Doc) drawLine(line []word, x, width float64, p ParagraphStyle, last boo
 	for i, w := range line {
 		natural += w.width
 		if i > 0 && !w.noSpaceBefore {
-			natural += d.Measure(" ", w.style, p.Size)
+			natural += d.TextWidth(" ", w.style, p.Size)
 			gaps++
 		}
 	}
@@ -262,16 +264,16 @@ func (d *Doc) drawLine(line []word, x, width float64, p ParagraphStyle, last boo
 		for end < len(line) && line[end].style == line[start].style {
 			end++
 		}
-		x += d.drawRun(line[start:end], x, p.Size, extra, end < len(line) && !line[end].noSpaceBefore)
+		x += d.drawSameStyleWords(line[start:end], x, p.Size, extra, end < len(line) && !line[end].noSpaceBefore)
 		start = end
 	}
 }
 
-// drawRun draws words of one style and returns their width.
-func (d *Doc) drawRun(run []word, x, size, extra float64, trailing bool) float64 {
+// drawSameStyleWords draws words of one style and returns their width.
+func (d *Doc) drawSameStyleWords(run []word, x, size, extra float64, trailing bool) float64 {
 	var text strings.Builder
 	width := 0.0
-	space := d.Measure(" ", run[0].style, size) + extra
+	space := d.TextWidth(" ", run[0].style, size) + extra
 	for i, w := range run {
 		if i > 0 && !w.noSpaceBefore {
 			text.WriteByte(' ')

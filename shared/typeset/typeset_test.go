@@ -22,11 +22,11 @@ func TestDecimal(t *testing.T) {
 		digits int
 		want   string
 	}{{10.4, 1, "10,4"}, {9.96, 1, "10,0"}, {-0.04, 1, "0,0"}, {1234.5, 2, "1.234,50"}, {-3.25, 1, "-3,3"}, {12.07, 2, "12,07"}, {5, 0, "5"}} {
-		if got := Decimal(c.v, c.digits); got != c.want {
+		if got := FormatDecimal(c.v, c.digits); got != c.want {
 			t.Errorf("Decimal(%v, %d) = %q, want %q", c.v, c.digits, got, c.want)
 		}
 	}
-	if got := Percent(1, 0); got != "-" {
+	if got := FormatPercent(1, 0); got != "-" {
 		t.Errorf("Percent of nothing = %q", got)
 	}
 }
@@ -88,7 +88,7 @@ func TestLinesFitTheirWidth(t *testing.T) {
 		for j, w := range line {
 			used += w.width
 			if j > 0 {
-				used += d.Measure(" ", "", p.Size)
+				used += d.TextWidth(" ", "", p.Size)
 			}
 			count++
 		}
@@ -156,7 +156,7 @@ func TestTallRowContinuesOnNextPage(t *testing.T) {
 	s := d.StartTable(Table{Columns: []Column{{Title: "Họ và tên", Width: 1}, {Title: "Ý kiến", Width: 2}}})
 	lines := len(s.wrap(long, "", s.widths[1]))
 	for range 3 {
-		s.Row(Row{Cells: []string{"Nguyễn Văn An", long}})
+		s.WriteRow(Row{Cells: []string{"Nguyễn Văn An", long}})
 		if d.RemainingHeight() < 0 {
 			t.Fatalf("%.0f mm lie below the edge", -d.RemainingHeight())
 		}

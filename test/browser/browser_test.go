@@ -28,10 +28,10 @@ import (
 // browserTab is a browser tab that emulates a device.
 type browserTab struct {
 	device
-	t            testing.TB
-	driver       browserDriver
-	ctx          context.Context // Chromium's tab context; nil in other browsers
-	composeNames bool            // type names letter by letter, as in other browsers, instead of inserting them
+	t                       testing.TB
+	driver                  browserDriver
+	ctx                     context.Context // Chromium's tab context; nil in other browsers
+	typeNamesLetterByLetter bool            // type names letter by letter, as in other browsers, instead of inserting them
 
 	mu            sync.Mutex
 	consoleLog    []string

@@ -72,7 +72,7 @@ func newFirefoxTab(t testing.TB, srv *testServer, d device) *browserTab {
 	if err != nil {
 		program, err = exec.LookPath("firefox")
 	}
-	prereq.Check(t, err)
+	prereq.SkipOrFailIfMissing(t, err)
 	startProcess(t, startXvfb(t, d), program, "--no-remote", "--profile", profile, "--remote-debugging-port=0", "about:blank")
 
 	b := &browserTab{t: t, device: d}

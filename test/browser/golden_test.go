@@ -274,7 +274,7 @@ func TestDelegateScreensMatchGolden(t *testing.T) {
 	h.openVote("v1", delegates)
 	for i, x := range goldenDevices {
 		callCDP(tabs[i], page.BringToFront, cdp.Empty{})
-		tabs[i].waitFor("the ballot is shown", func() bool { _, ok := tabs[i].findYesOption(); return ok })
+		tabs[i].waitFor("the ballot is shown", func() bool { _, ok := tabs[i].findYesVoteOption(); return ok })
 		tabs[i].assertMatchesGolden(x.name + "-ballot")
 		tabs[i].assertNoConsoleErrors()
 	}

@@ -28,7 +28,7 @@ func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 	defer func() { _, _ = resp.Body.Close(), ws.Close() }()
 	stream := "person/" + srv.meetingID
 	if err := ws.WriteJSON(protocol.Message{
-		Type: protocol.TypeHello, Version: protocol.Version, Client: uuid.NewString(), Program: "test", Streams: []protocol.Position{{Stream: stream}},
+		Type: protocol.TypeHello, Version: protocol.Version, ClientID: uuid.NewString(), Program: "test", StreamPositions: []protocol.Position{{Stream: stream}},
 	}); err != nil {
 		srv.t.Fatal(err)
 	}

@@ -116,7 +116,7 @@ func (b *browserTab) signIn(p person) {
 	b.waitFor("the name field has the focus", func() bool {
 		return b.tapNameField() && open()
 	})
-	if b.ctx == nil || b.composeNames {
+	if b.ctx == nil || b.typeNamesLetterByLetter {
 		b.typeText(p.Name)
 	} else { // each letter is a frame
 		callCDP(b, input.InsertText, input.InsertTextParams{Text: p.Name})
@@ -157,7 +157,7 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 			h.t = t
 			h.presentPage(1)
 			b := newTab(t, startFullBrowser(t, h), d)
-			b.composeNames = true
+			b.typeNamesLetterByLetter = true
 			b.do("open the link of the QR code", chromedp.Navigate(h.proxyURL+"/join?fp=x&id=y"))
 			b.do("enter the room", chromedp.Click(chromedp.CSS("a.go")))
 			b.waitForClient()

@@ -69,7 +69,7 @@ func buildInspectableClient(t *testing.T) (dir string) {
 	if testing.Short() {
 		t.Skip("tests in real windows take minutes")
 	}
-	prereq.Check(t, harness.CheckScreenTools())
+	prereq.SkipOrFailIfMissing(t, harness.CheckScreenTools())
 	program, err := sharedFixtures.Client()
 	if err != nil {
 		t.Fatal(err)

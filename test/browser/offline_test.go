@@ -82,8 +82,8 @@ func countHighlightPixels(img image.Image) (n int) {
 	return n
 }
 
-// findYesOption finds a ballot's "yes" option: the first wide green area.
-func (b *browserTab) findYesOption() (point, bool) {
+// findYesVoteOption finds a ballot's "yes" option: the first wide green area.
+func (b *browserTab) findYesVoteOption() (point, bool) {
 	img := b.screenshot()
 	size := img.Bounds().Size()
 	minWidth := min(float64(size.X)/4, 150*b.scale)
@@ -125,14 +125,14 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 	}
 	plan.Question = "Nhân sự?"
 	h.sendAsChair(meeting.PrepareVote{Item: h.item, Vote: "v1", Plan: plan}, meeting.PoseVote{Item: h.item, Vote: "v1"}, meeting.OpenVote{Item: h.item, Vote: "v1"})
-	if v, _ := h.meetingState().Contents[h.item].FindVote("v1"); v.State != meeting.Polling {
+	if v, _ := h.meetingState().Contents[h.item].FindVote("v1"); v.State != meeting.AcceptingBallots {
 		t.Fatalf("the vote is %s", v.State)
 	}
 	b.waitFor("the ballot is signed", func() bool {
 		if at, ok := b.findPrimaryButton(b.screenshot()); ok {
 			b.saveScreenshot("secret-chosen")
 			b.tap(at.x, at.y)
-		} else if at, ok := b.findYesOption(); ok {
+		} else if at, ok := b.findYesVoteOption(); ok {
 			b.tap(at.x, at.y)
 		}
 		b.waitFrames()

@@ -27,7 +27,7 @@ func (s buildOverlay) bumpProtocolVersion(t *testing.T) {
 	if err := os.WriteFile(file, []byte(strings.Replace(string(text), was, is, 1)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	s.replace(t, "shared/protocol/protocol.go", file)
+	s.replaceFile(t, "shared/protocol/protocol.go", file)
 }
 
 // buildWebClient builds the web client with the overlay.
@@ -35,7 +35,7 @@ func (s buildOverlay) buildWebClient(t *testing.T) (dir string) {
 	t.Helper()
 	dir = t.TempDir()
 	cmd := exec.Command("sh", filepath.Join("..", "..", "packaging", "browser.sh"), "later")
-	cmd.Env = append(os.Environ(), "BROTLI=1", "INTO="+dir, "GOFLAGS="+os.Getenv("GOFLAGS")+" "+s.flag(t))
+	cmd.Env = append(os.Environ(), "BROTLI=1", "INTO="+dir, "GOFLAGS="+os.Getenv("GOFLAGS")+" "+s.writeFileAndReturnFlag(t))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("build the newer client: %v\n%s", err, out)
 	}

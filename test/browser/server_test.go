@@ -74,7 +74,7 @@ func TestMain(m *testing.M) {
 func buildServer(t testing.TB) string {
 	t.Helper()
 	if _, err := os.Stat(filepath.Join(webClientDir, "built.json")); err != nil {
-		prereq.Check(t, fmt.Errorf("run make browser first: %w", err))
+		prereq.SkipOrFailIfMissing(t, fmt.Errorf("run make browser first: %w", err))
 	}
 	program, err := serverProgram()
 	if err != nil {

@@ -28,8 +28,8 @@ import (
 // buildOverlay maps source files to their replacements, for go build -overlay.
 type buildOverlay map[string]string
 
-// replace replaces a file, given by its path from the repository root.
-func (s buildOverlay) replace(t testing.TB, repoPath, replacement string) {
+// replaceFile replaces a file, given by its path from the repository root.
+func (s buildOverlay) replaceFile(t testing.TB, repoPath, replacement string) {
 	t.Helper()
 	from, err := filepath.Abs(filepath.Join("..", "..", repoPath))
 	if err != nil {
@@ -38,8 +38,8 @@ func (s buildOverlay) replace(t testing.TB, repoPath, replacement string) {
 	s[from] = replacement
 }
 
-// flag writes the overlay file and returns the -overlay flag.
-func (s buildOverlay) flag(t testing.TB) string {
+// writeFileAndReturnFlag writes the overlay file and returns the -overlay flag.
+func (s buildOverlay) writeFileAndReturnFlag(t testing.TB) string {
 	t.Helper()
 	data, err := json.Marshal(map[string]buildOverlay{"Replace": s})
 	if err != nil {
@@ -56,7 +56,7 @@ func (s buildOverlay) flag(t testing.TB) string {
 func (s buildOverlay) buildServer(t testing.TB) (program string) {
 	t.Helper()
 	program = filepath.Join(t.TempDir(), "phonghop-server")
-	cmd := exec.Command("go", "build", "-trimpath", fixtures.FastLinkFlag, s.flag(t), "-o", program, "phonghop/server") //nolint:gosec // a fixed program
+	cmd := exec.Command("go", "build", "-trimpath", fixtures.FastLinkFlag, s.writeFileAndReturnFlag(t), "-o", program, "phonghop/server") //nolint:gosec // a fixed program
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("build another server: %v\n%s", err, out)
@@ -68,7 +68,7 @@ func (s buildOverlay) buildServer(t testing.TB) (program string) {
 func (s buildOverlay) useWebClient(t testing.TB, dir string) {
 	t.Helper()
 	for _, name := range []string{"phonghop.wasm.br", "phonghop.wasm.gz", "wasm_exec.js", "built.json"} {
-		s.replace(t, "server/internal/webclient/files/"+name, filepath.Join(dir, name))
+		s.replaceFile(t, "server/internal/webclient/files/"+name, filepath.Join(dir, name))
 	}
 }
 

@@ -30,7 +30,7 @@ func (srv *testServer) newTestVotePlan(electors []person) meeting.VotePlan {
 	if !ok || plan.Poll.Mode == poll.Secret {
 		srv.t.Fatal("no template for an open vote")
 	}
-	plan.Question, plan.Electors = "Thông qua dự thảo Nghị quyết", meeting.Named
+	plan.Question, plan.Electors = "Thông qua dự thảo Nghị quyết", meeting.NamedElectors
 	for _, p := range electors {
 		plan.Named = append(plan.Named, meeting.PersonID(p.ID))
 	}
@@ -41,7 +41,7 @@ func (srv *testServer) newTestVotePlan(electors []person) meeting.VotePlan {
 func (srv *testServer) openVote(vote meeting.VoteID, electors []person) {
 	srv.t.Helper()
 	srv.sendAsChair(meeting.PrepareVote{Item: srv.item, Vote: vote, Plan: srv.newTestVotePlan(electors)}, meeting.PoseVote{Item: srv.item, Vote: vote}, meeting.OpenVote{Item: srv.item, Vote: vote})
-	if v, _ := srv.meetingState().Contents[srv.item].FindVote(vote); v.State != meeting.Polling || len(v.Roll.Voters) != len(electors) {
+	if v, _ := srv.meetingState().Contents[srv.item].FindVote(vote); v.State != meeting.AcceptingBallots || len(v.Roll.Voters) != len(electors) {
 		srv.t.Fatalf("the vote is %s, its roll %v", v.State, v.Roll.Voters)
 	}
 }
@@ -56,7 +56,7 @@ func (srv *testServer) ballotCount(vote meeting.VoteID) int {
 // voteYes taps "yes" and confirms, until isCounted reports true.
 func (b *browserTab) voteYes(screenshotName string, isCounted func() bool) {
 	b.t.Helper()
-	b.waitFor("the ballot is shown", func() bool { _, ok := b.findYesOption(); return ok })
+	b.waitFor("the ballot is shown", func() bool { _, ok := b.findYesVoteOption(); return ok })
 	b.saveScreenshot(screenshotName)
 	b.waitFor("the server has the ballot", func() bool {
 		if isCounted() {
@@ -65,7 +65,7 @@ func (b *browserTab) voteYes(screenshotName string, isCounted func() bool) {
 		if at, ok := b.findPrimaryButton(b.screenshot()); ok { // submits the choice
 			b.saveScreenshot(screenshotName + "-chosen")
 			b.tap(at.x, at.y)
-		} else if at, ok := b.findYesOption(); ok {
+		} else if at, ok := b.findYesVoteOption(); ok {
 			b.tap(at.x, at.y)
 		}
 		b.waitFrames()

@@ -61,7 +61,7 @@ func miniBrowserPath(t testing.TB) string {
 			return found[0]
 		}
 	}
-	prereq.Check(t, errors.New("MiniBrowser is not installed: run packaging/debian-packages.sh browser"))
+	prereq.SkipOrFailIfMissing(t, errors.New("MiniBrowser is not installed: run packaging/debian-packages.sh browser"))
 	return ""
 }
 
@@ -70,7 +70,7 @@ func newWebKitTab(t testing.TB, d device) *browserTab {
 	t.Helper()
 	program := miniBrowserPath(t)
 	driver, err := exec.LookPath("WebKitWebDriver")
-	prereq.Check(t, err)
+	prereq.SkipOrFailIfMissing(t, err)
 	free, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)

@@ -149,8 +149,8 @@ func (r *Client) MeetingState(ctx context.Context, meetingID string) (meeting.St
 	return s, nil
 }
 
-// Do sends a command to a meeting. If Do returns nil, the server has stored the command's effect durably.
-func (r *Client) Do(ctx context.Context, meetingID string, c meeting.Command) error {
+// SendCommand sends a command to a meeting. If Do returns nil, the server has stored the command's effect durably.
+func (r *Client) SendCommand(ctx context.Context, meetingID string, c meeting.Command) error {
 	body, err := meeting.EncodeCommand(c)
 	if err != nil {
 		return err
@@ -167,7 +167,7 @@ func (r *Client) Do(ctx context.Context, meetingID string, c meeting.Command) er
 // StartPresenting opens the meeting's session (sitting) and starts the agenda item. It then makes the chair the item's
 // presenter and presents the given document position. The client must be signed in as the chair.
 func (r *Client) StartPresenting(ctx context.Context, meetingID string, item meeting.ItemID, chair Person, page meeting.PageRef) error {
-	return r.DoAll(ctx, meetingID,
+	return r.SendCommands(ctx, meetingID,
 		meeting.OpenSitting{},
 		meeting.SetItemState{Item: item, To: meeting.Running},
 		meeting.GivePresenter{Item: item, To: meeting.PersonID(chair.ID)},
@@ -175,10 +175,10 @@ func (r *Client) StartPresenting(ctx context.Context, meetingID string, item mee
 	)
 }
 
-// DoAll sends commands in order and stops at the first error.
-func (r *Client) DoAll(ctx context.Context, meetingID string, commands ...meeting.Command) error {
+// SendCommands sends commands in order and stops at the first error.
+func (r *Client) SendCommands(ctx context.Context, meetingID string, commands ...meeting.Command) error {
 	for _, c := range commands {
-		if err := r.Do(ctx, meetingID, c); err != nil {
+		if err := r.SendCommand(ctx, meetingID, c); err != nil {
 			return err
 		}
 	}
@@ -205,17 +205,17 @@ func (r *Client) WatchFollowers(ctx context.Context, meetingID, item string) (*F
 	}
 	stream := protocol.ItemStream(meetingID, item)
 	if err := ws.WriteJSON(protocol.Message{
-		Type: protocol.TypeHello, Version: protocol.Version, Client: r.clientID, Program: programName,
-		Streams: []protocol.Position{{Stream: protocol.MeetingStream(meetingID)}, {Stream: stream}},
+		Type: protocol.TypeHello, Version: protocol.Version, ClientID: r.clientID, Program: programName,
+		StreamPositions: []protocol.Position{{Stream: protocol.MeetingStream(meetingID)}, {Stream: stream}},
 	}); err != nil {
 		return nil, fmt.Errorf("socket: %w", err)
 	}
 	f := &FollowerWatcher{ws: ws}
-	f.wg.Go(func() { f.listen(stream) })
+	f.wg.Go(func() { f.readFollowerCounts(stream) })
 	return f, nil
 }
 
-func (f *FollowerWatcher) listen(stream string) {
+func (f *FollowerWatcher) readFollowerCounts(stream string) {
 	for {
 		var m protocol.Message
 		if err := f.ws.ReadJSON(&m); err != nil {
@@ -225,8 +225,8 @@ func (f *FollowerWatcher) listen(stream string) {
 			continue
 		}
 		var p protocol.Presence
-		if json.Unmarshal(m.Body, &p) == nil && p.Kind == protocol.PresenceFollowers {
-			f.Count.Store(int64(p.Followers))
+		if json.Unmarshal(m.Body, &p) == nil && p.Kind == protocol.PresenceKindFollowerCount {
+			f.Count.Store(int64(p.FollowerCount))
 		}
 	}
 }

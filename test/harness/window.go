@@ -28,8 +28,8 @@ type Window struct {
 	env           []string
 }
 
-// Element is a visible widget or line of text. Coordinates are in pixels.
-type Element struct {
+// VisibleElement is a visible widget or line of text. Coordinates are in pixels.
+type VisibleElement struct {
 	Kind       string // the widget's type, or "line" for a line of text
 	Text       string // its visible text
 	X, Y, W, H int
@@ -37,7 +37,7 @@ type Element struct {
 }
 
 // Centre returns the point to click.
-func (t Element) Centre() image.Point { return image.Pt(t.X+t.W/2, t.Y+t.H/2) }
+func (t VisibleElement) Centre() image.Point { return image.Pt(t.X+t.W/2, t.Y+t.H/2) }
 
 // OpenWindow starts a client on a new screen and waits until it shows something. If args is empty, the client is signed
 // in as the user that spec selects. Otherwise the client is started with only args.
@@ -81,7 +81,7 @@ func (w *Window) Restart(args ...string) (err error) {
 }
 
 // Elements returns the elements that are visible now.
-func (w *Window) Elements(ctx context.Context) ([]Element, error) {
+func (w *Window) Elements(ctx context.Context) ([]VisibleElement, error) {
 	var d net.Dialer
 	c, err := d.DialContext(ctx, "unix", w.inspectSocket)
 	if err != nil {
@@ -93,7 +93,7 @@ func (w *Window) Elements(ctx context.Context) ([]Element, error) {
 	if err != nil {
 		return nil, err
 	}
-	var elements []Element
+	var elements []VisibleElement
 	if err := json.Unmarshal(text, &elements); err != nil {
 		return nil, err
 	}
@@ -103,8 +103,8 @@ func (w *Window) Elements(ctx context.Context) ([]Element, error) {
 // Find waits until an element that contains substring has stopped moving, and returns that element. If several elements
 // match, it prefers the one with the shortest text, then the smallest one. If kinds are given, only elements of those
 // kinds match.
-func (w *Window) Find(ctx context.Context, substring string, kind ...string) (Element, error) {
-	var last Element
+func (w *Window) Find(ctx context.Context, substring string, kind ...string) (VisibleElement, error) {
+	var last VisibleElement
 	err := w.testEnv.WaitFor(ctx, fmt.Sprintf("%s shows %q", w.Spec.Name, substring), func(ctx context.Context) (bool, error) {
 		elements, err := w.Elements(ctx)
 		if err != nil {
@@ -140,17 +140,17 @@ func (w *Window) WaitUntilTextGone(ctx context.Context, substring string) error 
 	})
 }
 
-func bestMatchingElement(elements []Element, substring string, kind []string) (Element, bool) {
-	var found []Element
+func bestMatchingElement(elements []VisibleElement, substring string, kind []string) (VisibleElement, bool) {
+	var found []VisibleElement
 	for _, t := range elements {
 		if strings.Contains(t.Text, substring) && (len(kind) == 0 || slices.Contains(kind, t.Kind)) {
 			found = append(found, t)
 		}
 	}
 	if len(found) == 0 {
-		return Element{}, false
+		return VisibleElement{}, false
 	}
-	return slices.MinFunc(found, func(a, b Element) int {
+	return slices.MinFunc(found, func(a, b VisibleElement) int {
 		if n := len(a.Text) - len(b.Text); n != 0 {
 			return n
 		}
@@ -215,9 +215,9 @@ func (w *Window) PressTabUntilFocused(ctx context.Context, substring string) (pr
 }
 
 // focusedElement returns the smallest focused element with text, or the zero value.
-func (w *Window) focusedElement(ctx context.Context) (Element, error) {
+func (w *Window) focusedElement(ctx context.Context) (VisibleElement, error) {
 	elements, err := w.Elements(ctx)
-	var at Element
+	var at VisibleElement
 	for _, t := range elements {
 		if t.Focused && t.Text != "" && (at.Text == "" || t.W*t.H <= at.W*at.H) {
 			at = t

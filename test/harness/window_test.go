@@ -3,7 +3,7 @@ package harness
 import "testing"
 
 func TestBestMatchPrefersExactSmallestOfKind(t *testing.T) {
-	elements := []Element{
+	elements := []VisibleElement{
 		{Kind: "widget.Card", Text: "Close the meeting now", W: 400, H: 80},
 		{Kind: "widget.Button", Text: "Close the meeting", W: 200, H: 48},
 		{Kind: "line", Text: "Close the meeting", W: 120, H: 20},

@@ -15,27 +15,27 @@ import (
 	"phonghop/test/harness"
 )
 
-// arrivalPlan describes new devices that join a meeting. They are simulated in a separate low-priority process, so that
-// they take no CPU time from the connected devices. Real devices have their own CPUs.
-type arrivalPlan struct {
-	ServerAddr string         `json:"at"`
-	MeetingID  string         `json:"meeting"` // "" when the target is the baseline server
-	Duration   time.Duration  `json:"over"`
-	People     []arrivingUser `json:"people"`
+// deviceJoinPlan describes new devices that join a meeting. They are simulated in a separate low-priority process, so
+// that they take no CPU time from the connected devices. Real devices have their own CPUs.
+type deviceJoinPlan struct {
+	ServerAddr string        `json:"at"`
+	MeetingID  string        `json:"meeting"` // "" when the target is the baseline server
+	Duration   time.Duration `json:"over"`
+	People     []joiningUser `json:"people"`
 }
 
-type arrivingUser struct {
+type joiningUser struct {
 	ID    string `json:"id"`
 	Token string `json:"token"`
 }
 
-// arrivalResult is the outcome of an arrivalPlan.
-type arrivalResult struct {
+// deviceJoinResult is the outcome of an deviceJoinPlan.
+type deviceJoinResult struct {
 	Elapsed time.Duration `json:"took"`
 	Err     string        `json:"err,omitempty"`
 }
 
-func (a arrivalResult) result() (time.Duration, error) {
+func (a deviceJoinResult) elapsedOrError() (time.Duration, error) {
 	if a.Err != "" {
 		return 0, errors.New(a.Err)
 	}
@@ -44,15 +44,15 @@ func (a arrivalResult) result() (time.Duration, error) {
 
 // startArrivalsProcess starts the process that simulates joining devices. The channel done receives the time that all
 // devices needed to load the meeting. The devices stay connected until leave is called.
-func (r *benchRun) startArrivalsProcess(ctx context.Context, plan arrivalPlan) (done <-chan arrivalResult, leave func(), err error) {
+func (r *benchRun) startArrivalsProcess(ctx context.Context, plan deviceJoinPlan) (done <-chan deviceJoinResult, leave func(), err error) {
 	program, err := os.Executable()
 	if err != nil {
 		return nil, nil, err
 	}
 	args := []string{program, "-arrive"}
-	if r.lowPriority && exec.CommandContext(ctx, "chrt", "--idle", "0", "true").Run() == nil { // Linux: yields immediately, not at the end of its time slice
+	if r.joinDevicesAtLowCPUPriority && exec.CommandContext(ctx, "chrt", "--idle", "0", "true").Run() == nil { // Linux: yields immediately, not at the end of its time slice
 		args = append([]string{"chrt", "--idle", "0"}, args...)
-	} else if nice, err := exec.LookPath("nice"); err == nil && r.lowPriority {
+	} else if nice, err := exec.LookPath("nice"); err == nil && r.joinDevicesAtLowCPUPriority {
 		args = append([]string{nice, "-n", "19"}, args...)
 	}
 	cmd := exec.CommandContext(ctx, args[0], args[1:]...) //nolint:gosec // this program
@@ -70,15 +70,15 @@ func (r *benchRun) startArrivalsProcess(ctx context.Context, plan arrivalPlan) (
 	}
 	leave = func() { _, _ = in.Close(), cmd.Wait() }
 	for _, p := range r.room.people[:r.deviceCount] {
-		plan.People = append(plan.People, arrivingUser{p.id, p.token})
+		plan.People = append(plan.People, joiningUser{p.id, p.token})
 	}
 	if err := json.NewEncoder(in).Encode(plan); err != nil {
 		leave()
 		return nil, nil, err
 	}
-	answer := make(chan arrivalResult, 1)
+	answer := make(chan deviceJoinResult, 1)
 	go func() {
-		var a arrivalResult
+		var a deviceJoinResult
 		if err := json.NewDecoder(out).Decode(&a); err != nil {
 			a.Err = err.Error()
 		}
@@ -90,7 +90,7 @@ func (r *benchRun) startArrivalsProcess(ctx context.Context, plan arrivalPlan) (
 // runArrivalsProcess is the main function of the arrivals process.
 func runArrivalsProcess(in io.Reader, out io.Writer) error {
 	debug.SetGCPercent(800) // no real device pays for the garbage of a thousand
-	var plan arrivalPlan
+	var plan deviceJoinPlan
 	from := json.NewDecoder(in)
 	if err := from.Decode(&plan); err != nil {
 		return err
@@ -107,7 +107,7 @@ func runArrivalsProcess(in io.Reader, out io.Writer) error {
 		all[i], err = c.join(context.Background(), person{id: plan.People[i].ID, token: plan.People[i].Token}, plan.MeetingID, nil)
 		return 0, err
 	})
-	a := arrivalResult{Elapsed: time.Since(begin)}
+	a := deviceJoinResult{Elapsed: time.Since(begin)}
 	if err != nil {
 		a.Err = err.Error()
 	}

@@ -81,10 +81,10 @@ func (r *benchRun) measureBaselineConnectTime(ctx context.Context, period time.D
 		return 0, err
 	}
 	defer p.process.Kill()
-	arrived, leave, err := r.startArrivalsProcess(ctx, arrivalPlan{ServerAddr: "https://" + p.address, Duration: period})
+	arrived, leave, err := r.startArrivalsProcess(ctx, deviceJoinPlan{ServerAddr: "https://" + p.address, Duration: period})
 	if err != nil {
 		return 0, err
 	}
 	defer leave()
-	return (<-arrived).result()
+	return (<-arrived).elapsedOrError()
 }

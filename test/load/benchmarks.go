@@ -21,21 +21,21 @@ import (
 // benchRun is the state of one benchmark run. It holds the room under test and the third-party programs that our server
 // is compared with.
 type benchRun struct {
-	room                    *testRoom
-	comparisonServers       *comparisonServerSet
-	isInstalledByServerName map[string]bool // by name of the compared program
-	deviceCount             int             // maximum number of devices
-	rounds                  int             // repetitions of each fast measurement
-	oldMeetingCount         int             // number of old meetings for benchLargeDataSet
-	idleTime                time.Duration   // wait before measuring memory a second time; 0 skips that
-	lowPriority             bool            // arriving devices use only idle CPU time, and starve on a busy machine
-	logf                    func(string, ...any)
+	room                        *testRoom
+	comparisonServers           *comparisonServerSet
+	isInstalledByServerName     map[string]bool // by name of the compared program
+	deviceCount                 int             // maximum number of devices
+	repetitionsPerMeasurement   int             // repetitions of each fast measurement
+	oldMeetingCount             int             // number of old meetings for benchLargeDataSet
+	waitBeforeIdleMemoryCheck   time.Duration   // wait before measuring memory a second time; 0 skips that
+	joinDevicesAtLowCPUPriority bool            // arriving devices use only idle CPU time, and starve on a busy machine
+	logf                        func(string, ...any)
 }
 
 // benchmark is a named measurement.
 type benchmark struct {
 	name string
-	run  func(*benchRun, context.Context) ([]Row, error)
+	run  func(*benchRun, context.Context) ([]ResultRow, error)
 }
 
 // formerBenchmarkNames maps old benchmark names to the current ones, so that the -only flag still accepts the old
@@ -56,7 +56,7 @@ var benchmarks = []benchmark{
 
 // benchPageTurns measures the time from a page turn until the last device has received it, in small and large meetings.
 // It also measures the server's memory use per device.
-func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
+func (r *benchRun) benchPageTurns(ctx context.Context) (rows []ResultRow, err error) {
 	baseline, err := r.measureBaselineCPU(ctx)
 	if err != nil {
 		return nil, err
@@ -77,7 +77,7 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
 		if err != nil {
 			return rows, err
 		}
-		targets := []*broadcaster{ours}
+		targets := []*broadcastServerUnderTest{ours}
 		for _, p := range r.comparisonServersFor("turns") {
 			payload := []byte(`{"type":"event","stream":"` + protocol.ItemStream(id, itemID) + `","seq":1000,"command":"` + id[2:] + `","at":"2026-11-24T01:31:02.512Z","by":"load-0","body":{"kind":"page.shown","v":1,"data":{"document":"d-1","version":1,"page":7}}}`)
 			f, err := r.comparisonServers.newBroadcaster(ctx, p, n, `"page.shown"`, payload, 1)
@@ -86,8 +86,8 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
 			}
 			targets = append(targets, f)
 		}
-		r.logf("%d devices, %d page turns on each of %d servers", n, r.rounds, len(targets))
-		err = measureInterleaved(targets, r.rounds)
+		r.logf("%d devices, %d page turns on each of %d servers", n, r.repetitionsPerMeasurement, len(targets))
+		err = measureInterleaved(targets, r.repetitionsPerMeasurement)
 		for _, f := range targets {
 			f.close()
 		}
@@ -99,9 +99,9 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
 	return rows, nil
 }
 
-func cpuCostRows(n int, cost, baseline Measurement) []Row {
+func cpuCostRows(n int, cost, baseline Measurement) []ResultRow {
 	label := fmt.Sprintf("CPU time of a page turn with %d participants, nobody connected", n)
-	rows := []Row{newRow(label, cost, "target", Measurement{0.3, "ms"}, 1)}
+	rows := []ResultRow{newRow(label, cost, "target", Measurement{0.3, "ms"}, 1)}
 	if baseline.Value > 0 { // if the system reports CPU time
 		rows = append(rows, newRow(label, cost, "one durable write and its response", baseline, 0))
 	}
@@ -109,7 +109,7 @@ func cpuCostRows(n int, cost, baseline Measurement) []Row {
 }
 
 // pageTurnRows returns the result rows that compare our server, which is targets[0], with each of the other targets.
-func pageTurnRows(n int, targets []*broadcaster, withMemory bool) (rows []Row) {
+func pageTurnRows(n int, targets []*broadcastServerUnderTest, withMemory bool) (rows []ResultRow) {
 	ours := targets[0]
 	for i, f := range targets[1:] {
 		limit := 1.0
@@ -148,7 +148,7 @@ func (r *benchRun) measureCommandCPU(ctx context.Context, meetingID string) (Mea
 			return Measurement{}, err
 		}
 		for i := range commandBurstLimit {
-			if _, err := d.do(protocol.MeetingStream(meetingID), showPage(i+1)); err != nil {
+			if _, err := d.sendAndWait(protocol.MeetingStream(meetingID), showPageCommand(i+1)); err != nil {
 				return Measurement{}, err
 			}
 		}
@@ -162,8 +162,8 @@ func (r *benchRun) measureCommandCPU(ctx context.Context, meetingID string) (Mea
 	return Measurement{elapsed * 1000 / (rounds * commandBurstLimit), "ms"}, nil
 }
 
-// castFirstOption returns a ballot for the first option.
-func castFirstOption(item meeting.ItemID, vote meeting.VoteID) meeting.CastVote {
+// voteForFirstOptionCommand returns a ballot for the first option.
+func voteForFirstOptionCommand(item meeting.ItemID, vote meeting.VoteID) meeting.CastVote {
 	return meeting.CastVote{Item: item, Vote: vote, Ballot: poll.Ballot{Marks: []int{0}}}
 }
 
@@ -171,13 +171,13 @@ func castFirstOption(item meeting.ItemID, vote meeting.VoteID) meeting.CastVote 
 func newNonSecretVotePlan(inAdvance bool) meeting.VotePlan {
 	p, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	p.Question, p.InAdvance, p.WaitForOffline = "Thông qua dự thảo Nghị quyết?", inAdvance, false
-	p.Poll.Mode = poll.NamedLive
+	p.Poll.Mode = poll.NamesShownWhileVoting
 	return p
 }
 
 // benchVotes makes all people vote within five seconds, each on a subscribed device. It measures the time until each
 // ballot is acknowledged.
-func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
+func (r *benchRun) benchVotes(ctx context.Context) ([]ResultRow, error) {
 	id, err := r.room.createMeeting(ctx, r.deviceCount)
 	if err != nil {
 		return nil, err
@@ -186,7 +186,7 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	rows, err := r.measureOtherBroadcasts(ctx, id, idle)
+	rows, err := r.measureVoteAndSpeakRequestBroadcasts(ctx, id, idle)
 	idle.close()
 	if err != nil {
 		return nil, err
@@ -201,7 +201,7 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
 	}
 	r.logf("%d people vote within 5 s", r.deviceCount)
 	elapsed, err := callEvenlyOverPeriod(r.deviceCount, 5*time.Second, func(i int) (time.Duration, error) {
-		return all[i].do(protocol.ItemStream(id, itemID), castFirstOption(itemID, "v-1"))
+		return all[i].sendAndWait(protocol.ItemStream(id, itemID), voteForFirstOptionCommand(itemID, "v-1"))
 	})
 	if err != nil {
 		return nil, err
@@ -214,10 +214,10 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
 	), nil
 }
 
-// measureOtherBroadcasts measures how fast two events reach all devices: the opening of a vote and a request to speak.
-// It compares both with the time for a page turn.
-func (r *benchRun) measureOtherBroadcasts(ctx context.Context, meetingID string, idle *broadcaster) ([]Row, error) {
-	if err := measureInterleaved([]*broadcaster{idle}, r.rounds); err != nil {
+// measureVoteAndSpeakRequestBroadcasts measures how fast two events reach all devices: the opening of a vote and a
+// request to speak. It compares both with the time for a page turn.
+func (r *benchRun) measureVoteAndSpeakRequestBroadcasts(ctx context.Context, meetingID string, idle *broadcastServerUnderTest) ([]ResultRow, error) {
+	if err := measureInterleaved([]*broadcastServerUnderTest{idle}, r.repetitionsPerMeasurement); err != nil {
 		return nil, err
 	}
 	chair, err := r.room.connect(ctx, r.room.people[0], nil)
@@ -225,7 +225,10 @@ func (r *benchRun) measureOtherBroadcasts(ctx context.Context, meetingID string,
 		return nil, err
 	}
 	defer chair.close()
-	do := func(c meeting.Command) error { _, err := chair.do(protocol.MeetingStream(meetingID), c); return err }
+	do := func(c meeting.Command) error {
+		_, err := chair.sendAndWait(protocol.MeetingStream(meetingID), c)
+		return err
+	}
 	vote := func(i int) meeting.VoteID { return meeting.VoteID(fmt.Sprint("vote-", i)) }
 	prepare := func(i int) error {
 		return do(meeting.PrepareVote{Item: itemID, Vote: vote(i), Plan: newNonSecretVotePlan(false)})
@@ -233,19 +236,19 @@ func (r *benchRun) measureOtherBroadcasts(ctx context.Context, meetingID string,
 	if err := prepare(0); err != nil {
 		return nil, err
 	}
-	opened, err := idle.measure(min(20, r.rounds), func(i int) error { return do(meeting.OpenVote{Item: itemID, Vote: vote(i)}) },
+	opened, err := idle.measure(min(20, r.repetitionsPerMeasurement), func(i int) error { return do(meeting.OpenVote{Item: itemID, Vote: vote(i)}) },
 		func(i int) error {
 			return errors.Join(do(meeting.CancelVote{Item: itemID, Vote: vote(i), Reason: "Thử"}), prepare(i+1))
 		})
 	if err != nil {
 		return nil, err
 	}
-	asked, err := idle.measure(r.rounds, func(int) error { return do(meeting.RequestFloor{Item: itemID, Type: floor.NewPoint}) },
+	asked, err := idle.measure(r.repetitionsPerMeasurement, func(int) error { return do(meeting.RequestFloor{Item: itemID, Type: floor.NewPoint}) },
 		func(int) error {
 			return do(meeting.CancelFloorRequest{Item: itemID, Person: meeting.PersonID(r.room.people[0].id)})
 		})
 	turn := millis(idle.latencies.quantile(0.5))
-	return []Row{
+	return []ResultRow{
 		newRow(fmt.Sprintf("a vote opens, until the last of %d devices has decompressed the voter roll: median", r.deviceCount), millis(opened.quantile(0.5)), "a page turn", turn, 0),
 		newRow(fmt.Sprintf("a request to speak, until the last of %d devices has it: median", r.deviceCount), millis(asked.quantile(0.5)), "a page turn", turn, 1.5),
 	}, err
@@ -255,14 +258,14 @@ func (r *benchRun) measureOtherBroadcasts(ctx context.Context, meetingID string,
 func advanceVoteItemID(i int) meeting.ItemID { return meeting.ItemID(fmt.Sprint("written-", i)) }
 
 // benchBallots makes all people cast ballots at the same time in five votes that are held before the meeting.
-func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
+func (r *benchRun) benchBallots(ctx context.Context) ([]ResultRow, error) {
 	const votes = 5
 	id, err := r.room.createMeeting(ctx, r.deviceCount)
 	if err != nil {
 		return nil, err
 	}
 	for i := range votes {
-		if err := r.room.api.Do(ctx, id, meeting.AddItem{ID: advanceVoteItemID(i), Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Lấy ý kiến"}}); err != nil {
+		if err := r.room.api.SendCommand(ctx, id, meeting.AddItem{ID: advanceVoteItemID(i), Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Lấy ý kiến"}}); err != nil {
 			return nil, err
 		}
 		if err := r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: advanceVoteItemID(i), Vote: "v-1", Plan: newNonSecretVotePlan(true)}, meeting.OpenVote{Item: advanceVoteItemID(i), Vote: "v-1"}); err != nil {
@@ -278,7 +281,7 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
 	messages := make([][]protocol.Message, r.deviceCount) // encode everything before the timing starts
 	for i := range messages {
 		for v := range votes {
-			m, err := commandMessage(protocol.MeetingStream(id), castFirstOption(advanceVoteItemID(v), "v-1"))
+			m, err := commandMessage(protocol.MeetingStream(id), voteForFirstOptionCommand(advanceVoteItemID(v), "v-1"))
 			if err != nil {
 				return nil, err
 			}
@@ -306,10 +309,10 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
 	}
 	label := fmt.Sprintf("%d ballots of %d people at once, until all are durable", count, r.deviceCount)
 	if !r.isInstalledByServerName["sqlite"] {
-		return []Row{newRow(label, millis(elapsed), "nothing", Measurement{}, 0)}, nil
+		return []ResultRow{newRow(label, millis(elapsed), "nothing", Measurement{}, 0)}, nil
 	}
 	same, bare, err := r.comparisonServers.measureSQLite(ctx, count, r.deviceCount)
-	return []Row{
+	return []ResultRow{
 		newRow(label, millis(elapsed), fmt.Sprintf("SQLite, the same rows with their keys in %d commits", votes), same, 5),
 		newRow(label, millis(elapsed), "SQLite, as many bytes without keys", bare, 0),
 	}, err

@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// broadcaster is a server under test with many connected devices, all of which receive each message.
-type broadcaster struct {
+// broadcastServerUnderTest is a server under test with many connected devices, all of which receive each message.
+type broadcastServerUnderTest struct {
 	name               string
 	expectedDeliveries int // deliveries that one send causes, over all devices
 	counter            *deliveryCounter
@@ -24,7 +24,7 @@ type broadcaster struct {
 
 // measureInterleaved measures the broadcasters in turn, once each per round, so that changes in machine load affect all
 // of them equally.
-func measureInterleaved(targets []*broadcaster, rounds int) error {
+func measureInterleaved(targets []*broadcastServerUnderTest, rounds int) error {
 	for i := range rounds {
 		for _, f := range targets {
 			r := f.counter.startCountdown(f.expectedDeliveries)
@@ -45,11 +45,11 @@ func measureInterleaved(targets []*broadcaster, rounds int) error {
 
 // newBroadcaster starts a comparison server and connects n devices to it. Only received messages that contain marker
 // are counted.
-func (t *comparisonServerSet) newBroadcaster(ctx context.Context, p *comparisonServer, n int, marker string, payload []byte, messagesPerSend int) (*broadcaster, error) {
+func (t *comparisonServerSet) newBroadcaster(ctx context.Context, p *comparisonServer, n int, marker string, payload []byte, messagesPerSend int) (*broadcastServerUnderTest, error) {
 	if err := t.start(ctx, p); err != nil {
 		return nil, err
 	}
-	f := &broadcaster{name: p.name, expectedDeliveries: n * messagesPerSend, counter: &deliveryCounter{}}
+	f := &broadcastServerUnderTest{name: p.name, expectedDeliveries: n * messagesPerSend, counter: &deliveryCounter{}}
 	before := p.residentBytes()
 	onMessage := f.counter.countingHandler(marker)
 	for range n {
@@ -118,14 +118,14 @@ func closeAll(devices []*device) {
 	}
 }
 
-func showPage(i int) meeting.ShowPage {
+func showPageCommand(i int) meeting.ShowPage {
 	return meeting.ShowPage{Item: itemID, PageRef: meeting.PageRef{Document: documentID, Version: 1, Page: i%pageCount + 1}}
 }
 
 // newBroadcaster connects n devices and a presenter to a meeting. Each message that the returned broadcaster sends is a
 // page turn.
-func (r *benchRun) newBroadcaster(ctx context.Context, meetingID string, n int) (*broadcaster, error) {
-	f := &broadcaster{name: "phonghop", expectedDeliveries: n, counter: &deliveryCounter{}}
+func (r *benchRun) newBroadcaster(ctx context.Context, meetingID string, n int) (*broadcastServerUnderTest, error) {
+	f := &broadcastServerUnderTest{name: "phonghop", expectedDeliveries: n, counter: &deliveryCounter{}}
 	all, err := r.subscribeAll(ctx, n, f.counter.countingHandler(`"page.shown"`, `"vote.opened"`, `"floor.asked"`), protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID))
 	if err != nil {
 		return nil, err
@@ -137,7 +137,7 @@ func (r *benchRun) newBroadcaster(ctx context.Context, meetingID string, n int) 
 	turned := 0 // always turn to a different page
 	f.send = func(int) error {
 		turned++
-		_, err := presenter.do(protocol.MeetingStream(meetingID), showPage(turned))
+		_, err := presenter.sendAndWait(protocol.MeetingStream(meetingID), showPageCommand(turned))
 		return err
 	}
 	f.close = func() { closeAll(append(all, presenter)) }
@@ -145,7 +145,7 @@ func (r *benchRun) newBroadcaster(ctx context.Context, meetingID string, n int) 
 }
 
 // newBroadcasterWithMemory is like newBroadcaster, and also measures the server's memory per device.
-func (r *benchRun) newBroadcasterWithMemory(ctx context.Context, meetingID string, n int) (*broadcaster, error) {
+func (r *benchRun) newBroadcasterWithMemory(ctx context.Context, meetingID string, n int) (*broadcastServerUnderTest, error) {
 	before, err := r.room.fetchMetrics(ctx)
 	if err != nil {
 		return nil, err
@@ -166,13 +166,13 @@ func (r *benchRun) comparisonServersFor(name string) []*comparisonServer {
 	switch {
 	case name == "turns":
 		if r.isInstalledByServerName["centrifuge"] {
-			out = append(out, r.comparisonServers.centrifugePeer())
+			out = append(out, r.comparisonServers.centrifugeServer())
 		}
 		if r.isInstalledByServerName["node"] {
-			out = append(out, r.comparisonServers.socketIOPeer())
+			out = append(out, r.comparisonServers.socketIOServer())
 		}
 	case r.isInstalledByServerName["node"]:
-		out = append(out, r.comparisonServers.yjsPeer())
+		out = append(out, r.comparisonServers.yjsServer())
 	}
 	return out
 }
@@ -193,7 +193,7 @@ func callEvenlyOverPeriod(n int, period time.Duration, do func(i int) (time.Dura
 
 // measure calls the function do once per round. It returns the time from each call until the last device has received
 // the resulting message. The function undo reverts the effect of do and is not timed.
-func (f *broadcaster) measure(rounds int, do, undo func(i int) error) (elapsed latencies, err error) {
+func (f *broadcastServerUnderTest) measure(rounds int, do, undo func(i int) error) (elapsed latencies, err error) {
 	for i := range rounds {
 		r := f.counter.startCountdown(f.expectedDeliveries)
 		if err := do(i); err != nil {

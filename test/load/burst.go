@@ -19,21 +19,21 @@ const (
 )
 
 // arrivalBurstResults collects the measurements of all bursts. In one burst, all devices join a meeting almost at once.
-type arrivalBurstResults struct{ arrival, baseline, idlePageTurnLatencies, burstPageTurnLatencies latencies }
+type arrivalBurstResults struct{ joinLatencies, baselineJoinLatencies, idlePageTurnLatencies, burstPageTurnLatencies latencies }
 
 // benchArrivalBurst makes all devices join within three seconds. Meanwhile the presenter turns pages for the devices
 // that are already connected.
-func (r *benchRun) benchArrivalBurst(ctx context.Context) ([]Row, error) {
+func (r *benchRun) benchArrivalBurst(ctx context.Context) ([]ResultRow, error) {
 	var w arrivalBurstResults
-	for range min(maxArrivalBursts, max(1, r.rounds/40)) {
+	for range min(maxArrivalBursts, max(1, r.repetitionsPerMeasurement/40)) {
 		if err := r.runArrivalBurst(ctx, &w); err != nil {
 			return nil, err
 		}
 	}
-	label, elapsed := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs", r.deviceCount, len(w.arrival)), millis(w.arrival.quantile(0.5))
-	return []Row{
+	label, elapsed := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs", r.deviceCount, len(w.joinLatencies)), millis(w.joinLatencies.quantile(0.5))
+	return []ResultRow{
 		newRow(label, elapsed, "the arrival period", millis(arrivalBurstDuration), 1.2),
-		newRow(label, elapsed, "the same connections to the baseline server", millis(w.baseline.quantile(0.5)), 0),
+		newRow(label, elapsed, "the same connections to the baseline server", millis(w.baselineJoinLatencies.quantile(0.5)), 0),
 		newRow("ten page turns a second while they arrive: median", millis(w.burstPageTurnLatencies.quantile(0.5)), "when idle", millis(w.idlePageTurnLatencies.quantile(0.5)), 0),
 		newRow("ten page turns a second while they arrive: p99", millis(w.burstPageTurnLatencies.quantile(0.99)), "when idle", millis(w.idlePageTurnLatencies.quantile(0.99)), 5),
 	}, nil
@@ -54,40 +54,40 @@ func (r *benchRun) runArrivalBurst(ctx context.Context, w *arrivalBurstResults) 
 		return err
 	}
 	defer early.close()
-	if err := measureInterleaved([]*broadcaster{early}, pageCount); err != nil { // warm-up
+	if err := measureInterleaved([]*broadcastServerUnderTest{early}, pageCount); err != nil { // warm-up
 		return err
 	}
-	idleDone := make(chan arrivalResult, 1)
-	time.AfterFunc(arrivalBurstDuration, func() { idleDone <- arrivalResult{} })
+	idleDone := make(chan deviceJoinResult, 1)
+	time.AfterFunc(arrivalBurstDuration, func() { idleDone <- deviceJoinResult{} })
 	idleTurns, _, err := early.turnPagesUntil(idleDone)
 	if err != nil {
 		return err
 	}
 	r.logf("%d devices arrive within %v", r.deviceCount, arrivalBurstDuration)
-	done, leave, err := r.startArrivalsProcess(ctx, arrivalPlan{ServerAddr: r.room.api.Address.URL(), MeetingID: id, Duration: arrivalBurstDuration})
+	done, leave, err := r.startArrivalsProcess(ctx, deviceJoinPlan{ServerAddr: r.room.api.Address.URL(), MeetingID: id, Duration: arrivalBurstDuration})
 	if err != nil {
 		return err
 	}
 	defer leave()
 	burstTurns, elapsed, err := early.turnPagesUntil(done)
-	w.arrival, w.baseline = append(w.arrival, elapsed), append(w.baseline, baseline)
+	w.joinLatencies, w.baselineJoinLatencies = append(w.joinLatencies, elapsed), append(w.baselineJoinLatencies, baseline)
 	w.idlePageTurnLatencies, w.burstPageTurnLatencies = append(w.idlePageTurnLatencies, idleTurns...), append(w.burstPageTurnLatencies, burstTurns...)
 	return err
 }
 
 // turnPagesUntil turns pages until all new devices have joined. It returns the page turn latencies and the time that
 // joining took.
-func (f *broadcaster) turnPagesUntil(arrivalsDone <-chan arrivalResult) (turns latencies, arrival time.Duration, err error) {
+func (f *broadcastServerUnderTest) turnPagesUntil(arrivalsDone <-chan deviceJoinResult) (turns latencies, arrival time.Duration, err error) {
 	f.latencies = nil
 	next := time.NewTicker(fastPageTurnInterval)
 	defer next.Stop()
 	for {
 		select {
 		case all := <-arrivalsDone:
-			arrival, err = all.result()
+			arrival, err = all.elapsedOrError()
 			return f.latencies, arrival, err
 		case <-next.C:
-			if err := measureInterleaved([]*broadcaster{f}, 1); err != nil {
+			if err := measureInterleaved([]*broadcastServerUnderTest{f}, 1); err != nil {
 				return nil, 0, err
 			}
 		}
@@ -108,14 +108,14 @@ func sampleStroke(i int) (meeting.AddStroke, error) {
 
 // benchAnnotations makes ten people add a stroke at the same moment. It measures the time until all 100 devices have
 // received the ten strokes.
-func (r *benchRun) benchAnnotations(ctx context.Context) ([]Row, error) {
+func (r *benchRun) benchAnnotations(ctx context.Context) ([]ResultRow, error) {
 	viewers, writers := min(100, r.deviceCount), min(10, r.deviceCount)
 	id, err := r.room.createMeeting(ctx, viewers)
 	if err != nil {
 		return nil, err
 	}
 	layer := protocol.InkStream(id, itemID, documentID)
-	ours := &broadcaster{name: "phonghop", expectedDeliveries: viewers * writers, counter: &deliveryCounter{}}
+	ours := &broadcastServerUnderTest{name: "phonghop", expectedDeliveries: viewers * writers, counter: &deliveryCounter{}}
 	all, err := r.subscribeAll(ctx, viewers, ours.counter.countingHandler(`"stroke.added"`), layer)
 	defer closeAll(all)
 	if err != nil {
@@ -142,7 +142,7 @@ func (r *benchRun) benchAnnotations(ctx context.Context) ([]Row, error) {
 		return nil, err
 	}
 	payload := []byte(`{"kind":"stroke.added","v":1,"data":{"stroke":{"id":"s-1000","page":4,"version":1,"tool":"pen","ink":"` + sample.Stroke.Ink + `"}}}`)
-	targets := []*broadcaster{ours}
+	targets := []*broadcastServerUnderTest{ours}
 	for _, p := range r.comparisonServersFor("strokes") {
 		f, err := r.comparisonServers.newBroadcaster(ctx, p, viewers, `"stroke.added"`, payload, writers)
 		if err != nil {
@@ -152,10 +152,10 @@ func (r *benchRun) benchAnnotations(ctx context.Context) ([]Row, error) {
 		targets = append(targets, f)
 	}
 	r.logf("%d people draw, %d devices watch", writers, viewers)
-	if err := measureInterleaved(targets, r.rounds); err != nil {
+	if err := measureInterleaved(targets, r.repetitionsPerMeasurement); err != nil {
 		return nil, err
 	}
-	var rows []Row
+	var rows []ResultRow
 	for _, f := range targets[1:] {
 		rows = append(rows, newRow(fmt.Sprintf("%d people add a stroke at once, until the last of %d devices has all: median", writers, viewers), millis(ours.latencies.quantile(0.5)), f.name, millis(f.latencies.quantile(0.5)), 0))
 	}
@@ -170,7 +170,7 @@ func writeStrokes(devices []*device, layer string, strokes int) error {
 			if err != nil {
 				return 0, err
 			}
-			if _, err := devices[i].do(layer, w); err != nil {
+			if _, err := devices[i].sendAndWait(layer, w); err != nil {
 				return 0, err
 			}
 		}
@@ -181,13 +181,13 @@ func writeStrokes(devices []*device, layer string, strokes int) error {
 
 // benchLongMeeting measures command latency in a meeting that has as many annotations as several days of work would
 // produce.
-func (r *benchRun) benchLongMeeting(ctx context.Context) ([]Row, error) {
+func (r *benchRun) benchLongMeeting(ctx context.Context) ([]ResultRow, error) {
 	elapsed, err := r.measureStrokes(ctx)
 	if err != nil {
 		return nil, err
 	}
 	label := fmt.Sprintf("a command in a meeting with %d strokes: p99.9", 20*r.deviceCount)
-	rows := []Row{newRow(label, millis(elapsed.quantile(0.999)), "median", millis(elapsed.quantile(0.5)), 3)}
+	rows := []ResultRow{newRow(label, millis(elapsed.quantile(0.999)), "median", millis(elapsed.quantile(0.5)), 3)}
 	baseline, err := r.measureBaselineLatencies(ctx, len(elapsed))
 	if err != nil {
 		return rows, err
@@ -198,7 +198,7 @@ func (r *benchRun) benchLongMeeting(ctx context.Context) ([]Row, error) {
 // measureStrokes first fills two documents with 20 strokes per device (20,000 strokes by default). It then measures the
 // latency of additional strokes, which the people send in turn, one at a time.
 func (r *benchRun) measureStrokes(ctx context.Context) (latencies, error) {
-	half, commands, writers := 10*r.deviceCount, 10*r.rounds, min(100, r.deviceCount)
+	half, commands, writers := 10*r.deviceCount, 10*r.repetitionsPerMeasurement, min(100, r.deviceCount)
 	id, err := r.room.createMeeting(ctx, writers)
 	if err != nil {
 		return nil, err
@@ -220,7 +220,7 @@ func (r *benchRun) measureStrokes(ctx context.Context) (latencies, error) {
 		if err != nil {
 			return nil, err
 		}
-		t, err := all[i%writers].do(first, w)
+		t, err := all[i%writers].sendAndWait(first, w)
 		if err != nil {
 			return nil, err
 		}

@@ -40,15 +40,15 @@ const (
 
 // clusterResult holds the latencies and CPU costs of one run.
 type clusterResult struct {
-	pageTurnLatencies, strokeLatencies latencies
-	arrivalCPU                         float64 // server CPU time per arriving device, in ms
-	serverCPU, databaseCPU             float64 // CPU time of the servers and of PostgreSQL per page turn, in ms
+	pageTurnLatencies, strokeLatencies                       latencies
+	cpuMillisPerJoiningDevice                                float64 // server CPU time per arriving device, in ms
+	serverCPUMillisPerPageTurn, databaseCPUMillisPerPageTurn float64 // CPU time of the servers and of PostgreSQL per page turn, in ms
 }
 
 // measure runs an identical load first on a single server and then on the cluster. Finally it kills one server of the
 // cluster.
-func (c *clusterBench) measure(ctx context.Context) (*Table, error) {
-	t := &Table{MeasuredAt: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine(), Versions: map[string]string{"Go": strings.TrimPrefix(runtime.Version(), "go")}}
+func (c *clusterBench) measure(ctx context.Context) (*ResultTable, error) {
+	t := &ResultTable{MeasuredAt: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine(), Versions: map[string]string{"Go": strings.TrimPrefix(runtime.Version(), "go")}}
 	single, err := c.runSingleServer(ctx)
 	if err != nil {
 		return t, fmt.Errorf("one server: %w", err)
@@ -66,23 +66,23 @@ func (c *clusterBench) measure(ctx context.Context) (*Table, error) {
 	if err != nil {
 		return t, fmt.Errorf("%d servers: %w", len(nodeHosts), err)
 	}
-	t.Rows = c.compare(clustered, single)
+	t.Rows = c.comparisonRows(clustered, single)
 	rows, err := c.killServer(ctx, meetings)
 	t.Rows = append(t.Rows, rows...)
 	return t, err
 }
 
-func (c *clusterBench) compare(clustered, single clusterResult) []Row {
+func (c *clusterBench) comparisonRows(clustered, single clusterResult) []ResultRow {
 	turn := fmt.Sprintf("a page turn each second in %d rooms on %d servers, until the last of %d devices has it: ", c.roomCount, len(nodeHosts), c.deviceCount)
 	stroke := "a concurrent stroke, until it is durable: "
-	return []Row{
+	return []ResultRow{
 		newRow(turn+"median", millis(clustered.pageTurnLatencies.quantile(0.5)), singleServerLabel, millis(single.pageTurnLatencies.quantile(0.5)), 0),
 		newRow(turn+"p99", millis(clustered.pageTurnLatencies.quantile(0.99)), singleServerLabel, millis(single.pageTurnLatencies.quantile(0.99)), 2),
 		newRow(stroke+"median", millis(clustered.strokeLatencies.quantile(0.5)), singleServerLabel, millis(single.strokeLatencies.quantile(0.5)), 0),
 		newRow(stroke+"p99", millis(clustered.strokeLatencies.quantile(0.99)), singleServerLabel, millis(single.strokeLatencies.quantile(0.99)), 0),
-		newRow("CPU time of the servers per joining device", Measurement{clustered.arrivalCPU, "ms"}, singleServerLabel, Measurement{single.arrivalCPU, "ms"}, 0),
-		newRow("CPU time of the servers per page turn, including concurrent strokes", Measurement{clustered.serverCPU, "ms"}, singleServerLabel, Measurement{single.serverCPU, "ms"}, 0),
-		newRow("CPU time of PostgreSQL per page turn, including concurrent strokes", Measurement{clustered.databaseCPU, "ms"}, "the servers", Measurement{clustered.serverCPU, "ms"}, 0),
+		newRow("CPU time of the servers per joining device", Measurement{clustered.cpuMillisPerJoiningDevice, "ms"}, singleServerLabel, Measurement{single.cpuMillisPerJoiningDevice, "ms"}, 0),
+		newRow("CPU time of the servers per page turn, including concurrent strokes", Measurement{clustered.serverCPUMillisPerPageTurn, "ms"}, singleServerLabel, Measurement{single.serverCPUMillisPerPageTurn, "ms"}, 0),
+		newRow("CPU time of PostgreSQL per page turn, including concurrent strokes", Measurement{clustered.databaseCPUMillisPerPageTurn, "ms"}, "the servers", Measurement{clustered.serverCPUMillisPerPageTurn, "ms"}, 0),
 	}
 }
 
@@ -214,7 +214,7 @@ func (c *clusterBench) runMeetings(ctx context.Context, meetings []*liveMeeting,
 	if _, err := callEvenlyOverPeriod(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].connectAll(ctx) }); err != nil {
 		return p, err
 	}
-	p.arrivalCPU = (cpuSeconds(servers...) - before) * 1000 / float64(len(meetings)*c.deviceCount)
+	p.cpuMillisPerJoiningDevice = (cpuSeconds(servers...) - before) * 1000 / float64(len(meetings)*c.deviceCount)
 	waitForIdle()
 	before, stored := cpuSeconds(servers...), cpuSeconds(database)
 	_, err = callEvenlyOverPeriod(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].run(ctx, c.rounds) })
@@ -222,12 +222,12 @@ func (c *clusterBench) runMeetings(ctx context.Context, meetings []*liveMeeting,
 		p.pageTurnLatencies, p.strokeLatencies = append(p.pageTurnLatencies, h.pageTurnLatencies...), append(p.strokeLatencies, h.strokeLatencies()...)
 	}
 	each := 1000 / float64(len(meetings)*c.rounds)
-	p.serverCPU, p.databaseCPU = (cpuSeconds(servers...)-before)*each, (cpuSeconds(database)-stored)*each
+	p.serverCPUMillisPerPageTurn, p.databaseCPUMillisPerPageTurn = (cpuSeconds(servers...)-before)*each, (cpuSeconds(database)-stored)*each
 	return p, err
 }
 
 // killServer kills the server with the most rooms while people annotate in all rooms, and measures the recovery.
-func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) ([]Row, error) {
+func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) ([]ResultRow, error) {
 	has, err := c.roomsByServer(ctx)
 	if err != nil {
 		return nil, err
@@ -262,21 +262,21 @@ func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) 
 			others = max(others, elapsed)
 		}
 	}
-	rows := []Row{
+	rows := []ResultRow{
 		newRow(fmt.Sprintf("failover of %d of the %d rooms, until each has delivered a page turn to all its devices", len(has[victim]), c.roomCount), millis(its), "target", millis(maxFailoverTime), 1),
 		newRow("the same in the other rooms, where a third of the devices were connected through the killed server", millis(others), "target", millis(maxFailoverTime), 1),
 	}
-	lost, err := c.checkStrokes(ctx, meetings)
+	lost, err := c.checkStrokesStoredExactlyOnce(ctx, meetings)
 	return append(rows, lost), err
 }
 
-// checkStrokes checks that the rooms have every acknowledged stroke exactly once.
-func (c *clusterBench) checkStrokes(ctx context.Context, meetings []*liveMeeting) (Row, error) {
+// checkStrokesStoredExactlyOnce checks that the rooms have every acknowledged stroke exactly once.
+func (c *clusterBench) checkStrokesStoredExactlyOnce(ctx context.Context, meetings []*liveMeeting) (ResultRow, error) {
 	wrong, all := 0, 0
 	for _, h := range meetings {
 		n, err := h.countMissingOrDuplicateStrokes(ctx)
 		if err != nil {
-			return Row{}, err
+			return ResultRow{}, err
 		}
 		wrong, all = wrong+n, all+len(h.strokeLatencies())
 	}

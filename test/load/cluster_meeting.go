@@ -19,9 +19,9 @@ import (
 
 // liveMeeting is one of many simultaneous meetings. A device that loses its connection reconnects to the next server.
 type liveMeeting struct {
-	endpoints         []*testRoom // the room as reached through each server
+	roomViaEachServer []*testRoom // the room as reached through each server
 	meetingID         string
-	tracker           pageTurnTracker
+	pageTurnTracker   pageTurnTracker
 	presenter         *commandSender
 	pageTurnLatencies latencies // time until the last device had the page
 	annotators        []*annotator
@@ -48,7 +48,7 @@ func newLiveMeeting(ctx context.Context, endpoints []*testRoom, people int) (*li
 	if err != nil {
 		return nil, err
 	}
-	h := &liveMeeting{endpoints: endpoints, meetingID: id, tracker: pageTurnTracker{lastSeenTurnByDevice: make([]int, people)}}
+	h := &liveMeeting{roomViaEachServer: endpoints, meetingID: id, pageTurnTracker: pageTurnTracker{lastSeenTurnByDevice: make([]int, people)}}
 	all := endpoints[0].people[:people]
 	h.presenter = h.newSender(all[0], 0)
 	for i := range min(maxAnnotators, people) {
@@ -60,8 +60,8 @@ func newLiveMeeting(ctx context.Context, endpoints []*testRoom, people int) (*li
 // connectAll connects one device per person and spreads the devices evenly over the servers. The devices stay connected
 // until ctx ends.
 func (h *liveMeeting) connectAll(ctx context.Context) error {
-	for i := range h.tracker.lastSeenTurnByDevice {
-		go h.runDevice(ctx, h.endpoints[0].people[i], i)
+	for i := range h.pageTurnTracker.lastSeenTurnByDevice {
+		go h.runDevice(ctx, h.roomViaEachServer[0].people[i], i)
 	}
 	_, err := h.turnPage(ctx, time.Now()) // once all have seen this turn, all are connected
 	return err
@@ -71,17 +71,17 @@ func (h *liveMeeting) connectAll(ctx context.Context) error {
 func (h *liveMeeting) runDevice(ctx context.Context, p person, device int) {
 	onMessage := func(data []byte) {
 		if page, ok := parseShownPage(data); ok {
-			h.tracker.recordPage(device, page)
+			h.pageTurnTracker.recordPage(device, page)
 		}
 	}
 	for endpoint := device; ctx.Err() == nil; endpoint++ {
-		d, err := h.endpoints[endpoint%len(h.endpoints)].connect(ctx, p, onMessage, protocol.MeetingStream(h.meetingID), protocol.ItemStream(h.meetingID, itemID))
+		d, err := h.roomViaEachServer[endpoint%len(h.roomViaEachServer)].connect(ctx, p, onMessage, protocol.MeetingStream(h.meetingID), protocol.ItemStream(h.meetingID, itemID))
 		if err != nil {
 			sleep(ctx, reconnectDelay)
 			continue
 		}
 		select {
-		case <-d.ended: //nolint:errcheck // reconnect whatever the error was
+		case <-d.readLoopResult: //nolint:errcheck // reconnect whatever the error was
 		case <-ctx.Done():
 		}
 		d.close()
@@ -114,7 +114,7 @@ type pageTurnTracker struct {
 	currentTurn          int   // the latest turn
 	lastSeenTurnByDevice []int // by device
 	pendingDeviceCount   int   // devices that have not seen the latest turn
-	done                 chan time.Time
+	turnSeenByAllDevices chan time.Time
 }
 
 // beginTurn starts the next turn. The channel receives the time at which the last device saw it.
@@ -122,8 +122,8 @@ func (b *pageTurnTracker) beginTurn() (turn int, allSeen <-chan time.Time) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.currentTurn++
-	b.pendingDeviceCount, b.done = len(b.lastSeenTurnByDevice), make(chan time.Time, 1)
-	return b.currentTurn, b.done
+	b.pendingDeviceCount, b.turnSeenByAllDevices = len(b.lastSeenTurnByDevice), make(chan time.Time, 1)
+	return b.currentTurn, b.turnSeenByAllDevices
 }
 
 // recordPage records that a device saw a page. Several page turns may show one page, so the device is counted for the
@@ -140,15 +140,15 @@ func (b *pageTurnTracker) recordPage(device, page int) {
 		return
 	}
 	if b.pendingDeviceCount--; b.pendingDeviceCount == 0 {
-		b.done <- time.Now()
+		b.turnSeenByAllDevices <- time.Now()
 	}
 }
 
 // turnPage presents the next page. It returns the time at which the last device saw that page, as a duration measured
 // from the parameter since.
 func (h *liveMeeting) turnPage(ctx context.Context, since time.Time) (time.Duration, error) {
-	turn, all := h.tracker.beginTurn()
-	if err := h.presenter.do(ctx, protocol.MeetingStream(h.meetingID), showPage(turn)); err != nil {
+	turn, all := h.pageTurnTracker.beginTurn()
+	if err := h.presenter.sendWithRetries(ctx, protocol.MeetingStream(h.meetingID), showPageCommand(turn)); err != nil {
 		return 0, fmt.Errorf("page turn %d: %w", turn, err)
 	}
 	select {
@@ -157,9 +157,9 @@ func (h *liveMeeting) turnPage(ctx context.Context, since time.Time) (time.Durat
 	case <-ctx.Done():
 		return 0, ctx.Err()
 	case <-time.After(stepTimeout):
-		h.tracker.mu.Lock()
-		defer h.tracker.mu.Unlock()
-		return 0, fmt.Errorf("%d devices did not see page turn %d within %v", h.tracker.pendingDeviceCount, turn, stepTimeout)
+		h.pageTurnTracker.mu.Lock()
+		defer h.pageTurnTracker.mu.Unlock()
+		return 0, fmt.Errorf("%d devices did not see page turn %d within %v", h.pageTurnTracker.pendingDeviceCount, turn, stepTimeout)
 	}
 }
 
@@ -204,7 +204,7 @@ func (w *annotator) addStroke(ctx context.Context, layer string) error {
 		return err
 	}
 	begin := time.Now()
-	if err := w.do(ctx, layer, stroke); err != nil {
+	if err := w.sendWithRetries(ctx, layer, stroke); err != nil {
 		return err
 	}
 	w.ackLatencies = append(w.ackLatencies, time.Since(begin))
@@ -235,7 +235,7 @@ func (h *liveMeeting) countMissingOrDuplicateStrokes(ctx context.Context) (n int
 // fetchStrokes returns the raw snapshot of the document's strokes from the first server that answers.
 func (h *liveMeeting) fetchStrokes(ctx context.Context) (string, error) {
 	var last error
-	for _, c := range h.endpoints {
+	for _, c := range h.roomViaEachServer {
 		var has strings.Builder
 		d, err := c.connect(ctx, c.people[0], func(data []byte) { has.Write(data) }, protocol.InkStream(h.meetingID, itemID, documentID))
 		if err != nil {
@@ -246,7 +246,7 @@ func (h *liveMeeting) fetchStrokes(ctx context.Context) (string, error) {
 			return "", err
 		}
 		d.close()
-		<-d.ended //nolint:errcheck // wait until the handler has stopped
+		<-d.readLoopResult //nolint:errcheck // wait until the handler has stopped
 		return has.String(), nil
 	}
 	return "", last
@@ -266,8 +266,8 @@ func (h *liveMeeting) newSender(p person, endpoint int) *commandSender {
 	return &commandSender{meeting: h, person: p, endpointIndex: endpoint}
 }
 
-// do sends a command and resends it, with the ID unchanged, until the server gives a final answer.
-func (s *commandSender) do(ctx context.Context, stream string, c meeting.Command) error {
+// sendWithRetries sends a command and resends it, with the ID unchanged, until the server gives a final answer.
+func (s *commandSender) sendWithRetries(ctx context.Context, stream string, c meeting.Command) error {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	m, err := commandMessage(stream, c)
@@ -275,7 +275,7 @@ func (s *commandSender) do(ctx context.Context, stream string, c meeting.Command
 		return err
 	}
 	for ctx.Err() == nil {
-		answer, err := s.attempt(ctx, m)
+		answer, err := s.sendOnce(ctx, m)
 		switch {
 		case err != nil: // try the next server, which may own the room
 			if s.device == nil {
@@ -284,7 +284,7 @@ func (s *commandSender) do(ctx context.Context, stream string, c meeting.Command
 			s.disconnect()
 			s.endpointIndex++
 			continue
-		case answer.Type == protocol.TypeDone:
+		case answer.Type == protocol.TypeCommandDone:
 			return nil
 		case !protocol.IsTransient(answer.Code):
 			return fmt.Errorf("refused: %s %s", answer.Code, answer.What)
@@ -294,9 +294,9 @@ func (s *commandSender) do(ctx context.Context, stream string, c meeting.Command
 	return fmt.Errorf("no answer to a command: %w", ctx.Err())
 }
 
-func (s *commandSender) attempt(ctx context.Context, m protocol.Message) (answer protocol.Message, err error) {
+func (s *commandSender) sendOnce(ctx context.Context, m protocol.Message) (answer protocol.Message, err error) {
 	if s.device == nil {
-		if s.device, err = s.meeting.endpoints[s.endpointIndex%len(s.meeting.endpoints)].connect(ctx, s.person, nil); err != nil {
+		if s.device, err = s.meeting.roomViaEachServer[s.endpointIndex%len(s.meeting.roomViaEachServer)].connect(ctx, s.person, nil); err != nil {
 			return answer, err
 		}
 	}
@@ -306,7 +306,7 @@ func (s *commandSender) attempt(ctx context.Context, m protocol.Message) (answer
 	select {
 	case data := <-s.device.responses:
 		return answer, json.Unmarshal(data, &answer)
-	case err := <-s.device.ended:
+	case err := <-s.device.readLoopResult:
 		return answer, errors.Join(errors.New("connection closed"), err)
 	case <-ctx.Done():
 		return answer, ctx.Err()

@@ -24,10 +24,10 @@ const stepTimeout = 2 * time.Minute
 
 // device is a minimal client without state. It only counts messages and waits for the answers to its own commands.
 type device struct {
-	ws        *websocket.Conn
-	responses chan []byte   // answers to its commands
-	ready     chan struct{} // closed when the first message of every stream has arrived
-	ended     chan error
+	ws               *websocket.Conn
+	responses        chan []byte   // answers to its commands
+	allStreamsLoaded chan struct{} // closed when the first message of every stream has arrived
+	readLoopResult   chan error
 }
 
 func (c *testRoom) dial(ctx context.Context, p person) (*websocket.Conn, error) {
@@ -47,21 +47,21 @@ func (c *testRoom) connect(ctx context.Context, p person, onMessage func([]byte)
 	if err != nil {
 		return nil, err
 	}
-	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Revision: protocol.Revision, Client: cmp.Or(p.clientID, uuid.NewString()), Program: "load"}
+	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Revision: protocol.Revision, ClientID: cmp.Or(p.clientID, uuid.NewString()), Program: "load"}
 	for _, s := range streams {
-		hello.Streams = append(hello.Streams, protocol.Position{Stream: s})
+		hello.StreamPositions = append(hello.StreamPositions, protocol.Position{Stream: s})
 	}
 	if err := ws.WriteJSON(hello); err != nil {
 		return nil, errors.Join(err, ws.Close())
 	}
-	out := &device{ws: ws, responses: make(chan []byte, 16), ready: make(chan struct{}), ended: make(chan error, 1)}
-	go func() { out.ended <- out.readLoop(onMessage, len(streams)) }()
+	out := &device{ws: ws, responses: make(chan []byte, 16), allStreamsLoaded: make(chan struct{}), readLoopResult: make(chan error, 1)}
+	go func() { out.readLoopResult <- out.readLoop(onMessage, len(streams)) }()
 	return out, nil
 }
 
-// hasType reports whether a JSON message has the given type. The server writes the type field first, so hasType checks
-// only the start of the message. This saves CPU time with thousands of devices.
-func hasType(data []byte, kind string) bool {
+// messageHasType reports whether a JSON message has the given type. The server writes the type field first, so
+// messageHasType checks only the start of the message. This saves CPU time with thousands of devices.
+func messageHasType(data []byte, kind string) bool {
 	return bytes.HasPrefix(data, []byte(`{"type":"`+kind+`"`))
 }
 
@@ -81,7 +81,7 @@ func (d *device) read(decompressAll bool) ([]byte, error) {
 		return nil, err
 	}
 	data, err := io.ReadAll(io.LimitReader(r, messagePrefixBytes))
-	if err != nil || len(data) < messagePrefixBytes || hasType(data, protocol.TypeStream) {
+	if err != nil || len(data) < messagePrefixBytes || messageHasType(data, protocol.TypeStream) {
 		return data, err
 	}
 	rest, err := io.ReadAll(r)
@@ -95,16 +95,16 @@ func (d *device) readLoop(onMessage func([]byte), pending int) error {
 			return err
 		}
 		switch {
-		case hasType(data, protocol.TypeWelcome) && pending == 0:
-			close(d.ready)
-		case hasType(data, protocol.TypeStream):
+		case messageHasType(data, protocol.TypeWelcome) && pending == 0:
+			close(d.allStreamsLoaded)
+		case messageHasType(data, protocol.TypeStream):
 			if bytes.Contains(data[:min(len(data), messagePrefixBytes)], []byte(`"code":`)) {
 				return fmt.Errorf("refused: %s", data)
 			}
 			if pending--; pending == 0 {
-				close(d.ready)
+				close(d.allStreamsLoaded)
 			}
-		case hasType(data, protocol.TypeDone), hasType(data, protocol.TypeRefused):
+		case messageHasType(data, protocol.TypeCommandDone), messageHasType(data, protocol.TypeCommandRefused):
 			d.responses <- data
 		}
 		if onMessage != nil {
@@ -116,9 +116,9 @@ func (d *device) readLoop(onMessage func([]byte), pending int) error {
 // waitReady waits until the device has received all streams that it subscribed to.
 func (d *device) waitReady() error {
 	select {
-	case <-d.ready:
+	case <-d.allStreamsLoaded:
 		return nil
-	case err := <-d.ended:
+	case err := <-d.readLoopResult:
 		return fmt.Errorf("connection closed: %w", err)
 	case <-time.After(stepTimeout):
 		return errors.New("timed out waiting for the streams")
@@ -144,19 +144,19 @@ func (d *device) send(stream string, c meeting.Command) error {
 func (d *device) waitAnswer() error {
 	select {
 	case data := <-d.responses:
-		if hasType(data, protocol.TypeRefused) {
+		if messageHasType(data, protocol.TypeCommandRefused) {
 			return fmt.Errorf("%s", data)
 		}
 		return nil
-	case err := <-d.ended:
+	case err := <-d.readLoopResult:
 		return fmt.Errorf("connection closed: %w", err)
 	case <-time.After(stepTimeout):
 		return errors.New("timed out waiting for the answer to a command")
 	}
 }
 
-// do sends a command and returns the time until it was durable.
-func (d *device) do(stream string, c meeting.Command) (time.Duration, error) {
+// sendAndWait sends a command and returns the time until it was durable.
+func (d *device) sendAndWait(stream string, c meeting.Command) (time.Duration, error) {
 	at := time.Now()
 	if err := d.send(stream, c); err != nil {
 		return 0, err

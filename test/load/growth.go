@@ -19,7 +19,7 @@ var errExternalServer = errors.New("cannot kill an external server")
 // benchLargeDataSet measures two things in a room with much stored data. The first is the time from a simulated power
 // cut until a device has reloaded its meeting. The second is the server memory that old meetings use after they were
 // opened once.
-func (r *benchRun) benchLargeDataSet(ctx context.Context) ([]Row, error) {
+func (r *benchRun) benchLargeDataSet(ctx context.Context) ([]ResultRow, error) {
 	if r.room.env == nil {
 		return nil, errExternalServer
 	}
@@ -39,7 +39,7 @@ func (r *benchRun) benchLargeDataSet(ctx context.Context) ([]Row, error) {
 		return nil, err
 	}
 	rows, err := r.measureOldMeetings(ctx, old)
-	return append([]Row{start}, rows...), err
+	return append([]ResultRow{start}, rows...), err
 }
 
 // addStrokes makes ten people annotate the meeting's document.
@@ -52,8 +52,8 @@ func (r *benchRun) addStrokes(ctx context.Context, meetingID string) error {
 	return writeStrokes(writers, protocol.InkStream(meetingID, itemID, documentID), r.deviceCount)
 }
 
-// openStreams subscribes to streams, waits until they have arrived, and disconnects.
-func (c *testRoom) openStreams(ctx context.Context, streams ...string) error {
+// loadStreamsAndDisconnect subscribes to streams, waits until they have arrived, and disconnects.
+func (c *testRoom) loadStreamsAndDisconnect(ctx context.Context, streams ...string) error {
 	d, err := c.connect(ctx, c.people[0], nil, streams...)
 	if err != nil {
 		return err
@@ -63,33 +63,34 @@ func (c *testRoom) openStreams(ctx context.Context, streams ...string) error {
 }
 
 // measureRestart kills and restarts the server while a device keeps trying to load its meeting.
-func (r *benchRun) measureRestart(ctx context.Context, meetingID string) (Row, error) {
+func (r *benchRun) measureRestart(ctx context.Context, meetingID string) (ResultRow, error) {
 	c := r.room
 	c.env.Server.Kill()
 	size, err := dropPageCacheAll(c.env.DataDir())
 	if err != nil {
-		return Row{}, err
+		return ResultRow{}, err
 	}
 	r.logf("restarting with %.0f MB of data", size)
 	begin, back := time.Now(), make(chan error, 1)
 	var elapsed time.Duration
 	go func() {
 		streams := []string{protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID)}
-		err := c.openStreams(ctx, streams...)
-		for ; err != nil && time.Since(begin) < stepTimeout; err = c.openStreams(ctx, streams...) {
+		err := c.loadStreamsAndDisconnect(ctx, streams...)
+		for ; err != nil && time.Since(begin) < stepTimeout; err = c.loadStreamsAndDisconnect(ctx, streams...) {
 			time.Sleep(2 * time.Millisecond)
 		}
 		elapsed = time.Since(begin)
 		back <- err
 	}()
 	if err := errors.Join(c.env.RestartServer(ctx), <-back); err != nil {
-		return Row{}, err
+		return ResultRow{}, err
 	}
 	return newRow(fmt.Sprintf("cold start with %.0f MB of data, until a device has its meeting", size), millis(elapsed), "target", Measurement{1000, "ms"}, 1), nil
 }
 
-// measureOldMeetings measures the server's memory after old meetings were opened, and again after idleTime.
-func (r *benchRun) measureOldMeetings(ctx context.Context, meetingIDs []string) (rows []Row, err error) {
+// measureOldMeetings measures the server's memory after old meetings were opened, and again after
+// waitBeforeIdleMemoryCheck.
+func (r *benchRun) measureOldMeetings(ctx context.Context, meetingIDs []string) (rows []ResultRow, err error) {
 	waitForIdle()
 	before, err := r.room.fetchMetrics(ctx)
 	if err != nil {
@@ -103,20 +104,20 @@ func (r *benchRun) measureOldMeetings(ctx context.Context, meetingIDs []string) 
 		return err
 	}
 	for _, id := range meetingIDs {
-		if err := r.room.openStreams(ctx, protocol.MeetingStream(id), protocol.InkStream(id, itemID, documentID)); err != nil {
+		if err := r.room.loadStreamsAndDisconnect(ctx, protocol.MeetingStream(id), protocol.InkStream(id, itemID, documentID)); err != nil {
 			return nil, err
 		}
 	}
 	label := fmt.Sprintf("memory after %d old meetings were opened once", len(meetingIDs))
-	if err := addMemoryRow(label); err != nil || r.idleTime <= 0 {
+	if err := addMemoryRow(label); err != nil || r.waitBeforeIdleMemoryCheck <= 0 {
 		return rows, err
 	}
-	r.logf("idling for %v", r.idleTime)
+	r.logf("idling for %v", r.waitBeforeIdleMemoryCheck)
 	select {
 	case <-ctx.Done():
-	case <-time.After(r.idleTime):
+	case <-time.After(r.waitBeforeIdleMemoryCheck):
 	}
-	err = addMemoryRow(fmt.Sprintf("%s, %.0f minutes later", label, r.idleTime.Minutes()))
+	err = addMemoryRow(fmt.Sprintf("%s, %.0f minutes later", label, r.waitBeforeIdleMemoryCheck.Minutes()))
 	return rows, err
 }
 

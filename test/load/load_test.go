@@ -43,15 +43,15 @@ func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 	c.newDocument = func() ([]byte, error) { return servertest.PDF("Tờ trình", pageCount), nil }
 	env := &harness.Env{Dir: t.TempDir(), StepTimeout: stepTimeout}
 	defer env.StopAll()
-	r := &benchRun{room: c, comparisonServers: &comparisonServerSet{dir: env.Dir, env: env}, deviceCount: 3, rounds: 3, logf: t.Logf}
+	r := &benchRun{room: c, comparisonServers: &comparisonServerSet{dir: env.Dir, env: env}, deviceCount: 3, repetitionsPerMeasurement: 3, logf: t.Logf}
 	if err := r.comparisonServers.createCertificate(); err != nil {
 		t.Fatal(err)
 	}
 	for _, w := range []struct {
 		name string
-		do   func(context.Context) ([]Row, error)
+		do   func(context.Context) ([]ResultRow, error)
 		rows int
-	}{{"arrivals", r.benchArrivalBurst, 4}, {"ballots", r.benchBallots, 1}, {"long", r.benchLongMeeting, 2}, {"floor requests and votes", func(ctx context.Context) ([]Row, error) { return runBroadcastSteps(ctx, r) }, 2}} {
+	}{{"arrivals", r.benchArrivalBurst, 4}, {"ballots", r.benchBallots, 1}, {"long", r.benchLongMeeting, 2}, {"floor requests and votes", func(ctx context.Context) ([]ResultRow, error) { return runBroadcastSteps(ctx, r) }, 2}} {
 		rows, err := w.do(ctx)
 		if err != nil {
 			t.Fatalf("%s: %v", w.name, err)
@@ -67,7 +67,7 @@ func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 	}
 }
 
-func runBroadcastSteps(ctx context.Context, r *benchRun) ([]Row, error) {
+func runBroadcastSteps(ctx context.Context, r *benchRun) ([]ResultRow, error) {
 	id, err := r.room.createMeeting(ctx, r.deviceCount)
 	if err != nil {
 		return nil, err
@@ -86,10 +86,10 @@ func runBroadcastSteps(ctx context.Context, r *benchRun) ([]Row, error) {
 		return nil, err
 	}
 	defer late.close()
-	if _, err := late.do(protocol.MeetingStream(id), showPage(1)); err == nil {
+	if _, err := late.sendAndWait(protocol.MeetingStream(id), showPageCommand(1)); err == nil {
 		return nil, errors.New("a rejected command was reported as successful")
 	}
-	return r.measureOtherBroadcasts(ctx, id, f)
+	return r.measureVoteAndSpeakRequestBroadcasts(ctx, id, f)
 }
 
 func TestDeliveryCounterWaitsForLastDelivery(t *testing.T) {
@@ -122,12 +122,12 @@ func TestLatencyQuantiles(t *testing.T) {
 	}
 }
 
-func TestTable(t *testing.T) {
-	table := &Table{
+func TestResultTableOutput(t *testing.T) {
+	table := &ResultTable{
 		MeasuredAt: time.Date(2026, 12, 24, 5, 0, 0, 0, time.UTC), Commit: "abc1234",
-		Machine:  Machine{Processor: "Some CPU", Cores: 2, System: "linux/amd64", Busy: 1.26},
+		Machine:  Machine{Processor: "Some CPU", Cores: 2, System: "linux/amd64", CoresUsedByOtherPrograms: 1.26},
 		Versions: map[string]string{"centrifuge": "0.40.1", "Go": "1.26.8"},
-		Rows: []Row{
+		Rows: []ResultRow{
 			newRow("page turn", Measurement{19.84, "ms"}, "centrifuge", Measurement{16.6, "ms"}, 1),
 			newRow("memory", Measurement{48.2, "KB"}, "target", Measurement{60, "KB"}, 1),
 			newRow("start", Measurement{1532.4, "ms"}, "nothing", Measurement{}, 0),
@@ -155,7 +155,7 @@ Not measured: socket.io: npm is not installed
 	if err := table.writeJSON(&text); err != nil {
 		t.Fatal(err)
 	}
-	var back Table
+	var back ResultTable
 	if err := json.Unmarshal(text.Bytes(), &back); err != nil || !reflect.DeepEqual(&back, table) {
 		t.Errorf("%v: the JSON does not round-trip:\n%s", err, &text)
 	}
@@ -175,7 +175,7 @@ func TestParseSystemMetrics(t *testing.T) {
 }
 
 // The expected bytes are what Yjs itself produces for the first insertion into a list.
-func TestYjsUpdate(t *testing.T) {
+func TestEncodeYjsUpdateMatchesYjsOutput(t *testing.T) {
 	const messages = "010107000301077374726f6b65730301020300"
 	if got := hex.EncodeToString(encodeYjsUpdate(7, 0, []byte{1, 2, 3})); got != "000213"+messages {
 		t.Error(got)
@@ -193,11 +193,11 @@ func TestIsLocalHost(t *testing.T) {
 	}
 }
 
-func TestCheckGrowth(t *testing.T) {
+func TestCheckResourceGrowth(t *testing.T) {
 	run := func(memory func(i int) float64) (string, bool) {
-		var all []Sample
+		var all []ServerMetricsSample
 		for i := range 100 {
-			all = append(all, Sample{Elapsed: time.Duration(i) * time.Second, Memory: memory(i), Goroutines: 900, OpenFiles: 210, P99: float64(i)})
+			all = append(all, ServerMetricsSample{Elapsed: time.Duration(i) * time.Second, Memory: memory(i), Goroutines: 900, OpenFiles: 210, P99: float64(i)})
 		}
 		return checkResourceGrowth(all)
 	}
@@ -213,7 +213,7 @@ func TestCheckGrowth(t *testing.T) {
 			t.Errorf("%s: %v\n%s", name, passed, text)
 		}
 	}
-	if text, passed := checkResourceGrowth(make([]Sample, 3)); !passed || !strings.Contains(text, "too few") {
+	if text, passed := checkResourceGrowth(make([]ServerMetricsSample, 3)); !passed || !strings.Contains(text, "too few") {
 		t.Error(text)
 	}
 }

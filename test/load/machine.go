@@ -53,7 +53,7 @@ func (r *benchRun) versions() map[string]string {
 }
 
 func describeMachine() Machine {
-	m := Machine{Cores: runtime.NumCPU(), System: runtime.GOOS + "/" + runtime.GOARCH, Processor: "unknown", Busy: -1}
+	m := Machine{Cores: runtime.NumCPU(), System: runtime.GOOS + "/" + runtime.GOARCH, Processor: "unknown", CoresUsedByOtherPrograms: -1}
 	data, _ := os.ReadFile("/proc/cpuinfo")
 	for line := range strings.Lines(string(data)) {
 		if name, value, ok := strings.Cut(line, ":"); ok && strings.TrimSpace(name) == "model name" {
@@ -68,7 +68,7 @@ func describeMachine() Machine {
 	begin := time.Now()
 	time.Sleep(time.Second)
 	after, _ := systemBusyCPUSeconds()
-	m.Busy = (after - before) / time.Since(begin).Seconds()
+	m.CoresUsedByOtherPrograms = (after - before) / time.Since(begin).Seconds()
 	return m
 }
 

@@ -25,7 +25,7 @@ import (
 type options struct {
 	binDir, serverAddr, benchmarkFilter, outputDir string
 	devices, rounds, oldMeetings                   int
-	skipPeers                                      bool
+	skipComparisonServers                          bool
 	soakDuration, idleTime                         time.Duration
 	cluster                                        bool
 	rooms                                          int
@@ -61,7 +61,7 @@ func main() {
 	flag.IntVar(&o.rounds, "rounds", 0, "repetitions of each fast measurement (default 200; 60 per room with -cluster)")
 	flag.IntVar(&o.oldMeetings, "old-meetings", 30, "number of stored meetings in the growth benchmark, each with one stroke per device")
 	flag.DurationVar(&o.idleTime, "idle", 0, "measure memory again after this idle time; idle meetings are evicted within 10 minutes")
-	flag.BoolVar(&o.skipPeers, "no-peers", false, "do not install other programs to compare with")
+	flag.BoolVar(&o.skipComparisonServers, "no-peers", false, "do not install other programs to compare with")
 	flag.DurationVar(&o.soakDuration, "soak", 0, "run one meeting for this long instead, and check the server for leaks")
 	flag.BoolVar(&o.cluster, "cluster", false, "compare three nodes on PostgreSQL and S3 with one server instead, then kill a node")
 	flag.IntVar(&o.rooms, "rooms", 20, "number of rooms with -cluster")
@@ -116,7 +116,7 @@ func (o *options) run(ctx context.Context) error {
 		}
 		return runSoakTest(ctx, c, o)
 	}
-	return o.measure(ctx, &benchRun{room: c, comparisonServers: &comparisonServerSet{dir: dir, env: env}, deviceCount: cmp.Or(o.devices, 1000), rounds: cmp.Or(o.rounds, 200), oldMeetingCount: o.oldMeetings, idleTime: o.idleTime, lowPriority: true, logf: logf})
+	return o.measure(ctx, &benchRun{room: c, comparisonServers: &comparisonServerSet{dir: dir, env: env}, deviceCount: cmp.Or(o.devices, 1000), repetitionsPerMeasurement: cmp.Or(o.rounds, 200), oldMeetingCount: o.oldMeetings, waitBeforeIdleMemoryCheck: o.idleTime, joinDevicesAtLowCPUPriority: true, logf: logf})
 }
 
 func (o *options) measureCluster(ctx context.Context, env *harness.Env) error {
@@ -164,11 +164,11 @@ func (o *options) openRoom(ctx context.Context, env *harness.Env) (*testRoom, er
 
 // measure runs the selected benchmarks, prints the table and returns all failures.
 func (o *options) measure(ctx context.Context, r *benchRun) error {
-	t := &Table{MeasuredAt: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine()}
+	t := &ResultTable{MeasuredAt: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine()}
 	if err := r.comparisonServers.createCertificate(); err != nil {
 		return err
 	}
-	if !o.skipPeers {
+	if !o.skipComparisonServers {
 		r.isInstalledByServerName, t.MissingPrograms = r.comparisonServers.install(ctx, logf)
 	}
 	t.Versions = r.versions()
@@ -194,7 +194,7 @@ func (o *options) measure(ctx context.Context, r *benchRun) error {
 }
 
 // printAndSaveTable prints the table and, with -out, saves it as Markdown and JSON.
-func (o *options) printAndSaveTable(t *Table) error {
+func (o *options) printAndSaveTable(t *ResultTable) error {
 	if err := t.writeMarkdown(os.Stdout); err != nil || o.outputDir == "" {
 		return err
 	}

@@ -40,12 +40,12 @@ const (
 // comparisonServer is a third-party or baseline broadcast server that our server is compared with. Like our server, it
 // uses TLS.
 type comparisonServer struct {
-	name         string
-	path         string                   // URL path of the peer's WebSocket endpoint
-	helloMessage string                   // the client's first message, if any
-	readyMarker  string                   // substring of the message that confirms the connection
-	encode       func(payload []byte) any // returns the message that broadcasts the payload: a string or bytes
-	commandLine  func(address string) (program string, args []string)
+	name                       string
+	webSocketPath              string                   // URL path of the peer's WebSocket endpoint
+	helloMessage               string                   // the client's first message, if any
+	connectionConfirmationText string                   // substring of the message that confirms the connection
+	encode                     func(payload []byte) any // returns the message that broadcasts the payload: a string or bytes
+	commandLine                func(address string) (program string, args []string)
 
 	address string
 	process *harness.Process
@@ -53,40 +53,40 @@ type comparisonServer struct {
 
 // comparisonServerSet installs and runs the compared programs in one directory.
 type comparisonServerSet struct {
-	dir   string
-	env   *harness.Env
-	roots *x509.CertPool
+	dir     string
+	env     *harness.Env
+	rootCAs *x509.CertPool
 }
 
 // newBaselineServerSpec describes the baseline server. For each message, that server does one synced disk write and one
 // broadcast, using only gorilla/websocket and TLS.
 func newBaselineServerSpec(folder string) *comparisonServer {
 	program, _ := os.Executable()
-	return &comparisonServer{name: "baseline (one durable write and a broadcast)", path: "/", readyMarker: "ready", encode: func(p []byte) any { return string(p) },
+	return &comparisonServer{name: "baseline (one durable write and a broadcast)", webSocketPath: "/", connectionConfirmationText: "ready", encode: func(p []byte) any { return string(p) },
 		commandLine: func(address string) (string, []string) { return program, []string{"-bare", address, folder} }}
 }
 
-// centrifugePeer describes the comparison server built on https://github.com/centrifugal/centrifuge. That server does
-// not store messages.
-func (t *comparisonServerSet) centrifugePeer() *comparisonServer {
-	return &comparisonServer{name: "centrifuge, not durable", path: "/", helloMessage: `{"id":1,"connect":{}}`, readyMarker: `"connect"`,
+// centrifugeServer describes the comparison server built on https://github.com/centrifugal/centrifuge. That server
+// does not store messages.
+func (t *comparisonServerSet) centrifugeServer() *comparisonServer {
+	return &comparisonServer{name: "centrifuge, not durable", webSocketPath: "/", helloMessage: `{"id":1,"connect":{}}`, connectionConfirmationText: `"connect"`,
 		encode: func(p []byte) any { return `{"id":2,"publish":{"channel":"room","data":` + string(p) + `}}` },
 		commandLine: func(address string) (string, []string) {
 			return filepath.Join(t.dir, "centrifuge", "peer"), []string{address, t.dir}
 		}}
 }
 
-// socketIOPeer describes the comparison server built on https://socket.io. That server does not store messages.
-func (t *comparisonServerSet) socketIOPeer() *comparisonServer {
-	return &comparisonServer{name: "socket.io, not durable", path: "/socket.io/?EIO=4&transport=websocket", helloMessage: "40", readyMarker: `40{`,
+// socketIOServer describes the comparison server built on https://socket.io. That server does not store messages.
+func (t *comparisonServerSet) socketIOServer() *comparisonServer {
+	return &comparisonServer{name: "socket.io, not durable", webSocketPath: "/socket.io/?EIO=4&transport=websocket", helloMessage: "40", connectionConfirmationText: `40{`,
 		encode:      func(p []byte) any { return `42["event",` + string(p) + `]` },
 		commandLine: func(address string) (string, []string) { return "node", []string{"peer_socketio.js", address, t.dir} }}
 }
 
-// yjsPeer describes the comparison server y-websocket (https://yjs.dev). All its clients share one document.
-func (t *comparisonServerSet) yjsPeer() *comparisonServer {
+// yjsServer describes the comparison server y-websocket (https://yjs.dev). All its clients share one document.
+func (t *comparisonServerSet) yjsServer() *comparisonServer {
 	clock := 0
-	return &comparisonServer{name: "y-websocket, not durable", path: "/page", readyMarker: "\x00\x00",
+	return &comparisonServer{name: "y-websocket, not durable", webSocketPath: "/page", connectionConfirmationText: "\x00\x00",
 		encode: func(p []byte) any {
 			clock++
 			return encodeYjsUpdate(7, clock-1, p)
@@ -165,8 +165,8 @@ func (t *comparisonServerSet) createCertificate() error {
 		return err
 	}
 	chain := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
-	t.roots = x509.NewCertPool()
-	t.roots.AppendCertsFromPEM(chain)
+	t.rootCAs = x509.NewCertPool()
+	t.rootCAs.AppendCertsFromPEM(chain)
 	return errors.Join(os.WriteFile(filepath.Join(t.dir, "cert.pem"), chain, 0o600),
 		os.WriteFile(filepath.Join(t.dir, "key.pem"), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}), 0o600))
 }
@@ -199,8 +199,8 @@ func (t *comparisonServerSet) start(ctx context.Context, p *comparisonServer) er
 }
 
 func (t *comparisonServerSet) dial(ctx context.Context, p *comparisonServer) (*websocket.Conn, error) {
-	d := websocket.Dialer{TLSClientConfig: &tls.Config{RootCAs: t.roots, MinVersion: tls.VersionTLS12}, HandshakeTimeout: stepTimeout}
-	ws, resp, err := d.DialContext(ctx, "wss://"+p.address+p.path, nil)
+	d := websocket.Dialer{TLSClientConfig: &tls.Config{RootCAs: t.rootCAs, MinVersion: tls.VersionTLS12}, HandshakeTimeout: stepTimeout}
+	ws, resp, err := d.DialContext(ctx, "wss://"+p.address+p.webSocketPath, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -210,7 +210,7 @@ func (t *comparisonServerSet) dial(ctx context.Context, p *comparisonServer) (*w
 	}
 	for err == nil {
 		var data []byte
-		if _, data, err = ws.ReadMessage(); err == nil && bytes.Contains(data, []byte(p.readyMarker)) {
+		if _, data, err = ws.ReadMessage(); err == nil && bytes.Contains(data, []byte(p.connectionConfirmationText)) {
 			return ws, nil
 		}
 	}

@@ -130,7 +130,7 @@ func (c *testRoom) createMeeting(ctx context.Context, count int) (string, error)
 		return "", err
 	}
 	id := "m-" + uuid.NewString()
-	if err := c.api.Do(ctx, id, meeting.Create{Description: meeting.Description{Title: "Phiên họp đông người"}}); err != nil {
+	if err := c.api.SendCommand(ctx, id, meeting.Create{Description: meeting.Description{Title: "Phiên họp đông người"}}); err != nil {
 		return "", err
 	}
 	err := forEachParallel(count, func(i int) error {
@@ -138,16 +138,16 @@ func (c *testRoom) createMeeting(ctx context.Context, count int) (string, error)
 		if i == 0 {
 			p.Roles = []meeting.Role{meeting.Chair}
 		}
-		return c.api.Do(ctx, id, meeting.SetParticipant{Participant: p})
+		return c.api.SendCommand(ctx, id, meeting.SetParticipant{Participant: p})
 	})
 	if err != nil {
 		return "", err
 	}
-	hash, err := c.upload(ctx)
+	hash, err := c.uploadNewDocument(ctx)
 	if err != nil {
 		return "", err
 	}
-	err = c.api.DoAll(ctx, id,
+	err = c.api.SendCommands(ctx, id,
 		meeting.AddItem{ID: itemID, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nội dung trình phiên họp"}},
 		meeting.AttachDocument{Item: itemID, Document: documentID, Title: "Tờ trình", Hash: hash, Name: "a.pdf"},
 		meeting.AttachDocument{Item: itemID, Document: otherDocumentID, Title: "Dự thảo", Hash: hash, Name: "b.pdf"},
@@ -167,7 +167,7 @@ func (c *testRoom) doAsChair(ctx context.Context, meetingID string, commands ...
 	}
 	defer d.close()
 	for _, cmd := range commands {
-		if _, err := d.do(protocol.MeetingStream(meetingID), cmd); err != nil {
+		if _, err := d.sendAndWait(protocol.MeetingStream(meetingID), cmd); err != nil {
 			return err
 		}
 	}
@@ -184,7 +184,7 @@ func blankPDF() ([]byte, error) {
 	return file.Bytes(), err
 }
 
-func (c *testRoom) upload(ctx context.Context) (string, error) {
+func (c *testRoom) uploadNewDocument(ctx context.Context) (string, error) {
 	file, err := c.newDocument()
 	if err != nil {
 		return "", err

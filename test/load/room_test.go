@@ -113,18 +113,18 @@ func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 	}
 }
 
-func TestTurnTracker(t *testing.T) {
+func TestPageTurnTracker(t *testing.T) {
 	b := pageTurnTracker{lastSeenTurnByDevice: make([]int, 2)}
 	turn, all := b.beginTurn()
-	b.recordPage(0, showPage(turn).PageRef.Page)
-	b.recordPage(0, showPage(turn).PageRef.Page) // again, as after a reconnection
-	b.recordPage(1, showPage(turn-1).PageRef.Page)
+	b.recordPage(0, showPageCommand(turn).PageRef.Page)
+	b.recordPage(0, showPageCommand(turn).PageRef.Page) // again, as after a reconnection
+	b.recordPage(1, showPageCommand(turn-1).PageRef.Page)
 	select {
 	case <-all:
 		t.Fatal("the turn completed before the second device saw it")
 	default:
 	}
-	b.recordPage(1, showPage(turn).PageRef.Page)
+	b.recordPage(1, showPageCommand(turn).PageRef.Page)
 	<-all
 }
 

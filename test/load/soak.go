@@ -59,11 +59,11 @@ func runSoakTest(ctx context.Context, c *testRoom, o *options) error {
 }
 
 // collectSamples turns a page twice a second and samples the server's metrics at the given interval.
-func collectSamples(ctx context.Context, c *testRoom, f *broadcaster, interval time.Duration) (samples []Sample, err error) {
+func collectSamples(ctx context.Context, c *testRoom, f *broadcastServerUnderTest, interval time.Duration) (samples []ServerMetricsSample, err error) {
 	begin := time.Now()
 	next := begin.Add(interval)
 	for ctx.Err() == nil {
-		if err := measureInterleaved([]*broadcaster{f}, 1); err != nil {
+		if err := measureInterleaved([]*broadcastServerUnderTest{f}, 1); err != nil {
 			return samples, err
 		}
 		time.Sleep(500 * time.Millisecond)
@@ -75,7 +75,7 @@ func collectSamples(ctx context.Context, c *testRoom, f *broadcaster, interval t
 		if err != nil {
 			return samples, err
 		}
-		samples = append(samples, Sample{
+		samples = append(samples, ServerMetricsSample{
 			Elapsed: time.Since(begin), Memory: is[metricMemory] / 1e6, Heap: is[metricHeap] / 1e6, Goroutines: is[metricGoroutines], OpenFiles: is[metricOpenFiles],
 			Median: millis(f.latencies.quantile(0.5)).Value, P99: millis(f.latencies.quantile(0.99)).Value,
 		})
@@ -117,11 +117,11 @@ func (l *backgroundLoad) tick(ctx context.Context, i int) error {
 		return err
 	}
 	for _, stream := range []string{protocol.InkStream(l.meetingID, itemID, documentID), protocol.PrivateStream(l.meetingID)} {
-		if _, err := d.do(stream, w); err != nil {
+		if _, err := d.sendAndWait(stream, w); err != nil {
 			return err
 		}
 	}
-	if _, err := d.do(protocol.PrivateStream(l.meetingID), meeting.ClearLayer{Item: itemID, Document: documentID}); err != nil {
+	if _, err := d.sendAndWait(protocol.PrivateStream(l.meetingID), meeting.ClearLayer{Item: itemID, Document: documentID}); err != nil {
 		return err
 	}
 	if i%30 == 0 {
@@ -149,7 +149,7 @@ func (l *backgroundLoad) runVote(ctx context.Context) error {
 			return err
 		}
 		defer d.close()
-		_, err = d.do(protocol.ItemStream(l.meetingID, itemID), castFirstOption(itemID, vote))
+		_, err = d.sendAndWait(protocol.ItemStream(l.meetingID, itemID), voteForFirstOptionCommand(itemID, vote))
 		return err
 	})
 	if err != nil {
@@ -158,7 +158,7 @@ func (l *backgroundLoad) runVote(ctx context.Context) error {
 	return c.doAsChair(ctx, l.meetingID, meeting.CloseVote{Item: itemID, Vote: vote})
 }
 
-func writeCSV(name string, samples []Sample) error {
+func writeCSV(name string, samples []ServerMetricsSample) error {
 	f, err := os.Create(name) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// Sample holds the server's metrics at one moment of a soak test.
-type Sample struct {
+// ServerMetricsSample holds the server's metrics at one moment of a soak test.
+type ServerMetricsSample struct {
 	Elapsed      time.Duration // since the start
 	Memory, Heap float64       // MB
 	Goroutines   float64
@@ -19,20 +19,20 @@ type Sample struct {
 // metricColumn describes one metric of a Sample.
 type metricColumn struct {
 	name, title, unit string
-	value             func(Sample) float64
-	// tolerance is the absolute growth of the metric that is always allowed. 0 means that the metric is reported but
-	// not checked. Latencies use 0, because they depend more on the machine than on the server.
-	tolerance float64
+	value             func(ServerMetricsSample) float64
+	// allowedAbsoluteGrowth is the absolute growth of the metric that is always allowed. 0 means that the metric is
+	// reported but not checked. Latencies use 0, because they depend more on the machine than on the server.
+	allowedAbsoluteGrowth float64
 }
 
 var metricColumns = []metricColumn{
-	{"seconds", "", "", func(s Sample) float64 { return s.Elapsed.Seconds() }, 0},
-	{"memory_mb", "Memory", "MB", func(s Sample) float64 { return s.Memory }, 20},
-	{"heap_mb", "Go heap in use", "MB", func(s Sample) float64 { return s.Heap }, 10},
-	{"goroutines", "Goroutines", "", func(s Sample) float64 { return s.Goroutines }, 20},
-	{"files", "Open files and connections", "", func(s Sample) float64 { return s.OpenFiles }, 10},
-	{"turn_median_ms", "Page turn, median", "ms", func(s Sample) float64 { return s.Median }, 0},
-	{"turn_99_ms", "Page turn, p99", "ms", func(s Sample) float64 { return s.P99 }, 0},
+	{"seconds", "", "", func(s ServerMetricsSample) float64 { return s.Elapsed.Seconds() }, 0},
+	{"memory_mb", "Memory", "MB", func(s ServerMetricsSample) float64 { return s.Memory }, 20},
+	{"heap_mb", "Go heap in use", "MB", func(s ServerMetricsSample) float64 { return s.Heap }, 10},
+	{"goroutines", "Goroutines", "", func(s ServerMetricsSample) float64 { return s.Goroutines }, 20},
+	{"files", "Open files and connections", "", func(s ServerMetricsSample) float64 { return s.OpenFiles }, 10},
+	{"turn_median_ms", "Page turn, median", "ms", func(s ServerMetricsSample) float64 { return s.Median }, 0},
+	{"turn_99_ms", "Page turn, p99", "ms", func(s ServerMetricsSample) float64 { return s.P99 }, 0},
 }
 
 // allowedRelativeGrowth is the relative growth that is always allowed.
@@ -44,7 +44,7 @@ const minSamplesForGrowthCheck = 12
 // checkResourceGrowth reports for each metric whether it grows over time. It compares the last quarter of the samples
 // with the second quarter; the first quarter is the warm-up. It compares lower quartiles, so that peaks before garbage
 // collection do not matter.
-func checkResourceGrowth(samples []Sample) (text string, passed bool) {
+func checkResourceGrowth(samples []ServerMetricsSample) (text string, passed bool) {
 	if len(samples) < minSamplesForGrowthCheck {
 		return fmt.Sprintf("%d samples are too few to detect growth", len(samples)), true
 	}
@@ -58,9 +58,9 @@ func checkResourceGrowth(samples []Sample) (text string, passed bool) {
 		n := len(values)
 		from, to := lowerQuartile(values[n/4:n/2]), lowerQuartile(values[n-n/4:])
 		word := "not checked"
-		if c.tolerance > 0 {
+		if c.allowedAbsoluteGrowth > 0 {
 			word = "steady"
-			if to-from > max(c.tolerance, from*allowedRelativeGrowth) {
+			if to-from > max(c.allowedAbsoluteGrowth, from*allowedRelativeGrowth) {
 				word, passed = "GROWS", false
 			}
 		}
@@ -80,7 +80,7 @@ const (
 )
 
 // drawChart plots each metric over time as SVG, scaled from 0 to its maximum.
-func drawChart(samples []Sample) string {
+func drawChart(samples []ServerMetricsSample) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %v %v" font-family="sans-serif" font-size="12">`+"\n<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n",
 		chartWidth, chartHeight*float64(len(metricColumns)-1))

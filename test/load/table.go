@@ -29,9 +29,9 @@ func (f Measurement) String() string {
 	return strings.TrimSpace(fmt.Sprintf("%.*f %s", min(digits, 3), f.Value, f.Unit))
 }
 
-// Row is one line of the results table. It compares a measurement of our server with a target value, or with another
-// program measured in this benchmark run.
-type Row struct {
+// ResultRow is one line of the results table. It compares a measurement of our server with a target value, or with
+// another program measured in this benchmark run.
+type ResultRow struct {
 	Benchmark    string      `json:"work"`
 	OurResult    Measurement `json:"ours"`
 	ComparedWith string      `json:"beside"` // describes OtherResult
@@ -41,34 +41,34 @@ type Row struct {
 }
 
 // newRow returns a Row that compares two measurements. Both must have the same unit.
-func newRow(label string, ours Measurement, comparedWith string, other Measurement, limit float64) Row {
-	r := Row{Benchmark: label, OurResult: ours, ComparedWith: comparedWith, OtherResult: other, MaxRatio: limit}
+func newRow(label string, ours Measurement, comparedWith string, other Measurement, limit float64) ResultRow {
+	r := ResultRow{Benchmark: label, OurResult: ours, ComparedWith: comparedWith, OtherResult: other, MaxRatio: limit}
 	if other.Value > 0 {
 		r.Ratio = ours.Value / other.Value
 	}
 	return r
 }
 
-// Table holds the results of a run.
-type Table struct {
+// ResultTable holds the results of a run.
+type ResultTable struct {
 	MeasuredAt      time.Time         `json:"at"`
 	Commit          string            `json:"commit"`
 	Machine         Machine           `json:"machine"`
 	Versions        map[string]string `json:"versions"`
-	Rows            []Row             `json:"rows"`
+	Rows            []ResultRow       `json:"rows"`
 	MissingPrograms []string          `json:"missing,omitempty"` // what was not measured, and why
 }
 
 // Machine describes the benchmark host.
 type Machine struct {
-	Processor string  `json:"processor"`
-	Cores     int     `json:"cores"`
-	System    string  `json:"system"`
-	Busy      float64 `json:"busy"` // cores used by other programs at the start; negative if unknown
+	Processor                string  `json:"processor"`
+	Cores                    int     `json:"cores"`
+	System                   string  `json:"system"`
+	CoresUsedByOtherPrograms float64 `json:"busy"` // cores used by other programs at the start; negative if unknown
 }
 
 // writeJSON writes the table as indented JSON.
-func (t *Table) writeJSON(w io.Writer) error {
+func (t *ResultTable) writeJSON(w io.Writer) error {
 	e := json.NewEncoder(w)
 	e.SetIndent("", "  ")
 	e.SetEscapeHTML(false)
@@ -76,7 +76,7 @@ func (t *Table) writeJSON(w io.Writer) error {
 }
 
 // writeMarkdown writes the table as Markdown.
-func (t *Table) writeMarkdown(w io.Writer) error {
+func (t *ResultTable) writeMarkdown(w io.Writer) error {
 	var b strings.Builder
 	b.WriteString("| Benchmark | phonghop | Compared with, in the same run | Ratio | Target |\n|---|---|---|---|---|\n")
 	for _, r := range t.Rows {
@@ -95,8 +95,8 @@ func (t *Table) writeMarkdown(w io.Writer) error {
 		fmt.Fprintf(&b, ", %s %s", name, t.Versions[name])
 	}
 	b.WriteString(".")
-	if t.Machine.Busy >= 0.5 {
-		fmt.Fprintf(&b, " Other programs used %.1f cores at the start, so times are higher and ratios less reliable than on an idle machine.", t.Machine.Busy)
+	if t.Machine.CoresUsedByOtherPrograms >= 0.5 {
+		fmt.Fprintf(&b, " Other programs used %.1f cores at the start, so times are higher and ratios less reliable than on an idle machine.", t.Machine.CoresUsedByOtherPrograms)
 	}
 	b.WriteString("\n")
 	for _, m := range t.MissingPrograms {

@@ -24,9 +24,9 @@ func SkipInQuickTier(t testing.TB, prerequisite string) {
 	}
 }
 
-// Check ends the test if err reports a missing prerequisite. The test fails if PHONGHOP_TEST_TIER is "all", and is
-// skipped otherwise.
-func Check(t testing.TB, err error) {
+// SkipOrFailIfMissing ends the test if err reports a missing prerequisite. The test fails if PHONGHOP_TEST_TIER is
+// "all", and is skipped otherwise.
+func SkipOrFailIfMissing(t testing.TB, err error) {
 	t.Helper()
 	if err != nil && os.Getenv(testTierEnvVar) == "all" {
 		t.Fatal("missing prerequisite:", err)
@@ -40,6 +40,6 @@ func RequirePrograms(t testing.TB, names ...string) {
 	t.Helper()
 	for _, name := range names {
 		_, err := exec.LookPath(name)
-		Check(t, err)
+		SkipOrFailIfMissing(t, err)
 	}
 }

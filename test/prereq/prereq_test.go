@@ -12,7 +12,7 @@ func (r *testOutcomeRecorder) Skip(...any)          { r.result = "skip" }
 func (r *testOutcomeRecorder) Skipf(string, ...any) { r.result = "skip" }
 func (r *testOutcomeRecorder) Fatal(...any)         { r.result = "fail" }
 
-func TestTiers(t *testing.T) {
+func TestEachTestTierSkipsOrFailsAsExpected(t *testing.T) {
 	for tier, want := range map[string][3]string{
 		"quick": {"skip", "skip", "run"},
 		"":      {"run", "skip", "run"},
@@ -22,7 +22,7 @@ func TestTiers(t *testing.T) {
 		slow, missing, present := &testOutcomeRecorder{t, "run"}, &testOutcomeRecorder{t, "run"}, &testOutcomeRecorder{t, "run"}
 		SkipInQuickTier(slow, "root")
 		RequirePrograms(missing, "no-such-program")
-		Check(present, nil)
+		SkipOrFailIfMissing(present, nil)
 		if got := [3]string{slow.result, missing.result, present.result}; got != want {
 			t.Errorf("tier %q: got %v, want %v", tier, got, want)
 		}

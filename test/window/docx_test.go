@@ -27,7 +27,7 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 	w := &keyboardSession{scenario: c}
 	send := w.label("desk.files_send.other", "1")
 	c.run(
-		step{"the secretary opens the meeting editor", w.open},
+		step{"the secretary opens the meeting editor", w.openSecretaryWindow},
 		step{"the server is killed during the conversion", func() error {
 			return runAll(
 				w.tabToAndPressEnter(w.label("desk.add_folder"), send),

@@ -23,9 +23,9 @@ var (
 // randomInputSender sends random input to a window.
 type randomInputSender struct {
 	*harness.Window
-	rand        *rand.Rand
-	cancelLabel string   // label of the button that closes a dialog
-	history     []string // recent actions, for debugging a failure
+	rand          *rand.Rand
+	cancelLabel   string   // label of the button that closes a dialog
+	recentActions []string // recent actions, for debugging a failure
 }
 
 // In this test, three users click, draw and type at random in one meeting. Nothing may crash or hang.
@@ -51,7 +51,7 @@ func TestMonkey(t *testing.T) {
 		wg.Go(func() {
 			for time.Now().Before(until) {
 				if err := m.performRandomAction(t.Context()); err != nil {
-					t.Errorf("%s: %v; last actions:\n  %s\n%s", m.Spec.Name, err, strings.Join(m.history, "\n  "), m.Client.LogTail())
+					t.Errorf("%s: %v; last actions:\n  %s\n%s", m.Spec.Name, err, strings.Join(m.recentActions, "\n  "), m.Client.LogTail())
 					return
 				}
 			}
@@ -109,19 +109,19 @@ func (m *randomInputSender) performRandomAction(ctx context.Context) error {
 		did = "typed " + text
 		err = m.Type(ctx, text)
 	}
-	m.history = append(m.history, did)
-	if len(m.history) > 12 {
-		m.history = m.history[1:]
+	m.recentActions = append(m.recentActions, did)
+	if len(m.recentActions) > 12 {
+		m.recentActions = m.recentActions[1:]
 	}
 	return err
 }
 
 // findElement returns an element that has the given kind and exactly the given text. If text is empty, any element of
 // that kind matches.
-func findElement(elements []harness.Element, kind, text string) (harness.Element, bool) {
-	i := slices.IndexFunc(elements, func(t harness.Element) bool { return t.Kind == kind && (text == "" || t.Text == text) })
+func findElement(elements []harness.VisibleElement, kind, text string) (harness.VisibleElement, bool) {
+	i := slices.IndexFunc(elements, func(t harness.VisibleElement) bool { return t.Kind == kind && (text == "" || t.Text == text) })
 	if i < 0 {
-		return harness.Element{}, false
+		return harness.VisibleElement{}, false
 	}
 	return elements[i], true
 }

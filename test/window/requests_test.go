@@ -25,7 +25,7 @@ func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			if err := c.API.Do(c.ctx, id, meeting.OpenSitting{}); err != nil {
+			if err := c.API.SendCommand(c.ctx, id, meeting.OpenSitting{}); err != nil {
 				return err
 			}
 			if c.secretary, err = c.OpenWindow(c.ctx, harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 1440, Height: 900}); err != nil {

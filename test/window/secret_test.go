@@ -28,7 +28,7 @@ type secretVote struct {
 	screenshotsBefore map[*harness.Window]*image.RGBA // screenshots from before the vote opened
 }
 
-const secretID, secretQuestion = meeting.VoteID("secret"), "Thông qua việc giới thiệu nhân sự bổ nhiệm"
+const secretVoteID, secretVoteQuestion = meeting.VoteID("secret"), "Thông qua việc giới thiệu nhân sự bổ nhiệm"
 
 // TestSecretVote runs a secret vote end to end: posing the question, the ballots, a server crash between issuing the
 // credential and casting, the tally, the announcement, and each voter's check of their own ballot. Finally an
@@ -37,7 +37,7 @@ func TestSecretVote(t *testing.T) {
 	t.Parallel()
 	s := &secretVote{screenshotsBefore: map[*harness.Window]*image.RGBA{}, scenario: &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}}
 	s.run(
-		step{"the vote is prepared", s.prepare},
+		step{"the vote is prepared", s.startItemWithVote},
 		step{"three voters open their windows", s.openWindows},
 		step{"the chair poses the question and opens the vote", s.showQuestion},
 		step{"the server is killed between credential and ballot, and the others vote offline", s.castBallotsDuringCrash},
@@ -55,8 +55,8 @@ func (s *secretVote) maybeSaveScreenshots(step string) {
 	}
 }
 
-// prepare makes the chair start an item that has a vote.
-func (s *secretVote) prepare() (err error) {
+// startItemWithVote makes the chair start an item that has a vote.
+func (s *secretVote) startItemWithVote() (err error) {
 	if s.chairPerson, err = s.PersonFor(harness.WindowSpec{Role: "chair"}); err != nil {
 		return err
 	}
@@ -75,14 +75,14 @@ func (s *secretVote) prepare() (err error) {
 	if !ok {
 		return errors.New("no template for personnel")
 	}
-	plan.Question = secretQuestion
+	plan.Question = secretVoteQuestion
 	if plan.Poll.Rule, ok = poll.BuiltinRule(poll.RuleSetMajorityOfPresent); !ok { // the other members have no device here
 		return errors.New("no rule for those present")
 	}
-	return s.API.DoAll(s.ctx, s.meetingID,
+	return s.API.SendCommands(s.ctx, s.meetingID,
 		meeting.OpenSitting{},
 		meeting.SetItemState{Item: s.itemID, To: meeting.Running},
-		meeting.PrepareVote{Item: s.itemID, Vote: secretID, Plan: plan},
+		meeting.PrepareVote{Item: s.itemID, Vote: secretVoteID, Plan: plan},
 	)
 }
 
@@ -107,7 +107,7 @@ func (s *secretVote) showQuestion() error {
 		s.captureScreensBeforeVote,
 		func() error { s.maybeSaveScreenshots("posed"); return nil },
 		s.tapUntilGone(s.chair, s.label("vote.chair.open")),
-		s.waitForText(s.delegate, secretQuestion),
+		s.waitForText(s.delegate, secretVoteQuestion),
 		s.waitForText(s.secondDelegate, s.label("vote.secret_promise")),
 		s.waitForText(s.chair, s.label("vote.option.approve")), // the chair votes too
 		s.waitBallotDrawn(s.delegate), s.waitBallotDrawn(s.secondDelegate), s.waitBallotDrawn(s.chair),
@@ -173,7 +173,7 @@ func (s *secretVote) castBallotsDuringCrash() error {
 
 func (s *secretVote) fetchVoteState(ctx context.Context) (meeting.Voting, error) {
 	state, err := s.API.MeetingState(ctx, s.meetingID)
-	v, _ := state.Contents[s.itemID].FindVote(secretID)
+	v, _ := state.Contents[s.itemID].FindVote(secretVoteID)
 	return v, err
 }
 
@@ -244,7 +244,7 @@ func (s *secretVote) recountBallotList() error {
 		return err
 	}
 	var list protocol.BallotList
-	if err := s.API.Call(s.ctx, "GET", fmt.Sprintf("/v1/meetings/%s/items/%s/votes/%s/ballots", s.meetingID, s.itemID, secretID), nil, &list); err != nil {
+	if err := s.API.Call(s.ctx, "GET", fmt.Sprintf("/v1/meetings/%s/items/%s/votes/%s/ballots", s.meetingID, s.itemID, secretVoteID), nil, &list); err != nil {
 		return err
 	}
 	v, err := s.fetchVoteState(s.ctx)

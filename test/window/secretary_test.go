@@ -35,7 +35,7 @@ func TestPrepareMeetingWithKeyboardOnly(t *testing.T) {
 	t.Setenv("HOME", home) // the file dialog starts there
 	w := &keyboardSession{scenario: c}
 	c.run(
-		step{"the secretary opens the meeting editor", w.open},
+		step{"the secretary opens the meeting editor", w.openSecretaryWindow},
 		step{"an earlier meeting is copied", w.copyMeeting},
 		step{"twenty documents are imported", w.importDocuments},
 		step{"a title change is undone", w.editAndUndo},
@@ -120,7 +120,7 @@ func (w *keyboardSession) waitUntilButtonAcceptsInput() error {
 	return nil
 }
 
-func (w *keyboardSession) open() (err error) {
+func (w *keyboardSession) openSecretaryWindow() (err error) {
 	if w.window, err = w.OpenWindow(w.ctx, harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 1440, Height: 900}); err != nil {
 		return err
 	}

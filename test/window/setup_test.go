@@ -31,7 +31,7 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet) *harness.Env 
 	if testing.Short() {
 		t.Skip("tests in real windows take minutes")
 	}
-	prereq.Check(t, harness.CheckScreenTools())
+	prereq.SkipOrFailIfMissing(t, harness.CheckScreenTools())
 	// The path from t.TempDir would be too long for a Unix socket.
 	dir, err := os.MkdirTemp("", "windows-")
 	if err != nil {

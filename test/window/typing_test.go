@@ -10,7 +10,7 @@ import (
 // TestVietnameseInputMethods types titles with Telex through a real input method. It deletes a letter inside a word,
 // and commits the last word by clicking a button.
 func TestVietnameseInputMethods(t *testing.T) {
-	prereq.Check(t, harness.CheckInputMethodTools())
+	prereq.SkipOrFailIfMissing(t, harness.CheckInputMethodTools())
 	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
 	for _, k := range []harness.InputMethod{harness.IBus, harness.Fcitx} {
 		c.run(step{string(k), func() error { return c.typeTitlesWithInputMethod(k) }})

@@ -15,15 +15,15 @@ func (l *Ledger) Audit(current *State) []Violation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.checkEvents()
-	l.checkEffects(current)
-	slices.SortStableFunc(l.violations, func(a, b Violation) int { return cmp.Compare(a.historyLength(), b.historyLength()) })
+	l.checkCommandEffects(current)
+	slices.SortStableFunc(l.violations, func(a, b Violation) int { return cmp.Compare(a.commandHistoryLength(), b.commandHistoryLength()) })
 	l.violationCountAtAudit = len(l.violations)
 	return l.violations
 }
 
-// CheckTally compares the number of accepted secret ballots for each option with the counts in the vote's JSON result.
-// It records any difference as a violation.
-func (l *Ledger) CheckTally(acceptedByOption []int, resultJSON []byte) error {
+// CheckBallotCounts compares the number of accepted secret ballots for each option with the counts in the vote's JSON
+// result. It records any difference as a violation.
+func (l *Ledger) CheckBallotCounts(acceptedByOption []int, resultJSON []byte) error {
 	var is struct {
 		Options []struct {
 			Count int `json:"count"`
@@ -35,22 +35,22 @@ func (l *Ledger) CheckTally(acceptedByOption []int, resultJSON []byte) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for i, n := range acceptedByOption {
-		kind := Lost
+		kind := ViolationLost
 		if i < len(is.Options) && is.Options[i].Count == n {
 			continue
 		} else if i < len(is.Options) && is.Options[i].Count > n {
-			kind = Duplicated
+			kind = ViolationDuplicated
 		}
 		l.violations = append(l.violations, Violation{Kind: kind, Description: fmt.Sprintf("the acknowledged secret ballots %v do not match the result %s", acceptedByOption, resultJSON)})
 	}
 	return nil
 }
 
-func (f Violation) historyLength() int {
+func (f Violation) commandHistoryLength() int {
 	if f.command == nil {
 		return 0
 	}
-	return f.command.sendIndex - f.historyStartIndex
+	return f.command.indexInSendOrder - f.historyStartIndex
 }
 
 // eventPosition locates an event that a command caused.
@@ -81,7 +81,7 @@ func (l *Ledger) checkEvents() {
 			l.checkExactlyOnce(w, at)
 			for _, p := range at {
 				if before := latest[p.stream]; before != nil && before != w && p.seq < reached[p.stream] {
-					l.violations = append(l.violations, Violation{Reordered, "executed after " + w.id + ", which was sent later", before, before.sendIndex})
+					l.violations = append(l.violations, Violation{ViolationReordered, "executed after " + w.id + ", which was sent later", before, before.indexInSendOrder})
 				}
 				if p.seq > reached[p.stream] {
 					latest[p.stream], reached[p.stream] = w, p.seq
@@ -94,14 +94,14 @@ func (l *Ledger) checkEvents() {
 // checkExactlyOnce checks that a command's events have exactly the stream positions that the server's answer listed.
 func (l *Ledger) checkExactlyOnce(cmd *command, positions []eventPosition) {
 	add := func(kind Kind, format string, a ...any) {
-		l.violations = append(l.violations, Violation{kind, fmt.Sprintf(format, a...), cmd, cmd.sendIndex})
+		l.violations = append(l.violations, Violation{kind, fmt.Sprintf(format, a...), cmd, cmd.indexInSendOrder})
 	}
 	if !cmd.answered {
 		return
 	}
 	if len(cmd.streamPositions) == 0 {
 		if len(positions) > 0 {
-			add(Reordered, "acknowledged as a no-op, but executed later at %s %d", positions[0].stream, positions[0].seq)
+			add(ViolationReordered, "acknowledged as a no-op, but executed later at %s %d", positions[0].stream, positions[0].seq)
 		}
 		return
 	}
@@ -111,61 +111,61 @@ func (l *Ledger) checkExactlyOnce(cmd *command, positions []eventPosition) {
 		// of absence reasons, so an answer may correctly omit that stream.
 		unexpected := told < 0 && !strings.HasPrefix(p.stream, "absence/") || told >= 0 && p.seq > cmd.streamPositions[told].Seq
 		if unexpected || i > 0 && positions[i-1].stream == p.stream && positions[i-1].seq+1 != p.seq {
-			add(Duplicated, "also executed at %s %d", p.stream, p.seq)
+			add(ViolationDuplicated, "also executed at %s %d", p.stream, p.seq)
 			return
 		}
 	}
 	for _, p := range cmd.streamPositions {
 		if e, known := l.eventsByStreamAndSeq[streamNameForPerson(p.Stream, cmd.person)][p.Seq]; known && e.Command != cmd.id {
-			add(Lost, "acknowledged at %s %d, but another event is there: %s", p.Stream, p.Seq, e.Body)
+			add(ViolationLost, "acknowledged at %s %d, but another event is there: %s", p.Stream, p.Seq, e.Body)
 			return
 		}
 	}
 }
 
-// checkEffects compares the expected effect of each accepted command with the final state.
-func (l *Ledger) checkEffects(current *State) {
+// checkCommandEffects compares the expected effect of each accepted command with the final state.
+func (l *Ledger) checkCommandEffects(current *State) {
 	want := map[string]string{}
 	by := map[string]*command{}
 	all := make([]*command, 0, len(l.commandsByID))
 	for _, w := range l.commandsByID {
 		all = append(all, w)
 	}
-	slices.SortFunc(all, func(a, b *command) int { return cmp.Compare(a.sendIndex, b.sendIndex) })
+	slices.SortFunc(all, func(a, b *command) int { return cmp.Compare(a.indexInSendOrder, b.indexInSendOrder) })
 	for _, w := range all {
 		if w.answered && w.answerCode == "" {
-			for key, value := range w.expectedEffect(want) {
+			for key, value := range w.expectedValuesAfterCommand(want) {
 				want[key], by[key] = value, w
 			}
 		}
 	}
 	for key, value := range want {
-		is := current.valueByKey[key]
-		if is == value || l.alreadyReported(by[key]) || !current.hasStreamOfKey(key) {
+		is := current.valueByStreamAndProperty[key]
+		if is == value || l.hasViolationFromSameClient(by[key]) || !current.hasStreamOfKey(key) {
 			continue
 		}
-		f := Violation{Lost, fmt.Sprintf("%s is %q, but the last command set it to %q", key, is, value), by[key], by[key].sendIndex}
+		f := Violation{ViolationLost, fmt.Sprintf("%s is %q, but the last command set it to %q", key, is, value), by[key], by[key].indexInSendOrder}
 		for _, w := range all {
-			if w.client == f.command.client && w.sendIndex < f.command.sendIndex && w.expectedEffect(want)[key] == is && is != "" {
-				f.historyStartIndex = w.sendIndex
+			if w.client == f.command.client && w.indexInSendOrder < f.command.indexInSendOrder && w.expectedValuesAfterCommand(want)[key] == is && is != "" {
+				f.historyStartIndex = w.indexInSendOrder
 			}
 		}
 		l.violations = append(l.violations, f)
 	}
 }
 
-// alreadyReported reports whether a violation was already recorded for the command's client.
-func (l *Ledger) alreadyReported(cmd *command) bool {
+// hasViolationFromSameClient reports whether a violation was already recorded for the command's client.
+func (l *Ledger) hasViolationFromSameClient(cmd *command) bool {
 	return slices.ContainsFunc(l.violations, func(f Violation) bool { return f.command != nil && f.command.client == cmd.client })
 }
 
-// UnansweredViolation returns a violation for a command that was never answered.
-func (l *Ledger) UnansweredViolation(commandID string) Violation {
+// ViolationForUnansweredCommand returns a violation for a command that was never answered.
+func (l *Ledger) ViolationForUnansweredCommand(commandID string) Violation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	f := Violation{Kind: Lost, Description: "never answered", command: l.commandsByID[commandID]}
+	f := Violation{Kind: ViolationLost, Description: "never answered", command: l.commandsByID[commandID]}
 	if f.command != nil {
-		f.historyStartIndex = f.command.sendIndex
+		f.historyStartIndex = f.command.indexInSendOrder
 	}
 	return f
 }
@@ -183,7 +183,7 @@ func (l *Ledger) FormatViolation(v Violation) string {
 	all := l.commandsByClient[v.command.client]
 	i := slices.Index(all, v.command)
 	from := i
-	for from > 0 && all[from-1].sendIndex >= v.historyStartIndex {
+	for from > 0 && all[from-1].indexInSendOrder >= v.historyStartIndex {
 		from--
 	}
 	var lines []timelineEntry

@@ -17,7 +17,7 @@ import (
 
 // Ledger records the traffic of one test run. It is safe for concurrent use.
 type Ledger struct {
-	start time.Time
+	startedAt time.Time
 
 	mu                    sync.Mutex
 	commandsByID          map[string]*command
@@ -38,7 +38,7 @@ type command struct {
 	client, person, id string
 	stream, kind       string
 	body               json.RawMessage
-	sendIndex          int // position of this command among all commands sent
+	indexInSendOrder   int // position of this command among all commands sent
 	answered           bool
 	answeredAt         time.Duration // when the answer first arrived
 	answerCode         string
@@ -57,10 +57,10 @@ type Kind string
 
 // Kinds of violation.
 const (
-	Lost       Kind = "lost"       // acknowledged but missing
-	Duplicated Kind = "duplicated" // executed more than once
-	Reordered  Kind = "reordered"  // executed after a later command
-	Diverged   Kind = "diverged"   // two clients saw different data
+	ViolationLost       Kind = "lost"       // acknowledged but missing
+	ViolationDuplicated Kind = "duplicated" // executed more than once
+	ViolationReordered  Kind = "reordered"  // executed after a later command
+	ViolationDiverged   Kind = "diverged"   // two clients saw different data
 )
 
 // Violation is a broken guarantee.
@@ -68,12 +68,12 @@ type Violation struct {
 	Kind              Kind
 	Description       string
 	command           *command
-	historyStartIndex int // sendIndex of the first command that FormatViolation shows
+	historyStartIndex int // indexInSendOrder of the first command that FormatViolation shows
 }
 
 // New returns an empty ledger.
 func New() *Ledger {
-	return &Ledger{start: time.Now(), commandsByID: map[string]*command{}, commandsByClient: map[string][]*command{}, eventsByStreamAndSeq: map[string]map[uint64]event{}, newestSeqByStream: map[string]uint64{}}
+	return &Ledger{startedAt: time.Now(), commandsByID: map[string]*command{}, commandsByClient: map[string][]*command{}, eventsByStreamAndSeq: map[string]map[uint64]event{}, newestSeqByStream: map[string]uint64{}}
 }
 
 // AddTimelineNote adds an entry that concerns the whole room to the timeline.
@@ -88,11 +88,11 @@ func (l *Ledger) RecordServerKill() {
 	l.AddTimelineNote("the server was killed")
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.killTimes = append(l.killTimes, time.Since(l.start))
+	l.killTimes = append(l.killTimes, time.Since(l.startedAt))
 }
 
 func (l *Ledger) newTimelineEntry(format string, args ...any) timelineEntry {
-	return timelineEntry{time.Since(l.start), fmt.Sprintf(format, args...)}
+	return timelineEntry{time.Since(l.startedAt), fmt.Sprintf(format, args...)}
 }
 
 // RecordSent records a message that a client is about to send.
@@ -110,7 +110,7 @@ func (l *Ledger) RecordSent(client, person string, data []byte) {
 		w = &command{client: client, person: person, id: m.Command, stream: streamNameForPerson(m.Stream, person), kind: body.Kind, body: m.Body}
 		l.commandsByID[m.Command] = w
 		l.lastSendIndex++
-		w.sendIndex = l.lastSendIndex
+		w.indexInSendOrder = l.lastSendIndex
 		l.commandsByClient[client] = append(l.commandsByClient[client], w)
 	}
 	w.timeline = append(w.timeline, l.newTimelineEntry("sent"))
@@ -154,15 +154,15 @@ func (l *Ledger) recordAnswer(m message) {
 	w.timeline = append(w.timeline, l.newTimelineEntry("%s", summary))
 	if w.answered && isFinalAnswerCode(w.answerCode) && l.isAnswerDurable(w, maxDuration) {
 		if isFinalAnswerCode(m.Code) && (w.answerCode != m.Code || !slices.Equal(w.streamPositions, m.Positions)) {
-			kind := Duplicated
+			kind := ViolationDuplicated
 			if len(m.Positions) == 0 {
-				kind = Lost
+				kind = ViolationLost
 			}
-			l.violations = append(l.violations, Violation{Kind: kind, Description: "the command got two different answers", command: w, historyStartIndex: w.sendIndex})
+			l.violations = append(l.violations, Violation{Kind: kind, Description: "the command got two different answers", command: w, historyStartIndex: w.indexInSendOrder})
 		}
 		return
 	}
-	w.answered, w.answeredAt, w.answerCode, w.streamPositions = true, time.Since(l.start), m.Code, m.Positions
+	w.answered, w.answeredAt, w.answerCode, w.streamPositions = true, time.Since(l.startedAt), m.Code, m.Positions
 }
 
 // recordEvent records an event. It checks that all clients received identical events at this position of the stream.
@@ -179,7 +179,7 @@ func (l *Ledger) recordEvent(stream string, e event) {
 		return
 	}
 	if was.Command != e.Command || !bytes.Equal(was.Body, e.Body) {
-		l.violations = append(l.violations, Violation{Kind: Diverged, Description: fmt.Sprintf("%s %d was delivered both as %s and as %s", stream, e.Seq, was.Body, e.Body), command: l.commandsByID[e.Command]})
+		l.violations = append(l.violations, Violation{Kind: ViolationDiverged, Description: fmt.Sprintf("%s %d was delivered both as %s and as %s", stream, e.Seq, was.Body, e.Body), command: l.commandsByID[e.Command]})
 	}
 }
 
@@ -203,7 +203,7 @@ func (l *Ledger) CheckReadIsNotStale(server string, known map[string]uint64, ret
 		l.updateNewestSeq(p.Stream, p.Seq)
 		if p.Seq < known[p.Stream] {
 			l.timeline = append(l.timeline, l.newTimelineEntry("%s returns %s at %d, but %d was already delivered", server, p.Stream, p.Seq, known[p.Stream]))
-			l.violations = append(l.violations, Violation{Kind: Reordered, Description: fmt.Sprintf("stale read: %s returned %s at %d after a client had received %d", server, p.Stream, p.Seq, known[p.Stream])})
+			l.violations = append(l.violations, Violation{Kind: ViolationReordered, Description: fmt.Sprintf("stale read: %s returned %s at %d after a client had received %d", server, p.Stream, p.Seq, known[p.Stream])})
 		}
 	}
 }
@@ -218,7 +218,7 @@ func (l *Ledger) CommandIDsWithFinalAnswer(client string, backupTime time.Time) 
 	defer l.mu.Unlock()
 	until := maxDuration
 	if !backupTime.IsZero() {
-		until = backupTime.Sub(l.start)
+		until = backupTime.Sub(l.startedAt)
 	}
 	for _, w := range l.commandsByClient[client] {
 		if w.answered && isFinalAnswerCode(w.answerCode) && w.answeredAt < until && l.isAnswerDurable(w, until) {
@@ -249,8 +249,8 @@ func (l *Ledger) isAnswerDurable(cmd *command, cutoff time.Duration) bool {
 	})
 }
 
-// CommandMessage returns the message of a command, for resending.
-func (l *Ledger) CommandMessage(commandID string) []byte {
+// EncodedCommandMessage returns the message of a command, for resending.
+func (l *Ledger) EncodedCommandMessage(commandID string) []byte {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	w := l.commandsByID[commandID]

@@ -27,7 +27,7 @@ func sampleLedger(t *testing.T) *Ledger {
 // stateWithBallot returns a server state with one ballot.
 func stateWithBallot(t *testing.T, option int) *State {
 	t.Helper()
-	s := NewState()
+	s := NewMeetingState()
 	if err := s.AddSnapshot("p", fmt.Appendf(nil, `{"type":"stream","stream":"item/m/i","seq":2,"snapshot":{"votes":[{"id":"v","choices":{"p":{"marks":[%d]}}}]}}`, option)); err != nil {
 		t.Fatal(err)
 	}
@@ -41,12 +41,12 @@ func TestAuditFindsEveryViolationKind(t *testing.T) {
 		want []Kind
 	}{
 		"same answer again":                     {`{"type":"done","command":"k1"}`, 1, nil},
-		"final state has another ballot":        {`{}`, 0, []Kind{Lost}},
-		"different event at the same position":  {`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":3}}`, 1, []Kind{Diverged}},
-		"command is executed twice":             {`{"type":"event","stream":"item/m/i","seq":3,"command":"k2","body":{"n":2}}`, 1, []Kind{Duplicated}},
-		"no-op is executed later":               {`{"type":"event","stream":"item/m/i","seq":3,"command":"k1","body":{"n":1}}`, 1, []Kind{Reordered}},
-		"second answer has another position":    {`{"type":"done","command":"k2","positions":[{"stream":"item/m/i","seq":3}]}`, 1, []Kind{Duplicated}},
-		"acknowledged command is later refused": {`{"type":"refused","command":"k2","code":"not_found"}`, 1, []Kind{Lost}},
+		"final state has another ballot":        {`{}`, 0, []Kind{ViolationLost}},
+		"different event at the same position":  {`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":3}}`, 1, []Kind{ViolationDiverged}},
+		"command is executed twice":             {`{"type":"event","stream":"item/m/i","seq":3,"command":"k2","body":{"n":2}}`, 1, []Kind{ViolationDuplicated}},
+		"no-op is executed later":               {`{"type":"event","stream":"item/m/i","seq":3,"command":"k1","body":{"n":1}}`, 1, []Kind{ViolationReordered}},
+		"second answer has another position":    {`{"type":"done","command":"k2","positions":[{"stream":"item/m/i","seq":3}]}`, 1, []Kind{ViolationDuplicated}},
+		"acknowledged command is later refused": {`{"type":"refused","command":"k2","code":"not_found"}`, 1, []Kind{ViolationLost}},
 		"resend is refused for a full disk":     {`{"type":"refused","command":"k2","code":"storage_full"}`, 1, nil},
 	} {
 		l := sampleLedger(t)
@@ -68,7 +68,7 @@ func TestAuditFindsEveryViolationKind(t *testing.T) {
 
 // The server saves the answer to a command that changed nothing only together with the next change. If the server is
 // killed before that, the resent command may get a different answer [C4].
-func TestNoOpAnswerMayChangeAfterKill(t *testing.T) {
+func TestNoOpCommandMayGetNewAnswerAfterServerKill(t *testing.T) {
 	l := New()
 	l.RecordSent("c", "p", fmt.Appendf(nil, voteCommand, "k0", 1))
 	l.RecordReceived("p", []byte(`{"type":"done","command":"k0"}`))
@@ -86,19 +86,19 @@ func TestNoOpAnswerMayChangeAfterKill(t *testing.T) {
 	}
 }
 
-func TestCheckTally(t *testing.T) {
+func TestCheckBallotCounts(t *testing.T) {
 	for counts, want := range map[string][]Kind{
 		`{"options":[{"count":3},{"count":1}]}`: nil,
-		`{"options":[{"count":2},{"count":1}]}`: {Lost},
-		`{"options":[{"count":3},{"count":2}]}`: {Duplicated},
-		`{}`:                                    {Lost, Lost},
+		`{"options":[{"count":2},{"count":1}]}`: {ViolationLost},
+		`{"options":[{"count":3},{"count":2}]}`: {ViolationDuplicated},
+		`{}`:                                    {ViolationLost, ViolationLost},
 	} {
 		l := New()
-		if err := l.CheckTally([]int{3, 1}, []byte(counts)); err != nil {
+		if err := l.CheckBallotCounts([]int{3, 1}, []byte(counts)); err != nil {
 			t.Fatal(err)
 		}
 		var got []Kind
-		for _, f := range l.Audit(NewState()) {
+		for _, f := range l.Audit(NewMeetingState()) {
 			got = append(got, f.Kind)
 		}
 		if !slices.Equal(got, want) {
@@ -114,7 +114,7 @@ func TestCheckReadFindsStaleReads(t *testing.T) {
 		known := l.NewestSeqs()
 		l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":9,"body":{}}`)) // arrives after the request
 		l.CheckReadIsNotStale("a server", known, []Position{{"item/m/i", seq}, {"meeting/m", 1}})
-		if got := l.Audit(NewState()); len(got) != want || want > 0 && got[0].Kind != Reordered {
+		if got := l.Audit(NewMeetingState()); len(got) != want || want > 0 && got[0].Kind != ViolationReordered {
 			t.Errorf("read at position %d: violations %+v, want %d", seq, got, want)
 		}
 	}
@@ -128,7 +128,7 @@ func TestAnswerMayOmitAbsenceStream(t *testing.T) {
 		t.Errorf("reason recorded once: violations %v, want none", got)
 	}
 	l.RecordReceived("secretary", fmt.Appendf(nil, event, 3))
-	if got := l.Audit(stateWithBallot(t, 1)); len(got) != 1 || got[0].Kind != Duplicated {
+	if got := l.Audit(stateWithBallot(t, 1)); len(got) != 1 || got[0].Kind != ViolationDuplicated {
 		t.Errorf("reason recorded twice: violations %v, want one duplicate", got)
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// Ack is an acknowledged command that changed something.
-type Ack struct {
+// AcknowledgedCommand is an acknowledged command that changed something.
+type AcknowledgedCommand struct {
 	Client, Command string
 	// SentAt is when the command was first sent, ReceivedAt when its answer first arrived.
 	SentAt, ReceivedAt time.Time
@@ -16,28 +16,30 @@ type Ack struct {
 }
 
 // Acks returns the acknowledged commands that changed something, in the order of their answers.
-func (l *Ledger) Acks() []Ack {
+func (l *Ledger) Acks() []AcknowledgedCommand {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	var acks []Ack
+	var acks []AcknowledgedCommand
 	for _, w := range l.commandsByID {
 		if !w.answered || w.answerCode != "" || len(w.streamPositions) == 0 {
 			continue
 		}
-		a := Ack{Client: w.client, Command: w.id, SentAt: l.start.Add(w.timeline[0].elapsed), ReceivedAt: l.start.Add(w.answeredAt)}
+		a := AcknowledgedCommand{Client: w.client, Command: w.id, SentAt: l.startedAt.Add(w.timeline[0].elapsed), ReceivedAt: l.startedAt.Add(w.answeredAt)}
 		for _, p := range w.streamPositions {
 			a.Positions = append(a.Positions, Position{streamNameForPerson(p.Stream, w.person), p.Seq})
 		}
 		acks = append(acks, a)
 	}
-	slices.SortFunc(acks, func(a, b Ack) int { return cmp.Compare(a.ReceivedAt.Sub(l.start), b.ReceivedAt.Sub(l.start)) })
+	slices.SortFunc(acks, func(a, b AcknowledgedCommand) int {
+		return cmp.Compare(a.ReceivedAt.Sub(l.startedAt), b.ReceivedAt.Sub(l.startedAt))
+	})
 	return acks
 }
 
 // FindSplitBrain describes each acknowledgement that conflicts with an earlier one. Two acknowledgements conflict if
 // they have the same position in a stream. They also conflict if a command that was sent after the first
 // acknowledgement got a lower position. acks is a result of Acks.
-func FindSplitBrain(acks []Ack) (descriptions []string) {
+func FindSplitBrain(acks []AcknowledgedCommand) (descriptions []string) {
 	for i, a := range acks {
 		for _, earlier := range acks[:i] {
 			if p, ok := findConflict(earlier, a); ok {
@@ -50,7 +52,7 @@ func FindSplitBrain(acks []Ack) (descriptions []string) {
 	return descriptions
 }
 
-func findConflict(earlier, later Ack) (Position, bool) {
+func findConflict(earlier, later AcknowledgedCommand) (Position, bool) {
 	for _, p := range later.Positions {
 		for _, q := range earlier.Positions {
 			if p.Stream == q.Stream && (p.Seq == q.Seq || p.Seq < q.Seq && later.SentAt.After(earlier.ReceivedAt)) {

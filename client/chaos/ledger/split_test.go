@@ -39,7 +39,7 @@ func TestSplitBrain(t *testing.T) {
 	}
 }
 
-func TestExpectRestartsExcusesOnlyAnswersWithoutChange(t *testing.T) {
+func TestRestartAllowsNewAnswerOnlyForNoOpCommands(t *testing.T) {
 	l := sampleLedger(t)
 	l.ExpectRestarts()
 	if got := fmt.Sprint(l.CommandIDsWithFinalAnswer("c", time.Time{})); got != "[k0 k2]" {

@@ -8,21 +8,21 @@ import (
 
 // State is the content of a meeting's streams, read from their snapshots.
 type State struct {
-	streamsRead map[string]bool   // names of the streams that were read
-	valueByKey  map[string]string // keys are "stream|property"
-	seqByStream map[string]uint64
+	loadedStreamNames        map[string]bool   // names of the streams that were read
+	valueByStreamAndProperty map[string]string // keys are "stream|property"
+	seqByStream              map[string]uint64
 }
 
-// NewState returns an empty state.
-func NewState() *State {
-	return &State{streamsRead: map[string]bool{}, valueByKey: map[string]string{}, seqByStream: map[string]uint64{}}
+// NewMeetingState returns an empty state.
+func NewMeetingState() *State {
+	return &State{loadedStreamNames: map[string]bool{}, valueByStreamAndProperty: map[string]string{}, seqByStream: map[string]uint64{}}
 }
 
 // hasStreamOfKey reports whether the state includes the stream that key belongs to. Some people may not read every
 // stream.
 func (s *State) hasStreamOfKey(key string) bool {
 	stream, _, _ := strings.Cut(key, "|")
-	return s.streamsRead[stream]
+	return s.loadedStreamNames[stream]
 }
 
 // snapshot holds the fields that the ledger checks, for all kinds of stream.
@@ -70,8 +70,10 @@ func (s *State) AddSnapshot(person string, data []byte) error {
 		return fmt.Errorf("snapshot of %s: %w", m.Stream, err)
 	}
 	stream := streamNameForPerson(m.Stream, person)
-	s.streamsRead[stream], s.seqByStream[stream] = true, m.Seq
-	set := func(value, format string, a ...any) { s.valueByKey[stream+"|"+fmt.Sprintf(format, a...)] = value }
+	s.loadedStreamNames[stream], s.seqByStream[stream] = true, m.Seq
+	set := func(value, format string, a ...any) {
+		s.valueByStreamAndProperty[stream+"|"+fmt.Sprintf(format, a...)] = value
+	}
 	for who, a := range is.Answers {
 		set(a.Reply, "answer of %s", who)
 	}
@@ -101,9 +103,9 @@ func (s *State) AddSnapshot(person string, data []byte) error {
 	return nil
 }
 
-// expectedEffect returns the state values that the command should set. The before argument contains the values that are
-// expected before the command runs.
-func (w *command) expectedEffect(before map[string]string) map[string]string {
+// expectedValuesAfterCommand returns the state values that the command should set. The before argument contains the
+// values that are expected before the command runs.
+func (w *command) expectedValuesAfterCommand(before map[string]string) map[string]string {
 	var b commandBody
 	if json.Unmarshal(w.body, &b) != nil {
 		return nil

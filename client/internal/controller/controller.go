@@ -5,9 +5,9 @@
 // Action methods do not wait for the network either: a command is validated locally, applied optimistically, saved,
 // and sent when the server is reachable.
 //
-// An action returns nil if the command was accepted locally. If the server rejects it later, a device.Notice is posted
-// and the views roll back. Actions that need the server take a callback instead, which is called once with the error,
-// on any goroutine. device.ErrorCode returns the code of any of these errors.
+// An action returns nil if the command was accepted locally. If the server rejects it later, a device.UserNotice is
+// posted and the views roll back. Actions that need the server take a callback instead, which is called once with the
+// error, on any goroutine. device.ErrorCode returns the code of any of these errors.
 //
 // All methods are safe for concurrent use.
 package controller

@@ -44,7 +44,7 @@ func startDevice(t testing.TB, dir string) *testDevice {
 // startDeviceWith starts a device with discovery disabled. ballotDelay delays its secret ballots.
 func startDeviceWith(t testing.TB, opt device.Options, ballotDelay func() time.Duration) *testDevice {
 	t.Helper()
-	opt.ClientVersion, opt.FindRooms = "test", func(discovery.Prober) device.RoomFinder { return nil }
+	opt.ClientVersion, opt.FindRooms = "test", func(discovery.RoomProbeFunc) device.RoomFinder { return nil }
 	c := newWithBallotDelay(opt, ballotDelay)
 	d := &testDevice{Controller: c, t: t, changed: make(chan struct{}, 1)}
 	t.Cleanup(c.Device.Close)
@@ -54,7 +54,7 @@ func startDeviceWith(t testing.TB, opt device.Options, ballotDelay func() time.D
 		default:
 		}
 	})
-	c.Device.OnNotice(func(n device.Notice) {
+	c.Device.OnNotice(func(n device.UserNotice) {
 		d.mu.Lock()
 		defer d.mu.Unlock()
 		d.noticeCodes = append(d.noticeCodes, n.ErrorCode)
@@ -102,7 +102,9 @@ func (d *testDevice) signIn(r *servertest.Room, person meeting.PersonID, sharedD
 	d.Device.ConfirmKeyCode()
 	d.Device.SignInAs(person, servertest.PIN, sharedDevice)
 	d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
-	d.waitFor("live", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Live && d.Agenda.Meetings().Loaded })
+	d.waitFor("live", func() bool {
+		return d.Agenda.Meetings().Status.ConnState == session.ConnLive && d.Agenda.Meetings().Loaded
+	})
 }
 
 func (d *testDevice) mustSucceed(err error) {
@@ -183,7 +185,7 @@ func TestPrepareRunAndFollowMeeting(t *testing.T) {
 	secretary.waitFor("one follower", func() bool { return secretary.Reader.View(m.id).Followers.Following == 1 })
 
 	reader.mustSucceed(reader.Reader.ShowPage(m.id, 5))
-	if v := reader.Reader.View(m.id); v.Page != 5 || v.IsFollowingPresenter || !v.OffPresentedPage {
+	if v := reader.Reader.View(m.id); v.Page != 5 || v.IsFollowingPresenter || !v.IsAwayFromPresentedPage {
 		t.Errorf("reading apart: %+v", v)
 	}
 	secretary.waitFor("the secretary's own device has what it sent", func() bool { return secretary.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
@@ -220,7 +222,7 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 	if again.Device.Stage() != device.StageSignedIn {
 		t.Fatal("a signed-in device asks for the PIN again")
 	}
-	again.waitFor("live", func() bool { return again.Agenda.Meetings().Status.ConnState == session.Live })
+	again.waitFor("live", func() bool { return again.Agenda.Meetings().Status.ConnState == session.ConnLive })
 	again.Device.SignOut()
 	again.waitFor("sign-in", func() bool { return again.Device.Stage() == device.StageSignIn })
 	if v := again.Device.SignIn(); v.IsFirstVisit || v.LastSignedInPerson != servertest.Delegate {
@@ -264,7 +266,7 @@ func TestReadingWorksOfflineAndAfterRestart(t *testing.T) {
 
 	d = startDevice(t, dir)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 3))
 	v := d.Reader.View(m.id)
 	doc, err := d.Reader.Document(m.id, m.item, v.DocumentHash)
@@ -286,10 +288,10 @@ func TestReadingWorksOfflineAndAfterRestart(t *testing.T) {
 	if _, err := doc.Text(context.Background(), 5); device.ErrorCode(err) != session.CodeNetwork {
 		t.Errorf("text that was never fetched: %v", err)
 	}
-	secretary.waitFor("the secretary offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState != session.Live })
+	secretary.waitFor("the secretary offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState != session.ConnLive })
 
 	r.Start()
-	d.waitFor("live again", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.Live })
+	d.waitFor("live again", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnLive })
 }
 
 func TestPendingCommandsSurviveRestart(t *testing.T) {
@@ -299,7 +301,7 @@ func TestPendingCommandsSurviveRestart(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 1)
 	r.Stop()
-	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	extra, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemOther}, "")
 	secretary.mustSucceed(err)
 	if v := secretary.Agenda.Meeting(m.id); len(v.Items) != 2 || v.Status.PendingCommands != 1 {
@@ -330,7 +332,7 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 
 	gate, body := make(chan struct{}), servertest.PDF("Tờ trình", 2)
 	held := admin.File{Name: "Tờ trình.PDF", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
-		return io.NopCloser(io.MultiReader(bytes.NewReader(body[:5]), &gatedReader{gate, bytes.NewReader(body[5:])})), nil
+		return io.NopCloser(io.MultiReader(bytes.NewReader(body[:5]), &blockingReader{gate, bytes.NewReader(body[5:])})), nil
 	}}
 	secretary.MeetingAdmin.AttachFile(id, item, held)
 	secretary.waitFor("half way", func() bool {
@@ -398,13 +400,13 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 	}
 }
 
-// gatedReader blocks reads until gate is closed.
-type gatedReader struct {
+// blockingReader blocks reads until gate is closed.
+type blockingReader struct {
 	unblocked <-chan struct{}
 	source    io.Reader
 }
 
-func (g *gatedReader) Read(p []byte) (int, error) {
+func (g *blockingReader) Read(p []byte) (int, error) {
 	<-g.unblocked
 	return g.source.Read(p)
 }

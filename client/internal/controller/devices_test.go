@@ -48,6 +48,6 @@ func TestSecretarySignsOutDevice(t *testing.T) {
 	}
 	d.Device.SignInAs(servertest.Delegate, servertest.PIN, false)
 	d.waitFor("inside", func() bool {
-		return d.Device.Stage() == device.StageSignedIn && d.Device.SessionView().ConnState == session.Live
+		return d.Device.Stage() == device.StageSignedIn && d.Device.SessionView().ConnState == session.ConnLive
 	})
 }

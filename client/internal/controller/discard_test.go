@@ -22,7 +22,7 @@ func TestDiscardCommandIsNotQueuedOffline(t *testing.T) { // [C36]
 		return v.CanDiscard && v.Status.PendingCommands == 0
 	})
 	r.Stop()
-	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meetings().Status.ConnState == session.Offline })
+	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meetings().Status.ConnState == session.ConnOffline })
 	told := make(chan error, 1)
 	secretary.MeetingAdmin.DiscardMeeting(id, "Lập trùng", func(err error) { told <- err })
 	if err := <-told; device.ErrorCode(err) != session.CodeNetwork {

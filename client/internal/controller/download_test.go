@@ -39,17 +39,17 @@ func TestDownloadAll(t *testing.T) {
 		return t
 	}
 	b.reader.Annotations.DownloadAll(b.meeting.id, to, func(t annotations.DownloadProgress) { told <- t })
-	if got := end(); got.ErrorCode != "not_found" || got.Total != 0 {
+	if got := end(); got.ErrorCode != "not_found" || got.TotalCount != 0 {
 		t.Fatalf("without notes: %+v", got)
 	}
 	for _, d := range docs {
 		for page := 1; page <= 2; page++ {
-			b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, annotations.InkTarget{Layer: meeting.LayerID{Item: b.meeting.item, Document: d.ID}, Page: page, Version: 1}, penStroke(t, 10, 10)))
+			b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, annotations.StrokeDestination{Layer: meeting.LayerID{Item: b.meeting.item, Document: d.ID}, Page: page, Version: 1}, penStroke(t, 10, 10)))
 		}
 	}
 	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
 	b.reader.Annotations.DownloadAll(b.meeting.id, to, func(t annotations.DownloadProgress) { told <- t })
-	if got := end(); got.Total != 2 || got.SavedCount() != 2 || got.ErrorCode != "" || len(to) != 2 {
+	if got := end(); got.TotalCount != 2 || got.SavedCount() != 2 || got.ErrorCode != "" || len(to) != 2 {
 		t.Fatalf("%+v, files %v", got, to)
 	}
 	for name, f := range to {

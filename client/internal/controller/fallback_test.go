@@ -28,7 +28,7 @@ func TestClientsFailOverToStandby(t *testing.T) {
 	room.Start()
 	live := func(d *testDevice) {
 		d.waitFor("live at "+room.URL, func() bool {
-			return d.Device.SessionView().ConnState == session.Live && d.Device.SessionView().MeetingListLoaded
+			return d.Device.SessionView().ConnState == session.ConnLive && d.Device.SessionView().MeetingListLoaded
 		})
 	}
 	stays, off := startDevice(t, t.TempDir()), t.TempDir()
@@ -38,7 +38,7 @@ func TestClientsFailOverToStandby(t *testing.T) {
 	live(stays)
 	live(leaves)
 	leaves.Device.Close()
-	room.FailOver()
+	room.RestartAtFallbackAddress()
 	live(stays)
 	back := startDevice(t, off)
 	live(back)

@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/domain/floor"
 )
 
-func TestOfflineFloorRequestArrivesOnce(t *testing.T) {
+func TestRequestToSpeakMadeOfflineArrivesOnce(t *testing.T) {
 	r := servertest.New(t)
 	secretary, delegate := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
@@ -20,7 +20,7 @@ func TestOfflineFloorRequestArrivesOnce(t *testing.T) {
 	delegate.Device.OpenMeeting(m.id)
 	delegate.waitFor("an item to speak on", func() bool { return delegate.Speakers.Floor(m.id).CanRequestToSpeak })
 	r.Stop()
-	delegate.waitFor("offline", func() bool { return delegate.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	delegate.waitFor("offline", func() bool { return delegate.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	delegate.mustSucceed(delegate.Speakers.RequestToSpeak(m.id, "", floor.NewPoint))
 	delegate.waitFor("his place, without the server", func() bool {
 		v := delegate.Speakers.Floor(m.id)

@@ -35,7 +35,7 @@ func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 	secretary.mustSucceed(secretary.Chair.ForbidReadingAhead(m.id, true))
 	d.waitFor("back at the presented page", func() bool {
 		v := d.Reader.View(m.id)
-		return v.ReadingAheadForbidden && v.LastAllowedPage == 5 && v.Page == 5 && v.IsFollowingPresenter && !v.OffPresentedPage
+		return v.ReadingAheadForbidden && v.LastAllowedPage == 5 && v.Page == 5 && v.IsFollowingPresenter && !v.IsAwayFromPresentedPage
 	})
 	if v := secretary.Reader.View(m.id); v.LastAllowedPage != 0 {
 		t.Errorf("the presenter is held at %d", v.LastAllowedPage)
@@ -60,14 +60,14 @@ func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 	d.mustSucceed(d.Reader.ShowPage(m.id, 9))
 
 	r.Stop()
-	d.waitFor("offline", func() bool { return d.Reader.View(m.id).Status.ConnState == session.Offline })
+	d.waitFor("offline", func() bool { return d.Reader.View(m.id).Status.ConnState == session.ConnOffline })
 	d.mustSucceed(d.Reader.ShowPage(m.id, 25))
 	if v := d.Reader.View(m.id); v.Page != 25 || v.LastAllowedPage != 0 {
 		t.Errorf("without the server at %d, held at %d", v.Page, v.LastAllowedPage)
 	}
 	r.Start()
 	d.waitFor("held again", func() bool { v := d.Reader.View(m.id); return v.LastAllowedPage == 9 && v.Page == 9 })
-	secretary.waitFor("back", func() bool { return secretary.Reader.View(m.id).Status.ConnState == session.Live })
+	secretary.waitFor("back", func() bool { return secretary.Reader.View(m.id).Status.ConnState == session.ConnLive })
 	secretary.mustSucceed(secretary.Chair.ForbidReadingAhead(m.id, false))
 	d.waitFor("free", func() bool { v := d.Reader.View(m.id); return !v.ReadingAheadForbidden && v.LastAllowedPage == 0 })
 	d.mustSucceed(d.Reader.ShowPage(m.id, 25))

@@ -22,7 +22,9 @@ func (d *testDevice) signInToHomeRoom(sharedDevice bool) {
 	d.t.Helper()
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 })
 	d.Device.SignInAs(servertest.Delegate, servertest.PIN, sharedDevice)
-	d.waitFor("live", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Live && d.Agenda.Meetings().Loaded })
+	d.waitFor("live", func() bool {
+		return d.Agenda.Meetings().Status.ConnState == session.ConnLive && d.Agenda.Meetings().Loaded
+	})
 }
 
 func TestReloadedPageIsSignedInOffline(t *testing.T) {
@@ -36,10 +38,10 @@ func TestReloadedPageIsSignedInOffline(t *testing.T) {
 		t.Errorf("without the network: %s, %+v", d.Device.Stage(), d.Agenda.Meetings().Me)
 	}
 	room.Start()
-	d.waitFor("live again", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Live })
+	d.waitFor("live again", func() bool { return d.Agenda.Meetings().Status.ConnState == session.ConnLive })
 }
 
-func TestSharedWebDeviceResumesOnlySameTab(t *testing.T) {
+func TestSharedBrowserStaysSignedInOnlyInSameTab(t *testing.T) {
 	room, dir := servertest.New(t), t.TempDir()
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(true)
@@ -74,7 +76,7 @@ func TestWebSignOutWorksOffline(t *testing.T) {
 		t.Errorf("the next start: %s", d.Device.Stage())
 	}
 	leaves := func() bool {
-		rooms, _ := d.Device.DeviceCache().Load("rooms")
+		rooms, _ := d.Device.DeviceCache().LoadRecord("rooms")
 		return bytes.Contains(rooms, []byte(`"leave":true`))
 	}
 	if !leaves() {
@@ -92,12 +94,12 @@ func TestSignOutInOtherTabKeepsOnlyUnsentData(t *testing.T) {
 	one := startWebDevice(t, dir, room.URL, false)
 	one.signInToHomeRoom(false)
 	two := startWebDevice(t, dir, room.URL, false)
-	two.waitFor("live", func() bool { return two.Agenda.Meetings().Status.ConnState == session.Live })
+	two.waitFor("live", func() bool { return two.Agenda.Meetings().Status.ConnState == session.ConnLive })
 	area := two.Device.CurrentLogin().UserCache
 	unsent := session.OutboxRecordName + "/two"
 	done := `{"format":1,"person":"` + servertest.Delegate + `","pending":[{"id":"k","stream":"meeting/m","body":{},"acked":true,"settled":true}]}`
 	for name, data := range map[string]string{unsent: "a wish", session.OutboxRecordName + "/three": done} {
-		if err := area.Save(name, []byte(data)); err != nil {
+		if err := area.SaveRecord(name, []byte(data)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -110,16 +112,16 @@ func TestSignOutInOtherTabKeepsOnlyUnsentData(t *testing.T) {
 
 // When a device is reported to the server as lost, the data of all its browser tabs is wiped, including unsent
 // commands.
-func TestLostDeviceWipesAllTabs(t *testing.T) {
+func TestDeviceReportedLostErasesDataInAllTabs(t *testing.T) {
 	room, dir := servertest.New(t), t.TempDir()
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(room, servertest.Secretary, false)
 	one := startWebDevice(t, dir, room.URL, false)
 	one.signInToHomeRoom(false)
 	two := startWebDevice(t, dir, room.URL, false)
-	two.waitFor("live", func() bool { return two.Agenda.Meetings().Status.ConnState == session.Live })
+	two.waitFor("live", func() bool { return two.Agenda.Meetings().Status.ConnState == session.ConnLive })
 	area := two.Device.CurrentLogin().UserCache
-	if err := area.Save(session.OutboxRecordName+"/two", []byte("a wish")); err != nil {
+	if err := area.SaveRecord(session.OutboxRecordName+"/two", []byte("a wish")); err != nil {
 		t.Fatal(err)
 	}
 	errs := make(chan error, 1)

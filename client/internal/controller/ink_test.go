@@ -127,7 +127,7 @@ func TestSharedLayerFallsBackToPrivate(t *testing.T) {
 	b.secretary.mustSucceed(b.secretary.Chair.AssignPresenterRole(b.meeting.id, servertest.Delegate))
 	b.secretary.waitFor("no presenter any more", func() bool {
 		v := b.secretary.Annotations.Ink(b.meeting.id)
-		return v.ShareDeniedKey == "ink.why_not_presenter" && !v.Target.IsShared
+		return v.SharingDeniedTranslationKey == "ink.why_not_presenter" && !v.Target.IsShared
 	})
 	b.reader.waitFor("the presenter may", func() bool { return b.reader.Annotations.Ink(b.meeting.id).CanWriteSharedLayer })
 	if err := b.secretary.Annotations.SelectSharedLayer(b.meeting.id, true); device.ErrorCode(err) != "not_allowed" {
@@ -155,7 +155,7 @@ func TestChairOpensLocksHidesAndClearsSharedLayer(t *testing.T) {
 	b.secretary.mustSucceed(b.secretary.Annotations.LockInk(b.meeting.id, true))
 	b.reader.waitFor("locked", func() bool {
 		v := b.reader.Annotations.Ink(b.meeting.id)
-		return v.Locked && v.ShareDeniedKey == "ink.why_locked" && !v.Target.IsShared
+		return v.Locked && v.SharingDeniedTranslationKey == "ink.why_locked" && !v.Target.IsShared
 	})
 	late := penStroke(t, 30, 30)
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, to, late))
@@ -183,8 +183,8 @@ func TestOfflineInkIsMergedOnce(t *testing.T) {
 	to := b.secretary.Annotations.Ink(b.meeting.id).Target
 	mine := b.reader.Annotations.Ink(b.meeting.id).Target
 	b.room.Stop()
-	b.secretary.waitFor("offline", func() bool { return b.secretary.Agenda.Meeting(b.meeting.id).Status.ConnState == session.Offline })
-	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.Offline })
+	b.secretary.waitFor("offline", func() bool { return b.secretary.Agenda.Meeting(b.meeting.id).Status.ConnState == session.ConnOffline })
+	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.ConnOffline })
 	for i := range 20 {
 		b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, to, penStroke(t, 10, float64(20*i))))
 		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, mine, penStroke(t, 90, float64(20*i))))
@@ -221,7 +221,7 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	b.reader.Annotations.SetPenSettings(annotations.PenSettings{Tool: annotations.ToolHighlighter, Colour: 3, Width: 2, HighlighterColour: 1, HighlighterWidth: 0})
 	mine := b.reader.Annotations.Ink(b.meeting.id).Target
 	b.room.Stop()
-	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.Offline })
+	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.ConnOffline })
 	var ids []string
 	for i := range 7 {
 		s := penStroke(t, 30, float64(30*i))
@@ -232,7 +232,7 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	b.reader.waitFor("kept on the device", func() bool {
 		found, meeting := 0, false
 		for _, name := range area.RecordNames("") {
-			data, _ := area.Load(name)
+			data, _ := area.LoadRecord(name)
 			meeting = meeting || strings.Contains(string(data), string(b.meeting.item)) && !strings.Contains(string(data), ids[0])
 			for _, id := range ids {
 				if strings.Contains(string(data), id) {
@@ -254,7 +254,7 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	}
 	b.room.Start()
 	again.waitFor("sent", func() bool {
-		return again.Agenda.Meetings().Status.ConnState == session.Live && again.Annotations.Ink(b.meeting.id).PendingCommandCount == 0
+		return again.Agenda.Meetings().Status.ConnState == session.ConnLive && again.Annotations.Ink(b.meeting.id).PendingCommandCount == 0
 	})
 	again.Device.Close()
 	// Start a third device from a copy of the reader's cache. It resends the reader's commands, and the server must not
@@ -263,7 +263,7 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	twin.Device.OpenMeeting(b.meeting.id)
 	twin.waitFor("all there, once", func() bool {
 		rows := twin.Annotations.MyNotes(b.meeting.id)
-		return twin.Agenda.Meetings().Status.ConnState == session.Live && twin.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 && len(rows) == 1 && rows[0].StrokeCount == 7
+		return twin.Agenda.Meetings().Status.ConnState == session.ConnLive && twin.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 && len(rows) == 1 && rows[0].StrokeCount == 7
 	})
 }
 
@@ -295,7 +295,7 @@ func TestUndoRedoAndErase(t *testing.T) {
 	for _, s := range []*ink.Stroke{&one, &two, &piece} {
 		s.Page, s.Version = to.Page, to.Version
 	}
-	d.mustSucceed(d.Annotations.EraseStrokes(id, to, []annotations.EraseResult{{Stroke: one, Remainder: []ink.Stroke{piece}}, {Stroke: two}}))
+	d.mustSucceed(d.Annotations.EraseStrokes(id, to, []annotations.EraseResult{{Stroke: one, RemainingPieces: []ink.Stroke{piece}}, {Stroke: two}}))
 	has := func(want ...ink.Stroke) {
 		t.Helper()
 		page := d.Annotations.Ink(id).Private.StrokesOnPage(1)
@@ -400,13 +400,13 @@ func TestBadStrokesAreRefused(t *testing.T) {
 	b := newInkFixture(t)
 	to := b.reader.Annotations.Ink(b.meeting.id).Target
 	good := penStroke(t, 10, 10)
-	for what, change := range map[string]func(*ink.Stroke, *annotations.InkTarget){
-		"no such page":    func(_ *ink.Stroke, t *annotations.InkTarget) { t.Page = 99 },
-		"no such version": func(_ *ink.Stroke, t *annotations.InkTarget) { t.Version = 7 },
-		"unknown tool":    func(s *ink.Stroke, _ *annotations.InkTarget) { s.Tool = "chainsaw" },
-		"damaged points":  func(s *ink.Stroke, _ *annotations.InkTarget) { s.Ink = "####" },
-		"no id":           func(s *ink.Stroke, _ *annotations.InkTarget) { s.ID = "" },
-		"a colour more":   func(s *ink.Stroke, _ *annotations.InkTarget) { s.Colour = 5 },
+	for what, change := range map[string]func(*ink.Stroke, *annotations.StrokeDestination){
+		"no such page":    func(_ *ink.Stroke, t *annotations.StrokeDestination) { t.Page = 99 },
+		"no such version": func(_ *ink.Stroke, t *annotations.StrokeDestination) { t.Version = 7 },
+		"unknown tool":    func(s *ink.Stroke, _ *annotations.StrokeDestination) { s.Tool = "chainsaw" },
+		"damaged points":  func(s *ink.Stroke, _ *annotations.StrokeDestination) { s.Ink = "####" },
+		"no id":           func(s *ink.Stroke, _ *annotations.StrokeDestination) { s.ID = "" },
+		"a colour more":   func(s *ink.Stroke, _ *annotations.StrokeDestination) { s.Colour = 5 },
 	} {
 		s, at := good, to
 		change(&s, &at)
@@ -428,7 +428,7 @@ func TestUnsentInkOnSharedDeviceWaitsForItsAuthor(t *testing.T) {
 	d.Device.OpenMeeting(b.meeting.id)
 	d.waitFor("the page", func() bool { return d.Reader.View(b.meeting.id).Page == 1 })
 	b.room.Stop()
-	d.waitFor("offline", func() bool { return d.Agenda.Meeting(b.meeting.id).Status.ConnState == session.Offline })
+	d.waitFor("offline", func() bool { return d.Agenda.Meeting(b.meeting.id).Status.ConnState == session.ConnOffline })
 	d.mustSucceed(d.Annotations.AddStroke(b.meeting.id, d.Annotations.Ink(b.meeting.id).Target, penStroke(t, 10, 10)))
 	d.Device.Close()
 	b.room.Start()
@@ -458,7 +458,7 @@ func TestDownloadDocument(t *testing.T) {
 		t.Errorf("the original: code %q, %d bytes, with notes %d", got, original.Len(), file.Len())
 	}
 	b.room.Stop()
-	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.Offline })
+	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.ConnOffline })
 	b.reader.Annotations.Download(b.meeting.id, session.WithSharedNotes, &memFile{}, func(c error) { err <- c })
 	if got := <-err; device.ErrorCode(got) != "network" {
 		t.Errorf("without the network: %q", got)

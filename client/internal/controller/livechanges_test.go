@@ -38,7 +38,7 @@ func TestNamesWithEveryVietnameseLetter(t *testing.T) {
 		other.waitFor("his name", func() bool { return other.Agenda.Meetings().Me.Name == name })
 		secretary.waitFor("on the roster", func() bool { return secretary.Device.SessionView().Roster.People[p.ID].Name == name })
 		secretary.mustSucceed(secretary.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: p.ID}))
-		secretary.mustSucceed(secretary.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Person: p.ID, Reply: meeting.StandsIn, Name: norm.NFD.String(name)}))
+		secretary.mustSucceed(secretary.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Person: p.ID, Reply: meeting.SendsSubstitute, Name: norm.NFD.String(name)}))
 		other.waitFor("the answer", func() bool { return other.Agenda.Meeting(id).Invitation.Answer.Name == name })
 	}
 }
@@ -57,7 +57,7 @@ func TestPersonRemovedWhileSignedIn(t *testing.T) {
 		return len(v.Items) == 1 && v.Status.CachedDocuments == 1
 	})
 	secretary.mustSucceed(secretary.MeetingAdmin.RemoveParticipant(m.id, servertest.Delegate))
-	reader.waitFor("off the meeting", func() bool { v := reader.Agenda.Meeting(m.id); return !v.Exists && v.UnavailableCode != "" })
+	reader.waitFor("off the meeting", func() bool { v := reader.Agenda.Meeting(m.id); return !v.Exists && v.UnavailableErrorCode != "" })
 	reader.waitFor("off the list", func() bool { return len(reader.Agenda.Meetings().Running) == 0 })
 	if reader.Device.Stage() != device.StageSignedIn {
 		t.Errorf("at stage %s", reader.Device.Stage())

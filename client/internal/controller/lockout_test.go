@@ -44,7 +44,7 @@ func TestLockedOutUserIsAdmittedAndNotifiedOfReset(t *testing.T) {
 	}
 	enter("860214", protocol.SignInBlocked)
 	codes := make(chan string, 1)
-	secretary.RoomAdmin.RequestAdmissionCode(servertest.Chair, func(a protocol.Admission, _ error) { codes <- a.Code })
+	secretary.RoomAdmin.RequestAdmissionCode(servertest.Chair, func(a protocol.SignInUnblockCode, _ error) { codes <- a.Code })
 	enter(<-codes, protocol.CodeAdmissionAccepted)
 	d.Device.SignInAs(servertest.Chair, "860214", true)
 	d.waitFor("the sign-in", func() bool { return d.Device.Stage() == device.StageSignedIn })

@@ -26,7 +26,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			d.Device.OpenMeeting(m.id)
 			d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 			r.Stop()
-			d.waitFor("offline", func() bool { return d.Device.SessionView().ConnState == session.Offline })
+			d.waitFor("offline", func() bool { return d.Device.SessionView().ConnState == session.ConnOffline })
 			d.mustSucceed(d.Chair.RequestPresenterRole(m.id))
 			d.Device.Close()
 			if countCachedPages(t, dir) == 0 {
@@ -34,7 +34,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			}
 
 			r.Start()
-			secretary.waitFor("back", func() bool { return secretary.Device.SessionView().ConnState == session.Live })
+			secretary.waitFor("back", func() bool { return secretary.Device.SessionView().ConnState == session.ConnLive })
 			found := listSignedInDevices(t, secretary)
 			errs, pin := make(chan error, 1), servertest.PIN
 			if lost {
@@ -58,7 +58,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
 			d.Device.OpenMeeting(m.id)
 			d.waitFor("all there", func() bool {
-				return d.Device.SessionView().ConnState == session.Live && d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 && d.Votes.CountUnsent().Commands == 0
+				return d.Device.SessionView().ConnState == session.ConnLive && d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 && d.Votes.CountUnsent().OtherCommandCount == 0
 			})
 			if n := len(d.Device.SessionView().Meetings[m.id].Contents[m.item].PresenterRequests); n != map[bool]int{true: 0, false: 1}[lost] {
 				t.Errorf("%d requests to present", n)

@@ -19,7 +19,7 @@ import (
 func (d *testDevice) findMeetingsAndWait(filter reader.MeetingFilter, phrase string) reader.MeetingSearchView {
 	d.t.Helper()
 	d.mustSucceed(d.Reader.FindMeetings(filter, phrase))
-	d.waitFor("the search for "+phrase, func() bool { return !d.Reader.MeetingSearchResults().Busy })
+	d.waitFor("the search for "+phrase, func() bool { return !d.Reader.MeetingSearchResults().IsSearching })
 	return d.Reader.MeetingSearchResults()
 }
 
@@ -41,7 +41,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	online := map[string][]protocol.MeetingMatch{}
 	for _, typed := range asked {
 		v := d.findMeetingsAndWait(reader.MeetingFilter{}, typed)
-		if v.Offline || v.ErrorCode != "" || v.HasMore || v.Phrase != typed {
+		if v.SearchedCacheOnly || v.ErrorCode != "" || v.HasMore || v.Phrase != typed {
 			t.Errorf("%q: %+v", typed, v)
 		}
 		online[typed] = v.Meetings
@@ -66,11 +66,11 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	d.Device.Close()
 	r.Stop()
 	d = startDevice(t, dir)
-	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Offline })
+	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.ConnOffline })
 	units("offline")
 	for _, typed := range asked {
 		v := d.findMeetingsAndWait(reader.MeetingFilter{}, typed)
-		if !v.Offline || v.ErrorCode != "" || len(v.Meetings) != len(online[typed]) {
+		if !v.SearchedCacheOnly || v.ErrorCode != "" || len(v.Meetings) != len(online[typed]) {
 			t.Errorf("%q offline: %+v", typed, v)
 			continue
 		}
@@ -83,7 +83,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 }
 
 // Results disappear when an item is restricted or the user is removed from the meeting.
-func TestMeetingSearchDropsRevokedResults(t *testing.T) { // [H24a]
+func TestMeetingSearchHidesResultsAfterAccessIsRevoked(t *testing.T) { // [H24a]
 	r := servertest.New(t)
 	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)

@@ -130,7 +130,7 @@ func TestRememberAndForgetRooms(t *testing.T) {
 	if d.Device.Stage() != device.StageSignedIn {
 		t.Error("a signed-in room asks for the PIN again")
 	}
-	d.waitFor("live", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Live })
+	d.waitFor("live", func() bool { return d.Agenda.Meetings().Status.ConnState == session.ConnLive })
 	d.Device.LeaveRoom()
 	for _, row := range rows {
 		d.Device.ForgetRoom(row.Key)
@@ -166,8 +166,8 @@ func TestConflictingCommandIsRolledBack(t *testing.T) {
 		t.Fatalf("next step: %+v", step)
 	}
 	r.Stop()
-	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
-	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
+	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	secretary.mustSucceed(secretary.Chair.CloseMeeting(m.id))
 	d.mustSucceed(d.Chair.SuspendItem(m.id, m.item))
 	d.Device.LeaveRoom()
@@ -194,8 +194,8 @@ func TestProjectorShowsRunningMeeting(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	screen.signIn(r, servertest.Screen, false)
 	v := screen.Chair.Projector()
-	if v.Meeting != "" || v.KeyCode != r.Fingerprint.ShortCode() || v.JoinURL != r.URL ||
-		!strings.Contains(v.JoinLink, r.Fingerprint.String()) {
+	if v.Meeting != "" || v.ShortKeyFingerprint != r.Fingerprint.ShortCode() || v.JoinURL != r.URL ||
+		!strings.Contains(v.QRCodeLink, r.Fingerprint.String()) {
 		t.Errorf("before a meeting: %+v", v)
 	}
 	m := openTestMeeting(secretary, 3)
@@ -251,7 +251,7 @@ func TestProjectorShowsAdvertisedAddress(t *testing.T) {
 	screen.signIn(r, servertest.Screen, false)
 	screen.waitFor("the address of others", func() bool {
 		v := screen.Chair.Projector()
-		return v.JoinURL == "https://192.168.1.10:8443" && strings.HasPrefix(v.JoinLink, v.JoinURL+"/join?") && strings.Contains(v.JoinLink, r.Fingerprint.String())
+		return v.JoinURL == "https://192.168.1.10:8443" && strings.HasPrefix(v.QRCodeLink, v.JoinURL+"/join?") && strings.Contains(v.QRCodeLink, r.Fingerprint.String())
 	})
 }
 
@@ -277,15 +277,15 @@ func TestRoomListReportsChangedKey(t *testing.T) {
 	d := startDevice(t, dir)
 	d.signIn(first, servertest.Delegate, false)
 	d.Device.Close()
-	rooms, _ := d.Device.DeviceCache().Load("rooms")
-	if err := d.Device.DeviceCache().Save("rooms", bytes.ReplaceAll(rooms, []byte(first.URL), []byte(second.URL))); err != nil {
+	rooms, _ := d.Device.DeviceCache().LoadRecord("rooms")
+	if err := d.Device.DeviceCache().SaveRecord("rooms", bytes.ReplaceAll(rooms, []byte(first.URL), []byte(second.URL))); err != nil {
 		t.Fatal(err)
 	}
 	d = startDevice(t, dir) // another server now responds at that address
 	refused := func() string {
 		d.waitFor("refused", func() bool {
 			v := d.Agenda.Meetings().Status
-			return v.ConnState == session.Ended && v.EndErrorCode == session.CodeKeyChanged
+			return v.ConnState == session.ConnEnded && v.EndErrorCode == session.CodeKeyChanged
 		})
 		d.Device.LeaveRoom()
 		v := d.Device.Rooms()

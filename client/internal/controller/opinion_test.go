@@ -38,7 +38,7 @@ func countPendingOpinions(d *testDevice, meetingID string) int {
 
 func TestWrittenOpinions(t *testing.T) {
 	deadline := time.Now().Add(72 * time.Hour).Truncate(time.Minute)
-	h := newVoteFixture(t, votes.VoteForm{Question: "Cho ý kiến dự thảo?", Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult, Deadline: deadline})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Cho ý kiến dự thảo?", Template: meeting.TemplateWrittenOpinions, Mode: poll.NamesShownAfterResult, Deadline: deadline})
 	if f, ok := h.secretary.Votes.VoteForm(h.voteRef); !ok || !f.Deadline.Equal(deadline) || !f.Template.IsWrittenOpinion() {
 		t.Errorf("the form is %+v", f)
 	}
@@ -63,7 +63,7 @@ func TestWrittenOpinions(t *testing.T) {
 	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn"}))
 	h.member.waitFor("answered", func() bool {
 		v, _ := findVoteInAgenda(h.member, h.voteRef)
-		return v.Answered && !v.NeedsOpinion && countPendingOpinions(h.member, h.id) == 0
+		return v.UserGaveOpinion && !v.NeedsOpinion && countPendingOpinions(h.member, h.id) == 0
 	})
 	h.secretary.waitFor("turnout", func() bool { return h.currentVoteRow().VotedCount == 1 && len(h.currentVoteRow().NotYetVoted) == 1 })
 	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.voteRef))
@@ -78,7 +78,7 @@ func TestWrittenOpinions(t *testing.T) {
 	h.secretary.mustSucceed(h.secretary.Votes.AnnounceResult(h.voteRef))
 	h.chair.waitFor("the result on the agenda", func() bool {
 		v, _ := findVoteInAgenda(h.chair, h.voteRef)
-		return v.Announced && v.Verdict == poll.Failed && !v.ResultText.Empty()
+		return v.ResultAnnounced && v.Verdict == poll.Failed && !v.ResultText.Empty()
 	})
 	got := h.waitForResult(h.chair)
 	if len(got.NamedBallots) != 1 || got.NamedBallots[0].Remark != "Chưa rõ nguồn vốn" || got.OptionResults[1].VoteCount != 1 {
@@ -87,7 +87,7 @@ func TestWrittenOpinions(t *testing.T) {
 }
 
 func TestAgendaShowsAnnouncedResults(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
 	h.openVote()
 	h.castBallot(h.member, 0)
 	h.castBallot(h.chair, 0)
@@ -100,7 +100,7 @@ func TestAgendaShowsAnnouncedResults(t *testing.T) {
 	h.secretary.mustSucceed(h.secretary.Votes.AnnounceResult(h.voteRef))
 	h.member.waitFor("announced", func() bool {
 		v, _ := findVoteInAgenda(h.member, h.voteRef)
-		return v.Announced && v.Verdict == poll.Passed
+		return v.ResultAnnounced && v.Verdict == poll.Passed
 	})
 	if countPendingOpinions(h.member, h.id) != 0 {
 		t.Error("an announced result asks for an opinion")

@@ -44,7 +44,7 @@ func TestSwitchRoom(t *testing.T) {
 		return findUpcomingMeetingRow(d, id).ID == id && len(d.Agenda.Meeting(id).Items) == 1 && session.IsMeetingCached(area, id)
 	})
 	d.mustSucceed(d.switchRoom(province, "another"))
-	d.waitFor("back", func() bool { return d.isInRoom(province) && d.Agenda.Meetings().Status.ConnState == session.Live })
+	d.waitFor("back", func() bool { return d.isInRoom(province) && d.Agenda.Meetings().Status.ConnState == session.ConnLive })
 
 	ward.Stop()
 	if err := d.switchRoom(ward, "unknown"); device.ErrorCode(err) != session.CodeNetwork || !d.isInRoom(province) {
@@ -73,7 +73,7 @@ func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 	secretary.signIn(ward, servertest.Secretary, false)
 	d.signIn(province, servertest.Delegate, false)
 	d.mustSucceed(d.switchRoom(ward, "any"))
-	d.waitFor("the other room", func() bool { return d.isInRoom(ward) && d.Agenda.Meetings().Status.ConnState == session.Live })
+	d.waitFor("the other room", func() bool { return d.isInRoom(ward) && d.Agenda.Meetings().Status.ConnState == session.ConnLive })
 	ward.AccountStore().FailNext(errors.New("his sign-in is another room's")) // as in an installation with a shared directory
 	told := make(chan error, 1)
 	secretary.RoomAdmin.RemovePerson(servertest.Delegate, func(err error) { told <- err })
@@ -88,7 +88,7 @@ func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 }
 
 // A device that is reported as lost wipes its data for every room, including rooms where a separate sign-in was used.
-func TestLostDeviceWipesAllRooms(t *testing.T) {
+func TestDeviceReportedLostErasesDataOfAllRooms(t *testing.T) {
 	province := servertest.New(t)
 	ward := province.NewRoomSharingAccounts()
 	secretary, office, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
@@ -136,7 +136,7 @@ func TestWebClientNavigatesToOtherRoom(t *testing.T) {
 		t.Errorf("went to %v", went)
 	}
 	province.Stop()
-	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState != session.Live })
+	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState != session.ConnLive })
 	if err := d.switchRoom(ward, "w"); device.ErrorCode(err) != session.CodeNetwork {
 		t.Errorf("without the network: %q", err)
 	}

@@ -20,7 +20,7 @@ import (
 func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 	for seed := range uint64(3) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
 			h.openVote()
 			h.member.mustSucceed(h.member.Reader.OpenDocument(h.id, h.item, h.doc, 0, 1))
 			rnd := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // deterministic faults per seed
@@ -28,7 +28,7 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 			for range calls {
 				switch rnd.IntN(4) {
 				case 0:
-					h.room.Log().FailNext(context.DeadlineExceeded) // the error a write gets after the maximum wait
+					h.room.MemoryEventLog().FailNext(context.DeadlineExceeded) // the error a write gets after the maximum wait
 				case 1:
 					h.room.DropConnections()
 				}

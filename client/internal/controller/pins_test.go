@@ -23,9 +23,9 @@ func TestSetPINsInBulk(t *testing.T) {
 		pins = pins[1:]
 		return p
 	}
-	told := make(chan admin.PINBatch, 10)
-	secretary.RoomAdmin.SetPINs([]meeting.PersonID{servertest.Chair, "nobody", servertest.Delegate}, next, func(p admin.PINBatch) { told <- p })
-	var last admin.PINBatch
+	told := make(chan admin.BulkPINChangeProgress, 10)
+	secretary.RoomAdmin.SetPINs([]meeting.PersonID{servertest.Chair, "nobody", servertest.Delegate}, next, func(p admin.BulkPINChangeProgress) { told <- p })
+	var last admin.BulkPINChangeProgress
 	for !last.Finished {
 		last = <-told
 	}
@@ -33,7 +33,7 @@ func TestSetPINsInBulk(t *testing.T) {
 		t.Fatalf("at the end: done %d, failed %v, %q, %d bytes", last.DoneCount, last.FailedPeople, last.ErrorCode, len(last.HandoutPDF))
 	}
 	last.HandoutPDF = nil
-	secretary.RoomAdmin.RetryPINHandouts(last, func(p admin.PINBatch) { told <- p })
+	secretary.RoomAdmin.RetryPINHandouts(last, func(p admin.BulkPINChangeProgress) { told <- p })
 	if again := <-told; len(again.HandoutPDF) == 0 {
 		t.Errorf("printed again: %q", again.ErrorCode)
 	}
@@ -43,7 +43,7 @@ func TestSetPINsInBulk(t *testing.T) {
 	d.Device.ConfirmKeyCode()
 	d.Device.SignInAs(servertest.Delegate, "840217", false)
 	d.waitFor("inside with the new PIN", func() bool { return d.Device.Stage() == device.StageSignedIn })
-	d.RoomAdmin.SetPINs([]meeting.PersonID{servertest.Chair}, func() string { return "519402" }, func(p admin.PINBatch) { told <- p })
+	d.RoomAdmin.SetPINs([]meeting.PersonID{servertest.Chair}, func() string { return "519402" }, func(p admin.BulkPINChangeProgress) { told <- p })
 	for last = <-told; !last.Finished; {
 		last = <-told
 	}

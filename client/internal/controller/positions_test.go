@@ -107,7 +107,7 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 	d = startDevice(t, dir)
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("offline", func() bool {
-		return d.Agenda.Meeting(m.id).Status.ConnState == session.Offline && d.Agenda.Meeting(m.id).Exists
+		return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline && d.Agenda.Meeting(m.id).Exists
 	})
 	if got := marks(); got != want {
 		t.Errorf("after a restart: bookmarks %q, want %q", got, want)
@@ -136,7 +136,7 @@ func TestPresenterBackNavigationAppliesToFollowers(t *testing.T) {
 }
 
 // The device queues only one reading position per document, and does not count it as an unsent change.
-func TestOfflinePositionsAreCoalesced(t *testing.T) {
+func TestOfflineReadingPositionsAreMerged(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
@@ -148,7 +148,7 @@ func TestOfflinePositionsAreCoalesced(t *testing.T) {
 	d.waitFor("the documents", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 2 })
 	other := d.Agenda.Meeting(m.id).Items[0].Documents[1].ID
 	r.Stop()
-	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	for n := range 40 {
 		d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, []meeting.DocumentID{m.doc, other}[n%2], 0, n%9+1))
 		d.Reader.LeaveReader(m.id)
@@ -179,13 +179,13 @@ func TestLegacyPositionsAreMigrated(t *testing.T) {
 		dir := t.TempDir()
 		d := startDevice(t, dir)
 		d.signIn(r, servertest.Delegate, false)
-		if err := d.Device.CurrentLogin().UserCache.Save("places/"+m.id, []byte(kept)); err != nil {
+		if err := d.Device.CurrentLogin().UserCache.SaveRecord("places/"+m.id, []byte(kept)); err != nil {
 			t.Fatal(err)
 		}
 		d.Device.Close()
 		d = startDevice(t, dir)
 		d.Device.OpenMeeting(m.id)
-		d.waitFor("taken over", func() bool { _, there := d.Device.CurrentLogin().UserCache.Load("places/" + m.id); return !there })
+		d.waitFor("taken over", func() bool { _, there := d.Device.CurrentLogin().UserCache.LoadRecord("places/" + m.id); return !there })
 		if len(kept) < 80 {
 			if len(d.Reader.Bookmarks(m.id)) != 0 || d.Reader.LastReadPage(m.id, m.item, m.doc) != 1 {
 				t.Errorf("%q was accepted", kept)

@@ -53,7 +53,7 @@ func TestUnsentPageTurnIsFlagged(t *testing.T) {
 	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
 	secretary.waitFor("presented", func() bool { v := secretary.Reader.View(m.id); return v.Status.PendingCommands == 0 && v.Page == 1 })
 	r.Stop()
-	secretary.waitFor("offline", func() bool { return secretary.Reader.View(m.id).Status.ConnState == session.Offline })
+	secretary.waitFor("offline", func() bool { return secretary.Reader.View(m.id).Status.ConnState == session.ConnOffline })
 	if secretary.Reader.View(m.id).Presenting.PageTurnUnsent {
 		t.Error("the previous state is still shown")
 	}

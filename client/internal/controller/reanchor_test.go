@@ -66,7 +66,7 @@ const (
 
 // Annotations move to the page of the new version that has the same text. Annotations without a matching page stay on
 // the old version, and the user is told about them.
-func TestAnnotationsAreReanchored(t *testing.T) {
+func TestAnnotationsMoveToNewDocumentVersion(t *testing.T) {
 	b := setupReplacedDocument(t)
 	d, id := b.reader, b.meeting.id
 	d.waitFor("the third version's notes", func() bool { return describeAnnotations(d, b, 3, 4) == wantAnnotationsOnVersion3 })
@@ -106,7 +106,7 @@ func TestAnnotationsAreReanchored(t *testing.T) {
 	}
 }
 
-func TestReadingPositionIsReanchored(t *testing.T) {
+func TestReadingPositionMovesToNewDocumentVersion(t *testing.T) {
 	b := setupReplacedDocument(t)
 	d, id := b.reader, b.meeting.id
 	d.waitFor("the last page read", func() bool { return d.Reader.LastReadPage(id, b.meeting.item, b.meeting.doc) == 4 })
@@ -119,7 +119,7 @@ func TestReadingPositionIsReanchored(t *testing.T) {
 	}
 }
 
-func TestAnnotationsAreReanchoredOffline(t *testing.T) {
+func TestAnnotationsMoveToNewDocumentVersionOffline(t *testing.T) {
 	b := setupReplacedDocument(t)
 	d, id := b.reader, b.meeting.id
 	at := session.DocumentRef{Meeting: id, Item: b.meeting.item}
@@ -131,7 +131,7 @@ func TestAnnotationsAreReanchoredOffline(t *testing.T) {
 	d = startDevice(t, b.readerCacheDir)
 	d.Device.OpenMeeting(id)
 	d.waitFor("offline", func() bool {
-		return d.Agenda.Meeting(id).Status.ConnState == session.Offline && d.Agenda.Meeting(id).Exists
+		return d.Agenda.Meeting(id).Status.ConnState == session.ConnOffline && d.Agenda.Meeting(id).Exists
 	})
 	if got := describeAnnotations(d, b, 3, 4); got != wantAnnotationsOnVersion3 {
 		t.Errorf("without the server: %s", got)
@@ -175,7 +175,7 @@ func TestClearInkOnNewVersion(t *testing.T) {
 
 // A vote can refer to a document page. If the document is replaced before the vote opens, the vote refers to the
 // matching page of the new version.
-func TestVoteSubjectIsReanchored(t *testing.T) {
+func TestVoteSubjectMovesToNewDocumentVersion(t *testing.T) {
 	t.Parallel()
 	b := newInkFixture(t)
 	d, id := b.secretary, b.meeting.id
@@ -187,7 +187,7 @@ func TestVoteSubjectIsReanchored(t *testing.T) {
 		})
 	}
 	replace(" budget roads schools", 3, 2)
-	form := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: b.meeting.doc}
+	form := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Document: b.meeting.doc}
 	for page, vote := range []meeting.VoteID{"whole", "budget", "roads"} {
 		form.Page = page
 		d.mustSucceed(d.Votes.PrepareVote(id, b.meeting.item, vote, form))

@@ -31,14 +31,14 @@ func (d *testDevice) signInAgain(person meeting.PersonID, sharedDevice bool) {
 func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 	for name, shared := range map[string]bool{"own device": false, "shared device": true} {
 		t.Run(name, func(t *testing.T) {
-			room := servertest.NewDurable(t)
+			room := servertest.NewWithSQLite(t)
 			secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 			secretary.signIn(room, servertest.Secretary, false)
 			m := openTestMeeting(secretary, 3)
 			d.signIn(room, servertest.Delegate, shared)
 			d.Device.OpenMeeting(m.id)
 			d.waitFor("the meeting", func() bool { return len(d.Agenda.Meeting(m.id).Items) == 1 && d.Device.SessionView().NotesLoaded[m.id] })
-			to := annotations.InkTarget{Layer: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
+			to := annotations.StrokeDestination{Layer: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
 			file := room.Backup()
 			d.mustSucceed(d.Annotations.AddStroke(m.id, to, penStroke(t, 50, 50)))
 			d.waitFor("sent", func() bool { return d.Agenda.Meetings().Status.PendingCommands == 0 })
@@ -58,9 +58,9 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 // After the server is restored from a backup, devices resend the notes and bookmarks that are newer than the backup.
 // This includes devices that were off during the restore. Anything erased before the backup stays erased.
 func TestNotesAreResentAfterServerRestore(t *testing.T) {
-	b := newInkFixtureIn(t, servertest.NewDurable(t))
+	b := newInkFixtureIn(t, servertest.NewWithSQLite(t))
 	id, sheet := b.meeting.id, meeting.LayerID{Item: b.meeting.item, Document: b.meeting.doc}
-	to := annotations.InkTarget{Layer: sheet, Page: 1, Version: 1}
+	to := annotations.StrokeDestination{Layer: sheet, Page: 1, Version: 1}
 	written := func(d *testDevice) (out int) {
 		v := d.Device.SessionView()
 		return v.Notes[id].Layer(sheet).Len()
@@ -83,7 +83,7 @@ func TestNotesAreResentAfterServerRestore(t *testing.T) {
 	b.reader.Device.OpenMeeting(id)
 	b.reader.waitFor("live", func() bool {
 		v := b.reader.Device.SessionView()
-		return v.ConnState == session.Live && v.PendingCommandCount == 0 && v.NotesLoaded[id] && v.RestoreReport.ResentNotes == len(late)
+		return v.ConnState == session.ConnLive && v.PendingCommandCount == 0 && v.NotesLoaded[id] && v.RestoreReport.ResentNoteCount == len(late)
 	})
 	if n := written(b.reader); n != 3 {
 		t.Errorf("%d strokes on the device, want 3", n)
@@ -97,9 +97,9 @@ func TestNotesAreResentAfterServerRestore(t *testing.T) {
 // Moving the server to another machine loses no data, so a device that was off must not resend strokes that were
 // erased.
 func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
-	b := newInkFixtureIn(t, servertest.NewDurable(t))
+	b := newInkFixtureIn(t, servertest.NewWithSQLite(t))
 	id, dir := b.meeting.id, t.TempDir()
-	to := annotations.InkTarget{Layer: meeting.LayerID{Item: b.meeting.item, Document: b.meeting.doc}, Page: 1, Version: 1}
+	to := annotations.StrokeDestination{Layer: meeting.LayerID{Item: b.meeting.item, Document: b.meeting.doc}, Page: 1, Version: 1}
 	gone, stays := penStroke(t, 50, 50), penStroke(t, 90, 90)
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, gone))
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, stays))
@@ -117,9 +117,9 @@ func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 	second.signInAgain(servertest.Delegate, false)
 	second.Device.OpenMeeting(id)
 	second.waitFor("live", func() bool {
-		return second.Device.SessionView().ConnState == session.Live && count(second) == 1 && second.Device.SessionView().PendingCommandCount == 0
+		return second.Device.SessionView().ConnState == session.ConnLive && count(second) == 1 && second.Device.SessionView().PendingCommandCount == 0
 	})
-	if n := second.Device.SessionView().RestoreReport.ResentNotes; n != 0 {
+	if n := second.Device.SessionView().RestoreReport.ResentNoteCount; n != 0 {
 		t.Errorf("%d notes were resent", n)
 	}
 }
@@ -127,7 +127,7 @@ func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 // After a restore from backup, the device reports an agenda item and a meeting that the backup did not contain. The
 // report survives restarts until the user dismisses it.
 func TestRestoreReportListsLostItems(t *testing.T) {
-	room, dir := servertest.NewDurable(t), t.TempDir()
+	room, dir := servertest.NewWithSQLite(t), t.TempDir()
 	secretary := startDevice(t, dir)
 	secretary.signIn(room, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
@@ -156,7 +156,7 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 	secretary.Agenda.DismissRestoreReport()
 	secretary.Device.Close()
 	secretary = startDevice(t, dir)
-	secretary.waitFor("live", func() bool { return secretary.Agenda.Meetings().Status.ConnState == session.Live })
+	secretary.waitFor("live", func() bool { return secretary.Agenda.Meetings().Status.ConnState == session.ConnLive })
 	if s := secretary.Agenda.Meetings().Status; s.LostTitles != "" || s.ResentNotes != 0 {
 		t.Errorf("told again: %+v", s)
 	}
@@ -167,7 +167,7 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 func TestRestoreReportListsLostMeetingWithNotes(t *testing.T) {
 	for name, away := range map[string]bool{"on the screen": false, "off": true} {
 		t.Run(name, func(t *testing.T) {
-			room := servertest.NewDurable(t)
+			room := servertest.NewWithSQLite(t)
 			b := newInkFixtureIn(t, room)
 			file := room.Backup()
 			m := openTestMeeting(b.secretary, 3)
@@ -175,7 +175,7 @@ func TestRestoreReportListsLostMeetingWithNotes(t *testing.T) {
 			b.reader.waitFor("the meeting", func() bool {
 				return b.reader.Agenda.Meeting(m.id).Exists && len(b.reader.Agenda.Meeting(m.id).Items) == 1
 			})
-			to := annotations.InkTarget{Layer: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
+			to := annotations.StrokeDestination{Layer: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
 			b.reader.mustSucceed(b.reader.Annotations.AddStroke(m.id, to, penStroke(t, 50, 50)))
 			b.reader.waitFor("sent", func() bool { return b.reader.Agenda.Meetings().Status.PendingCommands == 0 })
 			if away {

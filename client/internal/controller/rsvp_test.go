@@ -46,12 +46,12 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	guest.waitFor("the invitation", func() bool { return findUpcomingMeetingRow(guest, id).Invitation.NeedsAnswer() })
 	secretary.mustSucceed(secretary.MeetingAdmin.RemindUnansweredInvitees(id))
 	guest.waitFor("the reminder", func() bool { return findUpcomingMeetingRow(guest, id).Invitation.Reminded })
-	guest.mustSucceed(guest.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng"}))
-	if got := guest.Agenda.Meeting(id).Invitation; got.Answer.Reply != meeting.StandsIn || got.Reminded {
+	guest.mustSucceed(guest.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng"}))
+	if got := guest.Agenda.Meeting(id).Invitation; got.Answer.Reply != meeting.SendsSubstitute || got.Reminded {
 		t.Errorf("the user's own answer is not shown immediately: %+v", got)
 	}
 	secretary.waitFor("the answer", func() bool { return secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses.StandInCount == 1 })
-	if v := secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses; v.UnansweredCount != 1 || v.InviteeCount() != 2 || !v.CanRecordResponses || v.Rows[1].RecordedBy != "" && v.Rows[0].RecordedBy != "" {
+	if v := secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses; v.UnansweredCount != 1 || v.InviteeCount() != 2 || !v.CanRecordResponses || v.Rows[1].RecordedByName != "" && v.Rows[0].RecordedByName != "" {
 		t.Errorf("answers: %+v", v)
 	}
 	if err := guest.MeetingAdmin.RemindUnansweredInvitees(id); device.ErrorCode(err) != string(meeting.NotAllowed) {
@@ -80,7 +80,7 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	sub := startDevice(t, t.TempDir())
 	sub.signIn(r, p.ID, false)
 	sub.waitFor("the meeting", func() bool { return len(sub.Agenda.Meeting(id).Items) == 1 })
-	if v := sub.Agenda.Meeting(id); v.Invitation.CanAnswer || v.Me.StandInFor != servertest.Delegate || !v.Items[0].Readable {
+	if v := sub.Agenda.Meeting(id); v.Invitation.CanAnswer || v.Me.StandInFor != servertest.Delegate || !v.Items[0].CanReadDocuments {
 		t.Errorf("the stand-in sees %+v", v)
 	}
 }

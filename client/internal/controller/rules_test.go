@@ -12,9 +12,9 @@ import (
 )
 
 func TestCustomRuleAppliesToVote(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	rule := roster.Rule{Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers,
-		Need: roster.Share{Num: 2, Den: 3}, Tie: roster.TieFails, StandIns: true}
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	rule := roster.Rule{Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.VoteBaseAllMembers,
+		Need: roster.Fraction{Num: 2, Den: 3}, Tie: roster.TieFails, StandIns: true}
 	answered := make(chan error, 1)
 	h.secretary.RoomAdmin.SetRule(rule, func(err error) { answered <- err })
 	h.secretary.mustSucceed(<-answered)

@@ -21,7 +21,7 @@ import (
 func (d *testDevice) searchAndWait(meetingID string, scope reader.SearchScope, phrase string) reader.SearchView {
 	d.t.Helper()
 	d.mustSucceed(d.Reader.Search(meetingID, scope, phrase))
-	d.waitFor("the search for "+phrase, func() bool { return !d.Reader.SearchResults(meetingID).Busy })
+	d.waitFor("the search for "+phrase, func() bool { return !d.Reader.SearchResults(meetingID).IsSearching })
 	return d.Reader.SearchResults(meetingID)
 }
 
@@ -71,7 +71,7 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 	online := map[asked]reader.SearchView{}
 	for _, a := range all {
 		v := d.searchAndWait(m.id, a.in, a.typed)
-		if v.HitCount != a.total || len(v.Hits()) != a.total || v.Offline || v.ErrorCode != "" || v.HasMore {
+		if v.HitCount != a.total || len(v.Hits()) != a.total || v.SearchedCacheOnly || v.ErrorCode != "" || v.HasMore {
 			t.Errorf("%+v: %d hits, %+v", a, v.HitCount, v)
 		}
 		online[a] = v
@@ -80,17 +80,17 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 	if len(v.Groups) != 1 || v.Groups[0].Title != "Đầu tư công" || v.Groups[0].ItemNumber != "1" || !v.MatchDiacritics || v.Groups[0].Hits[69].Position.Place.Page != 70 {
 		t.Errorf("groups: %+v", v.Groups)
 	}
-	if len(v.Unsearchable) != 1 || !v.Unsearchable[0].AllPagesAreScans || v.Unsearchable[0].Title != servertest.TitlePrefixNoText {
-		t.Errorf("scans: %+v", v.Unsearchable)
+	if len(v.UnsearchableDocuments) != 1 || !v.UnsearchableDocuments[0].AllPagesAreScans || v.UnsearchableDocuments[0].Title != servertest.TitlePrefixNoText {
+		t.Errorf("scans: %+v", v.UnsearchableDocuments)
 	}
 	d.Device.Close()
 	r.Stop()
 	d = startDevice(t, dir)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	for _, a := range all {
 		v, want := d.searchAndWait(m.id, a.in, a.typed), online[a]
-		if !v.Offline || v.UncachedPageCount != 0 || !reflect.DeepEqual(v.Groups, want.Groups) || !reflect.DeepEqual(v.Unsearchable, want.Unsearchable) {
+		if !v.SearchedCacheOnly || v.UncachedPageCount != 0 || !reflect.DeepEqual(v.Groups, want.Groups) || !reflect.DeepEqual(v.UnsearchableDocuments, want.UnsearchableDocuments) {
 			t.Errorf("%+v without the server: %+v, with it %+v", a, v, want)
 		}
 	}
@@ -116,7 +116,7 @@ func TestSearchRespectsAccess(t *testing.T) {
 			t.Errorf("%.10q: %q, %+v", bad, err, d.Reader.SearchResults(m.id))
 		}
 	}
-	if err := d.Reader.Search(m.id, reader.SearchScope{}, "  "); err != nil || d.Reader.SearchResults(m.id).Busy {
+	if err := d.Reader.Search(m.id, reader.SearchScope{}, "  "); err != nil || d.Reader.SearchResults(m.id).IsSearching {
 		t.Errorf("nothing: %q", err)
 	}
 }
@@ -137,6 +137,6 @@ func TestSearchIsBounded(t *testing.T) {
 	}
 	secretary.waitFor("the last search", func() bool {
 		v := secretary.Reader.SearchResults(m.id)
-		return !v.Busy && v.Phrase == "bao cao 20" && v.HitCount == 1
+		return !v.IsSearching && v.Phrase == "bao cao 20" && v.HitCount == 1
 	})
 }

@@ -30,21 +30,21 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	speaker := office.Minutes.NotesView(m.id, "", 9).Speaker
 
 	r.Stop()
-	office.waitFor("offline", func() bool { return office.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
-	delegate.waitFor("offline", func() bool { return delegate.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	office.waitFor("offline", func() bool { return office.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
+	delegate.waitFor("offline", func() bool { return delegate.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	office.mustSucceed(office.Minutes.TakeNote(m.id, "", "Đề nghị làm rõ số liệu"))
 	office.mustSucceed(office.Conclusions.RecordConclusion(m.id, m.item, "Thống nhất phương án 1"))
-	delegate.mustSucceed(delegate.Requests.RequestAssistance(m.id, secretariat.Question, "Phụ lục 3 ở đâu?"))
+	delegate.mustSucceed(delegate.Requests.RequestAssistance(m.id, secretariat.ServiceKindQuestion, "Phụ lục 3 ở đâu?"))
 	if rows := office.Minutes.NotesView(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker {
 		t.Errorf("without the server: %+v", rows)
 	}
 	r.Start()
 	office.waitFor("the call", func() bool { return len(office.Requests.AssistanceRequests(m.id).OpenRequests) == 1 })
 	call := office.Requests.AssistanceRequests(m.id).OpenRequests[0]
-	office.mustSucceed(office.Requests.SetRequestState(m.id, call.ID, secretariat.Seen))
+	office.mustSucceed(office.Requests.SetRequestState(m.id, call.ID, secretariat.ServiceRequestSeen))
 	delegate.waitFor("that it was seen", func() bool {
 		mine := delegate.Requests.AssistanceRequests(m.id).OwnRequests
-		return len(mine) == 1 && mine[0].State == secretariat.Seen
+		return len(mine) == 1 && mine[0].State == secretariat.ServiceRequestSeen
 	})
 	office.mustSucceed(office.Requests.SendAnnouncement(m.id, "", servertest.Delegate, "Trang 14"))
 	delegate.waitFor("the answer", func() bool { return len(delegate.Controller.Requests.Announcements(m.id)) == 1 })

@@ -92,15 +92,15 @@ func (link *slowLink) shutdown() {
 	link.wg.Wait()
 }
 
-// segment is a chunk of data and its arrival time.
-type segment struct {
+// delayedDataChunk is a chunk of data and its arrival time.
+type delayedDataChunk struct {
 	data    []byte
 	arrival time.Time
 }
 
 // forward relays one direction of a connection.
 func (link *slowLink) forward(direction *linkDirection, from, to net.Conn) {
-	way := make(chan segment, linkWindowSegments)
+	way := make(chan delayedDataChunk, linkWindowSegments)
 	link.wg.Go(func() {
 		defer func() { _ = to.Close() }()
 		broken := false
@@ -126,7 +126,7 @@ func (link *slowLink) forward(direction *linkDirection, from, to net.Conn) {
 				at = last // TCP delivers in order
 			}
 			last = at
-			way <- segment{append([]byte(nil), one...), at}
+			way <- delayedDataChunk{append([]byte(nil), one...), at}
 		}
 		if err != nil {
 			return

@@ -25,9 +25,9 @@ type taskScenario struct {
 	id                  task.ID
 }
 
-// advanceToMorning moves the clock to 08:00 on the given day of February 2040. It returns a function that gives a
+// advanceClockToMorning moves the clock to 08:00 on the given day of February 2040. It returns a function that gives a
 // person's reminder e-mail, or "" if the person got none.
-func (c *taskScenario) advanceToMorning(day int) func(who string) string {
+func (c *taskScenario) advanceClockToMorning(day int) func(who string) string {
 	c.Helper()
 	c.room.AdvanceClock(time.Date(2040, 2, day, 8, 0, 0, 0, workday.VietnamTimeZone).Sub(c.room.Now()))
 	letters := c.room.SendReminders()
@@ -44,9 +44,9 @@ func (c *taskScenario) assertEmail(email, want string) {
 // A task from a conclusion is finished late and reviewed at the next meeting, over two weeks that include the Lunar
 // New Year holidays.
 func TestTaskLifecycle(t *testing.T) {
-	r := servertest.NewDurable(t)
+	r := servertest.NewWithSQLite(t)
 	r.AdvanceClock(time.Date(2040, 1, 30, 9, 0, 0, 0, workday.VietnamTimeZone).Sub(r.Now())) // a Monday
-	holidays := workday.Schedule{Source: "Thông báo số 12/TB-BNV", Off: []string{"2040-02-10", "2040-02-13", "2040-02-14", "2040-02-15", "2040-02-16"}}
+	holidays := workday.HolidaySchedule{OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: []string{"2040-02-10", "2040-02-13", "2040-02-14", "2040-02-15", "2040-02-16"}}
 	if err := r.Services().Registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetDaysOff{Year: 2040, Notice: holidays}); err != nil {
 		t.Fatal(err)
 	}
@@ -57,15 +57,15 @@ func TestTaskLifecycle(t *testing.T) {
 	c.assignTasksFromConclusion()
 	c.acceptAndReport()
 
-	c.assertEmail(c.advanceToMorning(3)(servertest.Delegate), "còn 5 ngày làm việc")
-	c.assertEmail(c.advanceToMorning(7)(servertest.Delegate), "")
-	c.assertEmail(c.advanceToMorning(8)(servertest.Delegate), "còn 2 ngày làm việc") // the second-to-last working day before the holidays
-	c.assertEmail(c.advanceToMorning(15)(servertest.Delegate), "")                   // the deadline, which is a day off
-	c.assertEmail(c.advanceToMorning(17)(servertest.Delegate), "hôm nay là hạn cuối")
-	late := c.advanceToMorning(20)
+	c.assertEmail(c.advanceClockToMorning(3)(servertest.Delegate), "còn 5 ngày làm việc")
+	c.assertEmail(c.advanceClockToMorning(7)(servertest.Delegate), "")
+	c.assertEmail(c.advanceClockToMorning(8)(servertest.Delegate), "còn 2 ngày làm việc") // the second-to-last working day before the holidays
+	c.assertEmail(c.advanceClockToMorning(15)(servertest.Delegate), "")                   // the deadline, which is a day off
+	c.assertEmail(c.advanceClockToMorning(17)(servertest.Delegate), "hôm nay là hạn cuối")
+	late := c.advanceClockToMorning(20)
 	c.assertEmail(late(servertest.Delegate), "đã quá hạn 1 ngày làm việc")
 	c.assertEmail(late(servertest.Chair), "")
-	c.assertEmail(c.advanceToMorning(22)(servertest.Chair), "Lưu Thị Hoài Ngân chưa hoàn thành, đã quá hạn 3 ngày làm việc")
+	c.assertEmail(c.advanceClockToMorning(22)(servertest.Chair), "Lưu Thị Hoài Ngân chưa hoàn thành, đã quá hạn 3 ngày làm việc")
 
 	c.submitAndConfirm()
 	c.reviewAtNextMeeting()
@@ -94,7 +94,7 @@ func (c *taskScenario) assignTasksFromConclusion() {
 func (c *taskScenario) acceptAndReport() {
 	c.Helper()
 	c.room.Stop()
-	c.assignee.waitFor("offline", func() bool { return c.assignee.Agenda.Meetings().Status.ConnState == session.Offline })
+	c.assignee.waitFor("offline", func() bool { return c.assignee.Agenda.Meetings().Status.ConnState == session.ConnOffline })
 	c.assignee.mustSucceed(c.assignee.Tasks.AcceptTask(c.id))
 	c.room.Start()
 	c.assignee.waitFor("accepted", func() bool {

@@ -13,19 +13,19 @@ import (
 
 // Task steps made offline, with a restart in between, each arrive exactly once.
 func TestTaskCommandsWorkOffline(t *testing.T) {
-	r := servertest.NewDurable(t)
+	r := servertest.NewWithSQLite(t)
 	secretary, dir := startDevice(t, t.TempDir()), t.TempDir()
 	d := startDevice(t, dir)
 	secretary.signIn(r, servertest.Secretary, false)
 	d.signIn(r, servertest.Delegate, false)
-	id, err := secretary.Tasks.AssignTask(tasks.Draft{Description: "Trình phương án", Assignee: servertest.Delegate})
+	id, err := secretary.Tasks.AssignTask(tasks.TaskDraft{Description: "Trình phương án", Assignee: servertest.Delegate})
 	secretary.mustSucceed(err)
 	d.waitFor("it is there", func() bool {
 		v := d.Tasks.Board()
 		return len(v.AssignedToUser) == 1 && v.AssignedToUser[0].NeedsAction && v.AssignedToUser[0].Assigner.Name != ""
 	})
 	r.Stop()
-	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Offline })
+	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.ConnOffline })
 	d.mustSucceed(d.Tasks.AcceptTask(id))
 	d.mustSucceed(d.Tasks.AskTaskQuestion(id, "Có gồm trụ sở cấp xã không?"))
 	if row, _ := d.Tasks.Task(id); row.State != task.Accepted || !row.HasUnsentCommand || row.Question.IsZero() {

@@ -35,7 +35,7 @@ func openDocumentFixture(t *testing.T, title string) (r *servertest.Room, d *tes
 }
 
 // A server may reject high-resolution tiles, because it runs an older version or because the page has no more detail.
-func TestRejectedTilesLowerMaxWidth(t *testing.T) {
+func TestMaxTileWidthIsReducedWhenServerRejectsTiles(t *testing.T) {
 	_, _, doc := openDocumentFixture(t, servertest.TitlePrefixLimitedZoom)
 	if got := doc.MaxTileWidth(1); got != protocol.TileWidthFinest {
 		t.Fatalf("an A4 page has tiles up to %d", got)
@@ -62,7 +62,7 @@ func TestTilesOffline(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.Stop()
-	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Offline })
+	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.ConnOffline })
 	again, err := doc.Tile(context.Background(), 1, 12800, 3, 3)
 	if err != nil || again.Bounds() != fine.Bounds() {
 		t.Errorf("previously read page: %v", err)

@@ -32,7 +32,7 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, false, []meeting.PersonID{reporter}, false))
 	secretary.mustSucceed(secretary.RollCall.SetGuestPresence(m.id, m.item, attendance.Present))
 	secretary.mustSucceed(secretary.Chair.AssignPresenterRole(m.id, reporter))
-	if secretary.Chair.ConsoleView(m.id).Undo.ID != "" {
+	if secretary.Chair.ConsoleView(m.id).ItemToReturnTo.ID != "" {
 		t.Error("undo is offered before any item was left")
 	}
 	secretary.mustSucceed(secretary.Chair.PerformStep(m.id, secretary.Chair.ConsoleView(m.id).NextStep))
@@ -40,13 +40,13 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 		v := secretary.Chair.ConsoleView(m.id)
 		return v.Status.PendingCommands == 0 && v.CurrentItem != m.item
 	})
-	if back := secretary.Chair.ConsoleView(m.id).Undo; back.ID != m.item {
+	if back := secretary.Chair.ConsoleView(m.id).ItemToReturnTo; back.ID != m.item {
 		t.Fatalf("back to %q", back.ID)
 	}
 	secretary.mustSucceed(secretary.Chair.ReturnToItem(m.id))
 	waits := func(d *testDevice) func() bool {
 		return func() bool {
-			return d.Agenda.Meeting(m.id).CurrentItem == m.item && slices.ContainsFunc(d.Speakers.Floor(m.id).Queue, func(w speakers.QueueEntry) bool { return w.ID == servertest.Delegate })
+			return d.Agenda.Meeting(m.id).CurrentItem == m.item && slices.ContainsFunc(d.Speakers.Floor(m.id).Queue, func(w speakers.WaitingSpeaker) bool { return w.ID == servertest.Delegate })
 		}
 	}
 	secretary.waitFor("back, with who waited", waits(secretary))
@@ -58,7 +58,7 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	if next := secretary.Chair.ConsoleView(m.id).NextStep; next.Kind != chair.StepNextItem {
 		t.Errorf("the item started by mistake is not offered again: %+v", next)
 	}
-	if secretary.Chair.ConsoleView(m.id).Undo.ID != "" || secretary.Chair.ReturnToItem(m.id) == nil {
+	if secretary.Chair.ConsoleView(m.id).ItemToReturnTo.ID != "" || secretary.Chair.ReturnToItem(m.id) == nil {
 		t.Error("undone twice")
 	}
 }

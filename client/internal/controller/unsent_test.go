@@ -19,7 +19,7 @@ import (
 // same user signs in again.
 func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 	t.Parallel()
-	for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult, poll.Secret} {
 		for _, restarted := range []bool{false, true} {
 			name := string(mode)
 			if restarted {
@@ -36,10 +36,10 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 					t.Errorf("unsent %+v before the vote", u)
 				}
 				h.room.Stop()
-				shared.waitFor("offline", func() bool { return shared.Device.SessionView().ConnState == session.Offline })
+				shared.waitFor("offline", func() bool { return shared.Device.SessionView().ConnState == session.ConnOffline })
 				shared.mustSucceed(shared.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}))
 				shared.mustSucceed(shared.Chair.RequestPresenterRole(h.id))
-				if u := shared.Votes.CountUnsent(); u != (votes.UnsentCounts{Ballots: 1, Commands: 1}) {
+				if u := shared.Votes.CountUnsent(); u != (votes.UnsentCounts{BallotCount: 1, OtherCommandCount: 1}) {
 					t.Errorf("unsent %+v", u)
 				}
 				if restarted {
@@ -57,7 +57,7 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 				other.signIn(h.room, servertest.Delegate, true)
 				h.secretary.waitFor("it counts", func() bool { return h.currentVoteRow().VotedCount == 1 })
 				other.waitFor("sent", func() bool { return other.Votes.CountUnsent() == (votes.UnsentCounts{}) })
-				h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.Live })
+				h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.ConnLive })
 				if mode == poll.Secret {
 					other.waitFor("counted", func() bool { b, ok := other.Votes.Ballot(h.voteRef); return ok && b.BallotState == votes.BallotCounted })
 				}
@@ -70,7 +70,7 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 	}
 }
 
-func TestCastBallotIsWipedOnSignOut(t *testing.T) {
+func TestSentBallotIsErasedOnSignOut(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.openVote()
 	h.castBallot(h.member, 1)
@@ -87,13 +87,13 @@ func TestTwoTabsShareOneSecretBallot(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	other := startVoter(t, h.memberCacheDir, 0)
 	other.waitFor("in by the same sign-in", func() bool {
-		return other.Device.Stage() == device.StageSignedIn && other.Device.SessionView().ConnState == session.Live
+		return other.Device.Stage() == device.StageSignedIn && other.Device.SessionView().ConnState == session.ConnLive
 	})
 	h.openVote()
 	other.waitFor("the vote is open", func() bool { b, ok := other.Votes.Ballot(h.voteRef); return ok && b.MayVote })
 	h.room.Stop()
 	for _, d := range []*testDevice{h.member, other} {
-		d.waitFor("offline", func() bool { return d.Device.SessionView().ConnState == session.Offline })
+		d.waitFor("offline", func() bool { return d.Device.SessionView().ConnState == session.ConnOffline })
 	}
 	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}))
 	if err := other.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}); device.ErrorCode(err) != "conflict" {

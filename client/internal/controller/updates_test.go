@@ -68,7 +68,7 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 		if row := d.Agenda.Meeting(id).Items[0].Documents[0]; !row.HasUnreadVersion() || row.LastReadPage != 5 {
 			t.Errorf("the replaced document: %+v", row)
 		}
-		if items := d.Agenda.Meeting(id).Items; !items[1].Unseen || !items[1].AddedAfterInvitation || items[0].Unseen {
+		if items := d.Agenda.Meeting(id).Items; !items[1].NotYetSeenByUser || !items[1].AddedAfterInvitation || items[0].NotYetSeenByUser {
 			t.Errorf("the new item is not marked")
 		}
 	}
@@ -112,7 +112,7 @@ func TestReadingListPriority(t *testing.T) {
 			if e.MeetingID == near {
 				where = "near"
 			}
-			out = append(out, where+" "+string(e.Duty))
+			out = append(out, where+" "+string(e.UserResponsibility))
 		}
 		return out
 	}

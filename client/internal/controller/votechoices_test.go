@@ -15,14 +15,14 @@ import (
 )
 
 func TestVoteSettingsRoundTrip(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
 	for name, c := range map[string]votes.VoteSettings{
-		"opinion": {AnswerSet: poll.AnswerSetOpinion, Electors: meeting.Everybody, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true},
-		"council": {AnswerSet: poll.AnswerSetCouncil, Electors: meeting.Members, AllowLateVoters: true, AutoClose: true},
-		"named":   {AnswerSet: poll.AnswerSetLaw, Electors: meeting.Named, NamedVoters: []meeting.PersonID{servertest.Delegate}},
+		"opinion": {AnswerSetName: poll.AnswerSetOpinion, Electors: meeting.Everybody, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true},
+		"council": {AnswerSetName: poll.AnswerSetCouncil, Electors: meeting.Members, AllowLateVoters: true, AutoClose: true},
+		"named":   {AnswerSetName: poll.AnswerSetApproveDisapproveAbstain, Electors: meeting.NamedElectors, NamedVoters: []meeting.PersonID{servertest.Delegate}},
 	} {
 		at := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: meeting.VoteID(name)}
-		f := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult, TimeLimitSeconds: 90, Document: h.doc, Page: 1, Settings: &c}
+		f := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownAfterResult, TimeLimitSeconds: 90, Document: h.doc, Page: 1, Settings: &c}
 		h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, at.Vote, f))
 		got, ok := h.secretary.Votes.VoteForm(at)
 		if !ok || got.Settings == nil || !reflect.DeepEqual(*got.Settings, c) || got.Document != h.doc || got.Page != 1 || got.TimeLimitSeconds != 90 {
@@ -30,23 +30,23 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 		}
 	}
 	for _, template := range votes.Templates() {
-		for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret} {
+		for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult, poll.Secret} {
 			f := votes.VoteForm{Question: "?", Template: template, Mode: mode, Options: []string{"A", "B"}, Seats: 1}
-			c := votes.VoteSettings{AnswerSet: poll.AnswerSetOpinion, Electors: meeting.Members, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true}
+			c := votes.VoteSettings{AnswerSetName: poll.AnswerSetOpinion, Electors: meeting.Members, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true}
 			f.Settings = &c
 			if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); (err != nil) != (template.IsWrittenOpinion() && mode == poll.Secret) {
 				t.Errorf("%s %s: %q", template, mode, err)
 			}
 		}
 	}
-	f := votes.VoteForm{Question: "?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Settings: &votes.VoteSettings{Electors: meeting.Named}}
+	f := votes.VoteForm{Question: "?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Settings: &votes.VoteSettings{Electors: meeting.NamedElectors}}
 	if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); err == nil {
 		t.Error("a vote without voters was accepted")
 	}
 }
 
-func TestEligibleVotersAreItemAudience(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+func TestOnlyAudienceOfAgendaItemMayVote(t *testing.T) {
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
 	e := h.secretary.Votes.EligibleVoters(h.id, h.item)
 	has := func(who meeting.PersonID) bool {
 		return slices.ContainsFunc(e.People, func(p votes.EligibleVoter) bool { return p.ID == who })
@@ -70,8 +70,8 @@ func TestEligibleVotersAreItemAudience(t *testing.T) {
 // When a vote has an explicit list of voters, only these voters are asked to vote. The vote closes after the last of
 // them has voted, and ballots cannot be changed.
 func TestNamedElectorsAndAutoClose(t *testing.T) {
-	choices := votes.VoteSettings{AnswerSet: poll.AnswerSetCouncil, Electors: meeting.Named, NamedVoters: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Settings: &choices})
+	choices := votes.VoteSettings{AnswerSetName: poll.AnswerSetCouncil, Electors: meeting.NamedElectors, NamedVoters: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Document: "", Settings: &choices})
 	h.secretary.waitFor("he is there", func() bool {
 		h.secretary.Votes.RefreshVoteStatus(h.voteRef)
 		r := h.currentVoteRow()
@@ -81,10 +81,13 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 	h.member.waitFor("asked", func() bool {
 		return len(h.member.Votes.ActiveBallots()) == 1 && h.member.Votes.ActiveBallots()[0].MayVote
 	})
-	if b := h.member.Votes.ActiveBallots()[0]; b.AllowsChanges || phraseKey(b.Choices[2].Label) != "vote.option.blank" {
+	if b := h.member.Votes.ActiveBallots()[0]; b.AllowsChanges || translationKeyOfPhrase(b.Choices[2].Label) != "vote.option.blank" {
 		t.Errorf("asked %+v", b)
 	}
-	h.chair.waitFor("the vote is known", func() bool { b, ok := h.chair.Votes.Ballot(h.voteRef); return ok && b.State == meeting.Polling })
+	h.chair.waitFor("the vote is known", func() bool {
+		b, ok := h.chair.Votes.Ballot(h.voteRef)
+		return ok && b.State == meeting.AcceptingBallots
+	})
 	if len(h.chair.Votes.ActiveBallots()) != 0 {
 		t.Error("a person who was not named is asked to vote")
 	}
@@ -98,8 +101,8 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 // After a vote opens, it keeps referring to the document version that was the latest at that moment, even if a newer
 // version is uploaded.
 func TestVoteSubjectKeepsVersionAtOpening(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: h.doc, Page: 1}))
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Document: h.doc, Page: 1}))
 	h.openVote()
 	h.secretary.MeetingAdmin.ReplaceFile(h.id, h.item, h.doc, samplePDF("Bản mới", 1))
 	newest := func(d *testDevice) int { return d.Agenda.Meeting(h.id).Items[0].Documents[0].Version }

@@ -82,7 +82,7 @@ func (fx *voteFixture) openVote() {
 	fx.secretary.mustSucceed(fx.secretary.Votes.OpenVote(fx.voteRef))
 	fx.secretary.waitFor("the vote is open", func() bool {
 		v, _ := fx.secretary.Device.SessionView().Meetings[fx.id].Contents[fx.item].FindVote(fx.voteRef.Vote)
-		return v.State == meeting.Polling
+		return v.State == meeting.AcceptingBallots
 	})
 	for _, d := range []*testDevice{fx.chair, fx.member} {
 		d.waitFor("the vote", func() bool { return len(d.Votes.ActiveBallots()) == 1 && d.Votes.ActiveBallots()[0].MayVote })
@@ -116,27 +116,27 @@ func (fx *voteFixture) waitForResult(d *testDevice) votes.VoteResult {
 	return *b.Result
 }
 
-// ballotRecord mirrors the device's saved ballot.
-type ballotRecord struct {
+// savedBallotRecord mirrors the device's saved ballot.
+type savedBallotRecord struct {
 	Stage  string      `json:"stage"`
 	Seed   []byte      `json:"seed"`
 	Ballot poll.Ballot `json:"ballot"`
 }
 
-func (fx *voteFixture) savedBallot(d *testDevice) (b ballotRecord) {
-	data, ok := d.Device.CurrentLogin().UserCache.Load("ballot/" + fx.voteRef.Name())
+func (fx *voteFixture) savedBallot(d *testDevice) (b savedBallotRecord) {
+	data, ok := d.Device.CurrentLogin().UserCache.LoadRecord("ballot/" + fx.voteRef.Name())
 	if ok && json.Unmarshal(data, &b) != nil {
 		fx.t.Errorf("kept: %s", data)
 	}
 	return b
 }
 
-func phraseKey(p poll.Phrase) string {
+func translationKeyOfPhrase(p poll.Phrase) string {
 	return p.Render(func(key string, _ ...any) string { return key })
 }
 
 func TestNamedVote(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", TimeLimitSeconds: 0})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Document: "", TimeLimitSeconds: 0})
 	h.openVote()
 	h.castBallot(h.member, 1)
 	h.secretary.waitFor("turnout", func() bool {
@@ -156,7 +156,7 @@ func TestNamedVote(t *testing.T) {
 	h.castBallot(h.chair, 0)
 	h.closeAndAnnounceVote()
 	r := h.waitForResult(h.member)
-	if r.Verdict != poll.Passed || r.OptionResults[0].VoteCount != 2 || len(r.NamedBallots) != 2 || phraseKey(r.Sentence) != "vote.result.passed" {
+	if r.Verdict != poll.Passed || r.OptionResults[0].VoteCount != 2 || len(r.NamedBallots) != 2 || translationKeyOfPhrase(r.Sentence) != "vote.result.passed" {
 		t.Errorf("result %+v", r)
 	}
 	if len(h.member.Votes.ActiveBallots()) != 0 {
@@ -165,7 +165,7 @@ func TestNamedVote(t *testing.T) {
 }
 
 func TestNamedVoteRevealsNamesAfterClose(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownAfterResult})
 	h.openVote()
 	h.castBallot(h.member, 2)
 	h.secretary.waitFor("turnout", func() bool { return h.currentVoteRow().VotedCount == 1 })
@@ -203,7 +203,7 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 	}
 	again, err := h.secretary.Votes.RepeatVote(h.voteRef, true)
 	h.secretary.mustSucceed(err)
-	if all := h.secretary.Votes.ListVotes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamedLive || !all[1].Repeated || all[1].VoteRef != again {
+	if all := h.secretary.Votes.ListVotes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamesShownWhileVoting || !all[1].RepeatsEarlierVote || all[1].VoteRef != again {
 		t.Errorf("repeated openly: %+v", all)
 	}
 	// A second tap on "repeat vote", on any device, must not create a third vote. After the repeated vote has opened,
@@ -214,7 +214,7 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(again))
 	h.secretary.waitFor("the repetition is open", func() bool {
 		v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(again.Vote)
-		return v.State == meeting.Polling
+		return v.State == meeting.AcceptingBallots
 	})
 	if third, err := h.secretary.Votes.RepeatVote(h.voteRef, true); err != nil || third == again {
 		t.Errorf("after the first repetition was opened: %+v %q", third, err)
@@ -222,14 +222,14 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 }
 
 func TestWifiLostWhileVoting(t *testing.T) {
-	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
 			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 			h.openVote()
 			h.room.Stop()
-			h.member.waitFor("offline", func() bool { return h.member.Device.SessionView().ConnState == session.Offline })
+			h.member.waitFor("offline", func() bool { return h.member.Device.SessionView().ConnState == session.ConnOffline })
 			h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
-			if b, _ := h.member.Votes.Ballot(h.voteRef); b.BallotState != votes.BallotWaiting || len(h.member.Votes.ActiveBallots()) != 1 {
+			if b, _ := h.member.Votes.Ballot(h.voteRef); b.BallotState != votes.BallotWaitingForConnection || len(h.member.Votes.ActiveBallots()) != 1 {
 				t.Errorf("without network: %+v", b)
 			}
 			h.room.Start()
@@ -241,16 +241,16 @@ func TestWifiLostWhileVoting(t *testing.T) {
 
 // The device is switched off with a pending ballot and restarts after the vote has closed.
 func TestLateBallotIsNotCounted(t *testing.T) {
-	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
 			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 			h.openVote()
 			h.room.Stop()
-			h.member.waitFor("offline", func() bool { return h.member.Device.SessionView().ConnState == session.Offline })
+			h.member.waitFor("offline", func() bool { return h.member.Device.SessionView().ConnState == session.ConnOffline })
 			h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
 			h.member.Device.Close()
 			h.room.Start()
-			h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.Live })
+			h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.ConnLive })
 			h.closeAndAnnounceVote()
 			back := startVoter(t, h.memberCacheDir, 0)
 			back.waitFor("too late", func() bool { b, ok := back.Votes.Ballot(h.voteRef); return ok && b.BallotState == votes.BallotLate })
@@ -261,11 +261,11 @@ func TestLateBallotIsNotCounted(t *testing.T) {
 	}
 }
 
-func TestRestartBetweenCredentialAndCast(t *testing.T) {
+func TestRestartBetweenGettingCredentialAndCastingBallot(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.member.Device.Close()
 	slow := startVoter(t, h.memberCacheDir, time.Hour)
-	slow.waitFor("live", func() bool { return slow.Device.SessionView().ConnState == session.Live })
+	slow.waitFor("live", func() bool { return slow.Device.SessionView().ConnState == session.ConnLive })
 	slow.Device.OpenMeeting(h.id)
 	h.member = slow
 	h.openVote()
@@ -277,7 +277,7 @@ func TestRestartBetweenCredentialAndCast(t *testing.T) {
 	h.room.Start()
 	back := startVoter(t, h.memberCacheDir, 0)
 	back.waitFor("counted", func() bool { b, ok := back.Votes.Ballot(h.voteRef); return ok && b.BallotState == votes.BallotCounted })
-	h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.Live })
+	h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.ConnLive })
 	h.closeAndAnnounceVote()
 	if r := h.waitForResult(back); r.BallotCount != 1 || r.OptionResults[1].VoteCount != 1 {
 		t.Errorf("result %+v", r)
@@ -302,7 +302,7 @@ func TestTwoDevicesShareOneSecretBallot(t *testing.T) {
 }
 
 func TestChairPerformsEachVoteStep(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, TimeLimitSeconds: 300})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, TimeLimitSeconds: 300})
 	step := func(want chair.StepKind) {
 		t.Helper()
 		h.secretary.waitFor(string(want), func() bool {
@@ -314,12 +314,12 @@ func TestChairPerformsEachVoteStep(t *testing.T) {
 	step(chair.StepShowVoteQuestion)
 	h.chair.waitFor("on the big screen", func() bool {
 		v := h.chair.Chair.Projector().Vote
-		return v != nil && v.State == meeting.Posed
+		return v != nil && v.State == meeting.QuestionDisplayed
 	})
 	step(chair.StepOpenVote)
 	h.secretary.waitFor("it runs", func() bool {
 		r := h.currentVoteRow()
-		return r.State == meeting.Polling && r.HasDeadline && r.RemainingTime > 0 && r.CanExtend
+		return r.State == meeting.AcceptingBallots && r.HasDeadline && r.RemainingTime > 0 && r.CanExtend
 	})
 	before := h.currentVoteRow().RemainingTime
 	h.secretary.mustSucceed(h.secretary.Votes.ExtendVote(h.voteRef, 2*time.Minute))
@@ -346,19 +346,19 @@ func TestCancelledVote(t *testing.T) {
 	h.secretary.mustSucceed(h.secretary.Votes.CancelVote(h.voteRef, "Nhầm nội dung"))
 	h.member.waitFor("cancelled", func() bool {
 		b, _ := h.member.Votes.Ballot(h.voteRef)
-		return b.State == meeting.Cancelled && b.Reason == "Nhầm nội dung"
+		return b.State == meeting.Cancelled && b.CancelReason == "Nhầm nội dung"
 	})
 	h.member.waitFor("the choice is forgotten", func() bool { return h.savedBallot(h.member).Stage == "done" })
 }
 
 func TestInvalidVoteFormsAreRejected(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
 	for name, f := range map[string]votes.VoteForm{
-		"no question": {Template: meeting.TemplateResolution, Mode: poll.NamedLive},
-		"no template": {Question: "?", Template: "own", Mode: poll.NamedLive},
+		"no question": {Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting},
+		"no template": {Question: "?", Template: "own", Mode: poll.NamesShownWhileVoting},
 		"no options":  {Question: "?", Template: meeting.TemplateElection, Mode: poll.Secret},
 		"seats":       {Question: "?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B"}, Seats: 3},
-		"long":        {Question: strings.Repeat("a", meeting.MaxQuestion+1), Template: meeting.TemplateResolution, Mode: poll.NamedLive},
+		"long":        {Question: strings.Repeat("a", meeting.MaxQuestion+1), Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting},
 		"mode":        {Question: "?", Template: meeting.TemplateResolution},
 	} {
 		if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); err == nil {
@@ -374,7 +374,7 @@ func TestInvalidVoteFormsAreRejected(t *testing.T) {
 }
 
 func TestVoteReport(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
 	fetch := func(d *testDevice, form string) (data string, err error) {
 		got := make(chan struct{})
 		d.Votes.VoteReport(h.voteRef, form, func(b []byte, c error) { data, err = string(b), c; close(got) })
@@ -398,19 +398,19 @@ func TestVoteReport(t *testing.T) {
 // A vote command sent while offline is shown as pending. The vote keeps its previous state, and no result appears,
 // until the server confirms the command.
 func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
 	h.openVote()
 	h.castBallot(h.member, 0)
 	h.castBallot(h.chair, 0)
 	away := func() {
 		t.Helper()
 		h.room.Stop()
-		h.secretary.waitFor("offline", func() bool { return h.secretary.Agenda.Meeting(h.id).Status.ConnState == session.Offline })
+		h.secretary.waitFor("offline", func() bool { return h.secretary.Agenda.Meeting(h.id).Status.ConnState == session.ConnOffline })
 	}
 	waits := func(state meeting.VoteState) {
 		t.Helper()
 		r, next, shown := h.currentVoteRow(), h.secretary.Chair.ConsoleView(h.id).NextStep, h.secretary.Chair.Projector().Vote
-		if r.State != state || !r.HasPendingCommand || r.ResultIsPublic || next.Enabled || !next.Pending {
+		if r.State != state || !r.HasPendingCommand || r.ResultIsPublic || next.Enabled || !next.AwaitingServerAnswer {
 			t.Errorf("%s, with the command pending: %+v, next %+v", state, r, next)
 		}
 		if shown != nil && shown.Result != nil {
@@ -419,7 +419,7 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 	}
 	away()
 	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.voteRef))
-	waits(meeting.Polling)
+	waits(meeting.AcceptingBallots)
 	h.room.Start()
 	h.secretary.waitFor("counted", func() bool { r := h.currentVoteRow(); return r.Result != nil && !r.HasPendingCommand })
 	away()

@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// verifyAgainstLedger loads the meeting on a new device and compares it with the ledger.
-func (d *sessionScenario) verifyAgainstLedger() {
+// verifyAgainstExpectedRecord loads the meeting on a new device and compares it with the ledger.
+func (d *sessionScenario) verifyAgainstExpectedRecord() {
 	d.t.Helper()
 	fresh := startDevice(d.t, d.t.TempDir())
 	fresh.signIn(d.room, servertest.Secretary, false)
@@ -23,8 +23,8 @@ func (d *sessionScenario) verifyAgainstLedger() {
 		return len(s.Contents) == len(d.items) && len(s.Secretariat) > len(d.items) // plus one for general notes
 	})
 	s := fresh.Device.SessionView().Meetings[d.meetingID]
-	if len(s.Sittings) != 1 || !slices.Equal(s.Sittings[0].Presided, d.ledger.presidingChairs) {
-		d.t.Fatalf("sittings %+v, presided %v", s.Sittings, d.ledger.presidingChairs)
+	if len(s.Sittings) != 1 || !slices.Equal(s.Sittings[0].Presided, d.expectedRecord.presidingChairs) {
+		d.t.Fatalf("sittings %+v, presided %v", s.Sittings, d.expectedRecord.presidingChairs)
 	}
 	d.compareAttendance(s.Sittings[0])
 	for _, id := range d.items {
@@ -52,8 +52,8 @@ func (d *sessionScenario) compareAttendance(s meeting.Sitting) {
 		}
 	}
 	slices.Sort(late)
-	if !maps.EqualFunc(got, d.ledger.attendance, slices.Equal) || !slices.Equal(late, d.ledger.lateArrivals) {
-		d.t.Errorf("attendance %v, late %v; the ledger has %v, %v", got, late, d.ledger.attendance, d.ledger.lateArrivals)
+	if !maps.EqualFunc(got, d.expectedRecord.attendance, slices.Equal) || !slices.Equal(late, d.expectedRecord.lateArrivals) {
+		d.t.Errorf("attendance %v, late %v; the ledger has %v, %v", got, late, d.expectedRecord.attendance, d.expectedRecord.lateArrivals)
 	}
 }
 
@@ -65,15 +65,15 @@ func (d *sessionScenario) compareGuests(id meeting.ItemID, s meeting.State) {
 			guest = append(guest, m.As)
 		}
 	}
-	if !slices.Equal(guest, d.ledger.guestPresenceByItem[id]) {
-		d.t.Errorf("item %s: its guest %v; the ledger has %v", id, guest, d.ledger.guestPresenceByItem[id])
+	if !slices.Equal(guest, d.expectedRecord.guestPresenceByItem[id]) {
+		d.t.Errorf("item %s: its guest %v; the ledger has %v", id, guest, d.expectedRecord.guestPresenceByItem[id])
 	}
 	var spoke []meeting.PersonID
 	for _, n := range s.Secretariat[id].Notes {
 		spoke = append(spoke, n.Speaker)
 	}
-	if !slices.Equal(spoke, d.ledger.speakersOfNotesByItem[id]) {
-		d.t.Errorf("item %s: notes on what %v said; the ledger has %v", id, spoke, d.ledger.speakersOfNotesByItem[id])
+	if !slices.Equal(spoke, d.expectedRecord.speakersOfNotesByItem[id]) {
+		d.t.Errorf("item %s: notes on what %v said; the ledger has %v", id, spoke, d.expectedRecord.speakersOfNotesByItem[id])
 	}
 }
 
@@ -83,8 +83,8 @@ func (d *sessionScenario) compareItem(id meeting.ItemID, c meeting.Content) {
 	for _, one := range c.Floor.History {
 		said = append(said, speech{one.Person, one.Kind, int(one.To.Sub(one.From).Minutes())})
 	}
-	if !slices.Equal(said, d.ledger.speeches[id]) {
-		d.t.Errorf("item %s: said %v; the ledger has %v", id, said, d.ledger.speeches[id])
+	if !slices.Equal(said, d.expectedRecord.speeches[id]) {
+		d.t.Errorf("item %s: said %v; the ledger has %v", id, said, d.expectedRecord.speeches[id])
 	}
 	answered := 0
 	for _, q := range c.Floor.Questions {
@@ -92,11 +92,11 @@ func (d *sessionScenario) compareItem(id meeting.ItemID, c meeting.Content) {
 			answered++
 		}
 	}
-	if answered != d.ledger.answeredQuestionCountByItem[id] {
-		d.t.Errorf("item %s: %d questions answered, the ledger has %d", id, answered, d.ledger.answeredQuestionCountByItem[id])
+	if answered != d.expectedRecord.answeredQuestionCountByItem[id] {
+		d.t.Errorf("item %s: %d questions answered, the ledger has %d", id, answered, d.expectedRecord.answeredQuestionCountByItem[id])
 	}
 	for _, v := range c.Votes {
-		got, want := voteRecord{presentCount: v.Result.Present}, *d.ledger.votes[v.ID]
+		got, want := expectedVoteCounts{presentCount: v.Result.Present}, *d.expectedRecord.votes[v.ID]
 		for _, o := range v.Result.Options {
 			got.ballotCountByAnswer = append(got.ballotCountByAnswer, o.Count)
 		}

@@ -41,8 +41,8 @@ type speech struct {
 	minutes int
 }
 
-// voteRecord is the ledger's record of a vote: members present and ballots per answer.
-type voteRecord struct {
+// expectedVoteCounts is the ledger's record of a vote: members present and ballots per answer.
+type expectedVoteCounts struct {
 	presentCount        int
 	ballotCountByAnswer []int
 }
@@ -53,7 +53,7 @@ type expectedSessionRecord struct {
 	lateArrivals                []meeting.PersonID
 	speeches                    map[meeting.ItemID][]speech
 	answeredQuestionCountByItem map[meeting.ItemID]int
-	votes                       map[meeting.VoteID]*voteRecord
+	votes                       map[meeting.VoteID]*expectedVoteCounts
 	guestPresenceByItem         map[meeting.ItemID][]attendance.Presence // presence history of each item's only guest
 	speakersOfNotesByItem       map[meeting.ItemID][]meeting.PersonID    // the speaker at the time of each note
 	presidingChairs             []meeting.PersonID
@@ -61,14 +61,14 @@ type expectedSessionRecord struct {
 
 // sessionScenario is a session of a committee of nineteen, with all their devices.
 type sessionScenario struct {
-	t         *testing.T
-	room      *servertest.Room
-	meetingID string
-	items     []meeting.ItemID
-	secretary *testDevice
-	chair     *testDevice // the presiding chair's device
-	devices   map[meeting.PersonID]*testDevice
-	ledger    expectedSessionRecord
+	t              *testing.T
+	room           *servertest.Room
+	meetingID      string
+	items          []meeting.ItemID
+	secretary      *testDevice
+	chair          *testDevice // the presiding chair's device
+	devices        map[meeting.PersonID]*testDevice
+	expectedRecord expectedSessionRecord
 }
 
 // substituteAttendeeID is the ID of the person who attends for member 17.
@@ -77,7 +77,7 @@ const substituteAttendeeID = "stand-in"
 // The test runs a full session with nineteen members: three arrive late, one leaves early, one joins by phone and one
 // sends a substitute. Another person takes over as chair, and both the chair's device and the server fail. The final
 // state must match the test's own record of the session (the ledger).
-func TestFullSessionMatchesLedger(t *testing.T) {
+func TestFullSessionMatchesExpectedRecord(t *testing.T) {
 	t.Parallel()
 	d := newSessionScenario(t)
 	d.checkInAndOpenSitting()
@@ -88,7 +88,7 @@ func TestFullSessionMatchesLedger(t *testing.T) {
 		v := d.chair.Agenda.Meeting(d.meetingID)
 		return v.Phase == meeting.Closed && v.Status.PendingCommands == 0
 	})
-	d.verifyAgainstLedger()
+	d.verifyAgainstExpectedRecord()
 	d.verifyMinutes()
 }
 
@@ -103,9 +103,9 @@ func (d *sessionScenario) mustSucceed(err error) {
 // votes.
 func newSessionScenario(t *testing.T) *sessionScenario {
 	t.Helper()
-	d := &sessionScenario{t: t, room: servertest.NewDurable(t), secretary: startDevice(t, t.TempDir()), devices: map[meeting.PersonID]*testDevice{}, ledger: expectedSessionRecord{
+	d := &sessionScenario{t: t, room: servertest.NewWithSQLite(t), secretary: startDevice(t, t.TempDir()), devices: map[meeting.PersonID]*testDevice{}, expectedRecord: expectedSessionRecord{
 		attendance: map[meeting.PersonID][]attendance.Presence{}, speeches: map[meeting.ItemID][]speech{},
-		answeredQuestionCountByItem: map[meeting.ItemID]int{}, votes: map[meeting.VoteID]*voteRecord{},
+		answeredQuestionCountByItem: map[meeting.ItemID]int{}, votes: map[meeting.VoteID]*expectedVoteCounts{},
 		guestPresenceByItem: map[meeting.ItemID][]attendance.Presence{}, speakersOfNotesByItem: map[meeting.ItemID][]meeting.PersonID{},
 	}}
 	d.addPeople()
@@ -132,7 +132,7 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 	}
 	d.secretary.MeetingAdmin.AttachFile(d.meetingID, d.items[0], samplePDF("Báo cáo", 5))
 	for vote, n := range map[meeting.VoteID]int{"early": 1, "late": 4} {
-		d.mustSucceed(d.secretary.Votes.PrepareVote(d.meetingID, d.items[n], vote, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}))
+		d.mustSucceed(d.secretary.Votes.PrepareVote(d.meetingID, d.items[n], vote, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting}))
 	}
 	d.secretary.waitFor("all is prepared", func() bool {
 		v := d.secretary.MeetingAdmin.MeetingEditorView(d.meetingID)
@@ -170,7 +170,7 @@ func (d *sessionScenario) checkIn(p meeting.PersonID) *testDevice {
 	d.mustSucceed(own.RollCall.CheckIn(d.meetingID))
 	own.waitFor("he is there", func() bool { return own.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
 	d.devices[p] = own
-	d.ledger.attendance[p] = append(d.ledger.attendance[p], attendance.Present)
+	d.expectedRecord.attendance[p] = append(d.expectedRecord.attendance[p], attendance.Present)
 	return own
 }
 
@@ -183,7 +183,7 @@ func (d *sessionScenario) checkInAndOpenSitting() {
 	}
 	d.checkIn(substituteAttendeeID)
 	d.recordPresence(memberID(17), attendance.Absent)
-	d.recordPresence(memberID(18), attendance.Phone)
+	d.recordPresence(memberID(18), attendance.AttendsByPhone)
 	d.chair = d.devices[memberID(1)]
 	d.room.AdvanceClock(30 * time.Minute)
 	d.chair.waitFor("enough to open", func() bool {
@@ -191,7 +191,7 @@ func (d *sessionScenario) checkInAndOpenSitting() {
 		return q.Members == 19 && q.Present == 14 && q.Needed == 13 && q.IsMet()
 	})
 	d.performChairStep(chair.StepOpenSitting)
-	d.ledger.presidingChairs = append(d.ledger.presidingChairs, memberID(1))
+	d.expectedRecord.presidingChairs = append(d.expectedRecord.presidingChairs, memberID(1))
 	d.mustSucceed(d.chair.Chair.AllowActingForChair(d.meetingID, servertest.Secretary, true))
 }
 
@@ -199,7 +199,7 @@ func (d *sessionScenario) checkInAndOpenSitting() {
 func (d *sessionScenario) recordPresence(p meeting.PersonID, presence attendance.Presence) {
 	d.t.Helper()
 	d.mustSucceed(d.secretary.RollCall.RecordPresence(d.meetingID, p, presence))
-	d.ledger.attendance[p] = append(d.ledger.attendance[p], presence)
+	d.expectedRecord.attendance[p] = append(d.expectedRecord.attendance[p], presence)
 }
 
 // performChairStep performs the chair's next step, which must be of the given kind.
@@ -246,7 +246,7 @@ func (d *sessionScenario) giveFloor(p meeting.PersonID, kind floor.Kind, minutes
 	d.mustSucceed(ends.Speakers.EndSpeech(d.meetingID, p))
 	d.chair.waitFor("the end of the speech", func() bool { return d.chair.Speakers.Floor(d.meetingID).Speaker.ID == "" })
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
-	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{p, kind, minutes})
+	d.expectedRecord.speeches[now] = append(d.expectedRecord.speeches[now], speech{p, kind, minutes})
 }
 
 // takeNote has the secretary take a note. The speaker is filled in automatically.
@@ -259,7 +259,7 @@ func (d *sessionScenario) takeNote(speaker meeting.PersonID) {
 	})
 	d.mustSucceed(d.secretary.Minutes.TakeNote(d.meetingID, "", "Đề nghị bổ sung số liệu"))
 	d.secretary.waitFor("the note is kept", func() bool { return d.secretary.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
-	d.ledger.speakersOfNotesByItem[now] = append(d.ledger.speakersOfNotesByItem[now], speaker)
+	d.expectedRecord.speakersOfNotesByItem[now] = append(d.expectedRecord.speakersOfNotesByItem[now], speaker)
 }
 
 // startNextItem starts the next item and calls in its guest.
@@ -273,7 +273,7 @@ func (d *sessionScenario) startNextItem() {
 func (d *sessionScenario) callInGuest() {
 	d.t.Helper()
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
-	d.mustSucceed(d.chair.RollCall.SetGuestPresence(d.meetingID, now, attendance.Called))
+	d.mustSucceed(d.chair.RollCall.SetGuestPresence(d.meetingID, now, attendance.CalledIntoRoom))
 	d.secretary.waitFor("the call", func() bool { return len(d.secretary.Device.SessionView().Meetings[d.meetingID].Items[now].Guests) == 1 })
 	d.mustSucceed(d.secretary.RollCall.SetGuestPresence(d.meetingID, now, attendance.Present))
 	d.chair.waitFor("the guest", func() bool {
@@ -282,7 +282,7 @@ func (d *sessionScenario) callInGuest() {
 		}
 		return false
 	})
-	d.ledger.guestPresenceByItem[now] = []attendance.Presence{attendance.Called, attendance.Present, attendance.Left}
+	d.expectedRecord.guestPresenceByItem[now] = []attendance.Presence{attendance.CalledIntoRoom, attendance.Present, attendance.Left}
 }
 
 // askQuestion makes one person (asker) ask a question. Another person (addressee) is then given the floor to answer it.
@@ -305,13 +305,13 @@ func (d *sessionScenario) askQuestion(asker, addressee meeting.PersonID, minutes
 		return d.chair.Speakers.Floor(d.meetingID).Speaker.ID == "" && len(d.chair.Speakers.Questions(d.meetingID).Rows) == 0
 	})
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
-	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{addressee, floor.NewPoint, minutes})
-	d.ledger.answeredQuestionCountByItem[now]++
+	d.expectedRecord.speeches[now] = append(d.expectedRecord.speeches[now], speech{addressee, floor.NewPoint, minutes})
+	d.expectedRecord.answeredQuestionCountByItem[now]++
 }
 
 // countPresentMembers returns how many members are present according to the ledger.
 func (d *sessionScenario) countPresentMembers() (n int) {
-	for p, marks := range d.ledger.attendance {
+	for p, marks := range d.expectedRecord.attendance {
 		if p != substituteAttendeeID && marks[len(marks)-1] == attendance.Present {
 			n++
 		}
@@ -325,8 +325,8 @@ func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) 
 	at := agenda.VoteRef{Meeting: d.meetingID, Item: d.chair.Agenda.Meeting(d.meetingID).CurrentItem, Vote: id}
 	d.performChairStep(chair.StepShowVoteQuestion)
 	d.performChairStep(chair.StepOpenVote)
-	counted := &voteRecord{d.countPresentMembers(), make([]int, 3)}
-	d.ledger.votes[id] = counted
+	counted := &expectedVoteCounts{d.countPresentMembers(), make([]int, 3)}
+	d.expectedRecord.votes[id] = counted
 	for n, p := range voters {
 		own, choice := d.devices[p], min(n%5, 2)
 		own.waitFor("the vote", func() bool { b, ok := own.Votes.Ballot(at); return ok && b.MayVote })
@@ -358,14 +358,14 @@ func (d *sessionScenario) runFirstItems() {
 	d.room.AdvanceClock(2 * time.Minute)
 	for n := 15; n <= 16; n++ {
 		d.checkIn(memberID(n))
-		d.ledger.lateArrivals = append(d.ledger.lateArrivals, memberID(n))
+		d.expectedRecord.lateArrivals = append(d.expectedRecord.lateArrivals, memberID(n))
 	}
 	d.startNextItem()
 	d.requestAndSpeak(memberID(18), floor.NewPoint, 2)
 	d.requestAndSpeak(memberID(15), floor.Reply, 4)
 	d.runVote("early", d.memberIDsInRange(1, 16))
 	d.startNextItem()
-	d.secretary.waitFor("he may say so", func() bool { return d.secretary.Speakers.Questions(d.meetingID).CanToggle })
+	d.secretary.waitFor("he may say so", func() bool { return d.secretary.Speakers.Questions(d.meetingID).CanTurnQuestionsOnOrOff })
 	d.mustSucceed(d.secretary.Speakers.SetQuestionsEnabled(d.meetingID, true))
 	d.askQuestion(memberID(6), "guest-3", 6)
 	d.askQuestion(memberID(7), memberID(2), 3)
@@ -387,7 +387,7 @@ func (d *sessionScenario) runItemsAfterBreak() {
 	d.secretary.waitFor("the break", func() bool { return d.secretary.Agenda.Meeting(d.meetingID).Phase == meeting.Paused })
 	d.room.AdvanceClock(16 * time.Minute)
 	d.checkIn(memberID(19))
-	d.ledger.lateArrivals = append(d.ledger.lateArrivals, memberID(19))
+	d.expectedRecord.lateArrivals = append(d.expectedRecord.lateArrivals, memberID(19))
 	d.performChairStep(chair.StepEndBreak)
 	d.startNextItem()
 	d.requestFloorOffline()
@@ -405,7 +405,7 @@ func (d *sessionScenario) runItemsAfterBreak() {
 	d.devices[memberID(13)].Device.Close()
 	delete(d.devices, memberID(13))
 	d.runVote("late", append(d.memberIDsInRange(1, 12), memberID(14), memberID(19)))
-	d.failChairDevice()
+	d.simulateChairDeviceFailure()
 	d.startNextItem()
 	d.requestAndSpeak(memberID(11), floor.NewPoint, 2)
 	d.requestAndSpeak(memberID(1), floor.NewPoint, 2)
@@ -419,7 +419,7 @@ func (d *sessionScenario) requestFloorOffline() {
 	d.room.Stop()
 	for n := 9; n <= 10; n++ {
 		own := d.devices[memberID(n)]
-		own.waitFor("offline", func() bool { return own.Agenda.Meeting(d.meetingID).Status.ConnState == session.Offline })
+		own.waitFor("offline", func() bool { return own.Agenda.Meeting(d.meetingID).Status.ConnState == session.ConnOffline })
 		d.mustSucceed(own.Speakers.RequestToSpeak(d.meetingID, "", floor.NewPoint))
 	}
 	d.room.Start()
@@ -435,19 +435,19 @@ func (d *sessionScenario) waitUntilPresiding(p meeting.PersonID) {
 	d.chair.waitFor(string(p)+" presides", func() bool {
 		return d.chair.Device.SessionView().Meetings[d.meetingID].Presiding == p && d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0
 	})
-	d.ledger.presidingChairs = append(d.ledger.presidingChairs, p)
+	d.expectedRecord.presidingChairs = append(d.expectedRecord.presidingChairs, p)
 }
 
-// failChairDevice closes the chair's device while nobody is allowed to act for the chair. The second person who is
-// allowed to chair the meeting then gets a prompt and takes over.
-func (d *sessionScenario) failChairDevice() {
+// simulateChairDeviceFailure closes the chair's device while nobody is allowed to act for the chair. The second person
+// who is allowed to chair the meeting then gets a prompt and takes over.
+func (d *sessionScenario) simulateChairDeviceFailure() {
 	d.t.Helper()
 	d.mustSucceed(d.chair.Chair.AllowActingForChair(d.meetingID, servertest.Secretary, false))
 	d.chair.waitFor("the secretary acts no more", func() bool { return d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
 	d.chair.Device.Close()
 	delete(d.devices, memberID(2))
 	d.chair = d.devices[memberID(1)]
-	d.chair.waitFor("the meeting is alone", func() bool { a := d.chair.Chair.ChairAbsence(); return a.Meeting == d.meetingID && a.CanPreside })
+	d.chair.waitFor("the meeting is alone", func() bool { a := d.chair.Chair.ChairAbsence(); return a.Meeting == d.meetingID && a.UserCanPreside })
 	d.mustSucceed(d.chair.Chair.ContinueWithoutChair(d.chair.Chair.ChairAbsence()))
 	d.waitUntilPresiding(memberID(1))
 }

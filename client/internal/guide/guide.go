@@ -17,10 +17,10 @@ import (
 
 // File names of the guides for each role.
 const (
-	Delegate = "dai-bieu.md"
-	Chair    = "chu-tri.md"
-	Desk     = "thu-ky.md" // for secretaries
-	SignIn   = "dang-nhap.md"
+	DelegateGuideFile  = "dai-bieu.md"
+	ChairGuideFile     = "chu-tri.md"
+	SecretaryGuideFile = "thu-ky.md" // for secretaries
+	SignIn             = "dang-nhap.md"
 )
 
 // Guide is one parsed user guide file. All callers share a single copy of each Guide, so they must not modify it.
@@ -32,10 +32,10 @@ type Guide struct {
 
 // Block is a heading, a paragraph, a list item or a table row.
 type Block struct {
-	Anchor string // set only for a heading: the fragment that links to it
-	Marker string // set only for a list item: "•" or a number such as "2."
-	Text   []Span // nil for a table row
-	Cells  []Cell // set only for a table row
+	HeadingAnchor string // set only for a heading: the fragment that links to it
+	ListMarker    string // set only for a list item: "•" or a number such as "2."
+	Text          []Span // nil for a table row
+	Cells         []Cell // set only for a table row
 }
 
 // Cell is a table cell with the header of its column.
@@ -88,22 +88,22 @@ func parse(file, source string) Guide {
 	g := Guide{File: file}
 	var headers []string // of the current table
 	for _, line := range joinWrappedLines(source) {
-		marker, rest := cutMarker(line)
+		marker, rest := cutListMarker(line)
 		switch {
 		case line == "":
 			headers = nil
 		case marker == "#":
 			g.Title = rest
 		case strings.HasPrefix(marker, "#"):
-			g.Blocks = append(g.Blocks, Block{Anchor: anchorOf(rest), Text: parseSpans(file, rest)})
+			g.Blocks = append(g.Blocks, Block{HeadingAnchor: anchorOf(rest), Text: parseSpans(file, rest)})
 		case strings.HasPrefix(line, "!["), strings.HasPrefix(line, "<img"), strings.HasPrefix(line, "|-"):
 		case line[0] != '|':
-			g.Blocks = append(g.Blocks, Block{Marker: strings.Replace(marker, "-", "•", 1), Text: parseSpans(file, rest)})
+			g.Blocks = append(g.Blocks, Block{ListMarker: strings.Replace(marker, "-", "•", 1), Text: parseSpans(file, rest)})
 		case headers == nil:
-			headers = splitRow(line)
+			headers = splitTableRow(line)
 		default:
 			var row Block
-			for i, cell := range splitRow(line) {
+			for i, cell := range splitTableRow(line) {
 				if i < len(headers) {
 					row.Cells = append(row.Cells, Cell{headers[i], parseSpans(file, cell)})
 				}
@@ -118,7 +118,7 @@ func parse(file, source string) Guide {
 func joinWrappedLines(source string) (lines []string) {
 	for line := range strings.Lines(source) {
 		line = strings.TrimSpace(line)
-		marker, _ := cutMarker(line)
+		marker, _ := cutListMarker(line)
 		if last := len(lines) - 1; line != "" && marker == "" && line[0] != '|' && last >= 0 && lines[last] != "" && lines[last][0] != '#' {
 			lines[last] += " " + line
 		} else {
@@ -128,8 +128,8 @@ func joinWrappedLines(source string) (lines []string) {
 	return lines
 }
 
-// cutMarker splits off the "##", "-" or "2." that starts a heading or list item. marker is empty for other lines.
-func cutMarker(line string) (marker, rest string) {
+// cutListMarker splits off the "##", "-" or "2." that starts a heading or list item. marker is empty for other lines.
+func cutListMarker(line string) (marker, rest string) {
 	word, rest, _ := strings.Cut(line, " ")
 	if word == "-" || word != "" && strings.Trim(word, "#") == "" || strings.TrimLeft(word, "0123456789") == "." {
 		return word, rest
@@ -137,7 +137,7 @@ func cutMarker(line string) (marker, rest string) {
 	return "", line
 }
 
-func splitRow(line string) []string {
+func splitTableRow(line string) []string {
 	cells := strings.Split(strings.Trim(line, "|"), "|")
 	for i := range cells {
 		cells[i] = strings.TrimSpace(cells[i])

@@ -37,7 +37,7 @@ func TestAllListsEveryFileWithTheNamedOnesFirst(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	first := []string{Desk, Chair, Delegate, SignIn}
+	first := []string{SecretaryGuideFile, ChairGuideFile, DelegateGuideFile, SignIn}
 	want := slices.Clone(first)
 	for _, p := range paths {
 		if name := filepath.Base(p); !slices.Contains(first, name) {
@@ -60,12 +60,12 @@ func TestParse(t *testing.T) {
 	got := parse("a.md", "# Title\r\n\r\n## Hai, ba\nOne **bold\nword** `a*b`.\n\n![x](x.png)\n\n"+
 		"1. [Here](#x)\n\n   | A | B |\n   |---|---|\n   | [b](b.md#y) | [c](../admin/c.md#z) |\n\n2. Next\n- Point\n")
 	want := Guide{File: "a.md", Title: "Title", Blocks: []Block{
-		{Anchor: "hai-ba", Text: []Span{{Text: "Hai, ba"}}},
+		{HeadingAnchor: "hai-ba", Text: []Span{{Text: "Hai, ba"}}},
 		{Text: []Span{{Text: "One "}, {Text: "bold word", Bold: true}, {Text: " "}, {Text: "a*b", Code: true}, {Text: "."}}},
-		{Marker: "1.", Text: []Span{{Text: "Here", Link: Link{"a.md", "x"}}}},
+		{ListMarker: "1.", Text: []Span{{Text: "Here", Link: Link{"a.md", "x"}}}},
 		{Cells: []Cell{{"A", []Span{{Text: "b", Link: Link{"b.md", "y"}}}}, {"B", []Span{{Text: "c (docs/admin/c.md)"}}}}},
-		{Marker: "2.", Text: []Span{{Text: "Next"}}},
-		{Marker: "•", Text: []Span{{Text: "Point"}}},
+		{ListMarker: "2.", Text: []Span{{Text: "Next"}}},
+		{ListMarker: "•", Text: []Span{{Text: "Point"}}},
 	}}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %+v\nwant %+v", got, want)
@@ -82,14 +82,14 @@ func TestParseAgreesWithGoldmark(t *testing.T) {
 		got := []string{g.Title}
 		for _, b := range g.Blocks {
 			if b.Cells == nil {
-				got = append(got, b.Marker+formatSpans(b.Text))
+				got = append(got, b.ListMarker+formatSpans(b.Text))
 			}
 			for _, c := range b.Cells {
 				got = append(got, c.Header+": "+formatSpans(c.Text))
 			}
 		}
 		root := goldmark.New(goldmark.WithExtensions(extension.GFM)).Parser().Parse(text.NewReader(source))
-		want := reference{g.File, source}.blocks(root)
+		want := goldmarkTreeConverter{g.File, source}.blocks(root)
 		for i := range min(len(got), len(want)) {
 			if got[i] != want[i] {
 				t.Fatalf("%s:\ngot  %s\nwant %s", g.File, got[i], want[i])
@@ -115,13 +115,13 @@ func formatSpans(spans []Span) string {
 	return out.String()
 }
 
-// reference converts goldmark's syntax tree to the lines that TestParseAgreesWithGoldmark expects.
-type reference struct {
+// goldmarkTreeConverter converts goldmark's syntax tree to the lines that TestParseAgreesWithGoldmark expects.
+type goldmarkTreeConverter struct {
 	file   string
 	source []byte
 }
 
-func (r reference) blocks(parent ast.Node) (lines []string) {
+func (r goldmarkTreeConverter) blocks(parent ast.Node) (lines []string) {
 	for n, i := parent.FirstChild(), 0; n != nil; n, i = n.NextSibling(), i+1 {
 		switch n := n.(type) {
 		case *ast.Heading, *ast.Paragraph, *ast.TextBlock:
@@ -153,7 +153,7 @@ func (r reference) blocks(parent ast.Node) (lines []string) {
 	return lines
 }
 
-func (r reference) spans(parent ast.Node, style Span) (spans []Span) {
+func (r goldmarkTreeConverter) spans(parent ast.Node, style Span) (spans []Span) {
 	for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
 		s := style
 		switch n := n.(type) {
@@ -188,7 +188,7 @@ func TestLinksResolve(t *testing.T) {
 			}
 			links++
 			target := Find(s.Link.File)
-			if !slices.ContainsFunc(target.Blocks, func(b Block) bool { return s.Link.Anchor == "" || b.Anchor == s.Link.Anchor }) {
+			if !slices.ContainsFunc(target.Blocks, func(b Block) bool { return s.Link.Anchor == "" || b.HeadingAnchor == s.Link.Anchor }) {
 				t.Errorf("%s: broken link to %v", g.File, s.Link)
 			}
 		}
@@ -220,7 +220,7 @@ func TestFontsHaveEveryCharacter(t *testing.T) {
 
 // In the guides, bold text quotes a label of the app, so each bold text must match a real label. "…" stands for a name
 // or number in the label.
-func TestBoldTextIsARealLabel(t *testing.T) {
+func TestBoldTextMatchesAUILabel(t *testing.T) {
 	data, err := os.ReadFile("../../../assets/translations/vi.json")
 	if err != nil {
 		t.Fatal(err)
@@ -240,12 +240,12 @@ func TestBoldTextIsARealLabel(t *testing.T) {
 
 func TestGuidesCoverTheMainTopics(t *testing.T) {
 	for file, anchors := range map[string][]string{
-		Delegate: {"vào-họp-và-điểm-danh", "ghi-chú-bằng-bút", "đăng-ký-phát-biểu", "biểu-quyết", "việc-được-giao"},
-		Chair:    {"mời-phát-biểu", "biểu-quyết", "kết-luận-và-giao-việc"},
-		Desk:     {"điểm-danh", "chuẩn-bị-biểu-quyết", "biên-bản-và-thông-báo-kết-luận", "giao-việc-và-theo-dõi"},
+		DelegateGuideFile:  {"vào-họp-và-điểm-danh", "ghi-chú-bằng-bút", "đăng-ký-phát-biểu", "biểu-quyết", "việc-được-giao"},
+		ChairGuideFile:     {"mời-phát-biểu", "biểu-quyết", "kết-luận-và-giao-việc"},
+		SecretaryGuideFile: {"điểm-danh", "chuẩn-bị-biểu-quyết", "biên-bản-và-thông-báo-kết-luận", "giao-việc-và-theo-dõi"},
 	} {
 		for _, anchor := range anchors {
-			if !slices.ContainsFunc(Find(file).Blocks, func(b Block) bool { return b.Anchor == anchor }) {
+			if !slices.ContainsFunc(Find(file).Blocks, func(b Block) bool { return b.HeadingAnchor == anchor }) {
 				t.Errorf("%s has no section #%s", file, anchor)
 			}
 		}

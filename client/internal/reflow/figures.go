@@ -40,7 +40,7 @@ func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
 	g.markInk(img)
 	for _, l := range t.Lines {
 		for _, w := range l.Words {
-			g.clearWord(w.Box)
+			g.clearInkUnderWord(w.Box)
 		}
 	}
 	var out []Box
@@ -51,7 +51,7 @@ func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
 		case w >= minFigureSidePoints && h >= minFigureSidePoints:
 			out = append(out, s.box)
 		case w >= minSymbolSidePoints && h >= minSymbolSidePoints:
-			if box, ok := lineWithSymbol(s.box, t); ok {
+			if box, ok := boxOfLineContainingSymbol(s.box, t); ok {
 				out = append(out, box)
 			}
 		}
@@ -63,8 +63,8 @@ func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
 	return out
 }
 
-// lineWithSymbol returns the box of the text line that a small symbol is on, including the symbol.
-func lineWithSymbol(symbol Box, t protocol.PageText) (Box, bool) {
+// boxOfLineContainingSymbol returns the box of the text line that a small symbol is on, including the symbol.
+func boxOfLineContainingSymbol(symbol Box, t protocol.PageText) (Box, bool) {
 	for _, l := range t.Lines {
 		if len(l.Words) == 0 {
 			continue
@@ -147,21 +147,23 @@ func (g *inkGrid) markInk(img Image) {
 	}
 }
 
-// clearWord marks the grid cells that a word covers, including its diacritics, as containing no ink.
-func (g *inkGrid) clearWord(b Box) {
+// clearInkUnderWord marks the grid cells that a word covers, including its diacritics, as containing no ink.
+func (g *inkGrid) clearInkUnderWord(b Box) {
 	up := 0.25 * (b[3] - b[1])
-	x0, x1 := g.column(b[0]-2), g.column(b[2]+2)
-	for y := g.row(b[1] - up); y <= g.row(b[3]+up/2); y++ {
+	x0, x1 := g.columnIndexAt(b[0]-2), g.columnIndexAt(b[2]+2)
+	for y := g.rowIndexAt(b[1] - up); y <= g.rowIndexAt(b[3]+up/2); y++ {
 		for x := x0; x <= x1; x++ {
 			g.hasInk[y*g.columnCount+x] = false
 		}
 	}
 }
 
-func (g *inkGrid) column(x float64) int {
+func (g *inkGrid) columnIndexAt(x float64) int {
 	return clampIndex(x*float64(g.columnCount)/g.width, g.columnCount)
 }
-func (g *inkGrid) row(y float64) int { return clampIndex(y*float64(g.rowCount)/g.height, g.rowCount) }
+func (g *inkGrid) rowIndexAt(y float64) int {
+	return clampIndex(y*float64(g.rowCount)/g.height, g.rowCount)
+}
 
 // clampIndex converts v to an index in [0, length). NaN maps to 0.
 func clampIndex(v float64, length int) int {
@@ -174,8 +176,8 @@ func clampIndex(v float64, length int) int {
 // connectedInkArea is a group of neighbouring grid cells that contain ink, that is, pixels that differ from the page
 // background.
 type connectedInkArea struct {
-	box   Box
-	cells []int
+	box         Box
+	cellIndexes []int
 }
 
 // findConnectedInkAreas finds the connected areas of ink. Areas that are only one cell apart count as connected.
@@ -186,17 +188,17 @@ func (g *inkGrid) findConnectedInkAreas() []connectedInkArea {
 		if !inked || seen[i] {
 			continue
 		}
-		s := connectedInkArea{box: g.inkBounds[i], cells: []int{i}}
+		s := connectedInkArea{box: g.inkBounds[i], cellIndexes: []int{i}}
 		seen[i] = true
-		for n := 0; n < len(s.cells); n++ {
-			at := s.cells[n]
+		for n := 0; n < len(s.cellIndexes); n++ {
+			at := s.cellIndexes[n]
 			s.box = union(s.box, g.inkBounds[at])
 			x, y := at%g.columnCount, at/g.columnCount
 			for ny := max(y-2, 0); ny <= min(y+2, g.rowCount-1); ny++ {
 				for nx := max(x-2, 0); nx <= min(x+2, g.columnCount-1); nx++ {
 					if to := ny*g.columnCount + nx; g.hasInk[to] && !seen[to] {
 						seen[to] = true
-						s.cells = append(s.cells, to)
+						s.cellIndexes = append(s.cellIndexes, to)
 					}
 				}
 			}
@@ -213,7 +215,7 @@ func (g *inkGrid) isPageBorder(s connectedInkArea) bool {
 	}
 	inner := Box{s.box[0] + 0.1*g.width, s.box[1] + 0.1*g.height, s.box[2] - 0.1*g.width, s.box[3] - 0.1*g.height}
 	in := 0
-	for _, at := range s.cells {
+	for _, at := range s.cellIndexes {
 		if e := g.inkBounds[at]; e[0] > inner[0] && e[2] < inner[2] && e[1] > inner[1] && e[3] < inner[3] {
 			in++
 		}

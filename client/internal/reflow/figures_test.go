@@ -17,7 +17,7 @@ import (
 type pageImage struct{ *image.RGBA }
 
 func newPageImage(background color.Color) pageImage {
-	s := pageImage{image.NewRGBA(image.Rect(0, 0, 2*a4W, 2*a4H))}
+	s := pageImage{image.NewRGBA(image.Rect(0, 0, 2*a4Width, 2*a4Height))}
 	draw.Draw(s, s.Rect, image.NewUniform(background), image.Point{}, draw.Src)
 	return s
 }
@@ -46,7 +46,7 @@ func (s pageImage) drawText(p protocol.PageText, c color.Color) {
 }
 
 func (s pageImage) findFigures(p protocol.PageText) []reflow.Box {
-	return reflow.FindFigures(reflow.Image{Pix: s.Pix, Stride: s.Stride, W: s.Rect.Dx(), H: s.Rect.Dy()}, p, a4W, a4H)
+	return reflow.FindFigures(reflow.Image{Pix: s.Pix, Stride: s.Stride, W: s.Rect.Dx(), H: s.Rect.Dy()}, p, a4Width, a4Height)
 }
 
 func boxesAlmostEqual(a, b reflow.Box) bool {
@@ -58,8 +58,8 @@ func boxesAlmostEqual(a, b reflow.Box) bool {
 	return true
 }
 
-func TestFigures(t *testing.T) {
-	text := protocol.PageText{Lines: []protocol.TextLine{fullLine(85, 100), fullLine(85, 120), lineAt(100, 300, "Tán thành")}}
+func TestFindFigures(t *testing.T) {
+	text := protocol.PageText{Lines: []protocol.TextLine{lineToRightMargin(85, 100), lineToRightMargin(85, 120), lineAt(100, 300, "Tán thành")}}
 	for _, c := range []struct {
 		name string
 		draw func(s pageImage)
@@ -91,7 +91,7 @@ func TestFigures(t *testing.T) {
 
 // Light text on a dark background is not a figure.
 func TestFiguresOnDarkBackground(t *testing.T) {
-	text := protocol.PageText{Lines: []protocol.TextLine{fullLine(85, 100), fullLine(85, 120)}}
+	text := protocol.PageText{Lines: []protocol.TextLine{lineToRightMargin(85, 100), lineToRightMargin(85, 120)}}
 	s := newPageImage(color.RGBA{20, 40, 90, 255})
 	s.drawText(text, color.White)
 	if got := s.findFigures(text); len(got) != 0 {
@@ -103,12 +103,12 @@ func TestFiguresWithoutImage(t *testing.T) {
 	s := newPageImage(color.White)
 	good := reflow.Image{Pix: s.Pix, Stride: s.Stride, W: s.Rect.Dx(), H: s.Rect.Dy()}
 	for name, bad := range map[string]reflow.Image{"none": {}, "short": {Pix: s.Pix[:100], Stride: s.Stride, W: good.W, H: good.H}, "narrow": {Pix: s.Pix, Stride: 4, W: good.W, H: 2}} {
-		if got := reflow.FindFigures(bad, protocol.PageText{}, a4W, a4H); got != nil {
+		if got := reflow.FindFigures(bad, protocol.PageText{}, a4Width, a4Height); got != nil {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
 	for _, size := range []float64{0, -1, math.NaN()} {
-		if got := reflow.FindFigures(good, protocol.PageText{}, size, a4H); got != nil {
+		if got := reflow.FindFigures(good, protocol.PageText{}, size, a4Height); got != nil {
 			t.Errorf("a page %v wide: %v", size, got)
 		}
 	}
@@ -117,8 +117,8 @@ func TestFiguresWithoutImage(t *testing.T) {
 // FindFigures must safely handle invalid word boxes and pages that are completely covered with ink.
 func TestFiguresWithInvalidInput(t *testing.T) {
 	s := newPageImage(color.White)
-	for y := 0; y < 2*a4H; y += 26 {
-		for x := 0; x < 2*a4W; x += 26 {
+	for y := 0; y < 2*a4Height; y += 26 {
+		for x := 0; x < 2*a4Width; x += 26 {
 			s.fill(float64(x)/2, float64(y)/2, float64(x)/2+4, float64(y)/2+4, color.Black)
 		}
 	}
@@ -126,12 +126,12 @@ func TestFiguresWithInvalidInput(t *testing.T) {
 	p := protocol.PageText{Lines: []protocol.TextLine{{}, {Words: []protocol.TextWord{{Text: strings.Repeat("x", 9), Box: box}}}}}
 	s.findFigures(p)
 	s = newPageImage(color.White)
-	for y := 0.0; y < a4H; y += 27 {
-		for x := 0.0; x < a4W; x += 27 {
+	for y := 0.0; y < a4Height; y += 27 {
+		for x := 0.0; x < a4Width; x += 27 {
 			s.fill(x, y, x+13, y+13, color.Black)
 		}
 	}
-	if got := s.findFigures(protocol.PageText{}); len(got) != 1 || got[0] != (reflow.Box{0, 0, a4W, a4H}) {
+	if got := s.findFigures(protocol.PageText{}); len(got) != 1 || got[0] != (reflow.Box{0, 0, a4Width, a4Height}) {
 		t.Errorf("%d figures on a page of specks", len(got))
 	}
 }

@@ -25,10 +25,10 @@ func (p *page) buildBlocks() []Block {
 	for i, l := range p.lines {
 		for len(order) > 0 && p.regions[order[0]].firstLine <= i {
 			end()
-			out = append(out, p.regionBlock(order[0]))
+			out = append(out, p.imageRegionBlock(order[0]))
 			order = order[1:]
 		}
-		if l.regionNumber > 0 {
+		if l.imageRegionNumber > 0 {
 			continue
 		}
 		if open == nil || !p.continuesParagraph(*open, l) {
@@ -39,19 +39,20 @@ func (p *page) buildBlocks() []Block {
 	}
 	end()
 	for _, n := range order {
-		out = append(out, p.regionBlock(n))
+		out = append(out, p.imageRegionBlock(n))
 	}
 	return out
 }
 
-// regionBlock returns the Block for a page region that is shown as an image. It adds a small margin around the region.
-func (p *page) regionBlock(regionIndex int) Block {
+// imageRegionBlock returns the Block for a page region that is shown as an image. It adds a small margin around the
+// region.
+func (p *page) imageRegionBlock(regionIndex int) Block {
 	const room = 3 // points
 	r := p.regions[regionIndex].box
 	b := Block{Kind: ImageRegion}
 	for _, l := range p.lines {
-		if l.regionNumber == regionIndex+1 {
-			b.Lines = append(b.Lines, l.sourceLines...)
+		if l.imageRegionNumber == regionIndex+1 {
+			b.Lines = append(b.Lines, l.sourceLineIndexes...)
 			r = union(r, l.box)
 		}
 	}
@@ -105,7 +106,7 @@ func (p *page) nextWordWouldFit(para paragraph, next line) bool {
 		right = max(right, l.box[2])
 	}
 	for _, l := range p.lines { // extend to the right edge of the nearby column
-		if l.regionNumber == 0 && !l.isHeaderOrFooter && l.inColumn && overlapsHorizontally(l.box, para.lastLine().box) && abs(l.box[1]-para.lastLine().box[1]) < 40*p.bodyLineHeight && l.box[0] < para.lastLine().box[2] {
+		if l.imageRegionNumber == 0 && !l.isHeaderOrFooter && l.inTextColumn && overlapsHorizontally(l.box, para.lastLine().box) && abs(l.box[1]-para.lastLine().box[1]) < 40*p.bodyLineHeight && l.box[0] < para.lastLine().box[2] {
 			right = max(right, l.box[2])
 		}
 	}
@@ -125,7 +126,7 @@ func (g paragraph) toBlock(p *page) Block {
 		words := l.words
 		if i == 0 {
 			if m, rest := splitListMarker(words); m != "" && !first.isHeaderOrFooter {
-				out.Kind, out.Marker, out.Level = ListItem, m, p.indentLevel(first)
+				out.Kind, out.ListMarker, out.Level = ListItem, m, p.indentLevel(first)
 				words = strings.Split(rest, " ")
 			}
 		}
@@ -134,16 +135,16 @@ func (g paragraph) toBlock(p *page) Block {
 			b.WriteByte(' ')
 		}
 		b.WriteString(text)
-		out.Box, out.Lines = union(out.Box, l.box), append(out.Lines, l.sourceLines...)
+		out.Box, out.Lines = union(out.Box, l.box), append(out.Lines, l.sourceLineIndexes...)
 	}
 	out.Text = b.String()
 	switch {
 	case first.isHeaderOrFooter:
-		out.Kind = Margin
+		out.Kind = HeaderOrFooter
 	case p.isHeading(g, out.Text):
 		// A numbered heading keeps the number in its text. If the number was split off as a list marker, put it back.
 		if out.Kind == ListItem {
-			out.Text, out.Marker = strings.TrimSpace(out.Marker+" "+out.Text), ""
+			out.Text, out.ListMarker = strings.TrimSpace(out.ListMarker+" "+out.Text), ""
 		}
 		out.Kind, out.Level = Heading, 2
 		if first.height > 1.45*p.bodyLineHeight {
@@ -169,7 +170,7 @@ func endsWithHyphen(s string) bool {
 func (p *page) indentLevel(first line) int {
 	left := first.box[0]
 	for _, l := range p.lines {
-		if l.regionNumber == 0 && !l.isHeaderOrFooter && overlapsHorizontally(l.box, first.box) {
+		if l.imageRegionNumber == 0 && !l.isHeaderOrFooter && overlapsHorizontally(l.box, first.box) {
 			left = min(left, l.box[0])
 		}
 	}

@@ -49,7 +49,7 @@ func median(values []float64, fallback float64) float64 {
 // newLine measures a line and returns false if none of its words is on the page. If the line has invalid boxes or words
 // beyond the page edge, it is marked as unreliable, and its visible part is shown as an image.
 func newLine(index int, l protocol.TextLine, pageBox Box) (line, bool) {
-	out := line{sourceLines: []int{index}, bold: l.Bold, hasUnreliableText: l.CustomEncoding}
+	out := line{sourceLineIndexes: []int{index}, bold: l.Bold, hasUnreliableText: l.CustomEncoding}
 	seen := 0
 	var heights []float64
 	for n, w := range l.Words {
@@ -82,10 +82,10 @@ func (p *page) joinListMarkersWithText() {
 	const reach = 6 // in line heights
 	out := p.lines[:0]
 	for _, l := range p.lines {
-		if n := len(out); n > 0 && len(out[n-1].sourceLines) == 1 && len(out[n-1].words) == 1 && classifyListMarker(out[n-1].words[0]) == definiteMarker {
+		if n := len(out); n > 0 && len(out[n-1].sourceLineIndexes) == 1 && len(out[n-1].words) == 1 && classifyListMarker(out[n-1].words[0]) == definiteMarker {
 			m := &out[n-1]
 			if gap := l.box[0] - m.box[2]; onSameLine(m.box, l.box) && gap >= 0 && gap < reach*l.height && !m.hasUnreliableText && !l.hasUnreliableText {
-				m.sourceLines, m.words, m.wordWidths = append(m.sourceLines, l.sourceLines...), append(m.words, l.words...), append(m.wordWidths, l.wordWidths...)
+				m.sourceLineIndexes, m.words, m.wordWidths = append(m.sourceLineIndexes, l.sourceLineIndexes...), append(m.words, l.words...), append(m.wordWidths, l.wordWidths...)
 				m.box, m.height, m.bold, m.runeCount = union(m.box, l.box), l.height, l.bold, m.runeCount+l.runeCount
 				continue
 			}

@@ -21,21 +21,21 @@ type Kind int
 
 // Block kinds.
 const (
-	Paragraph   Kind = iota
-	Heading          // Level 1 is larger than 2
-	ListItem         // has a Marker and a 0-based Level
-	Margin           // header or footer, such as a page number
-	ImageRegion      // shown as an image; has no text
+	Paragraph      Kind = iota
+	Heading             // Level 1 is larger than 2
+	ListItem            // has a Marker and a 0-based Level
+	HeaderOrFooter      // header or footer, such as a page number
+	ImageRegion         // shown as an image; has no text
 )
 
 // Block is one element of the reflowed page.
 type Block struct {
-	Kind   Kind
-	Text   string // one paragraph, with single spaces between words
-	Marker string // list marker as printed
-	Level  int
-	Box    Box   // location, clipped to the page
-	Lines  []int // ascending 0-based indexes of the source lines; none for a figure
+	Kind       Kind
+	Text       string // one paragraph, with single spaces between words
+	ListMarker string // list marker as printed
+	Level      int
+	Box        Box   // location, clipped to the page
+	Lines      []int // ascending 0-based indexes of the source lines; none for a figure
 }
 
 // MaxLinesPerPage is the largest number of lines to reflow. A page with more, such as a drawing, becomes a single
@@ -56,7 +56,7 @@ func Page(t protocol.PageText, width, height float64, figures []Box) []Block {
 	p.markUnreliableLines()
 	p.markHeadersAndFooters()
 	p.markTableCells()
-	p.buildRegions()
+	p.buildImageRegions()
 	return p.buildBlocks()
 }
 
@@ -84,7 +84,7 @@ type page struct {
 // line is one line of text on the page. It may combine two extracted lines: a list marker and the text of its list
 // item.
 type line struct {
-	sourceLines       []int // indexes into the page's lines
+	sourceLineIndexes []int // indexes into the page's lines
 	words             []string
 	wordWidths        []float64 // width of each word in points
 	box               Box
@@ -93,9 +93,9 @@ type line struct {
 	runeCount         int
 	hasUnreliableText bool // must not be shown as text
 	isHeaderOrFooter  bool
-	inColumn          bool // part of a column of running text
+	inTextColumn      bool // part of a column of running text
 	inTable           bool
-	regionNumber      int // 1-based region number, or 0 for text
+	imageRegionNumber int // 1-based region number, or 0 for text
 }
 
 func (l line) text() string { return strings.Join(l.words, " ") }
@@ -111,7 +111,7 @@ type imageRegion struct {
 func (p *page) wholePageBlock() Block {
 	b := Block{Kind: ImageRegion, Box: Box{0, 0, p.width, p.height}}
 	for _, l := range p.lines {
-		b.Lines = append(b.Lines, l.sourceLines...)
+		b.Lines = append(b.Lines, l.sourceLineIndexes...)
 	}
 	return b
 }

@@ -14,9 +14,9 @@ import (
 )
 
 const (
-	a4W, a4H    = 595, 842
-	lineHeight  = 16.0
-	letterWidth = 6.0
+	a4Width, a4Height = 595, 842
+	lineHeight        = 16.0
+	letterWidth       = 6.0
 )
 
 // lineAt lays out words in a fixed-width font, starting at (x, y).
@@ -39,8 +39,8 @@ func bold(l protocol.TextLine) protocol.TextLine {
 	return l
 }
 
-// fullLine returns a line that runs from (x, y) to the right margin.
-func fullLine(x, y float64) protocol.TextLine {
+// lineToRightMargin returns a line that runs from (x, y) to the right margin.
+func lineToRightMargin(x, y float64) protocol.TextLine {
 	return lineAt(x, y, strings.Repeat("những ", int((540-x)/(letterWidth*5.5))))
 }
 
@@ -53,8 +53,8 @@ func summarizeBlocks(blocks []reflow.Block) (out []string) {
 		case reflow.Heading:
 			out = append(out, fmt.Sprintf("h%d %s", b.Level, b.Text))
 		case reflow.ListItem:
-			out = append(out, fmt.Sprintf("i%d %s %s", b.Level, b.Marker, b.Text))
-		case reflow.Margin:
+			out = append(out, fmt.Sprintf("i%d %s %s", b.Level, b.ListMarker, b.Text))
+		case reflow.HeaderOrFooter:
 			out = append(out, "m "+b.Text)
 		case reflow.ImageRegion:
 			out = append(out, fmt.Sprintf("cut %d", len(b.Lines)))
@@ -63,7 +63,7 @@ func summarizeBlocks(blocks []reflow.Block) (out []string) {
 	return out
 }
 
-func TestPage(t *testing.T) {
+func TestSplitPageIntoBlocks(t *testing.T) {
 	some := strings.TrimSpace(strings.Repeat("những ", 13))
 	for _, c := range []struct {
 		name    string
@@ -72,54 +72,54 @@ func TestPage(t *testing.T) {
 		want    []string
 	}{
 		{"nothing", nil, nil, nil},
-		{"a wrapped paragraph", []protocol.TextLine{fullLine(120, 100), fullLine(85, 120), lineAt(85, 140, "hết đoạn.")}, nil,
+		{"a wrapped paragraph", []protocol.TextLine{lineToRightMargin(120, 100), lineToRightMargin(85, 120), lineAt(85, 140, "hết đoạn.")}, nil,
 			[]string{"p " + strings.TrimSpace(strings.Repeat("những ", 12+13)) + " hết đoạn."}},
-		{"first lines are set in", []protocol.TextLine{fullLine(120, 100), fullLine(85, 120), fullLine(120, 140), fullLine(85, 160), lineAt(85, 180, "ngắn")}, nil,
+		{"first lines are set in", []protocol.TextLine{lineToRightMargin(120, 100), lineToRightMargin(85, 120), lineToRightMargin(120, 140), lineToRightMargin(85, 160), lineAt(85, 180, "ngắn")}, nil,
 			[]string{"p " + strings.TrimSpace(strings.Repeat("những ", 25)), "p " + strings.TrimSpace(strings.Repeat("những ", 25)) + " ngắn"}},
-		{"a line that ends early ends its paragraph", []protocol.TextLine{fullLine(85, 100), lineAt(85, 120, "hết đoạn."), fullLine(85, 140), fullLine(85, 160)}, nil,
+		{"a line that ends early ends its paragraph", []protocol.TextLine{lineToRightMargin(85, 100), lineAt(85, 120, "hết đoạn."), lineToRightMargin(85, 140), lineToRightMargin(85, 160)}, nil,
 			[]string{"p " + some + " hết đoạn.", "p " + some + " " + some}},
-		{"a gap ends a paragraph", []protocol.TextLine{fullLine(85, 100), fullLine(85, 120), fullLine(85, 160), fullLine(85, 180)}, nil,
+		{"a gap ends a paragraph", []protocol.TextLine{lineToRightMargin(85, 100), lineToRightMargin(85, 120), lineToRightMargin(85, 160), lineToRightMargin(85, 180)}, nil,
 			[]string{"p " + some + " " + some, "p " + some + " " + some}},
-		{"a hyphen stays and joins", []protocol.TextLine{fullLine(85, 100), withLastWord(fullLine(85, 120), "kinh-"), lineAt(85, 140, "tế xã hội")}, nil,
+		{"a hyphen stays and joins", []protocol.TextLine{lineToRightMargin(85, 100), withLastWord(lineToRightMargin(85, 120), "kinh-"), lineAt(85, 140, "tế xã hội")}, nil,
 			[]string{"p " + some + " " + strings.TrimSpace(strings.Repeat("những ", 12)) + " kinh-tế xã hội"}},
-		{"a dash between words does not", []protocol.TextLine{fullLine(85, 100), withLastWord(fullLine(85, 120), "-"), lineAt(85, 140, "xã hội")}, nil,
+		{"a dash between words does not", []protocol.TextLine{lineToRightMargin(85, 100), withLastWord(lineToRightMargin(85, 120), "-"), lineAt(85, 140, "xã hội")}, nil,
 			[]string{"p " + some + " " + strings.TrimSpace(strings.Repeat("những ", 12)) + " - xã hội"}},
-		{"larger is a heading", []protocol.TextLine{lineWithHeight(85, 100, 26, "Báo cáo"), lineWithHeight(85, 140, 20, "Phần một"), fullLine(85, 180), fullLine(85, 200), fullLine(85, 220)}, nil,
+		{"larger is a heading", []protocol.TextLine{lineWithHeight(85, 100, 26, "Báo cáo"), lineWithHeight(85, 140, 20, "Phần một"), lineToRightMargin(85, 180), lineToRightMargin(85, 200), lineToRightMargin(85, 220)}, nil,
 			[]string{"h1 Báo cáo", "h2 Phần một", "p " + some + " " + some + " " + some}},
-		{"bold is a heading", []protocol.TextLine{bold(lineAt(85, 100, "1. Tình hình chung")), fullLine(85, 120), fullLine(85, 140)}, nil,
+		{"bold is a heading", []protocol.TextLine{bold(lineAt(85, 100, "1. Tình hình chung")), lineToRightMargin(85, 120), lineToRightMargin(85, 140)}, nil,
 			[]string{"h2 1. Tình hình chung", "p " + some + " " + some}},
-		{"where all is bold, bold says nothing", []protocol.TextLine{bold(fullLine(85, 120)), bold(fullLine(85, 140)), bold(lineAt(85, 180, "Điều lệ"))}, nil,
+		{"where all is bold, bold says nothing", []protocol.TextLine{bold(lineToRightMargin(85, 120)), bold(lineToRightMargin(85, 140)), bold(lineAt(85, 180, "Điều lệ"))}, nil,
 			[]string{"p " + some + " " + some, "p Điều lệ"}},
-		{"capitals are a heading", []protocol.TextLine{lineAt(250, 100, "TỜ TRÌNH"), fullLine(85, 140), fullLine(85, 160)}, nil,
+		{"capitals are a heading", []protocol.TextLine{lineAt(250, 100, "TỜ TRÌNH"), lineToRightMargin(85, 140), lineToRightMargin(85, 160)}, nil,
 			[]string{"h2 TỜ TRÌNH", "p " + some + " " + some}},
-		{"lists", []protocol.TextLine{lineAt(85, 100, "- Một khoản;"), fullLine(85, 120), lineAt(125, 140, "a) Khoản nhỏ;"), lineAt(125, 160, "12. Khoản"), lineAt(85, 180, "\uf0b7 Chấm")}, nil,
+		{"lists", []protocol.TextLine{lineAt(85, 100, "- Một khoản;"), lineToRightMargin(85, 120), lineAt(125, 140, "a) Khoản nhỏ;"), lineAt(125, 160, "12. Khoản"), lineAt(85, 180, "\uf0b7 Chấm")}, nil,
 			[]string{"i0 - Một khoản;", "p " + some, "i1 a) Khoản nhỏ;", "i1 12. Khoản", "i0 \uf0b7 Chấm"}},
-		{"an item that wraps", []protocol.TextLine{withFirstWord(fullLine(85, 100), "-"), lineAt(97, 120, "phần sau"), lineAt(85, 140, "- khoản sau")}, nil,
+		{"an item that wraps", []protocol.TextLine{withFirstWord(lineToRightMargin(85, 100), "-"), lineAt(97, 120, "phần sau"), lineAt(85, 140, "- khoản sau")}, nil,
 			[]string{"i0 - " + strings.TrimSpace(strings.Repeat("những ", 13)) + " phần sau", "i0 - khoản sau"}},
-		{"a marker far from its words", []protocol.TextLine{lineAt(85, 100, "1."), lineAt(150, 100, "Nội dung"), fullLine(85, 130), fullLine(85, 150)}, nil,
+		{"a marker far from its words", []protocol.TextLine{lineAt(85, 100, "1."), lineAt(150, 100, "Nội dung"), lineToRightMargin(85, 130), lineToRightMargin(85, 150)}, nil,
 			[]string{"i0 1. Nội dung", "p " + some + " " + some}},
-		{"a number at the begin of a line is none", []protocol.TextLine{fullLine(85, 100), withFirstWord(fullLine(85, 120), "12.5"), lineAt(85, 140, "hết")}, nil,
+		{"a number at the begin of a line is none", []protocol.TextLine{lineToRightMargin(85, 100), withFirstWord(lineToRightMargin(85, 120), "12.5"), lineAt(85, 140, "hết")}, nil,
 			[]string{"p " + some + " 12.5 " + some + " hết"}},
-		{"a page's number and a running head", []protocol.TextLine{lineAt(300, 20, "3"), lineAt(85, 40, "Báo cáo số 12"), fullLine(85, 100), fullLine(85, 120), lineAt(300, 800, "Trang 3/12")}, nil,
+		{"a page's number and a running head", []protocol.TextLine{lineAt(300, 20, "3"), lineAt(85, 40, "Báo cáo số 12"), lineToRightMargin(85, 100), lineToRightMargin(85, 120), lineAt(300, 800, "Trang 3/12")}, nil,
 			[]string{"m 3", "m Báo cáo số 12", "p " + some + " " + some, "m Trang 3/12"}},
 		{"two columns are read one after the other", twoColumnLines(), nil,
 			[]string{"p " + strings.TrimSpace(strings.Repeat("một hai ba bốn năm sáu bảy ", 6)), "p " + strings.TrimSpace(strings.Repeat("tám chín mười mười một mười hai ", 6))}},
-		{"a table is shown as it is", []protocol.TextLine{fullLine(85, 100), lineAt(85, 140, "Thu"), lineAt(300, 140, "100"), lineAt(400, 140, "120"), lineAt(85, 160, "Chi"), lineAt(300, 160, "90"), lineAt(85, 178, "thường xuyên"), fullLine(85, 240)}, nil,
+		{"a table is shown as it is", []protocol.TextLine{lineToRightMargin(85, 100), lineAt(85, 140, "Thu"), lineAt(300, 140, "100"), lineAt(400, 140, "120"), lineAt(85, 160, "Chi"), lineAt(300, 160, "90"), lineAt(85, 178, "thường xuyên"), lineToRightMargin(85, 240)}, nil,
 			[]string{"p " + some, "cut 6", "p " + some}},
-		{"a figure between paragraphs", []protocol.TextLine{fullLine(85, 100), fullLine(85, 400)}, []reflow.Box{{100, 150, 500, 380}},
+		{"a figure between paragraphs", []protocol.TextLine{lineToRightMargin(85, 100), lineToRightMargin(85, 400)}, []reflow.Box{{100, 150, 500, 380}},
 			[]string{"p " + some, "cut 0", "p " + some}},
-		{"a figure with words in it and at it", []protocol.TextLine{fullLine(85, 100), fullLine(85, 120), lineAt(150, 200, "Cột một"), lineWithHeight(150, 385, 11, "2025"), fullLine(85, 440)}, []reflow.Box{{100, 150, 500, 380}},
+		{"a figure with words in it and at it", []protocol.TextLine{lineToRightMargin(85, 100), lineToRightMargin(85, 120), lineAt(150, 200, "Cột một"), lineWithHeight(150, 385, 11, "2025"), lineToRightMargin(85, 440)}, []reflow.Box{{100, 150, 500, 380}},
 			[]string{"p " + some + " " + some, "cut 2", "p " + some}},
-		{"a figure at the end comes before the foot", []protocol.TextLine{fullLine(85, 100), fullLine(85, 120), lineAt(300, 810, "3")}, []reflow.Box{{100, 300, 500, 380}},
+		{"a figure at the end comes before the foot", []protocol.TextLine{lineToRightMargin(85, 100), lineToRightMargin(85, 120), lineAt(300, 810, "3")}, []reflow.Box{{100, 300, 500, 380}},
 			[]string{"p " + some + " " + some, "cut 0", "m 3"}},
-		{"what cannot be trusted", []protocol.TextLine{withCustomEncoding(fullLine(85, 100)), fullLine(85, 200), lineAt(85, 300, "\ue001\ue002\ue003 \ue004"), fullLine(85, 400), lineAt(85, 500, "....... = ∑ ∫ ……"), fullLine(85, 600), lineAt(85, 700, "một"), lineAt(86, 702, "hai")}, nil,
+		{"what cannot be trusted", []protocol.TextLine{withCustomEncoding(lineToRightMargin(85, 100)), lineToRightMargin(85, 200), lineAt(85, 300, "\ue001\ue002\ue003 \ue004"), lineToRightMargin(85, 400), lineAt(85, 500, "....... = ∑ ∫ ……"), lineToRightMargin(85, 600), lineAt(85, 700, "một"), lineAt(86, 702, "hai")}, nil,
 			[]string{"cut 1", "p " + some, "cut 1", "p " + some, "cut 1", "p " + some, "cut 2"}},
-		{"slanting labels", []protocol.TextLine{fullLine(85, 100), rotatedLine(100, 300, "Tháng", "1/2026"), fullLine(85, 400)}, nil, []string{"p " + some, "cut 1", "p " + some}},
-		{"outside of the page", []protocol.TextLine{fullLine(85, 100), lineAt(85, 900, "ngoài trang")}, nil, []string{"p " + some}},
-		{"over the edge of the page", []protocol.TextLine{fullLine(85, 100), lineAt(480, 300, strings.Repeat("những ", 9))}, nil, []string{"p " + some, "cut 1"}},
+		{"slanting labels", []protocol.TextLine{lineToRightMargin(85, 100), rotatedLine(100, 300, "Tháng", "1/2026"), lineToRightMargin(85, 400)}, nil, []string{"p " + some, "cut 1", "p " + some}},
+		{"outside of the page", []protocol.TextLine{lineToRightMargin(85, 100), lineAt(85, 900, "ngoài trang")}, nil, []string{"p " + some}},
+		{"over the edge of the page", []protocol.TextLine{lineToRightMargin(85, 100), lineAt(480, 300, strings.Repeat("những ", 9))}, nil, []string{"p " + some, "cut 1"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			got := summarizeBlocks(reflow.Page(protocol.PageText{Page: 1, Lines: c.lines}, a4W, a4H, c.figures))
+			got := summarizeBlocks(reflow.Page(protocol.PageText{Page: 1, Lines: c.lines}, a4Width, a4Height, c.figures))
 			if !slices.Equal(got, c.want) {
 				t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(c.want, "\n"))
 			}
@@ -176,13 +176,13 @@ func TestTooManyLinesBecomeOneImageRegion(t *testing.T) {
 	for i := range reflow.MaxLinesPerPage + 1 {
 		p.Lines = append(p.Lines, lineAt(float64(i%50)*10, float64(i/50)*20, "x"))
 	}
-	if got := reflow.Page(p, a4W, a4H, nil); len(got) != 1 || got[0].Kind != reflow.ImageRegion || len(got[0].Lines) != len(p.Lines) || got[0].Box != (reflow.Box{0, 0, a4W, a4H}) {
+	if got := reflow.Page(p, a4Width, a4Height, nil); len(got) != 1 || got[0].Kind != reflow.ImageRegion || len(got[0].Lines) != len(p.Lines) || got[0].Box != (reflow.Box{0, 0, a4Width, a4Height}) {
 		t.Errorf("%d blocks", len(got))
 	}
 }
 
 func TestCanReflow(t *testing.T) {
-	for want, p := range map[bool]protocol.PageText{false: {Lines: []protocol.TextLine{{}, withCustomEncoding(fullLine(85, 100))}}, true: {Lines: []protocol.TextLine{withCustomEncoding(fullLine(85, 100)), fullLine(85, 200)}}} {
+	for want, p := range map[bool]protocol.PageText{false: {Lines: []protocol.TextLine{{}, withCustomEncoding(lineToRightMargin(85, 100))}}, true: {Lines: []protocol.TextLine{withCustomEncoding(lineToRightMargin(85, 100)), lineToRightMargin(85, 200)}}} {
 		if reflow.CanReflow(p) != want {
 			t.Errorf("Plain is %t", !want)
 		}
@@ -198,13 +198,13 @@ func generatePage(t *rapid.T) (protocol.PageText, []reflow.Box) {
 	var p protocol.PageText
 	for range rapid.IntRange(0, 30).Draw(t, "lines") {
 		text := strings.Join(rapid.SliceOfN(word, 0, 12).Draw(t, "words"), " ")
-		l := lineWithHeight(coordinate(a4W).Draw(t, "x"), coordinate(a4H).Draw(t, "y"), rapid.SampledFrom([]float64{16, 16, 16, 24, 8, 0}).Draw(t, "high"), text)
+		l := lineWithHeight(coordinate(a4Width).Draw(t, "x"), coordinate(a4Height).Draw(t, "y"), rapid.SampledFrom([]float64{16, 16, 16, 24, 8, 0}).Draw(t, "high"), text)
 		l.Bold, l.CustomEncoding = rapid.Bool().Draw(t, "bold"), rapid.IntRange(0, 9).Draw(t, "coded") == 0
 		p.Lines = append(p.Lines, l)
 	}
 	var figures []reflow.Box
 	for range rapid.IntRange(0, 3).Draw(t, "figures") {
-		figures = append(figures, reflow.Box{coordinate(a4W).Draw(t, "l"), coordinate(a4H).Draw(t, "t"), coordinate(a4W).Draw(t, "r"), coordinate(a4H).Draw(t, "b")})
+		figures = append(figures, reflow.Box{coordinate(a4Width).Draw(t, "l"), coordinate(a4Height).Draw(t, "t"), coordinate(a4Width).Draw(t, "r"), coordinate(a4Height).Draw(t, "b")})
 	}
 	return p, figures
 }
@@ -216,11 +216,11 @@ func removeSpaces(s string) string { return strings.ReplaceAll(s, " ", "") }
 func TestReflowKeepsEveryCharacter(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p, figures := generatePage(t)
-		blocks := reflow.Page(p, a4W, a4H, figures)
+		blocks := reflow.Page(p, a4Width, a4Height, figures)
 		seen := map[int]int{}
 		last := -1
 		for _, b := range blocks {
-			if !(b.Box[0] >= 0 && b.Box[1] >= 0 && b.Box[2] <= a4W && b.Box[3] <= a4H && b.Box[2] >= b.Box[0] && b.Box[3] >= b.Box[1]) && b.Kind == reflow.ImageRegion {
+			if !(b.Box[0] >= 0 && b.Box[1] >= 0 && b.Box[2] <= a4Width && b.Box[3] <= a4Height && b.Box[2] >= b.Box[0] && b.Box[3] >= b.Box[1]) && b.Kind == reflow.ImageRegion {
 				t.Fatalf("a part outside of the page: %v", b.Box)
 			}
 			text := ""
@@ -237,13 +237,13 @@ func TestReflowKeepsEveryCharacter(t *testing.T) {
 				}
 			}
 			if b.Kind == reflow.ImageRegion {
-				if b.Text != "" || b.Marker != "" {
+				if b.Text != "" || b.ListMarker != "" {
 					t.Fatalf("a part with text: %+v", b)
 				}
 				continue
 			}
-			if removeSpaces(b.Marker+b.Text) != removeSpaces(text) {
-				t.Fatalf("block %q %q of lines that say %q", b.Marker, b.Text, text)
+			if removeSpaces(b.ListMarker+b.Text) != removeSpaces(text) {
+				t.Fatalf("block %q %q of lines that say %q", b.ListMarker, b.Text, text)
 			}
 			if b.Lines[0] <= last {
 				t.Fatalf("block of line %d after line %d", b.Lines[0], last)
@@ -259,7 +259,9 @@ func TestReflowKeepsEveryCharacter(t *testing.T) {
 }
 
 // isOnPage reports whether a box lies entirely on the page.
-func isOnPage(b reflow.Box) bool { return b[0] >= 0 && b[1] >= 0 && b[2] <= a4W && b[3] <= a4H }
+func isOnPage(b reflow.Box) bool {
+	return b[0] >= 0 && b[1] >= 0 && b[2] <= a4Width && b[3] <= a4Height
+}
 
 // expectedOccurrences returns how many times a line must appear in the reflowed output. It returns 1 if one of the
 // line's words is on the page, 0 if the line has no words, and -1 if the line may be either included or omitted.

@@ -9,7 +9,7 @@ func (p *page) markTableCells() {
 	for i := range p.lines {
 		for k := range i {
 			a, b := &p.lines[i], &p.lines[k]
-			if a.isHeaderOrFooter || b.isHeaderOrFooter || !onSameLine(a.box, b.box) || a.inColumn && b.inColumn && !overlapsHorizontally(a.box, b.box) {
+			if a.isHeaderOrFooter || b.isHeaderOrFooter || !onSameLine(a.box, b.box) || a.inTextColumn && b.inTextColumn && !overlapsHorizontally(a.box, b.box) {
 				continue
 			}
 			a.inTable, b.inTable = true, true
@@ -22,7 +22,7 @@ func (p *page) markTableCells() {
 func (p *page) markWrappedCells() {
 	for i := range p.lines {
 		l := &p.lines[i]
-		if l.inTable || l.isHeaderOrFooter || l.inColumn || l.box[2]-l.box[0] > 0.4*p.width {
+		if l.inTable || l.isHeaderOrFooter || l.inTextColumn || l.box[2]-l.box[0] > 0.4*p.width {
 			continue
 		}
 		l.inTable = slices.ContainsFunc(p.lines[:i], func(o line) bool {
@@ -60,7 +60,7 @@ func (p *page) markTextColumns() {
 			continue
 		}
 		for i := range run {
-			run[i].inColumn = true
+			run[i].inTextColumn = true
 		}
 	}
 }
@@ -71,8 +71,8 @@ func isNextInColumn(a, b line) bool {
 	return overlapsHorizontally(a.box, b.box) && d > 0.5*min(a.height, b.height) && d < 3*max(a.height, b.height)
 }
 
-// buildRegions builds the image regions from figures, table cells and unreliable lines.
-func (p *page) buildRegions() {
+// buildImageRegions builds the image regions from figures, table cells and unreliable lines.
+func (p *page) buildImageRegions() {
 	for _, f := range p.figures {
 		if f = intersect(f, Box{0, 0, p.width, p.height}); positiveArea(f) > 0 {
 			p.regions = append(p.regions, imageRegion{box: f, firstLine: -1, isFigure: true})
@@ -88,7 +88,7 @@ func (p *page) buildRegions() {
 		changed = p.mergeRegions() || changed
 	}
 	for i := range p.regions {
-		p.regions[i].firstLine = p.insertionLine(i)
+		p.regions[i].firstLine = p.lineIndexToInsertRegionAt(i)
 	}
 }
 
@@ -106,7 +106,7 @@ func (p *page) assignLinesToRegions() bool {
 			if u := union(r.box, l.box); u != r.box {
 				r.box, grew = u, true
 			}
-			l.regionNumber = n + 1
+			l.imageRegionNumber = n + 1
 			break
 		}
 	}
@@ -145,12 +145,12 @@ func (p *page) shouldMerge(a, b Box) bool {
 	return overlapsHorizontally(a, b) || onSameLine(a, b)
 }
 
-// insertionLine returns the index of the text line before which an image region is inserted. This is the first line
-// inside the region or, if the region contains no line, the first line below the region's middle.
-func (p *page) insertionLine(regionIndex int) int {
+// lineIndexToInsertRegionAt returns the index of the text line before which an image region is inserted. This is the
+// first line inside the region or, if the region contains no line, the first line below the region's middle.
+func (p *page) lineIndexToInsertRegionAt(regionIndex int) int {
 	box, below := p.regions[regionIndex].box, -1
 	for i, l := range p.lines {
-		if l.regionNumber == regionIndex+1 {
+		if l.imageRegionNumber == regionIndex+1 {
 			return i
 		}
 		if below < 0 && !l.isHeaderOrFooter && l.box[1] >= (box[1]+box[3])/2 {

@@ -22,29 +22,29 @@ import (
 )
 
 // Cache limits. maxCachedGlyphs and maxCachedMaskBytes apply separately to each of the two generations of a
-// generationCache.
+// approximateLRUCache.
 const (
 	maxCachedGlyphs    = 20_000  // in shaped runs; about 100 bytes each
 	maxCachedMaskBytes = 1 << 20 // of rasterised glyphs
 	maxCachedFontFaces = 16      // font faces whose parsed tables the shaper caches
 	maxCachedTextLen   = 1000    // runes in a run and its context; longer texts are not cached
 
-	// subpixelSteps is the number of glyph positions within a pixel, on each axis.
-	subpixelSteps = 4
+	// glyphPositionsPerPixel is the number of glyph positions within a pixel, on each axis.
+	glyphPositionsPerPixel = 4
 )
 
 // Renderer shapes and draws text runs. It is not safe for concurrent use.
 type Renderer struct {
 	shaper         shaping.HarfbuzzShaper
-	shapedRunCache generationCache[shapedRunKey, shaping.Output]
-	glyphMaskCache generationCache[glyphKey, *image.Alpha]
+	shapedRunCache approximateLRUCache[shapedRunKey, shaping.Output]
+	glyphMaskCache approximateLRUCache[glyphMaskCacheKey, *image.Alpha]
 	rasterizer     vector.Rasterizer
 }
 
 // NewRenderer returns a Renderer with empty caches. The Renderer keeps a reference to every font that it has used.
 // Callers should parse each font only once, or the copies accumulate in memory.
 func NewRenderer() *Renderer {
-	s := &Renderer{shapedRunCache: generationCache[shapedRunKey, shaping.Output]{maxWeight: maxCachedGlyphs}, glyphMaskCache: generationCache[glyphKey, *image.Alpha]{maxWeight: maxCachedMaskBytes}}
+	s := &Renderer{shapedRunCache: approximateLRUCache[shapedRunKey, shaping.Output]{maxWeight: maxCachedGlyphs}, glyphMaskCache: approximateLRUCache[glyphMaskCacheKey, *image.Alpha]{maxWeight: maxCachedMaskBytes}}
 	s.shaper.SetFontCacheSize(maxCachedFontFaces)
 	return s
 }
@@ -100,8 +100,8 @@ func (s *Renderer) Shape(in shaping.Input) shaping.Output {
 	return out
 }
 
-// glyphKey holds everything that a rasterised glyph depends on.
-type glyphKey struct {
+// glyphMaskCacheKey holds everything that a rasterised glyph depends on.
+type glyphMaskCacheKey struct {
 	face *font.Face
 	id   font.GID
 	size float32 // pixels per em
@@ -118,7 +118,7 @@ func (s *Renderer) Draw(dst draw.Image, run shaping.Output, textColor color.Colo
 		column, left := splitSubpixel(at + float32(g.XOffset)/64*scale)
 		line, down := splitSubpixel(float32(y) - float32(g.YOffset)/64*scale)
 		at += float32(g.XAdvance) / 64 * scale
-		mask := s.glyphMask(glyphKey{run.Face, g.GlyphID, size, left, down})
+		mask := s.glyphMask(glyphMaskCacheKey{run.Face, g.GlyphID, size, left, down})
 		if mask.Rect.Empty() {
 			continue
 		}
@@ -128,27 +128,27 @@ func (s *Renderer) Draw(dst draw.Image, run shaping.Output, textColor color.Colo
 
 // splitSubpixel splits a coordinate into a pixel and a subpixel step.
 func splitSubpixel(coordinate float32) (pixel, step int) {
-	n := int(math.Round(float64(coordinate) * subpixelSteps))
-	pixel = int(math.Floor(float64(n) / subpixelSteps))
-	return pixel, n - pixel*subpixelSteps
+	n := int(math.Round(float64(coordinate) * glyphPositionsPerPixel))
+	pixel = int(math.Floor(float64(n) / glyphPositionsPerPixel))
+	return pixel, n - pixel*glyphPositionsPerPixel
 }
 
 // glyphMask returns a glyph's alpha mask. The mask's coordinates are relative to the pixel that contains the glyph's
 // origin.
-func (s *Renderer) glyphMask(glyph glyphKey) *image.Alpha {
-	out, ok := s.glyphMaskCache.get(glyph, maskCacheCost)
+func (s *Renderer) glyphMask(glyph glyphMaskCacheKey) *image.Alpha {
+	out, ok := s.glyphMaskCache.get(glyph, estimatedMaskBytes)
 	if ok {
 		return out
 	}
 	out = &image.Alpha{}
 	if outline, ok := glyph.face.GlyphData(glyph.id).(font.GlyphOutline); ok {
-		out = s.rasterize(outline.Segments, glyph.size/float32(glyph.face.Upem()), float32(glyph.x)/subpixelSteps, float32(glyph.y)/subpixelSteps)
+		out = s.rasterize(outline.Segments, glyph.size/float32(glyph.face.Upem()), float32(glyph.x)/glyphPositionsPerPixel, float32(glyph.y)/glyphPositionsPerPixel)
 	}
-	s.glyphMaskCache.put(glyph, out, maskCacheCost(out))
+	s.glyphMaskCache.put(glyph, out, estimatedMaskBytes(out))
 	return out
 }
 
-func maskCacheCost(mask *image.Alpha) int { return 128 + len(mask.Pix) }
+func estimatedMaskBytes(mask *image.Alpha) int { return 128 + len(mask.Pix) }
 
 // rasterize fills an outline after scaling and translating it.
 func (s *Renderer) rasterize(outline []opentype.Segment, scale, x, y float32) *image.Alpha {
@@ -203,15 +203,15 @@ func outlineBounds(outline []opentype.Segment, scale, x, y float32) image.Rectan
 	return image.Rect(down(lo[0]), down(lo[1]), up(hi[0]), up(hi[1]))
 }
 
-// generationCache approximates an LRU cache with two sets of entries, a young generation and an old generation. When
-// the young generation is full, it replaces the old generation. This drops the entries that were not used since the
-// previous replacement.
-type generationCache[K comparable, V any] struct {
+// approximateLRUCache approximates an LRU cache with two sets of entries, a young generation and an old generation.
+// When the young generation is full, it replaces the old generation. This drops the entries that were not used since
+// the previous replacement.
+type approximateLRUCache[K comparable, V any] struct {
 	young, old        map[K]V
 	weight, maxWeight int
 }
 
-func (k *generationCache[K, V]) get(key K, weight func(V) int) (V, bool) {
+func (k *approximateLRUCache[K, V]) get(key K, weight func(V) int) (V, bool) {
 	if v, ok := k.young[key]; ok {
 		return v, true
 	}
@@ -222,7 +222,7 @@ func (k *generationCache[K, V]) get(key K, weight func(V) int) (V, bool) {
 	return v, ok
 }
 
-func (k *generationCache[K, V]) put(key K, v V, weight int) {
+func (k *approximateLRUCache[K, V]) put(key K, v V, weight int) {
 	if k.young == nil || k.weight+weight > k.maxWeight {
 		k.old, k.young, k.weight = k.young, map[K]V{}, 0
 	}

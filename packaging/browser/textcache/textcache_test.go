@@ -137,7 +137,7 @@ func TestDrawClipsAndKeepsAlpha(t *testing.T) {
 }
 
 func TestCacheIsBounded(t *testing.T) {
-	k := generationCache[int, string]{maxWeight: 10}
+	k := approximateLRUCache[int, string]{maxWeight: 10}
 	size := func(string) int { return 2 }
 	for i := range 100 {
 		k.put(i, fmt.Sprint(i), 2)

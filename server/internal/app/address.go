@@ -78,14 +78,14 @@ const addressCacheTTL = 3 * time.Second
 
 // localAddresses returns the machine's IP addresses.
 func (s *Server) localAddresses() []pki.LocalAddr {
-	s.addresses.Lock()
-	defer s.addresses.Unlock()
-	if now := time.Now(); s.addresses.fetchedAt.IsZero() || now.Sub(s.addresses.fetchedAt) > addressCacheTTL {
+	s.localAddressCache.Lock()
+	defer s.localAddressCache.Unlock()
+	if now := time.Now(); s.localAddressCache.fetchedAt.IsZero() || now.Sub(s.localAddressCache.fetchedAt) > addressCacheTTL {
 		if all, err := pki.Addresses(); err == nil {
-			s.addresses.addrs, s.addresses.fetchedAt = all, now
+			s.localAddressCache.addrs, s.localAddressCache.fetchedAt = all, now
 		}
 	}
-	return s.addresses.addrs
+	return s.localAddressCache.addrs
 }
 
 // addressCache caches the machine's IP addresses.

@@ -11,13 +11,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// ballotDamageAlertDuration is how long the alert about a damaged ballot database is shown. The alert says that a
+// damagedBallotDBAlertDuration is how long the alert about a damaged ballot database is shown. The alert says that a
 // secret vote may have to be repeated.
-const ballotDamageAlertDuration = 24 * time.Hour
+const damagedBallotDBAlertDuration = 24 * time.Hour
 
 // maintenanceAlerts returns the warnings for the room's secretaries, or nil if there are none.
 func (f *DataDir) maintenanceAlerts(backups *backup.Scheduler, now time.Time) *protocol.MaintenanceAlerts {
-	out := protocol.MaintenanceAlerts{Damaged: f.Documents.DamagedHashes(), Ballots: f.DamagedBallotDBPath != "" && now.Sub(f.openedAt) < ballotDamageAlertDuration}
+	out := protocol.MaintenanceAlerts{Damaged: f.Documents.DamagedHashes(), Ballots: f.DamagedBallotDBPath != "" && now.Sub(f.openedAt) < damagedBallotDBAlertDuration}
 	if backups != nil {
 		if last, problem := backups.Status(); problem != backup.OK {
 			out.Backup, out.LastBackup = string(problem), last
@@ -69,7 +69,7 @@ func (r recoverySheetProvider) Sheet() (*sheet.Sheet, error) {
 
 func (r recoverySheetProvider) Confirm(code string) (bool, error) {
 	err := backup.ConfirmKeyStored(r.dataDir.Path, code)
-	if errors.Is(err, backup.ErrWrongCode) || errors.Is(err, backup.ErrKeyNotOnServer) {
+	if errors.Is(err, backup.ErrWrongConfirmationCode) || errors.Is(err, backup.ErrKeyNotOnServer) {
 		return false, nil
 	}
 	return err == nil, err

@@ -15,8 +15,8 @@ import (
 // certificateStore returns the store for certificates that are uploaded while the server runs. It returns nil if the
 // server was started with a fixed certificate.
 func (s *Server) certificateStore() pages.CertificateStore {
-	if a, ok := s.identity.(*pki.Authority); ok {
-		return &persistentAuthority{a, s.dataDir.saveKeys}
+	if a, ok := s.tlsIdentity.(*pki.Authority); ok {
+		return &databaseBackedCertAuthority{a, s.dataDir.saveKeys}
 	}
 	return nil
 }
@@ -24,7 +24,7 @@ func (s *Server) certificateStore() pages.CertificateStore {
 // maintenanceAlerts returns the maintenance alerts for administrators, or nil if there are none.
 func (s *Server) maintenanceAlerts(now time.Time) *protocol.MaintenanceAlerts {
 	out := s.dataDir.maintenanceAlerts(s.options.Backups, now)
-	if c := s.identity.InstitutionCert(); c != nil && pki.ExpiresSoon(c, now) {
+	if c := s.tlsIdentity.InstitutionCert(); c != nil && pki.ExpiresSoon(c, now) {
 		if out == nil {
 			out = &protocol.MaintenanceAlerts{}
 		}
@@ -37,7 +37,7 @@ func (s *Server) registerCertificateMetrics(reg prometheus.Registerer) {
 	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "phonghop_certificate_days", Help: "Days until the institution's certificate expires. +Inf if the room uses its own certificate, which renews automatically.",
 	}, func() float64 {
-		if c := s.identity.InstitutionCert(); c != nil {
+		if c := s.tlsIdentity.InstitutionCert(); c != nil {
 			return time.Until(c.NotAfter).Hours() / 24
 		}
 		return math.Inf(1)
@@ -49,7 +49,7 @@ func (s *Server) watchCertificate(ctx context.Context) {
 	day := time.NewTicker(24 * time.Hour)
 	defer day.Stop()
 	for {
-		if c := s.identity.InstitutionCert(); c != nil && pki.ExpiresSoon(c, time.Now()) {
+		if c := s.tlsIdentity.InstitutionCert(); c != nil && pki.ExpiresSoon(c, time.Now()) {
 			s.options.Log.Warn("the institution's certificate expires soon; upload a new one at /certificate or replace the --cert file", "names", c.DNSNames, "ends", c.NotAfter)
 			s.dataDir.Registry.NotifyListChanged() // so that administrators fetch the alert
 		}

@@ -44,18 +44,18 @@ func (s *Server) clusterDirectoryForAPI() api.Directory {
 	if s.dataDir.directory == nil {
 		return nil
 	}
-	return linkCompletingDirectory{s.dataDir.directory, s.options}
+	return directoryWithFullRoomLinks{s.dataDir.directory, s.options}
 }
 
-// linkCompletingDirectory wraps an api.Directory. It fills in missing parts of the network address in links to other
-// rooms.
-type linkCompletingDirectory struct {
+// directoryWithFullRoomLinks wraps an api.Directory. It fills in missing parts of the network address in links to
+// other rooms.
+type directoryWithFullRoomLinks struct {
 	api.Directory
 	options Options
 }
 
 // RemoteMeetings implements api.Directory.
-func (d linkCompletingDirectory) RemoteMeetings(person roster.PersonID) []protocol.OtherRoomMeeting {
+func (d directoryWithFullRoomLinks) RemoteMeetings(person roster.PersonID) []protocol.OtherRoomMeeting {
 	meetings := d.Directory.RemoteMeetings(person)
 	for i := range meetings {
 		switch to := &meetings[i].Room; {
@@ -78,7 +78,7 @@ There is no meeting room at this address. Open the room's host name (not an IP a
 // with status 404 and an explanation, and logs at most one warning a minute. It uses the certificate given in the
 // options. Without one, it uses a separate certificate that it keeps in the data folder.
 func NewUnknownHostHandler(dataDir string, options Options) (func(c net.Conn, host string), error) {
-	var identity Identity
+	var identity TLSIdentity
 	var err error
 	if options.CertFile != "" {
 		identity, err = pki.LoadFileCertificate(options.CertFile, options.KeyFile)

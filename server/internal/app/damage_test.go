@@ -40,7 +40,7 @@ func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.Ballots.Key(t.Context(), "m/i/v"); err != nil {
+	if _, err := f.Ballots.PublicKey(t.Context(), "m/i/v"); err != nil {
 		t.Fatal(err)
 	}
 	mustClose(t, f)
@@ -64,7 +64,7 @@ func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 		if _, err := f.Ballots.Ballots(t.Context(), "m/i/v"); !errors.Is(err, ballotbox.ErrNoVote) {
 			t.Errorf("%s: the old vote: %v", name, err)
 		}
-		if _, err := f.Ballots.Key(t.Context(), "m/i/w"); err != nil {
+		if _, err := f.Ballots.PublicKey(t.Context(), "m/i/w"); err != nil {
 			t.Errorf("%s: open a new vote: %v", name, err)
 		}
 		mustClose(t, f)
@@ -121,11 +121,11 @@ func TestServerStopsOnDamagedDatabase(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := engine.Batch{Owner: "meeting/old"}
+	b := engine.LogWriteBatch{Owner: "meeting/old"}
 	for i := range uint64(300) {
-		b.Entries = append(b.Entries, engine.Entry{Stream: "meeting/old", Seq: i + 1, Body: fmt.Appendf(nil, "%400d", i)})
+		b.Entries = append(b.Entries, engine.LogEntry{Stream: "meeting/old", Seq: i + 1, Body: fmt.Appendf(nil, "%400d", i)})
 	}
-	b.Entries = append(b.Entries, engine.Entry{Stream: "item/old/i", Seq: 1, Body: make([]byte, 20_000)}) // the newest is needed
+	b.Entries = append(b.Entries, engine.LogEntry{Stream: "item/old/i", Seq: 1, Body: make([]byte, 20_000)}) // the newest is needed
 	if err := errors.Join(db.Log().Append(t.Context(), b), db.Close()); err != nil {
 		t.Fatal(err)
 	}

@@ -15,8 +15,8 @@ import (
 	"phonghop/server/internal/vote/keyring"
 )
 
-// Location describes where a room's data is stored.
-type Location struct {
+// RoomStorageLocation describes where a room's data is stored.
+type RoomStorageLocation struct {
 	Dir string // the data directory
 	// DatabaseURL is the URL of a PostgreSQL database to use instead of phonghop.db.
 	DatabaseURL string
@@ -47,7 +47,7 @@ type database interface {
 }
 
 // openDatabase opens the room's database and returns its stores.
-func openDatabase(ctx context.Context, location Location) (database, Dependencies, error) {
+func openDatabase(ctx context.Context, location RoomStorageLocation) (database, Dependencies, error) {
 	if location.DatabaseURL == "" {
 		db, err := openSQLite(ctx, location.Dir)
 		if err != nil {
@@ -56,7 +56,7 @@ func openDatabase(ctx context.Context, location Location) (database, Dependencie
 		return db, Dependencies{EventLog: db.Log(), Accounts: db.Accounts(), AuditStore: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}, nil
 	}
 	if _, err := os.Stat(filepath.Join(location.Dir, sqlite.FileName)); err == nil {
-		return nil, Dependencies{}, fmt.Errorf("%w: in the SQLite file %s; use an empty directory for a room in PostgreSQL", postgres.ErrDirMismatch, sqlite.FileName)
+		return nil, Dependencies{}, fmt.Errorf("%w: in the SQLite file %s; use an empty directory for a room in PostgreSQL", postgres.ErrDataDirOfOtherDatabase, sqlite.FileName)
 	}
 	release, err := sqlite.LockDir(location.Dir)
 	if err != nil {
@@ -72,7 +72,7 @@ func openDatabase(ctx context.Context, location Location) (database, Dependencie
 		err = postgres.WriteRoomMarkerFile(location.Dir, id)
 	}
 	if err == nil && location.Room.Schema != "" {
-		err = errors.Join(checkMoveComplete(ctx, db), pg.restoreKeys(ctx, location.Dir))
+		err = errors.Join(checkRoomImportIsComplete(ctx, db), pg.restoreKeys(ctx, location.Dir))
 	}
 	if err != nil {
 		return nil, Dependencies{}, errors.Join(err, pg.Close())
@@ -105,10 +105,10 @@ func (h *postgresDB) Close() error { return errors.Join(h.DB.Close(), h.unlockDi
 // room that uses PostgreSQL, or if it has documents but no database.
 func openSQLite(ctx context.Context, folder string) (*sqlite.DB, error) {
 	if id, err := postgres.ReadRoomMarkerFile(folder); err != nil || id != "" {
-		return nil, errors.Join(err, fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch))
+		return nil, errors.Join(err, fmt.Errorf("%w: in PostgreSQL", postgres.ErrDataDirOfOtherDatabase))
 	}
 	if info, err := os.Stat(filepath.Join(folder, sqlite.FileName)); errors.Is(err, fs.ErrNotExist) || err == nil && info.Size() == 0 {
-		if err := checkNoDocuments(folder); err != nil {
+		if err := checkDataDirHasNoDocuments(folder); err != nil {
 			return nil, err
 		}
 	}

@@ -67,11 +67,11 @@ func (t *DocumentTools) Close() error {
 // OpenDataDir opens a data directory, creating it if needed, and locks it until Close. It returns ErrNoDatabase if
 // there are documents but no room.
 func OpenDataDir(ctx context.Context, path string, log *slog.Logger) (*DataDir, error) {
-	return Open(ctx, Location{Dir: path}, log)
+	return Open(ctx, RoomStorageLocation{Dir: path}, log)
 }
 
 // Open is like OpenDataDir, but the database and documents may be stored elsewhere.
-func Open(ctx context.Context, location Location, log *slog.Logger) (*DataDir, error) {
+func Open(ctx context.Context, location RoomStorageLocation, log *slog.Logger) (*DataDir, error) {
 	path := location.Dir
 	db, deps, err := openDatabase(ctx, location)
 	if err != nil {
@@ -80,7 +80,7 @@ func Open(ctx context.Context, location Location, log *slog.Logger) (*DataDir, e
 	f := &DataDir{Path: path, db: db, openedAt: time.Now()}
 	err = f.open(ctx, location, deps, log)
 	if err == nil && !f.HasRoom() {
-		if err = checkNoDocuments(path); err != nil {
+		if err = checkDataDirHasNoDocuments(path); err != nil {
 			err = errors.Join(err, f.Services.Close())
 		}
 	}
@@ -96,11 +96,11 @@ func Open(ctx context.Context, location Location, log *slog.Logger) (*DataDir, e
 	return f, nil
 }
 
-func (f *DataDir) open(ctx context.Context, location Location, deps Dependencies, log *slog.Logger) (err error) {
+func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps Dependencies, log *slog.Logger) (err error) {
 	if f.RoomID, err = f.db.RoomID(ctx); err != nil {
 		return err
 	}
-	if err := verifylog.EnsureBaseline(ctx, f.db.Query(ctx), deps.EventLog); err != nil {
+	if err := verifylog.EnsureInitialRecordDigests(ctx, f.db.Query(ctx), deps.EventLog); err != nil {
 		return fmt.Errorf("add the room's records to the hash chain: %w", err)
 	}
 	blobs, err := f.openDocuments(ctx, location, log)
@@ -137,7 +137,7 @@ func (f *DataDir) openBallots(ctx context.Context, log *slog.Logger) (err error)
 	if !errors.Is(err, ballots.ErrDamaged) {
 		return err
 	}
-	aside, failed := ballots.Quarantine(f.Path)
+	aside, failed := ballots.RenameDamagedDatabase(f.Path)
 	if failed != nil {
 		return errors.Join(err, failed)
 	}
@@ -151,9 +151,9 @@ func (f *DataDir) openBallots(ctx context.Context, log *slog.Logger) (err error)
 // ErrNoDatabase reports that a data directory has documents but no room.
 var ErrNoDatabase = errors.New("the room's database is missing or empty")
 
-// checkNoDocuments returns ErrNoDatabase if the data directory at path contains documents. Documents without a database
-// mean that the room's database was lost, and creating a new room there would hide that loss.
-func checkNoDocuments(path string) error {
+// checkDataDirHasNoDocuments returns ErrNoDatabase if the data directory at path contains documents. Documents without
+// a database mean that the room's database was lost, and creating a new room there would hide that loss.
+func checkDataDirHasNoDocuments(path string) error {
 	found, err := filepath.Glob(filepath.Join(path, "documents", "[0-9a-f][0-9a-f]", "*"))
 	if err != nil || len(found) == 0 {
 		return err

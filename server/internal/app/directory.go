@@ -95,7 +95,7 @@ func (d *directory) HasIDConflict(person roster.PersonID) bool {
 // reservePersonID reserves a person ID for this room. It returns false if the ID belongs to a removed person or to a
 // person of another room.
 func (s *Services) reservePersonID(ctx context.Context, person roster.PersonID) (bool, error) {
-	if s.Registry.Roster().State().Removed[person] {
+	if s.Registry.Roster().State().RemovedPersonIDs[person] {
 		return false, nil
 	}
 	if s.directory == nil {

@@ -28,8 +28,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// testTenant is one room of a multi-room installation, with its first secretary signed in.
-type testTenant struct {
+// testRoom is one room of a multi-room installation, with its first secretary signed in.
+type testRoom struct {
 	t           *testing.T
 	address     string
 	adminToken  string // the secretary's session token
@@ -39,9 +39,9 @@ type testTenant struct {
 
 const testPIN = "480263"
 
-// openTenants opens several rooms that share one database, as a cluster node does. The first secretary of every room
+// openTestRooms opens several rooms that share one database, as a cluster node does. The first secretary of every room
 // has the same name.
-func openTenants(t *testing.T, names ...string) (out []*testTenant) {
+func openTestRooms(t *testing.T, names ...string) (out []*testRoom) {
 	t.Helper()
 	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
 	registry, err := postgres.OpenRegistry(t.Context(), url)
@@ -54,7 +54,7 @@ func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = tools.Close() })
-	all := app.Location{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), DocumentTools: tools, Registry: registry}
+	all := app.RoomStorageLocation{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), DocumentTools: tools, Registry: registry}
 	for i, name := range names {
 		if err := registry.PrepareRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
@@ -76,7 +76,7 @@ func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 			t.Fatal(err)
 		}
 		tenant, address := serveTenant(t, at, log)
-		h := &testTenant{t: t, address: address, secretaryID: string(first.ID), isIdle: tenant.Idle}
+		h := &testRoom{t: t, address: address, secretaryID: string(first.ID), isIdle: tenant.Idle}
 		h.adminToken = h.signIn(h.secretaryID)
 		out = append(out, h)
 	}
@@ -84,7 +84,7 @@ func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 }
 
 // serveTenant serves a room until the test ends.
-func serveTenant(t *testing.T, location app.Location, log *slog.Logger) (_ *app.Tenant, address string) {
+func serveTenant(t *testing.T, location app.RoomStorageLocation, log *slog.Logger) (_ *app.Tenant, address string) {
 	t.Helper()
 	var lc net.ListenConfig
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
@@ -109,7 +109,7 @@ func serveTenant(t *testing.T, location app.Location, log *slog.Logger) (_ *app.
 
 // A cluster moves idle rooms between nodes. Moving a room that has clients would disconnect a meeting in progress.
 func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
-	room := openTenants(t, "a")[0]
+	room := openTestRooms(t, "a")[0]
 	if !room.isIdle() {
 		t.Fatal("a room without clients is not idle")
 	}
@@ -130,7 +130,7 @@ func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
 var insecureClient = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // the key is not what is tested
 
 // request sends a request and returns the status and any error response.
-func (h *testTenant) request(token, method, path string, body, response any) (status int, problem protocol.Problem) {
+func (h *testRoom) request(token, method, path string, body, response any) (status int, problem protocol.Problem) {
 	h.t.Helper()
 	data, err := json.Marshal(body)
 	if err != nil {
@@ -161,14 +161,14 @@ func (h *testTenant) request(token, method, path string, body, response any) (st
 }
 
 // expectResponse sends a request and checks the status and error code of the response.
-func (h *testTenant) expectResponse(status int, code, token, method, path string, body, response any) {
+func (h *testRoom) expectResponse(status int, code, token, method, path string, body, response any) {
 	h.t.Helper()
 	if got, value := h.request(token, method, path, body, response); got != status || value.Code != code {
 		h.t.Fatalf("%s %s: %d %s %s, want %d %s", method, path, got, value.Code, value.What, status, code)
 	}
 }
 
-func (h *testTenant) signIn(person string) string {
+func (h *testRoom) signIn(person string) string {
 	h.t.Helper()
 	var s protocol.Session
 	h.expectResponse(http.StatusCreated, "", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: testPIN, Device: protocol.Device{ID: "tablet-of-" + person}}, &s)
@@ -178,7 +178,7 @@ func (h *testTenant) signIn(person string) string {
 // A person who is added to a second room can use their existing session there. The person still belongs to the room
 // that created them (their home room).
 func TestPersonInTwoRooms(t *testing.T) {
-	all := openTenants(t, "a", "b")
+	all := openTestRooms(t, "a", "b")
 	a, b := all[0], all[1]
 	if a.secretaryID == b.secretaryID {
 		t.Fatalf("the secretaries of two rooms are both %s", a.secretaryID)
@@ -213,7 +213,7 @@ func TestPersonInTwoRooms(t *testing.T) {
 	a.expectResponse(http.StatusNoContent, "", a.adminToken, "PUT", "/v1/people/p-lam/pin", protocol.ChangePINRequest{New: "730591"}, nil)
 	for { // poll until the other room sees the change
 		if status, value := b.request(token, "GET", "/v1/me", nil, nil); status == http.StatusUnauthorized {
-			if value.Wipe != protocol.WipeSynced {
+			if value.Wipe != protocol.WipeModeKeepUnsentCommands {
 				t.Errorf("got %+v, want a wipe request", value)
 			}
 			break
@@ -230,7 +230,7 @@ func TestPersonInTwoRooms(t *testing.T) {
 
 // A removed person can be added to a room again, but no room gives that person's ID to somebody else.
 func TestNoRoomReusesAnID(t *testing.T) {
-	all := openTenants(t, "a", "b")
+	all := openTestRooms(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
 	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
@@ -246,7 +246,7 @@ func TestNoRoomReusesAnID(t *testing.T) {
 }
 
 // checkCannotAddPerson checks that a person from another room is not listed and cannot be added.
-func (h *testTenant) checkCannotAddPerson(id roster.PersonID, name string) {
+func (h *testRoom) checkCannotAddPerson(id roster.PersonID, name string) {
 	h.t.Helper()
 	var found protocol.Directory
 	if h.expectResponse(http.StatusOK, "", h.adminToken, "GET", "/v1/directory?q="+name, nil, &found); len(found.People) > 0 {
@@ -269,12 +269,12 @@ func TestPersonIDConflict(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = tools.Close() })
-	var b app.Location
+	var b app.RoomStorageLocation
 	for i, name := range []string{"a", "b"} {
 		if err := registry.PrepareRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
-		all := app.Location{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), DocumentTools: tools, Registry: registry}
+		all := app.RoomStorageLocation{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), DocumentTools: tools, Registry: registry}
 		if b, err = all.ForRoom(name, nil); err != nil {
 			t.Fatal(err)
 		}
@@ -296,7 +296,7 @@ func TestPersonIDConflict(t *testing.T) {
 		mustClose(t, f)
 	}
 	_, address := serveTenant(t, b, log)
-	h := &testTenant{t: t, address: address}
+	h := &testRoom{t: t, address: address}
 	h.adminToken = h.signIn("nam-b")
 	const duplicateID = "tran-thu-van"
 	h.expectResponse(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: duplicateID, PIN: testPIN, Device: protocol.Device{ID: "d"}}, nil)
@@ -307,7 +307,7 @@ func TestPersonIDConflict(t *testing.T) {
 // A person who takes part in a meeting in another room sees that meeting in their home room's meeting list, until the
 // meeting ends. People who do not take part do not see the meeting.
 func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
-	all := openTenants(t, "a", "b")
+	all := openTestRooms(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
 	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
@@ -355,7 +355,7 @@ func mustJSON(t *testing.T, v any) []byte {
 
 // checkGuestIsReadOnly checks which details of a guest (a person from another room) this room's administrators can
 // change, and which they cannot.
-func (h *testTenant) checkGuestIsReadOnly(guest roster.Person) {
+func (h *testRoom) checkGuestIsReadOnly(guest roster.Person) {
 	h.t.Helper()
 	path := "/v1/people/" + string(guest.ID)
 	renamed := guest

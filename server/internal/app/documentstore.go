@@ -26,7 +26,7 @@ var ErrDocumentStoreMismatch = errors.New("the documents of this data directory 
 
 // openDocuments opens the room's document store. With PostgreSQL, the data folder does not record which store the room
 // uses, so openDocuments compares the configured store with the one recorded in the database.
-func (f *DataDir) openDocuments(ctx context.Context, location Location, log *slog.Logger) (document.Blobs, error) {
+func (f *DataDir) openDocuments(ctx context.Context, location RoomStorageLocation, log *slog.Logger) (document.BlobStore, error) {
 	pg, ok := f.db.(*postgresDB)
 	if !ok {
 		return openDocumentStore(ctx, location, nil, f.RoomID, log)
@@ -38,8 +38,8 @@ func (f *DataDir) openDocuments(ctx context.Context, location Location, log *slo
 	return files, checkDocumentStore(ctx, pg.DB, location.documentStoreName(), files)
 }
 
-// documentStoreSetting is the key of the database setting that records which document store the room last used.
-const documentStoreSetting = "document_store"
+// documentStoreSettingName is the key of the database setting that records which document store the room last used.
+const documentStoreSettingName = "document_store"
 
 const (
 	databaseStoreName   = "the database"
@@ -47,7 +47,7 @@ const (
 )
 
 // documentStoreName returns a name that identifies the document store. The name contains no credentials.
-func (p Location) documentStoreName() string {
+func (p RoomStorageLocation) documentStoreName() string {
 	switch {
 	case p.DocumentStoreURL != "":
 		return p.DocumentStoreURL
@@ -58,20 +58,20 @@ func (p Location) documentStoreName() string {
 }
 
 const (
-	storeCheckSampleSize = 5 // documents looked up in a new store
-	storeCheckTimeout    = 10 * time.Second
+	documentsToCheckInNewStore = 5 // documents looked up in a new store
+	documentStoreCheckTimeout  = 10 * time.Second
 )
 
 // checkDocumentStore detects a wrongly configured document store. It returns an error if the configured store differs
 // from the store recorded in the database and lacks any of the room's newest documents. Older versions recorded no
 // store. In that case, it is enough that the store contains at least one of the newest documents, and an unreachable
 // store postpones the check to the next start.
-func checkDocumentStore(ctx context.Context, db *postgres.DB, name string, files document.Blobs) error {
-	last, recorded, err := db.Setting(ctx, documentStoreSetting)
+func checkDocumentStore(ctx context.Context, db *postgres.DB, name string, files document.BlobStore) error {
+	last, recorded, err := db.Setting(ctx, documentStoreSettingName)
 	if err != nil || last == name {
 		return err
 	}
-	newest, err := db.Documents().NewestHashes(ctx, storeCheckSampleSize)
+	newest, err := db.Documents().NewestHashes(ctx, documentsToCheckInNewStore)
 	if err != nil {
 		return err
 	}
@@ -85,11 +85,11 @@ func checkDocumentStore(ctx context.Context, db *postgres.DB, name string, files
 		return fmt.Errorf("%w: %s lacks %d of the %d newest documents; the room last used %s",
 			ErrDocumentStoreMismatch, name, missing, len(newest), cmp.Or(last, "another value of --files"))
 	}
-	return db.SetSetting(ctx, documentStoreSetting, name)
+	return db.SetSetting(ctx, documentStoreSettingName, name)
 }
 
-func countMissingDocuments(ctx context.Context, files document.Blobs, hashes []string) (missing int, err error) {
-	ctx, cancel := context.WithTimeout(ctx, storeCheckTimeout)
+func countMissingDocuments(ctx context.Context, files document.BlobStore, hashes []string) (missing int, err error) {
+	ctx, cancel := context.WithTimeout(ctx, documentStoreCheckTimeout)
 	defer cancel()
 	for _, hash := range hashes {
 		if cache, ok := files.(*blob.Cache); ok {
@@ -107,7 +107,7 @@ func countMissingDocuments(ctx context.Context, files document.Blobs, hashes []s
 }
 
 // openDocumentStore opens the document store named by location. db is nil for a room in SQLite.
-func openDocumentStore(ctx context.Context, location Location, db *postgres.DB, room string, log *slog.Logger) (document.Blobs, error) {
+func openDocumentStore(ctx context.Context, location RoomStorageLocation, db *postgres.DB, room string, log *slog.Logger) (document.BlobStore, error) {
 	switch {
 	case location.Room.Schema != "" && location.DocumentStoreURL == "":
 		remote, err := db.Blobs(ctx)
@@ -124,7 +124,7 @@ func openDocumentStore(ctx context.Context, location Location, db *postgres.DB, 
 	return openLocalOrS3Store(ctx, location, room, log)
 }
 
-func openLocalOrS3Store(ctx context.Context, location Location, room string, log *slog.Logger) (document.Blobs, error) {
+func openLocalOrS3Store(ctx context.Context, location RoomStorageLocation, room string, log *slog.Logger) (document.BlobStore, error) {
 	marker := filepath.Join(location.Dir, s3MarkerFile)
 	_, err := os.Stat(marker)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -140,7 +140,7 @@ func openLocalOrS3Store(ctx context.Context, location Location, room string, log
 			return nil, fmt.Errorf("open the documents' folder: %w", err)
 		}
 		return files, nil
-	case !known && checkNoDocuments(location.Dir) != nil:
+	case !known && checkDataDirHasNoDocuments(location.Dir) != nil:
 		return nil, fmt.Errorf("%w: in the local documents directory; copy its contents to the bucket and move the directory away", ErrDocumentStoreMismatch)
 	}
 	files, err := s3.Open(ctx, location.DocumentStoreURL, filepath.Join(location.Dir, "cache", "documents"), room, func(err error) error {

@@ -37,8 +37,8 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 		t.Run(home, func(t *testing.T) {
 			url, node := server.Database(t), t.TempDir()
 			pgtest.AcquireRoom(t, url, "a")
-			place := func(files string) app.Location {
-				at, err := app.Location{Dir: node, DatabaseURL: url, DocumentStoreURL: files}.ForRoom("a", nil)
+			place := func(files string) app.RoomStorageLocation {
+				at, err := app.RoomStorageLocation{Dir: node, DatabaseURL: url, DocumentStoreURL: files}.ForRoom("a", nil)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -77,11 +77,11 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 
 // Moving a room copies only its data folder. If the documents are in S3, the move must fail, or the room would lose
 // them.
-func TestMoveRefusesDocumentsInS3(t *testing.T) {
+func TestMoveToPostgresIsRefusedIfDocumentsAreInS3(t *testing.T) {
 	url := pgtest.Database(t)
 	pgtest.AcquireRoom(t, url, "a")
 	folder, _ := folderWithDocument(t)
-	to, err := app.Location{Dir: t.TempDir(), DatabaseURL: url}.ForRoom("a", nil)
+	to, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: url}.ForRoom("a", nil)
 	if err = errors.Join(err, os.WriteFile(filepath.Join(folder, "documents-in-s3"), nil, 0o600)); err != nil {
 		t.Fatal(err)
 	}

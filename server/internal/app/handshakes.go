@@ -32,11 +32,11 @@ func (l handshakeLimiter) Accept() (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &limitedConn{Conn: c, slots: l.slots}, nil
+	return &handshakeLimitedConn{Conn: c, slots: l.slots}, nil
 }
 
-// limitedConn is a connection accepted by a handshakeLimiter.
-type limitedConn struct {
+// handshakeLimitedConn is a connection accepted by a handshakeLimiter.
+type handshakeLimitedConn struct {
 	net.Conn
 	slots      chan struct{}
 	hasSlot    atomic.Bool
@@ -44,7 +44,7 @@ type limitedConn struct {
 }
 
 // Read implements net.Conn.
-func (c *limitedConn) Read(p []byte) (int, error) {
+func (c *handshakeLimitedConn) Read(p []byte) (int, error) {
 	if c.skipsLimit.Load() {
 		return c.Conn.Read(p)
 	}
@@ -66,7 +66,7 @@ func (c *limitedConn) Read(p []byte) (int, error) {
 }
 
 // Write implements net.Conn.
-func (c *limitedConn) Write(p []byte) (int, error) {
+func (c *handshakeLimitedConn) Write(p []byte) (int, error) {
 	if !c.skipsLimit.Load() {
 		c.stopLimiting()
 	}
@@ -74,17 +74,17 @@ func (c *limitedConn) Write(p []byte) (int, error) {
 }
 
 // Close implements net.Conn.
-func (c *limitedConn) Close() error {
+func (c *handshakeLimitedConn) Close() error {
 	c.stopLimiting()
 	return c.Conn.Close()
 }
 
-func (c *limitedConn) stopLimiting() {
+func (c *handshakeLimitedConn) stopLimiting() {
 	c.skipsLimit.Store(true)
 	c.releaseSlot()
 }
 
-func (c *limitedConn) releaseSlot() {
+func (c *handshakeLimitedConn) releaseSlot() {
 	if c.hasSlot.Swap(false) {
 		<-c.slots
 	}

@@ -18,7 +18,7 @@ type testConn struct {
 func newTestConn(t *testing.T, l handshakeLimiter) testConn {
 	here, there := net.Pipe()
 	t.Cleanup(func() { _ = there.Close() })
-	return testConn{&limitedConn{Conn: here, slots: l.slots}, there}
+	return testConn{&handshakeLimitedConn{Conn: here, slots: l.slots}, there}
 }
 
 // startRead starts a read on the server side. The returned function reports whether the read has finished.

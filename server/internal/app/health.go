@@ -24,11 +24,11 @@ func (s *Server) runHealthChecks(ctx context.Context, language string) (protocol
 
 // doctorConfig describes the running server to the health checks.
 func (s *Server) doctorConfig() doctor.Config {
-	inner := &doctor.LiveState{
+	inner := &doctor.RunningServerState{
 		OfficeCapabilities: s.dataDir.documentTools.converter.Capabilities,
 		PingDB:             func(ctx context.Context) error { _, err := s.dataDir.db.RoomID(ctx); return err },
 		DamagedDocuments:   func() int { return len(s.dataDir.Documents.DamagedHashes()) },
-		HasRemoteClient:    s.hasRemoteClient.Load,
+		HasRemoteClient:    s.hasRemoteClientConnected.Load,
 	}
 	c := doctor.Config{
 		DataDir: s.dataDir.Path, ListenAddr: s.listener.Addr().String(), HostNames: s.options.HostNames, CertFile: s.options.CertFile, AnnounceMDNS: s.options.AnnounceMDNS,
@@ -46,7 +46,7 @@ func (s *Server) doctorConfig() doctor.Config {
 // recordIfClientIsRemote records whether a client on another machine has connected. Such a connection proves that the
 // firewall lets at least some devices through.
 func (s *Server) recordIfClientIsRemote(c net.Conn, _ http.ConnState) {
-	if s.hasRemoteClient.Load() {
+	if s.hasRemoteClientConnected.Load() {
 		return
 	}
 	local, ok := c.LocalAddr().(*net.TCPAddr)
@@ -56,6 +56,6 @@ func (s *Server) recordIfClientIsRemote(c net.Conn, _ http.ConnState) {
 	}
 	at := local.AddrPort().Addr().Unmap().WithZone("")
 	if !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.IsVirtual && p.Addr == at }) {
-		s.hasRemoteClient.Store(true)
+		s.hasRemoteClientConnected.Store(true)
 	}
 }

@@ -16,20 +16,20 @@ import (
 // In a cluster, the room's TLS keys are also stored in the database. Every node can then present the same keys to the
 // devices.
 
-// tlsKeysSetting is the name of the database setting that stores the files of the tls directory.
-const tlsKeysSetting = "keys"
+// tlsKeysSettingName is the name of the database setting that stores the files of the tls directory.
+const tlsKeysSettingName = "keys"
 
 const keySaveTimeout = 10 * time.Second
 
-// regeneratedKeyFiles lists the key files that are not saved in the database, because the server recreates them when
-// they are missing.
-var regeneratedKeyFiles = map[string]bool{pki.ServerCertFile: true}
+// keyFilesNotSavedInDatabase lists the key files that are not saved in the database, because the server recreates them
+// when they are missing.
+var keyFilesNotSavedInDatabase = map[string]bool{pki.ServerCertFile: true}
 
 // restoreKeys replaces the TLS keys in the local folder with the keys stored in the database. It does nothing if the
 // database has no keys.
 func (h *postgresDB) restoreKeys(ctx context.Context, folder string) error {
 	h.keysDir = filepath.Join(folder, "tls")
-	value, ok, err := h.Setting(ctx, tlsKeysSetting)
+	value, ok, err := h.Setting(ctx, tlsKeysSettingName)
 	if err != nil || !ok {
 		return err
 	}
@@ -62,7 +62,7 @@ func (h *postgresDB) saveKeys() error {
 		return err
 	}
 	for _, f := range found {
-		if f.IsDir() || regeneratedKeyFiles[f.Name()] {
+		if f.IsDir() || keyFilesNotSavedInDatabase[f.Name()] {
 			continue
 		}
 		if files[f.Name()], err = os.ReadFile(filepath.Join(h.keysDir, f.Name())); err != nil {
@@ -75,10 +75,10 @@ func (h *postgresDB) saveKeys() error {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), keySaveTimeout)
 	defer cancel()
-	if was, ok, err := h.Setting(ctx, tlsKeysSetting); err != nil || ok && was == string(value) {
+	if was, ok, err := h.Setting(ctx, tlsKeysSettingName); err != nil || ok && was == string(value) {
 		return err
 	}
-	return h.SetSetting(ctx, tlsKeysSetting, string(value))
+	return h.SetSetting(ctx, tlsKeysSettingName, string(value))
 }
 
 // saveKeys copies the TLS keys to the database if the room is in a cluster.
@@ -89,15 +89,15 @@ func (f *DataDir) saveKeys() error {
 	return nil
 }
 
-// persistentAuthority wraps the room's certificate authority. It saves each certificate change to the database before
-// it reports success.
-type persistentAuthority struct {
+// databaseBackedCertAuthority wraps the room's certificate authority. It saves each certificate change to the database
+// before it reports success.
+type databaseBackedCertAuthority struct {
 	*pki.Authority
 	saveKeys func() error
 }
 
 // InstallInstitutionCert implements pages.CertificateStore.
-func (a *persistentAuthority) InstallInstitutionCert(bundle *pki.Bundle) error {
+func (a *databaseBackedCertAuthority) InstallInstitutionCert(bundle *pki.CertificateBundle) error {
 	if err := a.Authority.InstallInstitutionCert(bundle); err != nil {
 		return err
 	}
@@ -105,7 +105,7 @@ func (a *persistentAuthority) InstallInstitutionCert(bundle *pki.Bundle) error {
 }
 
 // RemoveInstitutionCert implements pages.CertificateStore.
-func (a *persistentAuthority) RemoveInstitutionCert() error {
+func (a *databaseBackedCertAuthority) RemoveInstitutionCert() error {
 	if err := a.Authority.RemoveInstitutionCert(); err != nil {
 		return err
 	}

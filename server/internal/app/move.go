@@ -17,14 +17,14 @@ import (
 	"phonghop/server/internal/store/sqlite/ballots"
 )
 
-// errMoveIncomplete reports that MoveToPostgres was interrupted.
-var errMoveIncomplete = errors.New("the room was only partly imported: run add-room with --from again")
+// errRoomImportIncomplete reports that MoveToPostgres was interrupted.
+var errRoomImportIncomplete = errors.New("the room was only partly imported: run add-room with --from again")
 
-// checkMoveComplete returns an error if the room is only partly imported.
-func checkMoveComplete(ctx context.Context, db *postgres.DB) error {
+// checkRoomImportIsComplete returns an error if the room is only partly imported.
+func checkRoomImportIsComplete(ctx context.Context, db *postgres.DB) error {
 	importing, err := db.IsImporting(ctx)
 	if importing {
-		err = errMoveIncomplete
+		err = errRoomImportIncomplete
 	}
 	return err
 }
@@ -32,13 +32,13 @@ func checkMoveComplete(ctx context.Context, db *postgres.DB) error {
 // MoveToPostgres copies a stopped room from its data directory to PostgreSQL, including its keys and sessions. Open
 // secret votes must be closed first. The directory keeps its data, but is marked so that no server opens it by mistake.
 // It is safe to call MoveToPostgres again after an interruption. After a successful move, another call does nothing.
-func MoveToPostgres(ctx context.Context, folder string, to Location, log *slog.Logger) (err error) {
+func MoveToPostgres(ctx context.Context, folder string, to RoomStorageLocation, log *slog.Logger) (err error) {
 	marker, err := postgres.ReadRoomMarkerFile(folder)
 	if err != nil {
 		return err
 	}
 	if _, err := os.Stat(filepath.Join(folder, sqlite.FileName)); err != nil && marker != "" {
-		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch)
+		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDataDirOfOtherDatabase)
 	} else if err != nil {
 		return fmt.Errorf("the folder has no room: %w", err)
 	}
@@ -77,19 +77,19 @@ func MoveToPostgres(ctx context.Context, folder string, to Location, log *slog.L
 		if there, err := db.RoomID(ctx); err != nil || there == id {
 			return err
 		}
-		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch)
+		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDataDirOfOtherDatabase)
 	}
 	if err = db.Import(ctx, old); err == nil {
 		err = copyBallotsToPostgres(ctx, votes, ballotStore, db.BallotStore(nil))
 	}
 	if err == nil {
-		err = moveRemainingData(ctx, folder, id, db, to, log)
+		err = copyFilesAndFinishImport(ctx, folder, id, db, to, log)
 	}
 	return err
 }
 
-// moveRemainingData copies the documents and keys, then marks the move as complete.
-func moveRemainingData(ctx context.Context, folder, id string, db *postgres.DB, to Location, log *slog.Logger) error {
+// copyFilesAndFinishImport copies the documents and keys, then marks the move as complete.
+func copyFilesAndFinishImport(ctx context.Context, folder, id string, db *postgres.DB, to RoomStorageLocation, log *slog.Logger) error {
 	files, err := openDocumentStore(ctx, to, db, id, log)
 	if err != nil {
 		return err
@@ -125,7 +125,7 @@ func copyBallotsToPostgres(ctx context.Context, votes []string, from *ballots.St
 }
 
 // copyDocumentFiles copies all document files from a local folder to the given document store.
-func copyDocumentFiles(ctx context.Context, folder string, to document.Blobs) error {
+func copyDocumentFiles(ctx context.Context, folder string, to document.BlobStore) error {
 	found, err := filepath.Glob(filepath.Join(folder, "[0-9a-f][0-9a-f]", "*"))
 	for _, path := range found {
 		if err := copyDocumentFile(ctx, path, to); err != nil {
@@ -135,7 +135,7 @@ func copyDocumentFiles(ctx context.Context, folder string, to document.Blobs) er
 	return err
 }
 
-func copyDocumentFile(ctx context.Context, path string, to document.Blobs) error {
+func copyDocumentFile(ctx context.Context, path string, to document.BlobStore) error {
 	f, err := os.Open(path) //nolint:gosec // inside the data directory
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -29,7 +29,7 @@ import (
 )
 
 // Moving a standalone room into a cluster preserves its people, meetings, documents, page text and key.
-func TestMove(t *testing.T) {
+func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 	url, log := pgtest.Database(t), slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
 	f, err := app.OpenDataDir(t.Context(), folder, log)
@@ -59,11 +59,11 @@ func TestMove(t *testing.T) {
 	if err := errors.Join(registry.PrepareRoom(t.Context(), cluster.Room{Name: "old", Port: 9001}), registry.PrepareRoom(t.Context(), cluster.Room{Name: "other", Port: 9002})); err != nil {
 		t.Fatal(err)
 	}
-	to, err := app.Location{Dir: t.TempDir(), DatabaseURL: url}.ForRoom("old", nil)
+	to, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: url}.ForRoom("old", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	checkRepeatedMove(t, folder, hash, to)
+	checkRepeatedMoveToPostgres(t, folder, hash, to)
 	if f, err = app.Open(t.Context(), to, log); err != nil {
 		t.Fatal(err)
 	}
@@ -85,7 +85,7 @@ func TestMove(t *testing.T) {
 	} else if err := file.Close(); err != nil {
 		t.Error(err)
 	}
-	if again, err := app.OpenDataDir(t.Context(), folder, log); !errors.Is(err, postgres.ErrDirMismatch) {
+	if again, err := app.OpenDataDir(t.Context(), folder, log); !errors.Is(err, postgres.ErrDataDirOfOtherDatabase) {
 		t.Errorf("the old folder: %v, %v", again, err)
 	}
 	if found, err := postgres.VerifyChains(t.Context(), url, "old", nil); err != nil || found.Events.FirstBreak != nil || found.Events.EntryCount == 0 {
@@ -93,9 +93,9 @@ func TestMove(t *testing.T) {
 	}
 }
 
-// checkRepeatedMove tries to move a room that has a damaged document. Then it repeats the move, as an operator would
-// after an interruption. At the destination, only the database is kept between the attempts.
-func checkRepeatedMove(t *testing.T, folder, hash string, to app.Location) {
+// checkRepeatedMoveToPostgres tries to move a room that has a damaged document. Then it repeats the move, as an
+// operator would after an interruption. At the destination, only the database is kept between the attempts.
+func checkRepeatedMoveToPostgres(t *testing.T, folder, hash string, to app.RoomStorageLocation) {
 	t.Helper()
 	log, path := slog.New(slog.DiscardHandler), filepath.Join(folder, "documents", hash[:2], hash)
 	intact, err := os.ReadFile(path)
@@ -120,12 +120,12 @@ func checkRepeatedMove(t *testing.T, folder, hash string, to app.Location) {
 			}
 		}
 	}
-	other, err := app.Location{Dir: t.TempDir(), DatabaseURL: to.DatabaseURL, DocumentStoreURL: t.TempDir()}.ForRoom("other", nil)
+	other, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: to.DatabaseURL, DocumentStoreURL: t.TempDir()}.ForRoom("other", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := app.MoveToPostgres(t.Context(), folder, other, log); !errors.Is(err, postgres.ErrDirMismatch) {
-		t.Errorf("a second move: got %v, want ErrDirMismatch", err)
+	if err := app.MoveToPostgres(t.Context(), folder, other, log); !errors.Is(err, postgres.ErrDataDirOfOtherDatabase) {
+		t.Errorf("a second move: got %v, want ErrDataDirOfOtherDatabase", err)
 	}
 }
 
@@ -134,7 +134,7 @@ func checkRepeatedMove(t *testing.T, folder, hash string, to app.Location) {
 func TestUnmountedDocumentShareIsRefused(t *testing.T) {
 	url, share, log := pgtest.Database(t), filepath.Join(t.TempDir(), "share"), slog.New(slog.DiscardHandler)
 	pgtest.AcquireRoom(t, url, "xa_1")
-	at, err := app.Location{Dir: t.TempDir(), DatabaseURL: url, DocumentStoreURL: share}.ForRoom("xa_1", nil)
+	at, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: url, DocumentStoreURL: share}.ForRoom("xa_1", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -160,10 +160,10 @@ func TestUnmountedDocumentShareIsRefused(t *testing.T) {
 // createMeeting creates a test meeting.
 func createMeeting(t *testing.T, dataDir *app.DataDir, creator roster.PersonID) {
 	t.Helper()
-	answer := make(chan engine.Result, 1)
+	answer := make(chan engine.CommandResult, 1)
 	err := dataDir.Registry.Submit(t.Context(), "m", engine.Command{
 		Key: engine.CommandKey{PersonID: string(creator), ClientID: "c", CommandID: "1"}, Actor: meeting.Actor{Person: creator}, Payload: meeting.Create{Description: meeting.Description{Title: "Phiên họp tháng 12"}},
-		OnResult: func(r engine.Result) { answer <- r },
+		OnResult: func(r engine.CommandResult) { answer <- r },
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -192,7 +192,7 @@ func addDocument(t *testing.T, folder string) (hash string) {
 	store := db.Documents()
 	err = errors.Join(
 		store.PutDocument(t.Context(), document.Record{Hash: info.Hash, SizeBytes: info.SizeBytes, Info: document.Info{PageSizes: make([]document.Size, 2)}}),
-		store.PutUploader(t.Context(), info.Hash, "somebody"), store.PutOriginal(t.Context(), info.Hash, document.Original{Hash: info.Hash, Name: "a.docx", SizeBytes: 7}),
+		store.PutUploader(t.Context(), info.Hash, "somebody"), store.PutOriginal(t.Context(), info.Hash, document.OriginalFile{Hash: info.Hash, Name: "a.docx", SizeBytes: 7}),
 		store.PutText(t.Context(), info.Hash, 1, words), store.PutText(t.Context(), info.Hash, 2, document.Text{RendererVersion: 1_000}), db.Close(),
 	)
 	if err != nil {

@@ -28,10 +28,10 @@ func TestRoomInPostgreSQL(t *testing.T) {
 	server := pgtest.Start(t)
 	here, other := server.Database(t), server.Database(t)
 	folder, empty := filepath.Join(t.TempDir(), "data"), filepath.Join(t.TempDir(), "data")
-	open := func(at app.Location) (*app.DataDir, error) {
+	open := func(at app.RoomStorageLocation) (*app.DataDir, error) {
 		return app.Open(t.Context(), at, slog.New(slog.DiscardHandler))
 	}
-	f, err := open(app.Location{Dir: folder, DatabaseURL: here})
+	f, err := open(app.RoomStorageLocation{Dir: folder, DatabaseURL: here})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,23 +40,23 @@ func TestRoomInPostgreSQL(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, c := range map[string]struct {
-		at   app.Location
+		at   app.RoomStorageLocation
 		want error
 	}{
-		"two servers, one folder":   {app.Location{Dir: folder, DatabaseURL: other}, sqlite.ErrLocked},
-		"two servers, one database": {app.Location{Dir: empty, DatabaseURL: here}, postgres.ErrLocked},
+		"two servers, one folder":   {app.RoomStorageLocation{Dir: folder, DatabaseURL: other}, sqlite.ErrLocked},
+		"two servers, one database": {app.RoomStorageLocation{Dir: empty, DatabaseURL: here}, postgres.ErrLocked},
 	} {
 		if f, err := open(c.at); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, %v", name, f, err)
 		}
 	}
 	mustClose(t, f)
-	for name, at := range map[string]app.Location{"the folder alone": {Dir: folder}, "another database": {Dir: folder, DatabaseURL: other}} {
-		if f, err := open(at); !errors.Is(err, postgres.ErrDirMismatch) {
+	for name, at := range map[string]app.RoomStorageLocation{"the folder alone": {Dir: folder}, "another database": {Dir: folder, DatabaseURL: other}} {
+		if f, err := open(at); !errors.Is(err, postgres.ErrDataDirOfOtherDatabase) {
 			t.Errorf("%s: %v, %v", name, f, err)
 		}
 	}
-	if f, err = open(app.Location{Dir: folder, DatabaseURL: here}); err != nil {
+	if f, err = open(app.RoomStorageLocation{Dir: folder, DatabaseURL: here}); err != nil {
 		t.Fatal(err)
 	}
 	defer mustClose(t, f)
@@ -69,7 +69,7 @@ func TestRoomInPostgreSQL(t *testing.T) {
 func TestRoomOpensWithoutDocumentStore(t *testing.T) {
 	url, store, folder := pgtest.Database(t), s3test.New(t), t.TempDir()
 	store.SetUnavailable(true)
-	at, err := app.Location{Dir: folder, DatabaseURL: url, DocumentStoreURL: store.Address}.ForRoom("xa_1", pgtest.AcquireRoom(t, url, "xa_1"))
+	at, err := app.RoomStorageLocation{Dir: folder, DatabaseURL: url, DocumentStoreURL: store.Address}.ForRoom("xa_1", pgtest.AcquireRoom(t, url, "xa_1"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -80,8 +80,8 @@ func TestRoomOpensWithoutDocumentStore(t *testing.T) {
 	mustClose(t, f)
 }
 
-// openNode starts a cluster node and opens the room on it.
-func openNode(t *testing.T, url, name string) (room *app.DataDir, folder string) {
+// openRoomOnNewNode starts a cluster node and opens the room on it.
+func openRoomOnNewNode(t *testing.T, url, name string) (room *app.DataDir, folder string) {
 	t.Helper()
 	registry, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
@@ -97,7 +97,7 @@ func openNode(t *testing.T, url, name string) (room *app.DataDir, folder string)
 	ended := make(chan struct{})
 	go func() { keys.Run(ctx); close(ended) }()
 	t.Cleanup(func() { cancel(); <-ended })
-	at, err := app.Location{Dir: folder, DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "documents"), VoteKeys: keys}.ForRoom(name, pgtest.AcquireRoom(t, url, name))
+	at, err := app.RoomStorageLocation{Dir: folder, DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "documents"), VoteKeys: keys}.ForRoom(name, pgtest.AcquireRoom(t, url, name))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -119,12 +119,12 @@ const testVoteName = "m/i/v"
 func obtainSignedBallot(t *testing.T, dataDir *app.DataDir, person string, seed byte) ballotbox.Ballot {
 	t.Helper()
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	question := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
-	key, err := dataDir.Ballots.Key(t.Context(), testVoteName)
+	question := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
+	key, err := dataDir.Ballots.PublicKey(t.Context(), testVoteName)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := ballot.NewRequest(testVoteName, key, append(make([]byte, ballot.SeedSize-1), seed))
+	r, err := ballot.NewBlindSignatureRequest(testVoteName, key, append(make([]byte, ballot.SeedSize-1), seed))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -146,7 +146,7 @@ func obtainSignedBallot(t *testing.T, dataDir *app.DataDir, person string, seed 
 // gets a voting credential. The second happens after the voter casts the ballot.
 func TestSecretVoteSurvivesFailover(t *testing.T) {
 	url := pgtest.Start(t).Database(t)
-	first, folder := openNode(t, url, "a")
+	first, folder := openRoomOnNewNode(t, url, "a")
 	cast := func(at *app.DataDir, b ballotbox.Ballot, known bool) {
 		t.Helper()
 		if again, err := at.Ballots.Cast(t.Context(), b); again != known || err != nil {
@@ -156,7 +156,7 @@ func TestSecretVoteSurvivesFailover(t *testing.T) {
 	an, binh := obtainSignedBallot(t, first, "an", 1), obtainSignedBallot(t, first, "binh", 2)
 	cast(first, an, false)
 
-	second, _ := openNode(t, url, "a")
+	second, _ := openRoomOnNewNode(t, url, "a")
 	defer mustClose(t, second)
 	if _, err := first.Ballots.Cast(t.Context(), binh); !errors.Is(err, postgres.ErrOwnershipLost) {
 		t.Errorf("the server that lost the room: %v", err)
@@ -174,7 +174,7 @@ func TestSecretVoteSurvivesFailover(t *testing.T) {
 }
 
 // Moving a room into a cluster copies the ballot lists of secret votes. A vote in progress must end first.
-func TestMoveCopiesSecretVotes(t *testing.T) {
+func TestMoveToPostgresCopiesSecretVotes(t *testing.T) {
 	url, log := pgtest.Database(t), slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
 	f, err := app.OpenDataDir(t.Context(), folder, log)
@@ -193,7 +193,7 @@ func TestMoveCopiesSecretVotes(t *testing.T) {
 		}
 	}
 	mustClose(t, f)
-	to, err := app.Location{Dir: t.TempDir(), DatabaseURL: url, DocumentStoreURL: t.TempDir()}.ForRoom("moved", pgtest.AcquireRoom(t, url, "moved"))
+	to, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: url, DocumentStoreURL: t.TempDir()}.ForRoom("moved", pgtest.AcquireRoom(t, url, "moved"))
 	if err == nil {
 		err = os.MkdirAll(to.DocumentStoreURL, 0o700)
 	}
@@ -215,7 +215,7 @@ func TestMoveCopiesSecretVotes(t *testing.T) {
 	if err := app.MoveToPostgres(t.Context(), folder, to, log); err != nil {
 		t.Fatal(err)
 	}
-	f, _ = openNode(t, url, "moved")
+	f, _ = openRoomOnNewNode(t, url, "moved")
 	defer mustClose(t, f)
 	if got, err := f.Ballots.Ballots(t.Context(), testVoteName); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("the list is %v, %v, want %v", got, err, want)

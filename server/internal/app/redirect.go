@@ -14,16 +14,16 @@ import (
 	"phonghop/server/internal/web/pages"
 )
 
-// redirectListener wraps the listener of the TLS port. A user who omits https:// sends plain HTTP to that port, and the
-// listener redirects the request to its HTTPS URL. The pages that help users install the room's CA certificate are
-// served without a redirect.
-type redirectListener struct {
+// httpsRedirectListener wraps the listener of the TLS port. A user who omits https:// sends plain HTTP to that port,
+// and the listener redirects the request to its HTTPS URL. The pages that help users install the room's CA certificate
+// are served without a redirect.
+type httpsRedirectListener struct {
 	net.Listener
 	handler http.Handler
 }
 
 // Accept implements net.Listener.
-func (l redirectListener) Accept() (net.Conn, error) {
+func (l httpsRedirectListener) Accept() (net.Conn, error) {
 	c, err := l.Listener.Accept()
 	if err != nil {
 		return nil, err

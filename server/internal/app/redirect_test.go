@@ -18,7 +18,7 @@ func newTestServer(t *testing.T) *httptest.Server {
 		_, _ = io.WriteString(w, "within "+r.URL.Path)
 	})
 	s := httptest.NewUnstartedServer(inner)
-	s.Listener = limitHandshakes(redirectListener{s.Listener, inner}, 1)
+	s.Listener = limitHandshakes(httpsRedirectListener{s.Listener, inner}, 1)
 	s.StartTLS()
 	t.Cleanup(s.Close)
 	return s

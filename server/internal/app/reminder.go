@@ -14,7 +14,7 @@ import (
 // Another calls the webhook, if a webhook is configured.
 func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *reminder.Webhook, log *slog.Logger) (out []*reminder.Service) {
 	by := func(name string, notifier reminder.Notifier) {
-		out = append(out, &reminder.Service{Tasks: f.Registry.Tasks(), Settings: f.db, Notifier: roomScopedNotifier{notifier, f.RoomID}, Name: name, Now: time.Now, Log: log})
+		out = append(out, &reminder.Service{Tasks: f.Registry.Tasks(), Settings: f.db, Notifier: notifierThatAddsRoomID{notifier, f.RoomID}, Name: name, Now: time.Now, Log: log})
 	}
 	if mailQueue.Enabled() {
 		by("", reminder.EmailNotifier{Queue: reminderMailQueue{mailQueue}, Roster: f.Registry.Roster().State})
@@ -27,15 +27,15 @@ func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *remind
 	return out
 }
 
-// roomScopedNotifier adds the room ID to each reminder ID. Without it, a member of two rooms could get two different
-// messages with the same ID, and the mailbox would drop one as a duplicate.
-type roomScopedNotifier struct {
+// notifierThatAddsRoomID adds the room ID to each reminder ID. Without it, a member of two rooms could get two
+// different messages with the same ID, and the mailbox would drop one as a duplicate.
+type notifierThatAddsRoomID struct {
 	reminder.Notifier
 	roomID string
 }
 
 // Remind implements reminder.Notifier.
-func (w roomScopedNotifier) Remind(ctx context.Context, batch reminder.Batch) error {
+func (w notifierThatAddsRoomID) Remind(ctx context.Context, batch reminder.MorningBatch) error {
 	batch.ID += "/" + w.roomID
 	return w.Notifier.Remind(ctx, batch)
 }

@@ -36,7 +36,7 @@ func TestReminderIDsAreScopedByRoom(t *testing.T) {
 	defer func() { _ = tools.Close() }()
 	var notifiers []reminder.Notifier
 	for _, name := range names {
-		f, err := Open(t.Context(), Location{Dir: t.TempDir(), DocumentTools: tools}, log)
+		f, err := Open(t.Context(), RoomStorageLocation{Dir: t.TempDir(), DocumentTools: tools}, log)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -46,7 +46,7 @@ func TestReminderIDsAreScopedByRoom(t *testing.T) {
 		}
 		notifiers = append(notifiers, f.newReminderServices(mailqueue.New(mailqueue.Config{Store: f.Mail}), hook, log)[0].Notifier)
 	}
-	m := reminder.Batch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t": {}}}
+	m := reminder.MorningBatch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t": {}}}
 	m.Digests = []task.ReminderDigest{{To: "tran-thu-van", Reminders: []task.Reminder{{To: "tran-thu-van", Task: "t", Reason: task.DueToday}}}}
 	for _, notifier := range notifiers {
 		if err := notifier.Remind(t.Context(), m); err != nil {

@@ -62,8 +62,8 @@ type Options struct {
 	TrustedProxies []netip.Prefix // see web.Config
 }
 
-// Identity is the server's TLS identity: the room's own CA or the institution's certificate.
-type Identity interface {
+// TLSIdentity is the server's TLS identity: the room's own CA or the institution's certificate.
+type TLSIdentity interface {
 	TLSConfig(now func() time.Time) *tls.Config
 	Fingerprint() string      // of the key that clients pin
 	ShortFingerprint() string // short form of the fingerprint
@@ -82,18 +82,18 @@ const (
 
 // Server serves one room from an open data directory.
 type Server struct {
-	dataDir         *DataDir
-	options         Options
-	identity        Identity
-	fingerprint     keypin.Fingerprint
-	listener        net.Listener
-	web             *web.Server
-	http            *http.Server
-	addresses       addressCache
-	mail            *mailqueue.Service
-	reminders       []*reminder.Service
-	doctor          *doctor.Doctor
-	hasRemoteClient atomic.Bool // another machine has connected
+	dataDir                  *DataDir
+	options                  Options
+	tlsIdentity              TLSIdentity
+	fingerprint              keypin.Fingerprint
+	listener                 net.Listener
+	web                      *web.Server
+	http                     *http.Server
+	localAddressCache        addressCache
+	mail                     *mailqueue.Service
+	reminders                []*reminder.Service
+	doctor                   *doctor.Doctor
+	hasRemoteClientConnected atomic.Bool // another machine has connected
 
 	acmeRenewer *pki.ACMERenewer // nil without ACME
 
@@ -107,7 +107,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		return nil, ErrNoRoom
 	}
 	s := &Server{dataDir: dataDir, options: options}
-	if err := s.loadIdentity(); err != nil {
+	if err := s.loadTLSIdentity(); err != nil {
 		return nil, fmt.Errorf("the room's certificate: %w", err)
 	}
 	reg := prometheus.NewRegistry()
@@ -127,7 +127,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	}
 	handler := web.Config{
 		Registry: dataDir.Registry, Accounts: dataDir.Accounts, AuditLog: dataDir.AuditLog, KV: dataDir.KV, Documents: dataDir.Documents, Ballots: dataDir.Ballots, Notes: dataDir.Notes, Mail: s.mail, Annotator: dataDir.documentTools.pdfPool, RoomID: dataDir.RoomID, ProgramVersion: options.ProgramVersion, Directory: s.clusterDirectoryForAPI(),
-		Fingerprint: s.identity.Fingerprint(), FingerprintCode: s.identity.ShortFingerprint(), CACertPEM: s.identity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
+		Fingerprint: s.tlsIdentity.Fingerprint(), FingerprintCode: s.tlsIdentity.ShortFingerprint(), CACertPEM: s.tlsIdentity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
 		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Now: time.Now, Log: options.Log, Metrics: reg, Gatherer: reg,
 		Certificates:   s.certificateStore(),
 		FallbackAddr:   options.FallbackAddr,
@@ -149,7 +149,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 			return nil, fmt.Errorf("listen on %s: %w", options.ListenAddr, err)
 		}
 	}
-	s.http = NewHTTPServer(s.web, s.identity, options.Log)
+	s.http = NewHTTPServer(s.web, s.tlsIdentity, options.Log)
 	s.http.ConnState = s.recordIfClientIsRemote
 	s.doctor = doctor.New(s.doctorConfig())
 	if err := s.listenPlainHTTP(ctx); err != nil {
@@ -171,9 +171,9 @@ func loadBrowserClient(log *slog.Logger) (pages.WebClient, error) {
 	return c, nil
 }
 
-func (s *Server) loadIdentity() (err error) {
+func (s *Server) loadTLSIdentity() (err error) {
 	if s.options.CertFile != "" || s.options.KeyFile != "" {
-		s.identity, err = pki.LoadFileCertificate(s.options.CertFile, s.options.KeyFile)
+		s.tlsIdentity, err = pki.LoadFileCertificate(s.options.CertFile, s.options.KeyFile)
 	} else {
 		var names []string
 		if names, err = pki.LocalNames(slices.Concat(s.options.HostNames, s.options.Cluster.hosts(), []string{discovery.HostName(s.dataDir.RoomID)})...); err != nil {
@@ -183,7 +183,7 @@ func (s *Server) loadIdentity() (err error) {
 		if own, err = pki.Open(filepath.Join(s.dataDir.Path, "tls"), time.Now(), names); err == nil && s.options.ACME != nil {
 			s.acmeRenewer, err = own.EnableACME(*s.options.ACME, s.options.Log)
 		}
-		s.identity = own
+		s.tlsIdentity = own
 	}
 	if err == nil {
 		err = s.dataDir.saveKeys()
@@ -191,12 +191,12 @@ func (s *Server) loadIdentity() (err error) {
 	if err != nil {
 		return err
 	}
-	s.fingerprint, err = keypin.Parse(s.identity.Fingerprint())
+	s.fingerprint, err = keypin.Parse(s.tlsIdentity.Fingerprint())
 	return err
 }
 
 // NewHTTPServer returns a TLS server for handler, with timeouts set.
-func NewHTTPServer(handler http.Handler, identity Identity, log *slog.Logger) *http.Server {
+func NewHTTPServer(handler http.Handler, identity TLSIdentity, log *slog.Logger) *http.Server {
 	s := &http.Server{} //nolint:gosec // configureHTTP sets the timeouts
 	configureHTTP(s, handler, log)
 	s.TLSConfig = identity.TLSConfig(time.Now)
@@ -236,7 +236,7 @@ func (s *Server) Run(ctx context.Context) error {
 			s.options.Log.Warn("the database integrity check did not finish", "err", err)
 		}
 	})
-	handler := limitHandshakes(redirectListener{s.listener, s.web}, runtime.GOMAXPROCS(0))
+	handler := limitHandshakes(httpsRedirectListener{s.listener, s.web}, runtime.GOMAXPROCS(0))
 	go func() { ended <- wrapServeError(s.listener, s.http.ServeTLS(handler, "", "")) }()
 	for _, p := range []*plainHTTPServer{s.plainHTTP, s.metrics, s.acme} {
 		if p != nil {

@@ -32,7 +32,7 @@ type Dependencies struct {
 	Notes      privatenotes.Store
 	Ballots    ballotbox.Store
 	Mail       mailqueue.Store
-	Blobs      document.Blobs
+	Blobs      document.BlobStore
 	Renderer   document.Renderer
 	// Converter converts other formats to PDF. If it is nil, only PDF files are accepted.
 	Converter document.Converter
@@ -92,8 +92,8 @@ func (s *Services) Close() error {
 // documentFileStore adapts the document service to engine.FileStore.
 type documentFileStore struct{ documents *document.Service }
 
-// HasSent implements engine.FileStore.
-func (f documentFileStore) HasSent(ctx context.Context, hash, person string) (bool, error) {
+// WasUploadedBy implements engine.FileStore.
+func (f documentFileStore) WasUploadedBy(ctx context.Context, hash, person string) (bool, error) {
 	return f.documents.UploadedBy(ctx, hash, person)
 }
 

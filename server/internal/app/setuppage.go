@@ -16,7 +16,7 @@ import (
 // returns when the room has been created or ctx ends.
 func RunSetupPage(ctx context.Context, dataDir *DataDir, options Options, onReady func(url string)) error {
 	s := &Server{dataDir: dataDir, options: options}
-	if err := s.loadIdentity(); err != nil {
+	if err := s.loadTLSIdentity(); err != nil {
 		return fmt.Errorf("the room's certificate: %w", err)
 	}
 	host, port, err := net.SplitHostPort(options.ListenAddr)

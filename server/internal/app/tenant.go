@@ -20,7 +20,7 @@ var ErrInvalidDocumentStore = errors.New("--files must be s3://BUCKET or an abso
 // ForRoom returns the storage location of one room of a cluster: its database schema, its document directory or prefix,
 // and a local cache directory. The claim argument is the registry entry that gives this node the right to serve the
 // room. If claim is nil, no node may be serving the room.
-func (p Location) ForRoom(room string, claim *cluster.Room) (Location, error) {
+func (p RoomStorageLocation) ForRoom(room string, claim *cluster.Room) (RoomStorageLocation, error) {
 	if filepath.IsAbs(p.DocumentStoreURL) {
 		p.DocumentStoreURL = filepath.Join(p.DocumentStoreURL, room)
 	} else if p.DocumentStoreURL != "" {
@@ -32,7 +32,7 @@ func (p Location) ForRoom(room string, claim *cluster.Room) (Location, error) {
 		p.DocumentStoreURL = u.String()
 	}
 	p.Dir = filepath.Join(p.Dir, "rooms", room)
-	p.Room = postgres.Room{Schema: postgres.SchemaOf(room), Claim: claim}
+	p.Room = postgres.Room{Schema: postgres.RoomSchemaName(room), Claim: claim}
 	if p.Registry != nil {
 		p.Room.SharedDirectory = p.Registry.SharedDirectory(room)
 	}
@@ -42,7 +42,7 @@ func (p Location) ForRoom(room string, claim *cluster.Room) (Location, error) {
 // Fingerprint returns the fingerprint of the key that devices pin, creating the key if needed.
 func (f *DataDir) Fingerprint(names []string) (keypin.Fingerprint, error) {
 	s := &Server{dataDir: f, options: Options{HostNames: names}}
-	err := s.loadIdentity()
+	err := s.loadTLSIdentity()
 	return s.fingerprint, err
 }
 
@@ -53,7 +53,7 @@ type Tenant struct {
 }
 
 // OpenTenant opens a room and creates its server. It returns ErrNoRoom if the room is not set up yet.
-func OpenTenant(ctx context.Context, location Location, options Options) (*Tenant, error) {
+func OpenTenant(ctx context.Context, location RoomStorageLocation, options Options) (*Tenant, error) {
 	if filepath.IsAbs(location.DocumentStoreURL) { // with the share unmounted, new documents would stay on this node
 		if _, err := os.Stat(location.DocumentStoreURL); err != nil {
 			return nil, fmt.Errorf("cannot access the room's documents; is the share mounted? %w", err)

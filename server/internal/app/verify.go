@@ -18,7 +18,7 @@ import (
 
 // VerifyResult is the result of Verify. Report is empty if the chain of events is broken.
 type VerifyResult struct {
-	codec.ChainReports
+	codec.HashChainReports
 	verifylog.Report
 }
 
@@ -28,19 +28,21 @@ type VerifyResult struct {
 // location gives Dir, DatabaseURL and DocumentStoreURL as for Open; data whose location is omitted is reported as
 // unchecked. room is the room's name in a cluster, otherwise "". knownHeads are hashes of the last chain entry that
 // were written down earlier.
-func Verify(ctx context.Context, location Location, room string, knownHeads []string) (out VerifyResult, err error) {
+func Verify(ctx context.Context, location RoomStorageLocation, room string, knownHeads []string) (out VerifyResult, err error) {
 	settings := map[string]string{}
 	inspect := func(view codec.View) (err error) {
 		if view.Chains.Events.FirstBreak != nil {
 			return nil // there is nothing trustworthy to compare with
 		}
 		if room == "" && location.Dir != "" {
-			view.Ballots = func(vote string) ([]ballotbox.Ballot, error) { return ballots.Read(ctx, location.Dir, vote) }
+			view.Ballots = func(vote string) ([]ballotbox.Ballot, error) {
+				return ballots.ReadBallotsOfClosedVote(ctx, location.Dir, vote)
+			}
 		}
 		if out.Report, err = verifylog.Verify(view); err != nil {
 			return err
 		}
-		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{roomIDSetting, documentStoreSetting}, func(scan codec.ScanFunc) error {
+		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{roomIDSettingName, documentStoreSettingName}, func(scan codec.ScanFunc) error {
 			var name, value string
 			err := scan(&name, &value)
 			settings[name] = value
@@ -48,9 +50,9 @@ func Verify(ctx context.Context, location Location, room string, knownHeads []st
 		})
 	}
 	if location.DatabaseURL != "" {
-		out.ChainReports, err = postgres.VerifyChains(ctx, location.DatabaseURL, room, knownHeads, inspect)
+		out.HashChainReports, err = postgres.VerifyChains(ctx, location.DatabaseURL, room, knownHeads, inspect)
 	} else {
-		out.ChainReports, err = sqlite.VerifyChains(ctx, filepath.Join(location.Dir, sqlite.FileName), knownHeads, inspect)
+		out.HashChainReports, err = sqlite.VerifyChains(ctx, filepath.Join(location.Dir, sqlite.FileName), knownHeads, inspect)
 	}
 	if err != nil || out.Events.FirstBreak != nil {
 		return out, err
@@ -59,12 +61,12 @@ func Verify(ctx context.Context, location Location, room string, knownHeads []st
 	return out, err
 }
 
-// roomIDSetting is the setting in which both databases keep the room's id.
-const roomIDSetting = "room"
+// roomIDSettingName is the setting in which both databases keep the room's id.
+const roomIDSettingName = "room"
 
 // verifyDocumentFiles verifies the room's document files. It locates the files in the same way as openDocumentStore,
 // but writes nothing to the server's folders.
-func verifyDocumentFiles(ctx context.Context, location Location, room string, settings map[string]string, report *verifylog.Report) (err error) {
+func verifyDocumentFiles(ctx context.Context, location RoomStorageLocation, room string, settings map[string]string, report *verifylog.Report) (err error) {
 	if room != "" {
 		if location, err = location.ForRoom(room, nil); err != nil {
 			return err
@@ -73,7 +75,7 @@ func verifyDocumentFiles(ctx context.Context, location Location, room string, se
 	_, notS3 := os.Stat(filepath.Join(location.Dir, s3MarkerFile))
 	root := location.DocumentStoreURL
 	switch {
-	case location.DocumentStoreURL == "" && room != "" && settings[documentStoreSetting] == databaseStoreName:
+	case location.DocumentStoreURL == "" && room != "" && settings[documentStoreSettingName] == databaseStoreName:
 		return postgres.VerifyBlobs(ctx, location.DatabaseURL, room, report.CheckFiles)
 	case location.DocumentStoreURL == "" && location.Dir == "":
 		return report.CheckFiles(nil)
@@ -81,12 +83,12 @@ func verifyDocumentFiles(ctx context.Context, location Location, room string, se
 		// The hash chain does not protect the document store setting or the S3 marker file. An attacker could change
 		// them to skip this check, so report a problem.
 		report.Problems = append(report.Problems, "document files: the room names another store; give --files as for serve. "+
-			"If serve has no --files, the setting "+documentStoreSetting+" or the file "+s3MarkerFile+" was tampered with")
+			"If serve has no --files, the setting "+documentStoreSettingName+" or the file "+s3MarkerFile+" was tampered with")
 		return nil
 	case location.DocumentStoreURL == "":
 		root = filepath.Join(location.Dir, "documents")
 	case !filepath.IsAbs(location.DocumentStoreURL):
-		return verifyS3Documents(ctx, location.DocumentStoreURL, settings[roomIDSetting], report)
+		return verifyS3Documents(ctx, location.DocumentStoreURL, settings[roomIDSettingName], report)
 	}
 	return report.CheckFiles(func(hash string) error { return blob.Verify(root, hash) })
 }

@@ -91,20 +91,20 @@ type Timeouts struct {
 
 // Limits of Timeouts.
 const (
-	minHeartbeat = 50 * time.Millisecond
-	maxLease     = 5 * time.Minute
+	minHeartbeatInterval = 50 * time.Millisecond
+	maxLeaseDuration     = 5 * time.Minute
 )
 
 // Validate checks that 50 ms <= Heartbeat <= Request and that
 // Heartbeat + Request <= Lease <= 5 min.
 func (t Timeouts) Validate() error {
 	switch {
-	case t.Heartbeat < minHeartbeat:
-		return fmt.Errorf("the heartbeat interval (%s) must be at least %s", t.Heartbeat, minHeartbeat)
+	case t.Heartbeat < minHeartbeatInterval:
+		return fmt.Errorf("the heartbeat interval (%s) must be at least %s", t.Heartbeat, minHeartbeatInterval)
 	case t.Request < t.Heartbeat:
 		return fmt.Errorf("the timeout (%s) must be at least the heartbeat interval (%s)", t.Request, t.Heartbeat)
-	case t.Lease > maxLease:
-		return fmt.Errorf("the lease (%s) must be at most %s", t.Lease, maxLease)
+	case t.Lease > maxLeaseDuration:
+		return fmt.Errorf("the lease (%s) must be at most %s", t.Lease, maxLeaseDuration)
 	case t.Lease < t.Request || t.Lease-t.Request < t.Heartbeat:
 		return fmt.Errorf("the lease (%s) must be at least the heartbeat interval (%s) plus the timeout (%s)", t.Lease, t.Heartbeat, t.Request)
 	}

@@ -17,12 +17,12 @@ const rebalanceExclusionPeriod = 5 * time.Minute
 // time in which this node's heartbeats succeeded. After a database outage or a pause of this node, every other node
 // therefore gets a full lease duration to reconnect.
 type failureDetector struct {
-	timeouts             Timeouts
-	lastSnapshotAt       time.Time                    // of the previous view
-	uptime               time.Duration                // counted time since the first view
-	members              map[string]memberObservation // by Member.ID
-	orphanedRooms        map[string]orphanedRoom      // by room name
-	exclusionStartByNode map[string]time.Duration     // by Member.ID: the uptime when it was marked
+	timeouts              Timeouts
+	lastSnapshotAt        time.Time                       // of the previous view
+	uptime                time.Duration                   // counted time since the first view
+	members               map[string]memberObservation    // by Member.ID
+	roomsWithoutLiveOwner map[string]roomWithoutLiveOwner // by room name
+	exclusionStartByNode  map[string]time.Duration        // by Member.ID: the uptime when it was marked
 }
 
 // memberObservation holds what the failure detector has seen of one node process.
@@ -35,9 +35,9 @@ type memberObservation struct {
 
 func (o memberObservation) isLeaseExpired() bool { return o.timeWithoutHeartbeat >= o.leaseDuration }
 
-// orphanedRoom records how long a room has been without a running node that serves it. The measurement restarts
-// whenever the room's owner changes.
-type orphanedRoom struct {
+// roomWithoutLiveOwner records how long a room has been without a running node that serves it. The measurement
+// restarts whenever the room's owner changes.
+type roomWithoutLiveOwner struct {
 	ownershipTerm    int64
 	timeWithoutOwner time.Duration
 }
@@ -45,7 +45,7 @@ type orphanedRoom struct {
 // recordSnapshot records a snapshot of the registry. now must not be earlier than the time at which v was received.
 func (d *failureDetector) recordSnapshot(v RegistrySnapshot, now time.Time) {
 	if d.lastSnapshotAt.IsZero() {
-		d.lastSnapshotAt, d.orphanedRooms, d.exclusionStartByNode = now, map[string]orphanedRoom{}, map[string]time.Duration{}
+		d.lastSnapshotAt, d.roomsWithoutLiveOwner, d.exclusionStartByNode = now, map[string]roomWithoutLiveOwner{}, map[string]time.Duration{}
 	}
 	elapsed := now.Sub(d.lastSnapshotAt)
 	outage := elapsed > d.timeouts.Request+d.timeouts.Heartbeat/2
@@ -55,13 +55,13 @@ func (d *failureDetector) recordSnapshot(v RegistrySnapshot, now time.Time) {
 	maps.DeleteFunc(d.exclusionStartByNode, func(_ string, at time.Duration) bool { return d.uptime-at > rebalanceExclusionPeriod })
 	d.observeMembers(v, elapsed, outage)
 	for _, r := range v.Rooms {
-		o := d.orphanedRooms[r.Name]
+		o := d.roomsWithoutLiveOwner[r.Name]
 		if o.ownershipTerm != r.OwnershipTerm || d.isAlive(r.OwnerID) || !d.hasStartupWaitEnded() {
-			o = orphanedRoom{ownershipTerm: r.OwnershipTerm}
+			o = roomWithoutLiveOwner{ownershipTerm: r.OwnershipTerm}
 		} else {
 			o.timeWithoutOwner += elapsed
 		}
-		d.orphanedRooms[r.Name] = o
+		d.roomsWithoutLiveOwner[r.Name] = o
 	}
 }
 
@@ -110,11 +110,11 @@ func (d *failureDetector) hasRunLongEnoughToOwnRooms(id string) bool {
 	return d.uptime-o.uptimeWhenFirstSeen >= 2*o.leaseDuration
 }
 
-// planAcquisitions returns the rooms that this node (self) should acquire. It distributes the rooms that have no live
-// owner evenly among the nodes, and every node computes the same plan from the same snapshot. A room that stays without
-// an owner is offered to every node, because the planned node may be unable to open it. The overloaded result is true
-// if this node should release a room to another node.
-func (d *failureDetector) planAcquisitions(v RegistrySnapshot, self string) (wanted []Room, overloaded bool) {
+// chooseRoomsToAcquire returns the rooms that this node (self) should acquire. It distributes the rooms that have no
+// live owner evenly among the nodes, and every node computes the same plan from the same snapshot. A room that stays
+// without an owner is offered to every node, because the planned node may be unable to open it. The overloaded result
+// is true if this node should release a room to another node.
+func (d *failureDetector) chooseRoomsToAcquire(v RegistrySnapshot, self string) (wanted []Room, overloaded bool) {
 	load := map[string]int{self: 0}
 	for _, m := range v.Members {
 		if d.isAlive(m.ID()) && !m.IsShuttingDown {
@@ -132,7 +132,7 @@ func (d *failureDetector) planAcquisitions(v RegistrySnapshot, self string) (wan
 	for _, r := range free {
 		planned := leastLoadedNode(load)
 		load[planned]++
-		abandoned := d.orphanedRooms[r.Name].timeWithoutOwner >= d.timeouts.Lease
+		abandoned := d.roomsWithoutLiveOwner[r.Name].timeWithoutOwner >= d.timeouts.Lease
 		if abandoned && planned != self && d.hasRunLongEnoughToOwnRooms(planned) {
 			d.exclusionStartByNode[planned] = d.uptime
 		}

@@ -8,9 +8,9 @@ import (
 	"pgregory.net/rapid"
 )
 
-// simulatedFleet simulates several nodes, each with a failure detector that observes one shared registry. The test
+// simulatedNodeGroup simulates several nodes, each with a failure detector that observes one shared registry. The test
 // advances the simulation step by step.
-type simulatedFleet struct {
+type simulatedNodeGroup struct {
 	now                  time.Time
 	view                 RegistrySnapshot
 	detectors            map[string]*failureDetector // by ID, of running nodes
@@ -18,8 +18,8 @@ type simulatedFleet struct {
 	startCount           int
 }
 
-func newFleet(nodes, rooms int) *simulatedFleet {
-	c := &simulatedFleet{now: time.Date(2026, 12, 24, 8, 0, 0, 0, time.UTC), detectors: map[string]*failureDetector{}, heartbeatCountByNode: map[string]int64{}}
+func newSimulatedNodeGroup(nodes, rooms int) *simulatedNodeGroup {
+	c := &simulatedNodeGroup{now: time.Date(2026, 12, 24, 8, 0, 0, 0, time.UTC), detectors: map[string]*failureDetector{}, heartbeatCountByNode: map[string]int64{}}
 	for i := range rooms {
 		c.view.Rooms = append(c.view.Rooms, Room{Name: fmt.Sprint("r", i)})
 	}
@@ -32,13 +32,13 @@ func newFleet(nodes, rooms int) *simulatedFleet {
 func address(node int) string { return fmt.Sprintf("10.0.0.%d:7", node) }
 
 // start starts or restarts a node.
-func (c *simulatedFleet) start(node int) {
+func (c *simulatedNodeGroup) start(node int) {
 	c.kill(node)
 	c.startCount++
 	c.detectors[Member{Address: address(node), RunID: fmt.Sprint("run", c.startCount)}.ID()] = &failureDetector{timeouts: testTimeouts}
 }
 
-func (c *simulatedFleet) kill(node int) {
+func (c *simulatedNodeGroup) kill(node int) {
 	for id := range c.detectors {
 		if addressOf(id) == address(node) {
 			delete(c.detectors, id)
@@ -46,7 +46,7 @@ func (c *simulatedFleet) kill(node int) {
 	}
 }
 
-func (c *simulatedFleet) heartbeat(id string) {
+func (c *simulatedNodeGroup) heartbeat(id string) {
 	c.heartbeatCountByNode[id]++
 	s := Member{Address: addressOf(id), RunID: id[len(addressOf(id))+1:], HeartbeatCount: c.heartbeatCountByNode[id], LeaseDuration: testTimeouts.Lease}
 	for i, o := range c.view.Members {
@@ -59,7 +59,7 @@ func (c *simulatedFleet) heartbeat(id string) {
 }
 
 // step advances the time. Every running node that is not paused sends a heartbeat.
-func (c *simulatedFleet) step(elapsed time.Duration, paused func(id string) bool) {
+func (c *simulatedNodeGroup) step(elapsed time.Duration, paused func(id string) bool) {
 	c.now = c.now.Add(elapsed)
 	for id := range c.detectors {
 		if !paused(id) {
@@ -75,14 +75,14 @@ func (c *simulatedFleet) step(elapsed time.Duration, paused func(id string) bool
 
 // acquirePlannedRooms lets every node acquire the rooms in its plan. It returns a map from room name to the number of
 // nodes that tried to acquire that room.
-func (c *simulatedFleet) acquirePlannedRooms() map[string]int {
+func (c *simulatedNodeGroup) acquirePlannedRooms() map[string]int {
 	wantedBy := map[string]int{}
 	view := RegistrySnapshot{Members: c.view.Members, Rooms: append([]Room(nil), c.view.Rooms...)}
 	for id, w := range c.detectors {
 		if !w.hasStartupWaitEnded() {
 			continue
 		}
-		wanted, _ := w.planAcquisitions(view, id)
+		wanted, _ := w.chooseRoomsToAcquire(view, id)
 		for _, r := range wanted {
 			wantedBy[r.Name]++
 			for i := range c.view.Rooms {
@@ -100,7 +100,7 @@ func neverPaused(string) bool { return false }
 
 // runUntilStable runs the nodes without faults for two lease durations. It returns a map from room name to the number
 // of nodes that tried to acquire that room during this time.
-func (c *simulatedFleet) runUntilStable() map[string]int {
+func (c *simulatedNodeGroup) runUntilStable() map[string]int {
 	wantedBy := map[string]int{}
 	for range 2*testTimeouts.Lease/testTimeouts.Heartbeat + 3 {
 		c.step(testTimeouts.Heartbeat, neverPaused)
@@ -115,7 +115,7 @@ func (c *simulatedFleet) runUntilStable() map[string]int {
 func TestEveryRoomGetsOneOwner(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		nodes := rapid.IntRange(1, 5).Draw(t, "nodes")
-		c := newFleet(nodes, rapid.IntRange(0, 12).Draw(t, "rooms"))
+		c := newSimulatedNodeGroup(nodes, rapid.IntRange(0, 12).Draw(t, "rooms"))
 		for range rapid.IntRange(0, 30).Draw(t, "steps") {
 			one := rapid.IntRange(0, nodes-1).Draw(t, "node")
 			switch rapid.IntRange(0, 5).Draw(t, "what") {
@@ -155,7 +155,7 @@ func TestEveryRoomGetsOneOwner(t *testing.T) {
 
 func TestDistributionIsEven(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		c := newFleet(rapid.IntRange(1, 5).Draw(t, "nodes"), rapid.IntRange(0, 20).Draw(t, "rooms"))
+		c := newSimulatedNodeGroup(rapid.IntRange(1, 5).Draw(t, "nodes"), rapid.IntRange(0, 20).Draw(t, "rooms"))
 		c.runUntilStable()
 		count := map[string]int{}
 		for _, r := range c.view.Rooms {
@@ -164,7 +164,7 @@ func TestDistributionIsEven(t *testing.T) {
 		low, high := len(c.view.Rooms), 0
 		for id, w := range c.detectors {
 			low, high = min(low, count[id]), max(high, count[id])
-			if _, overloaded := w.planAcquisitions(c.view, id); overloaded {
+			if _, overloaded := w.chooseRoomsToAcquire(c.view, id); overloaded {
 				t.Errorf("%s has %d of %v", id, count[id], count)
 			}
 		}
@@ -177,7 +177,7 @@ func TestDistributionIsEven(t *testing.T) {
 // A running node keeps its rooms after a database outage, even if it is the last node to reconnect to the database.
 func TestOutageMovesNoRooms(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		c := newFleet(rapid.IntRange(2, 4).Draw(t, "nodes"), 6)
+		c := newSimulatedNodeGroup(rapid.IntRange(2, 4).Draw(t, "nodes"), 6)
 		c.runUntilStable()
 		for range rapid.IntRange(1, 10).Draw(t, "pauses") {
 			if rapid.Bool().Draw(t, "crash") {
@@ -200,8 +200,8 @@ func TestOutageMovesNoRooms(t *testing.T) {
 	})
 }
 
-func TestAbandonedRoomIsOfferedToAll(t *testing.T) {
-	c := newFleet(3, 1)
+func TestRoomLeftWithoutOwnerIsOfferedToAllNodes(t *testing.T) {
+	c := newSimulatedNodeGroup(3, 1)
 	for range 2*testTimeouts.Lease/testTimeouts.Heartbeat + 3 {
 		c.step(testTimeouts.Heartbeat, neverPaused)
 	}
@@ -210,14 +210,14 @@ func TestAbandonedRoomIsOfferedToAll(t *testing.T) {
 	}
 }
 
-func TestDrainingNodeGetsNoRooms(t *testing.T) {
-	c := newFleet(2, 4)
+func TestNodeThatIsShuttingDownGetsNoRooms(t *testing.T) {
+	c := newSimulatedNodeGroup(2, 4)
 	c.runUntilStable()
 	c.view.Rooms = append(c.view.Rooms, Room{Name: "new1"}, Room{Name: "new2"}, Room{Name: "new3"})
 	c.view.Members[0].IsShuttingDown = true
 	draining := c.view.Members[0].ID()
 	for id, w := range c.detectors {
-		wanted, _ := w.planAcquisitions(c.view, id)
+		wanted, _ := w.chooseRoomsToAcquire(c.view, id)
 		if id != draining && len(wanted) != 3 {
 			t.Errorf("remaining node wants %d rooms, want 3", len(wanted))
 		}

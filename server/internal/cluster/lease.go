@@ -11,19 +11,19 @@ import (
 // in this node's memory is up to date. An expired lease becomes valid again if a heartbeat shows that no other node has
 // owned the room in the meantime. A revoked lease never becomes valid again. Lease is safe for concurrent use.
 type Lease struct {
-	mu           sync.Mutex
-	expiresAt    time.Time
-	revoked      bool
-	stateChanged chan struct{} // closed when expiresAt or revoked changes
-	timer        *time.Timer   // fires at expiresAt
-	guardedConns connSet
+	mu                   sync.Mutex
+	expiresAt            time.Time
+	revoked              bool
+	stateChanged         chan struct{} // closed when expiresAt or revoked changes
+	timer                *time.Timer   // fires at expiresAt
+	connsToCloseOnExpiry connSet
 }
 
 func newLease(expiresAt time.Time) *Lease {
 	l := &Lease{expiresAt: expiresAt, stateChanged: make(chan struct{})}
 	l.timer = time.AfterFunc(time.Until(expiresAt), func() {
 		if valid, _, _ := l.state(); !valid {
-			l.guardedConns.closeAll()
+			l.connsToCloseOnExpiry.closeAll()
 		}
 	})
 	return l
@@ -59,7 +59,7 @@ func (l *Lease) revoke() {
 	l.revoked = true
 	l.timer.Stop()
 	close(l.stateChanged)
-	l.guardedConns.closeAll()
+	l.connsToCloseOnExpiry.closeAll()
 }
 
 // WaitUntilValid reports whether the lease is valid. If the lease has expired, WaitUntilValid first blocks until the
@@ -81,18 +81,20 @@ func (l *Lease) WaitUntilValid(ctx context.Context) bool {
 // GuardConn wraps a long-lived connection that sends live meeting state to a client. The wrapper writes only while the
 // lease is valid. It closes the connection when the lease expires, so that the client tells its user that it is
 // offline.
-func (l *Lease) GuardConn(c net.Conn) net.Conn { return guardedConn{l.guardedConns.add(c), l} }
+func (l *Lease) GuardConn(c net.Conn) net.Conn {
+	return leaseCheckingConn{l.connsToCloseOnExpiry.add(c), l}
+}
 
-type guardedConn struct {
+type leaseCheckingConn struct {
 	*trackedConn
 	lease *Lease
 }
 
 // Write implements net.Conn. It checks the lease before every write. The timer that closes the connection on expiry is
 // not enough: after the process was paused, a write may run before that timer fires.
-func (c guardedConn) Write(p []byte) (int, error) {
+func (c leaseCheckingConn) Write(p []byte) (int, error) {
 	if valid, _, _ := c.lease.state(); !valid {
-		c.lease.guardedConns.closeAll()
+		c.lease.connsToCloseOnExpiry.closeAll()
 		return 0, net.ErrClosed
 	}
 	return c.Conn.Write(p)

@@ -56,7 +56,7 @@ func TestRefusedConnectionDoesNotEndLease(t *testing.T) {
 	})
 }
 
-func TestLeaseCountsFromBeforeTheHeartbeat(t *testing.T) {
+func TestLeaseStartsWhenHeartbeatIsSent(t *testing.T) {
 	runClusterSimulation(t, 1, func(t *testing.T, s *simCluster) {
 		a, b := s.startOwnerAndPeer()
 		a.registry.replyDelay.Store(int64(5 * time.Second))
@@ -103,7 +103,7 @@ func TestAcquisitionDoesNotRenewLease(t *testing.T) {
 	})
 }
 
-func TestOwnersLeaseSettingApplies(t *testing.T) {
+func TestOtherNodesRespectLeaseDurationOfRoomOwner(t *testing.T) {
 	runClusterSimulation(t, 1, func(t *testing.T, s *simCluster) {
 		a, b := s.startOwnerAndPeer(withLongLease)
 		defer a.registry.pause()()
@@ -187,7 +187,7 @@ func TestLeasesNeverOverlap(t *testing.T) {
 					n.registry.isDisconnected.Store(fault == 0)
 					n.registry.isHanging.Store(fault == 1)
 					n.registry.loseReplies.Store(fault == 2)
-					n.isolated.Store(fault == 1 || fault == 3)
+					n.cannotDialPeers.Store(fault == 1 || fault == 3)
 					n.registry.replyDelay.Store(0)
 					if fault == 4 {
 						n.registry.replyDelay.Store(random.Int64N(int64(2 * time.Second)))

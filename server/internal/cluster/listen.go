@@ -67,11 +67,11 @@ func (n *Node) openPort(ctx context.Context, port int) {
 	}
 	if err != nil {
 		n.Log.Error("cannot listen for clients", "port", port, "err", err)
-		n.listenRetryTimeByPort[port] = time.Now().Add(failureBackoff)
+		n.listenRetryTimeByPort[port] = time.Now().Add(retryDelayAfterFailure)
 		return
 	}
 	n.listenerByPort[port] = l
-	n.backgroundGroup.Go(func() { acceptLoop(ctx, l, func(c net.Conn) { n.serveClient(ctx, c, port) }) })
+	n.backgroundWaitGroup.Go(func() { acceptLoop(ctx, l, func(c net.Conn) { n.serveClient(ctx, c, port) }) })
 }
 
 func (n *Node) closeListeners() {

@@ -44,13 +44,13 @@ type Config struct {
 // Node is one server of the cluster. It is safe for concurrent use.
 type Node struct {
 	Config
-	dial            func(ctx context.Context, address string) (net.Conn, error)
-	self            Member                // without the fields that change
-	newestSnapshot  chan RegistrySnapshot // holds the newest view that is not reconciled yet
-	isRebalancing   atomic.Bool
-	isProbingPeers  atomic.Bool
-	tenantGroup     sync.WaitGroup // tenants
-	backgroundGroup sync.WaitGroup // accept loops and probes
+	dial                func(ctx context.Context, address string) (net.Conn, error)
+	self                Member                // without the fields that change
+	newestSnapshot      chan RegistrySnapshot // holds the newest view that is not reconciled yet
+	isRebalancing       atomic.Bool
+	isProbingPeers      atomic.Bool
+	tenantWaitGroup     sync.WaitGroup // tenants
+	backgroundWaitGroup sync.WaitGroup // accept loops and probes
 
 	mu                    sync.Mutex
 	lastHeartbeat         time.Time     // when the last successful heartbeat was sent
@@ -106,18 +106,18 @@ func (n *Node) Rooms() []string {
 func (n *Node) Run(ctx context.Context) error {
 	serving, stop := context.WithCancel(context.WithoutCancel(ctx)) // rooms shut down gracefully
 	defer stop()
-	n.backgroundGroup.Go(func() { acceptLoop(serving, n.PeerListener, func(c net.Conn) { n.servePeer(serving, c) }) })
+	n.backgroundWaitGroup.Go(func() { acceptLoop(serving, n.PeerListener, func(c net.Conn) { n.servePeer(serving, c) }) })
 	reconciled := make(chan struct{})
 	go func() {
 		defer close(reconciled)
-		n.reconcileLoop(serving)
+		n.applyRegistrySnapshotsLoop(serving)
 	}()
 	err := n.heartbeatLoop(serving, ctx.Done())
 	close(n.newestSnapshot)
 	<-reconciled
 	n.closeListeners()
 	stop()
-	n.backgroundGroup.Wait()
+	n.backgroundWaitGroup.Wait()
 	return err
 }
 
@@ -204,7 +204,7 @@ func (n *Node) stopAllTenants() {
 		t.stop()
 	}
 	n.mu.Unlock()
-	n.tenantGroup.Wait()
+	n.tenantWaitGroup.Wait()
 }
 
 func (n *Node) deregister(ctx context.Context) {

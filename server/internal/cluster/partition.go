@@ -10,15 +10,15 @@ import (
 // database is down or this node is isolated, and this node continues to serve documents. Otherwise it relays its
 // clients to a healthy node, which knows the current room owners. Leases do not depend on this mechanism.
 
-// probeOK is the reply to a probe when the peer reaches the database.
-const probeOK = '1'
+// probeReplyDatabaseReachable is the reply to a probe when the peer reaches the database.
+const probeReplyDatabaseReachable = '1'
 
 // recordHeartbeat records the success of a heartbeat that was sent at the given time.
 func (n *Node) recordHeartbeat(sentAt time.Time) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.lastHeartbeat, n.partitionStartedAt = sentAt, time.Time{}
-	n.setRelay("")
+	n.setRelayPeer("")
 	close(n.heartbeatDone)
 	n.heartbeatDone = make(chan struct{})
 }
@@ -28,7 +28,7 @@ func (n *Node) checkForNetworkPartition(ctx context.Context) {
 	if !n.isProbingPeers.CompareAndSwap(false, true) {
 		return
 	}
-	n.backgroundGroup.Go(func() {
+	n.backgroundWaitGroup.Go(func() {
 		defer n.isProbingPeers.Store(false)
 		started := time.Now()
 		peer := n.findHealthyPeer(ctx)
@@ -38,18 +38,18 @@ func (n *Node) checkForNetworkPartition(ctx context.Context) {
 		case n.lastHeartbeat.After(started):
 		case peer == "":
 			n.partitionStartedAt = time.Time{}
-			n.setRelay("")
+			n.setRelayPeer("")
 		case n.partitionStartedAt.IsZero():
 			n.partitionStartedAt = time.Now()
 		case time.Since(n.partitionStartedAt) >= n.Timeouts.Lease: // after a failover, nodes reconnect one by one
-			n.setRelay(peer)
+			n.setRelayPeer(peer)
 		}
 	})
 }
 
-// setRelay makes this node forward all client connections through the given peer node. An empty peer stops this
+// setRelayPeer makes this node forward all client connections through the given peer node. An empty peer stops this
 // forwarding. The caller must hold n.mu.
-func (n *Node) setRelay(peer string) {
+func (n *Node) setRelayPeer(peer string) {
 	if peer == n.relayAddr {
 		return
 	}
@@ -77,7 +77,7 @@ func (n *Node) findHealthyPeer(ctx context.Context) string {
 	}
 	results := make(chan string, len(peers))
 	for _, p := range peers {
-		n.backgroundGroup.Go(func() {
+		n.backgroundWaitGroup.Go(func() {
 			if n.probePeer(ctx, p.Address) {
 				results <- p.Address
 			} else {
@@ -104,10 +104,11 @@ func (n *Node) probePeer(ctx context.Context, address string) bool {
 	var reply [1]byte
 	_ = c.SetReadDeadline(time.Now().Add(n.Timeouts.Lease)) // if this fails, so does the read
 	_, err = c.Read(reply[:])
-	return err == nil && reply[0] == probeOK
+	return err == nil && reply[0] == probeReplyDatabaseReachable
 }
 
-// answerProbe sends probeOK to the probing node if a new heartbeat of this node succeeds within one lease duration.
+// answerProbe sends probeReplyDatabaseReachable to the probing node if a new heartbeat of this node succeeds within
+// one lease duration.
 func (n *Node) answerProbe(ctx context.Context, c net.Conn) {
 	ctx, cancel := context.WithTimeout(ctx, n.Timeouts.Lease)
 	defer cancel()
@@ -116,7 +117,7 @@ func (n *Node) answerProbe(ctx context.Context, c net.Conn) {
 		last, done := n.lastHeartbeat, n.heartbeatDone
 		n.mu.Unlock()
 		if last.After(probedAt) {
-			_, _ = c.Write([]byte{probeOK}) // the peer may have given up
+			_, _ = c.Write([]byte{probeReplyDatabaseReachable}) // the peer may have given up
 			return
 		}
 		select {

@@ -243,7 +243,7 @@ type simNode struct {
 	timeouts             Timeouts
 	unopenableRoomPrefix string      // prefix of the rooms that it cannot open, or ""
 	neverIdle            bool        // its rooms are never idle
-	isolated             atomic.Bool // it cannot dial other nodes
+	cannotDialPeers      atomic.Bool // it cannot dial other nodes
 }
 
 func withBusyRooms(n *simNode) { n.neverIdle = true }
@@ -264,7 +264,7 @@ func (s *simCluster) start(number int, options ...func(*simNode)) *simNode {
 		},
 	})
 	n.dial = func(ctx context.Context, to string) (net.Conn, error) {
-		if n.isolated.Load() {
+		if n.cannotDialPeers.Load() {
 			<-ctx.Done()
 			return nil, ctx.Err()
 		}

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// failureBackoff is the pause before a node retries a room or a port that failed.
-const failureBackoff = 5 * time.Second
+// retryDelayAfterFailure is the pause before a node retries a room or a port that failed.
+const retryDelayAfterFailure = 5 * time.Second
 
 // tenant is a room that this node owns, from its acquisition to its release.
 type tenant struct {
@@ -21,9 +21,9 @@ type tenant struct {
 	releaseDone   chan struct{} // closed after the room is released
 }
 
-// reconcileLoop updates routes and room ownership for each new registry snapshot. It runs in its own goroutine, so that
-// it cannot delay the heartbeats.
-func (n *Node) reconcileLoop(ctx context.Context) {
+// applyRegistrySnapshotsLoop updates routes and room ownership for each new registry snapshot. It runs in its own
+// goroutine, so that it cannot delay the heartbeats.
+func (n *Node) applyRegistrySnapshotsLoop(ctx context.Context) {
 	d := &failureDetector{timeouts: n.Timeouts}
 	for v := range n.newestSnapshot {
 		d.recordSnapshot(v, time.Now())
@@ -32,7 +32,7 @@ func (n *Node) reconcileLoop(ctx context.Context) {
 		if !d.hasStartupWaitEnded() {
 			continue
 		}
-		wanted, overloaded := d.planAcquisitions(v, n.self.ID())
+		wanted, overloaded := d.chooseRoomsToAcquire(v, n.self.ID())
 		for _, r := range v.Rooms {
 			if r.OwnerID == n.self.ID() { // possibly from a call whose reply was lost
 				wanted = append(wanted, r)
@@ -112,7 +112,7 @@ func (n *Node) startTenant(ctx context.Context, r Room, expiresAt time.Time) boo
 		listener: n.routeByRoom[r.Name].listen(n.listenerByPort[cmp.Or(r.Port, n.SharedPort)].Addr()),
 	}
 	n.tenantByRoom[r.Name] = t
-	n.tenantGroup.Go(func() {
+	n.tenantWaitGroup.Go(func() {
 		defer stop()
 		n.releaseStoppedRoom(ctx, r, t, n.runTenant(ctx, r, t))
 	})
@@ -138,7 +138,7 @@ func (n *Node) releaseStoppedRoom(ctx context.Context, r Room, t *tenant, err er
 	backoff := 2 * n.Timeouts.Heartbeat // the next view may predate the release
 	if err != nil {
 		n.Log.Error("room stopped on this node", "room", r.Name, "err", err)
-		backoff = failureBackoff
+		backoff = retryDelayAfterFailure
 	}
 	if err := n.releaseRoom(ctx, r); err != nil {
 		n.Log.Warn("cannot release room", "room", r.Name, "err", err)

@@ -12,13 +12,13 @@ import (
 // blobPath returns the path of a document's file.
 func (s *Service) blobPath(hash string) (string, error) {
 	path, err := s.config.Blobs.Path(hash)
-	return path, s.trackDamage(hash, err)
+	return path, s.updateDamagedMark(hash, err)
 }
 
-// trackDamage records the result of reading a document's file. If err means that the file is missing or corrupt, it
-// marks the document as damaged and returns a refusal with CodeDamaged. If err is nil, it removes the mark. Uploading
-// the file again repairs the document.
-func (s *Service) trackDamage(hash string, err error) error {
+// updateDamagedMark records the result of reading a document's file. If err means that the file is missing or corrupt,
+// it marks the document as damaged and returns a refusal with CodeDamaged. If err is nil, it removes the mark.
+// Uploading the file again repairs the document.
+func (s *Service) updateDamagedMark(hash string, err error) error {
 	if err == nil {
 		s.clearDamaged(hash)
 	}

@@ -20,8 +20,8 @@ type Record struct {
 	Info      Info
 }
 
-// Original describes the uploaded file that a document was converted from.
-type Original struct {
+// OriginalFile describes the uploaded file that a document was converted from.
+type OriginalFile struct {
 	Hash      string // SHA-256 of its bytes
 	Name      string // see CleanName
 	SizeBytes int64
@@ -46,9 +46,9 @@ type Store interface {
 	UploadedBy(ctx context.Context, hash, person string) (bool, error)
 	// PutOriginal records the file that a document was converted from, replacing any earlier one. It returns
 	// ErrNotFound if the document does not exist.
-	PutOriginal(ctx context.Context, hash string, o Original) error
+	PutOriginal(ctx context.Context, hash string, o OriginalFile) error
 	// Original returns the file that a document was converted from, or ErrNotFound if it was uploaded as a PDF.
-	Original(ctx context.Context, hash string) (Original, error)
+	Original(ctx context.Context, hash string) (OriginalFile, error)
 	// ConvertedFrom returns the hash of the latest PDF that was converted from an uploaded file. The argument is the
 	// hash of the uploaded file. It returns ErrNotFound if there is no such PDF.
 	ConvertedFrom(ctx context.Context, original string) (hash string, err error)
@@ -75,11 +75,11 @@ type Store interface {
 	Coverage(ctx context.Context, hashes []string) (map[string]TextCoverage, error)
 }
 
-// Blobs stores the document files. See package blob for the contract of each method.
-type Blobs interface {
-	Put(ctx context.Context, r io.Reader, limit int64) (blob.Info, error)
-	ResumeUpload(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (blob.Info, error)
-	UploadProgress(ctx context.Context, key string) (blob.Info, error)
+// BlobStore stores the document files. See package blob for the contract of each method.
+type BlobStore interface {
+	Put(ctx context.Context, r io.Reader, limit int64) (blob.HashAndSize, error)
+	ResumeUpload(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (blob.HashAndSize, error)
+	UploadProgress(ctx context.Context, key string) (blob.HashAndSize, error)
 	AbortUpload(ctx context.Context, key string) error
 	Open(hash string) (*os.File, error)
 	Path(hash string) (string, error)

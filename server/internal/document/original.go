@@ -13,15 +13,15 @@ import (
 
 // convertUpload converts an uploaded non-PDF file to PDF. It keeps the PDF for reading and the original file for
 // download. A file that is uploaded again is not converted again.
-func (s *Service) convertUpload(ctx context.Context, name string, file blob.Info) (Record, error) {
-	return runJob(ctx, s.conversions, file.Hash, false, func(ctx context.Context) (Record, error) {
+func (s *Service) convertUpload(ctx context.Context, name string, file blob.HashAndSize) (Record, error) {
+	return runJob(ctx, s.conversionQueue, file.Hash, false, func(ctx context.Context) (Record, error) {
 		record, err := s.findOrConvert(ctx, file.Hash)
 		if err != nil {
 			return Record{}, err
 		}
 		// Record the original file before the conversion job ends. A concurrent upload of identical content then either
 		// waits for this job or finds the record, and does not convert the file again.
-		if err := s.config.Store.PutOriginal(ctx, record.Hash, Original{Hash: file.Hash, Name: CleanName(name), SizeBytes: file.SizeBytes}); err != nil {
+		if err := s.config.Store.PutOriginal(ctx, record.Hash, OriginalFile{Hash: file.Hash, Name: CleanName(name), SizeBytes: file.SizeBytes}); err != nil {
 			return Record{}, fmt.Errorf("cannot save original file record: %w", err)
 		}
 		return record, nil
@@ -61,7 +61,7 @@ func (s *Service) storeConverted(ctx context.Context, pdf string, replacedFonts 
 	if err != nil {
 		return Record{}, s.mapBlobError(err)
 	}
-	return s.keepIfValid(ctx, info, func() (Record, error) { return s.inspectOnce(ctx, info, replacedFonts) })
+	return s.inspectAndDeleteIfInvalid(ctx, info, func() (Record, error) { return s.inspectOnce(ctx, info, replacedFonts) })
 }
 
 // OpenOriginal opens the file that a document was converted from and returns its name. It returns a *Refusal with
@@ -76,7 +76,7 @@ func (s *Service) OpenOriginal(ctx context.Context, hash string) (f *File, name 
 	}
 	file, err := s.config.Blobs.Open(o.Hash)
 	if err != nil {
-		return nil, "", s.trackDamage(o.Hash, err)
+		return nil, "", s.updateDamagedMark(o.Hash, err)
 	}
 	return &File{File: file, SizeBytes: o.SizeBytes, ETag: `"` + o.Hash + `"`}, o.Name, nil
 }

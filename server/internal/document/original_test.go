@@ -92,7 +92,7 @@ type slowPutOriginalStore struct {
 	saveStarted chan struct{}
 }
 
-func (s slowPutOriginalStore) PutOriginal(ctx context.Context, hash string, o Original) error {
+func (s slowPutOriginalStore) PutOriginal(ctx context.Context, hash string, o OriginalFile) error {
 	s.saveStarted <- struct{}{}
 	time.Sleep(100 * time.Millisecond)
 	return s.Store.PutOriginal(ctx, hash, o)

@@ -13,9 +13,9 @@ import (
 type prefetchStage int
 
 const (
-	stageFirstPages prefetchStage = iota // render the first pages
-	stageText                            // extract the text of all pages
-	stageOtherPages                      // render the remaining pages
+	stageFirstPages  prefetchStage = iota // render the first pages
+	stageExtractText                      // extract the text of all pages
+	stageOtherPages                       // render the remaining pages
 	stageDone
 	stageRefreshOutdatedText // extract again text stored by an older renderer version
 )
@@ -144,7 +144,7 @@ func (p *prefetcher) queueUnfinishedDocuments() {
 		p.service.config.Log.Error("cannot list documents with pending text extraction", "error", err)
 	}
 	for _, u := range pending {
-		p.push(&prefetchTask{hash: u.Hash, stage: stageText, nextPage: u.NextPage})
+		p.push(&prefetchTask{hash: u.Hash, stage: stageExtractText, nextPage: u.NextPage})
 	}
 	outdated, err := p.service.config.Store.ListOutdatedText(p.ctx, RendererVersion)
 	if err != nil && p.ctx.Err() == nil {
@@ -198,7 +198,7 @@ func (p *prefetcher) processNextPage(t *prefetchTask) error {
 	switch {
 	case t.stage == stageFirstPages && t.nextPage <= min(priorityPageCount, prerendered), t.stage == stageOtherPages && t.nextPage <= prerendered:
 		err = p.render(imageRequest{hash: t.hash, page: t.nextPage, width: WidthSmall})
-	case t.stage == stageText && t.nextPage <= pages:
+	case t.stage == stageExtractText && t.nextPage <= pages:
 		_, err = s.getOrExtractText(p.ctx, t.hash, t.nextPage, true)
 	case t.stage == stageRefreshOutdatedText && t.nextPage <= pages:
 		if _, err = s.getOrExtractText(p.ctx, t.hash, t.nextPage, true); err == nil {

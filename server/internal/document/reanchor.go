@@ -93,7 +93,7 @@ func (s *Service) pageLayouts(ctx context.Context, hash string) ([]reanchor.Page
 		if err != nil {
 			return nil, err
 		}
-		out[i] = reanchor.Page{Width: float64(size.W), Height: float64(size.H), Lines: anchorLines(pageText)}
+		out[i] = reanchor.Page{Width: float64(size.W), Height: float64(size.H), Lines: linesForPageMatching(pageText)}
 		if len(out[i].Lines) == 0 {
 			if out[i].ImageHash, err = s.pageFingerprint(ctx, hash, i+1); err != nil {
 				return nil, err
@@ -107,9 +107,9 @@ func (s *Service) pageLayouts(ctx context.Context, hash string) ([]reanchor.Page
 // with less text may be a scan whose only text is a signature stamp.
 const minPageTextBytes = 100
 
-// anchorLines returns the text lines that are used to match a page to another document version. It returns nil if the
-// page's text is too short or illegible.
-func anchorLines(t Text) []reanchor.Line {
+// linesForPageMatching returns the text lines that are used to match a page to another document version. It returns
+// nil if the page's text is too short or illegible.
+func linesForPageMatching(t Text) []reanchor.Line {
 	content := t.String()
 	if len(content) < minPageTextBytes || !text.IsLegible(content) {
 		return nil

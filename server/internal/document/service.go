@@ -18,7 +18,7 @@ import (
 // Config configures a Service. A zero limit selects its default.
 type Config struct {
 	Store    Store
-	Blobs    Blobs
+	Blobs    BlobStore
 	Renderer Renderer
 	// Converter converts non-PDF uploads. It is optional.
 	Converter Converter
@@ -65,18 +65,18 @@ type Document struct {
 
 // Service stores and renders documents. It is safe for concurrent use. The caller must check access rights.
 type Service struct {
-	config      Config
-	imageCache  *imageCache
-	jobs        *jobQueue
-	conversions *jobQueue // runs one conversion at a time
-	prefetcher  *prefetcher
-	pageMaps    *pageMapCache
+	config          Config
+	imageCache      *imageCache
+	jobs            *jobQueue
+	conversionQueue *jobQueue // runs one conversion at a time
+	prefetcher      *prefetcher
+	pageMaps        *pageMapCache
 
-	mu                sync.Mutex
-	records           map[string]Record        // cache; records are immutable
-	uploadCountByHash map[string]int           // received uploads being inspected, by hash
-	discardDoneByHash map[string]chan struct{} // closed once a refused upload's file is deleted
-	damagedHashes     map[string]struct{}      // hashes of corrupt or missing files
+	mu                     sync.Mutex
+	cachedRecordsByHash    map[string]Record        // cache; records are immutable
+	uploadCountByHash      map[string]int           // received uploads being inspected, by hash
+	fileDeletionDoneByHash map[string]chan struct{} // closed once a refused upload's file is deleted
+	damagedHashes          map[string]struct{}      // hashes of corrupt or missing files
 }
 
 // New creates a Service and resumes unfinished background work.
@@ -86,8 +86,8 @@ func New(config Config) (*Service, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Service{config: config, imageCache: cache, jobs: newJobQueue(config.Workers), conversions: newJobQueue(1), pageMaps: newPageMapCache(), records: map[string]Record{},
-		uploadCountByHash: map[string]int{}, discardDoneByHash: map[string]chan struct{}{}, damagedHashes: map[string]struct{}{}}
+	s := &Service{config: config, imageCache: cache, jobs: newJobQueue(config.Workers), conversionQueue: newJobQueue(1), pageMaps: newPageMapCache(), cachedRecordsByHash: map[string]Record{},
+		uploadCountByHash: map[string]int{}, fileDeletionDoneByHash: map[string]chan struct{}{}, damagedHashes: map[string]struct{}{}}
 	s.prefetcher = newPrefetcher(s)
 	return s, nil
 }
@@ -95,7 +95,7 @@ func New(config Config) (*Service, error) {
 // Close stops background work and waits for it and for running renders. Queued calls return ErrClosed.
 func (s *Service) Close() error {
 	s.prefetcher.stop()
-	s.conversions.close()
+	s.conversionQueue.close()
 	s.jobs.close()
 	s.prefetcher.wg.Wait()
 	return nil
@@ -109,13 +109,13 @@ func (s *Service) Upload(ctx context.Context, name string, r io.Reader) (Documen
 }
 
 // finishUpload inspects a fully received file, converts it if needed and saves its record.
-func (s *Service) finishUpload(ctx context.Context, name string, info blob.Info, err error) (Document, error) {
+func (s *Service) finishUpload(ctx context.Context, name string, info blob.HashAndSize, err error) (Document, error) {
 	if err != nil {
 		return Document{}, s.mapBlobError(err)
 	}
 	// The whole file has arrived, so processing continues even if the client disconnects.
 	ctx = context.WithoutCancel(ctx)
-	record, err := s.keepIfValid(ctx, info, func() (Record, error) {
+	record, err := s.inspectAndDeleteIfInvalid(ctx, info, func() (Record, error) {
 		record, err := s.inspectOnce(ctx, info, nil)
 		if s.config.Converter != nil && errors.Is(err, &Refusal{Code: CodeNotPDF}) {
 			return s.convertUpload(ctx, name, info)
@@ -139,8 +139,8 @@ func (s *Service) mapBlobError(err error) error {
 	return err
 }
 
-// keepIfValid runs inspect on a newly stored file, and deletes the file if inspect fails.
-func (s *Service) keepIfValid(ctx context.Context, info blob.Info, inspect func() (Record, error)) (Record, error) {
+// inspectAndDeleteIfInvalid runs inspect on a newly stored file, and deletes the file if inspect fails.
+func (s *Service) inspectAndDeleteIfInvalid(ctx context.Context, info blob.HashAndSize, inspect func() (Record, error)) (Record, error) {
 	s.beginUpload(info.Hash)
 	record, err := inspect()
 	if cleanup := s.endUpload(ctx, info.Hash, err != nil); cleanup != nil {
@@ -149,12 +149,12 @@ func (s *Service) keepIfValid(ctx context.Context, info blob.Info, inspect func(
 	return record, err
 }
 
-func (s *Service) inspectOnce(ctx context.Context, info blob.Info, replacedFonts []string) (Record, error) {
+func (s *Service) inspectOnce(ctx context.Context, info blob.HashAndSize, replacedFonts []string) (Record, error) {
 	return runJob(ctx, s.jobs, info.Hash+"/inspect", false, func(ctx context.Context) (Record, error) { return s.inspectAndSave(ctx, info, replacedFonts) })
 }
 
 // inspectAndSave inspects a stored file and saves its record.
-func (s *Service) inspectAndSave(ctx context.Context, file blob.Info, replacedFonts []string) (Record, error) {
+func (s *Service) inspectAndSave(ctx context.Context, file blob.HashAndSize, replacedFonts []string) (Record, error) {
 	if record, err := s.loadRecord(ctx, file.Hash); err == nil {
 		if s.clearDamaged(file.Hash) {
 			s.prefetcher.add(file.Hash) // redo work that failed while the file was damaged
@@ -191,8 +191,8 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.Info, replacedFo
 func (s *Service) beginUpload(hash string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for s.discardDoneByHash[hash] != nil {
-		cleanup := s.discardDoneByHash[hash]
+	for s.fileDeletionDoneByHash[hash] != nil {
+		cleanup := s.fileDeletionDoneByHash[hash]
 		s.mu.Unlock()
 		<-cleanup
 		s.mu.Lock()
@@ -214,18 +214,18 @@ func (s *Service) endUpload(ctx context.Context, hash string, refused bool) erro
 		return nil
 	}
 	cleanup := make(chan struct{})
-	s.discardDoneByHash[hash] = cleanup
+	s.fileDeletionDoneByHash[hash] = cleanup
 	s.mu.Unlock()
-	err := s.discard(ctx, hash)
+	err := s.deleteRefusedFile(ctx, hash)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	delete(s.discardDoneByHash, hash)
+	delete(s.fileDeletionDoneByHash, hash)
 	close(cleanup)
 	return err
 }
 
-// discard deletes a refused file, unless another upload of the same content was accepted.
-func (s *Service) discard(ctx context.Context, hash string) error {
+// deleteRefusedFile deletes a refused file, unless another upload of the same content was accepted.
+func (s *Service) deleteRefusedFile(ctx context.Context, hash string) error {
 	if _, err := s.config.Store.Document(ctx, hash); !errors.Is(err, ErrNotFound) {
 		return err
 	}
@@ -243,7 +243,7 @@ const maxCachedRecords = 200
 // loadRecord returns a document's record, or a refusal with CodeNotFound.
 func (s *Service) loadRecord(ctx context.Context, hash string) (Record, error) {
 	s.mu.Lock()
-	r, ok := s.records[hash]
+	r, ok := s.cachedRecordsByHash[hash]
 	s.mu.Unlock()
 	if ok {
 		return r, nil
@@ -260,13 +260,13 @@ func (s *Service) loadRecord(ctx context.Context, hash string) (Record, error) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for other := range s.records {
-		if len(s.records) < maxCachedRecords {
+	for other := range s.cachedRecordsByHash {
+		if len(s.cachedRecordsByHash) < maxCachedRecords {
 			break
 		}
-		delete(s.records, other)
+		delete(s.cachedRecordsByHash, other)
 	}
-	s.records[hash] = r
+	s.cachedRecordsByHash[hash] = r
 	return r, nil
 }
 
@@ -300,7 +300,7 @@ func (s *Service) Open(ctx context.Context, hash string) (*File, error) {
 	}
 	f, err := s.config.Blobs.Open(hash)
 	if err != nil {
-		return nil, s.trackDamage(hash, err)
+		return nil, s.updateDamagedMark(hash, err)
 	}
 	return &File{File: f, SizeBytes: record.SizeBytes, ETag: `"` + hash + `"`}, nil
 }
@@ -319,7 +319,7 @@ func (s *Service) Delete(ctx context.Context, hash string) error {
 		_ = s.config.Blobs.Delete(original.Hash) // an orphaned file is harmless
 	}
 	s.mu.Lock()
-	delete(s.records, hash)
+	delete(s.cachedRecordsByHash, hash)
 	s.mu.Unlock()
 	s.imageCache.removeDocument(hash)
 	if err := s.config.Blobs.Delete(hash); err != nil && !errors.Is(err, fs.ErrNotExist) {

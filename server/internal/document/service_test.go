@@ -279,14 +279,14 @@ func TestClose(t *testing.T) {
 	}
 }
 
-// hookStore is a Store that runs a hook on the second call to Document.
-type hookStore struct {
+// storeWithLookupHook is a Store that runs a hook on the second call to Document.
+type storeWithLookupHook struct {
 	Store
 	calls atomic.Int32
 	hook  func()
 }
 
-func (b *hookStore) Document(ctx context.Context, hash string) (Record, error) {
+func (b *storeWithLookupHook) Document(ctx context.Context, hash string) (Record, error) {
 	r, err := b.Store.Document(ctx, hash)
 	if b.calls.Add(1) == 2 {
 		b.hook()
@@ -296,9 +296,9 @@ func (b *hookStore) Document(ctx context.Context, hash string) (Record, error) {
 
 // The file of a successful upload is not deleted, even if a failed upload of identical content is being cleaned up at
 // that moment.
-func TestAcknowledgedUploadKeepsItsFile(t *testing.T) {
+func TestCleanupOfFailedUploadKeepsFileOfSuccessfulUpload(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		store := &hookStore{}
+		store := &storeWithLookupHook{}
 		s := newService(t, func(c *Config) { store.Store, c.Store = c.Store, store })
 		s.fake.errByCall["inspect"] = errors.New("the worker has died")
 		second := make(chan error, 1)
@@ -364,19 +364,23 @@ func TestDamagedDocument(t *testing.T) {
 	}
 }
 
-// fencedStore is the read-only Store of a tenant that another server has taken over.
-type fencedStore struct{ Store }
+// storeAfterTakeover is the read-only Store of a tenant that another server has taken over.
+type storeAfterTakeover struct{ Store }
 
-var errFenced = errors.New("the room has another server")
+var errTakenOverByOtherServer = errors.New("the room has another server")
 
-func (fencedStore) PutDocument(context.Context, Record) error    { return errFenced }
-func (fencedStore) DeleteDocument(context.Context, string) error { return errFenced }
+func (storeAfterTakeover) PutDocument(context.Context, Record) error {
+	return errTakenOverByOtherServer
+}
+func (storeAfterTakeover) DeleteDocument(context.Context, string) error {
+	return errTakenOverByOtherServer
+}
 
 // If another server takes over the tenant during an upload, this server must not delete the uploaded file. The other
 // server may need it.
-func TestFencedServerDoesNotDeleteUpload(t *testing.T) {
-	f := newService(t, func(c *Config) { c.Store = fencedStore{c.Store} })
-	if _, err := f.Upload(t.Context(), "a.pdf", strings.NewReader("3 pages")); !errors.Is(err, errFenced) {
+func TestReplacedServerDoesNotDeleteUpload(t *testing.T) {
+	f := newService(t, func(c *Config) { c.Store = storeAfterTakeover{c.Store} })
+	if _, err := f.Upload(t.Context(), "a.pdf", strings.NewReader("3 pages")); !errors.Is(err, errTakenOverByOtherServer) {
 		t.Fatal(err)
 	}
 	sum := sha256.Sum256([]byte("3 pages"))

@@ -39,7 +39,7 @@ type MeetingActor struct {
 	lastCommittedState committedState
 
 	// The fields below are owned by the actor's goroutine.
-	epoch               *Epoch
+	epoch               *LogEpochTracker
 	state               meeting.State
 	stateVersion        uint64        // changes with every committed batch; 0 after loading
 	lastEventAt         time.Time     // of the newest event
@@ -63,7 +63,7 @@ type MeetingActor struct {
 type request interface{ handle(*MeetingActor) }
 
 // startActor loads a meeting and starts its goroutine. The state is empty if the meeting does not exist yet.
-func startActor(ctx context.Context, id string, epoch *Epoch, options Options) (*MeetingActor, error) {
+func startActor(ctx context.Context, id string, epoch *LogEpochTracker, options Options) (*MeetingActor, error) {
 	actor, err := loadActor(ctx, id, epoch, options)
 	if err != nil {
 		return nil, err
@@ -78,7 +78,7 @@ func startActor(ctx context.Context, id string, epoch *Epoch, options Options) (
 }
 
 // loadActor loads a meeting from the log without starting it.
-func loadActor(ctx context.Context, id string, epoch *Epoch, options Options) (*MeetingActor, error) {
+func loadActor(ctx context.Context, id string, epoch *LogEpochTracker, options Options) (*MeetingActor, error) {
 	actor := &MeetingActor{
 		id: id, streamGroupName: logOwnerOf(id), options: options, encoder: frameEncoder{options.PrepareFrame},
 		inbox: make(chan request, inboxSize), quit: make(chan struct{}), done: make(chan struct{}),
@@ -93,7 +93,7 @@ func loadActor(ctx context.Context, id string, epoch *Epoch, options Options) (*
 	if err != nil {
 		return nil, fmt.Errorf("load %s: %w", actor.streamGroupName, err)
 	}
-	if err := actor.restore(saved); err != nil {
+	if err := actor.restoreStateFromLog(saved); err != nil {
 		return nil, fmt.Errorf("load %s: %w", actor.streamGroupName, err)
 	}
 	return actor, nil
@@ -101,7 +101,7 @@ func loadActor(ctx context.Context, id string, epoch *Epoch, options Options) (*
 
 func logOwnerOf(id string) string { return protocol.MeetingStream(id) }
 
-func (a *MeetingActor) restore(saved LoadResult) error {
+func (a *MeetingActor) restoreStateFromLog(saved LoadResult) error {
 	for _, s := range saved.Snapshots {
 		name, sealed, ok := parseLogStream(s.Stream)
 		if !ok {
@@ -126,7 +126,7 @@ func (a *MeetingActor) restore(saved LoadResult) error {
 			return fmt.Errorf("%s: sequence number %d follows %d", e.Stream, e.Seq, f.seq)
 		}
 		a.state = meeting.Apply(a.state, event)
-		a.recordEntryForResume(f, e, event)
+		a.keepEntryForReconnectingSubscribers(f, e, event)
 	}
 	a.lastCommittedState.set(a.state)
 	a.snapshotSaver.eventsSinceCheck = len(saved.Entries)
@@ -134,7 +134,7 @@ func (a *MeetingActor) restore(saved LoadResult) error {
 	return nil
 }
 
-func decodeEntry(e Entry) (meeting.Event, error) {
+func decodeEntry(e LogEntry) (meeting.Event, error) {
 	name, sealed, ok := parseLogStream(e.Stream)
 	if !ok {
 		return meeting.Event{}, fmt.Errorf("entry of unknown stream %q", e.Stream)
@@ -158,10 +158,10 @@ func (a *MeetingActor) feedFor(name string) *streamFeed {
 	return f
 }
 
-// recordEntryForResume stores a log entry so that it can be sent to subscribers who reconnect and ask for missed
-// events. These subscribers never get events from before an agenda item became restricted. They also never get events
-// from a period in which an annotation layer was hidden.
-func (a *MeetingActor) recordEntryForResume(feed *streamFeed, e Entry, event meeting.Event) {
+// keepEntryForReconnectingSubscribers stores a log entry so that it can be sent to subscribers who reconnect and ask
+// for missed events. These subscribers never get events from before an agenda item became restricted. They also never
+// get events from a period in which an annotation layer was hidden.
+func (a *MeetingActor) keepEntryForReconnectingSubscribers(feed *streamFeed, e LogEntry, event meeting.Event) {
 	feed.storedSnapshot.eventBytesSinceSnapshot += int64(len(e.Body))
 	if event.Sealed {
 		feed.setSeq(e.Seq) // sealed streams have no subscribers
@@ -200,7 +200,7 @@ func (a *MeetingActor) run() {
 			a.onSnapshotsSaved()
 		case <-a.idleTracker.timer.C:
 			if a.tryEvict() {
-				a.stopEvicted()
+				a.shutDownAfterEviction()
 				return
 			}
 		case <-a.quit:
@@ -213,11 +213,11 @@ func (a *MeetingActor) run() {
 // handleQueuedRequests handles the queued requests as one batch.
 func (a *MeetingActor) handleQueuedRequests(first request) {
 	a.refreshProjectors()
-	a.dispatch(first)
+	a.handleRequestAndMarkUsed(first)
 	for range maxRequestsPerBatch - 1 {
 		select {
 		case r := <-a.inbox:
-			a.dispatch(r)
+			a.handleRequestAndMarkUsed(r)
 			continue
 		default:
 		}
@@ -279,7 +279,7 @@ func (a *MeetingActor) enqueueRequest(ctx context.Context, r request) error {
 // runOnActorGoroutine runs f on the actor's goroutine, after committing all earlier commands, and waits for it.
 func (a *MeetingActor) runOnActorGoroutine(ctx context.Context, f func()) error {
 	answered := make(chan struct{})
-	err := a.enqueueRequest(ctx, funcRequest(func() { f(); close(answered) }))
+	err := a.enqueueRequest(ctx, runFunctionRequest(func() { f(); close(answered) }))
 	if err != nil {
 		return err
 	}
@@ -291,9 +291,9 @@ func (a *MeetingActor) runOnActorGoroutine(ctx context.Context, f func()) error 
 	}
 }
 
-type funcRequest func()
+type runFunctionRequest func()
 
-func (q funcRequest) handle(actor *MeetingActor) {
+func (q runFunctionRequest) handle(actor *MeetingActor) {
 	actor.commit()
 	q()
 }

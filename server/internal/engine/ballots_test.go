@@ -13,7 +13,7 @@ import (
 // Ballots are sent to other devices in batches. A voter receives their own ballot event before the result of their
 // command. Other events are not delayed.
 func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
-	for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult} {
+	for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult} {
 		t.Run(string(mode), func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				people := fx.openMeetingWithVoters(100)
@@ -69,7 +69,7 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 func TestBallotIntervalGrowsWithAudience(t *testing.T) { // [S3a]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		people := fx.openMeetingWithVoters(100)
-		fx.openVote(poll.NamedLive, nil)
+		fx.openVote(poll.NamesShownWhileVoting, nil)
 		var r *fakeSubscriber
 		for range 1000 {
 			r = &fakeSubscriber{personID: "member", revision: protocol.Revision}
@@ -90,7 +90,7 @@ func TestBallotIntervalGrowsWithAudience(t *testing.T) { // [S3a]
 func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		people := fx.openMeetingWithVoters(3)
-		fx.openVote(poll.NamedLive, nil)
+		fx.openVote(poll.NamesShownWhileVoting, nil)
 		first := fx.newSubscriberTo("member", "item/m1/i1")
 		fx.castBallot(people[0], 0)
 		fx.castBallot(people[1], 0)
@@ -113,7 +113,7 @@ func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
 func TestOldClientGetsBallotsUnbuffered(t *testing.T) { // [S3a]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		people := fx.openMeetingWithVoters(20)
-		fx.openVote(poll.NamedLive, nil)
+		fx.openVote(poll.NamesShownWhileVoting, nil)
 		voter, other := fx.newSubscriberTo(people[3], "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1")
 		for _, r := range []*fakeSubscriber{voter, other} {
 			r.takeMessages(t)

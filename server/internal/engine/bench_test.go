@@ -52,7 +52,7 @@ func BenchmarkBallots(b *testing.B) {
 				fx.mustSubmit("head", "m1", meeting.PrepareVote{Item: "i1", Vote: vote, Plan: namedVotePlan(live, true)})
 				fx.mustSubmit("head", "m1", meeting.OpenVote{Item: "i1", Vote: vote})
 				b.StartTimer()
-				var results []<-chan engine.Result
+				var results []<-chan engine.CommandResult
 				for _, who := range people {
 					results = append(results, fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{Item: "i1", Vote: vote, Ballot: ballot(i)}))
 				}

@@ -30,11 +30,11 @@ func isLayerHiddenEvent(e meeting.Event) bool {
 }
 
 // canAdd reports whether an event may join the group.
-func (g *eventGroup) canAdd(feed *streamFeed, e Entry, event meeting.Event) bool {
+func (g *eventGroup) canAdd(feed *streamFeed, e LogEntry, event meeting.Event) bool {
 	return g.feed == feed && g.hidesAnnotationLayer == isLayerHiddenEvent(event) && g.sizeBytes+len(e.Body) <= maxEventGroupBytes
 }
 
-func (g *eventGroup) add(feed *streamFeed, e Entry, event meeting.Event) {
+func (g *eventGroup) add(feed *streamFeed, e LogEntry, event meeting.Event) {
 	g.feed, g.hidesAnnotationLayer = feed, isLayerHiddenEvent(event)
 	g.sizeBytes += len(e.Body)
 	g.events = append(g.events, protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})

@@ -11,14 +11,14 @@ type clock struct {
 	systemNow func() time.Time
 	startedAt time.Time // base for monotonic time
 
-	mu                     sync.Mutex
-	syncedAt               time.Time     // system time at the last sync
-	syncedElapsed          time.Duration // monotonic time of the last sync
-	ignoreSystemClockCount int           // number of meetings with a running countdown
+	mu                      sync.Mutex
+	systemTimeAtLastSync    time.Time     // system time at the last sync
+	monotonicTimeAtLastSync time.Duration // monotonic time of the last sync
+	ignoreSystemClockCount  int           // number of meetings with a running countdown
 }
 
 func newClock(system func() time.Time) *clock {
-	return &clock{systemNow: system, startedAt: time.Now(), syncedAt: system().Round(0)}
+	return &clock{systemNow: system, startedAt: time.Now(), systemTimeAtLastSync: system().Round(0)}
 }
 
 func (c *clock) now() time.Time {
@@ -26,9 +26,9 @@ func (c *clock) now() time.Time {
 	defer c.mu.Unlock()
 	elapsed := time.Since(c.startedAt)
 	if c.ignoreSystemClockCount == 0 {
-		c.syncedAt, c.syncedElapsed = c.systemNow().Round(0), elapsed // Round strips the monotonic reading
+		c.systemTimeAtLastSync, c.monotonicTimeAtLastSync = c.systemNow().Round(0), elapsed // Round strips the monotonic reading
 	}
-	return c.syncedAt.Add(elapsed - c.syncedElapsed)
+	return c.systemTimeAtLastSync.Add(elapsed - c.monotonicTimeAtLastSync)
 }
 
 // setIgnoreSystemClock makes the clock stop following the system clock (true) or follow it again (false). Calls nest:

@@ -20,7 +20,7 @@ func TestCloseAnswersQueuedCommands(t *testing.T) { // [C10]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		release := fx.log.blockAppends()
-		var results []<-chan engine.Result
+		var results []<-chan engine.CommandResult
 		for page := 2; page < 9; page++ {
 			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(page)))
 		}
@@ -77,7 +77,7 @@ func TestRequestsAfterClose(t *testing.T) { // [C10]
 		closed.Close()
 		closed.Close()
 		r.takeMessages(t)
-		result := func(engine.Result) { t.Error("answered after the close") }
+		result := func(engine.CommandResult) { t.Error("answered after the close") }
 		_, view := closed.View(ctx, "head", "m1")
 		_, _, read := closed.MayReadFile(ctx, "head", "m1", "i1", fakeHash("a"))
 		for name, err := range map[string]error{
@@ -112,7 +112,7 @@ func TestCloseUnderLoad(t *testing.T) { // [C10]
 					err := fx.registry.Submit(context.Background(), "m1", engine.Command{
 						Key:   engine.CommandKey{PersonID: "head", ClientID: fmt.Sprint("c", i), CommandID: fmt.Sprint("k", n)},
 						Actor: meeting.Actor{Person: "head"}, Payload: meeting.RecallFollowers{Item: "i1"},
-						OnResult: func(r engine.Result) {
+						OnResult: func(r engine.CommandResult) {
 							if r.Code != "" {
 								t.Errorf("%+v", r)
 							}

@@ -13,9 +13,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Result is the outcome of a command. An empty Code means success: the change is durable, and Positions holds the
-// resulting stream positions.
-type Result struct {
+// CommandResult is the outcome of a command. An empty Code means success: the change is durable, and Positions holds
+// the resulting stream positions.
+type CommandResult struct {
 	Positions      []protocol.Position
 	Code           string
 	RefusalSubject string
@@ -30,7 +30,7 @@ type Command struct {
 	// result, this command fails with a retryable error. The two commands therefore always run in order.
 	AfterCommandID string
 	// OnResult is called once, on the actor's goroutine, after the events have been delivered. It must not block.
-	OnResult func(Result)
+	OnResult func(CommandResult)
 
 	refusal         *meeting.Refusal // validation failure; ignored if the command already has a receipt
 	fileAccessProof *fileAccessProof // nil if the command names no uploaded file
@@ -41,11 +41,11 @@ type pendingBatch struct {
 	state           meeting.State
 	started         bool
 	commands        []*Command // awaiting their results, in order
-	entries         []Entry
+	entries         []LogEntry
 	events          []meeting.Event
 	receipts        []Receipt
 	onSuccess       []func()
-	onFailure       []func(Result)
+	onFailure       []func(CommandResult)
 	lastSeqByStream map[string]uint64
 }
 
@@ -63,20 +63,20 @@ func (c *Command) handle(actor *MeetingActor) {
 	}
 	if receipt, ok, err := actor.findReceipt(c.Key); err != nil {
 		slog.Error("cannot read command receipt", "owner", actor.streamGroupName, "err", err)
-		c.OnResult(Result{Code: protocol.CodeUnavailable})
+		c.OnResult(CommandResult{Code: protocol.CodeUnavailable})
 		return
 	} else if ok {
 		actor.replyFromReceipt(c, receipt)
 		return
 	}
 	if actor.isOutOfOrder(c) {
-		c.OnResult(Result{Code: protocol.CodeUnavailable, RefusalSubject: "after"})
+		c.OnResult(CommandResult{Code: protocol.CodeUnavailable, RefusalSubject: "after"})
 		return
 	}
 	at := actor.eventTime()
 	if why := actor.checkAgainstServerData(c, at); why != nil {
 		if protocol.IsTransient(string(why.Code)) {
-			c.OnResult(Result{Code: string(why.Code), RefusalSubject: why.What})
+			c.OnResult(CommandResult{Code: string(why.Code), RefusalSubject: why.What})
 		} else {
 			actor.refuse(c, why)
 		}
@@ -89,7 +89,7 @@ func (c *Command) handle(actor *MeetingActor) {
 		if errors.As(err, &refusal) {
 			actor.refuse(c, refusal)
 		} else {
-			actor.replyAfterCommit(c, Result{Code: protocol.CodeUnavailable})
+			actor.replyAfterCommit(c, CommandResult{Code: protocol.CodeUnavailable})
 		}
 		return
 	}
@@ -98,7 +98,7 @@ func (c *Command) handle(actor *MeetingActor) {
 
 // tryExecuteWithoutReceiptLookup executes a state-changing command without looking in the log for a receipt (the
 // stored result of an earlier attempt). It reports whether it executed the command. If the command is a duplicate, the
-// commit fails with a conflict and retryWithReceipts executes the whole batch again.
+// commit fails with a conflict and retryWithReceiptLookup executes the whole batch again.
 func (a *MeetingActor) tryExecuteWithoutReceiptLookup(c *Command) bool {
 	if _, ok := a.findReceiptInMemory(c.Key); ok || a.isOutOfOrder(c) {
 		return false
@@ -116,9 +116,9 @@ func (a *MeetingActor) tryExecuteWithoutReceiptLookup(c *Command) bool {
 	return true
 }
 
-// retryWithReceipts executes a batch again after its commit found a duplicate command. This time it looks up the stored
-// result (receipt) of every command.
-func (a *MeetingActor) retryWithReceipts(commands []*Command) {
+// retryWithReceiptLookup executes a batch again after its commit found a duplicate command. This time it looks up the
+// stored result (receipt) of every command.
+func (a *MeetingActor) retryWithReceiptLookup(commands []*Command) {
 	a.mustLookUpReceipts = true
 	defer func() { a.mustLookUpReceipts = false }()
 	for _, c := range commands {
@@ -133,7 +133,7 @@ func (a *MeetingActor) addEventsToBatch(c *Command, events []meeting.Event) {
 	entries, err := a.encodeEvents(c.Key.CommandID, events)
 	if err != nil {
 		slog.Error("cannot encode event", "command", c.Payload.Kind(), "err", err)
-		a.replyAfterCommit(c, Result{Code: protocol.CodeUnavailable})
+		a.replyAfterCommit(c, CommandResult{Code: protocol.CodeUnavailable})
 		return
 	}
 	receipt := Receipt{CommandKey: c.Key}
@@ -157,7 +157,7 @@ func (a *MeetingActor) addEventsToBatch(c *Command, events []meeting.Event) {
 func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting.Refusal {
 	refusal := c.refusal
 	if refusal == nil {
-		refusal = a.checkVoteKey(c.Payload)
+		refusal = a.refuseSecretVoteWithoutKey(c.Payload)
 	}
 	if refusal == nil && !c.fileAccessProof.isValid(a.batch.state, c.Actor.Person) {
 		refusal = &meeting.Refusal{Code: meeting.NotFound, What: "hash"} // indistinguishable from a missing file
@@ -180,7 +180,7 @@ func (a *MeetingActor) replyFromReceipt(c *Command, receipt Receipt) {
 	r := receipt.result(a.epoch.Name())
 	a.replyAfterCommit(c, r)
 	if !slices.ContainsFunc(a.batch.receipts, func(x Receipt) bool { return x.CommandKey == c.Key }) {
-		a.batch.onFailure[len(a.batch.onFailure)-1] = func(Result) { c.OnResult(r) }
+		a.batch.onFailure[len(a.batch.onFailure)-1] = func(CommandResult) { c.OnResult(r) }
 	}
 }
 
@@ -196,7 +196,7 @@ func (a *MeetingActor) refuse(c *Command, refusal *meeting.Refusal) {
 
 // replyAfterCommit queues r, to be sent as the command's result after the pending batch is durable. If the commit
 // fails, the command gets the commit error instead.
-func (a *MeetingActor) replyAfterCommit(c *Command, r Result) {
+func (a *MeetingActor) replyAfterCommit(c *Command, r CommandResult) {
 	a.batch.onSuccess = append(a.batch.onSuccess, func() { c.OnResult(r) })
 	a.batch.onFailure = append(a.batch.onFailure, c.OnResult)
 	a.batch.commands = append(a.batch.commands, c)
@@ -221,9 +221,9 @@ func laterTime(a, b time.Time) time.Time {
 }
 
 // encodeEvents encodes the events of one command, all or nothing.
-func (a *MeetingActor) encodeEvents(command string, events []meeting.Event) ([]Entry, error) {
+func (a *MeetingActor) encodeEvents(command string, events []meeting.Event) ([]LogEntry, error) {
 	before := maps.Clone(a.batch.lastSeqByStream)
-	out := make([]Entry, 0, len(events))
+	out := make([]LogEntry, 0, len(events))
 	for _, e := range events {
 		entry, err := a.encodeEvent(command, e)
 		if err != nil {
@@ -235,10 +235,10 @@ func (a *MeetingActor) encodeEvents(command string, events []meeting.Event) ([]E
 	return out, nil
 }
 
-func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (Entry, error) {
+func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (LogEntry, error) {
 	body, err := meeting.EncodeBody(e.Body)
 	if err != nil {
-		return Entry{}, err
+		return LogEntry{}, err
 	}
 	stream := protocol.MeetingStream(a.id)
 	if e.Sealed {
@@ -263,7 +263,7 @@ func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (Entry, erro
 	seq++
 	a.batch.lastSeqByStream[stream] = seq
 	a.lastEventAt = laterTime(a.lastEventAt, e.At)
-	return Entry{Stream: stream, Seq: seq, CommandID: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}, nil
+	return LogEntry{Stream: stream, Seq: seq, CommandID: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}, nil
 }
 
 // commit persists the pending batch, then delivers its events, then its results. If the write fails, the batch has no
@@ -277,7 +277,7 @@ func (a *MeetingActor) commit() {
 	if len(b.entries) > 0 {
 		err := a.appendBatchToLog(b)
 		if errors.Is(err, ErrConflict) && !a.mustLookUpReceipts {
-			a.retryWithReceipts(b.commands)
+			a.retryWithReceiptLookup(b.commands)
 			return
 		}
 		if err != nil {
@@ -287,7 +287,7 @@ func (a *MeetingActor) commit() {
 			}
 			slog.Error("cannot commit events", "owner", a.streamGroupName, "events", len(b.entries), "err", err)
 			for i, reply := range b.onFailure {
-				res := Result{Code: code}
+				res := CommandResult{Code: code}
 				if receipt, ok, err := a.findReceipt(b.commands[i].Key); ok && err == nil {
 					res = receipt.result(a.epoch.Name()) // already executed earlier
 				}
@@ -295,9 +295,9 @@ func (a *MeetingActor) commit() {
 			}
 			return
 		}
-		a.publish(b)
+		a.deliverBatchToSubscribers(b)
 	} else {
-		a.deferReceipts(b.receipts)
+		a.queueReceiptsForNextWrite(b.receipts)
 	}
 	for _, reply := range b.onSuccess {
 		reply()
@@ -307,7 +307,7 @@ func (a *MeetingActor) commit() {
 func (a *MeetingActor) appendBatchToLog(b pendingBatch) error {
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	out := Batch{Owner: a.streamGroupName, Entries: b.entries, Receipts: slices.Concat(a.unsavedReceipts, b.receipts)}
+	out := LogWriteBatch{Owner: a.streamGroupName, Entries: b.entries, Receipts: slices.Concat(a.unsavedReceipts, b.receipts)}
 	summary, changed := a.encodedSummary, false
 	if a.isSummaryStale || slices.ContainsFunc(b.events, affectsSummary) {
 		var err error
@@ -317,7 +317,7 @@ func (a *MeetingActor) appendBatchToLog(b pendingBatch) error {
 		changed = string(summary) != string(a.encodedSummary)
 	}
 	if changed {
-		out.Summary = &Summary{MeetingID: a.id, ChangedAt: b.entries[len(b.entries)-1].At, Body: summary}
+		out.Summary = &StoredMeetingSummary{MeetingID: a.id, ChangedAt: b.entries[len(b.entries)-1].At, Body: summary}
 	}
 	if err := a.options.Log.Append(ctx, out); err != nil {
 		return err
@@ -333,9 +333,9 @@ func (a *MeetingActor) appendBatchToLog(b pendingBatch) error {
 	return nil
 }
 
-// publish delivers a committed batch to subscribers. It first unsubscribes the people who lost access through this
-// batch, so that they receive no further events.
-func (a *MeetingActor) publish(b pendingBatch) {
+// deliverBatchToSubscribers delivers a committed batch to subscribers. It first unsubscribes the people who lost
+// access through this batch, so that they receive no further events.
+func (a *MeetingActor) deliverBatchToSubscribers(b pendingBatch) {
 	a.state = b.state
 	a.lastCommittedState.set(b.state)
 	a.stateVersion = a.options.stateVersionCounter.Add(1)
@@ -354,7 +354,7 @@ func (a *MeetingActor) publish(b pendingBatch) {
 	g := a.unbroadcastBallots.eventGroup
 	for i, e := range b.entries {
 		f := a.feedFor(e.Stream)
-		a.recordEntryForResume(f, e, b.events[i])
+		a.keepEntryForReconnectingSubscribers(f, e, b.events[i])
 		if f.subscribers.len() == 0 {
 			continue
 		}

@@ -30,12 +30,12 @@ func (fx *fixture) checkTimeMonotonic() {
 
 // The system clock jumps by hours during a vote. The vote still lasts one minute, and clients that connect meanwhile
 // get the right remaining time.
-func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
+func TestSystemClockJumpDoesNotChangeVoteDuration(t *testing.T) { // [E4] [Q17]
 	for name, by := range map[string]time.Duration{"forward": 3 * time.Hour, "back": -3 * time.Hour} {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.openSitting()
-				fx.openVote(poll.NamedLive, withOneMinuteLimit)
+				fx.openVote(poll.NamesShownWhileVoting, withOneMinuteLimit)
 				time.Sleep(20 * time.Second)
 				synctest.Wait()
 				fx.clockOffset.Store(int64(by))
@@ -43,7 +43,7 @@ func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
 				synctest.Wait()
 				fx.castBallot("member", 0)
 				s := fx.voteView("head")
-				if left := s.Voting.Deadline.Sub(fx.registry.Now()); s.Voting.State != meeting.Polling || left != time.Second {
+				if left := s.Voting.Deadline.Sub(fx.registry.Now()); s.Voting.State != meeting.AcceptingBallots || left != time.Second {
 					t.Fatalf("%s after 59 seconds, with %v left", s.Voting.State, left)
 				}
 				time.Sleep(time.Second)
@@ -70,7 +70,7 @@ func TestVoteAfterTheClockWasSetBack(t *testing.T) {
 		fx.openSitting()
 		fx.clockOffset.Store(int64(-time.Hour))
 		time.Sleep(time.Minute)
-		fx.openVote(poll.NamedLive, withOneMinuteLimit)
+		fx.openVote(poll.NamesShownWhileVoting, withOneMinuteLimit)
 		time.Sleep(59 * time.Second)
 		synctest.Wait()
 		fx.castBallot("member", 0)
@@ -88,9 +88,9 @@ func TestVoteAfterTheClockWasSetBack(t *testing.T) {
 func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.openVote(poll.NamedLive, withOneMinuteLimit)
+		fx.openVote(poll.NamesShownWhileVoting, withOneMinuteLimit)
 		time.Sleep(55 * time.Second)
-		cast := func(who string) <-chan engine.Result {
+		cast := func(who string) <-chan engine.CommandResult {
 			return fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
 		}
 		for range 2 { // the first attempt to save the extension fails too
@@ -102,7 +102,7 @@ func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 		second := cast("deputy")
 		time.Sleep(5 * time.Second)
 		release()
-		for _, r := range []engine.Result{<-first, <-second} {
+		for _, r := range []engine.CommandResult{<-first, <-second} {
 			if r.Code != "" && !protocol.IsTransient(r.Code) {
 				t.Errorf("got permanent refusal %s %s, want a retryable one", r.Code, r.RefusalSubject)
 			}
@@ -137,7 +137,7 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 				fx.mustSubmit("desk", "m1", meeting.Publish{})
 				rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 				plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, InAdvance: true, Until: time.Now().Add(day),
-					Poll: poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
+					Poll: poll.Poll{Method: poll.Approve, Mode: poll.NamesShownAfterResult, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}}
 				fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
 				fx.mustSubmit("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 				synctest.Wait()

@@ -13,16 +13,16 @@ import (
 )
 
 // resultIfReady returns the result if it has already arrived, without blocking.
-func resultIfReady(c <-chan engine.Result) (engine.Result, bool) {
+func resultIfReady(c <-chan engine.CommandResult) (engine.CommandResult, bool) {
 	select {
 	case r := <-c:
 		return r, true
 	default:
-		return engine.Result{}, false
+		return engine.CommandResult{}, false
 	}
 }
 
-func TestNothingIsSeenBeforeItIsDurable(t *testing.T) { // [C5]
+func TestChangesAreNotVisibleUntilSaved(t *testing.T) { // [C5]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		r := fx.newSubscriberTo("member", "item/m1/i1")
@@ -40,7 +40,7 @@ func TestNothingIsSeenBeforeItIsDurable(t *testing.T) { // [C5]
 		synctest.Wait()
 		expectMessages(t, "afterwards", withoutPresence(r.takeMessages(t)), "event item/m1/i1 page.shown")
 		want := []protocol.Position{{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: fx.view("head", "m1")["item/m1/i1"].Seq}}
-		assertEqual(t, "positions", got, engine.Result{Positions: want})
+		assertEqual(t, "positions", got, engine.CommandResult{Positions: want})
 	})
 }
 
@@ -92,7 +92,7 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 				r.takeMessages(t)
 				c.fail(fx)
 				key := fx.nextCommandKey("head")
-				assertEqual(t, "answer", <-fx.send(key, "m1", showPageCommand(2)), engine.Result{Code: c.code})
+				assertEqual(t, "answer", <-fx.send(key, "m1", showPageCommand(2)), engine.CommandResult{Code: c.code})
 				expectMessages(t, "the reader", withoutPresence(r.takeMessages(t)))
 				assertEqual(t, "state", fx.view("desk", "m1"), before)
 				assertEqual(t, "list", fx.registry.Meetings("desk"), list)
@@ -112,7 +112,7 @@ func TestBatchFailsAtomically(t *testing.T) { // [C6]
 		release := fx.log.blockAppends()
 		first := fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		synctest.Wait() // the first batch is being written; later commands form the next batch
-		var results []<-chan engine.Result
+		var results []<-chan engine.CommandResult
 		for _, c := range []meeting.Command{showPageCommand(3), meeting.Close{}, showPageCommand(4)} {
 			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", c))
 		}
@@ -122,7 +122,7 @@ func TestBatchFailsAtomically(t *testing.T) { // [C6]
 		release()
 		for _, a := range append(results, first) {
 			// Nobody gets a "meeting closed" error, because the close was not committed.
-			assertEqual(t, "answer", <-a, engine.Result{Code: protocol.CodeUnavailable})
+			assertEqual(t, "answer", <-a, engine.CommandResult{Code: protocol.CodeUnavailable})
 		}
 		if n := fx.log.AppendCount() - before; n != 0 {
 			t.Errorf("%d batches were written", n)
@@ -226,7 +226,7 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 			attach: meeting.AttachDocument{Item: "i1", Document: "d9", Hash: fakeHash("b"), Name: "x.pdf"},
 		}
 		meetings := map[engine.CommandKey]string{create: "m2", set: "m1", attach: "m1"}
-		first := map[engine.CommandKey]engine.Result{}
+		first := map[engine.CommandKey]engine.CommandResult{}
 		for key, c := range cmds {
 			if first[key] = <-fx.send(key, meetings[key], c); first[key].Code != "" {
 				t.Fatalf("%s: %+v", c.Kind(), first[key])

@@ -10,34 +10,34 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Epoch identifies the current history of the room's event log with a random ID. A new epoch begins when the log may
-// have lost events, for example after a restore from backup. Clients that see a new epoch discard their old sequence
-// numbers. All streams of the log share one epoch. An Epoch is safe for concurrent use.
-type Epoch struct {
+// LogEpochTracker identifies the current history of the room's event log with a random ID. A new epoch begins when the
+// log may have lost events, for example after a restore from backup. Clients that see a new epoch discard their old
+// sequence numbers. All streams of the log share one epoch. An Epoch is safe for concurrent use.
+type LogEpochTracker struct {
 	log  Log
 	name atomic.Pointer[string]
 
-	mu              sync.Mutex
-	renewedByClient bool // a client has already triggered a renewal
-	onRenew         func()
+	mu                          sync.Mutex
+	wasRenewalTriggeredByClient bool // a client has already triggered a renewal
+	onRenew                     func()
 }
 
-func openEpoch(ctx context.Context, log Log) (*Epoch, error) {
+func openEpoch(ctx context.Context, log Log) (*LogEpochTracker, error) {
 	name, err := log.Epoch(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("epoch: %w", err)
 	}
-	e := &Epoch{log: log, onRenew: func() {}}
+	e := &LogEpochTracker{log: log, onRenew: func() {}}
 	e.name.Store(&name)
 	return e, nil
 }
 
 // Name returns the random ID of the log's current history.
-func (e *Epoch) Name() string { return *e.name.Load() }
+func (e *LogEpochTracker) Name() string { return *e.name.Load() }
 
 // OnNewEpoch sets the function that is called when a new epoch (history of the log) begins. f should close all
 // connections, so that devices report their stream positions again.
-func (e *Epoch) OnNewEpoch(f func()) {
+func (e *LogEpochTracker) OnNewEpoch(f func()) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.onRenew = f
@@ -46,7 +46,7 @@ func (e *Epoch) OnNewEpoch(f func()) {
 // LastPositionSharedWithPreviousEpoch returns the last position up to which a stream is identical in the previous and
 // the current history (epoch) of the log. It returns nil if the given position belongs to the current epoch, or if the
 // shared position is unknown. The person argument is set only for a stream of private notes.
-func (e *Epoch) LastPositionSharedWithPreviousEpoch(person string, position protocol.Position) *protocol.Position {
+func (e *LogEpochTracker) LastPositionSharedWithPreviousEpoch(person string, position protocol.Position) *protocol.Position {
 	if position.Epoch == "" || position.Epoch == e.Name() {
 		return nil
 	}
@@ -69,10 +69,10 @@ func (e *Epoch) LastPositionSharedWithPreviousEpoch(person string, position prot
 //
 // Any signed-in client can trigger this, so it starts at most one epoch per server run. One is enough, because a log
 // is only rolled back while the server is stopped, and the new epoch invalidates all old positions.
-func (e *Epoch) HandleClientAheadOfLog(person string, position protocol.Position, logSeq uint64) {
+func (e *LogEpochTracker) HandleClientAheadOfLog(person string, position protocol.Position, logSeq uint64) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if e.renewedByClient || position.Epoch != e.Name() {
+	if e.wasRenewalTriggeredByClient || position.Epoch != e.Name() {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
@@ -84,7 +84,7 @@ func (e *Epoch) HandleClientAheadOfLog(person string, position protocol.Position
 	}
 	slog.Warn("a device is ahead of the log: the data directory is an older copy; all devices will resync",
 		"person", person, "stream", position.Stream, "device_has", position.Seq, "log_has", logSeq)
-	e.renewedByClient = true
+	e.wasRenewalTriggeredByClient = true
 	e.name.Store(&name)
 	e.onRenew()
 }

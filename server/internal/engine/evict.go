@@ -50,8 +50,8 @@ func (f disconnectRequest) handle(actor *MeetingActor) {
 	close(f.done)
 }
 
-// dispatch handles a request and marks the meeting as used.
-func (a *MeetingActor) dispatch(r request) {
+// handleRequestAndMarkUsed handles a request and marks the meeting as used.
+func (a *MeetingActor) handleRequestAndMarkUsed(r request) {
 	if _, isDisconnect := r.(disconnectRequest); !isDisconnect {
 		a.idleTracker.usedSinceCheck.Store(true)
 	}
@@ -91,7 +91,7 @@ func (a *MeetingActor) canEvict() bool {
 	}
 	for item, c := range a.state.Contents {
 		for _, v := range c.Votes {
-			if v.State == meeting.Cancelled && v.Key != "" && !a.voteScheduler.discardedVotes[VoteName(a.id, item, v.ID)] {
+			if v.State == meeting.Cancelled && v.Key != "" && !a.voteScheduler.votesWithDestroyedBallots[VoteNameInBallotBox(a.id, item, v.ID)] {
 				return false // its ballots are not destroyed yet
 			}
 		}
@@ -114,8 +114,8 @@ func (a *MeetingActor) tryEvict() bool {
 	return true
 }
 
-// stopEvicted shuts down an evicted actor.
-func (a *MeetingActor) stopEvicted() {
+// shutDownAfterEviction shuts down an evicted actor.
+func (a *MeetingActor) shutDownAfterEviction() {
 	a.finishBeforeStop()
 	a.voteScheduler.stop()
 	a.options.onEvicted(a)

@@ -114,7 +114,7 @@ func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
 			fx.registry.EvictIdle()
 			fx.view("head", "m1") // loads the actor; the second idle check is the first to find it idle
 			r := &fakeSubscriber{personID: "member"}
-			done := make(chan engine.Result, perRound)
+			done := make(chan engine.CommandResult, perRound)
 			for n := range perRound {
 				go func() {
 					time.Sleep(2 * engine.IdleCheckInterval)
@@ -125,7 +125,7 @@ func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
 					}
 					err := fx.registry.Submit(context.Background(), "m1", engine.Command{
 						Key: engine.CommandKey{PersonID: "head", ClientID: "c", CommandID: string(rune('a'+n)) + time.Now().Format("150405")}, Actor: meeting.Actor{Person: "head"},
-						Payload: meeting.RecallFollowers{Item: "i1"}, OnResult: func(r engine.Result) { done <- r },
+						Payload: meeting.RecallFollowers{Item: "i1"}, OnResult: func(r engine.CommandResult) { done <- r },
 					})
 					if err != nil {
 						t.Error(err)

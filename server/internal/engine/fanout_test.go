@@ -83,7 +83,7 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 		first := fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		synctest.Wait() // the first batch is being written; later commands form the next batch
 		before := fx.log.AppendCount()
-		var results []<-chan engine.Result
+		var results []<-chan engine.CommandResult
 		var all []*fakeSubscriber
 		for i := range 50 {
 			r := &fakeSubscriber{personID: "member"}
@@ -131,7 +131,7 @@ func TestBatchIsSentAsOneMessage(t *testing.T) { // [S3a] [M5]
 		}
 		fx.takeEncodedFrameCount()
 		release := fx.log.blockAppends()
-		results := []<-chan engine.Result{fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))}
+		results := []<-chan engine.CommandResult{fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))}
 		synctest.Wait() // the first batch is being written; later commands form the next batch
 		const pages = 50
 		for i := range pages {

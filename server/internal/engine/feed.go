@@ -86,7 +86,7 @@ func (e frameEncoder) lazyFrame(weight int64, encode func() (protocol.Message, e
 // clients that reconnect. Only the goroutine that owns the stream may use it.
 type streamFeed struct {
 	name         string
-	epoch        *Epoch
+	epoch        *LogEpochTracker
 	seq          uint64
 	recentEvents []protocol.Event // consecutive, ending at seq
 	minResumeSeq uint64           // clients before this position get a snapshot
@@ -109,7 +109,7 @@ type subscribeResponseKey struct {
 // few are enough, because most clients that reconnect after an outage resume from one position.
 const maxCachedSubscribeResponses = 16
 
-func newFeed(name string, epoch *Epoch, seq uint64) *streamFeed {
+func newFeed(name string, epoch *LogEpochTracker, seq uint64) *streamFeed {
 	return &streamFeed{name: name, epoch: epoch, seq: seq, snapshotBytes: new(atomic.Int64)}
 }
 
@@ -161,7 +161,7 @@ func (f *streamFeed) subscribeResponse(sub Subscriber, position protocol.Positio
 		weight = f.snapshotBytes.Load()
 		encodeSnapshot, epoch := f.cachedSnapshot(snapshot), f.epoch
 		encode = func() (_ protocol.Message, err error) {
-			msg.Before = epoch.LastPositionSharedWithPreviousEpoch("", protocol.Position{Stream: msg.Stream, Epoch: position.Epoch})
+			msg.PreviousEpochEnd = epoch.LastPositionSharedWithPreviousEpoch("", protocol.Position{Stream: msg.Stream, Epoch: position.Epoch})
 			msg.Snapshot, err = encodeSnapshot()
 			return msg, err
 		}

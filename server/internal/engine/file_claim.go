@@ -32,10 +32,10 @@ func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool
 	return s.People[person].HasRole(meeting.Secretary) && slices.ContainsFunc(c.itemsWithFile, func(i meeting.ItemID) bool { return s.MaySeeItem(person, i) })
 }
 
-// collectFileAccessProof collects the evidence that the person may use the file that a command refers to. It does not
-// check the person's access to the file in the command's target meeting. That meeting's actor checks this later, when
-// it executes the command.
-func (reg *Registry) collectFileAccessProof(ctx context.Context, person meeting.PersonID, id string, cmd meeting.Command) (*fileAccessProof, error) {
+// findReasonsPersonMayUseFile collects the evidence that the person may use the file that a command refers to. It does
+// not check the person's access to the file in the command's target meeting. That meeting's actor checks this later,
+// when it executes the command.
+func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person meeting.PersonID, id string, cmd meeting.Command) (*fileAccessProof, error) {
 	c := &fileAccessProof{}
 	switch wish := cmd.(type) {
 	case meeting.AttachDocument:
@@ -48,7 +48,7 @@ func (reg *Registry) collectFileAccessProof(ctx context.Context, person meeting.
 		return nil, nil //nolint:nilnil // the command names no file
 	}
 	var err error
-	if c.isUploadedOrReadableElsewhere, err = reg.options.Files.HasSent(ctx, c.hash, string(person)); err != nil || c.isUploadedOrReadableElsewhere {
+	if c.isUploadedOrReadableElsewhere, err = reg.options.Files.WasUploadedBy(ctx, c.hash, string(person)); err != nil || c.isUploadedOrReadableElsewhere {
 		return c, err
 	}
 	streams, err := reg.options.Log.StreamsWithFile(ctx, c.hash)

@@ -20,7 +20,7 @@ func TestAttachFilePermissions(t *testing.T) {
 		fx.mustSubmit("desk", "m2", secretary("outsider"))
 		fx.mustSubmit("desk", "m2", secretary("clerk"))
 		fx.mustSubmit("desk", "m2", meeting.AddItem{ID: "x", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Một"}})
-		try := func(who, id string, c meeting.Command, want string) engine.Result {
+		try := func(who, id string, c meeting.Command, want string) engine.CommandResult {
 			t.Helper()
 			r := fx.submitAndWait(who, id, c)
 			if r.Code != want {

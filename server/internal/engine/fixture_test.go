@@ -88,7 +88,7 @@ func (d *faultyLog) blockAppends() (release func()) {
 	}
 }
 
-func (d *faultyLog) Append(ctx context.Context, b engine.Batch) error {
+func (d *faultyLog) Append(ctx context.Context, b engine.LogWriteBatch) error {
 	d.mu.Lock()
 	snapshot := d.appendsUnblocked
 	d.mu.Unlock()
@@ -124,8 +124,8 @@ func (a fakeFiles) File(_ context.Context, hash string) (engine.FileInfo, bool, 
 	return f, ok, nil
 }
 
-// HasSent reports that "desk" uploaded every file and "member" uploaded file e.
-func (a fakeFiles) HasSent(_ context.Context, fileHash, person string) (bool, error) {
+// WasUploadedBy reports that "desk" uploaded every file and "member" uploaded file e.
+func (a fakeFiles) WasUploadedBy(_ context.Context, fileHash, person string) (bool, error) {
 	return person == "desk" || person == "member" && fileHash == fakeHash("e"), nil
 }
 
@@ -202,18 +202,18 @@ func (fx *fixture) crash() {
 }
 
 // send submits a command and returns the channel for its result.
-func (fx *fixture) send(key engine.CommandKey, id string, c meeting.Command) <-chan engine.Result {
+func (fx *fixture) send(key engine.CommandKey, id string, c meeting.Command) <-chan engine.CommandResult {
 	fx.t.Helper()
 	return fx.sendAfter("", key, id, c)
 }
 
 // sendAfter submits a command that must run after an earlier one.
-func (fx *fixture) sendAfter(afterCommandID string, key engine.CommandKey, id string, c meeting.Command) <-chan engine.Result {
+func (fx *fixture) sendAfter(afterCommandID string, key engine.CommandKey, id string, c meeting.Command) <-chan engine.CommandResult {
 	fx.t.Helper()
-	result := make(chan engine.Result, 2)
+	result := make(chan engine.CommandResult, 2)
 	err := fx.registry.Submit(context.Background(), id, engine.Command{
 		Key: key, Actor: meeting.Actor{Person: meeting.PersonID(key.PersonID)}, Payload: c, AfterCommandID: afterCommandID,
-		OnResult: func(r engine.Result) { result <- r },
+		OnResult: func(r engine.CommandResult) { result <- r },
 	})
 	if err != nil {
 		fx.t.Fatal(err)
@@ -227,13 +227,13 @@ func (fx *fixture) nextCommandKey(person string) engine.CommandKey {
 }
 
 // submitAndWait submits a command and waits for its result.
-func (fx *fixture) submitAndWait(person, id string, c meeting.Command) engine.Result {
+func (fx *fixture) submitAndWait(person, id string, c meeting.Command) engine.CommandResult {
 	fx.t.Helper()
 	return <-fx.send(fx.nextCommandKey(person), id, c)
 }
 
 // mustSubmit runs a command and fails the test if it is rejected.
-func (fx *fixture) mustSubmit(person, id string, c meeting.Command) engine.Result {
+func (fx *fixture) mustSubmit(person, id string, c meeting.Command) engine.CommandResult {
 	fx.t.Helper()
 	r := fx.submitAndWait(person, id, c)
 	if r.Code != "" {

@@ -31,9 +31,9 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 				withFixture(t, func(t *testing.T, fx *fixture) {
 					fx.openSitting()
 					fx.mustSubmit("head", "m1", showPageCommand(1))
-					fx.openVote(poll.NamedLive, func(plan *meeting.VotePlan) { plan.Poll.AllowChanges = true })
+					fx.openVote(poll.NamesShownWhileVoting, func(plan *meeting.VotePlan) { plan.Poll.AllowChanges = true })
 					fx.castBallot("head", 0)
-					keys, results := []engine.CommandKey{}, []engine.Result{}
+					keys, results := []engine.CommandKey{}, []engine.CommandResult{}
 					for _, w := range cmds {
 						who := "desk"
 						switch w.(type) {
@@ -87,8 +87,8 @@ func TestOrderIsPreservedAfterRetryableFailure(t *testing.T) { // [C6]
 		fx.openSitting()
 		first, second := fx.nextCommandKey("head"), fx.nextCommandKey("head")
 		fx.log.FailNext(errors.New("broken"))
-		assertEqual(t, "the first", <-fx.send(first, "m1", showPageCommand(2)), engine.Result{Code: protocol.CodeUnavailable})
-		next := func() engine.Result { return <-fx.sendAfter(first.CommandID, second, "m1", showPageCommand(5)) }
+		assertEqual(t, "the first", <-fx.send(first, "m1", showPageCommand(2)), engine.CommandResult{Code: protocol.CodeUnavailable})
+		next := func() engine.CommandResult { return <-fx.sendAfter(first.CommandID, second, "m1", showPageCommand(5)) }
 		if r := next(); r.Code != protocol.CodeUnavailable {
 			t.Fatalf("second command ran before the first: %+v", r)
 		}
@@ -127,7 +127,7 @@ func TestCommandWithoutReceiptLookupIsIdempotent(t *testing.T) { // [C4]
 		release := fx.log.blockAppends()
 		busy := fx.send(fx.nextCommandKey("head"), "m1", recall)
 		synctest.Wait() // the write is in progress; the following commands form one batch
-		results := []<-chan engine.Result{busy, fx.send(fx.nextCommandKey("head"), "m1", recall), fx.send(fx.nextCommandKey("member"), "m1", meeting.Close{}),
+		results := []<-chan engine.CommandResult{busy, fx.send(fx.nextCommandKey("head"), "m1", recall), fx.send(fx.nextCommandKey("member"), "m1", meeting.Close{}),
 			fx.send(old, "m1", recall), fx.send(fx.nextCommandKey("head"), "m1", recall)}
 		release()
 		for i, want := range []uint64{at + 1, at + 2, 0, first.Positions[0].Seq, at + 3} {

@@ -14,10 +14,10 @@ func layerIDOf(n protocol.StreamName) meeting.LayerID {
 	return meeting.LayerID{Item: meeting.ItemID(n.Item), Document: meeting.DocumentID(n.Document)}
 }
 
-// hiddenLayerEpoch is a placeholder that is sent instead of the epoch (the ID of the log's history) for a hidden
-// annotation layer. It never equals a real epoch. When the layer is shown again, clients therefore cannot resume from
-// their position and get a full snapshot.
-const hiddenLayerEpoch = "hidden"
+// placeholderEpochForHiddenLayer is a placeholder that is sent instead of the epoch (the ID of the log's history) for
+// a hidden annotation layer. It never equals a real epoch. When the layer is shown again, clients therefore cannot
+// resume from their position and get a full snapshot.
+const placeholderEpochForHiddenLayer = "hidden"
 
 // isLayerHiddenFrom reports whether the stream is an annotation layer whose strokes must not be sent to person.
 func (a *MeetingActor) isLayerHiddenFrom(person meeting.PersonID, name protocol.StreamName) bool {
@@ -27,7 +27,7 @@ func (a *MeetingActor) isLayerHiddenFrom(person meeting.PersonID, name protocol.
 // hiddenLayerMessage returns a snapshot that reveals only that the layer is hidden.
 func hiddenLayerMessage(stream string) (protocol.Message, error) {
 	data, err := json.Marshal(ink.Layer{Hidden: true})
-	return protocol.Message{Type: protocol.TypeStream, Stream: stream, Epoch: hiddenLayerEpoch, Snapshot: data}, err
+	return protocol.Message{Type: protocol.TypeStream, Stream: stream, Epoch: placeholderEpochForHiddenLayer, Snapshot: data}, err
 }
 
 // deliverToLayerViewers sends a frame to the subscribers who may see the layer's strokes.
@@ -50,7 +50,7 @@ const (
 // handleLiveStroke buffers a segment of a stroke that is being drawn on a shared layer.
 func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFeed) {
 	who := meeting.PersonID(req.subscriber.Person())
-	if req.body.Kind != protocol.PresenceInk || len(req.body.Strokes) != 1 || !actor.state.MayAnnotate(who, meeting.ItemID(req.name.Item)) {
+	if req.body.Kind != protocol.PresenceKindLiveStrokes || len(req.body.Strokes) != 1 || !actor.state.MayAnnotate(who, meeting.ItemID(req.name.Item)) {
 		return
 	}
 	if layer := actor.state.Layers[layerIDOf(req.name)]; (layer.Locked || layer.Hidden) && !actor.state.MayChair(who) {
@@ -60,11 +60,11 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFe
 	if !isValidLiveStroke(s) {
 		return
 	}
-	s.By = string(who)
+	s.AuthorID = string(who)
 	segments := actor.presence.liveStrokesByStream[feed.name]
 	ownCount, oldest := 0, -1
 	for i, o := range segments {
-		if o.By == s.By {
+		if o.AuthorID == s.AuthorID {
 			if ownCount++; oldest < 0 {
 				oldest = i
 			}
@@ -82,14 +82,14 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFe
 
 // isValidLiveStroke validates a segment as if it were a complete stroke.
 func isValidLiveStroke(s protocol.LiveStroke) bool {
-	if s.From < 0 || s.From > ink.MaxStrokePoints || ink.Tool(s.Tool) == ink.Note || len(s.Ink) > 16*protocol.MaxLivePoints {
+	if s.FirstPointIndex < 0 || s.FirstPointIndex > ink.MaxStrokePoints || ink.Tool(s.Tool) == ink.Note || len(s.PackedPoints) > 16*protocol.MaxLivePoints {
 		return false
 	}
-	_, err := ink.Stroke{ID: s.ID, Page: s.Page, Version: s.Version, Tool: ink.Tool(s.Tool), Colour: s.Colour, Width: s.Width, Ink: s.Ink}.Normalize()
+	_, err := ink.Stroke{ID: s.ID, Page: s.Page, Version: s.Version, Tool: ink.Tool(s.Tool), Colour: s.Colour, Width: s.Width, Ink: s.PackedPoints}.Normalize()
 	if err != nil {
 		return false
 	}
-	points, err := ink.Unpack(s.Ink)
+	points, err := ink.Unpack(s.PackedPoints)
 	return err == nil && len(points) <= protocol.MaxLivePoints
 }
 
@@ -99,7 +99,7 @@ func (a *MeetingActor) flushLiveStrokes() {
 	for stream, segments := range a.presence.liveStrokesByStream {
 		delete(a.presence.liveStrokesByStream, stream)
 		if f, ok := a.feedByStream[stream]; ok && f.subscribers.len() > 0 {
-			if frame := a.presenceFrame(stream, protocol.Presence{Kind: protocol.PresenceInk, Strokes: segments}); frame != nil {
+			if frame := a.presenceFrame(stream, protocol.Presence{Kind: protocol.PresenceKindLiveStrokes, Strokes: segments}); frame != nil {
 				a.deliverToLayerViewers(f, frame)
 			}
 		}
@@ -114,11 +114,13 @@ func (req *presenceRequest) handleLaser(actor *MeetingActor, i *itemPresence) {
 	if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isValidCoordinate(b.X) || !isValidCoordinate(b.Y) {
 		return
 	}
-	i.unsentLaserPosition = &protocol.Presence{Kind: b.Kind, Document: b.Document, Version: b.Version, Page: b.Page, X: b.X, Y: b.Y, Off: b.Off}
+	i.unsentLaserPosition = &protocol.Presence{Kind: b.Kind, Document: b.Document, Version: b.Version, Page: b.Page, X: b.X, Y: b.Y, PointerLeftPage: b.PointerLeftPage}
 	actor.presence.armTimer()
 }
 
-func isValidCoordinate(x float64) bool { return x >= -ink.EdgeMargin && x <= ink.MaxCoordinate }
+func isValidCoordinate(x float64) bool {
+	return x >= -ink.AllowedPointsBeyondPageEdge && x <= ink.MaxCoordinate
+}
 
 // checkStrokeBounds refuses strokes outside their page, if the page size is known and the writer may see the page.
 func (a *MeetingActor) checkStrokeBounds(person meeting.PersonID, c meeting.Command) *meeting.Refusal {

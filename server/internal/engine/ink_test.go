@@ -141,7 +141,7 @@ func TestStrokesSurviveRestart(t *testing.T) {
 				at := protocol.Position{Stream: layerStream, Epoch: "epoch-1", Seq: 25}
 				again(fx)
 				assertEqual(t, "sent again", <-fx.send(key, "m1", addStrokeCommand(t, "last")), first)
-				assertEqual(t, "from somebody else", fx.submitAndWait("member", "m1", addStrokeCommand(t, "last")).Code, string(meeting.Exists))
+				assertEqual(t, "from somebody else", fx.submitAndWait("member", "m1", addStrokeCommand(t, "last")).Code, string(meeting.IDAlreadyUsed))
 				r := &fakeSubscriber{personID: "deputy"}
 				fx.subscribe(r, protocol.Position{Stream: layerStream})
 				if l := decodeLayer(t, r.takeMessages(t)[0]); l.Len() != 31 {
@@ -179,8 +179,8 @@ func TestStrokesOffTheirPageAreRefused(t *testing.T) {
 
 func liveStrokePresence(t testingT, id string, from int, points ...ink.Point) protocol.Presence {
 	t.Helper()
-	return protocol.Presence{Kind: protocol.PresenceInk, Strokes: []protocol.LiveStroke{{
-		ID: id, By: "head", Page: 3, Version: 1, Tool: "pen", From: from, Ink: packPoints(t, points...),
+	return protocol.Presence{Kind: protocol.PresenceKindLiveStrokes, Strokes: []protocol.LiveStroke{{
+		ID: id, AuthorID: "head", Page: 3, Version: 1, Tool: "pen", FirstPointIndex: from, PackedPoints: packPoints(t, points...),
 	}}}
 }
 
@@ -198,18 +198,18 @@ func TestLiveStrokes(t *testing.T) {
 			time.Sleep(time.Second / 30)
 		}
 		time.Sleep(time.Second)
-		got := takePresence(t, member, protocol.PresenceInk)
+		got := takePresence(t, member, protocol.PresenceKindLiveStrokes)
 		parts := 0
 		for _, g := range got {
 			parts += len(g.Strokes)
-			if g.Strokes[0].By != "head" {
-				t.Errorf("by %s", g.Strokes[0].By)
+			if g.Strokes[0].AuthorID != "head" {
+				t.Errorf("by %s", g.Strokes[0].AuthorID)
 			}
 		}
 		if parts != 30 || len(got) > 21 {
 			t.Errorf("%d parts in %d frames", parts, len(got))
 		}
-		assertEqual(t, "subscriber without the layer", takePresence(t, unsubscribed, protocol.PresenceInk), []protocol.Presence(nil))
+		assertEqual(t, "subscriber without the layer", takePresence(t, unsubscribed, protocol.PresenceKindLiveStrokes), []protocol.Presence(nil))
 		fx.waitIdle("m1")
 		late := fx.newSubscriberTo("member", layerStream)
 		if l := decodeLayer(t, late.takeMessages(t)[0]); l.Len() != 0 {
@@ -230,7 +230,7 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 			head.takeMessages(t)
 			fx.sendPresence(r, layerStream, body)
 			time.Sleep(time.Second)
-			if got := len(takePresence(t, head, protocol.PresenceInk)); got != want {
+			if got := len(takePresence(t, head, protocol.PresenceKindLiveStrokes)); got != want {
 				t.Errorf("%s: %d frames, want %d", what, got, want)
 			}
 		}
@@ -238,15 +238,17 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 		checkFrames("not the presenter", member, segment, 0)
 		checkFrames("not subscribed", stranger, segment, 0)
 		for what, change := range map[string]func(*protocol.LiveStroke){
-			"no ink": func(s *protocol.LiveStroke) { s.Ink = "" }, "no id": func(s *protocol.LiveStroke) { s.ID = "" },
-			"odd tool": func(s *protocol.LiveStroke) { s.Tool = "spray" }, "from": func(s *protocol.LiveStroke) { s.From = -1 },
-			"too many": func(s *protocol.LiveStroke) { s.Ink = packPoints(t, make([]ink.Point, protocol.MaxLivePoints+1)...) },
+			"no ink": func(s *protocol.LiveStroke) { s.PackedPoints = "" }, "no id": func(s *protocol.LiveStroke) { s.ID = "" },
+			"odd tool": func(s *protocol.LiveStroke) { s.Tool = "spray" }, "from": func(s *protocol.LiveStroke) { s.FirstPointIndex = -1 },
+			"too many": func(s *protocol.LiveStroke) {
+				s.PackedPoints = packPoints(t, make([]ink.Point, protocol.MaxLivePoints+1)...)
+			},
 		} {
 			b := liveStrokePresence(t, "s", 0, ink.Point{X: 1})
 			change(&b.Strokes[0])
 			checkFrames(what, head, b, 0)
 		}
-		checkFrames("two at once", head, protocol.Presence{Kind: protocol.PresenceInk, Strokes: append(segment.Strokes, segment.Strokes...)}, 0)
+		checkFrames("two at once", head, protocol.Presence{Kind: protocol.PresenceKindLiveStrokes, Strokes: append(segment.Strokes, segment.Strokes...)}, 0)
 		fx.mustSubmit("head", "m1", meeting.OpenInk{Item: "i1"})
 		checkFrames("layer open to everyone", member, segment, 1)
 		fx.mustSubmit("head", "m1", meeting.LockLayer{Item: "i1", Document: "d1", On: true})
@@ -258,8 +260,8 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 			fx.sendPresence(head, layerStream, liveStrokePresence(t, "s", n, ink.Point{X: 1}))
 		}
 		time.Sleep(time.Second)
-		got := takePresence(t, head, protocol.PresenceInk)
-		if len(got) == 0 || len(got[0].Strokes) > 4 || got[len(got)-1].Strokes[len(got[len(got)-1].Strokes)-1].From != 49 {
+		got := takePresence(t, head, protocol.PresenceKindLiveStrokes)
+		if len(got) == 0 || len(got[0].Strokes) > 4 || got[len(got)-1].Strokes[len(got[len(got)-1].Strokes)-1].FirstPointIndex != 49 {
 			t.Errorf("after a flood: %d frames", len(got))
 		}
 	})
@@ -270,7 +272,7 @@ func TestLaserPointer(t *testing.T) {
 		fx.openSitting()
 		head, wall, member := fx.newSubscriberTo("head", "item/m1/i1"), fx.newSubscriberTo("wall", "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1")
 		at := func(x float64, page int) protocol.Presence {
-			return protocol.Presence{Kind: protocol.PresenceLaser, Document: "d1", Version: 1, Page: page, X: x, Y: 40, Followers: 7}
+			return protocol.Presence{Kind: protocol.PresenceKindLaserPointer, Document: "d1", Version: 1, Page: page, X: x, Y: 40, FollowerCount: 7}
 		}
 		take := func(r *fakeSubscriber, body protocol.Presence) []protocol.Presence {
 			t.Helper()
@@ -278,20 +280,20 @@ func TestLaserPointer(t *testing.T) {
 			wall.takeMessages(t)
 			fx.sendPresence(r, "item/m1/i1", body)
 			time.Sleep(time.Second)
-			return takePresence(t, wall, protocol.PresenceLaser)
+			return takePresence(t, wall, protocol.PresenceKindLaserPointer)
 		}
 		want := at(12.5, 1)
-		want.Followers = 0
+		want.FollowerCount = 0
 		assertEqual(t, "the presenter's", take(head, at(12.5, 1)), []protocol.Presence{want})
 		assertEqual(t, "somebody else's", take(member, at(12.5, 1)), []protocol.Presence(nil))
 		assertEqual(t, "on another page", take(head, at(12.5, 2)), []protocol.Presence(nil))
 		assertEqual(t, "nowhere", take(head, at(1e9, 1)), []protocol.Presence(nil))
 		off := at(0, 1)
-		off.Off, off.Followers = true, 0
+		off.PointerLeftPage, off.FollowerCount = true, 0
 		assertEqual(t, "taken away", take(head, off), []protocol.Presence{off})
 		later := fx.newSubscriberTo("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
-		assertEqual(t, "later subscriber", takePresence(t, later, protocol.PresenceLaser), []protocol.Presence(nil))
+		assertEqual(t, "later subscriber", takePresence(t, later, protocol.PresenceKindLaserPointer), []protocol.Presence(nil))
 	})
 }
 
@@ -299,9 +301,9 @@ func TestLaserRejectsNaN(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		head := fx.newSubscriberTo("head", "item/m1/i1")
-		fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceLaser, Document: "d1", Version: 1, Page: 1, X: math.NaN()})
+		fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceKindLaserPointer, Document: "d1", Version: 1, Page: 1, X: math.NaN()})
 		time.Sleep(time.Second)
-		assertEqual(t, "NaN coordinate", takePresence(t, head, protocol.PresenceLaser), []protocol.Presence(nil))
+		assertEqual(t, "NaN coordinate", takePresence(t, head, protocol.PresenceKindLaserPointer), []protocol.Presence(nil))
 	})
 }
 

@@ -11,12 +11,12 @@ import (
 
 // MeetingListEntry is a decoded meeting summary, used to list meetings across rooms.
 type MeetingListEntry struct {
-	summary Summary
-	body    summaryBody
+	summary StoredMeetingSummary
+	body    meetingSummaryBody
 }
 
 // ParseMeetingListEntry decodes a stored summary.
-func ParseMeetingListEntry(s Summary) (MeetingListEntry, error) {
+func ParseMeetingListEntry(s StoredMeetingSummary) (MeetingListEntry, error) {
 	l := MeetingListEntry{summary: s}
 	if err := json.Unmarshal(s.Body, &l.body); err != nil {
 		return l, fmt.Errorf("summary of %s: %w", s.MeetingID, err)

@@ -27,7 +27,7 @@ type Log interface {
 
 	// Append writes b and b.OtherOwners atomically and durably. On success all of it survives a power cut; on error none of
 	// it is written. A stream's entries must continue its sequence without gaps, or Append returns ErrConflict.
-	Append(ctx context.Context, b Batch) error
+	Append(ctx context.Context, b LogWriteBatch) error
 
 	// Receipt returns the stored result of a command, if there is one.
 	Receipt(ctx context.Context, owner string, k CommandKey) (Receipt, bool, error)
@@ -41,7 +41,7 @@ type Log interface {
 	SaveSnapshots(ctx context.Context, owner string, reducerVersion int, snapshots []Snapshot) error
 
 	// Summaries returns the latest summary of every meeting.
-	Summaries(ctx context.Context) ([]Summary, error)
+	Summaries(ctx context.Context) ([]StoredMeetingSummary, error)
 
 	// Tasks returns the matching task rows, ordered by ID.
 	Tasks(ctx context.Context, filter TaskFilter) ([]TaskRow, error)
@@ -59,8 +59,8 @@ type Log interface {
 	PreviousEpoch(ctx context.Context, person, stream string) (protocol.Position, error)
 }
 
-// Entry is a stored event.
-type Entry struct {
+// LogEntry is a stored event.
+type LogEntry struct {
 	Stream    string
 	Seq       uint64 // from 1, without gaps, per stream
 	CommandID string
@@ -90,23 +90,23 @@ type Snapshot struct {
 	State  []byte
 }
 
-// Summary is a meeting's row in the meeting list.
-type Summary struct {
+// StoredMeetingSummary is a meeting's row in the meeting list.
+type StoredMeetingSummary struct {
 	MeetingID string
 	ChangedAt time.Time
 	Body      []byte // JSON, opaque to the Log
 }
 
-// Batch is the unit of an atomic write.
-type Batch struct {
+// LogWriteBatch is the unit of an atomic write.
+type LogWriteBatch struct {
 	Owner    string
-	Entries  []Entry
+	Entries  []LogEntry
 	Receipts []Receipt
-	Summary  *Summary // nil: unchanged
+	Summary  *StoredMeetingSummary // nil: unchanged
 	Tasks    []TaskRow
 	// OtherOwners holds batches for other stream groups, which are written in the same transaction. Those batches must
 	// not have OtherOwners themselves.
-	OtherOwners []Batch
+	OtherOwners []LogWriteBatch
 }
 
 // TaskRow is the index row of a task, used for lists and reminders. A later row replaces an earlier one.
@@ -134,7 +134,7 @@ type TaskFilter struct {
 // LoadResult is the result of Log.Load.
 type LoadResult struct {
 	Snapshots []Snapshot
-	Entries   []Entry
+	Entries   []LogEntry
 	// LastEntryAt is the time of the latest entry, including those covered by snapshots.
 	LastEntryAt time.Time
 }

@@ -116,22 +116,22 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 	}
 	i := actor.presence.item(req.name.Item)
 	switch req.body.Kind {
-	case protocol.PresenceLaser:
+	case protocol.PresenceKindLaserPointer:
 		req.handleLaser(actor, i)
-	case protocol.PresenceReading:
+	case protocol.PresenceKindFollowingStatus:
 		if wasFollowing, known := i.isFollowingPresenter[req.subscriber]; !known || wasFollowing != req.body.Following {
 			i.isFollowingPresenter[req.subscriber] = req.body.Following
 			i.followerCountsChanged = true
 			actor.presence.armTimer()
 		}
-	case protocol.PresenceView:
+	case protocol.PresenceKindPresenterViewport:
 		c := actor.state.Contents[meeting.ItemID(req.name.Item)]
 		page := meeting.PageRef{Document: meeting.DocumentID(req.body.Document), Version: req.body.Version, Page: req.body.Page}
-		if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isFraction(req.body.Top) || !isFraction(req.body.Height) {
+		if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isFraction(req.body.ViewportTop) || !isFraction(req.body.ViewportHeight) {
 			return
 		}
 		v := req.body
-		v.Following, v.Followers, v.Independent, v.X, v.Y, v.Off, v.Strokes = false, 0, 0, 0, 0, false, nil
+		v.Following, v.FollowerCount, v.IndependentReaderCount, v.X, v.Y, v.PointerLeftPage, v.Strokes = false, 0, 0, 0, 0, false, nil
 		i.viewport, i.viewportChanged = &v, true
 		actor.presence.armTimer()
 	}
@@ -179,12 +179,12 @@ func (a *MeetingActor) sendFollowerCounts(item string, i *itemPresence, feed *st
 		}
 		people[who] = people[who] || following
 	}
-	p := protocol.Presence{Kind: protocol.PresenceFollowers}
+	p := protocol.Presence{Kind: protocol.PresenceKindFollowerCount}
 	for _, following := range people {
 		if following {
-			p.Followers++
+			p.FollowerCount++
 		} else {
-			p.Independent++
+			p.IndependentReaderCount++
 		}
 	}
 	frame := a.presenceFrame(feed.name, p)

@@ -32,7 +32,7 @@ func (fx *fixture) sendPresence(subscriber *fakeSubscriber, stream string, prese
 }
 
 func followingStatusPresence(following bool) protocol.Presence {
-	return protocol.Presence{Kind: protocol.PresenceReading, Following: following}
+	return protocol.Presence{Kind: protocol.PresenceKindFollowingStatus, Following: following}
 }
 
 func TestFollowerCounts(t *testing.T) { // [N5] [N6]
@@ -50,16 +50,16 @@ func TestFollowerCounts(t *testing.T) { // [N5] [N6]
 		fx.sendPresence(phone, "item/m1/i1", followingStatusPresence(true)) // one person with two devices
 		fx.sendPresence(deputy, "item/m1/i1", followingStatusPresence(false))
 		time.Sleep(time.Second)
-		assertEqual(t, "the presenter", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Followers: 1, Independent: 1}})
+		assertEqual(t, "the presenter", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence{{Kind: protocol.PresenceKindFollowerCount, FollowerCount: 1, IndependentReaderCount: 1}})
 		for name, r := range map[string]*fakeSubscriber{"member": member, "deputy": deputy, "wall": wall} {
-			assertEqual(t, name, takePresence(t, r, protocol.PresenceFollowers), []protocol.Presence(nil))
+			assertEqual(t, name, takePresence(t, r, protocol.PresenceKindFollowerCount), []protocol.Presence(nil))
 		}
 		fx.registry.UnsubscribeAll(phone)
 		time.Sleep(time.Second)
-		assertEqual(t, "without the phone", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Independent: 2}})
+		assertEqual(t, "without the phone", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence{{Kind: protocol.PresenceKindFollowerCount, IndependentReaderCount: 2}})
 		fx.sendPresence(deputy, "item/m1/i1", followingStatusPresence(false)) // nothing new
 		time.Sleep(time.Second)
-		assertEqual(t, "nothing new", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence(nil))
+		assertEqual(t, "nothing new", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence(nil))
 	})
 }
 
@@ -69,13 +69,13 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		head, member := fx.newSubscriberTo("head", "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1")
 		time.Sleep(time.Second)
 		member.takeMessages(t)
-		view := protocol.Presence{Kind: protocol.PresenceView, Document: "d1", Version: 1, Page: 1, Top: 0.25, Height: 0.5}
+		view := protocol.Presence{Kind: protocol.PresenceKindPresenterViewport, Document: "d1", Version: 1, Page: 1, ViewportTop: 0.25, ViewportHeight: 0.5}
 		with := func(change func(*protocol.Presence)) protocol.Presence { v := view; change(&v); return v }
 		fx.sendPresence(member, "item/m1/i1", view)
 		for _, bad := range []protocol.Presence{
 			with(func(v *protocol.Presence) { v.Page = 2 }), with(func(v *protocol.Presence) { v.Document = "d2" }),
-			with(func(v *protocol.Presence) { v.Top = -0.1 }), with(func(v *protocol.Presence) { v.Height = 1.1 }),
-			with(func(v *protocol.Presence) { v.Top = math.NaN() }), {Kind: "other"}, {},
+			with(func(v *protocol.Presence) { v.ViewportTop = -0.1 }), with(func(v *protocol.Presence) { v.ViewportHeight = 1.1 }),
+			with(func(v *protocol.Presence) { v.ViewportTop = math.NaN() }), {Kind: "other"}, {},
 		} {
 			fx.sendPresence(head, "item/m1/i1", bad)
 		}
@@ -85,21 +85,21 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		fx.sendPresence(&fakeSubscriber{personID: "head"}, "item/m1/i1", view) // this connection is not subscribed
 		fx.sendPresence(head, "item/m9/i1", view)                              // no such meeting
 		time.Sleep(time.Second)
-		assertEqual(t, "invalid viewports", takePresence(t, member, protocol.PresenceView), []protocol.Presence(nil))
+		assertEqual(t, "invalid viewports", takePresence(t, member, protocol.PresenceKindPresenterViewport), []protocol.Presence(nil))
 		for i := range 100 { // fast scrolling
-			fx.sendPresence(head, "item/m1/i1", with(func(v *protocol.Presence) { v.Top = float64(i) / 100; v.Followers = 99 }))
+			fx.sendPresence(head, "item/m1/i1", with(func(v *protocol.Presence) { v.ViewportTop = float64(i) / 100; v.FollowerCount = 99 }))
 		}
 		time.Sleep(time.Second)
-		last := with(func(v *protocol.Presence) { v.Top = 0.99 })
-		assertEqual(t, "only the newest counts", takePresence(t, member, protocol.PresenceView), []protocol.Presence{last})
+		last := with(func(v *protocol.Presence) { v.ViewportTop = 0.99 })
+		assertEqual(t, "only the newest counts", takePresence(t, member, protocol.PresenceKindPresenterViewport), []protocol.Presence{last})
 		late := fx.newSubscriberTo("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
-		assertEqual(t, "late subscriber", takePresence(t, late, protocol.PresenceView), []protocol.Presence{last})
-		assertEqual(t, "existing subscriber after another joins", takePresence(t, member, protocol.PresenceView), []protocol.Presence(nil))
+		assertEqual(t, "late subscriber", takePresence(t, late, protocol.PresenceKindPresenterViewport), []protocol.Presence{last})
+		assertEqual(t, "existing subscriber after another joins", takePresence(t, member, protocol.PresenceKindPresenterViewport), []protocol.Presence(nil))
 		fx.mustSubmit("head", "m1", showPageCommand(2))
 		later := fx.newSubscriberTo("clerk", "item/m1/i1")
 		time.Sleep(time.Second)
-		assertEqual(t, "of a page that was turned", takePresence(t, later, protocol.PresenceView), []protocol.Presence(nil))
+		assertEqual(t, "of a page that was turned", takePresence(t, later, protocol.PresenceKindPresenterViewport), []protocol.Presence(nil))
 	})
 }
 
@@ -109,15 +109,15 @@ func TestPresenceIsSentOnlyToItemAudience(t *testing.T) { // [N2]
 		head, guest := fx.newSubscriberTo("head", "item/m1/i1"), fx.newSubscriberTo("guest", "item/m1/i1")
 		fx.sendPresence(guest, "item/m1/i1", followingStatusPresence(true))
 		time.Sleep(time.Second)
-		assertEqual(t, "with the guest", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Followers: 1}})
+		assertEqual(t, "with the guest", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence{{Kind: protocol.PresenceKindFollowerCount, FollowerCount: 1}})
 		fx.mustSubmit("desk", "m1", meeting.SetAudience{ID: "i1"})
 		time.Sleep(time.Second)
 		guest.takeMessages(t)
-		assertEqual(t, "without the guest", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers}})
+		assertEqual(t, "without the guest", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence{{Kind: protocol.PresenceKindFollowerCount}})
 		fx.sendPresence(guest, "item/m1/i1", followingStatusPresence(true))
-		fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceView, Document: "d1", Version: 1, Page: 1, Height: 1})
+		fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceKindPresenterViewport, Document: "d1", Version: 1, Page: 1, ViewportHeight: 1})
 		time.Sleep(time.Second)
 		expectMessages(t, "the guest", guest.takeMessages(t))
-		assertEqual(t, "counts after a removed guest's update", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence(nil))
+		assertEqual(t, "counts after a removed guest's update", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence(nil))
 	})
 }

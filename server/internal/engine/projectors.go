@@ -39,14 +39,14 @@ func (reg *Registry) refreshProjectors() {
 		for _, slot := range slots {
 			<-slot.ready
 			if slot.actor != nil {
-				_ = slot.actor.enqueueRequest(context.Background(), funcRequest(slot.actor.refreshProjectors)) // a stopping actor needs no refresh
+				_ = slot.actor.enqueueRequest(context.Background(), runFunctionRequest(slot.actor.refreshProjectors)) // a stopping actor needs no refresh
 			}
 		}
 	}()
 }
 
 // summaryForProjector returns the list entry for a projector that is not a participant of the meeting.
-func (b summaryBody) summaryForProjector(stored Summary, now time.Time) (protocol.MeetingSummary, bool) {
+func (b meetingSummaryBody) summaryForProjector(stored StoredMeetingSummary, now time.Time) (protocol.MeetingSummary, bool) {
 	out := b.MeetingSummary
 	out.Changed = stored.ChangedAt
 	switch meeting.Phase(out.Phase) {

@@ -125,7 +125,7 @@ func TestProjectorIsNotCountedAsFollower(t *testing.T) { // [N5]
 		fx.openSitting()
 		head := fx.newSubscriberTo("head", "item/m1/i1")
 		for _, who := range []string{"left", "wall", "member"} {
-			fx.sendPresence(fx.newSubscriberTo(who, "item/m1/i1"), "item/m1/i1", protocol.Presence{Kind: protocol.PresenceReading, Following: true})
+			fx.sendPresence(fx.newSubscriberTo(who, "item/m1/i1"), "item/m1/i1", protocol.Presence{Kind: protocol.PresenceKindFollowingStatus, Following: true})
 		}
 		time.Sleep(time.Second)
 		var last string

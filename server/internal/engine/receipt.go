@@ -68,10 +68,10 @@ func (a *MeetingActor) isOutOfOrder(c *Command) bool {
 	return err != nil || !answered
 }
 
-// deferReceipts queues the results (receipts) of commands that changed nothing. They are written to the log with the
-// next state change. Until then, a retried command sees an unchanged state and gets its original result again. After
-// the state changes, the stored receipt prevents a retried command from overwriting newer data.
-func (a *MeetingActor) deferReceipts(receipts []Receipt) {
+// queueReceiptsForNextWrite queues the results (receipts) of commands that changed nothing. They are written to the
+// log with the next state change. Until then, a retried command sees an unchanged state and gets its original result
+// again. After the state changes, the stored receipt prevents a retried command from overwriting newer data.
+func (a *MeetingActor) queueReceiptsForNextWrite(receipts []Receipt) {
 	for _, r := range receipts {
 		a.receipts.put(r)
 	}
@@ -88,7 +88,7 @@ func (a *MeetingActor) flushReceipts() bool {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	if err := a.options.Log.Append(ctx, Batch{Owner: a.streamGroupName, Receipts: a.unsavedReceipts}); err != nil {
+	if err := a.options.Log.Append(ctx, LogWriteBatch{Owner: a.streamGroupName, Receipts: a.unsavedReceipts}); err != nil {
 		// Losing the receipts is harmless for now: the state is unchanged, so a retry still changes nothing.
 		slog.Warn("cannot save command receipts", "owner", a.streamGroupName, "answers", len(a.unsavedReceipts), "err", err)
 		if len(a.unsavedReceipts) > maxUnsavedReceipts {
@@ -101,11 +101,11 @@ func (a *MeetingActor) flushReceipts() bool {
 }
 
 // result converts the receipt to a Result.
-func (r Receipt) result(epoch string) Result {
+func (r Receipt) result(epoch string) CommandResult {
 	if r.Code != "" {
-		return Result{Code: r.Code, RefusalSubject: r.RefusalSubject}
+		return CommandResult{Code: r.Code, RefusalSubject: r.RefusalSubject}
 	}
-	return Result{Positions: withEpoch(r.Positions, epoch)}
+	return CommandResult{Positions: withEpoch(r.Positions, epoch)}
 }
 
 func withEpoch(positions []protocol.Position, epoch string) []protocol.Position {

@@ -25,8 +25,8 @@ import (
 type FileStore interface {
 	// File looks up an upload by the lower-case hex SHA-256 of its content. ok is false if there is no readable file.
 	File(ctx context.Context, hash string) (f FileInfo, ok bool, err error)
-	// HasSent reports whether person uploaded the file.
-	HasSent(ctx context.Context, hash, person string) (bool, error)
+	// WasUploadedBy reports whether person uploaded the file.
+	WasUploadedBy(ctx context.Context, hash, person string) (bool, error)
 }
 
 // FileInfo describes an uploaded file.
@@ -49,7 +49,7 @@ type Options struct {
 	// Stats receives counters. It may be nil.
 	Stats *Stats
 
-	onSummary     func(Summary)
+	onSummary     func(StoredMeetingSummary)
 	storedSummary func(id string) []byte // returns the stored summary body
 	clock         *clock
 	// roomName returns the room's current name, and projectors returns its current projector accounts.
@@ -72,7 +72,7 @@ type Stats struct {
 // idle ones. It is safe for concurrent use.
 type Registry struct {
 	options     Options
-	epoch       *Epoch
+	epoch       *LogEpochTracker
 	rosterActor *RosterActor
 	tasks       *Tasks
 
@@ -80,7 +80,7 @@ type Registry struct {
 
 	mu                sync.Mutex
 	actorByMeeting    map[string]*loadingActor
-	summaryByMeeting  map[string]summaryEntry
+	summaryByMeeting  map[string]cachedMeetingSummary
 	sittingBreakCount uint64 // see SittingStatus
 	closed            bool
 }
@@ -92,9 +92,9 @@ type loadingActor struct {
 	err   error
 }
 
-type summaryEntry struct {
-	Summary
-	body summaryBody
+type cachedMeetingSummary struct {
+	StoredMeetingSummary
+	body meetingSummaryBody
 }
 
 // Open loads a room from the log and starts it.
@@ -102,7 +102,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	if options.Stats == nil {
 		options.Stats = &Stats{}
 	}
-	reg := &Registry{actorByMeeting: map[string]*loadingActor{}, summaryByMeeting: map[string]summaryEntry{}, searchCache: newSearchCache()}
+	reg := &Registry{actorByMeeting: map[string]*loadingActor{}, summaryByMeeting: map[string]cachedMeetingSummary{}, searchCache: newSearchCache()}
 	options.onSummary, options.clock = reg.onSummary, newClock(options.Now)
 	options.roomName = func() string { return reg.rosterActor.State().Name }
 	options.projectors = func() []roster.PersonID { return reg.rosterActor.Projectors() }
@@ -124,7 +124,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 			return nil, err
 		}
 	}
-	reg.tasks = newTasks(reg)
+	reg.tasks = newTaskService(reg)
 	if reg.rosterActor, err = openRosterActor(ctx, reg.epoch, options); err != nil {
 		return nil, err
 	}
@@ -175,7 +175,7 @@ func (reg *Registry) Close() {
 }
 
 // Epoch returns the identifier of the current history of the room's event log.
-func (reg *Registry) Epoch() *Epoch { return reg.epoch }
+func (reg *Registry) Epoch() *LogEpochTracker { return reg.epoch }
 
 // Now returns the room's time, which vote deadlines are measured against.
 func (reg *Registry) Now() time.Time { return reg.options.clock.now() }
@@ -244,16 +244,16 @@ func (reg *Registry) queryActor(ctx context.Context, id string, f func(*MeetingA
 func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 	who := reg.rosterActor.State().People[c.Actor.Person]
 	if who.ID == "" {
-		c.OnResult(Result{Code: protocol.CodeNotAllowed, RefusalSubject: "person"})
+		c.OnResult(CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: "person"})
 		return nil
 	}
 	c.Actor.IsAdmin, c.Actor.IsServer = who.Admin, false
 	_, create := c.Payload.(meeting.Create)
 	err := reg.withActor(ctx, id, create && who.Admin, func(actor *MeetingActor) error { return reg.submit(ctx, actor, c, who) })
 	if err == error(errNotFound) { //nolint:errorlint // sentinel, never wrapped
-		res := Result{Code: protocol.CodeNotFound, RefusalSubject: errNotFound.What}
+		res := CommandResult{Code: protocol.CodeNotFound, RefusalSubject: errNotFound.What}
 		if create && text.ValidID(id) {
-			res = Result{Code: protocol.CodeNotAllowed, RefusalSubject: c.Payload.Kind()}
+			res = CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: c.Payload.Kind()}
 		}
 		c.OnResult(res)
 		return nil
@@ -273,7 +273,7 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 		return actor.enqueueRequest(ctx, &c)
 	}
 	if err == nil {
-		c.fileAccessProof, err = reg.collectFileAccessProof(ctx, person.ID, actor.id, cmd)
+		c.fileAccessProof, err = reg.findReasonsPersonMayUseFile(ctx, person.ID, actor.id, cmd)
 	}
 	if err != nil {
 		return err
@@ -293,7 +293,7 @@ func (reg *Registry) fillTrustedFields(ctx context.Context, c meeting.Command, a
 		c.By = withRosterDetails(c.By, actor)
 		return c, nil
 	case meeting.OpenSitting:
-		c.Rule = poll.SittingQuorumRule(reg.rosterActor.State().SortedRules())
+		c.Rule = poll.SittingQuorumRule(reg.rosterActor.State().SortedVotingRules())
 		return c, nil
 	case meeting.SetParticipant:
 		p, ok := reg.rosterActor.State().People[c.Participant.Person]

@@ -18,45 +18,46 @@ import (
 // events.
 var ErrReplayMismatch = errors.New("it differs from the replayed events")
 
-// Replay rebuilds the state of one group of streams from its events alone, so that the stored snapshots and summaries
-// can be checked. It is not safe for concurrent use.
-type Replay interface {
+// EventReplayer rebuilds the state of one group of streams from its events alone, so that the stored snapshots and
+// summaries can be checked. It is not safe for concurrent use.
+type EventReplayer interface {
 	// ReducerVersion returns the version of the snapshots that the server would load.
 	ReducerVersion() int
 	// Apply applies the next entry, in log order.
-	Apply(e Entry) error
+	Apply(e LogEntry) error
 	// Check returns an error if snapshot s differs from the state that the replay has built for the snapshot's stream.
 	Check(s Snapshot) error
 }
 
-// NewReplay returns the Replay for the group of event streams that has the name owner. Depending on the name, this is a
-// *MeetingReplay, a *TasksReplay or a replay of the roster. It returns nil for a group that the server never loads.
-func NewReplay(owner string) Replay {
+// NewEventReplayer returns the Replay for the group of event streams that has the name owner. Depending on the name,
+// this is a *MeetingReplayer, a *TasksReplayer or a replay of the roster. It returns nil for a group that the server
+// never loads.
+func NewEventReplayer(owner string) EventReplayer {
 	name, ok := protocol.ParseStream(owner)
 	switch {
 	case owner == rosterLogOwner:
-		return &rosterReplay{}
+		return &rosterReplayer{}
 	case strings.HasPrefix(owner, rootTaskStreamPrefix):
-		return &TasksReplay{list: task.List{}.WithoutSizeLimit(), isRootTaskStream: true}
+		return &TasksReplayer{list: task.List{}.WithoutSizeLimit(), isRootTaskStream: true}
 	case ok && name.IsTasks():
-		return &TasksReplay{}
+		return &TasksReplayer{}
 	case ok && owner == logOwnerOf(name.Meeting):
-		return &MeetingReplay{ID: name.Meeting}
+		return &MeetingReplayer{ID: name.Meeting}
 	}
 	return nil
 }
 
-// MeetingReplay replays all streams of a meeting.
-type MeetingReplay struct {
+// MeetingReplayer replays all streams of a meeting.
+type MeetingReplayer struct {
 	ID    string
 	State meeting.State
 }
 
 // ReducerVersion implements Replay.
-func (*MeetingReplay) ReducerVersion() int { return meeting.ReducerVersion }
+func (*MeetingReplayer) ReducerVersion() int { return meeting.ReducerVersion }
 
 // Apply implements Replay.
-func (r *MeetingReplay) Apply(e Entry) error {
+func (r *MeetingReplayer) Apply(e LogEntry) error {
 	event, err := decodeEntry(e)
 	if err == nil {
 		r.State = meeting.Apply(r.State, event)
@@ -65,7 +66,7 @@ func (r *MeetingReplay) Apply(e Entry) error {
 }
 
 // Check implements Replay.
-func (r *MeetingReplay) Check(s Snapshot) error {
+func (r *MeetingReplayer) Check(s Snapshot) error {
 	want, err := snapshotOf(r.State, s.Stream)
 	if err != nil {
 		return err
@@ -81,49 +82,49 @@ func (r *MeetingReplay) Check(s Snapshot) error {
 }
 
 // Summary returns the body of the meeting's row in the meeting list.
-func (r *MeetingReplay) Summary() ([]byte, error) { return summaryOf(r.ID, r.State) }
+func (r *MeetingReplayer) Summary() ([]byte, error) { return summaryOf(r.ID, r.State) }
 
 // CheckSummary returns an error if body, a stored row of the meeting list, is not equivalent to the row that the
 // Summary method builds from the replayed events.
-func (r *MeetingReplay) CheckSummary(body []byte) error {
+func (r *MeetingReplayer) CheckSummary(body []byte) error {
 	want, err := r.Summary()
 	if err != nil {
 		return err
 	}
-	return checkSameState(body, want, reencode[summaryBody])
+	return checkSameState(body, want, reencode[meetingSummaryBody])
 }
 
-// TasksReplay replays a top-level task with its subtasks, or the tasks of one person.
-type TasksReplay struct {
+// TasksReplayer replays a top-level task with its subtasks, or the tasks of one person.
+type TasksReplayer struct {
 	list             task.List
-	pending          []task.Event // applied in bulk, because each task.Apply copies the list
+	unappliedEvents  []task.Event // applied in bulk, because each task.Apply copies the list
 	isRootTaskStream bool
 }
 
 // ReducerVersion implements Replay.
-func (*TasksReplay) ReducerVersion() int { return task.ReducerVersion }
+func (*TasksReplayer) ReducerVersion() int { return task.ReducerVersion }
 
 // Apply implements Replay.
-func (r *TasksReplay) Apply(e Entry) error {
+func (r *TasksReplayer) Apply(e LogEntry) error {
 	event, err := decodeTaskEntry(e)
 	if err == nil {
-		r.pending = append(r.pending, event)
+		r.unappliedEvents = append(r.unappliedEvents, event)
 	}
 	return err
 }
 
-func (r *TasksReplay) currentTaskList() task.List {
-	r.list, r.pending = task.Apply(r.list, r.pending...), nil
+func (r *TasksReplayer) currentTaskList() task.List {
+	r.list, r.unappliedEvents = task.Apply(r.list, r.unappliedEvents...), nil
 	return r.list
 }
 
 // Check implements Replay.
-func (r *TasksReplay) Check(s Snapshot) error {
+func (r *TasksReplayer) Check(s Snapshot) error {
 	return CheckSnapshot(s.State, r.currentTaskList(), task.Restore)
 }
 
 // Rows returns the task list rows of a top-level task and its subtasks. It returns no rows for a person's task stream.
-func (r *TasksReplay) Rows() (out []TaskRow, err error) {
+func (r *TasksReplayer) Rows() (out []TaskRow, err error) {
 	if !r.isRootTaskStream {
 		return nil, nil
 	}
@@ -148,13 +149,13 @@ func CheckTaskRow(stored, want TaskRow) error {
 	return checkSameState(stored.Body, want.Body, reencode[task.Task])
 }
 
-type rosterReplay struct{ state roster.State }
+type rosterReplayer struct{ state roster.State }
 
 // ReducerVersion implements Replay.
-func (*rosterReplay) ReducerVersion() int { return rosterReducerVersion }
+func (*rosterReplayer) ReducerVersion() int { return rosterReducerVersion }
 
 // Apply implements Replay.
-func (r *rosterReplay) Apply(e Entry) error {
+func (r *rosterReplayer) Apply(e LogEntry) error {
 	event, err := roster.DecodeEvent(e.Body)
 	if err == nil {
 		r.state = roster.Apply(r.state, event)
@@ -163,7 +164,7 @@ func (r *rosterReplay) Apply(e Entry) error {
 }
 
 // Check implements Replay.
-func (r *rosterReplay) Check(s Snapshot) error {
+func (r *rosterReplayer) Check(s Snapshot) error {
 	return CheckSnapshot(s.State, r.state, roster.Restore)
 }
 
@@ -238,7 +239,7 @@ func reencode[T any](data []byte) ([]byte, error) {
 	return json.Marshal(v)
 }
 
-func decodeTaskEntry(e Entry) (task.Event, error) {
+func decodeTaskEntry(e LogEntry) (task.Event, error) {
 	body, err := task.DecodeBody(e.Body)
 	if err != nil {
 		return task.Event{}, fmt.Errorf("%s, entry %d: %w", e.Stream, e.Seq, err)

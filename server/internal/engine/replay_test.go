@@ -69,7 +69,7 @@ type issuedCommand struct {
 	key     engine.CommandKey
 	meeting string
 	cmd     meeting.Command
-	result  engine.Result
+	result  engine.CommandResult
 }
 
 func (fx *fixture) checkRetryResult(issued issuedCommand) {
@@ -81,15 +81,15 @@ func (fx *fixture) checkRetryResult(issued issuedCommand) {
 
 // observedState is everything that clients can see of the room.
 type observedState struct {
-	views  map[string]map[string]protocol.StreamView
-	lists  map[string][]protocol.MeetingSummary
-	roster any
+	views                map[string]map[string]protocol.StreamView
+	meetingListsByPerson map[string][]protocol.MeetingSummary
+	roster               any
 }
 
 func (fx *fixture) captureObservedState() observedState {
 	o := observedState{map[string]map[string]protocol.StreamView{}, map[string][]protocol.MeetingSummary{}, fx.registry.Roster().State()}
 	for _, who := range allTestPeople {
-		o.lists[who] = fx.registry.Meetings(who)
+		o.meetingListsByPerson[who] = fx.registry.Meetings(who)
 		for _, id := range []string{"m1", "m2"} {
 			all, err := fx.registry.View(context.Background(), who, id)
 			if err != nil && !errors.As(err, new(*meeting.Refusal)) {
@@ -113,7 +113,7 @@ func (fx *fixture) checkSameAfterRestart(restart func()) {
 	restart()
 	after := fx.captureObservedState()
 	assertEqual(fx.t, "the roster after a restart", after.roster, before.roster)
-	assertEqual(fx.t, "the lists after a restart", after.lists, before.lists)
+	assertEqual(fx.t, "the lists after a restart", after.meetingListsByPerson, before.meetingListsByPerson)
 	for _, who := range allTestPeople {
 		for stream, was := range before.views[who] {
 			now := after.views[who][stream]
@@ -219,9 +219,9 @@ func generateRandomCommand(t *rapid.T) issuedCommand {
 // namedVotePlan returns the plan of a vote that records each voter's name and lets voters change their ballots.
 func namedVotePlan(live, closes bool) meeting.VotePlan {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule, AllowChanges: true}
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownAfterResult, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule, AllowChanges: true}
 	if live {
-		p.Mode = poll.NamedLive
+		p.Mode = poll.NamesShownWhileVoting
 	}
 	return meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Everybody, Poll: p, AllowLate: true, AutoClose: closes}
 }

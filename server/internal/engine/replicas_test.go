@@ -37,13 +37,13 @@ func (fx *fixture) newClient(person string) *testClient {
 
 func (s *testClient) connect() {
 	s.conn = &fakeSubscriber{personID: s.personID, revision: len(s.personID) % 2} // some clients use an older protocol revision
-	s.handleClientMessages(s.replica.Connected(time.Now())...)
+	s.handleClientMessages(s.replica.HandleConnected(time.Now())...)
 }
 
 func (s *testClient) disconnect() {
 	if s.conn != nil {
 		s.fixture.registry.UnsubscribeAll(s.conn)
-		s.replica.Disconnected()
+		s.replica.HandleDisconnected()
 		s.conn = nil
 	}
 }
@@ -66,11 +66,11 @@ func (s *testClient) handleClientMessages(all ...protocol.Message) {
 			if m.Type == protocol.TypeHello {
 				sendTo(s.fixture.t, s.conn, protocol.Message{Type: protocol.TypeWelcome, Now: time.Now(), Person: s.personID, Room: "room-1"})
 			}
-			for _, at := range m.Streams {
+			for _, at := range m.StreamPositions {
 				s.failOnError(s.fixture.registry.Subscribe(ctx, s.conn, at))
 			}
 		case protocol.TypeUnsubscribe:
-			for _, at := range m.Streams {
+			for _, at := range m.StreamPositions {
 				s.failOnError(s.fixture.registry.Unsubscribe(ctx, s.conn, at.Stream))
 			}
 		case protocol.TypeCommand:
@@ -85,11 +85,11 @@ func (s *testClient) handleCommandMessage(m protocol.Message) {
 	name, _ := protocol.ParseStream(m.Stream)
 	to := s.conn
 	s.failOnError(s.fixture.registry.Submit(context.Background(), name.Meeting, engine.Command{
-		Key: engine.CommandKey{PersonID: s.personID, ClientID: "c-" + s.personID, CommandID: m.Command}, Actor: meeting.Actor{Person: meeting.PersonID(s.personID)}, Payload: cmd, AfterCommandID: m.After,
-		OnResult: func(r engine.Result) {
-			a := protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: r.Positions}
+		Key: engine.CommandKey{PersonID: s.personID, ClientID: "c-" + s.personID, CommandID: m.Command}, Actor: meeting.Actor{Person: meeting.PersonID(s.personID)}, Payload: cmd, AfterCommandID: m.PreviousCommandID,
+		OnResult: func(r engine.CommandResult) {
+			a := protocol.Message{Type: protocol.TypeCommandDone, Command: m.Command, PositionsAfterCommand: r.Positions}
 			if r.Code != "" {
-				a = protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Code: r.Code, What: r.RefusalSubject}
+				a = protocol.Message{Type: protocol.TypeCommandRefused, Command: m.Command, Code: r.Code, What: r.RefusalSubject}
 			}
 			sendTo(s.fixture.t, to, a)
 		},
@@ -198,7 +198,7 @@ func randomStep(fx *fixture, rnd *rand.Rand, all []*testClient, n int, issued is
 	case x < 92:
 		s.disconnect()
 	case x < 96:
-		s.applyEffects(s.replica.Open([]string{"m1", "m2"}[rnd.IntN(2)]))
+		s.applyEffects(s.replica.OpenMeeting([]string{"m1", "m2"}[rnd.IntN(2)]))
 	case x < 97:
 		for _, s := range all {
 			s.disconnect()
@@ -218,8 +218,8 @@ func runUntilClientsAreIdle(fx *fixture, all []*testClient) {
 		if s.conn == nil {
 			s.connect()
 		}
-		s.applyEffects(s.replica.Open("m1"))
-		s.applyEffects(s.replica.Open("m2"))
+		s.applyEffects(s.replica.OpenMeeting("m1"))
+		s.applyEffects(s.replica.OpenMeeting("m2"))
 	}
 	for range 100 {
 		time.Sleep(time.Second) // lets the server finish its work

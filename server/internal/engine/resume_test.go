@@ -204,7 +204,7 @@ func TestSlowSubscriberDoesNotBlockOthers(t *testing.T) { // [R7]
 	})
 }
 
-func TestOneEncodingForManyReaders(t *testing.T) {
+func TestEventIsEncodedOnceForAllSubscribers(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		var all []*fakeSubscriber

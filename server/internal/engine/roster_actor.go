@@ -36,7 +36,7 @@ type RosterActor struct {
 	feed  *streamFeed
 }
 
-func openRosterActor(ctx context.Context, epoch *Epoch, options Options) (*RosterActor, error) {
+func openRosterActor(ctx context.Context, epoch *LogEpochTracker, options Options) (*RosterActor, error) {
 	ra := &RosterActor{
 		options: options, encoder: frameEncoder{options.PrepareFrame}, inbox: make(chan func(), inboxSize),
 		quit: make(chan struct{}), done: make(chan struct{}), meetingListChanged: make(chan struct{}, 1),
@@ -167,14 +167,14 @@ func (ra *RosterActor) do(by roster.Actor, c roster.Command) error {
 		return err
 	}
 	at := ra.options.clock.now().UTC().Truncate(time.Millisecond)
-	batch := Batch{Owner: rosterLogOwner}
+	batch := LogWriteBatch{Owner: rosterLogOwner}
 	next := ra.state
 	for i, e := range events {
 		body, err := roster.EncodeEvent(e)
 		if err != nil {
 			return err
 		}
-		batch.Entries = append(batch.Entries, Entry{
+		batch.Entries = append(batch.Entries, LogEntry{
 			Stream: protocol.RoomStream, Seq: ra.feed.seq + 1 + uint64(i), At: at, By: string(by.Person), Body: body,
 		})
 		next = roster.Apply(next, e)
@@ -193,7 +193,7 @@ func (ra *RosterActor) do(by roster.Actor, c roster.Command) error {
 	return nil
 }
 
-func (ra *RosterActor) broadcast(e Entry) {
+func (ra *RosterActor) broadcast(e LogEntry) {
 	ra.feed.addRecentEvent(protocol.Event{Seq: e.Seq, At: e.At, By: e.By, Body: e.Body})
 	frame, err := ra.encoder.encodeFrame(protocol.Message{
 		Type: protocol.TypeEvent, Stream: e.Stream, Seq: e.Seq, At: e.At, By: e.By, Body: e.Body,
@@ -228,7 +228,7 @@ func (ra *RosterActor) notifyMeetingListChanged() {
 func (ra *RosterActor) broadcastMeetingsChanged() {
 	frame, err := ra.encoder.encodeFrame(protocol.Message{
 		Type: protocol.TypePresence, Stream: protocol.RoomStream,
-		Body: []byte(`{"kind":"` + protocol.PresenceMeetings + `"}`),
+		Body: []byte(`{"kind":"` + protocol.PresenceKindMeetingListChanged + `"}`),
 	})
 	if err != nil {
 		slog.Error("cannot encode presence message", "err", err)

@@ -69,7 +69,7 @@ func TestRoster(t *testing.T) { // [T1] [T3]
 	})
 }
 
-func TestTheRosterIsDurableBeforeItIsVisible(t *testing.T) { // [C5] [C6]
+func TestRosterChangeIsSavedBeforeItIsVisible(t *testing.T) { // [C5] [C6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx, rosterActor := context.Background(), fx.registry.Roster()
 		r := fx.newSubscriberTo("member", "room")
@@ -129,7 +129,7 @@ func TestMeetingListHasSittingTimes(t *testing.T) { // [H14]
 			at := fx.registry.Now()
 			fx.mustSubmit("head", "m1", c)
 			time.Sleep(time.Hour)
-			fx.mustSubmit("member", "m1", meeting.GiveRSVP{Reply: meeting.StandsIn, Name: c.Kind()})
+			fx.mustSubmit("member", "m1", meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: c.Kind()})
 			if got := since(); got.Sub(at).Abs() > time.Minute {
 				t.Errorf("%s at %v: since %v", c.Kind(), at, got)
 			}

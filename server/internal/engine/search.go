@@ -26,9 +26,9 @@ func (f MeetingFilter) matches(m protocol.MeetingSummary) bool {
 
 // SearchableMeeting is the part of a meeting that one person is currently allowed to search.
 type SearchableMeeting struct {
-	Summary protocol.MeetingSummary
-	viewer  meeting.PersonID
-	entry   *searchEntry
+	Summary        protocol.MeetingSummary
+	viewer         meeting.PersonID
+	indexedMeeting *indexedMeeting
 }
 
 // Search calls visit for each meeting that matches filter and that person may see, latest first, until visit returns false.
@@ -38,7 +38,7 @@ func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFi
 		if !filter.matches(summary) {
 			continue
 		}
-		entry, err := reg.searchEntryFor(ctx, summary.ID)
+		entry, err := reg.indexedMeetingFor(ctx, summary.ID)
 		switch {
 		case err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)):
 			return err
@@ -55,57 +55,57 @@ func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFi
 }
 
 func (m SearchableMeeting) matchesUnit(q text.Query) bool {
-	return q.Phrase() == "" || m.entry.index.MatchesUnit(m.entry.state, m.viewer, q)
+	return q.Phrase() == "" || m.indexedMeeting.index.MatchesUnit(m.indexedMeeting.state, m.viewer, q)
 }
 
 // FindText searches the parts of the meeting's text that the searching person may see. It returns the first matches of
 // q, up to limit.
 func (m SearchableMeeting) FindText(q text.Query, limit int) []protocol.MeetingHit {
-	return m.entry.index.Find(m.entry.state, m.viewer, q, limit)
+	return m.indexedMeeting.index.Find(m.indexedMeeting.state, m.viewer, q, limit)
 }
 
 // Documents lists the documents that the person may read.
 func (m SearchableMeeting) Documents() []ReadableFile {
-	return readableFiles(m.entry.state, m.viewer, "", "")
+	return readableFiles(m.indexedMeeting.state, m.viewer, "", "")
 }
 
-// PageHit returns the search hit for a page of a document.
-func (m SearchableMeeting) PageHit(d ReadableFile, page int) protocol.MeetingHit {
-	doc, _ := m.entry.state.Contents[d.Item].Document(d.Document)
-	return protocol.MeetingHit{In: protocol.HitInPage, Item: string(d.Item), Number: m.entry.state.ItemNumber(d.Item), Title: doc.Title,
+// SearchHitForPage returns the search hit for a page of a document.
+func (m SearchableMeeting) SearchHitForPage(d ReadableFile, page int) protocol.MeetingHit {
+	doc, _ := m.indexedMeeting.state.Contents[d.Item].Document(d.Document)
+	return protocol.MeetingHit{In: protocol.HitInPage, Item: string(d.Item), Number: m.indexedMeeting.state.ItemNumber(d.Item), Title: doc.Title,
 		Document: string(d.Document), Version: d.Version, Page: page}
 }
 
-// searchEntry is the search index of a meeting, with the state needed for access checks.
-type searchEntry struct {
+// indexedMeeting is the search index of a meeting, with the state needed for access checks.
+type indexedMeeting struct {
 	stateVersion uint64 // version of the indexed state
 	state        meeting.State
 	index        search.Index
 }
 
-// newSearchEntry builds a search entry from only the parts of s that search needs. Keeping the strokes and votes of
+// newIndexedMeeting builds a search entry from only the parts of s that search needs. Keeping the strokes and votes of
 // hundreds of meetings would use too much memory.
-func newSearchEntry(s meeting.State, stateVersion uint64) *searchEntry {
+func newIndexedMeeting(s meeting.State, stateVersion uint64) *indexedMeeting {
 	trimmed := meeting.State{Description: s.Description, Phase: s.Phase, People: s.People, Agenda: s.Agenda, Items: s.Items,
 		Contents: make(map[meeting.ItemID]meeting.Content, len(s.Contents))}
 	for id, c := range s.Contents {
 		trimmed.Contents[id] = meeting.Content{Details: c.Details, Documents: c.Documents}
 	}
-	return &searchEntry{stateVersion, trimmed, search.New(s)}
+	return &indexedMeeting{stateVersion, trimmed, search.New(s)}
 }
 
 // searchCache caches search entries by meeting ID.
 type searchCache struct {
 	mu            sync.Mutex
-	entries       map[string]*searchEntry
+	entries       map[string]*indexedMeeting
 	loadSemaphore chan struct{} // allows one load at a time, as many users search right after a start
 }
 
 func newSearchCache() searchCache {
-	return searchCache{entries: map[string]*searchEntry{}, loadSemaphore: make(chan struct{}, 1)}
+	return searchCache{entries: map[string]*indexedMeeting{}, loadSemaphore: make(chan struct{}, 1)}
 }
 
-func (s *searchCache) get(id string) *searchEntry {
+func (s *searchCache) get(id string) *indexedMeeting {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.entries[id]
@@ -117,24 +117,24 @@ func (s *searchCache) remove(id string) {
 	delete(s.entries, id)
 }
 
-func (s *searchCache) put(id string, entry *searchEntry) *searchEntry {
+func (s *searchCache) put(id string, entry *indexedMeeting) *indexedMeeting {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.entries[id] = entry
 	return entry
 }
 
-// searchEntryFor returns the up-to-date search entry of a meeting. If the meeting's actor is running, the entry comes
-// from the actor, so that revoked access takes effect immediately. A meeting without a running actor cannot change. In
-// that case searchEntryFor reads the log once and does not start an actor.
-func (reg *Registry) searchEntryFor(ctx context.Context, id string) (*searchEntry, error) {
+// indexedMeetingFor returns the up-to-date search entry of a meeting. If the meeting's actor is running, the entry
+// comes from the actor, so that revoked access takes effect immediately. A meeting without a running actor cannot
+// change. In that case indexedMeetingFor reads the log once and does not start an actor.
+func (reg *Registry) indexedMeetingFor(ctx context.Context, id string) (*indexedMeeting, error) {
 	if actor := reg.runningActor(id); actor != nil {
 		var state meeting.State
 		var stateVersion uint64
 		err := actor.runOnActorGoroutine(ctx, func() { state, stateVersion = actor.state, actor.stateVersion })
 		if errors.Is(err, errEvicted) {
 			<-actor.done
-			return reg.searchEntryFor(ctx, id)
+			return reg.indexedMeetingFor(ctx, id)
 		}
 		if err != nil {
 			return nil, err
@@ -142,7 +142,7 @@ func (reg *Registry) searchEntryFor(ctx context.Context, id string) (*searchEntr
 		if entry := reg.searchCache.get(id); entry != nil && entry.stateVersion == stateVersion {
 			return entry, nil
 		}
-		return reg.searchCache.put(id, newSearchEntry(state, stateVersion)), nil
+		return reg.searchCache.put(id, newIndexedMeeting(state, stateVersion)), nil
 	}
 	if entry := reg.searchCache.get(id); entry != nil {
 		return entry, nil
@@ -163,7 +163,7 @@ func (reg *Registry) searchEntryFor(ctx context.Context, id string) (*searchEntr
 	actor.presence.stop()
 	actor.voteScheduler.stop()
 	actor.idleTracker.timer.Stop()
-	return reg.searchCache.put(id, newSearchEntry(actor.state, 0)), nil
+	return reg.searchCache.put(id, newIndexedMeeting(actor.state, 0)), nil
 }
 
 // WarmSearchCache indexes all meetings, so that the first search after a start is fast.
@@ -175,7 +175,7 @@ func (reg *Registry) WarmSearchCache(ctx context.Context) {
 	}
 	reg.mu.Unlock()
 	for _, id := range ids {
-		if _, err := reg.searchEntryFor(ctx, id); err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)) {
+		if _, err := reg.indexedMeetingFor(ctx, id); err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)) {
 			return
 		}
 	}

@@ -16,22 +16,22 @@ func submissionRequests(id string, s meeting.State) map[string][]protocol.Submis
 	var out map[string][]protocol.SubmissionRequest
 	for _, item := range s.Agenda {
 		secretariatState := s.Secretariat[item]
-		if !s.IsSubmitter(secretariatState.Request.From, item) || !s.AcceptsSubmissions(item) {
+		if !s.IsSubmitter(secretariatState.SubmissionRequest.From, item) || !s.AcceptsSubmissions(item) {
 			continue
 		}
 		req := protocol.SubmissionRequest{
 			Meeting: id, Item: string(item), Title: s.ItemDetails(item).Title, MeetingTitle: s.Title, Starts: s.Starts,
-			Due: secretariatState.Request.Due, Awaited: s.AwaitsSubmission(item), Reminded: secretariatState.Request.RemindedAt,
+			Due: secretariatState.SubmissionRequest.Due, Awaited: s.AwaitsSubmission(item), Reminded: secretariatState.SubmissionRequest.RemindedAt,
 		}
 		for _, submission := range secretariatState.Submissions {
-			if submission.By == secretariatState.Request.From && submission.State != secretariat.Retracted {
+			if submission.By == secretariatState.SubmissionRequest.From && submission.State != secretariat.Retracted {
 				req.Submissions = append(req.Submissions, protocol.Submission{ID: string(submission.ID), Hash: submission.Hash, Name: submission.Name, Pages: submission.Pages, At: submission.At, State: string(submission.State), Text: submission.ReturnReason})
 			}
 		}
 		if out == nil {
 			out = map[string][]protocol.SubmissionRequest{}
 		}
-		out[string(secretariatState.Request.From)] = append(out[string(secretariatState.Request.From)], req)
+		out[string(secretariatState.SubmissionRequest.From)] = append(out[string(secretariatState.SubmissionRequest.From)], req)
 	}
 	return out
 }

@@ -8,11 +8,11 @@ import (
 // subscriberSet contains a stream's subscribers in the order in which they subscribed. When many new clients connect at
 // once, the earlier clients therefore still get each message first. The zero value is an empty set.
 type subscriberSet struct {
-	order   []Subscriber
-	members map[Subscriber]struct{}
+	inArrivalOrder []Subscriber
+	members        map[Subscriber]struct{}
 }
 
-func (rs *subscriberSet) len() int { return len(rs.order) }
+func (rs *subscriberSet) len() int { return len(rs.inArrivalOrder) }
 
 func (rs *subscriberSet) has(sub Subscriber) bool {
 	_, ok := rs.members[sub]
@@ -20,7 +20,7 @@ func (rs *subscriberSet) has(sub Subscriber) bool {
 }
 
 // all iterates over the set, which must not change meanwhile.
-func (rs *subscriberSet) all() iter.Seq[Subscriber] { return slices.Values(rs.order) }
+func (rs *subscriberSet) all() iter.Seq[Subscriber] { return slices.Values(rs.inArrivalOrder) }
 
 func (rs *subscriberSet) add(sub Subscriber) {
 	if rs.has(sub) {
@@ -30,7 +30,7 @@ func (rs *subscriberSet) add(sub Subscriber) {
 		rs.members = map[Subscriber]struct{}{}
 	}
 	rs.members[sub] = struct{}{}
-	rs.order = append(rs.order, sub)
+	rs.inArrivalOrder = append(rs.inArrivalOrder, sub)
 }
 
 func (rs *subscriberSet) remove(sub Subscriber) {
@@ -38,6 +38,6 @@ func (rs *subscriberSet) remove(sub Subscriber) {
 		return
 	}
 	delete(rs.members, sub)
-	i := slices.Index(rs.order, sub)
-	rs.order = slices.Delete(rs.order, i, i+1)
+	i := slices.Index(rs.inArrivalOrder, sub)
+	rs.inArrivalOrder = slices.Delete(rs.inArrivalOrder, i, i+1)
 }

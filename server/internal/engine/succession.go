@@ -59,13 +59,13 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 // secretary of each meeting that has no secretary. If nobody can read a restricted item, it gives a participant of
 // that meeting access. It is idempotent.
 func (reg *Registry) ReassignOrphanedMeetings(ctx context.Context, successor roster.Person) error {
-	return reg.reassignOrphanedMeetings(ctx, successor, func(summaryBody) bool { return true })
+	return reg.reassignOrphanedMeetings(ctx, successor, func(meetingSummaryBody) bool { return true })
 }
 
 // reassignOrphanedMeetings implements ReassignOrphanedMeetings. It repairs every meeting that has no secretary. A
 // meeting that still has a secretary is repaired only if one of its participants was removed from the roster and the
 // include callback returns true for it.
-func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, successor roster.Person, include func(summaryBody) bool) error {
+func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, successor roster.Person, include func(meetingSummaryBody) bool) error {
 	people := reg.rosterActor.State().People
 	removedByMeeting := map[string][]meeting.PersonID{}
 	reg.mu.Lock()
@@ -107,7 +107,7 @@ func (reg *Registry) reassignOrphanedMeetingsAtStart(ctx context.Context) {
 		if !p.Admin {
 			continue
 		}
-		if err := reg.reassignOrphanedMeetings(ctx, p, func(b summaryBody) bool { return b.Phase != string(meeting.Closed) }); err != nil {
+		if err := reg.reassignOrphanedMeetings(ctx, p, func(b meetingSummaryBody) bool { return b.Phase != string(meeting.Closed) }); err != nil {
 			slog.Error("cannot reassign orphaned meetings", "err", err)
 		}
 		return

@@ -12,10 +12,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// summaryBody is a meeting's stored entry in the meeting list. The verify-log command compares each stored entry with
-// one rebuilt from the events. After adding a field, the stored entries must be rebuilt, or the comparison fails (see
-// verifylog.EnsureBaseline).
-type summaryBody struct {
+// meetingSummaryBody is a meeting's stored entry in the meeting list. The verify-log command compares each stored
+// entry with one rebuilt from the events. After adding a field, the stored entries must be rebuilt, or the comparison
+// fails (see verifylog.EnsureInitialRecordDigests).
+type meetingSummaryBody struct {
 	protocol.MeetingSummary
 	RolesByPerson map[string][]string `json:"people"` // roles by person
 	// RSVPByPerson maps a person's ID to that person's reply to the invitation.
@@ -27,7 +27,7 @@ type summaryBody struct {
 }
 
 func summaryOf(id string, s meeting.State) ([]byte, error) {
-	b := summaryBody{
+	b := meetingSummaryBody{
 		MeetingSummary: protocol.MeetingSummary{
 			ID: id, Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Phase: string(s.Phase), Discarded: s.Discarded.Reason,
 			Starts: s.Starts, Ends: s.Ends, Items: len(s.Agenda),
@@ -80,7 +80,7 @@ func affectsSummary(e meeting.Event) bool {
 }
 
 // summaryForPerson returns the list entry for person, and whether they may see it.
-func (b summaryBody) summaryForPerson(person string, stored Summary) (protocol.MeetingSummary, bool) {
+func (b meetingSummaryBody) summaryForPerson(person string, stored StoredMeetingSummary) (protocol.MeetingSummary, bool) {
 	roles, ok := b.RolesByPerson[person]
 	if !ok {
 		return protocol.MeetingSummary{}, false
@@ -103,9 +103,9 @@ func (reg *Registry) Meetings(person string) []protocol.MeetingSummary {
 	defer reg.mu.Unlock()
 	out := []protocol.MeetingSummary{}
 	for _, s := range reg.summaryByMeeting {
-		summary, ok := s.body.summaryForPerson(person, s.Summary)
+		summary, ok := s.body.summaryForPerson(person, s.StoredMeetingSummary)
 		if _, isParticipant := s.body.RolesByPerson[person]; isProjector && !isParticipant {
-			summary, ok = s.body.summaryForProjector(s.Summary, now)
+			summary, ok = s.body.summaryForProjector(s.StoredMeetingSummary, now)
 		}
 		if ok {
 			out = append(out, summary)
@@ -161,14 +161,14 @@ func isClosed(phase string) bool { return phase == string(meeting.Closed) }
 func (reg *Registry) NotifyListChanged() { reg.rosterActor.notifyMeetingListChanged() }
 
 // onSummary is called by an actor after a commit that changed its summary.
-func (reg *Registry) onSummary(s Summary) {
+func (reg *Registry) onSummary(s StoredMeetingSummary) {
 	if err := reg.cacheSummary(s); err == nil {
 		reg.rosterActor.notifyMeetingListChanged()
 	}
 }
 
-func (reg *Registry) cacheSummary(s Summary) error {
-	e := summaryEntry{Summary: s}
+func (reg *Registry) cacheSummary(s StoredMeetingSummary) error {
+	e := cachedMeetingSummary{StoredMeetingSummary: s}
 	if err := json.Unmarshal(s.Body, &e.body); err != nil {
 		return fmt.Errorf("summary of %s: %w", s.MeetingID, err)
 	}

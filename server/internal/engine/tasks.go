@@ -43,7 +43,7 @@ type taskStream struct {
 	eventsSinceSnapshot int
 }
 
-func newTasks(reg *Registry) *Tasks {
+func newTaskService(reg *Registry) *Tasks {
 	return &Tasks{registry: reg, streams: map[string]*taskStream{}, receipts: newReceiptCache()}
 }
 
@@ -58,30 +58,30 @@ type TaskCommand struct {
 
 // Do executes a task command. If the result contains stream positions, the change is durable and visible to readers. An
 // error means that the room is closed or ctx is done; the command may then be retried.
-func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
+func (t *Tasks) Do(ctx context.Context, c TaskCommand) (CommandResult, error) {
 	who := t.registry.rosterActor.State().People[roster.PersonID(c.Key.PersonID)]
 	if who.ID == "" {
-		return Result{Code: protocol.CodeNotAllowed, RefusalSubject: "person"}, nil
+		return CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: "person"}, nil
 	}
-	resolved := resolvedTaskCommand{commandID: c.Key.CommandID, raw: c.Payload}
+	resolved := resolvedTaskCommand{commandID: c.Key.CommandID, commandAsReceived: c.Payload}
 	var err error
 	if resolved.actor, err = t.registry.taskActor(ctx, who, c.Payload); err == nil {
-		resolved.resolved, err = t.registry.fillTrustedTaskFields(ctx, who, c.Payload)
+		resolved.commandWithServerData, err = t.registry.fillTrustedTaskFields(ctx, who, c.Payload)
 	}
 	if err != nil && !errors.As(err, &resolved.refusal) {
-		return Result{}, err
+		return CommandResult{}, err
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.closed {
-		return Result{}, ErrClosed
+		return CommandResult{}, ErrClosed
 	}
 	r, answered, err := t.receipt(ctx, c.Key)
 	if err == nil && !answered && c.AfterCommandID != "" {
 		before := c.Key
 		before.CommandID = c.AfterCommandID
 		if _, found, err := t.receipt(ctx, before); err != nil || !found {
-			return Result{Code: protocol.CodeUnavailable, RefusalSubject: "after"}, nil
+			return CommandResult{Code: protocol.CodeUnavailable, RefusalSubject: "after"}, nil
 		}
 	}
 	if err == nil && !answered {
@@ -91,12 +91,12 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
 	case err == nil:
 		return r.result(t.registry.epoch.Name()), nil
 	case errors.Is(err, ErrStorageFull):
-		return Result{Code: protocol.CodeStorageFull}, nil
+		return CommandResult{Code: protocol.CodeStorageFull}, nil
 	case ctx.Err() != nil:
-		return Result{}, ctx.Err()
+		return CommandResult{}, ctx.Err()
 	}
 	slog.Error("cannot save task command", "command", c.Payload.Kind(), "err", err)
-	return Result{Code: protocol.CodeUnavailable}, nil
+	return CommandResult{Code: protocol.CodeUnavailable}, nil
 }
 
 func (t *Tasks) receipt(ctx context.Context, k CommandKey) (Receipt, bool, error) {
@@ -108,21 +108,21 @@ func (t *Tasks) receipt(ctx context.Context, k CommandKey) (Receipt, bool, error
 
 // resolvedTaskCommand is a task command in which the server has filled in names and file details.
 type resolvedTaskCommand struct {
-	commandID string
-	actor     task.Actor
-	raw       task.Command // as received
-	resolved  task.Command // with names and file sizes filled in
-	refusal   *meeting.Refusal
+	commandID             string
+	actor                 task.Actor
+	commandAsReceived     task.Command // as received
+	commandWithServerData task.Command // with names and file sizes filled in
+	refusal               *meeting.Refusal
 }
 
 // decide returns the events that the command produces, or a refusal. It checks permissions before it checks the command
 // against the server's data, so that a refusal tells an unauthorized user nothing about that data.
 func (o resolvedTaskCommand) decide(list task.List, at time.Time) ([]task.Event, error) {
 	if o.refusal == nil {
-		return task.Decide(list, o.actor, o.resolved, at)
+		return task.Decide(list, o.actor, o.commandWithServerData, at)
 	}
 	var earlier *meeting.Refusal
-	if _, err := task.Decide(list, o.actor, o.raw, at); errors.As(err, &earlier) && earlier.Code != meeting.Invalid {
+	if _, err := task.Decide(list, o.actor, o.commandAsReceived, at); errors.As(err, &earlier) && earlier.Code != meeting.Invalid {
 		return nil, earlier
 	}
 	return nil, o.refusal
@@ -131,7 +131,7 @@ func (o resolvedTaskCommand) decide(list task.List, at time.Time) ([]task.Event,
 // execute computes a command's events, and commits them together with the command's result (receipt).
 func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskCommand) (Receipt, error) {
 	r := Receipt{CommandKey: k}
-	family, err := t.rootTaskStreamOf(ctx, cmd.raw)
+	family, err := t.rootTaskStreamOf(ctx, cmd.commandAsReceived)
 	if err != nil {
 		return r, err
 	}

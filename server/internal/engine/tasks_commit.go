@@ -9,18 +9,18 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// streamChange holds the entries that a command appends to one task stream.
-type streamChange struct {
+// taskStreamChange holds the entries that a command appends to one task stream.
+type taskStreamChange struct {
 	*taskStream
-	entries   []Entry
+	entries   []LogEntry
 	listAfter task.List // state after the entries
 }
 
 // taskChanges holds all effects of one command.
 type taskChanges struct {
-	batch    Batch
-	changes  []*streamChange
-	byStream map[string]*streamChange
+	batch    LogWriteBatch
+	changes  []*taskStreamChange
+	byStream map[string]*taskStreamChange
 }
 
 // add appends event e to the task stream with the given name. The after argument is the task's state once e is applied.
@@ -32,16 +32,16 @@ func (c *taskChanges) add(name, command string, e task.Event, after task.Task, l
 		if err != nil {
 			return err
 		}
-		change = &streamChange{taskStream: stream, listAfter: stream.list}
+		change = &taskStreamChange{taskStream: stream, listAfter: stream.list}
 		c.byStream[name], c.changes = change, append(c.changes, change)
 	}
-	e = change.listAfter.AdaptEvent(e, after)
+	e = change.listAfter.EventOrFullTaskToSend(e, after)
 	body, err := task.EncodeBody(e.Body)
 	if err != nil {
 		return err
 	}
 	change.listAfter = task.Apply(change.listAfter, e)
-	change.entries = append(change.entries, Entry{
+	change.entries = append(change.entries, LogEntry{
 		Stream: name, Seq: change.feed.seq + 1 + uint64(len(change.entries)), CommandID: command, At: e.At, By: string(e.By), For: string(e.For), Body: body,
 	})
 	return nil
@@ -49,7 +49,7 @@ func (c *taskChanges) add(name, command string, e task.Event, after task.Task, l
 
 // planChanges computes the log entries for the top-level task's stream and for the stream of each person involved.
 func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command string, events []task.Event) (taskChanges, error) {
-	plan, list := taskChanges{batch: Batch{Owner: tasksLogOwner}, byStream: map[string]*streamChange{}}, family.list
+	plan, list := taskChanges{batch: LogWriteBatch{Owner: tasksLogOwner}, byStream: map[string]*taskStreamChange{}}, family.list
 	loadFamily := func(string) (*taskStream, error) { return family, nil }
 	loadStream := func(name string) (*taskStream, error) { return t.loadStream(ctx, name) }
 	rowIndex := map[string]int{}
@@ -77,14 +77,14 @@ func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command str
 		plan.batch.Tasks = append(plan.batch.Tasks, row)
 	}
 	for _, change := range plan.changes {
-		plan.batch.OtherOwners = append(plan.batch.OtherOwners, Batch{Owner: change.feed.name, Entries: change.entries})
+		plan.batch.OtherOwners = append(plan.batch.OtherOwners, LogWriteBatch{Owner: change.feed.name, Entries: change.entries})
 	}
 	return plan, nil
 }
 
 // taskRowOf returns the row that represents a task in the task index. The row omits the task's progress history.
 func taskRowOf(t task.Task) (TaskRow, error) {
-	t.Steps, t.Result = nil, task.Step{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.Result.At}
+	t.Steps, t.Result = nil, task.HistoryStep{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.Result.At}
 	row := TaskRow{
 		TaskID: string(t.ID), RootTaskID: string(t.Root), AssignerID: string(t.Assigner.Person), MeetingID: t.Source.Meeting, DueDate: t.Due, Finished: t.IsFinished(), ChangedAt: t.UpdatedAt,
 	}
@@ -129,7 +129,7 @@ func (t *Tasks) commit(plan taskChanges) error {
 	return nil
 }
 
-func (t *Tasks) broadcast(feed *streamFeed, e Entry) {
+func (t *Tasks) broadcast(feed *streamFeed, e LogEntry) {
 	feed.addRecentEvent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
 	if feed.subscribers.len() == 0 {
 		return
@@ -203,7 +203,7 @@ func (t *Tasks) MayReadFile(ctx context.Context, person string, id task.ID, hash
 		return "", false, err
 	}
 	x, _ := f.list.Task(id)
-	for _, s := range append([]task.Step{x.Result}, x.Steps...) {
+	for _, s := range append([]task.HistoryStep{x.Result}, x.Steps...) {
 		for _, file := range s.Files {
 			if file.Hash == hash {
 				return file.Name, true, nil

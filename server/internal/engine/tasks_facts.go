@@ -137,7 +137,7 @@ func (reg *Registry) fillTaskFileMetadata(ctx context.Context, person roster.Per
 		if err != nil {
 			return files, err
 		}
-		sent, err := reg.options.Files.HasSent(ctx, files[i].Hash, string(person))
+		sent, err := reg.options.Files.WasUploadedBy(ctx, files[i].Hash, string(person))
 		if err == nil && !sent {
 			err = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
 		}
@@ -180,7 +180,7 @@ func (t *Tasks) markPersonRemoved(c task.RemovePerson) error {
 	if t.closed {
 		return ErrClosed
 	}
-	_, err := t.execute(context.Background(), CommandKey{}, resolvedTaskCommand{actor: task.Actor{IsServer: true}, raw: c, resolved: c})
+	_, err := t.execute(context.Background(), CommandKey{}, resolvedTaskCommand{actor: task.Actor{IsServer: true}, commandAsReceived: c, commandWithServerData: c})
 	return err
 }
 

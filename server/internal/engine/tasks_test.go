@@ -16,7 +16,7 @@ import (
 var firstTaskRef = task.Ref{Task: "t1"}
 
 // doTask runs a task command and returns its result.
-func (fx *fixture) doTask(key engine.CommandKey, c task.Command) engine.Result {
+func (fx *fixture) doTask(key engine.CommandKey, c task.Command) engine.CommandResult {
 	fx.t.Helper()
 	r, err := fx.registry.Tasks().Do(context.Background(), engine.TaskCommand{Key: key, Payload: c})
 	if err != nil {
@@ -173,7 +173,7 @@ func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
 		saved, err := fx.log.Load(context.Background(), "room", 0)
 		must(t, err)
 		fx.registry.Close()
-		must(t, fx.log.Append(context.Background(), engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: uint64(len(saved.Entries)) + 1, At: saved.LastEntryAt, Body: body}}}))
+		must(t, fx.log.Append(context.Background(), engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{{Stream: "room", Seq: uint64(len(saved.Entries)) + 1, At: saved.LastEntryAt, Body: body}}}))
 		fx.open()
 		synctest.Wait()
 		got, _ := fx.tasksOf("head").Task("t1")

@@ -18,7 +18,7 @@ import (
 func TestBallotTimesAreRevealedWithChoices(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.openVote(poll.NamedAfterResult, nil)
+		fx.openVote(poll.NamesShownAfterResult, nil)
 		fx.castBallot("member", 0)
 		fx.castBallot("deputy", 1)
 		checkTimes := func(when string, want map[string][]meeting.PersonID) {
@@ -56,7 +56,7 @@ func TestReportOfCountedVoteIsFinal(t *testing.T) {
 		}
 		const oldName = "Ủy ban nhân dân thành phố Hải Lam"
 		renameRoom(oldName)
-		fx.openVote(poll.NamedAfterResult, nil)
+		fx.openVote(poll.NamesShownAfterResult, nil)
 		fx.castBallot("member", 0)
 		fx.mustSubmit("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})

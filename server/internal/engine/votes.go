@@ -15,10 +15,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// BallotBox stores the ballots of secret votes. Votes are named "meeting/item/vote"; see VoteName.
+// BallotBox stores the ballots of secret votes. Votes are named "meeting/item/vote"; see VoteNameInBallotBox.
 type BallotBox interface {
-	// Key returns the vote's public key, creating its ballot box on first use.
-	Key(ctx context.Context, vote string) ([]byte, error)
+	// PublicKey returns the vote's public key, creating its ballot box on first use.
+	PublicKey(ctx context.Context, vote string) ([]byte, error)
 	// Seal ends a vote and returns its ballots. It is idempotent.
 	Seal(ctx context.Context, vote string) ([]poll.ListedBallot, error)
 	// Count returns the number of ballots in a vote.
@@ -27,8 +27,8 @@ type BallotBox interface {
 	Discard(ctx context.Context, vote string) error
 }
 
-// VoteName returns the name of a vote in the ballot box.
-func VoteName(id string, item meeting.ItemID, vote meeting.VoteID) string {
+// VoteNameInBallotBox returns the name of a vote in the ballot box.
+func VoteNameInBallotBox(id string, item meeting.ItemID, vote meeting.VoteID) string {
 	return id + "/" + string(item) + "/" + string(vote)
 }
 
@@ -36,14 +36,14 @@ const (
 	// maxVoteDeadlineTimer is the longest time that the server waits before it checks a vote's deadline again. One long
 	// timer could miss the deadline, because the wall clock may jump.
 	maxVoteDeadlineTimer = 30 * time.Second
-	// retryInterval is the delay after a failed write.
-	retryInterval = 2 * time.Second
+	// failedWriteRetryDelay is the delay after a failed write.
+	failedWriteRetryDelay = 2 * time.Second
 	// lateBallotTimeout is how long a closed secret vote waits for ballots that have not arrived yet. Ballots can be
 	// late because clients send them after a random delay, or because the network is down. The wait starts again after
 	// a server restart.
 	lateBallotTimeout = 20 * time.Second
-	// ballotPollInterval is how often the ballot box is polled while a closed secret vote waits for late ballots.
-	ballotPollInterval = 500 * time.Millisecond
+	// lateBallotCheckInterval is how often the ballot box is polled while a closed secret vote waits for late ballots.
+	lateBallotCheckInterval = 500 * time.Millisecond
 )
 
 // voteScheduler closes votes at their deadline and starts the counting of secret votes. Only the actor's goroutine uses
@@ -68,8 +68,8 @@ type voteScheduler struct {
 	// ballotWaitStartByVote maps the name of a closed secret vote to the time when the server began to wait for the
 	// vote's last ballots.
 	ballotWaitStartByVote map[string]time.Time
-	// discardedVotes holds the cancelled votes whose ballots have been destroyed.
-	discardedVotes map[string]bool
+	// votesWithDestroyedBallots holds the cancelled votes whose ballots have been destroyed.
+	votesWithDestroyedBallots map[string]bool
 
 	ctx    context.Context
 	cancel context.CancelFunc
@@ -80,7 +80,7 @@ func (t *voteScheduler) init() {
 	t.timer = time.NewTimer(time.Hour)
 	t.timer.Stop()
 	t.needsCheck, t.nextCheckAt = true, time.Unix(0, 0)
-	t.hasBallotBoxCallByVote, t.discardedVotes, t.ballotWaitStartByVote = map[string]bool{}, map[string]bool{}, map[string]time.Time{}
+	t.hasBallotBoxCallByVote, t.votesWithDestroyedBallots, t.ballotWaitStartByVote = map[string]bool{}, map[string]bool{}, map[string]time.Time{}
 	t.ctx, t.cancel = context.WithCancel(context.Background())
 }
 
@@ -126,7 +126,7 @@ func (a *MeetingActor) checkVotes() {
 	for item, c := range a.state.Contents {
 		for _, v := range c.Votes {
 			switch {
-			case v.State == meeting.Polling && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0:
+			case v.State == meeting.AcceptingBallots && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0:
 				if remaining := v.Deadline.Sub(now); remaining > 0 {
 					checkWithin(remaining)
 					continue
@@ -142,7 +142,7 @@ func (a *MeetingActor) checkVotes() {
 	}
 	if issued || extended {
 		a.commit()
-		checkWithin(retryInterval) // in case the commit failed
+		checkWithin(failedWriteRetryDelay) // in case the commit failed
 	}
 	a.voteScheduler.nextCheckAt = time.Time{}
 	if next >= 0 {
@@ -182,7 +182,7 @@ func (a *MeetingActor) issueVoteCommand(action string, item meeting.ItemID, v me
 
 // issueServerCommand issues a command on behalf of the server. Clients cannot send these.
 func (a *MeetingActor) issueServerCommand(name string, by meeting.Actor, cmd meeting.Command) {
-	(&Command{Key: CommandKey{ClientID: "room", CommandID: name}, Actor: by, Payload: cmd, OnResult: func(r Result) {
+	(&Command{Key: CommandKey{ClientID: "room", CommandID: name}, Actor: by, Payload: cmd, OnResult: func(r CommandResult) {
 		if r.Code != "" {
 			slog.Warn("the server's own command was rejected", "kind", cmd.Kind(), "owner", a.streamGroupName, "code", r.Code)
 		}
@@ -200,7 +200,7 @@ func (a *MeetingActor) callBallotBox(name string, f func(ctx context.Context) re
 		r := f(a.voteScheduler.ctx)
 		// Queuing fails only during shutdown. The error can be ignored, because the ballot box call is repeated after
 		// the restart.
-		_ = a.enqueueRequest(a.voteScheduler.ctx, funcRequest(func() {
+		_ = a.enqueueRequest(a.voteScheduler.ctx, runFunctionRequest(func() {
 			delete(a.voteScheduler.hasBallotBoxCallByVote, name)
 			r.handle(a)
 		}))
@@ -210,7 +210,7 @@ func (a *MeetingActor) callBallotBox(name string, f func(ctx context.Context) re
 // countSecretVote counts a closed secret vote once all issued ballots have arrived or the wait has timed out. It
 // returns the delay until the next check.
 func (a *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) time.Duration {
-	name := VoteName(a.id, item, v.ID)
+	name := VoteNameInBallotBox(a.id, item, v.ID)
 	since, ok := a.voteScheduler.ballotWaitStartByVote[name]
 	if !ok {
 		since = time.Now()
@@ -220,11 +220,11 @@ func (a *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) ti
 	a.callBallotBox(name, func(ctx context.Context) request {
 		if stillWaiting && v.Voted.Len() > 0 {
 			if n, err := a.options.BallotBox.Count(ctx, name); err != nil || n < v.Voted.Len() {
-				return funcRequest(func() {})
+				return runFunctionRequest(func() {})
 			}
 		}
 		list, err := a.options.BallotBox.Seal(ctx, name)
-		return funcRequest(func() {
+		return runFunctionRequest(func() {
 			if err != nil {
 				a.logAndRetry("cannot count secret ballots", name, err)
 				return
@@ -234,40 +234,40 @@ func (a *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) ti
 		})
 	})
 	if stillWaiting {
-		return ballotPollInterval
+		return lateBallotCheckInterval
 	}
-	return retryInterval
+	return failedWriteRetryDelay
 }
 
 // discardBallots destroys the ballots of a cancelled vote.
 func (a *MeetingActor) discardBallots(item meeting.ItemID, v meeting.Voting) {
-	name := VoteName(a.id, item, v.ID)
+	name := VoteNameInBallotBox(a.id, item, v.ID)
 	delete(a.voteScheduler.ballotWaitStartByVote, name) // stop waiting for ballots
-	if a.voteScheduler.discardedVotes[name] {
+	if a.voteScheduler.votesWithDestroyedBallots[name] {
 		return
 	}
 	a.callBallotBox(name, func(ctx context.Context) request {
 		err := a.options.BallotBox.Discard(ctx, name)
-		return funcRequest(func() {
+		return runFunctionRequest(func() {
 			if err != nil {
 				a.logAndRetry("cannot destroy the ballots of a cancelled vote", name, err)
 				return
 			}
-			a.voteScheduler.discardedVotes[name] = true
+			a.voteScheduler.votesWithDestroyedBallots[name] = true
 		})
 	})
 }
 
 func (a *MeetingActor) logAndRetry(message, name string, err error) {
 	slog.Error(message, "vote", name, "err", err)
-	a.voteScheduler.timer.Reset(retryInterval)
+	a.voteScheduler.timer.Reset(failedWriteRetryDelay)
 }
 
 // hasPendingVote reports whether a meeting must keep running to close or count a vote, even without clients.
 func hasPendingVote(s meeting.State) bool {
 	for _, c := range s.Contents {
 		for _, v := range c.Votes {
-			if v.State == meeting.Polling && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0 ||
+			if v.State == meeting.AcceptingBallots && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0 ||
 				v.State == meeting.PollClosed && v.Plan.Poll.Mode == poll.Secret {
 				return true
 			}
@@ -328,7 +328,7 @@ func voteViewFor(s meeting.State, person meeting.PersonID, item meeting.ItemID, 
 		out.Result, out.Digest = &r, out.Voting.Digest
 	case out.Voting.State == meeting.Tallied && out.CanManage:
 		out.Result, out.Digest = &sealed.Result, sealed.Digest
-		if out.Voting.Plan.InAdvance && out.Voting.Plan.Poll.Mode == poll.NamedAfterResult {
+		if out.Voting.Plan.InAdvance && out.Voting.Plan.Poll.Mode == poll.NamesShownAfterResult {
 			out.Voting.Choices = sealed.Choices // needed to summarize the written opinions
 		}
 	}
@@ -344,14 +344,14 @@ func (reg *Registry) NotifyBallotCast(ctx context.Context, id, item, vote string
 func (reg *Registry) closeIfAllVoted(ctx context.Context, actor *MeetingActor, item, vote string) error {
 	var v meeting.Voting
 	err := actor.runOnActorGoroutine(ctx, func() { v, _ = actor.state.Contents[meeting.ItemID(item)].FindVote(meeting.VoteID(vote)) })
-	if err != nil || v.State != meeting.Polling || !v.Plan.AutoClose || len(v.PendingVoters()) > 0 {
+	if err != nil || v.State != meeting.AcceptingBallots || !v.Plan.AutoClose || len(v.PendingVoters()) > 0 {
 		return err
 	}
-	n, err := reg.options.BallotBox.Count(ctx, VoteName(actor.id, meeting.ItemID(item), v.ID))
+	n, err := reg.options.BallotBox.Count(ctx, VoteNameInBallotBox(actor.id, meeting.ItemID(item), v.ID))
 	if err != nil || n < v.Voted.Len() {
 		return err
 	}
-	return actor.enqueueRequest(ctx, funcRequest(func() {
+	return actor.enqueueRequest(ctx, runFunctionRequest(func() {
 		current, _ := actor.state.Contents[meeting.ItemID(item)].FindVote(v.ID)
 		if current.Voted.Len() != v.Voted.Len() || len(current.PendingVoters()) > 0 {
 			return // a voter was admitted meanwhile; their ballot will close the vote
@@ -360,15 +360,15 @@ func (reg *Registry) closeIfAllVoted(ctx context.Context, actor *MeetingActor, i
 	}))
 }
 
-// checkVoteKey returns a retryable refusal if c opens a secret vote but has no key. The key is missing if the vote was
-// changed to secret after the server looked up the key.
-func (a *MeetingActor) checkVoteKey(c meeting.Command) *meeting.Refusal {
+// refuseSecretVoteWithoutKey returns a retryable refusal if c opens a secret vote but has no key. The key is missing
+// if the vote was changed to secret after the server looked up the key.
+func (a *MeetingActor) refuseSecretVoteWithoutKey(c meeting.Command) *meeting.Refusal {
 	open, ok := c.(meeting.OpenVote)
 	if !ok || open.Key != "" {
 		return nil
 	}
 	v, ok := a.batch.state.Contents[open.Item].FindVote(open.Vote)
-	if !ok || v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Prepared && v.State != meeting.Posed {
+	if !ok || v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Prepared && v.State != meeting.QuestionDisplayed {
 		return nil
 	}
 	return &meeting.Refusal{Code: protocol.CodeUnavailable, What: "key"}
@@ -381,7 +381,7 @@ func (reg *Registry) fillSecretVoteKey(ctx context.Context, actor *MeetingActor,
 	err := actor.runOnActorGoroutine(ctx, func() {
 		s, _ := voteViewFor(actor.state, person, c.Item, c.Vote)
 		v := s.Voting
-		secret = s.CanManage && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Prepared || v.State == meeting.Posed)
+		secret = s.CanManage && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed)
 	})
 	if err != nil || !secret {
 		return c, err
@@ -389,7 +389,7 @@ func (reg *Registry) fillSecretVoteKey(ctx context.Context, actor *MeetingActor,
 	if reg.options.BallotBox == nil {
 		return c, &meeting.Refusal{Code: meeting.BadState, What: "ballot box"}
 	}
-	key, err := reg.options.BallotBox.Key(ctx, VoteName(actor.id, c.Item, c.Vote))
+	key, err := reg.options.BallotBox.PublicKey(ctx, VoteNameInBallotBox(actor.id, c.Item, c.Vote))
 	c.Key = base64.StdEncoding.EncodeToString(key)
 	return c, err
 }

@@ -39,7 +39,7 @@ func (b *fakeBallotBox) setFailing(enabled bool) {
 	b.isFailing = enabled
 }
 
-func (b *fakeBallotBox) Key(_ context.Context, vote string) ([]byte, error) {
+func (b *fakeBallotBox) PublicKey(_ context.Context, vote string) ([]byte, error) {
 	return []byte("key of " + vote), nil
 }
 
@@ -85,7 +85,7 @@ func (fx *fixture) openVote(mode poll.Mode, change func(*meeting.VotePlan)) {
 	fx.t.Helper()
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
-		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
+		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}}
 	if change != nil {
 		change(&plan)
 	}
@@ -113,11 +113,11 @@ func TestVoteClosesAtDeadline(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		r := fx.newSubscriberTo("member", "item/m1/i1")
-		fx.openVote(poll.NamedAfterResult, withOneMinuteLimit)
+		fx.openVote(poll.NamesShownAfterResult, withOneMinuteLimit)
 		fx.castBallot("member", 0)
 		time.Sleep(59 * time.Second)
 		synctest.Wait()
-		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
+		if s := fx.voteView("head"); s.Voting.State != meeting.AcceptingBallots {
 			t.Fatalf("state = %s after 59 seconds, want polling", s.Voting.State)
 		}
 		time.Sleep(time.Second)
@@ -150,7 +150,7 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.openSitting()
-				fx.openVote(poll.NamedLive, withOneMinuteLimit)
+				fx.openVote(poll.NamesShownWhileVoting, withOneMinuteLimit)
 				fx.castBallot("head", 0)
 				fx.registry.Close()
 				time.Sleep(away)
@@ -184,17 +184,17 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 func TestExtendedVoteEndsLater(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.openVote(poll.NamedLive, withOneMinuteLimit)
+		fx.openVote(poll.NamesShownWhileVoting, withOneMinuteLimit)
 		fx.mustSubmit("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(2 * time.Minute)})
 		time.Sleep(119 * time.Second)
 		synctest.Wait()
-		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
+		if s := fx.voteView("head"); s.Voting.State != meeting.AcceptingBallots {
 			t.Fatal("vote ended at its original deadline")
 		}
 		fx.mustSubmit("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1"})
 		time.Sleep(24 * time.Hour)
 		synctest.Wait()
-		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
+		if s := fx.voteView("head"); s.Voting.State != meeting.AcceptingBallots {
 			t.Error("vote without a deadline ended")
 		}
 	})
@@ -207,13 +207,13 @@ func TestVoteWaitsForDisconnectedVoters(t *testing.T) {
 		fx.newSubscriberTo("head", "item/m1/i1")
 		deputy := fx.newSubscriberTo("deputy", "item/m1/i1")
 		fx.newSubscriberTo("member", "item/m1/i1")
-		fx.openVote(poll.NamedLive, func(plan *meeting.VotePlan) { plan.Seconds, plan.WaitForOffline = 60, true })
+		fx.openVote(poll.NamesShownWhileVoting, func(plan *meeting.VotePlan) { plan.Seconds, plan.WaitForOffline = 60, true })
 		fx.castBallot("head", 0)
 		fx.registry.UnsubscribeAll(deputy)
 		time.Sleep(time.Hour)
 		synctest.Wait()
 		s := fx.voteView("head")
-		if s.Voting.State != meeting.Polling || !slices.Equal(s.Voting.OfflineVoters, []meeting.PersonID{"deputy"}) {
+		if s.Voting.State != meeting.AcceptingBallots || !slices.Equal(s.Voting.OfflineVoters, []meeting.PersonID{"deputy"}) {
 			t.Fatalf("%s, held for %v", s.Voting.State, s.Voting.OfflineVoters)
 		}
 		fx.newSubscriberTo("deputy", "item/m1/i1")
@@ -229,13 +229,13 @@ func TestVoteWaitsForDisconnectedVoters(t *testing.T) {
 func TestVoteEndIsRetriedAfterFullDisk(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.openVote(poll.NamedLive, withOneMinuteLimit)
+		fx.openVote(poll.NamesShownWhileVoting, withOneMinuteLimit)
 		for range 3 {
 			fx.log.FailNext(engine.ErrStorageFull)
 		}
 		time.Sleep(61 * time.Second)
 		synctest.Wait()
-		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
+		if s := fx.voteView("head"); s.Voting.State != meeting.AcceptingBallots {
 			t.Fatalf("state = %s although the write failed, want polling", s.Voting.State)
 		}
 		time.Sleep(10 * time.Second)
@@ -293,7 +293,7 @@ func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 		fx.openSitting()
 		rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 		plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
-			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
+			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}}
 		for _, at := range []struct {
 			item meeting.ItemID
 			vote meeting.VoteID
@@ -363,7 +363,7 @@ func TestSecretVoteClosesWithItsLastBallot(t *testing.T) {
 		fx.mustSubmit("deputy", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		fx.mustSubmit("member", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		castBallot(2) // one is still on its way
-		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
+		if s := fx.voteView("head"); s.Voting.State != meeting.AcceptingBallots {
 			t.Fatalf("state = %s while a ballot is in flight", s.Voting.State)
 		}
 		castBallot(3)
@@ -389,7 +389,7 @@ func TestAutoCloseWaitsForLateVoter(t *testing.T) {
 			}
 		}
 		for token := range byte(4) {
-			if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
+			if s := fx.voteView("head"); s.Voting.State != meeting.AcceptingBallots {
 				t.Fatalf("%s with %d ballots of 4", s.Voting.State, token)
 			}
 			fx.ballotBox.put(listedBallot(token, 0))
@@ -425,7 +425,7 @@ func TestBallotsOfACancelledVoteAreDestroyed(t *testing.T) {
 func TestSealedStreamRejectsSubscription(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.openVote(poll.NamedAfterResult, nil)
+		fx.openVote(poll.NamesShownAfterResult, nil)
 		fx.castBallot("member", 1)
 		r := fx.newSubscriberTo("head", "sealed/m1/i1", "item/sealed/m1", "sealed/m1")
 		for _, m := range r.takeMessages(t) {
@@ -442,7 +442,7 @@ func TestSealedStreamRejectsSubscription(t *testing.T) {
 func TestOnlyAudienceReadsVote(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.openVote(poll.NamedLive, nil)
+		fx.openVote(poll.NamesShownWhileVoting, nil)
 		for who, want := range map[string]bool{"head": true, "guest": true, "outsider": false, "nobody": false} {
 			if _, ok, err := fx.registry.Vote(context.Background(), who, "m1", "i1", "v1"); ok != want || err != nil {
 				t.Errorf("%s: %v, %v", who, ok, err)
@@ -460,12 +460,12 @@ func TestOnlyAudienceReadsVote(t *testing.T) {
 }
 
 // Two chairs open and close a vote concurrently while members vote. Every acknowledged ballot is counted.
-func TestOpenAndCloseAtOnce(t *testing.T) {
+func TestConcurrentVoteOpenAndCloseLosesNoBallot(t *testing.T) {
 	for range 20 {
 		withFixture(t, func(t *testing.T, fx *fixture) {
 			fx.openSitting()
-			fx.openVote(poll.NamedAfterResult, nil)
-			var wait []<-chan engine.Result
+			fx.openVote(poll.NamesShownAfterResult, nil)
+			var wait []<-chan engine.CommandResult
 			for _, who := range []string{"head", "deputy", "member"} {
 				wait = append(wait, fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}))
 				fx.send(fx.nextCommandKey("head"), "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})

@@ -11,7 +11,7 @@ import (
 
 // A client clears an empty page and then draws a stroke. Both replies are lost, so it repeats both commands. The stroke
 // must remain.
-func TestRepeatedNoOpClearKeepsLaterStroke(t *testing.T) {
+func TestRepeatedClearOfEmptyPageKeepsLaterStroke(t *testing.T) {
 	for name, restart := range map[string]bool{"at once": false, "after a restart": true} {
 		t.Run(name, func(t *testing.T) {
 			store := memstore.NewNotes()

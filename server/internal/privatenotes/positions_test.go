@@ -78,6 +78,6 @@ func TestReadingPositionsAreCompacted(t *testing.T) {
 // noSnapshotStore ignores all snapshots.
 type noSnapshotStore struct{ *memstore.Notes }
 
-func (b noSnapshotStore) Load(ctx context.Context, book privatenotes.NotebookID, reducerVersion int) (privatenotes.LoadResult, error) {
+func (b noSnapshotStore) Load(ctx context.Context, book privatenotes.NotebookID, reducerVersion int) (privatenotes.StoredNotebook, error) {
 	return b.Notes.Load(ctx, book, reducerVersion+1000)
 }

@@ -30,8 +30,9 @@ type Meetings interface {
 	PageBounds(ctx context.Context, person, meeting, item, document string) (bounds ink.PageBounds, isParticipant bool, err error)
 }
 
-// Epoch identifies the current version of the tenant's event history. A restore from a backup starts a new epoch.
-type Epoch interface {
+// EventHistoryVersion identifies the current version of the tenant's event history. A restore from a backup starts a
+// new epoch.
+type EventHistoryVersion interface {
 	Name() string
 	// HandleClientAheadOfLog is called when a client reports a sequence number that is higher than the last one in the
 	// server's log.
@@ -52,7 +53,7 @@ type Subscriber interface {
 type Config struct {
 	Store    Store
 	Meetings Meetings
-	Epoch    Epoch
+	Epoch    EventHistoryVersion
 	Now      func() time.Time
 	Log      *slog.Logger
 }
@@ -82,9 +83,9 @@ type notebook struct {
 	// notebook was loaded. obsoleteSeqs lists the reading position entries that newer ones replaced.
 	lastReadingPositionSeq map[meeting.LayerID]uint64
 	obsoleteSeqs           []uint64
-	// unsavedResults holds the results of commands that changed nothing. These results are written to the store
+	// unsavedCommandResults holds the results of commands that changed nothing. These results are written to the store
 	// together with the next log entry. Until then, a repeated command gets its result from this field.
-	unsavedResults []Result
+	unsavedCommandResults []CommandResult
 }
 
 // New creates a Service.
@@ -192,7 +193,7 @@ func (b *notebook) trackReadingPosition(e notes.Event, seq uint64) {
 }
 
 // addRecentEvent keeps an entry in memory, so that it can be sent to a reconnecting client that missed it.
-func (b *notebook) addRecentEvent(e Entry) protocol.Event {
+func (b *notebook) addRecentEvent(e StoredEvent) protocol.Event {
 	if len(b.recentEvents) >= 2*protocol.MaxResume {
 		b.recentEvents = append(b.recentEvents[:0:0], b.recentEvents[len(b.recentEvents)-protocol.MaxResume:]...)
 	}
@@ -253,7 +254,7 @@ func (s *Service) catchUpMessage(book *notebook, position protocol.Position) (pr
 	}
 	var err error
 	m.Snapshot, err = book.state.Snapshot()
-	m.Before = s.config.Epoch.LastPositionSharedWithPreviousEpoch(book.id.Person, position)
+	m.PreviousEpochEnd = s.config.Epoch.LastPositionSharedWithPreviousEpoch(book.id.Person, position)
 	return m, err
 }
 
@@ -329,8 +330,8 @@ func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, e
 }
 
 // findResult returns the earlier result of a command, if any.
-func (s *Service) findResult(ctx context.Context, book *notebook, client, command string) (result Result, done bool, err error) {
-	for _, result := range book.unsavedResults {
+func (s *Service) findResult(ctx context.Context, book *notebook, client, command string) (result CommandResult, done bool, err error) {
+	for _, result := range book.unsavedCommandResults {
 		if result.Client == client && result.Command == command {
 			return result, true, nil
 		}
@@ -342,7 +343,7 @@ func (s *Service) findResult(ctx context.Context, book *notebook, client, comman
 }
 
 // executeOnce executes a command. If the command was already executed, it returns the saved result instead.
-func (s *Service) executeOnce(ctx context.Context, book *notebook, c Command, bounds ink.PageBounds) (Result, error) {
+func (s *Service) executeOnce(ctx context.Context, book *notebook, c Command, bounds ink.PageBounds) (CommandResult, error) {
 	result, done, err := s.findResult(ctx, book, c.Client, c.Command)
 	if err != nil || done {
 		return result, err
@@ -352,31 +353,31 @@ func (s *Service) executeOnce(ctx context.Context, book *notebook, c Command, bo
 			return result, errors.Join(ErrOutOfOrder, err)
 		}
 	}
-	result = Result{Client: c.Client, Command: c.Command}
+	result = CommandResult{Client: c.Client, Command: c.Command}
 	result.Seq, err = s.execute(ctx, book, c, bounds)
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {
 		result.Code, result.What, err = string(refusal.Code), refusal.What, nil
 	}
 	if err == nil && result.Seq == 0 {
-		if book.unsavedResults = append(book.unsavedResults, result); len(book.unsavedResults) > maxUnsavedResults {
-			s.flushResults(book)
+		if book.unsavedCommandResults = append(book.unsavedCommandResults, result); len(book.unsavedCommandResults) > maxUnsavedResults {
+			s.saveUnsavedCommandResults(book)
 		}
 	}
 	return result, err
 }
 
-// flushResults stores the unsaved command results without appending a log entry.
-func (s *Service) flushResults(book *notebook) {
-	if len(book.unsavedResults) == 0 {
+// saveUnsavedCommandResults stores the unsaved command results without appending a log entry.
+func (s *Service) saveUnsavedCommandResults(book *notebook) {
+	if len(book.unsavedCommandResults) == 0 {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
-	if err := s.config.Store.SaveResults(ctx, book.id, book.unsavedResults...); err != nil {
+	if err := s.config.Store.SaveResults(ctx, book.id, book.unsavedCommandResults...); err != nil {
 		s.config.Log.Warn("cannot save command results", "err", err) // those commands changed nothing
 	}
-	book.unsavedResults = nil
+	book.unsavedCommandResults = nil
 }
 
 // execute validates a command, stores the resulting event and notifies the subscribers.
@@ -393,16 +394,16 @@ func (s *Service) execute(ctx context.Context, book *notebook, c Command, bounds
 	if err != nil {
 		return 0, err
 	}
-	e := Entry{Seq: book.seq + 1, Client: c.Client, Command: c.Command, At: at, Body: body}
+	e := StoredEvent{Seq: book.seq + 1, Client: c.Client, Command: c.Command, At: at, Body: body}
 	writeCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 	defer cancel()
-	if err := s.config.Store.Append(writeCtx, book.id, e, book.unsavedResults...); err != nil {
+	if err := s.config.Store.Append(writeCtx, book.id, e, book.unsavedCommandResults...); err != nil {
 		// ErrConflict means that another server wrote to this notebook. The cached state is then outdated and must be
 		// reloaded on next use.
 		book.loaded = !errors.Is(err, ErrConflict)
 		return 0, fmt.Errorf("save note: %w", err)
 	}
-	book.unsavedResults = nil
+	book.unsavedCommandResults = nil
 	book.state, book.seq = notes.Apply(book.state, *event), e.Seq
 	recent := book.addRecentEvent(e)
 	book.trackReadingPosition(*event, e.Seq)
@@ -419,7 +420,7 @@ func (s *Service) execute(ctx context.Context, book *notebook, c Command, bounds
 }
 
 func (s *Service) saveSnapshot(book *notebook) {
-	s.flushResults(book)
+	s.saveUnsavedCommandResults(book)
 	if book.eventsSinceSnapshot == 0 || !book.loaded {
 		return
 	}

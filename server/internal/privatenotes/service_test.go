@@ -109,7 +109,7 @@ func TestFailedWriteIsNotBroadcast(t *testing.T) {
 	}
 }
 
-func TestResume(t *testing.T) {
+func TestSubscriptionResumesFromPosition(t *testing.T) {
 	store := memstore.NewNotes()
 	s := newService(store)
 	const all = 1100 // more than one snapshot interval and the resume limit
@@ -230,7 +230,7 @@ type loadCountingStore struct {
 	loads *int
 }
 
-func (c loadCountingStore) Load(ctx context.Context, book privatenotes.NotebookID, reducerVersion int) (privatenotes.LoadResult, error) {
+func (c loadCountingStore) Load(ctx context.Context, book privatenotes.NotebookID, reducerVersion int) (privatenotes.StoredNotebook, error) {
 	*c.loads++
 	return c.Notes.Load(ctx, book, reducerVersion)
 }

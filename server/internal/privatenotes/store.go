@@ -15,16 +15,16 @@ var ErrConflict = errors.New("privatenotes: sequence conflict")
 // NotebookID identifies the notes of one person in one meeting.
 type NotebookID struct{ Person, Meeting string }
 
-// Entry is a stored event. Client and Command together are the idempotency key of the command that caused it.
-type Entry struct {
+// StoredEvent is a stored event. Client and Command together are the idempotency key of the command that caused it.
+type StoredEvent struct {
 	Seq             uint64 // from 1, per notebook; gaps come only from compaction
 	Client, Command string
 	At              time.Time // UTC, milliseconds
 	Body            []byte
 }
 
-// Result is the outcome of a command. Seq is 0 if it changed nothing, and Code is set if it was refused.
-type Result struct {
+// CommandResult is the outcome of a command. Seq is 0 if it changed nothing, and Code is set if it was refused.
+type CommandResult struct {
 	Client, Command string
 	Seq             uint64
 	Code, What      string
@@ -36,24 +36,24 @@ type Snapshot struct {
 	State []byte
 }
 
-// LoadResult is the stored content of a notebook, as returned by Load.
-type LoadResult struct {
-	Snapshot *Snapshot // nil if there is none for this reducer version
-	Entries  []Entry   // after the snapshot, in order
+// StoredNotebook is the stored content of a notebook, as returned by Load.
+type StoredNotebook struct {
+	Snapshot *Snapshot     // nil if there is none for this reducer version
+	Entries  []StoredEvent // after the snapshot, in order
 }
 
 // Store persists notebooks. Implementations must be safe for concurrent use.
 type Store interface {
 	// Load returns a notebook. An unknown notebook is empty.
-	Load(ctx context.Context, notebook NotebookID, reducerVersion int) (LoadResult, error)
+	Load(ctx context.Context, notebook NotebookID, reducerVersion int) (StoredNotebook, error)
 	// Append durably stores an entry, together with the results of commands that changed nothing. If it returns an
 	// error, the entry is not stored. It returns ErrConflict if the sequence number is not the next one or the command
 	// is already stored, and engine.ErrStorageFull if the disk is full.
-	Append(ctx context.Context, notebook NotebookID, e Entry, noOps ...Result) error
+	Append(ctx context.Context, notebook NotebookID, e StoredEvent, noOps ...CommandResult) error
 	// SaveResults stores the results of commands that changed nothing, without an entry.
-	SaveResults(ctx context.Context, notebook NotebookID, noOps ...Result) error
+	SaveResults(ctx context.Context, notebook NotebookID, noOps ...CommandResult) error
 	// Find returns the stored result of a command.
-	Find(ctx context.Context, notebook NotebookID, client, command string) (result Result, ok bool, err error)
+	Find(ctx context.Context, notebook NotebookID, client, command string) (result CommandResult, ok bool, err error)
 	// SaveSnapshot replaces a notebook's snapshot. Snapshots are only a cache.
 	SaveSnapshot(ctx context.Context, notebook NotebookID, reducerVersion int, s Snapshot) error
 	// Compact permanently deletes the obsolete entries with the sequence numbers seqs, and ignores numbers that do not

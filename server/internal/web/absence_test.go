@@ -30,9 +30,9 @@ func allStreamPositions(person string, meetingAt protocol.Position) []protocol.P
 
 // readAllPendingBytes returns all bytes that are pending on the socket. It sends one more subscription and reads up to
 // the reply, which the server sends after all earlier messages.
-func (s *socket) readAllPendingBytes() (all []byte) {
+func (s *testWebSocket) readAllPendingBytes() (all []byte) {
 	s.t.Helper()
-	s.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "item/m1/marker"}}})
+	s.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: "item/m1/marker"}}})
 	for !bytes.Contains(all, []byte("item/m1/marker")) {
 		_ = s.ws.SetReadDeadline(time.Now().Add(time.Minute))
 		_, data, err := s.ws.ReadMessage()
@@ -96,7 +96,7 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
-	before, live := secretary.meetingPosition(), map[string]*socket{}
+	before, live := secretary.meetingPosition(), map[string]*testWebSocket{}
 	for person := range maySeeAbsenceReason {
 		live[person] = newSignedInDevice(t, r, person).connect(allStreamPositions(person, protocol.Position{})...)
 		live[person].readAllPendingBytes()
@@ -111,7 +111,7 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 
 	// When a chair's role is changed to guest, that person no longer receives other participants' reasons for absence.
 	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Guest}}})
-	secretary.runCommand(testMeetingID, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.StandsIn, Name: "Chi", Reason: "vẫn " + privateAbsenceReason})
+	secretary.runCommand(testMeetingID, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.SendsSubstitute, Name: "Chi", Reason: "vẫn " + privateAbsenceReason})
 	if got := live[servertest.Chair].readAllPendingBytes(); bytes.Contains(got, []byte(privateAbsenceReason)) {
 		t.Errorf("the former chair receives %s", got)
 	}
@@ -126,9 +126,9 @@ func TestAbsenceReasonOfAnOlderVersionIsPrivateToo(t *testing.T) { // [C17]
 	newSignedInDevice(t, r, servertest.Chair).runCommand(testMeetingID, meeting.OpenSitting{})
 	before := secretary.meetingPosition()
 	r.Stop()
-	old := engine.Entry{Stream: "meeting/m1", Seq: before.Seq + 1, CommandID: "old", At: r.Now().UTC().Truncate(time.Millisecond), By: servertest.Delegate,
+	old := engine.LogEntry{Stream: "meeting/m1", Seq: before.Seq + 1, CommandID: "old", At: r.Now().UTC().Truncate(time.Millisecond), By: servertest.Delegate,
 		Body: json.RawMessage(`{"kind":"answer.given","v":1,"data":{"person":"delegate","reply":"absent","reason":"` + privateAbsenceReason + `"}}`)}
-	if err := r.Log().Append(t.Context(), engine.Batch{Owner: "meeting/m1", Entries: []engine.Entry{old}}); err != nil {
+	if err := r.MemoryEventLog().Append(t.Context(), engine.LogWriteBatch{Owner: "meeting/m1", Entries: []engine.LogEntry{old}}); err != nil {
 		t.Fatal(err)
 	}
 	for range 2 { // from the events, then from the new snapshots

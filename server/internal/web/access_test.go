@@ -68,7 +68,7 @@ func TestDocumentAccess(t *testing.T) {
 	ref, adminSocket := task.Ref{Task: "t-1"}, secretary.connect()
 	adminSocket.taskCommand(servertest.Secretary, "k1", task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
 	file := task.Message{Step: "s1", Files: []task.File{{Hash: hash, Name: "bao-cao.pdf"}}}
-	if m := adminSocket.taskCommand(servertest.Secretary, "k2", task.Answer{Ref: ref, Message: file}); m.Type != protocol.TypeDone {
+	if m := adminSocket.taskCommand(servertest.Secretary, "k2", task.Answer{Ref: ref, Message: file}); m.Type != protocol.TypeCommandDone {
 		t.Fatalf("%+v", m)
 	}
 

@@ -94,7 +94,7 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 
 // When a new version of a document is exported, pen strokes from the earlier version are placed at the new position of
 // the text that they marked. A note in the PDF lists the strokes that cannot be placed.
-func TestExportReanchorsStrokes(t *testing.T) { // [W8] [W10]
+func TestExportMovesStrokesToNewDocumentVersion(t *testing.T) { // [W8] [W10]
 	r := servertest.New(t)
 	secretary, open, closed := prepareMeeting(t, r)
 	replace := func(title string, pages int) string {

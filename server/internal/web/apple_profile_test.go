@@ -18,9 +18,9 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// profileValues parses an Apple configuration profile into a map of its keys and values. Keys of the nested payload
-// (the root certificate to install) get the prefix "root ".
-func profileValues(t *testing.T, profile []byte) map[string]string {
+// parseAppleProfile parses an Apple configuration profile into a map of its keys and values. Keys of the nested
+// payload (the root certificate to install) get the prefix "root ".
+func parseAppleProfile(t *testing.T, profile []byte) map[string]string {
 	t.Helper()
 	out, key, within := map[string]string{}, "", ""
 	for d := xml.NewDecoder(bytes.NewReader(profile)); ; {
@@ -73,7 +73,7 @@ func TestAppleProfile(t *testing.T) {
 		}
 		return data
 	}
-	first := profileValues(t, fetch("/phonghop.mobileconfig"))
+	first := parseAppleProfile(t, fetch("/phonghop.mobileconfig"))
 	block, _ := pem.Decode(fetch("/authority.pem"))
 	for key, want := range map[string]string{
 		"PayloadType": "Configuration", "PayloadVersion": "1", "PayloadDisplayName": "Phòng họp số 1", "root PayloadType": "com.apple.security.root",
@@ -90,7 +90,7 @@ func TestAppleProfile(t *testing.T) {
 	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetRoomName{Name: name}); err != nil {
 		t.Fatal(err)
 	}
-	later := profileValues(t, fetch("/phonghop.mobileconfig"))
+	later := parseAppleProfile(t, fetch("/phonghop.mobileconfig"))
 	if later["PayloadDisplayName"] != name {
 		t.Errorf("the room's new name: %q", later["PayloadDisplayName"])
 	}

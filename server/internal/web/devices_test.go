@@ -17,9 +17,9 @@ func (d *testDevice) devicesOf(person string) []protocol.SignedInDevice {
 	return found.Devices
 }
 
-// expectEraseDataOrder sends a request from the device. It checks that the server's response orders the device to erase
-// the kind of data given in want.
-func (d *testDevice) expectEraseDataOrder(want string) {
+// expectCommandToEraseData sends a request from the device. It checks that the server's response orders the device to
+// erase the kind of data given in want.
+func (d *testDevice) expectCommandToEraseData(want string) {
 	d.t.Helper()
 	var p protocol.Problem
 	if status := d.callJSON("GET", "/v1/meetings", nil, &p); status != http.StatusUnauthorized || p.Code != protocol.CodeSignInRequired || p.Wipe != want {
@@ -28,7 +28,7 @@ func (d *testDevice) expectEraseDataOrder(want string) {
 }
 
 func TestLostDevice(t *testing.T) { // [G5a] [H28]
-	r := servertest.NewDurable(t)
+	r := servertest.NewWithSQLite(t)
 	admin, lost, other := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Chair)
 	socket := lost.connect()
 	all := admin.devicesOf(servertest.Chair)
@@ -46,17 +46,17 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	if code := socket.waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("its socket was closed with %d", code)
 	}
-	lost.expectEraseDataOrder(protocol.WipeAll)
+	lost.expectCommandToEraseData(protocol.WipeModeDeleteEverything)
 	if other.callJSON("GET", "/v1/me", nil, nil) != http.StatusOK {
 		t.Error("the person's other device was signed out")
 	}
-	if all = admin.devicesOf(servertest.Chair); len(all) != 2 || all[1].Wipe != protocol.WipeAll {
+	if all = admin.devicesOf(servertest.Chair); len(all) != 2 || all[1].Wipe != protocol.WipeModeDeleteEverything {
 		t.Errorf("%+v", all)
 	}
 	if status := lost.callJSON("DELETE", "/v1/sessions/current", nil, nil); status != http.StatusNoContent {
 		t.Errorf("confirming the wipe: status = %d, want 204", status)
 	}
-	lost.expectEraseDataOrder("")
+	lost.expectCommandToEraseData("")
 	if all = admin.devicesOf(servertest.Chair); len(all) != 1 {
 		t.Errorf("%+v", all)
 	}
@@ -72,12 +72,12 @@ func TestNewPINWipesDevices(t *testing.T) { // [G5a]
 	if admin.callJSON("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("administrator cannot set the PIN")
 	}
-	chair.expectEraseDataOrder(protocol.WipeSynced)
+	chair.expectCommandToEraseData(protocol.WipeModeKeepUnsentCommands)
 	r.AccountStore().FailNext(http.ErrAbortHandler) // the person is removed, but their sessions still exist
 	for _, want := range []int{http.StatusServiceUnavailable, http.StatusNoContent} {
 		if status := admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != want {
 			t.Errorf("remove: %d, want %d", status, want)
 		}
-		delegate.expectEraseDataOrder(protocol.WipeSynced)
+		delegate.expectCommandToEraseData(protocol.WipeModeKeepUnsentCommands)
 	}
 }

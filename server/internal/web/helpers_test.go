@@ -163,14 +163,14 @@ func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *testDevice, pu
 	return s, publicHash, restrictedHash
 }
 
-// socket is a test client's open WebSocket connection.
-type socket struct {
+// testWebSocket is a test client's open WebSocket connection.
+type testWebSocket struct {
 	t  testing.TB
 	ws *websocket.Conn
 }
 
 // dial opens a socket without sending a hello.
-func (d *testDevice) dial() *socket {
+func (d *testDevice) dial() *testWebSocket {
 	d.t.Helper()
 	s, err := d.tryDial("")
 	if err != nil {
@@ -179,7 +179,7 @@ func (d *testDevice) dial() *socket {
 	return s
 }
 
-func (d *testDevice) tryDial(query string) (*socket, error) {
+func (d *testDevice) tryDial(query string) (*testWebSocket, error) {
 	dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(d.room.Fingerprint)), HandshakeTimeout: 10 * time.Second}
 	header := http.Header{}
 	if d.token != "" && query == "" {
@@ -191,11 +191,11 @@ func (d *testDevice) tryDial(query string) (*socket, error) {
 	}
 	_ = resp.Body.Close()
 	d.t.Cleanup(func() { _ = ws.Close() })
-	return &socket{d.t, ws}, nil
+	return &testWebSocket{d.t, ws}, nil
 }
 
 // connect opens a socket, sends the hello and reads the welcome.
-func (d *testDevice) connect(streams ...protocol.Position) *socket {
+func (d *testDevice) connect(streams ...protocol.Position) *testWebSocket {
 	d.t.Helper()
 	return d.connectAs("client-"+strconv.FormatInt(socketCount.Add(1), 10), streams...)
 }
@@ -203,24 +203,24 @@ func (d *testDevice) connect(streams ...protocol.Position) *socket {
 // socketCount counts the opened sockets, to give each a unique client ID.
 var socketCount atomic.Int64
 
-func (d *testDevice) connectAs(client string, streams ...protocol.Position) *socket {
+func (d *testDevice) connectAs(client string, streams ...protocol.Position) *testWebSocket {
 	d.t.Helper()
 	s := d.dial()
-	s.send(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: client, Program: "test", Streams: streams})
+	s.send(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: client, Program: "test", StreamPositions: streams})
 	if m := s.receive(); m.Type != protocol.TypeWelcome || m.Room != d.room.ID || m.Now.IsZero() {
 		d.t.Fatalf("welcome: %+v", m)
 	}
 	return s
 }
 
-func (s *socket) send(m protocol.Message) {
+func (s *testWebSocket) send(m protocol.Message) {
 	s.t.Helper()
 	if err := s.ws.WriteJSON(m); err != nil {
 		s.t.Fatal(err)
 	}
 }
 
-func (s *socket) receive() (m protocol.Message) {
+func (s *testWebSocket) receive() (m protocol.Message) {
 	s.t.Helper()
 	_ = s.ws.SetReadDeadline(time.Now().Add(20 * time.Second))
 	if err := s.ws.ReadJSON(&m); err != nil {
@@ -230,7 +230,7 @@ func (s *socket) receive() (m protocol.Message) {
 }
 
 // readUntil reads messages until one has the given type, and returns it.
-func (s *socket) readUntil(kind string) protocol.Message {
+func (s *testWebSocket) readUntil(kind string) protocol.Message {
 	s.t.Helper()
 	for {
 		if m := s.receive(); m.Type == kind {
@@ -240,7 +240,7 @@ func (s *socket) readUntil(kind string) protocol.Message {
 }
 
 // waitForClose waits for the socket to close and returns the close code.
-func (s *socket) waitForClose() int {
+func (s *testWebSocket) waitForClose() int {
 	s.t.Helper()
 	_ = s.ws.SetReadDeadline(time.Now().Add(20 * time.Second))
 	for {

@@ -89,7 +89,7 @@ func TestWrongPINsAreSlowedDown(t *testing.T) {
 	for range 10 {
 		var p protocol.Problem
 		if d.callJSON("POST", "/v1/sessions", in, &p) == http.StatusTooManyRequests {
-			if p.Code != protocol.CodeSlowDown || p.RetryAfter < 1 {
+			if p.Code != protocol.CodeTooManyAttempts || p.RetryAfter < 1 {
 				t.Errorf("%+v", p)
 			}
 			return
@@ -126,7 +126,7 @@ func TestCookie(t *testing.T) {
 	}
 }
 
-func TestPeople(t *testing.T) {
+func TestManagePeople(t *testing.T) {
 	r := servertest.New(t)
 	admin, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
 	p := protocol.CreatePersonRequest{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê  Thanh Bình\u202e"}, PIN: "618203"}

@@ -25,8 +25,8 @@ type Lease interface {
 const leaseRenewalTimeout = 2 * time.Second
 
 var (
-	errLeaseExpired = &httpx.Error{Status: http.StatusServiceUnavailable, Problem: protocol.Problem{Code: protocol.CodeUnavailable, What: "this node cannot reach the database", RetryAfter: 1}}
-	errMisdirected  = httpx.NewError(http.StatusMisdirectedRequest, protocol.CodeUnavailable, "this connection belongs to another host name")
+	errLeaseExpired        = &httpx.Error{Status: http.StatusServiceUnavailable, Problem: protocol.Problem{Code: protocol.CodeUnavailable, What: "this node cannot reach the database", RetryAfter: 1}}
+	errRequestForOtherHost = httpx.NewError(http.StatusMisdirectedRequest, protocol.CodeUnavailable, "this connection belongs to another host name")
 )
 
 // isServedWithoutLease reports whether a route may be served after the lease has expired, when another cluster node may
@@ -50,7 +50,7 @@ func requireLease(mux *http.ServeMux, lease Lease, misdirected func(*http.Reques
 		switch {
 		case misdirected != nil && misdirected(r):
 			w.Header().Set("Connection", "close")
-			responder.WriteError(w, r, errMisdirected)
+			responder.WriteError(w, r, errRequestForOtherHost)
 		case isServedWithoutLease(r.Pattern):
 			mux.ServeHTTP(w, r)
 		case waitForLease(r.Context(), lease):

@@ -149,7 +149,7 @@ func TestReadingWithoutScripts(t *testing.T) {
 }
 
 // A user who is not allowed to see a restricted agenda item sees neither the item's title nor its documents.
-func TestNoScriptPagesRespectAudience(t *testing.T) {
+func TestNoScriptPagesHideRestrictedItems(t *testing.T) {
 	r := servertest.New(t)
 	_, open, closed := prepareMeeting(t, r)
 	b := newNoScriptBrowser(t, r)

@@ -28,17 +28,17 @@ func privateStrokeCommand(t testing.TB, item, document, id string, page int) mee
 }
 
 // sendCommand sends a command on a stream and waits for the response.
-func (s *socket) sendCommand(stream, id string, c meeting.Command) protocol.Message {
+func (s *testWebSocket) sendCommand(stream, id string, c meeting.Command) protocol.Message {
 	s.t.Helper()
 	s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: stream, Body: encodeCommand(s.t, c)})
 	for {
-		if m := s.receive(); m.Command == id && (m.Type == protocol.TypeDone || m.Type == protocol.TypeRefused) {
+		if m := s.receive(); m.Command == id && (m.Type == protocol.TypeCommandDone || m.Type == protocol.TypeCommandRefused) {
 			return m
 		}
 	}
 }
 
-func restoreNotes(t testing.TB, m protocol.Message) notes.State {
+func decodeNotesFromMessage(t testing.TB, m protocol.Message) notes.State {
 	t.Helper()
 	if m.Code != "" || len(m.Snapshot) == 0 {
 		t.Fatalf("no snapshot: %+v", m)
@@ -52,14 +52,14 @@ func restoreNotes(t testing.TB, m protocol.Message) notes.State {
 
 // Private notes sync to all of the user's devices, immediately and after a restart.
 func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
-	r := servertest.NewDurable(t)
+	r := servertest.NewWithSQLite(t)
 	prepareMeeting(t, r)
 	d := newSignedInDevice(t, r, servertest.Delegate)
 	first, second := d.connect(protocol.Position{Stream: notesStream}), d.connect(protocol.Position{Stream: notesStream})
-	restoreNotes(t, first.readUntil(protocol.TypeStream))
+	decodeNotesFromMessage(t, first.readUntil(protocol.TypeStream))
 	at := second.readUntil(protocol.TypeStream)
 	done := first.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2))
-	if len(done.Positions) != 1 || done.Positions[0].Stream != notesStream || done.Positions[0].Seq != 1 {
+	if len(done.PositionsAfterCommand) != 1 || done.PositionsAfterCommand[0].Stream != notesStream || done.PositionsAfterCommand[0].Seq != 1 {
 		t.Fatalf("%+v", done)
 	}
 	if e := second.readUntil(protocol.TypeEvent); e.Stream != notesStream || e.Seq != 1 || e.By != servertest.Delegate || !strings.Contains(string(e.Body), "bí mật s1") {
@@ -73,11 +73,11 @@ func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 	if len(m.Events) != 1 && len(m.Snapshot) == 0 || m.Seq != 2 || m.Epoch != at.Epoch {
 		t.Errorf("resumed: %+v", m)
 	}
-	if done := again.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2)); done.Type != protocol.TypeDone || len(done.Positions) != 0 {
+	if done := again.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2)); done.Type != protocol.TypeCommandDone || len(done.PositionsAfterCommand) != 0 {
 		t.Errorf("the same stroke from another device: %+v", done)
 	}
 	fresh := d.connect(protocol.Position{Stream: notesStream})
-	if s := restoreNotes(t, fresh.readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
+	if s := decodeNotesFromMessage(t, fresh.readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
 		t.Errorf("%v", s.LayerIDs())
 	}
 }
@@ -88,7 +88,7 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 	prepareMeeting(t, r)
 	owner := newSignedInDevice(t, r, servertest.Delegate).connect(protocol.Position{Stream: notesStream})
 	owner.readUntil(protocol.TypeStream)
-	if m := owner.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2)); m.Type != protocol.TypeDone {
+	if m := owner.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2)); m.Type != protocol.TypeCommandDone {
 		t.Fatalf("%+v", m)
 	}
 	for _, who := range []string{servertest.Secretary, servertest.Chair, servertest.Screen, servertest.Guest} {
@@ -122,7 +122,7 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 		}
 	}
 	fresh := newSignedInDevice(t, r, servertest.Delegate).connect(protocol.Position{Stream: notesStream})
-	if s := restoreNotes(t, fresh.readUntil(protocol.TypeStream)); len(s.LayerIDs()) != 1 {
+	if s := decodeNotesFromMessage(t, fresh.readUntil(protocol.TypeStream)); len(s.LayerIDs()) != 1 {
 		t.Error("somebody else changed the notes")
 	}
 }
@@ -152,7 +152,7 @@ func TestInvalidNoteCommandsAreRefused(t *testing.T) {
 	}
 	stranger := secretary // a room administrator who is in this meeting but not in the other
 	stranger.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Phiên họp khác"}})
-	s.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "person/m2"}}})
+	s.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: "person/m2"}}})
 	if m := s.readUntil(protocol.TypeStream); m.Code != protocol.CodeNotFound {
 		t.Errorf("notes in a meeting of others: %+v", m)
 	}
@@ -166,15 +166,15 @@ func TestRemovedParticipantKeepsNotes(t *testing.T) {
 	s.readUntil(protocol.TypeStream)
 	s.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2))
 	secretary.runCommand(testMeetingID, meeting.RemoveParticipant{Person: servertest.Delegate})
-	if m := s.sendCommand(notesStream, "k2", privateStrokeCommand(t, "open", "d1", "s2", 2)); m.Type != protocol.TypeDone {
+	if m := s.sendCommand(notesStream, "k2", privateStrokeCommand(t, "open", "d1", "s2", 2)); m.Type != protocol.TypeCommandDone {
 		t.Errorf("note after removal from the meeting: got %+v, want done", m)
 	}
-	if s := restoreNotes(t, d.connect(protocol.Position{Stream: notesStream}).readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
+	if s := decodeNotesFromMessage(t, d.connect(protocol.Position{Stream: notesStream}).readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
 		t.Error("the notes are gone")
 	}
-	s.send(protocol.Message{Type: protocol.TypeUnsubscribe, Streams: []protocol.Position{{Stream: notesStream}}})
+	s.send(protocol.Message{Type: protocol.TypeUnsubscribe, StreamPositions: []protocol.Position{{Stream: notesStream}}})
 	for n := range 3 {
-		if m := s.sendCommand(notesStream, fmt.Sprint("late", n), privateStrokeCommand(t, "open", "d1", fmt.Sprint("late", n), 2)); m.Type != protocol.TypeDone {
+		if m := s.sendCommand(notesStream, fmt.Sprint("late", n), privateStrokeCommand(t, "open", "d1", fmt.Sprint("late", n), 2)); m.Type != protocol.TypeCommandDone {
 			t.Errorf("%+v", m)
 		}
 	}

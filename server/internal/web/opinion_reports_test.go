@@ -16,7 +16,7 @@ import (
 // openOpinionPoll opens a written opinion poll.
 func (h *voteFixture) openOpinionPoll(id meeting.VoteID) {
 	h.t.Helper()
-	plan, _ := meeting.VoteTemplate(meeting.TemplateOpinion)
+	plan, _ := meeting.VoteTemplate(meeting.TemplateWrittenOpinions)
 	plan.Question = "Cho ý kiến dự thảo Quyết định?"
 	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
 	h.chair.expectError("GET", votesPath+string(id)+"/opinions/"+servertest.Chair, nil, 409, string(meeting.BadState))

@@ -23,7 +23,7 @@ func (d *testDevice) tryPIN(person, pin, deviceID string) string {
 }
 
 func TestOwnSignInDoesNotResetGuessLimit(t *testing.T) { // [G4]
-	r := servertest.NewDurable(t)
+	r := servertest.NewWithSQLite(t)
 	admin, attacker := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
 	start, checked := r.Now(), 0
 	for i := range 60 {
@@ -54,7 +54,7 @@ func TestOwnSignInDoesNotResetGuessLimit(t *testing.T) { // [G4]
 }
 
 func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
-	r := servertest.NewDurable(t)
+	r := servertest.NewWithSQLite(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	if status := admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
@@ -103,7 +103,7 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 }
 
 func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
-	r := servertest.NewDurable(t)
+	r := servertest.NewWithSQLite(t)
 	admin, d := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
 	admin.callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "860214"}, nil)
 	var session struct {
@@ -125,7 +125,7 @@ func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 	}
 }
 
-func TestSecretaryAdmitsABlockedPersonWithoutScripts(t *testing.T) { // [G4a]
+func TestSecretaryUnblocksSignInWithoutJavaScript(t *testing.T) { // [G4a]
 	r := servertest.New(t)
 	admin, browser := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
 	jar, err := cookiejar.New(nil)
@@ -145,7 +145,7 @@ func TestSecretaryAdmitsABlockedPersonWithoutScripts(t *testing.T) { // [G4a]
 	}
 	browser.http.Jar = jar
 	submit("730164", "xin thư ký mã mở khóa")
-	var admission protocol.Admission
+	var admission protocol.SignInUnblockCode
 	if status := admin.callJSON("POST", "/v1/people/chair/admission", nil, &admission); status != http.StatusCreated {
 		t.Fatal(status)
 	}

@@ -45,7 +45,7 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 		}
 	}
 	otherEditor := newEditor(other, "minutes")
-	for _, p := range append(otherEditor.current.Passages, otherEditor.current.Orphaned...) {
+	for _, p := range append(otherEditor.current.Passages, otherEditor.current.PassagesWithDeletedSource...) {
 		if strings.Contains(p.Text, "ông Y") {
 			t.Errorf("a secretary who may not see the item reads %s: %q", p.ID, p.Text)
 		}
@@ -70,8 +70,8 @@ func TestEditFollowsMovedParagraph(t *testing.T) {
 		t.Errorf("text = %q, want the edit on the moved paragraph", got)
 	}
 	e.mustWrite("item a/text.2", "Giao Sở Xây dựng.")
-	if len(e.current.Orphaned) > 0 {
-		t.Errorf("Orphaned = %v after the edit was reverted, want none", e.current.Orphaned)
+	if len(e.current.PassagesWithDeletedSource) > 0 {
+		t.Errorf("Orphaned = %v after the edit was reverted, want none", e.current.PassagesWithDeletedSource)
 	}
 }
 

@@ -112,7 +112,7 @@ func TestEditGeneratedDocument(t *testing.T) {
 	if p := first.passage(place); !p.SourceChanged || p.GeneratedText != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
 		t.Errorf("the changed place: %+v", p)
 	}
-	if first.passage(heading).Text != "Nội dung 1. Báo cáo quý IV" || first.passage(own).Text != "Đoạn thêm." || len(first.current.Orphaned) != 1 || first.current.Orphaned[0].Text != "Thống nhất." {
+	if first.passage(heading).Text != "Nội dung 1. Báo cáo quý IV" || first.passage(own).Text != "Đoạn thêm." || len(first.current.PassagesWithDeletedSource) != 1 || first.current.PassagesWithDeletedSource[0].Text != "Thống nhất." {
 		t.Errorf("after the meeting went on: %+v", first.current)
 	}
 	var next protocol.ReportText
@@ -121,7 +121,7 @@ func TestEditGeneratedDocument(t *testing.T) {
 	}
 	next = protocol.ReportText{}
 	d.callJSON("PUT", first.path, protocol.PassageChange{ID: room, Undo: true}, &next)
-	if first.current = next; first.passage(place).Text != "Địa điểm: Phòng số 2." || len(next.Orphaned) > 0 {
+	if first.current = next; first.passage(place).Text != "Địa điểm: Phòng số 2." || len(next.PassagesWithDeletedSource) > 0 {
 		t.Errorf("taken back: %+v", next)
 	}
 	chair.expectError("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.passage(place).ETag, Text: "x"}, http.StatusForbidden, protocol.CodeNotAllowed)

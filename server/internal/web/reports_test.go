@@ -17,7 +17,7 @@ import (
 
 // Before the meeting starts, the invitation is the only document that can be generated. Afterwards all documents can be
 // generated, and generating one twice gives the same output.
-func TestMeetingDocuments(t *testing.T) { // [H31]
+func TestOnlyInvitationIsGeneratedBeforeMeetingStarts(t *testing.T) { // [H31]
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Secretary)
 	d.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
@@ -84,7 +84,7 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 		t.Errorf("a file with an unknown field: %d, %s", status, text)
 	}
 	var all protocol.ReportTemplates
-	if d.callJSON("GET", strings.TrimSuffix(path, "/"), nil, &all); len(all.Templates) != 1 || all.Templates[0].Report != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].By == "" {
+	if d.callJSON("GET", strings.TrimSuffix(path, "/"), nil, &all); len(all.Templates) != 1 || all.Templates[0].ReportKind != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].UploaderName == "" {
 		t.Errorf("the forms: %+v", all)
 	}
 	status, data := d.readResponse("GET", path+"minutes.docx?own", nil)

@@ -264,10 +264,10 @@ func htmlPageAccessRule(allowed accessRule) accessRule {
 
 // roleFixture is a meeting with one person for each role in the table.
 type roleFixture struct {
-	room         *servertest.Room
-	devices      map[string]*testDevice
-	hashByItem   map[string]string // by item
-	requestCount int
+	room                 *servertest.Room
+	devices              map[string]*testDevice
+	documentHashByItemID map[string]string // by item
+	requestCount         int
 }
 
 func newRoleFixture(t *testing.T) *roleFixture {
@@ -297,11 +297,11 @@ func newRoleFixture(t *testing.T) *roleFixture {
 	s.runCommand(testMeetingID, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}, Audience: []meeting.PersonID{servertest.Guest}})
 	s.runCommand(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
 		Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
-	p.hashByItem = map[string]string{}
+	p.documentHashByItemID = map[string]string{}
 	for _, item := range []string{"open", "closed"} {
-		p.hashByItem[item] = s.upload(item+".pdf", servertest.PDF(item, 2)).Hash
-		s.runCommand(testMeetingID, meeting.AttachDocument{Item: meeting.ItemID(item), Document: "d", Title: item, Hash: p.hashByItem[item], Name: item + ".pdf"})
-		for id, name := range map[meeting.VoteID]string{"secret": meeting.TemplatePersonnel, "written": meeting.TemplateOpinion} {
+		p.documentHashByItemID[item] = s.upload(item+".pdf", servertest.PDF(item, 2)).Hash
+		s.runCommand(testMeetingID, meeting.AttachDocument{Item: meeting.ItemID(item), Document: "d", Title: item, Hash: p.documentHashByItemID[item], Name: item + ".pdf"})
+		for id, name := range map[meeting.VoteID]string{"secret": meeting.TemplatePersonnel, "written": meeting.TemplateWrittenOpinions} {
 			plan, _ := meeting.VoteTemplate(name)
 			plan.Question = "Thông qua?"
 			s.runCommand(testMeetingID, meeting.PrepareVote{Item: meeting.ItemID(item), Vote: id, Plan: plan})
@@ -314,8 +314,8 @@ func newRoleFixture(t *testing.T) *roleFixture {
 	return p
 }
 
-// advanceTo advances the meeting to the given phase from the previous one.
-func (p *roleFixture) advanceTo(to meeting.Phase) {
+// advanceMeetingToPhase advances the meeting to the given phase from the previous one.
+func (p *roleFixture) advanceMeetingToPhase(to meeting.Phase) {
 	s, chair := p.devices[servertest.Secretary], p.devices[servertest.Chair]
 	switch to {
 	case meeting.Published:
@@ -344,7 +344,7 @@ func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) st
 			break
 		}
 	}
-	path = strings.NewReplacer("{meeting}", testMeetingID, "{item}", item, "{hash}", p.hashByItem[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "{list}", "places",
+	path = strings.NewReplacer("{meeting}", testMeetingID, "{item}", item, "{hash}", p.documentHashByItemID[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "{list}", "places",
 		"{person}", map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete], "{rule}", "r", "{year}", "2040", "{upload}", "u", "{task}", "t", "{paper}", "minutes.docx").Replace(path)
 	p.requestCount++
 	body := strings.NewReplacer("COMMAND", fmt.Sprint("k", p.requestCount), "ROLE", role).Replace(row.body)
@@ -377,7 +377,7 @@ func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) st
 func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
 	p := newRoleFixture(t)
 	for _, phase := range phases {
-		p.advanceTo(phase)
+		p.advanceMeetingToPhase(phase)
 		for _, row := range routeCases {
 			for _, role := range roles {
 				got, want := p.request(t, row, role, "open"), row.access(role, phase)
@@ -400,8 +400,8 @@ func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
 	}
 }
 
-// noteCommands are the commands on private notes, with their SPEC.md rules.
-var noteCommands = map[string]struct{ rule, data string }{
+// privateNoteCommandsByKind are the commands on private notes, with their SPEC.md rules.
+var privateNoteCommandsByKind = map[string]struct{ rule, data string }{
 	"stroke.add":      {"W7", `"stroke":{"id":"s-1","page":1,"version":1,"tool":"pen","colour":1,"width":1,"ink":"ECiMSIhgiIgYTjA"}`},
 	"strokes.erase":   {"W7", `"ids":["s-1"]`},
 	"strokes.replace": {"W7", `"ids":["s-1"],"strokes":[]`},
@@ -416,7 +416,7 @@ var noteCommands = map[string]struct{ rule, data string }{
 func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 	p := newRoleFixture(t)
 	count := 0
-	cmd := func(s *socket, kind, data string) string {
+	cmd := func(s *testWebSocket, kind, data string) string {
 		count++
 		id := fmt.Sprint("n-", count)
 		s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.PrivateStream(testMeetingID),
@@ -424,14 +424,14 @@ func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 		return s.receive().Code
 	}
 	for _, phase := range phases {
-		p.advanceTo(phase)
+		p.advanceMeetingToPhase(phase)
 		for _, role := range roles {
 			if role == removedPerson || role == anonymousRole {
 				continue // has no socket [M2]
 			}
 			s := p.devices[role].connect()
 			for _, kind := range meeting.CommandKinds() {
-				n, ok := noteCommands[kind]
+				n, ok := privateNoteCommandsByKind[kind]
 				want := allowParticipants(role, phase) // [C8]
 				if want == "" && !ok {
 					want = string(meeting.UnknownKind)

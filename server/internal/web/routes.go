@@ -42,7 +42,7 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 	mux.Handle("GET /v1/socket", s.sockets)
 	notFound := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { responder.WriteError(w, r, httpx.ErrNoRoute) })
 	if c.Gatherer != nil {
-		mux.Handle("GET /metrics", httpx.LocalOnly(s.Metrics(), notFound))
+		mux.Handle("GET /metrics", httpx.RestrictToLocalRequests(s.Metrics(), notFound))
 	}
 	mux.Handle("/", notFound)
 	return mux

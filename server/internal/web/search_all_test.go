@@ -27,8 +27,8 @@ func (d *testDevice) searchAll(query string) (found protocol.MeetingSearchRespon
 	return found
 }
 
-// formatMeetings formats search results as "meeting 20: item/page …".
-func formatMeetings(f protocol.MeetingSearchResponse) string {
+// formatMeetingSearchResults formats search results as "meeting 20: item/page …".
+func formatMeetingSearchResults(f protocol.MeetingSearchResponse) string {
 	var out []string
 	for _, m := range f.Meetings {
 		one := fmt.Sprintf("%s %d:", m.Meeting.ID, m.Pages)
@@ -41,7 +41,7 @@ func formatMeetings(f protocol.MeetingSearchResponse) string {
 }
 
 // A search across meetings returns no hits or counts from content that the user cannot read.
-func TestFindInAllMeetings(t *testing.T) { // [H24a]
+func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 	r := servertest.New(t)
 	secretary, open, closed := prepareMeeting(t, r)
 	delegate, chair := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair)
@@ -69,7 +69,7 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 		{secretary, "before=2001-01-01T00:00:00Z", "m1 0:"}, // without a time
 		{delegate, "after=2001-01-01T00:00:00%2B07:00&q=report", ""},
 	} {
-		if got := formatMeetings(c.who.searchAll(c.query)); got != c.want {
+		if got := formatMeetingSearchResults(c.who.searchAll(c.query)); got != c.want {
 			t.Errorf("%s: %q, want %q", c.query, got, c.want)
 		}
 	}
@@ -81,7 +81,7 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 	}
 	newSignedInDevice(t, r, "").expectError("GET", "/v1/search?q=a", nil, 401, protocol.CodeSignInRequired)
 	secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
-	if got := formatMeetings(delegate.searchAll("q=report")); got != "" {
+	if got := formatMeetingSearchResults(delegate.searchAll("q=report")); got != "" {
 		t.Errorf("found %s in an item that is now restricted", got)
 	}
 }
@@ -96,7 +96,7 @@ func TestSearchNormalizesQuery(t *testing.T) { // [H24a]
 	for _, phrase := range []string{"hoà giải", "hòa giải", "HÒA GIẢI", "hoa giai", "  hòa,  giải "} {
 		for _, form := range []norm.Form{norm.NFC, norm.NFD} {
 			query := "q=" + url.QueryEscape(form.String(phrase))
-			if got := formatMeetings(secretary.searchAll(query)); got != "m1 0: item/closed/0" {
+			if got := formatMeetingSearchResults(secretary.searchAll(query)); got != "m1 0: item/closed/0" {
 				t.Errorf("%q in form %d: %q", phrase, form, got)
 			}
 			if got := delegate.searchAll(query); len(got.Meetings) > 0 || got.Next != 0 {
@@ -142,7 +142,7 @@ func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
 // BenchmarkFind measures a search request over 25 meetings with 10,000 pages. It also times a direct query for the same
 // phrase, without the server. The metric x-raw is the ratio of the two times. The target is 100 ms per response.
 func BenchmarkFind(b *testing.B) {
-	r := servertest.NewDurable(b)
+	r := servertest.NewWithSQLite(b)
 	s := newSignedInDevice(b, r, servertest.Secretary)
 	records := r.DocumentStore()
 	for doc := range 50 {
@@ -190,7 +190,7 @@ func BenchmarkFind(b *testing.B) {
 				took := time.Since(start)
 				ours, slowest = ours+took, max(slowest, took)
 				if len(found.Meetings) != min(c.pages, protocol.MaxFoundMeetings) {
-					b.Fatal(formatMeetings(found))
+					b.Fatal(formatMeetingSearchResults(found))
 				}
 				start = time.Now()
 				hits := 0

@@ -29,8 +29,8 @@ func (d *testDevice) search(phrase, extraQuery string) (found protocol.SearchRes
 	return found
 }
 
-// formatHits formats the hits as "document/page".
-func formatHits(f protocol.SearchResponse) string {
+// formatSearchHits formats the hits as "document/page".
+func formatSearchHits(f protocol.SearchResponse) string {
 	var out []string
 	for _, h := range f.Hits {
 		out = append(out, fmt.Sprintf("%s/%d", h.Document, h.Page))
@@ -46,17 +46,17 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	secretary.extractText("open", open, 20)
 	secretary.extractText("closed", closed, 3)
 
-	if got := delegate.search("REPORT 7", ""); formatHits(got) != "d1/7" || got.Exact || got.Next != 0 || got.Unsearched != nil ||
+	if got := delegate.search("REPORT 7", ""); formatSearchHits(got) != "d1/7" || got.Exact || got.Next != 0 || got.Unsearched != nil ||
 		got.Hits[0].Hash != open || got.Hits[0].Item != "open" || got.Hits[0].Version != 1 || got.Hits[0].Match != "report 7" || got.Hits[0].Boxes[0] != [4]float64{72, 72, 200, 84} {
 		t.Errorf("report 7: %+v", got)
 	}
-	if got := formatHits(delegate.search("report", "&item=open&hash="+open)); strings.Count(got, "d1/") != 20 {
+	if got := formatSearchHits(delegate.search("report", "&item=open&hash="+open)); strings.Count(got, "d1/") != 20 {
 		t.Errorf("report: %s", got)
 	}
-	if got := delegate.search("personnel", ""); formatHits(got) != "" || len(got.Unsearched) > 0 {
+	if got := delegate.search("personnel", ""); formatSearchHits(got) != "" || len(got.Unsearched) > 0 {
 		t.Errorf("delegate finds restricted content: %+v", got)
 	}
-	if got := formatHits(chair.search("personnel", "&item=closed")); got != "d2/1 d2/2 d2/3" {
+	if got := formatSearchHits(chair.search("personnel", "&item=closed")); got != "d2/1 d2/2 d2/3" {
 		t.Errorf("the chair finds %s", got)
 	}
 	for _, bad := range []string{"&item=closed", "&hash=" + closed, "&item=open&hash=" + closed, "&item=none", "&hash=..%2f"} {
@@ -71,7 +71,7 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	// An item that becomes restricted is no longer searched for users outside its audience.
 	secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
 	if got := delegate.search("report", ""); len(got.Hits) > 0 {
-		t.Errorf("found %s in an item that is now restricted", formatHits(got))
+		t.Errorf("found %s in an item that is now restricted", formatSearchHits(got))
 	}
 }
 
@@ -114,6 +114,6 @@ func TestSearchVersionsAndPages(t *testing.T) { // [H23]
 		}
 	}
 	if got := s.search("report", "&hash="+old); len(got.Hits) != 20 || got.Hits[0].Version != 1 {
-		t.Errorf("the older version: %s", formatHits(got))
+		t.Errorf("the older version: %s", formatSearchHits(got))
 	}
 }

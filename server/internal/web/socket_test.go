@@ -51,7 +51,7 @@ func TestSocketDeliversPageTurns(t *testing.T) {
 			stream = open
 		}
 		c.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("c%d", n), Stream: stream, Body: encodeCommand(t, cmd)})
-		if m := c.readUntil(protocol.TypeDone); m.Command != fmt.Sprintf("c%d", n) || len(m.Positions) == 0 {
+		if m := c.readUntil(protocol.TypeCommandDone); m.Command != fmt.Sprintf("c%d", n) || len(m.PositionsAfterCommand) == 0 {
 			t.Errorf("done: %+v", m)
 		}
 	}
@@ -77,7 +77,7 @@ func TestSocketDeliversPageTurns(t *testing.T) {
 
 // The server closes all WebSockets when the epoch (the ID of the current event history) changes. The clients then
 // reconnect and receive full snapshots.
-func TestSocketsCloseOnEpochChange(t *testing.T) { // [R1]
+func TestSocketsCloseWhenEventHistoryIDChanges(t *testing.T) { // [R1]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	at := protocol.Position{Stream: protocol.MeetingStream("m1")}
@@ -86,8 +86,8 @@ func TestSocketsCloseOnEpochChange(t *testing.T) { // [R1]
 	first := d.connect(at).readUntil(protocol.TypeStream)
 	at.Epoch, at.Seq = first.Epoch, first.Seq+1
 	ahead := d.connect() // otherwise the close could overtake a queued welcome
-	ahead.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{at}})
-	for _, s := range []*socket{other, ahead} {
+	ahead.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{at}})
+	for _, s := range []*testWebSocket{other, ahead} {
 		if code := s.waitForClose(); code != protocol.CloseServerRestart {
 			t.Errorf("closed with %d", code)
 		}
@@ -125,12 +125,12 @@ func TestSocketRefusesCommandsFromWrongRoles(t *testing.T) {
 			meeting.GivePresenter{Item: "open", To: meeting.PersonID(who)}, meeting.AllowActing{Person: meeting.PersonID(who), On: true},
 			meeting.AttachDocument{Item: "open", Document: "x", Title: "x", Hash: strings.Repeat("a", 64), Name: "x.pdf"}} {
 			s.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("r%d", n), Stream: "meeting/m1", Body: encodeCommand(t, cmd)})
-			if m := s.readUntil(protocol.TypeRefused); m.Code != protocol.CodeNotAllowed && m.Code != protocol.CodeNotFound {
+			if m := s.readUntil(protocol.TypeCommandRefused); m.Code != protocol.CodeNotAllowed && m.Code != protocol.CodeNotFound {
 				t.Errorf("%s by %s: %+v", cmd.Kind(), who, m)
 			}
 		}
 		s.send(protocol.Message{Type: protocol.TypeCommand, Command: "r", Stream: "meeting/new", Body: encodeCommand(t, meeting.Create{Description: meeting.Description{Title: "x"}})})
-		if m := s.readUntil(protocol.TypeRefused); m.Code != protocol.CodeNotAllowed {
+		if m := s.readUntil(protocol.TypeCommandRefused); m.Code != protocol.CodeNotAllowed {
 			t.Errorf("create by %s: %+v", who, m)
 		}
 	}
@@ -140,21 +140,24 @@ func TestSocketClosesOnInvalidMessage(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	d := newSignedInDevice(t, r, servertest.Delegate)
-	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: "c"}
+	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "c"}
 	for name, c := range map[string]struct {
-		send func(s *socket)
+		send func(s *testWebSocket)
 		code int
 	}{
-		"not JSON":         {func(s *socket) { _ = s.ws.WriteMessage(websocket.TextMessage, []byte("{")) }, protocol.CloseInvalidMessage},
-		"binary":           {func(s *socket) { _ = s.ws.WriteMessage(websocket.BinaryMessage, []byte("{}")) }, protocol.CloseInvalidMessage},
-		"10 MB":            {func(s *socket) { _ = s.ws.WriteMessage(websocket.TextMessage, make([]byte, 10<<20)) }, protocol.CloseInvalidMessage},
-		"no hello":         {func(s *socket) { s.send(protocol.Message{Type: protocol.TypeSubscribe}) }, protocol.CloseInvalidMessage},
-		"another version":  {func(s *socket) { h := hello; h.Version = 99; s.send(h) }, protocol.CloseVersionMismatch},
-		"client is no id":  {func(s *socket) { h := hello; h.Client = "a b"; s.send(h) }, protocol.CloseInvalidMessage},
-		"unknown kind":     {func(s *socket) { s.send(hello); s.send(protocol.Message{Type: "surprise"}) }, protocol.CloseInvalidMessage},
-		"hello twice":      {func(s *socket) { s.send(hello); s.send(hello) }, protocol.CloseInvalidMessage},
-		"command is no id": {func(s *socket) { s.send(hello); s.send(protocol.Message{Type: protocol.TypeCommand, Command: "a/b"}) }, protocol.CloseInvalidMessage},
-		"presence": {func(s *socket) {
+		"not JSON":        {func(s *testWebSocket) { _ = s.ws.WriteMessage(websocket.TextMessage, []byte("{")) }, protocol.CloseInvalidMessage},
+		"binary":          {func(s *testWebSocket) { _ = s.ws.WriteMessage(websocket.BinaryMessage, []byte("{}")) }, protocol.CloseInvalidMessage},
+		"10 MB":           {func(s *testWebSocket) { _ = s.ws.WriteMessage(websocket.TextMessage, make([]byte, 10<<20)) }, protocol.CloseInvalidMessage},
+		"no hello":        {func(s *testWebSocket) { s.send(protocol.Message{Type: protocol.TypeSubscribe}) }, protocol.CloseInvalidMessage},
+		"another version": {func(s *testWebSocket) { h := hello; h.Version = 99; s.send(h) }, protocol.CloseVersionMismatch},
+		"client is no id": {func(s *testWebSocket) { h := hello; h.ClientID = "a b"; s.send(h) }, protocol.CloseInvalidMessage},
+		"unknown kind":    {func(s *testWebSocket) { s.send(hello); s.send(protocol.Message{Type: "surprise"}) }, protocol.CloseInvalidMessage},
+		"hello twice":     {func(s *testWebSocket) { s.send(hello); s.send(hello) }, protocol.CloseInvalidMessage},
+		"command is no id": {func(s *testWebSocket) {
+			s.send(hello)
+			s.send(protocol.Message{Type: protocol.TypeCommand, Command: "a/b"})
+		}, protocol.CloseInvalidMessage},
+		"presence": {func(s *testWebSocket) {
 			s.send(hello)
 			s.send(protocol.Message{Type: protocol.TypePresence, Body: []byte("3")})
 		}, protocol.CloseInvalidMessage},
@@ -188,7 +191,7 @@ func TestSocketTickets(t *testing.T) { // [M2]
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.send(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: "c"})
+	s.send(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "c"})
 	if m := s.receive(); m.Type != protocol.TypeWelcome || m.Person != servertest.Delegate {
 		t.Errorf("%+v", m)
 	}
@@ -216,7 +219,7 @@ func TestRestrictingItemUnsubscribesOtherReaders(t *testing.T) {
 	s := delegate.connect(protocol.Position{Stream: protocol.ItemStream("m1", "open")})
 	s.readUntil(protocol.TypeStream)
 	secretary.runCommand("m1", meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
-	if m := s.readUntil(protocol.TypeDropped); m.Stream != protocol.ItemStream("m1", "open") {
+	if m := s.readUntil(protocol.TypeStreamAccessLost); m.Stream != protocol.ItemStream("m1", "open") {
 		t.Errorf("%+v", m)
 	}
 	delegate.expectError("GET", "/v1/meetings/m1/items/open/documents/"+open, nil, 404, protocol.CodeNotFound)
@@ -230,20 +233,20 @@ func TestFailedWriteIsNotAcknowledged(t *testing.T) {
 	s.readUntil(protocol.TypeStream)
 	c := chair.connect()
 	for want, failure := range map[string]error{protocol.CodeStorageFull: engine.ErrStorageFull, protocol.CodeUnavailable: errors.New("the cable is out")} {
-		r.Log().FailNext(failure)
+		r.MemoryEventLog().FailNext(failure)
 		c.send(protocol.Message{Type: protocol.TypeCommand, Command: "x" + want, Stream: "meeting/m1", Body: encodeCommand(t, meeting.OpenSitting{})})
-		if m := c.readUntil(protocol.TypeRefused); m.Code != want {
+		if m := c.readUntil(protocol.TypeCommandRefused); m.Code != want {
 			t.Errorf("%v: %+v", failure, m)
 		}
 	}
 	c.send(protocol.Message{Type: protocol.TypeCommand, Command: "y", Stream: "meeting/m1", Body: encodeCommand(t, meeting.OpenSitting{})})
-	c.readUntil(protocol.TypeDone)
+	c.readUntil(protocol.TypeCommandDone)
 	if m := s.readUntil(protocol.TypeEvent); !strings.Contains(string(m.Body), "sitting.started") {
 		t.Errorf("the first that others see: %+v", m)
 	}
 }
 
-func TestRestart(t *testing.T) {
+func TestClientReconnectsAfterServerRestart(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	d := newSignedInDevice(t, r, servertest.Delegate)
@@ -272,10 +275,10 @@ func TestReconnectReplacesOldSocket(t *testing.T) {
 	if m := again.readUntil(protocol.TypeStream); m.Code != "" {
 		t.Errorf("%+v", m)
 	}
-	if code := old.waitForClose(); code != protocol.CloseReplaced {
+	if code := old.waitForClose(); code != protocol.CloseReplacedByNewConnection {
 		t.Errorf("the old socket was closed with %d", code)
 	}
-	other.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "meeting/m1"}}})
+	other.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: "meeting/m1"}}})
 	other.readUntil(protocol.TypeStream)
 }
 
@@ -294,13 +297,13 @@ func TestSlowReaderDoesNotBlockOthers(t *testing.T) {
 			_ = tcp.SetReadBuffer(4 << 10)
 		}
 	}
-	slow.send(protocol.Message{Type: protocol.TypeHello, Version: 1, Client: "slow", Streams: []protocol.Position{{Stream: open}}})
+	slow.send(protocol.Message{Type: protocol.TypeHello, Version: 1, ClientID: "slow", StreamPositions: []protocol.Position{{Stream: open}}})
 	quick := newSignedInDevice(t, r, servertest.Screen).connect(protocol.Position{Stream: open})
 	quick.readUntil(protocol.TypeStream)
 	c := chair.connect(protocol.Position{Stream: open})
 	c.readUntil(protocol.TypeStream)
 	// Errors go only to the slow client, which never reads them.
-	long, err := json.Marshal(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: open}}})
+	long, err := json.Marshal(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: open}}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -317,7 +320,7 @@ func TestSlowReaderDoesNotBlockOthers(t *testing.T) {
 	for n := range 40 {
 		c.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("p%d", n), Stream: open,
 			Body: encodeCommand(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: n%20 + 1}})})
-		c.readUntil(protocol.TypeDone)
+		c.readUntil(protocol.TypeCommandDone)
 	}
 	for quick.readUntil(protocol.TypeEvent).Command != "p39" { // every page turn reaches the projector
 	}

@@ -67,9 +67,9 @@ const (
 // submissionSteps are the steps that precede a command on a submitted document.
 var submissionSteps = []string{"p-vp EXAMPLE papers.ask", "p-binh EXAMPLE paper.hand_in"}
 
-// exampleSetups maps a command kind to the setup for its SPEC.md example: the sender, the setup stage and the steps to
-// run first. If a kind has two examples, the key of the second has the suffix "2".
-var exampleSetups = map[string]struct {
+// specExampleSetupsByCommandKind maps a command kind to the setup for its SPEC.md example: the sender, the setup stage
+// and the steps to run first. If a kind has two examples, the key of the second has the suffix "2".
+var specExampleSetupsByCommandKind = map[string]struct {
 	who, stage string
 	before     []string
 }{
@@ -173,9 +173,9 @@ var exampleSetups = map[string]struct {
 
 // specExample is an example command from SPEC.md.
 type specExample struct {
-	line int
-	key  string
-	body string
+	lineNumber int
+	key        string
+	body       string
 }
 
 // specExamplesWithLabel returns the SPEC.md code blocks with the given label.
@@ -188,7 +188,7 @@ func specExamplesWithLabel(t *testing.T, format string) (out []specExample) {
 	lines := strings.Split(string(data), "\n")
 	for i, line := range lines {
 		if line == "```json "+format {
-			out = append(out, specExample{line: i + 2, body: lines[i+1]})
+			out = append(out, specExample{lineNumber: i + 2, body: lines[i+1]})
 		}
 	}
 	return out
@@ -208,17 +208,17 @@ func commandExamples(t *testing.T) (out []specExample) {
 			Body json.RawMessage `json:"body"`
 		}
 		if err := json.Unmarshal([]byte(e.body), &m); err != nil {
-			t.Fatalf("SPEC.md, line %d: %v", e.line, err)
+			t.Fatalf("SPEC.md, line %d: %v", e.lineNumber, err)
 		}
 		if m.Type == "" || m.Type == protocol.TypeCommand {
-			all = append(all, specExample{line: e.line, body: string(m.Body)})
+			all = append(all, specExample{lineNumber: e.lineNumber, body: string(m.Body)})
 		}
 	}
 	seen := map[string]int{}
 	for _, e := range all {
 		var c struct{ Kind string }
 		if err := json.Unmarshal([]byte(e.body), &c); err != nil {
-			t.Fatalf("SPEC.md, line %d: %v", e.line, err)
+			t.Fatalf("SPEC.md, line %d: %v", e.lineNumber, err)
 		}
 		if e.key = c.Kind; seen[c.Kind] > 0 {
 			e.key = fmt.Sprint(c.Kind, " ", seen[c.Kind]+1)
@@ -229,19 +229,19 @@ func commandExamples(t *testing.T) (out []specExample) {
 	return out
 }
 
-// exampleRunner runs each example in its own meeting.
-type exampleRunner struct {
+// specExampleRunner runs each example in its own meeting.
+type specExampleRunner struct {
 	t                 *testing.T
 	room              *servertest.Room
-	sockets           map[string]*socket
+	sockets           map[string]*testWebSocket
 	sentCountByPerson map[string]int
 	replacer          *strings.Replacer
-	bodyByKey         map[string]string // of the examples, by key
+	exampleBodyByKey  map[string]string // of the examples, by key
 	commandCount      int
 }
 
 // mustSendCommand sends a command and fails the test if it is rejected.
-func (s *exampleRunner) mustSendCommand(id, person, body string) protocol.Message {
+func (s *specExampleRunner) mustSendCommand(id, person, body string) protocol.Message {
 	s.t.Helper()
 	if s.commandCount++; s.sentCountByPerson[person]%150 == 0 { // reconnect to avoid the rate limit [L2]
 		s.sockets[person] = newSignedInDevice(s.t, s.room, person).connect()
@@ -262,7 +262,7 @@ func (s *exampleRunner) mustSendCommand(id, person, body string) protocol.Messag
 	}
 }
 
-func (s *exampleRunner) prepare(id, stage string, before []string) {
+func (s *specExampleRunner) runSetupSteps(id, stage string, before []string) {
 	s.t.Helper()
 	var steps []string
 	for _, setup := range setupStages {
@@ -274,19 +274,19 @@ func (s *exampleRunner) prepare(id, stage string, before []string) {
 	for _, step := range append(steps, before...) {
 		who, body, _ := strings.Cut(step, " ")
 		if key, ok := strings.CutPrefix(body, "EXAMPLE "); ok {
-			body = s.bodyByKey[key]
+			body = s.exampleBodyByKey[key]
 		}
-		if m := s.mustSendCommand(id, who, body); m.Type != protocol.TypeDone {
+		if m := s.mustSendCommand(id, who, body); m.Type != protocol.TypeCommandDone {
 			s.t.Fatalf("%s: before the example: %s: %s %s", id, body, m.Code, m.What)
 		}
 	}
 }
 
-// newExampleRunner makes a room with the people of the examples.
-func newExampleRunner(t *testing.T) *exampleRunner {
+// newSpecExampleRunner makes a room with the people of the examples.
+func newSpecExampleRunner(t *testing.T) *specExampleRunner {
 	t.Helper()
 	r := servertest.New(t)
-	s := &exampleRunner{t: t, room: r, sockets: map[string]*socket{}, sentCountByPerson: map[string]int{}, bodyByKey: map[string]string{}}
+	s := &specExampleRunner{t: t, room: r, sockets: map[string]*testWebSocket{}, sentCountByPerson: map[string]int{}, exampleBodyByKey: map[string]string{}}
 	for i, id := range []string{personAn, personBinh, personChi, "p-dung", personOffice, personGuest} {
 		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Order: 10 + i, Admin: id == personOffice || id == "p-dung"}
 		if err := r.Services().AddPerson(context.Background(), who, servertest.PIN); err != nil {
@@ -299,7 +299,7 @@ func newExampleRunner(t *testing.T) *exampleRunner {
 		"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08", first, "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752", second,
 		"2026-11-24T", time.Now().AddDate(0, 0, 1).Format("2006-01-02T"))
 	for _, e := range commandExamples(t) {
-		s.bodyByKey[e.key] = e.body
+		s.exampleBodyByKey[e.key] = e.body
 	}
 	return s
 }
@@ -307,21 +307,21 @@ func newExampleRunner(t *testing.T) *exampleRunner {
 // The server accepts every example command in SPEC.md. Each command runs in a separate meeting that the test prepares
 // for that command.
 func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
-	s := newExampleRunner(t)
+	s := newSpecExampleRunner(t)
 	all := commandExamples(t)
 	for _, e := range all {
-		f, ok := exampleSetups[e.key]
+		f, ok := specExampleSetupsByCommandKind[e.key]
 		if !ok {
-			t.Errorf("SPEC.md, line %d: exampleSetups has no entry for %s", e.line, e.key)
+			t.Errorf("SPEC.md, line %d: specExampleSetupsByCommandKind has no entry for %s", e.lineNumber, e.key)
 			continue
 		}
-		id := fmt.Sprint("m-", e.line)
-		s.prepare(id, f.stage, f.before)
-		if m := s.mustSendCommand(id, f.who, e.body); m.Type != protocol.TypeDone || len(m.Positions) == 0 && !commandsWithEventsHiddenFromSender[e.key] {
-			t.Errorf("SPEC.md, line %d: the server answers %s with %s %s %s", e.line, e.body, m.Type, m.Code, m.What)
+		id := fmt.Sprint("m-", e.lineNumber)
+		s.runSetupSteps(id, f.stage, f.before)
+		if m := s.mustSendCommand(id, f.who, e.body); m.Type != protocol.TypeCommandDone || len(m.PositionsAfterCommand) == 0 && !commandsWithEventsHiddenFromSender[e.key] {
+			t.Errorf("SPEC.md, line %d: the server answers %s with %s %s %s", e.lineNumber, e.body, m.Type, m.Code, m.What)
 		}
 	}
-	if len(all) < len(exampleSetups) {
-		t.Errorf("%d examples were found for %d meetings", len(all), len(exampleSetups))
+	if len(all) < len(specExampleSetupsByCommandKind) {
+		t.Errorf("%d examples were found for %d meetings", len(all), len(specExampleSetupsByCommandKind))
 	}
 }

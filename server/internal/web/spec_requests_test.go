@@ -84,9 +84,9 @@ func signInToken(t *testing.T, r *servertest.Room, person, code string) string {
 
 // The server accepts every client message in SPEC.md, keeps the socket open and responds.
 func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
-	s := newExampleRunner(t)
+	s := newSpecExampleRunner(t)
 	const id = "m-0041" // of the examples
-	s.prepare(id, "open", nil)
+	s.runSetupSteps(id, "open", nil)
 	ws := newSignedInDevice(t, s.room, personAn).dial()
 	sent := 0
 	for _, e := range specExamplesWithLabel(t, "message") {
@@ -107,14 +107,14 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 		if m.Type == protocol.TypeUnsubscribe {
 			continue // has no answer [S4]
 		}
-		for range m.Streams {
+		for range m.StreamPositions {
 			got := ws.readUntil(protocol.TypeStream)
-			if isRequested := func(at protocol.Position) bool { return at.Stream == got.Stream }; !slices.ContainsFunc(m.Streams, isRequested) || got.Code != "" || got.Snapshot == nil {
-				t.Errorf("SPEC.md, line %d: %s is answered: %q", e.line, got.Stream, got.Code)
+			if isRequested := func(at protocol.Position) bool { return at.Stream == got.Stream }; !slices.ContainsFunc(m.StreamPositions, isRequested) || got.Code != "" || got.Snapshot == nil {
+				t.Errorf("SPEC.md, line %d: %s is answered: %q", e.lineNumber, got.Stream, got.Code)
 			}
 		}
 	}
-	ws.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "room"}}})
+	ws.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: "room"}}})
 	if got := ws.readUntil(protocol.TypeStream); got.Stream != "room" || sent < 8 {
 		t.Errorf("after %d messages: %+v", sent, got)
 	}

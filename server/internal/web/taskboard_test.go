@@ -15,11 +15,11 @@ import (
 // views show no information from a restricted agenda item.
 func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	p := newRoleFixture(t)
-	p.advanceTo(meeting.Published)
+	p.advanceMeetingToPhase(meeting.Published)
 	chair := p.devices[servertest.Chair].connect()
 	assign := func(id string, of task.Source) {
 		t.Helper()
-		if m := chair.taskCommand(servertest.Chair, id, task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Việc " + id, Assignee: task.Party{Person: servertest.Delegate}, Source: of}); m.Type != protocol.TypeDone {
+		if m := chair.taskCommand(servertest.Chair, id, task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Việc " + id, Assignee: task.Party{Person: servertest.Delegate}, Source: of}); m.Type != protocol.TypeCommandDone {
 			t.Fatalf("%+v", m)
 		}
 	}
@@ -43,7 +43,7 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 		}
 	}
 	var figures protocol.TaskStats
-	if status := p.devices[meetingSecretary].callJSON("GET", "/v1/task-figures", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].Open != 1 {
+	if status := p.devices[meetingSecretary].callJSON("GET", "/v1/task-figures", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].OpenCount != 1 {
 		t.Errorf("%d, %+v", status, figures)
 	}
 }

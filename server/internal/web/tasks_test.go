@@ -10,7 +10,7 @@ import (
 )
 
 // taskCommand sends a command on the user's task stream and waits for the response.
-func (s *socket) taskCommand(person, id string, c task.Command) protocol.Message {
+func (s *testWebSocket) taskCommand(person, id string, c task.Command) protocol.Message {
 	s.t.Helper()
 	body, err := task.EncodeCommand(c)
 	if err != nil {
@@ -18,15 +18,15 @@ func (s *socket) taskCommand(person, id string, c task.Command) protocol.Message
 	}
 	s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.TasksStream(person), Body: body})
 	for {
-		if m := s.receive(); m.Command == id && (m.Type == protocol.TypeDone || m.Type == protocol.TypeRefused) {
+		if m := s.receive(); m.Command == id && (m.Type == protocol.TypeCommandDone || m.Type == protocol.TypeCommandRefused) {
 			return m
 		}
 	}
 }
 
 // Tasks sync between the chair's and the delegate's devices, over real sockets and across a restart.
-func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
-	r := servertest.NewDurable(t)
+func TestTasksSyncBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
+	r := servertest.NewWithSQLite(t)
 	prepareMeeting(t, r)
 	mine := protocol.TasksStream(servertest.Delegate)
 	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
@@ -35,7 +35,7 @@ func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 	ref := task.Ref{Task: "t-1"}
 	assign := task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: testMeetingID, Item: "open"}}
 	done := first.taskCommand(servertest.Chair, "k1", assign)
-	if done.Type != protocol.TypeDone || len(done.Positions) != 1 || done.Positions[0].Stream != protocol.TasksStream(servertest.Chair) {
+	if done.Type != protocol.TypeCommandDone || len(done.PositionsAfterCommand) != 1 || done.PositionsAfterCommand[0].Stream != protocol.TasksStream(servertest.Chair) {
 		t.Fatalf("%+v", done)
 	}
 	if e := second.readUntil(protocol.TypeEvent); e.Stream != mine || e.Seq != 1 || e.By != servertest.Chair {
@@ -47,12 +47,12 @@ func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 	if m := second.taskCommand(servertest.Delegate, "k3", task.Confirm{Ref: ref}); m.Code != protocol.CodeNotAllowed {
 		t.Errorf("assignee confirms own task: got %+v, want not_allowed", m)
 	}
-	if m := second.taskCommand(servertest.Delegate, "k4", task.Accept{Ref: ref}); m.Type != protocol.TypeDone {
+	if m := second.taskCommand(servertest.Delegate, "k4", task.Accept{Ref: ref}); m.Type != protocol.TypeCommandDone {
 		t.Errorf("%+v", m)
 	}
 	sent := delegate.upload("tien-do.pdf", servertest.PDF("report", 2)).Hash
 	report := task.Report{Ref: ref, Message: task.Message{Step: "s1", Files: []task.File{{Hash: sent, Name: "tien-do.pdf"}}}}
-	if m := second.taskCommand(servertest.Delegate, "k5", report); m.Type != protocol.TypeDone {
+	if m := second.taskCommand(servertest.Delegate, "k5", report); m.Type != protocol.TypeCommandDone {
 		t.Fatalf("a file: %+v", m)
 	}
 	info := "/v1/tasks/t-1/documents/" + sent + "/info"

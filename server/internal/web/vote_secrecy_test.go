@@ -65,13 +65,13 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 	slog.SetDefault(slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelDebug})))
 	defer slog.SetDefault(old)
 
-	r := servertest.NewDurable(t)
+	r := servertest.NewWithSQLite(t)
 	h := newVoteFixture(t, r, 12)
 	h.openVote("v1", poll.Secret)
-	key := h.voteKey("v1")
+	key := h.votePublicKey("v1")
 	var ballots []protocol.SecretBallot
 	for i, d := range h.members {
-		ballots = append(ballots, withMarks(h.obtainSignedBallot(d, "v1", key, byte(i+1)), i%3))
+		ballots = append(ballots, ballotWithMarks(h.obtainSignedBallot(d, "v1", key, byte(i+1)), i%3))
 	}
 	rand.Shuffle(len(ballots), func(i, j int) { ballots[i], ballots[j] = ballots[j], ballots[i] })
 	for _, b := range ballots {

@@ -65,7 +65,7 @@ func (h *voteFixture) openVote(id meeting.VoteID, mode poll.Mode) {
 	h.t.Helper()
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	plan := meeting.VotePlan{Question: "Thông qua phương án nhân sự?", Electors: meeting.Members,
-		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
+		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}}
 	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
 	h.chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: id})
 }
@@ -96,7 +96,7 @@ func (h *voteFixture) voteState(id meeting.VoteID) meeting.Voting {
 	return v
 }
 
-func (h *voteFixture) voteKey(id meeting.VoteID) []byte {
+func (h *voteFixture) votePublicKey(id meeting.VoteID) []byte {
 	h.t.Helper()
 	key, err := base64.StdEncoding.DecodeString(h.voteState(id).Key)
 	if err != nil {
@@ -106,9 +106,9 @@ func (h *voteFixture) voteKey(id meeting.VoteID) []byte {
 }
 
 // newBallotRequest creates a ballot request from a one-byte seed.
-func (h *voteFixture) newBallotRequest(id meeting.VoteID, key []byte, seed byte) *ballot.Request {
+func (h *voteFixture) newBallotRequest(id meeting.VoteID, key []byte, seed byte) *ballot.BlindSignatureRequest {
 	h.t.Helper()
-	r, err := ballot.NewRequest("m1/open/"+string(id), key, bytes.Repeat([]byte{seed}, ballot.SeedSize))
+	r, err := ballot.NewBlindSignatureRequest("m1/open/"+string(id), key, bytes.Repeat([]byte{seed}, ballot.SeedSize))
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -131,7 +131,7 @@ func (h *voteFixture) obtainSignedBallot(d *testDevice, id meeting.VoteID, key [
 	return protocol.SecretBallot{Vote: "m1/open/" + string(id), Token: hex.EncodeToString(token[:]), Signature: signature}
 }
 
-func withMarks(b protocol.SecretBallot, marks ...int) protocol.SecretBallot {
+func ballotWithMarks(b protocol.SecretBallot, marks ...int) protocol.SecretBallot {
 	b.Marks = marks
 	return b
 }
@@ -163,22 +163,22 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 3)
 	h.openVote("v1", poll.Secret)
-	key := h.voteKey("v1")
+	key := h.votePublicKey("v1")
 	first := h.obtainSignedBallot(h.members[0], "v1", key, 1)
 	if again := h.obtainSignedBallot(h.members[0], "v1", key, 1); again.Token != first.Token || !bytes.Equal(again.Signature, first.Signature) {
 		t.Error("the same request was signed differently")
 	}
 	second := h.newBallotRequest("v1", key, 99)
-	h.signedInDevice("voter-00").expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: second.BlindedToken()}, 409, string(meeting.Exists))
-	h.castBallot(withMarks(first, 0), false)
-	h.castBallot(withMarks(first, 0), true)
+	h.signedInDevice("voter-00").expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: second.BlindedToken()}, 409, string(meeting.IDAlreadyUsed))
+	h.castBallot(ballotWithMarks(first, 0), false)
+	h.castBallot(ballotWithMarks(first, 0), true)
 
 	// The server restarts after the voter gets a credential and before the ballot is cast.
 	mine := h.obtainSignedBallot(h.members[1], "v1", key, 2)
 	r.Stop()
 	r.Start()
-	h.castBallot(withMarks(mine, 1), false)
-	h.castBallot(withMarks(first, 0), true)
+	h.castBallot(ballotWithMarks(mine, 1), false)
+	h.castBallot(ballotWithMarks(first, 0), true)
 
 	var seen protocol.VoteView
 	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.BallotsReceived != 2 || seen.Result != nil || !seen.MayVote {
@@ -192,7 +192,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	h.waitUntilTallied("v1")
 	late := h.newBallotRequest("v1", key, 3)
 	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.BlindedToken()}, 409, string(meeting.BadState))
-	h.castBallot(withMarks(mine, 1), true) // a voter who lost the response still learns that the ballot counts
+	h.castBallot(ballotWithMarks(mine, 1), true) // a voter who lost the response still learns that the ballot counts
 
 	if h.members[0].callJSON("GET", votesPath+"v1", nil, &seen); seen.Result != nil {
 		t.Error("a member sees the result before the announcement")
@@ -226,18 +226,18 @@ func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 3)
 	h.openVote("v1", poll.Secret)
-	key := h.voteKey("v1")
+	key := h.votePublicKey("v1")
 	away := h.obtainSignedBallot(h.members[0], "v1", key, 1)
 	h.obtainSignedBallot(h.members[1], "v1", key, 2) // the response is lost
 	h.closeVote("v1")
-	h.castBallot(withMarks(away, 0), false)
+	h.castBallot(ballotWithMarks(away, 0), false)
 	var seen protocol.VoteView
 	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.State != string(meeting.PollClosed) || seen.BallotsReceived != 1 || seen.MayVote {
 		t.Errorf("the chair sees %+v", seen)
 	}
 	late := h.newBallotRequest("v1", key, 3)
 	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.BlindedToken()}, 409, string(meeting.BadState))
-	h.castBallot(withMarks(h.obtainSignedBallot(h.members[1], "v1", key, 2), 1), false)
+	h.castBallot(ballotWithMarks(h.obtainSignedBallot(h.members[1], "v1", key, 2), 1), false)
 	h.waitUntilTallied("v1")
 	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.Cast != 2 {
 		t.Errorf("counted %+v", seen.Result)
@@ -248,28 +248,28 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 2)
 	h.openVote("v1", poll.Secret)
-	one := h.obtainSignedBallot(h.members[0], "v1", h.voteKey("v1"), 1)
-	h.castBallot(withMarks(one, 0), false)
-	two := h.obtainSignedBallot(h.members[1], "v1", h.voteKey("v1"), 2)
+	one := h.obtainSignedBallot(h.members[0], "v1", h.votePublicKey("v1"), 1)
+	h.castBallot(ballotWithMarks(one, 0), false)
+	two := h.obtainSignedBallot(h.members[1], "v1", h.votePublicKey("v1"), 2)
 	nobody := h.anonymousDevice()
 	for name, c := range map[string]struct {
 		b      protocol.SecretBallot
 		status int
 		code   string
 	}{
-		"another mark":  {withMarks(one, 1), 409, "exists"},
-		"no mark":       {withMarks(two), 400, "invalid"},
-		"no option":     {withMarks(two, 3), 400, "invalid"},
-		"negative":      {withMarks(two, -1), 400, "invalid"},
-		"two marks":     {withMarks(two, 0, 1), 400, "invalid"},
-		"stolen":        {withMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token, Signature: one.Signature}, 0), 403, "not_allowed"},
-		"no signature":  {withMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token}, 0), 403, "not_allowed"},
-		"odd token":     {withMarks(protocol.SecretBallot{Vote: two.Vote, Token: "zz", Signature: two.Signature}, 0), 400, "invalid"},
-		"no token":      {withMarks(protocol.SecretBallot{Vote: two.Vote, Signature: two.Signature}, 0), 400, "invalid"},
-		"odd vote":      {withMarks(protocol.SecretBallot{Vote: "m1/open", Token: two.Token, Signature: two.Signature}, 0), 400, "invalid"},
-		"path":          {withMarks(protocol.SecretBallot{Vote: "../../v1", Token: two.Token, Signature: two.Signature}, 0), 400, "invalid"},
-		"unknown vote":  {withMarks(protocol.SecretBallot{Vote: "m1/open/v9", Token: two.Token, Signature: two.Signature}, 0), 404, "not_found"},
-		"long":          {withMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token, Signature: make([]byte, 200_000)}, 0), 413, "too_large"},
+		"another mark":  {ballotWithMarks(one, 1), 409, "exists"},
+		"no mark":       {ballotWithMarks(two), 400, "invalid"},
+		"no option":     {ballotWithMarks(two, 3), 400, "invalid"},
+		"negative":      {ballotWithMarks(two, -1), 400, "invalid"},
+		"two marks":     {ballotWithMarks(two, 0, 1), 400, "invalid"},
+		"stolen":        {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token, Signature: one.Signature}, 0), 403, "not_allowed"},
+		"no signature":  {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token}, 0), 403, "not_allowed"},
+		"odd token":     {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Token: "zz", Signature: two.Signature}, 0), 400, "invalid"},
+		"no token":      {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Signature: two.Signature}, 0), 400, "invalid"},
+		"odd vote":      {ballotWithMarks(protocol.SecretBallot{Vote: "m1/open", Token: two.Token, Signature: two.Signature}, 0), 400, "invalid"},
+		"path":          {ballotWithMarks(protocol.SecretBallot{Vote: "../../v1", Token: two.Token, Signature: two.Signature}, 0), 400, "invalid"},
+		"unknown vote":  {ballotWithMarks(protocol.SecretBallot{Vote: "m1/open/v9", Token: two.Token, Signature: two.Signature}, 0), 404, "not_found"},
+		"long":          {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token, Signature: make([]byte, 200_000)}, 0), 413, "too_large"},
 		"open question": {protocol.SecretBallot{}, 400, "invalid"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -278,7 +278,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 			d.expectError("POST", "/v1/ballots", c.b, c.status, c.code)
 		})
 	}
-	h.members[1].expectError("POST", "/v1/ballots", withMarks(two, 0), 400, protocol.CodeInvalid) // sent with a session
+	h.members[1].expectError("POST", "/v1/ballots", ballotWithMarks(two, 0), 400, protocol.CodeInvalid) // sent with a session
 	h.secretary.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 403, protocol.CodeNotAllowed)
 	h.chair.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: []byte("short")}, 400, protocol.CodeInvalid)
 	h.chair.expectError("POST", votesPath+"v9/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
@@ -288,7 +288,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 
 	h.chair.runCommand(testMeetingID, meeting.CancelVote{Item: "open", Vote: "v1", Reason: "Nhầm câu hỏi"})
 	for range 400 { // the ballot box is emptied asynchronously
-		if h.anonymousDevice().callJSON("POST", "/v1/ballots", withMarks(one, 0), nil) == 404 {
+		if h.anonymousDevice().callJSON("POST", "/v1/ballots", ballotWithMarks(one, 0), nil) == 404 {
 			return
 		}
 		time.Sleep(10 * time.Millisecond)
@@ -301,7 +301,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 func TestVoterSeesOnlyOwnBallotBeforeAnnouncement(t *testing.T) { // [Q4] [Q7]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 2)
-	h.openVote("v1", poll.NamedAfterResult)
+	h.openVote("v1", poll.NamesShownAfterResult)
 	h.members[0].runCommand(testMeetingID, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}}})
 	for i, want := range []bool{true, false} {
 		var seen protocol.VoteView
@@ -320,15 +320,15 @@ func TestVoterSeesOnlyOwnBallotBeforeAnnouncement(t *testing.T) { // [Q4] [Q7]
 // Many voters send their ballots concurrently and then send them again. Each ballot is counted once, and the server
 // keeps responding to the chair.
 func TestConcurrentVoters(t *testing.T) {
-	r := servertest.NewDurable(t)
+	r := servertest.NewWithSQLite(t)
 	const n = 40
 	h := newVoteFixture(t, r, n)
 	h.openVote("v1", poll.Secret)
-	key := h.voteKey("v1")
+	key := h.votePublicKey("v1")
 	var wait sync.WaitGroup
 	for i, d := range h.members {
 		wait.Go(func() {
-			b := withMarks(h.obtainSignedBallot(d, "v1", key, byte(i+1)), 0)
+			b := ballotWithMarks(h.obtainSignedBallot(d, "v1", key, byte(i+1)), 0)
 			for range 3 {
 				if status := h.anonymousDevice().callJSON("POST", "/v1/ballots", b, nil); status != http.StatusOK {
 					t.Errorf("voter %d: %d", i, status)
@@ -351,7 +351,7 @@ func TestConcurrentVoters(t *testing.T) {
 func TestVoteReport(t *testing.T) { // [Q13]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 2)
-	h.openVote("v1", poll.NamedAfterResult)
+	h.openVote("v1", poll.NamesShownAfterResult)
 	mark := meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}
 	h.members[0].runCommand(testMeetingID, mark)
 	h.chair.expectError("GET", votesPath+"v1/report", nil, 409, string(meeting.BadState))

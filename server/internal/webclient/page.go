@@ -52,8 +52,8 @@ type assetLinks struct{ client *Client }
 func (l assetLinks) Program() string           { return l.client.wasmAsset.url }
 func (l assetLinks) Bytes() int64              { return l.client.wasmAsset.uncompressedSize }
 func (l assetLinks) Worker() string            { return PathPrefix + serviceWorkerFile }
-func (l assetLinks) CompressedBytes() int      { return len(l.client.wasmAsset.brotli) }
-func (l assetLinks) Runtime() string           { return l.client.runtimeURL }
+func (l assetLinks) CompressedBytes() int      { return len(l.client.wasmAsset.brotliContent) }
+func (l assetLinks) Runtime() string           { return l.client.wasmExecScriptURL }
 func (l assetLinks) Script(name string) string { return l.client.scriptURLs[name] }
 func (l assetLinks) Style() string             { return l.client.styleURL }
 func (l assetLinks) Manifest() string          { return l.client.manifestURL }
@@ -90,7 +90,7 @@ func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=(), payment=(), usb=(), screen-wake-lock=(self), fullscreen=(self)")
 	h.Set("Cache-Control", "no-cache")
-	h.Set(versionHeader, c.version)
+	h.Set(versionHeader, c.allFilesHash)
 	h.Set("Vary", "Accept-Language")
 	etag := `"` + hex.EncodeToString(sum[:8]) + `"`
 	h.Set("ETag", etag)

@@ -28,7 +28,7 @@ func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
 		c.serveServiceWorker(w, r)
 		return true
 	}
-	f, ok := c.files[r.PathValue("file")]
+	f, ok := c.assetsByHashedName[r.PathValue("file")]
 	if !ok {
 		return false
 	}
@@ -102,12 +102,12 @@ func etagSuffix(encoding string) string {
 func (f *asset) chooseEncoding(accept string) (body []byte, encoding string) {
 	encodings := parseAcceptEncoding(accept)
 	switch {
-	case f.brotli != nil && encodings["br"]:
-		return f.brotli, "br"
-	case f.gzip != nil && encodings["gzip"]:
-		return f.gzip, "gzip"
+	case f.brotliContent != nil && encodings["br"]:
+		return f.brotliContent, "br"
+	case f.gzipContent != nil && encodings["gzip"]:
+		return f.gzipContent, "gzip"
 	}
-	return f.uncompressed, ""
+	return f.uncompressedContent, ""
 }
 
 // parseAcceptEncoding returns the accepted encodings, without those with q=0.
@@ -133,7 +133,7 @@ func parseAcceptEncoding(header string) map[string]bool {
 // Browsers always accept compression.
 func (f *asset) serveDecompressed(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Length", strconv.FormatInt(f.uncompressedSize, 10))
-	body, err := gzip.NewReader(bytes.NewReader(f.gzip))
+	body, err := gzip.NewReader(bytes.NewReader(f.gzipContent))
 	if err != nil {
 		http.Error(w, "the browser client is damaged", http.StatusInternalServerError)
 		return

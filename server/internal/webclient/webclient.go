@@ -44,26 +44,26 @@ type buildInfo struct {
 
 // Client serves the files of the browser client. It is safe for concurrent use.
 type Client struct {
-	files         map[string]*asset // by hashed file name
-	wasmAsset     *asset
-	runtimeURL    string
-	scriptURLs    map[string]string // URLs by source file name
-	styleURL      string
-	manifestURL   string
-	serviceWorker []byte
-	version       string // hash of all files
-	iconURLs      map[string]string
+	assetsByHashedName map[string]*asset // by hashed file name
+	wasmAsset          *asset
+	wasmExecScriptURL  string
+	scriptURLs         map[string]string // URLs by source file name
+	styleURL           string
+	manifestURL        string
+	serviceWorker      []byte
+	allFilesHash       string // hash of all files
+	iconURLs           map[string]string
 }
 
 // asset is an immutable file whose name contains its hash.
 type asset struct {
-	contentType      string
-	uncompressed     []byte // nil for the program
-	gzip             []byte // nil if not worth compressing
-	brotli           []byte
-	hash             string
-	url              string
-	uncompressedSize int64 // uncompressed
+	contentType         string
+	uncompressedContent []byte // nil for the program
+	gzipContent         []byte // nil if not worth compressing
+	brotliContent       []byte
+	hash                string
+	url                 string
+	uncompressedSize    int64 // uncompressed
 }
 
 // Open loads the embedded client. It returns ErrClientNotBuilt if there is none.
@@ -87,9 +87,9 @@ func load(files fs.FS) (*Client, error) {
 	if err := json.Unmarshal(data, &info); err != nil || len(info.Hash) != 2*sha256.Size || info.UncompressedBytes <= 0 {
 		return nil, fmt.Errorf("%s is invalid: rebuild with make browser", buildInfoFile)
 	}
-	c := &Client{files: map[string]*asset{}, iconURLs: map[string]string{}, scriptURLs: map[string]string{}}
+	c := &Client{assetsByHashedName: map[string]*asset{}, iconURLs: map[string]string{}, scriptURLs: map[string]string{}}
 	c.wasmAsset = &asset{contentType: "application/wasm", hash: info.Hash, uncompressedSize: info.UncompressedBytes}
-	for name, dst := range map[string]*[]byte{wasmBrotliFile: &c.wasmAsset.brotli, wasmGzipFile: &c.wasmAsset.gzip} {
+	for name, dst := range map[string]*[]byte{wasmBrotliFile: &c.wasmAsset.brotliContent, wasmGzipFile: &c.wasmAsset.gzipContent} {
 		if *dst, err = fs.ReadFile(files, name); err != nil {
 			return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
 		}
@@ -99,7 +99,7 @@ func load(files fs.FS) (*Client, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
 	}
-	c.runtimeURL = c.addFile(wasmExecFile, wasmExec)
+	c.wasmExecScriptURL = c.addFile(wasmExecFile, wasmExec)
 	if err := c.loadPageAssets(); err != nil {
 		return nil, err
 	}
@@ -139,9 +139,9 @@ var contentTypes = map[string]string{
 // addFile registers a small file and returns its URL.
 func (c *Client) addFile(name string, data []byte) string {
 	sum := sha256.Sum256(data)
-	f := &asset{contentType: contentTypes[path.Ext(name)], uncompressed: data, uncompressedSize: int64(len(data)), hash: hex.EncodeToString(sum[:])}
+	f := &asset{contentType: contentTypes[path.Ext(name)], uncompressedContent: data, uncompressedSize: int64(len(data)), hash: hex.EncodeToString(sum[:])}
 	if path.Ext(name) != ".png" && len(data) > 1000 {
-		f.gzip = gzipBytes(data)
+		f.gzipContent = gzipBytes(data)
 	}
 	return c.registerAsset(name, f)
 }
@@ -150,7 +150,7 @@ func (c *Client) addFile(name string, data []byte) string {
 func (c *Client) registerAsset(name string, f *asset) string {
 	ext := path.Ext(name)
 	unique := strings.TrimSuffix(name, ext) + "-" + f.hash[:16] + ext
-	c.files[unique] = f
+	c.assetsByHashedName[unique] = f
 	f.url = PathPrefix + unique
 	return f.url
 }

@@ -182,7 +182,7 @@ func TestPageSecurityHeaders(t *testing.T) {
 	}
 }
 
-func TestPolicyAcceptsOnlySafeHosts(t *testing.T) {
+func TestContentSecurityPolicyAcceptsOnlySafeHosts(t *testing.T) {
 	for host, wantInPolicy := range map[string]bool{
 		"phonghop.local": true, "192.168.1.10:8443": true, "[fe80::1]:8443": true,
 		"": false, "a;script-src *": false, "a b": false, "a:123456": false, "*": false, "a,b": false,
@@ -193,7 +193,7 @@ func TestPolicyAcceptsOnlySafeHosts(t *testing.T) {
 	}
 }
 
-func TestUnknownFiles(t *testing.T) {
+func TestUnknownFilesAreNotServed(t *testing.T) {
 	c := newTestClient(t)
 	for _, name := range []string{"", "phonghop.wasm", "../built.json", "phonghop-0000000000000000.wasm"} {
 		r := httptest.NewRequest("GET", "/client/x", nil)
@@ -204,7 +204,7 @@ func TestUnknownFiles(t *testing.T) {
 	}
 }
 
-func TestIncompleteBuilds(t *testing.T) {
+func TestIncompleteBuildsFailToLoad(t *testing.T) {
 	if _, err := load(fstest.MapFS{"README.md": {}}); !errors.Is(err, ErrClientNotBuilt) {
 		t.Errorf("not built: %v", err)
 	}
@@ -233,16 +233,16 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 	if h.Get("Service-Worker-Allowed") != "/" || h.Get("Cache-Control") != "no-cache" || !strings.HasPrefix(h.Get("Content-Type"), "text/javascript") {
 		t.Errorf("headers: %v", h)
 	}
-	for name := range c.files {
+	for name := range c.assetsByHashedName {
 		if !strings.Contains(script, `"`+PathPrefix+name+`"`) {
 			t.Errorf("service worker does not cache %s", name)
 		}
 	}
-	if strings.Contains(script, "{{") || !strings.Contains(script, `"`+c.version+`"`) {
+	if strings.Contains(script, "{{") || !strings.Contains(script, `"`+c.allFilesHash+`"`) {
 		t.Error("the script is not filled in")
 	}
 	page := get(c, "/", nil)
-	if page.Header().Get("X-Phonghop-Client") != c.version || !strings.Contains(page.Body.String(), PathPrefix+serviceWorkerFile) {
+	if page.Header().Get("X-Phonghop-Client") != c.allFilesHash || !strings.Contains(page.Body.String(), PathPrefix+serviceWorkerFile) {
 		t.Error("page lacks the version header or the service worker URL")
 	}
 	if again := get(c, PathPrefix+serviceWorkerFile, map[string]string{"If-None-Match": h.Get("ETag")}); again.Code != http.StatusNotModified {
@@ -255,7 +255,7 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if other.version == c.version || bytes.Equal(other.serviceWorker, c.serviceWorker) {
+		if other.allFilesHash == c.allFilesHash || bytes.Equal(other.serviceWorker, c.serviceWorker) {
 			t.Errorf("changing %s does not change the version", name)
 		}
 	}

@@ -28,7 +28,7 @@ func (c *Client) buildServiceWorker() error {
 		return err
 	}
 	var urls []string
-	for _, f := range c.files {
+	for _, f := range c.assetsByHashedName {
 		urls = append(urls, f.url)
 	}
 	slices.Sort(urls)
@@ -41,8 +41,8 @@ func (c *Client) buildServiceWorker() error {
 		return err
 	}
 	sum := sha256.Sum256(slices.Concat(list, rendered.Bytes(), text))
-	c.version = hex.EncodeToString(sum[:8])
-	c.serviceWorker = []byte(strings.NewReplacer("{{version}}", c.version, "{{files}}", string(list)).Replace(string(text)))
+	c.allFilesHash = hex.EncodeToString(sum[:8])
+	c.serviceWorker = []byte(strings.NewReplacer("{{version}}", c.allFilesHash, "{{files}}", string(list)).Replace(string(text)))
 	return nil
 }
 
@@ -54,7 +54,7 @@ func (c *Client) serveServiceWorker(w http.ResponseWriter, r *http.Request) {
 	h.Set("Service-Worker-Allowed", "/")
 	h.Set("Content-Security-Policy", "default-src 'none'; connect-src 'self'")
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
-	etag := `"` + c.version + `"`
+	etag := `"` + c.allFilesHash + `"`
 	h.Set("ETag", etag)
 	if r.Header.Get("If-None-Match") == etag {
 		w.WriteHeader(http.StatusNotModified)

@@ -18,22 +18,22 @@ type Presence string
 
 // Values of Presence.
 const (
-	Present Presence = "present"
-	Left    Presence = "left"   // was present and left early
-	Absent  Presence = "absent" // with or without a reason
-	Phone   Presence = "phone"  // attends by telephone: listed in the minutes, but not counted for the quorum
-	// Called marks a guest who was asked to enter the room for an agenda item. This value is used only for a single
-	// item, not for attendance at a whole sitting.
-	Called Presence = "called"
+	Present        Presence = "present"
+	Left           Presence = "left"   // was present and left early
+	Absent         Presence = "absent" // with or without a reason
+	AttendsByPhone Presence = "phone"  // attends by telephone: listed in the minutes, but not counted for the quorum
+	// CalledIntoRoom marks a guest who was asked to enter the room for an agenda item. This value is used only for a
+	// single item, not for attendance at a whole sitting.
+	CalledIntoRoom Presence = "called"
 )
 
 // ValidForSitting reports whether the presence can be recorded for a sitting.
 func (p Presence) ValidForSitting() bool {
-	return p == Present || p == Left || p == Absent || p == Phone
+	return p == Present || p == Left || p == Absent || p == AttendsByPhone
 }
 
-// Entry is one recorded change of a person's presence.
-type Entry struct {
+// PresenceChange is one recorded change of a person's presence.
+type PresenceChange struct {
 	As Presence  `json:"as"`
 	At time.Time `json:"at"`
 	// By is the person who recorded the entry: the attendee or a secretary.
@@ -42,10 +42,10 @@ type Entry struct {
 
 // Register maps each person's ID to their attendance entries for one sitting, oldest first. A Register is immutable:
 // WithEntry returns a modified copy.
-type Register map[roster.PersonID][]Entry
+type Register map[roster.PersonID][]PresenceChange
 
 // WithEntry returns a copy with the entry appended for each of the people.
-func (s Register) WithEntry(entry Entry, people ...roster.PersonID) Register {
+func (s Register) WithEntry(entry PresenceChange, people ...roster.PersonID) Register {
 	if len(people) == 0 {
 		return s
 	}
@@ -76,10 +76,10 @@ func (s Register) WithoutEntriesBefore(from time.Time) Register {
 }
 
 // LatestEntry returns the person's latest entry, or the zero Entry.
-func (s Register) LatestEntry(who roster.PersonID) Entry {
+func (s Register) LatestEntry(who roster.PersonID) PresenceChange {
 	marks := s[who]
 	if len(marks) == 0 {
-		return Entry{}
+		return PresenceChange{}
 	}
 	return marks[len(marks)-1]
 }

@@ -36,21 +36,21 @@ const (
 // Valid reports whether k is a known kind.
 func (k Kind) Valid() bool { return k == NewPoint || k == Reply || k == PointOfOrder }
 
-// Sorting determines where a new request enters the queue.
-type Sorting string
+// QueueOrder determines where a new request enters the queue.
+type QueueOrder string
 
 // Queue orders. Points of order always come first, and individual requests can be moved manually.
 const (
-	ByArrival     Sorting = ""           // first come, first served
-	ByPrecedence  Sorting = "precedence" // by the people's order of precedence
-	ByLeastSpoken Sorting = "least"      // fewest speeches today first
+	ByArrival     QueueOrder = ""           // first come, first served
+	ByPrecedence  QueueOrder = "precedence" // by the people's order of precedence
+	ByLeastSpoken QueueOrder = "least"      // fewest speeches today first
 )
 
 // Valid reports whether s is a known order.
-func (s Sorting) Valid() bool { return s == ByArrival || s == ByPrecedence || s == ByLeastSpoken }
+func (s QueueOrder) Valid() bool { return s == ByArrival || s == ByPrecedence || s == ByLeastSpoken }
 
-// Request is a person's pending request to speak.
-type Request struct {
+// RequestToSpeak is a person's pending request to speak.
+type RequestToSpeak struct {
 	Person PersonID  `json:"person"`
 	Kind   Kind      `json:"kind"`
 	Since  time.Time `json:"since"`
@@ -98,9 +98,9 @@ type PastSpeech struct {
 // Floor is the speakers' list of one agenda item.
 type Floor struct {
 	// Requests are the pending requests to speak, in speaking order.
-	Requests []Request `json:"wishes,omitempty"`
-	Sorted   Sorting   `json:"sorted,omitempty"`
-	Speech   Speech    `json:"speech,omitzero"`
+	Requests []RequestToSpeak `json:"wishes,omitempty"`
+	Sorted   QueueOrder       `json:"sorted,omitempty"`
+	Speech   Speech           `json:"speech,omitzero"`
 	// History holds the finished speeches, oldest first.
 	History []PastSpeech `json:"said,omitempty"`
 	// Closed is true if the speakers' list is closed, so that only points of order can be requested.
@@ -116,7 +116,7 @@ func (f Floor) IsIdle() bool { return len(f.Requests) == 0 && f.Speech.Person ==
 func (f Floor) QueuePosition(who PersonID) int { return f.requestIndex(who) + 1 }
 
 func (f Floor) requestIndex(who PersonID) int {
-	return slices.IndexFunc(f.Requests, func(w Request) bool { return w.Person == who })
+	return slices.IndexFunc(f.Requests, func(w RequestToSpeak) bool { return w.Person == who })
 }
 
 // FindInsertPosition finds the queue position for a new request to speak. It returns the person in front of whom the
@@ -143,7 +143,7 @@ func (f Floor) FindInsertPosition(kind Kind, ranksBefore func(of PersonID) bool)
 // equal stay in order of arrival.
 func (f Floor) SortedWaitingPeople(compare func(a, b PersonID) int) []PersonID {
 	requests := slices.Clone(f.Requests)
-	slices.SortStableFunc(requests, func(a, b Request) int {
+	slices.SortStableFunc(requests, func(a, b RequestToSpeak) int {
 		if (a.Kind == PointOfOrder) != (b.Kind == PointOfOrder) {
 			return map[bool]int{true: -1, false: 1}[a.Kind == PointOfOrder]
 		}
@@ -163,7 +163,7 @@ func (f Floor) SortedWaitingPeople(compare func(a, b PersonID) int) []PersonID {
 
 // AddRequest inserts a request to speak in front of the request of the person given as before, or at the end of the
 // queue. If the requester is already in the queue, the new request replaces the old one.
-func (f Floor) AddRequest(request Request, before PersonID) Floor {
+func (f Floor) AddRequest(request RequestToSpeak, before PersonID) Floor {
 	if request.Person == "" || request.Person == f.Speech.Person {
 		return f
 	}
@@ -195,14 +195,14 @@ func (f Floor) MoveRequest(who, before PersonID) Floor {
 
 // SortRequests reorders the waiting requests to match the people slice; requesters missing from that slice come last.
 // It also stores the given Sorting, which determines where future requests are inserted.
-func (f Floor) SortRequests(by Sorting, people []PersonID) Floor {
+func (f Floor) SortRequests(by QueueOrder, people []PersonID) Floor {
 	f.Sorted = by
 	rank := make(map[PersonID]int, len(people))
 	for i, who := range slices.Backward(people) {
 		rank[who] = i - len(people)
 	}
 	f.Requests = slices.Clone(f.Requests)
-	slices.SortStableFunc(f.Requests, func(a, b Request) int { return rank[a.Person] - rank[b.Person] })
+	slices.SortStableFunc(f.Requests, func(a, b RequestToSpeak) int { return rank[a.Person] - rank[b.Person] })
 	return f
 }
 

@@ -31,7 +31,7 @@ func applyRandomOperation(t *rapid.T, f floor.Floor, at time.Time) floor.Floor {
 	kind := rapid.SampledFrom([]floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder}).Draw(t, "kind")
 	switch rapid.IntRange(0, 8).Draw(t, "step") {
 	case 0, 1, 2:
-		return f.AddRequest(floor.Request{Person: who, Kind: kind, Since: at}, other)
+		return f.AddRequest(floor.RequestToSpeak{Person: who, Kind: kind, Since: at}, other)
 	case 3:
 		return f.RemoveRequest(who)
 	case 4:
@@ -88,7 +88,7 @@ func TestRequestsAreInsertedInOrder(t *testing.T) {
 		for n, who := range rapid.Permutation(testPeople).Draw(rt, "ask") {
 			kind := rapid.SampledFrom([]floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder}).Draw(rt, "kind")
 			before := f.FindInsertPosition(kind, func(of floor.PersonID) bool { return compare(who, of) < 0 })
-			f = f.AddRequest(floor.Request{Person: who, Kind: kind, Since: noon.Add(time.Duration(n) * time.Second)}, before)
+			f = f.AddRequest(floor.RequestToSpeak{Person: who, Kind: kind, Since: noon.Add(time.Duration(n) * time.Second)}, before)
 		}
 		got := make([]floor.PersonID, len(f.Requests))
 		for i, w := range f.Requests {

@@ -20,10 +20,10 @@ type QuestionState string
 
 // The states of a question.
 const (
-	Asked     QuestionState = "" // waiting to be called
-	Called    QuestionState = "called"
-	Answered  QuestionState = "answered"
-	Withdrawn QuestionState = "withdrawn"
+	Asked           QuestionState = "" // waiting to be called
+	CalledForAnswer QuestionState = "called"
+	Answered        QuestionState = "answered"
+	Withdrawn       QuestionState = "withdrawn"
 )
 
 // Question is a formal question from one participant to another.
@@ -37,7 +37,7 @@ type Question struct {
 }
 
 // IsOpen reports whether the question still awaits an answer.
-func (q Question) IsOpen() bool { return q.State == Asked || q.State == Called }
+func (q Question) IsOpen() bool { return q.State == Asked || q.State == CalledForAnswer }
 
 // Question returns the question with the given ID.
 func (f Floor) Question(id QuestionID) (Question, bool) {
@@ -58,7 +58,7 @@ func (f Floor) CountOpenQuestions() int { return f.countQuestions(Question.IsOpe
 // IsAddresseeAnsweringAnother reports whether the person who must answer the given question has also been called to
 // answer a different question.
 func (f Floor) IsAddresseeAnsweringAnother(question Question) bool {
-	return f.countQuestions(func(q Question) bool { return q.ID != question.ID && q.To == question.To && q.State == Called }) > 0
+	return f.countQuestions(func(q Question) bool { return q.ID != question.ID && q.To == question.To && q.State == CalledForAnswer }) > 0
 }
 
 func (f Floor) countQuestions(match func(Question) bool) (n int) {

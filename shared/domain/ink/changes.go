@@ -6,15 +6,15 @@ import "slices"
 // oldest first, and ignores changes to a stroke's author or time. addedOnTop is true if all added strokes lie above all
 // unchanged strokes. The cost depends on the size of the change, not of the layer.
 func (l Layer) ChangesSince(old Layer, page int) (added, removed []Stroke, addedOnTop bool) {
-	var none [bucketCount][]*strokeEntry
-	now, was := l.buckets, old.buckets
+	var none [bucketCount][]*storedStroke
+	now, was := l.strokeBuckets, old.strokeBuckets
 	if now == nil {
 		now = &none
 	}
 	if was == nil {
 		was = &none
 	}
-	var in, out []*strokeEntry
+	var in, out []*storedStroke
 	for i := range now {
 		in, out = diffBucket(now[i], was[i], page, in, out)
 	}
@@ -26,7 +26,7 @@ func (l Layer) ChangesSince(old Layer, page int) (added, removed []Stroke, added
 
 // diffBucket compares two versions of a bucket. It appends the page's strokes that are only in current to added, and
 // those that are only in previous to removed.
-func diffBucket(current, previous []*strokeEntry, page int, added, removed []*strokeEntry) (allAdded, allRemoved []*strokeEntry) {
+func diffBucket(current, previous []*storedStroke, page int, added, removed []*storedStroke) (allAdded, allRemoved []*storedStroke) {
 	if len(current) == len(previous) && (len(current) == 0 || &current[0] == &previous[0]) {
 		return added, removed
 	}
@@ -46,12 +46,12 @@ func diffBucket(current, previous []*strokeEntry, page int, added, removed []*st
 	return added, removed
 }
 
-func containsStroke(entries []*strokeEntry, target *strokeEntry) bool {
-	return slices.ContainsFunc(entries, func(o *strokeEntry) bool { return sameAppearance(o, target) })
+func containsStroke(entries []*storedStroke, target *storedStroke) bool {
+	return slices.ContainsFunc(entries, func(o *storedStroke) bool { return sameAppearance(o, target) })
 }
 
 // sameAppearance reports whether two strokes have the same appearance and z-order.
-func sameAppearance(a, b *strokeEntry) bool {
+func sameAppearance(a, b *storedStroke) bool {
 	if a == b {
 		return true
 	}

@@ -68,7 +68,7 @@ func (l Layer) Add(bounds PageBounds, s Stroke, author string) (Body, error) {
 
 // sameContent reports whether the stored stroke k equals s in the fields that the client supplies. Fields set by the
 // server are ignored.
-func (k *strokeEntry) sameContent(s Stroke) bool {
+func (k *storedStroke) sameContent(s Stroke) bool {
 	o := k.Stroke
 	o.Author, o.At = "", 0
 	return o == s
@@ -151,7 +151,7 @@ func (l Layer) Clear(page int) (Body, error) {
 	if page < 0 || page > MaxPageNumber {
 		return nil, &Refusal{codeInvalid, "page"}
 	}
-	if l.strokeCount == 0 || page > 0 && l.countByPage[page] == 0 {
+	if l.strokeCount == 0 || page > 0 && l.strokeCountByPage[page] == 0 {
 		return nil, nil //nolint:nilnil // already satisfied
 	}
 	return LayerCleared{page}, nil

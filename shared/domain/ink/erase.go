@@ -30,7 +30,7 @@ func (s Stroke) Erase(fromX, fromY, toX, toY, radius float64, newPieceID func(i 
 	away := func(p Point) float64 {
 		return distanceToSegment(p, Point{X: fromX, Y: fromY}, Point{X: toX, Y: toY}) - reach
 	}
-	for _, run := range partsOutsideEraser(addPointsNearEraser(flatten(points, DrawTolerance), tip, reach), away) {
+	for _, run := range partsOutsideEraser(addPointsNearEraser(splineToPolyline(points, DrawTolerance), tip, reach), away) {
 		piece := s
 		piece.ID = newPieceID(len(pieces))
 		if piece.Ink, err = Pack(simplifyRemainingPiece(run), pressure); err == nil {

@@ -14,27 +14,27 @@ const gridCellSizePoints = 36
 // directly.
 const maxCellsPerSegment = 4096
 
-// Index is a spatial grid index of one page's strokes. It is not safe for concurrent use.
-type Index struct {
-	strokes          map[string]*indexEntry
-	cells            map[[2]int32][]*indexEntry
-	oversizedStrokes []*indexEntry
+// StrokeGridIndex is a spatial grid index of one page's strokes. It is not safe for concurrent use.
+type StrokeGridIndex struct {
+	strokes          map[string]*indexedStroke
+	cells            map[[2]int32][]*indexedStroke
+	oversizedStrokes []*indexedStroke
 	sequence         uint64
 }
 
-type indexEntry struct {
-	id         string
-	zOrder     uint64
-	paths      []Path
-	bounds     Box
-	cells      [][2]int32
-	lastSearch uint64 // the last search that visited it
+type indexedStroke struct {
+	id               string
+	zOrder           uint64
+	paths            []Path
+	bounds           Box
+	cells            [][2]int32
+	lastSearchNumber uint64 // the last search that visited it
 }
 
-// NewIndex creates a spatial index of a page's strokes. The strokes must be in drawing order, with the bottom stroke
-// first.
-func NewIndex(strokes []Stroke) *Index {
-	x := &Index{strokes: make(map[string]*indexEntry, len(strokes)), cells: map[[2]int32][]*indexEntry{}}
+// NewStrokeGridIndex creates a spatial index of a page's strokes. The strokes must be in drawing order, with the
+// bottom stroke first.
+func NewStrokeGridIndex(strokes []Stroke) *StrokeGridIndex {
+	x := &StrokeGridIndex{strokes: make(map[string]*indexedStroke, len(strokes)), cells: map[[2]int32][]*indexedStroke{}}
 	for _, s := range strokes {
 		x.Add(s)
 	}
@@ -42,13 +42,13 @@ func NewIndex(strokes []Stroke) *Index {
 }
 
 // Len returns the number of strokes.
-func (x *Index) Len() int { return len(x.strokes) }
+func (x *StrokeGridIndex) Len() int { return len(x.strokes) }
 
 // Add adds a stroke on top, replacing any stroke with the same ID.
-func (x *Index) Add(s Stroke) {
+func (x *StrokeGridIndex) Add(s Stroke) {
 	x.Remove(s.ID)
 	x.sequence++
-	e := &indexEntry{id: s.ID, zOrder: x.sequence, paths: s.Paths(hitTolerance)}
+	e := &indexedStroke{id: s.ID, zOrder: x.sequence, paths: s.Paths(hitTolerance)}
 	if s.Tool == Note {
 		e.bounds = s.Bounds()
 		e.paths = []Path{rectanglePath(Point{X: e.bounds.MinX, Y: e.bounds.MinY}, Point{X: e.bounds.MaxX, Y: e.bounds.MaxY}, 0)}
@@ -105,13 +105,13 @@ func (s *cellSet) add(c [2]int32) {
 }
 
 // Remove removes a stroke, if present.
-func (x *Index) Remove(id string) {
+func (x *StrokeGridIndex) Remove(id string) {
 	e, ok := x.strokes[id]
 	if !ok {
 		return
 	}
 	delete(x.strokes, id)
-	is := func(o *indexEntry) bool { return o == e }
+	is := func(o *indexedStroke) bool { return o == e }
 	x.oversizedStrokes = slices.DeleteFunc(x.oversizedStrokes, is)
 	for _, c := range e.cells {
 		if left := slices.DeleteFunc(x.cells[c], is); len(left) > 0 {
@@ -181,16 +181,16 @@ func cellCoord(v float64) int32 { return int32(math.Floor(min(max(v/gridCellSize
 
 // StrokesTouchedBy returns the IDs of the strokes that a tool of the given radius touches while moving between two
 // points, bottom first.
-func (x *Index) StrokesTouchedBy(fromX, fromY, toX, toY, radius float64) []string {
+func (x *StrokeGridIndex) StrokesTouchedBy(fromX, fromY, toX, toY, radius float64) []string {
 	if !allFinite(fromX, fromY, toX, toY, radius) || radius < 0 {
 		return nil
 	}
 	tip := Path{Vertices: []Vertex{{fromX, fromY, radius}, {toX, toY, radius}}}
-	return x.search(tip, func(e *indexEntry) bool { return touchesAnyPath(e.paths, tip) })
+	return x.search(tip, func(e *indexedStroke) bool { return touchesAnyPath(e.paths, tip) })
 }
 
 // StrokesInsideLasso returns the IDs of the strokes that lie entirely inside the lasso, bottom first.
-func (x *Index) StrokesInsideLasso(lasso [][2]float64) []string {
+func (x *StrokeGridIndex) StrokesInsideLasso(lasso [][2]float64) []string {
 	if len(lasso) < 3 || len(lasso) > MaxStrokePoints {
 		return nil
 	}
@@ -201,7 +201,7 @@ func (x *Index) StrokesInsideLasso(lasso [][2]float64) []string {
 		}
 		v[i] = Vertex{p[0], p[1], 0}
 	}
-	return x.search(Path{Vertices: v, Filled: true}, func(e *indexEntry) bool {
+	return x.search(Path{Vertices: v, Filled: true}, func(e *indexedStroke) bool {
 		for _, p := range e.paths {
 			for _, c := range p.Vertices {
 				if !Polygon(lasso).contains(c.X, c.Y) {
@@ -222,13 +222,13 @@ func allFinite(all ...float64) bool {
 	return true
 }
 
-func (x *Index) search(area Path, match func(*indexEntry) bool) []string {
+func (x *StrokeGridIndex) search(area Path, match func(*indexedStroke) bool) []string {
 	x.sequence++ // marks the entries that this search has visited
 	box := boundingBox(area.Vertices)
-	var found []*indexEntry
-	look := func(e *indexEntry) {
-		if e.lastSearch != x.sequence {
-			e.lastSearch = x.sequence
+	var found []*indexedStroke
+	look := func(e *indexedStroke) {
+		if e.lastSearchNumber != x.sequence {
+			e.lastSearchNumber = x.sequence
 			if e.bounds.Overlaps(box) && match(e) {
 				found = append(found, e)
 			}
@@ -249,7 +249,7 @@ func (x *Index) search(area Path, match func(*indexEntry) bool) []string {
 			look(e)
 		}
 	}
-	slices.SortFunc(found, func(a, b *indexEntry) int {
+	slices.SortFunc(found, func(a, b *indexedStroke) int {
 		if a.zOrder < b.zOrder {
 			return -1
 		}

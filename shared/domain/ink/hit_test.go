@@ -37,7 +37,7 @@ func TestHitMatchesBruteForce(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		seed := rapid.Uint64Range(0, 1000).Draw(t, "seed")
 		all := randomStrokes(12, seed)
-		x := ink.NewIndex(all)
+		x := ink.NewStrokeGridIndex(all)
 		gone := all[rapid.IntRange(0, len(all)-1).Draw(t, "gone")].ID
 		x.Remove(gone)
 		at := func(name string) float64 { return rapid.Float64Range(0, 800).Draw(t, name) }
@@ -78,10 +78,10 @@ func randomStrokes(n int, seed uint64) []ink.Stroke {
 	return out
 }
 
-func TestHitOnAreasNotesAndInvalidInput(t *testing.T) {
+func TestHitDetectionForHighlightsNotesAndInvalidInput(t *testing.T) {
 	mark := newStroke("mark", ink.TextHighlight, pt(100, 100), pt(300, 115), pt(100, 120), pt(200, 135))
 	note := newStroke("note", ink.Note, pt(100, 300))
-	x := ink.NewIndex([]ink.Stroke{mark, note})
+	x := ink.NewStrokeGridIndex([]ink.Stroke{mark, note})
 	for _, c := range []struct {
 		x, y float64
 		want []string
@@ -106,7 +106,7 @@ func TestHitOnAreasNotesAndInvalidInput(t *testing.T) {
 func TestLassoSelectsEnclosedStrokes(t *testing.T) {
 	in := newStroke("in", ink.Pen, pt(50, 50), pt(60, 60))
 	across := newStroke("across", ink.Pen, pt(60, 60), pt(200, 60))
-	x := ink.NewIndex([]ink.Stroke{in, across})
+	x := ink.NewStrokeGridIndex([]ink.Stroke{in, across})
 	if got := x.StrokesInsideLasso([][2]float64{{40, 40}, {100, 40}, {100, 100}, {40, 100}}); !slices.Equal(got, []string{"in"}) {
 		t.Errorf("caught %v", got)
 	}
@@ -121,7 +121,7 @@ func TestPartialErase(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := handwrittenStroke(rapid.Uint64Range(0, 5000).Draw(t, "seed"), rapid.IntRange(1, 4).Draw(t, "letters"))
 		points, _ := ink.Unpack(s.Ink)
-		whole := ink.Curve(points, ink.DrawTolerance)
+		whole := ink.SmoothPolyline(points, ink.DrawTolerance)
 		over := whole[rapid.IntRange(0, len(whole)-1).Draw(t, "where")]
 		radius := rapid.Float64Range(0.5, 6).Draw(t, "radius")
 		to := pt(over.X+rapid.Float64Range(-8, 8).Draw(t, "dx"), over.Y+rapid.Float64Range(-8, 8).Draw(t, "dy"))
@@ -141,7 +141,7 @@ func TestPartialErase(t *testing.T) {
 			}
 			ids[piece.ID] = true
 			p, _ := ink.Unpack(piece.Ink)
-			for _, q := range ink.Curve(p, ink.DrawTolerance) {
+			for _, q := range ink.SmoothPolyline(p, ink.DrawTolerance) {
 				if far := polylineDistance(q, whole); far > 0.3 {
 					t.Fatalf("a piece left the line by %.2f", far)
 				}
@@ -210,16 +210,16 @@ func TestTranslate(t *testing.T) {
 	}
 }
 
-func BenchmarkIndex10000(b *testing.B) {
+func BenchmarkIndexing10000Strokes(b *testing.B) {
 	all := randomStrokes(10_000, 1)
 	b.ResetTimer()
 	for b.Loop() {
-		ink.NewIndex(all)
+		ink.NewStrokeGridIndex(all)
 	}
 }
 
-func BenchmarkHit10000(b *testing.B) {
-	x := ink.NewIndex(randomStrokes(10_000, 1))
+func BenchmarkHitDetectionWith10000Strokes(b *testing.B) {
+	x := ink.NewStrokeGridIndex(randomStrokes(10_000, 1))
 	r := rand.New(rand.NewPCG(2, 2))
 	b.ResetTimer()
 	for b.Loop() {
@@ -228,13 +228,13 @@ func BenchmarkHit10000(b *testing.B) {
 	}
 }
 
-func BenchmarkErase10000(b *testing.B) {
+func BenchmarkEraseWith10000Strokes(b *testing.B) {
 	all := randomStrokes(10_000, 1)
 	byID := map[string]ink.Stroke{}
 	for _, s := range all {
 		byID[s.ID] = s
 	}
-	x := ink.NewIndex(all)
+	x := ink.NewStrokeGridIndex(all)
 	r := rand.New(rand.NewPCG(2, 2))
 	b.ResetTimer()
 	for b.Loop() {

@@ -38,10 +38,11 @@ const (
 	MaxStrokeMillis   = 10 * 60_000 // maximum duration of a stroke
 	// MaxPageNumber is the highest page number.
 	MaxPageNumber = 5000
-	// EdgeMargin is how far a stroke may extend beyond the page's edge, in points, to tolerate a slip of the hand.
-	EdgeMargin = 72
+	// AllowedPointsBeyondPageEdge is how far a stroke may extend beyond the page's edge, in points, to tolerate a slip
+	// of the hand.
+	AllowedPointsBeyondPageEdge = 72
 	// MaxCoordinate limits coordinates when the page size is unknown.
-	MaxCoordinate = 100_000 + EdgeMargin
+	MaxCoordinate = 100_000 + AllowedPointsBeyondPageEdge
 
 	MaxPageStrokes   = 10_000 // per page of a layer
 	MaxPersonStrokes = 10_000 // per person and layer
@@ -157,14 +158,14 @@ func (t Tool) acceptsPointCount(points int) bool {
 	return false
 }
 
-// IsOnPage reports whether all points are within EdgeMargin of a page of the given size in points.
+// IsOnPage reports whether all points are within AllowedPointsBeyondPageEdge of a page of the given size in points.
 func (s Stroke) IsOnPage(width, height float64) bool {
 	points, err := Unpack(s.Ink)
 	if err != nil {
 		return false
 	}
 	for _, p := range points {
-		if p.X < -EdgeMargin || p.Y < -EdgeMargin || p.X > width+EdgeMargin || p.Y > height+EdgeMargin {
+		if p.X < -AllowedPointsBeyondPageEdge || p.Y < -AllowedPointsBeyondPageEdge || p.X > width+AllowedPointsBeyondPageEdge || p.Y > height+AllowedPointsBeyondPageEdge {
 			return false
 		}
 	}
@@ -210,8 +211,8 @@ func (s Stroke) Thickness() float64 {
 // Text metrics of a note, as multiples of the font size: the line spacing, and the distance from the top edge to the
 // first baseline.
 const (
-	LineHeight = 1.3
-	Baseline   = 1.0
+	NoteLineHeightFactor = 1.3
+	NoteBaselineFactor   = 1.0
 )
 
 // Box is a rectangle in page points, with MinX <= MaxX and MinY <= MaxY.
@@ -261,7 +262,7 @@ func (s Stroke) noteBox(at Point) Box {
 		longest = max(longest, count)
 	}
 	size := s.Thickness()
-	return Box{at.X, at.Y, at.X + float64(longest)*size*0.62, at.Y + float64(n)*size*LineHeight}
+	return Box{at.X, at.Y, at.X + float64(longest)*size*0.62, at.Y + float64(n)*size*NoteLineHeightFactor}
 }
 
 // String identifies the stroke for logs without revealing its content.

@@ -14,20 +14,20 @@ type Layer struct {
 	// Locked means that only the chair may annotate, and Hidden that the layer is not shown.
 	Locked, Hidden bool
 
-	buckets       *[bucketCount][]*strokeEntry
-	nextZOrder    uint64
-	strokeCount   int
-	sizeBytes     int
-	countByPage   map[int]int    // stroke count per page
-	countByAuthor map[string]int // stroke count per author
+	strokeBuckets       *[bucketCount][]*storedStroke
+	nextZOrder          uint64
+	strokeCount         int
+	sizeBytes           int
+	strokeCountByPage   map[int]int    // stroke count per page
+	strokeCountByAuthor map[string]int // stroke count per author
 }
 
 // bucketCount is the number of hash buckets in which a Layer stores its strokes. Layers are immutable, so adding a
 // stroke requires a copy. With buckets, only one bucket and the bucket array are copied, which is a few kilobytes.
 const bucketCount = 128
 
-// strokeEntry is a stroke with its z-order. It is immutable.
-type strokeEntry struct {
+// storedStroke is a stroke with its z-order. It is immutable.
+type storedStroke struct {
 	Stroke
 	zOrder    uint64
 	sizeBytes int
@@ -108,11 +108,11 @@ func bucketIndex(id string) int {
 	return int(h.Sum32() % bucketCount)
 }
 
-func (l Layer) find(id string) *strokeEntry {
-	if l.buckets == nil {
+func (l Layer) find(id string) *storedStroke {
+	if l.strokeBuckets == nil {
 		return nil
 	}
-	for _, k := range l.buckets[bucketIndex(id)] {
+	for _, k := range l.strokeBuckets[bucketIndex(id)] {
 		if k.ID == id {
 			return k
 		}
@@ -142,32 +142,32 @@ func (l Layer) withStroke(s Stroke, author string, at time.Time) Layer {
 
 // cloneForWrite returns a copy of the layer that insertStroke and removeEntry can modify without affecting l.
 func (l Layer) cloneForWrite() Layer {
-	var b [bucketCount][]*strokeEntry
-	if l.buckets != nil {
-		b = *l.buckets
+	var b [bucketCount][]*storedStroke
+	if l.strokeBuckets != nil {
+		b = *l.strokeBuckets
 	}
-	l.buckets = &b
-	pages, people := make(map[int]int, len(l.countByPage)+1), make(map[string]int, len(l.countByAuthor)+1)
-	for k, v := range l.countByPage {
+	l.strokeBuckets = &b
+	pages, people := make(map[int]int, len(l.strokeCountByPage)+1), make(map[string]int, len(l.strokeCountByAuthor)+1)
+	for k, v := range l.strokeCountByPage {
 		pages[k] = v
 	}
-	for k, v := range l.countByAuthor {
+	for k, v := range l.strokeCountByAuthor {
 		people[k] = v
 	}
-	l.countByPage, l.countByAuthor = pages, people
+	l.strokeCountByPage, l.strokeCountByAuthor = pages, people
 	return l
 }
 
 // insertStroke adds a stroke to a layer returned by cloneForWrite.
 func (l Layer) insertStroke(s Stroke) Layer {
 	l.nextZOrder++
-	k := &strokeEntry{s, l.nextZOrder, estimateSize(s)}
+	k := &storedStroke{s, l.nextZOrder, estimateSize(s)}
 	b := bucketIndex(s.ID)
-	l.buckets[b] = append(slices.Clip(l.buckets[b]), k)
+	l.strokeBuckets[b] = append(slices.Clip(l.strokeBuckets[b]), k)
 	l.strokeCount++
 	l.sizeBytes += k.sizeBytes
-	l.countByPage[s.Page]++
-	l.countByAuthor[s.Author]++
+	l.strokeCountByPage[s.Page]++
+	l.strokeCountByAuthor[s.Author]++
 	return l
 }
 
@@ -187,16 +187,16 @@ func (l Layer) withoutStrokes(ids []string) Layer {
 }
 
 // removeEntry removes a stroke from a layer returned by cloneForWrite.
-func (l Layer) removeEntry(k *strokeEntry) Layer {
+func (l Layer) removeEntry(k *storedStroke) Layer {
 	b := bucketIndex(k.ID)
-	l.buckets[b] = slices.DeleteFunc(slices.Clone(l.buckets[b]), func(o *strokeEntry) bool { return o == k })
+	l.strokeBuckets[b] = slices.DeleteFunc(slices.Clone(l.strokeBuckets[b]), func(o *storedStroke) bool { return o == k })
 	l.strokeCount--
 	l.sizeBytes -= k.sizeBytes
-	if l.countByPage[k.Page]--; l.countByPage[k.Page] == 0 {
-		delete(l.countByPage, k.Page)
+	if l.strokeCountByPage[k.Page]--; l.strokeCountByPage[k.Page] == 0 {
+		delete(l.strokeCountByPage, k.Page)
 	}
-	if l.countByAuthor[k.Author]--; l.countByAuthor[k.Author] == 0 {
-		delete(l.countByAuthor, k.Author)
+	if l.strokeCountByAuthor[k.Author]--; l.strokeCountByAuthor[k.Author] == 0 {
+		delete(l.strokeCountByAuthor, k.Author)
 	}
 	return l
 }
@@ -205,7 +205,7 @@ func (l Layer) withPageCleared(page int) Layer {
 	if page == 0 {
 		return Layer{Locked: l.Locked, Hidden: l.Hidden, nextZOrder: l.nextZOrder}
 	}
-	if l.countByPage[page] == 0 {
+	if l.strokeCountByPage[page] == 0 {
 		return l
 	}
 	l = l.cloneForWrite()
@@ -217,16 +217,16 @@ func (l Layer) withPageCleared(page int) Layer {
 
 // sortedEntries returns the strokes of a page in drawing order, bottom first. If page is 0, it returns the strokes of
 // all pages.
-func (l Layer) sortedEntries(page int) []*strokeEntry {
+func (l Layer) sortedEntries(page int) []*storedStroke {
 	n := l.strokeCount
 	if page != 0 {
-		n = l.countByPage[page]
+		n = l.strokeCountByPage[page]
 	}
 	if n == 0 {
 		return nil
 	}
-	out := make([]*strokeEntry, 0, n)
-	for _, b := range l.buckets {
+	out := make([]*storedStroke, 0, n)
+	for _, b := range l.strokeBuckets {
 		for _, k := range b {
 			if page == 0 || k.Page == page {
 				out = append(out, k)
@@ -237,14 +237,14 @@ func (l Layer) sortedEntries(page int) []*strokeEntry {
 	return out
 }
 
-func compareZOrder(a, b *strokeEntry) int { return cmp.Compare(a.zOrder, b.zOrder) }
+func compareZOrder(a, b *storedStroke) int { return cmp.Compare(a.zOrder, b.zOrder) }
 
 // StrokesOnPage returns the strokes of a page, oldest first. If page is 0, it returns the strokes of all pages.
 func (l Layer) StrokesOnPage(page int) []Stroke {
 	return strokesOf(l.sortedEntries(page))
 }
 
-func strokesOf(entries []*strokeEntry) []Stroke {
+func strokesOf(entries []*storedStroke) []Stroke {
 	out := make([]Stroke, len(entries))
 	for i, k := range entries {
 		out[i] = k.Stroke
@@ -254,8 +254,8 @@ func strokesOf(entries []*strokeEntry) []Stroke {
 
 // PagesWithStrokes returns the sorted numbers of the pages that have strokes.
 func (l Layer) PagesWithStrokes() []int {
-	out := make([]int, 0, len(l.countByPage))
-	for p := range l.countByPage {
+	out := make([]int, 0, len(l.strokeCountByPage))
+	for p := range l.strokeCountByPage {
 		out = append(out, p)
 	}
 	slices.Sort(out)
@@ -263,7 +263,7 @@ func (l Layer) PagesWithStrokes() []int {
 }
 
 // CountOnPage returns the number of strokes on a page.
-func (l Layer) CountOnPage(page int) int { return l.countByPage[page] }
+func (l Layer) CountOnPage(page int) int { return l.strokeCountByPage[page] }
 
 // Len returns the number of strokes.
 func (l Layer) Len() int { return l.strokeCount }
@@ -279,14 +279,14 @@ func (l Layer) exceededLimit(newStrokes []Stroke, author string) string {
 		pages[s.Page]++
 	}
 	for p, n := range pages {
-		if l.countByPage[p]+n > MaxPageStrokes {
+		if l.strokeCountByPage[p]+n > MaxPageStrokes {
 			return "strokes on the page"
 		}
 	}
 	switch {
 	case l.strokeCount+len(newStrokes) > MaxLayerStrokes:
 		return "strokes"
-	case l.countByAuthor[author]+len(newStrokes) > MaxPersonStrokes:
+	case l.strokeCountByAuthor[author]+len(newStrokes) > MaxPersonStrokes:
 		return "strokes of the person"
 	case weight > MaxLayerBytes:
 		return "ink"
@@ -331,5 +331,5 @@ func (l Layer) SizeBytes() int { return l.sizeBytes }
 // IsCopyOf reports whether l and o are copies of one Layer value. It runs in constant time because it does not compare
 // strokes, so it may return false for layers with equal content.
 func (l Layer) IsCopyOf(o Layer) bool {
-	return l.buckets == o.buckets && l.Locked == o.Locked && l.Hidden == o.Hidden
+	return l.strokeBuckets == o.strokeBuckets && l.Locked == o.Locked && l.Hidden == o.Hidden
 }

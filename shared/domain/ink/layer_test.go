@@ -224,7 +224,7 @@ func TestErasingOtherAuthorsStrokes(t *testing.T) {
 	}
 }
 
-func TestReplace(t *testing.T) {
+func TestReplaceStrokeWithPieces(t *testing.T) {
 	s := handwrittenStroke(1, 2)
 	l := ink.Layer{}.Apply(ink.StrokeAdded{Stroke: s}, "an", testTime)
 	pieces := []ink.Stroke{handwrittenStroke(10, 1), handwrittenStroke(11, 1)}
@@ -340,7 +340,7 @@ func TestFullLayerFitsIntoAMessage(t *testing.T) {
 	}
 }
 
-func BenchmarkApply10000(b *testing.B) {
+func BenchmarkApplyWith10000Strokes(b *testing.B) {
 	var l ink.Layer
 	for _, s := range randomStrokes(10_000, 1) {
 		l = l.Apply(ink.StrokeAdded{Stroke: s}, "an", testTime)
@@ -352,7 +352,7 @@ func BenchmarkApply10000(b *testing.B) {
 	}
 }
 
-func BenchmarkOpenPage10000(b *testing.B) {
+func BenchmarkOpenPageWith10000Strokes(b *testing.B) {
 	var l ink.Layer
 	for _, s := range randomStrokes(10_000, 1) {
 		l = l.Apply(ink.StrokeAdded{Stroke: s}, "an", testTime)
@@ -372,7 +372,7 @@ func BenchmarkOpenPage10000(b *testing.B) {
 }
 
 // ChangesSince reports only the strokes that MapStrokes really moved.
-func TestRelocateSharesUnchangedStrokes(t *testing.T) {
+func TestOnlyMovedStrokesAreReportedAsChanged(t *testing.T) {
 	var l ink.Layer
 	for i := range 5 {
 		l = l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: fmt.Sprint(i), Page: 1, Version: i%2 + 1, Tool: ink.Pen}}, "", testTime)

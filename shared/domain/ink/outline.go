@@ -25,7 +25,7 @@ func (s Stroke) Paths(tolerance float64) []Path {
 	}
 	r := s.Thickness() / 2
 	if s.Tool.IsCurved() {
-		return []Path{{Vertices: toVertices(flatten(points, tolerance), r, pressure)}}
+		return []Path{{Vertices: toVertices(splineToPolyline(points, tolerance), r, pressure)}}
 	}
 	a, b := points[0], points[min(1, len(points)-1)]
 	switch s.Tool {
@@ -49,16 +49,16 @@ func (s Stroke) Paths(tolerance float64) []Path {
 	return nil
 }
 
-// Curve returns a polyline that follows the smooth curve through the given pen points, with an error of at most
-// tolerance. It is used to draw a stroke that the user has not finished yet.
-func Curve(points []Point, tolerance float64) []Point {
+// SmoothPolyline returns a polyline that follows the smooth curve through the given pen points, with an error of at
+// most tolerance. It is used to draw a stroke that the user has not finished yet.
+func SmoothPolyline(points []Point, tolerance float64) []Point {
 	if len(points) == 0 {
 		return nil
 	}
-	return flatten(points, tolerance)
+	return splineToPolyline(points, tolerance)
 }
 
-func flatten(points []Point, tolerance float64) []Point {
+func splineToPolyline(points []Point, tolerance float64) []Point {
 	out, _ := flattenSpline(points, tolerance)
 	return out
 }

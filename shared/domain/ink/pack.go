@@ -76,7 +76,7 @@ func quantise(points []Point) ([]packedPoint, error) {
 	return out, nil
 }
 
-func inRange(x float64) bool { return x >= -EdgeMargin && x <= MaxCoordinate } // false for NaN
+func inRange(x float64) bool { return x >= -AllowedPointsBeyondPageEdge && x <= MaxCoordinate } // false for NaN
 
 func encodePoints(q []packedPoint, withPressure bool, order byte) []byte {
 	w := nibbleBuffer{data: make([]byte, 1, 8+len(q)*3)}
@@ -176,7 +176,7 @@ func (h *nibbleBuffer) readPoint(q []packedPoint, flags byte) bool {
 }
 
 func (q packedPoint) inRange() bool {
-	const minDist, most = -EdgeMargin * UnitsPerPoint, MaxCoordinate * UnitsPerPoint
+	const minDist, most = -AllowedPointsBeyondPageEdge * UnitsPerPoint, MaxCoordinate * UnitsPerPoint
 	return q.x >= minDist && q.x <= most && q.y >= minDist && q.y <= most
 }
 

@@ -17,7 +17,7 @@ func genPoints(t *rapid.T) []ink.Point {
 	for i := range out {
 		at += rapid.IntRange(0, 9000).Draw(t, "dt")
 		out[i] = ink.Point{
-			X: rapid.Float64Range(-ink.EdgeMargin, ink.MaxCoordinate).Draw(t, "x"), Y: rapid.Float64Range(-ink.EdgeMargin, ink.MaxCoordinate).Draw(t, "y"),
+			X: rapid.Float64Range(-ink.AllowedPointsBeyondPageEdge, ink.MaxCoordinate).Draw(t, "x"), Y: rapid.Float64Range(-ink.AllowedPointsBeyondPageEdge, ink.MaxCoordinate).Draw(t, "y"),
 			Millis: at, Pressure: rapid.Float64Range(0, 1).Draw(t, "p"),
 		}
 	}

@@ -25,13 +25,13 @@ func TestSimplifyStaysWithinItsError(t *testing.T) {
 		if kept[0] != points[0] || kept[len(kept)-1] != points[len(points)-1] {
 			t.Fatal("an end was moved")
 		}
-		drawn := ink.Curve(kept, err/4)
+		drawn := ink.SmoothPolyline(kept, err/4)
 		for _, p := range points {
 			if far := polylineDistance(p, drawn); far > err*1.0001 {
 				t.Fatalf("a point lies %.3f beside the curve, stated is %.3f (%d of %d points)", far, err, len(kept), len(points))
 			}
 		}
-		if far := hausdorffDistance(drawn, ink.Curve(points, err/4)); far > 2*err {
+		if far := hausdorffDistance(drawn, ink.SmoothPolyline(points, err/4)); far > 2*err {
 			t.Fatalf("the curve strays by %.3f from the one through all points, stated is %.3f", far, err)
 		}
 	})
@@ -74,7 +74,7 @@ func TestSmallLetterKeepsItsShape(t *testing.T) {
 		letter = append(letter, ink.Point{X: 100 + mm, Y: 100 - mm + 2*mm*float64(i+1)/16, Millis: 384 + i*8})
 	}
 	kept := ink.Simplify(ink.Smooth(letter), ink.SimplifyTolerance)
-	drawn := ink.Curve(kept, ink.DrawTolerance)
+	drawn := ink.SmoothPolyline(kept, ink.DrawTolerance)
 	if far := hausdorffDistance(letter, drawn); far > 0.15*mm {
 		t.Errorf("the letter strays by %.2f mm", far/mm)
 	}
@@ -217,7 +217,7 @@ func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
 	}
 }
 
-func TestOnPage(t *testing.T) {
+func TestStrokeIsOnPage(t *testing.T) {
 	for _, c := range []struct {
 		x, y float64
 		on   bool
@@ -318,7 +318,7 @@ func BenchmarkPenSample(b *testing.B) {
 		if len(tail) > 4 {
 			tail = append(tail[:0], tail[1:]...)
 		}
-		ink.Curve(tail, ink.DrawTolerance)
+		ink.SmoothPolyline(tail, ink.DrawTolerance)
 	}
 }
 

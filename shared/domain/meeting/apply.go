@@ -47,7 +47,7 @@ func Apply(s State, e Event) State {
 	case ProjectorViewSet:
 		s.ProjectorView = b.Show
 	case MeetingTakenOver:
-		s.TakenOver = TakenOver{e.By, e.At}
+		s.TakenOver = AdminTakeoverRecord{e.By, e.At}
 	case MeetingDiscarded:
 		return s.applyMeetingDiscarded(e, b)
 	case MeetingPublished, SittingStarted, SittingPaused, SittingResumed, SittingEnded, MeetingClosed, ChairPassed:

@@ -18,10 +18,10 @@ func (c Content) applyVote(e Event) (Content, bool) {
 		c.Votes = slices.DeleteFunc(slices.Clone(c.Votes), func(v Voting) bool { return v.ID == b.Vote })
 		return c, true
 	case VotePosed:
-		return c.withVote(b.Vote, func(v *Voting) { v.State = Posed })
+		return c.withVote(b.Vote, func(v *Voting) { v.State = QuestionDisplayed })
 	case VoteOpened:
 		return c.withVote(b.Vote, func(v *Voting) {
-			v.State, v.Roll, v.Opened, v.Deadline, v.Key = Polling, b.Roll, e.At, b.Deadline, b.Key
+			v.State, v.Roll, v.Opened, v.Deadline, v.Key = AcceptingBallots, b.Roll, e.At, b.Deadline, b.Key
 			v.Plan.About = b.About
 		})
 	case VoterAdmitted:
@@ -54,7 +54,7 @@ func (c Content) applyVoteEnd(e Event) (Content, bool) {
 		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Reason, v.OfflineVoters = Cancelled, b.Reason, nil })
 	case VoteCorrected:
 		return c.withVote(b.Vote, func(v *Voting) {
-			v.Corrections = append(slices.Clip(v.Corrections), Correction{v.Result, b.Reason, e.At})
+			v.Corrections = append(slices.Clip(v.Corrections), ResultCorrection{v.Result, b.Reason, e.At})
 			v.Result = b.Result
 		})
 	case VoteAnnounced:

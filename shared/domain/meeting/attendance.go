@@ -59,7 +59,7 @@ func (s State) QuorumOf(register attendance.Register, rule poll.Rule) attendance
 			seats[p.StandInFor] = true
 		}
 	}
-	q.Present, q.Needed = len(seats), rule.Quorum.Threshold(q.Members)
+	q.Present, q.Needed = len(seats), rule.Quorum.MinimumCountOutOf(q.Members)
 	return q
 }
 
@@ -105,7 +105,7 @@ func (d *decision) recordPresence(c RecordPresence) error {
 		return err
 	}
 	sheet, sitting := d.state.Attendance, c.Sitting
-	if sitting > 0 && sitting <= len(d.state.Sittings) && (sitting < len(d.state.Sittings) || !d.state.inSitting()) {
+	if sitting > 0 && sitting <= len(d.state.Sittings) && (sitting < len(d.state.Sittings) || !d.state.isSittingInProgress()) {
 		sheet = d.state.Sittings[sitting-1].Attendance
 	} else {
 		sitting = 0
@@ -115,7 +115,7 @@ func (d *decision) recordPresence(c RecordPresence) error {
 		return err
 	}
 	if !isSelf && len(changed) == 1 {
-		d.onBehalf = changed[0]
+		d.onBehalfOf = changed[0]
 	}
 	d.emit("", PresenceRecorded{changed, c.As, sitting})
 	return nil
@@ -170,7 +170,7 @@ func (d *decision) filterPresenceChanges(register, effective attendance.Register
 // or, if none is open, the next one. Everyone who chaired, spoke or voted in the room counts as present, and gets an
 // entry without a time if needed. Only agenda items loaded in this State are considered.
 func (s State) EffectiveAttendance(sitting int) attendance.Register {
-	if sitting == 0 && s.inSitting() {
+	if sitting == 0 && s.isSittingInProgress() {
 		sitting = len(s.Sittings)
 	}
 	if sitting < 1 || sitting > len(s.Sittings) {
@@ -181,7 +181,7 @@ func (s State) EffectiveAttendance(sitting int) attendance.Register {
 	if sat.Ended.IsZero() {
 		sheet = s.Attendance
 	}
-	sheet = sheet.WithEntry(attendance.Entry{As: attendance.Present}, s.unrecordedSpeakers(sat, sheet)...)
+	sheet = sheet.WithEntry(attendance.PresenceChange{As: attendance.Present}, s.unrecordedSpeakers(sat, sheet)...)
 	for _, v := range s.votesInSitting(sat) {
 		var missed []PersonID
 		for who := range v.Voted.All() {
@@ -190,7 +190,7 @@ func (s State) EffectiveAttendance(sitting int) attendance.Register {
 				missed = append(missed, who)
 			}
 		}
-		sheet = sheet.WithEntry(attendance.Entry{As: attendance.Present}, missed...)
+		sheet = sheet.WithEntry(attendance.PresenceChange{As: attendance.Present}, missed...)
 	}
 	return sheet
 }
@@ -202,7 +202,7 @@ func (s State) unrecordedSpeakers(sat Sitting, sheet attendance.Register) (out [
 		p, listed := s.People[who]
 		inSitting := !at.Before(sat.Started) && (sat.Ended.IsZero() || !at.After(sat.Ended))
 		last := sheet.LatestEntry(who)
-		if listed && !p.HasRole(Guest) && inSitting && last.As != attendance.Present && last.As != attendance.Phone && last.At.Before(at) {
+		if listed && !p.HasRole(Guest) && inSitting && last.As != attendance.Present && last.As != attendance.AttendsByPhone && last.At.Before(at) {
 			out = append(out, who)
 		}
 	}
@@ -233,7 +233,7 @@ func (s State) votesInSitting(sitting Sitting) (out []Voting) {
 
 func (s State) applyPresence(b PresenceRecorded, e Event) State {
 	people := slices.DeleteFunc(slices.Clone(b.People), func(who PersonID) bool { _, ok := s.People[who]; return !ok })
-	m := attendance.Entry{As: b.As, At: e.At, By: e.By}
+	m := attendance.PresenceChange{As: b.As, At: e.At, By: e.By}
 	if b.Sitting <= 0 || b.Sitting > len(s.Sittings) {
 		s.Attendance = s.Attendance.WithEntry(m, people...)
 		return s
@@ -258,7 +258,7 @@ func (s State) recentAttendance(at time.Time) attendance.Register {
 func (s State) archiveAttendance() State {
 	sheet := s.Attendance
 	s.Attendance = nil
-	if !s.inSitting() {
+	if !s.isSittingInProgress() {
 		return s // they checked in for a sitting that was never opened
 	}
 	return s.withLastSitting(func(x *Sitting) { x.Attendance = sheet })

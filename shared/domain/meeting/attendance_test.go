@@ -30,7 +30,7 @@ func committeeRule(t *testing.T) poll.Rule {
 func TestSittingRecordsQuorum(t *testing.T) {
 	w, rule := newPublishedMeeting(t), committeeRule(t)
 	w.mustDo(t, chair, meeting.RecordPresence{As: attendance.Present})
-	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Phone})
+	w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.AttendsByPhone})
 	w.mustDo(t, delegate, checkIn())
 	if got := w.state.Quorum(rule); got != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || got.IsMet() {
 		t.Errorf("one member in the room, one on the telephone: %+v", got)
@@ -68,7 +68,7 @@ func TestAttendanceBelongsToItsSitting(t *testing.T) {
 	}
 }
 
-func TestBulkPresenceIsIdempotent(t *testing.T) {
+func TestCheckingInSeveralPeopleIsIdempotent(t *testing.T) {
 	w := newPublishedMeeting(t)
 	w.mustDo(t, member, checkIn())
 	all := checkIn(viceChair, chair, member, viceChair)
@@ -83,7 +83,7 @@ func TestBulkPresenceIsIdempotent(t *testing.T) {
 	if got := w.state.Attendance.LatestEntry(member); got.By != member {
 		t.Errorf("the member's own word became %s's", got.By)
 	}
-	if e := w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent}); e[0].For != viceChair || w.state.Attendance.LatestEntry(viceChair).As != attendance.Absent {
+	if e := w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent}); e[0].For != viceChair || w.state.Attendance.LatestEntry(viceChair).As != attendance.Absent {
 		t.Errorf("for somebody else: %+v", e)
 	}
 }
@@ -97,7 +97,7 @@ func TestInvalidPresenceIsRefused(t *testing.T) {
 	}{
 		"somebody else":              {member, checkIn(viceChair), meeting.NotAllowed},
 		"oneself and somebody else":  {member, checkIn(member, viceChair), meeting.NotAllowed},
-		"oneself on the telephone":   {member, meeting.RecordPresence{As: attendance.Phone}, meeting.NotAllowed},
+		"oneself on the telephone":   {member, meeting.RecordPresence{As: attendance.AttendsByPhone}, meeting.NotAllowed},
 		"oneself absent":             {member, meeting.RecordPresence{As: attendance.Absent}, meeting.NotAllowed},
 		"the screen":                 {meetingProjector, checkIn(), meeting.NotAllowed},
 		"of the screen":              {secretary, checkIn(meetingProjector), meeting.NotAllowed},
@@ -153,10 +153,10 @@ func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
 
 // A secretary's attendance command that arrives late does not overwrite entries recorded in the meantime. It also skips
 // people who are not eligible.
-func TestDelayedRollCallOverwritesNothing(t *testing.T) {
+func TestLateAttendanceCommandKeepsExistingRecords(t *testing.T) {
 	w := newPublishedMeeting(t)
 	all := meeting.RecordPresence{People: []meeting.PersonID{chair, viceChair, member, "gone"}, As: attendance.Present, OnlyUnrecorded: true}
-	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent})
+	w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent})
 	w.mustDo(t, secretary, all)
 	if got := w.state.Attendance.LatestEntry(viceChair).As; got != attendance.Absent {
 		t.Errorf("who was noted absent became %s", got)
@@ -187,7 +187,7 @@ func TestQuorumNeverExceedsMembers(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := runRandomCommands(rt, t, nil)
 		for _, standIns := range []bool{false, true} {
-			q := w.state.Quorum(poll.Rule{Quorum: poll.Share{Num: 2, Den: 3}, StandIns: standIns})
+			q := w.state.Quorum(poll.Rule{Quorum: poll.RequiredFraction{Num: 2, Den: 3}, StandIns: standIns})
 			if q.Present > q.Members || q.Needed > q.Members {
 				rt.Fatalf("%+v", q)
 			}
@@ -202,13 +202,13 @@ func TestQuorumNeverExceedsMembers(t *testing.T) {
 
 // The minutes list both attendance and votes, so a voter must count as present even if no presence was recorded.
 func TestVotersCountAsPresent(t *testing.T) {
-	w := newMeetingWithOpenVote(t, liveVoteID)
-	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Phone})
-	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
+	w := newMeetingWithOpenVote(t, liveResultsVoteID)
+	w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.AttendsByPhone})
+	w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
 	for _, who := range []meeting.PersonID{chair, viceChair, member} {
-		w.castVote(t, who, liveVoteID, 0)
+		w.castVote(t, who, liveResultsVoteID, 0)
 	}
-	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
 	check := func(when string, sitting int, want map[meeting.PersonID]attendance.Presence) {
 		t.Helper()
 		sheet := w.state.EffectiveAttendance(sitting)
@@ -221,16 +221,16 @@ func TestVotersCountAsPresent(t *testing.T) {
 			t.Errorf("%s the sheet is %v", when, sheet)
 		}
 	}
-	check("after the vote", 0, map[meeting.PersonID]attendance.Presence{chair: attendance.Present, viceChair: attendance.Phone, member: attendance.Present})
+	check("after the vote", 0, map[meeting.PersonID]attendance.Presence{chair: attendance.Present, viceChair: attendance.AttendsByPhone, member: attendance.Present})
 	if got := w.state.Quorum(committeeRule(t)).Present; got != 2 {
 		t.Errorf("%d members are there instead of 2", got)
 	}
 	w.now = w.now.Add(time.Minute)
 	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left})
-	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
-	said := map[meeting.PersonID]attendance.Presence{chair: attendance.Absent, viceChair: attendance.Phone, member: attendance.Left}
+	w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
+	said := map[meeting.PersonID]attendance.Presence{chair: attendance.Absent, viceChair: attendance.AttendsByPhone, member: attendance.Left}
 	check("what is said later holds:", 0, said)
-	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
 	w.mustDo(t, chair, meeting.EndSitting{})
 	check("of the sitting", 1, said)
 	if next := w.state.EffectiveAttendance(0); len(next) != 0 {

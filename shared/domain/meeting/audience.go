@@ -37,7 +37,7 @@ func (s State) MaySeeItem(who PersonID, id ItemID) bool {
 		return false
 	}
 	if s.isRoomProjector(who) {
-		return !item.Restricted && s.inSitting()
+		return !item.Restricted && s.isSittingInProgress()
 	}
 	named := slices.Contains(item.Audience, who)
 	if s.People[who].HasRole(Guest) {
@@ -54,10 +54,10 @@ func (i ItemState) hasEnded() bool {
 	return i == Done || i == Postponed || i == Withdrawn
 }
 
-// chairAuthority reports whether the person may send the chair's commands. For a secretary who acts with the chair's
-// consent, onBehalf is the presiding chair; in all other cases it is empty. Between sittings, the last presiding person
-// may still send these commands if they have the Chair role.
-func (s State) chairAuthority(who PersonID) (onBehalf PersonID, ok bool) {
+// mayActAsChair reports whether the person may send the chair's commands. For a secretary who acts with the chair's
+// consent, onBehalfOf is the presiding chair; in all other cases it is empty. Between sittings, the last presiding
+// person may still send these commands if they have the Chair role.
+func (s State) mayActAsChair(who PersonID) (onBehalf PersonID, ok bool) {
 	if who == s.Presiding && s.People[who].HasRole(Chair) {
 		return "", true
 	}
@@ -72,7 +72,7 @@ func (s State) chairAuthority(who PersonID) (onBehalf PersonID, ok bool) {
 
 // MayChair reports whether the person may give the chair's commands now.
 func (s State) MayChair(who PersonID) bool {
-	_, ok := s.chairAuthority(who)
+	_, ok := s.mayActAsChair(who)
 	return ok
 }
 

@@ -136,7 +136,7 @@ func withMarkerTexts(c meeting.Command, n int) (meeting.Command, meeting.ItemID,
 		c.Reason = mark("absence")
 		return c, "beta", []string{c.Reason}
 	case meeting.RequestService:
-		c.Type, c.Text = secretariat.Question, mark("call")
+		c.Type, c.Text = secretariat.ServiceKindQuestion, mark("call")
 		return c, "beta", []string{c.Text}
 	case meeting.Announce:
 		if c.Item == "" && c.To == "" {
@@ -307,7 +307,7 @@ func TestOnlyAudienceSeesRestrictedItem(t *testing.T) {
 // participants.
 func TestRoomProjectorIsReadOnly(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := runRandomCommands(rt, t, func(_ *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
+		w := runRandomCommands(rt, t, func(_ *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
 			_, takesPart := before.People[roomProjector]
 			if who == roomProjector && !takesPart && len(events) > 0 {
 				rt.Fatalf("the wall did %s: %v", c.Kind(), events)

@@ -100,8 +100,8 @@ func (s State) RestoreInbox(owner PersonID, snapshot []byte) (State, error) {
 	return s.withInbox(owner, b), nil
 }
 
-// EvictInbox removes a person's inbox from the state.
-func (s State) EvictInbox(owner PersonID) State {
+// WithoutInbox removes a person's inbox from the state.
+func (s State) WithoutInbox(owner PersonID) State {
 	if _, ok := s.Inboxes[owner]; ok {
 		s.Inboxes = maps.Clone(s.Inboxes)
 		delete(s.Inboxes, owner)
@@ -125,7 +125,7 @@ func (s State) applyInboxEvent(e Event) State {
 	case AnnouncementMade:
 		box.Announcements = box.Announcements.Add(e.toAnnouncement(b))
 	case ServiceRequested, ServiceStateSet:
-		box.ServiceRequests = e.applyToRequests(box.ServiceRequests)
+		box.ServiceRequests = e.applyToServiceRequests(box.ServiceRequests)
 	case AbsenceExplained:
 		box.AbsenceReason = b.Reason
 	default:
@@ -138,11 +138,11 @@ func (e Event) toAnnouncement(b AnnouncementMade) secretariat.Announcement {
 	return secretariat.Announcement{ID: b.Notice, By: e.By, At: e.At, Text: b.Text}
 }
 
-// applyToRequests applies a service request event to the list.
-func (e Event) applyToRequests(all secretariat.ServiceRequests) secretariat.ServiceRequests {
+// applyToServiceRequests applies a service request event to the list.
+func (e Event) applyToServiceRequests(all secretariat.ServiceRequests) secretariat.ServiceRequests {
 	switch b := e.Body.(type) {
 	case ServiceRequested:
-		return all.Add(secretariat.ServiceRequest{ID: b.Call, Person: b.Person, Kind: b.Type, Text: b.Text, Since: e.At})
+		return all.Add(secretariat.ServiceRequest{ID: b.Call, Person: b.Person, Kind: b.Type, Text: b.Text, RequestedAt: e.At})
 	case ServiceStateSet:
 		return all.SetState(b.Call, b.State, e.By)
 	}
@@ -174,7 +174,7 @@ func (d *decision) requestService(c RequestService) error {
 	who := d.actor.Person
 	mine := d.state.Inboxes[who].ServiceRequests
 	minLen, maxLen := 0, 0
-	if c.Type == secretariat.Question {
+	if c.Type == secretariat.ServiceKindQuestion {
 		minLen, maxLen = 1, secretariat.MaxServiceTextLen
 	}
 	body, ok := text.CleanParagraphs(c.Text, minLen, maxLen)
@@ -197,7 +197,7 @@ func (d *decision) requestService(c RequestService) error {
 		return nil
 	}
 	if _, taken := d.state.Secretariat[""].ServiceRequests.Find(c.Call); taken {
-		return newRefusal(Exists, "call")
+		return newRefusal(IDAlreadyUsed, "call")
 	}
 	if mine.CountRecent(d.now) >= secretariat.MaxRecent || d.state.Secretariat[""].ServiceRequests.CountPending() >= secretariat.MaxServiceRequests {
 		return newRefusal(TooMany, "calls")
@@ -214,13 +214,13 @@ func (d *decision) setServiceState(c SetServiceState) error {
 	}
 	mine := there && call.Person == d.actor.Person
 	switch {
-	case c.State != secretariat.Seen && c.State != secretariat.Served && c.State != secretariat.Withdrawn:
+	case c.State != secretariat.ServiceRequestSeen && c.State != secretariat.ServiceRequestDone && c.State != secretariat.ServiceRequestWithdrawn:
 		return newRefusal(Invalid, "state")
 	case !there && !serves:
 		return newRefusal(NotAllowed, c.Kind())
 	case !there:
 		return newRefusal(NotFound, "call")
-	case c.State == secretariat.Withdrawn && !mine, c.State != secretariat.Withdrawn && !serves:
+	case c.State == secretariat.ServiceRequestWithdrawn && !mine, c.State != secretariat.ServiceRequestWithdrawn && !serves:
 		return newRefusal(NotAllowed, c.Kind())
 	case !call.IsPending() || call.State == c.State:
 		return nil // already handled
@@ -260,7 +260,7 @@ func (d *decision) announce(c Announce) error {
 		if old.By == d.actor.Person && old.Text == body {
 			return nil
 		}
-		return newRefusal(Exists, "notice")
+		return newRefusal(IDAlreadyUsed, "notice")
 	}
 	if all.CountRecent(d.actor.Person, d.now) >= secretariat.MaxRecent {
 		return newRefusal(TooMany, "notices")

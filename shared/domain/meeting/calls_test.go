@@ -14,15 +14,15 @@ import (
 // assume that the test guest has already requested water.
 func sampleServiceCommands() []meeting.Command {
 	return []meeting.Command{
-		meeting.RequestService{Call: "c2", Type: secretariat.Pen},
-		meeting.SetServiceState{Call: "c1", State: secretariat.Seen},
-		meeting.SetServiceState{Call: "c1", State: secretariat.Withdrawn},
+		meeting.RequestService{Call: "c2", Type: secretariat.ServiceKindPen},
+		meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestSeen},
+		meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestWithdrawn},
 		meeting.Announce{Notice: "w1", Text: "Nghỉ giải lao 15 phút"},
 		meeting.Announce{Notice: "w1", To: member, Text: "Mời đồng chí ra gặp văn phòng"},
 	}
 }
 
-func serviceState(w *fixture, who meeting.PersonID, id secretariat.ServiceRequestID) secretariat.ServiceState {
+func serviceState(w *meetingFixture, who meeting.PersonID, id secretariat.ServiceRequestID) secretariat.ServiceState {
 	mine, _ := w.state.Inboxes[who].ServiceRequests.Find(id)
 	theirs, _ := w.state.Secretariat[""].ServiceRequests.Find(id)
 	if mine != theirs {
@@ -33,26 +33,26 @@ func serviceState(w *fixture, who meeting.PersonID, id secretariat.ServiceReques
 
 func TestRequesterSeesServiceState(t *testing.T) { // [C31]
 	w := newOpenMeeting(t)
-	w.mustDo(t, delegate, meeting.RequestService{Call: "c1", Type: secretariat.Water})
-	if again := w.mustDo(t, delegate, meeting.RequestService{Call: "c9", Type: secretariat.Water}); len(again) != 0 {
+	w.mustDo(t, delegate, meeting.RequestService{Call: "c1", Type: secretariat.ServiceKindWater})
+	if again := w.mustDo(t, delegate, meeting.RequestService{Call: "c9", Type: secretariat.ServiceKindWater}); len(again) != 0 {
 		t.Error("who waits for water calls for it twice")
 	}
-	w.mustDo(t, delegate, meeting.RequestService{Call: "c2", Type: secretariat.Question, Text: "Tài liệu mục 5 ở đâu?"})
+	w.mustDo(t, delegate, meeting.RequestService{Call: "c2", Type: secretariat.ServiceKindQuestion, Text: "Tài liệu mục 5 ở đâu?"})
 	for _, e := range w.events {
 		if _, called := e.Body.(meeting.ServiceRequested); called && !e.Secretariat && e.To != delegate {
 			t.Errorf("others read %+v", e)
 		}
 	}
-	w.mustDo(t, typist, meeting.SetServiceState{Call: "c1", State: secretariat.Seen})
-	if got := serviceState(w, delegate, "c1"); got != secretariat.Seen {
+	w.mustDo(t, secondSecretary, meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestSeen})
+	if got := serviceState(w, delegate, "c1"); got != secretariat.ServiceRequestSeen {
 		t.Errorf("seen: %q", got)
 	}
-	w.mustDo(t, secretary, meeting.SetServiceState{Call: "c1", State: secretariat.Served})
-	if late := w.mustDo(t, delegate, meeting.SetServiceState{Call: "c1", State: secretariat.Withdrawn}); len(late) != 0 || serviceState(w, delegate, "c1") != secretariat.Served {
+	w.mustDo(t, secretary, meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestDone})
+	if late := w.mustDo(t, delegate, meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestWithdrawn}); len(late) != 0 || serviceState(w, delegate, "c1") != secretariat.ServiceRequestDone {
 		t.Error("what is done is withdrawn")
 	}
-	wantRefusal(t, w, member, meeting.SetServiceState{Call: "c2", State: secretariat.Withdrawn}, meeting.NotAllowed)
-	w.mustDo(t, delegate, meeting.SetServiceState{Call: "c2", State: secretariat.Withdrawn})
+	wantRefusal(t, w, member, meeting.SetServiceState{Call: "c2", State: secretariat.ServiceRequestWithdrawn}, meeting.NotAllowed)
+	w.mustDo(t, delegate, meeting.SetServiceState{Call: "c2", State: secretariat.ServiceRequestWithdrawn})
 	if w.state.Secretariat[""].ServiceRequests.CountPending() != 0 {
 		t.Errorf("%+v wait", w.state.Secretariat[""].ServiceRequests)
 	}
@@ -62,10 +62,10 @@ func TestServiceRequestAndAnnouncementLimits(t *testing.T) { // [C31] [C32]
 	w := newOpenMeeting(t)
 	for name, c := range map[string]meeting.Command{
 		"no such kind": meeting.RequestService{Call: "c", Type: "tea"},
-		"water, text":  meeting.RequestService{Call: "c", Type: secretariat.Water, Text: "ngay"},
-		"no question":  meeting.RequestService{Call: "c", Type: secretariat.Question},
-		"a speech":     meeting.RequestService{Call: "c", Type: secretariat.Question, Text: strings.Repeat("ế", secretariat.MaxServiceTextLen+1)},
-		"no id":        meeting.RequestService{Type: secretariat.Water},
+		"water, text":  meeting.RequestService{Call: "c", Type: secretariat.ServiceKindWater, Text: "ngay"},
+		"no question":  meeting.RequestService{Call: "c", Type: secretariat.ServiceKindQuestion},
+		"a speech":     meeting.RequestService{Call: "c", Type: secretariat.ServiceKindQuestion, Text: strings.Repeat("ế", secretariat.MaxServiceTextLen+1)},
+		"no id":        meeting.RequestService{Type: secretariat.ServiceKindWater},
 		"to two":       meeting.Announce{Notice: "w", Item: "alpha", To: member, Text: "Một"},
 		"nothing said": meeting.Announce{Notice: "w"},
 	} {
@@ -74,14 +74,14 @@ func TestServiceRequestAndAnnouncementLimits(t *testing.T) { // [C31] [C32]
 		}
 	}
 	for n := range secretariat.MaxRecent {
-		w.mustDo(t, delegate, meeting.RequestService{Call: secretariat.ServiceRequestID(fmt.Sprint(n)), Type: secretariat.Question, Text: fmt.Sprint(n)})
+		w.mustDo(t, delegate, meeting.RequestService{Call: secretariat.ServiceRequestID(fmt.Sprint(n)), Type: secretariat.ServiceKindQuestion, Text: fmt.Sprint(n)})
 		w.mustDo(t, chair, meeting.Announce{Notice: secretariat.AnnouncementID(fmt.Sprint(n)), Text: fmt.Sprint(n)})
 	}
-	call, tell := meeting.RequestService{Call: "more", Type: secretariat.Pen}, meeting.Announce{Notice: "more", Text: "Nữa"}
+	call, tell := meeting.RequestService{Call: "more", Type: secretariat.ServiceKindPen}, meeting.Announce{Notice: "more", Text: "Nữa"}
 	wantRefusal(t, w, delegate, call, meeting.TooMany)
 	wantRefusal(t, w, chair, tell, meeting.TooMany)
 	w.mustDo(t, member, call) // the limit is per person
-	w.now = w.now.Add(secretariat.RateWindow)
+	w.now = w.now.Add(secretariat.RateLimitWindow)
 	call.Call = "later"
 	w.mustDo(t, delegate, call)
 	w.mustDo(t, chair, tell)
@@ -92,14 +92,14 @@ func TestAnnouncementReachesOnlyItsRecipients(t *testing.T) { // [C32]
 	w.mustDo(t, secretary, meeting.Announce{Notice: "a", Text: "Cho tất cả"})
 	w.mustDo(t, chair, meeting.Announce{Notice: "b", Item: "alpha", Text: "Cho nội dung này"})
 	one := meeting.Announce{Notice: "c", To: member, Text: "Riêng"}
-	w.mustDo(t, typist, one)
-	if again := w.mustDo(t, typist, one); len(again) != 0 {
+	w.mustDo(t, secondSecretary, one)
+	if again := w.mustDo(t, secondSecretary, one); len(again) != 0 {
 		t.Error("sent twice, told twice")
 	}
 	wantRefusal(t, w, chair, meeting.Announce{Notice: "d", Item: "beta", Text: "Chưa mời"}, meeting.NotFound)
 	wantRefusal(t, w, chair, meeting.Announce{Notice: "d", To: meetingProjector, Text: "Màn hình"}, meeting.NotFound)
 	if all, item, mine := w.state.Announcements, w.state.Contents["alpha"].Announcements, w.state.Inboxes[member].Announcements; len(all) != 1 || len(item) != 1 || len(mine) != 1 ||
-		mine[0].By != typist || !mine[0].At.Before(w.now.Add(time.Second)) {
+		mine[0].By != secondSecretary || !mine[0].At.Before(w.now.Add(time.Second)) {
 		t.Errorf("%+v, %+v, %+v", all, item, mine)
 	}
 }

@@ -12,7 +12,7 @@ func TestChangesAfterPublication(t *testing.T) {
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Phiên họp", Starts: meetingStartTime, Place: "Phòng A"}})
 	w.mustDo(t, secretary, meeting.Publish{})
-	if w.state.Rescheduled != (meeting.Rescheduled{}) || !w.state.Items["alpha"].AddedAt.IsZero() {
+	if w.state.Rescheduled != (meeting.RescheduleRecord{}) || !w.state.Items["alpha"].AddedAt.IsZero() {
 		t.Fatalf("a draft has changed: %+v", w.state.Rescheduled)
 	}
 	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}})
@@ -20,7 +20,7 @@ func TestChangesAfterPublication(t *testing.T) {
 		t.Errorf("added at %v, want %v", got, w.now)
 	}
 	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Tên khác", Starts: meetingStartTime, Place: "Phòng A"}})
-	if w.state.Rescheduled != (meeting.Rescheduled{}) {
+	if w.state.Rescheduled != (meeting.RescheduleRecord{}) {
 		t.Errorf("another title is another time: %+v", w.state.Rescheduled)
 	}
 	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Tên khác", Starts: meetingStartTime.Add(time.Hour), Place: "Phòng A"}})

@@ -293,16 +293,16 @@ func FuzzDecodeCommand(f *testing.F) {
 			return
 		}
 		for _, s := range states {
-			for _, who := range []meeting.PersonID{secretary, typist, chair, member, guest} {
+			for _, who := range []meeting.PersonID{secretary, secondSecretary, chair, member, guest} {
 				events, err := meeting.Decide(s, actor(who), c, meetingStartTime)
 				if err != nil && refusalCode(err) == "" {
 					t.Fatalf("no refusal: %v", err)
 				}
 				after := s
 				for _, e := range events {
-					after = meeting.Apply(after, roundTrip(t, e))
+					after = meeting.Apply(after, encodeAndDecodeEvent(t, e))
 				}
-				if what := firstViolation(s, after); what != "" {
+				if what := firstBrokenInvariant(s, after); what != "" {
 					t.Fatal(what)
 				}
 				checkEventsSanitized(t, events)

@@ -108,7 +108,7 @@ func (d *decision) decideConclusionCommand(c Command) error {
 }
 
 func (d *decision) recordConclusion(c RecordConclusion) error {
-	item, err := d.visibleItem(c.Item)
+	item, err := d.findItemVisibleToActor(c.Item)
 	if err != nil {
 		return err
 	}
@@ -125,7 +125,7 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 	case n > 0 && last.Text == body:
 		return nil
 	}
-	next := ConclusionRecorded{Text: body, Correction: n > 0 && (item.State.hasEnded() || !d.state.inSitting())}
+	next := ConclusionRecorded{Text: body, Correction: n > 0 && (item.State.hasEnded() || !d.state.isSittingInProgress())}
 	after, _ := content.applyConclusion(Event{By: d.actor.Person, At: d.now, Body: next})
 	if size, err := json.Marshal(after.Conclusions); err != nil || n >= MaxConclusions || len(size) > MaxConclusionsSize {
 		return newRefusal(TooMany, "conclusions")
@@ -135,7 +135,7 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 }
 
 func (d *decision) approveConclusion(c ApproveConclusion) error {
-	if _, err := d.visibleItem(c.Item); err != nil {
+	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
 		return err
 	}
 	if err := d.requireChair(c); err != nil {
@@ -148,7 +148,7 @@ func (d *decision) approveConclusion(c ApproveConclusion) error {
 	case !all[c.Number-1].ApprovedAt.IsZero():
 		return nil
 	case c.Number != len(all):
-		return newRefusal(Changed, "conclusion")
+		return newRefusal(ChangedSinceRead, "conclusion")
 	}
 	d.emit(c.Item, ConclusionApproved{c.Number})
 	return nil

@@ -31,18 +31,18 @@ func TestConclusionRevisionsAreAppendOnly(t *testing.T) { // [C33]
 	if n != 1 || first.Text != "Thống nhất phương án 1\n\nGiao Sở Tài chính" || first.By != secretary || !first.At.Equal(w.now) || first.Correction {
 		t.Errorf("%d: %+v", n, first)
 	}
-	if _, n := record(typist, first.Text); n != 1 {
+	if _, n := record(secondSecretary, first.Text); n != 1 {
 		t.Error("the same text is another one")
 	}
 	if second, n := record(chair, "Thống nhất phương án 2"); n != 2 || second.By != chair || second.Correction {
 		t.Errorf("%d: %+v", n, second)
 	}
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
-	if third, _ := record(typist, "Thống nhất phương án 3"); !third.Correction {
+	if third, _ := record(secondSecretary, "Thống nhất phương án 3"); !third.Correction {
 		t.Errorf("after the item: %+v", third)
 	}
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
-	if again, _ := record(typist, "Thống nhất phương án 4"); again.Correction {
+	if again, _ := record(secondSecretary, "Thống nhất phương án 4"); again.Correction {
 		t.Errorf("the item was taken up again: %+v", again)
 	}
 	w.mustDo(t, chair, meeting.Close{})
@@ -69,7 +69,7 @@ func TestChairApprovesOnlyCurrentRevision(t *testing.T) { // [C33]
 	wantRefusal(t, w, chair, approve(1), meeting.NotFound)
 	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Một"})
 	wantRefusal(t, w, secretary, approve(1), meeting.NotAllowed)
-	w.mustDo(t, typist, approve(1)) // the typist may act for the chair
+	w.mustDo(t, secondSecretary, approve(1)) // the typist may act for the chair
 	first, _ := w.state.Contents["alpha"].Conclusion()
 	if !first.ApprovedAt.Equal(w.now) || first.ApprovedBy != chair {
 		t.Errorf("approved for the chair: %+v", first)
@@ -79,7 +79,7 @@ func TestChairApprovesOnlyCurrentRevision(t *testing.T) { // [C33]
 		t.Error("approved twice")
 	}
 	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Ba"})
-	wantRefusal(t, w, chair, approve(2), meeting.Changed)
+	wantRefusal(t, w, chair, approve(2), meeting.ChangedSinceRead)
 	if last, _ := w.state.Contents["alpha"].Conclusion(); !last.ApprovedAt.IsZero() {
 		t.Errorf("a later text is approved: %+v", last)
 	}
@@ -135,7 +135,7 @@ func TestDocumentsCanBeAddedAfterClose(t *testing.T) { // [C33]
 	}
 	w.mustDo(t, chair, meeting.Close{})
 	wantRefusal(t, w, chair, attach("notice", "c"), meeting.NotAllowed)
-	w.mustDo(t, typist, attach("notice", "c"))
+	w.mustDo(t, secondSecretary, attach("notice", "c"))
 	if d, _ := w.state.Contents["alpha"].Document("notice"); !d.AddedAfterClose {
 		t.Errorf("%+v", d)
 	}

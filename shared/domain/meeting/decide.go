@@ -34,31 +34,31 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 	if err != nil {
 		return nil, err
 	}
-	d.endSharedInk()
+	d.disableSharedDrawingIfItemEnds()
 	d.removeReadAheadLimit()
 	d.resetProjectorView()
-	d.reconcileFloors()
+	d.updateSpeakerQueuesAfterCommand()
 	d.handleDepartures()
-	d.reconcileGuests()
+	d.dismissGuestsNoLongerNeeded()
 	return d.events, nil
 }
 
 // decision collects the events that one command produces.
 type decision struct {
-	state    State
-	actor    Actor
-	now      time.Time
-	onBehalf PersonID
-	events   []Event
+	state      State
+	actor      Actor
+	now        time.Time
+	onBehalfOf PersonID
+	events     []Event
 }
 
 func (d *decision) emit(item ItemID, b Body) {
-	d.events = append(d.events, Event{Item: item, By: d.actor.Person, For: d.onBehalf, At: d.now, Body: b})
+	d.events = append(d.events, Event{Item: item, By: d.actor.Person, For: d.onBehalfOf, At: d.now, Body: b})
 }
 
 func (d *decision) decide(c Command) error {
 	if c, ok := c.(Create); ok {
-		return d.create(c)
+		return d.createMeeting(c)
 	}
 	if c, ok := c.(TakeOver); ok {
 		return d.takeOver(c)
@@ -82,7 +82,7 @@ func (d *decision) decide(c Command) error {
 	case RequestFloor, CancelFloorRequest, MoveFloorRequest, SortFloorRequests, GiveFloor, LimitSpeech, EndSpeech, CloseSpeakerList:
 		return d.decideFloorCommand(c)
 	case EnableQuestions, AskQuestion, WithdrawQuestion, CallQuestion, MarkQuestionAnswered:
-		return d.decideQuestion(c)
+		return d.decideQuestionCommand(c)
 	case RequestService, SetServiceState, Announce:
 		return d.decideServiceCommand(c)
 	case AllowActing:
@@ -148,7 +148,7 @@ func (d *decision) decideIfMeetingClosed(c Command) (handled bool, err error) {
 	return d.state.Phase == Closed, newRefusal(BadState, string(Closed))
 }
 
-func (d *decision) create(c Create) error {
+func (d *decision) createMeeting(c Create) error {
 	if !d.actor.IsAdmin {
 		return newRefusal(NotAllowed, "meeting.create")
 	}
@@ -160,7 +160,7 @@ func (d *decision) create(c Create) error {
 		if d.state.MaySeeMeeting(d.actor.Person) && d.state.Description.equal(desc) {
 			return nil // a retry: already created
 		}
-		return newRefusal(Exists, "meeting")
+		return newRefusal(IDAlreadyUsed, "meeting")
 	}
 	c.Creator.Person = d.actor.Person
 	c.Creator.Roles = []Role{Secretary}
@@ -194,9 +194,9 @@ func (d *decision) decidePreparationCommand(c Command) error {
 	case RemoveParticipant:
 		return d.removeParticipant(c.Person)
 	case Publish:
-		return d.publish()
+		return d.publishMeeting()
 	case Discard:
-		return d.discard(c)
+		return d.discardOrRestoreDraft(c)
 	case ArrangeSeats:
 		return d.arrangeSeats(c)
 	case AssignSeat:
@@ -228,16 +228,16 @@ func (d *decision) setParticipant(p Participant) error {
 		}
 	}
 	if p.Chairman && d.state.firstByPrecedence(func(q Participant) bool { return q.Chairman && q.Person != p.Person }) != "" {
-		return newRefusal(Exists, "chairman")
+		return newRefusal(IDAlreadyUsed, "chairman")
 	}
 	if old.HasRole(Secretary) && !p.HasRole(Secretary) && d.countSecretaries() == 1 {
 		return newRefusal(InUse, "last secretary")
 	}
-	if d.state.Presiding == p.Person && !p.HasRole(Chair) && d.state.inSitting() {
+	if d.state.Presiding == p.Person && !p.HasRole(Chair) && d.state.isSittingInProgress() {
 		return newRefusal(InUse, "presiding")
 	}
 	if p.HasRole(Projector) {
-		d.revokePresenter(p.Person)
+		d.revokePresenterRole(p.Person)
 	}
 	d.emit("", ParticipantSet{p})
 	return nil
@@ -251,7 +251,7 @@ func (d *decision) removeParticipant(who PersonID) error {
 	if p.HasRole(Secretary) && d.countSecretaries() == 1 {
 		return newRefusal(InUse, "last secretary")
 	}
-	if d.state.Presiding == who && d.state.inSitting() {
+	if d.state.Presiding == who && d.state.isSittingInProgress() {
 		return newRefusal(InUse, "presiding")
 	}
 	for _, i := range d.state.Items {
@@ -259,15 +259,15 @@ func (d *decision) removeParticipant(who PersonID) error {
 			return newRefusal(InUse, "audience")
 		}
 	}
-	d.revokePresenter(who)
+	d.revokePresenterRole(who)
 	d.emit("", ParticipantRemoved{who})
 	return nil
 }
 
-// revokePresenter is called when a participant is removed or becomes a projector. It ends their role as presenter of
-// the running item and cancels their request to present. It emits explicit events to the item's stream, because that
-// stream must be replayable without the meeting's stream.
-func (d *decision) revokePresenter(who PersonID) {
+// revokePresenterRole is called when a participant is removed or becomes a projector. It ends their role as presenter
+// of the running item and cancels their request to present. It emits explicit events to the item's stream, because
+// that stream must be replayable without the meeting's stream.
+func (d *decision) revokePresenterRole(who PersonID) {
 	cur := d.state.Current
 	if cur == "" {
 		return
@@ -290,8 +290,8 @@ func (d *decision) countSecretaries() int {
 	return n
 }
 
-// publish publishes the draft and fixes the item numbers.
-func (d *decision) publish() error {
+// publishMeeting publishes the draft and fixes the item numbers.
+func (d *decision) publishMeeting() error {
 	if d.state.Phase != Draft {
 		return nil // already published
 	}
@@ -302,7 +302,7 @@ func (d *decision) publish() error {
 	return nil
 }
 
-func (s State) inSitting() bool { return s.Phase == Open || s.Phase == Paused }
+func (s State) isSittingInProgress() bool { return s.Phase == Open || s.Phase == Paused }
 
 // equal reports whether two descriptions are the same. It ignores differences in time zone.
 func (desc Description) equal(o Description) bool {

@@ -36,12 +36,12 @@ func (d *decision) addItem(c AddItem) error {
 		}
 		open := c.Restricted && !old.Restricted // a request to restrict must not succeed while the existing item is unrestricted
 		if open || details != d.state.Contents[c.ID].Details || c.Type != old.Kind || c.Minutes != old.Minutes {
-			return newRefusal(Exists, "id")
+			return newRefusal(IDAlreadyUsed, "id")
 		}
 		return nil // a retry: already added
 	}
 	if _, ok := d.state.Contents[c.ID]; ok {
-		return newRefusal(Exists, "id") // the ID of a removed item, whose stream still exists
+		return newRefusal(IDAlreadyUsed, "id") // the ID of a removed item, whose stream still exists
 	}
 	if len(d.state.Items) >= MaxItems {
 		return newRefusal(TooMany, "items")
@@ -115,8 +115,8 @@ func (d *decision) normalizeAudience(restricted bool, who []PersonID, reporter P
 	return sortedPeople(who), nil
 }
 
-// visibleItem returns the item, or NotFound if the actor may not see it.
-func (d *decision) visibleItem(id ItemID) (AgendaItem, error) {
+// findItemVisibleToActor returns the item, or NotFound if the actor may not see it.
+func (d *decision) findItemVisibleToActor(id ItemID) (AgendaItem, error) {
 	if !d.state.MaySeeItem(d.actor.Person, id) {
 		return AgendaItem{}, newRefusal(NotFound, "item")
 	}
@@ -124,7 +124,7 @@ func (d *decision) visibleItem(id ItemID) (AgendaItem, error) {
 }
 
 func (d *decision) changeItem(c ChangeItem) error {
-	item, err := d.visibleItem(c.ID)
+	item, err := d.findItemVisibleToActor(c.ID)
 	if err != nil {
 		return err
 	}
@@ -154,7 +154,7 @@ func (d *decision) changeItem(c ChangeItem) error {
 }
 
 func (d *decision) setAudience(c SetAudience) error {
-	item, err := d.visibleItem(c.ID)
+	item, err := d.findItemVisibleToActor(c.ID)
 	if err != nil {
 		return err
 	}

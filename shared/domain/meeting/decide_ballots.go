@@ -24,7 +24,7 @@ func (d *decision) decideOpenedVoteCommand(c Command) error {
 	switch c := c.(type) {
 	case RemindVoters:
 		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
-		if err == nil && v.State != Polling {
+		if err == nil && v.State != AcceptingBallots {
 			err = newRefusal(BadState, string(v.State))
 		}
 		if err == nil {
@@ -38,7 +38,7 @@ func (d *decision) decideOpenedVoteCommand(c Command) error {
 		if err != nil || v.State == PollClosed || v.State == Tallied || v.State == Announced {
 			return err
 		}
-		if v.State != Polling {
+		if v.State != AcceptingBallots {
 			return newRefusal(BadState, string(v.State))
 		}
 		d.closeVote(d.state, c.Item, v, ClosedManually)
@@ -56,7 +56,7 @@ func (d *decision) extendVote(c ExtendVote) error {
 	if err != nil {
 		return err
 	}
-	if v.State != Polling {
+	if v.State != AcceptingBallots {
 		return newRefusal(BadState, string(v.State))
 	}
 	c.Until = c.Until.UTC()
@@ -79,16 +79,16 @@ func (d *decision) closeVote(s State, item ItemID, v Voting, cause CloseCause) {
 	switch v.Plan.Poll.Mode {
 	case poll.Secret:
 		return
-	case poll.NamedAfterResult:
+	case poll.NamesShownAfterResult:
 		votes.Named = s.Sealed[item].Votes[v.ID].Choices.Map()
-	case poll.NamedLive:
+	case poll.NamesShownWhileVoting:
 	}
 	for who := range v.Voted.All() {
 		if _, ok := votes.Named[who]; !ok {
 			return // a client does not have the other ballots
 		}
 	}
-	d.emitTally(item, v, VoteCounted{Vote: v.ID, Result: poll.Tally(v.Plan.Poll, v.Roll, votes)})
+	d.emitVoteResult(item, v, VoteCounted{Vote: v.ID, Result: poll.Tally(v.Plan.Poll, v.Roll, votes)})
 	d.emit(item, VoteTallied{v.ID})
 }
 
@@ -123,7 +123,7 @@ func (d *decision) announceVote(c AnnounceVote) error {
 	}
 	sealed := d.state.Sealed[c.Item].Votes[c.Vote]
 	e := VoteAnnounced{Vote: c.Vote, Result: sealed.Result, Digest: sealed.Digest}
-	if v.Plan.Poll.Mode == poll.NamedAfterResult {
+	if v.Plan.Poll.Mode == poll.NamesShownAfterResult {
 		e.Choices = sealed.Choices.Map()
 	}
 	d.emit(c.Item, e)
@@ -143,7 +143,7 @@ func (d *decision) decideServerCommand(c Command) error {
 		d.reportChairConnection(c)
 		return nil
 	case Reassign:
-		return d.reassign(c)
+		return d.reassignAfterPeopleRemoved(c)
 	case MigrateReasons:
 		d.migrateLegacyAbsenceReasons()
 		return nil
@@ -155,14 +155,14 @@ func (d *decision) decideServerCommand(c Command) error {
 // earlier.
 func (d *decision) extendAfterOutage(c ExtendVote) {
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
-	if ok && v.State == Polling && !v.Deadline.IsZero() && v.Deadline.Before(c.Until) {
+	if ok && v.State == AcceptingBallots && !v.Deadline.IsZero() && v.Deadline.Before(c.Until) {
 		d.emit(c.Item, VoteExtended{c.Vote, c.Until.UTC()})
 	}
 }
 
 func (d *decision) endVote(c EndVote) error {
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
-	if !ok || v.State != Polling {
+	if !ok || v.State != AcceptingBallots {
 		return nil
 	}
 	if c.Full {
@@ -199,7 +199,7 @@ func (d *decision) countVote(c CountVote) error {
 	}
 	e.Result = poll.Tally(v.Plan.Poll, v.Roll, votes)
 	e.Digest = poll.BallotListDigest(c.Name, list)
-	d.emitTally(c.Item, v, e)
+	d.emitVoteResult(c.Item, v, e)
 	d.emit(c.Item, VoteTallied{c.Vote})
 	return nil
 }
@@ -208,7 +208,7 @@ func (d *decision) countVote(c CountVote) error {
 // the item would lose that vote's result.
 func (d *decision) checkVotesFinished(item ItemID, inAdvance bool) error {
 	for _, v := range d.state.Contents[item].Votes {
-		if v.Plan.InAdvance == inAdvance && (v.State == Polling || v.State == PollClosed || v.State == Tallied) {
+		if v.Plan.InAdvance == inAdvance && (v.State == AcceptingBallots || v.State == PollClosed || v.State == Tallied) {
 			return newRefusal(InUse, "vote")
 		}
 	}
@@ -218,7 +218,7 @@ func (d *decision) checkVotesFinished(item ItemID, inAdvance bool) error {
 // cancelPreparedVotes cancels the unopened votes of an item that will not take place.
 func (d *decision) cancelPreparedVotes(item ItemID, reason string) {
 	for _, v := range d.state.Contents[item].Votes {
-		if v.State == Prepared || v.State == Posed {
+		if v.State == Prepared || v.State == QuestionDisplayed {
 			d.emit(item, VoteCancelled{v.ID, reason})
 		}
 	}

@@ -27,14 +27,14 @@ func (Reassign) Kind() string { return "meeting.inherit" }
 
 func (d *decision) reportChairConnection(c ReportChairConnection) {
 	switch {
-	case c.Away && d.state.ChairAwaySince.IsZero() && d.state.inSitting():
+	case c.Away && d.state.ChairAwaySince.IsZero() && d.state.isSittingInProgress():
 		d.emit("", ChairDisconnected{})
 	case !c.Away && !d.state.ChairAwaySince.IsZero():
 		d.emit("", ChairReconnected{})
 	}
 }
 
-func (d *decision) reassign(c Reassign) error {
+func (d *decision) reassignAfterPeopleRemoved(c Reassign) error {
 	secretary := d.state.firstByPrecedence(func(p Participant) bool { return p.HasRole(Secretary) && !slices.Contains(c.Removed, p.Person) })
 	if secretary == "" {
 		secretary = c.Successor.Person
@@ -96,7 +96,7 @@ func (d *decision) reassignMeeting(c Reassign) error {
 // unreachable chair without consent, or revoke a secretary's right to act for the chair.
 func (d *decision) rightsToActForChair(c AllowActing) (mayConsent, mayActWithoutConsent, mayRevoke bool) {
 	me := d.state.People[d.actor.Person]
-	_, chairs := d.state.chairAuthority(d.actor.Person)
+	_, chairs := d.state.mayActAsChair(d.actor.Person)
 	mayConsent = me.HasRole(Chair) || chairs && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person) || me.HasRole(Secretary) && len(d.state.Sittings) == 0
 	mayActWithoutConsent = me.HasRole(Secretary) && c.Person == d.actor.Person && (!d.state.ChairAwaySince.IsZero() || d.state.Phase == Adjourned)
 	mayRevoke = !c.On && (c.Person == d.actor.Person || chairs)

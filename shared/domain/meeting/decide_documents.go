@@ -13,13 +13,13 @@ func (d *decision) decideDocumentCommand(c Command) error {
 	case ReplaceDocument:
 		return d.replaceDocument(c)
 	case RetitleDocument:
-		content, doc, err := d.document(c.Item, c.Document)
+		content, doc, err := d.findDocument(c.Item, c.Document)
 		if err != nil {
 			return err
 		}
 		return d.retitleDocument(c, content, doc)
 	case MoveDocument:
-		content, _, err := d.document(c.Item, c.Document)
+		content, _, err := d.findDocument(c.Item, c.Document)
 		if err != nil {
 			return err
 		}
@@ -37,8 +37,8 @@ func (d *decision) decideDocumentCommand(c Command) error {
 	return newRefusal(UnknownKind, c.Kind())
 }
 
-func (d *decision) document(item ItemID, id DocumentID) (Content, Document, error) {
-	if _, err := d.visibleItem(item); err != nil {
+func (d *decision) findDocument(item ItemID, id DocumentID) (Content, Document, error) {
+	if _, err := d.findItemVisibleToActor(item); err != nil {
 		return Content{}, Document{}, err
 	}
 	content := d.state.Contents[item]
@@ -52,7 +52,7 @@ func (d *decision) document(item ItemID, id DocumentID) (Content, Document, erro
 func sameDocument(a, b Document) bool { return a.ID == b.ID }
 
 func (d *decision) attachDocument(c AttachDocument) error {
-	if _, err := d.visibleItem(c.Item); err != nil {
+	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
 		return err
 	}
 	if !text.ValidID(string(c.Document)) {
@@ -61,7 +61,7 @@ func (d *decision) attachDocument(c AttachDocument) error {
 	content := d.state.Contents[c.Item]
 	if old, ok := content.Document(c.Document); ok {
 		if !slices.ContainsFunc(old.Versions, func(v Version) bool { return v.Hash == c.Hash }) {
-			return newRefusal(Exists, "document")
+			return newRefusal(IDAlreadyUsed, "document")
 		}
 		return nil // a retry: already attached
 	}
@@ -94,7 +94,7 @@ func (d *decision) wasAttachedBeforeClose(item ItemID, id DocumentID) bool {
 }
 
 func (d *decision) replaceDocument(c ReplaceDocument) error {
-	_, doc, err := d.document(c.Item, c.Document)
+	_, doc, err := d.findDocument(c.Item, c.Document)
 	if err != nil {
 		return err
 	}
@@ -128,14 +128,14 @@ func (d *decision) retitleDocument(c RetitleDocument, _ Content, doc Document) e
 }
 
 func (d *decision) removeDocument(c RemoveDocument) error {
-	if _, err := d.visibleItem(c.Item); err != nil {
+	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
 		return err
 	}
 	content := d.state.Contents[c.Item]
 	if _, ok := content.Document(c.Document); !ok {
 		return nil
 	}
-	if content.Shown.Document == c.Document && d.state.Current == c.Item && d.state.inSitting() {
+	if content.Shown.Document == c.Document && d.state.Current == c.Item && d.state.isSittingInProgress() {
 		return newRefusal(InUse, "presented")
 	}
 	d.emit(c.Item, DocumentRemoved{c.Document})

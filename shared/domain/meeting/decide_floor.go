@@ -21,7 +21,7 @@ func (d *decision) decideFloorCommand(c Command) error {
 	case GiveFloor:
 		return d.giveFloor(c)
 	case LimitSpeech:
-		return d.limitSpeech(c)
+		return d.setSpeechTimeLimit(c)
 	case EndSpeech:
 		return d.endSpeech(c)
 	case CloseSpeakerList:
@@ -44,16 +44,16 @@ func (d *decision) requireChairOfRunningItem(c Command, item ItemID) error {
 	return d.requireChair(c)
 }
 
-// requireMayRequestFor checks that the actor may manage the given person's request to speak. People may manage their
-// own request; the chair and secretaries may manage anyone's.
-func (d *decision) requireMayRequestFor(c Command, who PersonID) error {
+// requireMayManageRequestToSpeak checks that the actor may manage the given person's request to speak. People may
+// manage their own request; the chair and secretaries may manage anyone's.
+func (d *decision) requireMayManageRequestToSpeak(c Command, who PersonID) error {
 	if who == d.actor.Person {
 		return nil
 	}
 	if !d.state.MayChair(d.actor.Person) && !d.state.People[d.actor.Person].HasRole(Secretary) {
 		return newRefusal(NotAllowed, c.Kind())
 	}
-	d.onBehalf = who
+	d.onBehalfOf = who
 	return nil
 }
 
@@ -62,7 +62,7 @@ func (d *decision) requestFloor(c RequestFloor) error {
 		return err
 	}
 	who := cmp.Or(c.Person, d.actor.Person)
-	if err := d.requireMayRequestFor(c, who); err != nil {
+	if err := d.requireMayManageRequestToSpeak(c, who); err != nil {
 		return err
 	}
 	f := d.state.Contents[c.Item].Floor
@@ -77,7 +77,7 @@ func (d *decision) requestFloor(c RequestFloor) error {
 	case f.Speech.Person == who || turn > 0 && f.Requests[turn-1].Kind == c.Type:
 		return nil
 	case f.Closed && c.Type != floor.PointOfOrder && !d.state.MayChair(d.actor.Person):
-		return newRefusal(ListClosed, "floor")
+		return newRefusal(SpeakerListIsClosed, "floor")
 	case turn == 0 && len(f.Requests) >= floor.MaxRequestsToSpeak:
 		return newRefusal(TooMany, "floor")
 	}
@@ -91,7 +91,7 @@ func (d *decision) cancelFloorRequest(c CancelFloorRequest) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
-	if err := d.requireMayRequestFor(c, c.Person); err != nil {
+	if err := d.requireMayManageRequestToSpeak(c, c.Person); err != nil {
 		return err
 	}
 	if d.state.Contents[c.Item].Floor.QueuePosition(c.Person) > 0 {
@@ -125,7 +125,7 @@ func (d *decision) sortFloorRequests(c SortFloorRequests) error {
 	}
 	f := d.state.Contents[c.Item].Floor
 	people := f.SortedWaitingPeople(d.speakerComparator(c.By))
-	if f.Sorted != c.By || !slices.EqualFunc(f.Requests, people, func(w floor.Request, who PersonID) bool { return w.Person == who }) {
+	if f.Sorted != c.By || !slices.EqualFunc(f.Requests, people, func(w floor.RequestToSpeak, who PersonID) bool { return w.Person == who }) {
 		d.emit(c.Item, FloorRequestsSorted{c.By, people})
 	}
 	return nil
@@ -159,7 +159,7 @@ func (d *decision) giveFloor(c GiveFloor) error {
 	return nil
 }
 
-func (d *decision) limitSpeech(c LimitSpeech) error {
+func (d *decision) setSpeechTimeLimit(c LimitSpeech) error {
 	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
@@ -198,7 +198,7 @@ func (s State) maySpeak(who PersonID, id ItemID) bool {
 }
 
 // speakerComparator returns a function that compares two people by the given sorting.
-func (d *decision) speakerComparator(by floor.Sorting) func(a, b PersonID) int {
+func (d *decision) speakerComparator(by floor.QueueOrder) func(a, b PersonID) int {
 	switch by {
 	case floor.ByPrecedence:
 		return func(a, b PersonID) int { return cmp.Compare(d.state.People[a].Order, d.state.People[b].Order) }
@@ -209,11 +209,12 @@ func (d *decision) speakerComparator(by floor.Sorting) func(a, b PersonID) int {
 	return func(PersonID, PersonID) int { return 0 }
 }
 
-// reconcileFloors updates the speakers' lists after the current command's events. It ends a speech when a break starts
-// or the item stops running, clears the list when the item ends, and removes people who may no longer speak. It emits
-// explicit events to each item's stream, because that stream must be replayable without the meeting's stream.
-func (d *decision) reconcileFloors() {
-	if !slices.ContainsFunc(d.events, mayAffectFloor) {
+// updateSpeakerQueuesAfterCommand updates the speakers' lists after the current command's events. It ends a speech
+// when a break starts or the item stops running, clears the list when the item ends, and removes people who may no
+// longer speak. It emits explicit events to each item's stream, because that stream must be replayable without the
+// meeting's stream.
+func (d *decision) updateSpeakerQueuesAfterCommand() {
+	if !slices.ContainsFunc(d.events, mayAffectSpeakerQueue) {
 		return
 	}
 	after := d.state
@@ -240,8 +241,8 @@ func (d *decision) reconcileFloors() {
 	}
 }
 
-// mayAffectFloor reports whether the event can end someone's speech or cancel their request to speak.
-func mayAffectFloor(e Event) bool {
+// mayAffectSpeakerQueue reports whether the event can end someone's speech or cancel their request to speak.
+func mayAffectSpeakerQueue(e Event) bool {
 	switch e.Body.(type) {
 	case ItemStateSet, SittingPaused, SittingEnded, MeetingClosed, ParticipantSet, ParticipantRemoved, AudienceSet:
 		return true

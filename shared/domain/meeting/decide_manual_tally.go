@@ -22,7 +22,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	}
 	again := v.State == Tallied && v.Cause == ClosedByManualTally
 	if !again {
-		if v.State != Prepared && v.State != Posed {
+		if v.State != Prepared && v.State != QuestionDisplayed {
 			return newRefusal(BadState, string(v.State))
 		}
 		if err := d.checkVoteCanOpen(c.Item, v); err != nil {
@@ -43,12 +43,12 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About)})
 	d.emit(c.Item, VoteClosed{c.Vote, ClosedByManualTally})
 	v.Roll = roll
-	d.emitTally(c.Item, v, VoteCounted{Vote: c.Vote, Result: result})
+	d.emitVoteResult(c.Item, v, VoteCounted{Vote: c.Vote, Result: result})
 	d.emit(c.Item, VoteTallied{c.Vote})
 	return nil
 }
 
-func resultOfManualTally(p poll.Poll, roll poll.Roll, tally poll.ManualTally) (poll.Result, error) {
+func resultOfManualTally(p poll.Poll, roll poll.VoterRoll, tally poll.ManualTally) (poll.Result, error) {
 	if what := tally.Check(p, roll); what != "" {
 		return poll.Result{}, newRefusal(Invalid, what)
 	}

@@ -16,9 +16,9 @@ func (d *decision) decidePresentationCommand(c Command) error {
 	case HoldFollowers:
 		return d.setReadAheadLimit(c)
 	case GivePresenter:
-		return d.givePresenter(c)
+		return d.assignPresenterRole(c)
 	case RequestPresenter:
-		return d.requestPresenter(c)
+		return d.requestPresenterRole(c)
 	case CancelPresenterRequest:
 		return d.cancelPresenterRequest(c)
 	case ShowPage:
@@ -29,19 +29,19 @@ func (d *decision) decidePresentationCommand(c Command) error {
 
 // requireRunningItem checks that the item is running and that the actor may see it.
 func (d *decision) requireRunningItem(id ItemID) error {
-	if _, err := d.visibleItem(id); err != nil {
+	if _, err := d.findItemVisibleToActor(id); err != nil {
 		return err
 	}
 	if d.state.Current != id {
 		return newRefusal(BadState, "item is not running")
 	}
-	if !d.state.inSitting() {
+	if !d.state.isSittingInProgress() {
 		return newRefusal(BadState, string(d.state.Phase))
 	}
 	return nil
 }
 
-func (d *decision) givePresenter(c GivePresenter) error {
+func (d *decision) assignPresenterRole(c GivePresenter) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func (d *decision) givePresenter(c GivePresenter) error {
 	return nil
 }
 
-func (d *decision) requestPresenter(c RequestPresenter) error {
+func (d *decision) requestPresenterRole(c RequestPresenter) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
@@ -98,11 +98,11 @@ func (d *decision) showPage(c ShowPage) error {
 	}
 	content := d.state.Contents[c.Item]
 	if content.Presenter != d.actor.Person {
-		onBehalf, ok := d.state.chairAuthority(d.actor.Person)
+		onBehalf, ok := d.state.mayActAsChair(d.actor.Person)
 		if !ok || onBehalf == "" || content.Presenter != onBehalf {
 			return newRefusal(NotAllowed, c.Kind())
 		}
-		d.onBehalf = onBehalf
+		d.onBehalfOf = onBehalf
 	}
 	doc, ok := content.Document(c.Document)
 	if !ok {

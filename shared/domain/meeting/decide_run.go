@@ -22,7 +22,7 @@ func (d *decision) decideSittingCommand(c Command) error {
 	}
 	switch c := c.(type) {
 	case PauseSitting:
-		if d.isOtherSitting(c.Sitting) {
+		if d.isDifferentSittingNumber(c.Sitting) {
 			return nil
 		}
 		return d.pauseSitting(c)
@@ -31,7 +31,7 @@ func (d *decision) decideSittingCommand(c Command) error {
 	case EndSitting:
 		return d.endSitting(c)
 	case Close:
-		if d.isOtherSitting(c.Sitting) {
+		if d.isDifferentSittingNumber(c.Sitting) {
 			return newRefusal(BadState, "another sitting is under way")
 		}
 		return d.closeMeeting()
@@ -44,13 +44,13 @@ func (d *decision) decideSittingCommand(c Command) error {
 }
 
 // requireChair checks that the actor may send the chair's commands. If the actor is acting on behalf of the chair, it
-// stores the chair's ID in d.onBehalf.
+// stores the chair's ID in d.onBehalfOf.
 func (d *decision) requireChair(c Command) error {
-	onBehalf, ok := d.state.chairAuthority(d.actor.Person)
+	onBehalf, ok := d.state.mayActAsChair(d.actor.Person)
 	if !ok {
 		return newRefusal(NotAllowed, c.Kind())
 	}
-	d.onBehalf = onBehalf
+	d.onBehalfOf = onBehalf
 	return nil
 }
 
@@ -68,11 +68,11 @@ func (d *decision) changePhase(from, to Phase, b Body) error {
 // openSitting starts a sitting. Anyone with the Chair role, or a secretary acting for the chair, may do so.
 func (d *decision) openSitting(c OpenSitting) error {
 	me := d.state.People[d.actor.Person]
-	instructed, acting := d.state.chairAuthority(d.actor.Person)
+	instructed, acting := d.state.mayActAsChair(d.actor.Person)
 	if !me.HasRole(Chair) && !acting {
 		return newRefusal(NotAllowed, c.Kind())
 	}
-	if d.state.inSitting() {
+	if d.state.isSittingInProgress() {
 		return nil
 	}
 	if d.state.Phase == Draft {
@@ -92,26 +92,26 @@ func (d *decision) openSitting(c OpenSitting) error {
 		return newRefusal(NoChair, "presiding")
 	}
 	if to != d.actor.Person && (instructed != "" || acting && len(d.state.Sittings) == 0 && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person)) {
-		d.onBehalf = to
+		d.onBehalfOf = to
 	}
 	e := SittingStarted{Presiding: to, Rule: c.Rule}
 	if c.Rule.Set != "" {
-		e.Quorum = d.state.QuorumOf(d.state.recentAttendance(d.now).WithEntry(attendance.Entry{As: attendance.Present}, to), c.Rule)
+		e.Quorum = d.state.QuorumOf(d.state.recentAttendance(d.now).WithEntry(attendance.PresenceChange{As: attendance.Present}, to), c.Rule)
 	}
 	d.emit("", e)
 	return nil
 }
 
-// isOtherSitting reports whether the given sitting number refers to a sitting other than the latest one.
-func (d *decision) isOtherSitting(sitting int) bool {
+// isDifferentSittingNumber reports whether the given sitting number refers to a sitting other than the latest one.
+func (d *decision) isDifferentSittingNumber(sitting int) bool {
 	return sitting != 0 && sitting != len(d.state.Sittings)
 }
 
 func (d *decision) endSitting(c EndSitting) error {
 	switch {
-	case d.state.Phase == Adjourned, d.state.Phase == Published && c.Undo, d.isOtherSitting(c.Sitting):
+	case d.state.Phase == Adjourned, d.state.Phase == Published && c.Undo, d.isDifferentSittingNumber(c.Sitting):
 		return nil
-	case !d.state.inSitting():
+	case !d.state.isSittingInProgress():
 		return newRefusal(BadState, string(d.state.Phase))
 	case c.Undo && !d.state.canUndoSittingOpening(d.now):
 		return newRefusal(BadState, "the sitting has begun")
@@ -151,11 +151,11 @@ func (d *decision) suspendRunningItem() {
 // the chair's behalf only if the actor is authorized to act for the chair.
 func (d *decision) passChair(c PassChair) error {
 	me := d.state.People[d.actor.Person]
-	onBehalf, chairs := d.state.chairAuthority(d.actor.Person)
+	onBehalf, chairs := d.state.mayActAsChair(d.actor.Person)
 	if !chairs && !me.HasRole(Secretary) && (c.To != d.actor.Person || !me.HasRole(Chair)) {
 		return newRefusal(NotAllowed, c.Kind())
 	}
-	if !d.state.inSitting() {
+	if !d.state.isSittingInProgress() {
 		return newRefusal(BadState, string(d.state.Phase))
 	}
 	if !d.state.People[c.To].HasRole(Chair) {
@@ -168,7 +168,7 @@ func (d *decision) passChair(c PassChair) error {
 		return newRefusal(BadState, "somebody else presides by now")
 	}
 	if d.actor.Person != c.To {
-		d.onBehalf = onBehalf
+		d.onBehalfOf = onBehalf
 	}
 	// If the previous chair was the presenter, the new chair becomes the presenter. If someone else is presenting, the
 	// presenter does not change.
@@ -250,7 +250,7 @@ func (d *decision) postponeOrWithdraw(c SetItemState, item AgendaItem) error {
 	if reason == "" {
 		return newRefusal(NeedsReason, "reason")
 	}
-	return d.postponeOrWithdrawTree(c, reason)
+	return d.postponeOrWithdrawWithSubItems(c, reason)
 }
 
 // startItem starts or restarts an agenda item and ends the item that was running. If the started item has no presenter,

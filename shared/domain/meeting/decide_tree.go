@@ -11,7 +11,7 @@ import (
 // sub-item, it goes in front of that sub-item's parent.
 func (d *decision) checkPlacement(parent, id, before ItemID) error {
 	if parent != "" {
-		if _, err := d.visibleItem(parent); err != nil {
+		if _, err := d.findItemVisibleToActor(parent); err != nil {
 			return newRefusal(NotFound, "parent")
 		}
 		if !d.state.canBeParent(parent, id) {
@@ -66,7 +66,7 @@ func (d *decision) limitAudienceToParent(parent ItemID, allowWider, restricted b
 	}
 	for _, who := range audience {
 		if !slices.Contains(p.Audience, who) {
-			return false, nil, newRefusal(WiderThanParent, "audience")
+			return false, nil, newRefusal(AudienceWiderThanParent, "audience")
 		}
 	}
 	if !restricted {
@@ -101,7 +101,7 @@ func (d *decision) narrowAudience(item AgendaItem, audience []PersonID) error {
 }
 
 func (d *decision) moveItem(c MoveItem) error {
-	item, err := d.visibleItem(c.ID)
+	item, err := d.findItemVisibleToActor(c.ID)
 	if err != nil {
 		return err
 	}
@@ -131,14 +131,14 @@ func (d *decision) removeItem(c RemoveItem) error {
 	if _, ok := d.state.Items[c.ID]; !ok {
 		return nil
 	}
-	if _, err := d.visibleItem(c.ID); err != nil {
+	if _, err := d.findItemVisibleToActor(c.ID); err != nil {
 		return err
 	}
 	if d.state.Phase != Draft {
 		return newRefusal(BadState, "published items are withdrawn")
 	}
 	for _, id := range d.state.SubItems(c.ID) {
-		if _, err := d.visibleItem(id); err != nil {
+		if _, err := d.findItemVisibleToActor(id); err != nil {
 			return newRefusal(InUse, "children")
 		}
 		d.emit("", ItemRemoved{id})
@@ -188,8 +188,8 @@ func (d *decision) finishParentItem(current, next ItemID) {
 	d.emit("", ItemStateSet{p, Done})
 }
 
-// postponeOrWithdrawTree postpones or withdraws an item together with its unfinished sub-items.
-func (d *decision) postponeOrWithdrawTree(c SetItemState, reason string) error {
+// postponeOrWithdrawWithSubItems postpones or withdraws an item together with its unfinished sub-items.
+func (d *decision) postponeOrWithdrawWithSubItems(c SetItemState, reason string) error {
 	all := []ItemID{c.Item}
 	for _, id := range d.state.SubItems(c.Item) {
 		if !d.state.Items[id].State.hasEnded() {

@@ -18,7 +18,7 @@ func (d *decision) decideVoteCommand(c Command) error {
 	case CastVote:
 		return d.castVote(c)
 	case TakeBallot:
-		return d.takeBallot(c)
+		return d.recordSecretBallotIssued(c)
 	case EnterManualTally:
 		return d.enterManualTally(c)
 	case CorrectManualTally:
@@ -34,7 +34,7 @@ func (d *decision) decideVoteCommand(c Command) error {
 
 // requireMayPrepareVote checks that the actor may see the item and prepare its votes.
 func (d *decision) requireMayPrepareVote(c Command, item ItemID) error {
-	if _, err := d.visibleItem(item); err != nil {
+	if _, err := d.findItemVisibleToActor(item); err != nil {
 		return err
 	}
 	if d.state.People[d.actor.Person].HasRole(Secretary) {
@@ -46,7 +46,7 @@ func (d *decision) requireMayPrepareVote(c Command, item ItemID) error {
 // requireMayRunVote checks that the actor may control the vote, and returns the vote. Besides the chair, secretaries
 // may control advance votes, which take place while their agenda item is not running.
 func (d *decision) requireMayRunVote(c Command, item ItemID, id VoteID) (Voting, error) {
-	if _, err := d.visibleItem(item); err != nil {
+	if _, err := d.findItemVisibleToActor(item); err != nil {
 		return Voting{}, err
 	}
 	v, ok := d.state.Contents[item].FindVote(id)
@@ -103,7 +103,7 @@ func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) 
 	if err := d.checkVotePageRef(item, p.About); err != nil {
 		return p, err
 	}
-	if err := d.checkElectors(p); err != nil {
+	if err := d.checkEligibleVoters(p); err != nil {
 		return p, err
 	}
 	p.Named = sortedPeople(p.Named)
@@ -117,11 +117,11 @@ func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) 
 	return p, nil
 }
 
-func (d *decision) checkElectors(p VotePlan) error {
-	if p.Electors != Members && p.Electors != Everybody && p.Electors != Named {
+func (d *decision) checkEligibleVoters(p VotePlan) error {
+	if p.Electors != Members && p.Electors != Everybody && p.Electors != NamedElectors {
 		return newRefusal(Invalid, "electors")
 	}
-	if (p.Electors == Named) != (len(p.Named) > 0) || len(p.Named) > MaxParticipants {
+	if (p.Electors == NamedElectors) != (len(p.Named) > 0) || len(p.Named) > MaxParticipants {
 		return newRefusal(Invalid, "named")
 	}
 	for _, who := range p.Named {
@@ -158,7 +158,7 @@ func (d *decision) removeVote(c RemoveVote) error {
 	if !ok {
 		return nil
 	}
-	if v.State != Prepared && v.State != Posed {
+	if v.State != Prepared && v.State != QuestionDisplayed {
 		return newRefusal(BadState, string(v.State))
 	}
 	d.emit(c.Item, VoteRemoved{c.Vote})
@@ -182,7 +182,7 @@ func (d *decision) repeatVote(c RepeatVote) error {
 		if again.RepeatOf == c.Vote {
 			return nil
 		}
-		return newRefusal(Exists, "as")
+		return newRefusal(IDAlreadyUsed, "as")
 	}
 	if v.State != PollClosed && v.State != Tallied && v.State != Announced && v.State != Cancelled {
 		return newRefusal(BadState, string(v.State))
@@ -192,7 +192,7 @@ func (d *decision) repeatVote(c RepeatVote) error {
 	}
 	plan := v.Plan
 	if c.Openly && plan.Poll.Mode == poll.Secret {
-		plan.Poll.Mode = poll.NamedLive
+		plan.Poll.Mode = poll.NamesShownWhileVoting
 	}
 	plan.Until = plan.Until.UTC()
 	d.emit(c.Item, VotePrepared{Vote: c.NewID, Plan: plan, RepeatOf: c.Vote})
@@ -235,7 +235,7 @@ func (s State) itemWithOpenRoomVote() ItemID {
 
 func (d *decision) showVoteQuestion(c PoseVote) error {
 	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
-	if err != nil || v.State == Posed {
+	if err != nil || v.State == QuestionDisplayed {
 		return err
 	}
 	if v.State != Prepared {
@@ -250,10 +250,10 @@ func (d *decision) showVoteQuestion(c PoseVote) error {
 
 func (d *decision) openVote(c OpenVote) error {
 	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
-	if err != nil || v.State == Polling {
+	if err != nil || v.State == AcceptingBallots {
 		return err
 	}
-	if v.State != Prepared && v.State != Posed {
+	if v.State != Prepared && v.State != QuestionDisplayed {
 		return newRefusal(BadState, string(v.State))
 	}
 	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
@@ -293,7 +293,7 @@ func (d *decision) requireMayCastVote(item ItemID, id VoteID, who PersonID) (Vot
 	if !ok {
 		return v, newRefusal(NotFound, "vote")
 	}
-	if v.State != Polling {
+	if v.State != AcceptingBallots {
 		return v, newRefusal(BadState, string(v.State))
 	}
 	if !v.Deadline.IsZero() && !d.now.Before(v.Deadline) && !v.Plan.WaitForOffline {
@@ -312,7 +312,7 @@ func (d *decision) admitLateVoter(item ItemID, v Voting, who PersonID) {
 }
 
 func (d *decision) castVote(c CastVote) error {
-	if _, err := d.visibleItem(c.Item); err != nil {
+	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
 		return err
 	}
 	who := d.actor.Person
@@ -320,7 +320,7 @@ func (d *decision) castVote(c CastVote) error {
 		if !d.state.People[who].HasRole(Secretary) {
 			return newRefusal(NotAllowed, "person")
 		}
-		who, d.onBehalf = c.Person, c.Person
+		who, d.onBehalfOf = c.Person, c.Person
 	}
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok {
@@ -336,7 +336,7 @@ func (d *decision) castVote(c CastVote) error {
 	// A ballot that equals the voter's earlier ballot is ignored only if the actor may know that earlier ballot.
 	// Otherwise an actor could guess another person's hidden choice and learn from the response whether the guess was
 	// right.
-	knows := who == d.actor.Person || v.Plan.Poll.Mode == poll.NamedLive || v.State == Announced
+	knows := who == d.actor.Person || v.Plan.Poll.Mode == poll.NamesShownWhileVoting || v.State == Announced
 	old, voted := d.state.BallotOf(c.Item, c.Vote, who)
 	if voted && knows && old.Equal(ballot) {
 		return nil
@@ -345,10 +345,10 @@ func (d *decision) castVote(c CastVote) error {
 		return err
 	}
 	if v.Voted.Has(who) && !v.Plan.Poll.AllowChanges {
-		return newRefusal(Exists, "ballot")
+		return newRefusal(IDAlreadyUsed, "ballot")
 	}
 	d.admitLateVoter(c.Item, v, who)
-	if v.Plan.Poll.Mode == poll.NamedLive {
+	if v.Plan.Poll.Mode == poll.NamesShownWhileVoting {
 		d.emit(c.Item, VoteCast{c.Vote, who, ballot})
 	} else {
 		if !v.Voted.Has(who) {
@@ -370,16 +370,16 @@ func (d *decision) autoCloseVote(item ItemID, id VoteID) {
 	}
 	v, _ := next.Contents[item].FindVote(id)
 	// Attribute the closing to the server, not to the last voter.
-	by, onBehalf := d.actor.Person, d.onBehalf
-	d.actor.Person, d.onBehalf = "", ""
+	by, onBehalf := d.actor.Person, d.onBehalfOf
+	d.actor.Person, d.onBehalfOf = "", ""
 	d.closeVote(next, item, v, ClosedAllVoted)
-	d.actor.Person, d.onBehalf = by, onBehalf
+	d.actor.Person, d.onBehalfOf = by, onBehalf
 }
 
-// takeBallot records that the actor was issued a ballot for a secret vote. The server cannot know whether the actor
-// later casts that ballot.
-func (d *decision) takeBallot(c TakeBallot) error {
-	if _, err := d.visibleItem(c.Item); err != nil {
+// recordSecretBallotIssued records that the actor was issued a ballot for a secret vote. The server cannot know
+// whether the actor later casts that ballot.
+func (d *decision) recordSecretBallotIssued(c TakeBallot) error {
+	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
 		return err
 	}
 	v, err := d.requireMayCastVote(c.Item, c.Vote, d.actor.Person)

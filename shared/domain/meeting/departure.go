@@ -40,10 +40,10 @@ func (d *decision) handleDepartures() {
 			d.emit(cur, FloorRequestCancelled{who})
 		}
 		if who != d.state.Presiding {
-			d.returnPresenterToChair(d.state, who)
+			d.returnPresenterRoleToChair(d.state, who)
 		}
 	}
-	if !slices.ContainsFunc(d.events, mayAffectFloor) {
+	if !slices.ContainsFunc(d.events, mayAffectSpeakerQueue) {
 		return
 	}
 	after := d.state
@@ -51,13 +51,13 @@ func (d *decision) handleDepartures() {
 		after = Apply(after, e)
 	}
 	if who := after.Contents[cur].Presenter; who != "" && after.Current == cur && !after.maySpeak(who, cur) {
-		d.returnPresenterToChair(after, who) // they may no longer see the item
+		d.returnPresenterRoleToChair(after, who) // they may no longer see the item
 	}
 }
 
-// returnPresenterToChair replaces the given person with the chair as presenter of the running item. It also cancels
-// that person's request to present. The state s is used to check that the chair may see the item.
-func (d *decision) returnPresenterToChair(s State, who PersonID) {
+// returnPresenterRoleToChair replaces the given person with the chair as presenter of the running item. It also
+// cancels that person's request to present. The state s is used to check that the chair may see the item.
+func (d *decision) returnPresenterRoleToChair(s State, who PersonID) {
 	cur := d.state.Current
 	if d.state.Contents[cur].Presenter == who {
 		to := d.state.Presiding

@@ -11,12 +11,12 @@ import (
 func TestLeavingEndsSpeechAndPresenting(t *testing.T) { // [E11]
 	for name, c := range map[string]struct {
 		who  meeting.PersonID
-		goes func(w *fixture)
+		goes func(w *meetingFixture)
 	}{
-		"a guest is dismissed": {invitedPerson, func(w *fixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left, invitedPerson)) }},
-		"all guests are":       {invitedPerson, func(w *fixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left)) }},
-		"a member leaves":      {member, func(w *fixture) { w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left}) }},
-		"a secretary notes it": {member, func(w *fixture) {
+		"a guest is dismissed": {invitedPerson, func(w *meetingFixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left, invitedPerson)) }},
+		"all guests are":       {invitedPerson, func(w *meetingFixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left)) }},
+		"a member leaves":      {member, func(w *meetingFixture) { w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left}) }},
+		"a secretary notes it": {member, func(w *meetingFixture) {
 			w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Present})
 			w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Left})
 		}},
@@ -44,7 +44,7 @@ func TestLeavingCancelsFloorRequest(t *testing.T) {
 	if wishes := w.state.Contents["alpha"].PresenterRequests; len(wishes) != 0 {
 		t.Errorf("%v ask to present", wishes)
 	}
-	for _, as := range []attendance.Presence{attendance.Phone, attendance.Absent} { // the speaker is evidently not absent
+	for _, as := range []attendance.Presence{attendance.AttendsByPhone, attendance.Absent} { // the speaker is evidently not absent
 		w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{delegate}, As: as})
 		wantWaitingSpeakers(t, w, member)
 		if w.state.Contents["alpha"].Floor.Speech.Person != delegate {
@@ -65,7 +65,7 @@ func TestPresenterRolePassesWithChair(t *testing.T) {
 	}
 }
 
-func TestLosingAccessRevokesPresenter(t *testing.T) {
+func TestPresenterLosesRoleAfterLosingAccess(t *testing.T) {
 	for name, change := range map[string]meeting.Command{ // the chair becomes presenter if they may see the item
 		"a guest who is invited no more": meeting.SetAudience{ID: "alpha"},
 		"closed doors":                   meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{chair, secretary}},
@@ -100,7 +100,7 @@ func TestNextSittingsChairBecomesPresenter(t *testing.T) {
 
 func TestMarkingAbsentCancelsFloorRequest(t *testing.T) {
 	w := newMeetingWithSpeaker(t) // the member and the guest wait
-	w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Phone})
+	w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.AttendsByPhone})
 	wantWaitingSpeakers(t, w, member, invitedPerson)
 	w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Absent})
 	wantWaitingSpeakers(t, w, invitedPerson)

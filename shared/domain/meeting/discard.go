@@ -26,8 +26,8 @@ func (Discard) Kind() string { return "meeting.discard" }
 // Kind implements Body. The value is persisted and must never change.
 func (MeetingDiscarded) Kind() string { return "meeting.discarded" }
 
-// Discarded records why, when and by whom a draft was deleted. At is zero if it was not.
-type Discarded struct {
+// DraftDeletionRecord records why, when and by whom a draft was deleted. At is zero if it was not.
+type DraftDeletionRecord struct {
 	Reason string    `json:"reason"`
 	By     PersonID  `json:"by"`
 	At     time.Time `json:"at"`
@@ -37,13 +37,13 @@ type Discarded struct {
 func (s State) IsDiscarded() bool { return !s.Discarded.At.IsZero() }
 
 func (s State) applyMeetingDiscarded(e Event, b MeetingDiscarded) State {
-	if s.Discarded = (Discarded{}); !b.Undo {
-		s.Discarded = Discarded{b.Reason, e.By, e.At}
+	if s.Discarded = (DraftDeletionRecord{}); !b.Undo {
+		s.Discarded = DraftDeletionRecord{b.Reason, e.By, e.At}
 	}
 	return s
 }
 
-func (d *decision) discard(c Discard) error {
+func (d *decision) discardOrRestoreDraft(c Discard) error {
 	if d.state.Phase != Draft {
 		return newRefusal(BadState, string(d.state.Phase))
 	}

@@ -18,8 +18,8 @@ func TestDiscardAndRestoreDraft(t *testing.T) { // [C36]
 			t.Errorf("%.10q is a reason: %v", bad, err)
 		}
 	}
-	w.mustDo(t, typist, meeting.Discard{Reason: "Lập trùng với phiên họp tháng 11"})
-	if d := w.state.Discarded; !w.state.IsDiscarded() || d.By != typist || d.At.IsZero() || d.Reason != "Lập trùng với phiên họp tháng 11" {
+	w.mustDo(t, secondSecretary, meeting.Discard{Reason: "Lập trùng với phiên họp tháng 11"})
+	if d := w.state.Discarded; !w.state.IsDiscarded() || d.By != secondSecretary || d.At.IsZero() || d.Reason != "Lập trùng với phiên họp tháng 11" {
 		t.Errorf("deleted: %+v", d)
 	}
 	if w.state.AcceptsSubmissions("alpha") || !w.state.MaySeeMeeting(secretary) || w.state.MaySeeMeeting(chair) {

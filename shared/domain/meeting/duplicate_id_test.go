@@ -31,7 +31,7 @@ func TestReusedIDWithDifferentContentIsRefused(t *testing.T) { // [C11]
 		if events, err := w.do(secretary, c.same); len(events) > 0 || err != nil {
 			t.Errorf("the same %s again: %d events, %v", what, len(events), err)
 		}
-		if _, err := w.do(secretary, c.other); refusalCode(err) != meeting.Exists {
+		if _, err := w.do(secretary, c.other); refusalCode(err) != meeting.IDAlreadyUsed {
 			t.Errorf("another %s under a used id: %v", what, err)
 		}
 	}

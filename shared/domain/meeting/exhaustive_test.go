@@ -23,7 +23,7 @@ func TestDecideHandlesEveryCommand(t *testing.T) {
 		}
 		for phase, s := range states {
 			for _, who := range []meeting.PersonID{secretary, chair} {
-				if commandOutcome(s, who, c) == string(meeting.UnknownKind) {
+				if commandPermissionOutcome(s, who, c) == string(meeting.UnknownKind) {
 					t.Errorf("Decide has no case for %T (%s, phase %s)", c, who, phase)
 				}
 			}

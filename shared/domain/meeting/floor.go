@@ -30,8 +30,8 @@ type (
 	// SortFloorRequests sorts the pending requests to speak. The chosen sort order also determines where later requests
 	// are inserted.
 	SortFloorRequests struct {
-		Item ItemID        `json:"item"`
-		By   floor.Sorting `json:"by,omitempty"`
+		Item ItemID           `json:"item"`
+		By   floor.QueueOrder `json:"by,omitempty"`
 	}
 	// GiveFloor lets a person speak, with or without a request, and ends the current speech. Seconds is the time limit.
 	// If Present is true, the speaker also becomes the presenter.
@@ -81,8 +81,8 @@ type (
 	}
 	// FloorRequestsSorted puts the requests in the order of People.
 	FloorRequestsSorted struct {
-		By     floor.Sorting `json:"by,omitempty"`
-		People []PersonID    `json:"people,omitempty"`
+		By     floor.QueueOrder `json:"by,omitempty"`
+		People []PersonID       `json:"people,omitempty"`
 	}
 	// FloorGiven starts a speech and ends the previous one.
 	FloorGiven struct {
@@ -145,7 +145,7 @@ func floorCommands() []Command {
 func (c Content) applyFloor(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
 	case FloorRequested:
-		c.Floor = c.Floor.AddRequest(floor.Request{Person: b.Person, Kind: b.Type, Since: e.At}, b.Before)
+		c.Floor = c.Floor.AddRequest(floor.RequestToSpeak{Person: b.Person, Kind: b.Type, Since: e.At}, b.Before)
 	case FloorRequestCancelled:
 		c.Floor = c.Floor.RemoveRequest(b.Person)
 	case FloorRequestMoved:

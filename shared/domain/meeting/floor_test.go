@@ -15,14 +15,14 @@ func requestFloor(who meeting.PersonID, kind floor.Kind) meeting.RequestFloor {
 }
 
 // waitingSpeakers returns who is waiting to speak on the test item "alpha".
-func waitingSpeakers(w *fixture) (out []meeting.PersonID) {
+func waitingSpeakers(w *meetingFixture) (out []meeting.PersonID) {
 	for _, request := range w.state.Contents["alpha"].Floor.Requests {
 		out = append(out, request.Person)
 	}
 	return out
 }
 
-func wantWaitingSpeakers(t *testing.T, w *fixture, want ...meeting.PersonID) {
+func wantWaitingSpeakers(t *testing.T, w *meetingFixture, want ...meeting.PersonID) {
 	t.Helper()
 	if got := waitingSpeakers(w); !slices.Equal(got, want) {
 		t.Errorf("%v wait, want %v", got, want)
@@ -31,7 +31,7 @@ func wantWaitingSpeakers(t *testing.T, w *fixture, want ...meeting.PersonID) {
 
 // newMeetingWithSpeaker returns a meeting in which the delegate speaks on the item "alpha" while the member and the
 // guest wait.
-func newMeetingWithSpeaker(t testing.TB) *fixture {
+func newMeetingWithSpeaker(t testing.TB) *meetingFixture {
 	w := newOpenMeeting(t)
 	for _, who := range []meeting.PersonID{delegate, member, invitedPerson} {
 		w.mustDo(t, who, requestFloor("", floor.NewPoint))
@@ -57,7 +57,7 @@ func TestFloorRequestsAreQueuedInOrder(t *testing.T) { // [C19]
 	wantWaitingSpeakers(t, w, viceChair, member, delegate, invitedPerson)
 	w.mustDo(t, chair, meeting.MoveFloorRequest{Item: "alpha", Person: invitedPerson, Before: member})
 	wantWaitingSpeakers(t, w, viceChair, invitedPerson, member, delegate)
-	w.mustDo(t, typist, meeting.CancelFloorRequest{Item: "alpha", Person: delegate})
+	w.mustDo(t, secondSecretary, meeting.CancelFloorRequest{Item: "alpha", Person: delegate})
 	w.mustDo(t, invitedPerson, meeting.CancelFloorRequest{Item: "alpha", Person: invitedPerson})
 	wantWaitingSpeakers(t, w, viceChair, member)
 }
@@ -86,7 +86,7 @@ func TestQueueSortedByLeastSpeakingTime(t *testing.T) {
 func TestFloorPassesToNextSpeaker(t *testing.T) {
 	w := newMeetingWithSpeaker(t)
 	presenter := w.state.Contents["alpha"].Presenter
-	if events := w.mustDo(t, typist, meeting.GiveFloor{Item: "alpha", To: delegate}); len(events) != 0 {
+	if events := w.mustDo(t, secondSecretary, meeting.GiveFloor{Item: "alpha", To: delegate}); len(events) != 0 {
 		t.Error("the floor given twice is an event")
 	}
 	w.mustDo(t, chair, meeting.LimitSpeech{Item: "alpha", Person: delegate, Seconds: 420})
@@ -149,11 +149,11 @@ func TestSpeechEndsWhenItemOrSittingStops(t *testing.T) { // [E11]
 	}
 }
 
-func TestClosedListAcceptsPointsOfOrder(t *testing.T) {
+func TestClosedSpeakerListAcceptsPointsOfOrder(t *testing.T) {
 	w := newMeetingWithSpeaker(t)
 	w.mustDo(t, chair, meeting.CloseSpeakerList{Item: "alpha", On: true})
-	wantRefusal(t, w, viceChair, requestFloor("", floor.NewPoint), meeting.ListClosed)
-	wantRefusal(t, w, secretary, requestFloor(viceChair, floor.Reply), meeting.ListClosed)
+	wantRefusal(t, w, viceChair, requestFloor("", floor.NewPoint), meeting.SpeakerListIsClosed)
+	wantRefusal(t, w, secretary, requestFloor(viceChair, floor.Reply), meeting.SpeakerListIsClosed)
 	w.mustDo(t, viceChair, requestFloor("", floor.PointOfOrder))
 	w.mustDo(t, chair, requestFloor(secretary, floor.NewPoint))
 	wantWaitingSpeakers(t, w, viceChair, member, invitedPerson, secretary)

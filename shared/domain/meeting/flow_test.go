@@ -98,19 +98,19 @@ func TestDraftItemNumbersFollowAgendaOrder(t *testing.T) {
 
 func TestSecretaryActsOnBehalfOfChair(t *testing.T) {
 	w := newOpenMeeting(t)
-	events := w.mustDo(t, typist, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 2}})
-	if len(events) != 1 || events[0].By != typist || events[0].For != chair {
+	events := w.mustDo(t, secondSecretary, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 2}})
+	if len(events) != 1 || events[0].By != secondSecretary || events[0].For != chair {
 		t.Errorf("%+v", events)
 	}
-	w.mustDo(t, chair, meeting.AllowActing{Person: typist})
-	if _, err := w.do(typist, meeting.EndSitting{}); refusalCode(err) != meeting.NotAllowed {
+	w.mustDo(t, chair, meeting.AllowActing{Person: secondSecretary})
+	if _, err := w.do(secondSecretary, meeting.EndSitting{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("acts on after it was ended: %v", err)
 	}
 }
 
 func TestPassingTheChair(t *testing.T) {
 	w := newOpenMeeting(t)
-	events := w.mustDo(t, typist, meeting.PassChair{To: viceChair})
+	events := w.mustDo(t, secondSecretary, meeting.PassChair{To: viceChair})
 	if w.state.Presiding != viceChair || w.state.Contents["alpha"].Presenter != viceChair || events[0].For != chair {
 		t.Errorf("presided by %s, presented by %s, for %s", w.state.Presiding, w.state.Contents["alpha"].Presenter, events[0].For)
 	}

@@ -15,12 +15,12 @@ func genFloorField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	switch typ {
 	case reflect.TypeFor[floor.Kind]():
 		v = rapid.SampledFrom([]floor.Kind{floor.NewPoint, floor.NewPoint, floor.Reply, floor.PointOfOrder, "odd", ""}).Draw(t, field)
-	case reflect.TypeFor[floor.Sorting]():
-		v = rapid.SampledFrom([]floor.Sorting{floor.ByArrival, floor.ByPrecedence, floor.ByLeastSpoken, "odd"}).Draw(t, field)
+	case reflect.TypeFor[floor.QueueOrder]():
+		v = rapid.SampledFrom([]floor.QueueOrder{floor.ByArrival, floor.ByPrecedence, floor.ByLeastSpoken, "odd"}).Draw(t, field)
 	case reflect.TypeFor[floor.QuestionID]():
 		v = rapid.SampledFrom([]floor.QuestionID{"", "q1", "q1", "q2", "q2", "no such"}).Draw(t, field)
 	case reflect.TypeFor[floor.QuestionState]():
-		v = rapid.SampledFrom([]floor.QuestionState{floor.Asked, floor.Called, floor.Answered, floor.Withdrawn, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]floor.QuestionState{floor.Asked, floor.CalledForAnswer, floor.Answered, floor.Withdrawn, "odd"}).Draw(t, field)
 	}
 	return v
 }
@@ -47,8 +47,8 @@ func sampleFloorCommands() []meeting.Command {
 	}
 }
 
-// findFloorViolation returns the first invariant of the speakers' list that the state violates, or "".
-func findFloorViolation(s meeting.State) string {
+// findBrokenSpeakerQueueInvariant returns the first invariant of the speakers' list that the state violates, or "".
+func findBrokenSpeakerQueueInvariant(s meeting.State) string {
 	for id, c := range s.Contents {
 		f, waits := c.Floor, map[meeting.PersonID]bool{}
 		if who := f.Speech.Person; who != "" {

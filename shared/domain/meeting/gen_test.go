@@ -18,7 +18,7 @@ import (
 // People in the tests. All are participants of the meeting, except the outsider and the room's projector.
 const (
 	secretary        = meeting.PersonID("secretary")
-	typist           = meeting.PersonID("typist") // a second secretary
+	secondSecretary  = meeting.PersonID("typist") // a second secretary
 	chair            = meeting.PersonID("chair")  // the Chairman
 	viceChair        = meeting.PersonID("vice")   // may preside too
 	member           = meeting.PersonID("member")
@@ -30,7 +30,7 @@ const (
 	outsider         = meeting.PersonID("outsider")
 )
 
-var allPeople = []meeting.PersonID{secretary, typist, chair, viceChair, member, delegate, invitedPerson, guest, meetingProjector, roomProjector, outsider}
+var allPeople = []meeting.PersonID{secretary, secondSecretary, chair, viceChair, member, delegate, invitedPerson, guest, meetingProjector, roomProjector, outsider}
 
 var itemIDs = []meeting.ItemID{"alpha", "beta", "gamma", "delta"}
 
@@ -42,7 +42,7 @@ func fakeHash(c string) string { return strings.Repeat(c, 64) }
 
 func participants() []meeting.Participant {
 	return []meeting.Participant{
-		{Person: typist, Name: "Thư ký Hai", Roles: []meeting.Role{meeting.Secretary}},
+		{Person: secondSecretary, Name: "Thư ký Hai", Roles: []meeting.Role{meeting.Secretary}},
 		{Person: chair, Name: "Chủ tịch", Order: 1, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}},
 		{Person: viceChair, Name: "Phó Chủ tịch", Order: 2, Member: true, Roles: []meeting.Role{meeting.Chair}},
 		{Person: member, Name: "Ủy viên", Order: 3, Member: true},
@@ -53,15 +53,15 @@ func participants() []meeting.Participant {
 	}
 }
 
-// fixture is a meeting with its event history.
-type fixture struct {
+// meetingFixture is a meeting with its event history.
+type meetingFixture struct {
 	state  meeting.State
 	events []meeting.Event
 	now    time.Time
 }
 
 // do runs a command as the server would: it calls Decide and then applies the resulting events to the fixture's state.
-func (w *fixture) do(who meeting.PersonID, c meeting.Command) ([]meeting.Event, error) {
+func (w *meetingFixture) do(who meeting.PersonID, c meeting.Command) ([]meeting.Event, error) {
 	w.now = w.now.Add(time.Second)
 	events, err := meeting.Decide(w.state, actor(who), c, w.now)
 	if err != nil {
@@ -75,7 +75,7 @@ func (w *fixture) do(who meeting.PersonID, c meeting.Command) ([]meeting.Event, 
 }
 
 // mustDo is like do, but fails the test on a refusal.
-func (w *fixture) mustDo(t testing.TB, who meeting.PersonID, c meeting.Command) []meeting.Event {
+func (w *meetingFixture) mustDo(t testing.TB, who meeting.PersonID, c meeting.Command) []meeting.Event {
 	t.Helper()
 	events, err := w.do(who, c)
 	if err != nil {
@@ -91,8 +91,8 @@ func actor(who meeting.PersonID) meeting.Actor {
 // newDraftMeeting returns a draft meeting with participants and three agenda items. Item "alpha" is visible to all
 // participants and to the invited guest. Item "beta" is restricted to the secretary, the vice chair and the member.
 // Item "gamma" is visible to everyone except guests.
-func newDraftMeeting(t testing.TB) *fixture {
-	w := &fixture{now: meetingStartTime}
+func newDraftMeeting(t testing.TB) *meetingFixture {
+	w := &meetingFixture{now: meetingStartTime}
 	w.state.RoomProjectors = []meeting.PersonID{roomProjector}
 	w.mustDo(t, secretary, meeting.Create{
 		Description: meeting.Description{Title: "Phiên họp thường kỳ", Starts: meetingStartTime, Ends: meetingStartTime.Add(8 * time.Hour)},
@@ -115,20 +115,20 @@ func newDraftMeeting(t testing.TB) *fixture {
 }
 
 // newOpenMeeting returns the meeting of newDraftMeeting in its first sitting, with the item "alpha" running.
-func newOpenMeeting(t testing.TB) *fixture {
+func newOpenMeeting(t testing.TB) *meetingFixture {
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.Publish{})
-	w.mustDo(t, secretary, meeting.AllowActing{Person: typist, On: true})
+	w.mustDo(t, secretary, meeting.AllowActing{Person: secondSecretary, On: true})
 	w.mustDo(t, chair, meeting.OpenSitting{})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	return w
 }
 
 // genMeeting generates a meeting in a random phase.
-func genMeeting(t *rapid.T, tb testing.TB) *fixture {
+func genMeeting(t *rapid.T, tb testing.TB) *meetingFixture {
 	switch rapid.IntRange(0, 3).Draw(t, "start") {
 	case 0:
-		return &fixture{now: meetingStartTime}
+		return &meetingFixture{now: meetingStartTime}
 	case 1:
 		return newDraftMeeting(tb)
 	default:
@@ -141,7 +141,7 @@ func genActor(t *rapid.T, s meeting.State) meeting.PersonID {
 	if s.Presiding != "" && rapid.Bool().Draw(t, "presiding") {
 		return s.Presiding
 	}
-	return rapid.SampledFrom(append([]meeting.PersonID{secretary, secretary, typist, chair}, allPeople...)).Draw(t, "actor")
+	return rapid.SampledFrom(append([]meeting.PersonID{secretary, secretary, secondSecretary, chair}, allPeople...)).Draw(t, "actor")
 }
 
 // genCommand generates a command of any kind, with mostly valid fields.
@@ -236,9 +236,9 @@ func genValueOfKnownType(t *rapid.T, typ reflect.Type, field string) reflect.Val
 	case reflect.TypeFor[meeting.Role]():
 		v = rapid.SampledFrom([]meeting.Role{meeting.Chair, meeting.Secretary, meeting.Guest, meeting.Projector, "odd"}).Draw(t, field)
 	case reflect.TypeFor[attendance.Presence]():
-		v = rapid.SampledFrom([]attendance.Presence{"", attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.Phone, attendance.Called, attendance.Called, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]attendance.Presence{"", attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.AttendsByPhone, attendance.CalledIntoRoom, attendance.CalledIntoRoom, "odd"}).Draw(t, field)
 	case reflect.TypeFor[seating.Shape]():
-		v = rapid.SampledFrom([]seating.Shape{seating.None, seating.UShape, seating.UShape, seating.Round, seating.Hall, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]seating.Shape{seating.NoSeatingPlan, seating.UShape, seating.UShape, seating.Round, seating.Hall, "odd"}).Draw(t, field)
 	case reflect.TypeFor[meeting.FormOfAddress]():
 		v = rapid.SampledFrom([]meeting.FormOfAddress{"", meeting.Comrade, meeting.Deputy, "odd"}).Draw(t, field)
 	case reflect.TypeFor[time.Time]():

@@ -13,15 +13,15 @@ import (
 
 // IDs of the votes prepared on the test item "alpha".
 const (
-	liveVoteID    = meeting.VoteID("live")
-	hiddenVoteID  = meeting.VoteID("after") // ballots may be changed; closes when all have voted
-	secretVoteID  = meeting.VoteID("secret")
-	advanceVoteID = meeting.VoteID("ahead") // written opinions before the meeting
+	liveResultsVoteID = meeting.VoteID("live")
+	hiddenVoteID      = meeting.VoteID("after") // ballots may be changed; closes when all have voted
+	secretVoteID      = meeting.VoteID("secret")
+	advanceVoteID     = meeting.VoteID("ahead") // written opinions before the meeting
 )
 
 func approvalPoll(mode poll.Mode) poll.Poll {
 	r, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: r}
+	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: r}
 }
 
 func newVotePlan(mode poll.Mode) meeting.VotePlan {
@@ -30,21 +30,21 @@ func newVotePlan(mode poll.Mode) meeting.VotePlan {
 
 // testVotePlans returns the plans of the votes on the test item "alpha", by vote ID.
 func testVotePlans() map[meeting.VoteID]meeting.VotePlan {
-	all := map[meeting.VoteID]meeting.VotePlan{liveVoteID: newVotePlan(poll.NamedLive), hiddenVoteID: newVotePlan(poll.NamedAfterResult), secretVoteID: newVotePlan(poll.Secret), advanceVoteID: newVotePlan(poll.NamedLive)}
+	all := map[meeting.VoteID]meeting.VotePlan{liveResultsVoteID: newVotePlan(poll.NamesShownWhileVoting), hiddenVoteID: newVotePlan(poll.NamesShownAfterResult), secretVoteID: newVotePlan(poll.Secret), advanceVoteID: newVotePlan(poll.NamesShownWhileVoting)}
 	p := all[hiddenVoteID]
 	p.Poll.AllowChanges, p.AutoClose, p.Seconds = true, true, 60
 	all[hiddenVoteID] = p
 	p = all[advanceVoteID]
 	p.InAdvance = true
 	all[advanceVoteID] = p
-	p = all[liveVoteID]
+	p = all[liveResultsVoteID]
 	p.About = meeting.PageRef{Document: "report", Page: 2}
-	all[liveVoteID] = p
+	all[liveResultsVoteID] = p
 	return all
 }
 
-func prepareVotes(t testing.TB, w *fixture) {
-	for _, id := range []meeting.VoteID{liveVoteID, hiddenVoteID, secretVoteID, advanceVoteID} {
+func prepareVotes(t testing.TB, w *meetingFixture) {
+	for _, id := range []meeting.VoteID{liveResultsVoteID, hiddenVoteID, secretVoteID, advanceVoteID} {
 		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: testVotePlans()[id]})
 	}
 }
@@ -56,9 +56,9 @@ func ballotFor(mark int) poll.Ballot { return poll.Ballot{Marks: []int{mark}} }
 func genVoteField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	switch typ {
 	case reflect.TypeFor[meeting.VoteID]():
-		v = rapid.SampledFrom([]meeting.VoteID{"", liveVoteID, liveVoteID, hiddenVoteID, hiddenVoteID, secretVoteID, secretVoteID, advanceVoteID, "new", "newer"}).Draw(t, field)
+		v = rapid.SampledFrom([]meeting.VoteID{"", liveResultsVoteID, liveResultsVoteID, hiddenVoteID, hiddenVoteID, secretVoteID, secretVoteID, advanceVoteID, "new", "newer"}).Draw(t, field)
 	case reflect.TypeFor[meeting.VoteState]():
-		v = rapid.SampledFrom([]meeting.VoteState{meeting.Prepared, meeting.Polling, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]meeting.VoteState{meeting.Prepared, meeting.AcceptingBallots, "odd"}).Draw(t, field)
 	case reflect.TypeFor[meeting.VotePlan]():
 		if rapid.IntRange(0, 4).Draw(t, field) == 0 {
 			return nil // arbitrary values in every field
@@ -69,21 +69,21 @@ func genVoteField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	case reflect.TypeFor[poll.ManualTally]():
 		v = rapid.SampledFrom([]poll.ManualTally{newShowOfHandsTally(2, 1, 0), newShowOfHandsTally(1, 2, 0), newShowOfHandsTally(3, 0, 0), newShowOfHandsTally(9, 9, 9), {}}).Draw(t, field)
 	case reflect.TypeFor[meeting.Electors]():
-		v = rapid.SampledFrom([]meeting.Electors{"", meeting.Members, meeting.Everybody, meeting.Named, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]meeting.Electors{"", meeting.Members, meeting.Everybody, meeting.NamedElectors, "odd"}).Draw(t, field)
 	case reflect.TypeFor[meeting.CloseCause]():
 		v = rapid.SampledFrom([]meeting.CloseCause{meeting.ClosedManually, meeting.ClosedByDeadline, "odd"}).Draw(t, field)
 	case reflect.TypeFor[poll.Method]():
 		v = rapid.SampledFrom([]poll.Method{poll.Approve, poll.ChooseOne, poll.ChooseMany, poll.Grade, "odd"}).Draw(t, field)
 	case reflect.TypeFor[poll.Mode]():
-		v = rapid.SampledFrom([]poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult, poll.Secret, "odd"}).Draw(t, field)
 	}
 	return v
 }
 
 func genVotePlan(t *rapid.T) meeting.VotePlan {
-	p := testVotePlans()[rapid.SampledFrom([]meeting.VoteID{liveVoteID, hiddenVoteID, secretVoteID, advanceVoteID}).Draw(t, "like")]
-	p.Electors = rapid.SampledFrom([]meeting.Electors{meeting.Members, meeting.Members, meeting.Everybody, meeting.Named}).Draw(t, "electors")
-	if p.Electors == meeting.Named {
+	p := testVotePlans()[rapid.SampledFrom([]meeting.VoteID{liveResultsVoteID, hiddenVoteID, secretVoteID, advanceVoteID}).Draw(t, "like")]
+	p.Electors = rapid.SampledFrom([]meeting.Electors{meeting.Members, meeting.Members, meeting.Everybody, meeting.NamedElectors}).Draw(t, "electors")
+	if p.Electors == meeting.NamedElectors {
 		p.Named = []meeting.PersonID{member, delegate}
 	}
 	p.AllowLate = rapid.Bool().Draw(t, "late")
@@ -103,7 +103,7 @@ func newShowOfHandsTally(counts ...int) poll.ManualTally {
 // sampleVoteCommands returns one valid command of each kind for a vote on the test item "alpha".
 func sampleVoteCommands(id meeting.VoteID) []meeting.Command {
 	return []meeting.Command{
-		meeting.PrepareVote{Item: "alpha", Vote: id, Plan: newVotePlan(poll.NamedAfterResult)},
+		meeting.PrepareVote{Item: "alpha", Vote: id, Plan: newVotePlan(poll.NamesShownAfterResult)},
 		meeting.RemoveVote{Item: "alpha", Vote: id},
 		meeting.PoseVote{Item: "alpha", Vote: id},
 		meeting.OpenVote{Item: "alpha", Vote: id},

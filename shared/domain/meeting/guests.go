@@ -42,7 +42,7 @@ func (s State) GuestsOf(item ItemID) (out []PersonID) {
 }
 
 func isCalledOrPresent(presence attendance.Presence) bool {
-	return presence == attendance.Called || presence == attendance.Present
+	return presence == attendance.CalledIntoRoom || presence == attendance.Present
 }
 
 // decidePresenceCommand validates an attendance command, for a sitting or for an item's guests, and emits the resulting
@@ -66,11 +66,11 @@ func (d *decision) setGuestPresence(c SetGuestPresence) error {
 	if err := d.checkSetGuestPresence(c, isSelf); err != nil {
 		return err
 	}
-	runs := d.state.Current == c.Item && d.state.inSitting()
+	runs := d.state.Current == c.Item && d.state.isSittingInProgress()
 	if isSelf && len(item.Guests[d.actor.Person]) > 0 && !runs {
 		return nil // stale: the item has ended
 	}
-	changed, err := d.filterGuestChanges(item, c)
+	changed, err := d.guestsWhosePresenceChanges(item, c)
 	switch {
 	case err != nil || len(changed) == 0:
 		return err
@@ -99,9 +99,9 @@ func (d *decision) checkSetGuestPresence(c SetGuestPresence, isSelf bool) error 
 	return nil
 }
 
-// filterGuestChanges returns the guests whose presence the command changes. It skips people who are not guests of the
-// item, but returns an error if such a person is the only one in the command.
-func (d *decision) filterGuestChanges(item AgendaItem, c SetGuestPresence) (out []PersonID, err error) {
+// guestsWhosePresenceChanges returns the guests whose presence the command changes. It skips people who are not guests
+// of the item, but returns an error if such a person is the only one in the command.
+func (d *decision) guestsWhosePresenceChanges(item AgendaItem, c SetGuestPresence) (out []PersonID, err error) {
 	guests, people := d.state.GuestsOf(c.Item), sortedPeople(c.People)
 	if len(people) == 0 {
 		people = guests
@@ -111,7 +111,7 @@ func (d *decision) filterGuestChanges(item AgendaItem, c SetGuestPresence) (out 
 		switch {
 		case !slices.Contains(guests, who):
 			why = newRefusal(NotFound, "person")
-		case last == c.As, c.As == attendance.Called && last == attendance.Present, c.As == attendance.Left && !isCalledOrPresent(last):
+		case last == c.As, c.As == attendance.CalledIntoRoom && last == attendance.Present, c.As == attendance.Left && !isCalledOrPresent(last):
 			continue
 		case c.As != attendance.Left && len(item.Guests[who]) >= attendance.MaxPresences:
 			why = newRefusal(TooMany, "people")
@@ -125,11 +125,11 @@ func (d *decision) filterGuestChanges(item AgendaItem, c SetGuestPresence) (out 
 	return out, nil
 }
 
-// reconcileGuests dismisses guests when their item ends, and dismisses people who are no longer guests of the item.
-// Guests who are also invited to the next item stay, so they need not be called in again.
-func (d *decision) reconcileGuests() {
+// dismissGuestsNoLongerNeeded dismisses guests when their item ends, and dismisses people who are no longer guests of
+// the item. Guests who are also invited to the next item stay, so they need not be called in again.
+func (d *decision) dismissGuestsNoLongerNeeded() {
 	cur := d.state.Current
-	if len(d.state.Items[cur].Guests) == 0 || !slices.ContainsFunc(d.events, mayAffectFloor) {
+	if len(d.state.Items[cur].Guests) == 0 || !slices.ContainsFunc(d.events, mayAffectSpeakerQueue) {
 		return
 	}
 	after := d.state
@@ -153,7 +153,7 @@ func (d *decision) reconcileGuests() {
 	if len(leave) > 0 {
 		d.emit("", GuestPresenceSet{cur, sortedPeople(leave), attendance.Left})
 	}
-	for _, as := range []attendance.Presence{attendance.Called, attendance.Present} {
+	for _, as := range []attendance.Presence{attendance.CalledIntoRoom, attendance.Present} {
 		if len(stay[as]) > 0 {
 			d.emit("", GuestPresenceSet{after.Current, sortedPeople(stay[as]), as})
 		}
@@ -167,6 +167,6 @@ func (s State) applyGuestPresence(b GuestPresenceSet, e Event) State {
 	if !ok || len(people) == 0 {
 		return s
 	}
-	i.Guests = i.Guests.WithEntry(attendance.Entry{As: b.As, At: e.At, By: e.By}, people...)
+	i.Guests = i.Guests.WithEntry(attendance.PresenceChange{As: b.As, At: e.At, By: e.By}, people...)
 	return s.withItem(i)
 }

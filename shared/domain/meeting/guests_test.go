@@ -12,7 +12,7 @@ import (
 )
 
 func callGuestsIn(item meeting.ItemID, who ...meeting.PersonID) meeting.SetGuestPresence {
-	return meeting.SetGuestPresence{Item: item, People: who, As: attendance.Called}
+	return meeting.SetGuestPresence{Item: item, People: who, As: attendance.CalledIntoRoom}
 }
 
 func setGuestPresence(item meeting.ItemID, presence attendance.Presence, who ...meeting.PersonID) meeting.SetGuestPresence {
@@ -20,24 +20,24 @@ func setGuestPresence(item meeting.ItemID, presence attendance.Presence, who ...
 }
 
 // guestHistory returns the recorded presences of an item's guest, in order.
-func guestHistory(w *fixture, item meeting.ItemID, who meeting.PersonID) (out []attendance.Presence) {
+func guestHistory(w *meetingFixture, item meeting.ItemID, who meeting.PersonID) (out []attendance.Presence) {
 	for _, m := range w.state.Items[item].Guests[who] {
 		out = append(out, m.As)
 	}
 	return out
 }
 
-func wantGuestHistory(t *testing.T, w *fixture, item meeting.ItemID, who meeting.PersonID, want ...attendance.Presence) {
+func wantGuestHistory(t *testing.T, w *meetingFixture, item meeting.ItemID, who meeting.PersonID, want ...attendance.Presence) {
 	t.Helper()
 	if got := guestHistory(w, item, who); !slices.Equal(got, want) {
 		t.Errorf("%s on %s: %v, want %v", who, item, got, want)
 	}
 }
 
-func TestGuestIsCalledArrivesAndLeavesWithItem(t *testing.T) { // [C23]
+func TestCalledGuestArrivesAndLeavesWhenItemEnds(t *testing.T) { // [C23]
 	w := newOpenMeeting(t)
 	events := w.mustDo(t, chair, callGuestsIn("alpha"))
-	want := meeting.GuestPresenceSet{ID: "alpha", People: []meeting.PersonID{invitedPerson}, As: attendance.Called}
+	want := meeting.GuestPresenceSet{ID: "alpha", People: []meeting.PersonID{invitedPerson}, As: attendance.CalledIntoRoom}
 	if len(events) != 1 || events[0].Item != "" || !cmp.Equal(events[0].Body, meeting.Body(want)) {
 		t.Errorf("called: %+v", events)
 	}
@@ -52,7 +52,7 @@ func TestGuestIsCalledArrivesAndLeavesWithItem(t *testing.T) { // [C23]
 	}
 	w.now = w.now.Add(20 * time.Minute)
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
-	wantGuestHistory(t, w, "alpha", invitedPerson, attendance.Called, attendance.Present, attendance.Left)
+	wantGuestHistory(t, w, "alpha", invitedPerson, attendance.CalledIntoRoom, attendance.Present, attendance.Left)
 	marks := w.state.Items["alpha"].Guests[invitedPerson]
 	if !marks[1].At.Equal(came) || !marks[2].At.Equal(w.now) {
 		t.Errorf("in at %v and out at %v, want %v and %v", marks[1].At, marks[2].At, came, w.now)
@@ -63,16 +63,18 @@ func TestGuestIsCalledArrivesAndLeavesWithItem(t *testing.T) { // [C23]
 }
 
 // A guest is dismissed whenever the item, or their invitation to it, ends.
-func TestGuestDismissal(t *testing.T) {
-	for name, do := range map[string]func(w *fixture){
-		"the chair":        func(w *fixture) { w.mustDo(t, typist, setGuestPresence("alpha", attendance.Left)) },
-		"suspending":       func(w *fixture) { w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Suspended}) },
-		"the next item":    func(w *fixture) { w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
-		"the sitting":      func(w *fixture) { w.mustDo(t, chair, meeting.EndSitting{}) },
-		"the meeting":      func(w *fixture) { w.mustDo(t, chair, meeting.Close{}) },
-		"being taken off":  func(w *fixture) { w.mustDo(t, secretary, meeting.RemoveParticipant{Person: invitedPerson}) },
-		"another audience": func(w *fixture) { w.mustDo(t, secretary, meeting.SetAudience{ID: "alpha"}) },
-		"postponing": func(w *fixture) {
+func TestGuestIsDismissedWhenItemOrInvitationEnds(t *testing.T) {
+	for name, do := range map[string]func(w *meetingFixture){
+		"the chair": func(w *meetingFixture) { w.mustDo(t, secondSecretary, setGuestPresence("alpha", attendance.Left)) },
+		"suspending": func(w *meetingFixture) {
+			w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Suspended})
+		},
+		"the next item":    func(w *meetingFixture) { w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
+		"the sitting":      func(w *meetingFixture) { w.mustDo(t, chair, meeting.EndSitting{}) },
+		"the meeting":      func(w *meetingFixture) { w.mustDo(t, chair, meeting.Close{}) },
+		"being taken off":  func(w *meetingFixture) { w.mustDo(t, secretary, meeting.RemoveParticipant{Person: invitedPerson}) },
+		"another audience": func(w *meetingFixture) { w.mustDo(t, secretary, meeting.SetAudience{ID: "alpha"}) },
+		"postponing": func(w *meetingFixture) {
 			w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"})
 		},
 	} {
@@ -98,9 +100,9 @@ func TestGuestOfConsecutiveItemsStays(t *testing.T) {
 	w.mustDo(t, chair, callGuestsIn("alpha"))
 	w.mustDo(t, invitedPerson, setGuestPresence("alpha", attendance.Present, invitedPerson))
 	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
-	wantGuestHistory(t, w, "alpha", invitedPerson, attendance.Called, attendance.Present, attendance.Left)
+	wantGuestHistory(t, w, "alpha", invitedPerson, attendance.CalledIntoRoom, attendance.Present, attendance.Left)
 	wantGuestHistory(t, w, "gamma", invitedPerson, attendance.Present)
-	wantGuestHistory(t, w, "gamma", guest, attendance.Called)
+	wantGuestHistory(t, w, "gamma", guest, attendance.CalledIntoRoom)
 }
 
 func TestInvalidGuestCallsAreRefused(t *testing.T) {
@@ -119,7 +121,7 @@ func TestInvalidGuestCallsAreRefused(t *testing.T) {
 		"no such person":            {chair, callGuestsIn("alpha", "nobody"), meeting.NotFound},
 		"a member called in":        {chair, callGuestsIn("alpha", member), meeting.NotFound},
 		"a guest of nothing":        {chair, callGuestsIn("alpha", guest), meeting.NotFound},
-		"on the telephone":          {chair, setGuestPresence("alpha", attendance.Phone), meeting.Invalid},
+		"on the telephone":          {chair, setGuestPresence("alpha", attendance.AttendsByPhone), meeting.Invalid},
 		"too many":                  {chair, callGuestsIn("alpha", slices.Repeat([]meeting.PersonID{invitedPerson}, meeting.MaxParticipants+1)...), meeting.TooMany},
 	} {
 		if events, err := w.do(c.who, c.c); refusalCode(err) != c.want || len(events) > 0 {
@@ -131,15 +133,15 @@ func TestInvalidGuestCallsAreRefused(t *testing.T) {
 		t.Errorf("to an item that does not run: %v", err)
 	}
 	for n := range attendance.MaxPresences {
-		w.mustDo(t, chair, setGuestPresence("alpha", []attendance.Presence{attendance.Called, attendance.Left}[n%2]))
+		w.mustDo(t, chair, setGuestPresence("alpha", []attendance.Presence{attendance.CalledIntoRoom, attendance.Left}[n%2]))
 	}
 	if _, err := w.do(chair, callGuestsIn("alpha")); refusalCode(err) != meeting.TooMany {
 		t.Errorf("in and out for ever: %v", err)
 	}
 }
 
-// findGuestViolation returns the first guest invariant that the state violates, or "".
-func findGuestViolation(s meeting.State) string {
+// findBrokenGuestInvariant returns the first guest invariant that the state violates, or "".
+func findBrokenGuestInvariant(s meeting.State) string {
 	for id, i := range s.Items {
 		for who, marks := range i.Guests {
 			switch last := i.Guests.LatestEntry(who).As; {

@@ -52,13 +52,13 @@ func (d *decision) setReadAheadLimit(c HoldFollowers) error {
 // removeReadAheadLimit removes the restriction on reading ahead when the agenda item ends. It emits an explicit event
 // to the item's stream, because that stream must be replayable without the meeting's stream.
 func (d *decision) removeReadAheadLimit() {
-	if cur := d.state.Current; cur != "" && d.state.Contents[cur].FollowersHeld && d.endsItem(cur) {
+	if cur := d.state.Current; cur != "" && d.state.Contents[cur].FollowersHeld && d.emittedEventsEndItem(cur) {
 		d.emit(cur, FollowersHeld{})
 	}
 }
 
-// endsItem reports whether the events that this command has emitted stop the item.
-func (d *decision) endsItem(item ItemID) bool {
+// emittedEventsEndItem reports whether the events that this command has emitted stop the item.
+func (d *decision) emittedEventsEndItem(item ItemID) bool {
 	return slices.ContainsFunc(d.events, func(e Event) bool {
 		b, ok := e.Body.(ItemStateSet)
 		return ok && b.ID == item && b.State != Running

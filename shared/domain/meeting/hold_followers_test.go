@@ -12,7 +12,7 @@ func showPageCommand(document string, page int) meeting.ShowPage {
 
 // newMeetingWithReadAheadLimit returns an open meeting in which the member presents page 2 of the report and reading
 // ahead is restricted.
-func newMeetingWithReadAheadLimit(t testing.TB) *fixture {
+func newMeetingWithReadAheadLimit(t testing.TB) *meetingFixture {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
 	w.mustDo(t, member, showPageCommand("report", 2))
@@ -22,7 +22,7 @@ func newMeetingWithReadAheadLimit(t testing.TB) *fixture {
 
 // While reading ahead is restricted, the page limit is the furthest presented page of each document. The limit never
 // decreases and applies only to delegates.
-func TestPageLimitWhileFollowersHeld(t *testing.T) {
+func TestReadAheadLimitRestrictsReadablePages(t *testing.T) {
 	w := newMeetingWithReadAheadLimit(t)
 	want := func(report, annex int) {
 		t.Helper()
@@ -36,7 +36,7 @@ func TestPageLimitWhileFollowersHeld(t *testing.T) {
 	want(4, 0)
 	w.mustDo(t, member, showPageCommand("annex", 1))
 	want(4, 1)
-	for _, free := range []meeting.PersonID{member, chair, typist, secretary} {
+	for _, free := range []meeting.PersonID{member, chair, secondSecretary, secretary} {
 		if n := w.state.LastReadablePage(free, "alpha", "report"); n != 0 {
 			t.Errorf("%s is held at %d", free, n)
 		}
@@ -55,7 +55,7 @@ func TestPageLimitWhileFollowersHeld(t *testing.T) {
 	}
 	w.mustDo(t, chair, meeting.HoldFollowers{Item: "alpha"})
 	want(0, 0)
-	w.mustDo(t, typist, meeting.HoldFollowers{Item: "alpha", On: true})
+	w.mustDo(t, secondSecretary, meeting.HoldFollowers{Item: "alpha", On: true})
 	want(1, 0)
 }
 

@@ -98,14 +98,14 @@ func inkEventBodies() []Body {
 // may draw. If the chair presents, a secretary acting for the chair may draw too. After OpenInk, the whole audience may
 // draw. MayAnnotate does not check whether a layer is locked.
 func (s State) MayAnnotate(who PersonID, id ItemID) bool {
-	if s.Current != id || !s.inSitting() || !s.MaySeeItem(who, id) || s.IsProjector(who) {
+	if s.Current != id || !s.isSittingInProgress() || !s.MaySeeItem(who, id) || s.IsProjector(who) {
 		return false
 	}
 	c := s.Contents[id]
 	if c.InkOpen || c.Presenter == who {
 		return true
 	}
-	onBehalf, ok := s.chairAuthority(who)
+	onBehalf, ok := s.mayActAsChair(who)
 	return ok && onBehalf != "" && c.Presenter == onBehalf
 }
 
@@ -113,18 +113,18 @@ func (s State) MayAnnotate(who PersonID, id ItemID) bool {
 func (d *decision) decideInkCommand(c Command) error {
 	switch c := c.(type) {
 	case OpenInk:
-		return d.setSharedInk(c, c.Item, true)
+		return d.setSharedDrawingEnabled(c, c.Item, true)
 	case CloseInk:
-		return d.setSharedInk(c, c.Item, false)
+		return d.setSharedDrawingEnabled(c, c.Item, false)
 	case ClearLayer:
 		return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) { return l.Clear(c.Page) })
 	case LockLayer:
 		return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) {
-			return eventIf(l.Locked != c.On, ink.LayerLocked{On: c.On})
+			return eventIfTrue(l.Locked != c.On, ink.LayerLocked{On: c.On})
 		})
 	case HideLayer:
 		return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) {
-			return eventIf(l.Hidden != c.On, ink.LayerHidden{On: c.On})
+			return eventIfTrue(l.Hidden != c.On, ink.LayerHidden{On: c.On})
 		})
 	case EraseStrokes:
 		return d.eraseStrokes(c)
@@ -140,14 +140,14 @@ func (d *decision) decideInkCommand(c Command) error {
 	return newRefusal(UnknownKind, c.Kind())
 }
 
-func eventIf(condition bool, b ink.Body) (ink.Body, error) {
+func eventIfTrue(condition bool, b ink.Body) (ink.Body, error) {
 	if !condition {
 		return nil, nil //nolint:nilnil // already satisfied
 	}
 	return b, nil
 }
 
-func (d *decision) setSharedInk(c Command, item ItemID, enabled bool) error {
+func (d *decision) setSharedDrawingEnabled(c Command, item ItemID, enabled bool) error {
 	if err := d.requireRunningItem(item); err != nil {
 		return err
 	}
@@ -165,34 +165,34 @@ func (d *decision) setSharedInk(c Command, item ItemID, enabled bool) error {
 	return nil
 }
 
-// layerDocument returns the document of a layer.
-func (d *decision) layerDocument(id LayerID) (Document, error) {
-	_, doc, err := d.document(id.Item, id.Document)
+// findDocumentOfLayer returns the document of a layer.
+func (d *decision) findDocumentOfLayer(id LayerID) (Document, error) {
+	_, doc, err := d.findDocument(id.Item, id.Document)
 	return doc, err
 }
 
 // decideChairLayerCommand processes a command on an annotation layer that only the chair may send, such as locking or
 // hiding the layer.
 func (d *decision) decideChairLayerCommand(c Command, id LayerID, decide func(ink.Layer) (ink.Body, error)) error {
-	if _, err := d.layerDocument(id); err != nil {
+	if _, err := d.findDocumentOfLayer(id); err != nil {
 		return err
 	}
 	if err := d.requireChair(c); err != nil {
 		return err
 	}
 	b, err := decide(d.state.Layers[id])
-	return d.emitInk(id, b, err)
+	return d.emitInkEvent(id, b, err)
 }
 
 // eraseStrokes processes an EraseStrokes command. People may erase their own strokes even after they lose permission to
 // draw. If the layer is locked or hidden, only the chair may erase.
 func (d *decision) eraseStrokes(c EraseStrokes) error {
 	id := LayerID{c.Item, c.Document}
-	if _, err := d.layerDocument(id); err != nil {
+	if _, err := d.findDocumentOfLayer(id); err != nil {
 		return err
 	}
 	layer := d.state.Layers[id]
-	onBehalf, chairs := d.state.chairAuthority(d.actor.Person)
+	onBehalf, chairs := d.state.mayActAsChair(d.actor.Person)
 	if !chairs && (layer.Locked || layer.Hidden) {
 		return newRefusal(BadState, "layer")
 	}
@@ -200,27 +200,27 @@ func (d *decision) eraseStrokes(c EraseStrokes) error {
 	if erased, ok := b.(ink.StrokesErased); ok && chairs {
 		for _, id := range erased.IDs {
 			if s, _ := layer.Stroke(id); s.Author != string(d.actor.Person) {
-				d.onBehalf = onBehalf
+				d.onBehalfOf = onBehalf
 			}
 		}
 	}
-	return d.emitInk(id, b, err)
+	return d.emitInkEvent(id, b, err)
 }
 
 // decideDrawingCommand validates a command that adds strokes to an annotation layer, and emits the resulting event.
 func (d *decision) decideDrawingCommand(c Command, id LayerID, decide func(ink.Layer, ink.PageBounds) (ink.Body, error)) error {
-	doc, err := d.layerDocument(id)
+	doc, err := d.findDocumentOfLayer(id)
 	if err != nil {
 		return err
 	}
 	if !d.state.MayAnnotate(d.actor.Person, id.Item) {
-		if d.state.Current != id.Item || !d.state.inSitting() {
+		if d.state.Current != id.Item || !d.state.isSittingInProgress() {
 			return newRefusal(BadState, "item is not running")
 		}
 		return newRefusal(NotAllowed, c.Kind())
 	}
 	layer := d.state.Layers[id]
-	if _, chairs := d.state.chairAuthority(d.actor.Person); (layer.Locked || layer.Hidden) && !chairs {
+	if _, chairs := d.state.mayActAsChair(d.actor.Person); (layer.Locked || layer.Hidden) && !chairs {
 		return newRefusal(BadState, "layer")
 	}
 	b, err := decide(layer, ink.PageBounds{Pages: func(version int) (int, bool) {
@@ -230,12 +230,12 @@ func (d *decision) decideDrawingCommand(c Command, id LayerID, decide func(ink.L
 		v, ok := doc.Version(version)
 		return v.Pages, ok
 	}})
-	return d.emitInk(id, b, err)
+	return d.emitInkEvent(id, b, err)
 }
 
-// emitInk handles the result (b, err) of a validation function in package ink. It emits the event b, or converts err to
-// a Refusal.
-func (d *decision) emitInk(id LayerID, b ink.Body, err error) error {
+// emitInkEvent handles the result (b, err) of a validation function in package ink. It emits the event b, or converts
+// err to a Refusal.
+func (d *decision) emitInkEvent(id LayerID, b ink.Body, err error) error {
 	var refused *ink.Refusal
 	switch {
 	case errors.As(err, &refused):
@@ -243,19 +243,19 @@ func (d *decision) emitInk(id LayerID, b ink.Body, err error) error {
 	case err != nil:
 		return err
 	case b != nil:
-		d.events = append(d.events, Event{Item: id.Item, Document: id.Document, By: d.actor.Person, For: d.onBehalf, At: d.now, Body: b})
+		d.events = append(d.events, Event{Item: id.Item, Document: id.Document, By: d.actor.Person, For: d.onBehalfOf, At: d.now, Body: b})
 	}
 	return nil
 }
 
-// endSharedInk ends the audience's permission to draw when the agenda item ends. It emits an explicit event to the
-// item's stream, because that stream must be replayable without the meeting's stream.
-func (d *decision) endSharedInk() {
+// disableSharedDrawingIfItemEnds ends the audience's permission to draw when the agenda item ends. It emits an
+// explicit event to the item's stream, because that stream must be replayable without the meeting's stream.
+func (d *decision) disableSharedDrawingIfItemEnds() {
 	cur := d.state.Current
 	if cur == "" || !d.state.Contents[cur].InkOpen {
 		return
 	}
-	if d.endsItem(cur) {
+	if d.emittedEventsEndItem(cur) {
 		d.emit(cur, InkClosed{})
 	}
 }
@@ -283,8 +283,9 @@ func (s State) RestoreLayer(id LayerID, snapshot []byte) (State, error) {
 	return s.withLayer(id, l), nil
 }
 
-// EvictLayer removes an annotation layer from the state. It is used when the layer's stream is no longer subscribed to.
-func (s State) EvictLayer(id LayerID) State {
+// WithoutLayer removes an annotation layer from the state. It is used when the layer's stream is no longer subscribed
+// to.
+func (s State) WithoutLayer(id LayerID) State {
 	if _, ok := s.Layers[id]; !ok {
 		return s
 	}

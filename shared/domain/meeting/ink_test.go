@@ -51,7 +51,7 @@ func countStrokes(s meeting.State, item meeting.ItemID) int {
 	return s.Layers[meeting.LayerID{Item: item, Document: "report"}].Len()
 }
 
-func wantRefusal(t *testing.T, w *fixture, who meeting.PersonID, c meeting.Command, want meeting.Code) {
+func wantRefusal(t *testing.T, w *meetingFixture, who meeting.PersonID, c meeting.Command, want meeting.Code) {
 	t.Helper()
 	if _, err := w.do(who, c); refusalCode(err) != want {
 		t.Errorf("%s by %s: %v, want %s", c.Kind(), who, err, want)
@@ -70,7 +70,7 @@ func TestAnnotationPermissions(t *testing.T) {
 	wantRefusal(t, w, guest, addStroke("alpha", "g1"), meeting.NotFound)
 	wantRefusal(t, w, delegate, meeting.OpenInk{Item: "alpha"}, meeting.NotAllowed)
 
-	w.mustDo(t, typist, meeting.OpenInk{Item: "alpha"})
+	w.mustDo(t, secondSecretary, meeting.OpenInk{Item: "alpha"})
 	w.mustDo(t, delegate, addStroke("alpha", "d1"))
 	w.mustDo(t, invitedPerson, addStroke("alpha", "i1"))
 	wantRefusal(t, w, meetingProjector, addStroke("alpha", "s1"), meeting.NotAllowed)
@@ -125,7 +125,7 @@ func TestLockedAndHiddenLayers(t *testing.T) {
 		wantRefusal(t, w, member, meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"m1"}}, meeting.BadState)
 		wantRefusal(t, w, member, meeting.ReplaceStrokes{Item: "alpha", Document: "report", IDs: []string{"m1"}}, meeting.BadState)
 		w.mustDo(t, chair, addStroke("alpha", "c1"))
-		w.mustDo(t, typist, meeting.ClearLayer{Item: "alpha", Document: "report", Page: 2})
+		w.mustDo(t, secondSecretary, meeting.ClearLayer{Item: "alpha", Document: "report", Page: 2})
 		if countStrokes(w.state, "alpha") != 0 {
 			t.Errorf("%d strokes after clearing", countStrokes(w.state, "alpha"))
 		}
@@ -139,14 +139,14 @@ func TestLockedAndHiddenLayers(t *testing.T) {
 
 // A second author cannot add a stroke with an ID that is already in use. If the original author sends the stroke again,
 // nothing changes.
-func TestOneStrokeIDFromTwoPeople(t *testing.T) {
+func TestSecondAuthorCannotReuseStrokeID(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, meeting.OpenInk{Item: "alpha"})
 	w.mustDo(t, member, addStroke("alpha", "same"))
 	if events := w.mustDo(t, member, addStroke("alpha", "same")); len(events) != 0 {
 		t.Errorf("sent again: %v", events)
 	}
-	wantRefusal(t, w, delegate, addStroke("alpha", "same"), meeting.Exists)
+	wantRefusal(t, w, delegate, addStroke("alpha", "same"), meeting.IDAlreadyUsed)
 	wantRefusal(t, w, delegate, meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"same"}}, meeting.NotAllowed)
 	erased := w.mustDo(t, chair, meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"same"}})
 	if len(erased) != 1 || erased[0].By != chair || erased[0].Document != "report" {
@@ -156,7 +156,7 @@ func TestOneStrokeIDFromTwoPeople(t *testing.T) {
 
 // Strokes are kept when a new version of the document is uploaded. Each stroke records the version on which it was
 // drawn.
-func TestStrokesSurviveNewVersion(t *testing.T) {
+func TestStrokesAreKeptWhenDocumentIsReplaced(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, addStroke("alpha", "old"))
 	w.mustDo(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("d"), Name: "d.pdf", Pages: 1, Bytes: 5})
@@ -195,7 +195,7 @@ func TestStrokesAppearOnlyInLayerStream(t *testing.T) {
 			t.Errorf("the note is in the stream of the %s", name)
 		}
 	}
-	restored, err := w.state.EvictLayer(meeting.LayerID{Item: "alpha", Document: "report"}).RestoreLayer(meeting.LayerID{Item: "alpha", Document: "report"}, layer)
+	restored, err := w.state.WithoutLayer(meeting.LayerID{Item: "alpha", Document: "report"}).RestoreLayer(meeting.LayerID{Item: "alpha", Document: "report"}, layer)
 	if err != nil || countStrokes(restored, "alpha") != 1 {
 		t.Errorf("%d strokes restored, %v", countStrokes(restored, "alpha"), err)
 	}

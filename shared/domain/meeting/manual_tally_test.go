@@ -10,7 +10,7 @@ import (
 func TestShowOfHands(t *testing.T) {
 	w := newOpenMeeting(t)
 	enter := func(f poll.ManualTally, absent ...meeting.PersonID) error {
-		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: liveVoteID, Figures: f, Absent: absent})
+		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Figures: f, Absent: absent})
 		return err
 	}
 	for name, f := range map[string]poll.ManualTally{
@@ -27,29 +27,29 @@ func TestShowOfHands(t *testing.T) {
 	if err := enter(newShowOfHandsTally(1, 1, 0), member); err != nil {
 		t.Fatal(err)
 	}
-	v := w.voteByID(liveVoteID)
+	v := w.voteByID(liveResultsVoteID)
 	if v.State != meeting.Tallied || v.Cause != meeting.ClosedByManualTally || v.Plan.About.Version != 1 || v.Result.Verdict != "" {
 		t.Fatalf("%+v", v)
 	}
-	if r := w.state.Sealed["alpha"].Votes[liveVoteID].Result; r.Reason != poll.TiedChairmanDidNotVote || r.Absent != 1 || r.NotVoted != 0 {
+	if r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Result; r.Reason != poll.TiedChairmanDidNotVote || r.Absent != 1 || r.NotVoted != 0 {
 		t.Errorf("%+v", r)
 	}
 	if err := enter(poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}, member); err != nil { // re-entered before the result is announced
 		t.Fatal(err)
 	}
-	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
-	if r := w.voteByID(liveVoteID).Result; r.Reason != poll.ChairmanVotedFor || !r.NeedsConfirmation {
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
+	if r := w.voteByID(liveResultsVoteID).Result; r.Reason != poll.ChairmanVotedFor || !r.NeedsConfirmation {
 		t.Errorf("%+v", r)
 	}
 	if err := enter(newShowOfHandsTally(2, 0, 0)); refusalCode(err) != meeting.BadState {
 		t.Errorf("entered after the announcement: %v", err)
 	}
-	correct := meeting.CorrectManualTally{Item: "alpha", Vote: liveVoteID, Figures: newShowOfHandsTally(2, 0, 0), Reason: "Đếm lại"}
+	correct := meeting.CorrectManualTally{Item: "alpha", Vote: liveResultsVoteID, Figures: newShowOfHandsTally(2, 0, 0), Reason: "Đếm lại"}
 	if _, err := w.do(secretary, correct); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("corrected by the secretary alone: %v", err)
 	}
-	w.mustDo(t, typist, correct) // on the chair's instruction
-	v = w.voteByID(liveVoteID)
+	w.mustDo(t, secondSecretary, correct) // on the chair's instruction
+	v = w.voteByID(liveResultsVoteID)
 	if v.Result.For != 2 || v.Result.Reason != poll.Majority || len(v.Corrections) != 1 || v.Corrections[0].Result.For != 1 || v.Corrections[0].Reason != "Đếm lại" {
 		t.Errorf("%+v", v)
 	}
@@ -61,18 +61,18 @@ func TestShowOfHands(t *testing.T) {
 }
 
 func TestManualTallyCannotOverwriteElectronicBallots(t *testing.T) {
-	w := newMeetingWithOpenVote(t, liveVoteID)
-	w.castVote(t, chair, liveVoteID, 0)
-	enter := meeting.EnterManualTally{Item: "alpha", Vote: liveVoteID, Figures: newShowOfHandsTally(0, 3, 0)}
+	w := newMeetingWithOpenVote(t, liveResultsVoteID)
+	w.castVote(t, chair, liveResultsVoteID, 0)
+	enter := meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Figures: newShowOfHandsTally(0, 3, 0)}
 	if _, err := w.do(secretary, enter); refusalCode(err) != meeting.BadState {
 		t.Errorf("while it is open: %v", err)
 	}
-	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
 	if _, err := w.do(secretary, enter); refusalCode(err) != meeting.BadState {
 		t.Errorf("when it is counted: %v", err)
 	}
-	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
-	if _, err := w.do(chair, meeting.CorrectManualTally{Item: "alpha", Vote: liveVoteID, Figures: newShowOfHandsTally(0, 3, 0), Reason: "Khác"}); refusalCode(err) != meeting.BadState {
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
+	if _, err := w.do(chair, meeting.CorrectManualTally{Item: "alpha", Vote: liveResultsVoteID, Figures: newShowOfHandsTally(0, 3, 0), Reason: "Khác"}); refusalCode(err) != meeting.BadState {
 		t.Errorf("when it is announced: %v", err)
 	}
 }
@@ -90,7 +90,7 @@ func TestPaperBallots(t *testing.T) {
 // In a vote of confidence with paper ballots, the counts are entered and corrected for each grade.
 func TestConfidenceVoteWithPaperBallots(t *testing.T) {
 	w := newOpenMeeting(t)
-	plan, _ := meeting.VoteTemplate(meeting.TemplateConfidence)
+	plan, _ := meeting.VoteTemplate(meeting.TemplateVoteOfConfidence)
 	plan.Question, plan.Poll.Options = "Lấy phiếu tín nhiệm", []poll.Option{{Label: "A"}, {Label: "B"}}
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "paper", Plan: plan})
 	figures := func(rows ...[]int) poll.ManualTally { return poll.ManualTally{Grades: rows, Cast: 3, Chairman: -1} }

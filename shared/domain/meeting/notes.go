@@ -96,9 +96,9 @@ func (s State) RestoreSecretariatStream(id ItemID, snapshot []byte) (State, erro
 	return s.withSecretariatState(id, d), nil
 }
 
-// EvictSecretariatStream removes the secretaries-only data of an agenda item from the state. If id is "", it removes
+// WithoutSecretariatStream removes the secretaries-only data of an agenda item from the state. If id is "", it removes
 // the data for the whole meeting.
-func (s State) EvictSecretariatStream(id ItemID) State {
+func (s State) WithoutSecretariatStream(id ItemID) State {
 	if _, ok := s.Secretariat[id]; ok {
 		s.Secretariat = maps.Clone(s.Secretariat)
 		delete(s.Secretariat, id)
@@ -129,7 +129,7 @@ func (s State) applySecretariatEvent(e Event) State {
 		if e.Item != "" {
 			return s
 		}
-		d.ServiceRequests = e.applyToRequests(d.ServiceRequests)
+		d.ServiceRequests = e.applyToServiceRequests(d.ServiceRequests)
 	case SubmissionRequested, SubmitterReminded, Submitted, SubmissionResolved:
 		d = e.applySubmission(d)
 	default:
@@ -198,7 +198,7 @@ func (d *decision) takeNote(c TakeNote) error {
 		if old.By == d.actor.Person && old.Text == body {
 			return nil
 		}
-		return newRefusal(Exists, "note")
+		return newRefusal(IDAlreadyUsed, "note")
 	}
 	taken := NoteTaken{c.Note, at, d.state.Contents[c.Item].Floor.SpeakerAt(at), body}
 	if d.state.countNotes() >= secretariat.MaxNotes || !d.state.Secretariat[c.Item].HasSpaceForNote(secretariat.Note{ID: c.Note, At: at, Speaker: taken.Speaker, By: d.actor.Person, Text: body}) {

@@ -65,22 +65,22 @@ func TestConcurrentNotes(t *testing.T) { // [C30]
 	w := newMeetingWithSpeaker(t)
 	one, two := meeting.TakeNote{Item: "alpha", Note: "a", Text: "Một"}, meeting.TakeNote{Item: "alpha", Note: "b", Text: "Hai"}
 	w.mustDo(t, secretary, one)
-	w.mustDo(t, typist, two)
-	if again := w.mustDo(t, typist, two); len(again) != 0 {
+	w.mustDo(t, secondSecretary, two)
+	if again := w.mustDo(t, secondSecretary, two); len(again) != 0 {
 		t.Error("a note sent twice is there twice")
 	}
-	wantRefusal(t, w, typist, one, meeting.Exists)
+	wantRefusal(t, w, secondSecretary, one, meeting.IDAlreadyUsed)
 	before, _ := w.state.Secretariat["alpha"].Note("a")
-	w.mustDo(t, typist, meeting.EditNote{Item: "alpha", Note: "a", Text: "Mốt"})
+	w.mustDo(t, secondSecretary, meeting.EditNote{Item: "alpha", Note: "a", Text: "Mốt"})
 	after, _ := w.state.Secretariat["alpha"].Note("a")
-	if after.Text != "Mốt" || after.By != secretary || after.EditedBy != typist || !after.At.Equal(before.At) || after.Speaker != before.Speaker {
+	if after.Text != "Mốt" || after.By != secretary || after.EditedBy != secondSecretary || !after.At.Equal(before.At) || after.Speaker != before.Speaker {
 		t.Errorf("corrected: %+v", after)
 	}
 	w.mustDo(t, secretary, meeting.RemoveNote{Item: "alpha", Note: "b"})
-	if gone := w.mustDo(t, typist, meeting.RemoveNote{Item: "alpha", Note: "b"}); len(gone) != 0 {
+	if gone := w.mustDo(t, secondSecretary, meeting.RemoveNote{Item: "alpha", Note: "b"}); len(gone) != 0 {
 		t.Error("removed twice")
 	}
-	wantRefusal(t, w, typist, meeting.EditNote{Item: "alpha", Note: "b", Text: "Hai"}, meeting.NotFound)
+	wantRefusal(t, w, secondSecretary, meeting.EditNote{Item: "alpha", Note: "b", Text: "Hai"}, meeting.NotFound)
 	if all := w.state.Secretariat["alpha"].Notes; len(all) != 1 {
 		t.Errorf("%+v", all)
 	}
@@ -123,9 +123,9 @@ func genSecretariatField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	case reflect.TypeFor[secretariat.SubmissionState]():
 		v = rapid.SampledFrom([]secretariat.SubmissionState{secretariat.Submitted, secretariat.Accepted, secretariat.Returned, secretariat.Retracted, "odd"}).Draw(t, field)
 	case reflect.TypeFor[secretariat.ServiceKind]():
-		v = rapid.SampledFrom([]secretariat.ServiceKind{secretariat.Water, secretariat.Pen, secretariat.Question, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]secretariat.ServiceKind{secretariat.ServiceKindWater, secretariat.ServiceKindPen, secretariat.ServiceKindQuestion, "odd"}).Draw(t, field)
 	case reflect.TypeFor[secretariat.ServiceState]():
-		v = rapid.SampledFrom([]secretariat.ServiceState{secretariat.Requested, secretariat.Seen, secretariat.Served, secretariat.Withdrawn, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]secretariat.ServiceState{secretariat.ServiceRequestNew, secretariat.ServiceRequestSeen, secretariat.ServiceRequestDone, secretariat.ServiceRequestWithdrawn, "odd"}).Draw(t, field)
 	}
 	return v
 }

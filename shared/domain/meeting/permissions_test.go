@@ -62,7 +62,7 @@ func sampleCommands() []meeting.Command {
 		meeting.AssignSeat{Person: invitedPerson},
 		meeting.SetGuestPresence{Item: "alpha", As: attendance.Left},
 		meeting.SetGuestPresence{Item: "alpha", People: []meeting.PersonID{invitedPerson}, As: attendance.Present},
-	}, slices.Concat(sampleFloorCommands(), sampleConclusionCommands(), sampleNoteCommands(), sampleSubmissionCommands(), sampleServiceCommands(), sampleVoteCommands(liveVoteID))...)
+	}, slices.Concat(sampleFloorCommands(), sampleConclusionCommands(), sampleNoteCommands(), sampleSubmissionCommands(), sampleServiceCommands(), sampleVoteCommands(liveResultsVoteID))...)
 }
 
 // sampleRestrictedItemCommands returns the item commands, applied to the restricted item.
@@ -84,7 +84,7 @@ func sampleRestrictedItemCommands() []meeting.Command {
 		meeting.ShowPage{Item: "beta", PageRef: meeting.PageRef{Document: "report", Page: 3}},
 		meeting.RequestFloor{Item: "beta", Type: floor.NewPoint},
 		meeting.GiveFloor{Item: "beta", To: member},
-		meeting.SetGuestPresence{Item: "beta", As: attendance.Called},
+		meeting.SetGuestPresence{Item: "beta", As: attendance.CalledIntoRoom},
 		meeting.Announce{Item: "beta", Notice: "w2", Text: "Còn 5 phút"},
 		meeting.TakeNote{Item: "beta", Note: "n2", Text: "Đồng ý"},
 		meeting.EditNote{Item: "beta", Note: "n1", Text: "Không đồng ý"},
@@ -96,10 +96,10 @@ func sampleRestrictedItemCommands() []meeting.Command {
 		meeting.WithdrawSubmission{Item: "beta", Submission: "p1"},
 		meeting.AcceptSubmission{Item: "beta", Submission: "p1", Document: "draft"},
 		meeting.ReturnSubmission{Item: "beta", Submission: "p1", Text: "Thiếu phụ lục"},
-		meeting.PrepareVote{Item: "beta", Vote: "new", Plan: newVotePlan(poll.NamedLive)},
+		meeting.PrepareVote{Item: "beta", Vote: "new", Plan: newVotePlan(poll.NamesShownWhileVoting)},
 		meeting.OpenVote{Item: "beta", Vote: secretVoteID},
-		meeting.CastVote{Item: "beta", Vote: liveVoteID, Ballot: ballotFor(0)},
-		meeting.CastVote{Item: "beta", Vote: liveVoteID, Ballot: ballotFor(0), Person: member},
+		meeting.CastVote{Item: "beta", Vote: liveResultsVoteID, Ballot: ballotFor(0)},
+		meeting.CastVote{Item: "beta", Vote: liveResultsVoteID, Ballot: ballotFor(0), Person: member},
 	}
 }
 
@@ -115,7 +115,7 @@ func statesByPhase(t *testing.T) (names []string, states map[string]meeting.Stat
 	requestSubmissions(t, w)
 	note("draft", w.state)
 	w.mustDo(t, secretary, meeting.Publish{})
-	w.mustDo(t, secretary, meeting.AllowActing{Person: typist, On: true})
+	w.mustDo(t, secretary, meeting.AllowActing{Person: secondSecretary, On: true})
 	note("published", w.state)
 	w.mustDo(t, chair, meeting.OpenSitting{})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
@@ -125,9 +125,9 @@ func statesByPhase(t *testing.T) (names []string, states map[string]meeting.Stat
 	w.mustDo(t, invitedPerson, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint})
 	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
 	w.mustDo(t, invitedPerson, meeting.AskQuestion{Item: "alpha", Question: "q1", To: viceChair, Text: "Bao giờ xong?"})
-	w.mustDo(t, chair, meeting.SetGuestPresence{Item: "alpha", As: attendance.Called})
+	w.mustDo(t, chair, meeting.SetGuestPresence{Item: "alpha", As: attendance.CalledIntoRoom})
 	w.mustDo(t, secretary, meeting.TakeNote{Item: "alpha", Note: "n1", Text: "Đề nghị làm rõ số liệu"})
-	w.mustDo(t, invitedPerson, meeting.RequestService{Call: "c1", Type: secretariat.Water})
+	w.mustDo(t, invitedPerson, meeting.RequestService{Call: "c1", Type: secretariat.ServiceKindWater})
 	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Thống nhất phương án 1"})
 	note("open", w.state)
 	w.mustDo(t, chair, meeting.PauseSitting{}) // it ends the speech
@@ -140,7 +140,7 @@ func statesByPhase(t *testing.T) (names []string, states map[string]meeting.Stat
 	return names, states
 }
 
-func commandOutcome(s meeting.State, who meeting.PersonID, c meeting.Command) string {
+func commandPermissionOutcome(s meeting.State, who meeting.PersonID, c meeting.Command) string {
 	events, err := meeting.Decide(s, actor(who), c, meetingStartTime)
 	switch {
 	case err != nil:
@@ -162,7 +162,7 @@ func TestPermissionMatrix(t *testing.T) {
 		seen = append(seen, c.Kind())
 		fmt.Fprintf(&out, "SPEC.md: for %s\n", specPermission(t, c.Kind()))
 		writeTable(&out, c.Kind(), names, func(who meeting.PersonID, phase string) string {
-			got := commandOutcome(states[phase], who, c)
+			got := commandPermissionOutcome(states[phase], who, c)
 			if want, rule := generalRuleOutcome(who, phase, c); want != "" && got != want {
 				t.Errorf("%s by %s, %s: %s, want %s %s", c.Kind(), who, phase, got, want, rule)
 			}
@@ -185,20 +185,20 @@ func TestRestrictedItemPermissions(t *testing.T) {
 	waiting.mustDo(t, secretary, meeting.PrepareVote{Item: "beta", Vote: secretVoteID, Plan: newVotePlan(poll.Secret)})
 	running.mustDo(t, chair, meeting.SetItemState{Item: "beta", To: meeting.Running})
 	running.mustDo(t, chair, meeting.PassChair{To: viceChair})
-	for _, w := range []*fixture{waiting, running} {
+	for _, w := range []*meetingFixture{waiting, running} {
 		w.mustDo(t, secretary, meeting.TakeNote{Item: "beta", Note: "n1", Text: "Đồng ý"})
 		w.mustDo(t, secretary, meeting.RecordConclusion{Item: "beta", Text: "Thống nhất phương án 1"})
 		w.mustDo(t, secretary, meeting.RequestSubmission{Item: "beta", From: delegate, Due: "2026-11-20"})
 		w.mustDo(t, delegate, meeting.Submit{Item: "beta", Submission: "p1", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10})
 	}
 	states := map[string]meeting.State{"waits": waiting.state, "runs": running.state}
-	running.mustDo(t, secretary, meeting.PrepareVote{Item: "beta", Vote: liveVoteID, Plan: newVotePlan(poll.NamedLive)})
-	running.mustDo(t, viceChair, meeting.OpenVote{Item: "beta", Vote: liveVoteID})
+	running.mustDo(t, secretary, meeting.PrepareVote{Item: "beta", Vote: liveResultsVoteID, Plan: newVotePlan(poll.NamesShownWhileVoting)})
+	running.mustDo(t, viceChair, meeting.OpenVote{Item: "beta", Vote: liveResultsVoteID})
 	states["votes"] = running.state
 	var out strings.Builder
 	for _, c := range sampleRestrictedItemCommands() {
 		writeTable(&out, c.Kind(), []string{"waits", "runs", "votes"}, func(who meeting.PersonID, phase string) string {
-			return commandOutcome(states[phase], who, c)
+			return commandPermissionOutcome(states[phase], who, c)
 		})
 	}
 	checkGolden(t, "restricted.txt", out.String())
@@ -223,7 +223,7 @@ func specPermission(t *testing.T, kind string) string {
 // generalRuleOutcome checks whether a SPEC.md rule that covers all commands applies to this actor and phase. If so, it
 // returns the required outcome and the rule's ID. If not, the outcome depends on the individual command.
 func generalRuleOutcome(who meeting.PersonID, phase string, c meeting.Command) (want, rule string) {
-	secretaries := []meeting.PersonID{secretary, typist}
+	secretaries := []meeting.PersonID{secretary, secondSecretary}
 	_, creates := c.(meeting.Create)
 	_, closes := c.(meeting.Close)
 	switch {

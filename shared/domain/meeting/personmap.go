@@ -27,7 +27,7 @@ type mapEntry[V any] struct {
 // averageEntriesPerMapChunk is the average number of entries in one page (chunk) of a PersonMap.
 const averageEntriesPerMapChunk = 32
 
-func isMapPageBoundary(who PersonID) bool {
+func isMapChunkBoundary(who PersonID) bool {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(who))
 	return h.Sum32()%averageEntriesPerMapChunk == 0
@@ -36,7 +36,7 @@ func isMapPageBoundary(who PersonID) bool {
 // NewPersonMap creates a PersonMap from a map.
 func NewPersonMap[V any](values map[PersonID]V) (m PersonMap[V]) {
 	for _, who := range slices.Sorted(maps.Keys(values)) {
-		if m.count == 0 || isMapPageBoundary(who) {
+		if m.count == 0 || isMapChunkBoundary(who) {
 			m.pages = append(m.pages, nil)
 		}
 		last := &m.pages[len(m.pages)-1]
@@ -107,9 +107,9 @@ func (m PersonMap[V]) With(who PersonID, v V) PersonMap[V] {
 	} else {
 		m.count++
 		page = slices.Concat(page[:at], e, page[at:])
-		if at == 0 && isMapPageBoundary(page[1].who) {
+		if at == 0 && isMapChunkBoundary(page[1].who) {
 			cut = 1
-		} else if isMapPageBoundary(who) {
+		} else if isMapChunkBoundary(who) {
 			cut = at
 		}
 	}

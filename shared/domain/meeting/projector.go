@@ -47,7 +47,7 @@ func (d *decision) setProjectorView(c SetProjectorView) error {
 	if !slices.Contains([]ProjectorView{ProjectorAuto, ProjectorAgenda, ProjectorPage, ProjectorSeats, ProjectorTitle, ProjectorConclusion}, c.Show) {
 		return newRefusal(Invalid, "show")
 	}
-	if c.Show == ProjectorSeats && d.state.Seating.Shape == seating.None {
+	if c.Show == ProjectorSeats && d.state.Seating.Shape == seating.NoSeatingPlan {
 		return newRefusal(NotFound, "seats")
 	}
 	if _, written := d.state.Contents[d.state.Current].Conclusion(); c.Show == ProjectorConclusion && written == 0 {
@@ -85,7 +85,7 @@ func (d *decision) resetsProjectorView(e Event) bool {
 	case VoteAnnounced:
 		return e.Item == d.state.Current
 	case SeatsArranged:
-		return d.state.ProjectorView == ProjectorSeats && b.Shape == seating.None
+		return d.state.ProjectorView == ProjectorSeats && b.Shape == seating.NoSeatingPlan
 	case SittingPaused, SittingEnded, MeetingClosed:
 		return true
 	}

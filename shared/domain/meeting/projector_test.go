@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/domain/seating"
 )
 
-func TestBreakPlannedEnd(t *testing.T) {
+func TestPauseRecordsPlannedResumeTime(t *testing.T) {
 	w := newOpenMeeting(t)
 	at := func(minutes int) time.Time { return w.now.Add(time.Duration(minutes) * time.Minute) }
 	until := at(15)
@@ -51,12 +51,12 @@ func TestBreakPlannedEnd(t *testing.T) {
 }
 
 func TestProjectorViewResetsAutomatically(t *testing.T) {
-	for name, next := range map[string]func(w *fixture){
-		"an item":      func(w *fixture) { w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
-		"a vote":       func(w *fixture) { w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: liveVoteID}) },
-		"a break":      func(w *fixture) { w.mustDo(t, chair, meeting.PauseSitting{}) },
-		"the end":      func(w *fixture) { w.mustDo(t, chair, meeting.EndSitting{}) },
-		"by the chair": func(w *fixture) { w.mustDo(t, chair, meeting.SetProjectorView{}) },
+	for name, next := range map[string]func(w *meetingFixture){
+		"an item":      func(w *meetingFixture) { w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
+		"a vote":       func(w *meetingFixture) { w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: liveResultsVoteID}) },
+		"a break":      func(w *meetingFixture) { w.mustDo(t, chair, meeting.PauseSitting{}) },
+		"the end":      func(w *meetingFixture) { w.mustDo(t, chair, meeting.EndSitting{}) },
+		"by the chair": func(w *meetingFixture) { w.mustDo(t, chair, meeting.SetProjectorView{}) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newOpenMeeting(t)
@@ -107,7 +107,7 @@ func TestProjectorViewAndBreakEndWithSitting(t *testing.T) {
 }
 
 func TestAdvanceVoteKeepsProjectorView(t *testing.T) {
-	ahead := newVotePlan(poll.NamedAfterResult)
+	ahead := newVotePlan(poll.NamesShownAfterResult)
 	ahead.InAdvance = true
 	for _, item := range []meeting.ItemID{"alpha", "gamma"} {
 		w := newOpenMeeting(t)
@@ -122,11 +122,11 @@ func TestAdvanceVoteKeepsProjectorView(t *testing.T) {
 
 // When a participant is changed into a projector, they lose the presenter role. This applies to the running item and to
 // an item that resumes later.
-func TestBecomingProjectorRevokesPresenter(t *testing.T) { // [A1a]
+func TestPresenterLosesRoleAfterBecomingProjector(t *testing.T) { // [A1a]
 	becomes := meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}}
-	for name, before := range map[string]func(w *fixture){
-		"running": func(*fixture) {},
-		"later": func(w *fixture) {
+	for name, before := range map[string]func(w *meetingFixture){
+		"running": func(*meetingFixture) {},
+		"later": func(w *meetingFixture) {
 			w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running, Previous: meeting.Suspended})
 		},
 	} {

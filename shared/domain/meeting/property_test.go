@@ -39,7 +39,7 @@ func stateFingerprint(t rapid.TB, s meeting.State) string {
 }
 
 // runRandomCommands runs random commands by random actors and calls afterEach after each command.
-func runRandomCommands(t *rapid.T, tb testing.TB, afterEach func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error)) *fixture {
+func runRandomCommands(t *rapid.T, tb testing.TB, afterEach func(w *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error)) *meetingFixture {
 	w := genMeeting(t, tb)
 	for range rapid.IntRange(1, 60).Draw(t, "commands") {
 		who, c := genActor(t, w.state), genCommand(t)
@@ -57,14 +57,14 @@ func TestReplayOfTheLogEqualsTheLiveState(t *testing.T) {
 		w := runRandomCommands(rt, t, nil)
 		var again meeting.State
 		for _, e := range w.events {
-			again = meeting.Apply(again, roundTrip(rt, e))
+			again = meeting.Apply(again, encodeAndDecodeEvent(rt, e))
 		}
 		wantEqualStates(rt, w.state, again)
 	})
 }
 
-// roundTrip encodes and decodes the event's body.
-func roundTrip(t rapid.TB, e meeting.Event) meeting.Event {
+// encodeAndDecodeEvent encodes and decodes the event's body.
+func encodeAndDecodeEvent(t rapid.TB, e meeting.Event) meeting.Event {
 	t.Helper()
 	data, err := meeting.EncodeBody(e.Body)
 	if err != nil {
@@ -194,7 +194,7 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 }
 
 var refusalCodes = []meeting.Code{meeting.NotAllowed, meeting.NotFound, meeting.BadState, meeting.Invalid, meeting.TooMany,
-	meeting.Exists, meeting.Changed, meeting.ListClosed, meeting.NeedsReason, meeting.NoChair, meeting.InUse, meeting.UnknownKind}
+	meeting.IDAlreadyUsed, meeting.ChangedSinceRead, meeting.SpeakerListIsClosed, meeting.NeedsReason, meeting.NoChair, meeting.InUse, meeting.UnknownKind}
 
 func TestRefusedCommandsChangeNothing(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
@@ -230,7 +230,7 @@ var nonIdempotentCommandKinds = []string{meeting.RecallFollowers{}.Kind(), meeti
 
 func TestCommandsAreIdempotent(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		runRandomCommands(rt, t, func(w *fixture, _ meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error) {
+		runRandomCommands(rt, t, func(w *meetingFixture, _ meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error) {
 			if err != nil || slices.Contains(nonIdempotentCommandKinds, c.Kind()) {
 				return
 			}
@@ -284,16 +284,16 @@ func TestApplySkipsUnknownEvents(t *testing.T) {
 
 func TestInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		runRandomCommands(rt, t, func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
-			if what := firstViolation(before, w.state); what != "" {
+		runRandomCommands(rt, t, func(w *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
+			if what := firstBrokenInvariant(before, w.state); what != "" {
 				rt.Fatalf("after %s by %s: %s\n%s", c.Kind(), who, what, stateFingerprint(rt, w.state))
 			}
 		})
 	})
 }
 
-// firstViolation returns the first invariant that the state violates, or "".
-func firstViolation(before, s meeting.State) string {
+// firstBrokenInvariant returns the first invariant that the state violates, or "".
+func firstBrokenInvariant(before, s meeting.State) string {
 	if !s.Exists() {
 		return ""
 	}
@@ -340,10 +340,10 @@ func firstViolation(before, s meeting.State) string {
 	case (s.Phase == meeting.Open || s.Phase == meeting.Paused) && !s.People[s.Presiding].HasRole(meeting.Chair):
 		return "presided by somebody who may not preside"
 	}
-	return cmp.Or(findPermissionViolation(s), findFloorViolation(s), findGuestViolation(s), findSeatingViolation(s))
+	return cmp.Or(findBrokenPermissionInvariant(s), findBrokenSpeakerQueueInvariant(s), findBrokenGuestInvariant(s), findBrokenSeatingInvariant(s))
 }
 
-func findPermissionViolation(s meeting.State) string {
+func findBrokenPermissionInvariant(s meeting.State) string {
 	for _, p := range s.ActingSecretaries {
 		if !s.People[p].HasRole(meeting.Secretary) {
 			return "somebody acts for the chair who is no secretary"

@@ -71,13 +71,13 @@ func (QuestionsEnabled) Kind() string { return "questions.used" }
 func (QuestionAsked) Kind() string    { return "question.asked" }
 func (QuestionStateSet) Kind() string { return "question.marked" }
 
-// Toggle is an optional on/off setting. The empty value means the default.
-type Toggle string
+// OptionalOnOffSetting is an optional on/off setting. The empty value means the default.
+type OptionalOnOffSetting string
 
 // Values of a Toggle.
 const (
-	ToggleOn  Toggle = "on"
-	ToggleOff Toggle = "off"
+	ToggleOn  OptionalOnOffSetting = "on"
+	ToggleOff OptionalOnOffSetting = "off"
 )
 
 // AcceptsQuestions reports whether the meeting accepts questions.
@@ -92,7 +92,7 @@ func (s State) withQuestionsEnabled(enabled bool) State {
 	return s
 }
 
-func (d *decision) decideQuestion(c Command) error {
+func (d *decision) decideQuestionCommand(c Command) error {
 	switch c := c.(type) {
 	case EnableQuestions:
 		if !d.state.People[d.actor.Person].HasRole(Secretary) {
@@ -133,7 +133,7 @@ func (d *decision) askQuestion(c AskQuestion) error {
 	case there && old.Asker == d.actor.Person && old.To == c.To && old.Text == body:
 		return nil
 	case there:
-		return newRefusal(Exists, "question")
+		return newRefusal(IDAlreadyUsed, "question")
 	case !d.state.AcceptsQuestions():
 		return newRefusal(BadState, "questions")
 	case c.To == d.actor.Person || !d.state.maySpeak(c.To, c.Item):
@@ -190,14 +190,14 @@ func (d *decision) callQuestion(c CallQuestion) error {
 	if err != nil {
 		return err
 	}
-	if err := d.setQuestionState(c.Item, q, floor.Called); err != nil {
+	if err := d.setQuestionState(c.Item, q, floor.CalledForAnswer); err != nil {
 		return err
 	}
 	if err := d.giveFloor(GiveFloor{Item: c.Item, To: q.To, Seconds: c.Seconds}); err != nil {
 		return err
 	}
 	speech := d.state.Contents[c.Item].Floor.Speech
-	if speech.Person != q.To || q.State == floor.Called {
+	if speech.Person != q.To || q.State == floor.CalledForAnswer {
 		return nil
 	}
 	if limit := speech.ExtendedLimitSeconds(d.now, c.Seconds); limit != speech.Seconds { // they already have the floor: this answer's time starts now
@@ -215,7 +215,7 @@ func (d *decision) markQuestionAnswered(c MarkQuestionAnswered) error {
 		return err
 	}
 	f := d.state.Contents[c.Item].Floor
-	if q.State == floor.Called && f.Speech.Person == q.To && !f.IsAddresseeAnsweringAnother(q) {
+	if q.State == floor.CalledForAnswer && f.Speech.Person == q.To && !f.IsAddresseeAnsweringAnother(q) {
 		d.emit(c.Item, SpeechEnded{})
 	}
 	return d.setQuestionState(c.Item, q, floor.Answered)

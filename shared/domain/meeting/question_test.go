@@ -14,7 +14,7 @@ func askQuestion(id floor.QuestionID, to meeting.PersonID, text string) meeting.
 	return meeting.AskQuestion{Item: "alpha", Question: id, To: to, Text: text}
 }
 
-func questionState(w *fixture, id floor.QuestionID) floor.QuestionState {
+func questionState(w *meetingFixture, id floor.QuestionID) floor.QuestionState {
 	q, _ := w.state.Contents["alpha"].Floor.Question(id)
 	return q.State
 }
@@ -45,10 +45,10 @@ func TestQuestionLifecycle(t *testing.T) {
 	w.mustDo(t, delegate, meeting.WithdrawQuestion{Item: "alpha", Question: "q2"})
 	wantRefusal(t, w, chair, meeting.CallQuestion{Item: "alpha", Question: "q2"}, meeting.BadState)
 	w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q1", Seconds: 300})
-	if speech := w.state.Contents["alpha"].Floor.Speech; questionState(w, "q1") != floor.Called || speech.Person != viceChair || speech.Seconds != 300 {
+	if speech := w.state.Contents["alpha"].Floor.Speech; questionState(w, "q1") != floor.CalledForAnswer || speech.Person != viceChair || speech.Seconds != 300 {
 		t.Errorf("called: %q, %+v speaks", questionState(w, "q1"), speech)
 	}
-	w.mustDo(t, typist, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"})
+	w.mustDo(t, secondSecretary, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"})
 	if speech := w.state.Contents["alpha"].Floor.Speech; questionState(w, "q1") != floor.Answered || speech.Person != "" {
 		t.Errorf("answered: %q, %+v speaks", questionState(w, "q1"), speech)
 	}
@@ -65,7 +65,7 @@ func TestQuestionsAreBounded(t *testing.T) {
 	wantRefusal(t, w, member, askQuestion("q", member, "Vì sao?"), meeting.NotFound)
 	wantRefusal(t, w, member, askQuestion("q", meetingProjector, "Vì sao?"), meeting.NotFound)
 	w.mustDo(t, member, askQuestion("q", viceChair, long))
-	wantRefusal(t, w, member, askQuestion("q", viceChair, "Khác"), meeting.Exists)
+	wantRefusal(t, w, member, askQuestion("q", viceChair, "Khác"), meeting.IDAlreadyUsed)
 	wantRefusal(t, w, chair, meeting.CallQuestion{Item: "alpha", Question: "none"}, meeting.NotFound)
 }
 
@@ -109,7 +109,7 @@ func TestQuestionLimitPerItem(t *testing.T) {
 
 // When one person answers two questions, each answer has its own time limit, and the person remains the speaker after
 // the first answer.
-func TestTwoQuestionsToOnePerson(t *testing.T) {
+func TestEachAnswerBySamePersonHasOwnTimeLimit(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
 	w.mustDo(t, member, askQuestion("q1", viceChair, "Vì sao?"))
@@ -138,7 +138,7 @@ func TestTwoQuestionsToOnePerson(t *testing.T) {
 
 // The chair calls a question for a person who already has the floor with a time limit. The new time limit cannot exceed
 // the maximum. If the call has no time limit, the earlier limit is removed.
-func TestSecondAnswerTimeLimit(t *testing.T) {
+func TestTimeLimitWhenCurrentSpeakerIsCalledToAnswer(t *testing.T) {
 	for seconds, want := range map[int]int{0: 0, floor.MaxSeconds: floor.MaxSeconds} {
 		w := newOpenMeeting(t)
 		w.mustDo(t, secretary, meeting.EnableQuestions{On: true})

@@ -67,9 +67,9 @@ func (s State) MinuteTaker() PersonID {
 	return all[0].Person
 }
 
-// emitTally emits a vote's result together with its VoteRecord. The event goes to the item's sealed stream, which only
-// the server reads.
-func (d *decision) emitTally(item ItemID, v Voting, e VoteCounted) {
+// emitVoteResult emits a vote's result together with its VoteRecord. The event goes to the item's sealed stream, which
+// only the server reads.
+func (d *decision) emitVoteResult(item ItemID, v Voting, e VoteCounted) {
 	e.Record = d.state.BuildVoteRecord(item, v)
 	e.Record.Room = d.actor.RoomName
 	d.emitToSealedStream(item, e)

@@ -7,20 +7,20 @@ type Code string
 
 // Refusal codes.
 const (
-	NotAllowed      Code = "not_allowed"  // the actor lacks permission
-	NotFound        Code = "not_found"    // the target does not exist or is hidden from the actor
-	BadState        Code = "bad_state"    // not possible in this phase or state
-	Invalid         Code = "invalid"      // a field is malformed or out of range
-	TooMany         Code = "too_many"     // a count limit is reached
-	Exists          Code = "exists"       // the ID is already used for something else
-	NeedsReason     Code = "needs_reason" // a reason is required, e.g. to postpone or withdraw
-	NoChair         Code = "no_chair"     // no participant is allowed to preside
-	InUse           Code = "in_use"       // the target is in use, e.g. presented or presiding
-	WiderThanParent Code = "wider"        // a sub-item's audience would exceed that of its restricted parent
-	Changed         Code = "changed"      // the target changed after the actor read it
-	ListClosed      Code = "list_closed"  // the speakers' list is closed
-	DelegationCycle Code = "circle"       // a task would return to someone who assigned or delegated it
-	UnknownKind     Code = "unknown_kind" // unknown command kind
+	NotAllowed              Code = "not_allowed"  // the actor lacks permission
+	NotFound                Code = "not_found"    // the target does not exist or is hidden from the actor
+	BadState                Code = "bad_state"    // not possible in this phase or state
+	Invalid                 Code = "invalid"      // a field is malformed or out of range
+	TooMany                 Code = "too_many"     // a count limit is reached
+	IDAlreadyUsed           Code = "exists"       // the ID is already used for something else
+	NeedsReason             Code = "needs_reason" // a reason is required, e.g. to postpone or withdraw
+	NoChair                 Code = "no_chair"     // no participant is allowed to preside
+	InUse                   Code = "in_use"       // the target is in use, e.g. presented or presiding
+	AudienceWiderThanParent Code = "wider"        // a sub-item's audience would exceed that of its restricted parent
+	ChangedSinceRead        Code = "changed"      // the target changed after the actor read it
+	SpeakerListIsClosed     Code = "list_closed"  // the speakers' list is closed
+	DelegationCycle         Code = "circle"       // a task would return to someone who assigned or delegated it
+	UnknownKind             Code = "unknown_kind" // unknown command kind
 )
 
 // Refusal is the error for a rejected command. A rejected command has no effect.

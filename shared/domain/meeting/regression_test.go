@@ -16,7 +16,7 @@ func refusalCode(err error) meeting.Code {
 	return ""
 }
 
-func TestStateBranchesDoNotSharePresenterRequests(t *testing.T) {
+func TestStateCopiesDoNotSharePresenterRequests(t *testing.T) {
 	ask := func(s meeting.State, who meeting.PersonID) meeting.State {
 		return meeting.Apply(s, meeting.Event{Item: "alpha", Body: meeting.PresenterRequested{Person: who}})
 	}
@@ -30,18 +30,18 @@ func TestStateBranchesDoNotSharePresenterRequests(t *testing.T) {
 
 func TestFormerSecretaryCannotActForChair(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: typist, Name: "Thư ký Hai"}})
-	if _, err := w.do(typist, meeting.PauseSitting{}); refusalCode(err) != meeting.NotAllowed {
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: secondSecretary, Name: "Thư ký Hai"}})
+	if _, err := w.do(secondSecretary, meeting.PauseSitting{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("a former secretary pauses the sitting: %v", err)
 	}
 	// Becoming a secretary again does not restore the right to act for the chair.
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: participants()[0]})
-	if _, err := w.do(typist, meeting.PauseSitting{}); refusalCode(err) != meeting.NotAllowed {
+	if _, err := w.do(secondSecretary, meeting.PauseSitting{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("a secretary whose leave to act had ended pauses the sitting: %v", err)
 	}
 }
 
-func TestPresidingPersonLosesChairRole(t *testing.T) {
+func TestFormerChairCannotCloseMeeting(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, meeting.EndSitting{})
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: chair, Name: "Nguyên Chủ tịch"}})
@@ -61,7 +61,7 @@ func TestRemovedItemsIDIsNotUsedAgain(t *testing.T) {
 	}
 	// The removed item's stream still exists, with its documents, so the ID cannot be reused.
 	_, err := w.do(secretary, meeting.AddItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}})
-	if refusalCode(err) != meeting.Exists {
+	if refusalCode(err) != meeting.IDAlreadyUsed {
 		t.Errorf("the id was taken again: %v", err)
 	}
 }

@@ -2,8 +2,8 @@ package meeting
 
 import "time"
 
-// Rescheduled records the latest change of time or venue after publication.
-type Rescheduled struct {
+// RescheduleRecord records the latest change of time or venue after publication.
+type RescheduleRecord struct {
 	At time.Time `json:"at"`
 	// Starts, Ends and Place are the meeting's time and venue before the change.
 	Starts time.Time `json:"starts,omitzero"`
@@ -16,7 +16,7 @@ type Rescheduled struct {
 func (s State) applyNewDescription(b Described, at time.Time) State {
 	old := s.Description
 	if s.Exists() && s.Phase != Draft && (!old.Starts.Equal(b.Starts) || !old.Ends.Equal(b.Ends) || old.Place != b.Place) {
-		s.Rescheduled = Rescheduled{At: at, Starts: old.Starts, Ends: old.Ends, Place: old.Place}
+		s.Rescheduled = RescheduleRecord{At: at, Starts: old.Starts, Ends: old.Ends, Place: old.Place}
 	}
 	s.Description = b.Description
 	return s

@@ -21,9 +21,9 @@ type RSVPReply string
 
 // Replies to an invitation.
 const (
-	Coming   RSVPReply = "coming"
-	Absent   RSVPReply = "absent"
-	StandsIn RSVPReply = "stand_in" // a stand-in attends instead
+	Coming          RSVPReply = "coming"
+	Absent          RSVPReply = "absent"
+	SendsSubstitute RSVPReply = "stand_in" // a stand-in attends instead
 )
 
 // RSVP is a person's latest response to the invitation. All participants may read it, except for Reason.
@@ -155,7 +155,7 @@ func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 		return nil
 	}
 	if !isSelf {
-		d.onBehalf = c.Person
+		d.onBehalfOf = c.Person
 	}
 	d.emit("", RSVPGiven{Person: c.Person, Reply: c.Reply, Name: c.Name, Position: c.Position})
 	if c.Reason != d.state.privateAbsenceReason(c.Person) {
@@ -174,7 +174,7 @@ func (c GiveRSVP) normalize() (GiveRSVP, error) {
 		return c, nil
 	case Absent:
 		c.Name, c.Position = "", ""
-	case StandsIn:
+	case SendsSubstitute:
 		if c.Name, err = cleanLine("name", c.Name, 1, MaxName); err != nil {
 			return c, err
 		}

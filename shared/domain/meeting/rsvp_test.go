@@ -9,7 +9,7 @@ import (
 )
 
 // newPublishedMeeting returns a published meeting with no RSVPs.
-func newPublishedMeeting(t *testing.T) *fixture {
+func newPublishedMeeting(t *testing.T) *meetingFixture {
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.Publish{})
 	return w
@@ -22,16 +22,16 @@ func TestRSVPs(t *testing.T) {
 	}
 	w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.Coming, Reason: "dropped", Name: "dropped"})
 	w.mustDo(t, invitedPerson, meeting.GiveRSVP{Person: invitedPerson, Reply: meeting.Absent, Reason: "  Đi   công tác "})
-	w.mustDo(t, viceChair, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng"})
-	events := w.mustDo(t, typist, meeting.GiveRSVP{Person: delegate, Reply: meeting.Absent})
-	if e := events[0]; e.By != typist || e.For != delegate || e.Item != "" {
+	w.mustDo(t, viceChair, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng"})
+	events := w.mustDo(t, secondSecretary, meeting.GiveRSVP{Person: delegate, Reply: meeting.Absent})
+	if e := events[0]; e.By != secondSecretary || e.For != delegate || e.Item != "" {
 		t.Errorf("a secretary's note is %+v", e)
 	}
 	for who, want := range map[meeting.PersonID]meeting.RSVP{
 		member:        {Reply: meeting.Coming, By: member},
 		invitedPerson: {Reply: meeting.Absent, Reason: "Đi công tác", By: invitedPerson},
-		viceChair:     {Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng", By: viceChair},
-		delegate:      {Reply: meeting.Absent, By: typist},
+		viceChair:     {Reply: meeting.SendsSubstitute, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng", By: viceChair},
+		delegate:      {Reply: meeting.Absent, By: secondSecretary},
 	} {
 		got := w.state.InvitationAnswerOf(who)
 		if got.At.IsZero() {
@@ -68,11 +68,11 @@ func TestInvalidRSVPsAreRefused(t *testing.T) {
 		"the screen":             {meetingProjector, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
 		"of the screen":          {secretary, meeting.GiveRSVP{Person: meetingProjector, Reply: meeting.Coming}, meeting.NotAllowed},
 		"of nobody":              {secretary, meeting.GiveRSVP{Person: "nobody", Reply: meeting.Coming}, meeting.NotFound},
-		"a plain secretary":      {typist, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
+		"a plain secretary":      {secondSecretary, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
 		"no reason":              {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: " \t"}, meeting.NeedsReason},
 		"long reason":            {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: strings.Repeat("ữ", meeting.MaxRSVPReasonLen+1)}, meeting.Invalid},
-		"a stand-in not named":   {member, meeting.GiveRSVP{Reply: meeting.StandsIn, Position: "Trưởng phòng"}, meeting.Invalid},
-		"long name":              {member, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: strings.Repeat("Ễ", meeting.MaxName+1)}, meeting.Invalid},
+		"a stand-in not named":   {member, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Position: "Trưởng phòng"}, meeting.Invalid},
+		"long name":              {member, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: strings.Repeat("Ễ", meeting.MaxName+1)}, meeting.Invalid},
 		"no such reply":          {member, meeting.GiveRSVP{Reply: "perhaps"}, meeting.Invalid},
 		"who is not in it":       {outsider, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotFound},
 		"nothing said":           {member, meeting.GiveRSVP{}, meeting.Invalid},
@@ -124,14 +124,14 @@ func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
 			t.Errorf("who stands in for %s: %+v", of, p)
 		}
 	}
-	for _, of := range []meeting.PersonID{meetingProjector, typist, "substitute", "nobody"} {
+	for _, of := range []meeting.PersonID{meetingProjector, secondSecretary, "substitute", "nobody"} {
 		if err := stand(of); refusalCode(err) != meeting.Invalid {
 			t.Errorf("for %s: %v", of, err)
 		}
 	}
 }
 
-func TestReasonIsReplacedAndCleared(t *testing.T) {
+func TestAbsenceReasonIsReplacedAndCleared(t *testing.T) {
 	w := newPublishedMeeting(t)
 	w.state = meeting.Apply(w.state, meeting.Event{Body: meeting.RSVPGiven{Person: member, Reply: meeting.Absent, Reason: "Ốm"}}) // an earlier version
 	for _, want := range []int{2, 0} {

@@ -56,7 +56,7 @@ func (SeatAssigned) Kind() string { return "seat.given" }
 // then everyone else, each group by precedence.
 func (s State) PeopleByPrecedence() []PersonID {
 	first := s.Presiding
-	if !s.inSitting() || first == "" {
+	if !s.isSittingInProgress() || first == "" {
 		first = s.defaultChair()
 	}
 	people := make([]Participant, 0, len(s.People))
@@ -96,7 +96,7 @@ func (s State) PeopleInSeatOrder() []PersonID {
 
 func (d *decision) arrangeSeats(c ArrangeSeats) error {
 	now := d.state.Seating
-	if c.Shape == seating.None {
+	if c.Shape == seating.NoSeatingPlan {
 		c.Seats = 0
 	} else if c.Shape.MaxSeatCount() == 0 {
 		return newRefusal(Invalid, "shape")
@@ -105,7 +105,7 @@ func (d *decision) arrangeSeats(c ArrangeSeats) error {
 	if c.ByPrecedence {
 		people = d.state.PeopleByPrecedence()
 	}
-	if c.Seats == 0 && c.Shape != seating.None {
+	if c.Seats == 0 && c.Shape != seating.NoSeatingPlan {
 		c.Seats = max(1, len(d.state.PeopleByPrecedence()), len(people))
 	}
 	switch {
@@ -132,7 +132,7 @@ func (d *decision) assignSeat(c AssignSeat) error {
 	case c.Seat < 0 || c.Seat > d.state.Seating.Seats:
 		return newRefusal(NotFound, "seat")
 	case c.Seat > 0 && d.state.Seating.Occupant(c.Seat) != c.ExpectedOccupant:
-		return newRefusal(Exists, "seat")
+		return newRefusal(IDAlreadyUsed, "seat")
 	}
 	d.emit("", SeatAssigned{c.Person, c.Seat})
 	return nil

@@ -37,15 +37,15 @@ func TestSeatNumbersSurviveLayoutChange(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, uShapedSeating)
 	was := w.state.Seating
-	w.mustDo(t, typist, meeting.ArrangeSeats{Shape: seating.Hall, Seats: 40})
+	w.mustDo(t, secondSecretary, meeting.ArrangeSeats{Shape: seating.Hall, Seats: 40})
 	if now := w.state.Seating; now.Shape != seating.Hall || now.Seats != 40 || !slices.Equal(now.People, was.People) {
 		t.Errorf("from %+v to %+v", was, now)
 	}
-	w.mustDo(t, typist, meeting.ArrangeSeats{Shape: seating.Rows, Seats: 2})
+	w.mustDo(t, secondSecretary, meeting.ArrangeSeats{Shape: seating.Rows, Seats: 2})
 	if now := w.state.Seating; !slices.Equal(now.People, was.People[:2]) {
 		t.Errorf("two seats have %v", now.People)
 	}
-	w.mustDo(t, typist, meeting.ArrangeSeats{})
+	w.mustDo(t, secondSecretary, meeting.ArrangeSeats{})
 	if !w.state.Seating.Equal(seating.Plan{}) {
 		t.Errorf("no plan is %+v", w.state.Seating)
 	}
@@ -76,16 +76,16 @@ func TestConcurrentSeatAssignment(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.ArrangeSeats{Shape: seating.Round, Seats: 9})
 	w.mustDo(t, secretary, meeting.AssignSeat{Person: chair, Seat: 1})
-	if _, err := w.do(typist, meeting.AssignSeat{Person: viceChair, Seat: 1}); refusalCode(err) != meeting.Exists {
+	if _, err := w.do(secondSecretary, meeting.AssignSeat{Person: viceChair, Seat: 1}); refusalCode(err) != meeting.IDAlreadyUsed {
 		t.Errorf("a seat that was free as the typist saw it: %v", err)
 	}
-	w.mustDo(t, typist, meeting.AssignSeat{Person: viceChair, Seat: 2})
+	w.mustDo(t, secondSecretary, meeting.AssignSeat{Person: viceChair, Seat: 2})
 	change := meeting.AssignSeat{Person: viceChair, Seat: 1, ExpectedOccupant: chair}
-	w.mustDo(t, typist, change)
+	w.mustDo(t, secondSecretary, change)
 	if p := w.state.Seating; p.Occupant(1) != viceChair || p.Occupant(2) != chair {
 		t.Errorf("after two changed places: %+v", p)
 	}
-	if again := w.mustDo(t, typist, change); len(again) > 0 {
+	if again := w.mustDo(t, secondSecretary, change); len(again) > 0 {
 		t.Errorf("sent again: %+v", again)
 	}
 }
@@ -116,7 +116,7 @@ func TestInvalidSeatingIsRefused(t *testing.T) {
 }
 
 // A single event can seat the maximum number of participants in a hall.
-func TestSeatingMaxParticipants(t *testing.T) {
+func TestMaximumNumberOfParticipantsCanBeSeated(t *testing.T) {
 	s := newOpenMeeting(t).state
 	s.People = map[meeting.PersonID]meeting.Participant{secretary: s.People[secretary], chair: s.People[chair]}
 	for n := len(s.People); n < meeting.MaxParticipants; n++ {
@@ -127,7 +127,7 @@ func TestSeatingMaxParticipants(t *testing.T) {
 	if err != nil || len(events) != 1 {
 		t.Fatalf("%d events, %v", len(events), err)
 	}
-	s = meeting.Apply(s, roundTrip(t, events[0]))
+	s = meeting.Apply(s, encodeAndDecodeEvent(t, events[0]))
 	for who := range s.People {
 		if s.Seating.SeatOf(who) == 0 {
 			t.Fatalf("%s has no seat", who)
@@ -149,8 +149,8 @@ func TestProjectorShowsSeatsOnlyWithPlan(t *testing.T) {
 	}
 }
 
-// findSeatingViolation checks that every seated person is a participant and has only one seat.
-func findSeatingViolation(s meeting.State) string {
+// findBrokenSeatingInvariant checks that every seated person is a participant and has only one seat.
+func findBrokenSeatingInvariant(s meeting.State) string {
 	for i, who := range s.Seating.People {
 		if p, ok := s.People[who]; who != "" && (!ok || p.HasRole(meeting.Projector) || s.Seating.SeatOf(who) != i+1) {
 			return "a seat has somebody who takes no part, or has another"

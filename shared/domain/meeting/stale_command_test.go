@@ -14,8 +14,8 @@ func TestStaleItemStateCommandIsRefused(t *testing.T) { // [C13]
 	}
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemDiscussion, Details: meeting.ItemDetails{Title: "Delta"}})
-	w.mustDo(t, typist, begin("beta", "alpha"))
-	w.mustDo(t, typist, begin("gamma", "beta"))
+	w.mustDo(t, secondSecretary, begin("beta", "alpha"))
+	w.mustDo(t, secondSecretary, begin("gamma", "beta"))
 	for name, late := range map[string]meeting.SetItemState{
 		"what is over begins again": begin("beta", "alpha"),
 		"what has begun ends":       {Item: "beta", To: meeting.Suspended, ExpectedState: meeting.Running},
@@ -28,12 +28,12 @@ func TestStaleItemStateCommandIsRefused(t *testing.T) { // [C13]
 	if events := w.mustDo(t, chair, begin("gamma", "beta")); len(events) != 0 {
 		t.Error("both tapped the same step, and it was taken twice")
 	}
-	w.mustDo(t, typist, meeting.SetItemState{Item: "gamma", To: meeting.Done})
+	w.mustDo(t, secondSecretary, meeting.SetItemState{Item: "gamma", To: meeting.Done})
 	w.mustDo(t, chair, begin("delta", "gamma")) // no item is running, so none can be ended by mistake
 }
 
 // Two deputies try to become the presiding chair at the same time. The first succeeds and the second is refused.
-func TestConcurrentPassChair(t *testing.T) {
+func TestSecondConcurrentChairHandoverIsRefused(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", Roles: []meeting.Role{meeting.Chair}}})
 	w.mustDo(t, viceChair, meeting.PassChair{To: viceChair, ExpectedChair: chair})
@@ -50,7 +50,7 @@ func TestConcurrentPassChair(t *testing.T) {
 // afternoon sitting.
 func TestStaleEndSittingDoesNotEndNextSitting(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.mustDo(t, typist, meeting.EndSitting{})
+	w.mustDo(t, secondSecretary, meeting.EndSitting{})
 	w.mustDo(t, viceChair, meeting.OpenSitting{})
 	for _, late := range []meeting.Command{meeting.EndSitting{Sitting: 1}, meeting.PauseSitting{Sitting: 1}} {
 		if events := w.mustDo(t, viceChair, late); len(events) != 0 || w.state.Phase != meeting.Open {
@@ -71,11 +71,11 @@ func TestStaleEndSittingDoesNotEndNextSitting(t *testing.T) {
 // A delayed GiveFloor is refused if the person has already spoken or withdrawn their request.
 func TestStaleGiveFloorIsRefused(t *testing.T) { // [C19]
 	w := newMeetingWithSpeaker(t)
-	w.mustDo(t, typist, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true})
+	w.mustDo(t, secondSecretary, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true})
 	if again := w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true}); len(again) != 0 {
 		t.Errorf("given twice: %v", again)
 	}
-	w.mustDo(t, typist, meeting.GiveFloor{Item: "alpha", To: invitedPerson, IfWaiting: true})
+	w.mustDo(t, secondSecretary, meeting.GiveFloor{Item: "alpha", To: invitedPerson, IfWaiting: true})
 	if _, err := w.do(chair, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true}); refusalCode(err) != meeting.BadState {
 		t.Errorf("the speaker is cut off: %v", err)
 	}

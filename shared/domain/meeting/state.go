@@ -306,13 +306,13 @@ type State struct {
 	// Seating is the seating plan.
 	Seating seating.Plan `json:"seating,omitzero"`
 	// Rescheduled is the latest change of time or venue after publication.
-	Rescheduled Rescheduled `json:"rescheduled,omitzero"`
+	Rescheduled RescheduleRecord `json:"rescheduled,omitzero"`
 	// Questions overrides the default for whether the meeting accepts formal questions; see AcceptsQuestions.
-	Questions Toggle `json:"questions,omitempty"`
+	Questions OptionalOnOffSetting `json:"questions,omitempty"`
 	// Discarded is set if the draft was deleted.
-	Discarded Discarded `json:"discarded,omitzero"`
+	Discarded DraftDeletionRecord `json:"discarded,omitzero"`
 	// TakenOver records the latest takeover by an administrator, so that the other secretaries can be informed.
-	TakenOver TakenOver `json:"taken_over,omitzero"`
+	TakenOver AdminTakeoverRecord `json:"taken_over,omitzero"`
 	// Announcements holds the announcements for all participants.
 	Announcements secretariat.Announcements `json:"notices,omitempty"`
 	// FormerParticipants holds participants removed after publication, so that their actions are still shown with
@@ -327,7 +327,7 @@ type State struct {
 	Layers map[LayerID]ink.Layer `json:"-"`
 	// Sealed maps an agenda item's ID to data that only the server may read, such as hidden ballots and unannounced
 	// results.
-	Sealed map[ItemID]Sealed `json:"-"`
+	Sealed map[ItemID]UnpublishedVoteData `json:"-"`
 	// Secretariat maps an agenda item's ID to the loaded data that only secretaries may read. The key "" holds the data
 	// that belongs to the whole meeting.
 	Secretariat map[ItemID]secretariat.State `json:"-"`
@@ -365,13 +365,13 @@ func (s State) SealedStreamSnapshot(id ItemID) ([]byte, error) { return json.Mar
 
 // RestoreSealedStream replaces an agenda item's server-only data, such as hidden ballots, with a snapshot.
 func (s State) RestoreSealedStream(id ItemID, snapshot []byte) (State, error) {
-	var sealed Sealed
+	var sealed UnpublishedVoteData
 	if err := json.Unmarshal(snapshot, &sealed); err != nil {
 		return s, err
 	}
 	s.Sealed = maps.Clone(s.Sealed)
 	if s.Sealed == nil {
-		s.Sealed = map[ItemID]Sealed{}
+		s.Sealed = map[ItemID]UnpublishedVoteData{}
 	}
 	s.Sealed[id] = sealed
 	return s, nil
@@ -397,9 +397,9 @@ func (s State) RestoreItem(id ItemID, snapshot []byte) (State, error) {
 	return s.withContent(id, c), nil
 }
 
-// EvictItem removes an agenda item's Content and server-only data from the state, for example when the user may no
-// longer see the item.
-func (s State) EvictItem(id ItemID) State {
+// WithoutItemContent removes an agenda item's Content and server-only data from the state, for example when the user
+// may no longer see the item.
+func (s State) WithoutItemContent(id ItemID) State {
 	if _, ok := s.Contents[id]; !ok {
 		return s
 	}

@@ -100,7 +100,7 @@ func (SubmissionResolved) Kind() string  { return "paper.settled" }
 func (s State) IsSubmitter(who PersonID, id ItemID) bool {
 	_, there := s.Items[id]
 	_, takesPart := s.People[who]
-	return there && takesPart && who != "" && s.Secretariat[id].Request.From == who && !s.IsProjector(who)
+	return there && takesPart && who != "" && s.Secretariat[id].SubmissionRequest.From == who && !s.IsProjector(who)
 }
 
 // AcceptsSubmissions reports whether documents can still be submitted for the item.
@@ -113,8 +113,8 @@ func (s State) AcceptsSubmissions(id ItemID) bool {
 // no pending or accepted submission, and nobody has attached a document since the request.
 func (s State) AwaitsSubmission(id ItemID) bool {
 	d := s.Secretariat[id]
-	return s.IsSubmitter(d.Request.From, id) && s.AcceptsSubmissions(id) && !d.HasRequestedSubmission() &&
-		!slices.ContainsFunc(s.Contents[id].Documents, func(doc Document) bool { return doc.LatestVersion().At.After(d.Request.At) })
+	return s.IsSubmitter(d.SubmissionRequest.From, id) && s.AcceptsSubmissions(id) && !d.HasRequestedSubmission() &&
+		!slices.ContainsFunc(s.Contents[id].Documents, func(doc Document) bool { return doc.LatestVersion().At.After(d.SubmissionRequest.At) })
 }
 
 // FindSubmission returns the item's submission with the given content hash, if the person may read it. The item's
@@ -134,12 +134,12 @@ func (s State) FindSubmission(who PersonID, id ItemID, hash string) (secretariat
 func (e Event) applySubmission(d secretariat.State) secretariat.State {
 	switch b := e.Body.(type) {
 	case SubmissionRequested:
-		d.Request = secretariat.SubmissionRequest{}
+		d.SubmissionRequest = secretariat.SubmissionRequest{}
 		if b.From != "" {
-			d.Request = secretariat.SubmissionRequest{From: b.From, Due: b.Due, By: e.By, At: e.At}
+			d.SubmissionRequest = secretariat.SubmissionRequest{From: b.From, Due: b.Due, By: e.By, At: e.At}
 		}
 	case SubmitterReminded:
-		d.Request.RemindedAt = e.At
+		d.SubmissionRequest.RemindedAt = e.At
 	case Submitted:
 		d.Submissions = d.Submissions.Add(secretariat.Submission{ID: b.Paper, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, By: e.By, At: e.At})
 	case SubmissionResolved:
@@ -168,7 +168,7 @@ func (d *decision) decideSubmission(c Command) error {
 		if err := d.requireItemSecretary(c, c.Item); err != nil {
 			return err
 		}
-		if d.state.AwaitsSubmission(c.Item) && d.now.Sub(d.state.Secretariat[c.Item].Request.RemindedAt) >= MinReminderInterval {
+		if d.state.AwaitsSubmission(c.Item) && d.now.Sub(d.state.Secretariat[c.Item].SubmissionRequest.RemindedAt) >= MinReminderInterval {
 			d.emitToSecretariatStream(c.Item, SubmitterReminded{})
 		}
 		return nil
@@ -196,7 +196,7 @@ func (d *decision) decideSubmission(c Command) error {
 
 // requireItemSecretary checks that the actor is a secretary who may see the item.
 func (d *decision) requireItemSecretary(c Command, item ItemID) error {
-	if _, err := d.visibleItem(item); err != nil {
+	if _, err := d.findItemVisibleToActor(item); err != nil {
 		return err
 	}
 	if !d.state.MaySeeSecretariatStream(d.actor.Person, item) {
@@ -220,7 +220,7 @@ func (d *decision) requestSubmission(c RequestSubmission) error {
 	if err := d.requireItemSecretary(c, c.Item); err != nil {
 		return err
 	}
-	old := d.state.Secretariat[c.Item].Request
+	old := d.state.Secretariat[c.Item].SubmissionRequest
 	if c.From == "" {
 		if old.From != "" {
 			d.emitToSecretariatStream(c.Item, SubmissionRequested{})
@@ -260,7 +260,7 @@ func (d *decision) submit(c Submit) error {
 		if old.By == d.actor.Person && old.Hash == c.Hash {
 			return nil
 		}
-		return newRefusal(Exists, "paper")
+		return newRefusal(IDAlreadyUsed, "paper")
 	}
 	if slices.ContainsFunc(all, func(p secretariat.Submission) bool {
 		return p.State == secretariat.Submitted && p.By == d.actor.Person && p.Hash == c.Hash && p.Name == name

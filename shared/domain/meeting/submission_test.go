@@ -16,7 +16,7 @@ var submitterCommandKinds = []string{meeting.Submit{}.Kind(), meeting.WithdrawSu
 
 // requestSubmissions requests documents for two items. The delegate is asked for "alpha" and submits the file "p1"; the
 // member is asked for "gamma" and submits nothing.
-func requestSubmissions(t testing.TB, w *fixture) {
+func requestSubmissions(t testing.TB, w *meetingFixture) {
 	t.Helper()
 	w.mustDo(t, secretary, meeting.RequestSubmission{Item: "alpha", From: delegate, Due: "2026-11-20"})
 	w.mustDo(t, secretary, meeting.RequestSubmission{Item: "gamma", From: member, Due: "2026-11-20"})
@@ -39,7 +39,7 @@ func sampleSubmissionCommands() []meeting.Command {
 	}
 }
 
-func submissionState(w *fixture, id secretariat.SubmissionID) secretariat.SubmissionState {
+func submissionState(w *meetingFixture, id secretariat.SubmissionID) secretariat.SubmissionState {
 	p, _ := w.state.Secretariat["alpha"].Submissions.Find(id)
 	return p.State
 }
@@ -53,7 +53,7 @@ func TestSubmissionLifecycle(t *testing.T) { // [C34]
 	if !w.state.AwaitsSubmission("alpha") || w.state.MaySeeMeeting(delegate) {
 		t.Fatal("he is not waited for, or sees the draft")
 	}
-	w.mustDo(t, typist, meeting.RemindSubmitter{Item: "alpha"})
+	w.mustDo(t, secondSecretary, meeting.RemindSubmitter{Item: "alpha"})
 	if again := w.mustDo(t, secretary, meeting.RemindSubmitter{Item: "alpha"}); len(again) != 0 {
 		t.Error("two secretaries remind him twice")
 	}
@@ -71,17 +71,17 @@ func TestSubmissionLifecycle(t *testing.T) { // [C34]
 	if p, _ := w.state.Secretariat["alpha"].Submissions.Find("p1"); p.ReturnReason != "Thiếu phụ lục 2" || p.ResolvedBy != secretary || !w.state.AwaitsSubmission("alpha") {
 		t.Errorf("returned: %+v", p)
 	}
-	wantRefusal(t, w, typist, meeting.AcceptSubmission{Item: "alpha", Submission: "p1", Document: "new"}, meeting.BadState) // the other secretary was first
+	wantRefusal(t, w, secondSecretary, meeting.AcceptSubmission{Item: "alpha", Submission: "p1", Document: "new"}, meeting.BadState) // the other secretary was first
 
 	w.mustDo(t, delegate, submit("p2", "d"))
 	accept := meeting.AcceptSubmission{Item: "alpha", Submission: "p2", Document: "new", Title: "Tờ trình 112", Type: "Tờ trình"}
 	w.mustDo(t, secretary, accept)
-	if again := w.mustDo(t, typist, accept); len(again) != 0 {
+	if again := w.mustDo(t, secondSecretary, accept); len(again) != 0 {
 		t.Error("approved twice")
 	}
 	wantRefusal(t, w, delegate, meeting.WithdrawSubmission{Item: "alpha", Submission: "p2"}, meeting.BadState)
 	w.mustDo(t, delegate, submit("p3", "e"))
-	w.mustDo(t, typist, meeting.AcceptSubmission{Item: "alpha", Submission: "p3", Document: "new"})
+	w.mustDo(t, secondSecretary, meeting.AcceptSubmission{Item: "alpha", Submission: "p3", Document: "new"})
 	doc, _ := w.state.Contents["alpha"].Document("new")
 	if len(doc.Versions) != 2 || doc.Title != "Tờ trình 112" || doc.Versions[0].Hash != fakeHash("d") || doc.LatestVersion().Hash != fakeHash("e") || doc.LatestVersion().Name != "e.docx" {
 		t.Errorf("%+v", doc)
@@ -188,7 +188,7 @@ func TestAttachedDocumentSatisfiesSubmissionRequest(t *testing.T) {
 
 func TestUnacceptedSubmissionsStayInSecretariatStream(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		runRandomCommands(rt, t, func(_ *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
+		runRandomCommands(rt, t, func(_ *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
 			for _, e := range events {
 				if in, ok := e.Body.(meeting.Submitted); ok && (!e.Secretariat || e.Item == "" || !before.IsSubmitter(who, e.Item)) {
 					rt.Fatalf("%s by %s: %+v", c.Kind(), who, in)

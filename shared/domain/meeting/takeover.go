@@ -22,8 +22,8 @@ func (TakeOver) Kind() string { return "meeting.take_over" }
 // Kind implements Body. The value is persisted and must never change.
 func (MeetingTakenOver) Kind() string { return "meeting.taken_over" }
 
-// TakenOver records which administrator last made themselves a secretary of the meeting, and when.
-type TakenOver struct {
+// AdminTakeoverRecord records which administrator last made themselves a secretary of the meeting, and when.
+type AdminTakeoverRecord struct {
 	By PersonID  `json:"by"`
 	At time.Time `json:"at"`
 }

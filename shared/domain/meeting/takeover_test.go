@@ -32,7 +32,7 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
 			if !p.HasRole(meeting.Secretary) || p.HasRole(meeting.Guest) || p.Member != was.Member || !after.MaySeeMeeting(who) {
 				t.Errorf("%s: %s is %+v", phase, who, p)
 			}
-			if after.TakenOver != (meeting.TakenOver{By: who, At: meetingStartTime}) {
+			if after.TakenOver != (meeting.AdminTakeoverRecord{By: who, At: meetingStartTime}) {
 				t.Errorf("%s: taken over by %+v", phase, after.TakenOver)
 			}
 			if who == outsider && (p.Name != "Văn phòng" || after.MaySeeItem(who, "beta")) {

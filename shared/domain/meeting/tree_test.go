@@ -12,7 +12,7 @@ import (
 
 // newDraftWithSubItem returns a draft with the items "alpha" (unrestricted), "beta" (restricted to the secretary, the
 // vice chair and the member) and "gamma". Item "delta" is a sub-item of "alpha".
-func newDraftWithSubItem(t testing.TB) *fixture {
+func newDraftWithSubItem(t testing.TB) *meetingFixture {
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Parent: "alpha", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}})
 	return w
@@ -26,7 +26,7 @@ func formatAgenda(s meeting.State) string {
 	return strings.Join(out, ", ")
 }
 
-func wantAgenda(t *testing.T, w *fixture, want string) {
+func wantAgenda(t *testing.T, w *meetingFixture, want string) {
 	t.Helper()
 	if got := formatAgenda(w.state); got != want {
 		t.Errorf("the agenda is %q, want %q", got, want)
@@ -94,11 +94,11 @@ func TestSubItemAudienceIsLimitedToParent(t *testing.T) {
 		t.Errorf("a sub-item of a restricted item: %+v", i)
 	}
 	wide := meeting.SetAudience{ID: "delta", Restricted: true, Audience: []meeting.PersonID{viceChair, delegate}}
-	if _, err := w.do(secretary, wide); refusalCode(err) != meeting.WiderThanParent {
+	if _, err := w.do(secretary, wide); refusalCode(err) != meeting.AudienceWiderThanParent {
 		t.Errorf("a wider audience: %v", err)
 	}
 	report := meeting.ChangeItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta", Reporter: delegate}}
-	if _, err := w.do(secretary, report); refusalCode(err) != meeting.WiderThanParent {
+	if _, err := w.do(secretary, report); refusalCode(err) != meeting.AudienceWiderThanParent {
 		t.Errorf("a reporter from outside: %v", err)
 	}
 	wide.Wider = true
@@ -157,7 +157,7 @@ func TestRestoreRequiresItemAccess(t *testing.T) {
 	w := newDraftMeeting(t)
 	was := w.state.Items["beta"].Audience
 	w.mustDo(t, secretary, meeting.RemoveItem{ID: "beta"})
-	if _, err := w.do(typist, meeting.RestoreItem{ID: "beta"}); refusalCode(err) != meeting.NotFound {
+	if _, err := w.do(secondSecretary, meeting.RestoreItem{ID: "beta"}); refusalCode(err) != meeting.NotFound {
 		t.Errorf("put back by somebody else: %v", err)
 	}
 	w.mustDo(t, secretary, meeting.RestoreItem{ID: "beta"})
@@ -174,7 +174,7 @@ func TestRestoreRequiresItemAccess(t *testing.T) {
 func TestHiddenSubItemBlocksParentRemoval(t *testing.T) {
 	w := newDraftWithSubItem(t)
 	w.mustDo(t, secretary, meeting.SetAudience{ID: "delta", Restricted: true, Audience: []meeting.PersonID{viceChair}})
-	if _, err := w.do(typist, meeting.RemoveItem{ID: "alpha"}); refusalCode(err) != meeting.InUse {
+	if _, err := w.do(secondSecretary, meeting.RemoveItem{ID: "alpha"}); refusalCode(err) != meeting.InUse {
 		t.Errorf("taken off by somebody who does not see all of it: %v", err)
 	}
 	wantAgenda(t, w, "alpha 1, delta 1.1, beta 2, gamma 3")
@@ -241,7 +241,7 @@ func TestSubItemsAreWithdrawnAndReinstatedWithParent(t *testing.T) {
 // sub-item has a larger audience than its parent.
 func TestTheAgendaStaysATree(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		runRandomCommands(rt, t, func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
+		runRandomCommands(rt, t, func(w *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
 			s, last := w.state, meeting.ItemID("")
 			if len(s.Agenda) != len(s.Items) {
 				rt.Fatalf("%d in order, %d items", len(s.Agenda), len(s.Items))

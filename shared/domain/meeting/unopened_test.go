@@ -12,10 +12,10 @@ import (
 
 // When the opening of a sitting is undone, the recorded attendance is kept. People who arrive after the undone opening
 // are not marked as late.
-func TestUndoOpening(t *testing.T) { // [C24]
+func TestUndoOpeningOfSitting(t *testing.T) { // [C24]
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.Publish{})
-	w.mustDo(t, secretary, meeting.AllowActing{Person: typist, On: true})
+	w.mustDo(t, secretary, meeting.AllowActing{Person: secondSecretary, On: true})
 	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Present})
 	before := w.state
 	w.mustDo(t, chair, meeting.OpenSitting{})
@@ -23,7 +23,7 @@ func TestUndoOpening(t *testing.T) { // [C24]
 	if diff := cmp.Diff(before, w.state, cmp.Exporter(func(reflect.Type) bool { return true })); diff != "" {
 		t.Errorf("something is left of it: %s", diff)
 	}
-	if again := w.mustDo(t, typist, meeting.EndSitting{Undo: true}); len(again) != 0 {
+	if again := w.mustDo(t, secondSecretary, meeting.EndSitting{Undo: true}); len(again) != 0 {
 		t.Errorf("taken back twice: %v", again)
 	}
 	w.mustDo(t, viceChair, meeting.OpenSitting{})
@@ -39,10 +39,10 @@ func TestUndoOpening(t *testing.T) { // [C24]
 }
 
 func TestUndoOpeningRefusedOnceStarted(t *testing.T) {
-	for name, begin := range map[string]func(w *fixture){
-		"an item runs":    func(*fixture) {},
-		"an item is over": func(w *fixture) { w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done}) },
-		"it is long ago": func(w *fixture) {
+	for name, begin := range map[string]func(w *meetingFixture){
+		"an item runs":    func(*meetingFixture) {},
+		"an item is over": func(w *meetingFixture) { w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done}) },
+		"it is long ago": func(w *meetingFixture) {
 			w.mustDo(t, chair, meeting.EndSitting{})
 			w.mustDo(t, chair, meeting.OpenSitting{})
 			w.now = w.now.Add(meeting.UndoOpeningWindow)

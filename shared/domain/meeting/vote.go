@@ -17,13 +17,13 @@ type VoteState string
 
 // The states of a vote.
 const (
-	Prepared   VoteState = "prepared"
-	Posed      VoteState = "posed"   // the question is displayed to the participants
-	Polling    VoteState = "polling" // ballots are accepted
-	PollClosed VoteState = "polled"  // closed, not yet tallied
-	Tallied    VoteState = "tallied" // tallied; the chair may see the result
-	Announced  VoteState = "announced"
-	Cancelled  VoteState = "cancelled" // with a reason
+	Prepared          VoteState = "prepared"
+	QuestionDisplayed VoteState = "posed"   // the question is displayed to the participants
+	AcceptingBallots  VoteState = "polling" // ballots are accepted
+	PollClosed        VoteState = "polled"  // closed, not yet tallied
+	Tallied           VoteState = "tallied" // tallied; the chair may see the result
+	Announced         VoteState = "announced"
+	Cancelled         VoteState = "cancelled" // with a reason
 )
 
 // Electors selects which of the people who can see an agenda item may vote. Projectors never vote. Stand-ins
@@ -32,9 +32,9 @@ type Electors string
 
 // Values of Electors.
 const (
-	Members   Electors = "members"   // committee members
-	Everybody Electors = "everybody" // all participants except guests
-	Named     Electors = "named"
+	Members       Electors = "members"   // committee members
+	Everybody     Electors = "everybody" // all participants except guests
+	NamedElectors Electors = "named"
 )
 
 // CloseCause is the reason why a vote was closed.
@@ -91,17 +91,17 @@ type Voting struct {
 	RepeatOf VoteID    `json:"repeat_of,omitempty"`
 	// Roll lists the people who may vote. It is fixed when the vote opens, except that people admitted afterwards are
 	// added to Roll.Late.
-	Roll     poll.Roll  `json:"roll,omitzero"`
-	Opened   time.Time  `json:"opened,omitzero"`
-	Deadline time.Time  `json:"deadline,omitzero"`
-	Closed   time.Time  `json:"closed,omitzero"`
-	Cause    CloseCause `json:"cause,omitempty"`
+	Roll     poll.VoterRoll `json:"roll,omitzero"`
+	Opened   time.Time      `json:"opened,omitzero"`
+	Deadline time.Time      `json:"deadline,omitzero"`
+	Closed   time.Time      `json:"closed,omitzero"`
+	Cause    CloseCause     `json:"cause,omitempty"`
 	// Key is the public key for a secret vote's ballots: a DER SubjectPublicKeyInfo in base64.
 	Key string `json:"key,omitempty"`
 	// Voted lists who has voted or, in a secret vote, who was issued a ballot.
 	Voted PersonSet `json:"taken,omitzero"`
-	// Choices holds each voter's ballot once the ballots are public: immediately in mode poll.NamedLive, and after the
-	// result is announced in mode poll.NamedAfterResult.
+	// Choices holds each voter's ballot once the ballots are public: immediately in mode poll.NamesShownWhileVoting,
+	// and after the result is announced in mode poll.NamesShownAfterResult.
 	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"`
 	// OfflineVoters lists who was disconnected at the deadline.
 	OfflineVoters []PersonID `json:"held,omitempty"`
@@ -111,7 +111,7 @@ type Voting struct {
 	Digest string      `json:"digest,omitempty"`
 	Reason string      `json:"reason,omitempty"` // why the vote was cancelled
 	// Corrections holds the previously announced results, oldest first.
-	Corrections []Correction `json:"corrected,omitempty"`
+	Corrections []ResultCorrection `json:"corrected,omitempty"`
 }
 
 // HasResult reports whether the vote has a result, announced or not.
@@ -135,8 +135,8 @@ func (v Voting) AbsentNonVoters() []PersonID {
 	return slices.DeleteFunc(slices.Clone(v.Roll.Absent), v.Voted.Has)
 }
 
-// Correction is an announced result that was later corrected.
-type Correction struct {
+// ResultCorrection is an announced result that was later corrected.
+type ResultCorrection struct {
 	Result poll.Result `json:"result"`
 	Reason string      `json:"reason"`
 	At     time.Time   `json:"at"` // time of the correction
@@ -172,22 +172,22 @@ func (c Content) FindVote(id VoteID) (Voting, bool) {
 // ActiveVote returns the item's vote that is accepting ballots, if any.
 func (c Content) ActiveVote() (Voting, bool) {
 	for _, v := range c.Votes {
-		if v.State == Polling {
+		if v.State == AcceptingBallots {
 			return v, true
 		}
 	}
 	return Voting{}, false
 }
 
-// Sealed is the state of an item's sealed stream. That stream holds data that is not yet public, and it never leaves
-// the server. On a client, Sealed holds only the effects of that client's own commands.
-type Sealed struct {
+// UnpublishedVoteData is the state of an item's sealed stream. That stream holds data that is not yet public, and it
+// never leaves the server. On a client, Sealed holds only the effects of that client's own commands.
+type UnpublishedVoteData struct {
 	Votes map[VoteID]SealedVote `json:"votes"`
 }
 
 // SealedVote holds the data of a vote that stays hidden until the result is announced.
 type SealedVote struct {
-	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"` // ballots cast in mode poll.NamedAfterResult
+	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"` // ballots cast in mode poll.NamesShownAfterResult
 	// CastTimes holds when each ballot in Choices was last cast. It is empty for votes recorded by older versions.
 	CastTimes PersonMap[time.Time] `json:"times,omitzero"`
 	Counted   bool                 `json:"counted,omitempty"`
@@ -199,7 +199,7 @@ type SealedVote struct {
 func (s State) withSealedVote(item ItemID, vote VoteID, change func(*SealedVote)) State {
 	s.Sealed = maps.Clone(s.Sealed)
 	if s.Sealed == nil {
-		s.Sealed = map[ItemID]Sealed{}
+		s.Sealed = map[ItemID]UnpublishedVoteData{}
 	}
 	votes := maps.Clone(s.Sealed[item].Votes)
 	if votes == nil {
@@ -208,7 +208,7 @@ func (s State) withSealedVote(item ItemID, vote VoteID, change func(*SealedVote)
 	v := votes[vote]
 	change(&v)
 	votes[vote] = v
-	s.Sealed[item] = Sealed{votes}
+	s.Sealed[item] = UnpublishedVoteData{votes}
 	return s
 }
 
@@ -227,7 +227,7 @@ func (s State) MayVote(who PersonID, item ItemID, v Voting) bool {
 	if !s.MaySeeItem(who, item) {
 		return false
 	}
-	return v.Roll.MayVote(who) || v.Plan.AllowLate && s.isEligibleVoter(who, v.Plan, s.representedMembers(v.Plan)) && !s.isVotingRightTaken(who, v)
+	return v.Roll.MayVote(who) || v.Plan.AllowLate && s.isEligibleVoter(who, v.Plan, s.representedMembers(v.Plan)) && !s.isSharedVotingRightUsed(who, v)
 }
 
 // isEligibleVoter reports whether the vote plan lets the person vote. If the plan's rule lets stand-ins (substitutes)
@@ -249,7 +249,7 @@ func (s State) isEligibleVoter(who PersonID, p VotePlan, represented map[PersonI
 		return person.Member
 	case Everybody:
 		return !person.HasRole(Guest)
-	case Named:
+	case NamedElectors:
 		return containsSorted(p.Named, who)
 	}
 	return false
@@ -270,10 +270,10 @@ func (s State) representedMembers(p VotePlan) map[PersonID]bool {
 	return out
 }
 
-// isVotingRightTaken reports whether another voter already uses the voting right of a person who arrives late. A member
-// and all of that member's stand-ins (substitutes) share one voting right. The check prevents double voting when the
-// stand-in changes during a vote.
-func (s State) isVotingRightTaken(who PersonID, v Voting) bool {
+// isSharedVotingRightUsed reports whether another voter already uses the voting right of a person who arrives late. A
+// member and all of that member's stand-ins (substitutes) share one voting right. The check prevents double voting
+// when the stand-in changes during a vote.
+func (s State) isSharedVotingRightUsed(who PersonID, v Voting) bool {
 	if !v.Plan.Poll.Rule.StandIns {
 		return false
 	}
@@ -288,19 +288,19 @@ func (s State) representedMemberOrSelf(who PersonID) PersonID {
 }
 
 // CurrentVoterRoll returns the voter roll that the vote would have if it opened now with everyone present.
-func (s State) CurrentVoterRoll(item ItemID, p VotePlan) poll.Roll {
+func (s State) CurrentVoterRoll(item ItemID, p VotePlan) poll.VoterRoll {
 	return s.buildVoterRoll(item, p, nil)
 }
 
 // VoterRollWithAbsent is like CurrentVoterRoll, but counts the given people as absent.
-func (s State) VoterRollWithAbsent(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
+func (s State) VoterRollWithAbsent(item ItemID, p VotePlan, absent []PersonID) poll.VoterRoll {
 	return s.buildVoterRoll(item, p, absent)
 }
 
 // buildVoterRoll returns the voter roll for a vote. If a stand-in votes for a member, the member counts as present
 // when the stand-in is present.
-func (s State) buildVoterRoll(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
-	r := poll.Roll{Members: []PersonID{}, Voters: []PersonID{}}
+func (s State) buildVoterRoll(item ItemID, p VotePlan, absent []PersonID) poll.VoterRoll {
+	r := poll.VoterRoll{Members: []PersonID{}, Voters: []PersonID{}}
 	represented := s.representedMembers(p)
 	away := map[PersonID]bool{}
 	for _, id := range absent {

@@ -8,9 +8,9 @@ import (
 )
 
 func TestExtendVoteChecksTheNewDeadline(t *testing.T) {
-	w := newMeetingWithOpenVote(t, liveVoteID)
+	w := newMeetingWithOpenVote(t, liveResultsVoteID)
 	deadline := w.now.Add(time.Hour)
-	w.mustDo(t, chair, meeting.ExtendVote{Item: "alpha", Vote: liveVoteID, Until: deadline})
+	w.mustDo(t, chair, meeting.ExtendVote{Item: "alpha", Vote: liveResultsVoteID, Until: deadline})
 	for name, c := range map[string]struct {
 		at, until time.Time
 		code      meeting.Code
@@ -24,13 +24,13 @@ func TestExtendVoteChecksTheNewDeadline(t *testing.T) {
 		"no deadline":              {w.now, time.Time{}, "", 1},
 		"retry after the deadline": {deadline.Add(time.Minute), deadline, "", 0},
 	} {
-		events, err := meeting.Decide(w.state, actor(chair), meeting.ExtendVote{Item: "alpha", Vote: liveVoteID, Until: c.until}, c.at)
+		events, err := meeting.Decide(w.state, actor(chair), meeting.ExtendVote{Item: "alpha", Vote: liveResultsVoteID, Until: c.until}, c.at)
 		if (err == nil) != (c.code == "") || err != nil && refusalCode(err) != c.code || len(events) != c.events {
 			t.Errorf("%s: got %d events, error %v; want %d events, code %q", name, len(events), err, c.events, c.code)
 			continue
 		}
 		for _, e := range events {
-			if v, _ := meeting.Apply(w.state, e).Contents["alpha"].FindVote(liveVoteID); !v.Deadline.Equal(c.until) {
+			if v, _ := meeting.Apply(w.state, e).Contents["alpha"].FindVote(liveResultsVoteID); !v.Deadline.Equal(c.until) {
 				t.Errorf("%s: deadline is %v, want %v", name, v.Deadline, c.until)
 			}
 		}

@@ -135,11 +135,11 @@ type (
 	// VoteOpened opens a vote and fixes its list of voters. About is the page being voted on, with an explicit document
 	// version.
 	VoteOpened struct {
-		Vote     VoteID    `json:"vote"`
-		Roll     poll.Roll `json:"roll"`
-		About    PageRef   `json:"about,omitzero"`
-		Deadline time.Time `json:"deadline,omitzero"`
-		Key      string    `json:"key,omitempty"`
+		Vote     VoteID         `json:"vote"`
+		Roll     poll.VoterRoll `json:"roll"`
+		About    PageRef        `json:"about,omitzero"`
+		Deadline time.Time      `json:"deadline,omitzero"`
+		Key      string         `json:"key,omitempty"`
 	}
 	// VoterAdmitted admits a voter who arrived after the opening.
 	VoterAdmitted struct {
@@ -151,7 +151,7 @@ type (
 		Vote   VoteID   `json:"vote"`
 		Person PersonID `json:"person"`
 	}
-	// VoteCast records a voter's ballot in mode poll.NamedLive, where ballots are public immediately.
+	// VoteCast records a voter's ballot in mode poll.NamesShownWhileVoting, where ballots are public immediately.
 	VoteCast struct {
 		Vote   VoteID      `json:"vote"`
 		Person PersonID    `json:"person"`
@@ -191,7 +191,7 @@ type (
 		Result poll.Result `json:"result"`
 		Reason string      `json:"reason"`
 	}
-	// VoteAnnounced publishes the result and, in mode poll.NamedAfterResult, the ballots.
+	// VoteAnnounced publishes the result and, in mode poll.NamesShownAfterResult, the ballots.
 	VoteAnnounced struct {
 		Vote    VoteID                   `json:"vote"`
 		Result  poll.Result              `json:"result,omitzero"`
@@ -202,8 +202,8 @@ type (
 
 // These vote events belong to the item's sealed stream, which only the server reads.
 type (
-	// BallotSealed records a voter's ballot in mode poll.NamedAfterResult, where ballots stay hidden until the result
-	// is announced.
+	// BallotSealed records a voter's ballot in mode poll.NamesShownAfterResult, where ballots stay hidden until the
+	// result is announced.
 	BallotSealed struct {
 		Vote   VoteID      `json:"vote"`
 		Person PersonID    `json:"person"`

@@ -19,8 +19,8 @@ func TestInvalidVotePlansAreRefused(t *testing.T) {
 		"no version":     func(p *meeting.VotePlan) { p.About = meeting.PageRef{Document: "report", Version: 7} },
 		"no page":        func(p *meeting.VotePlan) { p.About = meeting.PageRef{Document: "report", Page: 6} },
 		"electors":       func(p *meeting.VotePlan) { p.Electors = "friends" },
-		"named nobody":   func(p *meeting.VotePlan) { p.Electors = meeting.Named },
-		"named stranger": func(p *meeting.VotePlan) { p.Electors, p.Named = meeting.Named, []meeting.PersonID{outsider} },
+		"named nobody":   func(p *meeting.VotePlan) { p.Electors = meeting.NamedElectors },
+		"named stranger": func(p *meeting.VotePlan) { p.Electors, p.Named = meeting.NamedElectors, []meeting.PersonID{outsider} },
 		"backwards":      func(p *meeting.VotePlan) { p.Seconds = -1 },
 		"a year":         func(p *meeting.VotePlan) { p.Seconds = 365 * 24 * 3600 },
 		"two ends":       func(p *meeting.VotePlan) { p.Seconds, p.Until = 60, meetingStartTime },
@@ -28,18 +28,18 @@ func TestInvalidVotePlansAreRefused(t *testing.T) {
 		"poll":           func(p *meeting.VotePlan) { p.Poll.Options = nil },
 		"template":       func(p *meeting.VotePlan) { p.Template = "a b" },
 	} {
-		p := newVotePlan(poll.NamedLive)
+		p := newVotePlan(poll.NamesShownWhileVoting)
 		change(&p)
 		if _, err := w.do(secretary, meeting.PrepareVote{Item: "alpha", Vote: "new", Plan: p}); refusalCode(err) == "" {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	long := newVotePlan(poll.NamedLive)
+	long := newVotePlan(poll.NamesShownWhileVoting)
 	long.Question = strings.Repeat("ă", meeting.MaxQuestion)
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "long", Plan: long})
 	w.mustDo(t, secretary, meeting.RemoveVote{Item: "alpha", Vote: "long"})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Withdrawn, Reason: "Rút"})
-	if v := w.voteByID(liveVoteID); v.State != meeting.Cancelled || v.Reason != "Rút" {
+	if v := w.voteByID(liveResultsVoteID); v.State != meeting.Cancelled || v.Reason != "Rút" {
 		t.Errorf("a withdrawn item's vote is %s", v.State)
 	}
 }
@@ -51,22 +51,24 @@ func TestVotePermissions(t *testing.T) {
 	var names []string
 	note := func(name string) { names = append(names, name); states[name] = w.state }
 	note("prepared")
-	w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: liveVoteID})
+	w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: liveResultsVoteID})
 	note("posed")
-	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: liveVoteID})
+	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: liveResultsVoteID})
 	note("polling")
-	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
 	note("tallied")
-	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
 	note("announced")
 	var out strings.Builder
-	for i, c := range sampleVoteCommands(liveVoteID) {
+	for i, c := range sampleVoteCommands(liveResultsVoteID) {
 		title := c.Kind()
 		if i == 5 {
 			title += " for another"
 		}
 		fmt.Fprintf(&out, "SPEC.md: for %s\n", specPermission(t, c.Kind()))
-		writeTable(&out, title, names, func(who meeting.PersonID, state string) string { return commandOutcome(states[state], who, c) })
+		writeTable(&out, title, names, func(who meeting.PersonID, state string) string {
+			return commandPermissionOutcome(states[state], who, c)
+		})
 	}
 	checkGolden(t, "votes.txt", out.String())
 }

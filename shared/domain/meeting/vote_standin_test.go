@@ -43,7 +43,7 @@ func TestStandInsVoteOnlyIfRuleAllows(t *testing.T) {
 
 func TestStandInCannotCauseDoubleVote(t *testing.T) {
 	s, p := stateWithStandIns(), newPlanWithStandInRule(true)
-	v := Voting{Plan: p, State: Polling, Roll: s.CurrentVoterRoll("i", p)}
+	v := Voting{Plan: p, State: AcceptingBallots, Roll: s.CurrentVoterRoll("i", p)}
 	may := func(want bool, who PersonID) {
 		t.Helper()
 		if got := s.MayVote(who, "i", v); got != want {

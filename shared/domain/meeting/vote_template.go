@@ -8,15 +8,15 @@ import (
 
 // Vote template names.
 const (
-	TemplateResolution = "resolution" // resolution of the People's Committee
-	TemplatePresent    = "present"    // requires more than half of those present
-	TemplateTwoThirds  = "two_thirds" // two thirds of all members
-	TemplatePersonnel  = "personnel"  // the committee's rule, by secret ballot
-	TemplateConfidence = "confidence" // secret vote of confidence in several people
-	TemplateElection   = "election"   // secret election from several candidates
-	TemplateChoice     = "choice"     // choice among proposals
-	TemplateStraw      = "straw"      // non-binding
-	TemplateOpinion    = "opinion"    // written opinions before the meeting
+	TemplateResolution           = "resolution" // resolution of the People's Committee
+	TemplateMajorityOfPresent    = "present"    // requires more than half of those present
+	TemplateTwoThirds            = "two_thirds" // two thirds of all members
+	TemplatePersonnel            = "personnel"  // the committee's rule, by secret ballot
+	TemplateVoteOfConfidence     = "confidence" // secret vote of confidence in several people
+	TemplateElection             = "election"   // secret election from several candidates
+	TemplateChoiceAmongProposals = "choice"     // choice among proposals
+	TemplateNonBindingPoll       = "straw"      // non-binding
+	TemplateWrittenOpinions      = "opinion"    // written opinions before the meeting
 )
 
 // VoteTemplates returns the default vote plans, which a committee may adapt. The caller must add the question to each
@@ -35,23 +35,23 @@ func VoteTemplates() []VotePlan {
 			Poll: poll.Poll{Method: method, Mode: mode, AllowChanges: mode != poll.Secret, Rule: r}}
 	}
 	thirds := rule(poll.RuleSetCommittee)
-	thirds.Set, thirds.Need, thirds.Tie = poll.RuleSetCustom, poll.Share{Num: 2, Den: 3}, poll.TieUndecided
+	thirds.Set, thirds.Need, thirds.Tie = poll.RuleSetCustom, poll.RequiredFraction{Num: 2, Den: 3}, poll.TieUndecided
 	elects := rule(poll.RuleSetCommittee)
 	elects.Set, elects.Plurality, elects.Tie = poll.RuleSetCustom, true, poll.TieUndecided
-	confidence := handled(TemplateConfidence, poll.Grade, poll.Secret, rule(poll.RuleSetConfidence))
+	confidence := handled(TemplateVoteOfConfidence, poll.Grade, poll.Secret, rule(poll.RuleSetConfidence))
 	confidence.Poll.Grades = poll.ConfidenceGrades()
-	opinion := approve(TemplateOpinion, poll.NamedAfterResult, poll.AnswerSetOpinion, rule(poll.RuleSetCommittee))
+	opinion := approve(TemplateWrittenOpinions, poll.NamesShownAfterResult, poll.AnswerSetOpinion, rule(poll.RuleSetCommittee))
 	opinion.InAdvance, opinion.WaitForOffline = true, false // the deadline ends it even if voters are offline
-	straw := approve(TemplateStraw, poll.NamedAfterResult, poll.AnswerSetLaw, rule(poll.RuleSetStrawPoll))
+	straw := approve(TemplateNonBindingPoll, poll.NamesShownAfterResult, poll.AnswerSetApproveDisapproveAbstain, rule(poll.RuleSetStrawPoll))
 	straw.Electors = Everybody
 	return []VotePlan{
-		approve(TemplateResolution, poll.NamedLive, poll.AnswerSetLaw, rule(poll.RuleSetCommittee)),
-		approve(TemplatePresent, poll.NamedLive, poll.AnswerSetLaw, rule(poll.RuleSetMajorityOfPresent)),
-		approve(TemplateTwoThirds, poll.NamedLive, poll.AnswerSetLaw, thirds),
-		approve(TemplatePersonnel, poll.Secret, poll.AnswerSetLaw, rule(poll.RuleSetCommittee)),
+		approve(TemplateResolution, poll.NamesShownWhileVoting, poll.AnswerSetApproveDisapproveAbstain, rule(poll.RuleSetCommittee)),
+		approve(TemplateMajorityOfPresent, poll.NamesShownWhileVoting, poll.AnswerSetApproveDisapproveAbstain, rule(poll.RuleSetMajorityOfPresent)),
+		approve(TemplateTwoThirds, poll.NamesShownWhileVoting, poll.AnswerSetApproveDisapproveAbstain, thirds),
+		approve(TemplatePersonnel, poll.Secret, poll.AnswerSetApproveDisapproveAbstain, rule(poll.RuleSetCommittee)),
 		confidence,
 		handled(TemplateElection, poll.ChooseMany, poll.Secret, elects),
-		handled(TemplateChoice, poll.ChooseOne, poll.NamedLive, elects),
+		handled(TemplateChoiceAmongProposals, poll.ChooseOne, poll.NamesShownWhileVoting, elects),
 		straw,
 		opinion,
 	}

@@ -37,13 +37,13 @@ func BenchmarkVoteWith1000Members(b *testing.B) {
 		p := meeting.Participant{Person: meeting.PersonID(fmt.Sprintf("m%04d", i)), Name: "Đại biểu", Member: true}
 		w.mustDo(b, secretary, meeting.SetParticipant{Participant: p})
 	}
-	w.mustDo(b, chair, meeting.OpenVote{Item: "alpha", Vote: liveVoteID})
+	w.mustDo(b, chair, meeting.OpenVote{Item: "alpha", Vote: liveResultsVoteID})
 	for b.Loop() {
 		again := *w
 		for i := range 1000 {
-			again.mustDo(b, meeting.PersonID(fmt.Sprintf("m%04d", i)), meeting.CastVote{Item: "alpha", Vote: liveVoteID, Ballot: ballotFor(i % 3)})
+			again.mustDo(b, meeting.PersonID(fmt.Sprintf("m%04d", i)), meeting.CastVote{Item: "alpha", Vote: liveResultsVoteID, Ballot: ballotFor(i % 3)})
 		}
-		again.mustDo(b, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
-		again.mustDo(b, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
+		again.mustDo(b, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
+		again.mustDo(b, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
 	}
 }

@@ -16,7 +16,7 @@ import (
 var serverActor = meeting.Actor{IsServer: true}
 
 // doAsServer runs a command with the server as its sender, and applies the resulting events.
-func (w *fixture) doAsServer(t rapid.TB, c meeting.Command) []meeting.Event {
+func (w *meetingFixture) doAsServer(t rapid.TB, c meeting.Command) []meeting.Event {
 	events, err := meeting.Decide(w.state, serverActor, c, w.now)
 	if err != nil {
 		t.Fatalf("%s: %v", c.Kind(), err)
@@ -28,18 +28,18 @@ func (w *fixture) doAsServer(t rapid.TB, c meeting.Command) []meeting.Event {
 	return events
 }
 
-func (w *fixture) voteByID(id meeting.VoteID) meeting.Voting {
+func (w *meetingFixture) voteByID(id meeting.VoteID) meeting.Voting {
 	v, _ := w.state.Contents["alpha"].FindVote(id)
 	return v
 }
 
-func (w *fixture) castVote(t testing.TB, who meeting.PersonID, id meeting.VoteID, mark int) {
+func (w *meetingFixture) castVote(t testing.TB, who meeting.PersonID, id meeting.VoteID, mark int) {
 	t.Helper()
 	w.mustDo(t, who, meeting.CastVote{Item: "alpha", Vote: id, Ballot: ballotFor(mark)})
 }
 
 // newMeetingWithOpenVote returns an open meeting in which the given vote on the item "alpha" is open.
-func newMeetingWithOpenVote(t testing.TB, id meeting.VoteID) *fixture {
+func newMeetingWithOpenVote(t testing.TB, id meeting.VoteID) *meetingFixture {
 	t.Helper()
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: id})
@@ -48,34 +48,34 @@ func newMeetingWithOpenVote(t testing.TB, id meeting.VoteID) *fixture {
 }
 
 func TestOpenVoteFromQuestionToResult(t *testing.T) {
-	w := newMeetingWithOpenVote(t, liveVoteID)
-	v := w.voteByID(liveVoteID)
+	w := newMeetingWithOpenVote(t, liveResultsVoteID)
+	v := w.voteByID(liveResultsVoteID)
 	if !slices.Equal(v.Roll.Members, []meeting.PersonID{chair, member, viceChair}) || !slices.Equal(v.Roll.Voters, v.Roll.Members) ||
-		v.Roll.Chairman != chair || v.State != meeting.Polling {
+		v.Roll.Chairman != chair || v.State != meeting.AcceptingBallots {
 		t.Fatalf("roll %+v, %s", v.Roll, v.State)
 	}
 	if v.Plan.About.Version != 1 {
 		t.Errorf("the vote is not bound to the version shown: %+v", v.Plan.About)
 	}
-	w.castVote(t, chair, liveVoteID, 0)
-	w.castVote(t, viceChair, liveVoteID, 1)
-	if got := w.voteByID(liveVoteID).PendingVoters(); !slices.Equal(got, []meeting.PersonID{member}) {
+	w.castVote(t, chair, liveResultsVoteID, 0)
+	w.castVote(t, viceChair, liveResultsVoteID, 1)
+	if got := w.voteByID(liveResultsVoteID).PendingVoters(); !slices.Equal(got, []meeting.PersonID{member}) {
 		t.Errorf("waiting for %v", got)
 	}
-	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
-	if v := w.voteByID(liveVoteID); v.State != meeting.Tallied || v.Result.Verdict != "" {
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
+	if v := w.voteByID(liveResultsVoteID); v.State != meeting.Tallied || v.Result.Verdict != "" {
 		t.Fatalf("%s, and the room knows %+v", v.State, v.Result)
 	}
-	if r := w.state.Sealed["alpha"].Votes[liveVoteID].Result; r.Verdict != poll.Passed || r.Reason != poll.ChairmanVotedFor || r.NotVoted != 1 {
+	if r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Result; r.Verdict != poll.Passed || r.Reason != poll.ChairmanVotedFor || r.NotVoted != 1 {
 		t.Errorf("%+v", r)
 	}
-	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
-	if v := w.voteByID(liveVoteID); v.State != meeting.Announced || v.Result.For != 1 || v.Result.Against != 1 {
+	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
+	if v := w.voteByID(liveResultsVoteID); v.State != meeting.Announced || v.Result.For != 1 || v.Result.Against != 1 {
 		t.Errorf("%+v", v)
 	}
 }
 
-// In mode poll.NamedAfterResult, the item's stream reveals who has voted, but never how, until the announcement.
+// In mode poll.NamesShownAfterResult, the item's stream reveals who has voted, but never how, until the announcement.
 func TestChoicesStayHiddenUntilTheAnnouncement(t *testing.T) {
 	w := newMeetingWithOpenVote(t, hiddenVoteID)
 	w.mustDo(t, chair, meeting.ExtendVote{Item: "alpha", Vote: hiddenVoteID}) // no limit
@@ -97,7 +97,7 @@ func TestChoicesStayHiddenUntilTheAnnouncement(t *testing.T) {
 }
 
 // checkChoicesHidden checks that no event or snapshot of the item's stream contains marks or counts.
-func checkChoicesHidden(t *testing.T, w *fixture) {
+func checkChoicesHidden(t *testing.T, w *meetingFixture) {
 	t.Helper()
 	var public strings.Builder
 	for _, e := range w.events {
@@ -182,12 +182,12 @@ func TestSecretVote(t *testing.T) {
 		t.Errorf("%+v", v)
 	}
 	w.mustDo(t, chair, meeting.RepeatVote{Item: "alpha", Vote: secretVoteID, NewID: "openly", Openly: true})
-	if again := w.voteByID("openly"); again.Plan.Poll.Mode != poll.NamedLive || again.RepeatOf != secretVoteID || again.State != meeting.Prepared {
+	if again := w.voteByID("openly"); again.Plan.Poll.Mode != poll.NamesShownWhileVoting || again.RepeatOf != secretVoteID || again.State != meeting.Prepared {
 		t.Errorf("%+v", again)
 	}
 }
 
-func TestMoreBallotsThanPeople(t *testing.T) {
+func TestVoteIsUndecidedIfMoreBallotsThanIssued(t *testing.T) {
 	w := newMeetingWithOpenVote(t, secretVoteID)
 	w.mustDo(t, chair, meeting.TakeBallot{Item: "alpha", Vote: secretVoteID})
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: secretVoteID})
@@ -243,7 +243,7 @@ func TestVoteHeldOpenForOfflineVoters(t *testing.T) {
 	w.now = w.now.Add(time.Hour)
 	end := meeting.EndVote{Item: "alpha", Vote: "held", CutOff: []meeting.PersonID{viceChair, member}}
 	w.doAsServer(t, end)
-	if v := w.voteByID("held"); v.State != meeting.Polling || !slices.Equal(v.OfflineVoters, []meeting.PersonID{member, viceChair}) {
+	if v := w.voteByID("held"); v.State != meeting.AcceptingBallots || !slices.Equal(v.OfflineVoters, []meeting.PersonID{member, viceChair}) {
 		t.Fatalf("%+v", v)
 	}
 	if again := w.doAsServer(t, end); len(again) > 0 {
@@ -258,8 +258,8 @@ func TestVoteHeldOpenForOfflineVoters(t *testing.T) {
 }
 
 func TestOneVoteAtATime(t *testing.T) {
-	w := newMeetingWithOpenVote(t, liveVoteID)
-	w.mustDo(t, secretary, meeting.PrepareVote{Item: "gamma", Vote: "other", Plan: newVotePlan(poll.NamedLive)})
+	w := newMeetingWithOpenVote(t, liveResultsVoteID)
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "gamma", Vote: "other", Plan: newVotePlan(poll.NamesShownWhileVoting)})
 	for _, c := range []meeting.Command{
 		meeting.OpenVote{Item: "alpha", Vote: hiddenVoteID}, meeting.PoseVote{Item: "alpha", Vote: hiddenVoteID}, meeting.OpenVote{Item: "alpha", Vote: advanceVoteID},
 		meeting.SetItemState{Item: "gamma", To: meeting.Running}, meeting.SetItemState{Item: "alpha", To: meeting.Done},
@@ -271,7 +271,7 @@ func TestOneVoteAtATime(t *testing.T) {
 	}
 	w.mustDo(t, chair, meeting.PauseSitting{})
 	w.mustDo(t, chair, meeting.ResumeSitting{})
-	w.mustDo(t, chair, meeting.CancelVote{Item: "alpha", Vote: liveVoteID, Reason: "Nhầm câu hỏi"})
+	w.mustDo(t, chair, meeting.CancelVote{Item: "alpha", Vote: liveResultsVoteID, Reason: "Nhầm câu hỏi"})
 	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: hiddenVoteID})
 }
 
@@ -293,14 +293,14 @@ func TestWrittenOpinionsBeforeMeeting(t *testing.T) {
 }
 
 func TestBallotCastingPermissions(t *testing.T) {
-	w := newMeetingWithOpenVote(t, liveVoteID)
+	w := newMeetingWithOpenVote(t, liveResultsVoteID)
 	try := func(who meeting.PersonID, c meeting.CastVote) meeting.Code {
 		c.Item = "alpha"
 		_, err := meeting.Decide(w.state, actor(who), c, w.now)
 		return refusalCode(err)
 	}
-	yes := meeting.CastVote{Vote: liveVoteID, Ballot: ballotFor(0)}
-	for _, who := range []meeting.PersonID{secretary, delegate, invitedPerson, meetingProjector, typist} {
+	yes := meeting.CastVote{Vote: liveResultsVoteID, Ballot: ballotFor(0)}
+	for _, who := range []meeting.PersonID{secretary, delegate, invitedPerson, meetingProjector, secondSecretary} {
 		if got := try(who, yes); got != meeting.NotAllowed {
 			t.Errorf("%s, who is no member: %q", who, got)
 		}
@@ -316,21 +316,21 @@ func TestBallotCastingPermissions(t *testing.T) {
 		t.Errorf("a delegate votes for somebody: %q", got)
 	}
 	for name, b := range map[string]poll.Ballot{"option 3": ballotFor(3), "two": {Marks: []int{0, 1}}, "none": {}} {
-		if got := try(member, meeting.CastVote{Vote: liveVoteID, Ballot: b}); got != meeting.Invalid {
+		if got := try(member, meeting.CastVote{Vote: liveResultsVoteID, Ballot: b}); got != meeting.Invalid {
 			t.Errorf("%s: %q", name, got)
 		}
 	}
-	events := w.mustDo(t, secretary, meeting.CastVote{Item: "alpha", Vote: liveVoteID, Person: member, Ballot: ballotFor(1)})
+	events := w.mustDo(t, secretary, meeting.CastVote{Item: "alpha", Vote: liveResultsVoteID, Person: member, Ballot: ballotFor(1)})
 	if e := events[0]; e.By != secretary || e.For != member {
 		t.Errorf("entered by %s for %s", e.By, e.For)
 	}
-	if got := try(member, yes); got != meeting.Exists {
+	if got := try(member, yes); got != meeting.IDAlreadyUsed {
 		t.Errorf("changed where the plan does not allow it: %q", got)
 	}
-	if events, err := w.do(member, meeting.CastVote{Item: "alpha", Vote: liveVoteID, Ballot: ballotFor(1)}); err != nil || len(events) > 0 {
+	if events, err := w.do(member, meeting.CastVote{Item: "alpha", Vote: liveResultsVoteID, Ballot: ballotFor(1)}); err != nil || len(events) > 0 {
 		t.Errorf("the same ballot again: %v, %v", events, err)
 	}
-	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
 	if got := try(viceChair, yes); got != meeting.BadState {
 		t.Errorf("after the close: %q", got)
 	}
@@ -339,7 +339,7 @@ func TestBallotCastingPermissions(t *testing.T) {
 // A secretary who enters ballots for others cannot learn their choices by guessing.
 func TestGuessingDoesNotRevealHiddenBallot(t *testing.T) {
 	w := newOpenMeeting(t)
-	once := newVotePlan(poll.NamedAfterResult) // ballots cannot be changed
+	once := newVotePlan(poll.NamesShownAfterResult) // ballots cannot be changed
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "once", Plan: once})
 	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "once"})
 	w.castVote(t, member, "once", 1)
@@ -361,21 +361,21 @@ func TestGuessingDoesNotRevealHiddenBallot(t *testing.T) {
 }
 
 func TestVoterRollIsFrozenAtOpening(t *testing.T) {
-	w := newMeetingWithOpenVote(t, liveVoteID)
+	w := newMeetingWithOpenVote(t, liveResultsVoteID)
 	newcomer := meeting.Participant{Person: delegate, Name: "Đại biểu", Order: 4, Member: true}
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: newcomer})
-	if _, err := w.do(delegate, meeting.CastVote{Item: "alpha", Vote: liveVoteID, Ballot: ballotFor(0)}); refusalCode(err) != meeting.NotAllowed {
+	if _, err := w.do(delegate, meeting.CastVote{Item: "alpha", Vote: liveResultsVoteID, Ballot: ballotFor(0)}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("he came later: %v", err)
 	}
-	w.castVote(t, member, liveVoteID, 0)
+	w.castVote(t, member, liveResultsVoteID, 0)
 	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member}) // the ballot stays
-	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
-	if r := w.state.Sealed["alpha"].Votes[liveVoteID].Result; r.Members != 3 || r.For != 1 {
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
+	if r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Result; r.Members != 3 || r.For != 1 {
 		t.Errorf("%+v", r)
 	}
 
 	w = newOpenMeeting(t)
-	p := newVotePlan(poll.NamedLive)
+	p := newVotePlan(poll.NamesShownWhileVoting)
 	p.AllowLate = true
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "late", Plan: p})
 	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "late", Absent: []meeting.PersonID{viceChair, outsider}})
@@ -411,20 +411,20 @@ func TestClientDoesNotPredictResult(t *testing.T) {
 // After any commands, each ballot counts once and at most one vote is open.
 func TestVoteInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := newMeetingWithOpenVote(t, rapid.SampledFrom([]meeting.VoteID{liveVoteID, hiddenVoteID, secretVoteID}).Draw(rt, "vote"))
+		w := newMeetingWithOpenVote(t, rapid.SampledFrom([]meeting.VoteID{liveResultsVoteID, hiddenVoteID, secretVoteID}).Draw(rt, "vote"))
 		for range rapid.IntRange(1, 40).Draw(rt, "commands") {
-			c := rapid.SampledFrom(sampleVoteCommands(rapid.SampledFrom([]meeting.VoteID{liveVoteID, hiddenVoteID, secretVoteID}).Draw(rt, "of"))).Draw(rt, "command")
+			c := rapid.SampledFrom(sampleVoteCommands(rapid.SampledFrom([]meeting.VoteID{liveResultsVoteID, hiddenVoteID, secretVoteID}).Draw(rt, "of"))).Draw(rt, "command")
 			if b, ok := c.(meeting.CastVote); ok {
 				b.Ballot = ballotFor(rapid.IntRange(0, 2).Draw(rt, "mark"))
 				c = b
 			}
-			who := rapid.SampledFrom([]meeting.PersonID{chair, chair, member, viceChair, secretary, typist}).Draw(rt, "actor")
+			who := rapid.SampledFrom([]meeting.PersonID{chair, chair, member, viceChair, secretary, secondSecretary}).Draw(rt, "actor")
 			if _, err := w.do(who, c); err != nil {
 				continue
 			}
 			open := 0
 			for _, v := range w.state.Contents["alpha"].Votes {
-				if v.State == meeting.Polling {
+				if v.State == meeting.AcceptingBallots {
 					open++
 				}
 				if v.Cause == meeting.ClosedByManualTally {
@@ -448,12 +448,12 @@ func TestVoteInvariants(t *testing.T) {
 // After a vote is tallied, its VoteRecord does not change when participants are renamed or removed, or when another
 // person takes over as chair.
 func TestVoteRecordIsFrozenAtTally(t *testing.T) {
-	w := newMeetingWithOpenVote(t, liveVoteID)
+	w := newMeetingWithOpenVote(t, liveResultsVoteID)
 	was := w.state.People[member]
-	w.castVote(t, chair, liveVoteID, 0)
-	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
-	r := w.state.Sealed["alpha"].Votes[liveVoteID].Record
-	if r.Presiding != chair || r.Secretary != typist || r.Title != w.state.Title || r.Item != w.state.ItemDetails("alpha").Title || r.Number != w.state.ItemNumber("alpha") {
+	w.castVote(t, chair, liveResultsVoteID, 0)
+	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
+	r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Record
+	if r.Presiding != chair || r.Secretary != secondSecretary || r.Title != w.state.Title || r.Item != w.state.ItemDetails("alpha").Title || r.Number != w.state.ItemNumber("alpha") {
 		t.Fatalf("%+v", r)
 	}
 	renamed := was
@@ -461,7 +461,7 @@ func TestVoteRecordIsFrozenAtTally(t *testing.T) {
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: renamed})
 	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member})
 	w.mustDo(t, chair, meeting.PassChair{To: viceChair})
-	sealed := w.state.Sealed["alpha"].Votes[liveVoteID].Record
+	sealed := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Record
 	at := slices.IndexFunc(sealed.People, func(p meeting.Participant) bool { return p.Person == member })
 	if sealed.Presiding != chair || at < 0 || sealed.People[at].Name != was.Name || sealed.People[at].Position != was.Position {
 		t.Errorf("the record has changed: %+v", sealed)

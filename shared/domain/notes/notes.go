@@ -32,10 +32,10 @@ const ReducerVersion = 3
 
 // State is a person's notes in a meeting. It is immutable: Apply never modifies its argument. The zero State is empty.
 type State struct {
-	layers     map[meeting.LayerID]ink.Layer
-	positions  map[meeting.LayerID]Position // last reading positions
-	bookmarks  map[meeting.LayerID]map[pageKey]Position
-	lastSeenAt time.Time // when the meeting was last viewed
+	layers                 map[meeting.LayerID]ink.Layer
+	readingPositionByLayer map[meeting.LayerID]Position // last reading positions
+	bookmarks              map[meeting.LayerID]map[pageKey]Position
+	lastSeenAt             time.Time // when the meeting was last viewed
 }
 
 // Event is one change to the notes on a document.
@@ -153,8 +153,8 @@ func Apply(s State, e Event) State {
 	return s
 }
 
-// envelope is the wire and storage format of an event.
-type envelope struct {
+// encodedEvent is the wire and storage format of an event.
+type encodedEvent struct {
 	Kind     string             `json:"kind"`
 	V        int                `json:"v"`
 	Item     meeting.ItemID     `json:"item"`
@@ -168,7 +168,7 @@ func Encode(e Event) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	var out envelope
+	var out encodedEvent
 	if err := json.Unmarshal(inner, &out); err != nil {
 		return nil, fmt.Errorf("%s: %w", e.Body.Kind(), err)
 	}
@@ -178,7 +178,7 @@ func Encode(e Event) ([]byte, error) {
 
 // Decode decodes an event. An unknown kind is not an error; Apply skips it.
 func Decode(data []byte, at time.Time) (Event, error) {
-	var in envelope
+	var in encodedEvent
 	if err := json.Unmarshal(data, &in); err != nil {
 		return Event{}, fmt.Errorf("note: %w", err)
 	}
@@ -189,7 +189,7 @@ func Decode(data []byte, at time.Time) (Event, error) {
 	return Event{Layer: meeting.LayerID{Item: in.Item, Document: in.Document}, At: at, Body: body}, nil
 }
 
-func decodeBody(in envelope, data []byte) (ink.Body, error) {
+func decodeBody(in encodedEvent, data []byte) (ink.Body, error) {
 	switch {
 	case in.V == 1 && in.Kind == PositionSaved{}.Kind():
 		return decodeBodyAs[PositionSaved](in)
@@ -201,7 +201,7 @@ func decodeBody(in envelope, data []byte) (ink.Body, error) {
 	return meeting.DecodeBody(data)
 }
 
-func decodeBodyAs[B ink.Body](in envelope) (ink.Body, error) {
+func decodeBodyAs[B ink.Body](in encodedEvent) (ink.Body, error) {
 	var b B
 	if len(in.Data) > 0 {
 		if err := json.Unmarshal(in.Data, &b); err != nil {

@@ -52,7 +52,7 @@ func (p Position) key() pageKey { return pageKey{p.Version, p.Page} }
 
 // ReadingPosition returns the last reading position in a document.
 func (s State) ReadingPosition(id meeting.LayerID) (p Position, ok bool) {
-	p, ok = s.positions[id]
+	p, ok = s.readingPositionByLayer[id]
 	return p, ok
 }
 
@@ -83,7 +83,7 @@ func (s State) savePosition(c meeting.SaveReadingPosition, bounds ink.PageBounds
 	if err := checkPageRef(c.PageRef, bounds); err != nil {
 		return nil, err
 	}
-	was := s.positions[meeting.LayerID{Item: c.Item, Document: c.Document}]
+	was := s.readingPositionByLayer[meeting.LayerID{Item: c.Item, Document: c.Document}]
 	if was.Version == c.Version && was.Page == c.Page {
 		return nil, nil //nolint:nilnil // already satisfied
 	}
@@ -145,13 +145,13 @@ func (s State) applyReadingEvent(e Event) State {
 func isValidPageNumber(n int) bool { return n >= 1 && n <= meeting.MaxPages }
 
 func (s State) withPosition(id meeting.LayerID, p Position) State {
-	s.positions = cloneMap(s.positions)
-	s.positions[id] = p
-	if len(s.positions) > MaxReadingPositions {
-		oldest := slices.MinFunc(slices.Collect(maps.Keys(s.positions)), func(a, b meeting.LayerID) int {
-			return cmp.Or(s.positions[a].At.Compare(s.positions[b].At), compareLayerIDs(a, b))
+	s.readingPositionByLayer = cloneMap(s.readingPositionByLayer)
+	s.readingPositionByLayer[id] = p
+	if len(s.readingPositionByLayer) > MaxReadingPositions {
+		oldest := slices.MinFunc(slices.Collect(maps.Keys(s.readingPositionByLayer)), func(a, b meeting.LayerID) int {
+			return cmp.Or(s.readingPositionByLayer[a].At.Compare(s.readingPositionByLayer[b].At), compareLayerIDs(a, b))
 		})
-		delete(s.positions, oldest)
+		delete(s.readingPositionByLayer, oldest)
 	}
 	return s
 }
@@ -197,8 +197,8 @@ func (k savedPosition) layerID() meeting.LayerID {
 }
 
 func (s State) savedPositions() (positions, bookmarks []savedPosition) {
-	for _, id := range slices.SortedFunc(maps.Keys(s.positions), compareLayerIDs) {
-		p := s.positions[id]
+	for _, id := range slices.SortedFunc(maps.Keys(s.readingPositionByLayer), compareLayerIDs) {
+		p := s.readingPositionByLayer[id]
 		positions = append(positions, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At})
 	}
 	for _, id := range slices.SortedFunc(maps.Keys(s.bookmarks), compareLayerIDs) {
@@ -211,10 +211,10 @@ func (s State) savedPositions() (positions, bookmarks []savedPosition) {
 
 // restorePositions loads the saved positions and bookmarks that are within the limits.
 func (s State) restorePositions(positions, bookmarks []savedPosition) State {
-	s.positions, s.bookmarks = make(map[meeting.LayerID]Position, len(positions)), map[meeting.LayerID]map[pageKey]Position{}
+	s.readingPositionByLayer, s.bookmarks = make(map[meeting.LayerID]Position, len(positions)), map[meeting.LayerID]map[pageKey]Position{}
 	for _, k := range positions[:min(len(positions), MaxReadingPositions)] {
 		if isValidPageNumber(k.Page) {
-			s.positions[k.layerID()] = Position{k.Version, k.Page, k.At}
+			s.readingPositionByLayer[k.layerID()] = Position{k.Version, k.Page, k.At}
 		}
 	}
 	for _, k := range bookmarks[:min(len(bookmarks), MaxBookmarks)] {

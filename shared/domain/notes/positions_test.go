@@ -26,7 +26,7 @@ func bookmarkCommand(item string, page int, bookmarked bool) meeting.BookmarkPag
 
 // The last command determines the reading position and the bookmarks. This must be true on the sending device, on
 // another device, and after restoring a snapshot. Annotations are unaffected.
-func TestReadingAgainstModel(t *testing.T) {
+func TestReadingPositionsAndBookmarksMatchModel(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		s := mustApply(t, notes.State{}, addStrokeCommand("i1", "d", "stroke"))
 		wired := s
@@ -144,7 +144,7 @@ func TestInvalidReadingCommandsAreRefused(t *testing.T) {
 
 // When the bookmark limit is reached, new bookmarks are refused. When the limit on reading positions is reached, a new
 // position replaces the oldest one. The encoded notes therefore stay small.
-func TestReadingIsBounded(t *testing.T) {
+func TestBookmarksAndReadingPositionsAreLimited(t *testing.T) {
 	var s notes.State
 	for n := range notes.MaxBookmarks {
 		s = mustApply(t, s, bookmarkCommand(fmt.Sprint("i", n/100), n%100+1, true))

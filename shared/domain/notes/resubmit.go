@@ -4,9 +4,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// RecoveryCommands compares s with an earlier state. It returns the commands that restore the strokes, bookmarks and
-// reading positions that s has lost. The commands remove nothing from s.
-func (s State) RecoveryCommands(earlier State) (out []meeting.Command) {
+// CommandsToRestoreLostNotes compares s with an earlier state. It returns the commands that restore the strokes,
+// bookmarks and reading positions that s has lost. The commands remove nothing from s.
+func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command) {
 	for _, id := range earlier.LayerIDs() {
 		was, now := earlier.Layer(id), s.Layer(id)
 		for _, page := range was.PagesWithStrokes() {

@@ -6,7 +6,7 @@ import "phonghop/shared/domain/roster"
 // reach the rule's required majority. Among the options that do, those with the most votes win.
 func RuleFromRoster(r roster.Rule) Rule {
 	return Rule{Set: string(r.ID), Version: r.Version, Source: r.Name + " (" + r.Source + ")", Date: r.Date, Confirmed: true,
-		Base: Base(r.Base), Need: Share(r.Need), Quorum: Share(r.Quorum), Tie: Tie(r.Tie), StandIns: r.StandIns}
+		Base: MajorityBase(r.Base), Need: RequiredFraction(r.Need), Quorum: RequiredFraction(r.Quorum), Tie: TieRule(r.Tie), StandIns: r.StandIns}
 }
 
 // SittingQuorumRule returns the rule that defines the quorum of a sitting. It is the newest of customRules that
@@ -14,7 +14,7 @@ func RuleFromRoster(r roster.Rule) Rule {
 func SittingQuorumRule(customRules []roster.Rule) Rule {
 	var best roster.Rule
 	for _, r := range customRules {
-		if r.Quorum != (roster.Share{}) && (best.ID == "" || r.Date > best.Date) {
+		if r.Quorum != (roster.Fraction{}) && (best.ID == "" || r.Date > best.Date) {
 			best = r
 		}
 	}
@@ -35,15 +35,15 @@ func (r Rule) AdaptToMethod(method Method, seats int) Rule {
 	return r
 }
 
-// Examples describes how many votes the rule requires for some sample committee sizes, so that the user can check the
-// rule. An example is "19 thành viên: cần ít nhất 10" (19 members: at least 10 needed).
-func (r Rule) Examples(memberCounts ...int) []Phrase {
+// DescribeRequiredVotesForSizes describes how many votes the rule requires for some sample committee sizes, so that
+// the user can check the rule. An example is "19 thành viên: cần ít nhất 10" (19 members: at least 10 needed).
+func (r Rule) DescribeRequiredVotesForSizes(memberCounts ...int) []Phrase {
 	out := make([]Phrase, 0, len(memberCounts)+1)
 	for _, n := range memberCounts {
-		out = append(out, phrase("vote.rule.example", n, r.Base.unitPhrase(), r.Need.Threshold(n)))
+		out = append(out, phrase("vote.rule.example", n, r.Base.unitPhrase(), r.Need.MinimumCountOutOf(n)))
 	}
 	if !r.Quorum.isZero() && len(memberCounts) > 0 {
-		out = append(out, phrase("vote.rule.quorum_example", memberCounts[0], r.Quorum.Threshold(memberCounts[0])))
+		out = append(out, phrase("vote.rule.quorum_example", memberCounts[0], r.Quorum.MinimumCountOutOf(memberCounts[0])))
 	}
 	return out
 }

@@ -31,9 +31,9 @@ type Mode string
 
 // Disclosure modes.
 const (
-	NamedLive        Mode = "live"   // named; visible while voting
-	NamedAfterResult Mode = "after"  // named; visible once the result is announced
-	Secret           Mode = "secret" // anonymous
+	NamesShownWhileVoting Mode = "live"   // named; visible while voting
+	NamesShownAfterResult Mode = "after"  // named; visible once the result is announced
+	Secret                Mode = "secret" // anonymous
 )
 
 // Side says whether an answer in an Approve poll counts as for, against or neutral.
@@ -103,9 +103,9 @@ type Ballot struct {
 // Equal reports whether two ballots are identical.
 func (b Ballot) Equal(c Ballot) bool { return b.Remark == c.Remark && slices.Equal(b.Marks, c.Marks) }
 
-// Roll is the voter roll: it lists the committee's members, who may vote, and who is absent. It is fixed when the vote
-// opens. All lists are sorted.
-type Roll struct {
+// VoterRoll is the voter roll: it lists the committee's members, who may vote, and who is absent. It is fixed when the
+// vote opens. All lists are sorted.
+type VoterRoll struct {
 	// Members lists all members of the committee. If a rule's Base is OfMembers, the required majority is computed from
 	// the length of this list.
 	Members []PersonID `json:"members"`
@@ -121,17 +121,17 @@ type Roll struct {
 }
 
 // MayVote reports whether the person may vote.
-func (r Roll) MayVote(who PersonID) bool {
+func (r VoterRoll) MayVote(who PersonID) bool {
 	return containsSorted(r.Voters, who) || containsSorted(r.Late, who)
 }
 
 // CountVotersPresent returns the number of voters who were present or admitted late.
-func (r Roll) CountVotersPresent() int {
+func (r VoterRoll) CountVotersPresent() int {
 	return len(r.Voters) + len(r.Late) - intersectionSize(r.Voters, r.Absent)
 }
 
 // CountMembersPresent returns the number of members who were present.
-func (r Roll) CountMembersPresent() int {
+func (r VoterRoll) CountMembersPresent() int {
 	return len(r.Members) - intersectionSize(r.Members, r.Absent)
 }
 
@@ -175,7 +175,7 @@ func (p Poll) Normalize() (out Poll, invalidField string) {
 	if n := len(p.Options); n < minCount || n > limit {
 		return p, "options"
 	}
-	if p.Mode != NamedLive && p.Mode != NamedAfterResult && p.Mode != Secret {
+	if p.Mode != NamesShownWhileVoting && p.Mode != NamesShownAfterResult && p.Mode != Secret {
 		return p, "mode"
 	}
 	if p.Mode == Secret && (p.AllowRemarks || p.AllowChanges) {

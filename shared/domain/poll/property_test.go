@@ -20,13 +20,13 @@ func genPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 		Method: rapid.SampledFrom([]poll.Method{poll.Approve, poll.ChooseOne, poll.ChooseMany, poll.Grade}).Draw(t, "method"),
 		Mode:   rapid.SampledFrom(modes).Draw(t, "mode"),
 	}
-	share := func(name string) poll.Share {
+	share := func(name string) poll.RequiredFraction {
 		den := rapid.IntRange(2, 7).Draw(t, name)
-		return poll.Share{Num: rapid.IntRange(1, den-1).Draw(t, name), Den: den, More: rapid.Bool().Draw(t, name)}
+		return poll.RequiredFraction{Num: rapid.IntRange(1, den-1).Draw(t, name), Den: den, More: rapid.Bool().Draw(t, name)}
 	}
 	p.Rule = poll.Rule{Set: poll.RuleSetCustom, Plurality: rapid.Bool().Draw(t, "most")}
 	if rapid.Bool().Draw(t, "need") {
-		p.Rule.Need, p.Rule.Base = share("need"), rapid.SampledFrom([]poll.Base{poll.OfMembers, poll.OfPresent, poll.OfCast}).Draw(t, "base")
+		p.Rule.Need, p.Rule.Base = share("need"), rapid.SampledFrom([]poll.MajorityBase{poll.OfMembers, poll.OfPresent, poll.OfBallotsCast}).Draw(t, "base")
 	}
 	if rapid.Bool().Draw(t, "quorum") {
 		p.Rule.Quorum = share("quorum")
@@ -37,8 +37,8 @@ func genPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 	}
 	switch p.Method {
 	case poll.Approve:
-		p.Options = poll.StandardAnswers(poll.AnswerSetLaw, false)
-		p.Rule.Tie = rapid.SampledFrom([]poll.Tie{poll.TieUndecided, poll.TieChairmanDecides, poll.TieFails}).Draw(t, "tie")
+		p.Options = poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false)
+		p.Rule.Tie = rapid.SampledFrom([]poll.TieRule{poll.TieUndecided, poll.TieChairmanDecides, poll.TieFails}).Draw(t, "tie")
 	case poll.ChooseMany:
 		p.MaxChoices = rapid.IntRange(1, n).Draw(t, "picks")
 		p.Rule.Seats = rapid.IntRange(1, n).Draw(t, "seats")
@@ -78,7 +78,7 @@ func indexSet(n int) map[int]bool {
 }
 
 // genVotes generates ballots from people on the voter roll and from one person who is not on it.
-func genVotes(t *rapid.T, p poll.Poll, roll poll.Roll) poll.Votes {
+func genVotes(t *rapid.T, p poll.Poll, roll poll.VoterRoll) poll.Votes {
 	v := poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
 	for _, who := range append(slices.Clone(roll.Voters), "stranger") {
 		if !rapid.Bool().Draw(t, "votes") {
@@ -97,12 +97,12 @@ func genVotes(t *rapid.T, p poll.Poll, roll poll.Roll) poll.Votes {
 	return v
 }
 
-func genVoterRoll(t *rapid.T) poll.Roll {
+func genVoterRoll(t *rapid.T) poll.VoterRoll {
 	n := rapid.IntRange(0, 9).Draw(t, "members")
 	return newVoterRoll(n, rapid.IntRange(0, n).Draw(t, "absent"))
 }
 
-var disclosureModes = []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret}
+var disclosureModes = []poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult, poll.Secret}
 
 func TestEveryBallotCountsOnce(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
@@ -152,7 +152,7 @@ func TestTallyIgnoresBallotOrder(t *testing.T) {
 
 func TestChangingOneBallotAffectsOnlyItsMarks(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := genPoll(rt, poll.NamedLive, poll.NamedAfterResult), genVoterRoll(rt)
+		p, roll := genPoll(rt, poll.NamesShownWhileVoting, poll.NamesShownAfterResult), genVoterRoll(rt)
 		votes := genVotes(rt, p, roll)
 		if len(roll.Voters) == 0 {
 			return
@@ -191,7 +191,7 @@ func boolToInt(b bool) int {
 // stays fixed. The only exception is the Chairman's tie-break, which the law prescribes.
 func TestTallyIsMonotonic(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := approvalPoll(rt, poll.RuleSetCouncil, poll.NamedLive), genVoterRoll(rt)
+		p, roll := approvalPoll(rt, poll.RuleSetCouncil, poll.NamesShownWhileVoting), genVoterRoll(rt)
 		votes := genVotes(rt, p, roll)
 		if len(roll.Voters) == 0 || poll.Tally(p, roll, votes).Verdict != poll.Passed {
 			return
@@ -226,9 +226,9 @@ func TestInvalidBallotsAreRefused(t *testing.T) {
 		return out
 	}
 	own := poll.Rule{Set: poll.RuleSetCustom, Plurality: true}
-	approve := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.StandardAnswers(poll.AnswerSetOpinion, true), Rule: own}
-	some := poll.Poll{Method: poll.ChooseMany, Mode: poll.NamedLive, Options: option(5), MaxChoices: 2, Rule: own}
-	grade := poll.Poll{Method: poll.Grade, Mode: poll.NamedLive, Options: option(2), Grades: poll.ConfidenceGrades(), Rule: poll.Rule{Set: poll.RuleSetCustom}}
+	approve := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownWhileVoting, Options: poll.StandardAnswers(poll.AnswerSetOpinion, true), Rule: own}
+	some := poll.Poll{Method: poll.ChooseMany, Mode: poll.NamesShownWhileVoting, Options: option(5), MaxChoices: 2, Rule: own}
+	grade := poll.Poll{Method: poll.Grade, Mode: poll.NamesShownWhileVoting, Options: option(2), Grades: poll.ConfidenceGrades(), Rule: poll.Rule{Set: poll.RuleSetCustom}}
 	for _, c := range []struct {
 		p     poll.Poll
 		b     poll.Ballot
@@ -281,20 +281,20 @@ func TestInvalidPollsAreRefused(t *testing.T) {
 		"no rule":      func(p *poll.Poll) { p.Rule = poll.Rule{} },
 		"no base":      func(p *poll.Poll) { p.Rule.Base = "" },
 		"odd base":     func(p *poll.Poll) { p.Rule.Base = "wishes" },
-		"3 halves":     func(p *poll.Poll) { p.Rule.Need = poll.Share{Num: 3, Den: 2} },
-		"more than 1":  func(p *poll.Poll) { p.Rule.Need = poll.Share{Num: 1, Den: 1, More: true} },
-		"zero of":      func(p *poll.Poll) { p.Rule.Need = poll.Share{Num: 1} },
-		"negative":     func(p *poll.Poll) { p.Rule.Need = poll.Share{Num: -1, Den: 2} },
-		"huge":         func(p *poll.Poll) { p.Rule.Need = poll.Share{Num: 1, Den: 1 << 40} },
-		"quorum":       func(p *poll.Poll) { p.Rule.Quorum = poll.Share{More: true} },
+		"3 halves":     func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: 3, Den: 2} },
+		"more than 1":  func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: 1, Den: 1, More: true} },
+		"zero of":      func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: 1} },
+		"negative":     func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: -1, Den: 2} },
+		"huge":         func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: 1, Den: 1 << 40} },
+		"quorum":       func(p *poll.Poll) { p.Rule.Quorum = poll.RequiredFraction{More: true} },
 		"tie":          func(p *poll.Poll) { p.Rule.Tie = "coin" },
 		"seats":        func(p *poll.Poll) { p.Rule.Seats = 2 },
 		"marks": func(p *poll.Poll) {
-			p.Rule.Thresholds = []poll.GradeThreshold{{Key: "x", Share: poll.Share{Num: 1, Den: 2}}}
+			p.Rule.Thresholds = []poll.GradeThreshold{{Key: "x", Share: poll.RequiredFraction{Num: 1, Den: 2}}}
 		},
 		"date": func(p *poll.Poll) { p.Rule.Date = "hôm qua" },
 	} {
-		p := approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive)
+		p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting)
 		change(&p)
 		if _, field := p.Normalize(); field == "" {
 			t.Errorf("%s: accepted %+v", name, p)

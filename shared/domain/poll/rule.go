@@ -6,25 +6,27 @@ import (
 	"phonghop/shared/text"
 )
 
-// Base selects the total from which a required majority is computed: all members, those present, or ballots cast.
-type Base string
+// MajorityBase selects the total from which a required majority is computed: all members, those present, or ballots
+// cast.
+type MajorityBase string
 
 // Values of Base.
 const (
-	OfMembers Base = "members" // all members on the committee's roll
-	OfPresent Base = "present" // the members present when the vote opened
-	OfCast    Base = "cast"    // the ballots cast, including blank and neutral ones
+	OfMembers     MajorityBase = "members" // all members on the committee's roll
+	OfPresent     MajorityBase = "present" // the members present when the vote opened
+	OfBallotsCast MajorityBase = "cast"    // the ballots cast, including blank and neutral ones
 )
 
-// Share is a required fraction of votes or members, such as 2/3. The zero Share requires nothing.
-type Share struct {
+// RequiredFraction is a required fraction of votes or members, such as 2/3. The zero Share requires nothing.
+type RequiredFraction struct {
 	Num  int  `json:"num,omitempty"`
 	Den  int  `json:"den,omitempty"`
 	More bool `json:"more,omitempty"` // strictly more than the fraction; otherwise at least
 }
 
-// Threshold returns the minimum number of votes, out of a total of n, that is needed to meet the required fraction s.
-func (s Share) Threshold(n int) int {
+// MinimumCountOutOf returns the minimum number of votes, out of a total of n, that is needed to meet the required
+// fraction s.
+func (s RequiredFraction) MinimumCountOutOf(n int) int {
 	if s.Den == 0 {
 		return 0
 	}
@@ -34,30 +36,30 @@ func (s Share) Threshold(n int) int {
 	return (n*s.Num + s.Den - 1) / s.Den
 }
 
-func (s Share) isZero() bool { return s == Share{} }
+func (s RequiredFraction) isZero() bool { return s == RequiredFraction{} }
 
 // valid reports whether the share is either unset or a fraction above 0 and at most 1. A share that requires more than
 // 100% is invalid.
-func (s Share) valid() bool {
+func (s RequiredFraction) valid() bool {
 	return s.isZero() || s.Num > 0 && s.Den > 0 && s.Num <= s.Den && s.Den <= maxShareDenominator && (!s.More || s.Num < s.Den)
 }
 
-// Tie determines the outcome of a vote when the numbers of votes for and against are equal.
-type Tie string
+// TieRule determines the outcome of a vote when the numbers of votes for and against are equal.
+type TieRule string
 
 // Tie-break rules.
 const (
-	TieUndecided       Tie = ""         // undecided, unless Need makes it fail
-	TieChairmanDecides Tie = "chairman" // the Chairman's own vote decides
-	TieFails           Tie = "lost"     // the motion fails
+	TieUndecided       TieRule = ""         // undecided, unless Need makes it fail
+	TieChairmanDecides TieRule = "chairman" // the Chairman's own vote decides
+	TieFails           TieRule = "lost"     // the motion fails
 )
 
 // GradeThreshold is a rule for votes in which voters give grades. If the given share of voters gives a low grade, the
 // consequence identified by Key applies.
 type GradeThreshold struct {
-	Key   string `json:"key"`
-	Grade int    `json:"grade"` // index into Poll.Grades
-	Share Share  `json:"share"`
+	Key   string           `json:"key"`
+	Grade int              `json:"grade"` // index into Poll.Grades
+	Share RequiredFraction `json:"share"`
 }
 
 // Rule defines how vote counts determine the outcome of a vote. Each rule is stored as data, with the document that
@@ -75,16 +77,16 @@ type Rule struct {
 
 	// Need is the fraction of Base that is required to pass. If neither Need nor Plurality is set, the vote is
 	// non-binding, like an opinion poll.
-	Base Base  `json:"base,omitempty"`
-	Need Share `json:"need,omitzero"`
+	Base MajorityBase     `json:"base,omitempty"`
+	Need RequiredFraction `json:"need,omitzero"`
 	// If Plurality is true, the options with the most votes win. If Need is also set, only options that reach the
 	// required fraction can win.
 	Plurality bool `json:"most,omitempty"`
 	// Seats is the number of options that can win; it is 1 for ChooseOne. 0 means 1.
 	Seats int `json:"seats,omitempty"`
 	// Quorum is the share of members who must be present.
-	Quorum Share `json:"quorum,omitzero"`
-	Tie    Tie   `json:"tie,omitempty"`
+	Quorum RequiredFraction `json:"quorum,omitzero"`
+	Tie    TieRule          `json:"tie,omitempty"`
 	// StandIns is true if a substitute may vote in place of the absent member whom they represent.
 	StandIns bool `json:"stand_ins,omitempty"`
 	// Thresholds lists the consequences of low grades, from least to most severe. Only polls with the method Grade use
@@ -118,13 +120,13 @@ func (p Poll) normalizeRule() (Poll, string) {
 		return p, "rule.version"
 	}
 	needsBase := !r.Need.isZero() || len(r.Thresholds) > 0
-	if needsBase != (r.Base != "") || !slices.Contains([]Base{"", OfMembers, OfPresent, OfCast}, r.Base) {
+	if needsBase != (r.Base != "") || !slices.Contains([]MajorityBase{"", OfMembers, OfPresent, OfBallotsCast}, r.Base) {
 		return p, "rule.base"
 	}
 	if !r.Need.valid() || !r.Quorum.valid() {
 		return p, "rule.need"
 	}
-	if !slices.Contains([]Tie{TieUndecided, TieChairmanDecides, TieFails}, r.Tie) || (r.Tie != TieUndecided && p.Method != Approve) {
+	if !slices.Contains([]TieRule{TieUndecided, TieChairmanDecides, TieFails}, r.Tie) || (r.Tie != TieUndecided && p.Method != Approve) {
 		return p, "rule.tie"
 	}
 	if r.Seats < 0 || r.Seats > len(p.Options) || (r.Seats > 1 && p.Method != ChooseMany) {
@@ -164,7 +166,7 @@ const (
 	RuleSetCommittee         = "committee"  // Ủy ban nhân dân
 	RuleSetMajorityOfPresent = "present"    // requires more than half of those present
 	RuleSetCouncil           = "council"    // Hội đồng nhân dân
-	RuleSetRemoval           = "removal"    // removal of a Council deputy
+	RuleSetDeputyRemoval     = "removal"    // removal of a Council deputy
 	RuleSetConfidence        = "confidence" // lấy phiếu tín nhiệm
 	RuleSetStrawPoll         = "straw"      // non-binding
 	RuleSetCustom            = "own"        // a custom rule
@@ -175,14 +177,14 @@ const (
 // law, but that law is never cited as their source.
 func BuiltinRules() []Rule {
 	const law, council = "Luật Tổ chức chính quyền địa phương số 72/2025/QH15", "Nghị quyết số 96/2023/QH15"
-	half := Share{Num: 1, Den: 2, More: true}
-	thirds := Share{Num: 2, Den: 3}
+	half := RequiredFraction{Num: 1, Den: 2, More: true}
+	thirds := RequiredFraction{Num: 2, Den: 3}
 	return []Rule{
 		{Set: RuleSetCommittee, Source: law, Date: "2025-06-16", Base: OfMembers, Need: half, Quorum: thirds, Tie: TieChairmanDecides},
 		{Set: RuleSetMajorityOfPresent, Base: OfPresent, Need: half},
 		{Set: RuleSetCouncil, Source: law, Date: "2025-06-16", Base: OfMembers, Need: half, Quorum: thirds},
-		{Set: RuleSetRemoval, Source: law, Date: "2025-06-16", Base: OfMembers, Need: thirds, Quorum: thirds},
-		{Set: RuleSetConfidence, Source: council, Date: "2023-06-23", Base: OfCast, Thresholds: []GradeThreshold{
+		{Set: RuleSetDeputyRemoval, Source: law, Date: "2025-06-16", Base: OfMembers, Need: thirds, Quorum: thirds},
+		{Set: RuleSetConfidence, Source: council, Date: "2023-06-23", Base: OfBallotsCast, Thresholds: []GradeThreshold{
 			{Key: "may_resign", Grade: 2, Share: half}, {Key: "removal_vote", Grade: 2, Share: thirds}}},
 		{Set: RuleSetStrawPoll},
 	}
@@ -200,16 +202,16 @@ func BuiltinRule(name string) (Rule, bool) {
 
 // Names of the standard answer sets.
 const (
-	AnswerSetLaw     = "law"     // approve / disapprove / abstain (tán thành / không tán thành / không biểu quyết)
-	AnswerSetOpinion = "opinion" // agree / disagree / other, with a text (đồng ý / không đồng ý / ý kiến khác)
-	AnswerSetCouncil = "council" // agree / disagree / blank (đồng ý / không đồng ý / phiếu trắng)
+	AnswerSetApproveDisapproveAbstain = "law"     // approve / disapprove / abstain (tán thành / không tán thành / không biểu quyết)
+	AnswerSetOpinion                  = "opinion" // agree / disagree / other, with a text (đồng ý / không đồng ý / ý kiến khác)
+	AnswerSetCouncil                  = "council" // agree / disagree / blank (đồng ý / không đồng ý / phiếu trắng)
 )
 
 // StandardAnswers returns the options of a standard answer set, or nil for an unknown name. If allowRemarks is false,
 // no option asks the voter for a comment.
 func StandardAnswers(set string, allowRemarks bool) []Option {
 	switch set {
-	case AnswerSetLaw:
+	case AnswerSetApproveDisapproveAbstain:
 		return []Option{{Key: "approve", Side: For}, {Key: "disapprove", Side: Against}, {Key: "no_vote", Side: Neutral}}
 	case AnswerSetOpinion:
 		return []Option{{Key: "agree", Side: For}, {Key: "disagree", Side: Against, Remark: allowRemarks},

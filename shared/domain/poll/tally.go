@@ -9,7 +9,7 @@ import (
 type Votes struct {
 	// Named holds the ballots of a non-secret vote, by voter.
 	Named map[PersonID]Ballot
-	// Secret are the ballots of a secret vote, in any order. BallotsIssued is the number of ballots issued.
+	// Secret holds the ballots of a secret vote, in any order. BallotsIssued is the number of ballots issued.
 	Secret        []Ballot
 	BallotsIssued int
 	// Manual is the result counted by hand, from a show of hands or from paper ballots. If Manual is set, the other
@@ -31,7 +31,7 @@ type ManualTally struct {
 
 // Check validates the manual tally against its own totals, the poll and the voter roll. It returns the name of the
 // first invalid field, or "" if all fields are valid.
-func (f ManualTally) Check(p Poll, roll Roll) (invalidField string) {
+func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
 	if f.Cast < 0 || f.Cast > roll.CountVotersPresent() {
 		return "cast"
 	}
@@ -100,29 +100,29 @@ const (
 	NonBinding Verdict = "noted"     // the rule is non-binding
 )
 
-// Reason explains a verdict.
-type Reason string
+// VerdictReason explains a verdict.
+type VerdictReason string
 
 // Values of Reason.
 const (
-	Majority               Reason = "majority" // enough votes
-	TooFewVotes            Reason = "short"
-	Tied                   Reason = "equal"        // as many for as against
-	TiedSecret             Reason = "equal_secret" // the Chairman's vote is unknown: repeat the vote openly
-	TiedChairmanAbsent     Reason = "equal_absent"
-	TiedChairmanDidNotVote Reason = "equal_silent"
-	TiedChairmanNeutral    Reason = "equal_neutral"
-	ChairmanVotedFor       Reason = "chairman_for"     // the Chairman's vote broke the tie in favour
-	ChairmanVotedAgainst   Reason = "chairman_against" // the Chairman's vote broke the tie against
-	NoQuorum               Reason = "no_quorum"        // too few members are present
-	NobodyToCount          Reason = "nobody"           // the base is zero
-	TooManyBallots         Reason = "too_many_ballots" // more secret ballots than were issued
-	TiedForLastSeat        Reason = "equal_last"       // more options tie than there are seats left
+	Majority               VerdictReason = "majority" // enough votes
+	TooFewVotes            VerdictReason = "short"
+	Tied                   VerdictReason = "equal"        // as many for as against
+	TiedSecret             VerdictReason = "equal_secret" // the Chairman's vote is unknown: repeat the vote openly
+	TiedChairmanAbsent     VerdictReason = "equal_absent"
+	TiedChairmanDidNotVote VerdictReason = "equal_silent"
+	TiedChairmanNeutral    VerdictReason = "equal_neutral"
+	ChairmanVotedFor       VerdictReason = "chairman_for"     // the Chairman's vote broke the tie in favour
+	ChairmanVotedAgainst   VerdictReason = "chairman_against" // the Chairman's vote broke the tie against
+	NoQuorum               VerdictReason = "no_quorum"        // too few members are present
+	MajorityBaseIsZero     VerdictReason = "nobody"           // the base is zero
+	TooManyBallots         VerdictReason = "too_many_ballots" // more secret ballots than were issued
+	TiedForLastSeat        VerdictReason = "equal_last"       // more options tie than there are seats left
 )
 
-// Outcome is the result for one option of a poll. A poll with the voting method Grade uses the field Grades. All other
-// voting methods use the field Count.
-type Outcome struct {
+// OptionResult is the result for one option of a poll. A poll with the voting method Grade uses the field Grades. All
+// other voting methods use the field Count.
+type OptionResult struct {
 	Count  int   `json:"count"`
 	Grades []int `json:"grades,omitempty"`
 	// Reached is true if Count meets the rule's threshold. Won is true if the option wins. Tied is true if the option
@@ -148,10 +148,10 @@ type Result struct {
 	Absent         int `json:"absent"`            // absent voters
 	InvalidBallots int `json:"refused,omitempty"` // invalid ballots, which are not counted
 
-	For     int       `json:"for,omitempty"`
-	Against int       `json:"against,omitempty"`
-	Neutral int       `json:"neutral,omitempty"`
-	Options []Outcome `json:"options"`
+	For     int            `json:"for,omitempty"`
+	Against int            `json:"against,omitempty"`
+	Neutral int            `json:"neutral,omitempty"`
+	Options []OptionResult `json:"options"`
 
 	// Base is the total from which the required majority is computed. Needed is the number of votes required. Quorum is
 	// the minimum number of members present.
@@ -159,15 +159,15 @@ type Result struct {
 	Needed int `json:"needed,omitempty"`
 	Quorum int `json:"quorum,omitempty"`
 
-	Verdict Verdict `json:"verdict"`
-	Reason  Reason  `json:"reason,omitempty"`
+	Verdict Verdict       `json:"verdict"`
+	Reason  VerdictReason `json:"reason,omitempty"`
 	// NeedsConfirmation is true if the chair must confirm the verdict.
 	NeedsConfirmation bool `json:"proposal,omitempty"`
 }
 
 // Equal reports whether two results are the same.
 func (r Result) Equal(q Result) bool {
-	same := slices.EqualFunc(r.Options, q.Options, func(a, b Outcome) bool {
+	same := slices.EqualFunc(r.Options, q.Options, func(a, b OptionResult) bool {
 		return a.Count == b.Count && slices.Equal(a.Grades, b.Grades) && a.Reached == b.Reached && a.Won == b.Won && a.Tied == b.Tied && a.Mark == b.Mark
 	})
 	numbers := func(r Result) [15]int {
@@ -179,10 +179,10 @@ func (r Result) Equal(q Result) bool {
 
 // Tally counts the votes and returns the result. It counts each valid ballot of a person on the voter roll once; the
 // order of the ballots does not matter. The caller must first validate the poll with Normalize.
-func Tally(p Poll, roll Roll, votes Votes) Result {
+func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 	r := Result{
 		Rule: p.Rule, Members: len(roll.Members), Present: roll.CountMembersPresent(),
-		Voters: len(roll.Voters) + len(roll.Late), Late: len(roll.Late), Options: make([]Outcome, len(p.Options)),
+		Voters: len(roll.Voters) + len(roll.Late), Late: len(roll.Late), Options: make([]OptionResult, len(p.Options)),
 	}
 	if p.Method == Grade {
 		for i := range r.Options {
@@ -268,14 +268,14 @@ func (r *Result) computeThresholds() {
 		r.Base = r.Members
 	case OfPresent:
 		r.Base = r.Present
-	case OfCast:
+	case OfBallotsCast:
 		r.Base = r.Cast
 	}
-	r.Needed = r.Rule.Need.Threshold(r.Base)
-	r.Quorum = r.Rule.Quorum.Threshold(r.Members)
+	r.Needed = r.Rule.Need.MinimumCountOutOf(r.Base)
+	r.Quorum = r.Rule.Quorum.MinimumCountOutOf(r.Members)
 }
 
-func (r *Result) decide(p Poll, roll Roll, votes Votes) {
+func (r *Result) decide(p Poll, roll VoterRoll, votes Votes) {
 	if p.Mode == Secret && votes.Manual == nil && r.Cast+r.InvalidBallots > votes.BallotsIssued {
 		r.setVerdict(Undecided, TooManyBallots)
 		return
@@ -285,7 +285,7 @@ func (r *Result) decide(p Poll, roll Roll, votes Votes) {
 		return
 	}
 	if r.Rule.Base != "" && r.Base == 0 {
-		r.setVerdict(Undecided, NobodyToCount)
+		r.setVerdict(Undecided, MajorityBaseIsZero)
 		return
 	}
 	r.applyGradeThresholds(p)
@@ -304,7 +304,7 @@ func (r *Result) decide(p Poll, roll Roll, votes Votes) {
 	}
 }
 
-func (r *Result) setVerdict(v Verdict, reason Reason) { r.Verdict, r.Reason = v, reason }
+func (r *Result) setVerdict(v Verdict, reason VerdictReason) { r.Verdict, r.Reason = v, reason }
 
 // applyGradeThresholds sets each graded option's Mark to the most severe threshold it reached.
 func (r *Result) applyGradeThresholds(p Poll) {
@@ -313,7 +313,7 @@ func (r *Result) applyGradeThresholds(p Poll) {
 	}
 	for i := range r.Options {
 		for _, m := range r.Rule.Thresholds {
-			if r.Options[i].Grades[m.Grade] >= max(1, m.Share.Threshold(r.Base)) {
+			if r.Options[i].Grades[m.Grade] >= max(1, m.Share.MinimumCountOutOf(r.Base)) {
 				r.Options[i].Mark = m.Key
 			}
 		}
@@ -321,7 +321,7 @@ func (r *Result) applyGradeThresholds(p Poll) {
 }
 
 // decideApproval sets the verdict of an Approve poll.
-func (r *Result) decideApproval(p Poll, roll Roll, votes Votes) {
+func (r *Result) decideApproval(p Poll, roll VoterRoll, votes Votes) {
 	enough := r.For >= r.Needed && r.For > 0
 	if r.Rule.Need.isZero() {
 		enough = r.For > r.Against
@@ -345,7 +345,7 @@ func (r *Result) decideApproval(p Poll, roll Roll, votes Votes) {
 
 // breakTieByChairman lets the Chairman's vote decide a tie. It does so even if the votes for and against together are
 // fewer than half, because the law sets no minimum. The chair must confirm the verdict.
-func (r *Result) breakTieByChairman(p Poll, roll Roll, votes Votes) {
+func (r *Result) breakTieByChairman(p Poll, roll VoterRoll, votes Votes) {
 	b, voted := votes.Named[roll.Chairman]
 	if f := votes.Manual; f != nil && f.Chairman >= 0 {
 		b, voted = Ballot{Marks: []int{f.Chairman}}, true
@@ -412,12 +412,12 @@ func (r *Result) decideElection() {
 
 // WhyCannotPass explains why a vote opened with this roll cannot pass: there is no quorum, or there are fewer voters
 // than votes needed. It returns an empty Phrase if the vote can pass.
-func (p Poll) WhyCannotPass(roll Roll) Phrase {
+func (p Poll) WhyCannotPass(roll VoterRoll) Phrase {
 	r := p.Rule
-	if quorum := r.Quorum.Threshold(len(roll.Members)); roll.CountMembersPresent() < quorum {
+	if quorum := r.Quorum.MinimumCountOutOf(len(roll.Members)); roll.CountMembersPresent() < quorum {
 		return phrase("vote.result.no_quorum", roll.CountMembersPresent(), len(roll.Members), quorum)
 	}
-	if needed := r.Need.Threshold(len(roll.Members)); r.IsBinding() && r.Base == OfMembers && roll.CountVotersPresent() < needed {
+	if needed := r.Need.MinimumCountOutOf(len(roll.Members)); r.IsBinding() && r.Base == OfMembers && roll.CountVotersPresent() < needed {
 		return phrase("vote.lacks_voters", roll.CountVotersPresent(), needed)
 	}
 	return Phrase{}

@@ -10,8 +10,8 @@ import (
 
 // newVoterRoll returns a voter roll in which all members may vote. The first member is the Chairman. The given number
 // of members at the end of the list are absent.
-func newVoterRoll(members, absent int) poll.Roll {
-	r := poll.Roll{Members: []poll.PersonID{}, Voters: []poll.PersonID{}}
+func newVoterRoll(members, absent int) poll.VoterRoll {
+	r := poll.VoterRoll{Members: []poll.PersonID{}, Voters: []poll.PersonID{}}
 	for i := range members {
 		id := personIDForIndex(i)
 		r.Members = append(r.Members, id)
@@ -45,7 +45,7 @@ func builtinRule(t testingT, name string) poll.Rule {
 
 func approvalPoll(t testingT, set string, mode poll.Mode) poll.Poll {
 	t.Helper()
-	p, field := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: builtinRule(t, set)}.Normalize()
+	p, field := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: builtinRule(t, set)}.Normalize()
 	if field != "" {
 		t.Fatal("poll: " + field)
 	}
@@ -86,7 +86,7 @@ func TestCommitteeRuleExamples(t *testing.T) {
 		votes           string
 		needed          int
 		verdict         poll.Verdict
-		reason          poll.Reason
+		reason          poll.VerdictReason
 	}{
 		{"12 of 19", 19, 2, repeatStrings(12, "+", 3, "-", 2, "0"), 10, poll.Passed, poll.Majority},
 		{"10 of 19 is more than half", 19, 0, repeatStrings(10, "+", 9, "-"), 10, poll.Passed, poll.Majority},
@@ -103,7 +103,7 @@ func TestCommitteeRuleExamples(t *testing.T) {
 		{"all against", 19, 0, repeatStrings(19, "-"), 10, poll.Failed, poll.TooFewVotes},
 		{"13 of 19 are a quorum", 19, 6, repeatStrings(13, "+"), 10, poll.Passed, poll.Majority},
 		{"12 of 19 are none", 19, 7, repeatStrings(12, "+"), 10, poll.Undecided, poll.NoQuorum},
-		{"no members", 0, 0, "", 1, poll.Undecided, poll.NobodyToCount},
+		{"no members", 0, 0, "", 1, poll.Undecided, poll.MajorityBaseIsZero},
 		{"one member for", 1, 0, "+", 1, poll.Passed, poll.Majority},
 		{"one member against", 1, 0, "-", 1, poll.Failed, poll.TooFewVotes},
 		{"one member takes no side", 1, 0, "0", 1, poll.Failed, poll.TooFewVotes},
@@ -114,7 +114,7 @@ func TestCommitteeRuleExamples(t *testing.T) {
 		{"three members", 3, 1, "++", 2, poll.Passed, poll.Majority},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive), newVoterRoll(c.members, c.absent), parseVotes(c.votes))
+			r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting), newVoterRoll(c.members, c.absent), parseVotes(c.votes))
 			if r.Verdict != c.verdict || r.Reason != c.reason || r.Needed != c.needed || r.Base != c.members {
 				t.Errorf("%s because of %s, %d of %d needed: %+v", r.Verdict, r.Reason, r.Needed, r.Base, r)
 			}
@@ -129,14 +129,14 @@ func TestCommitteeRuleExamples(t *testing.T) {
 }
 
 func TestTieWithChairmanAbsent(t *testing.T) {
-	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive)
+	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting)
 	away := newVoterRoll(5, 0)
 	away.Absent = []poll.PersonID{personIDForIndex(0)}
 	none := newVoterRoll(5, 0)
 	none.Chairman = ""
 	elsewhere := newVoterRoll(5, 0)
 	elsewhere.Voters = elsewhere.Voters[1:] // the Chairman may not see this item
-	for name, roll := range map[string]poll.Roll{"away": away, "no Chairman": none, "no voter": elsewhere} {
+	for name, roll := range map[string]poll.VoterRoll{"away": away, "no Chairman": none, "no voter": elsewhere} {
 		if r := poll.Tally(p, roll, parseVotes(".++--")); r.Verdict != poll.Undecided || r.Reason != poll.TiedChairmanAbsent {
 			t.Errorf("%s: %s, %s", name, r.Verdict, r.Reason)
 		}
@@ -158,19 +158,19 @@ func TestSecretTieAsksForAnOpenVote(t *testing.T) {
 
 // Checks each required majority with vote counts at, just below and just above its threshold.
 func TestShareThresholds(t *testing.T) {
-	half, thirds := poll.Share{Num: 1, Den: 2, More: true}, poll.Share{Num: 2, Den: 3}
+	half, thirds := poll.RequiredFraction{Num: 1, Den: 2, More: true}, poll.RequiredFraction{Num: 2, Den: 3}
 	for _, c := range []struct {
-		share  poll.Share
+		share  poll.RequiredFraction
 		of     int
 		needed int
 	}{
 		{half, 0, 1}, {half, 1, 1}, {half, 2, 2}, {half, 3, 2}, {half, 19, 10}, {half, 20, 11}, {half, 1000, 501},
 		{thirds, 0, 0}, {thirds, 1, 1}, {thirds, 2, 2}, {thirds, 3, 2}, {thirds, 4, 3}, {thirds, 19, 13}, {thirds, 20, 14}, {thirds, 21, 14},
-		{poll.Share{Num: 2, Den: 3, More: true}, 21, 15},
-		{poll.Share{Num: 3, Den: 4}, 20, 15}, {poll.Share{Num: 3, Den: 4}, 21, 16}, {poll.Share{Num: 1, Den: 1}, 7, 7},
-		{poll.Share{Num: 1, Den: 3}, 19, 7}, {poll.Share{}, 19, 0},
+		{poll.RequiredFraction{Num: 2, Den: 3, More: true}, 21, 15},
+		{poll.RequiredFraction{Num: 3, Den: 4}, 20, 15}, {poll.RequiredFraction{Num: 3, Den: 4}, 21, 16}, {poll.RequiredFraction{Num: 1, Den: 1}, 7, 7},
+		{poll.RequiredFraction{Num: 1, Den: 3}, 19, 7}, {poll.RequiredFraction{}, 19, 0},
 	} {
-		if got := c.share.Threshold(c.of); got != c.needed {
+		if got := c.share.MinimumCountOutOf(c.of); got != c.needed {
 			t.Errorf("%+v of %d is %d, want %d", c.share, c.of, got, c.needed)
 		}
 	}
@@ -180,28 +180,28 @@ func TestMajorityBases(t *testing.T) {
 	// 20 members, 4 of them absent; 9 for, 5 against, 1 neutral, 1 not voting.
 	votes := parseVotes(repeatStrings(9, "+", 5, "-", 1, "0", 1, "."))
 	for _, c := range []struct {
-		base    poll.Base
+		base    poll.MajorityBase
 		of      int
 		verdict poll.Verdict
 	}{
-		{poll.OfMembers, 20, poll.Failed}, {poll.OfPresent, 16, poll.Passed}, {poll.OfCast, 15, poll.Passed},
+		{poll.OfMembers, 20, poll.Failed}, {poll.OfPresent, 16, poll.Passed}, {poll.OfBallotsCast, 15, poll.Passed},
 	} {
-		p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamedLive)
+		p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamesShownWhileVoting)
 		p.Rule.Base = c.base
 		r := poll.Tally(p, newVoterRoll(20, 4), votes)
 		if r.Base != c.of || r.Verdict != c.verdict || r.NotVoted != 1 || r.Absent != 4 {
 			t.Errorf("%s: %+v", c.base, r)
 		}
 	}
-	p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamedLive)
-	p.Rule.Base = poll.OfCast
-	if r := poll.Tally(p, newVoterRoll(3, 0), poll.Votes{}); r.Reason != poll.NobodyToCount {
+	p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamesShownWhileVoting)
+	p.Rule.Base = poll.OfBallotsCast
+	if r := poll.Tally(p, newVoterRoll(3, 0), poll.Votes{}); r.Reason != poll.MajorityBaseIsZero {
 		t.Errorf("more than half of no ballots: %+v", r)
 	}
 }
 
 func TestPluralityAndStrawPolls(t *testing.T) {
-	p := approvalPoll(t, poll.RuleSetStrawPoll, poll.NamedLive)
+	p := approvalPoll(t, poll.RuleSetStrawPoll, poll.NamesShownWhileVoting)
 	if r := poll.Tally(p, newVoterRoll(3, 0), parseVotes("++-")); r.Verdict != poll.NonBinding || r.For != 2 {
 		t.Errorf("straw poll: %+v", r)
 	}
@@ -218,7 +218,7 @@ func TestPluralityAndStrawPolls(t *testing.T) {
 }
 
 func TestLateVotersDoNotChangeThreshold(t *testing.T) {
-	p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamedLive)
+	p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamesShownWhileVoting)
 	roll := newVoterRoll(4, 0)
 	roll.Late = []poll.PersonID{"zlate"}
 	v := parseVotes("++--")
@@ -230,17 +230,17 @@ func TestLateVotersDoNotChangeThreshold(t *testing.T) {
 }
 
 func TestAbsentMemberWhoVotesIsNotAbsent(t *testing.T) {
-	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive), newVoterRoll(3, 1), parseVotes("+-+"))
+	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting), newVoterRoll(3, 1), parseVotes("+-+"))
 	if r.Absent != 0 || r.NotVoted != 0 || r.Cast != 3 || r.Present != 3 {
 		t.Errorf("%+v", r)
 	}
 }
 
 // runElection tallies an election in which each option gets the given number of votes.
-func runElection(t *testing.T, seats int, need poll.Share, counts ...int) poll.Result {
+func runElection(t *testing.T, seats int, need poll.RequiredFraction, counts ...int) poll.Result {
 	t.Helper()
 	p := poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, MaxChoices: seats, Rule: poll.Rule{Set: poll.RuleSetCustom, Plurality: true, Seats: seats, Need: need}}
-	if need != (poll.Share{}) {
+	if need != (poll.RequiredFraction{}) {
 		p.Rule.Base = poll.OfMembers
 	}
 	voters := 0
@@ -262,20 +262,20 @@ func runElection(t *testing.T, seats int, need poll.Share, counts ...int) poll.R
 func TestElections(t *testing.T) {
 	for _, c := range []struct {
 		seats   int
-		need    poll.Share
+		need    poll.RequiredFraction
 		counts  []int
 		won     []int
 		verdict poll.Verdict
-		reason  poll.Reason
+		reason  poll.VerdictReason
 	}{
-		{1, poll.Share{}, []int{3, 5, 2}, []int{1}, poll.Passed, poll.Majority},
-		{1, poll.Share{}, []int{5, 5, 2}, nil, poll.Undecided, poll.TiedForLastSeat},
-		{2, poll.Share{}, []int{5, 5, 2}, []int{0, 1}, poll.Passed, poll.Majority},
-		{2, poll.Share{}, []int{6, 3, 3}, []int{0}, poll.Undecided, poll.TiedForLastSeat},
-		{2, poll.Share{}, []int{0, 0, 4}, []int{2}, poll.Failed, poll.TooFewVotes},
-		{1, poll.Share{Num: 1, Den: 2, More: true}, []int{5, 3, 2}, nil, poll.Failed, poll.TooFewVotes},
-		{1, poll.Share{Num: 1, Den: 2, More: true}, []int{6, 2, 2}, []int{0}, poll.Passed, poll.Majority},
-		{1, poll.Share{}, []int{0}, nil, poll.Failed, poll.TooFewVotes},
+		{1, poll.RequiredFraction{}, []int{3, 5, 2}, []int{1}, poll.Passed, poll.Majority},
+		{1, poll.RequiredFraction{}, []int{5, 5, 2}, nil, poll.Undecided, poll.TiedForLastSeat},
+		{2, poll.RequiredFraction{}, []int{5, 5, 2}, []int{0, 1}, poll.Passed, poll.Majority},
+		{2, poll.RequiredFraction{}, []int{6, 3, 3}, []int{0}, poll.Undecided, poll.TiedForLastSeat},
+		{2, poll.RequiredFraction{}, []int{0, 0, 4}, []int{2}, poll.Failed, poll.TooFewVotes},
+		{1, poll.RequiredFraction{Num: 1, Den: 2, More: true}, []int{5, 3, 2}, nil, poll.Failed, poll.TooFewVotes},
+		{1, poll.RequiredFraction{Num: 1, Den: 2, More: true}, []int{6, 2, 2}, []int{0}, poll.Passed, poll.Majority},
+		{1, poll.RequiredFraction{}, []int{0}, nil, poll.Failed, poll.TooFewVotes},
 	} {
 		r := runElection(t, c.seats, c.need, c.counts...)
 		var won []int
@@ -322,13 +322,13 @@ func TestInvalidBallotsAreNotCounted(t *testing.T) {
 	v.Named["stranger"] = poll.Ballot{Marks: []int{0}}
 	v.Named[personIDForIndex(3)] = poll.Ballot{Marks: []int{3}}
 	v.Named[personIDForIndex(4)] = poll.Ballot{Marks: []int{0, 1}}
-	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive), newVoterRoll(5, 0), v)
+	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting), newVoterRoll(5, 0), v)
 	if r.Cast != 3 || r.InvalidBallots != 3 || r.For != 2 || r.NotVoted != 2 {
 		t.Errorf("%+v", r)
 	}
 }
 
-func TestDigest(t *testing.T) {
+func TestBallotListDigest(t *testing.T) {
 	list := []poll.ListedBallot{{Token: [32]byte{2}, Marks: []int{1, 2}}, {Token: [32]byte{1}}, {Token: [32]byte{3}, Marks: []int{0}}}
 	poll.SortBallotsByToken(list)
 	if list[0].Token[0] != 1 || list[2].Token[0] != 3 {
@@ -356,9 +356,9 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 	}
 	own := poll.Rule{Set: poll.RuleSetCustom, Plurality: true}
 	graded := clean(poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: people, Grades: poll.ConfidenceGrades(), Rule: builtinRule(t, poll.RuleSetConfidence)})
-	one := clean(poll.Poll{Method: poll.ChooseOne, Mode: poll.NamedLive, Options: people, Rule: own})
+	one := clean(poll.Poll{Method: poll.ChooseOne, Mode: poll.NamesShownWhileVoting, Options: people, Rule: own})
 	some := clean(poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: people, MaxChoices: 2, Rule: own})
-	paper, hands := approvalPoll(t, poll.RuleSetCommittee, poll.Secret), approvalPoll(t, poll.RuleSetCommittee, poll.NamedAfterResult)
+	paper, hands := approvalPoll(t, poll.RuleSetCommittee, poll.Secret), approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownAfterResult)
 	grades := func(cast int, rows ...[]int) poll.ManualTally {
 		return poll.ManualTally{Grades: rows, Cast: cast, Chairman: -1}
 	}
@@ -412,13 +412,13 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 }
 
 func TestManualTally(t *testing.T) {
-	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive)
+	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting)
 	roll := newVoterRoll(20, 2)
 	for _, c := range []struct {
 		f       poll.ManualTally
 		wrong   string
 		verdict poll.Verdict
-		reason  poll.Reason
+		reason  poll.VerdictReason
 	}{
 		{poll.ManualTally{Counts: []int{11, 5, 2}, Cast: 18, Chairman: -1}, "", poll.Passed, poll.Majority},
 		{poll.ManualTally{Counts: []int{9, 9, 0}, Cast: 18, Chairman: -1}, "", poll.Undecided, poll.TiedChairmanDidNotVote},
@@ -445,21 +445,21 @@ func TestManualTally(t *testing.T) {
 }
 
 // The test committee has seven members and a quorum of five.
-func TestShortfall(t *testing.T) {
-	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive)
+func TestWhyCannotPassReportsMissingQuorum(t *testing.T) {
+	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting)
 	for there, want := range map[int]string{7: "", 5: "", 4: "vote.result.no_quorum", 3: "vote.result.no_quorum"} {
 		if got := p.WhyCannotPass(newVoterRoll(7, 7-there)); got.Key != want {
 			t.Errorf("%d of 7 are there: %+v", there, got)
 		}
 	}
-	p.Rule.Quorum = poll.Share{}
+	p.Rule.Quorum = poll.RequiredFraction{}
 	if got := p.WhyCannotPass(newVoterRoll(7, 4)); got.Key != "vote.lacks_voters" || got.Args[0] != 3 || got.Args[1] != 4 {
 		t.Errorf("3 of 7, 4 in favour needed: %+v", got)
 	}
 }
 
 func TestNamedVotesNeverExceedMembersPresent(t *testing.T) {
-	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive), newVoterRoll(7, 4), parseVotes("++++"))
+	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting), newVoterRoll(7, 4), parseVotes("++++"))
 	if r.Present < r.For || r.Present != 4 && r.Present != 7 {
 		t.Errorf("%d in favour, %d there", r.For, r.Present)
 	}
@@ -471,8 +471,8 @@ func TestTallyCountsAbsentVoterAsPresent(t *testing.T) {
 	roll := newVoterRoll(5, 0)
 	roll.Absent = roll.Members[2:]
 	for mode, votes := range map[poll.Mode]poll.Votes{
-		poll.Secret:    {Secret: []poll.Ballot{agree, agree, agree, agree}, BallotsIssued: 4},
-		poll.NamedLive: {Named: map[poll.PersonID]poll.Ballot{roll.Members[0]: agree, roll.Members[1]: agree, roll.Members[2]: agree, roll.Members[3]: agree}},
+		poll.Secret:                {Secret: []poll.Ballot{agree, agree, agree, agree}, BallotsIssued: 4},
+		poll.NamesShownWhileVoting: {Named: map[poll.PersonID]poll.Ballot{roll.Members[0]: agree, roll.Members[1]: agree, roll.Members[2]: agree, roll.Members[3]: agree}},
 	} {
 		r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, mode), roll, votes)
 		if r.Present != 4 || r.Absent != 1 || r.NotVoted != 0 || r.Verdict != poll.Passed {

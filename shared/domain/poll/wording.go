@@ -60,12 +60,12 @@ func (p Poll) inFavourLabelInSentence() Phrase {
 	return phrase("vote.within.approve")
 }
 
-func (b Base) phrase() Phrase     { return phrase("vote.base." + string(b)) }
-func (b Base) unitPhrase() Phrase { return phrase("vote.unit." + string(b)) }
+func (b MajorityBase) phrase() Phrase     { return phrase("vote.base." + string(b)) }
+func (b MajorityBase) unitPhrase() Phrase { return phrase("vote.unit." + string(b)) }
 
 // Phrase describes the required majority in words, for example "quá nửa tổng số thành viên" (more than half of all
 // members).
-func (s Share) Phrase(b Base) Phrase {
+func (s RequiredFraction) Phrase(b MajorityBase) Phrase {
 	kind := "least"
 	if s.More {
 		kind = "more"
@@ -84,7 +84,7 @@ func (s Share) Phrase(b Base) Phrase {
 // DescribeRequiredVotes describes how many votes the poll needs to pass with the given voter roll, for example "Cần ít
 // nhất 10/19 thành viên tán thành (quá nửa tổng số thành viên)" (at least 10 of 19 members must approve). It omits the
 // numbers if they depend on the ballots cast.
-func (p Poll) DescribeRequiredVotes(roll Roll) Phrase {
+func (p Poll) DescribeRequiredVotes(roll VoterRoll) Phrase {
 	r := p.Rule
 	switch {
 	case p.Method == Grade:
@@ -102,12 +102,12 @@ func (p Poll) DescribeRequiredVotes(roll Roll) Phrase {
 		base = len(roll.Members)
 	case OfPresent:
 		base = roll.CountMembersPresent()
-	case OfCast:
+	case OfBallotsCast:
 	}
 	if base == 0 {
 		return phrase("vote.needs.share", p.inFavourLabelInSentence(), r.Need.Phrase(r.Base))
 	}
-	return phrase("vote.needs.count", r.Need.Threshold(base), base, r.Base.unitPhrase(), p.inFavourLabelInSentence(), r.Need.Phrase(r.Base))
+	return phrase("vote.needs.count", r.Need.MinimumCountOutOf(base), base, r.Base.unitPhrase(), p.inFavourLabelInSentence(), r.Need.Phrase(r.Base))
 }
 
 // VerdictHeadline returns the verdict in one or two words.
@@ -145,7 +145,7 @@ func (r Result) undecidedSentence(p Poll) Phrase {
 	case TooManyBallots:
 		return phrase("vote.result.too_many_ballots", r.Cast+r.InvalidBallots)
 	case TiedForLastSeat:
-		return phrase("vote.result.equal_last", r.listOptions(p, func(o Outcome) bool { return o.Tied }))
+		return phrase("vote.result.equal_last", r.listOptions(p, func(o OptionResult) bool { return o.Tied }))
 	}
 	return phrase("vote.result."+string(r.Reason), r.For, r.Against)
 }
@@ -170,7 +170,7 @@ func (r Result) approvalSentence(p Poll) Phrase {
 }
 
 func (r Result) electionSentence(p Poll) Phrase {
-	won := r.listOptions(p, func(o Outcome) bool { return o.Won })
+	won := r.listOptions(p, func(o OptionResult) bool { return o.Won })
 	switch {
 	case r.Verdict == NonBinding:
 		return phrase("vote.result.noted_options", r.Cast)
@@ -185,7 +185,7 @@ func (r Result) electionSentence(p Poll) Phrase {
 }
 
 // listOptions returns a phrase that lists each option for which include returns true, with the option's vote count.
-func (r Result) listOptions(p Poll, include func(Outcome) bool) Phrase {
+func (r Result) listOptions(p Poll, include func(OptionResult) bool) Phrase {
 	out := Phrase{}
 	for i, o := range r.Options {
 		if i < len(p.Options) && include(o) {

@@ -8,7 +8,7 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-var moreThanHalf = poll.Share{Num: 1, Den: 2, More: true}
+var moreThanHalf = poll.RequiredFraction{Num: 1, Den: 2, More: true}
 
 // wantPhrase compares a phrase with its expected form, written as key[argument argument] without the "vote." prefix.
 func wantPhrase(t *testing.T, p poll.Phrase, want string) {
@@ -32,7 +32,7 @@ func TestApprovalWording(t *testing.T) {
 	for _, c := range []struct {
 		rule    poll.Rule
 		verdict poll.Verdict
-		reason  poll.Reason
+		reason  poll.VerdictReason
 		want    string
 	}{
 		{majority, poll.Passed, poll.Majority, "passed[7 19 unit.members within.agree " + share + "]"},
@@ -58,8 +58,8 @@ func TestApprovalWording(t *testing.T) {
 }
 
 func TestElectionWording(t *testing.T) {
-	won := []poll.Outcome{{Count: 9, Won: true}, {Count: 4}, {Count: 8, Won: true}, {Count: 1, Won: true}} // the last has no option
-	tied := []poll.Outcome{{Count: 9, Won: true}, {Count: 4, Tied: true}, {Count: 4, Tied: true}}
+	won := []poll.OptionResult{{Count: 9, Won: true}, {Count: 4}, {Count: 8, Won: true}, {Count: 1, Won: true}} // the last has no option
+	tied := []poll.OptionResult{{Count: 9, Won: true}, {Count: 4, Tied: true}, {Count: 4, Tied: true}}
 	const winners = "result.got[An 9], result.got[Chi 8]"
 	for _, c := range []struct {
 		result             poll.Result
@@ -69,7 +69,7 @@ func TestElectionWording(t *testing.T) {
 		{poll.Result{Verdict: poll.Failed, Options: won, Rule: poll.Rule{Seats: 3}}, "not_elected", "elected_some[" + winners + " 3]"},
 		{poll.Result{Verdict: poll.Failed, Options: won[:1]}, "not_elected", "elected_some[result.got[An 9] 1]"},
 		{poll.Result{Verdict: poll.Failed}, "not_elected", "elected_none"},
-		{poll.Result{Verdict: poll.Failed, Needed: 10, Rule: poll.Rule{Base: poll.OfCast, Need: moreThanHalf}},
+		{poll.Result{Verdict: poll.Failed, Needed: 10, Rule: poll.Rule{Base: poll.OfBallotsCast, Need: moreThanHalf}},
 			"not_elected", "elected_short[10 share.more_half[base.cast]]"},
 		{poll.Result{Verdict: poll.Undecided, Reason: poll.TiedForLastSeat, Options: tied},
 			"undecided", "equal_last[result.got[Bình 4], result.got[Chi 4]]"},
@@ -84,31 +84,31 @@ func TestElectionWording(t *testing.T) {
 }
 
 func TestShareWording(t *testing.T) {
-	for share, want := range map[poll.Share]string{
+	for share, want := range map[poll.RequiredFraction]string{
 		{}:                           "",
 		{Num: 1, Den: 2}:             "share.least_half[base.cast]",
 		{Num: 2, Den: 3, More: true}: "share.more_thirds[base.cast]",
 		{Num: 1, Den: 3}:             "share.least[1 3 base.cast]",
 		{Num: 2, Den: 2}:             "share.least[2 2 base.cast]",
 	} {
-		wantPhrase(t, share.Phrase(poll.OfCast), want)
+		wantPhrase(t, share.Phrase(poll.OfBallotsCast), want)
 	}
 }
 
 func TestRequirementWording(t *testing.T) {
-	of := func(b poll.Base) poll.Rule { return poll.Rule{Base: b, Need: moreThanHalf} }
+	of := func(b poll.MajorityBase) poll.Rule { return poll.Rule{Base: b, Need: moreThanHalf} }
 	for _, c := range []struct {
 		method poll.Method
 		rule   poll.Rule
 		want   string
 	}{
-		{poll.Grade, of(poll.OfCast), "grade"},
+		{poll.Grade, of(poll.OfBallotsCast), "grade"},
 		{poll.Approve, poll.Rule{}, "nothing"},
 		{poll.Approve, poll.Rule{Plurality: true}, "most"},
 		{poll.ChooseOne, of(poll.OfMembers), "elect[share.more_half[base.members]]"},
 		{poll.Approve, of(poll.OfMembers), "count[10 19 unit.members Yes share.more_half[base.members]]"},
 		{poll.Approve, of(poll.OfPresent), "count[8 15 unit.present Yes share.more_half[base.present]]"},
-		{poll.Approve, of(poll.OfCast), "share[Yes share.more_half[base.cast]]"},
+		{poll.Approve, of(poll.OfBallotsCast), "share[Yes share.more_half[base.cast]]"},
 	} {
 		p := poll.Poll{Method: c.method, Rule: c.rule, Options: []poll.Option{{Label: "No", Side: poll.Against}, {Label: "Yes", Side: poll.For}}}
 		wantPhrase(t, p.DescribeRequiredVotes(newVoterRoll(19, 4)), "needs."+c.want)

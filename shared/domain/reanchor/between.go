@@ -45,17 +45,17 @@ type document struct {
 	pages           []Page
 	lines           []line
 	firstLineByPage []int // index of each page's first line, plus a sentinel
-	rows            [][]row
+	rowsByPage      [][]row
 	bodyLineIndexes []int // the lines that are not headers or footers
 }
 
 type line struct {
 	Line
-	page        int // 0-based
-	matchKey    string
-	letterCount int
-	rowIndex    int
-	bodyIndex   int // index in document.bodyLineIndexes, or -1 for a header or footer
+	page                int // 0-based
+	matchKey            string
+	letterCount         int
+	rowIndex            int
+	indexAmongBodyLines int // index in document.bodyLineIndexes, or -1 for a header or footer
 }
 
 func newDocument(pages []Page) document {
@@ -74,15 +74,15 @@ func newDocument(pages []Page) document {
 			_, l.letterCount = maskNumbers(of.Text)
 			r.lines = append(r.lines, l)
 		}
-		r.rows = append(r.rows, groupRows(r.lines[r.firstLineByPage[n]:], r.firstLineByPage[n]))
+		r.rowsByPage = append(r.rowsByPage, groupRows(r.lines[r.firstLineByPage[n]:], r.firstLineByPage[n]))
 	}
 	r.firstLineByPage = append(r.firstLineByPage, len(r.lines))
 	titles := r.headersAndFooters()
 	for i := range r.lines {
 		if l := &r.lines[i]; titles[i] {
-			l.matchKey, l.bodyIndex = "", -1
+			l.matchKey, l.indexAmongBodyLines = "", -1
 		} else {
-			l.bodyIndex = len(r.bodyLineIndexes)
+			l.indexAmongBodyLines = len(r.bodyLineIndexes)
 			r.bodyLineIndexes = append(r.bodyLineIndexes, i)
 		}
 	}
@@ -97,7 +97,7 @@ func (r document) headersAndFooters() map[int]bool {
 		key string
 	}
 	at, out := map[place][]int{}, map[int]bool{}
-	for page, rows := range r.rows {
+	for page, rows := range r.rowsByPage {
 		for i, row := range rows {
 			if i >= headerFooterRowCount {
 				i -= len(rows)
@@ -171,17 +171,17 @@ func matchLines(oldDoc, newDoc document) []int {
 			to[i], taken[j] = j, true
 		}
 	}
-	matchUnique(len(oldDoc.pages), len(newDoc.pages), oldDoc.pageText, newDoc.pageText, func(p, q int) {
+	matchByUniqueKey(len(oldDoc.pages), len(newDoc.pages), oldDoc.pageText, newDoc.pageText, func(p, q int) {
 		for i := range oldDoc.firstLineByPage[p+1] - oldDoc.firstLineByPage[p] {
 			pair(oldDoc.firstLineByPage[p]+i, newDoc.firstLineByPage[q]+i)
 		}
 	})
-	matchUnique(len(oldDoc.lines), len(newDoc.lines), oldDoc.matchKey, newDoc.matchKey, pair)
+	matchByUniqueKey(len(oldDoc.lines), len(newDoc.lines), oldDoc.matchKey, newDoc.matchKey, pair)
 	pair(oldDoc.bodyLineAt(-1, 1), newDoc.bodyLineAt(-1, 1))
 	pair(oldDoc.bodyLineAt(len(oldDoc.bodyLineIndexes), -1), newDoc.bodyLineAt(len(newDoc.bodyLineIndexes), -1))
 	follow := func(i, by int) {
-		if to[i] >= 0 && newDoc.lines[to[i]].bodyIndex >= 0 {
-			pair(oldDoc.bodyLineAt(oldDoc.lines[i].bodyIndex, by), newDoc.bodyLineAt(newDoc.lines[to[i]].bodyIndex, by))
+		if to[i] >= 0 && newDoc.lines[to[i]].indexAmongBodyLines >= 0 {
+			pair(oldDoc.bodyLineAt(oldDoc.lines[i].indexAmongBodyLines, by), newDoc.bodyLineAt(newDoc.lines[to[i]].indexAmongBodyLines, by))
 		}
 	}
 	for _, i := range oldDoc.bodyLineIndexes {
@@ -193,7 +193,8 @@ func matchLines(oldDoc, newDoc document) []int {
 	return to
 }
 
-// bodyLineAt returns the index of the body line (not a header or footer) that is offset lines after bodyIndex, or -1.
+// bodyLineAt returns the index of the body line (not a header or footer) that is offset lines after
+// indexAmongBodyLines, or -1.
 func (r document) bodyLineAt(bodyIndex, offset int) int {
 	if bodyIndex += offset; bodyIndex < 0 || bodyIndex >= len(r.bodyLineIndexes) {
 		return -1
@@ -218,9 +219,9 @@ func (r document) pageText(page int) string {
 	return all.String()
 }
 
-// matchUnique calls onMatch(i, j) for each key that occurs exactly once in list A, at index i, and exactly once in list
-// B, at index j.
-func matchUnique(countA, countB int, keyA, keyB func(int) string, onMatch func(i, j int)) {
+// matchByUniqueKey calls onMatch(i, j) for each key that occurs exactly once in list A, at index i, and exactly once
+// in list B, at index j.
+func matchByUniqueKey(countA, countB int, keyA, keyB func(int) string, onMatch func(i, j int)) {
 	type times struct{ a, b, at int }
 	seen := map[string]times{}
 	for i := range countA {
@@ -258,7 +259,7 @@ func dropWeakMatches(oldDoc, newDoc document, matches []int) {
 			continue
 		}
 		end, letters := f+1, oldDoc.lines[i].letterCount
-		for end < len(oldDoc.bodyLineIndexes) && matches[oldDoc.bodyLineIndexes[end]] >= 0 && newDoc.bodyLineAt(newDoc.lines[matches[oldDoc.bodyLineIndexes[end-1]]].bodyIndex, 1) == matches[oldDoc.bodyLineIndexes[end]] {
+		for end < len(oldDoc.bodyLineIndexes) && matches[oldDoc.bodyLineIndexes[end]] >= 0 && newDoc.bodyLineAt(newDoc.lines[matches[oldDoc.bodyLineIndexes[end-1]]].indexAmongBodyLines, 1) == matches[oldDoc.bodyLineIndexes[end]] {
 			letters += oldDoc.lines[oldDoc.bodyLineIndexes[end]].letterCount
 			end++
 		}
@@ -346,11 +347,11 @@ func displacementOf(a, b line) displacement {
 // matchedAreas returns the parts of a page that also appear in the new version. Consecutive unchanged rows form one
 // full-width area. In other rows, each matched line forms its own area.
 func matchedAreas(oldDoc, newDoc document, matches []int, page int) (out []Area) {
-	all := oldDoc.rows[page]
+	all := oldDoc.rowsByPage[page]
 	for r := 0; r < len(all); {
 		m, at, whole := rowMovedIntact(oldDoc, newDoc, matches, all[r])
 		if !whole {
-			out = append(out, lineAreas(oldDoc, newDoc, matches, all[r])...)
+			out = append(out, regionsOfMatchedLines(oldDoc, newDoc, matches, all[r])...)
 			r++
 			continue
 		}
@@ -381,11 +382,11 @@ func rowMovedIntact(oldDoc, newDoc document, matches []int, r row) (shift displa
 			return shift, 0, false
 		}
 	}
-	return shift, targetRow, len(newDoc.rows[shift.page][targetRow].lines) == len(r.lines)
+	return shift, targetRow, len(newDoc.rowsByPage[shift.page][targetRow].lines) == len(r.lines)
 }
 
-// lineAreas returns one area for each matched line of a row.
-func lineAreas(oldDoc, newDoc document, matches []int, r row) (out []Area) {
+// regionsOfMatchedLines returns one area for each matched line of a row.
+func regionsOfMatchedLines(oldDoc, newDoc document, matches []int, r row) (out []Area) {
 	for _, i := range r.lines {
 		if matches[i] >= 0 {
 			l := oldDoc.lines[i]
@@ -398,23 +399,23 @@ func lineAreas(oldDoc, newDoc document, matches []int, r row) (out []Area) {
 // areaOfConsecutiveRows returns the area that covers consecutive rows of a page. The area extends halfway to the row
 // above and the row below. Where there is no such row, it extends to the edge of the page.
 func areaOfConsecutiveRows(oldDoc, newDoc document, page int, rowRange [2]int, shift displacement, targetRow int) Area {
-	old, now := oldDoc.rows[page], newDoc.rows[shift.page]
+	old, now := oldDoc.rowsByPage[page], newDoc.rowsByPage[shift.page]
 	first, last := old[rowRange[0]], old[rowRange[1]-1]
 	top := first.top - min(gapAbove(old, rowRange[0]), gapAbove(now, targetRow))
 	bottom := last.bottom + min(gapBelow(old, rowRange[1]-1, oldDoc.pages[page]), gapBelow(now, targetRow+rowRange[1]-rowRange[0]-1, newDoc.pages[shift.page]))
-	return newArea(page, ink.Box{MinX: -ink.EdgeMargin, MinY: top, MaxX: oldDoc.pages[page].Width + ink.EdgeMargin, MaxY: bottom}, shift)
+	return newArea(page, ink.Box{MinX: -ink.AllowedPointsBeyondPageEdge, MinY: top, MaxX: oldDoc.pages[page].Width + ink.AllowedPointsBeyondPageEdge, MaxY: bottom}, shift)
 }
 
 func gapAbove(rows []row, r int) float64 {
 	if r == 0 {
-		return rows[0].top + ink.EdgeMargin
+		return rows[0].top + ink.AllowedPointsBeyondPageEdge
 	}
 	return max(rows[r].top-rows[r-1].bottom, 0) / 2
 }
 
 func gapBelow(rows []row, r int, p Page) float64 {
 	if r == len(rows)-1 {
-		return max(p.Height-rows[r].bottom, 0) + ink.EdgeMargin
+		return max(p.Height-rows[r].bottom, 0) + ink.AllowedPointsBeyondPageEdge
 	}
 	return max(rows[r+1].top-rows[r].bottom, 0) / 2
 }

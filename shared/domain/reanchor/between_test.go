@@ -204,7 +204,7 @@ func TestChangedTableCellIsNotMapped(t *testing.T) {
 
 // The new version has an inserted page that shares a header and a short line with an old page. The shared text must not
 // make the two pages match.
-func TestHeadersAndShortLines(t *testing.T) {
+func TestSharedHeaderAndShortLineDoNotMatchPages(t *testing.T) {
 	lines := uniqueLines(3 * linesPerPage)
 	lines[linesPerPage] = "Nơi nhận như trên"
 	moved := append(uniqueLines(3*linesPerPage + 5)[3*linesPerPage:], make([]string, linesPerPage-5)...)
@@ -228,7 +228,7 @@ func TestHeadersAndShortLines(t *testing.T) {
 }
 
 // Pages that differ only in the numbers that they contain are each matched with the right page.
-func TestPagesDifferingOnlyInNumbers(t *testing.T) {
+func TestPagesDifferingOnlyInNumbersAreMatchedCorrectly(t *testing.T) {
 	var lines []string
 	for i := range 4 * linesPerPage {
 		lines = append(lines, fmt.Sprintf("Thu ngân sách của đơn vị số %d", i))
@@ -243,7 +243,7 @@ func TestPagesDifferingOnlyInNumbers(t *testing.T) {
 }
 
 // Rows that differ only in their numbers are matched individually after an insertion, even across page breaks.
-func TestRowsDifferingOnlyInNumbers(t *testing.T) {
+func TestRowsDifferingOnlyInNumbersAreMatchedCorrectly(t *testing.T) {
 	var lines []string
 	for i := range 4 * linesPerPage {
 		lines = append(lines, fmt.Sprintf("Thu ngân sách của đơn vị số %d", i))

@@ -141,7 +141,7 @@ func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
 func IdentityMap(pages []Page) Map {
 	out := Map{Pages: make([]int, len(pages)), Areas: make([]Area, len(pages))}
 	for i, p := range pages {
-		out.Pages[i], out.Areas[i] = i+1, Area{Page: i + 1, Box: [4]float64{-ink.EdgeMargin, -ink.EdgeMargin, p.Width + ink.EdgeMargin, p.Height + ink.EdgeMargin}, TargetPage: i + 1}
+		out.Pages[i], out.Areas[i] = i+1, Area{Page: i + 1, Box: [4]float64{-ink.AllowedPointsBeyondPageEdge, -ink.AllowedPointsBeyondPageEdge, p.Width + ink.AllowedPointsBeyondPageEdge, p.Height + ink.AllowedPointsBeyondPageEdge}, TargetPage: i + 1}
 	}
 	return out
 }

@@ -107,7 +107,7 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 	case SetRule:
 		return decideSetRule(s, c.Rule)
 	case RemoveRule:
-		if _, ok := s.Rules[c.Rule]; !ok {
+		if _, ok := s.VotingRules[c.Rule]; !ok {
 			return nil, nil
 		}
 		return []Event{RuleRemoved(c)}, nil
@@ -169,9 +169,9 @@ func decideSetPerson(s State, c SetPerson) ([]Event, error) {
 // checkNewPersonID checks that a person who is not on the roster may be added under an id.
 func (s State) checkNewPersonID(id PersonID, returning bool) error {
 	switch {
-	case s.Removed[id] && !returning:
+	case s.RemovedPersonIDs[id] && !returning:
 		return &Refusal{"exists", "person.id"}
-	case len(s.People) >= MaxPeople, len(s.People)+len(s.Removed) >= MaxPersonIDs:
+	case len(s.People) >= MaxPeople, len(s.People)+len(s.RemovedPersonIDs) >= MaxPersonIDs:
 		return &Refusal{"too_many", "people"}
 	}
 	return nil
@@ -196,9 +196,9 @@ func Apply(s State, e Event) State {
 			s.People = map[PersonID]Person{}
 		}
 		s.People[e.Person.ID] = e.Person
-		if s.Removed[e.Person.ID] { // a returning person, or an id that an earlier version reused
-			s.Removed = maps.Clone(s.Removed)
-			delete(s.Removed, e.Person.ID)
+		if s.RemovedPersonIDs[e.Person.ID] { // a returning person, or an id that an earlier version reused
+			s.RemovedPersonIDs = maps.Clone(s.RemovedPersonIDs)
+			delete(s.RemovedPersonIDs, e.Person.ID)
 		}
 	case ListSet:
 		return s.withList(e)
@@ -206,8 +206,8 @@ func Apply(s State, e Event) State {
 		s.People = maps.Clone(s.People)
 		delete(s.People, e.Person)
 		removed := map[PersonID]bool{e.Person: true}
-		maps.Copy(removed, s.Removed)
-		s.Removed = removed
+		maps.Copy(removed, s.RemovedPersonIDs)
+		s.RemovedPersonIDs = removed
 	case RuleSet:
 		return s.withRule(e.Rule)
 	case RuleRemoved:

@@ -19,8 +19,8 @@ const (
 
 // SetDaysOff sets or replaces the holiday schedule of a year.
 type SetDaysOff struct {
-	Year   int              `json:"year"`
-	Notice workday.Schedule `json:"notice"`
+	Year   int                     `json:"year"`
+	Notice workday.HolidaySchedule `json:"notice"`
 }
 
 // RemoveDaysOff removes a year's schedule, so that the built-in holidays apply again.
@@ -35,8 +35,8 @@ func (RemoveDaysOff) isCommand() {}
 type (
 	// DaysOffSet sets a year's holiday schedule.
 	DaysOffSet struct {
-		Year   int              `json:"year"`
-		Notice workday.Schedule `json:"notice"`
+		Year   int                     `json:"year"`
+		Notice workday.HolidaySchedule `json:"notice"`
 	}
 	// DaysOffRemoved removes a year's holiday schedule.
 	DaysOffRemoved struct {
@@ -56,21 +56,21 @@ func decideSetDaysOff(s State, c SetDaysOff) ([]Event, error) {
 	}
 	n := c.Notice
 	var err error
-	if n.Source, err = cleanLine("notice.source", n.Source, 1, MaxRuleSource); err != nil {
+	if n.OfficialNotice, err = cleanLine("notice.source", n.OfficialNotice, 1, MaxRuleSource); err != nil {
 		return nil, err
 	}
-	if n.Off, err = normalizeDays(c.Year, "notice.off", n.Off); err != nil {
+	if n.DatesOff, err = normalizeDays(c.Year, "notice.off", n.DatesOff); err != nil {
 		return nil, err
 	}
-	if n.Worked, err = normalizeDays(c.Year, "notice.worked", n.Worked); err != nil {
+	if n.ExtraWorkingDates, err = normalizeDays(c.Year, "notice.worked", n.ExtraWorkingDates); err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(n.Worked, func(day string) bool { return slices.Contains(n.Off, day) }) {
+	if slices.ContainsFunc(n.ExtraWorkingDates, func(day string) bool { return slices.Contains(n.DatesOff, day) }) {
 		return nil, &Refusal{"invalid", "notice.worked"}
 	}
 	old, exists := s.DaysOff[c.Year]
 	switch {
-	case exists && old.Source == n.Source && slices.Equal(old.Off, n.Off) && slices.Equal(old.Worked, n.Worked):
+	case exists && old.OfficialNotice == n.OfficialNotice && slices.Equal(old.DatesOff, n.DatesOff) && slices.Equal(old.ExtraWorkingDates, n.ExtraWorkingDates):
 		return nil, nil
 	case !exists && len(s.DaysOff) >= MaxYears:
 		return nil, &Refusal{"too_many", "years"}
@@ -92,7 +92,7 @@ func normalizeDays(year int, field string, days []string) ([]string, error) {
 	return slices.Compact(slices.Sorted(slices.Values(days))), nil
 }
 
-func (s State) withDaysOff(year int, schedule workday.Schedule) State {
+func (s State) withDaysOff(year int, schedule workday.HolidaySchedule) State {
 	s.DaysOff = maps.Clone(s.DaysOff)
 	if s.DaysOff == nil {
 		s.DaysOff = workday.Calendar{}

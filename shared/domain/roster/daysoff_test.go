@@ -9,14 +9,14 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-func newSchedule(off, worked []string) workday.Schedule {
-	return workday.Schedule{Source: "Thông báo số 12/TB-BNV", Off: off, Worked: worked}
+func newSchedule(off, worked []string) workday.HolidaySchedule {
+	return workday.HolidaySchedule{OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: off, ExtraWorkingDates: worked}
 }
 
 func TestSetDaysOffPerYear(t *testing.T) {
 	first := SetDaysOff{2028, newSchedule([]string{"2028-01-26", "2028-01-25", "2028-01-26"}, []string{"2028-02-05"})}
 	s := mustApply(t, stateWithAdmin(), first)
-	if got := s.DaysOff[2028]; !slices.Equal(got.Off, []string{"2028-01-25", "2028-01-26"}) || got.Source != first.Notice.Source {
+	if got := s.DaysOff[2028]; !slices.Equal(got.DatesOff, []string{"2028-01-25", "2028-01-26"}) || got.OfficialNotice != first.Notice.OfficialNotice {
 		t.Errorf("%+v", got)
 	}
 	if s.DaysOff.Is(time.Date(2028, 1, 25, 9, 0, 0, 0, workday.VietnamTimeZone)) {
@@ -44,7 +44,7 @@ func TestSetDaysOffPerYear(t *testing.T) {
 func TestDaysOffLimits(t *testing.T) {
 	for want, c := range map[string]SetDaysOff{
 		"invalid year":                       {1999, newSchedule(nil, nil)},
-		"invalid notice.source":              {2028, workday.Schedule{}},
+		"invalid notice.source":              {2028, workday.HolidaySchedule{}},
 		`invalid notice.off "2028-02-30"`:    {2028, newSchedule([]string{"2028-02-30"}, nil)},
 		`invalid notice.off "2027-12-31"`:    {2028, newSchedule([]string{"2027-12-31"}, nil)},
 		"invalid notice.worked":              {2028, newSchedule([]string{"2028-01-25"}, []string{"2028-01-25"})},

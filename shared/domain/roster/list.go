@@ -58,7 +58,7 @@ func decideSetList(s State, c SetList) ([]Event, error) {
 	if !slices.Contains(ListNames(), c.List) {
 		return nil, &Refusal{"invalid", "list"}
 	}
-	old, own := s.Lists[c.List]
+	old, own := s.AutocompleteLists[c.List]
 	if c.Defaults {
 		if !own {
 			return nil, nil
@@ -90,17 +90,17 @@ func decideSetList(s State, c SetList) ([]Event, error) {
 }
 
 func (s State) withList(e ListSet) State {
-	s.Lists = maps.Clone(s.Lists)
+	s.AutocompleteLists = maps.Clone(s.AutocompleteLists)
 	switch {
 	case e.Defaults:
-		delete(s.Lists, e.List)
-		if len(s.Lists) == 0 {
-			s.Lists = nil
+		delete(s.AutocompleteLists, e.List)
+		if len(s.AutocompleteLists) == 0 {
+			s.AutocompleteLists = nil
 		}
-	case s.Lists == nil:
-		s.Lists = map[ListName][]string{e.List: slices.Clone(e.Entries)}
+	case s.AutocompleteLists == nil:
+		s.AutocompleteLists = map[ListName][]string{e.List: slices.Clone(e.Entries)}
 	default:
-		s.Lists[e.List] = slices.Clone(e.Entries)
+		s.AutocompleteLists[e.List] = slices.Clone(e.Entries)
 	}
 	return s
 }

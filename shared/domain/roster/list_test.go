@@ -50,15 +50,15 @@ func decideAndApply(t rapid.TB, s roster.State, c roster.Command) (roster.State,
 func TestSetList(t *testing.T) {
 	s := stateWithClerk()
 	s, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Entries: []string{" Phòng   họp số 1 ", "", "Hội trường Thống Nhất", "Phòng họp số 1"}})
-	if want := []string{"Phòng họp số 1", "Hội trường Thống Nhất"}; n != 1 || !slices.Equal(s.Lists[roster.ListOfPlaces], want) {
-		t.Fatalf("%d events, %q", n, s.Lists)
+	if want := []string{"Phòng họp số 1", "Hội trường Thống Nhất"}; n != 1 || !slices.Equal(s.AutocompleteLists[roster.ListOfPlaces], want) {
+		t.Fatalf("%d events, %q", n, s.AutocompleteLists)
 	}
-	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Entries: s.Lists[roster.ListOfPlaces]}); n != 0 {
+	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Entries: s.AutocompleteLists[roster.ListOfPlaces]}); n != 0 {
 		t.Error("the same list again is an event")
 	}
 	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfUnits})
-	if l, ok := s.Lists[roster.ListOfUnits]; !ok || len(l) > 0 {
-		t.Errorf("a list without words: %q", s.Lists)
+	if l, ok := s.AutocompleteLists[roster.ListOfUnits]; !ok || len(l) > 0 {
+		t.Errorf("a list without words: %q", s.AutocompleteLists)
 	}
 	snapshot, err := s.Snapshot()
 	if err != nil {
@@ -69,8 +69,8 @@ func TestSetList(t *testing.T) {
 	}
 	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfUnits, Defaults: true})
 	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Defaults: true})
-	if s.Lists != nil {
-		t.Errorf("after the way back: %q", s.Lists)
+	if s.AutocompleteLists != nil {
+		t.Errorf("after the way back: %q", s.AutocompleteLists)
 	}
 	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Defaults: true}); n != 0 {
 		t.Error("back to where it is, is an event")
@@ -100,8 +100,8 @@ func TestInvalidListsAreRefused(t *testing.T) {
 		}
 	}
 	full := roster.SetList{List: roster.ListOfUnits, Entries: append(many[:roster.MaxEntries:roster.MaxEntries], many[:3]...)}
-	if s, _ := decideAndApply(t, stateWithClerk(), full); len(s.Lists[roster.ListOfUnits]) != roster.MaxEntries {
-		t.Errorf("%d entries of the most there may be", len(s.Lists[roster.ListOfUnits]))
+	if s, _ := decideAndApply(t, stateWithClerk(), full); len(s.AutocompleteLists[roster.ListOfUnits]) != roster.MaxEntries {
+		t.Errorf("%d entries of the most there may be", len(s.AutocompleteLists[roster.ListOfUnits]))
 	}
 }
 
@@ -118,14 +118,14 @@ func TestListsAreNormalized(t *testing.T) {
 		for _, e := range events {
 			next = roster.Apply(next, e)
 		}
-		if s.Lists != nil || len(next.People) != len(s.People) {
+		if s.AutocompleteLists != nil || len(next.People) != len(s.People) {
 			rt.Fatal("Apply changed what it was given")
 		}
-		again := roster.SetList{List: c.List, Entries: next.Lists[c.List]}
+		again := roster.SetList{List: c.List, Entries: next.AutocompleteLists[c.List]}
 		if events, err := roster.Decide(next, roster.Actor{Person: "clerk"}, again); err != nil || len(events) > 0 {
 			rt.Fatalf("what is kept is not clean: %q, %v", again.Entries, err)
 		}
-		if len(next.Lists[c.List]) > roster.MaxEntries {
+		if len(next.AutocompleteLists[c.List]) > roster.MaxEntries {
 			rt.Fatal("too many")
 		}
 	})

@@ -6,7 +6,7 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-func TestRemovedIDIsRefusedAndOldReuseStillReplays(t *testing.T) {
+func TestRemovedPersonIDIsRefusedInCommandsButAllowedInReplay(t *testing.T) {
 	owner, p := roster.Actor{IsOwner: true}, roster.Person{ID: "an", Kind: roster.KindPerson, Name: "An"}
 	before := roster.Apply(roster.State{}, roster.PersonSet{Person: p})
 	removed := roster.Apply(before, roster.PersonRemoved{Person: p.ID})
@@ -21,7 +21,7 @@ func TestRemovedIDIsRefusedAndOldReuseStillReplays(t *testing.T) {
 	if events, err := roster.Decide(reused, owner, roster.SetPerson{Person: p}); err != nil || len(events) != 1 {
 		t.Errorf("the present holder of a reused id cannot be edited: %v", err)
 	}
-	if before.Removed[p.ID] || !removed.Removed[p.ID] || reused.Removed[p.ID] {
-		t.Errorf("removed: %v, %v, %v", before.Removed, removed.Removed, reused.Removed)
+	if before.RemovedPersonIDs[p.ID] || !removed.RemovedPersonIDs[p.ID] || reused.RemovedPersonIDs[p.ID] {
+		t.Errorf("removed: %v, %v, %v", before.RemovedPersonIDs, removed.RemovedPersonIDs, reused.RemovedPersonIDs)
 	}
 }

@@ -54,13 +54,13 @@ type Person struct {
 type State struct {
 	Name   string              `json:"name"`
 	People map[PersonID]Person `json:"people"`
-	// Removed is the set of IDs of removed people. Such an ID is never given to another person, because existing notes,
-	// audiences and tasks would then refer to the wrong person.
-	Removed map[PersonID]bool `json:"removed,omitempty"`
-	// Lists holds the autocomplete lists that the room has customized.
-	Lists map[ListName][]string `json:"lists,omitempty"`
-	// Rules are the committee's own voting rules.
-	Rules map[RuleID]Rule `json:"rules,omitempty"`
+	// RemovedPersonIDs is the set of IDs of removed people. Such an ID is never given to another person, because
+	// existing notes, audiences and tasks would then refer to the wrong person.
+	RemovedPersonIDs map[PersonID]bool `json:"removed,omitempty"`
+	// AutocompleteLists holds the autocomplete lists that the room has customized.
+	AutocompleteLists map[ListName][]string `json:"lists,omitempty"`
+	// VotingRules are the committee's own voting rules.
+	VotingRules map[RuleID]Rule `json:"rules,omitempty"`
 	// DaysOff holds the yearly holiday schedules entered by the office.
 	DaysOff workday.Calendar `json:"days_off,omitempty"`
 }

@@ -13,26 +13,26 @@ type RuleID string
 
 // Limits on voting rules, in runes unless noted.
 const (
-	MaxRules            = 50  // per room
-	MaxRuleName         = 120 // e.g. "Quy chế làm việc của Ủy ban nhân dân"
-	MaxRuleSource       = 120 // document number, e.g. "Quyết định số 12/2026/QĐ-UBND"
-	maxRuleIDLen        = 40  // bytes
-	maxShareDenominator = 1000
+	MaxRules               = 50  // per room
+	MaxRuleName            = 120 // e.g. "Quy chế làm việc của Ủy ban nhân dân"
+	MaxRuleSource          = 120 // document number, e.g. "Quyết định số 12/2026/QĐ-UBND"
+	maxRuleIDLen           = 40  // bytes
+	maxFractionDenominator = 1000
 )
 
 // Values of Rule.Base and Rule.Tie. They mirror those in package poll.
 const (
-	OfMembers          = "members" // all members on the committee's roll
-	OfPresent          = "present" // the members present
-	OfCast             = "cast"    // the ballots cast
-	TieUndecided       = ""        // a tie leaves the vote undecided
-	TieChairmanDecides = "chairman"
-	TieFails           = "lost"
+	VoteBaseAllMembers     = "members" // all members on the committee's roll
+	VoteBasePresentMembers = "present" // the members present
+	VoteBaseCastBallots    = "cast"    // the ballots cast
+	TieUndecided           = ""        // a tie leaves the vote undecided
+	TieChairmanDecides     = "chairman"
+	TieFails               = "lost"
 )
 
-// Share is a fraction above 0 and at most 1. The zero Share may be used as a quorum; it means that no minimum
+// Fraction is a fraction above 0 and at most 1. The zero Share may be used as a quorum; it means that no minimum
 // attendance is required.
-type Share struct {
+type Fraction struct {
 	Num  int  `json:"num,omitempty"`
 	Den  int  `json:"den,omitempty"`
 	More bool `json:"more,omitempty"` // strictly more than the fraction; otherwise at least
@@ -48,12 +48,12 @@ type Rule struct {
 	Name    string `json:"name"`
 	// Source is the number of the document that defines the rule, and Date its issue date (2006-01-02), or empty if
 	// unknown.
-	Source string `json:"source"`
-	Date   string `json:"date,omitempty"`
-	Base   string `json:"base"`
-	Need   Share  `json:"need"`
-	Tie    string `json:"tie,omitempty"`
-	Quorum Share  `json:"quorum,omitzero"`
+	Source string   `json:"source"`
+	Date   string   `json:"date,omitempty"`
+	Base   string   `json:"base"`
+	Need   Fraction `json:"need"`
+	Tie    string   `json:"tie,omitempty"`
+	Quorum Fraction `json:"quorum,omitzero"`
 	// StandIns lets stand-ins vote for the members they represent.
 	StandIns bool `json:"stand_ins,omitempty"`
 }
@@ -89,15 +89,15 @@ func (RuleSet) Kind() string { return "rule.set" }
 // Kind implements Event.
 func (RuleRemoved) Kind() string { return "rule.removed" }
 
-// SortedRules returns the committee's rules ordered by name, then ID.
-func (s State) SortedRules() []Rule {
-	return slices.SortedFunc(maps.Values(s.Rules), func(a, b Rule) int {
+// SortedVotingRules returns the committee's rules ordered by name, then ID.
+func (s State) SortedVotingRules() []Rule {
+	return slices.SortedFunc(maps.Values(s.VotingRules), func(a, b Rule) int {
 		return strings.Compare(text.SortKey(a.Name)+string(a.ID), text.SortKey(b.Name)+string(b.ID))
 	})
 }
 
 func decideSetRule(s State, r Rule) ([]Event, error) {
-	old, exists := s.Rules[r.ID]
+	old, exists := s.VotingRules[r.ID]
 	given := r.Version
 	r, err := r.normalize()
 	if err != nil {
@@ -109,7 +109,7 @@ func decideSetRule(s State, r Rule) ([]Event, error) {
 	switch {
 	case given != old.Version:
 		return nil, &Refusal{"exists", "rule.version"} // concurrent change
-	case !exists && len(s.Rules) >= MaxRules:
+	case !exists && len(s.VotingRules) >= MaxRules:
 		return nil, &Refusal{"too_many", "rules"}
 	}
 	r.Version++
@@ -130,11 +130,11 @@ func (r Rule) normalize() (Rule, error) {
 	switch {
 	case r.Date != "" && !isValidDate(r.Date):
 		return r, &Refusal{"invalid", "rule.date"}
-	case !slices.Contains([]string{OfMembers, OfPresent, OfCast}, r.Base):
+	case !slices.Contains([]string{VoteBaseAllMembers, VoteBasePresentMembers, VoteBaseCastBallots}, r.Base):
 		return r, &Refusal{"invalid", "rule.base"}
 	case !r.Need.valid():
 		return r, &Refusal{"invalid", "rule.need"}
-	case r.Quorum != (Share{}) && !r.Quorum.valid():
+	case r.Quorum != (Fraction{}) && !r.Quorum.valid():
 		return r, &Refusal{"invalid", "rule.quorum"}
 	case !slices.Contains([]string{TieUndecided, TieChairmanDecides, TieFails}, r.Tie):
 		return r, &Refusal{"invalid", "rule.tie"}
@@ -143,8 +143,8 @@ func (r Rule) normalize() (Rule, error) {
 }
 
 // valid reports whether the fraction is above 0 and at most 1. "More than all" is invalid.
-func (s Share) valid() bool {
-	return s.Num > 0 && s.Num <= s.Den && s.Den <= maxShareDenominator && (!s.More || s.Num < s.Den)
+func (s Fraction) valid() bool {
+	return s.Num > 0 && s.Num <= s.Den && s.Den <= maxFractionDenominator && (!s.More || s.Num < s.Den)
 }
 
 // isValidDate reports whether s is a date such as 2026-11-24. It does not check the length of the month.
@@ -161,16 +161,16 @@ func isValidDate(s string) bool {
 }
 
 func (s State) withRule(r Rule) State {
-	s.Rules = maps.Clone(s.Rules)
-	if s.Rules == nil {
-		s.Rules = map[RuleID]Rule{}
+	s.VotingRules = maps.Clone(s.VotingRules)
+	if s.VotingRules == nil {
+		s.VotingRules = map[RuleID]Rule{}
 	}
-	s.Rules[r.ID] = r
+	s.VotingRules[r.ID] = r
 	return s
 }
 
 func (s State) withoutRule(id RuleID) State {
-	s.Rules = maps.Clone(s.Rules)
-	delete(s.Rules, id)
+	s.VotingRules = maps.Clone(s.VotingRules)
+	delete(s.VotingRules, id)
 	return s
 }

@@ -8,8 +8,8 @@ import (
 )
 
 func sampleCustomRule() Rule {
-	return Rule{ID: "r-1", Name: "Quy chế làm việc", Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: OfMembers,
-		Need: Share{Num: 1, Den: 2, More: true}, Tie: TieChairmanDecides, Quorum: Share{Num: 2, Den: 3}}
+	return Rule{ID: "r-1", Name: "Quy chế làm việc", Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: VoteBaseAllMembers,
+		Need: Fraction{Num: 1, Den: 2, More: true}, Tie: TieChairmanDecides, Quorum: Fraction{Num: 2, Den: 3}}
 }
 
 // stateWithAdmin returns a roster with one administrator.
@@ -46,17 +46,17 @@ func refusalCodeOf(err error) string {
 
 func TestRulesAreVersionedAndIdempotent(t *testing.T) {
 	s := mustApply(t, stateWithAdmin(), SetRule{sampleCustomRule()})
-	if s.Rules["r-1"].Version != 1 {
-		t.Fatalf("%+v", s.Rules)
+	if s.VotingRules["r-1"].Version != 1 {
+		t.Fatalf("%+v", s.VotingRules)
 	}
 	if events, err := Decide(s, Actor{Person: "s"}, SetRule{sampleCustomRule()}); err != nil || len(events) > 0 {
 		t.Errorf("the second time: %v, %v", events, err)
 	}
-	next := s.Rules["r-1"]
+	next := s.VotingRules["r-1"]
 	next.Name = "Quy chế làm việc (sửa đổi)"
 	later := mustApply(t, s, SetRule{next})
-	if later.Rules["r-1"].Version != 2 || s.Rules["r-1"].Version != 1 {
-		t.Errorf("%+v, %+v", later.Rules, s.Rules)
+	if later.VotingRules["r-1"].Version != 2 || s.VotingRules["r-1"].Version != 1 {
+		t.Errorf("%+v, %+v", later.VotingRules, s.VotingRules)
 	}
 	old := sampleCustomRule()
 	old.Name, old.Version = "Khác", 1
@@ -64,7 +64,7 @@ func TestRulesAreVersionedAndIdempotent(t *testing.T) {
 		t.Errorf("a change of what was changed meanwhile: %v", err)
 	}
 	gone := mustApply(t, later, RemoveRule{"r-1"})
-	if len(gone.Rules) > 0 || len(later.Rules) != 1 {
+	if len(gone.VotingRules) > 0 || len(later.VotingRules) != 1 {
 		t.Error("it is still there, or the state of before is changed")
 	}
 	if events, err := Decide(gone, Actor{Person: "s"}, RemoveRule{"r-1"}); err != nil || len(events) > 0 {
@@ -74,7 +74,7 @@ func TestRulesAreVersionedAndIdempotent(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if again, err := Restore(raw); err != nil || again.Rules["r-1"] != later.Rules["r-1"] {
+	if again, err := Restore(raw); err != nil || again.VotingRules["r-1"] != later.VotingRules["r-1"] {
 		t.Errorf("restored %+v, %v", again, err)
 	}
 }
@@ -94,8 +94,8 @@ func TestRuleLimits(t *testing.T) {
 		"rule.source": func(r *Rule) { r.Source = strings.Repeat("a", MaxRuleSource+1) },
 		"rule.date":   func(r *Rule) { r.Date = "2026-13-01" },
 		"rule.base":   func(r *Rule) { r.Base = "all" },
-		"rule.need":   func(r *Rule) { r.Need = Share{Num: 3, Den: 2} },
-		"rule.quorum": func(r *Rule) { r.Quorum = Share{Num: -1, Den: 3} },
+		"rule.need":   func(r *Rule) { r.Need = Fraction{Num: 3, Den: 2} },
+		"rule.quorum": func(r *Rule) { r.Quorum = Fraction{Num: -1, Den: 3} },
 		"rule.tie":    func(r *Rule) { r.Tie = "coin" },
 	} {
 		r := sampleCustomRule()
@@ -104,7 +104,7 @@ func TestRuleLimits(t *testing.T) {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
-	for _, share := range []Share{{}, {Num: 1}, {Num: 1, Den: 1, More: true}, {Num: 1, Den: 1001}} {
+	for _, share := range []Fraction{{}, {Num: 1}, {Num: 1, Den: 1, More: true}, {Num: 1, Den: 1001}} {
 		r := sampleCustomRule()
 		r.Need = share
 		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, SetRule{r}); refusalCodeOf(err) != "invalid rule.need" {

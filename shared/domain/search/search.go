@@ -12,12 +12,12 @@ import (
 
 // Index holds a meeting's searchable texts. It is immutable. It has no access control of its own: queries check
 // visibility against a meeting.State.
-type Index struct{ texts, units []entry }
+type Index struct{ texts, organizationUnits []entry }
 
 // entry is one indexed text and its location.
 type entry struct {
-	location            protocol.MeetingHit
-	text, exact, folded string
+	location                                  protocol.MeetingHit
+	text, textWithAccents, textWithoutAccents string
 }
 
 // New builds the search index for the meeting state s. It indexes the meeting's title, kind and venue. For each agenda
@@ -36,7 +36,7 @@ func New(s meeting.State) (out Index) {
 		brief, c := s.ItemDetails(id), s.Contents[id]
 		at := protocol.MeetingHit{In: protocol.HitInItem, Item: string(id), Number: numbers[id], Title: brief.Title}
 		add(&out.texts, at, brief.Title)
-		add(&out.units, at, brief.Unit)
+		add(&out.organizationUnits, at, brief.Unit)
 		at.In = protocol.HitInConclusion
 		stands, _ := c.Conclusion()
 		add(&out.texts, at, stands.Text)
@@ -51,7 +51,7 @@ func New(s meeting.State) (out Index) {
 
 // matches reports whether the entry's text contains the query q and the given person may currently see the entry.
 func (e entry) matches(s meeting.State, who meeting.PersonID, q text.Query) bool {
-	return q.Matches(e.exact, e.folded) && (e.location.Item == "" || s.MaySeeItem(who, meeting.ItemID(e.location.Item)))
+	return q.Matches(e.textWithAccents, e.textWithoutAccents) && (e.location.Item == "" || s.MaySeeItem(who, meeting.ItemID(e.location.Item)))
 }
 
 // Find returns the first matches for the query q, up to limit. It returns only matches that the given person may
@@ -73,5 +73,5 @@ func (i Index) Find(s meeting.State, who meeting.PersonID, q text.Query, limit i
 // MatchesUnit reports whether the query q matches the name of the unit (department) of any agenda item that the given
 // person may see.
 func (i Index) MatchesUnit(s meeting.State, who meeting.PersonID, q text.Query) bool {
-	return slices.ContainsFunc(i.units, func(e entry) bool { return e.matches(s, who, q) })
+	return slices.ContainsFunc(i.organizationUnits, func(e entry) bool { return e.matches(s, who, q) })
 }

@@ -13,11 +13,11 @@ type Shape string
 
 // Room shapes. None means that there is no seating plan.
 const (
-	None   Shape = ""
-	UShape Shape = "u"     // a head table with a side table at each end
-	Round  Shape = "round" // one round table
-	Rows   Shape = "rows"  // a head table that faces rows of tables
-	Hall   Shape = "hall"  // a long head table that faces rows with an aisle
+	NoSeatingPlan Shape = ""
+	UShape        Shape = "u"     // a head table with a side table at each end
+	Round         Shape = "round" // one round table
+	Rows          Shape = "rows"  // a head table that faces rows of tables
+	Hall          Shape = "hall"  // a long head table that faces rows with an aisle
 )
 
 // Shapes returns all shapes except None.

@@ -39,7 +39,7 @@ func TestSeatsDoNotOverlap(t *testing.T) {
 }
 
 // The second person sits on the chair's right, which is the layout's left, and the third on the other side.
-func TestPrecedenceAlternatesFromTheMiddle(t *testing.T) {
+func TestSeatOrderAlternatesSidesFromTheMiddle(t *testing.T) {
 	for _, shape := range seating.Shapes() {
 		r := seating.NewLayout(shape, 19)
 		first, second, third := r.Seats[0], r.Seats[1], r.Seats[2]

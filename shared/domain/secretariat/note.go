@@ -56,9 +56,9 @@ type State struct {
 	// ServiceRequests holds the participants' service requests. It is set only in the State of the whole meeting, not
 	// in the State of an agenda item.
 	ServiceRequests ServiceRequests `json:"calls,omitempty"`
-	// Request names who submits the item's documents, and Submissions holds what was submitted.
-	Request     SubmissionRequest `json:"request,omitzero"`
-	Submissions Submissions       `json:"papers,omitempty"`
+	// SubmissionRequest names who submits the item's documents, and Submissions holds what was submitted.
+	SubmissionRequest SubmissionRequest `json:"request,omitzero"`
+	Submissions       Submissions       `json:"papers,omitempty"`
 }
 
 // Note returns the note with the given ID.

@@ -11,8 +11,8 @@ const (
 	MaxServiceTextLen      = 500              // runes of a question to the secretary
 	MaxAnnouncements       = 50               // most recent announcements retained per stream
 	MaxAnnouncementTextLen = 500              // runes per announcement
-	MaxRecent              = 10               // requests per person, or announcements per sender and audience, within RateWindow
-	RateWindow             = 10 * time.Minute // see MaxRecent
+	MaxRecent              = 10               // requests per person, or announcements per sender and audience, within RateLimitWindow
+	RateLimitWindow        = 10 * time.Minute // see MaxRecent
 	maxFinishedRequests    = 50               // finished requests retained besides the pending ones
 )
 
@@ -27,42 +27,44 @@ type ServiceKind string
 
 // Kinds of service request. Only a question to the secretary has a text.
 const (
-	Water      ServiceKind = "water"
-	Paper      ServiceKind = "paper"
-	Pen        ServiceKind = "pen"
-	Microphone ServiceKind = "microphone"
-	Technician ServiceKind = "technician"
-	Question   ServiceKind = "question"
+	ServiceKindWater      ServiceKind = "water"
+	ServiceKindPaper      ServiceKind = "paper"
+	ServiceKindPen        ServiceKind = "pen"
+	ServiceKindMicrophone ServiceKind = "microphone"
+	ServiceKindTechnician ServiceKind = "technician"
+	ServiceKindQuestion   ServiceKind = "question"
 )
 
 // ServiceKinds lists the kinds in display order.
-var ServiceKinds = []ServiceKind{Water, Paper, Pen, Microphone, Technician, Question}
+var ServiceKinds = []ServiceKind{ServiceKindWater, ServiceKindPaper, ServiceKindPen, ServiceKindMicrophone, ServiceKindTechnician, ServiceKindQuestion}
 
 // ServiceState is the state of a service request.
 type ServiceState string
 
 // Values of ServiceState.
 const (
-	Requested ServiceState = ""
-	Seen      ServiceState = "seen"
-	Served    ServiceState = "done"
-	Withdrawn ServiceState = "withdrawn"
+	ServiceRequestNew       ServiceState = ""
+	ServiceRequestSeen      ServiceState = "seen"
+	ServiceRequestDone      ServiceState = "done"
+	ServiceRequestWithdrawn ServiceState = "withdrawn"
 )
 
 // ServiceRequest is a participant's request to the secretaries, for example for water.
 type ServiceRequest struct {
-	ID     ServiceRequestID `json:"id"`
-	Person PersonID         `json:"person"`
-	Kind   ServiceKind      `json:"kind"`
-	Text   string           `json:"text,omitempty"`
-	Since  time.Time        `json:"since"`
-	State  ServiceState     `json:"state,omitempty"`
-	// By is who last changed State, or empty.
-	By PersonID `json:"by,omitempty"`
+	ID          ServiceRequestID `json:"id"`
+	Person      PersonID         `json:"person"`
+	Kind        ServiceKind      `json:"kind"`
+	Text        string           `json:"text,omitempty"`
+	RequestedAt time.Time        `json:"since"`
+	State       ServiceState     `json:"state,omitempty"`
+	// StateChangedBy is who last changed State, or empty.
+	StateChangedBy PersonID `json:"by,omitempty"`
 }
 
 // IsPending reports whether the request is neither served nor withdrawn.
-func (c ServiceRequest) IsPending() bool { return c.State == Requested || c.State == Seen }
+func (c ServiceRequest) IsPending() bool {
+	return c.State == ServiceRequestNew || c.State == ServiceRequestSeen
+}
 
 // ServiceRequests is a list of requests, oldest first.
 type ServiceRequests []ServiceRequest
@@ -89,10 +91,10 @@ func (requests ServiceRequests) CountPending() (n int) {
 	return n
 }
 
-// CountRecent returns the number of requests made within RateWindow.
+// CountRecent returns the number of requests made within RateLimitWindow.
 func (requests ServiceRequests) CountRecent(now time.Time) (n int) {
 	for _, c := range requests {
-		if now.Sub(c.Since) < RateWindow {
+		if now.Sub(c.RequestedAt) < RateLimitWindow {
 			n++
 		}
 	}
@@ -123,7 +125,7 @@ func (requests ServiceRequests) SetState(id ServiceRequestID, state ServiceState
 		return requests
 	}
 	requests = slices.Clone(requests)
-	requests[at].State, requests[at].By = state, by
+	requests[at].State, requests[at].StateChangedBy = state, by
 	return requests
 }
 
@@ -147,10 +149,10 @@ func (announcements Announcements) Find(id AnnouncementID) (Announcement, bool) 
 	return announcements[at], true
 }
 
-// CountRecent returns the number of the person's announcements within RateWindow.
+// CountRecent returns the number of the person's announcements within RateLimitWindow.
 func (announcements Announcements) CountRecent(by PersonID, now time.Time) (n int) {
 	for _, x := range announcements {
-		if x.By == by && now.Sub(x.At) < RateWindow {
+		if x.By == by && now.Sub(x.At) < RateLimitWindow {
 			n++
 		}
 	}

@@ -117,6 +117,6 @@ func (submissions Submissions) Resolve(id SubmissionID, resolution Submission) S
 // a submission that is pending or accepted.
 func (s State) HasRequestedSubmission() bool {
 	return slices.ContainsFunc(s.Submissions, func(p Submission) bool {
-		return p.By == s.Request.From && (p.State == Submitted || p.State == Accepted)
+		return p.By == s.SubmissionRequest.From && (p.State == Submitted || p.State == Accepted)
 	})
 }

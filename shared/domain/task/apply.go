@@ -69,21 +69,21 @@ func (t Task) apply(e Event) Task {
 func (t Task) applyRequestEvent(e Event) Task {
 	switch b := e.Body.(type) {
 	case Asked:
-		t.Question = Request{ID: b.Step, By: e.By, At: e.At, Text: b.Text}
+		t.Question = RequestToAssigner{ID: b.Step, By: e.By, At: e.At, Text: b.Text}
 	case Answered:
-		t.Question = Request{}
+		t.Question = RequestToAssigner{}
 	case ExtensionRequested:
-		t.Extension = Request{ID: b.Step, By: e.By, At: e.At, Text: b.Text, Due: b.Due}
+		t.Extension = RequestToAssigner{ID: b.Step, By: e.By, At: e.At, Text: b.Text, Due: b.Due}
 	case DueSet:
-		t.Due, t.Extension = b.Due, Request{}
+		t.Due, t.Extension = b.Due, RequestToAssigner{}
 	case ReassignRequested:
-		t.Reassignment = Request{ID: b.Step, By: e.By, At: e.At, Text: b.Text, To: b.To}
+		t.Reassignment = RequestToAssigner{ID: b.Step, By: e.By, At: e.At, Text: b.Text, To: b.To}
 	case Declined:
 		if t.Extension.ID == b.Request {
-			t.Extension = Request{}
+			t.Extension = RequestToAssigner{}
 		}
 		if t.Reassignment.ID == b.Request {
-			t.Reassignment = Request{}
+			t.Reassignment = RequestToAssigner{}
 		}
 	}
 	return t
@@ -98,7 +98,7 @@ func (t Task) withState(s State, at time.Time) Task {
 
 // clearRequests removes all pending requests.
 func (t Task) clearRequests() Task {
-	t.Question, t.Extension, t.Reassignment = Request{}, Request{}, Request{}
+	t.Question, t.Extension, t.Reassignment = RequestToAssigner{}, RequestToAssigner{}, RequestToAssigner{}
 	return t
 }
 
@@ -150,7 +150,7 @@ func (t Task) appendHistoryStep(e Event) Task {
 	return t
 }
 
-func (s Step) size() int {
+func (s HistoryStep) size() int {
 	n := len(s.Text)
 	for _, f := range s.Files {
 		n += len(f.Name) + len(f.Hash)
@@ -159,8 +159,8 @@ func (s Step) size() int {
 }
 
 // historyStepOf converts an event to a history step.
-func historyStepOf(e Event) Step {
-	s := Step{Kind: e.Body.Kind(), By: e.By, For: e.For, At: e.At}
+func historyStepOf(e Event) HistoryStep {
+	s := HistoryStep{Kind: e.Body.Kind(), By: e.By, For: e.For, At: e.At}
 	w := messageOf(e.Body)
 	s.ID, s.Text, s.Files = w.Step, w.Text, w.Files
 	switch b := e.Body.(type) {

@@ -144,12 +144,12 @@ func (d *decision) emitMessage(b Body) error {
 // isDuplicate reports whether the task's history already contains msg. It returns a refusal if the history has an entry
 // with the ID of msg but different content.
 func (d *decision) isDuplicate(msg Message, kind string) (bool, error) {
-	at := slices.IndexFunc(d.task.Steps, func(s Step) bool { return s.ID == msg.Step })
+	at := slices.IndexFunc(d.task.Steps, func(s HistoryStep) bool { return s.ID == msg.Step })
 	if at < 0 {
 		return false, nil
 	}
 	if s := d.task.Steps[at]; s.Kind != kind || s.By != d.actor.Person || !msg.matches(s) {
-		return false, newRefusal(meeting.Exists, "step")
+		return false, newRefusal(meeting.IDAlreadyUsed, "step")
 	}
 	return true, nil
 }
@@ -211,10 +211,10 @@ func (d *decision) decline(c Decline) error {
 		return err
 	}
 	if c.Request == "" || c.Request != d.task.Extension.ID && c.Request != d.task.Reassignment.ID {
-		if slices.ContainsFunc(d.task.Steps, func(s Step) bool { return s.Kind == (Declined{}).Kind() && s.ID == c.Request }) {
+		if slices.ContainsFunc(d.task.Steps, func(s HistoryStep) bool { return s.Kind == (Declined{}).Kind() && s.ID == c.Request }) {
 			return nil
 		}
-		return newRefusal(meeting.Changed, "wish")
+		return newRefusal(meeting.ChangedSinceRead, "wish")
 	}
 	d.emit(Declined{c.Ref, c.Request, text})
 	return nil
@@ -231,7 +231,7 @@ func (d *decision) confirm(c Confirm) error {
 	case d.task.State == Withdrawn:
 		return newRefusal(meeting.BadState, string(d.task.State))
 	case !read:
-		return newRefusal(meeting.Changed, "result")
+		return newRefusal(meeting.ChangedSinceRead, "result")
 	}
 	d.emit(TaskConfirmed{Ref: c.Ref, Text: text})
 	d.finishSubtasks(d.task.ID, func(on Ref, with ID) Body { return TaskConfirmed{Ref: on, With: with} })
@@ -261,7 +261,7 @@ func (d *decision) returnTask(c Return) error {
 	case last.Kind == Returned{}.Kind() && last.Text == text:
 		return nil
 	case c.Result != d.task.Result.ID:
-		return newRefusal(meeting.Changed, "result")
+		return newRefusal(meeting.ChangedSinceRead, "result")
 	case d.task.State == Withdrawn, d.task.Result.ID == "" && d.task.State != Confirmed:
 		return newRefusal(meeting.BadState, string(d.task.State))
 	case parent.IsFinished():

@@ -21,7 +21,7 @@ func (d *decision) assign(c Assign) error {
 		if old.Assigner.Person == given.Assigner.Person && old.Parent == given.Parent && old.Description == given.Description {
 			return nil
 		}
-		return newRefusal(meeting.Exists, "task")
+		return newRefusal(meeting.IDAlreadyUsed, "task")
 	}
 	if err := d.checkAssign(c, given); err != nil {
 		return err

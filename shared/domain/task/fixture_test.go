@@ -68,7 +68,7 @@ func (w *fixture) do(who task.PersonID, c task.Command) ([]task.Event, error) {
 		w.allTasks = task.Apply(w.allTasks, e)
 		after, _ := w.allTasks.Task(e.Body.TaskID())
 		for _, c := range task.DeliveriesForEvent(before, after, e) {
-			w.listsByPerson[c.To] = task.Apply(w.listsByPerson[c.To], w.listsByPerson[c.To].AdaptEvent(c.Event, after))
+			w.listsByPerson[c.To] = task.Apply(w.listsByPerson[c.To], w.listsByPerson[c.To].EventOrFullTaskToSend(c.Event, after))
 		}
 	}
 	w.events = append(w.events, events...)

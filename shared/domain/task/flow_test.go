@@ -28,9 +28,9 @@ func TestTaskLifecycle(t *testing.T) {
 	}
 	w.mustDo(t, leadAssignee, task.Submit{Ref: taskRef, Message: newMessage("h1", "Đã trình")})
 	w.mustDo(t, clerk, task.Return{Ref: taskRef, Result: "h1", Text: "Thiếu phụ lục"})
-	w.wantRefusal(t, meeting.Changed, chair, task.Confirm{Ref: taskRef, Result: "h1"}) // the assignee has since read the return
+	w.wantRefusal(t, meeting.ChangedSinceRead, chair, task.Confirm{Ref: taskRef, Result: "h1"}) // the assignee has since read the return
 	w.mustDo(t, leadAssignee, task.Submit{Ref: taskRef, Message: newMessage("h2", "Đã bổ sung"), Last: "h1"})
-	w.wantRefusal(t, meeting.Changed, chair, task.Confirm{Ref: taskRef, Result: "h1"})
+	w.wantRefusal(t, meeting.ChangedSinceRead, chair, task.Confirm{Ref: taskRef, Result: "h1"})
 	w.mustDo(t, chair, task.Confirm{Ref: taskRef, Result: "h2"})
 	got = w.task(t, "t1")
 	var steps []string
@@ -93,7 +93,7 @@ func TestReassignNeedsAssignerConsent(t *testing.T) {
 	decline := task.Decline{Ref: taskRef, Request: "p3", Text: "Đồng chí làm"}
 	w.mustDo(t, chair, decline)
 	w.wantNoOp(t, chair, decline)
-	w.wantRefusal(t, meeting.Changed, chair, task.Decline{Ref: taskRef, Request: "p9"})
+	w.wantRefusal(t, meeting.ChangedSinceRead, chair, task.Decline{Ref: taskRef, Request: "p9"})
 	w.mustDo(t, chair, task.Reassign{Ref: taskRef, To: newParty(leadAssignee)}) // the assigner may do so
 	w.mustDo(t, chair, task.Reassign{Ref: taskRef, To: newParty(helper)})
 	if got := w.task(t, "t1"); got.Assignee.Person != helper || got.IsHelper(helper) {
@@ -197,7 +197,7 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 	)
 	w.wantRefusal(t, meeting.TooMany, chair, give(func(c *task.Assign) { c.Helpers = many }))
 	w.wantRefusal(t, meeting.NotAllowed, chair, give(func(c *task.Assign) { c.Assigner = newParty(staff) }))
-	w.wantRefusal(t, meeting.Exists, chair, give(func(c *task.Assign) { c.Task = "t1" }))
+	w.wantRefusal(t, meeting.IDAlreadyUsed, chair, give(func(c *task.Assign) { c.Task = "t1" }))
 	huge := task.File{Hash: strings.Repeat("a", 64), Name: "phim.mp4", Bytes: 1 << 30}
 	w.wantRefusal(t, meeting.Invalid, leadAssignee, task.Report{Ref: taskRef, Message: task.Message{Step: "s", Files: []task.File{huge}}},
 		task.Report{Ref: taskRef, Message: task.Message{Step: "s", Files: []task.File{{Hash: "../x", Name: "a"}}}})
@@ -266,7 +266,7 @@ func TestSelfAssignedTaskIsAccepted(t *testing.T) {
 
 // When a task is reassigned, its new assignee becomes the assigner of its subtasks. Otherwise the subtasks would wait
 // for a response from the old assignee, who is no longer involved.
-func TestSubtasksFollowReassignment(t *testing.T) {
+func TestSubtasksAreTransferredWhenTaskIsReassigned(t *testing.T) {
 	w := newFixtureWithTask(t)
 	part := func(id string, to task.PersonID) task.Assign {
 		return task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Phần " + id, Assignee: newParty(to), Parent: "t1"}

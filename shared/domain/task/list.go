@@ -190,9 +190,10 @@ func Restore(snapshot []byte) (List, error) {
 	return NewList(in.Tasks...), nil
 }
 
-// AdaptEvent returns the event to send to the person whose tasks are in this list. Normally that is e. If the list no
-// longer contains the task, e could not be applied, so AdaptEvent returns a Shown event with the task's full new state.
-func (list List) AdaptEvent(e Event, after Task) Event {
+// EventOrFullTaskToSend returns the event to send to the person whose tasks are in this list. Normally that is e. If
+// the list no longer contains the task, e could not be applied, so EventOrFullTaskToSend returns a Shown event with
+// the task's full new state.
+func (list List) EventOrFullTaskToSend(e Event, after Task) Event {
 	switch e.Body.(type) {
 	case Assigned, Shown, Hidden:
 		return e

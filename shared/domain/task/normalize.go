@@ -114,7 +114,7 @@ func (f *File) normalize() error {
 }
 
 // matches reports whether history step s has the same text and files as msg.
-func (msg Message) matches(s Step) bool {
+func (msg Message) matches(s HistoryStep) bool {
 	return msg.Text == s.Text && slices.Equal(msg.Files, s.Files)
 }
 

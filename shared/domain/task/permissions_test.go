@@ -106,7 +106,7 @@ func newFixtureInState(t *testing.T, state string) *fixture {
 }
 
 // Every command kind must have a sample, so that the permission table covers it.
-func TestSamplesAreComplete(t *testing.T) {
+func TestEveryCommandKindHasSample(t *testing.T) {
 	var kinds []string
 	for _, c := range sampleCommands() {
 		kinds = append(kinds, c.Kind())

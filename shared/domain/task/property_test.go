@@ -74,7 +74,7 @@ func runRandomCommands(t *rapid.T, afterEach func(w *fixture, before task.List, 
 
 // Each person has their own event stream. Replaying that stream alone must produce exactly the tasks that involve the
 // person.
-func TestListsRebuildIndependently(t *testing.T) {
+func TestEachPersonsTaskListIsRebuiltFromOwnStream(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := runRandomCommands(rt, nil)
 		for _, who := range allPeople {
@@ -170,7 +170,7 @@ func TestListSizeIsBounded(t *testing.T) {
 	}
 	long := task.Task{Description: string(novel), Assigner: newParty(chair), Assignee: newParty(leadAssignee)}
 	for n := range task.MaxSteps {
-		long.Steps = append(long.Steps, task.Step{Kind: "task.reported", At: noon.Add(time.Duration(n)), Text: string(novel[:300])})
+		long.Steps = append(long.Steps, task.HistoryStep{Kind: "task.reported", At: noon.Add(time.Duration(n)), Text: string(novel[:300])})
 	}
 	var all []task.Task
 	for n := range 60 {
@@ -207,7 +207,7 @@ func TestListEvictsOldestFinishedTasks(t *testing.T) {
 	}
 }
 
-func TestReturnRestoresEvictedTask(t *testing.T) {
+func TestReturningEvictedTaskPutsItBackInList(t *testing.T) {
 	w := newFixture()
 	for n := range 210 {
 		on := task.Ref{Task: task.ID(fmt.Sprint("t", n))}

@@ -48,7 +48,7 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 // tokenize splits a text into normalized words and expands abbreviations.
 func tokenize(s string) []string {
 	var out []string
-	for _, w := range text.Tokens(text.Canonical(s)) {
+	for _, w := range text.Tokens(text.LowerWithAccents(s)) {
 		if long, short := abbreviations[w]; short {
 			out = append(out, long...)
 		} else {
@@ -60,7 +60,7 @@ func tokenize(s string) []string {
 
 // abbreviations maps the usual abbreviations of two government bodies to the words of their full names.
 var abbreviations = map[string][]string{
-	"ubnd": text.Tokens(text.Canonical("Ủy ban nhân dân")), "hđnd": text.Tokens(text.Canonical("Hội đồng nhân dân")),
+	"ubnd": text.Tokens(text.LowerWithAccents("Ủy ban nhân dân")), "hđnd": text.Tokens(text.LowerWithAccents("Hội đồng nhân dân")),
 }
 
 // tokenizedPersonName pairs the words of a name with the person that the name refers to.

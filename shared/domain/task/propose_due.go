@@ -15,12 +15,12 @@ var (
 	datePattern    = regexp.MustCompile(`\b(\d{1,2})\s?(?:[/.-]|\s?tháng )\s?(\d{1,2})(?:(?:[/.-]| năm )(\d{4}))?\b`)
 	monthPattern   = regexp.MustCompile(`tháng (\d{1,2})(?:(?:[/.-]| năm )(\d{4}))?\b`)
 	quarterPattern = regexp.MustCompile(`quý (i{1,3}|iv|[1-4])(?:(?:[/.-]| năm )(\d{4}))?\b`)
-	thisWeekPhrase = text.Canonical("trong tuần này")
+	thisWeekPhrase = text.LowerWithAccents("trong tuần này")
 )
 
 // deadlineWords are the words, such as "trước" (before), that mark the following date as a due date and not as a
 // document's issue date.
-var deadlineWords = []string{text.Canonical("trước"), text.Canonical("chậm nhất"), text.Canonical("muộn nhất"), text.Canonical("hạn"), text.Canonical("hoàn thành"), text.Canonical("xong"), text.Canonical("trong"), text.Canonical("đến hết")}
+var deadlineWords = []string{text.LowerWithAccents("trước"), text.LowerWithAccents("chậm nhất"), text.LowerWithAccents("muộn nhất"), text.LowerWithAccents("hạn"), text.LowerWithAccents("hoàn thành"), text.LowerWithAccents("xong"), text.LowerWithAccents("trong"), text.LowerWithAccents("đến hết")}
 
 // deadlineWordSearchBytes is how many bytes before a date are searched for a word such as "trước" (before). It leaves
 // room for a time of day and a weekday, as in "trước 14 giờ 00, thứ Sáu, ngày".
@@ -32,7 +32,7 @@ func parseDueDate(sentence, today string) string {
 	if err != nil {
 		return ""
 	}
-	s := text.Canonical(sentence)
+	s := text.LowerWithAccents(sentence)
 	for _, m := range datePattern.FindAllStringSubmatchIndex(s, -1) {
 		if !introducesDeadline(s[:m[0]]) {
 			continue

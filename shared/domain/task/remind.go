@@ -211,7 +211,7 @@ func (r *reminderBuilder) addPendingReminders() {
 	case Open:
 		wait(t.Assignee, NotAccepted, t.Since, r.rules.Wait)
 	}
-	for _, w := range []Request{t.Question, t.Extension, t.Reassignment} {
+	for _, w := range []RequestToAssigner{t.Question, t.Extension, t.Reassignment} {
 		wait(t.Assigner, AwaitingReply, w.At, r.rules.Wait)
 	}
 }
@@ -242,20 +242,20 @@ func GroupRemindersByPerson(reminders []Reminder) []ReminderDigest {
 	return out
 }
 
-// MorningOf returns the date of the last reminder time at or before t, on any day of the week. timeOfDay is an offset
-// from midnight.
-func MorningOf(t time.Time, timeOfDay time.Duration) string {
+// LastReminderDate returns the date of the last reminder time at or before t, on any day of the week. timeOfDay is an
+// offset from midnight.
+func LastReminderDate(t time.Time, timeOfDay time.Duration) string {
 	return t.Add(-timeOfDay).In(workday.VietnamTimeZone).Format(time.DateOnly)
 }
 
-// ReminderWatermark returns a cutoff time: reminders due after it still have to be sent. Normally the cutoff is
+// SentRemindersCutoffTime returns a cutoff time: reminders due after it still have to be sent. Normally the cutoff is
 // lastRun. If a wrong clock put lastRun in the future, the cutoff is now when today's reminders were already sent, and
 // the start of today otherwise. This may repeat a reminder, which is better than missing one.
-func ReminderWatermark(lastRun, now time.Time, timeOfDay time.Duration) time.Time {
+func SentRemindersCutoffTime(lastRun, now time.Time, timeOfDay time.Duration) time.Time {
 	switch {
 	case !lastRun.After(now):
 		return lastRun
-	case MorningOf(lastRun, timeOfDay) == MorningOf(now, timeOfDay):
+	case LastReminderDate(lastRun, timeOfDay) == LastReminderDate(now, timeOfDay):
 		return now
 	}
 	y, m, d := now.In(workday.VietnamTimeZone).Date()

@@ -85,7 +85,7 @@ func TestRemindersAfterDowntime(t *testing.T) {
 	}
 }
 
-func TestPendingResponseRemindsResponsiblePerson(t *testing.T) {
+func TestPersonWhoMustRespondIsReminded(t *testing.T) {
 	since := parseTime("2027-01-11 10:00") // a Monday
 	for name, c := range map[string]struct {
 		change func(*task.Task)
@@ -93,8 +93,8 @@ func TestPendingResponseRemindsResponsiblePerson(t *testing.T) {
 	}{
 		"not accepted":       {func(x *task.Task) { x.State, x.Since = task.Open, since }, "; lead unaccepted 2; ; lead unaccepted 7"},
 		"handed in":          {func(x *task.Task) { x.State, x.Since = task.Submitted, since }, "; chair judge 2; ; chair judge 7"},
-		"a question":         {func(x *task.Task) { x.Question = task.Request{ID: "q", At: since} }, "; chair reply 2; ; chair reply 7"},
-		"more time":          {func(x *task.Task) { x.Extension = task.Request{ID: "q", At: since} }, "; chair reply 2; ; chair reply 7"},
+		"a question":         {func(x *task.Task) { x.Question = task.RequestToAssigner{ID: "q", At: since} }, "; chair reply 2; ; chair reply 7"},
+		"more time":          {func(x *task.Task) { x.Extension = task.RequestToAssigner{ID: "q", At: since} }, "; chair reply 2; ; chair reply 7"},
 		"who led it is gone": {func(x *task.Task) { x.Assignee.RemovedAt = since }, "chair leaderless 1; ; chair leaderless 4; "},
 		"its own rules":      {func(x *task.Task) { x.State, x.Since, x.Rules = task.Open, since, &task.ReminderRules{Wait: 1} }, "lead unaccepted 1; ; ; "},
 		"no reminders":       {func(x *task.Task) { x.State, x.Since, x.Rules = task.Open, since, &task.ReminderRules{} }, "; ; ; "},
@@ -156,16 +156,16 @@ func TestDigestsHaveTheMostUrgentFirst(t *testing.T) {
 	}
 }
 
-func TestWatermarkAfterClockJump(t *testing.T) {
+func TestReminderCutoffTimeAfterClockJump(t *testing.T) {
 	now := parseTime("2027-01-12 09:00")
 	const hour = 7*time.Hour + 30*time.Minute
-	if got := task.ReminderWatermark(now.Add(-time.Hour), now, hour); !got.Equal(now.Add(-time.Hour)) {
+	if got := task.SentRemindersCutoffTime(now.Add(-time.Hour), now, hour); !got.Equal(now.Add(-time.Hour)) {
 		t.Errorf("goes on from %s", got)
 	}
-	if got := task.ReminderWatermark(now.Add(7*time.Hour), now, hour); !got.Equal(now) {
+	if got := task.SentRemindersCutoffTime(now.Add(7*time.Hour), now, hour); !got.Equal(now) {
 		t.Errorf("this morning is told once more, from %s", got)
 	}
-	if got := task.ReminderWatermark(now.AddDate(1, 0, 0), now, hour); !got.Equal(parseTime("2027-01-12 00:00")) {
+	if got := task.SentRemindersCutoffTime(now.AddDate(1, 0, 0), now, hour); !got.Equal(parseTime("2027-01-12 00:00")) {
 		t.Errorf("after a year that never was: from %s", got)
 	}
 }

@@ -41,14 +41,14 @@ func (t Task) CompletedAt() time.Time {
 type Stats struct {
 	Unit  string `json:"unit"`  // empty if the unit is unknown
 	Month string `json:"month"` // 2006-01
-	// OnTime counts the confirmed tasks that were submitted by the due date. Late counts those that were submitted
-	// after it.
-	OnTime int `json:"in_time"`
-	Late   int `json:"late"`
+	// CompletedOnTimeCount counts the confirmed tasks that were submitted by the due date. Late counts those that were
+	// submitted after it.
+	CompletedOnTimeCount int `json:"in_time"`
+	CompletedLateCount   int `json:"late"`
 	// Overdue counts the unconfirmed tasks that were not submitted by the due date. Open counts the other unconfirmed
 	// tasks.
-	Open    int `json:"open"`
-	Overdue int `json:"overdue"`
+	OpenCount    int `json:"open"`
+	OverdueCount int `json:"overdue"`
 }
 
 // ComputeStats returns the statistics of the tasks, sorted by unit and then month.
@@ -69,13 +69,13 @@ func ComputeStats(tasks []Task, calendar workday.Calendar, now time.Time) []Stat
 		left, due := WorkdaysLeft(t, count, at)
 		switch late := due && left < 0; {
 		case t.State == Confirmed && late:
-			f.Late++
+			f.CompletedLateCount++
 		case t.State == Confirmed:
-			f.OnTime++
+			f.CompletedOnTimeCount++
 		case late:
-			f.Overdue++
+			f.OverdueCount++
 		default:
-			f.Open++
+			f.OpenCount++
 		}
 		by[key] = f
 	}

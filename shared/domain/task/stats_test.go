@@ -15,7 +15,7 @@ func TestComputeStats(t *testing.T) {
 		return time.Date(2027, month, day, 9, 0, 0, 0, workday.VietnamTimeZone)
 	}
 	x := func(unit, due string, given time.Time, state task.State, handed time.Time) task.Task {
-		return task.Task{Due: due, AssignedAt: given, State: state, Since: at(3, 9), Assignee: task.Party{Unit: unit}, Result: task.Step{At: handed}}
+		return task.Task{Due: due, AssignedAt: given, State: state, Since: at(3, 9), Assignee: task.Party{Unit: unit}, Result: task.HistoryStep{At: handed}}
 	}
 	none := time.Time{}
 	all := []task.Task{

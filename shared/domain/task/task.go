@@ -29,7 +29,7 @@ const (
 	MaxRecentSteps     = 50   // steps per person and task within ten minutes
 )
 
-const rateWindow = 10 * time.Minute // see MaxRecentSteps
+const rateLimitWindow = 10 * time.Minute // see MaxRecentSteps
 
 // ID identifies a task. The client that assigns the task chooses it.
 type ID string
@@ -87,9 +87,9 @@ const (
 	Withdrawn State = "withdrawn" // cancelled
 )
 
-// Request is a question, an extension request or a reassignment request that awaits the assigner's response. A task has
-// at most one Request of each type; a new one replaces the older one of its type.
-type Request struct {
+// RequestToAssigner is a question, an extension request or a reassignment request that awaits the assigner's response.
+// A task has at most one Request of each type; a new one replaces the older one of its type.
+type RequestToAssigner struct {
 	ID   StepID    `json:"id"`
 	By   PersonID  `json:"by"`
 	At   time.Time `json:"at"`
@@ -99,10 +99,10 @@ type Request struct {
 }
 
 // IsZero reports whether there is no request.
-func (w Request) IsZero() bool { return w.ID == "" }
+func (w RequestToAssigner) IsZero() bool { return w.ID == "" }
 
-// Step is one entry in a task's history.
-type Step struct {
+// HistoryStep is one entry in a task's history.
+type HistoryStep struct {
 	ID    StepID    `json:"id,omitempty"`
 	Kind  string    `json:"kind"` // event kind
 	By    PersonID  `json:"by,omitempty"`
@@ -139,17 +139,17 @@ type Task struct {
 	UpdatedAt time.Time `json:"moved"`
 
 	// Question, Extension and Reassignment are the pending requests that await the assigner's response.
-	Question     Request `json:"question,omitzero"`
-	Extension    Request `json:"more_time,omitzero"`
-	Reassignment Request `json:"pass,omitzero"`
+	Question     RequestToAssigner `json:"question,omitzero"`
+	Extension    RequestToAssigner `json:"more_time,omitzero"`
+	Reassignment RequestToAssigner `json:"pass,omitzero"`
 	// FormerAssignees lists the previous assignees, oldest first.
 	FormerAssignees []PersonID `json:"led,omitempty"`
 	// Result is the assignee's latest report that the task is done.
-	Result Step `json:"result,omitzero"`
+	Result HistoryStep `json:"result,omitzero"`
 	// Rules holds the reminder rules that the assigner set. Nil means that the room's rules apply.
 	Rules *ReminderRules `json:"rules,omitempty"`
 	// Steps holds the most recent entries of the task's history. The event log has the full history.
-	Steps []Step `json:"steps,omitempty"`
+	Steps []HistoryStep `json:"steps,omitempty"`
 }
 
 // IsFinished reports whether the task is confirmed or withdrawn.
@@ -184,10 +184,11 @@ func (t Task) InvolvedPeople() []PersonID {
 	return slices.Compact(out)
 }
 
-// countRecentSteps returns the number of history entries that the person added during the last rateWindow before now.
+// countRecentSteps returns the number of history entries that the person added during the last rateLimitWindow before
+// now.
 func (t Task) countRecentSteps(who PersonID, now time.Time) (n int) {
 	for _, s := range t.Steps {
-		if s.By == who && now.Sub(s.At) < rateWindow {
+		if s.By == who && now.Sub(s.At) < rateLimitWindow {
 			n++
 		}
 	}

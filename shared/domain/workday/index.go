@@ -30,10 +30,10 @@ func (c Calendar) Index(from, to time.Time) Index {
 // workdayOverridesByDate maps each date in the year's schedule to whether it is a day off.
 func (c Calendar) workdayOverridesByDate(year int) map[string]bool {
 	notice, out := c.ScheduleFor(year), map[string]bool{}
-	for _, day := range notice.Off {
+	for _, day := range notice.DatesOff {
 		out[day] = true
 	}
-	for _, day := range notice.Worked {
+	for _, day := range notice.ExtraWorkingDates {
 		out[day] = false
 	}
 	return out

@@ -17,27 +17,27 @@ import (
 // (Decision 134/2002/QĐ-TTg).
 var VietnamTimeZone = time.FixedZone("+07", 7*60*60)
 
-// Schedule is the complete holiday schedule of a year. Apart from weekends, only the days it lists are off.
-type Schedule struct {
-	// Source is the official notice, e.g. "Thông báo số 12/TB-BNV".
-	Source string `json:"source"`
-	// Off lists the days off (2006-01-02). Weekends need not be listed.
-	Off []string `json:"off,omitempty"`
-	// Worked lists the weekend days that are make-up working days.
-	Worked []string `json:"worked,omitempty"`
+// HolidaySchedule is the complete holiday schedule of a year. Apart from weekends, only the days it lists are off.
+type HolidaySchedule struct {
+	// OfficialNotice is the official notice, e.g. "Thông báo số 12/TB-BNV".
+	OfficialNotice string `json:"source"`
+	// DatesOff lists the days off (2006-01-02). Weekends need not be listed.
+	DatesOff []string `json:"off,omitempty"`
+	// ExtraWorkingDates lists the weekend days that are make-up working days.
+	ExtraWorkingDates []string `json:"worked,omitempty"`
 }
 
 // Calendar holds the schedules entered by the office, by year. Other years use the built-in data.
-type Calendar map[int]Schedule
+type Calendar map[int]HolidaySchedule
 
 // Is reports whether t falls on a working day in Vietnam.
 func (c Calendar) Is(t time.Time) bool {
 	day := startOfDay(t)
 	n := c.ScheduleFor(day.Year())
 	switch on := day.Format(time.DateOnly); {
-	case slices.Contains(n.Worked, on):
+	case slices.Contains(n.ExtraWorkingDates, on):
 		return true
-	case slices.Contains(n.Off, on):
+	case slices.Contains(n.DatesOff, on):
 		return false
 	}
 	return !isWeekend(day)
@@ -69,9 +69,10 @@ func (c Calendar) shiftByWorkdays(t time.Time, n, step int) time.Time {
 	return t
 }
 
-// HasSchedule reports whether the official holiday schedule for the year of t is known. If it is not, the calendar
-// assumes the customary days off, and has no lunar holidays from 2036 on. A person must then check the computed dates.
-func (c Calendar) HasSchedule(t time.Time) bool {
+// HasHolidaySchedule reports whether the official holiday schedule for the year of t is known. If it is not, the
+// calendar assumes the customary days off, and has no lunar holidays from 2036 on. A person must then check the
+// computed dates.
+func (c Calendar) HasHolidaySchedule(t time.Time) bool {
 	year := t.In(VietnamTimeZone).Year()
 	if _, ok := c[year]; ok {
 		return true
@@ -82,7 +83,7 @@ func (c Calendar) HasSchedule(t time.Time) bool {
 
 // ScheduleFor returns the holiday schedule that the office entered for the year. If there is none, it returns the
 // built-in schedule, whose Source is empty.
-func (c Calendar) ScheduleFor(year int) Schedule {
+func (c Calendar) ScheduleFor(year int) HolidaySchedule {
 	if n, ok := c[year]; ok {
 		return n
 	}
@@ -90,24 +91,24 @@ func (c Calendar) ScheduleFor(year int) Schedule {
 }
 
 // builtinSchedule returns the built-in holidays of a year as a Schedule.
-func builtinSchedule(year int) Schedule {
-	var out Schedule
+func builtinSchedule(year int) HolidaySchedule {
+	var out HolidaySchedule
 	differs := holidayAdjustmentsByYear[year]
-	for _, d := range differs.worked {
+	for _, d := range differs.extraWorkingDays {
 		if day := d.dateInYear(year); isWeekend(day) {
-			out.Worked = append(out.Worked, day.Format(time.DateOnly))
+			out.ExtraWorkingDates = append(out.ExtraWorkingDates, day.Format(time.DateOnly))
 		}
 	}
-	for _, d := range differs.off {
-		out.Off = append(out.Off, d.dateInYear(year).Format(time.DateOnly))
+	for _, d := range differs.extraDaysOff {
+		out.DatesOff = append(out.DatesOff, d.dateInYear(year).Format(time.DateOnly))
 	}
 	for _, day := range holidays(year) {
-		if !slices.Contains(differs.worked, monthDay{day.Month(), day.Day()}) {
-			out.Off = append(out.Off, day.Format(time.DateOnly))
+		if !slices.Contains(differs.extraWorkingDays, monthDay{day.Month(), day.Day()}) {
+			out.DatesOff = append(out.DatesOff, day.Format(time.DateOnly))
 		}
 	}
-	slices.Sort(out.Off)
-	out.Off = slices.Compact(out.Off)
+	slices.Sort(out.DatesOff)
+	out.DatesOff = slices.Compact(out.DatesOff)
 	return out
 }
 
@@ -143,11 +144,11 @@ const cultureDayFirstYear = 2026
 
 // holidayAdjustment describes how the Government's schedule for a year differs from the customary one. It lists the
 // extra days off and the extra working days.
-type holidayAdjustment struct{ off, worked []monthDay }
+type holidayAdjustment struct{ extraDaysOff, extraWorkingDays []monthDay }
 
 var holidayAdjustmentsByYear = map[int]holidayAdjustment{
-	2026: {off: []monthDay{{time.January, 2}, {time.August, 31}}, worked: []monthDay{{time.January, 10}, {time.August, 22}}},
-	2027: {off: []monthDay{{time.February, 4}, {time.September, 3}}, worked: []monthDay{{time.February, 11}, {time.September, 1}}},
+	2026: {extraDaysOff: []monthDay{{time.January, 2}, {time.August, 31}}, extraWorkingDays: []monthDay{{time.January, 10}, {time.August, 22}}},
+	2027: {extraDaysOff: []monthDay{{time.February, 4}, {time.September, 3}}, extraWorkingDays: []monthDay{{time.February, 11}, {time.September, 1}}},
 }
 
 // lunarHolidayDates are a year's lunar holidays: New Year's Day and the Hùng Kings' anniversary (10th day of the 3rd

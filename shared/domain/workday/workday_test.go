@@ -41,7 +41,7 @@ func TestWorkingDays(t *testing.T) {
 			t.Errorf("%s is a working day: %t", date, got)
 		}
 	}
-	if defaultCalendar.HasSchedule(parseDay("2028-01-01")) || !defaultCalendar.HasSchedule(parseDay("2026-01-01")) || !defaultCalendar.HasSchedule(parseDay("2027-12-31")) {
+	if defaultCalendar.HasHolidaySchedule(parseDay("2028-01-01")) || !defaultCalendar.HasHolidaySchedule(parseDay("2026-01-01")) || !defaultCalendar.HasHolidaySchedule(parseDay("2027-12-31")) {
 		t.Error("years that are known")
 	}
 }
@@ -82,8 +82,8 @@ func TestDaysUseVietnamTime(t *testing.T) {
 
 // A holiday schedule that the office enters for a year completely replaces the built-in holidays of that year. Other
 // years are not affected.
-func TestEnteredSchedule(t *testing.T) {
-	c := Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26"}, Worked: []string{"2028-02-05"}}}
+func TestCustomScheduleReplacesBuiltinHolidays(t *testing.T) {
+	c := Calendar{2028: {OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: []string{"2028-01-25", "2028-01-26"}, ExtraWorkingDates: []string{"2028-02-05"}}}
 	for date, want := range map[string]bool{
 		"2028-01-25": false, "2028-01-27": true, "2028-02-05": true, "2028-02-06": false, "2028-09-01": true, "2029-09-03": false, "2027-02-04": false,
 	} {
@@ -91,7 +91,7 @@ func TestEnteredSchedule(t *testing.T) {
 			t.Errorf("%s is a working day: %t", date, got)
 		}
 	}
-	if !c.HasSchedule(parseDay("2028-06-01")) || c.HasSchedule(parseDay("2029-06-01")) {
+	if !c.HasHolidaySchedule(parseDay("2028-06-01")) || c.HasHolidaySchedule(parseDay("2029-06-01")) {
 		t.Error("years that are known")
 	}
 	if got := c.AddWorkdays(parseDay("2028-01-24"), 1); !got.Equal(parseDay("2028-01-27")) {

@@ -17,8 +17,8 @@ type CPUCosts struct {
 	PerPINCheck  time.Duration // extra if the user enters a PIN
 }
 
-// Load describes the activity in the rooms.
-type Load struct {
+// RoomActivity describes the activity in the rooms.
+type RoomActivity struct {
 	Rooms, DevicesPerRoom int           // number of rooms, and of devices in each
 	ArrivalWindow         time.Duration // all devices join within this time from the start
 	PINShare              float64       // share of users who enter a PIN, 0 to 1
@@ -55,8 +55,8 @@ const (
 	arrivalJob
 )
 
-// job is a request for CPU time by a room.
-type job struct {
+// cpuJob is a request for CPU time by a room.
+type cpuJob struct {
 	jobKind
 	room        int
 	requestedAt time.Duration
@@ -66,8 +66,8 @@ type job struct {
 
 // Simulate simulates the load l on the machines m. Each machine runs its jobs in order of arrival, using all its cores.
 // The generated load depends on seed but not on m, so different machine setups can be compared.
-func Simulate(seed uint64, l Load, c CPUCosts, m Machines) (r Result) {
-	on := make([][]job, m.Count)
+func Simulate(seed uint64, l RoomActivity, c CPUCosts, m Machines) (r Result) {
+	on := make([][]cpuJob, m.Count)
 	for room := range l.Rooms {
 		random := rand.New(rand.NewPCG(seed, uint64(room))) //nolint:gosec // must be reproducible; not a secret
 		for _, j := range l.generateRoomJobs(random, room, c) {
@@ -90,7 +90,7 @@ func Simulate(seed uint64, l Load, c CPUCosts, m Machines) (r Result) {
 	}
 	var waits []time.Duration
 	for _, jobs := range on {
-		r.PeakCPU = max(r.PeakCPU, m.runJobs(jobs, func(j job, done time.Duration) {
+		r.PeakCPU = max(r.PeakCPU, m.runJobs(jobs, func(j cpuJob, done time.Duration) {
 			switch took := done - j.requestedAt; j.jobKind {
 			case turnJob:
 				r.PageTurns++
@@ -108,9 +108,9 @@ func Simulate(seed uint64, l Load, c CPUCosts, m Machines) (r Result) {
 }
 
 // generateRoomJobs returns a room's jobs if no machine fails.
-func (l Load) generateRoomJobs(random *rand.Rand, room int, c CPUCosts) (all []job) {
+func (l RoomActivity) generateRoomJobs(random *rand.Rand, room int, c CPUCosts) (all []cpuJob) {
 	add := func(k jobKind, at, cost time.Duration) {
-		all = append(all, job{jobKind: k, room: room, requestedAt: at, queuedAt: at, cost: cost})
+		all = append(all, cpuJob{jobKind: k, room: room, requestedAt: at, queuedAt: at, cost: cost})
 	}
 	within := func(d time.Duration) time.Duration { return time.Duration(random.Float64() * float64(d)) }
 	for range l.DevicesPerRoom {
@@ -146,7 +146,7 @@ func (m Machines) failoverMachine(room int) int { return 1 + room/m.Count%(m.Cou
 // reconnectJobs returns the jobs for a room's devices that reconnect after a machine fails. If the room was running on
 // the failed machine, all its devices reconnect. Otherwise only the devices that were connected through the failed
 // machine reconnect.
-func (m Machines) reconnectJobs(random *rand.Rand, room int, l Load, c CPUCosts) (all []job) {
+func (m Machines) reconnectJobs(random *rand.Rand, room int, l RoomActivity, c CPUCosts) (all []cpuJob) {
 	const within = float64(time.Second)
 	count, at := l.DevicesPerRoom/m.Count, m.FailAt
 	if room%m.Count == 0 {
@@ -154,15 +154,15 @@ func (m Machines) reconnectJobs(random *rand.Rand, room int, l Load, c CPUCosts)
 	}
 	for range count {
 		at := at + time.Duration(random.Float64()*within)
-		all = append(all, job{jobKind: arrivalJob, room: room, requestedAt: m.FailAt, queuedAt: at, cost: c.PerArrival})
+		all = append(all, cpuJob{jobKind: arrivalJob, room: room, requestedAt: m.FailAt, queuedAt: at, cost: c.PerArrival})
 	}
 	return all
 }
 
 // runJobs simulates one machine's jobs and calls onDone with each job and its finish time. It returns the machine's CPU
 // utilisation during its busiest minute.
-func (m Machines) runJobs(jobs []job, onDone func(job, time.Duration)) (peakCPU float64) {
-	slices.SortFunc(jobs, func(a, b job) int {
+func (m Machines) runJobs(jobs []cpuJob, onDone func(cpuJob, time.Duration)) (peakCPU float64) {
+	slices.SortFunc(jobs, func(a, b cpuJob) int {
 		return cmp.Or(cmp.Compare(a.queuedAt, b.queuedAt), cmp.Compare(a.room, b.room))
 	})
 	free := make([]time.Duration, m.Cores) // when each core becomes free

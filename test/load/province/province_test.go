@@ -8,7 +8,7 @@ import (
 )
 
 // forEachScenario calls check with light and overloaded scenarios.
-func forEachScenario(t *testing.T, check func(t *testing.T, seed uint64, l province.Load, c province.CPUCosts, m province.Machines)) {
+func forEachScenario(t *testing.T, check func(t *testing.T, seed uint64, l province.RoomActivity, c province.CPUCosts, m province.Machines)) {
 	t.Helper()
 	for seed := range uint64(5) {
 		for _, arrive := range []time.Duration{10 * time.Second, 2 * time.Minute} {
@@ -29,7 +29,7 @@ func assertNotBetter(t *testing.T, what string, lighter, heavier province.Result
 }
 
 func TestMoreMachinesAreNeverWorse(t *testing.T) {
-	forEachScenario(t, func(t *testing.T, seed uint64, l province.Load, c province.CPUCosts, m province.Machines) {
+	forEachScenario(t, func(t *testing.T, seed uint64, l province.RoomActivity, c province.CPUCosts, m province.Machines) {
 		few := province.Simulate(seed, l, c, m)
 		for range 2 {
 			m.Count *= 2
@@ -41,7 +41,7 @@ func TestMoreMachinesAreNeverWorse(t *testing.T) {
 }
 
 func TestTwiceTheLoadIsNeverBetter(t *testing.T) {
-	forEachScenario(t, func(t *testing.T, seed uint64, l province.Load, c province.CPUCosts, m province.Machines) {
+	forEachScenario(t, func(t *testing.T, seed uint64, l province.RoomActivity, c province.CPUCosts, m province.Machines) {
 		once := province.Simulate(seed, l, c, m)
 		slow := c
 		slow.PerBroadcast, slow.PerRecipient, slow.PerArrival, slow.PerPINCheck = 2*c.PerBroadcast, 2*c.PerRecipient, 2*c.PerArrival, 2*c.PerPINCheck
@@ -66,7 +66,7 @@ func TestSimulateIsDeterministic(t *testing.T) {
 
 // With a single room, the expected results can be computed by hand.
 func TestSimulateOneRoom(t *testing.T) {
-	l := province.Load{Rooms: 1, DevicesPerRoom: 10, ArrivalWindow: time.Second, PageTurnInterval: 10 * time.Second, VoteInterval: time.Hour * 1e4, VoteDuration: time.Second, Duration: time.Hour}
+	l := province.RoomActivity{Rooms: 1, DevicesPerRoom: 10, ArrivalWindow: time.Second, PageTurnInterval: 10 * time.Second, VoteInterval: time.Hour * 1e4, VoteDuration: time.Second, Duration: time.Hour}
 	c := province.CPUCosts{PerBroadcast: 150 * time.Millisecond, PerRecipient: 4 * time.Millisecond, PerArrival: time.Millisecond}
 	got := province.Simulate(3, l, c, province.Machines{Count: 1, Cores: 64})
 	if got.PageTurns < 300 || got.PageTurns > 420 || got.LatePageTurns != 0 || got.ArrivalP99 != time.Millisecond {

@@ -9,7 +9,7 @@ import (
 
 // DefaultLoad is the worst case: all communes of a province meet at once. In practice each commune meets once a month
 // and the communes choose different days, so most mornings have a tenth of this load.
-var DefaultLoad = Load{
+var DefaultLoad = RoomActivity{
 	Rooms: 168, DevicesPerRoom: 40,
 	ArrivalWindow: 2 * time.Minute, PINShare: 0.5,
 	PageTurnInterval: 10 * time.Second, VoteInterval: 20 * time.Minute, VoteDuration: 5 * time.Second,
@@ -47,18 +47,18 @@ const (
 	simulationSeed          = 8
 )
 
-// Assumption is one input of the simulation, with its reason.
-type Assumption struct{ What, Value, Why string }
+// SimulationAssumption is one input of the simulation, with its reason.
+type SimulationAssumption struct{ What, Value, Why string }
 
 // Assumptions lists all assumptions for a load and costs.
-func Assumptions(l Load, c CPUCosts) []Assumption {
+func Assumptions(l RoomActivity, c CPUCosts) []SimulationAssumption {
 	text := func(v any) string {
 		if d, ok := v.(time.Duration); ok {
 			return formatDuration(d)
 		}
 		return fmt.Sprint(v)
 	}
-	return []Assumption{
+	return []SimulationAssumption{
 		{"rooms that meet on this morning", text(l.Rooms), "all communes of a province; the worst case, because they normally meet monthly on different days"},
 		{"devices in each room", text(l.DevicesPerRoom), "15 to 20 members, and guests for single items"},
 		{"all devices join by", "8:00 + " + text(l.ArrivalWindow), "people take their seats together"},
@@ -74,7 +74,7 @@ func Assumptions(l Load, c CPUCosts) []Assumption {
 }
 
 // WriteMarkdownReport writes Markdown tables of the results for 2, 4 and 8 machines and of the assumptions.
-func WriteMarkdownReport(w io.Writer, l Load, c CPUCosts) error {
+func WriteMarkdownReport(w io.Writer, l RoomActivity, c CPUCosts) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%d rooms of %d devices that all begin at 8:00, simulated:\n\n", l.Rooms, l.DevicesPerRoom)
 	fmt.Fprintf(&b, "| Machines | Page turns slower than %s | Peak CPU of the busiest machine, per minute | Time to join, p99 | Maximum rooms with at most 1 %% slow page turns |\n|---|---|---|---|---|\n", formatDuration(LatePageTurnThreshold))
@@ -113,7 +113,7 @@ func (r Result) latePageTurnFraction() float64 {
 
 // MaxRooms returns the largest number of rooms, a multiple of the machine count, for which at most 1 % of page turns
 // are late.
-func MaxRooms(l Load, c CPUCosts, m Machines) int {
+func MaxRooms(l RoomActivity, c CPUCosts, m Machines) int {
 	sustains := func(steps int) bool {
 		l.Rooms = steps * m.Count
 		return Simulate(simulationSeed, l, c, m).latePageTurnFraction() <= maxLatePageTurnFraction

@@ -27,19 +27,19 @@ const (
 	pageDir   = "page"
 )
 
-func areaDirOfFile(name string) string {
+func namespaceDirOfFile(name string) string {
 	area, _, _ := strings.Cut(name, "/")
 	return area
 }
 
 func isPageFileName(name string) bool { return strings.Contains(name, "/"+pageDir+"/") }
 
-// TilePrefix is the name prefix of every tile (a piece of a zoomed page image). A page may have thousands of tiles, so
-// the cache may evict tiles even if their document is protected from eviction.
-const TilePrefix = "t"
+// TileNamePrefix is the name prefix of every tile (a piece of a zoomed page image). A page may have thousands of
+// tiles, so the cache may evict tiles even if their document is protected from eviction.
+const TileNamePrefix = "t"
 
 func isTileFileName(name string) bool {
-	return isPageFileName(name) && strings.HasPrefix(name[strings.LastIndexByte(name, '/')+1:], TilePrefix)
+	return isPageFileName(name) && strings.HasPrefix(name[strings.LastIndexByte(name, '/')+1:], TileNamePrefix)
 }
 
 func splitPageFileName(name string) (area, doc string) {
@@ -56,20 +56,20 @@ func (a *Area) pagePath(doc, name string) string {
 	return a.dir + "/" + pageDir + "/" + hashName(doc) + "/" + name
 }
 
-// Save writes a record durably.
-func (a *Area) Save(name string, data []byte) error {
+// SaveRecord writes a record durably.
+func (a *Area) SaveRecord(name string, data []byte) error {
 	return a.store.put(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data), true)
 }
 
-// SaveAsync is like Save, but on a slow backend (IndexedDB) it returns before the record is durable.
-func (a *Area) SaveAsync(name string, data []byte) error {
+// SaveRecordAsync is like Save, but on a slow backend (IndexedDB) it returns before the record is durable.
+func (a *Area) SaveRecordAsync(name string, data []byte) error {
 	_, slow := a.store.backend.(sharedBackend)
 	return a.store.put(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data), !slow)
 }
 
-// Create is like Save but fails with fs.ErrExist if the record exists. It also detects a record written by another
-// client instance, such as another browser tab.
-func (a *Area) Create(name string, data []byte) error {
+// CreateRecord is like Save but fails with fs.ErrExist if the record exists. It also detects a record written by
+// another client instance, such as another browser tab.
+func (a *Area) CreateRecord(name string, data []byte) error {
 	return a.store.create(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data))
 }
 
@@ -79,22 +79,22 @@ func (a *Area) IsPersistent() bool { return a.store.IsPersistent() }
 // ReloadRecords picks up the records that other browser tabs saved or deleted. See [Store.ReloadRecords].
 func (a *Area) ReloadRecords() { a.store.ReloadRecords() }
 
-// Load reads a record. ok is false if it is missing or corrupt.
-func (a *Area) Load(name string) (data []byte, ok bool) {
+// LoadRecord reads a record. ok is false if it is missing or corrupt.
+func (a *Area) LoadRecord(name string) (data []byte, ok bool) {
 	raw, ok := a.store.get(a.recordPath(name))
 	if !ok {
 		return nil, false
 	}
-	return cutRecordName(raw, name)
+	return stripRecordNameHeader(raw, name)
 }
 
-func cutRecordName(raw []byte, name string) ([]byte, bool) {
+func stripRecordNameHeader(raw []byte, name string) ([]byte, bool) {
 	rest, ok := strings.CutPrefix(string(raw), name+"\n")
 	return []byte(rest), ok
 }
 
-// Delete removes a record.
-func (a *Area) Delete(name string) error { return a.store.remove(a.recordPath(name)) }
+// DeleteRecord removes a record.
+func (a *Area) DeleteRecord(name string) error { return a.store.remove(a.recordPath(name)) }
 
 // RecordNames returns the sorted names of the records that start with prefix.
 func (a *Area) RecordNames(prefix string) []string {
@@ -118,19 +118,19 @@ func (a *Area) RecordNames(prefix string) []string {
 	return out
 }
 
-// EvictionCount returns the number of pages evicted from the whole store. See [Store.EvictionCount].
-func (a *Area) EvictionCount() uint64 { return a.store.EvictionCount() }
+// EvictedPageCount returns the number of pages evicted from the whole store. See [Store.EvictedPageCount].
+func (a *Area) EvictedPageCount() uint64 { return a.store.EvictedPageCount() }
 
 // PutDocumentPart caches a part of a document. It returns ErrNotRetained if RetainOnlyDocuments excluded the document. name must be
 // a valid file name without slashes.
 func (a *Area) PutDocumentPart(doc, name string, data []byte) error {
-	if !a.isRetained(doc) {
+	if !a.mayCacheDocument(doc) {
 		return ErrNotRetained
 	}
 	if err := a.store.put(a.pagePath(doc, name), data, false); err != nil {
 		return err
 	}
-	if !a.isRetained(doc) { // Retain excluded it during the write
+	if !a.mayCacheDocument(doc) { // Retain excluded it during the write
 		return errors.Join(ErrNotRetained, a.store.remove(a.pagePath(doc, name)))
 	}
 	return nil
@@ -149,19 +149,21 @@ func (a *Area) HasDocumentPart(doc, name string) bool {
 	return ok
 }
 
-// DeletePart removes a part of a document, e.g. one that cannot be decoded.
-func (a *Area) DeletePart(doc, name string) error { return a.store.remove(a.pagePath(doc, name)) }
+// DeleteDocumentPart removes a part of a document, e.g. one that cannot be decoded.
+func (a *Area) DeleteDocumentPart(doc, name string) error {
+	return a.store.remove(a.pagePath(doc, name))
+}
 
 // RetainOnlyDocuments limits the area to the given documents. It deletes all others and makes PutDocumentPart reject them.
 func (a *Area) RetainOnlyDocuments(docs []string) error {
 	wanted := setOfHashedNames(docs)
 	a.store.mu.Lock()
-	before, limited := a.store.retainedDocsByArea[a.dir]
+	before, limited := a.store.retainedDocsByNamespace[a.dir]
 	if limited && maps.Equal(before, wanted) {
 		a.store.mu.Unlock()
 		return nil
 	}
-	a.store.retainedDocsByArea[a.dir] = wanted
+	a.store.retainedDocsByNamespace[a.dir] = wanted
 	var victims []string
 	for name := range a.store.indexByFileName {
 		if area, doc := splitPageFileName(name); area == a.dir && !wanted[doc] {
@@ -177,19 +179,19 @@ func (a *Area) RetainOnlyDocuments(docs []string) error {
 func (a *Area) ProtectFromEviction(docs []string) {
 	a.store.mu.Lock()
 	defer a.store.mu.Unlock()
-	a.store.protectedDocsByArea[a.dir] = setOfHashedNames(docs)
+	a.store.protectedDocsByNamespace[a.dir] = setOfHashedNames(docs)
 }
 
-// Wipe deletes everything in the area except the records listed in the argument. If the files are encrypted, Wipe
-// destroys the encryption key before it deletes the files.
-func (a *Area) Wipe(except ...string) error {
+// DeleteAllExcept deletes everything in the area except the records listed in the argument. If the files are
+// encrypted, Wipe destroys the encryption key before it deletes the files.
+func (a *Area) DeleteAllExcept(except ...string) error {
 	kept := map[string]bool{}
 	for _, name := range except {
 		kept[a.recordPath(name)] = true
 	}
 	a.store.mu.Lock()
-	a.store.retainedDocsByArea[a.dir] = map[string]bool{}
-	delete(a.store.protectedDocsByArea, a.dir)
+	a.store.retainedDocsByNamespace[a.dir] = map[string]bool{}
+	delete(a.store.protectedDocsByNamespace, a.dir)
 	var victims []string
 	for name := range a.store.indexByFileName {
 		if strings.HasPrefix(name, a.dir+"/") && !kept[name] {
@@ -197,23 +199,23 @@ func (a *Area) Wipe(except ...string) error {
 		}
 	}
 	a.store.mu.Unlock()
-	err := errors.Join(a.destroyKey(except), a.removeAll(victims))
+	err := errors.Join(a.destroyEncryptionKey(except), a.removeAll(victims))
 	if shared, ok := a.store.backend.(sharedBackend); ok {
 		err = errors.Join(err, shared.removePrefix(a.dir+"/", kept))
 	}
 	return err
 }
 
-// destroyKey destroys the area's encryption key, if there is one. It first re-encrypts the records listed in except
-// with a new key, so that these records stay readable.
-func (a *Area) destroyKey(except []string) error {
+// destroyEncryptionKey destroys the area's encryption key, if there is one. It first re-encrypts the records listed in
+// except with a new key, so that these records stay readable.
+func (a *Area) destroyEncryptionKey(except []string) error {
 	m, ok := a.store.backend.(encryptingBackend)
 	if !ok {
 		return nil
 	}
 	stay := map[string][]byte{}
 	for _, name := range except {
-		if data, ok := a.Load(name); ok {
+		if data, ok := a.LoadRecord(name); ok {
 			stay[name] = data
 		}
 	}
@@ -222,7 +224,7 @@ func (a *Area) destroyKey(except []string) error {
 	}
 	return m.rotateKey(a.dir, func() error {
 		for name, data := range stay {
-			if err := a.Save(name, data); err != nil {
+			if err := a.SaveRecord(name, data); err != nil {
 				return err
 			}
 		}
@@ -240,10 +242,10 @@ func (a *Area) removeAll(names []string) error {
 	return errors.Join(errs...)
 }
 
-func (a *Area) isRetained(doc string) bool {
+func (a *Area) mayCacheDocument(doc string) bool {
 	a.store.mu.Lock()
 	defer a.store.mu.Unlock()
-	wanted, limited := a.store.retainedDocsByArea[a.dir]
+	wanted, limited := a.store.retainedDocsByNamespace[a.dir]
 	return !limited || wanted[hashName(doc)]
 }
 

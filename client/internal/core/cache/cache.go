@@ -22,9 +22,9 @@ const DefaultDiskBytes = 2 << 30
 // ErrNotRetained is returned by PutDocumentPart for a document that RetainOnlyDocuments did not list.
 var ErrNotRetained = errors.New("cache: document is not retained")
 
-// backend stores files under slash-separated names. Its methods may be called concurrently, but never for the same
-// name.
-type backend interface {
+// storageBackend stores files under slash-separated names. Its methods may be called concurrently, but never for the
+// same name.
+type storageBackend interface {
 	// list returns all files with their size and last use time.
 	list() ([]fileInfo, error)
 	read(name string) ([]byte, error)
@@ -74,22 +74,22 @@ type fileInfo struct {
 
 // Store is the cache of one device. It is safe for concurrent use.
 type Store struct {
-	backend  backend
+	backend  storageBackend
 	maxBytes int64
 	now      func() time.Time
 	// memoryOnly means that the device offers no persistent storage.
 	memoryOnly bool
 
-	mu                  sync.Mutex
-	indexByFileName     map[string]*indexEntry
-	pageBytes           int64 // total size of the pages
-	evictionCount       uint64
-	protectedDocsByArea map[string]map[string]bool
-	retainedDocsByArea  map[string]map[string]bool
-	nameLocks           [64]sync.Mutex // striped by file name
+	mu                       sync.Mutex
+	indexByFileName          map[string]*fileIndexEntry
+	totalPageBytes           int64 // total size of the pages
+	evictionCount            uint64
+	protectedDocsByNamespace map[string]map[string]bool
+	retainedDocsByNamespace  map[string]map[string]bool
+	fileNameLocks            [64]sync.Mutex // striped by file name
 }
 
-type indexEntry struct {
+type fileIndexEntry struct {
 	size            int64
 	lastUsed        time.Time
 	evictable       bool // true for document pages, false for records
@@ -97,18 +97,18 @@ type indexEntry struct {
 }
 
 // newStore indexes the backend's files. If listing fails, the store starts empty.
-func newStore(b backend, maxBytes int64, now func() time.Time) *Store {
-	s := &Store{backend: b, maxBytes: maxBytes, now: now, indexByFileName: map[string]*indexEntry{},
-		protectedDocsByArea: map[string]map[string]bool{}, retainedDocsByArea: map[string]map[string]bool{}}
+func newStore(b storageBackend, maxBytes int64, now func() time.Time) *Store {
+	s := &Store{backend: b, maxBytes: maxBytes, now: now, indexByFileName: map[string]*fileIndexEntry{},
+		protectedDocsByNamespace: map[string]map[string]bool{}, retainedDocsByNamespace: map[string]map[string]bool{}}
 	all, err := b.list()
 	if err != nil {
 		return s
 	}
 	for _, e := range all {
-		f := &indexEntry{size: e.size, lastUsed: e.lastUsed, lastUsedSavedAt: e.lastUsed, evictable: isPageFileName(e.name)}
+		f := &fileIndexEntry{size: e.size, lastUsed: e.lastUsed, lastUsedSavedAt: e.lastUsed, evictable: isPageFileName(e.name)}
 		s.indexByFileName[e.name] = f
 		if f.evictable {
-			s.pageBytes += f.size
+			s.totalPageBytes += f.size
 		}
 	}
 	s.evictDownTo(s.maxBytes)
@@ -124,9 +124,9 @@ func (s *Store) seal(name string, data []byte) ([]byte, error) {
 	if !ok {
 		return addChecksum(data), nil
 	}
-	raw, err := m.seal(areaDirOfFile(name), name, data)
+	raw, err := m.seal(namespaceDirOfFile(name), name, data)
 	if errors.Is(err, errNoKey) && s.evictBytes(minBytesPerEviction) {
-		raw, err = m.seal(areaDirOfFile(name), name, data)
+		raw, err = m.seal(namespaceDirOfFile(name), name, data)
 	}
 	return raw, err
 }
@@ -138,27 +138,27 @@ func (s *Store) unseal(name string, raw []byte) ([]byte, error) {
 		return data, nil
 	}
 	if m, ok := s.backend.(encryptingBackend); ok {
-		return m.unseal(areaDirOfFile(name), name, raw)
+		return m.unseal(namespaceDirOfFile(name), name, raw)
 	}
 	return nil, errCorrupt
 }
 
-// plainFileMagic starts every unencrypted file and includes the format version.
-const plainFileMagic = "PHC1"
+// unencryptedFileMagic starts every unencrypted file and includes the format version.
+const unencryptedFileMagic = "PHC1"
 
 func addChecksum(data []byte) []byte {
 	sum := sha256.Sum256(data)
-	return slices.Concat([]byte(plainFileMagic), sum[:], data)
+	return slices.Concat([]byte(unencryptedFileMagic), sum[:], data)
 }
 
 func verifyChecksum(raw []byte) ([]byte, bool) {
-	const head = len(plainFileMagic) + sha256.Size
-	if len(raw) < head || string(raw[:len(plainFileMagic)]) != plainFileMagic {
+	const head = len(unencryptedFileMagic) + sha256.Size
+	if len(raw) < head || string(raw[:len(unencryptedFileMagic)]) != unencryptedFileMagic {
 		return nil, false
 	}
 	data := raw[head:]
 	sum := sha256.Sum256(data)
-	return data, bytes.Equal(sum[:], raw[len(plainFileMagic):head])
+	return data, bytes.Equal(sum[:], raw[len(unencryptedFileMagic):head])
 }
 
 // get reads a file. ok is false if it is missing or corrupt.
@@ -189,7 +189,7 @@ func (s *Store) get(name string) (data []byte, ok bool) {
 }
 
 // markUsed updates a file's last use time, and writes it to the backend at most once an hour.
-func (s *Store) markUsed(name string, f *indexEntry) {
+func (s *Store) markUsed(name string, f *fileIndexEntry) {
 	now := s.now()
 	s.mu.Lock()
 	f.lastUsed = now
@@ -223,7 +223,7 @@ func (s *Store) ReloadRecords() {
 	for _, e := range all {
 		exists[e.name] = true
 		if s.indexByFileName[e.name] == nil && !isPageFileName(e.name) {
-			s.indexByFileName[e.name] = &indexEntry{size: e.size, lastUsed: e.lastUsed, lastUsedSavedAt: e.lastUsed}
+			s.indexByFileName[e.name] = &fileIndexEntry{size: e.size, lastUsed: e.lastUsed, lastUsedSavedAt: e.lastUsed}
 		}
 	}
 	for name, f := range s.indexByFileName {
@@ -281,9 +281,9 @@ func (s *Store) addToIndex(name string, size int64, isPageFile bool) {
 	defer s.mu.Unlock()
 	s.removeFromIndexLocked(name)
 	now := s.now()
-	s.indexByFileName[name] = &indexEntry{size: size, lastUsed: now, lastUsedSavedAt: now, evictable: isPageFile}
+	s.indexByFileName[name] = &fileIndexEntry{size: size, lastUsed: now, lastUsedSavedAt: now, evictable: isPageFile}
 	if isPageFile {
-		s.pageBytes += size
+		s.totalPageBytes += size
 	}
 }
 
@@ -297,7 +297,7 @@ func (s *Store) remove(name string) error {
 
 func (s *Store) mutexForName(name string) *sync.Mutex {
 	h := sha256.Sum256([]byte(name))
-	return &s.nameLocks[h[0]%64]
+	return &s.fileNameLocks[h[0]%64]
 }
 
 func (s *Store) removeFromIndex(name string) {
@@ -309,7 +309,7 @@ func (s *Store) removeFromIndex(name string) {
 func (s *Store) removeFromIndexLocked(name string) {
 	if f, ok := s.indexByFileName[name]; ok {
 		if f.evictable {
-			s.pageBytes -= f.size
+			s.totalPageBytes -= f.size
 		}
 		delete(s.indexByFileName, name)
 	}
@@ -319,7 +319,7 @@ func (s *Store) removeFromIndexLocked(name string) {
 func (s *Store) CachedPageBytes() int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.pageBytes
+	return s.totalPageBytes
 }
 
 // evictDownTo evicts pages until at most maxBytes remain, least recently used first. Pages of protected documents are
@@ -327,12 +327,12 @@ func (s *Store) CachedPageBytes() int64 {
 // every new page causes an eviction.
 func (s *Store) evictDownTo(maxBytes int64) {
 	s.mu.Lock()
-	if s.pageBytes <= max(maxBytes, 0) {
+	if s.totalPageBytes <= max(maxBytes, 0) {
 		s.mu.Unlock()
 		return
 	}
 	target := max(maxBytes-s.maxBytes/20, 0)
-	need := s.pageBytes - target
+	need := s.totalPageBytes - target
 	victims := s.evictionCandidates(need, true)
 	s.mu.Unlock()
 	s.removeAll(victims)
@@ -352,8 +352,9 @@ func (s *Store) evictBytes(neededBytes int64) bool {
 	return len(victims) > 0
 }
 
-// EvictionCount returns the number of evicted pages. When it changes, earlier results of HasDocumentPart may be stale.
-func (s *Store) EvictionCount() uint64 {
+// EvictedPageCount returns the number of evicted pages. When it changes, earlier results of HasDocumentPart may be
+// stale.
+func (s *Store) EvictedPageCount() uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.evictionCount
@@ -369,7 +370,7 @@ func (s *Store) removeAll(names []string) {
 func (s *Store) evictionCandidates(neededBytes int64, includeProtected bool) []string {
 	type candidate struct {
 		name string
-		*indexEntry
+		*fileIndexEntry
 		safe bool
 	}
 	var all []candidate
@@ -378,7 +379,7 @@ func (s *Store) evictionCandidates(neededBytes int64, includeProtected bool) []s
 			continue
 		}
 		area, doc := splitPageFileName(name)
-		if safe := s.protectedDocsByArea[area][doc] && !isTileFileName(name); includeProtected || !safe {
+		if safe := s.protectedDocsByNamespace[area][doc] && !isTileFileName(name); includeProtected || !safe {
 			all = append(all, candidate{name, f, safe})
 		}
 	}

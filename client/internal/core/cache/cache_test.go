@@ -27,26 +27,26 @@ func TestSaveAndLoad(t *testing.T) {
 	forEachBackend(t, 1<<20, func(t *testing.T, s *Store) {
 		a, b := s.Area("room", "ngan"), s.Area("room", "van")
 		for _, name := range []string{"outbox", "meeting/1", "meeting/2"} {
-			if err := a.Save(name, []byte("of "+name)); err != nil {
+			if err := a.SaveRecord(name, []byte("of "+name)); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if got, ok := a.Load("outbox"); !ok || string(got) != "of outbox" {
+		if got, ok := a.LoadRecord("outbox"); !ok || string(got) != "of outbox" {
 			t.Errorf("outbox: %q %v", got, ok)
 		}
 		if got := a.RecordNames("meeting/"); !slices.Equal(got, []string{"meeting/1", "meeting/2"}) {
 			t.Errorf("records: %v", got)
 		}
-		if _, ok := b.Load("outbox"); ok {
+		if _, ok := b.LoadRecord("outbox"); ok {
 			t.Error("one area sees the other")
 		}
-		if err := a.Delete("outbox"); err != nil {
+		if err := a.DeleteRecord("outbox"); err != nil {
 			t.Fatal(err)
 		}
-		if _, ok := a.Load("outbox"); ok {
+		if _, ok := a.LoadRecord("outbox"); ok {
 			t.Error("dropped, and there")
 		}
-		if err := errors.Join(a.Delete("outbox"), a.Delete("never")); err != nil {
+		if err := errors.Join(a.DeleteRecord("outbox"), a.DeleteRecord("never")); err != nil {
 			t.Errorf("deleting a missing record: %v", err)
 		}
 	})
@@ -84,7 +84,7 @@ func TestEvictsLeastRecentlyUsedFirstAndProtectedLast(t *testing.T) {
 	if !a.HasDocumentPart("other", "0") || a.HasDocumentPart("other", "1") {
 		t.Error("the evicted page is not the least recently used")
 	}
-	if s.EvictionCount() == 0 {
+	if s.EvictedPageCount() == 0 {
 		t.Error("no notice was posted")
 	}
 	for n := range 60 {
@@ -109,11 +109,11 @@ func TestEvictsTilesOfProtectedDocument(t *testing.T) {
 	}
 	put("open", "p1-800")
 	for n := range 200 {
-		put("open", fmt.Sprintf("%s1-25600-%d-0", TilePrefix, n))
+		put("open", fmt.Sprintf("%s1-25600-%d-0", TileNamePrefix, n))
 	}
-	if s.CachedPageBytes() > 50_000 || !a.HasDocumentPart("open", "p1-800") || !a.HasDocumentPart("open", TilePrefix+"1-25600-199-0") || a.HasDocumentPart("open", TilePrefix+"1-25600-0-0") {
+	if s.CachedPageBytes() > 50_000 || !a.HasDocumentPart("open", "p1-800") || !a.HasDocumentPart("open", TileNamePrefix+"1-25600-199-0") || a.HasDocumentPart("open", TileNamePrefix+"1-25600-0-0") {
 		t.Errorf("%d bytes; the page %v, the newest tile %v, the oldest %v", s.CachedPageBytes(), a.HasDocumentPart("open", "p1-800"),
-			a.HasDocumentPart("open", TilePrefix+"1-25600-199-0"), a.HasDocumentPart("open", TilePrefix+"1-25600-0-0"))
+			a.HasDocumentPart("open", TileNamePrefix+"1-25600-199-0"), a.HasDocumentPart("open", TileNamePrefix+"1-25600-0-0"))
 	}
 	for n := range 20 {
 		put("later", fmt.Sprint("p", n))
@@ -125,7 +125,7 @@ func TestEvictsTilesOfProtectedDocument(t *testing.T) {
 	}
 }
 
-func TestRetainDeletesAndRejectsOtherDocuments(t *testing.T) {
+func TestDocumentsNotRetainedAreDeletedAndRejected(t *testing.T) {
 	forEachBackend(t, 1<<20, func(t *testing.T, s *Store) {
 		a, other := s.Area("x"), s.Area("y")
 		for _, doc := range []string{"kept", "secret"} {
@@ -145,7 +145,7 @@ func TestRetainDeletesAndRejectsOtherDocuments(t *testing.T) {
 		if err := a.PutDocumentPart("secret", "p2", []byte("late")); !errors.Is(err, ErrNotRetained) || a.HasDocumentPart("secret", "p2") {
 			t.Errorf("a late write was stored: %v", err)
 		}
-		if err := a.Wipe(); err != nil {
+		if err := a.DeleteAllExcept(); err != nil {
 			t.Fatal(err)
 		}
 		if a.HasDocumentPart("kept", "p1") {
@@ -173,25 +173,25 @@ func (f *sizeLimitedBackend) write(name string, data []byte, durable bool) error
 	return f.memoryBackend.write(name, data, durable)
 }
 
-func TestFullDiskEvictsPagesForRecords(t *testing.T) {
+func TestPagesAreEvictedToSaveRecordsOnFullDisk(t *testing.T) {
 	s := newStore(&sizeLimitedBackend{memoryBackend{files: map[string][]byte{}}, 10_000}, 1<<20, time.Now)
 	a := s.Area("x")
 	for n := 0; ; n++ {
 		if err := a.PutDocumentPart("doc", fmt.Sprint(n), make([]byte, 1000)); err != nil {
 			t.Fatal(err)
 		}
-		if s.EvictionCount() > 0 {
+		if s.EvictedPageCount() > 0 {
 			break
 		}
 	}
-	if err := a.Save("outbox", make([]byte, 5000)); err != nil {
+	if err := a.SaveRecord("outbox", make([]byte, 5000)); err != nil {
 		t.Errorf("cannot save a record in a cache full of pages: %v", err)
 	}
 	a.ProtectFromEviction([]string{"doc"})
-	if err := a.Save("outbox", make([]byte, 20_000)); err == nil {
+	if err := a.SaveRecord("outbox", make([]byte, 20_000)); err == nil {
 		t.Error("the size limit is exceeded")
 	}
-	if got, ok := a.Load("outbox"); !ok || len(got) != 5000 {
+	if got, ok := a.LoadRecord("outbox"); !ok || len(got) != 5000 {
 		t.Errorf("the previous record is lost: %d bytes", len(got))
 	}
 }
@@ -217,13 +217,13 @@ func checkAgainstMap(t *rapid.T, open storeOpener) {
 		},
 		"drop": func(t *rapid.T) {
 			d, n := docs.Draw(t, "doc"), names.Draw(t, "name")
-			if err := a.DeletePart(d, n); err != nil {
+			if err := a.DeleteDocumentPart(d, n); err != nil {
 				t.Fatal(err)
 			}
 			delete(want, d+"/"+n)
 		},
 		"start": func(*rapid.T) {
-			if err := a.Save("mark", nil); err != nil { // also flushes the earlier writes
+			if err := a.SaveRecord("mark", nil); err != nil { // also flushes the earlier writes
 				t.Fatal(err)
 			}
 			a = open(1 << 30).Area("x")
@@ -279,13 +279,13 @@ func TestDataSurvivesReopen(t *testing.T) {
 		if !s.IsPersistent() {
 			t.Error("the store is not persistent")
 		}
-		if err := errors.Join(a.PutDocumentPart("doc", "p1", []byte("page")), a.PutDocumentPart("doc", "info", []byte("about")), a.SaveAsync("s", []byte("soon")), a.Save("r", []byte("record"))); err != nil {
+		if err := errors.Join(a.PutDocumentPart("doc", "p1", []byte("page")), a.PutDocumentPart("doc", "info", []byte("about")), a.SaveRecordAsync("s", []byte("soon")), a.SaveRecord("r", []byte("record"))); err != nil {
 			t.Fatal(err)
 		}
 		s2 := open(1 << 20)
 		b := s2.Area("x")
 		for name, want := range map[string]string{"r": "record", "s": "soon"} {
-			if got, ok := b.Load(name); !ok || string(got) != want {
+			if got, ok := b.LoadRecord(name); !ok || string(got) != want {
 				t.Errorf("record %s: %q %v", name, got, ok)
 			}
 		}
@@ -297,11 +297,11 @@ func TestDataSurvivesReopen(t *testing.T) {
 		if s.CachedPageBytes() != s2.CachedPageBytes() || s.CachedPageBytes() == 0 {
 			t.Errorf("%d bytes, then %d", s.CachedPageBytes(), s2.CachedPageBytes())
 		}
-		if err := errors.Join(b.Wipe("r")); err != nil {
+		if err := errors.Join(b.DeleteAllExcept("r")); err != nil {
 			t.Fatal(err)
 		}
 		c := open(1 << 20).Area("x")
-		if _, ok := c.Load("r"); !ok || c.HasDocumentPart("doc", "p1") || c.HasDocumentPart("doc", "info") || len(c.RecordNames("")) != 1 {
+		if _, ok := c.LoadRecord("r"); !ok || c.HasDocumentPart("doc", "p1") || c.HasDocumentPart("doc", "info") || len(c.RecordNames("")) != 1 {
 			t.Errorf("after a wipe: the record %v, records %v", ok, c.RecordNames(""))
 		}
 	})
@@ -311,25 +311,25 @@ func TestCreateDoesNotOverwrite(t *testing.T) {
 	forEachPersistentBackend(t, func(t *testing.T, fresh func() storeOpener) {
 		open := fresh()
 		one, two := open(1<<20).Area("x"), open(1<<20).Area("x")
-		if err := one.Create("ballot", []byte("one")); err != nil {
+		if err := one.CreateRecord("ballot", []byte("one")); err != nil {
 			t.Fatal(err)
 		}
-		if err := two.Create("ballot", []byte("two")); !errors.Is(err, fs.ErrExist) {
+		if err := two.CreateRecord("ballot", []byte("two")); !errors.Is(err, fs.ErrExist) {
 			t.Errorf("the second one: %v", err)
 		}
 		two.ReloadRecords()
-		if got, ok := two.Load("ballot"); !ok || string(got) != "one" {
+		if got, ok := two.LoadRecord("ballot"); !ok || string(got) != "one" {
 			t.Errorf("the second one reads %q %v", got, ok)
 		}
-		if err := one.Save("ballot", []byte("more")); err != nil {
+		if err := one.SaveRecord("ballot", []byte("more")); err != nil {
 			t.Errorf("its owner writes it again: %v", err)
 		}
 	})
 	m := NewMemory(1 << 20).Area("x")
-	if err := errors.Join(m.Create("ballot", nil)); err != nil {
+	if err := errors.Join(m.CreateRecord("ballot", nil)); err != nil {
 		t.Fatal(err)
 	}
-	if err := m.Create("ballot", nil); !errors.Is(err, fs.ErrExist) {
+	if err := m.CreateRecord("ballot", nil); !errors.Is(err, fs.ErrExist) {
 		t.Errorf("in memory: %v", err)
 	}
 }
@@ -351,9 +351,9 @@ func (c *diskFullBackend) seal(_, name string, data []byte) ([]byte, error) {
 func (c *diskFullBackend) unseal(string, string, []byte) ([]byte, error) { return nil, errCorrupt }
 func (c *diskFullBackend) rotateKey(string, func() error) error          { return nil }
 
-func TestEvictsPagesToStoreKey(t *testing.T) {
+func TestPagesAreEvictedToSaveEncryptionKey(t *testing.T) {
 	s := newStore(&diskFullBackend{memoryBackend{files: map[string][]byte{}}}, 1<<20, time.Now)
-	if err := errors.Join(s.Area("x").PutDocumentPart("doc", "p1", nil), s.Area("y").Save("outbox", nil)); err != nil {
+	if err := errors.Join(s.Area("x").PutDocumentPart("doc", "p1", nil), s.Area("y").SaveRecord("outbox", nil)); err != nil {
 		t.Error(err)
 	}
 }

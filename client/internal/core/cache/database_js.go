@@ -14,9 +14,9 @@ import (
 // start. The second contains pages. The third contains each file's size and last use time, so that the pages need not
 // be read at start.
 const (
-	smallFileObjectStore = "small"
-	pageObjectStore      = "pages"
-	lastUseObjectStore   = "used"
+	smallFileObjectStore   = "small"
+	pageObjectStore        = "pages"
+	lastUseTimeObjectStore = "used"
 )
 
 const (
@@ -42,7 +42,7 @@ type database struct {
 	queueShrunk     sync.Cond // signalled when queuedBytes decreases
 	smallFiles      map[string][]byte
 	sizeByFileName  map[string]int64
-	queue           []*dbOp
+	queue           []*queuedOperation
 	unwrittenPages  map[string][]byte // pages not yet written
 	queuedBytes     int               // size of the queued pages
 	lastWriteFailed bool              // the last page write failed
@@ -53,20 +53,20 @@ type database struct {
 	lastSeq, committedSeq uint64
 }
 
-// dbOp is one queued change to the database.
-type dbOp struct {
+// queuedOperation is one queued change to the database.
+type queuedOperation struct {
 	name        string
-	kind        opKind
+	kind        operationKind
 	data        []byte
 	usedAt      time.Time
 	namesToKeep map[string]bool
 	result      chan error // nil if nobody waits
 }
 
-type opKind int
+type operationKind int
 
 const (
-	opWrite opKind = iota
+	opWrite operationKind = iota
 	opCreate
 	opTouch
 	opRemove
@@ -80,7 +80,7 @@ func openDatabase(name string) (d *database, err error) {
 		return nil, err
 	}
 	upgrade := js.FuncOf(func(js.Value, []js.Value) any {
-		for _, part := range []string{smallFileObjectStore, pageObjectStore, lastUseObjectStore} {
+		for _, part := range []string{smallFileObjectStore, pageObjectStore, lastUseTimeObjectStore} {
 			request.Get("result").Call("createObjectStore", part)
 		}
 		return nil
@@ -106,8 +106,8 @@ func (d *database) list() ([]fileInfo, error) {
 	d.mu.Lock()
 	before := d.committedSeq
 	d.mu.Unlock()
-	err := d.transact("readonly", false, func(part func(string) js.Value) {
-		names, used = part(lastUseObjectStore).Call("getAllKeys"), part(lastUseObjectStore).Call("getAll")
+	err := d.runTransaction("readonly", false, func(part func(string) js.Value) {
+		names, used = part(lastUseTimeObjectStore).Call("getAllKeys"), part(lastUseTimeObjectStore).Call("getAll")
 		smallNames, smalls = part(smallFileObjectStore).Call("getAllKeys"), part(smallFileObjectStore).Call("getAll")
 	})
 	if err != nil {
@@ -136,15 +136,15 @@ func (d *database) list() ([]fileInfo, error) {
 	return all, nil
 }
 
-// transact runs the callback inside one IndexedDB transaction and waits for the transaction to complete.
-func (d *database) transact(mode string, strict bool, run func(objectStore func(string) js.Value)) error {
+// runTransaction runs the callback inside one IndexedDB transaction and waits for the transaction to complete.
+func (d *database) runTransaction(mode string, strict bool, run func(objectStore func(string) js.Value)) error {
 	var tx js.Value
 	err := catchJS(func() {
 		options := map[string]any{"durability": "relaxed"}
 		if strict {
 			options["durability"] = "strict"
 		}
-		tx = d.db.Call("transaction", []any{smallFileObjectStore, pageObjectStore, lastUseObjectStore}, mode, options)
+		tx = d.db.Call("transaction", []any{smallFileObjectStore, pageObjectStore, lastUseTimeObjectStore}, mode, options)
 		run(func(name string) js.Value { return tx.Call("objectStore", name) })
 	})
 	if err != nil {
@@ -197,7 +197,7 @@ func (d *database) read(name string) ([]byte, error) {
 		return nil, fs.ErrNotExist
 	}
 	var request js.Value
-	err := d.transact("readonly", false, func(part func(string) js.Value) { request = part(pageObjectStore).Call("get", name) })
+	err := d.runTransaction("readonly", false, func(part func(string) js.Value) { request = part(pageObjectStore).Call("get", name) })
 	if err != nil {
 		return nil, err
 	}
@@ -212,7 +212,7 @@ func (d *database) read(name string) ([]byte, error) {
 // write implements backend. Non-durable writes are asynchronous. After a write has failed, all writes are synchronous
 // until one succeeds.
 func (d *database) write(name string, data []byte, durable bool) error {
-	s := &dbOp{name: name, kind: opWrite, data: data, usedAt: time.Now()}
+	s := &queuedOperation{name: name, kind: opWrite, data: data, usedAt: time.Now()}
 	d.mu.Lock()
 	for !durable && d.queuedBytes > maxQueuedBytes {
 		d.queueShrunk.Wait()
@@ -228,7 +228,7 @@ func (d *database) write(name string, data []byte, durable bool) error {
 
 // create implements backend. It also detects files written by other tabs.
 func (d *database) create(name string, data []byte) error {
-	err := d.enqueueAndWait(&dbOp{name: name, kind: opCreate, data: data, usedAt: time.Now()})
+	err := d.enqueueAndWait(&queuedOperation{name: name, kind: opCreate, data: data, usedAt: time.Now()})
 	if err != nil && strings.Contains(err.Error(), "ConstraintError") {
 		return fs.ErrExist
 	}
@@ -241,12 +241,12 @@ func (d *database) refresh() ([]fileInfo, error) { return d.list() }
 func (d *database) touch(name string, at time.Time) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.enqueue(&dbOp{name: name, kind: opTouch, usedAt: at})
+	d.enqueue(&queuedOperation{name: name, kind: opTouch, usedAt: at})
 }
 
 // remove implements backend. It removes small files synchronously and pages asynchronously.
 func (d *database) remove(name string) error {
-	s := &dbOp{name: name, kind: opRemove}
+	s := &queuedOperation{name: name, kind: opRemove}
 	if isHeldInMemory(name) {
 		return d.enqueueAndWait(s)
 	}
@@ -258,10 +258,10 @@ func (d *database) remove(name string) error {
 
 // removePrefix implements sharedBackend.
 func (d *database) removePrefix(prefix string, except map[string]bool) error {
-	return d.enqueueAndWait(&dbOp{name: prefix, kind: opRemovePrefix, namesToKeep: except})
+	return d.enqueueAndWait(&queuedOperation{name: prefix, kind: opRemovePrefix, namesToKeep: except})
 }
 
-func (d *database) enqueueAndWait(op *dbOp) error {
+func (d *database) enqueueAndWait(op *queuedOperation) error {
 	op.result = make(chan error, 1)
 	d.mu.Lock()
 	d.enqueue(op)
@@ -270,7 +270,7 @@ func (d *database) enqueueAndWait(op *dbOp) error {
 }
 
 // enqueue queues an operation and makes it visible to reads immediately. The caller holds d.mu.
-func (d *database) enqueue(op *dbOp) {
+func (d *database) enqueue(op *queuedOperation) {
 	d.queue = append(d.queue, op)
 	if d.lastSeq++; isHeldInMemory(op.name) {
 		d.changeSeqByFileName[op.name] = d.lastSeq
@@ -325,7 +325,7 @@ func (d *database) flush() (more bool) {
 		// The batch failed. Retry each operation separately, so that one write that exceeds the storage quota does not
 		// make the other operations fail.
 		for _, s := range batch {
-			d.finishBatch([]*dbOp{s}, d.commit([]*dbOp{s}))
+			d.finishBatch([]*queuedOperation{s}, d.commit([]*queuedOperation{s}))
 		}
 	}
 	d.mu.Lock()
@@ -335,21 +335,21 @@ func (d *database) flush() (more bool) {
 }
 
 // commit applies a batch atomically.
-func (d *database) commit(batch []*dbOp) error {
+func (d *database) commit(batch []*queuedOperation) error {
 	strict := false
 	for _, s := range batch {
 		strict = strict || s.result != nil
 	}
-	return d.transact("readwrite", strict, func(part func(string) js.Value) {
+	return d.runTransaction("readwrite", strict, func(part func(string) js.Value) {
 		for _, s := range batch {
 			d.apply(s, part)
 		}
 	})
 }
 
-func (d *database) apply(op *dbOp, objectStore func(string) js.Value) {
+func (d *database) apply(op *queuedOperation, objectStore func(string) js.Value) {
 	used := func(size int64) {
-		objectStore(lastUseObjectStore).Call("put", []any{float64(size), float64(op.usedAt.UnixMilli())}, op.name)
+		objectStore(lastUseTimeObjectStore).Call("put", []any{float64(size), float64(op.usedAt.UnixMilli())}, op.name)
 	}
 	switch op.kind {
 	case opWrite:
@@ -367,7 +367,7 @@ func (d *database) apply(op *dbOp, objectStore func(string) js.Value) {
 		}
 	case opRemove:
 		objectStore(objectStoreFor(op.name)).Call("delete", op.name)
-		objectStore(lastUseObjectStore).Call("delete", op.name)
+		objectStore(lastUseTimeObjectStore).Call("delete", op.name)
 	case opRemovePrefix:
 		d.applyRemovePrefix(op, objectStore)
 	}
@@ -375,9 +375,9 @@ func (d *database) apply(op *dbOp, objectStore func(string) js.Value) {
 
 // applyRemovePrefix deletes all database keys with the prefix, including keys written by other tabs. To keep the few
 // files that the operation excludes, it deletes only the key ranges between their names.
-func (d *database) applyRemovePrefix(op *dbOp, objectStore func(string) js.Value) {
+func (d *database) applyRemovePrefix(op *queuedOperation, objectStore func(string) js.Value) {
 	bounds := js.Global().Get("IDBKeyRange")
-	for _, p := range []string{pageObjectStore, smallFileObjectStore, lastUseObjectStore} {
+	for _, p := range []string{pageObjectStore, smallFileObjectStore, lastUseTimeObjectStore} {
 		from := op.name
 		for _, stays := range append(slices.Sorted(maps.Keys(op.namesToKeep)), op.name+"\uffff") {
 			if !strings.HasPrefix(stays, op.name) {
@@ -390,7 +390,7 @@ func (d *database) applyRemovePrefix(op *dbOp, objectStore func(string) js.Value
 }
 
 // finishBatch records the result of a batch and notifies its waiters.
-func (d *database) finishBatch(batch []*dbOp, err error) {
+func (d *database) finishBatch(batch []*queuedOperation, err error) {
 	var lost []string
 	d.mu.Lock()
 	for _, s := range batch {
@@ -424,7 +424,7 @@ func (d *database) finishBatch(batch []*dbOp, err error) {
 }
 
 // recordCommitted updates the in-memory state after a committed operation. The caller holds d.mu.
-func (d *database) recordCommitted(op *dbOp) {
+func (d *database) recordCommitted(op *queuedOperation) {
 	switch op.kind {
 	case opWrite, opCreate:
 		d.sizeByFileName[op.name] = int64(len(op.data))

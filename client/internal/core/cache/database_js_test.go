@@ -29,7 +29,7 @@ func TestTabsShareTheDatabase(t *testing.T) {
 	one, two := open(1<<20), open(1<<20)
 	a, b := one.Area("x"), two.Area("x")
 	other := two.Area("y")
-	err := errors.Join(a.Save("outbox/1", []byte("1")), b.PutDocumentPart("doc", "p1", []byte("page")), other.PutDocumentPart("doc", "p1", []byte("page")), b.Save("outbox/2", []byte("2")), other.Save("r", nil))
+	err := errors.Join(a.SaveRecord("outbox/1", []byte("1")), b.PutDocumentPart("doc", "p1", []byte("page")), other.PutDocumentPart("doc", "p1", []byte("page")), b.SaveRecord("outbox/2", []byte("2")), other.SaveRecord("r", nil))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,10 +37,10 @@ func TestTabsShareTheDatabase(t *testing.T) {
 	if got := a.RecordNames("outbox/"); len(got) != 2 {
 		t.Errorf("one tab knows %v", got)
 	}
-	if got, ok := a.Load("outbox/2"); !ok || string(got) != "2" {
+	if got, ok := a.LoadRecord("outbox/2"); !ok || string(got) != "2" {
 		t.Errorf("it reads %q %v", got, ok)
 	}
-	if err := a.Wipe("outbox/2"); err != nil {
+	if err := a.DeleteAllExcept("outbox/2"); err != nil {
 		t.Fatal(err)
 	}
 	late := open(1 << 20)
@@ -64,10 +64,10 @@ func TestStoreFallsBackToMemoryWithoutDatabase(t *testing.T) {
 		t.Error("the store claims to be persistent")
 	}
 	a := s.Area("x")
-	if err := errors.Join(a.Save("r", []byte("record")), a.PutDocumentPart("doc", "p1", []byte("page"))); err != nil {
+	if err := errors.Join(a.SaveRecord("r", []byte("record")), a.PutDocumentPart("doc", "p1", []byte("page"))); err != nil {
 		t.Fatal(err)
 	}
-	if _, ok := a.Load("r"); !ok || !a.HasDocumentPart("doc", "p1") {
+	if _, ok := a.LoadRecord("r"); !ok || !a.HasDocumentPart("doc", "p1") {
 		t.Error("it is not even in memory")
 	}
 	s.RequestPersistence()
@@ -87,7 +87,7 @@ func TestFullDatabase(t *testing.T) {
 	if err := a.PutDocumentPart("doc", "p1", make([]byte, 200_000)); err != nil {
 		t.Fatalf("the call blocked: %v", err)
 	}
-	if err := a.Save("r", []byte("record")); err != nil {
+	if err := a.SaveRecord("r", []byte("record")); err != nil {
 		t.Errorf("a record: %v", err)
 	}
 	for deadline := time.Now().Add(time.Minute); a.HasDocumentPart("doc", "p1"); time.Sleep(time.Millisecond) {

@@ -46,7 +46,7 @@ func TestCorruptFilesAreDeleted(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
 			a := Open(dir, 1<<20).Area("x")
-			if err := errors.Join(a.Save("r", []byte("record")), a.PutDocumentPart("doc", "p1", []byte("page"))); err != nil {
+			if err := errors.Join(a.SaveRecord("r", []byte("record")), a.PutDocumentPart("doc", "p1", []byte("page"))); err != nil {
 				t.Fatal(err)
 			}
 			err := filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
@@ -62,7 +62,7 @@ func TestCorruptFilesAreDeleted(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if _, ok := a.Load("r"); ok {
+			if _, ok := a.LoadRecord("r"); ok {
 				t.Error("a corrupt record was returned")
 			}
 			if _, ok := a.GetDocumentPart("doc", "p1"); ok || a.HasDocumentPart("doc", "p1") {
@@ -82,7 +82,7 @@ func TestRenamedRecordIsRejected(t *testing.T) {
 	dir := t.TempDir()
 	s := Open(dir, 1<<20)
 	a := s.Area("x")
-	if err := errors.Join(a.Save("one", []byte("1")), a.Save("two", []byte("2"))); err != nil {
+	if err := errors.Join(a.SaveRecord("one", []byte("1")), a.SaveRecord("two", []byte("2"))); err != nil {
 		t.Fatal(err)
 	}
 	data, err := os.ReadFile(filepath.Join(dir, filepath.FromSlash(a.recordPath("one"))))
@@ -92,7 +92,7 @@ func TestRenamedRecordIsRejected(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, filepath.FromSlash(a.recordPath("two"))), data, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if got, ok := a.Load("two"); ok {
+	if got, ok := a.LoadRecord("two"); ok {
 		t.Errorf("got %q", got)
 	}
 }
@@ -100,10 +100,10 @@ func TestRenamedRecordIsRejected(t *testing.T) {
 func TestNothingRemainsInTheDirectoryAfterAWipe(t *testing.T) {
 	dir := t.TempDir()
 	a := Open(dir, 1<<20).Area("x")
-	if err := errors.Join(a.Save("r", []byte("tối mật")), a.PutDocumentPart("doc", "p1", []byte("tối mật"))); err != nil {
+	if err := errors.Join(a.SaveRecord("r", []byte("tối mật")), a.PutDocumentPart("doc", "p1", []byte("tối mật"))); err != nil {
 		t.Fatal(err)
 	}
-	if err := Open(dir, 1<<20).Area("x").Wipe(); err != nil {
+	if err := Open(dir, 1<<20).Area("x").DeleteAllExcept(); err != nil {
 		t.Fatal(err)
 	}
 	_ = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
@@ -120,10 +120,10 @@ func TestUnusableDirectoryFailsOnlyWrites(t *testing.T) {
 		t.Fatal(err)
 	}
 	a := Open(filepath.Join(file, "below"), 0).Area("x")
-	if err := a.Save("r", nil); err == nil {
+	if err := a.SaveRecord("r", nil); err == nil {
 		t.Error("kept nowhere")
 	}
-	if _, ok := a.Load("r"); ok {
+	if _, ok := a.LoadRecord("r"); ok {
 		t.Error("there")
 	}
 }

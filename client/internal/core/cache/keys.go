@@ -33,9 +33,9 @@ const keysDir = "keys"
 type keyStore struct {
 	disk disk // rooted at keysDir; files are AREA/ID
 
-	mu        sync.Mutex
-	keyByArea map[string]*key // current key of each area
-	keyByFile map[string]*key // loaded keys, by file name
+	mu             sync.Mutex
+	keyByNamespace map[string]*key // current key of each area
+	keyByFile      map[string]*key // loaded keys, by file name
 }
 
 type key struct {
@@ -44,11 +44,12 @@ type key struct {
 }
 
 func newKeyStore(dir string) *keyStore {
-	return &keyStore{disk: disk{dir: filepath.Join(dir, keysDir)}, keyByArea: map[string]*key{}, keyByFile: map[string]*key{}}
+	return &keyStore{disk: disk{dir: filepath.Join(dir, keysDir)}, keyByNamespace: map[string]*key{}, keyByFile: map[string]*key{}}
 }
 
-// newKey creates a key from its secret. The key's ID is a hash of the secret, so a corrupt secret can be detected.
-func newKey(secret []byte) (*key, error) {
+// newEncryptionKey creates a key from its secret. The key's ID is a hash of the secret, so a corrupt secret can be
+// detected.
+func newEncryptionKey(secret []byte) (*key, error) {
 	block, err := aes.NewCipher(secret)
 	if err != nil {
 		return nil, err
@@ -62,9 +63,9 @@ func newKey(secret []byte) (*key, error) {
 
 func keyFileName(area string, id []byte) string { return area + "/" + hex.EncodeToString(id) }
 
-// find loads the key stored in file. It returns fs.ErrNotExist if the key is destroyed or corrupt; other errors may be
-// temporary. The caller holds s.mu.
-func (s *keyStore) find(file string) (*key, error) {
+// loadKeyFromFile loads the key stored in file. It returns fs.ErrNotExist if the key is destroyed or corrupt; other
+// errors may be temporary. The caller holds s.mu.
+func (s *keyStore) loadKeyFromFile(file string) (*key, error) {
 	if k := s.keyByFile[file]; k != nil {
 		return k, nil
 	}
@@ -75,7 +76,7 @@ func (s *keyStore) find(file string) (*key, error) {
 	if len(secret) != keySizeBytes {
 		return nil, fs.ErrNotExist
 	}
-	k, err := newKey(secret)
+	k, err := newEncryptionKey(secret)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +91,7 @@ func (s *keyStore) find(file string) (*key, error) {
 func (s *keyStore) currentKey(area string) (*key, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if k := s.keyByArea[area]; k != nil {
+	if k := s.keyByNamespace[area]; k != nil {
 		_, err := os.Lstat(s.disk.path(keyFileName(area, k.id[:])))
 		if !errors.Is(err, fs.ErrNotExist) { // another instance may have destroyed it
 			return k, nil
@@ -101,9 +102,9 @@ func (s *keyStore) currentKey(area string) (*key, error) {
 		return nil, err
 	}
 	for _, file := range files {
-		k, err := s.find(file)
+		k, err := s.loadKeyFromFile(file)
 		if err == nil {
-			s.keyByArea[area] = k
+			s.keyByNamespace[area] = k
 			return k, nil
 		}
 		if !errors.Is(err, fs.ErrNotExist) {
@@ -119,7 +120,7 @@ func (s *keyStore) generateKey(area string) (*key, error) {
 	if _, err := rand.Read(secret); err != nil {
 		return nil, err
 	}
-	k, err := newKey(secret)
+	k, err := newEncryptionKey(secret)
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +128,7 @@ func (s *keyStore) generateKey(area string) (*key, error) {
 	if err := s.disk.create(file, secret); err != nil {
 		return nil, errors.Join(errNoKey, err)
 	}
-	s.keyByArea[area], s.keyByFile[file] = k, k
+	s.keyByNamespace[area], s.keyByFile[file] = k, k
 	return k, nil
 }
 
@@ -152,8 +153,8 @@ func (s *keyStore) destroy(files []string) error {
 	for _, file := range files {
 		if k := s.keyByFile[file]; k != nil {
 			delete(s.keyByFile, file)
-			if area := filepath.Dir(file); s.keyByArea[area] == k {
-				delete(s.keyByArea, area)
+			if area := filepath.Dir(file); s.keyByNamespace[area] == k {
+				delete(s.keyByNamespace, area)
 			}
 		}
 		errs = append(errs, overwriteFile(s.disk.path(file)), s.disk.remove(file))
@@ -190,7 +191,7 @@ func (d disk) unseal(area, name string, raw []byte) ([]byte, error) {
 		return nil, errCorrupt
 	}
 	d.keys.mu.Lock()
-	k, err := d.keys.find(keyFileName(area, raw[len(encryptedFileMagic):encryptedHeaderLen]))
+	k, err := d.keys.loadKeyFromFile(keyFileName(area, raw[len(encryptedFileMagic):encryptedHeaderLen]))
 	d.keys.mu.Unlock()
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, errCorrupt

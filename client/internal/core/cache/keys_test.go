@@ -52,7 +52,7 @@ func restoreFiles(t *testing.T, dir string, files map[string][]byte, except stri
 
 func assertReadable(t *testing.T, a *Area, wantRecord, wantPage bool) {
 	t.Helper()
-	if got, ok := a.Load("r"); ok != wantRecord || ok && string(got) != secretText {
+	if got, ok := a.LoadRecord("r"); ok != wantRecord || ok && string(got) != secretText {
 		t.Errorf("the record: %q %v, want it: %v", got, ok, wantRecord)
 	}
 	if got, ok := a.GetDocumentPart("doc", "p1"); ok != wantPage || ok && string(got) != secretText {
@@ -66,7 +66,7 @@ func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 	s := Open(dir, 1<<20)
 	a, other := s.Area("x"), s.Area("y")
 	for _, a := range []*Area{a, other} {
-		if err := errors.Join(a.Save("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
+		if err := errors.Join(a.SaveRecord("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -86,7 +86,7 @@ func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 	restoreFiles(t, copied, files, keysDir)
 	assertReadable(t, Open(copied, 1<<20).Area("x"), false, false)
 
-	if err := a.Wipe(); err != nil {
+	if err := a.DeleteAllExcept(); err != nil {
 		t.Fatal(err)
 	}
 	restoreFiles(t, dir, files, keysDir) // simulate recovering deleted files
@@ -101,21 +101,21 @@ func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 	dir := t.TempDir()
 	a, window := Open(dir, 1<<20).Area("x"), Open(dir, 1<<20).Area("x")
 	for _, a := range []*Area{a, window} {
-		if err := errors.Join(a.Save("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
+		if err := errors.Join(a.SaveRecord("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
 			t.Fatal(err)
 		}
 	}
 	files := readTree(t, dir)
-	if err := a.Wipe("r", "never there"); err != nil {
+	if err := a.DeleteAllExcept("r", "never there"); err != nil {
 		t.Fatal(err)
 	}
 	assertReadable(t, a, true, false)
-	if err := window.Save("late", []byte("wish")); err != nil {
+	if err := window.SaveRecord("late", []byte("wish")); err != nil {
 		t.Fatal(err)
 	}
 	a = Open(dir, 1<<20).Area("x")
 	assertReadable(t, a, true, false)
-	if got, ok := a.Load("late"); !ok || string(got) != "wish" {
+	if got, ok := a.LoadRecord("late"); !ok || string(got) != "wish" {
 		t.Errorf("data that another instance saved after the wipe: %q %v", got, ok)
 	}
 	restoreFiles(t, dir, files, keysDir)
@@ -125,7 +125,7 @@ func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	dir := t.TempDir()
 	a := Open(dir, 1<<20).Area("x")
-	if err := errors.Join(a.Save("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
+	if err := errors.Join(a.SaveRecord("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
 		t.Fatal(err)
 	}
 	place := filepath.Join(dir, keysDir, a.dir)
@@ -139,7 +139,7 @@ func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	}
 	b := Open(dir, 1<<20).Area("x")
 	assertReadable(t, b, false, false)
-	if err := b.Save("more", nil); err == nil {
+	if err := b.SaveRecord("more", nil); err == nil {
 		t.Error("saved without a key")
 	}
 	if err := errors.Join(os.Remove(file), os.Rename(aside, file)); err != nil {
@@ -181,7 +181,7 @@ func BenchmarkEncryption(b *testing.B) {
 	page := make([]byte, 300<<10)
 	for _, sealed := range []bool{false, true} {
 		d := disk{b.TempDir(), nil}
-		var m backend = struct{ backend }{d} // hides the sealer methods
+		var m storageBackend = struct{ storageBackend }{d} // hides the sealer methods
 		if sealed {
 			d.keys = newKeyStore(d.dir)
 			m = d

@@ -15,20 +15,20 @@ const CodeTemplateTooLarge = "template_too_large"
 // uiCodeByErrorCode maps protocol and session error codes to codes that the UI can translate. Other codes pass through
 // unchanged.
 var uiCodeByErrorCode = map[string]string{
-	protocol.CodeSignInRequired: "signed_out",
-	protocol.CodeTooLarge:       "pdf_too_large",
-	"upload_too_large":          "pdf_too_large",
-	"upload_no_space":           protocol.CodeStorageFull,
-	"document_not_found":        protocol.CodeNotFound,
-	session.CodeNotCached:       session.CodeNetwork,
-	session.CodeBadResponse:     session.CodeOther,
-	session.CodeFile:            session.CodeOther,
-	string(meeting.Exists):      "conflict",
-	CodeTemplateTooLarge:        protocol.CodeTooLarge,
+	protocol.CodeSignInRequired:   "signed_out",
+	protocol.CodeTooLarge:         "pdf_too_large",
+	"upload_too_large":            "pdf_too_large",
+	"upload_no_space":             protocol.CodeStorageFull,
+	"document_not_found":          protocol.CodeNotFound,
+	session.CodeNotCached:         session.CodeNetwork,
+	session.CodeBadResponse:       session.CodeOther,
+	session.CodeFileUnreadable:    session.CodeOther,
+	string(meeting.IDAlreadyUsed): "conflict",
+	CodeTemplateTooLarge:          protocol.CodeTooLarge,
 }
 
-// UICode converts a protocol or session error code to one that the UI can translate.
-func UICode(code string) string {
+// TranslatableErrorCode converts a protocol or session error code to one that the UI can translate.
+func TranslatableErrorCode(code string) string {
 	if c, ok := uiCodeByErrorCode[code]; ok {
 		return c
 	}
@@ -43,7 +43,7 @@ func NewError[Code ~string](code Code) error { return &session.Error{Code: strin
 func ErrorCode(err error) string {
 	var refused *meeting.Refusal
 	if errors.As(err, &refused) {
-		return UICode(string(refused.Code))
+		return TranslatableErrorCode(string(refused.Code))
 	}
-	return UICode(session.CodeOf(err))
+	return TranslatableErrorCode(session.CodeOf(err))
 }

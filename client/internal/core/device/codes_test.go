@@ -21,7 +21,7 @@ func TestErrorCode(t *testing.T) {
 		{NewError(meeting.BadState), "bad_state"},
 		{NewError(protocol.CodeTooLarge), "pdf_too_large"},
 		{NewError(CodeTemplateTooLarge), "too_large"},
-		{fmt.Errorf("wrapped: %w", &meeting.Refusal{Code: meeting.Exists}), "conflict"},
+		{fmt.Errorf("wrapped: %w", &meeting.Refusal{Code: meeting.IDAlreadyUsed}), "conflict"},
 		{fmt.Errorf("wrapped: %w", &session.Error{Code: session.CodeNetwork, Err: io.EOF}), "network"},
 		{context.Canceled, "canceled"},
 		{io.EOF, "other"},

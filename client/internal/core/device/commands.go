@@ -55,9 +55,9 @@ func (d *Device) RunRequest(request func(context.Context, *session.Server), onEr
 	}
 }
 
-// Fetch runs the given request function in a goroutine and passes the result to the done callback. The callback is
-// called exactly once, on any goroutine.
-func Fetch[T any](h Host, done func(T, error), fetch func(context.Context, *session.Server) (T, error)) {
+// FetchInBackground runs the given request function in a goroutine and passes the result to the done callback. The
+// callback is called exactly once, on any goroutine.
+func FetchInBackground[T any](h Host, done func(T, error), fetch func(context.Context, *session.Server) (T, error)) {
 	h.RunRequest(func(ctx context.Context, s *session.Server) { done(fetch(ctx, s)) }, func(err error) {
 		var zero T
 		done(zero, err)

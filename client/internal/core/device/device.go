@@ -18,14 +18,14 @@ import (
 	"phonghop/shared/replica"
 )
 
-// Stage is the device's progress from choosing a room to being signed in.
-type Stage string
+// SignInStage is the device's progress from choosing a room to being signed in.
+type SignInStage string
 
 // Stages of a device, from choosing a room to being signed in.
 const (
-	StageRoomList Stage = "rooms"   // show the room list
-	StageSignIn   Stage = "sign_in" // show the sign-in screen
-	StageSignedIn Stage = "inside"  // show the meeting list and its screens
+	StageRoomList SignInStage = "rooms"   // show the room list
+	StageSignIn   SignInStage = "sign_in" // show the sign-in screen
+	StageSignedIn SignInStage = "inside"  // show the meeting list and its screens
 )
 
 // RoomFinder lists the rooms on the network. *discovery.Browser implements it.
@@ -60,11 +60,11 @@ type Options struct {
 	// Now is the device's clock; nil means time.Now.
 	Now func() time.Time
 	// FindRooms starts room discovery. If nil, multicast DNS is used where the platform supports it.
-	FindRooms func(probe discovery.Prober) RoomFinder
+	FindRooms func(probe discovery.RoomProbeFunc) RoomFinder
 }
 
-// Notice is a one-time message for the user about a rejected command or a background failure.
-type Notice struct {
+// UserNotice is a one-time message for the user about a rejected command or a background failure.
+type UserNotice struct {
 	// ErrorCode is an error code that the UI can translate.
 	ErrorCode string
 	// Args are the arguments for the translated message.
@@ -73,8 +73,8 @@ type Notice struct {
 	Meeting string
 }
 
-// Hooks are the callbacks through which a feature observes the device. All are optional.
-type Hooks struct {
+// FeatureHooks are the callbacks through which a feature observes the device. All are optional.
+type FeatureHooks struct {
 	// OnLoginStart is called when a user signs in, before anything is shown. The feature must discard the previous
 	// user's state.
 	OnLoginStart func(login *Login)
@@ -96,14 +96,14 @@ type Hooks struct {
 type Device struct {
 	opt             Options
 	store           *cache.Store
-	deviceArea      *cache.Area
+	deviceCache     *cache.Area
 	id              string              // random device ID, persisted across restarts
 	secretKey       string              // protocol.SignInRequest.DeviceKey: like id, but secret
 	pinResets       []protocol.PINReset // PIN resets reported at the last sign-in, until they are shown
 	outboxName      string              // this instance's outbox name; see session.Options
 	warnedNoStorage bool                // the user was told that storage is not persistent
 	roomFinder      RoomFinder
-	hooks           []Hooks // not modified after Start
+	hooks           []FeatureHooks // not modified after Start
 	ctx             context.Context
 	cancel          context.CancelFunc
 	wg              sync.WaitGroup
@@ -120,9 +120,9 @@ type Device struct {
 	login            *Login
 	switchingRooms   bool
 	view             session.View
-	notices          []Notice
+	notices          []UserNotice
 	subscribers      map[int]func()
-	noticeHandlers   map[int]func(Notice)
+	noticeHandlers   map[int]func(UserNotice)
 	nextSubscriberID int
 }
 
@@ -148,18 +148,18 @@ func New(opt Options) *Device {
 	d := &Device{
 		opt: opt, ctx: ctx, cancel: cancel,
 		changeSignal: make(chan struct{}, 1), noticeReady: make(chan struct{}, 1),
-		roomStatus: map[string]RoomStatus{}, subscribers: map[int]func(){}, noticeHandlers: map[int]func(Notice){},
+		roomStatus: map[string]RoomStatus{}, subscribers: map[int]func(){}, noticeHandlers: map[int]func(UserNotice){},
 	}
 	d.store = cache.Open(opt.CacheDir, opt.CacheBytes)
-	d.deviceArea = d.store.Area()
-	d.id, d.secretKey = loadOrCreateDeviceID(d.deviceArea, deviceIDRecordName), loadOrCreateDeviceID(d.deviceArea, deviceKeyRecordName)
+	d.deviceCache = d.store.Area()
+	d.id, d.secretKey = loadOrCreateDeviceID(d.deviceCache, deviceIDRecordName), loadOrCreateDeviceID(d.deviceCache, deviceKeyRecordName)
 	d.outboxName = instanceOutboxName()
-	d.knownRooms = loadKnownRooms(d.deviceArea)
+	d.knownRooms = loadKnownRooms(d.deviceCache)
 	return d
 }
 
 // AddHooks registers a feature's callbacks. Hooks run in registration order.
-func (d *Device) AddHooks(hooks Hooks) { d.hooks = append(d.hooks, hooks) }
+func (d *Device) AddHooks(hooks FeatureHooks) { d.hooks = append(d.hooks, hooks) }
 
 // Start starts room discovery and re-enters the last room if the user is still signed in.
 func (d *Device) Start() {
@@ -168,7 +168,7 @@ func (d *Device) Start() {
 	d.startDiscovery()
 	switch {
 	case d.opt.HomeURL != "":
-		d.resumeHomeRoom()
+		d.enterHomeRoomOrStartSignIn()
 	case len(d.knownRooms) > 0 && d.knownRooms[0].Token != "":
 		d.startLogin(d.knownRooms[0], nil)
 	}
@@ -209,7 +209,7 @@ func (d *Device) Subscribe(f func()) (cancel func()) {
 }
 
 // OnNotice registers f to be called with each notice for the user, on the device's goroutine.
-func (d *Device) OnNotice(f func(Notice)) (cancel func()) {
+func (d *Device) OnNotice(f func(UserNotice)) (cancel func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	n := d.nextSubscriberID
@@ -223,13 +223,13 @@ func (d *Device) OnNotice(f func(Notice)) (cancel func()) {
 }
 
 // Stage returns the stage that determines which screens to show.
-func (d *Device) Stage() Stage {
+func (d *Device) Stage() SignInStage {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	switch {
 	case d.login != nil || d.switchingRooms:
 		return StageSignedIn
-	case d.signIn.connected || d.opt.HomeURL != "":
+	case d.signIn.roomInfoReceived || d.opt.HomeURL != "":
 		return StageSignIn
 	}
 	return StageRoomList
@@ -261,7 +261,7 @@ func (d *Device) SessionView() session.View {
 func (d *Device) Now() time.Time { return d.opt.Now() }
 
 // DeviceCache returns the cache area that is shared by all users of the device.
-func (d *Device) DeviceCache() *cache.Area { return d.deviceArea }
+func (d *Device) DeviceCache() *cache.Area { return d.deviceCache }
 
 // MarkChanged signals that the view models may have changed.
 func (d *Device) MarkChanged() {
@@ -272,7 +272,7 @@ func (d *Device) MarkChanged() {
 }
 
 // PostNotice queues a notice for the user.
-func (d *Device) PostNotice(n Notice) {
+func (d *Device) PostNotice(n UserNotice) {
 	d.mu.Lock()
 	d.notices = append(d.notices, n)
 	d.mu.Unlock()
@@ -289,7 +289,7 @@ func (d *Device) dispatchLoop() {
 		case <-d.ctx.Done():
 			return
 		case <-d.changeSignal:
-			d.reconcile()
+			d.updateSubscriptionsAndRunHooks()
 			for _, f := range copyMapValues(&d.mu, d.subscribers) {
 				f()
 			}

@@ -13,9 +13,9 @@ import (
 // remembers that the cookie exists, so a reloaded page is signed in immediately, even offline. The server's first
 // response shows whether the sign-in is still valid.
 
-// resumeHomeRoom enters the room that served the web page if the user is still signed in. Otherwise it starts the
-// sign-in.
-func (d *Device) resumeHomeRoom() {
+// enterHomeRoomOrStartSignIn enters the room that served the web page if the user is still signed in. Otherwise it
+// starts the sign-in.
+func (d *Device) enterHomeRoomOrStartSignIn() {
 	d.mu.Lock()
 	i := slices.IndexFunc(d.knownRooms, func(r knownRoom) bool {
 		return r.Address == d.opt.HomeURL && r.UsesCookie && !r.SignOutPending && r.LastUser.ID != "" && (!r.SharedDevice || d.opt.IsResumedTab)
@@ -34,7 +34,7 @@ func (d *Device) resumeHomeRoom() {
 
 // resumeCookieLogin enters the room that served the web page if the browser's cookie is valid, and reports whether it
 // entered. If the user signed out while offline, it first sends that sign-out to the server.
-func (d *Device) resumeCookieLogin(ctx context.Context, target roomTarget, server *session.Server, info protocol.RoomInfo) (resumed bool) {
+func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget, server *session.Server, info protocol.RoomInfo) (resumed bool) {
 	d.mu.Lock()
 	room, _ := d.findKnownRoom(info.Room, server.Fingerprint())
 	d.mu.Unlock()
@@ -76,32 +76,32 @@ func (d *Device) signedOutInOtherTab(room knownRoom) (signedOut, reportedLost bo
 	d.store.ReloadRecords()
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if now := loadKnownRooms(d.deviceArea); now != nil {
+	if now := loadKnownRooms(d.deviceCache); now != nil {
 		d.knownRooms = now
 	}
-	r, ok := d.findKnownRoom(room.ID, room.Key)
+	r, ok := d.findKnownRoom(room.ID, room.ServerKeyFingerprint)
 	signedOut = ok && (!r.UsesCookie || r.LastUser.ID != room.LastUser.ID)
 	return signedOut, signedOut && r.ReportedLost && r.LastUser.ID == room.LastUser.ID
 }
 
-// confirmSignOut records that the server has received the sign-out, unless someone signed in meanwhile.
-func (d *Device) confirmSignOut(room knownRoom) {
+// markSignOutReceivedByServer records that the server has received the sign-out, unless someone signed in meanwhile.
+func (d *Device) markSignOutReceivedByServer(room knownRoom) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if r, ok := d.findKnownRoom(room.ID, room.Key); ok && r.SignOutPending {
+	if r, ok := d.findKnownRoom(room.ID, room.ServerKeyFingerprint); ok && r.SignOutPending {
 		r.SignOutPending = false
 		d.rememberRoom(r)
 	}
 }
 
-// unsentRecords lists the user's cache records whose content has not reached the server. These are the outboxes (saved
-// lists of unanswered commands) of all tabs, and the records that the UnsentRecords hooks return.
-func (d *Device) unsentRecords(r knownRoom) []string {
-	area := d.userCacheArea(r, r.LastUser.ID)
+// unsentRecordNames lists the user's cache records whose content has not reached the server. These are the outboxes
+// (saved lists of unanswered commands) of all tabs, and the records that the UnsentRecords hooks return.
+func (d *Device) unsentRecordNames(r knownRoom) []string {
+	area := d.userCacheNamespace(r, r.LastUser.ID)
 	area.ReloadRecords()
 	names := slices.DeleteFunc(area.RecordNames(session.OutboxRecordName), func(name string) bool {
-		outbox, ok := area.Load(name)
-		return ok && !replica.HasUnacknowledged(outbox)
+		outbox, ok := area.LoadRecord(name)
+		return ok && !replica.HasUnacknowledgedCommands(outbox)
 	})
 	for _, hooks := range d.hooks {
 		if hooks.UnsentRecords != nil {

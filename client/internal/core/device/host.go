@@ -14,7 +14,7 @@ import (
 // for tests without a server.
 type Host interface {
 	// AddHooks registers a feature's callbacks. Hooks run in registration order.
-	AddHooks(hooks Hooks)
+	AddHooks(hooks FeatureHooks)
 
 	// SessionView returns the session's latest view, and Now the device's local time.
 	SessionView() session.View
@@ -24,7 +24,7 @@ type Host interface {
 	// DeviceCache returns the cache area that is shared by all users of the device.
 	DeviceCache() *cache.Area
 	// JoinInfo returns the details for joining the current room.
-	JoinInfo() JoinInfo
+	JoinInfo() RoomJoinDetails
 
 	// Submit validates a command, applies it optimistically and queues it.
 	Submit(meetingID string, item meeting.ItemID, cmd meeting.Command) error
@@ -45,5 +45,5 @@ type Host interface {
 	// PostNotice queues a notice for the user.
 	MarkChanged()
 	RefreshFeatures()
-	PostNotice(n Notice)
+	PostNotice(n UserNotice)
 }

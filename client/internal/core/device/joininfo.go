@@ -7,8 +7,8 @@ import (
 	"phonghop/shared/discovery"
 )
 
-// JoinInfo is what other devices need to join the room.
-type JoinInfo struct {
+// RoomJoinDetails is what other devices need to join the room.
+type RoomJoinDetails struct {
 	RoomName string
 	URL      string // the address to type
 	QRLink   string // content of the QR code
@@ -16,7 +16,7 @@ type JoinInfo struct {
 }
 
 // JoinInfo returns the details for joining the current room, or the zero value if nobody is signed in.
-func (d *Device) JoinInfo() (out JoinInfo) {
+func (d *Device) JoinInfo() (out RoomJoinDetails) {
 	d.mu.Lock()
 	login, elsewhere := d.login, d.view.Address
 	d.mu.Unlock()
@@ -35,7 +35,7 @@ func (d *Device) JoinInfo() (out JoinInfo) {
 			}
 		}
 	}
-	a.Fingerprint, a.Room = login.room.Key, login.room.ID
+	a.Fingerprint, a.Room = login.room.ServerKeyFingerprint, login.room.ID
 	out.URL, out.QRLink = a.URL(), a.JoinURL()
 	if !a.Fingerprint.IsZero() {
 		out.KeyCode = a.Fingerprint.ShortCode()

@@ -27,11 +27,11 @@ const maxKnownRooms = 50
 
 // knownRoom is a room that the device remembers.
 type knownRoom struct {
-	ID             string             `json:"id"`
-	Name           string             `json:"name"`
-	Address        string             `json:"address"` // https://host:port
-	Key            keypin.Fingerprint `json:"key"`
-	StandbyAddress string             `json:"spare,omitempty"` // host:port of the standby server
+	ID                   string             `json:"id"`
+	Name                 string             `json:"name"`
+	Address              string             `json:"address"` // https://host:port
+	ServerKeyFingerprint keypin.Fingerprint `json:"key"`
+	StandbyAddress       string             `json:"spare,omitempty"` // host:port of the standby server
 	// LastUser is the user who signed in last. Token is their sign-in token, or "".
 	LastUser roster.Person `json:"person"`
 	Token    string        `json:"token,omitempty"`
@@ -56,17 +56,17 @@ func (r knownRoom) forStorage() knownRoom {
 }
 
 func loadOrCreateDeviceID(a *cache.Area, record string) string {
-	if data, ok := a.Load(record); ok && text.ValidID(string(data)) {
+	if data, ok := a.LoadRecord(record); ok && text.ValidID(string(data)) {
 		return string(data)
 	}
 	id := uuid.NewString()
-	_ = a.Save(record, []byte(id)) // on failure the ID lasts for this run only
+	_ = a.SaveRecord(record, []byte(id)) // on failure the ID lasts for this run only
 	return id
 }
 
 // loadKnownRooms reads the remembered rooms, most recent first.
 func loadKnownRooms(a *cache.Area) []knownRoom {
-	data, ok := a.Load(roomsRecordName)
+	data, ok := a.LoadRecord(roomsRecordName)
 	var out []knownRoom
 	if !ok || json.Unmarshal(data, &out) != nil {
 		return nil
@@ -77,14 +77,14 @@ func loadKnownRooms(a *cache.Area) []knownRoom {
 // rememberRoom moves a room to the front of the list and saves the list. The caller holds d.mu.
 func (d *Device) rememberRoom(r knownRoom) {
 	r.LastUsed = d.Now()
-	if old, ok := d.findKnownRoom(r.ID, r.Key); ok {
+	if old, ok := d.findKnownRoom(r.ID, r.ServerKeyFingerprint); ok {
 		for _, p := range old.CachedUsers {
 			if !slices.Contains(r.CachedUsers, p) {
 				r.CachedUsers = append(r.CachedUsers, p)
 			}
 		}
 	}
-	d.knownRooms = slices.DeleteFunc(d.knownRooms, func(o knownRoom) bool { return isSameRoom(o, r.ID, r.Key) })
+	d.knownRooms = slices.DeleteFunc(d.knownRooms, func(o knownRoom) bool { return isSameRoom(o, r.ID, r.ServerKeyFingerprint) })
 	d.knownRooms = slices.Insert(d.knownRooms, 0, r)
 	d.knownRooms = d.knownRooms[:min(len(d.knownRooms), maxKnownRooms)]
 	d.saveRooms()
@@ -94,7 +94,7 @@ func (d *Device) rememberRoom(r knownRoom) {
 func (d *Device) saveRoomAddresses(login *Login) {
 	at := login.Session.Server().BaseURL()
 	for i, r := range d.knownRooms {
-		if isSameRoom(r, login.room.ID, login.room.Key) && d.view.ConnState == session.Live && (r.Address != at || r.StandbyAddress != d.view.StandbyAddress) {
+		if isSameRoom(r, login.room.ID, login.room.ServerKeyFingerprint) && d.view.ConnState == session.ConnLive && (r.Address != at || r.StandbyAddress != d.view.StandbyAddress) {
 			d.knownRooms[i].Address, d.knownRooms[i].StandbyAddress = at, d.view.StandbyAddress
 			d.saveRooms()
 		}
@@ -109,14 +109,14 @@ func (d *Device) saveRooms() {
 	}
 	data, err := json.Marshal(saved)
 	if err == nil {
-		_ = d.deviceArea.SaveAsync(roomsRecordName, data) // the session reports a full disk
+		_ = d.deviceCache.SaveRecordAsync(roomsRecordName, data) // the session reports a full disk
 	}
 }
 
 // isSameRoom reports whether r has the given room ID and server key. The ID alone is not enough, because any server can
 // claim an ID.
 func isSameRoom(r knownRoom, id string, key keypin.Fingerprint) bool {
-	return r.ID == id && r.Key.Equal(key)
+	return r.ID == id && r.ServerKeyFingerprint.Equal(key)
 }
 
 // findKnownRoom looks up a remembered room. The caller holds d.mu.
@@ -129,9 +129,9 @@ func (d *Device) findKnownRoom(id string, key keypin.Fingerprint) (knownRoom, bo
 	return knownRoom{}, false
 }
 
-// userCacheArea returns the cache area of one user in one room.
-func (d *Device) userCacheArea(r knownRoom, person meeting.PersonID) *cache.Area {
-	return d.store.Area("person", r.ID, r.Key.String(), string(person))
+// userCacheNamespace returns the cache area of one user in one room.
+func (d *Device) userCacheNamespace(r knownRoom, person meeting.PersonID) *cache.Area {
+	return d.store.Area("person", r.ID, r.ServerKeyFingerprint.String(), string(person))
 }
 
 // wipeSharedDeviceData deletes the cached data of the users who chose "shared device" at sign-in. It keeps unsent
@@ -143,7 +143,7 @@ func (d *Device) wipeSharedDeviceData() {
 	d.mu.Unlock()
 	for _, r := range rooms {
 		if r.SharedDevice && r.LastUser.ID != "" && !(r.UsesCookie && d.opt.IsResumedTab) {
-			_ = d.userCacheArea(r, r.LastUser.ID).Wipe(d.unsentRecords(r)...) // retried at the next start
+			_ = d.userCacheNamespace(r, r.LastUser.ID).DeleteAllExcept(d.unsentRecordNames(r)...) // retried at the next start
 		}
 	}
 }

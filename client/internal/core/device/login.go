@@ -18,7 +18,7 @@ import (
 // room.
 func (d *Device) startLogin(room knownRoom, server *session.Server) {
 	if server == nil {
-		server = session.NewServer(room.Address, keypin.New(room.Key))
+		server = session.NewServer(room.Address, keypin.New(room.ServerKeyFingerprint))
 		server.SetToken(room.Token)
 	}
 	server.SetExpectedPerson(string(room.LastUser.ID))
@@ -26,7 +26,7 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 	if !slices.Contains(room.CachedUsers, room.LastUser.ID) {
 		room.CachedUsers = append(slices.Clone(room.CachedUsers), room.LastUser.ID)
 	}
-	login := &Login{device: d, room: room, UserCache: d.userCacheArea(room, room.LastUser.ID), displayedMeetings: map[string]bool{}, subscribedMeetings: map[string]bool{}}
+	login := &Login{device: d, room: room, UserCache: d.userCacheNamespace(room, room.LastUser.ID), displayedMeetings: map[string]bool{}, subscribedMeetings: map[string]bool{}}
 	login.Context, login.cancel = context.WithCancel(d.ctx)
 	d.loginStartMu.Lock()
 	defer d.loginStartMu.Unlock()
@@ -59,7 +59,7 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 		OnCommandDeferred: d.onCommandDeferred,
 	})
 	d.view = login.Session.View()
-	d.wg.Go(func() { d.requestPersistence(room.SharedDevice) })
+	d.wg.Go(func() { d.requestPersistentStorage(room.SharedDevice) })
 }
 
 // canStartLogin reports whether the device is open and nobody is signed in.
@@ -69,9 +69,9 @@ func (d *Device) canStartLogin() bool {
 	return !d.closed && d.login == nil
 }
 
-// requestPersistence asks for persistent storage on a personal device, and warns once if the browser cannot store
-// data.
-func (d *Device) requestPersistence(sharedDevice bool) {
+// requestPersistentStorage asks for persistent storage on a personal device, and warns once if the browser cannot
+// store data.
+func (d *Device) requestPersistentStorage(sharedDevice bool) {
 	if !sharedDevice {
 		d.store.RequestPersistence()
 	}
@@ -80,7 +80,7 @@ func (d *Device) requestPersistence(sharedDevice bool) {
 	d.warnedNoStorage = d.warnedNoStorage || changed
 	d.mu.Unlock()
 	if changed {
-		d.PostNotice(Notice{ErrorCode: "not_kept_here"})
+		d.PostNotice(UserNotice{ErrorCode: "not_kept_here"})
 	}
 }
 
@@ -135,7 +135,7 @@ func (d *Device) onCommandRefused(r replica.RefusedCommand) {
 			return
 		}
 	}
-	n := Notice{ErrorCode: UICode(r.Code)}
+	n := UserNotice{ErrorCode: TranslatableErrorCode(r.Code)}
 	if name, ok := protocol.ParseStream(r.Stream); ok {
 		n.Meeting = name.Meeting
 	}
@@ -146,19 +146,20 @@ func (d *Device) onCommandRefused(r replica.RefusedCommand) {
 // storage on the server, because a person must fix that. For any other cause, the command is retried without a notice.
 func (d *Device) onCommandDeferred(code string) {
 	if code == protocol.CodeStorageFull {
-		d.PostNotice(Notice{ErrorCode: UICode(code)})
+		d.PostNotice(UserNotice{ErrorCode: TranslatableErrorCode(code)})
 	}
 }
 
-// reconcile handles an ended sign-in, updates the meeting subscriptions and runs the Reconcile hooks.
-func (d *Device) reconcile() {
+// updateSubscriptionsAndRunHooks handles an ended sign-in, updates the meeting subscriptions and runs the Reconcile
+// hooks.
+func (d *Device) updateSubscriptionsAndRunHooks() {
 	d.mu.Lock()
 	login, v := d.login, d.view
 	d.mu.Unlock()
 	if login == nil {
 		return
 	}
-	if v.ConnState == session.Ended && v.EndErr != nil && v.EndErr.Code == protocol.CodeSignInRequired {
+	if v.ConnState == session.ConnEnded && v.EndErr != nil && v.EndErr.Code == protocol.CodeSignInRequired {
 		d.handleSignedOut(login, v.EndErr.WipeScope, v.EndErr.Detail == protocol.RemovedFromRoom)
 		return
 	}
@@ -178,7 +179,7 @@ func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bo
 	room := login.room
 	elsewhere, lost := d.signedOutInOtherTab(room)
 	switch {
-	case lost || wipeScope == protocol.WipeAll:
+	case lost || wipeScope == protocol.WipeModeDeleteEverything:
 		_ = errors.Join(d.wipeAllRoomData(room), d.wipeSiblingRooms(room, login.Session.Server().Token()))
 		room.ReportedLost = true
 	case thisRoomOnly:
@@ -197,11 +198,11 @@ func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bo
 		d.sendSignOut(login, room)
 	}
 	if d.opt.HomeURL != "" { // the home address may now serve another room or user
-		d.beginSignIn(roomTarget{rowKey: d.opt.HomeURL, baseURL: d.opt.HomeURL, keyTrusted: true}, code)
+		d.beginSignIn(connectionTarget{rowKey: d.opt.HomeURL, baseURL: d.opt.HomeURL, keyTrusted: true}, code)
 		return
 	}
 	room.Token = ""
-	d.beginSignIn(roomTarget{rowKey: roomRowKey(room.ID, room.Key), baseURL: login.Session.Server().BaseURL(), id: room.ID, keyFingerprint: room.Key, keyTrusted: true, room: room}, code)
+	d.beginSignIn(connectionTarget{rowKey: roomRowKey(room.ID, room.ServerKeyFingerprint), baseURL: login.Session.Server().BaseURL(), id: room.ID, keyFingerprint: room.ServerKeyFingerprint, keyTrusted: true, room: room}, code)
 }
 
 // maxBackgroundMeetings limits the subscriptions to meetings that no screen shows.

@@ -37,7 +37,7 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 		return &session.Error{Code: session.CodeBadResponse, Err: err}
 	}
 	if d.opt.OpenRoomPage != nil {
-		if d.SessionView().ConnState != session.Live { // the browser would replace the list with its own error page
+		if d.SessionView().ConnState != session.ConnLive { // the browser would replace the list with its own error page
 			return &session.Error{Code: session.CodeNetwork}
 		}
 		d.opt.OpenRoomPage(base, meetingID, login.room.SharedDevice)
@@ -48,10 +48,10 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 	d.mu.Lock()
 	room, _ := d.findKnownRoom(target.ID, key)
 	d.mu.Unlock()
-	room.ID, room.Name, room.Address, room.Key = target.ID, target.Name, base, key
+	room.ID, room.Name, room.Address, room.ServerKeyFingerprint = target.ID, target.Name, base, key
 	room.Token, room.SharedDevice = from.Token(), login.room.SharedDevice
 	// A meeting that is already cached can be opened even if the target room is unreachable.
-	if me := login.room.LastUser.ID; room.LastUser.ID != me || !session.IsMeetingCached(d.userCacheArea(room, me), meetingID) {
+	if me := login.room.LastUser.ID; room.LastUser.ID != me || !session.IsMeetingCached(d.userCacheNamespace(room, me), meetingID) {
 		ctx, cancel := context.WithTimeout(login.Context, probeTimeout)
 		defer cancel()
 		if room.LastUser, err = server.SignedInUser(ctx); err != nil {
@@ -95,7 +95,7 @@ func (d *Device) signOutOfSiblingRooms(login *Login) (err error) {
 	d.mu.Lock()
 	var others []knownRoom
 	for i, r := range d.knownRooms {
-		if token != "" && r.Token == token && !isSameRoom(r, login.room.ID, login.room.Key) {
+		if token != "" && r.Token == token && !isSameRoom(r, login.room.ID, login.room.ServerKeyFingerprint) {
 			others = append(others, r)
 			d.knownRooms[i].Token = ""
 		}
@@ -118,7 +118,7 @@ func (d *Device) wipeSiblingRooms(room knownRoom, token string) (err error) {
 	var others []knownRoom
 	for i, r := range d.knownRooms {
 		near := token != "" && r.Token == token || hostOf(r.Address) == hostOf(room.Address)
-		if !near || isSameRoom(r, room.ID, room.Key) {
+		if !near || isSameRoom(r, room.ID, room.ServerKeyFingerprint) {
 			continue
 		}
 		if others = append(others, r); r.LastUser.ID == room.LastUser.ID {
@@ -130,7 +130,7 @@ func (d *Device) wipeSiblingRooms(room knownRoom, token string) (err error) {
 	}
 	d.mu.Unlock()
 	for _, r := range others {
-		err = errors.Join(err, d.userCacheArea(r, room.LastUser.ID).Wipe())
+		err = errors.Join(err, d.userCacheNamespace(r, room.LastUser.ID).DeleteAllExcept())
 	}
 	return err
 }
@@ -145,8 +145,10 @@ func hostOf(baseURL string) string {
 
 // wipeAllButUnsentData deletes the user's cached data of a room, except unsent records.
 func (d *Device) wipeAllButUnsentData(r knownRoom) error {
-	return d.userCacheArea(r, r.LastUser.ID).Wipe(d.unsentRecords(r)...)
+	return d.userCacheNamespace(r, r.LastUser.ID).DeleteAllExcept(d.unsentRecordNames(r)...)
 }
 
 // wipeAllRoomData deletes the user's cached data of a room, including unsent records.
-func (d *Device) wipeAllRoomData(r knownRoom) error { return d.userCacheArea(r, r.LastUser.ID).Wipe() }
+func (d *Device) wipeAllRoomData(r knownRoom) error {
+	return d.userCacheNamespace(r, r.LastUser.ID).DeleteAllExcept()
+}

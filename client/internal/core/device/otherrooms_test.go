@@ -21,7 +21,7 @@ func TestLostDeviceWipesSiblingRooms(t *testing.T) {
 		{ID: "of-another-office", Address: "https://10.9.9.9:8443", LastUser: me, Token: "other"},
 	}
 	for _, r := range c.knownRooms {
-		if err := c.userCacheArea(r, me.ID).Save("paper", []byte("words")); err != nil {
+		if err := c.userCacheNamespace(r, me.ID).SaveRecord("paper", []byte("words")); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -30,7 +30,7 @@ func TestLostDeviceWipesSiblingRooms(t *testing.T) {
 	}
 	for _, r := range c.knownRooms[1:] {
 		stays := r.ID == "of-another-office"
-		if left := c.userCacheArea(r, me.ID).RecordNames(""); (len(left) > 0) != stays || (r.Token != "") != stays {
+		if left := c.userCacheNamespace(r, me.ID).RecordNames(""); (len(left) > 0) != stays || (r.Token != "") != stays {
 			t.Errorf("%s: %v, signed in as %q", r.ID, left, r.Token)
 		}
 	}

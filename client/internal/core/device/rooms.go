@@ -36,7 +36,7 @@ func (d *Device) startDiscovery() {
 	}
 }
 
-func startMDNSBrowser(prober discovery.Prober) RoomFinder {
+func startMDNSBrowser(prober discovery.RoomProbeFunc) RoomFinder {
 	return discovery.Browse(context.Background(), discovery.Options{Probe: prober})
 }
 
@@ -50,17 +50,17 @@ func (d *Device) discoveryLoop() {
 			return
 		case <-d.roomFinder.Updates():
 		}
-		d.followAddressChange()
+		d.switchToNewRoomAddress()
 		d.MarkChanged()
 	}
 }
 
-// followAddressChange points a disconnected session to the room's newly discovered address.
-func (d *Device) followAddressChange() {
+// switchToNewRoomAddress points a disconnected session to the room's newly discovered address.
+func (d *Device) switchToNewRoomAddress() {
 	d.mu.Lock()
 	login, connState := d.login, d.view.ConnState
 	d.mu.Unlock()
-	if login == nil || login.Session == nil || connState == session.Live {
+	if login == nil || login.Session == nil || connState == session.ConnLive {
 		return
 	}
 	for _, r := range d.roomFinder.Rooms() {
@@ -79,17 +79,17 @@ func (d *Device) tryStandbyServer() {
 	login, connState := d.login, d.view.ConnState
 	var at string
 	if login != nil {
-		r, _ := d.findKnownRoom(login.room.ID, login.room.Key)
+		r, _ := d.findKnownRoom(login.room.ID, login.room.ServerKeyFingerprint)
 		at = r.StandbyAddress
 	}
 	d.mu.Unlock()
-	if login == nil || login.Session == nil || connState == session.Live || at == "" || d.opt.HomeURL != "" {
+	if login == nil || login.Session == nil || connState == session.ConnLive || at == "" || d.opt.HomeURL != "" {
 		return
 	}
 	ctx, cancel := context.WithTimeout(d.ctx, probeTimeout)
 	defer cancel()
 	server, other := login.Session.Server(), "https://"+at
-	if server.BaseURL() != other && session.Probe(ctx, other, login.room.Key, login.room.ID) == nil {
+	if server.BaseURL() != other && session.VerifyServerIdentity(ctx, other, login.room.ServerKeyFingerprint, login.room.ID) == nil {
 		server.SetBaseURL(other)
 		login.Session.CheckConnection()
 	}
@@ -103,7 +103,7 @@ func (d *Device) probeLoop() {
 	defer t.Stop()
 	for {
 		d.mu.Lock()
-		lost := d.opt.HomeURL != "" && d.login == nil && !d.signIn.connected && d.signIn.joiningRowKey == "" && d.signIn.server != nil
+		lost := d.opt.HomeURL != "" && d.login == nil && !d.signIn.roomInfoReceived && d.signIn.joiningRowKey == "" && d.signIn.server != nil
 		d.mu.Unlock()
 		if lost {
 			d.beginHomeSignIn()
@@ -129,7 +129,7 @@ func (d *Device) probeKnownRoom(r knownRoom) {
 	ctx, cancel := context.WithTimeout(d.ctx, probeTimeout)
 	defer cancel()
 	answer := RoomReachable
-	if err := session.Probe(ctx, r.Address, r.Key, r.ID); err != nil {
+	if err := session.VerifyServerIdentity(ctx, r.Address, r.ServerKeyFingerprint, r.ID); err != nil {
 		answer = RoomUnreachable
 		if session.CodeOf(err) == session.CodeKeyChanged {
 			answer = RoomKeyChanged
@@ -152,7 +152,7 @@ func (d *Device) Rooms() RoomsView {
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	out := RoomsView{Searching: d.roomFinder != nil, JoiningRowKey: d.signIn.joiningRowKey, ErrorCode: d.signIn.errorCode, MismatchedRoom: d.signIn.mismatchedRoom}
+	out := RoomsView{Searching: d.roomFinder != nil, JoiningRowKey: d.signIn.joiningRowKey, ErrorCode: d.signIn.errorCode, MismatchedRoom: d.signIn.rowKeyOfRoomWithChangedServerKey}
 	listed := map[string]bool{}
 	for _, r := range found {
 		key := roomRowKey(r.ID, r.Fingerprint)
@@ -166,7 +166,7 @@ func (d *Device) Rooms() RoomsView {
 		out.Rooms = append(out.Rooms, row)
 	}
 	for _, r := range d.knownRooms {
-		key := roomRowKey(r.ID, r.Key)
+		key := roomRowKey(r.ID, r.ServerKeyFingerprint)
 		if listed[key] {
 			continue
 		}
@@ -199,7 +199,7 @@ func lastUserName(r knownRoom) string {
 
 // ChooseRoom starts entering a listed room. The result appears in Rooms (JoiningRowKey, ErrorCode) and Stage.
 func (d *Device) ChooseRoom(rowKey string) {
-	t := roomTarget{rowKey: rowKey}
+	t := connectionTarget{rowKey: rowKey}
 	if d.roomFinder != nil {
 		for _, r := range d.roomFinder.Rooms() {
 			if roomRowKey(r.ID, r.Fingerprint) == rowKey {
@@ -209,11 +209,11 @@ func (d *Device) ChooseRoom(rowKey string) {
 	}
 	d.mu.Lock()
 	for _, r := range d.knownRooms {
-		if roomRowKey(r.ID, r.Key) == rowKey {
+		if roomRowKey(r.ID, r.ServerKeyFingerprint) == rowKey {
 			if t.baseURL != "" {
 				r.Address = t.baseURL
 			}
-			t = roomTarget{rowKey: rowKey, baseURL: r.Address, id: r.ID, keyFingerprint: r.Key, keyTrusted: true, room: r}
+			t = connectionTarget{rowKey: rowKey, baseURL: r.Address, id: r.ID, keyFingerprint: r.ServerKeyFingerprint, keyTrusted: true, room: r}
 		}
 	}
 	d.mu.Unlock()
@@ -233,14 +233,14 @@ func (d *Device) JoinRoomAtAddress(text string) error {
 	if _, err := netip.ParseAddr(a.Host); err != nil && len(strings.Fields(text)) > 1 {
 		return NewError(codeInvalidAddress)
 	}
-	t := roomTarget{rowKey: a.URL(), baseURL: a.URL(), id: a.Room, keyFingerprint: a.Fingerprint, keyTrusted: !a.Fingerprint.IsZero()}
+	t := connectionTarget{rowKey: a.URL(), baseURL: a.URL(), id: a.Room, keyFingerprint: a.Fingerprint, keyTrusted: !a.Fingerprint.IsZero()}
 	d.mu.Lock()
 	for _, r := range d.knownRooms {
 		// If the device has saved a server key for this address, require that key. The user is then warned if a
 		// different server responds at the address.
-		if r.Address == t.baseURL && (t.keyFingerprint.IsZero() || t.keyFingerprint.Equal(r.Key)) || t.keyTrusted && t.keyFingerprint.Equal(r.Key) && (t.id == "" || t.id == r.ID) {
+		if r.Address == t.baseURL && (t.keyFingerprint.IsZero() || t.keyFingerprint.Equal(r.ServerKeyFingerprint)) || t.keyTrusted && t.keyFingerprint.Equal(r.ServerKeyFingerprint) && (t.id == "" || t.id == r.ID) {
 			r.Address = t.baseURL
-			t.id, t.keyFingerprint, t.keyTrusted, t.room = r.ID, r.Key, true, r
+			t.id, t.keyFingerprint, t.keyTrusted, t.room = r.ID, r.ServerKeyFingerprint, true, r
 			break
 		}
 	}
@@ -256,7 +256,7 @@ func (d *Device) ForgetRoom(rowKey string) {
 	d.mu.Lock()
 	var removed []knownRoom
 	d.knownRooms = slices.DeleteFunc(d.knownRooms, func(r knownRoom) bool {
-		if roomRowKey(r.ID, r.Key) == rowKey {
+		if roomRowKey(r.ID, r.ServerKeyFingerprint) == rowKey {
 			removed = append(removed, r)
 			return true
 		}
@@ -266,8 +266,8 @@ func (d *Device) ForgetRoom(rowKey string) {
 	d.mu.Unlock()
 	for _, r := range removed {
 		for _, who := range append(r.CachedUsers, r.LastUser.ID) {
-			if err := d.userCacheArea(r, who).Wipe(); err != nil {
-				d.PostNotice(Notice{ErrorCode: session.CodeOther})
+			if err := d.userCacheNamespace(r, who).DeleteAllExcept(); err != nil {
+				d.PostNotice(UserNotice{ErrorCode: session.CodeOther})
 			}
 		}
 	}
@@ -281,8 +281,8 @@ func (d *Device) LeaveRoom() {
 	login := d.login
 	d.signIn.cancelPendingRequest()
 	d.signIn = signInState{}
-	if login != nil && d.view.ConnState == session.Ended && d.view.EndErr != nil && d.view.EndErr.Code == session.CodeKeyChanged {
-		d.signIn = signInState{errorCode: session.CodeKeyChanged, mismatchedRoom: roomRowKey(login.room.ID, login.room.Key)}
+	if login != nil && d.view.ConnState == session.ConnEnded && d.view.EndErr != nil && d.view.EndErr.Code == session.CodeKeyChanged {
+		d.signIn = signInState{errorCode: session.CodeKeyChanged, rowKeyOfRoomWithChangedServerKey: roomRowKey(login.room.ID, login.room.ServerKeyFingerprint)}
 	}
 	d.mu.Unlock()
 	d.endLogin(login)
@@ -306,5 +306,5 @@ func parseBaseURL(baseURL string) discovery.Address {
 // specified.
 func probeRoomAddress(ctx context.Context, r discovery.Room, address netip.AddrPort) error {
 	r.Addr = address
-	return session.Probe(ctx, roomURL(r), r.Fingerprint, r.ID)
+	return session.VerifyServerIdentity(ctx, roomURL(r), r.Fingerprint, r.ID)
 }

@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// roomTarget is a room to connect to.
-type roomTarget struct {
+// connectionTarget is a room to connect to.
+type connectionTarget struct {
 	rowKey         string // row key or typed address
 	baseURL        string
 	id             string // "" if unknown
@@ -26,17 +26,17 @@ type roomTarget struct {
 
 // signInState is the state of connecting and signing in to a room.
 type signInState struct {
-	joiningRowKey  string
-	cancel         context.CancelFunc
-	connected      bool // the room info has been received
-	server         *session.Server
-	info           protocol.RoomInfo
-	room           knownRoom
-	needsKeyCheck  bool // the user must confirm the key code
-	busy           bool
-	errorCode      string
-	mismatchedRoom string // key of the remembered room whose server key changed
-	retryAllowedAt time.Time
+	joiningRowKey                    string
+	cancel                           context.CancelFunc
+	roomInfoReceived                 bool // the room info has been received
+	server                           *session.Server
+	info                             protocol.RoomInfo
+	room                             knownRoom
+	needsServerKeyConfirmation       bool // the user must confirm the key code
+	busy                             bool
+	errorCode                        string
+	rowKeyOfRoomWithChangedServerKey string // key of the remembered room whose server key changed
+	retryAllowedAt                   time.Time
 }
 
 func (e *signInState) cancelPendingRequest() {
@@ -46,7 +46,7 @@ func (e *signInState) cancelPendingRequest() {
 }
 
 // enterRoom enters a room directly, even offline, if the device has a token for it. Otherwise it starts the sign-in.
-func (d *Device) enterRoom(t roomTarget) {
+func (d *Device) enterRoom(t connectionTarget) {
 	d.mu.Lock()
 	login := d.login
 	d.mu.Unlock()
@@ -60,11 +60,11 @@ func (d *Device) enterRoom(t roomTarget) {
 
 // beginHomeSignIn starts the sign-in for the room that served the page.
 func (d *Device) beginHomeSignIn() {
-	d.beginSignIn(roomTarget{rowKey: d.opt.HomeURL, baseURL: d.opt.HomeURL, keyTrusted: true}, "")
+	d.beginSignIn(connectionTarget{rowKey: d.opt.HomeURL, baseURL: d.opt.HomeURL, keyTrusted: true}, "")
 }
 
 // beginSignIn fetches the room info and shows the sign-in screen with the given error code, if any.
-func (d *Device) beginSignIn(target roomTarget, errorCode string) {
+func (d *Device) beginSignIn(target connectionTarget, errorCode string) {
 	ctx, cancel := context.WithCancel(d.ctx)
 	server := session.NewServer(target.baseURL, keypin.New(target.keyFingerprint))
 	d.mu.Lock()
@@ -89,7 +89,7 @@ func (d *Device) beginSignIn(target roomTarget, errorCode string) {
 	d.MarkChanged()
 }
 
-func (d *Device) loadRoomInfo(ctx context.Context, t roomTarget, server *session.Server) {
+func (d *Device) loadRoomInfo(ctx context.Context, t connectionTarget, server *session.Server) {
 	info, err := server.RoomInfo(ctx)
 	if err == nil && t.id != "" && info.Room != t.id {
 		err = &session.Error{Code: session.CodeKeyChanged, Detail: "another room"}
@@ -110,18 +110,18 @@ func (d *Device) loadRoomInfo(ctx context.Context, t roomTarget, server *session
 	if err != nil {
 		e.errorCode = ErrorCode(err)
 		if e.errorCode == session.CodeKeyChanged && t.room.ID != "" {
-			e.mismatchedRoom = roomRowKey(t.room.ID, t.room.Key)
+			e.rowKeyOfRoomWithChangedServerKey = roomRowKey(t.room.ID, t.room.ServerKeyFingerprint)
 		}
 		return
 	}
 	key := server.Fingerprint()
 	room, known := d.findKnownRoom(info.Room, key)
 	if !known {
-		room = knownRoom{ID: info.Room, Key: key}
+		room = knownRoom{ID: info.Room, ServerKeyFingerprint: key}
 	}
 	room.Name, room.Address = info.Name, t.baseURL
-	e.connected, e.info, e.room, e.needsKeyCheck = true, info, room, !known && !t.keyTrusted
-	if !e.needsKeyCheck {
+	e.roomInfoReceived, e.info, e.room, e.needsServerKeyConfirmation = true, info, room, !known && !t.keyTrusted
+	if !e.needsServerKeyConfirmation {
 		d.rememberRoom(room)
 	}
 }
@@ -134,7 +134,7 @@ func (d *Device) refreshPeople(ctx context.Context, server *session.Server) bool
 	info, err := server.RoomInfo(ctx)
 	d.mu.Lock()
 	e := &d.signIn
-	shown := ctx.Err() == nil && d.login == nil && e.server == server && e.connected
+	shown := ctx.Err() == nil && d.login == nil && e.server == server && e.roomInfoReceived
 	renewed := shown && err == nil && info.Room == e.info.Room && !reflect.DeepEqual(info, e.info)
 	if renewed {
 		e.info = info
@@ -151,9 +151,9 @@ func (d *Device) SignIn() SignInView {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	e := d.signIn
-	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsKeyCheck, Busy: e.busy, ErrorCode: e.errorCode, RetryAllowedAt: e.retryAllowedAt}
-	if !e.room.Key.IsZero() {
-		out.KeyCode = e.room.Key.ShortCode()
+	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsServerKeyConfirmation, Busy: e.busy, ErrorCode: e.errorCode, RetryAllowedAt: e.retryAllowedAt}
+	if !e.room.ServerKeyFingerprint.IsZero() {
+		out.KeyCode = e.room.ServerKeyFingerprint.ShortCode()
 	}
 	for _, p := range e.info.People {
 		out.People = append(out.People, NewPersonRow(p))
@@ -168,8 +168,8 @@ func (d *Device) SignIn() SignInView {
 // screen. The user cannot sign in to a new room before this call.
 func (d *Device) ConfirmKeyCode() {
 	d.mu.Lock()
-	if d.signIn.connected && d.signIn.needsKeyCheck {
-		d.signIn.needsKeyCheck = false
+	if d.signIn.roomInfoReceived && d.signIn.needsServerKeyConfirmation {
+		d.signIn.needsServerKeyConfirmation = false
 		d.rememberRoom(d.signIn.room)
 	}
 	d.mu.Unlock()
@@ -182,7 +182,7 @@ func (d *Device) SignInAs(person meeting.PersonID, pin string, sharedDevice bool
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	e := &d.signIn
-	if d.closed || !e.connected || e.needsKeyCheck || e.busy {
+	if d.closed || !e.roomInfoReceived || e.needsServerKeyConfirmation || e.busy {
 		return
 	}
 	e.busy, e.errorCode, e.retryAllowedAt = true, "", time.Time{}
@@ -209,7 +209,7 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 	if err != nil {
 		e.errorCode = ErrorCode(err)
 		var p *session.Error
-		if errors.As(err, &p) && p.Code == protocol.CodeSlowDown && p.Detail == protocol.SignInBlocked {
+		if errors.As(err, &p) && p.Code == protocol.CodeTooManyAttempts && p.Detail == protocol.SignInBlocked {
 			e.errorCode = protocol.SignInBlocked // no wait: the keypad is needed for an admission code
 		} else if p != nil && p.RetryAfter > 0 {
 			e.retryAllowedAt = d.Now().Add(p.RetryAfter)
@@ -236,13 +236,13 @@ func (d *Device) TakePINResetNotices() (resets []protocol.PINReset) {
 // sendSignOut sends the sign-out request to the server. The request is sent when the user signs out, and also to
 // confirm that the device has wiped its data as the server instructed.
 func (d *Device) sendSignOut(login *Login, room knownRoom) {
-	server := session.NewServer(login.Session.Server().BaseURL(), keypin.New(room.Key))
+	server := session.NewServer(login.Session.Server().BaseURL(), keypin.New(room.ServerKeyFingerprint))
 	server.SetToken(login.Session.Server().Token())
 	d.wg.Go(func() {
 		ctx, cancel := context.WithTimeout(d.ctx, probeTimeout)
 		defer cancel()
 		if server.SignOut(ctx) == nil { // if offline, the token expires by itself, and a browser retries later
-			d.confirmSignOut(room)
+			d.markSignOutReceivedByServer(room)
 		}
 	})
 }
@@ -258,11 +258,11 @@ func (d *Device) SignOut() {
 	}
 	d.endLogin(login)
 	if err := errors.Join(d.wipeAllButUnsentData(login.room), d.signOutOfSiblingRooms(login)); err != nil {
-		d.PostNotice(Notice{ErrorCode: session.CodeOther})
+		d.PostNotice(UserNotice{ErrorCode: session.CodeOther})
 	}
 	room := login.room
 	room.Token, room.SignOutPending = "", d.opt.HomeURL != ""
 	d.clearSignIn(room)
 	d.sendSignOut(login, room)
-	d.beginSignIn(roomTarget{rowKey: roomRowKey(room.ID, room.Key), baseURL: room.Address, id: room.ID, keyFingerprint: room.Key, keyTrusted: true, room: room}, "")
+	d.beginSignIn(connectionTarget{rowKey: roomRowKey(room.ID, room.ServerKeyFingerprint), baseURL: room.Address, id: room.ID, keyFingerprint: room.ServerKeyFingerprint, keyTrusted: true, room: room}, "")
 }

@@ -21,7 +21,7 @@ func TestSignInListShowsNewPeople(t *testing.T) {
 		t.Fatal(err)
 	}
 	desk.SetToken(login.Token)
-	d := New(Options{FindRooms: func(discovery.Prober) RoomFinder { return nil }})
+	d := New(Options{FindRooms: func(discovery.RoomProbeFunc) RoomFinder { return nil }})
 	d.Start()
 	t.Cleanup(d.Close)
 	changed := make(chan struct{}, 1)

@@ -57,9 +57,9 @@ func (s *Server) Meetings(ctx context.Context) (out protocol.Meetings, err error
 	return out, s.callJSON(ctx, http.MethodGet, "/v1/meetings", nil, &out)
 }
 
-// Search searches a meeting's documents, optionally limited to one agenda item or one document hash. Results come in
-// batches: offset is 0 for the first batch, and otherwise the Next value of the previous response.
-func (s *Server) Search(ctx context.Context, meetingID, item, hash, phrase string, offset int) (found protocol.SearchResponse, err error) {
+// SearchDocuments searches a meeting's documents, optionally limited to one agenda item or one document hash. Results
+// come in batches: offset is 0 for the first batch, and otherwise the Next value of the previous response.
+func (s *Server) SearchDocuments(ctx context.Context, meetingID, item, hash, phrase string, offset int) (found protocol.SearchResponse, err error) {
 	query := url.Values{"q": {phrase}}
 	for name, value := range map[string]string{"item": item, "hash": hash} {
 		if value != "" {
@@ -72,16 +72,16 @@ func (s *Server) Search(ctx context.Context, meetingID, item, hash, phrase strin
 	return found, s.callJSON(ctx, http.MethodGet, "/v1/meetings/"+url.PathEscape(meetingID)+"/search?"+query.Encode(), nil, &found)
 }
 
-// MeetingQuery is a search across all meetings. Kind, Unit (the unit of an agenda item) and the planned start range
-// [After, Before) are optional filters.
-type MeetingQuery struct {
+// MeetingSearchQuery is a search across all meetings. Kind, Unit (the unit of an agenda item) and the planned start
+// range [After, Before) are optional filters.
+type MeetingSearchQuery struct {
 	Phrase, Kind, Unit string
 	After, Before      time.Time
 }
 
 // FindMeetings searches all meetings. Results come in batches: offset is 0 for the first batch, and otherwise the Next
 // value of the previous response.
-func (s *Server) FindMeetings(ctx context.Context, search MeetingQuery, offset int) (found protocol.MeetingSearchResponse, err error) {
+func (s *Server) FindMeetings(ctx context.Context, search MeetingSearchQuery, offset int) (found protocol.MeetingSearchResponse, err error) {
 	query := url.Values{}
 	for name, word := range map[string]string{"q": search.Phrase, "kind": search.Kind, "unit": search.Unit} {
 		if word != "" {
@@ -127,7 +127,7 @@ func (s *Server) RemoveRule(ctx context.Context, id roster.RuleID) error {
 }
 
 // SetDaysOff stores the official list of days off for a year.
-func (s *Server) SetDaysOff(ctx context.Context, year int, schedule workday.Schedule) error {
+func (s *Server) SetDaysOff(ctx context.Context, year int, schedule workday.HolidaySchedule) error {
 	return s.callJSON(ctx, http.MethodPut, "/v1/days-off/"+strconv.Itoa(year), schedule, nil)
 }
 

@@ -9,9 +9,9 @@ import (
 
 // rebuildView recomputes s.view. The caller holds s.mu.
 func (s *Session) rebuildView() {
-	v := View{ConnState: s.connState, EndErr: s.endErr, RoomID: s.replica.Room(), Me: s.opt.Me, Address: s.address, StandbyAddress: s.standbyAddress, Roster: s.replica.Roster(), MeetingList: s.meetingList, MeetingListLoaded: s.meetingListLoaded, SubmissionsDue: s.submissionsDue, TakeoverCandidates: s.takeoverCandidates, OtherRoomMeetings: s.otherRoomMeetings, Maintenance: s.maintenance, RestoreReport: s.restoreReport,
-		Meetings: map[string]meeting.State{}, ErrorCodeByDeniedMeeting: map[string]string{}, Notes: map[string]notes.State{}, NotesLoaded: map[string]bool{}, LiveStrokes: s.pruneLiveStrokes(), Lasers: s.ink.lasers, Followers: s.followers, Viewports: s.viewports,
-		Outbox: s.replica.Pending(), CacheFailing: len(s.cacheSaveState.saveFailedByDataKind) > 0, DownloadProgressByHash: s.fetches.progressByHash}
+	v := View{ConnState: s.connState, EndErr: s.sessionEndReason, RoomID: s.replica.Room(), Me: s.opt.Me, Address: s.address, StandbyAddress: s.standbyAddress, Roster: s.replica.Roster(), MeetingList: s.meetingList, MeetingListLoaded: s.meetingListLoaded, SubmissionsDue: s.submissionsDue, TakeoverCandidates: s.takeoverCandidates, OtherRoomMeetings: s.otherRoomMeetings, Maintenance: s.maintenanceAlerts, RestoreReport: s.restoreReport,
+		Meetings: map[string]meeting.State{}, ErrorCodeByDeniedMeeting: map[string]string{}, Notes: map[string]notes.State{}, NotesLoaded: map[string]bool{}, LiveStrokes: s.pruneLiveStrokes(), Lasers: s.ink.laserPointerByStream, Followers: s.followerCountsByStream, Viewports: s.viewportByStream,
+		Outbox: s.replica.PendingCommands(), CacheFailing: len(s.cacheSaveState.saveFailedByDataKind) > 0, DownloadProgressByHash: s.documentDownloads.progressByHash}
 	for _, p := range v.Outbox {
 		if p.Settled {
 			continue
@@ -22,7 +22,7 @@ func (s *Session) rebuildView() {
 			v.PendingCommandCount++
 		}
 	}
-	if s.maintenance != nil && s.maintenance.RecoverySheet {
+	if s.maintenanceAlerts != nil && s.maintenanceAlerts.RecoverySheet {
 		v.RecoverySheetURL = s.opt.Server.BaseURL() + "/recovery"
 	}
 	v.Tasks, v.TasksLoaded = s.replica.Tasks()
@@ -30,7 +30,7 @@ func (s *Session) rebuildView() {
 	if p, ok := v.Roster.People[s.opt.Me.ID]; ok {
 		v.Me = p
 	}
-	for id := range s.subscribedMeetings {
+	for id := range s.subscribedMeetingIDs {
 		if m, ok := s.replica.Meeting(id); ok {
 			v.Meetings[id] = m
 		}
@@ -39,9 +39,9 @@ func (s *Session) rebuildView() {
 			v.ErrorCodeByDeniedMeeting[id] = code
 		}
 	}
-	if s.connState == Connecting || s.connState == Offline {
+	if s.connState == ConnConnecting || s.connState == ConnOffline {
 		if s.replica.IsReady() && s.allSubscriptionsAnswered() {
-			s.connState = Live
+			s.connState = ConnLive
 			s.sendFollowStatus()
 		}
 		v.ConnState = s.connState
@@ -54,7 +54,7 @@ func (s *Session) allSubscriptionsAnswered() bool {
 	if st, _ := s.replica.Status(protocol.RoomStream); st == replica.Subscribing {
 		return false
 	}
-	for id := range s.subscribedMeetings {
+	for id := range s.subscribedMeetingIDs {
 		if st, _ := s.replica.Status(protocol.MeetingStream(id)); st == replica.Subscribing {
 			return false
 		}

@@ -64,7 +64,7 @@ func (s *Session) connectLoop() {
 	broken := 0
 	for s.ctx.Err() == nil {
 		start := time.Now()
-		welcome, err := s.connect()
+		welcome, err := s.connectAndServe()
 		if s.ctx.Err() != nil {
 			return
 		}
@@ -88,7 +88,7 @@ func (s *Session) connectLoop() {
 			if !s.waitToRetry(-1) {
 				return
 			}
-			s.resume()
+			s.allowReconnecting()
 			continue
 		}
 		s.setOffline()
@@ -132,7 +132,7 @@ func classifyDisconnect(err error) (protocol.ReconnectPolicy, *Error) {
 		switch e.Code {
 		case CodeKeyChanged, protocol.CodeSignInRequired, protocol.CodeVersionMismatch, CodeClientTooOld, CodeServerTooOld, protocol.CodeNotAllowed:
 			return protocol.RetryNever, e
-		case protocol.CodeUnavailable, protocol.CodeSlowDown:
+		case protocol.CodeUnavailable, protocol.CodeTooManyAttempts:
 			return retryWhenServerBusy, nil
 		}
 	}
@@ -162,8 +162,8 @@ func (s *Session) waitToRetry(wait time.Duration) bool {
 
 func (s *Session) setOffline() {
 	s.mu.Lock()
-	if s.connState != Ended {
-		s.connState = Offline
+	if s.connState != ConnEnded {
+		s.connState = ConnOffline
 	}
 	s.rebuildView()
 	s.mu.Unlock()
@@ -174,15 +174,15 @@ func (s *Session) setOffline() {
 // stopReconnecting stops automatic reconnection until CheckConnection is called.
 func (s *Session) stopReconnecting(e *Error) {
 	s.mu.Lock()
-	s.connState, s.endErr = Ended, e
+	s.connState, s.sessionEndReason = ConnEnded, e
 	s.rebuildView()
 	s.mu.Unlock()
 	s.notifyChanged()
 }
 
-func (s *Session) resume() {
+func (s *Session) allowReconnecting() {
 	s.mu.Lock()
-	s.connState, s.endErr = Offline, nil
+	s.connState, s.sessionEndReason = ConnOffline, nil
 	s.rebuildView()
 	s.mu.Unlock()
 	s.notifyChanged()
@@ -199,9 +199,9 @@ func (s *Session) onUnauthorized() {
 	trySignal(s.wakeConnectLoop)
 }
 
-// connect opens one connection and serves it until it ends. accepted reports whether the server sent its welcome
-// message.
-func (s *Session) connect() (accepted bool, err error) {
+// connectAndServe opens one connection and serves it until it ends. accepted reports whether the server sent its
+// welcome message.
+func (s *Session) connectAndServe() (accepted bool, err error) {
 	if s.opt.ClaimOutbox != nil {
 		s.claimOrphanedOutboxes()
 		s.adoptOrphanedOutboxes()
@@ -210,7 +210,7 @@ func (s *Session) connect() (accepted bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	c := newConn(socket)
+	c := newServerConnection(socket)
 	s.mu.Lock()
 	if s.ctx.Err() != nil { // closed while dialing, so nothing else will close this socket
 		s.mu.Unlock()
@@ -223,7 +223,7 @@ func (s *Session) connect() (accepted bool, err error) {
 		return false, errOrphanedOutboxPending
 	}
 	s.conn = c
-	for _, m := range s.replica.Connected(s.opt.Now()) {
+	for _, m := range s.replica.HandleConnected(s.opt.Now()) {
 		c.queue = append(c.queue, queuedMessage{message: m})
 	}
 	s.mu.Unlock()
@@ -234,9 +234,9 @@ func (s *Session) connect() (accepted bool, err error) {
 	s.mu.Lock()
 	accepted = s.replica.IsReady()
 	s.conn = nil
-	s.replica.Disconnected()
-	s.followers = map[string]FollowerCounts{}
-	clear(s.ink.unsentSegments)
+	s.replica.HandleDisconnected()
+	s.followerCountsByStream = map[string]FollowerCounts{}
+	clear(s.ink.unsentSegmentByStream)
 	close(c.done)
 	s.mu.Unlock()
 	socket.Close()
@@ -257,7 +257,7 @@ func (s *Session) dial() (Socket, error) {
 	return socket, err
 }
 
-func (s *Session) readOneMessage(c *conn) error {
+func (s *Session) readOneMessage(c *serverConnection) error {
 	data, err := c.socket.Read()
 	if err != nil {
 		return err
@@ -267,13 +267,13 @@ func (s *Session) readOneMessage(c *conn) error {
 	if err := json.Unmarshal(data, &m); err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrProtocol, err)
 	}
-	s.update(func(e *effects) {
+	s.update(func(e *followUpActions) {
 		var got replica.Effects
 		got, err = s.replica.Receive(s.opt.Now(), m)
 		e.add(got)
 		if err == nil && m.Type == protocol.TypeWelcome {
-			s.address, s.standbyAddress = m.Address, m.Standby
-			s.fetches.resetPrefetchAttempts() // parts that failed earlier may be available now
+			s.address, s.standbyAddress = m.Address, m.StandbyAddress
+			s.documentDownloads.resetPrefetchAttempts() // parts that failed earlier may be available now
 			trySignal(s.wakeMeetingListLoop)
 			trySignal(s.wakePrefetchLoop)
 		}

@@ -41,10 +41,10 @@ func (s *Session) updateRendererVersion(m protocol.Message) {
 	if m.Type != protocol.TypeWelcome || !s.rendererVersions.update(m.RenderVersion) {
 		return
 	}
-	err := s.opt.UserCache.Save(rendererVersionRecordName, fmt.Appendln(nil, s.rendererVersions.current.Load(), s.rendererVersions.previous.Load()))
+	err := s.opt.UserCache.SaveRecord(rendererVersionRecordName, fmt.Appendln(nil, s.rendererVersions.current.Load(), s.rendererVersions.previous.Load()))
 	s.mu.Lock()
 	s.recordSaveResult(rendererVersionRecordName, err)
-	clear(s.fetches.cachedPagesByHash) // forces a recount
+	clear(s.documentDownloads.cachedPagesByHash) // forces a recount
 	s.mu.Unlock()
 	trySignal(s.wakePrefetchLoop)
 }
@@ -70,28 +70,28 @@ func (p documentPart) urlPath(edition int64) string {
 	return fmt.Sprintf("%s%sedition=%d", p.path, mark, edition)
 }
 
-// isPartCached reports whether the cache has the document part from the current renderer version.
-func (s *Session) isPartCached(p documentPart) bool {
+// isDocumentPartCached reports whether the cache has the document part from the current renderer version.
+func (s *Session) isDocumentPartCached(p documentPart) bool {
 	return s.opt.UserCache.HasDocumentPart(p.ref.Hash, p.cacheName(s.rendererVersions.current.Load()))
 }
 
-// readPartOfCurrentRenderer reads a document part from the cache, if the current renderer version produced it.
-func (s *Session) readPartOfCurrentRenderer(p documentPart) ([]byte, bool) {
+// readDocumentPartOfCurrentRenderer reads a document part from the cache, if the current renderer version produced it.
+func (s *Session) readDocumentPartOfCurrentRenderer(p documentPart) ([]byte, bool) {
 	return s.opt.UserCache.GetDocumentPart(p.ref.Hash, p.cacheName(s.rendererVersions.current.Load()))
 }
 
-// readCachedPart reads a document part from the cache. If the part is not cached for the current version of the
-// server's page renderer, it reads the copy from the previous renderer version.
-func (s *Session) readCachedPart(p documentPart) ([]byte, bool) {
-	if data, ok := s.readPartOfCurrentRenderer(p); ok {
+// readCachedDocumentPart reads a document part from the cache. If the part is not cached for the current version of
+// the server's page renderer, it reads the copy from the previous renderer version.
+func (s *Session) readCachedDocumentPart(p documentPart) ([]byte, bool) {
+	if data, ok := s.readDocumentPartOfCurrentRenderer(p); ok {
 		return data, true
 	}
 	return s.opt.UserCache.GetDocumentPart(p.ref.Hash, p.cacheName(s.rendererVersions.previous.Load()))
 }
 
-// evictPart removes a corrupt part from the cache.
-func (s *Session) evictPart(p documentPart) {
+// evictDocumentPart removes a corrupt part from the cache.
+func (s *Session) evictDocumentPart(p documentPart) {
 	for _, e := range []int64{s.rendererVersions.current.Load(), s.rendererVersions.previous.Load()} {
-		_ = s.opt.UserCache.DeletePart(p.ref.Hash, p.cacheName(e))
+		_ = s.opt.UserCache.DeleteDocumentPart(p.ref.Hash, p.cacheName(e))
 	}
 }

@@ -12,14 +12,14 @@ import (
 
 // Error codes that originate on the device. All other codes come from packages protocol and meeting.
 const (
-	CodeNetwork      = "network"     // the server cannot be reached
-	CodeKeyChanged   = "key_changed" // the server's key differs from the pinned one; nothing was sent
-	CodeNotCached    = "not_kept"    // offline, and the data is not cached
-	CodeBadResponse  = "bad_answer"  // the response violates the protocol
-	CodeFile         = "file"        // a local file cannot be read
-	CodeClientTooOld = "version_old" // the server uses a newer protocol
-	CodeServerTooOld = "server_old"  // the server uses an older protocol
-	CodeOther        = "other"
+	CodeNetwork        = "network"     // the server cannot be reached
+	CodeKeyChanged     = "key_changed" // the server's key differs from the pinned one; nothing was sent
+	CodeNotCached      = "not_kept"    // offline, and the data is not cached
+	CodeBadResponse    = "bad_answer"  // the response violates the protocol
+	CodeFileUnreadable = "file"        // a local file cannot be read
+	CodeClientTooOld   = "version_old" // the server uses a newer protocol
+	CodeServerTooOld   = "server_old"  // the server uses an older protocol
+	CodeOther          = "other"
 )
 
 // Error is a failure that can be shown to the user. The device and feature packages return it too. Code is stable, and
@@ -31,8 +31,8 @@ type Error struct {
 	// RetryAfter is the delay before the next attempt, for slow_down, wrong_pin and unavailable. It is 0 if
 	// unspecified.
 	RetryAfter time.Duration
-	// WipeScope says which data the device must delete when Code is sign_in: protocol.WipeSynced, protocol.WipeAll, or
-	// "" for none.
+	// WipeScope says which data the device must delete when Code is sign_in: protocol.WipeModeKeepUnsentCommands,
+	// protocol.WipeModeDeleteEverything, or "" for none.
 	WipeScope string
 	Err       error
 }

@@ -32,26 +32,26 @@ const (
 
 // fakeServer is an in-memory room server, so that tests can use a fake clock.
 type fakeServer struct {
-	mu                   sync.Mutex
-	unreachable          bool
-	dialErr              error
-	dialTimes            []time.Time
-	sockets              []*fakeSocket
-	state                meeting.State
-	roster               roster.State
-	lastSeqByStream      map[string]uint64
-	epoch                string
-	roomID               string
-	helloPositions       []protocol.Position
-	requestedPaths       []string
-	reports              []protocol.DeviceReport
-	receivedMessages     []protocol.Message // commands, in order
-	ignoreCommands       bool               // commands are not answered
-	refuseCode           string             // rejects every command with this code
-	bodyOverrides        map[string][]byte  // response bodies, by path
-	unblockPageResponses chan struct{}      // page requests block until it is closed
-	wipeScope            string             // wipe instruction sent on sign-out
-	rendererVersion      int                // also added to the width of rendered pages
+	mu                      sync.Mutex
+	unreachable             bool
+	dialErr                 error
+	dialTimes               []time.Time
+	sockets                 []*fakeSocket
+	state                   meeting.State
+	roster                  roster.State
+	lastSeqByStream         map[string]uint64
+	epoch                   string
+	roomID                  string
+	helloPositions          []protocol.Position
+	requestedPaths          []string
+	reports                 []protocol.DeviceReport
+	receivedMessages        []protocol.Message // commands, in order
+	ignoreCommands          bool               // commands are not answered
+	errorCodeForAllCommands string             // rejects every command with this code
+	bodyOverrides           map[string][]byte  // response bodies, by path
+	unblockPageResponses    chan struct{}      // page requests block until it is closed
+	wipeScope               string             // wipe instruction sent on sign-out
+	rendererVersion         int                // also added to the width of rendered pages
 }
 
 func newFakeServer(pageCounts ...int) *fakeServer {
@@ -88,12 +88,12 @@ func (f *fakeServer) executeLocked(a meeting.Actor, c meeting.Command) []meeting
 	}
 	for _, e := range events {
 		f.state = meeting.Apply(f.state, e)
-		f.lastSeqByStream[streamOf(e.Item)]++
+		f.lastSeqByStream[streamNameOfItem(e.Item)]++
 	}
 	return events
 }
 
-func streamOf(item meeting.ItemID) string {
+func streamNameOfItem(item meeting.ItemID) string {
 	if item == "" {
 		return protocol.MeetingStream(testMeetingID)
 	}
@@ -155,7 +155,7 @@ func (f *fakeServer) dropConnections(code int) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for _, s := range f.sockets {
-		s.end(code)
+		s.closeWithCode(code)
 	}
 	f.sockets = nil
 }
@@ -169,7 +169,7 @@ type fakeSocket struct {
 	err      error
 }
 
-func (s *fakeSocket) end(code int) {
+func (s *fakeSocket) closeWithCode(code int) {
 	s.once.Do(func() {
 		s.err = errors.New("cut")
 		if code != 0 {
@@ -194,10 +194,10 @@ func (s *fakeSocket) Probe() {
 	silent := s.server.ignoreCommands
 	s.server.mu.Unlock()
 	if silent {
-		time.AfterFunc(3*time.Second, func() { s.end(0) })
+		time.AfterFunc(3*time.Second, func() { s.closeWithCode(0) })
 	}
 }
-func (s *fakeSocket) Close() { s.end(0) }
+func (s *fakeSocket) Close() { s.closeWithCode(0) }
 
 func (s *fakeSocket) Write(data []byte) error {
 	select {
@@ -229,11 +229,11 @@ func (s *fakeSocket) sendToClient(m protocol.Message) {
 func (f *fakeServer) receive(s *fakeSocket, m protocol.Message) {
 	switch m.Type {
 	case protocol.TypeHello:
-		f.helloPositions = m.Streams
+		f.helloPositions = m.StreamPositions
 		s.sendToClient(protocol.Message{Type: protocol.TypeWelcome, Now: time.Now().Add(time.Hour), Person: string(testUser), Room: f.roomID, RenderVersion: f.rendererVersion})
-		f.answerSubscriptions(s, m.Streams)
+		f.answerSubscriptions(s, m.StreamPositions)
 	case protocol.TypeSubscribe:
-		f.answerSubscriptions(s, m.Streams)
+		f.answerSubscriptions(s, m.StreamPositions)
 	case protocol.TypeCommand:
 		f.receivedMessages = append(f.receivedMessages, m)
 		f.handleCommand(m)
@@ -270,8 +270,8 @@ func (f *fakeServer) handleCommand(m protocol.Message) {
 	switch {
 	case f.ignoreCommands:
 		return
-	case f.refuseCode != "":
-		f.broadcast(protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Code: f.refuseCode})
+	case f.errorCodeForAllCommands != "":
+		f.broadcast(protocol.Message{Type: protocol.TypeCommandRefused, Command: m.Command, Code: f.errorCodeForAllCommands})
 		return
 	}
 	c, err := meeting.DecodeCommand(m.Body)
@@ -279,7 +279,7 @@ func (f *fakeServer) handleCommand(m protocol.Message) {
 		panic(err)
 	}
 	at := f.broadcastEvents(f.executeLocked(meeting.Actor{Person: testUser}, c), string(testUser), m.Command)
-	f.broadcast(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: at})
+	f.broadcast(protocol.Message{Type: protocol.TypeCommandDone, Command: m.Command, PositionsAfterCommand: at})
 }
 
 func (f *fakeServer) broadcast(m protocol.Message) {
@@ -291,14 +291,14 @@ func (f *fakeServer) broadcast(m protocol.Message) {
 func (f *fakeServer) broadcastEvents(events []meeting.Event, actor, commandID string) (positions []protocol.Position) {
 	first := map[string]uint64{}
 	for _, e := range events {
-		name := streamOf(e.Item)
+		name := streamNameOfItem(e.Item)
 		first[name]++
 	}
 	for name, n := range first {
 		first[name] = f.lastSeqByStream[name] - n
 	}
 	for _, e := range events {
-		name := streamOf(e.Item)
+		name := streamNameOfItem(e.Item)
 		first[name]++
 		body, err := meeting.EncodeBody(e.Body)
 		if err != nil {

@@ -71,7 +71,7 @@ func pageImagePart(r DocumentRef, page, width int) documentPart {
 
 func tilePart(r DocumentRef, page, width, x, y int) documentPart {
 	path := fmt.Sprintf("%s/pages/%d/tile?width=%d&x=%d&y=%d", r.path(), page, width, x, y)
-	return documentPart{r, fmt.Sprintf("%s%d-%d-%d-%d", cache.TilePrefix, page, width, x, y), path, validateImage}
+	return documentPart{r, fmt.Sprintf("%s%d-%d-%d-%d", cache.TileNamePrefix, page, width, x, y), path, validateImage}
 }
 
 func pageTextPart(r DocumentRef, page int) documentPart {
@@ -81,7 +81,7 @@ func pageTextPart(r DocumentRef, page int) documentPart {
 }
 
 // anchorMapPart returns the document part that contains an anchor map. The map converts positions in an earlier
-// document version (oldHash) to positions in version r.
+// document version (earlierVersionHash) to positions in version r.
 func anchorMapPart(r DocumentRef, oldHash string) documentPart {
 	return documentPart{r, "c-" + oldHash, r.path() + "/carried?from=" + url.QueryEscape(oldHash), func(data []byte) error {
 		return json.Unmarshal(data, new(reanchor.Map))
@@ -98,16 +98,16 @@ func validateImage(data []byte) error {
 
 // DocumentInfo returns a document's page sizes and outline from the cache or the server.
 func (s *Session) DocumentInfo(ctx context.Context, r DocumentRef) (info protocol.DocumentInfo, err error) {
-	data, err := s.loadPart(ctx, documentInfoPart(r))
+	data, err := s.loadDocumentPart(ctx, documentInfoPart(r))
 	if err != nil {
 		return info, err
 	}
-	return info, s.decodePart(documentInfoPart(r), data, &info)
+	return info, s.decodeDocumentPart(documentInfoPart(r), data, &info)
 }
 
 // CachedDocumentInfo is like DocumentInfo but reads only the cache.
 func (s *Session) CachedDocumentInfo(r DocumentRef) (info protocol.DocumentInfo, ok bool) {
-	data, ok := s.readCachedPart(documentInfoPart(r))
+	data, ok := s.readCachedDocumentPart(documentInfoPart(r))
 	if !ok {
 		return info, false
 	}
@@ -116,36 +116,37 @@ func (s *Session) CachedDocumentInfo(r DocumentRef) (info protocol.DocumentInfo,
 
 // PageText returns a page's words and their positions.
 func (s *Session) PageText(ctx context.Context, r DocumentRef, page int) (t protocol.PageText, err error) {
-	data, err := s.loadPart(ctx, pageTextPart(r, page))
+	data, err := s.loadDocumentPart(ctx, pageTextPart(r, page))
 	if err != nil {
 		return t, err
 	}
-	return t, s.decodePart(pageTextPart(r, page), data, &t)
+	return t, s.decodeDocumentPart(pageTextPart(r, page), data, &t)
 }
 
 // CachedPageText is like PageText but reads only the cache, and returns the raw JSON of a protocol.PageText.
 func (s *Session) CachedPageText(r DocumentRef, page int) ([]byte, bool) {
-	return s.readCachedPart(pageTextPart(r, page))
+	return s.readCachedDocumentPart(pageTextPart(r, page))
 }
 
-// AnchorMap returns the map that converts positions in an earlier document version (oldHash) to positions in version r.
+// AnchorMap returns the map that converts positions in an earlier document version (earlierVersionHash) to positions
+// in version r.
 func (s *Session) AnchorMap(ctx context.Context, r DocumentRef, oldHash string) (m reanchor.Map, err error) {
-	data, err := s.loadPart(ctx, anchorMapPart(r, oldHash))
+	data, err := s.loadDocumentPart(ctx, anchorMapPart(r, oldHash))
 	if err != nil {
 		return m, err
 	}
-	return m, s.decodePart(anchorMapPart(r, oldHash), data, &m)
+	return m, s.decodeDocumentPart(anchorMapPart(r, oldHash), data, &m)
 }
 
 // CachedAnchorMap is like AnchorMap but reads only the cache.
 func (s *Session) CachedAnchorMap(r DocumentRef, oldHash string) (m reanchor.Map, ok bool) {
-	data, ok := s.readCachedPart(anchorMapPart(r, oldHash))
+	data, ok := s.readCachedDocumentPart(anchorMapPart(r, oldHash))
 	return m, ok && json.Unmarshal(data, &m) == nil
 }
 
-func (s *Session) decodePart(p documentPart, data []byte, out any) error {
+func (s *Session) decodeDocumentPart(p documentPart, data []byte, out any) error {
 	if err := json.Unmarshal(data, out); err != nil {
-		s.evictPart(p)
+		s.evictDocumentPart(p)
 		return &Error{Code: CodeBadResponse, Detail: p.cacheBaseName, Err: err}
 	}
 	return nil
@@ -153,32 +154,32 @@ func (s *Session) decodePart(p documentPart, data []byte, out any) error {
 
 // PageImage returns the encoded image of a page at the given pixel width, from the cache or the server.
 func (s *Session) PageImage(ctx context.Context, r DocumentRef, page, width int) ([]byte, error) {
-	return s.loadPart(ctx, pageImagePart(r, page, width))
+	return s.loadDocumentPart(ctx, pageImagePart(r, page, width))
 }
 
 // CachedPageImage is like PageImage but reads only the cache.
 func (s *Session) CachedPageImage(r DocumentRef, page, width int) ([]byte, bool) {
-	return s.readCachedPart(pageImagePart(r, page, width))
+	return s.readCachedDocumentPart(pageImagePart(r, page, width))
 }
 
 // Tile returns the encoded image of one tile of a page.
 func (s *Session) Tile(ctx context.Context, r DocumentRef, page, width, x, y int) ([]byte, error) {
-	return s.loadPart(ctx, tilePart(r, page, width, x, y))
+	return s.loadDocumentPart(ctx, tilePart(r, page, width, x, y))
 }
 
 // CachedTile is like Tile but reads only the cache.
 func (s *Session) CachedTile(r DocumentRef, page, width, x, y int) ([]byte, bool) {
-	return s.readCachedPart(tilePart(r, page, width, x, y))
+	return s.readCachedDocumentPart(tilePart(r, page, width, x, y))
 }
 
 // EvictTile removes a corrupt tile from the cache.
 func (s *Session) EvictTile(r DocumentRef, page, width, x, y int) {
-	s.evictPart(tilePart(r, page, width, x, y))
+	s.evictDocumentPart(tilePart(r, page, width, x, y))
 }
 
 // EvictPageImage removes a corrupt page image from the cache.
 func (s *Session) EvictPageImage(r DocumentRef, page, width int) {
-	s.evictPart(pageImagePart(r, page, width))
+	s.evictDocumentPart(pageImagePart(r, page, width))
 }
 
 // inflightFetch is a running download of one document part. All callers that need that part share the download.
@@ -190,53 +191,53 @@ type inflightFetch struct {
 	cancel      context.CancelFunc
 }
 
-// loadPart returns a document part that the user is waiting for, from the cache or the server. If the download fails,
-// it falls back to a cached copy that the previous version of the server's page renderer produced.
-func (s *Session) loadPart(ctx context.Context, p documentPart) ([]byte, error) {
-	if data, ok := s.readPartOfCurrentRenderer(p); ok {
+// loadDocumentPart returns a document part that the user is waiting for, from the cache or the server. If the download
+// fails, it falls back to a cached copy that the previous version of the server's page renderer produced.
+func (s *Session) loadDocumentPart(ctx context.Context, p documentPart) ([]byte, error) {
+	if data, ok := s.readDocumentPartOfCurrentRenderer(p); ok {
 		return data, nil
 	}
-	data, err := s.fetchForeground(ctx, p)
+	data, err := s.downloadAndPausePrefetching(ctx, p)
 	if err != nil && ctx.Err() == nil {
-		if old, ok := s.readCachedPart(p); ok {
+		if old, ok := s.readCachedDocumentPart(p); ok {
 			return old, nil
 		}
 	}
 	return data, err
 }
 
-// fetchForeground downloads a part immediately and pauses prefetching meanwhile.
-func (s *Session) fetchForeground(ctx context.Context, p documentPart) ([]byte, error) {
+// downloadAndPausePrefetching downloads a part immediately and pauses prefetching meanwhile.
+func (s *Session) downloadAndPausePrefetching(ctx context.Context, p documentPart) ([]byte, error) {
 	s.mu.Lock()
-	if s.connState == Offline || s.connState == Ended {
+	if s.connState == ConnOffline || s.connState == ConnEnded {
 		s.mu.Unlock()
 		return nil, &Error{Code: CodeNotCached, Detail: p.cacheBaseName}
 	}
-	s.fetches.foregroundFetchCount++
+	s.documentDownloads.foregroundFetchCount++
 	s.mu.Unlock()
 	defer func() {
 		s.mu.Lock()
-		s.fetches.foregroundFetchCount--
+		s.documentDownloads.foregroundFetchCount--
 		s.mu.Unlock()
 		trySignal(s.wakePrefetchLoop)
 	}()
-	return s.fetchPart(ctx, p)
+	return s.downloadDocumentPart(ctx, p)
 }
 
-// fetchPart downloads a part. Concurrent callers share one request.
-func (s *Session) fetchPart(ctx context.Context, p documentPart) ([]byte, error) {
+// downloadDocumentPart downloads a part. Concurrent callers share one request.
+func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]byte, error) {
 	key := p.ref.Hash + "/" + p.cacheBaseName
 	s.mu.Lock()
 	if s.ctx.Err() != nil {
 		s.mu.Unlock()
 		return nil, s.ctx.Err()
 	}
-	f, ok := s.fetches.inflight[key]
+	f, ok := s.documentDownloads.runningFetchByKey[key]
 	if !ok {
 		f = &inflightFetch{done: make(chan struct{})}
 		var fetchCtx context.Context
 		fetchCtx, f.cancel = context.WithCancel(s.ctx)
-		s.fetches.inflight[key] = f
+		s.documentDownloads.runningFetchByKey[key] = f
 		s.wg.Go(func() { s.runFetch(fetchCtx, key, f, p) })
 	}
 	f.waiterCount++
@@ -249,8 +250,8 @@ func (s *Session) fetchPart(ctx context.Context, p documentPart) ([]byte, error)
 	s.mu.Lock()
 	if f.waiterCount--; f.waiterCount == 0 {
 		f.cancel()
-		if s.fetches.inflight[key] == f {
-			delete(s.fetches.inflight, key) // later callers start a new request
+		if s.documentDownloads.runningFetchByKey[key] == f {
+			delete(s.documentDownloads.runningFetchByKey, key) // later callers start a new request
 		}
 	}
 	s.mu.Unlock()
@@ -270,24 +271,24 @@ func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p 
 		}
 	}
 	if err == nil {
-		s.onPartStored(p, s.storePart(p, edition, data))
+		s.onDocumentPartStored(p, s.cacheDocumentPart(p, edition, data))
 	} else if CodeOf(err) == protocol.CodeSignInRequired {
 		s.onUnauthorized()
 	}
 	s.mu.Lock()
 	f.data, f.err = data, err
-	if s.fetches.inflight[key] == f {
-		delete(s.fetches.inflight, key)
+	if s.documentDownloads.runningFetchByKey[key] == f {
+		delete(s.documentDownloads.runningFetchByKey, key)
 	}
 	s.mu.Unlock()
 	close(f.done)
 }
 
-// onPartStored records a downloaded part and whether caching it succeeded.
-func (s *Session) onPartStored(p documentPart, err error) {
+// onDocumentPartStored records a downloaded part and whether caching it succeeded.
+func (s *Session) onDocumentPartStored(p documentPart, err error) {
 	s.mu.Lock()
 	s.recordSaveResult(dataKindDocumentParts, err)
-	came := err == nil && s.fetches.recordCachedPage(p.ref.Hash, p.cacheBaseName)
+	came := err == nil && s.documentDownloads.recordCachedPage(p.ref.Hash, p.cacheBaseName)
 	if came {
 		s.rebuildView()
 	}

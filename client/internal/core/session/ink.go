@@ -23,8 +23,8 @@ type LiveStroke struct {
 	UpdatedAt time.Time
 }
 
-// Laser is the presenter's laser pointer position on the presented page, in page points.
-type Laser struct {
+// LaserPointer is the presenter's laser pointer position on the presented page, in page points.
+type LaserPointer struct {
 	Page      meeting.PageRef
 	X, Y      float64
 	Hidden    bool
@@ -47,18 +47,18 @@ const (
 	maxRememberedOwnStrokeIDs = 16
 )
 
-// inkState is the session's temporary annotation state, such as strokes that are still being drawn. It is separate from
-// the replica (the device's copy of the server's state).
-type inkState struct {
+// liveAnnotationState is the session's temporary annotation state, such as strokes that are still being drawn. It is
+// separate from the replica (the device's copy of the server's state).
+type liveAnnotationState struct {
 	subscribedLayerByMeeting map[string]meeting.LayerID // subscribed layer, by meeting
-	liveStrokes              map[string][]LiveStroke    // by layer stream
-	lasers                   map[string]Laser           // by item stream
-	unsentSegments           map[string]*StrokeSegment  // by layer stream
+	liveStrokesByStream      map[string][]LiveStroke    // by layer stream
+	laserPointerByStream     map[string]LaserPointer    // by item stream
+	unsentSegmentByStream    map[string]*StrokeSegment  // by layer stream
 	ownStrokeIDs             []string                   // IDs of the user's recently sent strokes
 }
 
-func newInkState() inkState {
-	return inkState{subscribedLayerByMeeting: map[string]meeting.LayerID{}, liveStrokes: map[string][]LiveStroke{}, lasers: map[string]Laser{}, unsentSegments: map[string]*StrokeSegment{}}
+func newLiveAnnotationState() liveAnnotationState {
+	return liveAnnotationState{subscribedLayerByMeeting: map[string]meeting.LayerID{}, liveStrokesByStream: map[string][]LiveStroke{}, laserPointerByStream: map[string]LaserPointer{}, unsentSegmentByStream: map[string]*StrokeSegment{}}
 }
 
 func inkStreamName(meetingID string, layerID meeting.LayerID) string {
@@ -68,14 +68,14 @@ func inkStreamName(meetingID string, layerID meeting.LayerID) string {
 // SubscribeLayer subscribes to the shared annotation layer of the displayed document, replacing the previous
 // subscription. A zero layerID only unsubscribes.
 func (s *Session) SubscribeLayer(meetingID string, layerID meeting.LayerID) {
-	s.update(func(e *effects) {
+	s.update(func(e *followUpActions) {
 		was, ok := s.ink.subscribedLayerByMeeting[meetingID]
 		if was == layerID && ok {
 			return
 		}
 		if ok {
 			delete(s.ink.subscribedLayerByMeeting, meetingID)
-			delete(s.ink.liveStrokes, inkStreamName(meetingID, was))
+			delete(s.ink.liveStrokesByStream, inkStreamName(meetingID, was))
 			e.add(s.replica.CloseLayer(meetingID, was))
 		}
 		if layerID != (meeting.LayerID{}) {
@@ -93,7 +93,7 @@ func (s *Session) SubmitInk(meetingID string, layerID meeting.LayerID, private b
 		stream = protocol.PrivateStream(meetingID)
 	}
 	var failure error
-	s.update(func(e *effects) {
+	s.update(func(e *followUpActions) {
 		now := s.opt.Now()
 		if private {
 			failure = s.replica.CheckNotesCommand(now, meetingID, c)
@@ -101,24 +101,24 @@ func (s *Session) SubmitInk(meetingID string, layerID meeting.LayerID, private b
 			failure = s.replica.CheckCommand(now, meetingID, c)
 		}
 		if failure == nil {
-			failure = s.enqueue(e, meetingID, stream, c)
+			failure = s.enqueueCommand(e, meetingID, stream, c)
 		}
 	})
 	return failure
 }
 
-// enqueue adds a command to the pending commands of the replica (the device's copy of the server's state). The command
-// is then saved and sent. The caller holds s.mu.
-func (s *Session) enqueue(e *effects, meetingID, stream string, c meeting.Command) error {
+// enqueueCommand adds a command to the pending commands of the replica (the device's copy of the server's state). The
+// command is then saved and sent. The caller holds s.mu.
+func (s *Session) enqueueCommand(e *followUpActions, meetingID, stream string, c meeting.Command) error {
 	got, err := s.replica.Submit(s.opt.Now(), uuid.NewString(), stream, c)
 	if err == nil {
-		s.knownMeetings[meetingID] = true
+		s.knownMeetingIDs[meetingID] = true
 	}
-	return s.afterEnqueue(e, got, err)
+	return s.handleEnqueueResult(e, got, err)
 }
 
-// afterEnqueue handles the replica's response to a submitted command. The caller holds s.mu.
-func (s *Session) afterEnqueue(e *effects, result replica.Effects, err error) error {
+// handleEnqueueResult handles the replica's response to a submitted command. The caller holds s.mu.
+func (s *Session) handleEnqueueResult(e *followUpActions, result replica.Effects, err error) error {
 	switch {
 	case errors.Is(err, replica.ErrOutboxFull):
 		return &Error{Code: protocol.CodeTooMany, Detail: "commands that wait"}
@@ -143,59 +143,59 @@ func (s *Session) SendStrokeSegment(meetingID string, layerID meeting.LayerID, s
 	if !slices.Contains(s.ink.ownStrokeIDs, segment.Stroke.ID) {
 		s.ink.ownStrokeIDs = append(s.ink.ownStrokeIDs[max(0, len(s.ink.ownStrokeIDs)-maxRememberedOwnStrokeIDs+1):], segment.Stroke.ID)
 	}
-	out := s.ink.unsentSegments[stream]
+	out := s.ink.unsentSegmentByStream[stream]
 	if out != nil && out.Stroke.ID == segment.Stroke.ID && segment.FirstIndex >= out.FirstIndex && segment.FirstIndex <= out.FirstIndex+len(out.Points) {
 		out.Points = append(out.Points[:segment.FirstIndex-out.FirstIndex], segment.Points...)
 	} else {
 		segment.Points = slices.Clone(segment.Points)
-		s.ink.unsentSegments[stream] = &segment
+		s.ink.unsentSegmentByStream[stream] = &segment
 	}
 	trySignal(s.conn.messageQueued)
 }
 
 // nextStrokeSegment dequeues the next stroke segment to send. The caller holds s.mu.
 func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bool) {
-	for stream, out := range s.ink.unsentSegments {
+	for stream, out := range s.ink.unsentSegmentByStream {
 		n := min(len(out.Points), protocol.MaxLivePoints)
 		packed, err := ink.Pack(out.Points[:n], false)
 		o := out.Stroke
-		part := protocol.LiveStroke{ID: o.ID, Page: o.Page, Version: o.Version, Tool: string(o.Tool), Colour: o.Colour, Width: o.Width, From: out.FirstIndex, Ink: packed}
+		part := protocol.LiveStroke{ID: o.ID, Page: o.Page, Version: o.Version, Tool: string(o.Tool), Colour: o.Colour, Width: o.Width, FirstPointIndex: out.FirstIndex, PackedPoints: packed}
 		out.FirstIndex, out.Points = out.FirstIndex+n, out.Points[n:]
 		if len(out.Points) == 0 {
-			delete(s.ink.unsentSegments, stream)
+			delete(s.ink.unsentSegmentByStream, stream)
 		}
 		if err != nil {
 			continue // off the page; others see the stroke once it is finished
 		}
-		return stream, protocol.Presence{Kind: protocol.PresenceInk, Strokes: []protocol.LiveStroke{part}}, true
+		return stream, protocol.Presence{Kind: protocol.PresenceKindLiveStrokes, Strokes: []protocol.LiveStroke{part}}, true
 	}
 	return "", p, false
 }
 
 // SendLaser broadcasts the presenter's laser pointer to the item's subscribers. laser.Hidden hides the pointer.
-func (s *Session) SendLaser(meetingID string, item meeting.ItemID, laser Laser) {
+func (s *Session) SendLaser(meetingID string, item meeting.ItemID, laser LaserPointer) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{Kind: protocol.PresenceLaser, Document: string(laser.Page.Document),
-		Version: laser.Page.Version, Page: laser.Page.Page, X: laser.X, Y: laser.Y, Off: laser.Hidden})
+	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{Kind: protocol.PresenceKindLaserPointer, Document: string(laser.Page.Document),
+		Version: laser.Page.Version, Page: laser.Page.Page, X: laser.X, Y: laser.Y, PointerLeftPage: laser.Hidden})
 }
 
 // receiveStrokeSegments merges stroke segments from other users. The caller holds s.mu.
 func (s *Session) receiveStrokeSegments(stream string, segments []protocol.LiveStroke) {
-	all := slices.Clone(s.ink.liveStrokes[stream])
+	all := slices.Clone(s.ink.liveStrokesByStream[stream])
 	for _, p := range segments[:min(len(segments), maxLiveStrokes)] {
-		points, err := ink.Unpack(p.Ink)
-		if err != nil || slices.Contains(s.ink.ownStrokeIDs, p.ID) || p.From < 0 {
+		points, err := ink.Unpack(p.PackedPoints)
+		if err != nil || slices.Contains(s.ink.ownStrokeIDs, p.ID) || p.FirstPointIndex < 0 {
 			continue
 		}
 		i := slices.IndexFunc(all, func(l LiveStroke) bool { return l.Stroke.ID == p.ID })
 		if i < 0 {
 			all = append(all, LiveStroke{Stroke: ink.Stroke{ID: p.ID, Page: p.Page, Version: p.Version, Tool: ink.Tool(p.Tool),
-				Colour: p.Colour, Width: p.Width, Author: p.By}})
+				Colour: p.Colour, Width: p.Width, Author: p.AuthorID}})
 			i = len(all) - 1
 		}
 		l := &all[i]
-		from := min(p.From, len(l.Points)) // a segment may have been lost
+		from := min(p.FirstPointIndex, len(l.Points)) // a segment may have been lost
 		if from < len(l.Points) {
 			l.Points = slices.Clone(l.Points[:from])
 		}
@@ -204,7 +204,7 @@ func (s *Session) receiveStrokeSegments(stream string, segments []protocol.LiveS
 		}
 		l.UpdatedAt = s.opt.Now()
 	}
-	s.ink.liveStrokes[stream] = all[max(0, len(all)-maxLiveStrokes):]
+	s.ink.liveStrokesByStream[stream] = all[max(0, len(all)-maxLiveStrokes):]
 }
 
 // liveStrokeTimeout is how long another user's unfinished stroke stays visible after its last segment arrived. Such a
@@ -214,7 +214,7 @@ const liveStrokeTimeout = 5 * time.Second
 // pruneLiveStrokes removes finished and abandoned strokes and returns a copy of the rest. The caller holds s.mu.
 func (s *Session) pruneLiveStrokes() map[string][]LiveStroke {
 	now := s.opt.Now()
-	for stream, all := range s.ink.liveStrokes {
+	for stream, all := range s.ink.liveStrokesByStream {
 		name, _ := protocol.ParseStream(stream)
 		layer, _ := s.replica.Layer(name.Meeting, meeting.LayerID{Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document)})
 		over := func(l LiveStroke) bool {
@@ -225,13 +225,13 @@ func (s *Session) pruneLiveStrokes() map[string][]LiveStroke {
 			all = slices.DeleteFunc(slices.Clone(all), over)
 		}
 		if len(all) == 0 {
-			delete(s.ink.liveStrokes, stream)
+			delete(s.ink.liveStrokesByStream, stream)
 		} else {
-			s.ink.liveStrokes[stream] = all
+			s.ink.liveStrokesByStream[stream] = all
 		}
 	}
-	out := make(map[string][]LiveStroke, len(s.ink.liveStrokes))
-	for stream, all := range s.ink.liveStrokes {
+	out := make(map[string][]LiveStroke, len(s.ink.liveStrokesByStream))
+	for stream, all := range s.ink.liveStrokesByStream {
 		out[stream] = all
 	}
 	return out

@@ -23,13 +23,13 @@ func (s *Server) SendInvitations(ctx context.Context, meetingID string, request 
 	return out, s.callJSON(ctx, http.MethodPost, invitationsPath(meetingID), request, &out)
 }
 
-// PhoneList fetches the contact details of a meeting's invitees as a spreadsheet.
-func (s *Server) PhoneList(ctx context.Context, meetingID string) ([]byte, error) {
+// FetchPhoneListSpreadsheet fetches the contact details of a meeting's invitees as a spreadsheet.
+func (s *Server) FetchPhoneListSpreadsheet(ctx context.Context, meetingID string) ([]byte, error) {
 	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meetingID)+"/phones", maxReportBytes)
 }
 
-// CalendarEntry fetches a meeting as a calendar file.
-func (s *Server) CalendarEntry(ctx context.Context, meetingID string) ([]byte, error) {
+// FetchCalendarFile fetches a meeting as a calendar file.
+func (s *Server) FetchCalendarFile(ctx context.Context, meetingID string) ([]byte, error) {
 	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meetingID)+"/calendar", maxReportBytes)
 }
 

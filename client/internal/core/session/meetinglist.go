@@ -48,15 +48,15 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 	for _, m := range list.Meetings {
 		exists[m.ID] = true
 	}
-	s.update(func(e *effects) {
+	s.update(func(e *followUpActions) {
 		s.recordLostMeetings(list)
-		s.meetingList, s.meetingListLoaded, s.cacheSaveState.meetingListDirty, s.maintenance = list.Meetings, true, true, list.Maintenance
+		s.meetingList, s.meetingListLoaded, s.cacheSaveState.meetingListDirty, s.maintenanceAlerts = list.Meetings, true, true, list.Maintenance
 		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, list.TakeoverCandidates, list.OtherRooms
 		trySignal(s.wakePersistLoop)
-		for id := range s.knownMeetings {
+		for id := range s.knownMeetingIDs {
 			// Skip subscribed meetings here, because the server sends their changes through the subscription.
-			if !exists[id] && !s.subscribedMeetings[id] {
-				e.add(s.replica.Evict(id))
+			if !exists[id] && !s.subscribedMeetingIDs[id] {
+				e.add(s.replica.CloseAndForgetMeeting(id))
 				s.cacheSaveState.markDirty(protocol.MeetingStream(id))
 				s.cacheSaveState.saveImmediately = true
 			}

@@ -73,7 +73,7 @@ func (s *Session) awaitOutboxOwnerExit(name string) {
 		return
 	}
 	s.opt.UserCache.ReloadRecords()
-	_, exists := s.opt.UserCache.Load(name)
+	_, exists := s.opt.UserCache.LoadRecord(name)
 	s.mu.Lock()
 	s.cacheSaveState.adoptionStateByOutbox[name] = outboxAdoptionDone
 	if exists {
@@ -91,22 +91,22 @@ var errNoOutbox = errors.New("outbox not found")
 // cache, because another client version may be able to read it. An outbox with too many commands also stays in the
 // cache, until the session has room for them.
 func (s *Session) importOutbox(name string) error {
-	data, ok := s.opt.UserCache.Load(name)
+	data, ok := s.opt.UserCache.LoadRecord(name)
 	if !ok {
 		return errNoOutbox
 	}
 	s.mu.Lock()
 	_, err := s.replica.ImportOutbox(data)
 	if err == nil {
-		for _, p := range s.replica.Pending() {
+		for _, p := range s.replica.PendingCommands() {
 			if name, ok := protocol.ParseStream(p.Stream); ok && !name.IsTasks() {
-				s.knownMeetings[name.Meeting] = true
+				s.knownMeetingIDs[name.Meeting] = true
 			}
 		}
 	}
 	s.mu.Unlock()
 	if errors.Is(err, replica.ErrOtherRoom) {
-		_ = s.opt.UserCache.Delete(name)
+		_ = s.opt.UserCache.DeleteRecord(name)
 	}
 	return err
 }
@@ -150,7 +150,7 @@ func (s *Session) claimedOutboxNames() []string {
 func (s *Session) deleteAdoptedOutboxes(names []string) error {
 	var errs []error
 	for _, name := range names {
-		errs = append(errs, s.opt.UserCache.Delete(name))
+		errs = append(errs, s.opt.UserCache.DeleteRecord(name))
 	}
 	return errors.Join(errs...)
 }

@@ -86,7 +86,7 @@ func outboxWith(t *testing.T, ids ...string) []byte {
 
 // When a browser tab closes with unsent commands, exactly one of the remaining tabs sends them. No tab takes over the
 // commands of a tab that is still open.
-func TestOrphanedOutboxIsSentOnce(t *testing.T) {
+func TestCommandsOfClosedTabAreSentOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")
@@ -137,7 +137,7 @@ func TestCheckConnectionSendsCommandsLeftByClosedTab(t *testing.T) {
 		area := cache.NewMemory(1 << 20).Area("a")
 		l := fakeLocks{releaseSignalByName: map[string]chan struct{}{}}
 		s := l.openTab(t, f, area, f.dial, "mine")
-		if err := area.Save("outbox/other", singleCommandOutbox(t)); err != nil {
+		if err := area.SaveRecord("outbox/other", singleCommandOutbox(t)); err != nil {
 			t.Fatal(err)
 		}
 		s.CheckConnection()
@@ -146,7 +146,7 @@ func TestCheckConnectionSendsCommandsLeftByClosedTab(t *testing.T) {
 	})
 }
 
-func TestFullOutboxDefersAdoption(t *testing.T) {
+func TestCommandsOfClosedTabWaitWhileOutboxIsFull(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(8 << 20).Area("a")
@@ -156,7 +156,7 @@ func TestFullOutboxDefersAdoption(t *testing.T) {
 			ids = append(ids, fmt.Sprint("mine-", i))
 		}
 		for name, data := range map[string][]byte{"outbox/mine": outboxWith(t, ids...), "outbox/other": singleCommandOutbox(t)} {
-			if err := area.Save(name, data); err != nil {
+			if err := area.SaveRecord(name, data); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -195,7 +195,7 @@ func assertSentOnce(t *testing.T, f *fakeServer, area *cache.Area) {
 
 // The browser may release the lock of a closed tab only after the remaining tabs have already tried to acquire that
 // lock. The remaining tabs must still take over the closed tab's unsent commands, whether they are online or offline.
-func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
+func TestCommandsOfClosedTabAreSentWhenLockIsReleasedLate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")
@@ -204,7 +204,7 @@ func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
 		l.claim(t.Context(), "outbox/other", false)
 		l.claim(t.Context(), "outbox/idle", false)
 		for name, data := range map[string][]byte{"outbox/other": singleCommandOutbox(t), "outbox/idle": singleCommandOutbox(t)} {
-			if err := area.Save(name, data); err != nil {
+			if err := area.SaveRecord(name, data); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -214,7 +214,7 @@ func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
 			t.Errorf("%d commands of running tabs were sent", n)
 		}
 		before := f.dialCount()
-		if err := area.Delete("outbox/idle"); err != nil { // that tab has sent its commands
+		if err := area.DeleteRecord("outbox/idle"); err != nil { // that tab has sent its commands
 			t.Fatal(err)
 		}
 		l.release("outbox/idle")
@@ -228,13 +228,13 @@ func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
 	})
 }
 
-func TestAdoptsOutboxOrphanedDuringDial(t *testing.T) {
+func TestCommandsOfTabClosedWhileConnectingAreSent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")
 		l := fakeLocks{releaseSignalByName: map[string]chan struct{}{}}
 		l.claim(t.Context(), "outbox/other", false)
-		if err := area.Save("outbox/other", singleCommandOutbox(t)); err != nil {
+		if err := area.SaveRecord("outbox/other", singleCommandOutbox(t)); err != nil {
 			t.Fatal(err)
 		}
 		ended := false
@@ -263,7 +263,7 @@ func TestRedialReplacesConnection(t *testing.T) {
 		before := f.dialCount()
 		s.Redial()
 		synctest.Wait()
-		if v := s.View(); v.ConnState != Live || f.dialCount() != before+1 {
+		if v := s.View(); v.ConnState != ConnLive || f.dialCount() != before+1 {
 			t.Errorf("%s after %d tries", v.ConnState, f.dialCount()-before)
 		}
 	})
@@ -325,7 +325,7 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 			t.Fatalf("%d commands are pending", n)
 		}
 		f.configure(func() { f.unreachable = true })
-		before, _ := area.Load("outbox/mine")
+		before, _ := area.LoadRecord("outbox/mine")
 		next := l.openTab(t, f, area, f.dial, "next")
 		l.release("outbox/mine")
 		next.Redial()
@@ -363,7 +363,7 @@ func TestCompletedCommandIsRemovedFromOutbox(t *testing.T) {
 			f, area, _, s := openFirstTab(t)
 			submitAckedAndUnacked(t, f, s)
 			after(s)
-			data, _ := area.Load("outbox/mine")
+			data, _ := area.LoadRecord("outbox/mine")
 			if saved := string(data); strings.Contains(saved, "sitting.open") || !strings.Contains(saved, "item.set_state") {
 				t.Errorf("%s: %s", name, saved)
 			}
@@ -376,12 +376,12 @@ func TestCompletedCommandIsRemovedFromOutbox(t *testing.T) {
 func TestRefusedCommandIsRemovedImmediately(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, area, l, s := openFirstTab(t)
-		f.configure(func() { f.refuseCode = "bad_state" })
+		f.configure(func() { f.errorCodeForAllCommands = "bad_state" })
 		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		synctest.Wait()
-		f.configure(func() { f.refuseCode = "" })
+		f.configure(func() { f.errorCodeForAllCommands = "" })
 		next := l.openTab(t, f, area, f.dial, "next")
 		l.release("outbox/mine")
 		next.Redial()

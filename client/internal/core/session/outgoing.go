@@ -18,8 +18,8 @@ const presenceInterval = 40 * time.Millisecond
 // the probe's timeout.
 const replyTimeout = 2 * time.Second
 
-// conn is one connection and its send queues.
-type conn struct {
+// serverConnection is one connection and its send queues.
+type serverConnection struct {
 	socket        Socket
 	done          chan struct{}
 	messageQueued chan struct{}
@@ -30,14 +30,14 @@ type conn struct {
 }
 
 // queuedMessage is a message that waits to be sent. It may be sent only after all pending commands up to sequence
-// number requiredSavedSeq have been saved on the device.
+// number outboxSeqToSaveBeforeSending have been saved on the device.
 type queuedMessage struct {
-	message          protocol.Message
-	requiredSavedSeq uint64
+	message                      protocol.Message
+	outboxSeqToSaveBeforeSending uint64
 }
 
-func newConn(socket Socket) *conn {
-	return &conn{socket: socket, done: make(chan struct{}), messageQueued: make(chan struct{}, 1)}
+func newServerConnection(socket Socket) *serverConnection {
+	return &serverConnection{socket: socket, done: make(chan struct{}), messageQueued: make(chan struct{}, 1)}
 }
 
 // send queues messages. A command is sent only after it is saved, so the device never forgets a command that the
@@ -49,7 +49,7 @@ func (s *Session) send(messages ...protocol.Message) {
 	for _, m := range messages {
 		out := queuedMessage{message: m}
 		if m.Type == protocol.TypeCommand {
-			out.requiredSavedSeq = s.cacheSaveState.outboxSeq
+			out.outboxSeqToSaveBeforeSending = s.cacheSaveState.outboxSeq
 		}
 		s.conn.queue = append(s.conn.queue, out)
 	}
@@ -76,7 +76,7 @@ func (s *Session) sendPresence(stream string, p protocol.Presence) {
 }
 
 // writeLoop sends queued messages until the connection ends.
-func (s *Session) writeLoop(c *conn) {
+func (s *Session) writeLoop(c *serverConnection) {
 	var rest <-chan time.Time // non-nil while presence is throttled
 	for {
 		m, presence, ok := s.nextOutgoingMessage(c, rest == nil)
@@ -108,7 +108,7 @@ func (s *Session) writeLoop(c *conn) {
 }
 
 // startReplyTimer probes the connection if no message arrives within replyTimeout.
-func (c *conn) startReplyTimer() {
+func (c *serverConnection) startReplyTimer() {
 	heard := c.receivedCount.Load()
 	time.AfterFunc(replyTimeout, func() {
 		if c.receivedCount.Load() == heard {
@@ -118,10 +118,10 @@ func (c *conn) startReplyTimer() {
 }
 
 // nextOutgoingMessage dequeues the next message to send.
-func (s *Session) nextOutgoingMessage(c *conn, includePresence bool) (m protocol.Message, isPresence, ok bool) {
+func (s *Session) nextOutgoingMessage(c *serverConnection, includePresence bool) (m protocol.Message, isPresence, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(c.queue) > 0 && c.queue[0].requiredSavedSeq <= s.cacheSaveState.savedOutboxSeq {
+	if len(c.queue) > 0 && c.queue[0].outboxSeqToSaveBeforeSending <= s.cacheSaveState.savedOutboxSeq {
 		m = c.queue[0].message
 		c.queue = c.queue[1:]
 		return m, false, true

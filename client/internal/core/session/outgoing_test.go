@@ -9,7 +9,7 @@ import (
 // A viewport update must follow the command that turned the page, however long saving that command takes.
 func TestPresenceIsSentAfterEarlierCommands(t *testing.T) {
 	s := &Session{}
-	c := newConn(nil)
+	c := newServerConnection(nil)
 	c.queue = []queuedMessage{{protocol.Message{Type: protocol.TypeCommand}, 1}}
 	c.presenceQueue = []protocol.Message{{Type: protocol.TypePresence}}
 	if m, _, ok := s.nextOutgoingMessage(c, true); ok {

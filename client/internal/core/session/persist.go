@@ -31,13 +31,13 @@ const (
 
 // IsMeetingCached reports whether the cache area contains the meeting.
 func IsMeetingCached(a *cache.Area, meetingID string) bool {
-	_, ok := a.Load(meetingRecordPrefix + meetingID)
+	_, ok := a.LoadRecord(meetingRecordPrefix + meetingID)
 	return ok
 }
 
-// restoreRecord is the cache record that stores two values: the report of data lost in a restore from backup, and the
-// server's epoch. The epoch is an ID that changes whenever the server is restored from a backup.
-type restoreRecord struct {
+// savedRestoreReport is the cache record that stores two values: the report of data lost in a restore from backup, and
+// the server's epoch. The epoch is an ID that changes whenever the server is restored from a backup.
+type savedRestoreReport struct {
 	Epoch string `json:"epoch"`
 	RestoreReport
 }
@@ -46,8 +46,8 @@ type restoreRecord struct {
 // the state again.
 const stateSaveDelay = time.Second
 
-// persistState tracks what still has to be written to the cache.
-type persistState struct {
+// unsavedChanges tracks what still has to be written to the cache.
+type unsavedChanges struct {
 	outboxSeq      uint64 // sequence number of the last outbox change
 	savedOutboxSeq uint64 // sequence number of the last saved change
 	// hasFinishedCommands is true if the saved outbox still contains commands that the server has completed or
@@ -67,13 +67,13 @@ type persistState struct {
 	deferDocumentDeletion bool
 }
 
-func newPersistState() persistState {
-	return persistState{dirtyMeetings: map[string]bool{}, saveFailedByDataKind: map[string]bool{}, adoptionStateByOutbox: map[string]outboxAdoptionState{}}
+func newUnsavedChanges() unsavedChanges {
+	return unsavedChanges{dirtyMeetings: map[string]bool{}, saveFailedByDataKind: map[string]bool{}, adoptionStateByOutbox: map[string]outboxAdoptionState{}}
 }
 
 // outboxNamesInState returns the sorted names of the outboxes of other browser tabs that are in the given adoption
 // state.
-func (k *persistState) outboxNamesInState(state outboxAdoptionState) (names []string) {
+func (k *unsavedChanges) outboxNamesInState(state outboxAdoptionState) (names []string) {
 	for name, now := range k.adoptionStateByOutbox {
 		if now == state {
 			names = append(names, name)
@@ -83,9 +83,9 @@ func (k *persistState) outboxNamesInState(state outboxAdoptionState) (names []st
 	return names
 }
 
-func (k *persistState) markOutboxDirty() { k.outboxSeq++ }
+func (k *unsavedChanges) markOutboxDirty() { k.outboxSeq++ }
 
-func (k *persistState) markDirty(stream string) {
+func (k *unsavedChanges) markDirty(stream string) {
 	// Shared annotation layers are not saved in the cache. The server sends them again at the next subscription.
 	if name, ok := protocol.ParseStream(stream); ok && name.Document == "" {
 		k.dirtyMeetings[name.Meeting] = true
@@ -95,36 +95,36 @@ func (k *persistState) markDirty(stream string) {
 // loadFromCache loads what the previous session saved. All of it is optional: unreadable records are discarded.
 func (s *Session) loadFromCache() {
 	for _, name := range append([]string{roomRecordName}, s.opt.UserCache.RecordNames(meetingRecordPrefix)...) {
-		data, ok := s.opt.UserCache.Load(name)
+		data, ok := s.opt.UserCache.LoadRecord(name)
 		if !ok {
 			continue
 		}
 		if _, err := s.replica.Import(data); err != nil {
-			_ = s.opt.UserCache.Delete(name)
+			_ = s.opt.UserCache.DeleteRecord(name)
 			s.cacheSaveState.deferDocumentDeletion = true
 			continue
 		}
 		if id, ok := strings.CutPrefix(name, meetingRecordPrefix); ok {
-			s.knownMeetings[id] = true
+			s.knownMeetingIDs[id] = true
 		}
 	}
 	s.cacheSaveState.hasFinishedCommands = s.importOutbox(s.opt.OutboxName) == nil // other instances' outboxes are adopted before the first connection
-	if data, ok := s.opt.UserCache.Load(meetingListRecordName); ok {
+	if data, ok := s.opt.UserCache.LoadRecord(meetingListRecordName); ok {
 		s.meetingListLoaded = json.Unmarshal(data, &s.meetingList) == nil
 	}
-	if data, ok := s.opt.UserCache.Load(submissionsDueRecordName); ok {
+	if data, ok := s.opt.UserCache.LoadRecord(submissionsDueRecordName); ok {
 		_ = json.Unmarshal(data, &s.submissionsDue) // errors are ignored, because the server sends this list again
 	}
-	if data, ok := s.opt.UserCache.Load(otherRoomsRecordName); ok {
+	if data, ok := s.opt.UserCache.LoadRecord(otherRoomsRecordName); ok {
 		_ = json.Unmarshal(data, &s.otherRoomMeetings) // the server sends this list again too
 	}
-	if data, ok := s.opt.UserCache.Load(restoreReportRecordName); ok {
-		var saved restoreRecord
+	if data, ok := s.opt.UserCache.LoadRecord(restoreReportRecordName); ok {
+		var saved savedRestoreReport
 		if json.Unmarshal(data, &saved) == nil {
 			s.meetingListEpoch, s.restoreReport = saved.Epoch, saved.RestoreReport
 		}
 	}
-	if data, ok := s.opt.UserCache.Load(rendererVersionRecordName); ok {
+	if data, ok := s.opt.UserCache.LoadRecord(rendererVersionRecordName); ok {
 		s.rendererVersions.restore(data)
 	}
 	if !s.cacheSaveState.deferDocumentDeletion {
@@ -153,7 +153,7 @@ func (s *Session) persistLoop() {
 		s.mu.Lock()
 		urgent, dirty := s.cacheSaveState.saveImmediately, len(s.cacheSaveState.dirtyMeetings) > 0 || s.cacheSaveState.meetingListDirty || s.cacheSaveState.hasFinishedCommands
 		s.cacheSaveState.saveImmediately = false
-		s.cacheSaveState.deferDocumentDeletion = s.cacheSaveState.deferDocumentDeletion && s.connState != Live
+		s.cacheSaveState.deferDocumentDeletion = s.cacheSaveState.deferDocumentDeletion && s.connState != ConnLive
 		hold := s.cacheSaveState.deferDocumentDeletion
 		s.mu.Unlock()
 		if !hold {
@@ -182,9 +182,9 @@ func (s *Session) saveOutbox(includeRemovals bool) {
 	adopted := s.cacheSaveState.outboxNamesInState(outboxAdopted)
 	s.mu.Unlock()
 	if count == 0 {
-		err = s.opt.UserCache.Delete(s.opt.OutboxName)
+		err = s.opt.UserCache.DeleteRecord(s.opt.OutboxName)
 	} else if err == nil {
-		err = s.opt.UserCache.Save(s.opt.OutboxName, data)
+		err = s.opt.UserCache.SaveRecord(s.opt.OutboxName, data)
 	}
 	if err == nil {
 		err = s.deleteAdoptedOutboxes(adopted)
@@ -251,7 +251,7 @@ func (s *Session) saveStates() {
 		if records[otherRoomsRecordName] = nil; len(s.otherRoomMeetings) > 0 {
 			records[otherRoomsRecordName], _ = json.Marshal(s.otherRoomMeetings)
 		}
-		before, bad := json.Marshal(restoreRecord{s.meetingListEpoch, s.restoreReport})
+		before, bad := json.Marshal(savedRestoreReport{s.meetingListEpoch, s.restoreReport})
 		records[restoreReportRecordName] = before
 		errs = append(errs, err, bad)
 	}
@@ -260,9 +260,9 @@ func (s *Session) saveStates() {
 	s.mu.Unlock()
 	for name, data := range records {
 		if data == nil {
-			errs = append(errs, s.opt.UserCache.Delete(name))
+			errs = append(errs, s.opt.UserCache.DeleteRecord(name))
 		} else {
-			errs = append(errs, s.opt.UserCache.Save(name, data))
+			errs = append(errs, s.opt.UserCache.SaveRecord(name, data))
 		}
 	}
 	s.mu.Lock()
@@ -308,8 +308,8 @@ func (s *Session) resetReplica() {
 		return
 	}
 	s.replica = fresh
-	for id := range s.subscribedMeetings {
-		fresh.Open(id)
+	for id := range s.subscribedMeetingIDs {
+		fresh.OpenMeeting(id)
 		fresh.OpenNotes(id)
 	}
 	for id, layerID := range s.ink.subscribedLayerByMeeting {
@@ -324,7 +324,7 @@ func (s *Session) resetReplica() {
 // documentsToRetain lists the documents that are allowed to stay in the user's cache: every version of every document
 // in every known meeting.
 func (s *Session) documentsToRetain() (docs documentHashes) {
-	for id := range s.knownMeetings {
+	for id := range s.knownMeetingIDs {
 		confirmed, _ := s.replica.ConfirmedMeeting(id)
 		predicted, _ := s.replica.Meeting(id)
 		for _, m := range []meeting.State{confirmed, predicted} {
@@ -332,7 +332,7 @@ func (s *Session) documentsToRetain() (docs documentHashes) {
 				for _, d := range content.Documents {
 					for _, v := range d.Versions {
 						docs.all = append(docs.all, v.Hash)
-						if s.subscribedMeetings[id] {
+						if s.subscribedMeetingIDs[id] {
 							docs.open = append(docs.open, v.Hash)
 						}
 					}
@@ -363,16 +363,16 @@ func (s *Session) pruneDocuments() {
 	}
 }
 
-// storePart caches a document part. If the cache rejects the document as unknown, storePart updates the cache's list of
-// allowed documents and retries.
-func (s *Session) storePart(p documentPart, edition int64, data []byte) error {
+// cacheDocumentPart caches a document part. If the cache rejects the document as unknown, cacheDocumentPart updates
+// the cache's list of allowed documents and retries.
+func (s *Session) cacheDocumentPart(p documentPart, edition int64, data []byte) error {
 	err := s.opt.UserCache.PutDocumentPart(p.ref.Hash, p.cacheName(edition), data)
 	if errors.Is(err, cache.ErrNotRetained) {
 		s.pruneDocuments()
 		err = s.opt.UserCache.PutDocumentPart(p.ref.Hash, p.cacheName(edition), data)
 	}
 	if before := s.rendererVersions.previous.Load(); err == nil && before != edition {
-		_ = s.opt.UserCache.DeletePart(p.ref.Hash, p.cacheName(before)) // the part from the new renderer version replaces this one
+		_ = s.opt.UserCache.DeleteDocumentPart(p.ref.Hash, p.cacheName(before)) // the part from the new renderer version replaces this one
 	}
 	return err
 }

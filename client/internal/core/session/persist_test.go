@@ -46,7 +46,7 @@ func TestCompletedCommandStaysUntilStateIsSaved(t *testing.T) {
 		}
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
-		if data, _ := area.Load(OutboxRecordName); !strings.Contains(string(data), "sitting.open") || s.View().PendingCommandCount != 0 || !s.View().CacheFailing {
+		if data, _ := area.LoadRecord(OutboxRecordName); !strings.Contains(string(data), "sitting.open") || s.View().PendingCommandCount != 0 || !s.View().CacheFailing {
 			t.Errorf("%d wait, unkept %v: %s", s.View().PendingCommandCount, s.View().CacheFailing, data)
 		}
 		if err := os.RemoveAll(state); err != nil {
@@ -57,7 +57,7 @@ func TestCompletedCommandStaysUntilStateIsSaved(t *testing.T) {
 		}
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
-		if data, ok := area.Load(OutboxRecordName); ok || s.View().CacheFailing {
+		if data, ok := area.LoadRecord(OutboxRecordName); ok || s.View().CacheFailing {
 			t.Errorf("unkept %v: %s", s.View().CacheFailing, data)
 		}
 		stateFile(t, dir)

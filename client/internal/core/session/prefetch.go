@@ -12,9 +12,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// fetchState tracks running downloads and how much of each document is cached.
-type fetchState struct {
-	inflight             map[string]*inflightFetch
+// documentDownloadState tracks running downloads and how much of each document is cached.
+type documentDownloadState struct {
+	runningFetchByKey    map[string]*inflightFetch
 	foregroundFetchCount int // number of downloads that the user is waiting for
 	cachedPagesByHash    map[string]map[int]bool
 	progressByHash       map[string]DownloadProgress
@@ -22,30 +22,30 @@ type fetchState struct {
 	// prefetchAttemptedParts is the set of document parts that this session has already tried to prefetch. It prevents
 	// a second attempt for a part that was evicted from the cache or is unavailable.
 	prefetchAttemptedParts map[string]bool
-	// firstUntriedPageBySeries maps a document and image width to the first page that the session has not tried to
-	// prefetch yet. The search for the next page starts there instead of at page 1.
-	firstUntriedPageBySeries map[pagesAtWidth]int
+	// nextPageToPrefetch maps a document and image width to the first page that the session has not tried to prefetch
+	// yet. The search for the next page starts there instead of at page 1.
+	nextPageToPrefetch map[documentAndImageWidth]int
 }
 
-// pagesAtWidth identifies the series of all page images of a document at one width in pixels. Width 0 stands for the
-// page texts instead of images.
-type pagesAtWidth struct {
+// documentAndImageWidth identifies the series of all page images of a document at one width in pixels. Width 0 stands
+// for the page texts instead of images.
+type documentAndImageWidth struct {
 	hash  string
 	width int
 }
 
-func newFetchState() fetchState {
-	return fetchState{inflight: map[string]*inflightFetch{}, cachedPagesByHash: map[string]map[int]bool{}, prefetchAttemptedParts: map[string]bool{}, firstUntriedPageBySeries: map[pagesAtWidth]int{}}
+func newDocumentDownloadState() documentDownloadState {
+	return documentDownloadState{runningFetchByKey: map[string]*inflightFetch{}, cachedPagesByHash: map[string]map[int]bool{}, prefetchAttemptedParts: map[string]bool{}, nextPageToPrefetch: map[documentAndImageWidth]int{}}
 }
 
-func (f *fetchState) firstUntriedPage(ref DocumentRef, width int) int {
-	return max(f.firstUntriedPageBySeries[pagesAtWidth{ref.Hash, width}], 1)
+func (f *documentDownloadState) firstUntriedPage(ref DocumentRef, width int) int {
+	return max(f.nextPageToPrefetch[documentAndImageWidth{ref.Hash, width}], 1)
 }
 
 // markPrefetchAttempted records an attempt to prefetch a document part, and reports whether this is the first attempt.
-func (f *fetchState) markPrefetchAttempted(item prefetchItem) bool {
-	if at := (pagesAtWidth{item.ref.Hash, item.width}); item.page > 0 && item.page == f.firstUntriedPage(item.ref, item.width) {
-		f.firstUntriedPageBySeries[at] = item.page + 1
+func (f *documentDownloadState) markPrefetchAttempted(item prefetchItem) bool {
+	if at := (documentAndImageWidth{item.ref.Hash, item.width}); item.page > 0 && item.page == f.firstUntriedPage(item.ref, item.width) {
+		f.nextPageToPrefetch[at] = item.page + 1
 	}
 	key := item.key()
 	if f.prefetchAttemptedParts[key] {
@@ -56,21 +56,21 @@ func (f *fetchState) markPrefetchAttempted(item prefetchItem) bool {
 }
 
 // unmarkPrefetchAttempted makes a part eligible for prefetching again.
-func (f *fetchState) unmarkPrefetchAttempted(item prefetchItem) {
+func (f *documentDownloadState) unmarkPrefetchAttempted(item prefetchItem) {
 	delete(f.prefetchAttemptedParts, item.key())
 	if item.page < f.firstUntriedPage(item.ref, item.width) {
-		f.firstUntriedPageBySeries[pagesAtWidth{item.ref.Hash, item.width}] = item.page
+		f.nextPageToPrefetch[documentAndImageWidth{item.ref.Hash, item.width}] = item.page
 	}
 }
 
 // resetPrefetchAttempts makes all parts eligible for prefetching again.
-func (f *fetchState) resetPrefetchAttempts() {
+func (f *documentDownloadState) resetPrefetchAttempts() {
 	clear(f.prefetchAttemptedParts)
-	clear(f.firstUntriedPageBySeries)
+	clear(f.nextPageToPrefetch)
 }
 
 // recordCachedPage records a newly cached page and reports whether the progress changed.
-func (f *fetchState) recordCachedPage(hash, name string) bool {
+func (f *documentDownloadState) recordCachedPage(hash, name string) bool {
 	l, ok := f.progressByHash[hash]
 	if !ok || f.cachedPagesByHash[hash] == nil { // a recount is pending and will include this page
 		return false
@@ -91,15 +91,15 @@ const prefetchRetryDelay = 3 * time.Second
 
 // prefetchItem identifies one part to prefetch.
 type prefetchItem struct {
-	ref     DocumentRef
-	page    int    // 0 means the document info
-	width   int    // 0 means the page text
-	oldHash string // hash of an earlier version, to fetch its anchor map
+	ref                DocumentRef
+	page               int    // 0 means the document info
+	width              int    // 0 means the page text
+	earlierVersionHash string // hash of an earlier version, to fetch its anchor map
 }
 
-func (w prefetchItem) part() documentPart {
-	if w.oldHash != "" {
-		return anchorMapPart(w.ref, w.oldHash)
+func (w prefetchItem) toDocumentPart() documentPart {
+	if w.earlierVersionHash != "" {
+		return anchorMapPart(w.ref, w.earlierVersionHash)
 	}
 	if w.page == 0 {
 		return documentInfoPart(w.ref)
@@ -122,13 +122,13 @@ func (s *Session) prefetchLoop() {
 		case <-again:
 		}
 		again = nil
-		s.updateProgress()
+		s.updateDownloadProgress()
 		for {
 			w, ok := s.nextPrefetch()
 			if !ok {
 				break
 			}
-			_, err := s.fetchPart(s.ctx, w.part())
+			_, err := s.downloadDocumentPart(s.ctx, w.toDocumentPart())
 			if err != nil && !s.shouldSkipFailedPrefetch(w, err) {
 				again = time.After(prefetchRetryDelay)
 				break
@@ -141,63 +141,63 @@ func (s *Session) prefetchLoop() {
 // it marks the part for a retry.
 func (s *Session) shouldSkipFailedPrefetch(item prefetchItem, err error) bool {
 	switch CodeOf(err) {
-	case CodeNetwork, protocol.CodeUnavailable, protocol.CodeSlowDown, protocol.CodeSignInRequired, "canceled":
+	case CodeNetwork, protocol.CodeUnavailable, protocol.CodeTooManyAttempts, protocol.CodeSignInRequired, "canceled":
 		s.mu.Lock()
-		s.fetches.unmarkPrefetchAttempted(item)
+		s.documentDownloads.unmarkPrefetchAttempted(item)
 		s.mu.Unlock()
 		return false
 	}
 	return true
 }
 
-func (w prefetchItem) key() string { return w.ref.Hash + "/" + w.part().cacheBaseName }
+func (w prefetchItem) key() string { return w.ref.Hash + "/" + w.toDocumentPart().cacheBaseName }
 
 // nextPrefetch returns the next part to prefetch, or false if there is none or prefetching is paused.
 func (s *Session) nextPrefetch() (prefetchItem, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.ctx.Err() != nil || !s.replica.IsReady() || s.fetches.foregroundFetchCount > 0 {
+	if s.ctx.Err() != nil || !s.replica.IsReady() || s.documentDownloads.foregroundFetchCount > 0 {
 		return prefetchItem{}, false
 	}
-	for w := range prefetchPlan(s.replica.ConfirmedMeeting, s.subscribedMeetings, s.fetches.firstUntriedPage) {
-		if s.fetches.markPrefetchAttempted(w) && !s.isPartCached(w.part()) {
+	for w := range prefetchPlan(s.replica.ConfirmedMeeting, s.subscribedMeetingIDs, s.documentDownloads.firstUntriedPage) {
+		if s.documentDownloads.markPrefetchAttempted(w) && !s.isDocumentPartCached(w.toDocumentPart()) {
 			return w, true
 		}
 	}
 	return prefetchItem{}, false
 }
 
-// updateProgress counts the cached pages of each document.
-func (s *Session) updateProgress() {
+// updateDownloadProgress counts the cached pages of each document.
+func (s *Session) updateDownloadProgress() {
 	s.mu.Lock()
 	fresh := map[string]DownloadProgress{}
-	evictions := s.opt.UserCache.EvictionCount()
-	if evictions != s.fetches.lastEvictionCount {
-		clear(s.fetches.cachedPagesByHash)
-		s.fetches.lastEvictionCount = evictions
+	evictions := s.opt.UserCache.EvictedPageCount()
+	if evictions != s.documentDownloads.lastEvictionCount {
+		clear(s.documentDownloads.cachedPagesByHash)
+		s.documentDownloads.lastEvictionCount = evictions
 	}
-	for w := range documentsByPriority(s.replica.ConfirmedMeeting, s.subscribedMeetings) {
+	for w := range documentsByPriority(s.replica.ConfirmedMeeting, s.subscribedMeetingIDs) {
 		hash, pages := w.ref.Hash, w.page
-		have, counted := s.fetches.cachedPagesByHash[hash]
+		have, counted := s.documentDownloads.cachedPagesByHash[hash]
 		if !counted {
 			have = map[int]bool{}
 			for page := 1; page <= pages; page++ {
-				if s.isPartCached(pageImagePart(w.ref, page, protocol.WidthSmall)) {
+				if s.isDocumentPartCached(pageImagePart(w.ref, page, protocol.WidthSmall)) {
 					have[page] = true
 				}
 			}
-			s.fetches.cachedPagesByHash[hash] = have
+			s.documentDownloads.cachedPagesByHash[hash] = have
 		}
 		fresh[hash] = DownloadProgress{CachedPages: len(have), TotalPages: pages}
 	}
-	for hash := range s.fetches.cachedPagesByHash {
+	for hash := range s.documentDownloads.cachedPagesByHash {
 		if _, ok := fresh[hash]; !ok {
-			s.fetches.removeDocument(hash)
+			s.documentDownloads.removeDocument(hash)
 		}
 	}
-	changed := !maps.Equal(fresh, s.fetches.progressByHash)
+	changed := !maps.Equal(fresh, s.documentDownloads.progressByHash)
 	if changed {
-		s.fetches.progressByHash = fresh
+		s.documentDownloads.progressByHash = fresh
 		s.rebuildView()
 	}
 	s.mu.Unlock()
@@ -207,9 +207,9 @@ func (s *Session) updateProgress() {
 }
 
 // removeDocument discards the download counters of a document that no longer belongs to a subscribed meeting.
-func (f *fetchState) removeDocument(hash string) {
+func (f *documentDownloadState) removeDocument(hash string) {
 	delete(f.cachedPagesByHash, hash)
-	maps.DeleteFunc(f.firstUntriedPageBySeries, func(at pagesAtWidth, _ int) bool { return at.hash == hash })
+	maps.DeleteFunc(f.nextPageToPrefetch, func(at documentAndImageWidth, _ int) bool { return at.hash == hash })
 	maps.DeleteFunc(f.prefetchAttemptedParts, func(key string, _ bool) bool { return strings.HasPrefix(key, hash+"/") })
 }
 
@@ -321,7 +321,7 @@ func yieldAnchorMaps(lookup meetingLookup, subscribed map[string]bool, yield fun
 			for _, d := range m.Contents[item].Documents {
 				now := d.LatestVersion()
 				for _, v := range d.Versions[max(len(d.Versions)-1-maxPrefetchedAnchorMaps, 0):] {
-					if v.Hash != now.Hash && v.Pages > 0 && now.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: now.Hash}, oldHash: v.Hash}) {
+					if v.Hash != now.Hash && v.Pages > 0 && now.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: now.Hash}, earlierVersionHash: v.Hash}) {
 						return false
 					}
 				}

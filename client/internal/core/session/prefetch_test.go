@@ -112,7 +112,7 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		if !area.HasDocumentPart(fakeHash(2), pageImageCacheName(1, 800)) {
 			t.Error("the other one is gone too")
 		}
-		saved, _ := area.Load(meetingRecordPrefix + testMeetingID)
+		saved, _ := area.LoadRecord(meetingRecordPrefix + testMeetingID)
 		if len(saved) == 0 || strings.Contains(string(saved), fakeHash(1)) {
 			t.Errorf("the cached meeting of %d bytes still names the document", len(saved))
 		}
@@ -129,7 +129,7 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 	})
 }
 
-func TestSharedFetchEndsWithLastWaiter(t *testing.T) {
+func TestSharedDownloadIsCancelledWhenLastCallerLeaves(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(1)
 		f.unblockPageResponses = make(chan struct{})
@@ -194,7 +194,7 @@ func TestPrefetchPausesForForegroundFetch(t *testing.T) {
 // the scans would take longer than the downloads.
 func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 	const pages = 5000
-	f, ref := newFetchState(), DocumentRef{Meeting: "m", Item: "i", Hash: fakeHash(1)}
+	f, ref := newDocumentDownloadState(), DocumentRef{Meeting: "m", Item: "i", Hash: fakeHash(1)}
 	looked, got := 0, []int{}
 	next := func() (prefetchItem, bool) {
 		var found prefetchItem
@@ -235,8 +235,8 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 
 // When the server's renderer version changes, the session counts its cached pages again. The test covers a page
 // download that finishes after the version change but before the recount.
-func TestPageArrivingBeforeRecount(t *testing.T) {
-	f := newFetchState()
+func TestPageDownloadedRightAfterRendererVersionChange(t *testing.T) {
+	f := newDocumentDownloadState()
 	f.progressByHash = map[string]DownloadProgress{"a": {TotalPages: 2}}
 	if f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall)) {
 		t.Error("it is counted twice")

@@ -41,7 +41,7 @@ func (s *Session) deviceReportLoop() {
 func (s *Session) buildDeviceReport() (r protocol.DeviceReport, live bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, l := range s.fetches.progressByHash {
+	for _, l := range s.documentDownloads.progressByHash {
 		r.Documents++
 		if l.IsComplete() {
 			r.Ready++

@@ -11,7 +11,7 @@ import (
 // RestoreReport describes data that this device had but that the server lost when the server was restored from a
 // backup. The device keeps the report until the user dismisses it.
 type RestoreReport struct {
-	ResentNotes int `json:"notes,omitempty"` // number of the user's own notes that were resent
+	ResentNoteCount int `json:"notes,omitempty"` // number of the user's own notes that were resent
 	// MissingTitles lists the titles of the content that the server lost. The list covers content that a secretary had
 	// prepared, and lost meetings in which the user had notes.
 	MissingTitles []string `json:"lacks,omitempty"`
@@ -45,7 +45,7 @@ func (s *Session) recordLostMeetings(current protocol.Meetings) {
 				s.recordLostTitles(m.Title)
 			}
 		}
-		for id := range s.knownMeetings {
+		for id := range s.knownMeetingIDs {
 			written, _ := s.replica.Notes(id)
 			if m, ok := s.replica.ConfirmedMeeting(id); ok && !exists[id] && len(written.LayerIDs()) > 0 {
 				s.recordLostTitles(m.Title)
@@ -57,7 +57,7 @@ func (s *Session) recordLostMeetings(current protocol.Meetings) {
 
 // DismissRestoreReport clears the restore report after the user has read it.
 func (s *Session) DismissRestoreReport() {
-	s.update(func(*effects) {
+	s.update(func(*followUpActions) {
 		s.restoreReport, s.cacheSaveState.meetingListDirty = RestoreReport{}, true
 		trySignal(s.wakePersistLoop)
 	})
@@ -68,8 +68,8 @@ func (s *Session) DismissRestoreReport() {
 const reservedOutboxSlots = replica.MaxPendingCommands / 2
 
 // resendLostNotes resubmits the notes that the server lost in a restore from backup. The caller holds s.mu.
-func (s *Session) resendLostNotes(e *effects) {
-	for id := range s.subscribedMeetings {
+func (s *Session) resendLostNotes(e *followUpActions) {
+	for id := range s.subscribedMeetingIDs {
 		all := s.replica.TakeCommandsToResubmit(id, reservedOutboxSlots-s.replica.PendingCount())
 		if len(all) == 0 {
 			continue
@@ -80,11 +80,11 @@ func (s *Session) resendLostNotes(e *effects) {
 			if _, ofDesk := c.(meeting.TakeNote); ofDesk {
 				to = protocol.MeetingStream(id)
 			}
-			if err := s.enqueue(e, id, to, c); err != nil {
+			if err := s.enqueueCommand(e, id, to, c); err != nil {
 				continue // it was valid before, so only another client version can reject it
 			}
 			if _, place := c.(meeting.SaveReadingPosition); !place {
-				s.restoreReport.ResentNotes++
+				s.restoreReport.ResentNoteCount++
 				s.cacheSaveState.meetingListDirty = true
 			}
 		}

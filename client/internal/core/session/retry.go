@@ -12,8 +12,8 @@ const (
 	maxRetryDelay = 10 * time.Second
 )
 
-// retryState is the backoff state for commands that the server deferred.
-type retryState struct {
+// commandRetryState is the backoff state for commands that the server deferred.
+type commandRetryState struct {
 	scheduled bool
 	attempts  int
 }
@@ -34,7 +34,7 @@ func (s *Session) scheduleRetry(code string) (changed bool) {
 			return
 		case <-time.After(wait):
 		}
-		s.update(func(e *effects) {
+		s.update(func(e *followUpActions) {
 			s.retry.scheduled = false
 			e.add(s.replica.Retry())
 		})

@@ -95,8 +95,8 @@ func (s *Server) expectedPerson() string {
 	return s.expectedPersonID
 }
 
-// Probe checks that the server at baseURL has the given key and, unless roomID is "", serves that room.
-func Probe(ctx context.Context, baseURL string, key keypin.Fingerprint, roomID string) error {
+// VerifyServerIdentity checks that the server at baseURL has the given key and, unless roomID is "", serves that room.
+func VerifyServerIdentity(ctx context.Context, baseURL string, key keypin.Fingerprint, roomID string) error {
 	s := NewServer(baseURL, keypin.New(key))
 	defer s.closeIdleConnections()
 	h, err := s.Health(ctx)
@@ -249,7 +249,7 @@ func (s *Server) doAndReadAll(ctx context.Context, r *http.Request, maxBytes int
 var errorCodeByHTTPStatus = map[int]string{
 	http.StatusBadRequest: protocol.CodeInvalid, http.StatusUnauthorized: protocol.CodeSignInRequired,
 	http.StatusForbidden: protocol.CodeNotAllowed, http.StatusNotFound: protocol.CodeNotFound,
-	http.StatusRequestEntityTooLarge: protocol.CodeTooLarge, http.StatusTooManyRequests: protocol.CodeSlowDown,
+	http.StatusRequestEntityTooLarge: protocol.CodeTooLarge, http.StatusTooManyRequests: protocol.CodeTooManyAttempts,
 	http.StatusBadGateway: protocol.CodeUnavailable, http.StatusServiceUnavailable: protocol.CodeUnavailable,
 	http.StatusGatewayTimeout: protocol.CodeUnavailable, http.StatusInsufficientStorage: protocol.CodeStorageFull,
 }

@@ -168,7 +168,7 @@ func TestUploadReportsProgress(t *testing.T) {
 func TestUploadReportsFileReadError(t *testing.T) {
 	s := newTestServer(t, func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) })
 	broken := io.MultiReader(strings.NewReader("%PDF"), failingReader{})
-	if _, err := s.Upload(context.Background(), UploadFile{Name: "a.pdf", Size: 100, Open: openerFor(broken)}); CodeOf(err) != CodeFile {
+	if _, err := s.Upload(context.Background(), UploadFile{Name: "a.pdf", Size: 100, Open: openerFor(broken)}); CodeOf(err) != CodeFileUnreadable {
 		t.Errorf("got %v", err)
 	}
 }

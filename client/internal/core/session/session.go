@@ -59,33 +59,33 @@ type Session struct {
 
 	mu      sync.Mutex
 	replica *replica.Replica
-	conn    *conn
+	conn    *serverConnection
 	// cancelDial cancels the connection attempt in progress; nil if there is none.
-	cancelDial          context.CancelFunc
-	connState           ConnState
-	address             string // advertised address from the last welcome message
-	standbyAddress      string // standby address from the last welcome message
-	endErr              *Error
-	view                View
-	meetingList         []protocol.MeetingSummary
-	submissionsDue      []protocol.SubmissionRequest
-	takeoverCandidates  []protocol.TakeoverCandidate
-	otherRoomMeetings   []protocol.OtherRoomMeeting
-	meetingListLoaded   bool
-	maintenance         *protocol.MaintenanceAlerts
-	restoreReport       RestoreReport
-	meetingListEpoch    string          // changes when the server is restored from a backup
-	knownMeetings       map[string]bool // meetings that the replica may have state for
-	subscribedMeetings  map[string]bool
-	followers           map[string]FollowerCounts
-	viewports           map[string]Viewport
-	isFollowingByStream map[string]bool // last reported follow status, by item stream
-	cacheSaveState      persistState
-	retry               retryState
-	fetches             fetchState
-	rendererVersions    rendererVersions
-	ink                 inkState
-	tasksSubscribed     bool
+	cancelDial             context.CancelFunc
+	connState              ConnState
+	address                string // advertised address from the last welcome message
+	standbyAddress         string // standby address from the last welcome message
+	sessionEndReason       *Error
+	view                   View
+	meetingList            []protocol.MeetingSummary
+	submissionsDue         []protocol.SubmissionRequest
+	takeoverCandidates     []protocol.TakeoverCandidate
+	otherRoomMeetings      []protocol.OtherRoomMeeting
+	meetingListLoaded      bool
+	maintenanceAlerts      *protocol.MaintenanceAlerts
+	restoreReport          RestoreReport
+	meetingListEpoch       string          // changes when the server is restored from a backup
+	knownMeetingIDs        map[string]bool // meetings that the replica may have state for
+	subscribedMeetingIDs   map[string]bool
+	followerCountsByStream map[string]FollowerCounts
+	viewportByStream       map[string]Viewport
+	isFollowingByStream    map[string]bool // last reported follow status, by item stream
+	cacheSaveState         unsavedChanges
+	retry                  commandRetryState
+	documentDownloads      documentDownloadState
+	rendererVersions       rendererVersions
+	ink                    liveAnnotationState
+	tasksSubscribed        bool
 }
 
 // Start creates a session from the cached state and starts connecting. The caller must call Close.
@@ -102,11 +102,11 @@ func Start(o Options) *Session {
 	ctx, cancel := context.WithCancel(context.Background())
 	signal := func() chan struct{} { return make(chan struct{}, 1) }
 	s := &Session{
-		opt: o, ctx: ctx, cancel: cancel, connState: Connecting,
+		opt: o, ctx: ctx, cancel: cancel, connState: ConnConnecting,
 		wakeConnectLoop: signal(), wakePersistLoop: signal(), wakePrefetchLoop: signal(), wakeMeetingListLoop: signal(), wakeOrphanedOutboxLoop: signal(),
-		replica:       replica.New(replica.Options{Person: o.Me.ID, Client: o.DeviceID, Program: o.ClientVersion}),
-		knownMeetings: map[string]bool{}, subscribedMeetings: map[string]bool{}, followers: map[string]FollowerCounts{}, viewports: map[string]Viewport{},
-		isFollowingByStream: map[string]bool{}, cacheSaveState: newPersistState(), fetches: newFetchState(), ink: newInkState(),
+		replica:         replica.New(replica.Options{Person: o.Me.ID, Client: o.DeviceID, Program: o.ClientVersion}),
+		knownMeetingIDs: map[string]bool{}, subscribedMeetingIDs: map[string]bool{}, followerCountsByStream: map[string]FollowerCounts{}, viewportByStream: map[string]Viewport{},
+		isFollowingByStream: map[string]bool{}, cacheSaveState: newUnsavedChanges(), documentDownloads: newDocumentDownloadState(), ink: newLiveAnnotationState(),
 	}
 	s.loadFromCache()
 	s.mu.Lock()
@@ -172,10 +172,10 @@ func (s *Session) Redial() {
 
 // SubscribeMeetings subscribes to meetings in addition to the current ones.
 func (s *Session) SubscribeMeetings(ids ...string) {
-	s.update(func(e *effects) {
+	s.update(func(e *followUpActions) {
 		for _, id := range ids {
-			s.knownMeetings[id], s.subscribedMeetings[id] = true, true
-			e.add(s.replica.Open(id))
+			s.knownMeetingIDs[id], s.subscribedMeetingIDs[id] = true, true
+			e.add(s.replica.OpenMeeting(id))
 			e.add(s.replica.OpenNotes(id))
 		}
 	})
@@ -184,8 +184,8 @@ func (s *Session) SubscribeMeetings(ids ...string) {
 
 // UnsubscribeMeeting unsubscribes from a meeting. Its state stays cached.
 func (s *Session) UnsubscribeMeeting(meetingID string) {
-	s.update(func(e *effects) {
-		delete(s.subscribedMeetings, meetingID)
+	s.update(func(e *followUpActions) {
+		delete(s.subscribedMeetingIDs, meetingID)
 		delete(s.ink.subscribedLayerByMeeting, meetingID)
 		e.add(s.replica.CloseNotes(meetingID))
 		e.add(s.replica.Close(meetingID))
@@ -197,7 +197,7 @@ func (s *Session) CachedMeetingPhases() map[string]meeting.Phase {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	out := map[string]meeting.Phase{}
-	for id := range s.knownMeetings {
+	for id := range s.knownMeetingIDs {
 		if m, ok := s.replica.ConfirmedMeeting(id); ok {
 			out[id] = m.Phase
 		}
@@ -220,12 +220,12 @@ func (s *Session) Submit(meetingID string, item meeting.ItemID, c meeting.Comman
 		stream = protocol.ItemStream(meetingID, string(item))
 	}
 	var failure error
-	s.update(func(e *effects) {
+	s.update(func(e *followUpActions) {
 		now := s.opt.Now()
 		if failure = s.replica.CheckCommand(now, meetingID, c); failure != nil {
 			return
 		}
-		failure = s.enqueue(e, meetingID, stream, c)
+		failure = s.enqueueCommand(e, meetingID, stream, c)
 	})
 	return failure
 }
@@ -246,7 +246,7 @@ func (s *Session) SetFollowing(meetingID string, item meeting.ItemID, following 
 
 func (s *Session) sendFollowStatus() {
 	for stream, following := range s.isFollowingByStream {
-		s.sendPresence(stream, protocol.Presence{Kind: protocol.PresenceReading, Following: following})
+		s.sendPresence(stream, protocol.Presence{Kind: protocol.PresenceKindFollowingStatus, Following: following})
 	}
 }
 
@@ -255,16 +255,16 @@ func (s *Session) sendFollowStatus() {
 func (s *Session) SendViewport(meetingID string, item meeting.ItemID, viewport Viewport) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{Kind: protocol.PresenceView, Document: string(viewport.Page.Document),
-		Version: viewport.Page.Version, Page: viewport.Page.Page, Top: viewport.Top, Height: viewport.Height})
+	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{Kind: protocol.PresenceKindPresenterViewport, Document: string(viewport.Page.Document),
+		Version: viewport.Page.Version, Page: viewport.Page.Page, ViewportTop: viewport.Top, ViewportHeight: viewport.Height})
 }
 
-// effects collects the follow-up actions of a state change.
-type effects struct {
+// followUpActions collects the follow-up actions of a state change.
+type followUpActions struct {
 	replica.Effects
 }
 
-func (e *effects) add(o replica.Effects) {
+func (e *followUpActions) add(o replica.Effects) {
 	e.MessagesToSend = append(e.MessagesToSend, o.MessagesToSend...)
 	e.ChangedStreams = append(e.ChangedStreams, o.ChangedStreams...)
 	e.RefusedCommands = append(e.RefusedCommands, o.RefusedCommands...)
@@ -280,8 +280,8 @@ func (e *effects) add(o replica.Effects) {
 
 // update runs the change callback while holding s.mu and applies the effects that the callback collected. It then
 // releases the lock and calls the notification callbacks from Options.
-func (s *Session) update(change func(e *effects)) {
-	var e effects
+func (s *Session) update(change func(e *followUpActions)) {
+	var e followUpActions
 	s.mu.Lock()
 	change(&e)
 	s.resendLostNotes(&e)
@@ -341,22 +341,22 @@ func (s *Session) applyEffects(e replica.Effects) {
 
 func (s *Session) receivePresence(p replica.Presence) {
 	switch p.Kind {
-	case protocol.PresenceFollowers:
-		s.followers = copyMapWithEntry(s.followers, p.Stream, FollowerCounts{max(p.Followers, 0), max(p.Independent, 0)})
-	case protocol.PresenceView:
-		top := min(max(p.Top, 0), 1)
-		s.viewports = copyMapWithEntry(s.viewports, p.Stream, Viewport{
+	case protocol.PresenceKindFollowerCount:
+		s.followerCountsByStream = copyMapWithEntry(s.followerCountsByStream, p.Stream, FollowerCounts{max(p.FollowerCount, 0), max(p.IndependentReaderCount, 0)})
+	case protocol.PresenceKindPresenterViewport:
+		top := min(max(p.ViewportTop, 0), 1)
+		s.viewportByStream = copyMapWithEntry(s.viewportByStream, p.Stream, Viewport{
 			Page: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
-			Top:  top, Height: min(max(p.Height, 0), 1-top),
+			Top:  top, Height: min(max(p.ViewportHeight, 0), 1-top),
 		})
-	case protocol.PresenceInk:
+	case protocol.PresenceKindLiveStrokes:
 		s.receiveStrokeSegments(p.Stream, p.Strokes)
-	case protocol.PresenceLaser:
-		s.ink.lasers = copyMapWithEntry(s.ink.lasers, p.Stream, Laser{
+	case protocol.PresenceKindLaserPointer:
+		s.ink.laserPointerByStream = copyMapWithEntry(s.ink.laserPointerByStream, p.Stream, LaserPointer{
 			Page: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
-			X:    p.X, Y: p.Y, Hidden: p.Off, UpdatedAt: s.opt.Now(),
+			X:    p.X, Y: p.Y, Hidden: p.PointerLeftPage, UpdatedAt: s.opt.Now(),
 		})
-	case protocol.PresenceMeetings:
+	case protocol.PresenceKindMeetingListChanged:
 		trySignal(s.wakeMeetingListLoop)
 	}
 }

@@ -21,12 +21,12 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
-		if v := s.View(); v.ConnState != Live || v.Meetings[testMeetingID].Title != "Họp" || v.ClockOffset.Round(time.Minute) != time.Hour {
+		if v := s.View(); v.ConnState != ConnLive || v.Meetings[testMeetingID].Title != "Họp" || v.ClockOffset.Round(time.Minute) != time.Hour {
 			t.Fatalf("%s, offset %s", v.ConnState, v.ClockOffset)
 		}
 		f.dropConnections(0)
 		synctest.Wait()
-		if v := s.View(); v.ConnState != Live {
+		if v := s.View(); v.ConnState != ConnLive {
 			t.Fatalf("after a brief disconnection: %s", v.ConnState)
 		}
 		var query []protocol.Position
@@ -40,14 +40,14 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 		f.configure(func() { f.unreachable = true })
 		f.dropConnections(0)
 		time.Sleep(10 * time.Minute)
-		if v := s.View(); v.ConnState != Offline || len(v.Meetings[testMeetingID].Agenda) != 1 {
+		if v := s.View(); v.ConnState != ConnOffline || len(v.Meetings[testMeetingID].Agenda) != 1 {
 			t.Fatalf("without a network: %s", v.ConnState)
 		}
 		f.execute(meeting.Actor{Person: "van", IsAdmin: true}, meeting.AddItem{ID: "item-9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Khác"}})
 		f.configure(func() { f.unreachable = false })
 		time.Sleep(maxBackoff)
 		synctest.Wait()
-		if v := s.View(); v.ConnState != Live || len(v.Meetings[testMeetingID].Agenda) != 2 {
+		if v := s.View(); v.ConnState != ConnLive || len(v.Meetings[testMeetingID].Agenda) != 2 {
 			t.Errorf("%s after reconnecting: %s, %d items", maxBackoff, v.ConnState, len(v.Meetings[testMeetingID].Agenda))
 		}
 		tries := f.dialCount()
@@ -70,19 +70,19 @@ func TestCommandDetectsSilentNetworkFailure(t *testing.T) {
 		}
 		time.Sleep(replyTimeout + 3*time.Second + time.Millisecond)
 		synctest.Wait()
-		if v := s.View(); v.ConnState != Offline || v.PendingCommandCount != 1 {
+		if v := s.View(); v.ConnState != ConnOffline || v.PendingCommandCount != 1 {
 			t.Errorf("%s, %d commands are pending", v.ConnState, v.PendingCommandCount)
 		}
 		f.configure(func() { f.ignoreCommands, f.unreachable = false, false })
 		time.Sleep(maxBackoff)
 		synctest.Wait()
-		if v := s.View(); v.ConnState != Live || v.PendingCommandCount != 0 || v.Meetings[testMeetingID].Phase != meeting.Open {
+		if v := s.View(); v.ConnState != ConnLive || v.PendingCommandCount != 0 || v.Meetings[testMeetingID].Phase != meeting.Open {
 			t.Errorf("after reconnecting: %s, %d commands are pending", v.ConnState, v.PendingCommandCount)
 		}
 	})
 }
 
-func TestWakeReconnectsImmediately(t *testing.T) {
+func TestCheckConnectionReconnectsImmediately(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer()
 		f.dialErr = &Error{Code: protocol.CodeUnavailable}
@@ -91,7 +91,7 @@ func TestWakeReconnectsImmediately(t *testing.T) {
 		f.configure(func() { f.dialErr = nil })
 		s.CheckConnection()
 		synctest.Wait()
-		if got := s.View().ConnState; got != Live {
+		if got := s.View().ConnState; got != ConnLive {
 			t.Errorf("after Wake: %s", got)
 		}
 	})
@@ -104,15 +104,15 @@ func TestSignOutFetchesWipeInstruction(t *testing.T) {
 		f := newFakeServer()
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		synctest.Wait()
-		f.configure(func() { f.wipeScope, f.unreachable = protocol.WipeAll, true })
+		f.configure(func() { f.wipeScope, f.unreachable = protocol.WipeModeDeleteEverything, true })
 		f.dropConnections(protocol.CloseSignInRequired)
 		time.Sleep(time.Minute)
-		if v := s.View(); v.ConnState != Offline {
+		if v := s.View(); v.ConnState != ConnOffline {
 			t.Errorf("while the server does not respond: %s %v", v.ConnState, v.EndErr)
 		}
 		f.configure(func() { f.unreachable, f.dialErr = false, &CloseError{protocol.CloseSignInRequired} })
 		time.Sleep(time.Minute)
-		if v := s.View(); v.ConnState != Ended || v.EndErr.Code != protocol.CodeSignInRequired || v.EndErr.WipeScope != protocol.WipeAll {
+		if v := s.View(); v.ConnState != ConnEnded || v.EndErr.Code != protocol.CodeSignInRequired || v.EndErr.WipeScope != protocol.WipeModeDeleteEverything {
 			t.Errorf("%s %+v", v.ConnState, v.EndErr)
 		}
 	})
@@ -124,13 +124,13 @@ func TestCloseCodeDeterminesRetry(t *testing.T) {
 		link ConnState
 		why  string
 	}{
-		"slow":     {protocol.CloseClientTooSlow, Live, ""},
-		"restart":  {protocol.CloseServerRestart, Live, ""},
-		"busy":     {protocol.CloseServerBusy, Offline, ""},
-		"sign-in":  {protocol.CloseSignInRequired, Ended, protocol.CodeSignInRequired},
-		"version":  {protocol.CloseVersionMismatch, Ended, protocol.CodeVersionMismatch},
-		"invalid":  {protocol.CloseInvalidMessage, Ended, CodeBadResponse},
-		"abnormal": {1006, Live, ""},
+		"slow":     {protocol.CloseClientTooSlow, ConnLive, ""},
+		"restart":  {protocol.CloseServerRestart, ConnLive, ""},
+		"busy":     {protocol.CloseServerBusy, ConnOffline, ""},
+		"sign-in":  {protocol.CloseSignInRequired, ConnEnded, protocol.CodeSignInRequired},
+		"version":  {protocol.CloseVersionMismatch, ConnEnded, protocol.CodeVersionMismatch},
+		"invalid":  {protocol.CloseInvalidMessage, ConnEnded, CodeBadResponse},
+		"abnormal": {1006, ConnLive, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -145,7 +145,7 @@ func TestCloseCodeDeterminesRetry(t *testing.T) {
 				}
 				before := f.dialCount()
 				time.Sleep(time.Hour)
-				if after := f.dialCount(); c.link == Ended && after != before || c.link != Ended && s.View().ConnState != Live {
+				if after := f.dialCount(); c.link == ConnEnded && after != before || c.link != ConnEnded && s.View().ConnState != ConnLive {
 					t.Errorf("an hour later: %s, %d more attempts", s.View().ConnState, after-before)
 				}
 			})
@@ -153,19 +153,19 @@ func TestCloseCodeDeterminesRetry(t *testing.T) {
 	}
 }
 
-func TestKeyChangeEndsSession(t *testing.T) {
+func TestServerKeyChangeEndsSession(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer()
 		f.dialErr = wrapTransportError(context.Background(), errors.Join(errors.New("tls"), &keypin.KeyChangedError{}))
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		time.Sleep(time.Hour)
-		if v := s.View(); v.ConnState != Ended || v.EndErr.Code != CodeKeyChanged || f.dialCount() != 1 || len(f.requestedDocumentPaths()) != 0 {
+		if v := s.View(); v.ConnState != ConnEnded || v.EndErr.Code != CodeKeyChanged || f.dialCount() != 1 || len(f.requestedDocumentPaths()) != 0 {
 			t.Errorf("%s %v after %d tries, %d requests", v.ConnState, v.EndErr, f.dialCount(), len(f.requestedDocumentPaths()))
 		}
 	})
 }
 
-func TestRepeatedClosesBackOff(t *testing.T) {
+func TestRepeatedDisconnectsIncreaseRetryDelay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer()
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
@@ -198,7 +198,7 @@ func TestCommandsAreSavedBeforeSending(t *testing.T) {
 		if len(f.receivedCommands()) != 1 {
 			t.Fatalf("the server received %d commands", len(f.receivedCommands()))
 		}
-		if data, ok := area.Load(OutboxRecordName); !ok || !strings.Contains(string(data), f.receivedCommands()[0].Command) {
+		if data, ok := area.LoadRecord(OutboxRecordName); !ok || !strings.Contains(string(data), f.receivedCommands()[0].Command) {
 			t.Error("the command was sent without being saved")
 		}
 		s.Close()
@@ -216,7 +216,7 @@ func TestCommandsAreSavedBeforeSending(t *testing.T) {
 		time.Sleep(time.Second)
 		time.Sleep(2 * stateSaveDelay) // removed on the next save
 		synctest.Wait()
-		if _, ok := area.Load(OutboxRecordName); ok {
+		if _, ok := area.LoadRecord(OutboxRecordName); ok {
 			t.Error("the outbox is still saved")
 		}
 	})
@@ -225,7 +225,7 @@ func TestCommandsAreSavedBeforeSending(t *testing.T) {
 func TestRefusalIsReportedAndRolledBack(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(1)
-		f.refuseCode = "bad_state"
+		f.errorCodeForAllCommands = "bad_state"
 		reported := make(chan replica.RefusedCommand, 1)
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), func(r replica.RefusedCommand) { reported <- r })
 		s.SubscribeMeetings(testMeetingID)
@@ -250,7 +250,7 @@ func TestRefusalIsReportedAndRolledBack(t *testing.T) {
 func TestDeferredCommandsAreRetried(t *testing.T) { // [C6]
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(1)
-		f.refuseCode = protocol.CodeStorageFull
+		f.errorCodeForAllCommands = protocol.CodeStorageFull
 		area := cache.NewMemory(1 << 20).Area("a")
 		refused := func(r replica.RefusedCommand) { t.Errorf("given up: %+v", r) }
 		s := startSession(t, f, area, refused)
@@ -272,7 +272,7 @@ func TestDeferredCommandsAreRetried(t *testing.T) { // [C6]
 		if v := s.View(); v.PendingCommandCount != 2 || v.Meetings[testMeetingID].Phase != meeting.Paused {
 			t.Fatalf("%d pending, %s is shown", v.PendingCommandCount, v.Meetings[testMeetingID].Phase)
 		}
-		f.configure(func() { f.refuseCode = "" })
+		f.configure(func() { f.errorCodeForAllCommands = "" })
 		time.Sleep(maxRetryDelay + time.Second)
 		if v := s.View(); v.PendingCommandCount != 0 || v.Meetings[testMeetingID].Phase != meeting.Paused {
 			t.Errorf("%d wait, %s", v.PendingCommandCount, v.Meetings[testMeetingID].Phase)
@@ -312,7 +312,7 @@ func TestCacheOfAnotherRoomIsIgnored(t *testing.T) {
 		s = startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Hour)
-		if v := s.View(); v.ConnState != Ended || len(v.Meetings[testMeetingID].Agenda) != 1 {
+		if v := s.View(); v.ConnState != ConnEnded || len(v.Meetings[testMeetingID].Agenda) != 1 {
 			t.Errorf("%s with %d items", v.ConnState, len(v.Meetings[testMeetingID].Agenda))
 		}
 	})
@@ -325,16 +325,16 @@ func TestPresenceUpdatesView(t *testing.T) {
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
 		f.configure(func() {
-			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamOf("item-1"), Body: []byte(`{"kind":"followers","follow":3,"apart":-4}`)})
-			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamOf("item-1"), Body: []byte(`{"kind":"view","document":"doc","version":1,"page":2,"top":0.5,"height":7}`)})
+			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamNameOfItem("item-1"), Body: []byte(`{"kind":"followers","follow":3,"apart":-4}`)})
+			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamNameOfItem("item-1"), Body: []byte(`{"kind":"view","document":"doc","version":1,"page":2,"top":0.5,"height":7}`)})
 		})
 		synctest.Wait()
 		v := s.View()
-		if got := v.Followers[streamOf("item-1")]; got != (FollowerCounts{3, 0}) {
+		if got := v.Followers[streamNameOfItem("item-1")]; got != (FollowerCounts{3, 0}) {
 			t.Errorf("followers %+v", got)
 		}
 		want := Viewport{meeting.PageRef{Document: "doc", Version: 1, Page: 2}, 0.5, 0.5}
-		if got := v.Viewports[streamOf("item-1")]; got != want {
+		if got := v.Viewports[streamNameOfItem("item-1")]; got != want {
 			t.Errorf("part %+v", got)
 		}
 	})

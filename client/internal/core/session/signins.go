@@ -57,6 +57,6 @@ func (s *Server) ReportDeviceLost(ctx context.Context, id roster.PersonID, signI
 
 // RequestAdmissionCode requests an admission code. With this code, a person who is locked out after wrong PINs can try
 // the PIN again on one device.
-func (s *Server) RequestAdmissionCode(ctx context.Context, id roster.PersonID) (out protocol.Admission, err error) {
+func (s *Server) RequestAdmissionCode(ctx context.Context, id roster.PersonID) (out protocol.SignInUnblockCode, err error) {
 	return out, s.callJSON(ctx, http.MethodPost, personPath(id)+"/admission", nil, &out)
 }

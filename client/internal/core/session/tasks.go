@@ -19,7 +19,7 @@ func (s *Session) SubscribeTasks() {
 	if follows {
 		return
 	}
-	s.update(func(e *effects) {
+	s.update(func(e *followUpActions) {
 		s.tasksSubscribed = true
 		e.add(s.replica.OpenTasks())
 	})
@@ -29,11 +29,11 @@ func (s *Session) SubscribeTasks() {
 // command is rejected.
 func (s *Session) SubmitTask(c task.Command) error {
 	var failure error
-	s.update(func(e *effects) {
+	s.update(func(e *followUpActions) {
 		now := s.opt.Now()
 		if failure = s.replica.CheckTaskCommand(now, c); failure == nil {
 			got, err := s.replica.SubmitTask(now, uuid.NewString(), c)
-			failure = s.afterEnqueue(e, got, err)
+			failure = s.handleEnqueueResult(e, got, err)
 		}
 	})
 	return failure

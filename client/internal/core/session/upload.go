@@ -58,7 +58,7 @@ func (s *Server) Upload(ctx context.Context, f UploadFile) (protocol.UploadRespo
 	resp, err := s.transferClient.Do(r)
 	if err != nil {
 		if bad := counted.failure(); bad != nil {
-			return out, &Error{Code: CodeFile, Err: bad}
+			return out, &Error{Code: CodeFileUnreadable, Err: bad}
 		}
 		return out, wrapTransportError(ctx, err)
 	}
@@ -89,7 +89,7 @@ func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadC
 	}
 	body, err = f.Open()
 	if err != nil {
-		return nil, 0, &Error{Code: CodeFile, Err: err}
+		return nil, 0, &Error{Code: CodeFileUnreadable, Err: err}
 	}
 	if part.Bytes <= 0 || f.Size >= 0 && part.Bytes >= f.Size {
 		return body, 0, nil
@@ -101,7 +101,7 @@ func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadC
 	}
 	_ = body.Close() // read-only
 	if body, err = f.Open(); err != nil {
-		return nil, 0, &Error{Code: CodeFile, Err: err}
+		return nil, 0, &Error{Code: CodeFileUnreadable, Err: err}
 	}
 	return body, 0, nil
 }

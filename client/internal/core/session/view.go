@@ -17,10 +17,10 @@ type ConnState string
 
 // Connection states.
 const (
-	Connecting ConnState = "connecting" // no response since the session started
-	Live       ConnState = "live"       // every subscribed stream is up to date
-	Offline    ConnState = "offline"    // unreachable; reconnecting automatically
-	Ended      ConnState = "ended"      // not reconnecting; see View.EndErr
+	ConnConnecting ConnState = "connecting" // no response since the session started
+	ConnLive       ConnState = "live"       // every subscribed stream is up to date
+	ConnOffline    ConnState = "offline"    // unreachable; reconnecting automatically
+	ConnEnded      ConnState = "ended"      // not reconnecting; see View.EndErr
 )
 
 // FollowerCounts counts the people who do and do not follow the presenter of an item. It is shown to the presenter and
@@ -84,7 +84,7 @@ type View struct {
 	// LiveStrokes holds the pen strokes that other users are still drawing. The key is the stream name of the
 	// annotation layer.
 	LiveStrokes map[string][]LiveStroke
-	Lasers      map[string]Laser // by item stream
+	Lasers      map[string]LaserPointer // by item stream
 
 	// Tasks holds the user's tasks. TasksLoaded is false until they are loaded from the server or the cache.
 	Tasks       task.List
@@ -98,7 +98,7 @@ type View struct {
 	// PendingCommandCount counts the user's commands that the server has not answered. Outbox lists them, along with
 	// background commands such as reading positions.
 	PendingCommandCount int
-	Outbox              []replica.Pending
+	Outbox              []replica.OutboxCommand
 	// CacheFailing means that the device cannot save data because its disk is full or broken. Reading still works
 	// while online.
 	CacheFailing bool

@@ -13,9 +13,9 @@ import (
 	"time"
 )
 
-// Probe checks that one component responds. Its Ping function must return immediately. When the component has handled
-// the ping, the callback that was passed to Ping must be called, on any goroutine.
-type Probe struct {
+// ResponsivenessProbe checks that one component responds. Its Ping function must return immediately. When the
+// component has handled the ping, the callback that was passed to Ping must be called, on any goroutine.
+type ResponsivenessProbe struct {
 	Component string
 	Ping      func(answered func())
 }
@@ -29,7 +29,7 @@ const (
 
 // probeState is a probe and its progress.
 type probeState struct {
-	Probe
+	ResponsivenessProbe
 	answers         chan struct{}
 	roundsSincePing int // 0 means that the next ping is due
 	hangReported    bool
@@ -37,10 +37,10 @@ type probeState struct {
 
 // Watch runs the probes every second until ctx ends. It calls the report callback once when a component has not
 // answered for maxUnansweredProbeRounds rounds, and once more when that component answers again.
-func Watch(ctx context.Context, probes []Probe, report func(component string, hung bool)) {
+func Watch(ctx context.Context, probes []ResponsivenessProbe, report func(component string, hung bool)) {
 	all := make([]*probeState, len(probes))
 	for i, q := range probes {
-		all[i] = &probeState{Probe: q, answers: make(chan struct{}, 1)}
+		all[i] = &probeState{ResponsivenessProbe: q, answers: make(chan struct{}, 1)}
 	}
 	tick := time.NewTicker(probeInterval)
 	defer tick.Stop()
@@ -75,9 +75,9 @@ func (a *probeState) tick(report func(component string, hung bool)) {
 	}
 }
 
-// NewReporter returns a callback for Watch that writes goroutine dumps to dir and a line to log. Only the newest few
-// dumps are retained. If dir is "", dumps go to log.
-func NewReporter(dir string, now func() time.Time, log io.Writer) func(component string, hung bool) {
+// NewHangReporter returns a callback for Watch that writes goroutine dumps to dir and a line to log. Only the newest
+// few dumps are retained. If dir is "", dumps go to log.
+func NewHangReporter(dir string, now func() time.Time, log io.Writer) func(component string, hung bool) {
 	return func(part string, stopped bool) {
 		at := now().Format("2006-01-02T15-04-05")
 		if !stopped {

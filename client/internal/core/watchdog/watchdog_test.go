@@ -19,7 +19,7 @@ func TestHangIsReportedOnce(t *testing.T) {
 		var late func()
 		stuck := false
 		ctx, end := context.WithCancel(t.Context())
-		go Watch(ctx, []Probe{{"well", func(answered func()) { go answered() }}, {"screen", func(answered func()) {
+		go Watch(ctx, []ResponsivenessProbe{{"well", func(answered func()) { go answered() }}, {"screen", func(answered func()) {
 			mu.Lock()
 			defer mu.Unlock()
 			if late = answered; !stuck {
@@ -71,7 +71,7 @@ func TestReportContainsBlockedGoroutine(t *testing.T) {
 	<-begun
 	at := time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 	var log bytes.Buffer
-	report := NewReporter(dir, func() time.Time { at = at.Add(time.Minute); return at }, &log)
+	report := NewHangReporter(dir, func() time.Time { at = at.Add(time.Minute); return at }, &log)
 	for range maxDumpFiles + 3 {
 		report("screen", true)
 	}
@@ -87,7 +87,7 @@ func TestReportContainsBlockedGoroutine(t *testing.T) {
 		t.Errorf("log = %q, want the name of the dump", log.String())
 	}
 	log.Reset()
-	NewReporter("", time.Now, &log)("room", true)
+	NewHangReporter("", time.Now, &log)("room", true)
 	if !strings.Contains(log.String(), "blockUntilStopped") {
 		t.Error("without a directory, the log lacks the dump")
 	}

@@ -20,7 +20,7 @@ type MeetingService struct {
 // NewMeetingService creates the service and registers its hooks with d.
 func NewMeetingService(d device.Host) *MeetingService {
 	svc := &MeetingService{device: d}
-	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart, Reconcile: svc.resumeUploads})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, Reconcile: svc.resumeUploads})
 	return svc
 }
 

@@ -21,7 +21,7 @@ func TestCopyMeetingSkipsWithdrawnItems(t *testing.T) {
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Withdrawn, Reason: "trùng"})
 	d := devicetest.New(t, m.View("van"), agendatest.CommandTime)
 	c := NewMeetingService(d)
-	d.Enter()
+	d.SimulateSignIn()
 	if n, ok := c.PreviewCopy("m"); !ok || n != (CopySummary{PersonCount: 3, ItemCount: 1, DocumentCount: 1}) {
 		t.Errorf("copyable: %+v", n)
 	}

@@ -134,7 +134,7 @@ func (svc *MeetingService) RestoreDocument(meetingID string, item meeting.ItemID
 // OriginalFile fetches the file from which a document was converted. done is called once, on any goroutine.
 func (svc *MeetingService) OriginalFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, err error)) {
 	d, _ := svc.FindDocument(meetingID, item, doc)
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
 		return s.OriginalFile(ctx, session.DocumentRef{Meeting: meetingID, Item: item, Hash: d.LatestVersion().Hash})
 	})
 }

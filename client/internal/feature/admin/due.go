@@ -10,8 +10,8 @@ import (
 
 // Documents are due this many working days before a regular or an extraordinary meeting.
 const (
-	documentLeadWorkingDays      = 3
-	extraordinaryLeadWorkingDays = 1
+	workingDaysFromDeadlineToMeeting              = 3
+	workingDaysFromDeadlineToExtraordinaryMeeting = 1
 )
 
 // documentDeadline returns the day by which a meeting's documents are due, and the number of working days from that day
@@ -21,9 +21,9 @@ func documentDeadline(calendar workday.Calendar, kind string, starts time.Time) 
 	if starts.IsZero() {
 		return day, 0
 	}
-	days = documentLeadWorkingDays
+	days = workingDaysFromDeadlineToMeeting
 	if k := strings.ToLower(kind); strings.Contains(k, "đột xuất") || strings.Contains(k, "bất thường") {
-		days = extraordinaryLeadWorkingDays
+		days = workingDaysFromDeadlineToExtraordinaryMeeting
 	}
 	y, m, d := starts.Date()
 	for n := days; n > 0; {
@@ -41,12 +41,12 @@ func isAfterDay(t, day time.Time) bool {
 }
 
 // checkLateDocuments counts the documents whose latest version arrived after the deadline.
-func (c meetingContext) checkLateDocuments(v EditorView) PublishProblem {
+func (c meetingContext) checkLateDocuments(v MeetingEditorView) PublishProblem {
 	out := PublishProblem{MessageKey: "desk.late_documents"}
 	for _, i := range v.Items {
 		n := 0
 		for _, d := range c.State.Contents[i.ID].Documents {
-			if i.Readable && isAfterDay(d.LatestVersion().At, v.DocumentDeadline) {
+			if i.CanReadDocuments && isAfterDay(d.LatestVersion().At, v.DocumentDeadline) {
 				n++
 			}
 		}
@@ -60,10 +60,10 @@ func (c meetingContext) checkLateDocuments(v EditorView) PublishProblem {
 
 // checkMissingReporters counts the agenda items that have not started and have no reporter (the person who reports on
 // the item). Items of kind Other, such as conclusions, need no reporter.
-func checkMissingReporters(v EditorView) PublishProblem {
+func checkMissingReporters(v MeetingEditorView) PublishProblem {
 	out := PublishProblem{MessageKey: "desk.lacking_reporter"}
 	for _, i := range v.Items {
-		if i.Readable && i.ReporterID == "" && i.Kind != meeting.ItemOther && i.State == meeting.Waiting {
+		if i.CanReadDocuments && i.ReporterID == "" && i.Kind != meeting.ItemOther && i.State == meeting.Waiting {
 			out.Count++
 			out.Items = append(out.Items, i.ID)
 		}

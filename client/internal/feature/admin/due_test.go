@@ -58,8 +58,8 @@ func TestPublishChecksForDeadlineAndReporters(t *testing.T) {
 	v := session.View{Meetings: map[string]meeting.State{"m": s}}
 	v.Me.ID = "me"
 	got := buildEditorView(v, "m", nil, starts)
-	if !got.DocumentDeadlinePassed || got.DeadlineWorkingDays != 3 || !got.CanPublish {
-		t.Errorf("overdue %t, %d days, can be sent %t", got.DocumentDeadlinePassed, got.DeadlineWorkingDays, got.CanPublish)
+	if !got.DocumentDeadlinePassed || got.WorkingDaysFromDeadlineToMeeting != 3 || !got.CanPublish {
+		t.Errorf("overdue %t, %d days, can be sent %t", got.DocumentDeadlinePassed, got.WorkingDaysFromDeadlineToMeeting, got.CanPublish)
 	}
 	want := []PublishProblem{{MessageKey: "desk.lacking_reporter", Count: 1, Items: []meeting.ItemID{"2"}}, {MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"1", "2"}}}
 	if !slices.EqualFunc(got.PublishProblems, want, func(a, b PublishProblem) bool {

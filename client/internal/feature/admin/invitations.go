@@ -15,7 +15,7 @@ import (
 // Invitations fetches who was invited to a meeting by e-mail, and who was not and why. It is for the meeting's
 // secretaries. done is called once, on any goroutine.
 func (svc *RoomService) Invitations(meetingID string, done func(found protocol.Invitations, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.Invitations, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.Invitations, error) {
 		return s.Invitations(ctx, meetingID)
 	})
 }
@@ -26,24 +26,28 @@ func (svc *RoomService) SendInvitations(meetingID string, request protocol.SendI
 	if request.ID == "" {
 		request.ID = uuid.NewString()
 	}
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.Invitations, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.Invitations, error) {
 		return s.SendInvitations(ctx, meetingID, request)
 	})
 }
 
 // PhoneList fetches the invitees' phone list as a spreadsheet. done is called once, on any goroutine.
 func (svc *RoomService) PhoneList(meetingID string, done func(data []byte, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) { return s.PhoneList(ctx, meetingID) })
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+		return s.FetchPhoneListSpreadsheet(ctx, meetingID)
+	})
 }
 
 // CalendarEntry fetches the calendar file that is attached to invitations. done is called once, on any goroutine.
 func (svc *RoomService) CalendarEntry(meetingID string, done func(data []byte, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) { return s.CalendarEntry(ctx, meetingID) })
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+		return s.FetchCalendarFile(ctx, meetingID)
+	})
 }
 
 // Contacts fetches the contact details of the room's people. done is called once, on any goroutine.
 func (svc *RoomService) Contacts(done func(found map[meeting.PersonID]roster.Contact, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (map[meeting.PersonID]roster.Contact, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (map[meeting.PersonID]roster.Contact, error) {
 		return s.Contacts(ctx)
 	})
 }

@@ -10,9 +10,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceTime time.Time) EditorView {
+func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceTime time.Time) MeetingEditorView {
 	c := newMeetingContext(v, meetingID, deviceTime)
-	out := EditorView{MeetingView: agenda.NewMeetingView(v, meetingID, deviceTime), Uploads: uploads}
+	out := MeetingEditorView{MeetingView: agenda.NewMeetingView(v, meetingID, deviceTime), Uploads: uploads}
 	if !out.Exists {
 		return out
 	}
@@ -49,14 +49,14 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 		out.PlannedMinutes += int(i.PlannedTime / time.Minute)
 	}
 	if !s.Starts.IsZero() {
-		out.DocumentDeadline, out.DeadlineWorkingDays = documentDeadline(v.Roster.DaysOff, s.Description.Kind, s.Starts.Local())
+		out.DocumentDeadline, out.WorkingDaysFromDeadlineToMeeting = documentDeadline(v.Roster.DaysOff, s.Description.Kind, s.Starts.Local())
 		out.DocumentDeadlinePassed = isAfterDay(c.Now.Local(), out.DocumentDeadline)
-		out.DeadlineUncertain = !v.Roster.DaysOff.HasSchedule(out.DocumentDeadline) || !v.Roster.DaysOff.HasSchedule(s.Starts)
+		out.DeadlineUncertain = !v.Roster.DaysOff.HasHolidaySchedule(out.DocumentDeadline) || !v.Roster.DaysOff.HasHolidaySchedule(s.Starts)
 	}
 	out.InvitationResponses = c.invitationResponses()
 	out.Submissions = c.submissions(out.Items)
 	out.PublishProblems = c.findPublishProblems(out)
-	out.CanPublish = s.Phase == meeting.Draft && c.WouldAccept(meeting.Publish{})
+	out.CanPublish = s.Phase == meeting.Draft && c.WouldAcceptCommand(meeting.Publish{})
 	for _, k := range out.PublishProblems {
 		out.CanPublish = out.CanPublish && !k.BlocksPublishing
 	}
@@ -83,7 +83,7 @@ func roleMessageKey(p meeting.Participant) string {
 }
 
 // findPublishProblems lists the problems to fix before publishing, blocking ones first.
-func (c meetingContext) findPublishProblems(v EditorView) []PublishProblem {
+func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProblem {
 	if v.Phase != meeting.Draft || c.State.IsDiscarded() {
 		return nil
 	}
@@ -101,7 +101,7 @@ func (c meetingContext) findPublishProblems(v EditorView) []PublishProblem {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_items", BlocksPublishing: true})
 	}
 	busy, failed := checkUploads(v.Uploads)
-	noDocuments, tinyAudience := checkItems(v.Items)
+	noDocuments, tinyAudience := checkItemDocumentsAndAudiences(v.Items)
 	for _, k := range []PublishProblem{busy, failed, noDocuments, tinyAudience, c.checkGuestsWithoutItems(v), checkMissingReporters(v), c.checkLateDocuments(v)} {
 		if k.Count > 0 {
 			out = append(out, k)
@@ -113,7 +113,7 @@ func (c meetingContext) findPublishProblems(v EditorView) []PublishProblem {
 	if v.MemberCount > 0 && !slices.ContainsFunc(v.People, func(p ParticipantRow) bool { return p.Chairman }) {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_chairman"})
 	}
-	if v.MemberCount > 0 && len(c.View.Roster.Rules) == 0 && c.View.Me.Admin {
+	if v.MemberCount > 0 && len(c.View.Roster.VotingRules) == 0 && c.View.Me.Admin {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_rules"})
 	}
 	if !c.hasDelegates() {
@@ -140,12 +140,13 @@ func checkUploads(uploads []Upload) (running, failed PublishProblem) {
 	return running, failed
 }
 
-// checkItems counts the items without documents and the restricted items with fewer than two people in the audience.
-func checkItems(items []agenda.ItemRow) (noDocuments, tinyAudience PublishProblem) {
+// checkItemDocumentsAndAudiences counts the items without documents and the restricted items with fewer than two
+// people in the audience.
+func checkItemDocumentsAndAudiences(items []agenda.ItemRow) (noDocuments, tinyAudience PublishProblem) {
 	noDocuments = PublishProblem{MessageKey: "desk.lacking"}
 	tinyAudience = PublishProblem{MessageKey: "desk.lacking_audience"}
 	for _, i := range items {
-		if i.Readable && len(i.Documents) == 0 {
+		if i.CanReadDocuments && len(i.Documents) == 0 {
 			noDocuments.Count++
 			noDocuments.Items = append(noDocuments.Items, i.ID)
 		}
@@ -159,7 +160,7 @@ func checkItems(items []agenda.ItemRow) (noDocuments, tinyAudience PublishProble
 
 // checkGuestsWithoutItems counts the guests who are not invited to any agenda item. A guest sees only the items that
 // they are invited to, so these guests would see nothing.
-func (c meetingContext) checkGuestsWithoutItems(v EditorView) PublishProblem {
+func (c meetingContext) checkGuestsWithoutItems(v MeetingEditorView) PublishProblem {
 	out := PublishProblem{MessageKey: "desk.lacking_invitation"}
 	if len(v.Items) == 0 {
 		return out
@@ -197,6 +198,6 @@ func ItemFormOf(i agenda.ItemRow) ItemForm {
 }
 
 // MeetingEditorView returns the view model of the secretary's screen for one meeting.
-func (svc *MeetingService) MeetingEditorView(meetingID string) EditorView {
+func (svc *MeetingService) MeetingEditorView(meetingID string) MeetingEditorView {
 	return buildEditorView(svc.device.SessionView(), meetingID, svc.uploadsOf(meetingID, false), svc.device.Now())
 }

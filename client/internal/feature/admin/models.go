@@ -26,8 +26,8 @@ type ParticipantRow struct {
 	InRoster bool
 }
 
-// EditorView is the view model of the secretary's screen for one meeting.
-type EditorView struct {
+// MeetingEditorView is the view model of the secretary's screen for one meeting.
+type MeetingEditorView struct {
 	agenda.MeetingView
 	Form            MeetingForm
 	People          []ParticipantRow   // sorted by order of precedence
@@ -48,9 +48,9 @@ type EditorView struct {
 	DocumentCount                          int
 	PlannedMinutes                         int
 	// DocumentDeadline is the day by which documents are due, or zero if the meeting has no start time.
-	// DeadlineWorkingDays is the number of working days from that day to the meeting.
-	DocumentDeadline    time.Time
-	DeadlineWorkingDays int
+	// WorkingDaysFromDeadlineToMeeting is the number of working days from that day to the meeting.
+	DocumentDeadline                 time.Time
+	WorkingDaysFromDeadlineToMeeting int
 	// DocumentDeadlinePassed means that the deadline for documents has passed. DeadlineUncertain means that the year's
 	// days off are unknown. The deadline is counted in working days and may then be wrong, so the user should check it.
 	DocumentDeadlinePassed, DeadlineUncertain bool
@@ -63,8 +63,8 @@ type EditorView struct {
 
 // DraftDeletion records why, by whom and when a draft was deleted.
 type DraftDeletion struct {
-	Reason, By string
-	At         time.Time
+	Reason, DeletedBy string
+	At                time.Time
 }
 
 // MeetingForm holds the editable fields of a meeting.

@@ -28,7 +28,7 @@ type PeopleView struct {
 // People returns the view model of the roster.
 func (svc *RoomService) People() PeopleView {
 	v := svc.device.SessionView()
-	out := PeopleView{Status: agenda.StatusOf(v), RoomName: v.Roster.Name, SuggestionLists: v.Roster.Lists, CanEdit: v.Me.Admin}
+	out := PeopleView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, SuggestionLists: v.Roster.AutocompleteLists, CanEdit: v.Me.Admin}
 	for _, p := range v.Roster.SortedPeople() {
 		out.People = append(out.People, device.NewPersonRow(p))
 	}
@@ -51,7 +51,7 @@ func (svc *RoomService) AddPerson(p roster.Person, pin string, contact roster.Co
 // FindPeople searches for people in all rooms of the installation. It fails with protocol.CodeNotFound on a single-room
 // server. To add a found person to this room, call AddPerson with an empty PIN.
 func (svc *RoomService) FindPeople(query string, done func(found []protocol.DirectoryPerson, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]protocol.DirectoryPerson, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]protocol.DirectoryPerson, error) {
 		return s.SearchDirectory(ctx, query)
 	})
 }
@@ -95,7 +95,7 @@ func (svc *RoomService) runRequest(done func(error), send func(context.Context, 
 	if done == nil {
 		done = func(err error) {
 			if err != nil {
-				svc.device.PostNotice(device.Notice{ErrorCode: device.ErrorCode(err)})
+				svc.device.PostNotice(device.UserNotice{ErrorCode: device.ErrorCode(err)})
 			}
 		}
 	}

@@ -10,9 +10,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// PINBatch is the progress of setting new PINs for many people. The PINs exist only in this value and are never saved.
-type PINBatch struct {
-	DoneCount, Total int
+// BulkPINChangeProgress is the progress of setting new PINs for many people. The PINs exist only in this value and are
+// never saved.
+type BulkPINChangeProgress struct {
+	DoneCount, TotalCount int
 	// FailedPeople lists the people whose PIN could not be set. ErrorCode is the last such error, or the error from
 	// generating the handouts.
 	FailedPeople []meeting.PersonID
@@ -36,10 +37,10 @@ const (
 // SetPINs sets new PINs one by one and then generates the printable handouts. onProgress is called on a background
 // goroutine after each person and at the end. If a request fails, the person usually keeps the old PIN. However, if the
 // server accepted the PIN and only its response was lost, the old PIN no longer works and a PIN must be set again.
-func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(PINBatch)) {
+func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(BulkPINChangeProgress)) {
 	all := append([]meeting.PersonID(nil), people...)
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		p := PINBatch{Total: len(all)}
+		p := BulkPINChangeProgress{TotalCount: len(all)}
 		for _, who := range all {
 			pin, err := setPIN(ctx, s, who, newPIN)
 			if err != nil {
@@ -55,7 +56,7 @@ func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string,
 		}
 		svc.generateHandouts(ctx, s, p, onProgress)
 	}, func(err error) {
-		onProgress(PINBatch{Total: len(all), FailedPeople: all, ErrorCode: device.ErrorCode(err), Finished: true})
+		onProgress(BulkPINChangeProgress{TotalCount: len(all), FailedPeople: all, ErrorCode: device.ErrorCode(err), Finished: true})
 	})
 }
 
@@ -78,7 +79,7 @@ func setPIN(ctx context.Context, s *session.Server, person meeting.PersonID, new
 }
 
 // RetryPINHandouts retries generating the handouts.
-func (svc *RoomService) RetryPINHandouts(batch PINBatch, onProgress func(PINBatch)) {
+func (svc *RoomService) RetryPINHandouts(batch BulkPINChangeProgress, onProgress func(BulkPINChangeProgress)) {
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) { svc.generateHandouts(ctx, s, batch, onProgress) },
 		func(err error) {
 			batch.ErrorCode = device.ErrorCode(err)
@@ -86,7 +87,7 @@ func (svc *RoomService) RetryPINHandouts(batch PINBatch, onProgress func(PINBatc
 		})
 }
 
-func (svc *RoomService) generateHandouts(ctx context.Context, s *session.Server, batch PINBatch, onProgress func(PINBatch)) {
+func (svc *RoomService) generateHandouts(ctx context.Context, s *session.Server, batch BulkPINChangeProgress, onProgress func(BulkPINChangeProgress)) {
 	batch.Finished = true
 	if batch.DoneCount > 0 {
 		pdf, err := s.PINHandouts(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"), Handouts: batch.handouts})

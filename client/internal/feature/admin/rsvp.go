@@ -15,8 +15,8 @@ type InviteeResponseRow struct {
 	device.PersonRow
 	IsMember bool
 	Answer   meeting.RSVP // Reply is "" if there is none yet
-	// RecordedBy is the name of the secretary who recorded the response, or "" if the invitee gave it.
-	RecordedBy string
+	// RecordedByName is the name of the secretary who recorded the response, or "" if the invitee gave it.
+	RecordedByName string
 	// StandInName is the name of the participant who attends instead of the invitee, or "" if that person has no
 	// account yet.
 	StandInName string
@@ -50,7 +50,7 @@ func (c meetingContext) invitationResponses() InvitationResponsesView {
 		}
 		row := InviteeResponseRow{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, Answer: c.State.InvitationAnswerOf(p.Person)}
 		if by := row.Answer.By; by != "" && by != p.Person {
-			row.RecordedBy = c.PersonName(by)
+			row.RecordedByName = c.PersonName(by)
 		}
 		if s, ok := c.State.StandInOf(p.Person); ok {
 			row.StandInName = s.Name
@@ -60,7 +60,7 @@ func (c meetingContext) invitationResponses() InvitationResponsesView {
 			out.AttendingCount++
 		case meeting.Absent:
 			out.AbsentCount++
-		case meeting.StandsIn:
+		case meeting.SendsSubstitute:
 			out.StandInCount++
 		default:
 			out.UnansweredCount++

@@ -19,7 +19,7 @@ type RuleRow struct {
 	// Rule is the committee's custom rule, or zero for a built-in one.
 	Rule roster.Rule
 	// Name is the rule's display name. Source cites where the rule is defined.
-	Name, Source poll.Phrase
+	Name, SourceCitation poll.Phrase
 	// Threshold is the share of votes that a proposal needs. Examples gives the needed number of votes for sample
 	// committee sizes.
 	Threshold poll.Phrase
@@ -31,15 +31,15 @@ type RulesView struct {
 	Status       agenda.Status
 	CustomRules  []RuleRow // sorted by name
 	BuiltInRules []RuleRow // with their legal sources
-	// Years holds this year, next year, and later years whose days off were entered.
-	Years   []YearDaysOffRow
-	CanEdit bool
+	// DaysOffByYear holds this year, next year, and later years whose days off were entered.
+	DaysOffByYear []YearDaysOffRow
+	CanEdit       bool
 }
 
 // YearDaysOffRow holds one year's days off.
 type YearDaysOffRow struct {
 	Year int
-	workday.Schedule
+	workday.HolidaySchedule
 	// DaysOffEntered means that the office entered the year's days off. DaysOffKnown means that they are available,
 	// whether entered or built in.
 	DaysOffEntered, DaysOffKnown bool
@@ -58,7 +58,7 @@ func yearRows(calendar workday.Calendar, now time.Time) (out []YearDaysOffRow) {
 	for _, year := range years {
 		_, entered := calendar[year]
 		day := time.Date(year, time.January, 1, 0, 0, 0, 0, workday.VietnamTimeZone)
-		out = append(out, YearDaysOffRow{Year: year, Schedule: calendar.ScheduleFor(year), DaysOffEntered: entered, DaysOffKnown: calendar.HasSchedule(day)})
+		out = append(out, YearDaysOffRow{Year: year, HolidaySchedule: calendar.ScheduleFor(year), DaysOffEntered: entered, DaysOffKnown: calendar.HasHolidaySchedule(day)})
 	}
 	return out
 }
@@ -70,14 +70,14 @@ var exampleCommitteeSizes = []int{19, 20}
 // Rules returns the view model of the voting rules and days off.
 func (svc *RoomService) Rules() RulesView {
 	v := svc.device.SessionView()
-	out := RulesView{Status: agenda.StatusOf(v), CanEdit: v.Me.Admin}
-	out.Years = yearRows(v.Roster.DaysOff, v.Now(svc.device.Now()))
-	for _, r := range v.Roster.SortedRules() {
+	out := RulesView{Status: agenda.SyncStatusOf(v), CanEdit: v.Me.Admin}
+	out.DaysOffByYear = yearRows(v.Roster.DaysOff, v.Now(svc.device.Now()))
+	for _, r := range v.Roster.SortedVotingRules() {
 		out.CustomRules = append(out.CustomRules, RuleRowOf(r))
 	}
 	for _, r := range poll.BuiltinRules() {
-		if r.Need != (poll.Share{}) {
-			out.BuiltInRules = append(out.BuiltInRules, RuleRow{Name: poll.Phrase{Key: "vote.set." + r.Set}, Source: r.SourceWithStatus(), Threshold: r.Need.Phrase(r.Base), Examples: r.Examples(exampleCommitteeSizes...)})
+		if r.Need != (poll.RequiredFraction{}) {
+			out.BuiltInRules = append(out.BuiltInRules, RuleRow{Name: poll.Phrase{Key: "vote.set." + r.Set}, SourceCitation: r.SourceWithStatus(), Threshold: r.Need.Phrase(r.Base), Examples: r.DescribeRequiredVotesForSizes(exampleCommitteeSizes...)})
 		}
 	}
 	return out
@@ -87,7 +87,7 @@ func (svc *RoomService) Rules() RulesView {
 // been saved.
 func RuleRowOf(r roster.Rule) RuleRow {
 	p := poll.RuleFromRoster(r)
-	return RuleRow{Rule: r, Name: poll.LiteralPhrase(r.Name), Source: p.SourcePhrase(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(exampleCommitteeSizes...)}
+	return RuleRow{Rule: r, Name: poll.LiteralPhrase(r.Name), SourceCitation: p.SourcePhrase(), Threshold: p.Need.Phrase(p.Base), Examples: p.DescribeRequiredVotesForSizes(exampleCommitteeSizes...)}
 }
 
 // SetRule creates a rule if its ID is "", and updates it otherwise.
@@ -104,7 +104,7 @@ func (svc *RoomService) RemoveRule(id roster.RuleID, done func(error)) {
 }
 
 // SetDaysOff stores the official list of days off for a year.
-func (svc *RoomService) SetDaysOff(year int, schedule workday.Schedule, done func(error)) {
+func (svc *RoomService) SetDaysOff(year int, schedule workday.HolidaySchedule, done func(error)) {
 	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetDaysOff(ctx, year, schedule) })
 }
 

@@ -15,14 +15,14 @@ type SignInQuery = session.SignInQuery
 // SignIns fetches one page of the sign-in audit log, for the room's secretaries. done is called once, on any
 // goroutine.
 func (svc *RoomService) SignIns(q SignInQuery, done func(found protocol.SignInLog, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.SignInLog, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.SignInLog, error) {
 		return s.SignIns(ctx, q)
 	})
 }
 
 // SignInsCSV fetches the sign-in audit log as CSV. done is called once, on any goroutine.
 func (svc *RoomService) SignInsCSV(q SignInQuery, done func(data []byte, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
 		return s.SignInsCSV(ctx, q)
 	})
 }
@@ -30,7 +30,7 @@ func (svc *RoomService) SignInsCSV(q SignInQuery, done func(data []byte, err err
 // Devices lists the devices on which a person is signed in, for the room's secretaries. done is called once, on any
 // goroutine.
 func (svc *RoomService) Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]protocol.SignedInDevice, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]protocol.SignedInDevice, error) {
 		found, err := s.Devices(ctx, person)
 		return found.Devices, err
 	})
@@ -43,8 +43,8 @@ func (svc *RoomService) ReportDeviceLost(person meeting.PersonID, signInID strin
 
 // RequestAdmissionCode fetches a code that lets a locked-out person try the PIN again. done is called once, on any
 // goroutine.
-func (svc *RoomService) RequestAdmissionCode(person meeting.PersonID, done func(admission protocol.Admission, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.Admission, error) {
+func (svc *RoomService) RequestAdmissionCode(person meeting.PersonID, done func(admission protocol.SignInUnblockCode, err error)) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.SignInUnblockCode, error) {
 		return s.RequestAdmissionCode(ctx, person)
 	})
 }

@@ -102,12 +102,12 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 	var out []ItemSubmissionsRow
 	for _, i := range items {
 		d, known := s.Secretariat[i.ID]
-		if !known || !i.Readable {
+		if !known || !i.CanReadDocuments {
 			continue
 		}
-		asked, _ := s.Person(d.Request.From)
-		row := ItemSubmissionsRow{Item: i.ID, Number: i.Number, Title: i.Title, Submitter: d.Request.From, DueDate: d.Request.Due, SubmitterName: asked.Name,
-			RemindedAt: d.Request.RemindedAt, SubmissionExpected: s.AwaitsSubmission(i.ID)}
+		asked, _ := s.Person(d.SubmissionRequest.From)
+		row := ItemSubmissionsRow{Item: i.ID, Number: i.Number, Title: i.Title, Submitter: d.SubmissionRequest.From, DueDate: d.SubmissionRequest.Due, SubmitterName: asked.Name,
+			RemindedAt: d.SubmissionRequest.RemindedAt, SubmissionExpected: s.AwaitsSubmission(i.ID)}
 		row.Overdue = row.SubmissionExpected && row.DueDate < today
 		for _, p := range d.Submissions {
 			if p.State == secretariat.Submitted && s.AcceptsSubmissions(i.ID) {
@@ -134,7 +134,7 @@ func overdueSortKey(r ItemSubmissionsRow) int {
 // documentByFileName returns the document whose latest file has a matching name, or the zero value.
 func documentByFileName(c meeting.Content, name string) meeting.Document {
 	same := func(a string) bool {
-		return strings.EqualFold(text.Fold(titleFromFileName(a)), text.Fold(titleFromFileName(name)))
+		return strings.EqualFold(text.LowerWithoutAccents(titleFromFileName(a)), text.LowerWithoutAccents(titleFromFileName(name)))
 	}
 	at := slices.IndexFunc(c.Documents, func(d meeting.Document) bool { return same(d.LatestVersion().Name) })
 	if at < 0 {
@@ -173,7 +173,7 @@ func (svc *MeetingService) ReturnSubmission(meetingID string, item meeting.ItemI
 
 // SubmissionPageImage fetches a page of a submission as PNG or JPEG. done is called once, on any goroutine.
 func (svc *MeetingService) SubmissionPageImage(meetingID string, item meeting.ItemID, hash string, page int, done func(image []byte, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
 		return s.PageImage(ctx, session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, page, protocol.WidthLarge)
 	})
 }

@@ -12,25 +12,25 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// TakeoverCandidate is a meeting that other secretaries manage and that the user, a secretary of the room, can take
+// MeetingToTakeOver is a meeting that other secretaries manage and that the user, a secretary of the room, can take
 // over.
-type TakeoverCandidate struct {
-	ID, Title string
-	PhaseKey  string
-	Starts    time.Time // zero if not scheduled
-	// Secretaries holds the names of the meeting's current secretaries.
-	Secretaries []string
+type MeetingToTakeOver struct {
+	ID, Title           string
+	PhaseTranslationKey string
+	Starts              time.Time // zero if not scheduled
+	// SecretaryNames holds the names of the meeting's current secretaries.
+	SecretaryNames []string
 }
 
 // TakeoverCandidates lists the meetings that a room secretary can take over, by start time and with finished ones
 // last.
-func (svc *MeetingService) TakeoverCandidates() (out []TakeoverCandidate) {
+func (svc *MeetingService) TakeoverCandidates() (out []MeetingToTakeOver) {
 	v := svc.device.SessionView()
 	for _, m := range v.TakeoverCandidates {
-		row := TakeoverCandidate{ID: m.ID, Title: m.Title, PhaseKey: agenda.MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts}
+		row := MeetingToTakeOver{ID: m.ID, Title: m.Title, PhaseTranslationKey: agenda.MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts}
 		for _, id := range m.Secretaries {
 			if p, ok := v.Roster.People[roster.PersonID(id)]; ok {
-				row.Secretaries = append(row.Secretaries, p.Name)
+				row.SecretaryNames = append(row.SecretaryNames, p.Name)
 			}
 		}
 		out = append(out, row)

@@ -28,8 +28,8 @@ func IsConvertible(name string) bool {
 // File is a file to upload. Open is called once or twice per attempt, on another goroutine.
 type File struct {
 	Name string
-	// Folder is the file's directory in its archive, e.g. "3. Dự toán/Phụ lục".
-	Folder string
+	// FolderInArchive is the file's directory in its archive, e.g. "3. Dự toán/Phụ lục".
+	FolderInArchive string
 	// Title and Kind describe the new document. An empty Title is derived from Name.
 	Title, Kind string
 	Size        int64 // in bytes, or -1 if unknown
@@ -153,7 +153,7 @@ func (svc *MeetingService) RetryUpload(uploadID string) {
 // time, so that the first file is usable sooner than with parallel uploads. The caller holds svc.mu.
 func (svc *MeetingService) startNextUpload() {
 	login := svc.device.CurrentLogin()
-	if login == nil || svc.device.SessionView().ConnState != session.Live {
+	if login == nil || svc.device.SessionView().ConnState != session.ConnLive {
 		return
 	}
 	var next *uploadJob

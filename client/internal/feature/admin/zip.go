@@ -53,7 +53,7 @@ func ListZip(archive File) (files []File, err error) {
 			return nil, device.NewError("pdf_encrypted")
 		}
 		folder, base := path.Split(name)
-		files = append(files, File{Name: base, Folder: strings.Trim(folder, "/"), Size: int64(f.UncompressedSize64), //nolint:gosec // bounded above
+		files = append(files, File{Name: base, FolderInArchive: strings.Trim(folder, "/"), Size: int64(f.UncompressedSize64), //nolint:gosec // bounded above
 			Open: func() (io.ReadCloser, error) { return openZipEntry(archive, n) }})
 	}
 	return files, nil

@@ -16,24 +16,24 @@ type Service struct {
 	device device.Host
 
 	mu sync.Mutex
-	// lastPresentedItem maps a meeting ID to the last agenda item that the user presented in that meeting.
-	lastPresentedItem map[string]meeting.ItemID
-	anchorMaps        map[[2]string]*anchorMapEntry // keyed by the hashes of the earlier and later version
-	anchorMapCount    int                           // number of maps loaded
+	// lastPresentedItemByMeeting maps a meeting ID to the last agenda item that the user presented in that meeting.
+	lastPresentedItemByMeeting map[string]meeting.ItemID
+	anchorMapsByVersionHashes  map[[2]string]*cachedAnchorMap // keyed by the hashes of the earlier and later version
+	anchorMapCount             int                            // number of maps loaded
 }
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
 	svc := &Service{device: d}
 	svc.onLoginStart(nil)
-	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange})
 	return svc
 }
 
 func (svc *Service) onLoginStart(*device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.lastPresentedItem, svc.anchorMaps, svc.anchorMapCount = map[string]meeting.ItemID{}, map[[2]string]*anchorMapEntry{}, 0
+	svc.lastPresentedItemByMeeting, svc.anchorMapsByVersionHashes, svc.anchorMapCount = map[string]meeting.ItemID{}, map[[2]string]*cachedAnchorMap{}, 0
 }
 
 // onChange records the items in which the user is the presenter.
@@ -43,7 +43,7 @@ func (svc *Service) onChange(*device.Login) {
 	v := svc.device.SessionView()
 	for id, m := range v.Meetings {
 		if m.Current != "" && m.Contents[m.Current].Presenter == v.Me.ID {
-			svc.lastPresentedItem[id] = m.Current
+			svc.lastPresentedItemByMeeting[id] = m.Current
 		}
 	}
 }
@@ -78,5 +78,5 @@ func (svc *Service) WasLastPresentedByUser(meetingID string, item meeting.ItemID
 	login := svc.device.CurrentLogin()
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	return login != nil && item != "" && svc.lastPresentedItem[meetingID] == item
+	return login != nil && item != "" && svc.lastPresentedItemByMeeting[meetingID] == item
 }

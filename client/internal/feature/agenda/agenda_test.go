@@ -53,18 +53,18 @@ func TestPendingCommandIsNotShownAsSent(t *testing.T) {
 	m := agendatest.New(t)
 	m.MustExecute("van", meeting.Publish{})
 	v := m.View("van")
-	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseKey; got != "meetings.published" {
+	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseTranslationKey; got != "meetings.published" {
 		t.Errorf("sent: %q", got)
 	}
-	v.Outbox = []replica.Pending{{Stream: protocol.MeetingStream("m"), Command: meeting.Publish{}}}
-	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseKey; got != "meetings.publishing" {
+	v.Outbox = []replica.OutboxCommand{{Stream: protocol.MeetingStream("m"), Command: meeting.Publish{}}}
+	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseTranslationKey; got != "meetings.publishing" {
 		t.Errorf("waiting: %q", got)
 	}
 	v.Outbox[0].Stream = protocol.MeetingStream("other")
-	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseKey; got != "meetings.published" {
+	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseTranslationKey; got != "meetings.published" {
 		t.Errorf("another one waits: %q", got)
 	}
-	for link, want := range map[session.ConnState]string{session.Live: "answer.thanks", session.Offline: "state.will_send", session.Connecting: "state.will_send"} {
+	for link, want := range map[session.ConnState]string{session.ConnLive: "answer.thanks", session.ConnOffline: "state.will_send", session.ConnConnecting: "state.will_send"} {
 		if got := (Status{ConnState: link}).ConfirmationMessageKey("answer.thanks"); got != want {
 			t.Errorf("%s: %q", link, got)
 		}

@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/domain/reanchor"
 )
 
-// anchorMapEntry is a cached map from positions in an earlier document version to a later one.
-type anchorMapEntry struct {
+// cachedAnchorMap is a cached map from positions in an earlier document version to a later one.
+type cachedAnchorMap struct {
 	reanchor.Map
 	loaded, fetching bool
 	retryAt          time.Time // set after a failed fetch
@@ -32,11 +32,11 @@ func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, oldVers
 		return m, false
 	}
 	key := [2]string{old.Hash, now.Hash}
-	k := svc.anchorMaps[key]
+	k := svc.anchorMapsByVersionHashes[key]
 	ref := session.DocumentRef{Meeting: meetingID, Item: layerID.Item, Hash: now.Hash}
 	if k == nil {
-		k = &anchorMapEntry{}
-		svc.anchorMaps[key] = k
+		k = &cachedAnchorMap{}
+		svc.anchorMapsByVersionHashes[key] = k
 		if k.Map, k.loaded = login.Session.CachedAnchorMap(ref, old.Hash); k.loaded {
 			svc.anchorMapCount++
 		}
@@ -48,7 +48,7 @@ func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, oldVers
 	return k.Map, k.loaded
 }
 
-func (svc *Service) fetchAnchorMap(login *device.Login, ref session.DocumentRef, oldHash string, entry *anchorMapEntry) {
+func (svc *Service) fetchAnchorMap(login *device.Login, ref session.DocumentRef, oldHash string, entry *cachedAnchorMap) {
 	m, err := login.Session.AnchorMap(login.Context, ref, oldHash)
 	svc.mu.Lock()
 	if entry.fetching = false; err != nil {
@@ -63,9 +63,9 @@ func (svc *Service) fetchAnchorMap(login *device.Login, ref session.DocumentRef,
 	}
 }
 
-// AnchorMapCount returns the number of loaded page mappings between document versions. When the number changes, callers
-// must recompute their cached results.
-func (svc *Service) AnchorMapCount() int {
+// LoadedAnchorMapCount returns the number of loaded page mappings between document versions. When the number changes,
+// callers must recompute their cached results.
+func (svc *Service) LoadedAnchorMapCount() int {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	return svc.anchorMapCount

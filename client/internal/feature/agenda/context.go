@@ -44,22 +44,22 @@ func NewMeetingContext(v session.View, meetingID string, deviceTime time.Time) M
 	return MeetingContext{View: v, ID: meetingID, State: v.Meetings[meetingID], Me: v.Me.ID, Now: v.Now(deviceTime)}
 }
 
-// WouldAccept reports whether the command would be accepted.
-func (c MeetingContext) WouldAccept(cmd meeting.Command) bool {
+// WouldAcceptCommand reports whether the command would be accepted.
+func (c MeetingContext) WouldAcceptCommand(cmd meeting.Command) bool {
 	_, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsAdmin: c.View.Me.Admin}, cmd, c.Now)
 	return err == nil
 }
 
-// WouldChange reports whether the command would be accepted and would change the meeting's state, that is, produce at
-// least one event.
-func (c MeetingContext) WouldChange(cmd meeting.Command) bool {
+// WouldCommandChangeState reports whether the command would be accepted and would change the meeting's state, that is,
+// produce at least one event.
+func (c MeetingContext) WouldCommandChangeState(cmd meeting.Command) bool {
 	events, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsAdmin: c.View.Me.Admin}, cmd, c.Now)
 	return err == nil && len(events) > 0
 }
 
 // Status returns the header status, including this meeting's download progress.
 func (c MeetingContext) Status() Status {
-	st := StatusOf(c.View)
+	st := SyncStatusOf(c.View)
 	for _, content := range c.State.Contents {
 		for _, d := range content.Documents {
 			st.TotalDocuments++
@@ -75,14 +75,14 @@ func (c MeetingContext) Status() Status {
 // the footer of a phone screen.
 const maxMissingTitlesShown = 3
 
-// StatusOf returns the header status for a screen without a meeting.
-func StatusOf(v session.View) Status {
+// SyncStatusOf returns the header status for a screen without a meeting.
+func SyncStatusOf(v session.View) Status {
 	st := Status{ConnState: v.ConnState, PendingCommands: v.PendingCommandCount, CacheFailing: v.CacheFailing}
 	lacks := v.RestoreReport.MissingTitles
 	few := min(len(lacks), maxMissingTitlesShown)
-	st.ResentNotes, st.LostTitles, st.MoreLostCount = v.RestoreReport.ResentNotes, strings.Join(lacks[:few], "; "), len(lacks)-few
+	st.ResentNotes, st.LostTitles, st.MoreLostCount = v.RestoreReport.ResentNoteCount, strings.Join(lacks[:few], "; "), len(lacks)-few
 	if v.EndErr != nil {
-		st.EndErrorCode = device.UICode(v.EndErr.Code)
+		st.EndErrorCode = device.TranslatableErrorCode(v.EndErr.Code)
 	}
 	return st
 }
@@ -113,22 +113,22 @@ func (c MeetingContext) BuildDocumentRow(item meeting.ItemID, d meeting.Document
 
 // BuildItemRow builds the row of one agenda item.
 func (c MeetingContext) BuildItemRow(id meeting.ItemID) ItemRow {
-	return c.itemWithNumber(id, c.State.ItemNumber(id))
+	return c.buildItemRowWithNumber(id, c.State.ItemNumber(id))
 }
 
-func (c MeetingContext) itemWithNumber(id meeting.ItemID, number string) ItemRow {
+func (c MeetingContext) buildItemRowWithNumber(id meeting.ItemID, number string) ItemRow {
 	i := c.State.Items[id]
 	b := c.State.ItemDetails(id)
-	row := ItemRow{ID: id, Number: number, Parent: i.Parent, AudienceWiderThanParent: i.Wider, Title: b.Title, Unit: b.Unit, Reporter: c.PersonName(b.Reporter), ReporterID: b.Reporter,
-		Kind: i.Kind, State: i.State, StateKey: messageKeyByItemState[i.State], IsCurrent: c.State.Current == id, Restricted: i.Restricted,
-		Readable: c.State.MaySeeItem(c.Me, id), Audience: i.Audience, PlannedTime: time.Duration(i.Minutes) * time.Minute, UsedTime: i.ElapsedTime(c.Now)}
+	row := ItemRow{ID: id, Number: number, Parent: i.Parent, AudienceWiderThanParent: i.Wider, Title: b.Title, Unit: b.Unit, ReporterName: c.PersonName(b.Reporter), ReporterID: b.Reporter,
+		Kind: i.Kind, State: i.State, StateTranslationKey: messageKeyByItemState[i.State], IsCurrent: c.State.Current == id, Restricted: i.Restricted,
+		CanReadDocuments: c.State.MaySeeItem(c.Me, id), Audience: i.Audience, PlannedTime: time.Duration(i.Minutes) * time.Minute, UsedTime: i.ElapsedTime(c.Now)}
 	if row.Title == "" {
-		row.TitleKey = restrictedMessageKey
+		row.TitleTranslationKey = restrictedMessageKey
 	}
 	row.ExceedsPlannedTime = row.PlannedTime > 0 && row.UsedTime > row.PlannedTime
-	row.AddedAfterInvitation, row.Unseen = !i.AddedAt.IsZero(), i.AddedAt.After(c.lastViewedAt()) && !c.lastViewedAt().IsZero()
+	row.AddedAfterInvitation, row.NotYetSeenByUser = !i.AddedAt.IsZero(), i.AddedAt.After(c.lastViewedAt()) && !c.lastViewedAt().IsZero()
 	content := c.State.Contents[id]
-	row.Reason = content.Reason
+	row.ReasonPostponedOrWithdrawn = content.Reason
 	for _, d := range content.Documents {
 		row.Documents = append(row.Documents, c.BuildDocumentRow(id, d))
 	}
@@ -138,15 +138,15 @@ func (c MeetingContext) itemWithNumber(id meeting.ItemID, number string) ItemRow
 
 // Redacted returns the row with only its public fields: number, state and timing, but no text.
 func (i ItemRow) Redacted() ItemRow {
-	return ItemRow{ID: i.ID, Number: i.Number, Parent: i.Parent, Kind: i.Kind, State: i.State, StateKey: i.StateKey, IsCurrent: i.IsCurrent,
-		Restricted: i.Restricted, PlannedTime: i.PlannedTime, UsedTime: i.UsedTime, ExceedsPlannedTime: i.ExceedsPlannedTime, TitleKey: restrictedMessageKey}
+	return ItemRow{ID: i.ID, Number: i.Number, Parent: i.Parent, Kind: i.Kind, State: i.State, StateTranslationKey: i.StateTranslationKey, IsCurrent: i.IsCurrent,
+		Restricted: i.Restricted, PlannedTime: i.PlannedTime, UsedTime: i.UsedTime, ExceedsPlannedTime: i.ExceedsPlannedTime, TitleTranslationKey: restrictedMessageKey}
 }
 
 func (c MeetingContext) buildItemRows() []ItemRow {
 	out := make([]ItemRow, 0, len(c.State.Agenda))
 	numbers, at := c.State.ItemNumbers(), map[meeting.ItemID]int{}
 	for n, id := range c.State.Agenda {
-		row := c.itemWithNumber(id, numbers[id])
+		row := c.buildItemRowWithNumber(id, numbers[id])
 		at[id] = n
 		out = append(out, row)
 		if p, ok := at[row.Parent]; ok {
@@ -183,9 +183,9 @@ const unsentWarningDelay = 2 * time.Second
 // hasUnsentPageTurn reports whether the user's page turn is visible only on this device, because the server is
 // unreachable or slow.
 func (c MeetingContext) hasUnsentPageTurn() bool {
-	return slices.ContainsFunc(c.View.Outbox, func(p replica.Pending) bool {
+	return slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
 		show, ok := p.Command.(meeting.ShowPage)
-		return ok && !p.Acknowledged && show.Item == c.State.Current && (c.View.ConnState != session.Live || c.Now.Sub(p.At) > unsentWarningDelay)
+		return ok && !p.Acknowledged && show.Item == c.State.Current && (c.View.ConnState != session.ConnLive || c.Now.Sub(p.At) > unsentWarningDelay)
 	})
 }
 
@@ -204,14 +204,14 @@ func (c MeetingContext) ControlsPresentation(content meeting.Content) bool {
 // NewMeetingView builds the agenda view of a meeting.
 func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) MeetingView {
 	c := NewMeetingContext(v, meetingID, deviceTime)
-	out := MeetingView{Status: c.Status(), ID: meetingID, Exists: c.State.Exists(), UnavailableCode: device.UICode(v.ErrorCodeByDeniedMeeting[meetingID]), Now: c.Now}
+	out := MeetingView{Status: c.Status(), ID: meetingID, Exists: c.State.Exists(), UnavailableErrorCode: device.TranslatableErrorCode(v.ErrorCodeByDeniedMeeting[meetingID]), Now: c.Now}
 	if !out.Exists {
 		return out
 	}
 	s := c.State
 	me := s.People[c.Me]
 	out.Title, out.Kind, out.Place, out.FormOfAddress = s.Title, s.Description.Kind, s.Place, s.Address
-	out.Phase, out.PhaseKey = s.Phase, c.phaseKey()
+	out.Phase, out.PhaseTranslationKey = s.Phase, c.phaseTranslationKey()
 	out.Starts, out.Ends, out.BreakEndsAt = s.Starts, s.Ends, s.ResumesAt
 	out.PresidingName = c.PersonName(s.Presiding)
 	out.Items, out.CurrentItem = c.buildItemRows(), s.Current
@@ -228,10 +228,10 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	return out
 }
 
-// phaseKey returns the translation key of the meeting's phase. After the user publishes a draft, the phase is shown as
-// "publishing" until the server acknowledges the publish command.
-func (c MeetingContext) phaseKey() string {
-	waits := c.State.Phase == meeting.Published && slices.ContainsFunc(c.View.Outbox, func(p replica.Pending) bool {
+// phaseTranslationKey returns the translation key of the meeting's phase. After the user publishes a draft, the phase
+// is shown as "publishing" until the server acknowledges the publish command.
+func (c MeetingContext) phaseTranslationKey() string {
+	waits := c.State.Phase == meeting.Published && slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
 		_, sends := p.Command.(meeting.Publish)
 		return sends && !p.Acknowledged && p.Stream == protocol.MeetingStream(c.ID)
 	})

@@ -39,8 +39,8 @@ func (d DocumentRow) HasUnreadVersion() bool {
 	return d.LastReadPage > 0 && d.LastReadVersion < d.Version
 }
 
-// openedSortKey is a sort key: 1 if the latest version was opened, otherwise 0.
-func (d DocumentRow) openedSortKey() int {
+// sortKeyUnopenedFirst is a sort key: 1 if the latest version was opened, otherwise 0.
+func (d DocumentRow) sortKeyUnopenedFirst() int {
 	if d.HasOpenedLatest() {
 		return 1
 	}

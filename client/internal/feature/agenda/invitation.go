@@ -8,8 +8,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Invitation is a person's response to a meeting invitation.
-type Invitation struct {
+// InvitationStatus is a person's response to a meeting invitation.
+type InvitationStatus struct {
 	CanAnswer bool
 	// Answer is the latest response. Its Reply is "" if there is none.
 	Answer meeting.RSVP
@@ -23,24 +23,24 @@ func (svc *Service) AnswerInvitation(meetingID string, answer meeting.GiveRSVP) 
 	return svc.device.Submit(meetingID, "", answer)
 }
 
-func (c MeetingContext) invitation() Invitation {
-	out := Invitation{CanAnswer: c.State.MayRSVP(c.Me), Answer: c.State.InvitationAnswerOf(c.Me)}
+func (c MeetingContext) invitation() InvitationStatus {
+	out := InvitationStatus{CanAnswer: c.State.MayRSVP(c.Me), Answer: c.State.InvitationAnswerOf(c.Me)}
 	out.Reminded = out.NeedsAnswer() && !c.State.RemindedAt.IsZero()
 	return out
 }
 
 // invitationFromSummary builds the invitation from the meeting list, for a meeting that is not loaded.
-func invitationFromSummary(m protocol.MeetingSummary) Invitation {
+func invitationFromSummary(m protocol.MeetingSummary) InvitationStatus {
 	switch m.RSVP {
 	case "", protocol.RSVPPending:
-		return Invitation{}
+		return InvitationStatus{}
 	}
-	return Invitation{Answer: meeting.RSVP{Reply: meeting.RSVPReply(m.RSVP)}}
+	return InvitationStatus{Answer: meeting.RSVP{Reply: meeting.RSVPReply(m.RSVP)}}
 }
 
 // invitationForMeetingRow returns the user's invitation for a row of the meeting list. It uses the loaded meeting
 // state if possible, because that state includes a response that the user just gave.
-func invitationForMeetingRow(v session.View, m protocol.MeetingSummary, deviceTime time.Time) Invitation {
+func invitationForMeetingRow(v session.View, m protocol.MeetingSummary, deviceTime time.Time) InvitationStatus {
 	if c := NewMeetingContext(v, m.ID, deviceTime); c.State.Exists() {
 		return c.invitation()
 	}
@@ -48,4 +48,4 @@ func invitationForMeetingRow(v session.View, m protocol.MeetingSummary, deviceTi
 }
 
 // NeedsAnswer reports whether the user can answer and has not done so.
-func (i Invitation) NeedsAnswer() bool { return i.CanAnswer && i.Answer.Reply == "" }
+func (i InvitationStatus) NeedsAnswer() bool { return i.CanAnswer && i.Answer.Reply == "" }

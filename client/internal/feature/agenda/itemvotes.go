@@ -15,14 +15,14 @@ import (
 type ItemVote struct {
 	VoteRef
 	Question string
-	// Announced means that Verdict and ResultText hold the result.
-	Announced  bool
-	Verdict    poll.Verdict
-	ResultText poll.Phrase
+	// ResultAnnounced means that Verdict and ResultText hold the result.
+	ResultAnnounced bool
+	Verdict         poll.Verdict
+	ResultText      poll.Phrase
 	// NeedsOpinion means that the user has yet to give an opinion. Answered means that it was given or is queued on
 	// this device.
-	NeedsOpinion, Answered bool
-	Deadline               time.Time // zero if the vote is closed manually
+	NeedsOpinion, UserGaveOpinion bool
+	Deadline                      time.Time // zero if the vote is closed manually
 }
 
 // itemVotes lists an item's announced vote results, and the requests for a written opinion that the user may answer.
@@ -34,10 +34,10 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 		row := ItemVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question}
 		switch {
 		case v.State == meeting.Announced && len(v.Result.Options) > 0:
-			row.Announced, row.Verdict, row.ResultText = true, v.Result.Verdict, v.VerdictSentence(v.Result)
-		case v.State == meeting.Polling && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
-			row.Answered = v.Voted.Has(c.Me) || c.HasPendingBallot(item, v.ID)
-			row.NeedsOpinion, row.Deadline = !row.Answered && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline
+			row.ResultAnnounced, row.Verdict, row.ResultText = true, v.Result.Verdict, v.VerdictSentence(v.Result)
+		case v.State == meeting.AcceptingBallots && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
+			row.UserGaveOpinion = v.Voted.Has(c.Me) || c.HasPendingBallot(item, v.ID)
+			row.NeedsOpinion, row.Deadline = !row.UserGaveOpinion && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline
 		default:
 			continue
 		}
@@ -68,7 +68,7 @@ func (c MeetingContext) VoteRef(item meeting.ItemID, v meeting.Voting) VoteRef {
 
 // HasPendingBallot reports whether the user's non-secret ballot is waiting to be sent.
 func (c MeetingContext) HasPendingBallot(item meeting.ItemID, vote meeting.VoteID) bool {
-	return slices.ContainsFunc(c.View.Outbox, func(p replica.Pending) bool {
+	return slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
 		cast, ok := p.Command.(meeting.CastVote)
 		return ok && !p.Acknowledged && cast.Item == item && cast.Vote == vote && (cast.Person == "" || cast.Person == c.Me)
 	})
@@ -81,7 +81,7 @@ func (c MeetingContext) HasPendingVoteCommand(item meeting.ItemID, vote meeting.
 		item meeting.ItemID
 		vote meeting.VoteID
 	}{item, vote}
-	return slices.ContainsFunc(c.View.Outbox, func(p replica.Pending) bool {
+	return slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
 		of := at
 		switch cmd := p.Command.(type) {
 		case meeting.PoseVote:

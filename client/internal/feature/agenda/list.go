@@ -15,7 +15,7 @@ import (
 
 func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	now := v.Now(deviceTime)
-	out := MeetingsView{Status: StatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.MeetingListLoaded, CanCreate: v.Me.Admin, Maintenance: maintenanceAlerts(v)}
+	out := MeetingsView{Status: SyncStatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.MeetingListLoaded, CanCreate: v.Me.Admin, Maintenance: maintenanceAlerts(v)}
 	for _, row := range meetingRows(v, deviceTime) {
 		switch {
 		case row.PhaseKey == discardedMessageKey:

@@ -15,7 +15,7 @@ import (
 // Status is the connection and sync status shown in every screen's header.
 type Status struct {
 	ConnState session.ConnState
-	// EndErrorCode is the error code to show when ConnState is session.Ended.
+	// EndErrorCode is the error code to show when ConnState is session.ConnEnded.
 	EndErrorCode    string
 	PendingCommands int
 	// CacheFailing means that the cache cannot save data, e.g. because the disk is full.
@@ -34,7 +34,7 @@ type Status struct {
 // ConfirmationMessageKey returns the translation key of the message shown after a command is accepted. When the device
 // is online, it returns onlineKey. Otherwise it returns the key of a message that says the command will be sent later.
 func (s Status) ConfirmationMessageKey(onlineKey string) (key string) {
-	if s.ConnState != session.Live {
+	if s.ConnState != session.ConnLive {
 		return "state.will_send"
 	}
 	return onlineKey
@@ -62,7 +62,7 @@ type MeetingRow struct {
 	StartsToday, Unseen bool
 	// Invitation is the user's response to the meeting's invitation. The user cannot change the response while the
 	// meeting is not loaded.
-	Invitation Invitation
+	Invitation InvitationStatus
 	// TakenOver is set if another secretary recently took over the meeting. It is shown to the meeting's earlier
 	// secretaries.
 	TakenOver SecretaryTakeover
@@ -106,34 +106,34 @@ type ItemRow struct {
 	Parent       meeting.ItemID
 	SubItemCount int
 	// Title is empty if the item is restricted and the user may not see it. In that case, show the translation of
-	// TitleKey instead.
-	Title      string
-	TitleKey   string
-	Unit       string
-	Reporter   string // the reporter's name, or ""
-	ReporterID meeting.PersonID
-	Kind       meeting.ItemKind
-	State      meeting.ItemState
-	StateKey   string
-	IsCurrent  bool
-	Restricted bool
-	// Readable means that the user may read the item's documents.
-	Readable bool
-	Audience []meeting.PersonID
+	// TitleTranslationKey instead.
+	Title               string
+	TitleTranslationKey string
+	Unit                string
+	ReporterName        string // the reporter's name, or ""
+	ReporterID          meeting.PersonID
+	Kind                meeting.ItemKind
+	State               meeting.ItemState
+	StateTranslationKey string
+	IsCurrent           bool
+	Restricted          bool
+	// CanReadDocuments means that the user may read the item's documents.
+	CanReadDocuments bool
+	Audience         []meeting.PersonID
 	// AudienceWiderThanParent is true for a sub-item that is visible to people who may not see its restricted parent
 	// item.
 	AudienceWiderThanParent bool
 	PlannedTime             time.Duration // 0 if not planned
 	UsedTime                time.Duration
 	// ExceedsPlannedTime means that UsedTime exceeds PlannedTime.
-	ExceedsPlannedTime bool
-	Reason             string // why it was postponed or withdrawn
+	ExceedsPlannedTime         bool
+	ReasonPostponedOrWithdrawn string // why it was postponed or withdrawn
 	// AddedAfterInvitation means that the item was added after the invitation. Unseen means that the user has not seen
 	// it yet.
-	AddedAfterInvitation, Unseen bool
-	Documents                    []DocumentRow
-	Votes                        []ItemVote
-	Conclusion                   Conclusion
+	AddedAfterInvitation, NotYetSeenByUser bool
+	Documents                              []DocumentRow
+	Votes                                  []ItemVote
+	Conclusion                             Conclusion
 }
 
 // MeetingView is the view model of a meeting's agenda screen.
@@ -141,20 +141,20 @@ type MeetingView struct {
 	Status Status
 	ID     string
 	// Exists is false if the meeting is not loaded yet or the user has no access to it. If the user has no access,
-	// UnavailableCode holds the error code; while the meeting is loading, UnavailableCode is "".
-	Exists          bool
-	UnavailableCode string
+	// UnavailableErrorCode holds the error code; while the meeting is loading, UnavailableErrorCode is "".
+	Exists               bool
+	UnavailableErrorCode string
 
-	Title         string
-	Kind          string
-	Place         string
-	FormOfAddress meeting.FormOfAddress
-	Phase         meeting.Phase
-	PhaseKey      string
-	Starts, Ends  time.Time
-	PresidingName string
-	Items         []ItemRow
-	CurrentItem   meeting.ItemID
+	Title               string
+	Kind                string
+	Place               string
+	FormOfAddress       meeting.FormOfAddress
+	Phase               meeting.Phase
+	PhaseTranslationKey string
+	Starts, Ends        time.Time
+	PresidingName       string
+	Items               []ItemRow
+	CurrentItem         meeting.ItemID
 	// OpenedAt is the start of the current sitting, or zero between sittings.
 	OpenedAt time.Time
 	// BreakEndsAt is the planned end of the break, or zero if unknown.
@@ -165,7 +165,7 @@ type MeetingView struct {
 	IsChair           bool // acts as chair now, or is eligible to preside
 	IsSecretary       bool
 	IsProjector       bool
-	Invitation        Invitation
+	Invitation        InvitationStatus
 	CheckIn           CheckInStatus
 	CurrentItemHidden bool
 	// Presenting is the current presentation, as far as the user may see it.

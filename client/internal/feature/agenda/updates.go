@@ -36,18 +36,19 @@ type ReadingListEntry struct {
 	// Kind is the kind of change, and ChangedAt is its time. They are set only in ReadingListView.Updates.
 	Kind      UpdateKind
 	ChangedAt time.Time
-	// Duty is the user's responsibility for the item, which explains why the user should read the document first.
-	Duty Duty
+	// UserResponsibility is the user's responsibility for the item, which explains why the user should read the
+	// document first.
+	UserResponsibility ItemResponsibility
 }
 
-// Duty is the user's responsibility for an item.
-type Duty string
+// ItemResponsibility is the user's responsibility for an item.
+type ItemResponsibility string
 
 // Duties that a user can have for an agenda item.
 const (
-	DutyReport Duty = "report" // the user is the item's reporter
-	DutyVote   Duty = "vote"   // the user votes on the item
-	DutyDecide Duty = "decide" // the user takes part in deciding the item
+	ResponsibilityToReport ItemResponsibility = "report" // the user is the item's reporter
+	ResponsibilityToVote   ItemResponsibility = "vote"   // the user votes on the item
+	ResponsibilityToDecide ItemResponsibility = "decide" // the user takes part in deciding the item
 )
 
 // ReadingListView lists what is new to the user in all loaded upcoming meetings, and what to read first.
@@ -92,7 +93,7 @@ func readingListView(v session.View, deviceTime time.Time) ReadingListView {
 	}
 	slices.SortStableFunc(out.Updates, byMeeting)
 	slices.SortStableFunc(out.PriorityDocuments, func(a, b ReadingListEntry) int {
-		return cmp.Or(byMeeting(a, b), cmp.Compare(a.Document.openedSortKey(), b.Document.openedSortKey()))
+		return cmp.Or(byMeeting(a, b), cmp.Compare(a.Document.sortKeyUnopenedFirst(), b.Document.sortKeyUnopenedFirst()))
 	})
 	out.Updates, out.PriorityDocuments = out.Updates[:min(len(out.Updates), maxReadingListEntries)], out.PriorityDocuments[:min(len(out.PriorityDocuments), maxReadingListEntries)]
 	return out
@@ -164,7 +165,7 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 	var out []ReadingListEntry
 	for _, id := range c.State.Agenda {
 		i := c.State.Items[id]
-		duty := c.userDutyForItem(id)
+		duty := c.userResponsibilityForItem(id)
 		if duty == "" || !c.State.MaySeeItem(c.Me, id) || i.State != meeting.Waiting && i.State != meeting.Running && i.State != meeting.Suspended {
 			continue
 		}
@@ -174,24 +175,24 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 				continue
 			}
 			e := c.newReadingListEntry(id)
-			e.Document, e.Duty = row, duty
+			e.Document, e.UserResponsibility = row, duty
 			out = append(out, e)
 		}
 	}
 	return out
 }
 
-func (c MeetingContext) userDutyForItem(item meeting.ItemID) Duty {
+func (c MeetingContext) userResponsibilityForItem(item meeting.ItemID) ItemResponsibility {
 	i, me := c.State.Items[item], c.State.People[c.Me]
 	switch {
 	case c.State.ItemDetails(item).Reporter == c.Me && c.Me != "":
-		return DutyReport
+		return ResponsibilityToReport
 	case !me.Member && !me.HasRole(meeting.Chair):
 		return ""
 	case i.Kind == meeting.ItemVote:
-		return DutyVote
+		return ResponsibilityToVote
 	case i.Kind == meeting.ItemDecision:
-		return DutyDecide
+		return ResponsibilityToDecide
 	}
 	return ""
 }

@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Folder is the destination for downloaded documents.
-type Folder interface {
+// DownloadFolder is the destination for downloaded documents.
+type DownloadFolder interface {
 	// Create creates a file without overwriting an existing one.
 	Create(name string) (OutputFile, error)
 }
@@ -29,7 +29,7 @@ type OutputFile interface {
 
 // DownloadProgress is the progress of DownloadAll.
 type DownloadProgress struct {
-	Total          int // number of documents
+	TotalCount     int // number of documents
 	AttemptedCount int // number of documents attempted so far
 	// FailedTitles holds the titles of the documents that were not saved. ErrorCode is the last error.
 	FailedTitles []string
@@ -40,15 +40,15 @@ type DownloadProgress struct {
 // SavedCount returns the number of documents saved.
 func (t DownloadProgress) SavedCount() int { return t.AttemptedCount - len(t.FailedTitles) }
 
-type downloadItem struct {
-	ref         session.DocumentRef
-	title, name string
+type documentToDownload struct {
+	ref             session.DocumentRef
+	title, fileName string
 }
 
 // DownloadAll saves to a folder every document of the meeting that has private annotations. The saved files include the
 // annotations. DownloadAll continues if one document fails, but stops after repeated network errors. onProgress is
 // called on any goroutine: at the start, after each document, and at the end with Finished set.
-func (svc *Service) DownloadAll(meetingID string, folder Folder, onProgress func(DownloadProgress)) {
+func (svc *Service) DownloadAll(meetingID string, folder DownloadFolder, onProgress func(DownloadProgress)) {
 	docs := svc.annotatedDocuments(meetingID)
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
 		if len(docs) == 0 {
@@ -61,8 +61,8 @@ func (svc *Service) DownloadAll(meetingID string, folder Folder, onProgress func
 
 // annotatedDocuments lists the documents with private annotations, in agenda order. It includes the latest version, and
 // each earlier version whose annotations could not be moved to the latest one.
-func (svc *Service) annotatedDocuments(meetingID string) []downloadItem {
-	var out []downloadItem
+func (svc *Service) annotatedDocuments(meetingID string) []documentToDownload {
+	var out []documentToDownload
 	m := svc.device.SessionView().Meetings[meetingID]
 	seen := map[string]bool{}
 	for _, row := range svc.MyNotes(meetingID) {
@@ -77,15 +77,15 @@ func (svc *Service) annotatedDocuments(meetingID string) []downloadItem {
 		if row.OnOldVersion {
 			name += fmt.Sprintf(" (bản %d)", v.Number)
 		}
-		out = append(out, downloadItem{session.DocumentRef{Meeting: meetingID, Item: layerID.Item, Hash: v.Hash}, name, annotatedCopyFileName(row.ItemNumber, name)})
+		out = append(out, documentToDownload{session.DocumentRef{Meeting: meetingID, Item: layerID.Item, Hash: v.Hash}, name, annotatedCopyFileName(row.ItemNumber, name)})
 	}
 	return out
 }
 
 // downloadEach downloads the documents in order and returns the final progress.
-func downloadEach(ctx context.Context, docs []downloadItem, folder Folder, fetch func(context.Context, session.DocumentRef, session.DownloadVariant, io.Writer) error, onProgress func(DownloadProgress)) DownloadProgress {
+func downloadEach(ctx context.Context, docs []documentToDownload, folder DownloadFolder, fetch func(context.Context, session.DocumentRef, session.DownloadVariant, io.Writer) error, onProgress func(DownloadProgress)) DownloadProgress {
 	const maxNetworkFailures = 2 // consecutive failures before giving up
-	t, networkFailures := DownloadProgress{Total: len(docs)}, 0
+	t, networkFailures := DownloadProgress{TotalCount: len(docs)}, 0
 	for _, d := range docs {
 		onProgress(t)
 		code := t.ErrorCode
@@ -107,20 +107,20 @@ func downloadEach(ctx context.Context, docs []downloadItem, folder Folder, fetch
 	return t
 }
 
-func downloadOne(ctx context.Context, doc downloadItem, folder Folder, fetch func(context.Context, session.DocumentRef, session.DownloadVariant, io.Writer) error) error {
+func downloadOne(ctx context.Context, doc documentToDownload, folder DownloadFolder, fetch func(context.Context, session.DocumentRef, session.DownloadVariant, io.Writer) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	file, err := folder.Create(doc.name)
+	file, err := folder.Create(doc.fileName)
 	if err != nil {
-		return &session.Error{Code: session.CodeFile, Detail: doc.name, Err: err}
+		return &session.Error{Code: session.CodeFileUnreadable, Detail: doc.fileName, Err: err}
 	}
 	if err := fetch(ctx, doc.ref, session.WithPrivateNotes, file); err != nil {
 		file.Discard()
 		return err
 	}
 	if err := file.Close(); err != nil {
-		return &session.Error{Code: session.CodeFile, Detail: doc.name, Err: err}
+		return &session.Error{Code: session.CodeFileUnreadable, Detail: doc.fileName, Err: err}
 	}
 	return nil
 }

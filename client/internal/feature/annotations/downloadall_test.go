@@ -44,9 +44,9 @@ func newFolder() *memFolder { return &memFolder{files: map[string]*memFile{}} }
 
 // A failed download must not leave a partial file.
 func TestDownloadAllContinuesAfterFailure(t *testing.T) {
-	var docs []downloadItem
+	var docs []documentToDownload
 	for i := range 6 {
-		docs = append(docs, downloadItem{ref: session.DocumentRef{Hash: fmt.Sprint(i)}, title: fmt.Sprint(i), name: fmt.Sprintf("%d.pdf", i)})
+		docs = append(docs, documentToDownload{ref: session.DocumentRef{Hash: fmt.Sprint(i)}, title: fmt.Sprint(i), fileName: fmt.Sprintf("%d.pdf", i)})
 	}
 	run := func(refuses string, codes ...string) (DownloadProgress, *memFolder, []int) {
 		to := newFolder()

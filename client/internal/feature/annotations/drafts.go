@@ -47,7 +47,7 @@ func (t *draftStore) get(name string) string {
 	text, ok := t.unsavedTextByField[name]
 	t.mu.Unlock()
 	if !ok {
-		data, _ := t.area.Load(draftRecordPrefix + name)
+		data, _ := t.area.LoadRecord(draftRecordPrefix + name)
 		text = string(data)
 	}
 	return text
@@ -64,9 +64,9 @@ func (t *draftStore) flush() {
 	t.mu.Unlock()
 	for name, text := range texts {
 		if text == "" {
-			_ = t.area.Delete(draftRecordPrefix + name)
+			_ = t.area.DeleteRecord(draftRecordPrefix + name)
 		} else {
-			_ = t.area.SaveAsync(draftRecordPrefix+name, []byte(text))
+			_ = t.area.SaveRecordAsync(draftRecordPrefix+name, []byte(text))
 		}
 	}
 }

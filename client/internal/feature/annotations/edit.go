@@ -19,7 +19,7 @@ import (
 // changes a page that is not shown.
 type undoHistoryKey struct {
 	meeting string
-	target  InkTarget
+	target  StrokeDestination
 }
 
 // undoHistory holds the user's undo and redo stacks for one page of a layer.
@@ -28,7 +28,7 @@ type undoHistory struct{ undoStack, redoStack []inkEdit }
 // inkEdit is one undoable change: strokes removed and added.
 type inkEdit struct{ removed, added []ink.Stroke }
 
-func undoHistoryKeyOf(meetingID string, t InkTarget) undoHistoryKey {
+func undoHistoryKeyOf(meetingID string, t StrokeDestination) undoHistoryKey {
 	t.Version = 0
 	return undoHistoryKey{meetingID, t}
 }
@@ -38,7 +38,7 @@ func NewStrokeID() string { return uuid.NewString() }
 
 // AddStroke adds a finished stroke to the target page. If the user may no longer write on the shared layer, the stroke
 // is saved privately and a notice is posted.
-func (svc *Service) AddStroke(meetingID string, target InkTarget, s ink.Stroke) (err error) {
+func (svc *Service) AddStroke(meetingID string, target StrokeDestination, s ink.Stroke) (err error) {
 	s.Page, s.Version, s.Author, s.At = target.Page, target.Version, "", 0
 	err = svc.submitAddStroke(meetingID, target, s)
 	if target.IsShared && isSharingDenied(device.ErrorCode(err)) {
@@ -50,13 +50,13 @@ func (svc *Service) AddStroke(meetingID string, target InkTarget, s ink.Stroke) 
 	return err
 }
 
-func (svc *Service) saveAsPrivate(meetingID string, target InkTarget, s ink.Stroke) error {
+func (svc *Service) saveAsPrivate(meetingID string, target StrokeDestination, s ink.Stroke) error {
 	target.IsShared = false
 	if err := svc.submitAddStroke(meetingID, target, s); err != nil {
 		return err
 	}
 	svc.pushUndo(meetingID, target, inkEdit{added: []ink.Stroke{s}})
-	svc.device.PostNotice(device.Notice{ErrorCode: codeStrokeSavedPrivately, Meeting: meetingID})
+	svc.device.PostNotice(device.UserNotice{ErrorCode: codeStrokeSavedPrivately, Meeting: meetingID})
 	return nil
 }
 
@@ -68,39 +68,39 @@ func isSharingDenied(code string) bool {
 // codeStrokeSavedPrivately is the notice code for a shared stroke that was saved privately instead.
 const codeStrokeSavedPrivately = "ink_private"
 
-func (svc *Service) submitAddStroke(meetingID string, target InkTarget, s ink.Stroke) error {
+func (svc *Service) submitAddStroke(meetingID string, target StrokeDestination, s ink.Stroke) error {
 	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.AddStroke{Item: target.Layer.Item, Document: target.Layer.Document, Stroke: s})
 }
 
 // EraseResult holds an erased stroke and the pieces of it, if any, that remain.
 type EraseResult struct {
-	Stroke    ink.Stroke
-	Remainder []ink.Stroke
+	Stroke          ink.Stroke
+	RemainingPieces []ink.Stroke
 }
 
 // EraseStrokes deletes strokes, or replaces a partly erased stroke with its remaining pieces. On the shared layer,
 // users may change only the strokes that they drew, but the chair may delete any stroke. Strokes that no longer exist
 // are ignored.
-func (svc *Service) EraseStrokes(meetingID string, target InkTarget, results []EraseResult) (err error) {
+func (svc *Service) EraseStrokes(meetingID string, target StrokeDestination, results []EraseResult) (err error) {
 	var edit inkEdit
 	var whole []string
 	for _, r := range results {
-		if len(r.Remainder) == 0 {
+		if len(r.RemainingPieces) == 0 {
 			whole = append(whole, r.Stroke.ID)
 			if !target.IsShared || r.Stroke.Author == string(svc.device.SessionView().Me.ID) {
 				edit.removed = append(edit.removed, withoutServerFields(r.Stroke))
 			}
 			continue
 		}
-		for i := range r.Remainder {
-			r.Remainder[i] = withoutServerFields(r.Remainder[i])
+		for i := range r.RemainingPieces {
+			r.RemainingPieces[i] = withoutServerFields(r.RemainingPieces[i])
 		}
-		if err = svc.submitReplaceStrokes(meetingID, target, []string{r.Stroke.ID}, r.Remainder); device.ErrorCode(err) == string(meeting.NotFound) {
+		if err = svc.submitReplaceStrokes(meetingID, target, []string{r.Stroke.ID}, r.RemainingPieces); device.ErrorCode(err) == string(meeting.NotFound) {
 			continue
 		} else if err != nil {
 			break
 		}
-		edit.removed, edit.added = append(edit.removed, withoutServerFields(r.Stroke)), append(edit.added, r.Remainder...)
+		edit.removed, edit.added = append(edit.removed, withoutServerFields(r.Stroke)), append(edit.added, r.RemainingPieces...)
 	}
 	for part := range slices.Chunk(whole, ink.MaxStrokesPerCommand) {
 		if eraseErr := svc.submitEraseStrokes(meetingID, target, part); eraseErr != nil {
@@ -118,16 +118,16 @@ func withoutServerFields(s ink.Stroke) ink.Stroke {
 	return s
 }
 
-func (svc *Service) submitEraseStrokes(meetingID string, target InkTarget, ids []string) error {
+func (svc *Service) submitEraseStrokes(meetingID string, target StrokeDestination, ids []string) error {
 	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.EraseStrokes{Item: target.Layer.Item, Document: target.Layer.Document, IDs: ids})
 }
 
-func (svc *Service) submitReplaceStrokes(meetingID string, target InkTarget, ids []string, replacements []ink.Stroke) error {
+func (svc *Service) submitReplaceStrokes(meetingID string, target StrokeDestination, ids []string, replacements []ink.Stroke) error {
 	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.ReplaceStrokes{Item: target.Layer.Item, Document: target.Layer.Document, IDs: ids, Strokes: replacements})
 }
 
 // pushUndo records an edit and clears the redo stack.
-func (svc *Service) pushUndo(meetingID string, target InkTarget, edit inkEdit) {
+func (svc *Service) pushUndo(meetingID string, target StrokeDestination, edit inkEdit) {
 	if len(edit.added)+len(edit.removed) == 0 {
 		return
 	}
@@ -179,7 +179,7 @@ func (svc *Service) undoOrRedo(meetingID string, selectStacks func(*undoHistory)
 
 // submitEdit submits the commands that remove and add the strokes of an edit. A stroke that has already been deleted
 // stays deleted.
-func (svc *Service) submitEdit(meetingID string, target InkTarget, edit inkEdit) (err error) {
+func (svc *Service) submitEdit(meetingID string, target StrokeDestination, edit inkEdit) (err error) {
 	ids := make([]string, len(edit.removed))
 	for i, s := range edit.removed {
 		ids[i] = s.ID
@@ -227,13 +227,13 @@ func (svc *Service) onCommandRefused(r replica.RefusedCommand) bool {
 	if !ok || !valid || name.Private || !isSharingDenied(r.Code) {
 		return false
 	}
-	to := InkTarget{Layer: meeting.LayerID{Item: add.Item, Document: add.Document}, Page: add.Stroke.Page, Version: add.Stroke.Version}
+	to := StrokeDestination{Layer: meeting.LayerID{Item: add.Item, Document: add.Document}, Page: add.Stroke.Page, Version: add.Stroke.Version}
 	return svc.saveAsPrivate(name.Meeting, to, withoutServerFields(add.Stroke)) == nil
 }
 
 func loadPenSettings(a *cache.Area) PenSettings {
 	var pen PenSettings
-	if data, ok := a.Load(penSettingsRecordName); !ok || json.Unmarshal(data, &pen) != nil {
+	if data, ok := a.LoadRecord(penSettingsRecordName); !ok || json.Unmarshal(data, &pen) != nil {
 		pen = PenSettings{Width: 1, HighlighterWidth: 1}
 	}
 	return clampPenSettings(pen)
@@ -241,7 +241,7 @@ func loadPenSettings(a *cache.Area) PenSettings {
 
 func (svc *Service) savePenSettings(pen PenSettings) {
 	if data, err := json.Marshal(pen); err == nil {
-		_ = svc.device.DeviceCache().SaveAsync(penSettingsRecordName, data) // on failure the change is lost at the next start
+		_ = svc.device.DeviceCache().SaveRecordAsync(penSettingsRecordName, data) // on failure the change is lost at the next start
 	}
 }
 

@@ -14,17 +14,17 @@ import (
 
 // Translation keys that explain why the user may not write on the shared layer.
 const (
-	keyDeniedNotRunning   = "ink.why_not_running"
-	keyDeniedNotPresenter = "ink.why_not_presenter"
-	keyDeniedLocked       = "ink.why_locked"
-	keyDeniedHidden       = "ink.why_hidden"
+	messageKeyItemNotRunning   = "ink.why_not_running"
+	messageKeyUserNotPresenter = "ink.why_not_presenter"
+	messageKeyLayerLocked      = "ink.why_locked"
+	messageKeyLayerHidden      = "ink.why_hidden"
 )
 
 // Ink returns the annotations on the page being read.
 func (svc *Service) Ink(meetingID string) InkView {
 	pos := svc.reader.CurrentPosition(meetingID)
 	svc.mu.Lock()
-	shared, pen := svc.sharedLayerPages[meetingID], svc.pen
+	shared, pen := svc.sharedLayerPageByMeeting[meetingID], svc.pen
 	svc.mu.Unlock()
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := svc.inkAt(s, pos)
@@ -54,7 +54,7 @@ func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
 		return out
 	}
 	written := out
-	var mine, ours []UnmatchedPage
+	var mine, ours []UnmatchedAnnotatedPage
 	out.Private, mine = svc.remapLayerToVersion(s.ID, t.Layer, t.Version, false, written.Private)
 	out.Shared, ours = svc.remapLayerToVersion(s.ID, t.Layer, t.Version, true, written.Shared)
 	for _, l := range slices.Concat(mine, ours) {
@@ -63,7 +63,7 @@ func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
 		}
 	}
 	s.fillPageSummary(&out, written)
-	out.CanClear = out.CanEraseOthersStrokes && out.SharedStrokeCount() > 0 && s.WouldChange(newEraseCommand(t.Layer, out.Shared.StrokesOnPage(t.Page)[:1]))
+	out.CanClear = out.CanEraseOthersStrokes && out.SharedStrokeCount() > 0 && s.WouldCommandChangeState(newEraseCommand(t.Layer, out.Shared.StrokesOnPage(t.Page)[:1]))
 	return out
 }
 
@@ -73,7 +73,7 @@ func (c meetingContext) baseInkView(pos agenda.Position) InkView {
 		return out
 	}
 	layerID := meeting.LayerID{Item: pos.Item, Document: pos.Place.Document}
-	out.Target = InkTarget{Layer: layerID, Page: pos.Place.Page, Version: pos.Place.Version}
+	out.Target = StrokeDestination{Layer: layerID, Page: pos.Place.Page, Version: pos.Place.Version}
 	layer := c.State.Layers[layerID]
 	out.Private = c.View.Notes[c.ID].Layer(layerID)
 	out.Locked, out.Hidden = layer.Locked, layer.Hidden
@@ -91,29 +91,29 @@ func (c meetingContext) baseInkView(pos agenda.Position) InkView {
 	}
 	out.CanEraseOthersStrokes = c.State.MayChair(c.Me)
 	out.OpenToAll = c.State.Contents[pos.Item].InkOpen
-	out.ShareDeniedKey = c.shareDeniedKey(pos.Item, layer)
-	out.CanWriteSharedLayer = out.ShareDeniedKey == ""
+	out.SharingDeniedTranslationKey = c.sharingDeniedTranslationKey(pos.Item, layer)
+	out.CanWriteSharedLayer = out.SharingDeniedTranslationKey == ""
 	out.CanUseLaser = pos == agenda.PresentedPosition(c.State) && c.State.Contents[pos.Item].Presenter == c.Me
-	out.CanOpenToAll = c.WouldChange(newOpenToAllCommand(pos.Item, !out.OpenToAll))
-	out.CanLock = c.WouldChange(meeting.LockLayer{Item: layerID.Item, Document: layerID.Document, On: !layer.Locked})
-	out.CanHide = c.WouldChange(meeting.HideLayer{Item: layerID.Item, Document: layerID.Document, On: !layer.Hidden})
+	out.CanOpenToAll = c.WouldCommandChangeState(newOpenToAllCommand(pos.Item, !out.OpenToAll))
+	out.CanLock = c.WouldCommandChangeState(meeting.LockLayer{Item: layerID.Item, Document: layerID.Document, On: !layer.Locked})
+	out.CanHide = c.WouldCommandChangeState(meeting.HideLayer{Item: layerID.Item, Document: layerID.Document, On: !layer.Hidden})
 	out.PendingCommandCount = c.View.PendingCommandCount
 	return out
 }
 
-// shareDeniedKey returns the translation key of the reason why the user may not write on the shared layer. It returns
-// "" if writing is allowed.
-func (c meetingContext) shareDeniedKey(item meeting.ItemID, l ink.Layer) string {
+// sharingDeniedTranslationKey returns the translation key of the reason why the user may not write on the shared
+// layer. It returns "" if writing is allowed.
+func (c meetingContext) sharingDeniedTranslationKey(item meeting.ItemID, l ink.Layer) string {
 	chairs := c.State.MayChair(c.Me)
 	switch {
 	case c.State.Current != item || c.State.Phase != meeting.Open:
-		return keyDeniedNotRunning
+		return messageKeyItemNotRunning
 	case !c.State.MayAnnotate(c.Me, item):
-		return keyDeniedNotPresenter
+		return messageKeyUserNotPresenter
 	case l.Hidden && !chairs:
-		return keyDeniedHidden
+		return messageKeyLayerHidden
 	case l.Locked && !chairs:
-		return keyDeniedLocked
+		return messageKeyLayerLocked
 	}
 	return ""
 }
@@ -139,7 +139,7 @@ func (c meetingContext) fillPageSummary(out *InkView, original InkView) {
 		}
 	}
 	for _, by := range order {
-		out.Authors = append(out.Authors, Author{c.PersonName(by), strokes[by]})
+		out.Authors = append(out.Authors, StrokeAuthor{c.PersonName(by), strokes[by]})
 	}
 	out.AnnotatedPages = out.Private.PagesWithStrokes()
 }
@@ -183,9 +183,9 @@ func (svc *Service) SelectSharedLayer(meetingID string, enabled bool) error {
 	pos := svc.reader.CurrentPosition(meetingID)
 	svc.mu.Lock()
 	if enabled {
-		svc.sharedLayerPages[meetingID] = pos
+		svc.sharedLayerPageByMeeting[meetingID] = pos
 	} else {
-		delete(svc.sharedLayerPages, meetingID)
+		delete(svc.sharedLayerPageByMeeting, meetingID)
 	}
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
@@ -194,7 +194,7 @@ func (svc *Service) SelectSharedLayer(meetingID string, enabled bool) error {
 
 // SendLiveStroke broadcasts part of an in-progress stroke on the shared layer, and does nothing for private strokes.
 // firstIndex is the index of the first point.
-func (svc *Service) SendLiveStroke(meetingID string, target InkTarget, s ink.Stroke, firstIndex int, points []ink.Point) {
+func (svc *Service) SendLiveStroke(meetingID string, target StrokeDestination, s ink.Stroke, firstIndex int, points []ink.Point) {
 	login := svc.device.CurrentLogin()
 	if login == nil || !target.IsShared {
 		return
@@ -212,7 +212,7 @@ func (svc *Service) MoveLaser(meetingID string, x, y float64, hide bool) {
 		return
 	}
 	t := v.Target
-	login.Session.SendLaser(meetingID, t.Layer.Item, session.Laser{Page: meeting.PageRef{Document: t.Layer.Document, Version: t.Version, Page: t.Page}, X: x, Y: y, Hidden: hide})
+	login.Session.SendLaser(meetingID, t.Layer.Item, session.LaserPointer{Page: meeting.PageRef{Document: t.Layer.Document, Version: t.Version, Page: t.Page}, X: x, Y: y, Hidden: hide})
 }
 
 func newOpenToAllCommand(item meeting.ItemID, enabled bool) meeting.Command {
@@ -261,15 +261,15 @@ func newEraseCommand(layerID meeting.LayerID, strokes []ink.Stroke) meeting.Eras
 // MyNotes lists the pages with the user's private annotations, in agenda order. Each row refers to the matching page in
 // the document's latest version. If the latest version has no matching page, the row refers to the earlier version that
 // was annotated.
-func (svc *Service) MyNotes(meetingID string) []NoteRow {
+func (svc *Service) MyNotes(meetingID string) []AnnotatedPageRow {
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	all := s.View.Notes[meetingID]
-	var out []NoteRow
+	var out []AnnotatedPageRow
 	for _, item := range s.State.Agenda {
 		for _, d := range s.State.Contents[item].Documents {
 			layerID, newest := meeting.LayerID{Item: item, Document: d.ID}, d.LatestVersion().Number
 			layer, left := svc.remapLayerToVersion(meetingID, layerID, newest, false, all.Layer(layerID))
-			row := NoteRow{ItemNumber: s.State.ItemNumber(item), ItemTitle: s.State.ItemDetails(item).Title, DocumentTitle: d.Title}
+			row := AnnotatedPageRow{ItemNumber: s.State.ItemNumber(item), ItemTitle: s.State.ItemDetails(item).Title, DocumentTitle: d.Title}
 			for _, page := range layer.PagesWithStrokes() {
 				row.Position, row.StrokeCount, row.Text = agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: newest, Page: page}}, layer.CountOnPage(page), ""
 				for _, s := range layer.StrokesOnPage(page) {

@@ -77,10 +77,10 @@ func (h PenSettings) WithWidth(width int) PenSettings {
 	return h
 }
 
-// InkTarget is the page and layer to which a stroke is added. The UI reads the target when the pen touches the screen,
-// and passes that target back with the finished stroke. If the page turns while the user draws, the stroke therefore
-// stays on the page where it began.
-type InkTarget struct {
+// StrokeDestination is the page and layer to which a stroke is added. The UI reads the target when the pen touches the
+// screen, and passes that target back with the finished stroke. If the page turns while the user draws, the stroke
+// therefore stays on the page where it began.
+type StrokeDestination struct {
 	Layer    meeting.LayerID `json:"Sheet"`
 	Page     int
 	Version  int
@@ -90,19 +90,19 @@ type InkTarget struct {
 // InkView is the view model of the current page's annotations and the user's permissions.
 type InkView struct {
 	// Target is where a new stroke would go. Its Layer is zero if no document is open.
-	Target InkTarget
+	Target StrokeDestination
 	Me     meeting.PersonID
 	// Private and Shared are the document's layers. A hidden layer is empty.
 	Private, Shared ink.Layer
 	LiveStrokes     []session.LiveStroke // other users' unfinished strokes on this page
 	// Laser is the presenter's pointer on this page, or nil.
-	Laser *session.Laser
+	Laser *session.LaserPointer
 
 	Pen PenSettings
-	// CanWriteSharedLayer means that the user may write on the shared layer. Otherwise ShareDeniedKey is the
-	// translation key of the reason.
-	CanWriteSharedLayer bool
-	ShareDeniedKey      string
+	// CanWriteSharedLayer means that the user may write on the shared layer. Otherwise SharingDeniedTranslationKey is
+	// the translation key of the reason.
+	CanWriteSharedLayer         bool
+	SharingDeniedTranslationKey string
 	// CanEraseOthersStrokes means that the user may erase anyone's shared strokes.
 	CanEraseOthersStrokes bool
 	CanUndo, CanRedo      bool
@@ -117,11 +117,11 @@ type InkView struct {
 	// UnmatchedPages lists annotated pages of earlier document versions that have no match in the displayed version. It
 	// contains only the pages whose approximate position is near the current page. Pages with private strokes come
 	// first.
-	UnmatchedPages []UnmatchedPage
+	UnmatchedPages []UnmatchedAnnotatedPage
 	// AnnotatedPages lists the document's pages that have private strokes.
 	AnnotatedPages []int
 	// Authors lists who has strokes on this page's shared layer.
-	Authors []Author
+	Authors []StrokeAuthor
 	// PendingCommandCount counts all commands, including strokes, that the server has not acknowledged.
 	PendingCommandCount int
 }
@@ -132,14 +132,14 @@ func (v InkView) PrivateStrokeCount() int { return v.Private.CountOnPage(v.Targe
 // SharedStrokeCount returns the number of shared strokes on the page.
 func (v InkView) SharedStrokeCount() int { return v.Shared.CountOnPage(v.Target.Page) }
 
-// Author is a person and their number of strokes on a page.
-type Author struct {
+// StrokeAuthor is a person and their number of strokes on a page.
+type StrokeAuthor struct {
 	Name        string
 	StrokeCount int
 }
 
-// NoteRow is a page with private annotations.
-type NoteRow struct {
+// AnnotatedPageRow is a page with private annotations.
+type AnnotatedPageRow struct {
 	Position      agenda.Position
 	ItemNumber    string
 	ItemTitle     string

@@ -10,9 +10,9 @@ import (
 	"phonghop/shared/domain/reanchor"
 )
 
-// UnmatchedPage is an annotated page of an earlier document version whose strokes cannot be placed reliably in the
-// displayed version. The user can still see the strokes by opening the earlier version.
-type UnmatchedPage struct {
+// UnmatchedAnnotatedPage is an annotated page of an earlier document version whose strokes cannot be placed reliably
+// in the displayed version. The user can still see the strokes by opening the earlier version.
+type UnmatchedAnnotatedPage struct {
 	Position    agenda.Position // in the earlier version
 	StrokeCount int
 	Text        string // text of the first text note among the strokes
@@ -28,11 +28,11 @@ type remappedLayerKey struct {
 
 // remappedLayer caches an annotation layer whose strokes were moved to their positions in one version of the document.
 type remappedLayer struct {
-	source         ink.Layer
-	anchorMapCount int
-	remapped       ink.Layer
-	unmatchedPages []UnmatchedPage
-	strokes        map[string]remappedStroke // strokes of earlier versions, by ID
+	source              ink.Layer
+	anchorMapCount      int
+	remapped            ink.Layer
+	unmatchedPages      []UnmatchedAnnotatedPage
+	remappedStrokesByID map[string]remappedStroke // strokes of earlier versions, by ID
 }
 
 type remappedStroke struct {
@@ -43,7 +43,7 @@ type remappedStroke struct {
 // remapLayerToVersion maps a layer's strokes to their positions in the given document version. The first result holds
 // the strokes drawn on that version, and the strokes of earlier versions that have a reliable match in that version.
 // The second result lists the pages of the strokes that have no match.
-func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerID, version int, shared bool, layer ink.Layer) (anchored ink.Layer, unanchoredPages []UnmatchedPage) {
+func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerID, version int, shared bool, layer ink.Layer) (anchored ink.Layer, unanchoredPages []UnmatchedAnnotatedPage) {
 	if layer.Len() == 0 || svc.device.CurrentLogin() == nil {
 		return layer, nil
 	}
@@ -55,12 +55,12 @@ func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerI
 		for _, l := range was.unmatchedPages { // triggers the download of missing maps
 			svc.agenda.AnchorMap(meetingID, layerID, l.Position.Place.Version, version)
 		}
-		if was.anchorMapCount == svc.agenda.AnchorMapCount() {
+		if was.anchorMapCount == svc.agenda.LoadedAnchorMapCount() {
 			return was.remapped, was.unmatchedPages
 		}
 	}
-	now := &remappedLayer{source: layer, strokes: map[string]remappedStroke{}, anchorMapCount: svc.agenda.AnchorMapCount()}
-	pages := map[meeting.PageRef]*UnmatchedPage{}
+	now := &remappedLayer{source: layer, remappedStrokesByID: map[string]remappedStroke{}, anchorMapCount: svc.agenda.LoadedAnchorMapCount()}
+	pages := map[meeting.PageRef]*UnmatchedAnnotatedPage{}
 	from := map[int]*anchorMap{}
 	now.remapped = layer.MapStrokes(func(s ink.Stroke) (ink.Stroke, bool) {
 		if s.Version >= version {
@@ -78,7 +78,7 @@ func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerI
 			one.remapped, one.isCertainMatch = m.MapStroke(s, version)
 		}
 		if m.loaded {
-			now.strokes[s.ID] = one
+			now.remappedStrokesByID[s.ID] = one
 		}
 		if !one.isCertainMatch {
 			addUnmatchedStroke(pages, layerID, s, *m)
@@ -88,7 +88,7 @@ func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerI
 	for _, p := range pages {
 		now.unmatchedPages = append(now.unmatchedPages, *p)
 	}
-	slices.SortFunc(now.unmatchedPages, func(a, b UnmatchedPage) int {
+	slices.SortFunc(now.unmatchedPages, func(a, b UnmatchedAnnotatedPage) int {
 		return cmp.Or(cmp.Compare(a.Position.Place.Version, b.Position.Place.Version), cmp.Compare(a.Position.Place.Page, b.Position.Place.Page))
 	})
 	svc.remappedLayers[key] = now
@@ -107,17 +107,17 @@ func (l *remappedLayer) cachedStroke(s ink.Stroke) (remappedStroke, bool) {
 	if l == nil {
 		return remappedStroke{}, false
 	}
-	before, ok := l.strokes[s.ID]
+	before, ok := l.remappedStrokesByID[s.ID]
 	return before, ok && before.source == s
 }
 
 // addUnmatchedStroke counts a stroke that has no match in the displayed document version. While the page mapping is not
 // loaded, a stroke drawn on page N of an earlier version is reported on page N of the displayed version.
-func addUnmatchedStroke(pages map[meeting.PageRef]*UnmatchedPage, layerID meeting.LayerID, s ink.Stroke, m anchorMap) {
+func addUnmatchedStroke(pages map[meeting.PageRef]*UnmatchedAnnotatedPage, layerID meeting.LayerID, s ink.Stroke, m anchorMap) {
 	at := meeting.PageRef{Document: layerID.Document, Version: s.Version, Page: s.Page}
 	p := pages[at]
 	if p == nil {
-		p = &UnmatchedPage{Position: agenda.Position{Item: layerID.Item, Place: at}, nearestPage: s.Page}
+		p = &UnmatchedAnnotatedPage{Position: agenda.Position{Item: layerID.Item, Place: at}, nearestPage: s.Page}
 		if m.loaded {
 			p.nearestPage = m.NearestPage(s.Page)
 		}

@@ -20,24 +20,25 @@ type Service struct {
 
 	mu  sync.Mutex
 	pen PenSettings
-	// sharedLayerPages maps a meeting ID to the page on which the user switched to the shared annotation layer.
-	sharedLayerPages map[string]agenda.Position
-	undoHistories    map[undoHistoryKey]*undoHistory
-	remappedLayers   map[remappedLayerKey]*remappedLayer // cache of re-anchored layers
-	drafts           *draftStore
+	// sharedLayerPageByMeeting maps a meeting ID to the page on which the user switched to the shared annotation
+	// layer.
+	sharedLayerPageByMeeting map[string]agenda.Position
+	undoHistories            map[undoHistoryKey]*undoHistory
+	remappedLayers           map[remappedLayerKey]*remappedLayer // cache of re-anchored layers
+	drafts                   *draftStore
 }
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host, agendaService *agenda.Service, readerService *reader.Service) *Service {
 	svc := &Service{device: d, agenda: agendaService, reader: readerService, pen: loadPenSettings(d.DeviceCache())}
-	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange, OnCommandRefused: svc.onCommandRefused, OnLoginEnd: svc.onLoginEnd})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange, OnCommandRefused: svc.onCommandRefused, OnLoginEnd: svc.onLoginEnd})
 	return svc
 }
 
 func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.sharedLayerPages, svc.undoHistories, svc.remappedLayers = map[string]agenda.Position{}, map[undoHistoryKey]*undoHistory{}, map[remappedLayerKey]*remappedLayer{}
+	svc.sharedLayerPageByMeeting, svc.undoHistories, svc.remappedLayers = map[string]agenda.Position{}, map[undoHistoryKey]*undoHistory{}, map[remappedLayerKey]*remappedLayer{}
 	svc.drafts = &draftStore{area: login.UserCache}
 }
 
@@ -54,11 +55,11 @@ func (svc *Service) onLoginEnd(login *device.Login) {
 func (svc *Service) onChange(*device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	for id, pos := range svc.sharedLayerPages {
+	for id, pos := range svc.sharedLayerPageByMeeting {
 		s := newMeetingContext(svc.device.SessionView(), id, svc.device.Now())
 		layer := s.State.Layers[meeting.LayerID{Item: pos.Item, Document: pos.Place.Document}]
-		if pos != svc.reader.CurrentPosition(id) || s.shareDeniedKey(pos.Item, layer) != "" {
-			delete(svc.sharedLayerPages, id)
+		if pos != svc.reader.CurrentPosition(id) || s.sharingDeniedTranslationKey(pos.Item, layer) != "" {
+			delete(svc.sharedLayerPageByMeeting, id)
 		}
 	}
 }

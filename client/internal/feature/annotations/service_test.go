@@ -24,7 +24,7 @@ func TestUndoAndRedo(t *testing.T) {
 	a := agenda.New(d)
 	r := reader.New(d, a)
 	c := New(d, a, r)
-	d.Enter()
+	d.SimulateSignIn()
 	if err := r.OpenDocument("m", "1", "doc", 0, 2); err != nil {
 		t.Fatalf("the document: %q", err)
 	}

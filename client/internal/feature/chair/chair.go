@@ -21,7 +21,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	}
 	s := c.State
 	c.fillActingSecretary(&out)
-	out.NextStep, out.Quorum, out.Guests = c.nextStep(), rollcall.ListedQuorumOf(c.MeetingContext), rollcall.BuildGuestsView(c.MeetingContext)
+	out.NextStep, out.Quorum, out.Guests = c.nextStep(), rollcall.QuorumForAttendanceList(c.MeetingContext), rollcall.BuildGuestsView(c.MeetingContext)
 	if out.NextStep.Kind == StepOpenSitting {
 		out.OpeningQuorum = rollcall.QuorumOf(c.MeetingContext)
 	}
@@ -32,34 +32,34 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	}
 	for _, p := range agenda.ParticipantsByPrecedence(s) {
 		if p.HasRole(meeting.Chair) && p.Person != s.Presiding {
-			out.Chairs = append(out.Chairs, agenda.PersonRowOf(p))
+			out.ChairCandidates = append(out.ChairCandidates, agenda.PersonRowOf(p))
 		}
 		if p.HasRole(meeting.Secretary) {
 			out.Secretaries = append(out.Secretaries, agenda.PersonRowOf(p))
 		}
-		if s.Current != "" && c.WouldChange(meeting.GivePresenter{Item: s.Current, To: p.Person}) {
-			out.Presenters = append(out.Presenters, agenda.PersonRowOf(p))
+		if s.Current != "" && c.WouldCommandChangeState(meeting.GivePresenter{Item: s.Current, To: p.Person}) {
+			out.PresenterCandidates = append(out.PresenterCandidates, agenda.PersonRowOf(p))
 		}
 	}
 	if s.Current != "" {
-		agenda.MoveReporterFirst(out.Presenters, s.ItemDetails(s.Current).Reporter)
+		agenda.MoveReporterFirst(out.PresenterCandidates, s.ItemDetails(s.Current).Reporter)
 		out.HiddenFromProjector = c.isHiddenFromProjector(s.Current)
 	}
 	out.ActingSecretaries = s.ActingSecretaries
-	out.CanTakeChair = s.People[c.Me].HasRole(meeting.Chair) && !s.MayChair(c.Me) && c.WouldChange(meeting.PassChair{To: c.Me})
-	out.CanStartBreak = c.WouldChange(meeting.PauseSitting{})
-	out.CanExtendBreak = s.Phase == meeting.Paused && c.WouldAccept(meeting.PauseSitting{})
-	out.CanEndBreak = c.WouldChange(meeting.ResumeSitting{})
-	out.CanEndSitting = c.WouldChange(meeting.EndSitting{})
-	out.CanUndoSittingOpening = c.WouldChange(meeting.EndSitting{Undo: true})
-	out.CanCloseMeeting = c.WouldChange(meeting.Close{})
-	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.WouldAccept(meeting.SetProjectorView{}), s.Seating.Shape != seating.None
+	out.CanTakeChair = s.People[c.Me].HasRole(meeting.Chair) && !s.MayChair(c.Me) && c.WouldCommandChangeState(meeting.PassChair{To: c.Me})
+	out.CanStartBreak = c.WouldCommandChangeState(meeting.PauseSitting{})
+	out.CanExtendBreak = s.Phase == meeting.Paused && c.WouldAcceptCommand(meeting.PauseSitting{})
+	out.CanEndBreak = c.WouldCommandChangeState(meeting.ResumeSitting{})
+	out.CanEndSitting = c.WouldCommandChangeState(meeting.EndSitting{})
+	out.CanUndoSittingOpening = c.WouldCommandChangeState(meeting.EndSitting{Undo: true})
+	out.CanCloseMeeting = c.WouldCommandChangeState(meeting.Close{})
+	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.WouldAcceptCommand(meeting.SetProjectorView{}), s.Seating.Shape != seating.NoSeatingPlan
 	_, number := s.Contents[s.Current].Conclusion()
-	out.CanApproveConclusion = c.WouldChange(meeting.ApproveConclusion{Item: s.Current, Number: number})
-	out.CanReturnAllToPresenter = s.Current != "" && c.WouldChange(meeting.RecallFollowers{Item: s.Current})
+	out.CanApproveConclusion = c.WouldCommandChangeState(meeting.ApproveConclusion{Item: s.Current, Number: number})
+	out.CanReturnAllToPresenter = s.Current != "" && c.WouldCommandChangeState(meeting.RecallFollowers{Item: s.Current})
 	out.ReadingAheadForbidden = s.Current != "" && s.Contents[s.Current].FollowersHeld
-	out.CanForbidReadingAhead = s.Current != "" && c.WouldChange(meeting.HoldFollowers{Item: s.Current, On: !out.ReadingAheadForbidden})
-	out.CanHandOverChair = slices.ContainsFunc(out.Chairs, func(p device.PersonRow) bool { return c.WouldChange(meeting.PassChair{To: p.ID}) })
+	out.CanForbidReadingAhead = s.Current != "" && c.WouldCommandChangeState(meeting.HoldFollowers{Item: s.Current, On: !out.ReadingAheadForbidden})
+	out.CanHandOverChair = slices.ContainsFunc(out.ChairCandidates, func(p device.PersonRow) bool { return c.WouldCommandChangeState(meeting.PassChair{To: p.ID}) })
 	out.TotalPlannedTime, out.TotalUsedTime = sumAgendaDurations(out.Items)
 	return out
 }
@@ -93,7 +93,7 @@ func (c meetingContext) isHiddenFromProjector(item meeting.ItemID) bool {
 func (c meetingContext) nextStep() Step {
 	st := c.nextStepForPhase()
 	if st.command != nil {
-		st.Enabled = !st.Pending && c.WouldAccept(st.command)
+		st.Enabled = !st.AwaitingServerAnswer && c.WouldAcceptCommand(st.command)
 	}
 	return st
 }
@@ -102,16 +102,16 @@ func (c meetingContext) nextStepForPhase() Step {
 	s := c.State
 	switch s.Phase {
 	case meeting.Draft:
-		return Step{Kind: StepPublishMeeting, LabelKey: "desk.publish", NeedsConfirmation: true, command: meeting.Publish{}}
+		return Step{Kind: StepPublishMeeting, LabelTranslationKey: "desk.publish", NeedsConfirmation: true, command: meeting.Publish{}}
 	case meeting.Published:
-		return Step{Kind: StepOpenSitting, LabelKey: "chair.open_meeting", command: meeting.OpenSitting{}}
+		return Step{Kind: StepOpenSitting, LabelTranslationKey: "chair.open_meeting", command: meeting.OpenSitting{}}
 	case meeting.Adjourned:
 		if c.itemAfter("") == "" && len(s.Agenda) > 0 {
-			return Step{Kind: StepCloseMeeting, LabelKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
+			return Step{Kind: StepCloseMeeting, LabelTranslationKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
 		}
-		return Step{Kind: StepOpenSitting, LabelKey: "chair.open_meeting", command: meeting.OpenSitting{}}
+		return Step{Kind: StepOpenSitting, LabelTranslationKey: "chair.open_meeting", command: meeting.OpenSitting{}}
 	case meeting.Paused:
-		return Step{Kind: StepEndBreak, LabelKey: "chair.resume", command: meeting.ResumeSitting{}}
+		return Step{Kind: StepEndBreak, LabelTranslationKey: "chair.resume", command: meeting.ResumeSitting{}}
 	case meeting.Open:
 		return c.nextStepDuringSitting()
 	}
@@ -126,15 +126,15 @@ func (c meetingContext) nextStepDuringSitting() Step {
 	to := c.itemAfter(cur)
 	switch {
 	case cur == "" && to == "":
-		return Step{Kind: StepCloseMeeting, LabelKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
+		return Step{Kind: StepCloseMeeting, LabelTranslationKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
 	case to == "":
-		return Step{Kind: StepEndLastItem, LabelKey: "chair.end_item", LabelArgs: []string{c.State.ItemNumber(cur)}, Item: cur,
+		return Step{Kind: StepEndLastItem, LabelTranslationKey: "chair.end_item", LabelArgs: []string{c.State.ItemNumber(cur)}, Item: cur,
 			command: meeting.SetItemState{Item: cur, To: meeting.Done}}
 	}
-	st := Step{Kind: StepStartItem, LabelKey: "chair.start_item", LabelArgs: []string{c.State.ItemNumber(to)}, Item: to,
+	st := Step{Kind: StepStartItem, LabelTranslationKey: "chair.start_item", LabelArgs: []string{c.State.ItemNumber(to)}, Item: to,
 		command: meeting.SetItemState{Item: to, To: meeting.Running}}
 	if cur != "" {
-		st.Kind, st.LabelKey = StepNextItem, "chair.next_item"
+		st.Kind, st.LabelTranslationKey = StepNextItem, "chair.next_item"
 	}
 	return st
 }
@@ -145,7 +145,7 @@ func (c meetingContext) nextStepDuringSitting() Step {
 func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	open := func(id meeting.ItemID) bool {
 		st := c.State.Items[id].State
-		return id != after && (st == meeting.Waiting || st == meeting.Suspended && !c.endsWithSubItem(id, after))
+		return id != after && (st == meeting.Waiting || st == meeting.Suspended && !c.parentEndsWithSubItem(id, after))
 	}
 	at := slices.Index(c.State.Agenda, after)
 	for _, id := range slices.Concat(c.State.Agenda[at+1:], c.State.Agenda[:at+1]) {
@@ -156,9 +156,9 @@ func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	return ""
 }
 
-// endsWithSubItem reports whether ending one sub-item would also finish its parent. id is the parent's ID and last is
-// the sub-item's ID. The result is true if the parent has no other unfinished sub-item.
-func (c meetingContext) endsWithSubItem(id, last meeting.ItemID) bool {
+// parentEndsWithSubItem reports whether ending one sub-item would also finish its parent. id is the parent's ID and
+// last is the sub-item's ID. The result is true if the parent has no other unfinished sub-item.
+func (c meetingContext) parentEndsWithSubItem(id, last meeting.ItemID) bool {
 	return id == c.State.Items[last].Parent && !slices.ContainsFunc(c.State.SubItems(id), func(x meeting.ItemID) bool {
 		st := c.State.Items[x].State
 		return x != last && (st == meeting.Waiting || st == meeting.Suspended)
@@ -170,9 +170,9 @@ func (svc *Service) ConsoleView(meetingID string) ConsoleView {
 	v := svc.device.SessionView()
 	out := consoleView(v, meetingID, svc.device.Now())
 	if item := svc.undoableItem(v, meetingID); item != "" {
-		out.Undo = UndoTarget{item, v.Meetings[meetingID].ItemNumber(item)}
+		out.ItemToReturnTo = ItemToReturnTo{item, v.Meetings[meetingID].ItemNumber(item)}
 	}
-	out.HasPresented = svc.agenda.WasLastPresentedByUser(meetingID, out.CurrentItem)
+	out.UserPresentedInCurrentItem = svc.agenda.WasLastPresentedByUser(meetingID, out.CurrentItem)
 	return out
 }
 
@@ -181,24 +181,24 @@ func (svc *Service) ConsoleView(meetingID string) ConsoleView {
 func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 	var posed, prepared Step
 	for _, v := range c.State.Contents[item].Votes {
-		st := Step{Item: item, Vote: v.ID, Pending: c.HasPendingVoteCommand(item, v.ID)}
+		st := Step{Item: item, Vote: v.ID, AwaitingServerAnswer: c.HasPendingVoteCommand(item, v.ID)}
 		switch {
 		case v.Plan.InAdvance:
 			continue
-		case v.State == meeting.Polling:
-			st.Kind, st.LabelKey, st.NeedsConfirmation, st.command = StepCloseVote, "vote.chair.close", true, meeting.CloseVote{Item: item, Vote: v.ID}
+		case v.State == meeting.AcceptingBallots:
+			st.Kind, st.LabelTranslationKey, st.NeedsConfirmation, st.command = StepCloseVote, "vote.chair.close", true, meeting.CloseVote{Item: item, Vote: v.ID}
 			return st
 		case v.State == meeting.PollClosed:
-			st.Kind, st.LabelKey = StepCountingBallots, "vote.chair.counting"
+			st.Kind, st.LabelTranslationKey = StepCountingBallots, "vote.chair.counting"
 			return st
 		case v.State == meeting.Tallied:
-			st.Kind, st.LabelKey, st.NeedsConfirmation, st.command = StepAnnounceResult, "vote.chair.announce", true, meeting.AnnounceVote{Item: item, Vote: v.ID}
+			st.Kind, st.LabelTranslationKey, st.NeedsConfirmation, st.command = StepAnnounceResult, "vote.chair.announce", true, meeting.AnnounceVote{Item: item, Vote: v.ID}
 			return st
-		case v.State == meeting.Posed && posed.Kind == "":
-			st.Kind, st.LabelKey, st.command = StepOpenVote, "vote.chair.open", meeting.OpenVote{Item: item, Vote: v.ID}
+		case v.State == meeting.QuestionDisplayed && posed.Kind == "":
+			st.Kind, st.LabelTranslationKey, st.command = StepOpenVote, "vote.chair.open", meeting.OpenVote{Item: item, Vote: v.ID}
 			posed = st
 		case v.State == meeting.Prepared && prepared.Kind == "":
-			st.Kind, st.LabelKey, st.command = StepShowVoteQuestion, "vote.chair.pose", meeting.PoseVote{Item: item, Vote: v.ID}
+			st.Kind, st.LabelTranslationKey, st.command = StepShowVoteQuestion, "vote.chair.pose", meeting.PoseVote{Item: item, Vote: v.ID}
 			prepared = st
 		}
 	}
@@ -212,8 +212,8 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 func (c meetingContext) fillActingSecretary(out *ConsoleView) {
 	s := c.State
 	if s.MayChair(c.Me) && s.Presiding != c.Me {
-		out.ActingForName, out.ActsWithoutConsent = c.PersonName(s.Presiding), slices.Contains(s.ActingWithoutConsent, c.Me)
+		out.RepresentedChairName, out.UserActsForChairWithoutConsent = c.PersonName(s.Presiding), slices.Contains(s.ActingWithoutConsent, c.Me)
 	} else if len(s.ActingWithoutConsent) > 0 && s.Presiding == c.Me {
-		out.CoveringSecretary = agenda.PersonRowOf(s.People[s.ActingWithoutConsent[0]])
+		out.SecretaryActingWithoutConsent = agenda.PersonRowOf(s.People[s.ActingWithoutConsent[0]])
 	}
 }

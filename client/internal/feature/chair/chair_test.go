@@ -122,8 +122,8 @@ func TestReporterIsOfferedFirst(t *testing.T) {
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	v := consoleView(m.View("tuong"), "m", agendatest.CommandTime)
-	if len(v.Presenters) < 2 || v.Presenters[0].ID != "ngan" {
-		t.Errorf("offered: %+v", v.Presenters)
+	if len(v.PresenterCandidates) < 2 || v.PresenterCandidates[0].ID != "ngan" {
+		t.Errorf("offered: %+v", v.PresenterCandidates)
 	}
 }
 

@@ -15,16 +15,16 @@ type ChairAbsence struct {
 	Meeting   string
 	ChairName string // name of the presiding chair
 	Since     time.Time
-	// CanPreside is true if the user may become the presiding chair. If it is false, the user is a secretary who may
-	// act for the chair without the chair's consent.
-	CanPreside bool
+	// UserCanPreside is true if the user may become the presiding chair. If it is false, the user is a secretary who
+	// may act for the chair without the chair's consent.
+	UserCanPreside bool
 }
 
 // ChairAbsence returns the first meeting that the user should be asked to take over. Its Meeting is "" if there is
 // none.
 func (svc *Service) ChairAbsence() ChairAbsence {
 	v := svc.device.SessionView()
-	if v.ConnState != session.Live {
+	if v.ConnState != session.ConnLive {
 		return ChairAbsence{}
 	}
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
@@ -33,7 +33,7 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 		if s.ChairAwaySince.IsZero() || s.MayChair(me) || !presides && !s.People[me].HasRole(meeting.Secretary) {
 			continue
 		}
-		return ChairAbsence{Meeting: id, ChairName: s.People[s.Presiding].Name, Since: s.ChairAwaySince, CanPreside: presides}
+		return ChairAbsence{Meeting: id, ChairName: s.People[s.Presiding].Name, Since: s.ChairAwaySince, UserCanPreside: presides}
 	}
 	return ChairAbsence{}
 }
@@ -42,7 +42,7 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 // chair or a secretary who may give the chair's commands.
 func (svc *Service) ContinueWithoutChair(a ChairAbsence) error {
 	me := svc.device.SessionView().Me.ID
-	if a.CanPreside {
+	if a.UserCanPreside {
 		return svc.HandOverChair(a.Meeting, me)
 	}
 	return svc.AllowActingForChair(a.Meeting, me, true)

@@ -15,7 +15,7 @@ func (svc *Service) PerformStep(meetingID string, step Step) error {
 	if step.command == nil || now.Kind != step.Kind || now.Item != step.Item || now.Vote != step.Vote {
 		return device.NewError(meeting.BadState)
 	}
-	if now.Pending {
+	if now.AwaitingServerAnswer {
 		return nil // already submitted
 	}
 	if step.Kind == StepOpenVote {
@@ -27,7 +27,7 @@ func (svc *Service) PerformStep(meetingID string, step Step) error {
 // submitSittingCommand submits a command that is valid only for the sitting (one session of the meeting) that the user
 // currently sees.
 func (svc *Service) submitSittingCommand(meetingID string, cmd meeting.Command) error {
-	return svc.device.Submit(meetingID, "", withPreconditions(svc.device.SessionView().Meetings[meetingID], cmd))
+	return svc.device.Submit(meetingID, "", addPreconditionsToCommand(svc.device.SessionView().Meetings[meetingID], cmd))
 }
 
 // Publish makes a draft visible to its participants.

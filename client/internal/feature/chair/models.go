@@ -14,16 +14,16 @@ import (
 // Step is the chair's next step, shown as the console's main button.
 type Step struct {
 	Kind StepKind // "" if there is none
-	// LabelKey and LabelArgs are the translation key and arguments of the button's label.
-	LabelKey          string
-	LabelArgs         []string
-	Item              meeting.ItemID
-	Vote              meeting.VoteID // set for vote steps
-	NeedsConfirmation bool
+	// LabelTranslationKey and LabelArgs are the translation key and arguments of the button's label.
+	LabelTranslationKey string
+	LabelArgs           []string
+	Item                meeting.ItemID
+	Vote                meeting.VoteID // set for vote steps
+	NeedsConfirmation   bool
 	// Enabled means that the server would accept the step now.
 	Enabled bool
-	// Pending means that the step was submitted and the server has not answered yet.
-	Pending bool
+	// AwaitingServerAnswer means that the step was submitted and the server has not answered yet.
+	AwaitingServerAnswer bool
 
 	command meeting.Command
 }
@@ -55,8 +55,8 @@ type PresenterRequest struct {
 	Position string
 }
 
-// UndoTarget is an item that ReturnToItem can go back to.
-type UndoTarget struct {
+// ItemToReturnTo is an item that ReturnToItem can go back to.
+type ItemToReturnTo struct {
 	ID     meeting.ItemID // "" for none
 	Number string
 }
@@ -64,16 +64,18 @@ type UndoTarget struct {
 // ConsoleView is the view model of the chair's console. Secretaries who act for the chair also use this console.
 type ConsoleView struct {
 	agenda.MeetingView
-	// ActingForName is the name of the chair for whom the user acts, or "".
-	ActingForName string
-	// ActsWithoutConsent is true if the user gives the chair's commands without the chair's consent. CoveringSecretary
-	// is the name of the secretary who acts without that consent. The chair sees this name after reconnecting.
-	ActsWithoutConsent    bool
-	CoveringSecretary     device.PersonRow
-	NextStep              Step
-	CanUndoSittingOpening bool
-	// Undo is the agenda item that the user has just moved on from and can still return to with ReturnToItem.
-	Undo UndoTarget
+	// RepresentedChairName is the name of the chair for whom the user acts, or "".
+	RepresentedChairName string
+	// UserActsForChairWithoutConsent is true if the user gives the chair's commands without the chair's consent.
+	// SecretaryActingWithoutConsent is the name of the secretary who acts without that consent. The chair sees this
+	// name after reconnecting.
+	UserActsForChairWithoutConsent bool
+	SecretaryActingWithoutConsent  device.PersonRow
+	NextStep                       Step
+	CanUndoSittingOpening          bool
+	// ItemToReturnTo is the agenda item that the user has just moved on from and can still return to with
+	// ReturnToItem.
+	ItemToReturnTo ItemToReturnTo
 	// CanTakeChair means that the user is eligible to preside and can take the chair.
 	CanTakeChair bool
 	// Quorum is the members' attendance as the roll call shows it. OpeningQuorum is the attendance for the sitting (one
@@ -82,10 +84,10 @@ type ConsoleView struct {
 	Guests                rollcall.GuestsView
 	Followers             session.FollowerCounts
 	PresenterRequests     []PresenterRequest
-	// Chairs lists the other people who are eligible to preside.
-	Chairs []device.PersonRow
-	// Presenters lists who can be made the presenter.
-	Presenters                                                 []device.PersonRow
+	// ChairCandidates lists the other people who are eligible to preside.
+	ChairCandidates []device.PersonRow
+	// PresenterCandidates lists who can be made the presenter.
+	PresenterCandidates                                        []device.PersonRow
 	CanStartBreak, CanEndBreak, CanEndSitting, CanCloseMeeting bool
 	CanExtendBreak                                             bool
 	CanReturnAllToPresenter, CanHandOverChair                  bool
@@ -105,37 +107,37 @@ type ConsoleView struct {
 	// HiddenFromProjector means that the projector shows only a neutral message, because the running item is
 	// restricted.
 	HiddenFromProjector bool
-	// HasPresented means that the user has presented in the running item.
-	HasPresented bool
+	// UserPresentedInCurrentItem means that the user has presented in the running item.
+	UserPresentedInCurrentItem bool
 	// TotalPlannedTime excludes postponed and withdrawn items. TotalUsedTime covers all items.
 	TotalPlannedTime, TotalUsedTime time.Duration
 }
 
 // ProjectorView is the view model of the room's projector. It contains only what everyone in the room may see.
 type ProjectorView struct {
-	Status   agenda.Status
-	RoomName string
-	KeyCode  string // short key fingerprint for users to compare
-	JoinURL  string // the address to type
-	JoinLink string // content of the QR code
+	Status              agenda.Status
+	RoomName            string
+	ShortKeyFingerprint string // short key fingerprint for users to compare
+	JoinURL             string // the address to type
+	QRCodeLink          string // content of the QR code
 	// Meeting is the meeting's ID, or "" if there is none to show.
-	Meeting      string
-	Title        string
-	Phase        meeting.Phase
-	PhaseKey     string
-	Item         agenda.ItemRow // zero if no item is running
-	Position     agenda.Position
-	Document     agenda.DocumentRow
-	DocumentHash string
-	Page         int
-	PageCount    int
-	Viewport     *session.Viewport
-	// Presenter is the name of the person who is presenting. PresenterIsReporter means that the agenda also lists this
-	// person as the item's reporter.
-	Presenter           string
+	Meeting             string
+	Title               string
+	Phase               meeting.Phase
+	PhaseTranslationKey string
+	Item                agenda.ItemRow // zero if no item is running
+	Position            agenda.Position
+	Document            agenda.DocumentRow
+	DocumentHash        string
+	Page                int
+	PageCount           int
+	Viewport            *session.Viewport
+	// PresenterName is the name of the person who is presenting. PresenterIsReporter means that the agenda also lists
+	// this person as the item's reporter.
+	PresenterName       string
 	PresenterIsReporter bool
-	// Speaker is the name of the person who has the floor.
-	Speaker string
+	// SpeakerName is the name of the person who has the floor.
+	SpeakerName string
 	// Vote is the item's current vote or its last announced result.
 	Vote *votes.VoteOnProjector
 	// CurrentItemHidden is true if the running item is restricted. The projector then shows only the message

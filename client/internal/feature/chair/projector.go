@@ -18,25 +18,25 @@ import (
 // progress, or else a meeting that just ended, or else today's next meeting.
 func (svc *Service) Projector() ProjectorView {
 	v, deviceTime := svc.device.SessionView(), svc.device.Now()
-	out := ProjectorView{Status: agenda.StatusOf(v), RoomName: v.Roster.Name, Now: v.Now(deviceTime)}
+	out := ProjectorView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, Now: v.Now(deviceTime)}
 	if m, awaited, ok := pickMeetingForProjector(v.MeetingList, out.Now); ok {
 		out = projectorView(v, m.ID, deviceTime)
 		if out.Meeting == "" { // not loaded, or no longer subscribed
 			p := meeting.Phase(m.Phase)
-			out.Meeting, out.Title, out.Phase, out.PhaseKey, out.Starts, out.Place = m.ID, m.Title, p, agenda.MessageKeyByPhase[p], m.Starts, m.Place
+			out.Meeting, out.Title, out.Phase, out.PhaseTranslationKey, out.Starts, out.Place = m.ID, m.Title, p, agenda.MessageKeyByPhase[p], m.Starts, m.Place
 		}
 		out.AwaitingSitting = awaited && !agenda.IsSittingInProgress(out.Phase)
 	}
 	d := svc.device.JoinInfo()
-	out.RoomName, out.JoinURL, out.JoinLink, out.KeyCode = cmp.Or(out.RoomName, d.RoomName), d.URL, d.QRLink, d.KeyCode
+	out.RoomName, out.JoinURL, out.QRCodeLink, out.ShortKeyFingerprint = cmp.Or(out.RoomName, d.RoomName), d.URL, d.QRLink, d.KeyCode
 	if out.Meeting != "" && d.QRLink != "" { // the QR code opens this meeting
-		out.JoinLink += "&here=" + out.Meeting
+		out.QRCodeLink += "&here=" + out.Meeting
 	}
 	return out
 }
 
-// endMessageDuration is how long the projector shows that a meeting or sitting has ended.
-const endMessageDuration = 15 * time.Minute
+// meetingEndedMessageDuration is how long the projector shows that a meeting or sitting has ended.
+const meetingEndedMessageDuration = 15 * time.Minute
 
 // pickMeetingForProjector picks the meeting that the projector shows. The awaited result is true if that meeting's next
 // sitting (session) has not started. Among several meetings in progress, it prefers a meeting that lists this projector
@@ -50,7 +50,7 @@ func pickMeetingForProjector(list []protocol.MeetingSummary, now time.Time) (m p
 			stale = append(stale, m)
 		case agenda.IsSittingInProgress(p):
 			running = append(running, m)
-		case (p == meeting.Closed || p == meeting.Adjourned) && now.Sub(m.Since) < endMessageDuration:
+		case (p == meeting.Closed || p == meeting.Adjourned) && now.Sub(m.Since) < meetingEndedMessageDuration:
 			ended = append(ended, m)
 		case (p == meeting.Published || p == meeting.Adjourned) && agenda.IsScheduledToday(m, now):
 			next = append(next, m)
@@ -68,7 +68,7 @@ func pickMeetingForProjector(list []protocol.MeetingSummary, now time.Time) (m p
 	slices.SortFunc(next, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(cmp.Compare(away(a), away(b)), cmp.Compare(a.ID, b.ID))
 	})
-	if len(next) > 0 && away(next[0]) < endMessageDuration {
+	if len(next) > 0 && away(next[0]) < meetingEndedMessageDuration {
 		ended = nil // people are arriving for the next meeting
 	}
 	switch {
@@ -91,7 +91,7 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	if !s.Exists() {
 		return out
 	}
-	out.Meeting, out.Title, out.Phase, out.PhaseKey = meetingID, s.Title, s.Phase, agenda.MessageKeyByPhase[s.Phase]
+	out.Meeting, out.Title, out.Phase, out.PhaseTranslationKey = meetingID, s.Title, s.Phase, agenda.MessageKeyByPhase[s.Phase]
 	out.Starts, out.Place, out.BreakEndsAt, out.Mode = s.Starts, s.Place, s.ResumesAt, s.ProjectorView
 	out.CurrentItemHidden = c.IsCurrentItemHidden()
 	if !agenda.IsSittingInProgress(s.Phase) {
@@ -113,9 +113,9 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	}
 	out.Item = c.BuildItemRow(s.Current)
 	p := c.CurrentPresentation()
-	out.Presenter, out.Position = p.PresenterName, p.Position
+	out.PresenterName, out.Position = p.PresenterName, p.Position
 	if who := s.Contents[s.Current].Floor.Speech.Person; who != "" {
-		out.Speaker = c.PersonName(who)
+		out.SpeakerName = c.PersonName(who)
 	}
 	out.PresenterIsReporter = p.PresenterName != "" && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
 	out.Vote = votes.BuildVoteOnProjector(v, meetingID, deviceTime, s.Current)
@@ -143,7 +143,7 @@ func (c meetingContext) expectedAttendees() (names []ExpectedAttendee, guests in
 		case p.StandInFor != "":
 			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position, StandInFor: c.PersonName(p.StandInFor)})
 		case !p.ExpectsRSVP() || answer.Reply == meeting.Absent || c.hasStandIn(p.Person):
-		case answer.Reply == meeting.StandsIn:
+		case answer.Reply == meeting.SendsSubstitute:
 			names = append(names, ExpectedAttendee{Name: answer.Name, Position: answer.Position, StandInFor: p.Name})
 		default:
 			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position})

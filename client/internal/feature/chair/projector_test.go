@@ -64,7 +64,7 @@ func TestProjectorListsExpectedAttendees(t *testing.T) {
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "deputy", Name: "deputy", Order: 9, StandInFor: "busy"}})
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("van", meeting.GiveRSVP{Person: "ill", Reply: meeting.Absent, Reason: "ốm"})
-	m.MustExecute("van", meeting.GiveRSVP{Person: "away", Reply: meeting.StandsIn, Name: "Chi"})
+	m.MustExecute("van", meeting.GiveRSVP{Person: "away", Reply: meeting.SendsSubstitute, Name: "Chi"})
 	m.MustExecute("van", meeting.GiveRSVP{Person: "two", Reply: meeting.Absent, Reason: "bận"})
 	v := projectorView(m.View("screen"), "m", agendatest.CommandTime)
 	want := []ExpectedAttendee{{Name: "Tường"}, {Name: "Ngân"}, {Name: "Chi", StandInFor: "away"}, {Name: "deputy", StandInFor: "busy"}}
@@ -93,7 +93,7 @@ func TestProjectorNeedNotBeParticipant(t *testing.T) {
 		s := m.State
 		s.RoomProjectors = []meeting.PersonID{"screen"}
 		if !s.MaySeeItem("screen", "2") { // the server does not send a hidden item's stream
-			s = s.EvictItem("2")
+			s = s.WithoutItemContent("2")
 		}
 		v.Meetings = map[string]meeting.State{"m": s}
 		return projectorView(v, "m", agendatest.CommandTime)
@@ -110,7 +110,7 @@ func TestProjectorNeedNotBeParticipant(t *testing.T) {
 		t.Errorf("the agenda: %+v", v)
 	}
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
-	if v := see(); !v.CurrentItemHidden || v.Item.ID != "" || v.Page != 0 || v.Presenter != "" || v.Vote != nil || v.Items != nil {
+	if v := see(); !v.CurrentItemHidden || v.Item.ID != "" || v.Page != 0 || v.PresenterName != "" || v.Vote != nil || v.Items != nil {
 		t.Errorf("the restricted item: %+v", v)
 	}
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Done})
@@ -158,12 +158,12 @@ func TestProjectorShowsSpeaker(t *testing.T) {
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
-	if v := projectorView(m.View("ngan"), "m", agendatest.CommandTime); v.Speaker != "Ngân" || v.Presenter != "Tường" {
-		t.Errorf("speaks %q, turns %q", v.Speaker, v.Presenter)
+	if v := projectorView(m.View("ngan"), "m", agendatest.CommandTime); v.SpeakerName != "Ngân" || v.PresenterName != "Tường" {
+		t.Errorf("speaks %q, turns %q", v.SpeakerName, v.PresenterName)
 	}
 	m.MustExecute("tuong", meeting.EndSpeech{Item: "1", Person: "ngan"})
-	if v := projectorView(m.View("ngan"), "m", agendatest.CommandTime); v.Speaker != "" {
-		t.Errorf("%q speaks on", v.Speaker)
+	if v := projectorView(m.View("ngan"), "m", agendatest.CommandTime); v.SpeakerName != "" {
+		t.Errorf("%q speaks on", v.SpeakerName)
 	}
 }
 
@@ -181,7 +181,7 @@ func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 		if len(v.Items) <= at {
 			t.Fatalf("%s: the agenda is %+v", when, v.Items)
 		}
-		if i := v.Items[at]; i.ID != "2" || i.Title != "" || i.Unit != "" || i.Reporter != "" || i.TitleKey == "" {
+		if i := v.Items[at]; i.ID != "2" || i.Title != "" || i.Unit != "" || i.ReporterName != "" || i.TitleTranslationKey == "" {
 			t.Errorf("%s the projector shows %+v", when, i)
 		}
 	}

@@ -18,11 +18,11 @@ const itemChangeUndoWindow = time.Minute
 // clears the speaker queue, dismisses the item's guests and resets the presenter. The saved state lets the user undo
 // these three effects after tapping the wrong button.
 type itemUndoState struct {
-	meeting      string
+	meetingID    string
 	item         meeting.ItemID
 	leftByPerson meeting.PersonID
 	leftAt       time.Time
-	speakerQueue []floor.Request // the interrupted speaker is first
+	speakerQueue []floor.RequestToSpeak // the interrupted speaker is first
 	presenter    meeting.PersonID
 	calledGuests []meeting.PersonID // guests who were called in; guestsInRoom holds those present
 	guestsInRoom []meeting.PersonID
@@ -34,20 +34,20 @@ func (svc *Service) submitWithUndo(meetingID string, item meeting.ItemID, cmd me
 	v := svc.device.SessionView()
 	s := v.Meetings[meetingID]
 	was := s.Current
-	if err = svc.device.Submit(meetingID, item, withPreconditions(s, cmd)); err != nil || was == "" || svc.device.SessionView().Meetings[meetingID].Current == was {
+	if err = svc.device.Submit(meetingID, item, addPreconditionsToCommand(s, cmd)); err != nil || was == "" || svc.device.SessionView().Meetings[meetingID].Current == was {
 		return err
 	}
 	undo := captureUndoState(s, was)
-	undo.meeting, undo.leftByPerson, undo.leftAt = meetingID, v.Me.ID, svc.device.Now()
+	undo.meetingID, undo.leftByPerson, undo.leftAt = meetingID, v.Me.ID, svc.device.Now()
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.undoState = undo
 	return nil
 }
 
-// withPreconditions adds to a command the meeting state that the user saw when giving it. A command that was queued
-// offline may arrive after that state has changed, and the server uses the added state to detect this.
-func withPreconditions(s meeting.State, cmd meeting.Command) meeting.Command {
+// addPreconditionsToCommand adds to a command the meeting state that the user saw when giving it. A command that was
+// queued offline may arrive after that state has changed, and the server uses the added state to detect this.
+func addPreconditionsToCommand(s meeting.State, cmd meeting.Command) meeting.Command {
 	switch c := cmd.(type) {
 	case meeting.SetItemState:
 		c.ExpectedState, c.ExpectedCurrent = s.Items[c.Item].State, s.Current
@@ -71,11 +71,11 @@ func captureUndoState(s meeting.State, item meeting.ItemID) itemUndoState {
 	content, guests := s.Contents[item], s.Items[item].Guests
 	undo := itemUndoState{item: item, speakerQueue: slices.Clone(content.Floor.Requests), presenter: content.Presenter}
 	if speech := content.Floor.Speech; speech.Person != "" {
-		undo.speakerQueue = slices.Insert(undo.speakerQueue, 0, floor.Request{Person: speech.Person, Kind: speech.Kind})
+		undo.speakerQueue = slices.Insert(undo.speakerQueue, 0, floor.RequestToSpeak{Person: speech.Person, Kind: speech.Kind})
 	}
 	for _, who := range s.GuestsOf(item) {
 		switch guests.LatestEntry(who).As {
-		case attendance.Called:
+		case attendance.CalledIntoRoom:
 			undo.calledGuests = append(undo.calledGuests, who)
 		case attendance.Present:
 			undo.guestsInRoom = append(undo.guestsInRoom, who)
@@ -92,7 +92,7 @@ func (svc *Service) undoableItem(v session.View, meetingID string) meeting.ItemI
 	svc.mu.Unlock()
 	now := svc.device.Now()
 	s := newMeetingContext(v, meetingID, now)
-	if undo.meeting != meetingID || undo.leftByPerson != v.Me.ID || now.Sub(undo.leftAt) >= itemChangeUndoWindow || s.State.Current == undo.item || !s.WouldAccept(resumeItemCommand(undo.item)) {
+	if undo.meetingID != meetingID || undo.leftByPerson != v.Me.ID || now.Sub(undo.leftAt) >= itemChangeUndoWindow || s.State.Current == undo.item || !s.WouldAcceptCommand(resumeItemCommand(undo.item)) {
 		return ""
 	}
 	return undo.item
@@ -110,7 +110,7 @@ func (svc *Service) ReturnToItem(meetingID string) (err error) {
 	if item == "" {
 		return device.NewError(meeting.BadState)
 	}
-	if err = svc.device.Submit(meetingID, item, withPreconditions(v.Meetings[meetingID], resumeItemCommand(item))); err != nil {
+	if err = svc.device.Submit(meetingID, item, addPreconditionsToCommand(v.Meetings[meetingID], resumeItemCommand(item))); err != nil {
 		return err
 	}
 	svc.mu.Lock()
@@ -125,7 +125,7 @@ func (svc *Service) ReturnToItem(meetingID string) (err error) {
 
 // commandsToRestoreItem returns the commands that restore the item's guests, presenter and queue.
 func (l itemUndoState) commandsToRestoreItem(s meeting.State) (out []meeting.Command) {
-	for as, who := range map[attendance.Presence][]meeting.PersonID{attendance.Called: l.calledGuests, attendance.Present: l.guestsInRoom} {
+	for as, who := range map[attendance.Presence][]meeting.PersonID{attendance.CalledIntoRoom: l.calledGuests, attendance.Present: l.guestsInRoom} {
 		if len(who) > 0 {
 			out = append(out, meeting.SetGuestPresence{Item: l.item, People: who, As: as})
 		}

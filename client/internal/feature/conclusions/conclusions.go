@@ -49,9 +49,9 @@ func buildView(c agenda.MeetingContext, item meeting.ItemID) View {
 	if all := c.Conclusions(item); len(all) > 0 {
 		out.EarlierRevisions = all[1:]
 	}
-	out.CanApprove = c.WouldChange(meeting.ApproveConclusion{Item: item, Number: out.Item.Conclusion.Revision})
+	out.CanApprove = c.WouldCommandChangeState(meeting.ApproveConclusion{Item: item, Number: out.Item.Conclusion.Revision})
 	out.ShownOnProjector = item == c.State.Current && c.State.ProjectorView == meeting.ProjectorConclusion
-	out.CanShowOnProjector = item == c.State.Current && c.WouldAccept(meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
+	out.CanShowOnProjector = item == c.State.Current && c.WouldAcceptCommand(meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
 	if out.CanWrite {
 		out.Speakers = listSpeakers(c, item)
 	}

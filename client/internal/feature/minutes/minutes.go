@@ -28,8 +28,8 @@ type NoteRow struct {
 	Edited              bool
 }
 
-// NoteTarget is an agenda item that notes can be taken on.
-type NoteTarget struct {
+// ItemForNotes is an agenda item that notes can be taken on.
+type ItemForNotes struct {
 	ID            meeting.ItemID
 	Number, Title string
 	Running       bool
@@ -41,7 +41,7 @@ type View struct {
 	Status       agenda.Status
 	CanTakeNotes bool
 	// Target is the item for the next note. Its ID is "" for a general note.
-	Target NoteTarget
+	Target ItemForNotes
 	// Speaker is the name of the current speaker. While the user types a note, Speaker stays the name of the person who
 	// was speaking at the first keystroke.
 	Speaker string
@@ -70,7 +70,7 @@ type noteDraft struct {
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
 	svc := &Service{device: d}
-	d.AddHooks(device.Hooks{OnLoginStart: func(*device.Login) {
+	d.AddHooks(device.FeatureHooks{OnLoginStart: func(*device.Login) {
 		svc.mu.Lock()
 		defer svc.mu.Unlock()
 		svc.draftsByMeeting = nil
@@ -97,7 +97,7 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 	if !out.CanTakeNotes {
 		return out
 	}
-	on, at := c.targetItem(itemID), c.Now
+	on, at := c.itemForNextNote(itemID), c.Now
 	if !draft.startedAt.IsZero() {
 		on, at, out.TypingSince = draft.item, draft.startedAt, draft.startedAt
 	}
@@ -107,17 +107,17 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 	return out
 }
 
-// targetItem returns the agenda item that the next note belongs to: the item with the given ID or, if the ID is "", the
-// running item.
-func (c meetingContext) targetItem(itemID meeting.ItemID) meeting.ItemID {
+// itemForNextNote returns the agenda item that the next note belongs to: the item with the given ID or, if the ID is
+// "", the running item.
+func (c meetingContext) itemForNextNote(itemID meeting.ItemID) meeting.ItemID {
 	if itemID == "" && c.State.MaySeeSecretariatStream(c.Me, c.State.Current) {
 		return c.State.Current
 	}
 	return itemID
 }
 
-func (c meetingContext) noteTarget(id meeting.ItemID, numbers map[meeting.ItemID]string) NoteTarget {
-	return NoteTarget{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, Running: id != "" && id == c.State.Current, NoteCount: len(c.State.Secretariat[id].Notes)}
+func (c meetingContext) noteTarget(id meeting.ItemID, numbers map[meeting.ItemID]string) ItemForNotes {
+	return ItemForNotes{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, Running: id != "" && id == c.State.Current, NoteCount: len(c.State.Secretariat[id].Notes)}
 }
 
 // newestNoteRows returns the newest notes of one item, or of all visible items if itemID is "".
@@ -157,10 +157,10 @@ func (c meetingContext) itemWithNewestNote(notesByItem map[meeting.ItemID][]secr
 }
 
 // NoteTargets lists the items that notes can be taken on.
-func (svc *Service) NoteTargets(meetingID string) []NoteTarget {
+func (svc *Service) NoteTargets(meetingID string) []ItemForNotes {
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	numbers := s.State.ItemNumbers()
-	var out []NoteTarget
+	var out []ItemForNotes
 	for _, item := range s.State.Agenda {
 		if s.State.MaySeeSecretariatStream(s.Me, item) {
 			out = append(out, s.noteTarget(item, numbers))
@@ -184,7 +184,7 @@ func (svc *Service) UpdateNoteDraft(meetingID string, itemID meeting.ItemID, tex
 		if svc.draftsByMeeting == nil {
 			svc.draftsByMeeting = map[string]noteDraft{}
 		}
-		svc.draftsByMeeting[meetingID] = noteDraft{s.targetItem(itemID), s.Now}
+		svc.draftsByMeeting[meetingID] = noteDraft{s.itemForNextNote(itemID), s.Now}
 	}
 	svc.mu.Unlock()
 	if begun == empty {

@@ -36,19 +36,19 @@ type documentLoadResult struct {
 func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string) (d *Document, err error) {
 	view := svc.device.SessionView()
 	allowed := hasVersion(view.Meetings[meetingID], item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash)
-	return svc.document(session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, allowed)
+	return svc.getOrLoadDocument(session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, allowed)
 }
 
 // TaskDocument is like Document for a file attached to a task step.
 func (svc *Service) TaskDocument(id task.ID, hash string) (d *Document, err error) {
 	x, _ := svc.device.SessionView().Tasks.Task(id)
-	allowed := slices.ContainsFunc(append(slices.Clip(x.Steps), x.Result), func(s task.Step) bool {
+	allowed := slices.ContainsFunc(append(slices.Clip(x.Steps), x.Result), func(s task.HistoryStep) bool {
 		return slices.ContainsFunc(s.Files, func(f task.File) bool { return f.Hash == hash })
 	})
-	return svc.document(session.DocumentRef{Task: id, Hash: hash}, allowed)
+	return svc.getOrLoadDocument(session.DocumentRef{Task: id, Hash: hash}, allowed)
 }
 
-func (svc *Service) document(ref session.DocumentRef, allowed bool) (d *Document, err error) {
+func (svc *Service) getOrLoadDocument(ref session.DocumentRef, allowed bool) (d *Document, err error) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	login, key := svc.device.CurrentLogin(), string(ref.Item)+"/"+string(ref.Task)+"/"+ref.Hash

@@ -7,12 +7,12 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// FollowState tracks whether a reader follows the presenter, as well as the reader's and the presenter's positions. It
-// is immutable: methods return the next state. In the zero value, the reader follows. The reader stops following by
-// turning a page or opening a document. Following resumes with ResumeFollowing, or when the chair calls everyone back
-// to the presented page. The presenter always counts as following, because the presenter's page turns are commands that
-// change the presented page and do not go through this type.
-type FollowState struct {
+// PresenterFollowState tracks whether a reader follows the presenter, as well as the reader's and the presenter's
+// positions. It is immutable: methods return the next state. In the zero value, the reader follows. The reader stops
+// following by turning a page or opening a document. Following resumes with ResumeFollowing, or when the chair calls
+// everyone back to the presented page. The presenter always counts as following, because the presenter's page turns
+// are commands that change the presented page and do not go through this type.
+type PresenterFollowState struct {
 	stoppedFollowing             bool
 	position                     agenda.Position
 	presentedPosition            agenda.Position
@@ -20,23 +20,23 @@ type FollowState struct {
 }
 
 // IsFollowing reports whether the reader follows the presenter.
-func (f FollowState) IsFollowing() bool { return !f.stoppedFollowing }
+func (f PresenterFollowState) IsFollowing() bool { return !f.stoppedFollowing }
 
 // Position returns the page that the reader sees, or zero if there is none.
-func (f FollowState) Position() agenda.Position { return f.position }
+func (f PresenterFollowState) Position() agenda.Position { return f.position }
 
 // PresentedPosition returns the presented page, or zero if there is none or it is hidden from the user.
-func (f FollowState) PresentedPosition() agenda.Position { return f.presentedPosition }
+func (f PresenterFollowState) PresentedPosition() agenda.Position { return f.presentedPosition }
 
-// IsOffPresentedPage reports whether the reader is on another page than the presenter, so that "back to the presented
-// page" should be offered.
-func (f FollowState) IsOffPresentedPage() bool {
+// IsAwayFromPresentedPage reports whether the reader is on another page than the presenter, so that "back to the
+// presented page" should be offered.
+func (f PresenterFollowState) IsAwayFromPresentedPage() bool {
 	return f.stoppedFollowing && !f.presentedPosition.IsZero() && f.position != f.presentedPosition
 }
 
 // Update returns the follow state that results from the meeting's current state. The result does not depend on meeting
 // states that the device missed, so a device that was asleep shows the right page immediately.
-func (f FollowState) Update(s meeting.State) FollowState {
+func (f PresenterFollowState) Update(s meeting.State) PresenterFollowState {
 	f.presentedPosition = agenda.PresentedPosition(s)
 	if c, ok := s.Contents[s.Current]; ok && s.Current != "" {
 		if c.RecallCount > f.returnToPresenterCountByItem[s.Current] {
@@ -61,8 +61,8 @@ func (f FollowState) Update(s meeting.State) FollowState {
 	return f
 }
 
-// Open goes to a position chosen by the reader. Opening the presented page does not stop following.
-func (f FollowState) Open(to agenda.Position) FollowState {
+// OpenPosition goes to a position chosen by the reader. Opening the presented page does not stop following.
+func (f PresenterFollowState) OpenPosition(to agenda.Position) PresenterFollowState {
 	f.position = to
 	if to != f.presentedPosition {
 		f.stoppedFollowing = true
@@ -70,8 +70,8 @@ func (f FollowState) Open(to agenda.Position) FollowState {
 	return f
 }
 
-// TurnTo moves the reader to another page of the open document. The reader then no longer follows the presenter.
-func (f FollowState) TurnTo(page int) FollowState {
+// TurnToPage moves the reader to another page of the open document. The reader then no longer follows the presenter.
+func (f PresenterFollowState) TurnToPage(page int) PresenterFollowState {
 	to := f.position
 	to.Place.Page = page
 	if to == f.position {
@@ -82,7 +82,7 @@ func (f FollowState) TurnTo(page int) FollowState {
 }
 
 // ResumeFollowing resumes following the presenter.
-func (f FollowState) ResumeFollowing() FollowState {
+func (f PresenterFollowState) ResumeFollowing() PresenterFollowState {
 	f.stoppedFollowing = false
 	if !f.presentedPosition.IsZero() {
 		f.position = f.presentedPosition

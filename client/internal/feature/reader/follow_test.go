@@ -22,7 +22,7 @@ func TestFollowStateInvariants(t *testing.T) {
 		m.MustExecute("tuong", meeting.OpenSitting{})
 		m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 		m.MustExecute("tuong", meeting.GivePresenter{Item: "1", To: "tuong"})
-		var f FollowState
+		var f PresenterFollowState
 		see := func() { f = f.Update(m.State) }
 		see()
 		rt.Repeat(map[string]func(*rapid.T){
@@ -39,7 +39,7 @@ func TestFollowStateInvariants(t *testing.T) {
 			},
 			"turn": func(t *rapid.T) {
 				before := f
-				f = f.TurnTo(rapid.IntRange(1, 9).Draw(t, "page"))
+				f = f.TurnToPage(rapid.IntRange(1, 9).Draw(t, "page"))
 				if f.Position() != before.Position() && f.IsFollowing() {
 					t.Fatal("turned away, and following")
 				}
@@ -47,13 +47,13 @@ func TestFollowStateInvariants(t *testing.T) {
 			},
 			"open": func(t *rapid.T) {
 				item := rapid.SampledFrom([]meeting.ItemID{"1", "2", "none"}).Draw(t, "item")
-				f = f.Open(agenda.Position{Item: item, Place: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, 20).Draw(t, "page")}})
+				f = f.OpenPosition(agenda.Position{Item: item, Place: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, 20).Draw(t, "page")}})
 				see()
 			},
 			"return": func(t *rapid.T) {
 				f = f.ResumeFollowing()
 				see()
-				if !f.IsFollowing() || f.IsOffPresentedPage() {
+				if !f.IsFollowing() || f.IsAwayFromPresentedPage() {
 					t.Fatal("returned, and apart")
 				}
 			},

@@ -13,7 +13,7 @@ const codeReadingAheadForbidden = "together"
 // maxAllowedPage returns the last page that the user may open while the chair forbids reading ahead, or 0 for no limit.
 // There is no limit offline, because the presenter's position is unknown.
 func maxAllowedPage(v session.View, meetingID string, pos agenda.Position) int {
-	if v.ConnState != session.Live {
+	if v.ConnState != session.ConnLive {
 		return 0
 	}
 	return v.Meetings[meetingID].LastReadablePage(v.Me.ID, pos.Item, pos.Place.Document)
@@ -21,7 +21,7 @@ func maxAllowedPage(v session.View, meetingID string, pos agenda.Position) int {
 
 // ClampToPage moves a reader who is on a page after maxPage back to maxPage. A maxPage of 0 means no limit. If the move
 // puts the reader on the presented page, the reader follows the presenter again.
-func (f FollowState) ClampToPage(maxPage int) FollowState {
+func (f PresenterFollowState) ClampToPage(maxPage int) PresenterFollowState {
 	if maxPage < 1 || f.position.Place.Page <= maxPage {
 		return f
 	}
@@ -35,5 +35,5 @@ func (c meetingContext) fillReadAheadLimit(meetingID string, out *View) {
 	cur := c.State.Current
 	out.ReadingAheadForbidden = cur != "" && c.State.Contents[cur].FollowersHeld
 	out.LastAllowedPage = maxAllowedPage(c.View, meetingID, out.Position)
-	out.CanForbidReadingAhead = cur != "" && c.WouldChange(meeting.HoldFollowers{Item: cur, On: !out.ReadingAheadForbidden})
+	out.CanForbidReadingAhead = cur != "" && c.WouldCommandChangeState(meeting.HoldFollowers{Item: cur, On: !out.ReadingAheadForbidden})
 }

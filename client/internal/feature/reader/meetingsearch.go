@@ -39,17 +39,17 @@ func (a MeetingFilter) Matches(kind string, starts time.Time) bool {
 
 // MeetingSearchView holds the results so far of a search across all meetings.
 type MeetingSearchView struct {
-	Phrase    string // "" if there is no search text
-	Filter    MeetingFilter
-	Busy      bool
-	ErrorCode string
+	Phrase      string // "" if there is no search text
+	Filter      MeetingFilter
+	IsSearching bool
+	ErrorCode   string
 	// MatchDiacritics means that diacritics must match, because the phrase contains some.
 	MatchDiacritics bool
 	Meetings        []protocol.MeetingMatch
 	// HasMore means that FindMoreMeetings can load more results.
 	HasMore bool
-	// Offline means that only cached data was searched.
-	Offline bool
+	// SearchedCacheOnly means that only cached data was searched.
+	SearchedCacheOnly bool
 }
 
 // meetingSearch is a search across all meetings. The service's mutex guards view and nextOffset.
@@ -108,7 +108,7 @@ func (svc *Service) FindMoreMeetings() {
 	svc.mu.Lock()
 	defer svc.device.MarkChanged()
 	defer svc.mu.Unlock()
-	if search := svc.meetingSearch; search != nil && search.view.HasMore && !search.view.Busy && svc.device.CurrentLogin() != nil {
+	if search := svc.meetingSearch; search != nil && search.view.HasMore && !search.view.IsSearching && svc.device.CurrentLogin() != nil {
 		svc.fetchMeetingResults(search)
 	}
 }
@@ -182,14 +182,14 @@ func (svc *Service) fetchMeetingResults(search *meetingSearch) {
 	login := svc.device.CurrentLogin()
 	ctx, cancel := context.WithCancel(login.Context)
 	search.cancel = cancel
-	search.view.Busy, search.view.ErrorCode = true, ""
+	search.view.IsSearching, search.view.ErrorCode = true, ""
 	filter, phrase, from := search.view.Filter, search.view.Phrase, search.nextOffset
 	svc.device.Go(func() {
 		defer cancel()
 		err := device.NewError(session.CodeNetwork)
 		var found protocol.MeetingSearchResponse
-		if connState := svc.device.SessionView().ConnState; connState != session.Offline && connState != session.Ended {
-			asked := session.MeetingQuery{Phrase: phrase, Kind: filter.Kind, Unit: filter.Unit}
+		if connState := svc.device.SessionView().ConnState; connState != session.ConnOffline && connState != session.ConnEnded {
+			asked := session.MeetingSearchQuery{Phrase: phrase, Kind: filter.Kind, Unit: filter.Unit}
 			asked.After, asked.Before = filter.timeRange()
 			found, err = login.Session.Server().FindMeetings(ctx, asked, from)
 		}
@@ -202,7 +202,7 @@ func (svc *Service) fetchMeetingResults(search *meetingSearch) {
 			then[m.Meeting.ID], _ = login.Session.CachedMeeting(m.Meeting.ID)
 		}
 		svc.updateMeetingSearch(ctx, search, func() {
-			search.view.Busy, search.view.HasMore, search.nextOffset = false, found.Next > from, found.Next
+			search.view.IsSearching, search.view.HasMore, search.nextOffset = false, found.Next > from, found.Next
 			search.view.Meetings = append(search.view.Meetings, found.Meetings...)
 			maps.Copy(search.meetingStatesAtSearch, then)
 			if err != nil {
@@ -226,7 +226,7 @@ func (svc *Service) updateMeetingSearch(ctx context.Context, search *meetingSear
 // findMeetingsOffline searches the cached meetings, newest first, and adds each match to the results as soon as it is
 // found. For a meeting that is not cached, it searches only the meeting's entry in the meeting list.
 func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session, search *meetingSearch) {
-	svc.updateMeetingSearch(ctx, search, func() { search.view.Offline, search.view.Meetings = true, nil })
+	svc.updateMeetingSearch(ctx, search, func() { search.view.SearchedCacheOnly, search.view.Meetings = true, nil })
 	view := svc.device.SessionView()
 	for _, line := range view.MeetingList {
 		if ctx.Err() != nil {

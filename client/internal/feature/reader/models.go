@@ -18,11 +18,11 @@ type View struct {
 	Page                 int    // 1-based
 	PageCount            int
 	IsFollowingPresenter bool
-	// OffPresentedPage is true if the user is not on the presented page; the UI then shows a button to go back.
+	// IsAwayFromPresentedPage is true if the user is not on the presented page; the UI then shows a button to go back.
 	// IsInPresentedDocument is true if the user is still in the presented document; it determines the button's label.
-	OffPresentedPage      bool
-	IsInPresentedDocument bool
-	Presenting            agenda.PresentationView
+	IsAwayFromPresentedPage bool
+	IsInPresentedDocument   bool
+	Presenting              agenda.PresentationView
 	// Viewport is the part of the page that the presenter sees. It is nil if the user does not follow the presenter, or
 	// if the presenter's viewport is not known.
 	Viewport *session.Viewport
@@ -30,12 +30,12 @@ type View struct {
 	Followers         session.FollowerCounts
 	HasFollowerCounts bool
 	// These fields report which actions are enabled.
-	HasPreviousPage, HasNextPage                bool
-	CanTurnPageForAll                           bool // page turns apply to everyone
-	CanPresentCurrentPage                       bool // present this page to everyone
-	CanRequestPresenterRole, CanWithdrawRequest bool // request to become the presenter
-	CanTakePresenterRole                        bool // become the presenter immediately (chair only)
-	CanReturnAllToPresenter                     bool
+	HasPreviousPage, HasNextPage                         bool
+	CanTurnPageForAll                                    bool // page turns apply to everyone
+	CanPresentCurrentPage                                bool // present this page to everyone
+	CanRequestPresenterRole, CanWithdrawPresenterRequest bool // request to become the presenter
+	CanTakePresenterRole                                 bool // become the presenter immediately (chair only)
+	CanReturnAllToPresenter                              bool
 	// ReadingAheadForbidden means that the chair does not let readers go ahead of the presenter. LastAllowedPage is
 	// then the last page that the user may turn to; 0 means no limit. CanForbidReadingAhead means that the user is the
 	// chair and can switch the restriction on or off.
@@ -48,11 +48,11 @@ type View struct {
 	ReturnToPresenterCount int
 	// PresenterRequestCount counts the requests to present. It is 0 unless the user can act as chair.
 	PresenterRequestCount int
-	// HasPresented means that the user has presented in the running item.
-	HasPresented            bool
-	HasNewerVersion         bool
-	CanGoBack, CanGoForward bool
-	Bookmarked              bool
+	// UserPresentedInCurrentItem means that the user has presented in the running item.
+	UserPresentedInCurrentItem bool
+	HasNewerVersion            bool
+	CanGoBack, CanGoForward    bool
+	Bookmarked                 bool
 	// BookmarkedPages lists this document's bookmarked pages in order.
 	BookmarkedPages []int
 }
@@ -60,5 +60,5 @@ type View struct {
 // Text is a page's words and their positions.
 type Text = protocol.PageText
 
-// Outline is a document's table of contents and page sizes.
-type Outline = protocol.DocumentInfo
+// DocumentOutline is a document's table of contents and page sizes.
+type DocumentOutline = protocol.DocumentInfo

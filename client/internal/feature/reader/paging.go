@@ -16,8 +16,8 @@ func (svc *Service) View(meetingID string) View {
 	svc.mu.Unlock()
 	v := svc.device.SessionView()
 	out := readerView(v, meetingID, f, svc.device.Now())
-	out.HasPresented = svc.agenda.WasLastPresentedByUser(meetingID, v.Meetings[meetingID].Current)
-	return svc.withNavigation(meetingID, out)
+	out.UserPresentedInCurrentItem = svc.agenda.WasLastPresentedByUser(meetingID, v.Meetings[meetingID].Current)
+	return svc.addHistoryAndBookmarksToView(meetingID, out)
 }
 
 // TurnPage moves by delta pages within the open document. If the user controls the presentation and follows the
@@ -51,7 +51,7 @@ func (svc *Service) goToPage(meetingID string, v View, page int) error {
 		}
 		return err
 	}
-	svc.navigate(meetingID, func(f FollowState) FollowState { return f.TurnTo(page) })
+	svc.navigate(meetingID, func(f PresenterFollowState) PresenterFollowState { return f.TurnToPage(page) })
 	return nil
 }
 
@@ -63,13 +63,13 @@ func (svc *Service) OpenDocument(meetingID string, item meeting.ItemID, doc meet
 	if to.IsZero() {
 		return device.NewError(meeting.NotFound)
 	}
-	svc.navigate(meetingID, func(f FollowState) FollowState { return f.Open(to) })
+	svc.navigate(meetingID, func(f PresenterFollowState) PresenterFollowState { return f.OpenPosition(to) })
 	return nil
 }
 
 // BackToPresenter resumes following the presenter.
 func (svc *Service) BackToPresenter(meetingID string) {
-	svc.navigate(meetingID, FollowState.ResumeFollowing)
+	svc.navigate(meetingID, PresenterFollowState.ResumeFollowing)
 }
 
 // PresentCurrentPage presents the current page to everyone and resumes following.
@@ -81,7 +81,7 @@ func (svc *Service) PresentCurrentPage(meetingID string) error {
 	if err := svc.device.Submit(meetingID, pos.Item, meeting.ShowPage{Item: pos.Item, PageRef: pos.Place}); err != nil {
 		return err
 	}
-	svc.navigate(meetingID, FollowState.ResumeFollowing)
+	svc.navigate(meetingID, PresenterFollowState.ResumeFollowing)
 	return nil
 }
 

@@ -223,7 +223,7 @@ func (svc *Service) navigateHistory(meetingID string, selectStacks func(*navigat
 	case v.CanTurnPageForAll && pos.Item == v.Position.Item:
 		return svc.device.Submit(meetingID, pos.Item, meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
 	}
-	svc.navigateWithoutHistory(meetingID, func(f FollowState) FollowState { return f.Open(pos) })
+	svc.navigateWithoutHistory(meetingID, func(f PresenterFollowState) PresenterFollowState { return f.OpenPosition(pos) })
 	return nil
 }
 
@@ -296,8 +296,8 @@ func (svc *Service) Bookmarks(meetingID string) []Bookmark {
 	return out
 }
 
-// withNavigation adds the history and bookmark state to a reader view.
-func (svc *Service) withNavigation(meetingID string, v View) View {
+// addHistoryAndBookmarksToView adds the history and bookmark state to a reader view.
+func (svc *Service) addHistoryAndBookmarksToView(meetingID string, v View) View {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	p := svc.navigationOf(meetingID)
@@ -331,14 +331,14 @@ type legacyBookmark struct {
 // only on the device. It runs once the meeting is fully loaded, and then deletes the old local record. Corrupt or
 // obsolete entries are ignored.
 func (svc *Service) migrateLegacyPositions(login *device.Login, v session.View) {
-	if v.ConnState != session.Live {
+	if v.ConnState != session.ConnLive {
 		return
 	}
 	for id, m := range v.Meetings {
-		if !isFullyLoaded(m, v.Me.ID) || !svc.beginMigration(login, id) {
+		if !isFullyLoaded(m, v.Me.ID) || !svc.tryBeginPositionMigration(login, id) {
 			continue
 		}
-		data, ok := login.UserCache.Load(legacyPositionsRecordPrefix + id)
+		data, ok := login.UserCache.LoadRecord(legacyPositionsRecordPrefix + id)
 		var old legacyPositions
 		if !ok {
 			continue
@@ -346,12 +346,12 @@ func (svc *Service) migrateLegacyPositions(login *device.Login, v session.View) 
 		if json.Unmarshal(data, &old) == nil {
 			submitLegacyPositions(login, id, m, v.Notes[id], old)
 		}
-		_ = login.UserCache.Delete(legacyPositionsRecordPrefix + id) // on failure the migration repeats, which is harmless
+		_ = login.UserCache.DeleteRecord(legacyPositionsRecordPrefix + id) // on failure the migration repeats, which is harmless
 	}
 }
 
-// beginMigration returns true only on the first call for each meeting.
-func (svc *Service) beginMigration(login *device.Login, meetingID string) bool {
+// tryBeginPositionMigration returns true only on the first call for each meeting.
+func (svc *Service) tryBeginPositionMigration(login *device.Login, meetingID string) bool {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	if svc.login != login || svc.positionsMigratedByMeeting[meetingID] {

@@ -88,7 +88,7 @@ func TestPositionsAreSentInOrder(t *testing.T) {
 	m.AddItem("1", 9)
 	d := &lockCheckingDevice{Device: devicetest.New(t, m.View("ngan"), agendatest.CommandTime), t: t}
 	d.service = New(d, agenda.New(d))
-	d.Enter()
+	d.SimulateSignIn()
 	for page := 2; page < 5; page++ {
 		if err := d.service.OpenDocument("m", "1", "doc", 0, page); err != nil {
 			t.Fatalf("page %d: %q", page, err)

@@ -8,9 +8,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func readerView(v session.View, meetingID string, f FollowState, deviceTime time.Time) View {
+func readerView(v session.View, meetingID string, f PresenterFollowState, deviceTime time.Time) View {
 	c := newMeetingContext(v, meetingID, deviceTime)
-	out := View{Status: c.Status(), Position: f.Position(), IsFollowingPresenter: f.IsFollowing(), OffPresentedPage: f.IsOffPresentedPage(), Presenting: c.CurrentPresentation()}
+	out := View{Status: c.Status(), Position: f.Position(), IsFollowingPresenter: f.IsFollowing(), IsAwayFromPresentedPage: f.IsAwayFromPresentedPage(), Presenting: c.CurrentPresentation()}
 	out.Phase = c.State.Phase
 	c.fillPresenterActions(&out)
 	c.fillReadAheadLimit(meetingID, &out)
@@ -28,7 +28,7 @@ func readerView(v session.View, meetingID string, f FollowState, deviceTime time
 	out.HasPreviousPage, out.HasNextPage = out.Page > 1, out.Page < out.PageCount
 	out.IsInPresentedDocument = pos.Item == f.PresentedPosition().Item && pos.Place.Document == f.PresentedPosition().Place.Document && pos.Place.Version == f.PresentedPosition().Place.Version
 	out.CanTurnPageForAll = out.Presenting.UserIsPresenter && out.IsFollowingPresenter
-	out.CanPresentCurrentPage = pos.Item == c.State.Current && c.WouldChange(meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
+	out.CanPresentCurrentPage = pos.Item == c.State.Current && c.WouldCommandChangeState(meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
 	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(pos.Item))]; ok && out.IsFollowingPresenter && part.Page == pos.Place {
 		out.Viewport = &part
 	}
@@ -40,10 +40,10 @@ func (c meetingContext) fillPresenterActions(out *View) {
 	if cur == "" {
 		return
 	}
-	out.CanRequestPresenterRole = c.WouldChange(meeting.RequestPresenter{Item: cur})
-	out.CanWithdrawRequest = c.WouldChange(meeting.CancelPresenterRequest{Item: cur, Person: c.Me})
-	out.CanTakePresenterRole = c.WouldChange(meeting.GivePresenter{Item: cur, To: c.Me})
-	out.CanReturnAllToPresenter = c.WouldChange(meeting.RecallFollowers{Item: cur})
+	out.CanRequestPresenterRole = c.WouldCommandChangeState(meeting.RequestPresenter{Item: cur})
+	out.CanWithdrawPresenterRequest = c.WouldCommandChangeState(meeting.CancelPresenterRequest{Item: cur, Person: c.Me})
+	out.CanTakePresenterRole = c.WouldCommandChangeState(meeting.GivePresenter{Item: cur, To: c.Me})
+	out.CanReturnAllToPresenter = c.WouldCommandChangeState(meeting.RecallFollowers{Item: cur})
 	content := c.State.Contents[cur]
 	out.ReturnToPresenterCount = content.RecallCount
 	if c.State.MayChair(c.Me) {

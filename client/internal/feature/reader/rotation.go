@@ -18,7 +18,7 @@ func (svc *Service) DocumentRotation(hash string) int {
 	defer svc.mu.Unlock()
 	if svc.quarterTurnsByHash == nil {
 		svc.quarterTurnsByHash = map[string]int{}
-		if data, ok := svc.device.DeviceCache().Load(rotationsRecordName); ok && json.Unmarshal(data, &svc.quarterTurnsByHash) != nil || len(svc.quarterTurnsByHash) > maxSavedRotations || svc.quarterTurnsByHash == nil {
+		if data, ok := svc.device.DeviceCache().LoadRecord(rotationsRecordName); ok && json.Unmarshal(data, &svc.quarterTurnsByHash) != nil || len(svc.quarterTurnsByHash) > maxSavedRotations || svc.quarterTurnsByHash == nil {
 			svc.quarterTurnsByHash = map[string]int{}
 		}
 	}
@@ -41,7 +41,7 @@ func (svc *Service) RotateDocument(hash string) {
 	rotations := maps.Clone(svc.quarterTurnsByHash)
 	svc.mu.Unlock()
 	if data, err := json.Marshal(rotations); err == nil {
-		_ = svc.device.DeviceCache().SaveAsync(rotationsRecordName, data) // on failure the rotation is lost at the next start
+		_ = svc.device.DeviceCache().SaveRecordAsync(rotationsRecordName, data) // on failure the rotation is lost at the next start
 	}
 	svc.device.MarkChanged()
 }

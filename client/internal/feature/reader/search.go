@@ -26,15 +26,15 @@ type SearchScope struct {
 
 // SearchHit is one occurrence of the phrase.
 type SearchHit struct {
-	Position             agenda.Position
-	Hash                 string
-	Before, Match, After string
-	// Boxes holds one rectangle per text line: left, top, right, bottom in points.
-	Boxes [][4]float64
+	Position                           agenda.Position
+	Hash                               string
+	TextBefore, MatchedText, TextAfter string
+	// LineRectangles holds one rectangle per text line: left, top, right, bottom in points.
+	LineRectangles [][4]float64
 }
 
-// SearchGroup holds the hits in one document.
-type SearchGroup struct {
+// DocumentSearchHits holds the hits in one document.
+type DocumentSearchHits struct {
 	Item       meeting.ItemID
 	ItemNumber string
 	Document   meeting.DocumentID
@@ -55,20 +55,20 @@ type UnsearchableDocument struct {
 
 // SearchView holds the results so far of a search within a meeting.
 type SearchView struct {
-	Phrase    string // "" if no search is active
-	Scope     SearchScope
-	Busy      bool
-	ErrorCode string
+	Phrase      string // "" if no search is active
+	Scope       SearchScope
+	IsSearching bool
+	ErrorCode   string
 	// MatchDiacritics means that diacritics must match, because the phrase contains some.
 	MatchDiacritics bool
-	Groups          []SearchGroup
+	Groups          []DocumentSearchHits
 	HitCount        int // number of hits in Groups
 	// HasMore means that there are more than MaxSearchHits hits.
-	HasMore      bool
-	Unsearchable []UnsearchableDocument
-	// Offline is true if only cached text was searched. UncachedPageCount counts the pages that were skipped because
-	// they are not cached. UnindexedPageCount counts the pages whose text the server has not extracted yet.
-	Offline            bool
+	HasMore               bool
+	UnsearchableDocuments []UnsearchableDocument
+	// SearchedCacheOnly is true if only cached text was searched. UncachedPageCount counts the pages that were skipped
+	// because they are not cached. UnindexedPageCount counts the pages whose text the server has not extracted yet.
+	SearchedCacheOnly  bool
 	UncachedPageCount  int
 	UnindexedPageCount int
 }
@@ -100,9 +100,9 @@ func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) e
 	svc.mu.Lock()
 	defer svc.device.MarkChanged()
 	defer svc.mu.Unlock()
-	if old := svc.searches[meetingID]; old != nil {
+	if old := svc.searchByMeeting[meetingID]; old != nil {
 		old.cancel()
-		delete(svc.searches, meetingID)
+		delete(svc.searchByMeeting, meetingID)
 	}
 	login := svc.device.CurrentLogin()
 	if !ok || login == nil {
@@ -111,10 +111,10 @@ func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) e
 		}
 		return device.NewError(protocol.CodeInvalid)
 	}
-	search := &documentSearch{query: q, view: SearchView{Phrase: phrase, Scope: scope, Busy: true, MatchDiacritics: q.IsAccentSensitive()}}
+	search := &documentSearch{query: q, view: SearchView{Phrase: phrase, Scope: scope, IsSearching: true, MatchDiacritics: q.IsAccentSensitive()}}
 	ctx, cancel := context.WithCancel(login.Context)
 	search.cancel = cancel
-	svc.searches[meetingID] = search
+	svc.searchByMeeting[meetingID] = search
 	s := login.Session
 	svc.device.Go(func() {
 		defer cancel()
@@ -127,7 +127,7 @@ func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) e
 func (svc *Service) SearchResults(meetingID string) SearchView {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	search := svc.searches[meetingID]
+	search := svc.searchByMeeting[meetingID]
 	if search == nil {
 		return SearchView{}
 	}
@@ -138,7 +138,7 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 			continue
 		}
 		if n := len(v.Groups); n == 0 || v.Groups[n-1].Document != d.ID || v.Groups[n-1].Hash != h.Hash {
-			v.Groups = append(v.Groups, SearchGroup{Item: h.Position.Item, ItemNumber: m.ItemNumber(h.Position.Item), Document: d.ID, Title: d.Title, Hash: h.Hash})
+			v.Groups = append(v.Groups, DocumentSearchHits{Item: h.Position.Item, ItemNumber: m.ItemNumber(h.Position.Item), Document: d.ID, Title: d.Title, Hash: h.Hash})
 		}
 		g := &v.Groups[len(v.Groups)-1]
 		g.Hits = append(g.Hits, h)
@@ -147,7 +147,7 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 	for _, s := range search.unsearchable {
 		if d, ok := m.Contents[s.Item].Document(s.Document); ok {
 			s.Title = d.Title
-			v.Unsearchable = append(v.Unsearchable, s)
+			v.UnsearchableDocuments = append(v.UnsearchableDocuments, s)
 		}
 	}
 	return v
@@ -162,7 +162,7 @@ func (svc *Service) runSearch(ctx context.Context, s *session.Session, meetingID
 		err = nil
 	}
 	svc.updateSearch(ctx, meetingID, search, func() {
-		search.view.Busy = false
+		search.view.IsSearching = false
 		if err != nil {
 			search.view.ErrorCode = device.ErrorCode(err)
 		}
@@ -173,7 +173,7 @@ func (svc *Service) runSearch(ctx context.Context, s *session.Session, meetingID
 // replaced by a newer search.
 func (svc *Service) updateSearch(ctx context.Context, meetingID string, search *documentSearch, change func()) {
 	svc.mu.Lock()
-	if svc.searches[meetingID] == search && ctx.Err() == nil {
+	if svc.searchByMeeting[meetingID] == search && ctx.Err() == nil {
 		change()
 	}
 	svc.mu.Unlock()
@@ -181,11 +181,11 @@ func (svc *Service) updateSearch(ctx context.Context, meetingID string, search *
 }
 
 func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetingID string, search *documentSearch) error {
-	if connState := svc.device.SessionView().ConnState; connState == session.Offline || connState == session.Ended {
+	if connState := svc.device.SessionView().ConnState; connState == session.ConnOffline || connState == session.ConnEnded {
 		return &session.Error{Code: session.CodeNetwork}
 	}
 	for from, total := 0, 0; ; {
-		found, err := s.Server().Search(ctx, meetingID, string(search.view.Scope.Item), search.view.Scope.Hash, search.view.Phrase, from)
+		found, err := s.Server().SearchDocuments(ctx, meetingID, string(search.view.Scope.Item), search.view.Scope.Hash, search.view.Phrase, from)
 		if err != nil {
 			return err
 		}
@@ -193,7 +193,7 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 		svc.updateSearch(ctx, meetingID, search, func() {
 			for _, h := range found.Hits {
 				search.addHit(SearchHit{Position: agenda.Position{Item: meeting.ItemID(h.Item), Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
-					Hash: h.Hash, Before: h.Before, Match: h.Match, After: h.After, Boxes: h.Boxes})
+					Hash: h.Hash, TextBefore: h.Before, MatchedText: h.Match, TextAfter: h.After, LineRectangles: h.Boxes})
 			}
 			for _, u := range found.Unsearched {
 				search.view.UnindexedPageCount += u.Unread
@@ -223,7 +223,7 @@ func (l *documentSearch) addHit(h SearchHit) {
 func (svc *Service) searchCache(ctx context.Context, s *session.Session, meetingID string, search *documentSearch) {
 	m := svc.device.SessionView().Meetings[meetingID]
 	svc.mu.Lock()
-	search.view.Offline, search.hits, search.unsearchable, search.view.HasMore, search.view.UnindexedPageCount = true, nil, nil, false, 0
+	search.view.SearchedCacheOnly, search.hits, search.unsearchable, search.view.HasMore, search.view.UnindexedPageCount = true, nil, nil, false, 0
 	svc.mu.Unlock()
 	seen := map[string]bool{}
 	for _, item := range m.Agenda {
@@ -264,7 +264,7 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 		}
 		pos.Place.Page = page
 		for _, p := range places {
-			hits = append(hits, SearchHit{Position: pos, Hash: v.Hash, Before: p.Before, Match: p.Match, After: p.After, Boxes: p.Boxes})
+			hits = append(hits, SearchHit{Position: pos, Hash: v.Hash, TextBefore: p.Before, MatchedText: p.Match, TextAfter: p.After, LineRectangles: p.Boxes})
 		}
 	}
 	full := false
@@ -281,18 +281,18 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 	return !full
 }
 
-// isGarbageRune reports whether r is a replacement or private-use character, which can fill pages that have no usable
-// text.
-func isGarbageRune(r rune) bool { return r == unicode.ReplacementChar || unicode.Is(unicode.Co, r) }
+// isUnreadableRune reports whether r is a replacement or private-use character, which can fill pages that have no
+// usable text.
+func isUnreadableRune(r rune) bool { return r == unicode.ReplacementChar || unicode.Is(unicode.Co, r) }
 
 // searchPageText searches the cached text of one page, which is stored as JSON. It first does a quick substring check
 // on the raw JSON, so that most pages without a match need not be decoded.
 func searchPageText(data []byte, q text.Query) (matches []protocol.PageMatch, blank bool) {
 	raw := string(data)
-	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, isGarbageRune) {
-		form := text.Fold(raw)
+	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, isUnreadableRune) {
+		form := text.LowerWithoutAccents(raw)
 		if q.IsAccentSensitive() {
-			form = text.Canonical(raw)
+			form = text.LowerWithAccents(raw)
 		}
 		for _, word := range strings.Fields(q.Phrase()) {
 			if !strings.Contains(form, word) {

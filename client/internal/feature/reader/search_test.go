@@ -12,7 +12,7 @@ import (
 
 // A page with unreadable text counts as a scanned page, even if an older server extracted the text. A single bullet
 // from a symbol font does not make the text unreadable.
-func TestGarbageTextCountsAsScan(t *testing.T) {
+func TestPageWithUnreadableTextCountsAsScanned(t *testing.T) {
 	q, ok := text.ParseQuery("dự toán")
 	if !ok {
 		t.Fatal("no query")

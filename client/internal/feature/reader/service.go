@@ -18,10 +18,10 @@ type Service struct {
 	syncMu                   sync.Mutex // held while positions are submitted; acquire before mu
 	mu                       sync.Mutex
 	login                    *device.Login
-	followStates             map[string]FollowState     // keyed by meeting ID
-	subscribedLayerByMeeting map[string]meeting.LayerID // subscribed shared layer, by meeting
+	followStateByMeeting     map[string]PresenterFollowState // keyed by meeting ID
+	subscribedLayerByMeeting map[string]meeting.LayerID      // subscribed shared layer, by meeting
 	documentLoads            map[string]*documentLoadResult
-	searches                 map[string]*documentSearch // keyed by meeting ID
+	searchByMeeting          map[string]*documentSearch // keyed by meeting ID
 	meetingSearch            *meetingSearch             // nil if there is none
 	navigationByMeeting      map[string]*navigationState
 	// positionsMigratedByMeeting is the set of IDs of the meetings whose reading positions were already migrated from
@@ -34,7 +34,7 @@ type Service struct {
 func New(d device.Host, agendaService *agenda.Service) *Service {
 	svc := &Service{device: d, agenda: agendaService}
 	svc.onLoginStart(nil)
-	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange, Reconcile: svc.migrateLegacyPositions, OnLoginEnd: svc.syncAllPositions})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange, Reconcile: svc.migrateLegacyPositions, OnLoginEnd: svc.syncAllPositions})
 	return svc
 }
 
@@ -42,9 +42,9 @@ func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.login = login
-	svc.followStates, svc.subscribedLayerByMeeting, svc.documentLoads = map[string]FollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoadResult{}
+	svc.followStateByMeeting, svc.subscribedLayerByMeeting, svc.documentLoads = map[string]PresenterFollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoadResult{}
 	svc.meetingSearch = nil
-	svc.searches, svc.navigationByMeeting, svc.positionsMigratedByMeeting = map[string]*documentSearch{}, map[string]*navigationState{}, map[string]bool{}
+	svc.searchByMeeting, svc.navigationByMeeting, svc.positionsMigratedByMeeting = map[string]*documentSearch{}, map[string]*navigationState{}, map[string]bool{}
 }
 
 // onChange moves a following reader to the presenter's page. It also updates the annotation layer subscriptions and
@@ -82,15 +82,15 @@ func (svc *Service) onChange(login *device.Login) {
 }
 
 // updateFollowState refreshes and returns the user's follow state in a meeting. The caller holds svc.mu.
-func (svc *Service) updateFollowState(meetingID string) FollowState {
+func (svc *Service) updateFollowState(meetingID string) PresenterFollowState {
 	v := svc.device.SessionView()
 	m, ok := v.Meetings[meetingID]
 	if !ok {
-		return svc.followStates[meetingID]
+		return svc.followStateByMeeting[meetingID]
 	}
-	f := svc.followStates[meetingID].Update(m)
+	f := svc.followStateByMeeting[meetingID].Update(m)
 	f = f.ClampToPage(maxAllowedPage(v, meetingID, f.Position()))
-	svc.followStates[meetingID] = f
+	svc.followStateByMeeting[meetingID] = f
 	return f
 }
 
@@ -103,9 +103,9 @@ func (svc *Service) CurrentPosition(meetingID string) agenda.Position {
 
 // navigate changes the reading position and records the move in the history for GoBack. The presented page is not added
 // to the history, because a separate button returns to that page.
-func (svc *Service) navigate(meetingID string, step func(FollowState) FollowState) {
+func (svc *Service) navigate(meetingID string, step func(PresenterFollowState) PresenterFollowState) {
 	svc.mu.Lock()
-	f := svc.followStates[meetingID]
+	f := svc.followStateByMeeting[meetingID]
 	from := f.Position()
 	if f.IsFollowing() {
 		from = agenda.Position{}
@@ -115,9 +115,9 @@ func (svc *Service) navigate(meetingID string, step func(FollowState) FollowStat
 	svc.navigateWithoutHistory(meetingID, step)
 }
 
-func (svc *Service) navigateWithoutHistory(meetingID string, step func(FollowState) FollowState) {
+func (svc *Service) navigateWithoutHistory(meetingID string, step func(PresenterFollowState) PresenterFollowState) {
 	svc.mu.Lock()
-	svc.followStates[meetingID] = step(svc.followStates[meetingID])
+	svc.followStateByMeeting[meetingID] = step(svc.followStateByMeeting[meetingID])
 	svc.mu.Unlock()
 	svc.device.RefreshFeatures()
 }

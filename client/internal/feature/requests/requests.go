@@ -18,8 +18,8 @@ import (
 // AssistanceRequest is a participant's request for assistance.
 type AssistanceRequest struct {
 	secretariat.ServiceRequest
-	Requester device.PersonRow
-	Seat      int // 0 if the person has no seat
+	Requester  device.PersonRow
+	SeatNumber int // 0 if the person has no seat
 	// RequesterRemoved is true if the person who made the request is no longer a participant. A reply cannot be sent to
 	// that person.
 	RequesterRemoved bool
@@ -34,10 +34,10 @@ type View struct {
 	// first.
 	CanHandleRequests bool
 	OpenRequests      []AssistanceRequest
-	// CanAnnounce is true if the user may send announcements. Item is the agenda item in progress; it is set only if
-	// the user may see that item.
-	CanAnnounce bool
-	Item        meeting.ItemID
+	// CanSendAnnouncements is true if the user may send announcements. Item is the agenda item in progress; it is set
+	// only if the user may see that item.
+	CanSendAnnouncements bool
+	Item                 meeting.ItemID
 }
 
 // Announcement is a message from the chair or a secretary.
@@ -65,7 +65,7 @@ func (svc *Service) AssistanceRequests(meetingID string) View {
 func buildView(c agenda.MeetingContext) View {
 	s := c.State
 	out := View{CanRequestAssistance: s.MaySeeInbox(c.Me, c.Me) && s.MayCheckIn(c.Me, c.Now), CanHandleRequests: s.MaySeeSecretariatStream(c.Me, "") && s.Phase != meeting.Closed}
-	out.CanAnnounce = s.Phase != meeting.Draft && s.Phase != meeting.Closed && (s.People[c.Me].HasRole(meeting.Secretary) || s.MayChair(c.Me))
+	out.CanSendAnnouncements = s.Phase != meeting.Draft && s.Phase != meeting.Closed && (s.People[c.Me].HasRole(meeting.Secretary) || s.MayChair(c.Me))
 	if s.MaySeeItem(c.Me, s.Current) {
 		out.Item = s.Current
 	}
@@ -113,8 +113,8 @@ func (svc *Service) SendAnnouncement(meetingID string, item meeting.ItemID, reci
 	return svc.device.Submit(meetingID, item, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), Item: item, To: recipient, Text: text})
 }
 
-// dismissedRecordName returns the name of the cache record with a meeting's dismissed announcements.
-func dismissedRecordName(meetingID string) string { return "notices-" + meetingID }
+// dismissedAnnouncementsRecordName returns the name of the cache record with a meeting's dismissed announcements.
+func dismissedAnnouncementsRecordName(meetingID string) string { return "notices-" + meetingID }
 
 // Announcements returns the user's undismissed announcements, oldest first.
 func (svc *Service) Announcements(meetingID string) []Announcement {
@@ -142,7 +142,7 @@ func (svc *Service) dismissedAnnouncementIDs(meetingID string) []string {
 	if login == nil {
 		return nil
 	}
-	data, _ := login.UserCache.Load(dismissedRecordName(meetingID))
+	data, _ := login.UserCache.LoadRecord(dismissedAnnouncementsRecordName(meetingID))
 	return strings.Fields(string(data))
 }
 
@@ -157,6 +157,6 @@ func (svc *Service) DismissAnnouncement(meetingID string, id secretariat.Announc
 		return
 	}
 	all := append(svc.dismissedAnnouncementIDs(meetingID), string(id))
-	_ = login.UserCache.Save(dismissedRecordName(meetingID), []byte(strings.Join(all[max(0, len(all)-maxDismissedAnnouncements):], " "))) // on failure the announcement is shown again
+	_ = login.UserCache.SaveRecord(dismissedAnnouncementsRecordName(meetingID), []byte(strings.Join(all[max(0, len(all)-maxDismissedAnnouncements):], " "))) // on failure the announcement is shown again
 	svc.device.MarkChanged()
 }

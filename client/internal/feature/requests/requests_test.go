@@ -19,19 +19,19 @@ func viewAs(m *agendatest.Meeting, person meeting.PersonID) View {
 func TestRequestViewByRole(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
-	if v := viewAs(m, "van"); v.CanRequestAssistance || v.CanHandleRequests || v.CanAnnounce {
+	if v := viewAs(m, "van"); v.CanRequestAssistance || v.CanHandleRequests || v.CanSendAnnouncements {
 		t.Errorf("in a draft: %+v", v)
 	}
 	m.MustExecute("van", meeting.Publish{})
-	m.MustExecute("ngan", meeting.RequestService{Call: "a", Type: secretariat.Question, Text: "Ở đâu?"})
-	if v := viewAs(m, "ngan"); !v.CanRequestAssistance || v.CanHandleRequests || v.CanAnnounce || len(v.OwnRequests) != 1 || len(v.OpenRequests) != 0 {
+	m.MustExecute("ngan", meeting.RequestService{Call: "a", Type: secretariat.ServiceKindQuestion, Text: "Ở đâu?"})
+	if v := viewAs(m, "ngan"); !v.CanRequestAssistance || v.CanHandleRequests || v.CanSendAnnouncements || len(v.OwnRequests) != 1 || len(v.OpenRequests) != 0 {
 		t.Errorf("who called: %+v", v)
 	}
-	if v := viewAs(m, "van"); !v.CanHandleRequests || !v.CanAnnounce || len(v.OpenRequests) != 1 || v.OpenRequests[0].Requester.Name != "Ngân" || len(v.OwnRequests) != 0 {
+	if v := viewAs(m, "van"); !v.CanHandleRequests || !v.CanSendAnnouncements || len(v.OpenRequests) != 1 || v.OpenRequests[0].Requester.Name != "Ngân" || len(v.OwnRequests) != 0 {
 		t.Errorf("a secretary: %+v", v)
 	}
-	m.MustExecute("van", meeting.SetServiceState{Call: "a", State: secretariat.Served})
-	if v := viewAs(m, "ngan"); len(v.OwnRequests) != 1 || v.OwnRequests[0].State != secretariat.Served {
+	m.MustExecute("van", meeting.SetServiceState{Call: "a", State: secretariat.ServiceRequestDone})
+	if v := viewAs(m, "ngan"); len(v.OwnRequests) != 1 || v.OwnRequests[0].State != secretariat.ServiceRequestDone {
 		t.Errorf("the requester after being served: %+v", v)
 	}
 	if v := viewAs(m, "van"); len(v.OpenRequests) != 0 {
@@ -49,7 +49,7 @@ func TestAnnouncementsShowUntilDismissed(t *testing.T) {
 	texts := func(who meeting.PersonID, away ...secretariat.AnnouncementID) (out string) {
 		d := devicetest.New(t, m.View(who), agendatest.CommandTime)
 		c := New(d)
-		d.Enter()
+		d.SimulateSignIn()
 		for _, id := range away {
 			c.DismissAnnouncement("m", id)
 		}

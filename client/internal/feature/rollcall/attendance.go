@@ -37,15 +37,15 @@ type Attendee struct {
 
 // IsExpected reports whether the person has no attendance entry yet and has not declined.
 func (a Attendee) IsExpected() bool {
-	return a.Presence == "" && a.InvitationResponse.Reply != meeting.Absent && a.InvitationResponse.Reply != meeting.StandsIn
+	return a.Presence == "" && a.InvitationResponse.Reply != meeting.Absent && a.InvitationResponse.Reply != meeting.SendsSubstitute
 }
 
 // AttendanceView is the view model of the attendance list for the current or next sitting.
 type AttendanceView struct {
-	Status agenda.Status
-	Exists bool
-	Title  string
-	Quorum Quorum
+	Status        agenda.Status
+	MeetingExists bool
+	Title         string
+	Quorum        Quorum
 	// StandInCount counts the people present who replace an absent invitee. OtherAttendeeCount counts the other
 	// non-members who are present.
 	StandInCount, OtherAttendeeCount int
@@ -66,7 +66,7 @@ func New(d device.Host) *Service { return &Service{d} }
 
 // QuorumOf returns the quorum of the current or next sitting.
 func QuorumOf(c agenda.MeetingContext) Quorum {
-	rule := poll.SittingQuorumRule(c.View.Roster.SortedRules())
+	rule := poll.SittingQuorumRule(c.View.Roster.SortedVotingRules())
 	out := Quorum{Quorum: c.State.Quorum(rule)}
 	if rule.Confirmed {
 		out.RuleCitation = rule.Source
@@ -74,17 +74,17 @@ func QuorumOf(c agenda.MeetingContext) Quorum {
 	return out
 }
 
-// ListedQuorumOf returns the quorum that the attendance list shows. Unlike QuorumOf, it still describes the last
-// sitting for a while after that sitting ends. It also describes the last sitting when the meeting is closed.
-func ListedQuorumOf(c agenda.MeetingContext) Quorum {
+// QuorumForAttendanceList returns the quorum that the attendance list shows. Unlike QuorumOf, it still describes the
+// last sitting for a while after that sitting ends. It also describes the last sitting when the meeting is closed.
+func QuorumForAttendanceList(c agenda.MeetingContext) Quorum {
 	out := QuorumOf(c)
-	if listsEndedSitting(c) {
-		out.Quorum = c.State.QuorumOf(c.State.EffectiveAttendance(len(c.State.Sittings)), poll.SittingQuorumRule(c.View.Roster.SortedRules()))
+	if showsAttendanceOfEndedSitting(c) {
+		out.Quorum = c.State.QuorumOf(c.State.EffectiveAttendance(len(c.State.Sittings)), poll.SittingQuorumRule(c.View.Roster.SortedVotingRules()))
 	}
 	return out
 }
 
-func listsEndedSitting(c agenda.MeetingContext) bool {
+func showsAttendanceOfEndedSitting(c agenda.MeetingContext) bool {
 	return len(c.State.Sittings) > 0 && (c.State.Phase == meeting.Closed || agenda.SittingJustEnded(c.State, c.Now))
 }
 
@@ -94,11 +94,11 @@ func (svc *Service) Attendance(meetingID string) AttendanceView {
 }
 
 func attendanceView(c agenda.MeetingContext) AttendanceView {
-	out := AttendanceView{Status: c.Status(), Exists: c.State.Exists()}
-	if !out.Exists {
+	out := AttendanceView{Status: c.Status(), MeetingExists: c.State.Exists()}
+	if !out.MeetingExists {
 		return out
 	}
-	out.Title, out.Quorum = c.State.Title, ListedQuorumOf(c)
+	out.Title, out.Quorum = c.State.Title, QuorumForAttendanceList(c)
 	out.HasSitting = len(c.State.Sittings) > 0
 	out.CanRecordAttendance = c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
 	sheet, due := c.State.EffectiveAttendance(0), time.Time{}
@@ -107,7 +107,7 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 		switch {
 		case agenda.IsSittingInProgress(c.State.Phase):
 			out.SittingNumber, due = n, c.State.ArrivalDeadline()
-		case listsEndedSitting(c):
+		case showsAttendanceOfEndedSitting(c):
 			out.SittingNumber, due, sheet = n, c.State.ArrivalDeadline(), c.State.EffectiveAttendance(n)
 		}
 	}
@@ -142,7 +142,7 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 
 // AttendanceReport fetches the attendance list as "pdf" or "xlsx". done is called once, on any goroutine.
 func (svc *Service) AttendanceReport(meetingID, format string, done func(data []byte, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
 		return s.AttendanceReport(ctx, meetingID, format)
 	})
 }

@@ -22,7 +22,7 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 		m.MustExecute("van", meeting.SetParticipant{Participant: p})
 	}
 	m.MustExecute("van", meeting.Publish{})
-	m.MustExecute("ngan", meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Thay", Reason: "Đi công tác"})
+	m.MustExecute("ngan", meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: "Thay", Reason: "Đi công tác"})
 	m.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{"tuong", "thay", "khach"}, As: attendance.Present})
 	v := m.View("van")
 	out := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.CommandTime))
@@ -38,7 +38,7 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 		}
 	}
 	// Use a custom committee rule that lets stand-ins vote.
-	v.Roster.Rules = map[roster.RuleID]roster.Rule{"own": {ID: "own", Name: "Quy chế", Source: "12/2026", Date: "2026-09-05", Quorum: roster.Share{Num: 2, Den: 3}, StandIns: true}}
+	v.Roster.VotingRules = map[roster.RuleID]roster.Rule{"own": {ID: "own", Name: "Quy chế", Source: "12/2026", Date: "2026-09-05", Quorum: roster.Fraction{Num: 2, Den: 3}, StandIns: true}}
 	if q := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.CommandTime)).Quorum; q.RuleCitation != "Quy chế (12/2026)" || !q.IsMet() {
 		t.Errorf("by the committee's own rule: %+v", q)
 	}

@@ -14,7 +14,7 @@ import (
 // session.FormatCustomTemplate. A non-empty item limits the minutes to that item. done is called once, on any
 // goroutine.
 func (svc *Service) GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(data []byte, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
 		return s.GeneratedDocument(ctx, meetingID, kind, format, item)
 	})
 }
@@ -22,14 +22,14 @@ func (svc *Service) GeneratedDocument(meetingID, kind, format string, item meeti
 // GeneratedText fetches the text of a generated document, including manual edits. done is called once, on any
 // goroutine.
 func (svc *Service) GeneratedText(meetingID, kind string, item meeting.ItemID, done func(t protocol.ReportText, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.ReportText, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.ReportText, error) {
 		return s.GeneratedText(ctx, meetingID, kind, item)
 	})
 }
 
 // EditGeneratedText replaces one passage of a generated document. done receives the whole text once, on any goroutine.
 func (svc *Service) EditGeneratedText(meetingID, kind string, item meeting.ItemID, change protocol.PassageChange, done func(t protocol.ReportText, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.ReportText, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.ReportText, error) {
 		return s.EditGeneratedText(ctx, meetingID, kind, item, change)
 	})
 }
@@ -37,7 +37,7 @@ func (svc *Service) EditGeneratedText(meetingID, kind string, item meeting.ItemI
 // Templates fetches the office's custom templates for a meeting's generated documents. done is called once, on any
 // goroutine.
 func (svc *Service) Templates(meetingID string, done func(templates []protocol.ReportTemplate, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]protocol.ReportTemplate, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]protocol.ReportTemplate, error) {
 		found, err := s.Templates(ctx, meetingID)
 		return found.Templates, err
 	})
@@ -63,13 +63,13 @@ func (svc *Service) DeleteTemplate(kind string, done func(error)) {
 func readTemplate(open func() (io.ReadCloser, error)) (data []byte, err error) {
 	file, err := open()
 	if err != nil {
-		return nil, &session.Error{Code: session.CodeFile, Err: err}
+		return nil, &session.Error{Code: session.CodeFileUnreadable, Err: err}
 	}
 	defer func() { _ = file.Close() }() // read-only
 	data, err = io.ReadAll(io.LimitReader(file, protocol.MaxTemplate+1))
 	switch {
 	case err != nil:
-		return nil, &session.Error{Code: session.CodeFile, Err: err}
+		return nil, &session.Error{Code: session.CodeFileUnreadable, Err: err}
 	case len(data) > protocol.MaxTemplate:
 		return nil, device.NewError(device.CodeTemplateTooLarge)
 	}

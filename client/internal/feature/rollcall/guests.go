@@ -36,7 +36,7 @@ func BuildGuestsView(c agenda.MeetingContext) GuestsView {
 	if len(guests) == 0 {
 		return GuestsView{}
 	}
-	out := GuestsView{Item: cur, ItemNumber: c.State.ItemNumber(cur), CanCallIn: c.WouldAccept(meeting.SetGuestPresence{Item: cur, As: attendance.Called})}
+	out := GuestsView{Item: cur, ItemNumber: c.State.ItemNumber(cur), CanCallIn: c.WouldAcceptCommand(meeting.SetGuestPresence{Item: cur, As: attendance.CalledIntoRoom})}
 	for _, p := range agenda.ParticipantsByPrecedence(c.State) {
 		if slices.Contains(guests, p.Person) {
 			last := c.State.Items[cur].Guests.LatestEntry(p.Person)
@@ -51,9 +51,9 @@ func (svc *Service) SetGuestPresence(meetingID string, item meeting.ItemID, pres
 	return svc.device.Submit(meetingID, "", meeting.SetGuestPresence{Item: item, People: people, As: presence})
 }
 
-// GuestCall is a request that the user, a guest, enter the meeting room for an agenda item. It has the item's number
-// but not its title.
-type GuestCall struct {
+// RequestForGuestToEnter is a request that the user, a guest, enter the meeting room for an agenda item. It has the
+// item's number but not its title.
+type RequestForGuestToEnter struct {
 	Meeting       string // "" if there is no call
 	Item          meeting.ItemID
 	ItemNumber    string
@@ -63,21 +63,21 @@ type GuestCall struct {
 
 // PendingGuestCall returns the pending request, if any, that asks the user to enter the meeting room as a guest for an
 // agenda item.
-func (svc *Service) PendingGuestCall() GuestCall {
+func (svc *Service) PendingGuestCall() RequestForGuestToEnter {
 	return guestCallFor(svc.device.SessionView())
 }
 
-func guestCallFor(v session.View) GuestCall {
+func guestCallFor(v session.View) RequestForGuestToEnter {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s := v.Meetings[id]
-		if last := s.Items[s.Current].Guests.LatestEntry(v.Me.ID); last.As == attendance.Called {
-			return GuestCall{Meeting: id, Item: s.Current, ItemNumber: s.ItemNumber(s.Current), FormOfAddress: s.Address, Since: last.At}
+		if last := s.Items[s.Current].Guests.LatestEntry(v.Me.ID); last.As == attendance.CalledIntoRoom {
+			return RequestForGuestToEnter{Meeting: id, Item: s.Current, ItemNumber: s.ItemNumber(s.Current), FormOfAddress: s.Address, Since: last.At}
 		}
 	}
-	return GuestCall{}
+	return RequestForGuestToEnter{}
 }
 
 // AcceptGuestCall records that the user has entered the room after being called.
-func (svc *Service) AcceptGuestCall(call GuestCall) error {
+func (svc *Service) AcceptGuestCall(call RequestForGuestToEnter) error {
 	return svc.SetGuestPresence(call.Meeting, call.Item, attendance.Present, svc.device.SessionView().Me.ID)
 }

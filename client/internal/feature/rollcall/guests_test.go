@@ -30,8 +30,8 @@ func TestGuestsOfRunningItem(t *testing.T) {
 	if v := of("tuong"); len(v.Rows) != 1 || v.Rows[0].ID != "moi" || v.Rows[0].Presence != "" || !v.CanCallIn || v.ItemNumber != "2" {
 		t.Errorf("before the guest is called: %+v", v)
 	}
-	m.MustExecute("tuong", meeting.SetGuestPresence{Item: "2", As: attendance.Called})
-	if v := of("ngan"); v.CanCallIn || v.Rows[0].Presence != attendance.Called || !v.Rows[0].Since.Equal(agendatest.CommandTime) {
+	m.MustExecute("tuong", meeting.SetGuestPresence{Item: "2", As: attendance.CalledIntoRoom})
+	if v := of("ngan"); v.CanCallIn || v.Rows[0].Presence != attendance.CalledIntoRoom || !v.Rows[0].Since.Equal(agendatest.CommandTime) {
 		t.Errorf("a member sees %+v", v)
 	}
 	if to := guestCallFor(m.View("moi")); to.Item != "2" || to.ItemNumber != "2" || to.Meeting != "m" {

@@ -29,8 +29,8 @@ type SeatRow struct {
 // SeatsView is the view model of the seating plan.
 type SeatsView struct {
 	Status            agenda.Status
-	Exists            bool
-	Shape             seating.Shape // seating.None if there is no plan
+	MeetingExists     bool
+	Shape             seating.Shape // seating.NoSeatingPlan if there is no plan
 	Width, Height     float64
 	Seats             []SeatRow
 	PeopleWithoutSeat []SeatRow // participants without a seat; their Number is 0
@@ -46,7 +46,7 @@ func (svc *Service) Seats(meetingID string) SeatsView {
 func BuildSeatsView(c agenda.MeetingContext) SeatsView {
 	list := attendanceView(c)
 	plan := c.State.Seating
-	out := SeatsView{Status: list.Status, Exists: list.Exists, Shape: plan.Shape,
+	out := SeatsView{Status: list.Status, MeetingExists: list.MeetingExists, Shape: plan.Shape,
 		CanAssignSeats: c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Closed}
 	room := seating.NewLayout(plan.Shape, plan.Seats)
 	out.Width, out.Height = room.Width, room.Height
@@ -65,7 +65,7 @@ func BuildSeatsView(c agenda.MeetingContext) SeatsView {
 		out.Seats = append(out.Seats, row)
 	}
 	for _, r := range list.Rows {
-		if _, stands := people[r.ID]; stands && plan.Shape != seating.None {
+		if _, stands := people[r.ID]; stands && plan.Shape != seating.NoSeatingPlan {
 			out.PeopleWithoutSeat = append(out.PeopleWithoutSeat, SeatRow{Person: r.PersonRow, Presence: r.Presence, IsSpeaking: r.ID == speaker, IsGuest: r.IsGuest})
 		}
 	}
@@ -74,7 +74,7 @@ func BuildSeatsView(c agenda.MeetingContext) SeatsView {
 
 // SeatCards fetches a PDF with check-in QR codes for the door and each seat. done is called once, on any goroutine.
 func (svc *Service) SeatCards(meetingID string, done func(data []byte, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
 		return s.SeatCardsPDF(ctx, meetingID, strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"))
 	})
 }

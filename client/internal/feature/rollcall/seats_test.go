@@ -16,7 +16,7 @@ func TestSeatsShowPresenceSpeakerAndUnseated(t *testing.T) {
 		return BuildSeatsView(agenda.NewMeetingContext(m.View(who), "m", agendatest.CommandTime))
 	}
 	m.MustExecute("van", meeting.Publish{})
-	if v := see("van"); v.Shape != seating.None || len(v.Seats)+len(v.PeopleWithoutSeat) > 0 || !v.CanAssignSeats {
+	if v := see("van"); v.Shape != seating.NoSeatingPlan || len(v.Seats)+len(v.PeopleWithoutSeat) > 0 || !v.CanAssignSeats {
 		t.Errorf("before there is a plan: %+v", v)
 	}
 	m.MustExecute("van", meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true})

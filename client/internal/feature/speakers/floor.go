@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// FloorView is the view model of the current speaker and the speaker queue of the running item.
-type FloorView struct {
+// SpeakerQueueView is the view model of the current speaker and the speaker queue of the running item.
+type SpeakerQueueView struct {
 	// Item is the running item, or "" if there is none that the user may see.
 	Item meeting.ItemID
 	// Speaker is the person who is speaking now. Its ID is "" if nobody is speaking.
@@ -29,8 +29,8 @@ type FloorView struct {
 	// true if the user acts as chair and can let a person speak.
 	CanAddSpeakers, CanGiveFloor bool
 	// The remaining fields are set only if CanAddSpeakers is true.
-	Queue     []QueueEntry
-	SortOrder floor.Sorting
+	Queue     []WaitingSpeaker
+	SortOrder floor.QueueOrder
 	// TimeLimit is the limit for the next speech, or 0 for none.
 	TimeLimit time.Duration
 }
@@ -50,15 +50,15 @@ func (s Speaker) InLastMinute() bool {
 	return s.HasTimeLimit && s.Remaining <= floor.SpeechEndWarningTime
 }
 
-// QueueEntry is a person waiting to speak, with their speaking time so far today.
-type QueueEntry struct {
+// WaitingSpeaker is a person waiting to speak, with their speaking time so far today.
+type WaitingSpeaker struct {
 	device.PersonRow
 	Kind floor.Kind
 	floor.SpeakingStats
 }
 
 // Floor returns the floor view of a meeting.
-func (svc *Service) Floor(meetingID string) FloorView {
+func (svc *Service) Floor(meetingID string) SpeakerQueueView {
 	out := floorView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
@@ -68,15 +68,15 @@ func (svc *Service) Floor(meetingID string) FloorView {
 	return out
 }
 
-func floorView(c agenda.MeetingContext) FloorView {
+func floorView(c agenda.MeetingContext) SpeakerQueueView {
 	s := c.State
 	content, known := s.Contents[s.Current]
 	// Return an empty view until the events of the agenda item have loaded. Without those events, the view could not
 	// show the user's request to speak.
 	if !known || !agenda.IsSittingInProgress(s.Phase) || !s.MaySeeItem(c.Me, s.Current) {
-		return FloorView{}
+		return SpeakerQueueView{}
 	}
-	out, f := FloorView{Item: s.Current}, content.Floor
+	out, f := SpeakerQueueView{Item: s.Current}, content.Floor
 	if who := f.Speech.Person; who != "" {
 		p, _ := s.Person(who)
 		out.Speaker = Speaker{PersonRow: agenda.PersonRowOf(p), Elapsed: max(0, c.Now.Sub(f.Speech.Since))}
@@ -87,8 +87,8 @@ func floorView(c agenda.MeetingContext) FloorView {
 	if out.QueuePosition > 0 {
 		out.RequestKind = f.Requests[out.QueuePosition-1].Kind
 	}
-	out.CanRequestToSpeak = c.WouldChange(meeting.RequestFloor{Item: s.Current, Type: floor.NewPoint}) && out.QueuePosition == 0
-	out.CanRaisePointOfOrder = c.WouldChange(meeting.RequestFloor{Item: s.Current, Type: floor.PointOfOrder})
+	out.CanRequestToSpeak = c.WouldCommandChangeState(meeting.RequestFloor{Item: s.Current, Type: floor.NewPoint}) && out.QueuePosition == 0
+	out.CanRaisePointOfOrder = c.WouldCommandChangeState(meeting.RequestFloor{Item: s.Current, Type: floor.PointOfOrder})
 	out.CanWithdrawRequest = out.QueuePosition > 0
 	out.CanGiveFloor = s.MayChair(c.Me)
 	out.CanAddSpeakers = out.CanGiveFloor || s.People[c.Me].HasRole(meeting.Secretary)
@@ -99,7 +99,7 @@ func floorView(c agenda.MeetingContext) FloorView {
 	spoken := s.SpeakingStats(c.Now)
 	for _, w := range f.Requests {
 		p, _ := s.Person(w.Person)
-		out.Queue = append(out.Queue, QueueEntry{PersonRow: agenda.PersonRowOf(p), Kind: w.Kind, SpeakingStats: spoken[w.Person]})
+		out.Queue = append(out.Queue, WaitingSpeaker{PersonRow: agenda.PersonRowOf(p), Kind: w.Kind, SpeakingStats: spoken[w.Person]})
 	}
 	return out
 }
@@ -185,7 +185,7 @@ func (svc *Service) MoveInQueue(meetingID string, person, before meeting.PersonI
 }
 
 // SortQueue sets the queue's order, which also applies to later requests. Only the chair may call it.
-func (svc *Service) SortQueue(meetingID string, order floor.Sorting) error {
+func (svc *Service) SortQueue(meetingID string, order floor.QueueOrder) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.SortFloorRequests{Item: i, By: order} })
 }
 

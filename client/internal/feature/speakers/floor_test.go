@@ -16,7 +16,7 @@ func TestFloorViewByRole(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
 	m.MustExecute("van", meeting.Publish{})
-	see := func(who meeting.PersonID) FloorView {
+	see := func(who meeting.PersonID) SpeakerQueueView {
 		return floorView(agenda.NewMeetingContext(m.View(who), "m", agendatest.CommandTime))
 	}
 	if v := see("ngan"); v.Item != "" || v.CanRequestToSpeak {

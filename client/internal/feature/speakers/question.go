@@ -25,9 +25,10 @@ type QuestionRow struct {
 
 // QuestionsView is the view model of the running item's open questions.
 type QuestionsView struct {
-	// Enabled is true if the meeting accepts questions. CanToggle is true if the user may turn questions on or off.
-	Enabled, CanToggle bool
-	CanAsk             bool
+	// Enabled is true if the meeting accepts questions. CanTurnQuestionsOnOrOff is true if the user may turn questions
+	// on or off.
+	Enabled, CanTurnQuestionsOnOrOff bool
+	CanAsk                           bool
 	// Rows lists the unanswered questions, oldest first. The chair sees all of them; other users see only their own.
 	Rows []QuestionRow
 }
@@ -44,7 +45,7 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 		return QuestionsView{}
 	}
 	isChair := s.MayChair(c.Me)
-	out := QuestionsView{Enabled: s.AcceptsQuestions(), CanToggle: isChair || s.People[c.Me].HasRole(meeting.Secretary)}
+	out := QuestionsView{Enabled: s.AcceptsQuestions(), CanTurnQuestionsOnOrOff: isChair || s.People[c.Me].HasRole(meeting.Secretary)}
 	out.CanAsk = out.Enabled && !s.People[c.Me].HasRole(meeting.Projector)
 	for _, q := range content.Floor.Questions {
 		if !q.IsOpen() || !isChair && q.Asker != c.Me {
@@ -53,9 +54,9 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 		asker, _ := s.Person(q.Asker)
 		to, _ := s.Person(q.To)
 		out.Rows = append(out.Rows, QuestionRow{ID: q.ID, Asker: agenda.PersonRowOf(asker), Addressee: agenda.PersonRowOf(to), Text: q.Text, State: q.State,
-			AskedByUser: q.Asker == c.Me, BeingAnswered: q.State == floor.Called && content.Floor.Speech.Person == q.To,
-			CanWithdraw:    c.WouldChange(meeting.WithdrawQuestion{Item: s.Current, Question: q.ID}),
-			CanStartAnswer: isChair && c.WouldAccept(meeting.CallQuestion{Item: s.Current, Question: q.ID})})
+			AskedByUser: q.Asker == c.Me, BeingAnswered: q.State == floor.CalledForAnswer && content.Floor.Speech.Person == q.To,
+			CanWithdraw:    c.WouldCommandChangeState(meeting.WithdrawQuestion{Item: s.Current, Question: q.ID}),
+			CanStartAnswer: isChair && c.WouldAcceptCommand(meeting.CallQuestion{Item: s.Current, Question: q.ID})})
 	}
 	return out
 }

@@ -21,7 +21,7 @@ type Service struct {
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
 	svc := &Service{device: d}
-	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart})
 	return svc
 }
 

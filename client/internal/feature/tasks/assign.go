@@ -21,10 +21,10 @@ const maxRecentAssignees = 4
 // AssignOptions holds the choices available when assigning a task.
 type AssignOptions struct {
 	CanAssign bool
-	// CanAssignInOwnName is true if the user may assign tasks as the assigner. OnBehalfOf lists the people for whom the
-	// user may assign tasks: the chairs of the loaded meetings in which the user is a secretary.
-	CanAssignInOwnName bool
-	OnBehalfOf         []device.PersonRow
+	// CanAssignInOwnName is true if the user may assign tasks as the assigner. ChairsUserMayAssignFor lists the people
+	// for whom the user may assign tasks: the chairs of the loaded meetings in which the user is a secretary.
+	CanAssignInOwnName     bool
+	ChairsUserMayAssignFor []device.PersonRow
 	// People lists everyone on the roster, by rank. RecentAssignees lists the people to whom the user recently assigned
 	// tasks.
 	People, RecentAssignees []device.PersonRow
@@ -39,8 +39,8 @@ func (svc *Service) CanAssignTasks() bool {
 // TaskAssignOptions returns the user's choices for assigning a task.
 func (svc *Service) TaskAssignOptions() AssignOptions {
 	v := svc.device.SessionView()
-	options := AssignOptions{CanAssignInOwnName: canAssignInOwnName(v), OnBehalfOf: chairsUserMayAssignFor(v)}
-	options.CanAssign = options.CanAssignInOwnName || len(options.OnBehalfOf) > 0
+	options := AssignOptions{CanAssignInOwnName: canAssignInOwnName(v), ChairsUserMayAssignFor: chairsUserMayAssignFor(v)}
+	options.CanAssign = options.CanAssignInOwnName || len(options.ChairsUserMayAssignFor) > 0
 	for _, p := range v.Roster.SortedPeople() {
 		if p.Kind != roster.KindProjector {
 			options.People = append(options.People, device.NewPersonRow(p))
@@ -83,14 +83,14 @@ func chairsUserMayAssignFor(v session.View) (out []device.PersonRow) {
 
 // MonthCalendar describes a month for the deadline picker.
 type MonthCalendar struct {
-	Today   string // formatted as 2006-01-02
-	DaysOff []bool // true for each non-working day
+	TodayDate string // formatted as 2006-01-02
+	DaysOff   []bool // true for each non-working day
 }
 
 // TaskMonthCalendar returns the calendar of the month that contains the given time.
 func (svc *Service) TaskMonthCalendar(month time.Time) MonthCalendar {
 	off := svc.device.SessionView().Roster.DaysOff
-	d := MonthCalendar{Today: svc.today()}
+	d := MonthCalendar{TodayDate: svc.today()}
 	first := time.Date(month.Year(), month.Month(), 1, 12, 0, 0, 0, workday.VietnamTimeZone)
 	for day := first; day.Month() == first.Month(); day = day.AddDate(0, 0, 1) {
 		d.DaysOff = append(d.DaysOff, !off.Is(day))
@@ -118,11 +118,11 @@ func (svc *Service) ParseTaskSentence(sentence string, source task.Source) (assi
 
 // NewConclusionTask returns an empty draft of a task that comes from the conclusion of an agenda item. The draft's
 // assigner is the presiding chair.
-func (svc *Service) NewConclusionTask(meetingID string, item meeting.ItemID) Draft {
+func (svc *Service) NewConclusionTask(meetingID string, item meeting.ItemID) TaskDraft {
 	v := svc.device.SessionView()
 	m := v.Meetings[meetingID]
 	_, number := m.Contents[item].Conclusion()
-	draft := Draft{Assigner: presidingChair(m), Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}}
+	draft := TaskDraft{Assigner: presidingChair(m), Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}}
 	if draft.Assigner == v.Me.ID {
 		draft.Assigner = ""
 	}

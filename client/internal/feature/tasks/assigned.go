@@ -28,26 +28,26 @@ const (
 	ByMeeting
 )
 
-// Query filters and groups the tasks that the user assigned.
-type Query struct {
+// AssignedTaskQuery filters and groups the tasks that the user assigned.
+type AssignedTaskQuery struct {
 	Status  StatusFilter
 	GroupBy Grouping
 	// Search matches the task's text and people.
 	Search string
 }
 
-// Group is a group of tasks. Name is the name of the organisational unit or meeting that the tasks share, or "" for
-// tasks without one.
-type Group struct {
+// TaskGroup is a group of tasks. Name is the name of the organisational unit or meeting that the tasks share, or ""
+// for tasks without one.
+type TaskGroup struct {
 	Name         string
-	Rows         []Row
+	Rows         []TaskRow
 	OverdueCount int
 }
 
 // AssignedTasks returns the tasks that the user assigned, including on behalf of others. Groups with the most late
 // tasks come first.
-func (svc *Service) AssignedTasks(query Query) []Group {
-	rows := slices.DeleteFunc(slices.Clone(svc.Board().AssignedByUser), func(r Row) bool {
+func (svc *Service) AssignedTasks(query AssignedTaskQuery) []TaskGroup {
+	rows := slices.DeleteFunc(slices.Clone(svc.Board().AssignedByUser), func(r TaskRow) bool {
 		switch query.Status {
 		case FilterLate:
 			return !r.Overdue
@@ -58,7 +58,7 @@ func (svc *Service) AssignedTasks(query Query) []Group {
 		}
 		return r.IsFinished()
 	})
-	rows = text.FilterByName(rows, query.Search, func(r Row) string {
+	rows = text.FilterByName(rows, query.Search, func(r TaskRow) string {
 		said := r.Description + " " + r.Assignee.Name + " " + r.Assignee.Unit + " " + r.Source.Paper
 		for _, p := range r.Helpers {
 			said += " " + p.Name + " " + p.Unit
@@ -69,23 +69,23 @@ func (svc *Service) AssignedTasks(query Query) []Group {
 	for _, m := range svc.device.SessionView().MeetingList {
 		titles[m.ID] = m.Title
 	}
-	var out []Group
+	var out []TaskGroup
 	for _, r := range rows {
 		name := groupNameOf(r, query.GroupBy, titles)
-		at := slices.IndexFunc(out, func(g Group) bool { return g.Name == name })
+		at := slices.IndexFunc(out, func(g TaskGroup) bool { return g.Name == name })
 		if at < 0 {
-			at, out = len(out), append(out, Group{Name: name})
+			at, out = len(out), append(out, TaskGroup{Name: name})
 		}
 		out[at].Rows = append(out[at].Rows, r)
 		if r.Overdue {
 			out[at].OverdueCount++
 		}
 	}
-	slices.SortStableFunc(out, func(a, b Group) int { return cmp.Compare(b.OverdueCount, a.OverdueCount) })
+	slices.SortStableFunc(out, func(a, b TaskGroup) int { return cmp.Compare(b.OverdueCount, a.OverdueCount) })
 	return out
 }
 
-func groupNameOf(r Row, grouping Grouping, titles map[string]string) string {
+func groupNameOf(r TaskRow, grouping Grouping, titles map[string]string) string {
 	switch grouping {
 	case ByUnit:
 		return cmp.Or(r.Assignee.Unit, r.Assignee.Name)

@@ -18,7 +18,7 @@ import (
 func TestUnreadTasks(t *testing.T) {
 	v := sampleView()
 	d := devicetest.New(t, v, now)
-	d.Enter()
+	d.SimulateSignIn()
 	a := New(d, nil)
 	news := func(a *Service) (out string) {
 		b := a.Board()
@@ -63,7 +63,7 @@ func TestUnreadTasks(t *testing.T) {
 
 func TestAssignedTasksByUnit(t *testing.T) {
 	a := New(devicetest.New(t, sampleView(), now), nil)
-	said := func(in Query) (out string) {
+	said := func(in AssignedTaskQuery) (out string) {
 		for _, g := range a.AssignedTasks(in) {
 			out += g.Name + ":"
 			for _, r := range g.Rows {
@@ -73,7 +73,7 @@ func TestAssignedTasksByUnit(t *testing.T) {
 		}
 		return out
 	}
-	for want, in := range map[string]Query{
+	for want, in := range map[string]AssignedTaskQuery{
 		": judge asks theirs;": {}, ": theirs;": {Status: FilterLate}, ": judge asks;": {Status: FilterNeedsAction}, "": {Status: FilterFinished}, ": asks;": {Search: "ask", GroupBy: ByMeeting},
 	} {
 		if got := said(in); got != want {
@@ -86,7 +86,7 @@ func TestAssignedTasksByUnit(t *testing.T) {
 	v := sampleView()
 	v.Tasks = units
 	a = New(devicetest.New(t, v, now), nil)
-	if got := said(Query{GroupBy: ByUnit}); got != "Sở Tài chính: b;Sở Xây dựng: a;" {
+	if got := said(AssignedTaskQuery{GroupBy: ByUnit}); got != "Sở Tài chính: b;Sở Xây dựng: a;" {
 		t.Errorf("by unit %q", got)
 	}
 }
@@ -120,7 +120,7 @@ func TestMonthCalendarMarksHolidays(t *testing.T) {
 	for _, off := range d.DaysOff {
 		work += map[bool]string{true: "-", false: "x"}[off]
 	}
-	if d.Today != "2027-01-28" || len(work) != 28 || !strings.HasPrefix(work, "xxx") || strings.Count(work, "x") >= 20 {
-		t.Errorf("%s: %s", d.Today, work)
+	if d.TodayDate != "2027-01-28" || len(work) != 28 || !strings.HasPrefix(work, "xxx") || strings.Count(work, "x") >= 20 {
+		t.Errorf("%s: %s", d.TodayDate, work)
 	}
 }

@@ -26,9 +26,9 @@ type stepAttachments struct {
 }
 
 type attachment struct {
-	id       string
-	name     string
-	uploaded task.File // Hash is empty while uploading
+	id           string
+	name         string
+	uploadedFile task.File // Hash is empty while uploading
 }
 
 // Attachments is the view of the files attached to a task step, such as a progress report, that the user is still
@@ -43,7 +43,7 @@ type Attachments struct {
 func (svc *Service) onLoginStart(*device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.attachments = map[string]*stepAttachments{}
+	svc.attachmentsByStepKey = map[string]*stepAttachments{}
 }
 
 // AttachToStep starts uploading a file for a task step, such as a progress report, that the user is still writing. The
@@ -51,10 +51,10 @@ func (svc *Service) onLoginStart(*device.Login) {
 func (svc *Service) AttachToStep(stepKey string, f admin.File) {
 	id := uuid.NewString()
 	svc.mu.Lock()
-	p := svc.attachments[stepKey]
+	p := svc.attachmentsByStepKey[stepKey]
 	if p == nil {
 		p = &stepAttachments{}
-		svc.attachments[stepKey] = p
+		svc.attachmentsByStepKey[stepKey] = p
 	}
 	full := len(p.files) >= task.MaxFiles
 	if !full {
@@ -74,16 +74,16 @@ func (svc *Service) StepAttachments(stepKey string) (out Attachments) {
 	uploads := svc.uploads.UploadsFor(stepKey)
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	p := svc.attachments[stepKey]
+	p := svc.attachmentsByStepKey[stepKey]
 	if p == nil {
 		return out
 	}
 	out.SendPending = p.send != nil
 	for _, f := range p.files {
 		u := admin.Upload{ID: f.id, Name: f.name, Stage: admin.UploadDone}
-		if at := slices.IndexFunc(uploads, func(u admin.Upload) bool { return u.ID == f.id }); at >= 0 && f.uploaded.Hash == "" {
+		if at := slices.IndexFunc(uploads, func(u admin.Upload) bool { return u.ID == f.id }); at >= 0 && f.uploadedFile.Hash == "" {
 			u = uploads[at]
-		} else if f.uploaded.Hash == "" {
+		} else if f.uploadedFile.Hash == "" {
 			u.Stage = admin.UploadProcessing
 		}
 		out.Files = append(out.Files, u)
@@ -94,7 +94,7 @@ func (svc *Service) StepAttachments(stepKey string) (out Attachments) {
 // DetachFromStep removes a file from a step and cancels its upload.
 func (svc *Service) DetachFromStep(stepKey, uploadID string) {
 	svc.mu.Lock()
-	if p := svc.attachments[stepKey]; p != nil {
+	if p := svc.attachmentsByStepKey[stepKey]; p != nil {
 		p.files = slices.DeleteFunc(p.files, func(f attachment) bool { return f.id == uploadID })
 	}
 	svc.mu.Unlock()
@@ -106,7 +106,7 @@ func (svc *Service) DetachFromStep(stepKey, uploadID string) {
 // calls send after the last upload. If that later call fails, the user gets a notice.
 func (svc *Service) SendStep(stepKey string, send func(files []task.File) error) (deferred bool, err error) {
 	svc.mu.Lock()
-	p := svc.attachments[stepKey]
+	p := svc.attachmentsByStepKey[stepKey]
 	if p != nil && !p.allUploaded() {
 		p.send = send
 		svc.mu.Unlock()
@@ -116,7 +116,7 @@ func (svc *Service) SendStep(stepKey string, send func(files []task.File) error)
 	svc.mu.Unlock()
 	if err = send(p.taskFiles()); err == nil {
 		svc.mu.Lock()
-		delete(svc.attachments, stepKey)
+		delete(svc.attachmentsByStepKey, stepKey)
 		svc.mu.Unlock()
 	}
 	return false, err
@@ -126,13 +126,13 @@ func (svc *Service) SendStep(stepKey string, send func(files []task.File) error)
 func (svc *Service) CancelSendStep(stepKey string) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	if p := svc.attachments[stepKey]; p != nil {
+	if p := svc.attachmentsByStepKey[stepKey]; p != nil {
 		p.send = nil
 	}
 }
 
 func (p *stepAttachments) allUploaded() bool {
-	return !slices.ContainsFunc(p.files, func(f attachment) bool { return f.uploaded.Hash == "" })
+	return !slices.ContainsFunc(p.files, func(f attachment) bool { return f.uploadedFile.Hash == "" })
 }
 
 func (p *stepAttachments) taskFiles() (out []task.File) {
@@ -140,17 +140,17 @@ func (p *stepAttachments) taskFiles() (out []task.File) {
 		return nil
 	}
 	for _, f := range p.files {
-		out = append(out, f.uploaded)
+		out = append(out, f.uploadedFile)
 	}
 	return out
 }
 
 func (svc *Service) onUploaded(stepKey, uploadID string, response protocol.UploadResponse) {
 	svc.mu.Lock()
-	if p := svc.attachments[stepKey]; p != nil {
+	if p := svc.attachmentsByStepKey[stepKey]; p != nil {
 		for i := range p.files {
 			if p.files[i].id == uploadID {
-				p.files[i].uploaded = task.File{Hash: response.Hash, Name: response.Name, Pages: response.Pages, Bytes: response.Bytes}
+				p.files[i].uploadedFile = task.File{Hash: response.Hash, Name: response.Name, Pages: response.Pages, Bytes: response.Bytes}
 			}
 		}
 	}
@@ -161,7 +161,7 @@ func (svc *Service) onUploaded(stepKey, uploadID string, response protocol.Uploa
 // sendIfReady sends a task step that was waiting for its attachments, if all of them are now uploaded.
 func (svc *Service) sendIfReady(stepKey string) {
 	svc.mu.Lock()
-	p := svc.attachments[stepKey]
+	p := svc.attachmentsByStepKey[stepKey]
 	if p == nil || p.send == nil || !p.allUploaded() {
 		svc.mu.Unlock()
 		return
@@ -170,7 +170,7 @@ func (svc *Service) sendIfReady(stepKey string) {
 	p.send = nil
 	svc.mu.Unlock()
 	if _, err := svc.SendStep(stepKey, send); err != nil {
-		svc.device.PostNotice(device.Notice{ErrorCode: device.ErrorCode(err)})
+		svc.device.PostNotice(device.UserNotice{ErrorCode: device.ErrorCode(err)})
 	}
 	svc.device.MarkChanged()
 }

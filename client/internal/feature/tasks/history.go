@@ -11,7 +11,7 @@ import (
 
 // HistoryEntry is one step in a task's history, with the names of the people involved if they are known.
 type HistoryEntry struct {
-	task.Step
+	task.HistoryStep
 	AuthorName, OnBehalfOfName string
 }
 

@@ -14,8 +14,8 @@ import (
 // readStateRecordName is the name of the cache record that stores which task changes the user has seen.
 const readStateRecordName = "tasks-seen"
 
-// readState tracks when the user last saw each task on this device.
-type readState struct {
+// seenTaskTracker tracks when the user last saw each task on this device.
+type seenTaskTracker struct {
 	runAsync func(func()) // runs saves in the background
 	mu       sync.Mutex
 	login    *device.Login // the login that the state belongs to
@@ -24,23 +24,23 @@ type readState struct {
 	changeCounter int
 }
 
-func (m *readState) changeCount() int {
+func (m *seenTaskTracker) changeCount() int {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.changeCounter
 }
 
-// savedReadState is the stored form of readState. Since is the time when the user first used this device. A task
+// savedReadState is the stored form of seenTasks. Since is the time when the user first used this device. A task
 // without an entry is treated as last seen at that time.
 type savedReadState struct {
-	Since          time.Time             `json:"since"`
-	AnnouncedUntil time.Time             `json:"told,omitzero"` // time of the last change that triggered an alert
-	Tasks          map[task.ID]time.Time `json:"tasks,omitempty"`
+	Since               time.Time             `json:"since"`
+	LastAlertedChangeAt time.Time             `json:"told,omitzero"` // time of the last change that triggered an alert
+	Tasks               map[task.ID]time.Time `json:"tasks,omitempty"`
 }
 
 // newSeenPredicate returns a function that reports whether the user has seen a task's current state. On a new device,
 // existing changes count as seen.
-func (m *readState) newSeenPredicate(login *device.Login, v session.View, now time.Time) func(task.Task) bool {
+func (m *seenTaskTracker) newSeenPredicate(login *device.Login, v session.View, now time.Time) func(task.Task) bool {
 	if login == nil || !v.TasksLoaded {
 		return func(task.Task) bool { return true }
 	}
@@ -48,7 +48,7 @@ func (m *readState) newSeenPredicate(login *device.Login, v session.View, now ti
 	defer m.mu.Unlock()
 	if m.login != login {
 		m.login, m.saved = login, savedReadState{}
-		if data, ok := login.UserCache.Load(readStateRecordName); !ok || json.Unmarshal(data, &m.saved) != nil || m.saved.Since.IsZero() {
+		if data, ok := login.UserCache.LoadRecord(readStateRecordName); !ok || json.Unmarshal(data, &m.saved) != nil || m.saved.Since.IsZero() {
 			m.saved = savedReadState{Since: now}
 			m.runAsync(m.save)
 		}
@@ -64,7 +64,7 @@ func (m *readState) newSeenPredicate(login *device.Login, v session.View, now ti
 }
 
 // markSeen marks a task as seen and removes the entries of deleted tasks.
-func (m *readState) markSeen(t task.Task, tasks task.List) {
+func (m *seenTaskTracker) markSeen(t task.Task, tasks task.List) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.login == nil || !t.UpdatedAt.After(m.saved.Tasks[t.ID]) {
@@ -82,19 +82,19 @@ func (m *readState) markSeen(t task.Task, tasks task.List) {
 }
 
 // save writes the state to the cache. If that fails, some tasks show as new again.
-func (m *readState) save() {
+func (m *seenTaskTracker) save() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if data, err := json.Marshal(m.saved); err == nil {
-		_ = m.login.UserCache.SaveAsync(readStateRecordName, data)
+		_ = m.login.UserCache.SaveRecordAsync(readStateRecordName, data)
 	}
 }
 
 // MarkTaskSeen records that the user has seen the task's current state.
 func (svc *Service) MarkTaskSeen(id task.ID) {
-	s := svc.viewContext()
+	s := svc.newTaskRowContext()
 	if x, exists := s.view.Tasks.Task(id); exists && !s.isSeen(x) {
-		svc.readState.markSeen(x, s.view.Tasks)
+		svc.seenTasks.markSeen(x, s.view.Tasks)
 		svc.device.MarkChanged()
 	}
 }
@@ -102,7 +102,7 @@ func (svc *Service) MarkTaskSeen(id task.ID) {
 // Alerts are the task notifications to show to the user.
 type Alerts struct {
 	// ChangedTasks lists the tasks changed since the last alert, newest first.
-	ChangedTasks []Row
+	ChangedTasks []TaskRow
 	// Reminders lists this morning's reminders.
 	Reminders []Reminder
 }
@@ -117,14 +117,14 @@ func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
 	}
 	now := svc.currentBoardCacheKey()
 	svc.mu.Lock()
-	again := !svc.lastAlertKey.equal(now)
-	svc.lastAlertKey = now
+	again := !svc.boardKeyAtLastAlertCheck.equal(now)
+	svc.boardKeyAtLastAlertCheck = now
 	svc.mu.Unlock()
 	if now.login == nil || !now.loaded || !again {
 		return alerts
 	}
-	s := svc.viewContext()
-	for _, x := range svc.readState.takeTasksNeedingAlert(s) {
+	s := svc.newTaskRowContext()
+	for _, x := range svc.seenTasks.takeTasksNeedingAlert(s) {
 		alerts.ChangedTasks = append(alerts.ChangedTasks, s.buildRow(x))
 	}
 	if alerts.Reminders = svc.Reminders(); len(alerts.Reminders) > 0 {
@@ -135,12 +135,12 @@ func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
 
 // takeTasksNeedingAlert returns the changed tasks that have not caused an alert yet, newest first. It records them, so
 // that each change causes only one alert.
-func (m *readState) takeTasksNeedingAlert(s viewContext) (out []task.Task) {
+func (m *seenTaskTracker) takeTasksNeedingAlert(s taskRowContext) (out []task.Task) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	last := m.saved.AnnouncedUntil
+	last := m.saved.LastAlertedChangeAt
 	for _, x := range s.view.Tasks.All() {
-		if x.UpdatedAt.After(m.saved.AnnouncedUntil) && !s.isSeen(x) {
+		if x.UpdatedAt.After(m.saved.LastAlertedChangeAt) && !s.isSeen(x) {
 			out = append(out, x)
 			if x.UpdatedAt.After(last) {
 				last = x.UpdatedAt
@@ -148,7 +148,7 @@ func (m *readState) takeTasksNeedingAlert(s viewContext) (out []task.Task) {
 		}
 	}
 	if len(out) > 0 {
-		m.saved.AnnouncedUntil = last
+		m.saved.LastAlertedChangeAt = last
 		m.runAsync(m.save)
 	}
 	slices.SortFunc(out, func(a, b task.Task) int { return b.UpdatedAt.Compare(a.UpdatedAt) })

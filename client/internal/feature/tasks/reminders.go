@@ -14,7 +14,7 @@ const lastReminderRecordName = "tasks-reminded"
 
 // Reminder is a task that the user is reminded of, with the reason.
 type Reminder struct {
-	Row
+	TaskRow
 	Reason task.ReminderReason
 	// WorkingDaysFromDeadline is the number of working days until or since the deadline.
 	WorkingDaysFromDeadline int
@@ -28,7 +28,7 @@ func (svc *Service) Reminders() []Reminder {
 		return nil
 	}
 	now := svc.now()
-	data, _ := login.UserCache.Load(lastReminderRecordName)
+	data, _ := login.UserCache.LoadRecord(lastReminderRecordName)
 	last, err := time.Parse(time.RFC3339, string(data))
 	if err != nil {
 		svc.MarkRemindersShown()
@@ -37,14 +37,14 @@ func (svc *Service) Reminders() []Reminder {
 	var all []task.Reminder
 	mornings := task.NewReminderSchedule(v.Roster.DaysOff, reminderTimeOfDay, now)
 	for _, x := range v.Tasks.All() {
-		for _, r := range task.Reminders(x, task.DefaultReminderRules, mornings, task.ReminderWatermark(last, now, reminderTimeOfDay), now) {
+		for _, r := range task.Reminders(x, task.DefaultReminderRules, mornings, task.SentRemindersCutoffTime(last, now, reminderTimeOfDay), now) {
 			if r.To == v.Me.ID {
 				all = append(all, r)
 			}
 		}
 	}
 	var out []Reminder
-	seen := svc.viewContext()
+	seen := svc.newTaskRowContext()
 	for _, d := range task.GroupRemindersByPerson(all) {
 		for _, r := range d.Reminders {
 			x, _ := v.Tasks.Task(r.Task)
@@ -57,6 +57,6 @@ func (svc *Service) Reminders() []Reminder {
 // MarkRemindersShown records that all current reminders were shown.
 func (svc *Service) MarkRemindersShown() {
 	if login := svc.device.CurrentLogin(); login != nil {
-		_ = login.UserCache.Save(lastReminderRecordName, []byte(svc.now().Format(time.RFC3339))) // on failure the reminders are shown again
+		_ = login.UserCache.SaveRecord(lastReminderRecordName, []byte(svc.now().Format(time.RFC3339))) // on failure the reminders are shown again
 	}
 }

@@ -16,7 +16,7 @@ func TestRemindersAreShownOncePerMorning(t *testing.T) {
 	if a.Reminders() != nil {
 		t.Error("a reminder is reported for someone who was not reminded")
 	}
-	d.Enter()
+	d.SimulateSignIn()
 	told := func() (out string) {
 		for _, r := range a.Reminders() {
 			out += string(r.ID) + " "

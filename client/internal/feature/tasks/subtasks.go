@@ -14,9 +14,9 @@ func canAssignSubtasks(t task.Task, person meeting.PersonID) bool {
 }
 
 // Subtasks returns the subtasks that the user can see, most urgent first.
-func (svc *Service) Subtasks(id task.ID) []Row {
-	s := svc.viewContext()
-	var out []Row
+func (svc *Service) Subtasks(id task.ID) []TaskRow {
+	s := svc.newTaskRowContext()
+	var out []TaskRow
 	for _, part := range s.subtasks[id] {
 		x, _ := s.view.Tasks.Task(part)
 		out = append(out, s.buildRow(x))
@@ -31,16 +31,16 @@ func (svc *Service) SubtaskAssignOptions(parent task.ID) AssignOptions {
 	v := svc.device.SessionView()
 	x, exists := v.Tasks.Task(parent)
 	options := svc.TaskAssignOptions()
-	options.CanAssign, options.CanAssignInOwnName, options.OnBehalfOf = exists && canAssignSubtasks(x, v.Me.ID), true, nil
+	options.CanAssign, options.CanAssignInOwnName, options.ChairsUserMayAssignFor = exists && canAssignSubtasks(x, v.Me.ID), true, nil
 	no := func(p device.PersonRow) bool { return p.ID == v.Me.ID || x.IsInAssignerChain(p.ID) }
 	options.People, options.RecentAssignees = slices.DeleteFunc(options.People, no), slices.DeleteFunc(options.RecentAssignees, no)
 	return options
 }
 
 // NewSubtask returns a subtask draft with the parent's deadline, unless that has passed.
-func (svc *Service) NewSubtask(parent task.ID) Draft {
+func (svc *Service) NewSubtask(parent task.ID) TaskDraft {
 	x, _ := svc.device.SessionView().Tasks.Task(parent)
-	draft := Draft{Parent: parent}
+	draft := TaskDraft{Parent: parent}
 	if x.Due >= svc.today() {
 		draft.DueDate = x.Due
 	}

@@ -16,8 +16,8 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// Row is a task with flags computed for the current user.
-type Row struct {
+// TaskRow is a task with flags computed for the current user.
+type TaskRow struct {
 	task.Task
 	// Overdue means that the deadline has passed. DaysFromDeadline is the number of working days until or since the
 	// deadline.
@@ -43,7 +43,7 @@ type Row struct {
 // tasks by deadline, then finished ones, newest first.
 type Board struct {
 	Loaded                         bool // whether the tasks have been loaded
-	AssignedToUser, AssignedByUser []Row
+	AssignedToUser, AssignedByUser []TaskRow
 	// NeedsActionCount is the number of open tasks on the board that wait for the user. OverdueCount is the number of
 	// open tasks past their deadline. UnseenCount is the number of rows with changes that the user has not seen.
 	NeedsActionCount, OverdueCount, UnseenCount int
@@ -51,19 +51,19 @@ type Board struct {
 
 // Service provides the task views and commands.
 type Service struct {
-	device       device.Host
-	readState    readState
-	uploads      Uploader
-	mu           sync.Mutex
-	attachments  map[string]*stepAttachments // by step key; see AttachToStep
-	boardCache   cachedBoard
-	lastAlertKey boardCacheKey // state for which alerts were last computed
+	device                   device.Host
+	seenTasks                seenTaskTracker
+	uploads                  Uploader
+	mu                       sync.Mutex
+	attachmentsByStepKey     map[string]*stepAttachments // by step key; see AttachToStep
+	boardCache               cachedBoard
+	boardKeyAtLastAlertCheck boardCacheKey // state for which alerts were last computed
 }
 
 // New creates the service and registers its hooks with d. uploader uploads the attachments.
 func New(d device.Host, uploader Uploader) *Service {
-	svc := &Service{device: d, readState: readState{runAsync: d.Go}, uploads: uploader, attachments: map[string]*stepAttachments{}}
-	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart, Reconcile: func(login *device.Login, _ session.View) { login.Session.SubscribeTasks() }})
+	svc := &Service{device: d, seenTasks: seenTaskTracker{runAsync: d.Go}, uploads: uploader, attachmentsByStepKey: map[string]*stepAttachments{}}
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, Reconcile: func(login *device.Login, _ session.View) { login.Session.SubscribeTasks() }})
 	return svc
 }
 
@@ -76,7 +76,7 @@ func (svc *Service) Board() Board {
 	if last.key.equal(now) {
 		return last.board
 	}
-	b := buildBoard(svc.viewContext())
+	b := buildBoard(svc.newTaskRowContext())
 	svc.mu.Lock()
 	svc.boardCache = cachedBoard{now, b}
 	svc.mu.Unlock()
@@ -101,7 +101,7 @@ type boardCacheKey struct {
 
 func (svc *Service) currentBoardCacheKey() boardCacheKey {
 	v := svc.device.SessionView()
-	b := boardCacheKey{login: svc.device.CurrentLogin(), tasks: v.Tasks, minute: v.Now(svc.device.Now()).Truncate(time.Minute), readStateChangeCount: svc.readState.changeCount(), loaded: v.TasksLoaded}
+	b := boardCacheKey{login: svc.device.CurrentLogin(), tasks: v.Tasks, minute: v.Now(svc.device.Now()).Truncate(time.Minute), readStateChangeCount: svc.seenTasks.changeCount(), loaded: v.TasksLoaded}
 	for _, p := range v.Outbox {
 		if _, ok := p.Command.(task.Command); ok && !p.Acknowledged {
 			b.unsentCount++
@@ -111,21 +111,21 @@ func (svc *Service) currentBoardCacheKey() boardCacheKey {
 }
 
 func (b boardCacheKey) equal(o boardCacheKey) bool {
-	return b.login == o.login && b.minute.Equal(o.minute) && b.unsentCount == o.unsentCount && b.readStateChangeCount == o.readStateChangeCount && b.loaded == o.loaded && b.tasks.IsCopyOf(o.tasks)
+	return b.login == o.login && b.minute.Equal(o.minute) && b.unsentCount == o.unsentCount && b.readStateChangeCount == o.readStateChangeCount && b.loaded == o.loaded && b.tasks.SharesStorageWith(o.tasks)
 }
 
 // Task returns one task, or false if the user cannot see it.
-func (svc *Service) Task(id task.ID) (Row, bool) {
-	s := svc.viewContext()
+func (svc *Service) Task(id task.ID) (TaskRow, bool) {
+	s := svc.newTaskRowContext()
 	x, exists := s.view.Tasks.Task(id)
 	if !exists {
-		return Row{}, false
+		return TaskRow{}, false
 	}
 	return s.buildRow(x), true
 }
 
-// viewContext holds what is needed to compute task rows for the user.
-type viewContext struct {
+// taskRowContext holds what is needed to compute task rows for the user.
+type taskRowContext struct {
 	view             session.View
 	today            time.Time
 	workdays         workday.Index
@@ -134,11 +134,11 @@ type viewContext struct {
 	isSeen           func(task.Task) bool
 }
 
-func (svc *Service) viewContext() viewContext {
+func (svc *Service) newTaskRowContext() taskRowContext {
 	v := svc.device.SessionView()
 	now := v.Now(svc.device.Now())
-	s := viewContext{view: v, today: now, workdays: v.Roster.DaysOff.Index(now.AddDate(-1, 0, 0), now.AddDate(2, 0, 0)), hasUnsentCommand: map[task.ID]bool{},
-		subtasks: map[task.ID][]task.ID{}, isSeen: svc.readState.newSeenPredicate(svc.device.CurrentLogin(), v, now)}
+	s := taskRowContext{view: v, today: now, workdays: v.Roster.DaysOff.Index(now.AddDate(-1, 0, 0), now.AddDate(2, 0, 0)), hasUnsentCommand: map[task.ID]bool{},
+		subtasks: map[task.ID][]task.ID{}, isSeen: svc.seenTasks.newSeenPredicate(svc.device.CurrentLogin(), v, now)}
 	for _, x := range v.Tasks.All() {
 		if x.Parent != "" {
 			s.subtasks[x.Parent] = append(s.subtasks[x.Parent], x.ID)
@@ -152,9 +152,9 @@ func (svc *Service) viewContext() viewContext {
 	return s
 }
 
-func (s viewContext) buildRow(t task.Task) Row {
+func (s taskRowContext) buildRow(t task.Task) TaskRow {
 	me := s.view.Me.ID
-	r := Row{Task: t, IsAssignee: t.Assignee.Person == me, IsApprover: t.MayActAsAssigner(me), HasUnsentCommand: s.hasUnsentCommand[t.ID], Subtasks: s.subtasks[t.ID], HasUnseenChange: !s.isSeen(t)}
+	r := TaskRow{Task: t, IsAssignee: t.Assignee.Person == me, IsApprover: t.MayActAsAssigner(me), HasUnsentCommand: s.hasUnsentCommand[t.ID], Subtasks: s.subtasks[t.ID], HasUnseenChange: !s.isSeen(t)}
 	if t.IsFinished() {
 		return r
 	}
@@ -167,7 +167,7 @@ func (s viewContext) buildRow(t task.Task) Row {
 	return r
 }
 
-func buildBoard(s viewContext) Board {
+func buildBoard(s taskRowContext) Board {
 	b := Board{Loaded: s.view.TasksLoaded}
 	for _, x := range s.view.Tasks.All() {
 		r := s.buildRow(x)
@@ -192,7 +192,7 @@ func buildBoard(s viewContext) Board {
 }
 
 // compareUrgency orders tasks with the most urgent first.
-func compareUrgency(a, b Row) int {
+func compareUrgency(a, b TaskRow) int {
 	if a.IsFinished() != b.IsFinished() {
 		return sortFirstIf(b.IsFinished())
 	}
@@ -217,8 +217,8 @@ func sortFirstIf(condition bool) int {
 	return 1
 }
 
-// Draft is a task to be assigned. An empty Assigner means the user.
-type Draft struct {
+// TaskDraft is a task to be assigned. An empty Assigner means the user.
+type TaskDraft struct {
 	Description string
 	DueDate     string // formatted as 2006-01-02, or "" for none
 	Assignee    meeting.PersonID
@@ -230,7 +230,7 @@ type Draft struct {
 
 // SuggestConclusionTasks extracts task drafts from the text of an item's conclusion, skipping those already assigned.
 // The assigner is the presiding chair.
-func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID) []Draft {
+func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID) []TaskDraft {
 	v := svc.device.SessionView()
 	m := v.Meetings[meetingID]
 	conclusion, number := m.Contents[item].Conclusion()
@@ -238,13 +238,13 @@ func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID
 	if assigner == v.Me.ID {
 		assigner = ""
 	}
-	var out []Draft
+	var out []TaskDraft
 	for _, p := range task.ProposeFromConclusion(conclusion.Text, assigneeCandidates(v, task.Source{Meeting: meetingID, Item: item}), svc.today()) {
 		given := slices.ContainsFunc(v.Tasks.All(), func(x task.Task) bool {
 			return x.Source.Meeting == meetingID && x.Source.Item == item && x.Description == p.Description
 		})
 		if !given {
-			out = append(out, Draft{Description: p.Description, DueDate: p.Due, Assignee: p.Assignee, Helpers: p.Helpers, Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})
+			out = append(out, TaskDraft{Description: p.Description, DueDate: p.Due, Assignee: p.Assignee, Helpers: p.Helpers, Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})
 		}
 	}
 	return out
@@ -264,7 +264,7 @@ func presidingChair(m meeting.State) meeting.PersonID {
 }
 
 // AssignTask assigns a new task. It returns the task's ID.
-func (svc *Service) AssignTask(draft Draft) (id task.ID, err error) {
+func (svc *Service) AssignTask(draft TaskDraft) (id task.ID, err error) {
 	id = task.ID(uuid.NewString())
 	c := task.Assign{
 		Ref: task.Ref{Task: id}, Description: draft.Description, Due: draft.DueDate, Assignee: task.Party{Person: draft.Assignee}, Assigner: task.Party{Person: draft.Assigner},
@@ -336,7 +336,7 @@ func (svc *Service) SubmitTaskResult(id task.ID, text string, files ...task.File
 }
 
 // ConfirmTaskComplete marks the task as complete, approving the result shown in r, if any.
-func (svc *Service) ConfirmTaskComplete(r Row) error {
+func (svc *Service) ConfirmTaskComplete(r TaskRow) error {
 	c := task.Confirm{Ref: task.Ref{Task: r.ID}}
 	if r.State == task.Submitted {
 		c.Result = r.Result.ID
@@ -345,7 +345,7 @@ func (svc *Service) ConfirmTaskComplete(r Row) error {
 }
 
 // RejectTaskResult rejects the submitted result, with text explaining what is missing.
-func (svc *Service) RejectTaskResult(r Row, text string) error {
+func (svc *Service) RejectTaskResult(r TaskRow, text string) error {
 	return svc.device.SubmitTask(task.Return{Ref: task.Ref{Task: r.ID}, Result: r.Result.ID, Text: text})
 }
 

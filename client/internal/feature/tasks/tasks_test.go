@@ -48,7 +48,7 @@ func sampleView() session.View {
 func TestBoardSortsByUrgency(t *testing.T) {
 	d := devicetest.New(t, sampleView(), now)
 	b := New(d, nil).Board()
-	order := func(all []Row) (out string) {
+	order := func(all []TaskRow) (out string) {
 		for _, r := range all {
 			out += string(r.ID) + " "
 		}
@@ -64,7 +64,7 @@ func TestBoardSortsByUrgency(t *testing.T) {
 		t.Errorf("%d waiting, %d late", b.NeedsActionCount, b.OverdueCount)
 	}
 	for _, c := range []struct {
-		row  Row
+		row  TaskRow
 		late bool
 		days int
 	}{{b.AssignedToUser[1], true, 2}, {b.AssignedToUser[2], false, 1}, {b.AssignedToUser[3], false, 5}, {b.AssignedToUser[4], false, 0}, {b.AssignedByUser[0], false, 6}} {
@@ -74,7 +74,7 @@ func TestBoardSortsByUrgency(t *testing.T) {
 	}
 }
 
-func TestCommandsReferToDisplayedResult(t *testing.T) {
+func TestCommandsReferToTaskResultShownToUser(t *testing.T) {
 	d := devicetest.New(t, sampleView(), now)
 	a := New(d, nil)
 	r, ok := a.Task("judge")
@@ -85,7 +85,7 @@ func TestCommandsReferToDisplayedResult(t *testing.T) {
 	a.RejectTaskResult(r, "Thiếu phụ lục")
 	open, _ := a.Task("theirs")
 	a.ConfirmTaskComplete(open)
-	id, _ := a.AssignTask(Draft{Description: "Việc", DueDate: "2027-02-02", Assignee: "van", Helpers: []task.PersonID{"tuong"}})
+	id, _ := a.AssignTask(TaskDraft{Description: "Việc", DueDate: "2027-02-02", Assignee: "van", Helpers: []task.PersonID{"tuong"}})
 	all := d.TakeCommands()
 	given := all[3].(task.Assign)
 	if all[0].(task.Confirm).Result != "h1" || all[1].(task.Return).Result != "h1" || all[2].(task.Confirm).Result != "" || given.Task != id || !given.IssuedAt.Equal(now) || len(given.Helpers) != 1 {
@@ -116,7 +116,7 @@ func TestSuggestConclusionTasks(t *testing.T) {
 	}
 }
 
-func TestRestrictedConclusionSuggestsOnlyAudience(t *testing.T) {
+func TestRestrictedConclusionSuggestsOnlyPeopleWhoMaySeeIt(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
 	m.MustExecute("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"tuong", "van", "ngan"}})

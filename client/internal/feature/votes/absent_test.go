@@ -26,19 +26,19 @@ func TestAbsenteesWhenVoteOpens(t *testing.T) {
 	}
 	mc := newMeetingContext(m.View("tuong"), "m", agendatest.CommandTime)
 	v := meeting.Voting{Plan: meeting.VotePlan{Electors: meeting.Members, Poll: poll.Poll{Method: poll.Approve}}}
-	l := voteStatus{loaded: true, view: protocol.VoteView{Connected: []meeting.PersonID{"came", "left", "hand", "ngan"}}}
+	l := fetchedVoteStatus{loaded: true, view: protocol.VoteView{Connected: []meeting.PersonID{"came", "left", "hand", "ngan"}}}
 	got := mc.currentAbsentees(v, mc.State.CurrentVoterRoll("1", v.Plan), l, map[meeting.PersonID]bool{"hand": true})
 	if want := []meeting.PersonID{"hand", "left", "never", "silent"}; !slices.Equal(got, want) {
 		t.Errorf("absent are %v, want %v", got, want)
 	}
 	// Here it is unknown which devices are connected. A person without an attendance entry is then treated as absent,
 	// but only if attendance was recorded for someone else.
-	got = mc.currentAbsentees(v, mc.State.CurrentVoterRoll("1", v.Plan), voteStatus{}, nil)
+	got = mc.currentAbsentees(v, mc.State.CurrentVoterRoll("1", v.Plan), fetchedVoteStatus{}, nil)
 	if want := []meeting.PersonID{"came", "left", "never", "ngan", "silent"}; !slices.Equal(got, want) {
 		t.Errorf("without a vote status: absent %v, want %v", got, want)
 	}
 	mc.State.Attendance = nil
-	if got = mc.currentAbsentees(v, mc.State.CurrentVoterRoll("1", v.Plan), voteStatus{}, nil); len(got) > 0 {
+	if got = mc.currentAbsentees(v, mc.State.CurrentVoterRoll("1", v.Plan), fetchedVoteStatus{}, nil); len(got) > 0 {
 		t.Errorf("without a roll call: absent %v", got)
 	}
 }

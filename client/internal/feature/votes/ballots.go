@@ -46,11 +46,11 @@ type ballotRecord struct {
 	Ballot    poll.Ballot `json:"ballot"`
 	// Previous is the voter's earlier ballot, which the server has already counted and which the new ballot replaces.
 	// Only non-secret ballots can be replaced.
-	Previous  *poll.Ballot    `json:"before,omitempty"`
-	Stage     ballotStage     `json:"stage"`
-	ErrorCode string          `json:"code,omitempty"`
-	At        time.Time       `json:"at,omitzero"`
-	Check     BallotListCheck `json:"check,omitempty"`
+	Previous           *poll.Ballot    `json:"before,omitempty"`
+	Stage              ballotStage     `json:"stage"`
+	ErrorCode          string          `json:"code,omitempty"`
+	At                 time.Time       `json:"at,omitzero"`
+	PublishedListCheck BallotListCheck `json:"check,omitempty"`
 }
 
 const ballotRecordPrefix = "ballot/"
@@ -68,7 +68,7 @@ func loadBallots(area *cache.Area) map[agenda.VoteRef]ballotRecord {
 	for _, name := range area.RecordNames(ballotRecordPrefix) {
 		r, ok := loadBallot(area, name)
 		if !ok {
-			_ = area.Delete(name)
+			_ = area.DeleteRecord(name)
 			continue
 		}
 		out[r.VoteRef] = r
@@ -78,7 +78,7 @@ func loadBallots(area *cache.Area) map[agenda.VoteRef]ballotRecord {
 
 // loadBallot loads one ballot record. It returns false if the record is unreadable.
 func loadBallot(area *cache.Area, name string) (r ballotRecord, ok bool) {
-	data, ok := area.Load(name)
+	data, ok := area.LoadRecord(name)
 	return r, ok && json.Unmarshal(data, &r) == nil && ballotRecordPrefix+r.Name() == name
 }
 
@@ -95,9 +95,9 @@ func (svc *Service) ballotRecords() map[agenda.VoteRef]ballotRecord {
 
 // saveBallot saves a ballot record and notifies subscribers. If the disk is full, the record is kept only in memory,
 // and the status banner shows a warning.
-func (svc *Service) saveBallot(login *loginState, r ballotRecord) {
+func (svc *Service) saveBallot(login *userVotingState, r ballotRecord) {
 	if data, err := json.Marshal(r); err == nil {
-		_ = login.UserCache.Save(ballotRecordPrefix+r.Name(), data)
+		_ = login.UserCache.SaveRecord(ballotRecordPrefix+r.Name(), data)
 	}
 	svc.storeBallotAndNotify(login, r)
 }
@@ -149,22 +149,22 @@ func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 	if !svc.createSecretBallot(login, r) {
 		return device.NewError("conflict")
 	}
-	login.wakeSender()
+	login.wakeBallotSender()
 	return nil
 }
 
 // createSecretBallot saves a new secret ballot before anything is sent. It returns false if another browser tab already
 // saved a ballot for this vote, because that ballot's random seed must not be overwritten.
-func (svc *Service) createSecretBallot(login *loginState, r ballotRecord) bool {
+func (svc *Service) createSecretBallot(login *userVotingState, r ballotRecord) bool {
 	data, err := json.Marshal(r)
 	if err == nil {
-		err = login.UserCache.Create(ballotRecordPrefix+r.Name(), data)
+		err = login.UserCache.CreateRecord(ballotRecordPrefix+r.Name(), data)
 	}
 	if errors.Is(err, fs.ErrExist) {
 		login.UserCache.ReloadRecords()
 		if other, ok := loadBallot(login.UserCache, ballotRecordPrefix+r.Name()); ok {
 			svc.storeBallotAndNotify(login, other)
-			login.wakeSender()
+			login.wakeBallotSender()
 			return false
 		}
 		svc.saveBallot(login, r) // the existing record is unreadable
@@ -175,14 +175,14 @@ func (svc *Service) createSecretBallot(login *loginState, r ballotRecord) bool {
 }
 
 // storeBallotAndNotify stores a record in memory and notifies subscribers.
-func (svc *Service) storeBallotAndNotify(login *loginState, r ballotRecord) {
+func (svc *Service) storeBallotAndNotify(login *userVotingState, r ballotRecord) {
 	svc.mu.Lock()
 	login.ballots[r.VoteRef] = r
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
 }
 
-func (login *loginState) wakeSender() {
+func (login *userVotingState) wakeBallotSender() {
 	select {
 	case login.senderWakeup <- struct{}{}:
 	default:
@@ -191,7 +191,7 @@ func (login *loginState) wakeSender() {
 
 // ballotSendLoop casts secret ballots and checks that they appear in the server's published ballot lists. It runs until
 // the user's login ends, and retries network failures with backoff.
-func (svc *Service) ballotSendLoop(login *loginState) {
+func (svc *Service) ballotSendLoop(login *userVotingState) {
 	wait := minSendRetryDelay
 	for {
 		again := false
@@ -199,7 +199,7 @@ func (svc *Service) ballotSendLoop(login *loginState) {
 			if login.Context.Err() != nil {
 				return
 			}
-			again = svc.advanceBallot(login, r) || again
+			again = svc.runNextBallotSteps(login, r) || again
 		}
 		var timer <-chan time.Time
 		if again {
@@ -218,8 +218,8 @@ func (svc *Service) ballotSendLoop(login *loginState) {
 	}
 }
 
-// advanceBallot performs the next steps for one ballot and reports whether to retry later.
-func (svc *Service) advanceBallot(login *loginState, r ballotRecord) (retry bool) {
+// runNextBallotSteps performs the next steps for one ballot and reports whether to retry later.
+func (svc *Service) runNextBallotSteps(login *userVotingState, r ballotRecord) (retry bool) {
 	if !r.IsSecret {
 		return svc.confirmNonSecretBallot(login, r)
 	}
@@ -253,7 +253,7 @@ func (svc *Service) advanceBallot(login *loginState, r ballotRecord) (retry bool
 // isRetryable reports whether an error is temporary rather than a rejection of the ballot.
 func isRetryable(err error) bool {
 	switch session.CodeOf(err) {
-	case string(meeting.BadState), string(meeting.Exists), protocol.CodeNotAllowed, protocol.CodeNotFound, protocol.CodeInvalid:
+	case string(meeting.BadState), string(meeting.IDAlreadyUsed), protocol.CodeNotAllowed, protocol.CodeNotFound, protocol.CodeInvalid:
 		return false
 	}
 	return !errors.Is(err, ballot.ErrForgedSignature)
@@ -261,11 +261,11 @@ func isRetryable(err error) bool {
 
 // blindingRequest derives the request for a blind signature from the ballot's saved seed, so that the ballot token is
 // the same after a restart.
-func (r ballotRecord) blindingRequest() (*ballot.Request, error) {
+func (r ballotRecord) blindingRequest() (*ballot.BlindSignatureRequest, error) {
 	key, err := base64.StdEncoding.DecodeString(r.PublicKey)
 	if err == nil {
-		var req *ballot.Request
-		if req, err = ballot.NewRequest(r.Name(), key, r.Seed); err == nil {
+		var req *ballot.BlindSignatureRequest
+		if req, err = ballot.NewBlindSignatureRequest(r.Name(), key, r.Seed); err == nil {
 			return req, nil
 		}
 	}
@@ -273,7 +273,7 @@ func (r ballotRecord) blindingRequest() (*ballot.Request, error) {
 }
 
 // fetchCredential obtains the server's blind signature for the ballot's token.
-func (svc *Service) fetchCredential(login *loginState, r ballotRecord) ([]byte, error) {
+func (svc *Service) fetchCredential(login *userVotingState, r ballotRecord) ([]byte, error) {
 	req, err := r.blindingRequest()
 	if err != nil {
 		return nil, err
@@ -287,7 +287,7 @@ func (svc *Service) fetchCredential(login *loginState, r ballotRecord) ([]byte, 
 
 // castSecretBallot casts a ballot after a random delay. Without the delay, ballots would arrive in the order in which
 // the voters requested their credentials, and the server could match ballots to voters.
-func (svc *Service) castSecretBallot(login *loginState, r ballotRecord) error {
+func (svc *Service) castSecretBallot(login *userVotingState, r ballotRecord) error {
 	req, err := r.blindingRequest()
 	if err != nil {
 		return err
@@ -322,7 +322,7 @@ func randomDelay() time.Duration {
 }
 
 // confirmNonSecretBallot marks a non-secret ballot as counted once the server has it.
-func (svc *Service) confirmNonSecretBallot(login *loginState, r ballotRecord) bool {
+func (svc *Service) confirmNonSecretBallot(login *userVotingState, r ballotRecord) bool {
 	if r.Stage != ballotStageSubmitted {
 		return false
 	}
@@ -349,7 +349,7 @@ func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, cod
 	if login == nil || r.IsSecret || cast.Person != "" && cast.Person != svc.device.SessionView().Me.ID {
 		return
 	}
-	r.VoteRef, r.Stage, r.ErrorCode, r.Ballot = ref, ballotStageRefused, device.UICode(code), cast.Ballot
+	r.VoteRef, r.Stage, r.ErrorCode, r.Ballot = ref, ballotStageRefused, device.TranslatableErrorCode(code), cast.Ballot
 	if r.Previous != nil {
 		r.Stage, r.ErrorCode, r.Ballot, r.Previous = ballotStageCounted, "", *r.Previous, nil
 	}
@@ -357,22 +357,22 @@ func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, cod
 }
 
 // verifyBallot looks for a counted secret ballot in the published list, and erases the saved choice once it is found.
-func (svc *Service) verifyBallot(login *loginState, r ballotRecord) (retry bool) {
+func (svc *Service) verifyBallot(login *userVotingState, r ballotRecord) (retry bool) {
 	mc := newMeetingContext(svc.device.SessionView(), r.Meeting, svc.device.Now())
 	v, ok := mc.findVote(r.VoteRef)
 	if ok && v.State == meeting.Cancelled {
 		r.Stage, r.Seed, r.Ballot = ballotStageDone, nil, poll.Ballot{}
 		svc.saveBallot(login, r)
 	}
-	if !ok || v.State != meeting.Announced || v.Digest == "" || r.Check != "" {
+	if !ok || v.State != meeting.Announced || v.Digest == "" || r.PublishedListCheck != "" {
 		return false
 	}
 	list, err := login.Session.Server().BallotList(login.Context, r.VoteRef)
 	if err != nil {
 		return login.Context.Err() == nil && isRetryable(err)
 	}
-	r.Check = r.verifyPublishedList(list, v)
-	if r.Check == BallotFoundInList {
+	r.PublishedListCheck = r.verifyPublishedList(list, v)
+	if r.PublishedListCheck == BallotFoundInList {
 		r.Stage, r.Seed, r.Ballot = ballotStageDone, nil, poll.Ballot{}
 	}
 	svc.saveBallot(login, r)
@@ -397,7 +397,7 @@ func (r ballotRecord) verifyPublishedList(list protocol.BallotList, v meeting.Vo
 }
 
 // pruneBallots deletes the records of finished ballots once there are more than 200 records.
-func (svc *Service) pruneBallots(login *loginState) {
+func (svc *Service) pruneBallots(login *userVotingState) {
 	const limit = 200
 	known := svc.ballotRecords()
 	if len(known) <= limit {
@@ -410,6 +410,6 @@ func (svc *Service) pruneBallots(login *loginState) {
 		svc.mu.Lock()
 		delete(login.ballots, ref)
 		svc.mu.Unlock()
-		_ = login.UserCache.Delete(ballotRecordPrefix + ref.Name())
+		_ = login.UserCache.DeleteRecord(ballotRecordPrefix + ref.Name())
 	}
 }

@@ -9,9 +9,10 @@ import (
 
 // VoteSettings holds the advanced settings of a vote. A template provides the defaults.
 type VoteSettings struct {
-	// AnswerSet is one of AnswerSets, or "" if the template has a list of options or its own answers.
-	AnswerSet string `json:"Answers"`
-	// Electors selects who may vote. NamedVoters lists individual voters and is used only if Electors is meeting.Named.
+	// AnswerSetName is one of AnswerSetNames, or "" if the template has a list of options or its own answers.
+	AnswerSetName string `json:"Answers"`
+	// Electors selects who may vote. NamedVoters lists individual voters and is used only if Electors is
+	// meeting.NamedElectors.
 	Electors    meeting.Electors
 	NamedVoters []meeting.PersonID `json:"Named"`
 	// AllowChanges lets voters change their ballot until the vote closes. AllowRemarks lets ballots carry a comment.
@@ -26,9 +27,9 @@ type VoteSettings struct {
 	WaitForDisconnected bool `json:"Hold"`
 }
 
-// AnswerSets lists the available answer sets in display order.
-func AnswerSets() []string {
-	return []string{poll.AnswerSetLaw, poll.AnswerSetOpinion, poll.AnswerSetCouncil}
+// AnswerSetNames lists the available answer sets in display order.
+func AnswerSetNames() []string {
+	return []string{poll.AnswerSetApproveDisapproveAbstain, poll.AnswerSetOpinion, poll.AnswerSetCouncil}
 }
 
 // DefaultSettings returns the template's default settings for a mode.
@@ -51,7 +52,7 @@ func (s VoteSettings) ForMode(mode, oldMode poll.Mode) VoteSettings {
 
 // settingsOf extracts the settings from a vote plan.
 func settingsOf(p meeting.VotePlan) VoteSettings {
-	return VoteSettings{AnswerSet: answerSetOf(p.Poll), Electors: p.Electors, NamedVoters: slices.Clone(p.Named), AllowChanges: p.Poll.AllowChanges,
+	return VoteSettings{AnswerSetName: answerSetOf(p.Poll), Electors: p.Electors, NamedVoters: slices.Clone(p.Named), AllowChanges: p.Poll.AllowChanges,
 		AllowRemarks: p.Poll.AllowRemarks, AllowLateVoters: p.AllowLate, AutoClose: p.AutoClose, WaitForDisconnected: p.WaitForOffline}
 }
 
@@ -60,7 +61,7 @@ func answerSetOf(p poll.Poll) string {
 	if p.Method != poll.Approve {
 		return ""
 	}
-	for _, set := range AnswerSets() {
+	for _, set := range AnswerSetNames() {
 		if slices.EqualFunc(p.Options, poll.StandardAnswers(set, false), func(a, b poll.Option) bool { return a.Key == b.Key && a.Label == "" && a.Side == b.Side }) {
 			return set
 		}
@@ -72,13 +73,13 @@ func answerSetOf(p poll.Poll) string {
 // apply to the plan are ignored.
 func (s VoteSettings) applyToPlan(p *meeting.VotePlan) {
 	open := p.Poll.Mode != poll.Secret
-	if answers := poll.StandardAnswers(s.AnswerSet, open); p.Poll.Method == poll.Approve && answers != nil {
+	if answers := poll.StandardAnswers(s.AnswerSetName, open); p.Poll.Method == poll.Approve && answers != nil {
 		p.Poll.Options = answers
 	}
 	if s.Electors != "" {
 		p.Electors, p.Named = s.Electors, nil
 	}
-	if s.Electors == meeting.Named {
+	if s.Electors == meeting.NamedElectors {
 		p.Named = slices.Clone(s.NamedVoters)
 	}
 	p.Poll.AllowChanges, p.Poll.AllowRemarks = s.AllowChanges && open, s.AllowRemarks && open
@@ -137,7 +138,7 @@ func (e EligibleVoters) CountAllowedBy(c VoteSettings) (n int) {
 			n += boolToInt(p.IsMember)
 		case meeting.Everybody:
 			n += boolToInt(!p.IsGuest)
-		case meeting.Named:
+		case meeting.NamedElectors:
 			n += boolToInt(slices.Contains(c.NamedVoters, p.ID))
 		}
 	}

@@ -39,7 +39,7 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 	if !ok || !mc.canEnterTally(ref.Item, v) && !mc.canCorrectTally(ref.Item, v) {
 		return form, false
 	}
-	status, overrides := svc.statusAndOverrides(ref)
+	status, overrides := svc.statusAndAbsenceOverrides(ref)
 	roll, p := mc.voterRollForTally(ref.Item, v, status, overrides), v.Plan.Poll
 	form = ManualTallyView{VoteRef: ref, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.buildChoices(p.Options), Grades: mc.buildChoices(p.Grades), PresentCount: roll.CountVotersPresent(),
 		MaxSelectedOptions: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,
@@ -80,7 +80,7 @@ func tallyFromResult(p poll.Poll, r poll.Result) *poll.ManualTally {
 
 // chairmanOption returns the option that the Chairman voted for, or -1 if the result does not show it.
 func chairmanOption(p poll.Poll, r poll.Result) int {
-	side, recorded := map[poll.Reason]poll.Side{poll.ChairmanVotedFor: poll.For, poll.ChairmanVotedAgainst: poll.Against, poll.TiedChairmanNeutral: poll.Neutral}[r.Reason]
+	side, recorded := map[poll.VerdictReason]poll.Side{poll.ChairmanVotedFor: poll.For, poll.ChairmanVotedAgainst: poll.Against, poll.TiedChairmanNeutral: poll.Neutral}[r.Reason]
 	if !recorded {
 		return -1
 	}
@@ -99,7 +99,7 @@ func chairmanOption(p poll.Poll, r poll.Result) int {
 
 // voterRollForTally returns the list of voters against which a manual count is checked. For an announced vote it is
 // the saved list; otherwise it is the people who are present now.
-func (c meetingContext) voterRollForTally(item meeting.ItemID, v meeting.Voting, status voteStatus, overrides map[meeting.PersonID]bool) poll.Roll {
+func (c meetingContext) voterRollForTally(item meeting.ItemID, v meeting.Voting, status fetchedVoteStatus, overrides map[meeting.PersonID]bool) poll.VoterRoll {
 	if v.State == meeting.Announced {
 		return v.Roll
 	}
@@ -107,13 +107,13 @@ func (c meetingContext) voterRollForTally(item meeting.ItemID, v meeting.Voting,
 }
 
 func (c meetingContext) canEnterTally(item meeting.ItemID, v meeting.Voting) bool {
-	return c.WouldAccept(meeting.EnterManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v)})
+	return c.WouldAcceptCommand(meeting.EnterManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v)})
 }
 
 // canCorrectTally reports whether the user may correct the count. A correction needs the announced result, which is not
 // available until the server has confirmed the announcement.
 func (c meetingContext) canCorrectTally(item meeting.ItemID, v meeting.Voting) bool {
-	return len(v.Result.Options) > 0 && c.WouldAccept(meeting.CorrectManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v), Reason: "-"})
+	return len(v.Result.Options) > 0 && c.WouldAcceptCommand(meeting.CorrectManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v), Reason: "-"})
 }
 
 // emptyTally returns a manual count with zero votes, which is valid for any number of voters.
@@ -137,7 +137,7 @@ func (svc *Service) EnterManualTally(ref agenda.VoteRef, tally poll.ManualTally)
 	if !ok {
 		return device.NewError(protocol.CodeNotFound)
 	}
-	status, overrides := svc.statusAndOverrides(ref)
+	status, overrides := svc.statusAndAbsenceOverrides(ref)
 	absent := mc.currentAbsentees(v, mc.State.CurrentVoterRoll(ref.Item, v.Plan), status, overrides)
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Absent: absent, Figures: tally})
 }

@@ -10,8 +10,8 @@ import (
 
 func TestChairmanChoiceIsDerivedFromResult(t *testing.T) {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
-	roll := poll.Roll{Members: []poll.PersonID{"a", "b", "c", "d", "e"}, Voters: []poll.PersonID{"a", "b", "c", "d", "e"}, Chairman: "a"}
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownWhileVoting, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
+	roll := poll.VoterRoll{Members: []poll.PersonID{"a", "b", "c", "d", "e"}, Voters: []poll.PersonID{"a", "b", "c", "d", "e"}, Chairman: "a"}
 	for _, c := range []struct {
 		counts   []int
 		chairman int

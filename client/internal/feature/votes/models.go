@@ -14,13 +14,13 @@ type BallotState string
 
 // Ballot states.
 const (
-	BallotNone          BallotState = ""        // nothing was chosen on this device
-	BallotWaiting       BallotState = "waiting" // saved; will be sent when online
-	BallotSending       BallotState = "sending"
-	BallotCounted       BallotState = "counted" // stored durably on the server
-	BallotLate          BallotState = "late"    // arrived after the vote closed; not counted
-	BallotRefused       BallotState = "refused" // not counted; see BallotView.ErrorCode
-	BallotOnOtherDevice BallotState = "away"    // issued to another of the user's devices
+	BallotNone                 BallotState = ""        // nothing was chosen on this device
+	BallotWaitingForConnection BallotState = "waiting" // saved; will be sent when online
+	BallotSending              BallotState = "sending"
+	BallotCounted              BallotState = "counted" // stored durably on the server
+	BallotLate                 BallotState = "late"    // arrived after the vote closed; not counted
+	BallotRefused              BallotState = "refused" // not counted; see BallotView.ErrorCode
+	BallotOnOtherDevice        BallotState = "away"    // issued to another of the user's devices
 )
 
 // BallotListCheck says whether the user's secret ballot was found in the list of counted ballots that the server
@@ -37,9 +37,9 @@ const (
 
 // Choice is one option on a ballot.
 type Choice struct {
-	Label  poll.Phrase
-	Side   poll.Side
-	Remark bool // requires a comment
+	Label          poll.Phrase
+	Side           poll.Side
+	RequiresRemark bool // requires a comment
 	// Position is a candidate's job title.
 	Position string
 }
@@ -83,7 +83,7 @@ type BallotView struct {
 	// CountedAt is the server time at which the ballot was counted.
 	CountedAt     time.Time
 	ReminderCount int
-	Reason        string // why the vote was cancelled
+	CancelReason  string // why the vote was cancelled
 	// Result is set once the result is announced.
 	Result          *VoteResult
 	BallotListCheck BallotListCheck
@@ -97,13 +97,13 @@ type OptionResult struct {
 	CountByGrade []int
 	Won          bool
 	Tied         bool
-	// ConsequenceKey is the translation key of a consequence of this result. A voting rule can define several
-	// consequences; this is the most serious one that applies.
-	ConsequenceKey string
+	// ConsequenceTranslationKey is the translation key of a consequence of this result. A voting rule can define
+	// several consequences; this is the most serious one that applies.
+	ConsequenceTranslationKey string
 }
 
-// Voter is a voter and their choice.
-type Voter struct {
+// VoterWithChoice is a voter and their choice.
+type VoterWithChoice struct {
 	ID     meeting.PersonID
 	Name   string
 	Choice []poll.Phrase
@@ -115,7 +115,7 @@ type VoteResult struct {
 	OptionResults []OptionResult
 	Grades        []Choice
 	Verdict       poll.Verdict
-	Reason        poll.Reason
+	Reason        poll.VerdictReason
 	Headline      poll.Phrase
 	Sentence      poll.Phrase
 	RuleCitation  poll.Phrase
@@ -123,7 +123,7 @@ type VoteResult struct {
 	// is the number of voters who were present but cast no ballot. AbsentCount is the number of absent voters.
 	MemberCount, PresentCount, VoterCount, BallotCount, NotVotedCount, AbsentCount int
 	// NamedBallots lists each voter of a non-secret vote together with the voter's choice.
-	NamedBallots []Voter
+	NamedBallots []VoterWithChoice
 	// BallotListDigest is the hash of a secret vote's ballot list.
 	BallotListDigest string
 	// IsWrittenOpinion is true if the vote collects written opinions. In such a vote nobody counts as absent.
@@ -151,7 +151,7 @@ type VoteRow struct {
 	ItemNumber       string
 	ItemTitle        string
 	Question         string
-	Template         string
+	TemplateName     string
 	Method           poll.Method
 	Mode             poll.Mode
 	State            meeting.VoteState
@@ -174,7 +174,7 @@ type VoteRow struct {
 	// DisconnectedVoterNames names the voters who were offline when the time ran out.
 	DisconnectedVoterNames []string
 	Reason                 string
-	Repeated               bool // this vote repeats another
+	RepeatsEarlierVote     bool // this vote repeats another
 	// Result is set once the user may see it. ResultIsPublic means that everyone may see it.
 	Result         *VoteResult
 	ResultIsPublic bool
@@ -197,8 +197,8 @@ type VoteRow struct {
 	CanEdit, CanRemove, CanShowQuestion, CanOpen, CanRemind, CanExtend, CanClose, CanCancel, CanRepeat, CanAnnounce bool
 }
 
-// ListView is the view model of a meeting's votes, in agenda order.
-type ListView struct {
+// VoteListView is the view model of a meeting's votes, in agenda order.
+type VoteListView struct {
 	Status         agenda.Status
 	CurrentItem    meeting.ItemID
 	Votes          []VoteRow

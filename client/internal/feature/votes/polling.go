@@ -23,8 +23,8 @@ const statusPollInterval = 3 * time.Second
 // resultPollInterval is the polling interval while the server is still counting.
 const resultPollInterval = 300 * time.Millisecond
 
-// voteStatus is the last status of a vote fetched from the server.
-type voteStatus struct {
+// fetchedVoteStatus is the last status of a vote fetched from the server.
+type fetchedVoteStatus struct {
 	view      protocol.VoteView
 	loaded    bool
 	fetchedAt time.Time
@@ -32,9 +32,9 @@ type voteStatus struct {
 	fetching  bool
 }
 
-// reconcile wakes the goroutine that sends ballots, if needed. It also fetches the results of the counted votes that
-// the user manages.
-func (svc *Service) reconcile(_ *device.Login, v session.View) {
+// wakeSenderAndFetchResults wakes the goroutine that sends ballots, if needed. It also fetches the results of the
+// counted votes that the user manages.
+func (svc *Service) wakeSenderAndFetchResults(_ *device.Login, v session.View) {
 	svc.mu.Lock()
 	login := svc.currentState()
 	if login == nil {
@@ -43,26 +43,26 @@ func (svc *Service) reconcile(_ *device.Login, v session.View) {
 	}
 	begins := !login.senderStarted
 	login.senderStarted = true
-	open := v.ConnState == session.Live && login.connState != session.Live // just reconnected
+	open := v.ConnState == session.ConnLive && login.connState != session.ConnLive // just reconnected
 	login.connState = v.ConnState
 	for _, r := range login.ballots {
-		open = open || r.Stage == ballotStageSubmitted || r.Stage == ballotStageCounted && r.IsSecret && r.Check == ""
+		open = open || r.Stage == ballotStageSubmitted || r.Stage == ballotStageCounted && r.IsSecret && r.PublishedListCheck == ""
 	}
 	svc.mu.Unlock()
 	if begins {
 		svc.device.Go(func() { svc.ballotSendLoop(login) })
 	}
 	if open {
-		login.wakeSender()
+		login.wakeBallotSender()
 	}
 	for id := range v.Meetings {
 		mc := newMeetingContext(v, id, svc.device.Now())
 		for item, content := range mc.State.Contents {
 			for _, vote := range content.Votes {
-				if vote.State != meeting.Tallied || !mc.userManagesVote(vote) || v.ConnState != session.Live {
+				if vote.State != meeting.Tallied || !mc.userManagesVote(vote) || v.ConnState != session.ConnLive {
 					continue
 				}
-				if status, _ := svc.statusAndOverrides(mc.VoteRef(item, vote)); status.view.Result == nil {
+				if status, _ := svc.statusAndAbsenceOverrides(mc.VoteRef(item, vote)); status.view.Result == nil {
 					svc.RefreshVoteStatus(mc.VoteRef(item, vote))
 				}
 			}
@@ -83,16 +83,16 @@ func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	login := svc.currentState()
-	if login == nil || svc.device.SessionView().ConnState != session.Live {
+	if login == nil || svc.device.SessionView().ConnState != session.ConnLive {
 		return
 	}
-	status, now := login.statuses[ref], svc.device.Now()
+	status, now := login.fetchedStatusByVote[ref], svc.device.Now()
 	state := voteState(svc.device.SessionView(), ref)
 	if status.fetching || status.state == state && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt) {
 		return
 	}
 	status.fetching, status.fetchedAt, status.state = true, now, state
-	login.statuses[ref] = status
+	login.fetchedStatusByVote[ref] = status
 	svc.device.Go(func() { svc.fetchVoteStatus(login, ref) })
 }
 
@@ -110,18 +110,18 @@ func voteState(v session.View, ref agenda.VoteRef) meeting.VoteState {
 
 // fetchVoteStatus fetches a vote's status, and keeps polling while the vote is closed but the server has not finished
 // counting.
-func (svc *Service) fetchVoteStatus(login *loginState, ref agenda.VoteRef) {
+func (svc *Service) fetchVoteStatus(login *userVotingState, ref agenda.VoteRef) {
 	for {
 		view, err := login.Session.Server().FetchVoteDetails(login.Context, ref)
 		svc.mu.Lock()
 		state := voteState(svc.device.SessionView(), ref)
 		again := err == nil && state == meeting.Tallied && view.Result == nil && svc.currentState() == login && svc.userManagesVote(ref)
-		status := login.statuses[ref]
+		status := login.fetchedStatusByVote[ref]
 		status.fetching = again
 		if err == nil {
 			status.view, status.loaded = view, true
 		}
-		login.statuses[ref] = status
+		login.fetchedStatusByVote[ref] = status
 		svc.mu.Unlock()
 		if err == nil {
 			svc.device.MarkChanged()
@@ -138,47 +138,47 @@ func (svc *Service) fetchVoteStatus(login *loginState, ref agenda.VoteRef) {
 }
 
 // ListVotes returns a meeting's votes as they are shown to the users who prepare or run votes.
-func (svc *Service) ListVotes(meetingID string) ListView {
+func (svc *Service) ListVotes(meetingID string) VoteListView {
 	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-	out := ListView{Status: agenda.StatusOf(mc.View), CurrentItem: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
+	out := VoteListView{Status: agenda.SyncStatusOf(mc.View), CurrentItem: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
 	out.CanPrepareVote = mc.State.Exists() && mc.State.Phase != meeting.Closed && (mc.State.People[mc.Me].HasRole(meeting.Secretary) || mc.State.MayChair(mc.Me))
 	for _, item := range mc.State.Agenda {
 		if !mc.State.MaySeeItem(mc.Me, item) {
 			continue
 		}
 		for _, v := range mc.State.Contents[item].Votes {
-			status, absent := svc.statusAndOverrides(mc.VoteRef(item, v))
+			status, absent := svc.statusAndAbsenceOverrides(mc.VoteRef(item, v))
 			out.Votes = append(out.Votes, mc.voteRow(item, v, status, absent))
 		}
 	}
 	return out
 }
 
-func (svc *Service) statusAndOverrides(ref agenda.VoteRef) (voteStatus, map[meeting.PersonID]bool) {
+func (svc *Service) statusAndAbsenceOverrides(ref agenda.VoteRef) (fetchedVoteStatus, map[meeting.PersonID]bool) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	login := svc.currentState()
 	if login == nil {
-		return voteStatus{}, nil
+		return fetchedVoteStatus{}, nil
 	}
 	overrides := map[meeting.PersonID]bool{}
 	for who, off := range login.absentOverrides[ref] {
 		overrides[who] = off
 	}
-	return login.statuses[ref], overrides
+	return login.fetchedStatusByVote[ref], overrides
 }
 
-func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status voteStatus, overrides map[meeting.PersonID]bool) VoteRow {
+func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fetchedVoteStatus, overrides map[meeting.PersonID]bool) VoteRow {
 	p, ref := v.Plan.Poll, c.VoteRef(item, v)
 	roll := c.voterRollOf(item, v)
-	out := VoteRow{VoteRef: ref, ItemNumber: c.State.ItemNumber(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, Template: v.Plan.Template, Method: p.Method, Mode: p.Mode,
+	out := VoteRow{VoteRef: ref, ItemNumber: c.State.ItemNumber(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, TemplateName: v.Plan.Template, Method: p.Method, Mode: p.Mode,
 		State: v.State, CloseCause: v.Cause, Threshold: p.DescribeRequiredVotes(roll), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
-		VoterCount: len(roll.Voters) + len(roll.Late), Reason: v.Reason, Repeated: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
+		VoterCount: len(roll.Voters) + len(roll.Late), Reason: v.Reason, RepeatsEarlierVote: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
 	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
 	here := status.view.Connected
 	absent := roll.Absent
-	if v.State == meeting.Prepared || v.State == meeting.Posed {
+	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		absent = c.currentAbsentees(v, roll, status, overrides)
 		out.CannotPassReason = p.WhyCannotPass(c.State.VoterRollWithAbsent(item, v.Plan, absent))
 		if !p.Rule.StandIns {
@@ -186,7 +186,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status vo
 		}
 	}
 	out.Electors = c.voterRows(v, slices.Concat(roll.Voters, roll.Late), here, status.loaded, absent)
-	if v.State == meeting.Polling {
+	if v.State == meeting.AcceptingBallots {
 		out.NotYetVoted = c.voterRows(v, v.PendingVoters(), here, status.loaded, absent)
 	}
 	for _, who := range v.OfflineVoters {
@@ -203,7 +203,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status vo
 		r := c.buildVoteResult(v, *status.view.Result, status.view.Digest)
 		out.Result = &r
 	}
-	c.fillActions(item, v, &out)
+	c.fillAllowedActions(item, v, &out)
 	return out
 }
 
@@ -223,13 +223,13 @@ func (c meetingContext) isDeadlineUncertain(v meeting.Voting) bool {
 	if !v.Plan.InAdvance || end.IsZero() || v.State == meeting.Announced || v.State == meeting.Cancelled {
 		return false
 	}
-	return !off.HasSchedule(end) || v.State == meeting.Polling && !off.HasSchedule(off.NextWorkday(end.AddDate(0, 0, 1)))
+	return !off.HasHolidaySchedule(end) || v.State == meeting.AcceptingBallots && !off.HasHolidaySchedule(off.NextWorkday(end.AddDate(0, 0, 1)))
 }
 
 // currentAbsentees returns the voters who would be recorded as absent if the vote opened now. A manual override decides
 // first, then the attendance list, and then whether the voter's device is connected. A vote that collects written
 // opinions stays open for days, so it has no absentees.
-func (c meetingContext) currentAbsentees(v meeting.Voting, roll poll.Roll, status voteStatus, overrides map[meeting.PersonID]bool) (out []meeting.PersonID) {
+func (c meetingContext) currentAbsentees(v meeting.Voting, roll poll.VoterRoll, status fetchedVoteStatus, overrides map[meeting.PersonID]bool) (out []meeting.PersonID) {
 	if v.Plan.InAdvance {
 		return nil
 	}
@@ -251,12 +251,12 @@ func (c meetingContext) currentAbsentees(v meeting.Voting, roll poll.Roll, statu
 // recorded as absent counts as present if connected, because they may have arrived late. A person who left is absent
 // even if their device is still connected. A person with no attendance entry is absent unless connected; this applies
 // only if connectivity or some attendance is known.
-func (c meetingContext) isAbsent(person meeting.PersonID, status voteStatus) bool {
+func (c meetingContext) isAbsent(person meeting.PersonID, status fetchedVoteStatus) bool {
 	connected := status.loaded && slices.Contains(status.view.Connected, person)
 	switch c.State.Attendance.LatestEntry(person).As {
 	case attendance.Present:
 		return false
-	case attendance.Left, attendance.Phone:
+	case attendance.Left, attendance.AttendsByPhone:
 		return true
 	case attendance.Absent:
 		return !connected
@@ -264,20 +264,20 @@ func (c meetingContext) isAbsent(person meeting.PersonID, status voteStatus) boo
 	return !connected && (status.loaded || len(c.State.Attendance) > 0)
 }
 
-func (c meetingContext) fillActions(item meeting.ItemID, v meeting.Voting, out *VoteRow) {
+func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting, out *VoteRow) {
 	id := v.ID
-	out.CanEdit = v.State == meeting.Prepared && c.WouldAccept(meeting.PrepareVote{Item: item, Vote: id, Plan: v.Plan})
-	out.CanRemove = c.WouldChange(meeting.RemoveVote{Item: item, Vote: id})
-	out.CanShowQuestion = !v.Plan.InAdvance && c.WouldChange(meeting.PoseVote{Item: item, Vote: id})
-	out.CanOpen = c.WouldChange(meeting.OpenVote{Item: item, Vote: id})
-	out.CanRemind = c.WouldChange(meeting.RemindVoters{Item: item, Vote: id}) && len(v.PendingVoters()) > 0
-	out.CanClose = c.WouldChange(meeting.CloseVote{Item: item, Vote: id})
+	out.CanEdit = v.State == meeting.Prepared && c.WouldAcceptCommand(meeting.PrepareVote{Item: item, Vote: id, Plan: v.Plan})
+	out.CanRemove = c.WouldCommandChangeState(meeting.RemoveVote{Item: item, Vote: id})
+	out.CanShowQuestion = !v.Plan.InAdvance && c.WouldCommandChangeState(meeting.PoseVote{Item: item, Vote: id})
+	out.CanOpen = c.WouldCommandChangeState(meeting.OpenVote{Item: item, Vote: id})
+	out.CanRemind = c.WouldCommandChangeState(meeting.RemindVoters{Item: item, Vote: id}) && len(v.PendingVoters()) > 0
+	out.CanClose = c.WouldCommandChangeState(meeting.CloseVote{Item: item, Vote: id})
 	out.CanExtend = out.CanClose && !v.Deadline.IsZero()
-	out.CanCancel = c.WouldChange(meeting.CancelVote{Item: item, Vote: id, Reason: "-"})
-	out.CanRepeat = c.WouldChange(meeting.RepeatVote{Item: item, Vote: id, NewID: id + "-again"})
+	out.CanCancel = c.WouldCommandChangeState(meeting.CancelVote{Item: item, Vote: id, Reason: "-"})
+	out.CanRepeat = c.WouldCommandChangeState(meeting.RepeatVote{Item: item, Vote: id, NewID: id + "-again"})
 	out.CanEnterTally, out.CanCorrectTally = c.canEnterTally(item, v), c.canCorrectTally(item, v)
 	out.CanVoteOnBehalf = c.canVoteForOthers(v)
-	out.CanAnnounce = c.WouldChange(meeting.AnnounceVote{Item: item, Vote: id})
+	out.CanAnnounce = c.WouldCommandChangeState(meeting.AnnounceVote{Item: item, Vote: id})
 }
 
 // MarkAbsent overrides whether a person counts as absent when the vote opens. The override is local to this device.
@@ -305,7 +305,7 @@ func (svc *Service) OpenVote(ref agenda.VoteRef) error {
 	if !ok {
 		return device.NewError(protocol.CodeNotFound)
 	}
-	status, overrides := svc.statusAndOverrides(ref)
+	status, overrides := svc.statusAndAbsenceOverrides(ref)
 	absent := mc.currentAbsentees(v, mc.voterRollOf(ref.Item, v), status, overrides)
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.OpenVote{Item: ref.Item, Vote: ref.Vote, Absent: absent})
 }
@@ -356,12 +356,12 @@ func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agend
 	}
 	mode, before := v.Plan.Poll.Mode, 0
 	if nonSecret && mode == poll.Secret {
-		mode = poll.NamedLive
+		mode = poll.NamesShownWhileVoting
 	}
 	for _, other := range mc.State.Contents[ref.Item].Votes {
 		switch {
 		case other.RepeatOf != ref.Vote:
-		case other.State != meeting.Prepared && other.State != meeting.Posed:
+		case other.State != meeting.Prepared && other.State != meeting.QuestionDisplayed:
 			before++
 		case other.Plan.Poll.Mode == mode:
 			repeat.Vote = other.ID
@@ -397,9 +397,9 @@ func (c meetingContext) pickVoteForProjector(item meeting.ItemID) *VoteOnProject
 			continue
 		}
 		switch v.State {
-		case meeting.Polling:
+		case meeting.AcceptingBallots:
 			return c.buildVoteOnProjector(item, v)
-		case meeting.Posed, meeting.PollClosed, meeting.Tallied, meeting.Announced:
+		case meeting.QuestionDisplayed, meeting.PollClosed, meeting.Tallied, meeting.Announced:
 			if found == nil || found.State == meeting.Announced || v.State != meeting.Announced {
 				found = &c.State.Contents[item].Votes[i]
 			}

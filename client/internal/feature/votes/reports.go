@@ -12,19 +12,19 @@ import (
 
 // VoteReport fetches the record of a vote as "pdf", "docx", "csv" or "json". done is called once, on any goroutine.
 func (svc *Service) VoteReport(ref agenda.VoteRef, format string, done func(data []byte, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) { return s.VoteReport(ctx, ref, format) })
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) { return s.VoteReport(ctx, ref, format) })
 }
 
 // OpinionSummary fetches the summary table of all written opinions.
 func (svc *Service) OpinionSummary(ref agenda.VoteRef, done func(data []byte, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
 		return s.OpinionReport(ctx, ref, protocol.OpinionReportSummary)
 	})
 }
 
 // OpinionForms fetches all submitted opinion forms as one file.
 func (svc *Service) OpinionForms(ref agenda.VoteRef, done func(data []byte, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
 		return s.OpinionReport(ctx, ref, protocol.OpinionReportForms)
 	})
 }
@@ -34,7 +34,7 @@ func (svc *Service) OpinionForm(ref agenda.VoteRef, person meeting.PersonID, don
 	if person == "" {
 		person = svc.device.SessionView().Me.ID
 	}
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
 		return s.OpinionForm(ctx, ref, string(person))
 	})
 }

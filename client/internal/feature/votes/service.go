@@ -23,17 +23,17 @@ type Service struct {
 	secretBallotDelay func() time.Duration
 
 	mu    sync.Mutex
-	state *loginState
+	state *userVotingState
 }
 
-// loginState is the voting state that exists only on this device, for one signed-in user. The service's mutex guards
-// it.
-type loginState struct {
+// userVotingState is the voting state that exists only on this device, for one signed-in user. The service's mutex
+// guards it.
+type userVotingState struct {
 	*device.Login
-	ballots       map[agenda.VoteRef]ballotRecord
-	senderWakeup  chan struct{}
-	senderStarted bool
-	statuses      map[agenda.VoteRef]voteStatus
+	ballots             map[agenda.VoteRef]ballotRecord
+	senderWakeup        chan struct{}
+	senderStarted       bool
+	fetchedStatusByVote map[agenda.VoteRef]fetchedVoteStatus
 	// absentOverrides records, for each vote that has not opened yet, the people whom the user marked by hand as absent
 	// (true) or present (false).
 	absentOverrides map[agenda.VoteRef]map[meeting.PersonID]bool
@@ -47,19 +47,19 @@ func New(d device.Host, agendaService *agenda.Service, castDelay func() time.Dur
 		castDelay = randomDelay
 	}
 	svc := &Service{device: d, agenda: agendaService, secretBallotDelay: castDelay}
-	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart, Reconcile: svc.reconcile, OnCommandRefused: svc.onCommandRefused, UnsentRecords: pendingBallotRecords})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, Reconcile: svc.wakeSenderAndFetchResults, OnCommandRefused: svc.onCommandRefused, UnsentRecords: pendingBallotRecordNames})
 	return svc
 }
 
 func (svc *Service) onLoginStart(login *device.Login) {
-	p := &loginState{Login: login, ballots: loadBallots(login.UserCache), senderWakeup: make(chan struct{}, 1), statuses: map[agenda.VoteRef]voteStatus{}, absentOverrides: map[agenda.VoteRef]map[meeting.PersonID]bool{}}
+	p := &userVotingState{Login: login, ballots: loadBallots(login.UserCache), senderWakeup: make(chan struct{}, 1), fetchedStatusByVote: map[agenda.VoteRef]fetchedVoteStatus{}, absentOverrides: map[agenda.VoteRef]map[meeting.PersonID]bool{}}
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.state = p
 }
 
 // currentState returns the current login's state, or nil if nobody is signed in. The caller holds svc.mu.
-func (svc *Service) currentState() *loginState {
+func (svc *Service) currentState() *userVotingState {
 	if svc.state == nil || svc.device.CurrentLogin() != svc.state.Login {
 		return nil
 	}
@@ -76,8 +76,8 @@ func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
 	return false
 }
 
-// pendingBallotRecords lists the cache records of secret ballots that have not been cast yet.
-func pendingBallotRecords(area *cache.Area) (names []string) {
+// pendingBallotRecordNames lists the cache records of secret ballots that have not been cast yet.
+func pendingBallotRecordNames(area *cache.Area) (names []string) {
 	for _, name := range area.RecordNames(ballotRecordPrefix) {
 		if b, ok := loadBallot(area, name); ok && b.isUnsentSecretBallot() {
 			names = append(names, name)

@@ -19,30 +19,32 @@ type Template string
 
 // Templates lists the available templates in display order.
 func Templates() []Template {
-	return []Template{meeting.TemplateResolution, meeting.TemplatePresent, meeting.TemplateTwoThirds, meeting.TemplatePersonnel,
-		meeting.TemplateConfidence, meeting.TemplateElection, meeting.TemplateChoice, meeting.TemplateStraw, meeting.TemplateOpinion}
+	return []Template{meeting.TemplateResolution, meeting.TemplateMajorityOfPresent, meeting.TemplateTwoThirds, meeting.TemplatePersonnel,
+		meeting.TemplateVoteOfConfidence, meeting.TemplateElection, meeting.TemplateChoiceAmongProposals, meeting.TemplateNonBindingPoll, meeting.TemplateWrittenOpinions}
 }
 
 // IsAboutPeople reports whether the options on this template's ballot are people, such as the candidates in an
 // election.
 func (t Template) IsAboutPeople() bool {
-	return t == meeting.TemplateConfidence || t == meeting.TemplateElection
+	return t == meeting.TemplateVoteOfConfidence || t == meeting.TemplateElection
 }
 
 // NeedsOptions reports whether the template requires a list of options.
-func (t Template) NeedsOptions() bool { return t.IsAboutPeople() || t == meeting.TemplateChoice }
+func (t Template) NeedsOptions() bool {
+	return t.IsAboutPeople() || t == meeting.TemplateChoiceAmongProposals
+}
 
 // IsElection reports whether the template fills a number of seats.
 func (t Template) IsElection() bool { return t == meeting.TemplateElection }
 
 // IsWrittenOpinion reports whether the template collects written opinions before the meeting. Such a vote has a
 // deadline instead of a time limit and is never secret.
-func (t Template) IsWrittenOpinion() bool { return t == meeting.TemplateOpinion }
+func (t Template) IsWrittenOpinion() bool { return t == meeting.TemplateWrittenOpinions }
 
 // Threshold describes the majority that the template requires, independent of the number of voters.
 func (t Template) Threshold() poll.Phrase {
 	p, _ := meeting.VoteTemplate(string(t))
-	return p.Poll.DescribeRequiredVotes(poll.Roll{})
+	return p.Poll.DescribeRequiredVotes(poll.VoterRoll{})
 }
 
 // DefaultMode returns the template's default voting mode.
@@ -82,7 +84,7 @@ type VoteForm struct {
 func (svc *Service) PrepareVote(meetingID string, item meeting.ItemID, vote meeting.VoteID, f VoteForm) error {
 	plan, ok := f.buildPlan()
 	if ok && f.Rule != "" && f.Template.AllowsCustomRule() {
-		plan, ok = withRule(plan, f.Rule, svc.device.SessionView().Roster.Rules, f.SavedRule)
+		plan, ok = withRule(plan, f.Rule, svc.device.SessionView().Roster.VotingRules, f.SavedRule)
 	}
 	if !ok {
 		return device.NewError(protocol.CodeInvalid)
@@ -164,7 +166,7 @@ func (f VoteForm) options() []poll.Option {
 
 // AllowsCustomRule reports whether a committee rule can be chosen. Straw polls and confidence votes have fixed rules.
 func (t Template) AllowsCustomRule() bool {
-	return t != meeting.TemplateStraw && t != meeting.TemplateConfidence
+	return t != meeting.TemplateNonBindingPoll && t != meeting.TemplateVoteOfConfidence
 }
 
 // RuleCitation returns the citation of the voting rule that the template uses. The citation is empty if the vote is not

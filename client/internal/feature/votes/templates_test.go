@@ -11,24 +11,24 @@ import (
 )
 
 func TestWrittenOpinionsAreNeverSecret(t *testing.T) {
-	f := VoteForm{Question: "Cho ý kiến?", Template: meeting.TemplateOpinion, Mode: poll.Secret}
+	f := VoteForm{Question: "Cho ý kiến?", Template: meeting.TemplateWrittenOpinions, Mode: poll.Secret}
 	if _, ok := f.buildPlan(); ok {
 		t.Error("a secret vote asks for a remark")
 	}
 }
 
 func committeeRule() roster.Rule {
-	return roster.Rule{ID: "r-1", Version: 1, Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers,
-		Need: roster.Share{Num: 2, Den: 3}, Tie: roster.TieFails, StandIns: true}
+	return roster.Rule{ID: "r-1", Version: 1, Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.VoteBaseAllMembers,
+		Need: roster.Fraction{Num: 2, Den: 3}, Tie: roster.TieFails, StandIns: true}
 }
 
 func TestVoteKeepsCopyOfItsRule(t *testing.T) {
-	f := VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}
+	f := VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting}
 	plan, _ := f.buildPlan()
 	rules := map[roster.RuleID]roster.Rule{"r-1": committeeRule()}
 	got, ok := withRule(plan, "r-1", rules, poll.Rule{})
 	want := poll.Rule{Set: "r-1", Version: 1, Source: "Quy chế làm việc (Quyết định số 12/QĐ-UBND)", Date: "2026-09-05", Confirmed: true, Base: poll.OfMembers,
-		Need: poll.Share{Num: 2, Den: 3}, Tie: poll.TieFails, StandIns: true}
+		Need: poll.RequiredFraction{Num: 2, Den: 3}, Tie: poll.TieFails, StandIns: true}
 	if !ok || !got.Poll.Rule.Equal(want) {
 		t.Errorf("%t, %+v", ok, got.Poll.Rule)
 	}

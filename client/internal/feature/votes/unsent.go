@@ -7,8 +7,8 @@ import (
 // UnsentCounts holds the numbers of ballots and commands that have not reached the server. They would remain only on
 // this device if the user signed out now.
 type UnsentCounts struct {
-	Ballots  int // confirmed by the user but not yet on the server
-	Commands int // all other commands: strokes, notes, requests
+	BallotCount       int // confirmed by the user but not yet on the server
+	OtherCommandCount int // all other commands: strokes, notes, requests
 }
 
 // CountUnsent counts the user's ballots and commands that the server has not acknowledged.
@@ -18,14 +18,14 @@ func (svc *Service) CountUnsent() (counts UnsentCounts) {
 		switch {
 		case p.Acknowledged:
 		case isBallot(p.Command):
-			counts.Ballots++
+			counts.BallotCount++
 		default:
-			counts.Commands++
+			counts.OtherCommandCount++
 		}
 	}
 	for _, r := range svc.ballotRecords() {
 		if r.isUnsentSecretBallot() {
-			counts.Ballots++
+			counts.BallotCount++
 		}
 	}
 	return counts

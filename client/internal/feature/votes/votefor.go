@@ -14,7 +14,7 @@ const codeAlreadyVoted = "already_voted"
 // canVoteForOthers reports whether the user may enter ballots that others give orally or on paper.
 func (c meetingContext) canVoteForOthers(v meeting.Voting) bool {
 	one := v.Plan.Poll.Method == poll.Approve || v.Plan.Poll.Method == poll.ChooseOne
-	return one && v.Plan.Poll.Mode != poll.Secret && v.State == meeting.Polling && c.State.People[c.Me].HasRole(meeting.Secretary)
+	return one && v.Plan.Poll.Mode != poll.Secret && v.State == meeting.AcceptingBallots && c.State.People[c.Me].HasRole(meeting.Secretary)
 }
 
 // CastBallotFor enters a non-secret ballot that a person gave orally or on paper. The event log names both the voter

@@ -24,8 +24,8 @@ func (svc *Service) ActiveBallots() []BallotView {
 			}
 			for _, vote := range mc.State.Contents[item].Votes {
 				b := mc.ballotView(item, vote, known[agenda.VoteRef{Meeting: id, Item: item, Vote: vote.ID}])
-				svc.resolveSubject(&b, vote.Opened)
-				if b.MayVote || b.BallotState == BallotWaiting || b.BallotState == BallotSending {
+				svc.fillPageBeingVotedOn(&b, vote.Opened)
+				if b.MayVote || b.BallotState == BallotWaitingForConnection || b.BallotState == BallotSending {
 					out = append(out, b)
 				}
 			}
@@ -42,13 +42,13 @@ func (svc *Service) Ballot(ref agenda.VoteRef) (b BallotView, ok bool) {
 		return b, false
 	}
 	b = mc.ballotView(ref.Item, vote, svc.ballotRecords()[ref])
-	svc.resolveSubject(&b, vote.Opened)
+	svc.fillPageBeingVotedOn(&b, vote.Opened)
 	return b, true
 }
 
-// resolveSubject finds the document page that a vote is about. It uses the document version that was the newest when
-// the vote opened.
-func (svc *Service) resolveSubject(b *BallotView, openedAt time.Time) {
+// fillPageBeingVotedOn finds the document page that a vote is about. It uses the document version that was the newest
+// when the vote opened.
+func (svc *Service) fillPageBeingVotedOn(b *BallotView, openedAt time.Time) {
 	b.SubjectPage = svc.agenda.PositionInVersionAt(b.Meeting, b.SubjectPage, openedAt)
 	d, ok := svc.device.SessionView().Meetings[b.Meeting].Contents[b.SubjectPage.Item].Document(b.SubjectPage.Place.Document)
 	b.SubjectOutdated = ok && b.SubjectPage.Place.Version > 0 && b.SubjectPage.Place.Version < d.LatestVersion().Number
@@ -62,7 +62,7 @@ func (c meetingContext) findVote(ref agenda.VoteRef) (meeting.Voting, bool) {
 }
 
 func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, remaining time.Duration) {
-	if v.State != meeting.Polling || v.Deadline.IsZero() {
+	if v.State != meeting.AcceptingBallots || v.Deadline.IsZero() {
 		return false, 0
 	}
 	return true, max(v.Deadline.Sub(c.Now), 0)
@@ -70,16 +70,16 @@ func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, remaining t
 
 func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ballotRecord) BallotView {
 	p := v.Plan.Poll
-	out := BallotView{VoteRef: c.VoteRef(item, v), Status: agenda.StatusOf(c.View), Item: c.BuildItemRow(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
+	out := BallotView{VoteRef: c.VoteRef(item, v), Status: agenda.SyncStatusOf(c.View), Item: c.BuildItemRow(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
 		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: p.DescribeRequiredVotes(c.voterRollOf(item, v)), State: v.State,
-		VotedCount: v.Voted.Len(), VoterCount: len(v.Roll.Voters) + len(v.Roll.Late), ReminderCount: v.Reminded, Reason: v.Reason, BallotListCheck: rec.Check, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
+		VotedCount: v.Voted.Len(), VoterCount: len(v.Roll.Voters) + len(v.Roll.Late), ReminderCount: v.Reminded, CancelReason: v.Reason, BallotListCheck: rec.PublishedListCheck, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
 	out.Item.UsedTime, out.Item.ExceedsPlannedTime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
 	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
 	if d, ok := c.State.Contents[item].Document(v.Plan.About.Document); ok {
 		out.SubjectPage, out.SubjectTitle = agenda.Position{Item: item, Place: v.Plan.About}, d.Title
 	}
 	c.fillBallotState(item, v, rec, &out)
-	open := v.State == meeting.Polling && (!out.HasDeadline || out.RemainingTime > 0 || v.Plan.WaitForOffline)
+	open := v.State == meeting.AcceptingBallots && (!out.HasDeadline || out.RemainingTime > 0 || v.Plan.WaitForOffline)
 	open = open && (p.Mode != poll.Secret || v.Key != "") // without a key, the opening is only applied optimistically
 	allowed := open && c.State.MayVote(c.Me, item, v)
 	out.AllowsChanges = p.AllowChanges && p.Mode != poll.Secret
@@ -98,10 +98,10 @@ func (c meetingContext) fillBallotState(item meeting.ItemID, v meeting.Voting, r
 	taken := v.Voted.Has(c.Me)
 	waiting := rec.IsSecret && (rec.Stage == ballotStageChosen || rec.Stage == ballotStageSigned) || !rec.IsSecret && c.HasPendingBallot(item, v.ID)
 	switch {
-	case waiting && c.View.ConnState == session.Live:
+	case waiting && c.View.ConnState == session.ConnLive:
 		out.BallotState = BallotSending
 	case waiting:
-		out.BallotState = BallotWaiting
+		out.BallotState = BallotWaitingForConnection
 	case rec.Stage == ballotStageRefused && rec.ErrorCode == string(meeting.BadState):
 		out.BallotState = BallotLate
 	case rec.Stage == ballotStageRefused && !taken:
@@ -129,8 +129,8 @@ func (c meetingContext) fillUserChoice(item meeting.ItemID, v meeting.Voting, re
 
 // voterRollOf returns the list of a vote's voters. If the vote has not opened, it lists who could vote if it opened
 // now.
-func (c meetingContext) voterRollOf(item meeting.ItemID, v meeting.Voting) poll.Roll {
-	if v.State != meeting.Prepared && v.State != meeting.Posed {
+func (c meetingContext) voterRollOf(item meeting.ItemID, v meeting.Voting) poll.VoterRoll {
+	if v.State != meeting.Prepared && v.State != meeting.QuestionDisplayed {
 		return v.Roll
 	}
 	return c.State.CurrentVoterRoll(item, v.Plan)
@@ -139,7 +139,7 @@ func (c meetingContext) voterRollOf(item meeting.ItemID, v meeting.Voting) poll.
 func (c meetingContext) buildChoices(options []poll.Option) []Choice {
 	out := make([]Choice, len(options))
 	for i, o := range options {
-		out[i] = Choice{Label: o.LabelPhrase(), Side: o.Side, Remark: o.Remark, Position: c.jobTitleOf(o.Person)}
+		out[i] = Choice{Label: o.LabelPhrase(), Side: o.Side, RequiresRemark: o.Remark, Position: c.jobTitleOf(o.Person)}
 	}
 	return out
 }
@@ -161,7 +161,7 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 		line := OptionResult{Choice: o}
 		if i < len(r.Options) {
 			got := r.Options[i]
-			line.VoteCount, line.CountByGrade, line.Won, line.Tied, line.ConsequenceKey = got.Count, got.Grades, got.Won, got.Tied, got.Mark
+			line.VoteCount, line.CountByGrade, line.Won, line.Tied, line.ConsequenceTranslationKey = got.Count, got.Grades, got.Won, got.Tied, got.Mark
 		}
 		out.OptionResults = append(out.OptionResults, line)
 	}
@@ -170,16 +170,16 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 }
 
 // namedBallots lists the ballots of a non-secret vote with the voters' names, most senior voter first.
-func (c meetingContext) namedBallots(v meeting.Voting) []Voter {
+func (c meetingContext) namedBallots(v meeting.Voting) []VoterWithChoice {
 	var who []meeting.PersonID
 	for id := range v.Choices.All() {
 		who = append(who, id)
 	}
 	who = c.sortByPrecedence(who)
-	out := make([]Voter, 0, len(who))
+	out := make([]VoterWithChoice, 0, len(who))
 	for _, id := range who {
 		b, _ := v.Choices.Get(id)
-		out = append(out, Voter{ID: id, Name: c.PersonName(id), Choice: v.Plan.Poll.DescribeBallot(b), Remark: b.Remark})
+		out = append(out, VoterWithChoice{ID: id, Name: c.PersonName(id), Choice: v.Plan.Poll.DescribeBallot(b), Remark: b.Remark})
 	}
 	return out
 }

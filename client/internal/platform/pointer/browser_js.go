@@ -31,7 +31,7 @@ type Browser struct {
 // calls AttachReceiver. The buffer is needed because Fyne notices a pointer only on the next frame, when a quick tap
 // has already ended.
 type pointerContact struct {
-	emit           func(Event)
+	sendToReceiver func(Event)
 	bufferedEvents []Event
 	kind           Kind
 	// stoppedFling is true if this touch stopped inertial scrolling. Such a touch is forwarded to Fyne only if it
@@ -177,7 +177,7 @@ func (b *Browser) AttachReceiver(x, y float32, emit func(Event)) bool {
 	}
 	c := b.contactsWithoutReceiver[at]
 	b.contactsWithoutReceiver = b.contactsWithoutReceiver[at+1:] // earlier pointers belonged to other widgets
-	c.emit = emit
+	c.sendToReceiver = emit
 	for _, e := range c.bufferedEvents {
 		emit(e)
 	}
@@ -188,8 +188,8 @@ func (b *Browser) AttachReceiver(x, y float32, emit func(Event)) bool {
 // activeReceiver returns the function that AttachReceiver attached to a pointer that is still down, or nil.
 func (b *Browser) activeReceiver() func(Event) {
 	for _, c := range b.activeContacts {
-		if c.emit != nil {
-			return c.emit
+		if c.sendToReceiver != nil {
+			return c.sendToReceiver
 		}
 	}
 	return nil
@@ -198,10 +198,10 @@ func (b *Browser) activeReceiver() func(Event) {
 func (b *Browser) pointerDown(event js.Value) {
 	e := toEvent(event, Down)
 	b.mu.Lock()
-	c := &pointerContact{kind: e.Kind, emit: b.activeReceiver()}
+	c := &pointerContact{kind: e.Kind, sendToReceiver: b.activeReceiver()}
 	b.activeContacts[e.ID] = c
-	if c.emit != nil {
-		c.emit(e)
+	if c.sendToReceiver != nil {
+		c.sendToReceiver(e)
 	} else {
 		c.bufferEvent(e)
 		b.contactsWithoutReceiver = slices.DeleteFunc(b.contactsWithoutReceiver, func(old *pointerContact) bool {
@@ -211,7 +211,7 @@ func (b *Browser) pointerDown(event js.Value) {
 		b.contactsWithoutReceiver = append(b.contactsWithoutReceiver, c)
 		b.contactsWithoutReceiver = b.contactsWithoutReceiver[max(0, len(b.contactsWithoutReceiver)-maxContactsWithoutReceiver):]
 	}
-	claimed := c.emit != nil
+	claimed := c.sendToReceiver != nil
 	b.mu.Unlock()
 	b.capturePointer(event, e.ID)
 	if e.Kind != KindFinger && (claimed || e.Kind != KindMouse) {
@@ -260,13 +260,13 @@ func (b *Browser) pointerMove(event js.Value) {
 		return
 	}
 	for _, e := range coalescedEvents(event) {
-		if c.emit != nil {
-			c.emit(e)
+		if c.sendToReceiver != nil {
+			c.sendToReceiver(e)
 		} else {
 			c.bufferEvent(e)
 		}
 	}
-	claimed := c.emit != nil
+	claimed := c.sendToReceiver != nil
 	b.mu.Unlock()
 	if claimed {
 		event.Call("preventDefault")
@@ -285,11 +285,11 @@ func (b *Browser) pointerUp(event js.Value) {
 	b.mu.Lock()
 	c := b.activeContacts[e.ID]
 	delete(b.activeContacts, e.ID)
-	claimed := c != nil && c.emit != nil
+	claimed := c != nil && c.sendToReceiver != nil
 	switch {
 	case c == nil:
-	case c.emit != nil:
-		c.emit(e)
+	case c.sendToReceiver != nil:
+		c.sendToReceiver(e)
 	default:
 		c.bufferEvent(e)
 		b.lastVelocity = c.liftVelocity()
@@ -356,7 +356,7 @@ func coalescedEvents(event js.Value) []Event {
 	return []Event{toEvent(event, Move)}
 }
 
-func toEvent(event js.Value, phase Phase) Event {
+func toEvent(event js.Value, phase EventPhase) Event {
 	e := Event{
 		ID: event.Get("pointerId").Int(), Phase: phase, Pressure: DefaultPressure,
 		X: float32(event.Get("clientX").Float()), Y: float32(event.Get("clientY").Float()),

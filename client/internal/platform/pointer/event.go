@@ -17,12 +17,12 @@ const (
 	KindPen
 )
 
-// Phase is the type of a pointer event.
-type Phase uint8
+// EventPhase is the type of a pointer event.
+type EventPhase uint8
 
 // Phases of a pointer event. For one ID, only Move occurs between Down and Up or Cancel. Hover comes from pointers that are not down.
 const (
-	Down Phase = iota
+	Down EventPhase = iota
 	Move
 	Up
 	Cancel // the system interrupted the pointer; discard its action
@@ -36,15 +36,15 @@ const DefaultPressure float32 = 0.5
 type Event struct {
 	ID       int // constant from Down to Up, and unique per finger
 	Kind     Kind
-	Phase    Phase
+	Phase    EventPhase
 	X, Y     float32       // canvas units, relative to the listener
 	Pressure float32       // 0 to 1, or DefaultPressure
 	Time     time.Duration // monotonic time since an arbitrary origin
 }
 
-// Wheel is a scroll from a mouse wheel or a two-finger touchpad gesture.
-type Wheel struct {
+// WheelEvent is a scroll from a mouse wheel or a two-finger touchpad gesture.
+type WheelEvent struct {
 	X, Y   float32 // pointer position in canvas units
 	DX, DY float32 // canvas units; positive DY scrolls up
-	Zoom   bool    // Ctrl is held: zoom instead of scrolling
+	IsZoom bool    // Ctrl is held: zoom instead of scrolling
 }

@@ -34,13 +34,13 @@ const (
 
 // Gesture is a gesture found by a Recognizer. Each GestureKind documents which fields it sets.
 type Gesture struct {
-	Kind        GestureKind
-	PointerKind Kind    // pointing device
-	X, Y        float32 // canvas units
-	DX, DY      float32 // canvas units
-	VX, VY      float32 // canvas units per second at lift; 0 if the pointer had stopped
-	Scale       float32 // 1 means no change
-	Swipe       Direction
+	Kind           GestureKind
+	PointerKind    Kind    // pointing device
+	X, Y           float32 // canvas units
+	DX, DY         float32 // canvas units
+	VX, VY         float32 // canvas units per second at lift; 0 if the pointer had stopped
+	Scale          float32 // 1 means no change
+	SwipeDirection Direction
 }
 
 // Gesture thresholds, similar to those on phones.
@@ -55,9 +55,9 @@ const (
 	minSwipeSpeed           = 300 // canvas units per second
 )
 
-// Recognizer detects gestures in one event stream. The zero value is ready to use, with double taps disabled. It is
-// not safe for concurrent use.
-type Recognizer struct {
+// GestureRecognizer detects gestures in one event stream. The zero value is ready to use, with double taps disabled.
+// It is not safe for concurrent use.
+type GestureRecognizer struct {
 	// DetectDoubleTap enables double taps. Single taps are then delayed by doubleTapTimeout.
 	DetectDoubleTap bool
 
@@ -96,7 +96,7 @@ type positionSample struct {
 
 // NextDeadline returns when Tick must be called if no event arrives earlier, to complete a long press or single tap.
 // ok is false if nothing is pending.
-func (r *Recognizer) NextDeadline() (at time.Duration, ok bool) {
+func (r *GestureRecognizer) NextDeadline() (at time.Duration, ok bool) {
 	switch {
 	case r.mode == statePressed && len(r.touches) == 1:
 		return r.touches[0].start + longPressTime, true
@@ -109,7 +109,7 @@ func (r *Recognizer) NextDeadline() (at time.Duration, ok bool) {
 
 // Tick advances the recognizer's time to now. It returns the gestures that are recognised by waiting, such as a long
 // press or a delayed single tap.
-func (r *Recognizer) Tick(now time.Duration) []Gesture {
+func (r *GestureRecognizer) Tick(now time.Duration) []Gesture {
 	if r.mode == statePressed && len(r.touches) == 1 && now >= r.touches[0].start+longPressTime {
 		t := r.touches[0]
 		r.mode = stateConsumed
@@ -121,7 +121,7 @@ func (r *Recognizer) Tick(now time.Duration) []Gesture {
 	return nil
 }
 
-func (r *Recognizer) flushPendingTap() []Gesture {
+func (r *GestureRecognizer) flushPendingTap() []Gesture {
 	if r.pendingTap == nil {
 		return nil
 	}
@@ -130,9 +130,9 @@ func (r *Recognizer) flushPendingTap() []Gesture {
 	return []Gesture{g}
 }
 
-// Feed processes an event and returns the gestures that it completes. It ignores invalid events (a Move without Down,
-// a repeated Down), and fingers while a pen is down (palm rejection).
-func (r *Recognizer) Feed(e Event) []Gesture {
+// ProcessEvent processes an event and returns the gestures that it completes. It ignores invalid events (a Move
+// without Down, a repeated Down), and fingers while a pen is down (palm rejection).
+func (r *GestureRecognizer) ProcessEvent(e Event) []Gesture {
 	before := r.Tick(e.Time)
 	switch e.Phase {
 	case Down:
@@ -146,7 +146,7 @@ func (r *Recognizer) Feed(e Event) []Gesture {
 	}
 }
 
-func (r *Recognizer) touchIndexByID(id int) int {
+func (r *GestureRecognizer) touchIndexByID(id int) int {
 	for i, t := range r.touches {
 		if t.id == id {
 			return i
@@ -155,7 +155,7 @@ func (r *Recognizer) touchIndexByID(id int) int {
 	return -1
 }
 
-func (r *Recognizer) handleDown(e Event) []Gesture {
+func (r *GestureRecognizer) handleDown(e Event) []Gesture {
 	if r.touchIndexByID(e.ID) >= 0 || r.ignoredIDs[e.ID] {
 		return nil
 	}
@@ -184,7 +184,7 @@ func (r *Recognizer) handleDown(e Event) []Gesture {
 
 // handleSecondTap reports a double tap as soon as the second touch goes down, because users expect a response at that
 // moment.
-func (r *Recognizer) handleSecondTap(t touch) []Gesture {
+func (r *GestureRecognizer) handleSecondTap(t touch) []Gesture {
 	if r.pendingTap == nil {
 		return nil
 	}
@@ -197,13 +197,13 @@ func (r *Recognizer) handleSecondTap(t touch) []Gesture {
 	return []Gesture{{Kind: DoubleTap, PointerKind: t.kind, X: first.X, Y: first.Y}}
 }
 
-func (r *Recognizer) fingerMidpointAndDistance(at time.Duration) (positionSample, float32) {
+func (r *GestureRecognizer) fingerMidpointAndDistance(at time.Duration) (positionSample, float32) {
 	a, b := r.touches[0], r.touches[1]
 	spread := float32(math.Hypot(float64(a.x-b.x), float64(a.y-b.y)))
 	return positionSample{(a.x + b.x) / 2, (a.y + b.y) / 2, at}, max(spread, 1)
 }
 
-func (r *Recognizer) handleMove(e Event) []Gesture {
+func (r *GestureRecognizer) handleMove(e Event) []Gesture {
 	i := r.touchIndexByID(e.ID)
 	if i < 0 {
 		return nil
@@ -234,13 +234,13 @@ func (r *Recognizer) handleMove(e Event) []Gesture {
 	}
 }
 
-func (r *Recognizer) startPan(t touch, x, y float32, at time.Duration) []Gesture {
+func (r *GestureRecognizer) startPan(t touch, x, y float32, at time.Duration) []Gesture {
 	r.mode = panning
 	r.panSamples = append(r.panSamples[:0], positionSample{x, y, at})
 	return []Gesture{{Kind: PanStart, PointerKind: t.kind, X: x, Y: y}}
 }
 
-func (r *Recognizer) pan(t touch, dx, dy float32, at time.Duration) Gesture {
+func (r *GestureRecognizer) pan(t touch, dx, dy float32, at time.Duration) Gesture {
 	r.panSamples = append(r.panSamples, positionSample{t.x, t.y, at})
 	if len(r.panSamples) > 64 {
 		r.panSamples = append(r.panSamples[:0], r.panSamples[32:]...)
@@ -248,7 +248,7 @@ func (r *Recognizer) pan(t touch, dx, dy float32, at time.Duration) Gesture {
 	return Gesture{Kind: Pan, PointerKind: t.kind, X: t.x, Y: t.y, DX: dx, DY: dy}
 }
 
-func (r *Recognizer) handleUp(e Event) []Gesture {
+func (r *GestureRecognizer) handleUp(e Event) []Gesture {
 	if r.ignoredIDs[e.ID] {
 		delete(r.ignoredIDs, e.ID)
 		return nil
@@ -280,7 +280,7 @@ func (r *Recognizer) handleUp(e Event) []Gesture {
 	}
 }
 
-func (r *Recognizer) handleTap(t touch, at time.Duration) []Gesture {
+func (r *GestureRecognizer) handleTap(t touch, at time.Duration) []Gesture {
 	g := Gesture{Kind: Tap, PointerKind: t.kind, X: t.startX, Y: t.startY}
 	if !r.DetectDoubleTap {
 		return []Gesture{g}
@@ -289,7 +289,7 @@ func (r *Recognizer) handleTap(t touch, at time.Duration) []Gesture {
 	return nil
 }
 
-func (r *Recognizer) endPan(t touch, e Event) Gesture {
+func (r *GestureRecognizer) endPan(t touch, e Event) Gesture {
 	g := Gesture{Kind: PanEnd, PointerKind: t.kind, X: t.x, Y: t.y}
 	if e.Phase == Cancel {
 		return g
@@ -297,9 +297,9 @@ func (r *Recognizer) endPan(t touch, e Event) Gesture {
 	g.VX, g.VY = endVelocity(r.panSamples, positionSample{t.x, t.y, e.Time})
 	dx, dy := t.x-t.startX, t.y-t.startY
 	if abs(dx) >= minSwipeDistance && abs(dx) > 2*abs(dy) && abs(g.VX) >= minSwipeSpeed && (g.VX > 0) == (dx > 0) {
-		g.Swipe = Left
+		g.SwipeDirection = Left
 		if dx > 0 {
-			g.Swipe = Right
+			g.SwipeDirection = Right
 		}
 	}
 	return g

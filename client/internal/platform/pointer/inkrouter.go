@@ -62,9 +62,9 @@ func (r *InkRouter) StartsStroke(e Event) bool {
 	return !r.strokeInProgress || r.firstStrokeEvent.Kind == KindFinger
 }
 
-// Feed processes an event. inkEvents holds Down, Move and Up of one pointer at a time, or Cancel to discard the stroke.
-// Mouse and pen Hover also go to inkEvents, so that a cursor can be shown.
-func (r *InkRouter) Feed(e Event) (inkEvents, pageEvents []Event) {
+// RouteEvent processes an event. inkEvents holds Down, Move and Up of one pointer at a time, or Cancel to discard the
+// stroke. Mouse and pen Hover also go to inkEvents, so that a cursor can be shown.
+func (r *InkRouter) RouteEvent(e Event) (inkEvents, pageEvents []Event) {
 	if e.Kind == KindPen {
 		r.penDetected, r.hasLastPenTime, r.lastPenTime = true, true, e.Time
 	}
@@ -76,14 +76,15 @@ func (r *InkRouter) Feed(e Event) (inkEvents, pageEvents []Event) {
 	case e.Phase == Hover:
 		return []Event{e}, nil
 	case e.Kind == KindFinger:
-		return r.feedFinger(e)
+		return r.routeFingerEvent(e)
 	default:
-		return r.feedPenOrMouse(e)
+		return r.routePenOrMouseEvent(e)
 	}
 }
 
-// feedPenOrMouse handles mouse and pen events. Unlike a finger, a mouse or pen draws ink and does not move the page.
-func (r *InkRouter) feedPenOrMouse(e Event) (inkEvents, pageEvents []Event) {
+// routePenOrMouseEvent handles mouse and pen events. Unlike a finger, a mouse or pen draws ink and does not move the
+// page.
+func (r *InkRouter) routePenOrMouseEvent(e Event) (inkEvents, pageEvents []Event) {
 	switch e.Phase {
 	case Down:
 		if r.strokeInProgress && r.firstStrokeEvent.Kind != KindFinger {
@@ -108,7 +109,7 @@ func (r *InkRouter) feedPenOrMouse(e Event) (inkEvents, pageEvents []Event) {
 }
 
 // endStroke ends the current stroke.
-func (r *InkRouter) endStroke(p Phase, at time.Duration) Event {
+func (r *InkRouter) endStroke(p EventPhase, at time.Duration) Event {
 	e := r.lastStrokeEvent
 	e.Phase, e.Time = p, at
 	r.strokeInProgress = false
@@ -139,7 +140,7 @@ func (r *InkRouter) fingerIndexByID(id int) int {
 	return -1
 }
 
-func (r *InkRouter) feedFinger(e Event) (inkEvents, pageEvents []Event) {
+func (r *InkRouter) routeFingerEvent(e Event) (inkEvents, pageEvents []Event) {
 	i := r.fingerIndexByID(e.ID)
 	switch e.Phase {
 	case Down:

@@ -33,7 +33,7 @@ func TestInkRouterWithRecordedStreams(t *testing.T) {
 				if line == "" || line[0] == '#' {
 					continue
 				}
-				if got := describeRouted(w.Feed(parseEvent(t, line))); got != strings.TrimSpace(want) {
+				if got := describeRoutedEvents(w.RouteEvent(parseEvent(t, line))); got != strings.TrimSpace(want) {
 					t.Errorf("%s\ngot  %s\nwant %s", line, got, strings.TrimSpace(want))
 				}
 			}
@@ -52,8 +52,8 @@ func parseEvent(t *testing.T, line string) Event {
 	return Event{ID: id, Kind: kindByName[kind], Phase: phaseByName[phase], X: x, Y: y, Pressure: DefaultPressure, Time: time.Duration(ms) * time.Millisecond}
 }
 
-func describeRouted(inkEvents, pageEvents []Event) string {
-	names := map[Phase]string{Down: "down", Move: "move", Up: "up", Cancel: "cancel", Hover: "hover"}
+func describeRoutedEvents(inkEvents, pageEvents []Event) string {
+	names := map[EventPhase]string{Down: "down", Move: "move", Up: "up", Cancel: "cancel", Hover: "hover"}
 	var out []string
 	// List a stroke's Cancel event before the page events, and all other ink events after them.
 	for _, e := range inkEvents {
@@ -76,7 +76,7 @@ func TestDisabledRouterSendsAllToPage(t *testing.T) {
 	var w InkRouter
 	for _, line := range []string{"0 down pen 1 5 5", "10 move pen 1 6 6", "20 up pen 1 6 6", "30 down finger 2 5 5", "40 up finger 2 5 5"} {
 		e := parseEvent(t, line)
-		ink, page := w.Feed(e)
+		ink, page := w.RouteEvent(e)
 		if len(ink) != 0 || len(page) != 1 || page[0] != e {
 			t.Errorf("%s: ink %v, page %v", line, ink, page)
 		}
@@ -98,10 +98,10 @@ func TestInkRouterInvariants(t *testing.T) {
 			now += time.Duration(rapid.IntRange(0, 300).Draw(t, "ms")) * time.Millisecond
 			seen := w.PenDetected()
 			kind := Kind(rapid.IntRange(0, 2).Draw(t, "kind"))
-			e := Event{ID: int(kind)*10 + rapid.IntRange(0, 3).Draw(t, "id"), Kind: kind, Phase: Phase(rapid.IntRange(0, 4).Draw(t, "phase")),
+			e := Event{ID: int(kind)*10 + rapid.IntRange(0, 3).Draw(t, "id"), Kind: kind, Phase: EventPhase(rapid.IntRange(0, 4).Draw(t, "phase")),
 				X: float32(rapid.IntRange(0, 500).Draw(t, "x")), Y: float32(rapid.IntRange(0, 500).Draw(t, "y")), Time: now}
 			begins := w.StartsStroke(e)
-			ink, page := w.Feed(e)
+			ink, page := w.RouteEvent(e)
 			if e.Phase == Down && begins != slices.ContainsFunc(ink, func(i Event) bool { return i.Phase == Down }) {
 				t.Fatalf("StartsStroke(%v) = %t, but Feed returned %v", e, begins, ink)
 			}

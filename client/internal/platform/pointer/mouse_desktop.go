@@ -2,9 +2,9 @@ package pointer
 
 import "time"
 
-// Mouse converts desktop mouse events to this package's Event values. On desktops, touch and pen input also arrives as
-// mouse events, without pressure.
-type Mouse struct {
+// MouseEventConverter converts desktop mouse events to this package's Event values. On desktops, touch and pen input
+// also arrives as mouse events, without pressure.
+type MouseEventConverter struct {
 	buttonDown bool
 	x, y       float32
 }
@@ -12,7 +12,7 @@ type Mouse struct {
 const mouseID = 0
 
 // Press handles the primary button going down. A repeated press is ignored.
-func (m *Mouse) Press(x, y float32, at time.Duration) []Event {
+func (m *MouseEventConverter) Press(x, y float32, at time.Duration) []Event {
 	if m.buttonDown {
 		return nil
 	}
@@ -21,7 +21,7 @@ func (m *Mouse) Press(x, y float32, at time.Duration) []Event {
 }
 
 // Motion handles a mouse move, with or without the button pressed.
-func (m *Mouse) Motion(x, y float32, at time.Duration) []Event {
+func (m *MouseEventConverter) Motion(x, y float32, at time.Duration) []Event {
 	m.x, m.y = x, y
 	if m.buttonDown {
 		return []Event{m.newEvent(Move, at)}
@@ -30,7 +30,7 @@ func (m *Mouse) Motion(x, y float32, at time.Duration) []Event {
 }
 
 // Release handles the primary button going up. It is ignored if the button was not down.
-func (m *Mouse) Release(x, y float32, at time.Duration) []Event {
+func (m *MouseEventConverter) Release(x, y float32, at time.Duration) []Event {
 	if !m.buttonDown {
 		return nil
 	}
@@ -40,8 +40,10 @@ func (m *Mouse) Release(x, y float32, at time.Duration) []Event {
 
 // ReleaseAtLastPosition calls Release with the last known mouse position. Use it for drag-end events, which carry no
 // position.
-func (m *Mouse) ReleaseAtLastPosition(at time.Duration) []Event { return m.Release(m.x, m.y, at) }
+func (m *MouseEventConverter) ReleaseAtLastPosition(at time.Duration) []Event {
+	return m.Release(m.x, m.y, at)
+}
 
-func (m *Mouse) newEvent(p Phase, at time.Duration) Event {
+func (m *MouseEventConverter) newEvent(p EventPhase, at time.Duration) Event {
 	return Event{ID: mouseID, Kind: KindMouse, Phase: p, X: m.x, Y: m.y, Pressure: DefaultPressure, Time: at}
 }

@@ -26,7 +26,7 @@ func TestRecognizerWithRecordedStreams(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = file.Close() }()
-			r := &Recognizer{DetectDoubleTap: true}
+			r := &GestureRecognizer{DetectDoubleTap: true}
 			var got, want []string
 			lines := bufio.NewScanner(file)
 			for lines.Scan() {
@@ -47,10 +47,10 @@ func TestRecognizerWithRecordedStreams(t *testing.T) {
 	}
 }
 
-var phaseByName = map[string]Phase{"down": Down, "move": Move, "up": Up, "cancel": Cancel, "hover": Hover}
+var phaseByName = map[string]EventPhase{"down": Down, "move": Move, "up": Up, "cancel": Cancel, "hover": Hover}
 var kindByName = map[string]Kind{"mouse": KindMouse, "finger": KindFinger, "pen": KindPen}
 
-func feedLine(t *testing.T, r *Recognizer, line string) []Gesture {
+func feedLine(t *testing.T, r *GestureRecognizer, line string) []Gesture {
 	t.Helper()
 	if line == "" || line[0] == '#' {
 		return nil
@@ -64,7 +64,7 @@ func feedLine(t *testing.T, r *Recognizer, line string) []Gesture {
 	if _, err := fmt.Sscanf(line, "%d %s %s %d %f %f", &ms, &phase, &kind, &id, &x, &y); err != nil {
 		t.Fatalf("%q: %v", line, err)
 	}
-	return r.Feed(Event{ID: id, Kind: kindByName[kind], Phase: phaseByName[phase], X: x, Y: y, Pressure: DefaultPressure, Time: time.Duration(ms) * time.Millisecond})
+	return r.ProcessEvent(Event{ID: id, Kind: kindByName[kind], Phase: phaseByName[phase], X: x, Y: y, Pressure: DefaultPressure, Time: time.Duration(ms) * time.Millisecond})
 }
 
 func describeGesture(g Gesture) string {
@@ -80,7 +80,7 @@ func describeGesture(g Gesture) string {
 	case Pan:
 		return fmt.Sprintf("pan %g %g", g.DX, g.DY)
 	case PanEnd:
-		return fmt.Sprintf("pan-end %.0f %.0f %s", g.VX, g.VY, map[Direction]string{NoSwipe: "-", Left: "left", Right: "right"}[g.Swipe])
+		return fmt.Sprintf("pan-end %.0f %.0f %s", g.VX, g.VY, map[Direction]string{NoSwipe: "-", Left: "left", Right: "right"}[g.SwipeDirection])
 	case PinchStart:
 		return fmt.Sprintf("pinch-start %g %g", g.X, g.Y)
 	case Pinch:
@@ -93,7 +93,7 @@ func describeGesture(g Gesture) string {
 // For any event order, every gesture that starts also ends, and velocities and scales are valid numbers.
 func TestRecognizerInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		r := &Recognizer{DetectDoubleTap: rapid.Bool().Draw(t, "double")}
+		r := &GestureRecognizer{DetectDoubleTap: rapid.Bool().Draw(t, "double")}
 		now := time.Duration(0)
 		open := GestureKind(255)
 		check := func(list []Gesture) {
@@ -132,13 +132,13 @@ func TestRecognizerInvariants(t *testing.T) {
 				check(r.Tick(now))
 				continue
 			}
-			check(r.Feed(Event{
-				ID: rapid.IntRange(0, 3).Draw(t, "id"), Kind: Kind(rapid.IntRange(0, 2).Draw(t, "kind")), Phase: Phase(rapid.IntRange(0, 4).Draw(t, "phase")),
+			check(r.ProcessEvent(Event{
+				ID: rapid.IntRange(0, 3).Draw(t, "id"), Kind: Kind(rapid.IntRange(0, 2).Draw(t, "kind")), Phase: EventPhase(rapid.IntRange(0, 4).Draw(t, "phase")),
 				X: rapid.Float32Range(0, 300).Draw(t, "x"), Y: rapid.Float32Range(0, 300).Draw(t, "y"), Time: now,
 			}))
 		}
 		for id := range 4 {
-			check(r.Feed(Event{ID: id, Phase: Up, Time: now}))
+			check(r.ProcessEvent(Event{ID: id, Phase: Up, Time: now}))
 		}
 		if open != 255 {
 			t.Fatalf("%v stays open after all pointers lifted", open)
@@ -153,7 +153,7 @@ func TestRecognizerInvariants(t *testing.T) {
 }
 
 func TestMouse(t *testing.T) {
-	m := &Mouse{}
+	m := &MouseEventConverter{}
 	var got []string
 	for _, list := range [][]Event{
 		m.Motion(1, 1, 0), m.Press(2, 2, 1), m.Press(3, 3, 2), m.Motion(4, 4, 3), m.ReleaseAtLastPosition(4), m.Release(5, 5, 5), m.Motion(6, 6, 6),
@@ -170,7 +170,7 @@ func TestMouse(t *testing.T) {
 // The test simulates the mobile driver with two fingers. The first finger lifts while moving. The second continues,
 // stops and then lifts.
 func TestTouchesDistinguishFingers(t *testing.T) {
-	s := &Touches{}
+	s := &TouchEventConverter{}
 	ms := func(n int) time.Duration { return time.Duration(n) * time.Millisecond }
 	var got []string
 	add := func(list []Event) {

@@ -6,11 +6,11 @@ import (
 	"time"
 )
 
-// Touches converts the touch events of Fyne's mobile driver to pointer events. The driver gives no touch IDs, and
-// reports a move only as a drag with a position and a delta. Touches assigns each drag to the finger that matches both
-// values. After a dragging finger lifts, the driver keeps reporting the same position with a shrinking delta. Touches
-// treats the first such report as the lift.
-type Touches struct {
+// TouchEventConverter converts the touch events of Fyne's mobile driver to pointer events. The driver gives no touch
+// IDs, and reports a move only as a drag with a position and a delta. Touches assigns each drag to the finger that
+// matches both values. After a dragging finger lifts, the driver keeps reporting the same position with a shrinking
+// delta. Touches treats the first such report as the lift.
+type TouchEventConverter struct {
 	fingers []finger
 	nextID  int
 }
@@ -25,7 +25,7 @@ type finger struct {
 const driverYOffset = 8
 
 // Down handles a new touch.
-func (t *Touches) Down(x, y float32, at time.Duration) []Event {
+func (t *TouchEventConverter) Down(x, y float32, at time.Duration) []Event {
 	f := finger{id: t.nextID, x: x, y: y + driverYOffset, movedAt: at}
 	t.nextID++
 	t.fingers = append(t.fingers, f)
@@ -33,7 +33,7 @@ func (t *Touches) Down(x, y float32, at time.Duration) []Event {
 }
 
 // Drag handles a move to (x, y) by (dx, dy).
-func (t *Touches) Drag(x, y, dx, dy float32, at time.Duration) []Event {
+func (t *TouchEventConverter) Drag(x, y, dx, dy float32, at time.Duration) []Event {
 	y += driverYOffset
 	best, error2 := -1, float32(math.MaxFloat32)
 	for i, f := range t.fingers {
@@ -60,7 +60,7 @@ func (t *Touches) Drag(x, y, dx, dy float32, at time.Duration) []Event {
 
 // DragEnd handles the driver's drag-end event when Drag has not already detected which finger lifted. The event does
 // not identify the finger, so DragEnd picks the finger that has been still for the longest time.
-func (t *Touches) DragEnd(at time.Duration) []Event {
+func (t *TouchEventConverter) DragEnd(at time.Duration) []Event {
 	if len(t.fingers) == 0 {
 		return nil
 	}
@@ -74,14 +74,16 @@ func (t *Touches) DragEnd(at time.Duration) []Event {
 }
 
 // Up handles a finger that lifts without dragging.
-func (t *Touches) Up(x, y float32, at time.Duration) []Event { return t.endNearestTouch(x, y, Up, at) }
+func (t *TouchEventConverter) Up(x, y float32, at time.Duration) []Event {
+	return t.endNearestTouch(x, y, Up, at)
+}
 
 // Cancel handles a touch that the system interrupted or that left the widget.
-func (t *Touches) Cancel(x, y float32, at time.Duration) []Event {
+func (t *TouchEventConverter) Cancel(x, y float32, at time.Duration) []Event {
 	return t.endNearestTouch(x, y, Cancel, at)
 }
 
-func (t *Touches) endNearestTouch(x, y float32, p Phase, at time.Duration) []Event {
+func (t *TouchEventConverter) endNearestTouch(x, y float32, p EventPhase, at time.Duration) []Event {
 	best, d := -1, float32(math.MaxFloat32)
 	for i, f := range t.fingers {
 		if e := distanceSquared(f.x-x, f.y-y-driverYOffset); e < d {
@@ -94,13 +96,13 @@ func (t *Touches) endNearestTouch(x, y float32, p Phase, at time.Duration) []Eve
 	return t.endTouch(best, p, at)
 }
 
-func (t *Touches) endTouch(i int, p Phase, at time.Duration) []Event {
+func (t *TouchEventConverter) endTouch(i int, p EventPhase, at time.Duration) []Event {
 	e := t.fingers[i].newEvent(p, at)
 	t.fingers = slices.Delete(t.fingers, i, i+1)
 	return []Event{e}
 }
 
-func (f finger) newEvent(p Phase, at time.Duration) Event {
+func (f finger) newEvent(p EventPhase, at time.Duration) Event {
 	return Event{ID: f.id, Kind: KindFinger, Phase: p, X: f.x, Y: f.y, Pressure: DefaultPressure, Time: at}
 }
 

@@ -30,7 +30,7 @@ type Page struct {
 	sidebarScroll *widget.Scroll
 	// isEditingInvitationReply is true while the user is changing their reply to the invitation.
 	isEditingInvitationReply bool
-	floorControls            display.FloorControls
+	floorControls            display.RequestToSpeakControls
 	// cachedCardsByItem caches the last card drawn for each item, so that only changed items are rebuilt. An agenda
 	// may have 200 items.
 	cachedCardsByItem map[meeting.ItemID]cachedItemCard
@@ -56,7 +56,7 @@ func (v *Page) Close() {
 // Model returns the data that the page displays. It omits values that change too often: the seconds of the clock and
 // the download progress of single pages.
 func (v *Page) Model() any {
-	if v.Shell.IsFullRedraw() {
+	if v.Shell.NeedsFullRedraw() {
 		v.cachedCardsByItem = nil // the language, scale or theme may have changed
 	}
 	v.view = v.Agenda.Meeting(v.MeetingID)
@@ -79,9 +79,9 @@ func roundItemTimeAndProgress(i agenda.ItemRow) agenda.ItemRow {
 type agendaModel struct {
 	Meeting                  agenda.MeetingView
 	IsEditingInvitationReply bool
-	FloorState               any
+	FloorControlsModel       any
 	CanAskQuestion           bool
-	ServiceRequests          requests.View
+	AssistanceRequests       requests.View
 	Announcements            []requests.Announcement
 }
 
@@ -111,15 +111,15 @@ func (v *Page) roleLabel() string {
 func (v *Page) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, "", v.topBarButtons()...)
 	if !v.view.Exists {
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, v.buildLoadingPlaceholder()...), nil)
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildLoadingPlaceholder()...), nil)
 	}
-	return widget.Frame(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
+	return widget.NewTopMiddleBottomLayout(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
-			return pane.WithSidebar(widget.WithNotices(pane.ScrollBody(v.scroll, 1200, v.buildAgendaList(24)...), pane.BannerStack(v.buildBanners())), v.buildSidebar(), pane.SidebarWidth)
+			return pane.WithSidebar(widget.WithNotices(pane.FillScrollWithColumn(v.scroll, 1200, v.buildAgendaList(24)...), pane.BannerStack(v.buildBanners())), v.buildSidebar(), pane.SidebarWidth)
 		}
 		list, foot := slices.Concat(v.buildAgendaList(0), v.buildPresenterPanels(), v.buildServiceCallAndMinutesCards()), v.buildFollowAndSpeakButtons()
 		for _, b := range v.buildConsoleButtons() {
-			if b.Kind() == widget.Filled {
+			if b.Kind() == widget.ButtonFilled {
 				foot = append(foot, b)
 			} else {
 				list = append(list, b)
@@ -128,9 +128,9 @@ func (v *Page) Draw() fyne.CanvasObject {
 		if v.Shell.IsTinyWidth() {
 			// On a tiny screen, put the buttons inside the scrolling list. A fixed footer with the buttons would leave
 			// no space for the list.
-			return pane.ScrollBody(v.scroll, 1200, append(append(foot, v.buildBanners()...), list...)...)
+			return pane.FillScrollWithColumn(v.scroll, 1200, append(append(foot, v.buildBanners()...), list...)...)
 		}
-		return widget.Frame(nil, widget.WithNotices(pane.ScrollBody(v.scroll, 1200, list...), pane.BannerStack(v.buildBanners())), pane.ButtonFooter(foot))
+		return widget.NewTopMiddleBottomLayout(nil, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, 1200, list...), pane.BannerStack(v.buildBanners())), pane.ButtonFooter(foot))
 	}), nil)
 }
 
@@ -147,7 +147,7 @@ func (v *Page) topBarButtons() []fyne.CanvasObject {
 	return append(out, v.UserButton())
 }
 
-// StartSearch implements shell.Searcher.
+// StartSearch implements shell.SearchShortcutHandler.
 func (v *Page) StartSearch() {
 	v.OpenSearch(v.MeetingID)
 }
@@ -160,11 +160,11 @@ func (v *Page) buildStatusChips() []fyne.CanvasObject {
 		kind := widget.ChipNeutral
 		switch v.view.Phase {
 		case meeting.Open:
-			kind = widget.ChipLive
+			kind = widget.ChipInSession
 		case meeting.Draft, meeting.Paused, meeting.Adjourned:
 			kind = widget.ChipNotice
 		}
-		word := i18n.T(v.view.PhaseKey)
+		word := i18n.T(v.view.PhaseTranslationKey)
 		if !v.view.BreakEndsAt.IsZero() {
 			word = i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(v.view.BreakEndsAt.Local()))
 		}
@@ -173,10 +173,10 @@ func (v *Page) buildStatusChips() []fyne.CanvasObject {
 	switch {
 	case st.TotalDocuments > 0 && st.CachedDocuments >= st.TotalDocuments:
 		out = append(out, widget.NewChip(i18n.N("state.loaded", st.TotalDocuments), widget.ChipNeutral).WithIcon(icons.Check))
-	case st.TotalDocuments > 0 && st.ConnState == session.Live:
+	case st.TotalDocuments > 0 && st.ConnState == session.ConnLive:
 		out = append(out, widget.NewChip(i18n.T("state.loading_of", st.CachedDocuments+1, st.TotalDocuments), widget.ChipNeutral).WithIcon(icons.Download))
 	}
-	if chip := display.ConnectionChip(st); chip != nil && st.ConnState == session.Connecting {
+	if chip := display.ConnectionChip(st); chip != nil && st.ConnState == session.ConnConnecting {
 		out = append(out, chip)
 	}
 	return out
@@ -186,10 +186,10 @@ func (v *Page) buildStatusChips() []fyne.CanvasObject {
 func (v *Page) buildLoadingPlaceholder() []fyne.CanvasObject {
 	out := v.Shell.StatusBanners(v.view.Status)
 	switch {
-	case v.view.UnavailableCode != "":
-		leave := widget.NewButton(i18n.T("meetings.title"), widget.Outlined, v.Shell.Pop)
-		return append(out, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), i18n.Refusal(v.view.UnavailableCode), leave))
-	case v.view.Status.ConnState == session.Offline:
+	case v.view.UnavailableErrorCode != "":
+		leave := widget.NewButton(i18n.T("meetings.title"), widget.ButtonOutlined, v.Shell.Pop)
+		return append(out, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), i18n.Refusal(v.view.UnavailableErrorCode), leave))
+	case v.view.Status.ConnState == session.ConnOffline:
 		return append(out, widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil))
 	}
 	return append(out, widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil))
@@ -205,9 +205,9 @@ func (v *Page) buildAgendaList(indent float32) []fyne.CanvasObject {
 	}
 	out := []fyne.CanvasObject{widget.NewText(m.Title, widget.StyleTitle)}
 	if sub := display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place, chairText); sub != "" {
-		out = append(out, widget.NewText(sub, widget.StyleSecondary.Colored(theme.Secondary)))
+		out = append(out, widget.NewText(sub, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	}
-	out = append(out, widget.Inset(0, 4, widget.Flow(8, v.buildStatusChips()...)))
+	out = append(out, widget.WithPadding(0, 4, widget.NewWrappingRow(8, v.buildStatusChips()...)))
 	for _, p := range []fyne.CanvasObject{v.checkInPanel(), v.buildInvitationReplyPanel(), v.attendanceCard(), v.reportsCard()} {
 		if p != nil {
 			out = append(out, p)
@@ -229,14 +229,14 @@ func (v *Page) buildAgendaList(indent float32) []fyne.CanvasObject {
 			out = append(out, widget.Indent(subItemIndent, c.card))
 		}
 		for _, vote := range i.Votes {
-			out = append(out, widget.Inset(indent, 0, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) })))
+			out = append(out, widget.WithPadding(indent, 0, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) })))
 		}
 		if line := v.ConclusionCard(v.MeetingID, i); line != nil {
-			out = append(out, widget.Inset(indent, 0, line))
+			out = append(out, widget.WithPadding(indent, 0, line))
 		}
 		if i.IsCurrent && len(i.Documents) > 1 {
 			for _, d := range i.Documents {
-				out = append(out, widget.Inset(indent, 0, documentCard(d, func() { v.openDocument(d) })))
+				out = append(out, widget.WithPadding(indent, 0, documentCard(d, func() { v.openDocument(d) })))
 			}
 		}
 	}
@@ -283,7 +283,7 @@ func (v *Page) buildPresenterPanels() []fyne.CanvasObject {
 	case v.view.CurrentItemHidden:
 		return nil
 	case p.PresenterName != "" || p.DocumentTitle != "":
-		objects = append(objects, widget.NewText(i18n.T("agenda.presenting_now"), widget.StyleSecondary.Colored(theme.Secondary)))
+		objects = append(objects, widget.NewText(i18n.T("agenda.presenting_now"), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 		if p.PresenterName != "" {
 			objects = append(objects, widget.NewText(p.PresenterName, widget.StyleStrong))
 		}
@@ -291,9 +291,9 @@ func (v *Page) buildPresenterPanels() []fyne.CanvasObject {
 			objects = append(objects, widget.NewText(i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.PageCount), widget.StyleSecondary))
 		}
 	case v.view.Phase == meeting.Open:
-		objects = append(objects, widget.NewText(i18n.T("presenter.nobody"), widget.StyleSecondary.Colored(theme.Secondary)))
+		objects = append(objects, widget.NewText(i18n.T("presenter.nobody"), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	case v.view.Phase == meeting.Published:
-		objects = append(objects, widget.NewText(i18n.T("projector.waiting"), widget.StyleSecondary.Colored(theme.Secondary)))
+		objects = append(objects, widget.NewText(i18n.T("projector.waiting"), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	}
 	if len(objects) == 0 {
 		return nil
@@ -306,7 +306,7 @@ func (v *Page) presentedPageButton() []fyne.CanvasObject {
 	if v.view.Presenting.Position.IsZero() || v.view.CurrentItemHidden {
 		return nil
 	}
-	b := widget.NewButton(i18n.T("agenda.enter_presented"), widget.Filled, func() { v.OpenPresentedPage(v.MeetingID) }).WithHeight(widget.HeightLarge)
+	b := widget.NewButton(i18n.T("agenda.enter_presented"), widget.ButtonFilled, func() { v.OpenPresentedPage(v.MeetingID) }).WithHeight(widget.ButtonHeightLarge)
 	if !v.Shell.IsTinyWidth() {
 		b.SetIcon(icons.BookOpen)
 	}
@@ -320,14 +320,14 @@ func (v *Page) buildFollowAndSpeakButtons() []fyne.CanvasObject {
 		out = append(out, speak)
 	}
 	if v.Speakers.Questions(v.MeetingID).CanAsk {
-		out = append(out, widget.NewButton(i18n.T("question.ask"), widget.Outlined, func() { v.OpenQuestions(v.MeetingID) }).WithHeight(widget.HeightLarge).WithIcon(icons.Send))
+		out = append(out, widget.NewButton(i18n.T("question.ask"), widget.ButtonOutlined, func() { v.OpenQuestions(v.MeetingID) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send))
 	}
 	return out
 }
 
-// roleOfPrimaryConsole returns the role (chair or secretary) whose control screen the user should open next, or "".
+// roleOfConsoleToOpenNext returns the role (chair or secretary) whose control screen the user should open next, or "".
 // Before the meeting opens, the secretary prepares it and the chair opens it.
-func (v *Page) roleOfPrimaryConsole() meeting.Role {
+func (v *Page) roleOfConsoleToOpenNext() meeting.Role {
 	switch {
 	case v.view.Phase != meeting.Draft && v.view.Phase != meeting.Published && v.view.Phase != meeting.Adjourned:
 		return ""
@@ -344,18 +344,18 @@ func (v *Page) roleOfPrimaryConsole() meeting.Role {
 // buildConsoleButtons returns the buttons that open the chair's and the secretary's consoles.
 func (v *Page) buildConsoleButtons() []*widget.Button {
 	var out []*widget.Button
-	main := v.roleOfPrimaryConsole()
+	main := v.roleOfConsoleToOpenNext()
 	kind := func(of meeting.Role) widget.ButtonKind {
 		if of == main {
-			return widget.Filled
+			return widget.ButtonFilled
 		}
-		return widget.Outlined
+		return widget.ButtonOutlined
 	}
 	if v.view.IsChair && v.OpenChairConsole != nil {
-		out = append(out, widget.NewButton(i18n.T("chair.title"), kind(meeting.Chair), func() { v.OpenChairConsole(v.MeetingID) }).WithHeight(widget.HeightLarge).WithIcon(icons.LayoutGrid))
+		out = append(out, widget.NewButton(i18n.T("chair.title"), kind(meeting.Chair), func() { v.OpenChairConsole(v.MeetingID) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.LayoutGrid))
 	}
 	if v.view.IsSecretary && v.OpenSecretaryConsole != nil {
-		out = append(out, widget.NewButton(i18n.T("desk.title"), kind(meeting.Secretary), func() { v.OpenSecretaryConsole(v.MeetingID) }).WithHeight(widget.HeightLarge).WithIcon(icons.Pencil))
+		out = append(out, widget.NewButton(i18n.T("desk.title"), kind(meeting.Secretary), func() { v.OpenSecretaryConsole(v.MeetingID) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Pencil))
 	}
 	return out
 }
@@ -365,6 +365,6 @@ func (v *Page) buildSidebar() fyne.CanvasObject {
 	for _, b := range v.buildConsoleButtons() {
 		buttons = append(buttons, b)
 	}
-	pane.SetScrollContent(v.sidebarScroll, widget.Inset(16, 20, widget.Column(theme.Gap, append(v.buildPresenterPanels(), v.buildServiceCallAndMinutesCards()...)...)))
-	return widget.Frame(nil, v.sidebarScroll, pane.ButtonFooter(buttons))
+	pane.SetScrollContent(v.sidebarScroll, widget.WithPadding(16, 20, widget.Column(theme.Gap, append(v.buildPresenterPanels(), v.buildServiceCallAndMinutesCards()...)...)))
+	return widget.NewTopMiddleBottomLayout(nil, v.sidebarScroll, pane.ButtonFooter(buttons))
 }

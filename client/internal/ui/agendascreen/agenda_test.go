@@ -70,7 +70,7 @@ func TestCheckInWithOneTap(t *testing.T) {
 	}
 }
 
-func TestConsoleButtonIsPrimaryBeforeMeetingOpens(t *testing.T) {
+func TestConsoleButtonHasPrimaryStyleBeforeMeetingOpens(t *testing.T) {
 	kind := func(s *screentest.Harness, label string) (widget.ButtonKind, bool) {
 		for _, b := range screentest.FindAll[*widget.Button](s) {
 			if b.Label() == label {
@@ -81,15 +81,15 @@ func TestConsoleButtonIsPrimaryBeforeMeetingOpens(t *testing.T) {
 	}
 	for _, size := range []fyne.Size{screentest.TabletSize, screentest.PhoneSize} {
 		f := screentest.SignedInFake()
-		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
+		f.MeetingView.Phase, f.MeetingView.PhaseTranslationKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
 		s.OpenAgenda("m")
-		if k, ok := kind(s, i18n.T("chair.title")); !ok || k != widget.Filled {
+		if k, ok := kind(s, i18n.T("chair.title")); !ok || k != widget.ButtonFilled {
 			t.Errorf("chair's button: kind %v, found %t", k, ok)
 		}
 		f.MeetingView.IsChair = false
 		s.Update()
-		if k, ok := kind(s, i18n.T("desk.title")); !ok || k != widget.Filled {
+		if k, ok := kind(s, i18n.T("desk.title")); !ok || k != widget.ButtonFilled {
 			t.Errorf("secretary's button: kind %v, found %t", k, ok)
 		}
 	}
@@ -97,7 +97,7 @@ func TestConsoleButtonIsPrimaryBeforeMeetingOpens(t *testing.T) {
 
 func TestAgendaShowsBreakEndTime(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.MeetingView.Phase, f.MeetingView.PhaseKey = meeting.Paused, "meetings.paused"
+	f.MeetingView.Phase, f.MeetingView.PhaseTranslationKey = meeting.Paused, "meetings.paused"
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	if !s.ShowsText(i18n.T("meetings.paused")) {
@@ -114,16 +114,16 @@ func TestNoRedrawWhenModelIsUnchanged(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	before := s.DrawnObject()
+	before := s.LastDrawnObject()
 	f.MeetingView.Now = f.MeetingView.Now.Add(time.Second)
 	f.MeetingView.Items[1].UsedTime += time.Second
 	s.Update()
-	if s.DrawnObject() != before {
+	if s.LastDrawnObject() != before {
 		t.Error("an invisible change of one second caused a redraw")
 	}
 	f.MeetingView.Items[1].UsedTime += time.Minute
 	s.Update()
-	if s.DrawnObject() == before {
+	if s.LastDrawnObject() == before {
 		t.Error("a change of one minute caused no redraw")
 	}
 }
@@ -147,15 +147,15 @@ func TestPageDownloadProgressDoesNotRedraw(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	drawn := 0
-	before := s.DrawnObject()
+	before := s.LastDrawnObject()
 	for page := range 101 {
 		d := screentest.SampleDocuments("i3")
 		d[1].Progress = session.DownloadProgress{CachedPages: page, TotalPages: 100}
 		f.MeetingView.Items[2].Documents = d
 		s.Update()
-		if s.DrawnObject() != before {
+		if s.LastDrawnObject() != before {
 			drawn++
-			before = s.DrawnObject()
+			before = s.LastDrawnObject()
 		}
 	}
 	if drawn < 1 || drawn > 5 {

@@ -36,7 +36,7 @@ type Area struct {
 	ConclusionCard       func(meetingID string, i agenda.ItemRow) fyne.CanvasObject
 	ServiceCallCard      func(meetingID string) fyne.CanvasObject
 	AnnouncementBanner   func(meetingID string) fyne.CanvasObject
-	NewFloorControls     func(meetingID string) display.FloorControls
+	NewFloorControls     func(meetingID string) display.RequestToSpeakControls
 }
 
 // Open shows the agenda of a meeting.

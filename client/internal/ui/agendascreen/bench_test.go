@@ -20,7 +20,7 @@ func fakeWithLongAgenda() *screentest.Fake {
 	for i := range 40 {
 		id := meeting.ItemID(fmt.Sprint("i", i))
 		f.MeetingView.Items = append(f.MeetingView.Items, agenda.ItemRow{ID: id, Number: fmt.Sprint(i + 1), Title: strings.Repeat("Tờ trình dự thảo Nghị quyết ", 5),
-			Unit: "Sở Tài chính", State: meeting.Waiting, StateKey: "agenda.planned", Readable: true, Documents: screentest.SampleDocuments(id)})
+			Unit: "Sở Tài chính", State: meeting.Waiting, StateTranslationKey: "agenda.planned", CanReadDocuments: true, Documents: screentest.SampleDocuments(id)})
 	}
 	return f
 }
@@ -33,7 +33,7 @@ func BenchmarkAgenda(b *testing.B) {
 	w := test.NewWindow(nil)
 	w.Resize(screentest.TabletSize)
 	f := fakeWithLongAgenda()
-	s := screentest.Attach(f, w, screentest.VietnameseOptions(1))
+	s := screentest.StartAppInWindow(f, w, screentest.VietnameseOptions(1))
 	b.Cleanup(s.Close)
 	s.OpenAgenda("m")
 	b.Run("changed", func(b *testing.B) {

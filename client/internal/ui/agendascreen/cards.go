@@ -19,11 +19,11 @@ import (
 
 func (v *Page) itemCard(i agenda.ItemRow) fyne.CanvasObject {
 	var tap func()
-	if i.Readable && len(i.Documents) > 0 {
+	if i.CanReadDocuments && len(i.Documents) > 0 {
 		tap = func() { v.openItem(i) }
 	}
 	return widget.NewCard(widget.CardData{
-		Badge: widget.Badge{Text: i.Number, Done: i.State == meeting.Done, Current: i.IsCurrent}, Title: display.ItemTitle(i), Subtitle: itemSubtitle(i),
+		Badge: widget.Badge{Text: i.Number, ShowsCheckMark: i.State == meeting.Done, IsCurrent: i.IsCurrent}, Title: display.ItemTitle(i), Subtitle: itemSubtitle(i),
 		Chips: buildItemStatusChips(i), Selected: i.IsCurrent, ShowChevron: tap != nil}, tap)
 }
 
@@ -31,7 +31,7 @@ func (v *Page) itemCard(i agenda.ItemRow) fyne.CanvasObject {
 // presents the item, its duration and its number of documents.
 func itemSubtitle(i agenda.ItemRow) string {
 	var docs, timeText string
-	if i.Readable && len(i.Documents) > 0 {
+	if i.CanReadDocuments && len(i.Documents) > 0 {
 		docs = i18n.N("agenda.documents", len(i.Documents))
 	}
 	planned, used := int(i.PlannedTime/time.Minute), int(i.UsedTime/time.Minute)
@@ -41,7 +41,7 @@ func itemSubtitle(i agenda.ItemRow) string {
 	case planned > 0:
 		timeText = i18n.T("agenda.minutes", planned)
 	}
-	return display.JoinWithDots(i.Unit, i.Reporter, timeText, docs, i.Reason)
+	return display.JoinWithDots(i.Unit, i.ReporterName, timeText, docs, i.ReasonPostponedOrWithdrawn)
 }
 
 func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
@@ -50,7 +50,7 @@ func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 		out = append(out, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
 	}
 	switch {
-	case i.Unseen:
+	case i.NotYetSeenByUser:
 		out = append(out, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
 	case i.AddedAfterInvitation:
 		out = append(out, widget.NewChip(i18n.T("toread.late"), widget.ChipNeutral))
@@ -61,12 +61,12 @@ func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 	}
 	switch i.State {
 	case meeting.Running:
-		out = append(out, widget.NewChip(i18n.T(i.StateKey), widget.ChipAccent))
+		out = append(out, widget.NewChip(i18n.T(i.StateTranslationKey), widget.ChipAccent))
 		if i.ExceedsPlannedTime {
 			out = append(out, widget.NewChip(i18n.T("agenda.late", max(int((i.UsedTime-i.PlannedTime)/time.Minute), 1)), widget.ChipNotice).WithIcon(icons.Clock))
 		}
 	case meeting.Suspended, meeting.Postponed, meeting.Withdrawn:
-		out = append(out, widget.NewChip(i18n.T(i.StateKey), widget.ChipNeutral))
+		out = append(out, widget.NewChip(i18n.T(i.StateTranslationKey), widget.ChipNeutral))
 	}
 	ready := 0
 	for _, d := range i.Documents {
@@ -74,7 +74,7 @@ func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 			ready++
 		}
 	}
-	if n := len(i.Documents); i.Readable && n > 0 && ready < n && !(i.IsCurrent && n > 1) {
+	if n := len(i.Documents); i.CanReadDocuments && n > 0 && ready < n && !(i.IsCurrent && n > 1) {
 		out = append(out, widget.NewChip(i18n.T("agenda.loaded_of", ready, n), widget.ChipNeutral).WithIcon(icons.Download))
 	}
 	return out
@@ -104,22 +104,22 @@ func documentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
 func (v *Page) checkInPanel() fyne.CanvasObject {
 	in := v.view.CheckIn
 	if in.NeedsCheckIn() {
-		kind := widget.Filled
-		if len(v.presentedPageButton()) > 0 || v.roleOfPrimaryConsole() != "" {
-			kind = widget.Outlined // only one button per screen is filled
+		kind := widget.ButtonFilled
+		if len(v.presentedPageButton()) > 0 || v.roleOfConsoleToOpenNext() != "" {
+			kind = widget.ButtonOutlined // only one button per screen is filled
 		}
 		here := widget.NewButton(i18n.T("attendance.i_am_here"), kind, func() {
 			if err := v.RollCall.CheckIn(v.MeetingID); err != nil {
 				v.Shell.ShowCommandResult(err)
 			}
 			v.Shell.Update()
-		}).WithIcon(icons.UserCheck).WithHeight(widget.HeightLarge)
-		return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("attendance.ask"), widget.StyleHeading), widget.Flow(theme.Gap, here))).WithColors(theme.Surface, theme.Accent)
+		}).WithIcon(icons.UserCheck).WithHeight(widget.ButtonHeightLarge)
+		return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("attendance.ask"), widget.StyleHeading), widget.NewWrappingRow(theme.Gap, here))).WithColors(theme.CardBackground, theme.AccentColor)
 	}
 	if in.Presence != attendance.Present || !in.CanCheckIn || in.Since.IsZero() {
 		return nil
 	}
-	return widget.Row(10, 1, widget.NewIcon(icons.UserCheck, theme.Accent, 24),
+	return widget.Row(10, 1, widget.NewIcon(icons.UserCheck, theme.AccentColor, 24),
 		widget.NewText(i18n.T("attendance.noted", i18n.FormatTimeOfDay(in.Since.Local())), widget.StyleBody))
 }
 

@@ -27,9 +27,9 @@ type itemPage struct {
 }
 
 type itemModel struct {
-	Status agenda.Status
-	Row    agenda.ItemRow
-	Exists bool
+	Status     agenda.Status
+	Row        agenda.ItemRow
+	ItemExists bool
 }
 
 func (v *itemPage) Model() any {
@@ -55,13 +55,13 @@ func (v *itemPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("agenda.title"), v.Shell.Pop, i18n.T("agenda.item", v.row.Number), trailing...)
 	var objects []fyne.CanvasObject
 	foot := pane.BannerStack(v.Shell.StatusBanners(v.view.Status))
-	if !v.itemExists || !v.row.Readable {
+	if !v.itemExists || !v.row.CanReadDocuments {
 		objects = append(objects, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil))
-		return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot), nil)
+		return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), foot), nil)
 	}
 	objects = append(objects, widget.NewText(display.ItemTitle(v.row), widget.StyleTitle))
-	if facts := display.JoinWithDots(v.row.Unit, v.row.Reporter, v.row.Reason); facts != "" {
-		objects = append(objects, widget.NewText(facts, widget.StyleSecondary.Colored(theme.Secondary)))
+	if facts := display.JoinWithDots(v.row.Unit, v.row.ReporterName, v.row.ReasonPostponedOrWithdrawn); facts != "" {
+		objects = append(objects, widget.NewText(facts, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	}
 	for _, vote := range v.row.Votes {
 		objects = append(objects, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) }))
@@ -75,21 +75,21 @@ func (v *itemPage) Draw() fyne.CanvasObject {
 	for _, d := range v.row.Documents {
 		objects = append(objects, documentCard(d, func() { v.OpenDocument(v.meetingID, d) }))
 	}
-	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot), nil)
+	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), foot), nil)
 }
 
 // voteCard builds the card of a vote. The card shows the result, or says that the user is asked for a written opinion.
 func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: v.Announced && !v.Verdict.IsNotAdopted() || v.Answered}, Title: display.TruncateForPreview(v.Question), Compact: true, ShowChevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: v.ResultAnnounced && !v.Verdict.IsNotAdopted() || v.UserGaveOpinion}, Title: display.TruncateForPreview(v.Question), Compact: true, ShowChevron: true}
 	switch {
-	case v.Announced:
+	case v.ResultAnnounced:
 		data.Subtitle = v.ResultText.Render(i18n.T)
-	case v.Answered:
-		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.answered"), widget.ChipLive).WithIcon(icons.Check)}
+	case v.UserGaveOpinion:
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.answered"), widget.ChipInSession).WithIcon(icons.Check)}
 	case v.NeedsOpinion:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipNotice)}
 	}
-	if !v.Announced && !v.Deadline.IsZero() {
+	if !v.ResultAnnounced && !v.Deadline.IsZero() {
 		end := v.Deadline.Local()
 		data.Subtitle = i18n.T("vote.ahead.until", i18n.FormatTimeOfDay(end)+", "+i18n.FormatDate(end))
 	}

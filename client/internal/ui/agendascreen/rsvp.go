@@ -22,28 +22,28 @@ func (v *Page) buildInvitationReplyPanel() fyne.CanvasObject {
 		return nil
 	}
 	if i.NeedsAnswer() || v.isEditingInvitationReply {
-		kind := widget.Outlined
-		if v.roleOfPrimaryConsole() == "" && !v.view.CheckIn.NeedsCheckIn() { // check-in has priority for a user who is in the room
-			kind = widget.Filled
+		kind := widget.ButtonOutlined
+		if v.roleOfConsoleToOpenNext() == "" && !v.view.CheckIn.NeedsCheckIn() { // check-in has priority for a user who is in the room
+			kind = widget.ButtonFilled
 		}
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("answer.title"), widget.StyleHeading)}
 		if i.Reminded {
 			objects = append(objects, widget.NewText(i18n.T("answer.reminded"), widget.StyleBody))
 		}
 		objects = append(objects, v.BuildInvitationReplyButtons(v.MeetingID, kind, func() { v.isEditingInvitationReply = false }))
-		return widget.NewPanel(widget.Column(theme.Gap, objects...)).WithColors(theme.Surface, theme.Accent)
+		return widget.NewPanel(widget.Column(theme.Gap, objects...)).WithColors(theme.CardBackground, theme.AccentColor)
 	}
 	word, icon := display.InvitationReplyLabel(i.Answer.Reply)
 	caption := i18n.T("answer.said", word)
-	if i.Answer.Reply == meeting.StandsIn {
+	if i.Answer.Reply == meeting.SendsSubstitute {
 		caption = i18n.T("answer.said_stand_in", display.JoinWithDots(i.Answer.Name, i.Answer.Position))
 	}
-	change := widget.NewButton(i18n.T("answer.change"), widget.Outlined, func() {
+	change := widget.NewButton(i18n.T("answer.change"), widget.ButtonOutlined, func() {
 		v.isEditingInvitationReply = true
 		v.Shell.Update()
 	})
-	return widget.NewPanel(widget.Column(8, widget.Row(10, 1, widget.NewIcon(icon, theme.Accent, 24), widget.NewText(display.JoinWithDots(caption, i.Answer.Reason), widget.StyleStrong)),
-		widget.Flow(theme.Gap, change)))
+	return widget.NewPanel(widget.Column(8, widget.Row(10, 1, widget.NewIcon(icon, theme.AccentColor, 24), widget.NewText(display.JoinWithDots(caption, i.Answer.Reason), widget.StyleStrong)),
+		widget.NewWrappingRow(theme.Gap, change)))
 }
 
 // BuildInvitationReplyButtons returns the three reply buttons: attend, decline and send a stand-in. onAnswered, if not
@@ -51,15 +51,15 @@ func (v *Page) buildInvitationReplyPanel() fyne.CanvasObject {
 func (a *Area) BuildInvitationReplyButtons(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject {
 	button := func(r meeting.RSVPReply, kind widget.ButtonKind, do func()) fyne.CanvasObject {
 		word, icon := display.InvitationReplyLabel(r)
-		return widget.NewButton(word, kind, do).WithIcon(icon).WithHeight(widget.HeightLarge)
+		return widget.NewButton(word, kind, do).WithIcon(icon).WithHeight(widget.ButtonHeightLarge)
 	}
 	form := func(r meeting.RSVPReply) func() {
 		return func() { a.Shell.Push(newInvitationReplyForm(a, meetingID, r, onAnswered)) }
 	}
-	return widget.Flow(theme.Gap,
+	return widget.NewWrappingRow(theme.Gap,
 		button(meeting.Coming, attendKind, func() { a.submitInvitationReply(meetingID, meeting.GiveRSVP{Reply: meeting.Coming}, onAnswered) }),
-		button(meeting.Absent, widget.Outlined, form(meeting.Absent)),
-		button(meeting.StandsIn, widget.Outlined, form(meeting.StandsIn)))
+		button(meeting.Absent, widget.ButtonOutlined, form(meeting.Absent)),
+		button(meeting.SendsSubstitute, widget.ButtonOutlined, form(meeting.SendsSubstitute)))
 }
 
 // submitInvitationReply sends a reply to an invitation, shows the outcome, and reports whether it was accepted.
@@ -131,7 +131,7 @@ func (v *invitationReplyForm) buildFieldsIfNeeded() {
 	v.nameField = field(i18n.T("answer.stand_in_name"))
 	v.positionField = field(i18n.T("answer.stand_in_position"))
 	reason := i18n.T("answer.reason")
-	if v.reply == meeting.StandsIn {
+	if v.reply == meeting.SendsSubstitute {
 		reason = i18n.T("answer.reason_if_any")
 	}
 	v.reasonField = field(reason)
@@ -142,29 +142,29 @@ func (v *invitationReplyForm) Draw() fyne.CanvasObject {
 	v.buildFieldsIfNeeded()
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	objects := []fyne.CanvasObject{widget.NewText(v.meetingTitle(), widget.StyleHeading)}
-	if v.reply == meeting.StandsIn {
+	if v.reply == meeting.SendsSubstitute {
 		objects = append(objects, v.nameField, v.positionField, widget.NewText(i18n.T("answer.stand_in_help"), widget.StyleSecondary))
 	}
 	objects = append(objects, v.reasonField, v.reasonButtons(),
-		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.Shell.Pop).WithHeight(widget.HeightLarge),
-			widget.NewButton(i18n.T("common.send"), widget.Filled, v.sendReply).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
-	return widget.Frame(top, pane.ScrollBody(v.scroll, 640, objects...), nil)
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, v.Shell.Pop).WithHeight(widget.ButtonHeightLarge),
+			widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, v.sendReply).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send)))
+	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, 640, objects...), nil)
 }
 
 // reasonButtons returns one button for each common reason for absence. Tapping a button enters that reason in the form.
 func (v *invitationReplyForm) reasonButtons() fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, key := range []string{"answer.away", "answer.other_meeting", "answer.ill", "answer.private"} {
-		out = append(out, widget.NewButton(i18n.T(key), widget.Outlined, func() { v.reasonField.SetText(i18n.T(key)) }))
+		out = append(out, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { v.reasonField.SetText(i18n.T(key)) }))
 	}
-	return widget.Flow(8, out...)
+	return widget.NewWrappingRow(8, out...)
 }
 
 func (v *invitationReplyForm) sendReply() {
 	v.nameField.SetError("")
 	v.reasonField.SetError("")
 	switch {
-	case v.reply == meeting.StandsIn && v.nameField.Text() == "":
+	case v.reply == meeting.SendsSubstitute && v.nameField.Text() == "":
 		v.nameField.SetError(i18n.T("desk.needed"))
 	case v.reply == meeting.Absent && v.reasonField.Text() == "":
 		v.reasonField.SetError(i18n.Refusal(string(meeting.NeedsReason)))

@@ -12,7 +12,7 @@ import (
 )
 
 // fakeWithInvitation returns a fake whose user is invited to a published meeting.
-func fakeWithInvitation(i agenda.Invitation) *screentest.Fake {
+func fakeWithInvitation(i agenda.InvitationStatus) *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.MeetingsView.Running, f.MeetingsView.AutoOpenID = nil, ""
 	f.MeetingsView.Upcoming[0].Invitation = i
@@ -21,7 +21,7 @@ func fakeWithInvitation(i agenda.Invitation) *screentest.Fake {
 }
 
 func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
-	s := screentest.New(t, fakeWithInvitation(agenda.Invitation{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.TabletSize)
+	s := screentest.New(t, fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap(i18n.T("answer.coming"))
 	s.ExpectCommands("answer n coming|||")
 	s.OpenAgenda("m")
@@ -31,29 +31,29 @@ func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
 }
 
 // The form sends nothing while the required field is empty. If the reply is refused, the form keeps the typed text.
-func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
-	s := screentest.New(t, fakeWithInvitation(agenda.Invitation{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.PhoneSize)
+func TestInvitationReplyRequiresReasonOrStandIn(t *testing.T) {
+	s := screentest.New(t, fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.PhoneSize)
 	s.Tap(i18n.T("answer.absent"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
 	s.Tap(i18n.T("answer.away"))
-	s.Fake.Err = device.NewError("unavailable")
+	s.Fake.CommandErr = device.NewError("unavailable")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n absent|Đi công tác||")
-	v, exists := s.Top().(*invitationReplyForm)
+	v, exists := s.TopView().(*invitationReplyForm)
 	if !exists || v.reasonField.Text() != "Đi công tác" {
 		t.Fatalf("the typed text is lost after a refusal")
 	}
-	s.Fake.Err = nil
+	s.Fake.CommandErr = nil
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n absent|Đi công tác||")
-	if _, list := s.Top().(*homescreen.Page); !list {
+	if _, list := s.TopView().(*homescreen.Page); !list {
 		t.Error("an accepted reply does not return to the list")
 	}
 	s.Tap(i18n.T("answer.stand_in"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
-	v = s.Top().(*invitationReplyForm)
+	v = s.TopView().(*invitationReplyForm)
 	v.nameField.SetText("Nguyễn Thị Ưỡn")
 	v.positionField.SetText("Phó Chánh Văn phòng")
 	i18n.SetLanguage(i18n.English) // a language change keeps the typed text
@@ -65,7 +65,7 @@ func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
 // The agenda screen shows the user's reply to the invitation and lets the user change the reply. This does not apply if
 // no reply was asked for or if the sitting has started.
 func TestAgendaShowsInvitationReply(t *testing.T) {
-	f := fakeWithInvitation(agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
+	f := fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if s.ShowsText(i18n.T("answer.coming")) {
 		t.Error("the list asks again after a reply")
@@ -83,27 +83,27 @@ func TestAgendaShowsInvitationReply(t *testing.T) {
 	if s.ShowsText(i18n.T("answer.change")) || s.ShowsText(i18n.T("answer.title")) {
 		t.Error("a reply is requested during the sitting")
 	}
-	f.MeetingView.Phase, f.MeetingView.Invitation = meeting.Published, agenda.Invitation{}
+	f.MeetingView.Phase, f.MeetingView.Invitation = meeting.Published, agenda.InvitationStatus{}
 	s.Update()
 	if s.ShowsText(i18n.T("answer.title")) {
 		t.Error("a user who is not invited is asked to reply")
 	}
 }
 
-func TestAnswerDraftSurvivesRestart(t *testing.T) {
-	f := fakeWithInvitation(agenda.Invitation{CanAnswer: true})
+func TestInvitationReplyDraftIsKeptAfterRestart(t *testing.T) {
+	f := fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true})
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap(i18n.T("answer.stand_in"))
-	s.Top().(*invitationReplyForm).nameField.SetText("Nguyễn Thị Ưỡn")
+	s.TopView().(*invitationReplyForm).nameField.SetText("Nguyễn Thị Ưỡn")
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap(i18n.T("answer.absent"))
-	if got := s.Top().(*invitationReplyForm).reasonField.Text(); got != "" {
+	if got := s.TopView().(*invitationReplyForm).reasonField.Text(); got != "" {
 		t.Errorf("the form of another reply contains %q", got)
 	}
 	s.Pop()
 	s.Tap(i18n.T("answer.stand_in"))
 	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands("answer n " + string(meeting.StandsIn) + "||Nguyễn Thị Ưỡn|")
+	s.ExpectCommands("answer n " + string(meeting.SendsSubstitute) + "||Nguyễn Thị Ưỡn|")
 	if len(f.TextsByName) != 0 {
 		t.Errorf("drafts remain after sending: %v", f.TextsByName)
 	}

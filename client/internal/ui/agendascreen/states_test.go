@@ -12,7 +12,7 @@ import (
 )
 
 // areaUnderTest returns this package's Area from the application that the test harness runs.
-func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*Area](s) }
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
 
@@ -21,7 +21,7 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 // screenCases returns the screen states that the tests render and compare with golden files.
 func screenCases() []screentest.Case {
 	toMeeting := func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }
-	unsaid, gone := agenda.Invitation{CanAnswer: true, Reminded: true}, agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác"}}
+	unsaid, gone := agenda.InvitationStatus{CanAnswer: true, Reminded: true}, agenda.InvitationStatus{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.SendsSubstitute, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác"}}
 	return []screentest.Case{
 		{"agenda-news-vi", screentest.FakeWithNewDocuments, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
 		{"agenda-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
@@ -31,7 +31,7 @@ func screenCases() []screentest.Case {
 			s.Push(newInvitationReplyForm(areaUnderTest(s), "m", meeting.Absent, nil))
 		}},
 		{"answer-stand-in-vi-phone", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) {
-			s.Push(newInvitationReplyForm(areaUnderTest(s), "m", meeting.StandsIn, nil))
+			s.Push(newInvitationReplyForm(areaUnderTest(s), "m", meeting.SendsSubstitute, nil))
 		}},
 		{"agenda-here-vi-phone", func() *screentest.Fake { return screentest.FakeWithAttendance(false) }, screentest.VietnameseOptions(1), screentest.PhoneSize, toMeeting},
 		{"agenda-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
@@ -39,7 +39,7 @@ func screenCases() []screentest.Case {
 		{"agenda-vi-200", screentest.SignedInFake, screentest.VietnameseOptions(2), screentest.TabletSize, toMeeting},
 		{"agenda-offline-vi-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.MeetingView.Status = agenda.Status{ConnState: session.Offline, PendingCommands: 2, TotalDocuments: 5, CachedDocuments: 5}
+			f.MeetingView.Status = agenda.Status{ConnState: session.ConnOffline, PendingCommands: 2, TotalDocuments: 5, CachedDocuments: 5}
 			f.MeetingView.CurrentItemHidden = true
 			return f
 		}, screentest.VietnameseOptions(1), screentest.PhoneSize, toMeeting},
@@ -48,7 +48,7 @@ func screenCases() []screentest.Case {
 		{"agenda-phone-vi-200", screentest.SignedInFake, screentest.VietnameseOptions(2), screentest.PhoneSize, toMeeting},
 		{"agenda-before-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
+			f.MeetingView.Phase, f.MeetingView.PhaseTranslationKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
 			return f
 		}, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
 		{"agenda-contrast-vi-dark", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Mode: theme.Dark, Scale: 1, Contrast: true}}, screentest.TabletSize, toMeeting},

@@ -10,28 +10,29 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-// AddUnattendedMeetingPrompt registers a prompt that asks the user to take over a meeting. It appears when the device
-// of the person who runs the meeting is offline.
-func (a *Area) AddUnattendedMeetingPrompt() {
-	shell.AddPrompt(a.Shell, a.Chair.ChairAbsence, a.buildUnattendedMeetingPanel)
+// AddAbsentChairPrompt registers a prompt that asks the user to take over a meeting. It appears when the device of the
+// person who runs the meeting is offline.
+func (a *Area) AddAbsentChairPrompt() {
+	shell.AddPrompt(a.Shell, a.Chair.ChairAbsence, a.buildAbsentChairPanel)
 }
 
-func (a *Area) buildUnattendedMeetingPanel(absence chair.ChairAbsence, postpone func()) fyne.CanvasObject {
+func (a *Area) buildAbsentChairPanel(absence chair.ChairAbsence, postpone func()) fyne.CanvasObject {
 	help, yes := "alone.secretary_help", "alone.cover"
-	if absence.CanPreside {
+	if absence.UserCanPreside {
 		help, yes = "alone.chair_help", "alone.preside"
 	}
 	return widget.NewPanel(widget.Column(10,
 		widget.NewText(i18n.T("alone.title", absence.ChairName, i18n.FormatTimeOfDay(absence.Since.Local())), widget.StyleStrong),
 		widget.NewText(i18n.T(help), widget.StyleSecondary),
-		widget.Flow(theme.Gap,
-			widget.NewButton(i18n.T(yes), widget.Filled, func() { a.continueMeeting(absence) }),
-			widget.NewButton(i18n.T("alone.later"), widget.Outlined, postpone),
-		))).WithColors(theme.Surface, theme.NoticeColor)
+		widget.NewWrappingRow(theme.Gap,
+			widget.NewButton(i18n.T(yes), widget.ButtonFilled, func() { a.continueMeetingWithoutChair(absence) }),
+			widget.NewButton(i18n.T("alone.later"), widget.ButtonOutlined, postpone),
+		))).WithColors(theme.CardBackground, theme.NoticeColor)
 }
 
-// continueMeeting lets the user take over a meeting whose chair is offline, and then opens the chair's control screen.
-func (a *Area) continueMeeting(absence chair.ChairAbsence) {
+// continueMeetingWithoutChair lets the user take over a meeting whose chair is offline, and then opens the chair's
+// control screen.
+func (a *Area) continueMeetingWithoutChair(absence chair.ChairAbsence) {
 	if err := a.Chair.ContinueWithoutChair(absence); err != nil {
 		a.Shell.ShowCommandResult(err)
 		return

@@ -11,12 +11,12 @@ import (
 )
 
 // When the chair's device goes offline, users who can continue the meeting are prompted on every screen.
-func TestUnattendedMeetingPrompt(t *testing.T) {
+func TestAbsentChairPrompt(t *testing.T) {
 	f := screentest.SignedInFake()
 	a := chair.ChairAbsence{Meeting: "m", ChairName: "Nguyễn Văn Minh", Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
-	f.ChairAbsenceResult = a
+	f.ChairAbsenceToReturn = a
 	o := screentest.VietnameseOptions(1)
-	o.Consoles, o.PickFiles = shell.Consoles{}, nil
+	o.Consoles, o.PickFiles = shell.ConsoleConstructors{}, nil
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	s.AssertScreenshot("alone-tablet")
 	s.OpenSettings()
@@ -25,14 +25,14 @@ func TestUnattendedMeetingPrompt(t *testing.T) {
 		t.Error("the prompt remains after being postponed")
 	}
 	a.Since = a.Since.Add(time.Hour)
-	f.ChairAbsenceResult = a
+	f.ChairAbsenceToReturn = a
 	s.Update()
 	s.Tap("Điều hành thay")
 	if !slices.Contains(f.RecordedCommands, "go on m") || s.ShowsText("mất kết nối từ") {
 		t.Errorf("commands after the tap: %q", f.RecordedCommands)
 	}
-	a.CanPreside = true
-	f.ChairAbsenceResult = a
+	a.UserCanPreside = true
+	f.ChairAbsenceToReturn = a
 	s.Update()
 	if !s.ShowsText("Nhận điều hành") {
 		t.Error("a deputy is not offered the chair")

@@ -26,20 +26,21 @@ func fakeWithVotes() *screentest.Fake {
 		return agenda.VoteRef{Meeting: "m", Item: "i1", Vote: meeting.VoteID(vote)}
 	}
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
+	p := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
 	result := poll.Result{Rule: rule, Members: 19, Present: 17, Cast: 17, For: 12, Base: 19, Needed: 10, Verdict: poll.Passed, Reason: poll.Majority,
-		Options: []poll.Outcome{{Count: 12}, {Count: 3}, {Count: 2}}}
+		Options: []poll.OptionResult{{Count: 12}, {Count: 3}, {Count: 2}}}
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
-	f.MeetingView.Items[0].Votes = []agenda.ItemVote{{VoteRef: at("past"), Question: "Thông qua báo cáo tình hình kinh tế - xã hội", Announced: true, Verdict: poll.Passed, ResultText: result.VerdictSentence(p)}}
+	f.MeetingView.Items[0].Votes = []agenda.ItemVote{{VoteRef: at("past"), Question: "Thông qua báo cáo tình hình kinh tế - xã hội", ResultAnnounced: true, Verdict: poll.Passed, ResultText: result.VerdictSentence(p)}}
 	f.MeetingView.Items[2].Votes = []agenda.ItemVote{
 		{VoteRef: at("asked"), Question: "Cho ý kiến dự thảo Nghị quyết", NeedsOpinion: true, Deadline: screentest.SampleMeetingTime.AddDate(0, 0, 3)},
-		{VoteRef: at("answered"), Question: strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20), Answered: true, Deadline: screentest.SampleMeetingTime.AddDate(0, 0, 3)},
+		{VoteRef: at("answered"), Question: strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20), UserGaveOpinion: true, Deadline: screentest.SampleMeetingTime.AddDate(0, 0, 3)},
 	}
 	return f
 }
 
-// tapCards taps every card whose title starts with the given text. It returns the number of cards tapped.
-func tapCards(s *screentest.Harness, title string) (n int) {
+// tapCardsWithTitlePrefix taps every card whose title starts with the given text. It returns the number of cards
+// tapped.
+func tapCardsWithTitlePrefix(s *screentest.Harness, title string) (n int) {
 	for _, c := range screentest.FindAll[*widget.Card](s) {
 		if strings.HasPrefix(c.Data().Title, title) && c.OnTapped != nil {
 			c.OnTapped()
@@ -51,22 +52,22 @@ func tapCards(s *screentest.Harness, title string) (n int) {
 
 func TestTapOnVoteCardOpensVote(t *testing.T) {
 	over := &screentest.FakeBallotOverlay{}
-	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}, Consoles: shell.Consoles{Ballot: over.Factory}}, screentest.TabletSize)
+	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}, Consoles: shell.ConsoleConstructors{Ballot: over.Factory}}, screentest.TabletSize)
 	s.OpenAgenda("m")
 	for _, title := range []string{"Thông qua báo cáo", "Cho ý kiến dự thảo Nghị quyết", "Cho ý kiến dự thảo Quyết định"} {
-		if n := tapCards(s, title); n != 1 {
+		if n := tapCardsWithTitlePrefix(s, title); n != 1 {
 			t.Errorf("%q: %d cards", title, n)
 		}
 	}
-	if !slices.Equal(over.OpenedVotes, []string{"past", "asked", "answered"}) {
-		t.Errorf("opened %q", over.OpenedVotes)
+	if !slices.Equal(over.OpenedVoteIDs, []string{"past", "asked", "answered"}) {
+		t.Errorf("opened %q", over.OpenedVoteIDs)
 	}
 }
 
 func TestVoteCardsWorkWithoutBallotOverlay(t *testing.T) {
 	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.TabletSize)
 	s.OpenAgenda("m")
-	tapCards(s, "Thông qua báo cáo") // must not panic without a ballot overlay
+	tapCardsWithTitlePrefix(s, "Thông qua báo cáo") // must not panic without a ballot overlay
 }
 
 func TestVoteScreenshots(t *testing.T) {

@@ -27,41 +27,41 @@ import (
 type App struct {
 	Shell *shell.Shell
 
-	SignIn     signinscreen.Area
-	Settings   settingsscreen.Area
-	Home       homescreen.Area
-	Agenda     agendascreen.Area
-	Attendance attendancescreen.Area
-	Speak      speakscreen.Area
-	Requests   requestscreen.Area
-	Minutes    minutesscreen.Area
-	Reports    reportscreen.Area
-	Reader     readerscreen.Area
-	Compare    comparescreen.Area
-	Projector  projectorscreen.Area
-	Tasks      taskscreen.Area
+	SignIn            signinscreen.Area
+	Settings          settingsscreen.Area
+	Home              homescreen.Area
+	Agenda            agendascreen.Area
+	Attendance        attendancescreen.Area
+	SpeakingScreens   speakscreen.Area
+	Requests          requestscreen.Area
+	Minutes           minutesscreen.Area
+	Reports           reportscreen.Area
+	Reader            readerscreen.Area
+	VersionComparison comparescreen.Area
+	Projector         projectorscreen.Area
+	Tasks             taskscreen.Area
 
 	device DeviceService
 	agenda AgendaService
 	reader ReaderService
 
-	autoOpenedMeetingID string             // ID of the meeting that was opened automatically
-	pendingSearchHit    *selectedSearchHit // search hit waiting for its data, or nil
-	routeToRestore      *shell.Route       // route saved by the previous run, until it has been restored
+	autoOpenedMeetingID string                     // ID of the meeting that was opened automatically
+	pendingSearchHit    *selectedSearchHit         // search hit waiting for its data, or nil
+	routeToRestore      *shell.SavedScreenLocation // route saved by the previous run, until it has been restored
 	routeLoaded         bool
 	isAgendaRestored    bool // restoreRoute has already opened the agenda
-	savedRoute          shell.Route
+	savedRoute          shell.SavedScreenLocation
 }
 
 // New builds the user interface in a window and shows the first screen. Call Shell.Close to release it.
 func New(services Services, window fyne.Window, options shell.Options) *App {
 	a := &App{Shell: shell.New(services.Shell, window, options), device: services.Device, agenda: services.Meetings, reader: services.Documents}
 	a.connectScreenCallbacks(services)
-	a.connectConsoles()
-	a.Agenda.AddUnattendedMeetingPrompt()
+	a.connectConsoleCallbacks()
+	a.Agenda.AddAbsentChairPrompt()
 	a.Attendance.AddGuestCallPrompt()
 	var ballot shell.BallotOverlay
-	if !options.Projector && options.Consoles.Ballot != nil {
+	if !options.ShowProjectorView && options.Consoles.Ballot != nil {
 		ballot = options.Consoles.Ballot(window, a.openDocumentPageOfVote)
 	}
 	a.Shell.Start(a, ballot)
@@ -78,24 +78,24 @@ func (a *App) connectScreenCallbacks(services Services) {
 		UserButton: a.Settings.UserButton, BuildInvitationReplyButtons: a.Agenda.BuildInvitationReplyButtons, TaskSection: a.Tasks.HomeSection}
 	a.Agenda = agendascreen.Area{Shell: s, Services: services.Agenda,
 		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
-		OpenAttendance: a.Attendance.Open, OpenQuestions: a.Speak.OpenQuestions, OpenMinutes: a.Minutes.OpenMinutes, OpenReports: a.Reports.Open,
+		OpenAttendance: a.Attendance.Open, OpenQuestions: a.SpeakingScreens.OpenQuestions, OpenMinutes: a.Minutes.OpenMinutes, OpenReports: a.Reports.Open,
 		UserButton: a.Settings.UserButton, ConclusionCard: a.Minutes.ConclusionCard, ServiceCallCard: a.Requests.ServiceCallCard,
-		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.Speak.NewFloorControls}
+		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
 	a.Attendance = attendancescreen.Area{Shell: s, Services: services.Attendance}
-	a.Speak = speakscreen.Area{Shell: s, Services: services.Speak}
+	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, ServiceCallCard: a.Requests.ServiceCallCard, TaskSection: a.Tasks.ConclusionSection}
 	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports}
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader,
-		OpenVersionComparison: a.Compare.Open, OpenServiceCalls: a.Requests.Open, OpenHelp: a.OpenHelp,
-		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.Speak.NewFloorControls}
-	a.Compare = comparescreen.Area{Shell: s, Services: services.Compare}
+		OpenVersionComparison: a.VersionComparison.Open, OpenServiceCalls: a.Requests.Open, OpenHelp: a.OpenHelp,
+		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
+	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison}
 	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}
 	a.Tasks = taskscreen.Area{Shell: s, Services: services.Tasks, OpenTaskOrigin: a.openTaskOrigin}
 }
 
 // FirstView implements shell.Router.
-func (a *App) FirstView(stage device.Stage) shell.View {
+func (a *App) FirstView(stage device.SignInStage) shell.View {
 	a.autoOpenedMeetingID = ""
 	if stage != device.StageSignedIn {
 		a.Reader.CloseTabs() // the next user has other documents
@@ -105,7 +105,7 @@ func (a *App) FirstView(stage device.Stage) shell.View {
 		return a.SignIn.NewSignInPage()
 	case stage != device.StageSignedIn:
 		return a.SignIn.NewJoinPage()
-	case a.Shell.Options.Projector || a.agenda.Meetings().Me.IsProjector:
+	case a.Shell.Options.ShowProjectorView || a.agenda.Meetings().Me.IsProjector:
 		return a.Projector.NewPage()
 	}
 	return a.Home.NewPage()
@@ -127,7 +127,7 @@ func (a *App) AfterDraw() {
 
 // OpenHelp opens the help on top of any screen except the projector view.
 func (a *App) OpenHelp() {
-	if _, projector := a.Shell.Top().(*projectorscreen.Page); !projector {
+	if _, projector := a.Shell.TopView().(*projectorscreen.Page); !projector {
 		a.Settings.OpenHelp()
 	}
 }

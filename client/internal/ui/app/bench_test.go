@@ -26,7 +26,7 @@ func fakeWithHugeData() *screentest.Fake {
 	for i := range 200 {
 		id := meeting.ItemID(fmt.Sprint("i", i))
 		row := agenda.ItemRow{ID: id, Number: fmt.Sprint(i + 1), Title: string([]rune(strings.Repeat("Tờ trình dự thảo Nghị quyết ", 18))[:meeting.MaxTitle]),
-			Unit: "Sở Tài chính", State: meeting.Waiting, StateKey: "agenda.planned", Readable: true}
+			Unit: "Sở Tài chính", State: meeting.Waiting, StateTranslationKey: "agenda.planned", CanReadDocuments: true}
 		for d := range 5 {
 			row.Documents = append(row.Documents, agenda.DocumentRow{ID: meeting.DocumentID(fmt.Sprint("d", i, d)), Title: fmt.Sprint("Phụ lục ", d), Kind: "Phụ lục", PageCount: 10})
 		}
@@ -47,7 +47,7 @@ func BenchmarkScreensWithHugeData(b *testing.B) {
 	w := test.NewWindow(nil)
 	w.Resize(screentest.TabletSize)
 	f := fakeWithHugeData()
-	s := screentest.Attach(f, w, screentest.VietnameseOptions(1))
+	s := screentest.StartAppInWindow(f, w, screentest.VietnameseOptions(1))
 	b.Cleanup(s.Close)
 	measure := func(name string, step func(n int)) {
 		b.Run(name, func(b *testing.B) {

@@ -10,15 +10,15 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// connectConsoles sets the callbacks that open the available consoles (control screens). The callback of an unavailable
-// console stays nil, which hides its button.
-func (a *App) connectConsoles() {
+// connectConsoleCallbacks sets the callbacks that open the available consoles (control screens). The callback of an
+// unavailable console stays nil, which hides its button.
+func (a *App) connectConsoleCallbacks() {
 	consoles, window := a.Shell.Options.Consoles, a.Shell.Window
-	links := shell.Navigation{Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole, OpenAttendance: a.Attendance.Open, OpenConclusion: a.Minutes.OpenConclusion}
+	links := shell.NavigationCallbacks{Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole, OpenAttendance: a.Attendance.Open, OpenConclusion: a.Minutes.OpenConclusion}
 	if consoles.Chair != nil {
 		open := func(id string) {
-			if !isChairConsole(a.Shell.Top()) {
-				a.Shell.Push(&consoleView{console: consoles.Chair(id, window, links), titleKey: chairTitleKey})
+			if !isChairConsole(a.Shell.TopView()) {
+				a.Shell.Push(&consoleView{console: consoles.Chair(id, window, links), titleTranslationKey: chairTitleTranslationKey})
 			}
 		}
 		a.Agenda.OpenChairConsole = open
@@ -32,13 +32,13 @@ func (a *App) connectConsoles() {
 	}
 	if consoles.Secretary != nil {
 		open := func(id string) {
-			a.Shell.Push(&consoleView{console: consoles.Secretary(id, window, links), titleKey: "role.secretary"})
+			a.Shell.Push(&consoleView{console: consoles.Secretary(id, window, links), titleTranslationKey: "role.secretary"})
 		}
 		a.Home.OpenSecretaryConsole, a.Agenda.OpenSecretaryConsole = open, open
 	}
 	if consoles.ServerStatus != nil {
 		a.Settings.OpenServerConsole = func() {
-			a.Shell.Push(&consoleView{console: consoles.ServerStatus(window, links), titleKey: "machine.title"})
+			a.Shell.Push(&consoleView{console: consoles.ServerStatus(window, links), titleTranslationKey: "machine.title"})
 		}
 	}
 }
@@ -50,7 +50,7 @@ func (a *App) openDocumentPageOfVote(v votes.BallotView) {
 		a.Shell.ShowCommandResult(err)
 		return
 	}
-	if r, ok := a.Shell.Top().(*readerscreen.Page); !ok || r.MeetingID() != v.Meeting {
+	if r, ok := a.Shell.TopView().(*readerscreen.Page); !ok || r.MeetingID() != v.Meeting {
 		a.Reader.Open(v.Meeting)
 	}
 	a.Shell.Update()
@@ -76,21 +76,21 @@ func (a *App) openDocumentFromConsole(meetingID string, item meeting.ItemID, doc
 	}
 }
 
-// chairTitleKey is the translation key of the title of the chair's console.
-const chairTitleKey = "role.chair"
+// chairTitleTranslationKey is the translation key of the title of the chair's console.
+const chairTitleTranslationKey = "role.chair"
 
 // consoleView wraps a Console (a control screen) so that the shell can show it as a view. The console redraws itself.
 // The view therefore returns a constant model, and the shell does not redraw it for data changes.
 type consoleView struct {
 	shell.BaseView
-	console  shell.Console
-	titleKey string // translation key
-	content  fyne.CanvasObject
+	console             shell.Console
+	titleTranslationKey string // translation key
+	content             fyne.CanvasObject
 }
 
 func (v *consoleView) Model() any {
 	v.console.Refresh()
-	return v.titleKey
+	return v.titleTranslationKey
 }
 
 func (v *consoleView) Draw() fyne.CanvasObject {
@@ -100,7 +100,7 @@ func (v *consoleView) Draw() fyne.CanvasObject {
 	return v.content
 }
 
-func (v *consoleView) Title() string { return i18n.T(v.titleKey) }
+func (v *consoleView) Title() string { return i18n.T(v.titleTranslationKey) }
 
 func (v *consoleView) Back() bool { return v.console.Back() }
 
@@ -108,19 +108,19 @@ func (v *consoleView) Close() { v.console.Close() }
 
 func isChairConsole(v shell.View) bool {
 	c, ok := v.(*consoleView)
-	return ok && c.titleKey == chairTitleKey
+	return ok && c.titleTranslationKey == chairTitleTranslationKey
 }
 
-// Undo implements shell.Undoer for consoles that support it.
+// Undo implements shell.UndoRedoHandler for consoles that support it.
 func (v *consoleView) Undo() {
-	if u, ok := v.console.(shell.Undoer); ok {
+	if u, ok := v.console.(shell.UndoRedoHandler); ok {
 		u.Undo()
 	}
 }
 
-// Redo implements shell.Undoer for consoles that support it.
+// Redo implements shell.UndoRedoHandler for consoles that support it.
 func (v *consoleView) Redo() {
-	if u, ok := v.console.(shell.Undoer); ok {
+	if u, ok := v.console.(shell.UndoRedoHandler); ok {
 		u.Redo()
 	}
 }

@@ -12,10 +12,10 @@ import (
 
 // No screen is clipped on any device, however long the texts are.
 func TestExtremeDataIsNotClipped(t *testing.T) {
-	at := func(stage device.Stage) func() *screentest.Fake {
+	at := func(stage device.SignInStage) func() *screentest.Fake {
 		return func() *screentest.Fake {
 			f := screentest.FakeWithExtremeData()
-			f.CurrentStage = stage
+			f.CurrentSignInStage = stage
 			return f
 		}
 	}
@@ -37,10 +37,10 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	rooms := func() *screentest.Fake {
-		return &screentest.Fake{CurrentStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
+		return &screentest.Fake{CurrentSignInStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
 	}
 	names := func() *screentest.Fake {
-		return &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+		return &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	}
 	for name, p := range map[string]struct {
 		fake func() *screentest.Fake

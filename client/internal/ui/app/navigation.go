@@ -16,7 +16,7 @@ import (
 // autoOpenMeeting opens the current meeting automatically. It does so only once; otherwise the user could never go back
 // to the meeting list.
 func (a *App) autoOpenMeeting() {
-	if _, list := a.Shell.Top().(*homescreen.Page); !list {
+	if _, list := a.Shell.TopView().(*homescreen.Page); !list {
 		return
 	}
 	if id := a.meetingIDToAutoOpen(); id != "" && id != a.autoOpenedMeetingID {
@@ -40,7 +40,7 @@ func (a *App) openReadingListEntry(e agenda.ReadingListEntry) {
 	a.Agenda.Open(e.MeetingID)
 	if e.Document.ID != "" {
 		a.Reader.OpenDocument(e.MeetingID, e.Document)
-	} else if a.findItem(e.MeetingID, e.Item).Readable {
+	} else if a.findItem(e.MeetingID, e.Item).CanReadDocuments {
 		a.Agenda.OpenItem(e.MeetingID, e.Item)
 	}
 }
@@ -48,7 +48,7 @@ func (a *App) openReadingListEntry(e agenda.ReadingListEntry) {
 // openTaskOrigin opens the conclusion or the meeting from which a task originated.
 func (a *App) openTaskOrigin(o tasks.Origin) {
 	a.Agenda.Open(o.Meeting)
-	if i := a.findItem(o.Meeting, o.Item); i.Readable && i.Conclusion.Revision > 0 {
+	if i := a.findItem(o.Meeting, o.Item); i.CanReadDocuments && i.Conclusion.Revision > 0 {
 		a.Minutes.OpenConclusion(o.Meeting, o.Item)
 	}
 }
@@ -85,7 +85,7 @@ func (a *App) openPendingSearchHit() {
 	if t == nil {
 		return
 	}
-	top, onAgenda := a.Shell.Top().(*agendascreen.Page)
+	top, onAgenda := a.Shell.TopView().(*agendascreen.Page)
 	item, doc := meeting.ItemID(t.hit.Item), meeting.DocumentID(t.hit.Document)
 	switch {
 	case !onAgenda || top.MeetingID != t.meetingID || time.Now().After(t.deadline):
@@ -93,7 +93,7 @@ func (a *App) openPendingSearchHit() {
 	case doc != "" && a.reader.OpenDocument(t.meetingID, item, doc, t.hit.Version, t.hit.Page) == nil:
 		a.pendingSearchHit = nil
 		a.Reader.Open(t.meetingID)
-	case doc == "" && a.findItem(t.meetingID, item).Readable:
+	case doc == "" && a.findItem(t.meetingID, item).CanReadDocuments:
 		a.pendingSearchHit = nil
 		a.Agenda.OpenItem(t.meetingID, item)
 	}

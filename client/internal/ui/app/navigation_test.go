@@ -28,14 +28,14 @@ func TestConsoleCanOpenEveryDocument(t *testing.T) {
 	}
 	appUnderTest(s).openDocumentFromConsole("m", at, "")
 	if s.TopViewTypeName() != "*agendascreen.itemPage" {
-		t.Errorf("top view = %T", s.Top())
+		t.Errorf("top view = %T", s.TopView())
 	}
 	s.Pop()
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
 	f.MeetingView.Items[i].Documents = f.MeetingView.Items[i].Documents[:1]
 	appUnderTest(s).openDocumentFromConsole("m", at, "")
-	if _, ok := s.Top().(*readerscreen.Page); !ok {
-		t.Errorf("top view = %T", s.Top())
+	if _, ok := s.TopView().(*readerscreen.Page); !ok {
+		t.Errorf("top view = %T", s.TopView())
 	}
 }
 
@@ -43,41 +43,41 @@ func TestConsoleCanOpenEveryDocument(t *testing.T) {
 func TestSearchHitOpensPage(t *testing.T) {
 	f := screentest.FakeWithSearchResults()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	f.Err = device.NewError("not_found") // the meeting has not loaded yet
-	rows := screentest.FindAll[*widget.Excerpt](s)
+	f.CommandErr = device.NewError("not_found") // the meeting has not loaded yet
+	rows := screentest.FindAll[*widget.DocumentExcerptRow](s)
 	if len(rows) != 4 {
 		t.Fatalf("%d hits are shown", len(rows))
 	}
 	rows[1].Tapped(nil)
-	if _, ok := s.Top().(*agendascreen.Page); !ok || !s.HasRecordedCommand("open o0") || !s.HasRecordedCommand(`search "đầu tư" in ""`) {
-		t.Fatalf("top view = %T, commands: %v", s.Top(), f.RecordedCommands)
+	if _, ok := s.TopView().(*agendascreen.Page); !ok || !s.HasRecordedCommand("open o0") || !s.HasRecordedCommand(`search "đầu tư" in ""`) {
+		t.Fatalf("top view = %T, commands: %v", s.TopView(), f.RecordedCommands)
 	}
-	f.Err = nil
+	f.CommandErr = nil
 	s.Update()
-	if _, ok := s.Top().(*readerscreen.Page); !ok || !s.HasRecordedCommand("document i2 d1 1 6") || appUnderTest(s).pendingSearchHit != nil {
-		t.Fatalf("top view = %T, commands: %v", s.Top(), f.RecordedCommands)
+	if _, ok := s.TopView().(*readerscreen.Page); !ok || !s.HasRecordedCommand("document i2 d1 1 6") || appUnderTest(s).pendingSearchHit != nil {
+		t.Fatalf("top view = %T, commands: %v", s.TopView(), f.RecordedCommands)
 	}
 	s.Pop()
 	s.Pop()
-	screentest.FindAll[*widget.Excerpt](s)[0].Tapped(nil)
-	if s.TopViewTypeName() != "*agendascreen.itemPage" || s.Top().Title() != i18n.T("agenda.item", "2") {
-		t.Fatalf("a hit in a conclusion opens %T", s.Top())
+	screentest.FindAll[*widget.DocumentExcerptRow](s)[0].Tapped(nil)
+	if s.TopViewTypeName() != "*agendascreen.itemPage" || s.TopView().Title() != i18n.T("agenda.item", "2") {
+		t.Fatalf("a hit in a conclusion opens %T", s.TopView())
 	}
 	s.Pop()
 	s.Pop()
 	// If the user navigates elsewhere while the selected search result is still loading, the app must not open that
 	// result later.
-	f.Err = device.NewError("not_found")
-	screentest.FindAll[*widget.Excerpt](s)[1].Tapped(nil)
+	f.CommandErr = device.NewError("not_found")
+	screentest.FindAll[*widget.DocumentExcerptRow](s)[1].Tapped(nil)
 	s.Pop()
-	f.Err = nil
+	f.CommandErr = nil
 	s.Update()
-	if _, ok := s.Top().(*homescreen.Page); !ok || appUnderTest(s).pendingSearchHit != nil {
-		t.Errorf("top view = %T", s.Top())
+	if _, ok := s.TopView().(*homescreen.Page); !ok || appUnderTest(s).pendingSearchHit != nil {
+		t.Errorf("top view = %T", s.TopView())
 	}
 	s.Tap(i18n.N("finding.pages", 14))
 	if s.TopViewTypeName() != "*readerscreen.searchScreen" || f.SearchedMeetingID != "o0" {
-		t.Errorf("the button for all hits opens %T", s.Top())
+		t.Errorf("the button for all hits opens %T", s.TopView())
 	}
 	s.Pop()
 	s.Pop()
@@ -88,16 +88,16 @@ func TestSearchHitOpensPage(t *testing.T) {
 }
 
 func TestEachSignInStageShowsItsScreen(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageRoomList, RoomsView: screentest.SampleRooms(), SignInView: screentest.SampleSignIn()}
+	f := &screentest.Fake{CurrentSignInStage: device.StageRoomList, RoomsView: screentest.SampleRooms(), SignInView: screentest.SampleSignIn()}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap("Hội trường Thống Nhất")
 	s.ExpectCommands("choose b")
-	f.CurrentStage = device.StageSignIn
+	f.CurrentSignInStage = device.StageSignIn
 	s.Update()
 	if !s.ShowsText(i18n.T("signin.choose_name")) {
 		t.Error("the name list is not shown after entering a room")
 	}
-	f.CurrentStage = device.StageSignedIn
+	f.CurrentSignInStage = device.StageSignedIn
 	f.MeetingsView, f.MeetingView = screentest.SampleMeetings(), screentest.SampleMeeting()
 	f.MeetingsView.AutoOpenID = "m"
 	s.Update()
@@ -111,7 +111,7 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 	if len(s.Views()) != 1 {
 		t.Error("the meeting reopened after the user left it")
 	}
-	f.CurrentStage = device.StageRoomList
+	f.CurrentSignInStage = device.StageRoomList
 	s.Update()
 	if !s.ShowsText(i18n.T("join.title")) {
 		t.Error("the room list is not shown after leaving the room")

@@ -11,19 +11,19 @@ import (
 // saveRoute saves the user's current location in the app (the route), if it has changed. The next run of the app
 // restores that location.
 func (a *App) saveRoute() {
-	if a.Shell.Options.Routes == nil || a.routeToRestore != nil {
+	if a.Shell.Options.LastScreenStore == nil || a.routeToRestore != nil {
 		return
 	}
 	now := a.currentRoute()
 	if now != a.savedRoute {
 		a.savedRoute = now
-		a.Shell.Options.Routes.Save(now)
+		a.Shell.Options.LastScreenStore.Save(now)
 	}
 }
 
 // currentRoute returns the user's current location in the app. A route describes only the agenda screen and the
 // document reader; other screens are not recorded.
-func (a *App) currentRoute() (route shell.Route) {
+func (a *App) currentRoute() (route shell.SavedScreenLocation) {
 	route.Person = a.agenda.Meetings().Me.ID
 	for _, v := range a.Shell.Views() {
 		switch v := v.(type) {
@@ -32,7 +32,7 @@ func (a *App) currentRoute() (route shell.Route) {
 		case *readerscreen.Page:
 			route.Meeting, route.ReaderOpen = v.MeetingID(), true
 			if own := v.OwnPosition(); !own.IsZero() {
-				route.ReadingAlone, route.Position = true, own
+				route.IsReadingIndependently, route.Position = true, own
 			}
 		}
 	}
@@ -41,11 +41,11 @@ func (a *App) currentRoute() (route shell.Route) {
 
 // loadRoute reads the route saved by the previous run, once.
 func (a *App) loadRoute() {
-	if a.Shell.Options.Routes == nil || a.routeLoaded {
+	if a.Shell.Options.LastScreenStore == nil || a.routeLoaded {
 		return
 	}
 	a.routeLoaded = true
-	if at, ok := a.Shell.Options.Routes.Load(); ok && at.Meeting != "" && at.Person == a.agenda.Meetings().Me.ID {
+	if at, ok := a.Shell.Options.LastScreenStore.Load(); ok && at.Meeting != "" && at.Person == a.agenda.Meetings().Me.ID {
 		a.routeToRestore = &at
 		a.autoOpenedMeetingID = at.Meeting // prevents autoOpenMeeting from opening it too
 	}
@@ -67,19 +67,19 @@ func (a *App) restoreRoute() {
 		a.isAgendaRestored = true
 		a.Agenda.Open(at.Meeting)
 	}
-	v, ok := a.Shell.Top().(*agendascreen.Page)
+	v, ok := a.Shell.TopView().(*agendascreen.Page)
 	if !ok || v.MeetingID != at.Meeting || !at.ReaderOpen {
 		a.routeToRestore = nil
 		return
 	}
 	var exists bool
-	if at.ReadingAlone {
+	if at.IsReadingIndependently {
 		exists = a.reader.OpenDocument(at.Meeting, at.Position.Item, at.Position.Place.Document, at.Position.Place.Version, at.Position.Place.Page) == nil
 	} else {
 		exists = !a.reader.View(at.Meeting).Position.IsZero()
 	}
 	// Keep trying while the client is still connecting: the data may yet arrive.
-	if exists || a.agenda.Meeting(at.Meeting).Status.ConnState != session.Connecting {
+	if exists || a.agenda.Meeting(at.Meeting).Status.ConnState != session.ConnConnecting {
 		a.routeToRestore = nil
 	}
 	if exists {

@@ -15,21 +15,23 @@ import (
 )
 
 // appUnderTest returns the App that the harness runs.
-func appUnderTest(s *screentest.Harness) *App { return screentest.AreaOf[*App](s) }
+func appUnderTest(s *screentest.Harness) *App { return screentest.ScreensOf[*App](s) }
 
 // fakeRouteStore is an in-memory route store.
 type fakeRouteStore struct {
-	route     shell.Route
+	route     shell.SavedScreenLocation
 	saveCount int
 }
 
-func (s *fakeRouteStore) Load() (shell.Route, bool) { return s.route, s.saveCount > 0 }
+func (s *fakeRouteStore) Load() (shell.SavedScreenLocation, bool) { return s.route, s.saveCount > 0 }
 
-func (s *fakeRouteStore) Save(route shell.Route) { s.route, s.saveCount = route, s.saveCount+1 }
+func (s *fakeRouteStore) Save(route shell.SavedScreenLocation) {
+	s.route, s.saveCount = route, s.saveCount+1
+}
 
-func withRouteStore(s shell.RouteStore) shell.Options {
+func withRouteStore(s shell.ScreenLocationStore) shell.Options {
 	o := screentest.VietnameseOptions(1)
-	o.Routes = s
+	o.LastScreenStore = s
 	return o
 }
 
@@ -48,12 +50,12 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 	s.OpenAgenda("m1")
 	s.OpenReader("m1")
 	s.Update()
-	if want := (shell.Route{Person: f.MeetingsView.Me.ID, Meeting: "m1", ReaderOpen: true}); at.route != want {
+	if want := (shell.SavedScreenLocation{Person: f.MeetingsView.Me.ID, Meeting: "m1", ReaderOpen: true}); at.route != want {
 		t.Errorf("saved route = %+v, want %+v", at.route, want)
 	}
 	f.ReaderView.IsFollowingPresenter = false
 	s.Update()
-	if !at.route.ReadingAlone || at.route.Position != f.ReaderView.Position {
+	if !at.route.IsReadingIndependently || at.route.Position != f.ReaderView.Position {
 		t.Errorf("saved route while reading alone = %+v", at.route)
 	}
 	saved := at.saveCount
@@ -63,30 +65,32 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 	}
 
 	for name, c := range map[string]struct {
-		change func(*screentest.Fake, *shell.Route)
+		change func(*screentest.Fake, *shell.SavedScreenLocation)
 		depth  int // screens on the stack
 		reads  bool
 	}{
-		"apart":          {func(*screentest.Fake, *shell.Route) {}, 3, true},
-		"following":      {func(_ *screentest.Fake, at *shell.Route) { at.ReadingAlone = false }, 3, true},
-		"another person": {func(_ *screentest.Fake, at *shell.Route) { at.Person = "other" }, 1, false},
-		"the list": {func(_ *screentest.Fake, at *shell.Route) {
-			at.Meeting, at.ReaderOpen, at.ReadingAlone = "", false, false
+		"apart":          {func(*screentest.Fake, *shell.SavedScreenLocation) {}, 3, true},
+		"following":      {func(_ *screentest.Fake, at *shell.SavedScreenLocation) { at.IsReadingIndependently = false }, 3, true},
+		"another person": {func(_ *screentest.Fake, at *shell.SavedScreenLocation) { at.Person = "other" }, 1, false},
+		"the list": {func(_ *screentest.Fake, at *shell.SavedScreenLocation) {
+			at.Meeting, at.ReaderOpen, at.IsReadingIndependently = "", false, false
 		}, 1, false},
-		"the agenda": {func(_ *screentest.Fake, at *shell.Route) { at.ReaderOpen, at.ReadingAlone = false, false }, 2, false},
-		"nothing is shown": {func(f *screentest.Fake, at *shell.Route) {
-			f.ReaderView.Position, at.ReadingAlone = agenda.Position{}, false
+		"the agenda": {func(_ *screentest.Fake, at *shell.SavedScreenLocation) {
+			at.ReaderOpen, at.IsReadingIndependently = false, false
 		}, 2, false},
-		"the document is gone": {func(f *screentest.Fake, _ *shell.Route) { f.Err = device.NewError("not_found") }, 2, false},
+		"nothing is shown": {func(f *screentest.Fake, at *shell.SavedScreenLocation) {
+			f.ReaderView.Position, at.IsReadingIndependently = agenda.Position{}, false
+		}, 2, false},
+		"the document is gone": {func(f *screentest.Fake, _ *shell.SavedScreenLocation) { f.CommandErr = device.NewError("not_found") }, 2, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := fakeWithoutAutoOpen()
-			f.MeetingView.Status.ConnState = session.Live
+			f.MeetingView.Status.ConnState = session.ConnLive
 			f.ReaderView.IsFollowingPresenter, f.ReaderView.Position = true, agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
 			was := *at
 			c.change(f, &was.route)
 			s := screentest.New(t, f, withRouteStore(&was), fyne.NewSize(800, 1200))
-			if _, reads := s.Top().(*readerscreen.Page); len(s.Views()) != c.depth || reads != c.reads {
+			if _, reads := s.TopView().(*readerscreen.Page); len(s.Views()) != c.depth || reads != c.reads {
 				t.Errorf("%d views, reader on top = %v", len(s.Views()), reads)
 			}
 		})
@@ -96,18 +100,18 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 // Navigating while the client is still connecting cancels the restore.
 func TestNavigationCancelsRouteRestore(t *testing.T) {
 	f := fakeWithoutAutoOpen()
-	f.MeetingView.Status.ConnState = session.Connecting
+	f.MeetingView.Status.ConnState = session.ConnConnecting
 	f.ReaderView.Position = agenda.Position{}
-	at := &fakeRouteStore{route: shell.Route{Person: f.MeetingsView.Me.ID, Meeting: "m1", ReaderOpen: true}, saveCount: 1}
+	at := &fakeRouteStore{route: shell.SavedScreenLocation{Person: f.MeetingsView.Me.ID, Meeting: "m1", ReaderOpen: true}, saveCount: 1}
 	s := screentest.New(t, f, withRouteStore(at), fyne.NewSize(800, 1200))
 	if len(s.Views()) != 2 || appUnderTest(s).routeToRestore == nil {
 		t.Fatalf("%d views while connecting", len(s.Views()))
 	}
 	s.Pop()
 	s.Update()
-	f.ReaderView.Position, f.MeetingView.Status.ConnState = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}, session.Live
+	f.ReaderView.Position, f.MeetingView.Status.ConnState = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}, session.ConnLive
 	s.Update()
-	if _, reads := s.Top().(*readerscreen.Page); reads || at.route.Meeting != "" {
+	if _, reads := s.TopView().(*readerscreen.Page); reads || at.route.Meeting != "" {
 		t.Errorf("the route was restored after navigation; saved route = %+v", at.route)
 	}
 }

@@ -26,20 +26,20 @@ import (
 // Services holds the feature services that the user interface needs. They are used by the shell, by each screen
 // package, and by the navigation between screen packages.
 type Services struct {
-	Shell      shell.Services
-	SignIn     signinscreen.Services
-	Settings   settingsscreen.Services
-	Home       homescreen.Services
-	Agenda     agendascreen.Services
-	Attendance attendancescreen.Services
-	Speak      speakscreen.Services
-	Requests   requestscreen.Services
-	Minutes    minutesscreen.Services
-	Reports    reportscreen.Services
-	Reader     readerscreen.Services
-	Compare    comparescreen.Services
-	Projector  projectorscreen.Services
-	Tasks      taskscreen.Services
+	Shell             shell.Services
+	SignIn            signinscreen.Services
+	Settings          settingsscreen.Services
+	Home              homescreen.Services
+	Agenda            agendascreen.Services
+	Attendance        attendancescreen.Services
+	SpeakingScreens   speakscreen.Services
+	Requests          requestscreen.Services
+	Minutes           minutesscreen.Services
+	Reports           reportscreen.Services
+	Reader            readerscreen.Services
+	VersionComparison comparescreen.Services
+	Projector         projectorscreen.Services
+	Tasks             taskscreen.Services
 
 	Device    DeviceService
 	Meetings  AgendaService
@@ -80,15 +80,15 @@ func ServicesFromController(c *controller.Controller) Services {
 			LoadDocument: loadDocument},
 		Agenda: agendascreen.Services{Device: c.Device, Agenda: c.Agenda, Chair: c.Chair, Speakers: c.Speakers,
 			RollCall: c.RollCall, Requests: c.Requests},
-		Attendance: attendancescreen.Services{RollCall: c.RollCall},
-		Speak:      speakscreen.Services{Agenda: c.Agenda, Speakers: c.Speakers},
-		Requests:   requestscreen.Services{Agenda: c.Agenda, Requests: c.Requests},
-		Minutes:    minutesscreen.Services{Minutes: c.Minutes, Conclusions: c.Conclusions, Requests: c.Requests},
-		Reports:    reportscreen.Services{Agenda: c.Agenda, Reports: c.RollCall},
+		Attendance:      attendancescreen.Services{RollCall: c.RollCall},
+		SpeakingScreens: speakscreen.Services{Agenda: c.Agenda, Speakers: c.Speakers},
+		Requests:        requestscreen.Services{Agenda: c.Agenda, Requests: c.Requests},
+		Minutes:         minutesscreen.Services{Minutes: c.Minutes, Conclusions: c.Conclusions, Requests: c.Requests},
+		Reports:         reportscreen.Services{Agenda: c.Agenda, Reports: c.RollCall},
 		Reader: readerscreen.Services{Agenda: c.Agenda, Search: c.Reader, Reader: c.Reader, Chair: c.Chair,
 			Ink: c.Annotations, Requests: c.Requests, LoadDocument: loadDocument},
-		Compare:   comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader, Ink: c.Annotations, LoadDocument: loadDocument},
-		Projector: projectorscreen.Services{Chair: c.Chair, LoadDocument: loadDocument},
+		VersionComparison: comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader, Ink: c.Annotations, LoadDocument: loadDocument},
+		Projector:         projectorscreen.Services{Chair: c.Chair, LoadDocument: loadDocument},
 		Tasks: taskscreen.Services{Agenda: c.Agenda, Admin: c.MeetingAdmin, Tasks: c.Tasks, Assign: c.Tasks,
 			Steps: c.Tasks, Export: c.Tasks, LoadDocument: loadTaskDocument},
 		Device: c.Device, Meetings: c.Agenda, Documents: c.Reader,

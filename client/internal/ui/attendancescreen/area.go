@@ -22,8 +22,8 @@ type Services struct {
 
 // RollCallService is the part of rollcall.Service that this package uses.
 type RollCallService interface {
-	PendingGuestCall() rollcall.GuestCall
-	AcceptGuestCall(call rollcall.GuestCall) error
+	PendingGuestCall() rollcall.RequestForGuestToEnter
+	AcceptGuestCall(call rollcall.RequestForGuestToEnter) error
 	Attendance(meetingID string) rollcall.AttendanceView
 	AttendanceReport(meetingID, format string, done func(data []byte, err error))
 	RecordPresence(meetingID string, person meeting.PersonID, presence attendance.Presence) error

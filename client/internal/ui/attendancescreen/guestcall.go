@@ -16,7 +16,7 @@ func (a *Area) AddGuestCallPrompt() {
 	shell.AddPrompt(a.Shell, a.RollCall.PendingGuestCall, a.guestCallPanel)
 }
 
-func (a *Area) guestCallPanel(call rollcall.GuestCall, postpone func()) fyne.CanvasObject {
+func (a *Area) guestCallPanel(call rollcall.RequestForGuestToEnter, postpone func()) fyne.CanvasObject {
 	title := "guests.called"
 	if call.FormOfAddress == meeting.SirMadam {
 		title = "guests.called_sir"
@@ -24,8 +24,8 @@ func (a *Area) guestCallPanel(call rollcall.GuestCall, postpone func()) fyne.Can
 	return widget.NewPanel(widget.Column(10,
 		widget.NewText(i18n.T(title, call.ItemNumber), widget.StyleStrong),
 		widget.NewText(i18n.T("guests.called_at", i18n.FormatTimeOfDay(call.Since.Local())), widget.StyleSecondary),
-		widget.Flow(theme.Gap,
-			widget.NewButton(i18n.T("guests.i_am_in"), widget.Filled, func() { a.Shell.ShowCommandResult(a.RollCall.AcceptGuestCall(call)) }),
-			widget.NewButton(i18n.T("alone.later"), widget.Outlined, postpone),
-		))).WithColors(theme.Surface, theme.Accent)
+		widget.NewWrappingRow(theme.Gap,
+			widget.NewButton(i18n.T("guests.i_am_in"), widget.ButtonFilled, func() { a.Shell.ShowCommandResult(a.RollCall.AcceptGuestCall(call)) }),
+			widget.NewButton(i18n.T("alone.later"), widget.ButtonOutlined, postpone),
+		))).WithColors(theme.CardBackground, theme.AccentColor)
 }

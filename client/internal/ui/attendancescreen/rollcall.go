@@ -46,8 +46,8 @@ func (v *rollCallPage) Title() string { return i18n.T("attendance.title") }
 func (v *rollCallPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	a := v.attendanceView
-	if !a.Exists {
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
+	if !a.MeetingExists {
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
 	}
 	objects := append(v.Shell.StatusBanners(a.Status), v.quorumPanel(), v.seatsCard(v.meetingID))
 	if a.CanRecordAttendance {
@@ -58,16 +58,16 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	}
 	if a.HasSitting && v.Shell.Options.SaveFile != nil {
 		get := func(key, format string) fyne.CanvasObject {
-			return widget.NewButton(i18n.T(key), widget.Outlined, func() { v.exportAttendanceList(format) }).WithIcon(icons.Download)
+			return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { v.exportAttendanceList(format) }).WithIcon(icons.Download)
 		}
-		objects = append(objects, widget.Inset(0, 10, widget.Flow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
+		objects = append(objects, widget.WithPadding(0, 10, widget.NewWrappingRow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
 	}
 	var foot fyne.CanvasObject
 	if a.CanRecordAttendance && v.countPeopleWithoutRecordedPresence() > 0 {
-		foot = pane.ButtonFooter([]fyne.CanvasObject{widget.NewButton(i18n.T("attendance.all"), widget.Filled, func() { v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID)) }).
-			WithHeight(widget.HeightLarge).WithIcon(icons.Users)})
+		foot = pane.ButtonFooter([]fyne.CanvasObject{widget.NewButton(i18n.T("attendance.all"), widget.ButtonFilled, func() { v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID)) }).
+			WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Users)})
 	}
-	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot)
+	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), foot)
 }
 
 // quorumPanel shows how many members are present, how many the quorum requires, and which rule sets the quorum. It also
@@ -79,7 +79,7 @@ func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleTitle)}
 	if q.Needed > 0 {
-		chip := widget.NewChip(i18n.T("attendance.met"), widget.ChipLive).WithIcon(icons.Check)
+		chip := widget.NewChip(i18n.T("attendance.met"), widget.ChipInSession).WithIcon(icons.Check)
 		if !q.IsMet() {
 			chip = widget.NewChip(i18n.T("attendance.needed", q.Needed), widget.ChipNotice).WithIcon(icons.Clock)
 		}
@@ -87,7 +87,7 @@ func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
 		if q.RuleCitation != "" {
 			source = i18n.T("attendance.rule", q.RuleCitation)
 		}
-		objects = append(objects, widget.Flow(8, chip), widget.NewText(source, widget.StyleSecondary))
+		objects = append(objects, widget.NewWrappingRow(8, chip), widget.NewText(source, widget.StyleSecondary))
 	}
 	if v.attendanceView.StandInCount+v.attendanceView.OtherAttendeeCount > 0 {
 		objects = append(objects, widget.NewText(i18n.T("attendance.beside", v.attendanceView.StandInCount, v.attendanceView.OtherAttendeeCount), widget.StyleBody))
@@ -106,7 +106,7 @@ func (v *rollCallPage) countPeopleWithoutRecordedPresence() (n int) {
 }
 
 func (v *rollCallPage) attendeeRow(r rollcall.Attendee) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: r.Presence == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: buildPresenceChips(r)}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: r.Presence == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: buildPresenceChips(r)}
 	if r.StandInFor != "" {
 		data.Subtitle = display.JoinWithDots(r.Position, i18n.T("answer.account_for", r.StandInFor))
 	}
@@ -131,9 +131,9 @@ var presenceOptions = []struct {
 	key  string
 	kind widget.ChipKind
 }{
-	{attendance.Present, "attendance.present", widget.ChipLive},
+	{attendance.Present, "attendance.present", widget.ChipInSession},
 	{attendance.Absent, "attendance.absent", widget.ChipNeutral},
-	{attendance.Phone, "attendance.phone", widget.ChipNeutral},
+	{attendance.AttendsByPhone, "attendance.phone", widget.ChipNeutral},
 	{attendance.Left, "attendance.left", widget.ChipNeutral},
 }
 
@@ -152,7 +152,7 @@ func buildPresenceChips(r rollcall.Attendee) []*widget.Chip {
 		}
 		return out
 	}
-	if r.InvitationResponse.Reply == meeting.Absent || r.InvitationResponse.Reply == meeting.StandsIn {
+	if r.InvitationResponse.Reply == meeting.Absent || r.InvitationResponse.Reply == meeting.SendsSubstitute {
 		return []*widget.Chip{widget.NewChip(i18n.T("attendance.said_absent"), widget.ChipNotice)}
 	}
 	return []*widget.Chip{widget.NewChip(i18n.T("attendance.unknown"), widget.ChipNeutral)}
@@ -163,14 +163,14 @@ func (v *rollCallPage) showPresenceDialog(r rollcall.Attendee) {
 	objects := []fyne.CanvasObject{widget.NewText(r.Name, widget.StyleHeading)}
 	var popup *widget.Dialog
 	for _, p := range presenceOptions {
-		kind := widget.Outlined
+		kind := widget.ButtonOutlined
 		if p.as == r.Presence {
-			kind = widget.Filled
+			kind = widget.ButtonFilled
 		}
 		objects = append(objects, widget.NewButton(i18n.T(p.key), kind, func() {
 			popup.Hide()
 			v.Shell.ShowCommandResult(v.RollCall.RecordPresence(v.meetingID, r.ID, p.as))
-		}).WithHeight(widget.HeightLarge))
+		}).WithHeight(widget.ButtonHeightLarge))
 	}
 	popup = widget.NewDialog(widget.Column(theme.Gap, objects...), 420)
 	popup.ShowOn(v.Shell.Window.Canvas())

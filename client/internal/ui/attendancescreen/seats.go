@@ -31,16 +31,16 @@ type seatingPage struct {
 	// the whole room.
 	selectedPerson   device.PersonRow
 	zoomedSeatNumber int
-	choosingLayout   bool
+	isChoosingLayout bool
 }
 
 type seatingModel struct {
-	View           rollcall.SeatsView
-	SelectedPerson meeting.PersonID
-	ZoomedSeat     int
-	ChoosingLayout bool
-	Width          float32
-	Language       i18n.Language
+	View             rollcall.SeatsView
+	SelectedPerson   meeting.PersonID
+	ZoomedSeatNumber int
+	IsChoosingLayout bool
+	Width            float32
+	Language         i18n.Language
 }
 
 func (a *Area) openSeatingPlan(meetingID string) {
@@ -57,7 +57,7 @@ func (v *seatingPage) Model() any {
 	if v.zoomedSeatNumber > len(v.seatsView.Seats) {
 		v.zoomedSeatNumber = 0
 	}
-	return seatingModel{v.seatsView, v.selectedPerson.ID, v.zoomedSeatNumber, v.choosingLayout, v.Shell.Window.Canvas().Size().Width, i18n.CurrentLanguage()}
+	return seatingModel{v.seatsView, v.selectedPerson.ID, v.zoomedSeatNumber, v.isChoosingLayout, v.Shell.Window.Canvas().Size().Width, i18n.CurrentLanguage()}
 }
 
 func (v *seatingPage) Title() string { return i18n.T("seats.title") }
@@ -68,8 +68,8 @@ func (v *seatingPage) Back() bool {
 	switch {
 	case v.selectedPerson.ID != "":
 		v.selectedPerson = device.PersonRow{}
-	case v.choosingLayout:
-		v.choosingLayout = false
+	case v.isChoosingLayout:
+		v.isChoosingLayout = false
 	case v.zoomedSeatNumber > 0:
 		v.zoomedSeatNumber = 0
 	default:
@@ -87,12 +87,12 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 	}, v.Title())
 	s := v.seatsView
 	switch {
-	case !s.Exists:
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
-	case s.Shape == seating.None && !s.CanAssignSeats:
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.LayoutGrid, i18n.T("seats.none"), "", nil)), nil)
-	case s.Shape == seating.None || v.choosingLayout:
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, v.buildLayoutChoices()...), nil)
+	case !s.MeetingExists:
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
+	case s.Shape == seating.NoSeatingPlan && !s.CanAssignSeats:
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.LayoutGrid, i18n.T("seats.none"), "", nil)), nil)
+	case s.Shape == seating.NoSeatingPlan || v.isChoosingLayout:
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildLayoutChoices()...), nil)
 	}
 	objects := append(v.Shell.StatusBanners(s.Status), v.buildLegend(), v.buildSeatingPlan())
 	if s.CanAssignSeats && v.selectedPerson.ID == "" {
@@ -109,29 +109,29 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Selected: p.ID == v.selectedPerson.ID}, choose))
 		}
 	}
-	return widget.Frame(top, pane.ScrollBody(v.scroll, chart.SeatMapMaxWidth, objects...), v.buildFooter())
+	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, chart.SeatMapMaxWidth, objects...), v.buildFooter())
 }
 
-// layoutLabelKeys maps each seating layout to its translation key.
-var layoutLabelKeys = map[seating.Shape]string{seating.UShape: "seats.u", seating.Round: "seats.round", seating.Rows: "seats.rows", seating.Hall: "seats.hall"}
+// translationKeysBySeatingShape maps each seating layout to its translation key.
+var translationKeysBySeatingShape = map[seating.Shape]string{seating.UShape: "seats.u", seating.Round: "seats.round", seating.Rows: "seats.rows", seating.Hall: "seats.hall"}
 
 // buildLayoutChoices offers the standard seating layouts. When a layout is chosen for the first time, everybody is
 // seated by rank. When the layout is changed later, each person keeps their seat number.
 func (v *seatingPage) buildLayoutChoices() []fyne.CanvasObject {
-	first := v.seatsView.Shape == seating.None
+	first := v.seatsView.Shape == seating.NoSeatingPlan
 	help := "seats.choose_again"
 	if first {
 		help = "seats.choose"
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T(help), widget.StyleBody)}
 	for _, shape := range seating.Shapes() {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T(layoutLabelKeys[shape]), Subtitle: i18n.T("seats.most", i18n.FormatNumber(shape.MaxSeatCount())), Selected: shape == v.seatsView.Shape}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T(translationKeysBySeatingShape[shape]), Subtitle: i18n.T("seats.most", i18n.FormatNumber(shape.MaxSeatCount())), Selected: shape == v.seatsView.Shape}
 		objects = append(objects, widget.NewCard(data, func() {
-			v.choosingLayout, v.zoomedSeatNumber = false, 0
+			v.isChoosingLayout, v.zoomedSeatNumber = false, 0
 			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
 		}))
 	}
-	return append(objects, widget.Flow(theme.Gap, v.qrCardsButton()...)) // the door has a QR code even without a seating plan
+	return append(objects, widget.NewWrappingRow(theme.Gap, v.exportQRCodesButton()...)) // the door has a QR code even without a seating plan
 }
 
 // buildLegend explains the seat symbols and shows how many people are in each attendance state. The numbers must match
@@ -153,7 +153,7 @@ func (v *seatingPage) buildLegend() fyne.CanvasObject {
 		key   string
 		kind  widget.ChipKind
 	}{
-		{chart.SeatPresent, "attendance.present", widget.ChipLive},
+		{chart.SeatPresent, "attendance.present", widget.ChipInSession},
 		{chart.SeatAbsent, "seats.away", widget.ChipOffline},
 		{chart.SeatAwaitingOccupant, "attendance.unknown", widget.ChipNeutral},
 		{chart.SeatFree, "seats.free", widget.ChipNeutral},
@@ -169,7 +169,7 @@ func (v *seatingPage) buildLegend() fyne.CanvasObject {
 	if n := len(v.seatsView.PeopleWithoutSeat); n > 0 {
 		chips = append(chips, widget.NewChip(i18n.N("seats.without", n), widget.ChipNotice))
 	}
-	return widget.Flow(8, chips...)
+	return widget.NewWrappingRow(8, chips...)
 }
 
 // buildSeatingPlan draws the whole seating plan, or the region around the zoomed seat.
@@ -233,9 +233,9 @@ func (v *seatingPage) selectPerson(p device.PersonRow) {
 // because it discards manual changes.
 func (v *seatingPage) buildSeatingPlanButtons() fyne.CanvasObject {
 	button := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), widget.Outlined, do).WithIcon(icon)
+		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, do).WithIcon(icon)
 	}
-	return widget.Flow(theme.Gap, append(v.qrCardsButton(),
+	return widget.NewWrappingRow(theme.Gap, append(v.exportQRCodesButton(),
 		button("seats.more", icons.Plus, func() {
 			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, Seats: len(v.seatsView.Seats) + max(1, len(v.seatsView.PeopleWithoutSeat))}))
 		}),
@@ -244,15 +244,15 @@ func (v *seatingPage) buildSeatingPlanButtons() fyne.CanvasObject {
 				v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, ByPrecedence: true}))
 			})
 		}),
-		button("seats.other", icons.LayoutGrid, func() { v.choosingLayout = true; v.Shell.Update() }))...)
+		button("seats.other", icons.LayoutGrid, func() { v.isChoosingLayout = true; v.Shell.Update() }))...)
 }
 
-// qrCardsButton returns the button that exports the check-in QR codes, if files can be saved.
-func (v *seatingPage) qrCardsButton() []fyne.CanvasObject {
+// exportQRCodesButton returns the button that exports the check-in QR codes, if files can be saved.
+func (v *seatingPage) exportQRCodesButton() []fyne.CanvasObject {
 	if v.Shell.Options.SaveFile == nil {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewButton(i18n.T("seats.cards"), widget.Outlined, func() {
+	return []fyne.CanvasObject{widget.NewButton(i18n.T("seats.cards"), widget.ButtonOutlined, func() {
 		v.Shell.SaveGeneratedFile("ma-qr-bao-co-mat.pdf", func(done func([]byte, error)) { v.RollCall.SeatCards(v.meetingID, done) })
 	}).WithIcon(icons.QRCode)}
 }
@@ -262,7 +262,7 @@ func (v *seatingPage) qrCardsButton() []fyne.CanvasObject {
 func (v *seatingPage) buildFooter() fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	add := func(key string, icon icons.Name, do func()) {
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, do).WithIcon(icon))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, do).WithIcon(icon))
 	}
 	if v.zoomedSeatNumber > 0 {
 		add("seats.whole", icons.ZoomOut, func() { v.zoomedSeatNumber = 0; v.Shell.Update() })
@@ -272,7 +272,7 @@ func (v *seatingPage) buildFooter() fyne.CanvasObject {
 		if len(buttons) == 0 {
 			return nil
 		}
-		return widget.Inset(16, 12, widget.Flow(theme.Gap, buttons...))
+		return widget.WithPadding(16, 12, widget.NewWrappingRow(theme.Gap, buttons...))
 	}
 	if slices.ContainsFunc(v.seatsView.Seats, func(s rollcall.SeatRow) bool { return s.Person.ID == who }) {
 		add("seats.take_away", icons.X, func() {
@@ -281,5 +281,5 @@ func (v *seatingPage) buildFooter() fyne.CanvasObject {
 		})
 	}
 	add("common.cancel", icons.CornerUpLeft, func() { v.selectPerson(device.PersonRow{}) })
-	return widget.Inset(16, 12, widget.Column(10, widget.NewText(i18n.T("seats.where", v.selectedPerson.Name), widget.StyleHeading), widget.Flow(theme.Gap, buttons...)))
+	return widget.WithPadding(16, 12, widget.Column(10, widget.NewText(i18n.T("seats.where", v.selectedPerson.Name), widget.StyleHeading), widget.NewWrappingRow(theme.Gap, buttons...)))
 }

@@ -33,7 +33,7 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *scree
 	return func() *screentest.Fake {
 		f := screentest.FakeWithAttendance(canSeat)
 		room := seating.NewLayout(shape, seats)
-		f.SeatsView = rollcall.SeatsView{Exists: true, Shape: shape, Width: room.Width, Height: room.Height, CanAssignSeats: canSeat,
+		f.SeatsView = rollcall.SeatsView{MeetingExists: true, Shape: shape, Width: room.Width, Height: room.Height, CanAssignSeats: canSeat,
 			PeopleWithoutSeat: []rollcall.SeatRow{{Person: device.PersonRow{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"}, Presence: attendance.Present}}}
 		for i, at := range room.Seats {
 			row := rollcall.SeatRow{Number: i + 1, Location: at}
@@ -63,18 +63,18 @@ func seatingCases() []screentest.Case {
 	}
 	none := func() *screentest.Fake {
 		f := screentest.FakeWithAttendance(true)
-		f.SeatsView = rollcall.SeatsView{Exists: true, CanAssignSeats: true}
+		f.SeatsView = rollcall.SeatsView{MeetingExists: true, CanAssignSeats: true}
 		return f
 	}
 	onWall := func(shape seating.Shape, seats int) func() *screentest.Fake {
 		return func() *screentest.Fake {
 			f := fakeWithSeating(shape, seats, false)()
-			f.ProjectorView = chair.ProjectorView{Meeting: "m", Title: f.MeetingView.Title, Phase: meeting.Open, Mode: meeting.ProjectorSeats, Seats: f.SeatsView, Speaker: sampleAttendeeNames[5], Now: screentest.SampleMeetingTime}
+			f.ProjectorView = chair.ProjectorView{Meeting: "m", Title: f.MeetingView.Title, Phase: meeting.Open, Mode: meeting.ProjectorSeats, Seats: f.SeatsView, SpeakerName: sampleAttendeeNames[5], Now: screentest.SampleMeetingTime}
 			return f
 		}
 	}
 	wall := screentest.VietnameseOptions(1)
-	wall.Projector = true
+	wall.ShowProjectorView = true
 	upright := fyne.NewSize(800, 1280)
 	return []screentest.Case{
 		{"projector-seats-vi", onWall(seating.UShape, 19), wall, screentest.ProjectorSize, nil},
@@ -114,7 +114,7 @@ func TestAssignSeats(t *testing.T) { synctest.Test(t, testAssignSeats) }
 
 func testAssignSeats(t *testing.T) {
 	f := screentest.FakeWithAttendance(true)
-	f.SeatsView = rollcall.SeatsView{Exists: true, CanAssignSeats: true}
+	f.SeatsView = rollcall.SeatsView{MeetingExists: true, CanAssignSeats: true}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	var saved string
 	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, _ func(error)) { saved = name + " " + string(data) }

@@ -8,7 +8,7 @@ import (
 )
 
 // areaUnderTest returns this package's Area from the application that the test harness runs.
-func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*Area](s) }
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
 

@@ -35,10 +35,10 @@ func newAgendaRow(i agenda.ItemRow) agendaRow {
 		r.Subtitle = i18n.T("agenda.minutes", planned)
 	}
 	if i.State != meeting.Waiting {
-		r.Subtitle = i18n.JoinWithDots(i18n.T(i.StateKey), r.Subtitle)
+		r.Subtitle = i18n.JoinWithDots(i18n.T(i.StateTranslationKey), r.Subtitle)
 	}
-	if i.Reason != "" {
-		r.Subtitle += "\n" + i18n.T("chair.reason") + ": " + i.Reason
+	if i.ReasonPostponedOrWithdrawn != "" {
+		r.Subtitle += "\n" + i18n.T("chair.reason") + ": " + i.ReasonPostponedOrWithdrawn
 	}
 	return r
 }
@@ -61,13 +61,13 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 		head = i18n.JoinWithDots(head, i18n.T("agenda.minutes_used", wholeMinutes(v.TotalUsedTime), total))
 	}
 	s.currentItemCard = nil
-	objects := []fyne.CanvasObject{widget.NewText(head, widget.StyleStrong.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(head, widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	if len(v.Items) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("agenda.empty"), widget.StyleSecondary))
 	}
 	for _, i := range v.Items {
 		r := newAgendaRow(i)
-		data := widget.CardData{Badge: widget.Badge{Text: r.Number, Current: r.IsCurrent, Done: r.IsDone}, Title: r.Title, Subtitle: r.Subtitle,
+		data := widget.CardData{Badge: widget.Badge{Text: r.Number, IsCurrent: r.IsCurrent, ShowsCheckMark: r.IsDone}, Title: r.Title, Subtitle: r.Subtitle,
 			Selected: r.IsCurrent, Compact: true}
 		if r.Restricted && i.Title != "" {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)}

@@ -188,26 +188,26 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 }
 
 // If the command is refused, the form keeps the typed reason and shows the error.
-func TestReasonIsKeptWhenRefused(t *testing.T) {
+func TestTypedReasonIsKeptWhenCommandIsRefused(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		openCard(t, c, longTitle)
 		pressButton(t, c, i18n.T("chair.withdraw"))
 		pressButton(t, c, i18n.T("chair.withdraw"))
-		if len(r.recordedCommands) != 0 || s.stack.Depth() != 2 {
+		if len(r.recordedCommands) != 0 || s.pageStack.Depth() != 2 {
 			t.Fatalf("withdrew without a reason: %q", r.recordedCommands)
 		}
 		r.err = device.NewError("bad_state")
 		field := findAll[*input.TextField](c)[0]
 		field.SetText("cơ quan trình xin rút")
 		pressButton(t, c, i18n.T("chair.withdraw"))
-		if field.Text() != "cơ quan trình xin rút" || s.stack.Depth() != 2 {
+		if field.Text() != "cơ quan trình xin rút" || s.pageStack.Depth() != 2 {
 			t.Error("what was typed is gone after a refusal")
 		}
 		r.err = nil
 		field.OnSubmitted(field.Text())
 		want := "withdraw i3: cơ quan trình xin rút"
-		if !slices.Equal(r.recordedCommands, []string{want, want}) || s.stack.Depth() != 0 {
-			t.Errorf("asked %q, %d pages left", r.recordedCommands, s.stack.Depth())
+		if !slices.Equal(r.recordedCommands, []string{want, want}) || s.pageStack.Depth() != 0 {
+			t.Errorf("asked %q, %d pages left", r.recordedCommands, s.pageStack.Depth())
 		}
 	})
 }
@@ -232,7 +232,7 @@ func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
 
 func TestCloseMeetingNeedsConfirmation(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
+	v.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelTranslationKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.close_meeting"))
 		pressButton(t, c, i18n.T("common.cancel"))
@@ -247,7 +247,7 @@ func TestCloseMeetingNeedsConfirmation(t *testing.T) {
 	})
 }
 
-func TestRefusalIsShown(t *testing.T) {
+func TestRefusedCommandShowsError(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		r.err = device.NewError("conflict")
 		pressButton(t, c, i18n.T("presenter.bring_back"))
@@ -268,7 +268,7 @@ func TestBannersUpdateWithView(t *testing.T) {
 			for _, v := range []chair.ConsoleView{now, viewOfMeetingInProgress()} {
 				r.view = v
 				s.Refresh()
-				want := map[bool]int{true: 1}[v.CanUndoSittingOpening || v.Undo.ID != ""]
+				want := map[bool]int{true: 1}[v.CanUndoSittingOpening || v.ItemToReturnTo.ID != ""]
 				if n := len(findAll[*widget.Banner](c)); n != want {
 					t.Errorf("%s: %d notices, want %d", name, n, want)
 				}
@@ -288,7 +288,7 @@ func TestPageClosesOnBackOrItemRemoval(t *testing.T) {
 		openCard(t, c, longTitle)
 		r.view.Items = r.view.Items[:2]
 		s.Refresh()
-		if s.stack.Depth() != 0 {
+		if s.pageStack.Depth() != 0 {
 			t.Error("the page of an item that is gone stays")
 		}
 	})

@@ -12,8 +12,8 @@ import (
 
 // These limits shorten the lists of agenda items in the dialog that asks whether to close the meeting.
 const (
-	maxTitledItems = 3 // a longer list shows only the item numbers
-	maxTitleWords  = 7
+	maxItemsListedWithTitles = 3 // a longer list shows only the item numbers
+	maxTitleWords            = 7
 )
 
 // closeMeetingConfirmation asks before the meeting is closed, and lists the unfinished items and unapproved conclusions.
@@ -47,7 +47,7 @@ func briefItemList(heading string, items []agenda.ItemRow) string {
 	switch {
 	case len(items) == 0:
 		return ""
-	case len(items) > maxTitledItems:
+	case len(items) > maxItemsListedWithTitles:
 		return heading + "\n" + i18n.T("chair.close_items", strings.Join(numbers, ", "))
 	}
 	return heading + "\n" + strings.Join(lines, "\n")

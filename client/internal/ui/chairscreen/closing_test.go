@@ -13,16 +13,17 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// unfinishedView returns a sitting with waiting items, a suspended item, and an approved and an unapproved conclusion.
-func unfinishedView() chair.ConsoleView {
+// viewWithUnfinishedItems returns a sitting with waiting items, a suspended item, and an approved and an unapproved
+// conclusion.
+func viewWithUnfinishedItems() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
 	v.Items[0].Conclusion = agenda.Conclusion{Text: "Thống nhất."}
 	v.Items[1].Conclusion = agenda.Conclusion{Text: "Đồng ý.", ApprovedAt: v.Now}
-	v.Items[2].State, v.Items[2].StateKey = meeting.Suspended, labelKeysByItemState[meeting.Suspended]
+	v.Items[2].State, v.Items[2].StateTranslationKey = meeting.Suspended, translationKeysByItemState[meeting.Suspended]
 	return v
 }
 
-func TestCloseConfirmationListsWhatIsOpen(t *testing.T) {
+func TestCloseMeetingDialogListsUnfinishedItems(t *testing.T) {
 	finished := viewOfMeetingInProgress()
 	finished.Items = finished.Items[:2]
 	inSubItem := viewOfMeetingInProgress()
@@ -37,10 +38,10 @@ func TestCloseConfirmationListsWhatIsOpen(t *testing.T) {
 		"nothing open":        {finished, ""},
 		"sub-item is running": {inSubItem, ""},
 		"many items":          {long, "Chưa họp:\nCác nội dung 3, 5, 6, 7\n\n"},
-		"all kinds": {unfinishedView(), "Chưa họp:\nNội dung 5\n6. Kết luận phiên họp\n\nĐang tạm dừng:\n3. Tờ trình về việc ban hành Nghị…\n\n" +
+		"all kinds": {viewWithUnfinishedItems(), "Chưa họp:\nNội dung 5\n6. Kết luận phiên họp\n\nĐang tạm dừng:\n3. Tờ trình về việc ban hành Nghị…\n\n" +
 			"Kết luận chưa thông qua:\n1. Báo cáo tình hình kinh tế…\n\n"},
 	} {
-		c.view.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
+		c.view.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelTranslationKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
 		for button, open := range map[string]func(*Screen){"main button": func(s *Screen) { s.footer.runNextStep() }, "more actions": (*Screen).confirmCloseMeeting} {
 			t.Run(name+", "+button, func(t *testing.T) {
 				runWithConsole(t, c.view, func(t *testing.T, _ *fakeConsoleServices, s *Screen, canvas fyne.Canvas) {

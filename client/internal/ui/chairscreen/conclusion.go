@@ -20,9 +20,9 @@ func (s *Screen) currentConclusion() agenda.Conclusion {
 // maxConclusionPreviewRunes limits the conclusion text on the console. The conclusion screen shows the full text.
 const maxConclusionPreviewRunes = 420
 
-// buildConclusion shows the conclusion of the agenda item in progress. It has buttons to show the conclusion on the
-// projector and to approve it.
-func (s *Screen) buildConclusion() fyne.CanvasObject {
+// buildConclusionPanel shows the conclusion of the agenda item in progress. It has buttons to show the conclusion on
+// the projector and to approve it.
+func (s *Screen) buildConclusionPanel() fyne.CanvasObject {
 	is := s.currentConclusion()
 	if is.Revision == 0 {
 		return nil
@@ -30,7 +30,7 @@ func (s *Screen) buildConclusion() fyne.CanvasObject {
 	item := s.view.CurrentItem
 	state := widget.NewChip(i18n.T("conclusion.open"), widget.ChipNotice)
 	if !is.ApprovedAt.IsZero() {
-		state = widget.NewChip(i18n.T("conclusion.approved"), widget.ChipLive).WithIcon(icons.Check)
+		state = widget.NewChip(i18n.T("conclusion.approved"), widget.ChipInSession).WithIcon(icons.Check)
 	}
 	text := is.Text
 	if r := []rune(text); len(r) > maxConclusionPreviewRunes {
@@ -38,18 +38,18 @@ func (s *Screen) buildConclusion() fyne.CanvasObject {
 	}
 	var buttons []fyne.CanvasObject
 	if s.view.CanApproveConclusion {
-		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.Outlined, func() { s.showCommandResult(s.services.Conclusions.ApproveConclusion(s.meetingID, item, is.Revision)) }).WithIcon(icons.Check))
+		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.ButtonOutlined, func() { s.showCommandResult(s.services.Conclusions.ApproveConclusion(s.meetingID, item, is.Revision)) }).WithIcon(icons.Check))
 	}
 	if s.view.CanSetProjectorMode {
 		key, show := "conclusion.show", meeting.ProjectorConclusion
 		if s.view.ProjectorMode == show {
 			key, show = "conclusion.hide", meeting.ProjectorAuto
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.showCommandResult(s.services.Chair.SetProjectorMode(s.meetingID, show)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { s.showCommandResult(s.services.Chair.SetProjectorMode(s.meetingID, show)) }).WithIcon(icons.Presentation))
 	}
 	if s.options.OnOpenConclusion != nil {
-		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.read"), widget.Plain, func() { s.options.OnOpenConclusion(item) }))
+		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.read"), widget.ButtonBorderless, func() { s.options.OnOpenConclusion(item) }))
 	}
-	return widget.NewPanel(widget.Column(theme.Gap, widget.Flow(theme.Gap, widget.NewText(i18n.T("conclusion.title"), widget.StyleStrong.Colored(theme.Secondary)), state),
-		widget.NewText(text, widget.StyleBody), widget.Flow(theme.Gap, buttons...)))
+	return widget.NewPanel(widget.Column(theme.Gap, widget.NewWrappingRow(theme.Gap, widget.NewText(i18n.T("conclusion.title"), widget.StyleStrong.Colored(theme.SecondaryTextColor)), state),
+		widget.NewText(text, widget.StyleBody), widget.NewWrappingRow(theme.Gap, buttons...)))
 }

@@ -24,7 +24,7 @@ func viewWithConclusion() chair.ConsoleView {
 }
 
 // The chair approves exactly the revision of the conclusion that is on screen.
-func TestProjectAndApproveConclusion(t *testing.T) {
+func TestShowConclusionOnProjectorAndApproveIt(t *testing.T) {
 	r := &fakeConsoleServices{view: viewWithConclusion()}
 	read := meeting.ItemID("")
 	s, c := showConsole(t, r, Options{OnOpenConclusion: func(i meeting.ItemID) { read = i }}, theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))

@@ -28,8 +28,8 @@ func (s *Screen) currentItem() (agenda.ItemRow, bool) {
 
 func (s *Screen) currentItemModel() any {
 	item, ok := s.currentItem()
-	return []any{ok, item.Number, item.Title, item.TitleKey, item.Reporter, item.Unit, item.Restricted, item.State, wholeMinutes(item.UsedTime), item.PlannedTime,
-		s.view.Phase, s.view.NextStep.Kind == chair.StepCloseMeeting, s.view.Exists, s.view.UnavailableCode, len(s.view.Items), s.view.Starts, s.view.Place}
+	return []any{ok, item.Number, item.Title, item.TitleTranslationKey, item.ReporterName, item.Unit, item.Restricted, item.State, wholeMinutes(item.UsedTime), item.PlannedTime,
+		s.view.Phase, s.view.NextStep.Kind == chair.StepCloseMeeting, s.view.Exists, s.view.UnavailableErrorCode, len(s.view.Items), s.view.Starts, s.view.Place}
 }
 
 // buildCurrentItem shows the number, title, reporter and elapsed time of the running item.
@@ -38,36 +38,36 @@ func (s *Screen) buildCurrentItem() fyne.CanvasObject {
 	if !ok {
 		return s.buildNoRunningItemPanel()
 	}
-	head := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", item.Number), widget.StyleStrong.Colored(theme.Accent))}
+	head := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", item.Number), widget.StyleStrong.Colored(theme.AccentColor))}
 	if item.Restricted {
 		head = append(head, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
 	}
-	objects := []fyne.CanvasObject{widget.Flow(theme.Gap, head...), widget.NewText(itemTitle(item), widget.StyleHeading)}
+	objects := []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, head...), widget.NewText(itemTitle(item), widget.StyleHeading)}
 	if by := reporterText(item); by != "" {
 		objects = append(objects, widget.NewText(by, widget.StyleSecondary))
 	}
-	return widget.NewPanel(widget.Column(8, append(objects, s.buildItemTime(item)...)...)).WithColors(theme.Surface, theme.Accent)
+	return widget.NewPanel(widget.Column(8, append(objects, s.buildItemElapsedTime(item)...)...)).WithColors(theme.CardBackground, theme.AccentColor)
 }
 
-// buildItemTime shows the elapsed minutes in large type, with the planned minutes and a progress bar.
-func (s *Screen) buildItemTime(item agenda.ItemRow) []fyne.CanvasObject {
+// buildItemElapsedTime shows the elapsed minutes in large type, with the planned minutes and a progress bar.
+func (s *Screen) buildItemElapsedTime(item agenda.ItemRow) []fyne.CanvasObject {
 	used, planned := wholeMinutes(item.UsedTime), wholeMinutes(item.PlannedTime)
-	color := theme.Accent
+	color := theme.AccentColor
 	if used > planned {
 		color = theme.NoticeColor
 	}
 	if planned == 0 {
-		return []fyne.CanvasObject{widget.Flow(10, widget.NewText(strconv.Itoa(used), widget.StyleLargeNumber),
-			widget.NewText(i18n.T("chair.minutes_no_plan"), widget.StyleLead.Colored(theme.Secondary)))}
+		return []fyne.CanvasObject{widget.NewWrappingRow(10, widget.NewText(strconv.Itoa(used), widget.StyleLargeNumber),
+			widget.NewText(i18n.T("chair.minutes_no_plan"), widget.StyleCardTitle.Colored(theme.SecondaryTextColor)))}
 	}
 	line := []fyne.CanvasObject{widget.NewText(strconv.Itoa(used), widget.StyleLargeNumber.Colored(map[bool]fyne.ThemeColorName{true: theme.NoticeColor}[used > planned])),
-		widget.NewText(i18n.T("chair.of_minutes", planned), widget.StyleLead.Colored(theme.Secondary))}
+		widget.NewText(i18n.T("chair.of_minutes", planned), widget.StyleCardTitle.Colored(theme.SecondaryTextColor))}
 	if used > planned {
 		line = append(line, widget.NewChip(i18n.T("chair.over_by", used-planned), widget.ChipNotice).WithIcon(icons.Clock))
 	}
 	bar := widget.NewProgressBar()
 	bar.Set(float32(used)/float32(planned), color)
-	return []fyne.CanvasObject{widget.Flow(10, line...), bar}
+	return []fyne.CanvasObject{widget.NewWrappingRow(10, line...), bar}
 }
 
 // buildNoRunningItemPanel explains why no item is running.
@@ -76,8 +76,8 @@ func (s *Screen) buildNoRunningItemPanel() fyne.CanvasObject {
 	var title, help string
 	icon := icons.Clock
 	switch {
-	case !v.Exists && v.UnavailableCode != "":
-		return widget.EmptyState(icons.Info, i18n.Refusal(v.UnavailableCode), "", nil)
+	case !v.Exists && v.UnavailableErrorCode != "":
+		return widget.EmptyState(icons.Info, i18n.Refusal(v.UnavailableErrorCode), "", nil)
 	case !v.Exists:
 		return widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil)
 	case v.Phase == meeting.Draft:
@@ -100,13 +100,13 @@ func (s *Screen) buildNoRunningItemPanel() fyne.CanvasObject {
 	return widget.NewPanel(widget.EmptyState(icon, title, help, nil))
 }
 
-// buildAttendance shows how many members are present and opens the attendance list.
-func (s *Screen) buildAttendance() fyne.CanvasObject {
+// buildAttendanceCard shows how many members are present and opens the attendance list.
+func (s *Screen) buildAttendanceCard() fyne.CanvasObject {
 	v := s.view
 	if !v.Exists || v.Phase == meeting.Draft || v.Phase == meeting.Closed || s.options.OnOpenAttendance == nil {
 		return nil
 	}
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck, Done: v.Quorum.Needed > 0 && v.Quorum.IsMet()}, Title: i18n.T("attendance.title"),
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck, ShowsCheckMark: v.Quorum.Needed > 0 && v.Quorum.IsMet()}, Title: i18n.T("attendance.title"),
 		Subtitle: i18n.FormatQuorum(v.Quorum.Present, v.Quorum.Members, v.Quorum.Needed), ShowChevron: true}, s.options.OnOpenAttendance)
 }
 
@@ -125,27 +125,27 @@ func (s *Screen) timeAndPlaceText() string {
 
 // itemTitle returns the title of an item, or a placeholder if the title is hidden from the user.
 func itemTitle(i agenda.ItemRow) string {
-	if i.Title == "" && i.TitleKey != "" {
-		return i18n.T(i.TitleKey)
+	if i.Title == "" && i.TitleTranslationKey != "" {
+		return i18n.T(i.TitleTranslationKey)
 	}
 	return i.Title
 }
 
 func reporterText(i agenda.ItemRow) string {
-	if i.Reporter != "" && i.Unit != "" {
-		return i.Reporter + " · " + i.Unit
+	if i.ReporterName != "" && i.Unit != "" {
+		return i.ReporterName + " · " + i.Unit
 	}
-	return i.Reporter + i.Unit
+	return i.ReporterName + i.Unit
 }
 
 func (s *Screen) presentationModel() any {
 	v := s.view
-	return []any{v.CurrentItem, v.Phase, v.CurrentItemHidden, v.Presenting, v.Followers, v.CanReturnAllToPresenter, v.ReadingAheadForbidden, v.CanForbidReadingAhead, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorScrollOffset(), v.Presenting.UserIsPresenter && s.services.Reader.IsPresentedPagePortrait(s.meetingID)}
+	return []any{v.CurrentItem, v.Phase, v.CurrentItemHidden, v.Presenting, v.Followers, v.CanReturnAllToPresenter, v.ReadingAheadForbidden, v.CanForbidReadingAhead, v.PresenterCandidates, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.UserPresentedInCurrentItem, s.isVoteOnProjector(), s.projectorScrollOffset(), v.Presenting.UserIsPresenter && s.services.Reader.IsPresentedPagePortrait(s.meetingID)}
 }
 
-// buildPresentation shows what is on the projector, who is presenting, and how many participants are following the
-// presenter's pages on their devices.
-func (s *Screen) buildPresentation() fyne.CanvasObject {
+// buildPresentationPanel shows what is on the projector, who is presenting, and how many participants are following
+// the presenter's pages on their devices.
+func (s *Screen) buildPresentationPanel() fyne.CanvasObject {
 	v := s.view
 	if v.CurrentItem == "" {
 		return nil
@@ -155,16 +155,16 @@ func (s *Screen) buildPresentation() fyne.CanvasObject {
 	if p.PresenterName != "" {
 		who = i18n.T("presenter.is", p.PresenterName)
 	}
-	if p.UserIsPresenter && v.ActingForName == "" {
+	if p.UserIsPresenter && v.RepresentedChairName == "" {
 		who = i18n.T("presenter.you_turn")
 	}
 	objects := []fyne.CanvasObject{
-		widget.NewText(i18n.T("chair.screen_shows"), widget.StyleStrong.Colored(theme.Secondary)),
-		widget.NewText(s.projectorText(), widget.StyleLead)}
+		widget.NewText(i18n.T("chair.screen_shows"), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
+		widget.NewText(s.projectorText(), widget.StyleCardTitle)}
 	if seen := s.restrictedAudienceText(); seen != "" {
 		objects = append(objects, widget.NewText(seen, widget.StyleBody))
 	}
-	objects = append(objects, widget.Flow(8, widget.NewChip(who, widget.ChipAccent).WithIcon(icons.Presentation),
+	objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(who, widget.ChipAccent).WithIcon(icons.Presentation),
 		widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users)))
 	if turn := s.buildPageTurnButtons(); turn != nil {
 		objects = append(objects, turn)
@@ -223,20 +223,20 @@ func (s *Screen) buildPageTurnButtons() fyne.CanvasObject {
 		}
 	}
 	page := p.Position.Place.Page
-	back := widget.NewButton(i18n.T("reader.previous"), widget.Outlined, turn(page-1)).WithIcon(icons.ChevronLeft)
-	on := widget.NewButton(i18n.T("reader.next"), widget.Outlined, turn(page+1)).WithIcon(icons.ChevronRight)
+	back := widget.NewButton(i18n.T("reader.previous"), widget.ButtonOutlined, turn(page-1)).WithIcon(icons.ChevronLeft)
+	on := widget.NewButton(i18n.T("reader.next"), widget.ButtonOutlined, turn(page+1)).WithIcon(icons.ChevronRight)
 	back.SetEnabled(page > 1)
 	on.SetEnabled(page < p.PageCount)
 	objects := []fyne.CanvasObject{back, on}
 	if s.services.Reader.IsPresentedPagePortrait(s.meetingID) {
 		objects = append(objects, s.buildProjectorScrollButton())
 	}
-	return widget.Flow(10, objects...)
+	return widget.NewWrappingRow(10, objects...)
 }
 
-// projectorScroll is the projector's scroll position on the presented page. Normally the projector follows the
+// projectorScrollPosition is the projector's scroll position on the presented page. Normally the projector follows the
 // presenter's scrolling. The console shows no document page to scroll, so it stores this position itself.
-type projectorScroll struct {
+type projectorScrollPosition struct {
 	position             agenda.Position
 	offsetAsPageFraction float64
 }
@@ -244,10 +244,10 @@ type projectorScroll struct {
 // projectorScrollOffset returns the projector's scroll offset as a fraction of the page height. It is 0 after a page
 // turn.
 func (s *Screen) projectorScrollOffset() float64 {
-	if s.projectorScroll.position != s.view.Presenting.Position {
+	if s.projectorScrollPosition.position != s.view.Presenting.Position {
 		return 0
 	}
-	return s.projectorScroll.offsetAsPageFraction
+	return s.projectorScrollPosition.offsetAsPageFraction
 }
 
 // buildProjectorScrollButton returns the button that scrolls the projector down the page, or from the end back to the
@@ -258,8 +258,8 @@ func (s *Screen) buildProjectorScrollButton() fyne.CanvasObject {
 	if s.projectorScrollOffset() >= end {
 		key, icon, to = "chair.wall_top", icons.ArrowUp, 0
 	}
-	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
-		s.projectorScroll = projectorScroll{s.view.Presenting.Position, to}
+	return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
+		s.projectorScrollPosition = projectorScrollPosition{s.view.Presenting.Position, to}
 		s.services.Reader.ScrollProjector(s.meetingID, to)
 		s.Refresh()
 	}).WithIcon(icon)
@@ -270,31 +270,31 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 	item := v.CurrentItem
 	var buttons []fyne.CanvasObject
 	if v.CanReturnAllToPresenter {
-		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.Outlined, func() { s.showCommandResult(s.services.Chair.ReturnAllToPresenter(s.meetingID)) }).WithIcon(icons.CornerUpLeft))
+		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.ButtonOutlined, func() { s.showCommandResult(s.services.Chair.ReturnAllToPresenter(s.meetingID)) }).WithIcon(icons.CornerUpLeft))
 	}
 	if v.CanForbidReadingAhead {
 		key := "presenter.hold"
 		if v.ReadingAheadForbidden {
 			key = "presenter.let_go"
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() {
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
 			s.showCommandResult(s.services.Chair.ForbidReadingAhead(s.meetingID, !v.ReadingAheadForbidden))
 		}).WithIcon(icons.Users))
 	}
 	if !v.CurrentItemHidden {
-		buttons = append(buttons, widget.NewButton(i18n.T("chair.read"), widget.Outlined, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
+		buttons = append(buttons, widget.NewButton(i18n.T("chair.read"), widget.ButtonOutlined, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
 	}
-	if containsPerson(v.Presenters, v.Me.Person) {
+	if containsPerson(v.PresenterCandidates, v.Me.Person) {
 		take := i18n.T("presenter.take")
-		if v.HasPresented {
+		if v.UserPresentedInCurrentItem {
 			take = i18n.T("presenter.take_back")
 		}
-		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.showCommandResult(s.services.Chair.AssignPresenterRole(s.meetingID, s.view.Me.Person)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(take, widget.ButtonOutlined, func() { s.showCommandResult(s.services.Chair.AssignPresenterRole(s.meetingID, s.view.Me.Person)) }).WithIcon(icons.Presentation))
 	}
-	if len(v.Presenters) > 0 {
-		buttons = append(buttons, widget.NewButton(i18n.T("presenter.give"), widget.Outlined, s.pickPresenter).WithIcon(icons.Users))
+	if len(v.PresenterCandidates) > 0 {
+		buttons = append(buttons, widget.NewButton(i18n.T("presenter.give"), widget.ButtonOutlined, s.pickPresenter).WithIcon(icons.Users))
 	}
-	return widget.Flow(10, buttons...)
+	return widget.NewWrappingRow(10, buttons...)
 }
 
 func containsPerson(people []device.PersonRow, id meeting.PersonID) bool {
@@ -312,7 +312,7 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 	if !v.Exists || v.CurrentItem == "" {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.wishes", len(v.PresenterRequests)), widget.StyleStrong.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.wishes", len(v.PresenterRequests)), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	if len(v.PresenterRequests) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("chair.no_wishes"), widget.StyleSecondary))
 	}
@@ -320,11 +320,11 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 		if i > 0 {
 			objects = append(objects, widget.Divider())
 		}
-		give := widget.NewButton(i18n.T("chair.invite"), widget.Outlined, func() { s.showCommandResult(s.services.Chair.AssignPresenterRole(s.meetingID, w.Person)) })
-		decline := widget.NewButton(i18n.T("chair.decline"), widget.Plain, func() { s.showCommandResult(s.services.Chair.DeclinePresenterRequest(s.meetingID, w.Person)) })
-		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.Accent, 24),
+		give := widget.NewButton(i18n.T("chair.invite"), widget.ButtonOutlined, func() { s.showCommandResult(s.services.Chair.AssignPresenterRole(s.meetingID, w.Person)) })
+		decline := widget.NewButton(i18n.T("chair.decline"), widget.ButtonBorderless, func() { s.showCommandResult(s.services.Chair.DeclinePresenterRequest(s.meetingID, w.Person)) })
+		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.AccentColor, 24),
 			widget.Column(0, widget.NewText(w.Name, widget.StyleStrong), widget.NewText(w.Position, widget.StyleSecondary))),
-			widget.Flow(8, give, decline)))
+			widget.NewWrappingRow(8, give, decline)))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }

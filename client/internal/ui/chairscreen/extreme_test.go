@@ -25,13 +25,13 @@ func viewWithLongestTexts(items int) chair.ConsoleView {
 		v.Items = append(v.Items, newItemRow(fmt.Sprintf("i%d", n+1), fmt.Sprint(n+1), "", meeting.Waiting, 0, 999))
 	}
 	for i := range v.Items {
-		if v.Items[i].TitleKey == "" {
-			v.Items[i].Title, v.Items[i].Unit, v.Items[i].Reporter = titles[i%2], titles[(i+1)%2], name
+		if v.Items[i].TitleTranslationKey == "" {
+			v.Items[i].Title, v.Items[i].Unit, v.Items[i].ReporterName = titles[i%2], titles[(i+1)%2], name
 		}
 	}
-	v.Title, v.Place, v.PresidingName, v.ActingForName = titles[1], titles[0], name, name
+	v.Title, v.Place, v.PresidingName, v.RepresentedChairName = titles[1], titles[0], name, name
 	v.Presenting.DocumentTitle, v.Presenting.PresenterName = titles[1], name
-	for _, people := range [][]device.PersonRow{v.Chairs, v.Presenters, v.Secretaries} {
+	for _, people := range [][]device.PersonRow{v.ChairCandidates, v.PresenterCandidates, v.Secretaries} {
 		for i := range people {
 			people[i].Name, people[i].Position = name, titles[i%2]
 		}
@@ -53,7 +53,10 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 		{"sitting", 200, func(*Screen) {}},
 		{"refused", 9, func(s *Screen) { s.showCommandResult(device.NewError("conflict")) }},
 		{"item", 9, func(s *Screen) { s.openItem("i3") }},
-		{"reason", 9, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
+		{"reason", 9, func(s *Screen) {
+			i, _ := s.findItem("i3")
+			s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), nil)
+		}},
 		{"more", 9, (*Screen).openMoreActions},
 		{"presenter", 9, (*Screen).pickPresenter},
 		{"close", 9, (*Screen).confirmCloseMeeting},

@@ -99,12 +99,12 @@ func (f *fakeConsoleServices) ReturnAllToPresenter(string) error { return f.reco
 
 const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
 
-var labelKeysByItemState = map[meeting.ItemState]string{meeting.Waiting: "agenda.planned", meeting.Running: "agenda.running", meeting.Suspended: "agenda.paused",
+var translationKeysByItemState = map[meeting.ItemState]string{meeting.Waiting: "agenda.planned", meeting.Running: "agenda.running", meeting.Suspended: "agenda.paused",
 	meeting.Done: "agenda.done", meeting.Postponed: "agenda.postponed", meeting.Withdrawn: "agenda.withdrawn"}
 
 func newItemRow(itemID, number, title string, state meeting.ItemState, usedMinutes, plannedMinutes int) agenda.ItemRow {
-	return agenda.ItemRow{ID: meeting.ItemID(itemID), Number: number, Title: title, State: state, StateKey: labelKeysByItemState[state], IsCurrent: state == meeting.Running,
-		UsedTime: time.Duration(usedMinutes) * time.Minute, PlannedTime: time.Duration(plannedMinutes) * time.Minute, Readable: true,
+	return agenda.ItemRow{ID: meeting.ItemID(itemID), Number: number, Title: title, State: state, StateTranslationKey: translationKeysByItemState[state], IsCurrent: state == meeting.Running,
+		UsedTime: time.Duration(usedMinutes) * time.Minute, PlannedTime: time.Duration(plannedMinutes) * time.Minute, CanReadDocuments: true,
 		Documents: []agenda.DocumentRow{{ID: "d1", Title: "Tờ trình"}}}
 }
 
@@ -113,8 +113,8 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 	opened := time.Date(2026, 11, 23, 8, 5, 0, 0, time.Local)
 	v := chair.ConsoleView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}, RuleCitation: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
 		MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Open,
-			PhaseKey: "meetings.open", OpenedAt: opened, Now: opened.Add(72 * time.Minute), PresidingName: "Nguyễn Văn Minh", CurrentItem: "i2", IsChair: true,
-			Me: meeting.Participant{Person: "minh", Name: "Nguyễn Văn Minh"}, Status: agenda.Status{ConnState: session.Live}}}
+			PhaseTranslationKey: "meetings.open", OpenedAt: opened, Now: opened.Add(72 * time.Minute), PresidingName: "Nguyễn Văn Minh", CurrentItem: "i2", IsChair: true,
+			Me: meeting.Participant{Person: "minh", Name: "Nguyễn Văn Minh"}, Status: agenda.Status{ConnState: session.ConnLive}}}
 	v.Items = []agenda.ItemRow{
 		newItemRow("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", meeting.Done, 42, 40),
 		newItemRow("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", meeting.Running, 18, 30),
@@ -123,17 +123,17 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 		newItemRow("i5", "5", "", meeting.Waiting, 0, 20),
 		newItemRow("i6", "6", "Kết luận phiên họp", meeting.Waiting, 0, 10),
 	}
-	v.Items[1].Reporter, v.Items[1].Unit = "Lê Thu Hà", "Sở Tài chính"
-	v.Items[3].Reason = "chờ bổ sung hồ sơ"
-	v.Items[4].TitleKey, v.Items[4].Restricted, v.Items[4].Readable, v.Items[4].Documents = "state.restricted", true, false, nil
+	v.Items[1].ReporterName, v.Items[1].Unit = "Lê Thu Hà", "Sở Tài chính"
+	v.Items[3].ReasonPostponedOrWithdrawn = "chờ bổ sung hồ sơ"
+	v.Items[4].TitleTranslationKey, v.Items[4].Restricted, v.Items[4].CanReadDocuments, v.Items[4].Documents = "state.restricted", true, false, nil
 	v.Presenting = agenda.PresentationView{DocumentTitle: "Tờ trình 12/TTr-STC", PageCount: 27, PresenterName: "Lê Thu Hà",
 		Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}}
-	v.NextStep = chair.Step{Kind: chair.StepNextItem, LabelKey: "chair.next_item", LabelArgs: []string{"3"}, Item: "i3", Enabled: true}
+	v.NextStep = chair.Step{Kind: chair.StepNextItem, LabelTranslationKey: "chair.next_item", LabelArgs: []string{"3"}, Item: "i3", Enabled: true}
 	v.Followers = session.FollowerCounts{Following: 15, NotFollowing: 2}
 	v.PresenterRequests = []chair.PresenterRequest{{Person: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"},
 		{Person: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc Sở Y tế"}}
-	v.Chairs = []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}}
-	v.Presenters = []device.PersonRow{{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch"}, {ID: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"}}
+	v.ChairCandidates = []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}}
+	v.PresenterCandidates = []device.PersonRow{{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch"}, {ID: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"}}
 	v.Secretaries = []device.PersonRow{{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên Văn phòng"}}
 	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanReturnAllToPresenter, v.CanHandOverChair, v.CanSetProjectorMode = true, true, true, true, true, true
 	v.TotalPlannedTime, v.TotalUsedTime = 140*time.Minute, 60*time.Minute
@@ -143,23 +143,23 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 // viewDuringBreak returns a meeting in a break that ends in five minutes.
 func viewDuringBreak() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
-	v.Phase, v.PhaseKey, v.BreakEndsAt = meeting.Paused, "meetings.paused", v.Now.Add(5*time.Minute)
+	v.Phase, v.PhaseTranslationKey, v.BreakEndsAt = meeting.Paused, "meetings.paused", v.Now.Add(5*time.Minute)
 	v.CanStartBreak, v.CanExtendBreak, v.CanEndBreak, v.CanSetProjectorMode = false, true, true, false
-	v.NextStep = chair.Step{Kind: chair.StepEndBreak, LabelKey: "chair.resume", Enabled: true}
+	v.NextStep = chair.Step{Kind: chair.StepEndBreak, LabelTranslationKey: "chair.resume", Enabled: true}
 	return v
 }
 
 // viewOfPublishedMeeting returns a meeting that is published but not opened.
 func viewOfPublishedMeeting() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
-	v.Phase, v.PhaseKey, v.CurrentItem, v.OpenedAt = meeting.Published, "meetings.published", "", time.Time{}
+	v.Phase, v.PhaseTranslationKey, v.CurrentItem, v.OpenedAt = meeting.Published, "meetings.published", "", time.Time{}
 	v.Starts = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 	v.Place = "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố"
-	v.Presenting, v.PresenterRequests, v.Presenters, v.TotalUsedTime = agenda.PresentationView{}, nil, nil, 0
+	v.Presenting, v.PresenterRequests, v.PresenterCandidates, v.TotalUsedTime = agenda.PresentationView{}, nil, nil, 0
 	for i := range v.Items {
-		v.Items[i].UsedTime, v.Items[i].IsCurrent, v.Items[i].State, v.Items[i].StateKey, v.Items[i].Reason = 0, false, meeting.Waiting, "agenda.planned", ""
+		v.Items[i].UsedTime, v.Items[i].IsCurrent, v.Items[i].State, v.Items[i].StateTranslationKey, v.Items[i].ReasonPostponedOrWithdrawn = 0, false, meeting.Waiting, "agenda.planned", ""
 	}
-	v.NextStep = chair.Step{Kind: chair.StepOpenSitting, LabelKey: "chair.open_meeting", Enabled: true}
+	v.NextStep = chair.Step{Kind: chair.StepOpenSitting, LabelTranslationKey: "chair.open_meeting", Enabled: true}
 	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanReturnAllToPresenter, v.CanHandOverChair = false, false, false, false, false
 	return v
 }
@@ -183,7 +183,7 @@ func longAgendaView() chair.ConsoleView {
 	for n := range 12 {
 		v.PresenterRequests = append(v.PresenterRequests, chair.PresenterRequest{Person: meeting.PersonID(fmt.Sprint("p", n)), Name: "Nguyễn Hoàng Phương Thảo", Position: "Phó Giám đốc Sở Nông nghiệp và Môi trường thành phố"})
 	}
-	v.Status.ConnState = session.Offline
+	v.Status.ConnState = session.ConnOffline
 	return v
 }
 
@@ -192,14 +192,14 @@ func viewOfDeputyChair() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
 	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Roles: []meeting.Role{meeting.Chair}}
 	v.CanTakeChair, v.CanHandOverChair = true, false
-	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanReturnAllToPresenter, v.CanSetProjectorMode, v.NextStep.Enabled, v.Presenters = false, false, false, false, false, false, nil
+	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanReturnAllToPresenter, v.CanSetProjectorMode, v.NextStep.Enabled, v.PresenterCandidates = false, false, false, false, false, false, nil
 	return v
 }
 
 // viewAfterMovingToNextItem returns the view just after the chair moved to the next item.
 func viewAfterMovingToNextItem() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
-	v.Undo = chair.UndoTarget{ID: "i1", Number: "1"}
+	v.ItemToReturnTo = chair.ItemToReturnTo{ID: "i1", Number: "1"}
 	return v
 }
 
@@ -214,7 +214,7 @@ func viewAfterOpeningMeeting() chair.ConsoleView {
 // the presenter.
 func actingSecretaryView() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
-	v.ActingForName, v.IsChair = "Nguyễn Văn Minh", true
+	v.RepresentedChairName, v.IsChair = "Nguyễn Văn Minh", true
 	v.Me = meeting.Participant{Person: "lan", Name: "Đỗ Thị Lan"}
 	v.Presenting.UserIsPresenter, v.Presenting.PresenterName = true, "Nguyễn Văn Minh"
 	return v

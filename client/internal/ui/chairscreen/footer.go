@@ -30,9 +30,9 @@ type footer struct {
 
 func newFooter(s *Screen) *footer {
 	f := &footer{screen: s, hint: widget.NewText("", widget.StyleSecondary), background: canvas.NewRectangle(nil), separator: canvas.NewLine(nil)}
-	f.nextStepButton = widget.NewButton("", widget.Filled, f.runNextStep).WithHeight(widget.HeightExtraLarge).WithDoubleTapGuard()
-	f.breakButton = widget.NewButton("", widget.Outlined, s.pickBreakLength).WithIcon(icons.Pause)
-	f.moreButton = widget.NewButton("", widget.Outlined, s.openMoreActions).WithIcon(icons.Ellipsis)
+	f.nextStepButton = widget.NewButton("", widget.ButtonFilled, f.runNextStep).WithHeight(widget.ButtonHeightExtraLarge).WithDoubleTapGuard()
+	f.breakButton = widget.NewButton("", widget.ButtonOutlined, s.pickBreakLength).WithIcon(icons.Pause)
+	f.moreButton = widget.NewButton("", widget.ButtonOutlined, s.openMoreActions).WithIcon(icons.Ellipsis)
 	f.ExtendBaseWidget(f)
 	return f
 }
@@ -61,20 +61,20 @@ func (f *footer) update(v chair.ConsoleView) {
 
 // nextStepButtonLabel returns the label of the primary button for a step. It does not include the item title.
 func nextStepButtonLabel(step chair.Step) string {
-	if step.Pending {
+	if step.AwaitingServerAnswer {
 		return i18n.T("chair.under_way")
 	}
 	args := make([]any, len(step.LabelArgs))
 	for i, a := range step.LabelArgs {
 		args[i] = a
 	}
-	return i18n.T(step.LabelKey, args...)
+	return i18n.T(step.LabelTranslationKey, args...)
 }
 
 // nextStepHintText returns the text beside the primary button: the title of the next item, or why the button is
 // disabled.
 func nextStepHintText(v chair.ConsoleView) string {
-	if v.NextStep.Kind == "" || v.NextStep.Pending {
+	if v.NextStep.Kind == "" || v.NextStep.AwaitingServerAnswer {
 		return ""
 	}
 	if !v.NextStep.Enabled {
@@ -164,7 +164,7 @@ func (f *footer) computeLayout(width float32) footerLayout {
 	} else {
 		p.nextButtonWidth, p.hintWidth = inner, inner
 		p.nextButtonHeight = f.nextStepButton.HeightFor(p.nextButtonWidth)
-		if !f.nextStep.Enabled && !f.nextStep.Pending {
+		if !f.nextStep.Enabled && !f.nextStep.AwaitingServerAnswer {
 			p.hintHeight = f.hint.HeightFor(p.hintWidth) + theme.Scaled(6)
 		}
 		p.height = p.nextButtonHeight + p.hintHeight
@@ -211,9 +211,9 @@ func (r footerRenderer) Refresh() {
 
 func (r footerRenderer) Layout(size fyne.Size) {
 	p := r.computeLayout(size.Width)
-	r.background.FillColor = theme.Color(theme.Surface)
+	r.background.FillColor = theme.Color(theme.CardBackground)
 	setBounds(r.background, 0, 0, size.Width, size.Height)
-	r.separator.StrokeColor, r.separator.StrokeWidth = theme.Color(theme.Separator), 1
+	r.separator.StrokeColor, r.separator.StrokeWidth = theme.Color(theme.SeparatorColor), 1
 	r.separator.Position1, r.separator.Position2 = fyne.NewPos(0, 0.5), fyne.NewPos(size.Width, 0.5)
 	r.separator.Hidden = p.height == 0
 	small := size.Height/2 - p.smallButtonHeight/2
@@ -221,7 +221,7 @@ func (r footerRenderer) Layout(size fyne.Size) {
 	if p.singleRow {
 		setBounds(r.nextStepButton, size.Width-p.padding-p.nextButtonWidth, (size.Height-p.nextButtonHeight)/2, p.nextButtonWidth, p.nextButtonHeight)
 		setBounds(r.hint, size.Width-p.padding-p.nextButtonWidth-p.gap-p.hintWidth, (size.Height-p.hintHeight)/2, p.hintWidth, p.hintHeight)
-		r.hint.SetStyle(widget.Style{Size: theme.SubText, Color: theme.Secondary, Align: fyne.TextAlignTrailing})
+		r.hint.SetStyle(widget.Style{Size: theme.SecondaryTextSize, Color: theme.SecondaryTextColor, Align: fyne.TextAlignTrailing})
 	} else {
 		y := theme.Scaled(12)
 		setBounds(r.hint, p.padding, y, p.hintWidth, p.hintHeight)

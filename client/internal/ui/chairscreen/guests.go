@@ -29,9 +29,9 @@ type guestGroupAction struct {
 }
 
 var guestActionsByPresence = map[attendance.Presence]guestGroupAction{
-	"":                 {"guests.outside", "guests.call", attendance.Called, icons.Users},
-	attendance.Called:  {"guests.awaited", "guests.in", attendance.Present, icons.Check},
-	attendance.Present: {"guests.inside", "guests.dismiss", attendance.Left, icons.LogOut},
+	"":                        {"guests.outside", "guests.call", attendance.CalledIntoRoom, icons.Users},
+	attendance.CalledIntoRoom: {"guests.awaited", "guests.in", attendance.Present, icons.Check},
+	attendance.Present:        {"guests.inside", "guests.dismiss", attendance.Left, icons.LogOut},
 }
 
 // presenceGroupOfGuest returns the presence state under which a guest is listed. A guest who has left is listed as
@@ -43,15 +43,15 @@ func presenceGroupOfGuest(g rollcall.GuestRow) attendance.Presence {
 	return g.Presence
 }
 
-// buildGuests lists the guests of the agenda item in progress in three groups: outside the room, called in, and inside
-// the room. Each group has one action button.
-func (s *Screen) buildGuests() fyne.CanvasObject {
+// buildGuestsPanel lists the guests of the agenda item in progress in three groups: outside the room, called in, and
+// inside the room. Each group has one action button.
+func (s *Screen) buildGuestsPanel() fyne.CanvasObject {
 	v := s.view.Guests
 	if len(v.Rows) == 0 {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("guests.title", v.ItemNumber), widget.StyleStrong.Colored(theme.Secondary))}
-	for _, group := range []attendance.Presence{"", attendance.Called, attendance.Present} {
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("guests.title", v.ItemNumber), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
+	for _, group := range []attendance.Presence{"", attendance.CalledIntoRoom, attendance.Present} {
 		in := slices.DeleteFunc(slices.Clone(v.Rows), func(g rollcall.GuestRow) bool { return presenceGroupOfGuest(g) != group })
 		if len(in) == 0 {
 			continue
@@ -63,7 +63,7 @@ func (s *Screen) buildGuests() fyne.CanvasObject {
 		}
 	}
 	if v.CanCallIn && len(v.Rows) > 1 {
-		objects = append(objects, widget.NewButton(i18n.T("guests.each"), widget.Plain, s.openGuests))
+		objects = append(objects, widget.NewButton(i18n.T("guests.each"), widget.ButtonBorderless, s.openGuestListPage))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
@@ -76,10 +76,10 @@ func (s *Screen) guestButton(step guestGroupAction, guests ...rollcall.GuestRow)
 		who[i] = g.ID
 	}
 	item := s.view.Guests.Item
-	button := widget.NewButton(i18n.T(step.buttonTranslationKey), widget.Outlined, func() {
+	button := widget.NewButton(i18n.T(step.buttonTranslationKey), widget.ButtonOutlined, func() {
 		s.showCommandResult(s.services.RollCall.SetGuestPresence(s.meetingID, item, step.nextPresence, who...))
 	}).WithIcon(step.icon)
-	return widget.Flow(theme.Gap, button)
+	return widget.NewWrappingRow(theme.Gap, button)
 }
 
 func guestNames(guests []rollcall.GuestRow) string {
@@ -94,8 +94,8 @@ func guestNames(guests []rollcall.GuestRow) string {
 	return out
 }
 
-// openGuests opens a page that lists each guest with their own button.
-func (s *Screen) openGuests() {
+// openGuestListPage opens a page that lists each guest with their own button.
+func (s *Screen) openGuestListPage() {
 	s.pushPage(func() (any, bool) { return s.view.Guests, len(s.view.Guests.Rows) > 0 && s.view.Guests.CanCallIn }, func() fyne.CanvasObject {
 		v := s.view.Guests
 		var objects []fyne.CanvasObject

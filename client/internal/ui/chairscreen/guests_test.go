@@ -26,7 +26,7 @@ func viewWithGuests() chair.ConsoleView {
 	v.Guests = rollcall.GuestsView{Item: "i2", ItemNumber: "2", CanCallIn: true, Rows: []rollcall.GuestRow{
 		guestRow("moi", "Vũ Thị Mời", "Chủ tịch Ủy ban nhân dân phường Lam Sơn", ""),
 		guestRow("cho", "Đỗ Văn Chờ", "Phó Giám đốc Công ty Cấp nước", attendance.Left),
-		guestRow("den", "Nguyễn Hoàng Phương Thảo", "Trưởng phòng Tài chính", attendance.Called),
+		guestRow("den", "Nguyễn Hoàng Phương Thảo", "Trưởng phòng Tài chính", attendance.CalledIntoRoom),
 		guestRow("trong", "Lê Văn Trọng", "Giám đốc Kho bạc", attendance.Present),
 	}}
 	return v

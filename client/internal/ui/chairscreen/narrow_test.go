@@ -21,8 +21,8 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 					i18n.SetLanguage(language)
 					defer i18n.SetLanguage(i18n.Vietnamese)
 					s, c := showConsole(t, &fakeConsoleServices{view: p.view()}, Options{}, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
-					if p.open != nil {
-						p.open(s)
+					if p.openPage != nil {
+						p.openPage(s)
 					}
 					for _, what := range uitest.HorizontalOverflows(c) {
 						t.Errorf("at %.0f %%, %s: %s", 100*scale, language, what)
@@ -34,8 +34,8 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 }
 
 type narrowScreenCase struct {
-	view func() chair.ConsoleView
-	open func(*Screen)
+	view     func() chair.ConsoleView
+	openPage func(*Screen)
 }
 
 func narrowScreenCases() map[string]narrowScreenCase {
@@ -46,11 +46,14 @@ func narrowScreenCases() map[string]narrowScreenCase {
 	}
 	return map[string]narrowScreenCase{
 		"sitting": {viewOfMeetingInProgress, nil}, "before": {viewOfPublishedMeeting, nil}, "overfull": {longAgendaView, nil}, "behalf": {actingSecretaryView, nil}, "hidden": {hidden, nil},
-		"item":      {viewOfMeetingInProgress, func(s *Screen) { s.openItem("i3") }},
-		"reason":    {viewOfMeetingInProgress, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
+		"item": {viewOfMeetingInProgress, func(s *Screen) { s.openItem("i3") }},
+		"reason": {viewOfMeetingInProgress, func(s *Screen) {
+			i, _ := s.findItem("i3")
+			s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), nil)
+		}},
 		"more":      {viewOfMeetingInProgress, (*Screen).openMoreActions},
 		"presenter": {viewOfMeetingInProgress, (*Screen).pickPresenter},
 		"close":     {viewOfMeetingInProgress, (*Screen).confirmCloseMeeting},
-		"guests":    {viewWithGuests, nil}, "each guest": {viewWithGuests, (*Screen).openGuests},
+		"guests":    {viewWithGuests, nil}, "each guest": {viewWithGuests, (*Screen).openGuestListPage},
 	}
 }

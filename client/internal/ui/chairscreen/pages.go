@@ -18,16 +18,16 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// pushPage opens a page on top of the open pages. See pane.Stack.PushModel.
+// pushPage opens a page on top of the open pages. See pane.Stack.PushPageWithModel.
 func (s *Screen) pushPage(model func() (any, bool), build func() fyne.CanvasObject) {
-	s.stack.PushModel(model, build)
+	s.pageStack.PushPageWithModel(model, build)
 }
 
-func (s *Screen) closeTopPage() { s.stack.Back() }
+func (s *Screen) closeTopPage() { s.pageStack.Back() }
 
 // closePagesAndShowResult closes all pages and shows the result of a command on the console.
 func (s *Screen) closePagesAndShowResult(err error) {
-	s.stack.Clear()
+	s.pageStack.Clear()
 	s.showCommandResult(err)
 }
 
@@ -43,13 +43,13 @@ func (s *Screen) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
 func (s *Screen) openItem(id meeting.ItemID) {
 	s.pushPage(func() (any, bool) {
 		i, ok := s.findItem(id)
-		return []any{newAgendaRow(i), i.State, i.Readable, i.Reporter, i.Unit, s.view.Phase, s.view.CurrentItem, len(i.Documents), s.canRunMeeting()}, ok
+		return []any{newAgendaRow(i), i.State, i.CanReadDocuments, i.ReporterName, i.Unit, s.view.Phase, s.view.CurrentItem, len(i.Documents), s.canRunMeeting()}, ok
 	}, func() fyne.CanvasObject {
 		i, _ := s.findItem(id)
 		r := newAgendaRow(i)
 		objects := []fyne.CanvasObject{widget.NewText(r.Title, widget.StyleHeading)}
 		if i.Restricted && i.Title != "" {
-			objects = append(objects, widget.Flow(8, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)))
+			objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)))
 		}
 		for _, line := range []string{reporterText(i), r.Subtitle} {
 			if line != "" {
@@ -74,40 +74,40 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	add := func(label string, kind widget.ButtonKind, icon icons.Name, do func()) {
 		out = append(out, widget.NewButton(label, kind, do).WithIcon(icon))
 	}
-	if i.Readable && len(i.Documents) > 0 {
-		add(i18n.T("chair.read"), widget.Outlined, icons.BookOpen, func() { s.openDocuments(i.ID) })
+	if i.CanReadDocuments && len(i.Documents) > 0 {
+		add(i18n.T("chair.read"), widget.ButtonOutlined, icons.BookOpen, func() { s.openDocuments(i.ID) })
 	}
 	if !s.canRunMeeting() && v.Phase != meeting.Published {
 		return out
 	}
 	inSitting := v.Phase == meeting.Open
 	if inSitting && !i.IsCurrent {
-		start := widget.NewButton(i18n.T("chair.start_item", i.Number), widget.Filled, func() { s.closePagesAndShowResult(s.services.Chair.StartItem(s.meetingID, i.ID)) }).WithHeight(widget.HeightLarge)
+		start := widget.NewButton(i18n.T("chair.start_item", i.Number), widget.ButtonFilled, func() { s.closePagesAndShowResult(s.services.Chair.StartItem(s.meetingID, i.ID)) }).WithHeight(widget.ButtonHeightLarge)
 		out = slices.Insert(out, 0, fyne.CanvasObject(start))
 	}
 	if inSitting && i.IsCurrent {
-		add(i18n.T("chair.suspend_item"), widget.Outlined, icons.Pause, func() { s.closePagesAndShowResult(s.services.Chair.SuspendItem(s.meetingID, i.ID)) })
+		add(i18n.T("chair.suspend_item"), widget.ButtonOutlined, icons.Pause, func() { s.closePagesAndShowResult(s.services.Chair.SuspendItem(s.meetingID, i.ID)) })
 	}
 	if i.State == meeting.Running || i.State == meeting.Suspended {
-		add(i18n.T("chair.end_item", i.Number), widget.Outlined, icons.Check, func() { s.closePagesAndShowResult(s.services.Chair.EndItem(s.meetingID, i.ID)) })
+		add(i18n.T("chair.end_item", i.Number), widget.ButtonOutlined, icons.Check, func() { s.closePagesAndShowResult(s.services.Chair.EndItem(s.meetingID, i.ID)) })
 	}
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
-		add(i18n.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.closePagesAndShowResult(s.services.Chair.ReinstateItem(s.meetingID, i.ID)) })
+		add(i18n.T("chair.hold_after_all"), widget.ButtonOutlined, icons.CornerUpLeft, func() { s.closePagesAndShowResult(s.services.Chair.ReinstateItem(s.meetingID, i.ID)) })
 	}
 	if v.Phase != meeting.Closed && i.State != meeting.Done {
 		if i.State != meeting.Postponed {
-			add(i18n.T("chair.postpone"), widget.Outlined, icons.Calendar, func() { s.askReason(i, i18n.T("chair.postpone"), s.services.Chair.PostponeItem) })
+			add(i18n.T("chair.postpone"), widget.ButtonOutlined, icons.Calendar, func() { s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), s.services.Chair.PostponeItem) })
 		}
 		if i.State != meeting.Withdrawn {
-			add(i18n.T("chair.withdraw"), widget.Danger, icons.X, func() { s.askReason(i, i18n.T("chair.withdraw"), s.services.Chair.WithdrawItem) })
+			add(i18n.T("chair.withdraw"), widget.ButtonDestructive, icons.X, func() { s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.withdraw"), s.services.Chair.WithdrawItem) })
 		}
 	}
 	return out
 }
 
-// askReason asks the user why an agenda item is postponed or withdrawn; a reason is required. If the command is
-// refused, the form keeps the typed reason.
-func (s *Screen) askReason(i agenda.ItemRow, labelKey string, sendCommand func(string, meeting.ItemID, string) error) {
+// askReasonToPostponeOrWithdraw asks the user why an agenda item is postponed or withdrawn; a reason is required. If
+// the command is refused, the form keeps the typed reason.
+func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string, sendCommand func(string, meeting.ItemID, string) error) {
 	field := input.NewTextField(i18n.T("chair.reason"), i18n.T("chair.reason_hint"))
 	typed := pane.NewDraft(s.services.Drafts, "reason/"+s.meetingID+"/"+string(i.ID), field)
 	submit := func() {
@@ -128,10 +128,10 @@ func (s *Screen) askReason(i agenda.ItemRow, labelKey string, sendCommand func(s
 		s.closePagesAndShowResult(nil)
 	}
 	field.OnSubmitted = func(string) { submit() }
-	foot := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { typed.Discard(); s.closeTopPage() }), widget.NewButton(labelKey, widget.Filled, submit))
+	foot := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { typed.Discard(); s.closeTopPage() }), widget.NewButton(labelKey, widget.ButtonFilled, submit))
 	page := pane.FormLayout(labelKey, s.closeTopPage, foot, widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading),
 		widget.NewText(i18n.T("chair.drop_help"), widget.StyleSecondary), field)
-	s.stack.Push(pane.Page{Object: page, InitialFocus: field.Focusable()})
+	s.pageStack.Push(pane.Page{Object: page, InitialFocus: field.Focusable()})
 }
 
 func hasMoreActions(v chair.ConsoleView) bool {
@@ -140,14 +140,14 @@ func hasMoreActions(v chair.ConsoleView) bool {
 
 // canChooseActingSecretaries reports whether the user may choose which secretaries act for the chair.
 func canChooseActingSecretaries(v chair.ConsoleView) bool {
-	return v.IsChair && v.ActingForName == "" && len(v.Secretaries) > 0 && v.Phase != meeting.Closed
+	return v.IsChair && v.RepresentedChairName == "" && len(v.Secretaries) > 0 && v.Phase != meeting.Closed
 }
 
 // openMoreActions opens the page with the rarely used actions.
 func (s *Screen) openMoreActions() {
 	s.pushPage(func() (any, bool) {
 		v := s.view
-		return []any{v.CanHandOverChair, v.CanSetProjectorMode, v.CanEndSitting, v.CanCloseMeeting, v.Secretaries, v.ActingSecretaries, v.ActingForName, v.Phase, v.PresidingName}, hasMoreActions(v)
+		return []any{v.CanHandOverChair, v.CanSetProjectorMode, v.CanEndSitting, v.CanCloseMeeting, v.Secretaries, v.ActingSecretaries, v.RepresentedChairName, v.Phase, v.PresidingName}, hasMoreActions(v)
 	}, func() fyne.CanvasObject {
 		v := s.view
 		var objects []fyne.CanvasObject
@@ -155,19 +155,19 @@ func (s *Screen) openMoreActions() {
 			objects = append(objects, widget.NewText(i18n.T("meetings.chair", v.PresidingName), widget.StyleHeading))
 		}
 		if v.CanHandOverChair {
-			objects = append(objects, widget.NewButton(i18n.T("chair.hand_over"), widget.Outlined, s.pickNewChair).WithIcon(icons.UserCheck))
+			objects = append(objects, widget.NewButton(i18n.T("chair.hand_over"), widget.ButtonOutlined, s.pickNewChair).WithIcon(icons.UserCheck))
 		}
 		if v.CanSetProjectorMode {
-			objects = append(objects, widget.NewButton(i18n.T("chair.wall_choose"), widget.Outlined, s.pickProjectorMode).WithIcon(icons.Presentation))
+			objects = append(objects, widget.NewButton(i18n.T("chair.wall_choose"), widget.ButtonOutlined, s.pickProjectorMode).WithIcon(icons.Presentation))
 		}
 		if canChooseActingSecretaries(v) {
 			objects = append(objects, s.buildActingSecretaryList())
 		}
 		if v.CanEndSitting {
-			objects = append(objects, widget.NewButton(i18n.T("chair.end_sitting"), widget.Outlined, s.confirmEndSitting).WithIcon(icons.Clock))
+			objects = append(objects, widget.NewButton(i18n.T("chair.end_sitting"), widget.ButtonOutlined, s.confirmEndSitting).WithIcon(icons.Clock))
 		}
 		if v.CanCloseMeeting {
-			objects = append(objects, widget.NewButton(i18n.T("chair.close_meeting"), widget.Danger, s.confirmCloseMeeting).WithIcon(icons.Square))
+			objects = append(objects, widget.NewButton(i18n.T("chair.close_meeting"), widget.ButtonDestructive, s.confirmCloseMeeting).WithIcon(icons.Square))
 		}
 		if v.CanEndSitting && v.CanCloseMeeting {
 			objects = append(objects, widget.NewText(i18n.T("chair.end_or_close"), widget.StyleSecondary))
@@ -185,7 +185,7 @@ func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
 		choice := input.NewChoice([]string{i18n.T("chair.acting_off"), i18n.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
 			s.showCommandResult(s.services.Chair.AllowActingForChair(s.meetingID, p.ID, i == 1))
 		})
-		objects = append(objects, widget.Divider(), widget.Flow(theme.Gap,
+		objects = append(objects, widget.Divider(), widget.NewWrappingRow(theme.Gap,
 			widget.NewText(i18n.JoinWithDots(p.Name, p.Position), widget.StyleBody), choice))
 	}
 	return widget.NewPanel(widget.Column(10, objects...))
@@ -205,19 +205,19 @@ func (s *Screen) pickPresenter() {
 	if i, ok := s.currentItem(); ok {
 		reporter = i.ReporterID
 	}
-	s.pickPerson(i18n.T("presenter.give"), reporter, func() []device.PersonRow { return s.view.Presenters },
+	s.pickPerson(i18n.T("presenter.give"), reporter, func() []device.PersonRow { return s.view.PresenterCandidates },
 		func(id meeting.PersonID) {
 			s.closePagesAndShowResult(s.services.Chair.AssignPresenterRole(s.meetingID, id))
 		})
 }
 
 func (s *Screen) pickNewChair() {
-	s.pickPerson(i18n.T("chair.hand_over"), "", func() []device.PersonRow { return s.view.Chairs }, func(id meeting.PersonID) {
-		at := slices.IndexFunc(s.view.Chairs, func(p device.PersonRow) bool { return p.ID == id })
+	s.pickPerson(i18n.T("chair.hand_over"), "", func() []device.PersonRow { return s.view.ChairCandidates }, func(id meeting.PersonID) {
+		at := slices.IndexFunc(s.view.ChairCandidates, func(p device.PersonRow) bool { return p.ID == id })
 		if at < 0 {
 			return
 		}
-		s.confirm(widget.Confirmation{Title: i18n.T("chair.hand_over_ask", s.view.Chairs[at].Name), YesLabel: i18n.T("chair.hand_over"), NoLabel: i18n.T("common.cancel")},
+		s.confirm(widget.Confirmation{Title: i18n.T("chair.hand_over_ask", s.view.ChairCandidates[at].Name), YesLabel: i18n.T("chair.hand_over"), NoLabel: i18n.T("common.cancel")},
 			func() { s.closePagesAndShowResult(s.services.Chair.HandOverChair(s.meetingID, id)) })
 	})
 }

@@ -59,11 +59,11 @@ type Screen struct {
 	lastErr   error // error of the last command
 	// lastAutoScrolledItem is the item to which the agenda was last scrolled automatically. After that, the user
 	// controls the scrolling.
-	lastAutoScrolledItem meeting.ItemID
-	projectorScroll      projectorScroll
-	currentItemCard      fyne.CanvasObject
+	lastAutoScrolledItem    meeting.ItemID
+	projectorScrollPosition projectorScrollPosition
+	currentItemCard         fyne.CanvasObject
 
-	stack                  *pane.Stack
+	pageStack              *pane.Stack
 	columns                *pane.Columns
 	header                 *pane.Component
 	noticeBanners          *pane.Component
@@ -73,7 +73,7 @@ type Screen struct {
 	conclusionPanel        *pane.Component
 	presentationPanel      *pane.Component
 	presenterRequestsPanel *pane.Component
-	agenda                 *pane.Component
+	agendaPanel            *pane.Component
 	footer                 *footer
 	content                *fyne.Container
 }
@@ -81,8 +81,8 @@ type Screen struct {
 // New creates the chair's console for a meeting. The controller must already be subscribed to that meeting.
 func New(services Services, meetingID string, options Options) *Screen {
 	s := &Screen{services: services, meetingID: meetingID, options: options, header: pane.NewComponent(), noticeBanners: pane.NewComponent(), currentItemPanel: pane.NewComponent(), attendancePanel: pane.NewComponent(), guestsPanel: pane.NewComponent(), conclusionPanel: pane.NewComponent(),
-		presentationPanel: pane.NewComponent(), presenterRequestsPanel: pane.NewComponent(), agenda: pane.NewComponent()}
-	now, shows, wishes, agenda := s.currentItemPanel.Object(), s.presentationPanel.Object(), s.presenterRequestsPanel.Object(), s.agenda.Object()
+		presentationPanel: pane.NewComponent(), presenterRequestsPanel: pane.NewComponent(), agendaPanel: pane.NewComponent()}
+	now, shows, wishes, agenda := s.currentItemPanel.Object(), s.presentationPanel.Object(), s.presenterRequestsPanel.Object(), s.agendaPanel.Object()
 	there, guests := s.attendancePanel.Object(), s.guestsPanel.Object()
 	middle := []fyne.CanvasObject{now, s.conclusionPanel.Object(), shows}
 	if options.Votes != nil {
@@ -99,17 +99,17 @@ func New(services Services, meetingID string, options Options) *Screen {
 		pane.Breakpoint{Columns: [][]fyne.CanvasObject{append(slices.Clip(narrow), agenda)}, Widths: []float32{0}},
 	)
 	s.footer = newFooter(s)
-	s.content = widget.Frame(s.header.Object(), widget.WithNotices(s.columns, s.noticeBanners.Object()), s.footer)
-	s.stack = pane.NewStack(s.content)
-	for _, part := range s.sections() {
-		part.Attach(s.stack)
+	s.content = widget.NewTopMiddleBottomLayout(s.header.Object(), widget.WithNotices(s.columns, s.noticeBanners.Object()), s.footer)
+	s.pageStack = pane.NewStack(s.content)
+	for _, part := range s.optionalSections() {
+		part.Attach(s.pageStack)
 	}
 	s.Refresh()
 	return s
 }
 
-// sections returns the optional sections that are set.
-func (s *Screen) sections() (out []Section) {
+// optionalSections returns the optional sections that are set.
+func (s *Screen) optionalSections() (out []Section) {
 	for _, part := range []Section{s.options.Votes, s.options.SpeakerQueue} {
 		if part != nil {
 			out = append(out, part)
@@ -119,18 +119,18 @@ func (s *Screen) sections() (out []Section) {
 }
 
 // Object returns the content to place in the window.
-func (s *Screen) Object() fyne.CanvasObject { return s.stack.Object() }
+func (s *Screen) Object() fyne.CanvasObject { return s.pageStack.Object() }
 
 // Close closes the sections of the console.
 func (s *Screen) Close() {
-	for _, part := range s.sections() {
+	for _, part := range s.optionalSections() {
 		part.Close()
 	}
 }
 
 // Back closes the page on top of the console and reports whether there was one. Use it for Escape and the device's
 // back key.
-func (s *Screen) Back() bool { return s.stack.HandleEscape() }
+func (s *Screen) Back() bool { return s.pageStack.HandleEscape() }
 
 // Refresh updates the console from the controller and rebuilds only what has changed. Call it whenever the data,
 // language or theme changes. Also call it every few seconds to update the displayed times.
@@ -138,19 +138,19 @@ func (s *Screen) Refresh() {
 	s.view = s.services.Chair.ConsoleView(s.meetingID)
 	v := s.view
 	changed := s.header.RebuildIfChanged(s.headerModel(), s.buildHeader)
-	changed = s.noticeBanners.RebuildIfChanged([]any{v.Status.ConnState, device.ErrorCode(s.lastErr), v.Undo, v.CanUndoSittingOpening}, s.buildNotices) || changed
+	changed = s.noticeBanners.RebuildIfChanged([]any{v.Status.ConnState, device.ErrorCode(s.lastErr), v.ItemToReturnTo, v.CanUndoSittingOpening}, s.buildNotices) || changed
 	changed = s.currentItemPanel.RebuildIfChanged(s.currentItemModel(), s.buildCurrentItem) || changed
-	changed = s.attendancePanel.RebuildIfChanged([]any{v.Exists, v.Phase, v.Quorum}, s.buildAttendance) || changed
-	changed = s.guestsPanel.RebuildIfChanged(v.Guests, s.buildGuests) || changed
-	changed = s.conclusionPanel.RebuildIfChanged([]any{s.currentConclusion(), v.CurrentItem, v.CanApproveConclusion, v.CanSetProjectorMode, v.ProjectorMode}, s.buildConclusion) || changed
-	changed = s.presentationPanel.RebuildIfChanged(s.presentationModel(), s.buildPresentation) || changed
+	changed = s.attendancePanel.RebuildIfChanged([]any{v.Exists, v.Phase, v.Quorum}, s.buildAttendanceCard) || changed
+	changed = s.guestsPanel.RebuildIfChanged(v.Guests, s.buildGuestsPanel) || changed
+	changed = s.conclusionPanel.RebuildIfChanged([]any{s.currentConclusion(), v.CurrentItem, v.CanApproveConclusion, v.CanSetProjectorMode, v.ProjectorMode}, s.buildConclusionPanel) || changed
+	changed = s.presentationPanel.RebuildIfChanged(s.presentationModel(), s.buildPresentationPanel) || changed
 	changed = s.presenterRequestsPanel.RebuildIfChanged([]any{v.PresenterRequests, v.CurrentItem, v.Exists}, s.buildPresenterRequests) || changed
-	changed = s.agenda.RebuildIfChanged(s.agendaModel(), s.buildAgenda) || changed
-	for _, part := range s.sections() {
+	changed = s.agendaPanel.RebuildIfChanged(s.agendaModel(), s.buildAgenda) || changed
+	for _, part := range s.optionalSections() {
 		changed = part.Refresh() || changed
 	}
 	s.footer.update(v)
-	s.stack.Refresh()
+	s.pageStack.Refresh()
 	if changed {
 		s.content.Refresh()
 	}
@@ -165,7 +165,7 @@ func (s *Screen) showCommandResult(err error) {
 
 // confirm shows a confirmation dialog and calls onConfirm if the user agrees.
 func (s *Screen) confirm(confirmation widget.Confirmation, onConfirm func()) {
-	if c := pane.Canvas(s.stack.Object()); c != nil {
+	if c := pane.CanvasOf(s.pageStack.Object()); c != nil {
 		widget.NewConfirmDialog(confirmation, onConfirm).ShowOn(c)
 	}
 }
@@ -174,7 +174,7 @@ func (s *Screen) confirm(confirmation widget.Confirmation, onConfirm func()) {
 // rebuilt every second.
 func (s *Screen) headerModel() any {
 	v := s.view
-	return []any{v.Title, v.Exists, v.UnavailableCode, v.Phase, wholeMinutes(timeSinceOpened(v)), v.ActingForName, v.ActsWithoutConsent, v.CoveringSecretary, v.CanTakeChair, v.PresidingName}
+	return []any{v.Title, v.Exists, v.UnavailableErrorCode, v.Phase, wholeMinutes(timeSinceOpened(v)), v.RepresentedChairName, v.UserActsForChairWithoutConsent, v.SecretaryActingWithoutConsent, v.CanTakeChair, v.PresidingName}
 }
 
 func (s *Screen) buildHeader() fyne.CanvasObject {
@@ -184,19 +184,19 @@ func (s *Screen) buildHeader() fyne.CanvasObject {
 		chips = append(chips, buildMeetingPhaseChip(v))
 	}
 	objects := []fyne.CanvasObject{widget.NewTopBar(i18n.T("common.back"), s.leaveConsole, v.Title, chips...)}
-	if v.ActingForName != "" {
-		how := i18n.T("chair.acting_for", v.ActingForName)
-		if v.ActsWithoutConsent {
-			how = i18n.T("chair.covers", v.ActingForName)
+	if v.RepresentedChairName != "" {
+		how := i18n.T("chair.acting_for", v.RepresentedChairName)
+		if v.UserActsForChairWithoutConsent {
+			how = i18n.T("chair.covers", v.RepresentedChairName)
 		}
-		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, how, i18n.T("chair.stop_acting"), s.stopActingForChair)))
+		objects = append(objects, widget.WithPadding(16, 6, widget.NewBanner(widget.BannerNotice, how, i18n.T("chair.stop_acting"), s.stopActingForChair)))
 	}
-	if by := v.CoveringSecretary; by.ID != "" {
-		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("chair.covered_by", by.Name), i18n.T("chair.stop_cover"),
+	if by := v.SecretaryActingWithoutConsent; by.ID != "" {
+		objects = append(objects, widget.WithPadding(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("chair.covered_by", by.Name), i18n.T("chair.stop_cover"),
 			func() { s.showCommandResult(s.services.Chair.AllowActingForChair(s.meetingID, by.ID, false)) })))
 	}
 	if v.CanTakeChair {
-		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("meetings.chair", v.PresidingName), i18n.T("alone.preside"),
+		objects = append(objects, widget.WithPadding(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("meetings.chair", v.PresidingName), i18n.T("alone.preside"),
 			func() { s.showCommandResult(s.services.Chair.HandOverChair(s.meetingID, s.view.Me.Person)) })))
 	}
 	return widget.Column(0, objects...)
@@ -206,13 +206,13 @@ func (s *Screen) buildHeader() fyne.CanvasObject {
 // banner appears or disappears.
 func (s *Screen) buildNotices() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	if s.view.Status.ConnState == session.Offline {
+	if s.view.Status.ConnState == session.ConnOffline {
 		objects = append(objects, widget.NewBanner(widget.BannerOffline, i18n.T("chair.offline"), "", nil))
 	}
 	if s.lastErr != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.lastErr), i18n.T("common.close"), func() { s.showCommandResult(nil) }))
 	}
-	if back := s.view.Undo; back.ID != "" {
+	if back := s.view.ItemToReturnTo; back.ID != "" {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.left_item", back.Number), i18n.T("chair.undo"), func() { s.showCommandResult(s.services.Chair.ReturnToItem(s.meetingID)) }))
 	}
 	if s.view.CanUndoSittingOpening {
@@ -221,7 +221,7 @@ func (s *Screen) buildNotices() fyne.CanvasObject {
 	if len(objects) == 0 {
 		return nil
 	}
-	return widget.Inset(16, 8, widget.Column(8, objects...))
+	return widget.WithPadding(16, 8, widget.Column(8, objects...))
 }
 
 func (s *Screen) leaveConsole() {
@@ -243,15 +243,15 @@ func (s *Screen) stopActingForChair() {
 func buildMeetingPhaseChip(v chair.ConsoleView) *widget.Chip {
 	switch v.Phase {
 	case meeting.Open:
-		return widget.NewChip(i18n.T("state.live_for", formatHoursMinutes(timeSinceOpened(v))), widget.ChipLive)
+		return widget.NewChip(i18n.T("state.live_for", formatHoursMinutes(timeSinceOpened(v))), widget.ChipInSession)
 	case meeting.Paused:
-		word := i18n.T(v.PhaseKey)
+		word := i18n.T(v.PhaseTranslationKey)
 		if !v.BreakEndsAt.IsZero() {
 			word = i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(v.BreakEndsAt.Local()))
 		}
 		return widget.NewChip(word, widget.ChipNotice).WithIcon(icons.Pause)
 	}
-	return widget.NewChip(i18n.T(v.PhaseKey), widget.ChipNeutral)
+	return widget.NewChip(i18n.T(v.PhaseTranslationKey), widget.ChipNeutral)
 }
 
 func timeSinceOpened(v chair.ConsoleView) time.Duration {

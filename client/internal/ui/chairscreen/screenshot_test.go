@@ -51,13 +51,16 @@ func TestScreenshots(t *testing.T) {
 		{"arriving", func() chair.ConsoleView { return chair.ConsoleView{} }, tablet, i18n.Vietnamese, light, nil},
 		{"item", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, func(s *Screen) { s.openItem("i3") }},
 		{"item-phone-en", viewOfMeetingInProgress, phone, i18n.English, light, func(s *Screen) { s.openItem("i2") }},
-		{"reason-phone", viewOfMeetingInProgress, phone, i18n.Vietnamese, light, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
+		{"reason-phone", viewOfMeetingInProgress, phone, i18n.Vietnamese, light, func(s *Screen) {
+			i, _ := s.findItem("i3")
+			s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), nil)
+		}},
 		{"more", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, (*Screen).openMoreActions},
 		{"more-phone", viewOfMeetingInProgress, phone, i18n.Vietnamese, light, (*Screen).openMoreActions},
 		{"guests", viewWithGuests, tablet, i18n.Vietnamese, light, nil},
 		{"guests-phone-en-dark", viewWithGuests, phone, i18n.English, theme.Options{Mode: theme.Dark}, nil},
-		{"guests-each-200", viewWithGuests, tablet, i18n.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).openGuests},
-		{"guests-each-phone", viewWithGuests, phone, i18n.Vietnamese, light, (*Screen).openGuests},
+		{"guests-each-200", viewWithGuests, tablet, i18n.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).openGuestListPage},
+		{"guests-each-phone", viewWithGuests, phone, i18n.Vietnamese, light, (*Screen).openGuestListPage},
 		{"left", viewAfterMovingToNextItem, tablet, i18n.Vietnamese, light, nil},
 		{"left-phone-en", viewAfterMovingToNextItem, phone, i18n.English, light, nil},
 		{"deputy", viewOfDeputyChair, tablet, i18n.Vietnamese, light, nil},
@@ -72,8 +75,8 @@ func TestScreenshots(t *testing.T) {
 		{"prolong-phone", viewDuringBreak, phone, i18n.Vietnamese, light, (*Screen).pickBreakLength},
 		{"presenter", viewOfMeetingInProgress, upright, i18n.Vietnamese, light, (*Screen).pickPresenter},
 		{"refused", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, func(s *Screen) { s.showCommandResult(device.NewError("conflict")) }},
-		{"close-open-phone", unfinishedView, phone, i18n.Vietnamese, light, (*Screen).confirmCloseMeeting},
-		{"close-open-phone-en-200", unfinishedView, phone, i18n.English, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).confirmCloseMeeting},
+		{"close-open-phone", viewWithUnfinishedItems, phone, i18n.Vietnamese, light, (*Screen).confirmCloseMeeting},
+		{"close-open-phone-en-200", viewWithUnfinishedItems, phone, i18n.English, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).confirmCloseMeeting},
 		{"close", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, (*Screen).confirmCloseMeeting},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {

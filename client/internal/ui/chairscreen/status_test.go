@@ -34,7 +34,7 @@ func TestPanelExplainsHiddenProjectorContent(t *testing.T) {
 // While a command waits for the server's reply, the button shows a waiting state and does not send the command again.
 func TestPendingStepIsNotRepeated(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.NextStep.Pending, v.NextStep.Enabled = true, false
+	v.NextStep.AwaitingServerAnswer, v.NextStep.Enabled = true, false
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.under_way"))
 		if len(r.recordedCommands) > 0 {
@@ -43,9 +43,9 @@ func TestPendingStepIsNotRepeated(t *testing.T) {
 	})
 }
 
-func TestFormerPresenterTakesRoleBack(t *testing.T) {
+func TestFormerPresenterCanBecomePresenterAgain(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.HasPresented = true
+	v.UserPresentedInCurrentItem = true
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("presenter.take_back"))
 		if !slices.Equal(r.recordedCommands, []string{"give minh"}) {

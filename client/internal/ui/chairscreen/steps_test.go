@@ -21,15 +21,15 @@ func hasExactText(c fyne.Canvas, text string) bool {
 }
 
 // After the last item the primary button closes the meeting, and no text may suggest starting an item.
-func TestAfterLastItemOnlyCloseIsOffered(t *testing.T) {
+func TestOnlyCloseMeetingIsOfferedAfterLastItem(t *testing.T) {
 	v := viewOfMeetingInProgress()
 	v.CurrentItem = ""
-	v.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
+	v.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelTranslationKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		if !hasExactText(c, i18n.T("chair.all_done")) || hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console asks for another item")
 		}
-		r.view.NextStep = chair.Step{Kind: chair.StepStartItem, LabelKey: "chair.start_item", LabelArgs: []string{"3"}, Enabled: true}
+		r.view.NextStep = chair.Step{Kind: chair.StepStartItem, LabelTranslationKey: "chair.start_item", LabelArgs: []string{"3"}, Enabled: true}
 		s.Refresh()
 		if !hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console calls the meeting done")
@@ -51,7 +51,7 @@ func (fakeVotesSection) StepConfirmation(vote meeting.VoteID) (widget.Confirmati
 func TestVoteStepConfirmationShowsCounts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		v := viewOfMeetingInProgress()
-		v.NextStep = chair.Step{Kind: chair.StepCloseVote, LabelKey: "vote.chair.close", Vote: "v7", NeedsConfirmation: true, Enabled: true}
+		v.NextStep = chair.Step{Kind: chair.StepCloseVote, LabelTranslationKey: "vote.chair.close", Vote: "v7", NeedsConfirmation: true, Enabled: true}
 		r := &fakeConsoleServices{view: v}
 		s, c := showConsole(t, r, Options{Votes: fakeVotesSection{container.NewStack()}}, theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
 		page := s.view.Presenting

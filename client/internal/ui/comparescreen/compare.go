@@ -27,21 +27,21 @@ import (
 // offset.
 type comparePage struct {
 	*Area
-	meetingID string
-	item      meeting.ItemID
-	doc       meeting.DocumentID
+	meetingID  string
+	item       meeting.ItemID
+	documentID meeting.DocumentID
 
-	title             string
-	versions          []reader.VersionRow
-	status            agenda.Status
-	older, newer      *comparedVersion
-	pagePairs         []pagePair
-	currentPairIndex  int // index into rows
-	pageOffset        int
-	manualPairing     bool // pair pages by pageOffset, not by text
-	showOlderVersion  bool // narrow screens: show the older version
-	showAlignControls bool // tiny screens: show the alignment controls instead of the page
-	scroll            *widget.Scroll
+	title              string
+	versions           []reader.VersionRow
+	status             agenda.Status
+	older, newer       *comparedVersion
+	pagePairs          []pagePair
+	currentPairIndex   int // index into rows
+	manualPageOffset   int
+	pairsPagesByOffset bool // pair pages by manualPageOffset, not by text
+	showOlderVersion   bool // narrow screens: show the older version
+	showAlignControls  bool // tiny screens: show the alignment controls instead of the page
+	scroll             *widget.Scroll
 	// alignControlsScroll is the scroll container for the controls that change which pages are paired. It is used only
 	// on tiny screens.
 	alignControlsScroll *widget.Scroll
@@ -67,8 +67,8 @@ func newComparedVersion(a *Area) *comparedVersion {
 // newComparePage creates a page that compares two versions of a document: the version that position refers to and the
 // previous version. The comparison starts at the page given in position.
 func newComparePage(a *Area, meetingID string, position agenda.Position) *comparePage {
-	c := &comparePage{Area: a, meetingID: meetingID, item: position.Item, doc: position.Place.Document, pagePairs: []pagePair{{0, max(position.Place.Page, 1)}}, older: newComparedVersion(a), newer: newComparedVersion(a), scroll: pane.NewScroll(), alignControlsScroll: pane.NewScroll()}
-	_, all := a.Reader.Versions(meetingID, c.item, c.doc)
+	c := &comparePage{Area: a, meetingID: meetingID, item: position.Item, documentID: position.Place.Document, pagePairs: []pagePair{{0, max(position.Place.Page, 1)}}, older: newComparedVersion(a), newer: newComparedVersion(a), scroll: pane.NewScroll(), alignControlsScroll: pane.NewScroll()}
+	_, all := a.Reader.Versions(meetingID, c.item, c.documentID)
 	for i, v := range all {
 		if i > 0 && (i == len(all)-1 || v.Number == position.Place.Version) {
 			c.older.version, c.newer.version = all[i-1], v
@@ -103,19 +103,19 @@ type comparedVersionModel struct {
 }
 
 func (c *comparePage) Model() any {
-	c.title, c.versions = c.Reader.Versions(c.meetingID, c.item, c.doc)
+	c.title, c.versions = c.Reader.Versions(c.meetingID, c.item, c.documentID)
 	c.status = c.Agenda.Meeting(c.meetingID).Status
 	for _, s := range []*comparedVersion{c.older, c.newer} {
 		c.loadDocument(s)
 	}
-	c.alignPages()
+	c.recomputePagePairs()
 	p := c.currentPair()
 	c.showAnnotations(c.older, p.olderPage)
 	c.showAnnotations(c.newer, p.newerPage)
-	return compareModel{c.title, c.versions, c.status.ConnState, p, c.currentPairIndex, len(c.pagePairs) - 1, c.older.snapshot(), c.newer.snapshot(), c.showOlderVersion, c.showAlignControls}
+	return compareModel{c.title, c.versions, c.status.ConnState, p, c.currentPairIndex, len(c.pagePairs) - 1, c.older.model(), c.newer.model(), c.showOlderVersion, c.showAlignControls}
 }
 
-func (s *comparedVersion) snapshot() comparedVersionModel {
+func (s *comparedVersion) model() comparedVersionModel {
 	out := comparedVersionModel{VersionNumber: s.version.Number, ErrorCode: device.ErrorCode(s.err)}
 	if s.doc != nil {
 		out.Hash = s.doc.Hash()
@@ -132,7 +132,7 @@ func (c *comparePage) loadDocument(s *comparedVersion) {
 }
 
 func (c *comparePage) showAnnotations(s *comparedVersion, page int) {
-	s.inkView.Show(c.Ink.InkAt(c.meetingID, agenda.Position{Item: c.item, Place: meeting.PageRef{Document: c.doc, Version: s.version.Number, Page: page}}))
+	s.inkView.Show(c.Ink.InkAt(c.meetingID, agenda.Position{Item: c.item, Place: meeting.PageRef{Document: c.documentID, Version: s.version.Number, Page: page}}))
 }
 
 func (c *comparePage) retryLoading() {
@@ -178,11 +178,11 @@ func (c *comparePage) Draw() fyne.CanvasObject {
 	}
 	top := widget.NewTopBar(i18n.T("common.back"), c.Shell.Pop, display.JoinWithDots(i18n.T("compare.title"), c.title), trailing...)
 	if !hasMultipleVersions(c.versions) || c.newer.version.Hash == "" {
-		return widget.Frame(top, pane.ScrollBody(c.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("compare.one_version"), "", nil)), nil)
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("compare.one_version"), "", nil)), nil)
 	}
 	if err := cmp.Or(c.older.err, c.newer.err); err != nil {
-		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retryLoading).WithIcon(icons.RefreshCw)
-		return widget.Frame(top, pane.ScrollBody(c.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(err), again)), nil)
+		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, c.retryLoading).WithIcon(icons.RefreshCw)
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(err), again)), nil)
 	}
 	p := c.currentPair()
 	c.showPage(c.older, p.olderPage)
@@ -203,9 +203,9 @@ func (c *comparePage) Draw() fyne.CanvasObject {
 			c.showOlderVersion = i == 0
 			c.Shell.Redraw()
 		})
-		return widget.Frame(widget.Inset(12, 4, choice), c.buildVersionView(s, page), nil)
+		return widget.NewTopMiddleBottomLayout(widget.WithPadding(12, 4, choice), c.buildVersionView(s, page), nil)
 	})
-	return widget.Frame(top, middle, widget.Column(0, widget.Divider(), widget.Inset(12, 4, c.toolbar())))
+	return widget.NewTopMiddleBottomLayout(top, middle, widget.Column(0, widget.Divider(), widget.WithPadding(12, 4, c.toolbar())))
 }
 
 // showPage shows a page on one side. It ignores pages that are out of range.
@@ -224,15 +224,15 @@ func (c *comparePage) showPage(s *comparedVersion, page int) {
 // buildVersionView builds the view of one version under its caption.
 func (c *comparePage) buildVersionView(s *comparedVersion, page int) fyne.CanvasObject {
 	caption := i18n.T("compare.version", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local()), page, s.version.PageCount)
-	head := widget.Inset(16, 6, widget.NewText(caption, widget.StyleStrong))
+	head := widget.WithPadding(16, 6, widget.NewText(caption, widget.StyleStrong))
 	switch {
 	case s.doc == nil:
-		return widget.Frame(head, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
+		return widget.NewTopMiddleBottomLayout(head, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
 	case page < 1 || page > s.doc.Pages():
-		head = widget.Inset(16, 6, widget.NewText(i18n.T("compare.version_short", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local())), widget.StyleStrong))
-		return widget.Frame(head, widget.EmptyState(icons.FileText, i18n.T("compare.no_page"), "", nil), nil)
+		head = widget.WithPadding(16, 6, widget.NewText(i18n.T("compare.version_short", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local())), widget.StyleStrong))
+		return widget.NewTopMiddleBottomLayout(head, widget.EmptyState(icons.FileText, i18n.T("compare.no_page"), "", nil), nil)
 	}
-	return widget.Frame(head, s.pageView, nil)
+	return widget.NewTopMiddleBottomLayout(head, s.pageView, nil)
 }
 
 // toolbar returns the buttons that turn the pages of both versions and that change which pages are paired.
@@ -243,19 +243,19 @@ func (c *comparePage) toolbar() fyne.CanvasObject {
 	on.SetEnabled(c.currentPairIndex < len(c.pagePairs)-1)
 	out := []fyne.CanvasObject{back, on}
 	for _, w := range c.alignmentActions() {
-		b := widget.NewIconButton(w.icon, i18n.T(w.labelKey), w.run)
+		b := widget.NewIconButton(w.icon, i18n.T(w.labelTranslationKey), w.run)
 		b.SetEnabled(w.enabled)
 		out = append(out, b)
 	}
-	return widget.Flow(theme.Gap, out...)
+	return widget.NewWrappingRow(theme.Gap, out...)
 }
 
 // alignmentAction is an action that changes which pages or versions are compared.
 type alignmentAction struct {
-	icon     icons.Name
-	labelKey string
-	enabled  bool
-	run      func()
+	icon                icons.Name
+	labelTranslationKey string
+	enabled             bool
+	run                 func()
 }
 
 // alignmentActions returns the actions that change which pages of the two versions are shown together. If possible, it
@@ -287,6 +287,6 @@ func (c *comparePage) versionIndex(version int) int {
 }
 
 func (c *comparePage) selectOlderVersion(v reader.VersionRow) {
-	c.older.version, c.older.doc, c.older.err, c.pageOffset, c.manualPairing = v, nil, nil, 0, false
+	c.older.version, c.older.doc, c.older.err, c.manualPageOffset, c.pairsPagesByOffset = v, nil, nil, 0, false
 	c.Shell.Redraw()
 }

@@ -14,13 +14,13 @@ import (
 )
 
 // areaUnderTest returns this package's Area from the application that the test harness runs.
-func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*Area](s) }
 
 func newCompareHarness(t *testing.T, o shell.Options, size fyne.Size) (*screentest.Harness, *comparePage) {
 	t.Helper()
 	s := screentest.New(t, screentest.SignedInFake(), o, size)
 	s.Fake.VersionRows = screentest.SampleVersions()
-	s.Fake.UseSeparateDocuments()
+	s.Fake.UseSeparateDocumentPerHash()
 	at := screentest.ViewFollowingPresenter().Position
 	at.Place.Version = 3
 	c := newComparePage(areaUnderTest(s), "m", at)
@@ -53,8 +53,8 @@ func TestPageTurnMovesBothVersions(t *testing.T) {
 		t.Error("the first row should have no older page")
 	}
 	c.shiftOlderVersionPages(-1)
-	if c.pageOffset != -2 {
-		t.Errorf("shifted to a page that does not exist: %d", c.pageOffset)
+	if c.manualPageOffset != -2 {
+		t.Errorf("shifted to a page that does not exist: %d", c.manualPageOffset)
 	}
 	c.showPairAtIndex(99)
 	if c.currentPair() != (pagePair{12, 0}) {
@@ -62,8 +62,8 @@ func TestPageTurnMovesBothVersions(t *testing.T) {
 	}
 	c.showPairAtIndex(c.indexOfPair(pagePair{newerPage: 6}))
 	c.selectOlderVersion(c.versions[0])
-	if c.older.version.Number != 1 || c.pageOffset != 0 {
-		t.Errorf("compares with version %d, shifted by %d", c.older.version.Number, c.pageOffset)
+	if c.older.version.Number != 1 || c.manualPageOffset != 0 {
+		t.Errorf("compares with version %d, shifted by %d", c.older.version.Number, c.manualPageOffset)
 	}
 	want("with the first version", 6, 6)
 	c.older.pageView.ZoomBy(2)
@@ -80,7 +80,7 @@ func TestComparePairsPagesByText(t *testing.T) {
 	if c.currentPair() != (pagePair{6, 6}) {
 		t.Fatalf("pair before the mapping is known = %v", c.currentPair())
 	}
-	s.Fake.PageMappingResult = []int{2, 3, 4, 5, 6, 7, 0, 8, 9, 10, 11, 12} // page 7 was removed
+	s.Fake.PageMappingToReturn = []int{2, 3, 4, 5, 6, 7, 0, 8, 9, 10, 11, 12} // page 7 was removed
 	s.Redraw()
 	want := func(what string, p pagePair) {
 		t.Helper()
@@ -103,7 +103,7 @@ func TestComparePairsPagesByText(t *testing.T) {
 	want("by hand", pagePair{1, 1})
 	c.turnPages(4)
 	want("by hand, on", pagePair{5, 5})
-	s.Fake.PageMappingResult = s.Fake.PageMappingResult[:10]
+	s.Fake.PageMappingToReturn = s.Fake.PageMappingToReturn[:10]
 	c.selectOlderVersion(c.versions[0])
 	want("with another version", pagePair{4, 5})
 }
@@ -169,7 +169,7 @@ func TestCompareScreenshots(t *testing.T) {
 	}{
 		{"compare-vi", screentest.VietnameseOptions(1), screentest.TabletSize, func(c *comparePage) { c.shiftOlderVersionPages(-1) }},
 		{"compare-cover-vi", screentest.VietnameseOptions(1), screentest.TabletSize, func(c *comparePage) {
-			c.Reader.(*screentest.Fake).PageMappingResult = []int{2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 0}
+			c.Reader.(*screentest.Fake).PageMappingToReturn = []int{2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 0}
 			c.Shell.Redraw()
 			c.showPairAtIndex(0)
 		}},

@@ -69,13 +69,13 @@ func pairByOffset(olderPageCount, newerPageCount, shift int) []pagePair {
 	return out
 }
 
-// alignPages recomputes which pages of the two versions are shown together, and keeps the current pages on screen.
-// Pages are paired by matching text, unless the user has set a page offset by hand.
-func (c *comparePage) alignPages() {
+// recomputePagePairs recomputes which pages of the two versions are shown together, and keeps the current pages on
+// screen. Pages are paired by matching text, unless the user has set a page offset by hand.
+func (c *comparePage) recomputePagePairs() {
 	was := c.currentPair()
-	rows := pairByOffset(c.older.version.PageCount, c.newer.version.PageCount, c.pageOffset)
-	if !c.manualPairing {
-		if pages, known := c.Reader.PageMapping(c.meetingID, c.item, c.doc, c.older.version.Number, c.newer.version.Number); known && len(pages) == c.older.version.PageCount {
+	rows := pairByOffset(c.older.version.PageCount, c.newer.version.PageCount, c.manualPageOffset)
+	if !c.pairsPagesByOffset {
+		if pages, known := c.Reader.PageMapping(c.meetingID, c.item, c.documentID, c.older.version.Number, c.newer.version.Number); known && len(pages) == c.older.version.PageCount {
 			rows = pairByContent(pages, c.newer.version.PageCount)
 		}
 	}
@@ -133,8 +133,8 @@ func (c *comparePage) showPairAtIndex(rowIndex int) {
 func (c *comparePage) shiftOlderVersionPages(delta int) {
 	p := c.currentPairWithNearestPages()
 	if to := p.olderPage + delta; to >= 1 && to <= c.older.version.PageCount {
-		c.manualPairing, c.pageOffset = true, to-p.newerPage
-		c.alignPages()
+		c.pairsPagesByOffset, c.manualPageOffset = true, to-p.newerPage
+		c.recomputePagePairs()
 		c.currentPairIndex = c.indexOfPair(pagePair{to, p.newerPage})
 		c.Shell.Redraw()
 	}

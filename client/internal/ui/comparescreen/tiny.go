@@ -25,11 +25,11 @@ func (c *comparePage) drawForTinyScreen() fyne.CanvasObject {
 	var middle fyne.CanvasObject = s.pageView
 	switch {
 	case !hasMultipleVersions(c.versions):
-		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.one_version"), widget.StyleBody))
+		middle = pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.one_version"), widget.StyleBody))
 	case s.err != nil:
-		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.ErrorMessage(s.err), widget.StyleBody), widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retryLoading))
+		middle = pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.NewText(i18n.ErrorMessage(s.err), widget.StyleBody), widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, c.retryLoading))
 	case s.doc != nil && (page < 1 || page > s.doc.Pages()):
-		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.no_page"), widget.StyleBody))
+		middle = pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.no_page"), widget.StyleBody))
 	}
 	turn := widget.NewIconButton(icons.RefreshCw, "", func() {
 		c.showOlderVersion = !c.showOlderVersion
@@ -39,13 +39,13 @@ func (c *comparePage) drawForTinyScreen() fyne.CanvasObject {
 	back.SetEnabled(c.currentPairIndex > 0)
 	on := widget.NewIconButton(icons.ChevronRight, "", func() { c.turnPages(1) })
 	on.SetEnabled(c.currentPairIndex < len(c.pagePairs)-1)
-	foot := widget.Inset(4, 4, widget.EqualWidths(200, back, turn, on))
+	foot := widget.WithPadding(4, 4, widget.EqualWidths(200, back, turn, on))
 	caption := widget.NewText(shortVersionLabel(s, page), widget.StyleSecondary)
 	head := fyne.CanvasObject(caption)
 	if hasMultipleVersions(c.versions) {
 		head = widget.Row(8, 0, caption, widget.NewIconButton(icons.Ellipsis, "", func() { c.setAlignControlsVisible(true) }))
 	}
-	return widget.Frame(widget.Column(0, top, widget.Inset(16, 2, head)), middle, widget.Column(0, widget.Divider(), foot))
+	return widget.NewTopMiddleBottomLayout(widget.Column(0, top, widget.WithPadding(16, 2, head)), middle, widget.Column(0, widget.Divider(), foot))
 }
 
 // shortVersionLabel returns a short label with the version number and the page number. If page is 0, the label has no
@@ -69,11 +69,11 @@ func (c *comparePage) drawAlignControls() fyne.CanvasObject {
 		widget.NewText(shortVersionLabel(c.older, c.currentPair().olderPage), widget.StyleStrong),
 	}
 	for _, w := range c.alignmentActions() {
-		b := widget.NewButton(i18n.T(w.labelKey), widget.Outlined, w.run).WithIcon(w.icon)
+		b := widget.NewButton(i18n.T(w.labelTranslationKey), widget.ButtonOutlined, w.run).WithIcon(w.icon)
 		b.SetEnabled(w.enabled)
 		objects = append(objects, b)
 	}
-	pane.SetScrollContent(c.alignControlsScroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
-	closeButton := widget.NewButton(i18n.T("common.close"), widget.Outlined, func() { c.setAlignControlsVisible(false) })
-	return widget.Frame(widget.Inset(12, 6, closeButton), c.alignControlsScroll, nil)
+	pane.SetScrollContent(c.alignControlsScroll, widget.WithPadding(16, 8, widget.Column(theme.Gap, objects...)))
+	closeButton := widget.NewButton(i18n.T("common.close"), widget.ButtonOutlined, func() { c.setAlignControlsVisible(false) })
+	return widget.NewTopMiddleBottomLayout(widget.WithPadding(12, 6, closeButton), c.alignControlsScroll, nil)
 }

@@ -22,7 +22,7 @@ type homePage struct {
 }
 
 func newHomePage(s *Screen) *homePage {
-	return &homePage{screen: s, component: pane.NewFillComponent()}
+	return &homePage{screen: s, component: pane.NewSpaceFillingComponent()}
 }
 
 func (h *homePage) object() fyne.CanvasObject { return h.component.Object() }
@@ -44,12 +44,12 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 	s := h.screen
 	var objects []fyne.CanvasObject
 	if v.CanCreate {
-		objects = append(objects, widget.Flow(theme.Gap,
-			widget.NewButton(i18n.T("desk.new_meeting"), widget.Filled, s.meetingForms.OpenNewMeetingForm).WithIcon(icons.Plus),
-			widget.NewButton(i18n.T("desk.from_earlier"), widget.Outlined, s.openCopySourceList).WithIcon(icons.Copy),
-			widget.NewButton(i18n.T("desk.roster"), widget.Outlined, s.roomAdminPages.OpenRoster).WithIcon(icons.Users),
-			widget.NewButton(i18n.T("lists.title"), widget.Outlined, s.roomAdminPages.OpenSuggestionLists).WithIcon(icons.List),
-			widget.NewButton(i18n.T("rules.title"), widget.Outlined, s.rulesPages.Open).WithIcon(icons.Vote)))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap,
+			widget.NewButton(i18n.T("desk.new_meeting"), widget.ButtonFilled, s.meetingForms.OpenNewMeetingForm).WithIcon(icons.Plus),
+			widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonOutlined, s.openCopySourceList).WithIcon(icons.Copy),
+			widget.NewButton(i18n.T("desk.roster"), widget.ButtonOutlined, s.roomAdminPages.OpenRoster).WithIcon(icons.Users),
+			widget.NewButton(i18n.T("lists.title"), widget.ButtonOutlined, s.roomAdminPages.OpenSuggestionLists).WithIcon(icons.List),
+			widget.NewButton(i18n.T("rules.title"), widget.ButtonOutlined, s.rulesPages.Open).WithIcon(icons.Vote)))
 	}
 	objects = append(objects, buildMaintenanceBanners(v.Maintenance)...)
 	none := true
@@ -62,7 +62,7 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 			continue
 		}
 		none = false
-		objects = append(objects, widget.NewText(group.title, widget.StyleStrong.Colored(theme.Secondary)))
+		objects = append(objects, widget.NewText(group.title, widget.StyleStrong.Colored(theme.SecondaryTextColor)))
 		for _, m := range rows {
 			objects = append(objects, s.meetingCard(m, func() { s.openEditor(m.ID) }))
 		}
@@ -73,7 +73,7 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 	case none:
 		objects = append(objects, widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), i18n.T("desk.none_help"), nil))
 	}
-	return pane.FormLayout(i18n.T("desk.title"), s.leave, pane.Footer(nil, deskui.ConnectionBanners(v.Status)...), objects...)
+	return pane.FormLayout(i18n.T("desk.title"), s.leave, pane.FooterWithNotices(nil, deskui.ConnectionBanners(v.Status)...), objects...)
 }
 
 func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObject {
@@ -82,7 +82,7 @@ func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObje
 	case meeting.Draft:
 		kind = widget.ChipNotice
 	case meeting.Open, meeting.Paused:
-		kind = widget.ChipLive
+		kind = widget.ChipInSession
 	}
 	when := i18n.FormatTimeRange(m.Starts, m.Ends)
 	if when == "" {

@@ -26,21 +26,21 @@ import (
 
 // Services holds the feature services that the package uses.
 type Services struct {
-	Agenda Agenda
-	Device Device
+	Agenda AgendaService
+	Device DeviceService
 	Drafts pane.DraftStore
 
-	Editor editor.Services
-	Forms  meetingform.Services
-	Room   roomadmin.Services
-	Rules  rules.Service
+	Editor       editor.Services
+	MeetingForms meetingform.Services
+	Room         roomadmin.Services
+	Rules        rules.Service
 }
 
-// Agenda is implemented by agenda.Service.
-type Agenda interface{ Meetings() agenda.MeetingsView }
+// AgendaService is implemented by agenda.Service.
+type AgendaService interface{ Meetings() agenda.MeetingsView }
 
-// Device is implemented by device.Device.
-type Device interface {
+// DeviceService is implemented by device.Device.
+type DeviceService interface {
 	OpenMeeting(meetingID string)
 	LeaveMeeting(meetingID string)
 }
@@ -76,12 +76,12 @@ type Screen struct {
 
 // New creates the screen for one meeting or, if meetingID is "", for the list of meetings that the user prepares. The
 // caller must call Close.
-func New(services Services, meetingID string, files filepicker.Files, callbacks Callbacks) *Screen {
+func New(services Services, meetingID string, files filepicker.FileChooser, callbacks Callbacks) *Screen {
 	s := &Screen{services: services, callbacks: callbacks}
-	s.host = pane.NewHost(services.Drafts, s.Refresh)
+	s.host = pane.NewScreenContext(services.Drafts, s.Refresh)
 	s.host.Save = callbacks.SaveFile
 	s.filePicker, s.roomAdminPages, s.rulesPages = filepicker.New(s.host, files), roomadmin.New(s.host, services.Room), rules.New(s.host, services.Rules)
-	s.meetingForms = meetingform.New(s.host, services.Forms, func(id string, lastErr error) {
+	s.meetingForms = meetingform.New(s.host, services.MeetingForms, func(id string, lastErr error) {
 		s.openEditor(id)
 		s.topEditor.Meeting.ShowCommandResult(lastErr)
 	})
@@ -161,7 +161,7 @@ func (s *Screen) leave() {
 }
 
 func (s *Screen) newEditor(id string, depth int, onLeave func()) *editor.Editor {
-	return editor.New(s.host, id, s.services.Editor, editor.Options{Forms: s.meetingForms, Files: s.filePicker, Votes: s.callbacks.Votes, PageStackDepth: depth,
+	return editor.New(s.host, id, s.services.Editor, editor.Options{MeetingForms: s.meetingForms, FilePicker: s.filePicker, Votes: s.callbacks.Votes, PageStackDepth: depth,
 		OnLeave: onLeave, OnOpenRules: s.rulesPages.Open, OnOpenDocument: s.callbacks.OnOpenDocument})
 }
 
@@ -183,9 +183,9 @@ func (s *Screen) openEditor(id string) {
 // setActiveEditor makes ed, which may be nil, the only active editor.
 func (s *Screen) setActiveEditor(ed *editor.Editor) {
 	if s.topEditor != nil {
-		s.topEditor.Meeting.Inactive = true
+		s.topEditor.Meeting.IsEditorClosedOrCovered = true
 	}
 	if s.topEditor = ed; ed != nil {
-		ed.Meeting.Inactive = false
+		ed.Meeting.IsEditorClosedOrCovered = false
 	}
 }

@@ -59,7 +59,7 @@ func TestCopyThisMeeting(t *testing.T) {
 
 // The editor of a copied meeting opens on top of the meeting list or the original meeting's editor. The new editor must
 // behave as the top page, although the page stack contains other pages below it.
-func TestEditorOverAnotherEditor(t *testing.T) {
+func TestOpenEditorOnTopOfAnotherEditor(t *testing.T) {
 	run := func(name string, check func(*testing.T, harness)) {
 		t.Run(name, func(t *testing.T) {
 			homeSuite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
@@ -97,7 +97,7 @@ func TestEditorOverAnotherEditor(t *testing.T) {
 func TestRefusedMeetingCopy(t *testing.T) {
 	meetingSuite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
 		b.TapCard(i18n.T("desk.copy_this"))
-		b.Fake.Err = device.NewError("too_many")
+		b.Fake.ErrToReturn = device.NewError("too_many")
 		b.PressButton(i18n.T("desk.create"))
 		if b.UI.topEditor.Meeting.ID != "new" || b.UI.topEditor.Meeting.RefusalCode != "too_many" {
 			t.Errorf("editor of %s shows refusal %q", b.UI.topEditor.Meeting.ID, b.UI.topEditor.Meeting.RefusalCode)
@@ -182,7 +182,7 @@ func TestOnlyOwnMeetingsAreListed(t *testing.T) {
 
 func TestConnectionStateIsShown(t *testing.T) {
 	offline := desktest.DraftMeetingView()
-	offline.Status.ConnState = session.Offline
+	offline.Status.ConnState = session.ConnOffline
 	meetingSuite.Run(t, offline, func(b harness) {
 		if !b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("no offline banner in the editor")
@@ -192,8 +192,8 @@ func TestConnectionStateIsShown(t *testing.T) {
 		if b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("offline banner while connected")
 		}
-		b.Fake.MeetingList.Status.ConnState = session.Offline
-		b.Fake.Roster.Status.ConnState = session.Offline
+		b.Fake.MeetingList.Status.ConnState = session.ConnOffline
+		b.Fake.Roster.Status.ConnState = session.ConnOffline
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("no offline banner on the meeting list")

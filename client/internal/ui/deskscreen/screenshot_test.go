@@ -10,12 +10,12 @@ import (
 
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	homeSuite.Screenshot(t, "home", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
-	homeSuite.Screenshot(t, "home-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, nil)
-	homeSuite.Screenshot(t, "home-upkeep", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showMaintenanceAlerts)
-	homeSuite.Screenshot(t, "home-recovery-phone", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, showRecoverySheetAlert)
-	homeSuite.Screenshot(t, "home-upkeep-phone-en-dark", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, showMaintenanceAlerts)
-	homeSuite.Screenshot(t, "copy-list-en", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.openCopySourceList() })
+	homeSuite.TakeScreenshot(t, "home", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
+	homeSuite.TakeScreenshot(t, "home-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, nil)
+	homeSuite.TakeScreenshot(t, "home-upkeep", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showMaintenanceAlerts)
+	homeSuite.TakeScreenshot(t, "home-recovery-phone", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, showRecoverySheetAlert)
+	homeSuite.TakeScreenshot(t, "home-upkeep-phone-en-dark", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, showMaintenanceAlerts)
+	homeSuite.TakeScreenshot(t, "copy-list-en", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.openCopySourceList() })
 }
 
 func TestPagesFitSmallPhone(t *testing.T) {

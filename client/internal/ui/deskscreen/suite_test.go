@@ -18,8 +18,8 @@ var homeSuite, meetingSuite = newSuite(""), newSuite("m")
 func newSuite(meetingID string) desktest.Suite[*Screen] {
 	return func(f *desktest.Fake) (*Screen, *pane.Host) {
 		s := New(Services{Agenda: f, Device: f, Drafts: f, Rules: f,
-			Forms: meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f},
-			Room:  roomadmin.Services{Agenda: f, RoomAdmin: f},
+			MeetingForms: meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f},
+			Room:         roomadmin.Services{Agenda: f, RoomAdmin: f},
 			Editor: editor.Services{Agenda: f, Chair: f, MeetingAdmin: f, RoomAdmin: f, Tasks: f,
 				Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f},
 				Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},

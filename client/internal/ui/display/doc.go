@@ -1,6 +1,6 @@
 // Package display holds formatting and small widgets that several screen packages share: names, dates, chips, upload
-// rows and seat states. It also defines Section and FloorControls, which let one screen package show content from
-// another, and Document, which page views display.
+// rows and seat states. It also defines Section and RequestToSpeakControls, which let one screen package show content
+// from another, and Document, which page views display.
 package display
 
 import (
@@ -25,8 +25,8 @@ type Section struct {
 	Draw func() []fyne.CanvasObject
 }
 
-// FloorControls are the controls with which the user asks to speak in one meeting.
-type FloorControls interface {
+// RequestToSpeakControls are the controls with which the user asks to speak in one meeting.
+type RequestToSpeakControls interface {
 	// Model loads and returns the state that the controls display. The other methods use the state from the last call
 	// of Model.
 	Model() any
@@ -44,8 +44,8 @@ type FloorControls interface {
 // loading fails, it returns nil and the error.
 type DocumentLoader func(meetingID string, item meeting.ItemID, hash string) (d Document, err error)
 
-// SearchDebounce is how long typing must pause before a search runs.
-const SearchDebounce = 450 * time.Millisecond
+// SearchDebounceDelay is how long typing must pause before a search runs.
+const SearchDebounceDelay = 450 * time.Millisecond
 
 // Document provides the pages that a page view displays. It also provides the document's outline, signatures and text.
 type Document interface {

@@ -30,7 +30,7 @@ func RoundDownloadProgress(docs []agenda.DocumentRow) []agenda.DocumentRow {
 // ItemTitle returns the title of an item, or a neutral placeholder if the title is hidden from the user.
 func ItemTitle(i agenda.ItemRow) string {
 	if i.Title == "" {
-		return i18n.T(i.TitleKey)
+		return i18n.T(i.TitleTranslationKey)
 	}
 	return i.Title
 }
@@ -38,9 +38,9 @@ func ItemTitle(i agenda.ItemRow) string {
 // ConnectionChip returns a chip with the connection state, or nil while connected.
 func ConnectionChip(status agenda.Status) fyne.CanvasObject {
 	switch status.ConnState {
-	case session.Offline, session.Ended:
+	case session.ConnOffline, session.ConnEnded:
 		return widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline)
-	case session.Connecting:
+	case session.ConnConnecting:
 		return widget.NewChip(i18n.T("state.connecting"), widget.ChipNeutral)
 	}
 	return nil
@@ -65,7 +65,7 @@ func InvitationReplyLabel(r meeting.RSVPReply) (label string, icon icons.Name) {
 		return i18n.T("answer.coming"), icons.Check
 	case meeting.Absent:
 		return i18n.T("answer.absent"), icons.X
-	case meeting.StandsIn:
+	case meeting.SendsSubstitute:
 		return i18n.T("answer.stand_in"), icons.Users
 	}
 	return i18n.T("answer.none"), icons.Clock

@@ -47,9 +47,9 @@ func JoinWithDots(parts ...string) string {
 	return strings.Join(full, " · ")
 }
 
-// Initials returns the first letters of the last two words of a name. Many Vietnamese people share a family name, which
-// comes first, so the last words identify a person best.
-func Initials(name string) string {
+// NameInitials returns the first letters of the last two words of a name. Many Vietnamese people share a family name,
+// which comes first, so the last words identify a person best.
+func NameInitials(name string) string {
 	parts := strings.Fields(name)
 	if len(parts) > 2 {
 		parts = parts[len(parts)-2:]

@@ -33,9 +33,9 @@ const (
 	maxListedScannedDocuments = 6
 )
 
-// Finder searches the documents of a meeting and lists the hits. The document reader shows a Finder as a panel, and the
-// agenda shows one as a full screen. Both display one shared query and its results.
-type Finder struct {
+// SearchPanel searches the documents of a meeting and lists the hits. The document reader shows a Finder as a panel,
+// and the agenda shows one as a full screen. Both display one shared query and its results.
+type SearchPanel struct {
 	QueryField         *input.TextField
 	SearchAllDocuments bool              // search all documents even if there is a current one
 	MaxListedHits      int               // number of hits listed
@@ -53,8 +53,8 @@ type Finder struct {
 // New returns a Finder for a meeting and restores the last search in that meeting. The hash function returns the hash
 // of the open document, or "" if there is none. The open function displays a hit; it also receives the hit's index
 // among all hits.
-func New(s *shell.Shell, service Service, meetingID string, hash func() string, open func(int, reader.SearchHit)) *Finder {
-	f := &Finder{shell: s, service: service, meetingID: meetingID, currentDocumentHash: hash, openHit: open, MaxListedHits: hitsPageSize, CurrentHitIndex: -1}
+func New(s *shell.Shell, service Service, meetingID string, hash func() string, open func(int, reader.SearchHit)) *SearchPanel {
+	f := &SearchPanel{shell: s, service: service, meetingID: meetingID, currentDocumentHash: hash, openHit: open, MaxListedHits: hitsPageSize, CurrentHitIndex: -1}
 	f.QueryField = input.NewTextField("", i18n.T("search.hint"))
 	f.Model()
 	f.SearchAllDocuments = f.View.Scope.Hash == ""
@@ -69,7 +69,7 @@ func New(s *shell.Shell, service Service, meetingID string, hash func() string, 
 }
 
 // Model loads and returns the results so far.
-func (f *Finder) Model() reader.SearchView {
+func (f *SearchPanel) Model() reader.SearchView {
 	f.View = f.service.SearchResults(f.meetingID)
 	if f.CurrentHitIndex >= f.View.HitCount {
 		f.CurrentHitIndex = -1
@@ -78,19 +78,19 @@ func (f *Finder) Model() reader.SearchView {
 }
 
 // Close cancels any scheduled search. A search is scheduled when the user types, and runs only after typing pauses.
-func (f *Finder) Close() {
+func (f *SearchPanel) Close() {
 	if f.debounceTimer != nil {
 		f.debounceTimer.Stop()
 	}
 }
 
 // debounceSearch runs the search once typing has paused.
-func (f *Finder) debounceSearch() {
+func (f *SearchPanel) debounceSearch() {
 	f.Close()
-	f.debounceTimer = time.AfterFunc(display.SearchDebounce, func() { mainthread.Do(f.Search) })
+	f.debounceTimer = time.AfterFunc(display.SearchDebounceDelay, func() { mainthread.Do(f.Search) })
 }
 
-func (f *Finder) scope() reader.SearchScope {
+func (f *SearchPanel) scope() reader.SearchScope {
 	if f.SearchAllDocuments {
 		return reader.SearchScope{}
 	}
@@ -99,7 +99,7 @@ func (f *Finder) scope() reader.SearchScope {
 
 // Search runs the search. It does nothing if the previous search succeeded and neither the query nor the scope has
 // changed since then.
-func (f *Finder) Search() {
+func (f *SearchPanel) Search() {
 	f.Close()
 	in := f.scope()
 	if f.QueryField.Text() == f.View.Phrase && in == f.View.Scope && f.View.ErrorCode == "" {
@@ -113,7 +113,7 @@ func (f *Finder) Search() {
 }
 
 // Reset clears the search.
-func (f *Finder) Reset() {
+func (f *SearchPanel) Reset() {
 	f.QueryField.SetText("")
 	f.Close()
 	f.CurrentHitIndex = -1
@@ -121,11 +121,11 @@ func (f *Finder) Reset() {
 	f.shell.Update()
 }
 
-// Focus moves the keyboard focus to the search field.
-func (f *Finder) Focus() { f.shell.Window.Canvas().Focus(f.QueryField.Focusable()) }
+// FocusQueryField moves the keyboard focus to the search field.
+func (f *SearchPanel) FocusQueryField() { f.shell.Window.Canvas().Focus(f.QueryField.Focusable()) }
 
 // GoToAdjacentHit moves to the next or previous hit, wrapping around.
-func (f *Finder) GoToAdjacentHit(delta int) {
+func (f *SearchPanel) GoToAdjacentHit(delta int) {
 	hits := f.View.Hits()
 	if len(hits) == 0 {
 		return
@@ -137,14 +137,14 @@ func (f *Finder) GoToAdjacentHit(delta int) {
 	f.selectHit(((f.CurrentHitIndex+delta)%n+n)%n, hits)
 }
 
-func (f *Finder) selectHit(index int, hits []reader.SearchHit) {
+func (f *SearchPanel) selectHit(index int, hits []reader.SearchHit) {
 	f.CurrentHitIndex = index
 	f.shell.Window.Canvas().Unfocus() // keys now go to the page
 	f.openHit(index, hits[index])
 }
 
 // Draw returns the search field, the scope choice and the results.
-func (f *Finder) Draw() []fyne.CanvasObject {
+func (f *SearchPanel) Draw() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{f.QueryField}
 	if f.currentDocumentHash() != "" {
 		at := map[bool]int{false: 0, true: 1}[f.SearchAllDocuments]
@@ -153,11 +153,11 @@ func (f *Finder) Draw() []fyne.CanvasObject {
 			f.Search()
 		}))
 	}
-	return append(out, f.Results()...)
+	return append(out, f.BuildResultList()...)
 }
 
-// Results returns the status messages and the hits.
-func (f *Finder) Results() []fyne.CanvasObject {
+// BuildResultList returns the status messages and the hits.
+func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 	v := f.View
 	if v.Phrase == "" {
 		return []fyne.CanvasObject{widget.NewText(i18n.T("search.help"), widget.StyleSecondary)}
@@ -168,7 +168,7 @@ func (f *Finder) Results() []fyne.CanvasObject {
 		if index >= f.MaxListedHits {
 			break
 		}
-		out = append(out, widget.Inset(0, 4, widget.Column(2, widget.NewText(display.JoinWithDots(i18n.T("agenda.item", g.ItemNumber), g.Title), widget.StyleStrong),
+		out = append(out, widget.WithPadding(0, 4, widget.Column(2, widget.NewText(display.JoinWithDots(i18n.T("agenda.item", g.ItemNumber), g.Title), widget.StyleStrong),
 			widget.NewText(i18n.N("search.hits", len(g.Hits)), widget.StyleSecondary))))
 		var rows []fyne.CanvasObject
 		for _, h := range g.Hits {
@@ -177,12 +177,12 @@ func (f *Finder) Results() []fyne.CanvasObject {
 			}
 			n := index
 			index++
-			rows = append(rows, widget.NewExcerpt(strconv.Itoa(h.Position.Place.Page), h.Before, h.Match, h.After, n == f.CurrentHitIndex, func() { f.selectHit(n, hits) }))
+			rows = append(rows, widget.NewDocumentExcerptRow(strconv.Itoa(h.Position.Place.Page), h.TextBefore, h.MatchedText, h.TextAfter, n == f.CurrentHitIndex, func() { f.selectHit(n, hits) }))
 		}
 		out = append(out, widget.Column(0, rows...))
 	}
 	if index < v.HitCount {
-		out = append(out, widget.NewButton(i18n.T("search.more", v.HitCount-index), widget.Outlined, func() {
+		out = append(out, widget.NewButton(i18n.T("search.more", v.HitCount-index), widget.ButtonOutlined, func() {
 			f.MaxListedHits += hitsPageSize
 			f.shell.Redraw()
 		}))
@@ -191,7 +191,7 @@ func (f *Finder) Results() []fyne.CanvasObject {
 }
 
 // statusMessages returns the search status and lists what could not be searched.
-func (f *Finder) statusMessages() []fyne.CanvasObject {
+func (f *SearchPanel) statusMessages() []fyne.CanvasObject {
 	v := f.View
 	var out []fyne.CanvasObject
 	say := func(text string) { out = append(out, widget.NewText(text, widget.StyleSecondary)) }
@@ -201,7 +201,7 @@ func (f *Finder) statusMessages() []fyne.CanvasObject {
 			f.View.Phrase = ""
 			f.Search()
 		}))
-	case v.Busy && v.HitCount == 0:
+	case v.IsSearching && v.HitCount == 0:
 		say(i18n.T("search.busy"))
 	case v.HitCount == 0:
 		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleStrong))
@@ -213,7 +213,7 @@ func (f *Finder) statusMessages() []fyne.CanvasObject {
 	default:
 		say(i18n.N("search.hits_in", v.HitCount, i18n.N("agenda.documents", len(v.Groups))))
 	}
-	if v.Offline {
+	if v.SearchedCacheOnly {
 		text := i18n.T("search.kept")
 		if v.UncachedPageCount > 0 {
 			text += " " + i18n.N("search.missing", v.UncachedPageCount)
@@ -223,9 +223,9 @@ func (f *Finder) statusMessages() []fyne.CanvasObject {
 	if v.UnindexedPageCount > 0 {
 		say(i18n.N("search.unread", v.UnindexedPageCount))
 	}
-	for i, s := range v.Unsearchable {
+	for i, s := range v.UnsearchableDocuments {
 		if i == maxListedScannedDocuments {
-			say(i18n.N("search.more_scans", len(v.Unsearchable)-i))
+			say(i18n.N("search.more_scans", len(v.UnsearchableDocuments)-i))
 			break
 		}
 		text := i18n.T("search.scan", s.Title)
@@ -238,7 +238,7 @@ func (f *Finder) statusMessages() []fyne.CanvasObject {
 }
 
 // NavigationBar returns the bar for stepping through hits in the reader, or nil if there are none.
-func (f *Finder) NavigationBar(narrow bool) fyne.CanvasObject {
+func (f *SearchPanel) NavigationBar(narrow bool) fyne.CanvasObject {
 	if f.View.HitCount == 0 {
 		return nil
 	}

@@ -30,47 +30,47 @@ type Folder struct{ Name, Path string }
 // FolderListing holds the subfolders and supported files of a folder, each sorted by name. Parent is "" for a root
 // folder. Truncated is set if the folder has more entries than are listed.
 type FolderListing struct {
-	Path, Parent string
-	Folders      []Folder
-	Files        []FileEntry
-	Truncated    bool
+	Path, ParentPath string
+	Folders          []Folder
+	Files            []FileEntry
+	Truncated        bool
 }
 
 // FileEntry is a supported file in a FolderListing.
 type FileEntry struct {
-	File     admin.File
-	Modified time.Time // time of the last change
+	File       admin.File
+	ModifiedAt time.Time // time of the last change
 }
 
 // fileBrowserPage is the built-in file chooser.
 type fileBrowserPage struct {
-	picker      *Picker
-	source      FileBrowser
-	multiSelect bool
-	selectAll   bool // select all files when a folder is opened
-	onChosen    func([]admin.File)
+	picker                *Picker
+	browser               FileBrowser
+	multiSelect           bool
+	selectAllOnFolderOpen bool // select all files when a folder is opened
+	onChosen              func([]admin.File)
 
-	listing             FolderListing
-	loading             bool
-	loadFailed          bool
-	selectedFileIndexes map[int]bool // by index in listing.Files
-	folderRequestSeq    int          // incremented for each folder opened
-	list                *sortable.List
-	addButton           *widget.Button
+	listing                   FolderListing
+	loading                   bool
+	loadFailed                bool
+	selectedFileIndexes       map[int]bool // by index in listing.Files
+	latestFolderRequestNumber int          // incremented for each folder opened
+	list                      *sortable.List
+	addButton                 *widget.Button
 }
 
 func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 	x.picker = fp
 	x.list = sortable.NewList(fp.host.Lifecycle, nil)
 	x.list.OnTap = x.onTap
-	x.addButton = widget.NewButton(i18n.T("desk.add_documents"), widget.Filled, x.confirmSelection).WithIcon(icons.Check)
+	x.addButton = widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonFilled, x.confirmSelection).WithIcon(icons.Check)
 	folder := fp.LastFolder
-	if places := x.source.Roots(); folder == "" && len(places) > 0 {
+	if places := x.browser.Roots(); folder == "" && len(places) > 0 {
 		folder = places[0].Path
 	}
 	x.loading = true
 	fp.host.Push(func() (any, bool) {
-		return []any{x.folderRequestSeq, x.loading, x.loadFailed, pane.CurrentDisplaySettings()}, true
+		return []any{x.latestFolderRequestNumber, x.loading, x.loadFailed, pane.CurrentDisplaySettings()}, true
 	}, x.build)
 	x.openFolder(folder)
 }
@@ -79,12 +79,12 @@ func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 // and taps on its entries are ignored.
 func (x *fileBrowserPage) openFolder(folder string) {
 	x.loading, x.loadFailed = true, false
-	x.folderRequestSeq++
-	seq := x.folderRequestSeq
+	x.latestFolderRequestNumber++
+	seq := x.latestFolderRequestNumber
 	go func() {
-		l, err := x.source.List(folder)
-		x.picker.host.Lifecycle.Post(func() {
-			if x.folderRequestSeq != seq {
+		l, err := x.browser.List(folder)
+		x.picker.host.Lifecycle.RunOnMainThread(func() {
+			if x.latestFolderRequestNumber != seq {
 				return // another folder was opened meanwhile
 			}
 			x.loading, x.loadFailed = false, err != nil
@@ -92,12 +92,12 @@ func (x *fileBrowserPage) openFolder(folder string) {
 				x.listing, x.selectedFileIndexes = l, map[int]bool{}
 				x.picker.LastFolder = l.Path
 				for n := range l.Files {
-					x.selectedFileIndexes[n] = x.selectAll
+					x.selectedFileIndexes[n] = x.selectAllOnFolderOpen
 				}
 			}
 			x.refresh()
 			x.picker.host.Stack.Refresh()
-			if x.selectAll && x.addButton.Enabled() { // everything is selected, so the user only has to confirm
+			if x.selectAllOnFolderOpen && x.addButton.Enabled() { // everything is selected, so the user only has to confirm
 				pane.Focus(x.picker.host.Stack.Object(), x.addButton)
 			}
 		})
@@ -106,10 +106,10 @@ func (x *fileBrowserPage) openFolder(folder string) {
 
 func (x *fileBrowserPage) build() fyne.CanvasObject {
 	var places []fyne.CanvasObject
-	for _, p := range x.source.Roots() {
-		places = append(places, widget.NewButton(p.Name, widget.Outlined, func() { x.openFolder(p.Path) }).WithIcon(icons.FolderOpen))
+	for _, p := range x.browser.Roots() {
+		places = append(places, widget.NewButton(p.Name, widget.ButtonOutlined, func() { x.openFolder(p.Path) }).WithIcon(icons.FolderOpen))
 	}
-	objects := []fyne.CanvasObject{widget.Flow(8, places...)}
+	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, places...)}
 	switch {
 	case x.loading:
 		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
@@ -126,11 +126,11 @@ func (x *fileBrowserPage) build() fyne.CanvasObject {
 		}
 	}
 	fp := x.picker
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.Outlined, fp.host.Back)}
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, fp.host.Back)}
 	if x.multiSelect {
-		buttons = append(buttons, widget.NewButton(i18n.T("files.all"), widget.Outlined, x.toggleSelectAll), x.addButton)
+		buttons = append(buttons, widget.NewButton(i18n.T("files.all"), widget.ButtonOutlined, x.toggleSelectAll), x.addButton)
 	}
-	return pane.FormLayout(i18n.T("files.choose"), fp.host.Back, widget.Flow(theme.Gap, buttons...), objects...)
+	return pane.FormLayout(i18n.T("files.choose"), fp.host.Back, widget.NewWrappingRow(theme.Gap, buttons...), objects...)
 }
 
 // refresh updates the rows and the add button.
@@ -140,16 +140,16 @@ func (x *fileBrowserPage) refresh() {
 		card.Compact = true
 		rows = append(rows, sortable.Row{ID: id, Card: card})
 	}
-	if x.listing.Parent != "" {
+	if x.listing.ParentPath != "" {
 		row("up", widget.CardData{Badge: widget.Badge{Icon: icons.ArrowUp}, Title: i18n.T("files.up"), ShowChevron: true})
 	}
 	for n, p := range x.listing.Folders {
 		row("d"+strconv.Itoa(n), widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: p.Name, ShowChevron: true})
 	}
 	for n, f := range x.listing.Files {
-		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: i18n.JoinWithDots(i18n.FormatFileSize(f.File.Size), i18n.FormatShortDate(f.Modified)), Selected: x.selectedFileIndexes[n]}
+		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: i18n.JoinWithDots(i18n.FormatFileSize(f.File.Size), i18n.FormatShortDate(f.ModifiedAt)), Selected: x.selectedFileIndexes[n]}
 		if x.selectedFileIndexes[n] {
-			card.Badge = widget.Badge{Done: true}
+			card.Badge = widget.Badge{ShowsCheckMark: true}
 		}
 		row("f"+strconv.Itoa(n), card)
 	}
@@ -164,7 +164,7 @@ func (x *fileBrowserPage) onTap(id string) {
 	switch {
 	case x.loading:
 	case id == "up":
-		x.openFolder(x.listing.Parent)
+		x.openFolder(x.listing.ParentPath)
 	case err != nil:
 	case id[0] == 'd' && n < len(x.listing.Folders):
 		x.openFolder(x.listing.Folders[n].Path)

@@ -10,17 +10,17 @@ import (
 	"phonghop/client/internal/feature/admin"
 )
 
-// Dialogs implements Files with Fyne dialogs on Window. In a web browser it uses the browser's file dialog.
-type Dialogs struct{ Window fyne.Window }
+// FileDialogs implements Files with Fyne dialogs on Window. In a web browser it uses the browser's file dialog.
+type FileDialogs struct{ Window fyne.Window }
 
 // CanPickFolder implements Files.
-func (Dialogs) CanPickFolder() bool {
+func (FileDialogs) CanPickFolder() bool {
 	d := fyne.CurrentDevice()
 	return !d.IsMobile() && !d.IsBrowser()
 }
 
 // PickFolder implements Files.
-func (d Dialogs) PickFolder(onChosen func([]admin.File)) {
+func (d FileDialogs) PickFolder(onChosen func([]admin.File)) {
 	open := dialog.NewFolderOpen(func(folder fyne.ListableURI, err error) {
 		if err != nil || folder == nil {
 			onChosen(nil)

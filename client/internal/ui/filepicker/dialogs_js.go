@@ -19,7 +19,7 @@ import (
 const blobChunkSize = 1 << 20
 
 // Pick implements Files with the browser's file dialog, which allows multiple selection.
-func (d Dialogs) Pick(onChosen func([]admin.File)) {
+func (d FileDialogs) Pick(onChosen func([]admin.File)) {
 	input := js.Global().Get("document").Call("createElement", "input")
 	input.Set("type", "file")
 	input.Set("multiple", true)
@@ -34,7 +34,7 @@ func (d Dialogs) Pick(onChosen func([]admin.File)) {
 		list := input.Get("files")
 		var files []admin.File
 		for i := range list.Length() {
-			files = append(files, blobFile(list.Index(i)))
+			files = append(files, fileFromBlob(list.Index(i)))
 		}
 		end(files)
 		return nil
@@ -59,7 +59,7 @@ func acceptedFileTypes() []string {
 	return all
 }
 
-func blobFile(blob js.Value) admin.File {
+func fileFromBlob(blob js.Value) admin.File {
 	size := int64(blob.Get("size").Float())
 	return admin.File{Name: blob.Get("name").String(), Size: size, Open: func() (io.ReadCloser, error) { return &blobReader{blob: blob, size: size}, nil }}
 }
@@ -143,7 +143,7 @@ func (r *blobReader) Close() error {
 }
 
 // Browser implements Files. It returns nil because web browsers have their own file dialog.
-func (Dialogs) Browser() FileBrowser { return nil }
+func (FileDialogs) Browser() FileBrowser { return nil }
 
 // fileSize returns -1, because the size of a URI is unknown in the browser.
 func fileSize(fyne.URI) int64 { return -1 }

@@ -12,7 +12,7 @@ import (
 )
 
 // Pick implements Files. Fyne's dialog can select only one file.
-func (d Dialogs) Pick(onChosen func([]admin.File)) {
+func (d FileDialogs) Pick(onChosen func([]admin.File)) {
 	open := dialog.NewFileOpen(func(r fyne.URIReadCloser, err error) {
 		if err != nil || r == nil {
 			onChosen(nil)

@@ -22,7 +22,7 @@ import (
 const maxFolderEntries = 5000
 
 // Browser implements Files. Desktops use the built-in file chooser; on mobile devices it returns nil.
-func (Dialogs) Browser() FileBrowser {
+func (FileDialogs) Browser() FileBrowser {
 	if fyne.CurrentDevice().IsMobile() {
 		return nil
 	}
@@ -31,7 +31,7 @@ func (Dialogs) Browser() FileBrowser {
 }
 
 // diskBrowser is a FileBrowser for the local file system.
-type diskBrowser struct{ home string }
+type diskBrowser struct{ homeDir string }
 
 func (d diskBrowser) Roots() []Folder {
 	var out []Folder
@@ -40,16 +40,16 @@ func (d diskBrowser) Roots() []Folder {
 			out = append(out, Folder{name, path})
 		}
 	}
-	if d.home != "" {
+	if d.homeDir != "" {
 		for _, names := range [][]string{{"files.downloads", "Downloads", "Tải về", "Tải xuống"}, {"files.documents", "Documents", "Tài liệu"},
 			{"files.desktop", "Desktop", "Màn hình nền"}} {
 			for _, name := range names[1:] {
-				add(i18n.T(names[0]), filepath.Join(d.home, name))
+				add(i18n.T(names[0]), filepath.Join(d.homeDir, name))
 			}
 		}
-		add(i18n.T("files.home"), d.home)
+		add(i18n.T("files.home"), d.homeDir)
 	}
-	for _, path := range driveMountPoints(filepath.Base(d.home)) {
+	for _, path := range driveMountPoints(filepath.Base(d.homeDir)) {
 		name := filepath.Base(path)
 		if runtime.GOOS == "windows" {
 			name = path
@@ -80,7 +80,7 @@ func driveMountPoints(user string) []string {
 func (d diskBrowser) List(folder string) (FolderListing, error) {
 	l := FolderListing{Path: folder}
 	if parent := filepath.Dir(folder); parent != folder {
-		l.Parent = parent
+		l.ParentPath = parent
 	}
 	entries, err := os.ReadDir(folder)
 	if err != nil {
@@ -101,7 +101,11 @@ func (d diskBrowser) List(folder string) (FolderListing, error) {
 			l.Files = append(l.Files, FileEntry{admin.File{Name: e.Name(), Size: info.Size(), Open: func() (io.ReadCloser, error) { return os.Open(path) }}, info.ModTime()})
 		}
 	}
-	slices.SortStableFunc(l.Folders, func(a, b Folder) int { return cmp.Compare(text.Fold(a.Name), text.Fold(b.Name)) })
-	slices.SortStableFunc(l.Files, func(a, b FileEntry) int { return cmp.Compare(text.Fold(a.File.Name), text.Fold(b.File.Name)) })
+	slices.SortStableFunc(l.Folders, func(a, b Folder) int {
+		return cmp.Compare(text.LowerWithoutAccents(a.Name), text.LowerWithoutAccents(b.Name))
+	})
+	slices.SortStableFunc(l.Files, func(a, b FileEntry) int {
+		return cmp.Compare(text.LowerWithoutAccents(a.File.Name), text.LowerWithoutAccents(b.File.Name))
+	})
 	return l, nil
 }

@@ -19,7 +19,7 @@ func TestDiskBrowserList(t *testing.T) {
 		t.Fatal(err)
 	}
 	l, err := diskBrowser{dir}.List(dir)
-	if err != nil || len(l.Folders) != 1 || len(l.Files) != 5 || l.Files[0].File.Name != "a.PDF" || l.Files[0].File.Size != 4 || l.Parent != filepath.Dir(dir) {
+	if err != nil || len(l.Folders) != 1 || len(l.Files) != 5 || l.Files[0].File.Name != "a.PDF" || l.Files[0].File.Size != 4 || l.ParentPath != filepath.Dir(dir) {
 		t.Errorf("%+v %v", l, err)
 	}
 	if p := (diskBrowser{dir}).Roots(); len(p) < 2 || p[0].Path != filepath.Join(dir, "Downloads") {

@@ -9,10 +9,10 @@ import (
 // ShowFolder opens the built-in file chooser on a folder, with the given files already selected. Unlike the real
 // chooser, it does not read the folder in the background.
 func (fp *Picker) ShowFolder(folder string, selected map[int]bool) {
-	x := &fileBrowserPage{picker: fp, source: fp.Files.Browser(), multiSelect: true, selectedFileIndexes: selected}
+	x := &fileBrowserPage{picker: fp, browser: fp.Chooser.Browser(), multiSelect: true, selectedFileIndexes: selected}
 	x.list = sortable.NewList(fp.host.Lifecycle, nil)
-	x.addButton = widget.NewButton("", widget.Filled, nil).WithIcon(icons.Check)
-	x.listing, _ = x.source.List(folder)
+	x.addButton = widget.NewButton("", widget.ButtonFilled, nil).WithIcon(icons.Check)
+	x.listing, _ = x.browser.List(folder)
 	x.refresh()
 	fp.host.Push(func() (any, bool) { return 0, true }, x.build)
 }

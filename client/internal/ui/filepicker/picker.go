@@ -16,14 +16,14 @@ import (
 
 // Picker chooses files for one screen. Use it only on the main goroutine.
 type Picker struct {
-	Files Files
+	Chooser FileChooser
 	// LastFolder is the folder in which the built-in chooser opens next, or "" for the default.
 	LastFolder string
 	host       *pane.Host
 }
 
 // New creates a picker that opens its pages on host.
-func New(host *pane.Host, files Files) *Picker { return &Picker{Files: files, host: host} }
+func New(host *pane.Host, files FileChooser) *Picker { return &Picker{Chooser: files, host: host} }
 
 // SupportsFileDrop reports whether files can be dropped on the window.
 func SupportsFileDrop() bool {
@@ -33,20 +33,20 @@ func SupportsFileDrop() bool {
 // PickFiles lets the user choose files, and calls onChosen with the selection, which may be empty. If the user leaves
 // the page first, onChosen is not called.
 func (fp *Picker) PickFiles(multiple bool, onChosen func([]admin.File)) {
-	if b := fp.Files.Browser(); b != nil {
-		fp.openFileBrowser(&fileBrowserPage{source: b, multiSelect: multiple, onChosen: onChosen})
+	if b := fp.Chooser.Browser(); b != nil {
+		fp.openFileBrowser(&fileBrowserPage{browser: b, multiSelect: multiple, onChosen: onChosen})
 		return
 	}
-	fp.Files.Pick(onChosen)
+	fp.Chooser.Pick(onChosen)
 }
 
 // PickFolder is like PickFiles, but selects all files of a folder.
 func (fp *Picker) PickFolder(onChosen func([]admin.File)) {
-	if b := fp.Files.Browser(); b != nil {
-		fp.openFileBrowser(&fileBrowserPage{source: b, multiSelect: true, selectAll: true, onChosen: onChosen})
+	if b := fp.Chooser.Browser(); b != nil {
+		fp.openFileBrowser(&fileBrowserPage{browser: b, multiSelect: true, selectAllOnFolderOpen: true, onChosen: onChosen})
 		return
 	}
-	fp.Files.PickFolder(onChosen)
+	fp.Chooser.PickFolder(onChosen)
 }
 
 // MaxFiles is the maximum number of files accepted at once. The file choosers return all selected files and do not
@@ -86,13 +86,13 @@ func (fp *Picker) UnpackArchives(files []admin.File, rejected []string, done fun
 				}
 			}
 		}
-		fp.host.Lifecycle.Post(func() { done(out, rejected, problem) })
+		fp.host.Lifecycle.RunOnMainThread(func() { done(out, rejected, problem) })
 	}()
 }
 
-// Files lets the user choose files on the device. onChosen is called on the main goroutine, with no files if the user
-// cancels.
-type Files interface {
+// FileChooser lets the user choose files on the device. onChosen is called on the main goroutine, with no files if the
+// user cancels.
+type FileChooser interface {
 	// Pick selects one file, or several if the device's dialog supports that.
 	Pick(onChosen func([]admin.File))
 	// PickFolder selects all supported files of a folder.

@@ -51,12 +51,12 @@ func (v *fileViewer) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.shell.Pop, v.Title())
 	switch {
 	case v.err != nil:
-		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() { v.err = nil; v.shell.Redraw() }).WithIcon(icons.RefreshCw)
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(v.err), again)), nil)
+		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, func() { v.err = nil; v.shell.Redraw() }).WithIcon(icons.RefreshCw)
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(v.err), again)), nil)
 	case v.doc == nil:
-		return widget.Frame(top, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
+		return widget.NewTopMiddleBottomLayout(top, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
 	case v.doc.Pages() < 2:
-		return widget.Frame(top, v.pageView, nil)
+		return widget.NewTopMiddleBottomLayout(top, v.pageView, nil)
 	}
 	page, pages := v.pageView.Page(), v.doc.Pages()
 	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { v.goToPage(page - 1) })
@@ -64,7 +64,7 @@ func (v *fileViewer) Draw() fyne.CanvasObject {
 	on := widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { v.goToPage(page + 1) })
 	on.SetEnabled(page < pages)
 	foot := widget.Row(theme.Gap, 1, back, widget.NewText(i18n.T("approving.page", page, pages), widget.StyleStrong.Centered()), on)
-	return widget.Frame(top, v.pageView, widget.Column(0, widget.Divider(), widget.Inset(12, 4, foot)))
+	return widget.NewTopMiddleBottomLayout(top, v.pageView, widget.Column(0, widget.Divider(), widget.WithPadding(12, 4, foot)))
 }
 
 func (v *fileViewer) goToPage(page int) {

@@ -16,7 +16,7 @@ func TestSubmittedFileCanBeRead(t *testing.T) {
 	if !s.TapIcon(i18n.T("handin.read")) {
 		t.Fatal("the submitted file has no read button")
 	}
-	v := s.Top().(*fileViewer)
+	v := s.TopView().(*fileViewer)
 	s.TapIcon(i18n.T("reader.next"))
 	if v.fileName != "Đề án.docx" || v.pageView.Page() != 2 || !s.ShowsText(i18n.T("approving.page", 2, 3)) {
 		t.Errorf("%s, page %d", v.fileName, v.pageView.Page())
@@ -26,7 +26,7 @@ func TestSubmittedFileCanBeRead(t *testing.T) {
 		t.Error("the viewer turned past the last page")
 	}
 	s.Pop()
-	f.Doc, f.DocErr = nil, device.NewError("not_found")
+	f.Doc, f.DocumentLoadErr = nil, device.NewError("not_found")
 	s.TapIcon(i18n.T("handin.read"))
 	if !s.ShowsText(i18n.Refusal("not_found")) {
 		t.Error("the load error is not shown")

@@ -16,51 +16,51 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// pushPage opens a page on top of the open pages. See pane.Stack.PushModel.
+// pushPage opens a page on top of the open pages. See pane.Stack.PushPageWithModel.
 func (c *Section) pushPage(model func() (any, bool), build func() fyne.CanvasObject) {
-	c.stack.PushModel(model, build)
+	c.pageStack.PushPageWithModel(model, build)
 }
 
-func (c *Section) closeTopPage() { c.stack.Back() }
+func (c *Section) closeTopPage() { c.pageStack.Back() }
 
-func (c *Section) findInQueue(person meeting.PersonID) (speakers.QueueEntry, int) {
-	at := slices.IndexFunc(c.view.Queue, func(w speakers.QueueEntry) bool { return w.ID == person })
+func (c *Section) findInQueue(person meeting.PersonID) (speakers.WaitingSpeaker, int) {
+	at := slices.IndexFunc(c.view.Queue, func(w speakers.WaitingSpeaker) bool { return w.ID == person })
 	if at < 0 {
-		return speakers.QueueEntry{}, at
+		return speakers.WaitingSpeaker{}, at
 	}
 	return c.view.Queue[at], at
 }
 
-// openQueueEntry opens the page with the actions for a waiting speaker.
-func (c *Section) openQueueEntry(person meeting.PersonID) {
+// openWaitingSpeakerActions opens the page with the actions for a waiting speaker.
+func (c *Section) openWaitingSpeakerActions(person meeting.PersonID) {
 	c.pushPage(func() (any, bool) {
 		w, at := c.findInQueue(person)
 		return []any{w, at, c.view.CanGiveFloor}, at >= 0
 	}, func() fyne.CanvasObject {
 		w, at := c.findInQueue(person)
-		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(joinLines(w.Position, speakingSummary(w.SpeakingStats)), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(joinLines(w.Position, speakingStatsText(w.SpeakingStats)), widget.StyleSecondary)}
 		if c.view.CanGiveFloor {
 			objects = append(objects,
-				widget.NewButton(i18n.T("floor.invite_short"), widget.Filled, func() { c.closePagesAndShowResult(c.actions.GiveFloor(c.meetingID, person, false)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand),
-				widget.NewButton(i18n.T("floor.invite_present"), widget.Outlined, func() { c.closePagesAndShowResult(c.actions.GiveFloor(c.meetingID, person, true)) }).WithIcon(icons.Presentation))
+				widget.NewButton(i18n.T("floor.invite_short"), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, false)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand),
+				widget.NewButton(i18n.T("floor.invite_present"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, true)) }).WithIcon(icons.Presentation))
 			if at > 0 {
 				first := c.view.Queue[0].ID
-				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.Outlined, func() { c.closePagesAndShowResult(c.actions.MoveInQueue(c.meetingID, person, first)) }).WithIcon(icons.ArrowUp))
+				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.MoveInQueue(c.meetingID, person, first)) }).WithIcon(icons.ArrowUp))
 			}
 		}
-		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesAndShowResult(c.actions.WithdrawRequestToSpeak(c.meetingID, person)) }).WithIcon(icons.X))
+		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.WithdrawRequestToSpeak(c.meetingID, person)) }).WithIcon(icons.X))
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil, objects...)
 	})
 }
 
-// openAddSpeaker opens a page on which the chair adds a person to the speaker queue, for example someone who raised a
-// hand.
-func (c *Section) openAddSpeaker() {
-	c.pushPage(func() (any, bool) { return c.actions.SpeakerCandidates(c.meetingID), c.view.Item != "" }, func() fyne.CanvasObject {
+// openAddSpeakerPage opens a page on which the chair adds a person to the speaker queue, for example someone who
+// raised a hand.
+func (c *Section) openAddSpeakerPage() {
+	c.pushPage(func() (any, bool) { return c.service.SpeakerCandidates(c.meetingID), c.view.Item != "" }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
-		for _, p := range c.actions.SpeakerCandidates(c.meetingID) {
+		for _, p := range c.service.SpeakerCandidates(c.meetingID) {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
-				func() { c.closePagesAndShowResult(c.actions.RequestToSpeak(c.meetingID, p.ID, floor.NewPoint)) }))
+				func() { c.closePagesAndShowResult(c.service.RequestToSpeak(c.meetingID, p.ID, floor.NewPoint)) }))
 		}
 		return pane.FormLayout(i18n.T("floor.enter"), c.closeTopPage, nil, objects...)
 	})
@@ -68,7 +68,7 @@ func (c *Section) openAddSpeaker() {
 
 // The queue orders and speaking time limits offered on the options page.
 var (
-	queueSortOrders  = []floor.Sorting{floor.ByArrival, floor.ByPrecedence, floor.ByLeastSpoken}
+	queueSortOrders  = []floor.QueueOrder{floor.ByArrival, floor.ByPrecedence, floor.ByLeastSpoken}
 	speechTimeLimits = []time.Duration{0, 3 * time.Minute, 5 * time.Minute, 7 * time.Minute, 10 * time.Minute}
 )
 
@@ -86,15 +86,15 @@ func (c *Section) openQueueOptions() {
 		}
 		each[0] = i18n.T("floor.no_limit")
 		list := input.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.QueueClosed],
-			func(i int) { c.showCommandResult(c.actions.SetSpeakerQueueClosed(c.meetingID, i == 1)) })
+			func(i int) { c.showCommandResult(c.service.SetSpeakerQueueClosed(c.meetingID, i == 1)) })
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil,
 			widget.NewText(i18n.T("floor.each"), widget.StyleStrong),
-			input.NewChoice(each, slices.Index(speechTimeLimits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.meetingID, speechTimeLimits[i]); c.showCommandResult(nil) }),
+			input.NewChoice(each, slices.Index(speechTimeLimits, v.TimeLimit), func(i int) { c.service.SetSpeechTimeLimit(c.meetingID, speechTimeLimits[i]); c.showCommandResult(nil) }),
 			widget.NewText(i18n.T("floor.order"), widget.StyleStrong),
-			input.NewChoice(orders, slices.Index(queueSortOrders, v.SortOrder), func(i int) { c.showCommandResult(c.actions.SortQueue(c.meetingID, queueSortOrders[i])) }),
+			input.NewChoice(orders, slices.Index(queueSortOrders, v.SortOrder), func(i int) { c.showCommandResult(c.service.SortQueue(c.meetingID, queueSortOrders[i])) }),
 			widget.NewText(i18n.T("floor.list"), widget.StyleStrong), list,
 			widget.NewText(i18n.T("question.title"), widget.StyleStrong),
 			input.NewChoice([]string{i18n.T("question.off"), i18n.T("question.on")}, map[bool]int{true: 1}[c.questionsView.Enabled],
-				func(i int) { c.showCommandResult(c.actions.SetQuestionsEnabled(c.meetingID, i == 1)) }))
+				func(i int) { c.showCommandResult(c.service.SetQuestionsEnabled(c.meetingID, i == 1)) }))
 	})
 }

@@ -26,7 +26,7 @@ type QuestionActions interface {
 // maxQuestionPreviewRunes limits the question text in the list. The question's page shows the full text.
 const maxQuestionPreviewRunes = 110
 
-func previewText(text string) string {
+func questionPreviewText(text string) string {
 	if all := []rune(text); len(all) > maxQuestionPreviewRunes {
 		return string(all[:maxQuestionPreviewRunes]) + "…"
 	}
@@ -38,11 +38,11 @@ func (c *Section) buildQuestions() []fyne.CanvasObject {
 	if len(c.questionsView.Rows) == 0 || !c.view.CanGiveFloor {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.Secondary))}
+	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	for _, q := range c.questionsView.Rows {
-		data := widget.CardData{Title: previewText(q.Text), Subtitle: i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name), ShowChevron: true, Compact: true}
+		data := widget.CardData{Title: questionPreviewText(q.Text), Subtitle: i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name), ShowChevron: true, Compact: true}
 		if q.BeingAnswered {
-			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("question.answering"), widget.ChipLive)}
+			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("question.answering"), widget.ChipInSession)}
 		}
 		out = append(out, widget.NewCard(data, func() { c.openQuestion(q.ID) }))
 	}
@@ -60,16 +60,16 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 	}
 	c.pushPage(func() (any, bool) { return find() }, func() fyne.CanvasObject {
 		q, _ := find()
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleLead)}
-		settle := widget.Outlined
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleCardTitle)}
+		settle := widget.ButtonOutlined
 		if q.BeingAnswered {
-			settle = widget.Filled
+			settle = widget.ButtonFilled
 		} else if q.CanStartAnswer {
-			objects = append(objects, widget.NewButton(i18n.T("question.call", q.Addressee.Name), widget.Filled, func() { c.closePagesAndShowResult(c.actions.StartAnsweringQuestion(c.meetingID, id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand))
+			objects = append(objects, widget.NewButton(i18n.T("question.call", q.Addressee.Name), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.StartAnsweringQuestion(c.meetingID, id)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand))
 		}
 		objects = append(objects,
-			widget.NewButton(i18n.T("question.settle"), settle, func() { c.closePagesAndShowResult(c.actions.MarkQuestionAnswered(c.meetingID, id)) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesAndShowResult(c.actions.WithdrawQuestion(c.meetingID, id)) }).WithIcon(icons.X))
+			widget.NewButton(i18n.T("question.settle"), settle, func() { c.closePagesAndShowResult(c.service.MarkQuestionAnswered(c.meetingID, id)) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("floor.drop"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.WithdrawQuestion(c.meetingID, id)) }).WithIcon(icons.X))
 		return pane.FormLayout(i18n.T("question.title"), c.closeTopPage, nil, objects...)
 	})
 }

@@ -18,9 +18,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Actions is the part of the speaker service that the speaker queue uses.
-type Actions interface {
-	Floor(meetingID string) speakers.FloorView
+// SpeakerQueueService is the part of the speaker service that the speaker queue uses.
+type SpeakerQueueService interface {
+	Floor(meetingID string) speakers.SpeakerQueueView
 	SpeakerCandidates(meetingID string) []device.PersonRow
 	RequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
 	WithdrawRequestToSpeak(meetingID string, person meeting.PersonID) error
@@ -28,7 +28,7 @@ type Actions interface {
 	ExtendSpeakingTime(meetingID string, extra time.Duration) error
 	EndSpeech(meetingID string, person meeting.PersonID) error
 	MoveInQueue(meetingID string, person, before meeting.PersonID) error
-	SortQueue(meetingID string, order floor.Sorting) error
+	SortQueue(meetingID string, order floor.QueueOrder) error
 	SetSpeakerQueueClosed(meetingID string, enabled bool) error
 	SetSpeechTimeLimit(meetingID string, limit time.Duration)
 	QuestionActions
@@ -42,11 +42,11 @@ const collapsedQueueLength = 5
 
 // Section is the speaker queue section of the chair's console. All methods must be called on the main goroutine.
 type Section struct {
-	actions       Actions
+	service       SpeakerQueueService
 	meetingID     string
-	stack         *pane.Stack
+	pageStack     *pane.Stack
 	component     *pane.Component
-	view          speakers.FloorView
+	view          speakers.SpeakerQueueView
 	questionsView speakers.QuestionsView
 	lastErr       error
 	queueExpanded bool // list the whole queue
@@ -56,12 +56,12 @@ type Section struct {
 }
 
 // NewSection creates the speaker queue section for a meeting.
-func NewSection(actions Actions, meetingID string) *Section {
-	return &Section{actions: actions, meetingID: meetingID, component: pane.NewComponent(), speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
+func NewSection(actions SpeakerQueueService, meetingID string) *Section {
+	return &Section{service: actions, meetingID: meetingID, component: pane.NewComponent(), speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
 }
 
 // Attach sets the stack on which the section opens its pages.
-func (c *Section) Attach(stack *pane.Stack) { c.stack = stack }
+func (c *Section) Attach(stack *pane.Stack) { c.pageStack = stack }
 
 // Object returns the content to place in the console.
 func (c *Section) Object() fyne.CanvasObject { return c.component.Object() }
@@ -71,12 +71,12 @@ func (c *Section) Close() {}
 
 // Refresh updates the section from the controller and reports whether anything was rebuilt.
 func (c *Section) Refresh() bool {
-	c.view, c.questionsView = c.actions.Floor(c.meetingID), c.actions.Questions(c.meetingID)
+	c.view, c.questionsView = c.service.Floor(c.meetingID), c.service.Questions(c.meetingID)
 	c.speakerTimerChip.Set(speakerTimerText(c.view.Speaker))
 	return c.component.RebuildIfChanged([]any{withoutSpeakerTimes(c.view), c.questionsView, device.ErrorCode(c.lastErr), c.queueExpanded}, c.build)
 }
 
-func withoutSpeakerTimes(v speakers.FloorView) speakers.FloorView {
+func withoutSpeakerTimes(v speakers.SpeakerQueueView) speakers.SpeakerQueueView {
 	v.Speaker.Elapsed, v.Speaker.Remaining = 0, 0
 	return v
 }
@@ -97,12 +97,12 @@ func speakerTimerText(s speakers.Speaker) (string, widget.ChipKind) {
 func (c *Section) showCommandResult(err error) {
 	c.lastErr = err
 	c.Refresh()
-	c.stack.Refresh()
+	c.pageStack.Refresh()
 }
 
 // closePagesAndShowResult closes all pages and shows the result of a command in the section.
 func (c *Section) closePagesAndShowResult(err error) {
-	c.stack.Clear()
+	c.pageStack.Clear()
 	c.showCommandResult(err)
 }
 
@@ -111,36 +111,36 @@ func (c *Section) build() fyne.CanvasObject {
 	if v.Item == "" || !v.CanAddSpeakers {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.QueueLength), widget.StyleStrong.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.QueueLength), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	if c.lastErr != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.showCommandResult(nil) }))
 	}
-	objects = append(objects, c.buildSpeaker()...)
+	objects = append(objects, c.buildCurrentSpeaker()...)
 	objects = append(objects, c.buildQueue()...)
-	enter := widget.NewButton(i18n.T("floor.enter"), widget.Outlined, c.openAddSpeaker).WithIcon(icons.Plus)
-	more := widget.NewButton(i18n.T("floor.options"), widget.Plain, c.openQueueOptions).WithIcon(icons.Ellipsis)
+	enter := widget.NewButton(i18n.T("floor.enter"), widget.ButtonOutlined, c.openAddSpeakerPage).WithIcon(icons.Plus)
+	more := widget.NewButton(i18n.T("floor.options"), widget.ButtonBorderless, c.openQueueOptions).WithIcon(icons.Ellipsis)
 	if !v.CanGiveFloor {
 		more.Hide()
 	}
-	objects = append(append(objects, widget.Flow(8, enter, more)), c.buildQuestions()...)
+	objects = append(append(objects, widget.NewWrappingRow(8, enter, more)), c.buildQuestions()...)
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
 
-// buildSpeaker shows the current speaker and their time.
-func (c *Section) buildSpeaker() []fyne.CanvasObject {
+// buildCurrentSpeaker shows the current speaker and their time.
+func (c *Section) buildCurrentSpeaker() []fyne.CanvasObject {
 	s := c.view.Speaker
 	if s.ID == "" {
 		return nil
 	}
 	out := []fyne.CanvasObject{
-		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.Accent)), c.speakerTimerChip),
+		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.AccentColor)), c.speakerTimerChip),
 		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.Position, widget.StyleSecondary))}
 	if c.view.CanGiveFloor {
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.Outlined, func() { c.showCommandResult(c.actions.EndSpeech(c.meetingID, s.ID)) })}
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.ButtonOutlined, func() { c.showCommandResult(c.service.EndSpeech(c.meetingID, s.ID)) })}
 		if s.HasTimeLimit {
-			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechTimeExtension/time.Minute)), widget.Outlined, func() { c.showCommandResult(c.actions.ExtendSpeakingTime(c.meetingID, speechTimeExtension)) }))
+			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechTimeExtension/time.Minute)), widget.ButtonOutlined, func() { c.showCommandResult(c.service.ExtendSpeakingTime(c.meetingID, speechTimeExtension)) }))
 		}
-		out = append(out, widget.Flow(8, buttons...))
+		out = append(out, widget.NewWrappingRow(8, buttons...))
 	}
 	return append(out, widget.Divider())
 }
@@ -150,30 +150,30 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 	v := c.view
 	var out []fyne.CanvasObject
 	if v.QueueClosed {
-		out = append(out, widget.Flow(8, widget.NewChip(i18n.T("floor.closed"), widget.ChipNotice)))
+		out = append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T("floor.closed"), widget.ChipNotice)))
 	}
 	if len(v.Queue) == 0 {
 		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
 	if next := v.Queue[0]; v.CanGiveFloor {
-		out = append(out, widget.NewButton(i18n.T("floor.invite", next.Name), widget.Outlined, func() { c.showCommandResult(c.actions.GiveFloor(c.meetingID, next.ID, false)) }).
-			WithHeight(widget.HeightLarge).WithIcon(icons.Hand).WithDoubleTapGuard())
+		out = append(out, widget.NewButton(i18n.T("floor.invite", next.Name), widget.ButtonOutlined, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
+			WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand).WithDoubleTapGuard())
 	}
 	rows := v.Queue
 	if !c.queueExpanded && len(rows) > collapsedQueueLength+1 {
 		rows = rows[:collapsedQueueLength]
 	}
 	for i, w := range rows {
-		out = append(out, widget.NewCard(queueCardData(i, w), func() { c.openQueueEntry(w.ID) }))
+		out = append(out, widget.NewCard(queueCardData(i, w), func() { c.openWaitingSpeakerActions(w.ID) }))
 	}
 	if n := len(v.Queue) - len(rows); n > 0 {
-		out = append(out, widget.NewButton(i18n.T("floor.others", n), widget.Plain, func() { c.queueExpanded = true; c.Refresh() }))
+		out = append(out, widget.NewButton(i18n.T("floor.others", n), widget.ButtonBorderless, func() { c.queueExpanded = true; c.Refresh() }))
 	}
 	return out
 }
 
-func queueCardData(index int, entry speakers.QueueEntry) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(index + 1)}, Title: entry.Name, Subtitle: joinLines(entry.Position, speakingSummary(entry.SpeakingStats)), ShowChevron: true, Compact: true}
+func queueCardData(index int, entry speakers.WaitingSpeaker) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(index + 1)}, Title: entry.Name, Subtitle: joinLines(entry.Position, speakingStatsText(entry.SpeakingStats)), ShowChevron: true, Compact: true}
 	if entry.Kind != floor.NewPoint {
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("floor.kind."+string(entry.Kind)), widget.ChipAccent)}
 	}
@@ -187,8 +187,8 @@ func joinLines(a, b string) string {
 	return a + "\n" + b
 }
 
-// speakingSummary describes how often and how long a person has spoken today.
-func speakingSummary(s floor.SpeakingStats) string {
+// speakingStatsText describes how often and how long a person has spoken today.
+func speakingStatsText(s floor.SpeakingStats) string {
 	if s.Times == 0 {
 		return i18n.T("floor.not_spoken")
 	}

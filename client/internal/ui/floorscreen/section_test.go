@@ -23,20 +23,20 @@ import (
 
 // fakeSpeakerActions is a fake controller. It returns fixed views, records commands and answers with a preset error.
 type fakeSpeakerActions struct {
-	view             speakers.FloorView
+	view             speakers.SpeakerQueueView
 	questions        speakers.QuestionsView
 	recordedCommands []string
 	err              error
 }
 
-var _ Actions = (*speakers.Service)(nil)
+var _ SpeakerQueueService = (*speakers.Service)(nil)
 
 func (f *fakeSpeakerActions) record(format string, args ...any) error {
 	f.recordedCommands = append(f.recordedCommands, fmt.Sprintf(format, args...))
 	return f.err
 }
 
-func (f *fakeSpeakerActions) Floor(string) speakers.FloorView { return f.view }
+func (f *fakeSpeakerActions) Floor(string) speakers.SpeakerQueueView { return f.view }
 func (f *fakeSpeakerActions) SpeakerCandidates(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}, {ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"}}
 }
@@ -58,7 +58,7 @@ func (f *fakeSpeakerActions) EndSpeech(_ string, person meeting.PersonID) error 
 func (f *fakeSpeakerActions) MoveInQueue(_ string, person, before meeting.PersonID) error {
 	return f.record("move %s before %s", person, before)
 }
-func (f *fakeSpeakerActions) SortQueue(_ string, order floor.Sorting) error {
+func (f *fakeSpeakerActions) SortQueue(_ string, order floor.QueueOrder) error {
 	return f.record("sort %s", order)
 }
 func (f *fakeSpeakerActions) SetSpeakerQueueClosed(_ string, enabled bool) error {
@@ -90,13 +90,13 @@ func pendingQuestionView() speakers.QuestionsView {
 }
 
 // discussionView returns a view with one speaker and three people waiting.
-func discussionView() speakers.FloorView {
+func discussionView() speakers.SpeakerQueueView {
 	person := func(id, name, position string) device.PersonRow {
 		return device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}
 	}
-	return speakers.FloorView{Item: "i2", QueueLength: 3, CanGiveFloor: true, CanAddSpeakers: true, TimeLimit: 5 * time.Minute,
+	return speakers.SpeakerQueueView{Item: "i2", QueueLength: 3, CanGiveFloor: true, CanAddSpeakers: true, TimeLimit: 5 * time.Minute,
 		Speaker: speakers.Speaker{PersonRow: person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"), Elapsed: 100 * time.Second, Remaining: 200 * time.Second, HasTimeLimit: true},
-		Queue: []speakers.QueueEntry{
+		Queue: []speakers.WaitingSpeaker{
 			{PersonRow: person("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra thành phố"), Kind: floor.PointOfOrder},
 			{PersonRow: person("anh", "Phạm Thị Ngọc Ánh", "Giám đốc Sở Y tế"), Kind: floor.NewPoint, SpeakingStats: floor.SpeakingStats{Times: 2, Total: 6 * time.Minute}},
 			{PersonRow: person("dung", "Hoàng Văn Dũng", "Giám đốc Sở Nông nghiệp và Môi trường"), Kind: floor.Reply, SpeakingStats: floor.SpeakingStats{Times: 1, Total: 90 * time.Second}},
@@ -104,13 +104,13 @@ func discussionView() speakers.FloorView {
 }
 
 // viewWithOneQueuedSpeaker returns a view with no speaker and one person waiting.
-func viewWithOneQueuedSpeaker() speakers.FloorView {
+func viewWithOneQueuedSpeaker() speakers.SpeakerQueueView {
 	v := discussionView()
 	v.Speaker, v.Queue, v.QueueLength = speakers.Speaker{}, v.Queue[1:2], 1
 	return v
 }
 
-func longQueueView() speakers.FloorView {
+func longQueueView() speakers.SpeakerQueueView {
 	v := discussionView()
 	v.Speaker.Remaining, v.QueueClosed = -20*time.Second, true
 	for n := range 20 {
@@ -122,15 +122,15 @@ func longQueueView() speakers.FloorView {
 	return v
 }
 
-func emptyQueueView() speakers.FloorView {
-	return speakers.FloorView{Item: "i2", CanGiveFloor: true, CanAddSpeakers: true}
+func emptyQueueView() speakers.SpeakerQueueView {
+	return speakers.SpeakerQueueView{Item: "i2", CanGiveFloor: true, CanAddSpeakers: true}
 }
 
 func showSection(t *testing.T, r *fakeSpeakerActions, o theme.Options, size fyne.Size) (*Section, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
 	c := NewSection(r, "m")
-	stack := pane.NewStack(widget.NewScroll(widget.Inset(16, 16, widget.Column(0, c.Object()))))
+	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(0, c.Object()))))
 	c.Attach(stack)
 	c.Refresh()
 	w := test.NewTempWindow(t, stack.Object())
@@ -146,7 +146,7 @@ func TestScreenshots(t *testing.T) {
 	light := theme.Options{Mode: theme.Light}
 	for _, p := range []struct {
 		name     string
-		view     func() speakers.FloorView
+		view     func() speakers.SpeakerQueueView
 		size     fyne.Size
 		language i18n.Language
 		options  theme.Options
@@ -158,8 +158,8 @@ func TestScreenshots(t *testing.T) {
 		{"quiet", emptyQueueView, column, i18n.Vietnamese, light, nil},
 		{"asked", viewWithOneQueuedSpeaker, column, i18n.Vietnamese, light, nil},
 		{"question", viewWithOneQueuedSpeaker, tablet, i18n.Vietnamese, light, func(c *Section) { c.openQuestion("q1") }},
-		{"one", discussionView, tablet, i18n.Vietnamese, light, func(c *Section) { c.openQueueEntry("anh") }},
-		{"enter", discussionView, tablet, i18n.Vietnamese, light, (*Section).openAddSpeaker},
+		{"one", discussionView, tablet, i18n.Vietnamese, light, func(c *Section) { c.openWaitingSpeakerActions("anh") }},
+		{"enter", discussionView, tablet, i18n.Vietnamese, light, (*Section).openAddSpeakerPage},
 		{"options", discussionView, tablet, i18n.Vietnamese, light, (*Section).openQueueOptions},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {

@@ -17,7 +17,7 @@ import (
 // report its height for a given width and therefore cannot be used in a widget.Column.
 type paragraph struct {
 	fynewidget.BaseWidget
-	words [][]textRun // a word has several runs if its style changes, as before a comma
+	textRunsPerWord [][]textRun // a word has several runs if its style changes, as before a comma
 	// wrappedRuns caches the result of the wrap method. The cache is valid for the stored width and lineHeight.
 	wrappedRuns       []textRun
 	width, lineHeight float32
@@ -33,7 +33,7 @@ type textRun struct {
 func (r textRun) width() float32 { return r.style.Measure(r.text).Width }
 
 func newParagraph(spans []guide.Span) *paragraph {
-	p := &paragraph{words: [][]textRun{nil}}
+	p := &paragraph{textRunsPerWord: [][]textRun{nil}}
 	for _, s := range spans {
 		style := widget.Style{Bold: s.Bold}
 		if s.Code {
@@ -41,10 +41,10 @@ func newParagraph(spans []guide.Span) *paragraph {
 		}
 		for i, text := range strings.Split(s.Text, " ") {
 			if i > 0 {
-				p.words = append(p.words, nil)
+				p.textRunsPerWord = append(p.textRunsPerWord, nil)
 			}
-			if last := len(p.words) - 1; text != "" {
-				p.words[last] = append(p.words[last], textRun{text: text, style: style})
+			if last := len(p.textRunsPerWord) - 1; text != "" {
+				p.textRunsPerWord[last] = append(p.textRunsPerWord[last], textRun{text: text, style: style})
 			}
 		}
 	}
@@ -80,7 +80,7 @@ func (p *paragraph) wrap(width float32) []textRun {
 			x, gap, space = x+gap+part.width(), 0, ""
 		}
 	}
-	for _, word := range p.words {
+	for _, word := range p.textRunsPerWord {
 		if totalWidth(word) <= width {
 			place(word, " ")
 			continue

@@ -27,35 +27,35 @@ type View struct {
 	scroll           *widget.Scroll
 	headingsByAnchor map[string]fyne.CanvasObject // by anchor
 	pendingAnchor    string                       // shown as soon as the view has a size
-	onOpen           func(guide.Link)
+	onOpenLink       func(guide.Link)
 }
 
-// New creates a View that starts at the given position. It follows links within the guide itself, and calls onOpen for
-// links to other guides.
+// New creates a View that starts at the given position. It follows links within the guide itself, and calls onOpenLink
+// for links to other guides.
 func New(link guide.Link, onOpen func(guide.Link)) *View {
-	v := &View{guideFile: link.File, headingsByAnchor: map[string]fyne.CanvasObject{}, pendingAnchor: link.Anchor, onOpen: onOpen}
+	v := &View{guideFile: link.File, headingsByAnchor: map[string]fyne.CanvasObject{}, pendingAnchor: link.Anchor, onOpenLink: onOpen}
 	g := guide.Find(link.File)
 	objects := []fyne.CanvasObject{widget.NewText(g.Title, widget.StyleHeading)}
 	for _, b := range g.Blocks {
 		objects = append(objects, v.buildBlock(b))
 	}
 	objects = append(objects, widget.Divider(), widget.NewText(i18n.T("help.guide_omissions"), widget.StyleSecondary))
-	v.scroll = widget.NewScroll(widget.MaxWidth(maxTextWidth, widget.Inset(16, theme.Gap, widget.Column(theme.Gap, objects...))))
+	v.scroll = widget.NewScroll(widget.MaxWidth(maxTextWidth, widget.WithPadding(16, theme.Gap, widget.Column(theme.Gap, objects...))))
 	v.ExtendBaseWidget(v)
 	return v
 }
 
 func (v *View) buildBlock(b guide.Block) fyne.CanvasObject {
 	switch {
-	case b.Anchor != "":
+	case b.HeadingAnchor != "":
 		var title strings.Builder
 		for _, s := range b.Text {
 			title.WriteString(s.Text)
 		}
-		v.headingsByAnchor[b.Anchor] = widget.Column(theme.Gap, widget.Divider(), widget.NewText(title.String(), widget.StyleHeading))
-		return v.headingsByAnchor[b.Anchor]
-	case b.Marker != "":
-		return widget.HangingIndent(8, widget.NewText(b.Marker, widget.StyleStrong.Colored(theme.Accent)), v.buildText(b.Text))
+		v.headingsByAnchor[b.HeadingAnchor] = widget.Column(theme.Gap, widget.Divider(), widget.NewText(title.String(), widget.StyleHeading))
+		return v.headingsByAnchor[b.HeadingAnchor]
+	case b.ListMarker != "":
+		return widget.HangingIndent(8, widget.NewText(b.ListMarker, widget.StyleStrong.Colored(theme.AccentColor)), v.buildText(b.Text))
 	case b.Cells != nil:
 		var cells []fyne.CanvasObject
 		for _, c := range b.Cells {
@@ -74,7 +74,7 @@ func (v *View) buildText(spans []guide.Span) fyne.CanvasObject {
 		if s.Link.File != "" {
 			label := []rune(s.Text)
 			label[0] = unicode.ToUpper(label[0])
-			button := widget.NewButton(string(label), widget.Outlined, func() { v.followLink(s.Link) })
+			button := widget.NewButton(string(label), widget.ButtonOutlined, func() { v.followLink(s.Link) })
 			if s.Link.File != v.guideFile {
 				button.SetIcon(icons.BookOpen)
 			}
@@ -86,9 +86,9 @@ func (v *View) buildText(spans []guide.Span) fyne.CanvasObject {
 		return newParagraph(spans)
 	}
 	if spans = trimTrailingLinks(spans); len(spans) == 0 {
-		return widget.Flow(8, buttons...)
+		return widget.NewWrappingRow(8, buttons...)
 	}
-	return widget.Column(8, newParagraph(spans), widget.Flow(8, buttons...))
+	return widget.Column(8, newParagraph(spans), widget.NewWrappingRow(8, buttons...))
 }
 
 // trimTrailingLinks removes the links and punctuation at the end of a text. Each link is also shown as a button below
@@ -111,7 +111,7 @@ func trimTrailingLinks(spans []guide.Span) []guide.Span {
 
 func (v *View) followLink(to guide.Link) {
 	if to.File != v.guideFile {
-		v.onOpen(to)
+		v.onOpenLink(to)
 		return
 	}
 	if c := fyne.CurrentApp().Driver().CanvasForObject(v); c != nil {

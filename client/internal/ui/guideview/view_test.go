@@ -57,7 +57,7 @@ func TestEveryGuideIsShownCompletelyWithoutMarkup(t *testing.T) {
 				}
 			}
 			for _, b := range g.Blocks {
-				spans := append([]guide.Span{{Text: b.Marker}}, b.Text...)
+				spans := append([]guide.Span{{Text: b.ListMarker}}, b.Text...)
 				for _, cell := range b.Cells {
 					spans = slices.Concat(spans, []guide.Span{{Text: cell.Header}}, cell.Text)
 				}
@@ -84,7 +84,7 @@ func tapButton(t *testing.T, c fyne.Canvas, label string) {
 
 func TestLinks(t *testing.T) {
 	var opened []guide.Link
-	_, c := showGuide(t, guide.Link{File: guide.Desk}, lightTheme, phoneSize, func(to guide.Link) { opened = append(opened, to) })
+	_, c := showGuide(t, guide.Link{File: guide.SecretaryGuideFile}, lightTheme, phoneSize, func(to guide.Link) { opened = append(opened, to) })
 	tapButton(t, c, "Hướng dẫn quản trị")
 	want := guide.Link{File: "quan-tri.md", Anchor: "cán-bộ-và-mã-pin"}
 	tapButton(t, c, "Biểu quyết")
@@ -100,8 +100,8 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-func TestKeysScroll(t *testing.T) {
-	v, _ := showGuide(t, guide.Link{File: guide.Chair}, lightTheme, phoneSize, nil)
+func TestKeyboardScrollsGuide(t *testing.T) {
+	v, _ := showGuide(t, guide.Link{File: guide.ChairGuideFile}, lightTheme, phoneSize, nil)
 	for _, step := range []struct {
 		key  fyne.KeyName
 		want float32
@@ -120,10 +120,10 @@ func TestScreenshots(t *testing.T) {
 		options theme.Options
 		size    fyne.Size
 	}{
-		{"delegate-phone", guide.Link{File: guide.Delegate}, lightTheme, phoneSize},
-		{"steps-phone-200", guide.Link{File: guide.Delegate, Anchor: "biểu-quyết"}, theme.Options{Mode: theme.Light, Scale: 2}, phoneSize},
+		{"delegate-phone", guide.Link{File: guide.DelegateGuideFile}, lightTheme, phoneSize},
+		{"steps-phone-200", guide.Link{File: guide.DelegateGuideFile, Anchor: "biểu-quyết"}, theme.Options{Mode: theme.Light, Scale: 2}, phoneSize},
 		{"table-phone-dark", guide.Link{File: "quan-tri.md", Anchor: "cài-đặt"}, theme.Options{Mode: theme.Dark}, phoneSize},
-		{"secretary-tablet", guide.Link{File: guide.Desk}, lightTheme, tabletSize},
+		{"secretary-tablet", guide.Link{File: guide.SecretaryGuideFile}, lightTheme, tabletSize},
 	} {
 		uitest.AssertScreenshot(t, s.name, i18n.Vietnamese, s.options, s.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			_, c := showGuide(t, s.at, o, size, nil)

@@ -26,8 +26,8 @@ type Page struct {
 	*Area
 	meetingsView           agenda.MeetingsView
 	readingList            agenda.ReadingListView
-	submissions            []admin.SubmissionDueRow
-	tasks                  display.Section
+	submissionsDue         []admin.SubmissionDueRow
+	taskSection            display.Section
 	takeoverCandidateCount int
 	scroll                 *widget.Scroll
 	meetingSearch          *meetingSearch
@@ -35,19 +35,19 @@ type Page struct {
 
 // Model implements shell.View.
 func (v *Page) Model() any {
-	v.meetingsView, v.readingList, v.submissions = v.Agenda.Meetings(), v.Agenda.ReadingList(), v.requestedSubmissions()
+	v.meetingsView, v.readingList, v.submissionsDue = v.Agenda.Meetings(), v.Agenda.ReadingList(), v.requestedSubmissions()
 	v.readingList.Updates, v.readingList.PriorityDocuments = roundReadingListProgress(v.readingList.Updates), roundReadingListProgress(v.readingList.PriorityDocuments)
-	v.tasks, v.takeoverCandidateCount = v.TaskSection(), len(v.Admin.TakeoverCandidates())
-	return meetingsModel{v.meetingsView, v.readingList, v.submissions, v.tasks.Model, v.takeoverCandidateCount, v.meetingSearch.snapshot()}
+	v.taskSection, v.takeoverCandidateCount = v.TaskSection(), len(v.Admin.TakeoverCandidates())
+	return meetingsModel{v.meetingsView, v.readingList, v.submissionsDue, v.taskSection.Model, v.takeoverCandidateCount, v.meetingSearch.snapshot()}
 }
 
 type meetingsModel struct {
-	List                   agenda.MeetingsView
+	Meetings               agenda.MeetingsView
 	ReadingList            agenda.ReadingListView
 	Submissions            []admin.SubmissionDueRow
 	Tasks                  any
 	TakeoverCandidateCount int
-	Search                 reader.MeetingSearchView
+	SearchResults          reader.MeetingSearchView
 }
 
 // Title implements shell.View.
@@ -70,7 +70,7 @@ func (v *Page) hasManyMeetings() bool {
 	return len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past) > maxMeetingsWithoutSearch
 }
 
-// StartSearch implements shell.Searcher. The search field exists only when the meeting list is long.
+// StartSearch implements shell.SearchShortcutHandler. The search field exists only when the meeting list is long.
 func (v *Page) StartSearch() {
 	if v.hasManyMeetings() {
 		v.Shell.Window.Canvas().Focus(v.meetingSearch.queryField.Focusable())
@@ -93,7 +93,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", v.UserButton())
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("meetings.title"), widget.StyleTitle)}
 	if room := v.Shell.RoomName(); room != "" {
-		objects = append(objects, widget.NewText(room, widget.StyleSecondary.Colored(theme.Secondary)))
+		objects = append(objects, widget.NewText(room, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	}
 	if v.hasManyMeetings() {
 		objects = append(objects, v.meetingSearch.draw())
@@ -101,8 +101,8 @@ func (v *Page) Draw() fyne.CanvasObject {
 	for _, m := range v.meetingsView.Running {
 		objects = append(objects, v.buildRunningMeetingPanel(m))
 	}
-	objects = append(objects, v.tasks.Draw()...)
-	objects = append(objects, v.submissionPanels(v.submissions)...)
+	objects = append(objects, v.taskSection.Draw()...)
+	objects = append(objects, v.submissionPanels(v.submissionsDue)...)
 	today, later := []agenda.MeetingRow{}, []agenda.MeetingRow{}
 	for _, m := range v.meetingsView.Upcoming {
 		if m.StartsToday {
@@ -116,28 +116,28 @@ func (v *Page) Draw() fyne.CanvasObject {
 	objects = append(objects, v.buildReadingListSection("toread.first", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.PriorityDocuments }, v.readingList)...)
 	objects = append(objects, v.buildMeetingSection("meetings.coming", later)...)
 	if v.meetingsView.CanCreate && v.OpenSecretaryConsole != nil {
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.title"), widget.Outlined, func() {
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.title"), widget.ButtonOutlined, func() {
 			v.OpenSecretaryConsole("")
 		}).WithIcon(icons.Calendar)}
 		if v.takeoverCandidateCount > 0 {
-			buttons = append(buttons, widget.NewButton(i18n.T("takeover.title"), widget.Outlined, func() {
+			buttons = append(buttons, widget.NewButton(i18n.T("takeover.title"), widget.ButtonOutlined, func() {
 				v.Shell.Push(&takeoverPage{Area: v.Area, scroll: pane.NewScroll()})
 			}))
 		}
-		objects = append(objects, widget.Flow(theme.Gap, buttons...))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
 	}
 	objects = append(objects, v.buildPastMeetingsSection()...)
-	if len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past)+len(v.submissions) == 0 {
+	if len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past)+len(v.submissionsDue) == 0 {
 		objects = append(objects, v.emptyState())
 	}
-	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.meetingsView.Status))), nil)
+	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.meetingsView.Status))), nil)
 }
 
 // drawSearchResults draws the search results with a back button to the full list.
 func (v *Page) drawSearchResults() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("meetings.title"), v.meetingSearch.reset, "", v.UserButton())
 	objects := append([]fyne.CanvasObject{v.meetingSearch.draw()}, v.meetingSearch.filterControls(v.meetingsView.Past)...)
-	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, append(objects, v.meetingSearch.results()...)...), pane.BannerStack(v.Shell.StatusBanners(v.meetingsView.Status))), nil)
+	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, append(objects, v.meetingSearch.buildResultList()...)...), pane.BannerStack(v.Shell.StatusBanners(v.meetingsView.Status))), nil)
 }
 
 func (v *Page) emptyState() fyne.CanvasObject {
@@ -148,7 +148,7 @@ func (v *Page) emptyState() fyne.CanvasObject {
 			help = "meetings.none_prepare"
 		}
 		return widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), i18n.T(help), nil)
-	case v.meetingsView.Status.ConnState == session.Offline:
+	case v.meetingsView.Status.ConnState == session.ConnOffline:
 		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil)
 	}
 	return widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)
@@ -156,30 +156,30 @@ func (v *Page) emptyState() fyne.CanvasObject {
 
 // buildRunningMeetingPanel builds the large panel of a meeting in progress, with its join button.
 func (v *Page) buildRunningMeetingPanel(m agenda.MeetingRow) fyne.CanvasObject {
-	kind, word := widget.ChipLive, i18n.T(m.PhaseKey)
+	kind, word := widget.ChipInSession, i18n.T(m.PhaseKey)
 	if m.Phase == meeting.Paused {
 		kind = widget.ChipNotice
 	}
-	enter := widget.NewButton(i18n.T("signin.enter"), widget.Filled, func() { v.openMeeting(m) }).WithHeight(widget.HeightLarge).WithIcon(icons.LogIn)
+	enter := widget.NewButton(i18n.T("signin.enter"), widget.ButtonFilled, func() { v.openMeeting(m) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.LogIn)
 	chips := []fyne.CanvasObject{widget.NewChip(word, kind)}
-	for _, chip := range slices.Concat(v.buildMeetingLoadingChips(m), pendingOpinionChips(m), buildMeetingTakenOverChips(m)) {
+	for _, chip := range slices.Concat(v.buildMeetingLoadingChips(m), unansweredOpinionRequestChips(m), buildMeetingTakenOverChips(m)) {
 		chips = append(chips, chip)
 	}
 	for _, f := range m.Roles {
 		chips = append(chips, widget.NewChip(i18n.T(roleTranslationKey(f)), widget.ChipAccent))
 	}
-	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(m.Title, widget.StyleHeading)}
+	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, chips...), widget.NewText(m.Title, widget.StyleHeading)}
 	if sub := display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place); sub != "" {
-		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Colored(theme.Secondary)))
+		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	}
-	return widget.NewPanel(widget.Column(theme.Gap, append(objects, widget.Flow(theme.Gap, enter))...)).WithColors(theme.Surface, theme.Accent)
+	return widget.NewPanel(widget.Column(theme.Gap, append(objects, widget.NewWrappingRow(theme.Gap, enter))...)).WithColors(theme.CardBackground, theme.AccentColor)
 }
 
 func (v *Page) buildMeetingSection(titleKey string, rows []agenda.MeetingRow) []fyne.CanvasObject {
 	if len(rows) == 0 {
 		return nil
 	}
-	return append([]fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(titleKey), widget.StyleHeading))}, v.buildMeetingCards(rows, titleKey != "meetings.past")...)
+	return append([]fyne.CanvasObject{widget.WithPadding(0, 6, widget.NewText(i18n.T(titleKey), widget.StyleHeading))}, v.buildMeetingCards(rows, titleKey != "meetings.past")...)
 }
 
 // buildPastMeetingsSection lists the past meetings, latest first. A long list is grouped by month.
@@ -187,7 +187,7 @@ func (v *Page) buildPastMeetingsSection() []fyne.CanvasObject {
 	if !v.hasManyMeetings() {
 		return v.buildMeetingSection("meetings.past", v.meetingsView.Past)
 	}
-	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T("meetings.past"), widget.StyleHeading))}
+	out := []fyne.CanvasObject{widget.WithPadding(0, 6, widget.NewText(i18n.T("meetings.past"), widget.StyleHeading))}
 	out = append(out, v.meetingSearch.filterControls(v.meetingsView.Past)...)
 	month, listed := "", 0
 	for i, m := range v.meetingsView.Past {
@@ -195,7 +195,7 @@ func (v *Page) buildPastMeetingsSection() []fyne.CanvasObject {
 			continue
 		}
 		if listed == v.meetingSearch.maxListedMeetings {
-			return append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.Outlined, func() {
+			return append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.ButtonOutlined, func() {
 				v.meetingSearch.maxListedMeetings += pastMeetingsPageSize
 				v.Shell.Redraw()
 			})))
@@ -232,13 +232,13 @@ func (v *Page) buildMeetingCards(rows []agenda.MeetingRow, withReplyButtons bool
 		if m.Unseen {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
 		}
-		data.Chips = slices.Concat(data.Chips, v.buildMeetingLoadingChips(m), buildMeetingTakenOverChips(m), pendingOpinionChips(m), buildInvitationReplyChips(m.Invitation))
+		data.Chips = slices.Concat(data.Chips, v.buildMeetingLoadingChips(m), buildMeetingTakenOverChips(m), unansweredOpinionRequestChips(m), buildInvitationReplyChips(m.Invitation))
 		for _, f := range m.Roles {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T(roleTranslationKey(f)), widget.ChipAccent))
 		}
 		out = append(out, widget.NewCard(data, func() { v.openMeeting(m) }))
 		if m.Invitation.NeedsAnswer() && withReplyButtons {
-			out = append(out, v.BuildInvitationReplyButtons(m.ID, widget.Outlined, nil))
+			out = append(out, v.BuildInvitationReplyButtons(m.ID, widget.ButtonOutlined, nil))
 		}
 	}
 	return out
@@ -276,8 +276,9 @@ func roleTranslationKey(role meeting.Role) string {
 	return "role.delegate"
 }
 
-// pendingOpinionChips returns a chip if the user has not yet answered a request for a written opinion in the meeting.
-func pendingOpinionChips(m agenda.MeetingRow) []*widget.Chip {
+// unansweredOpinionRequestChips returns a chip if the user has not yet answered a request for a written opinion in the
+// meeting.
+func unansweredOpinionRequestChips(m agenda.MeetingRow) []*widget.Chip {
 	if m.PendingOpinions == 0 {
 		return nil
 	}
@@ -286,12 +287,12 @@ func pendingOpinionChips(m agenda.MeetingRow) []*widget.Chip {
 
 // buildInvitationReplyChips returns the chip that shows the user's reply in the meeting list, or nil if they have not
 // replied.
-func buildInvitationReplyChips(i agenda.Invitation) []*widget.Chip {
+func buildInvitationReplyChips(i agenda.InvitationStatus) []*widget.Chip {
 	if i.Answer.Reply == "" {
 		return nil
 	}
 	word, icon := display.InvitationReplyLabel(i.Answer.Reply)
-	if i.Answer.Reply == meeting.StandsIn {
+	if i.Answer.Reply == meeting.SendsSubstitute {
 		word = i18n.T("answer.standing_in")
 	}
 	return []*widget.Chip{widget.NewChip(word, widget.ChipNeutral).WithIcon(icon)}

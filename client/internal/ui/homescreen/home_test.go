@@ -13,7 +13,7 @@ import (
 // tell that user to wait for an invitation.
 func TestEmptyListExplainsHowToCreateMeeting(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.MeetingsView = agenda.MeetingsView{Status: agenda.Status{ConnState: session.Live}, Me: screentest.SampleUser, Loaded: true, CanCreate: true}
+	f.MeetingsView = agenda.MeetingsView{Status: agenda.Status{ConnState: session.ConnLive}, Me: screentest.SampleUser, Loaded: true, CanCreate: true}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if !s.ShowsText(i18n.T("meetings.none_prepare")) || s.ShowsText(i18n.T("meetings.none_help")) {
 		t.Error("a secretary is told to wait for an invitation")

@@ -24,7 +24,7 @@ func (a *Area) openInOtherRoom(m agenda.MeetingRow) {
 				a.Shell.ShowCommandResult(err)
 				return
 			}
-			a.Shell.Reset() // the stack belongs to the previous room
+			a.Shell.ResetToFirstView() // the stack belongs to the previous room
 		})
 	})
 }

@@ -15,7 +15,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var wardRoom = protocol.OtherRoom{ID: "r2", Name: "UBND phường Đông Sơn", Port: 9102, Fingerprint: "k"}
+var sampleOtherRoom = protocol.OtherRoom{ID: "r2", Name: "UBND phường Đông Sơn", Port: 9102, Fingerprint: "k"}
 
 // fakeWithTwoRooms returns a fake whose user has meetings in two rooms.
 func fakeWithTwoRooms() *screentest.Fake {
@@ -24,7 +24,7 @@ func fakeWithTwoRooms() *screentest.Fake {
 	f.MeetingsView.Upcoming = []agenda.MeetingRow{
 		{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số", Place: "Phòng họp A", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(time.Hour), Ends: screentest.SampleMeetingTime.Add(3 * time.Hour), StartsToday: true},
 		{ID: "w", Title: "Họp giao ban tuần 48", Place: "Hội trường tầng 2, UBND phường Đông Sơn", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(5 * time.Hour), Ends: screentest.SampleMeetingTime.Add(7 * time.Hour), StartsToday: true,
-			Roles: []meeting.Role{meeting.Guest}, OtherRoom: wardRoom},
+			Roles: []meeting.Role{meeting.Guest}, OtherRoom: sampleOtherRoom},
 		{ID: "x", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(15 * 24 * time.Hour)},
 	}
 	return f
@@ -49,7 +49,7 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	s.ExpectCommands()
 
 	// Simulate a network error when the app tries to switch to the second room.
-	f.OnSwitchResult(device.NewError(session.CodeNetwork))
+	f.OnRoomSwitchResult(device.NewError(session.CodeNetwork))
 	s.RunQueuedWork()
 	if !s.ShowsText(i18n.Refusal(session.CodeNetwork)) || s.ShowsText(i18n.T("join.connecting")) {
 		t.Error("the unreachable room is not reported")
@@ -58,15 +58,15 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	// The second room is reachable now. The tapped meeting opens, and the meetings of the first room stay in the list.
 	s.Tap("Họp giao ban tuần 48")
 	f.MeetingsView.Upcoming[0].OtherRoom, f.MeetingsView.Upcoming[1].OtherRoom = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}, protocol.OtherRoom{}
-	f.OnSwitchResult(nil)
+	f.OnRoomSwitchResult(nil)
 	s.RunQueuedWork()
-	if at, ok := s.Top().(*agendascreen.Page); !ok || at.MeetingID != "w" || s.Stage() != device.StageSignedIn {
-		t.Fatalf("top view = %+v", s.Top())
+	if at, ok := s.TopView().(*agendascreen.Page); !ok || at.MeetingID != "w" || s.Stage() != device.StageSignedIn {
+		t.Fatalf("top view = %+v", s.TopView())
 	}
 	s.Pop()
 	s.Update()
-	if _, ok := s.Top().(*Page); !ok {
-		t.Errorf("top view after going back = %+v", s.Top())
+	if _, ok := s.TopView().(*Page); !ok {
+		t.Errorf("top view after going back = %+v", s.TopView())
 	}
 	f.RecordedCommands = nil
 	s.Tap("Phiên họp chuyên đề về chuyển đổi số")

@@ -26,13 +26,13 @@ func (a *Area) buildReadingListSection(titleKey string, entriesOf func(agenda.Re
 	if len(rows) == 0 {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(titleKey), widget.StyleHeading))}
+	out := []fyne.CanvasObject{widget.WithPadding(0, 6, widget.NewText(i18n.T(titleKey), widget.StyleHeading))}
 	for _, e := range rows[:min(len(rows), maxReadingListPreviewEntries)] {
 		out = append(out, a.buildReadingListCard(e))
 	}
 	if len(rows) > maxReadingListPreviewEntries {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.N("toread.all", len(rows)), widget.Outlined, func() {
-			a.Shell.Push(&readingListPage{Area: a, scroll: pane.NewScroll(), titleKey: titleKey, selectEntries: entriesOf})
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("toread.all", len(rows)), widget.ButtonOutlined, func() {
+			a.Shell.Push(&readingListPage{Area: a, scroll: pane.NewScroll(), titleTranslationKey: titleKey, selectEntries: entriesOf})
 		})))
 	}
 	return out
@@ -60,8 +60,8 @@ func (a *Area) buildReadingListCard(e agenda.ReadingListEntry) fyne.CanvasObject
 	case agenda.UpdateKindDocument:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.document"), widget.ChipNotice))
 	}
-	if e.Duty != "" {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread."+string(e.Duty)), widget.ChipAccent))
+	if e.UserResponsibility != "" {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread."+string(e.UserResponsibility)), widget.ChipAccent))
 	}
 	if e.Kind == "" || e.Kind == agenda.UpdateKindVersion {
 		data.Chips = append(data.Chips, display.ReadingStatusChips(e.Document, true)...)
@@ -81,10 +81,10 @@ func (a *Area) meetingVenue(meetingID string) string {
 type readingListPage struct {
 	shell.BaseView
 	*Area
-	scroll        *widget.Scroll
-	titleKey      string
-	selectEntries func(agenda.ReadingListView) []agenda.ReadingListEntry
-	rows          []agenda.ReadingListEntry
+	scroll              *widget.Scroll
+	titleTranslationKey string
+	selectEntries       func(agenda.ReadingListView) []agenda.ReadingListEntry
+	rows                []agenda.ReadingListEntry
 }
 
 type readingListModel struct {
@@ -108,10 +108,10 @@ func roundReadingListProgress(entries []agenda.ReadingListEntry) []agenda.Readin
 	return out
 }
 
-func (v *readingListPage) Title() string { return i18n.T(v.titleKey) }
+func (v *readingListPage) Title() string { return i18n.T(v.titleTranslationKey) }
 
 func (v *readingListPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, i18n.T(v.titleKey))
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, i18n.T(v.titleTranslationKey))
 	var objects []fyne.CanvasObject
 	for _, e := range v.rows {
 		objects = append(objects, v.buildReadingListCard(e))
@@ -119,5 +119,5 @@ func (v *readingListPage) Draw() fyne.CanvasObject {
 	if len(v.rows) == 0 {
 		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("toread.none"), "", nil))
 	}
-	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }

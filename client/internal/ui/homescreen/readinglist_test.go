@@ -19,24 +19,24 @@ func TestReadingListEntriesOpenTheirTargets(t *testing.T) {
 	f.MeetingsView.Running, f.MeetingsView.AutoOpenID = nil, ""
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap(f.ReadingListView.Updates[0].Document.Title)
-	if _, ok := s.Top().(*readerscreen.Page); !ok {
-		t.Fatalf("a document entry opens %T", s.Top())
+	if _, ok := s.TopView().(*readerscreen.Page); !ok {
+		t.Fatalf("a document entry opens %T", s.TopView())
 	}
 	s.ExpectCommands("open m", "document i2 d1 0 1")
 	if !s.ShowsText(i18n.T("toread.opened_new", 14)) {
 		t.Error("opening a new version shows no toast")
 	}
 	s.Pop()
-	if _, ok := s.Top().(*agendascreen.Page); !ok {
-		t.Fatalf("the view below the reader is %T", s.Top())
+	if _, ok := s.TopView().(*agendascreen.Page); !ok {
+		t.Fatalf("the view below the reader is %T", s.TopView())
 	}
 	s.Fake.RecordedCommands = nil
 	s.Pop()
 	s.ExpectCommands("saw m", "leave m")
 	s.Tap(i18n.N("toread.all", 4))
 	s.Tap("Phiên họp chuyên đề về chuyển đổi số") // the changed time
-	if v, ok := s.Top().(*agendascreen.Page); !ok || v.MeetingID != "n" {
-		t.Fatalf("a schedule change opens %T", s.Top())
+	if v, ok := s.TopView().(*agendascreen.Page); !ok || v.MeetingID != "n" {
+		t.Fatalf("a schedule change opens %T", s.TopView())
 	}
 	s.Pop()
 	f.ReadingListView = agenda.ReadingListView{}

@@ -48,17 +48,17 @@ type meetingSearch struct {
 func newMeetingSearch(a *Area) *meetingSearch {
 	f := &meetingSearch{Area: a, maxListedMeetings: pastMeetingsPageSize}
 	f.filter = f.snapshot().Filter
-	f.buildField(f.resultsView.Phrase)
+	f.buildQueryField(f.resultsView.Phrase)
 	return f
 }
 
-// buildField creates the search field with an initial text.
-func (f *meetingSearch) buildField(text string) {
+// buildQueryField creates the search field with an initial text.
+func (f *meetingSearch) buildQueryField(text string) {
 	f.language, f.queryField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("finding.hint"))
 	f.queryField.SetText(text)
 	f.queryField.OnChanged = func(string) {
 		f.stopDebounceTimer()
-		f.debounceTimer = time.AfterFunc(display.SearchDebounce, func() { mainthread.Do(f.search) })
+		f.debounceTimer = time.AfterFunc(display.SearchDebounceDelay, func() { mainthread.Do(f.search) })
 	}
 	f.queryField.OnSubmitted = func(string) { f.search() }
 	f.queryField.OnCancelled = f.reset
@@ -67,7 +67,7 @@ func (f *meetingSearch) buildField(text string) {
 // draw returns the search field, rebuilding it after a language change.
 func (f *meetingSearch) draw() fyne.CanvasObject {
 	if f.language != i18n.CurrentLanguage() {
-		f.buildField(f.queryField.Text())
+		f.buildQueryField(f.queryField.Text())
 	}
 	return f.queryField
 }
@@ -156,9 +156,9 @@ func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.Can
 	return out
 }
 
-// results returns the meetings that match the search. For each meeting, it shows the first few places where the search
-// text was found.
-func (f *meetingSearch) results() []fyne.CanvasObject {
+// buildResultList returns the meetings that match the search. For each meeting, it shows the first few places where
+// the search text was found.
+func (f *meetingSearch) buildResultList() []fyne.CanvasObject {
 	v := f.resultsView
 	out := f.statusMessages()
 	for _, m := range v.Meetings {
@@ -172,23 +172,23 @@ func (f *meetingSearch) results() []fyne.CanvasObject {
 			}
 			if label := searchHitLabel(p); label != caption {
 				caption = label
-				rows = append(rows, widget.Inset(0, 4, widget.NewText(label, widget.StyleSecondary)))
+				rows = append(rows, widget.WithPadding(0, 4, widget.NewText(label, widget.StyleSecondary)))
 			}
 			number := ""
 			if p.In == protocol.HitInPage {
 				number, pages = strconv.Itoa(p.Page), pages+1
 			}
-			rows = append(rows, widget.NewExcerpt(number, p.Before, p.Match, p.After, false, func() { f.OpenSearchHit(m.Meeting.ID, p, v.Phrase) }))
+			rows = append(rows, widget.NewDocumentExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.OpenSearchHit(m.Meeting.ID, p, v.Phrase) }))
 		}
 		if m.Pages > pages {
-			rows = append(rows, widget.Flow(theme.Gap, widget.NewButton(i18n.N("finding.pages", m.Pages), widget.Outlined, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))
+			rows = append(rows, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("finding.pages", m.Pages), widget.ButtonOutlined, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))
 		}
 		if len(rows) > 0 {
 			out = append(out, widget.Column(0, rows...))
 		}
 	}
-	if v.HasMore && !v.Busy {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.Outlined, f.Search.FindMoreMeetings)))
+	if v.HasMore && !v.IsSearching {
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.ButtonOutlined, f.Search.FindMoreMeetings)))
 	}
 	return out
 }
@@ -211,7 +211,7 @@ func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
 	switch {
 	case v.ErrorCode != "":
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(v.ErrorCode), i18n.T("common.retry"), f.search))
-	case v.Busy && len(v.Meetings) == 0:
+	case v.IsSearching && len(v.Meetings) == 0:
 		out = append(out, widget.NewText(i18n.T("search.busy"), widget.StyleSecondary))
 	case len(v.Meetings) == 0 && v.Phrase == "":
 		out = append(out, widget.NewText(i18n.T("finding.none"), widget.StyleStrong))
@@ -221,7 +221,7 @@ func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
 			out = append(out, widget.NewText(i18n.T("search.none_exact"), widget.StyleSecondary))
 		}
 	}
-	if v.Offline {
+	if v.SearchedCacheOnly {
 		out = append(out, widget.NewBanner(widget.BannerOffline, i18n.T("finding.kept"), "", nil))
 	}
 	return out
@@ -233,43 +233,43 @@ func (f *meetingSearch) buildUnitFilterButton() fyne.CanvasObject {
 	if caption == "" {
 		caption = i18n.T("finding.any_unit")
 	}
-	return widget.Flow(theme.Gap, widget.NewButton(caption, widget.Outlined, func() {
-		f.Shell.Push(&unitPicker{finder: f, scroll: pane.NewScroll()})
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(caption, widget.ButtonOutlined, func() {
+		f.Shell.Push(&organizationUnitPicker{meetingSearch: f, scroll: pane.NewScroll()})
 	}).WithIcon(icons.ChevronDown))
 }
 
-// unitPicker is the screen for choosing the organizational unit by which meetings are filtered.
-type unitPicker struct {
+// organizationUnitPicker is the screen for choosing the organizational unit by which meetings are filtered.
+type organizationUnitPicker struct {
 	shell.BaseView
-	finder *meetingSearch
-	units  []string
-	scroll *widget.Scroll
+	meetingSearch *meetingSearch
+	units         []string
+	scroll        *widget.Scroll
 }
 
-func (v *unitPicker) Model() any {
-	v.units = v.finder.Search.OrganizationUnits()
+func (v *organizationUnitPicker) Model() any {
+	v.units = v.meetingSearch.Search.OrganizationUnits()
 	return v.units
 }
 
-func (v *unitPicker) Title() string { return i18n.T("finding.unit") }
+func (v *organizationUnitPicker) Title() string { return i18n.T("finding.unit") }
 
-func (v *unitPicker) Draw() fyne.CanvasObject {
+func (v *organizationUnitPicker) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{v.row(i18n.T("finding.any_unit"), "")}
 	for _, unit := range v.units {
 		objects = append(objects, v.row(unit, unit))
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("meetings.title"), v.finder.Shell.Pop, i18n.T("finding.unit")), pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("meetings.title"), v.meetingSearch.Shell.Pop, i18n.T("finding.unit")), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 
-func (v *unitPicker) row(caption, unit string) fyne.CanvasObject {
+func (v *organizationUnitPicker) row(caption, unit string) fyne.CanvasObject {
 	mark := widget.Badge{Icon: icons.Users}
-	if v.finder.filter.Unit == unit {
-		mark = widget.Badge{Done: true}
+	if v.meetingSearch.filter.Unit == unit {
+		mark = widget.Badge{ShowsCheckMark: true}
 	}
 	return widget.NewCard(widget.CardData{Badge: mark, Title: caption, Compact: true}, func() {
-		in := v.finder.filter
+		in := v.meetingSearch.filter
 		in.Unit = unit
-		v.finder.Shell.Pop()
-		v.finder.setFilter(in)
+		v.meetingSearch.Shell.Pop()
+		v.meetingSearch.setFilter(in)
 	})
 }

@@ -20,7 +20,7 @@ func TestMeetingSearch(t *testing.T) {
 		t.Error("a list of four meetings has search controls")
 	}
 	s = screentest.New(t, screentest.FakeWithManyMeetings(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	home := s.Top().(*Page)
+	home := s.TopView().(*Page)
 	if n := len(screentest.FindAll[*widget.Card](s)); n != pastMeetingsPageSize+2 { // two meetings are upcoming
 		t.Errorf("%d cards at first", n)
 	}

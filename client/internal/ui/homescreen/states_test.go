@@ -11,7 +11,7 @@ import (
 )
 
 // areaUnderTest returns the Area that the harness runs.
-func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*Area](s) }
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
 
@@ -25,7 +25,7 @@ func screenCases() []screentest.Case {
 		f.MeetingsView.Status.MoreLostCount = 4
 		return f
 	}
-	unsaid := agenda.Invitation{CanAnswer: true, Reminded: true}
+	unsaid := agenda.InvitationStatus{CanAnswer: true, Reminded: true}
 	return []screentest.Case{
 		{"meetings-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"meetings-en-phone", screentest.SignedInFake, screentest.EnglishOptions(theme.Light), screentest.PhoneSize, nil},
@@ -48,7 +48,7 @@ func screenCases() []screentest.Case {
 		{"meetings-news-vi", screentest.FakeWithNewDocuments, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"meetings-news-en-phone", screentest.FakeWithNewDocuments, screentest.EnglishOptions(theme.Light), screentest.PhoneSize, nil},
 		{"errands-vi-200", screentest.FakeWithNewDocuments, screentest.VietnameseOptions(2), screentest.TabletSize, func(s *screentest.Harness) {
-			s.Push(&readingListPage{Area: areaUnderTest(s), scroll: pane.NewScroll(), titleKey: "toread.news", selectEntries: func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Updates }})
+			s.Push(&readingListPage{Area: areaUnderTest(s), scroll: pane.NewScroll(), titleTranslationKey: "toread.news", selectEntries: func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Updates }})
 		}},
 		{"meetings-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"meetings-invited-en-phone", screentest.FakeBeforeMeeting(unsaid), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, nil},

@@ -32,7 +32,7 @@ func (a *Area) submissionPanels(submissions []admin.SubmissionDueRow) []fyne.Can
 	if len(submissions) == 0 || a.Shell.Options.PickFiles == nil {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T("handin.title"), widget.StyleHeading))}
+	out := []fyne.CanvasObject{widget.WithPadding(0, 6, widget.NewText(i18n.T("handin.title"), widget.StyleHeading))}
 	for _, x := range submissions {
 		out = append(out, a.submissionPanel(x))
 	}
@@ -44,11 +44,11 @@ func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject
 	if !request.Starts.IsZero() {
 		of = display.JoinWithDots(of, i18n.FormatShortDate(request.Starts.Local()))
 	}
-	objects := []fyne.CanvasObject{widget.NewText(request.Title, widget.StyleLead), widget.NewText(of, widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(request.Title, widget.StyleCardTitle), widget.NewText(of, widget.StyleSecondary)}
 	if request.Overdue {
-		objects = append(objects, widget.Flow(8, widget.NewChip(i18n.T("handin.late", display.FormatDueDate(request.Due)), widget.ChipNotice).WithIcon(icons.TriangleAlert)))
+		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("handin.late", display.FormatDueDate(request.Due)), widget.ChipNotice).WithIcon(icons.TriangleAlert)))
 	} else if request.Awaited {
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.Clock, theme.Secondary, 22), widget.NewText(i18n.T("handin.due", display.FormatDueDate(request.Due)), widget.StyleStrong)))
+		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.Clock, theme.SecondaryTextColor, 22), widget.NewText(i18n.T("handin.due", display.FormatDueDate(request.Due)), widget.StyleStrong)))
 	}
 	if request.Awaited && !request.Reminded.IsZero() {
 		objects = append(objects, widget.NewText(i18n.T("handin.reminded"), widget.StyleBody))
@@ -62,23 +62,23 @@ func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject
 	for _, u := range request.Uploads {
 		objects = append(objects, display.UploadRow(a.Shell, u, a.Admin.CancelUpload, a.Admin.RetryUpload))
 	}
-	kind, word, edge := widget.Outlined, "handin.more", theme.Border
+	kind, word, edge := widget.ButtonOutlined, "handin.more", theme.BorderColor
 	if request.Awaited && len(request.Uploads) == 0 {
-		kind, word, edge = widget.Filled, "handin.do", theme.Accent
+		kind, word, edge = widget.ButtonFilled, "handin.do", theme.AccentColor
 	}
-	give := widget.NewButton(i18n.T(word), kind, func() { a.submitFiles(request.SubmissionRequest) }).WithHeight(widget.HeightLarge).WithIcon(icons.Upload)
-	objects = append(objects, widget.Flow(theme.Gap, give))
-	return widget.NewPanel(widget.Column(theme.Gap, objects...)).WithColors(theme.Surface, edge)
+	give := widget.NewButton(i18n.T(word), kind, func() { a.submitFiles(request.SubmissionRequest) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Upload)
+	objects = append(objects, widget.NewWrappingRow(theme.Gap, give))
+	return widget.NewPanel(widget.Column(theme.Gap, objects...)).WithColors(theme.CardBackground, edge)
 }
 
 // submittedFileRow shows a submitted file and its review state. A pending file can be withdrawn.
 func (a *Area) submittedFileRow(request admin.SubmissionDueRow, p protocol.Submission) fyne.CanvasObject {
-	icon, color, caption := icons.Clock, theme.Secondary, i18n.T("handin.waits")
+	icon, color, caption := icons.Clock, theme.SecondaryTextColor, i18n.T("handin.waits")
 	switch secretariat.SubmissionState(p.State) {
 	case secretariat.Accepted:
-		icon, color, caption = icons.Check, theme.Positive, i18n.T("handin.accepted")
+		icon, color, caption = icons.Check, theme.PositiveColor, i18n.T("handin.accepted")
 	case secretariat.Returned:
-		icon, color, caption = icons.Undo2, theme.Negative, i18n.T("handin.returned", p.Text)
+		icon, color, caption = icons.Undo2, theme.NegativeColor, i18n.T("handin.returned", p.Text)
 	}
 	actions := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, i18n.T("handin.read"), func() {
 		fileviewer.Open(a.Shell, p.Name, func() (display.Document, error) {
@@ -91,7 +91,7 @@ func (a *Area) submittedFileRow(request admin.SubmissionDueRow, p protocol.Submi
 		}).WithLabelBeside())
 	}
 	what := widget.Column(2, widget.NewText(p.Name, widget.StyleStrong), widget.NewText(caption, widget.StyleBody))
-	return widget.Column(2, widget.Row(10, 1, widget.NewIcon(icon, color, 24), what), widget.Flow(8, actions...))
+	return widget.Column(2, widget.Row(10, 1, widget.NewIcon(icon, color, 24), what), widget.NewWrappingRow(8, actions...))
 }
 
 // submitFiles lets the user choose files and uploads them.

@@ -22,13 +22,13 @@ import (
 type takeoverPage struct {
 	shell.BaseView
 	*Area
-	candidateMeetings []admin.TakeoverCandidate
+	candidateMeetings []admin.MeetingToTakeOver
 	requestPending    bool // a request is in flight
 	scroll            *widget.Scroll
 }
 
 type takeoverModel struct {
-	Rows           []admin.TakeoverCandidate
+	Rows           []admin.MeetingToTakeOver
 	RequestPending bool
 }
 
@@ -44,13 +44,13 @@ func (v *takeoverPage) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("takeover.help"), widget.StyleSecondary)}
 	for _, m := range v.candidateMeetings {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title,
-			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, time.Time{}), i18n.T(m.PhaseKey), i18n.T("takeover.kept_by", strings.Join(m.Secretaries, ", "))), ShowChevron: true},
+			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, time.Time{}), i18n.T(m.PhaseTranslationKey), i18n.T("takeover.kept_by", strings.Join(m.SecretaryNames, ", "))), ShowChevron: true},
 			func() { v.confirmTakeover(m) }))
 	}
 	if len(v.candidateMeetings) == 0 {
 		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("takeover.none"), "", nil))
 	}
-	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 
 // buildMeetingTakenOverChips returns a chip that tells a secretary who took over their meeting.
@@ -61,7 +61,7 @@ func buildMeetingTakenOverChips(m agenda.MeetingRow) []*widget.Chip {
 	return []*widget.Chip{widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, i18n.FormatShortDate(m.TakenOver.At.Local())), widget.ChipNotice)}
 }
 
-func (v *takeoverPage) confirmTakeover(m admin.TakeoverCandidate) {
+func (v *takeoverPage) confirmTakeover(m admin.MeetingToTakeOver) {
 	if v.requestPending {
 		return
 	}
@@ -76,7 +76,7 @@ func (v *takeoverPage) confirmTakeover(m admin.TakeoverCandidate) {
 // showTakeoverResult opens the secretary's console after a successful takeover, or shows the refusal.
 func (v *takeoverPage) showTakeoverResult(meetingID string, err error) {
 	v.requestPending = false
-	if err != nil || v.Shell.Top() != shell.View(v) {
+	if err != nil || v.Shell.TopView() != shell.View(v) {
 		v.Shell.ShowCommandResult(err)
 		return
 	}

@@ -16,9 +16,9 @@ import (
 // fakeWithColleagueMeetings returns a fake with two meetings of other secretaries.
 func fakeWithColleagueMeetings() *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.TakeoverRows = []admin.TakeoverCandidate{
-		{ID: "x", Title: "Họp chuyên đề về phòng chống thiên tai", PhaseKey: "meetings.draft", Starts: screentest.SampleMeetingTime.AddDate(0, 0, 2), Secretaries: []string{"Vũ Thu Hà"}},
-		{ID: "y", Title: "Giao ban tuần", PhaseKey: "meetings.published", Starts: screentest.SampleMeetingTime.AddDate(0, 0, 7), Secretaries: []string{"Vũ Thu Hà", "Trần Văn Bình"}},
+	f.MeetingsToTakeOver = []admin.MeetingToTakeOver{
+		{ID: "x", Title: "Họp chuyên đề về phòng chống thiên tai", PhaseTranslationKey: "meetings.draft", Starts: screentest.SampleMeetingTime.AddDate(0, 0, 2), SecretaryNames: []string{"Vũ Thu Hà"}},
+		{ID: "y", Title: "Giao ban tuần", PhaseTranslationKey: "meetings.published", Starts: screentest.SampleMeetingTime.AddDate(0, 0, 7), SecretaryNames: []string{"Vũ Thu Hà", "Trần Văn Bình"}},
 	}
 	return f
 }
@@ -33,7 +33,7 @@ func TestTakeoverIsShownToFormerSecretary(t *testing.T) {
 
 func TestSecretaryTakesOverMeeting(t *testing.T) {
 	f, o, desk := fakeWithColleagueMeetings(), screentest.VietnameseOptions(1), ""
-	o.Consoles.Secretary = func(id string, _ fyne.Window, _ shell.Navigation) shell.Console {
+	o.Consoles.Secretary = func(id string, _ fyne.Window, _ shell.NavigationCallbacks) shell.Console {
 		desk = id
 		return screentest.FakeConsole{CanvasObject: widget.NewText(id, widget.StyleBody)}
 	}
@@ -45,7 +45,7 @@ func TestSecretaryTakesOverMeeting(t *testing.T) {
 	s.ExpectCommands("take over y")
 	s.RunQueuedWork()
 	if s.TopViewTypeName() != "*app.consoleView" || desk != "y" {
-		t.Errorf("a takeover opens %T for meeting %q", s.Top(), desk)
+		t.Errorf("a takeover opens %T for meeting %q", s.TopView(), desk)
 	}
 	s = screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	if s.ShowsText(i18n.T("takeover.title")) {

@@ -37,9 +37,9 @@ func reportTimePerPoint(b *testing.B, durations []time.Duration) {
 	b.ReportMetric(100*float64(p99)/float64(frameDuration), "p99-%-of-frame")
 }
 
-// BenchmarkPointOnPageWith5000Strokes measures the time from a pen event to updated canvas objects, on a page with
+// BenchmarkAddPointOnPageWith5000Strokes measures the time from a pen event to updated canvas objects, on a page with
 // 5,000 strokes. Each stroke has 50 points. Its last point causes the stroke to be drawn onto the tiles.
-func BenchmarkPointOnPageWith5000Strokes(b *testing.B) {
+func BenchmarkAddPointOnPageWith5000Strokes(b *testing.B) {
 	d := newFixture(b, fyne.NewSize(1180, 760))
 	var all []time.Duration
 	runtime.LockOSThread()
@@ -73,9 +73,9 @@ func BenchmarkPointOnPageWith5000Strokes(b *testing.B) {
 	reportTimePerPoint(b, all)
 }
 
-// BenchmarkPointAfterTwoHours simulates ten people who draw for two hours. It reports the CPU time per drawn point in
-// the last minute, and the ratio of this time to the time in the first minute.
-func BenchmarkPointAfterTwoHours(b *testing.B) {
+// BenchmarkAddPointAfterTwoHours simulates ten people who draw for two hours. It reports the CPU time per drawn point
+// in the last minute, and the ratio of this time to the time in the first minute.
+func BenchmarkAddPointAfterTwoHours(b *testing.B) {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	var first, last []time.Duration
@@ -92,6 +92,6 @@ func BenchmarkPointAfterTwoHours(b *testing.B) {
 			}
 		})
 	}
-	b.ReportMetric(float64(p99(last))/float64(p99(first)), "last/first")
+	b.ReportMetric(float64(percentile99(last))/float64(percentile99(first)), "last/first")
 	reportTimePerPoint(b, last)
 }

@@ -14,28 +14,28 @@ import (
 var eraserRadii = [ink.WidthCount]float32{8, 14, 26}
 
 func (v *View) eraserRadius() float32 {
-	_, width := v.state.Pen.Style()
+	_, width := v.inkState.Pen.Style()
 	return theme.Scaled(eraserRadii[min(max(width, 0), ink.WidthCount-1)])
 }
 
-func (v *View) showEraser(pos fyne.Position) {
+func (v *View) showEraserIndicator(pos fyne.Position) {
 	v.clearIndicator(eraserIndicator)
-	v.addCircle(eraserIndicator, pos, v.eraserRadius(), color.NRGBA{255, 255, 255, 90}, theme.Color(theme.Secondary), 1.5)
+	v.addCircle(eraserIndicator, pos, v.eraserRadius(), color.NRGBA{255, 255, 255, 90}, theme.Color(theme.SecondaryTextColor), 1.5)
 }
 
 // editableStrokes returns the strokes of the target layer that the user may erase. If wholeStrokes is set, the chair
 // may erase anyone's strokes.
-func (v *View) editableStrokes(target annotations.InkTarget, wholeStrokes bool) []ink.Stroke {
+func (v *View) editableStrokes(target annotations.StrokeDestination, wholeStrokes bool) []ink.Stroke {
 	if !target.IsShared {
-		return v.state.Private.StrokesOnPage(target.Page)
+		return v.inkState.Private.StrokesOnPage(target.Page)
 	}
-	all := v.state.Shared.StrokesOnPage(target.Page)
-	if wholeStrokes && v.state.CanEraseOthersStrokes {
+	all := v.inkState.Shared.StrokesOnPage(target.Page)
+	if wholeStrokes && v.inkState.CanEraseOthersStrokes {
 		return all
 	}
 	kept := all[:0]
 	for _, s := range all {
-		if s.Author == string(v.state.Me) {
+		if s.Author == string(v.inkState.Me) {
 			kept = append(kept, s)
 		}
 	}
@@ -46,10 +46,10 @@ func (v *View) editableStrokes(target annotations.InkTarget, wholeStrokes bool) 
 // lifts.
 type eraseGesture struct {
 	view         *View
-	target       annotations.InkTarget
+	target       annotations.StrokeDestination
 	partialErase bool
 	lastPoint    ink.Point
-	index        *ink.Index
+	strokeIndex  *ink.StrokeGridIndex
 	// remainingStrokesByID contains the strokes and stroke fragments that are not erased yet. originalIDByFragmentID
 	// maps the ID of a remaining stroke or fragment to the ID of the stroke that it came from.
 	remainingStrokesByID   map[string]ink.Stroke
@@ -57,10 +57,10 @@ type eraseGesture struct {
 	originalStrokesByID    map[string]ink.Stroke // strokes that were touched
 }
 
-func newEraseGesture(v *View, target annotations.InkTarget, p ink.Point, partialErase bool) *eraseGesture {
+func newEraseGesture(v *View, target annotations.StrokeDestination, p ink.Point, partialErase bool) *eraseGesture {
 	r := &eraseGesture{view: v, target: target, partialErase: partialErase, lastPoint: p, remainingStrokesByID: map[string]ink.Stroke{}, originalIDByFragmentID: map[string]string{}, originalStrokesByID: map[string]ink.Stroke{}}
 	all := v.editableStrokes(target, !partialErase)
-	r.index = ink.NewIndex(all)
+	r.strokeIndex = ink.NewStrokeGridIndex(all)
 	for _, s := range all {
 		r.remainingStrokesByID[s.ID], r.originalIDByFragmentID[s.ID] = s, s.ID
 	}
@@ -70,9 +70,9 @@ func newEraseGesture(v *View, target annotations.InkTarget, p ink.Point, partial
 
 func (g *eraseGesture) move(p ink.Point) {
 	v := g.view
-	v.showEraser(v.placement.ToView(p.X, p.Y))
+	v.showEraserIndicator(v.placement.ToView(p.X, p.Y))
 	radius := float64(v.eraserRadius() / v.placement.Zoom)
-	hit := g.index.StrokesTouchedBy(g.lastPoint.X, g.lastPoint.Y, p.X, p.Y, radius)
+	hit := g.strokeIndex.StrokesTouchedBy(g.lastPoint.X, g.lastPoint.Y, p.X, p.Y, radius)
 	changed := false
 	for _, id := range hit {
 		changed = g.erase(id, p, radius) || changed
@@ -99,10 +99,10 @@ func (g *eraseGesture) erase(id string, p ink.Point, radius float64) bool {
 	}
 	delete(g.remainingStrokesByID, id)
 	delete(g.originalIDByFragmentID, id)
-	g.index.Remove(id)
+	g.strokeIndex.Remove(id)
 	for _, piece := range left {
 		g.remainingStrokesByID[piece.ID], g.originalIDByFragmentID[piece.ID] = piece, root
-		g.index.Add(piece)
+		g.strokeIndex.Add(piece)
 	}
 	return true
 }
@@ -110,20 +110,20 @@ func (g *eraseGesture) erase(id string, p ink.Point, radius float64) bool {
 // showPreview shows the page without the erased strokes and with their remaining fragments.
 func (g *eraseGesture) showPreview() {
 	v := g.view
-	v.erasedIDs, v.erasedStrokeFragments = map[string]bool{}, nil
+	v.erasedStrokeIDs, v.erasedStrokeFragments = map[string]bool{}, nil
 	for id := range g.originalStrokesByID {
-		v.erasedIDs[id] = true
+		v.erasedStrokeIDs[id] = true
 	}
-	for _, all := range g.results() {
-		v.erasedStrokeFragments = append(v.erasedStrokeFragments, all.Remainder...)
+	for _, all := range g.eraseResults() {
+		v.erasedStrokeFragments = append(v.erasedStrokeFragments, all.RemainingPieces...)
 	}
 	v.mergeLayers(func() {})
-	v.scheduleTiles()
+	v.scheduleTileRequest()
 }
 
-// results returns one entry for each stroke that the eraser touched. The entry includes the fragments that remain of
-// the stroke.
-func (g *eraseGesture) results() []annotations.EraseResult {
+// eraseResults returns one entry for each stroke that the eraser touched. The entry includes the fragments that remain
+// of the stroke.
+func (g *eraseGesture) eraseResults() []annotations.EraseResult {
 	left := map[string][]ink.Stroke{}
 	for id, root := range g.originalIDByFragmentID {
 		if id != root {
@@ -132,7 +132,7 @@ func (g *eraseGesture) results() []annotations.EraseResult {
 	}
 	out := make([]annotations.EraseResult, 0, len(g.originalStrokesByID))
 	for id, s := range g.originalStrokesByID {
-		out = append(out, annotations.EraseResult{Stroke: s, Remainder: sortByID(left[id])})
+		out = append(out, annotations.EraseResult{Stroke: s, RemainingPieces: sortByID(left[id])})
 	}
 	return out
 }
@@ -140,7 +140,7 @@ func (g *eraseGesture) results() []annotations.EraseResult {
 func (g *eraseGesture) end(p ink.Point) {
 	g.move(p)
 	g.view.clearIndicator(eraserIndicator)
-	all := g.results()
+	all := g.eraseResults()
 	if len(all) > 0 && g.view.callbacks.OnErase != nil {
 		g.view.callbacks.OnErase(g.target, all)
 	}
@@ -156,10 +156,10 @@ func (g *eraseGesture) cancel() {
 // contain.
 func (g *eraseGesture) restoreErasedStrokes() {
 	v := g.view
-	v.erasedIDs, v.erasedStrokeFragments = map[string]bool{}, nil
-	v.layers = [2]ink.Layer{v.state.Shared, v.state.Private}
+	v.erasedStrokeIDs, v.erasedStrokeFragments = map[string]bool{}, nil
+	v.layers = [2]ink.Layer{v.inkState.Shared, v.inkState.Private}
 	v.mergeLayers(v.newLiveStrokeCleanup())
-	v.scheduleTiles()
+	v.scheduleTileRequest()
 }
 
 func (g *eraseGesture) reposition() {}

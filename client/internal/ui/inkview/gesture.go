@@ -26,7 +26,7 @@ func (v *View) HandlePointer(e pointer.Event) []pointer.Event {
 	if v.closed {
 		return nil
 	}
-	marks, page := v.inkRouter.Feed(e)
+	marks, page := v.inkRouter.RouteEvent(e)
 	for _, m := range marks {
 		v.handleToolEvent(m)
 	}
@@ -34,7 +34,7 @@ func (v *View) HandlePointer(e pointer.Event) []pointer.Event {
 }
 
 func (v *View) handleToolEvent(e pointer.Event) {
-	if v.page == 0 {
+	if v.pageNumber == 0 {
 		return
 	}
 	switch e.Phase {
@@ -66,14 +66,14 @@ func (v *View) cancelGesture() {
 }
 
 // maxDistanceOutsidePage is how far a stroke may extend beyond the page's edge, in points.
-const maxDistanceOutsidePage = ink.EdgeMargin / 2
+const maxDistanceOutsidePage = ink.AllowedPointsBeyondPageEdge / 2
 
 // toPageCoordinates converts the position of an event to page coordinates. If the user's hand slips far off the page,
 // the position is clamped to just outside the page's edge.
 func (v *View) toPageCoordinates(e pointer.Event) ink.Point {
 	x, y := v.placement.ToPage(fyne.NewPos(e.X, e.Y))
 	p := ink.Point{X: clampToPage(x, float64(v.placement.W)), Y: clampToPage(y, float64(v.placement.H)), Millis: int(e.Time / time.Millisecond)}
-	if v.pointerKind == pointer.KindPen && v.state.Pen.UsePressure {
+	if v.pointerKind == pointer.KindPen && v.inkState.Pen.UsePressure {
 		p.Pressure = math.Max(0.02, math.Min(float64(e.Pressure), 1))
 	}
 	return p
@@ -88,10 +88,10 @@ func clampToPage(x, limit float64) float64 {
 
 func (v *View) beginGesture(e pointer.Event) gesture {
 	p := v.toPageCoordinates(e)
-	to := v.state.Target
-	switch v.state.Pen.Tool {
+	to := v.inkState.Target
+	switch v.inkState.Pen.Tool {
 	case annotations.ToolEraser, annotations.ToolPartialEraser:
-		return newEraseGesture(v, to, p, v.state.Pen.Tool == annotations.ToolPartialEraser)
+		return newEraseGesture(v, to, p, v.inkState.Pen.Tool == annotations.ToolPartialEraser)
 	case annotations.ToolLasso:
 		return v.beginLasso(to, p)
 	case annotations.ToolLaser:
@@ -108,13 +108,13 @@ func (v *View) beginGesture(e pointer.Event) gesture {
 
 // handleHover shows the eraser outline under a mouse, or moves the laser pointer, which needs no press.
 func (v *View) handleHover(e pointer.Event) {
-	switch v.state.Pen.Tool {
+	switch v.inkState.Pen.Tool {
 	case annotations.ToolEraser, annotations.ToolPartialEraser:
-		v.showEraser(fyne.NewPos(e.X, e.Y))
+		v.showEraserIndicator(fyne.NewPos(e.X, e.Y))
 	case annotations.ToolLaser:
 		v.pointerKind = e.Kind
 		p := v.toPageCoordinates(e)
-		if v.state.CanUseLaser {
+		if v.inkState.CanUseLaser {
 			notifyLaser(v.callbacks.OnLaser, p.X, p.Y, false)
 		}
 	default:
@@ -130,9 +130,9 @@ func notifyLaser(f func(x, y float64, hidden bool), x, y float64, hidden bool) {
 
 // newStroke returns an empty stroke for the current tool.
 func (v *View) newStroke() ink.Stroke {
-	tool, _ := v.state.Pen.Tool.InkTool()
-	s := ink.Stroke{ID: annotations.NewStrokeID(), Page: v.state.Target.Page, Version: v.state.Target.Version, Tool: tool}
-	s.Colour, s.Width = v.state.Pen.Style()
+	tool, _ := v.inkState.Pen.Tool.InkTool()
+	s := ink.Stroke{ID: annotations.NewStrokeID(), Page: v.inkState.Target.Page, Version: v.inkState.Target.Version, Tool: tool}
+	s.Colour, s.Width = v.inkState.Pen.Style()
 	return s
 }
 
@@ -145,7 +145,7 @@ func (v *View) startLiveStroke(s ink.Stroke) *liveStroke {
 
 // commitStroke passes a finished stroke to the OnStroke callback. The stroke's temporary drawing stays visible until
 // the image tiles contain it.
-func (v *View) commitStroke(target annotations.InkTarget, s ink.Stroke, stroke *liveStroke) {
+func (v *View) commitStroke(target annotations.StrokeDestination, s ink.Stroke, stroke *liveStroke) {
 	v.liveStrokes[s.ID] = stroke
 	if v.callbacks.OnStroke != nil {
 		v.callbacks.OnStroke(target, s)
@@ -159,17 +159,17 @@ func (v *View) commitStroke(target annotations.InkTarget, s ink.Stroke, stroke *
 
 // freehandGesture draws a stroke with the pen or highlighter.
 type freehandGesture struct {
-	view           *View
-	target         annotations.InkTarget
-	liveStroke     *liveStroke
-	rawPoints      []ink.Point
-	smoothing      ink.OneEuroFilter
-	startMillis    int // milliseconds
-	sentPointCount int // points already sent to other participants
-	hasPressure    bool
+	view            *View
+	target          annotations.StrokeDestination
+	liveStroke      *liveStroke
+	rawPoints       []ink.Point
+	smoothingFilter ink.OneEuroFilter
+	startMillis     int // milliseconds
+	sentPointCount  int // points already sent to other participants
+	hasPressure     bool
 }
 
-func newFreehandGesture(v *View, target annotations.InkTarget, p ink.Point) *freehandGesture {
+func newFreehandGesture(v *View, target annotations.StrokeDestination, p ink.Point) *freehandGesture {
 	w := &freehandGesture{view: v, target: target, liveStroke: v.startLiveStroke(v.newStroke()), startMillis: p.Millis, hasPressure: p.Pressure > 0}
 	w.addPoint(p)
 	return w
@@ -191,7 +191,7 @@ func (g *freehandGesture) addPoint(p ink.Point) {
 		}
 	}
 	g.rawPoints = append(g.rawPoints, p)
-	g.liveStroke.addPoints(g.smoothing.Next(p))
+	g.liveStroke.addPoints(g.smoothingFilter.Next(p))
 	g.sendLivePoints()
 	if len(g.rawPoints) >= strokeSplitPointCount || p.Millis >= strokeSplitDurationMillis {
 		g.splitStroke()
@@ -211,7 +211,7 @@ func (g *freehandGesture) splitStroke() {
 	s := g.liveStroke.stroke
 	g.finish()
 	s.ID = annotations.NewStrokeID()
-	g.liveStroke, g.rawPoints, g.smoothing, g.sentPointCount = g.view.startLiveStroke(s), nil, ink.OneEuroFilter{}, 0
+	g.liveStroke, g.rawPoints, g.smoothingFilter, g.sentPointCount = g.view.startLiveStroke(s), nil, ink.OneEuroFilter{}, 0
 	g.startMillis += last.Millis
 	last.Millis = g.startMillis
 	g.addPoint(last)
@@ -241,18 +241,18 @@ func (g *freehandGesture) reposition() { g.liveStroke.setPlacement(g.view.placem
 // shapeGesture draws a line, arrow, rectangle, ellipse or text highlight.
 type shapeGesture struct {
 	view       *View
-	target     annotations.InkTarget
+	target     annotations.StrokeDestination
 	liveStroke *liveStroke
 	startPoint ink.Point
 }
 
-func newShapeGesture(v *View, target annotations.InkTarget, p ink.Point) *shapeGesture {
+func newShapeGesture(v *View, target annotations.StrokeDestination, p ink.Point) *shapeGesture {
 	p.Millis, p.Pressure = 0, 0
 	return &shapeGesture{v, target, v.startLiveStroke(v.newStroke()), p}
 }
 
-// points returns the points of the shape from its start to p.
-func (s *shapeGesture) points(p ink.Point) []ink.Point {
+// shapePointsEndingAt returns the points of the shape from its start to p.
+func (s *shapeGesture) shapePointsEndingAt(p ink.Point) []ink.Point {
 	p.Millis, p.Pressure = 0, 0
 	if s.liveStroke.stroke.Tool != ink.TextHighlight {
 		return []ink.Point{s.startPoint, p}
@@ -279,7 +279,7 @@ func straightHighlightPoints(a, b ink.Point) []ink.Point {
 }
 
 func (s *shapeGesture) move(p ink.Point) {
-	points := s.points(p)
+	points := s.shapePointsEndingAt(p)
 	s.liveStroke.setPoints(points)
 	if s.view.callbacks.OnLiveStroke != nil && s.target.IsShared {
 		s.view.callbacks.OnLiveStroke(s.target, s.liveStroke.stroke, 0, points)
@@ -293,11 +293,11 @@ func (s *shapeGesture) end(p ink.Point) {
 	far := math.Hypot(p.X-s.startPoint.X, p.Y-s.startPoint.Y) * float64(s.view.placement.Zoom)
 	stroke := s.liveStroke.stroke
 	var err error
-	if stroke.Ink, err = ink.Pack(s.points(p), false); err != nil || far < minShapeDistance {
+	if stroke.Ink, err = ink.Pack(s.shapePointsEndingAt(p), false); err != nil || far < minShapeDistance {
 		s.cancel()
 		return
 	}
-	s.liveStroke.setPoints(s.points(p))
+	s.liveStroke.setPoints(s.shapePointsEndingAt(p))
 	s.view.commitStroke(s.target, stroke, s.liveStroke)
 }
 
@@ -307,7 +307,7 @@ func (s *shapeGesture) reposition() { s.liveStroke.setPlacement(s.view.placement
 // noteGesture is a tap that places a text note.
 type noteGesture struct {
 	view   *View
-	target annotations.InkTarget
+	target annotations.StrokeDestination
 	point  ink.Point
 }
 
@@ -329,8 +329,8 @@ func (l *laserGesture) end(p ink.Point)  { notifyLaser(l.view.callbacks.OnLaser,
 func (l *laserGesture) cancel()          { notifyLaser(l.view.callbacks.OnLaser, 0, 0, true) }
 func (l *laserGesture) reposition()      {}
 
-// NewNote returns a text note at (x, y) with the given pen settings. ok is false if the text is empty or too long.
-func NewNote(settings annotations.PenSettings, target annotations.InkTarget, x, y float64, text string) (s ink.Stroke, ok bool) {
+// NewTextNote returns a text note at (x, y) with the given pen settings. ok is false if the text is empty or too long.
+func NewTextNote(settings annotations.PenSettings, target annotations.StrokeDestination, x, y float64, text string) (s ink.Stroke, ok bool) {
 	s = ink.Stroke{ID: annotations.NewStrokeID(), Page: target.Page, Version: target.Version, Tool: ink.Note, Colour: settings.Colour, Width: settings.Width, Text: text}
 	var err error
 	if s.Ink, err = ink.Pack([]ink.Point{{X: x, Y: y}}, false); err != nil {

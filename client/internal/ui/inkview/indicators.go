@@ -18,8 +18,8 @@ const (
 )
 
 func (v *View) clearIndicator(kind pointerIndicator) {
-	if len(v.indicators[kind].Objects) > 0 {
-		v.indicators[kind].Objects = nil
+	if len(v.indicatorLayers[kind].Objects) > 0 {
+		v.indicatorLayers[kind].Objects = nil
 		v.pageView.Repaint()
 	}
 }
@@ -38,6 +38,6 @@ func (v *View) addLine(kind pointerIndicator, a, b fyne.Position, c color.Color,
 }
 
 func (v *View) addIndicator(kind pointerIndicator, o fyne.CanvasObject) {
-	v.indicators[kind].Objects = append(v.indicators[kind].Objects, o)
+	v.indicatorLayers[kind].Objects = append(v.indicatorLayers[kind].Objects, o)
 	v.pageView.Repaint()
 }

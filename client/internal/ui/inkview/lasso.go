@@ -19,21 +19,21 @@ func sortByID(strokes []ink.Stroke) []ink.Stroke {
 // lassoGesture draws the outline around the strokes to select.
 type lassoGesture struct {
 	view   *View
-	target annotations.InkTarget
+	target annotations.StrokeDestination
 	path   [][2]float64
 }
 
-// moveGesture moves the selected strokes.
-type moveGesture struct {
+// moveSelectionGesture moves the selected strokes.
+type moveSelectionGesture struct {
 	view                     *View
-	target                   annotations.InkTarget
+	target                   annotations.StrokeDestination
 	startPoint, currentPoint ink.Point
 }
 
 // beginLasso starts a new selection, or starts moving the existing one if p is inside it.
-func (v *View) beginLasso(target annotations.InkTarget, p ink.Point) gesture {
+func (v *View) beginLasso(target annotations.StrokeDestination, p ink.Point) gesture {
 	if b := v.selectionBox.Grow(8); len(v.selectedStrokes) > 0 && p.X >= b.MinX && p.X <= b.MaxX && p.Y >= b.MinY && p.Y <= b.MaxY {
-		return &moveGesture{v, target, p, p}
+		return &moveSelectionGesture{v, target, p, p}
 	}
 	v.ClearSelection()
 	return &lassoGesture{view: v, target: target, path: [][2]float64{{p.X, p.Y}}}
@@ -46,7 +46,7 @@ func (l *lassoGesture) move(p ink.Point) {
 	l.path = append(l.path, [2]float64{p.X, p.Y})
 	n := len(l.path)
 	v := l.view
-	v.addLine(lassoIndicator, v.toViewPosition(l.path[n-2]), v.toViewPosition(l.path[n-1]), theme.Color(theme.Accent), 2)
+	v.addLine(lassoIndicator, v.toViewPosition(l.path[n-2]), v.toViewPosition(l.path[n-1]), theme.Color(theme.AccentColor), 2)
 }
 
 func (v *View) toViewPosition(p [2]float64) fyne.Position {
@@ -58,7 +58,7 @@ func (l *lassoGesture) end(p ink.Point) {
 	v := l.view
 	v.clearIndicator(lassoIndicator)
 	all := v.editableStrokes(l.target, false)
-	inside := ink.NewIndex(all).StrokesInsideLasso(l.path)
+	inside := ink.NewStrokeGridIndex(all).StrokesInsideLasso(l.path)
 	v.selectStrokes(slices.DeleteFunc(all, func(s ink.Stroke) bool { return !slices.Contains(inside, s.ID) }))
 }
 
@@ -68,7 +68,7 @@ func (l *lassoGesture) reposition() {
 	v := l.view
 	v.clearIndicator(lassoIndicator)
 	for i := 1; i < len(l.path); i++ {
-		v.addLine(lassoIndicator, v.toViewPosition(l.path[i-1]), v.toViewPosition(l.path[i]), theme.Color(theme.Accent), 2)
+		v.addLine(lassoIndicator, v.toViewPosition(l.path[i-1]), v.toViewPosition(l.path[i]), theme.Color(theme.AccentColor), 2)
 	}
 }
 
@@ -98,12 +98,12 @@ func (v *View) drawSelectionBoxAt(dx, dy float64) {
 	b := v.selectionBox.Grow(4)
 	corners := [][2]float64{{b.MinX + dx, b.MinY + dy}, {b.MaxX + dx, b.MinY + dy}, {b.MaxX + dx, b.MaxY + dy}, {b.MinX + dx, b.MaxY + dy}}
 	for i := range corners {
-		v.addLine(lassoIndicator, v.toViewPosition(corners[i]), v.toViewPosition(corners[(i+1)%4]), theme.Color(theme.Accent), 2)
+		v.addLine(lassoIndicator, v.toViewPosition(corners[i]), v.toViewPosition(corners[(i+1)%4]), theme.Color(theme.AccentColor), 2)
 	}
 }
 
-// SelectedCount returns the number of strokes selected with the lasso.
-func (v *View) SelectedCount() int { return len(v.selectedStrokes) }
+// SelectedStrokeCount returns the number of strokes selected with the lasso.
+func (v *View) SelectedStrokeCount() int { return len(v.selectedStrokes) }
 
 // ClearSelection deselects all strokes and hides the eraser outline.
 func (v *View) ClearSelection() {
@@ -125,24 +125,24 @@ func (v *View) DeleteSelection() {
 		all[i].Stroke = s
 	}
 	if len(all) > 0 && v.callbacks.OnErase != nil {
-		v.callbacks.OnErase(v.state.Target, all)
+		v.callbacks.OnErase(v.inkState.Target, all)
 	}
 	v.ClearSelection()
 }
 
-func (g *moveGesture) move(p ink.Point) {
+func (g *moveSelectionGesture) move(p ink.Point) {
 	g.currentPoint = p
 	g.reposition()
 }
 
-func (g *moveGesture) reposition() {
+func (g *moveSelectionGesture) reposition() {
 	g.view.clearIndicator(lassoIndicator)
 	g.view.drawSelectionBoxAt(g.currentPoint.X-g.startPoint.X, g.currentPoint.Y-g.startPoint.Y)
 }
 
-func (g *moveGesture) cancel() { g.view.drawSelectionBox() }
+func (g *moveSelectionGesture) cancel() { g.view.drawSelectionBox() }
 
-func (g *moveGesture) end(p ink.Point) {
+func (g *moveSelectionGesture) end(p ink.Point) {
 	v := g.view
 	dx, dy := p.X-g.startPoint.X, p.Y-g.startPoint.Y
 	var all []annotations.EraseResult
@@ -153,7 +153,7 @@ func (g *moveGesture) end(p ink.Point) {
 			v.drawSelectionBox() // do not move strokes off the page
 			return
 		}
-		all = append(all, annotations.EraseResult{Stroke: s, Remainder: []ink.Stroke{m}})
+		all = append(all, annotations.EraseResult{Stroke: s, RemainingPieces: []ink.Stroke{m}})
 		moved = append(moved, m)
 	}
 	if v.callbacks.OnErase != nil {

@@ -17,13 +17,13 @@ import (
 // lines, because an image would have to be uploaded to the GPU after every point. The older lines of a long stroke are
 // periodically merged into one image.
 type liveStroke struct {
-	stroke            ink.Stroke // every field except Ink is set
-	points            []ink.Point
-	container         *fyne.Container
-	placement         pageview.Placement
-	stablePointCount  int // points whose lines are final
-	stableObjectCount int // canvas objects of those points
-	brush             brush
+	stroke                     ink.Stroke // every field except Ink is set
+	points                     []ink.Point
+	container                  *fyne.Container
+	placement                  pageview.Placement
+	finalizedPointCount        int // points whose lines are final
+	finalizedCanvasObjectCount int // canvas objects of those points
+	brush                      brush
 	// repaint requests a screen update.
 	repaint func()
 }
@@ -37,7 +37,7 @@ const maxLiveStrokeCanvasObjects = 400
 
 // setPlacement redraws the stroke after the position or zoom of the page has changed.
 func (w *liveStroke) setPlacement(placement pageview.Placement) {
-	w.placement, w.stablePointCount, w.stableObjectCount = placement, 0, 0
+	w.placement, w.finalizedPointCount, w.finalizedCanvasObjectCount = placement, 0, 0
 	w.brush.colorMode = placement.ColorMode
 	w.container.Objects = nil
 	if len(w.points) > maxLiveStrokeCanvasObjects/2 {
@@ -58,7 +58,7 @@ func (w *liveStroke) addPoints(points ...ink.Point) {
 // setPoints replaces all points; it is used for shapes.
 func (w *liveStroke) setPoints(points []ink.Point) {
 	w.points = points
-	w.stablePointCount, w.stableObjectCount = 0, 0
+	w.finalizedPointCount, w.finalizedCanvasObjectCount = 0, 0
 	w.container.Objects = nil
 	w.draw()
 }
@@ -69,9 +69,9 @@ func (w *liveStroke) draw() {
 	}
 	switch {
 	case w.stroke.Tool.UsesMultiplyBlend():
-		w.stablePointCount, w.stableObjectCount = 0, 0
+		w.finalizedPointCount, w.finalizedCanvasObjectCount = 0, 0
 		w.container.Objects = nil
-		w.addImage(w.points)
+		w.drawPointsAsImage(w.points)
 	case w.stroke.Tool.IsCurved():
 		w.drawNewSegments()
 	default:
@@ -90,19 +90,19 @@ func (w *liveStroke) curveToleranceInPoints() float64 {
 
 // drawNewSegments draws the newly added points. The curve between two points is final once the next point is known.
 func (w *liveStroke) drawNewSegments() {
-	w.container.Objects = w.container.Objects[:w.stableObjectCount]
+	w.container.Objects = w.container.Objects[:w.finalizedCanvasObjectCount]
 	n := len(w.points)
-	for ; w.stablePointCount+2 < n; w.stablePointCount++ {
-		i := w.stablePointCount
-		part := ink.Curve(w.points[max(i-1, 0):min(i+3, n)], w.curveToleranceInPoints())
-		w.addLines([]ink.Path{{Vertices: w.vertices(subPath(part, w.points[i], w.points[i+1]))}})
+	for ; w.finalizedPointCount+2 < n; w.finalizedPointCount++ {
+		i := w.finalizedPointCount
+		part := ink.SmoothPolyline(w.points[max(i-1, 0):min(i+3, n)], w.curveToleranceInPoints())
+		w.addLines([]ink.Path{{Vertices: w.vertices(lineBetweenPoints(part, w.points[i], w.points[i+1]))}})
 	}
-	w.stableObjectCount = len(w.container.Objects)
-	w.addLines([]ink.Path{{Vertices: w.vertices(w.points[w.stablePointCount:])}})
+	w.finalizedCanvasObjectCount = len(w.container.Objects)
+	w.addLines([]ink.Path{{Vertices: w.vertices(w.points[w.finalizedPointCount:])}})
 }
 
-// subPath returns the part of line from point a to point b.
-func subPath(line []ink.Point, a, b ink.Point) []ink.Point {
+// lineBetweenPoints returns the part of line from point a to point b.
+func lineBetweenPoints(line []ink.Point, a, b ink.Point) []ink.Point {
 	from, to := -1, -1
 	for i, p := range line {
 		if from < 0 && p.X == a.X && p.Y == a.Y {
@@ -170,12 +170,13 @@ func (w *liveStroke) toViewPosition(v ink.Vertex) fyne.Position {
 // rasterizeToImage draws all points but the last into an image.
 func (w *liveStroke) rasterizeToImage() {
 	n := len(w.points) - 1
-	w.addImage(w.points[:n])
-	w.stablePointCount, w.stableObjectCount = n-1, len(w.container.Objects)
+	w.drawPointsAsImage(w.points[:n])
+	w.finalizedPointCount, w.finalizedCanvasObjectCount = n-1, len(w.container.Objects)
 }
 
-// addImage draws the visible part of the given points into an image and adds the image to the stroke's canvas objects.
-func (w *liveStroke) addImage(points []ink.Point) {
+// drawPointsAsImage draws the visible part of the given points into an image and adds the image to the stroke's canvas
+// objects.
+func (w *liveStroke) drawPointsAsImage(points []ink.Point) {
 	s := w.stroke
 	var err error
 	if s.Ink, err = ink.Pack(points, points[0].Pressure > 0); err != nil {

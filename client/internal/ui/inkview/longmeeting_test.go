@@ -47,16 +47,16 @@ func (f *fixture) simulateDrawing(startMinute, endMinute int, onPoint func(minut
 			u := float64(i)
 			onPoint(minute, func() { f.sendEvent(pointer.KindPen, phase, x+u*1.4+2*math.Sin(u), y+6*math.Sin(u*0.9)) })
 		}
-		f.savedStrokes, f.savedTargets, f.liveUpdates = nil, nil, nil
+		f.savedStrokes, f.savedTargets, f.liveStrokeUpdateLog = nil, nil, nil
 		for who := 1; who < longMeetingAnnotatorCount; who++ {
-			f.remoteStroke(n, who)
+			f.simulateRemoteStroke(n, who)
 		}
 		f.eventTime += 8 * time.Second
 	}
 }
 
-// remoteStroke simulates another participant's stroke, first in progress and then finished.
-func (f *fixture) remoteStroke(n, author int) {
+// simulateRemoteStroke simulates another participant's stroke, first in progress and then finished.
+func (f *fixture) simulateRemoteStroke(n, author int) {
 	s := ink.Stroke{ID: fmt.Sprintf("%d-%d", n, author), Page: 1, Version: 1, Tool: ink.Pen, Colour: author % ink.ColourCount, Width: 1}
 	var points []ink.Point
 	for i := range pointsPerStroke {
@@ -74,7 +74,7 @@ func (f *fixture) remoteStroke(n, author int) {
 	f.Show(f.model)
 }
 
-func p99[T cmp.Ordered](all []T) T {
+func percentile99[T cmp.Ordered](all []T) T {
 	all = slices.Clone(all)
 	slices.Sort(all)
 	return all[(len(all)-1)*99/100]
@@ -95,8 +95,8 @@ func (f *fixture) assertMemoryIsBounded(stage string) {
 		f.t.Errorf("%s: %d strokes are wet, %d known, %d drying", stage, len(f.liveLayer.Objects), len(f.liveStrokes), len(f.tiles.pendingRemovals))
 	}
 	strokes := f.model.Shared.CountOnPage(1)
-	if len(f.tiles.strokes) != strokes || len(f.tiles.rasterizer.boundsCache) > strokes {
-		f.t.Errorf("%s: %d strokes and %d boxes of %d", stage, len(f.tiles.strokes), len(f.tiles.rasterizer.boundsCache), strokes)
+	if len(f.tiles.strokes) != strokes || len(f.tiles.rasterizer.boundsByStrokeID) > strokes {
+		f.t.Errorf("%s: %d strokes and %d boxes of %d", stage, len(f.tiles.strokes), len(f.tiles.rasterizer.boundsByStrokeID), strokes)
 	}
 }
 
@@ -115,7 +115,7 @@ func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
 		if minute != 0 && minute != longMeetingMinutes-1 {
 			if feed(); minute == longMeetingMinutes/2 && len(orders) == 0 {
 				d.waitUntilIdle()
-				orders = append(orders, d.tiles.generation)
+				orders = append(orders, d.tiles.latestJobSequenceNumber)
 			}
 			return
 		}
@@ -133,20 +133,20 @@ func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
 	if n := d.model.Shared.CountOnPage(1); n != longMeetingMinutes*strokesPerMinute*longMeetingAnnotatorCount {
 		t.Fatalf("%d strokes", n)
 	}
-	a, b := p99(first), p99(last)
+	a, b := percentile99(first), percentile99(last)
 	const slack = 8 << 10 // allowance for unrelated allocations
 	if b > a*3/2+slack {
 		t.Errorf("one point in a hundred takes more than %d bytes in the first minute and than %d in the last", a, b)
 	}
 	t.Logf("99 of 100 points allocate at most %d bytes in the first minute, %d in the last", a, b)
-	if d.tiles.generation != orders[0] {
-		t.Errorf("tiles were drawn anew %d times while strokes came on top", d.tiles.generation-orders[0])
+	if d.tiles.latestJobSequenceNumber != orders[0] {
+		t.Errorf("tiles were drawn anew %d times while strokes came on top", d.tiles.latestJobSequenceNumber-orders[0])
 	}
 }
 
 func TestTilesOfNewPageAreShownProgressively(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
-	d.page.SetFit(pageview.FitWidth)
+	d.page.SetFitMode(pageview.FitWidth)
 	d.waitUntilIdle()
 	for _, s := range randomStrokes(t, 300) {
 		d.model.Private = d.model.Private.Apply(ink.StrokeAdded{Stroke: s}, "me", time.Time{})
@@ -169,7 +169,7 @@ func TestTilesOfNewPageAreShownProgressively(t *testing.T) {
 
 // At high zoom, the cache keeps only the image tiles near the visible area. A tile that was removed from the cache is
 // drawn again when it is needed.
-func TestTilesAreBoundedOnAnEnlargedPage(t *testing.T) {
+func TestTileCountIsLimitedOnEnlargedPage(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	for _, s := range randomStrokes(t, 300) {
 		d.model.Shared = d.model.Shared.Apply(ink.StrokeAdded{Stroke: s}, "a", time.Time{})

@@ -73,7 +73,7 @@ func (b *brush) coverageMask(polygons []ink.Polygon, scale float64, clip image.R
 	if minX > maxX {
 		return nil
 	}
-	box := image.Rect(toPixel(minX*scale), toPixel(minY*scale), toPixel(maxX*scale)+1, toPixel(maxY*scale)+1).Intersect(clip)
+	box := image.Rect(toPixelCoordinate(minX*scale), toPixelCoordinate(minY*scale), toPixelCoordinate(maxX*scale)+1, toPixelCoordinate(maxY*scale)+1).Intersect(clip)
 	if box.Empty() {
 		return nil
 	}
@@ -102,9 +102,9 @@ func (b *brush) coverageMask(polygons []ink.Polygon, scale float64, clip image.R
 	return &b.mask
 }
 
-// toPixel rounds v down to a pixel coordinate. It limits the result to ±1e7, so that an extreme value still gives valid
-// image bounds.
-func toPixel(v float64) int { return int(math.Floor(min(max(v, -1e7), 1e7))) }
+// toPixelCoordinate rounds v down to a pixel coordinate. It limits the result to ±1e7, so that an extreme value still
+// gives valid image bounds.
+func toPixelCoordinate(v float64) int { return int(math.Floor(min(max(v, -1e7), 1e7))) }
 
 // blendOver composites a colour over dst through mask.
 func blendOver(dst *image.RGBA, mask *image.Alpha, c ink.RGB) {
@@ -197,7 +197,7 @@ func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
 	c := b.colour(s)
 	d := font.Drawer{Dst: dst, Src: image.NewUniform(color.RGBA{c.R, c.G, c.B, 255}), Face: face}
 	for i, line := range strings.Split(s.Text, "\n") {
-		y := points[0].Y + size*(ink.Baseline+float64(i)*ink.LineHeight)
+		y := points[0].Y + size*(ink.NoteBaselineFactor+float64(i)*ink.NoteLineHeightFactor)
 		d.Dot = fixed.Point26_6{X: fixed.Int26_6(points[0].X * scale * 64), Y: fixed.Int26_6(y * scale * 64)}
 		d.DrawString(line)
 	}
@@ -205,7 +205,7 @@ func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
 
 // pixelBounds converts a stroke's bounding box to pixels, with a small margin.
 func pixelBounds(box ink.Box, scale float64) image.Rectangle {
-	return image.Rect(toPixel(box.MinX*scale)-1, toPixel(box.MinY*scale)-1, toPixel(box.MaxX*scale)+2, toPixel(box.MaxY*scale)+2)
+	return image.Rect(toPixelCoordinate(box.MinX*scale)-1, toPixelCoordinate(box.MinY*scale)-1, toPixelCoordinate(box.MaxX*scale)+2, toPixelCoordinate(box.MaxY*scale)+2)
 }
 
 // boundingBox returns a box that contains the whole drawn stroke, computed from a coarse curve. A note's box is an

@@ -21,12 +21,12 @@ func newTestStroke(t testing.TB, tool ink.Tool, colour, width int, points ...ink
 	return ink.Stroke{ID: randomID(), Page: 1, Version: 1, Tool: tool, Colour: colour, Width: width, Ink: packed}
 }
 
-var idRand = rand.New(rand.NewPCG(1, 1))
+var randomIDSource = rand.New(rand.NewPCG(1, 1))
 
 func randomID() string {
 	b := make([]byte, 12)
 	for i := range b {
-		b[i] = byte('a' + idRand.IntN(26))
+		b[i] = byte('a' + randomIDSource.IntN(26))
 	}
 	return string(b)
 }
@@ -69,7 +69,7 @@ func TestTilesMatchFullRendering(t *testing.T) {
 		}
 		for y := part.Rect.Min.Y; y < part.Rect.Max.Y; y++ {
 			for x := part.Rect.Min.X; x < part.Rect.Max.X; x++ {
-				if a, b := compositeAt(background, part, x, y), compositeAt(background, whole, x, y); colorDistance(a, b) > 3 {
+				if a, b := blendedPixelAt(background, part, x, y), blendedPixelAt(background, whole, x, y); colorDistance(a, b) > 3 {
 					t.Fatalf("pixel %d,%d: %v in the part, %v in the whole", x, y, a, b)
 				}
 			}
@@ -82,8 +82,8 @@ func colorDistance(a, b color.RGBA) int {
 	return max(d(a.R, b.R), d(a.G, b.G), d(a.B, b.B), d(a.A, b.A))
 }
 
-// compositeAt returns a pixel of img composited over the page.
-func compositeAt(background, img *image.RGBA, x, y int) color.RGBA {
+// blendedPixelAt returns a pixel of img composited over the page.
+func blendedPixelAt(background, img *image.RGBA, x, y int) color.RGBA {
 	a, p := img.RGBAAt(x, y), background.RGBAAt(x, y)
 	rest := 255 - int(a.A)
 	mixed := func(v, below uint8) uint8 { return uint8(int(v) + int(below)*rest/255) }
@@ -122,7 +122,7 @@ func TestInkCoverageScalesWithZoom(t *testing.T) {
 }
 
 // Under a highlighter, white pixels take its colour and black pixels stay black.
-func TestHighlighterMultiplies(t *testing.T) {
+func TestHighlighterColorsWhitePixelsAndKeepsBlackOnes(t *testing.T) {
 	s := newTestStroke(t, ink.Highlighter, 0, 2, newPoint(50, 115), newPoint(180, 115))
 	img := image.NewRGBA(image.Rect(0, 0, 420, 300))
 	background := pageImage(img.Rect)
@@ -174,7 +174,7 @@ func BenchmarkOpenPageWith10000Strokes(b *testing.B) {
 				close(done)
 			}
 		})
-		bk.submit(rasterJob{generation: 1, pixelsPerPoint: scale, strokes: strokes, pageBounds: page, tiles: tilesOverlapping(page)})
+		bk.submit(rasterJob{sequenceNumber: 1, pixelsPerPoint: scale, strokes: strokes, pageBounds: page, tiles: tilesOverlapping(page)})
 		<-done
 		bk.close()
 	}

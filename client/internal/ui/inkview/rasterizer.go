@@ -14,7 +14,7 @@ const tileSize = 512
 
 // rasterJob lists the tiles of a page to draw and their resolution.
 type rasterJob struct {
-	generation     int // used to drop the results of outdated jobs
+	sequenceNumber int // used to drop the results of outdated jobs
 	pixelsPerPoint float64
 	strokes        []ink.Stroke
 	background     *image.RGBA
@@ -25,26 +25,26 @@ type rasterJob struct {
 
 // tileResult is a drawn tile; img is nil if the tile is empty.
 type tileResult struct {
-	generation  int
-	tileCoord   image.Point
-	img         *image.RGBA
-	isLastOfJob bool // last tile of its job
+	jobSequenceNumber int
+	tileCoord         image.Point
+	img               *image.RGBA
+	isLastOfJob       bool // last tile of its job
 }
 
 // rasterizer draws tiles in the background. It works only on the newest job.
 type rasterizer struct {
-	onTile func(tileResult)
-	wake   chan struct{}
-	quit   chan struct{}
-	wg     sync.WaitGroup
+	onTile     func(tileResult)
+	wakeSignal chan struct{}
+	quit       chan struct{}
+	wg         sync.WaitGroup
 
-	mu          sync.Mutex
-	nextJob     *rasterJob
-	boundsCache map[string]ink.Box
+	mu               sync.Mutex
+	nextJob          *rasterJob
+	boundsByStrokeID map[string]ink.Box
 }
 
 func newRasterizer(onTile func(tileResult)) *rasterizer {
-	b := &rasterizer{onTile: onTile, wake: make(chan struct{}, 1), quit: make(chan struct{}), boundsCache: map[string]ink.Box{}}
+	b := &rasterizer{onTile: onTile, wakeSignal: make(chan struct{}, 1), quit: make(chan struct{}), boundsByStrokeID: map[string]ink.Box{}}
 	b.wg.Go(b.run)
 	return b
 }
@@ -59,7 +59,7 @@ func (r *rasterizer) submit(job rasterJob) {
 	r.nextJob = &job
 	r.mu.Unlock()
 	select {
-	case r.wake <- struct{}{}:
+	case r.wakeSignal <- struct{}{}:
 	default:
 	}
 }
@@ -67,7 +67,7 @@ func (r *rasterizer) submit(job rasterJob) {
 // strokeBounds returns the bounding box of a stroke. The box is cached, which is safe because a stroke never changes.
 func (r *rasterizer) strokeBounds(s ink.Stroke) ink.Box {
 	r.mu.Lock()
-	box, ok := r.boundsCache[s.ID]
+	box, ok := r.boundsByStrokeID[s.ID]
 	r.mu.Unlock()
 	if ok {
 		return box
@@ -76,10 +76,10 @@ func (r *rasterizer) strokeBounds(s ink.Stroke) ink.Box {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	const limit = 40_000 // twice a full page on both layers
-	if len(r.boundsCache) >= limit {
-		clear(r.boundsCache)
+	if len(r.boundsByStrokeID) >= limit {
+		clear(r.boundsByStrokeID)
 	}
-	r.boundsCache[s.ID] = box
+	r.boundsByStrokeID[s.ID] = box
 	return box
 }
 
@@ -89,7 +89,7 @@ func (r *rasterizer) run() {
 		select {
 		case <-r.quit:
 			return
-		case <-r.wake:
+		case <-r.wakeSignal:
 		}
 		r.mu.Lock()
 		o := r.nextJob
@@ -137,7 +137,7 @@ func (r *rasterizer) runJob(b *brush, job *rasterJob) {
 			}
 			b.draw(img, job.pixelsPerPoint, s, job.background)
 		}
-		r.onTile(tileResult{job.generation, at, img, n == len(job.tiles)-1})
+		r.onTile(tileResult{job.sequenceNumber, at, img, n == len(job.tiles)-1})
 	}
 }
 

@@ -15,22 +15,22 @@ import (
 // tileCache holds the finished strokes of a page as image tiles at one scale. Everything except the rasterizer runs on
 // the main goroutine.
 type tileCache struct {
-	rasterizer       *rasterizer
-	brush            brush
-	container        *fyne.Container // holds the tile images
-	generation       int             // generation of the latest job
-	jobRunning       bool            // the latest job is not finished
-	scale            float64         // pixels per point of the visible tiles
-	nextScale        float64         // scale of the tiles being drawn
-	tilesAtNextScale map[image.Point]*tile
-	tiles            map[image.Point]*tile
-	timer            *time.Timer
+	rasterizer              *rasterizer
+	brush                   brush
+	container               *fyne.Container // holds the tile images
+	latestJobSequenceNumber int             // generation of the latest job
+	jobRunning              bool            // the latest job is not finished
+	scale                   float64         // pixels per point of the visible tiles
+	nextScale               float64         // scale of the tiles being drawn
+	tilesAtNextScale        map[image.Point]*tile
+	tiles                   map[image.Point]*tile
+	timer                   *time.Timer
 
 	strokes         []ink.Stroke
 	background      *image.RGBA
 	pendingRemovals []pendingLiveStrokeRemoval
 	onChanged       func()                        // called when the visible content changes
-	rotate          func(*image.RGBA) *image.RGBA // rotates images for display
+	rotateImage     func(*image.RGBA) *image.RGBA // rotates images for display
 }
 
 // tile is one square of the page; pixels is nil if it is empty.
@@ -43,12 +43,12 @@ type tile struct {
 // pendingLiveStrokeRemoval removes the temporary drawing of a stroke once the tiles of the given render job contain
 // that stroke.
 type pendingLiveStrokeRemoval struct {
-	generation int
-	remove     func()
+	jobSequenceNumber int
+	remove            func()
 }
 
 func newTileCache(holder *fyne.Container, onChanged func()) *tileCache {
-	t := &tileCache{container: holder, tiles: map[image.Point]*tile{}, onChanged: onChanged, rotate: func(img *image.RGBA) *image.RGBA { return img }}
+	t := &tileCache{container: holder, tiles: map[image.Point]*tile{}, onChanged: onChanged, rotateImage: func(img *image.RGBA) *image.RGBA { return img }}
 	t.rasterizer = newRasterizer(func(b tileResult) { mainthread.Do(func() { t.onTile(b) }) })
 	return t
 }
@@ -65,16 +65,16 @@ func (t *tileCache) close() {
 func (t *tileCache) clear() {
 	t.tiles, t.tilesAtNextScale, t.scale, t.nextScale = map[image.Point]*tile{}, nil, 0, 0
 	t.container.Objects = nil
-	t.generation++
+	t.latestJobSequenceNumber++
 	t.jobRunning = false
-	t.runPendingRemovals(t.generation)
+	t.runPendingRemovals(t.latestJobSequenceNumber)
 }
 
 // runPendingRemovals removes the temporary drawing of each finished stroke that the image tiles now contain.
 func (t *tileCache) runPendingRemovals(generation int) {
 	left := t.pendingRemovals[:0]
 	for _, d := range t.pendingRemovals {
-		if d.generation <= generation {
+		if d.jobSequenceNumber <= generation {
 			d.remove()
 		} else {
 			left = append(left, d)
@@ -108,7 +108,7 @@ func (t *tileCache) applyChanges(added, changed []ink.Stroke, onDrawn func()) {
 	for _, s := range append(changed, added...) {
 		t.invalidate(s)
 	}
-	t.pendingRemovals = append(t.pendingRemovals, pendingLiveStrokeRemoval{t.generation + 1, onDrawn})
+	t.pendingRemovals = append(t.pendingRemovals, pendingLiveStrokeRemoval{t.latestJobSequenceNumber + 1, onDrawn})
 }
 
 // diffStrokes compares two stroke lists. If current is old with more strokes at the end, the result added contains the
@@ -181,7 +181,7 @@ func (t *tileCache) showTile(tl *tile) {
 		return
 	}
 	r := tl.pixels.Rect
-	whole := t.rotate(&image.RGBA{Pix: tl.pixels.Pix, Stride: tl.pixels.Stride, Rect: r.Sub(r.Min)})
+	whole := t.rotateImage(&image.RGBA{Pix: tl.pixels.Pix, Stride: tl.pixels.Stride, Rect: r.Sub(r.Min)})
 	if tl.canvasImage == nil {
 		tl.canvasImage = canvas.NewImageFromImage(whole)
 		tl.canvasImage.ScaleMode = fastScaleMode()
@@ -201,7 +201,7 @@ func fastScaleMode() canvas.ImageScale {
 
 // onTile receives a tile from the rasterizer.
 func (t *tileCache) onTile(result tileResult) {
-	if result.generation != t.generation {
+	if result.jobSequenceNumber != t.latestJobSequenceNumber {
 		return
 	}
 	tl := &tile{pixels: result.img}
@@ -229,7 +229,7 @@ func (t *tileCache) finishRasterJob() {
 			t.showTile(tl)
 		}
 	}
-	t.runPendingRemovals(t.generation)
+	t.runPendingRemovals(t.latestJobSequenceNumber)
 }
 
 // requestTiles requests the missing tiles of the visible area at scale pixels per point.
@@ -258,13 +258,13 @@ func (t *tileCache) requestTiles(scale float64, pageBounds, visible image.Rectan
 			t.finishRasterJob()
 		}
 		if !t.jobRunning {
-			t.runPendingRemovals(t.generation + 1)
+			t.runPendingRemovals(t.latestJobSequenceNumber + 1)
 		}
 		return
 	}
-	t.generation++
+	t.latestJobSequenceNumber++
 	t.jobRunning = true
-	t.rasterizer.submit(rasterJob{generation: t.generation, pixelsPerPoint: scale, strokes: t.strokes, background: t.background, colorMode: t.brush.colorMode, pageBounds: pageBounds, tiles: missing})
+	t.rasterizer.submit(rasterJob{sequenceNumber: t.latestJobSequenceNumber, pixelsPerPoint: scale, strokes: t.strokes, background: t.background, colorMode: t.brush.colorMode, pageBounds: pageBounds, tiles: missing})
 }
 
 // maxOffscreenTiles is how many tiles outside the view are cached, at 1 MB each.

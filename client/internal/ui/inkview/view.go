@@ -24,15 +24,15 @@ import (
 // Callbacks connects a View to its owner. Any field may be nil.
 type Callbacks struct {
 	// OnStroke asks to save a finished stroke in the target layer.
-	OnStroke func(target annotations.InkTarget, s ink.Stroke)
+	OnStroke func(target annotations.StrokeDestination, s ink.Stroke)
 	// OnLiveStroke reports new points of a stroke in progress; startIndex is the number of earlier points.
-	OnLiveStroke func(target annotations.InkTarget, s ink.Stroke, startIndex int, points []ink.Point)
+	OnLiveStroke func(target annotations.StrokeDestination, s ink.Stroke, startIndex int, points []ink.Point)
 	// OnErase asks to remove or replace strokes.
-	OnErase func(target annotations.InkTarget, results []annotations.EraseResult)
+	OnErase func(target annotations.StrokeDestination, results []annotations.EraseResult)
 	// OnLaser reports the laser pointer's position in page points; hidden is true when the pointer is turned off.
 	OnLaser func(x, y float64, hidden bool)
 	// OnNote asks for the text of a new note at a page position.
-	OnNote func(target annotations.InkTarget, x, y float64)
+	OnNote func(target annotations.StrokeDestination, x, y float64)
 	// PageText returns the page's words for text highlighting; ok is false if they are not loaded or there are none.
 	PageText func() (t protocol.PageText, ok bool)
 	// OnSelectionChanged is called when the lasso selection changes.
@@ -41,23 +41,23 @@ type Callbacks struct {
 
 // View is the annotation overlay of one pageview.PageView.
 type View struct {
-	callbacks  Callbacks
-	pageView   *pageview.PageView
-	container  *fyne.Container
-	tileLayer  *fyne.Container
-	liveLayer  *fyne.Container // strokes in progress
-	indicators [numIndicators]*fyne.Container
-	tiles      *tileCache
-	placement  pageview.Placement
-	closed     bool
+	callbacks       Callbacks
+	pageView        *pageview.PageView
+	container       *fyne.Container
+	tileLayer       *fyne.Container
+	liveLayer       *fyne.Container // strokes in progress
+	indicatorLayers [numIndicators]*fyne.Container
+	tiles           *tileCache
+	placement       pageview.Placement
+	closed          bool
 
-	state  annotations.InkView
-	layers [2]ink.Layer
-	page   int
-	target annotations.InkTarget // the target that page belongs to
-	// erasedIDs contains the IDs of the strokes that the eraser has hidden but that are still in the annotation layers.
-	// fragments contains the parts of these strokes that were not erased.
-	erasedIDs             map[string]bool
+	inkState   annotations.InkView
+	layers     [2]ink.Layer
+	pageNumber int
+	target     annotations.StrokeDestination // the target that page belongs to
+	// erasedStrokeIDs contains the IDs of the strokes that the eraser has hidden but that are still in the annotation
+	// layers. fragments contains the parts of these strokes that were not erased.
+	erasedStrokeIDs       map[string]bool
 	erasedStrokeFragments []ink.Stroke
 
 	inkRouter       pointer.InkRouter
@@ -67,7 +67,7 @@ type View struct {
 	selectedStrokes []ink.Stroke
 	selectionBox    ink.Box
 
-	laser          *session.Laser
+	laser          *session.LaserPointer
 	laserFadeTimer *time.Timer
 	redrawTimer    *time.Timer
 	now            func() time.Time
@@ -76,11 +76,11 @@ type View struct {
 // New creates the overlay for a page view that has not been drawn yet. Call Close to stop its background work.
 func New(page *pageview.PageView, callbacks Callbacks) *View {
 	v := &View{callbacks: callbacks, pageView: page, tileLayer: container.NewWithoutLayout(), liveLayer: container.NewWithoutLayout(),
-		erasedIDs: map[string]bool{}, liveStrokes: map[string]*liveStroke{}, now: time.Now}
+		erasedStrokeIDs: map[string]bool{}, liveStrokes: map[string]*liveStroke{}, now: time.Now}
 	v.container = container.NewWithoutLayout(v.tileLayer, v.liveLayer)
-	for i := range v.indicators {
-		v.indicators[i] = container.NewWithoutLayout()
-		v.container.Add(v.indicators[i])
+	for i := range v.indicatorLayers {
+		v.indicatorLayers[i] = container.NewWithoutLayout()
+		v.container.Add(v.indicatorLayers[i])
 	}
 	v.tiles = newTileCache(v.tileLayer, v.onTilesChanged)
 	page.SetOverlay(v)
@@ -132,8 +132,8 @@ func (v *View) Show(state annotations.InkView) {
 	if v.closed {
 		return
 	}
-	tool := v.state.Pen.Tool
-	v.state = state
+	tool := v.inkState.Pen.Tool
+	v.inkState = state
 	if state.Pen.Tool != tool {
 		v.ClearSelection()
 	}
@@ -143,21 +143,21 @@ func (v *View) Show(state annotations.InkView) {
 // update applies state changes to the visible page.
 func (v *View) update() {
 	page := v.placement.Page
-	if page == 0 || page != v.state.Target.Page {
+	if page == 0 || page != v.inkState.Target.Page {
 		page = 0
 	}
-	target := v.state.Target
+	target := v.inkState.Target
 	target.IsShared = false
-	if page != v.page || target != v.target {
+	if page != v.pageNumber || target != v.target {
 		v.interruptGesture()
-		v.page, v.target = page, target
-		v.erasedIDs, v.erasedStrokeFragments = map[string]bool{}, nil
+		v.pageNumber, v.target = page, target
+		v.erasedStrokeIDs, v.erasedStrokeFragments = map[string]bool{}, nil
 		v.ClearSelection()
 		v.tiles.clear()
 		v.tiles.strokes = nil
 		v.layers = [2]ink.Layer{}
 	}
-	now := [2]ink.Layer{v.state.Shared, v.state.Private}
+	now := [2]ink.Layer{v.inkState.Shared, v.inkState.Private}
 	if page != 0 && !(now[0].IsCopyOf(v.layers[0]) && now[1].IsCopyOf(v.layers[1])) {
 		was := v.layers
 		v.layers = now
@@ -166,8 +166,8 @@ func (v *View) update() {
 		}
 	}
 	v.showRemoteStrokes()
-	v.showLaser(v.state.Laser)
-	v.scheduleTiles()
+	v.showLaser(v.inkState.Laser)
+	v.scheduleTileRequest()
 }
 
 // interruptGesture ends the current gesture on a page change. A freehand stroke is saved on the page where it was
@@ -184,15 +184,15 @@ func (v *View) interruptGesture() {
 // mergeLayers passes the strokes of the page's shared and private layers to the tile cache. The private strokes are
 // drawn on top of the shared strokes.
 func (v *View) mergeLayers(onDrawn func()) {
-	if v.page == 0 {
+	if v.pageNumber == 0 {
 		onDrawn()
 		return
 	}
-	strokes := append(v.layers[0].StrokesOnPage(v.page), v.layers[1].StrokesOnPage(v.page)...)
-	if len(v.erasedIDs)+len(v.erasedStrokeFragments) > 0 {
+	strokes := append(v.layers[0].StrokesOnPage(v.pageNumber), v.layers[1].StrokesOnPage(v.pageNumber)...)
+	if len(v.erasedStrokeIDs)+len(v.erasedStrokeFragments) > 0 {
 		kept := strokes[:0]
 		for _, s := range strokes {
-			if !v.erasedIDs[s.ID] {
+			if !v.erasedStrokeIDs[s.ID] {
 				kept = append(kept, s)
 			}
 		}
@@ -204,13 +204,13 @@ func (v *View) mergeLayers(onDrawn func()) {
 // appendNewStrokes draws newly added strokes on top of the existing ones. Its cost does not depend on how many strokes
 // the page has. If the layers changed in any other way, it draws nothing and returns false.
 func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
-	if v.page == 0 || len(v.erasedIDs)+len(v.erasedStrokeFragments) > 0 {
+	if v.pageNumber == 0 || len(v.erasedStrokeIDs)+len(v.erasedStrokeFragments) > 0 {
 		return false
 	}
 	var added []ink.Stroke
 	for i, l := range v.layers {
-		came, went, top := l.ChangesSince(previous[i], v.page)
-		if len(went) > 0 || !top || i == 0 && len(came) > 0 && previous[1].CountOnPage(v.page) > 0 {
+		came, went, top := l.ChangesSince(previous[i], v.pageNumber)
+		if len(went) > 0 || !top || i == 0 && len(came) > 0 && previous[1].CountOnPage(v.pageNumber) > 0 {
 			return false
 		}
 		added = append(added, came...)
@@ -258,9 +258,9 @@ func (v *View) removeLiveStroke(stroke *liveStroke) {
 // showRemoteStrokes shows other participants' strokes in progress.
 func (v *View) showRemoteStrokes() {
 	there := map[string]bool{}
-	for _, l := range v.state.LiveStrokes {
+	for _, l := range v.inkState.LiveStrokes {
 		id := l.Stroke.ID
-		if l.Stroke.Page != v.page || v.hasStroke(id) {
+		if l.Stroke.Page != v.pageNumber || v.hasStroke(id) {
 			continue
 		}
 		there[id] = true
@@ -299,7 +299,7 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 		return
 	}
 	if placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation {
-		v.tiles.brush.colorMode, v.tiles.rotate = placement.ColorMode, placement.Rotate
+		v.tiles.brush.colorMode, v.tiles.rotateImage = placement.ColorMode, placement.Rotate
 		v.tiles.clear()
 	}
 	moved := placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation || placement.Page != v.placement.Page || placement.X != v.placement.X || placement.Y != v.placement.Y || placement.Zoom != v.placement.Zoom || placement.PixelsPerUnit != v.placement.PixelsPerUnit || placement.ViewSize != v.placement.ViewSize ||
@@ -307,7 +307,7 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 	v.placement = placement
 	v.tiles.setBackground(placement.Image)
 	if moved {
-		v.placeTiles()
+		v.positionTilesOverPage()
 		for _, w := range v.liveStrokes {
 			w.setPlacement(placement)
 		}
@@ -320,8 +320,8 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 	v.update()
 }
 
-// placeTiles positions the tiles over the page.
-func (v *View) placeTiles() {
+// positionTilesOverPage positions the tiles over the page.
+func (v *View) positionTilesOverPage() {
 	s := v.tiles.scale
 	if s == 0 || v.placement.Page == 0 {
 		return
@@ -338,14 +338,14 @@ func (v *View) placeTiles() {
 
 func (v *View) onTilesChanged() {
 	if !v.closed {
-		v.placeTiles()
+		v.positionTilesOverPage()
 		v.pageView.Repaint()
 	}
 }
 
-// scheduleTiles requests the missing tiles. During a zoom it waits until the scale stops changing.
-func (v *View) scheduleTiles() {
-	if v.page == 0 {
+// scheduleTileRequest requests the missing tiles. During a zoom it waits until the scale stops changing.
+func (v *View) scheduleTileRequest() {
+	if v.pageNumber == 0 {
 		v.tileLayer.Objects = nil
 		return
 	}
@@ -362,11 +362,11 @@ func (v *View) scheduleTiles() {
 }
 
 func (v *View) requestTiles() {
-	if v.closed || v.page == 0 {
+	if v.closed || v.pageNumber == 0 {
 		return
 	}
 	v.tiles.requestTiles(float64(v.placement.Zoom*v.placement.PixelsPerUnit), pageBoundsInPixels(v.placement), v.placement.VisiblePixels())
-	v.placeTiles()
+	v.positionTilesOverPage()
 }
 
 // Size and fade timing of the laser pointer.
@@ -379,7 +379,7 @@ const (
 var laserRed = color.NRGBA{0xe5, 0x1c, 0x23, 0xff}
 
 // showLaser shows the presenter's laser pointer, which fades when it is not updated.
-func (v *View) showLaser(l *session.Laser) {
+func (v *View) showLaser(l *session.LaserPointer) {
 	if l == nil && v.laser == nil || l != nil && v.laser != nil && *l == *v.laser {
 		return
 	}
@@ -392,7 +392,7 @@ func (v *View) placeLaser() {
 		v.laserFadeTimer.Stop()
 	}
 	v.clearIndicator(laserIndicator)
-	if v.laser == nil || v.placement.Page == 0 || v.page == 0 {
+	if v.laser == nil || v.placement.Page == 0 || v.pageNumber == 0 {
 		return
 	}
 	old := v.now().Sub(v.laser.UpdatedAt)

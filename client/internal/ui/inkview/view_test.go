@@ -55,18 +55,18 @@ func renderLinedPage(width int, part image.Rectangle) *image.RGBA {
 // fixture is an annotated page in a window, with callbacks that accept every change.
 type fixture struct {
 	*View
-	t            testing.TB
-	page         *pageview.PageView
-	window       fyne.Window
-	mainQueue    chan func()
-	model        annotations.InkView
-	savedStrokes []ink.Stroke
-	savedTargets []annotations.InkTarget
-	liveUpdates  []string
-	eventTime    time.Duration
-	noteCount    int
-	pageText     protocol.PageText
-	laserUpdates []string
+	t                   testing.TB
+	page                *pageview.PageView
+	window              fyne.Window
+	mainQueue           chan func()
+	model               annotations.InkView
+	savedStrokes        []ink.Stroke
+	savedTargets        []annotations.StrokeDestination
+	liveStrokeUpdateLog []string
+	eventTime           time.Duration
+	noteCount           int
+	pageText            protocol.PageText
+	laserUpdateLog      []string
 }
 
 func newFixture(t testing.TB, size fyne.Size) *fixture {
@@ -74,10 +74,10 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 	uitest.App(theme.Options{Mode: theme.Light})
 	d := &fixture{t: t, mainQueue: make(chan func(), 4096), page: pageview.NewPageView()}
 	restore := mainthread.ReplaceRunner(func(f func()) { d.mainQueue <- f })
-	d.model = annotations.InkView{Me: "me", Target: annotations.InkTarget{Layer: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
+	d.model = annotations.InkView{Me: "me", Target: annotations.StrokeDestination{Layer: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
 		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 0, Width: 1, HighlighterWidth: 1}}
 	d.View = New(d.page, Callbacks{
-		OnStroke: func(to annotations.InkTarget, s ink.Stroke) {
+		OnStroke: func(to annotations.StrokeDestination, s ink.Stroke) {
 			s.Page, s.Version = to.Page, to.Version
 			d.savedStrokes, d.savedTargets = append(d.savedStrokes, s), append(d.savedTargets, to)
 			layer := &d.model.Private
@@ -87,19 +87,19 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 			*layer = layer.Apply(ink.StrokeAdded{Stroke: s}, "me", time.Time{})
 			d.Show(d.model)
 		},
-		OnErase: func(_ annotations.InkTarget, all []annotations.EraseResult) {
+		OnErase: func(_ annotations.StrokeDestination, all []annotations.EraseResult) {
 			for _, r := range all {
-				d.model.Private = d.model.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.Remainder}, "me", time.Time{})
+				d.model.Private = d.model.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.RemainingPieces}, "me", time.Time{})
 			}
 			d.Show(d.model)
 		},
-		OnLiveStroke: func(_ annotations.InkTarget, s ink.Stroke, from int, points []ink.Point) {
-			d.liveUpdates = append(d.liveUpdates, fmt.Sprintf("%d+%d", from, len(points)))
+		OnLiveStroke: func(_ annotations.StrokeDestination, s ink.Stroke, from int, points []ink.Point) {
+			d.liveStrokeUpdateLog = append(d.liveStrokeUpdateLog, fmt.Sprintf("%d+%d", from, len(points)))
 		},
-		OnNote:   func(annotations.InkTarget, float64, float64) { d.noteCount++ },
+		OnNote:   func(annotations.StrokeDestination, float64, float64) { d.noteCount++ },
 		PageText: func() (protocol.PageText, bool) { return d.pageText, len(d.pageText.Lines) > 0 },
 		OnLaser: func(x, y float64, off bool) {
-			d.laserUpdates = append(d.laserUpdates, fmt.Sprintf("%.0f %.0f %t", x, y, off))
+			d.laserUpdateLog = append(d.laserUpdateLog, fmt.Sprintf("%.0f %.0f %t", x, y, off))
 		},
 	})
 	d.window = test.NewWindow(d.page)
@@ -144,7 +144,7 @@ func (f *fixture) runUntil(description string, condition func() bool) {
 	}
 }
 
-func (f *fixture) sendEvent(kind pointer.Kind, phase pointer.Phase, x, y float64) {
+func (f *fixture) sendEvent(kind pointer.Kind, phase pointer.EventPhase, x, y float64) {
 	f.eventTime += 8 * time.Millisecond
 	at := f.View.placement
 	p := fyne.NewPos(at.X+float32(x)*at.Zoom, at.Y+float32(y)*at.Zoom)
@@ -214,7 +214,7 @@ func (f *fixture) drawWithEveryTool() {
 		{Words: []protocol.TextWord{{Text: "c", Box: [4]float64{80, 340, 260, 348}}, {Text: "d", Box: [4]float64{270, 340, 500, 348}}}},
 	}}
 	f.draw(pointer.KindMouse, [2]float64{230, 314}, [2]float64{150, 343})
-	s, ok := NewNote(f.model.Pen, f.model.Target, 100, 370, "Đề nghị thẩm định lại\nsố liệu quý III")
+	s, ok := NewTextNote(f.model.Pen, f.model.Target, 100, 370, "Đề nghị thẩm định lại\nsố liệu quý III")
 	if !ok {
 		f.t.Fatal("no note")
 	}
@@ -224,7 +224,7 @@ func (f *fixture) drawWithEveryTool() {
 func TestGoldenImages(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	d := newFixture(t, fyne.NewSize(700, 560))
-	d.page.SetFit(pageview.FitWidth)
+	d.page.SetFitMode(pageview.FitWidth)
 	d.waitUntilIdle()
 	d.drawWithEveryTool()
 	if len(d.savedStrokes) != 9 {
@@ -234,7 +234,7 @@ func TestGoldenImages(t *testing.T) {
 	d.page.ZoomBy(2.2)
 	d.page.ScrollTo(90)
 	d.assertGolden(t, "everything-large")
-	d.page.SetFit(pageview.FitPage)
+	d.page.SetFitMode(pageview.FitPage)
 	d.assertGolden(t, "everything-small")
 	d.page.SetPage(2)
 	d.model.Target.Page = 2
@@ -244,7 +244,7 @@ func TestGoldenImages(t *testing.T) {
 
 func TestLiveStrokeIsShown(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
-	d.page.SetFit(pageview.FitWidth)
+	d.page.SetFitMode(pageview.FitWidth)
 	d.waitUntilIdle()
 	for i, p := range wavePoints(90, 150, 300, 30) {
 		phase := pointer.Move
@@ -258,7 +258,7 @@ func TestLiveStrokeIsShown(t *testing.T) {
 		{Stroke: ink.Stroke{ID: "o2", Page: 1, Version: 1, Tool: ink.Highlighter, Width: 1}, Points: []ink.Point{newPoint(90, 224), newPoint(400, 224)}},
 		{Stroke: ink.Stroke{ID: "o3", Page: 2, Version: 1, Tool: ink.Pen, Width: 1}, Points: []ink.Point{newPoint(0, 0), newPoint(400, 400)}},
 	}
-	d.model.Laser = &session.Laser{X: 450, Y: 200, UpdatedAt: d.now()}
+	d.model.Laser = &session.LaserPointer{X: 450, Y: 200, UpdatedAt: d.now()}
 	fixed := d.now()
 	d.now = func() time.Time { return fixed }
 	d.Show(d.model)
@@ -285,7 +285,7 @@ func TestTapDrawsDotAndDragKeepsEndpoints(t *testing.T) {
 
 func TestTwoFingersMoveThePageAndDrawNothing(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
-	send := func(id int, phase pointer.Phase, x, y float32) []pointer.Event {
+	send := func(id int, phase pointer.EventPhase, x, y float32) []pointer.Event {
 		d.eventTime += 20 * time.Millisecond
 		return d.View.HandlePointer(pointer.Event{ID: id, Kind: pointer.KindFinger, Phase: phase, X: x, Y: y, Pressure: pointer.DefaultPressure, Time: d.eventTime})
 	}
@@ -373,8 +373,8 @@ func TestErasersAndLasso(t *testing.T) {
 	}
 	d.selectTool(annotations.ToolLasso)
 	d.draw(pointer.KindMouse, [2]float64{90, 190}, [2]float64{310, 190}, [2]float64{310, 215}, [2]float64{90, 215})
-	if d.SelectedCount() != 1 {
-		t.Fatalf("the lasso holds %d", d.SelectedCount())
+	if d.SelectedStrokeCount() != 1 {
+		t.Fatalf("the lasso holds %d", d.SelectedStrokeCount())
 	}
 	d.draw(pointer.KindMouse, [2]float64{200, 200}, [2]float64{200, 300})
 	moved := d.selectedStrokes[0]
@@ -383,29 +383,29 @@ func TestErasersAndLasso(t *testing.T) {
 		t.Errorf("moved to %v", points[0])
 	}
 	d.DeleteSelection()
-	if n := len(d.model.Private.StrokesOnPage(1)); n != 1 || d.SelectedCount() != 0 {
-		t.Errorf("after taking it away: %d strokes, %d held", n, d.SelectedCount())
+	if n := len(d.model.Private.StrokesOnPage(1)); n != 1 || d.SelectedStrokeCount() != 0 {
+		t.Errorf("after taking it away: %d strokes, %d held", n, d.SelectedStrokeCount())
 	}
 	d.selectTool(annotations.ToolNote)
 	d.draw(pointer.KindMouse, [2]float64{100, 500})
 	d.selectTool(annotations.ToolLaser)
 	d.draw(pointer.KindMouse, [2]float64{120, 500}, [2]float64{130, 510})
-	if d.noteCount != 1 || fmt.Sprint(d.laserUpdates) != "[120 500 false 130 510 false 130 510 true]" {
-		t.Errorf("notes %d, laser %v", d.noteCount, d.laserUpdates)
+	if d.noteCount != 1 || fmt.Sprint(d.laserUpdateLog) != "[120 500 false 130 510 false 130 510 true]" {
+		t.Errorf("notes %d, laser %v", d.noteCount, d.laserUpdateLog)
 	}
 }
 
 func TestOnlySharedStrokesAreSentLive(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	d.draw(pointer.KindMouse, [2]float64{100, 100}, [2]float64{120, 100}, [2]float64{140, 100})
-	if len(d.liveUpdates) != 0 {
-		t.Fatalf("a private stroke was told: %v", d.liveUpdates)
+	if len(d.liveStrokeUpdateLog) != 0 {
+		t.Fatalf("a private stroke was told: %v", d.liveStrokeUpdateLog)
 	}
 	d.model.Target.IsShared = true
 	d.Show(d.model)
 	d.draw(pointer.KindMouse, [2]float64{100, 200}, [2]float64{120, 200}, [2]float64{140, 200})
-	if fmt.Sprint(d.liveUpdates) != "[0+1 1+1 2+1]" {
-		t.Errorf("told %v", d.liveUpdates)
+	if fmt.Sprint(d.liveStrokeUpdateLog) != "[0+1 1+1 2+1]" {
+		t.Errorf("told %v", d.liveStrokeUpdateLog)
 	}
 }
 
@@ -413,11 +413,11 @@ func TestLaserFades(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	now := time.Now()
 	d.now = func() time.Time { return now }
-	d.model.Laser = &session.Laser{X: 100, Y: 100, UpdatedAt: now}
+	d.model.Laser = &session.LaserPointer{X: 100, Y: 100, UpdatedAt: now}
 	d.Show(d.model)
-	if len(d.indicators[laserIndicator].Objects) == 0 {
+	if len(d.indicatorLayers[laserIndicator].Objects) == 0 {
 		t.Fatal("not seen")
 	}
 	now = now.Add(2 * time.Second)
-	d.runUntil("it has faded", func() bool { return len(d.indicators[laserIndicator].Objects) == 0 })
+	d.runUntil("it has faded", func() bool { return len(d.indicatorLayers[laserIndicator].Objects) == 0 })
 }

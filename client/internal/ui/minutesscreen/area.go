@@ -35,7 +35,7 @@ type MinutesService interface {
 	// the user selected. If item is "", reading returns the notes of all items, and writing uses the item under
 	// discussion.
 	NotesView(meetingID string, item meeting.ItemID, limit int) minutes.View
-	NoteTargets(meetingID string) []minutes.NoteTarget
+	NoteTargets(meetingID string) []minutes.ItemForNotes
 	UpdateNoteDraft(meetingID string, item meeting.ItemID, text string)
 	TakeNote(meetingID string, item meeting.ItemID, text string) error
 	EditNote(meetingID string, r minutes.NoteRow, text string) error

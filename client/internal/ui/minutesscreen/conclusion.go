@@ -24,7 +24,7 @@ func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow) fyne.CanvasObj
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), Compact: true, ShowChevron: true}
 	if conclusion.Revision > 0 {
-		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: !conclusion.ApprovedAt.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.TruncateForPreview(conclusion.Text), Compact: true, ShowChevron: true}
+		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, ShowsCheckMark: !conclusion.ApprovedAt.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.TruncateForPreview(conclusion.Text), Compact: true, ShowChevron: true}
 	}
 	return widget.NewCard(data, func() { a.OpenConclusion(meetingID, i.ID) })
 }
@@ -78,10 +78,10 @@ func conclusionDraftKey(meetingID string, item meeting.ItemID) string {
 func (v *conclusionPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	if !v.conclusionView.ItemVisible {
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil)), nil)
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil)), nil)
 	}
 	conclusion := v.conclusionView.Item.Conclusion
-	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleStrong.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	if conclusion.Revision == 0 {
 		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("conclusion.none"), "", nil))
 	} else {
@@ -92,16 +92,16 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 	if buttons != nil && v.Shell.IsPhoneWidth() {
 		objects = append(objects, buttons)
 	} else if buttons != nil {
-		foot = widget.Inset(16, 12, buttons)
+		foot = widget.WithPadding(16, 12, buttons)
 	}
 	objects = append(objects, v.tasks.Draw()...)
 	if len(v.conclusionView.EarlierRevisions) > 0 {
-		objects = append(objects, widget.Inset(0, 8, widget.NewText(i18n.T("conclusion.earlier"), widget.StyleHeading)))
+		objects = append(objects, widget.WithPadding(0, 8, widget.NewText(i18n.T("conclusion.earlier"), widget.StyleHeading)))
 	}
 	for _, was := range v.conclusionView.EarlierRevisions {
-		objects = append(objects, conclusionPanel(was, widget.StyleBody.Colored(theme.Secondary), false))
+		objects = append(objects, conclusionPanel(was, widget.StyleBody.Colored(theme.SecondaryTextColor), false))
 	}
-	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ReadingWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.conclusionView.Status))), foot)
+	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.LongTextWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.conclusionView.Status))), foot)
 }
 
 // conclusionPanel shows one revision of a conclusion with its author and approver. The "not approved" chip appears
@@ -110,7 +110,7 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 	var chips, objects []fyne.CanvasObject
 	about := i18n.T("conclusion.by", conclusion.AuthorName, display.FormatDateTime(conclusion.At))
 	if !conclusion.ApprovedAt.IsZero() {
-		chips = append(chips, widget.NewChip(i18n.T("conclusion.approved"), widget.ChipLive).WithIcon(icons.Check))
+		chips = append(chips, widget.NewChip(i18n.T("conclusion.approved"), widget.ChipInSession).WithIcon(icons.Check))
 		about = display.JoinWithDots(about, i18n.T("conclusion.approved_by", conclusion.ApprovedBy, display.FormatDateTime(conclusion.ApprovedAt)))
 	} else if isCurrent {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.open"), widget.ChipNotice))
@@ -119,7 +119,7 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.corrected"), widget.ChipNeutral))
 	}
 	if len(chips) > 0 {
-		objects = append(objects, widget.Flow(8, chips...))
+		objects = append(objects, widget.NewWrappingRow(8, chips...))
 	}
 	return widget.NewPanel(widget.Column(10, append(objects, pane.Paragraphs(conclusion.Text, style), widget.NewText(about, widget.StyleSecondary))...))
 }
@@ -129,11 +129,11 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 func (v *conclusionPage) buttons() fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	add := func(key string, icon icons.Name, do func()) {
-		kind := widget.Outlined
+		kind := widget.ButtonOutlined
 		if len(out) == 0 {
-			kind = widget.Filled
+			kind = widget.ButtonFilled
 		}
-		out = append(out, widget.NewButton(i18n.T(key), kind, do).WithHeight(widget.HeightLarge).WithIcon(icon))
+		out = append(out, widget.NewButton(i18n.T(key), kind, do).WithHeight(widget.ButtonHeightLarge).WithIcon(icon))
 	}
 	number := v.conclusionView.Item.Conclusion.Revision
 	if v.conclusionView.CanApprove {
@@ -160,11 +160,11 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 	if len(out) == 0 {
 		return nil
 	}
-	return widget.Flow(theme.Gap, out...)
+	return widget.NewWrappingRow(theme.Gap, out...)
 }
 
 func (v *conclusionPage) openEditor() {
-	w := &conclusionEditor{Area: v.Area, page: v, scroll: pane.NewScroll(), baseRevision: v.conclusionView.Item.Conclusion.Revision}
+	w := &conclusionEditor{Area: v.Area, page: v, scroll: pane.NewScroll(), revisionAtEditStart: v.conclusionView.Item.Conclusion.Revision}
 	v.Shell.Push(w)
 	if w.Field != nil {
 		v.Shell.Window.Canvas().Focus(w.Field.Focusable())

@@ -15,16 +15,16 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// areaUnderTest returns the Area that the harness runs.
-func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// screensUnderTest returns the Area that the harness runs.
+func screensUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*Area](s) }
 
 // Tapping a vote result inserts its text at the cursor of the conclusion editor. The user's draft is kept after a
 // restart of the app, and also when another user edits the conclusion.
 func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	f := screentest.FakeWithConclusion("")
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	areaUnderTest(s).OpenConclusion("m", "i2")
-	page, ok := s.Top().(*conclusionEditor)
+	screensUnderTest(s).OpenConclusion("m", "i2")
+	page, ok := s.TopView().(*conclusionEditor)
 	if !ok || s.Window.Canvas().Focused() != page.Field.Focusable() {
 		t.Fatal("the text field is not focused")
 	}
@@ -43,18 +43,18 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 		t.Error("a concurrent edit shows no banner or replaces the typed text")
 	}
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize) // simulate a restart
-	areaUnderTest(s).OpenConclusion("m", "i2")
+	screensUnderTest(s).OpenConclusion("m", "i2")
 	s.Tap(i18n.T("conclusion.go_on"))
-	page = s.Top().(*conclusionEditor)
+	page = s.TopView().(*conclusionEditor)
 	if got := page.Field.Text(); got != want {
 		t.Fatalf("text after a restart = %q", got)
 	}
-	f.Err = device.NewError("storage_full")
+	f.CommandErr = device.NewError("storage_full")
 	s.Tap(i18n.T("conclusion.record"))
-	if s.Top() != shell.View(page) || len(f.TextsByName) == 0 {
+	if s.TopView() != shell.View(page) || len(f.TextsByName) == 0 {
 		t.Error("the text is lost after a refusal")
 	}
-	f.Err, f.RecordedCommands = nil, nil
+	f.CommandErr, f.RecordedCommands = nil, nil
 	s.Tap(i18n.T("conclusion.record"))
 	s.ExpectCommands("conclude i2: " + want)
 	if len(f.TextsByName) != 0 || !s.ShowsText(i18n.T("conclusion.open")) {
@@ -62,11 +62,11 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	}
 }
 
-func TestChairProjectsAndApprovesConclusion(t *testing.T) {
+func TestChairShowsConclusionOnProjectorAndApprovesIt(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
 	f.ConclusionView.CanWrite, f.ConclusionView.CanApprove, f.ConclusionView.CanShowOnProjector = false, true, true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	areaUnderTest(s).OpenConclusion("m", "i2")
+	screensUnderTest(s).OpenConclusion("m", "i2")
 	s.Tap(i18n.T("conclusion.show"))
 	s.ExpectCommands("show conclusion true")
 	s.Tap(i18n.T("conclusion.approve"))
@@ -123,9 +123,9 @@ func TestConclusionScreenshots(t *testing.T) {
 				c.is(f)
 			}
 			s := screentest.New(t, f, c.look, c.size)
-			areaUnderTest(s).OpenConclusion("m", "i2")
+			screensUnderTest(s).OpenConclusion("m", "i2")
 			if c.write {
-				s.Top().(*conclusionPage).openEditor()
+				s.TopView().(*conclusionPage).openEditor()
 				s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
 			}
 			s.AssertScreenshot(name)

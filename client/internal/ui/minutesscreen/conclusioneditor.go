@@ -21,18 +21,18 @@ import (
 // cursor stays in place.
 type conclusionEditor struct {
 	shell.BaseView
-	shell.DraftField
+	shell.TextFieldWithDraft
 	*Area
-	page            *conclusionPage
-	baseRevision    int // revision number when editing began
-	conclusionView  conclusions.View
-	scroll          *widget.Scroll
-	conflictBanner  *pane.Component
-	insertableTexts *pane.Component
+	page                *conclusionPage
+	revisionAtEditStart int // revision number when editing began
+	conclusionView      conclusions.View
+	scroll              *widget.Scroll
+	conflictBanner      *pane.Component
+	insertableTexts     *pane.Component
 }
 
-// conclusionFieldLines is the height of the conclusion field in lines. Tiny screens use fewer.
-const conclusionFieldLines = 9
+// conclusionFieldLineCount is the height of the conclusion field in lines. Tiny screens use fewer.
+const conclusionFieldLineCount = 9
 
 // maxInsertableNotes is how many of the newest notes are offered for insertion. The latest remarks matter most for a
 // conclusion.
@@ -45,15 +45,15 @@ func (v *conclusionEditor) Title() string { return i18n.T("conclusion.write") }
 func (v *conclusionEditor) Model() any {
 	v.conclusionView = v.Conclusions.Conclusion(v.page.meetingID, v.page.item)
 	if v.insertableTexts != nil && v.Language == i18n.CurrentLanguage() {
-		v.refreshParts()
+		v.rebuildChangedComponents()
 	}
 	return []any{i18n.CurrentLanguage(), theme.Scale(), v.conclusionView.CanWrite}
 }
 
-func (v *conclusionEditor) refreshParts() {
+func (v *conclusionEditor) rebuildChangedComponents() {
 	conclusion := v.conclusionView.Item.Conclusion
-	changed := v.conflictBanner.RebuildIfChanged([]any{conclusion, v.baseRevision}, func() fyne.CanvasObject {
-		if conclusion.Revision <= v.baseRevision {
+	changed := v.conflictBanner.RebuildIfChanged([]any{conclusion, v.revisionAtEditStart}, func() fyne.CanvasObject {
+		if conclusion.Revision <= v.revisionAtEditStart {
 			return nil
 		}
 		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.AuthorName, i18n.FormatTimeOfDay(conclusion.At.Local())), "", nil)
@@ -67,11 +67,11 @@ func (v *conclusionEditor) refreshParts() {
 func (v *conclusionEditor) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	if !v.conclusionView.CanWrite {
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
 	}
 	before := v.Field
 	v.EnsureField(v.Shell, conclusionDraftKey(v.page.meetingID, v.page.item), func() *input.TextField {
-		lines := conclusionFieldLines
+		lines := conclusionFieldLineCount
 		if v.Shell.IsTinyWidth() {
 			lines = 4
 		}
@@ -84,15 +84,15 @@ func (v *conclusionEditor) Draw() fyne.CanvasObject {
 		v.Draft.Prefill(v.conclusionView.Item.Conclusion.Text)
 	}
 	v.conflictBanner, v.insertableTexts = pane.NewComponent(), pane.NewComponent()
-	title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleStrong.Colored(theme.Secondary))
-	save := widget.NewButton(i18n.T("conclusion.record"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
+	title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleStrong.Colored(theme.SecondaryTextColor))
+	save := widget.NewButton(i18n.T("conclusion.record"), widget.ButtonFilled, v.save).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Check)
 	objects, foot := []fyne.CanvasObject{title, v.conflictBanner.Object(), v.Field}, []fyne.CanvasObject{save}
 	if v.Shell.IsTinyWidth() { // a footer would leave no space for the text
 		objects, foot = []fyne.CanvasObject{v.conflictBanner.Object(), v.Field, save}, nil
 	}
-	b := pane.ScrollBody(v.scroll, pane.ReadingWidth, append(objects, v.insertableTexts.Object())...)
-	v.refreshParts()
-	return widget.Frame(top, b, pane.ButtonFooter(foot))
+	b := pane.FillScrollWithColumn(v.scroll, pane.LongTextWidth, append(objects, v.insertableTexts.Object())...)
+	v.rebuildChangedComponents()
+	return widget.NewTopMiddleBottomLayout(top, b, pane.ButtonFooter(foot))
 }
 
 // buildInsertableTexts lists the vote results, the speakers and the secretary's notes of the item for insertion.
@@ -100,7 +100,7 @@ func (v *conclusionEditor) buildInsertableTexts(notes []minutes.NoteRow) fyne.Ca
 	var objects []fyne.CanvasObject
 	group := func(key string, all []fyne.CanvasObject) {
 		if len(all) > 0 {
-			objects = append(objects, widget.Inset(0, 6, widget.NewText(i18n.T(key), widget.StyleStrong)), widget.Column(4, all...))
+			objects = append(objects, widget.WithPadding(0, 6, widget.NewText(i18n.T(key), widget.StyleStrong)), widget.Column(4, all...))
 		}
 	}
 	add := func(icon icons.Name, title, subtitle, sentence string) fyne.CanvasObject {
@@ -108,7 +108,7 @@ func (v *conclusionEditor) buildInsertableTexts(notes []minutes.NoteRow) fyne.Ca
 	}
 	var voteCards, speakerButtons, written []fyne.CanvasObject
 	for _, vote := range v.conclusionView.Item.Votes {
-		if vote.Announced {
+		if vote.ResultAnnounced {
 			result := vote.ResultText.Render(i18n.T)
 			voteCards = append(voteCards, add(icons.Vote, result, display.TruncateForPreview(vote.Question), i18n.T("conclusion.vote", vote.Question, result)))
 		}
@@ -118,14 +118,14 @@ func (v *conclusionEditor) buildInsertableTexts(notes []minutes.NoteRow) fyne.Ca
 		if p.Position != "" {
 			name += ", " + p.Position
 		}
-		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.Outlined, func() { v.insertSentence(name) }))
+		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.ButtonOutlined, func() { v.insertSentence(name) }))
 	}
 	for _, n := range notes {
 		written = append(written, add(icons.Pencil, n.Text, display.JoinWithDots(i18n.FormatTimeOfDay(n.At.Local()), n.Speaker), n.Text))
 	}
 	group("conclusion.from_votes", voteCards)
 	if len(speakerButtons) > 0 {
-		group("conclusion.from_speakers", []fyne.CanvasObject{widget.Flow(theme.Gap, speakerButtons...)})
+		group("conclusion.from_speakers", []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, speakerButtons...)})
 	}
 	group("conclusion.from_notes", written)
 	if len(objects) == 0 {

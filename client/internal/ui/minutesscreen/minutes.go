@@ -55,12 +55,12 @@ func (v *minutesPage) Title() string { return i18n.T("noting.title") }
 func (v *minutesPage) Model() any {
 	v.notesView = v.Minutes.NotesView(v.meetingID, v.selectedItem, v.maxListedNotes)
 	if v.header != nil && v.language == i18n.CurrentLanguage() {
-		v.refreshParts()
+		v.rebuildChangedComponents()
 	}
 	return []any{i18n.CurrentLanguage(), theme.Scale(), v.notesView.CanTakeNotes}
 }
 
-func (v *minutesPage) refreshParts() {
+func (v *minutesPage) rebuildChangedComponents() {
 	on := v.notesView
 	on.Rows, on.Total, on.Target.NoteCount = nil, 0, 0
 	changed := v.header.RebuildIfChanged(on, v.buildHeader)
@@ -72,7 +72,7 @@ func (v *minutesPage) refreshParts() {
 func (v *minutesPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	if !v.notesView.CanTakeNotes {
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Pencil, i18n.T("noting.not_yours"), "", nil)), nil)
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Pencil, i18n.T("noting.not_yours"), "", nil)), nil)
 	}
 	if v.newNoteField == nil || v.language != i18n.CurrentLanguage() {
 		v.language = i18n.CurrentLanguage()
@@ -84,11 +84,11 @@ func (v *minutesPage) Draw() fyne.CanvasObject {
 		v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, v.newNoteField.Text())
 	}
 	v.header, v.notes = pane.NewComponent(), pane.NewComponent()
-	b := pane.ScrollBody(v.scroll, minutesColumnWidth, v.header.Object(), widget.Row(theme.Gap, 0, v.newNoteField,
-		widget.NewButton(i18n.T("noting.take"), widget.Filled, v.addNote)), v.notes.Object())
+	b := pane.FillScrollWithColumn(v.scroll, minutesColumnWidth, v.header.Object(), widget.Row(theme.Gap, 0, v.newNoteField,
+		widget.NewButton(i18n.T("noting.take"), widget.ButtonFilled, v.addNote)), v.notes.Object())
 	v.notesView = v.Minutes.NotesView(v.meetingID, v.selectedItem, v.maxListedNotes)
-	v.refreshParts()
-	return widget.Frame(top, b, nil)
+	v.rebuildChangedComponents()
+	return widget.NewTopMiddleBottomLayout(top, b, nil)
 }
 
 func (v *minutesPage) focusNoteField() {
@@ -111,7 +111,7 @@ func (v *minutesPage) buildHeader() fyne.CanvasObject {
 }
 
 // noteItemLabel returns the number and title of an item, or the "no item" label.
-func noteItemLabel(p minutes.NoteTarget) string {
+func noteItemLabel(p minutes.ItemForNotes) string {
 	if p.ID == "" {
 		return i18n.T("noting.no_item")
 	}
@@ -142,11 +142,11 @@ func (v *minutesPage) buildNoteList() fyne.CanvasObject {
 	if v.selectedItem != "" {
 		which = i18n.T("noting.only", v.notesView.Target.Number)
 	}
-	actions := []fyne.CanvasObject{widget.NewButton(which, widget.Outlined, v.openItemPicker).WithIcon(icons.List)}
+	actions := []fyne.CanvasObject{widget.NewButton(which, widget.ButtonOutlined, v.openItemPicker).WithIcon(icons.List)}
 	if on := v.notesView.Target; on.ID != "" {
-		actions = append(actions, widget.NewButton(i18n.T("conclusion.of", on.Number), widget.Outlined, func() { v.OpenConclusion(v.meetingID, on.ID) }).WithIcon(icons.FileText))
+		actions = append(actions, widget.NewButton(i18n.T("conclusion.of", on.Number), widget.ButtonOutlined, func() { v.OpenConclusion(v.meetingID, on.ID) }).WithIcon(icons.FileText))
 	}
-	objects := []fyne.CanvasObject{widget.Inset(0, 6, widget.Flow(theme.Gap, actions...))}
+	objects := []fyne.CanvasObject{widget.WithPadding(0, 6, widget.NewWrappingRow(theme.Gap, actions...))}
 	if len(v.Requests.AssistanceRequests(v.meetingID).OpenRequests) > 0 { // the secretary must see pending service calls while typing
 		objects = append(objects, v.ServiceCallCard(v.meetingID))
 	}
@@ -164,7 +164,7 @@ func (v *minutesPage) buildNoteList() fyne.CanvasObject {
 		objects = append(objects, v.noteRow(r))
 	}
 	if more := v.notesView.Total - len(v.notesView.Rows); more > 0 {
-		objects = append(objects, widget.NewButton(i18n.T("noting.more", more), widget.Outlined, func() {
+		objects = append(objects, widget.NewButton(i18n.T("noting.more", more), widget.ButtonOutlined, func() {
 			v.maxListedNotes += notesPageSize
 			v.Shell.Update()
 		}))
@@ -183,7 +183,7 @@ func (v *minutesPage) noteRow(r minutes.NoteRow) fyne.CanvasObject {
 	if r.Edited {
 		edited = i18n.T("noting.mended")
 	}
-	mark := widget.Badge{Text: display.Initials(r.Speaker)}
+	mark := widget.Badge{Text: display.NameInitials(r.Speaker)}
 	if r.Speaker == "" {
 		mark = widget.Badge{Icon: icons.Pencil}
 	}
@@ -201,7 +201,7 @@ type noteItemPicker struct {
 	shell.BaseView
 	*Area
 	page   *minutesPage
-	items  []minutes.NoteTarget
+	items  []minutes.ItemForNotes
 	scroll *widget.Scroll
 }
 
@@ -223,19 +223,19 @@ func (v *noteItemPicker) Draw() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{card("", widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("noting.all"), Subtitle: i18n.T("noting.all_help")})}
 	for _, p := range v.items {
-		data := widget.CardData{Badge: widget.Badge{Text: p.Number, Current: p.Running}, Title: p.Title}
+		data := widget.CardData{Badge: widget.Badge{Text: p.Number, IsCurrent: p.Running}, Title: p.Title}
 		if p.NoteCount > 0 {
 			data.Subtitle = i18n.N("noting.count", p.NoteCount)
 		}
 		objects = append(objects, card(p.ID, data))
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
 }
 
 // noteEditor is the screen for editing or deleting a note.
 type noteEditor struct {
 	shell.BaseView
-	shell.DraftField
+	shell.TextFieldWithDraft
 	*Area
 	page   *minutesPage
 	row    minutes.NoteRow
@@ -253,10 +253,10 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 		text.OnSubmitted = func(string) { v.save() }
 		return text
 	})
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680,
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680,
 		widget.NewText(display.JoinWithDots(i18n.FormatTimeOfDay(v.row.At.Local()), v.row.Speaker), widget.StyleHeading), v.Field,
-		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge),
-			widget.NewButton(i18n.T("noting.remove"), widget.Outlined, v.remove).WithHeight(widget.HeightLarge).WithIcon(icons.Trash2))), nil)
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save).WithHeight(widget.ButtonHeightLarge),
+			widget.NewButton(i18n.T("noting.remove"), widget.ButtonOutlined, v.remove).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Trash2))), nil)
 }
 
 func (v *noteEditor) save() {

@@ -17,11 +17,11 @@ import (
 
 // The line being typed survives all updates of the screen.
 func TestMinutesAreWrittenLineByLine(t *testing.T) {
-	f := screentest.FakeTakingMinutes()
+	f := screentest.FakeWithSecretaryTakingMinutes()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("noting.title"))
-	page := s.Top().(*minutesPage)
+	page := s.TopView().(*minutesPage)
 	if s.Window.Canvas().Focused() != page.newNoteField.Focusable() {
 		t.Fatal("the text field is not focused")
 	}
@@ -35,12 +35,12 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 		t.Errorf("text while typing = %q", page.newNoteField.Text())
 	}
 	f.RecordedCommands = nil
-	f.Err = device.NewError("storage_full")
+	f.CommandErr = device.NewError("storage_full")
 	page.newNoteField.OnSubmitted("")
 	if page.newNoteField.Text() != "Đồng ý" {
 		t.Error("the text is lost after a refusal")
 	}
-	f.Err = nil
+	f.CommandErr = nil
 	page.newNoteField.OnSubmitted("")
 	if !slices.Contains(f.RecordedCommands, `take "" Đồng ý`) || page.newNoteField.Text() != "" || !s.ShowsText("Đồng ý") {
 		t.Errorf("%v, in the field %q", f.RecordedCommands, page.newNoteField.Text())
@@ -60,12 +60,12 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 }
 
 func TestEditAndRestoreNote(t *testing.T) {
-	f := screentest.FakeTakingMinutes()
+	f := screentest.FakeWithSecretaryTakingMinutes()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	areaUnderTest(s).OpenMinutes("m")
+	screensUnderTest(s).OpenMinutes("m")
 	f.RecordedCommands = nil
 	s.Tap("Thống nhất tổng mức đầu tư")
-	mending := s.Top().(*noteEditor)
+	mending := s.TopView().(*noteEditor)
 	mending.Field.SetText("Thống nhất tổng mức đầu tư 1.250 tỷ đồng")
 	s.Tap(i18n.T("common.save"))
 	s.Tap("Phát tài liệu bổ sung tại phòng họp")
@@ -92,12 +92,12 @@ func TestMinutesScreenshots(t *testing.T) {
 		"noting-200":     {screentest.PhoneSize, screentest.VietnameseOptions(2), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := screentest.FakeTakingMinutes()
+			f := screentest.FakeWithSecretaryTakingMinutes()
 			s := screentest.New(t, f, c.look, c.size)
-			areaUnderTest(s).OpenMinutes("m")
+			screensUnderTest(s).OpenMinutes("m")
 			if c.write != "" {
 				f.MinutesView.TypingSince = time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)
-				s.Top().(*minutesPage).newNoteField.SetTextAndMoveToEnd(c.write)
+				s.TopView().(*minutesPage).newNoteField.SetTextAndMoveToEnd(c.write)
 				s.Update()
 			}
 			s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot

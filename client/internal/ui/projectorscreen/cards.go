@@ -26,16 +26,16 @@ const cardTextSizeCount = 5
 
 // headlineStyle returns the style of a card's main text for a size index.
 func headlineStyle(sizeIndex int) widget.Style {
-	return []widget.Style{widget.StyleLargeNumber, widget.StyleLargeNumber.Scaled(0.8), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}[min(sizeIndex, cardTextSizeCount-1)]
+	return []widget.Style{widget.StyleLargeNumber, widget.StyleLargeNumber.Scaled(0.8), widget.StyleTitle, widget.StyleHeading, widget.StyleCardTitle}[min(sizeIndex, cardTextSizeCount-1)]
 }
 
 // cardFrame places a card between the meeting title and the clock.
 func (p *Page) cardFrame(title string, build func(sizeIndex int) fyne.CanvasObject) fyne.CanvasObject {
 	var top fyne.CanvasObject
 	if title != "" {
-		top = widget.Inset(40, 16, widget.NewText(title, projectorTitleStyle(title).Colored(theme.Secondary)))
+		top = widget.WithPadding(40, 16, widget.NewText(title, projectorTitleStyle(title).Colored(theme.SecondaryTextColor)))
 	}
-	return widget.Frame(top, votescreen.FitToProjector(p.slideIndex(), cardTextSizeCount, func(size int) fyne.CanvasObject { return widget.Inset(40, 12, build(size)) }), p.footer())
+	return widget.NewTopMiddleBottomLayout(top, votescreen.FitToProjector(p.slideIndex(), cardTextSizeCount, func(size int) fyne.CanvasObject { return widget.WithPadding(40, 12, build(size)) }), p.footer())
 }
 
 // messageCard shows a single centered message.
@@ -44,7 +44,7 @@ func (p *Page) messageCard(title, headline, help string) fyne.CanvasObject {
 		// Limit the width, so that a single word is not left alone on the second line.
 		objects := []fyne.CanvasObject{widget.MaxWidth(760, widget.NewText(headline, headlineStyle(size).Centered()))}
 		if help != "" {
-			objects = append(objects, widget.NewText(help, widget.StyleTitle.Centered().Colored(theme.Secondary)))
+			objects = append(objects, widget.NewText(help, widget.StyleTitle.Centered().Colored(theme.SecondaryTextColor)))
 		}
 		return widget.Column(20, objects...)
 	})
@@ -60,7 +60,7 @@ func (p *Page) buildBreakCard() fyne.CanvasObject {
 		return p.messageCard(v.Title, i18n.T("projector.come_in"), "")
 	}
 	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
-		return widget.Column(4, widget.NewText(i18n.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.Accent)),
+		return widget.Column(4, widget.NewText(i18n.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.AccentColor)),
 			widget.NewText(i18n.T("projector.resumes"), widget.StyleTitle.Centered()),
 			widget.NewText(i18n.FormatTimeOfDay(v.BreakEndsAt.Local()), widget.StyleLargeNumber.Scaled(4-0.7*float32(size)).Centered()))
 	})
@@ -78,18 +78,18 @@ func (p *Page) agendaCard() fyne.CanvasObject {
 		if first.IsCurrent {
 			key = "agenda.running"
 		}
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleTitle.Colored(theme.Accent)), widget.NewText(numberedTitle(first), headlineStyle(size))}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleTitle.Colored(theme.AccentColor)), widget.NewText(numberedTitle(first), headlineStyle(size))}
 		if first.Unit != "" {
-			objects = append(objects, widget.NewText(first.Unit, widget.StyleHeading.Colored(theme.Secondary)))
+			objects = append(objects, widget.NewText(first.Unit, widget.StyleHeading.Colored(theme.SecondaryTextColor)))
 		}
 		if limit := cardTextSizeCount - 1 - size; len(rest) > 0 && limit > 0 {
 			shown := rest[:min(limit, len(rest))]
-			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("projector.then"), widget.StyleHeading.Colored(theme.Secondary)))
+			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("projector.then"), widget.StyleHeading.Colored(theme.SecondaryTextColor)))
 			for _, i := range shown {
 				objects = append(objects, widget.NewText(numberedTitle(i), widget.StyleHeading))
 			}
 			if more := len(rest) - len(shown); more > 0 {
-				objects = append(objects, widget.NewText(i18n.T("projector.more_items", more), widget.StyleHeading.Colored(theme.Secondary)))
+				objects = append(objects, widget.NewText(i18n.T("projector.more_items", more), widget.StyleHeading.Colored(theme.SecondaryTextColor)))
 			}
 		}
 		return widget.Column(14, objects...)
@@ -103,9 +103,9 @@ func (p *Page) conclusionCard() fyne.CanvasObject {
 	return p.cardFrame(numberedTitle(v.Item), func(size int) fyne.CanvasObject {
 		state := widget.NewText(i18n.T("conclusion.open"), widget.StyleHeading.Colored(theme.NoticeColor))
 		if !is.ApprovedAt.IsZero() {
-			state = widget.NewText(i18n.T("conclusion.approved"), widget.StyleHeading.Colored(theme.Accent))
+			state = widget.NewText(i18n.T("conclusion.approved"), widget.StyleHeading.Colored(theme.AccentColor))
 		}
-		styles := []widget.Style{widget.StyleTitle.Scaled(1.2), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}
+		styles := []widget.Style{widget.StyleTitle.Scaled(1.2), widget.StyleTitle, widget.StyleHeading, widget.StyleCardTitle}
 		return widget.Column(14, widget.Row(20, 0, widget.NewText(i18n.T("conclusion.title"), widget.StyleTitle), state), pane.Paragraphs(is.Text, styles[min(size, len(styles)-1)]))
 	})
 }
@@ -121,9 +121,9 @@ func (p *Page) welcomeCard() fyne.CanvasObject {
 		if v.Title == "" {
 			return widget.Column(20, append([]fyne.CanvasObject{widget.NewText(v.RoomName, headlineStyle(size).Centered())}, joinObjects...)...)
 		}
-		objects := []fyne.CanvasObject{widget.NewText(v.RoomName, widget.StyleHeading.Colored(theme.Secondary)), widget.NewText(v.Title, headlineStyle(size+1))}
+		objects := []fyne.CanvasObject{widget.NewText(v.RoomName, widget.StyleHeading.Colored(theme.SecondaryTextColor)), widget.NewText(v.Title, headlineStyle(size+1))}
 		if when := p.startTimeAndVenueText(); when != "" {
-			objects = append(objects, widget.NewText(when, widget.StyleTitle.Colored(theme.Accent)))
+			objects = append(objects, widget.NewText(when, widget.StyleTitle.Colored(theme.AccentColor)))
 		}
 		objects = append(objects, expectedAttendees(v, max(maxAttendeeNames-size, 3), p.slideIndex())...)
 		if len(joinObjects) == 0 {
@@ -148,17 +148,17 @@ func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObj
 		return nil
 	}
 	part, from := votescreen.Paginate(v.ExpectedAttendees, limit, slide)
-	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("projector.expected"), widget.StyleHeading.Colored(theme.Secondary))}
+	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("projector.expected"), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
 	var names []fyne.CanvasObject
 	for _, e := range part {
 		name := e.Name
 		if e.StandInFor != "" {
 			name = i18n.T("projector.stands_in", e.Name, e.StandInFor)
 		}
-		names = append(names, widget.NewText(display.JoinWithDots(name, e.Position), widget.StyleLead))
+		names = append(names, widget.NewText(display.JoinWithDots(name, e.Position), widget.StyleCardTitle))
 	}
 	if v.GuestCount > 0 {
-		names = append(names, widget.NewText(i18n.T("projector.guests", v.GuestCount), widget.StyleLead.Colored(theme.Secondary)))
+		names = append(names, widget.NewText(i18n.T("projector.guests", v.GuestCount), widget.StyleCardTitle.Colored(theme.SecondaryTextColor)))
 	}
 	return append(out, widget.Column(3, append(names, votescreen.PageIndicator(from, len(part), len(v.ExpectedAttendees))...)...))
 }
@@ -167,13 +167,13 @@ func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObj
 func (p *Page) buildJoinInstructions() (out []fyne.CanvasObject) {
 	v := p.projectorView
 	if code := p.qrCode(); code != nil {
-		out = append(out, code, widget.NewText(i18n.T("projector.join_help"), widget.StyleLead.Centered()))
+		out = append(out, code, widget.NewText(i18n.T("projector.join_help"), widget.StyleCardTitle.Centered()))
 	}
 	if v.JoinURL != "" {
-		out = append(out, widget.NewText(v.JoinURL, widget.StyleLead.Centered()))
+		out = append(out, widget.NewText(v.JoinURL, widget.StyleCardTitle.Centered()))
 	}
-	if v.KeyCode != "" {
-		out = append(out, widget.NewText(i18n.T("projector.code")+": "+v.KeyCode, widget.StyleLead.Centered().Colored(theme.Secondary)))
+	if v.ShortKeyFingerprint != "" {
+		out = append(out, widget.NewText(i18n.T("projector.code")+": "+v.ShortKeyFingerprint, widget.StyleCardTitle.Centered().Colored(theme.SecondaryTextColor)))
 	}
 	return out
 }
@@ -182,7 +182,7 @@ func (p *Page) buildJoinInstructions() (out []fyne.CanvasObject) {
 const qrCodeSize = 280
 
 func (p *Page) qrCode() fyne.CanvasObject {
-	link := p.projectorView.JoinLink
+	link := p.projectorView.QRCodeLink
 	if link == "" {
 		return nil
 	}
@@ -220,6 +220,6 @@ func (p *Page) seatingPlan() fyne.CanvasObject {
 			seats[i].Name = ""
 		}
 	}
-	top := widget.Inset(40, 12, widget.Flow(24, widget.NewText(i18n.T("seats.title"), widget.StyleHeading), widget.Flow(16, p.speakerLabel()...)))
-	return widget.Frame(top, chart.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).FitHeight(), p.footer())
+	top := widget.WithPadding(40, 12, widget.NewWrappingRow(24, widget.NewText(i18n.T("seats.title"), widget.StyleHeading), widget.NewWrappingRow(16, p.speakerLabel()...)))
+	return widget.NewTopMiddleBottomLayout(top, chart.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).FitHeight(), p.footer())
 }

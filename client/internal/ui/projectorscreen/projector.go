@@ -22,10 +22,10 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// projectorBaseSize is the window size, measured on the shorter side, at which the projector view has 100 % scale. In a
-// larger window, the view is enlarged in proportion. A line of body text is therefore always 1/30 of the screen height,
-// which is readable from eight metres.
-const projectorBaseSize = 560
+// windowSizeAtNormalScale is the window size, measured on the shorter side, at which the projector view has 100 %
+// scale. In a larger window, the view is enlarged in proportion. A line of body text is therefore always 1/30 of the
+// screen height, which is readable from eight metres.
+const windowSizeAtNormalScale = 560
 
 // Page is the view for the room's shared screen. It has no controls and shows only what the whole room may
 // see.
@@ -41,11 +41,11 @@ type Page struct {
 	joinURL           string
 	qrImage           image.Image
 	viewport          session.Viewport
-	// lastShownResultVote is the most recent vote whose result the projector showed. positionWhenResultShown is the
-	// document page that was being presented at that time. The result is hidden when the presenter moves to another
-	// page.
-	lastShownResultVote     agenda.VoteRef
-	positionWhenResultShown agenda.Position
+	// lastVoteWithShownResult is the most recent vote whose result the projector showed. presentedPageWhenResultShown
+	// is the document page that was being presented at that time. The result is hidden when the presenter moves to
+	// another page.
+	lastVoteWithShownResult      agenda.VoteRef
+	presentedPageWhenResultShown agenda.Position
 }
 
 // NewPage returns the projector view.
@@ -53,7 +53,7 @@ func (a *Area) NewPage() *Page {
 	p := &Page{Area: a, pageView: pageview.NewPageView()}
 	p.inkView = inkview.New(p.pageView, inkview.Callbacks{})
 	p.pageView.SetMargin(4)
-	p.pageView.SetFit(pageview.FitText)
+	p.pageView.SetFitMode(pageview.FitText)
 	return p
 }
 
@@ -92,7 +92,7 @@ func (p *Page) Model() any {
 	p.projectorView = p.Chair.Projector()
 	p.hideStaleVoteResult()
 	size := p.Shell.Window.Canvas().Size()
-	scale := max(min(size.Height, size.Width)/projectorBaseSize, theme.MinScale)
+	scale := max(min(size.Height, size.Width)/windowSizeAtNormalScale, theme.MinScale)
 	p.Shell.ApplyTheme(scale)
 	p.loadDocument()
 	p.followPresenterViewport()
@@ -144,11 +144,11 @@ func (p *Page) followPresenterViewport() {
 	}
 	p.viewport = part
 	if part.Height > 0.97 {
-		p.pageView.SetFit(pageview.FitPage)
+		p.pageView.SetFitMode(pageview.FitPage)
 		return
 	}
 	_, h := p.doc.PageSize(p.projectorView.Page)
-	p.pageView.SetFit(pageview.FitText)
+	p.pageView.SetFitMode(pageview.FitText)
 	p.pageView.ScrollTo(float32(part.Top) * h)
 }
 
@@ -217,15 +217,15 @@ func (p *Page) Draw() fyne.CanvasObject {
 	case !p.showsCurrentItem():
 		return p.agendaCard()
 	case v.Vote != nil && v.Mode != meeting.ProjectorPage:
-		top := widget.Inset(28, 10, widget.NewText(v.Title, widget.StyleSecondary.Colored(theme.Secondary)))
-		return widget.Frame(top, votescreen.ProjectorView(*v.Vote, p.slideIndex()), p.footer())
+		top := widget.WithPadding(28, 10, widget.NewText(v.Title, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
+		return widget.NewTopMiddleBottomLayout(top, votescreen.ProjectorView(*v.Vote, p.slideIndex()), p.footer())
 	case v.Page == 0:
 		return p.messageCard(v.Title, numberedTitle(v.Item), v.Item.Unit)
 	case p.doc == nil:
 		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.loading"))
 	}
 	p.showPage()
-	return widget.Frame(p.header(), p.pageView, nil)
+	return widget.NewTopMiddleBottomLayout(p.header(), p.pageView, nil)
 }
 
 // hideStaleVoteResult hides an announced vote result once another page is presented.
@@ -234,10 +234,10 @@ func (p *Page) hideStaleVoteResult() {
 	if v == nil || v.Result == nil {
 		return
 	}
-	if v.VoteRef != p.lastShownResultVote {
-		p.lastShownResultVote, p.positionWhenResultShown = v.VoteRef, p.projectorView.Position
+	if v.VoteRef != p.lastVoteWithShownResult {
+		p.lastVoteWithShownResult, p.presentedPageWhenResultShown = v.VoteRef, p.projectorView.Position
 	}
-	if p.positionWhenResultShown != p.projectorView.Position {
+	if p.presentedPageWhenResultShown != p.projectorView.Position {
 		p.projectorView.Vote = nil
 	}
 }
@@ -278,9 +278,9 @@ func (p *Page) header() fyne.CanvasObject {
 	item := numberedTitle(v.Item)
 	titles := []fyne.CanvasObject{}
 	if utf8.RuneCountInString(v.Title)+utf8.RuneCountInString(item) <= maxOneLineTitleRunes {
-		titles = append(titles, widget.NewText(v.Title+"  ·", widget.StyleSecondary.Colored(theme.Secondary)))
+		titles = append(titles, widget.NewText(v.Title+"  ·", widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	}
-	style := widget.StyleLead
+	style := widget.StyleCardTitle
 	switch n := utf8.RuneCountInString(item); {
 	case n > maxLargeTitleRunes:
 		style = widget.StyleSecondary.Colored(theme.Foreground)
@@ -289,25 +289,25 @@ func (p *Page) header() fyne.CanvasObject {
 	}
 	objects := append(titles, widget.NewText(item, style))
 	stretch := len(objects) - 1
-	if utf8.RuneCountInString(item) <= maxOneLineTitleRunes || v.PresenterIsReporter || v.Speaker != "" { // a long title displaces the name of someone who only turns pages
+	if utf8.RuneCountInString(item) <= maxOneLineTitleRunes || v.PresenterIsReporter || v.SpeakerName != "" { // a long title displaces the name of someone who only turns pages
 		objects = append(objects, p.speakerLabel()...)
 	}
-	objects = append(objects, widget.NewText(i18n.T("projector.page", v.Page, v.PageCount), widget.StyleStrong.Colored(theme.Secondary)))
+	objects = append(objects, widget.NewText(i18n.T("projector.page", v.Page, v.PageCount), widget.StyleStrong.Colored(theme.SecondaryTextColor)))
 	// While offline, the last page stays visible with a small indicator.
 	if mark := display.ConnectionChip(v.Status); mark != nil {
 		objects = append(objects, mark)
 	}
-	return widget.Inset(24, 4, widget.Row(16, stretch, append(objects, p.buildClock())...))
+	return widget.WithPadding(24, 4, widget.Row(16, stretch, append(objects, p.buildClock())...))
 }
 
 // speakerLabel returns a label with the name of the person who is speaking. If nobody is speaking, the label shows the
 // presenter's name.
 func (p *Page) speakerLabel() []fyne.CanvasObject {
 	v := p.projectorView
-	if v.Speaker != "" {
-		return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Hand, theme.Foreground, 22), widget.NewText(i18n.T("projector.speaks", v.Speaker), widget.StyleStrong))}
+	if v.SpeakerName != "" {
+		return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Hand, theme.Foreground, 22), widget.NewText(i18n.T("projector.speaks", v.SpeakerName), widget.StyleStrong))}
 	}
-	if v.Presenter == "" {
+	if v.PresenterName == "" {
 		return nil
 	}
 	// The label says only that this person turns the pages. It does not call the person the speaker, because someone
@@ -316,7 +316,7 @@ func (p *Page) speakerLabel() []fyne.CanvasObject {
 	if v.PresenterIsReporter {
 		who = "presenter.is"
 	}
-	return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Presentation, theme.Foreground, 22), widget.NewText(i18n.T(who, v.Presenter), widget.StyleStrong))}
+	return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Presentation, theme.Foreground, 22), widget.NewText(i18n.T(who, v.PresenterName), widget.StyleStrong))}
 }
 
 // footer shows the time and the connection state on screens without a page.
@@ -325,12 +325,12 @@ func (p *Page) footer() fyne.CanvasObject {
 	if mark := display.ConnectionChip(p.projectorView.Status); mark != nil {
 		objects = append(objects, mark)
 	}
-	return widget.Inset(28, 8, widget.Row(20, 0, append(objects, p.buildClock())...))
+	return widget.WithPadding(28, 8, widget.Row(20, 0, append(objects, p.buildClock())...))
 }
 
 func (p *Page) buildClock() fyne.CanvasObject {
 	if p.projectorView.Now.IsZero() {
 		return widget.Column(0)
 	}
-	return widget.NewText(i18n.FormatTimeOfDay(p.projectorView.Now.Local()), widget.StyleLead)
+	return widget.NewText(i18n.FormatTimeOfDay(p.projectorView.Now.Local()), widget.StyleCardTitle)
 }

@@ -29,7 +29,7 @@ func TestProjectorShowsFullConclusion(t *testing.T) {
 	f.ProjectorView.Mode, f.ProjectorView.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Revision: 1, Text: screentest.SampleConclusion}
 	see := func(change func(*chair.ProjectorView)) string {
 		change(&f.ProjectorView)
-		s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, projectorSizes[0])
+		s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, projectorSizes[0])
 		var out []string
 		for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
 			out = append(out, x.Text)
@@ -59,9 +59,9 @@ func TestExtremeDataFitsProjector(t *testing.T) {
 			t.Run(fmt.Sprintf("%s %.0f", name, size.Width), func(t *testing.T) {
 				f := screentest.FakeWithExtremeData()
 				f.ProjectorView = screentest.SampleProjector()
-				f.ProjectorView.Title, f.ProjectorView.Item, f.ProjectorView.Document.Title, f.ProjectorView.Presenter, f.ProjectorView.RoomName = screentest.LongTitle, f.MeetingView.Items[0], screentest.LongTitle, screentest.LongName, screentest.LongName
+				f.ProjectorView.Title, f.ProjectorView.Item, f.ProjectorView.Document.Title, f.ProjectorView.PresenterName, f.ProjectorView.RoomName = screentest.LongTitle, f.MeetingView.Items[0], screentest.LongTitle, screentest.LongName, screentest.LongName
 				change(&f.ProjectorView)
-				s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, size)
+				s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, size)
 				s.Update()
 				for _, what := range uitest.LayoutProblems(s.Window.Canvas()) {
 					t.Error(what)
@@ -83,10 +83,10 @@ func projectorStates() []struct {
 		{Name: "Bùi Thị Lan", Position: "Giám đốc Sở Nội vụ"}, {Name: "Trịnh Công Sơn", Position: "Giám đốc Sở Tư pháp"}, {Name: "Ngô Bảo Anh", Position: "Chỉ huy trưởng Bộ Chỉ huy quân sự"},
 	}
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownWhileVoting, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
 	vote := func(v *chair.ProjectorView) *votes.VoteOnProjector {
 		out := &votes.VoteOnProjector{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v"}, Question: "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
-			Mode: poll.NamedLive, State: meeting.Polling, VotedCount: 14, VoterCount: 19}
+			Mode: poll.NamesShownWhileVoting, State: meeting.AcceptingBallots, VotedCount: 14, VoterCount: 19}
 		for _, o := range p.Options {
 			out.Choices = append(out.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side})
 		}
@@ -106,12 +106,12 @@ func projectorStates() []struct {
 			v.Items[0].IsCurrent = false
 		}},
 		{"page", func(*chair.ProjectorView) {}},
-		{"speaker", func(v *chair.ProjectorView) { v.Speaker = "Nguyễn Hoàng Phương Thảo" }},
+		{"speaker", func(v *chair.ProjectorView) { v.SpeakerName = "Nguyễn Hoàng Phương Thảo" }},
 		{"vote", func(v *chair.ProjectorView) { vote(v) }},
 		{"result", func(v *chair.ProjectorView) {
 			shown := vote(v)
 			shown.State = meeting.Announced
-			roll, voteCards := poll.Roll{}, poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
+			roll, voteCards := poll.VoterRoll{}, poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
 			for i := range 19 {
 				id := poll.PersonID(fmt.Sprintf("p%02d", i))
 				roll.Members, roll.Voters = append(roll.Members, id), append(roll.Voters, id)
@@ -128,7 +128,7 @@ func projectorStates() []struct {
 			v.Mode, v.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Revision: 1, Text: screentest.SampleConclusion}
 		}},
 		{"restricted", func(v *chair.ProjectorView) {
-			v.CurrentItemHidden, v.Item, v.Page, v.Document, v.Presenter = true, agenda.ItemRow{}, 0, agenda.DocumentRow{}, ""
+			v.CurrentItemHidden, v.Item, v.Page, v.Document, v.PresenterName = true, agenda.ItemRow{}, 0, agenda.DocumentRow{}, ""
 		}},
 		{"break", func(v *chair.ProjectorView) {
 			v.Phase, v.BreakEndsAt = meeting.Paused, screentest.SampleMeetingTime.Add(15*time.Minute)
@@ -149,7 +149,7 @@ func TestProjectorScreenshots(t *testing.T) {
 			t.Run(name, func(t *testing.T) {
 				f := screentest.SignedInFake()
 				w.change(&f.ProjectorView)
-				s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, size)
+				s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, size)
 				s.AssertScreenshot(name)
 			})
 		}
@@ -169,7 +169,7 @@ func TestProjectorTextIsLargeEnough(t *testing.T) {
 				t.Run(fmt.Sprintf("%s %.0f %s", w.name, size.Height, l), func(t *testing.T) {
 					f := screentest.SignedInFake()
 					w.change(&f.ProjectorView)
-					s := screentest.New(t, f, shell.Options{Preferences: shell.Preferences{Language: l, Mode: theme.Light, Scale: 1}, Projector: true}, size)
+					s := screentest.New(t, f, shell.Options{Preferences: shell.Preferences{Language: l, Mode: theme.Light, Scale: 1}, ShowProjectorView: true}, size)
 					for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
 						if x.Kind == "line" && float32(x.H) < minLineHeightFraction*size.Height {
 							t.Errorf("%d of %.0f high: %q", x.H, size.Height, x.Text)
@@ -194,7 +194,7 @@ func TestProjectorShowsChairSelection(t *testing.T) {
 		}
 	}
 	f.ProjectorView.Items = screentest.SampleMeeting().Items[1:]
-	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, screentest.ProjectorSize)
+	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, screentest.ProjectorSize)
 	question := f.ProjectorView.Vote.Question[:20]
 	see := func(w meeting.ProjectorView) string {
 		f.ProjectorView.Mode = w
@@ -229,8 +229,8 @@ func TestProjectorShowsChairSelection(t *testing.T) {
 // It does so again after a page turn. It shows the whole page if the presenter chooses the whole-page view.
 func TestProjectorFollowsPresenterViewport(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, shell.Options{Projector: true}, fyne.NewSize(1280, 720))
-	p, ok := s.Top().(*Page)
+	s := screentest.New(t, f, shell.Options{ShowProjectorView: true}, fyne.NewSize(1280, 720))
+	p, ok := s.TopView().(*Page)
 	if !ok {
 		t.Fatal("the projector view is not shown")
 	}
@@ -241,7 +241,7 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 		return p.pageView.VisibleRect()
 	}
 	_, h := f.Doc.PageSize(1)
-	if v := p.pageView.VisibleRect(); p.pageView.Fit() != pageview.FitText || v.Y > 1 || v.H > 0.6*h {
+	if v := p.pageView.VisibleRect(); p.pageView.FitMode() != pageview.FitText || v.Y > 1 || v.H > 0.6*h {
 		t.Errorf("initial region = %+v, page height %v", v, h)
 	}
 	if v := place(5, 0.5, reader.ProjectorViewportHeight); v.Y < 0.49*h || v.Y > 0.51*h {
@@ -251,7 +251,7 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 		t.Errorf("the whole page was requested, but the region is %+v", v)
 	}
 	place(5, 0, reader.ProjectorViewportHeight)
-	f.InkView.Laser = &session.Laser{X: 300, Y: 700, UpdatedAt: time.Now().Add(time.Hour)}
+	f.InkView.Laser = &session.LaserPointer{X: 300, Y: 700, UpdatedAt: time.Now().Add(time.Hour)}
 	s.Update()
 	if v := p.pageView.VisibleRect(); v.Y > 700 || v.Y+v.H < 700 {
 		t.Errorf("the laser is at 700, outside the region %+v", v)
@@ -260,7 +260,7 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 
 func TestProjectorHidesRestrictedItem(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, screentest.ProjectorSize)
+	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, screentest.ProjectorSize)
 	if !s.ShowsText("2. Dự toán ngân sách nhà nước năm 2027") {
 		t.Fatal("the running item is not named")
 	}
@@ -279,7 +279,7 @@ func TestProjectorAccountOpensProjectorView(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingsView.Me = device.PersonRow{ID: "big", Name: "Màn hình chung", IsProjector: true}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.ProjectorSize)
-	if _, ok := s.Top().(*Page); !ok {
-		t.Errorf("a projector account sees %T", s.Top())
+	if _, ok := s.TopView().(*Page); !ok {
+		t.Errorf("a projector account sees %T", s.TopView())
 	}
 }

@@ -19,8 +19,8 @@ func screenCases() []screentest.Case {
 		{"projector-long-en", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ProjectorView.Item = f.MeetingView.Items[2]
-			f.ProjectorView.Status.ConnState = session.Offline
+			f.ProjectorView.Status.ConnState = session.ConnOffline
 			return f
-		}, shell.Options{Preferences: screentest.EnglishOptions(theme.Dark).Preferences, Projector: true}, screentest.ProjectorSize, nil},
+		}, shell.Options{Preferences: screentest.EnglishOptions(theme.Dark).Preferences, ShowProjectorView: true}, screentest.ProjectorSize, nil},
 	}
 }

@@ -27,38 +27,38 @@ import (
 
 // annotator handles annotation in the reader: the ink layer over the page, the palette and the text note dialog.
 type annotator struct {
-	reader                  *Page
-	view                    *inkview.View
-	inkState                annotations.InkView
-	hashCheckedForNoteDraft string // hash of the document last checked for a note draft
+	reader                          *Page
+	view                            *inkview.View
+	inkState                        annotations.InkView
+	lastDocumentHashCheckedForDraft string // hash of the document last checked for a note draft
 
-	textByPage          map[pageKey]protocol.PageText
-	isTextLoadingByPage map[pageKey]bool
+	textByPage          map[documentPageID]protocol.PageText
+	isTextLoadingByPage map[documentPageID]bool
 	scroll              *widget.Scroll
 	exportProgress      *annotations.DownloadProgress // progress of the running export, or nil
 	cancel              context.CancelFunc
 	ctx                 context.Context
 }
 
-// pageKey identifies a page by document hash and page number.
-type pageKey struct {
-	hash string
-	page int
+// documentPageID identifies a page by document hash and page number.
+type documentPageID struct {
+	documentHash string
+	page         int
 }
 
 // maxCachedPageTexts limits the page texts cached for text highlighting.
 const maxCachedPageTexts = 20
 
 func newAnnotator(r *Page) *annotator {
-	p := &annotator{reader: r, textByPage: map[pageKey]protocol.PageText{}, isTextLoadingByPage: map[pageKey]bool{}, scroll: pane.NewScroll()}
+	p := &annotator{reader: r, textByPage: map[documentPageID]protocol.PageText{}, isTextLoadingByPage: map[documentPageID]bool{}, scroll: pane.NewScroll()}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	a, id := r.Area, r.meetingID
 	p.view = inkview.New(r.pageView, inkview.Callbacks{
-		OnStroke: func(to annotations.InkTarget, s ink.Stroke) { p.showCommandResult(a.Ink.AddStroke(id, to, s)) },
-		OnErase: func(to annotations.InkTarget, all []annotations.EraseResult) {
+		OnStroke: func(to annotations.StrokeDestination, s ink.Stroke) { p.showCommandResult(a.Ink.AddStroke(id, to, s)) },
+		OnErase: func(to annotations.StrokeDestination, all []annotations.EraseResult) {
 			p.showCommandResult(a.Ink.EraseStrokes(id, to, all))
 		},
-		OnLiveStroke: func(to annotations.InkTarget, s ink.Stroke, from int, points []ink.Point) {
+		OnLiveStroke: func(to annotations.StrokeDestination, s ink.Stroke, from int, points []ink.Point) {
 			a.Ink.SendLiveStroke(id, to, s, from, points)
 		},
 		OnLaser:            func(x, y float64, off bool) { a.Ink.MoveLaser(id, x, y, off) },
@@ -79,16 +79,16 @@ func (p *annotator) showCommandResult(err error) { p.reader.Shell.ShowCommandRes
 
 // annotatorState is the visible annotation state, apart from the strokes themselves.
 type annotatorState struct {
-	Drawing                                        bool
+	IsDrawingEnabled                               bool
 	Pen                                            annotations.PenSettings
 	OnSharedLayer, MayShare                        bool
-	ShareDeniedReasonKey                           string
+	CannotShareTranslationKey                      string
 	CanUndo, CanRedo, CanUseLaser                  bool
-	EveryoneMayDraw, Locked, Hidden                bool
+	EveryoneMayDraw, AnnotationsLocked, Hidden     bool
 	CanLetEveryoneDraw, CanLock, CanHide, CanClear bool
-	OldVersion, SelectedStrokeCount                int
-	AnnotatedPages                                 string
-	Authors                                        string
+	OldVersionNumber, SelectedStrokeCount          int
+	AnnotatedPagesText                             string
+	AuthorsText                                    string
 	StylusDetected                                 bool
 	OldVersionNotesPosition                        agenda.Position // where the strokes are that could not be moved to this version
 }
@@ -111,8 +111,8 @@ func (p *annotator) model() annotatorState {
 	for _, w := range v.Authors {
 		people = append(people, i18n.T("ink.writer", w.Name, w.StrokeCount))
 	}
-	return annotatorState{p.view.IsDrawingEnabled(), v.Pen, v.Target.IsShared, v.CanWriteSharedLayer, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanUseLaser, v.OpenToAll, v.Locked, v.Hidden,
-		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldestSourceVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.HasDetectedStylus(), p.positionOfOldVersionNotes()}
+	return annotatorState{p.view.IsDrawingEnabled(), v.Pen, v.Target.IsShared, v.CanWriteSharedLayer, v.SharingDeniedTranslationKey, v.CanUndo, v.CanRedo, v.CanUseLaser, v.OpenToAll, v.Locked, v.Hidden,
+		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldestSourceVersion, p.view.SelectedStrokeCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.HasDetectedStylus(), p.positionOfOldVersionNotes()}
 }
 
 // toggleDrawing switches between reading and annotating.
@@ -126,7 +126,7 @@ func (p *annotator) setEnabled(enabled bool) {
 	r.barsHidden = false
 	if enabled {
 		r.reflow.enabled = false
-		r.panel = noPanel
+		r.openSidePanel = noPanel
 		r.Shell.Window.Canvas().Unfocus()
 	} else if p.inkState.Target.IsShared {
 		_ = r.Ink.SelectSharedLayer(r.meetingID, false) // only turning it on can fail
@@ -138,7 +138,7 @@ func (p *annotator) setEnabled(enabled bool) {
 func (p *annotator) selectSharedLayer(enabled bool) {
 	r := p.reader
 	if enabled && !p.inkState.CanWriteSharedLayer {
-		r.Shell.ShowToast(i18n.T(p.inkState.ShareDeniedKey))
+		r.Shell.ShowToast(i18n.T(p.inkState.SharingDeniedTranslationKey))
 		r.Shell.Redraw()
 		return
 	}
@@ -148,8 +148,8 @@ func (p *annotator) selectSharedLayer(enabled bool) {
 
 func (p *annotator) applySettings(settings annotations.PenSettings) {
 	p.reader.Ink.SetPenSettings(settings)
-	if p.reader.panel == inkPanel && p.reader.isNarrowReader() {
-		p.reader.panel = noPanel
+	if p.reader.openSidePanel == inkPanel && p.reader.isNarrowReader() {
+		p.reader.openSidePanel = noPanel
 	}
 	p.reader.Shell.Redraw()
 }
@@ -157,7 +157,7 @@ func (p *annotator) applySettings(settings annotations.PenSettings) {
 // pageText returns the text of the current page. On a cache miss it starts a background fetch and returns false.
 func (p *annotator) pageText() (protocol.PageText, bool) {
 	r := p.reader
-	key := pageKey{r.documentHash, r.readerView.Page}
+	key := documentPageID{r.documentHash, r.readerView.Page}
 	if t, ok := p.textByPage[key]; ok {
 		return t, len(t.Lines) > 0
 	}

@@ -35,9 +35,9 @@ func newStroke(t *testing.T, strokeID string, colour int, points ...ink.Point) i
 func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.ReaderView = presenterView()
-	f.InkView = annotations.InkView{Me: "hoa", Target: annotations.InkTarget{Layer: meeting.LayerID{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
+	f.InkView = annotations.InkView{Me: "hoa", Target: annotations.StrokeDestination{Layer: meeting.LayerID{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
 		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 1, Width: 1, HighlighterWidth: 1}, CanWriteSharedLayer: true, CanUseLaser: true, CanUndo: true,
-		CanOpenToAll: true, CanLock: true, CanHide: true, CanClear: true, AnnotatedPages: []int{6}, Authors: []annotations.Author{{Name: "Lê Thu Hà", StrokeCount: 1}}}
+		CanOpenToAll: true, CanLock: true, CanHide: true, CanClear: true, AnnotatedPages: []int{6}, Authors: []annotations.StrokeAuthor{{Name: "Lê Thu Hà", StrokeCount: 1}}}
 	var loop []ink.Point
 	for i := range 40 {
 		a := float64(i) / 6
@@ -47,7 +47,7 @@ func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 	mark := newStroke(t, "ours", 0, ink.Point{X: 85, Y: 167}, ink.Point{X: 400, Y: 170})
 	mark.Tool = ink.Highlighter
 	f.InkView.Shared = f.InkView.Shared.Apply(ink.StrokeAdded{Stroke: mark}, "ha", screentest.SampleMeetingTime)
-	f.NoteRows = []annotations.NoteRow{
+	f.NoteRows = []annotations.AnnotatedPageRow{
 		{Position: f.ReaderView.Position, ItemNumber: "2", DocumentTitle: "Tờ trình về dự toán ngân sách năm 2027", StrokeCount: 12, Text: "Hỏi lại số liệu thu nội địa"},
 		{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d2", Version: 1, Page: 3}}, ItemNumber: "2", DocumentTitle: "Phụ lục 1: Biểu thu, chi ngân sách", StrokeCount: 1, OnOldVersion: true},
 	}
@@ -56,14 +56,14 @@ func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 
 // withOldVersionNotes adds annotations of the previous version that could not be moved to the current one.
 func withOldVersionNotes(f *screentest.Fake) *screentest.Fake {
-	f.InkView.UnmatchedPages = []annotations.UnmatchedPage{{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, StrokeCount: 2}}
+	f.InkView.UnmatchedPages = []annotations.UnmatchedAnnotatedPage{{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, StrokeCount: 2}}
 	return f
 }
 
 // One tap opens the annotations that remain on an earlier version of the document, and one tap returns.
 func TestNotesOfAnEarlierVersion(t *testing.T) {
 	s := screentest.New(t, withOldVersionNotes(fakeWithAnnotations(t)), screentest.LeftHandOptions(), fyne.NewSize(1280, 800))
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	if !s.TapIcon(i18n.T("ink.left_on", 1)) || !s.HasRecordedCommand("document i2 d1 1 5") {
 		t.Errorf("commands: %q", s.Fake.RecordedCommands)
@@ -79,7 +79,7 @@ func TestNotesOfAnEarlierVersion(t *testing.T) {
 func TestAnnotationScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	write := func(s *screentest.Harness) *Page {
-		r := newPage(areaUnderTest(s), "m")
+		r := newPage(screensUnderTest(s), "m")
 		s.Push(r)
 		r.annotator.setEnabled(true)
 		return r
@@ -92,7 +92,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 	}
 	tablet, phone := fyne.NewSize(1280, 800), fyne.NewSize(360, 740)
 	pages := func(s *screentest.Harness) {
-		r := newPage(areaUnderTest(s), "m")
+		r := newPage(screensUnderTest(s), "m")
 		s.Push(r)
 		r.togglePanel(pagesPanel)
 	}
@@ -116,7 +116,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 		{"pen-tools-en-phone", func() *screentest.Fake { return fakeWithAnnotations(t) }, en(theme.Light), phone, func(s *screentest.Harness) { write(s).togglePanel(inkPanel) }},
 		{"pen-more-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) { write(s).togglePanel(inkPanel) }},
 		{"notes-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) {
-			r := newPage(areaUnderTest(s), "m")
+			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
 			r.togglePanel(notesPanel)
 		}},
@@ -135,9 +135,9 @@ func TestAnnotationScreenshots(t *testing.T) {
 		{"projector-ink-vi", func() *screentest.Fake {
 			f := fakeWithAnnotations(t)
 			f.InkView.Private = ink.Layer{}
-			f.InkView.Laser = &session.Laser{X: 300, Y: 200, UpdatedAt: time.Now().Add(time.Hour)}
+			f.InkView.Laser = &session.LaserPointer{X: 300, Y: 200, UpdatedAt: time.Now().Add(time.Hour)}
 			return f
-		}, shell.Options{Preferences: vi(1).Preferences, Projector: true}, fyne.NewSize(1280, 720), nil},
+		}, shell.Options{Preferences: vi(1).Preferences, ShowProjectorView: true}, fyne.NewSize(1280, 720), nil},
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			s := screentest.New(t, p.fake(), p.options, p.size)
@@ -149,14 +149,14 @@ func TestAnnotationScreenshots(t *testing.T) {
 	}
 }
 
-func TestPenDrawsAndLayerSelectorStays(t *testing.T) {
+func TestPenDrawsAndLayerSelectorStaysVisible(t *testing.T) {
 	f := fakeWithAnnotations(t)
 	s := screentest.New(t, f, shell.Options{}, fyne.NewSize(1280, 800))
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	for s.RunPending(200 * time.Millisecond) {
+	for s.RunOneQueuedFunc(200 * time.Millisecond) {
 	}
-	touch := func(phase pointer.Phase, x, y float32, ms int) {
+	touch := func(phase pointer.EventPhase, x, y float32, ms int) {
 		at := r.pageView.ToViewPosition(x, y)
 		r.annotator.view.HandlePointer(pointer.Event{ID: 1, Kind: pointer.KindMouse, Phase: phase, X: at.X, Y: at.Y, Time: time.Duration(ms) * time.Millisecond})
 	}
@@ -182,7 +182,7 @@ func TestPenDrawsAndLayerSelectorStays(t *testing.T) {
 	if !r.Back() || r.annotator.view.IsDrawingEnabled() || f.InkView.Target.IsShared {
 		t.Error("Back does not return to reading mode and the private layer")
 	}
-	f.InkView.CanWriteSharedLayer, f.InkView.ShareDeniedKey = false, "ink.why_locked"
+	f.InkView.CanWriteSharedLayer, f.InkView.SharingDeniedTranslationKey = false, "ink.why_locked"
 	s.Update()
 	r.annotator.selectSharedLayer(true)
 	if f.InkView.Target.IsShared {
@@ -206,7 +206,7 @@ func TestWrapText(t *testing.T) {
 func TestEnterAddsLineToNote(t *testing.T) {
 	f := fakeWithAnnotations(t)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.annotator.setEnabled(true)
 	before := f.InkView.PrivateStrokeCount()

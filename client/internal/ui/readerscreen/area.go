@@ -30,7 +30,7 @@ type Area struct {
 	OpenHelp              func()
 	ShowChairConsole      func(meetingID string) // opens the chair's console or returns to it; nil if it is not available
 	AnnouncementBanner    func(meetingID string) fyne.CanvasObject
-	NewFloorControls      func(meetingID string) display.FloorControls
+	NewFloorControls      func(meetingID string) display.RequestToSpeakControls
 
 	tabsByMeeting map[string]*openTabs
 }
@@ -42,7 +42,7 @@ func (a *Area) Open(meetingID string) { a.Shell.Push(newPage(a, meetingID)) }
 func (a *Area) OpenSearch(meetingID string) {
 	v := newSearchScreen(a, meetingID)
 	a.Shell.Push(v)
-	v.finder.Focus()
+	v.finder.FocusQueryField()
 }
 
 // OpenSearchResults is like OpenSearch for a search that has already started. It does not focus the field.
@@ -103,16 +103,16 @@ type InkService interface {
 	Ink(meetingID string) annotations.InkView
 	SetPenSettings(settings annotations.PenSettings)
 	SelectSharedLayer(meetingID string, enabled bool) error
-	SendLiveStroke(meetingID string, target annotations.InkTarget, s ink.Stroke, startIndex int, points []ink.Point)
+	SendLiveStroke(meetingID string, target annotations.StrokeDestination, s ink.Stroke, startIndex int, points []ink.Point)
 	MoveLaser(meetingID string, x, y float64, hidden bool)
 	SetInkOpenToAll(meetingID string, enabled bool) error
 	LockInk(meetingID string, enabled bool) error
 	HideInk(meetingID string, enabled bool) error
 	ClearInk(meetingID string) error
-	MyNotes(meetingID string) []annotations.NoteRow
-	DownloadAll(meetingID string, folder annotations.Folder, onProgress func(annotations.DownloadProgress))
-	AddStroke(meetingID string, target annotations.InkTarget, s ink.Stroke) error
-	EraseStrokes(meetingID string, target annotations.InkTarget, results []annotations.EraseResult) error
+	MyNotes(meetingID string) []annotations.AnnotatedPageRow
+	DownloadAll(meetingID string, folder annotations.DownloadFolder, onProgress func(annotations.DownloadProgress))
+	AddStroke(meetingID string, target annotations.StrokeDestination, s ink.Stroke) error
+	EraseStrokes(meetingID string, target annotations.StrokeDestination, results []annotations.EraseResult) error
 	UndoInk(meetingID string) error
 	RedoInk(meetingID string) error
 	CopyInk(meetingID string, toShared bool) error

@@ -37,33 +37,33 @@ func (t pageTurnButtons) update(r *Page) {
 // drawBars returns the top and bottom bars, either of which may be nil. It reuses the cached bars if only the page has
 // changed.
 func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
-	m, digits := barModel(r.lastModel), len(r.pageNumberLabel())
-	if r.panel == noPanel && digits == r.bars.pageNumberLength && len(r.bars.pageTurnControls) > 0 && reflect.DeepEqual(m, r.bars.model) {
-		for _, t := range r.bars.pageTurnControls {
+	m, digits := modelForToolbars(r.lastModel), len(r.pageNumberLabel())
+	if r.openSidePanel == noPanel && digits == r.cachedToolbars.pageNumberLength && len(r.cachedToolbars.pageTurnControls) > 0 && reflect.DeepEqual(m, r.cachedToolbars.model) {
+		for _, t := range r.cachedToolbars.pageTurnControls {
 			t.update(r)
 		}
-		return r.bars.top, r.bars.bottom
+		return r.cachedToolbars.top, r.cachedToolbars.bottom
 	}
-	r.bars = toolbarCache{model: m, pageNumberLength: digits}
+	r.cachedToolbars = toolbarCache{model: m, pageNumberLength: digits}
 	if !r.barsHidden {
-		r.bars.top = r.topBar()
+		r.cachedToolbars.top = r.topBar()
 		if strip := r.tabs.buildStrip(); strip != nil && r.hasInlineTabs() {
-			r.bars.top = r.topBarWithTabs(strip)
+			r.cachedToolbars.top = r.topBarWithTabs(strip)
 		} else if strip != nil {
-			r.bars.top = widget.Column(0, r.bars.top, strip, widget.Divider())
+			r.cachedToolbars.top = widget.Column(0, r.cachedToolbars.top, strip, widget.Divider())
 		}
 	}
-	r.bars.bottom = r.footer()
-	return r.bars.top, r.bars.bottom
+	r.cachedToolbars.bottom = r.footer()
+	return r.cachedToolbars.top, r.cachedToolbars.bottom
 }
 
-// barModel returns a copy of m with only the state that requires the toolbars to be rebuilt. The page number and the
-// state of the page-turn buttons are left out.
-func barModel(m readerModel) readerModel {
+// modelForToolbars returns a copy of m with only the state that requires the toolbars to be rebuilt. The page number
+// and the state of the page-turn buttons are left out.
+func modelForToolbars(m readerModel) readerModel {
 	v := &m.View
 	v.Page, v.Position.Place.Page = 0, min(v.Position.Place.Page, 1)
 	v.HasPreviousPage, v.HasNextPage, v.Bookmarked, v.CanGoBack, v.CanGoForward = false, false, false, false, false
-	if !v.OffPresentedPage { // the back-to-presenter button is hidden
+	if !v.IsAwayFromPresentedPage { // the back-to-presenter button is hidden
 		v.Presenting.Position.Place.Page = min(v.Presenting.Position.Place.Page, 1)
 	}
 	m.TextLayer = textLayerState{}

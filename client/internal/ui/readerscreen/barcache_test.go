@@ -19,12 +19,12 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 	f.ReaderView = screentest.ViewFollowingPresenter()
 	f.ReaderView.DocumentHash, f.ReaderView.PageCount = "", 27 // the page content is irrelevant
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	leaf := func(page int) {
 		f.ReaderView.Page, f.ReaderView.Position.Place.Page = page, page
 		f.ReaderView.HasPreviousPage, f.ReaderView.HasNextPage = page > 1, page < 27
-		if !f.ReaderView.OffPresentedPage {
+		if !f.ReaderView.IsAwayFromPresentedPage {
 			f.ReaderView.Presenting.Position.Place.Page = page
 		}
 		s.Update()
@@ -33,16 +33,16 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 		return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(x uitest.Element) bool { return strings.Contains(x.Text, word) })
 	}
 	leaf(6)
-	foot := r.bars.bottom
+	foot := r.cachedToolbars.bottom
 	for _, page := range []int{7, 1, 9} {
 		leaf(page)
-		if r.bars.bottom != foot {
+		if r.cachedToolbars.bottom != foot {
 			t.Errorf("page %d: the toolbar was rebuilt", page)
 		}
 		if want := i18n.T("reader.page_short", page, 27); !says(want) {
 			t.Errorf("page %d: the toolbar does not show %q", page, want)
 		}
-		for _, w := range r.bars.pageTurnControls {
+		for _, w := range r.cachedToolbars.pageTurnControls {
 			if w.previous.Enabled() != (page > 1) {
 				t.Errorf("page %d: previous button enabled = %t", page, w.previous.Enabled())
 			}
@@ -50,7 +50,7 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 	}
 	changes := map[string]func(){
 		"a longer number": func() { leaf(10) },
-		"apart":           func() { f.ReaderView.IsFollowingPresenter, f.ReaderView.OffPresentedPage = false, true },
+		"apart":           func() { f.ReaderView.IsFollowingPresenter, f.ReaderView.IsAwayFromPresentedPage = false, true },
 		"presenter's page while apart": func() {
 			f.ReaderView.Presenting.Position.Place.Page = 3
 		},
@@ -60,10 +60,10 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 		"a language":    func() { i18n.SetLanguage(i18n.English); s.Redraw() },
 	}
 	for _, name := range []string{"a longer number", "apart", "presenter's page while apart", "another title", "the network", "a size", "a language"} {
-		top, bottom := r.bars.top, r.bars.bottom
+		top, bottom := r.cachedToolbars.top, r.cachedToolbars.bottom
 		changes[name]()
 		s.Update()
-		if r.bars.top == top || r.bars.bottom == bottom {
+		if r.cachedToolbars.top == top || r.cachedToolbars.bottom == bottom {
 			t.Errorf("%s: the bars were not rebuilt", name)
 		}
 	}
@@ -81,7 +81,7 @@ func TestTitleAdaptsToWidth(t *testing.T) {
 	f.ReaderView = screentest.ViewFollowingPresenter()
 	f.ReaderView.DocumentHash = ""
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(360, 740))
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	whole := func() bool {
 		return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(x uitest.Element) bool { return strings.Contains(x.Text, r.barTitle()) })

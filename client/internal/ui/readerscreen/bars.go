@@ -53,18 +53,18 @@ func (r *Page) topBar() fyne.CanvasObject {
 
 // panelCoversPage reports whether an open panel replaces the page.
 func (r *Page) panelCoversPage() bool {
-	return r.panel != noPanel && r.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWideWidth)
+	return r.openSidePanel != noPanel && r.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar)
 }
 
-// shortPanelHeight is a height limit at 100 % scale. If less height is available and an open panel replaces the page,
-// the back-to-presenter button is hidden to make room for the panel.
-const shortPanelHeight = 600
+// minHeightForPanelAndBackButton is a height limit at 100 % scale. If less height is available and an open panel
+// replaces the page, the back-to-presenter button is hidden to make room for the panel.
+const minHeightForPanelAndBackButton = 600
 
 // maxBarTitleRunes limits the title in the bar above a panel and on the back-to-presenter button.
 const maxBarTitleRunes = 80
 
 func (r *Page) leaveReader() {
-	r.panel = noPanel
+	r.openSidePanel = noPanel
 	r.Shell.Pop()
 }
 
@@ -96,7 +96,7 @@ func (r *Page) statusChips() []fyne.CanvasObject {
 	if r.panelCoversPage() {
 		return out
 	}
-	if v.CanWithdrawRequest {
+	if v.CanWithdrawPresenterRequest {
 		out = append(out, widget.NewChip(i18n.T("presenter.ask_waits"), widget.ChipAccent).WithIcon(icons.Hand))
 	}
 	if chip := display.ConnectionChip(v.Status); chip != nil {
@@ -154,28 +154,28 @@ func (r *Page) footer() fyne.CanvasObject {
 func (r *Page) buildFooterMessage() fyne.CanvasObject {
 	window := r.Shell.Window.Canvas().Size()
 	over := r.panelCoversPage() // messages about the page are hidden while a panel covers it
-	low := r.isTinyWindow || window.Height < theme.Scaled(shortPanelHeight)
+	low := r.isTinyWindow || window.Height < theme.Scaled(minHeightForPanelAndBackButton)
 	notice := func(key, action string, do func()) fyne.CanvasObject {
-		return widget.Inset(12, 4, widget.NewBanner(widget.BannerNotice, key, action, do))
+		return widget.WithPadding(12, 4, widget.NewBanner(widget.BannerNotice, key, action, do))
 	}
-	if mine := r.floorControls.Banner(); mine != nil {
-		return widget.Inset(12, 4, mine)
+	if mine := r.speakerControls.Banner(); mine != nil {
+		return widget.WithPadding(12, 4, mine)
 	}
 	if n := r.AnnouncementBanner(r.meetingID); n != nil && !r.annotator.view.IsDrawingEnabled() { // the layout must not shift while the user annotates
-		return widget.Inset(12, 4, n)
+		return widget.WithPadding(12, 4, n)
 	}
-	if bar := r.finder.NavigationBar(window.Width < theme.Scaled(minWideReaderWidth)); bar != nil {
-		return widget.Column(0, widget.Divider(), widget.Inset(12, 0, widget.MaxWidth(760, bar)))
+	if bar := r.documentFinder.NavigationBar(window.Width < theme.Scaled(minWideReaderWidth)); bar != nil {
+		return widget.Column(0, widget.Divider(), widget.WithPadding(12, 0, widget.MaxWidth(760, bar)))
 	}
 	switch {
-	case r.tracker.hasMeetingEnded(r.readerView.Phase) && !r.barsHidden && !r.readerView.Position.IsZero():
+	case r.meetingChanges.hasMeetingEnded(r.readerView.Phase) && !r.barsHidden && !r.readerView.Position.IsZero():
 		return notice(meetingEndedLabel(r.readerView.Phase), i18n.T("agenda.title"), r.leaveReader)
 	case r.backToPresenterFitsInToolbar():
-	case r.readerView.OffPresentedPage && !(over && low):
+	case r.readerView.IsAwayFromPresentedPage && !(over && low):
 		return r.buildBackToPresenterButton()
 	case over:
 	case r.readerView.HasNewerVersion && !r.barsHidden:
-		return widget.Inset(12, 4, r.newVersionBanner())
+		return widget.WithPadding(12, 4, r.newVersionBanner())
 	case r.readerView.ReadingAheadForbidden && r.readerView.LastAllowedPage > 0 && r.canShowLockBanner():
 		return notice(i18n.T("presenter.together"), "", nil)
 	}
@@ -183,11 +183,11 @@ func (r *Page) buildFooterMessage() fyne.CanvasObject {
 }
 
 func (r *Page) buildBackToPresenterButton() fyne.CanvasObject {
-	back := widget.NewButton(r.backToPresenterLabel(), widget.Filled, r.backToPresenter).WithHeight(backButtonHeight)
+	back := widget.NewButton(r.backToPresenterLabel(), widget.ButtonFilled, r.backToPresenter).WithHeight(backButtonHeight)
 	if !r.isTinyWindow {
 		back.SetIcon(icons.CornerUpLeft)
 	}
-	return widget.Inset(12, 6, widget.MaxWidth(560, back))
+	return widget.WithPadding(12, 6, widget.MaxWidth(560, back))
 }
 
 func (r *Page) backToPresenterLabel() string {
@@ -237,15 +237,15 @@ func (r *Page) toolbar() fyne.CanvasObject {
 		return pane.NewFirstThatFits(withWideMargins(row()), withNarrowMargins(row()))
 	}
 	if r.backToPresenterFitsInToolbar() {
-		return pane.NewFirstThatFits(r.toolbarVariantsWithBack()...)
+		return pane.NewFirstThatFits(r.toolbarVariantsWithBackButton()...)
 	}
 	return pane.NewFirstThatFits(r.toolbarVariants()...)
 }
 
 // withWideMargins pads a toolbar row with the normal side margins.
-func withWideMargins(row fyne.CanvasObject) fyne.CanvasObject { return widget.Inset(12, 4, row) }
+func withWideMargins(row fyne.CanvasObject) fyne.CanvasObject { return widget.WithPadding(12, 4, row) }
 
-func withNarrowMargins(row fyne.CanvasObject) fyne.CanvasObject { return widget.Inset(2, 4, row) }
+func withNarrowMargins(row fyne.CanvasObject) fyne.CanvasObject { return widget.WithPadding(2, 4, row) }
 
 // fullToolbarVariantCount is the number of toolbar variants, counted from the widest, that contain all tools.
 const fullToolbarVariantCount = 2
@@ -261,13 +261,13 @@ func (r *Page) toolbarVariants() []fyne.CanvasObject {
 		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, true), r.annotator.buildAnnotateToggleButton(), r.buildMoreToolsButton())
 	}
 	speak := func() fyne.CanvasObject {
-		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, true), r.annotator.buildAnnotateToggleButton(), r.floorControls.ToolbarButton(), r.buildMoreToolsButton())
+		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, true), r.annotator.buildAnnotateToggleButton(), r.speakerControls.ToolbarButton(), r.buildMoreToolsButton())
 	}
 	plain := func(withNumber bool) fyne.CanvasObject {
 		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, withNumber), r.annotator.buildAnnotateToggleButton().WithoutLabel(), r.buildMoreToolsButton().WithoutLabel())
 	}
 	rows := []fyne.CanvasObject{withWideMargins(pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(true, true), whole())), withWideMargins(pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, true), whole()))}
-	if r.floorControls.HasRequestToSpeakButton() {
+	if r.speakerControls.HasRequestToSpeakButton() {
 		rows = append(rows, withWideMargins(speak()), withNarrowMargins(speak()))
 	}
 	return append(rows,
@@ -278,8 +278,8 @@ func (r *Page) toolbarVariants() []fyne.CanvasObject {
 	)
 }
 
-// hasToolOverflow reports whether some tools do not fit in the toolbar and must go in the panel.
-func (r *Page) hasToolOverflow() bool {
+// hasToolsThatDoNotFit reports whether some tools do not fit in the toolbar and must go in the panel.
+func (r *Page) hasToolsThatDoNotFit() bool {
 	return pane.IndexOfFirstFittingSize(pane.MinSizes(r.toolbarVariants()), r.Shell.Window.Canvas().Size().Width) >= fullToolbarVariantCount
 }
 
@@ -289,39 +289,39 @@ func (r *Page) buildMoreToolsButton() *widget.IconButton {
 
 func (r *Page) buildWideScreenTools() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{r.annotator.buildAnnotateToggleButton(), r.panelButton(icons.LayoutGrid, "reader.pages", pagesPanel), r.buildSearchButton(), r.buildFitModeToolbarButton(), r.panelButton(icons.Presentation, "reader.presenting", presentPanel)}
-	if speak := r.floorControls.ToolbarButton(); speak != nil {
+	if speak := r.speakerControls.ToolbarButton(); speak != nil {
 		out = append(out, speak)
 	}
 	return out
 }
 
-func (r *Page) panelButton(icon icons.Name, key string, p panel) *widget.IconButton {
+func (r *Page) panelButton(icon icons.Name, key string, p sidePanelKind) *widget.IconButton {
 	b := widget.NewIconButton(icon, i18n.T(key), func() { r.togglePanel(p) })
-	b.SetSelected(r.panel == p)
+	b.SetSelected(r.openSidePanel == p)
 	return b
 }
 
 func (r *Page) buildSearchButton() *widget.IconButton {
 	b := widget.NewIconButton(icons.Search, i18n.T("reader.find"), func() {
-		if r.panel == searchPanel {
+		if r.openSidePanel == searchPanel {
 			r.togglePanel(noPanel)
 			return
 		}
 		r.StartSearch()
 	})
-	b.SetSelected(r.panel == searchPanel)
+	b.SetSelected(r.openSidePanel == searchPanel)
 	return b
 }
 
 func (r *Page) buildFitModeToolbarButton() *widget.IconButton {
-	if r.pageView.Fit() == pageview.FitWidth {
+	if r.pageView.FitMode() == pageview.FitWidth {
 		return widget.NewIconButton(icons.Minimize, i18n.T("reader.fit_page"), func() { r.setFit(pageview.FitPage) })
 	}
 	return widget.NewIconButton(icons.MoveHorizontal, i18n.T("reader.fit_width"), func() { r.setFit(pageview.FitWidth) })
 }
 
 func (r *Page) setFit(mode pageview.FitMode) {
-	r.pageView.SetFit(mode)
+	r.pageView.SetFitMode(mode)
 	r.sendViewport()
 	r.Shell.Redraw()
 }
@@ -335,17 +335,17 @@ func (r *Page) buildPageTurnButtons(withLabels, withNumber bool) fyne.CanvasObje
 	t := pageTurnButtons{previous: widget.NewIconButton(icons.ChevronLeft, previous, func() { r.turnPages(-1) }), next: widget.NewIconButton(icons.ChevronRight, next, func() { r.turnPages(1) })}
 	row := []fyne.CanvasObject{t.previous, t.next}
 	if withNumber && r.readerView.PageCount > 0 {
-		t.pageNumberButton = widget.NewButton("", widget.Outlined, func() { r.togglePanel(pagesPanel) })
+		t.pageNumberButton = widget.NewButton("", widget.ButtonOutlined, func() { r.togglePanel(pagesPanel) })
 		row = []fyne.CanvasObject{t.previous, t.pageNumberButton, t.next}
 	}
 	t.update(r)
-	r.bars.pageTurnControls = append(r.bars.pageTurnControls, t)
+	r.cachedToolbars.pageTurnControls = append(r.cachedToolbars.pageTurnControls, t)
 	return widget.Row(4, -1, row...)
 }
 
 // withPanel shows the open panel beside the page, or instead of it in a narrow window.
 func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
-	side := widget.Frame(r.panelHeader(), r.panelBody(), nil)
+	side := widget.NewTopMiddleBottomLayout(r.panelHeader(), r.panelBody(), nil)
 	return pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
 			return pane.WithSidebar(page, side, pane.SidebarWidth)
@@ -355,21 +355,21 @@ func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func (r *Page) panelHeader() fyne.CanvasObject {
-	key := map[panel]string{pagesPanel: "reader.pages", presentPanel: "reader.presenting", morePanel: "reader.tools", searchPanel: "reader.search", inkPanel: "ink.write", notesPanel: "ink.my_notes", signaturesPanel: "signed.title"}[r.panel]
+	key := map[sidePanelKind]string{pagesPanel: "reader.pages", presentPanel: "reader.presenting", morePanel: "reader.tools", searchPanel: "reader.search", inkPanel: "ink.write", notesPanel: "ink.my_notes", signaturesPanel: "signed.title"}[r.openSidePanel]
 	if r.isTinyWindow {
-		return widget.Inset(12, 6, widget.NewButton(i18n.T("common.close"), widget.Outlined, func() { r.togglePanel(noPanel) }))
+		return widget.WithPadding(12, 6, widget.NewButton(i18n.T("common.close"), widget.ButtonOutlined, func() { r.togglePanel(noPanel) }))
 	}
 	closeButton := widget.NewIconButton(icons.X, i18n.T("common.close"), func() { r.togglePanel(noPanel) }).WithLabelBeside()
-	return widget.Inset(12, 6, widget.Row(8, 0, widget.NewText(i18n.T(key), widget.StyleHeading), closeButton))
+	return widget.WithPadding(12, 6, widget.Row(8, 0, widget.NewText(i18n.T(key), widget.StyleHeading), closeButton))
 }
 
 func (r *Page) panelBody() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	switch r.panel {
+	switch r.openSidePanel {
 	case pagesPanel:
 		return r.pages.draw()
 	case searchPanel:
-		objects = r.finder.Draw()
+		objects = r.documentFinder.Draw()
 	case inkPanel:
 		objects = r.annotator.panelContent()
 	case notesPanel:
@@ -381,7 +381,7 @@ func (r *Page) panelBody() fyne.CanvasObject {
 	case signaturesPanel:
 		objects = r.signaturePanelContent()
 	}
-	pane.SetScrollContent(r.scroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
+	pane.SetScrollContent(r.scroll, widget.WithPadding(16, 8, widget.Column(theme.Gap, objects...)))
 	return r.scroll
 }
 
@@ -404,7 +404,7 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 		out = append(out, widget.NewText(i18n.T("presenter.wall_help"), widget.StyleSecondary), r.shareViewportButton())
 	}
 	take := "presenter.take"
-	if v.HasPresented {
+	if v.UserPresentedInCurrentItem {
 		take = "presenter.take_back"
 	}
 	for _, w := range []struct {
@@ -419,11 +419,11 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 		{v.CanForbidReadingAhead && !v.ReadingAheadForbidden, "presenter.hold", icons.Users, func(id string) error { return a.Chair.ForbidReadingAhead(id, true) }},
 		{v.CanForbidReadingAhead && v.ReadingAheadForbidden, "presenter.let_go", icons.Users, func(id string) error { return a.Chair.ForbidReadingAhead(id, false) }},
 		{v.CanRequestPresenterRole, "presenter.ask", icons.Hand, a.Chair.RequestPresenterRole},
-		{v.CanWithdrawRequest, "presenter.drop_ask", icons.X, a.Chair.WithdrawPresenterRequest},
+		{v.CanWithdrawPresenterRequest, "presenter.drop_ask", icons.X, a.Chair.WithdrawPresenterRequest},
 	} {
 		if w.live {
-			out = append(out, widget.NewButton(i18n.T(w.key), widget.Outlined, func() {
-				r.panel = noPanel
+			out = append(out, widget.NewButton(i18n.T(w.key), widget.ButtonOutlined, func() {
+				r.openSidePanel = noPanel
 				err := w.do(id)
 				r.Shell.ShowCommandResult(err)
 				if err == nil && w.key == "presenter.ask" {

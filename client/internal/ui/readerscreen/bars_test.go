@@ -24,7 +24,7 @@ func TestToolbarIsNotClipped(t *testing.T) {
 			f := screentest.SignedInFake()
 			f.ReaderView.DocumentHash = "" // the page content is irrelevant
 			s := screentest.New(t, f, o, screentest.TabletSize)
-			r := newPage(areaUnderTest(s), "m")
+			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
 			r.setFit(pageview.FitPage) // this mode has the longest button label
 			for _, at := range [][2]int{{1, 9}, {11, 77}, {100, 1000}} {
@@ -36,8 +36,8 @@ func TestToolbarIsNotClipped(t *testing.T) {
 					for _, what := range uitest.HorizontalOverflows(s.Window.Canvas()) {
 						t.Errorf("%s: %s", where, what)
 					}
-					if whole := s.HasIconButton(i18n.T("reader.pages")); !r.isTinyWindow && whole == r.hasToolOverflow() {
-						t.Errorf("%s: all tools in the row %t, in the panel %t", where, whole, r.hasToolOverflow())
+					if whole := s.HasIconButton(i18n.T("reader.pages")); !r.isTinyWindow && whole == r.hasToolsThatDoNotFit() {
+						t.Errorf("%s: all tools in the row %t, in the panel %t", where, whole, r.hasToolsThatDoNotFit())
 					}
 				}
 			}
@@ -49,7 +49,7 @@ func TestToolbarDropsArrowLabelsFirst(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.PageCount = 11, 11, 77
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.setFit(pageview.FitPage)
 	for _, x := range []struct {

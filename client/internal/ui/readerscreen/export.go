@@ -23,9 +23,9 @@ func (p *annotator) exportAllButton() fyne.CanvasObject {
 	}
 	label := i18n.T("ink.take_all")
 	if t := p.exportProgress; t != nil {
-		label = i18n.T("ink.taking_all", min(t.AttemptedCount+1, max(t.Total, 1)), max(t.Total, 1))
+		label = i18n.T("ink.taking_all", min(t.AttemptedCount+1, max(t.TotalCount, 1)), max(t.TotalCount, 1))
 	}
-	b := widget.NewButton(label, widget.Outlined, p.chooseFolder).WithIcon(icons.Download)
+	b := widget.NewButton(label, widget.ButtonOutlined, p.chooseFolder).WithIcon(icons.Download)
 	b.SetEnabled(p.exportProgress == nil)
 	return b
 }
@@ -43,7 +43,7 @@ func (p *annotator) chooseFolder() {
 
 // exportAll exports the annotated documents to a folder. It continues after the reader closes and reports the result
 // in a toast.
-func (p *annotator) exportAll(folder annotations.Folder) {
+func (p *annotator) exportAll(folder annotations.DownloadFolder) {
 	if p.exportProgress != nil {
 		return
 	}
@@ -67,7 +67,7 @@ func exportSummary(progress annotations.DownloadProgress) string {
 	switch {
 	case progress.ErrorCode == "":
 		return i18n.T("ink.taken_all", progress.AttemptedCount)
-	case progress.Total == 0:
+	case progress.TotalCount == 0:
 		return i18n.Refusal(progress.ErrorCode)
 	}
 	const limit = 3
@@ -75,7 +75,7 @@ func exportSummary(progress annotations.DownloadProgress) string {
 	if len(failed) > limit {
 		failed = append(failed[:limit:limit], "…")
 	}
-	return i18n.T("ink.taken_some", progress.SavedCount(), progress.Total, strings.Join(failed, "; "), i18n.Refusal(progress.ErrorCode))
+	return i18n.T("ink.taken_some", progress.SavedCount(), progress.TotalCount, strings.Join(failed, "; "), i18n.Refusal(progress.ErrorCode))
 }
 
 // exportFolder is a local folder that receives exported files.
@@ -84,7 +84,7 @@ type exportFolder struct{ fyne.ListableURI }
 // maxFileNameAttempts limits the numbered names tried when a file name is taken.
 const maxFileNameAttempts = 1000
 
-// Create implements annotations.Folder. It appends a number if the name is taken.
+// Create implements annotations.DownloadFolder. It appends a number if the name is taken.
 func (d exportFolder) Create(name string) (annotations.OutputFile, error) {
 	stem, extension := strings.TrimSuffix(name, ".pdf"), ".pdf"
 	for n := 1; n <= maxFileNameAttempts; n++ {

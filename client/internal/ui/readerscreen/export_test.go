@@ -21,7 +21,7 @@ func TestExportAll(t *testing.T) {
 	uitest.RequireDesktop(t)
 	f := fakeWithAnnotations(t)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.togglePanel(notesPanel)
 	if !s.ShowsText(i18n.T("ink.take_all")) {
@@ -37,12 +37,12 @@ func TestExportAll(t *testing.T) {
 	if n := strings.Count(strings.Join(f.RecordedCommands, "\n"), "take all home"); n != 1 {
 		t.Fatalf("the export started %d times", n)
 	}
-	f.OnExportProgress(annotations.DownloadProgress{Total: 3, AttemptedCount: 1})
+	f.OnExportProgress(annotations.DownloadProgress{TotalCount: 3, AttemptedCount: 1})
 	s.RunQueuedWork()
 	if !s.ShowsText(i18n.T("ink.taking_all", 2, 3)) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.taking_all", 2, 3))
 	}
-	f.OnExportProgress(annotations.DownloadProgress{Total: 3, AttemptedCount: 3, FailedTitles: []string{"Phụ lục 1"}, ErrorCode: "network", Finished: true})
+	f.OnExportProgress(annotations.DownloadProgress{TotalCount: 3, AttemptedCount: 3, FailedTitles: []string{"Phụ lục 1"}, ErrorCode: "network", Finished: true})
 	s.RunQueuedWork()
 	if !s.ShowsText(i18n.T("ink.take_all")) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.take_all"))
@@ -53,7 +53,7 @@ func TestExportAll(t *testing.T) {
 	if r.annotator.exportProgress != nil {
 		t.Error("the export is still marked as running")
 	}
-	s.RunPending(time.Millisecond)
+	s.RunOneQueuedFunc(time.Millisecond)
 }
 
 func TestExportNeverOverwrites(t *testing.T) {
@@ -93,13 +93,13 @@ func TestExportNeverOverwrites(t *testing.T) {
 
 func TestExportSummary(t *testing.T) {
 	screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), fyne.NewSize(360, 640))
-	if got := exportSummary(annotations.DownloadProgress{Total: 2, AttemptedCount: 2, Finished: true}); got != i18n.T("ink.taken_all", 2) {
+	if got := exportSummary(annotations.DownloadProgress{TotalCount: 2, AttemptedCount: 2, Finished: true}); got != i18n.T("ink.taken_all", 2) {
 		t.Error(got)
 	}
 	if got := exportSummary(annotations.DownloadProgress{ErrorCode: "not_found", Finished: true}); got != i18n.Refusal("not_found") {
 		t.Error(got)
 	}
-	many := exportSummary(annotations.DownloadProgress{Total: 9, AttemptedCount: 9, FailedTitles: []string{"a", "b", "c", "d", "e"}, ErrorCode: "network"})
+	many := exportSummary(annotations.DownloadProgress{TotalCount: 9, AttemptedCount: 9, FailedTitles: []string{"a", "b", "c", "d", "e"}, ErrorCode: "network"})
 	if !strings.Contains(many, "a; b; c; …") || strings.Contains(many, "d;") {
 		t.Error(many)
 	}

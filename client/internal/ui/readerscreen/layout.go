@@ -84,7 +84,7 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 		r.Shell.SetPreferences(p)
 		r.applyLayout()
 		if p.Layout == pageview.TwoPages {
-			r.pageView.SetFit(pageview.FitPage)
+			r.pageView.SetFitMode(pageview.FitPage)
 		}
 		r.Shell.Redraw()
 	})
@@ -94,7 +94,7 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 		if r.Shell.Preferences().Cover {
 			key = "reader.cover_paired"
 		}
-		parts = append(parts, widget.NewButton(i18n.T(key), widget.Outlined, func() {
+		parts = append(parts, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
 			p := r.Shell.Preferences()
 			p.Cover = !p.Cover
 			r.Shell.SetPreferences(p)
@@ -117,7 +117,7 @@ func (r *Page) pageNumberLabel() string {
 // turnPages moves by delta pages. Pages shown side by side turn together.
 func (r *Page) turnPages(delta int) {
 	if first, last := r.pageView.FacingPages(); r.doc != nil && first < last {
-		r.Shell.ShowCommandResult(r.Reader.ShowPage(r.meetingID, r.pageView.PageAfter(delta)))
+		r.Shell.ShowCommandResult(r.Reader.ShowPage(r.meetingID, r.pageView.PageNumberAfterStep(delta)))
 		return
 	}
 	r.Shell.ShowCommandResult(r.Reader.TurnPage(r.meetingID, delta))
@@ -125,7 +125,7 @@ func (r *Page) turnPages(delta int) {
 
 // rotateButton returns the button that rotates the document by 90 degrees on this device only.
 func (r *Page) rotateButton() fyne.CanvasObject {
-	b := widget.NewButton(i18n.T("reader.rotate"), widget.Outlined, func() {
+	b := widget.NewButton(i18n.T("reader.rotate"), widget.ButtonOutlined, func() {
 		r.Reader.RotateDocument(r.documentHash)
 		r.Shell.Redraw()
 	}).WithIcon(icons.RotateCw)
@@ -152,16 +152,16 @@ func (r *Page) onUserScrolledOrZoomed() {
 	if r.readerView.Presenting.UserIsPresenter || !r.readerView.IsFollowingPresenter {
 		return
 	}
-	was := r.offersJumpToPresenter
-	r.scrolledByUser, r.offersJumpToPresenter = true, !r.isPresenterViewportVisible()
-	if was != r.offersJumpToPresenter {
+	was := r.showsJumpToPresenterButton
+	r.scrolledByUser, r.showsJumpToPresenterButton = true, !r.isPresenterViewportVisible()
+	if was != r.showsJumpToPresenterButton {
 		r.Shell.Refresh()
 	}
 }
 
 // jumpToPresenterViewport scrolls to the presenter's viewport at the current zoom and resumes following it.
 func (r *Page) jumpToPresenterViewport() {
-	r.scrolledByUser, r.offersJumpToPresenter = false, false
+	r.scrolledByUser, r.showsJumpToPresenterButton = false, false
 	r.viewport = session.Viewport{}
 	if p := r.readerView.Viewport; p != nil && r.doc != nil {
 		_, h := r.doc.PageSize(r.readerView.Page)
@@ -174,7 +174,7 @@ func (r *Page) jumpToPresenterViewport() {
 // presenterViewportButton returns the button that jumps to the presenter's viewport, or nil if it is visible or
 // followed automatically.
 func (r *Page) presenterViewportButton() fyne.CanvasObject {
-	if !r.offersJumpToPresenter || r.readerView.Viewport == nil || !r.readerView.IsFollowingPresenter {
+	if !r.showsJumpToPresenterButton || r.readerView.Viewport == nil || !r.readerView.IsFollowingPresenter {
 		return nil
 	}
 	return widget.NewIconButton(icons.Eye, i18n.T("reader.presenter_part"), r.jumpToPresenterViewport).WithLabelBeside()
@@ -186,7 +186,7 @@ func (r *Page) shareViewportButton() fyne.CanvasObject {
 	if r.isViewportPrivate {
 		key = "presenter.show_part"
 	}
-	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
+	return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
 		if !r.isViewportPrivate {
 			r.Reader.ShareViewport(r.meetingID, 0, 1) // the whole page
 		}
@@ -205,11 +205,11 @@ func (r *Page) followPresenterViewport() {
 		return
 	}
 	r.viewport = *p
-	if r.scrolledByUser || r.pageView.Fit() == pageview.FitFree {
-		r.offersJumpToPresenter = !r.isPresenterViewportVisible()
+	if r.scrolledByUser || r.pageView.FitMode() == pageview.FitFree {
+		r.showsJumpToPresenterButton = !r.isPresenterViewportVisible()
 		return
 	}
-	if r.pageView.Fit() == pageview.FitWidth {
+	if r.pageView.FitMode() == pageview.FitWidth {
 		_, h := r.doc.PageSize(r.readerView.Page)
 		r.pageView.ScrollTo(float32(p.Top) * h)
 	}

@@ -11,9 +11,9 @@ import (
 )
 
 // withPanel returns a setup that opens the reader with a panel, unless that is noPanel.
-func withPanel(p panel) func(*screentest.Harness) {
+func withPanel(p sidePanelKind) func(*screentest.Harness) {
 	return func(s *screentest.Harness) {
-		r := newPage(areaUnderTest(s), "m")
+		r := newPage(screensUnderTest(s), "m")
 		s.Push(r)
 		if p != noPanel {
 			r.togglePanel(p)
@@ -23,7 +23,7 @@ func withPanel(p panel) func(*screentest.Harness) {
 
 func TestExtremeDataIsNotClippedInPanels(t *testing.T) {
 	var cases []screentest.Case
-	for name, p := range map[string]panel{"pages": pagesPanel, "presenting": presentPanel, "tools": morePanel, "search": searchPanel, "ink": inkPanel} {
+	for name, p := range map[string]sidePanelKind{"pages": pagesPanel, "presenting": presentPanel, "tools": morePanel, "search": searchPanel, "ink": inkPanel} {
 		cases = append(cases, screentest.Case{Name: name, Fake: screentest.FakeWithExtremeData, Options: screentest.VietnameseOptions(1), Setup: withPanel(p)})
 	}
 	screentest.AssertNotClipped(t, cases)
@@ -33,10 +33,10 @@ func TestReaderFitsSmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	following, alone, presenter := screentest.ViewFollowingPresenter(), screentest.ViewReadingIndependently(), presenterView()
 	asked := following
-	asked.PresenterRequestCount, asked.CanWithdrawRequest = 2, true
+	asked.PresenterRequestCount, asked.CanWithdrawPresenterRequest = 2, true
 	for name, c := range map[string]struct {
 		view  reader.View
-		panel panel
+		panel sidePanelKind
 	}{
 		"following": {following, noPanel}, "alone": {alone, noPanel}, "presenting": {presenter, noPanel},
 		"asked": {asked, noPanel}, "ended": {reader.View{Phase: meeting.Closed}, noPanel},

@@ -21,11 +21,11 @@ import (
 // outlinePageSize is how many outline entries are listed initially, and how many the "show more" button adds.
 const outlinePageSize = 200
 
-// pageTab identifies a tab of the page navigation panel.
-type pageTab int
+// pageListTab identifies a tab of the page navigation panel.
+type pageListTab int
 
 const (
-	thumbnailsTab pageTab = iota
+	thumbnailsTab pageListTab = iota
 	outlineTab
 	bookmarksTab
 	documentsTab
@@ -36,7 +36,7 @@ const (
 type pageList struct {
 	reader                  *Page
 	shownDoc                display.Document // current source of the page view
-	tab                     pageTab
+	tab                     pageListTab
 	maxListedOutlineEntries int // number of outline entries listed
 	grid                    *thumbgrid.Grid
 }
@@ -62,7 +62,7 @@ func (l *pageList) draw() fyne.CanvasObject {
 	if l.tab == documentsTab && len(l.reader.readerView.ItemRow.Documents) < 2 || l.tab == outlineTab && len(l.reader.doc.Outline()) == 0 {
 		l.tab = thumbnailsTab
 	}
-	top := []fyne.CanvasObject{widget.Flow(4, l.tabButtons()...)}
+	top := []fyne.CanvasObject{widget.NewWrappingRow(4, l.tabButtons()...)}
 	switch l.tab {
 	case thumbnailsTab:
 		top = append(top, widget.Row(8, 0, l.pageNumberField(), l.bookmarkToggle()))
@@ -74,11 +74,11 @@ func (l *pageList) draw() fyne.CanvasObject {
 		l.close()
 		return l.wrapInScroll(append(top, l.tabContent()...))
 	}
-	head := widget.Inset(16, 8, widget.Column(theme.Gap, top...))
+	head := widget.WithPadding(16, 8, widget.Column(theme.Gap, top...))
 	if l.tab == thumbnailsTab {
-		return widget.Frame(head, widget.Inset(16, 0, l.buildThumbnails()), nil)
+		return widget.NewTopMiddleBottomLayout(head, widget.WithPadding(16, 0, l.buildThumbnails()), nil)
 	}
-	return widget.Frame(head, l.wrapInScroll(l.tabContent()), nil)
+	return widget.NewTopMiddleBottomLayout(head, l.wrapInScroll(l.tabContent()), nil)
 }
 
 // tabContent returns the list of the selected tab.
@@ -95,7 +95,7 @@ func (l *pageList) tabContent() []fyne.CanvasObject {
 }
 
 func (l *pageList) wrapInScroll(objects []fyne.CanvasObject) fyne.CanvasObject {
-	pane.SetScrollContent(l.reader.scroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
+	pane.SetScrollContent(l.reader.scroll, widget.WithPadding(16, 8, widget.Column(theme.Gap, objects...)))
 	return l.reader.scroll
 }
 
@@ -103,7 +103,7 @@ func (l *pageList) wrapInScroll(objects []fyne.CanvasObject) fyne.CanvasObject {
 func (l *pageList) tabButtons() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, t := range []struct {
-		tab  pageTab
+		tab  pageListTab
 		icon icons.Name
 		key  string
 		live bool
@@ -129,13 +129,13 @@ func (l *pageList) tabButtons() []fyne.CanvasObject {
 
 // coversPage reports whether the window is so narrow that the panel replaces the page.
 func (l *pageList) coversPage() bool {
-	return l.reader.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWideWidth)
+	return l.reader.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar)
 }
 
 func (l *pageList) goToPage(page int) {
 	r := l.reader
 	if l.coversPage() {
-		r.panel = noPanel
+		r.openSidePanel = noPanel
 		l.close()
 	}
 	r.Shell.ShowCommandResult(r.Reader.ShowPage(r.meetingID, page))
@@ -196,7 +196,7 @@ func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 		out = append(out, withIndent(float32(min(e.Level, 4)*14), widget.NewCard(data, tap)))
 	}
 	if left := len(entries) - l.maxListedOutlineEntries; left > 0 {
-		out = append(out, widget.NewButton(i18n.T("search.more", left), widget.Outlined, func() {
+		out = append(out, widget.NewButton(i18n.T("search.more", left), widget.ButtonOutlined, func() {
 			l.maxListedOutlineEntries += outlinePageSize
 			l.reader.Shell.Redraw()
 		}))
@@ -225,7 +225,7 @@ func (l *pageList) buildBookmarkRows() []fyne.CanvasObject {
 			Selected: b.Position == r.readerView.Position}
 		out = append(out, widget.NewCard(data, func() {
 			if l.coversPage() {
-				r.panel = noPanel
+				r.openSidePanel = noPanel
 			}
 			r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, b.Position.Item, at.Document, at.Version, at.Page))
 			r.Shell.Redraw()
@@ -267,7 +267,7 @@ func (l *pageList) openDocument(id meeting.DocumentID) {
 		if d.ID != id {
 			continue
 		}
-		r.panel = noPanel
+		r.openSidePanel = noPanel
 		if d.PresentedPage > 0 {
 			r.Reader.BackToPresenter(r.meetingID)
 			r.Shell.Update()

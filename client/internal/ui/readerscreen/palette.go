@@ -22,9 +22,9 @@ const paletteWidth = 250
 
 // penTool describes a tool button in the palette.
 type penTool struct {
-	tool     annotations.Tool
-	icon     icons.Name
-	labelKey string
+	tool                annotations.Tool
+	icon                icons.Name
+	labelTranslationKey string
 }
 
 var penTools = []penTool{
@@ -72,8 +72,8 @@ func (p *annotator) layerHint() fyne.CanvasObject {
 	switch {
 	case p.inkState.Target.IsShared:
 		return widget.NewText(i18n.T("reader.shared_note"), widget.StyleSecondary.Colored(theme.SharedAnnotationColor))
-	case p.inkState.ShareDeniedKey != "" && p.inkState.ShareDeniedKey != "ink.why_not_running" && p.inkState.ShareDeniedKey != "ink.why_not_presenter":
-		return widget.NewText(i18n.T(p.inkState.ShareDeniedKey), widget.StyleSecondary)
+	case p.inkState.SharingDeniedTranslationKey != "" && p.inkState.SharingDeniedTranslationKey != "ink.why_not_running" && p.inkState.SharingDeniedTranslationKey != "ink.why_not_presenter":
+		return widget.NewText(i18n.T(p.inkState.SharingDeniedTranslationKey), widget.StyleSecondary)
 	}
 	return widget.NewText(i18n.T("ink.private_note"), widget.StyleSecondary)
 }
@@ -84,7 +84,7 @@ func (p *annotator) palette() fyne.CanvasObject {
 	if p.inkState.Locked || p.inkState.Hidden {
 		objects = append(objects, p.layerHint())
 	}
-	pane.SetScrollContent(p.scroll, widget.Inset(10, 8, widget.Column(6, append(objects, p.toolControls()...)...)))
+	pane.SetScrollContent(p.scroll, widget.WithPadding(10, 8, widget.Column(6, append(objects, p.toolControls()...)...)))
 	return p.scroll
 }
 
@@ -93,8 +93,8 @@ func (p *annotator) toolControls() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{p.toolButtons()}
 	out = append(out, p.styleControls()...)
 	out = append(out, p.undoButtons())
-	if p.view.SelectedCount() > 0 {
-		out = append(out, widget.NewButton(i18n.T("ink.delete_caught"), widget.Outlined, p.view.DeleteSelection).WithIcon(icons.Trash2))
+	if p.view.SelectedStrokeCount() > 0 {
+		out = append(out, widget.NewButton(i18n.T("ink.delete_caught"), widget.ButtonOutlined, p.view.DeleteSelection).WithIcon(icons.Trash2))
 	}
 	return out
 }
@@ -105,7 +105,7 @@ func (p *annotator) toolButtons() fyne.CanvasObject {
 		if t.tool == annotations.ToolLaser && !p.inkState.CanUseLaser {
 			continue
 		}
-		b := widget.NewIconButton(t.icon, i18n.T(t.labelKey), func() {
+		b := widget.NewIconButton(t.icon, i18n.T(t.labelTranslationKey), func() {
 			h := p.inkState.Pen
 			h.Tool = t.tool
 			p.applySettings(h)
@@ -113,7 +113,7 @@ func (p *annotator) toolButtons() fyne.CanvasObject {
 		b.SetSelected(p.inkState.Pen.Tool == t.tool)
 		all = append(all, b)
 	}
-	return widget.Flow(4, all...)
+	return widget.NewWrappingRow(4, all...)
 }
 
 // styleControls returns the colour and width choices of the selected tool. An eraser has only widths.
@@ -136,7 +136,7 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 			c := ink.Stroke{Tool: tool, Colour: i}.RGB()
 			dots = append(dots, input.NewSwatch(color.NRGBA{c.R, c.G, c.B, 255}, 14, i == colour, func() { p.applySettings(h.WithColour(i)) }))
 		}
-		out = append(out, widget.Flow(2, dots...))
+		out = append(out, widget.NewWrappingRow(2, dots...))
 	}
 	caption := i18n.T(penWidthLabelKeys[width])
 	if draws {
@@ -163,7 +163,7 @@ func (p *annotator) undoButtons() fyne.CanvasObject {
 	back.SetEnabled(p.inkState.CanUndo)
 	again := widget.NewIconButton(icons.Redo2, i18n.T("ink.redo"), func() { p.showCommandResult(a.Ink.RedoInk(id)) })
 	again.SetEnabled(p.inkState.CanRedo)
-	if p.reader.panel == inkPanel {
+	if p.reader.openSidePanel == inkPanel {
 		return widget.Row(8, -1, back, again)
 	}
 	more := widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), func() { p.reader.togglePanel(inkPanel) })
@@ -178,7 +178,7 @@ func (p *annotator) compactToolbar() fyne.CanvasObject {
 			tool = t
 		}
 	}
-	now := widget.NewIconButton(tool.icon, i18n.T(tool.labelKey), func() { p.reader.togglePanel(inkPanel) })
+	now := widget.NewIconButton(tool.icon, i18n.T(tool.labelTranslationKey), func() { p.reader.togglePanel(inkPanel) })
 	now.SetSelected(true)
 	back := widget.NewIconButton(icons.Undo2, "", func() { p.showCommandResult(p.reader.Ink.UndoInk(p.reader.meetingID)) })
 	back.SetEnabled(p.inkState.CanUndo)
@@ -186,7 +186,7 @@ func (p *annotator) compactToolbar() fyne.CanvasObject {
 	if p.reader.isTinyWindow {
 		row = row[:3]
 	}
-	return widget.Inset(12, 4, widget.Column(6, p.layerSelector(), widget.Row(4, 2, row...)))
+	return widget.WithPadding(12, 4, widget.Column(6, p.layerSelector(), widget.Row(4, 2, row...)))
 }
 
 func (p *annotator) pageButton(icon icons.Name, delta int, enabled bool) fyne.CanvasObject {
@@ -198,7 +198,7 @@ func (p *annotator) pageButton(icon icons.Name, delta int, enabled bool) fyne.Ca
 // usesCompactToolbar reports whether the user is annotating on a narrow screen, where only essential controls are
 // shown.
 func (p *annotator) usesCompactToolbar() bool {
-	return p.view.IsDrawingEnabled() && p.reader.isNarrowReader() && p.reader.panel == noPanel
+	return p.view.IsDrawingEnabled() && p.reader.isNarrowReader() && p.reader.openSidePanel == noPanel
 }
 
 // panelContent returns the less frequently used annotation actions. On narrow screens it includes the palette
@@ -213,14 +213,14 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 	a, id, v := p.reader.Area, p.reader.meetingID, p.inkState
 	add := func(enabled bool, key string, icon icons.Name, do func() error) {
 		if enabled {
-			out = append(out, widget.NewButton(i18n.T(key), widget.Outlined, func() {
-				p.reader.panel = noPanel
+			out = append(out, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
+				p.reader.openSidePanel = noPanel
 				p.showCommandResult(do())
 				p.reader.Shell.Redraw()
 			}).WithIcon(icon))
 		}
 	}
-	out = append(out, widget.NewButton(i18n.T("ink.my_notes"), widget.Outlined, func() { p.reader.togglePanel(notesPanel) }).WithIcon(icons.List))
+	out = append(out, widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonOutlined, func() { p.reader.togglePanel(notesPanel) }).WithIcon(icons.List))
 	add(v.CanWriteSharedLayer && v.PrivateStrokeCount() > 0, "ink.copy_to_shared", icons.Copy, func() error { return a.Ink.CopyInk(id, true) })
 	add(v.SharedStrokeCount() > 0, "ink.copy_to_private", icons.Copy, func() error { return a.Ink.CopyInk(id, false) })
 	add(v.CanOpenToAll && !v.OpenToAll, "ink.open_common", icons.Users, func() error { return a.Ink.SetInkOpenToAll(id, true) })
@@ -230,7 +230,7 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 	add(v.CanHide && !v.Hidden, "ink.hide", icons.EyeOff, func() error { return a.Ink.HideInk(id, true) })
 	add(v.CanHide && v.Hidden, "ink.show", icons.Eye, func() error { return a.Ink.HideInk(id, false) })
 	if v.CanClear {
-		out = append(out, widget.NewButton(i18n.T("ink.clear"), widget.Outlined, p.confirmClearAnnotations).WithIcon(icons.Trash2))
+		out = append(out, widget.NewButton(i18n.T("ink.clear"), widget.ButtonOutlined, p.confirmClearAnnotations).WithIcon(icons.Trash2))
 	}
 	return append(out, p.buildLayerInfoRows()...)
 }
@@ -239,7 +239,7 @@ func (p *annotator) confirmClearAnnotations() {
 	r := p.reader
 	r.Shell.Confirm(widget.Confirmation{Title: i18n.T("ink.clear_ask"), HelpText: i18n.T("ink.clear_help"), YesLabel: i18n.T("ink.clear"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 		func() {
-			r.panel = noPanel
+			r.openSidePanel = noPanel
 			p.showCommandResult(r.Ink.ClearInk(r.meetingID))
 			r.Shell.Redraw()
 		})
@@ -259,7 +259,7 @@ func (p *annotator) buildLayerInfoRows() []fyne.CanvasObject {
 	}
 	if p.view.HasDetectedStylus() {
 		out = append(out, widget.NewText(i18n.T("ink.stylus"), widget.StyleSecondary))
-		press := widget.NewButton(i18n.T("ink.pressure_on"), widget.Outlined, func() {
+		press := widget.NewButton(i18n.T("ink.pressure_on"), widget.ButtonOutlined, func() {
 			h := p.inkState.Pen
 			h.UsePressure = !h.UsePressure
 			p.applySettings(h)
@@ -278,9 +278,9 @@ func (p *annotator) buildAnnotatedPageList() []fyne.CanvasObject {
 	rows := r.Ink.MyNotes(r.meetingID)
 	out := []fyne.CanvasObject{}
 	if r.doc != nil {
-		out = append(out, widget.NewButton(i18n.T("ink.take_mine"), widget.Outlined, func() { p.exportPDF(session.WithPrivateNotes) }).WithIcon(icons.Download),
-			widget.NewButton(i18n.T("ink.take_shared"), widget.Outlined, func() { p.exportPDF(session.WithSharedNotes) }).WithIcon(icons.Download),
-			widget.NewButton(i18n.T("ink.take_original"), widget.Outlined, func() { p.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download))
+		out = append(out, widget.NewButton(i18n.T("ink.take_mine"), widget.ButtonOutlined, func() { p.exportPDF(session.WithPrivateNotes) }).WithIcon(icons.Download),
+			widget.NewButton(i18n.T("ink.take_shared"), widget.ButtonOutlined, func() { p.exportPDF(session.WithSharedNotes) }).WithIcon(icons.Download),
+			widget.NewButton(i18n.T("ink.take_original"), widget.ButtonOutlined, func() { p.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download))
 	}
 	if len(rows) == 0 {
 		return append(out, widget.NewText(i18n.T("ink.no_notes"), widget.StyleSecondary))
@@ -300,7 +300,7 @@ func (p *annotator) buildAnnotatedPageList() []fyne.CanvasObject {
 		data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(at.Page)}, Title: n.DocumentTitle, Subtitle: sub, Compact: true, Selected: n.Position == r.readerView.Position}
 		out = append(out, widget.NewCard(data, func() {
 			if r.isNarrowReader() {
-				r.panel = noPanel
+				r.openSidePanel = noPanel
 			}
 			r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, n.Position.Item, at.Document, at.Version, at.Page))
 			r.Shell.Redraw()

@@ -18,7 +18,7 @@ import (
 func TestChairSeesPresenterRequestsInReader(t *testing.T) {
 	opened := ""
 	o := screentest.VietnameseOptions(1)
-	o.Consoles.Chair = func(id string, _ fyne.Window, _ shell.Navigation) shell.Console {
+	o.Consoles.Chair = func(id string, _ fyne.Window, _ shell.NavigationCallbacks) shell.Console {
 		opened = id
 		return screentest.FakeConsole{CanvasObject: widget.Column(0)}
 	}
@@ -38,21 +38,21 @@ func TestChairSeesPresenterRequestsInReader(t *testing.T) {
 func TestPendingPresenterRequestIsShown(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.togglePanel(presentPanel)
 	s.Tap(i18n.T("presenter.ask"))
 	if !s.ShowsText(i18n.T("presenter.asked")) {
 		t.Error("the request is not confirmed")
 	}
-	f.ReaderView.CanRequestPresenterRole, f.ReaderView.CanWithdrawRequest = false, true
+	f.ReaderView.CanRequestPresenterRole, f.ReaderView.CanWithdrawPresenterRequest = false, true
 	s.Update()
 	if !s.ShowsText(i18n.T("presenter.ask_waits")) {
 		t.Error("the pending request is not shown")
 	}
 }
 
-func TestRecallToastNamesPage(t *testing.T) {
+func TestReturnToPresenterToastShowsPageNumber(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.ReturnToPresenterCount = 3
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
@@ -90,7 +90,7 @@ func TestReaderShowsMeetingEnd(t *testing.T) {
 		t.Error("the end of the meeting is not shown without a page")
 	}
 	s.Tap(i18n.T("agenda.title"))
-	if _, ok := s.Top().(*Page); ok {
+	if _, ok := s.TopView().(*Page); ok {
 		t.Error("the agenda button does not leave the reader")
 	}
 }
@@ -127,7 +127,7 @@ func TestPresenterTapMovesProjectorViewport(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = presenterView()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280))
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	s.Update()
 	_, h := f.Doc.PageSize(1)

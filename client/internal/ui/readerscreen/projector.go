@@ -38,7 +38,7 @@ func (r *Page) projectorViewport() (top, height float64) {
 	if w >= h || to-from <= projectedPageHeightFraction {
 		return from, to - from
 	}
-	return min(max(r.readingOffset, from), to-projectedPageHeightFraction), projectedPageHeightFraction
+	return min(max(r.presenterScrollFraction, from), to-projectedPageHeightFraction), projectedPageHeightFraction
 }
 
 // handleTapAt handles taps on links, and moves the projected region when the presenter taps outside it. It returns
@@ -56,7 +56,7 @@ func (r *Page) handleTapAt(x, y float32) bool {
 	if height != projectedPageHeightFraction || at >= top && at <= top+height {
 		return false
 	}
-	r.readingOffset = min(max(at-projectedPageHeightFraction/4, 0), 1-projectedPageHeightFraction)
+	r.presenterScrollFraction = min(max(at-projectedPageHeightFraction/4, 0), 1-projectedPageHeightFraction)
 	r.sendViewport()
 	return true
 }

@@ -41,11 +41,11 @@ func (a *Area) OpenPresentedPage(meetingID string) {
 	a.Shell.Push(newPage(a, meetingID))
 }
 
-// panel identifies the side panel of the reader. On narrow screens the panel replaces the page.
-type panel int
+// sidePanelKind identifies the side panel of the reader. On narrow screens the panel replaces the page.
+type sidePanelKind int
 
 const (
-	noPanel panel = iota
+	noPanel sidePanelKind = iota
 	pagesPanel
 	presentPanel
 	morePanel
@@ -75,32 +75,32 @@ type Page struct {
 	failedDocumentHash string // hash of the document that failed to load
 	viewport           session.Viewport
 	lastSentPosition   agenda.Position // the presented position for which the viewport was last sent
-	tracker            meetingChangeTracker
+	meetingChanges     meetingChangeTracker
 
 	barsHidden      bool
 	isShortWindow   bool // the window is short, so the bars are compact
 	isTinyWindow    bool // the window is very narrow, as on a phone at 200 % scale
-	panel           panel
+	openSidePanel   sidePanelKind
 	pages           *pageList
-	finder          *docsearch.Finder
+	documentFinder  *docsearch.SearchPanel
 	isFitModeChosen bool // the initial fit mode has been chosen
 	adjacentInk     adjacentInkViews
-	// scrolledByUser is true if the user has scrolled the page by hand. offersJumpToPresenter is true while the reader
-	// shows the button that jumps to the area the presenter is viewing. isViewportPrivate is true if the user is the
-	// presenter but does not share the scroll position with the room.
-	scrolledByUser, offersJumpToPresenter, isViewportPrivate bool
-	readingOffset                                            float64 // presenter's position as a fraction of the page height; the projector starts there
-	projectorHintShown                                       bool    // the hint on moving the projector view has been shown
-	scroll                                                   *widget.Scroll
-	floorControls                                            display.FloorControls
-	lastModel                                                readerModel // the model from which the bars are built
-	bars                                                     toolbarCache
+	// scrolledByUser is true if the user has scrolled the page by hand. showsJumpToPresenterButton is true while the
+	// reader shows the button that jumps to the area the presenter is viewing. isViewportPrivate is true if the user
+	// is the presenter but does not share the scroll position with the room.
+	scrolledByUser, showsJumpToPresenterButton, isViewportPrivate bool
+	presenterScrollFraction                                       float64 // presenter's position as a fraction of the page height; the projector starts there
+	projectorHintShown                                            bool    // the hint on moving the projector view has been shown
+	scroll                                                        *widget.Scroll
+	speakerControls                                               display.RequestToSpeakControls
+	lastModel                                                     readerModel // the model from which the bars are built
+	cachedToolbars                                                toolbarCache
 }
 
 func newPage(a *Area, meetingID string) *Page {
-	r := &Page{Area: a, meetingID: meetingID, pageView: pageview.NewPageView(), scroll: pane.NewScroll(), floorControls: a.NewFloorControls(meetingID)}
+	r := &Page{Area: a, meetingID: meetingID, pageView: pageview.NewPageView(), scroll: pane.NewScroll(), speakerControls: a.NewFloorControls(meetingID)}
 	r.pages = newPageList(r)
-	r.finder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return r.readerView.DocumentHash }, r.openSearchHit)
+	r.documentFinder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return r.readerView.DocumentHash }, r.openSearchHit)
 	r.annotator = newAnnotator(r)
 	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
 	r.tabs = newTabStrip(r)
@@ -124,9 +124,9 @@ type readerModel struct {
 	FailureCode                    string
 	Hash                           string
 	BarsHidden                     bool
-	Panel                          panel
-	Fit                            pageview.FitMode
-	OffersJumpToPresenter          bool
+	Panel                          sidePanelKind
+	FitMode                        pageview.FitMode
+	ShowsJumpToPresenterButton     bool
 	Bookmarks                      []reader.Bookmark
 	IsShortWindow, IsTinyWindow    bool
 	IsNarrow                       bool // see isNarrowReader
@@ -138,33 +138,33 @@ type readerModel struct {
 	Reflow                         reflowState
 	TextLayer                      textLayerState
 	Tabs                           []tabState
-	FloorState                     any
+	SpeakerControlsState           any
 	Announcements                  []requests.Announcement
-	ToolsOverflow                  bool // the tools panel is open and some tools do not fit in the toolbar
+	SomeToolsDoNotFit              bool // the tools panel is open and some tools do not fit in the toolbar
 	ShowsSignature                 bool // the signature line is shown below the page
 }
 
 // Model implements shell.View.
 func (r *Page) Model() any {
-	if r.Shell.IsFullRedraw() {
-		r.bars = toolbarCache{} // the language, scale or theme may have changed
+	if r.Shell.NeedsFullRedraw() {
+		r.cachedToolbars = toolbarCache{} // the language, scale or theme may have changed
 	}
 	r.readerView = r.Reader.View(r.meetingID)
 	r.isShortWindow, r.isTinyWindow = r.Shell.Window.Canvas().Size().Height < theme.Scaled(shortWindowHeight), r.Shell.IsTinyWidth()
-	r.tracker.observe(r)
+	r.meetingChanges.observe(r)
 	r.loadDocument()
 	m := r.readerView
 	m.Status = agenda.Status{ConnState: m.Status.ConnState, PendingCommands: m.Status.PendingCommands}
 	m.ItemRow.UsedTime, m.ItemRow.ExceedsPlannedTime = 0, false
 	m.Viewport = nil
-	if r.panel != pagesPanel {
+	if r.openSidePanel != pagesPanel {
 		m.ItemRow.Documents = nil
 	}
 	m.ItemRow.Documents = display.RoundDownloadProgress(m.ItemRow.Documents)
 	m.Document.Progress = session.DownloadProgress{}
 	r.followPresenterViewport()
-	r.lastModel = readerModel{m, len(r.readerView.ItemRow.Documents), device.ErrorCode(r.loadErr), r.documentHash, r.barsHidden, r.panel, r.pageView.Fit(), r.offersJumpToPresenter, r.bookmarks(), r.isShortWindow, r.isTinyWindow, r.isNarrowReader(), r.Shell.IsPhoneWidth(), r.panelCoversPage(), r.finder.Model(), r.finder.CurrentHitIndex, r.finder.MaxListedHits, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.floorControls.Model(), r.Requests.Announcements(r.meetingID), false, r.showsSignatureLine()}
-	r.lastModel.ToolsOverflow = r.panel == morePanel && r.hasToolOverflow()
+	r.lastModel = readerModel{m, len(r.readerView.ItemRow.Documents), device.ErrorCode(r.loadErr), r.documentHash, r.barsHidden, r.openSidePanel, r.pageView.FitMode(), r.showsJumpToPresenterButton, r.bookmarks(), r.isShortWindow, r.isTinyWindow, r.isNarrowReader(), r.Shell.IsPhoneWidth(), r.panelCoversPage(), r.documentFinder.Model(), r.documentFinder.CurrentHitIndex, r.documentFinder.MaxListedHits, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.speakerControls.Model(), r.Requests.Announcements(r.meetingID), false, r.showsSignatureLine()}
+	r.lastModel.SomeToolsDoNotFit = r.openSidePanel == morePanel && r.hasToolsThatDoNotFit()
 	return r.lastModel
 }
 
@@ -202,7 +202,7 @@ func (r *Page) Title() string { return r.readerView.Document.Title }
 func (r *Page) Close() {
 	r.Reader.LeaveReader(r.meetingID)
 	r.pages.close()
-	r.finder.Close()
+	r.documentFinder.Close()
 	r.tabs.saveViewState()
 	r.reflow.close()
 	r.textLayer.close()
@@ -214,7 +214,7 @@ func (r *Page) Close() {
 // TypedKey implements shell.View.
 func (r *Page) TypedKey(e *fyne.KeyEvent) {
 	if e.Name == fyne.KeyF3 {
-		r.finder.GoToAdjacentHit(1)
+		r.documentFinder.GoToAdjacentHit(1)
 		return
 	}
 	if !r.reflow.typedKey(e) {
@@ -224,7 +224,7 @@ func (r *Page) TypedKey(e *fyne.KeyEvent) {
 
 // bookmarks returns the bookmarks of the meeting while the pages panel is open, otherwise nil.
 func (r *Page) bookmarks() []reader.Bookmark {
-	if r.panel != pagesPanel {
+	if r.openSidePanel != pagesPanel {
 		return nil
 	}
 	return r.Reader.Bookmarks(r.meetingID)
@@ -244,7 +244,7 @@ func (r *Page) TypedRune(k rune) {
 	case 'g':
 		r.togglePanel(pagesPanel)
 	case 'w':
-		if r.pageView.Fit() == pageview.FitWidth {
+		if r.pageView.FitMode() == pageview.FitWidth {
 			r.setFit(pageview.FitPage)
 		} else {
 			r.setFit(pageview.FitWidth)
@@ -260,7 +260,7 @@ func (r *Page) Back() bool {
 	switch _, _, chosen := r.pageView.Selection(); {
 	case chosen:
 		r.pageView.ClearSelection()
-	case r.panel != noPanel:
+	case r.openSidePanel != noPanel:
 		r.togglePanel(noPanel)
 	case r.barsHidden:
 		r.barsHidden = false
@@ -268,7 +268,7 @@ func (r *Page) Back() bool {
 	case r.annotator.view.IsDrawingEnabled():
 		r.annotator.setEnabled(false)
 	case r.reflow.enabled:
-		r.reflow.leave()
+		r.reflow.exitReflowMode()
 	default:
 		return false
 	}
@@ -276,12 +276,12 @@ func (r *Page) Back() bool {
 }
 
 // togglePanel opens panel p, or closes it if it is already open.
-func (r *Page) togglePanel(p panel) {
-	if r.panel == p {
+func (r *Page) togglePanel(p sidePanelKind) {
+	if r.openSidePanel == p {
 		p = noPanel
 	}
 	r.Shell.Window.Canvas().Unfocus() // a removed field must not keep the focus
-	r.panel = p
+	r.openSidePanel = p
 	r.scroll.Offset = fyne.NewPos(0, 0)
 	if p != pagesPanel {
 		r.pages.close()
@@ -297,14 +297,14 @@ func (r *Page) Draw() fyne.CanvasObject {
 	case r.readerView.Position.IsZero():
 		middle = r.emptyState()
 	case r.loadErr != nil:
-		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, r.retry).WithIcon(icons.RefreshCw)
-		middle = pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.loadErr), again))
+		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, r.retry).WithIcon(icons.RefreshCw)
+		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.loadErr), again))
 	case r.doc == nil:
-		middle = pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil))
+		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil))
 	case r.reflow.enabled:
 		middle = r.reflow.draw(middle)
 	}
-	if r.panel != noPanel {
+	if r.openSidePanel != noPanel {
 		middle = r.withPanel(middle)
 	} else if r.annotator.view.IsDrawingEnabled() && !r.isNarrowReader() {
 		middle = pane.WithSidebar(middle, r.annotator.palette(), paletteWidth)
@@ -312,7 +312,7 @@ func (r *Page) Draw() fyne.CanvasObject {
 		middle = container.NewStack(middle, container.New(cornerLayout{}, r.cornerIndicators()...))
 	}
 	top, bottom := r.drawBars()
-	return widget.Frame(top, middle, bottom)
+	return widget.NewTopMiddleBottomLayout(top, middle, bottom)
 }
 
 // showPage updates the page view to the current document and page.
@@ -330,12 +330,12 @@ func (r *Page) showPage() {
 		r.chooseInitialFitMode()
 		r.pageView.SetSource(r.doc, r.readerView.Page)
 		r.tabs.restoreViewState()
-		if hits := r.finder.View.Hits(); r.finder.CurrentHitIndex >= 0 && r.finder.CurrentHitIndex < len(hits) {
-			r.scrollToHit(hits[r.finder.CurrentHitIndex])
+		if hits := r.documentFinder.View.Hits(); r.documentFinder.CurrentHitIndex >= 0 && r.documentFinder.CurrentHitIndex < len(hits) {
+			r.scrollToHit(hits[r.documentFinder.CurrentHitIndex])
 		}
 	case r.pageView.Page() != r.readerView.Page:
 		r.pageView.SetPage(r.readerView.Page)
-		r.scrolledByUser, r.offersJumpToPresenter, r.readingOffset = false, false, 0
+		r.scrolledByUser, r.showsJumpToPresenterButton, r.presenterScrollFraction = false, false, 0
 	}
 	r.sendViewportIfMoved()
 	r.updateHighlights()
@@ -351,20 +351,20 @@ func (r *Page) chooseInitialFitMode() {
 	r.isFitModeChosen = true
 	w, h := r.doc.PageSize(r.readerView.Page)
 	if window := r.Shell.Window.Canvas().Size(); window.Width > window.Height && h > w {
-		r.pageView.SetFit(pageview.FitWidth)
+		r.pageView.SetFitMode(pageview.FitWidth)
 	}
 }
 
 func (r *Page) emptyState() fyne.CanvasObject {
 	if ended := meetingEndedLabel(r.readerView.Phase); ended != "" {
-		agenda := widget.NewButton(i18n.T("agenda.title"), widget.Filled, r.leaveReader).WithIcon(icons.List)
-		return pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
+		agenda := widget.NewButton(i18n.T("agenda.title"), widget.ButtonFilled, r.leaveReader).WithIcon(icons.List)
+		return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
 	}
 	title, help := i18n.T("reader.no_document"), ""
 	if r.readerView.Presenting.Position.IsZero() {
 		title = i18n.T("projector.no_page")
 	}
-	return pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
+	return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
 }
 
 // cornerIndicators returns the indicators that stay visible while the bars are hidden.
@@ -376,7 +376,7 @@ func (r *Page) cornerIndicators() []fyne.CanvasObject {
 	if r.readerView.CanTurnPageForAll {
 		out = append(out, r.presentingChip())
 	}
-	if r.tracker.hasMeetingEnded(r.readerView.Phase) {
+	if r.meetingChanges.hasMeetingEnded(r.readerView.Phase) {
 		out = append(out, widget.NewChip(meetingEndedLabel(r.readerView.Phase), widget.ChipNeutral))
 	}
 	if requestsButton := r.presenterRequestsButton(); requestsButton != nil {
@@ -429,7 +429,7 @@ func (r *Page) OwnPosition() agenda.Position {
 	return r.readerView.Position
 }
 
-// CopySelection implements shell.Copier.
+// CopySelection implements shell.CopyShortcutHandler.
 func (r *Page) CopySelection() { r.textLayer.copySelection() }
 
 // GoBackOrForward implements shell.HistoryNavigator with the reading history.

@@ -23,10 +23,10 @@ func TestReaderCommands(t *testing.T) {
 	f.ReaderView = screentest.ViewReadingIndependently()
 	f.ReaderView.CanTakePresenterRole, f.ReaderView.CanReturnAllToPresenter, f.ReaderView.CanPresentCurrentPage, f.ReaderView.HasNewerVersion = true, true, true, true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	s.Tap(i18n.T("reader.back_to_presenter", 6))
-	s.Fake.ReaderView.OffPresentedPage = false // only one line is shown, and the back button has priority
+	s.Fake.ReaderView.IsAwayFromPresentedPage = false // only one line is shown, and the back button has priority
 	s.Redraw()
 	s.Tap(i18n.T("reader.open_new"))
 	s.ExpectCommands("back to presenter", "newest")
@@ -39,7 +39,7 @@ func TestReaderCommands(t *testing.T) {
 		s.Tap(i18n.T(key))
 		s.ExpectCommands(did)
 	}
-	f.Err = device.NewError("not_allowed")
+	f.CommandErr = device.NewError("not_allowed")
 	r.turnPages(1)
 	if !s.ShowsText(i18n.Refusal("not_allowed")) {
 		t.Error("a refusal is not shown")
@@ -50,7 +50,7 @@ func TestTapTogglesBars(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = screentest.ViewReadingIndependently()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.pageView.OnTapped()
 	if s.ShowsText(i18n.T("reader.page_short", 4, 27)) || !s.ShowsText(i18n.T("reader.back_to_presenter", 6)) {
@@ -68,7 +68,7 @@ func TestTapTogglesBars(t *testing.T) {
 
 func TestUnavailableDocument(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.Doc, f.DocErr = nil, device.NewError("network")
+	f.Doc, f.DocumentLoadErr = nil, device.NewError("network")
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenReader("m")
 	if !s.ShowsText(i18n.Refusal("network")) {
@@ -86,7 +86,7 @@ func TestPresenterSendsViewport(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = presenterView()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.setFit(pageview.FitWidth)
 	if len(f.RecordedCommands) == 0 || !strings.HasPrefix(f.RecordedCommands[len(f.RecordedCommands)-1], "part 0.00 0.") {
@@ -102,7 +102,7 @@ func TestPresenterSendsViewport(t *testing.T) {
 func TestFollowersScrollWithPresenter(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.setFit(pageview.FitWidth)
 	f.ReaderView.Viewport = &session.Viewport{Page: f.ReaderView.Position.Place, Top: 0.4, Height: 0.3}
@@ -114,11 +114,11 @@ func TestFollowersScrollWithPresenter(t *testing.T) {
 
 // After the user scrolls by hand, the reader no longer scrolls together with the presenter. It shows a button that
 // jumps to the presenter's position instead. After the next page turn, the reader scrolls with the presenter again.
-func TestPresenterViewportIsOfferedAfterManualScroll(t *testing.T) {
+func TestJumpToPresenterIsOfferedAfterManualScroll(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), shell.Options{}, fyne.NewSize(1280, 800))
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	for s.RunPending(100 * time.Millisecond) {
+	for s.RunOneQueuedFunc(100 * time.Millisecond) {
 	}
 	part := func(top float64) {
 		s.Fake.ReaderView.Viewport = &session.Viewport{Page: s.Fake.ReaderView.Position.Place, Top: top, Height: 0.2}
@@ -140,10 +140,10 @@ func TestPresenterViewportIsOfferedAfterManualScroll(t *testing.T) {
 	if r.pageView.Zoom() != zoom || r.pageView.VisibleRect().Y < 400 || r.presenterViewportButton() != nil {
 		t.Errorf("at %v, zoom %v", r.pageView.VisibleRect(), r.pageView.Zoom())
 	}
-	r.scrolledByUser, r.offersJumpToPresenter = true, true
+	r.scrolledByUser, r.showsJumpToPresenterButton = true, true
 	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page, s.Fake.ReaderView.Viewport = 7, 7, nil
 	s.Update()
-	if r.scrolledByUser || r.offersJumpToPresenter {
+	if r.scrolledByUser || r.showsJumpToPresenterButton {
 		t.Error("a page turn does not resume following")
 	}
 }
@@ -155,13 +155,13 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	f.LastPageRead = 12
-	areaUnderTest(s).OpenDocument("m", agenda.DocumentRow{Item: "i2", ID: "d2"})
+	screensUnderTest(s).OpenDocument("m", agenda.DocumentRow{Item: "i2", ID: "d2"})
 	if !s.HasRecordedCommand("document i2 d2 0 12") {
 		t.Errorf("the document did not open at the last page read; commands: %v", f.RecordedCommands)
 	}
-	r, ok := s.Top().(*Page)
+	r, ok := s.TopView().(*Page)
 	if !ok {
-		t.Fatalf("top view = %T", s.Top())
+		t.Fatalf("top view = %T", s.TopView())
 	}
 	s.PressShortcut(fyne.KeyLeft, fyne.KeyModifierAlt)
 	s.PressShortcut(fyne.KeyRight, fyne.KeyModifierAlt)
@@ -181,33 +181,33 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	f.ReaderView.CanGoBack, f.ReaderView.CanGoForward = false, false
 	s.Update()
 	s.PressShortcut(fyne.KeyLeft, fyne.KeyModifierAlt)
-	if r.panel != noPanel {
+	if r.openSidePanel != noPanel {
 		t.Error("with an empty history, Alt+Left does not go back")
 	}
-	before := r.pageView.Fit()
+	before := r.pageView.FitMode()
 	r.TypedRune('w')
-	if r.pageView.Fit() == before {
+	if r.pageView.FitMode() == before {
 		t.Error("the key does not change the fit")
 	}
 }
 
-func TestOneVersionIsNotCompared(t *testing.T) {
+func TestSingleVersionOffersNoComparison(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Fake.VersionRows = screentest.SampleVersions()[:1]
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	if r.compareButton() != nil {
+	if r.compareVersionsButton() != nil {
 		t.Error("a document with one version has a compare button")
 	}
 	s.Fake.VersionRows = screentest.SampleVersions()
-	if r.compareButton() == nil {
+	if r.compareVersionsButton() == nil {
 		t.Error("a document with three versions has no compare button")
 	}
 }
 
 func TestClosingPagesPanelReleasesThumbnails(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	if r.togglePanel(pagesPanel); r.pages.grid == nil {
 		t.Fatal("the pages panel has no thumbnails")

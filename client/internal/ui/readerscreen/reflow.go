@@ -32,11 +32,11 @@ type reflowView struct {
 	textScaleIndex int // index into reflowTextScales
 	scroll         *widget.Scroll
 
-	loadedPage pageKey            // the page that is loaded or loading
+	loadedPage documentPageID     // the page that is loaded or loading
 	colorMode  pageview.ColorMode // colour mode of the image clips
 	page       *reflowedPage      // nil while loading
 	cancelLoad func()             // cancels loading
-	shownPage  pageKey            // the page whose text is in scroll
+	shownPage  documentPageID     // the page whose text is in scroll
 	content    []fyne.CanvasObject
 }
 
@@ -50,7 +50,7 @@ type reflowedPage struct {
 // isBlank reports whether the page has no text to reflow.
 func (p *reflowedPage) isBlank() bool {
 	for _, b := range p.blocks {
-		if b.Kind != reflow.ImageRegion && b.Kind != reflow.Margin {
+		if b.Kind != reflow.ImageRegion && b.Kind != reflow.HeaderOrFooter {
 			return false
 		}
 	}
@@ -66,16 +66,16 @@ func (v *reflowView) close() { v.cancelLoad() }
 // reflowState is the visible state of the reflow view.
 type reflowState struct {
 	Enabled, Loaded bool
-	SizeIndex       int
+	TextScaleIndex  int
 	ErrorCode       string
 }
 
 func (v *reflowView) snapshot() reflowState {
 	if !v.enabled {
 		v.reset()
-		return reflowState{SizeIndex: v.textScaleIndex}
+		return reflowState{TextScaleIndex: v.textScaleIndex}
 	}
-	l := reflowState{Enabled: true, SizeIndex: v.textScaleIndex}
+	l := reflowState{Enabled: true, TextScaleIndex: v.textScaleIndex}
 	v.load()
 	if v.page != nil {
 		l.Loaded, l.ErrorCode = true, device.ErrorCode(v.page.err)
@@ -86,7 +86,7 @@ func (v *reflowView) snapshot() reflowState {
 // reset cancels loading and releases the content of the page.
 func (v *reflowView) reset() {
 	v.cancelLoad()
-	v.loadedPage, v.page, v.content, v.shownPage = pageKey{}, nil, nil, pageKey{}
+	v.loadedPage, v.page, v.content, v.shownPage = documentPageID{}, nil, nil, documentPageID{}
 }
 
 // isShowing reports whether the reflowed text is shown instead of the page.
@@ -102,15 +102,15 @@ func (v *reflowView) toggle() {
 	if v.enabled && r.annotator.view.IsDrawingEnabled() {
 		r.annotator.setEnabled(false)
 	}
-	if r.panel != noPanel {
+	if r.openSidePanel != noPanel {
 		r.togglePanel(noPanel)
 		return
 	}
 	r.Shell.Redraw()
 }
 
-// leave switches back to the page.
-func (v *reflowView) leave() {
+// exitReflowMode switches back to the page.
+func (v *reflowView) exitReflowMode() {
 	if v.enabled {
 		v.toggle()
 	}
@@ -125,7 +125,7 @@ func (v *reflowView) changeTextSize(delta int) {
 // load starts loading the current page unless it is already loading or loaded.
 func (v *reflowView) load() {
 	r := v.reader
-	want := pageKey{r.documentHash, r.readerView.Page}
+	want := documentPageID{r.documentHash, r.readerView.Page}
 	if r.doc == nil || want == v.loadedPage && v.colorMode == r.Shell.Preferences().Paper {
 		return
 	}
@@ -184,17 +184,17 @@ func reflowPage(t protocol.PageText, img *image.RGBA, w, h float32, colorMode pa
 func (v *reflowView) draw(page fyne.CanvasObject) fyne.CanvasObject {
 	switch {
 	case v.page == nil:
-		return pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.ScanText, i18n.T("reader.text_loading"), "", nil))
+		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.ScanText, i18n.T("reader.text_loading"), "", nil))
 	case v.page.err != nil:
-		return widget.Frame(v.header(i18n.T("reader.text_failed"), v.retryButton()), page, nil)
+		return widget.NewTopMiddleBottomLayout(v.header(i18n.T("reader.text_failed"), v.retryButton()), page, nil)
 	case v.page.isBlank():
-		return widget.Frame(v.header(i18n.T("reader.text_none")), page, nil)
+		return widget.NewTopMiddleBottomLayout(v.header(i18n.T("reader.text_none")), page, nil)
 	}
 	if v.content == nil {
 		v.content = v.buildBlocks()
 	}
-	column := widget.MaxWidth(pane.ListWidth, widget.Inset(16, 16, widget.Column(theme.Gap, v.content...)))
-	strip := v.header(i18n.T("reader.text_notice"), v.sizeButtons()...)
+	column := widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 16, widget.Column(theme.Gap, v.content...)))
+	strip := v.header(i18n.T("reader.text_notice"), v.textSizeButtons()...)
 	if v.reader.isTinyWindow { // scroll the header with the text to save space
 		column, strip = widget.Column(0, strip, column), nil
 	}
@@ -204,7 +204,7 @@ func (v *reflowView) draw(page fyne.CanvasObject) fyne.CanvasObject {
 	} else {
 		pane.SetScrollContent(v.scroll, column)
 	}
-	return widget.Frame(strip, v.scroll, nil)
+	return widget.NewTopMiddleBottomLayout(strip, v.scroll, nil)
 }
 
 // header builds the line above the text, with the button that returns to the page.
@@ -212,12 +212,12 @@ func (v *reflowView) header(caption string, more ...fyne.CanvasObject) fyne.Canv
 	text := widget.NewText(caption, widget.StyleSecondary)
 	var line fyne.CanvasObject
 	if v.reader.isTinyWindow {
-		line = widget.Row(4, 0, text, widget.NewIconButton(icons.FileText, "", v.leave))
+		line = widget.Row(4, 0, text, widget.NewIconButton(icons.FileText, "", v.exitReflowMode))
 	} else {
-		page := widget.NewIconButton(icons.FileText, i18n.T("reader.original_page"), v.leave).WithLabelBeside()
-		line = widget.Flow(4, append([]fyne.CanvasObject{text, page}, more...)...)
+		page := widget.NewIconButton(icons.FileText, i18n.T("reader.original_page"), v.exitReflowMode).WithLabelBeside()
+		line = widget.NewWrappingRow(4, append([]fyne.CanvasObject{text, page}, more...)...)
 	}
-	return widget.Column(0, widget.Inset(16, 4, line), widget.Divider())
+	return widget.Column(0, widget.WithPadding(16, 4, line), widget.Divider())
 }
 
 func (v *reflowView) retryButton() fyne.CanvasObject {
@@ -227,8 +227,8 @@ func (v *reflowView) retryButton() fyne.CanvasObject {
 	}).WithLabelBeside()
 }
 
-// sizeButtons returns the buttons that decrease and increase the font size.
-func (v *reflowView) sizeButtons() []fyne.CanvasObject {
+// textSizeButtons returns the buttons that decrease and increase the font size.
+func (v *reflowView) textSizeButtons() []fyne.CanvasObject {
 	smaller := widget.NewIconButton(icons.ZoomOut, "", func() { v.changeTextSize(-1) })
 	smaller.SetEnabled(v.textScaleIndex > 0)
 	larger := widget.NewIconButton(icons.ZoomIn, "", func() { v.changeTextSize(1) })
@@ -247,10 +247,10 @@ func (v *reflowView) buildBlocks() []fyne.CanvasObject {
 	}
 	r := v.reader
 	if r.isTinyWindow {
-		out = append(out, widget.Flow(4, v.sizeButtons()...))
+		out = append(out, widget.NewWrappingRow(4, v.textSizeButtons()...))
 	}
 	if r.readerView.Page < r.readerView.PageCount {
-		out = append(out, widget.Inset(0, 12, widget.NewButton(i18n.T("reader.next"), widget.Outlined, func() { r.turnPages(1) }).WithIcon(icons.ChevronRight)))
+		out = append(out, widget.WithPadding(0, 12, widget.NewButton(i18n.T("reader.next"), widget.ButtonOutlined, func() { r.turnPages(1) }).WithIcon(icons.ChevronRight)))
 	}
 	return out
 }
@@ -258,19 +258,19 @@ func (v *reflowView) buildBlocks() []fyne.CanvasObject {
 func (v *reflowView) buildBlock(i int, b reflow.Block, scale float32) fyne.CanvasObject {
 	switch b.Kind {
 	case reflow.Heading:
-		style := widget.StyleLead
+		style := widget.StyleCardTitle
 		if b.Level == 1 {
 			style = widget.StyleHeading
 		}
-		return widget.Inset(0, 4, widget.NewText(b.Text, style.Scaled(scale)))
+		return widget.WithPadding(0, 4, widget.NewText(b.Text, style.Scaled(scale)))
 	case reflow.ListItem:
-		return withIndent(float32(b.Level)*16, widget.HangingIndent(8, listMarker(b.Marker, scale), widget.NewText(b.Text, widget.StyleBody.Scaled(scale))))
-	case reflow.Margin:
+		return withIndent(float32(b.Level)*16, widget.HangingIndent(8, listMarker(b.ListMarker, scale), widget.NewText(b.Text, widget.StyleBody.Scaled(scale))))
+	case reflow.HeaderOrFooter:
 		return widget.NewText(b.Text, widget.StyleSecondary)
 	case reflow.ImageRegion:
 		const zoom = 1.2 // scales 11-point table text to about the size of small UI text
 		if p := v.page.croppedImages[i]; p != nil {
-			return pageview.NewCropView(p, zoom*max(scale/reflowTextScales[defaultTextScaleIndex], 1), v.scroll, v.leave)
+			return pageview.NewCropView(p, zoom*max(scale/reflowTextScales[defaultTextScaleIndex], 1), v.scroll, v.exitReflowMode)
 		}
 		return nil
 	}
@@ -324,9 +324,9 @@ func (v *reflowView) scrollOrTurnPage(dy float32, pageDelta int) {
 // toggleButton returns the button that switches between the page and its text.
 func (v *reflowView) toggleButton() fyne.CanvasObject {
 	if v.enabled {
-		return widget.NewButton(i18n.T("reader.original_page"), widget.Outlined, v.toggle).WithIcon(icons.FileText)
+		return widget.NewButton(i18n.T("reader.original_page"), widget.ButtonOutlined, v.toggle).WithIcon(icons.FileText)
 	}
-	b := widget.NewButton(i18n.T("reader.text"), widget.Outlined, v.toggle).WithIcon(icons.ScanText)
+	b := widget.NewButton(i18n.T("reader.text"), widget.ButtonOutlined, v.toggle).WithIcon(icons.ScanText)
 	b.SetEnabled(v.reader.doc != nil)
 	return b
 }
@@ -334,7 +334,7 @@ func (v *reflowView) toggleButton() fyne.CanvasObject {
 // topBarButton returns the top bar button that switches to reflowed text, or nil. Only narrow screens get this button,
 // because the original page is hardest to read on them.
 func (v *reflowView) topBarButton() fyne.CanvasObject {
-	if v.enabled || v.reader.doc == nil || v.reader.panel != noPanel || v.reader.isTinyWindow || !v.reader.isNarrowReader() || v.reader.annotator.view.IsDrawingEnabled() {
+	if v.enabled || v.reader.doc == nil || v.reader.openSidePanel != noPanel || v.reader.isTinyWindow || !v.reader.isNarrowReader() || v.reader.annotator.view.IsDrawingEnabled() {
 		return nil
 	}
 	return widget.NewIconButton(icons.ScanText, i18n.T("reader.text_short"), v.toggle).WithLabelBeside()

@@ -84,7 +84,7 @@ func newReflowHarness(t *testing.T, doc *fakeTextDocument, o shell.Options, size
 		doc.ContentHash = hash
 		return doc
 	}
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	return s, r
 }
@@ -96,7 +96,7 @@ func enableReflow(s *screentest.Harness, r *Page) {
 		if r.reflow.page != nil {
 			return
 		}
-		s.RunPending(100 * time.Millisecond)
+		s.RunOneQueuedFunc(100 * time.Millisecond)
 	}
 	s.T.Fatal("the text did not load")
 }
@@ -154,7 +154,7 @@ func TestReflowFollowsPage(t *testing.T) {
 	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 7, 7
 	s.Update()
 	for i := 0; i < 100 && (r.reflow.page == nil || r.reflow.loadedPage.page != 7); i++ {
-		s.RunPending(50 * time.Millisecond)
+		s.RunOneQueuedFunc(50 * time.Millisecond)
 	}
 	if r.reflow.loadedPage.page != 7 || r.reflow.scroll.Offset.Y != 0 {
 		t.Errorf("shows page %d from %v", r.reflow.loadedPage.page, r.reflow.scroll.Offset)
@@ -204,7 +204,7 @@ func TestReflowLoadFailure(t *testing.T) {
 	r.reflow.reset()
 	s.Redraw()
 	for i := 0; i < 100 && r.reflow.page == nil; i++ {
-		s.RunPending(50 * time.Millisecond)
+		s.RunOneQueuedFunc(50 * time.Millisecond)
 	}
 	if r.reflow.page == nil || r.reflow.page.err != nil {
 		t.Error("the retry did not load the text")

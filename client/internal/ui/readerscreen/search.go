@@ -17,7 +17,7 @@ import (
 type searchScreen struct {
 	*Area
 	shell.BaseView
-	finder *docsearch.Finder
+	finder *docsearch.SearchPanel
 	scroll *widget.Scroll
 }
 
@@ -30,7 +30,7 @@ func newSearchScreen(a *Area, meetingID string) *searchScreen {
 			return
 		}
 		r := newPage(a, meetingID)
-		r.finder.CurrentHitIndex = index
+		r.documentFinder.CurrentHitIndex = index
 		a.Shell.Push(r)
 	})
 	v.finder.SearchAllDocuments = true
@@ -51,28 +51,28 @@ func (v *searchScreen) Title() string { return i18n.T("search.title") }
 func (v *searchScreen) Close() { v.finder.Close() }
 
 func (v *searchScreen) TypedRune(r rune) {
-	v.finder.Focus()
+	v.finder.FocusQueryField()
 	v.finder.QueryField.Focusable().TypedRune(r)
 }
 
 func (v *searchScreen) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("agenda.title"), v.Shell.Pop, i18n.T("search.title"))
-	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, v.finder.Draw()...), nil)
+	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.finder.Draw()...), nil)
 }
 
 // StartSearch opens the search panel and focuses its field.
 func (r *Page) StartSearch() {
-	if r.panel != searchPanel {
+	if r.openSidePanel != searchPanel {
 		r.togglePanel(searchPanel)
 	}
-	r.finder.Focus()
+	r.documentFinder.FocusQueryField()
 }
 
 // openSearchHit navigates to a search hit. In a narrow window it closes the panel to show the page.
 func (r *Page) openSearchHit(_ int, h reader.SearchHit) {
 	a := r.Area
-	if r.panel == searchPanel && a.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWideWidth) {
-		r.panel = noPanel
+	if r.openSidePanel == searchPanel && a.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar) {
+		r.openSidePanel = noPanel
 	}
 	r.reflow.enabled = false // hits are highlighted only on the page image
 	at := h.Position.Place
@@ -100,12 +100,12 @@ func (r *Page) updateHighlights() {
 // part of the page is on the projector.
 func (r *Page) highlightsOnPage(page int) []pageview.Highlight {
 	marks := r.projectedAreaHighlight(page)
-	for i, h := range r.finder.View.Hits() {
+	for i, h := range r.documentFinder.View.Hits() {
 		if h.Hash != r.documentHash || h.Position.Place.Page != page {
 			continue
 		}
-		for _, b := range h.Boxes {
-			marks = append(marks, pageview.Highlight{Rect: boxToRect(b), IsCurrent: i == r.finder.CurrentHitIndex})
+		for _, b := range h.LineRectangles {
+			marks = append(marks, pageview.Highlight{Rect: boxToRect(b), IsCurrent: i == r.documentFinder.CurrentHitIndex})
 		}
 	}
 	return marks
@@ -113,8 +113,8 @@ func (r *Page) highlightsOnPage(page int) []pageview.Highlight {
 
 // scrollToHit scrolls a hit into view if its page is shown.
 func (r *Page) scrollToHit(h reader.SearchHit) {
-	if h.Hash == r.documentHash && h.Position.Place.Page == r.pageView.Page() && len(h.Boxes) > 0 {
-		r.pageView.ScrollIntoView(boxToRect(h.Boxes[0]))
+	if h.Hash == r.documentHash && h.Position.Place.Page == r.pageView.Page() && len(h.LineRectangles) > 0 {
+		r.pageView.ScrollIntoView(boxToRect(h.LineRectangles[0]))
 	}
 }
 

@@ -43,7 +43,7 @@ func TestSignatureScreenshots(t *testing.T) {
 				f.Doc.SignatureList[0].State, f.Doc.SignatureList[0].Trusted, f.Doc.SignatureList[0].Expired = protocol.SignatureChanged, false, true
 			}
 			s := screentest.New(t, f, p.options, p.size)
-			r := newPage(areaUnderTest(s), "m")
+			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
 			if p.open {
 				r.togglePanel(signaturesPanel)
@@ -56,7 +56,7 @@ func TestSignatureScreenshots(t *testing.T) {
 func TestSignersShownOnFirstPageOnly(t *testing.T) {
 	f := fakeWithSignedDocument()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	const line = "Đã ký số: Nguyễn Văn Minh, Ủy ban nhân dân tỉnh · 20/11/2026 09:55 · còn nguyên vẹn"
 	if !s.ShowsText(line) {
@@ -72,7 +72,7 @@ func TestSignersShownOnFirstPageOnly(t *testing.T) {
 		t.Error("the signers are missing from the tools panel")
 	}
 	s.Tap(line)
-	if r.panel != signaturesPanel || !s.ShowsText(i18n.T("signed.offline")) || !s.ShowsText(i18n.T("ink.take_original")) {
+	if r.openSidePanel != signaturesPanel || !s.ShowsText(i18n.T("signed.offline")) || !s.ShowsText(i18n.T("ink.take_original")) {
 		t.Error("a tap does not show the signature details")
 	}
 }

@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// areaUnderTest returns the Area that the harness runs.
-func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// screensUnderTest returns the Area that the harness runs.
+func screensUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*Area](s) }
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases(t)) }
 
@@ -39,9 +39,9 @@ func screenCases(t *testing.T) []screentest.Case {
 			return f
 		}
 	}
-	onTab := func(tab pageTab) func(*screentest.Harness) {
+	onTab := func(tab pageListTab) func(*screentest.Harness) {
 		return func(s *screentest.Harness) {
-			r := newPage(areaUnderTest(s), "m")
+			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
 			r.pages.tab = tab
 			r.togglePanel(pagesPanel)
@@ -77,19 +77,19 @@ func screenCases(t *testing.T) []screentest.Case {
 		{"reader-apart-en", with(screentest.ViewReadingIndependently()), screentest.EnglishOptions(theme.Light), screentest.TabletSize, toReader},
 		{"reader-pages-vi", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(1), screentest.TabletSize, withPanel(pagesPanel)},
 		{"reader-presenting-en", with(presenterView()), screentest.EnglishOptions(theme.Dark), screentest.TabletSize, withPanel(presentPanel)},
-		{"search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Push(newSearchScreen(areaUnderTest(s), "m")) }},
-		{"search-offline-en-phone", looked(offlineSearchResults()), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(s *screentest.Harness) { s.Push(newSearchScreen(areaUnderTest(s), "m")) }},
-		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư", MatchDiacritics: true}), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Push(newSearchScreen(areaUnderTest(s), "m")) }},
+		{"search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) }},
+		{"search-offline-en-phone", looked(offlineSearchResults()), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) }},
+		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư", MatchDiacritics: true}), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) }},
 		{"reader-search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
-			r := newPage(areaUnderTest(s), "m")
+			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
 			r.togglePanel(searchPanel)
-			r.finder.GoToAdjacentHit(1)
+			r.documentFinder.GoToAdjacentHit(1)
 		}},
 		{"reader-hit-vi-phone", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) {
-			r := newPage(areaUnderTest(s), "m")
+			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
-			r.finder.GoToAdjacentHit(1)
+			r.documentFinder.GoToAdjacentHit(1)
 		}},
 		{"reader-outline-en", screentest.SignedInFake, screentest.EnglishOptions(theme.Light), screentest.TabletSize, onTab(outlineTab)},
 		{"reader-marks-vi", marked, screentest.VietnameseOptions(1), screentest.TabletSize, onTab(bookmarksTab)},
@@ -100,14 +100,14 @@ func screenCases(t *testing.T) []screentest.Case {
 		{"reader-phone-tools-en", with(screentest.ViewReadingIndependently()), screentest.EnglishOptions(theme.Light), screentest.PhoneSize, withPanel(morePanel)},
 		{"reader-bare-vi-phone", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) {
 			toReader(s)
-			s.Top().(*Page).pageView.OnTapped()
+			s.TopView().(*Page).pageView.OnTapped()
 		}},
 		{"reader-phone-vi-200", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(2), screentest.PhoneSize, toReader},
 		{"pages-phone-vi-200", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(2), screentest.PhoneSize, withPanel(pagesPanel)},
 		{"reader-ended-vi", with(reader.View{Phase: meeting.Closed}), screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
 		{"reader-wishes-vi-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.ReaderView.PresenterRequestCount, f.ReaderView.CanWithdrawRequest = 2, true
+			f.ReaderView.PresenterRequestCount, f.ReaderView.CanWithdrawPresenterRequest = 2, true
 			return f
 		}, screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
 		{"reader-two-vi", func() *screentest.Fake {
@@ -115,29 +115,29 @@ func screenCases(t *testing.T) []screentest.Case {
 			f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.InkView.Target.Page = 5, 5, 5
 			return f
 		}, layout(pageview.TwoPages), fyne.NewSize(1280, 800), func(s *screentest.Harness) {
-			r := newPage(areaUnderTest(s), "m")
+			r := newPage(screensUnderTest(s), "m")
 			r.projectorHintShown = true // the toast would disappear after a while
 			s.Push(r)
 			r.setFit(pageview.FitPage)
 		}},
 		{"reader-turned-vi", func() *screentest.Fake {
 			f := fakeWithAnnotations(t)
-			f.Rotation = 1
+			f.DocumentQuarterTurns = 1
 			return f
 		}, screentest.VietnameseOptions(1), fyne.NewSize(1280, 800), withPanel(presentPanel)},
 		{"reader-part-vi", with(screentest.ViewFollowingPresenter()), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
-			r := newPage(areaUnderTest(s), "m")
+			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
-			for s.RunPending(100 * time.Millisecond) {
+			for s.RunOneQueuedFunc(100 * time.Millisecond) {
 			}
 			s.Fake.ReaderView.Viewport = &session.Viewport{Page: s.Fake.ReaderView.Position.Place, Top: 0.6, Height: 0.3}
 			r.scrolledByUser = true
 			s.Refresh()
 		}},
 		{"reader-rolling-vi", with(screentest.ViewFollowingPresenter()), layout(pageview.Continuous), fyne.NewSize(1280, 800), func(s *screentest.Harness) {
-			r := newPage(areaUnderTest(s), "m")
+			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
-			for s.RunPending(100 * time.Millisecond) {
+			for s.RunOneQueuedFunc(100 * time.Millisecond) {
 			}
 			r.pageView.ScrollTo(700)
 		}},

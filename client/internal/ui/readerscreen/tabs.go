@@ -68,8 +68,8 @@ func (t *openTabs) find(position agenda.Position) int {
 
 func (t *openTabs) remove(index int) { t.tabs = append(t.tabs[:index:index], t.tabs[index+1:]...) }
 
-// retain closes the tabs for which keep returns false.
-func (t *openTabs) retain(keep func(agenda.Position) bool) {
+// keepOnly closes the tabs for which keep returns false.
+func (t *openTabs) keepOnly(keep func(agenda.Position) bool) {
 	out := t.tabs[:0:0]
 	for _, o := range t.tabs {
 		if keep(o.position) {
@@ -138,7 +138,7 @@ func (t *tabStrip) snapshot() []tabState {
 		title, ok := titles[agenda.Position{Item: s.Item, Place: meeting.PageRef{Document: s.Place.Document}}]
 		return title, ok
 	}
-	t.openTabs.retain(func(s agenda.Position) bool { _, ok := name(s); return ok })
+	t.openTabs.keepOnly(func(s agenda.Position) bool { _, ok := name(s); return ok })
 	for _, o := range t.openTabs.tabs {
 		title, _ := name(o.position)
 		t.shownTabs = append(t.shownTabs, tabState{o.position, title, o.showsDocumentAt(r.readerView.Position), o.showsDocumentAt(r.readerView.Presenting.Position)})
@@ -168,7 +168,7 @@ func (t *tabStrip) restoreViewState() {
 // presented, the reader follows the presenter again.
 func (t *tabStrip) selectTab(tab tabState) {
 	r := t.reader
-	r.panel = noPanel
+	r.openSidePanel = noPanel
 	switch at := tab.Position.Place; {
 	case tab.IsCurrent:
 	case tab.IsBeingPresented:
@@ -191,7 +191,7 @@ func (t *tabStrip) closeTab(tab tabState) {
 		var next *tabState
 		for i := range t.shownTabs {
 			o := &t.shownTabs[i]
-			if !o.IsCurrent && (next == nil || t.lastUsed(o.Position) > t.lastUsed(next.Position)) {
+			if !o.IsCurrent && (next == nil || t.lastVisitNumberOf(o.Position) > t.lastVisitNumberOf(next.Position)) {
 				next = o
 			}
 		}
@@ -204,7 +204,7 @@ func (t *tabStrip) closeTab(tab tabState) {
 	r.Shell.Redraw()
 }
 
-func (t *tabStrip) lastUsed(s agenda.Position) int {
+func (t *tabStrip) lastVisitNumberOf(s agenda.Position) int {
 	if i := t.openTabs.find(s); i >= 0 {
 		return t.openTabs.tabs[i].lastVisitNumber
 	}

@@ -22,14 +22,14 @@ import (
 func secondDocumentView() reader.View {
 	v := screentest.ViewFollowingPresenter()
 	v.Position.Place, v.Document, v.DocumentHash, v.Page, v.PageCount = meeting.PageRef{Document: "d2", Version: 1, Page: 3}, v.ItemRow.Documents[1], "h2", 3, 12
-	v.IsFollowingPresenter, v.OffPresentedPage, v.IsInPresentedDocument = false, true, false
+	v.IsFollowingPresenter, v.IsAwayFromPresentedPage, v.IsInPresentedDocument = false, true, false
 	return v
 }
 
 func TestTabsPersistUntilClosed(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Fake.UseSeparateDocuments()
-	r := newPage(areaUnderTest(s), "m")
+	s.Fake.UseSeparateDocumentPerHash()
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	if r.tabs.buildStrip() != nil {
 		t.Error("a single document has a tab strip")
@@ -48,7 +48,7 @@ func TestTabsPersistUntilClosed(t *testing.T) {
 	s.Fake.ReaderView = screentest.ViewFollowingPresenter()
 	s.Update()
 	s.Pop()
-	r = newPage(areaUnderTest(s), "m")
+	r = newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	if len(r.tabs.shownTabs) != 2 {
 		t.Fatalf("after leaving the reader: %+v", r.tabs.shownTabs)
@@ -72,14 +72,14 @@ func TestTabsPersistUntilClosed(t *testing.T) {
 	if len(r.tabs.shownTabs) != 0 || r.tabs.openTabs.find(secondDocumentView().Position) >= 0 {
 		t.Errorf("the closed tab remains: %+v", r.tabs.openTabs.tabs)
 	}
-	s.Fake.CurrentStage = device.StageSignIn
+	s.Fake.CurrentSignInStage = device.StageSignIn
 	s.Update()
-	if areaUnderTest(s).tabsByMeeting != nil {
+	if screensUnderTest(s).tabsByMeeting != nil {
 		t.Error("the tabs survive a sign-out")
 	}
 }
 
-func TestTabsAreBounded(t *testing.T) {
+func TestTabCountIsLimited(t *testing.T) {
 	var tabs openTabs
 	at := func(n int) agenda.Position {
 		return agenda.Position{Item: "i", Place: meeting.PageRef{Document: meeting.DocumentID(fmt.Sprint(n)), Version: 1, Page: 1}}
@@ -93,7 +93,7 @@ func TestTabsAreBounded(t *testing.T) {
 	if len(tabs.tabs) != maxTabs || tabs.find(at(0)) < 0 || tabs.find(at(1)) >= 0 {
 		t.Errorf("open tabs: %+v", tabs.tabs)
 	}
-	tabs.retain(func(s agenda.Position) bool { return s != at(99) })
+	tabs.keepOnly(func(s agenda.Position) bool { return s != at(99) })
 	if tabs.find(at(99)) >= 0 || len(tabs.tabs) != maxTabs-1 {
 		t.Errorf("a removed document keeps its tab: %+v", tabs.tabs)
 	}
@@ -107,14 +107,14 @@ func TestTabScreenshots(t *testing.T) {
 		name    string
 		options shell.Options
 		size    fyne.Size
-		panel   panel
+		panel   sidePanelKind
 	}{
 		{"tabs-vi", screentest.VietnameseOptions(1), screentest.TabletSize, noPanel},
 		{"tabs-en-dark-phone", screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, morePanel},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := screentest.New(t, screentest.SignedInFake(), c.options, c.size)
-			r := newPage(areaUnderTest(s), "m")
+			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
 			s.Fake.ReaderView = secondDocumentView()
 			s.Update()

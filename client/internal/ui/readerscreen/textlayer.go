@@ -22,7 +22,7 @@ import (
 // textLayer holds the words and links of the current page, for text selection, copying and link navigation.
 type textLayer struct {
 	reader      *Page
-	loadedPage  pageKey
+	loadedPage  documentPageID
 	loaded      bool
 	text        protocol.PageText
 	words       []pageview.PageWord
@@ -43,7 +43,7 @@ func (w *textLayer) close() { w.cancelFetch() }
 // textLayerState is the visible state of the text layer.
 type textLayerState struct {
 	Loaded, HasSelection bool
-	Link                 string
+	TappedURL            string
 	LinkSourcePage       int
 }
 
@@ -51,9 +51,9 @@ type textLayerState struct {
 // read without this text, so a failed fetch is retried only when the user opens the page again.
 func (w *textLayer) snapshot() textLayerState {
 	r := w.reader
-	want := pageKey{r.documentHash, r.readerView.Page}
+	want := documentPageID{r.documentHash, r.readerView.Page}
 	if r.doc == nil {
-		want = pageKey{}
+		want = documentPageID{}
 	}
 	if want != w.loadedPage {
 		w.cancelFetch()
@@ -69,7 +69,7 @@ func (w *textLayer) snapshot() textLayerState {
 	return textLayerState{w.loaded, chosen, w.tappedURL, w.linkSourcePage}
 }
 
-func (w *textLayer) fetch(want pageKey) {
+func (w *textLayer) fetch(want documentPageID) {
 	r := w.reader
 	ctx, cancel := context.WithCancel(r.annotator.ctx)
 	w.cancelFetch = cancel
@@ -100,7 +100,7 @@ func (w *textLayer) setText(t protocol.PageText) {
 	}
 	for i, l := range t.Lines {
 		for _, word := range l.Words {
-			w.words = append(w.words, pageview.PageWord{Rect: boxToRect(word.Box), Line: i})
+			w.words = append(w.words, pageview.PageWord{Rect: boxToRect(word.Box), LineIndex: i})
 		}
 	}
 }
@@ -149,13 +149,13 @@ func (w *textLayer) actionBar() fyne.CanvasObject {
 	}
 	closeButton := widget.NewIconButton(icons.X, i18n.T("reader.unchoose"), r.pageView.ClearSelection).WithLabelBeside()
 	if !r.doc.AllowsCopyingText() {
-		return widget.Flow(8, widget.NewText(i18n.T("reader.no_copy"), widget.StyleBody), closeButton)
+		return widget.NewWrappingRow(8, widget.NewText(i18n.T("reader.no_copy"), widget.StyleBody), closeButton)
 	}
-	take := widget.NewButton(i18n.T("reader.copy"), widget.Filled, w.copySelection)
+	take := widget.NewButton(i18n.T("reader.copy"), widget.ButtonFilled, w.copySelection)
 	if !r.isTinyWindow {
 		take.SetIcon(icons.Copy)
 	}
-	return widget.Flow(8, take, closeButton)
+	return widget.NewWrappingRow(8, take, closeButton)
 }
 
 // linkBar shows the URL of an external link. The app never opens such a link, because the device may have no Internet
@@ -166,14 +166,14 @@ func (w *textLayer) linkBar() fyne.CanvasObject {
 		w.reader.Shell.Redraw()
 	}
 	address := w.tappedURL
-	copying := widget.NewButton(i18n.T("reader.copy_link"), widget.Filled, func() {
+	copying := widget.NewButton(i18n.T("reader.copy_link"), widget.ButtonFilled, func() {
 		input.CopyText(address)
 		w.tappedURL = ""
 		w.reader.Shell.ShowToast(i18n.T("reader.copied"))
 		w.reader.Shell.Redraw()
 	}).WithIcon(icons.Copy)
 	return widget.Column(theme.Gap/2, widget.NewText(truncateURL(address), widget.StyleBody),
-		widget.Flow(8, copying, widget.NewIconButton(icons.X, i18n.T("common.close"), closeButton).WithLabelBeside()))
+		widget.NewWrappingRow(8, copying, widget.NewIconButton(icons.X, i18n.T("common.close"), closeButton).WithLabelBeside()))
 }
 
 // truncateURL shortens a very long URL for display. Copying still uses the full URL.
@@ -204,7 +204,7 @@ func (w *textLayer) followLink(page int) {
 // backButton returns the button that goes back to the page with the followed link.
 func (w *textLayer) backButton() fyne.CanvasObject {
 	r, from := w.reader, w.linkSourcePage
-	back := widget.NewButton(i18n.T("reader.back_from_link", from), widget.Outlined, func() {
+	back := widget.NewButton(i18n.T("reader.back_from_link", from), widget.ButtonOutlined, func() {
 		w.linkSourcePage, w.linkTargetPage = 0, 0
 		r.Shell.ShowCommandResult(r.Reader.ShowPage(r.meetingID, from))
 	}).WithIcon(icons.Undo2)
@@ -236,7 +236,7 @@ func (bottomOverlayLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	bar := objects[1]
 	w := min(size.Width-2*gap, theme.Scaled(widest))
 	h := bar.MinSize().Height
-	if b, ok := bar.(widget.Wrapping); ok {
+	if b, ok := bar.(widget.HeightForWidthProvider); ok {
 		h = b.HeightFor(w)
 	}
 	h = min(h, size.Height-2*gap)

@@ -22,7 +22,7 @@ func waitForTextLayer(s *screentest.Harness, r *Page) {
 		if s.Update(); r.textLayer.loaded {
 			return
 		}
-		s.RunPending(50 * time.Millisecond)
+		s.RunOneQueuedFunc(50 * time.Millisecond)
 	}
 	s.T.Fatal("the text layer did not load")
 }
@@ -64,7 +64,7 @@ func TestCopyFromThePage(t *testing.T) {
 		t.Error("the selection remains after copying")
 	}
 	selectWords(s, r, 9, 12)
-	if !r.Back() || s.Top() != shell.View(r) {
+	if !r.Back() || s.TopView() != shell.View(r) {
 		t.Error("Back does not handle the selection")
 	}
 	if _, _, ok := r.pageView.Selection(); ok {
@@ -98,7 +98,7 @@ func documentWithLinks() *fakeTextDocument {
 	return p
 }
 
-func TestLinks(t *testing.T) {
+func TestTappingLinksInDocument(t *testing.T) {
 	s, r := newReflowHarness(t, documentWithLinks(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	waitForTextLayer(s, r)
 	if r.textLayer.handleTap(130, 600) {

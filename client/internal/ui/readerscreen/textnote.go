@@ -16,12 +16,12 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// noteFieldLines is the height of the text note field in lines.
-const noteFieldLines = 4
+// noteFieldLineCount is the height of the text note field in lines.
+const noteFieldLineCount = 4
 
 // noteDraft is an unfinished text note as stored on the device.
 type noteDraft struct {
-	To   annotations.InkTarget
+	To   annotations.StrokeDestination
 	X, Y float64
 	Text string
 }
@@ -43,23 +43,23 @@ func (p *annotator) saveNoteDraft(n noteDraft) {
 // shows the document that the note belongs to.
 func (p *annotator) restoreNoteDraft() {
 	r := p.reader
-	if r.doc == nil || r.documentHash == p.hashCheckedForNoteDraft || p.inkState.Target.Layer == (meeting.LayerID{}) {
+	if r.doc == nil || r.documentHash == p.lastDocumentHashCheckedForDraft || p.inkState.Target.Layer == (meeting.LayerID{}) {
 		return
 	}
-	p.hashCheckedForNoteDraft = r.documentHash
+	p.lastDocumentHashCheckedForDraft = r.documentHash
 	var n noteDraft
 	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey())), &n) != nil || n.To.Layer != p.inkState.Target.Layer || n.To.Version != p.inkState.Target.Version {
 		return
 	}
 	mainthread.Do(func() { // defer until the current draw has finished
-		if r.Shell.Top() == shell.View(r) && r.Shell.Window.Canvas().Overlays().Top() == nil {
+		if r.Shell.TopView() == shell.View(r) && r.Shell.Window.Canvas().Overlays().Top() == nil {
 			p.editNote(n)
 		}
 	})
 }
 
 // startNote opens the editor for a new text note at the given position.
-func (p *annotator) startNote(target annotations.InkTarget, x, y float64) {
+func (p *annotator) startNote(target annotations.StrokeDestination, x, y float64) {
 	p.editNote(noteDraft{To: target, X: x, Y: y})
 }
 
@@ -67,7 +67,7 @@ func (p *annotator) startNote(target annotations.InkTarget, x, y float64) {
 func (p *annotator) editNote(n noteDraft) {
 	r := p.reader
 	var popup *widget.Dialog
-	field := input.NewTextArea(i18n.T("ink.note_text"), i18n.T("ink.note_hint"), noteFieldLines)
+	field := input.NewTextArea(i18n.T("ink.note_text"), i18n.T("ink.note_hint"), noteFieldLineCount)
 	field.OnEdited(func() {
 		n.Text = field.Text()
 		p.saveNoteDraft(n)
@@ -82,11 +82,11 @@ func (p *annotator) editNote(n noteDraft) {
 			drop()
 			return
 		}
-		w := float32(ink.EdgeMargin)
+		w := float32(ink.AllowedPointsBeyondPageEdge)
 		if r.doc != nil {
 			w, _ = r.doc.PageSize(n.To.Page)
 		}
-		s, ok := inkview.NewNote(p.inkState.Pen, n.To, n.X, n.Y, wrapText(text, noteRunesPerLine(p.inkState.Pen, float64(w)-n.X)))
+		s, ok := inkview.NewTextNote(p.inkState.Pen, n.To, n.X, n.Y, wrapText(text, noteRunesPerLine(p.inkState.Pen, float64(w)-n.X)))
 		if !ok {
 			field.SetError(i18n.T("ink.note_long"))
 			return
@@ -108,9 +108,9 @@ func (p *annotator) editNote(n noteDraft) {
 			Title: i18n.T("ink.note_drop_ask"), YesLabel: i18n.T("ink.note_drop"), NoLabel: i18n.T("ink.note_go_on"), Destructive: true,
 		}, drop)
 	}
-	no := widget.NewButton(i18n.T("common.cancel"), widget.Outlined, drop)
-	yes := widget.NewButton(i18n.T("common.save"), widget.Filled, done)
-	popup = widget.NewDialog(widget.Column(theme.Gap, field, widget.Flow(theme.Gap, no, yes)), 520)
+	no := widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, drop)
+	yes := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, done)
+	popup = widget.NewDialog(widget.Column(theme.Gap, field, widget.NewWrappingRow(theme.Gap, no, yes)), 520)
 	popup.OnTappedOutside = done // a tap outside the dialog saves the note
 	popup.WithFocus(field).ShowOn(r.Shell.Window.Canvas())
 	if n.Text != "" {

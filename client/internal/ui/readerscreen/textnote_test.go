@@ -37,12 +37,12 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 	}
 	s.AssertScreenshot("note-again-phone")
 	s.TypeText("ồn")
-	f.Err = device.NewError("unavailable")
+	f.CommandErr = device.NewError("unavailable")
 	top.Tapped(&fyne.PointEvent{})
 	if len(f.TextsByName) == 0 || s.Window.Canvas().Overlays().Top() == nil {
 		t.Error("the note is lost after a refusal")
 	}
-	f.Err = nil
+	f.CommandErr = nil
 	top.Tapped(&fyne.PointEvent{})
 	page := f.InkView.Private.StrokesOnPage(6)
 	if f.InkView.PrivateStrokeCount() != before+1 || page[len(page)-1].Text != "Hỏi lại nguồn" {
@@ -58,7 +58,7 @@ func openNoteDialog(t *testing.T) (s *screentest.Harness, f *screentest.Fake) {
 	t.Helper()
 	f = fakeWithAnnotations(t)
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(areaUnderTest(s), "m")
+	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.annotator.setEnabled(true)
 	r.annotator.startNote(f.InkView.Target, 100, 300)

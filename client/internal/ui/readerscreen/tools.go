@@ -13,16 +13,17 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// compareButton returns the button that compares versions of the document, or nil if there is only one version.
-func (r *Page) compareButton() fyne.CanvasObject {
+// compareVersionsButton returns the button that compares versions of the document, or nil if there is only one
+// version.
+func (r *Page) compareVersionsButton() fyne.CanvasObject {
 	if r.readerView.Position.IsZero() {
 		return nil
 	}
 	if _, all := r.Reader.Versions(r.meetingID, r.readerView.Position.Item, r.readerView.Position.Place.Document); len(all) < 2 {
 		return nil
 	}
-	return widget.NewButton(i18n.T("compare.open"), widget.Outlined, func() {
-		r.panel = noPanel
+	return widget.NewButton(i18n.T("compare.open"), widget.ButtonOutlined, func() {
+		r.openSidePanel = noPanel
 		r.OpenVersionComparison(r.meetingID, r.readerView.Position)
 	}).WithIcon(icons.PanelLeft)
 }
@@ -30,7 +31,7 @@ func (r *Page) compareButton() fyne.CanvasObject {
 // showsSignatureLine reports whether the signers are shown below the page. They appear only on the first page, to save
 // space on the others.
 func (r *Page) showsSignatureLine() bool {
-	return r.doc != nil && r.readerView.Page == 1 && r.panel != signaturesPanel && !r.annotator.view.IsDrawingEnabled() && len(r.doc.Signatures()) > 0
+	return r.doc != nil && r.readerView.Page == 1 && r.openSidePanel != signaturesPanel && !r.annotator.view.IsDrawingEnabled() && len(r.doc.Signatures()) > 0
 }
 
 // signatureFooter returns the signature line for the footer, or nil if there is none or no space for it.
@@ -38,7 +39,7 @@ func (r *Page) signatureFooter(noSpace bool) fyne.CanvasObject {
 	if !r.lastModel.ShowsSignature || r.barsHidden || noSpace {
 		return nil
 	}
-	return widget.Inset(12, 0, r.signatureButton())
+	return widget.WithPadding(12, 0, r.signatureButton())
 }
 
 // signatureButton returns a button that names the signers and opens the details, or nil for an unsigned document.
@@ -47,7 +48,7 @@ func (r *Page) signatureButton() fyne.CanvasObject {
 		return nil
 	}
 	all := r.doc.Signatures()
-	return widget.NewButton(pane.SignatureSummary(all), widget.Plain, func() { r.togglePanel(signaturesPanel) }).WithIcon(pane.SignatureIcon(all))
+	return widget.NewButton(pane.SignatureSummary(all), widget.ButtonBorderless, func() { r.togglePanel(signaturesPanel) }).WithIcon(pane.SignatureIcon(all))
 }
 
 // signaturePanelContent describes the signatures and offers the signed original for download.
@@ -55,7 +56,7 @@ func (r *Page) signaturePanelContent() []fyne.CanvasObject {
 	if r.doc == nil {
 		return nil
 	}
-	original := widget.NewButton(i18n.T("ink.take_original"), widget.Outlined, func() { r.annotator.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download)
+	original := widget.NewButton(i18n.T("ink.take_original"), widget.ButtonOutlined, func() { r.annotator.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download)
 	return append(pane.SignatureDetails(r.doc.Signatures()), original)
 }
 
@@ -66,9 +67,9 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 		out = append(out, widget.NewText(title, widget.StyleStrong))
 	}
 	if r.isTinyWindow {
-		out = append(out, widget.Flow(8, r.annotator.buildAnnotateToggleButton().WithLabelBeside()))
+		out = append(out, widget.NewWrappingRow(8, r.annotator.buildAnnotateToggleButton().WithLabelBeside()))
 	}
-	if speak := r.floorControls.Button(); speak != nil && r.hasToolOverflow() {
+	if speak := r.speakerControls.Button(); speak != nil && r.hasToolsThatDoNotFit() {
 		out = append(out, speak)
 	}
 	if line := r.signatureButton(); line != nil {
@@ -76,37 +77,37 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 	}
 	out = append(out, r.tabs.buildTabList()...)
 	out = append(out, r.reflow.toggleButton())
-	if b := r.compareButton(); b != nil {
+	if b := r.compareVersionsButton(); b != nil {
 		out = append(out, b)
 	}
-	short := r.hasToolOverflow()
+	short := r.hasToolsThatDoNotFit()
 	if short {
 		out = append(out,
-			widget.NewButton(i18n.T("reader.pages"), widget.Outlined, func() { r.togglePanel(pagesPanel) }).WithIcon(icons.LayoutGrid),
-			widget.NewButton(i18n.T("reader.search"), widget.Outlined, r.StartSearch).WithIcon(icons.Search),
-			r.fitButton())
+			widget.NewButton(i18n.T("reader.pages"), widget.ButtonOutlined, func() { r.togglePanel(pagesPanel) }).WithIcon(icons.LayoutGrid),
+			widget.NewButton(i18n.T("reader.search"), widget.ButtonOutlined, r.StartSearch).WithIcon(icons.Search),
+			r.fitModeButton())
 	}
 	if r.Requests.AssistanceRequests(r.meetingID).CanRequestAssistance {
-		out = append(out, widget.NewButton(i18n.T("call.title"), widget.Outlined, func() { r.OpenServiceCalls(r.meetingID) }).WithIcon(icons.Bell))
+		out = append(out, widget.NewButton(i18n.T("call.title"), widget.ButtonOutlined, func() { r.OpenServiceCalls(r.meetingID) }).WithIcon(icons.Bell))
 	}
-	out = append(out, r.bookmarkButton(), widget.NewButton(i18n.T("ink.my_notes"), widget.Outlined, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))
+	out = append(out, r.bookmarkButton(), widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonOutlined, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))
 	out = append(out, r.historyButtons()...)
 	out = append(out, r.layoutSelector(), r.rotateButton(), pane.WithLabelAbove("reader.paper", r.colourModeSelector()),
-		widget.NewButton(i18n.T("help.inside"), widget.Outlined, r.OpenHelp).WithIcon(icons.Info))
+		widget.NewButton(i18n.T("help.inside"), widget.ButtonOutlined, r.OpenHelp).WithIcon(icons.Info))
 	if short {
-		out = append(out, widget.Inset(0, 8, widget.Divider()))
+		out = append(out, widget.WithPadding(0, 8, widget.Divider()))
 		out = append(out, r.presenterPanelContent()...)
 	}
 	return out
 }
 
-func (r *Page) fitButton() fyne.CanvasObject {
+func (r *Page) fitModeButton() fyne.CanvasObject {
 	fit, key, mode := icons.MoveHorizontal, "reader.fit_width", pageview.FitWidth
-	if r.pageView.Fit() == pageview.FitWidth {
+	if r.pageView.FitMode() == pageview.FitWidth {
 		fit, key, mode = icons.Minimize, "reader.fit_page", pageview.FitPage
 	}
-	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
-		r.panel = noPanel
+	return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
+		r.openSidePanel = noPanel
 		r.setFit(mode)
 	}).WithIcon(fit)
 }
@@ -117,7 +118,7 @@ func (r *Page) bookmarkButton() fyne.CanvasObject {
 	if r.readerView.Bookmarked {
 		key = "reader.unmark_page"
 	}
-	b := widget.NewButton(i18n.T(key, r.readerView.Page), widget.Outlined, r.toggleBookmark).WithIcon(icons.Bookmark)
+	b := widget.NewButton(i18n.T(key, r.readerView.Page), widget.ButtonOutlined, r.toggleBookmark).WithIcon(icons.Bookmark)
 	b.SetEnabled(!r.readerView.Position.IsZero())
 	return b
 }
@@ -132,11 +133,11 @@ func (r *Page) historyButtons() []fyne.CanvasObject {
 	if !r.readerView.CanGoBack && !r.readerView.CanGoForward {
 		return nil
 	}
-	back := widget.NewButton(i18n.T("reader.go_back"), widget.Outlined, r.goBack).WithIcon(icons.Undo2)
+	back := widget.NewButton(i18n.T("reader.go_back"), widget.ButtonOutlined, r.goBack).WithIcon(icons.Undo2)
 	back.SetEnabled(r.readerView.CanGoBack)
-	on := widget.NewButton(i18n.T("reader.go_forward"), widget.Outlined, r.goForward).WithIcon(icons.Redo2)
+	on := widget.NewButton(i18n.T("reader.go_forward"), widget.ButtonOutlined, r.goForward).WithIcon(icons.Redo2)
 	on.SetEnabled(r.readerView.CanGoForward)
-	return []fyne.CanvasObject{widget.Flow(8, back, on)}
+	return []fyne.CanvasObject{widget.NewWrappingRow(8, back, on)}
 }
 
 func (r *Page) goBack() { r.Shell.ShowCommandResult(r.Reader.GoBack(r.meetingID)) }

@@ -68,6 +68,6 @@ func (r *Page) presenterRequestsButton() fyne.CanvasObject {
 
 // goToChairConsole opens the chair's console, or returns to it if the reader was opened from there.
 func (r *Page) goToChairConsole() {
-	r.panel = noPanel
+	r.openSidePanel = noPanel
 	r.ShowChairConsole(r.meetingID)
 }

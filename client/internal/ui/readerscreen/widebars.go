@@ -24,17 +24,17 @@ func (r *Page) hasInlineTabs() bool {
 func (r *Page) topBarWithTabs(strip fyne.CanvasObject) fyne.CanvasObject {
 	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("agenda.title"), r.leaveReader).WithLabelBeside()
 	row := widget.Row(12, 1, append([]fyne.CanvasObject{back, strip}, r.statusChips()...)...)
-	return widget.Column(0, widget.Inset(8, 4, row), widget.Divider())
+	return widget.Column(0, widget.WithPadding(8, 4, row), widget.Divider())
 }
 
-// toolbarVariantsWithBack returns the toolbar variants that include the back-to-presenter button.
-func (r *Page) toolbarVariantsWithBack() []fyne.CanvasObject {
+// toolbarVariantsWithBackButton returns the toolbar variants that include the back-to-presenter button.
+func (r *Page) toolbarVariantsWithBackButton() []fyne.CanvasObject {
 	row := func(withLabels bool) fyne.CanvasObject {
 		label := i18n.T("reader.back_to_other")
 		if r.readerView.IsInPresentedDocument {
 			label = i18n.T("reader.back_to_presenter", r.readerView.Presenting.Position.Place.Page)
 		}
-		back := widget.NewButton(label, widget.Filled, r.backToPresenter).WithIcon(icons.CornerUpLeft)
+		back := widget.NewButton(label, widget.ButtonFilled, r.backToPresenter).WithIcon(icons.CornerUpLeft)
 		return withWideMargins(pane.ToolbarRowForDominantHand(widget.Row(16, -1, back, r.buildPageTurnButtons(withLabels, true)), widget.Row(8, -1, append(r.buildWideScreenTools(), r.buildMoreToolsButton())...)))
 	}
 	return []fyne.CanvasObject{row(true), row(false)}
@@ -42,10 +42,10 @@ func (r *Page) toolbarVariantsWithBack() []fyne.CanvasObject {
 
 // backToPresenterFitsInToolbar reports whether the back-to-presenter button is needed and fits in the toolbar.
 func (r *Page) backToPresenterFitsInToolbar() bool {
-	if !r.readerView.OffPresentedPage || r.barsHidden || r.isTinyWindow || r.isNarrowReader() {
+	if !r.readerView.IsAwayFromPresentedPage || r.barsHidden || r.isTinyWindow || r.isNarrowReader() {
 		return false
 	}
-	rows := pane.MinSizes(r.toolbarVariantsWithBack())
+	rows := pane.MinSizes(r.toolbarVariantsWithBackButton())
 	return rows[len(rows)-1].Width <= r.Shell.Window.Canvas().Size().Width
 }
 

@@ -16,13 +16,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// passageFieldLines is the height of the text field in lines. Tiny screens use fewer.
-const passageFieldLines = 9
+// passageFieldLineCount is the height of the text field in lines. Tiny screens use fewer.
+const passageFieldLineCount = 9
 
 // passageEditor is the screen for editing one paragraph of a generated document.
 type passageEditor struct {
 	shell.BaseView
-	shell.DraftField
+	shell.TextFieldWithDraft
 	preview      *reportPreview
 	passage      protocol.Passage // the latest state that the user has seen
 	originalText string           // text when the editor opened
@@ -50,8 +50,8 @@ func (v *passageEditor) Draw() fyne.CanvasObject {
 	if fixed {
 		objects = append(objects, widget.NewText(i18n.T("papers.table"), widget.StyleBody))
 	} else {
-		v.EnsureField(a.Shell, "paper/"+v.preview.reportsPage.meetingID+"/"+v.preview.kind+"/"+string(v.preview.item)+"/"+v.passage.ID, func() *input.TextField {
-			lines := passageFieldLines
+		v.EnsureField(a.Shell, "paper/"+v.preview.reportsPage.meetingID+"/"+v.preview.reportKind+"/"+string(v.preview.item)+"/"+v.passage.ID, func() *input.TextField {
+			lines := passageFieldLineCount
 			if a.Shell.IsTinyWidth() {
 				lines = 4
 			}
@@ -69,26 +69,26 @@ func (v *passageEditor) Draw() fyne.CanvasObject {
 		if v.passage.SourceChanged {
 			caption = i18n.T("papers.source_news")
 		}
-		back := widget.NewButton(i18n.T("papers.undo"), widget.Outlined, func() { v.sendChange(protocol.PassageChange{Undo: true}) }).WithIcon(icons.Undo2)
-		objects = append(objects, widget.NewPanel(widget.Column(theme.Gap, widget.NewText(caption, widget.StyleStrong), widget.NewText(v.passage.GeneratedText, widget.StyleBody), widget.Flow(theme.Gap, back))))
+		back := widget.NewButton(i18n.T("papers.undo"), widget.ButtonOutlined, func() { v.sendChange(protocol.PassageChange{Undo: true}) }).WithIcon(icons.Undo2)
+		objects = append(objects, widget.NewPanel(widget.Column(theme.Gap, widget.NewText(caption, widget.StyleStrong), widget.NewText(v.passage.GeneratedText, widget.StyleBody), widget.NewWrappingRow(theme.Gap, back))))
 	}
 	var actions []fyne.CanvasObject
 	if v.passage.CanAppend {
-		actions = append(actions, widget.NewButton(i18n.T("papers.add"), widget.Outlined, v.addPassageAfter).WithIcon(icons.Plus))
+		actions = append(actions, widget.NewButton(i18n.T("papers.add"), widget.ButtonOutlined, v.addPassageAfter).WithIcon(icons.Plus))
 	}
 	if v.passage.Text != "" {
-		actions = append(actions, widget.NewButton(i18n.T("papers.leave_out"), widget.Outlined, func() { v.sendChange(protocol.PassageChange{}) }).WithIcon(icons.Trash2))
+		actions = append(actions, widget.NewButton(i18n.T("papers.leave_out"), widget.ButtonOutlined, func() { v.sendChange(protocol.PassageChange{}) }).WithIcon(icons.Trash2))
 	}
 	if len(actions) > 0 {
-		objects = append(objects, widget.Flow(theme.Gap, actions...))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, actions...))
 	}
 	var foot fyne.CanvasObject
 	if !fixed {
-		save := widget.NewButton(i18n.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
+		save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Check)
 		save.SetEnabled(!v.busy)
 		foot = pane.ButtonFooter([]fyne.CanvasObject{save})
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), a.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, pane.ReadingWidth, objects...), foot)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), a.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.LongTextWidth, objects...), foot)
 }
 
 // addPassageAfter opens an editor for adding text after this passage. If text was already added there, the editor opens
@@ -132,7 +132,7 @@ func (v *passageEditor) sendChange(c protocol.PassageChange) {
 		switch device.ErrorCode(err) {
 		case "":
 			v.Draft.Discard()
-			if v.preview.Shell.Top() == shell.View(v) {
+			if v.preview.Shell.TopView() == shell.View(v) {
 				v.preview.Shell.Pop()
 			}
 			return

@@ -27,7 +27,7 @@ func fakeWithMinutesText() *screentest.Fake {
 	for i := range all {
 		all[i].ETag = "m-" + all[i].ID
 	}
-	f.ReportText = protocol.ReportText{Passages: all, Orphaned: []protocol.Passage{{ID: "lost", Style: "blank", Text: "Thống nhất chủ trương.", By: "Trần Thu Vân", At: screentest.SampleMeetingTime}}, MayEdit: true}
+	f.ReportText = protocol.ReportText{Passages: all, PassagesWithDeletedSource: []protocol.Passage{{ID: "lost", Style: "blank", Text: "Thống nhất chủ trương.", By: "Trần Thu Vân", At: screentest.SampleMeetingTime}}, MayEdit: true}
 	return f
 }
 
@@ -66,14 +66,14 @@ func TestEditPassageInPlace(t *testing.T) {
 		t.Fatalf("field text = %q", field().Text())
 	}
 	field().SetTextAndMoveToEnd("Địa điểm: Hội trường.")
-	f.Err = device.NewError("changed") // a concurrent edit must not lose the typed text
+	f.CommandErr = device.NewError("changed") // a concurrent edit must not lose the typed text
 	f.ReportText.Passages[5].Text, f.ReportText.Passages[5].ETag = "Địa điểm: Tầng 2.", "m-2"
 	s.Tap(i18n.T("common.save"))
 	settle()
 	if field().Text() != "Địa điểm: Hội trường." || !s.ShowsText("Địa điểm: Tầng 2.") {
 		t.Error("the user's text or the concurrent edit is missing")
 	}
-	f.Err = nil
+	f.CommandErr = nil
 	s.Tap(i18n.T("common.save"))
 	settle()
 	s.ExpectCommands(`minutes of m: place m-place "Địa điểm: Hội trường." false`, `minutes of m: place m-2 "Địa điểm: Hội trường." false`)

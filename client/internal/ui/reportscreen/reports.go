@@ -57,7 +57,7 @@ func (v *reportsPage) Draw() fyne.CanvasObject {
 			continue
 		}
 		for _, i := range v.view.Items { // a restricted item has separate minutes
-			if i.Restricted && i.Readable {
+			if i.Restricted && i.CanReadDocuments {
 				objects = append(objects, v.buildReportRow(i18n.T("papers.apart", i.Number, i.Title), report, i.ID))
 			}
 		}
@@ -66,7 +66,7 @@ func (v *reportsPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.own"), Subtitle: i18n.T("papers.own_what"), ShowChevron: true},
 			func() { v.Shell.Push(&templatesPage{Area: v.Area, reports: v, scroll: pane.NewScroll()}) }))
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 
 // loadTemplates fetches the custom templates. If the request fails, only the default templates are offered.
@@ -81,7 +81,7 @@ func (v *reportsPage) loadTemplates() {
 
 // customTemplate returns the custom template for a kind of document, if there is one.
 func (v *reportsPage) customTemplate(kind string) (protocol.ReportTemplate, bool) {
-	at := slices.IndexFunc(v.templates, func(f protocol.ReportTemplate) bool { return f.Report == kind })
+	at := slices.IndexFunc(v.templates, func(f protocol.ReportTemplate) bool { return f.ReportKind == kind })
 	if at < 0 {
 		return protocol.ReportTemplate{}, false
 	}
@@ -90,18 +90,18 @@ func (v *reportsPage) customTemplate(kind string) (protocol.ReportTemplate, bool
 
 func (v *reportsPage) buildReportRow(title, kind string, item meeting.ItemID) fyne.CanvasObject {
 	get := func(key, format string) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), widget.Outlined, func() { v.export(kind, format, item) }).WithIcon(icons.Download)
+		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { v.export(kind, format, item) }).WithIcon(icons.Download)
 	}
 	openKey := "approving.look"
 	if v.view.IsSecretary {
 		openKey = "papers.open"
 	}
-	read := widget.NewButton(i18n.T(openKey), widget.Outlined, func() { v.Shell.Push(newReportPreview(v, kind, item, title)) }).WithIcon(icons.Pencil)
+	read := widget.NewButton(i18n.T(openKey), widget.ButtonOutlined, func() { v.Shell.Push(newReportPreview(v, kind, item, title)) }).WithIcon(icons.Pencil)
 	actions := []fyne.CanvasObject{read, get("papers.pdf", "pdf"), get("papers.word", "docx")}
 	if _, own := v.customTemplate(kind); own {
 		actions = append(actions, get("papers.word_own", session.FormatCustomTemplate))
 	}
-	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(title, widget.StyleHeading), widget.Flow(theme.Gap, actions...)))
+	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(title, widget.StyleHeading), widget.NewWrappingRow(theme.Gap, actions...)))
 }
 
 func (v *reportsPage) export(report, format string, item meeting.ItemID) {

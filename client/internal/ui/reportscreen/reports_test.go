@@ -13,24 +13,24 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// areaUnderTest returns the Area that the harness runs.
-func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// screensUnderTest returns the Area that the harness runs.
+func screensUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*Area](s) }
 
 // fakeClosedMeeting returns a fake whose user is the secretary of a closed meeting.
 func fakeClosedMeeting() *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.MeetingView.Phase, f.MeetingView.IsSecretary = meeting.Closed, true
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
-	f.MeetingView.Items[1].Restricted, f.MeetingView.Items[1].Readable = true, true
+	f.MeetingView.Items[1].Restricted, f.MeetingView.Items[1].CanReadDocuments = true, true
 	f.MeetingsView.CanCreate = true
-	f.TemplateRows = []protocol.ReportTemplate{{Report: protocol.ReportMinutes, Name: "Mẫu biên bản 2026.docx", At: screentest.SampleMeetingTime, By: "Trần Thu Vân"}}
+	f.TemplateRows = []protocol.ReportTemplate{{ReportKind: protocol.ReportMinutes, Name: "Mẫu biên bản 2026.docx", UploadedAt: screentest.SampleMeetingTime, UploaderName: "Trần Thu Vân"}}
 	return f
 }
 
 func openReports(s *screentest.Harness) {
 	s.Options.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
 	s.Options.PickFiles = func(fyne.Window, func([]admin.File)) {}
-	areaUnderTest(s).Open("m")
+	screensUnderTest(s).Open("m")
 	s.RunQueuedWork()
 }
 

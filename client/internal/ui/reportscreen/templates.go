@@ -36,19 +36,19 @@ func (v *templatesPage) Draw() fyne.CanvasObject {
 	for _, report := range protocol.ReportKinds() {
 		objects = append(objects, v.buildTemplateRow(report))
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 
 func (v *templatesPage) buildTemplateRow(kind string) fyne.CanvasObject {
 	f, own := v.reports.customTemplate(kind)
 	caption, word, actions := i18n.T("papers.own_usual"), "papers.own_choose", []fyne.CanvasObject{}
 	if own {
-		caption, word = display.JoinWithDots(f.Name, f.By, i18n.FormatShortDate(f.At.Local())), "papers.own_replace"
-		actions = append(actions, widget.NewButton(i18n.T("papers.own_drop"), widget.Outlined, func() { v.Reports.DeleteTemplate(kind, v.showTemplateChangeResult) }).WithIcon(icons.Trash2))
+		caption, word = display.JoinWithDots(f.Name, f.UploaderName, i18n.FormatShortDate(f.UploadedAt.Local())), "papers.own_replace"
+		actions = append(actions, widget.NewButton(i18n.T("papers.own_drop"), widget.ButtonOutlined, func() { v.Reports.DeleteTemplate(kind, v.showTemplateChangeResult) }).WithIcon(icons.Trash2))
 	}
-	choose := widget.NewButton(i18n.T(word), widget.Outlined, func() { v.chooseTemplateFile(kind) }).WithIcon(icons.Upload)
+	choose := widget.NewButton(i18n.T(word), widget.ButtonOutlined, func() { v.chooseTemplateFile(kind) }).WithIcon(icons.Upload)
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("papers.kind."+kind), widget.StyleHeading), widget.NewText(caption, widget.StyleBody),
-		widget.Flow(theme.Gap, append([]fyne.CanvasObject{choose}, actions...)...)))
+		widget.NewWrappingRow(theme.Gap, append([]fyne.CanvasObject{choose}, actions...)...)))
 }
 
 func (v *templatesPage) chooseTemplateFile(kind string) {

@@ -41,7 +41,7 @@ func serviceRequestKindLabel(kind secretariat.ServiceKind) string {
 }
 
 func serviceRequestStateLabel(c secretariat.ServiceRequest) string {
-	if c.State == secretariat.Requested {
+	if c.State == secretariat.ServiceRequestNew {
 		return i18n.T("call.state.called")
 	}
 	return i18n.T("call.state." + string(c.State))
@@ -64,7 +64,7 @@ func (a *Area) AnnouncementBanner(meetingID string) fyne.CanvasObject {
 // the pending requests above the buttons.
 type serviceRequestPage struct {
 	shell.BaseView
-	shell.DraftField // a question to the secretary
+	shell.TextFieldWithDraft // a question to the secretary
 	*Area
 	meetingID    string
 	requestsView requests.View
@@ -80,15 +80,15 @@ func (v *serviceRequestPage) Model() any {
 
 func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	if v.requestsView.CanAnnounce { // placed first because the list of calls may be long
-		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("notice.title"), widget.Outlined, func() {
+	if v.requestsView.CanSendAnnouncements { // placed first because the list of calls may be long
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("notice.title"), widget.ButtonOutlined, func() {
 			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, item: v.requestsView.Item, scroll: pane.NewScroll()})
-		}).WithIcon(icons.Send), widget.NewButton(i18n.T("notice.alone"), widget.Outlined, func() {
+		}).WithIcon(icons.Send), widget.NewButton(i18n.T("notice.alone"), widget.ButtonOutlined, func() {
 			v.Shell.Push(&recipientPicker{Area: v.Area, meetingID: v.meetingID, scroll: pane.NewScroll()})
 		}).WithIcon(icons.User)))
 	}
 	if v.requestsView.CanHandleRequests && len(v.requestsView.OpenRequests) == 0 {
-		objects = append(objects, widget.NewText(i18n.T("call.nobody"), widget.StyleLead))
+		objects = append(objects, widget.NewText(i18n.T("call.nobody"), widget.StyleCardTitle))
 	}
 	for _, c := range v.requestsView.OpenRequests {
 		objects = append(objects, v.buildPendingRequestPanel(c))
@@ -96,37 +96,37 @@ func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 	if v.requestsView.CanRequestAssistance {
 		objects = append(objects, v.buildOwnRequestsSection()...)
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
 }
 
 // buildPendingRequestPanel shows a pending assistance request with the buttons to handle it.
 func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceRequest) fyne.CanvasObject {
 	mark := func(key string, kind widget.ButtonKind, to secretariat.ServiceState) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), kind, func() { v.Shell.ShowCommandResult(v.Requests.SetRequestState(v.meetingID, c.ID, to)) }).WithHeight(widget.HeightLarge)
+		return widget.NewButton(i18n.T(key), kind, func() { v.Shell.ShowCommandResult(v.Requests.SetRequestState(v.meetingID, c.ID, to)) }).WithHeight(widget.ButtonHeightLarge)
 	}
 	seat := ""
-	if c.Seat > 0 {
-		seat = i18n.T("call.seat", c.Seat)
+	if c.SeatNumber > 0 {
+		seat = i18n.T("call.seat", c.SeatNumber)
 	}
 	seen := ""
-	if c.State == secretariat.Seen {
+	if c.State == secretariat.ServiceRequestSeen {
 		seen = serviceRequestStateLabel(c.ServiceRequest)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(serviceRequestKindLabel(c.Kind), c.Requester.Name), widget.StyleHeading),
-		widget.NewText(display.JoinWithDots(i18n.FormatTimeOfDay(c.Since.Local()), seat, c.Requester.Position, seen), widget.StyleSecondary)}
+		widget.NewText(display.JoinWithDots(i18n.FormatTimeOfDay(c.RequestedAt.Local()), seat, c.Requester.Position, seen), widget.StyleSecondary)}
 	if c.Text != "" {
 		objects = append(objects, widget.NewText(c.Text, widget.StyleBody))
 	}
-	buttons := []fyne.CanvasObject{mark("call.done", widget.Outlined, secretariat.Served)}
-	if c.Kind == secretariat.Question && !c.RequesterRemoved {
-		buttons = append(buttons, widget.NewButton(i18n.T("call.answer"), widget.Outlined, func() {
-			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: c.Requester, replyTo: c.ID, scroll: pane.NewScroll()})
-		}).WithHeight(widget.HeightLarge))
+	buttons := []fyne.CanvasObject{mark("call.done", widget.ButtonOutlined, secretariat.ServiceRequestDone)}
+	if c.Kind == secretariat.ServiceKindQuestion && !c.RequesterRemoved {
+		buttons = append(buttons, widget.NewButton(i18n.T("call.answer"), widget.ButtonOutlined, func() {
+			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: c.Requester, requestBeingAnswered: c.ID, scroll: pane.NewScroll()})
+		}).WithHeight(widget.ButtonHeightLarge))
 	}
-	if c.State == secretariat.Requested {
-		buttons = append([]fyne.CanvasObject{mark("call.seen", widget.Outlined, secretariat.Seen)}, buttons...)
+	if c.State == secretariat.ServiceRequestNew {
+		buttons = append([]fyne.CanvasObject{mark("call.seen", widget.ButtonOutlined, secretariat.ServiceRequestSeen)}, buttons...)
 	}
-	return widget.NewPanel(widget.Column(8, append(objects, widget.Flow(theme.Gap, buttons...))...))
+	return widget.NewPanel(widget.Column(8, append(objects, widget.NewWrappingRow(theme.Gap, buttons...))...))
 }
 
 // buildOwnRequestsSection returns the status of the user's own assistance requests and the controls to make a new one.
@@ -138,14 +138,14 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 			objects = append(objects, caption)
 			continue
 		}
-		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("call.withdraw"), widget.Outlined, func() {
-			v.Shell.ShowCommandResult(v.Requests.SetRequestState(v.meetingID, c.ID, secretariat.Withdrawn))
+		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("call.withdraw"), widget.ButtonOutlined, func() {
+			v.Shell.ShowCommandResult(v.Requests.SetRequestState(v.meetingID, c.ID, secretariat.ServiceRequestWithdrawn))
 		})))
 	}
 	var buttons []fyne.CanvasObject
 	for _, kind := range secretariat.ServiceKinds {
-		if kind != secretariat.Question {
-			buttons = append(buttons, widget.NewButton(serviceRequestKindLabel(kind), widget.Outlined, func() { v.Shell.ShowCommandResult(v.Requests.RequestAssistance(v.meetingID, kind, "")) }).WithHeight(widget.HeightLarge))
+		if kind != secretariat.ServiceKindQuestion {
+			buttons = append(buttons, widget.NewButton(serviceRequestKindLabel(kind), widget.ButtonOutlined, func() { v.Shell.ShowCommandResult(v.Requests.RequestAssistance(v.meetingID, kind, "")) }).WithHeight(widget.ButtonHeightLarge))
 		}
 	}
 	v.EnsureField(v.Shell, "call/"+v.meetingID, func() *input.TextField {
@@ -153,14 +153,16 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 		text.OnSubmitted = func(string) { v.sendQuestion() }
 		return text
 	})
-	return append(objects, widget.Flow(theme.Gap, buttons...), v.Field, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.Outlined, v.sendQuestion).WithIcon(icons.Send)))
+	return append(objects, widget.NewWrappingRow(theme.Gap, buttons...), v.Field, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.ButtonOutlined, v.sendQuestion).WithIcon(icons.Send)))
 }
 
 func (v *serviceRequestPage) sendQuestion() {
 	if v.Field.Text() == "" {
 		return // an empty question is an accidental tap
 	}
-	if !v.SubmitText(secretariat.MaxServiceTextLen, func(text string) error { return v.Requests.RequestAssistance(v.meetingID, secretariat.Question, text) }) {
+	if !v.SubmitText(secretariat.MaxServiceTextLen, func(text string) error {
+		return v.Requests.RequestAssistance(v.meetingID, secretariat.ServiceKindQuestion, text)
+	}) {
 		v.scroll.Refresh()
 		return
 	}
@@ -172,15 +174,15 @@ func (v *serviceRequestPage) sendQuestion() {
 // announcementForm is the screen on which the chair or a secretary writes an announcement.
 type announcementForm struct {
 	shell.BaseView
-	shell.DraftField
+	shell.TextFieldWithDraft
 	*Area
-	meetingID        string
-	item             meeting.ItemID // the running item, or "" if there is none
-	aboutCurrentItem bool
-	recipient        device.PersonRow // the only recipient; an empty ID means everybody
-	// replyTo is the assistance request that the announcement answers, or "".
-	replyTo secretariat.ServiceRequestID
-	scroll  *widget.Scroll
+	meetingID                string
+	item                     meeting.ItemID // the running item, or "" if there is none
+	isAboutCurrentAgendaItem bool
+	recipient                device.PersonRow // the only recipient; an empty ID means everybody
+	// requestBeingAnswered is the assistance request that the announcement answers, or "".
+	requestBeingAnswered secretariat.ServiceRequestID
+	scroll               *widget.Scroll
 }
 
 func (v *announcementForm) Title() string { return i18n.T("notice.title") }
@@ -194,24 +196,24 @@ func (v *announcementForm) Draw() fyne.CanvasObject {
 		objects = []fyne.CanvasObject{widget.NewText(i18n.T("notice.to", v.recipient.Name), widget.StyleHeading), v.Field}
 	}
 	if v.item != "" {
-		at := map[bool]int{true: 1}[v.aboutCurrentItem]
-		objects = append(objects, input.NewChoice([]string{i18n.T("notice.all"), i18n.T("notice.item")}, at, func(i int) { v.aboutCurrentItem = i == 1 }))
+		at := map[bool]int{true: 1}[v.isAboutCurrentAgendaItem]
+		objects = append(objects, input.NewChoice([]string{i18n.T("notice.all"), i18n.T("notice.item")}, at, func(i int) { v.isAboutCurrentAgendaItem = i == 1 }))
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 640,
-		append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))...), nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 640,
+		append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, v.send).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send)))...), nil)
 }
 
 func (v *announcementForm) send() {
 	item := meeting.ItemID("")
-	if v.aboutCurrentItem {
+	if v.isAboutCurrentAgendaItem {
 		item = v.item
 	}
 	if !v.SubmitText(secretariat.MaxAnnouncementTextLen, func(text string) error { return v.Requests.SendAnnouncement(v.meetingID, item, v.recipient.ID, text) }) {
 		v.scroll.Refresh()
 		return
 	}
-	if v.replyTo != "" {
-		_ = v.Requests.SetRequestState(v.meetingID, v.replyTo, secretariat.Served) // fails only if someone else has already served the call
+	if v.requestBeingAnswered != "" {
+		_ = v.Requests.SetRequestState(v.meetingID, v.requestBeingAnswered, secretariat.ServiceRequestDone) // fails only if someone else has already served the call
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()
@@ -242,5 +244,5 @@ func (v *recipientPicker) Draw() fyne.CanvasObject {
 			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: p, scroll: pane.NewScroll()})
 		}))
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
 }

@@ -14,8 +14,8 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// areaUnderTest returns the Area that the harness runs.
-func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// screensUnderTest returns the Area that the harness runs.
+func screensUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*Area](s) }
 
 func TestServiceRequestTakesOneTap(t *testing.T) {
 	s := screentest.New(t, screentest.FakeWithServiceCalls(false), screentest.VietnameseOptions(1), screentest.TabletSize)
@@ -32,7 +32,7 @@ func TestServiceRequestTakesOneTap(t *testing.T) {
 	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("call.seen"))
 	s.Tap(i18n.T("call.answer"))
-	s.Top().(*announcementForm).Field.SetText("Trang 14")
+	s.TopView().(*announcementForm).Field.SetText("Trang 14")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("mark c1 seen", `tell "" "binh" Trang 14`, "mark c2 done")
 }
@@ -52,7 +52,7 @@ func TestPrivateAnnouncement(t *testing.T) {
 	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("notice.alone"))
 	s.Tap("Trần Thị An")
-	s.Top().(*announcementForm).Field.SetText("Có điện thoại gấp")
+	s.TopView().(*announcementForm).Field.SetText("Có điện thoại gấp")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands(`tell "" "an" Có điện thoại gấp`)
 }
@@ -83,7 +83,7 @@ func TestServiceCallScreenshots(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := screentest.New(t, screentest.FakeWithServiceCalls(c.serve), c.look, c.size)
-			s.Push(&serviceRequestPage{Area: areaUnderTest(s), meetingID: "m", scroll: pane.NewScroll()})
+			s.Push(&serviceRequestPage{Area: screensUnderTest(s), meetingID: "m", scroll: pane.NewScroll()})
 			s.AssertScreenshot(name)
 		})
 	}

@@ -41,7 +41,7 @@ func AssertScreenshots(t *testing.T, cases []Case) {
 func AssertNotClipped(t *testing.T, cases []Case) {
 	uitest.RequireScreenshots(t)
 	for _, c := range cases {
-		if c.Options.Projector {
+		if c.Options.ShowProjectorView {
 			continue // the projector has a fixed size
 		}
 		for _, d := range uitest.Devices {

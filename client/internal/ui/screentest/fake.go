@@ -35,63 +35,63 @@ type Fake struct {
 	SearchedMeetingID string // the meeting whose search results were read last
 	PINResets         []protocol.PINReset
 	uitest.FakeDraftStore
-	UnsentCounts       votes.UnsentCounts
-	Rotation           int
-	OnExportProgress   func(annotations.DownloadProgress)
-	ExportFolder       annotations.Folder
-	PINChanges         []string // requested PIN changes: person, old PIN, new PIN
-	OnPINResult        func(error)
-	OnSwitchResult     func(err error) // completes a switch to another room
-	CurrentStage       device.Stage
-	RoomsView          device.RoomsView
-	SignInView         device.SignInView
-	MeetingsView       agenda.MeetingsView
-	MeetingView        agenda.MeetingView
-	AttendanceView     rollcall.AttendanceView
-	SeatsView          rollcall.SeatsView
-	ProjectorView      chair.ProjectorView
-	ReaderView         reader.View
-	SearchView         reader.SearchView
-	MeetingSearchView  reader.MeetingSearchView
-	BookmarkRows       []reader.Bookmark
-	LastPageRead       int
-	Doc                *FakeDocument
-	DocErr             error
-	Err                error // returned by commands
-	InkView            annotations.InkView
-	NoteRows           []annotations.NoteRow
-	VersionRows        []reader.VersionRow
-	PageMappingResult  []int // result of PageMapping
-	RecordedCommands   []string
-	ReadingListView    agenda.ReadingListView
-	Submissions        []admin.SubmissionDueRow
-	TakeoverRows       []admin.TakeoverCandidate
-	TemplateRows       []protocol.ReportTemplate
-	ReportText         protocol.ReportText
-	UnitNames          []string
-	ChairAbsenceResult chair.ChairAbsence
-	GuestCall          rollcall.GuestCall
-	FloorView          speakers.FloorView
-	QuestionsView      speakers.QuestionsView
-	MinutesView        minutes.View
-	ConclusionView     conclusions.View
-	RequestsView       requests.View
-	AnnouncementRows   []requests.Announcement
+	UnsentCounts          votes.UnsentCounts
+	DocumentQuarterTurns  int
+	OnExportProgress      func(annotations.DownloadProgress)
+	ExportFolder          annotations.DownloadFolder
+	RequestedPINChanges   []string // requested PIN changes: person, old PIN, new PIN
+	OnPINResult           func(error)
+	OnRoomSwitchResult    func(err error) // completes a switch to another room
+	CurrentSignInStage    device.SignInStage
+	RoomsView             device.RoomsView
+	SignInView            device.SignInView
+	MeetingsView          agenda.MeetingsView
+	MeetingView           agenda.MeetingView
+	AttendanceView        rollcall.AttendanceView
+	SeatsView             rollcall.SeatsView
+	ProjectorView         chair.ProjectorView
+	ReaderView            reader.View
+	SearchView            reader.SearchView
+	MeetingSearchView     reader.MeetingSearchView
+	BookmarkRows          []reader.Bookmark
+	LastPageRead          int
+	Doc                   *FakeDocument
+	DocumentLoadErr       error
+	CommandErr            error // returned by commands
+	InkView               annotations.InkView
+	NoteRows              []annotations.AnnotatedPageRow
+	VersionRows           []reader.VersionRow
+	PageMappingToReturn   []int // result of PageMapping
+	RecordedCommands      []string
+	ReadingListView       agenda.ReadingListView
+	Submissions           []admin.SubmissionDueRow
+	MeetingsToTakeOver    []admin.MeetingToTakeOver
+	TemplateRows          []protocol.ReportTemplate
+	ReportText            protocol.ReportText
+	OrganizationUnitNames []string
+	ChairAbsenceToReturn  chair.ChairAbsence
+	GuestCall             rollcall.RequestForGuestToEnter
+	FloorView             speakers.SpeakerQueueView
+	QuestionsView         speakers.QuestionsView
+	MinutesView           minutes.View
+	ConclusionView        conclusions.View
+	RequestsView          requests.View
+	AnnouncementRows      []requests.Announcement
 	FakeTasks
 }
 
-func (f *Fake) ChairAbsence() chair.ChairAbsence { return f.ChairAbsenceResult }
+func (f *Fake) ChairAbsence() chair.ChairAbsence { return f.ChairAbsenceToReturn }
 
 func (f *Fake) ContinueWithoutChair(a chair.ChairAbsence) error {
 	f.RecordedCommands = append(f.RecordedCommands, "go on "+a.Meeting)
-	f.ChairAbsenceResult = chair.ChairAbsence{}
-	return f.Err
+	f.ChairAbsenceToReturn = chair.ChairAbsence{}
+	return f.CommandErr
 }
 
-func (f *Fake) PendingGuestCall() rollcall.GuestCall { return f.GuestCall }
+func (f *Fake) PendingGuestCall() rollcall.RequestForGuestToEnter { return f.GuestCall }
 
-func (f *Fake) AcceptGuestCall(call rollcall.GuestCall) error {
-	f.GuestCall = rollcall.GuestCall{}
+func (f *Fake) AcceptGuestCall(call rollcall.RequestForGuestToEnter) error {
+	f.GuestCall = rollcall.RequestForGuestToEnter{}
 	return f.recordCommand("come in to %s of %s", call.Item, call.Meeting)
 }
 
@@ -101,10 +101,10 @@ func (f *Fake) record(format string, args ...any) {
 
 func (f *Fake) recordCommand(format string, args ...any) error {
 	f.record(format, args...)
-	return f.Err
+	return f.CommandErr
 }
 
-func (f *Fake) Stage() device.Stage { return f.CurrentStage }
+func (f *Fake) Stage() device.SignInStage { return f.CurrentSignInStage }
 
 func (f *Fake) Rooms() device.RoomsView { return f.RoomsView }
 
@@ -131,12 +131,12 @@ func (f *Fake) DismissRestoreReport() { f.record("understood") }
 func (f *Fake) Meetings() agenda.MeetingsView { return f.MeetingsView }
 
 func (f *Fake) SetPIN(person meeting.PersonID, oldPIN, pin string, done func(error)) {
-	f.PINChanges, f.OnPINResult = append(f.PINChanges, string(person)+" "+oldPIN+" "+pin), done
+	f.RequestedPINChanges, f.OnPINResult = append(f.RequestedPINChanges, string(person)+" "+oldPIN+" "+pin), done
 }
 
 func (f *Fake) SwitchRoom(room protocol.OtherRoom, id string, done func(error)) {
 	f.record("go to %s in %s", id, room.Name)
-	f.OnSwitchResult = done
+	f.OnRoomSwitchResult = done
 }
 
 func (f *Fake) OpenMeeting(id string) { f.record("open %s", id) }
@@ -159,8 +159,8 @@ func (f *Fake) WithdrawSubmission(id, item, submissionID string, done func(error
 	done(f.recordCommand("take back %s of %s of %s", submissionID, item, id))
 }
 
-func (f *Fake) TakeoverCandidates() []admin.TakeoverCandidate {
-	return slices.Clone(f.TakeoverRows)
+func (f *Fake) TakeoverCandidates() []admin.MeetingToTakeOver {
+	return slices.Clone(f.MeetingsToTakeOver)
 }
 
 func (f *Fake) TakeOverMeeting(id string, done func(error)) {
@@ -277,9 +277,9 @@ func (f *Fake) GoBack(string) error { return f.recordCommand("go back") }
 
 func (f *Fake) GoForward(string) error { return f.recordCommand("go forward") }
 
-func (f *Fake) DocumentRotation(string) int { return f.Rotation }
+func (f *Fake) DocumentRotation(string) int { return f.DocumentQuarterTurns }
 
-func (f *Fake) RotateDocument(string) { f.Rotation++ }
+func (f *Fake) RotateDocument(string) { f.DocumentQuarterTurns++ }
 
 func (f *Fake) LeaveReader(string) { f.record("left") }
 
@@ -294,7 +294,7 @@ func (f *Fake) SearchResults(id string) reader.SearchView {
 
 func (f *Fake) MeetingSearchResults() reader.MeetingSearchView { return f.MeetingSearchView }
 
-func (f *Fake) OrganizationUnits() []string { return f.UnitNames }
+func (f *Fake) OrganizationUnits() []string { return f.OrganizationUnitNames }
 
 func (f *Fake) FindMoreMeetings() { f.record("find more") }
 
@@ -316,7 +316,7 @@ func (f *Fake) Document(_ string, _ meeting.ItemID, hash string) (display.Docume
 		return f.DocumentByHash(hash), nil
 	}
 	if f.Doc == nil {
-		return nil, f.DocErr
+		return nil, f.DocumentLoadErr
 	}
 	f.Doc.ContentHash = hash
 	return f.Doc, nil
@@ -335,7 +335,7 @@ func (f *Fake) Versions(string, meeting.ItemID, meeting.DocumentID) (string, []r
 }
 
 func (f *Fake) PageMapping(string, meeting.ItemID, meeting.DocumentID, int, int) ([]int, bool) {
-	return f.PageMappingResult, f.PageMappingResult != nil
+	return f.PageMappingToReturn, f.PageMappingToReturn != nil
 }
 
 func (f *Fake) ProjectorInk() annotations.InkView { return f.InkView }
@@ -360,7 +360,7 @@ func (f *Fake) CopyInk(_ string, toShared bool) error {
 	return f.recordCommand("copy %t", toShared)
 }
 
-func (f *Fake) MyNotes(string) []annotations.NoteRow { return f.NoteRows }
+func (f *Fake) MyNotes(string) []annotations.AnnotatedPageRow { return f.NoteRows }
 
 func (f *Fake) MoveLaser(_ string, x, y float64, hidden bool) {
 	f.record("point %.0f %.0f %t", x, y, hidden)
@@ -371,7 +371,7 @@ func (f *Fake) Download(_ string, variant session.DownloadVariant, out io.WriteC
 	done(f.recordCommand("take home %s", variant))
 }
 
-func (f *Fake) DownloadAll(_ string, folder annotations.Folder, onProgress func(annotations.DownloadProgress)) {
+func (f *Fake) DownloadAll(_ string, folder annotations.DownloadFolder, onProgress func(annotations.DownloadProgress)) {
 	f.RecordedCommands = append(f.RecordedCommands, "take all home")
 	f.OnExportProgress, f.ExportFolder = onProgress, folder
 }
@@ -383,31 +383,31 @@ func (f *Fake) SelectSharedLayer(_ string, enabled bool) error {
 	return f.recordCommand("share %t", enabled)
 }
 
-func (f *Fake) AddStroke(_ string, target annotations.InkTarget, s ink.Stroke) error {
+func (f *Fake) AddStroke(_ string, target annotations.StrokeDestination, s ink.Stroke) error {
 	s.Page, s.Version = target.Page, target.Version
 	layer := &f.InkView.Private
 	if target.IsShared {
 		layer = &f.InkView.Shared
 	}
-	if f.Err == nil {
+	if f.CommandErr == nil {
 		*layer = layer.Apply(ink.StrokeAdded{Stroke: s}, string(f.InkView.Me), SampleMeetingTime)
 	}
 	return f.recordCommand("write %s", s.Tool)
 }
 
-func (f *Fake) SendLiveStroke(_ string, _ annotations.InkTarget, s ink.Stroke, from int, points []ink.Point) {
+func (f *Fake) SendLiveStroke(_ string, _ annotations.StrokeDestination, s ink.Stroke, from int, points []ink.Point) {
 	f.record("live %s %d+%d", s.Tool, from, len(points))
 }
 
-func (f *Fake) EraseStrokes(_ string, target annotations.InkTarget, results []annotations.EraseResult) error {
+func (f *Fake) EraseStrokes(_ string, target annotations.StrokeDestination, results []annotations.EraseResult) error {
 	for _, r := range results {
-		f.InkView.Private = f.InkView.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.Remainder}, "", SampleMeetingTime)
+		f.InkView.Private = f.InkView.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.RemainingPieces}, "", SampleMeetingTime)
 	}
 	return f.recordCommand("rub %d on page %d", len(results), target.Page)
 }
 
-// UseSeparateDocuments makes the fake return a separate document of 12 pages for each hash.
-func (f *Fake) UseSeparateDocuments() {
+// UseSeparateDocumentPerHash makes the fake return a separate document of 12 pages for each hash.
+func (f *Fake) UseSeparateDocumentPerHash() {
 	all := map[string]*FakeDocument{}
 	f.DocumentByHash = func(hash string) display.Document {
 		if all[hash] == nil {

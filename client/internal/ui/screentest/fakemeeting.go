@@ -18,7 +18,7 @@ import (
 func (f *Fake) Conclusion(string, meeting.ItemID) conclusions.View { return f.ConclusionView }
 
 func (f *Fake) RecordConclusion(_ string, item meeting.ItemID, text string) error {
-	if f.Err == nil {
+	if f.CommandErr == nil {
 		is := &f.ConclusionView.Item.Conclusion
 		*is = agenda.Conclusion{Revision: is.Revision + 1, Text: text, AuthorName: "Đỗ Thị Lan", At: SampleMeetingTime}
 	}
@@ -33,7 +33,7 @@ func (f *Fake) ShowConclusion(_ string, enabled bool) error {
 	return f.recordCommand("show conclusion %t", enabled)
 }
 
-func (f *Fake) Floor(string) speakers.FloorView { return f.FloorView }
+func (f *Fake) Floor(string) speakers.SpeakerQueueView { return f.FloorView }
 
 func (f *Fake) SpeakerCandidates(string) []device.PersonRow { return SamplePeople()[:4] }
 
@@ -69,8 +69,8 @@ func (f *Fake) NotesView(_ string, item meeting.ItemID, limit int) minutes.View 
 	return out
 }
 
-func (f *Fake) NoteTargets(string) []minutes.NoteTarget {
-	return []minutes.NoteTarget{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", NoteCount: 2}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true, NoteCount: 14}}
+func (f *Fake) NoteTargets(string) []minutes.ItemForNotes {
+	return []minutes.ItemForNotes{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", NoteCount: 2}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true, NoteCount: 14}}
 }
 
 func (f *Fake) UpdateNoteDraft(_ string, item meeting.ItemID, text string) {
@@ -78,7 +78,7 @@ func (f *Fake) UpdateNoteDraft(_ string, item meeting.ItemID, text string) {
 }
 
 func (f *Fake) TakeNote(_ string, item meeting.ItemID, text string) error {
-	if f.Err == nil {
+	if f.CommandErr == nil {
 		f.MinutesView.Rows = slices.Insert(f.MinutesView.Rows, 0, minutes.NoteRow{ID: "new", Item: "i2", ItemNumber: "2", Text: text, At: time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)})
 	}
 	return f.recordCommand("take %q %s", item, text)

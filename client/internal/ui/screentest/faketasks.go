@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-func (f *Fake) Subtasks(id task.ID) []tasks.Row {
-	return slices.DeleteFunc(slices.Concat(f.TaskBoard.AssignedToUser, f.TaskBoard.AssignedByUser), func(r tasks.Row) bool { return r.Parent != id })
+func (f *Fake) Subtasks(id task.ID) []tasks.TaskRow {
+	return slices.DeleteFunc(slices.Concat(f.TaskBoard.AssignedToUser, f.TaskBoard.AssignedByUser), func(r tasks.TaskRow) bool { return r.Parent != id })
 }
 
 // SubtaskAssignOptions returns the possible assignees of a subtask: everybody except the parent task's assigner and the
@@ -26,9 +26,9 @@ func (f *Fake) SubtaskAssignOptions(task.ID) tasks.AssignOptions {
 	return tasks.AssignOptions{CanAssign: true, CanAssignInOwnName: true, People: slices.DeleteFunc(SamplePeople(), no), RecentAssignees: SamplePeople()[2:3]}
 }
 
-func (f *Fake) NewSubtask(parent task.ID) tasks.Draft {
+func (f *Fake) NewSubtask(parent task.ID) tasks.TaskDraft {
 	r, _ := f.Task(parent)
-	return tasks.Draft{Parent: parent, DueDate: r.Due}
+	return tasks.TaskDraft{Parent: parent, DueDate: r.Due}
 }
 
 func (f *Fake) AmendTask(id task.ID, description string, helpers []meeting.PersonID) error {
@@ -47,48 +47,48 @@ func (f *Fake) SetTaskReminders(id task.ID, rules *task.ReminderRules) error {
 
 func (f *Fake) TaskReport(format string, filter session.TaskFilter, done func([]byte, error)) {
 	f.record("tasks as %s, over: %t", format, filter.IncludeFinished)
-	done([]byte(format), f.Err)
+	done([]byte(format), f.CommandErr)
 }
 
 func (f *Fake) TaskStatistics(_ session.TaskFilter, done func([]task.Stats, error)) {
-	if f.Err != nil {
-		done(nil, f.Err)
+	if f.CommandErr != nil {
+		done(nil, f.CommandErr)
 		return
 	}
 	done(SampleTaskStats, nil)
 }
 
 func (f *Fake) TaskCalendarURL(renew bool, done func(address string, err error)) {
-	if renew && f.Err == nil {
-		f.calendarRenewCount++
-		f.CalendarURL = fmt.Sprintf("https://192.168.1.10:8443/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.calendarRenewCount)
+	if renew && f.CommandErr == nil {
+		f.calendarURLRenewalCount++
+		f.CalendarURL = fmt.Sprintf("https://192.168.1.10:8443/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.calendarURLRenewalCount)
 	}
-	done(f.CalendarURL, f.Err)
+	done(f.CalendarURL, f.CommandErr)
 }
 
 func (f *Fake) RevokeTaskCalendar(done func(error)) {
-	if f.Err == nil {
+	if f.CommandErr == nil {
 		f.CalendarURL = ""
 	}
-	done(f.Err)
+	done(f.CommandErr)
 }
 
 // FakeTasks holds the task data of a fake.
 type FakeTasks struct {
-	TaskBoard       tasks.Board
-	MayAssign       bool
-	SuggestedDrafts []tasks.Draft // parsed from the conclusion
-	AssignedDrafts  []tasks.Draft
-	History         []tasks.HistoryEntry
-	Attachments     tasks.Attachments
-	Alerts          tasks.Alerts
-	Query           tasks.Query
-	PendingSendFunc func([]task.File) error // the step that waits for its uploads
-	Origin          tasks.Origin
-	// CalendarURL is the URL at which a calendar app can subscribe to the user's tasks. calendarRenewCount is how many
-	// times the URL was replaced with a new one.
-	CalendarURL        string
-	calendarRenewCount int
+	TaskBoard        tasks.Board
+	MayAssign        bool
+	SuggestedDrafts  []tasks.TaskDraft // parsed from the conclusion
+	AssignedDrafts   []tasks.TaskDraft
+	History          []tasks.HistoryEntry
+	Attachments      tasks.Attachments
+	Alerts           tasks.Alerts
+	Query            tasks.AssignedTaskQuery
+	SendAfterUploads func([]task.File) error // the step that waits for its uploads
+	Origin           tasks.Origin
+	// CalendarURL is the URL at which a calendar app can subscribe to the user's tasks. calendarURLRenewalCount is how
+	// many times the URL was replaced with a new one.
+	CalendarURL             string
+	calendarURLRenewalCount int
 }
 
 func (f *Fake) Board() tasks.Board { return f.TaskBoard }
@@ -99,12 +99,12 @@ func (f *Fake) TakeTaskAlerts() tasks.Alerts {
 	return w
 }
 
-func (f *Fake) AssignedTasks(query tasks.Query) []tasks.Group {
+func (f *Fake) AssignedTasks(query tasks.AssignedTaskQuery) []tasks.TaskGroup {
 	f.Query = query
 	if query.GroupBy == tasks.ByUnit {
-		return []tasks.Group{{Name: "Sở Tài chính", Rows: f.TaskBoard.AssignedByUser, OverdueCount: 1}}
+		return []tasks.TaskGroup{{Name: "Sở Tài chính", Rows: f.TaskBoard.AssignedByUser, OverdueCount: 1}}
 	}
-	return []tasks.Group{{Rows: f.TaskBoard.AssignedByUser}}
+	return []tasks.TaskGroup{{Rows: f.TaskBoard.AssignedByUser}}
 }
 
 func (f *Fake) CanAssignTasks() bool { return f.MayAssign }
@@ -119,11 +119,11 @@ func (f *Fake) AskTaskQuestion(id task.ID, text string) error {
 	return f.recordCommand("ask on %s: %s", id, text)
 }
 
-func (f *Fake) Task(id task.ID) (tasks.Row, bool) {
+func (f *Fake) Task(id task.ID) (tasks.TaskRow, bool) {
 	all := slices.Concat(f.TaskBoard.AssignedToUser, f.TaskBoard.AssignedByUser)
-	at := slices.IndexFunc(all, func(r tasks.Row) bool { return r.ID == id })
+	at := slices.IndexFunc(all, func(r tasks.TaskRow) bool { return r.ID == id })
 	if at < 0 {
-		return tasks.Row{}, false
+		return tasks.TaskRow{}, false
 	}
 	return all[at], true
 }
@@ -140,16 +140,16 @@ func (f *Fake) TaskAssignOptions() tasks.AssignOptions {
 }
 
 func (f *Fake) TaskMonthCalendar(month time.Time) tasks.MonthCalendar {
-	d := tasks.MonthCalendar{Today: SampleMeetingTime.Format(time.DateOnly)}
+	d := tasks.MonthCalendar{TodayDate: SampleMeetingTime.Format(time.DateOnly)}
 	for day := month; !month.IsZero() && day.Month() == month.Month(); day = day.AddDate(0, 0, 1) {
 		d.DaysOff = append(d.DaysOff, day.Weekday() == time.Saturday || day.Weekday() == time.Sunday)
 	}
 	return d
 }
 
-func (f *Fake) AssignTask(draft tasks.Draft) (task.ID, error) {
+func (f *Fake) AssignTask(draft tasks.TaskDraft) (task.ID, error) {
 	f.AssignedDrafts = append(f.AssignedDrafts, draft)
-	return "t", f.Err
+	return "t", f.CommandErr
 }
 
 // ParseTaskSentence recognizes one name and one date.
@@ -163,12 +163,12 @@ func (f *Fake) ParseTaskSentence(sentence string, _ task.Source) (assignee meeti
 	return assignee, nil, dueDate
 }
 
-func (f *Fake) SuggestConclusionTasks(string, meeting.ItemID) []tasks.Draft {
+func (f *Fake) SuggestConclusionTasks(string, meeting.ItemID) []tasks.TaskDraft {
 	return f.SuggestedDrafts
 }
 
-func (f *Fake) NewConclusionTask(id string, item meeting.ItemID) tasks.Draft {
-	return tasks.Draft{Assigner: "khoi", Source: task.Source{Meeting: id, Item: item, Conclusion: 2}}
+func (f *Fake) NewConclusionTask(id string, item meeting.ItemID) tasks.TaskDraft {
+	return tasks.TaskDraft{Assigner: "khoi", Source: task.Source{Meeting: id, Item: item, Conclusion: 2}}
 }
 
 func (f *Fake) AttachToStep(_ string, file admin.File) {
@@ -183,11 +183,11 @@ func (f *Fake) StepAttachments(string) tasks.Attachments {
 	return tasks.Attachments{Files: slices.Clone(f.Attachments.Files), SendPending: f.Attachments.SendPending}
 }
 
-func (f *Fake) CancelSendStep(string) { f.Attachments.SendPending, f.PendingSendFunc = false, nil }
+func (f *Fake) CancelSendStep(string) { f.Attachments.SendPending, f.SendAfterUploads = false, nil }
 
 func (f *Fake) SendStep(_ string, send func([]task.File) error) (bool, error) {
 	if slices.ContainsFunc(f.Attachments.Files, func(u admin.Upload) bool { return u.Stage != admin.UploadDone }) {
-		f.Attachments.SendPending, f.PendingSendFunc = true, send
+		f.Attachments.SendPending, f.SendAfterUploads = true, send
 		return true, nil
 	}
 	return false, send(make([]task.File, len(f.Attachments.Files)))
@@ -221,11 +221,11 @@ func (f *Fake) SubmitTaskResult(id task.ID, text string, files ...task.File) err
 	return f.recordCommand("hand in %s: %s, %d files", id, text, len(files))
 }
 
-func (f *Fake) ConfirmTaskComplete(r tasks.Row) error {
+func (f *Fake) ConfirmTaskComplete(r tasks.TaskRow) error {
 	return f.recordCommand("confirm %s of %s", r.Result.ID, r.ID)
 }
 
-func (f *Fake) RejectTaskResult(r tasks.Row, text string) error {
+func (f *Fake) RejectTaskResult(r tasks.TaskRow, text string) error {
 	return f.recordCommand("return %s of %s: %s", r.Result.ID, r.ID, text)
 }
 

@@ -33,8 +33,8 @@ type Harness struct {
 	*shell.Shell
 	T    *testing.T
 	Fake *Fake
-	// Areas holds a pointer to the App and to each of its areas; see AreaOf.
-	Areas []any
+	// ScreenGroups holds a pointer to the App and to each of its areas; see ScreensOf.
+	ScreenGroups []any
 	// OpenAgenda and OpenReader open the screens from which many tests start.
 	OpenAgenda, OpenReader func(meetingID string)
 	OpenSettings           func()
@@ -51,7 +51,7 @@ func New(t *testing.T, f *Fake, o shell.Options, size fyne.Size) *Harness {
 	w := test.NewTempWindow(t, nil)
 	w.SetPadded(false)
 	w.Resize(size)
-	s := Attach(f, w, o)
+	s := StartAppInWindow(f, w, o)
 	s.T, s.mainQueue = t, queue
 	t.Cleanup(func() {
 		s.Close()
@@ -61,8 +61,8 @@ func New(t *testing.T, f *Fake, o shell.Options, size fyne.Size) *Harness {
 	return s
 }
 
-// Attach starts the application in an existing window, for benchmarks. The caller must close it.
-func Attach(f *Fake, w fyne.Window, o shell.Options) *Harness {
+// StartAppInWindow starts the application in an existing window, for benchmarks. The caller must close it.
+func StartAppInWindow(f *Fake, w fyne.Window, o shell.Options) *Harness {
 	if BuildApp == nil {
 		panic("screentest: the package's TestMain must call apptest.Main")
 	}
@@ -71,9 +71,9 @@ func Attach(f *Fake, w fyne.Window, o shell.Options) *Harness {
 	return s
 }
 
-// AreaOf returns the application's area of type A, such as *agendascreen.Area.
-func AreaOf[A any](s *Harness) A {
-	for _, area := range s.Areas {
+// ScreensOf returns the application's area of type A, such as *agendascreen.Area.
+func ScreensOf[A any](s *Harness) A {
+	for _, area := range s.ScreenGroups {
 		if a, ok := area.(A); ok {
 			return a
 		}
@@ -85,14 +85,14 @@ func AreaOf[A any](s *Harness) A {
 // under the given name.
 func (s *Harness) AssertScreenshot(name string) {
 	s.T.Helper()
-	uitest.AssertSnapshot(s.T, name, s.Window.Canvas(), s.RunPending)
+	uitest.AssertSnapshot(s.T, name, s.Window.Canvas(), s.RunOneQueuedFunc)
 }
 
 // TopViewTypeName returns the type of the top view, such as "*agendascreen.itemPage", for tests outside its package.
-func (s *Harness) TopViewTypeName() string { return fmt.Sprintf("%T", s.Top()) }
+func (s *Harness) TopViewTypeName() string { return fmt.Sprintf("%T", s.TopView()) }
 
-// DrawnObject returns the object that the top view drew last.
-func (s *Harness) DrawnObject() fyne.CanvasObject {
+// LastDrawnObject returns the object that the top view drew last.
+func (s *Harness) LastDrawnObject() fyne.CanvasObject {
 	o := s.Window.Content()
 	for range 3 { // the layers, the ballot layout, the content
 		o = o.(*fyne.Container).Objects[0]
@@ -149,9 +149,9 @@ func (s *Harness) HasIconButton(label string) bool {
 	})
 }
 
-// RunPending runs one function queued for the main goroutine, waiting up to wait for it, and reports whether there was
-// one.
-func (s *Harness) RunPending(wait time.Duration) bool {
+// RunOneQueuedFunc runs one function queued for the main goroutine, waiting up to wait for it, and reports whether
+// there was one.
+func (s *Harness) RunOneQueuedFunc(wait time.Duration) bool {
 	select {
 	case f := <-s.mainQueue:
 		f()
@@ -226,7 +226,7 @@ func (s *Harness) ExpectCommands(want ...string) {
 
 // RunQueuedWork runs all queued main-goroutine work, so that server responses are shown.
 func (s *Harness) RunQueuedWork() {
-	for s.RunPending(0) {
+	for s.RunOneQueuedFunc(0) {
 	}
 }
 

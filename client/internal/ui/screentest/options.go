@@ -21,14 +21,14 @@ func LeftHandOptions() shell.Options {
 
 // FakeBallotOverlay is a ballot overlay that records the votes opened.
 type FakeBallotOverlay struct {
-	OpenedVotes       []string
-	UnsentInputResult bool
+	OpenedVoteIDs      []string
+	ReportsUnsentInput bool
 }
 
 func (*FakeBallotOverlay) Object() fyne.CanvasObject { return widget.Column(0) }
 
 func (o *FakeBallotOverlay) Open(vote agenda.VoteRef) {
-	o.OpenedVotes = append(o.OpenedVotes, string(vote.Vote))
+	o.OpenedVoteIDs = append(o.OpenedVoteIDs, string(vote.Vote))
 }
 
 func (*FakeBallotOverlay) Refresh() {}
@@ -39,7 +39,7 @@ func (*FakeBallotOverlay) IsModal() bool { return false }
 
 func (*FakeBallotOverlay) Back() bool { return false }
 
-func (o *FakeBallotOverlay) HasUnsentInput() bool { return o.UnsentInputResult }
+func (o *FakeBallotOverlay) HasUnsentInput() bool { return o.ReportsUnsentInput }
 
 func (*FakeBallotOverlay) Close() {}
 
@@ -77,7 +77,7 @@ func EnglishOptions(mode theme.Mode) shell.Options {
 func StubPickFiles(fyne.Window, func([]admin.File)) {}
 
 // StubConsoles makes the consoles available. Their content is tested in their own packages.
-var StubConsoles = shell.Consoles{
-	Chair:     func(string, fyne.Window, shell.Navigation) shell.Console { return nil },
-	Secretary: func(string, fyne.Window, shell.Navigation) shell.Console { return nil },
+var StubConsoles = shell.ConsoleConstructors{
+	Chair:     func(string, fyne.Window, shell.NavigationCallbacks) shell.Console { return nil },
+	Secretary: func(string, fyne.Window, shell.NavigationCallbacks) shell.Console { return nil },
 }

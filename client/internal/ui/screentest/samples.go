@@ -42,7 +42,7 @@ func SampleSignIn() device.SignInView {
 }
 
 func SampleMeetings() agenda.MeetingsView {
-	return agenda.MeetingsView{Status: agenda.Status{ConnState: session.Live}, Me: SampleUser, Loaded: true, CanCreate: true,
+	return agenda.MeetingsView{Status: agenda.Status{ConnState: session.ConnLive}, Me: SampleUser, Loaded: true, CanCreate: true,
 		Running: []agenda.MeetingRow{{ID: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
 			Starts: SampleMeetingTime.Add(-30 * time.Minute), Ends: SampleMeetingTime.Add(3 * time.Hour), Roles: []meeting.Role{meeting.Chair}}},
 		Upcoming: []agenda.MeetingRow{
@@ -65,41 +65,41 @@ func SamplePresentingView() agenda.PresentationView {
 }
 
 func SampleMeeting() agenda.MeetingView {
-	readable := func(r agenda.ItemRow) agenda.ItemRow { r.Readable = true; return r }
-	return agenda.MeetingView{Status: agenda.Status{ConnState: session.Live, TotalDocuments: 5, CachedDocuments: 3}, ID: "m", Exists: true,
-		Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
+	readable := func(r agenda.ItemRow) agenda.ItemRow { r.CanReadDocuments = true; return r }
+	return agenda.MeetingView{Status: agenda.Status{ConnState: session.ConnLive, TotalDocuments: 5, CachedDocuments: 3}, ID: "m", Exists: true,
+		Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseTranslationKey: "meetings.open",
 		Starts: SampleMeetingTime.Add(-30 * time.Minute), Ends: SampleMeetingTime.Add(3 * time.Hour), PresidingName: "Trần Minh Khôi", CurrentItem: "i2", Now: SampleMeetingTime, IsChair: true, IsSecretary: true,
 		Me: meeting.Participant{Person: "hoa", Name: SampleUser.Name, Roles: []meeting.Role{meeting.Chair}},
 		Items: []agenda.ItemRow{
-			readable(agenda.ItemRow{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Unit: "Sở Tài chính", State: meeting.Done, StateKey: "agenda.done", PlannedTime: 40 * time.Minute, UsedTime: 42 * time.Minute, Documents: SampleDocuments("i1")[:1]}),
-			readable(agenda.ItemRow{ID: "i2", Number: "2", Title: "Dự toán ngân sách nhà nước năm 2027", Unit: "Sở Tài chính", Reporter: "Lê Thu Hà", State: meeting.Running, StateKey: "agenda.running", IsCurrent: true, PlannedTime: 30 * time.Minute, UsedTime: 34 * time.Minute, ExceedsPlannedTime: true, Documents: SampleDocuments("i2")}),
-			readable(agenda.ItemRow{ID: "i3", Number: "2a", Title: "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030", Unit: "Sở Khoa học và Công nghệ", State: meeting.Waiting, StateKey: "agenda.planned", PlannedTime: 20 * time.Minute, Documents: SampleDocuments("i3")}),
-			{ID: "i4", Number: "3", TitleKey: "state.restricted", State: meeting.Waiting, StateKey: "agenda.planned", Restricted: true},
-			readable(agenda.ItemRow{ID: "i5", Number: "4", Title: "Quy hoạch khu đô thị ven sông", Unit: "Sở Xây dựng", State: meeting.Postponed, StateKey: "agenda.postponed", Reason: "chờ ý kiến thẩm định"}),
+			readable(agenda.ItemRow{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Unit: "Sở Tài chính", State: meeting.Done, StateTranslationKey: "agenda.done", PlannedTime: 40 * time.Minute, UsedTime: 42 * time.Minute, Documents: SampleDocuments("i1")[:1]}),
+			readable(agenda.ItemRow{ID: "i2", Number: "2", Title: "Dự toán ngân sách nhà nước năm 2027", Unit: "Sở Tài chính", ReporterName: "Lê Thu Hà", State: meeting.Running, StateTranslationKey: "agenda.running", IsCurrent: true, PlannedTime: 30 * time.Minute, UsedTime: 34 * time.Minute, ExceedsPlannedTime: true, Documents: SampleDocuments("i2")}),
+			readable(agenda.ItemRow{ID: "i3", Number: "2a", Title: "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030", Unit: "Sở Khoa học và Công nghệ", State: meeting.Waiting, StateTranslationKey: "agenda.planned", PlannedTime: 20 * time.Minute, Documents: SampleDocuments("i3")}),
+			{ID: "i4", Number: "3", TitleTranslationKey: "state.restricted", State: meeting.Waiting, StateTranslationKey: "agenda.planned", Restricted: true},
+			readable(agenda.ItemRow{ID: "i5", Number: "4", Title: "Quy hoạch khu đô thị ven sông", Unit: "Sở Xây dựng", State: meeting.Postponed, StateTranslationKey: "agenda.postponed", ReasonPostponedOrWithdrawn: "chờ ý kiến thẩm định"}),
 		},
 		Presenting: SamplePresentingView()}
 }
 
 func ViewFollowingPresenter() reader.View {
 	item := SampleMeeting().Items[1]
-	return reader.View{Status: agenda.Status{ConnState: session.Live}, Position: SamplePresentingView().Position, ItemRow: item, Document: item.Documents[0],
+	return reader.View{Status: agenda.Status{ConnState: session.ConnLive}, Position: SamplePresentingView().Position, ItemRow: item, Document: item.Documents[0],
 		DocumentHash: "h1", Page: 6, PageCount: 27, IsFollowingPresenter: true, Presenting: SamplePresentingView(), IsInPresentedDocument: true, HasPreviousPage: true, HasNextPage: true, CanRequestPresenterRole: true}
 }
 
 func ViewReadingIndependently() reader.View {
 	v := ViewFollowingPresenter()
-	v.IsFollowingPresenter, v.OffPresentedPage, v.Page, v.Position.Place.Page = false, true, 4, 4
+	v.IsFollowingPresenter, v.IsAwayFromPresentedPage, v.Page, v.Position.Place.Page = false, true, 4, 4
 	return v
 }
 
 func SampleProjector() chair.ProjectorView {
 	item := SampleMeeting().Items[1]
-	return chair.ProjectorView{Status: agenda.Status{ConnState: session.Live}, RoomName: "Phòng họp A - Trụ sở Ủy ban nhân dân", KeyCode: "KH7Q-2M4T-XW9P", JoinURL: "https://192.168.1.10:8443",
-		JoinLink: "https://192.168.1.10:8443/join?k=KH7Q2M4TXW9P", Meeting: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Phase: meeting.Open, PhaseKey: "meetings.open",
-		Item: item, Position: SamplePresentingView().Position, Document: item.Documents[0], DocumentHash: "h1", Page: 6, PageCount: 27, Presenter: "Lê Thu Hà", Now: SampleMeetingTime}
+	return chair.ProjectorView{Status: agenda.Status{ConnState: session.ConnLive}, RoomName: "Phòng họp A - Trụ sở Ủy ban nhân dân", ShortKeyFingerprint: "KH7Q-2M4T-XW9P", JoinURL: "https://192.168.1.10:8443",
+		QRCodeLink: "https://192.168.1.10:8443/join?k=KH7Q2M4TXW9P", Meeting: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Phase: meeting.Open, PhaseTranslationKey: "meetings.open",
+		Item: item, Position: SamplePresentingView().Position, Document: item.Documents[0], DocumentHash: "h1", Page: 6, PageCount: 27, PresenterName: "Lê Thu Hà", Now: SampleMeetingTime}
 }
 
 func SignedInFake() *Fake {
-	return &Fake{CurrentStage: device.StageSignedIn, MeetingsView: SampleMeetings(), MeetingView: SampleMeeting(), AttendanceView: rollcall.AttendanceView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}}}, ReaderView: ViewFollowingPresenter(), ProjectorView: SampleProjector(), Doc: &FakeDocument{PageCount: 27,
+	return &Fake{CurrentSignInStage: device.StageSignedIn, MeetingsView: SampleMeetings(), MeetingView: SampleMeeting(), AttendanceView: rollcall.AttendanceView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}}}, ReaderView: ViewFollowingPresenter(), ProjectorView: SampleProjector(), Doc: &FakeDocument{PageCount: 27,
 		OutlineEntries: []protocol.OutlineEntry{{Title: "Tình hình thực hiện năm 2026", Page: 2}, {Title: "Dự toán thu", Page: 9, Level: 1}, {Title: "Kiến nghị", Page: 26}}}}
 }

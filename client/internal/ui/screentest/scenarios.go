@@ -31,7 +31,7 @@ func FakeWithAttendance(asSecretary bool) *Fake {
 	}
 	f.MeetingView.Phase, f.MeetingView.IsSecretary, f.MeetingView.IsChair = meeting.Published, asSecretary, false
 	f.MeetingView.CheckIn = agenda.CheckInStatus{CanCheckIn: true}
-	f.AttendanceView = rollcall.AttendanceView{Exists: true, Title: f.MeetingView.Title, CanRecordAttendance: asSecretary, StandInCount: 1, OtherAttendeeCount: 4,
+	f.AttendanceView = rollcall.AttendanceView{MeetingExists: true, Title: f.MeetingView.Title, CanRecordAttendance: asSecretary, StandInCount: 1, OtherAttendeeCount: 4,
 		Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 11, Needed: 13}, RuleCitation: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
 		Rows: []rollcall.Attendee{
 			row("minh", "Nguyễn Văn Minh", "Chủ tịch Ủy ban nhân dân", attendance.Present, at(7, 52)),
@@ -57,9 +57,9 @@ const SampleConclusion = "Ủy ban nhân dân thống nhất nội dung Tờ tr�
 // FakeWithConclusion returns a fake whose running item has the given conclusion text, and sample texts that the editor
 // can insert.
 func FakeWithConclusion(text string) *Fake {
-	f := FakeTakingMinutes()
+	f := FakeWithSecretaryTakingMinutes()
 	row := f.MeetingView.Items[1]
-	row.Votes = []agenda.ItemVote{{VoteRef: agenda.VoteRef{Meeting: "m", Item: row.ID, Vote: "v"}, Announced: true,
+	row.Votes = []agenda.ItemVote{{VoteRef: agenda.VoteRef{Meeting: "m", Item: row.ID, Vote: "v"}, ResultAnnounced: true,
 		Question: "Thông qua nội dung trình Hội đồng nhân dân về kế hoạch đầu tư công", ResultText: poll.LiteralPhrase("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")}}
 	if text != "" {
 		row.Conclusion = agenda.Conclusion{Revision: 2, Text: text, AuthorName: "Đỗ Thị Lan", At: SampleMeetingTime}
@@ -96,7 +96,7 @@ func FakeWithExtremeData() *Fake {
 	for i := range items {
 		items[i] = f.MeetingView.Items[i%2]
 		items[i].ID, items[i].Number, items[i].Title = meeting.ItemID(fmt.Sprint("i", i+1)), fmt.Sprint(i+1), titles[i%3]
-		items[i].Unit, items[i].Reporter, items[i].Reason, items[i].IsCurrent = LongTitle, LongName, LongWord, i == 1
+		items[i].Unit, items[i].ReporterName, items[i].ReasonPostponedOrWithdrawn, items[i].IsCurrent = LongTitle, LongName, LongWord, i == 1
 		items[i].Documents = nil
 		for d := range 5 {
 			doc := SampleDocuments(items[i].ID)[d%2]
@@ -106,16 +106,16 @@ func FakeWithExtremeData() *Fake {
 	}
 	f.MeetingView.Items, f.MeetingView.Title, f.MeetingView.Place, f.MeetingView.PresidingName = items, LongTitle, LongWord, LongName
 	f.MeetingView.Presenting.DocumentTitle, f.MeetingView.Presenting.PresenterName = LongTitle, LongName
-	f.MeetingView.Status.ConnState = session.Offline
+	f.MeetingView.Status.ConnState = session.ConnOffline
 	f.ReaderView = ViewReadingIndependently()
 	f.ReaderView.IsInPresentedDocument, f.ReaderView.ItemRow, f.ReaderView.Document, f.ReaderView.Presenting = false, items[1], items[1].Documents[1], f.MeetingView.Presenting
 	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.PageCount, f.ReaderView.HasNewerVersion, f.ReaderView.ReadingAheadForbidden, f.ReaderView.LastAllowedPage = 4999, 4999, 5000, true, true, 5000
-	f.ReaderView.CanWithdrawRequest, f.ReaderView.PresenterRequestCount, f.ReaderView.Status.ConnState, f.ReaderView.CanTakePresenterRole = true, 99, session.Offline, true
+	f.ReaderView.CanWithdrawPresenterRequest, f.ReaderView.PresenterRequestCount, f.ReaderView.Status.ConnState, f.ReaderView.CanTakePresenterRole = true, 99, session.ConnOffline, true
 	f.Doc.PageCount = 5000
 	f.SearchView = SampleSearchResults()
 	for g := range f.SearchView.Groups {
 		for h := range f.SearchView.Groups[g].Hits {
-			f.SearchView.Groups[g].Hits[h].Before, f.SearchView.Groups[g].Hits[h].After = LongTitle, LongWord
+			f.SearchView.Groups[g].Hits[h].TextBefore, f.SearchView.Groups[g].Hits[h].TextAfter = LongTitle, LongWord
 		}
 	}
 	return f
@@ -125,7 +125,7 @@ func FakeWithExtremeData() *Fake {
 func FakeWithManyMeetings() *Fake {
 	f := SignedInFake()
 	f.MeetingsView.Running, f.MeetingsView.Past = nil, nil
-	f.UnitNames = []string{"Sở Tài chính", "Sở Xây dựng", "Văn phòng Ủy ban nhân dân"}
+	f.OrganizationUnitNames = []string{"Sở Tài chính", "Sở Xây dựng", "Văn phòng Ủy ban nhân dân"}
 	for i := range 50 {
 		m := agenda.MeetingRow{ID: fmt.Sprint("o", i), Title: fmt.Sprintf("Phiên họp thường kỳ lần thứ %d", 50-i), Kind: "Phiên họp thường kỳ", Place: "Phòng họp A",
 			Phase: meeting.Closed, PhaseKey: "meetings.closed", Starts: SampleMeetingTime.AddDate(0, 0, -14*(i+1))}
@@ -156,8 +156,8 @@ func FakeWithSearchResults() *Fake {
 	return f
 }
 
-// FakeTakingMinutes returns a fake whose user is a secretary taking notes on a running item.
-func FakeTakingMinutes() *Fake {
+// FakeWithSecretaryTakingMinutes returns a fake whose user is a secretary taking notes on a running item.
+func FakeWithSecretaryTakingMinutes() *Fake {
 	f := SignedInFake()
 	f.MeetingView.Phase, f.MeetingView.IsSecretary, f.MeetingView.IsChair = meeting.Open, true, false
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
@@ -176,11 +176,11 @@ func FakeWithServiceCalls(asSecretary bool) *Fake {
 	f := SignedInFake()
 	f.MeetingView.IsChair, f.MeetingView.IsSecretary = false, asSecretary
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
-	f.RequestsView = requests.View{CanRequestAssistance: true, OwnRequests: []secretariat.ServiceRequest{{ID: "c0", Kind: secretariat.Water, Since: at(40), State: secretariat.Seen}}}
+	f.RequestsView = requests.View{CanRequestAssistance: true, OwnRequests: []secretariat.ServiceRequest{{ID: "c0", Kind: secretariat.ServiceKindWater, RequestedAt: at(40), State: secretariat.ServiceRequestSeen}}}
 	if asSecretary {
-		f.RequestsView = requests.View{CanRequestAssistance: true, CanHandleRequests: true, CanAnnounce: true, Item: "i2", OpenRequests: []requests.AssistanceRequest{
-			{ServiceRequest: secretariat.ServiceRequest{ID: "c1", Kind: secretariat.Water, Since: at(40)}, Requester: device.PersonRow{ID: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch Ủy ban nhân dân"}, Seat: 2},
-			{ServiceRequest: secretariat.ServiceRequest{ID: "c2", Kind: secretariat.Question, Since: at(41), State: secretariat.Seen, Text: "Phụ lục 3 của nội dung 5 ở đâu?"}, Requester: device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"}, Seat: 7},
+		f.RequestsView = requests.View{CanRequestAssistance: true, CanHandleRequests: true, CanSendAnnouncements: true, Item: "i2", OpenRequests: []requests.AssistanceRequest{
+			{ServiceRequest: secretariat.ServiceRequest{ID: "c1", Kind: secretariat.ServiceKindWater, RequestedAt: at(40)}, Requester: device.PersonRow{ID: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch Ủy ban nhân dân"}, SeatNumber: 2},
+			{ServiceRequest: secretariat.ServiceRequest{ID: "c2", Kind: secretariat.ServiceKindQuestion, RequestedAt: at(41), State: secretariat.ServiceRequestSeen, Text: "Phụ lục 3 của nội dung 5 ở đâu?"}, Requester: device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"}, SeatNumber: 7},
 		}}
 	}
 	return f
@@ -191,10 +191,10 @@ func FakeWithServiceCalls(asSecretary bool) *Fake {
 func SampleSearchResults() reader.SearchView {
 	hit := func(doc meeting.DocumentID, hash string, page int, before, match, after string, y float64) reader.SearchHit {
 		return reader.SearchHit{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: doc, Version: 1, Page: page}}, Hash: hash,
-			Before: before, Match: match, After: after, Boxes: [][4]float64{{230, y, 300, y + 14}}}
+			TextBefore: before, MatchedText: match, TextAfter: after, LineRectangles: [][4]float64{{230, y, 300, y + 14}}}
 	}
 	return reader.SearchView{Phrase: "đầu tư", MatchDiacritics: true, HitCount: 4,
-		Groups: []reader.SearchGroup{
+		Groups: []reader.DocumentSearchHits{
 			{Item: "i2", ItemNumber: "2", Document: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Hash: "h1", Hits: []reader.SearchHit{
 				hit("d1", "h1", 6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng, trong đó", 205),
 				hit("d1", "h1", 6, "chi", "đầu tư", "xây dựng cơ bản", 380),
@@ -202,18 +202,18 @@ func SampleSearchResults() reader.SearchView {
 			{Item: "i2", ItemNumber: "2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Hash: "h2", Hits: []reader.SearchHit{
 				hit("d2", "h2", 3, "I. Chi", "đầu tư", "phát triển", 120)}},
 		},
-		Unsearchable: []reader.UnsearchableDocument{{Item: "i2", Document: "d3", Title: "Công văn 412/STC-NS", AllPagesAreScans: true}, {Item: "i2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", ScannedPageCount: 2}},
+		UnsearchableDocuments: []reader.UnsearchableDocument{{Item: "i2", Document: "d3", Title: "Công văn 412/STC-NS", AllPagesAreScans: true}, {Item: "i2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", ScannedPageCount: 2}},
 	}
 }
 
 // FakeBeforeMeeting returns a function that creates a Fake. In that Fake, the user is invited to a meeting that is
 // published but has not started.
-func FakeBeforeMeeting(i agenda.Invitation) func() *Fake {
+func FakeBeforeMeeting(i agenda.InvitationStatus) func() *Fake {
 	return func() *Fake {
 		f := SignedInFake()
 		f.MeetingsView.Running = nil
 		f.MeetingsView.Upcoming[0].Invitation = i
-		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
+		f.MeetingView.Phase, f.MeetingView.PhaseTranslationKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
 		f.MeetingView.IsChair, f.MeetingView.IsSecretary, f.MeetingView.Me.Roles, f.MeetingView.Invitation = false, false, nil, i
 		return f
 	}
@@ -221,12 +221,12 @@ func FakeBeforeMeeting(i agenda.Invitation) func() *Fake {
 
 // FakeWithNewDocuments returns a fake with new items and documents in a meeting that is today.
 func FakeWithNewDocuments() *Fake {
-	f := FakeBeforeMeeting(agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Coming}})()
+	f := FakeBeforeMeeting(agenda.InvitationStatus{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Coming}})()
 	f.ReadingListView = SampleReadingList()
 	f.MeetingsView.Upcoming[0].StartsToday = true
 	f.MeetingView.Items[0].Documents[0].LastReadPage, f.MeetingView.Items[0].Documents[0].LastReadVersion = 12, 0
 	f.MeetingView.Items[1].Documents[1].LastReadPage, f.MeetingView.Items[1].Documents[1].LastReadVersion = 4, 1
-	f.MeetingView.Items[2].Unseen, f.MeetingView.Items[2].AddedAfterInvitation = true, true
+	f.MeetingView.Items[2].NotYetSeenByUser, f.MeetingView.Items[2].AddedAfterInvitation = true, true
 	return f
 }
 
@@ -247,12 +247,12 @@ func FakeWithSubmissions() *Fake {
 
 // SampleTaskStats holds task statistics for two years.
 var SampleTaskStats = []task.Stats{
-	{Unit: "", Month: "2026-11", Open: 1},
-	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2025-12", OnTime: 9, Late: 1},
-	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2026-10", OnTime: 12, Late: 3, Open: 4},
-	{Unit: "Sở Tài chính", Month: "2026-10", OnTime: 21, Late: 2, Overdue: 1},
-	{Unit: "Sở Tài chính", Month: "2026-11", OnTime: 4, Open: 9, Overdue: 1},
-	{Unit: "Sở Xây dựng", Month: "2026-11", OnTime: 2, Late: 4, Open: 3, Overdue: 5},
+	{Unit: "", Month: "2026-11", OpenCount: 1},
+	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2025-12", CompletedOnTimeCount: 9, CompletedLateCount: 1},
+	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2026-10", CompletedOnTimeCount: 12, CompletedLateCount: 3, OpenCount: 4},
+	{Unit: "Sở Tài chính", Month: "2026-10", CompletedOnTimeCount: 21, CompletedLateCount: 2, OverdueCount: 1},
+	{Unit: "Sở Tài chính", Month: "2026-11", CompletedOnTimeCount: 4, OpenCount: 9, OverdueCount: 1},
+	{Unit: "Sở Xây dựng", Month: "2026-11", CompletedOnTimeCount: 2, CompletedLateCount: 4, OpenCount: 3, OverdueCount: 5},
 }
 
 // SampleReadingList returns the recent changes and the documents to read for two meetings.
@@ -266,8 +266,8 @@ func SampleReadingList() agenda.ReadingListView {
 	e := func(m, title, number string, at time.Time) agenda.ReadingListEntry {
 		return agenda.ReadingListEntry{MeetingID: m, MeetingTitle: title, Starts: at, Item: "i2", ItemNumber: number, ItemTitle: "Dự toán ngân sách nhà nước năm 2027"}
 	}
-	of := func(e agenda.ReadingListEntry, k agenda.UpdateKind, d agenda.DocumentRow, duty agenda.Duty) agenda.ReadingListEntry {
-		e.Kind, e.Document, e.Duty = k, d, duty
+	of := func(e agenda.ReadingListEntry, k agenda.UpdateKind, d agenda.DocumentRow, duty agenda.ItemResponsibility) agenda.ReadingListEntry {
+		e.Kind, e.Document, e.UserResponsibility = k, d, duty
 		return e
 	}
 	now, later := e("m", title, "2", SampleMeetingTime), e("n", next, "1", SampleMeetingTime.Add(48*time.Hour))
@@ -275,7 +275,7 @@ func SampleReadingList() agenda.ReadingListView {
 	moved.Item, moved.ItemNumber = "", ""
 	return agenda.ReadingListView{
 		Updates: []agenda.ReadingListEntry{of(now, agenda.UpdateKindVersion, renewed, ""), of(now, agenda.UpdateKindDocument, fresh, ""), of(later, agenda.UpdateKindItem, agenda.DocumentRow{}, ""), moved},
-		PriorityDocuments: []agenda.ReadingListEntry{of(now, "", fresh, agenda.DutyVote), of(now, "", renewed, agenda.DutyReport),
-			of(later, "", fresh, agenda.DutyDecide), of(later, "", fresh, agenda.DutyVote)},
+		PriorityDocuments: []agenda.ReadingListEntry{of(now, "", fresh, agenda.ResponsibilityToVote), of(now, "", renewed, agenda.ResponsibilityToReport),
+			of(later, "", fresh, agenda.ResponsibilityToDecide), of(later, "", fresh, agenda.ResponsibilityToVote)},
 	}
 }

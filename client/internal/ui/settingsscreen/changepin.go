@@ -72,11 +72,11 @@ func (v *changePINPage) Draw() fyne.CanvasObject {
 	if v.err != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(v.err), "", nil))
 	}
-	save := widget.NewButton(i18n.T("common.save"), widget.Filled, v.submit)
+	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.submit)
 	save.SetEnabled(!v.busy)
 	objects = append(objects, v.oldPINField, v.newPINField, v.confirmField,
-		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.Shell.Pop), save))
-	return widget.Frame(top, pane.ScrollBody(v.scroll, 640, objects...), nil)
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, v.Shell.Pop), save))
+	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, 640, objects...), nil)
 }
 
 // submit validates the fields and requests the PIN change.
@@ -109,7 +109,7 @@ func (v *changePINPage) showPINChangeResult(err error) {
 		return
 	}
 	v.busy, v.err = false, err
-	if v.Shell.Top() != shell.View(v) {
+	if v.Shell.TopView() != shell.View(v) {
 		return // the user has left the screen
 	}
 	if err != nil {
@@ -123,7 +123,7 @@ func (v *changePINPage) showPINChangeResult(err error) {
 // ShowPINResetNotices tells the user, after sign-in, who has reset their PIN and when.
 func (a *Area) ShowPINResetNotices() {
 	resets := a.Device.TakePINResetNotices()
-	if len(resets) == 0 || a.Shell.Options.Projector || a.Agenda.Meetings().Me.IsProjector { // nobody could dismiss it there
+	if len(resets) == 0 || a.Shell.Options.ShowProjectorView || a.Agenda.Meetings().Me.IsProjector { // nobody could dismiss it there
 		return
 	}
 	var lines []string

@@ -27,15 +27,15 @@ type helpPage struct {
 
 // OpenHelp shows the help, unless it is already shown.
 func (a *Area) OpenHelp() {
-	switch a.Shell.Top().(type) {
+	switch a.Shell.TopView().(type) {
 	case *helpPage, *guidePage:
 		return
 	}
 	a.Shell.Push(&helpPage{Area: a, scroll: pane.NewScroll()})
 }
 
-// helpTextKeysByRole maps each role to the translation keys of its help text.
-var helpTextKeysByRole = map[string][]string{
+// helpTranslationKeysByRole maps each role to the translation keys of its help text.
+var helpTranslationKeysByRole = map[string][]string{
 	"role.delegate":  {"help.delegate_follow", "help.delegate_apart", "help.delegate_search", "help.delegate_offline", "help.delegate_answer", "help.delegate_new", "help.delegate_comfort"},
 	"role.presenter": {"help.presenter_ask", "help.presenter_turn", "help.presenter_present"},
 	"role.chair":     {"help.chair_next", "help.chair_give", "help.chair_back"},
@@ -43,10 +43,10 @@ var helpTextKeysByRole = map[string][]string{
 	"role.projector": {"help.projector_start", "help.projector_alone"},
 }
 
-// helpShortcuts lists the keyboard shortcuts with the translation keys of their descriptions. Do not put a space after
-// an arrow character. Fyne would draw the space in the arrow's font, and in the browser that font has no space
-// character.
-var helpShortcuts = [][2]string{
+// keyboardShortcutHelpRows lists the keyboard shortcuts with the translation keys of their descriptions. Do not put a
+// space after an arrow character. Fyne would draw the space in the arrow's font, and in the browser that font has no
+// space character.
+var keyboardShortcutHelpRows = [][2]string{
 	{"←/→", "help.key_turn"}, {"PgUp PgDn", "help.key_leaf"}, {"↑/↓", "help.key_move"}, {"Home End", "help.key_ends"},
 	{"+ - 0", "help.key_zoom"}, {"W", "help.key_fit"}, {"Ctrl+F /", "help.key_search"}, {"F3", "help.key_hit"},
 	{"Alt+←/→", "help.key_back"}, {"B", "help.key_bookmark"}, {"T", "help.key_text"}, {"G", "help.key_pages"}, {"Esc", "help.key_escape"}, {"F1 ?", "help.key_help"},
@@ -82,13 +82,13 @@ func (v *helpPage) Title() string { return i18n.T("help.inside") }
 
 func (v *helpPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, i18n.T("help.inside"))
-	return widget.Frame(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
+	return widget.NewTopMiddleBottomLayout(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		sections := append(v.guideSection(), v.roleSections()...)
 		if wide {
-			keys := widget.NewScroll(widget.Inset(16, 20, widget.Column(theme.Gap, v.shortcutSection()...)))
-			return pane.WithSidebar(pane.ScrollBody(v.scroll, pane.ListWidth, sections...), keys, 440)
+			keys := widget.NewScroll(widget.WithPadding(16, 20, widget.Column(theme.Gap, v.shortcutSection()...)))
+			return pane.WithSidebar(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, sections...), keys, 440)
 		}
-		return pane.ScrollBody(v.scroll, pane.ListWidth, append(sections, v.shortcutSection()...)...)
+		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, append(sections, v.shortcutSection()...)...)
 	}), nil)
 }
 
@@ -101,12 +101,12 @@ func (v *helpPage) guideSection() []fyne.CanvasObject {
 	var first []string
 	roles := v.roles()
 	if slices.Contains(roles, "role.chair") {
-		first = append(first, guide.Chair)
+		first = append(first, guide.ChairGuideFile)
 	}
 	if slices.Contains(roles, "role.secretary") {
-		first = append(first, guide.Desk)
+		first = append(first, guide.SecretaryGuideFile)
 	}
-	for _, g := range guide.All(append(first, guide.Delegate, guide.SignIn)...) {
+	for _, g := range guide.All(append(first, guide.DelegateGuideFile, guide.SignIn)...) {
 		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.BookOpen}, Title: g.Title, ShowChevron: true}, func() { v.openGuide(guide.Link{File: g.File}) })
 		card.OnFocus(func() { v.scroll.ScrollIntoView(card) })
 		out = append(out, card)
@@ -117,9 +117,9 @@ func (v *helpPage) guideSection() []fyne.CanvasObject {
 func (v *helpPage) roleSections() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, role := range v.roles() {
-		out = append(out, widget.Inset(0, 4, widget.NewText(i18n.T(role), widget.StyleHeading)))
-		for _, line := range helpTextKeysByRole[role] {
-			out = append(out, widget.Row(10, 1, widget.NewIcon(icons.Check, theme.Accent, 24), widget.NewText(i18n.T(line), widget.StyleBody)))
+		out = append(out, widget.WithPadding(0, 4, widget.NewText(i18n.T(role), widget.StyleHeading)))
+		for _, line := range helpTranslationKeysByRole[role] {
+			out = append(out, widget.Row(10, 1, widget.NewIcon(icons.Check, theme.AccentColor, 24), widget.NewText(i18n.T(line), widget.StyleBody)))
 		}
 	}
 	return out
@@ -127,7 +127,7 @@ func (v *helpPage) roleSections() []fyne.CanvasObject {
 
 func (v *helpPage) shortcutSection() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("help.keys"), widget.StyleHeading)}
-	for _, k := range helpShortcuts {
+	for _, k := range keyboardShortcutHelpRows {
 		out = append(out, widget.Row(12, 1, widget.NewChip(k[0], widget.ChipNeutral), widget.NewText(i18n.T(k[1]), widget.StyleSecondary)))
 	}
 	return out
@@ -152,5 +152,5 @@ func (v *guidePage) Title() string { return i18n.T("help.inside") }
 func (v *guidePage) TypedKey(e *fyne.KeyEvent) { v.view.HandleKey(e) }
 
 func (v *guidePage) Draw() fyne.CanvasObject {
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), v.view, nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), v.view, nil)
 }

@@ -50,9 +50,9 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.currentUser.ID != "" {
 		objects = append(objects, widget.NewText(v.currentUser.Name, widget.StyleHeading),
-			widget.NewText(display.JoinWithDots(v.currentUser.Position, v.currentUser.Unit, v.roomName), widget.StyleSecondary.Colored(theme.Secondary)))
+			widget.NewText(display.JoinWithDots(v.currentUser.Position, v.currentUser.Unit, v.roomName), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 		if v.currentUser.IsAdmin && v.OpenServerConsole != nil {
-			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("machine.title"), widget.Outlined, v.OpenServerConsole).WithIcon(icons.Monitor)))
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("machine.title"), widget.ButtonOutlined, v.OpenServerConsole).WithIcon(icons.Monitor)))
 		}
 	}
 	objects = append(objects,
@@ -63,18 +63,18 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 		pane.WithLabelAbove("settings.hand", v.buildOnOffChoice("settings.right_hand", "settings.left_hand", v.Shell.Preferences().LeftHand, func(p *shell.Preferences, on bool) { p.LeftHand = on })),
 		pane.WithLabelAbove("settings.motion", v.buildOnOffChoice("settings.motion_on", "settings.motion_off", v.Shell.Preferences().Still, func(p *shell.Preferences, on bool) { p.Still = on })))
 	if v.Shell.Options.ToggleFullScreen != nil {
-		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("settings.full_screen"), widget.Outlined, v.Shell.Options.ToggleFullScreen).WithIcon(icons.Maximize)))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("settings.full_screen"), widget.ButtonOutlined, v.Shell.Options.ToggleFullScreen).WithIcon(icons.Maximize)))
 	}
-	help := widget.NewButton(i18n.T("help.inside"), widget.Outlined, v.OpenHelp).WithIcon(icons.Info)
+	help := widget.NewButton(i18n.T("help.inside"), widget.ButtonOutlined, v.OpenHelp).WithIcon(icons.Info)
 	if v.currentUser.ID == "" {
-		objects = append(objects, widget.Flow(theme.Gap, help))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, help))
 	} else {
-		objects = append(objects, widget.Flow(theme.Gap, help,
-			widget.NewButton(i18n.T("signin.change_pin"), widget.Outlined, func() { v.Shell.Push(newChangePINPage(v.Area)) }).WithIcon(icons.KeyRound)))
-		out := widget.NewButton(i18n.T("signin.sign_out"), widget.Danger, v.confirmSignOut).WithIcon(icons.LogOut)
-		objects = append(objects, widget.Inset(0, 8, widget.Divider()), widget.Flow(theme.Gap, out))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, help,
+			widget.NewButton(i18n.T("signin.change_pin"), widget.ButtonOutlined, func() { v.Shell.Push(newChangePINPage(v.Area)) }).WithIcon(icons.KeyRound)))
+		out := widget.NewButton(i18n.T("signin.sign_out"), widget.ButtonDestructive, v.confirmSignOut).WithIcon(icons.LogOut)
+		objects = append(objects, widget.WithPadding(0, 8, widget.Divider()), widget.NewWrappingRow(theme.Gap, out))
 	}
-	return widget.Frame(top, pane.ScrollBody(v.scroll, 640, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, 640, objects...), nil)
 }
 
 // buildOnOffChoice builds a two-option choice for a boolean preference. offKey and onKey are translation keys.
@@ -147,11 +147,11 @@ func (v *settingsPage) confirmSignOut() {
 // nil if everything is sent.
 func (a *Area) unsentDataWarnings() (lines []string) {
 	u := a.Votes.CountUnsent()
-	if u.Ballots > 0 {
-		lines = append(lines, i18n.N("signin.unsent_ballots", u.Ballots))
+	if u.BallotCount > 0 {
+		lines = append(lines, i18n.N("signin.unsent_ballots", u.BallotCount))
 	}
-	if u.Commands > 0 {
-		lines = append(lines, i18n.N("signin.unsent_wishes", u.Commands))
+	if u.OtherCommandCount > 0 {
+		lines = append(lines, i18n.N("signin.unsent_wishes", u.OtherCommandCount))
 	}
 	if len(lines) > 0 {
 		lines = append(lines, i18n.T("signin.unsent_help"))

@@ -17,7 +17,7 @@ func TestServerConsoleIsForSecretariesOnly(t *testing.T) {
 	for _, desk := range []bool{false, true} {
 		f, o := screentest.SignedInFake(), screentest.VietnameseOptions(1)
 		f.MeetingsView.Me.IsAdmin = desk
-		o.Consoles.ServerStatus = func(fyne.Window, shell.Navigation) shell.Console { return nil }
+		o.Consoles.ServerStatus = func(fyne.Window, shell.NavigationCallbacks) shell.Console { return nil }
 		s := screentest.New(t, f, o, screentest.TabletSize)
 		s.OpenSettings()
 		if s.ShowsText(i18n.T("machine.title")) != desk {
@@ -37,14 +37,14 @@ func TestSignOutWarnsOfUnsentData(t *testing.T) {
 		ask    string
 	}{
 		"nothing": {votes.UnsentCounts{}, false, []string{i18n.T("signin.sign_out_help")}, "signin.sign_out"},
-		"a ballot and notes": {votes.UnsentCounts{Ballots: 1, Commands: 2}, false,
+		"a ballot and notes": {votes.UnsentCounts{BallotCount: 1, OtherCommandCount: 2}, false,
 			[]string{i18n.N("signin.unsent_ballots", 1), i18n.N("signin.unsent_wishes", 2), i18n.T("signin.unsent_help")}, "signin.unsent_out"},
 		"a ballot half filled in": {votes.UnsentCounts{}, true, []string{i18n.T("signin.unsent_draft")}, "signin.unsent_out"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := screentest.SignedInFake()
 			f.UnsentCounts = c.unsent
-			over := &screentest.FakeBallotOverlay{UnsentInputResult: c.draft}
+			over := &screentest.FakeBallotOverlay{ReportsUnsentInput: c.draft}
 			o := screentest.VietnameseOptions(1)
 			o.Consoles.Ballot = over.Factory
 			s := screentest.New(t, f, o, screentest.TabletSize)
@@ -79,7 +79,7 @@ func TestUnsentWarningScreenshots(t *testing.T) {
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			f := p.fake()
-			f.UnsentCounts = votes.UnsentCounts{Ballots: 1, Commands: 3}
+			f.UnsentCounts = votes.UnsentCounts{BallotCount: 1, OtherCommandCount: 3}
 			s := screentest.New(t, f, p.options, p.size)
 			s.OpenSettings()
 			s.Tap(i18n.T("signin.sign_out"))

@@ -33,14 +33,16 @@ type BallotOverlay interface {
 }
 
 func (s *Shell) ballotLayer() fyne.CanvasObject {
-	if s.ballot == nil {
+	if s.ballotOverlay == nil {
 		return container.NewWithoutLayout()
 	}
-	return s.ballot.Object()
+	return s.ballotOverlay.Object()
 }
 
 // HasUnsentBallot reports whether the user has started to fill in a ballot, which would be lost on sign-out.
-func (s *Shell) HasUnsentBallot() bool { return s.ballot != nil && s.ballot.HasUnsentInput() }
+func (s *Shell) HasUnsentBallot() bool {
+	return s.ballotOverlay != nil && s.ballotOverlay.HasUnsentInput()
+}
 
 // ballotBarLayout keeps the screens above the collapsed ballot bar at the bottom edge, so that the bar never hides a
 // button.
@@ -64,10 +66,10 @@ func (a *ballotBarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 }
 
 func (a *ballotBarLayout) currentBarHeight() float32 {
-	if a.shell.ballot == nil {
+	if a.shell.ballotOverlay == nil {
 		return 0
 	}
-	return a.shell.ballot.BannerHeight()
+	return a.shell.ballotOverlay.BannerHeight()
 }
 
 // relayout resizes the screens if the height of the ballot bar has changed.
@@ -78,14 +80,14 @@ func (a *ballotBarLayout) relayout() {
 	}
 }
 
-func (s *Shell) isBallotOpen() bool { return s.ballot != nil && s.ballot.IsModal() }
+func (s *Shell) isBallotOpen() bool { return s.ballotOverlay != nil && s.ballotOverlay.IsModal() }
 
 func (s *Shell) refreshBallot() {
-	if s.ballot == nil || s.signInStage != device.StageSignedIn {
+	if s.ballotOverlay == nil || s.signInStage != device.StageSignedIn {
 		return
 	}
 	before := s.isBallotOpen()
-	s.ballot.Refresh()
+	s.ballotOverlay.Refresh()
 	s.ballotLayout.relayout()
 	if s.isBallotOpen() && !before {
 		s.Window.Canvas().Unfocus() // the covered screen must not receive keys
@@ -94,10 +96,10 @@ func (s *Shell) refreshBallot() {
 
 // OpenVote opens a vote in the ballot overlay, if there is an overlay.
 func (s *Shell) OpenVote(vote agenda.VoteRef) {
-	if s.ballot == nil {
+	if s.ballotOverlay == nil {
 		return
 	}
-	s.ballot.Open(vote)
+	s.ballotOverlay.Open(vote)
 	s.ballotLayout.relayout()
 	if s.isBallotOpen() {
 		s.Window.Canvas().Unfocus()

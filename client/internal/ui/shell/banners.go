@@ -19,7 +19,7 @@ func (s *Shell) withUnencryptedWarning(screens fyne.CanvasObject) fyne.CanvasObj
 		return screens
 	}
 	s.unencryptedWarning = widget.NewBanner(widget.BannerError, i18n.T("clear.banner_short"), "", nil)
-	return widget.Frame(s.unencryptedWarning, screens, nil)
+	return widget.NewTopMiddleBottomLayout(s.unencryptedWarning, screens, nil)
 }
 
 // translateUnencryptedWarning updates the warning to the current language.
@@ -34,7 +34,7 @@ func (s *Shell) translateUnencryptedWarning() {
 func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	switch status.ConnState {
-	case session.Offline:
+	case session.ConnOffline:
 		if s.IsPhoneWidth() {
 			out = append(out, buildOfflineIndicator(status.PendingCommands))
 			break
@@ -44,7 +44,7 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 			text += " " + i18n.N("state.pending", status.PendingCommands)
 		}
 		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
-	case session.Ended:
+	case session.ConnEnded:
 		out = append(out, s.buildSessionEndedBanner(status.EndErrorCode))
 	}
 	if status.ResentNotes > 0 || status.LostTitles != "" {
@@ -72,7 +72,7 @@ func buildOfflineIndicator(pendingCount int) fyne.CanvasObject {
 	if pendingCount > 0 {
 		text = i18n.T("state.offline_waits", pendingCount)
 	}
-	return widget.Row(8, 1, widget.NewIcon(icons.CloudOff, theme.Secondary, 20), widget.NewText(text, widget.StyleSecondary))
+	return widget.Row(8, 1, widget.NewIcon(icons.CloudOff, theme.SecondaryTextColor, 20), widget.NewText(text, widget.StyleSecondary))
 }
 
 // buildSessionEndedBanner returns a banner that explains why the session has ended. If the server's key has changed,

@@ -42,14 +42,14 @@ func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
 // remove the old key.
 func TestChangedServerKeyOffersNoSignIn(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.MeetingsView.Status = agenda.Status{ConnState: session.Ended, EndErrorCode: session.CodeKeyChanged}
+	f.MeetingsView.Status = agenda.Status{ConnState: session.ConnEnded, EndErrorCode: session.CodeKeyChanged}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if s.ShowsText(i18n.T("signin.title")) {
 		t.Fatal("a sign-in is offered")
 	}
 	s.Tap(i18n.T("join.other_room"))
 	s.ExpectCommands("leave room")
-	f.CurrentStage, f.RoomsView = device.StageRoomList, screentest.SampleRooms()
+	f.CurrentSignInStage, f.RoomsView = device.StageRoomList, screentest.SampleRooms()
 	f.RoomsView.ErrorCode, f.RoomsView.MismatchedRoom = session.CodeKeyChanged, "c"
 	s.Update()
 	s.Tap(i18n.T("join.forget"))
@@ -63,7 +63,7 @@ func TestChangedServerKeyOffersNoSignIn(t *testing.T) {
 func TestVersionMismatchExplainsFix(t *testing.T) {
 	for _, why := range []string{protocol.CodeVersionMismatch, session.CodeClientTooOld, session.CodeServerTooOld} {
 		f := screentest.SignedInFake()
-		f.MeetingsView.Status = agenda.Status{ConnState: session.Ended, EndErrorCode: why}
+		f.MeetingsView.Status = agenda.Status{ConnState: session.ConnEnded, EndErrorCode: why}
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 		if !s.ShowsText(i18n.Refusal(why)) || i18n.Refusal(why) == i18n.Refusal("other") || s.ShowsText(i18n.T("signin.title")) {
 			t.Errorf("%s: message %q", why, i18n.Refusal(why))

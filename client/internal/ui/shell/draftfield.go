@@ -6,9 +6,9 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 )
 
-// DraftField is a text field whose content is saved as a draft that survives a restart. The field is rebuilt when the
-// language changes.
-type DraftField struct {
+// TextFieldWithDraft is a text field whose content is saved as a draft that survives a restart. The field is rebuilt
+// when the language changes.
+type TextFieldWithDraft struct {
 	Field    *input.TextField
 	Language i18n.Language // the UI language when the field was built
 	Draft    *pane.Draft
@@ -16,7 +16,7 @@ type DraftField struct {
 
 // EnsureField creates the text field by calling build. It does nothing if the field was already built for the current
 // language. draftKey is the storage key of the draft.
-func (c *DraftField) EnsureField(s *Shell, draftKey string, build func() *input.TextField) {
+func (c *TextFieldWithDraft) EnsureField(s *Shell, draftKey string, build func() *input.TextField) {
 	if c.Field != nil && c.Language == i18n.CurrentLanguage() {
 		return
 	}
@@ -27,7 +27,7 @@ func (c *DraftField) EnsureField(s *Shell, draftKey string, build func() *input.
 
 // SubmitText checks that the field's text has at most maxRunes runes and then passes the text to submit. It reports
 // whether the text was accepted. Any error is shown under the field.
-func (c *DraftField) SubmitText(maxRunes int, submit func(text string) error) bool {
+func (c *TextFieldWithDraft) SubmitText(maxRunes int, submit func(text string) error) bool {
 	text, why := c.Field.Text(), ""
 	if text == "" {
 		why = i18n.T("desk.needed")

@@ -6,14 +6,15 @@ import (
 	"fyne.io/fyne/v2/driver/mobile"
 )
 
-// Searcher is a View that responds to Ctrl+F.
-type Searcher interface{ StartSearch() }
+// SearchShortcutHandler is a View that responds to Ctrl+F.
+type SearchShortcutHandler interface{ StartSearch() }
 
-// Copier is a View that responds to Ctrl+C.
-type Copier interface{ CopySelection() }
+// CopyShortcutHandler is a View that responds to Ctrl+C.
+type CopyShortcutHandler interface{ CopySelection() }
 
-// Undoer is a View that responds to Ctrl+Z, Ctrl+Y and Ctrl+Shift+Z. A focused text field handles these keys itself.
-type Undoer interface {
+// UndoRedoHandler is a View that responds to Ctrl+Z, Ctrl+Y and Ctrl+Shift+Z. A focused text field handles these keys
+// itself.
+type UndoRedoHandler interface {
 	Undo()
 	Redo()
 }
@@ -24,40 +25,40 @@ type HistoryNavigator interface {
 	GoBackOrForward(forward bool) bool
 }
 
-// bindKeys installs the keyboard handlers. Escape, the device's back key and Alt+Left go back; other keys go to the
-// top view.
-func (s *Shell) bindKeys() {
+// bindKeyboardHandlers installs the keyboard handlers. Escape, the device's back key and Alt+Left go back; other keys
+// go to the top view.
+func (s *Shell) bindKeyboardHandlers() {
 	c := s.Window.Canvas()
 	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
 		switch {
 		case c.Overlays().Top() != nil:
 		case e.Name == fyne.KeyEscape, e.Name == mobile.KeyBack:
 			s.GoBack()
-		case !s.acceptsKeys():
+		case !s.acceptsKeyboardInput():
 		case e.Name == fyne.KeyF1:
 			s.router.OpenHelp()
 		default:
-			s.Top().TypedKey(e)
+			s.TopView().TypedKey(e)
 		}
 	})
 	c.SetOnTypedRune(func(r rune) {
 		switch {
-		case !s.acceptsKeys():
+		case !s.acceptsKeyboardInput():
 		case r == '?':
 			s.router.OpenHelp()
 		default:
-			s.Top().TypedRune(r)
+			s.TopView().TypedRune(r)
 		}
 	})
 	const control = fyne.KeyModifierShortcutDefault
-	bindShortcut(s, &fyne.ShortcutUndo{}, Undoer.Undo)
-	bindShortcut(s, &fyne.ShortcutRedo{}, Undoer.Redo)
-	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyZ, Modifier: control | fyne.KeyModifierShift}, Undoer.Redo)
-	bindShortcut(s, &fyne.ShortcutCopy{}, Copier.CopySelection)
-	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyF, Modifier: control}, Searcher.StartSearch)
+	bindShortcut(s, &fyne.ShortcutUndo{}, UndoRedoHandler.Undo)
+	bindShortcut(s, &fyne.ShortcutRedo{}, UndoRedoHandler.Redo)
+	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyZ, Modifier: control | fyne.KeyModifierShift}, UndoRedoHandler.Redo)
+	bindShortcut(s, &fyne.ShortcutCopy{}, CopyShortcutHandler.CopySelection)
+	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyF, Modifier: control}, SearchShortcutHandler.StartSearch)
 	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyRight, Modifier: fyne.KeyModifierAlt}, func(v HistoryNavigator) { v.GoBackOrForward(true) })
 	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierAlt}, func(fyne.Shortcut) {
-		if v, ok := s.Top().(HistoryNavigator); ok && s.acceptsKeys() && v.GoBackOrForward(false) {
+		if v, ok := s.TopView().(HistoryNavigator); ok && s.acceptsKeyboardInput() && v.GoBackOrForward(false) {
 			return
 		}
 		if c.Overlays().Top() == nil {
@@ -70,13 +71,13 @@ func (s *Shell) bindKeys() {
 // function do is called with that view.
 func bindShortcut[V any](s *Shell, shortcut fyne.Shortcut, do func(V)) {
 	s.Window.Canvas().AddShortcut(shortcut, func(fyne.Shortcut) {
-		if v, ok := s.Top().(V); ok && s.acceptsKeys() {
+		if v, ok := s.TopView().(V); ok && s.acceptsKeyboardInput() {
 			do(v)
 		}
 	})
 }
 
-// acceptsKeys reports whether a view is shown and no ballot or dialog covers it.
-func (s *Shell) acceptsKeys() bool {
-	return len(s.stack) > 0 && !s.isBallotOpen() && s.Window.Canvas().Overlays().Top() == nil
+// acceptsKeyboardInput reports whether a view is shown and no ballot or dialog covers it.
+func (s *Shell) acceptsKeyboardInput() bool {
+	return len(s.viewStack) > 0 && !s.isBallotOpen() && s.Window.Canvas().Overlays().Top() == nil
 }

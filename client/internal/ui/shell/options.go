@@ -14,28 +14,28 @@ type Options struct {
 	Preferences Preferences
 	// SavePreferences stores changed preferences. If nil, they are lost on exit.
 	SavePreferences func(Preferences)
-	// Projector makes the window show the projector view.
-	Projector bool
-	// SingleRoom disables room selection, as in a browser.
-	SingleRoom bool
-	// Routes saves which screen the user is on, so that the app can return there after a restart. If Routes is nil, the
-	// app always starts at the meeting list.
-	Routes RouteStore
+	// ShowProjectorView makes the window show the projector view.
+	ShowProjectorView bool
+	// DisableRoomSelection disables room selection, as in a browser.
+	DisableRoomSelection bool
+	// LastScreenStore saves which screen the user is on, so that the app can return there after a restart. If Routes
+	// is nil, the app always starts at the meeting list.
+	LastScreenStore ScreenLocationStore
 	// QRCodeTarget is the content of the QR code that opened the app, if any.
 	QRCodeTarget QRCodeTarget
 	// Unencrypted is true if the connection uses plain HTTP. Every screen then shows a warning.
 	Unencrypted bool
 	// ToggleFullScreen toggles the browser's full-screen mode. It is nil where that is not supported.
 	ToggleFullScreen func()
-	// SystemNotify shows a system notification. It is nil where that is not supported.
-	SystemNotify func(title, text string)
+	// ShowSystemNotification shows a system notification. It is nil where that is not supported.
+	ShowSystemNotification func(title, text string)
 	// SaveFile lets the user save a file. done receives the error, or nil on success. It is nil where that is not
 	// supported.
 	SaveFile func(window fyne.Window, name string, data []byte, done func(error))
 	// PickFiles lets the user choose local files; the list is empty if none was chosen. It is nil where there is no
 	// file picker.
 	PickFiles func(window fyne.Window, onChosen func([]admin.File))
-	Consoles  Consoles
+	Consoles  ConsoleConstructors
 }
 
 // QRCodeTarget is the content of a QR code on a door or a seat. It identifies a meeting and, for a seat, the person who
@@ -60,8 +60,8 @@ type Console interface {
 	Close()
 }
 
-// Navigation holds the callbacks with which a console opens other screens.
-type Navigation struct {
+// NavigationCallbacks holds the callbacks with which a console opens other screens.
+type NavigationCallbacks struct {
 	// Leave returns to the screen that opened the console.
 	Leave func()
 	// OpenDocument opens a document of an agenda item. If doc is "", it opens the presented document or the item's
@@ -73,34 +73,35 @@ type Navigation struct {
 	OpenConclusion func(meetingID string, item meeting.ItemID)
 }
 
-// Consoles holds the console constructors. A nil function means that the console is not available.
-type Consoles struct {
-	Chair func(meetingID string, window fyne.Window, nav Navigation) Console
+// ConsoleConstructors holds the console constructors. A nil function means that the console is not available.
+type ConsoleConstructors struct {
+	Chair func(meetingID string, window fyne.Window, nav NavigationCallbacks) Console
 	// Secretary creates the secretary's console. meetingID is "" if none is selected yet.
-	Secretary func(meetingID string, window fyne.Window, nav Navigation) Console
+	Secretary func(meetingID string, window fyne.Window, nav NavigationCallbacks) Console
 	// ServerStatus creates the administration page for the server and the devices.
-	ServerStatus func(window fyne.Window, nav Navigation) Console
+	ServerStatus func(window fyne.Window, nav NavigationCallbacks) Console
 	// Ballot creates the overlay that covers all screens while the user is asked to vote. onViewDocument opens the
 	// page that the vote refers to.
 	Ballot func(window fyne.Window, onViewDocument func(votes.BallotView)) BallotOverlay
 }
 
-// Route is the user's location in the UI, saved so that a reopened window can return to it.
-type Route struct {
+// SavedScreenLocation is the user's location in the UI, saved so that a reopened window can return to it.
+type SavedScreenLocation struct {
 	// Person is the user to whom the route belongs.
 	Person meeting.PersonID `json:"person"`
 	// Meeting is the open meeting, or "" for the meeting list.
 	Meeting string `json:"meeting,omitempty"`
-	// ReaderOpen is true if the document reader is open. ReadingAlone is true if the user reads independently instead
-	// of following the presenter. In that case, Position is the page that the user reads.
-	ReaderOpen   bool            `json:"reading,omitempty"`
-	ReadingAlone bool            `json:"apart,omitempty"`
-	Position     agenda.Position `json:"at,omitzero"`
+	// ReaderOpen is true if the document reader is open. IsReadingIndependently is true if the user reads
+	// independently instead of following the presenter. In that case, Position is the page that the user reads.
+	ReaderOpen             bool            `json:"reading,omitempty"`
+	IsReadingIndependently bool            `json:"apart,omitempty"`
+	Position               agenda.Position `json:"at,omitzero"`
 }
 
-// RouteStore persists the user's location for a window that may be restarted at any time, such as a browser tab.
-type RouteStore interface {
+// ScreenLocationStore persists the user's location for a window that may be restarted at any time, such as a browser
+// tab.
+type ScreenLocationStore interface {
 	// Load returns the route saved by the previous run, and false if there is none.
-	Load() (Route, bool)
-	Save(s Route)
+	Load() (SavedScreenLocation, bool)
+	Save(s SavedScreenLocation)
 }

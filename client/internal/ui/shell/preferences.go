@@ -43,7 +43,7 @@ func (s *Shell) ApplyTheme(scale float32) {
 	}
 	o := theme.Options{Mode: s.prefs.Mode, Scale: s.prefs.Scale, LeftHanded: s.prefs.LeftHand, ReduceMotion: s.prefs.Still, HighContrast: s.prefs.Contrast}
 	if scale > 0 {
-		o.Scale, o.Projector = scale, true
+		o.Scale, o.ForProjector = scale, true
 	}
 	if s.appliedTheme == o {
 		return

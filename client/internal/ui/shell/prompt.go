@@ -7,9 +7,9 @@ import (
 	"phonghop/client/internal/core/device"
 )
 
-// prompt is a message panel that floats over the bottom edge of every screen. It does not move the content of the
-// screen. It disappears when the message no longer applies.
-type prompt struct {
+// floatingPrompt is a message panel that floats over the bottom edge of every screen. It does not move the content of
+// the screen. It disappears when the message no longer applies.
+type floatingPrompt struct {
 	layer  *fyne.Container
 	update func(force bool) // force rebuilds the panel even if it is unchanged, as after a language change
 }
@@ -19,7 +19,7 @@ type prompt struct {
 // Shell.Start.
 func AddPrompt[T comparable](s *Shell, current func() T, panel func(value T, postpone func()) fyne.CanvasObject) {
 	var zero, shown, postponed T
-	p := prompt{layer: container.New(toastLayout{})}
+	p := floatingPrompt{layer: container.New(toastLayout{})}
 	p.update = func(force bool) {
 		now := zero
 		if s.CanShowPrompts() {
@@ -52,5 +52,5 @@ func (s *Shell) updatePrompts(force bool) {
 // CanShowPrompts reports whether prompts and notifications may be shown: a user is signed in, the window is not the
 // projector, and no ballot is open.
 func (s *Shell) CanShowPrompts() bool {
-	return s.signInStage == device.StageSignedIn && !s.Options.Projector && !s.isBallotOpen()
+	return s.signInStage == device.StageSignedIn && !s.Options.ShowProjectorView && !s.isBallotOpen()
 }

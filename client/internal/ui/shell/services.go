@@ -17,7 +17,7 @@ type Services struct {
 
 // DeviceService is the part of device.Device that this package uses.
 type DeviceService interface {
-	Stage() device.Stage
+	Stage() device.SignInStage
 	LeaveRoom()
 	SignOut()
 	CheckConnection()

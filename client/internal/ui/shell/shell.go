@@ -27,7 +27,7 @@ import (
 type Router interface {
 	// FirstView returns the view at the bottom of the navigation stack for the given sign-in stage. It is called
 	// whenever the stack is reset.
-	FirstView(stage device.Stage) View
+	FirstView(stage device.SignInStage) View
 	// BeforeDraw and AfterDraw are called by every Update while a user is signed in.
 	BeforeDraw()
 	AfterDraw()
@@ -44,21 +44,21 @@ type Shell struct {
 	services       Services
 	router         Router
 	prefs          Preferences
-	signInStage    device.Stage
-	stack          []View
+	signInStage    device.SignInStage
+	viewStack      []View
 	lastDrawnModel any // model of the top view when it was last drawn; nil forces a redraw
 
 	content            *fyne.Container
 	toast              *toast
-	prompts            []prompt
+	prompts            []floatingPrompt
 	unencryptedWarning *widget.Banner   // nil if the connection is encrypted
-	ballot             BallotOverlay    // nil in projector mode
+	ballotOverlay      BallotOverlay    // nil in projector mode
 	ballotLayout       *ballotBarLayout // lays out the screens and the ballot overlay
 
 	ctx                 context.Context
 	cancel              context.CancelFunc
 	updateScheduled     atomic.Bool
-	afterUpdate         chan func() // callback to run after the next Update
+	afterUpdateCallback chan func() // callback to run after the next Update
 	unsubscribeLanguage func()
 	appliedTheme        theme.Options
 }
@@ -66,7 +66,7 @@ type Shell struct {
 // New creates the Shell for a window and applies the preferences. Call Start next, and Close to release it.
 func New(services Services, window fyne.Window, options Options) *Shell {
 	s := &Shell{Window: window, Options: options, Drafts: services.Drafts, services: services, prefs: options.Preferences,
-		content: container.New(pane.FillLayout{}), toast: newToast(), afterUpdate: make(chan func(), 1)}
+		content: container.New(pane.FillLayout{}), toast: newToast(), afterUpdateCallback: make(chan func(), 1)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	i18n.SetLanguage(s.prefs.Language)
 	s.ApplyTheme(0)
@@ -76,7 +76,7 @@ func New(services Services, window fyne.Window, options Options) *Shell {
 
 // Start fills the window and shows the router's first view. ballot is nil if the window shows no ballots.
 func (s *Shell) Start(router Router, ballot BallotOverlay) {
-	s.router, s.ballot = router, ballot
+	s.router, s.ballotOverlay = router, ballot
 	s.Window.SetPadded(false)
 	s.ballotLayout = &ballotBarLayout{shell: s}
 	s.ballotLayout.box = container.New(s.ballotLayout, s.content, s.ballotLayer())
@@ -85,13 +85,13 @@ func (s *Shell) Start(router Router, ballot BallotOverlay) {
 		layers = append(layers, p.layer)
 	}
 	s.Window.SetContent(s.withUnencryptedWarning(container.New(pane.FillLayout{}, append(layers, s.toast.layer)...)))
-	s.unsubscribeLanguage = i18n.OnChange(func() {
+	s.unsubscribeLanguage = i18n.OnLanguageChange(func() {
 		s.translateFyneStrings()
 		s.translateUnencryptedWarning()
 		s.updatePrompts(true)
 		s.Redraw()
 	})
-	s.bindKeys()
+	s.bindKeyboardHandlers()
 	s.Update()
 }
 
@@ -100,7 +100,7 @@ func (s *Shell) Close() {
 	s.cancel()
 	s.unsubscribeLanguage()
 	s.toast.close()
-	s.clear()
+	s.closeAllViews()
 }
 
 // IsClosed reports whether Close has been called. It is safe to call from any goroutine.
@@ -121,7 +121,7 @@ func (s *Shell) Update() {
 	if s.IsClosed() {
 		return
 	}
-	if stage := s.services.Device.Stage(); stage != s.signInStage || len(s.stack) == 0 {
+	if stage := s.services.Device.Stage(); stage != s.signInStage || len(s.viewStack) == 0 {
 		s.signInStage = stage
 		s.resetStack()
 	}
@@ -135,14 +135,14 @@ func (s *Shell) Update() {
 		s.router.AfterDraw()
 	}
 	select {
-	case f := <-s.afterUpdate:
+	case f := <-s.afterUpdateCallback:
 		f()
 	default:
 	}
 }
 
 // Stage returns the sign-in stage that the window shows.
-func (s *Shell) Stage() device.Stage { return s.signInStage }
+func (s *Shell) Stage() device.SignInStage { return s.signInStage }
 
 // RoomName returns the name of the current room.
 func (s *Shell) RoomName() string { return s.services.Chair.Projector().RoomName }
@@ -177,18 +177,18 @@ func (s *Shell) ScheduleUpdate() {
 	}
 }
 
-// AfterUpdate arranges for f to be called after the next Update. If a callback is already waiting, f is dropped. It is
-// safe to call from any goroutine.
-func (s *Shell) AfterUpdate(f func()) {
+// RunAfterNextUpdate arranges for f to be called after the next Update. If a callback is already waiting, f is
+// dropped. It is safe to call from any goroutine.
+func (s *Shell) RunAfterNextUpdate(f func()) {
 	select {
-	case s.afterUpdate <- f:
+	case s.afterUpdateCallback <- f:
 	default:
 	}
 }
 
-// RunClockUpdates triggers an update every second until the Shell is closed, to keep clocks current. Run it in its own
-// goroutine.
-func (s *Shell) RunClockUpdates() {
+// UpdateEverySecondUntilClosed triggers an update every second until the Shell is closed, to keep clocks current. Run
+// it in its own goroutine.
+func (s *Shell) UpdateEverySecondUntilClosed() {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
 	for {
@@ -211,7 +211,7 @@ func (s *Shell) ShowCommandResult(err error) {
 
 // LeaveRoomAction returns the action that goes back to the room list, or nil in single-room mode.
 func (s *Shell) LeaveRoomAction() func() {
-	if s.Options.SingleRoom {
+	if s.Options.DisableRoomSelection {
 		return nil
 	}
 	return func() {

@@ -8,7 +8,7 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-func TestWindowTitleNamesRoomScreenAndUser(t *testing.T) {
+func TestWindowTitleShowsRoomScreenAndUser(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	for _, part := range []string{i18n.T("role.chair"), screentest.SampleUser.Name, "Phòng họp A"} {
@@ -22,28 +22,28 @@ func TestClockUpdatesStopOnClose(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	ended := make(chan struct{})
 	go func() {
-		s.RunClockUpdates()
+		s.UpdateEverySecondUntilClosed()
 		close(ended)
 	}()
 	s.Close()
 	<-ended
 }
 
-func TestScheduledUpdatesAreCoalesced(t *testing.T) {
+func TestScheduledUpdatesAreMergedIntoOne(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	for range 100 {
 		s.ScheduleUpdate()
 	}
 	n := 0
-	for s.RunPending(0) {
+	for s.RunOneQueuedFunc(0) {
 		n++
 	}
 	if n != 1 {
 		t.Errorf("100 changes at once updated the screens %d times", n)
 	}
 	s.ScheduleUpdate()
-	if !s.RunPending(0) {
+	if !s.RunOneQueuedFunc(0) {
 		t.Error("a later change is not shown")
 	}
 }

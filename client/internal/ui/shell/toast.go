@@ -53,7 +53,7 @@ func (toastLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	for _, o := range objects {
 		w := min(theme.Scaled(640), size.Width-theme.Scaled(24))
 		h := o.MinSize().Height
-		if f, ok := o.(widget.Wrapping); ok {
+		if f, ok := o.(widget.HeightForWidthProvider); ok {
 			h = f.HeightFor(w)
 		}
 		o.Resize(fyne.NewSize(w, h))

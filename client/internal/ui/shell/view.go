@@ -47,42 +47,42 @@ func (BaseView) Back() bool { return false }
 func (BaseView) Close() {}
 
 // Views returns the navigation stack, bottom first. The caller must not modify it.
-func (s *Shell) Views() []View { return s.stack }
+func (s *Shell) Views() []View { return s.viewStack }
 
-// Top returns the view that is shown, or nil after Close.
-func (s *Shell) Top() View {
-	if len(s.stack) == 0 {
+// TopView returns the view that is shown, or nil after Close.
+func (s *Shell) TopView() View {
+	if len(s.viewStack) == 0 {
 		return nil
 	}
-	return s.stack[len(s.stack)-1]
+	return s.viewStack[len(s.viewStack)-1]
 }
 
-// Reset closes all views and shows the first view of the current sign-in stage. It is used, for example, after the user
-// changes rooms.
-func (s *Shell) Reset() {
+// ResetToFirstView closes all views and shows the first view of the current sign-in stage. It is used, for example,
+// after the user changes rooms.
+func (s *Shell) ResetToFirstView() {
 	s.signInStage = ""
 	s.Update()
 }
 
 // resetStack replaces the stack with the first view of the current stage.
 func (s *Shell) resetStack() {
-	s.clear()
+	s.closeAllViews()
 	s.lastDrawnModel = nil
-	if s.ballot != nil {
-		s.ballot.Close()
+	if s.ballotOverlay != nil {
+		s.ballotOverlay.Close()
 		s.ballotLayout.relayout()
 	}
-	s.stack = []View{s.router.FirstView(s.signInStage)}
+	s.viewStack = []View{s.router.FirstView(s.signInStage)}
 	s.Window.Canvas().Unfocus()
 }
 
-// IsFullRedraw reports whether the language, scale or theme may have changed since the last draw. A view calls it from
-// its Model method and, if the result is true, discards its cached objects.
-func (s *Shell) IsFullRedraw() bool { return s.lastDrawnModel == nil }
+// NeedsFullRedraw reports whether the language, scale or theme may have changed since the last draw. A view calls it
+// from its Model method and, if the result is true, discards its cached objects.
+func (s *Shell) NeedsFullRedraw() bool { return s.lastDrawnModel == nil }
 
 // title returns the window title, which names the screen, the user and the room.
 func (s *Shell) title() string {
-	parts := []string{s.Top().Title()}
+	parts := []string{s.TopView().Title()}
 	if s.signInStage == device.StageSignedIn {
 		parts = append(parts, s.services.Agenda.Meetings().Me.Name)
 	}
@@ -95,46 +95,46 @@ func (s *Shell) title() string {
 
 // Push shows a view on top of the stack.
 func (s *Shell) Push(v View) {
-	s.stack = append(s.stack, v)
-	s.onTopChanged()
+	s.viewStack = append(s.viewStack, v)
+	s.onTopViewChanged()
 }
 
 // Pop closes the top screen, unless it is the only one.
 func (s *Shell) Pop() {
-	if len(s.stack) < 2 {
+	if len(s.viewStack) < 2 {
 		return
 	}
-	gone := s.Top()
-	s.stack = s.stack[:len(s.stack)-1]
-	s.onTopChanged()
+	gone := s.TopView()
+	s.viewStack = s.viewStack[:len(s.viewStack)-1]
+	s.onTopViewChanged()
 	gone.Close()
 }
 
-// onTopChanged clears the focus and draws the new top screen.
-func (s *Shell) onTopChanged() {
+// onTopViewChanged clears the focus and draws the new top screen.
+func (s *Shell) onTopViewChanged() {
 	s.lastDrawnModel = nil
 	s.Window.Canvas().Unfocus()
 	s.Refresh()
 }
 
-func (s *Shell) clear() {
-	for _, v := range s.stack {
+func (s *Shell) closeAllViews() {
+	for _, v := range s.viewStack {
 		v.Close()
 	}
-	s.stack = nil
+	s.viewStack = nil
 }
 
 // Refresh redraws the top screen if its model has changed.
 func (s *Shell) Refresh() {
-	if len(s.stack) == 0 {
+	if len(s.viewStack) == 0 {
 		return
 	}
-	m := s.Top().Model()
+	m := s.TopView().Model()
 	if s.lastDrawnModel != nil && reflect.DeepEqual(m, s.lastDrawnModel) {
 		return
 	}
 	s.lastDrawnModel = m
-	s.content.Objects = []fyne.CanvasObject{s.Top().Draw()}
+	s.content.Objects = []fyne.CanvasObject{s.TopView().Draw()}
 	s.content.Refresh()
 	s.Window.SetTitle(s.title())
 }
@@ -147,10 +147,10 @@ func (s *Shell) Redraw() {
 
 // GoBack goes one step back: within the ballot, within the top view, or to the previous view.
 func (s *Shell) GoBack() {
-	if s.ballot != nil && s.ballot.Back() {
+	if s.ballotOverlay != nil && s.ballotOverlay.Back() {
 		return
 	}
-	if len(s.stack) > 0 && !s.Top().Back() {
+	if len(s.viewStack) > 0 && !s.TopView().Back() {
 		s.Pop()
 	}
 }

@@ -19,27 +19,27 @@ import (
 type joinPage struct {
 	shell.BaseView
 	*Area
-	roomsView      device.RoomsView
-	lastChosenRoom string // key or address of the room chosen last
-	scroll         *widget.Scroll
-	address        *input.TextField
-	language       i18n.Language
-	// keyWarningDismissed is true after the user has closed the warning that the server's key has changed.
-	keyWarningDismissed bool
+	roomsView                 device.RoomsView
+	lastChosenRoomIDOrAddress string // key or address of the room chosen last
+	scroll                    *widget.Scroll
+	address                   *input.TextField
+	language                  i18n.Language
+	// serverKeyWarningDismissed is true after the user has closed the warning that the server's key has changed.
+	serverKeyWarningDismissed bool
 }
 
 type joinModel struct {
-	Rooms               device.RoomsView
-	LastChosenRoom      string
-	KeyWarningDismissed bool
+	Rooms                     device.RoomsView
+	LastChosenRoomIDOrAddress string
+	ServerKeyWarningDismissed bool
 }
 
 func (j *joinPage) Model() any {
 	j.roomsView = j.Device.Rooms()
 	if j.roomsView.ErrorCode == "" {
-		j.keyWarningDismissed = false
+		j.serverKeyWarningDismissed = false
 	}
-	return joinModel{j.roomsView, j.lastChosenRoom, j.keyWarningDismissed}
+	return joinModel{j.roomsView, j.lastChosenRoomIDOrAddress, j.serverKeyWarningDismissed}
 }
 
 func (j *joinPage) Title() string { return i18n.T("join.title") }
@@ -47,7 +47,7 @@ func (j *joinPage) Title() string { return i18n.T("join.title") }
 // Back dismisses the key-changed warning.
 func (j *joinPage) Back() bool {
 	if j.showsServerKeyWarning() {
-		j.keyWarningDismissed = true
+		j.serverKeyWarningDismissed = true
 		j.Shell.Redraw()
 		return true
 	}
@@ -55,13 +55,13 @@ func (j *joinPage) Back() bool {
 }
 
 func (j *joinPage) showsServerKeyWarning() bool {
-	return j.roomsView.ErrorCode == session.CodeKeyChanged && !j.keyWarningDismissed
+	return j.roomsView.ErrorCode == session.CodeKeyChanged && !j.serverKeyWarningDismissed
 }
 
 func (j *joinPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar("", nil, i18n.T("app.title"), j.languageButton(), j.SettingsButton())
 	if j.showsServerKeyWarning() {
-		return widget.Frame(top, j.drawServerKeyWarning(), nil)
+		return widget.NewTopMiddleBottomLayout(top, j.drawServerKeyWarning(), nil)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("join.title"), widget.StyleTitle)}
 	switch {
@@ -71,9 +71,9 @@ func (j *joinPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(j.roomsView.ErrorCode), "", nil))
 	}
 	objects = append(objects, j.drawRooms()...)
-	objects = append(objects, widget.Inset(0, 8, widget.Divider()), j.addressField(),
-		widget.Flow(theme.Gap, widget.NewButton(i18n.T("join.enter"), widget.Outlined, func() { j.submitAddress(j.address.Text()) }).WithIcon(icons.LogIn)))
-	return widget.Frame(top, pane.ScrollBody(j.scroll, pane.ListWidth, objects...), nil)
+	objects = append(objects, widget.WithPadding(0, 8, widget.Divider()), j.addressField(),
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("join.enter"), widget.ButtonOutlined, func() { j.submitAddress(j.address.Text()) }).WithIcon(icons.LogIn)))
+	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(j.scroll, pane.ListWidth, objects...), nil)
 }
 
 // addressField returns the text field for the server address. The field is reused across redraws, because the user may
@@ -101,7 +101,7 @@ func (j *joinPage) drawRooms() []fyne.CanvasObject {
 		}
 		return []fyne.CanvasObject{widget.EmptyState(icons.WifiOff, i18n.T("join.none"), i18n.T("join.none_help"), nil)}
 	}
-	out := []fyne.CanvasObject{widget.NewText(i18n.T("join.found"), widget.StyleSecondary.Colored(theme.Secondary))}
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("join.found"), widget.StyleSecondary.Colored(theme.SecondaryTextColor))}
 	names := map[string]int{}
 	for _, r := range j.roomsView.Rooms {
 		names[r.Name]++
@@ -131,48 +131,48 @@ func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.Canvas
 	case r.KeyMismatch:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.was_other_key"), widget.ChipNotice).WithIcon(icons.TriangleAlert)}
 	case r.Status == device.RoomReachable:
-		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.answers"), widget.ChipLive)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.answers"), widget.ChipInSession)}
 	case r.Status == device.RoomUnreachable:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.silent"), widget.ChipOffline)}
 	}
 	return widget.NewCard(data, func() {
-		j.lastChosenRoom, j.keyWarningDismissed = r.Key, false
+		j.lastChosenRoomIDOrAddress, j.serverKeyWarningDismissed = r.Key, false
 		j.Device.ChooseRoom(r.Key)
 		j.Shell.Update()
 	})
 }
 
 func (j *joinPage) submitAddress(text string) {
-	j.keyWarningDismissed = false
+	j.serverKeyWarningDismissed = false
 	if err := j.Device.JoinRoomAtAddress(text); err != nil {
 		j.address.SetError(i18n.T("join.address_bad"))
 		j.Shell.Redraw() // the error text under the field changes the layout
 		return
 	}
-	j.lastChosenRoom = text
+	j.lastChosenRoomIDOrAddress = text
 	j.Shell.Update()
 }
 
 // drawServerKeyWarning warns that the key of the room's server differs from the key that this device saved earlier. To
 // continue, the user must remove the saved room, after confirming a dialog that explains the risk.
 func (j *joinPage) drawServerKeyWarning() fyne.CanvasObject {
-	other := widget.NewButton(i18n.T("join.other_room"), widget.Filled, func() { j.Back() }).WithHeight(widget.HeightLarge)
+	other := widget.NewButton(i18n.T("join.other_room"), widget.ButtonFilled, func() { j.Back() }).WithHeight(widget.ButtonHeightLarge)
 	state := widget.EmptyState(icons.TriangleAlert, i18n.T("join.key_changed_title"), i18n.T("join.key_changed_help"), other)
 	objects := []fyne.CanvasObject{state}
-	if key := j.refusedRoomKey(); key != "" {
-		objects = append(objects, widget.MaxWidth(320, widget.NewButton(i18n.T("join.forget"), widget.Plain, func() { j.confirmForgetRoom(key) })))
+	if key := j.roomIDWithRejectedServerKey(); key != "" {
+		objects = append(objects, widget.MaxWidth(320, widget.NewButton(i18n.T("join.forget"), widget.ButtonBorderless, func() { j.confirmForgetRoom(key) })))
 	}
-	return pane.ScrollBody(j.scroll, pane.ListWidth, objects...)
+	return pane.FillScrollWithColumn(j.scroll, pane.ListWidth, objects...)
 }
 
-// refusedRoomKey returns the ID, in the room list, of the room whose server key this device rejected. It returns "" if
-// that room is not in the list.
-func (j *joinPage) refusedRoomKey() string {
+// roomIDWithRejectedServerKey returns the ID, in the room list, of the room whose server key this device rejected. It
+// returns "" if that room is not in the list.
+func (j *joinPage) roomIDWithRejectedServerKey() string {
 	if j.roomsView.MismatchedRoom != "" {
 		return j.roomsView.MismatchedRoom
 	}
 	for _, r := range j.roomsView.Rooms {
-		if r.Remembered && (r.Key == j.lastChosenRoom || r.Address == j.lastChosenRoom) {
+		if r.Remembered && (r.Key == j.lastChosenRoomIDOrAddress || r.Address == j.lastChosenRoomIDOrAddress) {
 			return r.Key
 		}
 	}
@@ -183,7 +183,7 @@ func (j *joinPage) confirmForgetRoom(key string) {
 	j.Shell.Confirm(widget.Confirmation{Title: i18n.T("join.forget_ask"), HelpText: i18n.T("join.forget_help"),
 		YesLabel: i18n.T("join.forget"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
 		j.Device.ForgetRoom(key)
-		j.keyWarningDismissed = true
+		j.serverKeyWarningDismissed = true
 		j.Shell.Update()
 		j.Shell.Redraw()
 	})

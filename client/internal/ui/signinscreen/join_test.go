@@ -11,8 +11,8 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-func TestRoomWithChangedKeyIsNotReady(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
+func TestRoomWithChangedServerKeyIsNotReady(t *testing.T) {
+	f := &screentest.Fake{CurrentSignInStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
 	f.RoomsView.Rooms = f.RoomsView.Rooms[:1]
 	f.RoomsView.Rooms[0].KeyMismatch = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
@@ -22,15 +22,15 @@ func TestRoomWithChangedKeyIsNotReady(t *testing.T) {
 }
 
 func TestManualAddressEntry(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageRoomList, Err: device.NewError("address")}
+	f := &screentest.Fake{CurrentSignInStage: device.StageRoomList, CommandErr: device.NewError("address")}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	j := s.Top().(*joinPage)
+	j := s.TopView().(*joinPage)
 	j.address.SetText("khong phai")
 	s.Tap(i18n.T("join.enter"))
 	if !s.ShowsText(i18n.T("join.address_bad")) {
 		t.Error("an invalid address shows no error")
 	}
-	f.Err = nil
+	f.CommandErr = nil
 	j.address.SetText("192.168.1.10")
 	s.Tap(i18n.T("join.enter"))
 	s.ExpectCommands("address khong phai", "address 192.168.1.10")
@@ -41,8 +41,8 @@ func TestManualAddressEntry(t *testing.T) {
 	}
 }
 
-func TestChangedKeyShowsWarning(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
+func TestChangedServerKeyShowsWarning(t *testing.T) {
+	f := &screentest.Fake{CurrentSignInStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap("Phòng họp A - Trụ sở Ủy ban nhân dân")
 	f.RoomsView.ErrorCode = session.CodeKeyChanged

@@ -27,43 +27,43 @@ const maxNamesListed = 80
 // device, it first asks to verify the key fingerprint.
 type signInPage struct {
 	*Area
-	signInView       device.SignInView
-	selectedPersonID meeting.PersonID
-	preselected      bool // the last user has been preselected
-	sharedDevice     bool
-	query            string // text in the name search field
-	scroll           *widget.Scroll
-	namesScroll      *widget.Scroll
-	search           *input.TextField
-	pinPad           *input.PINPad
-	language         i18n.Language
-	// pinCleared is true once the digits of a failed attempt have been cleared.
-	pinCleared bool
+	signInView            device.SignInView
+	selectedPersonID      meeting.PersonID
+	isLastUserPreselected bool // the last user has been preselected
+	isSharedDevice        bool
+	query                 string // text in the name search field
+	scroll                *widget.Scroll
+	namesScroll           *widget.Scroll
+	searchField           *input.TextField
+	pinPad                *input.PINPad
+	language              i18n.Language
+	// isWrongPINCleared is true once the digits of a failed attempt have been cleared.
+	isWrongPINCleared bool
 }
 
 type signInModel struct {
-	View         device.SignInView
-	SelectedID   meeting.PersonID
-	Query        string
-	WaitText     string // remaining lockout time, formatted
-	SharedDevice bool
+	View            device.SignInView
+	SelectedID      meeting.PersonID
+	Query           string
+	LockoutTimeText string // remaining lockout time, formatted
+	SharedDevice    bool
 }
 
 func (v *signInPage) Model() any {
 	v.signInView = v.Device.SignIn()
-	if !v.preselected && len(v.signInView.People) > 0 {
-		v.preselected = true
+	if !v.isLastUserPreselected && len(v.signInView.People) > 0 {
+		v.isLastUserPreselected = true
 		if v.signInView.LastSignedInPerson != "" {
-			v.selectedPersonID, v.sharedDevice = v.signInView.LastSignedInPerson, false
+			v.selectedPersonID, v.isSharedDevice = v.signInView.LastSignedInPerson, false
 		}
 		if who := v.Shell.Options.QRCodeTarget.Person; who != "" && who != v.selectedPersonID {
-			v.selectedPersonID, v.sharedDevice = who, true
+			v.selectedPersonID, v.isSharedDevice = who, true
 		}
 	}
 	if _, ok := v.selectedPerson(); !ok && len(v.signInView.People) > 0 {
 		v.selectedPersonID = ""
 	}
-	return signInModel{v.signInView, v.selectedPersonID, v.query, v.lockoutTimeText(), v.sharedDevice}
+	return signInModel{v.signInView, v.selectedPersonID, v.query, v.lockoutTimeText(), v.isSharedDevice}
 }
 
 // lockoutTimeText formats the time until the next attempt is allowed. It returns "" if there is no wait.
@@ -107,7 +107,7 @@ func (v *signInPage) Back() bool {
 func (v *signInPage) selectPerson(person meeting.PersonID) {
 	v.selectedPersonID, v.pinPad = person, nil
 	if p, ok := v.selectedPerson(); ok {
-		v.sharedDevice = !p.IsProjector && person != v.signInView.LastSignedInPerson
+		v.isSharedDevice = !p.IsProjector && person != v.signInView.LastSignedInPerson
 	}
 	v.Shell.Window.Canvas().Unfocus()
 	v.Shell.Redraw()
@@ -126,9 +126,9 @@ func (v *signInPage) TypedRune(r rune) {
 	switch {
 	case v.pinPad != nil:
 		v.pinPad.TypedRune(r)
-	case v.search != nil && !v.signInView.IsFirstVisit:
-		v.Shell.Window.Canvas().Focus(v.search.Focusable())
-		v.search.Focusable().TypedRune(r)
+	case v.searchField != nil && !v.signInView.IsFirstVisit:
+		v.Shell.Window.Canvas().Focus(v.searchField.Focusable())
+		v.searchField.Focusable().TypedRune(r)
 	}
 }
 
@@ -136,51 +136,51 @@ func (v *signInPage) Draw() fyne.CanvasObject {
 	settings := v.SettingsButton()
 	if v.signInView.IsFirstVisit {
 		top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
-		return widget.Frame(top, v.drawFingerprintCheck(), nil)
+		return widget.NewTopMiddleBottomLayout(top, v.drawFingerprintCheck(), nil)
 	}
 	if p, ok := v.selectedPerson(); ok {
 		top := widget.NewTopBar(i18n.T("signin.not_me"), func() { v.selectPerson("") }, "", settings)
-		return widget.Frame(top, v.drawPINEntry(p), nil)
+		return widget.NewTopMiddleBottomLayout(top, v.drawPINEntry(p), nil)
 	}
 	v.pinPad = nil
 	top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
-	return widget.Frame(top, v.drawNameList(), nil)
+	return widget.NewTopMiddleBottomLayout(top, v.drawNameList(), nil)
 }
 
 // drawFingerprintCheck asks the user to compare the room's key fingerprint.
 func (v *signInPage) drawFingerprintCheck() fyne.CanvasObject {
-	same := widget.NewButton(i18n.T("join.fingerprint_same"), widget.Filled, func() {
+	same := widget.NewButton(i18n.T("join.fingerprint_same"), widget.ButtonFilled, func() {
 		v.Device.ConfirmKeyCode()
 		v.Shell.Update()
-	}).WithHeight(widget.HeightLarge).WithIcon(icons.ShieldCheck)
-	differs := widget.NewButton(i18n.T("join.fingerprint_differs"), widget.Outlined, func() { v.Back() }).WithHeight(widget.HeightLarge)
+	}).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.ShieldCheck)
+	differs := widget.NewButton(i18n.T("join.fingerprint_differs"), widget.ButtonOutlined, func() { v.Back() }).WithHeight(widget.ButtonHeightLarge)
 	objects := []fyne.CanvasObject{widget.NewText(v.signInView.RoomName, widget.StyleTitle), widget.NewText(i18n.T("join.secure_first"), widget.StyleBody),
-		widget.NewPanel(widget.NewText(v.signInView.KeyCode, widget.StyleTitle.Centered())), same, differs, widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary.Colored(theme.Secondary))}
-	return pane.ScrollBody(v.scroll, 560, objects...)
+		widget.NewPanel(widget.NewText(v.signInView.KeyCode, widget.StyleTitle.Centered())), same, differs, widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary.Colored(theme.SecondaryTextColor))}
+	return pane.FillScrollWithColumn(v.scroll, 560, objects...)
 }
 
 func (v *signInPage) drawNameList() fyne.CanvasObject {
-	if v.search == nil || v.language != i18n.CurrentLanguage() {
+	if v.searchField == nil || v.language != i18n.CurrentLanguage() {
 		v.language = i18n.CurrentLanguage()
-		v.search = input.NewTextField("", i18n.T("signin.search_name"))
+		v.searchField = input.NewTextField("", i18n.T("signin.search_name"))
 		if v.query != "" { // Fyne rebuilds the whole field even for empty text
-			v.search.SetText(v.query)
+			v.searchField.SetText(v.query)
 		}
-		v.search.OnCancelled = func() {
-			v.search.SetText("")
+		v.searchField.OnCancelled = func() {
+			v.searchField.SetText("")
 			v.Shell.Window.Canvas().Unfocus()
 		}
-		v.search.OnChanged = func(text string) {
+		v.searchField.OnChanged = func(text string) {
 			v.query = text
 			v.namesScroll.Offset = fyne.NewPos(0, 0)
 			v.Shell.Refresh()
 		}
 	}
-	head := []fyne.CanvasObject{widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.signInView.RoomName, widget.StyleSecondary.Colored(theme.Secondary))}
+	head := []fyne.CanvasObject{widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.signInView.RoomName, widget.StyleSecondary.Colored(theme.SecondaryTextColor))}
 	head = append(head, v.errorBanner()...)
-	head = append(head, v.search)
-	pane.SetScrollContent(v.namesScroll, widget.MaxWidth(pane.ListWidth, widget.Inset(16, 12, widget.Column(theme.Gap, v.nameCards()...))))
-	return widget.Frame(widget.MaxWidth(pane.ListWidth, widget.Inset(16, 16, widget.Column(theme.Gap, head...))), v.namesScroll, nil)
+	head = append(head, v.searchField)
+	pane.SetScrollContent(v.namesScroll, widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 12, widget.Column(theme.Gap, v.nameCards()...))))
+	return widget.NewTopMiddleBottomLayout(widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 16, widget.Column(theme.Gap, head...))), v.namesScroll, nil)
 }
 
 // errorBanner shows why the last attempt failed, unless the error is about the PIN.
@@ -202,7 +202,7 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 			hidden++
 			continue
 		}
-		mark := widget.Badge{Text: display.Initials(p.Name)}
+		mark := widget.Badge{Text: display.NameInitials(p.Name)}
 		if p.IsProjector {
 			mark = widget.Badge{Icon: icons.Tv}
 		}
@@ -222,7 +222,7 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 	case len(out) == 0:
 		out = append(out, widget.EmptyState(icons.Search, i18n.T("signin.no_name"), i18n.T("signin.no_name_help"), nil))
 	case hidden > 0:
-		out = append(out, widget.NewText(i18n.N("signin.more_names", hidden), widget.StyleSecondary.Centered().Colored(theme.Secondary)))
+		out = append(out, widget.NewText(i18n.N("signin.more_names", hidden), widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))
 	}
 	return out
 }
@@ -231,20 +231,20 @@ func (v *signInPage) drawPINEntry(p device.PersonRow) fyne.CanvasObject {
 	if v.pinPad == nil || v.language != i18n.CurrentLanguage() {
 		v.language = i18n.CurrentLanguage()
 		v.pinPad = input.NewPINPad(func(pin string) {
-			v.pinCleared = false
-			v.Device.SignInAs(v.selectedPersonID, pin, v.sharedDevice)
+			v.isWrongPINCleared = false
+			v.Device.SignInAs(v.selectedPersonID, pin, v.isSharedDevice)
 			v.Shell.Update()
 		})
-		v.search = nil
+		v.searchField = nil
 	}
 	v.updatePINMessage()
 	objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading.Centered())}
 	if sub := display.JoinWithDots(p.Position, p.Unit); sub != "" {
-		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Centered().Colored(theme.Secondary)))
+		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))
 	}
 	objects = append(objects, v.errorBanner()...)
 	objects = append(objects, widget.MaxWidth(340, v.pinPad), v.drawSharedDeviceChoice())
-	return pane.ScrollBody(v.scroll, formWidth, objects...)
+	return pane.FillScrollWithColumn(v.scroll, formWidth, objects...)
 }
 
 // updatePINMessage shows the outcome of the last attempt on the PIN pad.
@@ -253,8 +253,8 @@ func (v *signInPage) updatePINMessage() {
 	// Clear the error once the lockout has ended.
 	over := left == "" && !v.signInView.RetryAllowedAt.IsZero()
 	wrong := (v.signInView.ErrorCode == "wrong_pin" || v.signInView.ErrorCode == "slow_down") && !over
-	if !v.signInView.Busy && v.signInView.ErrorCode != "" && !v.pinCleared {
-		v.pinCleared = true
+	if !v.signInView.Busy && v.signInView.ErrorCode != "" && !v.isWrongPINCleared {
+		v.isWrongPINCleared = true
 		v.pinPad.Clear()
 	}
 	v.pinPad.SetBusy(v.signInView.Busy || left != "")
@@ -278,14 +278,14 @@ func (v *signInPage) updatePINMessage() {
 // the user signs out.
 func (v *signInPage) drawSharedDeviceChoice() fyne.CanvasObject {
 	at, help := 0, "signin.own_help"
-	if v.sharedDevice {
+	if v.isSharedDevice {
 		at, help = 1, "signin.shared_help"
 	}
 	choice := input.NewChoice([]string{i18n.T("signin.own"), i18n.T("signin.shared")}, at, func(i int) {
-		v.sharedDevice = i == 1
+		v.isSharedDevice = i == 1
 		v.Shell.Refresh()
 	})
-	return widget.Column(8, choice, widget.NewText(i18n.T(help), widget.StyleSecondary.Centered().Colored(theme.Secondary)))
+	return widget.Column(8, choice, widget.NewText(i18n.T(help), widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))
 }
 
 // personSearchText returns the text against which a search for a person is matched.

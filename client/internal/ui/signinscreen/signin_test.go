@@ -15,21 +15,21 @@ import (
 // A projector account stays signed in after a restart. For an ordinary user, the "shared device" option is selected by
 // default.
 func TestProjectorAccountStaysSignedIn(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	in := s.Top().(*signInPage)
+	in := s.TopView().(*signInPage)
 	for _, p := range []struct {
 		who    meeting.PersonID
 		shared bool
 	}{{"hoa", true}, {"big", false}, {"hoa", true}} {
-		if in.selectPerson(p.who); in.sharedDevice != p.shared {
-			t.Errorf("%s: shared %v", p.who, in.sharedDevice)
+		if in.selectPerson(p.who); in.isSharedDevice != p.shared {
+			t.Errorf("%s: shared %v", p.who, in.isSharedDevice)
 		}
 	}
 }
 
 func TestLockoutMessageClearsAfterWait(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	f.SignInView.LastSignedInPerson, f.SignInView.ErrorCode, f.SignInView.RetryAllowedAt = "hoa", "slow_down", time.Now().Add(40*time.Second)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if !s.ShowsText("Nhập sai mã PIN nhiều lần. Chờ ") || s.ShowsText(i18n.Refusal("slow_down")) {
@@ -43,7 +43,7 @@ func TestLockoutMessageClearsAfterWait(t *testing.T) {
 }
 
 func TestFirstSignInVerifiesFingerprint(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	f.SignInView.IsFirstVisit, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if !s.ShowsText("KH7Q-2M4T-XW9P") || s.ShowsText(i18n.T("signin.choose_name")) {
@@ -56,9 +56,9 @@ func TestFirstSignInVerifiesFingerprint(t *testing.T) {
 }
 
 func TestSignInNameSearch(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	v := s.Top().(*signInPage)
+	v := s.TopView().(*signInPage)
 	for _, c := range []struct {
 		typed string
 		found bool
@@ -66,7 +66,7 @@ func TestSignInNameSearch(t *testing.T) {
 		{"", true}, {"hoa", true}, {"dang thi", true}, {"ĐẶNG", true}, {"thi dang", true}, {"pho chu tich", true}, {"oa", false}, {"hoa nam", false}, {"  hòa  ", true},
 		{"hoa", true}, {"hỏa", false},
 	} {
-		v.search.SetText(c.typed)
+		v.searchField.SetText(c.typed)
 		if s.ShowsText(screentest.SampleUser.Name) != c.found {
 			t.Errorf("%q finds %s: %t, want %t", c.typed, screentest.SampleUser.Name, !c.found, c.found)
 		}
@@ -74,7 +74,7 @@ func TestSignInNameSearch(t *testing.T) {
 }
 
 func TestPINByKeyboard(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap("Đặng Thị Hòa")
 	typePIN := func() {
@@ -106,7 +106,7 @@ func TestPINByKeyboard(t *testing.T) {
 }
 
 func TestSignInListIsBounded(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageSignIn}
+	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn}
 	for i := range 5000 {
 		f.SignInView.People = append(f.SignInView.People, device.PersonRow{ID: meeting.PersonID(rune('a' + i%26)), Name: "Nguyễn Văn An"})
 	}

@@ -16,10 +16,10 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 // screenCases returns the states that have golden files.
 func screenCases() []screentest.Case {
 	rooms := func() *screentest.Fake {
-		return &screentest.Fake{CurrentStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
+		return &screentest.Fake{CurrentSignInStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
 	}
 	noRooms := func() *screentest.Fake {
-		return &screentest.Fake{CurrentStage: device.StageRoomList, RoomsView: device.RoomsView{ErrorCode: session.CodeNetwork}}
+		return &screentest.Fake{CurrentSignInStage: device.StageRoomList, RoomsView: device.RoomsView{ErrorCode: session.CodeNetwork}}
 	}
 	changed := func() *screentest.Fake {
 		f := rooms()
@@ -27,7 +27,7 @@ func screenCases() []screentest.Case {
 		return f
 	}
 	names := func() *screentest.Fake {
-		return &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+		return &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	}
 	code := func() *screentest.Fake {
 		f := names()
@@ -43,7 +43,7 @@ func screenCases() []screentest.Case {
 		{"code-en-phone", code, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, nil},
 		{"names-vi", names, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"names-en-phone", names, screentest.EnglishOptions(theme.Light), screentest.PhoneSize, nil},
-		{"pin-en", names, screentest.EnglishOptions(theme.Light), screentest.TabletSize, func(s *screentest.Harness) { s.Top().(*signInPage).selectPerson("hoa") }},
+		{"pin-en", names, screentest.EnglishOptions(theme.Light), screentest.TabletSize, func(s *screentest.Harness) { s.TopView().(*signInPage).selectPerson("hoa") }},
 		{"pin-blocked-vi-phone", func() *screentest.Fake {
 			f := names()
 			f.SignInView.ErrorCode, f.SignInView.LastSignedInPerson = "blocked", "hoa"

@@ -20,7 +20,7 @@ type Area struct {
 }
 
 // NewFloorControls returns the controls with which the user asks to speak. The agenda and the reader show them.
-func (a *Area) NewFloorControls(meetingID string) display.FloorControls {
+func (a *Area) NewFloorControls(meetingID string) display.RequestToSpeakControls {
 	return &floorControls{Area: a, meetingID: meetingID}
 }
 
@@ -42,7 +42,7 @@ type AgendaService interface {
 
 // SpeakerService is the part of speakers.Service that this package uses.
 type SpeakerService interface {
-	Floor(meetingID string) speakers.FloorView
+	Floor(meetingID string) speakers.SpeakerQueueView
 	SpeakerCandidates(meetingID string) []device.PersonRow
 	RequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
 	WithdrawRequestToSpeak(meetingID string, person meeting.PersonID) error

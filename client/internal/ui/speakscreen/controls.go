@@ -18,41 +18,41 @@ import (
 type floorControls struct {
 	*Area
 	meetingID string
-	view      speakers.FloorView
+	floorView speakers.SpeakerQueueView
 }
 
-// floorState is the state that the request-to-speak controls show. The remaining speaking time is shown in whole
-// minutes, because a countdown in seconds would make the speaker feel rushed.
-type floorState struct {
-	HasButton, IsLastSpeakingMinute bool
-	CanQueueOtherSpeakers           bool
-	QueuePosition                   int
-	Kind                            floor.Kind
-	SpeakingTurnText                string
+// floorControlsModel is the state that the request-to-speak controls show. The remaining speaking time is shown in
+// whole minutes, because a countdown in seconds would make the speaker feel rushed.
+type floorControlsModel struct {
+	HasRequestToSpeakButton, IsLastSpeakingMinute bool
+	CanQueueOtherSpeakers                         bool
+	QueuePosition                                 int
+	Kind                                          floor.Kind
+	SpeakingTurnText                              string
 }
 
 func (s *floorControls) Model() any {
-	s.view = s.Speakers.Floor(s.meetingID)
-	return floorState{HasButton: s.HasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(), IsLastSpeakingMinute: s.view.Speaker.InLastMinute(), QueuePosition: s.view.QueuePosition, Kind: s.view.RequestKind, SpeakingTurnText: s.speakingTurnText()}
+	s.floorView = s.Speakers.Floor(s.meetingID)
+	return floorControlsModel{HasRequestToSpeakButton: s.HasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(), IsLastSpeakingMinute: s.floorView.Speaker.InLastMinute(), QueuePosition: s.floorView.QueuePosition, Kind: s.floorView.RequestKind, SpeakingTurnText: s.speakingTurnText()}
 }
 
 // HasRequestToSpeakButton reports whether the user is in the speaker queue or may ask to speak.
 func (s *floorControls) HasRequestToSpeakButton() bool {
-	return s.view.CanRequestToSpeak || s.view.CanRaisePointOfOrder || s.view.CanWithdrawRequest
+	return s.floorView.CanRequestToSpeak || s.floorView.CanRaisePointOfOrder || s.floorView.CanWithdrawRequest
 }
 
 // canQueueOtherSpeakers reports whether these controls let the user add other people to the speaker queue. They do so
 // for a user who manages the queue but has no chair's console to do it in.
 func (s *floorControls) canQueueOtherSpeakers() bool {
-	return s.view.CanAddSpeakers && !s.view.CanGiveFloor
+	return s.floorView.CanAddSpeakers && !s.floorView.CanGiveFloor
 }
 
 // speakingTurnText returns the message that it is the user's turn to speak, with the remaining time. At other times it
 // returns "".
 func (s *floorControls) speakingTurnText() string {
-	at := s.view.Speaker
+	at := s.floorView.Speaker
 	switch {
-	case !s.view.IsSpeaking:
+	case !s.floorView.IsSpeaking:
 		return ""
 	case !at.HasTimeLimit:
 		return i18n.T("floor.yours")
@@ -75,17 +75,17 @@ func (s *floorControls) Banner() fyne.CanvasObject {
 
 // Button returns the button that asks to speak or shows the queue position, or nil if the user cannot ask.
 func (s *floorControls) Button() fyne.CanvasObject {
-	if s.canQueueOtherSpeakers() && s.view.QueuePosition == 0 { // that list includes the user
-		return widget.NewButton(i18n.T("floor.enter"), widget.Outlined, func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.meetingID)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
+	if s.canQueueOtherSpeakers() && s.floorView.QueuePosition == 0 { // that list includes the user
+		return widget.NewButton(i18n.T("floor.enter"), widget.ButtonOutlined, func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.meetingID)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand)
 	}
 	if !s.HasRequestToSpeakButton() {
 		return nil
 	}
 	word := i18n.T("floor.ask")
-	if s.view.QueuePosition > 0 {
-		word = i18n.T("floor.turn", s.view.QueuePosition)
+	if s.floorView.QueuePosition > 0 {
+		word = i18n.T("floor.turn", s.floorView.QueuePosition)
 	}
-	return widget.NewButton(word, widget.Outlined, s.onTapped).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
+	return widget.NewButton(word, widget.ButtonOutlined, s.onTapped).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand)
 }
 
 // ToolbarButton is the toolbar variant of Button.
@@ -94,18 +94,18 @@ func (s *floorControls) ToolbarButton() *widget.IconButton {
 		return nil
 	}
 	word := i18n.T("floor.ask_short")
-	if s.view.QueuePosition > 0 {
-		word = i18n.T("floor.turn_short", s.view.QueuePosition)
+	if s.floorView.QueuePosition > 0 {
+		word = i18n.T("floor.turn_short", s.floorView.QueuePosition)
 	}
 	b := widget.NewIconButton(icons.Hand, word, s.onTapped)
-	b.SetSelected(s.view.QueuePosition > 0)
+	b.SetSelected(s.floorView.QueuePosition > 0)
 	return b
 }
 
 // onTapped sends an ordinary request to speak. If the user cannot make such a request now, onTapped shows the dialog
 // with the speaking options instead.
 func (s *floorControls) onTapped() {
-	if s.view.CanRequestToSpeak {
+	if s.floorView.CanRequestToSpeak {
 		s.requestToSpeak(floor.NewPoint)
 		return
 	}
@@ -124,28 +124,28 @@ func (s *floorControls) requestToSpeak(kind floor.Kind) {
 func (s *floorControls) showOptions() {
 	var popup *widget.Dialog
 	title := i18n.T("floor.closed")
-	if s.view.QueuePosition > 0 {
-		title = i18n.T("floor.turn", s.view.QueuePosition)
+	if s.floorView.QueuePosition > 0 {
+		title = i18n.T("floor.turn", s.floorView.QueuePosition)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading)}
-	if s.view.QueuePosition > 0 {
+	if s.floorView.QueuePosition > 0 {
 		objects = append(objects, widget.NewText(i18n.T("floor.change"), widget.StyleSecondary))
 	}
 	add := func(key string, icon icons.Name, do func()) {
-		objects = append(objects, widget.NewButton(i18n.T(key), widget.Outlined, func() {
+		objects = append(objects, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
 			popup.Hide()
 			do()
 		}).WithIcon(icon))
 	}
 	for _, kind := range []floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder} {
-		if kind != s.view.RequestKind && (kind == floor.PointOfOrder || !s.view.QueueClosed) {
+		if kind != s.floorView.RequestKind && (kind == floor.PointOfOrder || !s.floorView.QueueClosed) {
 			add("floor.kind."+string(kind), icons.Hand, func() { s.requestToSpeak(kind) })
 		}
 	}
-	if s.view.CanWithdrawRequest {
+	if s.floorView.CanWithdrawRequest {
 		add("floor.withdraw", icons.X, func() { s.Shell.ShowCommandResult(s.Speakers.WithdrawRequestToSpeak(s.meetingID, "")) })
 	}
-	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.Plain, func() { popup.Hide() }))
+	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.ButtonBorderless, func() { popup.Hide() }))
 	popup = widget.NewDialog(widget.Column(theme.Gap, objects...), 460)
 	popup.ShowOn(s.Shell.Window.Canvas())
 }

@@ -48,7 +48,7 @@ func (v *questionsPage) Draw() fyne.CanvasObject {
 		}
 	}
 	if len(v.data.People) == 0 {
-		objects = append(objects, widget.NewText(i18n.T("question.closed"), widget.StyleLead))
+		objects = append(objects, widget.NewText(i18n.T("question.closed"), widget.StyleCardTitle))
 	} else {
 		objects = append(objects, widget.NewText(i18n.T("question.whom"), widget.StyleHeading))
 	}
@@ -56,18 +56,18 @@ func (v *questionsPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), ShowChevron: true, Compact: true},
 			func() { v.Shell.Push(newQuestionForm(v.Area, v.meetingID, p)) }))
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
 }
 
 // ownQuestionPanel shows one of the user's unanswered questions.
 func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObject {
 	state := "question.sent"
-	if q.State == floor.Called {
+	if q.State == floor.CalledForAnswer {
 		state = "question.called"
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleStrong)}
 	if q.CanWithdraw {
-		objects = append(objects, widget.Flow(8, widget.NewButton(i18n.T("question.withdraw"), widget.Outlined, func() { v.Shell.ShowCommandResult(v.Speakers.WithdrawQuestion(v.meetingID, q.ID)) })))
+		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("question.withdraw"), widget.ButtonOutlined, func() { v.Shell.ShowCommandResult(v.Speakers.WithdrawQuestion(v.meetingID, q.ID)) })))
 	}
 	return widget.NewPanel(widget.Column(8, objects...))
 }
@@ -75,7 +75,7 @@ func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObje
 // questionForm is the screen for writing a question.
 type questionForm struct {
 	shell.BaseView
-	shell.DraftField
+	shell.TextFieldWithDraft
 	*Area
 	meetingID string
 	recipient device.PersonRow
@@ -92,10 +92,10 @@ func (v *questionForm) Title() string { return i18n.T("question.title") }
 
 func (v *questionForm) Draw() fyne.CanvasObject {
 	v.EnsureField(v.Shell, "question/"+v.meetingID+"/"+string(v.recipient.ID), func() *input.TextField { return input.NewTextArea(i18n.T("question.text"), "", 5) })
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 640,
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 640,
 		widget.NewText(i18n.T("question.to", v.recipient.Name), widget.StyleHeading), widget.NewText(display.JoinWithDots(v.recipient.Position, v.recipient.Unit), widget.StyleSecondary), v.Field,
-		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.Shell.Pop).WithHeight(widget.HeightLarge),
-			widget.NewButton(i18n.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send))), nil)
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, v.Shell.Pop).WithHeight(widget.ButtonHeightLarge),
+			widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, v.send).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send))), nil)
 }
 
 func (v *questionForm) send() {

@@ -46,7 +46,7 @@ func (v *raisedHandsPage) Draw() fyne.CanvasObject {
 	for _, p := range v.data.People {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Hand}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Compact: true}, func() { v.addToSpeakerQueue(p) }))
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
 }
 
 func (v *raisedHandsPage) addToSpeakerQueue(p device.PersonRow) {

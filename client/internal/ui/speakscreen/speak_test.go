@@ -14,19 +14,19 @@ import (
 )
 
 // areaUnderTest returns the Area that the harness runs.
-func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*Area](s) }
 
 var (
-	viewThatAllowsSpeakRequest = speakers.FloorView{Item: "i2", CanRequestToSpeak: true, CanRaisePointOfOrder: true}
-	viewOfQueuedSpeaker        = speakers.FloorView{Item: "i2", QueuePosition: 3, QueueLength: 5, RequestKind: floor.NewPoint, CanWithdrawRequest: true, CanRaisePointOfOrder: true}
+	viewThatAllowsSpeakRequest = speakers.SpeakerQueueView{Item: "i2", CanRequestToSpeak: true, CanRaisePointOfOrder: true}
+	viewOfQueuedSpeaker        = speakers.SpeakerQueueView{Item: "i2", QueuePosition: 3, QueueLength: 5, RequestKind: floor.NewPoint, CanWithdrawRequest: true, CanRaisePointOfOrder: true}
 )
 
 // viewOfCurrentSpeaker returns the view of a user who is speaking and has the given time left.
-func viewOfCurrentSpeaker(left time.Duration) speakers.FloorView {
-	return speakers.FloorView{Item: "i2", IsSpeaking: true, Speaker: speakers.Speaker{Remaining: left, HasTimeLimit: true}}
+func viewOfCurrentSpeaker(left time.Duration) speakers.SpeakerQueueView {
+	return speakers.SpeakerQueueView{Item: "i2", IsSpeaking: true, Speaker: speakers.Speaker{Remaining: left, HasTimeLimit: true}}
 }
 
-func fakeDelegate(v speakers.FloorView) *screentest.Fake {
+func fakeDelegate(v speakers.SpeakerQueueView) *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.FloorView = v
 	f.MeetingView.IsChair, f.MeetingView.IsSecretary, f.MeetingView.Me.Roles = false, false, nil
@@ -60,7 +60,7 @@ func TestFloorScreenshots(t *testing.T) {
 
 // One tap sends a request to speak. If the user is already in the speaker queue, a tap opens a dialog instead, so that
 // an accidental tap cannot withdraw the request.
-func TestRequestFloorWithOneTap(t *testing.T) {
+func TestRequestToSpeakWithOneTap(t *testing.T) {
 	f := fakeDelegate(viewThatAllowsSpeakRequest)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Pop()
@@ -126,23 +126,23 @@ func TestQuestionIsSentToSelectedPerson(t *testing.T) {
 		t.Errorf("commands after withdrawing: %q", f.RecordedCommands)
 	}
 	s.Tap(screentest.SamplePeople()[1].Name)
-	form := s.Top().(*questionForm)
+	form := s.TopView().(*questionForm)
 	form.send()
 	form.Field.SetText("Vì sao chậm?")
-	f.Err = device.NewError("bad_state")
+	f.CommandErr = device.NewError("bad_state")
 	form.send()
-	if s.Top() != form || form.Field.Text() == "" {
+	if s.TopView() != form || form.Field.Text() == "" {
 		t.Fatal("the input is lost after a refusal")
 	}
-	f.Err, f.RecordedCommands = nil, nil
+	f.CommandErr, f.RecordedCommands = nil, nil
 	form.send()
-	if !s.HasRecordedCommand("question to "+string(screentest.SamplePeople()[1].ID)+": Vì sao chậm?") || s.Top() == form {
+	if !s.HasRecordedCommand("question to "+string(screentest.SamplePeople()[1].ID)+": Vì sao chậm?") || s.TopView() == form {
 		t.Errorf("commands after sending: %q", f.RecordedCommands)
 	}
 }
 
 func TestASecretaryEntersRaisedHands(t *testing.T) {
-	f := fakeDelegate(speakers.FloorView{Item: "i2", CanRequestToSpeak: true, CanAddSpeakers: true, QueueLength: 2})
+	f := fakeDelegate(speakers.SpeakerQueueView{Item: "i2", CanRequestToSpeak: true, CanAddSpeakers: true, QueueLength: 2})
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Pop()
 	s.OpenAgenda("m")

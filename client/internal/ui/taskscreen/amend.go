@@ -20,7 +20,7 @@ import (
 // taskEditor is the screen on which the assigner edits the description and the helpers of a task.
 type taskEditor struct {
 	shell.BaseView
-	shell.DraftField
+	shell.TextFieldWithDraft
 	*Area
 	task    task.Task // the task before editing
 	helpers []meeting.PersonID
@@ -41,7 +41,7 @@ func (v *taskEditor) Model() any { return []any{i18n.CurrentLanguage(), theme.Sc
 
 func (v *taskEditor) Draw() fyne.CanvasObject {
 	before := v.Field
-	v.EnsureField(v.Shell, stepDraftKey(v.task.ID, "task.do.amend"), func() *input.TextField {
+	v.EnsureField(v.Shell, actionDraftStorageKey(v.task.ID, "task.do.amend"), func() *input.TextField {
 		lines := commentFieldLines
 		if v.Shell.IsTinyWidth() {
 			lines = 2
@@ -58,12 +58,12 @@ func (v *taskEditor) Draw() fyne.CanvasObject {
 		v.helpers = to
 		v.Shell.Redraw()
 	})
-	save := widget.NewButton(i18n.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
-	objects, foot := []fyne.CanvasObject{v.Field, widget.NewText(i18n.T("task.helpers"), widget.StyleStrong), helpers}, taskFooter(widget.Flow(theme.Gap, save))
+	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Check)
+	objects, foot := []fyne.CanvasObject{v.Field, widget.NewText(i18n.T("task.helpers"), widget.StyleStrong), helpers}, taskFooter(widget.NewWrappingRow(theme.Gap, save))
 	if v.Shell.IsPhoneWidth() { // a phone's keyboard leaves no space for a footer
-		objects, foot = append(objects, widget.Flow(theme.Gap, save)), nil
+		objects, foot = append(objects, widget.NewWrappingRow(theme.Gap, save)), nil
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), foot)
 }
 
 // helperName returns the name of a current or newly added helper.

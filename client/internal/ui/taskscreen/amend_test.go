@@ -25,11 +25,11 @@ func taskEditScreens() map[string]taskScreenCase {
 	upright := fyne.NewSize(800, 1280)
 	amend := func(s *screentest.Harness) {
 		areaUnderTest(s).openTask("theirs")
-		s.Top().(*taskPage).openTaskEditor()
+		s.TopView().(*taskPage).openTaskEditor()
 	}
 	remind := func(s *screentest.Harness) {
 		areaUnderTest(s).openTask("theirs")
-		s.Top().(*taskPage).openReminders()
+		s.TopView().(*taskPage).openReminders()
 	}
 	more := func(s *screentest.Harness) {
 		areaUnderTest(s).openTask("theirs")
@@ -56,7 +56,7 @@ func TestEditAssignedTask(t *testing.T) {
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("common.more"))
 	s.Tap(i18n.T("task.do.amend"))
-	v := s.Top().(*taskEditor)
+	v := s.TopView().(*taskEditor)
 	if v.Field.Text() != "Lập danh mục dự án trọng điểm" {
 		t.Errorf("initial text = %q", v.Field.Text())
 	}
@@ -66,15 +66,15 @@ func TestEditAssignedTask(t *testing.T) {
 	s.Tap("Lê Thu Hà") // the assignee cannot be a helper
 	s.Tap(i18n.T("task.add_helper"))
 	s.Tap("Trần Minh Khôi")
-	f.Err = device.NewError("bad_state")
+	f.CommandErr = device.NewError("bad_state")
 	s.Tap(i18n.T("common.save"))
-	if s.Top() != shell.View(v) || !s.ShowsText(i18n.Refusal("bad_state")) {
+	if s.TopView() != shell.View(v) || !s.ShowsText(i18n.Refusal("bad_state")) {
 		t.Error("the input is lost after a refusal")
 	}
-	f.Err, f.RecordedCommands = nil, nil
+	f.CommandErr, f.RecordedCommands = nil, nil
 	s.Tap(i18n.T("common.save"))
 	s.ExpectCommands("amend theirs: Lập danh mục dự án, [khoi]")
-	if _, back := s.Top().(*taskPage); !back || len(f.TextsByName) != 0 {
+	if _, back := s.TopView().(*taskPage); !back || len(f.TextsByName) != 0 {
 		t.Error("the editor or its draft remains after saving")
 	}
 }
@@ -87,12 +87,12 @@ func TestSelectReminderSchedule(t *testing.T) {
 	for _, r := range append(reminderPresets[1:], reminderPresets[0]) {
 		s.Tap(i18n.T("common.more"))
 		s.Tap(i18n.T("task.remind"))
-		s.Tap(i18n.T(r.labelKey))
+		s.Tap(i18n.T(r.labelTranslationKey))
 		if now, _ := s.Fake.Task("theirs"); !now.Rules.Equal(r.rules) {
-			t.Errorf("%s: %+v", r.labelKey, now.Rules)
+			t.Errorf("%s: %+v", r.labelTranslationKey, now.Rules)
 		}
-		if on := s.ShowsText(i18n.T(r.labelKey)); on != (r.rules != nil) {
-			t.Errorf("%s is shown in the task: %t", r.labelKey, on)
+		if on := s.ShowsText(i18n.T(r.labelTranslationKey)); on != (r.rules != nil) {
+			t.Errorf("%s is shown in the task: %t", r.labelTranslationKey, on)
 		}
 	}
 }
@@ -119,9 +119,9 @@ func TestReminderPresetsMatchDescriptions(t *testing.T) {
 			"task.remind.often": "x......x...xxxx..xxx",
 			"task.remind.last":  "..............x..x..",
 			"task.remind.never": "....................",
-		}[r.labelKey]
+		}[r.labelTranslationKey]
 		if reported != want {
-			t.Errorf("%s: %s", r.labelKey, reported)
+			t.Errorf("%s: %s", r.labelTranslationKey, reported)
 		}
 	}
 }

@@ -44,7 +44,7 @@ type Services struct {
 	Admin  AdminService
 	Tasks  TaskService
 	Assign AssignService
-	Steps  StepService
+	Steps  TaskActionService
 	Export ExportService
 	// LoadDocument is like a display.DocumentLoader for a file attached to a task.
 	LoadDocument func(id task.ID, hash string) (d display.Document, err error)
@@ -63,14 +63,14 @@ type AdminService interface {
 // TaskService is the part of tasks.Service that lists tasks and their history.
 type TaskService interface {
 	Board() tasks.Board
-	Task(id task.ID) (r tasks.Row, ok bool)
+	Task(id task.ID) (r tasks.TaskRow, ok bool)
 	MarkTaskSeen(id task.ID)
 	// TakeTaskAlerts returns the pending task notifications. Each is returned only once.
 	TakeTaskAlerts() tasks.Alerts
-	AssignedTasks(query tasks.Query) []tasks.Group
+	AssignedTasks(query tasks.AssignedTaskQuery) []tasks.TaskGroup
 	TaskHistory(id task.ID) []tasks.HistoryEntry
 	TaskOrigin(id task.ID) tasks.Origin
-	Subtasks(id task.ID) []tasks.Row
+	Subtasks(id task.ID) []tasks.TaskRow
 	TaskMonthCalendar(month time.Time) tasks.MonthCalendar
 }
 
@@ -81,16 +81,16 @@ type AssignService interface {
 	// ParseTaskSentence finds the assignee, the helpers and the due date in a sentence. It matches names only against
 	// the people who may see source, the meeting content that the task comes from.
 	ParseTaskSentence(sentence string, source task.Source) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string)
-	NewConclusionTask(meetingID string, item meeting.ItemID) tasks.Draft
-	SuggestConclusionTasks(meetingID string, item meeting.ItemID) []tasks.Draft
-	AssignTask(draft tasks.Draft) (id task.ID, err error)
+	NewConclusionTask(meetingID string, item meeting.ItemID) tasks.TaskDraft
+	SuggestConclusionTasks(meetingID string, item meeting.ItemID) []tasks.TaskDraft
+	AssignTask(draft tasks.TaskDraft) (id task.ID, err error)
 	SubtaskAssignOptions(parent task.ID) tasks.AssignOptions
-	NewSubtask(parent task.ID) tasks.Draft
+	NewSubtask(parent task.ID) tasks.TaskDraft
 }
 
-// StepService is the part of tasks.Service that performs actions on a task, such as a progress report, and uploads
-// their attachments.
-type StepService interface {
+// TaskActionService is the part of tasks.Service that performs actions on a task, such as a progress report, and
+// uploads their attachments.
+type TaskActionService interface {
 	AttachToStep(stepKey string, f admin.File)
 	StepAttachments(stepKey string) tasks.Attachments
 	DetachFromStep(stepKey, uploadID string)
@@ -104,8 +104,8 @@ type StepService interface {
 	ReassignTask(id task.ID, to meeting.PersonID, text string) error
 	DeclineTaskRequest(id task.ID, request task.StepID, text string) error
 	SubmitTaskResult(id task.ID, text string, files ...task.File) error
-	ConfirmTaskComplete(r tasks.Row) error
-	RejectTaskResult(r tasks.Row, text string) error
+	ConfirmTaskComplete(r tasks.TaskRow) error
+	RejectTaskResult(r tasks.TaskRow, text string) error
 	WithdrawTask(id task.ID, text string) error
 	AmendTask(id task.ID, description string, helpers []meeting.PersonID) error
 	// SetTaskReminders sets the reminder schedule of a task. nil selects the room's default.

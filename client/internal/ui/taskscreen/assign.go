@@ -23,17 +23,17 @@ import (
 
 // newTaskButton returns the button that opens the form for a new task.
 func (a *Area) newTaskButton() fyne.CanvasObject {
-	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.give"), widget.Outlined, func() { a.openAssignTaskForm(tasks.Draft{}) }).WithIcon(icons.Plus))
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.give"), widget.ButtonOutlined, func() { a.openAssignTaskForm(tasks.TaskDraft{}) }).WithIcon(icons.Plus))
 }
 
 // openAssignTaskForm opens the form for assigning a task, prefilled from draft. The assignee and due date are parsed
 // from the description as the user types.
-func (a *Area) openAssignTaskForm(draft tasks.Draft) {
+func (a *Area) openAssignTaskForm(draft tasks.TaskDraft) {
 	v := &assignTaskForm{Area: a, initialDraft: draft, taskDraft: draft, scroll: pane.NewScroll()}
-	if g := v.loadCandidates(); draft.Assigner == "" && !g.CanAssignInOwnName && len(g.OnBehalfOf) > 0 {
-		v.taskDraft.Assigner = g.OnBehalfOf[0].ID
+	if g := v.loadCandidates(); draft.Assigner == "" && !g.CanAssignInOwnName && len(g.ChairsUserMayAssignFor) > 0 {
+		v.taskDraft.Assigner = g.ChairsUserMayAssignFor[0].ID
 	}
-	v.setByUser.lead, v.setByUser.due = draft.Assignee != "", draft.DueDate != "" && draft.Parent == "" // a date in a subtask's text overrides the inherited one
+	v.fieldsSetByUser.lead, v.fieldsSetByUser.due = draft.Assignee != "", draft.DueDate != "" && draft.Parent == "" // a date in a subtask's text overrides the inherited one
 	a.Shell.Push(v)
 	if draft.Description == "" {
 		a.Shell.Window.Canvas().Focus(v.Field.Focusable())
@@ -44,14 +44,14 @@ func (a *Area) openAssignTaskForm(draft tasks.Draft) {
 // the description field, so the cursor stays in place while the user types.
 type assignTaskForm struct {
 	shell.BaseView
-	shell.DraftField
+	shell.TextFieldWithDraft
 	*Area
-	initialDraft tasks.Draft // the values with which the form was opened
-	taskDraft    tasks.Draft
-	setByUser    struct{ lead, due bool } // chosen by the user, so no longer parsed from the text
-	candidates   tasks.AssignOptions
-	scroll       *widget.Scroll
-	details      *pane.Component
+	initialDraft     tasks.TaskDraft // the values with which the form was opened
+	taskDraft        tasks.TaskDraft
+	fieldsSetByUser  struct{ lead, due bool } // chosen by the user, so no longer parsed from the text
+	candidates       tasks.AssignOptions
+	scroll           *widget.Scroll
+	detailsComponent *pane.Component
 }
 
 func (v *assignTaskForm) Title() string {
@@ -63,7 +63,7 @@ func (v *assignTaskForm) Title() string {
 
 func (v *assignTaskForm) Model() any {
 	v.candidates = v.loadCandidates()
-	if v.details != nil && v.Language == i18n.CurrentLanguage() {
+	if v.detailsComponent != nil && v.Language == i18n.CurrentLanguage() {
 		v.refreshDetails()
 	}
 	return []any{i18n.CurrentLanguage(), theme.Scale(), v.candidates.CanAssign}
@@ -77,10 +77,10 @@ func (v *assignTaskForm) loadCandidates() tasks.AssignOptions {
 	return v.Assign.TaskAssignOptions()
 }
 
-// draftKey returns the storage key of the description draft.
-func (v *assignTaskForm) draftKey() string {
+// draftStorageKey returns the storage key of the description draft.
+func (v *assignTaskForm) draftStorageKey() string {
 	if v.initialDraft.Parent != "" {
-		return stepDraftKey(v.initialDraft.Parent, "task.do.part")
+		return actionDraftStorageKey(v.initialDraft.Parent, "task.do.part")
 	}
 	return "task-new/" + v.initialDraft.Source.Meeting + "/" + string(v.initialDraft.Source.Item) + "/" + display.Truncate(v.initialDraft.Description, 40)
 }
@@ -88,10 +88,10 @@ func (v *assignTaskForm) draftKey() string {
 func (v *assignTaskForm) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	if !v.candidates.CanAssign {
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("task.not_yours"), i18n.T("task.not_yours_help"), nil)), nil)
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("task.not_yours"), i18n.T("task.not_yours_help"), nil)), nil)
 	}
 	before := v.Field
-	v.EnsureField(v.Shell, v.draftKey(), func() *input.TextField {
+	v.EnsureField(v.Shell, v.draftStorageKey(), func() *input.TextField {
 		lines := commentFieldLines
 		if v.Shell.IsTinyWidth() {
 			lines = 2
@@ -105,40 +105,40 @@ func (v *assignTaskForm) Draw() fyne.CanvasObject {
 	if v.Field != before && v.Field.Text() == "" {
 		v.Draft.Prefill(v.initialDraft.Description)
 	}
-	v.details = pane.NewComponent()
-	give := widget.NewButton(i18n.T("task.give_now"), widget.Filled, v.submit).WithHeight(widget.HeightLarge).WithIcon(icons.Send)
-	objects, foot := []fyne.CanvasObject{v.Field, v.details.Object()}, fyne.CanvasObject(nil)
+	v.detailsComponent = pane.NewComponent()
+	give := widget.NewButton(i18n.T("task.give_now"), widget.ButtonFilled, v.submit).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send)
+	objects, foot := []fyne.CanvasObject{v.Field, v.detailsComponent.Object()}, fyne.CanvasObject(nil)
 	if parent, exists := v.Tasks.Task(v.initialDraft.Parent); exists {
-		objects = append([]fyne.CanvasObject{widget.NewText(taskTitle(parent.Task), widget.StyleStrong.Colored(theme.Secondary))}, objects...)
+		objects = append([]fyne.CanvasObject{widget.NewText(taskTitle(parent.Task), widget.StyleStrong.Colored(theme.SecondaryTextColor))}, objects...)
 	}
 	if v.Shell.IsPhoneWidth() { // a phone's keyboard leaves no space for a footer
-		objects = append(objects, widget.Flow(theme.Gap, give))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, give))
 	} else {
-		foot = taskFooter(widget.Flow(theme.Gap, give))
+		foot = taskFooter(widget.NewWrappingRow(theme.Gap, give))
 	}
-	b := pane.ScrollBody(v.scroll, pane.ListWidth, objects...)
+	b := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...)
 	v.parseDescription()
-	return widget.Frame(top, b, foot)
+	return widget.NewTopMiddleBottomLayout(top, b, foot)
 }
 
 // parseDescription fills in the assignee, helpers and due date from the text, unless the user has chosen them.
 func (v *assignTaskForm) parseDescription() {
 	lead, helpers, due := v.Assign.ParseTaskSentence(v.Field.Text(), v.initialDraft.Source)
-	if !v.setByUser.lead {
+	if !v.fieldsSetByUser.lead {
 		if v.taskDraft.Assignee, v.taskDraft.Helpers = lead, helpers; !v.canAssignTo(lead) {
 			v.taskDraft.Assignee = ""
 		}
 	}
-	if !v.setByUser.due {
+	if !v.fieldsSetByUser.due {
 		v.taskDraft.DueDate = cmp.Or(due, v.initialDraft.DueDate)
 	}
-	if v.details != nil {
+	if v.detailsComponent != nil {
 		v.refreshDetails()
 	}
 }
 
 func (v *assignTaskForm) refreshDetails() {
-	if v.details.RebuildIfChanged([]any{v.taskDraft, v.candidates}, v.buildDetails) {
+	if v.detailsComponent.RebuildIfChanged([]any{v.taskDraft, v.candidates}, v.buildDetails) {
 		v.scroll.Refresh()
 	}
 }
@@ -173,7 +173,7 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 		lead = v.findCandidate(v.taskDraft.Assignee)
 	}
 	choose := func(p device.PersonRow) {
-		v.taskDraft.Assignee, v.setByUser.lead = p.ID, true
+		v.taskDraft.Assignee, v.fieldsSetByUser.lead = p.ID, true
 		v.taskDraft.Helpers = slices.DeleteFunc(slices.Clone(v.taskDraft.Helpers), func(h meeting.PersonID) bool { return h == p.ID })
 		v.Shell.Redraw()
 	}
@@ -181,15 +181,15 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 	if lead.ID == "" && len(v.candidates.RecentAssignees) > 0 { // shortcuts that save opening the picker
 		var recent []fyne.CanvasObject
 		for _, p := range v.candidates.RecentAssignees {
-			recent = append(recent, widget.NewButton(p.Name, widget.Outlined, func() { choose(p) }).WithIcon(icons.User))
+			recent = append(recent, widget.NewButton(p.Name, widget.ButtonOutlined, func() { choose(p) }).WithIcon(icons.User))
 		}
-		objects = append(objects, widget.Flow(theme.Gap, recent...))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, recent...))
 	}
 	objects = append(objects, v.dueDateCard(v.taskDraft.DueDate, func(due string) {
-		v.taskDraft.DueDate, v.setByUser.due = due, true
+		v.taskDraft.DueDate, v.fieldsSetByUser.due = due, true
 		v.Shell.Redraw()
 	}), v.buildHelperButtons())
-	if len(v.candidates.OnBehalfOf) > 0 {
+	if len(v.candidates.ChairsUserMayAssignFor) > 0 {
 		objects = append(objects, v.assignerCard())
 	}
 	return widget.Column(theme.Gap, objects...)
@@ -198,7 +198,7 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 func (v *assignTaskForm) buildHelperButtons() fyne.CanvasObject {
 	add := func(then func(device.PersonRow)) { v.pickAssignee("task.helpers", then) }
 	return helperButtons(v.taskDraft.Helpers, v.taskDraft.Assignee, func(id meeting.PersonID) string { return v.findCandidate(id).Name }, add, func(to []meeting.PersonID) {
-		v.taskDraft.Helpers, v.setByUser.lead = to, true
+		v.taskDraft.Helpers, v.fieldsSetByUser.lead = to, true
 		v.Shell.Redraw()
 	})
 }
@@ -207,14 +207,14 @@ func (v *assignTaskForm) buildHelperButtons() fyne.CanvasObject {
 func (v *assignTaskForm) assignerCard() fyne.CanvasObject {
 	me := v.Agenda.Meetings().Me
 	now := me
-	for _, p := range v.candidates.OnBehalfOf {
+	for _, p := range v.candidates.ChairsUserMayAssignFor {
 		if p.ID == v.taskDraft.Assigner {
 			now = p
 		}
 	}
 	return v.selectedPersonCard("task.giver", now, func() {
 		v.pickPersonFrom("task.giver", func() (all, recent []device.PersonRow) {
-			all = v.candidates.OnBehalfOf
+			all = v.candidates.ChairsUserMayAssignFor
 			if v.candidates.CanAssignInOwnName {
 				all = append([]device.PersonRow{me}, all...)
 			}

@@ -15,7 +15,7 @@ import (
 )
 
 // assignedTasksCard returns the card that opens the tasks assigned by the user.
-func (a *Area) assignedTasksCard(assigned []tasks.Row) fyne.CanvasObject {
+func (a *Area) assignedTasksCard(assigned []tasks.TaskRow) fyne.CanvasObject {
 	open, late := 0, 0
 	for _, r := range assigned {
 		if !r.IsFinished() {
@@ -36,7 +36,7 @@ func (a *Area) assignedTasksCard(assigned []tasks.Row) fyne.CanvasObject {
 type taskBoard struct {
 	shell.BaseView
 	*Area
-	query           tasks.Query
+	query           tasks.AssignedTaskQuery
 	scroll          *widget.Scroll
 	searchField     *input.TextField
 	language        i18n.Language // the UI language when the field was built
@@ -63,13 +63,13 @@ func (v *taskBoard) Draw() fyne.CanvasObject {
 	if v.searchField == nil || v.language != i18n.CurrentLanguage() {
 		v.language, v.searchField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("task.find"))
 		v.searchField.SetText(v.query.Search)
-		v.searchField.OnChanged = func(typed string) { v.updateQuery(func(a *tasks.Query) { a.Search = typed }) }
+		v.searchField.OnChanged = func(typed string) { v.updateQuery(func(a *tasks.AssignedTaskQuery) { a.Search = typed }) }
 		v.searchField.OnCancelled = v.Shell.Pop
 	}
 	v.list = pane.NewComponent()
-	b := pane.ScrollBody(v.scroll, pane.ListWidth, v.searchField, v.filterControls(), v.list.Object())
+	b := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.searchField, v.filterControls(), v.list.Object())
 	v.refreshList()
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title(), v.taskReportButtons(v.query.Status == tasks.FilterFinished)...), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title(), v.taskReportButtons(v.query.Status == tasks.FilterFinished)...), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
 }
 
 // filterControls builds the status filter and the sort order. On a phone they collapse into one button to save space.
@@ -77,15 +77,15 @@ func (v *taskBoard) filterControls() fyne.CanvasObject {
 	statuses := []string{i18n.T("task.going"), i18n.T("task.late"), i18n.T("task.waiting"), i18n.T("task.over")}
 	orders := []string{i18n.T("task.by_day"), i18n.T("task.by_unit"), i18n.T("task.by_meeting")}
 	if v.Shell.IsPhoneWidth() && !v.filtersExpanded {
-		return widget.Flow(8, widget.NewButton(display.JoinWithDots(statuses[v.query.Status], orders[v.query.GroupBy]), widget.Outlined, func() { v.collapseFilters(false) }).WithIcon(icons.ChevronDown))
+		return widget.NewWrappingRow(8, widget.NewButton(display.JoinWithDots(statuses[v.query.Status], orders[v.query.GroupBy]), widget.ButtonOutlined, func() { v.collapseFilters(false) }).WithIcon(icons.ChevronDown))
 	}
 	return widget.Column(8,
 		input.NewChoice(statuses, int(v.query.Status), func(i int) {
-			v.updateQuery(func(a *tasks.Query) { a.Status = tasks.StatusFilter(i) })
+			v.updateQuery(func(a *tasks.AssignedTaskQuery) { a.Status = tasks.StatusFilter(i) })
 			v.collapseFilters(true)
 		}),
 		input.NewChoice(orders, int(v.query.GroupBy), func(i int) {
-			v.updateQuery(func(a *tasks.Query) { a.GroupBy = tasks.Grouping(i) })
+			v.updateQuery(func(a *tasks.AssignedTaskQuery) { a.GroupBy = tasks.Grouping(i) })
 			v.collapseFilters(true)
 		}))
 }
@@ -98,7 +98,7 @@ func (v *taskBoard) collapseFilters(collapsed bool) {
 	}
 }
 
-func (v *taskBoard) updateQuery(change func(*tasks.Query)) {
+func (v *taskBoard) updateQuery(change func(*tasks.AssignedTaskQuery)) {
 	change(&v.query)
 	v.maxListedTasks = 0
 	v.refreshList()
@@ -115,7 +115,7 @@ func (v *taskBoard) refreshList() {
 	}
 }
 
-func (v *taskBoard) buildTaskGroups(groups []tasks.Group) fyne.CanvasObject {
+func (v *taskBoard) buildTaskGroups(groups []tasks.TaskGroup) fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	left := v.maxListedTasks
 	for _, g := range groups {
@@ -128,13 +128,13 @@ func (v *taskBoard) buildTaskGroups(groups []tasks.Group) fyne.CanvasObject {
 			if g.OverdueCount > 0 {
 				late = i18n.N("task.late_count", g.OverdueCount)
 			}
-			out = append(out, widget.Inset(0, 6, widget.Column(2, widget.NewText(name, widget.StyleHeading), widget.NewText(display.JoinWithDots(i18n.N("task.given_count", len(g.Rows)), late), widget.StyleSecondary))))
+			out = append(out, widget.WithPadding(0, 6, widget.Column(2, widget.NewText(name, widget.StyleHeading), widget.NewText(display.JoinWithDots(i18n.N("task.given_count", len(g.Rows)), late), widget.StyleSecondary))))
 		}
 		for _, r := range g.Rows[:min(left, len(g.Rows))] {
 			out = append(out, v.taskCard(r))
 		}
 		if left -= len(g.Rows); left < 0 {
-			return widget.Column(12, append(out, widget.NewButton(i18n.T("finding.more"), widget.Outlined, func() {
+			return widget.Column(12, append(out, widget.NewButton(i18n.T("finding.more"), widget.ButtonOutlined, func() {
 				v.maxListedTasks += tasksPageSize
 				v.refreshList()
 			}))...)

@@ -14,27 +14,27 @@ import (
 
 // taskAction is an action that the user can take on a task.
 type taskAction struct {
-	labelKey string
-	icon     icons.Name
-	run      func()
+	labelTranslationKey string
+	icon                icons.Name
+	run                 func()
 }
 
 // taskButtons lays out the actions as buttons. If firstIsPrimary is true, the first is the primary button.
 func taskButtons(firstIsPrimary bool, actions ...taskAction) fyne.CanvasObject {
 	out := make([]fyne.CanvasObject, len(actions))
 	for i, w := range actions {
-		kind := widget.Outlined
+		kind := widget.ButtonOutlined
 		if firstIsPrimary && i == 0 {
-			kind = widget.Filled
+			kind = widget.ButtonFilled
 		}
-		out[i] = widget.NewButton(i18n.T(w.labelKey), kind, w.run).WithHeight(widget.HeightLarge).WithIcon(w.icon)
+		out[i] = widget.NewButton(i18n.T(w.labelTranslationKey), kind, w.run).WithHeight(widget.ButtonHeightLarge).WithIcon(w.icon)
 	}
-	return widget.Flow(theme.Gap, out...)
+	return widget.NewWrappingRow(theme.Gap, out...)
 }
 
 // taskFooter keeps buttons visible below the scrolling content.
 func taskFooter(buttons fyne.CanvasObject) fyne.CanvasObject {
-	return widget.Column(0, widget.Divider(), widget.MaxWidth(pane.ListWidth, widget.Inset(16, 12, buttons)))
+	return widget.Column(0, widget.Divider(), widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 12, buttons)))
 }
 
 // buildPendingDecisionPanels returns one panel for each report, question or request that the task's assigner must
@@ -54,7 +54,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject) {
 			lines = append(lines, v.fileCard(f))
 		}
 		lines = append(lines, taskButtons(len(out) == 0, actions...))
-		out = append(out, widget.NewPanel(widget.Column(theme.Gap, lines...)).WithColors(theme.Surface, theme.Accent))
+		out = append(out, widget.NewPanel(widget.Column(theme.Gap, lines...)).WithColors(theme.CardBackground, theme.AccentColor))
 	}
 	if r.State == task.Submitted {
 		files = r.Result.Files
@@ -63,23 +63,23 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject) {
 			taskAction{"task.return", icons.Undo2, v.newFormOpenHandler(returnResultAction)})
 		files = nil
 	}
-	no := func(w taskRequest) taskAction {
+	no := func(w requestAwaitingDecision) taskAction {
 		return taskAction{"task.decline", icons.X, func() {
-			v.openForm(taskFormAction{labelKey: "task.decline", commentOptional: true, send: func(f *taskForm) error { return a.Steps.DeclineTaskRequest(v.id, w.ID, f.comment()) }})
+			v.openForm(taskFormAction{labelTranslationKey: "task.decline", commentOptional: true, send: func(f *taskForm) error { return a.Steps.DeclineTaskRequest(v.id, w.ID, f.comment()) }})
 		}}
 	}
 	for _, w := range pendingRequests(r) {
-		switch who := v.authorName(w.By); w.kind {
+		switch who := v.authorName(w.By); w.eventKind {
 		case task.Asked{}.Kind():
-			panel(i18n.T(w.messageKey, who), w.Text, taskAction{"task.answer", icons.Pencil, v.newFormOpenHandler(answerQuestionAction)})
+			panel(i18n.T(w.messageTranslationKey, who), w.Text, taskAction{"task.answer", icons.Pencil, v.newFormOpenHandler(answerQuestionAction)})
 		case task.ExtensionRequested{}.Kind():
 			until := i18n.T("task.no_due")
 			if w.Due != "" {
 				until = display.FormatDueDate(w.Due)
 			}
-			panel(i18n.T(w.messageKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.SetTaskDeadline(v.id, w.Due, "")) }}, no(w))
+			panel(i18n.T(w.messageTranslationKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.SetTaskDeadline(v.id, w.Due, "")) }}, no(w))
 		case task.ReassignRequested{}.Kind():
-			panel(i18n.T(w.messageKey, who, display.JoinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.ReassignTask(v.id, w.To.Person, "")) }}, no(w))
+			panel(i18n.T(w.messageTranslationKey, who, display.JoinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.ReassignTask(v.id, w.To.Person, "")) }}, no(w))
 		}
 	}
 	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
@@ -91,7 +91,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject) {
 // authorName returns the name of a person who appears in the task history.
 func (v *taskPage) authorName(who task.PersonID) string {
 	for _, p := range v.data.History {
-		if p.Step.By == who {
+		if p.HistoryStep.By == who {
 			return p.AuthorName
 		}
 	}
@@ -149,13 +149,13 @@ func (v *taskPage) showMoreActions(actions []taskAction) {
 	var popup *widget.Dialog
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("common.more"), widget.StyleHeading)}
 	for _, w := range actions {
-		objects = append(objects, widget.NewButton(i18n.T(w.labelKey), widget.Outlined, func() {
+		objects = append(objects, widget.NewButton(i18n.T(w.labelTranslationKey), widget.ButtonOutlined, func() {
 			popup.Hide()
 			w.run()
 		}).WithIcon(w.icon))
 	}
-	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.Plain, func() { popup.Hide() }))
-	popup = widget.NewDialog(widget.NewScroll(widget.Inset(4, 4, widget.Column(theme.Gap, objects...))), 460) // leave space for the focus ring
+	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.ButtonBorderless, func() { popup.Hide() }))
+	popup = widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, widget.Column(theme.Gap, objects...))), 460) // leave space for the focus ring
 	popup.ShowOn(v.Shell.Window.Canvas())
 }
 
@@ -167,14 +167,15 @@ func (v *taskPage) showCommandResult(err error) {
 	}
 }
 
-// takeoverPanel returns a panel that asks a secretary to take over the task, because the task's assigner is no longer
-// in the room's list of people. If isPrimary is true, the panel's button is highlighted as the primary action.
-func (v *taskPage) takeoverPanel(isPrimary bool) []fyne.CanvasObject {
+// buildTakeOverTaskPanel returns a panel that asks a secretary to take over the task, because the task's assigner is
+// no longer in the room's list of people. If isPrimary is true, the panel's button is highlighted as the primary
+// action.
+func (v *taskPage) buildTakeOverTaskPanel(isPrimary bool) []fyne.CanvasObject {
 	r := v.data.Row
 	if !r.CanTakeOver {
 		return nil
 	}
 	way := taskAction{"task.do.take_over", icons.UserCheck, func() { v.showCommandResult(v.Steps.TakeOverTask(v.id)) }}
 	return []fyne.CanvasObject{widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("task.giverless", r.Assigner.Name), widget.StyleStrong),
-		taskButtons(isPrimary, way))).WithColors(theme.Surface, theme.Accent)}
+		taskButtons(isPrimary, way))).WithColors(theme.CardBackground, theme.AccentColor)}
 }

@@ -19,17 +19,17 @@ import (
 type taskCalendar struct {
 	shell.BaseView
 	*Area
-	scroll         *widget.Scroll
-	status         agenda.Status
-	feedURL        string // "" if there is no feed
-	loaded         bool
-	requestPending bool // a request is in flight
-	err            error
+	scroll          *widget.Scroll
+	status          agenda.Status
+	feedURL         string // "" if there is no feed
+	isFeedURLLoaded bool
+	requestPending  bool // a request is in flight
+	err             error
 }
 
 // calendarButton returns the button that opens the calendar feed screen.
 func (a *Area) calendarButton() fyne.CanvasObject {
-	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.calendar"), widget.Outlined, func() { a.Shell.Push(newTaskCalendar(a)) }).WithIcon(icons.Calendar))
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.calendar"), widget.ButtonOutlined, func() { a.Shell.Push(newTaskCalendar(a)) }).WithIcon(icons.Calendar))
 }
 
 func newTaskCalendar(a *Area) *taskCalendar {
@@ -60,8 +60,8 @@ func (v *taskCalendar) revokeFeedURL() {
 func (v *taskCalendar) handleFeedURLResponse(address string, err error) {
 	v.requestPending, v.err = false, err
 	if err == nil {
-		v.feedURL, v.loaded = address, true
-	} else if v.loaded {
+		v.feedURL, v.isFeedURLLoaded = address, true
+	} else if v.isFeedURLLoaded {
 		v.Shell.ShowToast(i18n.ErrorMessage(err))
 	}
 	v.Shell.Update()
@@ -71,15 +71,15 @@ func (v *taskCalendar) Title() string { return i18n.T("task.calendar") }
 
 func (v *taskCalendar) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, v.feedURL, v.loaded, v.requestPending, device.ErrorCode(v.err), i18n.CurrentLanguage()}
+	return []any{v.status, v.feedURL, v.isFeedURLLoaded, v.requestPending, device.ErrorCode(v.err), i18n.CurrentLanguage()}
 }
 
 func (v *taskCalendar) Draw() fyne.CanvasObject {
-	b := pane.ScrollBody(v.scroll, 640, v.objects()...)
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+	b := pane.FillScrollWithColumn(v.scroll, 640, v.buildContent()...)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
 }
 
-func (v *taskCalendar) objects() []fyne.CanvasObject {
+func (v *taskCalendar) buildContent() []fyne.CanvasObject {
 	button := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) *widget.Button {
 		b := widget.NewButton(i18n.T(key), kind, do).WithIcon(icon)
 		b.SetEnabled(!v.requestPending)
@@ -90,16 +90,16 @@ func (v *taskCalendar) objects() []fyne.CanvasObject {
 		v.Shell.Update()
 	}
 	switch {
-	case !v.loaded && v.err != nil:
-		return []fyne.CanvasObject{widget.EmptyState(icons.CloudOff, i18n.ErrorMessage(v.err), "", button("common.retry", widget.Outlined, icons.RefreshCw, func() {
+	case !v.isFeedURLLoaded && v.err != nil:
+		return []fyne.CanvasObject{widget.EmptyState(icons.CloudOff, i18n.ErrorMessage(v.err), "", button("common.retry", widget.ButtonOutlined, icons.RefreshCw, func() {
 			v.fetchFeedURL(false)
 			v.Shell.Update()
 		}))}
-	case !v.loaded:
+	case !v.isFeedURLLoaded:
 		return []fyne.CanvasObject{widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)}
 	case v.feedURL == "":
 		return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_what"), widget.StyleBody),
-			widget.Flow(theme.Gap, button("task.calendar_make", widget.Filled, icons.Plus, renew).WithHeight(widget.HeightLarge))}
+			widget.NewWrappingRow(theme.Gap, button("task.calendar_make", widget.ButtonFilled, icons.Plus, renew).WithHeight(widget.ButtonHeightLarge))}
 	}
 	sure := func(key string, do func()) func() {
 		return func() {
@@ -108,11 +108,11 @@ func (v *taskCalendar) objects() []fyne.CanvasObject {
 	}
 	return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_how"), widget.StyleBody),
 		widget.NewPanel(widget.NewText(v.feedURL, widget.StyleBody)),
-		widget.Flow(theme.Gap, button("task.calendar_copy", widget.Filled, icons.Copy, func() {
+		widget.NewWrappingRow(theme.Gap, button("task.calendar_copy", widget.ButtonFilled, icons.Copy, func() {
 			input.CopyText(v.feedURL)
 			v.Shell.ShowToast(i18n.T("desk.copied"))
-		}).WithHeight(widget.HeightLarge)),
+		}).WithHeight(widget.ButtonHeightLarge)),
 		widget.NewText(i18n.T("task.calendar_who"), widget.StyleSecondary),
-		widget.Flow(theme.Gap, button("task.calendar_renew", widget.Outlined, icons.RefreshCw, sure("task.calendar_renew", renew)),
-			button("task.calendar_end", widget.Danger, icons.X, sure("task.calendar_end", v.revokeFeedURL)))}
+		widget.NewWrappingRow(theme.Gap, button("task.calendar_renew", widget.ButtonOutlined, icons.RefreshCw, sure("task.calendar_renew", renew)),
+			button("task.calendar_end", widget.ButtonDestructive, icons.X, sure("task.calendar_end", v.revokeFeedURL)))}
 }

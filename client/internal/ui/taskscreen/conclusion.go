@@ -15,16 +15,16 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// conclusionTaskSet holds the suggested and the assigned tasks that come from the conclusion of an item.
-type conclusionTaskSet struct {
-	BlankDraft     tasks.Draft   // template for a task that is not in the text
-	SuggestedTasks []tasks.Draft // tasks parsed from the text
-	AssignedTasks  []tasks.Row
+// tasksFromConclusion holds the suggested and the assigned tasks that come from the conclusion of an item.
+type tasksFromConclusion struct {
+	BlankDraft     tasks.TaskDraft   // template for a task that is not in the text
+	SuggestedTasks []tasks.TaskDraft // tasks parsed from the text
+	AssignedTasks  []tasks.TaskRow
 	People         []device.PersonRow
 	CanAssign      bool
 }
 
-func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revision int) (set conclusionTaskSet) {
+func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revision int) (set tasksFromConclusion) {
 	if revision == 0 {
 		return set
 	}
@@ -42,11 +42,11 @@ func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revisi
 }
 
 // conclusionTaskCards returns cards for the tasks that a conclusion suggests and for those already assigned.
-func (a *Area) conclusionTaskCards(set conclusionTaskSet) (out []fyne.CanvasObject) {
+func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasObject) {
 	if !set.CanAssign && len(set.AssignedTasks) == 0 {
 		return nil
 	}
-	out = append(out, widget.Inset(0, 8, widget.NewText(i18n.T("task.from_conclusion"), widget.StyleHeading)))
+	out = append(out, widget.WithPadding(0, 8, widget.NewText(i18n.T("task.from_conclusion"), widget.StyleHeading)))
 	for _, w := range set.SuggestedTasks {
 		lead, due := "", i18n.T("task.no_due")
 		if at := slices.IndexFunc(set.People, func(p device.PersonRow) bool { return p.ID == w.Assignee }); at >= 0 {
@@ -62,7 +62,7 @@ func (a *Area) conclusionTaskCards(set conclusionTaskSet) (out []fyne.CanvasObje
 		out = append(out, a.taskCard(r))
 	}
 	if set.CanAssign {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.give_other"), widget.Outlined, func() { a.openAssignTaskForm(set.BlankDraft) }).WithIcon(icons.Plus)))
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.give_other"), widget.ButtonOutlined, func() { a.openAssignTaskForm(set.BlankDraft) }).WithIcon(icons.Plus)))
 	}
 	return out
 }

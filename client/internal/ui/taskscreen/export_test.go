@@ -51,7 +51,7 @@ func taskReportScreens() map[string]struct {
 		"tasks-figures-months": {fyne.NewSize(800, 1280), screentest.EnglishOptions(theme.Dark), func(s *screentest.Harness) {
 			figures(s)
 			s.RunQueuedWork()
-			v := s.Top().(*taskStatsPage)
+			v := s.TopView().(*taskStatsPage)
 			v.groupByMonth, v.year = true, "2026"
 			s.Redraw()
 		}},
@@ -86,8 +86,8 @@ func TestExportTaskList(t *testing.T) {
 	if want := []string{"danh-sach-viec.xlsx xlsx", "danh-sach-viec.docx docx"}; !slices.Equal(saved, want) || !s.ShowsText(i18n.T("vote.chair.saved")) {
 		t.Errorf("saved files: %q", saved)
 	}
-	s.Top().(*taskExportPage).includeClosed = true
-	f.Err = device.NewError("network")
+	s.TopView().(*taskExportPage).includeClosed = true
+	f.CommandErr = device.NewError("network")
 	s.Tap(i18n.T("papers.pdf"))
 	s.RunQueuedWork()
 	s.ExpectCommands("tasks as pdf, over: true")
@@ -99,7 +99,7 @@ func TestExportTaskList(t *testing.T) {
 // Statistics can be grouped by unit or month and filtered by year. A network failure can be retried.
 func TestTaskStatistics(t *testing.T) {
 	f := fakeWithTasks()
-	f.Err = device.NewError("network")
+	f.CommandErr = device.NewError("network")
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll()})
 	s.TapIcon(i18n.T("task.figures"))
@@ -107,10 +107,10 @@ func TestTaskStatistics(t *testing.T) {
 	if !s.ShowsText(i18n.Refusal("network")) {
 		t.Fatal("the load error is not shown")
 	}
-	f.Err = nil
+	f.CommandErr = nil
 	s.Tap(i18n.T("common.retry"))
 	s.RunQueuedWork()
-	v := s.Top().(*taskStatsPage)
+	v := s.TopView().(*taskStatsPage)
 	for _, want := range []string{i18n.N("task.given_count", 82), i18n.T("task.in_time") + " 48", i18n.T("task.late") + " 7", "Sở Xây dựng", i18n.T("task.no_unit")} {
 		if !s.ShowsText(want) {
 			t.Errorf("no %q", want)
@@ -118,7 +118,7 @@ func TestTaskStatistics(t *testing.T) {
 	}
 	v.groupByMonth, v.year = true, "2025"
 	v.refreshChart()
-	if !s.ShowsText(monthText("2025-12")) || s.ShowsText(monthText("2026-10")) || !s.ShowsText(i18n.N("task.given_count", 10)) {
+	if !s.ShowsText(formatMonth("2025-12")) || s.ShowsText(formatMonth("2026-10")) || !s.ShowsText(i18n.N("task.given_count", 10)) {
 		t.Error("the months do not match the selected year")
 	}
 }
@@ -153,12 +153,12 @@ func testCalendarFeedURL(t *testing.T) {
 	if sure("task.calendar_renew"); f.CalendarURL == first || !s.ShowsText(f.CalendarURL) {
 		t.Errorf("the URL is still %q, or is not shown", f.CalendarURL)
 	}
-	f.Err = device.NewError("network")
+	f.CommandErr = device.NewError("network")
 	press("task.calendar_end")
 	if sure("task.calendar_end"); !s.ShowsText(f.CalendarURL) || !s.ShowsText(i18n.Refusal("network")) {
 		t.Error("a refused revocation is shown as done")
 	}
-	f.Err = nil
+	f.CommandErr = nil
 	press("task.calendar_end")
 	if sure("task.calendar_end"); f.CalendarURL != "" || !s.ShowsText(i18n.T("task.calendar_what")) {
 		t.Errorf("the URL is still %q after revoking", f.CalendarURL)

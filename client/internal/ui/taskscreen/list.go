@@ -95,14 +95,14 @@ func (v *tasksPage) Draw() fyne.CanvasObject {
 	if len(v.board.AssignedToUser)+len(v.board.AssignedByUser) > 0 {
 		objects = append(objects, v.calendarButton())
 	}
-	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
 }
 
 func (v *tasksPage) emptyState() fyne.CanvasObject {
 	switch {
 	case v.board.Loaded:
 		return widget.EmptyState(icons.Check, i18n.T("task.none"), i18n.T("task.none_help"), nil)
-	case v.status.ConnState == session.Offline:
+	case v.status.ConnState == session.ConnOffline:
 		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("task.offline_help"), nil)
 	}
 	return widget.EmptyState(icons.List, i18n.T("common.loading"), "", nil)
@@ -110,7 +110,7 @@ func (v *tasksPage) emptyState() fyne.CanvasObject {
 
 // buildTaskGroups groups the tasks by urgency.
 func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
-	var waiting, late, soon, going, finished []tasks.Row
+	var waiting, late, soon, going, finished []tasks.TaskRow
 	for _, r := range slices.Concat(v.board.AssignedToUser, v.board.AssignedByUser) {
 		switch {
 		case r.NeedsAction:
@@ -127,9 +127,9 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 		}
 	}
 	var out []fyne.CanvasObject
-	group := func(key string, rows []tasks.Row) {
+	group := func(key string, rows []tasks.TaskRow) {
 		if len(rows) > 0 {
-			out = append(out, widget.Inset(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading)))
+			out = append(out, widget.WithPadding(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading)))
 		}
 		for _, r := range rows {
 			out = append(out, v.taskCard(r))
@@ -145,7 +145,7 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 	if v.showClosed {
 		group("task.over", finished)
 	} else if len(finished) > 0 {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.N("task.show_over", len(finished)), widget.Outlined, func() {
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("task.show_over", len(finished)), widget.ButtonOutlined, func() {
 			v.showClosed = true
 			v.Shell.Redraw()
 		}).WithIcon(icons.Check)))
@@ -163,7 +163,7 @@ func taskTitle(t task.Task) string {
 }
 
 // taskCard builds the list card of a task: title, person, due date and status.
-func (a *Area) taskCard(r tasks.Row) fyne.CanvasObject {
+func (a *Area) taskCard(r tasks.TaskRow) fyne.CanvasObject {
 	who := i18n.T("task.from", r.Assigner.Name)
 	if r.IsApprover && !r.IsAssignee {
 		who = i18n.T("task.by", r.Assignee.Name)
@@ -172,10 +172,10 @@ func (a *Area) taskCard(r tasks.Row) fyne.CanvasObject {
 	return widget.NewCard(data, func() { a.openTask(r.ID) })
 }
 
-func taskIcon(r tasks.Row) widget.Badge {
+func taskIcon(r tasks.TaskRow) widget.Badge {
 	switch {
 	case r.State == task.Confirmed:
-		return widget.Badge{Done: true}
+		return widget.Badge{ShowsCheckMark: true}
 	case r.State == task.Withdrawn:
 		return widget.Badge{Icon: icons.X}
 	case r.Overdue:
@@ -187,7 +187,7 @@ func taskIcon(r tasks.Row) widget.Badge {
 }
 
 // dueDateLabel formats the due date, or returns "" if the task has none or is closed.
-func dueDateLabel(r tasks.Row) string {
+func dueDateLabel(r tasks.TaskRow) string {
 	if r.Due == "" || r.IsFinished() {
 		return ""
 	}
@@ -195,20 +195,20 @@ func dueDateLabel(r tasks.Row) string {
 }
 
 // taskChips returns the status chips of a task, most urgent first.
-func taskChips(r tasks.Row) []*widget.Chip {
+func taskChips(r tasks.TaskRow) []*widget.Chip {
 	var out []*widget.Chip
 	add := func(text string, kind widget.ChipKind, icon icons.Name) {
 		out = append(out, widget.NewChip(text, kind).WithIcon(icon))
 	}
 	for _, w := range pendingRequests(r) {
-		add(i18n.T(w.chipKey), widget.ChipAccent, w.icon)
+		add(i18n.T(w.chipTranslationKey), widget.ChipAccent, w.icon)
 	}
 	if r.CanTakeOver {
 		add(i18n.T("task.no_giver"), widget.ChipAccent, icons.Users)
 	}
 	switch {
 	case r.State == task.Confirmed:
-		add(i18n.T("task.confirmed"), widget.ChipLive, icons.Check)
+		add(i18n.T("task.confirmed"), widget.ChipInSession, icons.Check)
 	case r.State == task.Withdrawn:
 		add(i18n.T("task.withdrawn"), widget.ChipNeutral, icons.X)
 	case r.State == task.Submitted:
@@ -236,16 +236,16 @@ func taskChips(r tasks.Row) []*widget.Chip {
 	return out
 }
 
-// taskRequest is a question or request that awaits the assigner's decision.
-type taskRequest struct {
-	task.Request
-	kind                string // event kind
-	chipKey, messageKey string // translation keys
-	icon                icons.Name
+// requestAwaitingDecision is a question or request that awaits the assigner's decision.
+type requestAwaitingDecision struct {
+	task.RequestToAssigner
+	eventKind                                 string // event kind
+	chipTranslationKey, messageTranslationKey string // translation keys
+	icon                                      icons.Name
 }
 
-func pendingRequests(r tasks.Row) (out []taskRequest) {
-	for _, w := range []taskRequest{
+func pendingRequests(r tasks.TaskRow) (out []requestAwaitingDecision) {
+	for _, w := range []requestAwaitingDecision{
 		{r.Question, task.Asked{}.Kind(), "task.has_question", "task.asked", icons.Info},
 		{r.Extension, task.ExtensionRequested{}.Kind(), "task.wants_time", "task.time_asked", icons.Clock},
 		{r.Reassignment, task.ReassignRequested{}.Kind(), "task.wants_pass", "task.pass_asked", icons.Users},

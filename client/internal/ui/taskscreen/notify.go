@@ -26,7 +26,7 @@ func (a *Area) NotifyUpdates() {
 		return
 	}
 	a.Shell.ShowToast(caption)
-	if a.Shell.Options.SystemNotify != nil {
-		a.Shell.Options.SystemNotify(i18n.T("app.title"), caption)
+	if a.Shell.Options.ShowSystemNotification != nil {
+		a.Shell.Options.ShowSystemNotification(i18n.T("app.title"), caption)
 	}
 }

@@ -30,7 +30,7 @@ func (a *Area) personCard(labelKey string, chosen device.PersonRow, onPicked fun
 func (a *Area) selectedPersonCard(labelKey string, chosen device.PersonRow, change func()) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: i18n.T("task.choose_person"), Subtitle: i18n.T(labelKey), ShowChevron: true}
 	if chosen.ID != "" {
-		data.Title, data.Subtitle, data.Badge = chosen.Name, display.JoinWithDots(i18n.T(labelKey), chosen.Position, chosen.Unit), widget.Badge{Text: display.Initials(chosen.Name)}
+		data.Title, data.Subtitle, data.Badge = chosen.Name, display.JoinWithDots(i18n.T(labelKey), chosen.Position, chosen.Unit), widget.Badge{Text: display.NameInitials(chosen.Name)}
 	}
 	return widget.NewCard(data, change)
 }
@@ -46,20 +46,20 @@ func (a *Area) pickPerson(labelKey string, onPicked func(device.PersonRow)) {
 func helperButtons(helpers []meeting.PersonID, assignee meeting.PersonID, nameOf func(meeting.PersonID) string, pick func(onPicked func(device.PersonRow)), set func(to []meeting.PersonID)) fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for i, id := range helpers {
-		out = append(out, widget.NewButton(nameOf(id), widget.Outlined, func() { set(slices.Delete(slices.Clone(helpers), i, i+1)) }).WithIcon(icons.X))
+		out = append(out, widget.NewButton(nameOf(id), widget.ButtonOutlined, func() { set(slices.Delete(slices.Clone(helpers), i, i+1)) }).WithIcon(icons.X))
 	}
-	add := widget.NewButton(i18n.T("task.add_helper"), widget.Outlined, func() {
+	add := widget.NewButton(i18n.T("task.add_helper"), widget.ButtonOutlined, func() {
 		pick(func(p device.PersonRow) {
 			if p.ID != assignee && !slices.Contains(helpers, p.ID) {
 				set(append(slices.Clip(helpers), p.ID))
 			}
 		})
 	}).WithIcon(icons.Plus)
-	return widget.Flow(theme.Gap, append(out, add)...)
+	return widget.NewWrappingRow(theme.Gap, append(out, add)...)
 }
 
 func (a *Area) pickPersonFrom(labelKey string, people func() (all, recent []device.PersonRow), onPicked func(device.PersonRow)) {
-	v := &personPicker{Area: a, labelKey: labelKey, people: people, onPicked: onPicked, scroll: pane.NewScroll()}
+	v := &personPicker{Area: a, labelTranslationKey: labelKey, loadPeople: people, onPicked: onPicked, scroll: pane.NewScroll()}
 	a.Shell.Push(v)
 	if !fyne.CurrentDevice().IsMobile() { // do not open the on-screen keyboard automatically
 		a.Shell.Window.Canvas().Focus(v.searchField.Focusable())
@@ -70,13 +70,13 @@ func (a *Area) pickPersonFrom(labelKey string, people func() (all, recent []devi
 type personPicker struct {
 	shell.BaseView
 	*Area
-	labelKey    string
-	people      func() (all, recent []device.PersonRow)
-	onPicked    func(device.PersonRow)
-	scroll      *widget.Scroll
-	searchField *input.TextField
-	language    i18n.Language // the UI language when the field was built
-	data        personPickerModel
+	labelTranslationKey string
+	loadPeople          func() (all, recent []device.PersonRow)
+	onPicked            func(device.PersonRow)
+	scroll              *widget.Scroll
+	searchField         *input.TextField
+	language            i18n.Language // the UI language when the field was built
+	data                personPickerModel
 }
 
 type personPickerModel struct {
@@ -88,10 +88,10 @@ type personPickerModel struct {
 // listed.
 const maxPeopleListed = 60
 
-func (v *personPicker) Title() string { return i18n.T(v.labelKey) }
+func (v *personPicker) Title() string { return i18n.T(v.labelTranslationKey) }
 
 func (v *personPicker) Model() any {
-	all, recent := v.people()
+	all, recent := v.loadPeople()
 	v.data = personPickerModel{all, recent, i18n.CurrentLanguage()}
 	return v.data
 }
@@ -108,7 +108,7 @@ func (v *personPicker) Draw() fyne.CanvasObject {
 		}
 	}
 	v.refreshList()
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), v.scroll, nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), v.scroll, nil)
 }
 
 func (v *personPicker) matchingPeople() []device.PersonRow {
@@ -119,14 +119,14 @@ func (v *personPicker) refreshList() {
 	objects := []fyne.CanvasObject{v.searchField}
 	add := func(all []device.PersonRow) {
 		for _, p := range all {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: display.Initials(p.Name)}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit)}, func() { v.pick(p) }))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: display.NameInitials(p.Name)}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit)}, func() { v.pick(p) }))
 		}
 	}
 	found := v.matchingPeople()
 	if v.searchField.Text() == "" && len(v.data.Recent) > 0 {
 		objects = append(objects, widget.NewText(i18n.T("task.usual"), widget.StyleHeading))
 		add(v.data.Recent)
-		objects = append(objects, widget.Inset(0, 6, widget.NewText(i18n.T("task.everybody"), widget.StyleHeading)))
+		objects = append(objects, widget.WithPadding(0, 6, widget.NewText(i18n.T("task.everybody"), widget.StyleHeading)))
 	}
 	add(found[:min(len(found), maxPeopleListed)])
 	switch {
@@ -135,7 +135,7 @@ func (v *personPicker) refreshList() {
 	case len(found) > maxPeopleListed:
 		objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.FormatNumber(len(found)-maxPeopleListed)), widget.StyleSecondary))
 	}
-	pane.ScrollBody(v.scroll, pane.ListWidth, objects...)
+	pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...)
 }
 
 func (v *personPicker) pick(p device.PersonRow) {
@@ -172,7 +172,7 @@ type datePickerModel struct {
 func newDatePicker(a *Area, dueDate string, then func(string)) *datePicker {
 	v := &datePicker{Area: a, dueDate: dueDate, onPicked: then, scroll: pane.NewScroll()}
 	from := dueDate
-	if today := a.Tasks.TaskMonthCalendar(time.Time{}).Today; from < today {
+	if today := a.Tasks.TaskMonthCalendar(time.Time{}).TodayDate; from < today {
 		from = today
 	}
 	day, _ := time.ParseInLocation(time.DateOnly, from, workday.VietnamTimeZone)
@@ -188,19 +188,19 @@ func (v *datePicker) Model() any {
 }
 
 func (v *datePicker) Draw() fyne.CanvasObject {
-	days := make([]input.Day, len(v.data.Calendar.DaysOff))
+	days := make([]input.CalendarDayState, len(v.data.Calendar.DaysOff))
 	dayAt := func(n int) string { return v.month.AddDate(0, 0, n-1).Format(time.DateOnly) }
 	for i, off := range v.data.Calendar.DaysOff {
 		at := dayAt(i + 1)
-		days[i] = input.Day{IsDayOff: off, IsToday: at == v.data.Calendar.Today, Selected: at == v.dueDate, Disabled: at < v.data.Calendar.Today}
+		days[i] = input.CalendarDayState{IsDayOff: off, IsToday: at == v.data.Calendar.TodayDate, Selected: at == v.dueDate, Disabled: at < v.data.Calendar.TodayDate}
 	}
-	grid := input.NewMonth(strings.Fields(i18n.T("date.week")), (int(v.month.Weekday())+6)%7, days, func(n int) { v.pick(dayAt(n)) })
+	grid := input.NewMonthCalendar(strings.Fields(i18n.T("date.week")), (int(v.month.Weekday())+6)%7, days, func(n int) { v.pick(dayAt(n)) })
 	before := widget.NewIconButton(icons.ChevronLeft, i18n.T("task.month_before"), func() { v.changeMonth(-1) })
-	before.SetEnabled(v.month.Format(time.DateOnly) > v.data.Calendar.Today)
+	before.SetEnabled(v.month.Format(time.DateOnly) > v.data.Calendar.TodayDate)
 	after := widget.NewIconButton(icons.ChevronRight, i18n.T("task.month_after"), func() { v.changeMonth(1) })
 	head := widget.Row(theme.Gap, 1, before, widget.NewText(i18n.T("finding.month", v.month.Format("01/2006")), widget.StyleHeading.Centered()), after)
-	none := widget.NewButton(i18n.T("task.no_due"), widget.Outlined, func() { v.pick("") })
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 560, head, grid, widget.Flow(theme.Gap, none)), nil)
+	none := widget.NewButton(i18n.T("task.no_due"), widget.ButtonOutlined, func() { v.pick("") })
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 560, head, grid, widget.NewWrappingRow(theme.Gap, none)), nil)
 }
 
 func (v *datePicker) changeMonth(months int) {

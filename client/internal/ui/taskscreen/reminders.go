@@ -13,9 +13,9 @@ import (
 
 // reminderPreset is a predefined reminder schedule for a task.
 type reminderPreset struct {
-	labelKey string
-	icon     icons.Name
-	rules    *task.ReminderRules
+	labelTranslationKey string
+	icon                icons.Name
+	rules               *task.ReminderRules
 }
 
 // reminderPresets lists the selectable schedules. The first is the room's default.
@@ -43,7 +43,7 @@ func (r reminderPreset) description() string {
 func reminderPresetLabel(rules *task.ReminderRules) string {
 	for _, r := range reminderPresets {
 		if r.rules.Equal(rules) {
-			return i18n.T(r.labelKey)
+			return i18n.T(r.labelTranslationKey)
 		}
 	}
 	return ""
@@ -68,11 +68,11 @@ func (v *reminderPage) Model() any {
 func (v *reminderPage) Draw() fyne.CanvasObject {
 	a := v.page.Area
 	now, _ := a.Tasks.Task(v.page.id)
-	objects := []fyne.CanvasObject{widget.NewText(taskTitle(now.Task), widget.StyleLead)}
+	objects := []fyne.CanvasObject{widget.NewText(taskTitle(now.Task), widget.StyleCardTitle)}
 	for _, r := range reminderPresets {
-		data := widget.CardData{Badge: widget.Badge{Icon: r.icon}, Title: i18n.T(r.labelKey), Subtitle: r.description()}
+		data := widget.CardData{Badge: widget.Badge{Icon: r.icon}, Title: i18n.T(r.labelTranslationKey), Subtitle: r.description()}
 		if r.rules.Equal(now.Rules) {
-			data.Badge, data.Selected = widget.Badge{Done: true}, true
+			data.Badge, data.Selected = widget.Badge{ShowsCheckMark: true}, true
 		}
 		objects = append(objects, widget.NewCard(data, func() {
 			err := a.Steps.SetTaskReminders(v.page.id, r.rules)
@@ -83,5 +83,5 @@ func (v *reminderPage) Draw() fyne.CanvasObject {
 		}))
 	}
 	objects = append(objects, widget.NewText(i18n.T("task.remind.when"), widget.StyleSecondary))
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), a.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), a.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }

@@ -26,14 +26,14 @@ import (
 type taskStatsPage struct {
 	shell.BaseView
 	*Area
-	scroll       *widget.Scroll
-	status       agenda.Status
-	list         *pane.Component
-	stats        []task.Stats
-	loaded       bool
-	err          error  // set if loading failed
-	groupByMonth bool   // group by month instead of unit
-	year         string // "" for all years
+	scroll         *widget.Scroll
+	status         agenda.Status
+	list           *pane.Component
+	stats          []task.Stats
+	areStatsLoaded bool
+	err            error  // set if loading failed
+	groupByMonth   bool   // group by month instead of unit
+	year           string // "" for all years
 }
 
 // maxYearChoices is the maximum number of years that the year filter offers, not counting its "all years" option.
@@ -49,7 +49,7 @@ func (v *taskStatsPage) load() {
 	v.err = nil
 	v.Export.TaskStatistics(session.TaskFilter{IncludeFinished: true}, func(all []task.Stats, err error) {
 		mainthread.Do(func() {
-			v.stats, v.err, v.loaded = all, err, err == nil
+			v.stats, v.err, v.areStatsLoaded = all, err, err == nil
 			v.Shell.Update()
 		})
 	})
@@ -59,7 +59,7 @@ func (v *taskStatsPage) Title() string { return i18n.T("task.figures") }
 
 func (v *taskStatsPage) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, v.stats, v.loaded, device.ErrorCode(v.err), i18n.CurrentLanguage()}
+	return []any{v.status, v.stats, v.areStatsLoaded, device.ErrorCode(v.err), i18n.CurrentLanguage()}
 }
 
 func (v *taskStatsPage) Draw() fyne.CanvasObject {
@@ -67,11 +67,11 @@ func (v *taskStatsPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	switch {
 	case v.err != nil:
-		objects = append(objects, widget.EmptyState(icons.CloudOff, i18n.ErrorMessage(v.err), "", widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() {
+		objects = append(objects, widget.EmptyState(icons.CloudOff, i18n.ErrorMessage(v.err), "", widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, func() {
 			v.load()
 			v.Shell.Update()
 		})))
-	case !v.loaded:
+	case !v.areStatsLoaded:
 		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("common.loading"), "", nil))
 	case len(v.stats) == 0:
 		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("task.none"), "", nil))
@@ -79,8 +79,8 @@ func (v *taskStatsPage) Draw() fyne.CanvasObject {
 		objects = append(v.filterControls(), v.list.Object())
 		v.refreshChart()
 	}
-	b := pane.ScrollBody(v.scroll, pane.ListWidth, objects...)
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+	b := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
 }
 
 // filterControls returns the grouping choice, and the year filter if there are several years.
@@ -141,25 +141,25 @@ func (v *taskStatsPage) buildChart() fyne.CanvasObject {
 		if v.groupByMonth {
 			return cmp.Compare(b.Month, a.Month)
 		}
-		return cmp.Or(cmp.Compare(b.Overdue, a.Overdue), cmp.Compare(totalTasks(b), totalTasks(a)), cmp.Compare(a.Unit, b.Unit))
+		return cmp.Or(cmp.Compare(b.OverdueCount, a.OverdueCount), cmp.Compare(totalTasks(b), totalTasks(a)), cmp.Compare(a.Unit, b.Unit))
 	})
 	longest := 0
 	for _, r := range rows {
 		longest = max(longest, totalTasks(r))
 	}
-	out := []fyne.CanvasObject{widget.NewPanel(statsRow(i18n.N("task.given_count", totalTasks(total)), widget.StyleHeading, total, totalTasks(total)))}
+	out := []fyne.CanvasObject{widget.NewPanel(buildStatsBarWithLegend(i18n.N("task.given_count", totalTasks(total)), widget.StyleHeading, total, totalTasks(total)))}
 	for _, r := range rows {
 		name := cmp.Or(r.Unit, i18n.T("task.no_unit"))
 		if v.groupByMonth {
-			name = monthText(r.Month)
+			name = formatMonth(r.Month)
 		}
-		out = append(out, widget.Inset(theme.Gap, 6, statsRow(name, widget.StyleStrong, r, longest)))
+		out = append(out, widget.WithPadding(theme.Gap, 6, buildStatsBarWithLegend(name, widget.StyleStrong, r, longest)))
 	}
 	return widget.Column(theme.Gap, out...)
 }
 
-// monthText formats a month such as "2026-11" for display.
-func monthText(month string) string {
+// formatMonth formats a month such as "2026-11" for display.
+func formatMonth(month string) string {
 	if len(month) != len("2006-01") {
 		return month
 	}
@@ -167,21 +167,24 @@ func monthText(month string) string {
 }
 
 func addStats(a, b task.Stats) task.Stats {
-	return task.Stats{OnTime: a.OnTime + b.OnTime, Late: a.Late + b.Late, Open: a.Open + b.Open, Overdue: a.Overdue + b.Overdue}
+	return task.Stats{CompletedOnTimeCount: a.CompletedOnTimeCount + b.CompletedOnTimeCount, CompletedLateCount: a.CompletedLateCount + b.CompletedLateCount, OpenCount: a.OpenCount + b.OpenCount, OverdueCount: a.OverdueCount + b.OverdueCount}
 }
 
-func totalTasks(stats task.Stats) int { return stats.OnTime + stats.Late + stats.Open + stats.Overdue }
+func totalTasks(stats task.Stats) int {
+	return stats.CompletedOnTimeCount + stats.CompletedLateCount + stats.OpenCount + stats.OverdueCount
+}
 
-// statsRow draws a name, a stacked bar and its legend. fullBarCount is the count that a full bar represents.
-func statsRow(name string, style widget.Style, stats task.Stats, fullBarCount int) fyne.CanvasObject {
+// buildStatsBarWithLegend draws a name, a stacked bar and its legend. fullBarCount is the count that a full bar
+// represents.
+func buildStatsBarWithLegend(name string, style widget.Style, stats task.Stats, fullBarCount int) fyne.CanvasObject {
 	parts := []struct {
 		chart.BarSegment
 		word string
 	}{
-		{chart.BarSegment{Count: stats.OnTime, Color: theme.Positive}, "task.in_time"},
-		{chart.BarSegment{Count: stats.Late, Color: theme.Positive, PaleFill: theme.PositiveBackground}, "task.done_late"},
-		{chart.BarSegment{Count: stats.Overdue, Color: theme.Negative}, "task.late"},
-		{chart.BarSegment{Count: stats.Open, Color: theme.Accent, PaleFill: theme.AccentBackground}, "task.going"},
+		{chart.BarSegment{Count: stats.CompletedOnTimeCount, Color: theme.PositiveColor}, "task.in_time"},
+		{chart.BarSegment{Count: stats.CompletedLateCount, Color: theme.PositiveColor, PaleFillColor: theme.PositiveBackground}, "task.done_late"},
+		{chart.BarSegment{Count: stats.OverdueCount, Color: theme.NegativeColor}, "task.late"},
+		{chart.BarSegment{Count: stats.OpenCount, Color: theme.AccentColor, PaleFillColor: theme.AccentBackground}, "task.going"},
 	}
 	var shares []chart.BarSegment
 	var figures []fyne.CanvasObject
@@ -190,5 +193,5 @@ func statsRow(name string, style widget.Style, stats task.Stats, fullBarCount in
 			figures = append(figures, widget.Row(8, -1, chart.NewLegendSwatch(p.BarSegment), widget.NewText(i18n.T(p.word)+" "+i18n.FormatNumber(p.Count), widget.StyleBody)))
 		}
 	}
-	return widget.Column(8, widget.NewText(name, style), chart.NewStackedBar(fullBarCount, shares...), widget.Flow(18, figures...))
+	return widget.Column(8, widget.NewText(name, style), chart.NewStackedBar(fullBarCount, shares...), widget.NewWrappingRow(18, figures...))
 }

@@ -22,11 +22,11 @@ import (
 
 // taskFormAction describes a task action that needs a form for a comment, a date or a person.
 type taskFormAction struct {
-	labelKey        string
-	commentOptional bool // the comment may be empty
-	needsDate       bool
-	needsPerson     bool
-	send            func(f *taskForm) error
+	labelTranslationKey string
+	commentOptional     bool // the comment may be empty
+	needsDate           bool
+	needsPerson         bool
+	send                func(f *taskForm) error
 	// sendWithFiles is used instead of send for actions that accept attachments.
 	sendWithFiles func(text string, files []task.File) error
 }
@@ -36,17 +36,17 @@ type taskFormAction struct {
 type formActionBuilder func(v *taskPage) taskFormAction
 
 func reportProgressAction(v *taskPage) taskFormAction {
-	return taskFormAction{labelKey: "task.do.report", sendWithFiles: func(text string, files []task.File) error { return v.Steps.ReportOnTask(v.id, text, files...) }}
+	return taskFormAction{labelTranslationKey: "task.do.report", sendWithFiles: func(text string, files []task.File) error { return v.Steps.ReportOnTask(v.id, text, files...) }}
 }
 
 func submitResultAction(v *taskPage) taskFormAction {
-	return taskFormAction{labelKey: "task.do.hand_in", commentOptional: true, sendWithFiles: func(text string, files []task.File) error {
+	return taskFormAction{labelTranslationKey: "task.do.hand_in", commentOptional: true, sendWithFiles: func(text string, files []task.File) error {
 		return v.Steps.SubmitTaskResult(v.id, text, files...)
 	}}
 }
 
 func askQuestionAction(v *taskPage) taskFormAction {
-	return taskFormAction{labelKey: "task.do.ask", send: func(f *taskForm) error { return v.Steps.AskTaskQuestion(v.id, f.comment()) }}
+	return taskFormAction{labelTranslationKey: "task.do.ask", send: func(f *taskForm) error { return v.Steps.AskTaskQuestion(v.id, f.comment()) }}
 }
 
 func answerQuestionAction(v *taskPage) taskFormAction {
@@ -54,30 +54,30 @@ func answerQuestionAction(v *taskPage) taskFormAction {
 	if !v.data.Row.Question.IsZero() {
 		word = "task.answer"
 	}
-	return taskFormAction{labelKey: word, send: func(f *taskForm) error { return v.Steps.AnswerTaskQuestion(v.id, f.comment()) }}
+	return taskFormAction{labelTranslationKey: word, send: func(f *taskForm) error { return v.Steps.AnswerTaskQuestion(v.id, f.comment()) }}
 }
 
 func returnResultAction(v *taskPage) taskFormAction {
 	row := v.data.Row // the state that the user saw
-	return taskFormAction{labelKey: "task.return", send: func(f *taskForm) error { return v.Steps.RejectTaskResult(row, f.comment()) }}
+	return taskFormAction{labelTranslationKey: "task.return", send: func(f *taskForm) error { return v.Steps.RejectTaskResult(row, f.comment()) }}
 }
 
 func withdrawTaskAction(v *taskPage) taskFormAction {
-	return taskFormAction{labelKey: "task.do.withdraw", send: func(f *taskForm) error { return v.Steps.WithdrawTask(v.id, f.comment()) }}
+	return taskFormAction{labelTranslationKey: "task.do.withdraw", send: func(f *taskForm) error { return v.Steps.WithdrawTask(v.id, f.comment()) }}
 }
 
 func changeDueDateAction(v *taskPage) taskFormAction {
-	s := taskFormAction{labelKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) error { return v.Steps.SetTaskDeadline(v.id, f.dueDate, f.comment()) }}
+	s := taskFormAction{labelTranslationKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) error { return v.Steps.SetTaskDeadline(v.id, f.dueDate, f.comment()) }}
 	if v.data.Row.IsApprover {
-		s.labelKey, s.commentOptional = "task.do.set_due", true
+		s.labelTranslationKey, s.commentOptional = "task.do.set_due", true
 	}
 	return s
 }
 
 func reassignTaskAction(v *taskPage) taskFormAction {
-	s := taskFormAction{labelKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) error { return v.Steps.ReassignTask(v.id, f.person.ID, f.comment()) }}
+	s := taskFormAction{labelTranslationKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) error { return v.Steps.ReassignTask(v.id, f.person.ID, f.comment()) }}
 	if v.data.Row.IsApprover {
-		s.labelKey, s.commentOptional = "task.do.change_lead", true
+		s.labelTranslationKey, s.commentOptional = "task.do.change_lead", true
 	}
 	return s
 }
@@ -98,7 +98,7 @@ func (v *taskPage) openForm(s taskFormAction) {
 // taskForm is the screen for filling in and sending a task action, such as a progress report.
 type taskForm struct {
 	shell.BaseView
-	shell.DraftField
+	shell.TextFieldWithDraft
 	*Area
 	page              *taskPage
 	action            taskFormAction
@@ -112,26 +112,30 @@ type taskForm struct {
 // commentFieldLines is the height of a task text field in lines.
 const commentFieldLines = 4
 
-func (f *taskForm) Title() string { return i18n.T(f.action.labelKey) }
+func (f *taskForm) Title() string { return i18n.T(f.action.labelTranslationKey) }
 
 // Model implements shell.View. It leaves out the data that changes while the user types, so that the form is not
 // rebuilt. The list of uploads is updated separately.
 func (f *taskForm) Model() any {
 	if f.attachments != nil && f.Language == i18n.CurrentLanguage() {
-		f.showFiles()
+		f.refreshAttachmentList()
 	}
 	return []any{i18n.CurrentLanguage(), theme.Scale(), f.person, f.dueDate}
 }
 
-// draftKey returns the storage key of the form's draft and attachments.
-func (f *taskForm) draftKey() string { return stepDraftKey(f.page.id, f.action.labelKey) }
+// draftStorageKey returns the storage key of the form's draft and attachments.
+func (f *taskForm) draftStorageKey() string {
+	return actionDraftStorageKey(f.page.id, f.action.labelTranslationKey)
+}
 
-func stepDraftKey(id task.ID, labelKey string) string { return "task/" + string(id) + "/" + labelKey }
+func actionDraftStorageKey(id task.ID, labelKey string) string {
+	return "task/" + string(id) + "/" + labelKey
+}
 
 func (f *taskForm) comment() string { return strings.TrimSpace(f.Field.Text()) }
 
 func (f *taskForm) Draw() fyne.CanvasObject {
-	f.EnsureField(f.Shell, f.draftKey(), func() *input.TextField {
+	f.EnsureField(f.Shell, f.draftStorageKey(), func() *input.TextField {
 		label := i18n.T("task.words")
 		if f.action.commentOptional {
 			label = i18n.T("task.words_if_any")
@@ -141,9 +145,9 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 		return text
 	})
 	f.Field.OnChanged = func(string) { f.onTextChanged() } // set afterwards, so that restoring the draft does not trigger it
-	objects := []fyne.CanvasObject{widget.NewText(taskTitle(f.page.data.Row.Task), widget.StyleStrong.Colored(theme.Secondary))}
-	if q := f.page.data.Row.Question; f.action.labelKey == "task.answer" && !q.IsZero() {
-		objects = append(objects, pane.Paragraphs(q.Text, widget.StyleLead))
+	objects := []fyne.CanvasObject{widget.NewText(taskTitle(f.page.data.Row.Task), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
+	if q := f.page.data.Row.Question; f.action.labelTranslationKey == "task.answer" && !q.IsZero() {
+		objects = append(objects, pane.Paragraphs(q.Text, widget.StyleCardTitle))
 	}
 	if f.action.needsPerson {
 		objects = append(objects, f.personCard("task.lead", f.person, func(p device.PersonRow) {
@@ -161,17 +165,17 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 	f.attachments = nil
 	if f.action.sendWithFiles != nil && f.Shell.Options.PickFiles != nil {
 		f.attachments = pane.NewComponent()
-		f.showFiles()
+		f.refreshAttachmentList()
 		objects = append(objects, f.attachments.Object())
 	}
-	objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, f.cancel).WithHeight(widget.HeightLarge),
-		widget.NewButton(i18n.T("common.send"), widget.Filled, f.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), f.Shell.Pop, f.Title()), pane.ScrollBody(f.scroll, 640, objects...), nil)
+	objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, f.cancel).WithHeight(widget.ButtonHeightLarge),
+		widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, f.send).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send)))
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), f.Shell.Pop, f.Title()), pane.FillScrollWithColumn(f.scroll, 640, objects...), nil)
 }
 
-// showFiles refreshes the list of attachments and the button that adds more.
-func (f *taskForm) showFiles() {
-	with := f.Steps.StepAttachments(f.draftKey())
+// refreshAttachmentList refreshes the list of attachments and the button that adds more.
+func (f *taskForm) refreshAttachmentList() {
+	with := f.Steps.StepAttachments(f.draftStorageKey())
 	for i := range with.Files {
 		display.RoundUploadProgress(&with.Files[i])
 	}
@@ -183,22 +187,22 @@ func (f *taskForm) showFiles() {
 func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, u := range attachments.Files {
-		detach := func(upload string) { f.Steps.DetachFromStep(f.draftKey(), upload) }
+		detach := func(upload string) { f.Steps.DetachFromStep(f.draftStorageKey(), upload) }
 		if u.Stage != admin.UploadDone {
 			objects = append(objects, display.UploadRow(f.Shell, u, detach, f.Admin.RetryUpload))
 			continue
 		}
 		remove := widget.NewIconButton(icons.X, i18n.T("common.remove"), func() { detach(u.ID); f.Shell.Update() }).WithLabelBeside()
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.FileText, theme.Positive, 24), widget.NewText(u.Name, widget.StyleStrong), remove))
+		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.FileText, theme.PositiveColor, 24), widget.NewText(u.Name, widget.StyleStrong), remove))
 	}
 	if attachments.SendPending {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("task.waits_for_files"), "", nil))
 	}
 	if len(attachments.Files) < task.MaxFiles {
-		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.add_file"), widget.Outlined, func() {
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.add_file"), widget.ButtonOutlined, func() {
 			f.Shell.Options.PickFiles(f.Shell.Window, func(files []admin.File) {
 				for _, file := range files {
-					f.Steps.AttachToStep(f.draftKey(), file)
+					f.Steps.AttachToStep(f.draftStorageKey(), file)
 				}
 				f.Shell.Update()
 			})
@@ -209,7 +213,7 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 
 func (f *taskForm) send() {
 	var why string
-	with := f.Steps.StepAttachments(f.draftKey())
+	with := f.Steps.StepAttachments(f.draftStorageKey())
 	switch {
 	case f.action.needsPerson && f.person.ID == "":
 		f.Shell.ShowToast(i18n.T("task.choose_person"))
@@ -227,9 +231,9 @@ func (f *taskForm) send() {
 			f.Shell.Update()
 			return
 		}
-		why = refusalText(err)
+		why = errorMessageOrEmpty(err)
 	default:
-		why = refusalText(f.action.send(f))
+		why = errorMessageOrEmpty(f.action.send(f))
 	}
 	if why != "" {
 		f.Field.SetError(why)
@@ -244,19 +248,19 @@ func (f *taskForm) send() {
 // onTextChanged is called when the user edits the text. If the form is waiting to be sent automatically after its
 // uploads finish, onTextChanged cancels that sending.
 func (f *taskForm) onTextChanged() {
-	if f.attachments != nil && f.Steps.StepAttachments(f.draftKey()).SendPending {
-		f.Steps.CancelSendStep(f.draftKey())
-		f.showFiles()
+	if f.attachments != nil && f.Steps.StepAttachments(f.draftStorageKey()).SendPending {
+		f.Steps.CancelSendStep(f.draftStorageKey())
+		f.refreshAttachmentList()
 	}
 }
 
 // cancel closes the form without sending. The draft is kept.
 func (f *taskForm) cancel() {
-	f.Steps.CancelSendStep(f.draftKey())
+	f.Steps.CancelSendStep(f.draftStorageKey())
 	f.Shell.Pop()
 }
 
-func refusalText(err error) string {
+func errorMessageOrEmpty(err error) string {
 	if err == nil {
 		return ""
 	}
@@ -265,20 +269,20 @@ func refusalText(err error) string {
 
 // sendWithFiles sends the form once its uploads have finished. The draft stays on the device until then.
 func (f *taskForm) sendWithFiles() (queued bool, err error) {
-	a, text, name := f.Area, f.comment(), f.draftKey()
+	a, text, name := f.Area, f.comment(), f.draftStorageKey()
 	return a.Steps.SendStep(name, func(files []task.File) error {
 		err := f.action.sendWithFiles(text, files)
 		if err == nil {
 			a.Shell.Drafts.SaveDraft(name, "")
-			mainthread.Do(f.onAutoSent)
+			mainthread.Do(f.closeAfterAutomaticSend)
 		}
 		return err
 	})
 }
 
-// onAutoSent closes the form after it has been sent automatically.
-func (f *taskForm) onAutoSent() {
-	if !f.Shell.IsClosed() && f.Shell.Top() == shell.View(f) && f.waitingForUploads {
+// closeAfterAutomaticSend closes the form after it has been sent automatically.
+func (f *taskForm) closeAfterAutomaticSend() {
+	if !f.Shell.IsClosed() && f.Shell.TopView() == shell.View(f) && f.waitingForUploads {
 		f.Draft.Discard()
 		f.Shell.Pop()
 		f.page.showCommandResult(nil)

@@ -17,8 +17,8 @@ func fakeWithSubtasks() *screentest.Fake {
 	f := fakeWithTasks()
 	going := &f.TaskBoard.AssignedToUser[3]
 	going.CanAssignSubtasks = true
-	part := func(id, what, due string, lead task.Party, state task.State) tasks.Row {
-		return tasks.Row{IsApprover: true, DaysFromDeadline: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: lead, State: state, Parent: going.ID, AssignedAt: screentest.SampleMeetingTime, UpdatedAt: screentest.SampleMeetingTime}}
+	part := func(id, what, due string, lead task.Party, state task.State) tasks.TaskRow {
+		return tasks.TaskRow{IsApprover: true, DaysFromDeadline: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: lead, State: state, Parent: going.ID, AssignedAt: screentest.SampleMeetingTime, UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	nam := task.Party{Person: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng"}
 	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", sampleDirector, task.Accepted)
@@ -35,14 +35,14 @@ func subtaskScreens() map[string]taskScreenCase {
 	upright := fyne.NewSize(800, 1280)
 	give := func(s *screentest.Harness) {
 		areaUnderTest(s).openTask("going")
-		s.Top().(*taskPage).assignSubtask()
+		s.TopView().(*taskPage).assignSubtask()
 		s.Window.Canvas().Unfocus()
 	}
 	return map[string]taskScreenCase{
-		"task-parts": {upright, screentest.VietnameseOptions(1), fakeWithSubtasks, taskOpener("going")},
+		"task-parts": {upright, screentest.VietnameseOptions(1), fakeWithSubtasks, setupThatOpensTask("going")},
 		"task-parts-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithSubtasks, func(s *screentest.Harness) {
 			areaUnderTest(s).openTask("going")
-			scroll := s.Top().(*taskPage).scroll
+			scroll := s.TopView().(*taskPage).scroll
 			scroll.Offset = fyne.NewPos(0, 580)
 			scroll.Refresh()
 		}},
@@ -67,27 +67,27 @@ func TestAssignSubtask(t *testing.T) {
 	s.Tap(i18n.T("task.do.part"))
 	s.TypeText("Sở Tài chính lập dự toán")
 	s.Tap(i18n.T("task.give_now"))
-	if want := (tasks.Draft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", DueDate: "2026-12-31", Parent: "going"}); len(f.AssignedDrafts) != 1 || !slices.EqualFunc(f.AssignedDrafts, []tasks.Draft{want}, sameTaskDraft) {
+	if want := (tasks.TaskDraft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", DueDate: "2026-12-31", Parent: "going"}); len(f.AssignedDrafts) != 1 || !slices.EqualFunc(f.AssignedDrafts, []tasks.TaskDraft{want}, sameTaskDraft) {
 		t.Fatalf("%+v", f.AssignedDrafts)
 	}
-	if _, back := s.Top().(*taskPage); !back {
+	if _, back := s.TopView().(*taskPage); !back {
 		t.Error("assigning does not return to the task")
 	}
 	s.Tap("Lập dự toán kinh phí chuyển đổi số")
 	s.Tap(i18n.T("task.whole"))
-	if at := s.Top().(*taskPage); at.id != "going" {
+	if at := s.TopView().(*taskPage); at.id != "going" {
 		t.Errorf("the parent card opens %s", at.id)
 	}
 }
 
 // A subtask is never assigned to the person who assigned the parent task, even if the text names that person. A date in
 // the text replaces the parent's due date.
-func TestSubtaskCannotGoToAssigner(t *testing.T) {
+func TestSubtaskCannotBeAssignedToParentTaskAssigner(t *testing.T) {
 	f := fakeWithSubtasks()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	areaUnderTest(s).openTask("going")
-	s.Top().(*taskPage).assignSubtask()
-	v := s.Top().(*assignTaskForm)
+	s.TopView().(*taskPage).assignSubtask()
+	v := s.TopView().(*assignTaskForm)
 	if v.canAssignTo("khoi") || v.canAssignTo(screentest.SampleUser.ID) || !v.canAssignTo("nam") {
 		t.Errorf("candidates = %+v", v.candidates.People)
 	}
@@ -97,6 +97,6 @@ func TestSubtaskCannotGoToAssigner(t *testing.T) {
 	}
 }
 
-func sameTaskDraft(a, b tasks.Draft) bool {
+func sameTaskDraft(a, b tasks.TaskDraft) bool {
 	return a.Description == b.Description && a.Assignee == b.Assignee && a.DueDate == b.DueDate && a.Assigner == b.Assigner && a.Parent == b.Parent
 }

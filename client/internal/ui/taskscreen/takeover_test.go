@@ -11,33 +11,37 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// fakeWithOrphanedTask returns a fake with a task that the user created on behalf of a chair. That chair has since been
-// removed from the room's list of people.
-func fakeWithOrphanedTask() *screentest.Fake {
+// fakeWithTaskOfRemovedAssigner returns a fake with a task that the user created on behalf of a chair. That chair has
+// since been removed from the room's list of people.
+func fakeWithTaskOfRemovedAssigner() *screentest.Fake {
 	f := fakeWithTasks()
 	gone := sampleChair
 	gone.RemovedAt = screentest.SampleMeetingTime
-	f.TaskBoard.AssignedByUser = append([]tasks.Row{{CanTakeOver: true, NeedsAction: true, IsApprover: true, DaysFromDeadline: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
+	f.TaskBoard.AssignedByUser = append([]tasks.TaskRow{{CanTakeOver: true, NeedsAction: true, IsApprover: true, DaysFromDeadline: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
 		Assigner: gone, Clerk: screentest.SampleUser.ID, Assignee: sampleDirector, State: task.Accepted, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}}, f.TaskBoard.AssignedByUser...)
 	f.History = f.History[3:]
 	return f
 }
 
-func orphanedTaskScreens() map[string]taskScreenCase {
+func screensForTaskOfRemovedAssigner() map[string]taskScreenCase {
 	return map[string]taskScreenCase{
-		"task-left":       {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), fakeWithOrphanedTask, taskOpener("left")},
-		"task-left-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithOrphanedTask, taskOpener("left")},
+		"task-left":       {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), fakeWithTaskOfRemovedAssigner, setupThatOpensTask("left")},
+		"task-left-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTaskOfRemovedAssigner, setupThatOpensTask("left")},
 	}
 }
 
-func TestOrphanedTaskScreenshots(t *testing.T) { assertScreenshots(t, orphanedTaskScreens()) }
+func TestOrphanedTaskScreenshots(t *testing.T) {
+	assertScreenshots(t, screensForTaskOfRemovedAssigner())
+}
 
-func TestOrphanedTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, orphanedTaskScreens()) }
+func TestOrphanedTaskScreensAreNotClipped(t *testing.T) {
+	assertNotClipped(t, screensForTaskOfRemovedAssigner())
+}
 
 // If the assigner of a task has been removed from the room's list of people, the task appears among a secretary's
 // pending tasks. The secretary can take the task over with one tap.
 func TestSecretaryTakesOverTask(t *testing.T) {
-	f := fakeWithOrphanedTask()
+	f := fakeWithTaskOfRemovedAssigner()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	openTaskList(s)
 	f.RecordedCommands = nil

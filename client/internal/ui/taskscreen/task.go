@@ -26,7 +26,7 @@ type taskPage struct {
 }
 
 type taskModel struct {
-	Row      tasks.Row
+	Row      tasks.TaskRow
 	Exists   bool
 	History  []tasks.HistoryEntry
 	Related  relatedTasks
@@ -44,7 +44,7 @@ func (v *taskPage) Title() string { return i18n.T("task.title") }
 func (v *taskPage) Model() any {
 	a := v.Area
 	row, exists := a.Tasks.Task(v.id)
-	if row.HasUnseenChange && v.Shell.Top() == shell.View(v) {
+	if row.HasUnseenChange && v.Shell.TopView() == shell.View(v) {
 		a.Tasks.MarkTaskSeen(v.id)
 	}
 	row.HasUnseenChange = false
@@ -57,7 +57,7 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	banners := pane.BannerStack(v.Shell.StatusBanners(v.data.Status))
 	if !v.data.Exists {
 		gone := widget.EmptyState(icons.Lock, i18n.T("task.gone"), i18n.T("task.gone_help"), nil)
-		return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, gone), banners), nil)
+		return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, gone), banners), nil)
 	}
 	r := v.data.Row
 	var objects []fyne.CanvasObject
@@ -66,11 +66,11 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 		for i, c := range chips {
 			all[i] = c
 		}
-		objects = append(objects, widget.Flow(8, all...))
+		objects = append(objects, widget.NewWrappingRow(8, all...))
 	}
 	asks := v.buildPendingDecisionPanels()
-	asks = append(asks, v.takeoverPanel(len(asks) == 0)...)
-	objects = append(objects, pane.Paragraphs(r.Description, widget.StyleLead))
+	asks = append(asks, v.buildTakeOverTaskPanel(len(asks) == 0)...)
+	objects = append(objects, pane.Paragraphs(r.Description, widget.StyleCardTitle))
 	objects = append(append(objects, asks...), v.detailsPanel())
 	buttons, foot := v.buttons(len(asks) == 0), fyne.CanvasObject(nil)
 	if buttons != nil && v.Shell.IsPhoneWidth() { // a fixed footer would leave too little space for the text
@@ -87,11 +87,11 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 			v.OpenTaskOrigin(o)
 		}))
 	}
-	objects = append(objects, widget.Inset(0, 8, widget.NewText(i18n.T("task.history"), widget.StyleHeading)))
+	objects = append(objects, widget.WithPadding(0, 8, widget.NewText(i18n.T("task.history"), widget.StyleHeading)))
 	for _, p := range v.data.History {
 		objects = append(objects, v.historyRow(p))
 	}
-	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), banners), foot)
+	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), banners), foot)
 }
 
 // detailsPanel shows the due date and the people involved.
@@ -135,8 +135,8 @@ func personDescription(p task.Party) string {
 	return display.JoinWithDots(p.Name, p.Position, p.Unit, left)
 }
 
-// historyStyles maps each kind of task event to its icon and translation key.
-var historyStyles = map[string]struct {
+// historyStyleByEventKind maps each kind of task event to its icon and translation key.
+var historyStyleByEventKind = map[string]struct {
 	icon icons.Name
 	word string
 }{
@@ -163,7 +163,7 @@ var historyStyles = map[string]struct {
 
 // historyRow shows one history entry: who did what and when, with their comment and files.
 func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
-	style, known := historyStyles[p.Kind]
+	style, known := historyStyleByEventKind[p.Kind]
 	if !known { // an event kind from a newer server
 		style.icon, style.word = icons.Info, "task.did.other"
 	}
@@ -188,7 +188,7 @@ func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
 	for _, f := range p.Files {
 		lines = append(lines, v.fileCard(f))
 	}
-	return widget.HangingIndent(10, widget.NewIcon(style.icon, theme.Secondary, 24), widget.Column(2, lines...))
+	return widget.HangingIndent(10, widget.NewIcon(style.icon, theme.SecondaryTextColor, 24), widget.Column(2, lines...))
 }
 
 // fileCard returns the card of an attached file; a tap opens it.
@@ -205,11 +205,11 @@ func (v *taskPage) fileCard(f task.File) fyne.CanvasObject {
 // relatedTasks holds the parent task and the subtasks of a task. It includes only the tasks in which the user is
 // involved.
 type relatedTasks struct {
-	Parent   tasks.Row
-	Subtasks []tasks.Row
+	Parent   tasks.TaskRow
+	Subtasks []tasks.TaskRow
 }
 
-func (v *taskPage) relatedTasks(r tasks.Row) relatedTasks {
+func (v *taskPage) relatedTasks(r tasks.TaskRow) relatedTasks {
 	f := relatedTasks{Subtasks: v.Tasks.Subtasks(v.id)}
 	if r.Parent != "" {
 		f.Parent, _ = v.Tasks.Task(r.Parent)
@@ -234,19 +234,19 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 			done++
 		}
 	}
-	out = append(out, widget.Inset(0, 8, widget.Column(2, widget.NewText(i18n.T("task.parts"), widget.StyleHeading),
+	out = append(out, widget.WithPadding(0, 8, widget.Column(2, widget.NewText(i18n.T("task.parts"), widget.StyleHeading),
 		widget.NewText(i18n.T("task.parts_done", i18n.FormatNumber(done), i18n.FormatNumber(all)), widget.StyleSecondary))))
 	for _, r := range parts {
 		out = append(out, v.subtaskCard(r))
 	}
 	if v.data.Row.CanAssignSubtasks {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.do.part"), widget.Outlined, v.assignSubtask).WithIcon(icons.Plus)))
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.do.part"), widget.ButtonOutlined, v.assignSubtask).WithIcon(icons.Plus)))
 	}
 	return out
 }
 
 // subtaskCard builds the card of a subtask, which always shows a status.
-func (a *Area) subtaskCard(r tasks.Row) fyne.CanvasObject {
+func (a *Area) subtaskCard(r tasks.TaskRow) fyne.CanvasObject {
 	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(r.Assignee.Name, dueDateLabel(r)), Chips: taskChips(r), ShowChevron: true}
 	if len(data.Chips) == 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("task.going"), widget.ChipNeutral))

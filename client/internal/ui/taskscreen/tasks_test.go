@@ -23,7 +23,7 @@ import (
 )
 
 // areaUnderTest returns the Area that the harness runs.
-func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*Area](s) }
 
 var (
 	sampleChair    = task.Party{Person: "khoi", Name: "Trần Minh Khôi", Position: "Chủ tịch UBND tỉnh"}
@@ -35,47 +35,47 @@ var (
 // has assigned tasks to other people.
 func fakeWithTasks() *screentest.Fake {
 	f := screentest.SignedInFake()
-	mine := func(id, what, due string, state task.State, days int, late bool) tasks.Row {
-		return tasks.Row{IsAssignee: true, Overdue: late, DaysFromDeadline: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: sampleChair, Assignee: currentUser, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -20), UpdatedAt: screentest.SampleMeetingTime}}
+	mine := func(id, what, due string, state task.State, days int, late bool) tasks.TaskRow {
+		return tasks.TaskRow{IsAssignee: true, Overdue: late, DaysFromDeadline: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: sampleChair, Assignee: currentUser, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -20), UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	fresh := mine("new", "Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh", "2026-12-11", task.Open, 14, false)
 	fresh.NeedsAction, fresh.HasUnseenChange = true, true
-	given := func(id, what, due string, state task.State) tasks.Row {
-		return tasks.Row{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: sampleDirector, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}
+	given := func(id, what, due string, state task.State) tasks.TaskRow {
+		return tasks.TaskRow{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: sampleDirector, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.Submitted)
-	judge.NeedsAction, judge.Result = true, task.Step{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
+	judge.NeedsAction, judge.Result = true, task.HistoryStep{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
 	asks := given("asks", "Báo cáo tình hình giải ngân vốn đầu tư công của các xã, phường", "2026-11-27", task.Accepted)
 	asks.NeedsAction, asks.DaysFromDeadline = true, 4
-	asks.Extension = task.Request{ID: "w1", By: "ha", At: screentest.SampleMeetingTime, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
+	asks.Extension = task.RequestToAssigner{ID: "w1", By: "ha", At: screentest.SampleMeetingTime, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
 	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
 	theirs.DaysFromDeadline = 19
 	f.TaskBoard = tasks.Board{Loaded: true, NeedsActionCount: 3, OverdueCount: 1, UnseenCount: 1,
-		AssignedToUser: []tasks.Row{fresh,
+		AssignedToUser: []tasks.TaskRow{fresh,
 			mine("late", "Làm việc với Sở Xây dựng về tiến độ khu đô thị ven sông", "2026-11-18", task.Accepted, 3, true),
 			mine("soon", "Chuẩn bị nội dung tiếp công dân tháng 12", "2026-11-25", task.Accepted, 2, false),
 			mine("going", "Chỉ đạo xây dựng kế hoạch chuyển đổi số giai đoạn 2027 - 2030", "2026-12-31", task.Accepted, 28, false),
 			mine("done", "Dự lễ khởi công trường trung học phổ thông Tân Mai", "2026-11-10", task.Confirmed, 0, false)},
-		AssignedByUser: []tasks.Row{judge, asks, theirs}}
+		AssignedByUser: []tasks.TaskRow{judge, asks, theirs}}
 	f.History = []tasks.HistoryEntry{
-		{Step: task.Step{Kind: task.Reported{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime, Text: "Đã họp với các sở, đang tổng hợp ý kiến."}, AuthorName: screentest.SampleUser.Name},
-		{Step: task.Step{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, AuthorName: sampleDirector.Name},
-		{Step: task.Step{Kind: task.TaskAccepted{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime.AddDate(0, 0, -2)}, AuthorName: screentest.SampleUser.Name},
-		{Step: task.Step{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: screentest.SampleMeetingTime.AddDate(0, 0, -3), To: currentUser}, AuthorName: "Đỗ Thị Lan", OnBehalfOfName: sampleChair.Name}}
+		{HistoryStep: task.HistoryStep{Kind: task.Reported{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime, Text: "Đã họp với các sở, đang tổng hợp ý kiến."}, AuthorName: screentest.SampleUser.Name},
+		{HistoryStep: task.HistoryStep{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, AuthorName: sampleDirector.Name},
+		{HistoryStep: task.HistoryStep{Kind: task.TaskAccepted{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime.AddDate(0, 0, -2)}, AuthorName: screentest.SampleUser.Name},
+		{HistoryStep: task.HistoryStep{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: screentest.SampleMeetingTime.AddDate(0, 0, -3), To: currentUser}, AuthorName: "Đỗ Thị Lan", OnBehalfOfName: sampleChair.Name}}
 	f.Origin = tasks.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
 	return f
 }
 
 func openTaskList(s *screentest.Harness) { s.Push(newTasksPage(areaUnderTest(s))) }
 
-func taskOpener(id task.ID) func(*screentest.Harness) {
+func setupThatOpensTask(id task.ID) func(*screentest.Harness) {
 	return func(s *screentest.Harness) { areaUnderTest(s).openTask(id) }
 }
 
-func stepFormOpener(id task.ID, build formActionBuilder) func(*screentest.Harness) {
+func setupThatOpensActionForm(id task.ID, build formActionBuilder) func(*screentest.Harness) {
 	return func(s *screentest.Harness) {
 		areaUnderTest(s).openTask(id)
-		s.Top().(*taskPage).openForm(build(s.Top().(*taskPage)))
+		s.TopView().(*taskPage).openForm(build(s.TopView().(*taskPage)))
 		s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
 	}
 }
@@ -103,7 +103,7 @@ func taskScreenCases() map[string]taskScreenCase {
 	}
 	away := func() *screentest.Fake {
 		f := fakeWithTasks()
-		f.MeetingsView.Status.ConnState, f.MeetingsView.Status.PendingCommands = session.Offline, 1
+		f.MeetingsView.Status.ConnState, f.MeetingsView.Status.PendingCommands = session.ConnOffline, 1
 		f.TaskBoard.AssignedToUser[0].State, f.TaskBoard.AssignedToUser[0].NeedsAction, f.TaskBoard.AssignedToUser[0].HasUnsentCommand = task.Accepted, false, true
 		return f
 	}
@@ -114,32 +114,32 @@ func taskScreenCases() map[string]taskScreenCase {
 		"tasks-dark":           {screentest.TabletSize, dark, fakeWithTasks, openTaskList},
 		"tasks-200":            {screentest.PhoneSize, screentest.VietnameseOptions(2), fakeWithTasks, openTaskList},
 		"tasks-none":           {screentest.TabletSize, screentest.EnglishOptions(theme.Light), nobody, openTaskList},
-		"task-new":             {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, taskOpener("new")},
-		"task-going-away":      {screentest.TabletSize, screentest.VietnameseOptions(1), away, taskOpener("new")},
-		"task-judge":           {upright, screentest.VietnameseOptions(1), fakeWithTasks, taskOpener("judge")},
-		"task-more-time-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, taskOpener("asks")},
-		"task-200":             {screentest.PhoneSize, screentest.VietnameseOptions(2), fakeWithTasks, taskOpener("late")},
+		"task-new":             {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, setupThatOpensTask("new")},
+		"task-going-away":      {screentest.TabletSize, screentest.VietnameseOptions(1), away, setupThatOpensTask("new")},
+		"task-judge":           {upright, screentest.VietnameseOptions(1), fakeWithTasks, setupThatOpensTask("judge")},
+		"task-more-time-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, setupThatOpensTask("asks")},
+		"task-200":             {screentest.PhoneSize, screentest.VietnameseOptions(2), fakeWithTasks, setupThatOpensTask("late")},
 		"task-give": {upright, screentest.VietnameseOptions(1), gives, func(s *screentest.Harness) {
-			areaUnderTest(s).openAssignTaskForm(tasks.Draft{})
+			areaUnderTest(s).openAssignTaskForm(tasks.TaskDraft{})
 			s.Window.Canvas().Unfocus()
 		}},
 		"task-give-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), gives, func(s *screentest.Harness) {
-			areaUnderTest(s).openAssignTaskForm(tasks.Draft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
+			areaUnderTest(s).openAssignTaskForm(tasks.TaskDraft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
 		}},
 		"task-conclusion": {upright, screentest.VietnameseOptions(1), func() *screentest.Fake {
 			f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-			f.MayAssign, f.SuggestedDrafts = true, []tasks.Draft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
+			f.MayAssign, f.SuggestedDrafts = true, []tasks.TaskDraft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
 			return f
-		}, func(s *screentest.Harness) { screentest.AreaOf[*minutesscreen.Area](s).OpenConclusion("m", "i2") }},
-		"task-write-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, stepFormOpener("late", changeDueDateAction)},
+		}, func(s *screentest.Harness) { screentest.ScreensOf[*minutesscreen.Area](s).OpenConclusion("m", "i2") }},
+		"task-write-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, setupThatOpensActionForm("late", changeDueDateAction)},
 		"task-files": {screentest.PhoneSize, screentest.VietnameseOptions(1), func() *screentest.Fake {
 			f := fakeWithTasks()
 			f.Attachments = tasks.Attachments{SendPending: true, Files: []admin.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: admin.UploadDone},
 				{ID: "b", Name: "Ảnh hiện trường.jpg", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: admin.UploadSending}}}
 			return f
-		}, stepFormOpener("late", reportProgressAction)},
+		}, setupThatOpensActionForm("late", reportProgressAction)},
 		"tasks-given": {upright, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
-			s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll(), query: tasks.Query{GroupBy: tasks.ByUnit}})
+			s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll(), query: tasks.AssignedTaskQuery{GroupBy: tasks.ByUnit}})
 		}},
 		"tasks-given-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll()}) }},
 		"task-day":          {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(newDatePicker(areaUnderTest(s), "2026-11-27", func(string) {})) }},
@@ -173,14 +173,14 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	}
 	s.Tap(screentest.SamplePeople()[2].Name)
 	s.TypeText(", Sở Tài chính phối hợp") // a manual choice is kept
-	f.Err = device.NewError("not_allowed")
+	f.CommandErr = device.NewError("not_allowed")
 	s.Tap(i18n.T("task.give_now"))
 	if len(f.TextsByName) == 0 || len(s.Views()) != 2 {
 		t.Error("the input is lost after a refusal")
 	}
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize) // simulate a restart
 	s.Tap(i18n.T("task.give"))
-	if got := s.Top().(*assignTaskForm).Field.Text(); !strings.HasPrefix(got, "Chuẩn bị hội nghị") {
+	if got := s.TopView().(*assignTaskForm).Field.Text(); !strings.HasPrefix(got, "Chuẩn bị hội nghị") {
 		t.Errorf("text after a restart = %q", got)
 	}
 }
@@ -189,9 +189,9 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 // behalf of the chair.
 func TestAssignTaskFromConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-	f.MayAssign, f.SuggestedDrafts = true, []tasks.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
+	f.MayAssign, f.SuggestedDrafts = true, []tasks.TaskDraft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	screentest.AreaOf[*minutesscreen.Area](s).OpenConclusion("m", "i2")
+	screentest.ScreensOf[*minutesscreen.Area](s).OpenConclusion("m", "i2")
 	s.Tap(f.SuggestedDrafts[0].Description)
 	s.Tap(i18n.T("task.give_now"))
 	if len(f.AssignedDrafts) != 1 || !reflect.DeepEqual(f.AssignedDrafts[0], f.SuggestedDrafts[0]) {
@@ -207,7 +207,7 @@ func TestAssignTaskFromConclusion(t *testing.T) {
 // typeComment focuses the comment field of the open task form and types text into it. The field needs the focus because
 // tablets do not focus it automatically.
 func typeComment(s *screentest.Harness, text string) {
-	s.Window.Canvas().Focus(s.Top().(*taskForm).Field.Focusable())
+	s.Window.Canvas().Focus(s.TopView().(*taskForm).Field.Focusable())
 	s.TypeText(text)
 }
 
@@ -233,7 +233,7 @@ func TestTaskLifecycle(t *testing.T) {
 	typeComment(s, "Chờ số liệu")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands() // the due date must change
-	s.Top().(*taskForm).dueDate = "2026-12-01"
+	s.TopView().(*taskForm).dueDate = "2026-12-01"
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("due of late: 2026-12-01, Chờ số liệu")
 	s.Tap(i18n.T("task.do.hand_in"))
@@ -261,7 +261,7 @@ func TestTaskLifecycle(t *testing.T) {
 
 // A task action with attachments is sent automatically when the uploads finish. Its draft stays on the device until
 // then.
-func TestTaskStepWaitsForUploads(t *testing.T) {
+func TestTaskActionIsSentAfterUploadsFinish(t *testing.T) {
 	f := fakeWithTasks()
 	o := screentest.VietnameseOptions(1)
 	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Báo cáo.docx"}}) }
@@ -275,15 +275,15 @@ func TestTaskStepWaitsForUploads(t *testing.T) {
 		t.Fatalf("commands: %q, drafts: %q", f.RecordedCommands, f.TextsByName)
 	}
 	typeComment(s, " mới") // typing again cancels the automatic send
-	if f.PendingSendFunc != nil || s.ShowsText(i18n.T("task.waits_for_files")) {
+	if f.SendAfterUploads != nil || s.ShowsText(i18n.T("task.waits_for_files")) {
 		t.Error("editing does not cancel the automatic send")
 	}
 	s.Tap(i18n.T("common.send"))
 	f.Attachments.Files[0].Stage = admin.UploadDone
-	f.PendingSendFunc(make([]task.File, 1))
+	f.SendAfterUploads(make([]task.File, 1))
 	s.RunQueuedWork()
 	s.ExpectCommands("report on late: Đã làm việc mới, 1 files")
-	if _, on := s.Top().(*taskPage); !on || len(f.TextsByName) != 0 {
+	if _, on := s.TopView().(*taskPage); !on || len(f.TextsByName) != 0 {
 		t.Error("the form or its draft remains after sending")
 	}
 }
@@ -291,7 +291,7 @@ func TestTaskStepWaitsForUploads(t *testing.T) {
 // A task update produces one toast and one system notification. While a ballot is open, the user is not notified yet.
 func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 	f, o, reported := fakeWithTasks(), screentest.VietnameseOptions(1), []string(nil)
-	o.SystemNotify = func(_, text string) { reported = append(reported, text) }
+	o.ShowSystemNotification = func(_, text string) { reported = append(reported, text) }
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	f.Alerts.ChangedTasks = f.TaskBoard.AssignedToUser[:1]
 	s.Update()
@@ -311,10 +311,10 @@ func TestTaskBoardFilters(t *testing.T) {
 	s := screentest.New(t, fakeWithTasks(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Push(newTasksPage(areaUnderTest(s)))
 	s.Tap(i18n.T("task.given"))
-	v := s.Top().(*taskBoard)
+	v := s.TopView().(*taskBoard)
 	v.searchField.SetText("ngân sách")
-	v.updateQuery(func(a *tasks.Query) { a.GroupBy, a.Status = tasks.ByUnit, tasks.FilterLate })
-	if want := (tasks.Query{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"}); s.Fake.Query != want || !s.ShowsText("Sở Tài chính") {
+	v.updateQuery(func(a *tasks.AssignedTaskQuery) { a.GroupBy, a.Status = tasks.ByUnit, tasks.FilterLate })
+	if want := (tasks.AssignedTaskQuery{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"}); s.Fake.Query != want || !s.ShowsText("Sở Tài chính") {
 		t.Errorf("query = %+v", s.Fake.Query)
 	}
 }

@@ -41,7 +41,7 @@ func BenchmarkThumbsScroll(b *testing.B) {
 			w.Resize(screentest.TabletSize)
 			f := screentest.SignedInFake()
 			f.Doc.PageCount, f.ReaderView.PageCount = pages, pages
-			s := screentest.Attach(f, w, screentest.VietnameseOptions(1))
+			s := screentest.StartAppInWindow(f, w, screentest.VietnameseOptions(1))
 			b.Cleanup(s.Close)
 			g := openGrid(b, s)
 			var all []time.Duration

@@ -36,31 +36,31 @@ const (
 // first.
 type Grid struct {
 	*fynewidget.GridWrap
-	Document        display.Document
-	currentPage     int
-	annotatedPages  []int // pages with the user's annotations, sorted
-	bookmarkedPages []int // bookmarked pages, sorted
-	goToPage        func(page int)
-	heightToWidth   float32 // height of a cell divided by its width
+	Document               display.Document
+	currentPage            int
+	annotatedPages         []int // pages with the user's annotations, sorted
+	bookmarkedPages        []int // bookmarked pages, sorted
+	goToPage               func(page int)
+	cellHeightToWidthRatio float32 // height of a cell divided by its width
 
 	// These fields are accessed only on the main goroutine.
 	cellsByPage       map[int]*thumbnailCell // keyed by page
 	imagesByPage      map[int]*image.RGBA
 	recentlyUsedPages []int // cached pages, most recently used last
 
-	cancel     context.CancelFunc
-	workers    sync.WaitGroup
-	wake       chan struct{}
-	mu         sync.Mutex
-	fetchQueue []int // pages to fetch, most urgent last
+	cancel           context.CancelFunc
+	workers          sync.WaitGroup
+	wakeWorkerSignal chan struct{}
+	mu               sync.Mutex
+	fetchQueue       []int // pages to fetch, most urgent last
 }
 
 // New returns a grid of the pages of doc and starts fetching their thumbnails. When the user taps a page, the grid
 // calls goTo with that page. Call Close to release the grid.
 func New(doc display.Document, current int, goTo func(int)) *Grid {
-	g := &Grid{Document: doc, currentPage: current, goToPage: goTo, cellsByPage: map[int]*thumbnailCell{}, imagesByPage: map[int]*image.RGBA{}, wake: make(chan struct{}, 1)}
+	g := &Grid{Document: doc, currentPage: current, goToPage: goTo, cellsByPage: map[int]*thumbnailCell{}, imagesByPage: map[int]*image.RGBA{}, wakeWorkerSignal: make(chan struct{}, 1)}
 	w, h := doc.PageSize(1)
-	g.heightToWidth = min(max(h/w, 0.6), 1.42)
+	g.cellHeightToWidthRatio = min(max(h/w, 0.6), 1.42)
 	g.GridWrap = fynewidget.NewGridWrap(doc.Pages, func() fyne.CanvasObject { return newThumbnailCell(g) }, func(i int, o fyne.CanvasObject) {
 		if t, ok := o.(*thumbnailCell); ok {
 			g.bindCellToPage(t, i+1)
@@ -88,7 +88,7 @@ func (g *Grid) SetBadges(annotated, bookmarked []int) {
 	g.annotatedPages, g.bookmarkedPages = slices.Clone(annotated), slices.Clone(bookmarked)
 	for page, t := range g.cellsByPage {
 		if t.page == page {
-			t.paint(page == g.currentPage)
+			t.updateAppearance(page == g.currentPage)
 		}
 	}
 }
@@ -97,11 +97,11 @@ func (g *Grid) SetBadges(annotated, bookmarked []int) {
 func (g *Grid) SetCurrent(page int) {
 	changed := page != g.currentPage
 	if before := g.cellsByPage[g.currentPage]; before != nil && before.page == g.currentPage {
-		before.paint(false)
+		before.updateAppearance(false)
 	}
 	g.currentPage = page
 	if now := g.cellsByPage[page]; now != nil && now.page == page {
-		now.paint(true)
+		now.updateAppearance(true)
 	}
 	if changed {
 		g.ScrollTo(page - 1)
@@ -124,14 +124,14 @@ func (g *Grid) bindCellToPage(t *thumbnailCell, page int) {
 		}
 	}
 	t.setImage(g.imageFor(page))
-	t.paint(page == g.currentPage)
+	t.updateAppearance(page == g.currentPage)
 }
 
 // imageFor returns the cached thumbnail of a page, or queues a fetch and returns nil.
 func (g *Grid) imageFor(page int) *image.RGBA {
 	img := g.imagesByPage[page]
 	if img != nil {
-		g.markUsed(page)
+		g.markRecentlyUsed(page)
 		return img
 	}
 	g.mu.Lock()
@@ -150,13 +150,13 @@ func (g *Grid) imageFor(page int) *image.RGBA {
 
 func (g *Grid) wakeWorker() {
 	select {
-	case g.wake <- struct{}{}:
+	case g.wakeWorkerSignal <- struct{}{}:
 	default:
 	}
 }
 
-// markUsed marks a thumbnail as most recently used.
-func (g *Grid) markUsed(page int) {
+// markRecentlyUsed marks a thumbnail as most recently used.
+func (g *Grid) markRecentlyUsed(page int) {
 	for i, p := range g.recentlyUsedPages {
 		if p == page {
 			g.recentlyUsedPages = append(g.recentlyUsedPages[:i], g.recentlyUsedPages[i+1:]...)
@@ -169,7 +169,7 @@ func (g *Grid) markUsed(page int) {
 // storeThumbnail caches and shows a fetched thumbnail. It runs on the main goroutine.
 func (g *Grid) storeThumbnail(page int, img *image.RGBA) {
 	g.imagesByPage[page] = img
-	g.markUsed(page)
+	g.markRecentlyUsed(page)
 	for len(g.recentlyUsedPages) > maxCachedThumbnails {
 		delete(g.imagesByPage, g.recentlyUsedPages[0])
 		g.recentlyUsedPages = g.recentlyUsedPages[1:]
@@ -179,7 +179,7 @@ func (g *Grid) storeThumbnail(page int, img *image.RGBA) {
 	}
 }
 
-func (g *Grid) dequeue() (page int, more bool) {
+func (g *Grid) takeNextPageToFetch() (page int, more bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	last := len(g.fetchQueue) - 1
@@ -197,10 +197,10 @@ func (g *Grid) fetchLoop(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-g.wake:
+		case <-g.wakeWorkerSignal:
 		}
 		for ctx.Err() == nil {
-			page, ok := g.dequeue()
+			page, ok := g.takeNextPageToFetch()
 			if !ok {
 				break
 			}
@@ -216,11 +216,11 @@ func (g *Grid) fetchLoop(ctx context.Context) {
 // thumbnailCell is a grid cell with the thumbnail and number of a page.
 type thumbnailCell struct {
 	fynewidget.BaseWidget
-	grid    *Grid
-	page    int
-	frame   *canvas.Rectangle
-	picture *canvas.Image
-	number  *canvas.Text
+	grid           *Grid
+	page           int
+	frame          *canvas.Rectangle
+	picture        *canvas.Image
+	pageNumberText *canvas.Text
 	// annotatedIconBackground and annotatedIcon form the badge of an annotated page.
 	annotatedIconBackground *canvas.Circle
 	annotatedIcon           *widget.Icon
@@ -233,11 +233,11 @@ type thumbnailCell struct {
 const badgeSize = 26
 
 func newThumbnailCell(g *Grid) *thumbnailCell {
-	t := &thumbnailCell{grid: g, frame: canvas.NewRectangle(theme.Color(theme.PageBackground)), picture: &canvas.Image{}, number: &canvas.Text{},
-		annotatedIconBackground: canvas.NewCircle(theme.Color(theme.Accent)), annotatedIcon: widget.NewIcon(icons.Pencil, theme.TextOnAccent, badgeSize*0.6),
-		bookmarkIconBackground: canvas.NewRectangle(theme.Color(theme.Accent)), bookmarkIcon: widget.NewIcon(icons.Bookmark, theme.TextOnAccent, badgeSize*0.6)}
+	t := &thumbnailCell{grid: g, frame: canvas.NewRectangle(theme.Color(theme.PageBackground)), picture: &canvas.Image{}, pageNumberText: &canvas.Text{},
+		annotatedIconBackground: canvas.NewCircle(theme.Color(theme.AccentColor)), annotatedIcon: widget.NewIcon(icons.Pencil, theme.TextOnAccent, badgeSize*0.6),
+		bookmarkIconBackground: canvas.NewRectangle(theme.Color(theme.AccentColor)), bookmarkIcon: widget.NewIcon(icons.Bookmark, theme.TextOnAccent, badgeSize*0.6)}
 	t.picture.FillMode = canvas.ImageFillContain
-	t.number.Alignment = fyne.TextAlignCenter
+	t.pageNumberText.Alignment = fyne.TextAlignCenter
 	t.ExtendBaseWidget(t)
 	return t
 }
@@ -253,25 +253,25 @@ func (t *thumbnailCell) setImage(img *image.RGBA) {
 	t.frame.Refresh() // refreshing a previously hidden image does not repaint the window
 }
 
-// paint updates the page number, the current-page highlight and the badges.
-func (t *thumbnailCell) paint(current bool) {
-	edge, stroke, ink := theme.Separator, float32(1), theme.Secondary
+// updateAppearance updates the page number, the current-page highlight and the badges.
+func (t *thumbnailCell) updateAppearance(current bool) {
+	edge, stroke, ink := theme.SeparatorColor, float32(1), theme.SecondaryTextColor
 	if current {
-		edge, stroke, ink = theme.Accent, 3, theme.Foreground
+		edge, stroke, ink = theme.AccentColor, 3, theme.Foreground
 	}
 	t.frame.FillColor, t.frame.StrokeColor, t.frame.StrokeWidth = theme.Color(theme.PageBackground), theme.Color(edge), stroke
-	t.number.Text, t.number.Color, t.number.TextSize = strconv.Itoa(t.page), theme.Color(ink), theme.Size(theme.SubText)
-	t.number.TextStyle.Bold = current
+	t.pageNumberText.Text, t.pageNumberText.Color, t.pageNumberText.TextSize = strconv.Itoa(t.page), theme.Color(ink), theme.Size(theme.SecondaryTextSize)
+	t.pageNumberText.TextStyle.Bold = current
 	_, wrote := slices.BinarySearch(t.grid.annotatedPages, t.page)
 	t.annotatedIconBackground.Hidden, t.annotatedIcon.Hidden = !wrote, !wrote
-	t.annotatedIconBackground.FillColor = theme.Color(theme.Accent)
+	t.annotatedIconBackground.FillColor = theme.Color(theme.AccentColor)
 	_, marked := slices.BinarySearch(t.grid.bookmarkedPages, t.page)
 	t.bookmarkIconBackground.Hidden, t.bookmarkIcon.Hidden = !marked, !marked
-	t.bookmarkIconBackground.FillColor = theme.Color(theme.Accent)
+	t.bookmarkIconBackground.FillColor = theme.Color(theme.AccentColor)
 	t.bookmarkIconBackground.Refresh()
 	t.bookmarkIcon.Refresh()
 	t.frame.Refresh()
-	t.number.Refresh()
+	t.pageNumberText.Refresh()
 	t.annotatedIconBackground.Refresh()
 	t.annotatedIcon.Refresh()
 }
@@ -279,13 +279,13 @@ func (t *thumbnailCell) paint(current bool) {
 func (t *thumbnailCell) Tapped(*fyne.PointEvent) { t.grid.goToPage(t.page) }
 
 // Dragged implements fyne.Draggable, so that touch and mouse can scroll the grid on every platform.
-func (t *thumbnailCell) Dragged(e *fyne.DragEvent) { t.grid.drag(e.Dragged.DY) }
+func (t *thumbnailCell) Dragged(e *fyne.DragEvent) { t.grid.scrollByDrag(e.Dragged.DY) }
 
 // DragEnd implements fyne.Draggable. It starts kinetic scrolling.
-func (t *thumbnailCell) DragEnd() { widget.StartInertialScroll(t.grid, t.grid.drag) }
+func (t *thumbnailCell) DragEnd() { widget.StartInertialScroll(t.grid, t.grid.scrollByDrag) }
 
-// drag scrolls the grid and reports whether the offset changed.
-func (g *Grid) drag(dy float32) (moved bool) {
+// scrollByDrag scrolls the grid and reports whether the offset changed.
+func (g *Grid) scrollByDrag(dy float32) (moved bool) {
 	before := g.GetScrollOffset()
 	g.ScrollToOffset(max(before-dy, 0))
 	return g.GetScrollOffset() != before
@@ -293,7 +293,7 @@ func (g *Grid) drag(dy float32) (moved bool) {
 
 func (t *thumbnailCell) MinSize() fyne.Size {
 	w := theme.Scaled(thumbnailWidth)
-	return fyne.NewSize(w, w*t.grid.heightToWidth+theme.Scaled(30))
+	return fyne.NewSize(w, w*t.grid.cellHeightToWidthRatio+theme.Scaled(30))
 }
 
 func (t *thumbnailCell) CreateRenderer() fyne.WidgetRenderer { return &thumbnailCellRenderer{t} }
@@ -305,18 +305,18 @@ func (r *thumbnailCellRenderer) Destroy() {}
 func (r *thumbnailCellRenderer) Refresh() {}
 
 func (r *thumbnailCellRenderer) Objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{r.frame, r.picture, r.number, r.annotatedIconBackground, r.annotatedIcon, r.bookmarkIconBackground, r.bookmarkIcon}
+	return []fyne.CanvasObject{r.frame, r.picture, r.pageNumberText, r.annotatedIconBackground, r.annotatedIcon, r.bookmarkIconBackground, r.bookmarkIcon}
 }
 
 func (r *thumbnailCellRenderer) Layout(size fyne.Size) {
-	h := size.Width * r.grid.heightToWidth
+	h := size.Width * r.grid.cellHeightToWidthRatio
 	const edge = 3 // width of the frame around the current page
 	r.frame.Move(fyne.NewPos(edge, edge))
 	r.frame.Resize(fyne.NewSize(size.Width-2*edge, h-2*edge))
 	r.picture.Move(fyne.NewPos(2*edge, 2*edge))
 	r.picture.Resize(fyne.NewSize(size.Width-4*edge, h-4*edge))
-	r.number.Move(fyne.NewPos(0, h+theme.Scaled(2)))
-	r.number.Resize(fyne.NewSize(size.Width, theme.Scaled(26)))
+	r.pageNumberText.Move(fyne.NewPos(0, h+theme.Scaled(2)))
+	r.pageNumberText.Resize(fyne.NewSize(size.Width, theme.Scaled(26)))
 	side := theme.Scaled(badgeSize)
 	corner := fyne.NewPos(size.Width-side-2*edge, 2*edge)
 	r.annotatedIconBackground.Move(corner)

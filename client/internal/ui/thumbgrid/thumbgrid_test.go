@@ -73,7 +73,7 @@ func TestThumbnailsOfAThousandPages(t *testing.T) {
 		if time.Now().After(deadline) {
 			t.Fatalf("%d visible thumbnails never loaded", missing)
 		}
-		s.RunPending(30 * time.Millisecond)
+		s.RunOneQueuedFunc(30 * time.Millisecond)
 	}
 }
 

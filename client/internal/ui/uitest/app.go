@@ -55,12 +55,12 @@ func (s *settings) SetTheme(newTheme fyne.Theme) {
 	before := s.current
 	s.current = newTheme
 	s.mu.Unlock()
-	if s.hasContent() || !sameColours(before, newTheme) {
+	if s.anyWindowHasContent() || !sameColours(before, newTheme) {
 		s.Settings.SetTheme(newTheme)
 	}
 }
 
-func (s *settings) hasContent() bool {
+func (s *settings) anyWindowHasContent() bool {
 	for _, w := range s.driver.AllWindows() {
 		if w.Content() != nil {
 			return true

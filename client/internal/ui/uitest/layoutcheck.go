@@ -17,8 +17,8 @@ import (
 
 // Minimum usable sizes, independent of the text scale.
 const (
-	minTouchTarget    = 40 // width and height of anything pressable
-	minViewportHeight = 60 // visible height of a scroll container whose content is taller
+	minTouchTargetSize = 40 // width and height of anything pressable
+	minViewportHeight  = 60 // visible height of a scroll container whose content is taller
 )
 
 // LayoutProblems lists what the user could not read or press on c:
@@ -38,7 +38,7 @@ func LayoutProblems(c fyne.Canvas) []string {
 	if m := root.MinSize(); m.Width > c.Size().Width+0.5 {
 		l.report("the screen asks for a width of %.0f", m.Width)
 	}
-	l.walk(root, fyne.Position{}, walkContext{clip: l.window})
+	l.walk(root, fyne.Position{}, ancestorLayoutContext{clip: l.window})
 	l.checkOverlaps()
 	return l.problems
 }
@@ -55,18 +55,18 @@ type layoutChecker struct {
 
 // paintedItem is a visible object with its paint order.
 type paintedItem struct {
-	name           string
-	bounds         rect
-	paintOrder     int
-	lastChildOrder int // paint order of its last descendant
+	name                     string
+	bounds                   rect
+	paintOrder               int
+	lastDescendantPaintOrder int // paint order of its last descendant
 }
 
-// walkContext holds what the walk of the object tree knows about the ancestors of the current object.
-type walkContext struct {
+// ancestorLayoutContext holds what the walk of the object tree knows about the ancestors of the current object.
+type ancestorLayoutContext struct {
 	clip               rect // area not clipped by scrolling
 	scrollsX, scrollsY bool // whether an ancestor scrolls in that direction
 	button             *paintedItem
-	inEntry            bool // inside a text entry, which scrolls its own text
+	isInsideTextEntry  bool // inside a text entry, which scrolls its own text
 }
 
 func (l *layoutChecker) report(format string, args ...any) {
@@ -90,7 +90,7 @@ func (r rect) contains(o rect, tolerance float32) bool {
 	return o.topLeft.X >= r.topLeft.X-tolerance && o.topLeft.Y >= r.topLeft.Y-tolerance && o.bottomRight.X <= r.bottomRight.X+tolerance && o.bottomRight.Y <= r.bottomRight.Y+tolerance
 }
 
-func (l *layoutChecker) walk(o fyne.CanvasObject, pos fyne.Position, parent walkContext) {
+func (l *layoutChecker) walk(o fyne.CanvasObject, pos fyne.Position, parent ancestorLayoutContext) {
 	if o == nil || !o.Visible() {
 		return
 	}
@@ -121,7 +121,7 @@ func isOpaque(c color.Color) bool {
 	return a == 0xffff
 }
 
-func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, parent walkContext) {
+func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, parent ancestorLayoutContext) {
 	switch o := o.(type) {
 	case *pageview.PageView: // a page can be panned, and covers what is below it
 		l.opaqueBackgrounds = append(l.opaqueBackgrounds, paintedItem{bounds: box.intersect(parent.clip), paintOrder: l.paintOrder})
@@ -133,14 +133,14 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 	case *container.Clip: // clipping is intentional
 		parent.clip, parent.scrollsX, parent.scrollsY = parent.clip.intersect(box), true, true
 	case *fynewidget.Entry:
-		parent.inEntry = true
+		parent.isInsideTextEntry = true
 	default:
 		if strings.HasSuffix(fmt.Sprintf("%T", o), ".textEntry") {
-			parent.inEntry = true
+			parent.isInsideTextEntry = true
 		}
 	}
 	var pressed *paintedItem
-	if _, ok := o.(fyne.Tappable); ok && !l.isExemptFromChecks(o) && !parent.inEntry {
+	if _, ok := o.(fyne.Tappable); ok && !l.isExemptFromChecks(o) && !parent.isInsideTextEntry {
 		pressed = l.checkControl(o, box, parent)
 		parent.button = pressed
 	}
@@ -149,7 +149,7 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 	}
 	if pressed != nil && !pressed.bounds.intersect(parent.clip).empty() {
 		seen := *pressed
-		seen.bounds, seen.lastChildOrder = seen.bounds.intersect(parent.clip), l.paintOrder
+		seen.bounds, seen.lastDescendantPaintOrder = seen.bounds.intersect(parent.clip), l.paintOrder
 		l.controls = append(l.controls, seen)
 	}
 }
@@ -163,7 +163,7 @@ func (l *layoutChecker) isExemptFromChecks(o fyne.Widget) bool {
 	return strings.HasPrefix(fmt.Sprintf("%T", o), "*internal") || strings.HasPrefix(fmt.Sprintf("%T", o), "*widget.scroll")
 }
 
-func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *walkContext) {
+func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *ancestorLayoutContext) {
 	if s.Content == nil {
 		return
 	}
@@ -179,8 +179,8 @@ func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *walkC
 	parent.scrollsY = parent.scrollsY || s.Direction != container.ScrollHorizontalOnly
 }
 
-func (l *layoutChecker) checkText(t *canvas.Text, box rect, parent walkContext) {
-	if strings.TrimSpace(t.Text) == "" || parent.inEntry {
+func (l *layoutChecker) checkText(t *canvas.Text, box rect, parent ancestorLayoutContext) {
+	if strings.TrimSpace(t.Text) == "" || parent.isInsideTextEntry {
 		return
 	}
 	wide := t.MinSize().Width
@@ -214,11 +214,11 @@ func (l *layoutChecker) checkText(t *canvas.Text, box rect, parent walkContext) 
 }
 
 // checkControl checks the size and position of a pressable widget.
-func (l *layoutChecker) checkControl(o fyne.Widget, box rect, parent walkContext) *paintedItem {
+func (l *layoutChecker) checkControl(o fyne.Widget, box rect, parent ancestorLayoutContext) *paintedItem {
 	p := &paintedItem{name: describeControl(o), bounds: box, paintOrder: l.paintOrder}
 	w, h := box.bottomRight.X-box.topLeft.X, box.bottomRight.Y-box.topLeft.Y
 	switch {
-	case w < minTouchTarget-0.5 || h < minTouchTarget-0.5:
+	case w < minTouchTargetSize-0.5 || h < minTouchTargetSize-0.5:
 		l.report("%s is only %.0f x %.0f at %v", p.name, w, h, box)
 	case !parent.scrollsX && (box.topLeft.X < -0.5 || box.bottomRight.X > l.window.bottomRight.X+0.5):
 		l.report("%s at %v is out of the window's %.0f", p.name, box, l.window.bottomRight.X)
@@ -257,12 +257,12 @@ func describeControl(o fyne.Widget) string {
 // checkOverlaps reports overlapping text and overlapping controls.
 func (l *layoutChecker) checkOverlaps() {
 	forEachOverlap(l.texts, 2, func(a, b paintedItem, both rect) {
-		if !l.isCovered(a, b.paintOrder, both) {
+		if !l.isHiddenByOpaqueBackground(a, b.paintOrder, both) {
 			l.report("%s lies over %s at %v", b.name, a.name, both)
 		}
 	})
 	forEachOverlap(l.controls, 4, func(a, b paintedItem, both rect) {
-		if b.paintOrder > a.lastChildOrder && !l.isCovered(a, b.paintOrder, both) || a.paintOrder < b.paintOrder && b.paintOrder <= a.lastChildOrder && !a.bounds.contains(both, 1) {
+		if b.paintOrder > a.lastDescendantPaintOrder && !l.isHiddenByOpaqueBackground(a, b.paintOrder, both) || a.paintOrder < b.paintOrder && b.paintOrder <= a.lastDescendantPaintOrder && !a.bounds.contains(both, 1) {
 			l.report("%s lies over %s at %v", b.name, a.name, both)
 		}
 	})
@@ -284,11 +284,11 @@ func forEachOverlap(items []paintedItem, tolerance float32, f func(a, b paintedI
 	}
 }
 
-// isCovered reports whether an opaque background hides the given part of item a. It considers only backgrounds that are
-// painted after a and whose paint order is less than the "before" argument.
-func (l *layoutChecker) isCovered(a paintedItem, before int, part rect) bool {
+// isHiddenByOpaqueBackground reports whether an opaque background hides the given part of item a. It considers only
+// backgrounds that are painted after a and whose paint order is less than the "before" argument.
+func (l *layoutChecker) isHiddenByOpaqueBackground(a paintedItem, before int, part rect) bool {
 	for _, c := range l.opaqueBackgrounds {
-		if c.paintOrder > max(a.paintOrder, a.lastChildOrder) && c.paintOrder < before && c.bounds.contains(part, 1) {
+		if c.paintOrder > max(a.paintOrder, a.lastDescendantPaintOrder) && c.paintOrder < before && c.bounds.contains(part, 1) {
 			return true
 		}
 	}

@@ -2,4 +2,4 @@
 
 package uitest
 
-const underRace = false
+const raceDetectorEnabled = false

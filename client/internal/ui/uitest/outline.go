@@ -24,31 +24,31 @@ import (
 // contains it. The format is described in docs/dev/testing.md. It contains no Go type names, so that refactoring does
 // not change it.
 func outline(c fyne.Canvas) string {
-	w := &outlineWriter{focused: c.Focused()}
+	w := &textSnapshotWriter{focused: c.Focused()}
 	fmt.Fprintf(&w.Builder, "window %.0fx%.0f %s\n", c.Size().Width, c.Size().Height, hexColor(theme.Color(fynetheme.ColorNameBackground)))
-	top := outlineContext{clip: rectOf(fyne.Position{}, c.Size())}
+	top := snapshotAncestorContext{clip: rectOf(fyne.Position{}, c.Size())}
 	w.walk(c.Content(), top)
 	for _, o := range c.Overlays().List() {
 		w.WriteString("overlay\n")
-		w.walk(o, outlineContext{clip: top.clip, depth: 1})
+		w.walk(o, snapshotAncestorContext{clip: top.clip, depth: 1})
 	}
 	return w.String()
 }
 
-type outlineWriter struct {
+type textSnapshotWriter struct {
 	strings.Builder
 	focused fyne.Focusable
 }
 
-// outlineContext describes an object's ancestors.
-type outlineContext struct {
+// snapshotAncestorContext describes an object's ancestors.
+type snapshotAncestorContext struct {
 	origin fyne.Position
 	clip   rect
 	depth  int
 	inPage bool
 }
 
-func (w *outlineWriter) walk(o fyne.CanvasObject, parent outlineContext) {
+func (w *textSnapshotWriter) walk(o fyne.CanvasObject, parent snapshotAncestorContext) {
 	if o == nil || !o.Visible() {
 		return
 	}
@@ -93,7 +93,7 @@ func (w *outlineWriter) walk(o fyne.CanvasObject, parent outlineContext) {
 }
 
 // describeWidget returns the kind and state of a widget. The kind is empty if the widget only lays out its children.
-func (w *outlineWriter) describeWidget(o fyne.Widget) (kind, state string) {
+func (w *textSnapshotWriter) describeWidget(o fyne.Widget) (kind, state string) {
 	switch o := o.(type) {
 	case *pageview.PageView:
 		return fmt.Sprintf("page %d/%d", o.Page(), o.Pages()), fmt.Sprintf("rotation=%d colors=%d", o.Rotation(), o.ColorMode())
@@ -131,14 +131,14 @@ func describeShape(o fyne.CanvasObject) (label, style string) {
 		}
 		return fmt.Sprintf("text %q", o.Text), style + map[fyne.TextAlign]string{fyne.TextAlignCenter: " center", fyne.TextAlignTrailing: " right"}[o.Alignment]
 	case *canvas.Rectangle:
-		label, style = "box", describePaint(o.FillColor, o.StrokeColor, o.StrokeWidth)
+		label, style = "box", describeFillAndStroke(o.FillColor, o.StrokeColor, o.StrokeWidth)
 		if style != "" && o.CornerRadius > 0 {
 			style += fmt.Sprintf(" radius=%d", round(o.CornerRadius))
 		}
 	case *canvas.Circle:
-		label, style = "circle", describePaint(o.FillColor, o.StrokeColor, o.StrokeWidth)
+		label, style = "circle", describeFillAndStroke(o.FillColor, o.StrokeColor, o.StrokeWidth)
 	case *canvas.Line:
-		label, style = "line", describePaint(nil, o.StrokeColor, o.StrokeWidth)
+		label, style = "line", describeFillAndStroke(nil, o.StrokeColor, o.StrokeWidth)
 	case *canvas.Raster:
 		return describeIcon(o.Generator(iconSampleSize, iconSampleSize))
 	default:
@@ -150,7 +150,7 @@ func describeShape(o fyne.CanvasObject) (label, style string) {
 	return label, style
 }
 
-func describePaint(fill, stroke color.Color, width float32) string {
+func describeFillAndStroke(fill, stroke color.Color, width float32) string {
 	out := hexColor(fill)
 	if s := hexColor(stroke); s != "" && width > 0 {
 		out += fmt.Sprintf(" stroke=%.3g%s", width, s)
@@ -167,22 +167,22 @@ const iconSampleSize = 32
 var iconNamesByAlphaMask = sync.OnceValue(func() map[string]icons.Name {
 	names := map[string]icons.Name{}
 	for _, name := range icons.Names() {
-		mask, _ := maskAndColor(theme.DrawIcon(name, color.Black, iconSampleSize, iconSampleSize))
+		mask, _ := alphaMaskAndMostOpaqueColor(theme.DrawIcon(name, color.Black, iconSampleSize, iconSampleSize))
 		names[mask] = name
 	}
 	return names
 })
 
 func describeIcon(img image.Image) (label, style string) {
-	mask, c := maskAndColor(img)
+	mask, c := alphaMaskAndMostOpaqueColor(img)
 	if c.A == 0 {
 		return "", ""
 	}
 	return strings.TrimSpace("icon " + string(iconNamesByAlphaMask()[mask])), hexColor(c)
 }
 
-// maskAndColor returns the alpha channel of img and the colour of its most opaque pixel.
-func maskAndColor(img image.Image) (mask string, c color.NRGBA) {
+// alphaMaskAndMostOpaqueColor returns the alpha channel of img and the colour of its most opaque pixel.
+func alphaMaskAndMostOpaqueColor(img image.Image) (mask string, c color.NRGBA) {
 	pix := toNRGBA(img).Pix
 	alpha := make([]byte, 0, len(pix)/4)
 	for i := 0; i < len(pix); i += 4 {

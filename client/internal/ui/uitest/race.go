@@ -2,4 +2,4 @@
 
 package uitest
 
-const underRace = true
+const raceDetectorEnabled = true

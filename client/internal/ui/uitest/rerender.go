@@ -50,9 +50,9 @@ func isProjectRenderer(r fyne.WidgetRenderer) bool {
 // AssertSurvivesRendererDrop fails the test if c is drawn differently after its renderers are recreated.
 func AssertSurvivesRendererDrop(t *testing.T, c fyne.Canvas) {
 	t.Helper()
-	before := describePrimitives(c)
+	before := describeDrawnObjects(c)
 	DropRenderers(t, c)
-	after := describePrimitives(c)
+	after := describeDrawnObjects(c)
 	for i, s := range before {
 		if i >= len(after) || after[i] != s {
 			now := "nothing"
@@ -68,8 +68,8 @@ func AssertSurvivesRendererDrop(t *testing.T, c fyne.Canvas) {
 	}
 }
 
-// describePrimitives describes the drawn primitives of c in paint order, except those of Fyne's own widgets.
-func describePrimitives(c fyne.Canvas) (out []string) {
+// describeDrawnObjects describes the drawn primitives of c in paint order, except those of Fyne's own widgets.
+func describeDrawnObjects(c fyne.Canvas) (out []string) {
 	walkVisible(c, func(o fyne.CanvasObject, at fyne.Position, own bool) {
 		if !own {
 			return

@@ -2,9 +2,9 @@ package uitest
 
 import "testing"
 
-// UnderRace reports whether the race detector is on. The detector makes drawing fifty times slower, and the slowdown
-// changes how pen strokes look. Screenshots are therefore compared only when the detector is off.
-const UnderRace = underRace
+// RaceDetectorEnabled reports whether the race detector is on. The detector makes drawing fifty times slower, and the
+// slowdown changes how pen strokes look. Screenshots are therefore compared only when the detector is off.
+const RaceDetectorEnabled = raceDetectorEnabled
 
 // OnTablet reports whether the tests are built with -tags mobile. The mobile build lacks some tools and does not focus
 // a field until the user touches it. Its screens therefore differ from the golden images and are not compared with
@@ -12,7 +12,7 @@ const UnderRace = underRace
 const OnTablet = onTablet
 
 // ComparesScreenshots reports whether screenshots are compared in this run.
-const ComparesScreenshots = !UnderRace && !OnTablet
+const ComparesScreenshots = !RaceDetectorEnabled && !OnTablet
 
 // RequireScreenshots skips the test if screenshots are not compared in this run.
 func RequireScreenshots(t testing.TB) {
@@ -26,7 +26,7 @@ func RequireScreenshots(t testing.TB) {
 // reader and annotation tests already check background rendering for races.
 func SkipUnderRace(t testing.TB) {
 	t.Helper()
-	if UnderRace {
+	if RaceDetectorEnabled {
 		t.Skip("what is only measured runs without the race detector")
 	}
 }

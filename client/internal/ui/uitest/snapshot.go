@@ -34,7 +34,7 @@ const (
 	pollInterval           = 20 * time.Millisecond
 	idleTimeBeforeCompare  = 500 * time.Millisecond // without any activity, before a screen is saved; longer than the UI's debounce timers
 	idleTimeBeforeMismatch = 3 * time.Second        // in total, before a difference is reported
-	maxWait                = 2 * time.Minute        // for a screen that never becomes idle
+	maxWaitForIdleScreen   = 2 * time.Minute        // for a screen that never becomes idle
 )
 
 // RunQueuedFunc runs one function that is queued for the UI goroutine. The wait argument is the longest time to wait
@@ -121,7 +121,7 @@ func (g goldenSnapshot) waitForMatch(c fyne.Canvas, pump RunQueuedFunc) string {
 		return g.diff(c)
 	}
 	var idle time.Duration
-	for deadline := time.Now().Add(maxWait); ; {
+	for deadline := time.Now().Add(maxWaitForIdleScreen); ; {
 		for pump(0) {
 		}
 		diff := g.diff(c)
@@ -151,7 +151,7 @@ func (g goldenSnapshot) update(c fyne.Canvas) error {
 // waitUntilIdle runs background work until no new work has arrived for the duration idleTimeBeforeCompare.
 func waitUntilIdle(pump RunQueuedFunc) {
 	var idle time.Duration
-	for deadline := time.Now().Add(maxWait); pump != nil && idle < idleTimeBeforeCompare && time.Now().Before(deadline); {
+	for deadline := time.Now().Add(maxWaitForIdleScreen); pump != nil && idle < idleTimeBeforeCompare && time.Now().Before(deadline); {
 		if idle += pollInterval; pump(pollInterval) || otherGoroutinesRunning() {
 			idle = 0
 		}

@@ -51,8 +51,8 @@ func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 		}
 	}
 	App(theme.Options{Mode: theme.Light})
-	s := &sampleScreen{text: canvas.NewText("Agenda", color.Black), icon: widget.NewIcon(icons.Check, theme.Accent, 24),
-		button: widget.NewButton("Save", widget.Outlined, func() {}), pixels: image.NewNRGBA(image.Rect(0, 0, 1, 1))}
+	s := &sampleScreen{text: canvas.NewText("Agenda", color.Black), icon: widget.NewIcon(icons.Check, theme.AccentColor, 24),
+		button: widget.NewButton("Save", widget.ButtonOutlined, func() {}), pixels: image.NewNRGBA(image.Rect(0, 0, 1, 1))}
 	picture := canvas.NewImageFromImage(s.pixels)
 	picture.SetMinSize(fyne.NewSquareSize(40))
 	w := test.NewTempWindow(t, container.NewVBox(s.text, s.icon, s.button, picture))
@@ -75,7 +75,7 @@ func TestSnapshotReportsChanges(t *testing.T) {
 		"text":       {map[string]string{}, func(s *sampleScreen) { s.text.Text = "Minutes" }, `+   2 text "Minutes"`},
 		"position":   {map[string]string{}, func(s *sampleScreen) { s.text.Move(fyne.NewPos(50, 0)) }, `-   2 text "Agenda"`},
 		"colour":     {map[string]string{}, func(s *sampleScreen) { s.text.Color = color.NRGBA{R: 0xff, A: 0xff} }, "#ff0000"},
-		"icon":       {map[string]string{}, func(s *sampleScreen) { s.icon.Set(icons.Eye, theme.Accent) }, "icon eye"},
+		"icon":       {map[string]string{}, func(s *sampleScreen) { s.icon.Set(icons.Eye, theme.AccentColor) }, "icon eye"},
 		"state":      {map[string]string{}, func(s *sampleScreen) { s.button.Disable() }, "disabled"},
 		"pixels":     {map[string]string{"testdata/sample.png": ""}, repaint, "pixels differ"},
 		"docs image": {map[string]string{"testdata/sample.snap": imagePathHeaderPrefix + "docs/guide.png\n"}, repaint, "guide.png"},

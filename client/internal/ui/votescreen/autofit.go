@@ -13,12 +13,12 @@ import (
 // tall is paged automatically, because nobody can scroll a projector.
 type autoSizedContent struct {
 	fynewidget.BaseWidget
-	build         func(sizeIndex int) fyne.CanvasObject
-	textSizeCount int
-	slideIndex    int // increases over time to show the next part
-	scroll        *widget.Scroll
-	fittedSize    fyne.Size // area for which the size was chosen
-	contentHeight float32   // height of the content
+	build             func(sizeIndex int) fyne.CanvasObject
+	textSizeCount     int
+	slideIndex        int // increases over time to show the next part
+	scroll            *widget.Scroll
+	lastAvailableSize fyne.Size // area for which the size was chosen
+	contentHeight     float32   // height of the content
 }
 
 // FitToProjector shows content on the projector as large as fits. build is called with a size index from 0 (largest)
@@ -29,12 +29,12 @@ func FitToProjector(slideIndex, sizeCount int, build func(sizeIndex int) fyne.Ca
 	return m
 }
 
-// fit builds the largest content that fits the given area.
-func (m *autoSizedContent) fit(available fyne.Size) {
-	if m.fittedSize == available {
+// buildLargestContentThatFits builds the largest content that fits the given area.
+func (m *autoSizedContent) buildLargestContentThatFits(available fyne.Size) {
+	if m.lastAvailableSize == available {
 		return
 	}
-	m.fittedSize = available
+	m.lastAvailableSize = available
 	for size := range m.textSizeCount {
 		content := m.build(size)
 		content.Resize(available) // the first pass sets the width
@@ -70,7 +70,7 @@ func (r *autoSizedContentRenderer) MinSize() fyne.Size { return fyne.NewSize(280
 func (r *autoSizedContentRenderer) Refresh()           { r.scroll.Refresh() }
 
 func (r *autoSizedContentRenderer) Layout(size fyne.Size) {
-	r.fit(size)
+	r.buildLargestContentThatFits(size)
 	h := min(r.contentHeight, size.Height)
 	setBounds(r.scroll, 0, (size.Height-h)/2, size.Width, h)
 	if at := r.scrollOffset(size.Height); at != r.scroll.Offset.Y {

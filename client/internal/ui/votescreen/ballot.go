@@ -39,7 +39,7 @@ type ballotStep int
 const (
 	stepChoosing ballotStep = iota
 	stepConfirming
-	stepSent // sent; its delivery status is shown
+	stepBallotSent // sent; its delivery status is shown
 )
 
 // Ballot is the overlay shown above all screens while the user is asked to vote. It preserves the user's input: other
@@ -64,12 +64,12 @@ type Ballot struct {
 	lastErr     error // error of the last attempt
 	// statesOfDismissedVotes maps each vote that the user dismissed to its state when dismissed.
 	statesOfDismissedVotes map[agenda.VoteRef]meeting.VoteState
-	updates                voteUpdates
+	updates                voteOutcomeTracker
 	// reminderCountsOfSnoozedOpinions has an entry for each written opinion (a vote by correspondence) that the user
 	// postponed. The value is the number of reminders that had been sent at that time.
 	reminderCountsOfSnoozedOpinions map[agenda.VoteRef]int
 	drafts                          ballotDrafts
-	storedDraft                     string // draft of the shown opinion as stored on the device
+	storedOpinionDraft              string // draft of the shown opinion as stored on the device
 	reminderCount                   int
 	voterList                       *nameList // voters in the shown result
 	opinionFormSaved                bool      // the user's opinion form was saved
@@ -119,7 +119,7 @@ func (b *Ballot) Back() bool {
 // Close hides the ballot and clears its state, for example when the user leaves the room.
 func (b *Ballot) Close() {
 	b.isShown = false
-	b.statesOfDismissedVotes, b.updates = map[agenda.VoteRef]meeting.VoteState{}, voteUpdates{}
+	b.statesOfDismissedVotes, b.updates = map[agenda.VoteRef]meeting.VoteState{}, voteOutcomeTracker{}
 	b.reminderCountsOfSnoozedOpinions, b.drafts = map[agenda.VoteRef]int{}, ballotDrafts{}
 	b.overlay.show(nil, false)
 }
@@ -187,7 +187,7 @@ func (b *Ballot) showNextVote() {
 		return
 	}
 	if v, ok := b.actions.Ballot(b.updates.voteWithUnseenUpdate); ok && b.updates.hasUnseenUpdate() {
-		b.isShown, b.step, b.minimized, b.storedDraft = true, stepSent, true, "" // show the result as a banner, so that it does not interrupt
+		b.isShown, b.step, b.minimized, b.storedOpinionDraft = true, stepBallotSent, true, "" // show the result as a banner, so that it does not interrupt
 		b.setView(v)
 	}
 }
@@ -197,8 +197,8 @@ func (b *Ballot) setView(v votes.BallotView) {
 	before := b.view
 	b.view = v
 	b.updates.track(v)
-	if v.BallotState != votes.BallotNone && b.step != stepSent && before.BallotState != v.BallotState {
-		b.step = stepSent
+	if v.BallotState != votes.BallotNone && b.step != stepBallotSent && before.BallotState != v.BallotState {
+		b.step = stepBallotSent
 	}
 	if v.ReminderCount > b.reminderCount && v.MayVote {
 		b.reminderCount, b.minimized = v.ReminderCount, b.minimized && v.IsWrittenOpinion
@@ -211,8 +211,8 @@ func (b *Ballot) model() any {
 	v := b.view
 	v.RemainingTime, v.VotedCount, v.VoterCount = 0, 0, 0
 	v.Status = agenda.Status{ConnState: v.Status.ConnState}
-	if v.Status.ConnState != session.Offline {
-		v.Status.ConnState = session.Live
+	if v.Status.ConnState != session.ConnOffline {
+		v.Status.ConnState = session.ConnLive
 	}
 	return []any{v, b.step, b.minimized, device.ErrorCode(b.lastErr), b.opinionFormSaved, b.isVoteOpen(), i18n.CurrentLanguage(), currentScale(), b.isNarrowerThan(420), b.isNarrowerThan(600), b.isNarrowerThan(760), b.isWindowShort()}
 }
@@ -227,8 +227,8 @@ func (b *Ballot) updateCounters() {
 	}
 }
 
-// choose records the selection and asks the user to confirm it.
-func (b *Ballot) choose(selection []int) {
+// selectAndAskToConfirm records the selection and asks the user to confirm it.
+func (b *Ballot) selectAndAskToConfirm(selection []int) {
 	b.selection, b.step, b.lastErr = selection, stepConfirming, nil
 	b.Refresh()
 }
@@ -256,7 +256,7 @@ func (b *Ballot) castBallot() {
 	}
 	b.lastErr = b.actions.CastBallot(b.view.VoteRef, ballot)
 	if b.lastErr == nil {
-		b.step = stepSent
+		b.step = stepBallotSent
 		delete(b.drafts, b.view.VoteRef)
 		b.storeDraft()
 	}

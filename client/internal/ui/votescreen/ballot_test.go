@@ -12,23 +12,23 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-func TestOfflineBallotShowsWaiting(t *testing.T) {
+func TestBallotCastOfflineIsShownAsWaiting(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{newlyOpenedBallot()}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
-	switchToView(votedBallot(votes.BallotWaiting, poll.NamedLive))(b)
+	switchToView(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownWhileVoting))(b)
 	if !showsText(canvas, i18n.T("vote.waiting")) {
 		t.Error("not told that it waits")
 	}
-	switchToView(modifiedCopy(votedBallot(votes.BallotLate, poll.NamedLive), func(v *votes.BallotView) { v.State = meeting.PollClosed }))(b)
+	switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownWhileVoting), func(v *votes.BallotView) { v.State = meeting.PollClosed }))(b)
 	if !showsText(canvas, i18n.T("vote.late")) {
 		t.Error("not told that it came too late")
 	}
 }
 
-func TestLocalRefusalKeepsChoice(t *testing.T) {
+func TestChoiceIsKeptWhenDeviceRefusesBallot(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{newlyOpenedBallot()}, err: device.NewError("bad_state")}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
-	b.choose([]int{0})
+	b.selectAndAskToConfirm([]int{0})
 	b.castBallot()
 	if !showsText(canvas, i18n.T("vote.your_choice")) || b.lastErr == nil {
 		t.Error("the choice is gone, or nothing says why")

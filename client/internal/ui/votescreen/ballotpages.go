@@ -32,7 +32,7 @@ func translatePhrase(p poll.Phrase) string {
 	return p.Render(i18n.T)
 }
 
-func appearanceOfSide(s poll.Side) widget.VoteAppearance {
+func appearanceOfVoteSide(s poll.Side) widget.VoteAppearance {
 	switch s {
 	case poll.For:
 		return widget.VoteAppearanceFor
@@ -45,19 +45,19 @@ func appearanceOfSide(s poll.Side) widget.VoteAppearance {
 }
 
 // isVoteOpen reports whether the vote accepts ballots, as far as this device knows.
-func (b *Ballot) isVoteOpen() bool { return b.view.State == meeting.Polling }
+func (b *Ballot) isVoteOpen() bool { return b.view.State == meeting.AcceptingBallots }
 
 func (b *Ballot) build() *overlayPage {
 	v := b.view
 	if b.minimized {
-		return b.bannerPage()
+		return b.buildMinimizedBanner()
 	}
 	switch {
 	case v.State == meeting.Announced:
 		return b.resultPage()
 	case v.State == meeting.Cancelled:
-		return b.messagePage(icons.X, theme.Secondary, i18n.T("vote.cancelled"), v.Reason)
-	case b.step != stepSent && (v.MayVote || v.MayChangeBallot):
+		return b.messagePage(icons.X, theme.SecondaryTextColor, i18n.T("vote.cancelled"), v.CancelReason)
+	case b.step != stepBallotSent && (v.MayVote || v.MayChangeBallot):
 		if b.step == stepConfirming {
 			return b.buildConfirmationPage()
 		}
@@ -73,7 +73,7 @@ func (b *Ballot) header() []fyne.CanvasObject {
 	if v.IsWrittenOpinion {
 		kind = "vote.ahead.answer"
 	}
-	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(i18n.T(kind)), widget.StyleStrong.Colored(theme.Accent)), buildVotingModeChip(v.Mode)}
+	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(i18n.T(kind)), widget.StyleStrong.Colored(theme.AccentColor)), buildVotingModeChip(v.Mode)}
 	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = widget.NewChip(timeLeftText(v.RemainingTime), widget.ChipNeutral).WithIcon(icons.Clock)
 		chips = append(chips, b.timeLeftChip)
@@ -84,11 +84,11 @@ func (b *Ballot) header() []fyne.CanvasObject {
 	style := widget.StyleTitle
 	switch {
 	case b.isNarrowerThan(420), b.isWindowShort(), len([]rune(v.Question)) > 300:
-		style = widget.StyleLead
+		style = widget.StyleCardTitle
 	case b.isNarrowerThan(760), len([]rune(v.Question)) > 160, b.step == stepConfirming:
 		style = widget.StyleHeading
 	}
-	return []fyne.CanvasObject{widget.Flow(10, chips...), widget.NewText(v.Question, style)}
+	return []fyne.CanvasObject{widget.NewWrappingRow(10, chips...), widget.NewText(v.Question, style)}
 }
 
 // isNarrowerThan reports whether the window is narrower than the given width (at 100 % scale).
@@ -112,10 +112,10 @@ func buildVotingModeChip(m poll.Mode) fyne.CanvasObject {
 	return chip.WithIcon(icons.Users)
 }
 
-// details returns the deadline, the required majority and the link to the document.
-func (b *Ballot) details() []fyne.CanvasObject {
+// buildVoteDetails returns the deadline, the required majority and the link to the document.
+func (b *Ballot) buildVoteDetails() []fyne.CanvasObject {
 	v := b.view
-	out := append(deadlineLine(v.IsWrittenOpinion, v.Deadline), widget.NewText(translatePhrase(v.Threshold), widget.StyleSecondary.Colored(theme.Secondary)))
+	out := append(buildOpinionDeadlineText(v.IsWrittenOpinion, v.Deadline), widget.NewText(translatePhrase(v.Threshold), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	if v.SubjectPage.Item == "" {
 		return out
 	}
@@ -126,11 +126,11 @@ func (b *Ballot) details() []fyne.CanvasObject {
 	if v.SubjectOutdated {
 		label += " (" + i18n.T("vote.of_version", v.SubjectPage.Place.Version) + ")"
 	}
-	return append(out, widget.Flow(8, widget.NewButton(label, widget.Outlined, b.viewDocument).WithIcon(icons.FileText)))
+	return append(out, widget.NewWrappingRow(8, widget.NewButton(label, widget.ButtonOutlined, b.viewDocument).WithIcon(icons.FileText)))
 }
 
 func (b *Ballot) buildChoicePage() *overlayPage {
-	objects, facts := b.header(), b.details()
+	objects, facts := b.header(), b.buildVoteDetails()
 	if !b.isWindowShort() {
 		objects, facts = append(objects, facts...), nil
 	}
@@ -140,10 +140,10 @@ func (b *Ballot) buildChoicePage() *overlayPage {
 	switch b.view.Method {
 	case poll.ChooseMany:
 		objects = append(objects, b.multiChoiceButtons()...)
-		footer = widget.Flow(16, b.countLabel, b.continueButton)
+		footer = widget.NewWrappingRow(16, b.countLabel, b.continueButton)
 	case poll.Grade:
 		objects = append(objects, b.gradeButtons()...)
-		footer = widget.Flow(16, b.countLabel, b.continueButton)
+		footer = widget.NewWrappingRow(16, b.countLabel, b.continueButton)
 	case poll.Approve, poll.ChooseOne:
 		objects = append(objects, b.singleChoiceButtons())
 	}
@@ -152,7 +152,7 @@ func (b *Ballot) buildChoicePage() *overlayPage {
 	if b.view.Mode == poll.Secret {
 		help += " " + i18n.T("vote.secret_promise") + "."
 	}
-	objects = append(objects, widget.NewText(help, widget.StyleSecondary.Centered().Colored(theme.Secondary)))
+	objects = append(objects, widget.NewText(help, widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))
 	return &overlayPage{widget.Column(16, objects...), footer, widePageWidth}
 }
 
@@ -172,7 +172,7 @@ func (b *Ballot) singleChoiceButtons() fyne.CanvasObject {
 	}
 	buttons := make([]fyne.CanvasObject, len(v.Choices))
 	for i, c := range v.Choices {
-		button := widget.NewBallotButton(appearanceOfSide(c.Side), translatePhrase(c.Label), func() { b.choose([]int{i}) })
+		button := widget.NewBallotButton(appearanceOfVoteSide(c.Side), translatePhrase(c.Label), func() { b.selectAndAskToConfirm([]int{i}) })
 		if long && v.Method == poll.ChooseOne {
 			button.AsListRow(c.Position)
 		} else if b.isNarrowerThan(600) || b.isWindowShort() {
@@ -198,7 +198,7 @@ func (b *Ballot) multiChoiceButtons() []fyne.CanvasObject {
 		b.choiceButtons = append(b.choiceButtons, button)
 	}
 	b.countLabel = widget.NewText("", widget.StyleStrong)
-	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.Filled, func() { b.choose(b.selection) }).WithHeight(widget.HeightLarge)
+	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.ButtonFilled, func() { b.selectAndAskToConfirm(b.selection) }).WithHeight(widget.ButtonHeightLarge)
 	b.updateSelectionCount()
 	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.pick_up_to", v.MaxSelectedOptions), widget.StyleStrong), widget.Column(8, lines...)}
 }
@@ -241,12 +241,12 @@ func (b *Ballot) gradeButtons() []fyne.CanvasObject {
 		}
 	}
 	b.countLabel = widget.NewText("", widget.StyleStrong)
-	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.Filled, func() { b.choose(b.selection) }).WithHeight(widget.HeightLarge)
+	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.ButtonFilled, func() { b.selectAndAskToConfirm(b.selection) }).WithHeight(widget.ButtonHeightLarge)
 	var out []fyne.CanvasObject
 	for i, c := range v.Choices {
-		name := []fyne.CanvasObject{widget.NewText(translatePhrase(c.Label), widget.StyleLead)}
+		name := []fyne.CanvasObject{widget.NewText(translatePhrase(c.Label), widget.StyleCardTitle)}
 		if c.Position != "" {
-			name = append(name, widget.NewText(c.Position, widget.StyleSecondary.Colored(theme.Secondary)))
+			name = append(name, widget.NewText(c.Position, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 		}
 		row := make([]*widget.BallotButton, len(v.Grades))
 		objects := make([]fyne.CanvasObject, len(v.Grades))
@@ -258,17 +258,17 @@ func (b *Ballot) gradeButtons() []fyne.CanvasObject {
 				for other, button := range row {
 					button.SetSelected(other == g)
 				}
-				b.updateMissingGrades()
+				b.updateMissingGradeCount()
 			}
 			objects[g] = row[g]
 		}
 		out = append(out, widget.Column(8, widget.Column(0, name...), widget.EqualColumnsOrStack(8, 180, objects...)))
 	}
-	b.updateMissingGrades()
+	b.updateMissingGradeCount()
 	return out
 }
 
-func (b *Ballot) updateMissingGrades() {
+func (b *Ballot) updateMissingGradeCount() {
 	missing := 0
 	for _, m := range b.selection {
 		if m < 0 {
@@ -297,7 +297,7 @@ func (b *Ballot) selectionPanels(selection []int) []fyne.CanvasObject {
 		case v.Method == poll.Grade && i < len(v.Choices) && m >= 0 && m < len(v.Grades):
 			line(widget.VoteAppearancePlain, fmt.Sprintf("%s: %s", translatePhrase(v.Choices[i].Label), translatePhrase(v.Grades[m].Label)))
 		case v.Method != poll.Grade && m >= 0 && m < len(v.Choices):
-			line(appearanceOfSide(v.Choices[m].Side), translatePhrase(v.Choices[m].Label))
+			line(appearanceOfVoteSide(v.Choices[m].Side), translatePhrase(v.Choices[m].Label))
 		}
 	}
 	if len(out) == 0 {
@@ -309,7 +309,7 @@ func (b *Ballot) selectionPanels(selection []int) []fyne.CanvasObject {
 // buildConfirmationPage asks for confirmation before the ballot is sent.
 func (b *Ballot) buildConfirmationPage() *overlayPage {
 	v := b.view
-	objects := append(b.header(), widget.NewText(i18n.T("vote.your_choice"), widget.StyleStrong.Colored(theme.Secondary)))
+	objects := append(b.header(), widget.NewText(i18n.T("vote.your_choice"), widget.StyleStrong.Colored(theme.SecondaryTextColor)))
 	objects = append(objects, widget.Column(8, b.selectionPanels(b.selection)...))
 	if b.acceptsRemark() {
 		if b.remarkField == nil {
@@ -325,11 +325,11 @@ func (b *Ballot) buildConfirmationPage() *overlayPage {
 	case !v.AllowsChanges:
 		help = i18n.T("vote.final")
 	}
-	objects = append(objects, widget.NewText(help, widget.StyleSecondary.Colored(theme.Secondary)))
+	objects = append(objects, widget.NewText(help, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	objects = append(objects, b.refusalBanner()...)
-	send := widget.NewButton("", widget.Filled, b.castBallot).WithHeight(widget.HeightExtraLarge).WithIcon(icons.Send).WithDoubleTapGuard()
+	send := widget.NewButton("", widget.ButtonFilled, b.castBallot).WithHeight(widget.ButtonHeightExtraLarge).WithIcon(icons.Send).WithDoubleTapGuard()
 	send.SetLabel(i18n.T("vote.send"))
-	again := widget.NewButton(i18n.T("vote.choose_again"), widget.Outlined, func() { b.Back() }).WithHeight(widget.HeightExtraLarge)
+	again := widget.NewButton(i18n.T("vote.choose_again"), widget.ButtonOutlined, func() { b.Back() }).WithHeight(widget.ButtonHeightExtraLarge)
 	return &overlayPage{widget.Column(16, objects...), widget.EqualColumnsOrStack(12, 130, again, send), narrowPageWidth}
 }
 
@@ -339,7 +339,7 @@ func (b *Ballot) acceptsRemark() bool {
 		return false
 	}
 	one := (v.Method == poll.Approve || v.Method == poll.ChooseOne) && b.selection[0] < len(v.Choices)
-	return v.AllowsRemarks || one && v.Choices[b.selection[0]].Remark
+	return v.AllowsRemarks || one && v.Choices[b.selection[0]].RequiresRemark
 }
 
 // statusPage shows the delivery status of the ballot, so that the user knows whether it was counted.
@@ -347,8 +347,8 @@ func (b *Ballot) statusPage() *overlayPage {
 	v := b.view
 	switch v.BallotState {
 	case votes.BallotSending:
-		return b.messagePage(icons.Send, theme.Accent, i18n.T("vote.sending"), i18n.T("vote.sending_help"))
-	case votes.BallotWaiting:
+		return b.messagePage(icons.Send, theme.AccentColor, i18n.T("vote.sending"), i18n.T("vote.sending_help"))
+	case votes.BallotWaitingForConnection:
 		return b.messagePage(icons.CloudOff, theme.NoticeColor, i18n.T("vote.waiting"), i18n.T("vote.waiting_help"))
 	case votes.BallotCounted:
 		title := i18n.T("vote.counted")
@@ -356,20 +356,20 @@ func (b *Ballot) statusPage() *overlayPage {
 		if !v.CountedAt.IsZero() {
 			help = i18n.T("vote.counted_at", i18n.FormatTimeOfDay(v.CountedAt.Local()))
 		}
-		return b.messagePage(icons.Check, theme.Positive, title, help)
+		return b.messagePage(icons.Check, theme.PositiveColor, title, help)
 	case votes.BallotLate:
-		return b.messagePage(icons.Clock, theme.Negative, i18n.T("vote.late"), i18n.T("vote.late_help"))
+		return b.messagePage(icons.Clock, theme.NegativeColor, i18n.T("vote.late"), i18n.T("vote.late_help"))
 	case votes.BallotRefused:
-		return b.messagePage(icons.TriangleAlert, theme.Negative, i18n.T("vote.refused"), i18n.Refusal(v.ErrorCode))
+		return b.messagePage(icons.TriangleAlert, theme.NegativeColor, i18n.T("vote.refused"), i18n.Refusal(v.ErrorCode))
 	case votes.BallotOnOtherDevice:
 		return b.messagePage(icons.Info, theme.NoticeColor, i18n.T("vote.away"), i18n.T("vote.away_help"))
 	case votes.BallotNone:
 	}
-	return b.messagePage(icons.Clock, theme.Secondary, i18n.T("vote.ended"), i18n.T("vote.ended_none"))
+	return b.messagePage(icons.Clock, theme.SecondaryTextColor, i18n.T("vote.ended"), i18n.T("vote.ended_none"))
 }
 
-var backgroundColors = map[fyne.ThemeColorName]fyne.ThemeColorName{theme.Positive: theme.PositiveBackground, theme.Negative: theme.NegativeBackground, theme.Accent: theme.AccentBackground, theme.NoticeColor: theme.NoticeBackground,
-	theme.Secondary: theme.GreyBackground}
+var backgroundColors = map[fyne.ThemeColorName]fyne.ThemeColorName{theme.PositiveColor: theme.PositiveBackground, theme.NegativeColor: theme.NegativeBackground, theme.AccentColor: theme.AccentBackground, theme.NoticeColor: theme.NoticeBackground,
+	theme.SecondaryTextColor: theme.GreyBackground}
 
 // messagePage shows a large icon, a title, a help text and the next actions.
 func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, help string) *overlayPage {
@@ -378,19 +378,19 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 	if help != "" {
 		objects = append(objects, widget.NewText(help, widget.StyleBody.Centered()))
 	}
-	objects = append(objects, widget.NewText(v.Question, widget.StyleSecondary.Centered().Colored(theme.Secondary)))
+	objects = append(objects, widget.NewText(v.Question, widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))
 	if v.OwnBallot != nil && v.BallotState != votes.BallotOnOtherDevice && (v.Mode != poll.Secret || v.BallotState != votes.BallotCounted) {
 		objects = append(objects, widget.NewText(i18n.T("vote.yours", b.selectionText(v.OwnBallot.Marks)), widget.StyleStrong.Centered()))
 	}
-	if v.State == meeting.Polling && v.VoterCount > 0 && v.BallotState != votes.BallotWaiting { // while offline, the turnout is only this device's prediction
-		b.turnoutText = widget.NewText(i18n.T("vote.turnout", v.VotedCount, v.VoterCount), widget.StyleSecondary.Centered().Colored(theme.Secondary))
+	if v.State == meeting.AcceptingBallots && v.VoterCount > 0 && v.BallotState != votes.BallotWaitingForConnection { // while offline, the turnout is only this device's prediction
+		b.turnoutText = widget.NewText(i18n.T("vote.turnout", v.VotedCount, v.VoterCount), widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor))
 		objects = append(objects, b.turnoutText)
 	}
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
-	back := widget.NewButton(i18n.T("vote.to_document"), widget.Filled, b.dismiss).WithHeight(widget.HeightLarge)
+	back := widget.NewButton(i18n.T("vote.to_document"), widget.ButtonFilled, b.dismiss).WithHeight(widget.ButtonHeightLarge)
 	buttons := []fyne.CanvasObject{back}
 	if v.MayChangeBallot {
-		buttons = []fyne.CanvasObject{widget.NewButton(i18n.T("vote.change"), widget.Outlined, b.changeBallot).WithHeight(widget.HeightLarge), back}
+		buttons = []fyne.CanvasObject{widget.NewButton(i18n.T("vote.change"), widget.ButtonOutlined, b.changeBallot).WithHeight(widget.ButtonHeightLarge), back}
 	}
 	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, widget.EqualColumnsOrStack(12, 130, buttons...)), narrowPageWidth}
 }
@@ -421,27 +421,27 @@ func statusIcon(icon icons.Name, color fyne.ThemeColorName) fyne.CanvasObject {
 // resultPage shows the announced result and whether the user's secret ballot is in the published list.
 func (b *Ballot) resultPage() *overlayPage {
 	v := b.view
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.result"), widget.StyleStrong.Colored(theme.Accent)), widget.NewText(v.Question, widget.StyleLead)}
-	objects = append(objects, resultObjects(*v.Result, false, false)...)
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.result"), widget.StyleStrong.Colored(theme.AccentColor)), widget.NewText(v.Question, widget.StyleCardTitle)}
+	objects = append(objects, buildVoteResultContent(*v.Result, false, false)...)
 	objects = append(objects, buildBallotListByVoter(b.voterList, *v.Result, nil)...)
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
 	switch v.BallotListCheck {
 	case votes.BallotFoundInList:
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.ShieldCheck, theme.Positive, 24), widget.NewText(i18n.T("vote.check.found"), widget.StyleSecondary.Colored(theme.Positive))))
+		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.ShieldCheck, theme.PositiveColor, 24), widget.NewText(i18n.T("vote.check.found"), widget.StyleSecondary.Colored(theme.PositiveColor))))
 	case votes.BallotMissingFromList, votes.BallotListInvalid:
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("vote.check."+string(v.BallotListCheck)), "", nil))
 	case votes.BallotListUnchecked:
 	}
-	footer := widget.NewButton(i18n.T("vote.to_document"), widget.Filled, b.dismiss).WithHeight(widget.HeightLarge)
+	footer := widget.NewButton(i18n.T("vote.to_document"), widget.ButtonFilled, b.dismiss).WithHeight(widget.ButtonHeightLarge)
 	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, footer), widePageWidth}
 }
 
-// bannerPage builds the minimised banner for a pending vote or a result.
-func (b *Ballot) bannerPage() *overlayPage {
+// buildMinimizedBanner builds the minimised banner for a pending vote or a result.
+func (b *Ballot) buildMinimizedBanner() *overlayPage {
 	v := b.view
 	open := func() { b.minimized = false; b.Refresh() }
 	var text, action string
-	icon, color := icons.Vote, theme.Accent
+	icon, color := icons.Vote, theme.AccentColor
 	switch {
 	case v.State == meeting.Announced:
 		text, action = translatePhrase(v.Result.Sentence), i18n.T("vote.result")
@@ -462,17 +462,17 @@ func (b *Ballot) bannerPage() *overlayPage {
 	if r := []rune(text); len(r) > limit {
 		text = string(r[:limit-1]) + "…"
 	}
-	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.Filled, open)}
+	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.ButtonFilled, open)}
 	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = widget.NewChip(timeLeftText(v.RemainingTime), widget.ChipNeutral).WithIcon(icons.Clock)
 		buttons = append([]fyne.CanvasObject{b.timeLeftChip}, buttons...)
 	}
 	if v.MayVote && v.IsWrittenOpinion {
-		buttons = append(buttons, widget.NewButton(i18n.T("vote.ahead.later"), widget.Outlined, b.snooze))
+		buttons = append(buttons, widget.NewButton(i18n.T("vote.ahead.later"), widget.ButtonOutlined, b.snooze))
 	}
 	if !v.MayVote {
-		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.Outlined, b.dismiss))
+		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.ButtonOutlined, b.dismiss))
 	}
 	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), widget.NewText(text, widget.StyleStrong))
-	return &overlayPage{widget.Column(8, line, widget.Flow(10, buttons...)), nil, widePageWidth}
+	return &overlayPage{widget.Column(8, line, widget.NewWrappingRow(10, buttons...)), nil, widePageWidth}
 }

@@ -23,7 +23,7 @@ import (
 
 // ChairActions is the part of the vote service needed to run votes.
 type ChairActions interface {
-	ListVotes(meetingID string) votes.ListView
+	ListVotes(meetingID string) votes.VoteListView
 	// RefreshVoteStatus asks the server which voters are ready. The panel repeats the call while it lists them.
 	RefreshVoteStatus(vote agenda.VoteRef)
 	MarkAbsent(vote agenda.VoteRef, person meeting.PersonID, absent bool)
@@ -55,23 +55,23 @@ const voteTimeExtension = 2 * time.Minute
 
 // ChairPanel is the panel for running the votes of the current item. All methods must be called on the main goroutine.
 type ChairPanel struct {
-	actions    ChairActions
-	draftStore pane.DraftStore
-	meetingID  string
-	saveFile   FileSaver // nil if saving is not supported
-	lifecycle  *pane.Lifecycle
-	stack      *pane.Stack
-	component  *pane.Component
-	view       votes.ListView
-	lastErr    error
-	noticeKey  string // i18n key of the last success message
+	actions                      ChairActions
+	draftStore                   pane.DraftStore
+	meetingID                    string
+	saveFile                     FileSaver // nil if saving is not supported
+	lifecycle                    *pane.Lifecycle
+	stack                        *pane.Stack
+	component                    *pane.Component
+	view                         votes.VoteListView
+	lastErr                      error
+	successMessageTranslationKey string // i18n key of the last success message
 	// These are the name lists of the vote page: ballots cast, eligible voters, and voters who have not voted yet.
 	voterList, eligibleList, notVotedList *nameList
 	// cachedNextStepButton and timeLeftChip are reused when the vote page is rebuilt.
 	cachedNextStepButton *widget.Button
 	timeLeftChip         *widget.Chip
-	// listButtons holds the buttons of the list of all votes, which are also reused.
-	listButtons map[listButtonKey]*widget.Button
+	// cachedVoteListButtons holds the buttons of the list of all votes, which are also reused.
+	cachedVoteListButtons map[voteListButtonCacheKey]*widget.Button
 }
 
 // NewChairPanel creates the panel for the meeting with the given ID. save may be nil.
@@ -99,7 +99,7 @@ func (c *ChairPanel) Refresh() bool {
 	c.view = c.actions.ListVotes(c.meetingID)
 	rows := c.currentVotes()
 	for _, r := range rows {
-		if r.State == meeting.Posed || r.State == meeting.Polling || r.State == meeting.PollClosed || r.State == meeting.Tallied && r.Result == nil {
+		if r.State == meeting.QuestionDisplayed || r.State == meeting.AcceptingBallots || r.State == meeting.PollClosed || r.State == meeting.Tallied && r.Result == nil {
 			c.actions.RefreshVoteStatus(r.VoteRef)
 		}
 	}
@@ -119,13 +119,13 @@ func truncateTimeLeft(vote votes.VoteRow) votes.VoteRow {
 }
 
 func (c *ChairPanel) showCommandResult(err error) {
-	c.lastErr, c.noticeKey = err, ""
+	c.lastErr, c.successMessageTranslationKey = err, ""
 	c.Refresh()
 	c.stack.Refresh()
 }
 
 func (c *ChairPanel) confirm(confirmation widget.Confirmation, onConfirm func()) {
-	if on := pane.Canvas(c.stack.Object()); on != nil {
+	if on := pane.CanvasOf(c.stack.Object()); on != nil {
 		widget.NewConfirmDialog(confirmation, onConfirm).ShowOn(on)
 	}
 }
@@ -134,7 +134,7 @@ func (c *ChairPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	if len(c.view.Votes) == 0 {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.chair.votes"), widget.StyleStrong.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.chair.votes"), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	for _, r := range rows {
 		objects = append(objects, voteCard(r, func() { c.openVotePage(r.VoteRef) }))
 	}
@@ -150,8 +150,8 @@ func (c *ChairPanel) statusBanners() (out []fyne.CanvasObject) {
 	if c.lastErr != nil {
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.showCommandResult(nil) }))
 	}
-	if c.noticeKey != "" {
-		out = append(out, widget.Flow(8, widget.NewChip(i18n.T(c.noticeKey), widget.ChipLive).WithIcon(icons.Check)))
+	if c.successMessageTranslationKey != "" {
+		out = append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T(c.successMessageTranslationKey), widget.ChipInSession).WithIcon(icons.Check)))
 	}
 	return out
 }
@@ -160,11 +160,11 @@ func (c *ChairPanel) statusBanners() (out []fyne.CanvasObject) {
 func voteSummary(vote votes.VoteRow) string {
 	parts := []string{i18n.T("vote.mode." + string(vote.Mode))}
 	switch {
-	case vote.State == meeting.Prepared || vote.State == meeting.Posed:
+	case vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed:
 		if n, known := countConnectedVoters(vote); known && !vote.IsWrittenOpinion {
 			parts = append(parts, i18n.T("vote.chair.ready", n, len(vote.Electors)))
 		}
-	case vote.State == meeting.Polling:
+	case vote.State == meeting.AcceptingBallots:
 		parts = append(parts, i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount))
 		switch {
 		case vote.IsWrittenOpinion && !vote.Deadline.IsZero():
@@ -183,9 +183,9 @@ func voteSummary(vote votes.VoteRow) string {
 func buildVoteStatusChips(vote votes.VoteRow) []*widget.Chip {
 	kind := widget.ChipNeutral
 	switch vote.State {
-	case meeting.Polling:
-		kind = widget.ChipLive
-	case meeting.Posed, meeting.PollClosed, meeting.Tallied:
+	case meeting.AcceptingBallots:
+		kind = widget.ChipInSession
+	case meeting.QuestionDisplayed, meeting.PollClosed, meeting.Tallied:
 		kind = widget.ChipNotice
 	}
 	return []*widget.Chip{widget.NewChip(i18n.T("vote.state."+string(vote.State)), kind)}
@@ -212,19 +212,19 @@ func (c *ChairPanel) findVote(vote agenda.VoteRef) (votes.VoteRow, bool) {
 
 // openVotePage opens the page of one vote on top of the console.
 func (c *ChairPanel) openVotePage(vote agenda.VoteRef) {
-	part := pane.NewFillComponent()
+	part := pane.NewSpaceFillingComponent()
 	refresh := func() bool {
 		c.actions.RefreshVoteStatus(vote)
 		r, ok := c.findVote(vote)
 		if ok {
 			c.timeLeftChip.Set(timeLeftText(r.RemainingTime), widget.ChipNeutral)
 			r.RemainingTime = 0 // do not rebuild every second, which would cancel a press in progress
-			part.RebuildIfChanged([]any{r, device.ErrorCode(c.lastErr), c.noticeKey}, func() fyne.CanvasObject { return c.buildVotePage(r) })
+			part.RebuildIfChanged([]any{r, device.ErrorCode(c.lastErr), c.successMessageTranslationKey}, func() fyne.CanvasObject { return c.buildVotePage(r) })
 		}
 		return ok
 	}
-	c.lastErr, c.noticeKey = nil, ""
-	c.cachedNextStepButton = widget.NewButton("", widget.Filled, nil).WithHeight(widget.HeightExtraLarge).WithDoubleTapGuard()
+	c.lastErr, c.successMessageTranslationKey = nil, ""
+	c.cachedNextStepButton = widget.NewButton("", widget.ButtonFilled, nil).WithHeight(widget.ButtonHeightExtraLarge).WithDoubleTapGuard()
 	c.timeLeftChip = widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)
 	c.voterList, c.eligibleList, c.notVotedList = newNameList(8), newNameList(4), newNameList(4)
 	if refresh() {
@@ -240,30 +240,30 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
 	if vote.CorrectionCount > 0 {
 		chips = append(chips, widget.NewChip(upperFirst(i18n.T("vote.corrected")), widget.ChipNotice))
 	}
-	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(vote.Question, widget.StyleHeading), widget.NewText(translatePhrase(vote.Threshold), widget.StyleSecondary)}
-	objects = append(objects, deadlineLine(vote.IsWrittenOpinion, vote.Deadline)...)
+	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, chips...), widget.NewText(vote.Question, widget.StyleHeading), widget.NewText(translatePhrase(vote.Threshold), widget.StyleSecondary)}
+	objects = append(objects, buildOpinionDeadlineText(vote.IsWrittenOpinion, vote.Deadline)...)
 	if vote.DeadlineUncertain {
 		objects = append(objects, widget.NewText(i18n.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
 	}
-	if vote.State == meeting.Polling || vote.State == meeting.Prepared || vote.State == meeting.Posed {
+	if vote.State == meeting.AcceptingBallots || vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed {
 		objects = append(objects, c.secondaryButtons(vote)) // above the list, which may be long
-		objects = append(objects, c.buildStateSection(vote)...)
+		objects = append(objects, c.buildSectionForVoteState(vote)...)
 	} else {
-		objects = append(objects, c.buildStateSection(vote)...)
+		objects = append(objects, c.buildSectionForVoteState(vote)...)
 		objects = append(objects, c.secondaryButtons(vote))
 	}
-	return pane.FormLayout(i18n.T("vote.title"), func() { c.stack.Back() }, pane.Footer(c.nextStepButton(vote), c.statusBanners()...), objects...)
+	return pane.FormLayout(i18n.T("vote.title"), func() { c.stack.Back() }, pane.FooterWithNotices(c.nextStepButton(vote), c.statusBanners()...), objects...)
 }
 
-// buildStateSection shows the voters' readiness, the turnout or the result, depending on the vote's state.
-func (c *ChairPanel) buildStateSection(vote votes.VoteRow) []fyne.CanvasObject {
+// buildSectionForVoteState shows the voters' readiness, the turnout or the result, depending on the vote's state.
+func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasObject {
 	switch vote.State {
-	case meeting.Prepared, meeting.Posed:
+	case meeting.Prepared, meeting.QuestionDisplayed:
 		return c.buildVoterConnectionList(vote)
-	case meeting.Polling:
+	case meeting.AcceptingBallots:
 		return c.buildTurnout(vote)
 	case meeting.PollClosed:
-		out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.chair.counting"), widget.StyleLead)}
+		out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.chair.counting"), widget.StyleCardTitle)}
 		if n := vote.VotedCount - vote.BallotsReceived; vote.Mode == poll.Secret && n > 0 {
 			out = append(out, widget.NewText(i18n.T("vote.chair.on_their_way", n), widget.StyleBody))
 		}
@@ -276,27 +276,27 @@ func (c *ChairPanel) buildStateSection(vote votes.VoteRow) []fyne.CanvasObject {
 		if !vote.UserManagesVote {
 			key = "vote.wait_announce"
 		}
-		return []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleLead)}
+		return []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleCardTitle)}
 	}
 	var out []fyne.CanvasObject
 	if !vote.ResultIsPublic {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.only_you"), "", nil))
 	}
-	out = append(out, resultObjects(*vote.Result, false, false)...)
+	out = append(out, buildVoteResultContent(*vote.Result, false, false)...)
 	return append(out, buildBallotListByVoter(c.voterList, *vote.Result, c.newOpinionFormDownloader(vote))...)
 }
 
 // buildVoterConnectionList lists the voters and their devices. A tap toggles a voter between present and absent.
 func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasObject {
 	if vote.IsWrittenOpinion {
-		return opinionRecipients(c.eligibleList, vote)
+		return buildOpinionRecipientList(c.eligibleList, vote)
 	}
 	n, known := countConnectedVoters(vote)
 	title := i18n.T("vote.chair.ready_title")
 	if known {
 		title = i18n.T("vote.chair.ready", n, len(vote.Electors))
 	}
-	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleLead)}
+	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleCardTitle)}
 	if !vote.CannotPassReason.Empty() {
 		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason)), "", nil)}, out...)
 	}
@@ -314,14 +314,14 @@ func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasO
 	}
 	out = append(out, c.eligibleList.object(rows))
 	if len(vote.StandIns) > 0 {
-		out = append(out, standInsText(vote.StandIns))
+		out = append(out, buildNonVotingSubstitutesText(vote.StandIns))
 	}
 	return out
 }
 
 func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: !voter.Absent}, Title: voter.Name, Subtitle: voter.Position, Compact: true}
-	presence := widget.NewChip(i18n.T("vote.chair.present"), widget.ChipLive)
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: !voter.Absent}, Title: voter.Name, Subtitle: voter.Position, Compact: true}
+	presence := widget.NewChip(i18n.T("vote.chair.present"), widget.ChipInSession)
 	if voter.Absent {
 		presence = widget.NewChip(i18n.T("vote.chair.absent"), widget.ChipNeutral)
 	}
@@ -338,7 +338,7 @@ func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {
 
 // buildTurnout shows how many have voted and who has not, but never their choices.
 func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
-	bar := chart.NewResultBar(44, chart.Segment{Count: vote.VotedCount, Appearance: widget.VoteAppearancePlain}, chart.Segment{Count: max(vote.VoterCount-vote.VotedCount, 0), IsNonVoters: true})
+	bar := chart.NewResultBar(44, chart.ResultBarSegment{Count: vote.VotedCount, Appearance: widget.VoteAppearancePlain}, chart.ResultBarSegment{Count: max(vote.VoterCount-vote.VotedCount, 0), IsNonVoters: true})
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount), widget.StyleTitle), bar}
 	if vote.Mode == poll.Secret {
 		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", vote.BallotsReceived), widget.StyleSecondary))
@@ -347,9 +347,9 @@ func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.held", strings.Join(vote.DisconnectedVoterNames, ", ")), i18n.T("vote.chair.extend"), func() { c.extendVote(vote) }))
 	}
 	if len(vote.NotYetVoted) == 0 {
-		return append(out, widget.Flow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipLive).WithIcon(icons.Check)))
+		return append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipInSession).WithIcon(icons.Check)))
 	}
-	out = append(out, widget.NewText(i18n.T("vote.chair.not_yet", len(vote.NotYetVoted)), widget.StyleLead))
+	out = append(out, widget.NewText(i18n.T("vote.chair.not_yet", len(vote.NotYetVoted)), widget.StyleCardTitle))
 	if vote.CanVoteOnBehalf {
 		out = append(out, widget.NewText(i18n.T("vote.for.tap"), widget.StyleSecondary))
 	}
@@ -428,17 +428,17 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 			out = append(out, widget.NewButton(i18n.T(key), kind, do).WithIcon(icon))
 		}
 	}
-	add(vote.CanRemind, "vote.chair.remind", widget.Outlined, icons.Bell, func() { c.showCommandResult(c.actions.RemindVoters(vote.VoteRef)) })
-	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.Outlined, icons.Check, func() { c.confirmCloseVote(vote) })
-	add(vote.CanExtend && vote.IsWrittenOpinion, "vote.ahead.extend", widget.Outlined, icons.Clock, func() { c.extendVote(vote) })
-	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.Outlined, icons.Clock, func() { c.extendVote(vote) })
-	add(vote.CanEnterTally, "vote.figures.enter", widget.Outlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
-	add(vote.CanCorrectTally, "vote.figures.correct", widget.Outlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
-	add(vote.CanRepeat, "vote.chair.repeat", widget.Outlined, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })
-	add(vote.CanRepeat && vote.Result != nil && vote.Result.CanRepeatAsNonSecret, "vote.chair.repeat_openly", widget.Outlined, icons.Users, func() { c.repeatVote(vote.VoteRef, true) })
+	add(vote.CanRemind, "vote.chair.remind", widget.ButtonOutlined, icons.Bell, func() { c.showCommandResult(c.actions.RemindVoters(vote.VoteRef)) })
+	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.ButtonOutlined, icons.Check, func() { c.confirmCloseVote(vote) })
+	add(vote.CanExtend && vote.IsWrittenOpinion, "vote.ahead.extend", widget.ButtonOutlined, icons.Clock, func() { c.extendVote(vote) })
+	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.ButtonOutlined, icons.Clock, func() { c.extendVote(vote) })
+	add(vote.CanEnterTally, "vote.figures.enter", widget.ButtonOutlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
+	add(vote.CanCorrectTally, "vote.figures.correct", widget.ButtonOutlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
+	add(vote.CanRepeat, "vote.chair.repeat", widget.ButtonOutlined, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })
+	add(vote.CanRepeat && vote.Result != nil && vote.Result.CanRepeatAsNonSecret, "vote.chair.repeat_openly", widget.ButtonOutlined, icons.Users, func() { c.repeatVote(vote.VoteRef, true) })
 	c.addDownloadButtons(vote, add)
-	add(vote.CanCancel, "vote.chair.cancel", widget.Danger, icons.X, func() { c.openCancelForm(vote) })
-	return widget.Flow(10, out...)
+	add(vote.CanCancel, "vote.chair.cancel", widget.ButtonDestructive, icons.X, func() { c.openCancelForm(vote) })
+	return widget.NewWrappingRow(10, out...)
 }
 
 // repeatVote prepares the vote again and replaces the old vote's page with the new one.
@@ -457,7 +457,7 @@ func (c *ChairPanel) repeatVote(vote agenda.VoteRef, asOpenVote bool) {
 // openCancelForm asks for the required reason and cancels the vote.
 func (c *ChairPanel) openCancelForm(vote votes.VoteRow) {
 	field := input.NewTextArea(i18n.T("vote.chair.cancel_reason"), i18n.T("chair.reason_hint"), 3)
-	typed := pane.NewDraft(c.draftStore, "reason/cancel/"+draftKey(vote.VoteRef), field)
+	typed := pane.NewDraft(c.draftStore, "reason/cancel/"+opinionDraftStorageKey(vote.VoteRef), field)
 	leave := func() { c.stack.Back() }
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
@@ -475,7 +475,7 @@ func (c *ChairPanel) openCancelForm(vote votes.VoteRow) {
 	}
 	field.OnSubmitted = func(string) { submit() }
 	field.OnCancelled = leave
-	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { typed.Discard(); leave() }), widget.NewButton(i18n.T("vote.chair.cancel"), widget.Danger, submit))
-	sheet := pane.FormLayout(i18n.T("vote.chair.cancel"), leave, buttons, widget.NewText(vote.Question, widget.StyleLead), field)
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { typed.Discard(); leave() }), widget.NewButton(i18n.T("vote.chair.cancel"), widget.ButtonDestructive, submit))
+	sheet := pane.FormLayout(i18n.T("vote.chair.cancel"), leave, buttons, widget.NewText(vote.Question, widget.StyleCardTitle), field)
 	c.stack.Push(pane.Page{Object: sheet, InitialFocus: field.Focusable()})
 }

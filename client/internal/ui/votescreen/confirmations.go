@@ -30,9 +30,9 @@ func (c *ChairPanel) StepConfirmation(id meeting.VoteID) (confirmation widget.Co
 		switch {
 		case r.Vote != id:
 			continue
-		case r.State == meeting.Posed && !r.CannotPassReason.Empty():
+		case r.State == meeting.QuestionDisplayed && !r.CannotPassReason.Empty():
 			return openVoteConfirmation(r), true
-		case r.State == meeting.Polling:
+		case r.State == meeting.AcceptingBallots:
 			return closeVoteConfirmation(r), true
 		case r.State == meeting.Tallied && r.Result != nil:
 			yes := i18n.T("vote.chair.announce")

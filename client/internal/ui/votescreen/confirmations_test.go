@@ -13,8 +13,10 @@ import (
 // The main button of the chair's console shows the same confirmation dialogs as the vote's own page.
 func TestChairConfirmationsShowNumbers(t *testing.T) {
 	lacks := poll.Phrase{Key: "vote.chair.hopeless"}
-	posed := voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen, r.CannotPassReason = meeting.Posed, true, lacks })
-	sure := voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.Posed, true })
+	posed := voteRow(func(r *votes.VoteRow) {
+		r.State, r.CanOpen, r.CannotPassReason = meeting.QuestionDisplayed, true, lacks
+	})
+	sure := voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.QuestionDisplayed, true })
 	for name, p := range map[string]struct {
 		row  votes.VoteRow
 		help string

@@ -33,7 +33,7 @@ func showChairPanel(t *testing.T, actions *fakeVotePanelActions, opt theme.Optio
 
 // chairWindow shows the panel in a test window.
 func chairWindow(t testing.TB, c *ChairPanel, size fyne.Size) fyne.Window {
-	stack := pane.NewStack(widget.NewScroll(widget.Inset(16, 16, widget.Column(12, c.Object()))))
+	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(12, c.Object()))))
 	c.Attach(stack)
 	w := test.NewTempWindow(t, stack.Object())
 	w.SetPadded(false)
@@ -47,7 +47,7 @@ func showSecretaryPanel(t *testing.T, actions *fakeVotePanelActions, opt theme.O
 	uitest.App(opt)
 	d := NewSecretaryPanel(actions, NewChairPanel(actions, actions, "", nil), actions.Rules)
 	t.Cleanup(d.Close)
-	stack := pane.NewStack(widget.NewScroll(widget.Inset(16, 16, widget.Column(12, d.Object()))))
+	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(12, d.Object()))))
 	d.Attach(stack)
 	w := test.NewTempWindow(t, stack.Object())
 	w.SetPadded(false)
@@ -99,7 +99,7 @@ func TestConsoleScreenshots(t *testing.T) {
 	}{
 		{"desk", fyne.NewSize(420, 800), i18n.Vietnamese, lightTheme, nil},
 		{"desk-form", tabletSize, i18n.Vietnamese, lightTheme, func(d *SecretaryPanel) {
-			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
 		}},
 		{"desk-form-election", portraitSize, i18n.Vietnamese, lightTheme, func(d *SecretaryPanel) { d.openForm("v1", election) }},
 		{"desk-form-phone-en", phoneSize, i18n.English, lightTheme, func(d *SecretaryPanel) { d.openForm("v1", election) }},
@@ -191,7 +191,7 @@ func TestChairRunsAVote(t *testing.T) {
 			c.Refresh()
 			c.stack.Refresh()
 		}
-		step("vote.chair.pose", voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.Posed, true }))
+		step("vote.chair.pose", voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.QuestionDisplayed, true }))
 		findAll[*widget.Card](canvas)[2].OnTapped()
 		step("vote.chair.open", openVoteRow())
 		if showsText(canvas, i18n.T("vote.option.approve")) {
@@ -275,11 +275,11 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.send")
 		wantCalls(t, d.calls, `cast v1 [1] ""`)
-		switchToView(votedBallot(votes.BallotSending, poll.NamedLive))(b)
+		switchToView(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownWhileVoting))(b)
 		if !showsText(canvas, i18n.T("vote.sending")) {
 			t.Error("nothing says that it is on its way")
 		}
-		switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))(b)
+		switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownWhileVoting))(b)
 		if !showsText(canvas, i18n.T("vote.counted")) {
 			t.Error("nothing says that it was counted")
 		}

@@ -37,7 +37,7 @@ type SecretaryPanel struct {
 	stack          *pane.Stack
 	meetingID      string
 	item           agenda.ItemRow
-	view           votes.ListView
+	view           votes.VoteListView
 	lastErr        error
 }
 
@@ -70,7 +70,7 @@ func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
 	for _, r := range rows {
 		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove)
 	}
-	return d.component.RebuildIfChanged(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.CanPrepareVote, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
+	return d.component.RebuildIfChanged(append(model, len(d.view.Votes), item.ID, item.CanReadDocuments, d.view.CanPrepareVote, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
 }
 
 func (d *SecretaryPanel) showCommandResult(err error) {
@@ -79,10 +79,10 @@ func (d *SecretaryPanel) showCommandResult(err error) {
 }
 
 func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
-	if d.item.ID == "" || !d.item.Readable || !d.view.CanPrepareVote && len(rows) == 0 {
+	if d.item.ID == "" || !d.item.CanReadDocuments || !d.view.CanPrepareVote && len(rows) == 0 {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.chair.votes"), widget.StyleLead)}
+	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.chair.votes"), widget.StyleCardTitle)}
 	if len(rows) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("vote.desk.none"), widget.StyleSecondary))
 	}
@@ -97,15 +97,15 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 			buttons = append(buttons, widget.NewIconButton(icons.Trash2, i18n.T("common.delete"), func() { d.confirmRemove(r) }).WithLabelBeside())
 		}
 		if len(buttons) > 0 {
-			objects = append(objects, widget.Flow(8, buttons...))
+			objects = append(objects, widget.NewWrappingRow(8, buttons...))
 		}
 	}
 	if len(rows) < len(d.view.Votes) {
 		objects = append(objects, d.chairPanel.allVotesButton())
 	}
 	if d.view.CanPrepareVote {
-		objects = append(objects, widget.NewButton(i18n.T("vote.desk.add"), widget.Outlined, func() {
-			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: d.defaultRule()})
+		objects = append(objects, widget.NewButton(i18n.T("vote.desk.add"), widget.ButtonOutlined, func() {
+			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Rule: d.defaultRule()})
 		}).WithIcon(icons.Plus))
 	}
 	if d.lastErr != nil {

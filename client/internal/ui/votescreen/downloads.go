@@ -23,15 +23,15 @@ type fetchFunc func(done func(data []byte, err error))
 // download fetches a file and lets the user save it.
 func (c *ChairPanel) download(name string, fetch fetchFunc) {
 	fetch(func(data []byte, err error) {
-		c.lifecycle.Post(func() {
+		c.lifecycle.RunOnMainThread(func() {
 			if err != nil {
 				c.showCommandResult(err)
 				return
 			}
-			c.saveFile(name, data, c.lifecycle.Callback(func(err error) {
+			c.saveFile(name, data, c.lifecycle.MainThreadCallback(func(err error) {
 				c.showCommandResult(err)
 				if err == nil {
-					c.noticeKey = "vote.chair.saved"
+					c.successMessageTranslationKey = "vote.chair.saved"
 				}
 				c.stack.Refresh()
 			}))
@@ -46,13 +46,13 @@ func (c *ChairPanel) addDownloadButtons(vote votes.VoteRow, add func(enabled boo
 	protocolOf := func(form string) fetchFunc {
 		return func(done func([]byte, error)) { c.actions.VoteReport(vote.VoteRef, form, done) }
 	}
-	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.Outlined, icons.Download, get("tong-hop-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
+	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.ButtonOutlined, icons.Download, get("tong-hop-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
 		func(done func([]byte, error)) { c.actions.OpinionSummary(vote.VoteRef, done) }))
-	add(saves && vote.IsWrittenOpinion && vote.UserManagesVote && len(vote.Result.NamedBallots) > 0, "vote.ahead.forms", widget.Outlined, icons.Download, get("phieu-lay-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
+	add(saves && vote.IsWrittenOpinion && vote.UserManagesVote && len(vote.Result.NamedBallots) > 0, "vote.ahead.forms", widget.ButtonOutlined, icons.Download, get("phieu-lay-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
 		func(done func([]byte, error)) { c.actions.OpinionForms(vote.VoteRef, done) }))
-	add(saves && !vote.IsWrittenOpinion, "vote.chair.paper", widget.Outlined, icons.Download, get(fileName(vote, "pdf"), protocolOf("pdf")))
-	add(saves && !vote.IsWrittenOpinion, "vote.chair.word", widget.Outlined, icons.Download, get(fileName(vote, "docx"), protocolOf("docx")))
-	add(saves, "vote.chair.table", widget.Outlined, icons.Download, get(fileName(vote, "csv"), protocolOf("csv")))
+	add(saves && !vote.IsWrittenOpinion, "vote.chair.paper", widget.ButtonOutlined, icons.Download, get(voteReportFileName(vote, "pdf"), protocolOf("pdf")))
+	add(saves && !vote.IsWrittenOpinion, "vote.chair.word", widget.ButtonOutlined, icons.Download, get(voteReportFileName(vote, "docx"), protocolOf("docx")))
+	add(saves, "vote.chair.table", widget.ButtonOutlined, icons.Download, get(voteReportFileName(vote, "csv"), protocolOf("csv")))
 }
 
 // sanitizeFileName keeps only digits and lower-case ASCII letters, which every file system accepts.
@@ -65,29 +65,29 @@ func sanitizeFileName(text string) string {
 	}, text)
 }
 
-func fileName(vote votes.VoteRow, format string) string {
+func voteReportFileName(vote votes.VoteRow, format string) string {
 	return "bieu-quyet-" + sanitizeFileName(vote.ItemNumber) + "." + format
 }
 
 // buildBallotListByVoter lists the ballots of a non-secret vote by voter name. If downloadForm is not nil, a tap calls
 // it to download that person's opinion form.
-func buildBallotListByVoter(list *nameList, result votes.VoteResult, downloadForm func(votes.Voter)) []fyne.CanvasObject {
+func buildBallotListByVoter(list *nameList, result votes.VoteResult, downloadForm func(votes.VoterWithChoice)) []fyne.CanvasObject {
 	if len(result.NamedBallots) == 0 {
 		return nil
 	}
 	rows := make([]nameRow, len(result.NamedBallots))
 	for i, v := range result.NamedBallots {
-		rows[i] = nameRow{v.Name, func() []fyne.CanvasObject { return voterLines(v, downloadForm) }}
+		rows[i] = nameRow{v.Name, func() []fyne.CanvasObject { return buildVoterBallotRow(v, downloadForm) }}
 	}
-	head := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.names"), widget.StyleStrong.Colored(theme.Secondary))}
+	head := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.names"), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	if downloadForm != nil {
 		head = append(head, widget.NewText(i18n.T("vote.ahead.tap_form"), widget.StyleSecondary))
 	}
 	return append(head, list.object(rows))
 }
 
-// voterLines shows one person's ballot, as a line or as a card that downloads their form.
-func voterLines(v votes.Voter, downloadForm func(votes.Voter)) []fyne.CanvasObject {
+// buildVoterBallotRow shows one person's ballot, as a line or as a card that downloads their form.
+func buildVoterBallotRow(v votes.VoterWithChoice, downloadForm func(votes.VoterWithChoice)) []fyne.CanvasObject {
 	parts := make([]string, len(v.Choice))
 	for i, p := range v.Choice {
 		parts[i] = translatePhrase(p)
@@ -102,18 +102,18 @@ func voterLines(v votes.Voter, downloadForm func(votes.Voter)) []fyne.CanvasObje
 	}
 	lines := []fyne.CanvasObject{widget.Row(12, 0, widget.NewText(v.Name, widget.StyleBody), widget.NewText(choice, widget.StyleStrong))}
 	if v.Remark != "" {
-		lines = append(lines, widget.Inset(16, 0, widget.NewText(v.Remark, widget.StyleSecondary)))
+		lines = append(lines, widget.WithPadding(16, 0, widget.NewText(v.Remark, widget.StyleSecondary)))
 	}
 	return lines
 }
 
 // newOpinionFormDownloader returns a function that downloads one person's opinion form, or nil if this user may not do
 // that.
-func (c *ChairPanel) newOpinionFormDownloader(vote votes.VoteRow) func(votes.Voter) {
+func (c *ChairPanel) newOpinionFormDownloader(vote votes.VoteRow) func(votes.VoterWithChoice) {
 	if !vote.IsWrittenOpinion || !vote.UserManagesVote || c.saveFile == nil {
 		return nil
 	}
-	return func(v votes.Voter) {
+	return func(v votes.VoterWithChoice) {
 		c.download("phieu-lay-y-kien-"+sanitizeFileName(vote.ItemNumber)+"-"+sanitizeFileName(string(v.ID))+".pdf", func(done func([]byte, error)) { c.actions.OpinionForm(vote.VoteRef, v.ID, done) })
 	}
 }
@@ -124,16 +124,16 @@ func (b *Ballot) buildDownloadOwnOpinionButton() []fyne.CanvasObject {
 	if !v.IsWrittenOpinion || b.SaveFile == nil || v.BallotState != votes.BallotCounted || v.State == meeting.Cancelled {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.NewButton(i18n.T("vote.ahead.form"), widget.Outlined, b.downloadOpinionForm).WithIcon(icons.Download)}
+	out := []fyne.CanvasObject{widget.NewButton(i18n.T("vote.ahead.form"), widget.ButtonOutlined, b.downloadOpinionForm).WithIcon(icons.Download)}
 	if b.opinionFormSaved {
-		out = append(out, widget.NewChip(i18n.T("vote.chair.saved"), widget.ChipLive).WithIcon(icons.Check))
+		out = append(out, widget.NewChip(i18n.T("vote.chair.saved"), widget.ChipInSession).WithIcon(icons.Check))
 	}
-	return append(b.refusalBanner(), widget.MaxWidth(520, widget.Flow(10, out...)))
+	return append(b.refusalBanner(), widget.MaxWidth(520, widget.NewWrappingRow(10, out...)))
 }
 
 func (b *Ballot) downloadOpinionForm() {
 	at := b.view.VoteRef
-	onDone := b.lifecycle.Callback(func(err error) {
+	onDone := b.lifecycle.MainThreadCallback(func(err error) {
 		if b.view.VoteRef == at {
 			b.lastErr, b.opinionFormSaved = err, err == nil
 			b.Refresh()
@@ -144,6 +144,6 @@ func (b *Ballot) downloadOpinionForm() {
 			onDone(err)
 			return
 		}
-		b.lifecycle.Post(func() { b.SaveFile("phieu-lay-y-kien-"+sanitizeFileName(b.view.Item.Number)+".pdf", data, onDone) })
+		b.lifecycle.RunOnMainThread(func() { b.SaveFile("phieu-lay-y-kien-"+sanitizeFileName(b.view.Item.Number)+".pdf", data, onDone) })
 	})
 }

@@ -25,7 +25,7 @@ func talliedOpinionRow() votes.VoteRow {
 	r := sentOpinionRow()
 	r.State, r.UserManagesVote, r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel, r.Question = meeting.Tallied, true, false, false, false, false, opinionBallot().Question
 	r.CanAnnounce, r.ItemNumber = true, "7a"
-	p := committeePoll(poll.NamedAfterResult)
+	p := committeePoll(poll.NamesShownAfterResult)
 	p.Options = poll.StandardAnswers(poll.AnswerSetOpinion, true)
 	all := map[poll.PersonID]poll.Ballot{}
 	for i, mark := range []int{0, 1, 2, 0, 0} {
@@ -35,21 +35,21 @@ func talliedOpinionRow() votes.VoteRow {
 	r.Result.IsWrittenOpinion = true
 	for i, name := range sampleNames {
 		b := all[poll.PersonID(fmt.Sprintf("p%02d", i))]
-		r.Result.NamedBallots = append(r.Result.NamedBallots, votes.Voter{ID: meeting.PersonID(fmt.Sprintf("p%02d", i)), Name: name, Choice: p.DescribeBallot(b), Remark: b.Remark})
+		r.Result.NamedBallots = append(r.Result.NamedBallots, votes.VoterWithChoice{ID: meeting.PersonID(fmt.Sprintf("p%02d", i)), Name: name, Choice: p.DescribeBallot(b), Remark: b.Remark})
 	}
 	return r
 }
 
-// fakeSaver records the names of saved files.
-type fakeSaver []string
+// fakeFileSaver records the names of saved files.
+type fakeFileSaver []string
 
-func (s *fakeSaver) save(name string, data []byte, done func(error)) {
+func (s *fakeFileSaver) save(name string, data []byte, done func(error)) {
 	*s = append(*s, fmt.Sprintf("%s (%d)", name, len(data)))
 	done(nil)
 }
 
 func TestDownloadOpinionDocuments(t *testing.T) {
-	o, stored := &fakeVotePanelActions{view: votesView(talliedOpinionRow())}, &fakeSaver{}
+	o, stored := &fakeVotePanelActions{view: votesView(talliedOpinionRow())}, &fakeFileSaver{}
 	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, stored.save)
 	c.openVotePage(talliedOpinionRow().VoteRef)
 	tapButton(t, canvas, "vote.ahead.summary")
@@ -77,7 +77,7 @@ func TestDownloadOpinionDocuments(t *testing.T) {
 func TestOnlyVoteOrganizerDownloadsOthersForms(t *testing.T) {
 	r := talliedOpinionRow()
 	r.UserManagesVote, r.ResultIsPublic, r.State = false, true, meeting.Announced
-	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, lightTheme, tabletSize, (&fakeSaver{}).save)
+	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, lightTheme, tabletSize, (&fakeFileSaver{}).save)
 	c.openVotePage(r.VoteRef)
 	if hasButton(canvas, "vote.ahead.forms") || showsText(canvas, i18n.T("vote.ahead.tap_form")) {
 		t.Error("forms of others are offered")
@@ -94,7 +94,7 @@ func answeredOpinion() votes.BallotView {
 }
 
 func TestDownloadOwnOpinionForm(t *testing.T) {
-	d, stored := &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, &fakeSaver{}
+	d, stored := &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, &fakeFileSaver{}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(answeredOpinion().VoteRef)
 	if hasButton(canvas, "vote.ahead.form") {
@@ -121,8 +121,8 @@ func largeResultRow(n int) votes.VoteRow {
 	r := openVoteRow()
 	r.State, r.UserManagesVote, r.ResultIsPublic, r.VotedCount, r.VoterCount, r.Question = meeting.Announced, true, true, n, n, "Thông qua chương trình phiên họp"
 	r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel = false, false, false, false
-	p, all := committeePoll(poll.NamedLive), map[poll.PersonID]poll.Ballot{}
-	roll := poll.Roll{}
+	p, all := committeePoll(poll.NamesShownWhileVoting), map[poll.PersonID]poll.Ballot{}
+	roll := poll.VoterRoll{}
 	for i := range n {
 		roll.Members = append(roll.Members, poll.PersonID(fmt.Sprintf("p%04d", i)))
 	}
@@ -132,7 +132,7 @@ func largeResultRow(n int) votes.VoteRow {
 	}
 	r.Result = tallyResult(p, roll, poll.Votes{Named: all})
 	for i := range n {
-		r.Result.NamedBallots = append(r.Result.NamedBallots, votes.Voter{ID: roll.Voters[i], Name: fmt.Sprintf("%s %d", sampleNames[i%len(sampleNames)], i+1), Choice: p.DescribeBallot(all[roll.Voters[i]])})
+		r.Result.NamedBallots = append(r.Result.NamedBallots, votes.VoterWithChoice{ID: roll.Voters[i], Name: fmt.Sprintf("%s %d", sampleNames[i%len(sampleNames)], i+1), Choice: p.DescribeBallot(all[roll.Voters[i]])})
 	}
 	return r
 }
@@ -155,7 +155,7 @@ func TestLongNameListIsPaged(t *testing.T) {
 	findAll[*input.TextField](canvas)[0].SetText("do van hung 1000")
 	shows(last, first)
 	c.stack.Refresh()
-	c.noticeKey = "vote.chair.saved" // the query survives a rebuild
+	c.successMessageTranslationKey = "vote.chair.saved" // the query survives a rebuild
 	c.stack.Refresh()
 	shows(last, first)
 	findAll[*input.TextField](canvas)[0].SetText("không có ai")
@@ -183,7 +183,7 @@ func TestDownloadScreenshots(t *testing.T) {
 		{"names-thousand-phone-200", largeResultRow(1000), phoneSize, i18n.Vietnamese, largeText, 2350},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(p.row)}, o, size, (&fakeSaver{}).save)
+			c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(p.row)}, o, size, (&fakeFileSaver{}).save)
 			c.openVotePage(p.row.VoteRef)
 			scrollDown(canvas, p.down)
 			return canvas
@@ -191,7 +191,7 @@ func TestDownloadScreenshots(t *testing.T) {
 	}
 	t.Run("opinion-own-form", func(t *testing.T) {
 		b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, lightTheme, phoneSize)
-		b.SaveFile = (&fakeSaver{}).save
+		b.SaveFile = (&fakeFileSaver{}).save
 		b.Open(answeredOpinion().VoteRef)
 		uitest.AssertSnapshot(t, "opinion-own-form", canvas, nil)
 	})
@@ -220,7 +220,7 @@ func BenchmarkThousandNames(b *testing.B) {
 		show = append(show, time.Since(at))
 		for range 5 {
 			at = time.Now()
-			c.voterList.offset += namesPerPage
+			c.voterList.firstShownRowIndex += namesPerPage
 			c.voterList.show()
 			turn = append(turn, time.Since(at))
 		}

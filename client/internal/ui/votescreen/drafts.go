@@ -21,7 +21,7 @@ type ballotDrafts map[agenda.VoteRef]ballotDraft
 
 // keepDraftInMemory keeps the input of the shown vote in memory until it is shown again.
 func (b *Ballot) keepDraftInMemory() {
-	if b.step != stepSent && hasSelection(b.selection) {
+	if b.step != stepBallotSent && hasSelection(b.selection) {
 		b.drafts[b.view.VoteRef] = ballotDraft{b.step, b.selection, b.remarkField}
 	}
 }
@@ -29,23 +29,23 @@ func (b *Ballot) keepDraftInMemory() {
 // resumeDraft restores the input of a vote, or starts with an empty ballot.
 func (b *Ballot) resumeDraft(v votes.BallotView) {
 	d, here := b.drafts[v.VoteRef]
-	b.step, b.selection, b.remarkField, b.storedDraft = d.step, d.selection, d.remarkField, ""
+	b.step, b.selection, b.remarkField, b.storedOpinionDraft = d.step, d.selection, d.remarkField, ""
 	if !here && canStoreDraft(v) {
 		b.restoreDraft(v)
 	}
 }
 
-// storedOpinion is the draft of a written opinion as stored on the device. Such a vote is open for days, during which
-// a tab may close or a battery run out. Secret ballots are never stored.
-type storedOpinion struct {
+// storedWrittenOpinionDraft is the draft of a written opinion as stored on the device. Such a vote is open for days,
+// during which a tab may close or a battery run out. Secret ballots are never stored.
+type storedWrittenOpinionDraft struct {
 	Marks  []int  `json:"marks"`
 	Remark string `json:"remark,omitempty"`
 }
 
 func canStoreDraft(v votes.BallotView) bool { return v.IsWrittenOpinion && v.Mode != poll.Secret }
 
-// draftKey returns the key under which an opinion's draft is stored.
-func draftKey(vote agenda.VoteRef) string {
+// opinionDraftStorageKey returns the key under which an opinion's draft is stored.
+func opinionDraftStorageKey(vote agenda.VoteRef) string {
 	return "opinion/" + vote.Meeting + "/" + string(vote.Item) + "/" + string(vote.Vote)
 }
 
@@ -62,8 +62,8 @@ func (b *Ballot) storeDraft() {
 		return
 	}
 	text := ""
-	if b.step != stepSent && b.view.MayVote && hasSelection(b.selection) {
-		o := storedOpinion{Marks: b.selection}
+	if b.step != stepBallotSent && b.view.MayVote && hasSelection(b.selection) {
+		o := storedWrittenOpinionDraft{Marks: b.selection}
 		if b.remarkField != nil {
 			o.Remark = b.remarkField.Text()
 		}
@@ -71,17 +71,17 @@ func (b *Ballot) storeDraft() {
 			text = string(data)
 		}
 	}
-	if text != b.storedDraft {
-		b.storedDraft = text
-		b.draftStore.SaveDraft(draftKey(b.view.VoteRef), text)
+	if text != b.storedOpinionDraft {
+		b.storedOpinionDraft = text
+		b.draftStore.SaveDraft(opinionDraftStorageKey(b.view.VoteRef), text)
 	}
 }
 
 // restoreDraft loads the draft stored before the app restarted.
 func (b *Ballot) restoreDraft(v votes.BallotView) {
-	var o storedOpinion
-	b.storedDraft = b.draftStore.LoadDraft(draftKey(v.VoteRef))
-	if b.storedDraft == "" || json.Unmarshal([]byte(b.storedDraft), &o) != nil || !v.MayVote {
+	var o storedWrittenOpinionDraft
+	b.storedOpinionDraft = b.draftStore.LoadDraft(opinionDraftStorageKey(v.VoteRef))
+	if b.storedOpinionDraft == "" || json.Unmarshal([]byte(b.storedOpinionDraft), &o) != nil || !v.MayVote {
 		return
 	}
 	for _, m := range o.Marks {
@@ -97,7 +97,7 @@ func (b *Ballot) restoreDraft(v votes.BallotView) {
 
 // HasUnsentInput reports whether there is unsent input that would be lost if the screen closed.
 func (b *Ballot) HasUnsentInput() bool {
-	return len(b.drafts) > 0 || b.isShown && b.step != stepSent && hasSelection(b.selection)
+	return len(b.drafts) > 0 || b.isShown && b.step != stepBallotSent && hasSelection(b.selection)
 }
 
 func hasSelection(selection []int) bool {

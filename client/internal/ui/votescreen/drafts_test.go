@@ -25,8 +25,8 @@ func simulateMeetingEvents(b *Ballot, actions *fakeBallotActions) {
 		b.Refresh()
 	}
 	change(func(v *votes.BallotView) { v.VotedCount++; v.RemainingTime -= time.Second })
-	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.Offline} })
-	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.Live, PendingCommands: 3} })
+	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.ConnOffline} })
+	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.ConnLive, PendingCommands: 3} })
 	change(func(v *votes.BallotView) { v.ReminderCount++ })
 	change(func(v *votes.BallotView) { v.RemainingTime += 2 * time.Minute; v.VoterCount++ })
 	actions.views = slices.Insert(actions.views, 0, other)
@@ -43,7 +43,7 @@ func simulateMeetingEvents(b *Ballot, actions *fakeBallotActions) {
 	b.Refresh()
 }
 
-func TestBallotInputSurvivesEvents(t *testing.T) {
+func TestBallotInputIsKeptWhenMeetingEventsArrive(t *testing.T) {
 	for name, c := range map[string]struct {
 		view votes.BallotView
 		fill func(b *Ballot)
@@ -55,9 +55,9 @@ func TestBallotInputSurvivesEvents(t *testing.T) {
 				b.selection[i] = 2 - i
 			}
 		}, `cast v1 [2 1 0] ""`},
-		"an answer before it is confirmed": {newlyOpenedBallot(), func(b *Ballot) { b.choose([]int{1}) }, `cast v1 [1] ""`},
+		"an answer before it is confirmed": {newlyOpenedBallot(), func(b *Ballot) { b.selectAndAskToConfirm([]int{1}) }, `cast v1 [1] ""`},
 		"words": {modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.AllowsRemarks = true }), func(b *Ballot) {
-			b.choose([]int{2})
+			b.selectAndAskToConfirm([]int{2})
 			b.remarkField.SetText("Đề nghị làm rõ\nnguồn vốn")
 		}, `cast v1 [2] "Đề nghị làm rõ\nnguồn vốn"`},
 	} {
@@ -79,11 +79,11 @@ func TestBallotInputSurvivesEvents(t *testing.T) {
 	}
 }
 
-func TestOpinionDraftSurvivesLiveVote(t *testing.T) {
+func TestOpinionDraftIsKeptWhenLiveVoteOpens(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(opinionBallot().VoteRef)
-	b.choose([]int{1})
+	b.selectAndAskToConfirm([]int{1})
 	b.remarkField.SetText("Chưa rõ nguồn vốn")
 	b.viewDocument()
 	d.views = append(d.views, newlyOpenedBallot())
@@ -91,9 +91,9 @@ func TestOpinionDraftSurvivesLiveVote(t *testing.T) {
 	if b.view.Vote != "v1" || !b.IsModal() || !b.HasUnsentInput() {
 		t.Fatal("the room's vote waits for an opinion")
 	}
-	b.choose([]int{0})
+	b.selectAndAskToConfirm([]int{0})
 	b.castBallot()
-	d.views[1] = votedBallot(votes.BallotCounted, poll.NamedLive)
+	d.views[1] = ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownWhileVoting)
 	b.Refresh()
 	b.dismiss()
 	tapButton(t, canvas, "vote.ahead.answer")
@@ -117,10 +117,10 @@ func TestRemarkIsSentOnlyIfChoiceAcceptsIt(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(opinionBallot().VoteRef)
-	b.choose([]int{1})
+	b.selectAndAskToConfirm([]int{1})
 	b.remarkField.SetText("Chưa rõ nguồn vốn")
 	b.Back()
-	b.choose([]int{2})
+	b.selectAndAskToConfirm([]int{2})
 	if b.remarkField.Label() != i18n.T("vote.remark_of") || b.remarkField.Text() != "Chưa rõ nguồn vốn" {
 		t.Errorf("%q has %q", b.remarkField.Label(), b.remarkField.Text())
 	}
@@ -131,7 +131,7 @@ func TestRemarkIsSentOnlyIfChoiceAcceptsIt(t *testing.T) {
 		t.Error("nothing says that it is too long")
 	}
 	b.Back()
-	b.choose([]int{0})
+	b.selectAndAskToConfirm([]int{0})
 	b.castBallot()
 	wantCalls(t, d.calls, `cast o1 [0] ""`)
 }
@@ -141,7 +141,7 @@ func TestRemarkIsMultiline(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(opinionBallot().VoteRef)
-	b.choose([]int{1})
+	b.selectAndAskToConfirm([]int{1})
 	canvas.Focus(b.remarkField.Focusable())
 	for _, line := range []string{"Một", "Hai"} {
 		for _, r := range line {
@@ -153,7 +153,7 @@ func TestRemarkIsMultiline(t *testing.T) {
 		t.Errorf("written %q", b.remarkField.Text())
 	}
 	wantCalls(t, d.calls)
-	if h := b.remarkField.Size().Height; h < 3*widget.HeightNormal {
+	if h := b.remarkField.Size().Height; h < 3*widget.ButtonHeightNormal {
 		t.Errorf("%v high", h)
 	}
 	b.castBallot()
@@ -177,7 +177,7 @@ func TestOlderResultsDoNotReappear(t *testing.T) {
 		if b.view.Vote != id || !b.IsModal() {
 			t.Fatalf("%s does not ask: %s is shown", id, b.view.Vote)
 		}
-		b.choose([]int{0})
+		b.selectAndAskToConfirm([]int{0})
 		b.castBallot()
 		d.views[i].BallotState, d.views[i].MayVote = votes.BallotCounted, false
 		b.Refresh()

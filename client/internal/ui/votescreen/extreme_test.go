@@ -45,7 +45,7 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 	}
 	for name, show := range map[string]func(*testing.T, theme.Options, fyne.Size) fyne.Canvas{
 		"asked":     ballot(asked, func(*Ballot) {}),
-		"confirmed": ballot(asked, func(b *Ballot) { b.choose([]int{1}) }),
+		"confirmed": ballot(asked, func(b *Ballot) { b.selectAndAskToConfirm([]int{1}) }),
 		"line":      ballot(asked, (*Ballot).minimize),
 		"election":  ballot(elect, func(b *Ballot) { b.toggleChoice(1) }),
 		"grades":    ballot(grade, func(*Ballot) {}),

@@ -24,7 +24,7 @@ type fakeBallotActions struct {
 
 func (a *fakeBallotActions) ActiveBallots() []votes.BallotView {
 	return slices.DeleteFunc(slices.Clone(a.views), func(v votes.BallotView) bool {
-		return !v.MayVote && v.BallotState != votes.BallotWaiting && v.BallotState != votes.BallotSending
+		return !v.MayVote && v.BallotState != votes.BallotWaitingForConnection && v.BallotState != votes.BallotSending
 	})
 }
 
@@ -52,7 +52,7 @@ const sampleQuestion = "Thông qua nội dung trình Hội đồng nhân dân th
 
 func sampleStandardChoices() []votes.Choice {
 	var out []votes.Choice
-	for _, o := range poll.StandardAnswers(poll.AnswerSetLaw, false) {
+	for _, o := range poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false) {
 		out = append(out, votes.Choice{Label: o.LabelPhrase(), Side: o.Side})
 	}
 	return out
@@ -60,8 +60,8 @@ func sampleStandardChoices() []votes.Choice {
 
 // sampleVoterRoll returns a list of voters named p00, p01 and so on. The members argument is the number of voters. The
 // absent argument is how many voters at the end of the list are absent.
-func sampleVoterRoll(members, absent int) poll.Roll {
-	r := poll.Roll{}
+func sampleVoterRoll(members, absent int) poll.VoterRoll {
+	r := poll.VoterRoll{}
 	for i := range members {
 		id := poll.PersonID(fmt.Sprintf("p%02d", i))
 		r.Members, r.Voters = append(r.Members, id), append(r.Voters, id)
@@ -74,14 +74,14 @@ func sampleVoterRoll(members, absent int) poll.Roll {
 
 func committeePoll(mode poll.Mode) poll.Poll {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
+	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
 }
 
 // newlyOpenedBallot returns a vote that has just been opened.
 func newlyOpenedBallot() votes.BallotView {
-	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{ConnState: session.Live}, Question: sampleQuestion,
-		SubjectPage: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: sampleStandardChoices(),
-		Threshold: committeePoll(poll.NamedLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), State: meeting.Polling, HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 3, VoterCount: 19, MayVote: true, AllowsChanges: true}
+	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{ConnState: session.ConnLive}, Question: sampleQuestion,
+		SubjectPage: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamesShownWhileVoting, Choices: sampleStandardChoices(),
+		Threshold: committeePoll(poll.NamesShownWhileVoting).DescribeRequiredVotes(sampleVoterRoll(19, 2)), State: meeting.AcceptingBallots, HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 3, VoterCount: 19, MayVote: true, AllowsChanges: true}
 }
 
 func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.BallotView {
@@ -89,7 +89,7 @@ func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.Ball
 	return v
 }
 
-func votedBallot(state votes.BallotState, mode poll.Mode) votes.BallotView {
+func ballotViewAfterVoting(state votes.BallotState, mode poll.Mode) votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
 		v.Mode, v.BallotState, v.MayVote, v.VotedCount = mode, state, false, 14
 		v.MayChangeBallot = mode != poll.Secret
@@ -101,13 +101,13 @@ func votedBallot(state votes.BallotState, mode poll.Mode) votes.BallotView {
 }
 
 // tallyResult runs a real tally and converts it to a view.
-func tallyResult(p poll.Poll, r poll.Roll, voteData poll.Votes) *votes.VoteResult {
+func tallyResult(p poll.Poll, r poll.VoterRoll, voteData poll.Votes) *votes.VoteResult {
 	t := poll.Tally(p, r, voteData)
 	out := &votes.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Headline: t.VerdictHeadline(p), Sentence: t.VerdictSentence(p), RuleCitation: t.Rule.SourcePhrase(),
 		MemberCount: t.Members, PresentCount: t.Present, VoterCount: t.Voters, BallotCount: t.Cast, NotVotedCount: t.NotVoted, AbsentCount: t.Absent, CanRepeatAsNonSecret: t.Reason == poll.TiedSecret}
 	for i, o := range p.Options {
 		out.OptionResults = append(out.OptionResults, votes.OptionResult{Choice: votes.Choice{Label: o.LabelPhrase(), Side: o.Side}, VoteCount: t.Options[i].Count,
-			CountByGrade: t.Options[i].Grades, Won: t.Options[i].Won, Tied: t.Options[i].Tied, ConsequenceKey: t.Options[i].Mark})
+			CountByGrade: t.Options[i].Grades, Won: t.Options[i].Won, Tied: t.Options[i].Tied, ConsequenceTranslationKey: t.Options[i].Mark})
 	}
 	for _, g := range p.Grades {
 		out.Grades = append(out.Grades, votes.Choice{Label: g.LabelPhrase()})
@@ -153,7 +153,7 @@ func electionBallot() votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
 		v.Method, v.Mode, v.MaxSelectedOptions, v.Choices = poll.ChooseMany, poll.Secret, 3, choicesOf(candidateOptions())
 		v.Question = "Bầu 3 đại biểu dự Hội nghị toàn quốc"
-		v.Threshold = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true}}.DescribeRequiredVotes(poll.Roll{})
+		v.Threshold = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}, Plurality: true}}.DescribeRequiredVotes(poll.VoterRoll{})
 	})
 }
 
@@ -165,7 +165,7 @@ func confidenceBallot() votes.BallotView {
 			v.Grades = append(v.Grades, votes.Choice{Label: g.LabelPhrase()})
 		}
 		v.Question = "Lấy phiếu tín nhiệm đối với các chức danh do Ủy ban nhân dân bổ nhiệm"
-		v.Threshold = poll.Poll{Method: poll.Grade}.DescribeRequiredVotes(poll.Roll{})
+		v.Threshold = poll.Poll{Method: poll.Grade}.DescribeRequiredVotes(poll.VoterRoll{})
 	})
 }
 
@@ -181,7 +181,7 @@ func gradedResult() *votes.VoteResult {
 
 func electionResult() *votes.VoteResult {
 	p := poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: candidateOptions(), MaxChoices: 3,
-		Rule: poll.Rule{Set: "own", Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true, Seats: 3}}
+		Rule: poll.Rule{Set: "own", Base: poll.OfMembers, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}, Plurality: true, Seats: 3}}
 	var all []poll.Ballot
 	for i := range 17 {
 		marks := []int{0, 1, 2}

@@ -16,7 +16,7 @@ import (
 // fakeVotePanelActions is a fake controller for ChairPanel and SecretaryPanel.
 type fakeVotePanelActions struct {
 	uitest.FakeDraftStore
-	view  votes.ListView
+	view  votes.VoteListView
 	form  votes.VoteForm
 	rules admin.RulesView
 	// manualTally is the data of the form for entering votes counted by hand. The fake reports the form as unavailable
@@ -39,8 +39,8 @@ func (a *fakeVotePanelActions) record(format string, args ...any) error {
 	return a.err
 }
 
-func (a *fakeVotePanelActions) ListVotes(string) votes.ListView  { return a.view }
-func (a *fakeVotePanelActions) RefreshVoteStatus(agenda.VoteRef) {}
+func (a *fakeVotePanelActions) ListVotes(string) votes.VoteListView { return a.view }
+func (a *fakeVotePanelActions) RefreshVoteStatus(agenda.VoteRef)    {}
 func (a *fakeVotePanelActions) MarkAbsent(_ agenda.VoteRef, person meeting.PersonID, absent bool) {
 	a.record("absent %s %t", person, absent)
 }
@@ -65,7 +65,7 @@ func (a *fakeVotePanelActions) CancelVote(vote agenda.VoteRef, reason string) er
 func (a *fakeVotePanelActions) RepeatVote(vote agenda.VoteRef, asOpenVote bool) (agenda.VoteRef, error) {
 	err := a.record("repeat %s %t", vote.Vote, asOpenVote)
 	again := preparedVoteRow()
-	again.Vote, again.Repeated = "v2", true
+	again.Vote, again.RepeatsEarlierVote = "v2", true
 	if err == nil {
 		a.view.Votes = append(a.view.Votes, again)
 	}
@@ -111,8 +111,8 @@ func testVoters(votedCount, offlineCount int) (out []votes.VoterRow) {
 }
 
 func preparedVoteRow() votes.VoteRow {
-	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Prepared,
-		Threshold: committeePoll(poll.NamedLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), Electors: testVoters(0, 2), VoterCount: 8, CanShowQuestion: true, CanEdit: true, CanRemove: true, CanCancel: true}
+	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: sampleQuestion, Mode: poll.NamesShownWhileVoting, State: meeting.Prepared,
+		Threshold: committeePoll(poll.NamesShownWhileVoting).DescribeRequiredVotes(sampleVoterRoll(19, 2)), Electors: testVoters(0, 2), VoterCount: 8, CanShowQuestion: true, CanEdit: true, CanRemove: true, CanCancel: true}
 }
 
 func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {
@@ -124,7 +124,7 @@ func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {
 
 func openVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.HasDeadline, r.RemainingTime, r.VotedCount = meeting.Polling, true, 85*time.Second, 5
+		r.State, r.HasDeadline, r.RemainingTime, r.VotedCount = meeting.AcceptingBallots, true, 85*time.Second, 5
 		r.NotYetVoted = testVoters(0, 1)[:3]
 		r.CanRemind, r.CanExtend, r.CanClose = true, true, true
 	})
@@ -148,12 +148,12 @@ func announcedVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
 		r.State, r.Result, r.ResultIsPublic, r.CanRepeat, r.CanCancel = meeting.Announced, approvalResult(12, 3, 2), true, true, false
 		for i, n := range sampleNames {
-			r.Result.NamedBallots = append(r.Result.NamedBallots, votes.Voter{Name: n, Choice: []poll.Phrase{sampleStandardChoices()[i%3].Label}})
+			r.Result.NamedBallots = append(r.Result.NamedBallots, votes.VoterWithChoice{Name: n, Choice: []poll.Phrase{sampleStandardChoices()[i%3].Label}})
 		}
 		r.Result.NamedBallots[1].Remark = "Đề nghị làm rõ nguồn vốn bố trí cho công trình chuyển tiếp."
 	})
 }
 
-func votesView(rows ...votes.VoteRow) votes.ListView {
-	return votes.ListView{CurrentItem: "i2", Votes: rows, CanPrepareVote: true}
+func votesView(rows ...votes.VoteRow) votes.VoteListView {
+	return votes.VoteListView{CurrentItem: "i2", Votes: rows, CanPrepareVote: true}
 }

@@ -59,9 +59,9 @@ func (v *voteForm) pickDocument() {
 			v.rebuild()
 		}
 	}
-	cards := []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.X, Done: v.form.Document == ""}, Title: i18n.T("vote.desk.no_document")}, take(""))}
+	cards := []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.X, ShowsCheckMark: v.form.Document == ""}, Title: i18n.T("vote.desk.no_document")}, take(""))}
 	for _, d := range v.secretaryPanel.item.Documents {
-		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: d.ID == v.form.Document}, Title: d.Title,
+		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText, ShowsCheckMark: d.ID == v.form.Document}, Title: d.Title,
 			Subtitle: i18n.N("agenda.pages", d.PageCount)}, take(d.ID)))
 	}
 	stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.desk.about"), leave, nil, widget.Column(8, cards...)), OnBack: leave})
@@ -70,24 +70,24 @@ func (v *voteForm) pickDocument() {
 // advancedSection shows the advanced settings: a one-line summary, or all controls once expanded.
 func (v *voteForm) advancedSection() []fyne.CanvasObject {
 	if !v.showAdvanced {
-		open := widget.NewButton(i18n.T("vote.desk.more"), widget.Outlined, func() { v.showAdvanced = true; v.rebuild() }).WithIcon(icons.ChevronDown)
-		return []fyne.CanvasObject{widget.NewText(v.summary(), widget.StyleSecondary), widget.Flow(8, open)}
+		open := widget.NewButton(i18n.T("vote.desk.more"), widget.ButtonOutlined, func() { v.showAdvanced = true; v.rebuild() }).WithIcon(icons.ChevronDown)
+		return []fyne.CanvasObject{widget.NewText(v.votersAndSettingsSummary(), widget.StyleSecondary), widget.NewWrappingRow(8, open)}
 	}
 	out := []fyne.CanvasObject{widget.Divider()}
-	if v.form.Settings.AnswerSet != "" {
-		out = append(out, v.answerSetChoice())
+	if v.form.Settings.AnswerSetName != "" {
+		out = append(out, v.buildAnswerSetSelector())
 	}
 	out = append(out, v.voterSection()...)
 	return append(out, v.buildOnOffSettings())
 }
 
-// summary describes the voters and the enabled settings in one line.
-func (v *voteForm) summary() string {
+// votersAndSettingsSummary describes the voters and the enabled settings in one line.
+func (v *voteForm) votersAndSettingsSummary() string {
 	c := v.form.Settings
 	parts := []string{i18n.T("vote.electors."+string(c.Electors)) + " (" + strconv.Itoa(v.eligibleVoters().CountAllowedBy(*c)) + ")"}
 	for _, s := range v.allOnOffSettings() {
 		if *s.value && s.isSupported {
-			parts = append(parts, i18n.T(s.labelKey))
+			parts = append(parts, i18n.T(s.labelTranslationKey))
 		}
 	}
 	return strings.Join(parts, " · ")
@@ -97,9 +97,9 @@ func (v *voteForm) eligibleVoters() votes.EligibleVoters {
 	return v.secretaryPanel.actions.EligibleVoters(v.secretaryPanel.meetingID, v.secretaryPanel.item.ID)
 }
 
-// answerSetChoice offers the standard answer sets, labelled with their answers.
-func (v *voteForm) answerSetChoice() fyne.CanvasObject {
-	sets := votes.AnswerSets()
+// buildAnswerSetSelector offers the standard answer sets, labelled with their answers.
+func (v *voteForm) buildAnswerSetSelector() fyne.CanvasObject {
+	sets := votes.AnswerSetNames()
 	labels := make([]string, len(sets))
 	for i, set := range sets {
 		var parts []string
@@ -108,8 +108,8 @@ func (v *voteForm) answerSetChoice() fyne.CanvasObject {
 		}
 		labels[i] = strings.Join(parts, " / ")
 	}
-	return radioGroup(i18n.T("vote.desk.answers"), labels, slices.Index(sets, v.form.Settings.AnswerSet), func(i int) {
-		v.form.Settings.AnswerSet = sets[i]
+	return radioGroup(i18n.T("vote.desk.answers"), labels, slices.Index(sets, v.form.Settings.AnswerSetName), func(i int) {
+		v.form.Settings.AnswerSetName = sets[i]
 		v.rebuild()
 	})
 }
@@ -117,7 +117,7 @@ func (v *voteForm) answerSetChoice() fyne.CanvasObject {
 // voterSection selects who may vote, and shows whether stand-ins have a vote.
 func (v *voteForm) voterSection() []fyne.CanvasObject {
 	c, people := v.form.Settings, v.eligibleVoters()
-	kinds := []meeting.Electors{meeting.Members, meeting.Everybody, meeting.Named}
+	kinds := []meeting.Electors{meeting.Members, meeting.Everybody, meeting.NamedElectors}
 	labels := make([]string, len(kinds))
 	for i, k := range kinds {
 		labels[i] = i18n.T("vote.electors." + string(k))
@@ -126,7 +126,7 @@ func (v *voteForm) voterSection() []fyne.CanvasObject {
 		c.Electors = kinds[i]
 		v.rebuild()
 	})}
-	if c.Electors == meeting.Named {
+	if c.Electors == meeting.NamedElectors {
 		cards := make([]fyne.CanvasObject, len(people.People))
 		for i, p := range people.People {
 			cards[i] = v.voterCard(p)
@@ -140,7 +140,7 @@ func (v *voteForm) voterSection() []fyne.CanvasObject {
 func (v *voteForm) voterCard(p votes.EligibleVoter) fyne.CanvasObject {
 	c := v.form.Settings
 	has := slices.Contains(c.NamedVoters, p.ID)
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: has}, Title: p.Name, Subtitle: p.Position, Compact: true, Selected: has}, func() {
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: has}, Title: p.Name, Subtitle: p.Position, Compact: true, Selected: has}, func() {
 		if has {
 			c.NamedVoters = slices.DeleteFunc(slices.Clone(c.NamedVoters), func(id meeting.PersonID) bool { return id == p.ID })
 		} else {
@@ -150,8 +150,8 @@ func (v *voteForm) voterCard(p votes.EligibleVoter) fyne.CanvasObject {
 	})
 }
 
-// standInsText lists the stand-ins who have no vote.
-func standInsText(standIns []votes.StandIn) fyne.CanvasObject {
+// buildNonVotingSubstitutesText lists the stand-ins who have no vote.
+func buildNonVotingSubstitutesText(standIns []votes.StandIn) fyne.CanvasObject {
 	if len(standIns) == 0 {
 		return widget.NewText(i18n.T("vote.no_stand_ins"), widget.StyleSecondary)
 	}
@@ -164,9 +164,9 @@ func standInsText(standIns []votes.StandIn) fyne.CanvasObject {
 
 // onOffSetting is one switch of the vote form. isSupported is true if the vote type has it.
 type onOffSetting struct {
-	labelKey    string
-	value       *bool
-	isSupported bool
+	labelTranslationKey string
+	value               *bool
+	isSupported         bool
 }
 
 func (v *voteForm) allOnOffSettings() []onOffSetting {
@@ -190,12 +190,12 @@ func (v *voteForm) buildOnOffSettings() fyne.CanvasObject {
 		if *s.value {
 			icon = icons.Check
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(s.labelKey), widget.Outlined, func() {
+		buttons = append(buttons, widget.NewButton(i18n.T(s.labelTranslationKey), widget.ButtonOutlined, func() {
 			*s.value = !*s.value
 			v.rebuild()
 		}).WithIcon(icon))
 	}
-	return widget.Column(4, widget.NewText(i18n.T("vote.desk.switches"), widget.StyleStrong), widget.Flow(8, buttons...))
+	return widget.Column(4, widget.NewText(i18n.T("vote.desk.switches"), widget.StyleStrong), widget.NewWrappingRow(8, buttons...))
 }
 
 // readAdvancedSettings validates the page number and the voters and copies the page into f. On error it shows a
@@ -212,7 +212,7 @@ func (v *voteForm) readAdvancedSettings(f *votes.VoteForm) bool {
 		v.page.Refresh()
 		return false
 	}
-	if c := f.Settings; c.Electors == meeting.Named && v.eligibleVoters().CountAllowedBy(*c) == 0 {
+	if c := f.Settings; c.Electors == meeting.NamedElectors && v.eligibleVoters().CountAllowedBy(*c) == 0 {
 		v.showAdvanced = true
 		v.rebuild()
 		v.showError(i18n.T("vote.desk.need_elector"))

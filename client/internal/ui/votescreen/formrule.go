@@ -28,7 +28,7 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 // ruleCard describes the committee's voting rule with the given ID, including its legal source. For the ID "", it
 // describes the default rule of the vote's template.
 func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
-	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: id == v.form.Rule}}
+	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText, ShowsCheckMark: id == v.form.Rule}}
 	if id == "" {
 		card.Title, card.Subtitle = i18n.T("vote.desk.rule_of_kind"), i18n.Join("\n", translatePhrase(v.form.Template.Threshold()), translatePhrase(v.form.Template.RuleCitation()))
 		return card
@@ -40,7 +40,7 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 		for i, e := range r.Examples {
 			parts[i] = translatePhrase(e)
 		}
-		card.Title, card.Subtitle = r.Rule.Name, i18n.Join("\n", translatePhrase(r.Source), upperFirst(translatePhrase(r.Threshold)), upperFirst(strings.Join(parts, "; ")))
+		card.Title, card.Subtitle = r.Rule.Name, i18n.Join("\n", translatePhrase(r.SourceCitation), upperFirst(translatePhrase(r.Threshold)), upperFirst(strings.Join(parts, "; ")))
 		return card
 	}
 	// The rule was removed from the room, but the vote has its own copy.
@@ -60,7 +60,7 @@ func (v *voteForm) standInVotingRightsLabel(standIns []votes.StandIn) fyne.Canva
 	if voteData && v.form.Rule != "" && v.form.Template.AllowsCustomRule() {
 		return widget.NewText(i18n.T("rules.stand_ins"), widget.StyleSecondary)
 	}
-	return standInsText(standIns)
+	return buildNonVotingSubstitutesText(standIns)
 }
 
 func (v *voteForm) pickRule() {

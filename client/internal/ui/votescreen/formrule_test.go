@@ -15,13 +15,13 @@ import (
 
 func committeeRules() admin.RulesView {
 	return admin.RulesView{CustomRules: []admin.RuleRow{admin.RuleRowOf(roster.Rule{ID: "r-1", Version: 1, Name: "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam",
-		Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers, Need: roster.Share{Num: 1, Den: 2, More: true}, Quorum: roster.Share{Num: 2, Den: 3}})}}
+		Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.VoteBaseAllMembers, Need: roster.Fraction{Num: 1, Den: 2, More: true}, Quorum: roster.Fraction{Num: 2, Den: 3}})}}
 }
 
 func TestSelectVoteRule(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(), rules: committeeRules()}
 	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
-	d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
 	findAll[*input.TextField](canvas)[0].SetText("Thông qua?")
 	tapCard(t, canvas, i18n.T("vote.desk.rule_of_kind"))
 	tapCard(t, canvas, committeeRules().CustomRules[0].Rule.Name)
@@ -31,9 +31,9 @@ func TestSelectVoteRule(t *testing.T) {
 	}
 }
 
-func TestNonDecidingVoteNeedsNoRule(t *testing.T) {
+func TestInformalPollNeedsNoMajorityRule(t *testing.T) {
 	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, lightTheme, tabletSize)
-	d.openForm("", votes.VoteForm{Template: meeting.TemplateStraw, Mode: poll.NamedAfterResult})
+	d.openForm("", votes.VoteForm{Template: meeting.TemplateNonBindingPoll, Mode: poll.NamesShownAfterResult})
 	if showsText(canvas, i18n.T("vote.desk.rule")) {
 		t.Error("it asks")
 	}
@@ -42,7 +42,7 @@ func TestNonDecidingVoteNeedsNoRule(t *testing.T) {
 func TestVoteKeepsRemovedRule(t *testing.T) {
 	frozen := poll.RuleFromRoster(committeeRules().CustomRules[0].Rule)
 	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, lightTheme, tabletSize)
-	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1", SavedRule: frozen})
+	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Rule: "r-1", SavedRule: frozen})
 	tapCard(t, canvas, frozen.Source)
 	tapCard(t, canvas, frozen.Source)
 	tapButton(t, canvas, "common.save")
@@ -53,7 +53,7 @@ func TestVoteKeepsRemovedRule(t *testing.T) {
 
 func TestVoteRuleScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	form := votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1"}
+	form := votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Rule: "r-1"}
 	t.Run("form-rule", func(t *testing.T) {
 		d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, lightTheme, portraitSize)
 		d.openForm("", form)

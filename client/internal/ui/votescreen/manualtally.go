@@ -21,19 +21,19 @@ import (
 // manualTallyForm is the form for a manual count of hands or paper ballots. It checks the counts against the
 // attendance before sending them.
 type manualTallyForm struct {
-	chairPanel         *ChairPanel
-	view               votes.ManualTallyView
-	countFields        []*input.TextField
-	grades             []gradeRow       // replaces counts for the method Grade
-	ballotsCastField   *input.TextField // nil if every hand counts for one of the options
-	reasonField        *input.TextField // nil unless this is a correction
-	sumText            *widget.Text
-	tieBreak           *pane.Component
-	errorBanner        *pane.Component
-	chairmanVoteOption int // option that the Chairman voted for, or -1 if not given
-	needsChairmanVote  bool
-	page               fyne.CanvasObject
-	draft              *pane.Draft
+	chairPanel             *ChairPanel
+	view                   votes.ManualTallyView
+	countFields            []*input.TextField
+	grades                 []gradeCountFields // replaces counts for the method Grade
+	ballotsCastField       *input.TextField   // nil if every hand counts for one of the options
+	reasonField            *input.TextField   // nil unless this is a correction
+	sumText                *widget.Text
+	chairmanVoteComponent  *pane.Component
+	errorBanner            *pane.Component
+	optionChosenByChairman int // option that the Chairman voted for, or -1 if not given
+	needsChairmanVote      bool
+	page                   fyne.CanvasObject
+	draft                  *pane.Draft
 }
 
 // openTallyForm opens the manual tally form of a vote.
@@ -43,18 +43,18 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 		c.showCommandResult(device.NewError("bad_state"))
 		return
 	}
-	f := &manualTallyForm{chairPanel: c, view: view, tieBreak: pane.NewComponent(), errorBanner: pane.NewComponent(), chairmanVoteOption: -1, sumText: widget.NewText("", widget.StyleStrong)}
+	f := &manualTallyForm{chairPanel: c, view: view, chairmanVoteComponent: pane.NewComponent(), errorBanner: pane.NewComponent(), optionChosenByChairman: -1, sumText: widget.NewText("", widget.StyleStrong)}
 	if view.CurrentTally != nil {
-		f.chairmanVoteOption = view.CurrentTally.Chairman
+		f.optionChosenByChairman = view.CurrentTally.Chairman
 	}
 	f.createFields()
 	title, yes := "vote.figures.enter", "common.save"
 	if view.IsCorrection {
 		title, yes = "vote.figures.correct", "vote.figures.correct"
 	}
-	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleLead), widget.NewText(i18n.T("vote.figures.there", view.PresentCount), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleCardTitle), widget.NewText(i18n.T("vote.figures.there", view.PresentCount), widget.StyleSecondary)}
 	if view.Method == poll.Grade {
-		objects = append(append(objects, f.ballotsCastField), f.gradeObjects()...)
+		objects = append(append(objects, f.ballotsCastField), f.layOutGradeFields()...)
 	} else {
 		counts := make([]fyne.CanvasObject, len(f.countFields))
 		for i, field := range f.countFields {
@@ -67,13 +67,13 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 			objects = append(objects, f.sumText)
 		}
 	}
-	objects = append(objects, f.tieBreak.Object())
+	objects = append(objects, f.chairmanVoteComponent.Object())
 	if f.reasonField != nil {
 		objects = append(objects, f.reasonField)
 	}
-	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { f.draft.Discard(); f.closeForm() }), widget.NewButton(i18n.T(yes), widget.Filled, f.save))
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { f.draft.Discard(); f.closeForm() }), widget.NewButton(i18n.T(yes), widget.ButtonFilled, f.save))
 	f.page = pane.FormLayout(i18n.T(title), f.closeForm, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
-	f.draft = pane.NewDraft(c.draftStore, "figures/"+draftKey(vote), f.allFields()...)
+	f.draft = pane.NewDraft(c.draftStore, "figures/"+opinionDraftStorageKey(vote), f.allFields()...)
 	f.onChanged()
 	page := pane.Page{Object: f.page, OnBack: f.closeForm}
 	if !fyne.CurrentDevice().IsMobile() {
@@ -164,7 +164,7 @@ func (f *manualTallyForm) onChanged() {
 	f.sumText.SetText(i18n.T("vote.figures.sum", sum, f.view.PresentCount))
 	asks := f.view.NeedsChairmanVote && sides[poll.For] == sides[poll.Against] && sides[poll.For] > 0
 	f.needsChairmanVote = asks
-	f.tieBreak.RebuildIfChanged([]any{asks, f.chairmanVoteOption}, func() fyne.CanvasObject {
+	f.chairmanVoteComponent.RebuildIfChanged([]any{asks, f.optionChosenByChairman}, func() fyne.CanvasObject {
 		if !asks {
 			return nil
 		}
@@ -182,14 +182,14 @@ func (f *manualTallyForm) buildChairmanVoteChoice() fyne.CanvasObject {
 		labels = append(labels, translatePhrase(choice.Label))
 	}
 	labels = append(labels, i18n.T("vote.figures.chairman_unknown"))
-	chosen := f.chairmanVoteOption
+	chosen := f.optionChosenByChairman
 	if chosen < 0 {
 		chosen = len(labels) - 1
 	}
 	return radioGroup(i18n.T("vote.figures.chairman"), labels, chosen, func(i int) {
-		f.chairmanVoteOption = i
+		f.optionChosenByChairman = i
 		if i == len(f.view.Choices) {
-			f.chairmanVoteOption = -1
+			f.optionChosenByChairman = -1
 		}
 		f.onChanged()
 	})
@@ -199,7 +199,7 @@ func (f *manualTallyForm) buildChairmanVoteChoice() fyne.CanvasObject {
 func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input.TextField) {
 	out = poll.ManualTally{Counts: []int{}, Chairman: -1}
 	if f.needsChairmanVote { // the choice is remembered, but sent only if it breaks a tie
-		out.Chairman = f.chairmanVoteOption
+		out.Chairman = f.optionChosenByChairman
 	}
 	refuse := func(field *input.TextField, key string, values ...any) (poll.ManualTally, *input.TextField) {
 		field.SetError(i18n.T(key, values...))

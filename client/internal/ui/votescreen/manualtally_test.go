@@ -42,7 +42,7 @@ func countsOrGrades(tally poll.ManualTally) any {
 
 // showOfHandsTally returns the manual tally form for a vote in which 17 people vote by raising their hands.
 func showOfHandsTally() votes.ManualTallyView {
-	return votes.ManualTallyView{VoteRef: preparedVoteRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamedLive, Choices: sampleStandardChoices(), PresentCount: 17, MaxSelectedOptions: 1, NeedsChairmanVote: true}
+	return votes.ManualTallyView{VoteRef: preparedVoteRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamesShownWhileVoting, Choices: sampleStandardChoices(), PresentCount: 17, MaxSelectedOptions: 1, NeedsChairmanVote: true}
 }
 
 // paperElectionTally returns the form for an election with paper ballots.
@@ -128,7 +128,7 @@ func TestManualTallyValidation(t *testing.T) {
 	}
 }
 
-func TestManualTallyAsksForChairmanOnTie(t *testing.T) {
+func TestManualTallyAsksForChairmanVoteOnTie(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally()}
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.openVotePage(manualTallyRow().VoteRef)
@@ -143,7 +143,7 @@ func TestManualTallyAsksForChairmanOnTie(t *testing.T) {
 	wantCalls(t, o.calls, "figures v1 [8 8 1] of 17, chairman 1")
 }
 
-func TestManualTallyOmitsChairmanWithoutTie(t *testing.T) {
+func TestManualTallyOmitsChairmanVoteIfNotTied(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally()}
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.openTallyForm(manualTallyRow().VoteRef)

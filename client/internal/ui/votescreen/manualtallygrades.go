@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// gradeRow holds the count of each grade for one person or proposal, and their sum.
-type gradeRow struct {
+// gradeCountFields holds the count of each grade for one person or proposal, and their sum.
+type gradeCountFields struct {
 	fields  []*input.TextField
 	sumText *widget.Text
 }
@@ -19,7 +19,7 @@ type gradeRow struct {
 // createGradeFields creates the fields of a graded vote.
 func (f *manualTallyForm) createGradeFields(previous poll.ManualTally) {
 	for i := range f.view.Choices {
-		row := gradeRow{sumText: widget.NewText("", widget.StyleSecondary)}
+		row := gradeCountFields{sumText: widget.NewText("", widget.StyleSecondary)}
 		for g, grade := range f.view.Grades {
 			n := 0
 			if i < len(previous.Grades) && g < len(previous.Grades[i]) {
@@ -31,10 +31,10 @@ func (f *manualTallyForm) createGradeFields(previous poll.ManualTally) {
 	}
 }
 
-// gradeObjects lays out each person's fields under their name.
-func (f *manualTallyForm) gradeObjects() (out []fyne.CanvasObject) {
+// layOutGradeFields lays out each person's fields under their name.
+func (f *manualTallyForm) layOutGradeFields() (out []fyne.CanvasObject) {
 	for i, choice := range f.view.Choices {
-		head := []fyne.CanvasObject{widget.NewText(translatePhrase(choice.Label), widget.StyleLead)}
+		head := []fyne.CanvasObject{widget.NewText(translatePhrase(choice.Label), widget.StyleCardTitle)}
 		if choice.Position != "" {
 			head = append(head, widget.NewText(choice.Position, widget.StyleSecondary))
 		}

@@ -25,12 +25,12 @@ type nameRow struct {
 // nameList is a paged, searchable list of people. It keeps its position and query when the surrounding page is
 // rebuilt.
 type nameList struct {
-	rows        []nameRow
-	searchField *input.TextField
-	component   *pane.Component
-	gap         float32
-	offset      int
-	buildSeq    int
+	rows               []nameRow
+	searchField        *input.TextField
+	component          *pane.Component
+	gap                float32
+	firstShownRowIndex int
+	rebuildCounter     int
 }
 
 func newNameList(gap float32) *nameList { return &nameList{gap: gap} }
@@ -38,19 +38,19 @@ func newNameList(gap float32) *nameList { return &nameList{gap: gap} }
 // object returns the list with the given rows. A short list has no search field or pager.
 func (l *nameList) object(rows []nameRow) fyne.CanvasObject {
 	if len(rows) <= namesPerPage {
-		l.searchField, l.offset = nil, 0
-		return widget.Column(l.gap, rowObjects(rows)...)
+		l.searchField, l.firstShownRowIndex = nil, 0
+		return widget.Column(l.gap, canvasObjectsOfRows(rows)...)
 	}
 	l.rows = rows
 	if l.searchField == nil {
 		l.searchField, l.component = input.NewTextField("", i18n.T("desk.find_name")), pane.NewComponent()
-		l.searchField.OnChanged = func(string) { l.offset = 0; l.show() }
+		l.searchField.OnChanged = func(string) { l.firstShownRowIndex = 0; l.show() }
 	}
 	l.show()
 	return widget.Column(theme.Gap, l.searchField, l.component.Object())
 }
 
-func rowObjects(rows []nameRow) (out []fyne.CanvasObject) {
+func canvasObjectsOfRows(rows []nameRow) (out []fyne.CanvasObject) {
 	for _, r := range rows {
 		out = append(out, r.objects()...)
 	}
@@ -65,32 +65,32 @@ func (l *nameList) matchingRows() []nameRow {
 // show builds the current page.
 func (l *nameList) show() {
 	found := l.matchingRows()
-	if l.offset >= len(found) {
-		l.offset = 0
+	if l.firstShownRowIndex >= len(found) {
+		l.firstShownRowIndex = 0
 	}
-	l.buildSeq++
-	l.component.RebuildIfChanged(l.buildSeq, func() fyne.CanvasObject {
+	l.rebuildCounter++
+	l.component.RebuildIfChanged(l.rebuildCounter, func() fyne.CanvasObject {
 		if len(found) == 0 {
 			return widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary)
 		}
-		to := min(l.offset+namesPerPage, len(found))
-		objects := []fyne.CanvasObject{widget.Column(l.gap, rowObjects(found[l.offset:to])...)}
+		to := min(l.firstShownRowIndex+namesPerPage, len(found))
+		objects := []fyne.CanvasObject{widget.Column(l.gap, canvasObjectsOfRows(found[l.firstShownRowIndex:to])...)}
 		if len(found) > namesPerPage {
 			objects = append([]fyne.CanvasObject{l.buildPaginationButtons(to, len(found))}, append(objects, l.buildPaginationButtons(to, len(found)))...)
 		}
 		return widget.Column(theme.Gap, objects...)
 	})
-	if c := pane.Canvas(l.component.Object()); c != nil {
+	if c := pane.CanvasOf(l.component.Object()); c != nil {
 		c.Content().Refresh() // the content below shifts
 	}
 }
 
 // buildPaginationButtons returns the page indicator and the previous and next buttons.
 func (l *nameList) buildPaginationButtons(endIndex, total int) fyne.CanvasObject {
-	turn := func(from int) func() { return func() { l.offset = from; l.show() } }
-	before := widget.NewButton(i18n.T("list.before"), widget.Outlined, turn(max(0, l.offset-namesPerPage))).WithIcon(icons.ChevronLeft)
-	before.SetEnabled(l.offset > 0)
-	next := widget.NewButton(i18n.T("list.next"), widget.Outlined, turn(endIndex)).WithIcon(icons.ChevronRight)
+	turn := func(from int) func() { return func() { l.firstShownRowIndex = from; l.show() } }
+	before := widget.NewButton(i18n.T("list.before"), widget.ButtonOutlined, turn(max(0, l.firstShownRowIndex-namesPerPage))).WithIcon(icons.ChevronLeft)
+	before.SetEnabled(l.firstShownRowIndex > 0)
+	next := widget.NewButton(i18n.T("list.next"), widget.ButtonOutlined, turn(endIndex)).WithIcon(icons.ChevronRight)
 	next.SetEnabled(endIndex < total)
-	return widget.Flow(8, widget.NewText(i18n.T("list.part", i18n.FormatNumber(l.offset+1), i18n.FormatNumber(endIndex), i18n.FormatNumber(total)), widget.StyleStrong), before, next)
+	return widget.NewWrappingRow(8, widget.NewText(i18n.T("list.part", i18n.FormatNumber(l.firstShownRowIndex+1), i18n.FormatNumber(endIndex), i18n.FormatNumber(total)), widget.StyleStrong), before, next)
 }

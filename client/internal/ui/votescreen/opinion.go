@@ -63,29 +63,30 @@ func (v *voteForm) deadlineSection() fyne.CanvasObject {
 		v.rebuild()
 	})
 	help := "vote.ahead.deadline_help"
-	if !off.HasSchedule(all[len(all)-1]) {
+	if !off.HasHolidaySchedule(all[len(all)-1]) {
 		help = "vote.ahead.deadline_lunar"
 	}
 	return widget.Column(4, choice, widget.NewText(i18n.T(help), widget.StyleSecondary))
 }
 
-// opinionRecipients lists the people who are asked for a written opinion. They need not be present.
-func opinionRecipients(list *nameList, vote votes.VoteRow) []fyne.CanvasObject {
+// buildOpinionRecipientList lists the people who are asked for a written opinion. They need not be present.
+func buildOpinionRecipientList(list *nameList, vote votes.VoteRow) []fyne.CanvasObject {
 	rows := make([]nameRow, len(vote.Electors))
 	for i, e := range vote.Electors {
 		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(widget.CardData{Title: e.Name, Subtitle: e.Position, Compact: true}, nil)}
 		}}
 	}
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.to", len(vote.Electors)), widget.StyleLead), list.object(rows)}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.to", len(vote.Electors)), widget.StyleCardTitle), list.object(rows)}
 }
 
-// deadlineLine shows the deadline of a written opinion. It returns nil for other votes or without a deadline.
-func deadlineLine(isWrittenOpinion bool, deadline time.Time) []fyne.CanvasObject {
+// buildOpinionDeadlineText shows the deadline of a written opinion. It returns nil for other votes or without a
+// deadline.
+func buildOpinionDeadlineText(isWrittenOpinion bool, deadline time.Time) []fyne.CanvasObject {
 	if !isWrittenOpinion || deadline.IsZero() {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.until", formatDeadline(deadline)), widget.StyleStrong.Colored(theme.Accent))}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.until", formatDeadline(deadline)), widget.StyleStrong.Colored(theme.AccentColor))}
 }
 
 // Open shows a vote at the user's request: a written opinion to give or change, or a result.
@@ -101,7 +102,7 @@ func (b *Ballot) Open(vote agenda.VoteRef) {
 	b.resumeDraft(v)
 	b.opinionFormSaved, b.voterList = false, newNameList(8)
 	if !v.MayVote {
-		b.step = stepSent
+		b.step = stepBallotSent
 	}
 	b.reminderCount = v.ReminderCount
 	b.setView(v)
@@ -130,7 +131,7 @@ func (b *Ballot) snooze() {
 // another opinion.
 func (b *Ballot) isRequiredRemarkMissing() bool {
 	v := b.view
-	if !v.IsWrittenOpinion || b.remarkField == nil || len(b.selection) != 1 || b.selection[0] >= len(v.Choices) || !v.Choices[b.selection[0]].Remark {
+	if !v.IsWrittenOpinion || b.remarkField == nil || len(b.selection) != 1 || b.selection[0] >= len(v.Choices) || !v.Choices[b.selection[0]].RequiresRemark {
 		return false
 	}
 	return strings.TrimSpace(b.remarkField.Text()) == ""

@@ -25,21 +25,21 @@ var opinionDeadline = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.VietnamTimeZo
 // opinionBallot returns a request for a written opinion.
 func opinionBallot() votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
-		v.Vote, v.IsWrittenOpinion, v.Deadline, v.HasDeadline, v.RemainingTime, v.Mode = "o1", true, opinionDeadline, true, 72*time.Hour, poll.NamedAfterResult
+		v.Vote, v.IsWrittenOpinion, v.Deadline, v.HasDeadline, v.RemainingTime, v.Mode = "o1", true, opinionDeadline, true, 72*time.Hour, poll.NamesShownAfterResult
 		v.Question, v.Choices = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc", nil
 		for _, o := range poll.StandardAnswers(poll.AnswerSetOpinion, true) {
-			v.Choices = append(v.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side, Remark: o.Remark})
+			v.Choices = append(v.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side, RequiresRemark: o.Remark})
 		}
 	})
 }
 
 func sentOpinionRow() votes.VoteRow {
 	r := openVoteRow()
-	r.IsWrittenOpinion, r.Deadline, r.Mode, r.CanCancel = true, opinionDeadline, poll.NamedAfterResult, true
+	r.IsWrittenOpinion, r.Deadline, r.Mode, r.CanCancel = true, opinionDeadline, poll.NamesShownAfterResult, true
 	return r
 }
 
-func TestOpinionStartsMinimized(t *testing.T) {
+func TestOpinionRequestIsFirstShownMinimized(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	if b.IsModal() || !showsText(canvas, i18n.T("vote.ahead.asked")) {
@@ -92,7 +92,7 @@ func TestOpinionDraftSurvivesRestart(t *testing.T) {
 		secret := modifiedCopy(opinionBallot(), func(v *votes.BallotView) { v.Mode, v.Vote = poll.Secret, "o2" })
 		d.views = []votes.BallotView{secret}
 		b, _ = showBallot(t, d, lightTheme, tabletSize)
-		b.choose([]int{1})
+		b.selectAndAskToConfirm([]int{1})
 		if len(d.TextsByName) != 0 {
 			t.Errorf("a secret choice is on the device: %v", d.TextsByName)
 		}
@@ -121,14 +121,14 @@ func TestAgreeingNeedsNoRemark(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
 	b, _ := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(opinionBallot().VoteRef)
-	b.choose([]int{0})
+	b.selectAndAskToConfirm([]int{0})
 	b.castBallot()
 	wantCalls(t, d.calls, `cast o1 [0] ""`)
 }
 
-func TestLiveVoteReplacesOpenResult(t *testing.T) {
+func TestLiveVoteReplacesDisplayedResult(t *testing.T) {
 	past := announcedBallot(approvalResult(12, 3, 2), votes.BallotListUnchecked)
-	past.Vote, past.Result.NamedBallots = "past", []votes.Voter{{Name: sampleNames[0], Choice: []poll.Phrase{sampleStandardChoices()[0].Label}}}
+	past.Vote, past.Result.NamedBallots = "past", []votes.VoterWithChoice{{Name: sampleNames[0], Choice: []poll.Phrase{sampleStandardChoices()[0].Label}}}
 	d := &fakeBallotActions{views: []votes.BallotView{past}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(agenda.VoteRef{Vote: "none"})
@@ -217,8 +217,8 @@ func TestOpinionScreenshots(t *testing.T) {
 	}{
 		{"opinion-line", tabletSize, i18n.Vietnamese, lightTheme, nil},
 		{"opinion-phone", phoneSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef) }},
-		{"opinion-reason", tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{1}) }},
-		{"opinion-other-en-dark", tabletSize, i18n.English, darkTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{2}) }},
+		{"opinion-reason", tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.selectAndAskToConfirm([]int{1}) }},
+		{"opinion-other-en-dark", tabletSize, i18n.English, darkTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.selectAndAskToConfirm([]int{2}) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}, o, size)
@@ -237,7 +237,7 @@ func TestOpinionScreenshots(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView()}
 		o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.VietnamTimeZone)
 		d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
-		d.openForm("", votes.VoteForm{Question: opinionBallot().Question, Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult})
+		d.openForm("", votes.VoteForm{Question: opinionBallot().Question, Template: meeting.TemplateWrittenOpinions, Mode: poll.NamesShownAfterResult})
 		canvas.Unfocus()
 		uitest.AssertSnapshot(t, "opinion-form", canvas, nil)
 	})

@@ -64,7 +64,7 @@ func (l *overlay) show(p *overlayPage, minimized bool) {
 	if p.footer != nil {
 		l.footer.Objects = []fyne.CanvasObject{p.footer}
 	}
-	l.content, l.width, l.minimized = widget.Inset(focusRingMargin, focusRingMargin, p.content), p.width, minimized
+	l.content, l.width, l.minimized = widget.WithPadding(focusRingMargin, focusRingMargin, p.content), p.width, minimized
 	l.scroll.SetContentAndScrollToTop(l.content)
 	l.Refresh()
 }
@@ -116,8 +116,8 @@ func (r *overlayRenderer) Layout(size fyne.Size) {
 		y, r.bannerHeight = size.Height-h, h
 	}
 	r.backdrop.Resize(size)
-	r.background.FillColor, r.background.StrokeColor, r.background.StrokeWidth = theme.Color(theme.Background), theme.Color(theme.Separator), 1
-	r.background.CornerRadius = theme.Scaled(theme.Radius)
+	r.background.FillColor, r.background.StrokeColor, r.background.StrokeWidth = theme.Color(theme.Background), theme.Color(theme.SeparatorColor), 1
+	r.background.CornerRadius = theme.Scaled(theme.CornerRadius)
 	if r.minimized {
 		r.background.FillColor, r.background.CornerRadius = theme.Color(theme.AccentBackground), 0
 	}

@@ -20,7 +20,7 @@ import (
 // is announced. The content is as large as fits; what still overflows is paged as slideIndex increases.
 func ProjectorView(v votes.VoteOnProjector, slideIndex int) fyne.CanvasObject {
 	return FitToProjector(slideIndex, projectorTextSizeCount, func(size int) fyne.CanvasObject {
-		return widget.Inset(40, 12, widget.Column(20-4*float32(size), projectorContent(v, size, slideIndex)...))
+		return widget.WithPadding(40, 12, widget.Column(20-4*float32(size), projectorContent(v, size, slideIndex)...))
 	})
 }
 
@@ -38,7 +38,7 @@ func PageIndicator(startIndex, shownCount, total int) []fyne.CanvasObject {
 	if shownCount == total {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.wall_part", startIndex+1, startIndex+shownCount, total), widget.StyleLead.Colored(theme.Accent))}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.wall_part", startIndex+1, startIndex+shownCount, total), widget.StyleCardTitle.Colored(theme.AccentColor))}
 }
 
 // projectorTextSizeCount is the number of content sizes; size 0 is the largest.
@@ -46,7 +46,7 @@ const projectorTextSizeCount = 4
 
 // questionStyle returns the text style of a question for a content size.
 func questionStyle(question string, sizeIndex int) widget.Style {
-	styles := []widget.Style{widget.StyleLargeNumber, widget.StyleTitle, widget.StyleHeading, widget.StyleLead, widget.StyleBody}
+	styles := []widget.Style{widget.StyleLargeNumber, widget.StyleTitle, widget.StyleHeading, widget.StyleCardTitle, widget.StyleBody}
 	if len([]rune(question)) > 70 {
 		sizeIndex++
 	}
@@ -58,20 +58,20 @@ func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int) []fyne
 	switch {
 	case v.Result != nil:
 		title = i18n.T("vote.result_of")
-	case v.State != meeting.Posed:
+	case v.State != meeting.QuestionDisplayed:
 		title = i18n.T("vote.title")
 	}
-	chips := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Colored(theme.Accent)), buildVotingModeChip(v.Mode)}
-	objects := []fyne.CanvasObject{widget.Flow(14, chips...), widget.NewText(v.Question, questionStyle(v.Question, sizeIndex))}
+	chips := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Colored(theme.AccentColor)), buildVotingModeChip(v.Mode)}
+	objects := []fyne.CanvasObject{widget.NewWrappingRow(14, chips...), widget.NewText(v.Question, questionStyle(v.Question, sizeIndex))}
 	switch {
 	case v.Result != nil:
 		objects = append(objects, projectorResult(*v.Result, sizeIndex, slideIndex)...)
 		if v.Result.BallotListDigest != "" {
-			objects = append(objects, widget.NewText(i18n.T("vote.digest", shortDigest(v.Result.BallotListDigest)), widget.StyleSecondary.Colored(theme.Secondary)))
+			objects = append(objects, widget.NewText(i18n.T("vote.digest", shortDigest(v.Result.BallotListDigest)), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 		}
-	case v.State == meeting.Posed:
+	case v.State == meeting.QuestionDisplayed:
 		objects = append(objects, projectorBallotChoiceObjects(v, slideIndex)...)
-	case v.State == meeting.Polling:
+	case v.State == meeting.AcceptingBallots:
 		objects = append(objects, projectorTurnout(v)...)
 	case v.State == meeting.PollClosed && v.Mode == poll.Secret:
 		objects = append(objects, widget.NewText(i18n.T("vote.counting"), widget.StyleHeading))
@@ -106,21 +106,21 @@ func projectorResult(result votes.VoteResult, sizeIndex, slideIndex int) []fyne.
 	}
 	part, from := Paginate(all, limit, slideIndex)
 	result.OptionResults = part
-	return append(PageIndicator(from, len(part), len(all)), resultObjects(result, big, true)...)
+	return append(PageIndicator(from, len(part), len(all)), buildVoteResultContent(result, big, true)...)
 }
 
 // projectorBallotChoiceObjects shows the choices and the required majority.
 func projectorBallotChoiceObjects(v votes.VoteOnProjector, slideIndex int) []fyne.CanvasObject {
-	out := []fyne.CanvasObject{widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
+	out := []fyne.CanvasObject{widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
 	var lines []fyne.CanvasObject
 	part, from := Paginate(v.Choices, maxProjectorChoices, slideIndex)
 	for _, c := range part {
-		tone := appearanceOfSide(c.Side)
+		tone := appearanceOfVoteSide(c.Side)
 		strong, _ := tone.Colors()
 		lines = append(lines, widget.Row(10, -1, widget.NewIcon(tone.Icon(), strong, 30), widget.NewText(translatePhrase(c.Label), widget.StyleHeading.Colored(strong))))
 	}
 	out = append(out, PageIndicator(from, len(part), len(v.Choices))...)
-	return append(out, widget.Flow(28, lines...))
+	return append(out, widget.NewWrappingRow(28, lines...))
 }
 
 // projectorTurnout shows the remaining time and how many have voted, but never their choices.
@@ -128,16 +128,16 @@ func projectorTurnout(v votes.VoteOnProjector) []fyne.CanvasObject {
 	var figures []fyne.CanvasObject
 	if v.HasDeadline {
 		color := theme.Foreground
-		figures = append(figures, statPanel(i18n.FormatDuration(v.RemainingTime), i18n.T("vote.time_left"), color, icons.Clock))
+		figures = append(figures, buildLabeledNumberPanel(i18n.FormatDuration(v.RemainingTime), i18n.T("vote.time_left"), color, icons.Clock))
 	}
-	figures = append(figures, statPanel(strconv.Itoa(v.VotedCount)+" / "+strconv.Itoa(v.VoterCount), i18n.T("vote.have_voted"), theme.Accent, icons.Vote))
-	bar := chart.NewResultBar(40, chart.Segment{Count: v.VotedCount, Appearance: widget.VoteAppearancePlain}, chart.Segment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true})
-	return []fyne.CanvasObject{widget.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
+	figures = append(figures, buildLabeledNumberPanel(strconv.Itoa(v.VotedCount)+" / "+strconv.Itoa(v.VoterCount), i18n.T("vote.have_voted"), theme.AccentColor, icons.Vote))
+	bar := chart.NewResultBar(40, chart.ResultBarSegment{Count: v.VotedCount, Appearance: widget.VoteAppearancePlain}, chart.ResultBarSegment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true})
+	return []fyne.CanvasObject{widget.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
 }
 
-func statPanel(number, label string, color fyne.ThemeColorName, icon icons.Name) fyne.CanvasObject {
+func buildLabeledNumberPanel(number, label string, color fyne.ThemeColorName, icon icons.Name) fyne.CanvasObject {
 	return widget.NewPanel(widget.Column(4, widget.Row(16, 1, widget.NewIcon(icon, color, 44), widget.NewText(number, widget.StyleLargeNumber.Colored(color))),
-		widget.NewText(label, widget.StyleHeading.Colored(theme.Secondary))))
+		widget.NewText(label, widget.StyleHeading.Colored(theme.SecondaryTextColor))))
 }
 
 // shortDigest shortens a digest so that it can be compared by eye.

@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// hasForAndAgainst reports whether the options are "for" and "against".
-func hasForAndAgainst(result votes.VoteResult) bool {
+// hasForAndAgainstOptions reports whether the options are "for" and "against".
+func hasForAndAgainstOptions(result votes.VoteResult) bool {
 	for _, o := range result.OptionResults {
 		if o.Side != "" {
 			return true
@@ -27,30 +27,30 @@ func hasForAndAgainst(result votes.VoteResult) bool {
 	return false
 }
 
-// resultObjects shows a result: the counts as a bar or as lines, and the verdict with its rule. largeText selects
-// large text, and onProjector selects a layout that saves height.
-func resultObjects(result votes.VoteResult, largeText, onProjector bool) []fyne.CanvasObject {
+// buildVoteResultContent shows a result: the counts as a bar or as lines, and the verdict with its rule. largeText
+// selects large text, and onProjector selects a layout that saves height.
+func buildVoteResultContent(result votes.VoteResult, largeText, onProjector bool) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	switch {
-	case hasForAndAgainst(result):
+	case hasForAndAgainstOptions(result):
 		out = append(out, buildApprovalResultBar(result, largeText)...)
 	case len(result.Grades) > 0:
 		out = append(out, buildGradeResultLines(result, onProjector)...)
 	default:
 		out = append(out, buildOptionCountLines(result, largeText)...)
 	}
-	return append(out, verdictPanel(result, largeText))
+	return append(out, buildVoteOutcomePanel(result, largeText))
 }
 
 // buildApprovalResultBar shows for, against and neutral votes as shares of all eligible voters, with a legend.
 func buildApprovalResultBar(result votes.VoteResult, largeText bool) []fyne.CanvasObject {
-	var segments []chart.Segment
+	var segments []chart.ResultBarSegment
 	var legend []fyne.CanvasObject
 	style := widget.StyleStrong
 	if largeText {
 		style = widget.StyleHeading
 	}
-	add := func(s chart.Segment, word string, color fyne.ThemeColorName) {
+	add := func(s chart.ResultBarSegment, word string, color fyne.ThemeColorName) {
 		segments = append(segments, s)
 		entry := []fyne.CanvasObject{widget.NewText(word+" "+strconv.Itoa(s.Count), style.Colored(color))}
 		if !s.IsNonVoters {
@@ -59,41 +59,41 @@ func buildApprovalResultBar(result votes.VoteResult, largeText bool) []fyne.Canv
 		legend = append(legend, widget.Row(6, -1, entry...))
 	}
 	for _, o := range result.OptionResults {
-		tone := appearanceOfSide(o.Side)
+		tone := appearanceOfVoteSide(o.Side)
 		strong, _ := tone.Colors()
-		add(chart.Segment{Count: o.VoteCount, Appearance: tone}, translatePhrase(o.Label), strong)
+		add(chart.ResultBarSegment{Count: o.VoteCount, Appearance: tone}, translatePhrase(o.Label), strong)
 	}
 	if result.NotVotedCount > 0 {
 		silent := i18n.T("vote.silent")
 		if result.IsWrittenOpinion {
 			silent = i18n.T("vote.ahead.silent")
 		}
-		add(chart.Segment{Count: result.NotVotedCount, IsNonVoters: true}, silent, theme.Secondary)
+		add(chart.ResultBarSegment{Count: result.NotVotedCount, IsNonVoters: true}, silent, theme.SecondaryTextColor)
 	}
 	if result.AbsentCount > 0 {
-		add(chart.Segment{Count: result.AbsentCount, IsNonVoters: true}, i18n.T("vote.absent"), theme.Secondary)
+		add(chart.ResultBarSegment{Count: result.AbsentCount, IsNonVoters: true}, i18n.T("vote.absent"), theme.SecondaryTextColor)
 	}
 	height := float32(72)
 	if largeText {
 		height = 112
 	}
-	return []fyne.CanvasObject{chart.NewResultBar(height, segments...), widget.Flow(24, legend...)}
+	return []fyne.CanvasObject{chart.NewResultBar(height, segments...), widget.NewWrappingRow(24, legend...)}
 }
 
 // buildOptionCountLines shows each option's count as a share of the ballots cast.
 func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.CanvasObject {
-	name, figure := widget.StyleStrong, widget.StyleLead
+	name, figure := widget.StyleStrong, widget.StyleCardTitle
 	if largeText {
 		name, figure = widget.StyleHeading, widget.StyleHeading
 	}
 	var lines []fyne.CanvasObject
 	for _, o := range result.OptionResults {
 		bar := widget.NewProgressBar()
-		bar.Set(float32(o.VoteCount)/float32(max(result.BallotCount, 1)), map[bool]fyne.ThemeColorName{true: theme.Positive, false: theme.AbstainColor}[o.Won])
+		bar.Set(float32(o.VoteCount)/float32(max(result.BallotCount, 1)), map[bool]fyne.ThemeColorName{true: theme.PositiveColor, false: theme.AbstainColor}[o.Won])
 		head := []fyne.CanvasObject{widget.NewText(translatePhrase(o.Label), name)}
 		stretch := 0
 		if o.Won {
-			head, stretch = append([]fyne.CanvasObject{widget.NewIcon(icons.CircleCheck, theme.Positive, 26)}, head...), 1
+			head, stretch = append([]fyne.CanvasObject{widget.NewIcon(icons.CircleCheck, theme.PositiveColor, 26)}, head...), 1
 		}
 		head = append(head, widget.NewText(strconv.Itoa(o.VoteCount), figure))
 		lines = append(lines, widget.Column(4, widget.Row(10, stretch, head...), bar))
@@ -117,22 +117,22 @@ func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.Can
 		legend = append(legend, widget.Row(6, -1, widget.NewIcon(toneAt(g).Icon(), strong, 24), widget.NewText(translatePhrase(grade.Label), widget.StyleStrong.Colored(strong))))
 	}
 	if onProjector {
-		lines = append(lines, widget.Flow(24, legend...))
+		lines = append(lines, widget.NewWrappingRow(24, legend...))
 	}
 	for _, o := range result.OptionResults {
 		var parts []string
-		segments := make([]chart.Segment, 0, len(o.CountByGrade))
+		segments := make([]chart.ResultBarSegment, 0, len(o.CountByGrade))
 		for g, n := range o.CountByGrade {
-			segments = append(segments, chart.Segment{Count: n, Appearance: toneAt(g)})
+			segments = append(segments, chart.ResultBarSegment{Count: n, Appearance: toneAt(g)})
 			if g < len(result.Grades) {
 				parts = append(parts, translatePhrase(result.Grades[g].Label)+" "+strconv.Itoa(n))
 			}
 		}
 		head := []fyne.CanvasObject{widget.NewText(translatePhrase(o.Label), widget.StyleStrong)}
-		if o.ConsequenceKey != "" {
-			head = append(head, widget.NewChip(i18n.T("vote.mark."+o.ConsequenceKey), widget.ChipNotice))
+		if o.ConsequenceTranslationKey != "" {
+			head = append(head, widget.NewChip(i18n.T("vote.mark."+o.ConsequenceTranslationKey), widget.ChipNotice))
 		}
-		objects := []fyne.CanvasObject{widget.Flow(12, head...), chart.NewResultBar(44, segments...)}
+		objects := []fyne.CanvasObject{widget.NewWrappingRow(12, head...), chart.NewResultBar(44, segments...)}
 		if !onProjector {
 			objects = append(objects, widget.NewText(strings.Join(parts, " · "), widget.StyleSecondary))
 		}
@@ -141,14 +141,14 @@ func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.Can
 	return []fyne.CanvasObject{widget.Column(12, lines...)}
 }
 
-// verdictPanel states the outcome in one sentence, with the rule that applied.
-func verdictPanel(result votes.VoteResult, largeText bool) fyne.CanvasObject {
-	color, fill, icon := theme.Secondary, theme.GreyBackground, icons.Info
+// buildVoteOutcomePanel states the outcome in one sentence, with the rule that applied.
+func buildVoteOutcomePanel(result votes.VoteResult, largeText bool) fyne.CanvasObject {
+	color, fill, icon := theme.SecondaryTextColor, theme.GreyBackground, icons.Info
 	switch result.Verdict {
 	case poll.Passed:
-		color, fill, icon = theme.Positive, theme.PositiveBackground, icons.CircleCheck
+		color, fill, icon = theme.PositiveColor, theme.PositiveBackground, icons.CircleCheck
 	case poll.Failed:
-		color, fill, icon = theme.Negative, theme.NegativeBackground, icons.X
+		color, fill, icon = theme.NegativeColor, theme.NegativeBackground, icons.X
 	case poll.Undecided:
 		color, fill, icon = theme.NoticeColor, theme.NoticeBackground, icons.TriangleAlert
 	case poll.NonBinding:

@@ -33,7 +33,7 @@ func showBallot(t *testing.T, actions *fakeBallotActions, o theme.Options, size 
 	t.Helper()
 	uitest.App(o)
 	b := NewBallot(actions, actions)
-	page := widget.Inset(24, 24, widget.NewText(strings.Repeat("Trang tài liệu đang đọc. ", 60), widget.StyleBody))
+	page := widget.WithPadding(24, 24, widget.NewText(strings.Repeat("Trang tài liệu đang đọc. ", 60), widget.StyleBody))
 	w := test.NewTempWindow(t, container.NewStack(container.NewClip(page), b.Object()))
 	w.SetPadded(false)
 	w.Resize(size)
@@ -61,16 +61,16 @@ func TestBallotScreenshots(t *testing.T) {
 		{"open-200", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, largeText, nil},
 		{"open-phone-200-en", one(newlyOpenedBallot()), phoneSize, i18n.English, largeText, nil},
 		{"secret-reminded", change(func(v *votes.BallotView) { v.Mode, v.ReminderCount = poll.Secret, 1 }), tabletSize, i18n.Vietnamese, lightTheme, nil},
-		{"confirm", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.choose([]int{0}) }},
-		{"confirm-secret-phone", change(func(v *votes.BallotView) { v.Mode = poll.Secret }), phoneSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.choose([]int{1}) }},
-		{"confirm-remark-en", change(func(v *votes.BallotView) { v.AllowsRemarks = true }), tabletSize, i18n.English, lightTheme, func(b *Ballot) { b.choose([]int{2}) }},
-		{"counted", one(votedBallot(votes.BallotSending, poll.NamedLive)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
-		{"counted-secret-phone-en", one(votedBallot(votes.BallotSending, poll.Secret)), phoneSize, i18n.English, lightTheme, switchToView(votedBallot(votes.BallotCounted, poll.Secret))},
-		{"counted-200", one(votedBallot(votes.BallotSending, poll.NamedLive)), tabletSize, i18n.Vietnamese, largeText, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
-		{"waiting", one(modifiedCopy(votedBallot(votes.BallotWaiting, poll.NamedLive), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), tabletSize, i18n.Vietnamese, lightTheme, nil},
-		{"waiting-phone-200", one(modifiedCopy(votedBallot(votes.BallotWaiting, poll.Secret), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), phoneSize, i18n.Vietnamese, largeText, nil},
-		{"late", one(votedBallot(votes.BallotSending, poll.NamedLive)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotLate, poll.NamedLive), func(v *votes.BallotView) { v.State, v.MayChangeBallot = meeting.PollClosed, false }))},
-		{"away-en", one(newlyOpenedBallot()), tabletSize, i18n.English, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotOnOtherDevice, poll.Secret), func(v *votes.BallotView) { v.OwnBallot = nil }))},
+		{"confirm", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.selectAndAskToConfirm([]int{0}) }},
+		{"confirm-secret-phone", change(func(v *votes.BallotView) { v.Mode = poll.Secret }), phoneSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.selectAndAskToConfirm([]int{1}) }},
+		{"confirm-remark-en", change(func(v *votes.BallotView) { v.AllowsRemarks = true }), tabletSize, i18n.English, lightTheme, func(b *Ballot) { b.selectAndAskToConfirm([]int{2}) }},
+		{"counted", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownWhileVoting)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownWhileVoting))},
+		{"counted-secret-phone-en", one(ballotViewAfterVoting(votes.BallotSending, poll.Secret)), phoneSize, i18n.English, lightTheme, switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.Secret))},
+		{"counted-200", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownWhileVoting)), tabletSize, i18n.Vietnamese, largeText, switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownWhileVoting))},
+		{"waiting", one(modifiedCopy(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownWhileVoting), func(v *votes.BallotView) { v.Status.ConnState = session.ConnOffline })), tabletSize, i18n.Vietnamese, lightTheme, nil},
+		{"waiting-phone-200", one(modifiedCopy(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.Secret), func(v *votes.BallotView) { v.Status.ConnState = session.ConnOffline })), phoneSize, i18n.Vietnamese, largeText, nil},
+		{"late", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownWhileVoting)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownWhileVoting), func(v *votes.BallotView) { v.State, v.MayChangeBallot = meeting.PollClosed, false }))},
+		{"away-en", one(newlyOpenedBallot()), tabletSize, i18n.English, lightTheme, switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotOnOtherDevice, poll.Secret), func(v *votes.BallotView) { v.OwnBallot = nil }))},
 		{"ended", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.State, v.MayVote = meeting.PollClosed, false }))},
 		{"election", one(electionBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.toggleChoice(0); b.toggleChoice(2) }},
 		{"election-phone-200", one(electionBallot()), phoneSize, i18n.Vietnamese, largeText, nil},
@@ -93,7 +93,7 @@ func TestBallotScreenshots(t *testing.T) {
 }
 
 func announcedBallot(r *votes.VoteResult, check votes.BallotListCheck) votes.BallotView {
-	return modifiedCopy(votedBallot(votes.BallotCounted, poll.Secret), func(v *votes.BallotView) { v.State, v.Result, v.BallotListCheck = meeting.Announced, r, check })
+	return modifiedCopy(ballotViewAfterVoting(votes.BallotCounted, poll.Secret), func(v *votes.BallotView) { v.State, v.Result, v.BallotListCheck = meeting.Announced, r, check })
 }
 
 // switchToView returns a function that replaces the vote's view and refreshes the ballot.
@@ -108,7 +108,7 @@ func TestProjectorScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	hall := fyne.NewSize(1920, 1080)
 	shown := func(f func(*votes.VoteOnProjector)) votes.VoteOnProjector {
-		v := votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Polling, Choices: sampleStandardChoices(), Threshold: committeePoll(poll.NamedLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)),
+		v := votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.NamesShownWhileVoting, State: meeting.AcceptingBallots, Choices: sampleStandardChoices(), Threshold: committeePoll(poll.NamesShownWhileVoting).DescribeRequiredVotes(sampleVoterRoll(19, 2)),
 			HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 14, VoterCount: 19}
 		f(&v)
 		return v
@@ -123,7 +123,7 @@ func TestProjectorScreenshots(t *testing.T) {
 		language i18n.Language
 		scale    float32
 	}{
-		{"hall-posed", shown(func(v *votes.VoteOnProjector) { v.State = meeting.Posed }), hall, i18n.Vietnamese, 1.6},
+		{"hall-posed", shown(func(v *votes.VoteOnProjector) { v.State = meeting.QuestionDisplayed }), hall, i18n.Vietnamese, 1.6},
 		{"hall-polling", shown(func(*votes.VoteOnProjector) {}), hall, i18n.Vietnamese, 1.6},
 		{"hall-polling-en", shown(func(v *votes.VoteOnProjector) { v.HasDeadline, v.Mode = false, poll.Secret }), hall, i18n.English, 1.6},
 		{"hall-passed", shown(done(approvalResult(12, 3, 2), poll.Secret)), hall, i18n.Vietnamese, 1.6},

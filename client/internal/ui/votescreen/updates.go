@@ -6,9 +6,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// voteUpdates tracks the outcomes of the votes that the user has seen. It keeps only the newest unseen outcome. Older
-// results are available from the agenda.
-type voteUpdates struct {
+// voteOutcomeTracker tracks the outcomes of the votes that the user has seen. It keeps only the newest unseen outcome.
+// Older results are available from the agenda.
+type voteOutcomeTracker struct {
 	voteWithUnseenUpdate agenda.VoteRef
 	trackedVotes         map[agenda.VoteRef]trackedVote
 }
@@ -20,10 +20,12 @@ type trackedVote struct {
 	ballotListCheck votes.BallotListCheck
 }
 
-func (u *voteUpdates) hasUnseenUpdate() bool { return u.voteWithUnseenUpdate != agenda.VoteRef{} }
+func (u *voteOutcomeTracker) hasUnseenUpdate() bool {
+	return u.voteWithUnseenUpdate != agenda.VoteRef{}
+}
 
 // track starts tracking a vote when it is first shown.
-func (u *voteUpdates) track(v votes.BallotView) {
+func (u *voteOutcomeTracker) track(v votes.BallotView) {
 	if u.trackedVotes == nil {
 		u.trackedVotes = map[agenda.VoteRef]trackedVote{}
 	}
@@ -34,7 +36,7 @@ func (u *voteUpdates) track(v votes.BallotView) {
 
 // update detects what changed in the tracked votes since the last call. If several have an outcome, the latest vote
 // becomes pending.
-func (u *voteUpdates) update(actions BallotActions) {
+func (u *voteOutcomeTracker) update(actions BallotActions) {
 	newest := -1
 	for at, p := range u.trackedVotes {
 		v, ok := actions.Ballot(at)
@@ -51,7 +53,7 @@ func (u *voteUpdates) update(actions BallotActions) {
 }
 
 // markSeen clears the pending update of a vote.
-func (u *voteUpdates) markSeen(vote agenda.VoteRef) {
+func (u *voteOutcomeTracker) markSeen(vote agenda.VoteRef) {
 	if u.voteWithUnseenUpdate == vote {
 		u.voteWithUnseenUpdate = agenda.VoteRef{}
 	}

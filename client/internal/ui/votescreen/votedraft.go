@@ -17,7 +17,7 @@ type voteDraft struct {
 	Seats, Page string
 }
 
-func (d *SecretaryPanel) draftKey(vote meeting.VoteID) string {
+func (d *SecretaryPanel) draftStorageKey(vote meeting.VoteID) string {
 	return "vote/" + d.meetingID + "/" + string(d.item.ID) + "/" + string(vote)
 }
 
@@ -25,7 +25,7 @@ func (d *SecretaryPanel) draftKey(vote meeting.VoteID) string {
 func (d *SecretaryPanel) loadDraft(vote meeting.VoteID, f votes.VoteForm) (out voteDraft) {
 	before, _ := json.Marshal(f)
 	var stored voteDraft
-	if json.Unmarshal([]byte(d.chairPanel.draftStore.LoadDraft(d.draftKey(vote))), &stored) == nil && (vote == "" || string(stored.Before) == string(before)) {
+	if json.Unmarshal([]byte(d.chairPanel.draftStore.LoadDraft(d.draftStorageKey(vote))), &stored) == nil && (vote == "" || string(stored.Before) == string(before)) {
 		if stored.Form.Settings != nil {
 			stored.Before = before
 			return stored
@@ -34,8 +34,8 @@ func (d *SecretaryPanel) loadDraft(vote meeting.VoteID, f votes.VoteForm) (out v
 	return voteDraft{Before: before, Form: f}
 }
 
-// trackFields stores the draft whenever the user types in one of the fields.
-func (v *voteForm) trackFields(fields ...*input.TextField) {
+// storeDraftWhenFieldsChange stores the draft whenever the user types in one of the fields.
+func (v *voteForm) storeDraftWhenFieldsChange(fields ...*input.TextField) {
 	for _, f := range fields {
 		f.OnEdited(v.storeDraft)
 	}
@@ -46,17 +46,17 @@ func (v *voteForm) storeDraft() {
 	if v.page == nil {
 		return // the form is still being built
 	}
-	now := voteDraft{Before: v.originalJSON, Form: v.form, Seats: v.seatCountField.Text(), Page: v.pageNumberField.Text()}
+	now := voteDraft{Before: v.voteJSONBeforeEditing, Form: v.form, Seats: v.seatCountField.Text(), Page: v.pageNumberField.Text()}
 	now.Form.Question, now.Form.Options = v.questionField.Text(), nil
 	for _, o := range v.optionFields {
 		now.Form.Options = append(now.Form.Options, o.Text())
 	}
 	if data, err := json.Marshal(now); err == nil {
-		v.secretaryPanel.chairPanel.draftStore.SaveDraft(v.secretaryPanel.draftKey(v.vote), string(data))
+		v.secretaryPanel.chairPanel.draftStore.SaveDraft(v.secretaryPanel.draftStorageKey(v.vote), string(data))
 	}
 }
 
 // deleteDraft removes the draft after the form is saved or cancelled.
 func (v *voteForm) deleteDraft() {
-	v.secretaryPanel.chairPanel.draftStore.SaveDraft(v.secretaryPanel.draftKey(v.vote), "")
+	v.secretaryPanel.chairPanel.draftStore.SaveDraft(v.secretaryPanel.draftStorageKey(v.vote), "")
 }

@@ -22,10 +22,10 @@ func TestVoteFormDraftSurvivesRestart(t *testing.T) {
 	if len(o.TextsByName) != 0 {
 		t.Errorf("nothing is written, and the device keeps %v", o.TextsByName)
 	}
-	fieldOf(t, c, "vote.desk.question").SetText("Thông qua phương án s")
+	findFieldByLabel(t, c, "vote.desk.question").SetText("Thông qua phương án s")
 	tapLabel(t, c, i18n.T("vote.mode."+string(poll.Secret)))
 	c = open("", resolutionForm())
-	if got := fieldOf(t, c, "vote.desk.question").Text(); got != "Thông qua phương án s" {
+	if got := findFieldByLabel(t, c, "vote.desk.question").Text(); got != "Thông qua phương án s" {
 		t.Fatalf("%q is left of what was written", got)
 	}
 	tapButton(t, c, "common.save")
@@ -36,10 +36,10 @@ func TestVoteFormDraftSurvivesRestart(t *testing.T) {
 		t.Errorf("it is prepared, and the device keeps %v", o.TextsByName)
 	}
 	c = open("v1", resolutionForm())
-	fieldOf(t, c, "vote.desk.question").SetText("Câu hỏi cũ")
+	findFieldByLabel(t, c, "vote.desk.question").SetText("Câu hỏi cũ")
 	changed := resolutionForm()
 	changed.Question = "Câu hỏi của người khác"
-	if got := fieldOf(t, open("v1", changed), "vote.desk.question").Text(); got != changed.Question {
+	if got := findFieldByLabel(t, open("v1", changed), "vote.desk.question").Text(); got != changed.Question {
 		t.Errorf("%q stands over what somebody else has changed", got)
 	}
 }
@@ -51,8 +51,8 @@ func TestReasonAndTallyDraftsSurviveRestart(t *testing.T) {
 		ch.openCancelForm(o.view.Votes[0])
 		return c
 	}
-	fieldOf(t, ask(), "vote.chair.cancel_reason").SetText("Chưa đủ tài l")
-	if got := fieldOf(t, ask(), "vote.chair.cancel_reason").Text(); got != "Chưa đủ tài l" {
+	findFieldByLabel(t, ask(), "vote.chair.cancel_reason").SetText("Chưa đủ tài l")
+	if got := findFieldByLabel(t, ask(), "vote.chair.cancel_reason").Text(); got != "Chưa đủ tài l" {
 		t.Errorf("%q is left of the reason", got)
 	}
 	count := func() fyne.Canvas {

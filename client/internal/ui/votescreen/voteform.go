@@ -20,24 +20,24 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// timeLimitSeconds lists the time limits offered, in seconds.
-var timeLimitSeconds = []int{0, 60, 180, 300, 600}
+// timeLimitChoicesInSeconds lists the time limits offered, in seconds.
+var timeLimitChoicesInSeconds = []int{0, 60, 180, 300, 600}
 
 // voteForm is the form that creates or edits a vote.
 type voteForm struct {
-	secretaryPanel  *SecretaryPanel
-	vote            meeting.VoteID
-	form            votes.VoteForm
-	questionField   *input.TextField
-	optionFields    []*input.TextField
-	seatCountField  *input.TextField
-	pageNumberField *input.TextField // page of the document
-	showAdvanced    bool             // the advanced settings are shown
-	body            *pane.Component
-	errorBanner     *pane.Component
-	page            fyne.CanvasObject
-	buildSeq        int             // incremented to force a rebuild of body
-	originalJSON    json.RawMessage // the vote before editing
+	secretaryPanel        *SecretaryPanel
+	vote                  meeting.VoteID
+	form                  votes.VoteForm
+	questionField         *input.TextField
+	optionFields          []*input.TextField
+	seatCountField        *input.TextField
+	pageNumberField       *input.TextField // page of the document
+	showAdvanced          bool             // the advanced settings are shown
+	body                  *pane.Component
+	errorBanner           *pane.Component
+	page                  fyne.CanvasObject
+	rebuildCounter        int             // incremented to force a rebuild of body
+	voteJSONBeforeEditing json.RawMessage // the vote before editing
 }
 
 func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
@@ -47,7 +47,7 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	}
 	stored := d.loadDraft(vote, f)
 	f = stored.Form
-	v := &voteForm{secretaryPanel: d, vote: vote, form: f, originalJSON: stored.Before, body: pane.NewComponent(), errorBanner: pane.NewComponent()}
+	v := &voteForm{secretaryPanel: d, vote: vote, form: f, voteJSONBeforeEditing: stored.Before, body: pane.NewComponent(), errorBanner: pane.NewComponent()}
 	v.questionField = input.NewTextArea(i18n.T("vote.desk.question"), i18n.T("vote.desk.question_hint"), 3)
 	v.questionField.SetText(f.Question)
 	v.questionField.OnCancelled = v.closeForm
@@ -64,9 +64,9 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	for _, o := range f.Options {
 		v.addOption(o)
 	}
-	v.trackFields(v.questionField, v.seatCountField, v.pageNumberField)
+	v.storeDraftWhenFieldsChange(v.questionField, v.seatCountField, v.pageNumberField)
 	v.rebuild()
-	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { v.deleteDraft(); v.closeForm() }), widget.NewButton(i18n.T("common.save"), widget.Filled, v.save))
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { v.deleteDraft(); v.closeForm() }), widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save))
 	title := i18n.T("vote.desk.add")
 	if vote != "" {
 		title = i18n.T("vote.desk.edit")
@@ -84,7 +84,7 @@ func (v *voteForm) closeForm() { v.secretaryPanel.stack.Back() }
 func (v *voteForm) addOption(text string) {
 	f := input.NewTextField(v.optionLabel(len(v.optionFields)), "")
 	f.SetText(text)
-	v.trackFields(f)
+	v.storeDraftWhenFieldsChange(f)
 	v.optionFields = append(v.optionFields, f)
 }
 
@@ -97,18 +97,18 @@ func (v *voteForm) optionLabel(i int) string {
 
 // rebuild builds the fields below the question for the selected template.
 func (v *voteForm) rebuild() {
-	v.buildSeq++
+	v.rebuildCounter++
 	for v.form.Template.NeedsOptions() && len(v.optionFields) < 2 {
 		v.addOption("")
 	}
-	v.body.RebuildIfChanged(v.buildSeq, func() fyne.CanvasObject {
+	v.body.RebuildIfChanged(v.rebuildCounter, func() fyne.CanvasObject {
 		objects := append([]fyne.CanvasObject{v.templateSection()}, v.ruleSection()...)
 		if v.form.Template.NeedsOptions() {
 			objects = append(objects, widget.NewText(i18n.T("vote.desk.options"), widget.StyleStrong))
 			for _, o := range v.optionFields {
 				objects = append(objects, o)
 			}
-			objects = append(objects, widget.Flow(8, widget.NewButton(i18n.T("vote.desk.more_options"), widget.Outlined, func() { v.addOption(""); v.rebuild() }).WithIcon(icons.Plus)))
+			objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.desk.more_options"), widget.ButtonOutlined, func() { v.addOption(""); v.rebuild() }).WithIcon(icons.Plus)))
 		}
 		if v.form.Template.IsElection() {
 			objects = append(objects, v.seatCountField)
@@ -136,10 +136,10 @@ func radioGroup(label string, labels []string, chosen int, pick func(i int)) fyn
 		if i == chosen {
 			icon = icons.CircleCheck
 		}
-		b := widget.NewButton(l, widget.Outlined, func() { pick(i) }).WithIcon(icon)
+		b := widget.NewButton(l, widget.ButtonOutlined, func() { pick(i) }).WithIcon(icon)
 		objects[i] = b
 	}
-	return widget.Column(4, widget.NewText(label, widget.StyleStrong), widget.Flow(8, objects...))
+	return widget.Column(4, widget.NewText(label, widget.StyleStrong), widget.NewWrappingRow(8, objects...))
 }
 
 // templateSection shows the vote's template and opens the template picker.
@@ -154,7 +154,7 @@ func (v *voteForm) pickTemplate() {
 	leave := func() { stack.Back() }
 	var cards []fyne.CanvasObject
 	for _, t := range votes.Templates() {
-		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: t == v.form.Template}, Title: i18n.T("vote.template." + string(t)), Subtitle: translatePhrase(t.Threshold())},
+		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: t == v.form.Template}, Title: i18n.T("vote.template." + string(t)), Subtitle: translatePhrase(t.Threshold())},
 			func() {
 				leave()
 				v.setTemplate(t)
@@ -169,8 +169,8 @@ func (v *voteForm) setTemplate(t votes.Template) {
 		return
 	}
 	choices := t.DefaultSettings(t.DefaultMode())
-	if v.form.Settings.Electors == meeting.Named {
-		choices.Electors, choices.NamedVoters = meeting.Named, v.form.Settings.NamedVoters
+	if v.form.Settings.Electors == meeting.NamedElectors {
+		choices.Electors, choices.NamedVoters = meeting.NamedElectors, v.form.Settings.NamedVoters
 	}
 	v.form.Template, v.form.Mode, v.form.Settings = t, t.DefaultMode(), &choices
 	for i, o := range v.optionFields {
@@ -180,7 +180,7 @@ func (v *voteForm) setTemplate(t votes.Template) {
 }
 
 func (v *voteForm) modeSection() fyne.CanvasObject {
-	all := []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret}
+	all := []poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult, poll.Secret}
 	labels := make([]string, len(all))
 	for i, m := range all {
 		labels[i] = i18n.T("vote.mode." + string(m))
@@ -195,7 +195,7 @@ func (v *voteForm) modeSection() fyne.CanvasObject {
 
 // timeLimitSection offers the standard time limits, plus the current one if it differs.
 func (v *voteForm) timeLimitSection() fyne.CanvasObject {
-	all := timeLimitSeconds
+	all := timeLimitChoicesInSeconds
 	if !slices.Contains(all, v.form.TimeLimitSeconds) {
 		all = append(slices.Clone(all), v.form.TimeLimitSeconds)
 	}
@@ -263,7 +263,7 @@ func missingOptionsText(f votes.VoteForm) string {
 	switch {
 	case len(f.Options) == 0:
 		return i18n.T("vote.desk.need_option")
-	case len(f.Options) < 2 && f.Template != meeting.TemplateConfidence:
+	case len(f.Options) < 2 && f.Template != meeting.TemplateVoteOfConfidence:
 		return i18n.T("vote.desk.need_options")
 	}
 	return ""

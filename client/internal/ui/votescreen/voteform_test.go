@@ -20,7 +20,7 @@ import (
 
 // testItem returns the agenda item whose votes are prepared.
 func testItem() agenda.ItemRow {
-	return agenda.ItemRow{ID: "i2", Number: "2", Readable: true, Documents: []agenda.DocumentRow{
+	return agenda.ItemRow{ID: "i2", Number: "2", CanReadDocuments: true, Documents: []agenda.DocumentRow{
 		{Item: "i2", ID: "d1", Title: "Tờ trình về dự toán ngân sách địa phương năm 2027", Version: 2, PageCount: 12},
 		{Item: "i2", ID: "d2", Title: "Dự thảo Nghị quyết", Version: 1, PageCount: 4}}}
 }
@@ -66,11 +66,11 @@ func submitForm(t *testing.T, f votes.VoteForm, fill func(c fyne.Canvas)) (sent 
 }
 
 func resolutionForm() votes.VoteForm {
-	return votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Mode: poll.NamedLive}
+	return votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting}
 }
 
 func TestVoteFormOffersEverySetting(t *testing.T) {
-	usual := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamedLive)
+	usual := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamesShownWhileVoting)
 	for _, c := range []struct {
 		name string
 		form votes.VoteForm
@@ -80,14 +80,14 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 		{"as proposed", resolutionForm(), func(fyne.Canvas) {}, func(*votes.VoteForm) {}},
 		{"about a page", resolutionForm(), func(c fyne.Canvas) {
 			pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
-			fieldOf(t, c, "vote.desk.page").SetText(" 3 ")
+			findFieldByLabel(t, c, "vote.desk.page").SetText(" 3 ")
 		}, func(f *votes.VoteForm) { f.Document, f.Page = "d2", 3 }},
 		{"about a document", resolutionForm(), func(c fyne.Canvas) { pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết") },
 			func(f *votes.VoteForm) { f.Document = "d2" }},
 		{"other answers", resolutionForm(), func(c fyne.Canvas) {
 			tapButton(t, c, "vote.desk.more")
 			tapLabel(t, c, "Đồng ý / Không đồng ý / Phiếu trắng")
-		}, func(f *votes.VoteForm) { f.Settings.AnswerSet = poll.AnswerSetCouncil }},
+		}, func(f *votes.VoteForm) { f.Settings.AnswerSetName = poll.AnswerSetCouncil }},
 		{"named people", resolutionForm(), func(c fyne.Canvas) {
 			tapButton(t, c, "vote.desk.more")
 			tapButton(t, c, "vote.electors.named")
@@ -96,7 +96,7 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 			tapCard(t, c, sampleNames[0])
 			tapCard(t, c, sampleNames[4])
 		}, func(f *votes.VoteForm) {
-			f.Settings.Electors, f.Settings.NamedVoters = meeting.Named, []meeting.PersonID{"p3", "p4"}
+			f.Settings.Electors, f.Settings.NamedVoters = meeting.NamedElectors, []meeting.PersonID{"p3", "p4"}
 		}},
 		{"switches", resolutionForm(), func(c fyne.Canvas) {
 			tapButton(t, c, "vote.desk.more")
@@ -114,15 +114,15 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 		{"in secret", resolutionForm(), func(c fyne.Canvas) { tapButton(t, c, "vote.mode.secret") },
 			func(f *votes.VoteForm) { f.Mode, f.Settings.AllowChanges = poll.Secret, false }},
 		{"in secret and back", resolutionForm(), func(c fyne.Canvas) { tapButton(t, c, "vote.mode.secret"); tapButton(t, c, "vote.mode.after") },
-			func(f *votes.VoteForm) { f.Mode = poll.NamedAfterResult }},
+			func(f *votes.VoteForm) { f.Mode = poll.NamesShownAfterResult }},
 		{"another kind keeps the people", resolutionForm(), func(c fyne.Canvas) {
 			tapButton(t, c, "vote.desk.more")
 			tapButton(t, c, "vote.electors.named")
 			tapCard(t, c, sampleNames[1])
 			pickFromList(t, c, "vote.template.resolution", "vote.template.straw")
 		}, func(f *votes.VoteForm) {
-			f.Template, f.Mode = meeting.TemplateStraw, poll.NamedAfterResult
-			f.Settings.Electors, f.Settings.NamedVoters = meeting.Named, []meeting.PersonID{"p1"}
+			f.Template, f.Mode = meeting.TemplateNonBindingPoll, poll.NamesShownAfterResult
+			f.Settings.Electors, f.Settings.NamedVoters = meeting.NamedElectors, []meeting.PersonID{"p1"}
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -145,11 +145,11 @@ func TestVoteFormValidation(t *testing.T) {
 	}{
 		{"a page beyond the document", i18n.T("vote.desk.page_range", 4), func(c fyne.Canvas) {
 			pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
-			fieldOf(t, c, "vote.desk.page").SetText("5")
+			findFieldByLabel(t, c, "vote.desk.page").SetText("5")
 		}},
 		{"no number of a page", i18n.T("vote.desk.page_range", 4), func(c fyne.Canvas) {
 			pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
-			fieldOf(t, c, "vote.desk.page").SetText("ba")
+			findFieldByLabel(t, c, "vote.desk.page").SetText("ba")
 		}},
 		{"nobody who votes", i18n.T("vote.desk.need_elector"), func(c fyne.Canvas) {
 			tapButton(t, c, "vote.desk.more")
@@ -193,7 +193,7 @@ func TestVoteFormDropsRemovedDocument(t *testing.T) {
 	}
 }
 
-func fieldOf(t *testing.T, c fyne.Canvas, key string) *input.TextField {
+func findFieldByLabel(t *testing.T, c fyne.Canvas, key string) *input.TextField {
 	t.Helper()
 	for _, f := range findAll[*input.TextField](c) {
 		if f.Label() == i18n.T(key) {
@@ -219,8 +219,8 @@ func TestVoteFormScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	about := resolutionForm()
 	about.Document, about.Page, about.TimeLimitSeconds = "d1", 4, 180
-	named := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamedLive)
-	named.Electors, named.NamedVoters = meeting.Named, []meeting.PersonID{"p0", "p2"}
+	named := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamesShownWhileVoting)
+	named.Electors, named.NamedVoters = meeting.NamedElectors, []meeting.PersonID{"p0", "p2"}
 	chosen := about
 	chosen.Settings = &named
 	for _, p := range []struct {

@@ -25,16 +25,16 @@ func (c *ChairPanel) allVotesButton() fyne.CanvasObject {
 	if len(c.view.Votes) == 0 {
 		return nil
 	}
-	return widget.Flow(8, widget.NewButton(i18n.T("vote.chair.all", len(c.view.Votes)), widget.Outlined, c.openAllVotes).WithIcon(icons.List))
+	return widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.chair.all", len(c.view.Votes)), widget.ButtonOutlined, c.openAllVotes).WithIcon(icons.List))
 }
 
 // openAllVotes opens the list of all votes of the meeting on top of the console.
 func (c *ChairPanel) openAllVotes() {
-	part := pane.NewFillComponent()
+	part := pane.NewSpaceFillingComponent()
 	refresh := func() bool {
 		rows := make([]votes.VoteRow, len(c.view.Votes))
 		for i, r := range c.view.Votes {
-			if canStartVote(r) || r.State == meeting.Polling {
+			if canStartVote(r) || r.State == meeting.AcceptingBallots {
 				c.actions.RefreshVoteStatus(r.VoteRef)
 			}
 			rows[i] = truncateTimeLeft(r)
@@ -42,8 +42,8 @@ func (c *ChairPanel) openAllVotes() {
 		part.RebuildIfChanged([]any{rows, device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.buildVoteList(rows) })
 		return true
 	}
-	c.lastErr, c.noticeKey = nil, ""
-	c.listButtons = map[listButtonKey]*widget.Button{}
+	c.lastErr, c.successMessageTranslationKey = nil, ""
+	c.cachedVoteListButtons = map[voteListButtonCacheKey]*widget.Button{}
 	refresh()
 	c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 }
@@ -62,26 +62,26 @@ func (c *ChairPanel) buildVoteList(rows []votes.VoteRow) fyne.CanvasObject {
 			item = r.Item
 			objects = append(objects, itemHeader(r, r.Item == c.view.CurrentItem))
 		}
-		objects = append(objects, c.voteListEntry(r))
+		objects = append(objects, c.buildVoteListRow(r))
 	}
 	if len(rows) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("vote.desk.none"), widget.StyleSecondary))
 	}
-	return pane.FormLayout(i18n.T("vote.chair.all", len(rows)), func() { c.stack.Back() }, pane.Footer(nil, c.statusBanners()...), objects...)
+	return pane.FormLayout(i18n.T("vote.chair.all", len(rows)), func() { c.stack.Back() }, pane.FooterWithNotices(nil, c.statusBanners()...), objects...)
 }
 
 // itemHeader returns the heading of an item's votes and marks the current item.
 func itemHeader(vote votes.VoteRow, isCurrent bool) fyne.CanvasObject {
-	head := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", vote.ItemNumber), widget.StyleStrong.Colored(theme.Accent))}
+	head := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", vote.ItemNumber), widget.StyleStrong.Colored(theme.AccentColor))}
 	if isCurrent {
-		head = append(head, widget.NewChip(i18n.T("agenda.running"), widget.ChipLive))
+		head = append(head, widget.NewChip(i18n.T("agenda.running"), widget.ChipInSession))
 	}
-	return widget.Inset(0, 6, widget.Column(2, widget.Flow(8, head...), widget.NewText(vote.ItemTitle, widget.StyleSecondary)))
+	return widget.WithPadding(0, 6, widget.Column(2, widget.NewWrappingRow(8, head...), widget.NewText(vote.ItemTitle, widget.StyleSecondary)))
 }
 
-// voteListEntry builds one entry of the list. A vote that can be started also names the voters without a device and
+// buildVoteListRow builds one entry of the list. A vote that can be started also names the voters without a device and
 // has buttons to start it.
-func (c *ChairPanel) voteListEntry(vote votes.VoteRow) fyne.CanvasObject {
+func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow) fyne.CanvasObject {
 	card := voteCard(vote, func() { c.openVotePage(vote.VoteRef) })
 	if !canStartVote(vote) {
 		return card
@@ -92,39 +92,39 @@ func (c *ChairPanel) voteListEntry(vote votes.VoteRow) fyne.CanvasObject {
 	}
 	var buttons []fyne.CanvasObject
 	add := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) {
-		b := c.listButton(listButtonKey{vote.VoteRef, key, kind}, icon, do)
+		b := c.cachedVoteListButton(voteListButtonCacheKey{vote.VoteRef, key, kind}, icon, do)
 		b.SetEnabled(!vote.HasPendingCommand)
 		buttons = append(buttons, b)
 	}
 	if vote.CanShowQuestion {
-		add("vote.chair.pose", widget.Outlined, icons.Presentation, func() { c.showCommandResult(c.actions.ShowVoteQuestion(vote.VoteRef)) })
+		add("vote.chair.pose", widget.ButtonOutlined, icons.Presentation, func() { c.showCommandResult(c.actions.ShowVoteQuestion(vote.VoteRef)) })
 	}
 	if vote.CanOpen {
-		kind := widget.Outlined
-		if vote.State == meeting.Posed {
-			kind = widget.Filled // the question is already posed, so this is the next step
+		kind := widget.ButtonOutlined
+		if vote.State == meeting.QuestionDisplayed {
+			kind = widget.ButtonFilled // the question is already posed, so this is the next step
 		}
 		add("vote.chair.open", kind, icons.Play, func() { c.confirmOpenVote(vote) })
 	}
-	return widget.Column(8, append(objects, widget.Flow(8, buttons...))...)
+	return widget.Column(8, append(objects, widget.NewWrappingRow(8, buttons...))...)
 }
 
-// listButtonKey identifies a button of the list by its vote, action and style.
-type listButtonKey struct {
-	vote     agenda.VoteRef
-	labelKey string
-	kind     widget.ButtonKind
+// voteListButtonCacheKey identifies a button of the list by its vote, action and style.
+type voteListButtonCacheKey struct {
+	vote                agenda.VoteRef
+	labelTranslationKey string
+	kind                widget.ButtonKind
 }
 
-// listButton returns a button with double-tap protection. The button is reused whenever the list is rebuilt.
-func (c *ChairPanel) listButton(key listButtonKey, icon icons.Name, action func()) *widget.Button {
-	b, ok := c.listButtons[key]
+// cachedVoteListButton returns a button with double-tap protection. The button is reused whenever the list is rebuilt.
+func (c *ChairPanel) cachedVoteListButton(key voteListButtonCacheKey, icon icons.Name, action func()) *widget.Button {
+	b, ok := c.cachedVoteListButtons[key]
 	if !ok {
 		b = widget.NewButton("", key.kind, nil).WithIcon(icon).WithDoubleTapGuard()
-		c.listButtons[key] = b
+		c.cachedVoteListButtons[key] = b
 	}
 	b.OnTapped = action
-	b.SetLabel(i18n.T(key.labelKey))
+	b.SetLabel(i18n.T(key.labelTranslationKey))
 	return b
 }
 
@@ -153,6 +153,6 @@ func didNotPass(vote votes.VoteRow) bool {
 
 // voteCard returns the list card of a vote with its status.
 func voteCard(vote votes.VoteRow, open func()) *widget.Card {
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: vote.State == meeting.Announced && !didNotPass(vote)}, Title: vote.Question,
-		Subtitle: voteSummary(vote), Chips: buildVoteStatusChips(vote), Selected: vote.State == meeting.Polling || vote.State == meeting.Tallied, ShowChevron: true}, open)
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: vote.State == meeting.Announced && !didNotPass(vote)}, Title: vote.Question,
+		Subtitle: voteSummary(vote), Chips: buildVoteStatusChips(vote), Selected: vote.State == meeting.AcceptingBallots || vote.State == meeting.Tallied, ShowChevron: true}, open)
 }

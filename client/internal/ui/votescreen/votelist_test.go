@@ -18,8 +18,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// movedToItem returns a copy of the vote row r that belongs to the given agenda item.
-func movedToItem(r votes.VoteRow, item meeting.ItemID, number, title string, vote meeting.VoteID) votes.VoteRow {
+// copyVoteRowToAgendaItem returns a copy of the vote row r that belongs to the given agenda item.
+func copyVoteRowToAgendaItem(r votes.VoteRow, item meeting.ItemID, number, title string, vote meeting.VoteID) votes.VoteRow {
 	r.Item, r.ItemNumber, r.ItemTitle, r.Vote = item, number, title, vote
 	return r
 }
@@ -28,13 +28,13 @@ func movedToItem(r votes.VoteRow, item meeting.ItemID, number, title string, vot
 func meetingVotes() []votes.VoteRow {
 	const budget, people = "Dự toán ngân sách địa phương năm 2027", "Công tác cán bộ"
 	posed := voteRow(func(r *votes.VoteRow) {
-		r.State, r.CanOpen, r.Question = meeting.Posed, true, "Thông qua Quy chế làm việc của Ủy ban nhân dân"
+		r.State, r.CanOpen, r.Question = meeting.QuestionDisplayed, true, "Thông qua Quy chế làm việc của Ủy ban nhân dân"
 	})
 	other := preparedVoteRow()
 	other.CanOpen, other.Question = true, "Thông qua kế hoạch năm 2027"
 	later := voteRow(func(r *votes.VoteRow) { r.Question, r.CanEdit = "Giới thiệu nhân sự bổ nhiệm", true })
-	return []votes.VoteRow{movedToItem(announcedVoteRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"), movedToItem(posed, "i2", "2", budget, "v1"), movedToItem(other, "i2", "2", budget, "v2"),
-		movedToItem(later, "i7", "7a", people, "v3")}
+	return []votes.VoteRow{copyVoteRowToAgendaItem(announcedVoteRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"), copyVoteRowToAgendaItem(posed, "i2", "2", budget, "v1"), copyVoteRowToAgendaItem(other, "i2", "2", budget, "v2"),
+		copyVoteRowToAgendaItem(later, "i7", "7a", people, "v3")}
 }
 
 func TestVoteListOpensWithOneTap(t *testing.T) {
@@ -73,10 +73,10 @@ func TestVoteListOpensWithOneTap(t *testing.T) {
 	})
 }
 
-func TestVoteListConfirmsOpeningUndecidableVote(t *testing.T) {
+func TestOpeningVoteThatCannotPassNeedsConfirmation(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(voteRow(func(r *votes.VoteRow) {
-			r.State, r.CanOpen, r.CannotPassReason = meeting.Posed, true, poll.LiteralPhrase("too few")
+			r.State, r.CanOpen, r.CannotPassReason = meeting.QuestionDisplayed, true, poll.LiteralPhrase("too few")
 		}))}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.openAllVotes()
@@ -92,7 +92,7 @@ func TestVoteListConfirmsOpeningUndecidableVote(t *testing.T) {
 }
 
 // The list of all votes can also be opened when no agenda item is in progress, and from the secretary's panel.
-func TestVoteListOpensBetweenItemsAndFromDesk(t *testing.T) {
+func TestVoteListOpensWithoutCurrentItemAndFromSecretaryPanel(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(meetingVotes()...)}
 	o.view.CurrentItem = ""
 	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)

@@ -18,14 +18,14 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 	leave := func() { c.stack.Back() }
 	objects := []fyne.CanvasObject{widget.NewText(voter.Name, widget.StyleHeading), widget.NewText(vote.Question, widget.StyleBody)}
 	remark := input.NewTextArea(i18n.T("vote.for.remark"), "", 3)
-	typed := pane.NewDraft(c.draftStore, "remark/"+draftKey(vote.VoteRef)+"/"+string(voter.ID), remark)
+	typed := pane.NewDraft(c.draftStore, "remark/"+opinionDraftStorageKey(vote.VoteRef)+"/"+string(voter.ID), remark)
 	remarks := false
 	for i, choice := range vote.Choices {
-		tone := appearanceOfSide(choice.Side)
-		remarks = remarks || choice.Remark
+		tone := appearanceOfVoteSide(choice.Side)
+		remarks = remarks || choice.RequiresRemark
 		send := func() {
 			b := poll.Ballot{Marks: []int{i}}
-			if choice.Remark {
+			if choice.RequiresRemark {
 				b.Remark = remark.Text()
 			}
 			err := c.actions.CastBallotFor(vote.VoteRef, voter.ID, b)
@@ -35,14 +35,14 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 			leave() // errors are shown on the vote's page
 			c.showCommandResult(err)
 		}
-		objects = append(objects, widget.NewButton(translatePhrase(choice.Label), widget.Outlined, func() {
+		objects = append(objects, widget.NewButton(translatePhrase(choice.Label), widget.ButtonOutlined, func() {
 			c.confirm(widget.Confirmation{Title: i18n.T("vote.for.ask", voter.Name, translatePhrase(choice.Label)), HelpText: i18n.T("vote.for.help"),
 				YesLabel: i18n.T("vote.for.yes"), NoLabel: i18n.T("common.cancel")}, send)
-		}).WithHeight(widget.HeightLarge).WithIcon(tone.Icon()))
+		}).WithHeight(widget.ButtonHeightLarge).WithIcon(tone.Icon()))
 	}
 	if remarks {
 		objects = append(objects[:2:2], append([]fyne.CanvasObject{remark}, objects[2:]...)...)
 	}
-	footer := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { typed.Discard(); leave() }))
+	footer := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { typed.Discard(); leave() }))
 	c.stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.for.title"), leave, footer, objects...)})
 }

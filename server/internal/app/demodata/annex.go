@@ -23,7 +23,7 @@ func writeBudgetAnnexPDF(w io.Writer) error {
 	d.DrawTable(wideBudgetTable(), append(rows, budgetRow("B", customsRevenue, "B")))
 	writeAnnexTable(d, "02", "CÂN ĐỐI THU, CHI NGÂN SÁCH ĐỊA PHƯƠNG NĂM 2027", budgetBalanceRows())
 	writeAnnexTable(d, "03", "CHI ĐẦU TƯ PHÁT TRIỂN VÀ CHI THƯỜNG XUYÊN NĂM 2027 THEO NGUỒN, LĨNH VỰC", spendingCategoryRows())
-	d.NewPageOf(typeset.A3, true)
+	d.NewPageWithSize(typeset.A3, true)
 	writeAgencyAnnex(d)
 	d.NewPage()
 	writeCommuneAnnex(d)
@@ -31,7 +31,7 @@ func writeBudgetAnnexPDF(w io.Writer) error {
 }
 
 func writeAnnexHeading(doc *typeset.Doc, number, title string) {
-	doc.Bookmark("Biểu số "+number+". "+title, 0)
+	doc.AddBookmark("Biểu số "+number+". "+title, 0)
 	doc.Paragraph("Biểu số "+number, typeset.ParagraphStyle{Style: "B", Align: "R", After: 1})
 	doc.Paragraph(title, typeset.ParagraphStyle{Style: "B", Align: "C", After: 0.5})
 	doc.Paragraph("(Kèm theo Tờ trình số 12/TTr-STC ngày 18 tháng 11 năm 2026 của Sở Tài chính)", typeset.ParagraphStyle{Style: "I", Align: "C", After: 3})
@@ -120,9 +120,9 @@ func writeAgencyAnnex(doc *typeset.Doc) {
 	}
 	t.Columns = append(t.Columns, typeset.Column{Width: 62})
 	s := doc.StartTable(t)
-	s.Row(matrixRow("", "TỔNG SỐ", columnSums(cells), "", "B"))
+	s.WriteRow(tableRowWithTotal("", "TỔNG SỐ", columnSums(cells), "", "B"))
 	for i, a := range agencies {
-		s.Row(matrixRow(typeset.Number(int64(i+1)), a.name, cells[i], a.note, ""))
+		s.WriteRow(tableRowWithTotal(typeset.Number(int64(i+1)), a.name, cells[i], a.note, ""))
 	}
 	s.End()
 }
@@ -137,7 +137,7 @@ func columnSums(cells [][]int64) []int64 {
 	return sums
 }
 
-func matrixRow(number, name string, values []int64, note, style string) typeset.Row {
+func tableRowWithTotal(number, name string, values []int64, note, style string) typeset.Row {
 	total := int64(0)
 	for _, v := range values {
 		total += v
@@ -163,13 +163,13 @@ func writeCommuneAnnex(doc *typeset.Doc) {
 	writeAnnexHeading(doc, "05", "DỰ TOÁN CHI NGÂN SÁCH CẤP XÃ NĂM 2027 CHO TỪNG PHƯỜNG, XÃ, ĐẶC KHU")
 	units := communes()
 	heads := []string{"Chi đầu tư phát triển"}
-	amounts := []int64{spendingByLevel[0][1]}
+	amounts := []int64{cityAndCommuneSpending[0][1]}
 	for i, v := range communeRecurrentSpending {
 		if v > 0 {
 			heads, amounts = append(heads, shortCategoryTitles[i]), append(amounts, v)
 		}
 	}
-	heads, amounts = append(heads, "Dự phòng ngân sách"), append(amounts, spendingByLevel[4][1])
+	heads, amounts = append(heads, "Dự phòng ngân sách"), append(amounts, cityAndCommuneSpending[4][1])
 	r := newRandom(505)
 	cells := splitAmountsAmongRows(amounts, len(units), func(row, _ int) float64 {
 		return float64(units[row].population) * (0.85 + 0.3*r.Float64())
@@ -182,9 +182,9 @@ func writeCommuneAnnex(doc *typeset.Doc) {
 	}
 	t.Columns = append(t.Columns, typeset.Column{Title: "Ghi chú", Width: 34})
 	s := doc.StartTable(t)
-	s.Row(matrixRow("", "TỔNG SỐ", columnSums(cells), "", "B"))
+	s.WriteRow(tableRowWithTotal("", "TỔNG SỐ", columnSums(cells), "", "B"))
 	for i, u := range units {
-		s.Row(matrixRow(typeset.Number(int64(i+1)), u.capitalisedName(), cells[i], communeNote(u), ""))
+		s.WriteRow(tableRowWithTotal(typeset.Number(int64(i+1)), u.capitalisedName(), cells[i], communeNote(u), ""))
 	}
 	s.End()
 }

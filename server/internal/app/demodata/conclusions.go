@@ -16,9 +16,9 @@ func writeConclusionsPDF(w io.Writer) error {
 		Superior: cityIssuerLines, Issuer: []string{"VĂN PHÒNG"},
 		Number: "402/TB-VP", Place: CityName, Date: date,
 	})
-	d.Bookmark("Thông báo số 402/TB-VP", 0)
+	d.AddBookmark("Thông báo số 402/TB-VP", 0)
 	d.Title("THÔNG BÁO", "Kết luận của Chủ tịch UBND thành phố "+personNameByKey("tuong"), "tại phiên họp thường kỳ tháng 10 năm 2026")
-	d.Texts(
+	d.WriteParagraphs(
 		"Ngày 27 tháng 10 năm 2026, tại Trụ sở UBND thành phố, Chủ tịch UBND thành phố "+personNameByKey("tuong")+" chủ trì phiên họp thường kỳ tháng 10 năm 2026. "+
 			"Có mặt 18/19 thành viên, vắng có lý do 01 thành viên; dự phiên họp có đại diện Thường trực HĐND, Ủy ban Mặt trận Tổ quốc Việt Nam thành phố, "+
 			"các Ban của HĐND và lãnh đạo các cơ quan liên quan.",
@@ -27,7 +27,7 @@ func writeConclusionsPDF(w io.Writer) error {
 	writeEconomyConclusions(d)
 	writeItemConclusions(d)
 	d.Text("Văn phòng UBND thành phố thông báo để các cơ quan, đơn vị, địa phương biết, thực hiện./.")
-	d.Sign(typeset.Signature{
+	d.DrawSignatureBlock(typeset.Signature{
 		Lines: []string{"TL. CHỦ TỊCH", "CHÁNH VĂN PHÒNG"}, Name: personNameByKey("dinh"),
 		Recipients: []string{
 			"Thường trực Thành ủy, HĐND thành phố", "Chủ tịch, các Phó Chủ tịch UBND thành phố", "Các thành viên UBND thành phố",
@@ -40,10 +40,10 @@ func writeConclusionsPDF(w io.Writer) error {
 func writeEconomyConclusions(doc *typeset.Doc) {
 	ten := monthlyRevenue[:10]
 	doc.Section("1. Về tình hình kinh tế - xã hội tháng 10 và 10 tháng năm 2026", 1)
-	doc.Texts(
+	doc.WriteParagraphs(
 		"Cơ bản thống nhất với báo cáo của Sở Tài chính và ý kiến của các thành viên. Kinh tế thành phố tiếp tục phục hồi tích cực: chỉ số sản xuất "+
-			"công nghiệp tháng 10 tăng "+typeset.Decimal(monthlyIndustrialGrowth[9], 1)+"% so với cùng kỳ; thu ngân sách nhà nước trên địa bàn 10 tháng đạt "+
-			formatBillions(roundedSum(ten))+"; giải ngân vốn đầu tư công đạt "+typeset.Decimal(monthlyDisbursedPercent[9], 1)+"% kế hoạch. Tuy nhiên, tiền sử dụng đất thu chậm, "+
+			"công nghiệp tháng 10 tăng "+typeset.FormatDecimal(monthlyIndustrialGrowth[9], 1)+"% so với cùng kỳ; thu ngân sách nhà nước trên địa bàn 10 tháng đạt "+
+			formatBillions(roundedSum(ten))+"; giải ngân vốn đầu tư công đạt "+typeset.FormatDecimal(monthlyDisbursedPercent[9], 1)+"% kế hoạch. Tuy nhiên, tiền sử dụng đất thu chậm, "+
 			"02 khu đất đấu giá còn vướng quy hoạch phân khu; tỷ lệ hồ sơ đất đai quá hạn ở một số phường còn cao.",
 		"Các cấp, các ngành tập trung hoàn thành các chỉ tiêu năm 2026, trong đó:",
 		"a) Sở Tài chính theo dõi tiến độ giải ngân hằng tuần, trình điều chuyển vốn của các dự án chậm trước ngày 15 tháng 11 năm 2026.",
@@ -74,18 +74,18 @@ func writeWorkProgrammePDF(w io.Writer) error {
 	opt.Landscape, opt.BodySize = true, 13
 	d := typeset.New(opt)
 	d.DrawLetterhead(typeset.Letterhead{Issuer: cityIssuerLines, Symbol: "/CTr-UBND", Place: CityName, Draft: true})
-	d.Bookmark("Chương trình công tác tháng 12", 0)
+	d.AddBookmark("Chương trình công tác tháng 12", 0)
 	d.Title("CHƯƠNG TRÌNH CÔNG TÁC", "Tháng 12 năm 2026 của Ủy ban nhân dân thành phố")
-	writeProgrammeFollowUp(d)
+	writeResultsOfEarlierTasks(d)
 	writeProgrammeTable(d)
-	d.Sign(typeset.Signature{
+	d.DrawSignatureBlock(typeset.Signature{
 		Lines: []string{"TM. ỦY BAN NHÂN DÂN", "CHỦ TỊCH"}, Name: personNameByKey("tuong"),
 		Recipients: []string{"Các thành viên UBND thành phố", "Các sở, ban, ngành thành phố", "UBND các phường, xã, đặc khu", "Lưu: VT, TH"},
 	})
 	return d.Write(w)
 }
 
-func writeProgrammeFollowUp(doc *typeset.Doc) {
+func writeResultsOfEarlierTasks(doc *typeset.Doc) {
 	doc.Section("I. KẾT QUẢ THỰC HIỆN THÔNG BÁO KẾT LUẬN SỐ 402/TB-VP NGÀY 30/10/2026", 1)
 	doc.DrawTable(typeset.Table{Size: 12, Columns: []typeset.Column{
 		{Title: "STT", Width: 11, Align: "C"}, {Title: "Nhiệm vụ được giao", Width: 90}, {Title: "Cơ quan chủ trì", Width: 40},
@@ -122,7 +122,7 @@ func writeProgrammeTable(doc *typeset.Doc) {
 		{"Chương trình xúc tiến du lịch năm 2027 và Lễ hội Cầu ngư Vọng Hải", "Sở Văn hóa, Thể thao và Du lịch", personNameByKey("ngan"), "25/12/2026"},
 		{"Kế hoạch thanh tra năm 2027", "Thanh tra thành phố", personNameByKey("tuong"), "14/12/2026"},
 	} {
-		s.Row(typeset.Row{Cells: append([]string{typeset.Number(int64(i + 1))}, r[:]...)})
+		s.WriteRow(typeset.Row{Cells: append([]string{typeset.Number(int64(i + 1))}, r[:]...)})
 	}
 	s.End()
 }

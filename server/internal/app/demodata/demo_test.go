@@ -164,13 +164,13 @@ var generatedDocuments = sync.OnceValues(func() (map[string][]byte, error) {
 	return out, nil
 })
 
-var pageObject = regexp.MustCompile(`/Type /Page\n`)
+var pdfPageObjectPattern = regexp.MustCompile(`/Type /Page\n`)
 
 func TestDocumentsBuild(t *testing.T) {
 	limits := map[string][2]int{ // minimum and maximum page count
-		demodata.DocReport: {60, 90}, demodata.DocSlides: {10, 15}, demodata.DocSubmission: {6, 9}, demodata.DocResolution: {2, 5},
-		demodata.DocAnnex: {8, 14}, demodata.DocProjects: {300, 300}, demodata.DocPlanning: {2, 4}, demodata.DocMap: {1, 1}, demodata.DocScan: {2, 3},
-		demodata.DocPersonnel: {2, 3}, demodata.DocConclusions: {2, 3}, demodata.DocProgramme: {2, 4},
+		demodata.MonthlyReportDocumentID: {60, 90}, demodata.SlidesDocumentID: {10, 15}, demodata.BudgetProposalDocumentID: {6, 9}, demodata.DraftResolutionDocumentID: {2, 5},
+		demodata.BudgetAnnexDocumentID: {8, 14}, demodata.ProjectListDocumentID: {300, 300}, demodata.ZoningProposalDocumentID: {2, 4}, demodata.LandUseMapDocumentID: {1, 1}, demodata.ScannedLetterDocumentID: {2, 3},
+		demodata.PersonnelProposalDocumentID: {2, 3}, demodata.ConclusionsDocumentID: {2, 3}, demodata.WorkProgrammeDocumentID: {2, 4},
 	}
 	files, err := generatedDocuments()
 	if err != nil {
@@ -180,7 +180,7 @@ func TestDocumentsBuild(t *testing.T) {
 	for key, data := range files {
 		total += len(data)
 		limit, ok := limits[key]
-		if pages := len(pageObject.FindAll(data, -1)); !ok || pages < limit[0] || pages > limit[1] {
+		if pages := len(pdfPageObjectPattern.FindAll(data, -1)); !ok || pages < limit[0] || pages > limit[1] {
 			t.Errorf("%s has %d pages, want %v", key, pages, limit)
 		}
 		if len(data) > 5<<20 {
@@ -197,8 +197,8 @@ func TestLongDocumentsHaveOutlines(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for key, least := range map[string]int{demodata.DocReport: 80, demodata.DocProjects: 70, demodata.DocAnnex: 5, demodata.DocSlides: 10} {
-		if n := bytes.Count(files[key], []byte("/Parent ")) - len(pageObject.FindAll(files[key], -1)); n < least {
+	for key, least := range map[string]int{demodata.MonthlyReportDocumentID: 80, demodata.ProjectListDocumentID: 70, demodata.BudgetAnnexDocumentID: 5, demodata.SlidesDocumentID: 10} {
+		if n := bytes.Count(files[key], []byte("/Parent ")) - len(pdfPageObjectPattern.FindAll(files[key], -1)); n < least {
 			t.Errorf("%s has %d bookmarks, want %d or more", key, n, least)
 		}
 	}

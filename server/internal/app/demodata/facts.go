@@ -83,9 +83,9 @@ var recurrentSpending = []budgetLine{
 	{"Chi thường xuyên khác", 110, 115, 120},
 }
 
-// spendingByLevel splits the 2027 spending into two columns: the city's part, and the part of its wards and communes.
-// Each row corresponds to the row of localSpending with the same index.
-var spendingByLevel = [][2]int64{{11000, 1480}, {6945, 9405}, {95, 0}, {5, 0}, {485, 235}, {700, 0}, {400, 0}}
+// cityAndCommuneSpending splits the 2027 spending into two columns: the city's part, and the part of its wards and
+// communes. Each row corresponds to the row of localSpending with the same index.
+var cityAndCommuneSpending = [][2]int64{{11000, 1480}, {6945, 9405}, {95, 0}, {5, 0}, {485, 235}, {700, 0}, {400, 0}}
 
 // communeRecurrentSpending is the part of recurrentSpending that wards and communes spend. Element i belongs to row i
 // of recurrentSpending.
@@ -93,7 +93,7 @@ var communeRecurrentSpending = []int64{5150, 0, 95, 160, 1180, 890, 330, 1420, 1
 
 func cityBudgetTotal() int64 {
 	var t int64
-	for _, l := range spendingByLevel {
+	for _, l := range cityAndCommuneSpending {
 		t += l[0]
 	}
 	return t
@@ -122,7 +122,7 @@ const (
 	industrialGrowthPercent = 11.2   // growth of industrial production in 11 months, per cent
 	grossRegionalProduct    = 198600 // the city's GRDP in 2026
 	population              = 1912400
-	investmentDisbursed     = 8587 // public investment paid out by 20 November
+	publicInvestmentPaidOut = 8587 // public investment paid out by 20 November
 	newCompanyCount         = 5240
 	foreignInvestment       = 1850 // million USD
 )
@@ -137,9 +137,9 @@ func roundedSum(values []float64) int64 {
 
 // commune is a ward, a commune or the special zone.
 type commune struct {
-	kind, name     string
-	population     int64
-	economicWeight float64 // relative size of its economy
+	kind, name          string
+	population          int64
+	relativeEconomySize float64 // relative size of its economy
 }
 
 func (c commune) fullName() string { return c.kind + " " + c.name }
@@ -166,7 +166,7 @@ func communes() []commune {
 	var all []commune
 	add := func(kind, names string, low, high float64) {
 		for name := range strings.SplitSeq(names, ",") {
-			all = append(all, commune{kind: kind, name: name, economicWeight: low + (high-low)*r.Float64()})
+			all = append(all, commune{kind: kind, name: name, relativeEconomySize: low + (high-low)*r.Float64()})
 		}
 	}
 	add("phường", wardNames, 0.8, 1.7)
@@ -182,7 +182,7 @@ func communes() []commune {
 func communeWeights(all []commune) []float64 {
 	w := make([]float64, len(all))
 	for i, c := range all {
-		w[i] = c.economicWeight
+		w[i] = c.relativeEconomySize
 	}
 	return w
 }
@@ -220,5 +220,7 @@ func splitByWeight(total int64, weights []float64) []int64 {
 // pickRandom returns a random element.
 func pickRandom[T any](rng *rand.Rand, from []T) T { return from[rng.IntN(len(from))] }
 
-// insertName replaces the first %s in sentence.
-func insertName(sentence, name string) string { return strings.Replace(sentence, "%s", name, 1) }
+// replacePlaceholderWithName replaces the first %s in sentence.
+func replacePlaceholderWithName(sentence, name string) string {
+	return strings.Replace(sentence, "%s", name, 1)
+}

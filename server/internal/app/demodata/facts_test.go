@@ -18,7 +18,7 @@ func TestBudgetBalances(t *testing.T) {
 	if got := sumLines(recurrentSpending); got.budget2027 != localSpending[1].budget2027 || got.expected2026 != localSpending[1].expected2026 || got.budget2026 != localSpending[1].budget2026 {
 		t.Errorf("recurrent spending sums to %v, want %v", got, localSpending[1])
 	}
-	for i, l := range spendingByLevel {
+	for i, l := range cityAndCommuneSpending {
 		if l[0]+l[1] != localSpending[i].budget2027 {
 			t.Errorf("%s: the levels sum to %d, want %d", localSpending[i].name, l[0]+l[1], localSpending[i].budget2027)
 		}
@@ -27,15 +27,15 @@ func TestBudgetBalances(t *testing.T) {
 	for _, v := range communeRecurrentSpending {
 		local += v
 	}
-	if local != spendingByLevel[1][1] {
-		t.Errorf("the communes' recurrent spending sums to %d, want %d", local, spendingByLevel[1][1])
+	if local != cityAndCommuneSpending[1][1] {
+		t.Errorf("the communes' recurrent spending sums to %d, want %d", local, cityAndCommuneSpending[1][1])
 	}
 }
 
-func TestProjectsUseTheWholePlan(t *testing.T) {
+func TestProjectAllocationsSumToInvestmentBudget(t *testing.T) {
 	for level, groups := range [][][]project{generateCityProjects(), generateCommuneProjects()} {
 		_, price, spent, plan := sumProjects(groups...)
-		if want := spendingByLevel[0][level] * millionsPerBillion; plan != want {
+		if want := cityAndCommuneSpending[0][level] * millionsPerBillion; plan != want {
 			t.Errorf("level %d: the plans sum to %d, want %d", level, plan, want)
 		}
 		for _, list := range groups {
@@ -63,7 +63,7 @@ func TestCommunes(t *testing.T) {
 	}
 }
 
-func TestPlanAreas(t *testing.T) {
+func TestLandUseAreasOfZoningPlan(t *testing.T) {
 	p := layOutPlan()
 	all := 0.0
 	for i, a := range p.areaByLandUse {
@@ -77,7 +77,7 @@ func TestPlanAreas(t *testing.T) {
 	}
 }
 
-func TestApportionSumsToTotal(t *testing.T) {
+func TestSplitByWeightSumsToTotal(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		whole := rapid.Int64Range(0, 50_000_000).Draw(t, "whole")
 		weights := rapid.SliceOfN(rapid.Float64Range(0.01, 1000), 1, 80).Draw(t, "weights")

@@ -32,13 +32,13 @@ func documentOptions(title string, date time.Time) typeset.Options {
 // formatBillions formats an amount and its unit with non-breaking spaces.
 func formatBillions(v int64) string { return typeset.Number(v) + "\u00a0tỷ\u00a0đồng" }
 
-// formatChange formats a change in per cent: "tăng 6,1%" or "giảm 0,9%".
-func formatChange(current, previous int64) string {
+// formatPercentChange formats a change in per cent: "tăng 6,1%" or "giảm 0,9%".
+func formatPercentChange(current, previous int64) string {
 	change := float64(current-previous) * 100 / float64(previous)
 	if change < 0 {
-		return "giảm " + typeset.Decimal(-change, 1) + "%"
+		return "giảm " + typeset.FormatDecimal(-change, 1) + "%"
 	}
-	return "tăng " + typeset.Decimal(change, 1) + "%"
+	return "tăng " + typeset.FormatDecimal(change, 1) + "%"
 }
 
 // budgetRows returns table rows with these columns: row number, name, 2026 budget, 2026 estimate, 2027 budget and
@@ -53,7 +53,7 @@ func budgetRows(lines []budgetLine) []typeset.Row {
 
 func budgetRow(number string, l budgetLine, style string) typeset.Row {
 	row := typeset.Row{Style: style, Cells: []string{
-		number, l.name, typeset.Number(l.budget2026), typeset.Number(l.expected2026), typeset.Number(l.budget2027), typeset.Percent(l.budget2027, l.expected2026),
+		number, l.name, typeset.Number(l.budget2026), typeset.Number(l.expected2026), typeset.Number(l.budget2027), typeset.FormatPercent(l.budget2027, l.expected2026),
 	}}
 	if style == "B" {
 		row.Fill = typeset.GroupFill()

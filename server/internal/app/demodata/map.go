@@ -22,8 +22,8 @@ const (
 	mapScale                    = 0.5 // millimetres on paper per metre on the ground
 	mapX, mapY                  = 48.0, 190.0
 	mapAreaWidth, mapAreaHeight = 880.0, 801.0 // size of the drawing inside the frame
-	frameInset                  = 20.0
-	panelX                      = 912.0
+	mapFrameMargin              = 20.0
+	sidePanelLeftX              = 912.0
 	panelWidth                  = 252.0
 )
 
@@ -33,7 +33,7 @@ func writeLandUseMapPDF(w io.Writer) error {
 	opt.Page, opt.Landscape, opt.Sans, opt.Unnumbered = typeset.A0, true, true, true
 	d := typeset.New(opt)
 	m := &landUseMap{doc: d, canvas: d.Canvas(), plan: layOutPlan()}
-	m.canvas.ClipRect(frameInset, frameInset, mapAreaWidth, mapAreaHeight, false)
+	m.canvas.ClipRect(mapFrameMargin, mapFrameMargin, mapAreaWidth, mapAreaHeight, false)
 	m.drawSurroundings()
 	m.drawRiver()
 	m.drawPlannedArea()
@@ -60,7 +60,7 @@ func (m *landUseMap) toPagePolygon(points []point) []fpdf.PointType {
 // drawSurroundings draws the built-up plots outside the plan's boundary in muted colours.
 func (m *landUseMap) drawSurroundings() {
 	m.canvas.SetFillColor(246, 244, 238)
-	m.canvas.Rect(frameInset, frameInset, mapAreaWidth, mapAreaHeight, "F")
+	m.canvas.Rect(mapFrameMargin, mapFrameMargin, mapAreaWidth, mapAreaHeight, "F")
 	m.canvas.SetLineWidth(0.15)
 	m.canvas.SetDrawColor(196, 190, 178)
 	m.canvas.SetFillColor(233, 229, 219)
@@ -124,7 +124,7 @@ func (m *landUseMap) drawSpacedText(text string, u, v, size, advance float64) {
 	m.canvas.SetTextColor(30, 90, 150)
 	for _, r := range text {
 		p := m.toPagePoint(planToGroundPoint(u, v))
-		m.doc.TextIn(p.X-10, p.Y-typeset.LineHeight(size)/2, 20, string(r), "", size, "C")
+		m.doc.DrawTextInBox(p.X-10, p.Y-typeset.LineHeight(size)/2, 20, string(r), "", size, "C")
 		u += advance
 	}
 	m.canvas.SetTextColor(0, 0, 0)
@@ -134,7 +134,7 @@ func (m *landUseMap) drawSpacedText(text string, u, v, size, advance float64) {
 func (m *landUseMap) drawPlannedArea() {
 	road := landUses[len(landUses)-1]
 	m.canvas.SetFillColor(road.r, road.g, road.b)
-	limit := m.toPagePolygon(groundPolygon(0, siteLength, 0, siteDepth))
+	limit := m.toPagePolygon(groundPolygon(0, siteLength, 0, siteNorthSouthLength))
 	m.canvas.Polygon(limit, "F")
 	for _, b := range m.plan.blocks {
 		m.drawBlock(b)
@@ -154,7 +154,7 @@ func (m *landUseMap) drawBlock(b landBlock) {
 	m.canvas.SetDrawColor(80, 80, 80)
 	m.canvas.SetLineWidth(0.35)
 	m.canvas.Polygon(m.toPagePolygon(b.outline), "FD")
-	switch u.key {
+	switch u.letterCode {
 	case 'o', 'c':
 		m.drawResidentialPlots(b)
 	case 'x':
@@ -204,14 +204,14 @@ func (m *landUseMap) drawLabel(b landBlock) {
 	m.canvas.SetAlpha(0.72, "Normal")
 	m.canvas.RoundedRect(p.X-w/2, p.Y-h/2, w, h, 2, "1234", "F")
 	m.canvas.SetAlpha(1, "Normal")
-	m.doc.TextIn(p.X-w/2, p.Y-h/2+0.4, w, b.name, "B", 20, "C")
-	m.doc.TextIn(p.X-w/2, p.Y+0.6, w, formatHectares(b.areaSquareMetres)+" ha"+storeyLabel(b), "", 15, "C")
+	m.doc.DrawTextInBox(p.X-w/2, p.Y-h/2+0.4, w, b.name, "B", 20, "C")
+	m.doc.DrawTextInBox(p.X-w/2, p.Y+0.6, w, formatHectares(b.areaSquareMetres)+" ha"+maxBuildingHeightLabel(b), "", 15, "C")
 }
 
-// storeyLabel returns the label with a block's maximum building height. The heights match the zoning proposal: 5
-// storeys near the river, 9 storeys further inland, and 25 storeys along the southern road.
-func storeyLabel(b landBlock) string {
-	switch landUses[b.landUseIndex].key {
+// maxBuildingHeightLabel returns the label with a block's maximum building height. The heights match the zoning
+// proposal: 5 storeys near the river, 9 storeys further inland, and 25 storeys along the southern road.
+func maxBuildingHeightLabel(b landBlock) string {
+	switch landUses[b.landUseIndex].letterCode {
 	case 'x', 'k':
 		return ""
 	case 'g', 'y':
@@ -235,8 +235,8 @@ func (m *landUseMap) drawCentreLines() {
 	}
 	for i := 1; i < len(blockWestEastRanges); i++ {
 		u := (blockWestEastRanges[i-1][1] + blockWestEastRanges[i][0]) / 2
-		last := m.toPagePoint(planToGroundPoint(u, parkDepth))
-		for v := parkDepth + 12; v <= siteDepth; v += 12 {
+		last := m.toPagePoint(planToGroundPoint(u, riversideParkWidth))
+		for v := riversideParkWidth + 12; v <= siteNorthSouthLength; v += 12 {
 			p := m.toPagePoint(planToGroundPoint(u, v))
 			m.canvas.Line(last.X, last.Y, p.X, p.Y)
 			last = p
@@ -260,7 +260,7 @@ func (m *landUseMap) drawText(p fpdf.PointType, text string, size, degrees float
 	m.canvas.SetTextColor(r, g, b)
 	m.canvas.TransformBegin()
 	m.canvas.TransformRotate(degrees, p.X, p.Y)
-	m.doc.TextIn(p.X-100, p.Y-typeset.LineHeight(size)/2, 200, text, "", size, "C")
+	m.doc.DrawTextInBox(p.X-100, p.Y-typeset.LineHeight(size)/2, 200, text, "", size, "C")
 	m.canvas.TransformEnd()
 	m.canvas.SetTextColor(0, 0, 0)
 }
@@ -298,19 +298,19 @@ func (m *landUseMap) drawGrid() {
 			m.canvas.Line(p.X, p.Y-3, p.X, p.Y+3)
 		}
 		p := m.toPagePoint(point{x, 0})
-		m.doc.TextIn(p.X-25, frameInset+mapAreaHeight-9, 50, typeset.Number(561200+int64(x)), "", 13, "C")
+		m.doc.DrawTextInBox(p.X-25, mapFrameMargin+mapAreaHeight-9, 50, typeset.Number(561200+int64(x)), "", 13, "C")
 	}
 	for y := -200.0; y <= 1200; y += 200 {
 		p := m.toPagePoint(point{0, y})
-		m.drawText(fpdf.PointType{X: frameInset + 6, Y: p.Y}, typeset.Number(1824600-int64(y)), 13, 90, 0, 0, 0)
+		m.drawText(fpdf.PointType{X: mapFrameMargin + 6, Y: p.Y}, typeset.Number(1824600-int64(y)), 13, 90, 0, 0, 0)
 	}
 }
 
 func (m *landUseMap) drawFrame() {
 	m.canvas.SetDrawColor(0, 0, 0)
 	m.canvas.SetLineWidth(1.2)
-	m.canvas.Rect(frameInset, frameInset, sheetWidth-2*frameInset, sheetHeight-2*frameInset, "D")
+	m.canvas.Rect(mapFrameMargin, mapFrameMargin, sheetWidth-2*mapFrameMargin, sheetHeight-2*mapFrameMargin, "D")
 	m.canvas.SetLineWidth(0.4)
-	m.canvas.Rect(frameInset-4, frameInset-4, sheetWidth-2*frameInset+8, sheetHeight-2*frameInset+8, "D")
-	m.canvas.Line(frameInset+mapAreaWidth, frameInset, frameInset+mapAreaWidth, sheetHeight-frameInset)
+	m.canvas.Rect(mapFrameMargin-4, mapFrameMargin-4, sheetWidth-2*mapFrameMargin+8, sheetHeight-2*mapFrameMargin+8, "D")
+	m.canvas.Line(mapFrameMargin+mapAreaWidth, mapFrameMargin, mapFrameMargin+mapAreaWidth, sheetHeight-mapFrameMargin)
 }

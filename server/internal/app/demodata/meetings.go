@@ -35,7 +35,7 @@ func reportAgendaItem() Item {
 			"nhiệm vụ, giải pháp trọng tâm tháng 12 năm 2026",
 		Kind: KindReport, Unit: financeAgencyName, ReporterKey: "trach", DurationMinutes: 40,
 		GuestKeys:    []string{"lanh", "thao", "que"},
-		DocumentKeys: []string{DocReport, DocSlides},
+		DocumentKeys: []string{MonthlyReportDocumentID, SlidesDocumentID},
 	}
 }
 
@@ -46,7 +46,7 @@ func budgetAgendaItem() Item {
 			"trình Hội đồng nhân dân thành phố",
 		Kind: KindVote, Unit: financeAgencyName, ReporterKey: "trach", DurationMinutes: 60,
 		GuestKeys:    []string{"lanh", "chi", "thao"},
-		DocumentKeys: []string{DocSubmission, DocResolution, DocAnnex},
+		DocumentKeys: []string{BudgetProposalDocumentID, DraftResolutionDocumentID, BudgetAnnexDocumentID},
 		PreparedVote: &PreparedVote{Question: "Thông qua nội dung trình Hội đồng nhân dân thành phố về dự toán ngân sách địa phương " +
 			"và phương án phân bổ ngân sách cấp thành phố năm 2027"},
 	}
@@ -58,7 +58,7 @@ func projectsAgendaItem() Item {
 		Title:  "Danh mục công trình, dự án sử dụng vốn đầu tư công năm 2027 của thành phố",
 		Kind:   KindDecide, Unit: financeAgencyName, ReporterKey: "chi", DurationMinutes: 30,
 		GuestKeys:    []string{"lanh", "chi", "kich"},
-		DocumentKeys: []string{DocProjects},
+		DocumentKeys: []string{ProjectListDocumentID},
 	}
 }
 
@@ -68,7 +68,7 @@ func planningAgendaItem() Item {
 		Title:  "Đồ án quy hoạch phân khu đô thị ven sông Lam Giang, tỷ lệ 1/2000",
 		Kind:   KindDiscuss, Unit: constructionAgencyName, ReporterKey: "khoat", DurationMinutes: 45,
 		GuestKeys:    []string{"toan", "mai", "thoa", "an"},
-		DocumentKeys: []string{DocPlanning, DocMap, DocScan},
+		DocumentKeys: []string{ZoningProposalDocumentID, LandUseMapDocumentID, ScannedLetterDocumentID},
 	}
 }
 
@@ -79,7 +79,7 @@ func personnelAgendaItem() Item {
 		TitleForOutsiders: "Nội dung có thành phần hạn chế",
 		Kind:              KindVote, Unit: homeAffairsAgencyName, ReporterKey: "khue", DurationMinutes: 20,
 		Restricted:   true,
-		DocumentKeys: []string{DocPersonnel},
+		DocumentKeys: []string{PersonnelProposalDocumentID},
 		PreparedVote: &PreparedVote{
 			Question: "Thống nhất chủ trương bổ nhiệm ông Hà Thiện Lương giữ chức vụ Phó Giám đốc Ban Quản lý dự án " +
 				"đầu tư xây dựng thành phố",
@@ -93,7 +93,7 @@ func programmeAgendaItem() Item {
 		Number: "6",
 		Title:  "Việc thực hiện kết luận phiên họp tháng 10 và Chương trình công tác tháng 12 năm 2026",
 		Kind:   KindDecide, Unit: officeAgencyName, ReporterKey: "dinh", DurationMinutes: 20,
-		DocumentKeys: []string{DocConclusions, DocProgramme},
+		DocumentKeys: []string{ConclusionsDocumentID, WorkProgrammeDocumentID},
 	}
 }
 

@@ -7,19 +7,19 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// writePersonnelSubmissionPDF writes the personnel proposal that belongs to the restricted agenda item. The candidate
-// in the proposal is fictional.
-func writePersonnelSubmissionPDF(w io.Writer) error {
+// writePersonnelProposalPDF writes the personnel proposal that belongs to the restricted agenda item. The candidate in
+// the proposal is fictional.
+func writePersonnelProposalPDF(w io.Writer) error {
 	date := date2026(time.November, 19)
 	d := typeset.New(documentOptions("Tờ trình số 96/TTr-SNV về nhân sự", date))
 	d.DrawLetterhead(typeset.Letterhead{
 		Superior: cityIssuerLines, Issuer: []string{"SỞ NỘI VỤ"},
 		Number: "96/TTr-SNV", Place: CityName, Date: date,
 	})
-	d.Bookmark("Tờ trình số 96/TTr-SNV", 0)
+	d.AddBookmark("Tờ trình số 96/TTr-SNV", 0)
 	d.Title("TỜ TRÌNH", "Về việc bổ nhiệm Phó Giám đốc Ban Quản lý dự án", "đầu tư xây dựng thành phố")
-	d.Addressee(committeeName + ".")
-	d.Texts(
+	d.DrawAddressee(committeeName + ".")
+	d.WriteParagraphs(
 		"Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15; Luật Viên chức; các quy định về phân cấp quản lý, bổ nhiệm và giới thiệu " +
 			"nhân sự giữ chức vụ lãnh đạo, quản lý; Quy chế làm việc của " + committeeName + "; xét đề nghị của Ban Quản lý dự án đầu tư xây dựng thành phố " +
 			"tại Tờ trình số 188/TTr-BQLDA ngày 27 tháng 10 năm 2026, Sở Nội vụ kính trình " + committeeName + " như sau:",
@@ -27,7 +27,7 @@ func writePersonnelSubmissionPDF(w io.Writer) error {
 	writePersonnelNeedSection(d)
 	writePersonnelCandidate(d)
 	writePersonnelProcess(d)
-	d.Sign(typeset.Signature{
+	d.DrawSignatureBlock(typeset.Signature{
 		Lines: []string{"GIÁM ĐỐC"}, Name: personNameByKey("khue"),
 		Recipients: []string{"Như trên", "Chủ tịch, các Phó Chủ tịch UBND thành phố", "Lưu: VT, TCCB (02 bản)"},
 	})
@@ -36,7 +36,7 @@ func writePersonnelSubmissionPDF(w io.Writer) error {
 
 func writePersonnelNeedSection(doc *typeset.Doc) {
 	doc.Section("I. Thực trạng và sự cần thiết", 1)
-	doc.Texts(
+	doc.WriteParagraphs(
 		"Ban Quản lý dự án đầu tư xây dựng thành phố được tổ chức lại từ ba ban quản lý dự án, hiện có 214 viên chức và người lao động, "+
 			"làm chủ đầu tư 96 dự án với kế hoạch vốn năm 2026 là 3.860 tỷ đồng. Theo đề án được duyệt, Ban có Giám đốc và không quá 03 Phó Giám đốc; "+
 			"hiện còn thiếu 01 Phó Giám đốc phụ trách khối giao thông, thoát nước do người tiền nhiệm nghỉ hưu từ ngày 01 tháng 9 năm 2026.",
@@ -70,12 +70,12 @@ func writePersonnelProcess(doc *typeset.Doc) {
 		{Title: "Số phiếu giới thiệu", Width: 26, Align: "C"}, {Title: "Tỷ lệ", Width: 20, Align: "C"},
 	}}, []typeset.Row{
 		{Cells: []string{"1", "Tập thể lãnh đạo (lần 1)", "5/5", "5", "100,0%"}},
-		{Cells: []string{"2", "Tập thể lãnh đạo mở rộng", "23/24", "21", typeset.Percent(21, 23)}},
-		{Cells: []string{"3", "Cán bộ chủ chốt", "61/64", "55", typeset.Percent(55, 61)}},
+		{Cells: []string{"2", "Tập thể lãnh đạo mở rộng", "23/24", "21", typeset.FormatPercent(21, 23)}},
+		{Cells: []string{"3", "Cán bộ chủ chốt", "61/64", "55", typeset.FormatPercent(55, 61)}},
 		{Cells: []string{"4", "Tập thể lãnh đạo (lần 2)", "5/5", "5", "100,0%"}},
 	})
 	doc.Section("IV. Đề xuất", 1)
-	doc.Texts(
+	doc.WriteParagraphs(
 		"Sở Nội vụ đã thẩm định hồ sơ, nhân sự đủ tiêu chuẩn, điều kiện bổ nhiệm. Kính trình "+committeeName+
 			" xem xét, biểu quyết bằng phiếu kín về chủ trương bổ nhiệm ông Hà Thiện Lương giữ chức vụ Phó Giám đốc Ban Quản lý dự án "+
 			"đầu tư xây dựng thành phố, thời hạn 05 năm.",

@@ -9,7 +9,7 @@ import "math"
 type point struct{ x, y float64 }
 
 type landUse struct {
-	key        byte
+	letterCode byte
 	code, name string
 	r, g, b    int
 }
@@ -29,21 +29,21 @@ var landUses = []landUse{
 }
 
 const (
-	siteLength = 1640.0
-	siteDepth  = 1000.0
+	siteLength           = 1640.0
+	siteNorthSouthLength = 1000.0
 )
 
 // The site is divided into strips of land between streets. Strips are listed from the river southwards, and the land
 // uses of each strip from west to east.
 var (
-	blockNorthSouthRanges = [][2]float64{{68, 168}, {180, 300}, {324, 454}, {466, 596}, {612, 752}, {764, 1000}}
-	landUseKeysByBand     = []string{"thoxohhoxt", "oogoxyoogo", "oocoxoooco", "ccgoxohgok", "ccooxoyooo", "hhhtxthhhk"}
-	blockWestEastRanges   = [][2]float64{
+	blockNorthSouthRanges    = [][2]float64{{68, 168}, {180, 300}, {324, 454}, {466, 596}, {612, 752}, {764, 1000}}
+	landUseLettersByBlockRow = []string{"thoxohhoxt", "oogoxyoogo", "oocoxoooco", "ccgoxohgok", "ccooxoyooo", "hhhtxthhhk"}
+	blockWestEastRanges      = [][2]float64{
 		{0, 150}, {166, 322}, {336, 494}, {508, 676}, {700, 812}, {836, 996}, {1010, 1166}, {1180, 1330}, {1344, 1484}, {1498, 1640},
 	}
 )
 
-const parkDepth = 52.0 // of the park along the river
+const riversideParkWidth = 52.0 // of the park along the river
 
 // landBlock is a piece of land bounded by streets.
 type landBlock struct {
@@ -64,7 +64,7 @@ type zoningPlan struct {
 // become straighter towards the south.
 func planToGroundPoint(u, v float64) point {
 	bank := 34*math.Sin(u/255+0.4) + 18*math.Sin(u/102+1.3)
-	return point{u + 16*math.Sin(v/310), v + bank*(1-v/siteDepth)}
+	return point{u + 16*math.Sin(v/310), v + bank*(1-v/siteNorthSouthLength)}
 }
 
 // groundPolygon returns the ground polygon of a rectangle in plan coordinates.
@@ -97,7 +97,7 @@ func polygonArea(ring []point) float64 {
 
 // layOutPlan divides the site into blocks and measures them.
 func layOutPlan() zoningPlan {
-	p := zoningPlan{areaByLandUse: make([]float64, len(landUses)), totalArea: polygonArea(groundPolygon(0, siteLength, 0, siteDepth))}
+	p := zoningPlan{areaByLandUse: make([]float64, len(landUses)), totalArea: polygonArea(groundPolygon(0, siteLength, 0, siteNorthSouthLength))}
 	counts := make([]int, len(landUses))
 	add := func(key byte, u0, u1, v0, v1 float64) {
 		use := landUseIndexOf(key)
@@ -108,13 +108,13 @@ func layOutPlan() zoningPlan {
 		p.blocks = append(p.blocks, b)
 		p.areaByLandUse[use] += b.areaSquareMetres
 	}
-	add('x', 0, 676, 0, parkDepth)
-	add('x', 700, 812, 0, parkDepth)
-	add('x', 836, 996, 0, parkDepth)
-	add('x', 1010, siteLength, 0, parkDepth)
+	add('x', 0, 676, 0, riversideParkWidth)
+	add('x', 700, 812, 0, riversideParkWidth)
+	add('x', 836, 996, 0, riversideParkWidth)
+	add('x', 1010, siteLength, 0, riversideParkWidth)
 	for i, band := range blockNorthSouthRanges {
 		for j, span := range blockWestEastRanges {
-			add(landUseKeysByBand[i][j], span[0], span[1], band[0], band[1])
+			add(landUseLettersByBlockRow[i][j], span[0], span[1], band[0], band[1])
 		}
 	}
 	roads := p.totalArea
@@ -127,7 +127,7 @@ func layOutPlan() zoningPlan {
 
 func landUseIndexOf(key byte) int {
 	for i, u := range landUses {
-		if u.key == key {
+		if u.letterCode == key {
 			return i
 		}
 	}

@@ -26,19 +26,19 @@ func writeProjectListPDF(w io.Writer) error {
 	writeProjectsCover(d, city, local)
 	d.NewPage()
 	s := d.StartTable(projectsTable())
-	d.Bookmark("A. Dự án do thành phố quản lý", 0)
-	s.Row(projectGroupTotalRow("A", "DỰ ÁN DO THÀNH PHỐ QUẢN LÝ", city...))
+	d.AddBookmark("A. Dự án do thành phố quản lý", 0)
+	s.WriteRow(projectGroupTotalRow("A", "DỰ ÁN DO THÀNH PHỐ QUẢN LÝ", city...))
 	number := 0
 	for i, list := range city {
 		number = writeProjectRows(d, s, romanNumeral(i+1), investmentSectors[i].name, list, number)
 	}
 	units := communes()
-	d.Bookmark("B. Dự án do phường, xã, đặc khu quản lý", 0)
-	s.Row(projectGroupTotalRow("B", "DỰ ÁN DO PHƯỜNG, XÃ, ĐẶC KHU QUẢN LÝ", local...))
+	d.AddBookmark("B. Dự án do phường, xã, đặc khu quản lý", 0)
+	s.WriteRow(projectGroupTotalRow("B", "DỰ ÁN DO PHƯỜNG, XÃ, ĐẶC KHU QUẢN LÝ", local...))
 	for i, list := range local {
 		number = writeProjectRows(d, s, typeset.Number(int64(i+1)), units[i].capitalisedName(), list, number)
 	}
-	s.Row(projectGroupTotalRow("", "TỔNG CỘNG", append(append([][]project{}, city...), local...)...))
+	s.WriteRow(projectGroupTotalRow("", "TỔNG CỘNG", append(append([][]project{}, city...), local...)...))
 	return d.Write(w)
 }
 
@@ -63,7 +63,7 @@ func generateCityProjects() [][]project {
 			all, weight = append(all, p), append(weight, w)
 		}
 	}
-	return priceAndGroupProjects(r, all, weight, counts, spendingByLevel[0][0], "TP")
+	return setCostsAndGroupProjects(r, all, weight, counts, cityAndCommuneSpending[0][0], "TP")
 }
 
 // generateCommuneProjects generates the projects of the wards and communes.
@@ -81,12 +81,12 @@ func generateCommuneProjects() [][]project {
 			all, weight = append(all, p), append(weight, w)
 		}
 	}
-	return priceAndGroupProjects(r, all, weight, counts, spendingByLevel[0][1], "CX")
+	return setCostsAndGroupProjects(r, all, weight, counts, cityAndCommuneSpending[0][1], "CX")
 }
 
-// priceAndGroupProjects sets the cost of each project and splits the projects into groups. The amount argument is the
-// total to distribute, in billions of đồng.
-func priceAndGroupProjects(rng *rand.Rand, all []project, weight []float64, counts []int, amount int64, prefix string) [][]project {
+// setCostsAndGroupProjects sets the cost of each project and splits the projects into groups. The amount argument is
+// the total to distribute, in billions of đồng.
+func setCostsAndGroupProjects(rng *rand.Rand, all []project, weight []float64, counts []int, amount int64, prefix string) [][]project {
 	plans := splitByWeight(amount*millionsPerBillion/10, weight)
 	for i := range all {
 		all[i] = setProjectAmounts(rng, all[i], plans[i]*10)
@@ -136,11 +136,11 @@ func writeProjectRows(doc *typeset.Doc, s *typeset.TableWriter, mark, name strin
 	row := projectGroupTotalRow(mark, name, list)
 	const minSpace = 45 // keep a group's row with its first projects
 	s.EnsureSpace(minSpace)
-	doc.Bookmark(mark+". "+name, 1)
-	s.Row(row)
+	doc.AddBookmark(mark+". "+name, 1)
+	s.WriteRow(row)
 	for _, p := range list {
 		number++
-		s.Row(typeset.Row{Cells: []string{
+		s.WriteRow(typeset.Row{Cells: []string{
 			typeset.Number(int64(number)), p.code, p.name, p.place, p.owner, p.size, p.years,
 			typeset.Number(p.totalCost), numberOrDash(p.spentSoFar), typeset.Number(p.allocation2027),
 		}})
@@ -150,7 +150,7 @@ func writeProjectRows(doc *typeset.Doc, s *typeset.TableWriter, mark, name strin
 
 func writeProjectsCover(doc *typeset.Doc, city, local [][]project) {
 	doc.DrawLetterhead(typeset.Letterhead{Superior: cityIssuerLines, Issuer: []string{"SỞ TÀI CHÍNH"}, Number: "13/DM-STC", Place: CityName, Date: date2026(time.November, 18)})
-	doc.Bookmark("Tổng hợp", 0)
+	doc.AddBookmark("Tổng hợp", 0)
 	doc.Title("DANH MỤC CÔNG TRÌNH, DỰ ÁN", "Sử dụng vốn đầu tư công năm 2027 của thành phố Hải Lam")
 	writeAmountUnitNote(doc, "triệu đồng")
 	s := doc.StartTable(typeset.Table{Size: 12, Columns: []typeset.Column{
@@ -166,7 +166,7 @@ func writeProjectsCover(doc *typeset.Doc, city, local [][]project) {
 		if style == "B" {
 			r.Fill = typeset.GroupFill()
 		}
-		s.Row(r)
+		s.WriteRow(r)
 	}
 	row("", "TỔNG CỘNG", "B", append(append([][]project{}, city...), local...)...)
 	row("A", "Dự án do thành phố quản lý", "B", city...)

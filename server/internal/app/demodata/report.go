@@ -19,13 +19,13 @@ func writeMonthlyReportPDF(w io.Writer) error {
 	d.Title("BÁO CÁO", "Tình hình kinh tế - xã hội, quốc phòng, an ninh tháng 11", "và 11 tháng năm 2026; nhiệm vụ, giải pháp trọng tâm tháng 12 năm 2026")
 	d.Text("Thực hiện Chương trình công tác năm 2026 của " + committeeName + ", Sở Tài chính phối hợp Thống kê thành phố và các cơ quan, đơn vị tổng hợp, " +
 		"báo cáo tình hình kinh tế - xã hội, quốc phòng, an ninh tháng 11 và 11 tháng năm 2026 như sau:")
-	d.CenterTitle(0, "PHẦN THỨ NHẤT", "TÌNH HÌNH THÁNG 11 VÀ 11 THÁNG NĂM 2026")
+	d.DrawCenteredHeading(0, "PHẦN THỨ NHẤT", "TÌNH HÌNH THÁNG 11 VÀ 11 THÁNG NĂM 2026")
 	writeSections(d, economySections())
 	writeSections(d, societySections())
-	d.CenterTitle(0, "PHẦN THỨ HAI", "NHIỆM VỤ, GIẢI PHÁP TRỌNG TÂM THÁNG 12 NĂM 2026")
+	d.DrawCenteredHeading(0, "PHẦN THỨ HAI", "NHIỆM VỤ, GIẢI PHÁP TRỌNG TÂM THÁNG 12 NĂM 2026")
 	writeSections(d, taskSections())
 	d.Text("Trên đây là báo cáo tình hình kinh tế - xã hội, quốc phòng, an ninh tháng 11 và 11 tháng năm 2026, Sở Tài chính kính báo cáo " + committeeName + "./.")
-	d.Sign(typeset.Signature{
+	d.DrawSignatureBlock(typeset.Signature{
 		Lines: []string{"GIÁM ĐỐC"}, Name: personNameByKey("trach"),
 		Recipients: []string{
 			"UBND thành phố (để báo cáo)", "Các thành viên UBND thành phố", "Văn phòng UBND thành phố", "Thống kê thành phố", "Lưu: VT, THQH",
@@ -48,11 +48,11 @@ type section struct {
 func writeSections(doc *typeset.Doc, sections []section) {
 	for _, s := range sections {
 		doc.Section(s.title, 1)
-		doc.Texts(s.text...)
+		doc.WriteParagraphs(s.text...)
 		if s.draw != nil {
-			doc.Space(2)
+			doc.AddVerticalSpace(2)
 			s.draw(doc)
-			doc.Space(3)
+			doc.AddVerticalSpace(3)
 		}
 	}
 }
@@ -66,14 +66,14 @@ func drawGrowthChart(doc *typeset.Doc) {
 		Title: "Biểu đồ 1. Tốc độ tăng tổng sản phẩm trên địa bàn (GRDP)", Unit: "%", Labels: growthYears, Digits: 1, ShowValues: true,
 		Series: []typeset.Series{chartSeries("Tốc độ tăng GRDP", 0, yearlyGrowthPercent)},
 	})
-	doc.Space(4)
+	doc.AddVerticalSpace(4)
 	doc.PieChart("Biểu đồ 2. Cơ cấu kinh tế năm 2026 (ước)", "tỷ đồng", grossProductBySector(), 11)
 }
 
 // grossProductBySector splits the city's 2026 gross regional domestic product (GRDP) among four economic sectors. Their
 // shares are 5.8, 44.6, 41.9 and 7.7 per cent.
-func grossProductBySector() []typeset.Slice {
-	return []typeset.Slice{
+func grossProductBySector() []typeset.PieSlice {
+	return []typeset.PieSlice{
 		{Name: "Nông, lâm nghiệp, thủy sản", Value: grossRegionalProduct * 0.058}, {Name: "Công nghiệp, xây dựng", Value: grossRegionalProduct * 0.446},
 		{Name: "Dịch vụ", Value: grossRegionalProduct * 0.419}, {Name: "Thuế sản phẩm trừ trợ cấp", Value: grossRegionalProduct * 0.077},
 	}
@@ -112,10 +112,10 @@ func drawRevenueChart(doc *typeset.Doc) {
 		Title: "Biểu đồ 7. Thu ngân sách nhà nước trên địa bàn theo tháng", Unit: "tỷ đồng", Labels: monthLabels, ShowValues: true,
 		Series: []typeset.Series{chartSeries("Số thu trong tháng", 0, monthlyRevenue)},
 	})
-	doc.Space(4)
-	var slices []typeset.Slice
+	doc.AddVerticalSpace(4)
+	var slices []typeset.PieSlice
 	for _, l := range recurrentSpending {
-		slices = append(slices, typeset.Slice{Name: l.name, Value: float64(l.expected2026)})
+		slices = append(slices, typeset.PieSlice{Name: l.name, Value: float64(l.expected2026)})
 	}
 	doc.PieChart("Biểu đồ 8. Cơ cấu chi thường xuyên năm 2026 (ước, tỷ đồng)", "", slices, 9)
 }

@@ -8,31 +8,31 @@ import (
 
 // writeReportTables writes the tables of the first annex.
 func writeReportTables(doc *typeset.Doc) {
-	doc.CenterTitle(0, "PHỤ LỤC I", "MỘT SỐ CHỈ TIÊU CHỦ YẾU")
+	doc.DrawCenteredHeading(0, "PHỤ LỤC I", "MỘT SỐ CHỈ TIÊU CHỦ YẾU")
 	writeAmountUnitNote(doc, "như ghi trong bảng")
 	doc.DrawTable(typeset.Table{Size: 12, NumberColumns: true, Columns: []typeset.Column{
 		{Title: "STT", Width: 12, Align: "C"}, {Title: "Chỉ tiêu", Width: 74}, {Title: "Đơn vị", Width: 26, Align: "C"},
 		{Title: "11 tháng năm 2026", Width: 30, Align: "R"}, {Title: "So với cùng kỳ", Width: 26, Align: "R"},
 	}}, indicatorRows())
 	all := sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...))
-	doc.CenterTitle(1, "Bảng 2. Thu ngân sách nhà nước trên địa bàn")
+	doc.DrawCenteredHeading(1, "Bảng 2. Thu ngân sách nhà nước trên địa bàn")
 	writeAmountUnitNote(doc, "tỷ đồng")
 	doc.DrawTable(budgetTable(12), append([]typeset.Row{budgetRow("", renameBudgetLine("TỔNG THU", all), "B")}, append(budgetRows(domesticRevenue), budgetRow("13", customsRevenue, ""))...))
-	doc.CenterTitle(1, "Bảng 3. Kết quả theo tháng")
+	doc.DrawCenteredHeading(1, "Bảng 3. Kết quả theo tháng")
 	s := doc.StartTable(typeset.Table{Size: 12, Zebra: true, Columns: []typeset.Column{
 		{Title: "Tháng", Width: 16, Align: "C"}, {Title: "Thu ngân sách (tỷ đồng)", Width: 26, Align: "R"}, {Title: "Bán lẻ, dịch vụ (tỷ đồng)", Width: 26, Align: "R"},
 		{Title: "Xuất khẩu (triệu USD)", Width: 26, Align: "R"}, {Title: "Khách du lịch (nghìn lượt)", Width: 27, Align: "R"},
 		{Title: "Sản xuất công nghiệp (%)", Width: 27, Align: "R"}, {Title: "Giải ngân lũy kế (%)", Width: 24, Align: "R"},
 	}})
 	for i, m := range monthLabels {
-		s.Row(typeset.Row{Cells: []string{
-			m, typeset.Decimal(monthlyRevenue[i], 0), typeset.Decimal(monthlyRetail[i], 0), typeset.Decimal(monthlyExport[i], 0),
-			typeset.Decimal(monthlyTourists[i], 0), typeset.Decimal(monthlyIndustrialGrowth[i], 1), typeset.Decimal(monthlyDisbursedPercent[i], 1),
+		s.WriteRow(typeset.Row{Cells: []string{
+			m, typeset.FormatDecimal(monthlyRevenue[i], 0), typeset.FormatDecimal(monthlyRetail[i], 0), typeset.FormatDecimal(monthlyExport[i], 0),
+			typeset.FormatDecimal(monthlyTourists[i], 0), typeset.FormatDecimal(monthlyIndustrialGrowth[i], 1), typeset.FormatDecimal(monthlyDisbursedPercent[i], 1),
 		}})
 	}
-	s.Row(typeset.Row{Style: "B", Fill: typeset.GroupFill(), Cells: []string{
+	s.WriteRow(typeset.Row{Style: "B", Fill: typeset.GroupFill(), Cells: []string{
 		"Cộng", typeset.Number(roundedSum(monthlyRevenue)), typeset.Number(roundedSum(monthlyRetail)), typeset.Number(roundedSum(monthlyExport)),
-		typeset.Number(roundedSum(monthlyTourists)), typeset.Decimal(industrialGrowthPercent, 1), typeset.Decimal(monthlyDisbursedPercent[10], 1),
+		typeset.Number(roundedSum(monthlyTourists)), typeset.FormatDecimal(industrialGrowthPercent, 1), typeset.FormatDecimal(monthlyDisbursedPercent[10], 1),
 	}})
 	s.End()
 }
@@ -40,14 +40,14 @@ func writeReportTables(doc *typeset.Doc) {
 func indicatorRows() []typeset.Row {
 	var rows []typeset.Row
 	for i, r := range [][4]string{
-		{"Tốc độ tăng GRDP (ước cả năm)", "%", typeset.Decimal(yearlyGrowthPercent[5], 1), "-"},
-		{"Chỉ số sản xuất công nghiệp", "%", typeset.Decimal(industrialGrowthPercent, 1), "tăng 1,3 điểm"},
+		{"Tốc độ tăng GRDP (ước cả năm)", "%", typeset.FormatDecimal(yearlyGrowthPercent[5], 1), "-"},
+		{"Chỉ số sản xuất công nghiệp", "%", typeset.FormatDecimal(industrialGrowthPercent, 1), "tăng 1,3 điểm"},
 		{"Tổng mức bán lẻ và doanh thu dịch vụ", "tỷ đồng", typeset.Number(roundedSum(monthlyRetail)), "112,6%"},
 		{"Kim ngạch xuất khẩu", "triệu USD", typeset.Number(roundedSum(monthlyExport)), "114,3%"},
 		{"Kim ngạch nhập khẩu", "triệu USD", typeset.Number(roundedSum(monthlyImport)), "111,8%"},
 		{"Lượt khách du lịch", "nghìn lượt", typeset.Number(roundedSum(monthlyTourists)), "118,2%"},
 		{"Thu ngân sách nhà nước trên địa bàn", "tỷ đồng", typeset.Number(roundedSum(monthlyRevenue)), "109,4%"},
-		{"Giải ngân vốn đầu tư công (đến ngày 20/11)", "tỷ đồng", typeset.Number(investmentDisbursed), "tăng 6,3 điểm"},
+		{"Giải ngân vốn đầu tư công (đến ngày 20/11)", "tỷ đồng", typeset.Number(publicInvestmentPaidOut), "tăng 6,3 điểm"},
 		{"Doanh nghiệp thành lập mới", "doanh nghiệp", typeset.Number(newCompanyCount), "115,8%"},
 		{"Vốn đầu tư trực tiếp nước ngoài", "triệu USD", typeset.Number(foreignInvestment), "121,0%"},
 		{"Dân số trung bình", "người", typeset.Number(population), "101,2%"},
@@ -59,27 +59,27 @@ func indicatorRows() []typeset.Row {
 	return rows
 }
 
-// communeFigures holds one commune's figures for the report.
-type communeFigures struct {
-	commune                    commune
-	revenue, plannedRevenue    int64 // millions
-	caseCount, lateCaseCount   int64
-	households, shops, percent int64
+// communeStatistics holds one commune's figures for the report.
+type communeStatistics struct {
+	commune                                commune
+	revenue, plannedRevenue                int64 // millions
+	administrativeCaseCount, lateCaseCount int64
+	householdCount, shops, percent         int64
 }
 
-// allCommuneFigures generates the figures of all communes. The sum of their revenue equals the shared-revenue line of
-// the budget.
-func allCommuneFigures() []communeFigures {
+// allCommuneStatistics generates the figures of all communes. The sum of their revenue equals the shared-revenue line
+// of the budget.
+func allCommuneStatistics() []communeStatistics {
 	const sharedRevenue = 3_864_500 // millions: the revenue shared with the commune level
 	r := newRandom(1126)
 	units := communes()
 	revenue := splitByWeight(sharedRevenue/10, communeWeights(units))
-	out := make([]communeFigures, len(units))
+	out := make([]communeStatistics, len(units))
 	for i, u := range units {
-		l := communeFigures{commune: u, revenue: revenue[i] * 10, caseCount: u.population/2 + int64(r.IntN(3000)), percent: 62 + int64(r.IntN(35))}
+		l := communeStatistics{commune: u, revenue: revenue[i] * 10, administrativeCaseCount: u.population/2 + int64(r.IntN(3000)), percent: 62 + int64(r.IntN(35))}
 		l.plannedRevenue = l.revenue * 1000 / int64(880+r.IntN(190)) / 10 * 10
-		l.lateCaseCount = l.caseCount * int64(8+r.IntN(50)) / 1000
-		l.households, l.shops = u.population*10/37, u.population/int64(16+r.IntN(14))
+		l.lateCaseCount = l.administrativeCaseCount * int64(8+r.IntN(50)) / 1000
+		l.householdCount, l.shops = u.population*10/37, u.population/int64(16+r.IntN(14))
 		out[i] = l
 	}
 	return out
@@ -87,9 +87,9 @@ func allCommuneFigures() []communeFigures {
 
 // writeCommunePages writes the second annex, which has a page for each ward or commune.
 func writeCommunePages(doc *typeset.Doc) {
-	doc.CenterTitle(0, "PHỤ LỤC II", "TÌNH HÌNH TẠI CÁC PHƯỜNG, XÃ, ĐẶC KHU")
+	doc.DrawCenteredHeading(0, "PHỤ LỤC II", "TÌNH HÌNH TẠI CÁC PHƯỜNG, XÃ, ĐẶC KHU")
 	r := newRandom(3031)
-	for i, l := range allCommuneFigures() {
+	for i, l := range allCommuneStatistics() {
 		writeCommunePage(doc, r, i+1, l)
 	}
 }
@@ -113,49 +113,49 @@ var (
 	}
 )
 
-func writeCommunePage(doc *typeset.Doc, rng *rand.Rand, number int, figures communeFigures) {
+func writeCommunePage(doc *typeset.Doc, rng *rand.Rand, number int, figures communeStatistics) {
 	if number > 1 {
 		doc.NewPage()
 	}
 	name := figures.commune.fullName()
 	doc.Section(typeset.Number(int64(number))+". "+figures.commune.capitalisedName(), 1)
-	doc.Text(figures.commune.capitalisedName() + " có " + typeset.Number(figures.commune.population) + " người, " + typeset.Number(figures.households) + " hộ. Thu ngân sách được phân cấp 11 tháng đạt " +
-		typeset.Number(figures.revenue) + " triệu đồng, bằng " + typeset.Percent(figures.revenue, figures.plannedRevenue) + " dự toán; giải ngân vốn đầu tư do địa phương quản lý đạt " +
-		typeset.Number(figures.percent) + "% kế hoạch. Bộ phận phục vụ hành chính công tiếp nhận " + typeset.Number(figures.caseCount) + " hồ sơ, trả đúng hạn " +
-		typeset.Percent(figures.caseCount-figures.lateCaseCount, figures.caseCount) + ".")
+	doc.Text(figures.commune.capitalisedName() + " có " + typeset.Number(figures.commune.population) + " người, " + typeset.Number(figures.householdCount) + " hộ. Thu ngân sách được phân cấp 11 tháng đạt " +
+		typeset.Number(figures.revenue) + " triệu đồng, bằng " + typeset.FormatPercent(figures.revenue, figures.plannedRevenue) + " dự toán; giải ngân vốn đầu tư do địa phương quản lý đạt " +
+		typeset.Number(figures.percent) + "% kế hoạch. Bộ phận phục vụ hành chính công tiếp nhận " + typeset.Number(figures.administrativeCaseCount) + " hồ sơ, trả đúng hạn " +
+		typeset.FormatPercent(figures.administrativeCaseCount-figures.lateCaseCount, figures.administrativeCaseCount) + ".")
 	doc.DrawTable(typeset.Table{Size: 12, Columns: []typeset.Column{
 		{Title: "Thu ngân sách (triệu đồng)", Width: 30, Align: "C"}, {Title: "Dự toán (triệu đồng)", Width: 30, Align: "C"},
 		{Title: "Hồ sơ tiếp nhận", Width: 26, Align: "C"}, {Title: "Hồ sơ quá hạn", Width: 26, Align: "C"},
 		{Title: "Hộ kinh doanh", Width: 26, Align: "C"}, {Title: "Giải ngân (%)", Width: 24, Align: "C"},
 	}}, []typeset.Row{{Cells: []string{
-		typeset.Number(figures.revenue), typeset.Number(figures.plannedRevenue), typeset.Number(figures.caseCount), typeset.Number(figures.lateCaseCount), typeset.Number(figures.shops), typeset.Number(figures.percent),
+		typeset.Number(figures.revenue), typeset.Number(figures.plannedRevenue), typeset.Number(figures.administrativeCaseCount), typeset.Number(figures.lateCaseCount), typeset.Number(figures.shops), typeset.Number(figures.percent),
 	}}})
 	order := rng.Perm(len(themeTexts))
 	for _, i := range order[:4] {
-		doc.Text(capitalise(insertName(themeTexts[i], name)))
+		doc.Text(capitalise(replacePlaceholderWithName(themeTexts[i], name)))
 	}
 	doc.Text(pickRandom(rng, difficultyTexts))
 	drawAdministrativeCasesChart(doc, rng, figures)
-	doc.Text(insertName(pickRandom(rng, planTexts), name))
+	doc.Text(replacePlaceholderWithName(pickRandom(rng, planTexts), name))
 }
 
 // drawAdministrativeCasesChart charts a commune's administrative cases by month.
-func drawAdministrativeCasesChart(doc *typeset.Doc, rng *rand.Rand, figures communeFigures) {
+func drawAdministrativeCasesChart(doc *typeset.Doc, rng *rand.Rand, figures communeStatistics) {
 	weight := make([]float64, len(monthLabels))
 	for i := range weight {
 		weight[i] = 0.8 + 0.4*rng.Float64()
 	}
-	parts := splitByWeight(figures.caseCount, weight)
+	parts := splitByWeight(figures.administrativeCaseCount, weight)
 	values := make([]float64, len(parts))
 	for i, v := range parts {
 		values[i] = float64(v)
 	}
-	doc.Space(2)
+	doc.AddVerticalSpace(2)
 	doc.BarChart(typeset.Chart{
 		Title: "Hồ sơ thủ tục hành chính tiếp nhận theo tháng, " + figures.commune.fullName(), Unit: "hồ sơ", Labels: monthLabels, ShowValues: true, Height: 66,
 		Series: []typeset.Series{chartSeries("Hồ sơ tiếp nhận", 11, values)},
 	})
-	doc.Space(3)
+	doc.AddVerticalSpace(3)
 }
 
 var planTexts = []string{

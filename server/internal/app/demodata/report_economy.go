@@ -14,13 +14,13 @@ func economySections() []section {
 				"Bộ máy phường, xã, đặc khu hoạt động ổn định, thủ tục hành chính được tiếp nhận liên tục, không để gián đoạn phục vụ người dân và doanh nghiệp.",
 		}, nil},
 		{"II. TĂNG TRƯỞNG KINH TẾ", []string{
-			"Tổng sản phẩm trên địa bàn (GRDP) năm 2026 ước tăng " + typeset.Decimal(yearlyGrowthPercent[5], 1) + "%, cao hơn năm 2025 (" + typeset.Decimal(yearlyGrowthPercent[4], 1) + "%); quy mô kinh tế ước đạt " + formatBillions(grossRegionalProduct) +
+			"Tổng sản phẩm trên địa bàn (GRDP) năm 2026 ước tăng " + typeset.FormatDecimal(yearlyGrowthPercent[5], 1) + "%, cao hơn năm 2025 (" + typeset.FormatDecimal(yearlyGrowthPercent[4], 1) + "%); quy mô kinh tế ước đạt " + formatBillions(grossRegionalProduct) +
 				", bình quân đầu người khoảng 103,8 triệu đồng. Khu vực công nghiệp, xây dựng đóng góp 5,1 điểm phần trăm; khu vực dịch vụ đóng góp 4,3 điểm phần trăm vào mức tăng chung.",
 			"Cơ cấu kinh tế chuyển dịch đúng hướng: tỷ trọng công nghiệp, xây dựng 44,6%; dịch vụ 41,9%; nông, lâm nghiệp và thủy sản 5,8%; thuế sản phẩm trừ trợ cấp 7,7%. Năng suất lao động xã hội ước tăng 8,9%; " +
 				"kinh tế số ước chiếm 21,4% GRDP, vượt mục tiêu đề ra.",
 		}, drawGrowthChart},
 		{"III. SẢN XUẤT CÔNG NGHIỆP", []string{
-			"Chỉ số sản xuất công nghiệp tháng 11 tăng " + typeset.Decimal(monthlyIndustrialGrowth[10], 1) + "% so với cùng kỳ; tính chung 11 tháng tăng " + typeset.Decimal(industrialGrowthPercent, 1) +
+			"Chỉ số sản xuất công nghiệp tháng 11 tăng " + typeset.FormatDecimal(monthlyIndustrialGrowth[10], 1) + "% so với cùng kỳ; tính chung 11 tháng tăng " + typeset.FormatDecimal(industrialGrowthPercent, 1) +
 				"%, trong đó công nghiệp chế biến, chế tạo tăng 12,0%, sản xuất và phân phối điện tăng 8,1%, cung cấp nước và xử lý rác thải tăng 7,4%. Ba ngành dẫn dắt tăng trưởng là điện tử, cơ khí chính xác và chế biến thủy sản.",
 			"Trong tháng có 04 dự án hoàn thành đầu tư và đi vào sản xuất tại Khu công nghiệp Cảng Lam với tổng vốn 2.150 tỷ đồng, tạo thêm khoảng 1.900 việc làm. Chỉ số tồn kho giảm 3,2% so với tháng trước; " +
 				"chỉ số sử dụng lao động tăng 1,4%. Khó khăn chủ yếu là giá nguyên liệu nhập khẩu tăng, thiếu lao động kỹ thuật và tiến độ hoàn thành đường dẫn vào khu công nghiệp chậm so với kế hoạch.",
@@ -49,14 +49,14 @@ func economySections() []section {
 				"Tai nạn giao thông giảm trên cả ba tiêu chí so với cùng kỳ.",
 		}, drawTourismChart},
 		{"VIII. TÀI CHÍNH, NGÂN SÁCH VÀ TÍN DỤNG", []string{
-			"Thu ngân sách nhà nước trên địa bàn 11 tháng đạt " + formatBillions(eleven) + ", bằng " + typeset.Percent(eleven, all.budget2026) + " dự toán; ước cả năm " + formatBillions(all.expected2026) + ", bằng " +
-				typeset.Percent(all.expected2026, all.budget2026) + " dự toán. Chi ngân sách địa phương ước cả năm " + formatBillions(sumLines(localSpending).expected2026) + ", trong đó chi đầu tư phát triển " +
+			"Thu ngân sách nhà nước trên địa bàn 11 tháng đạt " + formatBillions(eleven) + ", bằng " + typeset.FormatPercent(eleven, all.budget2026) + " dự toán; ước cả năm " + formatBillions(all.expected2026) + ", bằng " +
+				typeset.FormatPercent(all.expected2026, all.budget2026) + " dự toán. Chi ngân sách địa phương ước cả năm " + formatBillions(sumLines(localSpending).expected2026) + ", trong đó chi đầu tư phát triển " +
 				formatBillions(localSpending[0].expected2026) + ", chi thường xuyên " + formatBillions(localSpending[1].expected2026) + ".",
 			"Tổng nguồn vốn huy động của các tổ chức tín dụng đạt 168.400 tỷ đồng, tăng 10,9% so với cuối năm 2025; dư nợ cho vay đạt 181.700 tỷ đồng, tăng 13,2%; nợ xấu chiếm 1,7% tổng dư nợ. " +
 				"Tín dụng tập trung vào sản xuất, kinh doanh, xuất khẩu, nhà ở xã hội và doanh nghiệp nhỏ và vừa.",
 		}, drawRevenueChart},
 		{"IX. ĐẦU TƯ CÔNG VÀ XÂY DỰNG", []string{
-			"Kế hoạch vốn đầu tư công năm 2026 là " + formatBillions(localSpending[0].budget2026) + ". Đến ngày 20 tháng 11 đã giải ngân " + formatBillions(investmentDisbursed) + ", đạt " + typeset.Percent(investmentDisbursed, localSpending[0].budget2026) +
+			"Kế hoạch vốn đầu tư công năm 2026 là " + formatBillions(localSpending[0].budget2026) + ". Đến ngày 20 tháng 11 đã giải ngân " + formatBillions(publicInvestmentPaidOut) + ", đạt " + typeset.FormatPercent(publicInvestmentPaidOut, localSpending[0].budget2026) +
 				" kế hoạch, cao hơn cùng kỳ 6,3 điểm phần trăm. Có 19 chủ đầu tư giải ngân trên 85%, 07 chủ đầu tư giải ngân dưới 50%; 412 tỷ đồng của 23 dự án chậm tiến độ đã được điều chuyển.",
 			"Vướng mắc lớn nhất vẫn là giải phóng mặt bằng (31 dự án), nguồn đất đắp và cát xây dựng (12 dự án), thủ tục điều chỉnh quy hoạch (08 dự án). " +
 				"Tổ công tác của " + committeeName + " đã làm việc trực tiếp với từng chủ đầu tư, giao mốc thời gian và ký cam kết tiến độ hằng tuần.",

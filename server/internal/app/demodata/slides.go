@@ -21,7 +21,7 @@ var (
 // writeSlidesPDF draws the slides.
 func writeSlidesPDF(w io.Writer) error {
 	opt := documentOptions("Trình chiếu: Tình hình kinh tế - xã hội 11 tháng năm 2026", date2026(time.November, 20))
-	opt.Page, opt.Landscape, opt.Sans, opt.Unnumbered = typeset.Wide, true, true, true
+	opt.Page, opt.Landscape, opt.Sans, opt.Unnumbered = typeset.WideSlideSize, true, true, true
 	opt.Margins = [4]float64{14, 22, 12, 22}
 	opt.BodySize = 20
 	d := typeset.New(opt)
@@ -31,8 +31,8 @@ func writeSlidesPDF(w io.Writer) error {
 	k.drawListSlide("Nội dung trình bày", "1. Tăng trưởng và sản xuất", "2. Thương mại, xuất khẩu, du lịch", "3. Thu, chi ngân sách và đầu tư công",
 		"4. Xã hội, cải cách hành chính, quốc phòng, an ninh", "5. Hạn chế và nhiệm vụ tháng 12")
 	k.drawFiguresSlide("Những con số chính, 11 tháng năm 2026", [][2]string{
-		{typeset.Decimal(yearlyGrowthPercent[5], 1) + "%", "GRDP, ước cả năm"}, {"+" + typeset.Decimal(industrialGrowthPercent, 1) + "%", "Sản xuất công nghiệp"},
-		{typeset.Number(roundedSum(monthlyRevenue)), "tỷ đồng thu ngân sách"}, {typeset.Decimal(monthlyDisbursedPercent[10], 1) + "%", "Giải ngân đầu tư công"},
+		{typeset.FormatDecimal(yearlyGrowthPercent[5], 1) + "%", "GRDP, ước cả năm"}, {"+" + typeset.FormatDecimal(industrialGrowthPercent, 1) + "%", "Sản xuất công nghiệp"},
+		{typeset.Number(roundedSum(monthlyRevenue)), "tỷ đồng thu ngân sách"}, {typeset.FormatDecimal(monthlyDisbursedPercent[10], 1) + "%", "Giải ngân đầu tư công"},
 		{typeset.Number(roundedSum(monthlyExport)), "triệu USD xuất khẩu"}, {typeset.Number(roundedSum(monthlyTourists)), "nghìn lượt khách du lịch"},
 	})
 	k.drawChartSlides()
@@ -40,7 +40,7 @@ func writeSlidesPDF(w io.Writer) error {
 		{"96,1%", "Bao phủ bảo hiểm y tế"}, {"0,86%", "Tỷ lệ hộ nghèo"}, {"41.300", "lượt người có việc làm mới"},
 		{"81,3%", "Hồ sơ trực tuyến toàn trình"}, {"96,8%", "Hồ sơ đúng hạn"}, {"58/62", "đơn vị cấp xã đã kết nối"},
 	})
-	k.drawListSlide("Hạn chế, khó khăn", "• Thu tiền sử dụng đất đạt "+typeset.Percent(domesticRevenue[8].expected2026, domesticRevenue[8].budget2026)+" dự toán",
+	k.drawListSlide("Hạn chế, khó khăn", "• Thu tiền sử dụng đất đạt "+typeset.FormatPercent(domesticRevenue[8].expected2026, domesticRevenue[8].budget2026)+" dự toán",
 		"• 07 chủ đầu tư giải ngân dưới 50% kế hoạch", "• Thiếu 184 phòng học, 612 giáo viên ở các phường đông dân",
 		"• Dữ liệu chuyên ngành chưa liên thông đến cấp xã", "• Lừa đảo qua mạng diễn biến phức tạp")
 	k.drawListSlide("Nhiệm vụ trọng tâm tháng 12", "• Hoàn thiện dự toán năm 2027, trình Hội đồng nhân dân thành phố",
@@ -62,26 +62,26 @@ func (k *slideDeck) drawCover() {
 	k.fillRect(deckBlue, 0, 0, k.pageWidth, k.pageHeight)
 	k.fillRect(typeset.Color{R: 224, G: 142, B: 38}, 22, 108, 60, 2)
 	k.setTextColour(white)
-	k.doc.TextAt(22, 26, "ỦY BAN NHÂN DÂN THÀNH PHỐ HẢI LAM", "", 18)
-	k.doc.TextAt(22, 36, "SỞ TÀI CHÍNH", "B", 18)
-	k.doc.TextAt(22, 68, "Tình hình kinh tế - xã hội", "B", 44)
-	k.doc.TextAt(22, 88, "11 tháng năm 2026", "B", 36)
-	k.doc.TextAt(22, 116, "Phiên họp thường kỳ tháng 11 năm 2026", "", 20)
-	k.doc.TextAt(22, 160, "Người trình bày: "+personNameByKey("trach")+", Giám đốc Sở Tài chính", "", 18)
+	k.doc.DrawTextAt(22, 26, "ỦY BAN NHÂN DÂN THÀNH PHỐ HẢI LAM", "", 18)
+	k.doc.DrawTextAt(22, 36, "SỞ TÀI CHÍNH", "B", 18)
+	k.doc.DrawTextAt(22, 68, "Tình hình kinh tế - xã hội", "B", 44)
+	k.doc.DrawTextAt(22, 88, "11 tháng năm 2026", "B", 36)
+	k.doc.DrawTextAt(22, 116, "Phiên họp thường kỳ tháng 11 năm 2026", "", 20)
+	k.doc.DrawTextAt(22, 160, "Người trình bày: "+personNameByKey("trach")+", Giám đốc Sở Tài chính", "", 18)
 	k.setTextColour(typeset.Color{})
 }
 
 // newSlide starts a slide with its title and footer.
 func (k *slideDeck) newSlide(title string) {
 	k.doc.NewPage()
-	k.doc.Bookmark(title, 0)
+	k.doc.AddBookmark(title, 0)
 	k.fillRect(deckBackground, 0, 0, k.pageWidth, k.pageHeight)
 	k.fillRect(deckBlue, 0, 0, 7, k.pageHeight)
 	k.setTextColour(deckBlue)
-	k.doc.TextAt(22, 12, title, "B", 30)
+	k.doc.DrawTextAt(22, 12, title, "B", 30)
 	k.setTextColour(typeset.Color{R: 90, G: 96, B: 104})
-	k.doc.TextAt(22, k.pageHeight-13, "Sở Tài chính thành phố Hải Lam", "", 12)
-	k.doc.TextIn(0, k.pageHeight-13, k.pageWidth-22, typeset.Number(int64(k.doc.Pages())), "", 12, "R")
+	k.doc.DrawTextAt(22, k.pageHeight-13, "Sở Tài chính thành phố Hải Lam", "", 12)
+	k.doc.DrawTextInBox(0, k.pageHeight-13, k.pageWidth-22, typeset.Number(int64(k.doc.Pages())), "", 12, "R")
 	k.setTextColour(typeset.Color{R: 30, G: 35, B: 40})
 	k.doc.SetY(36)
 }
@@ -104,9 +104,9 @@ func (k *slideDeck) drawFiguresSlide(title string, cells [][2]string) {
 		k.fillRect(typeset.Color{R: 255, G: 255, B: 255}, x, y, wide, high)
 		k.fillRect(deckBlue, x, y, wide, 1.2)
 		k.setTextColour(deckBlue)
-		k.doc.TextIn(x, y+9, wide, c[0], "B", 44, "C")
+		k.doc.DrawTextInBox(x, y+9, wide, c[0], "B", 44, "C")
 		k.setTextColour(typeset.Color{R: 30, G: 35, B: 40})
-		k.doc.TextIn(x, y+38, wide, c[1], "", 19, "C")
+		k.doc.DrawTextInBox(x, y+38, wide, c[1], "", 19, "C")
 	}
 }
 
@@ -149,7 +149,7 @@ func (k *slideDeck) drawClosingSlide() {
 	k.doc.NewPage()
 	k.fillRect(deckBlue, 0, 0, k.pageWidth, k.pageHeight)
 	k.setTextColour(typeset.Color{R: 255, G: 255, B: 255})
-	k.doc.TextIn(0, 76, k.pageWidth, "Trân trọng cảm ơn!", "B", 46, "C")
-	k.doc.TextIn(0, 106, k.pageWidth, "Kính đề nghị Ủy ban nhân dân thành phố cho ý kiến", "", 22, "C")
+	k.doc.DrawTextInBox(0, 76, k.pageWidth, "Trân trọng cảm ơn!", "B", 46, "C")
+	k.doc.DrawTextInBox(0, 106, k.pageWidth, "Kính đề nghị Ủy ban nhân dân thành phố cho ý kiến", "", 22, "C")
 	k.setTextColour(typeset.Color{})
 }

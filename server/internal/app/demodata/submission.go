@@ -7,24 +7,24 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// writeBudgetSubmissionPDF writes the finance department's budget submission.
-func writeBudgetSubmissionPDF(w io.Writer) error {
+// writeBudgetProposalPDF writes the finance department's budget submission.
+func writeBudgetProposalPDF(w io.Writer) error {
 	date := date2026(time.November, 18)
 	d := typeset.New(documentOptions("Tờ trình số 12/TTr-STC về dự toán ngân sách năm 2027", date))
 	d.DrawLetterhead(typeset.Letterhead{
 		Superior: cityIssuerLines, Issuer: []string{"SỞ TÀI CHÍNH"},
 		Number: "12/TTr-STC", Place: CityName, Date: date,
 	})
-	d.Bookmark("Tờ trình số 12/TTr-STC", 0)
+	d.AddBookmark("Tờ trình số 12/TTr-STC", 0)
 	d.Title("TỜ TRÌNH", "Về dự toán ngân sách địa phương và phương án phân bổ", "ngân sách cấp thành phố năm 2027")
-	d.Addressee(committeeName + ".")
-	writeSubmissionLegalBasis(d)
-	writeSubmissionReview(d)
-	writeSubmissionRevenue(d)
-	writeSubmissionSpending(d)
-	writeSubmissionMeasures(d)
-	writeSubmissionRequest(d)
-	d.Sign(typeset.Signature{
+	d.DrawAddressee(committeeName + ".")
+	writeBudgetProposalLegalBasis(d)
+	writeCurrentYearBudgetReview(d)
+	writeProposedRevenueSection(d)
+	writeProposedSpendingSection(d)
+	writeBudgetImplementationMeasures(d)
+	writeBudgetApprovalRequest(d)
+	d.DrawSignatureBlock(typeset.Signature{
 		Lines: []string{"GIÁM ĐỐC"}, Name: personNameByKey("trach"),
 		Recipients: []string{
 			"Như trên", "Chủ tịch, các Phó Chủ tịch UBND thành phố (để báo cáo)",
@@ -35,8 +35,8 @@ func writeBudgetSubmissionPDF(w io.Writer) error {
 	return d.Write(w)
 }
 
-func writeSubmissionLegalBasis(doc *typeset.Doc) {
-	doc.Texts(
+func writeBudgetProposalLegalBasis(doc *typeset.Doc) {
+	doc.WriteParagraphs(
 		"Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15; Luật Ngân sách nhà nước số 89/2025/QH15; Luật Đầu tư công số 58/2024/QH15; " +
 			"Nghị định số 314/2025/NĐ-CP ngày 08 tháng 12 năm 2025 của Chính phủ về Quy chế làm việc mẫu của Ủy ban nhân dân tỉnh, thành phố; " +
 			"trên cơ sở số dự kiến giao của cơ quan có thẩm quyền ở Trung ương và kết quả thảo luận dự toán với các sở, ban, ngành, " +
@@ -44,7 +44,7 @@ func writeSubmissionLegalBasis(doc *typeset.Doc) {
 			" dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027 như sau:",
 	)
 	doc.Section("I. SỰ CẦN THIẾT VÀ QUÁ TRÌNH XÂY DỰNG", 1)
-	doc.Texts(
+	doc.WriteParagraphs(
 		"Năm 2027 là năm thứ hai thực hiện Kế hoạch phát triển kinh tế - xã hội 5 năm 2026 - 2030 và là năm đầu của việc phân cấp nguồn thu, "+
 			"nhiệm vụ chi ổn định giữa ngân sách cấp thành phố và ngân sách cấp xã theo mô hình chính quyền địa phương hai cấp. "+
 			"Việc quyết định dự toán đúng thời hạn là điều kiện để các đơn vị phân bổ, giao dự toán trước ngày 31 tháng 12 năm 2026 "+
@@ -57,35 +57,35 @@ func writeSubmissionLegalBasis(doc *typeset.Doc) {
 	)
 }
 
-func writeSubmissionReview(doc *typeset.Doc) {
+func writeCurrentYearBudgetReview(doc *typeset.Doc) {
 	inner, all := sumLines(domesticRevenue), sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...))
 	eleven := roundedSum(monthlyRevenue)
 	doc.Section("II. ĐÁNH GIÁ THỰC HIỆN DỰ TOÁN NGÂN SÁCH NĂM 2026", 1)
 	doc.Section("1. Thu ngân sách nhà nước trên địa bàn", 2)
-	doc.Texts(
-		"Thu ngân sách nhà nước trên địa bàn 11 tháng đạt "+formatBillions(eleven)+", bằng "+typeset.Percent(eleven, all.budget2026)+
-			" dự toán. Ước thực hiện cả năm là "+formatBillions(all.expected2026)+", bằng "+typeset.Percent(all.expected2026, all.budget2026)+" dự toán "+
+	doc.WriteParagraphs(
+		"Thu ngân sách nhà nước trên địa bàn 11 tháng đạt "+formatBillions(eleven)+", bằng "+typeset.FormatPercent(eleven, all.budget2026)+
+			" dự toán. Ước thực hiện cả năm là "+formatBillions(all.expected2026)+", bằng "+typeset.FormatPercent(all.expected2026, all.budget2026)+" dự toán "+
 			councilName+" giao ("+formatBillions(all.budget2026)+"), trong đó:",
-		"a) Thu nội địa ước đạt "+formatBillions(inner.expected2026)+", bằng "+typeset.Percent(inner.expected2026, inner.budget2026)+
-			" dự toán. Có "+formatTargetsMet(domesticRevenue)+" khoản thu đạt và vượt dự toán; các khoản có quy mô lớn như thu từ khu vực ngoài quốc doanh, "+
+		"a) Thu nội địa ước đạt "+formatBillions(inner.expected2026)+", bằng "+typeset.FormatPercent(inner.expected2026, inner.budget2026)+
+			" dự toán. Có "+formatCountOfLinesReachingTarget(domesticRevenue)+" khoản thu đạt và vượt dự toán; các khoản có quy mô lớn như thu từ khu vực ngoài quốc doanh, "+
 			"khu vực có vốn đầu tư nước ngoài và thuế thu nhập cá nhân đều tăng nhờ sản xuất công nghiệp, thương mại và dịch vụ phục hồi tốt.",
-		"b) Thu tiền sử dụng đất ước đạt "+formatBillions(domesticRevenue[8].expected2026)+", bằng "+typeset.Percent(domesticRevenue[8].expected2026, domesticRevenue[8].budget2026)+
+		"b) Thu tiền sử dụng đất ước đạt "+formatBillions(domesticRevenue[8].expected2026)+", bằng "+typeset.FormatPercent(domesticRevenue[8].expected2026, domesticRevenue[8].budget2026)+
 			" dự toán do hai khu đất tại phường Vọng Hải và phường Bến Lam phải điều chỉnh quy hoạch phân khu trước khi đấu giá.",
 		"c) Thu từ hoạt động xuất khẩu, nhập khẩu ước đạt "+formatBillions(customsRevenue.expected2026)+", bằng "+
-			typeset.Percent(customsRevenue.expected2026, customsRevenue.budget2026)+" dự toán.",
+			typeset.FormatPercent(customsRevenue.expected2026, customsRevenue.budget2026)+" dự toán.",
 	)
 	doc.Section("2. Chi ngân sách địa phương", 2)
 	s := sumLines(localSpending)
-	doc.Texts(
-		"Tổng chi ngân sách địa phương ước thực hiện " + formatBillions(s.expected2026) + ", bằng " + typeset.Percent(s.expected2026, s.budget2026) +
+	doc.WriteParagraphs(
+		"Tổng chi ngân sách địa phương ước thực hiện " + formatBillions(s.expected2026) + ", bằng " + typeset.FormatPercent(s.expected2026, s.budget2026) +
 			" dự toán. Chi đầu tư phát triển ước " + formatBillions(localSpending[0].expected2026) + ", bằng " +
-			typeset.Percent(localSpending[0].expected2026, localSpending[0].budget2026) + " dự toán; đến ngày 20 tháng 11 năm 2026 đã giải ngân " +
-			formatBillions(investmentDisbursed) + ", đạt " + typeset.Percent(investmentDisbursed, localSpending[0].budget2026) + " kế hoạch. Chi thường xuyên ước " +
-			formatBillions(localSpending[1].expected2026) + ", bằng " + typeset.Percent(localSpending[1].expected2026, localSpending[1].budget2026) +
+			typeset.FormatPercent(localSpending[0].expected2026, localSpending[0].budget2026) + " dự toán; đến ngày 20 tháng 11 năm 2026 đã giải ngân " +
+			formatBillions(publicInvestmentPaidOut) + ", đạt " + typeset.FormatPercent(publicInvestmentPaidOut, localSpending[0].budget2026) + " kế hoạch. Chi thường xuyên ước " +
+			formatBillions(localSpending[1].expected2026) + ", bằng " + typeset.FormatPercent(localSpending[1].expected2026, localSpending[1].budget2026) +
 			" dự toán, bảo đảm đầy đủ các chế độ, chính sách đã ban hành, nhất là chính sách cho cán bộ, công chức sau sắp xếp bộ máy và an sinh xã hội.",
 	)
 	doc.Section("3. Hạn chế và nguyên nhân", 2)
-	doc.Texts(
+	doc.WriteParagraphs(
 		"Tiến độ giải ngân vốn đầu tư công 6 tháng đầu năm còn chậm (34,8%), tập trung ở các dự án vướng giải phóng mặt bằng; " +
 			"một số đơn vị cấp xã mới thành lập còn lúng túng trong thẩm định dự toán, quyết toán; nợ thuế khó thu chiếm 4,6% tổng thu nội địa. " +
 			"Nguyên nhân chủ yếu là quy trình phối hợp giữa các cơ quan sau sắp xếp chưa thông suốt, cơ sở dữ liệu về đất đai và tài sản công " +
@@ -93,16 +93,16 @@ func writeSubmissionReview(doc *typeset.Doc) {
 	)
 }
 
-func writeSubmissionRevenue(doc *typeset.Doc) {
+func writeProposedRevenueSection(doc *typeset.Doc) {
 	inner, all := sumLines(domesticRevenue), sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...))
 	doc.Section("III. DỰ TOÁN NGÂN SÁCH NHÀ NƯỚC NĂM 2027", 1)
 	doc.Section("1. Dự toán thu ngân sách nhà nước trên địa bàn", 2)
-	doc.Texts(
-		"Tổng thu ngân sách nhà nước trên địa bàn năm 2027 là **" + formatBillions(all.budget2027) + "**, " + formatChange(all.budget2027, all.expected2026) +
-			" so với ước thực hiện năm 2026; trong đó thu nội địa " + formatBillions(inner.budget2027) + " (" + formatChange(inner.budget2027, inner.expected2026) + "), " +
-			"thu từ hoạt động xuất khẩu, nhập khẩu " + formatBillions(customsRevenue.budget2027) + " (" + formatChange(customsRevenue.budget2027, customsRevenue.expected2026) + "). " +
+	doc.WriteParagraphs(
+		"Tổng thu ngân sách nhà nước trên địa bàn năm 2027 là **" + formatBillions(all.budget2027) + "**, " + formatPercentChange(all.budget2027, all.expected2026) +
+			" so với ước thực hiện năm 2026; trong đó thu nội địa " + formatBillions(inner.budget2027) + " (" + formatPercentChange(inner.budget2027, inner.expected2026) + "), " +
+			"thu từ hoạt động xuất khẩu, nhập khẩu " + formatBillions(customsRevenue.budget2027) + " (" + formatPercentChange(customsRevenue.budget2027, customsRevenue.expected2026) + "). " +
 			"Không kể tiền sử dụng đất và xổ số kiến thiết, thu nội địa " +
-			formatChange(inner.budget2027-domesticRevenue[8].budget2027-domesticRevenue[10].budget2027, inner.expected2026-domesticRevenue[8].expected2026-domesticRevenue[10].expected2026) +
+			formatPercentChange(inner.budget2027-domesticRevenue[8].budget2027-domesticRevenue[10].budget2027, inner.expected2026-domesticRevenue[8].expected2026-domesticRevenue[10].expected2026) +
 			", phù hợp với mức tăng trưởng kinh tế dự kiến 10,5% và yêu cầu chống thất thu.",
 	)
 	writeAmountUnitNote(doc, "tỷ đồng")
@@ -117,13 +117,13 @@ func writeSubmissionRevenue(doc *typeset.Doc) {
 		", thu chuyển nguồn cải cách tiền lương " + formatBillions(localRevenue[2].budget2027) + ".")
 }
 
-func writeSubmissionSpending(doc *typeset.Doc) {
+func writeProposedSpendingSection(doc *typeset.Doc) {
 	s := sumLines(localSpending)
 	doc.Section("3. Dự toán chi ngân sách địa phương", 2)
 	doc.Text("Tổng chi ngân sách địa phương năm 2027 là **" + formatBillions(s.budget2027) + "**, bằng tổng thu ngân sách địa phương; không có bội chi. " +
-		"Dự toán ưu tiên chi đầu tư phát triển (" + typeset.Percent(localSpending[0].budget2027, s.budget2027) + " tổng chi), giáo dục và đào tạo (" +
-		typeset.Percent(recurrentSpending[0].budget2027, localSpending[1].budget2027) + " chi thường xuyên), khoa học, công nghệ, đổi mới sáng tạo và chuyển đổi số (" +
-		typeset.Percent(recurrentSpending[2].budget2027, localSpending[1].budget2027) + " chi thường xuyên); tiết kiệm thêm 10% chi thường xuyên ngoài lương để tạo nguồn cải cách tiền lương.")
+		"Dự toán ưu tiên chi đầu tư phát triển (" + typeset.FormatPercent(localSpending[0].budget2027, s.budget2027) + " tổng chi), giáo dục và đào tạo (" +
+		typeset.FormatPercent(recurrentSpending[0].budget2027, localSpending[1].budget2027) + " chi thường xuyên), khoa học, công nghệ, đổi mới sáng tạo và chuyển đổi số (" +
+		typeset.FormatPercent(recurrentSpending[2].budget2027, localSpending[1].budget2027) + " chi thường xuyên); tiết kiệm thêm 10% chi thường xuyên ngoài lương để tạo nguồn cải cách tiền lương.")
 	writeAmountUnitNote(doc, "tỷ đồng")
 	rows := []typeset.Row{budgetRow("", renameBudgetLine("TỔNG CHI NGÂN SÁCH ĐỊA PHƯƠNG", s), "B")}
 	doc.DrawTable(budgetTable(12), append(rows, budgetRows(localSpending)...))
@@ -133,34 +133,34 @@ func writeSubmissionSpending(doc *typeset.Doc) {
 		formatBillions(investmentSpending[2].budget2027) + "; vốn ngân sách trung ương bổ sung có mục tiêu " + formatBillions(investmentSpending[3].budget2027) +
 		". Danh mục công trình, dự án kèm theo từng nguồn vốn được trình riêng tại nội dung 3 của phiên họp.")
 	doc.Section("5. Phân bổ giữa ngân sách cấp thành phố và ngân sách cấp xã", 2)
-	doc.Text("Ngân sách cấp thành phố được bố trí " + formatBillions(cityBudgetTotal()) + " (" + typeset.Percent(cityBudgetTotal(), s.budget2027) +
-		"); ngân sách 62 phường, xã, đặc khu " + formatBillions(communeBudgetTotal()) + " (" + typeset.Percent(communeBudgetTotal(), s.budget2027) + "), cụ thể:")
+	doc.Text("Ngân sách cấp thành phố được bố trí " + formatBillions(cityBudgetTotal()) + " (" + typeset.FormatPercent(cityBudgetTotal(), s.budget2027) +
+		"); ngân sách 62 phường, xã, đặc khu " + formatBillions(communeBudgetTotal()) + " (" + typeset.FormatPercent(communeBudgetTotal(), s.budget2027) + "), cụ thể:")
 	writeAmountUnitNote(doc, "tỷ đồng")
-	doc.DrawTable(spendingByLevelTable(), spendingByLevelRows())
+	doc.DrawTable(cityAndCommuneSpendingTable(), cityAndCommuneSpendingRows())
 }
 
-func spendingByLevelTable() typeset.Table {
+func cityAndCommuneSpendingTable() typeset.Table {
 	return typeset.Table{Size: 12, Columns: []typeset.Column{
 		{Title: "STT", Width: 10, Align: "C"}, {Title: "Nội dung chi", Width: 72}, {Title: "Tổng số", Width: 24, Align: "R"},
 		{Title: "Cấp thành phố", Width: 26, Align: "R"}, {Title: "Cấp xã", Width: 24, Align: "R"},
 	}}
 }
 
-func spendingByLevelRows() []typeset.Row {
+func cityAndCommuneSpendingRows() []typeset.Row {
 	rows := []typeset.Row{{Style: "B", Fill: typeset.GroupFill(), Cells: []string{
 		"", "TỔNG CHI", typeset.Number(sumLines(localSpending).budget2027), typeset.Number(cityBudgetTotal()), typeset.Number(communeBudgetTotal()),
 	}}}
 	for i, l := range localSpending {
 		rows = append(rows, typeset.Row{Cells: []string{
-			typeset.Number(int64(i + 1)), l.name, typeset.Number(l.budget2027), typeset.Number(spendingByLevel[i][0]), typeset.Number(spendingByLevel[i][1]),
+			typeset.Number(int64(i + 1)), l.name, typeset.Number(l.budget2027), typeset.Number(cityAndCommuneSpending[i][0]), typeset.Number(cityAndCommuneSpending[i][1]),
 		}})
 	}
 	return rows
 }
 
-func writeSubmissionMeasures(doc *typeset.Doc) {
+func writeBudgetImplementationMeasures(doc *typeset.Doc) {
 	doc.Section("IV. GIẢI PHÁP TỔ CHỨC THỰC HIỆN", 1)
-	doc.Texts(
+	doc.WriteParagraphs(
 		"1. Thuế thành phố chủ trì rà soát nguồn thu theo từng ngành, từng địa bàn; mở rộng hóa đơn điện tử khởi tạo từ máy tính tiền, "+
 			"phấn đấu 100% hộ kinh doanh nộp thuế theo phương pháp kê khai trong quý I năm 2027; giảm nợ thuế có khả năng thu xuống dưới 3,5% tổng thu nội địa.",
 		"2. Sở Nông nghiệp và Môi trường, Sở Xây dựng phối hợp Ủy ban nhân dân các phường, xã hoàn thành thủ tục đấu giá quyền sử dụng đất "+
@@ -174,9 +174,9 @@ func writeSubmissionMeasures(doc *typeset.Doc) {
 	)
 }
 
-func writeSubmissionRequest(doc *typeset.Doc) {
+func writeBudgetApprovalRequest(doc *typeset.Doc) {
 	doc.Section("V. KIẾN NGHỊ", 1)
-	doc.Texts(
+	doc.WriteParagraphs(
 		"Sở Tài chính kính đề nghị "+committeeName+" xem xét, thảo luận và biểu quyết thông qua nội dung trình "+councilName+
 			" tại kỳ họp thường lệ cuối năm 2026, gồm:",
 		"1. Dự toán thu ngân sách nhà nước trên địa bàn, thu, chi ngân sách địa phương năm 2027 như Mục III Tờ trình này.",
@@ -186,8 +186,9 @@ func writeSubmissionRequest(doc *typeset.Doc) {
 	)
 }
 
-// formatTargetsMet returns how many budget lines reach their 2026 target, out of all lines. An example is "10/12".
-func formatTargetsMet(lines []budgetLine) string {
+// formatCountOfLinesReachingTarget returns how many budget lines reach their 2026 target, out of all lines. An example
+// is "10/12".
+func formatCountOfLinesReachingTarget(lines []budgetLine) string {
 	n := 0
 	for _, l := range lines {
 		if l.expected2026 >= l.budget2026 {

@@ -19,17 +19,17 @@ func TestTextIsExtractable(t *testing.T) {
 		t.Fatal(err)
 	}
 	for key, words := range map[string][]string{
-		demodata.DocSubmission:  {"Số: 12/TTr-STC", "SỞ TÀI CHÍNH", "Hải Lam, ngày 18 tháng 11 năm 2026", "48.350", "30.750", "Nguyễn Hữu Trạch"},
-		demodata.DocResolution:  {"DỰ THẢO", "QUYẾT NGHỊ:", "Điều 4. Tổ chức thực hiện", "30.750 tỷ đồng"},
-		demodata.DocReport:      {"Số: 215/BC-STC", "42.180 tỷ đồng", "PHỤ LỤC II", "Đặc khu Hòn Sam"},
-		demodata.DocAnnex:       {"6.945.000", "Biểu số 05", "11.120.000"},
-		demodata.DocProjects:    {"12.480.000", "DANH MỤC CÔNG TRÌNH, DỰ ÁN"},
-		demodata.DocMap:         {"SỬ DỤNG ĐẤT", "163,94", "1/2000"},
-		demodata.DocPlanning:    {"163,94 ha", "48/TTr-SXD"},
-		demodata.DocPersonnel:   {"Hà Thiện Lương", "phiếu kín", "96/TTr-SNV"},
-		demodata.DocConclusions: {"TL. CHỦ TỊCH", "402/TB-VP"},
-		demodata.DocProgramme:   {"CHƯƠNG TRÌNH CÔNG TÁC", "Đinh Mùi"},
-		demodata.DocSlides:      {"Trân trọng cảm ơn!", "76,4%"},
+		demodata.BudgetProposalDocumentID:    {"Số: 12/TTr-STC", "SỞ TÀI CHÍNH", "Hải Lam, ngày 18 tháng 11 năm 2026", "48.350", "30.750", "Nguyễn Hữu Trạch"},
+		demodata.DraftResolutionDocumentID:   {"DỰ THẢO", "QUYẾT NGHỊ:", "Điều 4. Tổ chức thực hiện", "30.750 tỷ đồng"},
+		demodata.MonthlyReportDocumentID:     {"Số: 215/BC-STC", "42.180 tỷ đồng", "PHỤ LỤC II", "Đặc khu Hòn Sam"},
+		demodata.BudgetAnnexDocumentID:       {"6.945.000", "Biểu số 05", "11.120.000"},
+		demodata.ProjectListDocumentID:       {"12.480.000", "DANH MỤC CÔNG TRÌNH, DỰ ÁN"},
+		demodata.LandUseMapDocumentID:        {"SỬ DỤNG ĐẤT", "163,94", "1/2000"},
+		demodata.ZoningProposalDocumentID:    {"163,94 ha", "48/TTr-SXD"},
+		demodata.PersonnelProposalDocumentID: {"Hà Thiện Lương", "phiếu kín", "96/TTr-SNV"},
+		demodata.ConclusionsDocumentID:       {"TL. CHỦ TỊCH", "402/TB-VP"},
+		demodata.WorkProgrammeDocumentID:     {"CHƯƠNG TRÌNH CÔNG TÁC", "Đinh Mùi"},
+		demodata.SlidesDocumentID:            {"Trân trọng cảm ơn!", "76,4%"},
 	} {
 		path := filepath.Join(t.TempDir(), key+".pdf")
 		if err := os.WriteFile(path, files[key], 0o600); err != nil {

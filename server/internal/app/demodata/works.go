@@ -107,8 +107,8 @@ type project struct {
 	totalCost, spentSoFar, allocation2027 int64
 }
 
-// expandPattern replaces the placeholders in a pattern.
-func expandPattern(rng *rand.Rand, pattern, place string, few, metres int, unit commune) string {
+// replacePlaceholders replaces the placeholders in a pattern.
+func replacePlaceholders(rng *rand.Rand, pattern, place string, few, metres int, unit commune) string {
 	part := "tổ dân phố số "
 	if unit.kind != "phường" {
 		part = "thôn "
@@ -124,8 +124,8 @@ func expandPattern(rng *rand.Rand, pattern, place string, few, metres int, unit 
 func generateProject(rng *rand.Rand, w constructionTemplate, unit commune) (project, float64) {
 	few, metres := 2+rng.IntN(10), 180+20*rng.IntN(90)
 	p := project{
-		name:  expandPattern(rng, w.name, unit.fullName(), few, metres, unit),
-		size:  expandPattern(rng, w.size, unit.fullName(), few, metres, unit),
+		name:  replacePlaceholders(rng, w.name, unit.fullName(), few, metres, unit),
+		size:  replacePlaceholders(rng, w.size, unit.fullName(), few, metres, unit),
 		place: unit.capitalisedName(),
 	}
 	share := rng.Float64()

@@ -108,12 +108,12 @@ type commandSubmitter struct {
 func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Command) error {
 	for _, c := range commands {
 		w.commandCount++
-		answered := make(chan engine.Result, 1)
+		answered := make(chan engine.CommandResult, 1)
 		err := w.services.Registry.Submit(ctx, w.meetingID, engine.Command{
 			Key:      engine.CommandKey{PersonID: w.secretaryID, ClientID: "sample", CommandID: fmt.Sprintf("sample-%d", w.commandCount)},
 			Actor:    meeting.Actor{Person: meeting.PersonID(w.secretaryID)},
 			Payload:  c,
-			OnResult: func(r engine.Result) { answered <- r },
+			OnResult: func(r engine.CommandResult) { answered <- r },
 		})
 		if err != nil {
 			return err
@@ -190,7 +190,7 @@ func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Mee
 		add.Audience = append(add.Audience, meeting.PersonID(guest))
 	}
 	if i.Restricted {
-		add.Audience = append(add.Audience, restrictedAudience(m)...)
+		add.Audience = append(add.Audience, peopleAllowedToSeeRestrictedItems(m)...)
 	}
 	if err := w.submit(ctx, add); err != nil {
 		return err
@@ -235,8 +235,8 @@ func newVotePlan(b demodata.PreparedVote) (meeting.VotePlan, error) {
 	return plan, nil
 }
 
-// restrictedAudience returns who may see a restricted item: the members and the secretaries.
-func restrictedAudience(m demodata.Meeting) []meeting.PersonID {
+// peopleAllowedToSeeRestrictedItems returns who may see a restricted item: the members and the secretaries.
+func peopleAllowedToSeeRestrictedItems(m demodata.Meeting) []meeting.PersonID {
 	members := map[string]bool{}
 	for _, p := range demodata.People() {
 		members[p.Key] = p.IsCommitteeMember

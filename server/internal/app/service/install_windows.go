@@ -24,8 +24,8 @@ func Install(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := prepareServiceDir(baseDir()); err != nil {
-		return fmt.Errorf("prepare directory %s: %w", baseDir(), err)
+	if err := prepareServiceDir(serviceRootDir()); err != nil {
+		return fmt.Errorf("prepare directory %s: %w", serviceRootDir(), err)
 	}
 	m, err := mgr.Connect()
 	if err != nil {
@@ -37,7 +37,7 @@ func Install(ctx context.Context, out io.Writer) error {
 		// Use a virtual service account: it has no password and can access only its own directory.
 		s, err = m.CreateService(Name, program, mgr.Config{
 			StartType: mgr.StartAutomatic, ErrorControl: mgr.ErrorNormal, ServiceStartName: `NT SERVICE\` + Name,
-			DisplayName: "Máy chủ phòng họp không giấy", Description: "phonghop: tài liệu, trình bày và biểu quyết của phòng họp. Dữ liệu: " + baseDir(),
+			DisplayName: "Máy chủ phòng họp không giấy", Description: "phonghop: tài liệu, trình bày và biểu quyết của phòng họp. Dữ liệu: " + serviceRootDir(),
 		}, "service", "run")
 	}
 	if err != nil {
@@ -56,7 +56,7 @@ func Install(ctx context.Context, out io.Writer) error {
 	if err := s.Start(); err != nil {
 		return fmt.Errorf("start service: %w", err)
 	}
-	_, err = fmt.Fprintf(out, "The service %s is running. Its data, settings and log are in %s\n", Name, baseDir())
+	_, err = fmt.Fprintf(out, "The service %s is running. Its data, settings and log are in %s\n", Name, serviceRootDir())
 	return err
 }
 
@@ -85,7 +85,7 @@ func Remove(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	_ = netsh(ctx, "delete", "rule", "name="+firewallRuleName)
-	_, err = fmt.Fprintf(out, "The service is removed. The room's data remains in %s\n", baseDir())
+	_, err = fmt.Fprintf(out, "The service is removed. The room's data remains in %s\n", serviceRootDir())
 	return err
 }
 

@@ -14,8 +14,8 @@ import (
 // Name is the Windows service name.
 const Name = "phonghop"
 
-// baseDir returns the directory for data, settings and log. Only administrators and the service can access it.
-func baseDir() string {
+// serviceRootDir returns the directory for data, settings and log. Only administrators and the service can access it.
+func serviceRootDir() string {
 	all, err := windows.KnownFolderPath(windows.FOLDERID_ProgramData, 0)
 	if err != nil {
 		all = `C:\ProgramData`
@@ -24,10 +24,10 @@ func baseDir() string {
 }
 
 // DefaultSettingsPath returns the default path of the settings file.
-func DefaultSettingsPath() string { return filepath.Join(baseDir(), "server.json") }
+func DefaultSettingsPath() string { return filepath.Join(serviceRootDir(), "server.json") }
 
 // DefaultDataDir returns the data directory of the installed service.
-func DefaultDataDir() string { return filepath.Join(baseDir(), "data") }
+func DefaultDataDir() string { return filepath.Join(serviceRootDir(), "data") }
 
 // maxLogBytes is the size at which the log is rotated.
 const maxLogBytes = 10 << 20
@@ -36,17 +36,17 @@ const maxLogBytes = 10 << 20
 // The function must not prompt for input. Run works only in a process that the Windows service manager started.
 func Run(program func(ctx context.Context, out io.Writer) (code int)) error {
 	var out io.Writer = io.Discard
-	if l, err := openLog(filepath.Join(baseDir(), "log", "server.log"), maxLogBytes); err == nil {
+	if l, err := openLog(filepath.Join(serviceRootDir(), "log", "server.log"), maxLogBytes); err == nil {
 		defer func() { _ = l.Close() }()
 		out = l
 	}
-	if err := svc.Run(Name, handler{program, out}); err != nil {
+	if err := svc.Run(Name, windowsServiceHandler{program, out}); err != nil {
 		return fmt.Errorf("this command must be started by the Windows service manager: %w", err)
 	}
 	return nil
 }
 
-type handler struct {
+type windowsServiceHandler struct {
 	program func(ctx context.Context, out io.Writer) (code int)
 	out     io.Writer
 }
@@ -56,7 +56,7 @@ const stopTimeout = 25 * time.Second
 
 // Execute implements svc.Handler. If the program exits although nobody asked it to stop, Execute reports a failure, so
 // that Windows restarts the service.
-func (h handler) Execute(_ []string, requests <-chan svc.ChangeRequest, status chan<- svc.Status) (serviceSpecific bool, code uint32) {
+func (h windowsServiceHandler) Execute(_ []string, requests <-chan svc.ChangeRequest, status chan<- svc.Status) (serviceSpecific bool, code uint32) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	ended := make(chan int, 1)

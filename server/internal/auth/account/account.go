@@ -31,13 +31,13 @@ var (
 
 // Errors returned by Store.
 var (
-	// ErrNoSecret means that a person has no secret.
-	ErrNoSecret = errors.New("the person has no secret")
-	// ErrConflict means that a compare-and-swap failed: the stored value is no longer the expected one.
-	ErrConflict = errors.New("the secret was changed concurrently")
+	// ErrNoPINOrPassword means that a person has no secret.
+	ErrNoPINOrPassword = errors.New("the person has no secret")
+	// ErrConcurrentChange means that a compare-and-swap failed: the stored value is no longer the expected one.
+	ErrConcurrentChange = errors.New("the secret was changed concurrently")
 )
 
-// RateLimitError reports that a rate limit refused the attempt (protocol.CodeSlowDown).
+// RateLimitError reports that a rate limit refused the attempt (protocol.CodeTooManyAttempts).
 type RateLimitError struct {
 	RetryAfter time.Duration // more than 0, at most a minute
 	// SharedLimitReached is true if the attempt exceeded a rate limit that this device shares with other devices.
@@ -61,19 +61,19 @@ func (e *SessionRevokedError) Error() string {
 // Unwrap returns ErrNoSession.
 func (e *SessionRevokedError) Unwrap() error { return ErrNoSession }
 
-// RejectionReason is the reason why a new PIN or password is rejected.
-type RejectionReason string
+// WeakSecretReason is the reason why a new PIN or password is rejected.
+type WeakSecretReason string
 
 // These are the reasons for rejecting a new PIN or password.
 const (
-	TooShort    RejectionReason = "too_short"  // fewer than 6 digits, or fewer than 8 characters if not all are digits
-	TooLong     RejectionReason = "too_long"   // more than 128 bytes
-	TooCommon   RejectionReason = "too_common" // easy to guess: common, sequential or repeating
-	InvalidText RejectionReason = "unreadable" // control characters, or not UTF-8
+	TooShort    WeakSecretReason = "too_short"  // fewer than 6 digits, or fewer than 8 characters if not all are digits
+	TooLong     WeakSecretReason = "too_long"   // more than 128 bytes
+	TooCommon   WeakSecretReason = "too_common" // easy to guess: common, sequential or repeating
+	InvalidText WeakSecretReason = "unreadable" // control characters, or not UTF-8
 )
 
 // WeakSecretError reports that a secret was rejected (protocol.CodeWeakPIN).
-type WeakSecretError struct{ Reason RejectionReason }
+type WeakSecretError struct{ Reason WeakSecretReason }
 
 func (e *WeakSecretError) Error() string { return "the PIN is not accepted: " + string(e.Reason) }
 
@@ -85,7 +85,7 @@ type Session struct {
 	StartedAt time.Time // UTC, millisecond precision, like ExpiresAt
 	ExpiresAt time.Time // the session is invalid from this instant
 	// PendingWipe is "" for an active session. For a revoked one it says what the device must erase:
-	// protocol.WipeSynced or protocol.WipeAll.
+	// protocol.WipeModeKeepUnsentCommands or protocol.WipeModeDeleteEverything.
 	PendingWipe string
 }
 
@@ -107,32 +107,35 @@ type Account struct {
 // Store persists secrets and sessions. Each method is atomic, durable on return and safe for concurrent use.
 //
 // Methods that end sessions return their previous state, oldest first; expired sessions count until they are deleted.
-// Changing or removing a secret marks the ended sessions with protocol.WipeSynced, so that their devices can be notified.
+// Changing or removing a secret marks the ended sessions with protocol.WipeModeKeepUnsentCommands, so that their
+// devices can be notified.
 type Store interface {
-	// Secret returns a person's hashed secret, or ErrNoSecret.
+	// Secret returns a person's hashed secret, or ErrNoPINOrPassword.
 	Secret(ctx context.Context, person roster.PersonID) (string, error)
 	// SetSecret sets a person's secret and ends the person's sessions.
 	SetSecret(ctx context.Context, person roster.PersonID, secret string) (ended []StoredSession, err error)
-	// ChangeSecret replaces a person's secret if the stored secret still equals oldSecret, and returns ErrConflict
-	// otherwise. On success, it ends all of the person's sessions except the session identified by keepToken.
+	// ChangeSecret replaces a person's secret if the stored secret still equals oldSecret, and returns
+	// ErrConcurrentChange otherwise. On success, it ends all of the person's sessions except the session identified by
+	// keepToken.
 	ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string, keepToken TokenHash) (ended []StoredSession, err error)
-	// RehashSecret replaces a person's secret if it still equals oldSecret, without ending sessions. Otherwise it returns
-	// ErrConflict.
+	// RehashSecret replaces a person's secret if it still equals oldSecret, without ending sessions. Otherwise it
+	// returns ErrConcurrentChange.
 	RehashSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string) error
 	// RemoveSecret removes a person's secret, if any, and ends the person's
 	// sessions.
 	RemoveSecret(ctx context.Context, person roster.PersonID) (ended []StoredSession, err error)
 
-	// Account returns a person's account, or ErrNoSecret if there is none.
+	// Account returns a person's account, or ErrNoPINOrPassword if there is none.
 	Account(ctx context.Context, person roster.PersonID) (Account, error)
-	// SwapState sets Account.State if it still equals oldState. It returns ErrConflict if the state differs or the
-	// account does not exist.
+	// SwapState sets Account.State if it still equals oldState. It returns ErrConcurrentChange if the state differs or
+	// the account does not exist.
 	SwapState(ctx context.Context, person roster.PersonID, oldState, state string) error
 
-	// AddSession adds a session if the person's stored secret still equals the secret argument, and returns ErrConflict
-	// otherwise. It also deletes all sessions that expired by r.StartedAt, without returning them. An expired session
-	// whose device must still erase its data is kept for an additional PendingWipeRetention. Finally, if the person has
-	// more than limit active sessions, AddSession ends the oldest ones.
+	// AddSession adds a session if the person's stored secret still equals the secret argument, and returns
+	// ErrConcurrentChange otherwise. It also deletes all sessions that expired by r.StartedAt, without returning them.
+	// An expired session whose device must still erase its data is kept for an additional
+	// RetentionOfSessionsAwaitingWipe. Finally, if the person has more than limit active sessions, AddSession ends the
+	// oldest ones.
 	AddSession(ctx context.Context, r StoredSession, secret string, limit int) (ended []StoredSession, err error)
 	// Session returns the session with the given token hash, or ErrNoSession if there is none. It also returns sessions
 	// that have expired or whose device must still erase its data.
@@ -141,9 +144,9 @@ type Store interface {
 	Sessions(ctx context.Context, person roster.PersonID) ([]StoredSession, error)
 	// EndSession deletes a session, or returns ErrNoSession.
 	EndSession(ctx context.Context, tokenHash TokenHash) (ended StoredSession, err error)
-	// WipeSession marks a person's session with protocol.WipeAll, which tells the device to erase all its local data.
-	// The mark replaces an earlier protocol.WipeSynced mark. WipeSession returns ErrNoSession if the session does not
-	// exist.
+	// WipeSession marks a person's session with protocol.WipeModeDeleteEverything, which tells the device to erase all
+	// its local data. The mark replaces an earlier protocol.WipeModeKeepUnsentCommands mark. WipeSession returns
+	// ErrNoSession if the session does not exist.
 	WipeSession(ctx context.Context, person roster.PersonID, id string) (ended StoredSession, err error)
 }
 
@@ -154,6 +157,6 @@ type SharedStore interface {
 	EndedSessions(ctx context.Context, ids []string) ([]string, error)
 }
 
-// PendingWipeRetention is how long an expired session is kept if its device must still erase its data. A lost device
-// may reconnect much later.
-const PendingWipeRetention = 366 * 24 * time.Hour
+// RetentionOfSessionsAwaitingWipe is how long an expired session is kept if its device must still erase its data. A
+// lost device may reconnect much later.
+const RetentionOfSessionsAwaitingWipe = 366 * 24 * time.Hour

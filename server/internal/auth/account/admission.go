@@ -28,15 +28,16 @@ const (
 // secretary with unlimited codes could guess a person's PIN.
 var admissionCodeIssueRate = tokenBucketRate{3, time.Hour}
 
-// admissionGrant lets one blocked device try the PIN a few more times. No other rate limit applies to these attempts.
-type admissionGrant struct {
-	CodeDigest   string    `json:"code"` // digest of the code
-	Expires      time.Time `json:"expires"`
-	Device       deviceRef `json:"device,omitzero"` // the first device that sent the code
-	AttemptsLeft int       `json:"attempts"`        // attempts left
+// extraPINAttemptsGrant lets one blocked device try the PIN a few more times. No other rate limit applies to these
+// attempts.
+type extraPINAttemptsGrant struct {
+	CodeDigest   string         `json:"code"` // digest of the code
+	Expires      time.Time      `json:"expires"`
+	Device       deviceIdentity `json:"device,omitzero"` // the first device that sent the code
+	AttemptsLeft int            `json:"attempts"`        // attempts left
 }
 
-func (a *admissionGrant) consumePINAttempt(ref deviceRef, now time.Time) bool {
+func (a *extraPINAttemptsGrant) consumePINAttempt(ref deviceIdentity, now time.Time) bool {
 	if a.Device != ref || ref.ID == "" || a.AttemptsLeft <= 0 || !now.Before(a.Expires) {
 		return false
 	}
@@ -45,25 +46,25 @@ func (a *admissionGrant) consumePINAttempt(ref deviceRef, now time.Time) bool {
 }
 
 // IssueAdmissionCode issues a code that gives one device 5 attempts at the person's PIN within 10 minutes, even if the
-// account or the address is blocked. The code does not sign anybody in. A new code replaces the person's previous code.
-// The method returns ErrNoSecret if the person has no PIN. After three codes, only one code per hour is allowed, and
-// further calls return *RateLimitError.
-func (s *Service) IssueAdmissionCode(ctx context.Context, person roster.PersonID) (protocol.Admission, error) {
+// account or the address is blocked. The code does not sign anybody in. A new code replaces the person's previous
+// code. The method returns ErrNoPINOrPassword if the person has no PIN. After three codes, only one code per hour is
+// allowed, and further calls return *RateLimitError.
+func (s *Service) IssueAdmissionCode(ctx context.Context, person roster.PersonID) (protocol.SignInUnblockCode, error) {
 	n, err := rand.Int(s.rand, big.NewInt(1e9))
 	if err != nil {
-		return protocol.Admission{}, fmt.Errorf("get random bytes: %w", err)
+		return protocol.SignInUnblockCode{}, fmt.Errorf("get random bytes: %w", err)
 	}
 	now := s.now().UTC().Truncate(time.Millisecond)
-	out := protocol.Admission{Code: fmt.Sprintf("%0*d", admissionCodeDigits, n), Expires: now.Add(admissionCodeTTL)}
-	err = s.updateState(ctx, person, func(st *accountState) error {
+	out := protocol.SignInUnblockCode{Code: fmt.Sprintf("%0*d", admissionCodeDigits, n), Expires: now.Add(admissionCodeTTL)}
+	err = s.updateState(ctx, person, func(st *accountSignInState) error {
 		if !st.AdmissionBucket.takeToken(admissionCodeIssueRate, now) {
 			return newRateLimitError(st.AdmissionBucket.timeUntilNextToken(admissionCodeIssueRate, now), false)
 		}
-		st.Admission = admissionGrant{CodeDigest: sha256Hex(out.Code), Expires: out.Expires, AttemptsLeft: pinAttemptsPerAdmissionCode}
+		st.Admission = extraPINAttemptsGrant{CodeDigest: sha256Hex(out.Code), Expires: out.Expires, AttemptsLeft: pinAttemptsPerAdmissionCode}
 		return nil
 	})
 	if err != nil {
-		return protocol.Admission{}, err
+		return protocol.SignInUnblockCode{}, err
 	}
 	return out, nil
 }
@@ -76,7 +77,7 @@ func (s *Service) redeemAdmissionCode(ctx context.Context, attempt signInAttempt
 	if len(input) != admissionCodeDigits {
 		return nil
 	}
-	err := s.updateState(ctx, attempt.person, func(st *accountState) error {
+	err := s.updateState(ctx, attempt.person, func(st *accountSignInState) error {
 		pending := &st.Admission
 		if pending.CodeDigest != sha256Hex(input) || !s.now().Before(pending.Expires) || pending.Device.ID != "" && pending.Device != attempt.device {
 			return ErrInvalidCredentials
@@ -87,7 +88,7 @@ func (s *Service) redeemAdmissionCode(ctx context.Context, attempt signInAttempt
 	switch {
 	case err == nil:
 		return ErrAdmissionCodeAccepted
-	case errors.Is(err, ErrInvalidCredentials), errors.Is(err, ErrNoSecret):
+	case errors.Is(err, ErrInvalidCredentials), errors.Is(err, ErrNoPINOrPassword):
 		return nil
 	}
 	return err

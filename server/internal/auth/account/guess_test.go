@@ -94,7 +94,7 @@ func TestDeviceWithSessionCountsAsKnownDevice(t *testing.T) {
 		t.Fatal(err)
 	}
 	fx.exhaustGuessLimits("p1")
-	fx.wantSignInResult("p1", goodPIN, tablet, tabletKey, nil)
+	fx.wantSignInResult("p1", goodPIN, tablet, tabletDeviceKey, nil)
 }
 
 func TestKnownDeviceIsNotBlockedByOthers(t *testing.T) {

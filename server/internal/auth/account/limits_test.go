@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-const tabletKey = "key-of-the-tablet"
+const tabletDeviceKey = "key-of-the-tablet"
 
 func (fx *fixture) trySignIn(person roster.PersonID, pin string, device protocol.Device, key string) error {
 	_, _, err := fx.SignInWithKey(fx.t.Context(), protocol.SignInRequest{Person: string(person), PIN: pin, Device: device, DeviceKey: key}, clientAddr)
@@ -115,7 +115,7 @@ func TestManyUsersBehindOneAddress(t *testing.T) {
 
 func TestKnownDeviceCanSignInDuringAttack(t *testing.T) {
 	fx := newFixture(t, "p1")
-	fx.wantSignInResult("p1", goodPIN, tablet, tabletKey, nil)
+	fx.wantSignInResult("p1", goodPIN, tablet, tabletDeviceKey, nil)
 	for i := range 9 { // shared devices do not evict it
 		fx.wantSignInResult("p1", goodPIN, protocol.Device{ID: fmt.Sprint("shared-", i), Shared: true}, "key", nil)
 	}
@@ -128,13 +128,13 @@ func TestKnownDeviceCanSignInDuringAttack(t *testing.T) {
 			}
 		}
 	}
-	fx.wantSignInResult("p1", wrongPIN, tablet, tabletKey, account.ErrInvalidCredentials)
-	fx.wantSignInResult("p1", goodPIN, tablet, tabletKey, nil)
+	fx.wantSignInResult("p1", wrongPIN, tablet, tabletDeviceKey, account.ErrInvalidCredentials)
+	fx.wantSignInResult("p1", goodPIN, tablet, tabletDeviceKey, nil)
 
 	checked := 0
 	for range 60 { // whoever holds the tablet has a bounded budget too
 		fx.exhaustGuessLimits("p1")
-		if errors.Is(fx.trySignIn("p1", wrongPIN, tablet, tabletKey), account.ErrInvalidCredentials) {
+		if errors.Is(fx.trySignIn("p1", wrongPIN, tablet, tabletDeviceKey), account.ErrInvalidCredentials) {
 			checked++
 		}
 		fx.advanceClock(time.Minute)
@@ -147,7 +147,7 @@ func TestKnownDeviceCanSignInDuringAttack(t *testing.T) {
 func TestLostDeviceIsNoLongerKnown(t *testing.T) {
 	fx := newFixture(t, "p1")
 	_, session := fx.signIn("p1")
-	if _, err := fx.RevokeAndWipe(t.Context(), "p1", session.ID); err != nil {
+	if _, err := fx.EndSessionAndRequestDeviceWipe(t.Context(), "p1", session.ID); err != nil {
 		t.Fatal(err)
 	}
 	fx.exhaustGuessLimits("p1")
@@ -243,7 +243,7 @@ func TestPINResetNoticeSurvivesSignInsAndMoreResets(t *testing.T) {
 		fx.advanceClock(time.Duration(step.days) * 24 * time.Hour)
 		fx.signIn("p1")
 		got, err := fx.PINResets(t.Context(), "p1")
-		if err != nil || len(got) != step.want || step.want > 0 && (got[0].By != "admin0" || got[9].By != "admin29") {
+		if err != nil || len(got) != step.want || step.want > 0 && (got[0].SecretaryID != "admin0" || got[9].SecretaryID != "admin29") {
 			t.Fatalf("%d days later: %+v, %v", step.days, got, err)
 		}
 	}

@@ -39,7 +39,7 @@ func TestErrorsContainNoPersonID(t *testing.T) {
 	}
 	ctx, who, pin := context.Background(), roster.PersonID("nguyen-thi-van"), "402917"
 	_, _, signIn := s.SignIn(ctx, who, pin, protocol.Device{ID: "tablet-of-the-room"}, "10.0.0.1")
-	_, lost := s.RevokeAndWipe(ctx, who, "s1")
+	_, lost := s.EndSessionAndRequestDeviceWipe(ctx, who, "s1")
 	_, list := s.Sessions(ctx, who)
 	for what, err := range map[string]error{
 		"sign in": signIn, "set": s.SetSecret(ctx, who, pin), "change": s.ChangeSecret(ctx, who, pin, "583026", ""),

@@ -16,10 +16,10 @@ const (
 	// pinResetNoticeTTL is the period in which every sign-in tells the user about a PIN reset. After this period the
 	// user is told one last time. A sign-in does not clear the notice, because the secretary who reset the PIN could
 	// sign in to hide it.
-	pinResetNoticeTTL   = 90 * 24 * time.Hour
-	pinResetRetryWindow = time.Minute // a reset by the same person within it is a retry
-	pinResetTimeout     = time.Minute
-	maxPINResetNotices  = 10
+	pinResetNoticeTTL            = 90 * 24 * time.Hour
+	periodInWhichPINResetIsRetry = time.Minute // a reset by the same person within it is a retry
+	pinResetTimeout              = time.Minute
+	maxPINResetNotices           = 10
 )
 
 type pinResetNotice struct {
@@ -29,15 +29,15 @@ type pinResetNotice struct {
 
 // addPINResetNotice records that the PIN was reset. When the list of notices is full, the oldest notices are kept, so
 // that further resets cannot hide the first reset.
-func (st *accountState) addPINResetNotice(r protocol.PINReset) {
-	if n := len(st.Resets); n > 0 && st.Resets[n-1].By == r.By && r.At.Sub(st.Resets[n-1].At).Abs() < pinResetRetryWindow {
+func (st *accountSignInState) addPINResetNotice(r protocol.PINReset) {
+	if n := len(st.Resets); n > 0 && st.Resets[n-1].SecretaryID == r.SecretaryID && r.At.Sub(st.Resets[n-1].At).Abs() < periodInWhichPINResetIsRetry {
 		return
 	}
 	st.Resets = append(st.Resets[:min(len(st.Resets), maxPINResetNotices-1)], pinResetNotice{PINReset: r})
 }
 
 // expirePINResetNotices expires old PIN reset notices. It runs at each sign-in.
-func (st *accountState) expirePINResetNotices(now time.Time) {
+func (st *accountSignInState) expirePINResetNotices(now time.Time) {
 	st.Resets = slices.DeleteFunc(st.Resets, func(r pinResetNotice) bool { return r.FinalNoticeShown })
 	for i, r := range st.Resets {
 		st.Resets[i].FinalNoticeShown = now.Sub(r.At) >= pinResetNoticeTTL
@@ -52,11 +52,11 @@ func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin s
 	// Ignore cancellation of the request. A reset needs several writes and must not stop halfway.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), pinResetTimeout)
 	defer cancel()
-	notice := protocol.PINReset{At: s.now().UTC().Truncate(time.Millisecond), By: string(by.ID), Name: by.Name}
-	record := func(st *accountState) error { st.addPINResetNotice(notice); return nil }
+	notice := protocol.PINReset{At: s.now().UTC().Truncate(time.Millisecond), SecretaryID: string(by.ID), Name: by.Name}
+	record := func(st *accountSignInState) error { st.addPINResetNotice(notice); return nil }
 	// Write the notice first, so that a crash cannot leave a PIN reset without a notice.
 	err := s.updateState(ctx, person, record)
-	hadNone := errors.Is(err, ErrNoSecret)
+	hadNone := errors.Is(err, ErrNoPINOrPassword)
 	if err != nil && !hadNone {
 		return err
 	}
@@ -67,7 +67,7 @@ func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin s
 }
 
 // PINResets returns the PIN resets to report to a person who has just signed in. It returns at most 10, oldest first.
-// It returns ErrNoSecret if the person has no PIN or password.
+// It returns ErrNoPINOrPassword if the person has no PIN or password.
 func (s *Service) PINResets(ctx context.Context, person roster.PersonID) (out []protocol.PINReset, err error) {
 	st, _, err := s.loadState(ctx, person)
 	if err != nil {
@@ -80,8 +80,8 @@ func (s *Service) PINResets(ctx context.Context, person roster.PersonID) (out []
 }
 
 // SecretGeneration returns a number that changes whenever the person gets a new PIN. Credentials other than sessions
-// store this number when they are issued, and become invalid when it changes. The method returns ErrNoSecret if the
-// person has no PIN or password.
+// store this number when they are issued, and become invalid when it changes. The method returns ErrNoPINOrPassword if
+// the person has no PIN or password.
 func (s *Service) SecretGeneration(ctx context.Context, person roster.PersonID) (int64, error) {
 	account, err := s.store.Account(ctx, person)
 	if err != nil {

@@ -21,9 +21,9 @@ type HashParams struct {
 	MaxConcurrent int    // maximum concurrent hashes; 0 uses the process-wide limit
 }
 
-// globalHashSlots is a semaphore that limits how many PIN hashes all rooms of a server compute at once. Each hash needs
-// a lot of memory, and many people sign in at the same time.
-var globalHashSlots = make(chan struct{}, max(2, runtime.GOMAXPROCS(0)/2))
+// globalPINHashSemaphore is a semaphore that limits how many PIN hashes all rooms of a server compute at once. Each
+// hash needs a lot of memory, and many people sign in at the same time.
+var globalPINHashSemaphore = make(chan struct{}, max(2, runtime.GOMAXPROCS(0)/2))
 
 // These are the default argon2id parameters, as recommended by OWASP. With them, two concurrent hash computations use
 // 38 MiB of memory.
@@ -32,8 +32,8 @@ const (
 	defaultIterations = 2
 	defaultThreads    = 1
 
-	saltBytes = 16
-	keyBytes  = 32
+	saltBytes      = 16
+	argon2KeyBytes = 32
 )
 
 // Limits on the parameters of a stored hash, so that a corrupt one cannot crash the server or exhaust its memory.
@@ -41,7 +41,7 @@ const (
 	maxMemoryKiB      = 1 << 20 // KiB
 	maxIterations     = 64
 	maxThreads        = 16
-	maxHashFieldBytes = 64 // bytes of salt or key
+	maxSaltOrKeyBytes = 64 // bytes of salt or key
 )
 
 func (p HashParams) withDefaults() HashParams {
@@ -93,10 +93,10 @@ func parseHash(s string) (h argon2Hash, err error) {
 	if (HashParams{MemoryKiB: h.memoryKiB, Iterations: h.iterations, Threads: h.threads}).validate() != nil {
 		return argon2Hash{}, errInvalidHash
 	}
-	if h.salt, err = base64.RawStdEncoding.Strict().DecodeString(parts[4]); err != nil || len(h.salt) < 8 || len(h.salt) > maxHashFieldBytes {
+	if h.salt, err = base64.RawStdEncoding.Strict().DecodeString(parts[4]); err != nil || len(h.salt) < 8 || len(h.salt) > maxSaltOrKeyBytes {
 		return argon2Hash{}, errInvalidHash
 	}
-	if h.key, err = base64.RawStdEncoding.Strict().DecodeString(parts[5]); err != nil || len(h.key) < 16 || len(h.key) > maxHashFieldBytes {
+	if h.key, err = base64.RawStdEncoding.Strict().DecodeString(parts[5]); err != nil || len(h.key) < 16 || len(h.key) > maxSaltOrKeyBytes {
 		return argon2Hash{}, errInvalidHash
 	}
 	if h.String() != s {
@@ -118,11 +118,11 @@ func newHasher(p HashParams, rand io.Reader) (*hasher, error) {
 	if err := p.validate(); err != nil {
 		return nil, err
 	}
-	h := &hasher{params: p, rand: rand, slots: globalHashSlots}
+	h := &hasher{params: p, rand: rand, slots: globalPINHashSemaphore}
 	if p.MaxConcurrent > 0 {
 		h.slots = make(chan struct{}, p.MaxConcurrent)
 	}
-	h.dummyHash = argon2Hash{memoryKiB: p.MemoryKiB, iterations: p.Iterations, threads: p.Threads, salt: make([]byte, saltBytes), key: make([]byte, keyBytes)}
+	h.dummyHash = argon2Hash{memoryKiB: p.MemoryKiB, iterations: p.Iterations, threads: p.Threads, salt: make([]byte, saltBytes), key: make([]byte, argon2KeyBytes)}
 	for _, b := range [][]byte{h.dummyHash.salt, h.dummyHash.key} {
 		if _, err := io.ReadFull(rand, b); err != nil {
 			return nil, fmt.Errorf("get random bytes: %w", err)
@@ -157,7 +157,7 @@ func (h *hasher) hashSecret(ctx context.Context, secret string) (string, error) 
 		return "", err
 	}
 	defer h.releaseSlot()
-	out.key = argon2.IDKey([]byte(secret), out.salt, out.iterations, out.memoryKiB, out.threads, keyBytes)
+	out.key = argon2.IDKey([]byte(secret), out.salt, out.iterations, out.memoryKiB, out.threads, argon2KeyBytes)
 	return out.String(), nil
 }
 
@@ -170,5 +170,5 @@ func (h argon2Hash) matches(secret string) bool {
 // needsRehash reports whether the parameters of the given hash differ from the parameters that the hasher uses now.
 func (h *hasher) needsRehash(current argon2Hash) bool {
 	return current.memoryKiB != h.params.MemoryKiB || current.iterations != h.params.Iterations || current.threads != h.params.Threads ||
-		len(current.key) != keyBytes
+		len(current.key) != argon2KeyBytes
 }

@@ -12,7 +12,7 @@ import (
 )
 
 func TestValidateSecret(t *testing.T) {
-	for secret, want := range map[string]RejectionReason{
+	for secret, want := range map[string]WeakSecretReason{
 		"493817": "", "49381720": "", "493817204915": "", "4938172049158": "",
 		"mật mã riêng": "", "Thanh7hai": "", "mùa xuân": "", "135792": "", "100200": "",
 
@@ -46,7 +46,7 @@ func FuzzAccept(f *testing.F) {
 		if len(out) > maxSecretBytes || len(out) < minPINDigits {
 			t.Errorf("%q has %d bytes", out, len(out))
 		}
-		if again, ok := normalise(s); !ok || again != out {
+		if again, ok := normaliseSecret(s); !ok || again != out {
 			t.Errorf("nobody can sign in with %q", s)
 		}
 		if again, err := normaliseAndValidate(out); err != nil || again != out {
@@ -135,18 +135,18 @@ func FuzzParseHash(f *testing.F) {
 var testTime = time.Date(2026, 9, 14, 8, 0, 0, 0, time.UTC)
 
 func TestBlockedAddressStaysBlockedWhenTableIsFull(t *testing.T) {
-	th := newThrottle()
+	th := newSignInRateLimiter()
 	from := func(i int, address string) error {
-		return th.countFailedGuess(signInAttempt{roster.PersonID(fmt.Sprint("p", i)), deviceRef{ID: fmt.Sprint("d", i)}, address}, accountGuessLimit, testTime)
+		return th.countFailedGuess(signInAttempt{roster.PersonID(fmt.Sprint("p", i)), deviceIdentity{ID: fmt.Sprint("d", i)}, address}, accountGuessLimit, testTime)
 	}
 	for i := 0; from(i, "192.168.1.20") == nil; i++ {
 	}
-	for i := range maxThrottleEntries + 300 {
+	for i := range maxRateLimiterEntries + 300 {
 		if err := from(i, fmt.Sprintf("10.0.%d.%d", i/250, i%250)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if n := max(len(th.backoffs), len(th.bucketByDevice), len(th.bucketByNetwork)); n > maxThrottleEntries {
+	if n := max(len(th.backoffs), len(th.bucketByDevice), len(th.bucketByNetwork)); n > maxRateLimiterEntries {
 		t.Errorf("a table has %d entries", n)
 	}
 	if from(-1, "192.168.1.20") == nil {
@@ -155,13 +155,13 @@ func TestBlockedAddressStaysBlockedWhenTableIsFull(t *testing.T) {
 }
 
 func TestShortDeviceIDsAreNotRemembered(t *testing.T) {
-	var st accountState
-	if st.rememberDevice(deviceRef{ID: "1"}, false); len(st.Devices) > 0 {
+	var st accountSignInState
+	if st.rememberDevice(deviceIdentity{ID: "1"}, false); len(st.Devices) > 0 {
 		t.Error("a device id that can be guessed is known")
 	}
 }
 
-func TestCacheIgnoresPutAfterEviction(t *testing.T) {
+func TestEvictedSessionIsNotCachedAgainByStaleRead(t *testing.T) {
 	c := newSessionCache()
 	r := StoredSession{TokenHash: TokenHash{1}}
 	_, _, evictions := c.get(r.TokenHash) // then it is read from the store

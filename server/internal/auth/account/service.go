@@ -44,13 +44,13 @@ type Config struct {
 // Service signs people in and manages their sessions. It is safe for concurrent use. It wraps store errors and returns
 // context errors unchanged.
 type Service struct {
-	store    Store
-	now      func() time.Time
-	rand     io.Reader
-	hasher   *hasher
-	throttle *throttle
-	alerts   guessingAlerts
-	cache    *sessionCache
+	store             Store
+	now               func() time.Time
+	rand              io.Reader
+	hasher            *hasher
+	signInRateLimiter *signInRateLimiter
+	alerts            guessingAlerts
+	cache             *sessionCache
 
 	mu        sync.RWMutex
 	onRevoked []func(sessionID string)
@@ -58,8 +58,8 @@ type Service struct {
 
 // New returns a Service. It fails if the hash parameters are invalid or random bytes cannot be read.
 func New(c Config) (*Service, error) {
-	s := &Service{store: c.Store, now: c.Now, rand: c.Rand, throttle: newThrottle(), cache: newSessionCache()}
-	s.alerts.alertByPerson = map[roster.PersonID]alert{}
+	s := &Service{store: c.Store, now: c.Now, rand: c.Rand, signInRateLimiter: newSignInRateLimiter(), cache: newSessionCache()}
+	s.alerts.alertByPerson = map[roster.PersonID]guessingAlertTimes{}
 	if s.now == nil {
 		s.now = time.Now
 	}
@@ -112,21 +112,21 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 	if err != nil {
 		return fmt.Errorf("set a PIN: %w", err)
 	}
-	s.evictAndNotify(ended...)
+	s.evictSessionsAndNotifyRevoked(ended...)
 	return s.resetGuessLimits(ctx, person)
 }
 
 // resetGuessLimits lifts the limits that earlier failures have put on an account.
 func (s *Service) resetGuessLimits(ctx context.Context, person roster.PersonID) error {
-	s.throttle.clearBackoffs(person)
-	return s.updateState(ctx, person, func(st *accountState) error { st.refillBuckets(); return nil })
+	s.signInRateLimiter.clearBackoffs(person)
+	return s.updateState(ctx, person, func(st *accountSignInState) error { st.refillBuckets(); return nil })
 }
 
 // isCurrentSecret reports whether secret is the person's current PIN or password. It returns false if the stored hash
 // is missing or corrupt.
 func (s *Service) isCurrentSecret(ctx context.Context, person roster.PersonID, secret string) (bool, error) {
 	stored, err := s.store.Secret(ctx, person)
-	if errors.Is(err, ErrNoSecret) {
+	if errors.Is(err, ErrNoPINOrPassword) {
 		return false, nil
 	}
 	if err != nil {
@@ -150,7 +150,7 @@ func (s *Service) RemoveSecret(ctx context.Context, person roster.PersonID) erro
 	if err != nil {
 		return fmt.Errorf("remove a PIN: %w", err)
 	}
-	s.evictAndNotify(ended...)
+	s.evictSessionsAndNotifyRevoked(ended...)
 	return nil
 }
 
@@ -162,7 +162,7 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, oldS
 	if err != nil {
 		return err
 	}
-	stored, err := s.verifyPIN(ctx, signInAttempt{person: personIDOrEmptyIfInvalid(person), device: s.deviceOfSession(ctx, person, keepToken)}, oldSecret, func(*accountState) {})
+	stored, err := s.verifyPIN(ctx, signInAttempt{person: personIDOrEmptyIfInvalid(person), device: s.deviceOfSession(ctx, person, keepToken)}, oldSecret, func(*accountSignInState) {})
 	if err != nil {
 		return err
 	}
@@ -175,32 +175,32 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, oldS
 		keep = sha256.Sum256([]byte(keepToken))
 	}
 	ended, err := s.store.ChangeSecret(ctx, person, stored, hashed, keep)
-	if errors.Is(err, ErrConflict) {
+	if errors.Is(err, ErrConcurrentChange) {
 		return ErrInvalidCredentials // old is no longer the current secret
 	}
 	if err != nil {
 		return fmt.Errorf("change a PIN: %w", err)
 	}
-	s.evictAndNotify(ended...)
+	s.evictSessionsAndNotifyRevoked(ended...)
 	return nil
 }
 
 // deviceOfSession returns the device that a session belongs to. The result includes the device's stored key: the caller
 // need not present that key, because the session token already authenticates the device. After any error,
 // deviceOfSession returns an unknown device.
-func (s *Service) deviceOfSession(ctx context.Context, person roster.PersonID, token string) deviceRef {
+func (s *Service) deviceOfSession(ctx context.Context, person roster.PersonID, token string) deviceIdentity {
 	session, err := s.Authenticate(ctx, token)
 	if err != nil || session.Person != person {
-		return deviceRef{}
+		return deviceIdentity{}
 	}
 	if st, _, err := s.loadState(ctx, person); err == nil {
 		for _, k := range st.Devices {
 			if k.ID == session.Device.ID {
-				return k.deviceRef
+				return k.deviceIdentity
 			}
 		}
 	}
-	return deviceRef{ID: session.Device.ID}
+	return deviceIdentity{ID: session.Device.ID}
 }
 
 // SignIn is like SignInWithKey, for a device that has no device key.
@@ -216,12 +216,12 @@ func (s *Service) SignInWithKey(ctx context.Context, req protocol.SignInRequest,
 	if err != nil || len(req.DeviceKey) > protocol.MaxPINBytes {
 		return "", Session{}, ErrInvalidDevice
 	}
-	a := signInAttempt{personIDOrEmptyIfInvalid(roster.PersonID(req.Person)), deviceRef{device.ID, sha256Hex(req.DeviceKey)}, cmp.Or(address, "unknown")}
+	a := signInAttempt{personIDOrEmptyIfInvalid(roster.PersonID(req.Person)), deviceIdentity{device.ID, sha256Hex(req.DeviceKey)}, cmp.Or(address, "unknown")}
 	if err := s.redeemAdmissionCode(ctx, a, req.PIN); err != nil {
 		return "", Session{}, err
 	}
 	for range maxSignInTries {
-		stored, err := s.verifyPIN(ctx, a, req.PIN, func(st *accountState) {
+		stored, err := s.verifyPIN(ctx, a, req.PIN, func(st *accountSignInState) {
 			st.rememberDevice(a.device, device.Shared)
 			st.expirePINResetNotices(s.now())
 		})
@@ -229,11 +229,11 @@ func (s *Service) SignInWithKey(ctx context.Context, req protocol.SignInRequest,
 			return "", Session{}, err
 		}
 		token, session, err := s.startSession(ctx, a.person, device, s.rehashIfNeeded(ctx, a.person, req.PIN, stored))
-		if !errors.Is(err, ErrConflict) {
+		if !errors.Is(err, ErrConcurrentChange) {
 			return token, session, err
 		}
 	}
-	return "", Session{}, fmt.Errorf("sign in: %w", ErrConflict)
+	return "", Session{}, fmt.Errorf("sign in: %w", ErrConcurrentChange)
 }
 
 // personIDOrEmptyIfInvalid returns person, or "" if it is not a valid person ID.
@@ -260,7 +260,7 @@ func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (strin
 		return "", s.hasher.dummyHash, nil
 	}
 	stored, err := s.store.Secret(ctx, person)
-	if errors.Is(err, ErrNoSecret) {
+	if errors.Is(err, ErrNoPINOrPassword) {
 		return "", s.hasher.dummyHash, nil
 	}
 	var want argon2Hash
@@ -280,7 +280,7 @@ func (s *Service) rehashIfNeeded(ctx context.Context, person roster.PersonID, pi
 	if err != nil || !s.hasher.needsRehash(current) {
 		return storedHash
 	}
-	secret, _ := normalise(pin)
+	secret, _ := normaliseSecret(pin)
 	hashed, err := s.hasher.hashSecret(ctx, secret)
 	if err != nil || s.store.RehashSecret(ctx, person, storedHash, hashed) != nil {
 		return storedHash
@@ -310,6 +310,6 @@ func (s *Service) startSession(ctx context.Context, person roster.PersonID, devi
 		return "", Session{}, fmt.Errorf("start a session: %w", err)
 	}
 	s.cache.put(r, evictions) // saves a lookup on the device's next request
-	s.evictAndNotify(ended...)
+	s.evictSessionsAndNotifyRevoked(ended...)
 	return token, r.Session, nil
 }

@@ -52,7 +52,7 @@ func (s *Service) SignOut(ctx context.Context, token string) error {
 	if err != nil {
 		return fmt.Errorf("sign out: %w", err)
 	}
-	s.evictAndNotify(r)
+	s.evictSessionsAndNotifyRevoked(r)
 	return nil
 }
 
@@ -87,13 +87,13 @@ func (s *Service) EndSession(ctx context.Context, person roster.PersonID, id str
 	if err != nil {
 		return Session{}, fmt.Errorf("end a session: %w", err)
 	}
-	s.evictAndNotify(r)
+	s.evictSessionsAndNotifyRevoked(r)
 	return r.Session, nil
 }
 
-// RevokeAndWipe ends the session of a lost device, which must erase all its data when it next connects. It returns the
-// previous state of the session, or ErrNoSession.
-func (s *Service) RevokeAndWipe(ctx context.Context, person roster.PersonID, id string) (Session, error) {
+// EndSessionAndRequestDeviceWipe ends the session of a lost device, which must erase all its data when it next
+// connects. It returns the previous state of the session, or ErrNoSession.
+func (s *Service) EndSessionAndRequestDeviceWipe(ctx context.Context, person roster.PersonID, id string) (Session, error) {
 	r, err := s.store.WipeSession(ctx, person, id)
 	if errors.Is(err, ErrNoSession) {
 		return Session{}, ErrNoSession
@@ -101,17 +101,17 @@ func (s *Service) RevokeAndWipe(ctx context.Context, person roster.PersonID, id 
 	if err != nil {
 		return Session{}, fmt.Errorf("end a session: %w", err)
 	}
-	s.evictAndNotify(r)
-	err = s.updateState(ctx, person, func(st *accountState) error { st.forgetDevice(r.Device.ID); return nil })
-	if errors.Is(err, ErrNoSecret) {
+	s.evictSessionsAndNotifyRevoked(r)
+	err = s.updateState(ctx, person, func(st *accountSignInState) error { st.forgetDevice(r.Device.ID); return nil })
+	if errors.Is(err, ErrNoPINOrPassword) {
 		err = nil
 	}
 	return r.Session, err
 }
 
-// SyncRevocations finds sessions that another room or node has ended in a SharedStore, and revokes them in this Service
-// too. It checks the cached sessions and the sessions whose IDs are in openIDs.
-func (s *Service) SyncRevocations(ctx context.Context, openIDs []string) error {
+// RevokeSessionsEndedElsewhere finds sessions that another room or node has ended in a SharedStore, and revokes them
+// in this Service too. It checks the cached sessions and the sessions whose IDs are in openIDs.
+func (s *Service) RevokeSessionsEndedElsewhere(ctx context.Context, openIDs []string) error {
 	store, ok := s.store.(SharedStore)
 	ids := append(s.cache.sessionIDs(), openIDs...)
 	if !ok || len(ids) == 0 {
@@ -130,8 +130,8 @@ func (s *Service) SyncRevocations(ctx context.Context, openIDs []string) error {
 	return nil
 }
 
-// evictAndNotify removes ended sessions from the cache and calls the OnRevoked callbacks.
-func (s *Service) evictAndNotify(ended ...StoredSession) {
+// evictSessionsAndNotifyRevoked removes ended sessions from the cache and calls the OnRevoked callbacks.
+func (s *Service) evictSessionsAndNotifyRevoked(ended ...StoredSession) {
 	for _, r := range ended {
 		s.cache.evict(r.TokenHash)
 	}

@@ -20,7 +20,7 @@ func (s *fakeSharedStore) EndedSessions(context.Context, []string) ([]string, er
 	return s.endedIDs, nil
 }
 
-func TestSyncRevocations(t *testing.T) {
+func TestRevokeSessionsEndedElsewhere(t *testing.T) {
 	fx := newFixture(t, "p1", "p2")
 	store := &fakeSharedStore{Store: fx.store}
 	room := newFixtureWithStore(t, store, fastHashParams)
@@ -37,7 +37,7 @@ func TestSyncRevocations(t *testing.T) {
 	var callbacks []string
 	room.OnRevoked(func(id string) { callbacks = append(callbacks, id) })
 	store.endedIDs = []string{gone.ID}
-	if err := room.SyncRevocations(t.Context(), []string{"open"}); err != nil || !slices.Equal(callbacks, store.endedIDs) {
+	if err := room.RevokeSessionsEndedElsewhere(t.Context(), []string{"open"}); err != nil || !slices.Equal(callbacks, store.endedIDs) {
 		t.Errorf("OnRevoked got %v (error %v), want the ended session", callbacks, err)
 	}
 	if _, err := room.Authenticate(t.Context(), token); !errors.Is(err, account.ErrNoSession) {

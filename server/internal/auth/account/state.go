@@ -19,9 +19,9 @@ import (
 var (
 	accountGuessRate     = tokenBucketRate{15, time.Minute}      // all unknown devices together
 	knownDeviceGuessRate = tokenBucketRate{10, 15 * time.Minute} // each known device
-	// accountAlertRate is the rate of failed sign-ins on one account above which an alert is raised. It is lower than
-	// the limits that block guessing, so an attacker who stays within those limits is still noticed.
-	accountAlertRate = tokenBucketRate{9, time.Hour}
+	// accountFailureRateForAlert is the rate of failed sign-ins on one account above which an alert is raised. It is
+	// lower than the limits that block guessing, so an attacker who stays within those limits is still noticed.
+	accountFailureRateForAlert = tokenBucketRate{9, time.Hour}
 )
 
 const (
@@ -38,26 +38,25 @@ const (
 	admissionBudget
 )
 
-// accountState holds an account's rate limits and known devices. It is stored as JSON in Account.State.
-type accountState struct {
-	GuessBucket     tokenBucket      `json:"guesses,omitempty"`
-	FailureBucket   tokenBucket      `json:"failures,omitempty"`
-	Devices         []knownDevice    `json:"devices,omitempty"` // the most recently used last
-	AdmissionBucket tokenBucket      `json:"admissions,omitempty"`
-	Admission       admissionGrant   `json:"admission,omitzero"`
-	Resets          []pinResetNotice `json:"resets,omitempty"`
+// accountSignInState holds an account's rate limits and known devices. It is stored as JSON in Account.State.
+type accountSignInState struct {
+	GuessBucket     tokenBucket           `json:"guesses,omitempty"`
+	FailureBucket   tokenBucket           `json:"failures,omitempty"`
+	Devices         []knownDevice         `json:"devices,omitempty"` // the most recently used last
+	AdmissionBucket tokenBucket           `json:"admissions,omitempty"`
+	Admission       extraPINAttemptsGrant `json:"admission,omitzero"`
+	Resets          []pinResetNotice      `json:"resets,omitempty"`
 }
 
-// deviceRef identifies a device. Key is the digest of its secret key; older
-// clients have none.
-type deviceRef struct {
+// deviceIdentity identifies a device. Key is the digest of its secret key; older clients have none.
+type deviceIdentity struct {
 	ID  string `json:"id"`
 	Key string `json:"key,omitempty"`
 }
 
 // knownDevice is a device on which this account has signed in.
 type knownDevice struct {
-	deviceRef
+	deviceIdentity
 	IsSharedDevice bool        `json:"shared,omitempty"`
 	GuessBucket    tokenBucket `json:"guesses,omitempty"`
 }
@@ -73,7 +72,7 @@ func sha256Hex(secret string) string {
 
 // findKnownDevice returns the account's entry for the device ref, or nil if the device is unknown. If an entry has a
 // device key, ref must have that key to match.
-func (st *accountState) findKnownDevice(ref deviceRef) *knownDevice {
+func (st *accountSignInState) findKnownDevice(ref deviceIdentity) *knownDevice {
 	for i, k := range st.Devices {
 		if k.ID == ref.ID && (k.Key == "" || k.Key == ref.Key) {
 			return &st.Devices[i]
@@ -84,11 +83,11 @@ func (st *accountState) findKnownDevice(ref deviceRef) *knownDevice {
 
 // rememberDevice adds a device to the account's known devices. If the list is full, it makes room by removing an entry,
 // preferably a device that several people share.
-func (st *accountState) rememberDevice(ref deviceRef, shared bool) {
+func (st *accountSignInState) rememberDevice(ref deviceIdentity, shared bool) {
 	if ref.Key == "" && len(ref.ID) < minDeviceIDLength {
 		return
 	}
-	entry := knownDevice{deviceRef: ref, IsSharedDevice: shared}
+	entry := knownDevice{deviceIdentity: ref, IsSharedDevice: shared}
 	if old := st.findKnownDevice(ref); old != nil {
 		entry.GuessBucket = old.GuessBucket
 	}
@@ -100,36 +99,36 @@ func (st *accountState) rememberDevice(ref deviceRef, shared bool) {
 	st.Devices = append(st.Devices, entry)
 }
 
-func (st *accountState) forgetDevice(deviceID string) {
+func (st *accountSignInState) forgetDevice(deviceID string) {
 	st.Devices = slices.DeleteFunc(st.Devices, func(k knownDevice) bool { return k.ID == deviceID })
 }
 
-// countedGuess records which rate limit tokens a sign-in attempt consumed.
-type countedGuess struct {
+// tokensUsedByGuess records which rate limit tokens a sign-in attempt consumed.
+type tokensUsedByGuess struct {
 	limitKind   guessLimitKind
 	raisesAlert bool // state.FailureBucket had no token left
 }
 
 // countFailedGuess counts a sign-in attempt as a failure. It returns a *RateLimitError instead if the account's limit
 // allows no more attempts now.
-func (st *accountState) countFailedGuess(ref deviceRef, now time.Time) (countedGuess, error) {
-	var c countedGuess
+func (st *accountSignInState) countFailedGuess(ref deviceIdentity, now time.Time) (tokensUsedByGuess, error) {
+	var c tokensUsedByGuess
 	switch known := st.findKnownDevice(ref); {
 	case st.Admission.consumePINAttempt(ref, now):
 		c.limitKind = admissionBudget
 	case known != nil && known.GuessBucket.takeToken(knownDeviceGuessRate, now):
 		c.limitKind = knownDeviceBudget
 	case !st.GuessBucket.takeToken(accountGuessRate, now):
-		c.raisesAlert = st.FailureBucket.timeUntilNextToken(accountAlertRate, now) > 0
+		c.raisesAlert = st.FailureBucket.timeUntilNextToken(accountFailureRateForAlert, now) > 0
 		return c, newRateLimitError(st.GuessBucket.timeUntilNextToken(accountGuessRate, now), true)
 	}
-	c.raisesAlert = !st.FailureBucket.takeToken(accountAlertRate, now)
+	c.raisesAlert = !st.FailureBucket.takeToken(accountFailureRateForAlert, now)
 	return c, nil
 }
 
 // undoFailedGuess gives back the rate limit tokens that countFailedGuess took for one attempt. Earlier failures stay
 // counted.
-func (st *accountState) undoFailedGuess(ref deviceRef, charged countedGuess) {
+func (st *accountSignInState) undoFailedGuess(ref deviceIdentity, charged tokensUsedByGuess) {
 	switch known := st.findKnownDevice(ref); {
 	case charged.limitKind == accountGuessLimit:
 		st.GuessBucket.returnToken(accountGuessRate)
@@ -137,24 +136,24 @@ func (st *accountState) undoFailedGuess(ref deviceRef, charged countedGuess) {
 		known.GuessBucket.returnToken(knownDeviceGuessRate)
 	}
 	if !charged.raisesAlert {
-		st.FailureBucket.returnToken(accountAlertRate)
+		st.FailureBucket.returnToken(accountFailureRateForAlert)
 	}
 }
 
 // refillBuckets resets the account's rate limits after a PIN change. This is safe, because earlier guesses tell an
 // attacker nothing about the new PIN.
-func (st *accountState) refillBuckets() {
-	st.GuessBucket, st.FailureBucket, st.Admission = 0, 0, admissionGrant{}
+func (st *accountSignInState) refillBuckets() {
+	st.GuessBucket, st.FailureBucket, st.Admission = 0, 0, extraPINAttemptsGrant{}
 	for i := range st.Devices {
 		st.Devices[i].GuessBucket = 0
 	}
 }
 
-// loadState returns an account's state in two forms: decoded, and encoded as it is stored. It returns ErrNoSecret if
-// the account does not exist.
-func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st accountState, storedHash string, err error) {
+// loadState returns an account's state in two forms: decoded, and encoded as it is stored. It returns
+// ErrNoPINOrPassword if the account does not exist.
+func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st accountSignInState, storedHash string, err error) {
 	if person == "" {
-		return st, "", ErrNoSecret
+		return st, "", ErrNoPINOrPassword
 	}
 	account, err := s.store.Account(ctx, person)
 	if err != nil {
@@ -166,8 +165,8 @@ func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st acc
 	// An older server version stored no state, so derive the known devices from the sessions.
 	sessions, err := s.store.Sessions(ctx, person)
 	for _, r := range slices.Backward(sessions) {
-		if r.PendingWipe != protocol.WipeAll {
-			st.rememberDevice(deviceRef{ID: r.Device.ID}, r.Device.Shared)
+		if r.PendingWipe != protocol.WipeModeDeleteEverything {
+			st.rememberDevice(deviceIdentity{ID: r.Device.ID}, r.Device.Shared)
 		}
 	}
 	return st, "", err
@@ -175,8 +174,8 @@ func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st acc
 
 // updateState applies the change function to an account's state atomically. It uses compare-and-swap, so the function
 // may run several times. If the function fails, updateState stores nothing and returns that error. It returns
-// ErrNoSecret if there is no such account.
-func (s *Service) updateState(ctx context.Context, person roster.PersonID, change func(*accountState) error) error {
+// ErrNoPINOrPassword if there is no such account.
+func (s *Service) updateState(ctx context.Context, person roster.PersonID, change func(*accountSignInState) error) error {
 	for ctx.Err() == nil {
 		st, old, err := s.loadState(ctx, person)
 		if err != nil {
@@ -189,7 +188,7 @@ func (s *Service) updateState(ctx context.Context, person roster.PersonID, chang
 		if err != nil || string(next) == old {
 			return err
 		}
-		if err := s.store.SwapState(ctx, person, old, string(next)); !errors.Is(err, ErrConflict) {
+		if err := s.store.SwapState(ctx, person, old, string(next)); !errors.Is(err, ErrConcurrentChange) {
 			return err
 		}
 	}

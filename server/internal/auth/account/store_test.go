@@ -47,15 +47,15 @@ func TestStoreErrors(t *testing.T) {
 	}
 }
 
-// noLookupStore fails every session lookup.
-type noLookupStore struct{ account.Store }
+// storeWithFailingSessionLookup fails every session lookup.
+type storeWithFailingSessionLookup struct{ account.Store }
 
-func (noLookupStore) Session(context.Context, account.TokenHash) (account.StoredSession, error) {
+func (storeWithFailingSessionLookup) Session(context.Context, account.TokenHash) (account.StoredSession, error) {
 	return account.StoredSession{}, errors.New("the store was asked")
 }
 
 func TestNewSessionIsCached(t *testing.T) {
-	fx := newFixtureWithStore(t, noLookupStore{memstore.NewAccounts()}, fastHashParams, "an")
+	fx := newFixtureWithStore(t, storeWithFailingSessionLookup{memstore.NewAccounts()}, fastHashParams, "an")
 	token, _ := fx.signIn("an")
 	if _, err := fx.Authenticate(t.Context(), token); err != nil {
 		t.Error(err)

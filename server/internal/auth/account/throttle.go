@@ -60,9 +60,9 @@ var (
 	// addressGuessRate limits the PIN guesses from one IPv4 address or one IPv6 /64 network. A whole room behind one
 	// router may share such an address.
 	addressGuessRate = tokenBucketRate{200, 10 * time.Second}
-	// ipv6SiteGuessRate limits the PIN guesses from one IPv6 /48 network. One internet customer may own a whole /48,
-	// and could otherwise avoid the limit per /64 by changing networks.
-	ipv6SiteGuessRate = tokenBucketRate{400, 5 * time.Second}
+	// guessRatePerIPv6Prefix48 limits the PIN guesses from one IPv6 /48 network. One internet customer may own a whole
+	// /48, and could otherwise avoid the limit per /64 by changing networks.
+	guessRatePerIPv6Prefix48 = tokenBucketRate{400, 5 * time.Second}
 )
 
 // These constants set the exponential backoff after one device enters wrong PINs for one account.
@@ -72,57 +72,57 @@ const (
 	backoffExpiry         = 24 * time.Hour
 )
 
-// maxThrottleEntries is the maximum number of entries in each map of the throttle type.
-const maxThrottleEntries = 10_000
+// maxRateLimiterEntries is the maximum number of entries in each map of the throttle type.
+const maxRateLimiterEntries = 10_000
 
 // signInAttempt is one try of a PIN.
 type signInAttempt struct {
 	person  roster.PersonID // "" if the id is not valid
-	device  deviceRef
+	device  deviceIdentity
 	address string // with or without port; "" for a signed-in caller, who can try one account only
 }
 
-type backoffKey struct {
+type personAndDevice struct {
 	person roster.PersonID
-	device deviceRef
+	device deviceIdentity
 }
 
-type backoff struct {
+type signInFailureHistory struct {
 	failures      int
 	lastFailureAt time.Time
 }
 
-// throttle limits sign-in attempts per device and per network. It is safe for concurrent use. Devices and networks have
-// separate tables, so a flood of fake device IDs cannot evict the entry of a network.
-type throttle struct {
+// signInRateLimiter limits sign-in attempts per device and per network. It is safe for concurrent use. Devices and
+// networks have separate tables, so a flood of fake device IDs cannot evict the entry of a network.
+type signInRateLimiter struct {
 	mu              sync.Mutex
-	backoffs        map[backoffKey]backoff
-	bucketByDevice  map[deviceRef]tokenBucket
+	backoffs        map[personAndDevice]signInFailureHistory
+	bucketByDevice  map[deviceIdentity]tokenBucket
 	bucketByNetwork map[netip.Prefix]tokenBucket
 }
 
-func newThrottle() *throttle {
-	return &throttle{backoffs: map[backoffKey]backoff{}, bucketByDevice: map[deviceRef]tokenBucket{}, bucketByNetwork: map[netip.Prefix]tokenBucket{}}
+func newSignInRateLimiter() *signInRateLimiter {
+	return &signInRateLimiter{backoffs: map[personAndDevice]signInFailureHistory{}, bucketByDevice: map[deviceIdentity]tokenBucket{}, bucketByNetwork: map[netip.Prefix]tokenBucket{}}
 }
 
 // checkRateLimits returns a *RateLimitError if the attempt must wait. It does not count the attempt.
-func (t *throttle) checkRateLimits(attempt signInAttempt, budget guessLimitKind, now time.Time) error {
+func (t *signInRateLimiter) checkRateLimits(attempt signInAttempt, budget guessLimitKind, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.checkRateLimitsLocked(attempt, budget, now)
 }
 
-func (t *throttle) checkRateLimitsLocked(attempt signInAttempt, budget guessLimitKind, now time.Time) error {
+func (t *signInRateLimiter) checkRateLimitsLocked(attempt signInAttempt, budget guessLimitKind, now time.Time) error {
 	if budget == admissionBudget {
 		return nil
 	}
-	if wait := t.backoffs[backoffKey{attempt.person, attempt.device}].remainingWait(now); wait > 0 {
+	if wait := t.backoffs[personAndDevice{attempt.person, attempt.device}].remainingWait(now); wait > 0 {
 		return newRateLimitError(wait, false)
 	}
 	if !attempt.isLimitedByDeviceAndAddress(budget) {
 		return nil
 	}
-	for network, r := range rateByNetworkOf(attempt.address) {
+	for network, r := range networkRateLimitsForAddress(attempt.address) {
 		if wait := t.bucketByNetwork[network].timeUntilNextToken(r, now); wait > 0 {
 			return newRateLimitError(wait, true)
 		}
@@ -142,21 +142,21 @@ func (a signInAttempt) isLimitedByDeviceAndAddress(budget guessLimitKind) bool {
 
 // countFailedGuess counts the attempt as a failure. It returns a *RateLimitError instead if a rate limit allows no more
 // attempts now.
-func (t *throttle) countFailedGuess(attempt signInAttempt, budget guessLimitKind, now time.Time) error {
+func (t *signInRateLimiter) countFailedGuess(attempt signInAttempt, budget guessLimitKind, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if err := t.checkRateLimitsLocked(attempt, budget, now); err != nil {
 		return err
 	}
-	key := backoffKey{attempt.person, attempt.device}
+	key := personAndDevice{attempt.person, attempt.device}
 	b := t.backoffs[key]
 	if now.Sub(b.lastFailureAt) > backoffExpiry {
 		b.failures = 0
 	}
-	putInBoundedMap(t.backoffs, key, backoff{b.failures + 1, now}, func(b backoff) int64 { return b.lastFailureAt.UnixMilli() })
+	putInBoundedMap(t.backoffs, key, signInFailureHistory{b.failures + 1, now}, func(b signInFailureHistory) int64 { return b.lastFailureAt.UnixMilli() })
 	if attempt.isLimitedByDeviceAndAddress(budget) {
 		takeTokenFor(t.bucketByDevice, attempt.device, deviceGuessRate, now)
-		for network, r := range rateByNetworkOf(attempt.address) {
+		for network, r := range networkRateLimitsForAddress(attempt.address) {
 			takeTokenFor(t.bucketByNetwork, network, r, now)
 		}
 	}
@@ -165,20 +165,20 @@ func (t *throttle) countFailedGuess(attempt signInAttempt, budget guessLimitKind
 
 // undoFailedGuess stops counting an attempt as a failure, because its PIN was right. It also ends the backoff of that
 // device for that account. Other failures stay counted.
-func (t *throttle) undoFailedGuess(attempt signInAttempt, budget guessLimitKind) {
+func (t *signInRateLimiter) undoFailedGuess(attempt signInAttempt, budget guessLimitKind) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	delete(t.backoffs, backoffKey{attempt.person, attempt.device})
+	delete(t.backoffs, personAndDevice{attempt.person, attempt.device})
 	if attempt.isLimitedByDeviceAndAddress(budget) {
 		refundTokenFor(t.bucketByDevice, attempt.device, deviceGuessRate)
-		for network, r := range rateByNetworkOf(attempt.address) {
+		for network, r := range networkRateLimitsForAddress(attempt.address) {
 			refundTokenFor(t.bucketByNetwork, network, r)
 		}
 	}
 }
 
 // clearBackoffs removes the waiting time that wrong PINs for this person's account have imposed on any device.
-func (t *throttle) clearBackoffs(person roster.PersonID) {
+func (t *signInRateLimiter) clearBackoffs(person roster.PersonID) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for key := range t.backoffs {
@@ -190,7 +190,7 @@ func (t *throttle) clearBackoffs(person roster.PersonID) {
 
 // remainingWait returns how much longer the device must wait before its next attempt. The full delay is 1 s after
 // attemptsBeforeBackoff failures, and doubles with each further failure. The result is 0 if the clock was set back.
-func (b backoff) remainingWait(now time.Time) time.Duration {
+func (b signInFailureHistory) remainingWait(now time.Time) time.Duration {
 	if b.failures < attemptsBeforeBackoff || b.lastFailureAt.Sub(now) > maxRetryAfter {
 		return 0
 	}
@@ -218,7 +218,7 @@ func refundTokenFor[K comparable](table map[K]tokenBucket, key K, r tokenBucketR
 // putInBoundedMap sets a map entry. If the map is full, it evicts the entry with the lowest weight. A flood of new
 // keys therefore cannot evict the entry of a blocked client.
 func putInBoundedMap[K comparable, V any](table map[K]V, key K, value V, weight func(V) int64) {
-	if _, ok := table[key]; !ok && len(table) >= maxThrottleEntries {
+	if _, ok := table[key]; !ok && len(table) >= maxRateLimiterEntries {
 		var lightest K
 		lowest := int64(1<<63 - 1)
 		for k, v := range table {
@@ -231,9 +231,9 @@ func putInBoundedMap[K comparable, V any](table map[K]V, key K, value V, weight 
 	table[key] = value
 }
 
-// rateByNetworkOf returns a map from each network that contains the address to that network's rate limit. All strings
-// that are not IP addresses are treated as one network, the zero prefix.
-func rateByNetworkOf(address string) map[netip.Prefix]tokenBucketRate {
+// networkRateLimitsForAddress returns a map from each network that contains the address to that network's rate limit.
+// All strings that are not IP addresses are treated as one network, the zero prefix.
+func networkRateLimitsForAddress(address string) map[netip.Prefix]tokenBucketRate {
 	if host, _, err := net.SplitHostPort(address); err == nil {
 		address = host
 	}
@@ -244,5 +244,5 @@ func rateByNetworkOf(address string) map[netip.Prefix]tokenBucketRate {
 	if ip = ip.Unmap().WithZone(""); ip.Is4() {
 		return map[netip.Prefix]tokenBucketRate{netip.PrefixFrom(ip, 32): addressGuessRate}
 	}
-	return map[netip.Prefix]tokenBucketRate{netip.PrefixFrom(ip, 64).Masked(): addressGuessRate, netip.PrefixFrom(ip, 48).Masked(): ipv6SiteGuessRate}
+	return map[netip.Prefix]tokenBucketRate{netip.PrefixFrom(ip, 64).Masked(): addressGuessRate, netip.PrefixFrom(ip, 48).Masked(): guessRatePerIPv6Prefix48}
 }

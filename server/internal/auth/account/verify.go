@@ -20,20 +20,20 @@ const undoFailedGuessTimeout = 10 * time.Second
 //
 // The attempt is stored as a failure before the PIN is compared, so concurrent requests and crashes give no extra
 // guesses. If the PIN is right, one write undoes that failure and applies onSuccess to the account's state.
-func (s *Service) verifyPIN(ctx context.Context, attempt signInAttempt, pin string, onSuccess func(*accountState)) (storedHash string, err error) {
-	var c countedGuess
-	err = s.updateState(ctx, attempt.person, func(st *accountState) (err error) {
+func (s *Service) verifyPIN(ctx context.Context, attempt signInAttempt, pin string, onSuccess func(*accountSignInState)) (storedHash string, err error) {
+	var c tokensUsedByGuess
+	err = s.updateState(ctx, attempt.person, func(st *accountSignInState) (err error) {
 		if c, err = st.countFailedGuess(attempt.device, s.now()); err != nil {
 			return err
 		}
-		return s.throttle.checkRateLimits(attempt, c.limitKind, s.now())
+		return s.signInRateLimiter.checkRateLimits(attempt, c.limitKind, s.now())
 	})
-	if errors.Is(err, ErrNoSecret) {
-		err = s.throttle.checkRateLimits(attempt, c.limitKind, s.now())
+	if errors.Is(err, ErrNoPINOrPassword) {
+		err = s.signInRateLimiter.checkRateLimits(attempt, c.limitKind, s.now())
 	}
 	if err != nil {
 		if c.raisesAlert { // alerts are in memory, and the attack may have begun before a restart
-			s.alerts.raise(attempt.person, s.now())
+			s.alerts.raiseAlert(attempt.person, s.now())
 		}
 		return "", err
 	}
@@ -44,13 +44,13 @@ func (s *Service) verifyPIN(ctx context.Context, attempt signInAttempt, pin stri
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), undoFailedGuessTimeout)
 	defer cancel()
-	refundErr := s.updateState(ctx, attempt.person, func(st *accountState) error {
+	refundErr := s.updateState(ctx, attempt.person, func(st *accountSignInState) error {
 		if st.undoFailedGuess(attempt.device, c); err == nil {
 			onSuccess(st)
 		}
 		return nil
 	})
-	if err == nil && errors.Is(refundErr, ErrNoSecret) {
+	if err == nil && errors.Is(refundErr, ErrNoPINOrPassword) {
 		return "", ErrInvalidCredentials // removed meanwhile
 	}
 	if err == nil {
@@ -71,20 +71,20 @@ func (s *Service) comparePIN(ctx context.Context, attempt signInAttempt, budget 
 	if err != nil {
 		return "", err
 	}
-	if err := s.throttle.countFailedGuess(attempt, budget, s.now()); err != nil {
+	if err := s.signInRateLimiter.countFailedGuess(attempt, budget, s.now()); err != nil {
 		return "", err
 	}
 	// If the person has no secret, the PIN is compared with a dummy hash. That comparison never matches, but takes as
 	// long as a real comparison.
-	if secret, ok := normalise(pin); !ok || !want.matches(secret) || stored == "" {
+	if secret, ok := normaliseSecret(pin); !ok || !want.matches(secret) || stored == "" {
 		return "", ErrInvalidCredentials
 	}
-	s.throttle.undoFailedGuess(attempt, budget)
+	s.signInRateLimiter.undoFailedGuess(attempt, budget)
 	return stored, nil
 }
 
-// roomAlertRate is the rate of failed sign-ins, across all accounts, above which an alert is raised.
-var roomAlertRate = tokenBucketRate{100, time.Minute}
+// roomFailureRateForAlert is the rate of failed sign-ins, across all accounts, above which an alert is raised.
+var roomFailureRateForAlert = tokenBucketRate{100, time.Minute}
 
 // guessingAlertDuration is how long an alert about PIN guessing stays active after it was last raised. It is also the
 // minimum time between two notifications about the same alert.
@@ -95,26 +95,26 @@ const guessingAlertDuration = time.Hour
 type guessingAlerts struct {
 	mu            sync.Mutex
 	failureBucket tokenBucket
-	alertByPerson map[roster.PersonID]alert
+	alertByPerson map[roster.PersonID]guessingAlertTimes
 	notify        func(roster.PersonID)
 }
 
-type alert struct{ lastRaisedAt, notifiedAt time.Time }
+type guessingAlertTimes struct{ lastRaisedAt, notifiedAt time.Time }
 
 // recordFailure counts a wrong PIN. targeted is true if the account has had too many failures.
 func (a *guessingAlerts) recordFailure(person roster.PersonID, targeted bool, now time.Time) {
 	a.mu.Lock()
-	manyAccounts := !a.failureBucket.takeToken(roomAlertRate, now)
+	manyAccounts := !a.failureBucket.takeToken(roomFailureRateForAlert, now)
 	a.mu.Unlock()
 	if targeted {
-		a.raise(person, now)
+		a.raiseAlert(person, now)
 	}
 	if manyAccounts {
-		a.raise("", now)
+		a.raiseAlert("", now)
 	}
 }
 
-func (a *guessingAlerts) raise(person roster.PersonID, now time.Time) {
+func (a *guessingAlerts) raiseAlert(person roster.PersonID, now time.Time) {
 	a.mu.Lock()
 	entry, notify := a.alertByPerson[person], a.notify
 	due := now.Sub(entry.notifiedAt).Abs() >= guessingAlertDuration
@@ -141,6 +141,8 @@ func (s *Service) AccountsUnderAttack() []roster.PersonID {
 	now := s.now()
 	s.alerts.mu.Lock()
 	defer s.alerts.mu.Unlock()
-	maps.DeleteFunc(s.alerts.alertByPerson, func(_ roster.PersonID, a alert) bool { return now.Sub(a.lastRaisedAt).Abs() >= guessingAlertDuration })
+	maps.DeleteFunc(s.alerts.alertByPerson, func(_ roster.PersonID, a guessingAlertTimes) bool {
+		return now.Sub(a.lastRaisedAt).Abs() >= guessingAlertDuration
+	})
 	return slices.Sorted(maps.Keys(s.alerts.alertByPerson))
 }

@@ -13,12 +13,12 @@ const (
 	minPasswordRunes           = 8
 	maxSecretBytes             = 128 // bytes, in NFC
 	maxUnnormalisedSecretBytes = 4 * maxSecretBytes
-	maxPatternLength           = 3 // length of the longest repeated pattern that is rejected
+	maxRepeatedPatternLength   = 3 // length of the longest repeated pattern that is rejected
 )
 
-// commonSecrets lists easily guessed secrets that the pattern rules do not catch. Most come from lists of popular
-// passwords.
-var commonSecrets = map[string]bool{
+// commonPINsAndPasswords lists easily guessed secrets that the pattern rules do not catch. Most come from lists of
+// popular passwords.
+var commonPINsAndPasswords = map[string]bool{
 	"112233": true, "223344": true, "332211": true, "123321": true, "111222": true, "102030": true,
 	"147258": true, "159753": true, "147369": true, "258369": true, "789456": true, "123654": true,
 	"11223344": true, "12341234": true, "1234512345": true, "123456123456": true,
@@ -29,9 +29,9 @@ var commonSecrets = map[string]bool{
 	"administrator": true, "iloveyou": true, "anhyeuem": true,
 }
 
-// normalise converts a secret to NFC before hashing, because devices encode letters such as "ế" differently. ok is
-// false if it cannot be a valid secret.
-func normalise(secret string) (out string, ok bool) {
+// normaliseSecret converts a secret to NFC before hashing, because devices encode letters such as "ế" differently. ok
+// is false if it cannot be a valid secret.
+func normaliseSecret(secret string) (out string, ok bool) {
 	if len(secret) > maxUnnormalisedSecretBytes || !utf8.ValidString(secret) {
 		return "", false
 	}
@@ -50,7 +50,7 @@ func normaliseAndValidate(secret string) (string, error) {
 	if !utf8.ValidString(secret) || strings.ContainsFunc(secret, func(r rune) bool { return !unicode.IsGraphic(r) }) {
 		return "", &WeakSecretError{InvalidText}
 	}
-	out, ok := normalise(secret)
+	out, ok := normaliseSecret(secret)
 	n := utf8.RuneCountInString(out)
 	digits := !strings.ContainsFunc(out, func(r rune) bool { return r < '0' || r > '9' })
 	switch {
@@ -58,14 +58,14 @@ func normaliseAndValidate(secret string) (string, error) {
 		return "", &WeakSecretError{TooLong}
 	case n < minPINDigits || n < minPasswordRunes && !digits:
 		return "", &WeakSecretError{TooShort}
-	case commonSecrets[strings.ToLower(out)] || isSequence([]rune(out), 1) || isSequence([]rune(out), -1) || isRepeatedPattern([]rune(out)):
+	case commonPINsAndPasswords[strings.ToLower(out)] || hasConstantStep([]rune(out), 1) || hasConstantStep([]rune(out), -1) || isRepeatedPattern([]rune(out)):
 		return "", &WeakSecretError{TooCommon}
 	}
 	return out, nil
 }
 
-// isSequence reports whether each rune differs from the previous one by step. Digits wrap around between 9 and 0.
-func isSequence(s []rune, step rune) bool {
+// hasConstantStep reports whether each rune differs from the previous one by step. Digits wrap around between 9 and 0.
+func hasConstantStep(s []rune, step rune) bool {
 	for i, r := range s[1:] {
 		last := s[i]
 		next := last + step
@@ -84,7 +84,7 @@ func isSequence(s []rune, step rune) bool {
 
 // isRepeatedPattern reports whether s is a repeated short group, such as 111111, 121212 or 123123.
 func isRepeatedPattern(s []rune) bool {
-	for size := 1; size <= maxPatternLength; size++ {
+	for size := 1; size <= maxRepeatedPatternLength; size++ {
 		same := true
 		for i := size; i < len(s); i++ {
 			same = same && s[i] == s[i-size]

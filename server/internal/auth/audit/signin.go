@@ -38,9 +38,9 @@ type Store interface {
 
 const (
 	aggregationWindow = time.Hour // of aggregation
-	// maxEntriesPerWindow is how many entries of one kind for one person are written individually in one time window.
-	// Further entries are combined into one entry with a count.
-	maxEntriesPerWindow = 30
+	// maxIndividualEntriesPerTimeWindow is how many entries of one kind for one person are written individually in one
+	// time window. Further entries are combined into one entry with a count.
+	maxIndividualEntriesPerTimeWindow = 30
 	// maxAggregationGroups limits the groups of similar entries that are counted in memory. Above it, refused sign-ins
 	// are no longer grouped by network, because an attacker can use any number of networks.
 	maxAggregationGroups = 200
@@ -52,16 +52,16 @@ type Log struct {
 	now   func() time.Time
 
 	mu     sync.Mutex
-	groups map[aggregationKey]*aggregationGroup
+	groups map[similarEntryKey]*similarEntryCounter
 }
 
-type aggregationKey struct {
+type similarEntryKey struct {
 	kind, person, code string
 	network            netip.Prefix
 }
 
-// aggregationGroup counts similar entries within one window.
-type aggregationGroup struct {
+// similarEntryCounter counts similar entries within one window.
+type similarEntryCounter struct {
 	windowEnd      time.Time
 	entryCount     int
 	unwrittenEntry protocol.SignInRecord // the latest unwritten entry; Times holds the count
@@ -69,7 +69,7 @@ type aggregationGroup struct {
 
 // New returns a Log.
 func New(store Store, now func() time.Time) *Log {
-	return &Log{store: store, now: now, groups: map[aggregationKey]*aggregationGroup{}}
+	return &Log{store: store, now: now, groups: map[similarEntryKey]*similarEntryCounter{}}
 }
 
 // Record writes an entry other than a refused sign-in; remoteAddr is the client's address. A secretary's action (By is
@@ -80,7 +80,7 @@ func (l *Log) Record(ctx context.Context, entry protocol.SignInRecord, remoteAdd
 	if entry.By != "" {
 		return l.store.Add(ctx, entry)
 	}
-	return l.writeOrAggregate(ctx, aggregationKey{kind: entry.What, person: entry.Person}, entry, maxEntriesPerWindow)
+	return l.writeOrAggregate(ctx, similarEntryKey{kind: entry.What, person: entry.Person}, entry, maxIndividualEntriesPerTimeWindow)
 }
 
 // RecordRefusal writes a refused sign-in. The first is written at once; further ones for the same person and network
@@ -88,21 +88,21 @@ func (l *Log) Record(ctx context.Context, entry protocol.SignInRecord, remoteAdd
 func (l *Log) RecordRefusal(ctx context.Context, entry protocol.SignInRecord, remoteAddr string) error {
 	address := parseAddress(remoteAddr)
 	entry.What, entry.At, entry.From, entry.Times = protocol.SignInRefused, l.timestamp(), addressKind(address), 1
-	return l.writeOrAggregate(ctx, aggregationKey{entry.What, entry.Person, entry.Code, networkPrefixOf(address)}, entry, 1)
+	return l.writeOrAggregate(ctx, similarEntryKey{entry.What, entry.Person, entry.Code, networkPrefixOf(address)}, entry, 1)
 }
 
 // writeOrAggregate writes the entry if its group of similar entries has had only a few entries in the current time
 // window. Otherwise it only increments the group's count. It also writes the counts of the groups whose window has
 // ended.
-func (l *Log) writeOrAggregate(ctx context.Context, key aggregationKey, entry protocol.SignInRecord, maxIndividual int) error {
+func (l *Log) writeOrAggregate(ctx context.Context, key similarEntryKey, entry protocol.SignInRecord, maxIndividual int) error {
 	l.mu.Lock()
-	toWrite := l.expireGroups(entry.At)
+	toWrite := l.removeExpiredGroups(entry.At)
 	if l.groups[key] == nil && len(l.groups) >= maxAggregationGroups {
 		key.network = netip.Prefix{}
 	}
 	g := l.groups[key]
 	if g == nil {
-		g = &aggregationGroup{windowEnd: entry.At.Add(aggregationWindow)}
+		g = &similarEntryCounter{windowEnd: entry.At.Add(aggregationWindow)}
 		l.groups[key] = g
 	}
 	if g.entryCount++; g.entryCount <= maxIndividual {
@@ -147,8 +147,9 @@ func (l *Log) Flush(ctx context.Context) error {
 	return l.store.Add(ctx, counted...)
 }
 
-// expireGroups removes the groups whose window has ended and returns their pending entries. The caller must hold l.mu.
-func (l *Log) expireGroups(now time.Time) (entries []protocol.SignInRecord) {
+// removeExpiredGroups removes the groups whose window has ended and returns their pending entries. The caller must
+// hold l.mu.
+func (l *Log) removeExpiredGroups(now time.Time) (entries []protocol.SignInRecord) {
 	for key, g := range l.groups {
 		if !now.Before(g.windowEnd) || g.windowEnd.Sub(now) > 2*aggregationWindow { // the latter: the clock was set back
 			if g.unwrittenEntry.Times > 0 {

@@ -46,7 +46,7 @@ func (a *Authority) loadInstitutionCert(now time.Time) error {
 
 // InstallInstitutionCert saves the institution's certificate and serves it on new connections. Open connections are
 // not affected.
-func (a *Authority) InstallInstitutionCert(bundle *Bundle) error {
+func (a *Authority) InstallInstitutionCert(bundle *CertificateBundle) error {
 	data, err := bundle.encodePEM()
 	if err != nil {
 		return err

@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/keypin"
 )
 
-func bundleOf(t *testing.T, issuer testCA) *Bundle {
+func bundleOf(t *testing.T, issuer testCA) *CertificateBundle {
 	t.Helper()
 	key, err := x509.MarshalPKCS8PrivateKey(issuer.key)
 	if err != nil {
@@ -121,7 +121,7 @@ func TestExpiresSoon(t *testing.T) {
 }
 
 // Browsers that do not support the institution's key type get the room's own certificate.
-func TestUnsupportedKeyTypeFallsBack(t *testing.T) {
+func TestRoomCertIsServedIfKeyTypeIsUnsupported(t *testing.T) {
 	a, issuer := openTestAuthority(t, t.TempDir(), today, "192.168.1.10"), newTestCA(t, nil)
 	public, key, err := ed25519.GenerateKey(rand.Reader)
 	if err != nil {
@@ -148,7 +148,7 @@ func TestUnsupportedKeyTypeFallsBack(t *testing.T) {
 }
 
 // Devices that trust the room's CA can still connect after the institution's certificate expires.
-func TestExpiredInstitutionCertFallsBack(t *testing.T) {
+func TestRoomCertIsServedAfterInstitutionCertExpires(t *testing.T) {
 	a, issuer := openTestAuthority(t, t.TempDir(), today, "phonghop.hailam.gov.vn"), newTestCA(t, nil)
 	if err := a.InstallInstitutionCert(bundleOf(t, issuer)); err != nil {
 		t.Fatal(err)

@@ -16,8 +16,8 @@ import (
 	"software.sslmate.com/src/go-pkcs12"
 )
 
-// Bundle is an imported certificate with its private key and ordered chain.
-type Bundle struct {
+// CertificateBundle is an imported certificate with its private key and ordered chain.
+type CertificateBundle struct {
 	Key crypto.Signer
 	// Chain starts with the server certificate. It omits the root, because clients must already have it.
 	Chain []*x509.Certificate
@@ -26,26 +26,26 @@ type Bundle struct {
 	UnknownIssuer string
 }
 
-// Problem is the reason why files cannot be used as a server certificate.
-type Problem string
+// CertificateProblem is the reason why files cannot be used as a server certificate.
+type CertificateProblem string
 
 // Problems reported by BundleError.
 const (
-	NoCertificate Problem = "no_certificate" // the files contain no certificate
-	NoKey         Problem = "no_key"         // the files contain no private key
-	EncryptedKey  Problem = "locked_key"     // a PEM file's key is encrypted
-	WrongPassword Problem = "password"       // wrong or missing PFX password
-	KeyMismatch   Problem = "other_key"      // the key matches no certificate
-	SelfSigned    Problem = "self_signed"    // not issued by a CA
-	NoHostNames   Problem = "no_names"       // no DNS names or IP addresses
-	WrongKeyUsage Problem = "purpose"        // not valid for server authentication
-	Expired       Problem = "ended"          // At is the expiry time
-	NotYetValid   Problem = "early"          // At is the start of validity
+	NoCertificate CertificateProblem = "no_certificate" // the files contain no certificate
+	NoKey         CertificateProblem = "no_key"         // the files contain no private key
+	EncryptedKey  CertificateProblem = "locked_key"     // a PEM file's key is encrypted
+	WrongPassword CertificateProblem = "password"       // wrong or missing PFX password
+	KeyMismatch   CertificateProblem = "other_key"      // the key matches no certificate
+	SelfSigned    CertificateProblem = "self_signed"    // not issued by a CA
+	NoHostNames   CertificateProblem = "no_names"       // no DNS names or IP addresses
+	WrongKeyUsage CertificateProblem = "purpose"        // not valid for server authentication
+	Expired       CertificateProblem = "ended"          // At is the expiry time
+	NotYetValid   CertificateProblem = "early"          // At is the start of validity
 )
 
 // BundleError tells the user why the chosen files cannot be used.
 type BundleError struct {
-	Problem Problem
+	Problem CertificateProblem
 	At      time.Time
 }
 
@@ -55,7 +55,7 @@ const maxBundleCerts = 50
 
 // ParseBundle reads one certificate and its key from files as CAs deliver them: PEM, DER (.cer), PKCS #7 (.p7b) or
 // PKCS #12 (.pfx, .p12), in any order, combined or separate. The error is a *BundleError.
-func ParseBundle(files [][]byte, password string, now time.Time) (*Bundle, error) {
+func ParseBundle(files [][]byte, password string, now time.Time) (*CertificateBundle, error) {
 	var p parsedFiles
 	for _, f := range files {
 		if err := p.add(f, password); err != nil {
@@ -153,19 +153,19 @@ func parsePKCS7Certs(der []byte) []*x509.Certificate {
 }
 
 // buildBundle finds the certificate that matches a key and builds its chain.
-func (p *parsedFiles) buildBundle(now time.Time) (*Bundle, error) {
+func (p *parsedFiles) buildBundle(now time.Time) (*CertificateBundle, error) {
 	switch {
 	case len(p.certs) == 0 || len(p.certs) > maxBundleCerts:
 		return nil, &BundleError{Problem: NoCertificate}
 	case len(p.keys) == 0:
 		return nil, &BundleError{Problem: NoKey}
 	}
-	var bundle *Bundle
+	var bundle *CertificateBundle
 	for _, key := range p.keys {
 		for _, c := range p.certs {
 			public, ok := key.Public().(interface{ Equal(crypto.PublicKey) bool })
-			if ok && public.Equal(c.PublicKey) && (bundle == nil || isBetterLeaf(c, bundle.Chain[0])) {
-				bundle = &Bundle{Key: key, Chain: []*x509.Certificate{c}}
+			if ok && public.Equal(c.PublicKey) && (bundle == nil || isBetterServerCertificate(c, bundle.Chain[0])) {
+				bundle = &CertificateBundle{Key: key, Chain: []*x509.Certificate{c}}
 			}
 		}
 	}
@@ -194,10 +194,10 @@ func (p *parsedFiles) buildBundle(now time.Time) (*Bundle, error) {
 	return bundle, nil
 }
 
-// isBetterLeaf reports whether c is a better choice for the server certificate than other. A non-CA certificate is
-// better than a CA certificate, because the imported files may also contain the CA's certificate and key. If that does
-// not decide, the certificate that expires later is better.
-func isBetterLeaf(c, other *x509.Certificate) bool {
+// isBetterServerCertificate reports whether c is a better choice for the server certificate than other. A non-CA
+// certificate is better than a CA certificate, because the imported files may also contain the CA's certificate and
+// key. If that does not decide, the certificate that expires later is better.
+func isBetterServerCertificate(c, other *x509.Certificate) bool {
 	if c.IsCA != other.IsCA {
 		return other.IsCA
 	}
@@ -215,7 +215,7 @@ func IssuerName(c *x509.Certificate) string {
 }
 
 // isTrusted reports whether the system roots trust the chain.
-func (bundle *Bundle) isTrusted(now time.Time) bool {
+func (bundle *CertificateBundle) isTrusted(now time.Time) bool {
 	intermediates := x509.NewCertPool()
 	for _, c := range bundle.Chain[1:] {
 		intermediates.AddCert(c)
@@ -225,7 +225,7 @@ func (bundle *Bundle) isTrusted(now time.Time) bool {
 }
 
 // validate returns an error if browsers would reject the certificate.
-func (bundle *Bundle) validate(now time.Time) error {
+func (bundle *CertificateBundle) validate(now time.Time) error {
 	leaf := bundle.Chain[0]
 	forServers := len(leaf.ExtKeyUsage)+len(leaf.UnknownExtKeyUsage) == 0 ||
 		slices.Contains(leaf.ExtKeyUsage, x509.ExtKeyUsageServerAuth) || slices.Contains(leaf.ExtKeyUsage, x509.ExtKeyUsageAny)
@@ -242,7 +242,7 @@ func (bundle *Bundle) validate(now time.Time) error {
 	return nil
 }
 
-func (bundle *Bundle) tlsCertificate() *tls.Certificate {
+func (bundle *CertificateBundle) tlsCertificate() *tls.Certificate {
 	out := &tls.Certificate{PrivateKey: bundle.Key, Leaf: bundle.Chain[0]}
 	for _, c := range bundle.Chain {
 		out.Certificate = append(out.Certificate, c.Raw)
@@ -251,7 +251,7 @@ func (bundle *Bundle) tlsCertificate() *tls.Certificate {
 }
 
 // encodePEM encodes the bundle in a form that ParseBundle accepts.
-func (bundle *Bundle) encodePEM() ([]byte, error) {
+func (bundle *CertificateBundle) encodePEM() ([]byte, error) {
 	key, err := x509.MarshalPKCS8PrivateKey(bundle.Key)
 	if err != nil {
 		return nil, fmt.Errorf("write the institution's key: %w", err)

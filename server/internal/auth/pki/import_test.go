@@ -152,7 +152,7 @@ func TestParseBundleProblems(t *testing.T) {
 		return [][]byte{issuer.leaf.Raw, issuer.intermediate.cert.Raw, der(issuer.key)}
 	}
 	other := must[*rsa.PrivateKey](t)(rsa.GenerateKey(rand.Reader, 2048))
-	for want, files := range map[Problem][][]byte{
+	for want, files := range map[CertificateProblem][][]byte{
 		NoCertificate: {der(issuer.key), []byte("a letter")},
 		NoKey:         {issuer.leaf.Raw, issuer.intermediate.cert.Raw},
 		EncryptedKey:  {issuer.leaf.Raw, pemOf("ENCRYPTED PRIVATE KEY", []byte("secret"))},

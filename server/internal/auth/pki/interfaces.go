@@ -11,9 +11,9 @@ import (
 	"strings"
 )
 
-// virtualNamePattern matches the interfaces of VMs, containers and VPNs, on systems that do not expose the interface
-// type.
-var virtualNamePattern = regexp.MustCompile(`(?i)^(vethernet|docker|br-|veth|virbr|vmnet|vboxnet|tun|tap|utun|wg|zt|bridge1)|vmware|virtualbox|hyper-v|wsl|tailscale|wireguard|openvpn|zerotier|loopback`)
+// virtualInterfaceNamePattern matches the interfaces of VMs, containers and VPNs, on systems that do not expose the
+// interface type.
+var virtualInterfaceNamePattern = regexp.MustCompile(`(?i)^(vethernet|docker|br-|veth|virbr|vmnet|vboxnet|tun|tap|utun|wg|zt|bridge1)|vmware|virtualbox|hyper-v|wsl|tailscale|wireguard|openvpn|zerotier|loopback`)
 
 // isVirtualInterface reports whether an interface leads to local VMs, containers or a VPN instead of to devices in the
 // room.
@@ -27,7 +27,7 @@ func isVirtualInterface(ifi net.Interface) bool {
 			return !isBackedByNetworkCard(sys, ifi.Name, 4)
 		}
 	}
-	return virtualNamePattern.MatchString(ifi.Name)
+	return virtualInterfaceNamePattern.MatchString(ifi.Name)
 }
 
 // isBackedByNetworkCard reports whether a Linux interface is backed by a network card, directly or through a bridge,

@@ -142,7 +142,7 @@ func Addresses() ([]LocalAddr, error) {
 		}
 		virtual := isVirtualInterface(ifi)
 		for _, a := range list {
-			if p, err := netip.ParsePrefix(a.String()); err == nil && isReachable(p.Addr().Unmap()) {
+			if p, err := netip.ParsePrefix(a.String()); err == nil && isReachableByOtherDevices(p.Addr().Unmap()) {
 				ip := p.Addr().Unmap()
 				out = append(out, LocalAddr{Addr: ip, IsVirtual: virtual, isDefaultRoute: ip == gateway})
 			}
@@ -159,13 +159,13 @@ func sortAddrs(addrs []LocalAddr) []LocalAddr {
 		}
 	}
 	slices.SortFunc(addrs, func(a, b LocalAddr) int {
-		return cmp.Or(compareTrueLast(a.IsVirtual, b.IsVirtual), cmp.Compare(displayRank(a.Addr), displayRank(b.Addr)), compareTrueLast(!a.isDefaultRoute, !b.isDefaultRoute), a.Compare(b.Addr))
+		return cmp.Or(compareFalseBeforeTrue(a.IsVirtual, b.IsVirtual), cmp.Compare(addressDisplayOrder(a.Addr), addressDisplayOrder(b.Addr)), compareFalseBeforeTrue(!a.isDefaultRoute, !b.isDefaultRoute), a.Compare(b.Addr))
 	})
 	return slices.CompactFunc(addrs, func(a, b LocalAddr) bool { return a.Addr == b.Addr })
 }
 
-// compareTrueLast orders false before true.
-func compareTrueLast(a, b bool) int {
+// compareFalseBeforeTrue orders false before true.
+func compareFalseBeforeTrue(a, b bool) int {
 	switch {
 	case a == b:
 		return 0
@@ -175,12 +175,12 @@ func compareTrueLast(a, b bool) int {
 	return -1
 }
 
-// isReachable reports whether other devices can reach a machine at ip.
-func isReachable(ip netip.Addr) bool {
+// isReachableByOtherDevices reports whether other devices can reach a machine at ip.
+func isReachableByOtherDevices(ip netip.Addr) bool {
 	return ip.IsGlobalUnicast() || ip.Is4() && ip.IsLinkLocalUnicast()
 }
 
-func displayRank(ip netip.Addr) int {
+func addressDisplayOrder(ip netip.Addr) int {
 	r := 1
 	switch {
 	case ip.IsPrivate():

@@ -89,7 +89,7 @@ func TestNamesOfThisMachine(t *testing.T) {
 func TestOrderOfAddresses(t *testing.T) {
 	list := []string{"192.168.1.2", "8.8.8.8", "169.254.1.1", "fd00::1", "2001:db8::1"}
 	for i, a := range list[1:] {
-		if displayRank(netip.MustParseAddr(list[i])) >= displayRank(netip.MustParseAddr(a)) {
+		if addressDisplayOrder(netip.MustParseAddr(list[i])) >= addressDisplayOrder(netip.MustParseAddr(a)) {
 			t.Errorf("%s is not shown before %s", list[i], a)
 		}
 	}
@@ -97,7 +97,7 @@ func TestOrderOfAddresses(t *testing.T) {
 		"192.168.1.2": true, "169.254.1.1": true, "2001:db8::1": true,
 		"127.0.0.1": false, "::1": false, "fe80::1": false, "0.0.0.0": false, "224.0.0.1": false, "ff02::1": false,
 	} {
-		if isReachable(netip.MustParseAddr(s)) != want {
+		if isReachableByOtherDevices(netip.MustParseAddr(s)) != want {
 			t.Errorf("isReachable(%s) != %v", s, want)
 		}
 	}
@@ -123,7 +123,7 @@ func TestContainersAndVPNsComeLast(t *testing.T) {
 	}
 }
 
-func TestHasHardware(t *testing.T) {
+func TestIsBackedByNetworkCard(t *testing.T) {
 	file := &fstest.MapFile{}
 	sys := fstest.MapFS{
 		"eth0/device/vendor": file, "eth0/address": file,
@@ -142,7 +142,7 @@ func TestHasHardware(t *testing.T) {
 		"Ethernet": false, "Wi-Fi": false, "en0": false, "vEthernet (WSL)": true, "VMware Network Adapter VMnet8": true,
 		"utun3": true, "Tailscale": true, "bridge100": true, "bridge0": false,
 	} {
-		if virtualNamePattern.MatchString(name) != want {
+		if virtualInterfaceNamePattern.MatchString(name) != want {
 			t.Errorf("%s: virtual != %v", name, want)
 		}
 	}

@@ -314,7 +314,7 @@ const maxLocalAddrsFromConnections = 16
 func (a *Authority) certificateForConnection(now time.Time, localIP netip.Addr) (*tls.Certificate, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if isReachable(localIP) && !a.names.hasAddr(localIP) && !slices.Contains(a.localAddrsFromConnections, localIP) {
+	if isReachableByOtherDevices(localIP) && !a.names.hasAddr(localIP) && !slices.Contains(a.localAddrsFromConnections, localIP) {
 		if len(a.localAddrsFromConnections) == maxLocalAddrsFromConnections {
 			a.localAddrsFromConnections = a.localAddrsFromConnections[1:]
 		}

@@ -339,7 +339,7 @@ func TestConnectionsWhileAddressesChange(t *testing.T) {
 	wg.Wait()
 }
 
-func TestBrokenAuthority(t *testing.T) {
+func TestOpenWithDamagedCAFile(t *testing.T) {
 	dir := t.TempDir()
 	openTestAuthority(t, dir, today)
 	path := filepath.Join(dir, CAFile)
@@ -406,7 +406,7 @@ func TestOpenFailsIfDirIsAFile(t *testing.T) {
 	}
 }
 
-func TestRenewalWithoutDisk(t *testing.T) {
+func TestCertificateRenewalWhenDirectoryIsMissing(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "tls")
 	room := openTestAuthority(t, dir, today)
 	if err := os.RemoveAll(dir); err != nil {

@@ -62,9 +62,9 @@ func (t Text) plain() string {
 	return b.String()
 }
 
-// introducesNext reports whether the paragraph is a centred title or ends with a colon. Such a paragraph introduces the
-// next one, so it must not be the last paragraph on a page.
-func (t Text) introducesNext() bool {
+// introducesNextParagraph reports whether the paragraph is a centred title or ends with a colon. Such a paragraph
+// introduces the next one, so it must not be the last paragraph on a page.
+func (t Text) introducesNextParagraph() bool {
 	return t.Center || strings.HasSuffix(strings.TrimSpace(t.plain()), ":")
 }
 
@@ -134,15 +134,15 @@ func (p Document) fontSize() float64 {
 
 // Font sizes in points and margins in millimetres. They are within the decree's ranges, and the same in PDF and DOCX.
 const (
-	nationSize = 12.5
-	headSize   = 13
-	tableSize  = 12
-	listSize   = 11
+	countryNameFontSize   = 12.5
+	letterheadFontSize    = 13
+	tableFontSize         = 12
+	recipientListFontSize = 11
 
 	marginTop, marginRight, marginBottom, marginLeft = 20, 18, 20, 30
 	textWidth                                        = 210 - marginLeft - marginRight
-	issuerShare                                      = 0.4 // fraction of the width for the issuing body
+	issuerWidthFraction                              = 0.4 // fraction of the width for the issuing body
 
-	nation = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"
-	motto  = "Độc lập - Tự do - Hạnh phúc"
+	officialCountryName = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"
+	motto               = "Độc lập - Tự do - Hạnh phúc"
 )

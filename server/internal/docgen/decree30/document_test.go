@@ -127,7 +127,7 @@ func TestFormatFollowsDecree30(t *testing.T) {
 		least, most  float64
 		bold, italic bool
 	}{
-		{nation, 12, 13, true, false}, {motto, 13, 14, true, false}, {"THÀNH PHỐ HẢI LAM", 12, 13, false, false}, {"VĂN PHÒNG", 12, 13, true, false},
+		{officialCountryName, 12, 13, true, false}, {motto, 13, 14, true, false}, {"THÀNH PHỐ HẢI LAM", 12, 13, false, false}, {"VĂN PHÒNG", 12, 13, true, false},
 		{"Số: 07/TB-VP", 13, 13, false, false}, {"Hải Lam, ngày 05 tháng 02 năm 2026", 13, 14, false, true}, {"THÔNG BÁO", 13, 14, true, false},
 		{"Kết luận phiên họp", 13, 14, true, false}, {"CHÁNH VĂN PHÒNG", 13, 14, true, false}, {"Phan Văn Định", 13, 14, true, false},
 		{"Nơi nhận:", 12, 12, true, true}, {"- Lưu: VT.", 11, 11, false, false},
@@ -150,7 +150,7 @@ func TestFormatFollowsDecree30(t *testing.T) {
 }
 
 func TestMottoUnderlineMatchesTextWidth(t *testing.T) {
-	assertInRange(t, "the motto", typeset.New(typeset.Options{}).Measure(motto, "B", headSize), mottoWidth-0.5, mottoWidth+0.5)
+	assertInRange(t, "the motto", typeset.New(typeset.Options{}).TextWidth(motto, "B", letterheadFontSize), mottoWidth-0.5, mottoWidth+0.5)
 }
 
 // The PDF respects the margins, and has page numbers at the top centre from page 2.

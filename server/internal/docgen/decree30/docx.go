@@ -13,7 +13,7 @@ import (
 const ContentType = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 
 const (
-	xmlHead        = `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>` + "\n"
+	xmlDeclaration = `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>` + "\n"
 	wordNamespaces = `xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"`
 	officeRelsNS   = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 	packageNS      = "http://schemas.openxmlformats.org/package/2006"
@@ -24,17 +24,17 @@ const (
 func (p Document) DOCX(w io.Writer) error {
 	z := zip.NewWriter(w)
 	for _, part := range []struct{ name, text string }{
-		{"[Content_Types].xml", xmlHead + `<Types xmlns="` + packageNS + `/content-types">` +
+		{"[Content_Types].xml", xmlDeclaration + `<Types xmlns="` + packageNS + `/content-types">` +
 			`<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Default Extension="xml" ContentType="application/xml"/>` +
-			overrideXML("document", "document.main") + overrideXML("styles", "styles") + overrideXML("settings", "settings") +
-			overrideXML("header1", "header") + overrideXML("header2", "header") +
+			contentTypeOverrideXML("document", "document.main") + contentTypeOverrideXML("styles", "styles") + contentTypeOverrideXML("settings", "settings") +
+			contentTypeOverrideXML("header1", "header") + contentTypeOverrideXML("header2", "header") +
 			`<Override PartName="/docProps/core.xml" ContentType="application/vnd.openxmlformats-package.core-properties+xml"/></Types>`},
 		{"_rels/.rels", relationshipsXML(relationship{officeRelsNS + "/officeDocument", "word/document.xml"}, relationship{packageNS + "/relationships/metadata/core-properties", "docProps/core.xml"})},
 		{"docProps/core.xml", p.corePropertiesXML()},
 		{"word/_rels/document.xml.rels", relationshipsXML(relationship{officeRelsNS + "/styles", "styles.xml"}, relationship{officeRelsNS + "/settings", "settings.xml"},
 			relationship{officeRelsNS + "/header", "header1.xml"}, relationship{officeRelsNS + "/header", "header2.xml"})},
 		{"word/styles.xml", p.stylesXML()},
-		{"word/settings.xml", xmlHead + `<w:settings ` + wordNamespaces + `><w:zoom w:percent="100"/><w:defaultTabStop w:val="720"/>` +
+		{"word/settings.xml", xmlDeclaration + `<w:settings ` + wordNamespaces + `><w:zoom w:percent="100"/><w:defaultTabStop w:val="720"/>` +
 			`<w:characterSpacingControl w:val="doNotCompress"/><w:compat><w:doNotExpandShiftReturn/>` +
 			`<w:compatSetting w:name="compatibilityMode" w:uri="http://schemas.microsoft.com/office/word" w:val="15"/></w:compat><w:themeFontLang w:val="vi-VN"/></w:settings>`},
 		{"word/header1.xml", headerXML(paragraphFormat{align: "center"}, `<w:r><w:fldChar w:fldCharType="begin"/></w:r><w:r><w:instrText xml:space="preserve"> PAGE </w:instrText></w:r>`+
@@ -53,7 +53,7 @@ func (p Document) DOCX(w io.Writer) error {
 	return z.Close()
 }
 
-func overrideXML(name, kind string) string {
+func contentTypeOverrideXML(name, kind string) string {
 	return `<Override PartName="/word/` + name + `.xml" ContentType="` + partTypePrefix + kind + `+xml"/>`
 }
 
@@ -64,7 +64,7 @@ type relationship struct{ kind, target string }
 // rId2 and so on.
 func relationshipsXML(list ...relationship) string {
 	var b strings.Builder
-	b.WriteString(xmlHead + `<Relationships xmlns="` + packageNS + `/relationships">`)
+	b.WriteString(xmlDeclaration + `<Relationships xmlns="` + packageNS + `/relationships">`)
 	for i, r := range list {
 		fmt.Fprintf(&b, `<Relationship Id="rId%d" Type="%s" Target="%s"/>`, i+1, r.kind, r.target)
 	}
@@ -73,7 +73,7 @@ func relationshipsXML(list ...relationship) string {
 
 func (p Document) corePropertiesXML() string {
 	made := p.Created.UTC().Format(time.RFC3339)
-	return xmlHead + `<cp:coreProperties xmlns:cp="` + packageNS + `/metadata/core-properties" xmlns:dc="http://purl.org/dc/elements/1.1/" ` +
+	return xmlDeclaration + `<cp:coreProperties xmlns:cp="` + packageNS + `/metadata/core-properties" xmlns:dc="http://purl.org/dc/elements/1.1/" ` +
 		`xmlns:dcterms="http://purl.org/dc/terms/" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance">` +
 		`<dc:title>` + escapeXML(p.Title) + `</dc:title><dc:subject>` + escapeXML(strings.Join(p.Subject, " ")) + `</dc:subject><dc:creator>` + escapeXML(p.Author) + `</dc:creator>` +
 		`<dc:language>vi-VN</dc:language><dcterms:created xsi:type="dcterms:W3CDTF">` + made + `</dcterms:created><dcterms:modified xsi:type="dcterms:W3CDTF">` + made + `</dcterms:modified></cp:coreProperties>`
@@ -88,11 +88,11 @@ func (p Document) stylesXML() string {
 	style := func(id, name, paragraph, run string) string {
 		return `<w:style w:type="paragraph" w:styleId="` + id + `"><w:name w:val="` + name + `"/><w:basedOn w:val="Normal"/><w:qFormat/><w:pPr>` + paragraph + `</w:pPr><w:rPr>` + run + `</w:rPr></w:style>`
 	}
-	body := fmt.Sprintf(`<w:spacing w:after="%d" w:line="%d" w:lineRule="auto"/><w:ind w:firstLine="%d"/><w:jc w:val="both"/>`, spaceAfter, lineSpacing, twips(12.7))
+	body := fmt.Sprintf(`<w:spacing w:after="%d" w:line="%d" w:lineRule="auto"/><w:ind w:firstLine="%d"/><w:jc w:val="both"/>`, spaceAfterParagraphTwips, lineSpacing, millimetresToTwips(12.7))
 	heading := func(id, name string, level int) string {
 		return style(id, name, `<w:keepNext/>`+body+fmt.Sprintf(`<w:outlineLvl w:val="%d"/>`, level), `<w:b/><w:bCs/>`)
 	}
-	return xmlHead + `<w:styles ` + wordNamespaces + `><w:docDefaults><w:rPrDefault><w:rPr>` + fontsXML + fontSizeXML(p.fontSize()) + `<w:lang w:val="vi-VN" w:eastAsia="vi-VN" w:bidi="ar-SA"/></w:rPr></w:rPrDefault>` +
+	return xmlDeclaration + `<w:styles ` + wordNamespaces + `><w:docDefaults><w:rPrDefault><w:rPr>` + fontsXML + fontSizeXML(p.fontSize()) + `<w:lang w:val="vi-VN" w:eastAsia="vi-VN" w:bidi="ar-SA"/></w:rPr></w:rPrDefault>` +
 		`<w:pPrDefault><w:pPr><w:spacing w:after="0" w:line="240" w:lineRule="auto"/></w:pPr></w:pPrDefault></w:docDefaults>` +
 		`<w:style w:type="paragraph" w:default="1" w:styleId="Normal"><w:name w:val="Normal"/><w:qFormat/><w:rPr>` + fontsXML + `</w:rPr></w:style>` +
 		style("BodyText", "Body Text", body, "") + heading("Heading1", "heading 1", 0) + heading("Heading2", "heading 2", 1) +
@@ -101,19 +101,19 @@ func (p Document) stylesXML() string {
 }
 
 func headerXML(p paragraphFormat, runs string) string {
-	return xmlHead + `<w:hdr ` + wordNamespaces + `>` + p.wrap(runs) + `</w:hdr>`
+	return xmlDeclaration + `<w:hdr ` + wordNamespaces + `>` + p.paragraphXML(runs) + `</w:hdr>`
 }
 
 func (p Document) documentXML() string {
 	var b strings.Builder
-	b.WriteString(xmlHead + `<w:document ` + wordNamespaces + `><w:body>`)
+	b.WriteString(xmlDeclaration + `<w:document ` + wordNamespaces + `><w:body>`)
 	p.writeHead(&b)
 	b.WriteString(paragraphFormat{align: "center", before: 240, keepWithNext: true}.render(Run{Text: p.Kind, Bold: true}))
 	for _, line := range p.Subject {
 		b.WriteString(paragraphFormat{align: "center", keepWithNext: true}.render(Run{Text: line, Bold: true}))
 	}
-	b.WriteString(ruleXML(textWidth, textWidth*0.36))
-	b.WriteString(paragraphFormat{size: 6, keepWithNext: true}.render(Run{}))
+	b.WriteString(horizontalLineXML(textWidth, textWidth*0.36))
+	b.WriteString(paragraphFormat{fontSize: 6, keepWithNext: true}.render(Run{}))
 	body := p.blocks()
 	for i, block := range body {
 		p.writeBlock(&b, block, i == len(body)-1 && !p.isUnsigned())
@@ -121,18 +121,18 @@ func (p Document) documentXML() string {
 	p.writeSignatures(&b)
 	fmt.Fprintf(&b, `<w:sectPr><w:headerReference w:type="default" r:id="rId3"/><w:headerReference w:type="first" r:id="rId4"/><w:pgSz w:w="11906" w:h="16838"/>`+
 		`<w:pgMar w:top="%d" w:right="%d" w:bottom="%d" w:left="%d" w:header="%d" w:footer="%d" w:gutter="0"/><w:titlePg/></w:sectPr></w:body></w:document>`,
-		twips(marginTop), twips(marginRight), twips(marginBottom), twips(marginLeft), twips(10), twips(10))
+		millimetresToTwips(marginTop), millimetresToTwips(marginRight), millimetresToTwips(marginBottom), millimetresToTwips(marginLeft), millimetresToTwips(10), millimetresToTwips(10))
 	return b.String()
 }
 
 // Spacing in twentieths of a point, and line height in 240ths of a line. The values match the PDF.
 const (
-	spaceAfter     = 125
-	lineSpacing    = 267
-	signatureSpace = 1474 // 26 mm
+	spaceAfterParagraphTwips = 125
+	lineSpacing              = 267
+	signatureSpaceTwips      = 1474 // 26 mm
 )
 
-func twips(mm float64) int { return int(math.Round(mm * 1440 / 25.4)) }
+func millimetresToTwips(mm float64) int { return int(math.Round(mm * 1440 / 25.4)) }
 
 func fontSizeXML(size float64) string {
 	return fmt.Sprintf(`<w:sz w:val="%d"/><w:szCs w:val="%d"/>`, int(size*2), int(size*2))

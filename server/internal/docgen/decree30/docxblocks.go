@@ -12,7 +12,7 @@ type paragraphFormat struct {
 	before       int
 	after        int
 	keepWithNext bool
-	size         float64
+	fontSize     float64
 	boxed        bool
 }
 
@@ -21,15 +21,15 @@ func (p paragraphFormat) render(runs ...Run) string {
 	for _, r := range runs {
 		b.WriteString(`<w:r>`)
 		style := r.emphasisXML()
-		if p.size > 0 {
-			style += fontSizeXML(p.size)
+		if p.fontSize > 0 {
+			style += fontSizeXML(p.fontSize)
 		}
 		if style != "" {
 			b.WriteString(`<w:rPr>` + style + `</w:rPr>`)
 		}
 		b.WriteString(`<w:t xml:space="preserve">` + escapeXML(r.Text) + `</w:t></w:r>`)
 	}
-	return p.wrap(b.String())
+	return p.paragraphXML(b.String())
 }
 
 func (r Run) emphasisXML() (out string) {
@@ -42,9 +42,9 @@ func (r Run) emphasisXML() (out string) {
 	return out
 }
 
-// wrap returns a DOCX paragraph element that has this format and contains the given runs. It writes the paragraph
-// properties in the order that the DOCX schema requires.
-func (p paragraphFormat) wrap(runs string) string {
+// paragraphXML returns a DOCX paragraph element that has this format and contains the given runs. It writes the
+// paragraph properties in the order that the DOCX schema requires.
+func (p paragraphFormat) paragraphXML(runs string) string {
 	var b strings.Builder
 	if p.style != "" {
 		b.WriteString(`<w:pStyle w:val="` + p.style + `"/>`)
@@ -61,7 +61,7 @@ func (p paragraphFormat) wrap(runs string) string {
 		fmt.Fprintf(&b, `<w:spacing w:before="%d" w:after="%d"/>`, p.before, p.after)
 	}
 	if p.boxed {
-		side := twips(textWidth * issuerShare * 0.32)
+		side := millimetresToTwips(textWidth * issuerWidthFraction * 0.32)
 		fmt.Fprintf(&b, `<w:ind w:left="%d" w:right="%d"/>`, side, side)
 	}
 	if p.align != "" {
@@ -80,10 +80,10 @@ func escapeXML(text string) string {
 	return b.String()
 }
 
-// ruleXML returns the XML of a horizontal line of the given length, centred in an area of the given width. Length and
-// width are in millimetres.
-func ruleXML(width, length float64) string {
-	side := twips((width - length) / 2)
+// horizontalLineXML returns the XML of a horizontal line of the given length, centred in an area of the given width.
+// Length and width are in millimetres.
+func horizontalLineXML(width, length float64) string {
+	side := millimetresToTwips((width - length) / 2)
 	return fmt.Sprintf(`<w:p><w:pPr><w:keepNext/><w:pBdr><w:top w:val="single" w:sz="6" w:space="1" w:color="auto"/></w:pBdr><w:spacing w:before="60" w:after="60" w:line="100" w:lineRule="exact"/>`+
 		`<w:ind w:left="%d" w:right="%d"/><w:rPr><w:sz w:val="8"/></w:rPr></w:pPr></w:p>`, side, side)
 }
@@ -93,7 +93,7 @@ func beginLayoutTable(b *strings.Builder, widths ...float64) {
 	b.WriteString(`<w:tbl><w:tblPr><w:tblW w:w="0" w:type="auto"/><w:tblLayout w:type="fixed"/>` +
 		`<w:tblCellMar><w:left w:w="0" w:type="dxa"/><w:right w:w="0" w:type="dxa"/></w:tblCellMar></w:tblPr><w:tblGrid>`)
 	for _, w := range widths {
-		fmt.Fprintf(b, `<w:gridCol w:w="%d"/>`, twips(w))
+		fmt.Fprintf(b, `<w:gridCol w:w="%d"/>`, millimetresToTwips(w))
 	}
 	b.WriteString(`</w:tblGrid>`)
 }
@@ -102,7 +102,7 @@ func beginLayoutTable(b *strings.Builder, widths ...float64) {
 func writeLayoutRow(b *strings.Builder, widths []float64, cells ...string) {
 	b.WriteString(`<w:tr><w:trPr><w:cantSplit/></w:trPr>`)
 	for i, c := range cells {
-		fmt.Fprintf(b, `<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/></w:tcPr>%s</w:tc>`, twips(widths[i]), c)
+		fmt.Fprintf(b, `<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/></w:tcPr>%s</w:tc>`, millimetresToTwips(widths[i]), c)
 	}
 	b.WriteString(`</w:tr>`)
 }
@@ -111,27 +111,27 @@ func writeLayoutRow(b *strings.Builder, widths []float64, cells ...string) {
 const mottoWidth = 56.2
 
 func (p Document) writeHead(b *strings.Builder) {
-	widths := []float64{textWidth * issuerShare, textWidth * (1 - issuerShare)}
+	widths := []float64{textWidth * issuerWidthFraction, textWidth * (1 - issuerWidthFraction)}
 	beginLayoutTable(b, widths...)
 	var left strings.Builder
 	for _, line := range p.Head.Superior {
-		left.WriteString(paragraphFormat{align: "center", size: nationSize}.render(Run{Text: line}))
+		left.WriteString(paragraphFormat{align: "center", fontSize: countryNameFontSize}.render(Run{Text: line}))
 	}
 	for _, line := range p.Head.Issuer {
-		left.WriteString(paragraphFormat{align: "center", size: nationSize}.render(Run{Text: line, Bold: true}))
+		left.WriteString(paragraphFormat{align: "center", fontSize: countryNameFontSize}.render(Run{Text: line, Bold: true}))
 	}
-	left.WriteString(ruleXML(widths[0], widths[0]*0.32))
-	writeLayoutRow(b, widths, left.String(), paragraphFormat{align: "center", size: nationSize}.render(Run{Text: nation, Bold: true})+
-		paragraphFormat{align: "center", size: headSize}.render(Run{Text: motto, Bold: true})+ruleXML(widths[1], mottoWidth))
+	left.WriteString(horizontalLineXML(widths[0], widths[0]*0.32))
+	writeLayoutRow(b, widths, left.String(), paragraphFormat{align: "center", fontSize: countryNameFontSize}.render(Run{Text: officialCountryName, Bold: true})+
+		paragraphFormat{align: "center", fontSize: letterheadFontSize}.render(Run{Text: motto, Bold: true})+horizontalLineXML(widths[1], mottoWidth))
 	if p.Head.Number != "" || p.Head.PlaceAndDate != "" {
-		number := paragraphFormat{align: "center", size: headSize}.render(Run{Text: "Số: " + p.Head.Number})
+		number := paragraphFormat{align: "center", fontSize: letterheadFontSize}.render(Run{Text: "Số: " + p.Head.Number})
 		if p.Head.Number == "" {
 			number = paragraphFormat{}.render()
 		}
 		if p.Head.Draft {
-			number += paragraphFormat{align: "center", size: 12, before: 60, boxed: true}.render(Run{Text: "DỰ THẢO", Bold: true})
+			number += paragraphFormat{align: "center", fontSize: 12, before: 60, boxed: true}.render(Run{Text: "DỰ THẢO", Bold: true})
 		}
-		writeLayoutRow(b, widths, number, paragraphFormat{align: "center", size: headSize}.render(Run{Text: p.Head.PlaceAndDate, Italic: true}))
+		writeLayoutRow(b, widths, number, paragraphFormat{align: "center", fontSize: letterheadFontSize}.render(Run{Text: p.Head.PlaceAndDate, Italic: true}))
 	}
 	b.WriteString(`</w:tbl>`)
 }
@@ -142,10 +142,10 @@ func (p Document) writeBlock(b *strings.Builder, block Block, beforeSignatures b
 	switch x := block.(type) {
 	case Text:
 		if x.Center {
-			b.WriteString(paragraphFormat{align: "center", after: spaceAfter, keepWithNext: true}.render(x.Runs...))
+			b.WriteString(paragraphFormat{align: "center", after: spaceAfterParagraphTwips, keepWithNext: true}.render(x.Runs...))
 			return
 		}
-		b.WriteString(paragraphFormat{style: "BodyText", keepWithNext: beforeSignatures || x.introducesNext()}.render(x.Runs...))
+		b.WriteString(paragraphFormat{style: "BodyText", keepWithNext: beforeSignatures || x.introducesNextParagraph()}.render(x.Runs...))
 	case Heading:
 		b.WriteString(paragraphFormat{style: fmt.Sprintf("Heading%d", x.Level)}.render(Run{Text: x.Text}))
 	case BlankLines:
@@ -179,7 +179,7 @@ func (t Table) write(b *strings.Builder, keepLastRow bool) {
 	titles := make([]string, len(t.Columns))
 	for i, c := range t.Columns {
 		widths[i], titles[i] = c.Width/total*textWidth, c.Title
-		fmt.Fprintf(b, `<w:gridCol w:w="%d"/>`, twips(widths[i]))
+		fmt.Fprintf(b, `<w:gridCol w:w="%d"/>`, millimetresToTwips(widths[i]))
 	}
 	b.WriteString(`</w:tblGrid>`)
 	t.row(b, widths, titles, true, true)
@@ -200,8 +200,8 @@ func (t Table) row(b *strings.Builder, widths []float64, cells []string, head, k
 		if head || t.Columns[i].Center {
 			align = "center"
 		}
-		fmt.Fprintf(b, `<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:vAlign w:val="center"/></w:tcPr>%s</w:tc>`, twips(widths[i]),
-			paragraphFormat{align: align, size: tableSize, keepWithNext: keepWithNext}.render(Run{Text: c, Bold: head}))
+		fmt.Fprintf(b, `<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:vAlign w:val="center"/></w:tcPr>%s</w:tc>`, millimetresToTwips(widths[i]),
+			paragraphFormat{align: align, fontSize: tableFontSize, keepWithNext: keepWithNext}.render(Run{Text: c, Bold: head}))
 	}
 	b.WriteString(`</w:tr>`)
 }
@@ -231,15 +231,15 @@ func (p Document) writeSignatures(b *strings.Builder) {
 func (s Signature) toXML() string {
 	var b strings.Builder
 	for _, line := range s.Lines {
-		b.WriteString(paragraphFormat{align: "center", size: headSize, keepWithNext: true}.render(Run{Text: line, Bold: true}))
+		b.WriteString(paragraphFormat{align: "center", fontSize: letterheadFontSize, keepWithNext: true}.render(Run{Text: line, Bold: true}))
 	}
-	return b.String() + paragraphFormat{align: "center", size: headSize + 0.5, before: signatureSpace, keepWithNext: true}.render(Run{Text: s.Name, Bold: true})
+	return b.String() + paragraphFormat{align: "center", fontSize: letterheadFontSize + 0.5, before: signatureSpaceTwips, keepWithNext: true}.render(Run{Text: s.Name, Bold: true})
 }
 
 func (p Document) recipientsXML() string {
-	out := paragraphFormat{size: 12, keepWithNext: true}.render(Run{Text: "Nơi nhận:", Bold: true, Italic: true})
+	out := paragraphFormat{fontSize: 12, keepWithNext: true}.render(Run{Text: "Nơi nhận:", Bold: true, Italic: true})
 	for _, line := range p.recipientLines() {
-		out += paragraphFormat{size: listSize, keepWithNext: true}.render(Run{Text: line})
+		out += paragraphFormat{fontSize: recipientListFontSize, keepWithNext: true}.render(Run{Text: line})
 	}
 	return out
 }

@@ -16,12 +16,14 @@ var fieldNames = []string{
 // isKnownField reports whether name is in fieldNames. The name must already be folded, that is, in lower case and
 // without accents.
 func isKnownField(name string) bool {
-	return slices.ContainsFunc(fieldNames, func(known string) bool { return text.Fold(known) == name })
+	return slices.ContainsFunc(fieldNames, func(known string) bool { return text.LowerWithoutAccents(known) == name })
 }
 
-// isPhraseField reports whether a field's value is one phrase that is broken into several lines, such as the issuer's
-// name. Inside a sentence, these lines are joined. The name must be in lower case and without accents.
-func isPhraseField(name string) bool { return name == "co quan" || name == "quyen han, chuc vu" }
+// isMultilinePhraseField reports whether a field's value is one phrase that is broken into several lines, such as the
+// issuer's name. Inside a sentence, these lines are joined. The name must be in lower case and without accents.
+func isMultilinePhraseField(name string) bool {
+	return name == "co quan" || name == "quyen han, chuc vu"
+}
 
 // Fields returns the document's paragraphs by field name, for use with Fill. Each labelled paragraph such as
 // "Địa điểm: …" is a field, and so is the content under each top-level heading. "nội dung" is the whole body unless a
@@ -29,7 +31,7 @@ func isPhraseField(name string) bool { return name == "co quan" || name == "quye
 func (p Document) Fields() map[string][]Text {
 	out := p.bodyFields()
 	add := func(name string, lines ...string) {
-		name = text.Fold(name)
+		name = text.LowerWithoutAccents(name)
 		for _, line := range lines {
 			out[name] = append(out[name], Paragraph(line))
 		}
@@ -49,7 +51,7 @@ func (p Document) Fields() map[string][]Text {
 func (p Document) bodyFields() map[string][]Text {
 	out := map[string][]Text{}
 	add := func(name string, lines ...Text) {
-		name = text.Fold(name)
+		name = text.LowerWithoutAccents(name)
 		out[name] = append(out[name], lines...)
 	}
 	section := ""

@@ -15,9 +15,9 @@ var ErrTemplate = errors.New("file is not a DOCX template with fields")
 
 // Limits on custom templates.
 const (
-	maxTemplateParts = 2000
-	maxTemplateText  = 32 << 20 // bytes, total of all text parts
-	maxFilled        = 32 << 20 // bytes per part after filling
+	maxTemplateParts     = 2000
+	maxTemplateTextBytes = 32 << 20 // bytes, total of all text parts
+	maxFilledPartBytes   = 32 << 20 // bytes per part after filling
 )
 
 var textPartPattern = regexp.MustCompile(`^word/(document\d*|header\d*|footer\d*|footnotes|endnotes|comments)\.xml$`)
@@ -48,7 +48,7 @@ func fill(w io.Writer, template []byte, lookup fieldLookup) error {
 	if err != nil || len(in.File) > maxTemplateParts {
 		return ErrTemplate
 	}
-	out, filled, left := zip.NewWriter(w), 0, maxTemplateText
+	out, filled, left := zip.NewWriter(w), 0, maxTemplateTextBytes
 	for _, part := range in.File {
 		if !textPartPattern.MatchString(part.Name) {
 			if err := out.Copy(part); err != nil {
@@ -61,11 +61,11 @@ func fill(w io.Writer, template []byte, lookup fieldLookup) error {
 			return ErrTemplate
 		}
 		left -= len(data)
-		f := filler{part: data, lookup: lookup}
-		if scanParagraphs(data, f.fillParagraph) != nil || f.size > maxFilled {
+		f := templateFiller{templateXML: data, lookup: lookup}
+		if scanParagraphs(data, f.fillParagraph) != nil || f.writtenBytes > maxFilledPartBytes {
 			return ErrTemplate
 		}
-		filled += f.found
+		filled += f.filledFieldCount
 		to, err := out.CreateHeader(&zip.FileHeader{Name: part.Name, Method: zip.Deflate, Modified: part.Modified})
 		if err == nil {
 			_, err = to.Write(f.result())

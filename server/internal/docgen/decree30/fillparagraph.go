@@ -15,16 +15,16 @@ var (
 	fieldPattern = regexp.MustCompile(`\{\{+([^{}]*)\}\}+|\{\{+|\}\}+`)
 	// The DOCX schema requires properties in a fixed order. The next two patterns match the properties that must come
 	// before w:b and before w:keepNext. The end of a match is where that property is inserted.
-	beforeBoldPattern     = regexp.MustCompile(`^<w:rPr>(\s*<w:(rStyle|rFonts)\b[^>]*/>)*`)
-	beforeKeepNextPattern = regexp.MustCompile(`^<w:pPr>(\s*<w:pStyle\b[^>]*/>)?`)
-	boldItalicPattern     = regexp.MustCompile(`<w:(b|bCs|i|iCs)\b[^>]*/>`)
-	keepNextPattern       = regexp.MustCompile(`<w:keepNext\b[^>]*/>`)
-	pageBreakPattern      = regexp.MustCompile(`<w:pageBreakBefore\b[^>]*/>`)
+	propertiesBeforeBoldPattern     = regexp.MustCompile(`^<w:rPr>(\s*<w:(rStyle|rFonts)\b[^>]*/>)*`)
+	propertiesBeforeKeepNextPattern = regexp.MustCompile(`^<w:pPr>(\s*<w:pStyle\b[^>]*/>)?`)
+	boldItalicPattern               = regexp.MustCompile(`<w:(b|bCs|i|iCs)\b[^>]*/>`)
+	keepNextPattern                 = regexp.MustCompile(`<w:keepNext\b[^>]*/>`)
+	pageBreakPattern                = regexp.MustCompile(`<w:pageBreakBefore\b[^>]*/>`)
 )
 
 const (
-	missingValue = "…………" // to be filled in by hand
-	openText     = `<w:t xml:space="preserve">`
+	missingValuePlaceholder = "…………" // to be filled in by hand
+	textOpeningTag          = `<w:t xml:space="preserve">`
 )
 
 // fieldLookup returns the value of a template field, or nil. The name argument is the field's name in lower case and
@@ -37,42 +37,42 @@ type replacement struct {
 	xml string
 }
 
-// filler fills in the fields in one XML file (a "part") of a DOCX template.
-type filler struct {
-	part         []byte
-	lookup       fieldLookup
-	replacements []replacement
-	found        int // fields that have a value
-	size         int // bytes of new XML; filling stops above maxFilled
+// templateFiller fills in the fields in one XML file (a "part") of a DOCX template.
+type templateFiller struct {
+	templateXML      []byte
+	lookup           fieldLookup
+	replacements     []replacement
+	filledFieldCount int // fields that have a value
+	writtenBytes     int // bytes of new XML; filling stops above maxFilledPartBytes
 }
 
-func (f *filler) source(s span) string { return string(f.part[s.from:s.to]) }
+func (f *templateFiller) templateXMLInRange(s span) string { return string(f.templateXML[s.from:s.to]) }
 
-func (f *filler) write(out *strings.Builder, xml string) {
-	f.size += len(xml)
+func (f *templateFiller) write(out *strings.Builder, xml string) {
+	f.writtenBytes += len(xml)
 	out.WriteString(xml)
 }
 
 // result returns the XML of the template part after all replacements have been applied.
-func (f *filler) result() (out []byte) {
+func (f *templateFiller) result() (out []byte) {
 	slices.SortFunc(f.replacements, func(a, b replacement) int { return cmp.Or(a.from-b.from, a.to-b.to) })
 	at := 0
 	for _, r := range f.replacements {
 		if r.from >= at { // they overlap only if the template violates the schema
-			out, at = append(append(out, f.part[at:r.from]...), r.xml...), r.to
+			out, at = append(append(out, f.templateXML[at:r.from]...), r.xml...), r.to
 		}
 	}
-	return append(out, f.part[at:]...)
+	return append(out, f.templateXML[at:]...)
 }
 
 // fillParagraph replaces the fields of one paragraph with their values. Word may split a field across several text
 // runs. The value goes into the run in which the field starts, and the field's text is removed from all its runs.
-func (f *filler) fillParagraph(p templateParagraph) {
+func (f *templateFiller) fillParagraph(p templateParagraph) {
 	var joined strings.Builder
 	for _, t := range p.texts {
 		joined.WriteString(t.text)
 	}
-	content, properties := joined.String(), f.source(p.properties)
+	content, properties := joined.String(), f.templateXMLInRange(p.properties)
 	fields := fieldPattern.FindAllStringIndex(content, -1)
 	if len(fields) == 0 {
 		return
@@ -80,9 +80,9 @@ func (f *filler) fillParagraph(p templateParagraph) {
 	at, end, first := 0, 0, true // at and end are offsets in content
 	for _, t := range p.texts {
 		var out strings.Builder
-		for end += len(t.text); len(fields) > 0 && fields[0][0] < end && f.size <= maxFilled; fields = fields[1:] {
+		for end += len(t.text); len(fields) > 0 && fields[0][0] < end && f.writtenBytes <= maxFilledPartBytes; fields = fields[1:] {
 			from, to := fields[0][0], fields[0][1]
-			lines := f.value(content[from:to], content[:from], content[to:], strings.Contains(properties, "<w:numPr"))
+			lines := f.fieldValueLines(content[from:to], content[:from], content[to:], strings.Contains(properties, "<w:numPr"))
 			if first && len(lines) > 1 && keepsWithNext(lines[0]) {
 				f.replacements = append(f.replacements, replacement{p.properties, withKeepNext(properties)})
 			}
@@ -94,25 +94,25 @@ func (f *filler) fillParagraph(p templateParagraph) {
 			out.WriteString(escapeXML(content[at:end]))
 			at = end
 		}
-		f.replacements = append(f.replacements, replacement{t.span, openText + out.String() + `</w:t>`})
+		f.replacements = append(f.replacements, replacement{t.span, textOpeningTag + out.String() + `</w:t>`})
 	}
 }
 
-// value returns the lines of a field, adapted to the text before and after it. bulleted is true if Word numbers or
-// bullets the paragraph.
-func (f *filler) value(field, before, after string, bulleted bool) []Text {
-	name := text.Fold(strings.Join(strings.Fields(strings.Trim(field, "{}")), " "))
+// fieldValueLines returns the lines of a field, adapted to the text before and after it. bulleted is true if Word
+// numbers or bullets the paragraph.
+func (f *templateFiller) fieldValueLines(field, before, after string, bulleted bool) []Text {
+	name := text.LowerWithoutAccents(strings.Join(strings.Fields(strings.Trim(field, "{}")), " "))
 	lines := slices.Clone(f.lookup(name, field))
 	if len(lines) == 0 {
-		return []Text{Paragraph(missingValue)}
+		return []Text{Paragraph(missingValuePlaceholder)}
 	}
-	f.found++
+	f.filledFieldCount++
 	label, after := strings.TrimSpace(before), strings.TrimSpace(after)
 	if last := &lines[len(lines)-1]; len(last.Runs) == 1 && (after == "." || after == ";") {
 		last.Runs = []Run{{strings.TrimRight(last.plain(), ".;"), last.Runs[0].Bold, last.Runs[0].Italic}}
 	}
 	switch {
-	case isPhraseField(name) && label+after != "":
+	case isMultilinePhraseField(name) && label+after != "":
 		var words []string
 		for _, line := range lines {
 			words = append(words, line.plain())
@@ -148,32 +148,32 @@ func withBullet(lines []Text, bullet string) []Text {
 // keepsWithNext reports whether a line must stay on the same page as the next line, because it is a heading or a label.
 // An empty line also counts, because it represents the label that is already in the template.
 func keepsWithNext(line Text) bool {
-	return line.introducesNext() || !slices.ContainsFunc(line.Runs, func(r Run) bool { return !r.Bold })
+	return line.introducesNextParagraph() || !slices.ContainsFunc(line.Runs, func(r Run) bool { return !r.Bold })
 }
 
 // writeLines writes the lines of a field's value into the text element t, whose start tag is already written. For each
 // new line it splits the paragraph. Copying the paragraph would duplicate its bookmarks and pictures. Where a split
 // would break the XML or repeat a section break, it writes a line break instead.
-func (f *filler) writeLines(out *strings.Builder, lines []Text, t templateText, paragraphProperties string) {
-	canSplit := !t.nested && !strings.Contains(paragraphProperties, "<w:sectPr")
-	runProperties := f.source(t.runProperties)
+func (f *templateFiller) writeLines(out *strings.Builder, lines []Text, t templateText, paragraphProperties string) {
+	canSplit := !t.isRunNested && !strings.Contains(paragraphProperties, "<w:sectPr")
+	runProperties := f.templateXMLInRange(t.runProperties)
 	for i, line := range lines {
 		switch {
-		case f.size > maxFilled:
+		case f.writtenBytes > maxFilledPartBytes:
 			return
 		case i > 0 && canSplit:
 			properties := pageBreakPattern.ReplaceAllString(paragraphProperties, "")
 			if i < len(lines)-1 && keepsWithNext(line) {
 				properties = withKeepNext(properties)
 			}
-			f.write(out, `</w:t></w:r></w:p><w:p>`+properties+`<w:r>`+runProperties+openText)
+			f.write(out, `</w:t></w:r></w:p><w:p>`+properties+`<w:r>`+runProperties+textOpeningTag)
 		case i > 0:
-			f.write(out, `</w:t><w:br/>`+openText)
+			f.write(out, `</w:t><w:br/>`+textOpeningTag)
 		}
 		for _, r := range line.Runs {
 			xml := escapeXML(r.Text)
 			if r.Bold || r.Italic {
-				xml = `</w:t></w:r><w:r>` + withEmphasis(runProperties, r) + openText + xml + `</w:t></w:r><w:r>` + runProperties + openText
+				xml = `</w:t></w:r><w:r>` + withEmphasis(runProperties, r) + textOpeningTag + xml + `</w:t></w:r><w:r>` + runProperties + textOpeningTag
 			}
 			f.write(out, xml)
 		}
@@ -182,12 +182,12 @@ func (f *filler) writeLines(out *strings.Builder, lines []Text, t templateText, 
 
 // withEmphasis returns a w:rPr element with the bold and italic settings of r.
 func withEmphasis(properties string, r Run) string {
-	return insertProperty(boldItalicPattern.ReplaceAllString(properties, ""), "rPr", beforeBoldPattern, r.emphasisXML())
+	return insertProperty(boldItalicPattern.ReplaceAllString(properties, ""), "rPr", propertiesBeforeBoldPattern, r.emphasisXML())
 }
 
 // withKeepNext returns a w:pPr element that keeps its paragraph with the next one.
 func withKeepNext(properties string) string {
-	return insertProperty(keepNextPattern.ReplaceAllString(properties, ""), "pPr", beforeKeepNextPattern, keepNextXML(true))
+	return insertProperty(keepNextPattern.ReplaceAllString(properties, ""), "pPr", propertiesBeforeKeepNextPattern, keepNextXML(true))
 }
 
 // insertProperty inserts an XML property into properties, directly after the text that the "before" pattern matches. If

@@ -24,7 +24,7 @@ type templateText struct {
 	span
 	text          string
 	runProperties span // the w:rPr element of its run
-	nested        bool // its run is inside a link, content control or tracked change
+	isRunNested   bool // its run is inside a link, content control or tracked change
 }
 
 // openElement is an element whose end tag has not been read yet.

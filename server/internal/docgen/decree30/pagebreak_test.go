@@ -11,16 +11,17 @@ import (
 	"phonghop/test/prereq"
 )
 
-// endings lists the kinds of block that can precede the signatures. Each ends with the word "Hết".
-var endings = map[string]Block{
+// sampleBlocksBeforeSignatures lists the kinds of block that can precede the signatures. Each ends with the word
+// "Hết".
+var sampleBlocksBeforeSignatures = map[string]Block{
 	"paragraph":               Paragraph("Hết"),
 	"centred paragraph":       Text{Center: true, Runs: []Run{{Text: "Hết"}}},
 	"paragraph of many pages": Paragraph(strings.Repeat("Các cơ quan, đơn vị báo cáo trước ngày 15. ", 85) + "Hết"),
 	"table":                   Table{Columns: []Column{{Title: "Cột", Width: 1}}, Rows: [][]string{{"Một"}, {"Hai"}, {"Hết"}}},
 }
 
-// afterLines returns the sample document with n one-line paragraphs followed by blocks.
-func afterLines(n int, blocks ...Block) Document {
+// documentWithBlocksAfterLines returns the sample document with n one-line paragraphs followed by blocks.
+func documentWithBlocksAfterLines(n int, blocks ...Block) Document {
 	p := sampleDocument()
 	p.Left = Signature{Lines: []string{"THƯ KÝ"}, Name: "Trần Thu Vân"}
 	p.Body = append(slices.Repeat([]Block{Paragraph("Dòng.")}, n), blocks...)
@@ -45,9 +46,9 @@ func pageTexts(t *testing.T, p Document) []string {
 
 func TestPDFSignaturesStayWithLastBlock(t *testing.T) {
 	prereq.RequirePrograms(t, "pdftotext")
-	for name, ending := range endings {
+	for name, ending := range sampleBlocksBeforeSignatures {
 		for n := 16; n < 26; n += 3 {
-			pages := pageTexts(t, afterLines(n, ending))
+			pages := pageTexts(t, documentWithBlocksAfterLines(n, ending))
 			last := pages[len(pages)-1]
 			for _, want := range []string{"Hết", "THƯ KÝ", "Phan Văn Định", "Lưu: VT"} {
 				if !strings.Contains(last, want) {
@@ -65,7 +66,7 @@ func TestPDFLabelNeverEndsPage(t *testing.T) {
 	prereq.RequirePrograms(t, "pdftotext")
 	label := Text{Runs: []Run{{Text: "Kết luận:", Bold: true}}}
 	for n := 21; n < 26; n++ {
-		if first := pageTexts(t, afterLines(n, label, Paragraph("Một."), Paragraph("Hết")))[0]; strings.HasSuffix(strings.TrimSpace(first), ":") {
+		if first := pageTexts(t, documentWithBlocksAfterLines(n, label, Paragraph("Một."), Paragraph("Hết")))[0]; strings.HasSuffix(strings.TrimSpace(first), ":") {
 			t.Errorf("after %d lines, the label ends the page", n)
 		}
 	}
@@ -75,12 +76,12 @@ func TestPDFLabelNeverEndsPage(t *testing.T) {
 // whole group together, every element of the group except the last must have keepNext.
 func TestDOCXKeepsLabelsAndSignaturesWithText(t *testing.T) {
 	paragraph := regexp.MustCompile(`<w:p>.*?</w:p>`)
-	for name, ending := range endings {
-		all := paragraph.FindAllString(readXMLPart(t, docx(t, afterLines(1, Paragraph("Như sau:"), ending, BlankLines(1))), "word/document.xml"), -1)
+	for name, ending := range sampleBlocksBeforeSignatures {
+		all := paragraph.FindAllString(readXMLPart(t, docx(t, documentWithBlocksAfterLines(1, Paragraph("Như sau:"), ending, BlankLines(1))), "word/document.xml"), -1)
 		if at := slices.IndexFunc(all, func(p string) bool { return strings.Contains(p, "Như sau:") }); !strings.Contains(all[at], "<w:keepNext/>") {
 			t.Errorf("%s: the label may end a page", name)
 		}
-		all = paragraph.FindAllString(readXMLPart(t, docx(t, afterLines(1, ending)), "word/document.xml"), -1)
+		all = paragraph.FindAllString(readXMLPart(t, docx(t, documentWithBlocksAfterLines(1, ending)), "word/document.xml"), -1)
 		for _, p := range all[slices.IndexFunc(all, func(p string) bool { return strings.Contains(p, "Hết") }) : len(all)-1] {
 			if !strings.Contains(p, "<w:keepNext/>") {
 				t.Errorf("%s: a page may end after %s", name, p)

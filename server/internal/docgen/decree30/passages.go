@@ -8,15 +8,15 @@ import (
 	"phonghop/shared/text"
 )
 
-// Part groups the blocks that describe one thing in the meeting, such as a vote. ID identifies that thing. The IDs of
-// the editable passages in the part are built from this ID, so they do not change when earlier content of the document
-// changes.
-type Part struct {
+// BlockGroup groups the blocks that describe one thing in the meeting, such as a vote. ID identifies that thing. The
+// IDs of the editable passages in the part are built from this ID, so they do not change when earlier content of the
+// document changes.
+type BlockGroup struct {
 	ID     string
 	Blocks []Block
 }
 
-func (Part) isBlock() {}
+func (BlockGroup) isBlock() {}
 
 // PassageKind is the role of a passage in its document.
 type PassageKind string
@@ -57,28 +57,28 @@ func (a PassageKind) InBody() bool {
 	return false
 }
 
-// identifiedBlock is a block with its passage ID.
-type identifiedBlock struct {
+// blockWithPassageID is a block with its passage ID.
+type blockWithPassageID struct {
 	id string
 	Block
 }
 
-// flatten replaces each Part with the blocks that it contains, and gives each block a passage ID. The "in" argument is
-// the prefix of these IDs.
-func flatten(in string, all []Block) (out []identifiedBlock) {
+// flattenBlockGroups replaces each Part with the blocks that it contains, and gives each block a passage ID. The "in"
+// argument is the prefix of these IDs.
+func flattenBlockGroups(in string, all []Block) (out []blockWithPassageID) {
 	count := map[string]int{}
 	for _, b := range all {
-		if p, ok := b.(Part); ok {
-			out = append(out, flatten(in+p.ID+"/", p.Blocks)...)
+		if p, ok := b.(BlockGroup); ok {
+			out = append(out, flattenBlockGroups(in+p.ID+"/", p.Blocks)...)
 			continue
 		}
 		name := string(kindOf(b))
 		if t, ok := b.(Text); ok && len(t.Runs) > 1 && t.Runs[0].Bold {
 			if fact, is := strings.CutSuffix(t.Runs[0].Text, ": "); is {
-				name = text.Fold(fact) // the label is the most stable name
+				name = text.LowerWithoutAccents(fact) // the label is the most stable name
 			}
 		}
-		out = append(out, identifiedBlock{fmt.Sprintf("%s%s.%d", in, name, count[name]), b})
+		out = append(out, blockWithPassageID{fmt.Sprintf("%s%s.%d", in, name, count[name]), b})
 		count[name]++
 	}
 	return out
@@ -86,7 +86,7 @@ func flatten(in string, all []Block) (out []identifiedBlock) {
 
 // blocks returns the body with all parts expanded.
 func (p Document) blocks() []Block {
-	all := flatten("", p.Body)
+	all := flattenBlockGroups("", p.Body)
 	out := make([]Block, len(all))
 	for i, b := range all {
 		out[i] = b.Block
@@ -110,23 +110,23 @@ func kindOf(b Block) PassageKind {
 	return KindText
 }
 
-// textSlot points to a text field of the Document that is outside the body. The field holds either one line or a list
-// of lines.
-type textSlot struct {
+// textFieldRef points to a text field of the Document that is outside the body. The field holds either one line or a
+// list of lines.
+type textFieldRef struct {
 	id    string
 	kind  PassageKind
 	line  *string
 	lines *[]string
 }
 
-func (s textSlot) text() string {
+func (s textFieldRef) text() string {
 	if s.line != nil {
 		return *s.line
 	}
 	return strings.Join(*s.lines, "\n")
 }
 
-func (s textSlot) set(content string) {
+func (s textFieldRef) set(content string) {
 	if s.line != nil {
 		*s.line = strings.Join(strings.Fields(content), " ")
 		return
@@ -139,37 +139,37 @@ func (s textSlot) set(content string) {
 	}
 }
 
-// outerSlots returns the document's text slots before and after the body.
-func (p *Document) outerSlots() (before, after []textSlot) {
+// textFieldsOutsideBody returns the document's text slots before and after the body.
+func (p *Document) textFieldsOutsideBody() (before, after []textFieldRef) {
 	if len(p.Head.Superior) > 0 {
-		before = append(before, textSlot{id: "superior", kind: KindIssuer, lines: &p.Head.Superior})
+		before = append(before, textFieldRef{id: "superior", kind: KindIssuer, lines: &p.Head.Superior})
 	}
-	before = append(before, textSlot{id: "issuer", kind: KindIssuer, lines: &p.Head.Issuer})
+	before = append(before, textFieldRef{id: "issuer", kind: KindIssuer, lines: &p.Head.Issuer})
 	if p.Head.Number != "" {
-		before = append(before, textSlot{id: "number", kind: KindNumber, line: &p.Head.Number})
+		before = append(before, textFieldRef{id: "number", kind: KindNumber, line: &p.Head.Number})
 	}
 	if p.Head.PlaceAndDate != "" {
-		before = append(before, textSlot{id: "when", kind: KindPlaceAndDate, line: &p.Head.PlaceAndDate})
+		before = append(before, textFieldRef{id: "when", kind: KindPlaceAndDate, line: &p.Head.PlaceAndDate})
 	}
-	before = append(before, textSlot{id: "kind", kind: KindTitle, line: &p.Kind}, textSlot{id: "about", kind: KindTitle, lines: &p.Subject})
+	before = append(before, textFieldRef{id: "kind", kind: KindTitle, line: &p.Kind}, textFieldRef{id: "about", kind: KindTitle, lines: &p.Subject})
 	if len(p.Left.Lines) > 0 {
-		after = append(after, textSlot{id: "left", kind: KindSignature, lines: &p.Left.Lines}, textSlot{id: "left name", kind: KindSignature, line: &p.Left.Name})
+		after = append(after, textFieldRef{id: "left", kind: KindSignature, lines: &p.Left.Lines}, textFieldRef{id: "left name", kind: KindSignature, line: &p.Left.Name})
 	}
-	after = append(after, textSlot{id: "right", kind: KindSignature, lines: &p.Right.Lines}, textSlot{id: "right name", kind: KindSignature, line: &p.Right.Name})
+	after = append(after, textFieldRef{id: "right", kind: KindSignature, lines: &p.Right.Lines}, textFieldRef{id: "right name", kind: KindSignature, line: &p.Right.Name})
 	if len(p.Recipients) > 0 {
-		after = append(after, textSlot{id: "recipients", kind: KindRecipients, lines: &p.Recipients})
+		after = append(after, textFieldRef{id: "recipients", kind: KindRecipients, lines: &p.Recipients})
 	}
 	return before, after
 }
 
 // Passages returns all passages in document order.
 func (p Document) Passages() []Passage {
-	before, after := p.outerSlots()
+	before, after := p.textFieldsOutsideBody()
 	out := make([]Passage, 0, len(before)+len(p.Body)+len(after))
 	for _, s := range before {
 		out = append(out, Passage{s.id, s.kind, s.text()})
 	}
-	for _, b := range flatten("", p.Body) {
+	for _, b := range flattenBlockGroups("", p.Body) {
 		content := ""
 		if kind := kindOf(b.Block); kind != KindBlank {
 			content = strings.Join(plainLines(b.Block), "\n")
@@ -186,14 +186,14 @@ func (p Document) Passages() []Passage {
 // texts as values. A key made by protocol.AppendedPassageID adds text after a body passage. An empty text removes the
 // passage, and unknown IDs are ignored.
 func (p Document) WithEdits(words map[string]string) Document {
-	before, after := p.outerSlots()
+	before, after := p.textFieldsOutsideBody()
 	for _, s := range append(before, after...) {
 		if content, changed := words[s.id]; changed {
 			s.set(content)
 		}
 	}
 	var body []Block
-	for _, b := range flatten("", p.Body) {
+	for _, b := range flattenBlockGroups("", p.Body) {
 		if content, changed := words[b.id]; changed {
 			body = append(body, replaceText(b.Block, content)...)
 		} else {

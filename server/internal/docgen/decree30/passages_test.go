@@ -27,13 +27,13 @@ func passageText(p Document, id string) string {
 
 // The IDs of the editable passages inside a Part do not change when the content before that Part changes.
 func TestPassageIDsAreStable(t *testing.T) {
-	vote := Part{ID: "vote v", Blocks: []Block{Paragraph("Biểu quyết"), Paragraph("Kết quả")}}
-	p := Document{Body: []Block{LabeledParagraph("Địa điểm", "Phòng số 1."), Part{ID: "item a", Blocks: []Block{Heading{"Nội dung 1", 2}, vote}}, BlankLines(2)}}
+	vote := BlockGroup{ID: "vote v", Blocks: []Block{Paragraph("Biểu quyết"), Paragraph("Kết quả")}}
+	p := Document{Body: []Block{LabeledParagraph("Địa điểm", "Phòng số 1."), BlockGroup{ID: "item a", Blocks: []Block{Heading{"Nội dung 1", 2}, vote}}, BlankLines(2)}}
 	want := []string{"issuer", "kind", "about", "dia diem.0", "item a/subheading.0", "item a/vote v/text.0", "item a/vote v/text.1", "blank.0", "right", "right name"}
 	if got := passageIDs(p); !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
 	}
-	p.Body[1] = Part{ID: "item a", Blocks: []Block{Heading{"Nội dung 1", 2}, Part{ID: "vote u", Blocks: vote.Blocks}, vote}}
+	p.Body[1] = BlockGroup{ID: "item a", Blocks: []Block{Heading{"Nội dung 1", 2}, BlockGroup{ID: "vote u", Blocks: vote.Blocks}, vote}}
 	for _, id := range want {
 		if !slices.Contains(passageIDs(p), id) {
 			t.Errorf("%s has another name behind another vote", id)

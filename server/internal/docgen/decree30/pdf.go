@@ -45,15 +45,15 @@ func drawBlock(d *typeset.Doc, b Block) {
 		} else {
 			d.Text(toMarkup(b.Runs))
 		}
-		if b.introducesNext() {
+		if b.introducesNextParagraph() {
 			d.KeepWithNext()
 		}
 	case Heading:
 		d.Section(sanitize(b.Text), b.Level-1)
 	case BlankLines:
-		d.BlankLines(int(b))
+		d.DrawDottedLines(int(b))
 	case Table:
-		t := typeset.Table{Size: tableSize, PlainHeader: true}
+		t := typeset.Table{Size: tableFontSize, PlainHeader: true}
 		for _, c := range b.Columns {
 			t.Columns = append(t.Columns, typeset.Column{Title: typeset.Sanitize(c.Title, maxCellWordRunes), Width: c.Width, Align: map[bool]string{true: "C"}[c.Center]})
 		}
@@ -95,8 +95,8 @@ func (p Document) drawSignatures(d *typeset.Doc) {
 	}
 	right := typeset.Signature{Lines: sanitizeAll(p.Right.Lines), Name: sanitize(p.Right.Name), Recipients: sanitizeAll(p.Recipients)}
 	if len(p.Left.Lines) == 0 {
-		d.Sign(right)
+		d.DrawSignatureBlock(right)
 		return
 	}
-	d.SignPair(typeset.Signature{Lines: sanitizeAll(p.Left.Lines), Name: sanitize(p.Left.Name)}, right)
+	d.DrawTwoSignatures(typeset.Signature{Lines: sanitizeAll(p.Left.Lines), Name: sanitize(p.Left.Name)}, right)
 }

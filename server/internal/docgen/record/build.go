@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// builder replays a log and collects the history that meeting.State does not keep.
-type builder struct {
+// meetingRecordBuilder replays a log and collects the history that meeting.State does not keep.
+type meetingRecordBuilder struct {
 	state    meeting.State
 	sittings []*sittingHistory
 	items    map[meeting.ItemID]*itemHistory
@@ -20,37 +20,37 @@ type builder struct {
 // Build returns the record of a meeting from all its events, in log order. Events of annotation layers and inboxes may
 // be left out. It accepts any log that meeting.Apply accepts.
 func Build(events []meeting.Event) Meeting {
-	b := builder{items: map[meeting.ItemID]*itemHistory{}}
+	b := meetingRecordBuilder{items: map[meeting.ItemID]*itemHistory{}}
 	for _, e := range events {
 		if e.Document != "" || e.To != "" {
 			continue
 		}
 		b.state = meeting.Apply(b.state, e)
 		b.trackSitting(e)
-		b.trackActions(e)
+		b.recordAttendanceFromAction(e)
 		b.trackItem(e)
 	}
 	return b.finish()
 }
 
-// current returns the sitting in progress, or nil.
-func (b *builder) current() *sittingHistory {
+// currentSitting returns the sitting in progress, or nil.
+func (b *meetingRecordBuilder) currentSitting() *sittingHistory {
 	if n := len(b.sittings); n > 0 && !b.sittings[n-1].ended {
 		return b.sittings[n-1]
 	}
 	return nil
 }
 
-// currentNumber returns the number of the sitting in progress, or 0.
-func (b *builder) currentNumber() int {
-	if b.current() == nil {
+// currentSittingNumber returns the number of the sitting in progress, or 0.
+func (b *meetingRecordBuilder) currentSittingNumber() int {
+	if b.currentSitting() == nil {
 		return 0
 	}
 	return len(b.sittings)
 }
 
 // trackSitting records the start and end of each sitting, and the changes of membership that happen during a sitting.
-func (b *builder) trackSitting(e meeting.Event) {
+func (b *meetingRecordBuilder) trackSitting(e meeting.Event) {
 	if _, starts := e.Body.(meeting.SittingStarted); starts {
 		b.endSitting()
 		b.sittings = append(b.sittings, newSittingHistory(b.state))
@@ -63,7 +63,7 @@ func (b *builder) trackSitting(e meeting.Event) {
 		}
 		return
 	}
-	sitting := b.current()
+	sitting := b.currentSitting()
 	if sitting == nil {
 		return
 	}
@@ -77,16 +77,16 @@ func (b *builder) trackSitting(e meeting.Event) {
 	}
 }
 
-func (b *builder) endSitting() {
-	if sitting := b.current(); sitting != nil {
+func (b *meetingRecordBuilder) endSitting() {
+	if sitting := b.currentSitting(); sitting != nil {
 		sitting.ended, sitting.atEnd = true, b.state
 	}
 }
 
-// trackActions records a person as attending if the event shows that they acted in the meeting, for example by speaking
-// or voting.
-func (b *builder) trackActions(e meeting.Event) {
-	sitting := b.current()
+// recordAttendanceFromAction records a person as attending if the event shows that they acted in the meeting, for
+// example by speaking or voting.
+func (b *meetingRecordBuilder) recordAttendanceFromAction(e meeting.Event) {
+	sitting := b.currentSitting()
 	if sitting == nil {
 		return
 	}
@@ -105,38 +105,38 @@ func (b *builder) trackActions(e meeting.Event) {
 	case meeting.QuestionStateSet:
 		who = b.answerer(e.Item, body)
 	case meeting.VoteCast:
-		who = b.roomVoter(e.Item, body.Vote, body.Person)
+		who = b.voterIfVoteHeldInRoom(e.Item, body.Vote, body.Person)
 	case meeting.VoterParticipated:
-		who = b.roomVoter(e.Item, body.Vote, body.Person)
+		who = b.voterIfVoteHeldInRoom(e.Item, body.Vote, body.Person)
 	case meeting.NoteTaken:
 		if !body.At.Before(sitting.started()) {
 			who = e.By
-			sitting.notesBy[who]++
+			sitting.noteCountByAuthor[who]++
 		}
 	}
 	if who != "" {
-		sitting.evidence[who] = append(sitting.evidence[who], mark{as: acted, at: e.At})
+		sitting.attendanceEvidenceByPerson[who] = append(sitting.attendanceEvidenceByPerson[who], mark{presence: presentByAction, at: e.At})
 	}
 }
 
-// roomVoter returns the given person if the vote was held in the room. It returns "" for a written poll, because
-// answering in writing does not prove that the person attended.
-func (b *builder) roomVoter(item meeting.ItemID, id meeting.VoteID, who meeting.PersonID) meeting.PersonID {
+// voterIfVoteHeldInRoom returns the given person if the vote was held in the room. It returns "" for a written poll,
+// because answering in writing does not prove that the person attended.
+func (b *meetingRecordBuilder) voterIfVoteHeldInRoom(item meeting.ItemID, id meeting.VoteID, who meeting.PersonID) meeting.PersonID {
 	if v, _ := b.state.Contents[item].FindVote(id); v.Plan.InAdvance {
 		return ""
 	}
 	return who
 }
 
-func (b *builder) finish() Meeting {
+func (b *meetingRecordBuilder) finish() Meeting {
 	s := b.state
-	out := Planned(s)
-	if sitting := b.current(); sitting != nil {
+	out := BuildPlannedMeeting(s)
+	if sitting := b.currentSitting(); sitting != nil {
 		sitting.atEnd = s
 	}
 	if n := len(b.sittings); n > 0 && s.Phase == meeting.Closed {
 		out.Invitation = invitationOf(b.sittings[n-1].atStart, s)
-		b.sittings[n-1].replies = s // a reason entered before the closing can only be about the last sitting
+		b.sittings[n-1].stateWithLatestReplies = s // a reason entered before the closing can only be about the last sitting
 	}
 	b.addVoteRolls()
 	for i, sitting := range b.sittings {
@@ -150,13 +150,13 @@ func (b *builder) finish() Meeting {
 	for _, id := range s.Agenda {
 		out.Items = append(out.Items, b.finishItem(id, numbers[id], out.Sittings))
 	}
-	out.Notes = b.withNotes(nil, "", out.Sittings)
+	out.Notes = b.buildEntriesWithNotes(nil, "", out.Sittings)
 	return out
 }
 
 // addVoteRolls records as attending everyone whom a vote with an announced result counted as present. The numbers
 // reported for a vote then agree with the attendance list.
-func (b *builder) addVoteRolls() {
+func (b *meetingRecordBuilder) addVoteRolls() {
 	for id, item := range b.items {
 		for _, e := range item.entries {
 			v, _ := b.state.Contents[id].FindVote(e.vote)
@@ -167,15 +167,15 @@ func (b *builder) addVoteRolls() {
 			for _, who := range v.Roll.Members {
 				sitting.onVoteRoll[who] = true
 			}
-			for _, who := range countedPresent(v, sitting.people) {
-				sitting.evidence[who] = append(sitting.evidence[who], mark{as: counted, at: v.Opened})
+			for _, who := range peopleCountedAsPresent(v, sitting.people) {
+				sitting.attendanceEvidenceByPerson[who] = append(sitting.attendanceEvidenceByPerson[who], mark{presence: counted, at: v.Opened})
 			}
 		}
 	}
 }
 
-// countedPresent returns the people whom a vote counted as present in person.
-func countedPresent(v meeting.Voting, people map[meeting.PersonID]Person) []meeting.PersonID {
+// peopleCountedAsPresent returns the people whom a vote counted as present in person.
+func peopleCountedAsPresent(v meeting.Voting, people map[meeting.PersonID]Person) []meeting.PersonID {
 	skip := map[meeting.PersonID]bool{}
 	for _, who := range v.Roll.Absent {
 		skip[who] = true
@@ -190,7 +190,7 @@ func countedPresent(v meeting.Voting, people map[meeting.PersonID]Person) []meet
 }
 
 // personAt returns a person as they were in the sitting with the given number, or as they are now if it is 0.
-func (b *builder) personAt(sitting int, id meeting.PersonID) Person {
+func (b *meetingRecordBuilder) personAt(sitting int, id meeting.PersonID) Person {
 	if sitting > 0 {
 		if p, ok := b.sittings[sitting-1].people[id]; ok {
 			return p
@@ -200,8 +200,8 @@ func (b *builder) personAt(sitting int, id meeting.PersonID) Person {
 	return p
 }
 
-// byPrecedence returns the people without projectors: members first, and each group in order of precedence.
-func byPrecedence(people map[meeting.PersonID]Person) []Person {
+// sortPeopleByPrecedence returns the people without projectors: members first, and each group in order of precedence.
+func sortPeopleByPrecedence(people map[meeting.PersonID]Person) []Person {
 	out := make([]Person, 0, len(people))
 	for _, p := range people {
 		if !p.HasRole(meeting.Projector) {
@@ -232,6 +232,6 @@ func sittingAt(sittings []Sitting, t time.Time) int {
 
 // Evidence of attendance other than an entry in the register.
 const (
-	acted   attendance.Presence = "acted"   // presided, spoke, asked, voted or took notes
-	counted attendance.Presence = "counted" // counted as present in an announced vote
+	presentByAction attendance.Presence = "acted"   // presided, spoke, asked, voted or took notes
+	counted         attendance.Presence = "counted" // counted as present in an announced vote
 )

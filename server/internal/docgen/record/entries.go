@@ -10,13 +10,13 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// withNotes turns an item's history into entries, with the secretaries' notes attached to their speeches. A note that
-// belongs to no speech becomes an entry of its own.
-func (b *builder) withNotes(history []itemEvent, item meeting.ItemID, sittings []Sitting) []Entry {
+// buildEntriesWithNotes turns an item's history into entries, with the secretaries' notes attached to their speeches.
+// A note that belongs to no speech becomes an entry of its own.
+func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item meeting.ItemID, sittings []Sitting) []Entry {
 	notes := make([][]string, len(history))
 	var loose []Entry
 	for _, n := range b.state.Secretariat[item].Notes {
-		if i := speechOf(history, n); i >= 0 {
+		if i := speechIndexForNote(history, n); i >= 0 {
 			notes[i] = append(notes[i], n.Text)
 			continue
 		}
@@ -27,7 +27,7 @@ func (b *builder) withNotes(history []itemEvent, item meeting.ItemID, sittings [
 	for i, e := range history {
 		entry := Entry{At: e.at, Sitting: e.sitting, Change: e.change}
 		switch {
-		case e.speaker != "" && (!e.continues || len(notes[i]) > 0):
+		case e.speaker != "" && (!e.continuesInterruptedSpeech || len(notes[i]) > 0):
 			entry.Speech = &Speech{Speaker: b.personAt(e.sitting, e.speaker), IsAnswer: e.isAnswer, Notes: notes[i]}
 		case e.question != "":
 			entry.Question = b.question(item, e)
@@ -43,8 +43,8 @@ func (b *builder) withNotes(history []itemEvent, item meeting.ItemID, sittings [
 	return out
 }
 
-// speechOf returns the index of the speech during which a note was taken, or -1.
-func speechOf(history []itemEvent, n secretariat.Note) int {
+// speechIndexForNote returns the index of the speech during which a note was taken, or -1.
+func speechIndexForNote(history []itemEvent, n secretariat.Note) int {
 	i := sort.Search(len(history), func(i int) bool { return history[i].at.After(n.At) }) - 1
 	for i >= 0 && history[i].speaker == "" {
 		i--
@@ -57,7 +57,7 @@ func speechOf(history []itemEvent, n secretariat.Note) int {
 
 // question returns the question that the history entry e refers to, in its state at the end of e's sitting. It returns
 // nil if the question had been withdrawn by then.
-func (b *builder) question(item meeting.ItemID, e itemEvent) *Question {
+func (b *meetingRecordBuilder) question(item meeting.ItemID, e itemEvent) *Question {
 	state := b.state
 	if e.sitting > 0 {
 		state = b.sittings[e.sitting-1].atEnd
@@ -71,7 +71,7 @@ func (b *builder) question(item meeting.ItemID, e itemEvent) *Question {
 }
 
 // vote returns a vote, or nil if it has not been announced or cancelled yet.
-func (b *builder) vote(item meeting.ItemID, e itemEvent, sittings []Sitting) *Vote {
+func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings []Sitting) *Vote {
 	content := b.state.Contents[item]
 	v, _ := content.FindVote(e.vote)
 	if v.State != meeting.Announced && v.State != meeting.Cancelled {
@@ -86,7 +86,7 @@ func (b *builder) vote(item meeting.ItemID, e itemEvent, sittings []Sitting) *Vo
 	for _, a := range sittings[e.sitting-1].Attendees {
 		attended[a.Person] = a.Attended
 	}
-	for _, who := range slices.Concat(countedPresent(v, people), v.Voted.List()) {
+	for _, who := range slices.Concat(peopleCountedAsPresent(v, people), v.Voted.List()) {
 		out.CountsStandIns = out.CountsStandIns || people[who].StandInFor != ""
 		if !attended[who] {
 			out.FoundAbsent = append(out.FoundAbsent, people[who])
@@ -107,13 +107,13 @@ func wasRepeated(c meeting.Content, v meeting.Voting) bool {
 		if was.Method != now.Method || was.Rule.IsBinding() && !now.Rule.IsBinding() || was.Method != poll.Approve && !slices.Equal(was.Options, now.Options) {
 			return false
 		}
-		return originalOf(c, other) == originalOf(c, v) || v.Plan.InAdvance && !other.Plan.InAdvance
+		return originalVoteID(c, other) == originalVoteID(c, v) || v.Plan.InAdvance && !other.Plan.InAdvance
 	})
 }
 
-// originalOf returns the ID of the original vote. If v repeats an earlier vote, which may in turn be a repetition, the
-// original is the first of these votes.
-func originalOf(c meeting.Content, v meeting.Voting) meeting.VoteID {
+// originalVoteID returns the ID of the original vote. If v repeats an earlier vote, which may in turn be a repetition,
+// the original is the first of these votes.
+func originalVoteID(c meeting.Content, v meeting.Voting) meeting.VoteID {
 	for range c.Votes { // bounds the walk if IDs were reused
 		earlier, ok := c.FindVote(v.RepeatOf)
 		if !ok {

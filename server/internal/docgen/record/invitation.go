@@ -21,17 +21,17 @@ type PlannedItem struct {
 	Restricted          bool
 }
 
-// Planned returns a partial record that has only the description, the people and the invitation. It builds the record
-// from the current state and needs no event log. It uses only data that all participants may see.
-func Planned(s meeting.State) Meeting {
-	return Meeting{Description: s.Description, IsClosed: s.Phase == meeting.Closed, People: byPrecedence(s.People), Invitation: invitationOf(s, s)}
+// BuildPlannedMeeting returns a partial record that has only the description, the people and the invitation. It builds
+// the record from the current state and needs no event log. It uses only data that all participants may see.
+func BuildPlannedMeeting(s meeting.State) Meeting {
+	return Meeting{Description: s.Description, IsClosed: s.Phase == meeting.Closed, People: sortPeopleByPrecedence(s.People), Invitation: invitationOf(s, s)}
 }
 
 // invitationOf builds the invitation from the meeting state s. It omits the title of an agenda item that is restricted
 // in s or in the latest state.
 func invitationOf(s, latest meeting.State) Invitation {
 	out := Invitation{Description: s.Description}
-	for _, p := range byPrecedence(s.People) {
+	for _, p := range sortPeopleByPrecedence(s.People) {
 		switch {
 		case out.Chair.Person == "" && p.HasRole(meeting.Chair):
 			out.Chair = p

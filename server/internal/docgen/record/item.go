@@ -11,9 +11,9 @@ import (
 
 // itemHistory is what the builder collects about one item.
 type itemHistory struct {
-	entries  []itemEvent
-	sittings []int
-	opened   map[int]time.Time // by sitting, when the item first ran in it
+	entries           []itemEvent
+	sittingNumbers    []int
+	openedAtBySitting map[int]time.Time // by sitting, when the item first ran in it
 	// chair and reporter are the people who presided and who presented when the agenda item was last in progress.
 	chair, reporter meeting.PersonID
 	audience        map[meeting.PersonID]bool
@@ -33,25 +33,26 @@ type itemEvent struct {
 
 	speaker  meeting.PersonID
 	isAnswer bool
-	// continues is true if this entry is the second part of a speech that was interrupted by a question to the speaker.
-	continues bool
-	question  floor.QuestionID
+	// continuesInterruptedSpeech is true if this entry is the second part of a speech that was interrupted by a
+	// question to the speaker.
+	continuesInterruptedSpeech bool
+	question                   floor.QuestionID
 	// askedEarlier marks a question from an earlier sitting.
 	askedEarlier bool
 	vote         meeting.VoteID
 	change       *AgendaChange
 }
 
-func (b *builder) item(id meeting.ItemID) *itemHistory {
+func (b *meetingRecordBuilder) item(id meeting.ItemID) *itemHistory {
 	if b.items[id] == nil {
-		b.items[id] = &itemHistory{opened: map[int]time.Time{}, audience: map[meeting.PersonID]bool{}}
+		b.items[id] = &itemHistory{openedAtBySitting: map[int]time.Time{}, audience: map[meeting.PersonID]bool{}}
 	}
 	return b.items[id]
 }
 
 // trackItem adds an event to the history of its item.
-func (b *builder) trackItem(e meeting.Event) {
-	next := itemEvent{at: e.At, sitting: b.currentNumber()}
+func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
+	next := itemEvent{at: e.At, sitting: b.currentSittingNumber()}
 	switch body := e.Body.(type) {
 	case meeting.ItemStateSet:
 		b.item(body.ID).setState(body.State, next)
@@ -66,7 +67,7 @@ func (b *builder) trackItem(e meeting.Event) {
 	case meeting.QuestionAsked:
 		b.placeQuestion(e.Item, body.Question, next)
 	case meeting.QuestionStateSet:
-		if body.State == floor.Called || body.State == floor.Answered && !b.item(e.Item).hasQuestion(body.Question, next.sitting) {
+		if body.State == floor.CalledForAnswer || body.State == floor.Answered && !b.item(e.Item).hasQuestion(body.Question, next.sitting) {
 			b.placeQuestion(e.Item, body.Question, next)
 		}
 	case meeting.ConclusionApproved:
@@ -86,14 +87,14 @@ func (b *builder) trackItem(e meeting.Event) {
 }
 
 // trackRunningItem notes the sitting, chair, reporter and audience of the item that is running now.
-func (b *builder) trackRunningItem(e meeting.Event) {
-	id, sitting := b.state.Current, b.currentNumber()
+func (b *meetingRecordBuilder) trackRunningItem(e meeting.Event) {
+	id, sitting := b.state.Current, b.currentSittingNumber()
 	if id == "" || sitting == 0 {
 		return
 	}
 	h := b.item(id)
-	if !slices.Contains(h.sittings, sitting) {
-		h.sittings, h.opened[sitting] = append(h.sittings, sitting), e.At
+	if !slices.Contains(h.sittingNumbers, sitting) {
+		h.sittingNumbers, h.openedAtBySitting[sitting] = append(h.sittingNumbers, sitting), e.At
 	}
 	h.chair, h.reporter = b.state.Presiding, b.state.ItemDetails(id).Reporter
 	switch e.Body.(type) {
@@ -107,17 +108,17 @@ func (b *builder) trackRunningItem(e meeting.Event) {
 }
 
 // lastChairOf returns who presided when the item last ran, or the zero Person.
-func (b *builder) lastChairOf(h *itemHistory) Person {
-	if len(h.sittings) == 0 {
+func (b *meetingRecordBuilder) lastChairOf(h *itemHistory) Person {
+	if len(h.sittingNumbers) == 0 {
 		return Person{}
 	}
-	return b.personAt(h.sittings[len(h.sittings)-1], h.chair)
+	return b.personAt(h.sittingNumbers[len(h.sittingNumbers)-1], h.chair)
 }
 
 // forgetSittingsAfter removes the history's references to sittings with a number above last. It is called when the
 // opening of a sitting is undone, because the next sitting will reuse that sitting's number.
 func (h *itemHistory) forgetSittingsAfter(last int) {
-	h.sittings = slices.DeleteFunc(h.sittings, func(n int) bool { return n > last })
+	h.sittingNumbers = slices.DeleteFunc(h.sittingNumbers, func(n int) bool { return n > last })
 	for i := range h.entries {
 		if h.entries[i].sitting > last {
 			h.entries[i].sitting = 0
@@ -144,7 +145,7 @@ func (h *itemHistory) setState(to meeting.ItemState, next itemEvent) {
 		next.change = &AgendaChange{To: to}
 	case !isOffAgenda:
 		return
-	case h.entries[last].change != nil && next.at.Sub(h.entries[last].at) < mistakeWindow && next.sitting == h.entries[last].sitting:
+	case h.entries[last].change != nil && next.at.Sub(h.entries[last].at) < timeToCorrectWrongAgendaItem && next.sitting == h.entries[last].sitting:
 		h.entries = h.entries[:last] // undone at once
 		h.setState(to, next)
 		return
@@ -157,7 +158,7 @@ func (h *itemHistory) setState(to meeting.ItemState, next itemEvent) {
 // placeQuestion puts a question at the end of the item's history. This happens when the question is asked, and again
 // when the chair calls it. If the person who must answer is speaking at that moment, the rest of their speech is
 // recorded after the question.
-func (b *builder) placeQuestion(item meeting.ItemID, id floor.QuestionID, next itemEvent) {
+func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.QuestionID, next itemEvent) {
 	h, f := b.item(item), b.state.Contents[item].Floor
 	q, _ := f.Question(id)
 	question := next
@@ -166,42 +167,42 @@ func (b *builder) placeQuestion(item meeting.ItemID, id floor.QuestionID, next i
 	h.entries = append(slices.DeleteFunc(h.entries, func(x itemEvent) bool { return x.question == id && x.sitting == next.sitting }), question)
 	switch {
 	case f.Speech.Person == q.To:
-		next.speaker, next.continues, next.isAnswer = q.To, true, q.State == floor.Called
+		next.speaker, next.continuesInterruptedSpeech, next.isAnswer = q.To, true, q.State == floor.CalledForAnswer
 		h.entries = append(h.entries, next)
-	case q.State == floor.Called:
+	case q.State == floor.CalledForAnswer:
 		h.calledToAnswer = q.To
 	}
 }
 
 // answerer returns the addressee of a question that the event marks as answered, or "".
-func (b *builder) answerer(item meeting.ItemID, e meeting.QuestionStateSet) meeting.PersonID {
+func (b *meetingRecordBuilder) answerer(item meeting.ItemID, e meeting.QuestionStateSet) meeting.PersonID {
 	if q, _ := b.state.Contents[item].Floor.Question(e.Question); e.State == floor.Answered {
 		return q.To
 	}
 	return ""
 }
 
-func (b *builder) finishItem(id meeting.ItemID, number string, sittings []Sitting) Item {
+func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sittings []Sitting) Item {
 	h, details := b.item(id), b.state.ItemDetails(id)
 	out := Item{ID: id, Number: number, Title: details.Title, Unit: details.Unit, Restricted: b.state.Items[id].Restricted,
-		Audience: slices.Sorted(maps.Keys(h.audience)), Sittings: h.sittings, Chair: b.lastChairOf(h), Conclusion: b.conclusion(id)}
-	if len(h.sittings) == 0 {
+		Audience: slices.Sorted(maps.Keys(h.audience)), Sittings: h.sittingNumbers, Chair: b.lastChairOf(h), Conclusion: b.conclusion(id)}
+	if len(h.sittingNumbers) == 0 {
 		out.Audience = b.state.Items[id].Audience
 	}
-	out.Entries = b.withNotes(h.entries, id, sittings)
+	out.Entries = b.buildEntriesWithNotes(h.entries, id, sittings)
 	out.Outcome = b.outcome(id)
 	if out.Outcome == NotOpened {
 		out.Sittings, out.Chair = nil, Person{}
 	}
 	for _, n := range out.Sittings {
-		if a := sittings[n-1].Attendee(h.reporter); out.Reporter.Person == "" && a.Attended && (a.Left.IsZero() || a.Left.After(h.opened[n])) {
+		if a := sittings[n-1].Attendee(h.reporter); out.Reporter.Person == "" && a.Attended && (a.Left.IsZero() || a.Left.After(h.openedAtBySitting[n])) {
 			out.Reporter = b.personAt(n, h.reporter)
 		}
 	}
 	return out
 }
 
-func (b *builder) outcome(id meeting.ItemID) Outcome {
+func (b *meetingRecordBuilder) outcome(id meeting.ItemID) Outcome {
 	item := b.state.Items[id]
 	switch item.State {
 	case meeting.Postponed:
@@ -228,15 +229,15 @@ func (b *builder) outcome(id meeting.ItemID) Outcome {
 
 // wasTreated reports whether an agenda item was really discussed. An item that was opened only briefly, by mistake,
 // does not count.
-func (b *builder) wasTreated(id meeting.ItemID) bool {
+func (b *meetingRecordBuilder) wasTreated(id meeting.ItemID) bool {
 	h := b.item(id)
 	hasContent := len(b.state.Secretariat[id].Notes) > 0 || slices.ContainsFunc(h.entries, func(e itemEvent) bool { return e.change == nil && e.sitting > 0 })
-	return len(h.sittings) > 0 && (hasContent || b.state.Items[id].TimeSpent >= mistakeWindow)
+	return len(h.sittingNumbers) > 0 && (hasContent || b.state.Items[id].TimeSpent >= timeToCorrectWrongAgendaItem)
 }
 
 // outcomeOfParent derives the outcome of an agenda item from the outcomes of its sub-items. It returns NotOpened if the
 // item has no sub-items.
-func (b *builder) outcomeOfParent(children []meeting.ItemID) Outcome {
+func (b *meetingRecordBuilder) outcomeOfParent(children []meeting.ItemID) Outcome {
 	opened, pending := false, false
 	for _, id := range children {
 		outcome := b.outcome(id)
@@ -252,7 +253,7 @@ func (b *builder) outcomeOfParent(children []meeting.ItemID) Outcome {
 	return Finished
 }
 
-func (b *builder) conclusion(id meeting.ItemID) (out Conclusion) {
+func (b *meetingRecordBuilder) conclusion(id meeting.ItemID) (out Conclusion) {
 	for _, c := range b.state.Contents[id].Conclusions {
 		if c.ApprovedAt.IsZero() {
 			out.Draft = c.Text
@@ -272,6 +273,6 @@ func (b *builder) conclusion(id meeting.ItemID) (out Conclusion) {
 	return out
 }
 
-func (b *builder) hasPresided(who meeting.PersonID) bool {
+func (b *meetingRecordBuilder) hasPresided(who meeting.PersonID) bool {
 	return slices.ContainsFunc(b.state.Sittings, func(s meeting.Sitting) bool { return slices.Contains(s.Presided, who) })
 }

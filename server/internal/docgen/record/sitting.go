@@ -13,23 +13,23 @@ import (
 type sittingHistory struct {
 	atStart, atEnd meeting.State
 	ended          bool
-	// replies is a state of the meeting from after the sitting, if there is one. The reasons for absence in its
-	// invitation replies also apply to this sitting.
-	replies meeting.State
+	// stateWithLatestReplies is a state of the meeting from after the sitting, if there is one. The reasons for
+	// absence in its invitation replies also apply to this sitting.
+	stateWithLatestReplies meeting.State
 	// people maps the ID of everyone who was a participant during the sitting to the last details that they had during
 	// the sitting.
 	people map[meeting.PersonID]Person
 	// memberships maps each person who was a member during the sitting to the period of their membership. The period's
 	// start or end is set only if it falls within the sitting.
-	memberships map[meeting.PersonID]Period
-	evidence    map[meeting.PersonID][]mark
-	onVoteRoll  map[meeting.PersonID]bool // members whom an announced vote counted in its total
-	notesBy     map[meeting.PersonID]int
+	memberships                map[meeting.PersonID]Period
+	attendanceEvidenceByPerson map[meeting.PersonID][]mark
+	onVoteRoll                 map[meeting.PersonID]bool // members whom an announced vote counted in its total
+	noteCountByAuthor          map[meeting.PersonID]int
 }
 
 func newSittingHistory(s meeting.State) *sittingHistory {
 	h := &sittingHistory{atStart: s, people: map[meeting.PersonID]Person{}, memberships: map[meeting.PersonID]Period{},
-		evidence: map[meeting.PersonID][]mark{}, onVoteRoll: map[meeting.PersonID]bool{}, notesBy: map[meeting.PersonID]int{}}
+		attendanceEvidenceByPerson: map[meeting.PersonID][]mark{}, onVoteRoll: map[meeting.PersonID]bool{}, noteCountByAuthor: map[meeting.PersonID]int{}}
 	for id, p := range s.People {
 		h.people[id] = p
 		if p.Member {
@@ -77,26 +77,26 @@ func (h *sittingHistory) finish(number int, register attendance.Register) Sittin
 		_, p.Member = h.memberships[id]
 		people[id] = p
 	}
-	rollCalls, visits := countPresentByRollCall(register), visitsIn(h.atEnd, out)
+	rollCalls, visits := countPresentByRollCall(register), visitsByGuestInSitting(h.atEnd, out)
 	var atOpening []meeting.PersonID
-	for _, p := range byPrecedence(people) {
-		t := traceAttendance(out, h.marksOf(p.Person, register, rollCalls, out))
+	for _, p := range sortPeopleByPrecedence(people) {
+		t := deriveAttendance(out, h.attendanceMarksOf(p.Person, register, rollCalls, out))
 		a := h.attendee(p, t.withVisits(visits[p.Person]))
 		_, stillListed := h.atEnd.People[p.Person]
 		if !a.Member && !a.Attended && (!stillListed || a.Unrecorded && len(a.Visits) == 0 && p.StandInFor == "") {
 			continue
 		}
-		if t.atOpening {
+		if t.wasPresentAtOpening {
 			atOpening = append(atOpening, p.Person)
 		}
 		out.add(a, t)
 	}
-	h.countOpening(&out, stored, atOpening)
+	h.countMembersPresentAtOpening(&out, stored, atOpening)
 	out.Secretary = h.minuteTaker(out)
 	return out
 }
 
-func (s *Sitting) add(a Attendee, t attendanceTrace) {
+func (s *Sitting) add(a Attendee, t attendanceAccumulator) {
 	s.Attendees = append(s.Attendees, a)
 	if !a.Member {
 		return
@@ -104,12 +104,12 @@ func (s *Sitting) add(a Attendee, t attendanceTrace) {
 	s.MemberCount++
 	if a.Attended {
 		s.MembersAttending++
-		s.OpeningIsLowerBound = s.OpeningIsLowerBound || !t.atOpening && a.Arrived.IsZero() && a.InRoom && a.MemberFrom.IsZero()
+		s.OpeningIsLowerBound = s.OpeningIsLowerBound || !t.wasPresentAtOpening && a.Arrived.IsZero() && a.InRoom && a.MemberFrom.IsZero()
 	}
 }
 
 // attendee completes a person's attendance with their membership and their reply to the invitation.
-func (h *sittingHistory) attendee(p Person, t attendanceTrace) Attendee {
+func (h *sittingHistory) attendee(p Person, t attendanceAccumulator) Attendee {
 	a := t.Attendee
 	a.Participant, a.Represents = p, h.people[p.StandInFor]
 	if p.StandInFor != "" && a.Represents.Person == "" {
@@ -128,27 +128,28 @@ func (h *sittingHistory) attendee(p Person, t attendanceTrace) Attendee {
 		return a
 	}
 	reply := h.atEnd.InvitationAnswerOf(p.Person)
-	if later := h.replies.InvitationAnswerOf(p.Person); later.Reply == meeting.Absent || later.Reply == meeting.StandsIn {
+	if later := h.stateWithLatestReplies.InvitationAnswerOf(p.Person); later.Reply == meeting.Absent || later.Reply == meeting.SendsSubstitute {
 		reply = later
 	}
 	a.AbsenceReason = reply.Reason
-	a.Unrecorded = !t.markedAbsent && reply.Reply != meeting.Absent && reply.Reply != meeting.StandsIn
-	if _, listed := h.atEnd.StandInOf(p.Person); !listed && reply.Reply == meeting.StandsIn {
+	a.Unrecorded = !t.markedAbsent && reply.Reply != meeting.Absent && reply.Reply != meeting.SendsSubstitute
+	if _, listed := h.atEnd.StandInOf(p.Person); !listed && reply.Reply == meeting.SendsSubstitute {
 		a.NamedStandIn = Person{Name: reply.Name, Position: reply.Position}
 	}
 	return a
 }
 
-// countOpening counts again how many members were present at the opening. The quorum stored with the sitting is not
-// accurate enough: it omits a chair who did not check in, and it ignores later corrections of the attendance.
-func (h *sittingHistory) countOpening(out *Sitting, stored meeting.Sitting, present []meeting.PersonID) {
+// countMembersPresentAtOpening counts again how many members were present at the opening. The quorum stored with the
+// sitting is not accurate enough: it omits a chair who did not check in, and it ignores later corrections of the
+// attendance.
+func (h *sittingHistory) countMembersPresentAtOpening(out *Sitting, stored meeting.Sitting, present []meeting.PersonID) {
 	opening := meeting.State{People: map[meeting.PersonID]Person{}}
 	for _, a := range out.Attendees {
 		p := h.atStart.People[a.Person]
 		p.Member = a.Member && a.MemberFrom.IsZero()
 		opening.People[a.Person] = p
 	}
-	register := attendance.Register(nil).WithEntry(attendance.Entry{As: attendance.Present}, present...)
+	register := attendance.Register(nil).WithEntry(attendance.PresenceChange{As: attendance.Present}, present...)
 	out.Opening = opening.QuorumOf(register, stored.Rule)
 	stored.Rule.StandIns = false
 	out.OpeningStandIns = out.Opening.Present - opening.QuorumOf(register, stored.Rule).Present
@@ -159,14 +160,14 @@ func (h *sittingHistory) countOpening(out *Sitting, stored meeting.Sitting, pres
 // they are known to be absent.
 func (h *sittingHistory) minuteTaker(s Sitting) (best Person) {
 	bestScore := 0
-	for _, p := range byPrecedence(h.people) {
+	for _, p := range sortPeopleByPrecedence(h.people) {
 		a := s.Attendee(p.Person)
 		if !p.HasRole(meeting.Secretary) || p.Person == s.LastChair().Person {
 			continue
 		}
 		score := 0
 		if _, stillListed := h.atEnd.People[p.Person]; a.Attended {
-			score = 2 + h.notesBy[p.Person]
+			score = 2 + h.noteCountByAuthor[p.Person]
 		} else if a.Person == "" && stillListed {
 			score = 1
 		}
@@ -197,18 +198,18 @@ func countPresentByRollCall(register attendance.Register) map[rollCall]int {
 	return out
 }
 
-// marksOf returns a person's entries in the attendance register together with other evidence that they attended, in
-// time order. If two have the same time, the register entry comes first.
-func (h *sittingHistory) marksOf(who meeting.PersonID, register attendance.Register, rollCalls map[rollCall]int, s Sitting) []mark {
+// attendanceMarksOf returns a person's entries in the attendance register together with other evidence that they
+// attended, in time order. If two have the same time, the register entry comes first.
+func (h *sittingHistory) attendanceMarksOf(who meeting.PersonID, register attendance.Register, rollCalls map[rollCall]int, s Sitting) []mark {
 	var out []mark
 	for _, e := range register[who] {
-		m := mark{as: e.As, at: e.At}
+		m := mark{presence: e.As, at: e.At}
 		isCorrection := !s.Ended.IsZero() && !e.At.Before(s.Ended)
 		isRollCall := e.As == attendance.Present && e.At.After(s.Started) && rollCalls[rollCall{e.By, e.At}] > 1
-		m.isExact = !isCorrection && !isRollCall
+		m.isTimeExact = !isCorrection && !isRollCall
 		out = append(out, m)
 	}
-	out = append(out, h.evidence[who]...)
+	out = append(out, h.attendanceEvidenceByPerson[who]...)
 	slices.SortStableFunc(out, func(a, b mark) int { return a.at.Compare(b.at) })
 	return out
 }

@@ -103,7 +103,7 @@ func (a Attendance) introLines() []string {
 		out = append(out, "Địa điểm: "+s.Place+".")
 	}
 	if s.MemberCount > 0 {
-		out = append(out, strings.TrimSpace(fmt.Sprintf("%s Thành viên dự họp: %d/%d.", openingText(s), s.MembersAttending, s.MemberCount)))
+		out = append(out, strings.TrimSpace(fmt.Sprintf("%s Thành viên dự họp: %d/%d.", attendanceAtOpeningText(s), s.MembersAttending, s.MemberCount)))
 	}
 	return out
 }

@@ -23,7 +23,7 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 	}
 	chairs, subject := chairsOf(m.Sittings...), "Kết luận của chủ tọa"
 	if len(chairs) == 1 {
-		subject = "Kết luận của " + s.addressed(m.Sittings[len(m.Sittings)-1].LastChair())
+		subject = "Kết luận của " + s.nameWithHonorific(m.Sittings[len(m.Sittings)-1].LastChair())
 	}
 	out := decree30.Document{Title: "Thông báo kết luận " + m.Title, Author: s.Room, Created: s.documentTime(),
 		Head: decree30.Head{Superior: issuerLines(s.resolveIssuer()), Issuer: s.officeName(), Number: blank + "/TB-VP", PlaceAndDate: s.placeAndDate(time.Time{})},
@@ -31,21 +31,21 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 	if name, _ := collectiveBody(s.resolveIssuer()); name == "" {
 		out.Head.Superior, out.Head.Issuer, out.Head.Number = nil, issuerLines(s.resolveIssuer()), s.documentNumber("TB")
 	}
-	out.Body = append(out.Body, decree30.Paragraph(s.noticeOpening(m.Sittings[0])))
+	out.Body = append(out.Body, decree30.Paragraph(s.noticeIntroText(m.Sittings[0])))
 	for _, sitting := range m.Sittings[1:] {
-		out.Body = append(out.Body, paragraphPart(fmt.Sprint("sitting ", sitting.Number), s.noticeOpening(sitting)))
+		out.Body = append(out.Body, paragraphPart(fmt.Sprint("sitting ", sitting.Number), s.noticeIntroText(sitting)))
 	}
 	out.Body = append(out.Body, decree30.Paragraph("Kết luận và kết quả xem xét các nội dung như sau:"))
 	for n, item := range s.publicItems() {
 		heading := decree30.Heading{Text: fmt.Sprintf("%d. Về nội dung: %s", n+1, item.Title), Level: 1}
-		out.Body = append(out.Body, decree30.Part{ID: "item " + string(item.ID), Blocks: append([]decree30.Block{heading}, s.noticeBlocks(item, len(chairs) > 1)...)})
+		out.Body = append(out.Body, decree30.BlockGroup{ID: "item " + string(item.ID), Blocks: append([]decree30.Block{heading}, s.noticeBlocks(item, len(chairs) > 1)...)})
 	}
 	out.Body = append(out.Body, decree30.Paragraph("Thông báo để các cơ quan, đơn vị liên quan biết, thực hiện./."))
 	return out, nil
 }
 
-// noticeOpening states when and where a sitting was held, who presided and how many members attended.
-func (s MeetingData) noticeOpening(sitting record.Sitting) string {
+// noticeIntroText states when and where a sitting was held, who presided and how many members attended.
+func (s MeetingData) noticeIntroText(sitting record.Sitting) string {
 	text := capitalize(typeset.LongDate(sitting.Started.In(s.Zone))) + ", "
 	if sitting.Place != "" {
 		text += "tại " + sitting.Place + ", "
@@ -73,9 +73,9 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 		if v.Repeated {
 			continue
 		}
-		part := paragraphPart("vote "+string(v.ID), voteIntro(v)+" "+s.wording(v).sentence(v.Result)+".")
+		part := paragraphPart("vote "+string(v.ID), voteIntro(v)+" "+s.voteReportFor(v).resultSentence(v.Result)+".")
 		if len(v.Plan.Poll.Grades) > 0 { // the sentence has no figures
-			part.Blocks = append(part.Blocks, gradesTable(s.wording(v)))
+			part.Blocks = append(part.Blocks, gradesTable(s.voteReportFor(v)))
 		}
 		out = append(out, part)
 	}
@@ -112,12 +112,12 @@ func (s MeetingData) Resolution() (decree30.Document, error) {
 		Kind: "NGHỊ QUYẾT", Subject: []string{"Về các nội dung thông qua tại " + lowerFirst(m.Title)}, Right: s.chairSignature()}
 	out.Body = append(out.Body, decree30.Text{Center: true, Runs: []decree30.Run{{Text: strings.ToUpper(who), Bold: true}}})
 	basis := func(id, text string) {
-		out.Body = append(out.Body, decree30.Part{ID: id, Blocks: []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: text, Italic: true}}}}})
+		out.Body = append(out.Body, decree30.BlockGroup{ID: id, Blocks: []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: text, Italic: true}}}}})
 	}
 	if name, _ := collectiveBody(who); name != "" {
 		basis("law", "Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15;")
 	}
-	articles, sources, inWriting := s.articles()
+	articles, sources, inWriting := s.resolutionArticles()
 	for _, source := range sources {
 		basis("source "+source, "Căn cứ "+source+";")
 	}
@@ -128,7 +128,7 @@ func (s MeetingData) Resolution() (decree30.Document, error) {
 	basis("result", result+" tại "+lowerFirst(m.Title)+" "+s.sittingDays()+".")
 	out.Body = append(out.Body, decree30.Text{Center: true, Runs: []decree30.Run{{Text: "QUYẾT NGHỊ:", Bold: true}}})
 	article := func(n int, a listEntry) {
-		out.Body = append(out.Body, decree30.Part{ID: a.id, Blocks: []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: fmt.Sprintf("Điều %d. ", n), Bold: true}, {Text: a.text}}}}})
+		out.Body = append(out.Body, decree30.BlockGroup{ID: a.id, Blocks: []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: fmt.Sprintf("Điều %d. ", n), Bold: true}, {Text: a.text}}}}})
 	}
 	for i, a := range articles {
 		article(i+1, a)
@@ -143,10 +143,10 @@ func (s MeetingData) Resolution() (decree30.Document, error) {
 	return out, nil
 }
 
-// articles returns the articles of the draft resolution, one for each vote that decided something and was not repeated.
-// It also returns the legal sources of the committee-specific rules that these votes used. The last result reports
-// whether any of these votes was held in writing.
-func (s MeetingData) articles() (articles []listEntry, sources []string, inWriting bool) {
+// resolutionArticles returns the articles of the draft resolution, one for each vote that decided something and was
+// not repeated. It also returns the legal sources of the committee-specific rules that these votes used. The last
+// result reports whether any of these votes was held in writing.
+func (s MeetingData) resolutionArticles() (articles []listEntry, sources []string, inWriting bool) {
 	for _, item := range s.publicItems() {
 		for _, v := range item.Votes() {
 			text := s.articleText(v, item)
@@ -174,7 +174,7 @@ func (s MeetingData) articleText(v record.Vote, item record.Item) string {
 	question := trimQuestion(v.Plan.Question)
 	if v.Plan.Poll.Method != poll.Approve {
 		var chosen []string
-		for i, row := range s.wording(v).resultRows() {
+		for i, row := range s.voteReportFor(v).resultRows() {
 			if i < len(v.Result.Options) && v.Result.Options[i].Won {
 				chosen = append(chosen, row.label)
 			}
@@ -219,7 +219,7 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 		Kind: "GIẤY MỜI", Subject: []string{"Dự " + lowerFirst(plan.Title)}, Right: s.officeSignature(), Recipients: []string{"Như thành phần", "Lưu: VT"}}
 	var invitees, agenda []decree30.Block
 	for n, p := range plan.Invitees {
-		invitees = append(invitees, paragraphPart("person "+string(p.Person), "- "+withPosition(s.listed(p), unitUnlessImplied(p))+listPunctuation(n, len(plan.Invitees))))
+		invitees = append(invitees, paragraphPart("person "+string(p.Person), "- "+withPosition(s.capitalizedNameWithHonorific(p), unitUnlessImplied(p))+listPunctuation(n, len(plan.Invitees))))
 	}
 	for _, item := range plan.Agenda {
 		agenda = append(agenda, agendaLine(item))
@@ -227,10 +227,10 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 	out.Body = slices.Concat([]decree30.Block{
 		decree30.Paragraph(who + " trân trọng kính mời các đại biểu:"),
 		decree30.LabeledParagraph("Tới dự", plan.Title+"."), decree30.LabeledParagraph("Thời gian", s.plannedTime()+"."),
-		decree30.LabeledParagraph("Địa điểm", orBlank(plan.Place)+"."), decree30.LabeledParagraph("Chủ trì", orBlank(s.listed(plan.Chair))+"."),
-		decree30.Part{ID: "invited", Blocks: []decree30.Block{decree30.Heading{Text: "Thành phần:", Level: 1}}},
+		decree30.LabeledParagraph("Địa điểm", textOrFillInBlank(plan.Place)+"."), decree30.LabeledParagraph("Chủ trì", textOrFillInBlank(s.capitalizedNameWithHonorific(plan.Chair))+"."),
+		decree30.BlockGroup{ID: "invited", Blocks: []decree30.Block{decree30.Heading{Text: "Thành phần:", Level: 1}}},
 	}, orBlankLines(invitees), []decree30.Block{
-		decree30.Heading{Text: "Chương trình:", Level: 1}, decree30.Part{ID: "programme", Blocks: orBlankLines(agenda)},
+		decree30.Heading{Text: "Chương trình:", Level: 1}, decree30.BlockGroup{ID: "programme", Blocks: orBlankLines(agenda)},
 		decree30.Paragraph("Đề nghị đại biểu nghiên cứu tài liệu và dự họp đúng thành phần, thời gian./."),
 	})
 	return out, nil

@@ -10,23 +10,24 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// factCase describes a meeting built with newCommune, and the text expected in its generated documents. An expectation
-// "kind: text" requires the text in the document of that kind; such texts must occur in the given order. An expectation
-// "kind! text" forbids the text. If kind is an agenda item's ID, it selects the separate minutes of that item.
-type factCase struct {
-	hold   func(s *meetingScript)
-	expect []string
+// documentContentTestCase describes a meeting built with newCommune, and the text expected in its generated documents.
+// An expectation "kind: text" requires the text in the document of that kind; such texts must occur in the given
+// order. An expectation "kind! text" forbids the text. If kind is an agenda item's ID, it selects the separate minutes
+// of that item.
+type documentContentTestCase struct {
+	runMeeting func(s *meetingScript)
+	expect     []string
 }
 
-func runFactCases(t *testing.T, cases map[string]factCase) {
+func runFactCases(t *testing.T, cases map[string]documentContentTestCase) {
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			s := newCommune(t)
-			c.hold(s)
+			c.runMeeting(s)
 			if s.state.Phase != meeting.Closed {
-				s.at(26, 11, 0).must(s.state.Presiding, meeting.Close{})
+				s.at(26, 11, 0).mustExecute(s.state.Presiding, meeting.Close{})
 			}
-			documents, position := s.documents(), map[string]int{}
+			documents, position := s.documentTextsByKind(), map[string]int{}
 			data := s.data()
 			for _, item := range data.Meeting.Items {
 				data.Item = item.ID
@@ -53,7 +54,7 @@ func runFactCases(t *testing.T, cases map[string]factCase) {
 }
 
 func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
-	runFactCases(t, map[string]factCase{
+	runFactCases(t, map[string]documentContentTestCase{
 		"a motion to postpone": {func(s *meetingScript) {
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Hoãn Đề án thu phí đỗ xe sang năm sau?", "0000000")
 		}, []string{"resolution: “Hoãn Đề án thu phí đỗ xe sang năm sau”", "resolution! Thông qua nội dung", "notice: “Hoãn Đề án thu phí đỗ xe sang năm sau”. Thông qua: 7/7", "minutes! 00 (không)"}},
@@ -61,19 +62,19 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua đề án ngay hay chờ sang năm", "0000000")
 		}, []string{"resolution: “Thông qua đề án ngay hay chờ sang năm”"}},
 		"a choice": {func(s *meetingScript) {
-			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateChoice, "Thông qua mức phí", "1111100", "Năm nghìn", "Mười nghìn")
+			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateChoiceAmongProposals, "Thông qua mức phí", "1111100", "Năm nghìn", "Mười nghìn")
 		}, []string{"resolution: chọn: Mười nghìn", "resolution! Năm nghìn"}},
 		"a vote that passed and was repeated": {func(s *meetingScript) {
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0000111")
-			s.must(chairman, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"})
+			s.mustExecute(chairman, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"})
 			s.cast("fee", "again", "0001111")
 		}, []string{"resolution! mức phí mới", "notice! Thông qua: 4/7", "minutes: Thông qua: 4/7", "minutes: biểu quyết lại", "minutes: Không thông qua: 3/7"}},
 		"a cancelled vote": {func(s *meetingScript) {
 			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới") // OpenVote fails without it
-			s.must(chairman, meeting.OpenVote{Item: "fee", Vote: "v"}, meeting.CancelVote{Item: "fee", Vote: "v", Reason: "Sai câu hỏi"})
+			s.mustExecute(chairman, meeting.OpenVote{Item: "fee", Vote: "v"}, meeting.CancelVote{Item: "fee", Vote: "v", Reason: "Sai câu hỏi"})
 		}, []string{"minutes: Đã hủy, không có kết quả. Lý do: Sai câu hỏi.", "resolution! mức phí mới"}},
 		"a written poll": {func(s *meetingScript) {
-			s.vote("fee", "v", meeting.TemplateOpinion, "Thông qua mức phí mới", "000.000")
+			s.vote("fee", "v", meeting.TemplateWrittenOpinions, "Thông qua mức phí mới", "000.000")
 			s.open("m1", "m2", "m3", "m4", "m5")
 		}, []string{"minutes: Thành viên dự họp: 5/7", "minutes: Lấy ý kiến bằng văn bản", "minutes: số phiếu nhận về 06", "minutes! có mặt khi biểu quyết",
 			"protocols: Lấy ý kiến bằng văn bản", "protocols! Có mặt", "resolution: (lấy ý kiến bằng văn bản)", "notice: Lấy ý kiến bằng văn bản"}},
@@ -95,18 +96,18 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 }
 
 func TestDocumentsTellEverythingThatHappenedToAnItem(t *testing.T) {
-	runFactCases(t, map[string]factCase{
+	runFactCases(t, map[string]documentContentTestCase{
 		"debated, voted on and concluded, then withdrawn": {func(s *meetingScript) {
 			s.open(sevenMembers...).speak("m4", "Mức phí quá cao")
 			s.vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0001111")
 			s.conclude("fee", "Giao nghiên cứu lại.", true)
-			s.must(chairman, setItem("fee", meeting.Withdrawn))
+			s.mustExecute(chairman, setItem("fee", meeting.Withdrawn))
 		}, []string{"minutes: Mức phí quá cao", "minutes: Không thông qua", "minutes: Kết luận của đồng chí Nguyễn Văn Hùng, Chủ tịch UBND xã:\nGiao nghiên cứu lại.",
 			"minutes: rút khỏi chương trình. Lý do: Chờ ý kiến thẩm định.", "notice: Giao nghiên cứu lại.", "notice: rút khỏi chương trình"}},
 		"never opened": {func(s *meetingScript) { s.open(sevenMembers...) },
 			[]string{"minutes: Nội dung 2. Đường liên thôn\nNội dung này chưa được đưa ra xem xét", "notice: Đường liên thôn\nNội dung này chưa được đưa ra xem xét"}},
 		"a postponement that is undone at once": {func(s *meetingScript) {
-			s.open(sevenMembers...).must(chairman, setItem("road", meeting.Postponed), setItem("road", meeting.Waiting), setItem("road", meeting.Running))
+			s.open(sevenMembers...).mustExecute(chairman, setItem("road", meeting.Postponed), setItem("road", meeting.Waiting), setItem("road", meeting.Running))
 		}, []string{"minutes! hoãn", "minutes! trở lại"}},
 		"a reporter who is absent": {func(s *meetingScript) { s.open("m1", "m2") }, []string{"minutes! Trình bày"}},
 		"a conclusion that was never approved": {func(s *meetingScript) { s.open(sevenMembers...).conclude("fee", "Đồng ý.", false) },
@@ -116,22 +117,22 @@ func TestDocumentsTellEverythingThatHappenedToAnItem(t *testing.T) {
 			s.conclude("fee", "Không đồng ý nữa.", false)
 		}, []string{"notice: xã:\nĐồng ý.", "notice: Dự thảo sửa đổi kết luận (chủ tọa chưa duyệt):\nKhông đồng ý nữa."}},
 		"the deputy's conclusion, approved later by the Chairman": {func(s *meetingScript) {
-			s.open(sevenMembers...).must(chairman, meeting.PassChair{To: deputy})
-			s.must(deputy, setItem("fee", meeting.Done), meeting.PassChair{To: chairman})
+			s.open(sevenMembers...).mustExecute(chairman, meeting.PassChair{To: deputy})
+			s.mustExecute(deputy, setItem("fee", meeting.Done), meeting.PassChair{To: chairman})
 			s.conclude("fee", "Đồng ý.", true)
 		}, []string{"minutes: Kết luận của đồng chí Trần Thị An", "notice: Kết luận của chủ tọa", "notice: Kết luận của đồng chí Trần Thị An"}},
 		"a question to the person who is speaking": {func(s *meetingScript) {
-			s.open(sevenMembers...).must(chairman, meeting.EnableQuestions{On: true}, meeting.GiveFloor{Item: "fee", To: "m3"})
+			s.open(sevenMembers...).mustExecute(chairman, meeting.EnableQuestions{On: true}, meeting.GiveFloor{Item: "fee", To: "m3"})
 			s.note("Báo cáo đề án")
-			s.must("m4", meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"}, meeting.AskQuestion{Item: "fee", Question: "r", To: "m5", Text: "Ai thu?"})
-			s.must(chairman, meeting.CallQuestion{Item: "fee", Question: "q"})
+			s.mustExecute("m4", meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"}, meeting.AskQuestion{Item: "fee", Question: "r", To: "m5", Text: "Ai thu?"})
+			s.mustExecute(chairman, meeting.CallQuestion{Item: "fee", Question: "q"})
 			s.note("Từ tháng ba")
 		}, []string{"minutes: Báo cáo đề án", "minutes: “Ai thu?”. Câu hỏi chưa được trả lời", "minutes: “Khi nào thu?”", "minutes: trả lời: Từ tháng ba"}},
 	})
 }
 
 func TestDocumentsStateWhoAttended(t *testing.T) {
-	runFactCases(t, map[string]factCase{
+	runFactCases(t, map[string]documentContentTestCase{
 		"the chair does not check in": {func(s *meetingScript) { s.open(sevenMembers[1:]...) },
 			[]string{"minutes: Khi khai mạc có 7/7", "minutes: Thành viên dự họp: 7/7", "minutes! vắng", "list: Khi khai mạc có 7/7", "list: Đỗ Thị Lan"}},
 		"a speaker and a voter do not check in": {func(s *meetingScript) {
@@ -140,51 +141,51 @@ func TestDocumentsStateWhoAttended(t *testing.T) {
 		}, []string{"minutes: Khi khai mạc đã ghi nhận 5/7", "minutes: Thành viên dự họp: 7/7", "list! muộn", "notice: 7/7 thành viên"}},
 		"a voter whom the roll has as absent": {func(s *meetingScript) {
 			_ = s.open(sevenMembers[:6]...).prepare("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới") // OpenVote fails without it
-			s.must(chairman, meeting.OpenVote{Item: "fee", Vote: "v", Absent: []meeting.PersonID{"m7"}})
-			s.must("m7", meeting.CastVote{Item: "fee", Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}})
-			s.must(chairman, meeting.CloseVote{Item: "fee", Vote: "v"}, meeting.AnnounceVote{Item: "fee", Vote: "v"})
+			s.mustExecute(chairman, meeting.OpenVote{Item: "fee", Vote: "v", Absent: []meeting.PersonID{"m7"}})
+			s.mustExecute("m7", meeting.CastVote{Item: "fee", Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}})
+			s.mustExecute(chairman, meeting.CloseVote{Item: "fee", Vote: "v"}, meeting.AnnounceVote{Item: "fee", Vote: "v"})
 		}, []string{"protocols: Có mặt khi biểu quyết: 7", "protocols! Không có mặt"}},
 		"counted in a vote, then found absent": {func(s *meetingScript) {
 			s.open(sevenMembers[:6]...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "000000.")
-			s.mark(attendance.Absent, "m7")
+			s.recordPresence(attendance.Absent, "m7")
 		}, []string{"minutes: Thành viên dự họp: 6/7", "minutes: sau đó được ghi nhận là vắng mặt: đồng chí Lê Văn H."}},
 		"a member is removed before the opening": {func(s *meetingScript) {
 			s.add(numberedMember(8))
-			s.must(secretary, meeting.RemoveParticipant{Person: "m8"})
+			s.mustExecute(secretary, meeting.RemoveParticipant{Person: "m8"})
 			s.open(sevenMembers...)
 		}, []string{"minutes: 7/7", "minutes! /8", "list! Lê Văn I.", "notice! /8"}},
 		"a member who did not come is removed after the opening": {func(s *meetingScript) {
 			s.add(numberedMember(8))
-			s.open(sevenMembers...).must(secretary, meeting.RemoveParticipant{Person: "m8"})
+			s.open(sevenMembers...).mustExecute(secretary, meeting.RemoveParticipant{Person: "m8"})
 		}, []string{"minutes: Khi khai mạc có 7/7", "minutes! /8", "list! Lê Văn I."}},
 		"a member is removed between sittings": {func(s *meetingScript) {
-			s.open(sevenMembers...).must(chairman, meeting.EndSitting{})
-			s.must(secretary, meeting.RemoveParticipant{Person: "m7"})
+			s.open(sevenMembers...).mustExecute(chairman, meeting.EndSitting{})
+			s.mustExecute(secretary, meeting.RemoveParticipant{Person: "m7"})
 			s.at(25, 7, 50).checkIn("m2", "m3", "m4", "m5")
-			s.must(deputy, openSitting())
+			s.mustExecute(deputy, openSitting())
 		}, []string{"minutes: Buổi 2: Đồng chí Trần Thị An", "minutes: Thành viên dự họp: 7/7", "minutes: Thành viên dự họp: 4/6", "notice: 7/7", "notice: 4/6"}},
 		"opened early": {func(s *meetingScript) {
-			s.at(24, 7, 57).must(chairman, openSitting())
+			s.at(24, 7, 57).mustExecute(chairman, openSitting())
 			s.at(24, 7, 59).checkIn("m2")
 			s.at(24, 8, 10).checkIn("m3")
 			s.at(24, 9, 0).checkIn(guest)
 		}, []string{"list: 07:59", "list: 08:10", "list: Đến muộn", "minutes! đến lúc 07", "minutes: đến lúc 08 giờ 10", "minutes! đến lúc 09", "minutes: Ông (bà) Vũ Thị Mời"}},
-		"a roll call after the opening": {func(s *meetingScript) { s.open().at(24, 8, 10).mark(attendance.Present, sevenMembers...) },
+		"a roll call after the opening": {func(s *meetingScript) { s.open().at(24, 8, 10).recordPresence(attendance.Present, sevenMembers...) },
 			[]string{"minutes: Khi khai mạc đã ghi nhận 1/7", "minutes: Thành viên dự họp: 7/7", "list! muộn"}},
 		"attendance is corrected after the sitting": {func(s *meetingScript) {
-			s.open(sevenMembers[:6]...).at(24, 11, 0).must(chairman, meeting.EndSitting{})
-			s.must(secretary, meeting.RecordPresence{People: []meeting.PersonID{"m7"}, As: attendance.Present, Sitting: 1},
+			s.open(sevenMembers[:6]...).at(24, 11, 0).mustExecute(chairman, meeting.EndSitting{})
+			s.mustExecute(secretary, meeting.RecordPresence{People: []meeting.PersonID{"m7"}, As: attendance.Present, Sitting: 1},
 				meeting.RecordPresence{People: []meeting.PersonID{"m6"}, As: attendance.Absent, Sitting: 1})
 		}, []string{"minutes: 5/7", "minutes: Lê Văn H., Ủy viên.\nThành viên vắng mặt: 1\n1. Đồng chí Lê Văn G.", "list! muộn"}},
 		"an excused member": {func(s *meetingScript) {
-			s.must("m7", meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Nằm viện"})
+			s.mustExecute("m7", meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Nằm viện"})
 			s.open(sevenMembers[:5]...)
 		}, []string{"minutes: (không điểm danh)", "minutes: (vắng có lý do)", "minutes! viện", "list: Vắng có lý do: Nằm viện"}},
 		"a guest leaves an item that the chair left by mistake": {func(s *meetingScript) {
 			enter := meeting.SetGuestPresence{Item: "road", As: attendance.Present}
-			s.open(sevenMembers...).at(24, 9, 0).must(chairman, setItem("road", meeting.Running), enter)
-			s.at(24, 9, 20).must(chairman, setItem("fee", meeting.Running), setItem("road", meeting.Running), enter)
-			s.at(24, 9, 40).must(chairman, setItem("road", meeting.Done))
+			s.open(sevenMembers...).at(24, 9, 0).mustExecute(chairman, setItem("road", meeting.Running), enter)
+			s.at(24, 9, 20).mustExecute(chairman, setItem("fee", meeting.Running), setItem("road", meeting.Running), enter)
+			s.at(24, 9, 40).mustExecute(chairman, setItem("road", meeting.Done))
 		}, []string{"minutes: (dự nội dung 2 từ 09 giờ 00 đến 09 giờ 40)"}},
 	})
 }
@@ -193,63 +194,63 @@ func TestDocumentsKeepRestrictedItemsApart(t *testing.T) {
 	restrictFee := func(audience ...meeting.PersonID) meeting.SetAudience {
 		return meeting.SetAudience{ID: "fee", Restricted: true, Audience: audience}
 	}
-	runFactCases(t, map[string]factCase{
+	runFactCases(t, map[string]documentContentTestCase{
 		"restricted after it was treated": {func(s *meetingScript) {
 			s.open(sevenMembers...).speak("m4", "Mức phí quá cao")
-			s.must(chairman, setItem("fee", meeting.Done))
-			s.must(secretary, restrictFee(chairman))
+			s.mustExecute(chairman, setItem("fee", meeting.Done))
+			s.mustExecute(secretary, restrictFee(chairman))
 		}, []string{"invitation! đỗ xe", "minutes! đỗ xe", "notice! đỗ xe", "fee: Thành viên dự họp: 7", "fee: Mức phí quá cao"}},
 		"a vote among part of the members": {func(s *meetingScript) {
-			s.must(secretary, restrictFee(sevenMembers[:4]...))
+			s.mustExecute(secretary, restrictFee(sevenMembers[:4]...))
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0000...")
 		}, []string{"fee: Thành viên dự họp: 4", "fee: có mặt tại phiên họp khi biểu quyết 07"}},
 		"the chair is not in the audience": {func(s *meetingScript) {
-			s.must(secretary, restrictFee(deputy))
-			s.open(sevenMembers...).must(chairman, setItem("fee", meeting.Done), meeting.PassChair{To: deputy})
+			s.mustExecute(secretary, restrictFee(deputy))
+			s.open(sevenMembers...).mustExecute(chairman, setItem("fee", meeting.Done), meeting.PassChair{To: deputy})
 			s.conclude("fee", "Đồng ý.", true)
 		}, []string{"fee: Kết luận của đồng chí Trần Thị An", "fee! \nNguyễn Văn Hùng"}},
 	})
 }
 
-func TestDocumentsStateHowFarAnItemGot(t *testing.T) {
-	runFactCases(t, map[string]factCase{
+func TestDocumentsStateProgressOfAgendaItem(t *testing.T) {
+	runFactCases(t, map[string]documentContentTestCase{
 		"the chair concludes and then hands over": {func(s *meetingScript) {
 			s.open(sevenMembers...).conclude("fee", "Đồng ý.", true)
-			s.must(chairman, meeting.PassChair{To: deputy})
+			s.mustExecute(chairman, meeting.PassChair{To: deputy})
 		}, []string{"minutes: Kết luận của đồng chí Nguyễn Văn Hùng", "notice! Kết luận của đồng chí Trần Thị An"}},
 		"concluded, but never selected or never ended": {func(s *meetingScript) {
 			s.open(sevenMembers...).speak("m4", "Nhất trí")
-			s.must(chairman, meeting.EndSitting{})
+			s.mustExecute(chairman, meeting.EndSitting{})
 			s.conclude("fee", "Đồng ý.", true)
 			s.conclude("road", "Cho khởi công.", true)
 		}, []string{"minutes! Nội dung này chưa", "notice! Nội dung này chưa", "notice: Cho khởi công."}},
 		"debated, but its sub-item was not reached": {func(s *meetingScript) {
-			s.must(secretary, meeting.AddItem{ID: "rate", Parent: "fee", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Mức phí"}})
+			s.mustExecute(secretary, meeting.AddItem{ID: "rate", Parent: "fee", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Mức phí"}})
 			s.open(sevenMembers...).speak("m4", "Cần bàn kỹ")
-			s.must(chairman, meeting.EndSitting{})
+			s.mustExecute(chairman, meeting.EndSitting{})
 		}, []string{"fee: Cần bàn kỹ", "fee: chưa xem xét xong", "rate: chưa được đưa ra xem xét"}},
 		"debated in one sitting and postponed in the next": {func(s *meetingScript) {
 			s.open(sevenMembers...).speak("m4", "Cần bàn kỹ")
-			s.must(chairman, meeting.EndSitting{})
-			s.at(25, 8, 0).must(chairman, openSitting(), setItem("fee", meeting.Postponed))
+			s.mustExecute(chairman, meeting.EndSitting{})
+			s.at(25, 8, 0).mustExecute(chairman, openSitting(), setItem("fee", meeting.Postponed))
 		}, []string{"minutes: Tại buổi 1:", "minutes: Tại buổi 2:\nNội dung này được hoãn"}},
 		"the reporter has left": {func(s *meetingScript) {
-			s.open(sevenMembers...).at(24, 8, 30).mark(attendance.Left, "m4")
-			s.at(24, 9, 0).must(chairman, setItem("road", meeting.Running))
+			s.open(sevenMembers...).at(24, 8, 30).recordPresence(attendance.Left, "m4")
+			s.at(24, 9, 0).mustExecute(chairman, setItem("road", meeting.Running))
 		}, []string{"fee: Trình bày", "road! Trình bày"}},
 		"an opening is undone after an item ran": {func(s *meetingScript) {
-			s.open(sevenMembers...).must(chairman, meeting.EndSitting{})
-			s.at(25, 8, 0).must(chairman, openSitting(), setItem("road", meeting.Running))
+			s.open(sevenMembers...).mustExecute(chairman, meeting.EndSitting{})
+			s.at(25, 8, 0).mustExecute(chairman, openSitting(), setItem("road", meeting.Running))
 			s.speak("m4", "Xin báo cáo")
-			s.must(chairman, setItem("road", meeting.Suspended), meeting.EndSitting{Undo: true})
-			s.at(26, 8, 0).must(deputy, openSitting())
+			s.mustExecute(chairman, setItem("road", meeting.Suspended), meeting.EndSitting{Undo: true})
+			s.at(26, 8, 0).mustExecute(deputy, openSitting())
 		}, []string{"minutes: Xin báo cáo", "minutes! Tại buổi 2"}},
 		"a question is answered in the next sitting": {func(s *meetingScript) {
-			s.open(sevenMembers...).must(chairman, meeting.EnableQuestions{On: true})
-			s.must("m4", meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"})
-			s.must(chairman, meeting.EndSitting{})
-			s.vote("fee", "v", meeting.TemplateOpinion, "Thông qua mức phí mới", "0000000")
-			s.at(25, 8, 0).must(chairman, openSitting(), setItem("fee", meeting.Running), meeting.MarkQuestionAnswered{Item: "fee", Question: "q"})
+			s.open(sevenMembers...).mustExecute(chairman, meeting.EnableQuestions{On: true})
+			s.mustExecute("m4", meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"})
+			s.mustExecute(chairman, meeting.EndSitting{})
+			s.vote("fee", "v", meeting.TemplateWrittenOpinions, "Thông qua mức phí mới", "0000000")
+			s.at(25, 8, 0).mustExecute(chairman, openSitting(), setItem("fee", meeting.Running), meeting.MarkQuestionAnswered{Item: "fee", Question: "q"})
 		}, []string{"minutes: , ngày 25 tháng 11 năm 2026\nBIÊN BẢN", "minutes: chưa được trả lời", "minutes: Ngoài các buổi họp:\nLấy ý kiến",
 			"minutes: Tại buổi 2:\n- Chất vấn đã nêu trước buổi này", "minutes: Câu hỏi được trả lời"}},
 	})
@@ -258,57 +259,57 @@ func TestDocumentsStateHowFarAnItemGot(t *testing.T) {
 func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
 	countByHand := func(s *meetingScript, id meeting.VoteID, figures poll.ManualTally) {
 		figures.Cast, figures.Chairman = 7, -1
-		s.must(chairman, meeting.EnterManualTally{Item: "fee", Vote: id, Figures: figures}, meeting.AnnounceVote{Item: "fee", Vote: id})
+		s.mustExecute(chairman, meeting.EnterManualTally{Item: "fee", Vote: id, Figures: figures}, meeting.AnnounceVote{Item: "fee", Vote: id})
 	}
-	runFactCases(t, map[string]factCase{
+	runFactCases(t, map[string]documentContentTestCase{
 		"a second round for the remaining seat": {func(s *meetingScript) {
 			plan, _ := meeting.VoteTemplate(meeting.TemplateElection)
 			plan.Question, plan.Poll.MaxChoices, plan.Poll.Rule.Seats = "Bầu tổ thẩm định", 2, 2
 			plan.Poll.Options = []poll.Option{{Label: "Ông Giáp"}, {Label: "Bà Ất"}, {Label: "Ông Bính"}}
-			s.open(sevenMembers...).must(secretary, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan})
+			s.open(sevenMembers...).mustExecute(secretary, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan})
 			countByHand(s, "v", poll.ManualTally{Counts: []int{7, 3, 3}})
 			plan.Poll.Options, plan.Poll.MaxChoices, plan.Poll.Rule.Seats = plan.Poll.Options[1:], 1, 1
-			s.must(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"}, meeting.PrepareVote{Item: "fee", Vote: "again", Plan: plan})
+			s.mustExecute(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"}, meeting.PrepareVote{Item: "fee", Vote: "again", Plan: plan})
 			countByHand(s, "again", poll.ManualTally{Counts: []int{4, 2}})
 		}, []string{"resolution: chọn: Ông Giáp", "resolution: chọn: Bà Ất", "notice: Ông Giáp", "minutes: số phiếu thu được 07 (bảy); Bà Ất 04"}},
 		"the room rejects what a written poll passed": {func(s *meetingScript) {
-			s.vote("fee", "poll", meeting.TemplateOpinion, "Thông qua mức phí mới", "0000000")
+			s.vote("fee", "poll", meeting.TemplateWrittenOpinions, "Thông qua mức phí mới", "0000000")
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011111")
 		}, []string{"resolution! mức phí mới", "minutes: biểu quyết lại", "notice: Không thông qua"}},
 		"a vote of confidence": {func(s *meetingScript) {
-			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplateConfidence, "Lấy phiếu tín nhiệm", "Ông Giáp", "Bà Ất") // the tally fails without it
+			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplateVoteOfConfidence, "Lấy phiếu tín nhiệm", "Ông Giáp", "Bà Ất") // the tally fails without it
 			countByHand(s, "v", poll.ManualTally{Grades: [][]int{{5, 2, 0}, {1, 2, 4}}})
 		}, []string{"minutes: Bà Ất (quá nửa tín nhiệm thấp", "notice: Bà Ất (quá nửa tín nhiệm thấp"}},
 	})
 }
 
 func TestDocumentsKeepTheFactsOfASitting(t *testing.T) {
-	runFactCases(t, map[string]factCase{
+	runFactCases(t, map[string]documentContentTestCase{
 		"an excused member is removed before the closing": {func(s *meetingScript) {
-			s.must("m7", meeting.GiveRSVP{Reply: meeting.StandsIn, Reason: "Nằm viện", Name: "Hoàng Thay"})
-			s.must(guest, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Đi công tác"})
-			s.open(sevenMembers[:6]...).must(chairman, meeting.EndSitting{})
-			s.must(secretary, meeting.RemoveParticipant{Person: "m7"})
+			s.mustExecute("m7", meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Reason: "Nằm viện", Name: "Hoàng Thay"})
+			s.mustExecute(guest, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Đi công tác"})
+			s.open(sevenMembers[:6]...).mustExecute(chairman, meeting.EndSitting{})
+			s.mustExecute(secretary, meeting.RemoveParticipant{Person: "m7"})
 		}, []string{"minutes: (vắng có lý do", "list: Nằm viện; Cử người dự thay: Hoàng Thay", "list: Đi công tác"}},
 		"the secretary goes on after the chair has left": {func(s *meetingScript) {
-			s.open(sevenMembers...).must(chairman, meeting.AllowActing{Person: secretary, On: true})
-			s.at(24, 9, 0).mark(attendance.Left, chairman)
-			s.must(secretary, setItem("road", meeting.Running))
+			s.open(sevenMembers...).mustExecute(chairman, meeting.AllowActing{Person: secretary, On: true})
+			s.at(24, 9, 0).recordPresence(attendance.Left, chairman)
+			s.mustExecute(secretary, setItem("road", meeting.Running))
 		}, []string{"minutes: (về lúc 09 giờ 00)"}},
 		"the next sitting is scheduled during this one": {func(s *meetingScript) {
 			next := s.open(sevenMembers...).state.Description
 			next.Place, next.Starts = "Hội trường", next.Starts.Add(24*time.Hour)
-			s.must(secretary, meeting.Describe{Description: next})
-			s.must(chairman, meeting.EndSitting{})
-			s.at(25, 8, 0).must(chairman, openSitting())
+			s.mustExecute(secretary, meeting.Describe{Description: next})
+			s.mustExecute(chairman, meeting.EndSitting{})
+			s.at(25, 8, 0).mustExecute(chairman, openSitting())
 		}, []string{"minutes: Buổi 1: Phòng họp số 1. Buổi 2: Hội trường."}},
 	})
 }
 
 func TestMinutesOfAdjournedMeetingEndWithTheSitting(t *testing.T) {
 	s := newCommune(t).open(sevenMembers...)
-	s.must(chairman, meeting.EndSitting{})
-	if minutes := s.documents()["minutes"]; !strings.Contains(minutes, "Buổi 1 kết thúc lúc 08 giờ 00") {
+	s.mustExecute(chairman, meeting.EndSitting{})
+	if minutes := s.documentTextsByKind()["minutes"]; !strings.Contains(minutes, "Buổi 1 kết thúc lúc 08 giờ 00") {
 		t.Errorf("the minutes do not say that only the sitting has ended:\n%s", minutes)
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// placeBlank is printed for an unknown place, to be filled in by hand.
-const placeBlank = "…………"
+// unknownPlacePlaceholder is printed for an unknown place, to be filled in by hand.
+const unknownPlacePlaceholder = "…………"
 
 // maxTownRunes limits the place name in a heading.
 const maxTownRunes = 40
@@ -47,7 +47,7 @@ func issuerLines(name string) (lines []string) {
 	const columnWidth, fontSize = 64, 12.5 // of the letterhead, in millimetres and points
 	metrics := typeset.New(typeset.Options{})
 	for words := strings.Fields(strings.ToUpper(sanitize(name))); len(words) > 0; {
-		kind := unitKindLength(words)
+		kind := adminUnitPrefixWordCount(words)
 		n := min(kind+1, len(words))
 		next, last := strings.Join(words[:n], " "), len(lines)-1
 		// "Xã" normally means "commune" and starts a new line, but "xã hội" is one word that means "social". The
@@ -58,7 +58,7 @@ func issuerLines(name string) (lines []string) {
 		if last >= 0 && strings.HasSuffix(lines[last], " -") { // a double name breaks at its dash
 			mustFit = strings.Join(words, " ")
 		}
-		if last >= 0 && !startsUnit && metrics.Measure(lines[last]+" "+mustFit, "B", fontSize) <= columnWidth {
+		if last >= 0 && !startsUnit && metrics.TextWidth(lines[last]+" "+mustFit, "B", fontSize) <= columnWidth {
 			lines[last] += " " + next
 		} else {
 			lines = append(lines, next)
@@ -68,9 +68,9 @@ func issuerLines(name string) (lines []string) {
 	return lines
 }
 
-// unitKindLength returns how many words at the start of the list name a kind of administrative unit. For "THÀNH PHỐ HẢI
-// LAM" it returns 2, because "THÀNH PHỐ" means "city".
-func unitKindLength(words []string) int {
+// adminUnitPrefixWordCount returns how many words at the start of the list name a kind of administrative unit. For
+// "THÀNH PHỐ HẢI LAM" it returns 2, because "THÀNH PHỐ" means "city".
+func adminUnitPrefixWordCount(words []string) int {
 	start := strings.ToLower(strings.Join(words[:min(2, len(words))], " ")) + " "
 	at := slices.IndexFunc(adminUnitPrefixes, func(kind string) bool { return strings.HasPrefix(start, kind) })
 	if at < 0 {
@@ -101,7 +101,7 @@ func townName(room, place string) string {
 			return sanitize(name)
 		}
 	}
-	return placeBlank
+	return unknownPlacePlaceholder
 }
 
 // lowerSameLength lower-cases text without changing byte offsets. Runes whose encoded length would change are left as

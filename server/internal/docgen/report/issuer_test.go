@@ -17,11 +17,11 @@ func TestIssuerAndTownComeFromTheRoomAndThePlace(t *testing.T) {
 		{"HĐND Phường 1", "", "Hội đồng nhân dân Phường 1", "Phường 1"},
 		{"Phòng họp A", "Trụ sở UBND thị xã Tân Lập, số 2 đường Lê Lợi", "Ủy ban nhân dân thị xã Tân Lập", "Tân Lập"},
 		{"Phòng họp A", "Nhà văn hóa xã Bình Minh", "Phòng họp A", "Bình Minh"},
-		{"Phòng họp A", "Tầng 2", "Phòng họp A", placeBlank},
-		{"Tổ công tác chính xãhội", "", "Tổ công tác chính xãhội", placeBlank},
-		{"UBND xã", "", "Ủy ban nhân dân xã", placeBlank},
-		{"UBND xã " + strings.Repeat("a", 100), "", "Ủy ban nhân dân xã " + strings.Repeat("a", 100), placeBlank},
-		{"", "", "", placeBlank},
+		{"Phòng họp A", "Tầng 2", "Phòng họp A", unknownPlacePlaceholder},
+		{"Tổ công tác chính xãhội", "", "Tổ công tác chính xãhội", unknownPlacePlaceholder},
+		{"UBND xã", "", "Ủy ban nhân dân xã", unknownPlacePlaceholder},
+		{"UBND xã " + strings.Repeat("a", 100), "", "Ủy ban nhân dân xã " + strings.Repeat("a", 100), unknownPlacePlaceholder},
+		{"", "", "", unknownPlacePlaceholder},
 	} {
 		if got := issuingBody(c.room, c.place); got != c.body {
 			t.Errorf("%q, %q: the body is %q, want %q", c.room, c.place, got, c.body)
@@ -45,7 +45,7 @@ func FuzzIssuer(f *testing.F) {
 }
 
 func TestHeadingDependsOnRoomName(t *testing.T) {
-	v := sampleVote(t, poll.NamedLive, 12, 3, 2)
+	v := sampleVote(t, poll.NamesShownWhileVoting, 12, 3, 2)
 	known := pdf(t, v)
 	v.Room = "Phòng họp số 1"
 	if string(known) == string(pdf(t, v)) {

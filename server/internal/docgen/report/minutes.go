@@ -57,15 +57,15 @@ func (s MeetingData) coveredSittings() []record.Sitting {
 	})
 }
 
-// inAudience returns a function that reports whether these minutes may name a person. The minutes of a restricted
-// agenda item name only the people who may see that item.
-func (s MeetingData) inAudience() func(record.Person) bool {
+// nameablePersonFilter returns a function that reports whether these minutes may name a person. The minutes of a
+// restricted agenda item name only the people who may see that item.
+func (s MeetingData) nameablePersonFilter() func(record.Person) bool {
 	item, _ := s.Meeting.Item(s.Item)
 	return func(p record.Person) bool { return !item.Restricted || slices.Contains(item.Audience, p.Person) }
 }
 
 func (s MeetingData) secretaryOf(sitting record.Sitting) record.Person {
-	if !s.inAudience()(sitting.Secretary) {
+	if !s.nameablePersonFilter()(sitting.Secretary) {
 		return record.Person{}
 	}
 	return sitting.Secretary
@@ -78,7 +78,7 @@ func (s MeetingData) signingChair(last record.Sitting) record.Person {
 	if item, _ := s.Meeting.Item(s.Item); len(item.Sittings) > 0 {
 		chair = item.Chair
 	}
-	if !s.inAudience()(chair) {
+	if !s.nameablePersonFilter()(chair) {
 		return record.Person{}
 	}
 	return chair
@@ -94,30 +94,30 @@ func (s MeetingData) headerBlocks(sittings []record.Sitting) (out []decree30.Blo
 		}
 	}
 	return append(out,
-		perSitting("Địa điểm", sittings, func(x record.Sitting) string { return x.Place }),
-		perSitting("Chủ tọa", sittings, func(x record.Sitting) string { return capitalize(s.joinPeople(x.Chairs, "; sau đó: ")) }),
-		perSitting("Thư ký", sittings, func(x record.Sitting) string { return s.listed(s.secretaryOf(x)) }))
+		labeledValuePerSittingBlock("Địa điểm", sittings, func(x record.Sitting) string { return x.Place }),
+		labeledValuePerSittingBlock("Chủ tọa", sittings, func(x record.Sitting) string { return capitalize(s.joinPeople(x.Chairs, "; sau đó: ")) }),
+		labeledValuePerSittingBlock("Thư ký", sittings, func(x record.Sitting) string { return s.capitalizedNameWithHonorific(s.secretaryOf(x)) }))
 }
 
-// perSitting returns a labelled paragraph with the value that valueOf gives for the sittings. If all sittings have the
-// same value, the value is printed once. Otherwise one value is printed per sitting.
-func perSitting(label string, sittings []record.Sitting, valueOf func(record.Sitting) string) decree30.Block {
+// labeledValuePerSittingBlock returns a labelled paragraph with the value that valueOf gives for the sittings. If all
+// sittings have the same value, the value is printed once. Otherwise one value is printed per sitting.
+func labeledValuePerSittingBlock(label string, sittings []record.Sitting, valueOf func(record.Sitting) string) decree30.Block {
 	var numbered []string
 	differ := false
 	for _, x := range sittings {
-		numbered = append(numbered, fmt.Sprintf("Buổi %d: %s.", x.Number, orBlank(valueOf(x))))
+		numbered = append(numbered, fmt.Sprintf("Buổi %d: %s.", x.Number, textOrFillInBlank(valueOf(x))))
 		differ = differ || valueOf(x) != valueOf(sittings[0])
 	}
 	if differ {
 		return decree30.LabeledParagraph(label, strings.Join(numbered, " "))
 	}
-	return decree30.LabeledParagraph(label, orBlank(valueOf(sittings[0]))+".")
+	return decree30.LabeledParagraph(label, textOrFillInBlank(valueOf(sittings[0]))+".")
 }
 
 func (s MeetingData) joinPeople(people []record.Person, separator string) string {
 	names := make([]string, len(people))
 	for i, p := range people {
-		names[i] = s.addressed(p)
+		names[i] = s.nameWithHonorific(p)
 	}
 	return strings.Join(names, separator)
 }
@@ -130,10 +130,10 @@ func (s MeetingData) proceedingsBlocks() []decree30.Block {
 		items = append(items, s.itemPart(item))
 	}
 	if len(s.Meeting.Notes) > 0 { // without a heading they would read as part of the last item
-		items = append(items, decree30.Part{ID: "other notes", Blocks: []decree30.Block{decree30.Heading{Text: "Ghi nhận khác", Level: 2}}})
+		items = append(items, decree30.BlockGroup{ID: "other notes", Blocks: []decree30.Block{decree30.Heading{Text: "Ghi nhận khác", Level: 2}}})
 		items = append(items, s.entryBlocks(s.Meeting.Notes)...)
 	}
-	return append([]decree30.Block{decree30.Heading{Text: "II. CHƯƠNG TRÌNH", Level: 1}, decree30.Part{ID: "programme", Blocks: orBlankLines(agenda)},
+	return append([]decree30.Block{decree30.Heading{Text: "II. CHƯƠNG TRÌNH", Level: 1}, decree30.BlockGroup{ID: "programme", Blocks: orBlankLines(agenda)},
 		decree30.Heading{Text: "III. NỘI DUNG", Level: 1}}, items...)
 }
 
@@ -149,12 +149,12 @@ func agendaLine(item record.PlannedItem) decree30.Block {
 }
 
 // paragraphPart returns a part with the given ID and one paragraph.
-func paragraphPart(id, text string) decree30.Part {
-	return decree30.Part{ID: id, Blocks: []decree30.Block{decree30.Paragraph(text)}}
+func paragraphPart(id, text string) decree30.BlockGroup {
+	return decree30.BlockGroup{ID: id, Blocks: []decree30.Block{decree30.Paragraph(text)}}
 }
 
-// orBlank returns text, or a blank to fill in if text is empty.
-func orBlank(text string) string {
+// textOrFillInBlank returns text, or a blank to fill in if text is empty.
+func textOrFillInBlank(text string) string {
 	if text == "" {
 		return strings.Repeat(blank, 6)
 	}

@@ -92,7 +92,7 @@ func TestSigningCapacity(t *testing.T) {
 		"Chánh Văn phòng": "TL. CHỦ TỊCH|CHÁNH VĂN PHÒNG", "Phó Chánh Văn phòng": "TL. CHỦ TỊCH|KT. CHÁNH VĂN PHÒNG|PHÓ CHÁNH VĂN PHÒNG",
 		"Giám đốc Sở Tài chính": "TUQ. CHỦ TỊCH|GIÁM ĐỐC SỞ TÀI CHÍNH",
 	} {
-		if got := strings.Join(signingCapacity("ỦY BAN NHÂN DÂN", position), "|"); got != want {
+		if got := strings.Join(signerAuthorityLines("ỦY BAN NHÂN DÂN", position), "|"); got != want {
 			t.Errorf("%s signs as %s, want %s", position, got, want)
 		}
 	}
@@ -128,7 +128,7 @@ func TestTemplateFieldsMatchSpec(t *testing.T) { // [H32]
 			t.Errorf("only %d fields are told of", len(names))
 		}
 		for _, n := range names {
-			if len(part.of[text.Fold(n[1])]) == 0 {
+			if len(part.of[text.LowerWithoutAccents(n[1])]) == 0 {
 				t.Errorf("nothing stands in the place of %s", n[0])
 			}
 		}

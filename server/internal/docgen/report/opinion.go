@@ -17,9 +17,9 @@ import (
 // the voter's name.
 var ErrNoOpinion = errors.New("vote is not a written opinion")
 
-// Opinion holds the data for the documents of a written opinion: each person's form (phiếu lấy ý kiến) and the summary
-// table (bảng tổng hợp ý kiến).
-type Opinion struct {
+// WrittenOpinionReport holds the data for the documents of a written opinion: each person's form (phiếu lấy ý kiến)
+// and the summary table (bảng tổng hợp ý kiến).
+type WrittenOpinionReport struct {
 	Vote
 	// Document is the title of the document under consultation, or "".
 	Document string
@@ -28,32 +28,32 @@ type Opinion struct {
 }
 
 // isWrittenOpinion reports whether the vote is a written opinion with named ballots.
-func (o Opinion) isWrittenOpinion() bool {
+func (o WrittenOpinionReport) isWrittenOpinion() bool {
 	return o.Voting.Plan.InAdvance && o.Voting.Plan.Poll.Mode != poll.Secret
 }
 
 // respondents returns the people who were asked, in order of precedence.
-func (o Opinion) respondents() []meeting.PersonID {
+func (o WrittenOpinionReport) respondents() []meeting.PersonID {
 	roll := o.Voting.Roll
 	return o.byPrecedence(append(append([]meeting.PersonID{}, roll.Voters...), roll.Late...))
 }
 
 // Form writes one person's form. It is blank if they have given no opinion.
-func (o Opinion) Form(w io.Writer, who meeting.PersonID) error {
+func (o WrittenOpinionReport) Form(w io.Writer, who meeting.PersonID) error {
 	return o.writeForms(w, []meeting.PersonID{who})
 }
 
 // Forms writes the forms of everyone who gave an opinion, each starting on a new page. It returns ErrNoResult if there
 // are none.
-func (o Opinion) Forms(w io.Writer) error {
-	all := o.openVoters()
+func (o WrittenOpinionReport) Forms(w io.Writer) error {
+	all := o.votersWithPublicBallots()
 	if len(all) == 0 {
 		return ErrNoResult
 	}
 	return o.writeForms(w, all)
 }
 
-func (o Opinion) writeForms(w io.Writer, all []meeting.PersonID) error {
+func (o WrittenOpinionReport) writeForms(w io.Writer, all []meeting.PersonID) error {
 	if !o.isWrittenOpinion() {
 		return ErrNoOpinion
 	}
@@ -65,7 +65,7 @@ func (o Opinion) writeForms(w io.Writer, all []meeting.PersonID) error {
 			d.NewPage()
 		}
 		if len(all) > 1 {
-			d.Bookmark(sanitize(o.name(who)), 0)
+			d.AddBookmark(sanitize(o.name(who)), 0)
 		}
 		d.DrawLetterhead(typeset.Letterhead{Issuer: issuerLines(issuingBody(o.Room, o.Place)), Unnumbered: true})
 		d.Title(kind, sanitize(o.Voting.Plan.Question))
@@ -81,7 +81,7 @@ func (o Opinion) writeForms(w io.Writer, all []meeting.PersonID) error {
 }
 
 // drawPerson prints the person's name and position.
-func (o Opinion) drawPerson(d *typeset.Doc, who meeting.PersonID) {
+func (o WrittenOpinionReport) drawPerson(d *typeset.Doc, who meeting.PersonID) {
 	p := o.People[who]
 	d.Text("Họ và tên: **" + sanitize(o.name(who)) + "**")
 	position := sanitize(p.Position)
@@ -89,13 +89,13 @@ func (o Opinion) drawPerson(d *typeset.Doc, who meeting.PersonID) {
 		position += ", "
 	}
 	if position += sanitize(p.Unit); position == "" {
-		position = placeBlank + placeBlank
+		position = unknownPlacePlaceholder + unknownPlacePlaceholder
 	}
 	d.Text("Chức vụ: " + position)
 }
 
 // drawSubject prints the subject and the deadline.
-func (o Opinion) drawSubject(d *typeset.Doc) {
+func (o WrittenOpinionReport) drawSubject(d *typeset.Doc) {
 	d.Text("Nội dung " + sanitize(o.Number) + ": " + sanitize(o.Item) + ", " + sanitize(o.Meeting) + ".")
 	if o.Document != "" {
 		d.Text("Tài liệu lấy ý kiến: " + sanitize(o.Document) + ".")
@@ -106,13 +106,13 @@ func (o Opinion) drawSubject(d *typeset.Doc) {
 }
 
 // formatDateTime formats a time as in official documents.
-func (o Opinion) formatDateTime(t time.Time) string {
+func (o WrittenOpinionReport) formatDateTime(t time.Time) string {
 	t = t.In(o.Zone)
 	return t.Format("15 giờ 04") + ", " + typeset.LongDate(t)
 }
 
 // drawAnswer prints the person's choice and remark, or blanks for them.
-func (o Opinion) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
+func (o WrittenOpinionReport) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 	p := o.Voting.Plan.Poll
 	b, given := o.Voting.Choices.Get(who)
 	d.Section("Ý KIẾN", -1)
@@ -131,7 +131,7 @@ func (o Opinion) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 		case !given && option.Remark:
 			d.Text(remarkTitle(option) + ":")
 			d.KeepWithNext()
-			d.BlankLines(3)
+			d.DrawDottedLines(3)
 		}
 	}
 	if !said && given && b.Remark != "" {
@@ -140,7 +140,7 @@ func (o Opinion) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 }
 
 // drawComplexAnswer prints an answer with several questions or several chosen options.
-func (o Opinion) drawComplexAnswer(d *typeset.Doc, who meeting.PersonID, given bool) {
+func (o WrittenOpinionReport) drawComplexAnswer(d *typeset.Doc, who meeting.PersonID, given bool) {
 	if !given {
 		for _, option := range o.Voting.Plan.Poll.Options {
 			d.Checkbox(sanitize(o.translatePhrase(option.LabelPhrase())), false)
@@ -162,7 +162,7 @@ func remarkTitle(option poll.Option) string {
 }
 
 // drawRemark prints a remark line by line.
-func (o Opinion) drawRemark(d *typeset.Doc, title, remark string) {
+func (o WrittenOpinionReport) drawRemark(d *typeset.Doc, title, remark string) {
 	first := title + ": "
 	for line := range strings.Lines(remark) {
 		if text := sanitize(line); text != "" {
@@ -173,19 +173,19 @@ func (o Opinion) drawRemark(d *typeset.Doc, title, remark string) {
 }
 
 // drawSignature prints place, date and signature together on one page.
-func (o Opinion) drawSignature(d *typeset.Doc, who meeting.PersonID) {
+func (o WrittenOpinionReport) drawSignature(d *typeset.Doc, who meeting.PersonID) {
 	at, given := o.Times[who]
 	if given {
 		d.Paragraph("Ý kiến được gửi qua hệ thống phòng họp lúc "+o.formatDateTime(at)+".", typeset.ParagraphStyle{Style: "I", Indent: 12.7})
 		at = at.In(o.Zone)
 	}
-	d.Space(2)
-	d.PlaceAndDate(townName(o.Room, o.Place), at)
-	d.SignRight(typeset.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Note: "(Ký, ghi rõ họ tên)", Name: sanitize(o.name(who))})
+	d.AddVerticalSpace(2)
+	d.DrawPlaceAndDate(townName(o.Room, o.Place), at)
+	d.DrawSignatureOnRight(typeset.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Note: "(Ký, ghi rõ họ tên)", Name: sanitize(o.name(who))})
 }
 
 // Summary writes the table of all opinions. It returns ErrNoResult before the vote is counted.
-func (o Opinion) Summary(w io.Writer) error {
+func (o WrittenOpinionReport) Summary(w io.Writer) error {
 	if !o.isWrittenOpinion() {
 		return ErrNoOpinion
 	}
@@ -201,15 +201,15 @@ func (o Opinion) Summary(w io.Writer) error {
 	o.drawSubject(d)
 	d.Text("Gửi lấy ý kiến: " + o.formatDateTime(o.Voting.Opened) + ". Kết thúc: " + o.formatDateTime(o.Voting.Closed) + ".")
 	d.Text(o.countsSentence())
-	d.Paragraph(sanitize(o.sentence(o.Result))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
+	d.Paragraph(sanitize(o.resultSentence(o.Result))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
 	d.Text(sanitize(o.translatePhrase(o.Result.Rule.SourcePhrase())) + ".")
-	for _, text := range o.corrections() {
+	for _, text := range o.correctionTexts() {
 		d.Text(sanitize(text))
 	}
 	if o.Voting.Choices.Len() > 0 {
 		o.drawTable(d)
 	}
-	d.SignPair(typeset.Signature{Lines: []string{"NGƯỜI TỔNG HỢP"}, Name: sanitize(o.Secretary.Name)}, typeset.Signature{Lines: []string{"CHỦ TỌA"}, Name: sanitize(o.Presiding.Name)})
+	d.DrawTwoSignatures(typeset.Signature{Lines: []string{"NGƯỜI TỔNG HỢP"}, Name: sanitize(o.Secretary.Name)}, typeset.Signature{Lines: []string{"CHỦ TỌA"}, Name: sanitize(o.Presiding.Name)})
 	if err := d.Write(w); err != nil {
 		return fmt.Errorf("opinion summary: %w", err)
 	}
@@ -217,7 +217,7 @@ func (o Opinion) Summary(w io.Writer) error {
 }
 
 // countsSentence states how many people were asked, answered and chose each option.
-func (o Opinion) countsSentence() string {
+func (o WrittenOpinionReport) countsSentence() string {
 	r := o.Result
 	parts := []string{fmt.Sprintf("Số phiếu gửi đi: %d. Số phiếu nhận về: %d, trong đó", r.Voters, r.Cast)}
 	for i, l := range o.resultRows() {
@@ -232,7 +232,7 @@ func (o Opinion) countsSentence() string {
 
 // drawTable prints a table with one row for each person who was asked for an opinion. The last column is left blank, so
 // that a response to each opinion can be written there.
-func (o Opinion) drawTable(d *typeset.Doc) {
+func (o WrittenOpinionReport) drawTable(d *typeset.Doc) {
 	all := o.respondents()
 	rows := make([]typeset.Row, len(all))
 	for i, who := range all {

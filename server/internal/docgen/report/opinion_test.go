@@ -14,15 +14,15 @@ import (
 )
 
 // sampleOpinion has 19 members, two of whom have not answered.
-func sampleOpinion(t *testing.T) Opinion {
-	v := sampleVote(t, poll.NamedAfterResult, 12, 3, 2)
+func sampleOpinion(t *testing.T) WrittenOpinionReport {
+	v := sampleVote(t, poll.NamesShownAfterResult, 12, 3, 2)
 	v.Room, v.Place = "Ủy ban nhân dân thành phố Hải Lam", "Phòng họp số 1"
-	plan, _ := meeting.VoteTemplate(meeting.TemplateOpinion)
+	plan, _ := meeting.VoteTemplate(meeting.TemplateWrittenOpinions)
 	plan.Question = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc của Ủy ban nhân dân thành phố"
 	v.Voting.Plan, v.Voting.Roll.Absent = plan, nil
 	v.Voting.Deadline = v.Voting.Opened.Add(72 * time.Hour)
-	o := Opinion{Vote: v, Document: "Dự thảo Quyết định", Times: map[meeting.PersonID]time.Time{}}
-	for i, id := range o.openVoters() {
+	o := WrittenOpinionReport{Vote: v, Document: "Dự thảo Quyết định", Times: map[meeting.PersonID]time.Time{}}
+	for i, id := range o.votersWithPublicBallots() {
 		b := o.ballot(id)
 		switch b.Marks[0] {
 		case 1:

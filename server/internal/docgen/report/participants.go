@@ -13,19 +13,19 @@ type listEntry struct{ id, text string }
 
 // attendancePart lists the members present, the members absent, the stand-ins and the guests of a sitting. The minutes
 // of a restricted item list only its audience, and give no totals.
-func (s MeetingData) attendancePart(sitting record.Sitting) decree30.Part {
-	out := decree30.Part{ID: "present"}
+func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup {
+	out := decree30.BlockGroup{ID: "present"}
 	if sitting.Number > 1 {
 		out.ID = fmt.Sprint("present ", sitting.Number)
 	}
 	if len(s.Meeting.Sittings) > 1 {
-		out.Blocks = append(out.Blocks, decree30.Part{ID: "sitting", Blocks: []decree30.Block{decree30.Heading{Text: fmt.Sprint("Buổi ", sitting.Number), Level: 2}}})
+		out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "sitting", Blocks: []decree30.Block{decree30.Heading{Text: fmt.Sprint("Buổi ", sitting.Number), Level: 2}}})
 	}
 	members, absent, standIns, others := s.attendeeLists(sitting)
 	count := fmt.Sprintf("%d/%d", sitting.MembersAttending, sitting.MemberCount)
 	if item, _ := s.Meeting.Item(s.Item); item.Restricted {
 		count = fmt.Sprint(len(members), " (thuộc thành phần của nội dung này)")
-	} else if text := openingText(sitting); text != "" {
+	} else if text := attendanceAtOpeningText(sitting); text != "" {
 		out.Blocks = append(out.Blocks, decree30.Paragraph(text))
 	}
 	for _, list := range []struct {
@@ -48,11 +48,11 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.Part {
 }
 
 func (s MeetingData) attendeeLists(sitting record.Sitting) (members, absent, standIns, others []listEntry) {
-	inAudience := s.inAudience()
+	inAudience := s.nameablePersonFilter()
 	for _, a := range sitting.Attendees {
-		line := listEntry{"person " + string(a.Person), s.listed(a.Participant)}
+		line := listEntry{"person " + string(a.Person), s.capitalizedNameWithHonorific(a.Participant)}
 		if a.StandInFor != "" {
-			line.text += ", dự thay " + s.addressed(a.Represents)
+			line.text += ", dự thay " + s.nameWithHonorific(a.Represents)
 		}
 		if notes := s.attendanceNotes(a); len(notes) > 0 {
 			line.text += " (" + strings.Join(notes, "; ") + ")"
@@ -119,8 +119,9 @@ func phoneNote(a record.Attendee) string {
 	return "dự một phần qua điện thoại"
 }
 
-// openingText states how many members were present at the opening, or returns "" if the body has no members.
-func openingText(sitting record.Sitting) string {
+// attendanceAtOpeningText states how many members were present at the opening, or returns "" if the body has no
+// members.
+func attendanceAtOpeningText(sitting record.Sitting) string {
 	q, verb := sitting.Opening, "có"
 	if q.Members == 0 {
 		return ""

@@ -42,11 +42,11 @@ func (v Vote) Record() (decree30.Document, error) {
 		Left: decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: v.Secretary.Name}, Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: v.Presiding.Name}}
 	out.Body = append(v.contextBlocks(), decree30.Heading{Text: "I. THÀNH PHẦN", Level: 1})
 	out.Body = append(append(out.Body, v.attendanceBlocks()...), decree30.Heading{Text: "II. KẾT QUẢ", Level: 1})
-	out.Body = append(append(out.Body, v.resultBlocks()...), decree30.Text{Runs: []decree30.Run{{Text: v.sentence(v.Result) + ".", Bold: true}}})
+	out.Body = append(append(out.Body, v.resultBlocks()...), decree30.Text{Runs: []decree30.Run{{Text: v.resultSentence(v.Result) + ".", Bold: true}}})
 	if v.Result.NeedsConfirmation && v.Voting.State != meeting.Announced {
 		out.Body = append(out.Body, decree30.Paragraph("Kết quả trên là đề nghị, có hiệu lực khi chủ tọa xác nhận."))
 	}
-	for _, text := range v.corrections() {
+	for _, text := range v.correctionTexts() {
 		out.Body = append(out.Body, decree30.Paragraph(text))
 	}
 	if secret {
@@ -94,7 +94,7 @@ func (v Vote) contextBlocks() []decree30.Block {
 		out = append(out, decree30.Paragraph("Địa điểm: "+v.Place+"."))
 	}
 	return append(out, decree30.Paragraph("Phiên họp: "+v.Meeting+"."), decree30.Paragraph("Nội dung "+v.Number+": "+v.Item+"."),
-		decree30.Paragraph("Hình thức: "+capitalize(v.form())+"."), decree30.Paragraph(v.translatePhrase(v.Result.Rule.SourcePhrase())+"."))
+		decree30.Paragraph("Hình thức: "+capitalize(v.votingMethodText())+"."), decree30.Paragraph(v.translatePhrase(v.Result.Rule.SourcePhrase())+"."))
 }
 
 func sameDay(a, b time.Time) bool { return a.Format(time.DateOnly) == b.Format(time.DateOnly) }
@@ -177,14 +177,14 @@ func (v Vote) percent(n int) string {
 	if base == 0 {
 		return ""
 	}
-	return typeset.Percent(int64(n), int64(base))
+	return typeset.FormatPercent(int64(n), int64(base))
 }
 
-// corrections describes the earlier results that were corrected.
-func (v Vote) corrections() (out []string) {
+// correctionTexts describes the earlier results that were corrected.
+func (v Vote) correctionTexts() (out []string) {
 	for _, c := range v.Voting.Corrections {
 		out = append(out, fmt.Sprintf("Đã đính chính lúc %s, %s. Kết quả công bố trước đó: %s. Lý do: %s.", c.At.In(v.Zone).Format("15 giờ 04"),
-			typeset.LongDate(c.At.In(v.Zone)), v.sentence(c.Result), strings.TrimRight(c.Reason, ". ")))
+			typeset.LongDate(c.At.In(v.Zone)), v.resultSentence(c.Result), strings.TrimRight(c.Reason, ". ")))
 	}
 	return out
 }
@@ -207,7 +207,7 @@ func (v Vote) verificationBlocks() []decree30.Block {
 
 // namedBallotBlocks returns the table that shows how each person voted in a vote that is not secret.
 func (v Vote) namedBallotBlocks() []decree30.Block {
-	all := v.openVoters()
+	all := v.votersWithPublicBallots()
 	if len(all) == 0 {
 		return nil
 	}

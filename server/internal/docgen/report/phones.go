@@ -44,7 +44,7 @@ func replyText(a meeting.RSVP) string {
 		return "Dự họp"
 	case meeting.Absent:
 		return "Vắng mặt"
-	case meeting.StandsIn:
+	case meeting.SendsSubstitute:
 		return "Cử người dự thay: " + withPosition(a.Name, a.Position)
 	}
 	return ""

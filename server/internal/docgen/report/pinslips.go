@@ -55,12 +55,12 @@ func (s PINSlips) PDF(w io.Writer) error {
 }
 
 func (s PINSlips) draw(d *typeset.Doc, p PINSlip, x, y float64) {
-	d.CutLine(x, y, slipWidth, slipHeight)
+	d.DrawCutOutRectangle(x, y, slipWidth, slipHeight)
 	left, wide := x+slipPadding, slipWidth-2*slipPadding
 	top := y + 4
 	line := func(text, style string, size, width float64, limit int) {
 		for _, l := range wrapToWidth(d, text, style, size, width, limit) {
-			d.TextAt(left, top, l, style, size)
+			d.DrawTextAt(left, top, l, style, size)
 			top += typeset.LineHeight(size)
 		}
 	}
@@ -92,7 +92,7 @@ func wrapToWidth(d *typeset.Doc, text, style string, size, width float64, limit 
 	for _, word := range strings.Fields(text) {
 		n := len(lines)
 		switch {
-		case n > 0 && d.Measure(lines[n-1]+" "+word, style, size) <= width:
+		case n > 0 && d.TextWidth(lines[n-1]+" "+word, style, size) <= width:
 			lines[n-1] += " " + word
 		case n == limit:
 			lines[n-1] += " …"

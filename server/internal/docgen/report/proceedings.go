@@ -16,8 +16,8 @@ import (
 
 // itemPart returns the section of the minutes for one agenda item. The item's ID is the name of the section. The
 // details of a restricted item appear only in the separate minutes for that item.
-func (s MeetingData) itemPart(item record.Item) decree30.Part {
-	out := decree30.Part{ID: "item " + string(item.ID)}
+func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
+	out := decree30.BlockGroup{ID: "item " + string(item.ID)}
 	if item.Restricted && s.Item != item.ID {
 		text := "Thành phần hạn chế, ghi biên bản riêng. "
 		if len(item.Sittings)+len(item.Votes()) == 0 && item.Conclusion.Approved == "" {
@@ -29,10 +29,10 @@ func (s MeetingData) itemPart(item record.Item) decree30.Part {
 	}
 	out.Blocks = []decree30.Block{decree30.Heading{Text: "Nội dung " + item.Number + ". " + item.Title, Level: 2}}
 	if item.Reporter.Name != "" {
-		out.Blocks = append(out.Blocks, decree30.Paragraph("Trình bày: "+s.listed(item.Reporter)+"."))
+		out.Blocks = append(out.Blocks, decree30.Paragraph("Trình bày: "+s.capitalizedNameWithHonorific(item.Reporter)+"."))
 	}
 	entries := item.Entries
-	if last := lastChange(item); last >= 0 { // it follows the conclusion
+	if last := indexOfPostponementOrWithdrawal(item); last >= 0 { // it follows the conclusion
 		entries = slices.Delete(slices.Clone(entries), last, last+1)
 	}
 	out.Blocks = append(out.Blocks, s.entryBlocks(entries)...)
@@ -40,9 +40,9 @@ func (s MeetingData) itemPart(item record.Item) decree30.Part {
 	if len(conclusion) == 0 && len(item.Sittings) > 0 && (item.Outcome == record.Finished || item.Outcome == record.Unfinished) {
 		conclusion = []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: "Kết luận của chủ tọa:", Bold: true}}}, decree30.BlankLines(2)}
 	}
-	out.Blocks = append(out.Blocks, decree30.Part{ID: "concluded", Blocks: conclusion})
-	if last := lastChange(item); last > 0 && len(s.Meeting.Sittings) > 1 && item.Entries[last].Sitting != item.Entries[last-1].Sitting {
-		out.Blocks = append(out.Blocks, decree30.Part{ID: "outcome sitting", Blocks: []decree30.Block{sittingLine(item.Entries[last].Sitting)}})
+	out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "concluded", Blocks: conclusion})
+	if last := indexOfPostponementOrWithdrawal(item); last > 0 && len(s.Meeting.Sittings) > 1 && item.Entries[last].Sitting != item.Entries[last-1].Sitting {
+		out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "outcome sitting", Blocks: []decree30.Block{sittingLine(item.Entries[last].Sitting)}})
 	}
 	if text := outcomeText(item); text != "" {
 		out.Blocks = append(out.Blocks, paragraphPart("outcome", text))
@@ -50,9 +50,9 @@ func (s MeetingData) itemPart(item record.Item) decree30.Part {
 	return out
 }
 
-// lastChange returns the index of the entry in the item's record that postponed or withdrew the agenda item. It returns
-// -1 if there is no such entry.
-func lastChange(item record.Item) int {
+// indexOfPostponementOrWithdrawal returns the index of the entry in the item's record that postponed or withdrew the
+// agenda item. It returns -1 if there is no such entry.
+func indexOfPostponementOrWithdrawal(item record.Item) int {
 	for i, e := range slices.Backward(item.Entries) {
 		if e.Change != nil && (item.Outcome == record.Postponed || item.Outcome == record.Withdrawn) {
 			return i
@@ -75,7 +75,7 @@ func outcomeText(item record.Item) string {
 		change.To = meeting.Withdrawn
 	case record.Postponed:
 	}
-	if last := lastChange(item); last >= 0 {
+	if last := indexOfPostponementOrWithdrawal(item); last >= 0 {
 		change = *item.Entries[last].Change
 	}
 	return changeText(change)
@@ -109,7 +109,7 @@ func (s MeetingData) entryBlocks(entries []record.Entry) (out []decree30.Block) 
 			id += "+"
 		}
 		used[id] = true
-		out = append(out, decree30.Part{ID: id, Blocks: blocks})
+		out = append(out, decree30.BlockGroup{ID: id, Blocks: blocks})
 	}
 	for _, e := range entries {
 		isLateNote := e.Sitting == 0 && e.Speech != nil // written up after the sitting that it is about
@@ -142,7 +142,7 @@ func sittingLine(number int) decree30.Block {
 }
 
 func (s MeetingData) speechBlocks(speech record.Speech) []decree30.Block {
-	intro, verb := "- "+s.listed(speech.Speaker), " phát biểu"
+	intro, verb := "- "+s.capitalizedNameWithHonorific(speech.Speaker), " phát biểu"
 	if speech.IsAnswer {
 		verb = " trả lời"
 	}
@@ -172,9 +172,9 @@ func punctuate(text string) string {
 }
 
 func (s MeetingData) questionText(q record.Question) string {
-	text := fmt.Sprintf("- %s chất vấn %s: “%s”.", s.listed(q.Asker), s.addressed(q.Addressee), q.Text)
+	text := fmt.Sprintf("- %s chất vấn %s: “%s”.", s.capitalizedNameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
 	if q.AskedEarlier {
-		text = fmt.Sprintf("- Chất vấn đã nêu trước buổi này của %s đối với %s: “%s”.", s.addressed(q.Asker), s.addressed(q.Addressee), q.Text)
+		text = fmt.Sprintf("- Chất vấn đã nêu trước buổi này của %s đối với %s: “%s”.", s.nameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
 	}
 	if q.Answered {
 		return text + " Câu hỏi được trả lời tại buổi họp."
@@ -186,13 +186,13 @@ func (s MeetingData) questionText(q record.Question) string {
 func (s MeetingData) conclusionBlocks(c record.Conclusion) (out []decree30.Block) {
 	add := func(id, label, text string) {
 		heading := decree30.Text{Runs: []decree30.Run{{Text: label + ":", Bold: true}}}
-		out = append(append(out, decree30.Part{ID: id, Blocks: []decree30.Block{heading}}), decree30.Paragraphs(text)...)
+		out = append(append(out, decree30.BlockGroup{ID: id, Blocks: []decree30.Block{heading}}), decree30.Paragraphs(text)...)
 	}
 	switch {
 	case c.ConfirmedBy.Name != "":
-		add("label", "Kết luận (do "+s.addressed(c.ConfirmedBy)+" xác nhận khi không liên lạc được với chủ tọa)", c.Approved)
+		add("label", "Kết luận (do "+s.nameWithHonorific(c.ConfirmedBy)+" xác nhận khi không liên lạc được với chủ tọa)", c.Approved)
 	case c.Approved != "":
-		add("label", "Kết luận của "+s.addressed(c.Chair), c.Approved)
+		add("label", "Kết luận của "+s.nameWithHonorific(c.Chair), c.Approved)
 	}
 	switch {
 	case c.Draft != "" && c.Approved != "":
@@ -203,9 +203,9 @@ func (s MeetingData) conclusionBlocks(c record.Conclusion) (out []decree30.Block
 	return out
 }
 
-// wording returns a Vote that produces the text about v. The minutes thus describe the vote in the same words as the
-// vote's separate record does.
-func (s MeetingData) wording(v record.Vote) Vote {
+// voteReportFor returns a Vote that produces the text about v. The minutes thus describe the vote in the same words as
+// the vote's separate record does.
+func (s MeetingData) voteReportFor(v record.Vote) Vote {
 	return Vote{Voting: v.Voting, Result: v.Result, Zone: s.Zone, Translate: s.Translate}
 }
 
@@ -228,8 +228,8 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	if v.State == meeting.Cancelled {
 		return []decree30.Block{decree30.Paragraph(voteIntro(v) + " Đã hủy, không có kết quả." + reasonText(v.Reason))}
 	}
-	w := s.wording(v)
-	how := "Hình thức: " + w.form()
+	w := s.voteReportFor(v)
+	how := "Hình thức: " + w.votingMethodText()
 	if v.Plan.InAdvance {
 		how = "Thời gian: từ " + s.formatDateTime(v.Opened) + " đến " + s.formatEnd(v.Opened, v.Closed)
 	}
@@ -238,8 +238,8 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	if len(v.Plan.Poll.Grades) > 0 {
 		out = append(out, gradesTable(w))
 	}
-	out = append(out, decree30.Text{Runs: []decree30.Run{{Text: w.sentence(v.Result) + ".", Bold: true}}})
-	for _, text := range w.corrections() {
+	out = append(out, decree30.Text{Runs: []decree30.Run{{Text: w.resultSentence(v.Result) + ".", Bold: true}}})
+	for _, text := range w.correctionTexts() {
 		out = append(out, decree30.Paragraph(text))
 	}
 	if len(v.FoundAbsent) > 0 {
@@ -252,7 +252,7 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 }
 
 func (s MeetingData) voteCounts(v record.Vote) []string {
-	w, r := s.wording(v), v.Result
+	w, r := s.voteReportFor(v), v.Result
 	counts := []string{"tổng số thành viên " + formatCount(r.Members)}
 	present := "có mặt khi biểu quyết"
 	if item, _ := s.Meeting.Item(s.Item); item.Restricted { // the figure includes members outside the audience

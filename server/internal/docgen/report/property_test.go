@@ -24,11 +24,11 @@ import (
 type randomMeeting struct {
 	*meetingScript
 	rt *rapid.T
-	// actors has one set of names per sitting. Each set contains the people who presided, spoke or voted in that
-	// sitting.
-	actors []map[string]bool
-	// endedSittings holds what the documents said about each sitting when it ended.
-	endedSittings []string
+	// activePeopleBySitting has one set of names per sitting. Each set contains the people who presided, spoke or
+	// voted in that sitting.
+	activePeopleBySitting []map[string]bool
+	// endedSittingTexts holds what the documents said about each sitting when it ended.
+	endedSittingTexts []string
 }
 
 func pick[T any](m *randomMeeting, from ...T) T { return rapid.SampledFrom(from).Draw(m.rt, "pick") }
@@ -42,8 +42,8 @@ func (m *randomMeeting) uniqueText(kind string) string {
 	return fmt.Sprintf("%s-%d-x", kind, len(m.events))
 }
 
-func (m *randomMeeting) noteActor(who meeting.PersonID) {
-	m.actors[len(m.actors)-1][m.state.People[who].Name] = true
+func (m *randomMeeting) recordActivePerson(who meeting.PersonID) {
+	m.activePeopleBySitting[len(m.activePeopleBySitting)-1][m.state.People[who].Name] = true
 }
 
 func (m *randomMeeting) step() {
@@ -54,46 +54,46 @@ func (m *randomMeeting) step() {
 		m.openOrEndSitting()
 	case "presence":
 		people := []meeting.PersonID{person.Person, m.anyMember().Person}[:pick(m, 1, 2)]
-		_ = m.try(secretary, meeting.RecordPresence{People: people, As: pick(m, attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.Phone)})
+		_ = m.tryCommand(secretary, meeting.RecordPresence{People: people, As: pick(m, attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.AttendsByPhone)})
 	case "people":
 		if person.Order > 2 {
 			person.Member, person.Position = pick(m, true, true, false), pick(m, "Ủy viên", "Trưởng phòng")
-			_ = m.try(secretary, pick[meeting.Command](m, meeting.SetParticipant{Participant: person}, meeting.RemoveParticipant{Person: person.Person},
+			_ = m.tryCommand(secretary, pick[meeting.Command](m, meeting.SetParticipant{Participant: person}, meeting.RemoveParticipant{Person: person.Person},
 				meeting.GiveRSVP{Person: person.Person, Reply: meeting.Absent, Reason: "private-reason"}))
 		}
 	case "chair":
-		if to := pick(m, chairman, deputy); to != chair && m.try(chair, meeting.PassChair{To: to}) == nil {
-			m.noteActor(to)
+		if to := pick(m, chairman, deputy); to != chair && m.tryCommand(chair, meeting.PassChair{To: to}) == nil {
+			m.recordActivePerson(to)
 		}
 	case "item":
-		_ = m.try(chair, setItem(item, pick(m, meeting.Running, meeting.Running, meeting.Running, meeting.Done, meeting.Postponed, meeting.Withdrawn, meeting.Waiting)))
+		_ = m.tryCommand(chair, setItem(item, pick(m, meeting.Running, meeting.Running, meeting.Running, meeting.Done, meeting.Postponed, meeting.Withdrawn, meeting.Waiting)))
 	case "speech":
-		if m.state.Contents[m.state.Current].Floor.Speech.Person != person.Person && m.try(chair, meeting.GiveFloor{Item: m.state.Current, To: person.Person}) == nil {
-			m.noteActor(person.Person)
+		if m.state.Contents[m.state.Current].Floor.Speech.Person != person.Person && m.tryCommand(chair, meeting.GiveFloor{Item: m.state.Current, To: person.Person}) == nil {
+			m.recordActivePerson(person.Person)
 			m.note(m.uniqueText("note"))
 		}
 	case "question":
 		id := floor.QuestionID(m.uniqueText("question"))
-		_ = m.try(person.Person, meeting.AskQuestion{Item: m.state.Current, Question: id, To: m.anyMember().Person, Text: string(id)})
-		_ = m.try(pick(m, chair, guest), meeting.CallQuestion{Item: m.state.Current, Question: id})
+		_ = m.tryCommand(person.Person, meeting.AskQuestion{Item: m.state.Current, Question: id, To: m.anyMember().Person, Text: string(id)})
+		_ = m.tryCommand(pick(m, chair, guest), meeting.CallQuestion{Item: m.state.Current, Question: id})
 	case "vote":
 		m.holdVote(pick(m, item, m.state.Current, m.state.Current))
 	case "conclusion":
-		_ = m.try(secretary, meeting.RecordConclusion{Item: item, Text: m.uniqueText("conclusion")})
-		_ = m.try(pick(m, chair, guest), meeting.ApproveConclusion{Item: item, Number: len(m.state.Contents[item].Conclusions)})
+		_ = m.tryCommand(secretary, meeting.RecordConclusion{Item: item, Text: m.uniqueText("conclusion")})
+		_ = m.tryCommand(pick(m, chair, guest), meeting.ApproveConclusion{Item: item, Number: len(m.state.Contents[item].Conclusions)})
 	}
 }
 
 func (m *randomMeeting) openOrEndSitting() {
 	if m.state.Phase == meeting.Open {
-		m.must(m.state.Presiding, meeting.EndSitting{})
-		m.endedSittings = append(m.endedSittings, m.aboutSitting(len(m.state.Sittings)))
+		m.mustExecute(m.state.Presiding, meeting.EndSitting{})
+		m.endedSittingTexts = append(m.endedSittingTexts, m.documentTextAboutSitting(len(m.state.Sittings)))
 		m.now = m.now.Add(20 * time.Hour)
 		return
 	}
-	m.must(pick(m, chairman, deputy), openSitting())
-	m.actors = append(m.actors, map[string]bool{})
-	m.noteActor(m.state.Presiding)
+	m.mustExecute(pick(m, chairman, deputy), openSitting())
+	m.activePeopleBySitting = append(m.activePeopleBySitting, map[string]bool{})
+	m.recordActivePerson(m.state.Presiding)
 }
 
 // holdVote runs a vote made from a random template, by ballots or by show of hands. It then announces the result or
@@ -113,26 +113,27 @@ func (m *randomMeeting) holdVote(item meeting.ItemID) {
 		if plan.Poll.Method == poll.Grade {
 			figures.Counts, figures.Grades = nil, [][]int{{3, 1, 1}, {0, 1, 4}}
 		}
-		_ = m.try(chair, meeting.EnterManualTally{Item: item, Vote: id, Absent: absent, Figures: figures})
-	} else if m.try(chair, meeting.OpenVote{Item: item, Vote: id, Absent: absent}) == nil {
+		_ = m.tryCommand(chair, meeting.EnterManualTally{Item: item, Vote: id, Absent: absent, Figures: figures})
+	} else if m.tryCommand(chair, meeting.OpenVote{Item: item, Vote: id, Absent: absent}) == nil {
 		for _, who := range slices.Sorted(maps.Keys(m.state.People)) {
 			ballot := poll.Ballot{Marks: []int{pick(m, 0, 0, 0, 1, -1)}} // -1 is refused, so that person does not vote
-			if m.try(who, meeting.CastVote{Item: item, Vote: id, Ballot: ballot}) == nil && !plan.InAdvance && who != secretary {
-				m.noteActor(who)
+			if m.tryCommand(who, meeting.CastVote{Item: item, Vote: id, Ballot: ballot}) == nil && !plan.InAdvance && who != secretary {
+				m.recordActivePerson(who)
 			}
 		}
-		m.must(chair, meeting.CloseVote{Item: item, Vote: id})
+		m.mustExecute(chair, meeting.CloseVote{Item: item, Vote: id})
 	}
-	_ = m.try(chair, pick[meeting.Command](m, meeting.AnnounceVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id}, meeting.RemindInvited{}))
-	_ = m.try(chair, meeting.CancelVote{Item: item, Vote: id, Reason: "Nhầm"})
+	_ = m.tryCommand(chair, pick[meeting.Command](m, meeting.AnnounceVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id}, meeting.RemindInvited{}))
+	_ = m.tryCommand(chair, meeting.CancelVote{Item: item, Vote: id, Reason: "Nhầm"})
 }
 
-// aboutSitting returns what the minutes, the notice and the attendance list say about a sitting, apart from its number.
-func (m *randomMeeting) aboutSitting(number int) string {
+// documentTextAboutSitting returns what the minutes, the notice and the attendance list say about a sitting, apart
+// from its number.
+func (m *randomMeeting) documentTextAboutSitting(number int) string {
 	data := m.data()
 	sitting := data.Meeting.Sittings[number-1]
 	data.Meeting.Sittings = data.Meeting.Sittings[:1]
-	text := fmt.Sprintln(data.attendancePart(sitting), data.noticeOpening(sitting), plainText(data.Attendance(sitting).Document()))
+	text := fmt.Sprintln(data.attendancePart(sitting), data.noticeIntroText(sitting), plainText(data.Attendance(sitting).Document()))
 	for _, item := range data.Meeting.Items {
 		for _, e := range item.Entries {
 			if e.Sitting == number {
@@ -148,18 +149,18 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		m := &randomMeeting{meetingScript: newCommune(rt), rt: rt}
 		m.translate = func() func(string, ...any) string { return translate }
-		m.must(secretary, meeting.EnableQuestions{On: true}, meeting.AddItem{ID: "staff", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "restricted-title"},
+		m.mustExecute(secretary, meeting.EnableQuestions{On: true}, meeting.AddItem{ID: "staff", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "restricted-title"},
 			Restricted: true, Audience: []meeting.PersonID{secretary, chairman, deputy, "m3"}})
 		m.at(24, 7, 50).checkIn(sevenMembers[pick(m, 0, 1, 4):]...)
 		m.openOrEndSitting()
 		for range pick(m, 60, 20, 100) {
 			m.step()
 		}
-		documents := m.documents()
+		documents := m.documentTextsByKind()
 		m.checkAttendance(documents)
 		m.checkItems(documents)
-		for i, before := range m.endedSittings {
-			if now := m.aboutSitting(i + 1); now != before {
+		for i, before := range m.endedSittingTexts {
+			if now := m.documentTextAboutSitting(i + 1); now != before {
 				rt.Fatalf("sitting %d changed from\n%s\nto\n%s", i+1, before, now)
 			}
 		}
@@ -177,7 +178,7 @@ var (
 func (m *randomMeeting) checkAttendance(documents map[string]string) {
 	minutes, _, _ := strings.Cut(documents["minutes"], "II. CHƯƠNG TRÌNH")
 	sections := sittingHeading.Split(minutes, -1)
-	sections = sections[len(sections)-len(m.actors):]
+	sections = sections[len(sections)-len(m.activePeopleBySitting):]
 	data, inNotice := m.data(), attendingRatio.FindAllStringSubmatch(documents["notice"], -1)
 	for i, section := range sections {
 		lists := map[string]string{}
@@ -192,7 +193,7 @@ func (m *randomMeeting) checkAttendance(documents map[string]string) {
 				m.t.Fatalf("sitting %d: a document says %q, but the lists give %v:\n%s", i+1, got[0], want, section)
 			}
 		}
-		for name := range m.actors[i] {
+		for name := range m.activePeopleBySitting[i] {
 			if strings.Contains(lists["Thành viên vắng mặt"], name) || !strings.Contains(section, name) {
 				m.t.Fatalf("sitting %d: %s acted but is not listed as attending:\n%s", i+1, name, section)
 			}
@@ -254,13 +255,13 @@ func BenchmarkMinutesOfLargeMeeting(b *testing.B) {
 	s := newCommune(b).open(sevenMembers...)
 	for n := 0; len(s.events) < 20_000; n++ {
 		item := meeting.ItemID(fmt.Sprint("item", n))
-		s.must(secretary, meeting.AddItem{ID: item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Báo cáo chuyên đề"}})
-		s.must(chairman, setItem(item, meeting.Running))
+		s.mustExecute(secretary, meeting.AddItem{ID: item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Báo cáo chuyên đề"}})
+		s.mustExecute(chairman, setItem(item, meeting.Running))
 		for i := range 50 {
 			who := sevenMembers[i%7]
-			s.must(who, meeting.RequestFloor{Item: item, Type: floor.NewPoint})
-			s.must(chairman, meeting.GiveFloor{Item: item, To: who})
-			s.must(secretary, meeting.TakeNote{Item: item, Note: secretariat.NoteID(fmt.Sprint("n", len(s.events))), Text: "Đề nghị làm rõ nguồn vốn"})
+			s.mustExecute(who, meeting.RequestFloor{Item: item, Type: floor.NewPoint})
+			s.mustExecute(chairman, meeting.GiveFloor{Item: item, To: who})
+			s.mustExecute(secretary, meeting.TakeNote{Item: item, Note: secretariat.NoteID(fmt.Sprint("n", len(s.events))), Text: "Đề nghị làm rõ nguồn vốn"})
 		}
 		s.vote(item, "v", meeting.TemplateResolution, "Thông qua báo cáo chuyên đề", "0000011")
 	}

@@ -44,11 +44,13 @@ type Vote struct {
 
 func (v Vote) translatePhrase(p poll.Phrase) string { return p.Render(v.Translate) }
 
-// sentence describes r, a current or earlier result of the vote, as a sentence without a full stop.
-func (v Vote) sentence(r poll.Result) string { return v.translatePhrase(v.Voting.VerdictSentence(r)) }
+// resultSentence describes r, a current or earlier result of the vote, as a sentence without a full stop.
+func (v Vote) resultSentence(r poll.Result) string {
+	return v.translatePhrase(v.Voting.VerdictSentence(r))
+}
 
-// form describes how the vote was held, starting in lower case.
-func (v Vote) form() string {
+// votingMethodText describes how the vote was held, starting in lower case.
+func (v Vote) votingMethodText() string {
 	mode := v.Voting.Plan.Poll.Mode
 	switch {
 	case v.Voting.Plan.InAdvance && mode == poll.Secret:
@@ -81,8 +83,8 @@ func (v Vote) byPrecedence(who []meeting.PersonID) []meeting.PersonID {
 	return out
 }
 
-// openVoters returns the people whose ballots are not secret and may be shown.
-func (v Vote) openVoters() []meeting.PersonID {
+// votersWithPublicBallots returns the people whose ballots are not secret and may be shown.
+func (v Vote) votersWithPublicBallots() []meeting.PersonID {
 	out := make([]meeting.PersonID, 0, v.Voting.Choices.Len())
 	for who := range v.Voting.Choices.All() {
 		out = append(out, who)
@@ -152,7 +154,7 @@ func (v Vote) CSV(w io.Writer) error {
 	}
 	r := v.Result
 	row(v.Translate("vote.title"), v.Voting.Plan.Question)
-	row(v.Translate("vote.paper.result"), v.sentence(r))
+	row(v.Translate("vote.paper.result"), v.resultSentence(r))
 	row(v.Translate("vote.paper.members"), strconv.Itoa(r.Members))
 	if !v.Voting.Plan.InAdvance { // nobody is present or absent in a written poll
 		row(v.Translate("vote.paper.present"), strconv.Itoa(r.Present))
@@ -181,7 +183,7 @@ func (v Vote) CSV(w io.Writer) error {
 		}
 		row(append(cells, l.note)...)
 	}
-	if all := v.openVoters(); len(all) > 0 {
+	if all := v.votersWithPublicBallots(); len(all) > 0 {
 		row("")
 		row(v.Translate("vote.paper.name"), v.Translate("vote.paper.position"), v.Translate("vote.paper.choice"), v.Translate("vote.remark_of"))
 		for _, who := range all {
@@ -213,7 +215,7 @@ type VoteExport struct {
 	State    meeting.VoteState                `json:"state"`
 	Opened   time.Time                        `json:"opened,omitzero"`
 	Closed   time.Time                        `json:"closed,omitzero"`
-	Roll     poll.Roll                        `json:"roll"`
+	Roll     poll.VoterRoll                   `json:"roll"`
 	Names    map[meeting.PersonID]string      `json:"names"`
 	Taken    []meeting.PersonID               `json:"taken"`
 	Choices  map[meeting.PersonID]poll.Ballot `json:"choices,omitempty"`
@@ -221,7 +223,7 @@ type VoteExport struct {
 	Sentence string                           `json:"sentence"`
 	Digest   string                           `json:"digest,omitempty"`
 	// Corrected holds the earlier results that were corrected.
-	Corrected []meeting.Correction `json:"corrected,omitempty"`
+	Corrected []meeting.ResultCorrection `json:"corrected,omitempty"`
 }
 
 // JSON writes the vote as a VoteExport.
@@ -232,7 +234,7 @@ func (v Vote) JSON(w io.Writer) error {
 	x := v.Voting
 	out := VoteExport{Meeting: v.Meeting, Item: v.Item, Question: x.Plan.Question, Poll: x.Plan.Poll, State: x.State, Opened: x.Opened, Closed: x.Closed,
 		Roll: x.Roll, Names: map[meeting.PersonID]string{}, Taken: x.Voted.List(), Choices: x.Choices.Map(), Result: v.Result,
-		Sentence: v.sentence(v.Result), Digest: v.Digest, Corrected: x.Corrections}
+		Sentence: v.resultSentence(v.Result), Digest: v.Digest, Corrected: x.Corrections}
 	for _, list := range [][]meeting.PersonID{x.Roll.Members, x.Roll.Voters, x.Roll.Late} {
 		for _, who := range list {
 			out.Names[who] = v.name(who)

@@ -49,7 +49,7 @@ var sevenMembers = []meeting.PersonID{"m1", "m2", "m3", "m4", "m5", "m6", "m7"}
 func newScript(t testingT) *meetingScript {
 	s := &meetingScript{t: t, translate: sync.OnceValue(func() func(string, ...any) string { return vietnameseTranslator(t) })}
 	s.now = time.Date(2026, 11, 23, 8, 0, 0, 0, workday.VietnamTimeZone).UTC()
-	s.must(secretary, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Starts: s.now.Add(24 * time.Hour)},
+	s.mustExecute(secretary, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Starts: s.now.Add(24 * time.Hour)},
 		Creator: meeting.Participant{Name: "Đỗ Thị Lan", Position: "Chuyên viên", Order: 20}})
 	return s
 }
@@ -63,9 +63,9 @@ func newCommune(t testingT) *meetingScript {
 		s.add(numberedMember(n))
 	}
 	s.add(meeting.Participant{Person: guest, Name: "Vũ Thị Mời", Position: "Trưởng thôn", Order: 30, Roles: []meeting.Role{meeting.Guest}})
-	s.must(secretary, meeting.AddItem{ID: "fee", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Đề án thu phí đỗ xe", Reporter: "m3"}})
-	s.must(secretary, meeting.AddItem{ID: "road", Type: meeting.ItemDiscussion, Details: meeting.ItemDetails{Title: "Đường liên thôn", Reporter: "m4"}, Audience: []meeting.PersonID{guest}})
-	s.must(secretary, meeting.Publish{})
+	s.mustExecute(secretary, meeting.AddItem{ID: "fee", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Đề án thu phí đỗ xe", Reporter: "m3"}})
+	s.mustExecute(secretary, meeting.AddItem{ID: "road", Type: meeting.ItemDiscussion, Details: meeting.ItemDetails{Title: "Đường liên thôn", Reporter: "m4"}, Audience: []meeting.PersonID{guest}})
+	s.mustExecute(secretary, meeting.Publish{})
 	return s
 }
 
@@ -73,8 +73,8 @@ func numberedMember(n int) meeting.Participant {
 	return meeting.Participant{Person: meeting.PersonID(fmt.Sprint("m", n)), Name: fmt.Sprintf("Lê Văn %c.", 'A'+n), Position: "Ủy viên", Order: n, Member: true}
 }
 
-// try advances the script's clock by one second, executes a command and returns its error.
-func (s *meetingScript) try(who meeting.PersonID, c meeting.Command) error {
+// tryCommand advances the script's clock by one second, executes a command and returns its error.
+func (s *meetingScript) tryCommand(who meeting.PersonID, c meeting.Command) error {
 	s.now = s.now.Add(time.Second)
 	events, err := meeting.Decide(s.state, meeting.Actor{Person: who, IsAdmin: who == secretary, IsServer: who == ""}, c, s.now)
 	for _, e := range events {
@@ -84,10 +84,10 @@ func (s *meetingScript) try(who meeting.PersonID, c meeting.Command) error {
 	return err
 }
 
-func (s *meetingScript) must(who meeting.PersonID, commands ...meeting.Command) {
+func (s *meetingScript) mustExecute(who meeting.PersonID, commands ...meeting.Command) {
 	s.t.Helper()
 	for _, c := range commands {
-		if err := s.try(who, c); err != nil {
+		if err := s.tryCommand(who, c); err != nil {
 			s.t.Fatalf("%s gives %+v: %v", who, c, err)
 		}
 	}
@@ -100,17 +100,17 @@ func (s *meetingScript) at(day, hour, minute int) *meetingScript {
 }
 
 func (s *meetingScript) add(p meeting.Participant) {
-	s.must(secretary, meeting.SetParticipant{Participant: p})
+	s.mustExecute(secretary, meeting.SetParticipant{Participant: p})
 }
 
 func (s *meetingScript) checkIn(people ...meeting.PersonID) {
 	for _, who := range people {
-		s.must(who, meeting.RecordPresence{As: attendance.Present})
+		s.mustExecute(who, meeting.RecordPresence{As: attendance.Present})
 	}
 }
 
-func (s *meetingScript) mark(as attendance.Presence, people ...meeting.PersonID) {
-	s.must(secretary, meeting.RecordPresence{People: people, As: as})
+func (s *meetingScript) recordPresence(as attendance.Presence, people ...meeting.PersonID) {
+	s.mustExecute(secretary, meeting.RecordPresence{People: people, As: as})
 }
 
 func openSitting() meeting.OpenSitting { return meeting.OpenSitting{Rule: poll.SittingQuorumRule(nil)} }
@@ -118,7 +118,7 @@ func openSitting() meeting.OpenSitting { return meeting.OpenSitting{Rule: poll.S
 // open checks the people in before 08:00 on 24 November, opens the sitting and starts the item "fee".
 func (s *meetingScript) open(present ...meeting.PersonID) *meetingScript {
 	s.at(24, 7, 50).checkIn(present...)
-	s.at(24, 8, 0).must(chairman, openSitting(), setItem("fee", meeting.Running))
+	s.at(24, 8, 0).mustExecute(chairman, openSitting(), setItem("fee", meeting.Running))
 	return s
 }
 
@@ -127,13 +127,13 @@ func setItem(id meeting.ItemID, to meeting.ItemState) meeting.SetItemState {
 }
 
 func (s *meetingScript) note(text string) {
-	s.must(secretary, meeting.TakeNote{Item: s.state.Current, Note: secretariat.NoteID(fmt.Sprint("n", len(s.events))), Text: text})
+	s.mustExecute(secretary, meeting.TakeNote{Item: s.state.Current, Note: secretariat.NoteID(fmt.Sprint("n", len(s.events))), Text: text})
 }
 
 func (s *meetingScript) speak(who meeting.PersonID, note string) {
-	s.must(s.state.Presiding, meeting.GiveFloor{Item: s.state.Current, To: who})
+	s.mustExecute(s.state.Presiding, meeting.GiveFloor{Item: s.state.Current, To: who})
 	s.note(note)
-	s.must(who, meeting.EndSpeech{Item: s.state.Current, Person: who})
+	s.mustExecute(who, meeting.EndSpeech{Item: s.state.Current, Person: who})
 }
 
 // prepare adds a vote made from a template, with the given options if the template needs some.
@@ -146,7 +146,7 @@ func (s *meetingScript) prepare(item meeting.ItemID, id meeting.VoteID, template
 	if plan.Poll.Method == poll.ChooseMany {
 		plan.Poll.MaxChoices, plan.Poll.Rule.Seats = 1, 1
 	}
-	return s.try(secretary, meeting.PrepareVote{Item: item, Vote: id, Plan: plan})
+	return s.tryCommand(secretary, meeting.PrepareVote{Item: item, Vote: id, Plan: plan})
 }
 
 // vote prepares and runs a vote that records each voter's name. See the cast method for the format of the ballots.
@@ -171,19 +171,19 @@ func (s *meetingScript) cast(item meeting.ItemID, id meeting.VoteID, ballots str
 			open.Absent = append(open.Absent, numberedMember(i+1).Person)
 		}
 	}
-	s.must(runner, open)
+	s.mustExecute(runner, open)
 	for i, b := range ballots {
 		if b >= '0' {
-			s.must(numberedMember(i+1).Person, meeting.CastVote{Item: item, Vote: id, Ballot: poll.Ballot{Marks: []int{int(b - '0')}}})
+			s.mustExecute(numberedMember(i+1).Person, meeting.CastVote{Item: item, Vote: id, Ballot: poll.Ballot{Marks: []int{int(b - '0')}}})
 		}
 	}
-	s.must(runner, meeting.CloseVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id})
+	s.mustExecute(runner, meeting.CloseVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id})
 }
 
 func (s *meetingScript) conclude(item meeting.ItemID, text string, approve bool) {
-	s.must(secretary, meeting.RecordConclusion{Item: item, Text: text})
+	s.mustExecute(secretary, meeting.RecordConclusion{Item: item, Text: text})
 	if approve {
-		s.must(s.state.Presiding, meeting.ApproveConclusion{Item: item, Number: len(s.state.Contents[item].Conclusions)})
+		s.mustExecute(s.state.Presiding, meeting.ApproveConclusion{Item: item, Number: len(s.state.Contents[item].Conclusions)})
 	}
 }
 
@@ -200,9 +200,9 @@ func plainText(doc decree30.Document) string {
 	return strings.Join(lines, "\n")
 }
 
-// documents returns a map from document kind to document text. The key "list" gives the attendance list of the last
-// sitting. The key "protocols" gives the records of all announced votes.
-func (s *meetingScript) documents() map[string]string {
+// documentTextsByKind returns a map from document kind to document text. The key "list" gives the attendance list of
+// the last sitting. The key "protocols" gives the records of all announced votes.
+func (s *meetingScript) documentTextsByKind() map[string]string {
 	data, out := s.data(), map[string]string{}
 	for kind, build := range map[string]func() (decree30.Document, error){"minutes": data.Minutes, "notice": data.ConclusionNotice,
 		"resolution": data.Resolution, "invitation": data.Invitation, "list": data.AttendanceList} {
@@ -214,7 +214,7 @@ func (s *meetingScript) documents() map[string]string {
 	}
 	for _, item := range data.Meeting.Items {
 		for _, v := range item.Votes() {
-			protocol := data.wording(v)
+			protocol := data.voteReportFor(v)
 			protocol.People = s.state.People
 			doc, err := protocol.Record()
 			if err != nil {
@@ -250,35 +250,35 @@ func sampleScript(t *testing.T) *meetingScript {
 	}
 	budget := item("a", "Dự toán ngân sách năm 2027", "cho", "moi")
 	budget.Details.Unit, budget.Details.Reporter = "Sở Tài chính", "binh"
-	s.must(secretary, budget, item("b", "Quy hoạch & <phân khu> ven sông", "moi"), item("c", "Công tác nhân sự", "an", secretary, "minh"), item("d", "Bảng giá đất"), meeting.Publish{})
-	s.must("chi", meeting.GiveRSVP{Reply: meeting.StandsIn, Reason: "Đi công tác", Name: "Hoàng Thay"})
+	s.mustExecute(secretary, budget, item("b", "Quy hoạch & <phân khu> ven sông", "moi"), item("c", "Công tác nhân sự", "an", secretary, "minh"), item("d", "Bảng giá đất"), meeting.Publish{})
+	s.mustExecute("chi", meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Reason: "Đi công tác", Name: "Hoàng Thay"})
 	s.at(24, 7, 52).checkIn("minh")
 	s.at(24, 7, 55).checkIn("thay")
-	s.mark(attendance.Phone, "an")
-	s.at(24, 8, 0).must("minh", openSitting())
+	s.recordPresence(attendance.AttendsByPhone, "an")
+	s.at(24, 8, 0).mustExecute("minh", openSitting())
 	s.at(24, 8, 17).checkIn("binh")
-	s.at(24, 8, 40).must("minh", setItem("a", meeting.Running), meeting.SetGuestPresence{Item: "a", As: attendance.Called}, meeting.EnableQuestions{On: true})
+	s.at(24, 8, 40).mustExecute("minh", setItem("a", meeting.Running), meeting.SetGuestPresence{Item: "a", As: attendance.CalledIntoRoom}, meeting.EnableQuestions{On: true})
 	s.at(24, 8, 42).speak("an", "Đề nghị bổ sung số liệu thu tiền sử dụng đất.\nGiao các phường rà soát")
-	s.at(24, 8, 43).must("moi", meeting.SetGuestPresence{Item: "a", People: []meeting.PersonID{"moi"}, As: attendance.Present})
-	s.must("minh", meeting.GiveFloor{Item: "a", To: "moi"}, meeting.EndSpeech{Item: "a", Person: "moi"})
+	s.at(24, 8, 43).mustExecute("moi", meeting.SetGuestPresence{Item: "a", People: []meeting.PersonID{"moi"}, As: attendance.Present})
+	s.mustExecute("minh", meeting.GiveFloor{Item: "a", To: "moi"}, meeting.EndSpeech{Item: "a", Person: "moi"})
 	s.note("Phòng họp nghe trình chiếu.")
-	s.must("an", meeting.AskQuestion{Item: "a", Question: "q", To: "binh", Text: "Bao giờ hoàn thành?"})
-	s.must("minh", meeting.CallQuestion{Item: "a", Question: "q"})
+	s.mustExecute("an", meeting.AskQuestion{Item: "a", Question: "q", To: "binh", Text: "Bao giờ hoàn thành?"})
+	s.mustExecute("minh", meeting.CallQuestion{Item: "a", Question: "q"})
 	s.note("Trong quý I")
-	s.must("minh", meeting.MarkQuestionAnswered{Item: "a", Question: "q"})
+	s.mustExecute("minh", meeting.MarkQuestionAnswered{Item: "a", Question: "q"})
 	if err := s.prepare("a", "v1", meeting.TemplateResolution, "Thông qua dự toán ngân sách năm 2027"); err != nil {
 		t.Fatal(err)
 	}
-	s.must("minh", meeting.EnterManualTally{Item: "a", Vote: "v1", Absent: []meeting.PersonID{"chi"}, Figures: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}},
+	s.mustExecute("minh", meeting.EnterManualTally{Item: "a", Vote: "v1", Absent: []meeting.PersonID{"chi"}, Figures: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}},
 		meeting.AnnounceVote{Item: "a", Vote: "v1"})
-	s.at(24, 9, 0).mark(attendance.Left, "binh")
-	s.at(24, 9, 5).must("minh", setItem("b", meeting.Running), meeting.SetGuestPresence{Item: "b", As: attendance.Left})
+	s.at(24, 9, 0).recordPresence(attendance.Left, "binh")
+	s.at(24, 9, 5).mustExecute("minh", setItem("b", meeting.Running), meeting.SetGuestPresence{Item: "b", As: attendance.Left})
 	s.at(24, 9, 30).checkIn("binh")
-	s.at(24, 10, 0).must("minh", meeting.SetGuestPresence{Item: "b", As: attendance.Present})
+	s.at(24, 10, 0).mustExecute("minh", meeting.SetGuestPresence{Item: "b", As: attendance.Present})
 	s.conclude("b", "Đã bị thay.", false)
 	s.conclude("b", "Thống nhất chủ trương.\nGiao Sở Xây dựng lấy ý kiến các phường trước ngày 15/12/2026.", true)
-	s.at(24, 10, 30).must("minh", setItem("c", meeting.Running), setItem("d", meeting.Postponed))
-	s.at(24, 11, 0).mark(attendance.Left, "binh")
-	s.at(24, 11, 30).must("minh", meeting.Close{})
+	s.at(24, 10, 30).mustExecute("minh", setItem("c", meeting.Running), setItem("d", meeting.Postponed))
+	s.at(24, 11, 0).recordPresence(attendance.Left, "binh")
+	s.at(24, 11, 30).mustExecute("minh", meeting.Close{})
 	return s
 }

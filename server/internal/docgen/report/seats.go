@@ -70,7 +70,7 @@ func (s SeatCards) drawPoster(d *typeset.Doc) error {
 	top := 18.0
 	line := func(text, style string, size float64, limit int) {
 		for _, l := range wrapToWidth(d, sanitize(text), style, size, wide, limit) {
-			d.TextIn(left, top, wide, l, style, size, "C")
+			d.DrawTextInBox(left, top, wide, l, style, size, "C")
 			top += typeset.LineHeight(size)
 		}
 	}
@@ -93,12 +93,12 @@ func (s SeatCards) drawPoster(d *typeset.Doc) error {
 }
 
 func (s SeatCards) drawCard(d *typeset.Doc, p SeatCard, code string, x, y float64) {
-	d.CutLine(x, y, slipWidth, slipHeight)
+	d.DrawCutOutRectangle(x, y, slipWidth, slipHeight)
 	left, wide := x+slipPadding, slipWidth-2*slipPadding
 	top := y + 4
 	line := func(text, style string, size, width float64, limit int) {
 		for _, l := range wrapToWidth(d, sanitize(text), style, size, width, limit) {
-			d.TextAt(left, top, l, style, size)
+			d.DrawTextAt(left, top, l, style, size)
 			top += typeset.LineHeight(size)
 		}
 	}

@@ -92,10 +92,10 @@ func (s MeetingData) documentTime() time.Time {
 	return s.Meeting.Starts.In(s.Zone)
 }
 
-// addressed returns a person's form of address, name and position, starting in lower case: "đồng chí Nguyễn Văn Hùng,
-// Chủ tịch UBND xã". It returns "" for an unknown person. Guests are never addressed as comrades, and only members as
-// deputies. "ông (bà)" covers both genders, which the roster does not record.
-func (s MeetingData) addressed(p record.Person) string {
+// nameWithHonorific returns a person's form of address, name and position, starting in lower case: "đồng chí Nguyễn
+// Văn Hùng, Chủ tịch UBND xã". It returns "" for an unknown person. Guests are never addressed as comrades, and only
+// members as deputies. "ông (bà)" covers both genders, which the roster does not record.
+func (s MeetingData) nameWithHonorific(p record.Person) string {
 	title := "ông (bà) "
 	switch form := cmp.Or(s.Meeting.Address, meeting.Comrade); {
 	case p.Name == "":
@@ -108,12 +108,13 @@ func (s MeetingData) addressed(p record.Person) string {
 	return title + withPosition(p.Name, p.Position)
 }
 
-// listed returns the same text as the addressed method, but capitalized for the start of a sentence or list entry.
-func (s MeetingData) listed(p record.Person) string {
+// capitalizedNameWithHonorific returns the same text as the addressed method, but capitalized for the start of a
+// sentence or list entry.
+func (s MeetingData) capitalizedNameWithHonorific(p record.Person) string {
 	if p.Name == "" {
 		return ""
 	}
-	return capitalize(s.addressed(p))
+	return capitalize(s.nameWithHonorific(p))
 }
 
 func withPosition(name, position string) string {
@@ -153,12 +154,12 @@ func (s MeetingData) chairSignature() decree30.Signature {
 	default:
 		who.Position = "Chủ tọa"
 	}
-	return decree30.Signature{Lines: signingCapacity(name, who.Position), Name: who.Name}
+	return decree30.Signature{Lines: signerAuthorityLines(name, who.Position), Name: who.Name}
 }
 
-// signingCapacity returns the signature lines for a position: on behalf of the body (TM.), for its head (KT.), by
+// signerAuthorityLines returns the signature lines for a position: on behalf of the body (TM.), for its head (KT.), by
 // order of the head (TL.) or by authorization (TUQ.). All deputies use the same title.
-func signingCapacity(of, position string) []string {
+func signerAuthorityLines(of, position string) []string {
 	low := lowerSameLength(position)
 	if of == "" {
 		return []string{strings.ToUpper(position)}
@@ -198,7 +199,7 @@ func (s MeetingData) officeSignature() decree30.Signature {
 	if name, _ := collectiveBody(s.resolveIssuer()); name == "" {
 		return s.chairSignature()
 	}
-	out := decree30.Signature{Lines: signingCapacity("ỦY BAN NHÂN DÂN", "Chánh Văn phòng")}
+	out := decree30.Signature{Lines: signerAuthorityLines("ỦY BAN NHÂN DÂN", "Chánh Văn phòng")}
 	for _, p := range s.Meeting.People {
 		if strings.HasPrefix(lowerSameLength(p.Position), "chánh văn phòng") {
 			out.Name = p.Name

@@ -21,7 +21,7 @@ func sampleTasks() TaskList {
 			Assignee: task.Party{Name: "Lê Quốc Bình", Unit: "Sở Tài chính"}, Source: task.Source{Paper: "Thông báo kết luận số 45/TB-VP"}}
 	}
 	wished := x("Xây dựng kế hoạch đầu tư công trung hạn giai đoạn 2026-2030, trình Ủy ban nhân dân thành phố xem xét", "2027-03-12", task.Accepted)
-	wished.Extension = task.Request{ID: "w", Due: "2027-03-26"}
+	wished.Extension = task.RequestToAssigner{ID: "w", Due: "2027-03-26"}
 	wished.Helpers = []task.Party{{Name: "Sở Nội vụ", Unit: "Sở Nội vụ"}}
 	return TaskList{Room: "Ủy ban nhân dân thành phố Hải Lam", Now: now, All: []task.Task{
 		x("Rà soát quỹ đất", "2027-02-26", task.Confirmed), x("=Tham mưu văn bản", "", task.Open), wished,

@@ -200,7 +200,7 @@ func (w *annotationWriter) setSubtype(d types.Dict, s Stroke, points []ink.Point
 		d["IT"] = types.Name("FreeTextTypewriter")
 	default:
 		d["Subtype"], d["BS"] = types.Name("Ink"), border
-		d["InkList"] = types.Array{view.applyAll(ink.Curve(points, 0.1)...)}
+		d["InkList"] = types.Array{view.applyAll(ink.SmoothPolyline(points, 0.1)...)}
 	}
 }
 

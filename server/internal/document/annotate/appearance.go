@@ -104,9 +104,9 @@ func (w *annotationWriter) drawNote(b *bytes.Buffer, s Stroke, at ink.Point) ink
 	widest, y := 0.0, at.Y
 	for _, line := range strings.Split(s.Text, "\n") {
 		hex, width := w.font.encode(line)
-		fmt.Fprintf(b, "BT /F %s Tf 1 0 0 -1 %s %s Tm <%s> Tj ET\n", formatNumber(size), formatNumber(at.X), formatNumber(y+size*ink.Baseline), hex)
+		fmt.Fprintf(b, "BT /F %s Tf 1 0 0 -1 %s %s Tm <%s> Tj ET\n", formatNumber(size), formatNumber(at.X), formatNumber(y+size*ink.NoteBaselineFactor), hex)
 		widest = max(widest, width*size)
-		y += size * ink.LineHeight
+		y += size * ink.NoteLineHeightFactor
 	}
 	return ink.Box{MinX: at.X, MinY: at.Y, MaxX: at.X + widest, MaxY: y}.Grow(2)
 }

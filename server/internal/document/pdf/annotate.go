@@ -17,7 +17,7 @@ import (
 )
 
 // Annotate writes a copy of file to outFile, overwriting it, with strokes added as PDF annotations. It returns a
-// *document.Refusal with CodeNoExport if the file cannot be rewritten; outFile is then unusable.
+// *document.Refusal with CodeCannotExportAnnotations if the file cannot be rewritten; outFile is then unusable.
 func (p *Pool) Annotate(ctx context.Context, file, outFile string, strokes []annotate.Stroke) error {
 	outFile, err := filepath.Abs(outFile)
 	if err != nil {
@@ -39,11 +39,11 @@ func (e *engine) annotateFile(req request) error {
 	}
 	rebuilt := req.OutputFile + ".pages"
 	defer func() { _ = os.Remove(rebuilt) }() // the directory is removed later anyway
-	if flags, readErr := saveFlags(req.File); readErr == nil && flags != requests.SaveFlagIncremental && e.rebuildFile(req.File, rebuilt) == nil {
+	if flags, readErr := chooseSaveFlags(req.File); readErr == nil && flags != requests.SaveFlagIncremental && e.rebuildFile(req.File, rebuilt) == nil {
 		err = writeAnnotations(rebuilt, req.OutputFile, req.Strokes)
 	}
 	if errors.Is(err, annotate.ErrCannotAnnotate) {
-		return document.Refuse(document.CodeNoExport, "%v", firstLine(err))
+		return document.Refuse(document.CodeCannotExportAnnotations, "%v", firstLine(err))
 	}
 	return err
 }

@@ -133,7 +133,7 @@ var pageGeometries = map[string]struct {
 }
 
 // Exported strokes read back unchanged, with author and date, and qpdf accepts the file.
-func TestExportReadsBack(t *testing.T) {
+func TestExportedStrokesCanBeReadBack(t *testing.T) {
 	p := newPool(t, nil)
 	want := append(strokesForEveryTool(t), textNote(t))
 	want[0].Subject = "phiên bản 1"
@@ -276,7 +276,7 @@ func matchesNeighbour(m image.Image, bounds image.Rectangle, x, y int, c [3]int)
 
 // The client, pdfium and Poppler each draw the exported strokes. Their images differ in at most 0.5 % of the stroke
 // pixels.
-func TestExportLooksTheSameEverywhere(t *testing.T) {
+func TestExportLooksTheSameInAllRenderers(t *testing.T) {
 	p := newPool(t, nil)
 	const tolerance = 0.005
 	for name, page := range pageGeometries {
@@ -385,7 +385,7 @@ func TestExportRefusesInvalidInput(t *testing.T) {
 	p := newPool(t, nil)
 	for name, data := range map[string]string{"no PDF": "hello", "empty": "", "cut off": "%PDF-1.7\n1 0 obj\n<<"} {
 		err := p.Annotate(testContext(t), writeTempFile(t, "x.pdf", []byte(data)), filepath.Join(t.TempDir(), "out.pdf"), strokesForEveryTool(t))
-		if !errors.Is(err, &document.Refusal{Code: document.CodeNoExport}) {
+		if !errors.Is(err, &document.Refusal{Code: document.CodeCannotExportAnnotations}) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

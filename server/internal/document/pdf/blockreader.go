@@ -12,7 +12,7 @@ const (
 	maxCachedBlocks = 32
 )
 
-type block struct {
+type cachedFileBlock struct {
 	data     []byte
 	lastUsed uint64
 }
@@ -23,11 +23,11 @@ type blockReader struct {
 	size          int64
 	pos           int64
 	accessCounter uint64
-	blocks        map[int64]*block
+	blocks        map[int64]*cachedFileBlock
 }
 
 func newBlockReader(src io.ReaderAt, size int64) *blockReader {
-	return &blockReader{src: src, size: size, blocks: make(map[int64]*block, maxCachedBlocks)}
+	return &blockReader{src: src, size: size, blocks: make(map[int64]*cachedFileBlock, maxCachedBlocks)}
 }
 
 // Seek implements io.Seeker.
@@ -79,7 +79,7 @@ func (b *blockReader) loadBlock(index int64) ([]byte, error) {
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
-	b.blocks[index] = &block{data: data[:n], lastUsed: b.accessCounter}
+	b.blocks[index] = &cachedFileBlock{data: data[:n], lastUsed: b.accessCounter}
 	return data[:n], nil
 }
 

@@ -39,7 +39,7 @@ func fitPixelLimit(size document.Size, width int) (w, h int) {
 func (e *engine) draw(path string, page, width int, tile document.Rect) (document.Image, error) {
 	var picture document.Image
 	err := e.withOpenFile(path, func(o *openFile) error {
-		view, err := o.newRenderView(page, width, tile)
+		view, err := o.newRenderRegion(page, width, tile)
 		if err != nil {
 			return err
 		}
@@ -49,43 +49,43 @@ func (e *engine) draw(path string, page, width int, tile document.Rect) (documen
 	return picture, err
 }
 
-// renderView selects what to render: the rectangle rect of the page scaled to pageW x pageH.
-type renderView struct {
+// renderRegion selects what to render: the rectangle rect of the page scaled to pageW x pageH.
+type renderRegion struct {
 	page         requests.Page
 	pageW, pageH int
 	rect         document.Rect
 }
 
-func (o *openFile) newRenderView(number, width int, tile document.Rect) (renderView, error) {
+func (o *openFile) newRenderRegion(number, width int, tile document.Rect) (renderRegion, error) {
 	page, err := o.pageRef(number)
 	if err != nil {
-		return renderView{}, err
+		return renderRegion{}, err
 	}
 	if width < MinWidth || width > MaxWidth {
-		return renderView{}, document.Refuse(document.CodeBadRequest, "width %d is not within %d..%d", width, MinWidth, MaxWidth)
+		return renderRegion{}, document.Refuse(document.CodeBadRequest, "width %d is not within %d..%d", width, MinWidth, MaxWidth)
 	}
 	size, err := o.pageSize(number)
 	if err != nil {
-		return renderView{}, err
+		return renderRegion{}, err
 	}
 	if tile == (document.Rect{}) {
 		w, h := fitPixelLimit(size, width)
-		return renderView{page: page, pageW: w, pageH: h, rect: document.Rect{W: w, H: h}}, nil
+		return renderRegion{page: page, pageW: w, pageH: h, rect: document.Rect{W: w, H: h}}, nil
 	}
 	if limit, err := o.maxUsefulWidth(number, size); err != nil {
-		return renderView{}, err
+		return renderRegion{}, err
 	} else if width > limit {
-		return renderView{}, document.Refuse(document.CodeBadRequest, "width %d: the pictures of this page are worth %d", width, limit)
+		return renderRegion{}, document.Refuse(document.CodeBadRequest, "width %d: the pictures of this page are worth %d", width, limit)
 	}
 	w, h := document.PixelSize(size, width)
 	if tile.Empty() || tile.X < 0 || tile.Y < 0 || tile.W > MaxTileSide || tile.H > MaxTileSide ||
 		tile.X > w-tile.W || tile.Y > h-tile.H {
-		return renderView{}, document.Refuse(document.CodeBadRequest, "tile %+v is not within a page of %dx%d px", tile, w, h)
+		return renderRegion{}, document.Refuse(document.CodeBadRequest, "tile %+v is not within a page of %dx%d px", tile, w, h)
 	}
-	return renderView{page: page, pageW: w, pageH: h, rect: tile}, nil
+	return renderRegion{page: page, pageW: w, pageH: h, rect: tile}, nil
 }
 
-func (o *openFile) render(v renderView) (document.Image, error) {
+func (o *openFile) render(v renderRegion) (document.Image, error) {
 	left, top := min(tileMargin, v.rect.X), min(tileMargin, v.rect.Y)
 	w, h := v.rect.W+left, v.rect.H+top
 	created, err := o.pdfium.FPDFBitmap_Create(&requests.FPDFBitmap_Create{Width: w, Height: h})
@@ -108,7 +108,7 @@ func (o *openFile) render(v renderView) (document.Image, error) {
 }
 
 // renderToBitmap renders v with the given left and top margins and returns pdfium's pixel buffer.
-func (o *openFile) renderToBitmap(v renderView, bitmap references.FPDF_BITMAP, left, top int) ([]byte, error) {
+func (o *openFile) renderToBitmap(v renderRegion, bitmap references.FPDF_BITMAP, left, top int) ([]byte, error) {
 	_, err := o.pdfium.FPDFBitmap_FillRect(&requests.FPDFBitmap_FillRect{
 		Bitmap: bitmap, Width: v.rect.W + left, Height: v.rect.H + top, Color: 0xFFFFFFFF,
 	})

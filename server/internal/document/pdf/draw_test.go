@@ -187,7 +187,7 @@ func TestDrawSizes(t *testing.T) {
 	}
 }
 
-func TestDrawRefusals(t *testing.T) {
+func TestDrawRefusesInvalidRequests(t *testing.T) {
 	t.Parallel()
 	p, file := newPool(t, nil), textPDF(t, 1)
 	for _, c := range []struct {

@@ -24,8 +24,8 @@ const (
 	jpegQuality      = 80
 )
 
-// nearestLevel is a lookup table that rounds an 8-bit colour channel value to one of 16 levels.
-var nearestLevel = func() (t [256]uint16) {
+// quantizedChannelValues is a lookup table that rounds an 8-bit colour channel value to one of 16 levels.
+var quantizedChannelValues = func() (t [256]uint16) {
 	for v := range t {
 		t[v] = uint16((v*15 + 127) / 255)
 	}
@@ -90,10 +90,10 @@ func newPalette() *palette {
 // than 256 entries.
 func (p *palette) index(r, g, b uint8) uint8 {
 	if max(r, g, b)-min(r, g, b) <= grayTolerance {
-		return uint8(nearestLevel[luma(r, g, b)])
+		return uint8(quantizedChannelValues[luma(r, g, b)])
 	}
 	p.hasColor = true
-	key := nearestLevel[r]<<8 | nearestLevel[g]<<4 | nearestLevel[b]
+	key := quantizedChannelValues[r]<<8 | quantizedChannelValues[g]<<4 | quantizedChannelValues[b]
 	if p.indexByColor[key] == 0 {
 		if len(p.colors) == 256 {
 			p.isFull = true

@@ -187,7 +187,7 @@ func (e *engine) classifyError(err error) error {
 	var refusal *document.Refusal
 	switch {
 	case refused:
-		return document.Refuse(document.CodeMemory, "needs more than %d MiB", e.settings.MemoryLimitBytes>>20)
+		return document.Refuse(document.CodeNeedsTooMuchMemory, "needs more than %d MiB", e.settings.MemoryLimitBytes>>20)
 	case errors.As(err, &refusal), errors.Is(err, fs.ErrNotExist), errors.Is(err, fs.ErrPermission):
 		return err
 	case errors.Is(err, pdfiumerr.ErrPassword), errors.Is(err, pdfiumerr.ErrSecurity):

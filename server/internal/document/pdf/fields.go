@@ -50,19 +50,19 @@ func noopFormCallbacks() structs.FPDF_FORMFILLINFO {
 	}
 }
 
-// hiddenFlags are the annotation flags that hide an annotation on screen.
-const hiddenFlags = enums.FPDF_ANNOT_FLAG_INVISIBLE | enums.FPDF_ANNOT_FLAG_HIDDEN | enums.FPDF_ANNOT_FLAG_NOVIEW
+// hiddenAnnotationFlags are the annotation flags that hide an annotation on screen.
+const hiddenAnnotationFlags = enums.FPDF_ANNOT_FLAG_INVISIBLE | enums.FPDF_ANNOT_FLAG_HIDDEN | enums.FPDF_ANNOT_FLAG_NOVIEW
 
 // flattenAnnotationText merges form fields, stamps and text notes into the page content, so that text extraction
 // includes them. Characters at index contentChars and later come from these annotations. If merged is true, the page
 // was modified and must be used only for text extraction.
 func (o *openFile) flattenAnnotationText(page requests.Page) (contentChars int, merged bool, err error) {
-	contentChars = maxChars
+	contentChars = maxCharsReadPerPage
 	if _, err := o.initForm(page); err != nil { // generates missing appearances
 		return contentChars, false, err
 	}
 	annots, err := o.pdfium.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
-	if err != nil || annots.Count == 0 || annots.Count > maxAnnotations {
+	if err != nil || annots.Count == 0 || annots.Count > maxAnnotationsReadPerPage {
 		return contentChars, false, ignoreUnlessWasmTrap(err)
 	}
 	var other []int
@@ -126,5 +126,5 @@ func (o *openFile) hasVisibleText(page requests.Page, at int) (bool, error) {
 		return false, nil
 	}
 	flags, err := o.pdfium.FPDFAnnot_GetFlags(&requests.FPDFAnnot_GetFlags{Annotation: got.Annotation})
-	return err == nil && flags.Flags&hiddenFlags == 0, ignoreUnlessWasmTrap(err)
+	return err == nil && flags.Flags&hiddenAnnotationFlags == 0, ignoreUnlessWasmTrap(err)
 }

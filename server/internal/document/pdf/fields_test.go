@@ -38,11 +38,11 @@ func TestFormFieldsAreRenderedAndExtracted(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, func(c *Config) { c.Workers = 1 })
 	for _, c := range []struct{ name, page, catalog string }{
-		{"signed", a4Box, "/AcroForm<</SigFlags 3/Fields[6 0 R 7 0 R 8 0 R]>>"},
-		{"its form is gone", a4Box, ""},
-		{"not of the form", a4Box, "/AcroForm<</Fields[]>>"},
+		{"signed", a4MediaBox, "/AcroForm<</SigFlags 3/Fields[6 0 R 7 0 R 8 0 R]>>"},
+		{"its form is gone", a4MediaBox, ""},
+		{"not of the form", a4MediaBox, "/AcroForm<</Fields[]>>"},
 		{"cropped", "/MediaBox[0 0 800 900]/CropBox[20 30 595 842]", ""},
-		{"turned", a4Box + "/Rotate 90", ""},
+		{"turned", a4MediaBox + "/Rotate 90", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := signedPDF(t, c.page, c.catalog)
@@ -73,7 +73,7 @@ func TestFormFieldsAreRenderedAndExtracted(t *testing.T) {
 
 func TestFieldsInTiles(t *testing.T) {
 	t.Parallel()
-	p, file := newPool(t, nil), signedPDF(t, a4Box, "")
+	p, file := newPool(t, nil), signedPDF(t, a4MediaBox, "")
 	_, whole := drawPage(t, p, file, 1, 1600)
 	tile := document.Rect{X: 512, Y: 512, W: 512, H: 512}
 	part, err := p.Draw(testContext(t), file, 1, 1600, tile)

@@ -25,26 +25,26 @@ type workerSettings struct {
 	MaxPages         int    `json:"maxPages"`
 }
 
-type operation string
+type workerOperation string
 
 const (
-	opInspect   operation = "inspect"
-	opDraw      operation = "draw"
-	opText      operation = "text"
-	opAnnotate  operation = "write"   // copy with annotations added
-	opRotate    operation = "turn"    // copy with pages rotated
-	opFromImage operation = "picture" // convert a photo or scan to PDF
+	opInspect   workerOperation = "inspect"
+	opDraw      workerOperation = "draw"
+	opText      workerOperation = "text"
+	opAnnotate  workerOperation = "write"   // copy with annotations added
+	opRotate    workerOperation = "turn"    // copy with pages rotated
+	opFromImage workerOperation = "picture" // convert a photo or scan to PDF
 
-	opSignatures operation = "signatures"
+	opSignatures workerOperation = "signatures"
 )
 
 // request is one operation on one file.
 type request struct {
-	Op    operation     `json:"op"`
-	File  string        `json:"file"` // absolute path
-	Page  int           `json:"page,omitempty"`
-	Width int           `json:"width,omitempty"`
-	Tile  document.Rect `json:"tile,omitzero"`
+	Op    workerOperation `json:"op"`
+	File  string          `json:"file"` // absolute path
+	Page  int             `json:"page,omitempty"`
+	Width int             `json:"width,omitempty"`
+	Tile  document.Rect   `json:"tile,omitzero"`
 
 	OutputFile string            `json:"out,omitempty"` // absolute path
 	Strokes    []annotate.Stroke `json:"strokes,omitempty"`

@@ -10,8 +10,8 @@ import (
 	forms "phonghop/shared/text"
 )
 
-// maxChars limits how many characters of a page are read.
-const maxChars = 2 * document.MaxRunesPerPage
+// maxCharsReadPerPage limits how many characters of a page are read.
+const maxCharsReadPerPage = 2 * document.MaxRunesPerPage
 
 // extractText extracts the words of a page with their bounding boxes.
 func (e *engine) extractText(path string, number int) (*document.Text, error) {
@@ -64,7 +64,7 @@ func (o *openFile) extractLines(page references.FPDF_TEXTPAGE, transform pageTra
 		return document.Text{}, false, err
 	}
 	for i := range glyphs {
-		glyphs[i].fromAnnotation = glyphs[i].index >= contentChars
+		glyphs[i].fromAnnotation = glyphs[i].pdfiumCharIndex >= contentChars
 	}
 	text, samples := groupGlyphsIntoLines(glyphs)
 	if !forms.IsLegible(text.String()) {
@@ -136,16 +136,16 @@ func (f pageTransform) readingDirection(angle float64) int {
 
 // glyph is one character with its displayed position.
 type glyph struct {
-	char      rune
-	box       rect
-	direction int
-	index     int // pdfium's character index
+	char            rune
+	box             rect
+	direction       int
+	pdfiumCharIndex int // pdfium's character index
 	// spaceBefore is true if the file has a space before the glyph; spaceX and spaceY are the centre of that space.
 	// inferredSpace is true if pdfium only guessed a space.
 	spaceBefore, inferredSpace bool
 	spaceX, spaceY             float64
 	fromAnnotation             bool        // comes from an annotation, not from the page content
-	slant                      *slantedBox // nil for horizontal or vertical text
+	slantedBounds              *slantedBox // nil for horizontal or vertical text
 }
 
 // readGlyphs reads the characters of a page. The spaces and line breaks that pdfium generates are treated only as
@@ -155,7 +155,7 @@ func (o *openFile) readGlyphs(page references.FPDF_TEXTPAGE, transform pageTrans
 	if err != nil {
 		return nil, false, err
 	}
-	n := min(max(count.Count, 0), maxChars)
+	n := min(max(count.Count, 0), maxCharsReadPerPage)
 	glyphs = make([]glyph, 0, n)
 	var pending glyph // the spacing before the next glyph
 	var high rune     // the first half of a surrogate pair
@@ -168,7 +168,7 @@ func (o *openFile) readGlyphs(page references.FPDF_TEXTPAGE, transform pageTrans
 		if err != nil {
 			return nil, false, err
 		}
-		kind, char := classify(rune(code.Unicode), &high)
+		kind, char := classifyCodeUnit(rune(code.Unicode), &high)
 		switch {
 		case kind == classSpace && generated.IsGenerated:
 			pending.inferredSpace = true
@@ -186,7 +186,7 @@ func (o *openFile) readGlyphs(page references.FPDF_TEXTPAGE, transform pageTrans
 			if !transform.contains(g.box) {
 				break // outside the visible page
 			}
-			g.index, g.char = i, char
+			g.pdfiumCharIndex, g.char = i, char
 			g.spaceBefore, g.inferredSpace, g.spaceX, g.spaceY = pending.spaceBefore, pending.inferredSpace, pending.spaceX, pending.spaceY
 			glyphs, pending = append(glyphs, g), glyph{}
 		}
@@ -202,7 +202,7 @@ func (o *openFile) readGlyph(page references.FPDF_TEXTPAGE, i int, transform pag
 	if err == nil {
 		g.direction = transform.readingDirection(float64(angle.CharAngle))
 		if isDiagonal(float64(angle.CharAngle)) {
-			if g.slant, err = o.readSlantedBox(page, i, transform); err != nil {
+			if g.slantedBounds, err = o.readSlantedBox(page, i, transform); err != nil {
 				return glyph{}, err
 			}
 		}

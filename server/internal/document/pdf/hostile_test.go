@@ -206,7 +206,7 @@ func TestMemoryLimit(t *testing.T) {
 		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 100 100]/Contents 4 0 R>>",
 		stream("/Filter/FlateDecode", packed.String())))
 	_, err := p.Draw(testContext(t), bomb, 1, 1600, document.Rect{})
-	wantCode(t, err, document.CodeMemory)
+	wantCode(t, err, document.CodeNeedsTooMuchMemory)
 	drawPage(t, p, textPDF(t, 1), 1, 800)
 }
 
@@ -237,7 +237,7 @@ func TestSlowPageTimesOut(t *testing.T) {
 func wantRefusal(t testing.TB, file string, err error) {
 	t.Helper()
 	for _, code := range []document.Code{document.CodeEncrypted, document.CodeBroken, document.CodeEmpty, document.CodeNotPDF,
-		document.CodeTooManyPages, document.CodeTimeout, document.CodeMemory} {
+		document.CodeTooManyPages, document.CodeTimeout, document.CodeNeedsTooMuchMemory} {
 		if strings.HasPrefix(err.Error(), string(code)) {
 			return
 		}

@@ -33,7 +33,7 @@ func (e *engine) inspect(path string) (*document.Info, error) {
 			return err
 		}
 		info.NoCopy = err == nil && !rights.CopyOrExtractText
-		walk := outlineWalk{file: o, pageCount: len(info.PageSizes)}
+		walk := outlineCollector{file: o, pageCount: len(info.PageSizes)}
 		if err := walk.addChildren(nil, 0); isWasmTrap(err) {
 			return err
 		}
@@ -73,7 +73,7 @@ func (o *openFile) readPageSizes() ([]document.Size, error) {
 	return sizes[:readable], nil
 }
 
-type outlineWalk struct {
+type outlineCollector struct {
 	file      *openFile
 	pageCount int
 	entries   []document.OutlineEntry
@@ -81,7 +81,7 @@ type outlineWalk struct {
 
 // addChildren adds the outline entries below parent. Limits on the number of entries and on the depth prevent an
 // endless loop if a damaged outline has a cycle.
-func (w *outlineWalk) addChildren(parent *references.FPDF_BOOKMARK, level int) error {
+func (w *outlineCollector) addChildren(parent *references.FPDF_BOOKMARK, level int) error {
 	if level >= document.MaxOutlineLevel {
 		return nil
 	}
@@ -106,7 +106,7 @@ func (w *outlineWalk) addChildren(parent *references.FPDF_BOOKMARK, level int) e
 	return nil
 }
 
-func (w *outlineWalk) add(bookmark references.FPDF_BOOKMARK, level int) error {
+func (w *outlineCollector) add(bookmark references.FPDF_BOOKMARK, level int) error {
 	lib, doc := w.file.pdfium, w.file.doc
 	title, err := lib.FPDFBookmark_GetTitle(&requests.FPDFBookmark_GetTitle{Bookmark: bookmark})
 	if err != nil {

@@ -68,26 +68,28 @@ func (p *textRun) fitsInGaps(other *textRun) bool {
 	height := min(p.v1-p.v0, other.v1-other.v0)
 	reach, slack := maxOverhangOfInterleavedGlyphs*height, minWordGap*height
 	for _, g := range other.glyphs {
-		next, _ := slices.BinarySearchFunc(p.glyphs, g.middle(), func(e lineGlyph, at float64) int { return cmp.Compare(e.middle(), at) })
+		next, _ := slices.BinarySearchFunc(p.glyphs, g.centerAlongLine(), func(e lineGlyph, at float64) int { return cmp.Compare(e.centerAlongLine(), at) })
 		if next > 0 && p.glyphs[next-1].u1 > g.u0+slack || next < len(p.glyphs) && p.glyphs[next].u0 < g.u1-slack {
 			return false
 		}
 	}
-	first, _ := slices.BinarySearchFunc(other.glyphs, p.u1, func(g lineGlyph, end float64) int { return cmp.Compare(g.middle(), end) })
-	last, _ := slices.BinarySearchFunc(other.glyphs, p.u0, func(g lineGlyph, start float64) int { return cmp.Compare(g.middle(), start) })
+	first, _ := slices.BinarySearchFunc(other.glyphs, p.u1, func(g lineGlyph, end float64) int { return cmp.Compare(g.centerAlongLine(), end) })
+	last, _ := slices.BinarySearchFunc(other.glyphs, p.u0, func(g lineGlyph, start float64) int { return cmp.Compare(g.centerAlongLine(), start) })
 	return (first == len(other.glyphs) || other.glyphs[first].u0 <= p.u1+reach) && (last == 0 || other.glyphs[last-1].u1 >= p.u0-reach)
 }
 
-func (g lineGlyph) middle() float64 { return (g.u0 + g.u1) / 2 }
+func (g lineGlyph) centerAlongLine() float64 { return (g.u0 + g.u1) / 2 }
 
-func compareByMiddle(a, b lineGlyph) int { return cmp.Compare(a.middle(), b.middle()) }
+func compareByCenterAlongLine(a, b lineGlyph) int {
+	return cmp.Compare(a.centerAlongLine(), b.centerAlongLine())
+}
 
 // isSorted reports whether the run's glyphs are stored in the order in which they appear along the line.
-func (p *textRun) isSorted() bool { return slices.IsSortedFunc(p.glyphs, compareByMiddle) }
+func (p *textRun) isSorted() bool { return slices.IsSortedFunc(p.glyphs, compareByCenterAlongLine) }
 
 // merge adds the glyphs of the given run to p, ordered by their position along the line.
 func (p *textRun) merge(other *textRun) {
-	behind := other.u0 >= p.lastGlyph().middle()
+	behind := other.u0 >= p.lastGlyph().centerAlongLine()
 	sorted := p.isSorted() && other.isSorted()
 	for _, g := range other.glyphs {
 		p.add(g)
@@ -95,7 +97,7 @@ func (p *textRun) merge(other *textRun) {
 	if behind || !sorted {
 		return
 	}
-	slices.SortStableFunc(p.glyphs, compareByMiddle)
+	slices.SortStableFunc(p.glyphs, compareByCenterAlongLine)
 	p.reassignSpaces()
 }
 
@@ -110,7 +112,7 @@ func (p *textRun) reassignSpaces() {
 		}
 		at, _ := g.spacePosition()
 		to := i
-		for to > 0 && p.glyphs[to-1].middle() > at {
+		for to > 0 && p.glyphs[to-1].centerAlongLine() > at {
 			to--
 		}
 		if to != i {
@@ -123,8 +125,8 @@ func (p *textRun) reassignSpaces() {
 
 // spacePosition returns the position of the space before the glyph, in line coordinates.
 func (g lineGlyph) spacePosition() (u, v float64) {
-	if g.slant != nil {
-		return g.slant.toLineCoordinates(g.spaceX, g.spaceY)
+	if g.slantedBounds != nil {
+		return g.slantedBounds.toLineCoordinates(g.spaceX, g.spaceY)
 	}
 	g.box = rect{g.spaceX, g.spaceY, g.spaceX, g.spaceY}
 	at := g.toLineCoordinates()

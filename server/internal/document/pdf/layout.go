@@ -14,14 +14,14 @@ import (
 
 // These distances are measured in line heights. A line height is about 1.15 times the font size.
 const (
-	minWordGap              = 0.18 // a wider gap separates words
-	minGapWithInferredSpace = 0.06 // word gap where pdfium infers a space
-	minCondensedWordGap     = 0.13 // word gap beyond the usual spacing in a condensed line
-	condensedOverlap        = 0.04 // letters overlapping by more make a line condensed
-	maxGapWithinLine        = 2.0  // a wider gap separates lines, such as columns and cells
-	maxGapForJoin           = 0.5  // runs this close on one baseline are one line
-	minBaselineOverlap      = 0.6  // fraction of the smaller height that glyphs on one baseline share
-	maxKerningOverlap       = 0.5  // how far a glyph may overlap the previous one
+	minWordGap                    = 0.18 // a wider gap separates words
+	minGapWithInferredSpace       = 0.06 // word gap where pdfium infers a space
+	minCondensedWordGap           = 0.13 // word gap beyond the usual spacing in a condensed line
+	condensedTextOverlapThreshold = 0.04 // letters overlapping by more make a line condensed
+	maxGapWithinLine              = 2.0  // a wider gap separates lines, such as columns and cells
+	maxGapForJoin                 = 0.5  // runs this close on one baseline are one line
+	minBaselineOverlap            = 0.6  // fraction of the smaller height that glyphs on one baseline share
+	maxKerningOverlap             = 0.5  // how far a glyph may overlap the previous one
 )
 
 type charClass int
@@ -32,9 +32,9 @@ const (
 	classGlyph
 )
 
-// classify returns the character class of a UTF-16 or UTF-32 code unit. Between calls, it stores the first half of a
-// surrogate pair in *high.
-func classify(r rune, high *rune) (charClass, rune) {
+// classifyCodeUnit returns the character class of a UTF-16 or UTF-32 code unit. Between calls, it stores the first
+// half of a surrogate pair in *high.
+func classifyCodeUnit(r rune, high *rune) (charClass, rune) {
 	before := *high
 	*high = 0
 	switch {
@@ -64,7 +64,7 @@ type lineGlyph struct {
 
 func (g glyph) toLineCoordinates() lineGlyph {
 	b := g.box
-	if s := g.slant; s != nil {
+	if s := g.slantedBounds; s != nil {
 		return lineGlyph{g, s.u0, s.v0, s.u1, s.v1}
 	}
 	switch g.direction {
@@ -98,7 +98,7 @@ func (p *textRun) lastGlyph() lineGlyph { return p.glyphs[len(p.glyphs)-1] }
 // groupGlyphsIntoLines groups glyphs into lines and words. Lines keep their order in the file, but the value of a form
 // field is moved after its label. For each line, samples lists the glyphs that are used to detect its font.
 func groupGlyphsIntoLines(glyphs []glyph) (text document.Text, samples [][]int) {
-	runs := reorderFields(withoutWatermarks(joinRuns(splitRuns(glyphs))))
+	runs := reorderFields(withoutWatermarks(joinRuns(splitGlyphsIntoRuns(glyphs))))
 	words, runes := 0, 0
 	for _, p := range runs {
 		line := p.toLine()
@@ -113,7 +113,7 @@ func groupGlyphsIntoLines(glyphs []glyph) (text document.Text, samples [][]int) 
 		}
 		if len(line.Words) > 0 {
 			text.Lines = append(text.Lines, line)
-			samples = append(samples, p.sampleIndexes())
+			samples = append(samples, p.firstMiddleLastGlyphIndexes())
 		}
 		if text.Truncated {
 			break
@@ -122,14 +122,14 @@ func groupGlyphsIntoLines(glyphs []glyph) (text document.Text, samples [][]int) 
 	return text, samples
 }
 
-// sampleIndexes returns the indexes of the first, middle and last glyph.
-func (p *textRun) sampleIndexes() []int {
+// firstMiddleLastGlyphIndexes returns the indexes of the first, middle and last glyph.
+func (p *textRun) firstMiddleLastGlyphIndexes() []int {
 	n := len(p.glyphs)
-	return []int{p.glyphs[0].index, p.glyphs[n/2].index, p.glyphs[n-1].index}
+	return []int{p.glyphs[0].pdfiumCharIndex, p.glyphs[n/2].pdfiumCharIndex, p.glyphs[n-1].pdfiumCharIndex}
 }
 
-// splitRuns starts a new run wherever a glyph does not continue the previous one.
-func splitRuns(glyphs []glyph) []*textRun {
+// splitGlyphsIntoRuns starts a new run wherever a glyph does not continue the previous one.
+func splitGlyphsIntoRuns(glyphs []glyph) []*textRun {
 	var runs []*textRun
 	var current *textRun
 	for _, g := range glyphs {
@@ -160,7 +160,7 @@ func continuesRun(last, next lineGlyph) bool {
 
 // isLigature reports whether two consecutive characters are drawn as a single glyph, such as "fi".
 func isLigature(last, next lineGlyph) bool {
-	return last.box == next.box && last.index+1 == next.index
+	return last.box == next.box && last.pdfiumCharIndex+1 == next.pdfiumCharIndex
 }
 
 // gapBetweenGlyphs returns the distance between two glyphs in reading direction. For scripts written from right to
@@ -222,7 +222,7 @@ func (p *textRun) condensedLetterSpacing() float64 {
 		return 0
 	}
 	slices.Sort(gaps)
-	if usual := gaps[len(gaps)/2]; usual < -condensedOverlap*(p.v1-p.v0) {
+	if usual := gaps[len(gaps)/2]; usual < -condensedTextOverlapThreshold*(p.v1-p.v0) {
 		return usual
 	}
 	return 0
@@ -242,11 +242,11 @@ func appendWord(words []document.Word, glyphs []lineGlyph) []document.Word {
 		}
 		box = rect{min(box.x0, g.box.x0), min(box.y0, g.box.y0), max(box.x1, g.box.x1), max(box.y1, g.box.y1)}
 	}
-	return append(words, document.Word{Text: norm.NFC.String(text.String()), Box: box.box()})
+	return append(words, document.Word{Text: norm.NFC.String(text.String()), Box: box.toDocumentBox()})
 }
 
-// box converts r to a document.Box, rounded to 0.01 pt. NaN and infinity become 0.
-func (r rect) box() document.Box {
+// toDocumentBox converts r to a document.Box, rounded to 0.01 pt. NaN and infinity become 0.
+func (r rect) toDocumentBox() document.Box {
 	return document.Box{X: roundCoordinate(r.x0), Y: roundCoordinate(r.y0), W: roundCoordinate(r.x1 - r.x0), H: roundCoordinate(r.y1 - r.y0)}
 }
 

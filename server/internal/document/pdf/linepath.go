@@ -43,8 +43,8 @@ func (l linePath) drawingOperators() string {
 		return out.String()
 	}
 	last := len(path) - 1
-	first, firstBack := l.lineEnding(l.LineEndings[0], path[0], path[1])
-	final, finalBack := l.lineEnding(l.LineEndings[1], path[last], path[last-1])
+	first, firstBack := l.lineEndingOperators(l.LineEndings[0], path[0], path[1])
+	final, finalBack := l.lineEndingOperators(l.LineEndings[1], path[last], path[last-1])
 	path[0], path[last] = firstBack, finalBack
 	out.WriteString(pathOperators(path) + "S " + first + final)
 	return out.String()
@@ -60,9 +60,9 @@ func (s vec) rotated(degrees float64) vec {
 	return vec{s.x*cos - s.y*sin, s.x*sin + s.y*cos}
 }
 
-// lineEnding returns the PDF operators that draw a line ending, such as an arrowhead (ISO 32000-1, table 176). The
-// second result tells where the line must stop, so that the line is not visible inside the ending.
-func (l linePath) lineEnding(endingName string, at, from vec) (drawn string, back vec) {
+// lineEndingOperators returns the PDF operators that draw a line ending, such as an arrowhead (ISO 32000-1, table
+// 176). The second result tells where the line must stop, so that the line is not visible inside the ending.
+func (l linePath) lineEndingOperators(endingName string, at, from vec) (drawn string, back vec) {
 	long := math.Hypot(at.x-from.x, at.y-from.y)
 	if long == 0 {
 		return "", at

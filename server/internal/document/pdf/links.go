@@ -13,12 +13,12 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// maxAnnotations limits how many annotations of a page are read.
-const maxAnnotations = 4 * document.MaxLinks
+// maxAnnotationsReadPerPage limits how many annotations of a page are read.
+const maxAnnotationsReadPerPage = 4 * document.MaxLinks
 
 // readLinks returns the links of a page, skipping damaged ones.
 func (o *openFile) readLinks(page requests.Page, transform pageTransform) (out []document.Link, err error) {
-	for at, visited := 0, 0; visited < maxAnnotations && len(out) < document.MaxLinks; visited++ {
+	for at, visited := 0, 0; visited < maxAnnotationsReadPerPage && len(out) < document.MaxLinks; visited++ {
 		next, err := o.pdfium.FPDFLink_Enumerate(&requests.FPDFLink_Enumerate{Page: page, StartPos: at})
 		if err != nil {
 			return out, ignoreUnlessWasmTrap(err)
@@ -45,7 +45,7 @@ func (o *openFile) readLink(ref references.FPDF_LINK, transform pageTransform) (
 		return out, false, ignoreUnlessWasmTrap(err)
 	}
 	r := area.Rect
-	out.Box = transform.transformRect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top)).box()
+	out.Box = transform.transformRect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top)).toDocumentBox()
 	if out.Box.W <= 0 || out.Box.H <= 0 {
 		return out, false, nil
 	}

@@ -12,7 +12,7 @@ import (
 	"phonghop/server/internal/document"
 )
 
-func linkAnnot(rect, what string) string {
+func linkAnnotationObject(rect, what string) string {
 	return fmt.Sprintf("<</Type/Annot/Subtype/Link/Rect[%s]%s>>", rect, what)
 }
 
@@ -21,20 +21,20 @@ func uriAction(to string) string { return fmt.Sprintf("/A<</S/URI/URI(%s)>>", to
 func TestLinks(t *testing.T) {
 	t.Parallel()
 	annots := []string{
-		linkAnnot("100 700 200 720", "/Dest[3 0 R/Fit]"),
-		linkAnnot("100 600 200 620", "/A<</S/GoTo/D[3 0 R/XYZ 0 0 0]>>"),
-		linkAnnot("100 500 200 520", uriAction("https://example.gov.vn/a?b=1")),
-		linkAnnot("100 400 200 420", uriAction("mailto:vanthu@example.gov.vn")),
-		linkAnnot("100 300 200 320", uriAction("javascript:alert\\(1\\)")),
-		linkAnnot("100 300 200 320", uriAction("file:///etc/passwd")),
-		linkAnnot("100 300 200 320", uriAction("https://x/"+strings.Repeat("a", document.MaxURIRunes))),
-		linkAnnot("100 300 200 320", "/A<</S/Launch/F(calc.exe)>>"),
-		linkAnnot("100 300 200 320", "/Dest[99 0 R/Fit]"),
-		linkAnnot("100 300 200 320", ""),
-		linkAnnot("200 300 100 320", uriAction("https://turned.round")),
+		linkAnnotationObject("100 700 200 720", "/Dest[3 0 R/Fit]"),
+		linkAnnotationObject("100 600 200 620", "/A<</S/GoTo/D[3 0 R/XYZ 0 0 0]>>"),
+		linkAnnotationObject("100 500 200 520", uriAction("https://example.gov.vn/a?b=1")),
+		linkAnnotationObject("100 400 200 420", uriAction("mailto:vanthu@example.gov.vn")),
+		linkAnnotationObject("100 300 200 320", uriAction("javascript:alert\\(1\\)")),
+		linkAnnotationObject("100 300 200 320", uriAction("file:///etc/passwd")),
+		linkAnnotationObject("100 300 200 320", uriAction("https://x/"+strings.Repeat("a", document.MaxURIRunes))),
+		linkAnnotationObject("100 300 200 320", "/A<</S/Launch/F(calc.exe)>>"),
+		linkAnnotationObject("100 300 200 320", "/Dest[99 0 R/Fit]"),
+		linkAnnotationObject("100 300 200 320", ""),
+		linkAnnotationObject("200 300 100 320", uriAction("https://turned.round")),
 		"<</Type/Annot/Subtype/Text/Rect[1 1 9 9]>>",
 	}
-	text := readText(t, newPool(t, nil), onePageFile(t, a4Box+"/Annots["+strings.Join(annots, "")+"]", "BT /F 12 Tf 50 700 Td (x) Tj ET"), 1)
+	text := readText(t, newPool(t, nil), onePageFile(t, a4MediaBox+"/Annots["+strings.Join(annots, "")+"]", "BT /F 12 Tf 50 700 Td (x) Tj ET"), 1)
 	box := func(y float32) document.Box { return document.Box{X: 100, Y: y, W: 100, H: 20} }
 	want := []document.Link{
 		{Box: box(122), Page: 1}, {Box: box(222), Page: 1}, {Box: box(322), URI: "https://example.gov.vn/a?b=1"},
@@ -47,8 +47,8 @@ func TestLinks(t *testing.T) {
 
 func TestLinksAreBounded(t *testing.T) {
 	t.Parallel()
-	annots := strings.Repeat(linkAnnot("100 700 200 720", uriAction("https://x")), document.MaxLinks+50)
-	text := readText(t, newPool(t, nil), onePageFile(t, a4Box+"/Annots["+annots+"]", ""), 1)
+	annots := strings.Repeat(linkAnnotationObject("100 700 200 720", uriAction("https://x")), document.MaxLinks+50)
+	text := readText(t, newPool(t, nil), onePageFile(t, a4MediaBox+"/Annots["+annots+"]", ""), 1)
 	if len(text.Links) != document.MaxLinks {
 		t.Errorf("%d links", len(text.Links))
 	}
@@ -104,11 +104,11 @@ func TestFonts(t *testing.T) {
 func TestPrivateUseCharactersAreNotText(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
-	file := onePageFile(t, a4Box, "BT /F 12 Tf 50 700 Td (ABC) Tj 0 -20 Td (CBA) Tj ET", 0xE001, 0xE002, 0xF0B7)
+	file := onePageFile(t, a4MediaBox, "BT /F 12 Tf 50 700 Td (ABC) Tj 0 -20 Td (CBA) Tj ET", 0xE001, 0xE002, 0xF0B7)
 	if text := readText(t, p, file, 1); len(text.Lines) != 0 {
 		t.Errorf("readText() = %q", text)
 	}
-	file = onePageFile(t, a4Box, "BT /F 12 Tf 50 700 Td (A) Tj 20 0 Td (words) Tj ET", 0xF0B7)
+	file = onePageFile(t, a4MediaBox, "BT /F 12 Tf 50 700 Td (A) Tj 20 0 Td (words) Tj ET", 0xF0B7)
 	if text := readText(t, p, file, 1); len(text.Lines) == 0 {
 		t.Error("a symbol font bullet hides the text of its line")
 	}

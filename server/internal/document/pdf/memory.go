@@ -23,8 +23,8 @@ func (a *memoryBudget) withAllocator(ctx context.Context) context.Context {
 	))
 }
 
-// allows reports whether the memory may grow to size bytes. If not, it records that the limit was reached.
-func (a *memoryBudget) allows(size uint64) bool {
+// allowsGrowthTo reports whether the memory may grow to size bytes. If not, it records that the limit was reached.
+func (a *memoryBudget) allowsGrowthTo(size uint64) bool {
 	if size > a.limitBytes {
 		a.limitHit = true
 		return false

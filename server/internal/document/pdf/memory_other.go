@@ -14,7 +14,7 @@ func newLinearMemory(a *memoryBudget) experimental.LinearMemory { return &linear
 
 // Reallocate implements experimental.LinearMemory.
 func (l *linearMemory) Reallocate(size uint64) []byte {
-	if !l.budget.allows(size) {
+	if !l.budget.allowsGrowthTo(size) {
 		return nil
 	}
 	if size > uint64(cap(l.mem)) {

@@ -26,7 +26,7 @@ func newLinearMemory(a *memoryBudget) experimental.LinearMemory {
 
 // Reallocate implements experimental.LinearMemory.
 func (l *linearMemory) Reallocate(size uint64) []byte {
-	if !l.budget.allows(size) || size > uint64(len(l.mem)) {
+	if !l.budget.allowsGrowthTo(size) || size > uint64(len(l.mem)) {
 		return nil
 	}
 	return l.mem[:size]

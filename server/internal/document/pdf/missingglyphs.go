@@ -71,7 +71,7 @@ func (o *openFile) collectPageFonts(page requests.Page, m *unembeddedFonts) erro
 
 // collectObjectFonts adds the unembedded fonts of count objects to m.
 func (o *openFile) collectObjectFonts(count, depth int, m *unembeddedFonts, get func(int) (references.FPDF_PAGEOBJECT, error)) error {
-	for i := 0; i < min(count, maxPageObjects) && !m.legacyEncoded && !m.isPastDeadline(); i++ {
+	for i := 0; i < min(count, maxExaminedObjectsPerPage) && !m.legacyEncoded && !m.isPastDeadline(); i++ {
 		object, err := get(i)
 		if err != nil {
 			return ignoreUnlessWasmTrap(err)
@@ -146,7 +146,7 @@ func (o *openFile) pageHasMissingGlyphs(page requests.Page, named map[string]boo
 	if err != nil {
 		return false, ignoreUnlessWasmTrap(err)
 	}
-	chars := min(count.Count, maxChars)
+	chars := min(count.Count, maxCharsReadPerPage)
 	all, err := o.pdfium.FPDFText_GetText(&requests.FPDFText_GetText{TextPage: loaded.TextPage, Count: chars})
 	if err != nil || !strings.ContainsFunc(all.Text, lacksFallbackGlyph) {
 		return false, ignoreUnlessWasmTrap(err)

@@ -70,9 +70,9 @@ func (c Config) withDefaults() (Config, error) {
 	return c, nil
 }
 
-// memoryOverhead is how many bytes a worker may use in addition to pdfium's memory limit. The worker needs them to
-// encode an image, which takes two copies of the pixels.
-const memoryOverhead = 256 << 20
+// workerMemoryOverheadBytes is how many bytes a worker may use in addition to pdfium's memory limit. The worker needs
+// them to encode an image, which takes two copies of the pixels.
+const workerMemoryOverheadBytes = 256 << 20
 
 // Pool renders and reads PDF files in worker processes. It implements document.Renderer and is safe for concurrent
 // use.
@@ -95,11 +95,11 @@ type Pool struct {
 // workerSlot is a place in the pool for one worker process. Only the goroutine that acquired the slot may use its
 // fields.
 type workerSlot struct {
-	process  *workerProcess // nil: not running
-	file     string         // the file that the worker has open
-	busy     bool           // guarded by Pool.mu, as are the two below
-	lastUsed time.Time
-	running  *workerProcess // the process to kill on Close
+	process              *workerProcess // nil: not running
+	file                 string         // the file that the worker has open
+	busy                 bool           // guarded by Pool.mu, as are the two below
+	lastUsed             time.Time
+	processToKillOnClose *workerProcess // the process to kill on Close
 }
 
 type slotWaiter struct {
@@ -176,8 +176,8 @@ func (p *Pool) Close() error {
 	p.closed = true
 	close(p.stopped)
 	for _, s := range p.slots {
-		if s.busy && s.running != nil {
-			_ = s.running.cmd.Process.Kill()
+		if s.busy && s.processToKillOnClose != nil {
+			_ = s.processToKillOnClose.cmd.Process.Kill()
 		}
 	}
 	p.mu.Unlock()
@@ -240,8 +240,8 @@ func (p *Pool) run(s *workerSlot, req request) (response, []byte, error) {
 		return response{}, nil, ErrClosed
 	case errors.Is(err, errTimeout):
 		return response{}, nil, document.Refuse(document.CodeTimeout, "not done within %v", p.timeoutFor(req))
-	case errors.Is(err, errMemory):
-		return response{}, nil, document.Refuse(document.CodeMemory, "the worker took more than %d MiB", (p.config.MemoryLimitBytes+memoryOverhead)>>20)
+	case errors.Is(err, errMemoryLimitExceeded):
+		return response{}, nil, document.Refuse(document.CodeNeedsTooMuchMemory, "the worker took more than %d MiB", (p.config.MemoryLimitBytes+workerMemoryOverheadBytes)>>20)
 	case errors.Is(err, errWorkerDied):
 		return response{}, nil, document.Refuse(document.CodeBroken, "%v", err)
 	case err != nil:
@@ -291,7 +291,7 @@ func (p *Pool) timeoutFor(req request) time.Duration {
 }
 
 func (p *Pool) limitsWithTimeout(t time.Duration) processLimits {
-	return processLimits{timeout: t, maxResidentBytes: p.config.MemoryLimitBytes + memoryOverhead, pollInterval: 100 * time.Millisecond}
+	return processLimits{timeout: t, maxResidentBytes: p.config.MemoryLimitBytes + workerMemoryOverheadBytes, pollInterval: 100 * time.Millisecond}
 }
 
 func (p *Pool) startWorker(s *workerSlot) error {
@@ -319,7 +319,7 @@ func (p *Pool) startWorker(s *workerSlot) error {
 func (p *Pool) setProcess(s *workerSlot, process *workerProcess) {
 	s.process, s.file = process, ""
 	p.mu.Lock()
-	s.running = process
+	s.processToKillOnClose = process
 	kill := p.closed && process != nil
 	p.mu.Unlock()
 	if kill {

@@ -77,7 +77,7 @@ func TestPoolEnforcesMemoryLimit(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.Workers, c.MemoryLimitBytes, c.Timeout = 1, 16<<20, 2*time.Minute })
 	_, err := p.Inspect(testContext(t), "/eat")
-	wantCode(t, err, document.CodeMemory)
+	wantCode(t, err, document.CodeNeedsTooMuchMemory)
 	workerPID(t, p, "/good")
 }
 
@@ -121,7 +121,7 @@ func hasBusySlot(p *Pool) bool {
 	return false
 }
 
-func TestPoolFileAffinity(t *testing.T) {
+func TestPoolReusesWorkerForSameFile(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, nil)
 	a, b := workerPID(t, p, "/a"), workerPID(t, p, "/b")
@@ -214,7 +214,7 @@ func hasRunningWorker(p *Pool) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, s := range p.slots {
-		if s.busy || s.running != nil {
+		if s.busy || s.processToKillOnClose != nil {
 			return true
 		}
 	}

@@ -14,9 +14,9 @@ import (
 // These errors tell why a worker process ended. errWorkerDied means that the worker exited without being killed by the
 // pool.
 var (
-	errTimeout    = errors.New("time limit exceeded")
-	errMemory     = errors.New("memory limit exceeded")
-	errWorkerDied = errors.New("the worker process died")
+	errTimeout             = errors.New("time limit exceeded")
+	errMemoryLimitExceeded = errors.New("memory limit exceeded")
+	errWorkerDied          = errors.New("the worker process died")
 )
 
 // workerProcess is one running worker. It serves one call at a time.
@@ -38,7 +38,7 @@ type processLimits struct {
 // startWorkerProcess starts a worker process. The caller must call sendSettings before it sends any request.
 func startWorkerProcess(command []string) (*workerProcess, error) {
 	p := &workerProcess{cmd: exec.Command(command[0], command[1:]...)} //nolint:gosec,noctx // runs our own binary, which outlives the call
-	p.cmd.Env = environment()
+	p.cmd.Env = workerEnvironment()
 	p.cmd.Stderr = &p.stderr
 	dieWithParent(p.cmd)
 	in, err := p.cmd.StdinPipe()
@@ -70,8 +70,8 @@ func (p *workerProcess) sendSettings(set workerSettings, limit processLimits) er
 	return nil
 }
 
-// environment returns the worker's environment, which must not contain secrets.
-func environment() []string {
+// workerEnvironment returns the worker's environment, which must not contain secrets.
+func workerEnvironment() []string {
 	env := []string{}
 	for _, name := range []string{"SYSTEMROOT", "TEMP", "TMP", "TMPDIR", "GOCOVERDIR", "GODEBUG"} {
 		if value, ok := os.LookupEnv(name); ok {
@@ -81,8 +81,8 @@ func environment() []string {
 	return env
 }
 
-// sendAndReceive sends a frame and reads the reply. On error (errTimeout, errMemory or errWorkerDied) the process has
-// been stopped.
+// sendAndReceive sends a frame and reads the reply. On error (errTimeout, errMemoryLimitExceeded or errWorkerDied) the
+// process has been stopped.
 func (p *workerProcess) sendAndReceive(message any, reply *response, limit processLimits) (body []byte, err error) {
 	watch := p.startWatchdog(limit)
 	err = writeFrame(p.stdin, message, nil)
@@ -127,7 +127,7 @@ func (p *workerProcess) startWatchdog(limit processLimits) *watchdog {
 				if p.baselineRSS == 0 || residentBytes(p.cmd.Process.Pid)-p.baselineRSS <= limit.maxResidentBytes {
 					continue
 				}
-				g.killReason = errMemory
+				g.killReason = errMemoryLimitExceeded
 			}
 			_ = p.cmd.Process.Kill()
 			return

@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	// maxPageObjects limits how many objects of a page are examined. A scan has only a few images and invisible text.
-	maxPageObjects = 2_000
+	// maxExaminedObjectsPerPage limits how many objects of a page are examined. A scan has only a few images and
+	// invisible text.
+	maxExaminedObjectsPerPage = 2_000
 	// maxUpscaleFactor is the largest factor by which a scan is enlarged.
 	maxUpscaleFactor = 2
 )
@@ -51,7 +52,7 @@ func (o *openFile) maxImageDensity(number int) (float64, error) {
 		return 0, err
 	}
 	objects, err := o.pdfium.FPDFPage_CountObjects(&requests.FPDFPage_CountObjects{Page: page})
-	if err != nil || objects.Count > maxPageObjects {
+	if err != nil || objects.Count > maxExaminedObjectsPerPage {
 		return 0, err
 	}
 	maxDensity := 0.0

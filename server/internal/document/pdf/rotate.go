@@ -46,7 +46,7 @@ func (e *engine) rotate(req request) error {
 				return err
 			}
 		}
-		flags, err := saveFlags(req.File)
+		flags, err := chooseSaveFlags(req.File)
 		if err != nil {
 			return err
 		}
@@ -62,8 +62,8 @@ func (e *engine) rotate(req request) error {
 	return err
 }
 
-// saveFlags selects an incremental save for signed files, which preserves the signed bytes.
-func saveFlags(file string) (requests.SaveFlags, error) {
+// chooseSaveFlags selects an incremental save for signed files, which preserves the signed bytes.
+func chooseSaveFlags(file string) (requests.SaveFlags, error) {
 	in, err := os.Open(file)
 	if err != nil {
 		return 0, err

@@ -65,7 +65,7 @@ func TestRotate(t *testing.T) {
 
 func TestRotateKeepsSignedBytes(t *testing.T) {
 	p := newPool(t, nil)
-	file := signedPDF(t, a4Box, "/AcroForm<</SigFlags 3/Fields[6 0 R]/X<</ByteRange[0 9 20 9]>>>>")
+	file := signedPDF(t, a4MediaBox, "/AcroForm<</SigFlags 3/Fields[6 0 R]/X<</ByteRange[0 9 20 9]>>>>")
 	out := filepath.Join(t.TempDir(), "turned.pdf")
 	if err := p.Rotate(testContext(t), file, out, nil, 90); err != nil {
 		t.Fatal(err)

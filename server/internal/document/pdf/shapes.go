@@ -25,7 +25,7 @@ func (o *openFile) addShapeAppearances(page requests.Page) error {
 		return ignoreUnlessWasmTrap(err)
 	}
 	styles := sync.OnceValue(func() map[int]annotate.LineStyle { return o.readLineStyles(number + 1) })
-	for i := range min(annots.Count, maxAnnotations) {
+	for i := range min(annots.Count, maxAnnotationsReadPerPage) {
 		got, err := o.pdfium.FPDFPage_GetAnnot(&requests.FPDFPage_GetAnnot{Page: page, Index: i})
 		if err == nil {
 			err = o.addShapeAppearance(got.Annotation, func() annotate.LineStyle {

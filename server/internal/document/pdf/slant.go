@@ -25,10 +25,10 @@ func isDiagonal(angle float64) bool {
 
 // isParallel reports whether two glyphs have the same text direction.
 func isParallel(a, b lineGlyph) bool {
-	if a.slant == nil || b.slant == nil {
-		return a.slant == b.slant && a.direction == b.direction
+	if a.slantedBounds == nil || b.slantedBounds == nil {
+		return a.slantedBounds == b.slantedBounds && a.direction == b.direction
 	}
-	return math.Abs(math.Remainder(a.slant.angle-b.slant.angle, 2*math.Pi)) <= skewTolerance
+	return math.Abs(math.Remainder(a.slantedBounds.angle-b.slantedBounds.angle, 2*math.Pi)) <= skewTolerance
 }
 
 // readSlantedBox returns the position of a glyph along its diagonal baseline. It returns nil if the glyph is only
@@ -78,7 +78,7 @@ func withoutWatermarks(runs []*textRun) []*textRun {
 	const limit = 200 // diagonal runs; a page with more is a drawing
 	across := 0
 	for _, p := range runs {
-		if p.glyphs[0].slant != nil {
+		if p.glyphs[0].slantedBounds != nil {
 			across++
 		}
 	}
@@ -91,12 +91,12 @@ func withoutWatermarks(runs []*textRun) []*textRun {
 // overlapsText reports whether a diagonal run overlaps straight text.
 func (p *textRun) overlapsText(runs []*textRun) bool {
 	const minGaps = 2 // glyphs; a label may touch one
-	s, on := p.glyphs[0].slant, 0
+	s, on := p.glyphs[0].slantedBounds, 0
 	if s == nil {
 		return false
 	}
 	for _, other := range runs {
-		if other.glyphs[0].slant != nil {
+		if other.glyphs[0].slantedBounds != nil {
 			continue
 		}
 		for _, g := range other.glyphs {

@@ -32,11 +32,11 @@ func TestTextLines(t *testing.T) {
 	}
 }
 
-const a4Box = "/MediaBox[0 0 595 842]"
+const a4MediaBox = "/MediaBox[0 0 595 842]"
 
-// withFallbackFont writes a line as office programs do when the font lacks glyphs: first with gaps, then the glyphs
-// from a fallback font.
-func withFallbackFont(own, others string) string {
+// lineWithFallbackFontGlyphs writes a line as office programs do when the font lacks glyphs: first with gaps, then the
+// glyphs from a fallback font.
+func lineWithFallbackFontGlyphs(own, others string) string {
 	return "BT /F 12 Tf 50 700 Td " + own + " " + others + " ET"
 }
 
@@ -60,10 +60,10 @@ func TestTextContent(t *testing.T) {
 		{"upside down", "BT /F 12 Tf -1 0 0 -1 300 300 Tm (turned over) Tj ET", nil, "turned over"},
 		{"right to left", "BT /F 12 Tf 50 700 Td (CBA) Tj ET", []rune{'א', 'ב', 'ג'}, "אבג"},
 		{"beside the page", "BT /F 12 Tf 50 700 Td (on the page) Tj 0 200 Td (above it) Tj 600 -300 Td (beside it) Tj ET", nil, "on the page"},
-		{"letters from a fallback font", withFallbackFont("[(th) -556 (nh ph)] TJ", "1 0 0 1 60.01 700 Tm (a) Tj 1 0 0 1 96.7 700 Tm (o) Tj"), nil, "thanh pho"},
-		{"fallback font letter after a space", withFallbackFont("[(la ) -556 (y ban)] TJ", "1 0 0 1 62.67 700 Tm (u) Tj"), nil, "la uy ban"},
-		{"fallback font letter at the start", withFallbackFont("6.672 0 Td (n dinh) Tj", "1 0 0 1 50 700 Tm (o) Tj"), nil, "on dinh"},
-		{"consecutive fallback font letters", withFallbackFont("[(v) -556 (n d) -556 (u t)] TJ", "1 0 0 1 56 700 Tm (o) Tj 1 0 0 1 79.35 700 Tm (a) Tj 1 0 0 1 99.36 700 Tm (u) Tj"), nil, "von dau tu"},
+		{"letters from a fallback font", lineWithFallbackFontGlyphs("[(th) -556 (nh ph)] TJ", "1 0 0 1 60.01 700 Tm (a) Tj 1 0 0 1 96.7 700 Tm (o) Tj"), nil, "thanh pho"},
+		{"fallback font letter after a space", lineWithFallbackFontGlyphs("[(la ) -556 (y ban)] TJ", "1 0 0 1 62.67 700 Tm (u) Tj"), nil, "la uy ban"},
+		{"fallback font letter at the start", lineWithFallbackFontGlyphs("6.672 0 Td (n dinh) Tj", "1 0 0 1 50 700 Tm (o) Tj"), nil, "on dinh"},
+		{"consecutive fallback font letters", lineWithFallbackFontGlyphs("[(v) -556 (n d) -556 (u t)] TJ", "1 0 0 1 56 700 Tm (o) Tj 1 0 0 1 79.35 700 Tm (a) Tj 1 0 0 1 99.36 700 Tm (u) Tj"), nil, "von dau tu"},
 		{"a field between two words", "BT /F 12 Tf 50 700 Td (No.) Tj 60 0 Td (/TB) Tj -39 0 Td (48211) Tj ET", nil, "No. 48211 /TB"},
 		{"a condensed heading", "BT /F 12 Tf -1 Tc 50 700 Td [(SEVERAL) -167 (WORDS) -167 (TOGETHER)] TJ ET", nil, "SEVERAL WORDS TOGETHER"},
 		{"glyphs wider than their advance", "BT /F 12 Tf -1 Tc 50 700 Td [(SEVER) -167 (AL WORDS)] TJ ET", nil, "SEVERAL WORDS"},
@@ -76,7 +76,7 @@ func TestTextContent(t *testing.T) {
 		{"nothing", "", nil, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			text := readText(t, p, onePageFile(t, a4Box, c.content, c.meaning...), 1)
+			text := readText(t, p, onePageFile(t, a4MediaBox, c.content, c.meaning...), 1)
 			if got := strings.TrimSpace(text.String()); got != c.want {
 				t.Errorf("got %q, want %q", got, c.want)
 			}
@@ -141,7 +141,7 @@ func TestClassify(t *testing.T) {
 	var high rune
 	var got []rune
 	for _, r := range []rune{0, 0xD83D, 0xDE00, 0xDC00, 'a', 2, 0x200B, 0xFFFE, 0x1FFFF, 0x110000, -5, 0xA0, 0xAD} {
-		if kind, c := classify(r, &high); kind == classGlyph {
+		if kind, c := classifyCodeUnit(r, &high); kind == classGlyph {
 			got = append(got, c)
 		}
 	}
@@ -159,10 +159,10 @@ func FuzzLayOut(f *testing.F) {
 			x, y := float64(data[i])*float64(step), float64(data[i+1])
 			glyphs = append(glyphs, glyph{
 				char: rune(data[i+2]) + 'a', direction: int(data[i+3] & 3), spaceBefore: data[i+3]&4 != 0, inferredSpace: data[i+3]&8 != 0,
-				box: rect{x, y, x + float64(data[i+4]&15), y + float64(data[i+4]>>4)}, index: i / 5, spaceX: x - 1, spaceY: y + 1, fromAnnotation: data[i+2]&64 != 0,
+				box: rect{x, y, x + float64(data[i+4]&15), y + float64(data[i+4]>>4)}, pdfiumCharIndex: i / 5, spaceX: x - 1, spaceY: y + 1, fromAnnotation: data[i+2]&64 != 0,
 			})
 			if data[i+3]&16 != 0 {
-				glyphs[i/5].slant = &slantedBox{angle: float64(data[i+3] >> 5), u0: x, v0: y, u1: x + 5, v1: y + 10}
+				glyphs[i/5].slantedBounds = &slantedBox{angle: float64(data[i+3] >> 5), u0: x, v0: y, u1: x + 5, v1: y + 10}
 			}
 		}
 		text, samples := groupGlyphsIntoLines(glyphs)

@@ -32,13 +32,13 @@ type signatureField struct {
 	coveredArea         float64    // of the largest widget, in square points; 0 if invisible
 }
 
-// maxSealArea limits the size of the visible stamp (seal) of a signature added to an already signed PDF. A larger
-// stamp could hide signed content. The limit is one eighth of an A4 page, in square points.
-const maxSealArea = 595 * 842 / 8
+// maxSignatureStampArea limits the size of the visible stamp (seal) of a signature added to an already signed PDF. A
+// larger stamp could hide signed content. The limit is one eighth of an A4 page, in square points.
+const maxSignatureStampArea = 595 * 842 / 8
 
-// isHarmless reports whether adding this field leaves earlier signatures valid.
-func (f signatureField) isHarmless() bool {
-	return f.coveredArea == 0 || f.value != nil && !isTimestamp(f.value) && f.coveredArea <= maxSealArea
+// keepsEarlierSignaturesValid reports whether adding this field leaves earlier signatures valid.
+func (f signatureField) keepsEarlierSignaturesValid() bool {
+	return f.coveredArea == 0 || f.value != nil && !isTimestamp(f.value) && f.coveredArea <= maxSignatureStampArea
 }
 
 // openRevision parses the first size bytes of a file.
@@ -190,12 +190,12 @@ func (r *revision) signedFields() map[int]bool {
 // the file. The root object has number 0.
 type objectHashes map[int][sha256.Size]byte
 
-// harmlessAdditions returns the object numbers of the newly added signature fields that do not invalidate earlier
-// signatures. It omits the fields in signedBefore, which were already signed.
-func (r *revision) harmlessAdditions(signedBefore map[int]bool) map[int]bool {
+// allowedNewSignatureFields returns the object numbers of the newly added signature fields that do not invalidate
+// earlier signatures. It omits the fields in signedBefore, which were already signed.
+func (r *revision) allowedNewSignatureFields(signedBefore map[int]bool) map[int]bool {
 	out := map[int]bool{}
 	for number, f := range r.fieldsByObjectNumber {
-		if signedBefore[number] || !f.isHarmless() {
+		if signedBefore[number] || !f.keepsEarlierSignaturesValid() {
 			continue
 		}
 		out[number] = true
@@ -374,7 +374,7 @@ func compareRevisions(file io.ReaderAt, size int64, all []*foundSignature) (func
 			if err != nil {
 				return nil, err
 			}
-			if !same || i == len(ends) && !hasCleanEnd(file, size) {
+			if !same || i == len(ends) && !hasNoDataAfterEOFMarker(file, size) {
 				changed = ends[i-1]
 			}
 		}
@@ -396,7 +396,7 @@ func compareRevisions(file io.ReaderAt, size int64, all []*foundSignature) (func
 // byte offset. Which additions are allowed depends on the current revision, so the earlier revision must be parsed
 // again. Keeping both revisions parsed would double the memory use.
 func isUnchanged(file io.ReaderAt, earlier int64, current *revision, signedBefore map[int]bool) (bool, error) {
-	excluded := current.harmlessAdditions(signedBefore)
+	excluded := current.allowedNewSignatureFields(signedBefore)
 	after, err := current.hashObjects(signedBefore, excluded)
 	if err != nil {
 		return false, err
@@ -405,14 +405,14 @@ func isUnchanged(file io.ReaderAt, earlier int64, current *revision, signedBefor
 	if err != nil {
 		return false, err
 	}
-	maps.Copy(excluded, previous.harmlessAdditions(signedBefore)) // invisible fields that were removed later
+	maps.Copy(excluded, previous.allowedNewSignatureFields(signedBefore)) // invisible fields that were removed later
 	before, err := previous.hashObjects(signedBefore, excluded)
 	return maps.Equal(before, after), err
 }
 
-// hasCleanEnd reports whether the file has no data after %%EOF. Viewers disagree on whether such data belongs to the
-// file.
-func hasCleanEnd(file io.ReaderAt, size int64) bool {
+// hasNoDataAfterEOFMarker reports whether the file has no data after %%EOF. Viewers disagree on whether such data
+// belongs to the file.
+func hasNoDataAfterEOFMarker(file io.ReaderAt, size int64) bool {
 	tail, err := readRange(file, max(0, size-1024), size)
 	return err == nil && trailerPattern.Match(tail)
 }

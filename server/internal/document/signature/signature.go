@@ -163,7 +163,7 @@ func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value type
 		err := sign.ValidatePKCS7Signatures(noDeadline, file, value, false, false, true, 0, authorities, &found, ctx)
 		if err == nil && len(found.Details.Signers) == 1 {
 			evidence := found.Details.Signers[0].Evidence
-			s.State, authentic = stateFromEvidence(evidence), evidence.SignatureAuthenticated == model.True
+			s.State, authentic = signatureStateFromValidation(evidence), evidence.SignatureAuthenticated == model.True
 		}
 	}
 	if presetState != "" {
@@ -172,8 +172,8 @@ func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value type
 	s.Trusted = s.Trusted && authentic // anyone can embed someone else's certificate
 }
 
-// stateFromEvidence converts pdfcpu's validation result for one signer to a document.SignatureState.
-func stateFromEvidence(e model.SignerValidationEvidence) document.SignatureState {
+// signatureStateFromValidation converts pdfcpu's validation result for one signer to a document.SignatureState.
+func signatureStateFromValidation(e model.SignerValidationEvidence) document.SignatureState {
 	switch {
 	case e.DigestVerified == model.False:
 		return document.SignatureChanged

@@ -10,9 +10,9 @@ import (
 	ics "github.com/arran4/golang-ical"
 )
 
-// Calendar returns the meeting as an iCalendar file for any recipient, for example to share in a chat. It returns nil
-// if the meeting has no start time.
-func (inv Invitation) Calendar() ([]byte, error) {
+// BuildCalendarFile returns the meeting as an iCalendar file for any recipient, for example to share in a chat. It
+// returns nil if the meeting has no start time.
+func (inv Invitation) BuildCalendarFile() ([]byte, error) {
 	return inv.buildCalendarFor(mail.Address{}, mail.Address{}, inv.Previous, inv.Revision.Cancelled)
 }
 
@@ -30,7 +30,7 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	calendar := ics.NewCalendar()
 	calendar.SetProductId("-//phonghop//phonghop//VI")
 	calendar.SetCalscale("GREGORIAN")
-	calendar.SetMethod(ics.Method(itipMethod(to, withdrawn)))
+	calendar.SetMethod(ics.Method(calendarMethodFor(to, withdrawn)))
 	event := calendar.AddEvent(inv.Meeting + "@phonghop")
 	event.SetDtStampTime(inv.At)
 	event.SetSequence(inv.Revision.Sequence)
@@ -64,8 +64,8 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 // defaultMeetingDuration is used for meetings without a planned end.
 const defaultMeetingDuration = 3 * time.Hour
 
-// itipMethod returns the calendar method: PUBLISH, REQUEST or CANCEL.
-func itipMethod(to mail.Address, withdrawn bool) string {
+// calendarMethodFor returns the calendar method: PUBLISH, REQUEST or CANCEL.
+func calendarMethodFor(to mail.Address, withdrawn bool) string {
 	switch {
 	case withdrawn:
 		return string(ics.MethodCancel)

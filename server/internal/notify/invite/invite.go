@@ -79,7 +79,7 @@ func (inv Invitation) BuildEmail(from mail.Address, recipient Recipient) (mailqu
 		return mailqueue.Email{}, err
 	}
 	return mailqueue.Email{Person: recipient.Person, To: to, Subject: inv.subject(recipient.LastSent, withdrawn), Text: inv.emailBody(recipient, withdrawn),
-		Calendar: calendar, CalendarMethod: itipMethod(to, withdrawn), NoAttachments: withdrawn}, nil
+		Calendar: calendar, CalendarMethod: calendarMethodFor(to, withdrawn), NoAttachments: withdrawn}, nil
 }
 
 func (inv Invitation) isWithdrawnFor(recipient meeting.PersonID) bool {
@@ -204,8 +204,8 @@ func formatDateTime(prefix string, s report.MeetingData, t time.Time) string {
 	return prefix + t.Format("15 giờ 04") + ", " + day + ", " + typeset.LongDate(t)
 }
 
-// ShortText returns the invitation as one text for all recipients, to paste into SMS or Zalo.
-func (inv Invitation) ShortText() string {
+// TextForSMSOrChat returns the invitation as one text for all recipients, to paste into SMS or Zalo.
+func (inv Invitation) TextForSMSOrChat() string {
 	m, issuer := inv.Data.Meeting, inv.Data.Issuer()
 	details := strings.Join(inv.detailLines(), ". ")
 	if details != "" {

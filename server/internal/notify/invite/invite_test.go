@@ -43,7 +43,7 @@ func sampleMeeting() meeting.State {
 }
 
 func newInvitation(m meeting.State, previous Revision) Invitation {
-	return Invitation{Data: report.MeetingData{Room: "UBND thành phố Hải Lam", Meeting: record.Planned(m), Zone: workday.VietnamTimeZone}, State: m, Meeting: "m",
+	return Invitation{Data: report.MeetingData{Room: "UBND thành phố Hải Lam", Meeting: record.BuildPlannedMeeting(m), Zone: workday.VietnamTimeZone}, State: m, Meeting: "m",
 		Previous: previous, Revision: previous.Next(m.Description, false), At: time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)}
 }
 
@@ -96,7 +96,7 @@ func TestCalendarLineFolding(t *testing.T) {
 	m := sampleMeeting()
 	for range 60 { // moves a three-byte character through every position
 		m.Title, m.Place = "a"+m.Title, strings.Repeat("ở", len(m.Title)%80)
-		data, err := newInvitation(m, Revision{}).Calendar()
+		data, err := newInvitation(m, Revision{}).BuildCalendarFile()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -189,7 +189,7 @@ func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 	inv = newInvitation(m, first)
 	inv.Revision = first.Next(m.Description, true)
 	check(inv, recipient(m, "an", first))
-	if s := inv.ShortText(); !strings.Contains(s, "thu hồi") {
+	if s := inv.TextForSMSOrChat(); !strings.Contains(s, "thu hồi") {
 		t.Error(s)
 	}
 }
@@ -199,7 +199,7 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 	var deliveries []mailqueue.Delivery
 	send := func(withdraw bool) {
 		t.Helper()
-		people, previous, err := Statuses(m, map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}}, deliveries)
+		people, previous, err := RecipientStatuses(m, map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}}, deliveries)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -212,7 +212,7 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 		}
 		email := sent.Emails[0]
 		deliveries = append(deliveries, mailqueue.Delivery{Person: email.Person, Address: email.To.Address, State: mailqueue.Sent, Metadata: email.Metadata})
-		if _, last, err = Statuses(m, nil, deliveries); err != nil {
+		if _, last, err = RecipientStatuses(m, nil, deliveries); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -274,7 +274,7 @@ func TestNoCalendarEntryWithoutStartTime(t *testing.T) {
 		t.Errorf("%v\n%s", err, email.Text)
 	}
 	const want = "Ủy ban nhân dân thành phố Hải Lam trân trọng kính mời đại biểu dự Phiên họp. Chủ trì: Nguyễn Văn Minh, Chủ tịch."
-	if got := strings.ReplaceAll(newInvitation(m, Revision{}).ShortText(), m.Title, "Phiên họp"); got != want {
+	if got := strings.ReplaceAll(newInvitation(m, Revision{}).TextForSMSOrChat(), m.Title, "Phiên họp"); got != want {
 		t.Error(got)
 	}
 }

@@ -29,9 +29,9 @@ type emailMetadata struct {
 	OnlyThisPerson bool `json:"alone,omitempty"` // withdrawn for this person only
 }
 
-// Statuses returns the invitation status of all invitees in order of precedence, followed by that of former invitees.
-// The last argument is the latest version of the invitation that was sent.
-func Statuses(m meeting.State, contacts map[roster.PersonID]roster.Contact, deliveries []mailqueue.Delivery) (all []Status, last Revision, err error) {
+// RecipientStatuses returns the invitation status of all invitees in order of precedence, followed by that of former
+// invitees. The last argument is the latest version of the invitation that was sent.
+func RecipientStatuses(m meeting.State, contacts map[roster.PersonID]roster.Contact, deliveries []mailqueue.Delivery) (all []Status, last Revision, err error) {
 	byPerson := map[roster.PersonID]*Status{}
 	for _, delivery := range deliveries {
 		var metadata emailMetadata

@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Failure is the reason why an e-mail was not sent.
-type Failure struct {
+// SendFailure is the reason why an e-mail was not sent.
+type SendFailure struct {
 	Code        string // see package protocol
 	ServerReply string
 	// Temporary means that a retry may succeed.
@@ -25,7 +25,7 @@ type Failure struct {
 	AffectsAllEmails bool
 }
 
-func (f *Failure) Error() string { return strings.TrimSpace(f.Code + ": " + f.ServerReply) }
+func (f *SendFailure) Error() string { return strings.TrimSpace(f.Code + ": " + f.ServerReply) }
 
 // Transport connects to a mail server. Its errors are of type *Failure.
 type Transport interface {
@@ -67,8 +67,8 @@ type Service struct {
 
 	mu                 sync.Mutex
 	retryByEmail       map[emailKey]*retryState
-	serverFailure      *Failure // nil if the mail server works
-	serverFailureCount int      // number of rounds in a row with a server failure
+	serverFailure      *SendFailure // nil if the mail server works
+	serverFailureCount int          // number of rounds in a row with a server failure
 }
 
 type emailKey struct {
@@ -80,7 +80,7 @@ type emailKey struct {
 type retryState struct {
 	attempts    int
 	nextAttempt time.Time
-	lastFailure *Failure
+	lastFailure *SendFailure
 }
 
 // New creates a Service. Call Run to start sending.
@@ -121,7 +121,7 @@ func (s *Service) Deliveries(ctx context.Context, meeting string) ([]Delivery, e
 }
 
 // lastFailure returns the last failure that affects an e-mail. The caller must hold s.mu.
-func (s *Service) lastFailure(k emailKey) *Failure {
+func (s *Service) lastFailure(k emailKey) *SendFailure {
 	if s.serverFailure != nil {
 		return s.serverFailure
 	}
@@ -208,7 +208,7 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 		}
 		var err error
 		if now := s.Now(); !now.Before(d.mailing.Expires) {
-			s.saveOutcome(ctx, d, s.expiryFailure(d.emailKey))
+			s.saveOutcome(ctx, d, s.failureForExpiredEmail(d.emailKey))
 			continue
 		}
 		if conn == nil {
@@ -240,19 +240,19 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 	return next
 }
 
-func toFailure(err error) *Failure {
+func toFailure(err error) *SendFailure {
 	if err == nil {
 		return nil
 	}
-	var f *Failure
+	var f *SendFailure
 	if errors.As(err, &f) {
 		return f
 	}
-	return &Failure{Code: protocol.MailNoServer, ServerReply: err.Error(), Temporary: true, AffectsAllEmails: true}
+	return &SendFailure{Code: protocol.MailNoServer, ServerReply: err.Error(), Temporary: true, AffectsAllEmails: true}
 }
 
 // scheduleRetry records a failed attempt and returns the delay until the next one.
-func (s *Service) scheduleRetry(k emailKey, f *Failure) time.Duration {
+func (s *Service) scheduleRetry(k emailKey, f *SendFailure) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	retry := s.retryByEmail[k]
@@ -269,7 +269,7 @@ func (s *Service) scheduleRetry(k emailKey, f *Failure) time.Duration {
 }
 
 // recordServerFailure records a failure that affects all e-mails and returns the backoff delay.
-func (s *Service) recordServerFailure(ctx context.Context, f *Failure) time.Duration {
+func (s *Service) recordServerFailure(ctx context.Context, f *SendFailure) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delay := retryDelayAfter(s.serverFailureCount)
@@ -287,19 +287,19 @@ func (s *Service) clearServerFailure() {
 	s.serverFailure, s.serverFailureCount = nil, 0
 }
 
-// expiryFailure returns the reason why an e-mail was not sent before it expired.
-func (s *Service) expiryFailure(k emailKey) *Failure {
+// failureForExpiredEmail returns the reason why an e-mail was not sent before it expired.
+func (s *Service) failureForExpiredEmail(k emailKey) *SendFailure {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if f := s.lastFailure(k); f != nil {
 		return f
 	}
-	return &Failure{Code: protocol.MailNoServer}
+	return &SendFailure{Code: protocol.MailNoServer}
 }
 
 // saveOutcome stores whether an e-mail was sent or failed. It retries until the store succeeds, because an e-mail
 // without a stored outcome stays pending and would be sent again.
-func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *Failure) {
+func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *SendFailure) {
 	delivery := Delivery{MailingID: d.emailKey.mailingID, Person: d.person, State: Sent, At: s.Now()}
 	if f != nil {
 		delivery.State, delivery.Code, delivery.ServerReply = Refused, f.Code, f.ServerReply

@@ -320,7 +320,7 @@ func TestNewerEmailReplacesPendingOne(t *testing.T) {
 
 // A newer e-mail to a person replaces a pending one while the service works through the queue. The replaced e-mail is
 // skipped. If its transmission has already begun, it is recorded as sent.
-func TestEmailReplacedDuringRound(t *testing.T) {
+func TestEmailIsReplacedWhileQueueIsBeingSent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
 		fx.mail.OnMessage = func(string) bool { time.Sleep(10 * time.Second); return true }

@@ -30,11 +30,11 @@ type SMTP struct {
 const implicitTLSPort = "465"
 
 // These are the timeouts for SMTP operations. After the context is done, an operation in progress has only
-// shutdownGrace to finish.
+// shutdownGracePeriod to finish.
 const (
-	connectTimeout = 30 * time.Second
-	sendTimeout    = 2 * time.Minute // a few megabytes on a slow link
-	shutdownGrace  = 3 * time.Second
+	connectTimeout      = 30 * time.Second
+	sendTimeout         = 2 * time.Minute // a few megabytes on a slow link
+	shutdownGracePeriod = 3 * time.Second
 	// Some mail servers scan a message for viruses before they confirm it. If the client gave up too early, it would
 	// retry, and the message would arrive twice. RFC 5321, 4.5.3.2.6, specifies a timeout of ten minutes.
 	messageAcceptTimeout = 10 * time.Minute
@@ -53,7 +53,7 @@ func (s *SMTP) Open(ctx context.Context) (Conn, error) {
 		return nil, newServerFailure(protocol.MailNoServer, err)
 	}
 	c := &smtpConn{conn: conn}
-	c.stopContextWatch = context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now().Add(shutdownGrace)) })
+	c.stopContextWatch = context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now().Add(shutdownGracePeriod)) })
 	if err := c.setDeadline(ctx, connectTimeout); err != nil {
 		c.Close()
 		return nil, err
@@ -84,7 +84,7 @@ func (s *SMTP) handshake(c *smtpConn) (err error) {
 		return nil
 	}
 	if _, encrypted := c.client.TLSConnectionState(); !encrypted {
-		return &Failure{Code: protocol.MailCertificateUntrusted, ServerReply: "the mail server offers no encryption: the password is not sent", Temporary: true, AffectsAllEmails: true}
+		return &SendFailure{Code: protocol.MailCertificateUntrusted, ServerReply: "the mail server offers no encryption: the password is not sent", Temporary: true, AffectsAllEmails: true}
 	}
 	if err := c.client.Auth(smtpAuth{s.User, s.Password}); err != nil {
 		return newServerFailure(protocol.MailSignInFailed, err)
@@ -124,11 +124,11 @@ type smtpConn struct {
 	stopContextWatch func() bool
 }
 
-// setDeadline sets the connection deadline, shortened to shutdownGrace once ctx is done.
+// setDeadline sets the connection deadline, shortened to shutdownGracePeriod once ctx is done.
 func (c *smtpConn) setDeadline(ctx context.Context, limit time.Duration) error {
 	err := c.conn.SetDeadline(time.Now().Add(limit))
 	if ctx.Err() != nil {
-		err = c.conn.SetDeadline(time.Now().Add(shutdownGrace))
+		err = c.conn.SetDeadline(time.Now().Add(shutdownGracePeriod))
 	}
 	if err != nil {
 		return newServerFailure(protocol.MailNoServer, err)
@@ -150,7 +150,7 @@ func (c *smtpConn) Send(ctx context.Context, m Message) error {
 	} else if err = c.sendData(ctx, m); err != nil {
 		err = newMessageFailure(err, protocol.MailRefused)
 	}
-	var f *Failure
+	var f *SendFailure
 	if errors.As(err, &f) && !f.AffectsAllEmails {
 		_ = c.client.Reset() // the next e-mail detects a broken connection
 	}
@@ -184,7 +184,7 @@ func (c *smtpConn) Close() {
 const maxReplyRunes = 300
 
 // newServerFailure classifies an error that affects the mail server as a whole.
-func newServerFailure(code string, err error) *Failure {
+func newServerFailure(code string, err error) *SendFailure {
 	var certErr *tls.CertificateVerificationError
 	if errors.As(err, &certErr) {
 		code = protocol.MailCertificateUntrusted
@@ -199,20 +199,20 @@ func newServerFailure(code string, err error) *Failure {
 	case reply.Code < 500:
 		code = protocol.MailTryAgainLater
 	}
-	return &Failure{Code: code, ServerReply: replyText(err), Temporary: true, AffectsAllEmails: true}
+	return &SendFailure{Code: code, ServerReply: replyText(err), Temporary: true, AffectsAllEmails: true}
 }
 
 // newMessageFailure classifies the server's rejection of one e-mail. defaultCode applies if the reply gives no
 // specific reason.
-func newMessageFailure(err error, defaultCode string) *Failure {
+func newMessageFailure(err error, defaultCode string) *SendFailure {
 	var reply *textproto.Error
 	if !errors.As(err, &reply) {
 		return newServerFailure(protocol.MailNoServer, err)
 	}
 	if reply.Code == 421 { // the server closes the connection; omit its text, which may name the recipient, because all e-mails show this failure
-		return &Failure{Code: protocol.MailTryAgainLater, ServerReply: "421", Temporary: true, AffectsAllEmails: true}
+		return &SendFailure{Code: protocol.MailTryAgainLater, ServerReply: "421", Temporary: true, AffectsAllEmails: true}
 	}
-	f := &Failure{Code: defaultCode, ServerReply: replyText(err), Temporary: reply.Code < 500}
+	f := &SendFailure{Code: defaultCode, ServerReply: replyText(err), Temporary: reply.Code < 500}
 	status, _, _ := strings.Cut(reply.Msg, " ") // such as 5.1.1, see RFC 3463
 	_, detail, _ := strings.Cut(status, ".")
 	switch {

@@ -44,7 +44,7 @@ func sendVia(t *testing.T, c *mailqueue.SMTP, server *smtptest.Server) string {
 		defer conn.Close()
 		err = conn.Send(t.Context(), mailqueue.Message{ID: "1@hailam.gov.vn", From: mail.Address{Address: "vanphong@hailam.gov.vn"}, To: mail.Address{Address: "an@hailam.gov.vn"}, Date: time.Now(), Text: "Kính mời"})
 	}
-	var f *mailqueue.Failure
+	var f *mailqueue.SendFailure
 	if errors.As(err, &f) {
 		return f.Code
 	}

@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// reminderExpiry is how long the mail queue tries to send a reminder.
-const reminderExpiry = 12 * time.Hour
+// reminderDeliveryTimeout is how long the mail queue tries to send a reminder.
+const reminderDeliveryTimeout = 12 * time.Hour
 
 // MailQueue queues outgoing e-mail.
 type MailQueue interface {
@@ -33,13 +33,13 @@ type EmailNotifier struct {
 }
 
 // Remind implements Notifier.
-func (n EmailNotifier) Remind(ctx context.Context, batch Batch) error {
+func (n EmailNotifier) Remind(ctx context.Context, batch MorningBatch) error {
 	contacts, err := n.Queue.Contacts(ctx)
 	if err != nil {
 		return fmt.Errorf("read contacts: %w", err)
 	}
 	room := n.Roster()
-	out := mailqueue.Mailing{ID: batch.ID, MeetingID: batch.ID, QueuedAt: batch.At, Expires: batch.At.Add(reminderExpiry)}
+	out := mailqueue.Mailing{ID: batch.ID, MeetingID: batch.ID, QueuedAt: batch.At, Expires: batch.At.Add(reminderDeliveryTimeout)}
 	for _, digest := range batch.Digests {
 		person, inRoster := room.People[digest.To]
 		if address := contacts[digest.To].Mail; inRoster && address != "" {
@@ -54,7 +54,7 @@ func (n EmailNotifier) Remind(ctx context.Context, batch Batch) error {
 	return n.Queue.Send(ctx, out)
 }
 
-func formatSubject(batch Batch, digest task.ReminderDigest) string {
+func formatSubject(batch MorningBatch, digest task.ReminderDigest) string {
 	overdue := 0
 	for _, r := range digest.Reminders {
 		if r.Reason == task.PastDue || r.Reason == task.Escalated {
@@ -68,7 +68,7 @@ func formatSubject(batch Batch, digest task.ReminderDigest) string {
 	return out
 }
 
-func formatBody(room string, to roster.Person, batch Batch, digest task.ReminderDigest) string {
+func formatBody(room string, to roster.Person, batch MorningBatch, digest task.ReminderDigest) string {
 	name := to.Name
 	if to.Position != "" {
 		name += ", " + to.Position

@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// TimeOfDay is when reminders are sent, as an offset from midnight.
-const TimeOfDay = 7*time.Hour + 30*time.Minute
+// DailySendTime is when reminders are sent, as an offset from midnight.
+const DailySendTime = 7*time.Hour + 30*time.Minute
 
 // pollInterval is how often the service checks whether it is time to send reminders. One long timer could fire at the
 // wrong time, because the clock may jump and the machine may sleep.
@@ -38,8 +38,8 @@ type Settings interface {
 	SetSetting(ctx context.Context, name, value string) error
 }
 
-// Batch holds the reminders of one morning.
-type Batch struct {
+// MorningBatch holds the reminders of one morning.
+type MorningBatch struct {
 	// ID identifies the batch. A batch that is sent again after a crash keeps its ID.
 	ID      string
 	At      time.Time
@@ -49,7 +49,7 @@ type Batch struct {
 
 // Notifier delivers reminders. Repeating a batch must not notify anyone twice.
 type Notifier interface {
-	Remind(ctx context.Context, batch Batch) error
+	Remind(ctx context.Context, batch MorningBatch) error
 }
 
 // Service sends reminders through one Notifier. Each notifier has a separate Service, so that notifiers do not block
@@ -94,7 +94,7 @@ func (s *Service) SendDue(ctx context.Context) error {
 	}
 	resuming := !to.IsZero() && dateOfLastMorning(to) <= dateOfLastMorning(now) && !s.hasWorkdayMorning(to, now)
 	if !resuming {
-		from, to = task.ReminderWatermark(from, now, TimeOfDay), now
+		from, to = task.SentRemindersCutoffTime(from, now, DailySendTime), now
 		if !s.hasWorkdayMorning(from, to) {
 			return nil
 		}
@@ -113,12 +113,12 @@ func (s *Service) hasWorkdayMorning(from, to time.Time) bool {
 	if dateOfLastMorning(from) == dateOfLastMorning(to) {
 		return false
 	}
-	schedule := task.NewReminderSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
+	schedule := task.NewReminderSchedule(s.Tasks.DaysOff(), DailySendTime, to)
 	return schedule.MorningIndexAt(from) < schedule.MorningIndexAt(to)
 }
 
 // dateOfLastMorning returns the date of the last morning before t, workday or not.
-func dateOfLastMorning(t time.Time) string { return task.MorningOf(t, TimeOfDay) }
+func dateOfLastMorning(t time.Time) string { return task.LastReminderDate(t, DailySendTime) }
 
 func parseProgress(saved string) (from, to time.Time) {
 	a, b, _ := strings.Cut(saved, " ")
@@ -141,8 +141,8 @@ func (s *Service) sendReminders(ctx context.Context, from, to time.Time) error {
 	if err != nil {
 		return fmt.Errorf("read tasks: %w", err)
 	}
-	schedule := task.NewReminderSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
-	batch := Batch{ID: "tasks/" + to.UTC().Format(time.RFC3339), At: to, Tasks: map[task.ID]task.Task{}}
+	schedule := task.NewReminderSchedule(s.Tasks.DaysOff(), DailySendTime, to)
+	batch := MorningBatch{ID: "tasks/" + to.UTC().Format(time.RFC3339), At: to, Tasks: map[task.ID]task.Task{}}
 	var all []task.Reminder
 	for _, t := range open {
 		if reminders := task.Reminders(t, task.DefaultReminderRules, schedule, from, to); len(reminders) > 0 {

@@ -45,7 +45,7 @@ func (fx *fixture) SetSetting(_ context.Context, name, value string) error {
 	return nil
 }
 
-func (fx *fixture) Remind(_ context.Context, m Batch) error {
+func (fx *fixture) Remind(_ context.Context, m MorningBatch) error {
 	if fx.remindErr != nil || fx.seenBatches[m.ID] {
 		return fx.remindErr
 	}
@@ -56,7 +56,7 @@ func (fx *fixture) Remind(_ context.Context, m Batch) error {
 	return nil
 }
 
-func (*fixture) Digests(m Batch) (out []string) {
+func (*fixture) Digests(m MorningBatch) (out []string) {
 	for _, digest := range m.Digests {
 		out = append(out, fmt.Sprint(digest.To, " ", len(digest.Reminders)))
 	}
@@ -189,7 +189,7 @@ func (queue *fakeMailQueue) Send(_ context.Context, m mailqueue.Mailing) error {
 func TestEmailOmitsTaskContent(t *testing.T) {
 	queue := &fakeMailQueue{}
 	room := roster.State{Name: "Phòng họp số 1", People: map[roster.PersonID]roster.Person{"binh": {ID: "binh", Name: "Lê Văn Bình", Position: "Giám đốc"}, "an": {ID: "an"}}}
-	m := Batch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{
+	m := MorningBatch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{
 		"t1": {Description: "BÍ MẬT", Due: "2027-01-13", Source: task.Source{Paper: "Thông báo kết luận số 45/TB-VP"}}, "t2": {Description: "BÍ MẬT"},
 	}}
 	for _, person := range []task.PersonID{"an", "binh", "gone"} {

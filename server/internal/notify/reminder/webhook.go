@@ -83,7 +83,7 @@ type webhookPayload struct {
 // Remind implements Notifier. If the messaging service is down, the next call to Remind continues with the people who
 // have not received their message. If only one message fails, Remind still sends the remaining messages. Later calls
 // retry only the failed message, until it expires.
-func (w *Webhook) Remind(ctx context.Context, m Batch) error {
+func (w *Webhook) Remind(ctx context.Context, m MorningBatch) error {
 	contacts, err := w.Contacts(ctx)
 	if err != nil {
 		return fmt.Errorf("read contacts: %w", err)
@@ -106,7 +106,7 @@ func (w *Webhook) Remind(ctx context.Context, m Batch) error {
 		if result == outcomeServiceDown {
 			return err
 		}
-		if result == outcomeMessageFailed && (len(w.deliveredTo) == 0 || w.Now().Sub(m.At) < reminderExpiry) {
+		if result == outcomeMessageFailed && (len(w.deliveredTo) == 0 || w.Now().Sub(m.At) < reminderDeliveryTimeout) {
 			failed = err // only the last is reported
 			continue
 		}
@@ -120,7 +120,7 @@ func (w *Webhook) Remind(ctx context.Context, m Batch) error {
 type postOutcome int
 
 const (
-	outcomeFinal         postOutcome = iota // accepted, or rejected permanently
+	outcomeNoRetryNeeded postOutcome = iota // accepted, or rejected permanently
 	outcomeMessageFailed                    // server error, perhaps only for this message
 	outcomeServiceDown                      // no message can be sent now
 )
@@ -129,11 +129,11 @@ const (
 func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (postOutcome, error) {
 	body, err := json.Marshal(m)
 	if err != nil {
-		return outcomeFinal, err
+		return outcomeNoRetryNeeded, err
 	}
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, w.URL, bytes.NewReader(body))
 	if err != nil {
-		return outcomeFinal, err
+		return outcomeNoRetryNeeded, err
 	}
 	timestamp := strconv.FormatInt(w.Now().Unix(), 10)
 	r.Header.Set("Content-Type", "application/json")
@@ -151,12 +151,12 @@ func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (postOu
 	_ = resp.Body.Close()
 	code := resp.StatusCode
 	if code >= 200 && code < 300 {
-		return outcomeFinal, nil
+		return outcomeNoRetryNeeded, nil
 	}
 	err = fmt.Errorf("messaging service returned %s", resp.Status)
 	switch code {
 	case http.StatusBadRequest, http.StatusUnprocessableEntity:
-		return outcomeFinal, err
+		return outcomeNoRetryNeeded, err
 	case http.StatusInternalServerError:
 		return outcomeMessageFailed, err
 	}

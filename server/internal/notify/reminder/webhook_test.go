@@ -73,7 +73,7 @@ func (s *fakeMessagingService) ServeHTTP(w http.ResponseWriter, r *http.Request)
 
 // setupWebhook returns a function that creates a Webhook connected to the fake service. It also returns a batch of
 // reminders for three people.
-func setupWebhook(t *testing.T, service *fakeMessagingService) (newWebhook func() *Webhook, batch Batch) {
+func setupWebhook(t *testing.T, service *fakeMessagingService) (newWebhook func() *Webhook, batch MorningBatch) {
 	t.Helper()
 	server := httptest.NewServer(service)
 	t.Cleanup(server.Close)
@@ -90,7 +90,7 @@ func setupWebhook(t *testing.T, service *fakeMessagingService) (newWebhook func(
 		}
 		return w
 	}
-	batch = Batch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t1": {Description: "BÍ MẬT", Due: "2027-01-13"}}}
+	batch = MorningBatch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t1": {Description: "BÍ MẬT", Due: "2027-01-13"}}}
 	for _, person := range []task.PersonID{"an", "binh", "chi", "gone"} {
 		batch.Digests = append(batch.Digests, task.ReminderDigest{To: person, Reminders: []task.Reminder{{To: person, Task: "t1", Reason: task.PastDue, Days: 3}}})
 	}

@@ -19,9 +19,9 @@ package backup
 import "errors"
 
 var (
-	// ErrExists means that the output file already exists, or that the target folder of a restore already contains a
-	// room's data.
-	ErrExists = errors.New("it already exists")
+	// ErrTargetExists means that the output file already exists, or that the target folder of a restore already
+	// contains a room's data.
+	ErrTargetExists = errors.New("it already exists")
 	// ErrDamaged means that a backup is incomplete, corrupt or forged.
 	ErrDamaged = errors.New("the backup is damaged")
 	// ErrDocumentDamaged is returned together with ErrDamaged if the damaged file is a document.

@@ -91,7 +91,7 @@ func (r contextReader) Read(p []byte) (int, error) {
 // encryptedFile is a file that was just encrypted. It keeps the file's symmetric age key in memory, but only until the
 // file has been read back for verification.
 type encryptedFile struct {
-	fileInfo
+	encryptedFileInfo
 	fileKey []byte
 }
 
@@ -130,10 +130,10 @@ func (f *encryptedFile) encrypt(key serverKey, plain contentWriter) contentWrite
 	}
 }
 
-// readBack checks a file that was just written. It decrypts the whole stored file and compares the file's hash with the
-// expected hash.
-func (f *encryptedFile) readBack(ctx context.Context, fsys fs.FS) error {
-	return readVerified(ctx, fsys, f.fileInfo, func(r io.Reader) error {
+// verifyAfterWrite checks a file that was just written. It decrypts the whole stored file and compares the file's hash
+// with the expected hash.
+func (f *encryptedFile) verifyAfterWrite(ctx context.Context, fsys fs.FS) error {
+	return readVerified(ctx, fsys, f.encryptedFileInfo, func(r io.Reader) error {
 		plain, err := age.Decrypt(r, age.NewInjectedFileKeyIdentity(f.fileKey))
 		if err == nil {
 			_, err = io.Copy(io.Discard, plain)
@@ -144,7 +144,7 @@ func (f *encryptedFile) readBack(ctx context.Context, fsys fs.FS) error {
 
 // readVerified passes a file's content to the use callback, which may be nil. It then compares the hash of the whole
 // file with the hash in want. The error wraps ErrDamaged if the file is missing or the hashes differ.
-func readVerified(ctx context.Context, fsys fs.FS, want fileInfo, use func(io.Reader) error) error {
+func readVerified(ctx context.Context, fsys fs.FS, want encryptedFileInfo, use func(io.Reader) error) error {
 	if _, err := statAndCheckSize(fsys, want); err != nil {
 		return err
 	}
@@ -167,7 +167,7 @@ func readVerified(ctx context.Context, fsys fs.FS, want fileInfo, use func(io.Re
 	return err
 }
 
-func statAndCheckSize(fsys fs.FS, want fileInfo) (fs.FileInfo, error) {
+func statAndCheckSize(fsys fs.FS, want encryptedFileInfo) (fs.FileInfo, error) {
 	info, err := fs.Stat(fsys, want.Name)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -182,7 +182,7 @@ func statAndCheckSize(fsys fs.FS, want fileInfo) (fs.FileInfo, error) {
 
 // verifyAgain checks the hash of a file that was written earlier, and updates f.ModTimeNanos. If full is false, it
 // reads the file only when the file's modification time has changed.
-func (f *fileInfo) verifyAgain(ctx context.Context, fsys fs.FS, full bool) error {
+func (f *encryptedFileInfo) verifyAgain(ctx context.Context, fsys fs.FS, full bool) error {
 	info, err := statAndCheckSize(fsys, *f)
 	if err != nil {
 		return err

@@ -94,10 +94,10 @@ func randomBytes(n int) []byte {
 
 func (r *testRoom) appendEvents(n int) {
 	r.t.Helper()
-	batch := engine.Batch{Owner: "meeting/m"}
+	batch := engine.LogWriteBatch{Owner: "meeting/m"}
 	for range n {
 		r.seq++
-		batch.Entries = append(batch.Entries, engine.Entry{Stream: "meeting/m", Seq: r.seq, At: time.UnixMilli(5000), Body: []byte(eventText)})
+		batch.Entries = append(batch.Entries, engine.LogEntry{Stream: "meeting/m", Seq: r.seq, At: time.UnixMilli(5000), Body: []byte(eventText)})
 	}
 	noErr(r.t, r.db.Log().Append(r.t.Context(), batch))
 }

@@ -31,9 +31,9 @@ const (
 var (
 	// ErrKeyNotOnServer means that the server does not hold a recovery key.
 	ErrKeyNotOnServer = errors.New("the server does not hold a recovery key: it is only on the recovery sheet")
-	// ErrWrongCode means that the confirmation code given to ConfirmKeyStored does not match the last characters of the
-	// recovery key.
-	ErrWrongCode = errors.New("these are not the last 6 characters of the recovery key")
+	// ErrWrongConfirmationCode means that the confirmation code given to ConfirmKeyStored does not match the last
+	// characters of the recovery key.
+	ErrWrongConfirmationCode = errors.New("these are not the last 6 characters of the recovery key")
 )
 
 // keyMu serialises changes to the key files within this process.
@@ -156,16 +156,16 @@ func loadKey(dataDir string) (key serverKey, err error) {
 	if err != nil {
 		return key, err
 	}
-	var saved savedKey
+	var saved serverKeyWithChecksum
 	if json.Unmarshal(text, &saved) != nil || saved.Checksum != saved.checksum() {
 		return key, fmt.Errorf("%s is damaged: run phonghop-server backup-key replace", path)
 	}
 	return saved.serverKey, nil
 }
 
-// savedKey is a serverKey with a checksum. Without the checksum, the server would not notice a corrupt signing seed,
-// and would sign backups that cannot be restored.
-type savedKey struct {
+// serverKeyWithChecksum is a serverKey with a checksum. Without the checksum, the server would not notice a corrupt
+// signing seed, and would sign backups that cannot be restored.
+type serverKeyWithChecksum struct {
 	serverKey
 	Checksum string `json:"checksum"`
 }
@@ -175,15 +175,15 @@ func (k serverKey) checksum() string {
 }
 
 func (k serverKey) save(dataDir string) error {
-	text, err := json.Marshal(savedKey{k, k.checksum()})
+	text, err := json.Marshal(serverKeyWithChecksum{k, k.checksum()})
 	if err != nil {
 		return err
 	}
-	return saveState(dataDir, serverKeyFileName, text)
+	return writeStateFile(dataDir, serverKeyFileName, text)
 }
 
 func (k *RecoveryKey) saveUnconfirmed(dataDir string) error {
-	return saveState(dataDir, unconfirmedKeyFileName, []byte(k.identity.String()+"\n"))
+	return writeStateFile(dataDir, unconfirmedKeyFileName, []byte(k.identity.String()+"\n"))
 }
 
 // EnsureKey creates a key pair if the data folder has none, and reports whether it did.
@@ -230,7 +230,7 @@ func createKey(dataDir string) (*RecoveryKey, error) {
 
 // ConfirmKeyStored deletes the recovery key from the data folder. The code must match the end of the key and have at
 // least sheet.ConfirmationCodeLength characters. This proves that the caller has the current recovery sheet. A wrong
-// code gives ErrWrongCode, and a missing key gives ErrKeyNotOnServer.
+// code gives ErrWrongConfirmationCode, and a missing key gives ErrKeyNotOnServer.
 func ConfirmKeyStored(dataDir, code string) error {
 	keyMu.Lock()
 	defer keyMu.Unlock()
@@ -239,7 +239,7 @@ func ConfirmKeyStored(dataDir, code string) error {
 		return err
 	}
 	if code = normalizeKeyText(code); len(code) < sheet.ConfirmationCodeLength || !strings.HasSuffix(key.identity.String(), code) {
-		return ErrWrongCode
+		return ErrWrongConfirmationCode
 	}
 	if err := key.serverKey().save(dataDir); err != nil {
 		return fmt.Errorf("save the public backup key: %w", err)
@@ -268,8 +268,8 @@ func overwriteAndRemove(path string) error {
 	return errors.Join(err, os.Remove(renamed), syncDir(filepath.Dir(path)))
 }
 
-// saveState atomically replaces a file in StateDir.
-func saveState(dataDir, name string, content []byte) error {
+// writeStateFile atomically replaces a file in StateDir.
+func writeStateFile(dataDir, name string, content []byte) error {
 	dir := filepath.Join(dataDir, StateDir)
 	if err := os.Mkdir(dir, 0o700); err == nil {
 		if err := syncDir(dataDir); err != nil {

@@ -18,7 +18,7 @@ import (
 // unsigned ZIP archives of the data folder. They can be read but are no longer written.
 const legacyChecksumFileName = "SHA256SUMS"
 
-func isLegacy(z fs.FS) bool {
+func isLegacyBackup(z fs.FS) bool {
 	_, err := fs.Stat(z, legacyChecksumFileName)
 	return err == nil
 }
@@ -29,7 +29,7 @@ func isLegacyFile(path string) bool {
 		return false
 	}
 	defer func() { _ = z.Close() }()
-	return isLegacy(z)
+	return isLegacyBackup(z)
 }
 
 func extractLegacy(ctx context.Context, z *zip.Reader, out extractTarget) error {

@@ -34,21 +34,21 @@ type manifestHeader struct {
 	Series        string `json:"series,omitempty"` // the directory name; empty for a single file
 	// Seq is the number of the backup within its series. Created cannot be used for ordering, because the clock may be
 	// changed.
-	Seq             uint64    `json:"seq,omitempty"`
-	Created         time.Time `json:"created"`
-	SignerPublicKey string    `json:"signer"` // Ed25519 public key, hex
-	Snapshot        fileInfo  `json:"snapshot"`
+	Seq             uint64            `json:"seq,omitempty"`
+	Created         time.Time         `json:"created"`
+	SignerPublicKey string            `json:"signer"` // Ed25519 public key, hex
+	Snapshot        encryptedFileInfo `json:"snapshot"`
 }
 
 // manifest describes one backup. It is stored unencrypted, so it must not hold
 // names, titles or hashes of plaintext.
 type manifest struct {
 	manifestHeader
-	Documents []fileInfo `json:"documents"`
+	Documents []encryptedFileInfo `json:"documents"`
 }
 
-// fileInfo describes an encrypted file.
-type fileInfo struct {
+// encryptedFileInfo describes an encrypted file.
+type encryptedFileInfo struct {
 	Name   string `json:"name"` // relative to the manifest, with slashes
 	Size   int64  `json:"size"`
 	SHA256 string `json:"sha256"` // hash of the ciphertext, hex

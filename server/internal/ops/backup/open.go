@@ -45,7 +45,7 @@ func Open(path string, key *RecoveryKey) (*Backup, error) {
 		return nil, err
 	}
 	if info.IsDir() {
-		if path, err = findNewest(path, key); err != nil {
+		if path, err = findNewestManifestPath(path, key); err != nil {
 			return nil, err
 		}
 	}
@@ -68,7 +68,7 @@ func (b *Backup) load() (err error) {
 		} else if err != nil {
 			return fmt.Errorf("%w: %w", ErrDamaged, err)
 		}
-		if b.fsys, name = b.zip, archiveBackupName+manifestSuffix; isLegacy(b.zip) {
+		if b.fsys, name = b.zip, backupNameInsideZip+manifestSuffix; isLegacyBackup(b.zip) {
 			return nil
 		}
 	}
@@ -92,9 +92,9 @@ func (b *Backup) Close() error {
 	return b.zip.Close()
 }
 
-// findNewest returns the path of the newest backup manifest in dir. If dir instead has one subdirectory with a series
-// of backups, findNewest looks in that subdirectory.
-func findNewest(dir string, key *RecoveryKey) (string, error) {
+// findNewestManifestPath returns the path of the newest backup manifest in dir. If dir instead has one subdirectory
+// with a series of backups, findNewestManifestPath looks in that subdirectory.
+func findNewestManifestPath(dir string, key *RecoveryKey) (string, error) {
 	signer := ""
 	if key != nil {
 		signer = key.serverKey().signerPublicKeyHex()

@@ -29,11 +29,11 @@ var restoredFiles = []string{"documents", "tls", StateDir, ballots.FileName, sql
 // database.
 var journalFiles = []string{sqlite.FileName + "-wal", sqlite.FileName + "-journal", ballots.FileName + "-journal"}
 
-// CheckDataDirEmpty returns an error that wraps ErrExists if Restore would refuse the folder.
+// CheckDataDirEmpty returns an error that wraps ErrTargetExists if Restore would refuse the folder.
 func CheckDataDirEmpty(dataDir string) error {
 	for _, name := range slices.Concat(restoredFiles, journalFiles) {
 		if _, err := os.Lstat(filepath.Join(dataDir, name)); err == nil {
-			return fmt.Errorf("%s in %s: %w", name, dataDir, ErrExists)
+			return fmt.Errorf("%s in %s: %w", name, dataDir, ErrTargetExists)
 		}
 	}
 	return nil
@@ -51,7 +51,7 @@ func (b *Backup) Verify(ctx context.Context) error {
 		if err := sqlite.CheckFileIntegrity(ctx, db); err != nil {
 			return err
 		}
-		contents, err := sqlite.Inspect(ctx, db)
+		contents, err := sqlite.ReadDatabaseSummary(ctx, db)
 		if b.manifest == nil {
 			b.RoomID, b.Created = contents.RoomID, contents.LastEventAt
 		}
@@ -106,7 +106,7 @@ func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
 	if err := chownToDataDirOwner(dataDir, temp); err != nil {
 		return fmt.Errorf("give the files to the owner of the data folder: %w", err)
 	}
-	return moveInto(temp, dataDir)
+	return moveRestoredFilesToDataDir(temp, dataDir)
 }
 
 func (b *Backup) saveKey(dataDir string) error {
@@ -119,7 +119,7 @@ func (b *Backup) saveKey(dataDir string) error {
 	return b.key.serverKey().save(dataDir)
 }
 
-func moveInto(temp, dataDir string) error {
+func moveRestoredFilesToDataDir(temp, dataDir string) error {
 	// If the operator has already put trusted root certificates into the data folder, they are kept instead of the
 	// certificates from the backup.
 	if _, err := os.Lstat(filepath.Join(dataDir, "authorities")); err != nil {
@@ -226,7 +226,7 @@ func (b *Backup) extractDocument(ctx context.Context, name string, out extractTa
 	}
 	const staged = "document"
 	sum := newHashingWriter()
-	if err := out.copy(staged, io.TeeReader(sourceReader{plain}, sum)); errors.Is(err, errSourceDamaged) {
+	if err := out.copy(staged, io.TeeReader(damageReportingReader{plain}, sum)); errors.Is(err, errSourceDamaged) {
 		return damaged(errors.New("it is truncated or corrupt"))
 	} else if err != nil {
 		return err
@@ -249,7 +249,7 @@ func (b *Backup) verifyHashes(ctx context.Context) error {
 		return err
 	}
 	// A later backup may have rewritten a damaged document.
-	current := map[string]fileInfo{}
+	current := map[string]encryptedFileInfo{}
 	if newest := newestManifest(b.fsys, b.manifest.SignerPublicKey); newest != nil {
 		for _, f := range newest.Documents {
 			current[f.Name] = f

@@ -29,11 +29,11 @@ func TestRestoreRoundTrip(t *testing.T) {
 		t.Errorf("report: %+v", report)
 	}
 	r.appendEvents(1)
-	if _, err := WriteFile(t.Context(), r.dataDir, file); !errors.Is(err, ErrExists) {
+	if _, err := WriteFile(t.Context(), r.dataDir, file); !errors.Is(err, ErrTargetExists) {
 		t.Errorf("writing over a backup: %v", err)
 	}
 	b := must(Open(file, r.key))
-	if err := errors.Join(b.Restore(t.Context(), r.dataDir), b.Close()); !errors.Is(err, ErrExists) {
+	if err := errors.Join(b.Restore(t.Context(), r.dataDir), b.Close()); !errors.Is(err, ErrTargetExists) {
 		t.Errorf("restoring over a room: %v", err)
 	}
 	restoredRoom := r.restore(file)
@@ -60,7 +60,7 @@ func TestRestoreRefusesLeftoverJournals(t *testing.T) {
 		data := t.TempDir()
 		writeTestFile(t, filepath.Join(data, name), "pages of another database")
 		b := must(Open(file, r.key))
-		if err := errors.Join(b.Restore(t.Context(), data), b.Close()); !errors.Is(err, ErrExists) {
+		if err := errors.Join(b.Restore(t.Context(), data), b.Close()); !errors.Is(err, ErrTargetExists) {
 			t.Errorf("restoring beside %s: %v", name, err)
 		}
 	}
@@ -128,7 +128,7 @@ func TestManualRecoveryWithAge(t *testing.T) {
 	noErr(t, errors.Join(os.CopyFS(unzipped, z), z.Close()))
 	key := filepath.Join(t.TempDir(), "key.txt")
 	writeTestFile(t, key, r.key.identity.String()+"\n")
-	for dir, name := range map[string]string{s.series.dir(): s.series.state.LastBackupName, unzipped: archiveBackupName} {
+	for dir, name := range map[string]string{s.series.dir(): s.series.state.LastBackupName, unzipped: backupNameInsideZip} {
 		out := filepath.Join(t.TempDir(), "data")
 		cmd := exec.CommandContext(t.Context(), "sh", "-ec", string(script[1])) //nolint:gosec // from our own manual
 		cmd.Dir, cmd.Env = dir, append(os.Environ(), "KEY="+key, "OUT="+out, "NAME="+name)
@@ -338,7 +338,7 @@ func TestKeyLifecycle(t *testing.T) {
 		t.Error("the only copy of the key was replaced")
 	}
 	for _, code := range []string{"", secret[len(secret)-5:], "BBBBBB"} {
-		if err := ConfirmKeyStored(data, code); !errors.Is(err, ErrWrongCode) {
+		if err := ConfirmKeyStored(data, code); !errors.Is(err, ErrWrongConfirmationCode) {
 			t.Errorf("Confirm(%q) = %v", code, err)
 		}
 	}

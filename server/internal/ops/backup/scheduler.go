@@ -19,11 +19,11 @@ import (
 const (
 	pollInterval          = 2 * time.Second
 	intervalDuringSitting = 15 * time.Minute
-	// dailyInterval is less than a day, so that a machine that runs only in office
-	// hours makes a backup every day.
-	dailyInterval = 23 * time.Hour
-	checkInterval = time.Hour // between checks that the newest backup is still intact
-	retryInterval = 5 * time.Minute
+	// dailyBackupInterval is less than a day, so that a machine that runs only in office hours makes a backup every
+	// day.
+	dailyBackupInterval    = 23 * time.Hour
+	integrityCheckInterval = time.Hour // between checks that the newest backup is still intact
+	retryInterval          = 5 * time.Minute
 	// startDelay postpones the first backup, so that devices can reconnect before the backup loads the disk. There is
 	// no delay if the server has stopped maxRunsWithoutCheck times in a row before its first backup check.
 	startDelay            = time.Minute
@@ -31,10 +31,10 @@ const (
 	stallTimeout          = 10 * time.Minute // without any file being finished
 	lateBackupGracePeriod = 30 * time.Minute // after a start or a clock jump, before Late is reported
 
-	// If the disk is full, up to maxEvictedOnFullDisk old backups are deleted to free space. This deletion is not
-	// repeated until a backup has succeeded. The newest minKeptOnFullDisk backups are never deleted.
-	maxEvictedOnFullDisk = 2
-	minKeptOnFullDisk    = 3
+	// If the disk is full, up to maxBackupsDeletedOnFullDisk old backups are deleted to free space. This deletion is
+	// not repeated until a backup has succeeded. The newest minBackupsKeptOnFullDisk backups are never deleted.
+	maxBackupsDeletedOnFullDisk = 2
+	minBackupsKeptOnFullDisk    = 3
 )
 
 // Scheduler backs up a data folder once a day, at every break and close of a
@@ -60,20 +60,20 @@ type Scheduler struct {
 	beforeWrite func() error
 
 	// Only the worker goroutine uses these fields. The times use the monotonic clock.
-	series            backupSeries
-	lastBreakCount    uint64
-	sittingActive     bool
-	backupDue         bool // a backup is needed now
-	hasEvictedBackups bool // see maxEvictedOnFullDisk
-	nextAttemptAt     time.Time
-	nextCheck         time.Time
-	nextSittingBackup time.Time // time of the next backup within a sitting
-	rejectedManifests []string  // invalid manifests that were already logged
+	series                backupSeries
+	lastSittingBreakCount uint64
+	sittingActive         bool
+	backupDue             bool // a backup is needed now
+	hasEvictedBackups     bool // see maxBackupsDeletedOnFullDisk
+	nextAttemptAt         time.Time
+	nextIntegrityCheckAt  time.Time
+	nextSittingBackup     time.Time // time of the next backup within a sitting
+	rejectedManifests     []string  // invalid manifests that were already logged
 
 	mu              sync.Mutex
 	lastBackup      time.Time // time of the newest verified backup, by the wall clock
 	lastErr         error     // error of the last attempt
-	lastProgress    time.Time // zero while the worker is idle
+	lastProgressAt  time.Time // zero while the worker is idle
 	backupLateAfter time.Time // zero while the backups are not overdue
 }
 
@@ -90,7 +90,7 @@ func (s *Scheduler) Status() (last time.Time, problem Problem) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
-	case !s.lastProgress.IsZero() && time.Since(s.lastProgress) > stallTimeout:
+	case !s.lastProgressAt.IsZero() && time.Since(s.lastProgressAt) > stallTimeout:
 		return s.lastBackup, ProblemStalled
 	case s.lastErr == nil && !s.backupLateAfter.IsZero() && !time.Now().Before(s.backupLateAfter) && IsOverdue(s.lastBackup, s.now()):
 		return s.lastBackup, ProblemLate
@@ -110,7 +110,7 @@ func (s *Scheduler) Run(ctx context.Context) {
 	// Problems are reported from this goroutine, because the worker may hang.
 	reported, unconfirmed := OK, IsKeyUnconfirmed(s.DataDir)
 	runPeriodically(ctx, func() {
-		problem, err := s.updateLateness()
+		problem, err := s.updateOverdueStatus()
 		if problem != reported && problem != OK {
 			s.Log.Error("backups are not being made; meetings continue", "problem", string(problem), "folder", s.BackupDir, "do", adviceByProblem[problem], "err", err)
 		}
@@ -135,9 +135,9 @@ func runPeriodically(ctx context.Context, do func()) {
 	}
 }
 
-// updateLateness returns the current backup problem. An overdue backup is reported as late only after a grace period,
-// and this method also starts and ends that period.
-func (s *Scheduler) updateLateness() (Problem, error) {
+// updateOverdueStatus returns the current backup problem. An overdue backup is reported as late only after a grace
+// period, and this method also starts and ends that period.
+func (s *Scheduler) updateOverdueStatus() (Problem, error) {
 	s.mu.Lock()
 	if !IsOverdue(s.lastBackup, s.now()) {
 		s.backupLateAfter = time.Time{}
@@ -153,7 +153,7 @@ func (s *Scheduler) updateLateness() (Problem, error) {
 func (s *Scheduler) recordProgress() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.lastProgress = time.Now()
+	s.lastProgressAt = time.Now()
 }
 
 func (s *Scheduler) setLastBackupTime(last time.Time) {
@@ -170,11 +170,11 @@ func (s *Scheduler) runAndRecordResult(ctx context.Context, do func(context.Cont
 			err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
 		}
 		if err != nil {
-			s.nextAttemptAt, s.nextCheck = time.Now().Add(retryInterval), time.Time{}
+			s.nextAttemptAt, s.nextIntegrityCheckAt = time.Now().Add(retryInterval), time.Time{}
 		}
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if s.lastProgress = (time.Time{}); ctx.Err() == nil {
+		if s.lastProgressAt = (time.Time{}); ctx.Err() == nil {
 			s.lastErr = err
 		}
 	}()
@@ -184,11 +184,11 @@ func (s *Scheduler) runAndRecordResult(ctx context.Context, do func(context.Cont
 
 // start loads the state and finds the newest backup.
 func (s *Scheduler) start(ctx context.Context) error {
-	saved := loadState(s.DataDir)
+	saved := loadScheduleState(s.DataDir)
 	s.series = backupSeries{dataDir: s.DataDir, folder: s.BackupDir, state: saved, onProgress: s.recordProgress}
 	s.backupDue = saved.SittingBackupPending
-	shortRuns := saved.StartsSinceCheck
-	if saved.StartsSinceCheck++; shortRuns < maxRunsWithoutCheck {
+	shortRuns := saved.ServerStartsSinceLastCheck
+	if saved.ServerStartsSinceLastCheck++; shortRuns < maxRunsWithoutCheck {
 		s.nextAttemptAt = time.Now().Add(startDelay)
 	}
 	if err := saved.save(s.DataDir); err != nil {
@@ -210,7 +210,7 @@ func (s *Scheduler) start(ctx context.Context) error {
 
 // runDueWork runs the scheduled backup tasks whose time has come.
 func (s *Scheduler) runDueWork(ctx context.Context) {
-	s.observeSittings()
+	s.markBackupDueFromSittingActivity()
 	now := time.Now()
 	if now.Before(s.nextAttemptAt) {
 		return
@@ -223,7 +223,7 @@ func (s *Scheduler) runDueWork(ctx context.Context) {
 		s.runAndRecordResult(ctx, func(ctx context.Context) error { return s.backUp(ctx, false) })
 	case s.isDailyBackupDue():
 		s.runAndRecordResult(ctx, func(ctx context.Context) error { return s.backUp(ctx, true) })
-	case !now.Before(s.nextCheck) || !s.isKeyUnchanged():
+	case !now.Before(s.nextIntegrityCheckAt) || !s.isKeyUnchanged():
 		s.runAndRecordResult(ctx, s.checkAndRepair)
 	}
 }
@@ -233,9 +233,9 @@ func (s *Scheduler) runDueWork(ctx context.Context) {
 func (s *Scheduler) isDailyBackupDue() bool {
 	age := s.now().Sub(s.series.state.VerifiedAt)
 	if s.sittingActive {
-		return age.Abs() >= 2*dailyInterval
+		return age.Abs() >= 2*dailyBackupInterval
 	}
-	return age >= dailyInterval || age < -time.Minute
+	return age >= dailyBackupInterval || age < -time.Minute
 }
 
 func (s *Scheduler) checkAndRepair(ctx context.Context) error {
@@ -245,7 +245,7 @@ func (s *Scheduler) checkAndRepair(ctx context.Context) error {
 	if s.backupDue {
 		return s.backUp(ctx, false)
 	}
-	return s.markUpToDate()
+	return s.recordNewestBackupVerified()
 }
 
 func (s *Scheduler) isKeyUnchanged() bool {
@@ -253,8 +253,8 @@ func (s *Scheduler) isKeyUnchanged() bool {
 	return err == nil && key.Recipient == s.series.key.Recipient
 }
 
-// observeSittings marks a backup as due when the meeting activity in the room requires one.
-func (s *Scheduler) observeSittings() {
+// markBackupDueFromSittingActivity marks a backup as due when the meeting activity in the room requires one.
+func (s *Scheduler) markBackupDueFromSittingActivity() {
 	if s.SittingStatus == nil {
 		return
 	}
@@ -262,10 +262,10 @@ func (s *Scheduler) observeSittings() {
 	if sitting && !s.sittingActive {
 		s.nextSittingBackup = time.Now().Add(intervalDuringSitting)
 	}
-	if breaks != s.lastBreakCount {
+	if breaks != s.lastSittingBreakCount {
 		s.backupDue, s.nextAttemptAt = true, time.Time{}
 	}
-	s.sittingActive, s.lastBreakCount = sitting, breaks
+	s.sittingActive, s.lastSittingBreakCount = sitting, breaks
 	// Record on disk that a backup is pending. If the machine is switched off before the backup runs, the backup then
 	// runs at the next start.
 	if saved := s.series.state; (sitting || s.backupDue) && !saved.SittingBackupPending {
@@ -285,19 +285,19 @@ func (s *Scheduler) openSeries() (err error) {
 	}
 	saved := s.series.state
 	if saved.Signer != s.series.key.signerPublicKeyHex() {
-		s.series.startNew(s.RoomID)
+		s.series.switchToNewDirectory(s.RoomID)
 	}
 	rejected, err := s.series.scanManifests()
 	if len(rejected) > 0 && !slices.Equal(rejected, s.rejectedManifests) {
 		s.Log.Warn("ignoring backup manifests that are damaged or not signed by this room", "folder", s.series.dir(), "files", rejected)
 	}
 	s.rejectedManifests = rejected
-	if slices.ContainsFunc(s.series.backups, func(h manifestHeader) bool { return !saved.hasWritten(h) }) {
+	if slices.ContainsFunc(s.series.backups, func(h manifestHeader) bool { return !saved.wasWrittenByThisServer(h) }) {
 		s.Log.Warn("a copy of this data folder also writes to the backup directory; continuing in a new one", "folder", s.series.dir())
-		s.series.startNew(s.RoomID)
+		s.series.switchToNewDirectory(s.RoomID)
 	}
-	if all := s.series.backups; len(all) > 0 && all[0].Name == saved.NameInProgress { // the server stopped right after the commit
-		saved.Seq, saved.LastBackupName = all[0].Seq, all[0].Name
+	if all := s.series.backups; len(all) > 0 && all[0].Name == saved.RunningBackupName { // the server stopped right after the commit
+		saved.LastBackupSeq, saved.LastBackupName = all[0].Seq, all[0].Name
 	}
 	if len(s.series.backups) == 0 {
 		s.setLastBackupTime(time.Time{})
@@ -310,7 +310,7 @@ func (s *Scheduler) verifyNewestBackup(ctx context.Context) error {
 	if err := s.openSeries(); err != nil {
 		return err
 	}
-	i := s.series.newestIntactIndex(ctx)
+	i := s.series.indexOfNewestIntactBackup(ctx)
 	if i < 0 {
 		s.setLastBackupTime(time.Time{})
 	} else {
@@ -325,9 +325,9 @@ func (s *Scheduler) verifyNewestBackup(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// markUpToDate records that the newest backup has just been verified.
-func (s *Scheduler) markUpToDate() error {
-	s.nextCheck, s.series.state.StartsSinceCheck = time.Now().Add(checkInterval), 0
+// recordNewestBackupVerified records that the newest backup has just been verified.
+func (s *Scheduler) recordNewestBackupVerified() error {
+	s.nextIntegrityCheckAt, s.series.state.ServerStartsSinceLastCheck = time.Now().Add(integrityCheckInterval), 0
 	return s.series.state.save(s.DataDir)
 }
 
@@ -338,9 +338,9 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 	full = full || len(s.series.backups) == 0
 	began, now := time.Now(), s.now()
 	r, err := s.write(ctx, now, full)
-	if evictable := len(s.series.backups) - minKeptOnFullDisk; classifyProblem(err) == ProblemDiskFull && !s.hasEvictedBackups && evictable > 0 {
+	if evictable := len(s.series.backups) - minBackupsKeptOnFullDisk; classifyProblem(err) == ProblemDiskFull && !s.hasEvictedBackups && evictable > 0 {
 		s.hasEvictedBackups = true
-		oldest := s.series.backups[len(s.series.backups)-min(evictable, maxEvictedOnFullDisk):]
+		oldest := s.series.backups[len(s.series.backups)-min(evictable, maxBackupsDeletedOnFullDisk):]
 		s.Log.Warn("the disk is full; deleting the oldest backups", "count", len(oldest))
 		if s.series.remove(oldest) == nil && s.series.collectGarbage() == nil {
 			r, err = s.write(ctx, now, full)
@@ -360,7 +360,7 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 	if err := s.deleteOldBackups(ctx, full); err != nil {
 		s.Log.Warn("cannot delete old backups", "folder", s.series.dir(), "err", err)
 	}
-	return s.markUpToDate()
+	return s.recordNewestBackupVerified()
 }
 
 func (s *Scheduler) write(ctx context.Context, now time.Time, full bool) (Report, error) {
@@ -409,7 +409,7 @@ func (s *Scheduler) deleteOldBackups(ctx context.Context, full bool) error {
 func (s *Scheduler) removeStaleTemp() error {
 	entries, err := os.ReadDir(s.DataDir)
 	for _, e := range entries {
-		if !strings.HasPrefix(e.Name(), tempPrefix) {
+		if !strings.HasPrefix(e.Name(), tempDirPrefix) {
 			continue
 		}
 		if info, statErr := e.Info(); statErr == nil && s.now().Sub(info.ModTime()) > maxBackupAge {

@@ -66,18 +66,18 @@ func (s *testScheduler) run(t *testing.T) (stop func()) {
 
 func (s *testScheduler) failWith(fault func() error) { s.injectedFault.Store(&fault) }
 
-func advance(d time.Duration) { time.Sleep(d); synctest.Wait() }
+func advanceFakeClock(d time.Duration) { time.Sleep(d); synctest.Wait() }
 
 const (
-	fewPolls = 3 * pollInterval
-	day      = 24 * time.Hour
+	threePollIntervals = 3 * pollInterval
+	day                = 24 * time.Hour
 )
 
 // wantStatus checks the number of backups written so far and the Problem that the scheduler reports.
 func (s *testScheduler) wantStatus(t *testing.T, when string, written uint64, problem Problem) {
 	t.Helper()
-	if _, got := s.Status(); loadState(s.DataDir).Seq != written || got != problem {
-		t.Fatalf("%s: %d backups and problem %q, want %d and %q (%v)", when, loadState(s.DataDir).Seq, got, written, problem, s.lastErr)
+	if _, got := s.Status(); loadScheduleState(s.DataDir).LastBackupSeq != written || got != problem {
+		t.Fatalf("%s: %d backups and problem %q, want %d and %q (%v)", when, loadScheduleState(s.DataDir).LastBackupSeq, got, written, problem, s.lastErr)
 	}
 }
 
@@ -86,7 +86,7 @@ func startSchedule(t *testing.T) (*testRoom, *testScheduler) {
 	r := newRoom(t)
 	s := r.scheduler(filepath.Join(t.TempDir(), "backups"))
 	s.run(t)
-	advance(startDelay + fewPolls)
+	advanceFakeClock(startDelay + threePollIntervals)
 	s.wantStatus(t, "after the start", 1, OK)
 	return r, s
 }
@@ -98,26 +98,26 @@ func glob(folder, pattern string) []string {
 func TestScheduleFollowsTheSitting(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, s := startSchedule(t)
-		advance(2 * time.Hour)
+		advanceFakeClock(2 * time.Hour)
 		s.wantStatus(t, "idle", 1, OK)
 		s.simulatedSitting.Store(true)
-		advance(14 * time.Minute)
+		advanceFakeClock(14 * time.Minute)
 		s.wantStatus(t, "14 minutes into the sitting", 1, OK)
-		advance(32 * time.Minute)
+		advanceFakeClock(32 * time.Minute)
 		s.wantStatus(t, "46 minutes into the sitting", 4, OK)
 		s.breakCount.Add(1)
-		advance(fewPolls)
+		advanceFakeClock(threePollIntervals)
 		s.wantStatus(t, "at the break", 5, OK)
 		r.appendEvents(1)
 		s.simulatedSitting.Store(false)
 		s.breakCount.Add(1)
-		advance(time.Hour)
+		advanceFakeClock(time.Hour)
 		s.wantStatus(t, "after the close", 6, OK)
 		if n := r.restore(s.BackupDir).countEvents(); n != 2 {
 			t.Errorf("the newest backup has %d events", n)
 		}
 		s.clockSkew.Add(int64(20 * time.Hour))
-		advance(fewPolls)
+		advanceFakeClock(threePollIntervals)
 		s.wantStatus(t, "a day after the first", 7, OK)
 	})
 }
@@ -128,7 +128,7 @@ func TestScheduleSurvivesClockJumps(t *testing.T) {
 		for i, jump := range []time.Duration{3650 * day, -3650 * day, day, -400 * day, day} {
 			r.appendEvents(1)
 			s.clockSkew.Add(int64(jump))
-			advance(fewPolls)
+			advanceFakeClock(threePollIntervals)
 			s.wantStatus(t, jump.String(), uint64(i+2), OK) //nolint:gosec // small
 		}
 		if n := r.restore(s.BackupDir).countEvents(); n != 6 || len(glob(s.BackupDir, "*.json")) != 6 {
@@ -144,12 +144,12 @@ func TestScheduleSurvivesFrequentRestarts(t *testing.T) {
 			s := r.scheduler(folder)
 			s.simulatedSitting.Store(sitting)
 			defer s.run(t)()
-			advance(d)
+			advanceFakeClock(d)
 			return s
 		}
-		runFor(fewPolls, false)
-		runFor(fewPolls, false)
-		runFor(fewPolls, false).wantStatus(t, "after three short runs", 1, OK)
+		runFor(threePollIntervals, false)
+		runFor(threePollIntervals, false)
+		runFor(threePollIntervals, false).wantStatus(t, "after three short runs", 1, OK)
 		runFor(5*time.Minute, true).wantStatus(t, "switched off during a sitting", 1, OK)
 		runFor(2*time.Minute, false).wantStatus(t, "at the next start", 2, OK)
 		runFor(2*time.Minute, false).wantStatus(t, "with nothing to catch up", 2, OK)
@@ -162,7 +162,7 @@ func TestServerThatNeverFinishesABackupWarns(t *testing.T) {
 		for _, want := range []Problem{OK, OK, OK, ProblemLate} {
 			s := r.scheduler(folder)
 			stop := s.run(t)
-			advance(pollInterval / 2)
+			advanceFakeClock(pollInterval / 2)
 			s.wantStatus(t, "a run too short for a backup", 0, want)
 			stop()
 		}
@@ -179,10 +179,10 @@ func TestScheduleReportsFailuresAndRecovers(t *testing.T) {
 			_, s := startSchedule(t)
 			s.failWith(fault)
 			s.breakCount.Add(1)
-			advance(20 * time.Minute)
+			advanceFakeClock(20 * time.Minute)
 			s.wantStatus(t, "failing", 1, want)
 			s.injectedFault.Store(nil)
-			advance(retryInterval + fewPolls)
+			advanceFakeClock(retryInterval + threePollIntervals)
 			s.wantStatus(t, "repaired", 2, OK)
 			if n := s.onChangeCalls.Load(); n != 2 {
 				t.Errorf("%s: the change callback ran %d times, want 2", want, n)
@@ -191,19 +191,19 @@ func TestScheduleReportsFailuresAndRecovers(t *testing.T) {
 	}
 }
 
-func TestHungShareIsReported(t *testing.T) {
+func TestUnresponsiveNetworkShareIsReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		_, s := startSchedule(t)
 		release := make(chan struct{})
 		s.failWith(func() error { <-release; return nil })
 		s.breakCount.Add(1)
-		advance(stallTimeout + 2*fewPolls)
+		advanceFakeClock(stallTimeout + 2*threePollIntervals)
 		_, problem := s.Status()
 		if problem != ProblemStalled || s.onChangeCalls.Load() != 1 {
 			t.Errorf("problem %q, %d notifications", problem, s.onChangeCalls.Load())
 		}
 		close(release)
-		advance(fewPolls)
+		advanceFakeClock(threePollIntervals)
 		s.wantStatus(t, "the share responds", 2, OK)
 	})
 }
@@ -220,16 +220,16 @@ func TestUnmountedDiskIsReported(t *testing.T) {
 			return 1, true
 		}
 		s.run(t)
-		advance(fewPolls)
+		advanceFakeClock(threePollIntervals)
 		s.wantStatus(t, "no parent folder", 0, ProblemFolderMissing)
 		noErr(t, os.Mkdir(parent, 0o700))
-		advance(retryInterval + fewPolls)
+		advanceFakeClock(retryInterval + threePollIntervals)
 		s.wantStatus(t, "mounted", 1, OK)
 		unmounted.Store(true)
-		advance(checkInterval + fewPolls)
+		advanceFakeClock(integrityCheckInterval + threePollIntervals)
 		s.wantStatus(t, "only the mount point", 1, ProblemFolderMissing)
 		unmounted.Store(false)
-		advance(retryInterval + fewPolls)
+		advanceFakeClock(retryInterval + threePollIntervals)
 		s.wantStatus(t, "mounted again", 1, OK)
 	})
 }
@@ -250,7 +250,7 @@ func TestDamagedBackupIsReplaced(t *testing.T) {
 				if last := must(LatestBackupTime(t.Context(), r.dataDir, s.BackupDir)); !last.IsZero() {
 					t.Errorf("the damaged backup of %v is still reported as the latest", last)
 				}
-				advance(checkInterval + fewPolls)
+				advanceFakeClock(integrityCheckInterval + threePollIntervals)
 				s.wantStatus(t, "an hour later", 2, OK)
 				r.restore(s.BackupDir).wantDocument()
 			})
@@ -269,7 +269,7 @@ func TestDailyBackupRewritesCorruptDocuments(t *testing.T) {
 	noErr(t, must(Open(first, nil)).Verify(t.Context()))
 }
 
-func TestIntactCopyOutlivesADamagedSource(t *testing.T) {
+func TestBackupKeepsIntactCopyWhenSourceIsDamaged(t *testing.T) {
 	r := newRoom(t)
 	s := r.scheduler(t.TempDir())
 	var damaged []string
@@ -462,7 +462,7 @@ func TestReplacedKeyStartsANewSeries(t *testing.T) {
 		old := r.key
 		r.appendEvents(1)
 		r.key = must(ReplaceKey(r.dataDir))
-		advance(fewPolls)
+		advanceFakeClock(threePollIntervals)
 		restoredRoom := r.restore(s.BackupDir)
 		restoredRoom.wantDocument()
 		r.key = old

@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	stateFile = "schedule.json"
+	scheduleStateFileName = "schedule.json"
 	// checkpointBytes is how many bytes a backup writes before it saves its progress. An interrupted backup repeats at
 	// most this amount.
 	checkpointBytes = 64 << 20
@@ -28,26 +28,26 @@ const (
 // scheduleState is the state that the Scheduler saves across restarts. Backups do not include this state, so a restored
 // server writes its backups to a new directory.
 type scheduleState struct {
-	Series string `json:"series"` // the directory name
-	Signer string `json:"signer"` // a new key starts a new series
+	SeriesDirName string `json:"series"` // the directory name
+	Signer        string `json:"signer"` // a new key starts a new series
 
-	Seq            uint64 `json:"seq"`               // sequence number of the last backup that this data folder wrote
-	LastBackupName string `json:"last"`              // name of that backup
-	NameInProgress string `json:"writing,omitempty"` // the backup in progress
+	LastBackupSeq     uint64 `json:"seq"`               // sequence number of the last backup that this data folder wrote
+	LastBackupName    string `json:"last"`              // name of that backup
+	RunningBackupName string `json:"writing,omitempty"` // the backup in progress
 	// StoredDocuments lists the documents of the backup in progress, so that it can resume.
-	StoredDocuments []fileInfo `json:"stored,omitempty"`
+	StoredDocuments []encryptedFileInfo `json:"stored,omitempty"`
 
-	VerifiedAt           time.Time `json:"verified,omitzero"` // time of the last backup with all checks
-	SittingBackupPending bool      `json:"pending,omitempty"` // a sitting has not been backed up to its end
-	StartsSinceCheck     int       `json:"starts,omitempty"`  // server starts since the last completed check
+	VerifiedAt                 time.Time `json:"verified,omitzero"` // time of the last backup with all checks
+	SittingBackupPending       bool      `json:"pending,omitempty"` // a sitting has not been backed up to its end
+	ServerStartsSinceLastCheck int       `json:"starts,omitempty"`  // server starts since the last completed check
 }
 
-// loadState reads the scheduler's saved state. It returns the zero state if the file is missing or corrupt. The only
-// consequence is that later backups go to a new directory.
-func loadState(dataDir string) *scheduleState {
+// loadScheduleState reads the scheduler's saved state. It returns the zero state if the file is missing or corrupt.
+// The only consequence is that later backups go to a new directory.
+func loadScheduleState(dataDir string) *scheduleState {
 	s := &scheduleState{}
-	text, err := os.ReadFile(filepath.Join(dataDir, StateDir, stateFile)) //nolint:gosec // in the data folder
-	if err != nil || json.Unmarshal(text, s) != nil || !filepath.IsLocal(cmp.Or(s.Series, ".")) {
+	text, err := os.ReadFile(filepath.Join(dataDir, StateDir, scheduleStateFileName)) //nolint:gosec // in the data folder
+	if err != nil || json.Unmarshal(text, s) != nil || !filepath.IsLocal(cmp.Or(s.SeriesDirName, ".")) {
 		return &scheduleState{}
 	}
 	return s
@@ -56,7 +56,7 @@ func loadState(dataDir string) *scheduleState {
 func (s *scheduleState) save(dataDir string) error {
 	text, err := json.Marshal(s)
 	if err == nil {
-		err = saveState(dataDir, stateFile, text)
+		err = writeStateFile(dataDir, scheduleStateFileName, text)
 	}
 	if err != nil {
 		return fmt.Errorf("save the state of the backup schedule: %w", err)
@@ -64,10 +64,10 @@ func (s *scheduleState) save(dataDir string) error {
 	return nil
 }
 
-// hasWritten reports whether the server of this data folder wrote the backup. It is false if a server with a copy of
-// the folder wrote it.
-func (s *scheduleState) hasWritten(h manifestHeader) bool {
-	return h.Seq < s.Seq || h.Name == s.LastBackupName || h.Name == s.NameInProgress
+// wasWrittenByThisServer reports whether the server of this data folder wrote the backup. It is false if a server with
+// a copy of the folder wrote it.
+func (s *scheduleState) wasWrittenByThisServer(h manifestHeader) bool {
+	return h.Seq < s.LastBackupSeq || h.Name == s.LastBackupName || h.Name == s.RunningBackupName
 }
 
 // backupSeries is the directory that holds the scheduled backups of one data folder. Only that folder's Scheduler
@@ -82,7 +82,7 @@ type backupSeries struct {
 	headerByFileName map[string]cachedHeader // by file name; manifests can be large
 
 	// These fields describe the backup in progress.
-	storedDocuments map[string]fileInfo // documents that should already be stored
+	storedDocuments map[string]encryptedFileInfo // documents that should already be stored
 	fullCheck       bool
 	unsavedBytes    int64 // bytes since the last checkpoint
 }
@@ -93,14 +93,14 @@ type cachedHeader struct {
 	modified time.Time
 }
 
-func (s *backupSeries) dir() string { return filepath.Join(s.folder, s.state.Series) }
+func (s *backupSeries) dir() string { return filepath.Join(s.folder, s.state.SeriesDirName) }
 func (s *backupSeries) fs() fs.FS   { return os.DirFS(s.dir()) }
 
-// startNew switches to a new backup directory. The files in the previous directory are kept.
-func (s *backupSeries) startNew(room string) {
+// switchToNewDirectory switches to a new backup directory. The files in the previous directory are kept.
+func (s *backupSeries) switchToNewDirectory(room string) {
 	*s.state = scheduleState{
-		Series: "phonghop-" + room[:min(len(room), 8)] + "-" + randomName(8), Signer: s.key.signerPublicKeyHex(),
-		SittingBackupPending: s.state.SittingBackupPending, StartsSinceCheck: s.state.StartsSinceCheck,
+		SeriesDirName: "phonghop-" + room[:min(len(room), 8)] + "-" + randomName(8), Signer: s.key.signerPublicKeyHex(),
+		SittingBackupPending: s.state.SittingBackupPending, ServerStartsSinceLastCheck: s.state.ServerStartsSinceLastCheck,
 	}
 	s.backups, s.headerByFileName = nil, nil
 }
@@ -156,14 +156,14 @@ func (s *backupSeries) readOwnManifest(name string) (*manifest, error) {
 	if err != nil {
 		return nil, err
 	}
-	if m.SignerPublicKey != s.key.signerPublicKeyHex() || m.Series != s.state.Series || m.Name != name {
+	if m.SignerPublicKey != s.key.signerPublicKeyHex() || m.Series != s.state.SeriesDirName || m.Name != name {
 		return nil, fmt.Errorf("%w: %s belongs elsewhere", ErrDamaged, name)
 	}
 	return m, nil
 }
 
-// newestIntactIndex returns the index in s.backups of the newest backup whose files match its manifest, or -1.
-func (s *backupSeries) newestIntactIndex(ctx context.Context) int {
+// indexOfNewestIntactBackup returns the index in s.backups of the newest backup whose files match its manifest, or -1.
+func (s *backupSeries) indexOfNewestIntactBackup(ctx context.Context) int {
 	return slices.IndexFunc(s.backups, func(h manifestHeader) bool {
 		m, err := s.readOwnManifest(h.Name)
 		for i := 0; err == nil && i < len(m.Documents); i++ {
@@ -180,14 +180,14 @@ func (s *backupSeries) write(ctx context.Context, now time.Time, full bool) (r R
 	s.fullCheck = full
 	j := &backupJob{dataDir: s.dataDir, key: s.key, dest: s, fullCheck: full}
 	m := &j.manifest
-	m.Series, m.Seq, m.Created = s.state.Series, s.state.Seq+1, now.UTC().Truncate(time.Second)
+	m.Series, m.Seq, m.Created = s.state.SeriesDirName, s.state.LastBackupSeq+1, now.UTC().Truncate(time.Second)
 	m.Name = fmt.Sprintf("%06d-%sz-%s", m.Seq, m.Created.Format("2006-01-02-1504"), randomName(4))
-	s.state.NameInProgress = m.Name
+	s.state.RunningBackupName = m.Name
 	if err := s.state.save(s.dataDir); err != nil {
 		return r, err
 	}
 	defer func() { err = errors.Join(err, s.state.save(s.dataDir)) }()
-	temp := filepath.Join(s.dataDir, tempPrefix+"scheduled")
+	temp := filepath.Join(s.dataDir, tempDirPrefix+"scheduled")
 	if err := errors.Join(os.RemoveAll(temp), os.Mkdir(temp, 0o700)); err != nil {
 		return r, err
 	}
@@ -212,12 +212,12 @@ func (s *backupSeries) writeManifest(m *manifest) error {
 		return err
 	}
 	s.backups = slices.Insert(s.backups, 0, m.manifestHeader)
-	s.state.Seq, s.state.LastBackupName, s.state.NameInProgress, s.state.StoredDocuments = m.Seq, m.Name, "", nil
+	s.state.LastBackupSeq, s.state.LastBackupName, s.state.RunningBackupName, s.state.StoredDocuments = m.Seq, m.Name, "", nil
 	return nil
 }
 
 func (s *backupSeries) loadStoredDocuments() {
-	s.storedDocuments = map[string]fileInfo{}
+	s.storedDocuments = map[string]encryptedFileInfo{}
 	for _, h := range s.backups {
 		if m, err := s.readOwnManifest(h.Name); err == nil {
 			for _, f := range m.Documents {
@@ -232,11 +232,11 @@ func (s *backupSeries) loadStoredDocuments() {
 }
 
 // findReusableDocument implements destination.
-func (s *backupSeries) findReusableDocument(ctx context.Context, name string) (fileInfo, bool) {
+func (s *backupSeries) findReusableDocument(ctx context.Context, name string) (encryptedFileInfo, bool) {
 	s.onProgress()
 	f, ok := s.storedDocuments[name]
 	if !ok || f.verifyAgain(ctx, s.fs(), s.fullCheck) != nil {
-		return fileInfo{}, false
+		return encryptedFileInfo{}, false
 	}
 	return f, true
 }
@@ -249,9 +249,9 @@ func (s *backupSeries) put(ctx context.Context, f *encryptedFile, write contentW
 		return err
 	}
 	// The backups may be on the same disk as the database, so they must not fill it.
-	err := writeAtomic(path, func(w io.Writer) error { return write(io.MultiWriter(blob.NewSpaceGuard(s.folder), w)) })
+	err := writeAtomic(path, func(w io.Writer) error { return write(io.MultiWriter(blob.NewFreeSpaceCheckingWriter(s.folder), w)) })
 	if err == nil {
-		err = f.readBack(ctx, s.fs())
+		err = f.verifyAfterWrite(ctx, s.fs())
 	}
 	if err != nil || !documentFilePattern.MatchString(f.Name) {
 		return err
@@ -261,7 +261,7 @@ func (s *backupSeries) put(ctx context.Context, f *encryptedFile, write contentW
 		return err
 	}
 	f.ModTimeNanos = info.ModTime().UnixNano()
-	s.state.StoredDocuments = append(s.state.StoredDocuments, f.fileInfo)
+	s.state.StoredDocuments = append(s.state.StoredDocuments, f.encryptedFileInfo)
 	if s.unsavedBytes += f.Size; s.unsavedBytes < checkpointBytes {
 		return nil
 	}
@@ -361,7 +361,7 @@ func (s *backupSeries) usedFiles() (map[string]bool, error) {
 		return nil, err
 	}
 	used := map[string]bool{}
-	add := func(files []fileInfo) {
+	add := func(files []encryptedFileInfo) {
 		for _, f := range files {
 			used[f.Name] = true
 		}

@@ -69,26 +69,26 @@ func LatestBackupTime(ctx context.Context, data, folder string) (time.Time, erro
 	} else if err != nil {
 		return time.Time{}, err
 	}
-	s := &backupSeries{dataDir: data, folder: folder, key: key, state: loadState(data), onProgress: func() {}}
+	s := &backupSeries{dataDir: data, folder: folder, key: key, state: loadScheduleState(data), onProgress: func() {}}
 	if _, err := s.scanManifests(); err != nil {
 		return time.Time{}, err
 	}
 	own := s.backups[:0]
 	for _, h := range s.backups {
-		if s.state.hasWritten(h) {
+		if s.state.wasWrittenByThisServer(h) {
 			own = append(own, h)
 		}
 	}
 	s.backups = own
-	if i := s.newestIntactIndex(ctx); i >= 0 {
+	if i := s.indexOfNewestIntactBackup(ctx); i >= 0 {
 		return s.backups[i].Created, nil
 	}
 	return time.Time{}, ctx.Err()
 }
 
-// legacyNamePattern matches the daily backups of earlier versions and their temporary directories, and the backup that
-// the Linux packages make before an upgrade.
-var legacyNamePattern = regexp.MustCompile(`^(phonghop-.*\.backup|\.phonghop-backup-.*)$`)
+// legacyBackupNamePattern matches the daily backups of earlier versions and their temporary directories, and the
+// backup that the Linux packages make before an upgrade.
+var legacyBackupNamePattern = regexp.MustCompile(`^(phonghop-.*\.backup|\.phonghop-backup-.*)$`)
 
 // ListUnencrypted returns the paths of the plain backups that earlier versions left in the folders. They are never
 // deleted automatically, because on a share they may belong to another room.
@@ -97,7 +97,7 @@ func ListUnencrypted(folders ...string) (paths []string) {
 		entries, _ := os.ReadDir(folder) // a missing folder has none
 		for _, e := range entries {
 			path := filepath.Join(folder, e.Name())
-			if legacyNamePattern.MatchString(e.Name()) && (e.IsDir() || e.Type().IsRegular() && isLegacyFile(path)) {
+			if legacyBackupNamePattern.MatchString(e.Name()) && (e.IsDir() || e.Type().IsRegular() && isLegacyFile(path)) {
 				paths = append(paths, path)
 			}
 		}

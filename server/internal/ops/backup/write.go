@@ -21,9 +21,9 @@ import (
 	"phonghop/server/internal/store/sqlite/ballots"
 )
 
-// tempPrefix is the name prefix of the directories in the data folder that hold a copy of the database during a backup.
-// Unencrypted data is never written to the backup destination.
-const tempPrefix = "backup-temp-"
+// tempDirPrefix is the name prefix of the directories in the data folder that hold a copy of the database during a
+// backup. Unencrypted data is never written to the backup destination.
+const tempDirPrefix = "backup-temp-"
 
 // Report describes a backup that was written.
 type Report struct {
@@ -47,7 +47,7 @@ type destination interface {
 	// put calls write and stores its output in a file named f.Name. The write function sets the other fields of f.
 	put(ctx context.Context, f *encryptedFile, write contentWriter) error
 	// findReusableDocument returns a document that an earlier backup stored, if it is intact.
-	findReusableDocument(ctx context.Context, name string) (fileInfo, bool)
+	findReusableDocument(ctx context.Context, name string) (encryptedFileInfo, bool)
 }
 
 // backupJob writes the files of one backup.
@@ -106,23 +106,23 @@ func (j *backupJob) copyDatabases(ctx context.Context, temp string) (c sqlite.Co
 			return c, err
 		}
 	}
-	j.report.SecretVoteWasOpen, err = ballots.Copy(ctx, j.dataDir, temp)
+	j.report.SecretVoteWasOpen, err = ballots.CopyClosedVotes(ctx, j.dataDir, temp)
 	if j.report.BallotsDamaged = errors.Is(err, ballots.ErrDamaged); j.report.BallotsDamaged {
 		err = os.Remove(filepath.Join(temp, ballots.FileName))
 	}
 	if err != nil {
 		return c, err
 	}
-	return sqlite.Inspect(ctx, db)
+	return sqlite.ReadDatabaseSummary(ctx, db)
 }
 
-func (j *backupJob) encryptAndStore(ctx context.Context, name string, plain contentWriter) (fileInfo, error) {
-	f := &encryptedFile{fileInfo: fileInfo{Name: name}}
+func (j *backupJob) encryptAndStore(ctx context.Context, name string, plain contentWriter) (encryptedFileInfo, error) {
+	f := &encryptedFile{encryptedFileInfo: encryptedFileInfo{Name: name}}
 	if err := j.dest.put(ctx, f, f.encrypt(j.key, plain)); err != nil {
-		return fileInfo{}, fmt.Errorf("write %s: %w", name, err)
+		return encryptedFileInfo{}, fmt.Errorf("write %s: %w", name, err)
 	}
 	j.report.WrittenBytes += f.Size
-	return f.fileInfo, nil
+	return f.encryptedFileInfo, nil
 }
 
 var (
@@ -180,10 +180,10 @@ func (j *backupJob) addDocument(ctx context.Context, hash string) (err error) {
 	return errors.Join(err, ctx.Err())
 }
 
-// sourceReader marks read errors with errSourceDamaged.
-type sourceReader struct{ io.Reader }
+// damageReportingReader marks read errors with errSourceDamaged.
+type damageReportingReader struct{ io.Reader }
 
-func (r sourceReader) Read(p []byte) (int, error) {
+func (r damageReportingReader) Read(p []byte) (int, error) {
 	n, err := r.Reader.Read(p)
 	if err != nil && !errors.Is(err, io.EOF) {
 		err = fmt.Errorf("%w: %w", errSourceDamaged, err)
@@ -198,7 +198,7 @@ func copyDocument(ctx context.Context, dataDir, hash string, w io.Writer) error 
 	}
 	defer func() { _ = f.Close() }()
 	sum := newHashingWriter()
-	if _, err := io.Copy(io.MultiWriter(w, sum), contextReader{ctx, sourceReader{f}}); err != nil {
+	if _, err := io.Copy(io.MultiWriter(w, sum), contextReader{ctx, damageReportingReader{f}}); err != nil {
 		return err
 	}
 	if sum.sum() != hash {
@@ -253,17 +253,16 @@ func addToTar(ctx context.Context, archive *tar.Writer, root, name string) error
 	return err
 }
 
-// archiveBackupName is the name of the backup inside a file written by WriteFile.
-const archiveBackupName = "backup"
+// backupNameInsideZip is the name of the backup inside a file written by WriteFile.
+const backupNameInsideZip = "backup"
 
-// WriteFile writes a complete, encrypted backup of a data folder to a new file, and
-// reads it back. The file appears complete or not at all. It shares nothing with
-// scheduled backups, so both can run at the same time.
+// WriteFile writes a complete, encrypted backup of a data folder to a new file, and reads it back. The file appears
+// complete or not at all. It shares nothing with scheduled backups, so both can run at the same time.
 //
-// It creates the key pair if there is none. The error wraps ErrExists if the file exists.
+// It creates the key pair if there is none. The error wraps ErrTargetExists if the file exists.
 func WriteFile(ctx context.Context, dataDir, file string) (r Report, err error) {
 	if _, err := os.Lstat(file); err == nil {
-		return r, fmt.Errorf("%s: %w", file, ErrExists)
+		return r, fmt.Errorf("%s: %w", file, ErrTargetExists)
 	}
 	if _, err := os.Stat(filepath.Join(dataDir, sqlite.FileName)); err != nil {
 		return r, fmt.Errorf("no room in %s: %w", dataDir, err)
@@ -272,16 +271,16 @@ func WriteFile(ctx context.Context, dataDir, file string) (r Report, err error) 
 	if err != nil {
 		return r, err
 	}
-	temp, err := os.MkdirTemp(dataDir, tempPrefix)
+	temp, err := os.MkdirTemp(dataDir, tempDirPrefix)
 	if err != nil {
 		return r, fmt.Errorf("write the backup: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
 	to := &zipDestination{}
 	j := &backupJob{dataDir: dataDir, key: key, dest: to, fullCheck: true}
-	j.manifest.Name, j.manifest.Created = archiveBackupName, time.Now().UTC().Truncate(time.Second)
+	j.manifest.Name, j.manifest.Created = backupNameInsideZip, time.Now().UTC().Truncate(time.Second)
 	part, err := writeTempFile(file, func(w io.Writer) error {
-		to.zip = zip.NewWriter(io.MultiWriter(blob.NewSpaceGuard(filepath.Dir(file)), w))
+		to.zip = zip.NewWriter(io.MultiWriter(blob.NewFreeSpaceCheckingWriter(filepath.Dir(file)), w))
 		if err := j.run(ctx, temp); err != nil {
 			return err
 		}
@@ -290,7 +289,7 @@ func WriteFile(ctx context.Context, dataDir, file string) (r Report, err error) 
 	if err != nil {
 		return r, fmt.Errorf("write the backup: %w", err)
 	}
-	if err := to.readBack(ctx, part); err != nil {
+	if err := to.verifyWrittenZip(ctx, part); err != nil {
 		return r, errors.Join(fmt.Errorf("read the backup back: %w", err), os.Remove(part))
 	}
 	return j.report, commitTempFile(part, file)
@@ -302,8 +301,8 @@ type zipDestination struct {
 	files []*encryptedFile
 }
 
-func (*zipDestination) findReusableDocument(context.Context, string) (fileInfo, bool) {
-	return fileInfo{}, false
+func (*zipDestination) findReusableDocument(context.Context, string) (encryptedFileInfo, bool) {
+	return encryptedFileInfo{}, false
 }
 
 func (d *zipDestination) put(_ context.Context, f *encryptedFile, write contentWriter) error {
@@ -327,20 +326,20 @@ func (d *zipDestination) finish(m *manifest, key serverKey) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(d.add(archiveBackupName+manifestSuffix, writeBytes(text)), d.zip.Close())
+	return errors.Join(d.add(backupNameInsideZip+manifestSuffix, writeBytes(text)), d.zip.Close())
 }
 
-func (d *zipDestination) readBack(ctx context.Context, path string) error {
+func (d *zipDestination) verifyWrittenZip(ctx context.Context, path string) error {
 	z, err := zip.OpenReader(path)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = z.Close() }()
 	for _, f := range d.files {
-		if err := f.readBack(ctx, z); err != nil {
+		if err := f.verifyAfterWrite(ctx, z); err != nil {
 			return err
 		}
 	}
-	_, err = readManifest(z, archiveBackupName+manifestSuffix)
+	_, err = readManifest(z, backupNameInsideZip+manifestSuffix)
 	return err
 }

@@ -19,7 +19,7 @@ import (
 
 // checks returns all checks in report order.
 func (c Config) checks() []check {
-	probe := sync.OnceValue(func() portProbe { return probePort(context.Background(), c.ListenAddr) })
+	probe := sync.OnceValue(func() portProbeResult { return probePort(context.Background(), c.ListenAddr) })
 	const timeoutUnknown, timeoutBad = protocol.HealthCheckUnknown, protocol.HealthCheckBad
 	return []check{
 		{"port", func(context.Context) Finding { return checkPort(probe()) }, timeoutBad},
@@ -39,7 +39,7 @@ func (c Config) checks() []check {
 		{"wifi", func(context.Context) Finding { return checkWiFi() }, timeoutUnknown},
 		{"disk", func(context.Context) Finding { return checkDiskSpaceOf(c.DataDir) }, timeoutBad},
 		{"writing", func(context.Context) Finding {
-			elapsed, err := measureWrite(c.DataDir)
+			elapsed, err := measureWriteLatency(c.DataDir)
 			return checkWriteLatency(elapsed, err, c.Live != nil)
 		}, timeoutBad},
 		{"database", func(ctx context.Context) Finding { return checkDatabase(c.readDBState(ctx), c.countDamagedDocuments()) }, timeoutBad},
@@ -62,7 +62,7 @@ const mdnsTimeout = 3 * time.Second
 
 func (c Config) checkFirewall() Finding {
 	_, port, _ := net.SplitHostPort(c.ListenAddr)
-	return checkFirewall(c.Live != nil && c.Live.HasRemoteClient(), firewallTool(os.DirFS("/")), port)
+	return checkFirewall(c.Live != nil && c.Live.HasRemoteClient(), detectFirewallTool(os.DirFS("/")), port)
 }
 
 func (c Config) countDamagedDocuments() int {
@@ -72,12 +72,12 @@ func (c Config) countDamagedDocuments() int {
 	return c.Live.DamagedDocuments()
 }
 
-func (c Config) checkCertificate(probe portProbe) Finding {
+func (c Config) checkCertificate(probe portProbeResult) Finding {
 	// If the institution has provided a certificate, check the institution's certificate. The certificate that the
 	// server generates is renewed automatically and needs no attention.
 	if chain, source := c.institutionCertChain(); len(chain) > 0 {
 		f := checkCertificate(chain, false, nil, nil, c.Now())
-		f.variant = source
+		f.messageVariant = source
 		return f
 	}
 	if n := len(probe.certChain); n > 0 && probe.isRoomServer() {

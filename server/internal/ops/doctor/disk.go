@@ -39,12 +39,12 @@ func checkDiskSpaceOf(folder string) Finding {
 
 // Settings of the write latency check. Every action in a meeting waits for a disk sync.
 const (
-	slowWriteThreshold = 100 * time.Millisecond
-	writeSamples       = 3
+	slowWriteThreshold      = 100 * time.Millisecond
+	writeLatencySampleCount = 3
 )
 
-// checkWriteLatency evaluates the result of measureWrite. inServer is true if the measurement ran inside the server
-// process, which must have write access.
+// checkWriteLatency evaluates the result of measureWriteLatency. inServer is true if the measurement ran inside the
+// server process, which must have write access.
 func checkWriteLatency(latency time.Duration, err error, inServer bool) Finding {
 	const id = "writing"
 	switch {
@@ -62,15 +62,15 @@ func checkWriteLatency(latency time.Duration, err error, inServer bool) Finding 
 	return okFinding(id, "fast", max(1, latency.Milliseconds()))
 }
 
-// measureWrite returns the median time of a small synced write to a temporary file in folder.
-func measureWrite(folder string) (latency time.Duration, err error) {
+// measureWriteLatency returns the median time of a small synced write to a temporary file in folder.
+func measureWriteLatency(folder string) (latency time.Duration, err error) {
 	f, err := os.CreateTemp(folder, ".phonghop-doctor-")
 	if err != nil {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, f.Close(), os.Remove(f.Name())) }()
-	samples := make([]time.Duration, 0, writeSamples)
-	for range writeSamples {
+	samples := make([]time.Duration, 0, writeLatencySampleCount)
+	for range writeLatencySampleCount {
 		began := time.Now()
 		if _, err := f.WriteAt(make([]byte, 4<<10), 0); err != nil {
 			return 0, err
@@ -81,7 +81,7 @@ func measureWrite(folder string) (latency time.Duration, err error) {
 		samples = append(samples, time.Since(began))
 	}
 	slices.Sort(samples)
-	return samples[writeSamples/2], nil
+	return samples[writeLatencySampleCount/2], nil
 }
 
 // checkDatabase evaluates the state of the room's database. damaged is the number of corrupt documents, which only the

@@ -16,11 +16,11 @@ import (
 
 // Finding is the result of one check.
 type Finding struct {
-	CheckID    string // ID of the check
-	State      string // protocol.HealthCheckGood and so on
-	messageKey string // message key within the check's ID
-	args       []any  // values for the message's placeholders
-	variant    string // selects a variant of the message, such as "ufw"
+	CheckID        string // ID of the check
+	State          string // protocol.HealthCheckGood and so on
+	messageKey     string // message key within the check's ID
+	args           []any  // values for the message's placeholders
+	messageVariant string // selects a variant of the message, such as "ufw"
 }
 
 // Config describes the server to check.
@@ -34,13 +34,13 @@ type Config struct {
 	ProgramVersion string   // name and version of this program
 
 	// Live is set inside the running server, and nil in a separate process.
-	Live *LiveState
+	Live *RunningServerState
 
 	Now func() time.Time
 }
 
-// LiveState provides the state that only the running server knows.
-type LiveState struct {
+// RunningServerState provides the state that only the running server knows.
+type RunningServerState struct {
 	BackupStatus       func() (last time.Time, problem backup.Problem) // nil if backups are off
 	OfficeCapabilities func() office.Capabilities
 	PingDB             func(context.Context) error
@@ -53,8 +53,8 @@ type LiveState struct {
 
 // Time limits for running the checks.
 const (
-	cacheTTL   = 15 * time.Second // how long a result is reused
-	runTimeout = 6 * time.Second  // checks that take longer are reported as stuck
+	resultCacheTTL = 15 * time.Second // how long a result is reused
+	runTimeout     = 6 * time.Second  // checks that take longer are reported as stuck
 )
 
 // Doctor runs the checks for one server. It is safe for concurrent use.
@@ -76,9 +76,9 @@ type Result struct {
 
 // check is one health check. It may block forever on a hung disk.
 type check struct {
-	id           string
-	run          func(ctx context.Context) Finding
-	timeoutState string // the state to report on timeout
+	id                     string
+	run                    func(ctx context.Context) Finding
+	stateToReportOnTimeout string // the state to report on timeout
 }
 
 // messageKeyCheckStuck is the message key for a check that did not finish.
@@ -99,11 +99,11 @@ func New(c Config) *Doctor {
 	return &Doctor{checks: c.checks, now: c.Now, runningCheckIDs: map[string]bool{}}
 }
 
-// RunChecks runs all checks, or returns a result that is less than cacheTTL old. It takes at most runTimeout.
+// RunChecks runs all checks, or returns a result that is less than resultCacheTTL old. It takes at most runTimeout.
 // Concurrent callers share one run.
 func (d *Doctor) RunChecks(ctx context.Context) (Result, error) {
 	d.mu.Lock()
-	if since := d.now().Sub(d.lastResult.At); d.currentRunDone == nil && since >= 0 && since < cacheTTL {
+	if since := d.now().Sub(d.lastResult.At); d.currentRunDone == nil && since >= 0 && since < resultCacheTTL {
 		defer d.mu.Unlock()
 		return d.lastResult, nil
 	}
@@ -130,7 +130,7 @@ func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 	found := make(chan Finding, len(all))
 	results, pending := map[string]Finding{}, 0
 	for _, c := range all {
-		results[c.id] = Finding{CheckID: c.id, State: c.timeoutState, messageKey: messageKeyCheckStuck}
+		results[c.id] = Finding{CheckID: c.id, State: c.stateToReportOnTimeout, messageKey: messageKeyCheckStuck}
 		if !d.markCheckRunning(c.id) {
 			continue
 		}

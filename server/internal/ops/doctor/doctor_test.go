@@ -44,7 +44,7 @@ func TestHungCheckTimesOut(t *testing.T) {
 			if f := found.Findings; len(f) != 2 || f[0].State != stateGood || f[1].State != stateBad || f[1].CheckID != "writing" {
 				t.Errorf("f = %+v", f)
 			}
-			time.Sleep(cacheTTL)
+			time.Sleep(resultCacheTTL)
 		}
 		close(disk)
 		synctest.Wait()
@@ -168,7 +168,7 @@ func TestReadDBState(t *testing.T) {
 	if f := c.readDBState(t.Context()); f.missing || !f.usesPostgres || f.wasPinged {
 		t.Errorf("a room in PostgreSQL: %+v", f)
 	}
-	c.Live = &LiveState{PingDB: func(context.Context) error { return postgres.ErrUnavailable }}
+	c.Live = &RunningServerState{PingDB: func(context.Context) error { return postgres.ErrUnavailable }}
 	if f := c.readDBState(t.Context()); !f.wasPinged || !errors.Is(f.err, postgres.ErrUnavailable) {
 		t.Errorf("state of an unreachable PostgreSQL = %+v", f)
 	}

@@ -39,7 +39,7 @@ var (
 	lanAddr       = pki.LocalAddr{Addr: netip.MustParseAddr("192.168.1.10")}
 	virtualAddr   = pki.LocalAddr{Addr: netip.MustParseAddr("172.17.0.1"), IsVirtual: true}
 	linkLocalAddr = pki.LocalAddr{Addr: netip.MustParseAddr("169.254.7.9")}
-	roomProbe     = portProbe{addr: "127.0.0.1:8443", server: protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1", Program: "phonghop-server 1.0"}}
+	roomProbe     = portProbeResult{addr: "127.0.0.1:8443", server: protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1", Program: "phonghop-server 1.0"}}
 	allConverters = office.Capabilities{LibreOffice: true, HasHEICDecoder: true, HasSandbox: true, HasFaketime: true, HasCarlitoFont: true}
 )
 
@@ -66,14 +66,14 @@ func findingCases() []struct {
 		key   string
 	}{
 		{checkPort(roomProbe), stateGood, "answers"},
-		{checkPort(portProbe{addr: "127.0.0.1:8443", awaitingSetup: true}), stateWarning, "waits"},
-		{checkPort(portProbe{addr: "127.0.0.1:8443", isFree: true}), stateWarning, "free"},
-		{checkPort(portProbe{addr: "127.0.0.1:443", bindDenied: true}), stateBad, "denied"},
-		{checkPort(portProbe{addr: "127.0.0.1:8443"}), stateBad, "taken"},
-		{checkPort(portProbe{addr: "8443"}), stateBad, "invalid"},
+		{checkPort(portProbeResult{addr: "127.0.0.1:8443", awaitingSetup: true}), stateWarning, "waits"},
+		{checkPort(portProbeResult{addr: "127.0.0.1:8443", isFree: true}), stateWarning, "free"},
+		{checkPort(portProbeResult{addr: "127.0.0.1:443", bindDenied: true}), stateBad, "denied"},
+		{checkPort(portProbeResult{addr: "127.0.0.1:8443"}), stateBad, "taken"},
+		{checkPort(portProbeResult{addr: "8443"}), stateBad, "invalid"},
 		{checkVersion("phonghop-server 1.0", roomProbe), stateGood, "same"},
 		{checkVersion("phonghop-server 1.1", roomProbe), stateWarning, "other"},
-		{checkVersion("phonghop-server 1.1", portProbe{}), stateGood, "same"},
+		{checkVersion("phonghop-server 1.1", portProbeResult{}), stateGood, "same"},
 
 		{checkNetwork([]pki.LocalAddr{lanAddr, virtualAddr}, nil), stateGood, "fixed"},
 		{checkNetwork([]pki.LocalAddr{lanAddr}, isDHCP), stateGood, "lent"},
@@ -87,7 +87,7 @@ func findingCases() []struct {
 		{checkMulticast(true, roomProbe, discovers(true)), stateGood, "heard"},
 		{checkMulticast(true, roomProbe, discovers(false)), stateWarning, "silent"},
 		{checkMulticast(false, roomProbe, discovers(false)), stateGood, "off"},
-		{checkMulticast(true, portProbe{}, discovers(true)), stateUnknown, "stopped"},
+		{checkMulticast(true, portProbeResult{}, discovers(true)), stateUnknown, "stopped"},
 		{checkWiFi(), stateUnknown, "unknown"},
 
 		{checkDiskSpace(100<<30, 500<<30, true, true), stateGood, "roomy"},
@@ -223,35 +223,35 @@ func TestCertificateAdviceDependsOnSource(t *testing.T) {
 		}
 		write(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}))
 		for _, lang := range []Language{Vietnamese, English} {
-			if advice := lang.translate(c.checkCertificate(portProbe{}), ".do"); !strings.Contains(advice, "/certificate") {
+			if advice := lang.translate(c.checkCertificate(portProbeResult{}), ".do"); !strings.Contains(advice, "/certificate") {
 				t.Errorf("ends %s: %s", ends, advice)
 			}
 		}
 	}
 	// The running server's certificate takes precedence over the uploaded file.
 	expired := institutionCert(today.AddDate(-1, 0, 0), today.AddDate(0, 0, -1))[0]
-	c.Live = &LiveState{InstitutionCert: func() (*x509.Certificate, bool) { return expired, true }}
+	c.Live = &RunningServerState{InstitutionCert: func() (*x509.Certificate, bool) { return expired, true }}
 	for _, lang := range []Language{Vietnamese, English} {
-		if advice := lang.translate(c.checkCertificate(portProbe{}), ".do"); !strings.Contains(advice, "443") {
+		if advice := lang.translate(c.checkCertificate(portProbeResult{}), ".do"); !strings.Contains(advice, "443") {
 			t.Errorf("advice for an automatically renewed certificate = %s", advice)
 		}
 	}
 	c.Live.InstitutionCert = func() (*x509.Certificate, bool) { return nil, true }
-	if f := c.checkCertificate(portProbe{server: roomProbe.server, certChain: institutionCert(today, today.AddDate(1, 0, 0))}); f.messageKey != "institution" {
+	if f := c.checkCertificate(portProbeResult{server: roomProbe.server, certChain: institutionCert(today, today.AddDate(1, 0, 0))}); f.messageKey != "institution" {
 		t.Errorf("finding when the uploaded certificate is not served = %s", f.messageKey)
 	}
 	c.Live = nil
 	write([]byte("no certificate"))
-	if f := c.checkCertificate(portProbe{server: roomProbe.server, certChain: institutionCert(today, today.AddDate(1, 0, 0))}); f.messageKey != "institution" {
+	if f := c.checkCertificate(portProbeResult{server: roomProbe.server, certChain: institutionCert(today, today.AddDate(1, 0, 0))}); f.messageKey != "institution" {
 		t.Errorf("with a damaged file: %s", f.messageKey)
 	}
 }
 
 // A stuck check is shown with its display name, not its ID.
-func TestStuckChecksHaveNames(t *testing.T) {
+func TestTimedOutChecksHaveNames(t *testing.T) {
 	for _, c := range (Config{DataDir: t.TempDir()}).checks() {
 		for _, lang := range []Language{Vietnamese, English} {
-			if summary := lang.translate(Finding{CheckID: c.id, State: c.timeoutState, messageKey: messageKeyCheckStuck}, ""); strings.Contains(summary, "{") || strings.Contains(summary, "“"+c.id+"”") || strings.Contains(summary, "“”") {
+			if summary := lang.translate(Finding{CheckID: c.id, State: c.stateToReportOnTimeout, messageKey: messageKeyCheckStuck}, ""); strings.Contains(summary, "{") || strings.Contains(summary, "“"+c.id+"”") || strings.Contains(summary, "“”") {
 				t.Error(summary)
 			}
 		}
@@ -267,7 +267,7 @@ func TestFirewallAdviceMatchesTool(t *testing.T) {
 		"9443":                    {},
 	} {
 		for _, lang := range []Language{Vietnamese, English} {
-			if advice := lang.translate(checkFirewall(false, firewallTool(root), "9443"), ".do"); !strings.Contains(advice, want) {
+			if advice := lang.translate(checkFirewall(false, detectFirewallTool(root), "9443"), ".do"); !strings.Contains(advice, want) {
 				t.Errorf("%s: got %q, want %q in it", lang.name, advice, want)
 			}
 		}

@@ -13,14 +13,14 @@ func checkFirewall(reached bool, tool, port string) Finding {
 		return okFinding("firewall", "reached", port)
 	}
 	f := unknownFinding("firewall", "untested", port)
-	f.variant = tool
+	f.messageVariant = tool
 	return f
 }
 
-// firewallTool returns the program that manages the firewall of the machine with this
-// root file system: "ufw", "firewalld", "nft", or "" if none is found. It needs no
-// privileges. ufw and firewalld come first because they overwrite rules added with nft.
-func firewallTool(root fs.FS) string {
+// detectFirewallTool returns the program that manages the firewall of the machine with this root file system: "ufw",
+// "firewalld", "nft", or "" if none is found. It needs no privileges. ufw and firewalld come first because they
+// overwrite rules added with nft.
+func detectFirewallTool(root fs.FS) string {
 	if conf, err := fs.ReadFile(root, "etc/ufw/ufw.conf"); err == nil && strings.Contains("\n"+string(conf), "\nENABLED=yes") {
 		return "ufw"
 	}

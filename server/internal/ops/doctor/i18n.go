@@ -18,9 +18,9 @@ import (
 // selects a variant for that OS or tool. {0}, {1}... are placeholders.
 var (
 	//go:embed vi.json
-	vietnamese []byte
+	vietnameseCatalogJSON []byte
 	//go:embed en.json
-	english []byte
+	englishCatalogJSON []byte
 )
 
 // Language formats findings in one language.
@@ -32,8 +32,8 @@ type Language struct {
 
 // The supported languages.
 var (
-	Vietnamese = Language{"vi", mustParseCatalog(vietnamese), "02/01/2006"}
-	English    = Language{"en", mustParseCatalog(english), "2 January 2006"}
+	Vietnamese = Language{"vi", mustParseCatalog(vietnameseCatalogJSON), "02/01/2006"}
+	English    = Language{"en", mustParseCatalog(englishCatalogJSON), "2 January 2006"}
 )
 
 func mustParseCatalog(file []byte) map[string]string {
@@ -67,7 +67,7 @@ func (r Result) Report(program string, lang Language) protocol.HealthReport {
 // translate returns the message for a finding, or "" if there is none. suffix is "" or ".do".
 func (l Language) translate(f Finding, suffix string) string {
 	key := f.CheckID + "." + f.messageKey + suffix
-	text := cmp.Or(l.messages[key+"."+f.variant], l.messages[key+"."+runtime.GOOS], l.messages[key])
+	text := cmp.Or(l.messages[key+"."+f.messageVariant], l.messages[key+"."+runtime.GOOS], l.messages[key])
 	if f.messageKey == messageKeyCheckStuck && text == "" {
 		text = strings.ReplaceAll(l.messages[messageKeyCheckStuck+suffix], "{0}", l.messages["check."+f.CheckID])
 	}

@@ -54,7 +54,7 @@ func canDiscoverRoom(ctx context.Context, room string) bool {
 	}
 }
 
-func checkMulticast(announce bool, probe portProbe, isDiscovered func(room string) bool) Finding {
+func checkMulticast(announce bool, probe portProbeResult, isDiscovered func(room string) bool) Finding {
 	const id = "multicast"
 	switch {
 	case !announce:

@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// portProbe describes what listens on the server's port on this host.
-type portProbe struct {
+// portProbeResult describes what listens on the server's port on this host.
+type portProbeResult struct {
 	addr      string // host:port
 	server    protocol.Health
 	certChain []*x509.Certificate // the certificates it presented
@@ -27,7 +27,7 @@ type portProbe struct {
 }
 
 // isRoomServer reports whether a phonghop server answered.
-func (probe portProbe) isRoomServer() bool { return probe.server.Room != "" }
+func (probe portProbeResult) isRoomServer() bool { return probe.server.Room != "" }
 
 // probeTimeout is how long a local server may take to respond.
 const probeTimeout = 3 * time.Second
@@ -45,9 +45,9 @@ func localAddr(listen string) (string, error) {
 }
 
 // probePort finds out what listens on the server's port. It accepts any certificate and sends no room data.
-func probePort(ctx context.Context, listen string) portProbe {
+func probePort(ctx context.Context, listen string) portProbeResult {
 	addr, err := localAddr(listen)
-	probe := portProbe{addr: addr}
+	probe := portProbeResult{addr: addr}
 	if err != nil {
 		return probe
 	}
@@ -105,7 +105,7 @@ func httpGet(ctx context.Context, url string) (status int, body []byte, chain []
 	return resp.StatusCode, body, chain
 }
 
-func checkPort(probe portProbe) Finding {
+func checkPort(probe portProbeResult) Finding {
 	const id = "port"
 	_, port, err := net.SplitHostPort(probe.addr)
 	switch {
@@ -123,7 +123,7 @@ func checkPort(probe portProbe) Finding {
 	return failedFinding(id, "taken", port)
 }
 
-func checkVersion(program string, probe portProbe) Finding {
+func checkVersion(program string, probe portProbeResult) Finding {
 	if probe.isRoomServer() && probe.server.Program != program {
 		return warningFinding("version", "other", probe.server.Program, program)
 	}

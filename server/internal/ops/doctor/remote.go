@@ -9,9 +9,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// alwaysLocalChecks lists the checks that always run in the calling process, because the server cannot fully check its
-// own port and version.
-var alwaysLocalChecks = []string{"port", "version"}
+// checkIDsAlwaysRunLocally lists the checks that always run in the calling process, because the server cannot fully
+// check its own port and version.
+var checkIDsAlwaysRunLocally = []string{"port", "version"}
 
 // Diagnose checks a server from a separate process on the server's host. It first asks the running server for its check
 // results and uses the conclusive ones. It runs the remaining checks in the calling process.
@@ -22,7 +22,7 @@ func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthRepo
 	d.checks = func() []check {
 		return slices.DeleteFunc(slices.Clone(all), func(one check) bool {
 			reported, ok := remote[one.id]
-			return ok && reported.State != protocol.HealthCheckUnknown && !slices.Contains(alwaysLocalChecks, one.id)
+			return ok && reported.State != protocol.HealthCheckUnknown && !slices.Contains(checkIDsAlwaysRunLocally, one.id)
 		})
 	}
 	found, err := d.RunChecks(ctx)

@@ -19,17 +19,17 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// uncheckedListRows holds the stored rows of the meeting list and the task list that have not yet been compared with
-// replayed events.
-type uncheckedListRows struct {
-	meetings map[string]engine.Summary
+// uncheckedMeetingAndTaskRows holds the stored rows of the meeting list and the task list that have not yet been
+// compared with replayed events.
+type uncheckedMeetingAndTaskRows struct {
+	meetings map[string]engine.StoredMeetingSummary
 	tasks    map[string]engine.TaskRow
 }
 
-func readSummaries(query codec.Query) (map[string]engine.Summary, error) {
-	out := map[string]engine.Summary{}
+func readSummaries(query codec.Query) (map[string]engine.StoredMeetingSummary, error) {
+	out := map[string]engine.StoredMeetingSummary{}
 	err := query(`SELECT meeting, changed, body FROM summary`, nil, func(scan codec.ScanFunc) error {
-		var s engine.Summary
+		var s engine.StoredMeetingSummary
 		var changed int64
 		err := scan(&s.MeetingID, &changed, &s.Body)
 		s.ChangedAt = time.UnixMilli(changed).UTC()
@@ -50,7 +50,7 @@ func (a *verifier) checkAllStreamOwners() error {
 	if err != nil {
 		return err
 	}
-	unchecked := uncheckedListRows{summaries, map[string]engine.TaskRow{}}
+	unchecked := uncheckedMeetingAndTaskRows{summaries, map[string]engine.TaskRow{}}
 	for _, row := range rows {
 		unchecked.tasks[row.TaskID] = row
 	}
@@ -73,8 +73,8 @@ func (a *verifier) checkAllStreamOwners() error {
 	return nil
 }
 
-func (a *verifier) checkStreamOwner(owner string, unchecked uncheckedListRows) error {
-	replay := engine.NewReplay(owner)
+func (a *verifier) checkStreamOwner(owner string, unchecked uncheckedMeetingAndTaskRows) error {
+	replay := engine.NewEventReplayer(owner)
 	if replay == nil {
 		return nil
 	}
@@ -83,10 +83,10 @@ func (a *verifier) checkStreamOwner(owner string, unchecked uncheckedListRows) e
 		return err
 	}
 	switch r := replay.(type) {
-	case *engine.MeetingReplay:
-		a.checkSummary(r, times, unchecked)
+	case *engine.MeetingReplayer:
+		a.checkMeetingSummary(r, times, unchecked)
 		a.checkBallots(r)
-	case *engine.TasksReplay:
+	case *engine.TasksReplayer:
 		return a.checkTasks(r, unchecked)
 	}
 	return nil
@@ -95,7 +95,7 @@ func (a *verifier) checkStreamOwner(owner string, unchecked uncheckedListRows) e
 // checkSnapshots replays all log entries of a stream owner, such as a meeting. It compares each snapshot with the
 // replayed state at the same sequence number. It skips snapshots of another reducer version, which the server does not
 // load. It returns the times of the entries in Unix ms.
-func (a *verifier) checkSnapshots(owner string, replay engine.Replay) (times []int64, err error) {
+func (a *verifier) checkSnapshots(owner string, replay engine.EventReplayer) (times []int64, err error) {
 	all, err := a.LoadSnapshots(owner, replay.ReducerVersion())
 	if err != nil {
 		return nil, err
@@ -105,7 +105,7 @@ func (a *verifier) checkSnapshots(owner string, replay engine.Replay) (times []i
 	for _, s := range all {
 		pending[s.Stream] = s
 	}
-	err = forEachEntry(a.Query, owner, func(e engine.Entry) error {
+	err = forEachEntry(a.Query, owner, func(e engine.LogEntry) error {
 		times = append(times, e.At.UnixMilli())
 		if err := replay.Apply(e); err != nil {
 			return err
@@ -124,7 +124,7 @@ func (a *verifier) checkSnapshots(owner string, replay engine.Replay) (times []i
 	return times, err
 }
 
-func (a *verifier) checkSummary(r *engine.MeetingReplay, times []int64, unchecked uncheckedListRows) {
+func (a *verifier) checkMeetingSummary(r *engine.MeetingReplayer, times []int64, unchecked uncheckedMeetingAndTaskRows) {
 	stored, ok := unchecked.meetings[r.ID]
 	delete(unchecked.meetings, r.ID)
 	if !ok {
@@ -136,7 +136,7 @@ func (a *verifier) checkSummary(r *engine.MeetingReplay, times []int64, unchecke
 	}
 }
 
-func (a *verifier) checkTasks(r *engine.TasksReplay, unchecked uncheckedListRows) error {
+func (a *verifier) checkTasks(r *engine.TasksReplayer, unchecked uncheckedMeetingAndTaskRows) error {
 	rows, err := r.Rows()
 	for _, want := range rows {
 		stored, ok := unchecked.tasks[want.TaskID]
@@ -152,13 +152,13 @@ func (a *verifier) checkTasks(r *engine.TasksReplay, unchecked uncheckedListRows
 
 // checkBallots recounts each secret vote whose result was announced. It counts the list of ballots that the server
 // gives to clients.
-func (a *verifier) checkBallots(r *engine.MeetingReplay) {
+func (a *verifier) checkBallots(r *engine.MeetingReplayer) {
 	for _, item := range slices.Sorted(maps.Keys(r.State.Contents)) {
 		for _, v := range r.State.Contents[item].Votes {
 			if v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Announced {
 				continue
 			}
-			name := engine.VoteName(r.ID, item, v.ID)
+			name := engine.VoteNameInBallotBox(r.ID, item, v.ID)
 			stored, err := a.Ballots(name)
 			if errors.Is(err, ballotbox.ErrNoVote) {
 				// The ballot list can be missing after a restore. That is not an error, because the event log still has

@@ -38,7 +38,7 @@ type verifier struct {
 // non-nil only if something cannot be read.
 func Verify(view codec.View) (Report, error) {
 	a := &verifier{View: view}
-	for _, step := range []func() error{a.checkAllStreamOwners, a.checkNotes, a.reportSkippedSnapshots, a.checkRecords, a.checkIndexes, a.listFiles} {
+	for _, step := range []func() error{a.checkAllStreamOwners, a.checkNotes, a.reportSkippedSnapshots, a.checkRecordDigests, a.checkIndexes, a.collectFileHashes} {
 		if err := step(); err != nil {
 			return a.Report, err
 		}
@@ -69,12 +69,12 @@ func (a *verifier) checkIndexes() error {
 	return err
 }
 
-// checkRecords checks that every database record has a matching digest in the event log, and that every digest in the
-// log has a matching record.
-func (a *verifier) checkRecords() error {
+// checkRecordDigests checks that every database record has a matching digest in the event log, and that every digest
+// in the log has a matching record.
+func (a *verifier) checkRecordDigests() error {
 	logged, covered := codec.RecordDigests{}, false
-	err := forEachEntry(a.Query, codec.RecordsOwner, func(e engine.Entry) error {
-		baseline := e.Stream == codec.BaselineStream
+	err := forEachEntry(a.Query, codec.RecordDigestStreamOwner, func(e engine.LogEntry) error {
+		baseline := e.Stream == codec.InitialRecordDigestsStream
 		if covered = covered || baseline; !covered {
 			return nil // the baseline includes its effect
 		}
@@ -99,7 +99,7 @@ func (a *verifier) checkRecords() error {
 		return err
 	}
 	a.Records = len(stored)
-	for _, c := range codec.Diff(logged, stored) {
+	for _, c := range codec.DiffRecordDigests(logged, stored) {
 		switch {
 		case c.OldDigest == "":
 			a.addProblem("record %q is not in the log", c.Key)
@@ -112,9 +112,9 @@ func (a *verifier) checkRecords() error {
 	return nil
 }
 
-// listFiles collects the hashes of all documents and original files. checkRecords has already verified these hashes
-// against the event log.
-func (a *verifier) listFiles() error {
+// collectFileHashes collects the hashes of all documents and original files. checkRecordDigests has already verified
+// these hashes against the event log.
+func (a *verifier) collectFileHashes() error {
 	documents, err := queryColumn(a.Query, `SELECT hash FROM document ORDER BY hash`)
 	if err != nil {
 		return err
@@ -158,11 +158,11 @@ func queryColumn(query codec.Query, sql string, args ...any) (out []string, err 
 }
 
 // forEachEntry calls the function do for each event log entry of owner (for example a meeting), in log order.
-func forEachEntry(query codec.Query, owner string, do func(engine.Entry) error) error {
+func forEachEntry(query codec.Query, owner string, do func(engine.LogEntry) error) error {
 	const sql = `SELECT s.name, e.seq, e.at, e.by, e."for", e.body
 		FROM owner o JOIN stream s ON s.owner = o.id JOIN entry e ON e.stream = s.id WHERE o.name = $1 ORDER BY e.id`
 	return query(sql, []any{owner}, func(scan codec.ScanFunc) error {
-		var e engine.Entry
+		var e engine.LogEntry
 		var at int64
 		if err := scan(&e.Stream, &e.Seq, &at, &e.By, &e.For, &e.Body); err != nil {
 			return err

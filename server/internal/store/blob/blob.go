@@ -24,27 +24,27 @@ var (
 	ErrBadHash = errors.New("not a SHA-256")
 )
 
-// Info describes a stored file.
-type Info struct {
+// HashAndSize describes a stored file.
+type HashAndSize struct {
 	Hash      string // SHA-256, 64 lower-case hexadecimal digits
 	SizeBytes int64
 }
 
 // Store stores files under a directory. It is safe for concurrent use. Only one Store may use a directory at a time.
 type Store struct {
-	root         string
-	tempDir      string
-	partialDir   string      // holds interrupted uploads
-	hasFreeSpace func() bool // reports whether more than the reserve is free
+	root             string
+	tempDir          string
+	partialUploadDir string      // holds interrupted uploads
+	hasFreeSpace     func() bool // reports whether more than the reserve is free
 
 	partialUploadLocks uploadLocks
-	verifiedFiles      verifyCache
+	verifiedFiles      verifiedFileCache
 }
 
 // Open opens the store at root, creating it if needed. It deletes the temporary files of an earlier run but keeps
 // resumable uploads.
 func Open(root string) (*Store, error) {
-	s := &Store{root: root, tempDir: filepath.Join(root, "incoming"), partialDir: filepath.Join(root, "partial")}
+	s := &Store{root: root, tempDir: filepath.Join(root, "incoming"), partialUploadDir: filepath.Join(root, "partial")}
 	s.hasFreeSpace = func() bool { return HasFreeSpace(root) }
 	if err := os.RemoveAll(s.tempDir); err != nil {
 		return nil, fmt.Errorf("clean the blob store: %w", err)
@@ -52,20 +52,20 @@ func Open(root string) (*Store, error) {
 	if err := os.MkdirAll(s.tempDir, 0o700); err != nil {
 		return nil, fmt.Errorf("create blob store: %w", err)
 	}
-	if err := os.MkdirAll(s.partialDir, 0o700); err != nil {
+	if err := os.MkdirAll(s.partialUploadDir, 0o700); err != nil {
 		return nil, fmt.Errorf("create blob store: %w", err)
 	}
-	s.removeStalePartials("")
+	s.removeStalePartialUploads("")
 	return s, nil
 }
 
 // Put stores the content of r, which may be at most limit bytes, and returns its hash and size. Identical content is
 // stored once. It returns ErrNoSpace before the disk is full, to leave space for the event log. Errors from r and ctx
 // are wrapped. After an error nothing is stored.
-func (s *Store) Put(ctx context.Context, r io.Reader, limit int64) (info Info, err error) {
+func (s *Store) Put(ctx context.Context, r io.Reader, limit int64) (info HashAndSize, err error) {
 	f, err := os.CreateTemp(s.tempDir, "*.part")
 	if err != nil {
-		return Info{}, wrapIOError("create file", err)
+		return HashAndSize{}, wrapIOError("create file", err)
 	}
 	defer func() {
 		if err != nil {
@@ -74,25 +74,25 @@ func (s *Store) Put(ctx context.Context, r io.Reader, limit int64) (info Info, e
 		}
 	}()
 	sum := sha256.New()
-	n, err := io.Copy(writerOnly{io.MultiWriter(&spaceGuard{hasFreeSpace: s.hasFreeSpace}, f, sum)}, &contextReader{ctx: ctx, r: io.LimitReader(r, limit+1)})
+	n, err := io.Copy(writerOnly{io.MultiWriter(&freeSpaceCheckingWriter{hasFreeSpace: s.hasFreeSpace}, f, sum)}, &contextReader{ctx: ctx, r: io.LimitReader(r, limit+1)})
 	if err != nil {
-		return Info{}, wrapIOError("write file", err)
+		return HashAndSize{}, wrapIOError("write file", err)
 	}
 	if n > limit {
-		return Info{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
+		return HashAndSize{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
 	}
 	if err := f.Sync(); err != nil {
-		return Info{}, wrapIOError("write file", err)
+		return HashAndSize{}, wrapIOError("write file", err)
 	}
 	if err := f.Close(); err != nil {
-		return Info{}, wrapIOError("write file", err)
+		return HashAndSize{}, wrapIOError("write file", err)
 	}
-	info = Info{Hash: hex.EncodeToString(sum.Sum(nil)), SizeBytes: n}
+	info = HashAndSize{Hash: hex.EncodeToString(sum.Sum(nil)), SizeBytes: n}
 	return info, s.commitFile(f.Name(), info)
 }
 
 // commitFile durably moves a complete temporary file to its final path.
-func (s *Store) commitFile(temp string, info Info) error {
+func (s *Store) commitFile(temp string, info HashAndSize) error {
 	path := s.filePath(info.Hash)
 	if s.verify(info.Hash) == nil {
 		return os.Remove(temp)
@@ -151,15 +151,15 @@ func (s *Store) Path(hash string) (string, error) {
 }
 
 // Stat returns a file's size without verifying its content. The error is ErrBadHash or wraps fs.ErrNotExist.
-func (s *Store) Stat(hash string) (Info, error) {
+func (s *Store) Stat(hash string) (HashAndSize, error) {
 	if !ValidHash(hash) {
-		return Info{}, ErrBadHash
+		return HashAndSize{}, ErrBadHash
 	}
 	stat, err := os.Stat(s.filePath(hash))
 	if err != nil {
-		return Info{}, err
+		return HashAndSize{}, err
 	}
-	return Info{Hash: hash, SizeBytes: stat.Size()}, nil
+	return HashAndSize{Hash: hash, SizeBytes: stat.Size()}, nil
 }
 
 // Open opens a file for reading. Errors are as with Path.

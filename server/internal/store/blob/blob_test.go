@@ -54,7 +54,7 @@ func TestPutAndRead(t *testing.T) {
 			t.Fatal(err)
 		}
 		sum := sha256.Sum256(data)
-		if want := (Info{Hash: hex.EncodeToString(sum[:]), SizeBytes: int64(len(data))}); info != want {
+		if want := (HashAndSize{Hash: hex.EncodeToString(sum[:]), SizeBytes: int64(len(data))}); info != want {
 			t.Fatalf("got %+v, want %+v", info, want)
 		}
 		if again, err := s.Stat(info.Hash); err != nil || again != info {
@@ -165,7 +165,7 @@ func TestDamagedFileIsReplaced(t *testing.T) {
 // A modified file is never served, and storing the same content repairs it.
 func TestDamagedFiles(t *testing.T) {
 	s := open(t)
-	put := func() (info Info) {
+	put := func() (info HashAndSize) {
 		t.Helper()
 		info, err := s.Put(t.Context(), strings.NewReader("tờ trình"), 100)
 		if err != nil {

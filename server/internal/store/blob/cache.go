@@ -15,12 +15,12 @@ import (
 	"time"
 )
 
-// Remote is the durable store behind a Cache. It is only given valid hashes. Implementations must be safe for
+// RemoteStore is the durable store behind a Cache. It is only given valid hashes. Implementations must be safe for
 // concurrent use.
-type Remote interface {
+type RemoteStore interface {
 	// Put stores the content of f, whose hash and size are in info. It replaces a damaged stored copy. It returns nil
 	// only once the content is durable, and ErrNoSpace if the store is full.
-	Put(ctx context.Context, f *os.File, info Info) error
+	Put(ctx context.Context, f *os.File, info HashAndSize) error
 	// Get opens a file; the caller closes it. A missing file is fs.ErrNotExist.
 	Get(ctx context.Context, hash string) (io.ReadCloser, error)
 	// Delete removes a file. A missing file is not an error.
@@ -28,10 +28,10 @@ type Remote interface {
 }
 
 const (
-	maxCacheBytes = 20 << 30
-	minCacheAge   = time.Hour        // a caller of Path has opened the file by then
-	fetchTimeout  = 10 * time.Minute // 500 MB at 7 Mbit/s
-	deleteTimeout = 30 * time.Second
+	maxCacheBytes        = 20 << 30
+	minAgeBeforeEviction = time.Hour        // a caller of Path has opened the file by then
+	fetchTimeout         = 10 * time.Minute // 500 MB at 7 Mbit/s
+	deleteTimeout        = 30 * time.Second
 )
 
 // Cache stores files in a Remote and offers the same methods as Store. It keeps up to 20 GiB of uploaded and downloaded
@@ -39,7 +39,7 @@ const (
 // while no Cache uses it. A Cache is safe for concurrent use, but only one Cache may use a folder at a time.
 type Cache struct {
 	local    *Store
-	remote   Remote
+	remote   RemoteStore
 	maxBytes int64 // bytes in the folder
 
 	mu              sync.Mutex
@@ -58,7 +58,7 @@ type cacheEntry struct {
 }
 
 // OpenCache opens or creates the cache folder. It does not contact remote.
-func OpenCache(dir string, remote Remote) (*Cache, error) {
+func OpenCache(dir string, remote RemoteStore) (*Cache, error) {
 	local, err := Open(dir)
 	if err != nil {
 		return nil, err
@@ -79,31 +79,31 @@ func OpenCache(dir string, remote Remote) (*Cache, error) {
 }
 
 // Put is like Store.Put. The content is in the Remote when it returns.
-func (c *Cache) Put(ctx context.Context, r io.Reader, limit int64) (Info, error) {
+func (c *Cache) Put(ctx context.Context, r io.Reader, limit int64) (HashAndSize, error) {
 	c.evict(time.Now())
 	info, err := c.local.Put(ctx, r, limit)
 	if err != nil {
-		return Info{}, err
+		return HashAndSize{}, err
 	}
 	return c.upload(ctx, info)
 }
 
 // ResumeUpload is like Store.ResumeUpload. An incomplete upload exists only on this machine.
-func (c *Cache) ResumeUpload(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (Info, error) {
+func (c *Cache) ResumeUpload(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (HashAndSize, error) {
 	c.evict(time.Now())
 	info, err := c.local.ResumeUpload(ctx, key, from, size, r, limit, interrupt)
 	if err != nil {
-		return Info{}, err
+		return HashAndSize{}, err
 	}
 	return c.upload(ctx, info)
 }
 
 // upload copies a local file to the Remote. It does so even for a cached file, because the Remote may have lost its
 // copy. If the upload fails, a file that was not cached before is removed.
-func (c *Cache) upload(ctx context.Context, info Info) (Info, error) {
+func (c *Cache) upload(ctx context.Context, info HashAndSize) (HashAndSize, error) {
 	f, err := c.local.Open(info.Hash)
 	if err != nil {
-		return Info{}, err
+		return HashAndSize{}, err
 	}
 	defer func() { _ = f.Close() }() // nothing was written
 	if err := c.remote.Put(ctx, f, info); err != nil {
@@ -111,13 +111,13 @@ func (c *Cache) upload(ctx context.Context, info Info) (Info, error) {
 		if !c.markUsed(info.Hash) {
 			err = errors.Join(err, f.Close(), c.RemoveLocalCopy(info.Hash)) // Windows cannot remove an open file
 		}
-		return Info{}, err
+		return HashAndSize{}, err
 	}
 	c.add(info)
 	return info, nil
 }
 
-func (c *Cache) add(info Info) {
+func (c *Cache) add(info HashAndSize) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.entries[info.Hash] = &cacheEntry{info.SizeBytes, time.Now()}
@@ -143,7 +143,7 @@ func (c *Cache) markUsed(hash string) bool {
 }
 
 // UploadProgress is like Store.UploadProgress.
-func (c *Cache) UploadProgress(ctx context.Context, key string) (Info, error) {
+func (c *Cache) UploadProgress(ctx context.Context, key string) (HashAndSize, error) {
 	return c.local.UploadProgress(ctx, key)
 }
 
@@ -194,15 +194,16 @@ func (c *Cache) Check(ctx context.Context, hash string) error {
 
 // fetch downloads a file from the Remote. Concurrent calls for one hash share a single download.
 func (c *Cache) fetch(hash string) error {
-	joined, err := c.joinOrDownload(hash)
+	joined, err := c.downloadOrWaitForRunningDownload(hash)
 	if joined && err != nil { // that download began before this call, perhaps during an outage that is over
-		_, err = c.joinOrDownload(hash)
+		_, err = c.downloadOrWaitForRunningDownload(hash)
 	}
 	return err
 }
 
-// joinOrDownload waits for the download of a file if one is already in progress. Otherwise it downloads the file.
-func (c *Cache) joinOrDownload(hash string) (joined bool, err error) {
+// downloadOrWaitForRunningDownload waits for the download of a file if one is already in progress. Otherwise it
+// downloads the file.
+func (c *Cache) downloadOrWaitForRunningDownload(hash string) (joined bool, err error) {
 	c.mu.Lock()
 	f, running := c.downloadsByHash[hash]
 	if !running {
@@ -271,7 +272,7 @@ func (c *Cache) evict(now time.Time) {
 		return cmp.Or(c.entries[a].lastUsed.Compare(c.entries[b].lastUsed), cmp.Compare(a, b))
 	})
 	for _, hash := range oldest {
-		if e := c.entries[hash]; total <= c.maxBytes && c.local.hasFreeSpace() || now.Sub(e.lastUsed) < minCacheAge {
+		if e := c.entries[hash]; total <= c.maxBytes && c.local.hasFreeSpace() || now.Sub(e.lastUsed) < minAgeBeforeEviction {
 			return
 		}
 		total -= c.entries[hash].sizeBytes

@@ -12,23 +12,25 @@ import (
 	"time"
 )
 
-// folderRemote is a Remote that stores its files in a folder. It records the number of downloads.
-type folderRemote struct {
+// folderBackedRemoteStore is a Remote that stores its files in a folder. It records the number of downloads.
+type folderBackedRemoteStore struct {
 	store     *Store
 	downloads int
 }
 
-func (r *folderRemote) Put(ctx context.Context, f *os.File, info Info) error {
+func (r *folderBackedRemoteStore) Put(ctx context.Context, f *os.File, info HashAndSize) error {
 	_, err := r.store.Put(ctx, f, info.SizeBytes)
 	return err
 }
 
-func (r *folderRemote) Get(_ context.Context, hash string) (io.ReadCloser, error) {
+func (r *folderBackedRemoteStore) Get(_ context.Context, hash string) (io.ReadCloser, error) {
 	r.downloads++
 	return r.store.Open(hash)
 }
 
-func (r *folderRemote) Delete(_ context.Context, hash string) error { return r.store.Delete(hash) }
+func (r *folderBackedRemoteStore) Delete(_ context.Context, hash string) error {
+	return r.store.Delete(hash)
+}
 
 // The cache stays within its limit, but keeps files that are in use.
 func TestCacheIsBounded(t *testing.T) {
@@ -36,7 +38,7 @@ func TestCacheIsBounded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	remote := &folderRemote{store: store}
+	remote := &folderBackedRemoteStore{store: store}
 	c, err := OpenCache(t.TempDir(), remote)
 	if err != nil {
 		t.Fatal(err)
@@ -53,7 +55,7 @@ func TestCacheIsBounded(t *testing.T) {
 	for _, step := range []struct {
 		after time.Duration
 		want  int
-	}{{0, 5}, {2 * minCacheAge, 2}} {
+	}{{0, 5}, {2 * minAgeBeforeEviction, 2}} {
 		c.evict(time.Now().Add(step.after))
 		cached := 0
 		for _, hash := range all {
@@ -77,13 +79,13 @@ func TestCacheIsBounded(t *testing.T) {
 
 // failOnceRemote is a Remote whose first download blocks until a channel is closed, and then fails.
 type failOnceRemote struct {
-	folderRemote
+	folderBackedRemoteStore
 	failFirstDownload chan struct{}
 }
 
 func (r *failOnceRemote) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
 	if r.downloads > 0 {
-		return r.folderRemote.Get(ctx, hash)
+		return r.folderBackedRemoteStore.Get(ctx, hash)
 	}
 	r.downloads++
 	<-r.failFirstDownload
@@ -100,7 +102,7 @@ func TestReadersDoNotInheritAnEarlierFailedDownload(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		remote := &failOnceRemote{folderRemote{store: store}, make(chan struct{})}
+		remote := &failOnceRemote{folderBackedRemoteStore{store: store}, make(chan struct{})}
 		c, err := OpenCache(t.TempDir(), remote)
 		if err != nil {
 			t.Fatal(err)

@@ -12,7 +12,7 @@ import (
 func TestDiskFull(t *testing.T) {
 	prereq.SkipInQuickTier(t, "root")
 	dir := t.TempDir()
-	prereq.Check(t, syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=256k"))
+	prereq.SkipOrFailIfMissing(t, syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=256k"))
 	t.Cleanup(func() {
 		if err := syscall.Unmount(dir, syscall.MNT_DETACH); err != nil {
 			t.Error(err)

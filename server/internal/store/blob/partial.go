@@ -43,35 +43,35 @@ type activeUpload struct {
 // errSuperseded is the reason for cancelling an upload request when a newer request resumes the same upload.
 var errSuperseded = errors.New("upload was resumed by another request")
 
-func (s *Store) partialPath(key string) string {
+func (s *Store) partialUploadPath(key string) string {
 	sum := sha256.Sum256([]byte(key))
-	return filepath.Join(s.partialDir, hex.EncodeToString(sum[:16])+".part")
+	return filepath.Join(s.partialUploadDir, hex.EncodeToString(sum[:16])+".part")
 }
 
 // UploadProgress returns the size and SHA-256 of the bytes received so far; the size is 0 for an unknown upload. key is
 // an identifier that the sender chooses. An upload cannot be accessed without its key.
-func (s *Store) UploadProgress(ctx context.Context, key string) (Info, error) {
+func (s *Store) UploadProgress(ctx context.Context, key string) (HashAndSize, error) {
 	unlock, err := s.lockUpload(ctx, key, nil)
 	if err != nil {
-		return Info{}, err
+		return HashAndSize{}, err
 	}
 	defer unlock()
-	f, err := os.Open(s.partialPath(key))
+	f, err := os.Open(s.partialUploadPath(key))
 	if errors.Is(err, fs.ErrNotExist) {
 		sum := sha256.Sum256(nil)
-		return Info{Hash: hex.EncodeToString(sum[:])}, nil
+		return HashAndSize{Hash: hex.EncodeToString(sum[:])}, nil
 	}
 	if err != nil {
-		return Info{}, fmt.Errorf("read partial upload: %w", err)
+		return HashAndSize{}, fmt.Errorf("read partial upload: %w", err)
 	}
 	defer func() { _ = f.Close() }() // nothing was written
 	return hashFile(ctx, f)
 }
 
-func hashFile(ctx context.Context, f *os.File) (Info, error) {
+func hashFile(ctx context.Context, f *os.File) (HashAndSize, error) {
 	sum := sha256.New()
 	n, err := io.Copy(sum, &contextReader{ctx: ctx, r: f})
-	return Info{Hash: hex.EncodeToString(sum.Sum(nil)), SizeBytes: n}, err
+	return HashAndSize{Hash: hex.EncodeToString(sum.Sum(nil)), SizeBytes: n}, err
 }
 
 // ResumeUpload appends r to the upload with the given key, starting at offset from. size is the total length (at most
@@ -80,9 +80,9 @@ func hashFile(ctx context.Context, f *os.File) (Info, error) {
 //
 // If r ends early or fails, the received bytes are kept for a day, also across restarts. A new attempt cancels a
 // stalled one by calling its interrupt, which must unblock r and must not block.
-func (s *Store) ResumeUpload(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (Info, error) {
+func (s *Store) ResumeUpload(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (HashAndSize, error) {
 	if size > limit || from > limit {
-		return Info{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
+		return HashAndSize{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
 	}
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
@@ -93,13 +93,13 @@ func (s *Store) ResumeUpload(ctx context.Context, key string, from, size int64, 
 		}
 	})
 	if err != nil {
-		return Info{}, err
+		return HashAndSize{}, err
 	}
 	defer unlock()
-	s.removeStalePartials(s.partialPath(key))
-	f, err := os.OpenFile(s.partialPath(key), os.O_RDWR|os.O_CREATE, 0o600)
+	s.removeStalePartialUploads(s.partialUploadPath(key))
+	f, err := os.OpenFile(s.partialUploadPath(key), os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
-		return Info{}, wrapIOError("create partial upload", err)
+		return HashAndSize{}, wrapIOError("create partial upload", err)
 	}
 	defer func() { _ = f.Close() }() // committed or kept for a retry by then
 	if from == 0 {
@@ -107,48 +107,48 @@ func (s *Store) ResumeUpload(ctx context.Context, key string, from, size int64, 
 	}
 	received, seekErr := f.Seek(0, io.SeekEnd)
 	if err = errors.Join(err, seekErr); err != nil {
-		return Info{}, wrapIOError("write partial upload", err)
+		return HashAndSize{}, wrapIOError("write partial upload", err)
 	}
 	if received != from {
-		return Info{}, fmt.Errorf("%w: %d bytes received so far", ErrWrongResumeOffset, received)
+		return HashAndSize{}, fmt.Errorf("%w: %d bytes received so far", ErrWrongResumeOffset, received)
 	}
-	n, err := io.Copy(writerOnly{io.MultiWriter(&spaceGuard{hasFreeSpace: s.hasFreeSpace}, f)}, &contextReader{ctx: ctx, r: io.LimitReader(r, limit+1-from)})
+	n, err := io.Copy(writerOnly{io.MultiWriter(&freeSpaceCheckingWriter{hasFreeSpace: s.hasFreeSpace}, f)}, &contextReader{ctx: ctx, r: io.LimitReader(r, limit+1-from)})
 	if err != nil {
 		if err = wrapIOError("write partial upload", err); errors.Is(err, ErrNoSpace) {
-			discardPartial(f) // free the space for the event log
+			discardPartialUpload(f) // free the space for the event log
 		}
-		return Info{}, err
+		return HashAndSize{}, err
 	}
 	return s.finishUpload(ctx, key, f, from+n, size, limit)
 }
 
 // finishUpload checks the length of an upload and stores it if it is complete.
-func (s *Store) finishUpload(ctx context.Context, key string, f *os.File, received, size, limit int64) (Info, error) {
+func (s *Store) finishUpload(ctx context.Context, key string, f *os.File, received, size, limit int64) (HashAndSize, error) {
 	switch {
 	case received > limit || size >= 0 && received > size:
-		discardPartial(f)
-		return Info{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
+		discardPartialUpload(f)
+		return HashAndSize{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
 	case received < size:
-		return Info{}, fmt.Errorf("%w: %d of %d bytes", ErrIncomplete, received, size)
+		return HashAndSize{}, fmt.Errorf("%w: %d of %d bytes", ErrIncomplete, received, size)
 	}
 	if err := f.Sync(); err != nil {
-		return Info{}, wrapIOError("write file", err)
+		return HashAndSize{}, wrapIOError("write file", err)
 	}
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
-		return Info{}, wrapIOError("read partial upload", err)
+		return HashAndSize{}, wrapIOError("read partial upload", err)
 	}
 	info, err := hashFile(ctx, f)
 	if err != nil {
-		return Info{}, err
+		return HashAndSize{}, err
 	}
 	if err := f.Close(); err != nil {
-		return Info{}, wrapIOError("write file", err)
+		return HashAndSize{}, wrapIOError("write file", err)
 	}
-	return info, s.commitFile(s.partialPath(key), info)
+	return info, s.commitFile(s.partialUploadPath(key), info)
 }
 
-// discardPartial closes and removes a partial upload; Windows cannot remove an open file.
-func discardPartial(f *os.File) {
+// discardPartialUpload closes and removes a partial upload; Windows cannot remove an open file.
+func discardPartialUpload(f *os.File) {
 	_ = f.Close()
 	_ = os.Remove(f.Name()) // on failure, sweep removes it
 }
@@ -160,7 +160,7 @@ func (s *Store) AbortUpload(ctx context.Context, key string) error {
 		return err
 	}
 	defer unlock()
-	if err := os.Remove(s.partialPath(key)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Remove(s.partialUploadPath(key)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	return nil
@@ -199,18 +199,18 @@ func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (unlock
 	}
 }
 
-// removeStalePartials removes expired partial uploads. If more than maxPartialUploads remain, it also removes the
-// oldest. It never removes an active upload or the file whose path is in the parameter keep.
-func (s *Store) removeStalePartials(keep string) {
+// removeStalePartialUploads removes expired partial uploads. If more than maxPartialUploads remain, it also removes
+// the oldest. It never removes an active upload or the file whose path is in the parameter keep.
+func (s *Store) removeStalePartialUploads(keep string) {
 	s.partialUploadLocks.mu.Lock()
 	defer s.partialUploadLocks.mu.Unlock()
-	entries, err := os.ReadDir(s.partialDir)
+	entries, err := os.ReadDir(s.partialUploadDir)
 	if err != nil {
 		return // the next upload reports the error
 	}
 	busy := map[string]bool{keep: true}
 	for key := range s.partialUploadLocks.active {
-		busy[s.partialPath(key)] = true
+		busy[s.partialUploadPath(key)] = true
 	}
 	type part struct {
 		path    string
@@ -218,7 +218,7 @@ func (s *Store) removeStalePartials(keep string) {
 	}
 	var remaining []part
 	for _, e := range entries {
-		path := filepath.Join(s.partialDir, e.Name())
+		path := filepath.Join(s.partialUploadDir, e.Name())
 		info, err := e.Info()
 		if err != nil || busy[path] {
 			continue

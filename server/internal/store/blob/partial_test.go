@@ -149,7 +149,7 @@ func TestStalePartialUploadsAreRemoved(t *testing.T) {
 		t.Errorf("%d partial files remain, want at most maxPartialUploads", len(files))
 	}
 	old := time.Now().Add(-2 * partialUploadTTL)
-	if err := os.Chtimes(s.partialPath("70"), old, old); err != nil {
+	if err := os.Chtimes(s.partialUploadPath("70"), old, old); err != nil {
 		t.Fatal(err)
 	}
 	s = openAt(t, dir)
@@ -189,7 +189,7 @@ func TestActiveUploadIsNotRemovedAsStale(t *testing.T) {
 		t.Fatal(err)
 	}
 	old := time.Now().Add(-2 * partialUploadTTL)
-	if err := os.Chtimes(s.partialPath("slow"), old, old); err != nil {
+	if err := os.Chtimes(s.partialUploadPath("slow"), old, old); err != nil {
 		t.Fatal(err)
 	}
 	for i := range maxPartialUploads + 1 {

@@ -5,11 +5,11 @@ import (
 	"io"
 )
 
-// These constants set the disk space that uploads must leave free for the event log: reserveBytes, or
+// These constants set the disk space that uploads must leave free for the event log: reservedDiskBytes, or
 // 1/smallDiskReserveDivisor of a small disk. The log has priority because an upload can be repeated later, but a live
 // meeting cannot.
 const (
-	reserveBytes            = 256 << 20
+	reservedDiskBytes       = 256 << 20
 	smallDiskReserveDivisor = 20
 	bytesBetweenSpaceChecks = 8 << 20 // bytes written between two checks of free space
 )
@@ -18,31 +18,31 @@ const (
 // if the free space is unknown.
 func HasFreeSpace(dir string) bool {
 	free, total, ok := diskSpace(dir)
-	return !ok || free > min(reserveBytes, total/smallDiskReserveDivisor)
+	return !ok || free > min(reservedDiskBytes, total/smallDiskReserveDivisor)
 }
 
 // DiskSpace returns the bytes available to this user on a directory's disk, and the disk's size. ok is false if they
 // are unknown.
 func DiskSpace(dir string) (free, total uint64, ok bool) { return diskSpace(dir) }
 
-// NewSpaceGuard returns a writer that discards its input. The writer fails with ErrNoSpace when the free space on the
-// disk of dir falls to the amount reserved for the event log. Use it in an io.MultiWriter to stop a copy before the
-// disk is full.
-func NewSpaceGuard(dir string) io.Writer {
-	return &spaceGuard{hasFreeSpace: func() bool { return HasFreeSpace(dir) }}
+// NewFreeSpaceCheckingWriter returns a writer that discards its input. The writer fails with ErrNoSpace when the free
+// space on the disk of dir falls to the amount reserved for the event log. Use it in an io.MultiWriter to stop a copy
+// before the disk is full.
+func NewFreeSpaceCheckingWriter(dir string) io.Writer {
+	return &freeSpaceCheckingWriter{hasFreeSpace: func() bool { return HasFreeSpace(dir) }}
 }
 
 // IsDiskFull reports whether err means that the disk is full or a quota is exceeded.
 func IsDiskFull(err error) bool { return isDiskFull(err) }
 
-// spaceGuard checks free disk space on the first write and then periodically.
-type spaceGuard struct {
+// freeSpaceCheckingWriter checks free disk space on the first write and then periodically.
+type freeSpaceCheckingWriter struct {
 	hasFreeSpace    func() bool
 	bytesUntilCheck int // bytes until the next check
 }
 
 // Write implements io.Writer.
-func (t *spaceGuard) Write(p []byte) (int, error) {
+func (t *freeSpaceCheckingWriter) Write(p []byte) (int, error) {
 	if t.bytesUntilCheck -= len(p); t.bytesUntilCheck <= 0 {
 		t.bytesUntilCheck = bytesBetweenSpaceChecks
 		if !t.hasFreeSpace() {

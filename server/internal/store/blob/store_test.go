@@ -9,9 +9,9 @@ import (
 )
 
 func TestStore(t *testing.T) {
-	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
+	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.BlobStore {
 		dir := t.TempDir()
-		return func() document.Blobs {
+		return func() document.BlobStore {
 			s, err := blob.Open(dir)
 			if err != nil {
 				t.Fatal(err)

@@ -17,35 +17,35 @@ var ErrDamaged = errors.New("the file is damaged")
 // verifyInterval is how long a verified file is trusted without hashing it again.
 const verifyInterval = 24 * time.Hour
 
-// verifyCache records which files were verified recently.
-type verifyCache struct {
+// verifiedFileCache records which files were verified recently.
+type verifiedFileCache struct {
 	mu     sync.Mutex
-	byHash map[string]*verification
+	byHash map[string]*fileVerificationRecord
 }
 
-// verification records when a file was verified, with its size and modification time.
-type verification struct {
+// fileVerificationRecord records when a file was verified, with its size and modification time.
+type fileVerificationRecord struct {
 	sync.Mutex // held while hashing, so that concurrent readers hash only once
 
 	verifiedAt, modTime time.Time
 	sizeBytes           int64
 }
 
-func (s *verifyCache) entry(hash string) *verification {
+func (s *verifiedFileCache) entry(hash string) *fileVerificationRecord {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	v, ok := s.byHash[hash]
 	if !ok {
 		if s.byHash == nil {
-			s.byHash = map[string]*verification{}
+			s.byHash = map[string]*fileVerificationRecord{}
 		}
-		v = &verification{}
+		v = &fileVerificationRecord{}
 		s.byHash[hash] = v
 	}
 	return v
 }
 
-func (s *verifyCache) evict(hash string) {
+func (s *verifiedFileCache) evict(hash string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.byHash, hash)

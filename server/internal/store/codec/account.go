@@ -16,8 +16,8 @@ type SessionRow struct {
 	record           account.StoredSession
 }
 
-// Fields returns the scan destinations for SessionColumns.
-func (s *SessionRow) Fields() []any {
+// ScanDestinations returns the scan destinations for SessionColumns.
+func (s *SessionRow) ScanDestinations() []any {
 	r := &s.record
 	return []any{&s.token, &r.ID, &r.Person, &r.Device.ID, &r.Device.Name, &r.Device.Shared, &s.started, &s.expires, &r.PendingWipe}
 }

@@ -12,43 +12,43 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// BallotBlock describes how secret ballots are stored as fixed-size records; its value is the record size in bytes. The
-// records are sorted by ballot token, and unused space is filled with zeros. The stored bytes therefore do not reveal
-// the order in which ballots were cast.
-type BallotBlock int
+// BallotBlockLayout describes how secret ballots are stored as fixed-size records; its value is the record size in
+// bytes. The records are sorted by ballot token, and unused space is filled with zeros. The stored bytes therefore do
+// not reveal the order in which ballots were cast.
+type BallotBlockLayout int
 
 // signatureSize is the size of a ballot signature in bytes.
 const signatureSize = ballotbox.RSAKeyBits / 8
 
-const headerSize = 2 // holds 1 + the number of marks; 0 means an unused record
+const ballotRecordHeaderSize = 2 // holds 1 + the number of marks; 0 means an unused record
 
-// BallotBlockFor returns the layout for ballots with at most the given number of marks.
-func BallotBlockFor(marks int) BallotBlock {
-	return BallotBlock(headerSize + poll.TokenSize + signatureSize + 2*marks)
+// BallotBlockLayoutFor returns the layout for ballots with at most the given number of marks.
+func BallotBlockLayoutFor(marks int) BallotBlockLayout {
+	return BallotBlockLayout(ballotRecordHeaderSize + poll.TokenSize + signatureSize + 2*marks)
 }
 
-func (block BallotBlock) recordAt(data []byte, n int) []byte {
+func (block BallotBlockLayout) recordAt(data []byte, n int) []byte {
 	return data[n*int(block) : (n+1)*int(block)]
 }
 
-func (block BallotBlock) token(record []byte) []byte {
-	return record[headerSize : headerSize+poll.TokenSize]
+func (block BallotBlockLayout) token(record []byte) []byte {
+	return record[ballotRecordHeaderSize : ballotRecordHeaderSize+poll.TokenSize]
 }
 
 // Len returns the number of ballots in data.
-func (block BallotBlock) Len(data []byte) int {
+func (block BallotBlockLayout) Len(data []byte) int {
 	return sort.Search(len(data)/int(block), func(n int) bool { return binary.BigEndian.Uint16(block.recordAt(data, n)) == 0 })
 }
 
 // find returns the index of token, or the index at which to insert it.
-func (block BallotBlock) find(data []byte, token []byte) (n int, found bool) {
+func (block BallotBlockLayout) find(data []byte, token []byte) (n int, found bool) {
 	return sort.Find(block.Len(data), func(n int) int { return bytes.Compare(token, block.token(block.recordAt(data, n))) })
 }
 
 // CheckDuplicate looks for the token of ballot b among the ballots in data. rejection is nil if the token is not found.
 // It is ballotbox.ErrDuplicate if the stored ballot has the same marks as b, and ballotbox.ErrTokenUsed if the marks
 // differ.
-func (block BallotBlock) CheckDuplicate(data []byte, b ballotbox.Ballot) (rejection, err error) {
+func (block BallotBlockLayout) CheckDuplicate(data []byte, b ballotbox.Ballot) (rejection, err error) {
 	n, found := block.find(data, b.Token[:])
 	if !found {
 		return nil, nil
@@ -65,7 +65,7 @@ func (block BallotBlock) CheckDuplicate(data []byte, b ballotbox.Ballot) (reject
 
 // Insert inserts a new packed ballot in token order and returns the updated data. If data is full, it grows by growBy
 // records.
-func (block BallotBlock) Insert(data, record []byte, growBy int) []byte {
+func (block BallotBlockLayout) Insert(data, record []byte, growBy int) []byte {
 	used := block.Len(data)
 	if (used+1)*int(block) > len(data) {
 		data = append(data[:len(data):len(data)], make([]byte, int(block)*growBy)...)
@@ -77,8 +77,8 @@ func (block BallotBlock) Insert(data, record []byte, growBy int) []byte {
 }
 
 // Pack encodes a ballot. It returns an error if the ballot does not fit this layout or has a mark out of range.
-func (block BallotBlock) Pack(b ballotbox.Ballot) ([]byte, error) {
-	if len(b.Signature) != signatureSize || BallotBlockFor(len(b.Marks)) > block {
+func (block BallotBlockLayout) Pack(b ballotbox.Ballot) ([]byte, error) {
+	if len(b.Signature) != signatureSize || BallotBlockLayoutFor(len(b.Marks)) > block {
 		return nil, errors.New("ballot does not fit the record layout")
 	}
 	out := make([]byte, 0, block)
@@ -94,14 +94,14 @@ func (block BallotBlock) Pack(b ballotbox.Ballot) ([]byte, error) {
 	return out[:block], nil
 }
 
-func (block BallotBlock) unpack(record []byte) (b ballotbox.Ballot, err error) {
+func (block BallotBlockLayout) unpack(record []byte) (b ballotbox.Ballot, err error) {
 	n := int(binary.BigEndian.Uint16(record)) - 1
-	rest := record[headerSize+poll.TokenSize+signatureSize:]
+	rest := record[ballotRecordHeaderSize+poll.TokenSize+signatureSize:]
 	if n < 0 || 2*n > len(rest) {
 		return b, fmt.Errorf("the ballot %x is damaged", block.token(record))
 	}
 	copy(b.Token[:], block.token(record))
-	b.Signature = bytes.Clone(record[headerSize+poll.TokenSize : headerSize+poll.TokenSize+signatureSize])
+	b.Signature = bytes.Clone(record[ballotRecordHeaderSize+poll.TokenSize : ballotRecordHeaderSize+poll.TokenSize+signatureSize])
 	b.Marks = make([]int, n)
 	for i := range b.Marks {
 		b.Marks[i] = int(binary.BigEndian.Uint16(rest[2*i:]))
@@ -110,7 +110,7 @@ func (block BallotBlock) unpack(record []byte) (b ballotbox.Ballot, err error) {
 }
 
 // Ballots decodes the secret ballots stored in data. They are sorted by their tokens, not by when they were cast.
-func (block BallotBlock) Ballots(vote string, data []byte) ([]ballotbox.Ballot, error) {
+func (block BallotBlockLayout) Ballots(vote string, data []byte) ([]ballotbox.Ballot, error) {
 	out := make([]ballotbox.Ballot, block.Len(data))
 	for n := range out {
 		b, err := block.unpack(block.recordAt(data, n))

@@ -41,8 +41,8 @@ type EventRow struct {
 	Body, Hash       []byte // Hash is nil if the entry predates hash chains
 }
 
-// Fields returns the scan destinations: id, owner, stream, seq, command, at, by, for, body, hash.
-func (e *EventRow) Fields() []any {
+// ScanDestinations returns the scan destinations: id, owner, stream, seq, command, at, by, for, body, hash.
+func (e *EventRow) ScanDestinations() []any {
 	return []any{&e.ID, &e.Owner, &e.Stream, &e.Seq, &e.Command, &e.At, &e.By, &e.For, &e.Body, &e.Hash}
 }
 
@@ -67,8 +67,8 @@ type AuditRow struct {
 	Body, Hash []byte
 }
 
-// Fields returns the scan destinations: id, at, person, refused, body, hash.
-func (row *AuditRow) Fields() []any {
+// ScanDestinations returns the scan destinations: id, at, person, refused, body, hash.
+func (row *AuditRow) ScanDestinations() []any {
 	return []any{&row.ID, &row.At, &row.Person, &row.Refused, &row.Body, &row.Hash}
 }
 

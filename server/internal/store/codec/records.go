@@ -21,12 +21,12 @@ import (
 // These are the owner and stream names under which the event log stores record digests. No client can subscribe to
 // these streams.
 const (
-	RecordsOwner = "records"
-	// BaselineStream lists the records that existed before record digests were added to the event log. It is written
-	// once. If it exists, the hash chain covers all records of the room.
-	BaselineStream = "records/baseline"
-	// ChangesStream lists every change of a record after BaselineStream was written.
-	ChangesStream = "records/changes"
+	RecordDigestStreamOwner = "records"
+	// InitialRecordDigestsStream lists the records that existed before record digests were added to the event log. It
+	// is written once. If it exists, the hash chain covers all records of the room.
+	InitialRecordDigestsStream = "records/baseline"
+	// RecordChangesStream lists every change of a record after InitialRecordDigestsStream was written.
+	RecordChangesStream = "records/changes"
 )
 
 // ScanFunc copies the columns of the current row, as sql.Rows.Scan does.
@@ -48,7 +48,7 @@ const (
 	pageKeySQL = `d.hash || '/' || CAST(p.number AS text)`
 	// Only templates and passages are selected. The other files in the key-value store are secrets or statistics, and
 	// do not affect any document.
-	templatesAndPassagesSQL = `(name LIKE '` + kvstore.TemplatePrefix + `%' OR name LIKE '` + kvstore.PassagePrefix + `%')`
+	templatesAndPassagesSQL = `(name LIKE '` + kvstore.TemplateKeyPrefix + `%' OR name LIKE '` + kvstore.EditedPassageKeyPrefix + `%')`
 )
 
 var (
@@ -68,24 +68,25 @@ func AllRecords() []RecordSelector {
 	return []RecordSelector{kvFileSelector, documentSelector, originalFileSelector, pageTextSelector}
 }
 
-// KVRecord selects a file in the key-value store. It selects nothing unless the file is a template or holds edited passages.
-func KVRecord(name string) []RecordSelector {
+// SelectKVRecord selects a file in the key-value store. It selects nothing unless the file is a template or holds
+// edited passages.
+func SelectKVRecord(name string) []RecordSelector {
 	return []RecordSelector{kvFileSelector.where(`name = $1`, name)}
 }
 
-// DocumentRecord selects a document's metadata and the reference to its original file.
-func DocumentRecord(hash string) []RecordSelector {
+// SelectDocumentMetadata selects a document's metadata and the reference to its original file.
+func SelectDocumentMetadata(hash string) []RecordSelector {
 	return []RecordSelector{documentSelector.where(`d.hash = $1`, hash), originalFileSelector.where(`d.hash = $1`, hash)}
 }
 
-// PageRecord selects the text of one page, numbered from 1.
-func PageRecord(hash string, page int) []RecordSelector {
+// SelectPageText selects the text of one page, numbered from 1.
+func SelectPageText(hash string, page int) []RecordSelector {
 	return []RecordSelector{pageTextSelector.where(`d.hash = $1 AND p.number = $2`, hash, page)}
 }
 
-// DocumentRecords selects everything that is deleted with a document.
-func DocumentRecords(hash string) []RecordSelector {
-	return append(DocumentRecord(hash), pageTextSelector.where(`d.hash = $1`, hash))
+// SelectAllRecordsOfDocument selects everything that is deleted with a document.
+func SelectAllRecordsOfDocument(hash string) []RecordSelector {
+	return append(SelectDocumentMetadata(hash), pageTextSelector.where(`d.hash = $1`, hash))
 }
 
 // RecordDigests maps the key of a record, such as "drawer/form/minutes", to the SHA-256 of its content in hexadecimal.
@@ -142,8 +143,8 @@ type RecordChange struct {
 	NewDigest string `json:"new,omitempty"`
 }
 
-// Diff returns the changes that lead from before to after, sorted by key.
-func Diff(before, after RecordDigests) (out []RecordChange) {
+// DiffRecordDigests returns the changes that lead from before to after, sorted by key.
+func DiffRecordDigests(before, after RecordDigests) (out []RecordChange) {
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
 	slices.Sort(keys)
 	for _, key := range slices.Compact(keys) {
@@ -165,24 +166,24 @@ func TrackRecordChanges(query Query, scopes []RecordSelector, write func() error
 		return nil, err
 	}
 	after, err := ReadDigests(query, scopes)
-	return Diff(before, after), err
+	return DiffRecordDigests(before, after), err
 }
 
-type changesBody struct {
+type recordChangesEventBody struct {
 	Kind    string         `json:"kind"`
 	Version int            `json:"v"`
 	Data    []RecordChange `json:"data"`
 }
 
 // NewChangesEntry returns the log entry for changes, dated now.
-func NewChangesEntry(stream string, seq uint64, changes []RecordChange) (engine.Entry, error) {
-	body, err := json.Marshal(changesBody{"records.changed", 1, changes})
-	return engine.Entry{Stream: stream, Seq: seq, At: time.Now().UTC().Truncate(time.Millisecond), Body: body}, err
+func NewChangesEntry(stream string, seq uint64, changes []RecordChange) (engine.LogEntry, error) {
+	body, err := json.Marshal(recordChangesEventBody{"records.changed", 1, changes})
+	return engine.LogEntry{Stream: stream, Seq: seq, At: time.Now().UTC().Truncate(time.Millisecond), Body: body}, err
 }
 
 // ReadChanges decodes the body of an entry made by NewChangesEntry.
 func ReadChanges(body []byte) ([]RecordChange, error) {
-	var b changesBody
+	var b recordChangesEventBody
 	err := json.Unmarshal(body, &b)
 	return b.Data, err
 }

@@ -9,60 +9,63 @@ import (
 	"time"
 )
 
-// ChainReport is the result of verifying the hash chain of a log.
-type ChainReport struct {
+// HashChainReport is the result of verifying the hash chain of a log.
+type HashChainReport struct {
 	EntryCount int
 	// LegacyEntries counts the entries that were written before hash chains existed. Verification detects a change to
 	// these entries, but cannot tell which one changed.
 	LegacyEntries int
 	HeadHash      string // hash of the last entry; "" if there is none
-	FirstBreak    *ChainBreak
-	// EntryCountByFoundHead has a key for each hash that was passed to NewVerifier and found in the chain. The value is
-	// the number of log entries up to that hash.
+	FirstBreak    *HashChainBreak
+	// EntryCountByFoundHead has a key for each hash that was passed to NewHashChainVerifier and found in the chain.
+	// The value is the number of log entries up to that hash.
 	EntryCountByFoundHead map[string]int
 }
 
-// ChainBreak identifies the first entry that was modified or that follows a missing one.
-type ChainBreak struct {
+// HashChainBreak identifies the first entry that was modified or that follows a missing one.
+type HashChainBreak struct {
 	Index       int // 1-based
 	Description string
 	At          time.Time
 }
 
-// ChainReports holds the reports for a room's event log and audit log.
-type ChainReports struct{ Events, AuditLog ChainReport }
+// HashChainReports holds the reports for a room's event log and audit log.
+type HashChainReports struct{ Events, AuditLog HashChainReport }
 
 // errChainBroken stops the reading of a log whose chain is broken.
 var errChainBroken = errors.New("broken")
 
-// Verifier checks a hash chain one entry at a time.
-type Verifier struct {
-	report       ChainReport
-	hasher       ChainHasher
-	lastHash     ChainHash
-	lastAt       time.Time
-	chainStarted bool
-	knownHeads   []string
+// HashChainVerifier checks a hash chain one entry at a time.
+type HashChainVerifier struct {
+	report          HashChainReport
+	hasher          ChainHasher
+	lastHash        ChainHash
+	lastAt          time.Time
+	chainStarted    bool
+	knownHeadHashes []string
 }
 
-// NewVerifier returns a verifier at the start of a chain. knownHeads lists hashes that were once the last hash of the
-// chain; the verifier looks for them.
-func NewVerifier(knownHeads []string) *Verifier { return &Verifier{knownHeads: knownHeads} }
+// NewHashChainVerifier returns a verifier at the start of a chain. knownHeadHashes lists hashes that were once the
+// last hash of the chain; the verifier looks for them.
+func NewHashChainVerifier(knownHeads []string) *HashChainVerifier {
+	return &HashChainVerifier{knownHeadHashes: knownHeads}
+}
 
-// StartAfter is for a log whose oldest entries were deleted. prunedHash is the hash of the last deleted entry, and
-// verification continues from that hash. If prunedHash is nil, verification starts at the beginning of the chain.
-func (v *Verifier) StartAfter(prunedHash []byte) {
+// StartAfterPrunedEntry is for a log whose oldest entries were deleted. prunedHash is the hash of the last deleted
+// entry, and verification continues from that hash. If prunedHash is nil, verification starts at the beginning of the
+// chain.
+func (v *HashChainVerifier) StartAfterPrunedEntry(prunedHash []byte) {
 	copy(v.lastHash[:], prunedHash)
 	v.chainStarted = true
 }
 
 // AddEvent checks the next event log entry. The caller must stop reading on error.
-func (v *Verifier) AddEvent(e EventRow) error {
+func (v *HashChainVerifier) AddEvent(e EventRow) error {
 	return v.addEntry(e.ComputeHash(v.lastHash, &v.hasher), e.Hash, e.At, fmt.Sprintf("%s, number %d", e.Stream, e.Seq))
 }
 
 // AddAuditRow checks the next audit log entry. The caller must stop reading on error.
-func (v *Verifier) AddAuditRow(row AuditRow) error {
+func (v *HashChainVerifier) AddAuditRow(row AuditRow) error {
 	if -64 <= row.At && row.At < 64 {
 		// Reject a timestamp that encodes to one byte, because that byte could also start the owner name of an event. A
 		// forged audit row could then have the same hash as an event, and a rewritten event log would appear valid.
@@ -72,7 +75,7 @@ func (v *Verifier) AddAuditRow(row AuditRow) error {
 }
 
 // addEntry compares the stored hash of the next entry with the computed hash, want.
-func (v *Verifier) addEntry(want ChainHash, stored []byte, at int64, description string) error {
+func (v *HashChainVerifier) addEntry(want ChainHash, stored []byte, at int64, description string) error {
 	c := &v.report
 	c.EntryCount++
 	v.lastAt = time.UnixMilli(at).UTC()
@@ -80,7 +83,7 @@ func (v *Verifier) addEntry(want ChainHash, stored []byte, at int64, description
 	case stored == nil && !v.chainStarted:
 		c.LegacyEntries++
 	case !bytes.Equal(stored, want[:]):
-		c.FirstBreak = &ChainBreak{Index: c.EntryCount, Description: description, At: v.lastAt}
+		c.FirstBreak = &HashChainBreak{Index: c.EntryCount, Description: description, At: v.lastAt}
 		if !v.chainStarted && c.LegacyEntries > 0 {
 			c.LegacyEntries++ // this hash covers all legacy entries
 		}
@@ -91,15 +94,15 @@ func (v *Verifier) addEntry(want ChainHash, stored []byte, at int64, description
 		}
 	}
 	v.lastHash = want
-	if len(v.knownHeads) > 0 && v.chainStarted {
-		if head := hex.EncodeToString(want[:]); slices.Contains(v.knownHeads, head) {
+	if len(v.knownHeadHashes) > 0 && v.chainStarted {
+		if head := hex.EncodeToString(want[:]); slices.Contains(v.knownHeadHashes, head) {
 			v.recordHeadIfKnown(head)
 		}
 	}
 	return nil
 }
 
-func (v *Verifier) recordHeadIfKnown(head string) {
+func (v *HashChainVerifier) recordHeadIfKnown(head string) {
 	if v.report.EntryCountByFoundHead == nil {
 		v.report.EntryCountByFoundHead = map[string]int{}
 	}
@@ -107,12 +110,12 @@ func (v *Verifier) recordHeadIfKnown(head string) {
 }
 
 // Finish returns the report. err is the error that ended the reading, if any.
-func (v *Verifier) Finish(err error) (ChainReport, error) {
+func (v *HashChainVerifier) Finish(err error) (HashChainReport, error) {
 	if errors.Is(err, errChainBroken) {
 		return v.report, nil
 	}
 	if !v.chainStarted && v.report.EntryCount > 0 { // the server adds hashes at startup, so they were removed
-		v.report.FirstBreak = &ChainBreak{Index: v.report.EntryCount, Description: "no line has a hash", At: v.lastAt}
+		v.report.FirstBreak = &HashChainBreak{Index: v.report.EntryCount, Description: "no line has a hash", At: v.lastAt}
 	}
 	if v.chainStarted && v.report.EntryCount > 0 {
 		v.report.HeadHash = hex.EncodeToString(v.lastHash[:])

@@ -21,8 +21,8 @@ func TestEventCannotPassAsAuditRow(t *testing.T) {
 	if forged.ComputeHash(previous, &codec.ChainHasher{}) != head {
 		t.Fatal("the forged sign-in must have the event's hash")
 	}
-	v := codec.NewVerifier([]string{hex.EncodeToString(head[:])})
-	v.StartAfter(previous[:])
+	v := codec.NewHashChainVerifier([]string{hex.EncodeToString(head[:])})
+	v.StartAfterPrunedEntry(previous[:])
 	if chain, err := v.Finish(v.AddAuditRow(forged)); err != nil || chain.FirstBreak == nil || len(chain.EntryCountByFoundHead) > 0 {
 		t.Errorf("got %+v, %v; want a broken chain without that head", chain, err)
 	}

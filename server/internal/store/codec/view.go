@@ -8,7 +8,7 @@ import (
 // View is a read-only snapshot of a room's database, for integrity verification. It is valid only during the call that
 // provides it.
 type View struct {
-	Chains ChainReports
+	Chains HashChainReports
 	Query  Query
 	// LoadSnapshots returns the snapshots of a stream owner, such as a meeting, exactly as engine.Log.Load does.
 	LoadSnapshots func(owner string, reducer int) ([]engine.Snapshot, error)

@@ -10,8 +10,8 @@ import (
 // These name prefixes mark the files that affect the text of official documents. The event log's hash chain covers only
 // these files.
 const (
-	TemplatePrefix = "form/" // custom DOCX templates
-	PassagePrefix  = "text/" // passages edited by hand
+	TemplateKeyPrefix      = "form/" // custom DOCX templates
+	EditedPassageKeyPrefix = "text/" // passages edited by hand
 )
 
 // File is a stored file with its metadata.

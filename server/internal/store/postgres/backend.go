@@ -18,7 +18,7 @@ type backend struct{ db *DB }
 
 func (b backend) Query(ctx context.Context, query string, args ...any) sqlcommon.Rows {
 	rows, _ := b.db.reader.Query(ctx, query, args...) // rows.Err reports the error
-	return mappedRows{rows, b.db.mapError}
+	return errorMappingRows{rows, b.db.mapError}
 }
 
 func (b backend) View(ctx context.Context, f func(sqlcommon.Querier) error) error {
@@ -40,16 +40,16 @@ func sanitizeText(s string) string {
 
 // Query returns a function that reads committed data.
 func (db *DB) Query(ctx context.Context) codec.Query {
-	return sqlcommon.QueryFunc(querier{ctx, db.reader}.Query)
+	return sqlcommon.ToCodecQuery(querier{ctx, db.reader}.Query)
 }
 
-// mappedRows wraps a query result and converts its database error to one of this package's errors.
-type mappedRows struct {
+// errorMappingRows wraps a query result and converts its database error to one of this package's errors.
+type errorMappingRows struct {
 	pgx.Rows
 	mapError func(error) error
 }
 
-func (r mappedRows) Err() error { return r.mapError(r.Rows.Err()) }
+func (r errorMappingRows) Err() error { return r.mapError(r.Rows.Err()) }
 
 // queryable is a value that can run a query: either the pool of read connections or a transaction.
 type queryable interface {
@@ -98,16 +98,16 @@ func (c *txn) AddReceipts(owner string, receipts []engine.Receipt) error {
 
 // LogChanges implements sqlcommon.Tx.
 func (c *txn) LogChanges(changes []codec.RecordChange) error {
-	stream, err := c.streamHead(codec.RecordsOwner, codec.ChangesStream)
+	stream, err := c.streamHead(codec.RecordDigestStreamOwner, codec.RecordChangesStream)
 	if err != nil {
 		return err
 	}
-	entry, err := codec.NewChangesEntry(codec.ChangesStream, stream.seq+1, changes)
+	entry, err := codec.NewChangesEntry(codec.RecordChangesStream, stream.seq+1, changes)
 	if err != nil {
 		return err
 	}
 	var batch pgx.Batch
-	if err := c.queueEntry(&batch, codec.RecordsOwner, entry); err != nil {
+	if err := c.queueEntry(&batch, codec.RecordDigestStreamOwner, entry); err != nil {
 		return err
 	}
 	return c.sendBatch(&batch)

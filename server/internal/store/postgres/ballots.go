@@ -47,7 +47,7 @@ type ballotBoxRow struct {
 	ballotbox.Box
 	keyName        string // "" once the vote is closed
 	privateKey     []byte
-	layout         codec.BallotBlock
+	layout         codec.BallotBlockLayout
 	ballotCapacity int
 	ballots        []byte
 }
@@ -152,7 +152,7 @@ func (s *BallotStore) Allocate(ctx context.Context, vote string, poll []byte, ma
 		if err != nil || len(b.PollJSON) > 0 || b.Sealed {
 			return err
 		}
-		layout := codec.BallotBlockFor(marks)
+		layout := codec.BallotBlockLayoutFor(marks)
 		empty, err := key.Encrypt(encryptionPurposeBallots, make([]byte, int(layout)*voters))
 		if err != nil {
 			return err
@@ -379,7 +379,7 @@ func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, batch [
 	for _, ballot := range batch {
 		marks = max(marks, len(ballot.Marks))
 	}
-	layout, list := codec.BallotBlockFor(marks), []byte{}
+	layout, list := codec.BallotBlockLayoutFor(marks), []byte{}
 	for _, ballot := range batch {
 		record, err := layout.Pack(ballot)
 		if err != nil {

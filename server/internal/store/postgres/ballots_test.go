@@ -46,7 +46,7 @@ func startKeyring(t *testing.T, url, dir string) (r *keyring.Ring, stop func()) 
 // the room.
 func openInCluster(t *testing.T, url, name string) *postgres.DB {
 	t.Helper()
-	db, err := postgres.Room{Schema: postgres.SchemaOf(name), Claim: pgtest.AcquireRoom(t, url, name)}.Open(t.Context(), url)
+	db, err := postgres.Room{Schema: postgres.RoomSchemaName(name), Claim: pgtest.AcquireRoom(t, url, name)}.Open(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,9 +25,9 @@ const chunkBytes = 256 << 10
 
 var errDeletedConcurrently = errors.New("the document was deleted during its upload; upload it again")
 
-// Blobs implements blob.Remote in the room's tables. It holds one chunk in memory for each transfer. Like all other
-// writes, its writes are replicated, and fail if this server no longer owns the room. A DB must have only one Blobs at
-// a time.
+// Blobs implements blob.RemoteStore in the room's tables. It holds one chunk in memory for each transfer. Like all
+// other writes, its writes are replicated, and fail if this server no longer owns the room. A DB must have only one
+// Blobs at a time.
 type Blobs struct {
 	db *DB
 
@@ -39,14 +39,14 @@ type Blobs struct {
 // uploads that an earlier server did not finish.
 func (db *DB) Blobs(ctx context.Context) (*Blobs, error) {
 	b := &Blobs{db: db}
-	if err := db.update(ctx, b.deleteUnfinished); err != nil {
+	if err := db.update(ctx, b.deleteAbandonedUploads); err != nil {
 		return nil, fmt.Errorf("remove unfinished uploads: %w", err)
 	}
 	return b, nil
 }
 
-// deleteUnfinished deletes incomplete blobs that no Put is writing.
-func (b *Blobs) deleteUnfinished(ctx context.Context, tx pgx.Tx) error {
+// deleteAbandonedUploads deletes incomplete blobs that no Put is writing.
+func (b *Blobs) deleteAbandonedUploads(ctx context.Context, tx pgx.Tx) error {
 	b.mu.Lock()
 	running := append([]string{}, b.uploadingHashes...) // nil would be NULL
 	b.mu.Unlock()
@@ -54,9 +54,9 @@ func (b *Blobs) deleteUnfinished(ctx context.Context, tx pgx.Tx) error {
 	return err
 }
 
-// Put implements blob.Remote. The chunks of a failed upload are removed at once or, if
-// the database is unreachable, by the next Put or the next call of DB.Blobs.
-func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.Info) error {
+// Put implements blob.RemoteStore. The chunks of a failed upload are removed at once or, if the database is
+// unreachable, by the next Put or the next call of DB.Blobs.
+func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.HashAndSize) error {
 	b.mu.Lock()
 	b.uploadingHashes = append(b.uploadingHashes, info.Hash)
 	b.mu.Unlock()
@@ -68,7 +68,7 @@ func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.Info) error {
 	if err != nil && !errors.Is(err, ErrUnavailable) {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), outageTimeout)
 		defer cancel()
-		if err := b.db.update(ctx, b.deleteUnfinished); err != nil {
+		if err := b.db.update(ctx, b.deleteAbandonedUploads); err != nil {
 			slog.Warn("cannot remove an unfinished upload yet", "err", err)
 		}
 	}
@@ -80,9 +80,9 @@ func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.Info) error {
 
 // write sends all chunks even if the blob exists. The database replaces damaged chunks and leaves intact ones
 // unchanged.
-func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.Info) error {
+func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.HashAndSize) error {
 	err := b.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		if err := b.deleteUnfinished(ctx, tx); err != nil {
+		if err := b.deleteAbandonedUploads(ctx, tx); err != nil {
 			return err
 		}
 		_, err := tx.Exec(ctx, `INSERT INTO blob (hash, bytes) VALUES ($1, $2) ON CONFLICT DO NOTHING`, info.Hash, info.SizeBytes)
@@ -113,7 +113,7 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.Info) error {
 	})
 }
 
-// Get implements blob.Remote. A missing chunk causes blob.ErrDamaged. The returned reader releases its database
+// Get implements blob.RemoteStore. A missing chunk causes blob.ErrDamaged. The returned reader releases its database
 // connection after each chunk.
 func (b *Blobs) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
 	r := &chunkReader{ctx: ctx, db: b.db, hash: hash}
@@ -152,7 +152,7 @@ func (r *chunkReader) Read(p []byte) (int, error) {
 	return r.chunk.Read(p)
 }
 
-// Delete implements blob.Remote.
+// Delete implements blob.RemoteStore.
 func (b *Blobs) Delete(ctx context.Context, hash string) error {
 	return b.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `DELETE FROM blob WHERE hash = $1`, hash)

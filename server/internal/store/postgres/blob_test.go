@@ -43,9 +43,9 @@ func cachedBlobs(t *testing.T, db *postgres.DB, dir string) *blob.Cache {
 
 // Each reopening empties the cache, so the contents come from the database.
 func TestBlobs(t *testing.T) {
-	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
-		open, dir := newReopener(t), t.TempDir()
-		return func() document.Blobs {
+	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.BlobStore {
+		open, dir := newDatabaseReopenFunc(t), t.TempDir()
+		return func() document.BlobStore {
 			cached, err := filepath.Glob(filepath.Join(dir, "??"))
 			for _, path := range cached {
 				err = errors.Join(err, os.RemoveAll(path))
@@ -87,7 +87,7 @@ func wantContent(t *testing.T, c *blob.Cache, hash string, want []byte) {
 // An acknowledged upload survives the loss of the primary database and of the node's cache. While the standby is
 // unreachable, no upload is acknowledged, even if the file is already cached.
 func TestUploadSurvivesFailover(t *testing.T) {
-	p := startPair(t)
+	p := startPrimaryAndStandby(t)
 	db, data := openAt(t, p.multiHostURL), randomBytes(3<<20+1)
 	cache := cachedBlobs(t, db, t.TempDir())
 	hash := upload(t, cache, data)
@@ -135,7 +135,7 @@ func TestDamagedChunksAreDetectedAndRepaired(t *testing.T) {
 		`UPDATE blob_chunk SET data = '' WHERE start = 0`,
 		`DELETE FROM blob_chunk WHERE start > 0`,
 	} {
-		server.ExecAt(t, address, damage)
+		server.ExecInDatabaseAtURL(t, address, damage)
 		cache := cachedBlobs(t, db, t.TempDir())
 		if _, err := cache.Path(hash); !errors.Is(err, blob.ErrDamaged) {
 			t.Errorf("%s: %v, want ErrDamaged", damage, err)
@@ -158,16 +158,15 @@ func countChunks(t *testing.T, url string) (n int) {
 	return n
 }
 
-// stalledUpload starts a Put that has stored its first chunk and waits for more input.
-// abort makes it fail.
-func stalledUpload(t *testing.T, url string, remote *postgres.Blobs) (hash string, abort func()) {
+// startStalledUpload starts a Put that has stored its first chunk and waits for more input. abort makes it fail.
+func startStalledUpload(t *testing.T, url string, remote *postgres.Blobs) (hash string, abort func()) {
 	t.Helper()
 	r, w, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)
 	}
 	hash, before := strings.Repeat("a", 64), countChunks(t, url)
-	done := runAsync(func() error { return remote.Put(t.Context(), r, blob.Info{Hash: hash, SizeBytes: 1 << 20}) })
+	done := runAsync(func() error { return remote.Put(t.Context(), r, blob.HashAndSize{Hash: hash, SizeBytes: 1 << 20}) })
 	if _, err := w.Write(make([]byte, 300<<10)); err != nil {
 		t.Fatal(err)
 	}
@@ -191,7 +190,7 @@ func TestInterruptedUploadLeavesNoChunks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	hash, abort := stalledUpload(t, url, remote)
+	hash, abort := startStalledUpload(t, url, remote)
 	if _, err := remote.Get(t.Context(), hash); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("an incomplete upload is readable: %v", err)
 	}
@@ -203,7 +202,7 @@ func TestInterruptedUploadLeavesNoChunks(t *testing.T) {
 	if n := countChunks(t, url); n != 1 {
 		t.Errorf("%d chunks after a failed upload, want 1", n)
 	}
-	_, abort = stalledUpload(t, url, remote)
+	_, abort = startStalledUpload(t, url, remote)
 	if err := db.Close(); err != nil { // as after a crash, it cannot clean up
 		t.Fatal(err)
 	}

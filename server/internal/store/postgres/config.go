@@ -28,24 +28,24 @@ const (
 var dialer = net.Dialer{
 	Timeout:         dialTimeout,
 	KeepAliveConfig: net.KeepAliveConfig{Enable: true, Idle: unresponsivePeerTimeout - 3*time.Second, Interval: time.Second, Count: 3},
-	Control:         setUserTimeout,
+	Control:         setTCPUserTimeout,
 }
 
 // sessionSettingsSQL runs on every connection. Session values take precedence over those of the URL, the role, the
 // database and a later configuration reload.
 //
 // The TCP settings make PostgreSQL drop the session of a vanished node, with its locks and its open transaction, after
-// about 10 seconds. client_min_messages lets the warning through that closeOnLocalCommit needs.
+// about 10 seconds. client_min_messages lets the warning through that closeConnIfCommitNotReplicated needs.
 const sessionSettingsSQL = `
 	SET client_min_messages = warning;
 	SET tcp_keepalives_idle = 4; SET tcp_keepalives_interval = 2; SET tcp_keepalives_count = 3; SET tcp_user_timeout = '10s';
 	SELECT set_config('synchronous_commit',
 		CASE current_setting('synchronous_commit') WHEN 'remote_apply' THEN 'remote_apply' ELSE 'on' END, false)`
 
-// replicationBarrierSQL writes an empty WAL record, which makes the commit wait for the synchronous standby. A
+// waitForReplicationSQL writes an empty WAL record, which makes the commit wait for the synchronous standby. A
 // transaction that writes no WAL would not wait. WAL is replicated in order, so after this commit the standby also has
 // all earlier commits.
-const replicationBarrierSQL = `SELECT pg_logical_emit_message(true, 'phonghop', '')`
+const waitForReplicationSQL = `SELECT pg_logical_emit_message(true, 'phonghop', '')`
 
 // parseConfig parses a database URL into a connection configuration. All database connections must use a configuration
 // from this function.
@@ -61,7 +61,7 @@ func parseConfig(url string) (*pgxpool.Config, error) {
 	if _, named := c.RuntimeParams["application_name"]; !named {
 		c.RuntimeParams["application_name"] = "phonghop"
 	}
-	c.DialFunc, c.OnNotice = dialer.DialContext, closeOnLocalCommit
+	c.DialFunc, c.OnNotice = dialer.DialContext, closeConnIfCommitNotReplicated
 	c.AfterConnect = func(ctx context.Context, conn *pgconn.PgConn) error {
 		ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 		defer cancel()
@@ -73,10 +73,10 @@ func parseConfig(url string) (*pgxpool.Config, error) {
 	return config, nil
 }
 
-// closeOnLocalCommit closes the connection when PostgreSQL warns that a commit stopped waiting for the standby.
-// PostgreSQL would report that commit as successful, although it may not be replicated. The caller instead sees a lost
-// connection and treats the outcome as unknown.
-func closeOnLocalCommit(conn *pgconn.PgConn, n *pgconn.Notice) {
+// closeConnIfCommitNotReplicated closes the connection when PostgreSQL warns that a commit stopped waiting for the
+// standby. PostgreSQL would report that commit as successful, although it may not be replicated. The caller instead
+// sees a lost connection and treats the outcome as unknown.
+func closeConnIfCommitNotReplicated(conn *pgconn.PgConn, n *pgconn.Notice) {
 	if n.Routine == "SyncRepWaitForLSN" { // the message text depends on the locale
 		slog.Warn("PostgreSQL stopped waiting for its synchronous standby; the commit is not acknowledged")
 		_ = conn.Close(context.Background()) // the pending statement returns the error

@@ -57,9 +57,9 @@ func (w *writer) connect(ctx context.Context) error {
 	}
 	_, err = conn.Exec(ctx, `SET lock_timeout = '3s'`)
 	if err == nil && w.pid != 0 {
-		err = w.resumeOwnership(ctx, conn)
+		err = w.verifyOwnershipAfterReconnect(ctx, conn)
 	} else if err == nil && w.db.room.Claim != nil {
-		err = w.fencePreviousOwner(ctx, conn)
+		err = w.blockWritesOfPreviousOwner(ctx, conn)
 	}
 	if err == nil {
 		w.pid = conn.PgConn().PID() // it may get the lock even if the answer is lost
@@ -75,9 +75,9 @@ func (w *writer) connect(ctx context.Context) error {
 	return nil
 }
 
-// resumeOwnership checks after a reconnect that this server still owns the room. It also terminates the PostgreSQL
-// process that served the lost connection, because that process may not have noticed the disconnect.
-func (w *writer) resumeOwnership(ctx context.Context, conn *pgx.Conn) error {
+// verifyOwnershipAfterReconnect checks after a reconnect that this server still owns the room. It also terminates the
+// PostgreSQL process that served the lost connection, because that process may not have noticed the disconnect.
+func (w *writer) verifyOwnershipAfterReconnect(ctx context.Context, conn *pgx.Conn) error {
 	var holder string
 	if err := conn.QueryRow(ctx, `SELECT holder FROM hold`).Scan(&holder); err != nil {
 		return err
@@ -100,9 +100,10 @@ const terminateLockHolderSQL = `SELECT pg_terminate_backend(pid) FROM pg_locks W
 // the term number are still the expected ones, which means that no other node has taken over the room.
 const lockRoomRegistryRowSQL = `SELECT true FROM ` + registrySchema + `.room WHERE name = $1 AND owner = $2 AND term = $3 FOR SHARE`
 
-// fencePreviousOwner makes all later writes fail on the cluster node that served the room before this node. The
-// previous node may be paused in the middle of a write. No third node can take over the room while this function runs.
-func (w *writer) fencePreviousOwner(ctx context.Context, conn *pgx.Conn) error {
+// blockWritesOfPreviousOwner makes all later writes fail on the cluster node that served the room before this node.
+// The previous node may be paused in the middle of a write. No third node can take over the room while this function
+// runs.
+func (w *writer) blockWritesOfPreviousOwner(ctx context.Context, conn *pgx.Conn) error {
 	return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
 		var claimValid, hasTables bool
 		claim, lock := w.db.room.Claim, w.db.room.lockID()

@@ -37,7 +37,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	}
 	plain := text.String()
 	err = d.db.submitWrite(ctx, func(c *txn) error {
-		return sqlcommon.TrackRecords(c, codec.PageRecord(hash, page), func() error {
+		return sqlcommon.TrackRecords(c, codec.SelectPageText(hash, page), func() error {
 			saved, err := c.Exec(`INSERT INTO page (document, number, blank, words, edition) SELECT id, $1, $2, $3, $4 FROM document WHERE hash = $5
 				ON CONFLICT (document, number) DO UPDATE SET blank = excluded.blank, words = excluded.words, edition = excluded.edition`,
 				page, plain == "", encoded, text.RendererVersion, hash)

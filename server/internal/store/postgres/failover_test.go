@@ -20,16 +20,16 @@ import (
 	"phonghop/server/internal/store/postgres/pgtest"
 )
 
-// replicatedPair is a primary with a synchronous standby.
-type replicatedPair struct {
+// primaryAndStandby is a primary with a synchronous standby.
+type primaryAndStandby struct {
 	primary, standby *pgtest.Server
 	primaryURL       string // URL of the primary alone
 	multiHostURL     string // URL of both hosts, the primary first
 }
 
-func startPair(t *testing.T) replicatedPair {
+func startPrimaryAndStandby(t *testing.T) primaryAndStandby {
 	t.Helper()
-	p := replicatedPair{primary: pgtest.Start(t)}
+	p := primaryAndStandby{primary: pgtest.Start(t)}
 	p.primaryURL = p.primary.Database(t)
 	p.standby = p.primary.StartStandby(t)
 	p.multiHostURL = pgtest.MultiHostURL(t, p.primaryURL, p.primary, p.standby)
@@ -40,12 +40,12 @@ const waitingCommitsSQL = ` FROM pg_stat_activity WHERE wait_event = 'SyncRep'`
 
 // interruptWaitingCommit waits until a commit is blocked waiting for the standby. It then interrupts the commit with
 // pg_cancel_backend or pg_terminate_backend. The committed data is then visible only on the primary.
-func (p replicatedPair) interruptWaitingCommit(t *testing.T, function string) {
+func (p primaryAndStandby) interruptWaitingCommit(t *testing.T, function string) {
 	t.Helper()
 	p.primary.WaitUntilTrue(t, `(SELECT count(`+function+`(pid)) > 0`+waitingCommitsSQL+`)`)
 }
 
-func (p replicatedPair) failover(t *testing.T) {
+func (p primaryAndStandby) failover(t *testing.T) {
 	t.Helper()
 	p.primary.Kill()
 	p.standby.Promote(t)
@@ -85,10 +85,10 @@ func mustAppend(t *testing.T, l engine.Log, seq uint64) {
 // A commit that has not reached the standby is neither acknowledged nor readable, regardless of why PostgreSQL stopped
 // waiting for the standby. After a failover, the write is reported as failed.
 func TestLocalCommitIsNotAcknowledged(t *testing.T) {
-	for name, endWait := range map[string]func(*testing.T, replicatedPair){
-		"cancelled":  func(t *testing.T, p replicatedPair) { p.interruptWaitingCommit(t, "pg_cancel_backend") },
-		"terminated": func(t *testing.T, p replicatedPair) { p.interruptWaitingCommit(t, "pg_terminate_backend") },
-		"primary restarted": func(t *testing.T, p replicatedPair) {
+	for name, endWait := range map[string]func(*testing.T, primaryAndStandby){
+		"cancelled":  func(t *testing.T, p primaryAndStandby) { p.interruptWaitingCommit(t, "pg_cancel_backend") },
+		"terminated": func(t *testing.T, p primaryAndStandby) { p.interruptWaitingCommit(t, "pg_terminate_backend") },
+		"primary restarted": func(t *testing.T, p primaryAndStandby) {
 			p.primary.WaitUntilTrue(t, `EXISTS (SELECT`+waitingCommitsSQL+`)`)
 			p.primary.Kill()
 			if err := p.primary.Run(); err != nil {
@@ -97,7 +97,7 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := startPair(t)
+			p := startPrimaryAndStandby(t)
 			p.primary.Exec(t, "postgres", `ALTER ROLE phonghop SET client_min_messages = error`) // hides the warning
 			l := openAt(t, p.multiHostURL).Log()
 			mustAppend(t, l, 1)
@@ -125,7 +125,7 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 // If the writer's commit times out before the standby has it, the write is not reported as successful. It is
 // acknowledged when the standby is reachable again.
 func TestTimedOutCommitWaitsForStandby(t *testing.T) {
-	p := startPair(t)
+	p := startPrimaryAndStandby(t)
 	l := openAt(t, p.primaryURL).Log()
 	p.standby.StopReplication(t)
 	done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) })
@@ -147,7 +147,7 @@ func TestTimedOutCommitWaitsForStandby(t *testing.T) {
 
 // While a commit waits for the standby, data from earlier acknowledged commits stays readable.
 func TestReadsContinueWithoutStandby(t *testing.T) {
-	p := startPair(t)
+	p := startPrimaryAndStandby(t)
 	l := openAt(t, p.multiHostURL).Log()
 	mustAppend(t, l, 1)
 	p.standby.StopReplication(t)
@@ -165,7 +165,7 @@ func TestReadsContinueWithoutStandby(t *testing.T) {
 // A server that opens a room could read data that the room's previous server committed but the standby has not
 // received. To prevent this, Open makes a commit and waits until the standby has it, and with it all earlier commits.
 func TestOpenWaitsForStandby(t *testing.T) {
-	p := startPair(t)
+	p := startPrimaryAndStandby(t)
 	if err := openAt(t, p.primaryURL).Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -188,8 +188,8 @@ func TestOpenWaitsForStandby(t *testing.T) {
 // In a cluster, PINs and sessions are not written through the room's write connection. If such a commit is cancelled
 // while it waits for the standby, it must not be reported as successful. A retry must not succeed without the standby
 // either, even though the primary already has the data.
-func TestSharedWritesWaitForStandby(t *testing.T) {
-	p := startPair(t)
+func TestSharedDirectoryWritesWaitForStandby(t *testing.T) {
+	p := startPrimaryAndStandby(t)
 	registry, err := postgres.OpenRegistry(t.Context(), p.primaryURL)
 	if err != nil {
 		t.Fatal(err)
@@ -233,7 +233,7 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 
 // No setting of the server, the role or the URL makes a commit asynchronous.
 func TestSynchronousCommitCannotBeWeakened(t *testing.T) {
-	p := startPair(t)
+	p := startPrimaryAndStandby(t)
 	registry, err := postgres.OpenRegistry(t.Context(), p.primary.Database(t)+"&synchronous_commit=off")
 	if err != nil {
 		t.Fatal(err)
@@ -261,8 +261,8 @@ func TestSynchronousCommitCannotBeWeakened(t *testing.T) {
 
 // The standby was promoted to primary, but the old primary still runs and is the first host in the URL. A write that is
 // blocked on the old primary must return. Later writes and reads must go to the new primary.
-func TestWritesLeaveIsolatedPrimary(t *testing.T) {
-	p := startPair(t)
+func TestWritesSwitchFromOldPrimaryToNewPrimary(t *testing.T) {
+	p := startPrimaryAndStandby(t)
 	db := openAt(t, p.multiHostURL)
 	l := db.Log()
 	mustAppend(t, l, 1)
@@ -288,7 +288,7 @@ func TestWritesLeaveIsolatedPrimary(t *testing.T) {
 
 // If the first host in the URL does not respond, connections to the primary are not delayed. The test logs the total
 // connection time.
-func TestSilentFirstHost(t *testing.T) {
+func TestUnresponsiveFirstHostDoesNotDelayConnection(t *testing.T) {
 	u, err := url.Parse(pgtest.Database(t))
 	if err != nil {
 		t.Fatal(err)

@@ -21,8 +21,8 @@ type ImportSource interface {
 // errDatabaseHasRoom means that the target database already contains a room.
 var errDatabaseHasRoom = errors.New("the database has a room already")
 
-// settingImporting is the name of a setting that exists only while an import is incomplete.
-const settingImporting = "filling"
+// settingImportInProgress is the name of a setting that exists only while an import is incomplete.
+const settingImportInProgress = "filling"
 
 // tableImport describes how one table is imported. Cache tables are not imported but rebuilt.
 type tableImport struct {
@@ -37,7 +37,7 @@ type tableImport struct {
 var importTables = []tableImport{
 	{source: "owner", columns: []string{"id", "name"}, hasSequence: true},
 	{source: "stream", columns: []string{"id", "owner", "name"}, hasSequence: true},
-	{source: "entry", columns: []string{"id", "stream", "seq", "command", "at", "by", "for", "body", "hash"}, extraColumns: []string{"file"}, convert: addFileColumn},
+	{source: "entry", columns: []string{"id", "stream", "seq", "command", "at", "by", "for", "body", "hash"}, extraColumns: []string{"file"}, convert: appendDocumentHashColumn},
 	{source: "receipt", columns: []string{"owner", "person", "client", "command", "positions"}},
 	{source: "summary", columns: []string{"meeting", "changed", "body"}},
 	{source: "task", columns: []string{"id", "top", "giver", "meeting", "due", "changed", "body", "over", "people"}, convert: convertTaskRow},
@@ -59,7 +59,7 @@ var importTables = []tableImport{
 	{source: "setting", columns: []string{"name", "value"}},
 }
 
-func addFileColumn(row []any) []any {
+func appendDocumentHashColumn(row []any) []any {
 	body, _ := row[7].([]byte)
 	return append(row, attachedDocumentHash(body))
 }
@@ -88,7 +88,7 @@ func convertSearchRow(row []any) []any {
 		return nil
 	}
 	exact, folded := text.SearchableForms(words)
-	return append(row[:2], exact, folded, indexTokens(folded))
+	return append(row[:2], exact, folded, searchIndexTokens(folded))
 }
 
 // targetTable returns the name of the table to insert into.
@@ -147,7 +147,7 @@ func (db *DB) Import(ctx context.Context, from ImportSource) error {
 // source database has also been copied.
 func (db *DB) FinishImport(ctx context.Context) error {
 	err := db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		_, err := tx.Exec(ctx, `DELETE FROM setting WHERE name = $1`, settingImporting)
+		_, err := tx.Exec(ctx, `DELETE FROM setting WHERE name = $1`, settingImportInProgress)
 		return err
 	})
 	if err != nil {
@@ -158,17 +158,17 @@ func (db *DB) FinishImport(ctx context.Context) error {
 
 // IsImporting reports whether an import has started but not finished.
 func (db *DB) IsImporting(ctx context.Context) (bool, error) {
-	_, importing, err := db.Setting(ctx, settingImporting)
+	_, importing, err := db.Setting(ctx, settingImportInProgress)
 	return importing, err
 }
 
 // prepareImport empties the tables for an import. It fails if the database already has a room.
 func prepareImport(ctx context.Context, tx pgx.Tx) error {
 	var hasRoom bool
-	// A server that was started but never set up has written only codec.BaselineStream, so entries of that stream are
-	// ignored.
+	// A server that was started but never set up has written only codec.InitialRecordDigestsStream, so entries of that
+	// stream are ignored.
 	err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM entry e JOIN stream s ON s.id = e.stream WHERE s.name <> $2)
-		AND NOT EXISTS (SELECT 1 FROM setting WHERE name = $1)`, settingImporting, codec.BaselineStream).Scan(&hasRoom)
+		AND NOT EXISTS (SELECT 1 FROM setting WHERE name = $1)`, settingImportInProgress, codec.InitialRecordDigestsStream).Scan(&hasRoom)
 	if err == nil && hasRoom {
 		err = errDatabaseHasRoom
 	}
@@ -190,7 +190,7 @@ func prepareImport(ctx context.Context, tx pgx.Tx) error {
 	}
 	_, err = tx.Exec(ctx, `DELETE FROM setting WHERE name <> $1`, settingInstanceFingerprint)
 	if err == nil {
-		_, err = tx.Exec(ctx, `INSERT INTO setting (name, value) VALUES ($1, '')`, settingImporting)
+		_, err = tx.Exec(ctx, `INSERT INTO setting (name, value) VALUES ($1, '')`, settingImportInProgress)
 	}
 	return err
 }

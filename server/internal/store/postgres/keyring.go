@@ -101,7 +101,7 @@ func (e *KeyExchange) KeysInUse(ctx context.Context, room string, held []string)
 		found, err = nil, nil
 	}
 	if err == nil && slices.ContainsFunc(held, func(key string) bool { return !slices.Contains(found, key) }) {
-		_, err = e.conn.Exec(ctx, replicationBarrierSQL)
+		_, err = e.conn.Exec(ctx, waitForReplicationSQL)
 	}
 	return found, err
 }

@@ -18,7 +18,7 @@ import (
 // One host runs both the primary database and the node that serves the room. This host fails during a secret vote. The
 // second node continues the vote with every acknowledged ballot, although PostgreSQL never replicated the vote's key.
 func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
-	p := startPair(t)
+	p := startPrimaryAndStandby(t)
 	keys, stopOwner := startKeyring(t, p.multiHostURL, t.TempDir())
 	secondKeys, _ := startKeyring(t, p.multiHostURL, t.TempDir())
 	db := openInCluster(t, p.multiHostURL, "a")
@@ -68,8 +68,8 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 
 // The end of a vote is committed on the primary but does not reach the standby. After a failover the vote is open
 // again, so no node may have destroyed the vote's encryption key.
-func TestKeyOutlivesUnreplicatedEndOfVote(t *testing.T) {
-	p := startPair(t)
+func TestVoteKeyIsKeptUntilCloseIsReplicated(t *testing.T) {
+	p := startPrimaryAndStandby(t)
 	keys, _ := startKeyring(t, p.multiHostURL, t.TempDir())
 	_, _ = startKeyring(t, p.multiHostURL, t.TempDir())
 	boxes := openInCluster(t, p.multiHostURL, "a").BallotStore(keys)
@@ -93,7 +93,7 @@ func TestKeyOutlivesUnreplicatedEndOfVote(t *testing.T) {
 // In a cluster with a synchronous standby, a secret vote must not open while only one node has the vote's encryption
 // key.
 func TestNoSecretVoteOnOneNodeOfReplicatedCluster(t *testing.T) {
-	p := startPair(t)
+	p := startPrimaryAndStandby(t)
 	keys, _ := startKeyring(t, p.multiHostURL, t.TempDir())
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
 	defer cancel()

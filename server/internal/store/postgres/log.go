@@ -28,7 +28,7 @@ type Log struct {
 func (db *DB) Log() *Log { return &Log{sqlcommon.NewLog(backend{db}), db} }
 
 // Append implements engine.Log.
-func (l *Log) Append(ctx context.Context, b engine.Batch) error {
+func (l *Log) Append(ctx context.Context, b engine.LogWriteBatch) error {
 	err := l.db.submitWrite(ctx, func(c *txn) error {
 		var batch pgx.Batch // sent in one round trip
 		if err := c.queueBatch(&batch, b); err != nil {
@@ -47,7 +47,7 @@ func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 	return nil
 }
 
-func (c *txn) queueBatch(batch *pgx.Batch, b engine.Batch) error {
+func (c *txn) queueBatch(batch *pgx.Batch, b engine.LogWriteBatch) error {
 	for _, e := range b.Entries {
 		if err := c.queueEntry(batch, b.Owner, e); err != nil {
 			return err
@@ -103,7 +103,7 @@ func (c *txn) queueReceipts(batch *pgx.Batch, owner string, items []engine.Recei
 	return nil
 }
 
-func (c *txn) queueEntry(batch *pgx.Batch, owner string, e engine.Entry) error {
+func (c *txn) queueEntry(batch *pgx.Batch, owner string, e engine.LogEntry) error {
 	s, err := c.streamHead(owner, e.Stream)
 	if err != nil {
 		return err
@@ -111,7 +111,7 @@ func (c *txn) queueEntry(batch *pgx.Batch, owner string, e engine.Entry) error {
 	if e.Seq != s.seq+1 {
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, s.seq, e.Seq)
 	}
-	tail := &c.writer.tail
+	tail := &c.writer.lastEntry
 	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.CommandID, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.EmptyIfNil(e.Body)}
 	tail.hash = row.ComputeHash(tail.hash, &tail.hasher)
 	tail.id++
@@ -201,7 +201,7 @@ func readLoadResults(results pgx.BatchResults) (saved engine.LoadResult, err err
 	saved.Snapshots, err = sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 	if err == nil {
 		rows, _ = results.Query()
-		saved.Entries, err = sqlcommon.Collect(rows, func(e *engine.Entry) []any {
+		saved.Entries, err = sqlcommon.Collect(rows, func(e *engine.LogEntry) []any {
 			return []any{&e.Stream, &e.Seq, &e.CommandID, (*sqlcommon.UnixMillisTime)(&e.At), &e.By, &e.For, &e.Body}
 		})
 	}

@@ -26,9 +26,9 @@ func openAt(t testing.TB, url string) *postgres.DB {
 	return db
 }
 
-// newReopener returns a function that opens a test database. The first call opens a new database. Each later call
-// closes that database and opens it again.
-func newReopener(t *testing.T) func() *postgres.DB {
+// newDatabaseReopenFunc returns a function that opens a test database. The first call opens a new database. Each later
+// call closes that database and opens it again.
+func newDatabaseReopenFunc(t *testing.T) func() *postgres.DB {
 	url := pgtest.Database(t)
 	var db *postgres.DB
 	return func() *postgres.DB {
@@ -44,7 +44,7 @@ func newReopener(t *testing.T) func() *postgres.DB {
 
 func TestLog(t *testing.T) {
 	storetest.RunEventLogTests(t, func(t *testing.T) func() engine.Log {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() engine.Log { return open().Log() }
 	})
 }

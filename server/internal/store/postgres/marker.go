@@ -12,8 +12,8 @@ import (
 // markerFileName is a file in the data directory of a room stored in PostgreSQL. It contains the room ID.
 const markerFileName = "room-in-postgresql"
 
-// ErrDirMismatch means that a data directory and a database belong to different rooms.
-var ErrDirMismatch = errors.New("this data directory's room is stored in a different database")
+// ErrDataDirOfOtherDatabase means that a data directory and a database belong to different rooms.
+var ErrDataDirOfOtherDatabase = errors.New("this data directory's room is stored in a different database")
 
 // ReadRoomMarkerFile returns the room ID recorded in a data directory, or "" if its room is not in PostgreSQL.
 func ReadRoomMarkerFile(dir string) (id string, err error) {
@@ -34,7 +34,7 @@ func WriteRoomMarkerFile(dir, id string) error {
 	case previous == id:
 		return nil
 	case previous != "":
-		return fmt.Errorf("%w: the folder belongs to the room %s, the database to %s", ErrDirMismatch, previous, id)
+		return fmt.Errorf("%w: the folder belongs to the room %s, the database to %s", ErrDataDirOfOtherDatabase, previous, id)
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return fmt.Errorf("create data directory: %w", err)

@@ -13,7 +13,7 @@ import (
 
 // queueIndexUpdate queues the SQL that adds a meeting to the meeting index shared by all rooms. If the meeting has
 // ended, the SQL removes the meeting from the index.
-func (c *SharedDirectory) queueIndexUpdate(out *pgx.Batch, s engine.Summary) error {
+func (c *SharedDirectory) queueIndexUpdate(out *pgx.Batch, s engine.StoredMeetingSummary) error {
 	listing, err := engine.ParseMeetingListEntry(s)
 	if err != nil {
 		return err
@@ -63,7 +63,7 @@ type RemoteMeeting struct {
 func (c *SharedDirectory) RemoteMeetings(ctx context.Context) ([]RemoteMeeting, error) {
 	type row struct {
 		RemoteMeeting
-		engine.Summary
+		engine.StoredMeetingSummary
 	}
 	rows, _ := c.pool.Query(ctx, `
 		WITH met AS (SELECT there.room, there.person FROM member here JOIN member there ON there.person = here.person WHERE here.room = $1 AND there.room <> $1)
@@ -74,9 +74,9 @@ func (c *SharedDirectory) RemoteMeetings(ctx context.Context) ([]RemoteMeeting, 
 	var out []RemoteMeeting
 	err := sqlcommon.ForEach(rows, func(r *row) []any {
 		room := &r.Room
-		return []any{&room.ID, &room.Name, &room.Port, &room.Host, &room.Fingerprint, &r.Summary.MeetingID, (*sqlcommon.UnixMillisTime)(&r.ChangedAt), &r.Body, &r.People}
+		return []any{&room.ID, &room.Name, &room.Port, &room.Host, &room.Fingerprint, &r.StoredMeetingSummary.MeetingID, (*sqlcommon.UnixMillisTime)(&r.ChangedAt), &r.Body, &r.People}
 	}, func(r row) (err error) {
-		r.RemoteMeeting.Meeting, err = engine.ParseMeetingListEntry(r.Summary)
+		r.RemoteMeeting.Meeting, err = engine.ParseMeetingListEntry(r.StoredMeetingSummary)
 		out = append(out, r.RemoteMeeting)
 		return err
 	})

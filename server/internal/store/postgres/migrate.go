@@ -19,8 +19,8 @@ var migrations embed.FS
 
 // migrationSet is the set of migrations for one kind of schema.
 type migrationSet struct {
-	dir         string
-	markerTable string // a table that identifies this kind of schema
+	dir                  string
+	identifyingTableName string // a table that identifies this kind of schema
 }
 
 var (
@@ -76,7 +76,7 @@ func (m migrationSet) appliedMigrations(ctx context.Context, conn *pgx.Conn) (ap
 	var hasOurTables bool
 	var tables int
 	err = conn.QueryRow(ctx, `SELECT current_setting('server_encoding'), to_regclass('migration') IS NOT NULL AND to_regclass($1) IS NOT NULL,
-		(SELECT count(*) FROM pg_class WHERE relnamespace = current_schema()::regnamespace AND relkind = 'r')`, m.markerTable).Scan(&encoding, &hasOurTables, &tables)
+		(SELECT count(*) FROM pg_class WHERE relnamespace = current_schema()::regnamespace AND relkind = 'r')`, m.identifyingTableName).Scan(&encoding, &hasOurTables, &tables)
 	switch {
 	case err != nil:
 		return nil, err

@@ -13,13 +13,13 @@ import (
 )
 
 func TestRoomIDAndSettingsPersist(t *testing.T) {
-	open := newReopener(t)
+	open := newDatabaseReopenFunc(t)
 	db := open()
 	id, err := db.RoomID(t.Context())
 	if len(id) != 36 || err != nil {
 		t.Fatalf("RoomID: %q, %v", id, err)
 	}
-	if other, err := newReopener(t)().RoomID(t.Context()); other == id || err != nil {
+	if other, err := newDatabaseReopenFunc(t)().RoomID(t.Context()); other == id || err != nil {
 		t.Errorf("RoomID of a second room = %q, %v, want a different ID", other, err)
 	}
 	if _, ok, err := db.Setting(t.Context(), "name"); ok || err != nil {
@@ -120,7 +120,7 @@ func TestOpenRejectsUnusableDatabases(t *testing.T) {
 		if err := openAt(t, address).Close(); err != nil {
 			t.Fatal(err)
 		}
-		server.ExecAt(t, address, c.statement)
+		server.ExecInDatabaseAtURL(t, address, c.statement)
 		for range 2 {
 			db, err := postgres.Open(t.Context(), address)
 			if !errors.Is(err, c.want) {
@@ -156,7 +156,7 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		server.ExecAt(t, address, statement)
+		server.ExecInDatabaseAtURL(t, address, statement)
 		found, err := postgres.VerifyChains(t.Context(), address, "", nil)
 		if err != nil {
 			t.Fatal(err)

@@ -21,10 +21,10 @@ import (
 	"phonghop/server/internal/store/postgres/pgtest"
 )
 
-func singleEntryBatch(owner string, seq uint64) engine.Batch {
-	return engine.Batch{
+func singleEntryBatch(owner string, seq uint64) engine.LogWriteBatch {
+	return engine.LogWriteBatch{
 		Owner:    owner,
-		Entries:  []engine.Entry{{Stream: owner, Seq: seq, CommandID: fmt.Sprint(seq), At: time.UnixMilli(1_790_000_000_000), Body: []byte("{}")}},
+		Entries:  []engine.LogEntry{{Stream: owner, Seq: seq, CommandID: fmt.Sprint(seq), At: time.UnixMilli(1_790_000_000_000), Body: []byte("{}")}},
 		Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: fmt.Sprint(seq)}}},
 	}
 }
@@ -47,7 +47,7 @@ func countEntries(t *testing.T, l engine.Log, owner string) uint64 {
 
 // The database is killed repeatedly during writes. Acknowledged writes survive, failed ones are absent, and writing
 // resumes.
-func TestDatabaseKilled(t *testing.T) {
+func TestAcknowledgedWritesSurviveDatabaseKill(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)
 	db := openAt(t, address)
@@ -234,7 +234,7 @@ func TestWritesFailDuringOutage(t *testing.T) {
 	}
 }
 
-func TestFencedServerCannotWrite(t *testing.T) {
+func TestServerCannotWriteAfterLosingRoom(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)
 	first := openAt(t, address)

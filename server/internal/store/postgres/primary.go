@@ -44,17 +44,17 @@ type primaryTracker struct {
 	mu             sync.Mutex
 	activeConns    int // open connections and running dials
 	lastUse        time.Time
-	round          *probeRound  // nil while no host is being probed
-	currentPrimary *primaryHost // nil if no primary is known
-	walTimeline    uint64       // the highest seen since probing began
+	round          *hostProbingPeriod // nil while no host is being probed
+	currentPrimary *primaryHost       // nil if no primary is known
+	walTimeline    uint64             // the highest seen since probing began
 }
 
-// probeRound is one period in which the hosts are probed.
-type probeRound struct {
-	stop           context.CancelFunc
-	ready          context.Context // done once the first results are in
-	setReady       context.CancelFunc
-	errByHostIndex map[int]error // latest probe result, by host index
+// hostProbingPeriod is one period in which the hosts are probed.
+type hostProbingPeriod struct {
+	stop                  context.CancelFunc
+	firstResultsReady     context.Context // done once the first results are in
+	markFirstResultsReady context.CancelFunc
+	errByHostIndex        map[int]error // latest probe result, by host index
 }
 
 // primaryHost describes a database host during the time that it is the current primary.
@@ -99,7 +99,7 @@ func (t *primaryTracker) dial(ctx context.Context, network, address string) (_ n
 		}
 	}()
 	select {
-	case <-round.ready.Done():
+	case <-round.firstResultsReady.Done():
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
@@ -131,7 +131,7 @@ func (c *trackedConn) Close() error {
 	return c.Conn.Close()
 }
 
-func (t *primaryTracker) primaryAt(round *probeRound, address string) (*primaryHost, error) {
+func (t *primaryTracker) primaryAt(round *hostProbingPeriod, address string) (*primaryHost, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.currentPrimary == nil {
@@ -156,14 +156,14 @@ func sameAddress(a, b string) bool {
 }
 
 // keepProbing keeps the probes running until release is called. It is safe to call release more than once.
-func (t *primaryTracker) keepProbing(ctx context.Context) (round *probeRound, release func()) {
+func (t *primaryTracker) keepProbing(ctx context.Context) (round *hostProbingPeriod, release func()) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.activeConns++
 	if t.round == nil {
-		round := &probeRound{errByHostIndex: map[int]error{}}
+		round := &hostProbingPeriod{errByHostIndex: map[int]error{}}
 		ctx, round.stop = context.WithCancel(context.WithoutCancel(ctx))
-		round.ready, round.setReady = context.WithCancel(ctx)
+		round.firstResultsReady, round.markFirstResultsReady = context.WithCancel(ctx)
 		t.round, t.walTimeline = round, 0
 		for i := range t.hosts {
 			go t.probeHostRepeatedly(ctx, round, i)
@@ -178,8 +178,8 @@ func (t *primaryTracker) keepProbing(ctx context.Context) (round *probeRound, re
 }
 
 // probeHostRepeatedly probes one host until the round ends.
-func (t *primaryTracker) probeHostRepeatedly(ctx context.Context, round *probeRound, host int) {
-	p := prober{config: t.hosts[host]}
+func (t *primaryTracker) probeHostRepeatedly(ctx context.Context, round *hostProbingPeriod, host int) {
+	p := hostProber{config: t.hosts[host]}
 	defer p.close(ctx)
 	for ctx.Err() == nil {
 		timeline, err := p.probe(ctx)
@@ -193,7 +193,7 @@ func (t *primaryTracker) probeHostRepeatedly(ctx context.Context, round *probeRo
 
 // recordProbeResult records the result of a probe. A failed probe does not close the connections to the primary,
 // because the host may only be slow and the connections have their own timeouts.
-func (t *primaryTracker) recordProbeResult(round *probeRound, host int, address string, timeline uint64, err error) {
+func (t *primaryTracker) recordProbeResult(round *hostProbingPeriod, host int, address string, timeline uint64, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.round != round {
@@ -218,11 +218,11 @@ func (t *primaryTracker) recordProbeResult(round *probeRound, host int, address 
 		if t.currentPrimary == nil || t.currentPrimary.address != address {
 			slog.Info("using the PostgreSQL primary", "address", address, "timeline", timeline)
 			t.setPrimary(host, address)
-			time.AfterFunc(slowHostGracePeriod, round.setReady)
+			time.AfterFunc(slowHostGracePeriod, round.markFirstResultsReady)
 		}
 	}
 	if round.errByHostIndex[host] = err; len(round.errByHostIndex) == len(t.hosts) {
-		round.setReady()
+		round.markFirstResultsReady()
 	}
 }
 
@@ -239,15 +239,15 @@ func (t *primaryTracker) setPrimary(host int, address string) {
 	}
 }
 
-// prober queries one host over a connection that it keeps open.
-type prober struct {
+// hostProber queries one host over a connection that it keeps open.
+type hostProber struct {
 	config  *pgconn.Config
 	conn    *pgconn.PgConn
 	address string // remote address of conn
 }
 
 // probe returns the WAL timeline of a primary, and 0 for a standby.
-func (p *prober) probe(ctx context.Context) (timeline uint64, err error) {
+func (p *hostProber) probe(ctx context.Context) (timeline uint64, err error) {
 	if p.conn == nil || p.conn.IsClosed() {
 		if p.conn, err = pgconn.ConnectConfig(ctx, p.config); err != nil {
 			return 0, err
@@ -267,7 +267,7 @@ func (p *prober) probe(ctx context.Context) (timeline uint64, err error) {
 	return strconv.ParseUint(string(result.Rows[0][0]), 16, 32)
 }
 
-func (p *prober) close(ctx context.Context) {
+func (p *hostProber) close(ctx context.Context) {
 	if p.conn != nil {
 		_ = p.conn.Close(context.WithoutCancel(ctx)) // the connection made no changes
 	}

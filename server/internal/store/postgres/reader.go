@@ -125,24 +125,24 @@ func (f scanFunc) Scan(dest ...any) error { return f(dest...) }
 func (r *reader) Query(ctx context.Context, query string, args ...any) (pgx.Rows, error) {
 	conn, finish, err := r.acquire(ctx)
 	if err != nil {
-		return &confirmedRows{err: err}, err
+		return &replicationCheckedRows{err: err}, err
 	}
 	rows, err := conn.Query(ctx, query, args...)
-	confirmed := &confirmedRows{Rows: rows, finish: finish}
+	confirmed := &replicationCheckedRows{Rows: rows, finish: finish}
 	if err != nil {
 		confirmed.Close()
 	}
 	return confirmed, err
 }
 
-type confirmedRows struct {
+type replicationCheckedRows struct {
 	pgx.Rows
 	finish func(error) error // nil once the rows are closed
 	err    error
 }
 
 // Next implements pgx.Rows.
-func (r *confirmedRows) Next() bool {
+func (r *replicationCheckedRows) Next() bool {
 	if r.finish != nil && r.Rows.Next() {
 		return true
 	}
@@ -151,7 +151,7 @@ func (r *confirmedRows) Next() bool {
 }
 
 // Close implements pgx.Rows.
-func (r *confirmedRows) Close() {
+func (r *replicationCheckedRows) Close() {
 	if r.finish != nil {
 		r.Rows.Close()
 		r.err, r.finish = r.finish(r.Rows.Err()), nil
@@ -159,4 +159,4 @@ func (r *confirmedRows) Close() {
 }
 
 // Err implements pgx.Rows.
-func (r *confirmedRows) Err() error { return r.err }
+func (r *replicationCheckedRows) Err() error { return r.err }

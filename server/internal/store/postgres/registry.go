@@ -33,8 +33,8 @@ var (
 // roomNamePattern matches names that are safe in a schema name, a path and a URL.
 var roomNamePattern = regexp.MustCompile(`^[a-z][a-z0-9_]{0,39}$`)
 
-// SchemaOf returns the name of a room's schema.
-func SchemaOf(room string) string { return "room_" + room }
+// RoomSchemaName returns the name of a room's schema.
+func RoomSchemaName(room string) string { return "room_" + room }
 
 // maxRegistryConns is the size of the registry's connection pool. Normally one or two connections are open. The others
 // are needed in an outage, when a connection to an unresponsive host stays in the pool for several seconds after its
@@ -176,7 +176,7 @@ func (r *Registry) PrepareRoom(ctx context.Context, room cluster.Room) error {
 		return r.roomExistsError(ctx, other)
 	}
 	if errors.Is(err, pgx.ErrNoRows) {
-		_, err = r.pool.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+SchemaOf(room.Name)) // validated above
+		_, err = r.pool.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+RoomSchemaName(room.Name)) // validated above
 	}
 	return err
 }
@@ -195,7 +195,7 @@ func (r *Registry) AddRoom(ctx context.Context, room cluster.Room) error {
 // may come from the caller's earlier attempt to add the room. Without the wait, a failover could lose a room that was
 // reported to exist.
 func (r *Registry) roomExistsError(ctx context.Context, name string) error {
-	if _, err := r.pool.Exec(ctx, replicationBarrierSQL); err != nil {
+	if _, err := r.pool.Exec(ctx, waitForReplicationSQL); err != nil {
 		return mapPgError(err)
 	}
 	return fmt.Errorf("%w: %s", ErrRoomExists, name)

@@ -81,7 +81,7 @@ func TestOneNodeAcquiresARoom(t *testing.T) {
 	}
 }
 
-func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
+func TestNewHeartbeatPreventsRoomTakeover(t *testing.T) {
 	r, a, b := openRegistry(t, pgtest.Database(t)), newClusterMember(1), newClusterMember(2)
 	acquire(t, r, cluster.Member{}, &a)
 	seen := a
@@ -108,7 +108,7 @@ func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
 
 // A node that takes over a room must wait for a running heartbeat of the node that serves the room. Here the serving
 // node has no registry row yet, so a row lock alone would not cause this wait.
-func TestAcquisitionWaitsForARunningHeartbeat(t *testing.T) {
+func TestRoomTakeoverWaitsForRunningHeartbeat(t *testing.T) {
 	r, a := openRegistry(t, pgtest.Database(t)), newClusterMember(1)
 	seen := a
 	a.HeartbeatCount++
@@ -126,7 +126,7 @@ func TestAcquisitionWaitsForARunningHeartbeat(t *testing.T) {
 
 // A node's request to release a room times out, and the node then acquires the room again. If the old request reaches
 // the database later, it must have no effect.
-func TestLateReleaseIsIgnored(t *testing.T) {
+func TestDelayedRoomReleaseIsIgnored(t *testing.T) {
 	r, a := openRegistry(t, pgtest.Database(t)), newClusterMember(1)
 	acquire(t, r, cluster.Member{}, &a)
 	first := heartbeat(t, r, &a).Rooms[0]
@@ -214,11 +214,11 @@ func TestRoomHostNames(t *testing.T) {
 
 // One node is paused during a write, and a second node takes over its room. When the first node resumes, its write must
 // be rejected.
-func TestTakeoverFencesPausedWriter(t *testing.T) {
+func TestPausedNodeCannotWriteAfterRoomTakeover(t *testing.T) {
 	url := pgtest.Database(t)
 	openRegistry(t, url)
 	open := func() *postgres.DB {
-		db, err := postgres.Room{Schema: postgres.SchemaOf("xa_1"), Claim: pgtest.AcquireRoom(t, url, "xa_1")}.Open(t.Context(), url)
+		db, err := postgres.Room{Schema: postgres.RoomSchemaName("xa_1"), Claim: pgtest.AcquireRoom(t, url, "xa_1")}.Open(t.Context(), url)
 		if err != nil {
 			t.Fatal(err)
 		}

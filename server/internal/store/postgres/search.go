@@ -16,8 +16,8 @@ import (
 // keys.
 const maxIndexedRunes = 60
 
-// indexTokens returns the distinct, truncated words of a text for the search index.
-func indexTokens(folded string) []string {
+// searchIndexTokens returns the distinct, truncated words of a text for the search index.
+func searchIndexTokens(folded string) []string {
 	out := text.Tokens(folded)
 	for i, w := range out {
 		if r := []rune(w); len(r) > maxIndexedRunes {
@@ -37,18 +37,18 @@ func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, plain stri
 	exact, folded := text.SearchableForms(plain)
 	_, err := tx.Exec(ctx, `INSERT INTO page_text (document, number, exact, folded, words) SELECT id, $2, $3, $4, $5 FROM document WHERE hash = $1
 		ON CONFLICT (document, number) DO UPDATE SET exact = excluded.exact, folded = excluded.folded, words = excluded.words`,
-		hash, page, exact, folded, indexTokens(folded))
+		hash, page, exact, folded, searchIndexTokens(folded))
 	return err
 }
 
-// matchCondition returns the SQL condition that matches pages containing the search phrase. In the SQL, f is the alias
-// of the page table, $1 is the phrase, and $2 holds the phrase's index tokens.
-func matchCondition(q text.Query) (condition string, args []any) {
+// searchPhraseSQLCondition returns the SQL condition that matches pages containing the search phrase. In the SQL, f is
+// the alias of the page table, $1 is the phrase, and $2 holds the phrase's index tokens.
+func searchPhraseSQLCondition(q text.Query) (condition string, args []any) {
 	column := "folded"
 	if q.IsAccentSensitive() {
 		column = "exact"
 	}
-	return `f.words @> $2 AND strpos(' ' || f.` + column + ` || ' ', ' ' || $1 || ' ') > 0`, []any{q.Phrase(), indexTokens(text.Fold(q.Phrase()))}
+	return `f.words @> $2 AND strpos(' ' || f.` + column + ` || ' ', ' ' || $1 || ' ') > 0`, []any{q.Phrase(), searchIndexTokens(text.LowerWithoutAccents(q.Phrase()))}
 }
 
 // searchBatchSize is the number of matching pages read per query.
@@ -61,7 +61,7 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 		document int64
 		number   int
 	}
-	condition, args := matchCondition(q)
+	condition, args := searchPhraseSQLCondition(q)
 	err := d.db.view(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		rows, _ := tx.Query(ctx, `SELECT f.document, f.number
 			FROM unnest($3::text[]) WITH ORDINALITY wanted (hash, place) JOIN document d ON d.hash = wanted.hash JOIN page_text f ON f.document = d.id
@@ -79,7 +79,7 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 				FROM unnest($1::bigint[], $2::integer[]) WITH ORDINALITY wanted (document, number, place)
 				JOIN page p ON p.document = wanted.document AND p.number = wanted.number JOIN document d ON d.id = p.document
 				ORDER BY wanted.place`, documents, numbers)
-			more, err := sqlcommon.ForEachMatch(rows, found)
+			more, err := sqlcommon.ForEachMatchingPage(rows, found)
 			if err != nil || !more {
 				return err
 			}
@@ -94,7 +94,7 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 
 // SearchAll implements document.Store. It uses only the search index and does not load the stored pages.
 func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int, error) {
-	condition, args := matchCondition(q)
+	condition, args := searchPhraseSQLCondition(q)
 	type row struct {
 		hash  string
 		pages int

@@ -40,7 +40,7 @@ func (a SharedAccounts) Secret(ctx context.Context, person roster.PersonID) (str
 		return tx.QueryRow(ctx, `SELECT hash`+accessibleSecretSQL, person, a.room).Scan(&secret)
 	})
 	if errors.Is(err, pgx.ErrNoRows) {
-		return "", account.ErrNoSecret
+		return "", account.ErrNoPINOrPassword
 	}
 	if err != nil {
 		return "", fmt.Errorf("secret: %w", mapPgError(err))
@@ -52,7 +52,7 @@ func (a SharedAccounts) Secret(ctx context.Context, person roster.PersonID) (str
 func (a SharedAccounts) Account(ctx context.Context, person roster.PersonID) (out account.Account, err error) {
 	err = a.pool.QueryRow(ctx, `SELECT generation, state`+accessibleSecretSQL, person, a.room).Scan(&out.SecretGeneration, &out.State)
 	if errors.Is(err, pgx.ErrNoRows) {
-		return out, account.ErrNoSecret
+		return out, account.ErrNoPINOrPassword
 	}
 	if err != nil {
 		return out, fmt.Errorf("account: %w", mapPgError(err))
@@ -94,7 +94,7 @@ func (a SharedAccounts) belongsToOtherRoom(ctx context.Context, tx pgx.Tx, perso
 // ChangeSecret implements account.Store.
 func (a SharedAccounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keepToken account.TokenHash) ([]account.StoredSession, error) {
 	return a.updateSessions(ctx, "change the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
-		if err := swapSecret(ctx, tx, person, old, secret, 1); err != nil {
+		if err := replaceSecretIfUnchanged(ctx, tx, person, old, secret, 1); err != nil {
 			return nil, err
 		}
 		return endSessions(ctx, tx, person, keepToken)
@@ -103,7 +103,9 @@ func (a SharedAccounts) ChangeSecret(ctx context.Context, person roster.PersonID
 
 // RehashSecret implements account.Store.
 func (a SharedAccounts) RehashSecret(ctx context.Context, person roster.PersonID, old, secret string) error {
-	err := a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error { return swapSecret(ctx, tx, person, old, secret, 0) })
+	err := a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
+		return replaceSecretIfUnchanged(ctx, tx, person, old, secret, 0)
+	})
 	if err != nil {
 		return fmt.Errorf("renew the secret: %w", err)
 	}
@@ -128,7 +130,7 @@ func (a SharedAccounts) AddSession(ctx context.Context, r account.StoredSession,
 	return a.updateSessions(ctx, "add a session", r.Person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		_, err := tx.Exec(ctx, `DELETE FROM session WHERE id IN (SELECT id FROM session
 			WHERE expires <= $1 AND (wipe = '' OR expires <= $2) FOR UPDATE SKIP LOCKED)`,
-			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.PendingWipeRetention).UnixMilli())
+			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.RetentionOfSessionsAwaitingWipe).UnixMilli())
 		if err != nil {
 			return nil, err
 		}
@@ -150,7 +152,7 @@ func (a SharedAccounts) Session(ctx context.Context, token account.TokenHash) (a
 	var s codec.SessionRow
 	var usedHere bool
 	const find = `SELECT ` + codec.SessionColumns + `, $2 = ANY(rooms) FROM session WHERE token = $1`
-	err := a.pool.QueryRow(ctx, find, token[:], a.room).Scan(append(s.Fields(), &usedHere)...)
+	err := a.pool.QueryRow(ctx, find, token[:], a.room).Scan(append(s.ScanDestinations(), &usedHere)...)
 	if errors.Is(err, pgx.ErrNoRows) || err == nil && (!usedHere || s.Record().PendingWipe != "") {
 		err = a.withPersonLock(ctx, s.Record().Person, func(ctx context.Context, tx pgx.Tx) error {
 			s = codec.SessionRow{}
@@ -158,7 +160,7 @@ func (a SharedAccounts) Session(ctx context.Context, token account.TokenHash) (a
 			if err != nil {
 				return err
 			}
-			return tx.QueryRow(ctx, find+` AND $2 = ANY(rooms)`, token[:], a.room).Scan(append(s.Fields(), &usedHere)...)
+			return tx.QueryRow(ctx, find+` AND $2 = ANY(rooms)`, token[:], a.room).Scan(append(s.ScanDestinations(), &usedHere)...)
 		})
 	}
 	if errors.Is(err, pgx.ErrNoRows) {
@@ -183,7 +185,7 @@ func (a SharedAccounts) Sessions(ctx context.Context, person roster.PersonID) ([
 // EndSession implements account.Store. If the device must still erase its data (a pending wipe), the session is removed
 // only for this room. The session remains for the other rooms that the device used.
 func (a SharedAccounts) EndSession(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
-	return sqlcommon.SingleSession(a.updateSessions(ctx, "end a session", "", func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
+	return sqlcommon.FirstSessionOrError(a.updateSessions(ctx, "end a session", "", func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		ended, err := modifySessions(ctx, tx, `UPDATE session SET rooms = array_remove(rooms, $2) WHERE token = $1 AND (wipe = '' OR $2 = ANY(rooms))`, token[:], a.room)
 		if err == nil {
 			_, err = tx.Exec(ctx, `DELETE FROM session WHERE token = $1 AND (wipe = '' OR rooms = '{}')`, token[:])
@@ -194,8 +196,8 @@ func (a SharedAccounts) EndSession(ctx context.Context, token account.TokenHash)
 
 // WipeSession implements account.Store.
 func (a SharedAccounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.StoredSession, error) {
-	return sqlcommon.SingleSession(a.updateSessions(ctx, "revoke session", person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
-		return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND name = $3`, protocol.WipeAll, person, sanitizeText(id))
+	return sqlcommon.FirstSessionOrError(a.updateSessions(ctx, "revoke session", person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
+		return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND name = $3`, protocol.WipeModeDeleteEverything, person, sanitizeText(id))
 	}))
 }
 
@@ -221,16 +223,16 @@ func (a SharedAccounts) updateSessions(ctx context.Context, op string, person ro
 	return ended, nil
 }
 
-// swapSecret replaces a person's stored secret if it still equals the parameter old. It also adds increment to the
-// secret's generation counter.
-func swapSecret(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, secret string, increment int) error {
+// replaceSecretIfUnchanged replaces a person's stored secret if it still equals the parameter old. It also adds
+// increment to the secret's generation counter.
+func replaceSecretIfUnchanged(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, secret string, increment int) error {
 	return requireAffectedRow(tx.Exec(ctx, `UPDATE secret SET hash = $1, generation = generation + $4 WHERE person = $2 AND hash = $3`, secret, person, old, increment))
 }
 
-// requireAffectedRow returns account.ErrConflict if a conditional statement affected no row.
+// requireAffectedRow returns account.ErrConcurrentChange if a conditional statement affected no row.
 func requireAffectedRow(tag pgconn.CommandTag, err error) error {
 	if err == nil && tag.RowsAffected() == 0 {
-		err = account.ErrConflict
+		err = account.ErrConcurrentChange
 	}
 	return err
 }
@@ -238,7 +240,7 @@ func requireAffectedRow(tag pgconn.CommandTag, err error) error {
 // endSessions ends all sessions of a person except keepToken, and returns their previous state. The rows stay, flagged for
 // a wipe, so that the devices can be notified.
 func endSessions(ctx context.Context, tx pgx.Tx, person roster.PersonID, keepToken account.TokenHash) ([]account.StoredSession, error) {
-	return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND token <> $3 AND wipe = ''`, protocol.WipeSynced, person, keepToken[:])
+	return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND token <> $3 AND wipe = ''`, protocol.WipeModeKeepUnsentCommands, person, keepToken[:])
 }
 
 // modifySessions runs an UPDATE or DELETE on sessions and returns the sessions as they were before the change, oldest

@@ -43,5 +43,5 @@ func (q sharedMailQueue) SetContact(ctx context.Context, person roster.PersonID,
 func (q sharedMailQueue) Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error) {
 	rows, _ := q.directory.pool.Query(ctx, `SELECT person, mail, phone FROM contact c
 		WHERE EXISTS (SELECT FROM member WHERE person = c.person AND room = $1)`, q.directory.room)
-	return sqlcommon.CollectContacts(mappedRows{rows, mapPgError})
+	return sqlcommon.CollectContacts(errorMappingRows{rows, mapPgError})
 }

@@ -61,13 +61,13 @@ func (c *SharedDirectory) withPersonLock(ctx context.Context, person roster.Pers
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), sharedWriteTimeout)
 	defer cancel()
 	err = pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, replicationBarrierSQL+`, pg_advisory_xact_lock(1, hashtext($1))`, person); err != nil {
+		if _, err := tx.Exec(ctx, waitForReplicationSQL+`, pg_advisory_xact_lock(1, hashtext($1))`, person); err != nil {
 			return err
 		}
 		return f(ctx, tx)
 	})
 	if err != nil && !conn.Conn().IsClosed() {
-		if _, barrierErr := conn.Exec(ctx, replicationBarrierSQL); barrierErr != nil {
+		if _, barrierErr := conn.Exec(ctx, waitForReplicationSQL); barrierErr != nil {
 			err = barrierErr
 		}
 	}
@@ -133,7 +133,7 @@ func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (c
 	}
 	// Reserve the IDs of people who were removed before the room joined the cluster. Otherwise a new person could be
 	// given one of these IDs and see the removed person's data.
-	removed := slices.AppendSeq([]roster.PersonID{}, maps.Keys(state.Removed))
+	removed := slices.AppendSeq([]roster.PersonID{}, maps.Keys(state.RemovedPersonIDs))
 	_, err = c.pool.Exec(ctx, `INSERT INTO meant SELECT $1, unnest($2::text[]), 0 ON CONFLICT DO NOTHING`, c.room, removed)
 	if err != nil {
 		return nil, fmt.Errorf("record the ids of removed people: %w", mapPgError(err))
@@ -152,7 +152,7 @@ func (c *SharedDirectory) importPerson(ctx context.Context, p roster.Person) (cl
 	if err != nil {
 		return false, err
 	}
-	schema := SchemaOf(c.room)
+	schema := RoomSchemaName(c.room)
 	err = c.withPersonLock(ctx, p.ID, func(ctx context.Context, tx pgx.Tx) (err error) {
 		if claimed, err = c.claimPersonIDLocked(ctx, tx, p.ID); err != nil {
 			return err
@@ -174,12 +174,12 @@ func (c *SharedDirectory) importPerson(ctx context.Context, p roster.Person) (cl
 // directoryEntry returns a person's directory entry as JSON, and the normalized words for searching it.
 func directoryEntry(p roster.Person) (entryJSON, searchWords string, err error) {
 	body, err := json.Marshal(p)
-	return string(body), " " + strings.Join(text.Tokens(text.Fold(p.Name+" "+p.Position+" "+p.Unit)), " "), err
+	return string(body), " " + strings.Join(text.Tokens(text.LowerWithoutAccents(p.Name+" "+p.Position+" "+p.Unit)), " "), err
 }
 
 // queueDirectoryUpdate queues the SQL that applies a roster event to the shared directory. The SQL runs in the
 // transaction that stores the event.
-func (c *txn) queueDirectoryUpdate(batch *pgx.Batch, e engine.Entry) error {
+func (c *txn) queueDirectoryUpdate(batch *pgx.Batch, e engine.LogEntry) error {
 	shared := c.writer.db.room.SharedDirectory
 	if shared == nil || e.Stream != protocol.RoomStream {
 		return nil

@@ -55,7 +55,7 @@ func (tc *testCluster) open() {
 // openRoom opens one of the rooms.
 func (tc *testCluster) openRoom(name string) *postgres.DB {
 	tc.t.Helper()
-	db, err := postgres.Room{Schema: postgres.SchemaOf(name), SharedDirectory: tc.registry.SharedDirectory(name)}.Open(tc.t.Context(), tc.url)
+	db, err := postgres.Room{Schema: postgres.RoomSchemaName(name), SharedDirectory: tc.registry.SharedDirectory(name)}.Open(tc.t.Context(), tc.url)
 	if err != nil {
 		tc.t.Fatal(err)
 	}
@@ -70,7 +70,7 @@ func (tc *testCluster) appendRosterEvent(db *postgres.DB, room string, e roster.
 	if err != nil {
 		tc.t.Fatal(err)
 	}
-	err = db.Log().Append(tc.t.Context(), engine.Batch{Owner: protocol.RoomStream, Entries: []engine.Entry{
+	err = db.Log().Append(tc.t.Context(), engine.LogWriteBatch{Owner: protocol.RoomStream, Entries: []engine.LogEntry{
 		{Stream: protocol.RoomStream, Seq: tc.lastSeqByRoom[room] + 1, At: time.UnixMilli(1), Body: body},
 	}})
 	if err == nil {
@@ -171,7 +171,7 @@ func TestOneSignInForAllRooms(t *testing.T) {
 	if _, err := a.Accounts().SetSecret(t.Context(), personLam.ID, "$pin"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.Accounts().Secret(t.Context(), personLam.ID); !errors.Is(err, account.ErrNoSecret) {
+	if _, err := b.Accounts().Secret(t.Context(), personLam.ID); !errors.Is(err, account.ErrNoPINOrPassword) {
 		t.Errorf("Secret in a room where the person is not a member: %v", err)
 	}
 	if p, ok, err := b.AdmitGuest(t.Context(), personLam.ID); p != personLam || !ok || err != nil {
@@ -197,7 +197,7 @@ func TestOneSignInForAllRooms(t *testing.T) {
 		t.Errorf("EndedSessions = %v, %v", ended, err)
 	}
 	for _, directory := range []*postgres.SharedDirectory{a, b} { // the device confirms the wipe in each room
-		if got, err := directory.Accounts().EndSession(t.Context(), r.TokenHash); err != nil || got.PendingWipe != protocol.WipeSynced {
+		if got, err := directory.Accounts().EndSession(t.Context(), r.TokenHash); err != nil || got.PendingWipe != protocol.WipeModeKeepUnsentCommands {
 			t.Errorf("%+v, %v", got, err)
 		}
 		if _, err := directory.Accounts().Session(t.Context(), r.TokenHash); !errors.Is(err, account.ErrNoSession) {
@@ -264,7 +264,7 @@ func TestImportedRoomAddsPeopleToDirectory(t *testing.T) {
 		t.Errorf("%q, %v", got, err)
 	}
 	for _, directory := range []*postgres.SharedDirectory{a, b} {
-		if got, err := directory.Accounts().Secret(t.Context(), personLam.ID); !errors.Is(err, account.ErrNoSecret) {
+		if got, err := directory.Accounts().Secret(t.Context(), personLam.ID); !errors.Is(err, account.ErrNoPINOrPassword) {
 			t.Errorf("%q, %v", got, err)
 		}
 	}
@@ -304,7 +304,7 @@ func TestPeopleAreFoundInAllRooms(t *testing.T) {
 	}
 }
 
-func TestRemovedIDsStayRetiredInACluster(t *testing.T) {
+func TestRemovedPersonIDsAreNotReusedInCluster(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
 	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
 	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
@@ -318,7 +318,7 @@ func TestRemovedIDsStayRetiredInACluster(t *testing.T) {
 		t.Errorf("another room gets the id of a removed person: %v, %v", ours, err)
 	}
 	// The first room removed the person with ID "old" before it joined the cluster, and still has that person's notes.
-	if _, err := a.SyncRoster(t.Context(), roster.State{Removed: map[roster.PersonID]bool{"old": true}}); err != nil {
+	if _, err := a.SyncRoster(t.Context(), roster.State{RemovedPersonIDs: map[roster.PersonID]bool{"old": true}}); err != nil {
 		t.Fatal(err)
 	}
 	if _, ok, err := a.AdmitGuest(t.Context(), namesake.ID); ok || err != nil {

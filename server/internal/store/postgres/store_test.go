@@ -21,42 +21,42 @@ import (
 
 func TestAccounts(t *testing.T) {
 	storetest.RunAccountStoreTests(t, func(t *testing.T) func() account.Store {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() account.Store { return open().Accounts() }
 	})
 }
 
 func TestAuditLog(t *testing.T) {
 	storetest.RunAuditStoreTests(t, func(t *testing.T) func() audit.Store {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() audit.Store { return open().AuditLog() }
 	})
 }
 
 func TestNotes(t *testing.T) {
 	storetest.RunNotesStoreTests(t, func(t *testing.T) func() privatenotes.Store {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() privatenotes.Store { return open().Notes() }
 	})
 }
 
 func TestMailQueue(t *testing.T) {
 	storetest.RunMailQueueStoreTests(t, func(t *testing.T) func() mailqueue.Store {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() mailqueue.Store { return open().MailQueue() }
 	})
 }
 
 func TestKVStore(t *testing.T) {
 	storetest.RunKVStoreTests(t, func(t *testing.T) func() kvstore.Store {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() kvstore.Store { return open().KVStore() }
 	})
 }
 
 func TestDocuments(t *testing.T) {
 	storetest.RunDocumentStoreTests(t, func(t *testing.T) func() document.Store {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() document.Store { return open().Documents() }
 	})
 }
@@ -81,7 +81,7 @@ func TestAuditLogChain(t *testing.T) {
 	if got := found.AuditLog; err != nil || got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.EntryCountByFoundHead[head] != 5 {
 		t.Errorf("%+v, %v", got, err)
 	}
-	server.ExecAt(t, address, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
+	server.ExecInDatabaseAtURL(t, address, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
 	found, err = postgres.VerifyChains(t.Context(), address, "", nil)
 	if got := found.AuditLog.FirstBreak; err != nil || got == nil || got.Index != 3 {
 		t.Errorf("%+v, %v", got, err)

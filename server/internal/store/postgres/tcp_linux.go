@@ -8,9 +8,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// setUserTimeout makes a TCP connection fail once sent data has been unacknowledged for unresponsivePeerTimeout (RFC
-// 5482). The kernel's default is about 15 minutes.
-func setUserTimeout(network, _ string, c syscall.RawConn) error {
+// setTCPUserTimeout makes a TCP connection fail once sent data has been unacknowledged for unresponsivePeerTimeout
+// (RFC 5482). The kernel's default is about 15 minutes.
+func setTCPUserTimeout(network, _ string, c syscall.RawConn) error {
 	if !strings.HasPrefix(network, "tcp") {
 		return nil
 	}

@@ -32,7 +32,7 @@ func dropAllPackets(t *testing.T, conn net.Conn) {
 
 // A connection must fail when the host stops responding, both while the client waits for an answer and while sent data
 // is unacknowledged. With default TCP settings, the failure would take minutes.
-func TestSilentHostBreaksConnection(t *testing.T) {
+func TestConnectionFailsWhenHostStopsResponding(t *testing.T) {
 	for name, sent := range map[string]string{"waiting": "", "sending": "commit"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

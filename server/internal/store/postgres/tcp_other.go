@@ -4,5 +4,5 @@ package postgres
 
 import "syscall"
 
-// setUserTimeout does nothing: TCP_USER_TIMEOUT is specific to Linux.
-func setUserTimeout(string, string, syscall.RawConn) error { return nil }
+// setTCPUserTimeout does nothing: TCP_USER_TIMEOUT is specific to Linux.
+func setTCPUserTimeout(string, string, syscall.RawConn) error { return nil }

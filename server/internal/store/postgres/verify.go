@@ -19,7 +19,7 @@ import (
 // database. In a cluster, room is the name given to AddRoom. knownHeads lists hashes that were once the last hash of a
 // chain; the report says which were found. Each inspect function is then called with a view of the database snapshot
 // that was verified.
-func VerifyChains(ctx context.Context, url, room string, knownHeads []string, inspect ...func(codec.View) error) (out codec.ChainReports, err error) {
+func VerifyChains(ctx context.Context, url, room string, knownHeads []string, inspect ...func(codec.View) error) (out codec.HashChainReports, err error) {
 	conn, err := connectToRoom(ctx, url, room)
 	if err != nil {
 		return out, err
@@ -34,7 +34,7 @@ func VerifyChains(ctx context.Context, url, room string, knownHeads []string, in
 			return fmt.Errorf("read audit log: %w", err)
 		}
 		for _, f := range inspect {
-			if err := f(newVerificationView(ctx, tx, room, out)); err != nil {
+			if err := f(newSnapshotForVerification(ctx, tx, room, out)); err != nil {
 				return err
 			}
 		}
@@ -104,7 +104,7 @@ func setSearchPathToRoom(ctx context.Context, conn *pgx.Conn, room string) error
 	var isCluster bool
 	err := conn.QueryRow(ctx, `SELECT to_regclass($1) IS NOT NULL`, registrySchema+".room").Scan(&isCluster)
 	if err == nil && room != "" {
-		_, err = conn.Exec(ctx, `SET search_path = `+pgx.Identifier{SchemaOf(room)}.Sanitize())
+		_, err = conn.Exec(ctx, `SET search_path = `+pgx.Identifier{RoomSchemaName(room)}.Sanitize())
 	} else if isCluster {
 		err = errors.New("this database has several rooms; choose one with --room and the name given to add-room")
 	}
@@ -118,9 +118,9 @@ func setSearchPathToRoom(ctx context.Context, conn *pgx.Conn, room string) error
 	return err
 }
 
-func verifyEvents(ctx context.Context, tx pgx.Tx, knownHeads []string) (codec.ChainReport, error) {
-	v := codec.NewVerifier(knownHeads)
+func verifyEvents(ctx context.Context, tx pgx.Tx, knownHeads []string) (codec.HashChainReport, error) {
+	v := codec.NewHashChainVerifier(knownHeads)
 	rows, _ := tx.Query(ctx, `SELECT e.id, coalesce(o.name, ''), coalesce(s.name, ''), e.seq, e.command, e.at, e.by, e."for", e.body, e.hash
 		FROM entry e LEFT JOIN stream s ON s.id = e.stream LEFT JOIN owner o ON o.id = s.owner ORDER BY e.id`)
-	return v.Finish(sqlcommon.ForEach(rows, (*codec.EventRow).Fields, v.AddEvent))
+	return v.Finish(sqlcommon.ForEach(rows, (*codec.EventRow).ScanDestinations, v.AddEvent))
 }

@@ -13,18 +13,18 @@ import (
 	"phonghop/server/internal/vote/ballotbox"
 )
 
-// newVerificationView returns a codec.View that reads a room's data inside tx. name is the room's name in a cluster,
-// and "" otherwise.
-func newVerificationView(ctx context.Context, tx pgx.Tx, name string, chains codec.ChainReports) codec.View {
+// newSnapshotForVerification returns a codec.View that reads a room's data inside tx. name is the room's name in a
+// cluster, and "" otherwise.
+func newSnapshotForVerification(ctx context.Context, tx pgx.Tx, name string, chains codec.HashChainReports) codec.View {
 	return codec.View{
-		Chains: chains, Query: sqlcommon.QueryFunc(querier{ctx, tx}.Query),
+		Chains: chains, Query: sqlcommon.ToCodecQuery(querier{ctx, tx}.Query),
 		LoadSnapshots: func(owner string, reducer int) ([]engine.Snapshot, error) {
 			rows, _ := tx.Query(ctx, loadSnapshotsSQL, owner, reducer)
 			return sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 		},
 		Tasks: func() ([]engine.TaskRow, error) { return queryTasks(ctx, tx, engine.TaskFilter{}) },
 		ListCorruptIndexes: func() ([]string, error) {
-			bad, err := findWrongFileColumns(ctx, tx)
+			bad, err := findEntriesWithWrongFileHash(ctx, tx)
 			if err != nil || name == "" {
 				return bad, err
 			}
@@ -35,9 +35,9 @@ func newVerificationView(ctx context.Context, tx pgx.Tx, name string, chains cod
 	}
 }
 
-// findWrongFileColumns describes the log entries whose file column does not match their event. That column determines
-// who may reuse a document.
-func findWrongFileColumns(ctx context.Context, tx pgx.Tx) (bad []string, err error) {
+// findEntriesWithWrongFileHash describes the log entries whose file column does not match their event. That column
+// determines who may reuse a document.
+func findEntriesWithWrongFileHash(ctx context.Context, tx pgx.Tx) (bad []string, err error) {
 	var id int64
 	var body []byte
 	var file *string
@@ -55,7 +55,7 @@ func findWrongFileColumns(ctx context.Context, tx pgx.Tx) (bad []string, err err
 // describes the differences. It does not report missing rows, because the rows are written only when a node opens the
 // room.
 func findWrongMeetingIndexRows(ctx context.Context, tx pgx.Tx, name string) (bad []string, err error) {
-	var s engine.Summary
+	var s engine.StoredMeetingSummary
 	var people []string
 	var same bool
 	rows, _ := tx.Query(ctx, `SELECT l.meeting, l.body, l.people, coalesce(s.body = l.body AND s.changed = l.changed, false)

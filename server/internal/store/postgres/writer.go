@@ -40,13 +40,13 @@ type writer struct {
 	stopErr             error     // why the writer has stopped for good
 	instanceFingerprint string    // see instanceFingerprint
 
-	tail          logTail
+	lastEntry     lastLogEntry
 	ownerIDByName map[string]int64
 	headByStream  map[streamKey]*streamHead
 }
 
-// logTail is the last entry of the log.
-type logTail struct {
+// lastLogEntry is the last entry of the log.
+type lastLogEntry struct {
 	id     int64
 	hash   codec.ChainHash
 	hasher codec.ChainHasher
@@ -72,7 +72,7 @@ type txn struct {
 
 // newWriter takes the room's lock, which makes this server the room's only writer, and migrates the room's tables.
 func newWriter(ctx context.Context, db *DB, config *pgx.ConnConfig) (*writer, error) {
-	defer warnIfSlow().Stop()
+	defer startSlowCommitWarningTimer().Stop()
 	w := &writer{db: db, config: config}
 	w.clearCache()
 	if err := w.connect(ctx); err != nil {
@@ -102,11 +102,11 @@ func (w *writer) takeRoomOwnership(ctx context.Context) error {
 
 func (w *writer) readLastLogEntry(ctx context.Context) error {
 	var hash []byte
-	err := w.conn.QueryRow(ctx, `SELECT id, hash FROM entry ORDER BY id DESC LIMIT 1`).Scan(&w.tail.id, &hash)
+	err := w.conn.QueryRow(ctx, `SELECT id, hash FROM entry ORDER BY id DESC LIMIT 1`).Scan(&w.lastEntry.id, &hash)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return nil
 	}
-	copy(w.tail.hash[:], hash)
+	copy(w.lastEntry.hash[:], hash)
 	return err
 }
 
@@ -150,11 +150,11 @@ func (w *writer) write(jobs []*writeJob) {
 	if len(w.headByStream) > maxCachedStreams {
 		w.clearCache()
 	}
-	before := w.tail
+	before := w.lastEntry
 	errs := make([]error, len(jobs))
 	err := w.runJobsInTransaction(jobs, errs)
 	if err != nil {
-		w.tail = before
+		w.lastEntry = before
 		w.clearCache()
 	}
 	for i, j := range jobs {
@@ -190,12 +190,12 @@ func (w *writer) runJobsInTransaction(jobs []*writeJob, errs []error) error {
 }
 
 func (w *writer) commit(tx pgx.Tx) error {
-	defer warnIfSlow().Stop()
+	defer startSlowCommitWarningTimer().Stop()
 	ctx, cancel := w.commitContext()
 	defer cancel()
 	err := tx.Commit(ctx)
 	if err != nil && w.conn.IsClosed() {
-		return w.resolveCommit(err)
+		return w.determineCommitOutcome(err)
 	}
 	if err == nil {
 		w.lastWriteNumber++
@@ -217,7 +217,7 @@ func (w *writer) commitContext() (context.Context, context.CancelFunc) {
 	return ctx, func() { stop(); cancel() }
 }
 
-func warnIfSlow() *time.Timer {
+func startSlowCommitWarningTimer() *time.Timer {
 	return time.AfterFunc(commitTimeout, func() {
 		slog.Warn("a database commit is still waiting; check that the synchronous standby is connected")
 	})
@@ -255,7 +255,7 @@ func (w *writer) tryBeginTx() (pgx.Tx, error) {
 			return nil, err
 		}
 		if writes != w.lastWriteNumber {
-			return nil, w.stopOnDivergence(writes)
+			return nil, w.stopOnWriteCountMismatch(writes)
 		}
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), unresponsivePeerTimeout)
@@ -270,10 +270,10 @@ func (w *writer) tryBeginTx() (pgx.Tx, error) {
 // runJob runs one write job. If the transaction also contains other jobs, runJob uses a savepoint, so that a failure
 // rolls back only this job.
 func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *writeJob, useSavepoint bool) (err error) {
-	before := w.tail
+	before := w.lastEntry
 	defer func() {
 		if err != nil {
-			w.tail = before
+			w.lastEntry = before
 			w.clearCache()
 		}
 	}()
@@ -293,9 +293,9 @@ func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *writeJob, useSavepoin
 	return savepoint.Commit(ctx)
 }
 
-// resolveCommit determines the outcome of a commit that got no confirmation. It retries until the outcome is certain
-// or the server shuts down.
-func (w *writer) resolveCommit(cause error) error {
+// determineCommitOutcome determines the outcome of a commit that got no confirmation. It retries until the outcome is
+// certain or the server shuts down.
+func (w *writer) determineCommitOutcome(cause error) error {
 	slog.Warn("a database commit was not confirmed; its outcome is checked when the database accepts writes again", "err", cause)
 	for {
 		writes, err := w.lastReplicatedWriteNumber()
@@ -310,7 +310,7 @@ func (w *writer) resolveCommit(cause error) error {
 			w.db.reader.recordReplicatedWrite(writes, true)
 			return fmt.Errorf("%w: %w", ErrUnavailable, cause)
 		case err == nil:
-			return w.stopOnDivergence(writes)
+			return w.stopOnWriteCountMismatch(writes)
 		case !w.db.sleepBeforeRetry():
 			return w.stop(fmt.Errorf("%w: %w", ErrOutcomeUnknown, err))
 		}
@@ -327,11 +327,11 @@ func (w *writer) lastReplicatedWriteNumber() (int64, error) {
 	}
 	ctx, cancel := w.commitContext()
 	defer cancel()
-	_, err = w.conn.Exec(ctx, replicationBarrierSQL)
+	_, err = w.conn.Exec(ctx, waitForReplicationSQL)
 	return writes, err
 }
 
-func (w *writer) stopOnDivergence(writes int64) error {
+func (w *writer) stopOnWriteCountMismatch(writes int64) error {
 	return w.stop(fmt.Errorf("%w: it has %d writes instead of %d", ErrOwnershipLost, writes, w.lastWriteNumber))
 }
 

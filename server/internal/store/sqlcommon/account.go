@@ -23,7 +23,7 @@ func (a *Accounts) Secret(ctx context.Context, person roster.PersonID) (string, 
 		return "", wrapError("read secret", err)
 	}
 	if !found {
-		return "", account.ErrNoSecret
+		return "", account.ErrNoPINOrPassword
 	}
 	return secret, nil
 }
@@ -32,7 +32,7 @@ func (a *Accounts) Secret(ctx context.Context, person roster.PersonID) (string, 
 func (a *Accounts) Account(ctx context.Context, person roster.PersonID) (out account.Account, err error) {
 	found, err := scanOptional(a.db.Query(ctx, `SELECT generation, state FROM secret WHERE person = $1`, person), &out.SecretGeneration, &out.State)
 	if err == nil && !found {
-		return out, account.ErrNoSecret
+		return out, account.ErrNoPINOrPassword
 	}
 	return out, wrapError("read account", err)
 }
@@ -40,7 +40,7 @@ func (a *Accounts) Account(ctx context.Context, person roster.PersonID) (out acc
 // SwapState implements account.Store.
 func (a *Accounts) SwapState(ctx context.Context, person roster.PersonID, oldState, state string) error {
 	return wrapError("save account state", a.db.Update(ctx, func(tx Tx) error {
-		return execOrFail(tx, account.ErrConflict, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, oldState)
+		return execRequiringChangedRow(tx, account.ErrConcurrentChange, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, oldState)
 	}))
 }
 
@@ -59,7 +59,7 @@ func (a *Accounts) SetSecret(ctx context.Context, person roster.PersonID, secret
 // ChangeSecret implements account.Store.
 func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string, keepToken account.TokenHash) ([]account.StoredSession, error) {
 	return a.updateSessions(ctx, "change secret", func(tx Tx) ([]account.StoredSession, error) {
-		err := execOrFail(tx, account.ErrConflict, `UPDATE secret SET hash = $1, generation = generation + 1 WHERE person = $2 AND hash = $3`, secret, person, oldSecret)
+		err := execRequiringChangedRow(tx, account.ErrConcurrentChange, `UPDATE secret SET hash = $1, generation = generation + 1 WHERE person = $2 AND hash = $3`, secret, person, oldSecret)
 		if err != nil {
 			return nil, err
 		}
@@ -70,7 +70,7 @@ func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, old
 // RehashSecret implements account.Store.
 func (a *Accounts) RehashSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string) error {
 	return wrapError("rehash secret", a.db.Update(ctx, func(tx Tx) error {
-		return execOrFail(tx, account.ErrConflict, `UPDATE secret SET hash = $1 WHERE person = $2 AND hash = $3`, secret, person, oldSecret)
+		return execRequiringChangedRow(tx, account.ErrConcurrentChange, `UPDATE secret SET hash = $1 WHERE person = $2 AND hash = $3`, secret, person, oldSecret)
 	}))
 }
 
@@ -88,11 +88,11 @@ func (a *Accounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]
 func (a *Accounts) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int) ([]account.StoredSession, error) {
 	return a.updateSessions(ctx, "add session", func(tx Tx) ([]account.StoredSession, error) {
 		_, err := tx.Exec(`DELETE FROM session WHERE expires <= $1 AND (wipe = '' OR expires <= $2)`,
-			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.PendingWipeRetention).UnixMilli())
+			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.RetentionOfSessionsAwaitingWipe).UnixMilli())
 		if err != nil {
 			return nil, err
 		}
-		err = execOrFail(tx, account.ErrConflict, `INSERT INTO session (`+codec.SessionColumns+`)
+		err = execRequiringChangedRow(tx, account.ErrConcurrentChange, `INSERT INTO session (`+codec.SessionColumns+`)
 			SELECT $1, $2, person, $3, $4, $5, $6, $7, '' FROM secret WHERE person = $8 AND hash = $9`,
 			r.TokenHash[:], r.ID, r.Device.ID, r.Device.Name, r.Device.Shared, r.StartedAt.UnixMilli(), r.ExpiresAt.UnixMilli(), r.Person, secret)
 		if err != nil {
@@ -106,7 +106,7 @@ func (a *Accounts) AddSession(ctx context.Context, r account.StoredSession, secr
 // Session implements account.Store.
 func (a *Accounts) Session(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
 	sessions, err := CollectSessions(a.db.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE token = $1`, token[:]))
-	return SingleSession(sessions, wrapError("read session", err))
+	return FirstSessionOrError(sessions, wrapError("read session", err))
 }
 
 // Sessions implements account.Store.
@@ -117,15 +117,15 @@ func (a *Accounts) Sessions(ctx context.Context, person roster.PersonID) ([]acco
 
 // EndSession implements account.Store.
 func (a *Accounts) EndSession(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
-	return SingleSession(a.updateSessions(ctx, "end session", func(tx Tx) ([]account.StoredSession, error) {
+	return FirstSessionOrError(a.updateSessions(ctx, "end session", func(tx Tx) ([]account.StoredSession, error) {
 		return modifySessions(tx, `DELETE FROM session`, `token = $1`, token[:])
 	}))
 }
 
 // WipeSession implements account.Store.
 func (a *Accounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.StoredSession, error) {
-	return SingleSession(a.updateSessions(ctx, "revoke session", func(tx Tx) ([]account.StoredSession, error) {
-		return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeAll+`'`, `person = $1 AND name = $2`, person, a.db.SanitizeText(id))
+	return FirstSessionOrError(a.updateSessions(ctx, "revoke session", func(tx Tx) ([]account.StoredSession, error) {
+		return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeModeDeleteEverything+`'`, `person = $1 AND name = $2`, person, a.db.SanitizeText(id))
 	}))
 }
 
@@ -144,7 +144,7 @@ func (a *Accounts) updateSessions(ctx context.Context, operation string, f func(
 // endSessions ends all sessions of a person except keepToken, and returns their previous state. The rows are kept with
 // a wipe flag, so that the devices can be told to erase their data.
 func endSessions(tx Tx, person roster.PersonID, keepToken account.TokenHash) ([]account.StoredSession, error) {
-	return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeSynced+`'`, `person = $1 AND token <> $2 AND wipe = ''`, person, keepToken[:])
+	return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeModeKeepUnsentCommands+`'`, `person = $1 AND token <> $2 AND wipe = ''`, person, keepToken[:])
 }
 
 // modifySessions runs an UPDATE or DELETE on the sessions that match condition, and returns their previous state,
@@ -159,16 +159,16 @@ func modifySessions(tx Tx, change, condition string, args ...any) ([]account.Sto
 
 // CollectSessions reads rows of codec.SessionColumns and closes them.
 func CollectSessions(rows Rows) (sessions []account.StoredSession, err error) {
-	found, err := Collect(rows, (*codec.SessionRow).Fields)
+	found, err := Collect(rows, (*codec.SessionRow).ScanDestinations)
 	for i := range found {
 		sessions = append(sessions, found[i].Record())
 	}
 	return sessions, err
 }
 
-// SingleSession returns the first element of sessions, or account.ErrNoSession if the slice is empty. If err is not
-// nil, it returns err.
-func SingleSession(sessions []account.StoredSession, err error) (account.StoredSession, error) {
+// FirstSessionOrError returns the first element of sessions, or account.ErrNoSession if the slice is empty. If err is
+// not nil, it returns err.
+func FirstSessionOrError(sessions []account.StoredSession, err error) (account.StoredSession, error) {
 	if err != nil {
 		return account.StoredSession{}, err
 	}

@@ -63,7 +63,7 @@ func scanLastAuditRow(rows Rows) (id int64, hash codec.ChainHash, err error) {
 // pruneAuditRows deletes rows from the start of the audit log that are older than a cutoff time. The parameter before
 // is that time in Unix milliseconds.
 func pruneAuditRows(tx Tx, before int64) error {
-	oldest, err := Collect(tx.Query(`SELECT `+auditColumns+` FROM sign_in ORDER BY id LIMIT $1`, pruneBatchSize), (*codec.AuditRow).Fields)
+	oldest, err := Collect(tx.Query(`SELECT `+auditColumns+` FROM sign_in ORDER BY id LIMIT $1`, pruneBatchSize), (*codec.AuditRow).ScanDestinations)
 	expired := 0
 	for expired < len(oldest) && oldest[expired].At < before {
 		expired++
@@ -74,7 +74,7 @@ func pruneAuditRows(tx Tx, before int64) error {
 	last := oldest[expired-1]
 	return tx.ExecBatch([]Statement{
 		statement(`DELETE FROM sign_in WHERE id <= $1`, last.ID),
-		statement(putSettingSQL, settingAuditChainStart, hex.EncodeToString(last.Hash)),
+		statement(putSettingSQL, settingLastPrunedAuditHash, hex.EncodeToString(last.Hash)),
 	})
 }
 
@@ -102,7 +102,7 @@ func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.SignInRe
 	}
 	rows := l.db.Query(ctx, `SELECT `+auditColumns+` FROM sign_in WHERE `+strings.Join(conditions, " AND ")+` ORDER BY id DESC LIMIT $1`, args...)
 	var out []protocol.SignInRecord
-	err := ForEach(rows, (*codec.AuditRow).Fields, func(row codec.AuditRow) error {
+	err := ForEach(rows, (*codec.AuditRow).ScanDestinations, func(row codec.AuditRow) error {
 		record, err := row.Record()
 		out = append(out, record)
 		return err
@@ -124,16 +124,16 @@ func (l *AuditLog) Head(ctx context.Context) (string, error) {
 
 // VerifyAuditLog verifies the hash chain of the audit log. knownHeads lists hashes that were once the last hash of the
 // chain. The report says which of these hashes the chain still contains.
-func VerifyAuditLog(tx Querier, knownHeads []string) (codec.ChainReport, error) {
+func VerifyAuditLog(tx Querier, knownHeads []string) (codec.HashChainReport, error) {
 	var startHex string
-	if _, err := scanOptional(tx.Query(getSettingSQL, settingAuditChainStart), &startHex); err != nil {
-		return codec.ChainReport{}, err
+	if _, err := scanOptional(tx.Query(getSettingSQL, settingLastPrunedAuditHash), &startHex); err != nil {
+		return codec.HashChainReport{}, err
 	}
 	start, err := hex.DecodeString(startHex)
 	if err != nil {
-		return codec.ChainReport{}, err
+		return codec.HashChainReport{}, err
 	}
-	v := codec.NewVerifier(knownHeads)
-	v.StartAfter(start)
-	return v.Finish(ForEach(tx.Query(`SELECT `+auditColumns+` FROM sign_in ORDER BY id`), (*codec.AuditRow).Fields, v.AddAuditRow))
+	v := codec.NewHashChainVerifier(knownHeads)
+	v.StartAfterPrunedEntry(start)
+	return v.Finish(ForEach(tx.Query(`SELECT `+auditColumns+` FROM sign_in ORDER BY id`), (*codec.AuditRow).ScanDestinations, v.AddAuditRow))
 }

@@ -19,7 +19,7 @@ func NewDocuments(db Backend) Documents { return Documents{db} }
 func (d Documents) PutDocument(ctx context.Context, r document.Record) error {
 	info, err := json.Marshal(r.Info)
 	if err == nil {
-		err = updateRecords(ctx, d.db, codec.DocumentRecord(r.Hash), nil, statement(`
+		err = updateRecords(ctx, d.db, codec.SelectDocumentMetadata(r.Hash), nil, statement(`
 			INSERT INTO document (hash, bytes, pages, info) VALUES ($1, $2, $3, $4)
 			ON CONFLICT (hash) DO UPDATE SET bytes = excluded.bytes, pages = excluded.pages, info = excluded.info`,
 			r.Hash, r.SizeBytes, r.Info.PageCount(), info))
@@ -31,7 +31,7 @@ func (d Documents) PutDocument(ctx context.Context, r document.Record) error {
 func (d Documents) Document(ctx context.Context, hash string) (document.Record, error) {
 	r := document.Record{Hash: hash}
 	var info []byte
-	err := scanOrFail(d.db.Query(ctx, `SELECT bytes, info FROM document WHERE hash = $1`, hash), document.ErrNotFound, &r.SizeBytes, &info)
+	err := scanRequiredRow(d.db.Query(ctx, `SELECT bytes, info FROM document WHERE hash = $1`, hash), document.ErrNotFound, &r.SizeBytes, &info)
 	if err == nil {
 		err = json.Unmarshal(info, &r.Info)
 	}
@@ -44,24 +44,24 @@ func (d Documents) Document(ctx context.Context, hash string) (document.Record, 
 // PutUploader implements document.Store.
 func (d Documents) PutUploader(ctx context.Context, hash, person string) error {
 	return wrapError("record uploader of "+hash, d.db.Update(ctx, func(tx Tx) error {
-		return execOrFail(tx, document.ErrNotFound, `INSERT INTO upload (document, person) SELECT id, $1 FROM document WHERE hash = $2
+		return execRequiringChangedRow(tx, document.ErrNotFound, `INSERT INTO upload (document, person) SELECT id, $1 FROM document WHERE hash = $2
 			ON CONFLICT (document, person) DO UPDATE SET person = excluded.person`, person, hash)
 	}))
 }
 
 // PutOriginal implements document.Store.
-func (d Documents) PutOriginal(ctx context.Context, hash string, o document.Original) error {
-	return wrapError("record original file of "+hash, updateRecords(ctx, d.db, codec.DocumentRecord(hash), document.ErrNotFound, statement(`
+func (d Documents) PutOriginal(ctx context.Context, hash string, o document.OriginalFile) error {
+	return wrapError("record original file of "+hash, updateRecords(ctx, d.db, codec.SelectDocumentMetadata(hash), document.ErrNotFound, statement(`
 		INSERT INTO original (document, hash, name, bytes) SELECT id, $1, $2, $3 FROM document WHERE hash = $4
 		ON CONFLICT (document) DO UPDATE SET hash = excluded.hash, name = excluded.name, bytes = excluded.bytes`,
 		o.Hash, d.db.SanitizeText(o.Name), o.SizeBytes, hash)))
 }
 
 // Original implements document.Store.
-func (d Documents) Original(ctx context.Context, hash string) (o document.Original, err error) {
+func (d Documents) Original(ctx context.Context, hash string) (o document.OriginalFile, err error) {
 	rows := d.db.Query(ctx, `SELECT o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE d.hash = $1`, hash)
-	if err := scanOrFail(rows, document.ErrNotFound, &o.Hash, &o.Name, &o.SizeBytes); err != nil {
-		return document.Original{}, wrapError("look up original file of "+hash, err)
+	if err := scanRequiredRow(rows, document.ErrNotFound, &o.Hash, &o.Name, &o.SizeBytes); err != nil {
+		return document.OriginalFile{}, wrapError("look up original file of "+hash, err)
 	}
 	return o, nil
 }
@@ -69,7 +69,7 @@ func (d Documents) Original(ctx context.Context, hash string) (o document.Origin
 // ConvertedFrom implements document.Store.
 func (d Documents) ConvertedFrom(ctx context.Context, original string) (hash string, err error) {
 	rows := d.db.Query(ctx, `SELECT d.hash FROM original o JOIN document d ON d.id = o.document WHERE o.hash = $1 ORDER BY d.id DESC LIMIT 1`, original)
-	if err := scanOrFail(rows, document.ErrNotFound, &hash); err != nil {
+	if err := scanRequiredRow(rows, document.ErrNotFound, &hash); err != nil {
 		return "", wrapError("look up document converted from "+original, err)
 	}
 	return hash, nil
@@ -77,7 +77,7 @@ func (d Documents) ConvertedFrom(ctx context.Context, original string) (hash str
 
 // DeleteDocument implements document.Store. The deletion cascades to the document's pages.
 func (d Documents) DeleteDocument(ctx context.Context, hash string) error {
-	return wrapError("delete document "+hash, updateRecords(ctx, d.db, codec.DocumentRecords(hash), nil, statement(`DELETE FROM document WHERE hash = $1`, hash)))
+	return wrapError("delete document "+hash, updateRecords(ctx, d.db, codec.SelectAllRecordsOfDocument(hash), nil, statement(`DELETE FROM document WHERE hash = $1`, hash)))
 }
 
 // Text implements document.Store.
@@ -85,7 +85,7 @@ func (d Documents) Text(ctx context.Context, hash string, page int) (text docume
 	var encoded []byte
 	var rendererVersion int
 	rows := d.db.Query(ctx, `SELECT p.words, p.edition FROM document d JOIN page p ON p.document = d.id WHERE d.hash = $1 AND p.number = $2`, hash, page)
-	if err = scanOrFail(rows, document.ErrNotFound, &encoded, &rendererVersion); err == nil {
+	if err = scanRequiredRow(rows, document.ErrNotFound, &encoded, &rendererVersion); err == nil {
 		text, err = codec.DecodePageText(encoded)
 	}
 	if err != nil {
@@ -119,10 +119,10 @@ func (d Documents) ListOutdatedText(ctx context.Context, rendererVersion int) ([
 
 func pendingTextScanFields(p *document.PendingText) []any { return []any{&p.Hash, &p.NextPage} }
 
-// ForEachMatch reads rows that contain a document hash, a page number and encoded page text. It calls the callback
-// found for each row, and stops when the callback returns false. It closes rows. It returns false if the callback asked
-// to stop.
-func ForEachMatch(rows Rows, found func(hash string, page int, text document.Text) bool) (more bool, err error) {
+// ForEachMatchingPage reads rows that contain a document hash, a page number and encoded page text. It calls the
+// callback found for each row, and stops when the callback returns false. It closes rows. It returns false if the
+// callback asked to stop.
+func ForEachMatchingPage(rows Rows, found func(hash string, page int, text document.Text) bool) (more bool, err error) {
 	defer rows.Close()
 	for rows.Next() {
 		var hash string

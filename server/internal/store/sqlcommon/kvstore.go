@@ -32,7 +32,7 @@ func (s *KVStore) Open(ctx context.Context, name string) (kvstore.File, bool, er
 
 // Put implements kvstore.Store.
 func (s *KVStore) Put(ctx context.Context, f kvstore.File) error {
-	return wrapError("write "+f.Name+" to key-value store", updateRecords(ctx, s.db, codec.KVRecord(f.Name), nil, statement(`
+	return wrapError("write "+f.Name+" to key-value store", updateRecords(ctx, s.db, codec.SelectKVRecord(f.Name), nil, statement(`
 		INSERT INTO drawer (name, title, by, at, data) VALUES ($1, $2, $3, $4, $5)
 		ON CONFLICT (name) DO UPDATE SET title = excluded.title, by = excluded.by, at = excluded.at, data = excluded.data`,
 		f.Name, s.db.SanitizeText(f.Title), f.By, f.At.UnixMilli(), EmptyIfNil(f.Data))))
@@ -40,5 +40,5 @@ func (s *KVStore) Put(ctx context.Context, f kvstore.File) error {
 
 // Delete implements kvstore.Store.
 func (s *KVStore) Delete(ctx context.Context, name string) error {
-	return wrapError("delete "+name+" from key-value store", updateRecords(ctx, s.db, codec.KVRecord(name), nil, statement(`DELETE FROM drawer WHERE name = $1`, name)))
+	return wrapError("delete "+name+" from key-value store", updateRecords(ctx, s.db, codec.SelectKVRecord(name), nil, statement(`DELETE FROM drawer WHERE name = $1`, name)))
 }

@@ -33,9 +33,11 @@ func (l Log) Receipt(ctx context.Context, owner string, key engine.CommandKey) (
 }
 
 // Summaries implements engine.Log. The summaries are ordered by meeting ID.
-func (l Log) Summaries(ctx context.Context) ([]engine.Summary, error) {
+func (l Log) Summaries(ctx context.Context) ([]engine.StoredMeetingSummary, error) {
 	rows := l.db.Query(ctx, `SELECT meeting, changed, body FROM summary ORDER BY meeting`)
-	summaries, err := Collect(rows, func(s *engine.Summary) []any { return []any{&s.MeetingID, (*UnixMillisTime)(&s.ChangedAt), &s.Body} })
+	summaries, err := Collect(rows, func(s *engine.StoredMeetingSummary) []any {
+		return []any{&s.MeetingID, (*UnixMillisTime)(&s.ChangedAt), &s.Body}
+	})
 	return summaries, wrapError("list meetings", err)
 }
 
@@ -44,8 +46,8 @@ func (l Log) Epoch(ctx context.Context) (string, error) {
 	return NewStores(l.db).requiredSetting(ctx, settingEpoch)
 }
 
-// streamHeadsSQL selects every stream with its last sequence number.
-const streamHeadsSQL = `SELECT '' AS person, s.name AS stream, max(e.seq) AS seq FROM entry e JOIN stream s ON s.id = e.stream GROUP BY s.id
+// lastSeqOfEachStreamSQL selects every stream with its last sequence number.
+const lastSeqOfEachStreamSQL = `SELECT '' AS person, s.name AS stream, max(e.seq) AS seq FROM entry e JOIN stream s ON s.id = e.stream GROUP BY s.id
 	UNION ALL
 	SELECT b.person, 'person/' || b.meeting, max(e.seq) FROM note_entry e JOIN note_book b ON b.id = e.book GROUP BY b.id`
 
@@ -56,7 +58,7 @@ func (l Log) RenewEpoch(ctx context.Context) (string, error) {
 	epoch := rand.Text()
 	err := l.db.Update(ctx, func(tx Tx) error {
 		var hasWrites bool
-		_, err := scanOptional(tx.Query(`SELECT EXISTS (SELECT 1 FROM (`+streamHeadsSQL+`) n
+		_, err := scanOptional(tx.Query(`SELECT EXISTS (SELECT 1 FROM (`+lastSeqOfEachStreamSQL+`) n
 			LEFT JOIN inherited i ON i.person = n.person AND i.stream = n.stream WHERE n.seq > coalesce(i.seq, 0))`), &hasWrites)
 		if err != nil {
 			return err
@@ -65,7 +67,7 @@ func (l Log) RenewEpoch(ctx context.Context) (string, error) {
 		if hasWrites {
 			batch = []Statement{
 				statement(`DELETE FROM inherited`),
-				statement(`INSERT INTO inherited (person, stream, seq) ` + streamHeadsSQL),
+				statement(`INSERT INTO inherited (person, stream, seq) ` + lastSeqOfEachStreamSQL),
 				statement(`INSERT INTO setting (name, value) SELECT $1, value FROM setting WHERE name = $2
 					ON CONFLICT (name) DO UPDATE SET value = excluded.value`, settingPreviousEpoch, settingEpoch),
 			}

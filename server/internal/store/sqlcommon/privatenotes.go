@@ -27,7 +27,7 @@ const lastNoteSeqSQL = `coalesce((SELECT max(seq) FROM note_entry WHERE book = `
 var errSnapshotAhead = errors.New("snapshot is ahead of the last entry")
 
 // Load implements privatenotes.Store.
-func (n *Notes) Load(ctx context.Context, notebook privatenotes.NotebookID, reducerVersion int) (saved privatenotes.LoadResult, err error) {
+func (n *Notes) Load(ctx context.Context, notebook privatenotes.NotebookID, reducerVersion int) (saved privatenotes.StoredNotebook, err error) {
 	err = n.db.View(ctx, func(tx Querier) error {
 		var snapshot privatenotes.Snapshot
 		rows := tx.Query(`SELECT seq, state FROM note_snapshot WHERE book = `+notebookIDSQL+` AND reducer = $3`, notebook.Person, notebook.Meeting, reducerVersion)
@@ -40,19 +40,19 @@ func (n *Notes) Load(ctx context.Context, notebook privatenotes.NotebookID, redu
 		}
 		rows = tx.Query(`SELECT seq, client, command, at, body FROM note_entry WHERE book = `+notebookIDSQL+` AND seq > $3 ORDER BY seq`,
 			notebook.Person, notebook.Meeting, int64(snapshot.Seq))
-		saved.Entries, err = Collect(rows, func(e *privatenotes.Entry) []any {
+		saved.Entries, err = Collect(rows, func(e *privatenotes.StoredEvent) []any {
 			return []any{&e.Seq, &e.Client, &e.Command, (*UnixMillisTime)(&e.At), &e.Body}
 		})
 		return err
 	})
 	if err != nil {
-		return privatenotes.LoadResult{}, wrapError("load notes", err)
+		return privatenotes.StoredNotebook{}, wrapError("load notes", err)
 	}
 	return saved, nil
 }
 
 // Append implements privatenotes.Store.
-func (n *Notes) Append(ctx context.Context, notebook privatenotes.NotebookID, e privatenotes.Entry, results ...privatenotes.Result) error {
+func (n *Notes) Append(ctx context.Context, notebook privatenotes.NotebookID, e privatenotes.StoredEvent, results ...privatenotes.CommandResult) error {
 	return wrapError("save note", n.db.Update(ctx, func(tx Tx) error {
 		_, err := tx.Exec(`INSERT INTO note_book (person, meeting) VALUES ($1, $2) ON CONFLICT (person, meeting) DO NOTHING`, notebook.Person, notebook.Meeting)
 		if err != nil {
@@ -79,7 +79,7 @@ func (n *Notes) Append(ctx context.Context, notebook privatenotes.NotebookID, e 
 }
 
 // SaveResults implements privatenotes.Store.
-func (n *Notes) SaveResults(ctx context.Context, notebook privatenotes.NotebookID, results ...privatenotes.Result) error {
+func (n *Notes) SaveResults(ctx context.Context, notebook privatenotes.NotebookID, results ...privatenotes.CommandResult) error {
 	return wrapError("save command results", n.db.Update(ctx, func(tx Tx) error { return saveNoteResults(tx, notebook, results) }))
 }
 
@@ -87,7 +87,7 @@ func (n *Notes) SaveResults(ctx context.Context, notebook privatenotes.NotebookI
 // results of commands.
 func noteReceiptOwner(notebook privatenotes.NotebookID) string { return "notes/" + notebook.Meeting }
 
-func saveNoteResults(tx Tx, notebook privatenotes.NotebookID, results []privatenotes.Result) error {
+func saveNoteResults(tx Tx, notebook privatenotes.NotebookID, results []privatenotes.CommandResult) error {
 	receipts := make([]engine.Receipt, len(results))
 	for i, r := range results {
 		receipts[i] = engine.Receipt{CommandKey: engine.CommandKey{PersonID: notebook.Person, ClientID: r.Client, CommandID: r.Command}, Code: r.Code, RefusalSubject: r.What}
@@ -103,19 +103,19 @@ func saveNoteResults(tx Tx, notebook privatenotes.NotebookID, results []privaten
 }
 
 // Find implements privatenotes.Store.
-func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, client, command string) (privatenotes.Result, bool, error) {
-	result := privatenotes.Result{Client: client, Command: command}
+func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, client, command string) (privatenotes.CommandResult, bool, error) {
+	result := privatenotes.CommandResult{Client: client, Command: command}
 	rows := n.db.Query(ctx, `SELECT seq FROM note_entry WHERE book = `+notebookIDSQL+` AND client = $3 AND command = $4`, notebook.Person, notebook.Meeting, client, command)
 	found, err := scanOptional(rows, &result.Seq)
 	if err != nil {
-		return privatenotes.Result{}, false, wrapError("find note", err)
+		return privatenotes.CommandResult{}, false, wrapError("find note", err)
 	}
 	if found {
 		return result, true, nil
 	}
 	receipt, found, err := NewLog(n.db).Receipt(ctx, noteReceiptOwner(notebook), engine.CommandKey{PersonID: notebook.Person, ClientID: client, CommandID: command})
 	if err != nil || !found {
-		return privatenotes.Result{}, false, err
+		return privatenotes.CommandResult{}, false, err
 	}
 	result.Code, result.What = receipt.Code, receipt.RefusalSubject
 	if len(receipt.Positions) > 0 {
@@ -128,7 +128,7 @@ func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, clie
 // notebook's last entry.
 func (n *Notes) SaveSnapshot(ctx context.Context, notebook privatenotes.NotebookID, reducerVersion int, s privatenotes.Snapshot) error {
 	return wrapError("save notes snapshot", n.db.Update(ctx, func(tx Tx) error {
-		return execOrFail(tx, errSnapshotAhead, `INSERT INTO note_snapshot (book, seq, reducer, state)
+		return execRequiringChangedRow(tx, errSnapshotAhead, `INSERT INTO note_snapshot (book, seq, reducer, state)
 			SELECT id, $3, $4, $5 FROM note_book WHERE person = $1 AND meeting = $2 AND $3 <= `+lastNoteSeqSQL+`
 			ON CONFLICT (book) DO UPDATE SET seq = excluded.seq, reducer = excluded.reducer, state = excluded.state`,
 			notebook.Person, notebook.Meeting, int64(s.Seq), reducerVersion, EmptyIfNil(s.State))
@@ -143,11 +143,11 @@ func (n *Notes) Compact(ctx context.Context, notebook privatenotes.NotebookID, s
 	return wrapError("delete notes", n.db.Update(ctx, func(tx Tx) error {
 		rows := tx.Query(`SELECT seq, client, command FROM note_entry WHERE book = `+notebookIDSQL+` AND seq BETWEEN $3 AND $4 AND seq < `+lastNoteSeqSQL,
 			notebook.Person, notebook.Meeting, int64(slices.Min(seqs)), int64(slices.Max(seqs)))
-		results, err := Collect(rows, func(r *privatenotes.Result) []any { return []any{&r.Seq, &r.Client, &r.Command} })
+		results, err := Collect(rows, func(r *privatenotes.CommandResult) []any { return []any{&r.Seq, &r.Client, &r.Command} })
 		if err != nil {
 			return err
 		}
-		results = slices.DeleteFunc(results, func(r privatenotes.Result) bool { return !slices.Contains(seqs, r.Seq) })
+		results = slices.DeleteFunc(results, func(r privatenotes.CommandResult) bool { return !slices.Contains(seqs, r.Seq) })
 		var deletes []Statement
 		for _, r := range results {
 			deletes = append(deletes, statement(`DELETE FROM note_entry WHERE book = `+notebookIDSQL+` AND seq = $3`, notebook.Person, notebook.Meeting, int64(r.Seq)))

@@ -15,8 +15,8 @@ type Rows interface {
 	Close()
 }
 
-// QueryFunc adapts a function that returns Rows to a codec.Query.
-func QueryFunc(query func(query string, args ...any) Rows) codec.Query {
+// ToCodecQuery adapts a function that returns Rows to a codec.Query.
+func ToCodecQuery(query func(query string, args ...any) Rows) codec.Query {
 	return func(sql string, args []any, row func(codec.ScanFunc) error) error {
 		return scanEach(query(sql, args...), row)
 	}
@@ -62,8 +62,8 @@ func scanOptional(rows Rows, dest ...any) (found bool, err error) {
 	return found && err == nil, err
 }
 
-// scanOrFail reads a result of at most one row and closes it. It returns errNoRow if there is no row.
-func scanOrFail(rows Rows, errNoRow error, dest ...any) error {
+// scanRequiredRow reads a result of at most one row and closes it. It returns errNoRow if there is no row.
+func scanRequiredRow(rows Rows, errNoRow error, dest ...any) error {
 	found, err := scanOptional(rows, dest...)
 	if err == nil && !found {
 		return errNoRow

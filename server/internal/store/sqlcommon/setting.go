@@ -13,9 +13,9 @@ const SettingRoomID = "room"
 
 // Names of the other built-in settings.
 const (
-	settingEpoch           = "epoch"
-	settingPreviousEpoch   = "epoch_before"
-	settingAuditChainStart = "sign-ins-before" // hash of the last pruned audit row, where the chain now starts
+	settingEpoch               = "epoch"
+	settingPreviousEpoch       = "epoch_before"
+	settingLastPrunedAuditHash = "sign-ins-before" // hash of the last pruned audit row, where the chain now starts
 )
 
 const (

@@ -48,7 +48,7 @@ type Tx interface {
 	// AddReceipts stores the results of commands. The error wraps engine.ErrConflict if a result is already stored for
 	// one of the commands.
 	AddReceipts(owner string, receipts []engine.Receipt) error
-	// LogChanges appends an entry to codec.ChangesStream.
+	// LogChanges appends an entry to codec.RecordChangesStream.
 	LogChanges(changes []codec.RecordChange) error
 }
 
@@ -69,7 +69,7 @@ func NewStores(db Backend) Stores { return Stores{db} }
 // TrackRecords calls the function write, and then appends the digests of the changed records to the event log in the
 // same transaction. The log's hash chain then reveals any later tampering with these records.
 func TrackRecords(tx Tx, records []codec.RecordSelector, write func() error) error {
-	changes, err := codec.TrackRecordChanges(QueryFunc(tx.Query), records, write)
+	changes, err := codec.TrackRecordChanges(ToCodecQuery(tx.Query), records, write)
 	if err != nil || len(changes) == 0 {
 		return err
 	}
@@ -80,12 +80,12 @@ func TrackRecords(tx Tx, records []codec.RecordSelector, write func() error) err
 // errNoRow, which may be nil.
 func updateRecords(ctx context.Context, db Backend, records []codec.RecordSelector, errNoRow error, s Statement) error {
 	return db.Update(ctx, func(tx Tx) error {
-		return TrackRecords(tx, records, func() error { return execOrFail(tx, errNoRow, s.SQL, s.Args...) })
+		return TrackRecords(tx, records, func() error { return execRequiringChangedRow(tx, errNoRow, s.SQL, s.Args...) })
 	})
 }
 
-// execOrFail runs a statement and returns errNoRow if it changed no row.
-func execOrFail(tx Tx, errNoRow error, query string, args ...any) error {
+// execRequiringChangedRow runs a statement and returns errNoRow if it changed no row.
+func execRequiringChangedRow(tx Tx, errNoRow error, query string, args ...any) error {
 	changed, err := tx.Exec(query, args...)
 	if err == nil && changed == 0 {
 		return errNoRow

@@ -12,7 +12,7 @@ import (
 
 func TestAccounts(t *testing.T) {
 	storetest.RunAccountStoreTests(t, func(t *testing.T) func() account.Store {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() account.Store { return open().Accounts() }
 	})
 }

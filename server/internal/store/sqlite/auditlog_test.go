@@ -13,7 +13,7 @@ import (
 
 func TestAuditLog(t *testing.T) {
 	storetest.RunAuditStoreTests(t, func(t *testing.T) func() audit.Store {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() audit.Store { return open().AuditLog() }
 	})
 }

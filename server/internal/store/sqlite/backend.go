@@ -31,7 +31,7 @@ func (backend) DamagedError() error { return ErrDamaged }
 
 // Query returns a function that reads committed data.
 func (db *DB) Query(ctx context.Context) codec.Query {
-	return sqlcommon.QueryFunc(querier{ctx, db.readDB}.Query)
+	return sqlcommon.ToCodecQuery(querier{ctx, db.readDB}.Query)
 }
 
 // view runs f in a read-only transaction, on a consistent snapshot.
@@ -42,7 +42,7 @@ func (db *DB) view(ctx context.Context, f func(*sql.Tx) error) error {
 	}
 	if err := f(tx); err != nil {
 		_ = tx.Rollback() // there are no changes to lose
-		return wrapCorrupt(err)
+		return wrapCorruptionError(err)
 	}
 	return tx.Commit()
 }
@@ -53,7 +53,7 @@ func mapError(err error) error {
 	if err != nil && strings.HasSuffix(err.Error(), "database is closed") {
 		return ErrClosed
 	}
-	return wrapCorrupt(err)
+	return wrapCorruptionError(err)
 }
 
 // queryable is a connection pool, a connection or a transaction.
@@ -133,7 +133,7 @@ func (c *txn) ExecBatch(statements []sqlcommon.Statement) error {
 
 // LogChanges implements sqlcommon.Tx.
 func (c *txn) LogChanges(changes []codec.RecordChange) error {
-	stream, err := c.streamID(codec.RecordsOwner, codec.ChangesStream)
+	stream, err := c.streamID(codec.RecordDigestStreamOwner, codec.RecordChangesStream)
 	if err != nil {
 		return err
 	}
@@ -141,9 +141,9 @@ func (c *txn) LogChanges(changes []codec.RecordChange) error {
 	if err != nil {
 		return err
 	}
-	entry, err := codec.NewChangesEntry(codec.ChangesStream, last+1, changes)
+	entry, err := codec.NewChangesEntry(codec.RecordChangesStream, last+1, changes)
 	if err != nil {
 		return err
 	}
-	return c.appendEntry(codec.RecordsOwner, entry)
+	return c.appendEntry(codec.RecordDigestStreamOwner, entry)
 }

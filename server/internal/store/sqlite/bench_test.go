@@ -18,12 +18,12 @@ import (
 var benchBody = []byte(`{"kind":"page-turned","v":1,"data":{"document":"` + strings.Repeat("a", 64) + `","page":12}}`)
 
 // commandBatch returns a batch of commands with one event each. The parameter size is the number of commands.
-func commandBatch(seq uint64, size int) engine.Batch {
+func commandBatch(seq uint64, size int) engine.LogWriteBatch {
 	const meeting = "meeting/0198f0b2-7a4e-7cc1-9d5e-1f2a3b4c5d6e"
-	b := engine.Batch{Owner: meeting}
+	b := engine.LogWriteBatch{Owner: meeting}
 	for i := range uint64(size) {
 		command := fmt.Sprintf("0198f0b2-7a4e-7cc1-9d5e-%012x", seq+i)
-		b.Entries = append(b.Entries, engine.Entry{
+		b.Entries = append(b.Entries, engine.LogEntry{
 			Stream: meeting, Seq: seq + i, CommandID: command, At: time.UnixMilli(1_790_000_000_000),
 			By: "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e", Body: benchBody,
 		})
@@ -35,9 +35,9 @@ func commandBatch(seq uint64, size int) engine.Batch {
 	return b
 }
 
-// newBaselineInserter returns a function that inserts equally sized rows into an unindexed table in one transaction,
-// as a baseline.
-func newBaselineInserter(b *testing.B, size int) func() {
+// newUnindexedTableInserter returns a function that inserts equally sized rows into an unindexed table in one
+// transaction, as a baseline.
+func newUnindexedTableInserter(b *testing.B, size int) func() {
 	path := filepath.Join(b.TempDir(), "raw.db")
 	db, err := sql.Open("sqlite", path+"?_txlock=immediate&_journal_mode=WAL&_synchronous=FULL")
 	if err != nil {
@@ -75,7 +75,7 @@ func BenchmarkAppend(b *testing.B) {
 	for _, size := range []int{1, 16, 256} {
 		b.Run(fmt.Sprint(size), func(b *testing.B) {
 			l := openAt(b, b.TempDir()).Log()
-			raw := newBaselineInserter(b, size)
+			raw := newUnindexedTableInserter(b, size)
 			var storeTime, rawTime time.Duration
 			seq := uint64(1)
 			for b.Loop() {

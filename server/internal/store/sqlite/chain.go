@@ -26,7 +26,7 @@ func (w *writer) loadLastChainHash(ctx context.Context) error {
 	}
 	return w.update(ctx, func(c *txn) error {
 		last := int64(0)
-		err := sqlcommon.ForEach(c.Query(allEventsSQL), (*codec.EventRow).Fields, func(e codec.EventRow) error {
+		err := sqlcommon.ForEach(c.Query(allEventsSQL), (*codec.EventRow).ScanDestinations, func(e codec.EventRow) error {
 			last, c.lastHash = e.ID, e.ComputeHash(c.lastHash, &w.hasher)
 			return nil
 		})

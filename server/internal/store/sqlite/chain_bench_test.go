@@ -17,14 +17,14 @@ func BenchmarkChainHash(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
-	e := engine.Entry{Stream: "meeting/m", CommandID: strings.Repeat("c", 36), At: time.UnixMilli(1_790_000_000_000), By: strings.Repeat("p", 36), Body: []byte(strings.Repeat("x", 130))}
+	e := engine.LogEntry{Stream: "meeting/m", CommandID: strings.Repeat("c", 36), At: time.UnixMilli(1_790_000_000_000), By: strings.Repeat("p", 36), Body: []byte(strings.Repeat("x", 130))}
 	var appendTime, hashTime time.Duration
 	var hasher codec.ChainHasher
 	var last codec.ChainHash
 	for b.Loop() {
 		e.Seq++
 		start := time.Now()
-		if err := db.Log().Append(b.Context(), engine.Batch{Owner: "meeting/m", Entries: []engine.Entry{e}}); err != nil {
+		if err := db.Log().Append(b.Context(), engine.LogWriteBatch{Owner: "meeting/m", Entries: []engine.LogEntry{e}}); err != nil {
 			b.Fatal(err)
 		}
 		appendTime += time.Since(start)

@@ -27,7 +27,7 @@ func tamperWithDatabase(t *testing.T, dir, statement string) {
 	}
 }
 
-func verifyChains(t *testing.T, dir string, knownHeads ...string) codec.ChainReports {
+func verifyChains(t *testing.T, dir string, knownHeads ...string) codec.HashChainReports {
 	t.Helper()
 	found, err := sqlite.VerifyChains(t.Context(), filepath.Join(dir, sqlite.FileName), knownHeads)
 	if err != nil {
@@ -36,8 +36,8 @@ func verifyChains(t *testing.T, dir string, knownHeads ...string) codec.ChainRep
 	return found
 }
 
-// newChainedLog creates a log of twelve entries in four commits, with one restart.
-func newChainedLog(t *testing.T) (dir string, heads []string) {
+// createLogWithHashChain creates a log of twelve entries in four commits, with one restart.
+func createLogWithHashChain(t *testing.T) (dir string, heads []string) {
 	t.Helper()
 	dir = t.TempDir()
 	for part := range 2 {
@@ -63,7 +63,7 @@ func newChainedLog(t *testing.T) (dir string, heads []string) {
 }
 
 func TestEventLogChain(t *testing.T) {
-	dir, heads := newChainedLog(t)
+	dir, heads := createLogWithHashChain(t)
 	got := verifyChains(t, dir, heads...).Events
 	if got.FirstBreak != nil || got.EntryCount != 12 || got.LegacyEntries != 0 || got.HeadHash != heads[3] {
 		t.Errorf("%+v", got)
@@ -84,7 +84,7 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 		`DELETE FROM entry WHERE id = 4`:                                                             4, // the entry that replaced it
 		`UPDATE stream SET name = 'meeting/other'`:                                                   1,
 	} {
-		dir, _ := newChainedLog(t)
+		dir, _ := createLogWithHashChain(t)
 		tamperWithDatabase(t, dir, statement)
 		if got := verifyChains(t, dir).Events; got.FirstBreak == nil || got.FirstBreak.Index != wantIndex {
 			t.Errorf("%s: %+v, want line %d", statement, got.FirstBreak, wantIndex)
@@ -100,7 +100,7 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 // If the newest log entries are deleted, verification detects it, because a hash that was recorded earlier as the end
 // of the chain is now missing.
 func TestChainDetectsTruncation(t *testing.T) {
-	dir, heads := newChainedLog(t)
+	dir, heads := createLogWithHashChain(t)
 	tamperWithDatabase(t, dir, `DELETE FROM entry WHERE id > 10`)
 	got := verifyChains(t, dir, heads...).Events
 	if got.FirstBreak != nil || len(got.EntryCountByFoundHead) != 3 || got.EntryCountByFoundHead[heads[3]] != 0 {
@@ -108,9 +108,9 @@ func TestChainDetectsTruncation(t *testing.T) {
 	}
 }
 
-func TestChainCoversLegacyLog(t *testing.T) {
+func TestHashChainIsAddedToLegacyLog(t *testing.T) {
 	newLegacyLog := func() string {
-		dir, _ := newChainedLog(t)
+		dir, _ := createLogWithHashChain(t)
 		tamperWithDatabase(t, dir, `UPDATE entry SET hash = NULL`)
 		db, err := sqlite.Open(t.Context(), dir)
 		if err != nil {
@@ -134,7 +134,7 @@ func TestChainCoversLegacyLog(t *testing.T) {
 			t.Errorf("%s: %+v, want %v", statement, got, want)
 		}
 	}
-	dir, _ := newChainedLog(t)
+	dir, _ := createLogWithHashChain(t)
 	tamperWithDatabase(t, dir, fmt.Sprintf("PRAGMA user_version = %d", 6))
 	if _, err := sqlite.VerifyChains(t.Context(), filepath.Join(dir, sqlite.FileName), nil); !errors.Is(err, sqlite.ErrNoChain) {
 		t.Errorf("a log without a chain: %v", err)

@@ -13,20 +13,20 @@ import (
 // possible.
 
 const (
-	commitsPerCheckpointCheck = 16    // commits between two checks of the WAL size
-	checkpointMinPages        = 1000  // minimum WAL pages for a checkpoint
-	checkpointUrgentPages     = 8000  // WAL pages at which to checkpoint even during writes
-	checkpointBlockPages      = 16000 // WAL pages at which to block the writer once, so that the WAL restarts
-	checkpointIdleWait        = 200 * time.Millisecond
+	commitsBetweenWALSizeChecks   = 16    // commits between two checks of the WAL size
+	minWALPagesForCheckpoint      = 1000  // minimum WAL pages for a checkpoint
+	walPagesForUrgentCheckpoint   = 8000  // WAL pages at which to checkpoint even during writes
+	walPagesForBlockingCheckpoint = 16000 // WAL pages at which to block the writer once, so that the WAL restarts
+	checkpointIdleWait            = 200 * time.Millisecond
 )
 
 // checkpointer holds the state of the background checkpoint goroutine.
 type checkpointer struct {
-	commitCount atomic.Int64
-	wake        chan struct{}
-	pause       func(context.Context) // waits to see whether more commits arrive
-	cancel      context.CancelFunc
-	done        chan struct{}
+	commitCount        atomic.Int64
+	wake               chan struct{}
+	waitForMoreCommits func(context.Context) // waits to see whether more commits arrive
+	cancel             context.CancelFunc
+	done               chan struct{}
 }
 
 // startCheckpointer starts the background checkpoint goroutine.
@@ -34,7 +34,7 @@ func (db *DB) startCheckpointer() {
 	ctx, cancel := context.WithCancel(context.Background())
 	db.checkpointer.wake, db.checkpointer.cancel, db.checkpointer.done = make(chan struct{}, 1), cancel, make(chan struct{})
 	db.checkpointer.wake <- struct{}{}
-	db.checkpointer.pause = func(ctx context.Context) {
+	db.checkpointer.waitForMoreCommits = func(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 		case <-time.After(checkpointIdleWait):
@@ -60,7 +60,7 @@ func (db *DB) startCheckpointer() {
 
 // onCommit is called after each commit. It never blocks.
 func (c *checkpointer) onCommit() {
-	if c.commitCount.Add(1)%commitsPerCheckpointCheck != 0 {
+	if c.commitCount.Add(1)%commitsBetweenWALSizeChecks != 0 {
 		return
 	}
 	select {
@@ -83,17 +83,17 @@ func (db *DB) checkpointIfNeeded(ctx context.Context) error {
 		if err != nil || ctx.Err() != nil {
 			return err
 		}
-		if db.preallocateWAL(ctx, frames); frames-checkpointed < checkpointMinPages {
+		if db.preallocateWAL(ctx, frames); frames-checkpointed < minWALPagesForCheckpoint {
 			return nil
 		}
-		if commits == previousCommits || frames-checkpointed >= checkpointUrgentPages {
+		if commits == previousCommits || frames-checkpointed >= walPagesForUrgentCheckpoint {
 			break
 		}
 		previousCommits = commits
-		db.checkpointer.pause(ctx)
+		db.checkpointer.waitForMoreCommits(ctx)
 	}
 	frames, _, err := checkpoint(ctx, db.readDB, "PASSIVE")
-	if err != nil || frames < checkpointBlockPages {
+	if err != nil || frames < walPagesForBlockingCheckpoint {
 		return err
 	}
 	select {

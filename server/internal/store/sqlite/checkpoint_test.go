@@ -35,12 +35,12 @@ func TestBackgroundCheckpoint(t *testing.T) {
 		}
 		return frames, checkpointed
 	}
-	write((checkpointMinPages + 100) * 4096)
-	if frames, checkpointed := state(); frames < checkpointMinPages || checkpointed > 0 {
+	write((minWALPagesForCheckpoint + 100) * 4096)
+	if frames, checkpointed := state(); frames < minWALPagesForCheckpoint || checkpointed > 0 {
 		t.Fatalf("WAL has %d frames, %d checkpointed; a commit must not checkpoint", frames, checkpointed)
 	}
 	pauses := 0
-	db.checkpointer.pause = func(context.Context) {
+	db.checkpointer.waitForMoreCommits = func(context.Context) {
 		if _, checkpointed := state(); checkpointed > 0 {
 			t.Errorf("%d frames were checkpointed during writes, want 0", checkpointed)
 		}
@@ -61,8 +61,8 @@ func TestBackgroundCheckpoint(t *testing.T) {
 	if frames, _ := state(); frames > 100 {
 		t.Fatalf("WAL has %d frames after a checkpoint, want it restarted", frames)
 	}
-	db.checkpointer.pause = func(context.Context) { t.Error("an urgent checkpoint waited for a pause") }
-	write((checkpointUrgentPages + 100) * 4096)
+	db.checkpointer.waitForMoreCommits = func(context.Context) { t.Error("an urgent checkpoint waited for a pause") }
+	write((walPagesForUrgentCheckpoint + 100) * 4096)
 	if err := db.checkpointIfNeeded(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -98,7 +98,7 @@ func TestWALIsPreallocated(t *testing.T) {
 			t.Fatal(err)
 		}
 		before := size()
-		for range 2 * commitsPerCheckpointCheck {
+		for range 2 * commitsBetweenWALSizeChecks {
 			seq++
 			appendRoomEntry(t, db, seq)
 		}
@@ -106,7 +106,7 @@ func TestWALIsPreallocated(t *testing.T) {
 			t.Fatalf("commits grew the WAL from %d to %d bytes", before, after)
 		}
 	}
-	if frames, _, err := checkpoint(t.Context(), db.readDB, "NOOP"); err != nil || frames < 6*commitsPerCheckpointCheck {
+	if frames, _, err := checkpoint(t.Context(), db.readDB, "NOOP"); err != nil || frames < 6*commitsBetweenWALSizeChecks {
 		t.Errorf("WAL has only %d frames (error %v)", frames, err)
 	}
 }

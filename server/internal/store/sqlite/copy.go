@@ -64,8 +64,8 @@ type Contents struct {
 	DocumentHashes []string  // hashes of all documents and of their original office files
 }
 
-// Inspect reads the Contents of a database file without migrating it.
-func Inspect(ctx context.Context, path string) (contents Contents, err error) {
+// ReadDatabaseSummary reads the Contents of a database file without migrating it.
+func ReadDatabaseSummary(ctx context.Context, path string) (contents Contents, err error) {
 	db, err := sql.Open("sqlite", dsn(path, false))
 	if err != nil {
 		return contents, fmt.Errorf("open %s: %w", path, err)

@@ -110,17 +110,17 @@ func open(ctx context.Context, dir string, fullCheck bool) (*DB, error) {
 	db := &DB{path: path, writeDB: write, writer: make(chan *writer, 1)}
 	db.Stores = sqlcommon.NewStores(backend{db})
 	db.integrityCheck.pending = !fullCheck
-	if err := db.prepare(ctx, path); err != nil {
+	if err := db.migrateAndSetUpConnections(ctx, path); err != nil {
 		if db.readDB != nil {
 			err = errors.Join(err, db.readDB.Close())
 		}
-		return nil, errors.Join(wrapCorrupt(err), write.Close())
+		return nil, errors.Join(wrapCorruptionError(err), write.Close())
 	}
 	return db, nil
 }
 
-// prepare checks and migrates the database, and sets up the read pool and the writer.
-func (db *DB) prepare(ctx context.Context, path string) error {
+// migrateAndSetUpConnections checks and migrates the database, and sets up the read pool and the writer.
+func (db *DB) migrateAndSetUpConnections(ctx context.Context, path string) error {
 	if err := checkCompatible(ctx, db.writeDB); err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
@@ -180,7 +180,7 @@ func (db *DB) Close() error {
 		if isWriteFailure(resultCode(err)) {
 			err = nil
 		}
-		errs = append(errs, err, w.close(), db.writeDB.Close(), db.integrityCheck.release())
+		errs = append(errs, err, w.close(), db.writeDB.Close(), db.integrityCheck.closeFile())
 		db.lock.write(fileFingerprint(db.path, true))
 		errs = append(errs, db.lock.release())
 		if err := errors.Join(errs...); err != nil {

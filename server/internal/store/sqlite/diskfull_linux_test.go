@@ -19,7 +19,7 @@ func mountSmallDisk(t *testing.T, bytes int) string {
 	t.Helper()
 	prereq.SkipInQuickTier(t, "root")
 	dir := t.TempDir()
-	prereq.Check(t, syscall.Mount("phonghop-test", dir, "tmpfs", 0, fmt.Sprintf("size=%d", bytes)))
+	prereq.SkipOrFailIfMissing(t, syscall.Mount("phonghop-test", dir, "tmpfs", 0, fmt.Sprintf("size=%d", bytes)))
 	t.Cleanup(func() {
 		if err := syscall.Unmount(dir, syscall.MNT_DETACH); err != nil {
 			t.Errorf("unmount: %v", err)
@@ -94,10 +94,10 @@ func fillLog(t *testing.T, l engine.Log) uint64 {
 	return 0
 }
 
-func largeEntryBatch(seq uint64) engine.Batch {
-	return engine.Batch{
+func largeEntryBatch(seq uint64) engine.LogWriteBatch {
+	return engine.LogWriteBatch{
 		Owner:    "room",
-		Entries:  []engine.Entry{{Stream: "room", Seq: seq, Body: make([]byte, 9_000)}},
+		Entries:  []engine.LogEntry{{Stream: "room", Seq: seq, Body: make([]byte, 9_000)}},
 		Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{CommandID: fmt.Sprint(seq)}}},
 	}
 }

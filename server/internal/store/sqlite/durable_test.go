@@ -16,20 +16,20 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// envAppendDir is the name of an environment variable. If it is set, a child test process appends to the event log in
-// the given directory until the process is killed.
-const envAppendDir = "PHONGHOP_TEST_APPEND_TO"
+// appendDirEnvVar is the name of an environment variable. If it is set, a child test process appends to the event log
+// in the given directory until the process is killed.
+const appendDirEnvVar = "PHONGHOP_TEST_APPEND_TO"
 
-// envLockProbe is the name of an environment variable. If it is set, a child test process tries to lock a database
+// tryLockEnvVar is the name of an environment variable. If it is set, a child test process tries to lock a database
 // exclusively.
-const envLockProbe = "PHONGHOP_TEST_ALONE"
+const tryLockEnvVar = "PHONGHOP_TEST_ALONE"
 
 func TestMain(m *testing.M) {
-	if path := os.Getenv(envLockProbe); path != "" {
+	if path := os.Getenv(tryLockEnvVar); path != "" {
 		fmt.Print(tryExclusiveLock(path))
 		os.Exit(0)
 	}
-	if dir := os.Getenv(envAppendDir); dir != "" {
+	if dir := os.Getenv(appendDirEnvVar); dir != "" {
 		if err := appendForever(context.Background(), dir, os.Stdout); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)
@@ -54,13 +54,13 @@ func appendForever(ctx context.Context, dir string, out io.Writer) error {
 	}
 	seq := uint64(len(saved.Entries) / 2)
 	for n := 0; ; n++ {
-		b := engine.Batch{Owner: killTestOwner}
+		b := engine.LogWriteBatch{Owner: killTestOwner}
 		for range 1 + rand.IntN(8) {
 			seq++
 			b.Entries = append(b.Entries, killTestEntry("a", seq), killTestEntry("b", seq))
 			b.Receipts = append(b.Receipts, killTestReceipt(seq))
 		}
-		b.Summary = &engine.Summary{MeetingID: "killed", Body: fmt.Append(nil, seq)}
+		b.Summary = &engine.StoredMeetingSummary{MeetingID: "killed", Body: fmt.Append(nil, seq)}
 		if err := l.Append(ctx, b); err != nil {
 			return err
 		}
@@ -78,8 +78,8 @@ func appendForever(ctx context.Context, dir string, out io.Writer) error {
 	}
 }
 
-func killTestEntry(stream string, seq uint64) engine.Entry {
-	return engine.Entry{Stream: stream, Seq: seq, Body: fmt.Appendf(nil, "%s%0*d", stream, rand.IntN(600), seq)}
+func killTestEntry(stream string, seq uint64) engine.LogEntry {
+	return engine.LogEntry{Stream: stream, Seq: seq, Body: fmt.Appendf(nil, "%s%0*d", stream, rand.IntN(600), seq)}
 }
 
 func killTestReceipt(seq uint64) engine.Receipt {
@@ -119,7 +119,7 @@ func TestAcknowledgedWritesSurviveKill(t *testing.T) {
 func writeAndKill(t *testing.T, dir string, after time.Duration) uint64 {
 	t.Helper()
 	cmd := exec.Command(os.Args[0])
-	cmd.Env = append(os.Environ(), envAppendDir+"="+dir)
+	cmd.Env = append(os.Environ(), appendDirEnvVar+"="+dir)
 	cmd.Stderr = os.Stderr
 	out, err := cmd.StdoutPipe()
 	if err != nil {

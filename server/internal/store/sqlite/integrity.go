@@ -15,15 +15,16 @@ import (
 // tables needed at startup are checked first, and the remaining tables in the background. A replaced file, or a file in
 // which corruption was found, is checked fully before use.
 
-// largeTables lists the tables that grow with every meeting. Only a small part of them is read when a meeting starts.
-const largeTables = `'entry', 'receipt', 'snapshot', 'snapshot_part', 'page', 'note_entry', 'note_snapshot', 'sign_in', 'letter', 'drawer', 'task', 'task_person'`
+// largeTableNamesSQL lists the tables that grow with every meeting. Only a small part of them is read when a meeting
+// starts.
+const largeTableNamesSQL = `'entry', 'receipt', 'snapshot', 'snapshot_part', 'page', 'note_entry', 'note_snapshot', 'sign_in', 'letter', 'drawer', 'task', 'task_person'`
 
 // quickCheck checks the file size and the small tables that are needed at startup.
 func quickCheck(ctx context.Context, db *sql.DB, path string) error {
 	var pages, size int64
 	err := db.QueryRowContext(ctx, `SELECT (SELECT page_count FROM pragma_page_count), (SELECT page_size FROM pragma_page_size)`).Scan(&pages, &size)
 	if err != nil {
-		return wrapCorrupt(err)
+		return wrapCorruptionError(err)
 	}
 	file, err := os.Stat(path)
 	if err != nil {
@@ -32,13 +33,13 @@ func quickCheck(ctx context.Context, db *sql.DB, path string) error {
 	// A short database file is not necessarily corrupt, because its last pages may exist only in the write-ahead log
 	// (WAL).
 	if frames, _, err := checkpoint(ctx, db, "NOOP"); err != nil {
-		return wrapCorrupt(err)
+		return wrapCorruptionError(err)
 	} else if frames == 0 && file.Size() < pages*size {
 		return fmt.Errorf("%w: the file has %d bytes of %d", ErrDamaged, file.Size(), pages*size)
 	}
-	tables, err := collectStrings(queryRows(ctx, db, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'page_text%' AND name NOT IN (`+largeTables+`)`))
+	tables, err := collectStrings(queryRows(ctx, db, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'page_text%' AND name NOT IN (`+largeTableNamesSQL+`)`))
 	if err != nil {
-		return wrapCorrupt(err)
+		return wrapCorruptionError(err)
 	}
 	for _, name := range tables {
 		if err := runIntegrityCheck(ctx, db, name); err != nil {
@@ -100,8 +101,9 @@ func (check *deferredIntegrityCheck) close() {
 	check.wg.Wait()
 }
 
-// release closes the file handle that the integrity check uses. Call it only after all database connections are closed.
-func (check *deferredIntegrityCheck) release() error {
+// closeFile closes the file handle that the integrity check uses. Call it only after all database connections are
+// closed.
+func (check *deferredIntegrityCheck) closeFile() error {
 	if check.file == nil {
 		return nil
 	}

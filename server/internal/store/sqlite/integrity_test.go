@@ -44,7 +44,7 @@ func mustClose(t *testing.T, db *sqlite.DB) {
 
 // Corruption found after startup disables writes, and the next Open fails.
 func TestDeferredCheckFindsCorruption(t *testing.T) {
-	dir := newFilledDir(t)
+	dir := newDataDirWithEntries(t)
 	simulatePowerCut(t, dir)
 	db := openAt(t, dir)
 	epoch, err := db.Log().Epoch(t.Context())
@@ -65,7 +65,7 @@ func TestDeferredCheckFindsCorruption(t *testing.T) {
 	if again, err := db.Log().Epoch(t.Context()); again != epoch || err != nil {
 		t.Errorf("epoch changed from %s to %s (error %v)", epoch, again, err)
 	}
-	late := engine.Batch{Owner: "meeting/late", Entries: []engine.Entry{{Stream: "meeting/late", Seq: 1, Body: []byte("{}")}}}
+	late := engine.LogWriteBatch{Owner: "meeting/late", Entries: []engine.LogEntry{{Stream: "meeting/late", Seq: 1, Body: []byte("{}")}}}
 	if err := db.Log().Append(t.Context(), late); err != nil {
 		t.Errorf("Append before the corruption was found: %v", err)
 	}
@@ -111,7 +111,7 @@ func TestDeferredCheckFindsCorruptIndex(t *testing.T) {
 	if err := db.Monitor(t.Context()); err != nil {
 		t.Errorf("Monitor: %v", err)
 	}
-	meanwhile := engine.Batch{Owner: "meeting/m", Entries: []engine.Entry{{Stream: "meeting/m", Seq: 1, Body: []byte("{}")}}}
+	meanwhile := engine.LogWriteBatch{Owner: "meeting/m", Entries: []engine.LogEntry{{Stream: "meeting/m", Seq: 1, Body: []byte("{}")}}}
 	if err := db.Log().Append(t.Context(), meanwhile); err != nil {
 		t.Errorf("Append with a corrupt search index: %v", err)
 	}
@@ -132,8 +132,8 @@ func TestDeferredCheckFindsCorruptIndex(t *testing.T) {
 	}
 }
 
-// bytesRead is how many bytes this process has read from files.
-func bytesRead(t *testing.T) (n int64) {
+// bytesReadByProcess is how many bytes this process has read from files.
+func bytesReadByProcess(t *testing.T) (n int64) {
 	t.Helper()
 	text, err := os.ReadFile("/proc/self/io")
 	if err != nil {
@@ -154,8 +154,8 @@ func TestOpenDoesNotReadWholeDatabase(t *testing.T) {
 	db := openAt(t, dir)
 	const size, batches = 200_000, 100
 	for seq := range uint64(batches) {
-		e := engine.Entry{Stream: "meeting/m", Seq: seq + 1, Body: bytes.Repeat([]byte("x"), size)}
-		if err := db.Log().Append(context.Background(), engine.Batch{Owner: "meeting/m", Entries: []engine.Entry{e}}); err != nil {
+		e := engine.LogEntry{Stream: "meeting/m", Seq: seq + 1, Body: bytes.Repeat([]byte("x"), size)}
+		if err := db.Log().Append(context.Background(), engine.LogWriteBatch{Owner: "meeting/m", Entries: []engine.LogEntry{e}}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -164,9 +164,9 @@ func TestOpenDoesNotReadWholeDatabase(t *testing.T) {
 		if shutdown == "power cut" {
 			simulatePowerCut(t, dir)
 		}
-		before := bytesRead(t)
+		before := bytesReadByProcess(t)
 		db = openAt(t, dir)
-		n := bytesRead(t) - before
+		n := bytesReadByProcess(t) - before
 		t.Logf("%s: %d bytes of %d", shutdown, n, size*batches)
 		if n > size*batches/10 {
 			t.Errorf("%s: %d bytes were read of %d", shutdown, n, size*batches)
@@ -175,10 +175,10 @@ func TestOpenDoesNotReadWholeDatabase(t *testing.T) {
 	}
 }
 
-func TestOpenFindsCorruptStartupTables(t *testing.T) {
+func TestOpenDetectsCorruptionInTablesNeededAtStartup(t *testing.T) {
 	for name, where := range map[string]string{"the streams": `name = 'stream'`, "the newest entries": `name = 'entry'`} {
 		t.Run(name, func(t *testing.T) {
-			dir := newFilledDir(t)
+			dir := newDataDirWithEntries(t)
 			simulatePowerCut(t, dir)
 			corruptPages(t, dir, where, 1)
 			for range 2 {

@@ -10,7 +10,7 @@ import (
 
 func TestKVStore(t *testing.T) {
 	storetest.RunKVStoreTests(t, func(t *testing.T) func() kvstore.Store {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() kvstore.Store { return open().KVStore() }
 	})
 }

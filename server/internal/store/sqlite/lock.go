@@ -42,7 +42,7 @@ func lockDir(dir string) (*dirLock, error) {
 	var b [lockFileSize]byte
 	n, _ := f.ReadAt(b[:], 0)
 	_, fingerprint, _ := strings.Cut(string(b[:n]), "\n")
-	fingerprint, needsFullCheck := strings.CutSuffix(strings.TrimSpace(fingerprint), fullCheckSuffix)
+	fingerprint, needsFullCheck := strings.CutSuffix(strings.TrimSpace(fingerprint), corruptionFoundSuffix)
 	return &dirLock{f, fingerprint, needsFullCheck}, nil
 }
 
@@ -64,8 +64,8 @@ func LockDir(dir string) (release func() error, err error) {
 // space.
 const lockFileSize = 80
 
-// fullCheckSuffix follows the fingerprint in the lock file when corruption was found.
-const fullCheckSuffix = " doubt"
+// corruptionFoundSuffix follows the fingerprint in the lock file when corruption was found.
+const corruptionFoundSuffix = " doubt"
 
 // NeedsFullCheck reports whether corruption was found in the database of a data directory, so that the next start runs
 // a full check. It can be called while a server runs.
@@ -74,7 +74,7 @@ func NeedsFullCheck(dir string) (bool, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
 	}
-	return strings.HasSuffix(strings.TrimSpace(string(data)), fullCheckSuffix), err
+	return strings.HasSuffix(strings.TrimSpace(string(data)), corruptionFoundSuffix), err
 }
 
 // requireFullCheck makes the next start check the whole database.
@@ -88,7 +88,7 @@ func (l *dirLock) requireFullCheck(fingerprint string) {
 func (l *dirLock) write(fingerprint string) {
 	text := fmt.Sprintf("%d\n%s", os.Getpid(), fingerprint)
 	if l.needsFullCheck {
-		text += fullCheckSuffix
+		text += corruptionFoundSuffix
 	}
 	if _, err := l.f.WriteAt(fmt.Appendf(nil, "%-*s\n", lockFileSize-1, text), 0); err == nil {
 		_ = l.f.Sync()

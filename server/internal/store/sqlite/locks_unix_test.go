@@ -26,12 +26,12 @@ func tryExclusiveLock(path string) error {
 
 // The integrity check must not release SQLite's file locks. Without these locks, another program such as sqlite3 could
 // delete the WAL, and a power cut would then lose all later writes.
-func TestDeferredCheckKeepsFileLocks(t *testing.T) {
-	dir := newFilledDir(t)
+func TestDeferredIntegrityCheckKeepsFileLocks(t *testing.T) {
+	dir := newDataDirWithEntries(t)
 	db := openAt(t, dir)
 	for _, when := range []string{"before", "after"} {
 		cmd := exec.Command(os.Args[0])
-		cmd.Env = append(os.Environ(), envLockProbe+"="+filepath.Join(dir, sqlite.FileName))
+		cmd.Env = append(os.Environ(), tryLockEnvVar+"="+filepath.Join(dir, sqlite.FileName))
 		if output, err := cmd.CombinedOutput(); err != nil || string(output) == "<nil>" {
 			t.Errorf("%s the check, another process could lock the database: %v, %s", when, err, output)
 		}

@@ -25,7 +25,7 @@ type Log struct {
 func (db *DB) Log() *Log { return &Log{sqlcommon.NewLog(backend{db}), db} }
 
 // Append implements engine.Log.
-func (l *Log) Append(ctx context.Context, b engine.Batch) error {
+func (l *Log) Append(ctx context.Context, b engine.LogWriteBatch) error {
 	err := l.db.update(ctx, func(c *txn) error {
 		if err := c.appendBatch(b); err != nil {
 			return err
@@ -43,7 +43,7 @@ func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 	return nil
 }
 
-func (c *txn) appendBatch(b engine.Batch) error {
+func (c *txn) appendBatch(b engine.LogWriteBatch) error {
 	for _, e := range b.Entries {
 		if err := c.appendEntry(b.Owner, e); err != nil {
 			return err
@@ -64,7 +64,7 @@ func (c *txn) appendBatch(b engine.Batch) error {
 	return nil
 }
 
-func (c *txn) appendEntry(owner string, e engine.Entry) error {
+func (c *txn) appendEntry(owner string, e engine.LogEntry) error {
 	stream, err := c.streamID(owner, e.Stream)
 	if err != nil {
 		return err
@@ -149,8 +149,8 @@ const loadEntriesSQL = `
 	JOIN entry e ON e.stream = s.id AND e.seq > ifnull(p.seq, 0)
 	WHERE o.name = ? ORDER BY e.id`
 
-func queryEntries(ctx context.Context, tx *sql.Tx, owner string, reducerVersion int) ([]engine.Entry, error) {
-	return sqlcommon.Collect(queryRows(ctx, tx, loadEntriesSQL, reducerVersion, owner), func(e *engine.Entry) []any {
+func queryEntries(ctx context.Context, tx *sql.Tx, owner string, reducerVersion int) ([]engine.LogEntry, error) {
+	return sqlcommon.Collect(queryRows(ctx, tx, loadEntriesSQL, reducerVersion, owner), func(e *engine.LogEntry) []any {
 		return []any{&e.Stream, &e.Seq, &e.CommandID, (*sqlcommon.UnixMillisTime)(&e.At), &e.By, &e.For, &e.Body}
 	})
 }

@@ -10,7 +10,7 @@ import (
 
 func TestMailQueue(t *testing.T) {
 	storetest.RunMailQueueStoreTests(t, func(t *testing.T) func() mailqueue.Store {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() mailqueue.Store { return open().MailQueue() }
 	})
 }

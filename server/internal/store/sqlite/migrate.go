@@ -101,7 +101,7 @@ func runIntegrityCheck(ctx context.Context, db *sql.DB, argument string) error {
 	return fmt.Errorf("%w: %s", ErrDamaged, strings.Join(results, "; "))
 }
 
-func wrapCorrupt(err error) error {
+func wrapCorruptionError(err error) error {
 	if resultCode(err)&0xff == sqlite3.SQLITE_CORRUPT && !errors.Is(err, ErrDamaged) {
 		return fmt.Errorf("%w: %w", ErrDamaged, err)
 	}

@@ -29,7 +29,7 @@ func TestOpenRejectsLockedDirectory(t *testing.T) {
 	}
 	var stderr bytes.Buffer
 	cmd := exec.Command(os.Args[0])
-	cmd.Env = append(os.Environ(), envAppendDir+"="+dir)
+	cmd.Env = append(os.Environ(), appendDirEnvVar+"="+dir)
 	cmd.Stderr = &stderr
 	if err := cmd.Run(); err == nil || !strings.Contains(stderr.String(), sqlite.ErrLocked.Error()) {
 		t.Errorf("another process: %v, %s", err, &stderr)
@@ -41,7 +41,7 @@ func TestOpenRejectsLockedDirectory(t *testing.T) {
 }
 
 func TestRoomIDAndSettingsPersist(t *testing.T) {
-	open := newReopener(t)
+	open := newDatabaseReopenFunc(t)
 	db := open()
 	id, err := db.RoomID(t.Context())
 	if len(id) != 36 || err != nil {
@@ -74,7 +74,7 @@ func TestRoomIDAndSettingsPersist(t *testing.T) {
 }
 
 // The data directory may have any name that the OS allows.
-func TestFolderNames(t *testing.T) {
+func TestDataFolderNameMayHaveSpecialCharacters(t *testing.T) {
 	for _, name := range []string{"Dữ liệu phòng họp", "a b#c%20d&e=f", "new/in/new"} {
 		dir := filepath.Join(t.TempDir(), name)
 		openAt(t, dir)
@@ -131,7 +131,7 @@ func execSQL(t *testing.T, dir, text string) {
 	}
 }
 
-func newFilledDir(t *testing.T) (dir string) {
+func newDataDirWithEntries(t *testing.T) (dir string) {
 	t.Helper()
 	dir = t.TempDir()
 	db := openAt(t, dir)
@@ -149,8 +149,8 @@ func newFilledDir(t *testing.T) (dir string) {
 	return dir
 }
 
-func roomEntryBatch(seq uint64) engine.Batch {
-	return engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: seq, Body: bytes.Repeat([]byte("x"), 300)}}}
+func roomEntryBatch(seq uint64) engine.LogWriteBatch {
+	return engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{{Stream: "room", Seq: seq, Body: bytes.Repeat([]byte("x"), 300)}}}
 }
 
 // A rejected file is not modified, and the directory is unlocked again.
@@ -161,7 +161,7 @@ func TestOpenRejectsUnusableFiles(t *testing.T) {
 		want    error
 	}{
 		{"newer", func(t *testing.T) string {
-			dir := newFilledDir(t)
+			dir := newDataDirWithEntries(t)
 			execSQL(t, dir, "PRAGMA user_version = 1000")
 			return dir
 		}, sqlite.ErrNewerSchema},
@@ -175,13 +175,13 @@ func TestOpenRejectsUnusableFiles(t *testing.T) {
 			return writeFile(t, dir, bytes.Repeat([]byte("not a database. "), 1_000))
 		}, sqlite.ErrForeignDatabase},
 		{"overwritten in the middle", func(t *testing.T) string {
-			return patchFile(t, newFilledDir(t), func(b []byte) []byte {
+			return patchFile(t, newDataDirWithEntries(t), func(b []byte) []byte {
 				copy(b[len(b)/2:], bytes.Repeat([]byte{0xa5}, 9_000))
 				return b
 			})
 		}, sqlite.ErrDamaged},
 		{"cut off", func(t *testing.T) string {
-			return patchFile(t, newFilledDir(t), func(b []byte) []byte { return b[:len(b)/2] })
+			return patchFile(t, newDataDirWithEntries(t), func(b []byte) []byte { return b[:len(b)/2] })
 		}, sqlite.ErrDamaged},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -228,7 +228,7 @@ func TestClose(t *testing.T) {
 		owner := fmt.Sprint(i)
 		wg.Go(func() {
 			for {
-				err := db.Log().Append(ctx, engine.Batch{Owner: owner, Entries: []engine.Entry{{Stream: owner, Seq: stored[i] + 1}}})
+				err := db.Log().Append(ctx, engine.LogWriteBatch{Owner: owner, Entries: []engine.LogEntry{{Stream: owner, Seq: stored[i] + 1}}})
 				if err != nil {
 					if !errors.Is(err, sqlite.ErrClosed) {
 						t.Errorf("Append: %v", err)

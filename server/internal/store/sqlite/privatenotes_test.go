@@ -10,7 +10,7 @@ import (
 
 func TestNotes(t *testing.T) {
 	storetest.RunNotesStoreTests(t, func(t *testing.T) func() privatenotes.Store {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() privatenotes.Store { return open().Notes() }
 	})
 }

@@ -56,15 +56,15 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 		CROSS JOIN page_text f ON f.rowid BETWEEN d.id << 20 AND d.id << 20 | 1048575
 		CROSS JOIN page p ON p.document = d.id AND p.number = f.rowid & 1048575
 		WHERE f.page_text MATCH ?
-		LIMIT -1 OFFSET ?`, string(list), matchExpr(q), skip)
-	if _, err := sqlcommon.ForEachMatch(rows, found); err != nil {
+		LIMIT -1 OFFSET ?`, string(list), fullTextMatchExpression(q), skip)
+	if _, err := sqlcommon.ForEachMatchingPage(rows, found); err != nil {
 		return fmt.Errorf("search: %w", err)
 	}
 	return nil
 }
 
-// matchExpr returns the FTS5 MATCH expression for q.
-func matchExpr(q text.Query) string {
+// fullTextMatchExpression returns the FTS5 MATCH expression for q.
+func fullTextMatchExpression(q text.Query) string {
 	column := "folded"
 	if q.IsAccentSensitive() {
 		column = "exact"
@@ -82,7 +82,7 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 	rows := queryRows(ctx, d.db.readDB, `
 		SELECT d.hash, found.pages
 		FROM (SELECT rowid >> 20 AS document, count(*) AS pages FROM page_text WHERE page_text MATCH ? GROUP BY 1) found
-		CROSS JOIN document d ON d.id = found.document`, matchExpr(q))
+		CROSS JOIN document d ON d.id = found.document`, fullTextMatchExpression(q))
 	all, err := sqlcommon.Collect(rows, func(r *row) []any { return []any{&r.hash, &r.pages} })
 	if err != nil {
 		return nil, fmt.Errorf("search: %w", err)

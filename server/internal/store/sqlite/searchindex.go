@@ -19,7 +19,7 @@ func dropSearchIndex(ctx context.Context, db *sql.DB) error {
 		`VACUUM`,
 	} {
 		if _, err := db.ExecContext(ctx, text); err != nil {
-			return wrapCorrupt(err)
+			return wrapCorruptionError(err)
 		}
 	}
 	return checkIntegrity(ctx, db)

@@ -65,7 +65,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion in
 	}
 	err := l.db.update(ctx, func(c *txn) error {
 		for _, s := range lastChunks {
-			if err := c.finishSnapshot(owner, reducerVersion, s.Snapshot, s.earlierChunks); err != nil {
+			if err := c.saveLastSnapshotChunk(owner, reducerVersion, s.Snapshot, s.earlierChunks); err != nil {
 				return err
 			}
 		}
@@ -91,9 +91,9 @@ func (c *txn) snapshotStreamID(owner string, s engine.Snapshot) (int64, error) {
 	return stream, err
 }
 
-// finishSnapshot saves the last chunk of a snapshot, replacing the previous snapshot. before is the number of chunks
-// already saved.
-func (c *txn) finishSnapshot(owner string, reducerVersion int, s engine.Snapshot, before int) error {
+// saveLastSnapshotChunk saves the last chunk of a snapshot, replacing the previous snapshot. before is the number of
+// chunks already saved.
+func (c *txn) saveLastSnapshotChunk(owner string, reducerVersion int, s engine.Snapshot, before int) error {
 	stream, err := c.snapshotStreamID(owner, s)
 	if err != nil {
 		return err

@@ -25,9 +25,9 @@ func openAt(t testing.TB, dir string) *sqlite.DB {
 	return db
 }
 
-// newReopener returns a function that opens a test database. The first call opens a new database. Each later call
-// closes that database and opens it again.
-func newReopener(t *testing.T) func() *sqlite.DB {
+// newDatabaseReopenFunc returns a function that opens a test database. The first call opens a new database. Each later
+// call closes that database and opens it again.
+func newDatabaseReopenFunc(t *testing.T) func() *sqlite.DB {
 	dir := t.TempDir()
 	var db *sqlite.DB
 	return func() *sqlite.DB {
@@ -43,14 +43,14 @@ func newReopener(t *testing.T) func() *sqlite.DB {
 
 func TestLog(t *testing.T) {
 	storetest.RunEventLogTests(t, func(t *testing.T) func() engine.Log {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() engine.Log { return open().Log() }
 	})
 }
 
 func TestDocuments(t *testing.T) {
 	storetest.RunDocumentStoreTests(t, func(t *testing.T) func() document.Store {
-		open := newReopener(t)
+		open := newDatabaseReopenFunc(t)
 		return func() document.Store { return open().Documents() }
 	})
 }

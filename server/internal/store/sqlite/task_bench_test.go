@@ -23,7 +23,7 @@ func BenchmarkTasks(b *testing.B) {
 	db := openAt(b, dir)
 	now := time.Date(2027, 1, 27, 9, 0, 0, 0, workday.VietnamTimeZone)
 	for from := 0; from < benchmarkTaskCount; from += 1000 {
-		batch := engine.Batch{Owner: "tasks"}
+		batch := engine.LogWriteBatch{Owner: "tasks"}
 		for n := from; n < from+1000; n++ {
 			batch.Tasks = append(batch.Tasks, newBenchmarkTask(b, n, now))
 		}

@@ -26,7 +26,7 @@ func TestLegacyUploadsWithoutUploader(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	err = db.Log().Append(t.Context(), engine.Batch{Owner: "meeting/m", Entries: []engine.Entry{{Stream: "item/m/i", Seq: 1, At: time.Now(), Body: body}}})
+	err = db.Log().Append(t.Context(), engine.LogWriteBatch{Owner: "meeting/m", Entries: []engine.LogEntry{{Stream: "item/m/i", Seq: 1, At: time.Now(), Body: body}}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,13 +17,13 @@ import (
 // ErrNoChain means that the database was last opened by a version without hash chains.
 var ErrNoChain = errors.New("this log was written by an older version and has no hash chain; it gets one when this version first starts")
 
-// firstChainedVersion is the first schema version with hash chains.
-const firstChainedVersion = 8
+// firstSchemaVersionWithHashChain is the first schema version with hash chains.
+const firstSchemaVersionWithHashChain = 8
 
 // VerifyChains verifies the hash chains of the event log and the audit log in the database at path. It can run while a
 // server uses the database. knownHeads lists hashes that were once the last hash of a chain; the report says which were
 // found. Each inspect function is then called with a view of the database snapshot that was verified.
-func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect ...func(codec.View) error) (out codec.ChainReports, err error) {
+func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect ...func(codec.View) error) (out codec.HashChainReports, err error) {
 	if _, err := os.Stat(path); err != nil {
 		return out, fmt.Errorf("no room database: %w", err)
 	}
@@ -40,7 +40,7 @@ func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect
 	if err := db.QueryRowContext(ctx, "PRAGMA user_version").Scan(&version); err != nil {
 		return out, err
 	}
-	if version < firstChainedVersion {
+	if version < firstSchemaVersionWithHashChain {
 		return out, ErrNoChain
 	}
 	tx, err := db.BeginTx(ctx, &sql.TxOptions{ReadOnly: true}) // one snapshot for both logs
@@ -49,14 +49,14 @@ func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect
 	}
 	defer func() { _ = tx.Rollback() }() // read-only
 	if out.Events, err = verifyEvents(ctx, tx, knownHeads); err != nil {
-		return out, fmt.Errorf("read the log: %w", wrapCorrupt(err))
+		return out, fmt.Errorf("read the log: %w", wrapCorruptionError(err))
 	}
 	if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
-		return out, fmt.Errorf("read audit log: %w", wrapCorrupt(err))
+		return out, fmt.Errorf("read audit log: %w", wrapCorruptionError(err))
 	}
 	for _, f := range inspect {
-		if err := f(newVerificationView(ctx, tx, out)); err != nil {
-			return out, wrapCorrupt(err)
+		if err := f(newSnapshotForVerification(ctx, tx, out)); err != nil {
+			return out, wrapCorruptionError(err)
 		}
 	}
 	return out, nil
@@ -71,9 +71,9 @@ func ignoreMissingTable(err error) error {
 	return err
 }
 
-func newVerificationView(ctx context.Context, tx *sql.Tx, chains codec.ChainReports) codec.View {
+func newSnapshotForVerification(ctx context.Context, tx *sql.Tx, chains codec.HashChainReports) codec.View {
 	query := func(query string, args []any, row func(codec.ScanFunc) error) error {
-		return ignoreMissingTable(sqlcommon.QueryFunc(querier{ctx, tx}.Query)(query, args, row))
+		return ignoreMissingTable(sqlcommon.ToCodecQuery(querier{ctx, tx}.Query)(query, args, row))
 	}
 	return codec.View{
 		Chains: chains, Query: query,
@@ -85,7 +85,7 @@ func newVerificationView(ctx context.Context, tx *sql.Tx, chains codec.ChainRepo
 			return tasks, ignoreMissingTable(err)
 		},
 		ListCorruptIndexes: func() (bad []string, err error) {
-			err = query(findWrongTaskPeopleSQL, nil, func(scan codec.ScanFunc) error {
+			err = query(findTasksWithWrongPersonRowsSQL, nil, func(scan codec.ScanFunc) error {
 				var task string
 				err := scan(&task)
 				bad = append(bad, fmt.Sprintf("task list: %q is indexed under the wrong people", task))
@@ -97,15 +97,16 @@ func newVerificationView(ctx context.Context, tx *sql.Tx, chains codec.ChainRepo
 	}
 }
 
-// findWrongTaskPeopleSQL finds the tasks for which the table task_person does not match the space-separated person IDs
-// in the column task.people. A task is reported if it has a row for an unlisted person, or the wrong number of rows.
-const findWrongTaskPeopleSQL = `
+// findTasksWithWrongPersonRowsSQL finds the tasks for which the table task_person does not match the space-separated
+// person IDs in the column task.people. A task is reported if it has a row for an unlisted person, or the wrong number
+// of rows.
+const findTasksWithWrongPersonRowsSQL = `
 	SELECT task FROM task_person p
 	WHERE NOT EXISTS (SELECT 1 FROM task t WHERE t.id = p.task AND instr(p.person, ' ') = 0 AND instr(' ' || t.people || ' ', ' ' || p.person || ' ') > 0)
 	UNION SELECT id FROM task t
 	WHERE (SELECT count(*) FROM task_person WHERE task = t.id) != (people != '') + length(people) - length(replace(people, ' ', ''))`
 
-func verifyEvents(ctx context.Context, tx *sql.Tx, knownHeads []string) (codec.ChainReport, error) {
-	v := codec.NewVerifier(knownHeads)
-	return v.Finish(sqlcommon.ForEach(queryRows(ctx, tx, allEventsSQL), (*codec.EventRow).Fields, v.AddEvent))
+func verifyEvents(ctx context.Context, tx *sql.Tx, knownHeads []string) (codec.HashChainReport, error) {
+	v := codec.NewHashChainVerifier(knownHeads)
+	return v.Finish(sqlcommon.ForEach(queryRows(ctx, tx, allEventsSQL), (*codec.EventRow).ScanDestinations, v.AddEvent))
 }

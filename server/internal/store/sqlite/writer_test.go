@@ -15,7 +15,7 @@ import (
 
 func appendRoomEntry(t *testing.T, db *DB, seq uint64) {
 	t.Helper()
-	b := engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: seq}}}
+	b := engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{{Stream: "room", Seq: seq}}}
 	if err := db.Log().Append(t.Context(), b); err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +65,7 @@ func TestRollbackDoesNotCacheStreamID(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
-	bad := engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "a", Seq: 1}, {Stream: "b", Seq: 2}}}
+	bad := engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{{Stream: "a", Seq: 1}, {Stream: "b", Seq: 2}}}
 	if err := db.Log().Append(t.Context(), bad); err == nil {
 		t.Fatal("Append accepted a batch with a gap")
 	}
@@ -84,8 +84,8 @@ func TestAppendUsesCachedIDs(t *testing.T) {
 	}
 	defer func() { _ = db.Close() }()
 	write := func(seq uint64) error {
-		return db.Log().Append(t.Context(), engine.Batch{
-			Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: seq}}, Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{CommandID: strconv.FormatUint(seq, 10)}}},
+		return db.Log().Append(t.Context(), engine.LogWriteBatch{
+			Owner: "room", Entries: []engine.LogEntry{{Stream: "room", Seq: seq}}, Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{CommandID: strconv.FormatUint(seq, 10)}}},
 		})
 	}
 	if err := write(1); err != nil {

@@ -21,15 +21,15 @@ func RunAccountStoreTests(t *testing.T, setup func(t *testing.T) (open func() ac
 		test func(t *testing.T, open func() account.Store)
 	}{
 		{"Secrets", testAccountSecrets},
-		{"SecretChanged", testAccountSecretChanged},
+		{"SecretChanged", testAccountChangeSecret},
 		{"State", testAccountState},
 		{"Sessions", testAccountSessions},
-		{"SessionWithOldSecret", testAccountOldSecret},
+		{"SessionWithOldSecret", testAddSessionRejectsOutdatedSecret},
 		{"DuplicateToken", testAccountDuplicateToken},
 		{"SessionLimit", testAccountSessionLimit},
 		{"Expired", testAccountExpiredSessions},
 		{"EndSession", testAccountEndSession},
-		{"SecretEndsSessions", testAccountSecretEndsSessions},
+		{"SecretEndsSessions", testNewSecretEndsSessions},
 		{"Wipe", testAccountDeviceWipe},
 		{"CancelledContext", testAccountCancelledContext},
 		{"Concurrent", testAccountConcurrent},
@@ -72,8 +72,8 @@ func wantSecret(t *testing.T, s account.Store, person roster.PersonID, want stri
 	t.Helper()
 	got, err := s.Secret(t.Context(), person)
 	if want == "" {
-		if !errors.Is(err, account.ErrNoSecret) {
-			t.Errorf("secret of %s: %q, %v, want ErrNoSecret", person, got, err)
+		if !errors.Is(err, account.ErrNoPINOrPassword) {
+			t.Errorf("secret of %s: %q, %v, want ErrNoPINOrPassword", person, got, err)
 		}
 	} else if err != nil || got != want {
 		t.Errorf("secret of %s: %q, %v, want %q", person, got, err, want)
@@ -125,11 +125,11 @@ func testAccountState(t *testing.T, open func() account.Store) {
 			t.Errorf("after %s: %+v, %v", after, got, err)
 		}
 	}
-	if err := s.SwapState(ctx, "p1", "", "a"); !errors.Is(err, account.ErrConflict) {
+	if err := s.SwapState(ctx, "p1", "", "a"); !errors.Is(err, account.ErrConcurrentChange) {
 		t.Errorf("SwapState without an account: %v", err)
 	}
 	setSecret(t, s, "p1", "$one")
-	if first, second := s.SwapState(ctx, "p1", "", "a"), s.SwapState(ctx, "p1", "", "b"); first != nil || !errors.Is(second, account.ErrConflict) {
+	if first, second := s.SwapState(ctx, "p1", "", "a"), s.SwapState(ctx, "p1", "", "b"); first != nil || !errors.Is(second, account.ErrConcurrentChange) {
 		t.Errorf("two swaps from the same state: %v, %v", first, second)
 	}
 	want("a swap", 0, "a")
@@ -143,22 +143,22 @@ func testAccountState(t *testing.T, open func() account.Store) {
 	want("a change and a rehash", 2, "a")
 	ended, err := s.RemoveSecret(ctx, "p1")
 	wantSameSessions(t, "RemoveSecret", ended, err)
-	if _, err := s.Account(ctx, "p1"); !errors.Is(err, account.ErrNoSecret) {
+	if _, err := s.Account(ctx, "p1"); !errors.Is(err, account.ErrNoPINOrPassword) {
 		t.Errorf("after removal: %v", err)
 	}
 }
 
-func testAccountSecretChanged(t *testing.T, open func() account.Store) {
+func testAccountChangeSecret(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	a, b := newSession("p1", 1, 0), newSession("p1", 2, 0)
 	addSession(t, s, a, "$one", 9)
 	addSession(t, s, b, "$one", 9)
 	for _, person := range []roster.PersonID{"p1", "p2"} {
-		if _, err := s.ChangeSecret(t.Context(), person, "$other", "$two", account.TokenHash{}); !errors.Is(err, account.ErrConflict) {
+		if _, err := s.ChangeSecret(t.Context(), person, "$other", "$two", account.TokenHash{}); !errors.Is(err, account.ErrConcurrentChange) {
 			t.Errorf("ChangeSecret with a wrong old secret: %v, want ErrConflict", err)
 		}
-		if err := s.RehashSecret(t.Context(), person, "$other", "$two"); !errors.Is(err, account.ErrConflict) {
+		if err := s.RehashSecret(t.Context(), person, "$other", "$two"); !errors.Is(err, account.ErrConcurrentChange) {
 			t.Errorf("RehashSecret with a wrong old secret: %v, want ErrConflict", err)
 		}
 	}
@@ -172,7 +172,7 @@ func testAccountSecretChanged(t *testing.T, open func() account.Store) {
 	wantSameSessions(t, "ChangeSecret", ended, err, a)
 	s = open()
 	wantSecret(t, s, "p1", "$three")
-	a.PendingWipe = protocol.WipeSynced
+	a.PendingWipe = protocol.WipeModeKeepUnsentCommands
 	wantSessions(t, s, a, b)
 }
 
@@ -191,12 +191,12 @@ func testAccountSessions(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, all...)
 }
 
-func testAccountOldSecret(t *testing.T, open func() account.Store) {
+func testAddSessionRejectsOutdatedSecret(t *testing.T, open func() account.Store) {
 	s := open()
 	r, existing := newSession("p1", 1, 0), newSession("p1", 2, 0)
 	wantRejected := func(secret string) {
 		t.Helper()
-		if _, err := s.AddSession(t.Context(), r, secret, 1); !errors.Is(err, account.ErrConflict) {
+		if _, err := s.AddSession(t.Context(), r, secret, 1); !errors.Is(err, account.ErrConcurrentChange) {
 			t.Errorf("AddSession: %v, want ErrConflict", err)
 		}
 		wantNoSessions(t, s, r)
@@ -288,7 +288,7 @@ func testAccountEndSession(t *testing.T, open func() account.Store) {
 	for range 2 {
 		got, err = s.WipeSession(t.Context(), "p1", a.ID)
 		wantSameSessions(t, "WipeSession", []account.StoredSession{got}, err, a)
-		a.PendingWipe = protocol.WipeAll
+		a.PendingWipe = protocol.WipeModeDeleteEverything
 	}
 	s = open()
 	wantNoSessions(t, s, b)
@@ -308,13 +308,13 @@ func testAccountDeviceWipe(t *testing.T, open func() account.Store) {
 	a, b := newSession("p1", 1, 0), newSession("p1", 2, 1)
 	addSession(t, s, a, "$one", 9)
 	setSecret(t, s, "p1", "$two", a)
-	a.PendingWipe = protocol.WipeSynced
+	a.PendingWipe = protocol.WipeModeKeepUnsentCommands
 	addSession(t, s, b, "$two", 1)
 	wantSessions(t, s, a, b)
 	setSecret(t, s, "p1", "$three", b)
-	b.PendingWipe = protocol.WipeSynced
+	b.PendingWipe = protocol.WipeModeKeepUnsentCommands
 	late := newSession("p1", 3, 0)
-	late.StartedAt = a.ExpiresAt.Add(account.PendingWipeRetention)
+	late.StartedAt = a.ExpiresAt.Add(account.RetentionOfSessionsAwaitingWipe)
 	late.ExpiresAt = late.StartedAt.Add(time.Hour)
 	addSession(t, s, late, "$three", 1)
 	s = open()
@@ -322,7 +322,7 @@ func testAccountDeviceWipe(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, b, late)
 }
 
-func testAccountSecretEndsSessions(t *testing.T, open func() account.Store) {
+func testNewSecretEndsSessions(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
@@ -336,7 +336,7 @@ func testAccountSecretEndsSessions(t *testing.T, open func() account.Store) {
 	ended, err := s.RemoveSecret(t.Context(), "p1")
 	wantSameSessions(t, "RemoveSecret", ended, err, c)
 	s = open()
-	a.PendingWipe, b.PendingWipe, c.PendingWipe = protocol.WipeSynced, protocol.WipeSynced, protocol.WipeSynced
+	a.PendingWipe, b.PendingWipe, c.PendingWipe = protocol.WipeModeKeepUnsentCommands, protocol.WipeModeKeepUnsentCommands, protocol.WipeModeKeepUnsentCommands
 	wantSessions(t, s, a, b, c)
 	wantSessions(t, s, other)
 }
@@ -372,7 +372,7 @@ func testAccountConcurrent(t *testing.T, open func() account.Store) {
 			secret := fmt.Sprintf("$%d", i%4)
 			r := newSession("p1", byte(i+1), 0)
 			r.Device.Name = secret
-			if _, err := s.AddSession(t.Context(), r, secret, 100); err != nil && !errors.Is(err, account.ErrConflict) {
+			if _, err := s.AddSession(t.Context(), r, secret, 100); err != nil && !errors.Is(err, account.ErrConcurrentChange) {
 				t.Errorf("AddSession: %v", err)
 			}
 		})

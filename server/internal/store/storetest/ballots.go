@@ -15,7 +15,7 @@ const testVoteID = "m/i/v"
 // RunBallotStoreTests tests an implementation of ballotbox.Store. The parameter setup is described at RunEventLogTests.
 func RunBallotStoreTests(t *testing.T, setup func(t *testing.T) (open func() ballotbox.Store)) {
 	for name, test := range map[string]func(*testing.T, func() ballotbox.Store){
-		"persistence": testBallotsPersist, "claims": testBallotClaims, "keys": testBoxKeys, "slot overflow": testBallotsOverflowSlot, "many marks": testBallotWithManyMarks,
+		"persistence": testBallotsPersist, "claims": testClaimKeepsFirstTokenOfEachPerson, "keys": testVoteKeyNeverChanges, "slot overflow": testFullBallotSlotGrows, "many marks": testBallotWithManyMarks,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, setup(t)) })
 	}
@@ -99,7 +99,7 @@ func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 	}
 }
 
-func testBallotClaims(t *testing.T, open func() ballotbox.Store) {
+func testClaimKeepsFirstTokenOfEachPerson(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	ctx := t.Context()
 	CreateBox(t, s, testVoteID, 1, 20)
@@ -122,8 +122,8 @@ func testBallotClaims(t *testing.T, open func() ballotbox.Store) {
 	}
 }
 
-// testBoxKeys checks that a vote's key never changes until the vote is closed.
-func testBoxKeys(t *testing.T, open func() ballotbox.Store) {
+// testVoteKeyNeverChanges checks that a vote's key never changes until the vote is closed.
+func testVoteKeyNeverChanges(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	first := ballotbox.Box{Vote: testVoteID, PrivateKey: []byte("first"), PublicKey: []byte("public 1")}
 	for _, b := range []ballotbox.Box{first, {Vote: testVoteID, PrivateKey: []byte("second"), PublicKey: []byte("public 2")}} {
@@ -154,9 +154,9 @@ func testBoxKeys(t *testing.T, open func() ballotbox.Store) {
 	}
 }
 
-// testBallotsOverflowSlot adds more ballots to one slot (a storage block for ballots) than the slot has space for. The
+// testFullBallotSlotGrows adds more ballots to one slot (a storage block for ballots) than the slot has space for. The
 // slot must grow, and no ballot may be rejected.
-func testBallotsOverflowSlot(t *testing.T, open func() ballotbox.Store) {
+func testFullBallotSlotGrows(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	CreateBox(t, s, testVoteID, 1, 1)
 	var all []ballotbox.Ballot

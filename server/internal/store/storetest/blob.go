@@ -19,11 +19,12 @@ import (
 	"phonghop/server/internal/store/blob"
 )
 
-// RunBlobStoreTests tests an implementation of document.Blobs. The parameter setup is described at RunEventLogTests.
-func RunBlobStoreTests(t *testing.T, setup func(t *testing.T) (open func() document.Blobs)) {
+// RunBlobStoreTests tests an implementation of document.BlobStore. The parameter setup is described at
+// RunEventLogTests.
+func RunBlobStoreTests(t *testing.T, setup func(t *testing.T) (open func() document.BlobStore)) {
 	for _, c := range []struct {
 		name string
-		test func(t *testing.T, open func() document.Blobs)
+		test func(t *testing.T, open func() document.BlobStore)
 	}{
 		{"Read", testBlobsRead}, {"Deduplicate", testBlobsDeduplicate}, {"Delete", testBlobsDelete}, {"Failures", testBlobsFailures}, {"BadHashes", testBlobsBadHashes},
 		{"ResumeUpload", testBlobsResumeUpload}, {"UploadLimits", testBlobsUploadLimits},
@@ -37,17 +38,17 @@ func sha256Hex(data []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-func putBlob(t *testing.T, s document.Blobs, data []byte) string {
+func putBlob(t *testing.T, s document.BlobStore, data []byte) string {
 	t.Helper()
 	info, err := s.Put(t.Context(), iotest.HalfReader(bytes.NewReader(data)), int64(len(data)))
-	if want := (blob.Info{Hash: sha256Hex(data), SizeBytes: int64(len(data))}); err != nil || info != want {
+	if want := (blob.HashAndSize{Hash: sha256Hex(data), SizeBytes: int64(len(data))}); err != nil || info != want {
 		t.Fatalf("put: %+v, %v, want %+v", info, err, want)
 	}
 	return info.Hash
 }
 
 // wantBlob reads a file from several offsets and checks its content.
-func wantBlob(t *testing.T, s document.Blobs, data []byte) {
+func wantBlob(t *testing.T, s document.BlobStore, data []byte) {
 	t.Helper()
 	f, err := s.Open(sha256Hex(data))
 	if err != nil {
@@ -64,7 +65,7 @@ func wantBlob(t *testing.T, s document.Blobs, data []byte) {
 	}
 }
 
-func testBlobsRead(t *testing.T, open func() document.Blobs) {
+func testBlobsRead(t *testing.T, open func() document.BlobStore) {
 	s := open()
 	all := [][]byte{{}, []byte("tờ trình"), bytes.Repeat([]byte("phòng họp "), 100_000)}
 	for _, data := range all {
@@ -82,7 +83,7 @@ func testBlobsRead(t *testing.T, open func() document.Blobs) {
 	}
 }
 
-func testBlobsDeduplicate(t *testing.T, open func() document.Blobs) {
+func testBlobsDeduplicate(t *testing.T, open func() document.BlobStore) {
 	s, data := open(), []byte("the same")
 	var wg sync.WaitGroup
 	for range 20 {
@@ -96,7 +97,7 @@ func testBlobsDeduplicate(t *testing.T, open func() document.Blobs) {
 	wantBlob(t, open(), data)
 }
 
-func testBlobsDelete(t *testing.T, open func() document.Blobs) {
+func testBlobsDelete(t *testing.T, open func() document.BlobStore) {
 	s := open()
 	hash := putBlob(t, s, []byte("content"))
 	putBlob(t, s, []byte("other"))
@@ -126,7 +127,7 @@ func readerFailingAfter(data []byte) io.Reader {
 	return io.MultiReader(bytes.NewReader(data), iotest.ErrReader(errConnectionLost))
 }
 
-func testBlobsFailures(t *testing.T, open func() document.Blobs) {
+func testBlobsFailures(t *testing.T, open func() document.BlobStore) {
 	s := open()
 	cancelled, cancel := context.WithCancelCause(t.Context())
 	cancel(errConnectionLost)
@@ -151,7 +152,7 @@ func testBlobsFailures(t *testing.T, open func() document.Blobs) {
 	}
 }
 
-func testBlobsBadHashes(t *testing.T, open func() document.Blobs) {
+func testBlobsBadHashes(t *testing.T, open func() document.BlobStore) {
 	s := open()
 	for _, hash := range []string{"", "ab", "../../../etc/passwd", strings.Repeat("A", 64), strings.Repeat("g", 64), strings.Repeat("a", 63) + "/", strings.Repeat("a", 65)} {
 		if _, err := s.Open(hash); !errors.Is(err, blob.ErrBadHash) {
@@ -167,7 +168,7 @@ func testBlobsBadHashes(t *testing.T, open func() document.Blobs) {
 }
 
 // testBlobsResumeUpload checks that a file is intact after any number of interruptions and restarts.
-func testBlobsResumeUpload(t *testing.T, open func() document.Blobs) {
+func testBlobsResumeUpload(t *testing.T, open func() document.BlobStore) {
 	content := bytes.Repeat([]byte("biên bản "), 5_000)
 	for _, size := range []int64{-1, int64(len(content))} {
 		s, key := open(), fmt.Sprint("of ", size)
@@ -182,7 +183,7 @@ func testBlobsResumeUpload(t *testing.T, open func() document.Blobs) {
 			s = open()
 		}
 		got, err := s.ResumeUpload(t.Context(), key, 30_000, size, bytes.NewReader(content[30_000:]), 1<<20, nil)
-		if err != nil || got != (blob.Info{Hash: sha256Hex(content), SizeBytes: int64(len(content))}) {
+		if err != nil || got != (blob.HashAndSize{Hash: sha256Hex(content), SizeBytes: int64(len(content))}) {
 			t.Fatalf("ResumeUpload() = %+v, %v", got, err)
 		}
 		if progress, err := s.UploadProgress(t.Context(), key); progress.SizeBytes != 0 || err != nil {
@@ -192,7 +193,7 @@ func testBlobsResumeUpload(t *testing.T, open func() document.Blobs) {
 	}
 }
 
-func testBlobsUploadLimits(t *testing.T, open func() document.Blobs) {
+func testBlobsUploadLimits(t *testing.T, open func() document.BlobStore) {
 	s := open()
 	_, _ = s.ResumeUpload(t.Context(), "a", 0, 10, readerFailingAfter([]byte("01234")), 100, nil)
 	for name, c := range map[string]struct {

@@ -22,7 +22,7 @@ func RunDocumentStoreTests(t *testing.T, setup func(t *testing.T) (open func() d
 		{"PendingText", testDocumentPendingText},
 		{"Outdated", testDocumentOutdatedText},
 		{"Uploaders", testDocumentUploaders},
-		{"Originals", testDocumentOriginals},
+		{"Originals", testDocumentOriginalFiles},
 		{"Delete", testDocumentDelete},
 		{"Search", testDocumentSearch},
 		{"SearchAll", testDocumentSearchAll},
@@ -189,13 +189,13 @@ func testDocumentOutdatedText(t *testing.T, open func() document.Store) {
 	check(3, document.PendingText{Hash: fakeHash("a"), NextPage: 3}, document.PendingText{Hash: fakeHash("b"), NextPage: 2})
 }
 
-func testDocumentOriginals(t *testing.T, open func() document.Store) {
+func testDocumentOriginalFiles(t *testing.T, open func() document.Store) {
 	s := open()
-	first, second := document.Original{Hash: fakeHash("1"), Name: "Tờ trình.docx", SizeBytes: 12}, document.Original{Hash: fakeHash("2"), SizeBytes: 5 << 30}
+	first, second := document.OriginalFile{Hash: fakeHash("1"), Name: "Tờ trình.docx", SizeBytes: 12}, document.OriginalFile{Hash: fakeHash("2"), SizeBytes: 5 << 30}
 	if err := s.PutOriginal(t.Context(), fakeHash("a"), first); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("PutOriginal without a document: %v, want ErrNotFound", err)
 	}
-	put := func(digit string, o document.Original) {
+	put := func(digit string, o document.OriginalFile) {
 		t.Helper()
 		putDocument(t, s, newDocument(digit, 1))
 		for range 2 {
@@ -204,7 +204,7 @@ func testDocumentOriginals(t *testing.T, open func() document.Store) {
 			}
 		}
 	}
-	check := func(digit string, want document.Original, wantDigit string) {
+	check := func(digit string, want document.OriginalFile, wantDigit string) {
 		t.Helper()
 		if got, err := s.Original(t.Context(), fakeHash(digit)); err != nil || got != want {
 			t.Errorf("Original: %v, %v, want %v", got, err, want)

@@ -24,26 +24,26 @@ func RunEventLogTests(t *testing.T, setup func(t *testing.T) (open func() engine
 	}{
 		{"Empty", testLogEmpty},
 		{"Order", testLogOrder},
-		{"Values", testLogValues},
+		{"Values", testLogPreservesUnusualValues},
 		{"Conflict", testLogConflict},
-		{"Atomic", testLogAtomic},
+		{"Atomic", testRejectedBatchStoresNothing},
 		{"Receipts", testLogReceipts},
-		{"ReceiptsWithoutEntries", testLogReceiptsWithoutEntries},
+		{"ReceiptsWithoutEntries", testLogStoresCommandResultsWithoutEvents},
 		{"DuplicateReceipt", testLogDuplicateReceipt},
 		{"Snapshots", testLogSnapshots},
 		{"SnapshotOfOtherReducer", testLogIgnoresSnapshotOfOtherReducerVersion},
 		{"SnapshotsReplaced", testLogSnapshotsReplaced},
 		{"SnapshotAhead", testLogRejectsSnapshotAheadOfStream},
 		{"SnapshotLarge", testLogSnapshotLarge},
-		{"StreamsWithFile", testLogStreamsWithFile},
+		{"StreamsWithFile", testLogFindsStreamsThatAttachFile},
 		{"Summaries", testLogSummaries},
-		{"MultiOwnerBatch", testLogMultiOwnerBatch},
+		{"MultiOwnerBatch", testLogAppendsBatchForSeveralOwners},
 		{"Tasks", testLogTasks},
 		{"Reopen", testLogReopen},
-		{"Owners", testLogOwners},
+		{"Owners", testLogKeepsStreamOwnersSeparate},
 		{"Cancelled", testLogCancelledContext},
 		{"Concurrent", testLogConcurrent},
-		{"AgainstModel", testLogAgainstModel},
+		{"AgainstModel", testLogMatchesInMemoryModel},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
@@ -58,18 +58,18 @@ const (
 
 var testTime = time.Date(2026, 3, 5, 12, 0, 0, 123_000_000, time.UTC)
 
-func newEntry(stream string, seq uint64) engine.Entry {
-	return engine.Entry{
+func newEntry(stream string, seq uint64) engine.LogEntry {
+	return engine.LogEntry{
 		Stream: stream, Seq: seq, CommandID: fmt.Sprintf("command-%s-%d", stream, seq), At: testTime, By: "p1",
 		Body: fmt.Appendf(nil, `{"kind":"page-turned","v":1,"data":{"page":%d}}`, seq),
 	}
 }
 
-func newBatch(entries ...engine.Entry) engine.Batch {
-	return engine.Batch{Owner: testStreamOwner, Entries: entries}
+func newBatch(entries ...engine.LogEntry) engine.LogWriteBatch {
+	return engine.LogWriteBatch{Owner: testStreamOwner, Entries: entries}
 }
 
-func mustAppend(t *testing.T, l engine.Log, b engine.Batch) {
+func mustAppend(t *testing.T, l engine.Log, b engine.LogWriteBatch) {
 	t.Helper()
 	if err := l.Append(t.Context(), b); err != nil {
 		t.Fatalf("Append: %v", err)
@@ -85,7 +85,7 @@ func loadOwnerStreams(t *testing.T, l engine.Log, owner string, reducerVersion i
 	return saved
 }
 
-func wantEntries(t *testing.T, got engine.LoadResult, want ...engine.Entry) {
+func wantEntries(t *testing.T, got engine.LoadResult, want ...engine.LogEntry) {
 	t.Helper()
 	if len(got.Entries) == 0 && len(want) == 0 {
 		return
@@ -95,7 +95,7 @@ func wantEntries(t *testing.T, got engine.LoadResult, want ...engine.Entry) {
 	}
 }
 
-func describeEntries(all []engine.Entry) (out []string) {
+func describeEntries(all []engine.LogEntry) (out []string) {
 	for _, e := range all {
 		out = append(out, fmt.Sprintf("%s:%d %s %s/%s %s %s", e.Stream, e.Seq, e.At, e.By, e.For, e.CommandID, e.Body))
 	}
@@ -116,15 +116,15 @@ func testLogEmpty(t *testing.T, open func() engine.Log) {
 	if epoch, err := l.Epoch(t.Context()); epoch == "" || err != nil {
 		t.Errorf("Epoch: %q, %v", epoch, err)
 	}
-	mustAppend(t, l, engine.Batch{Owner: testStreamOwner})
+	mustAppend(t, l, engine.LogWriteBatch{Owner: testStreamOwner})
 	if saved := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion); len(saved.Entries) != 0 {
 		t.Errorf("an empty batch left %v", saved.Entries)
 	}
 }
 
-func testLogStreamsWithFile(t *testing.T, open func() engine.Log) {
+func testLogFindsStreamsThatAttachFile(t *testing.T, open func() engine.Log) {
 	l := open()
-	eventEntry := func(stream string, seq uint64, b meeting.Body) engine.Entry {
+	eventEntry := func(stream string, seq uint64, b meeting.Body) engine.LogEntry {
 		e := newEntry(stream, seq)
 		var err error
 		if e.Body, err = meeting.EncodeBody(b); err != nil {
@@ -152,16 +152,16 @@ func testLogStreamsWithFile(t *testing.T, open func() engine.Log) {
 
 func testLogOrder(t *testing.T, open func() engine.Log) {
 	l := open()
-	want := []engine.Entry{newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2), newEntry(agendaItemStream, 2), newEntry(agendaItemStream, 3), newEntry(meetingStream, 3)}
+	want := []engine.LogEntry{newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2), newEntry(agendaItemStream, 2), newEntry(agendaItemStream, 3), newEntry(meetingStream, 3)}
 	mustAppend(t, l, newBatch(want[:3]...))
 	mustAppend(t, l, newBatch(want[3]))
 	mustAppend(t, l, newBatch(want[4:]...))
 	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), want...)
 }
 
-func testLogValues(t *testing.T, open func() engine.Log) {
+func testLogPreservesUnusualValues(t *testing.T, open func() engine.Log) {
 	l := open()
-	e := engine.Entry{
+	e := engine.LogEntry{
 		Stream: agendaItemStream, Seq: 1, CommandID: "lệnh “một”", At: time.Date(1969, 7, 20, 20, 17, 40, 999_000_000, time.UTC),
 		By: "đồng chí'; --", For: "ông/bà", Body: []byte("{\"data\":\"\\u0000 ữ\"}\xff\x00"),
 	}
@@ -177,7 +177,7 @@ func testLogValues(t *testing.T, open func() engine.Log) {
 func testLogConflict(t *testing.T, open func() engine.Log) {
 	l := open()
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(meetingStream, 2)))
-	for name, b := range map[string]engine.Batch{
+	for name, b := range map[string]engine.LogWriteBatch{
 		"duplicate sequence number":      newBatch(newEntry(meetingStream, 2)),
 		"gap":                            newBatch(newEntry(meetingStream, 4)),
 		"zero":                           newBatch(newEntry(meetingStream, 0)),
@@ -196,15 +196,15 @@ func testLogConflict(t *testing.T, open func() engine.Log) {
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 3)))
 }
 
-// testLogAtomic checks that a rejected batch stores nothing.
-func testLogAtomic(t *testing.T, open func() engine.Log) {
+// testRejectedBatchStoresNothing checks that a rejected batch stores nothing.
+func testRejectedBatchStoresNothing(t *testing.T, open func() engine.Log) {
 	l := open()
 	key := engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}
-	bad := engine.Batch{
+	bad := engine.LogWriteBatch{
 		Owner:    testStreamOwner,
-		Entries:  []engine.Entry{newEntry(agendaItemStream, 1), newEntry(agendaItemStream, 2), newEntry(meetingStream, 7)},
+		Entries:  []engine.LogEntry{newEntry(agendaItemStream, 1), newEntry(agendaItemStream, 2), newEntry(meetingStream, 7)},
 		Receipts: []engine.Receipt{{CommandKey: key, Positions: []protocol.Position{{Stream: agendaItemStream, Seq: 2}}}},
-		Summary:  &engine.Summary{MeetingID: "m1", ChangedAt: testTime, Body: []byte("{}")},
+		Summary:  &engine.StoredMeetingSummary{MeetingID: "m1", ChangedAt: testTime, Body: []byte("{}")},
 	}
 	if err := l.Append(t.Context(), bad); !errors.Is(err, engine.ErrConflict) {
 		t.Fatalf("Append: %v, want ErrConflict", err)
@@ -247,9 +247,9 @@ func testLogReopen(t *testing.T, open func() engine.Log) {
 	}
 	key := engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}
 	receipt := engine.Receipt{CommandKey: key, Positions: []protocol.Position{{Stream: agendaItemStream, Seq: 1}, {Stream: meetingStream, Seq: 2}}}
-	summary := engine.Summary{MeetingID: "m1", ChangedAt: testTime, Body: []byte(`{"title":"Phiên họp"}`)}
-	mustAppend(t, l, engine.Batch{
-		Owner: testStreamOwner, Entries: []engine.Entry{newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2)},
+	summary := engine.StoredMeetingSummary{MeetingID: "m1", ChangedAt: testTime, Body: []byte(`{"title":"Phiên họp"}`)}
+	mustAppend(t, l, engine.LogWriteBatch{
+		Owner: testStreamOwner, Entries: []engine.LogEntry{newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2)},
 		Receipts: []engine.Receipt{receipt}, Summary: &summary,
 	})
 	if err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{{Stream: meetingStream, Seq: 1, State: []byte("s")}}); err != nil {
@@ -267,7 +267,7 @@ func testLogReopen(t *testing.T, open func() engine.Log) {
 		if got, ok, err := l.Receipt(t.Context(), testStreamOwner, key); !ok || err != nil || !reflect.DeepEqual(got, receipt) {
 			t.Errorf("Receipt: %v, %t, %v", got, ok, err)
 		}
-		if got, err := l.Summaries(t.Context()); err != nil || !reflect.DeepEqual(got, []engine.Summary{summary}) {
+		if got, err := l.Summaries(t.Context()); err != nil || !reflect.DeepEqual(got, []engine.StoredMeetingSummary{summary}) {
 			t.Errorf("Summaries: %v, %v", got, err)
 		}
 	}
@@ -277,10 +277,10 @@ func testLogReopen(t *testing.T, open func() engine.Log) {
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 3)))
 }
 
-func testLogOwners(t *testing.T, open func() engine.Log) {
+func testLogKeepsStreamOwnersSeparate(t *testing.T, open func() engine.Log) {
 	l := open()
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1)))
-	mustAppend(t, l, engine.Batch{Owner: "room", Entries: []engine.Entry{newEntry("room", 1), newEntry("room", 2)}})
+	mustAppend(t, l, engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{newEntry("room", 1), newEntry("room", 2)}})
 	if err := l.SaveSnapshots(t.Context(), "room", testReducerVersion, []engine.Snapshot{{Stream: "room", Seq: 1, State: []byte("r")}}); err != nil {
 		t.Fatal(err)
 	}
@@ -306,7 +306,7 @@ func testLogConcurrent(t *testing.T, open func() engine.Log) {
 		name := fmt.Sprintf("meeting/w%d", w)
 		writing.Go(func() {
 			for n := range batches {
-				b := engine.Batch{Owner: name}
+				b := engine.LogWriteBatch{Owner: name}
 				for i := range size {
 					b.Entries = append(b.Entries, newEntry(name, uint64(n*size+i+1)))
 				}

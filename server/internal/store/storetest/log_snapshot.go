@@ -46,9 +46,9 @@ func testLogReceipts(t *testing.T, open func() engine.Log) {
 	}
 }
 
-// testLogReceiptsWithoutEntries appends a batch that has receipts (command results) but no events. The receipts must be
-// stored, and the batch must not create a meeting.
-func testLogReceiptsWithoutEntries(t *testing.T, open func() engine.Log) {
+// testLogStoresCommandResultsWithoutEvents appends a batch that has receipts (command results) but no events. The
+// receipts must be stored, and the batch must not create a meeting.
+func testLogStoresCommandResultsWithoutEvents(t *testing.T, open func() engine.Log) {
 	l := open()
 	b := newBatch()
 	b.Receipts = []engine.Receipt{newReceipt("x")}
@@ -194,23 +194,23 @@ func testLogRejectsSnapshotAheadOfStream(t *testing.T, open func() engine.Log) {
 
 func testLogSummaries(t *testing.T, open func() engine.Log) {
 	l := open()
-	for _, s := range []engine.Summary{
+	for _, s := range []engine.StoredMeetingSummary{
 		{MeetingID: "m2", ChangedAt: testTime, Body: []byte("2")},
 		{MeetingID: "m1", ChangedAt: testTime, Body: []byte("1")},
 		{MeetingID: "m2", ChangedAt: testTime.AddDate(0, 0, 1), Body: []byte("2 again")},
 	} {
-		mustAppend(t, l, engine.Batch{Owner: "meeting/" + s.MeetingID, Summary: &s})
+		mustAppend(t, l, engine.LogWriteBatch{Owner: "meeting/" + s.MeetingID, Summary: &s})
 	}
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1))) // without a summary: unchanged
 	got, err := l.Summaries(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	byMeeting := map[string]engine.Summary{}
+	byMeeting := map[string]engine.StoredMeetingSummary{}
 	for _, s := range got {
 		byMeeting[s.MeetingID] = s
 	}
-	want := map[string]engine.Summary{
+	want := map[string]engine.StoredMeetingSummary{
 		"m1": {MeetingID: "m1", ChangedAt: testTime, Body: []byte("1")},
 		"m2": {MeetingID: "m2", ChangedAt: testTime.AddDate(0, 0, 1), Body: []byte("2 again")},
 	}
@@ -219,13 +219,13 @@ func testLogSummaries(t *testing.T, open func() engine.Log) {
 	}
 }
 
-// testLogAgainstModel compares the log with an in-memory model over random sequences of operations.
-func testLogAgainstModel(t *testing.T, open func() engine.Log) {
+// testLogMatchesInMemoryModel compares the log with an in-memory model over random sequences of operations.
+func testLogMatchesInMemoryModel(t *testing.T, open func() engine.Log) {
 	run := 0
 	l := open()
 	rapid.Check(t, func(r *rapid.T) {
 		run++ // the log is reused across runs
-		m := &logModel{owner: fmt.Sprintf("meeting/%d", run), lastSeqByStream: map[string]uint64{}}
+		m := &inMemoryLogModel{owner: fmt.Sprintf("meeting/%d", run), lastSeqByStream: map[string]uint64{}}
 		r.Repeat(map[string]func(*rapid.T){
 			"append":   func(r *rapid.T) { m.append(r, t.Context(), l) },
 			"snapshot": func(r *rapid.T) { m.saveSnapshot(r, t.Context(), l) },
@@ -239,21 +239,21 @@ func testLogAgainstModel(t *testing.T, open func() engine.Log) {
 	})
 }
 
-type logModel struct {
+type inMemoryLogModel struct {
 	owner               string
 	lastSeqByStream     map[string]uint64
-	entries             []engine.Entry
+	entries             []engine.LogEntry
 	snapshotSeqByStream map[string]uint64
 }
 
-var modelStreams = []string{"meeting/a", "item/a/1", "item/a/2"}
+var modelStreamNames = []string{"meeting/a", "item/a/1", "item/a/2"}
 
-func (m *logModel) append(r *rapid.T, ctx context.Context, l engine.Log) {
-	b := engine.Batch{Owner: m.owner}
+func (m *inMemoryLogModel) append(r *rapid.T, ctx context.Context, l engine.Log) {
+	b := engine.LogWriteBatch{Owner: m.owner}
 	heads := map[string]uint64{}
 	valid := true
 	for range rapid.IntRange(1, 6).Draw(r, "entries") {
-		s := rapid.SampledFrom(modelStreams).Draw(r, "stream")
+		s := rapid.SampledFrom(modelStreamNames).Draw(r, "stream")
 		if _, ok := heads[s]; !ok {
 			heads[s] = m.lastSeqByStream[s]
 		}
@@ -279,12 +279,12 @@ func (m *logModel) append(r *rapid.T, ctx context.Context, l engine.Log) {
 	}
 }
 
-func (m *logModel) saveSnapshot(r *rapid.T, ctx context.Context, l engine.Log) {
+func (m *inMemoryLogModel) saveSnapshot(r *rapid.T, ctx context.Context, l engine.Log) {
 	if m.snapshotSeqByStream == nil {
 		m.snapshotSeqByStream = map[string]uint64{}
 	}
 	var all []engine.Snapshot
-	for _, s := range modelStreams {
+	for _, s := range modelStreamNames {
 		if rapid.Bool().Draw(r, "with "+s) {
 			m.snapshotSeqByStream[s] = rapid.Uint64Range(0, m.lastSeqByStream[s]).Draw(r, "seq")
 			all = append(all, engine.Snapshot{Stream: s, Seq: m.snapshotSeqByStream[s], State: []byte(s)})
@@ -295,12 +295,12 @@ func (m *logModel) saveSnapshot(r *rapid.T, ctx context.Context, l engine.Log) {
 	}
 }
 
-func (m *logModel) compare(r *rapid.T, ctx context.Context, l engine.Log) {
+func (m *inMemoryLogModel) compare(r *rapid.T, ctx context.Context, l engine.Log) {
 	saved, err := l.Load(ctx, m.owner, testReducerVersion)
 	if err != nil {
 		r.Fatalf("Load: %v", err)
 	}
-	var want []engine.Entry
+	var want []engine.LogEntry
 	for _, e := range m.entries {
 		if e.Seq > m.snapshotSeqByStream[e.Stream] {
 			want = append(want, e)

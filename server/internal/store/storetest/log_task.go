@@ -10,17 +10,17 @@ import (
 	"phonghop/server/internal/engine"
 )
 
-// testLogMultiOwnerBatch checks a batch with events for several stream owners, such as a task and the task lists of the
-// people involved. The batch must be stored completely or not at all.
-func testLogMultiOwnerBatch(t *testing.T, open func() engine.Log) {
+// testLogAppendsBatchForSeveralOwners checks a batch with events for several stream owners, such as a task and the
+// task lists of the people involved. The batch must be stored completely or not at all.
+func testLogAppendsBatchForSeveralOwners(t *testing.T, open func() engine.Log) {
 	l := open()
-	batchFor := func(name string, seq uint64) engine.Batch {
-		return engine.Batch{Owner: name, Entries: []engine.Entry{newEntry(name, seq)}}
+	batchFor := func(name string, seq uint64) engine.LogWriteBatch {
+		return engine.LogWriteBatch{Owner: name, Entries: []engine.LogEntry{newEntry(name, seq)}}
 	}
 	receipt := engine.Receipt{CommandKey: engine.CommandKey{PersonID: "an", ClientID: "c", CommandID: "k1"}}
-	mustAppend(t, l, engine.Batch{Owner: "tasks", Receipts: []engine.Receipt{receipt}, OtherOwners: []engine.Batch{batchFor("task/t1", 1), batchFor("tasks/an", 1), batchFor("tasks/binh", 1)}})
+	mustAppend(t, l, engine.LogWriteBatch{Owner: "tasks", Receipts: []engine.Receipt{receipt}, OtherOwners: []engine.LogWriteBatch{batchFor("task/t1", 1), batchFor("tasks/an", 1), batchFor("tasks/binh", 1)}})
 	row := engine.TaskRow{TaskID: "t9", RootTaskID: "t9", People: []string{"an"}}
-	err := l.Append(t.Context(), engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{row}, OtherOwners: []engine.Batch{batchFor("task/t1", 2), batchFor("tasks/an", 2), batchFor("tasks/binh", 1)}})
+	err := l.Append(t.Context(), engine.LogWriteBatch{Owner: "tasks", Tasks: []engine.TaskRow{row}, OtherOwners: []engine.LogWriteBatch{batchFor("task/t1", 2), batchFor("tasks/an", 2), batchFor("tasks/binh", 1)}})
 	if !errors.Is(err, engine.ErrConflict) {
 		t.Fatalf("Append with a used sequence number: %v", err)
 	}
@@ -48,8 +48,8 @@ func testLogTasks(t *testing.T, open func() engine.Log) {
 	}
 	local := all[3]
 	local.ChangedAt = testTime.In(time.FixedZone("", 7*3600))
-	mustAppend(t, l, engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{row("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local}})
-	mustAppend(t, l, engine.Batch{Owner: "tasks", Tasks: all[:1]}) // replaces the first
+	mustAppend(t, l, engine.LogWriteBatch{Owner: "tasks", Tasks: []engine.TaskRow{row("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local}})
+	mustAppend(t, l, engine.LogWriteBatch{Owner: "tasks", Tasks: all[:1]}) // replaces the first
 	for range 2 {
 		for _, c := range []struct {
 			filter engine.TaskFilter

@@ -36,7 +36,7 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 		}
 	}
 	s = open()
-	wantPending(t, s, first)
+	wantPendingMailings(t, s, first)
 	saveOutcome := func(r mailqueue.Delivery) {
 		t.Helper()
 		if err := s.SaveOutcome(t.Context(), r); err != nil {
@@ -50,7 +50,7 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 	saveOutcome(mailqueue.Delivery{MailingID: "one", Person: "a", State: mailqueue.Refused, At: at.Add(time.Minute)}) // already sent: final
 	first.Emails = first.Emails[2:]
 	s = open()
-	wantPending(t, s, first)
+	wantPendingMailings(t, s, first)
 
 	second := mailqueue.Mailing{ID: "two", MeetingID: "m", QueuedAt: at.Add(time.Minute), Expires: at.Add(time.Hour), Emails: []mailqueue.Email{email("a", "2"), email("c", "2")}}
 	other := mailqueue.Mailing{ID: "three", MeetingID: "n", QueuedAt: at, Expires: at.Add(time.Hour), Emails: []mailqueue.Email{email("c", "1")}}
@@ -59,7 +59,7 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 			t.Fatal(err)
 		}
 	}
-	wantPending(t, s, other, second)
+	wantPendingMailings(t, s, other, second)
 	for mailing, want := range map[string]bool{"one": false, "two": true, "four": false} {
 		if got, err := s.IsPending(t.Context(), mailing, "c"); err != nil || got != want {
 			t.Errorf("IsPending(%s) = %v, %v", mailing, got, err)
@@ -86,11 +86,11 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 	if records, err = s.Deliveries(t.Context(), "m"); err != nil || !reflect.DeepEqual(records, want) {
 		t.Errorf("%v, %+v\nwant\n%+v", err, records, want)
 	}
-	wantPending(t, s, other, second)
+	wantPendingMailings(t, s, other, second)
 }
 
-// wantPending checks the pending mailings.
-func wantPending(t *testing.T, s mailqueue.Store, want ...mailqueue.Mailing) {
+// wantPendingMailings checks the pending mailings.
+func wantPendingMailings(t *testing.T, s mailqueue.Store, want ...mailqueue.Mailing) {
 	t.Helper()
 	got, err := s.ListPending(t.Context())
 	if err != nil || !reflect.DeepEqual(got, want) {

@@ -18,7 +18,7 @@ func RunNotesStoreTests(t *testing.T, setup func(t *testing.T) (open func() priv
 		name string
 		test func(t *testing.T, open func() privatenotes.Store)
 	}{
-		{"Order", testNotesOrder}, {"Conflict", testNotesConflict}, {"FindCommand", testNotesFindCommand}, {"ResultsWithoutEntries", testNotesResultsWithoutEntries}, {"Isolation", testNotesIsolation},
+		{"Order", testNotesOrder}, {"Conflict", testNotesConflict}, {"FindCommand", testNotesFindCommand}, {"ResultsWithoutEntries", testNotesStoreSavesResultOfNoOpCommand}, {"Isolation", testNotebooksAreKeptSeparate},
 		{"Snapshots", testNotesSnapshots}, {"Reopen", testNotesReopen}, {"Concurrent", testNotesConcurrent}, {"Compact", testNotesCompact},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
@@ -27,11 +27,11 @@ func RunNotesStoreTests(t *testing.T, setup func(t *testing.T) (open func() priv
 
 var testNotebook = privatenotes.NotebookID{Person: "an", Meeting: "m1"}
 
-func newNoteEntry(seq uint64) privatenotes.Entry {
-	return privatenotes.Entry{Seq: seq, Client: "c", Command: fmt.Sprint("k", seq), At: testTime, Body: fmt.Appendf(nil, `{"n":%d}`, seq)}
+func newNoteEntry(seq uint64) privatenotes.StoredEvent {
+	return privatenotes.StoredEvent{Seq: seq, Client: "c", Command: fmt.Sprint("k", seq), At: testTime, Body: fmt.Appendf(nil, `{"n":%d}`, seq)}
 }
 
-func appendNotes(t *testing.T, s privatenotes.Store, notebook privatenotes.NotebookID, all ...privatenotes.Entry) {
+func appendNotes(t *testing.T, s privatenotes.Store, notebook privatenotes.NotebookID, all ...privatenotes.StoredEvent) {
 	t.Helper()
 	for _, e := range all {
 		if err := s.Append(t.Context(), notebook, e); err != nil {
@@ -40,7 +40,7 @@ func appendNotes(t *testing.T, s privatenotes.Store, notebook privatenotes.Noteb
 	}
 }
 
-func wantNotes(t *testing.T, s privatenotes.Store, notebook privatenotes.NotebookID, reducerVersion int, want privatenotes.LoadResult) {
+func wantNotes(t *testing.T, s privatenotes.Store, notebook privatenotes.NotebookID, reducerVersion int, want privatenotes.StoredNotebook) {
 	t.Helper()
 	got, err := s.Load(t.Context(), notebook, reducerVersion)
 	if err != nil {
@@ -56,11 +56,11 @@ func wantNotes(t *testing.T, s privatenotes.Store, notebook privatenotes.Noteboo
 
 func testNotesOrder(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{})
+	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{})
 	local := newNoteEntry(2)
 	local.At = testTime.In(time.FixedZone("", 7*3600))
 	appendNotes(t, s, testNotebook, newNoteEntry(1), local, newNoteEntry(3))
-	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)}})
 }
 
 func testNotesConflict(t *testing.T, open func() privatenotes.Store) {
@@ -68,7 +68,7 @@ func testNotesConflict(t *testing.T, open func() privatenotes.Store) {
 	appendNotes(t, s, testNotebook, newNoteEntry(1), newNoteEntry(2))
 	duplicate := newNoteEntry(3)
 	duplicate.Command = "k1"
-	for name, e := range map[string]privatenotes.Entry{"duplicate sequence number": newNoteEntry(2), "gap": newNoteEntry(4), "zero": newNoteEntry(0), "duplicate command": duplicate} {
+	for name, e := range map[string]privatenotes.StoredEvent{"duplicate sequence number": newNoteEntry(2), "gap": newNoteEntry(4), "zero": newNoteEntry(0), "duplicate command": duplicate} {
 		if err := s.Append(t.Context(), testNotebook, e); !errors.Is(err, privatenotes.ErrConflict) {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -77,7 +77,7 @@ func testNotesConflict(t *testing.T, open func() privatenotes.Store) {
 		t.Errorf("Append to a new notebook at sequence 2: %v", err)
 	}
 	appendNotes(t, s, testNotebook, newNoteEntry(3))
-	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)}})
 }
 
 func testNotesFindCommand(t *testing.T, open func() privatenotes.Store) {
@@ -98,12 +98,12 @@ func testNotesFindCommand(t *testing.T, open func() privatenotes.Store) {
 	}
 }
 
-// testNotesResultsWithoutEntries checks that the store saves the result of a command that changed nothing. Such a
-// result is saved either by Append, together with another command's entry, or by SaveResults.
-func testNotesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store) {
+// testNotesStoreSavesResultOfNoOpCommand checks that the store saves the result of a command that changed nothing.
+// Such a result is saved either by Append, together with another command's entry, or by SaveResults.
+func testNotesStoreSavesResultOfNoOpCommand(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	noChange := privatenotes.Result{Client: "c", Command: "nothing"}
-	refused := privatenotes.Result{Client: "c", Command: "refused", Code: "not_found", What: "document"}
+	noChange := privatenotes.CommandResult{Client: "c", Command: "nothing"}
+	refused := privatenotes.CommandResult{Client: "c", Command: "refused", Code: "not_found", What: "document"}
 	if err := s.Append(t.Context(), testNotebook, newNoteEntry(1), noChange); err != nil {
 		t.Fatal(err)
 	}
@@ -114,7 +114,7 @@ func testNotesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store
 		t.Errorf("Append with a duplicate result: %v", err)
 	}
 	s = open()
-	for _, want := range []privatenotes.Result{noChange, refused} {
+	for _, want := range []privatenotes.CommandResult{noChange, refused} {
 		if result, ok, err := s.Find(t.Context(), testNotebook, want.Client, want.Command); result != want || !ok || err != nil {
 			t.Errorf("Find: %+v, %t, %v", result, ok, err)
 		}
@@ -122,12 +122,12 @@ func testNotesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store
 			t.Errorf("Find in another book: %+v, %v", result, err)
 		}
 	}
-	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1)}})
 }
 
-// testNotesIsolation checks that the entries of one notebook never appear in another notebook, even if the two have
-// similar IDs.
-func testNotesIsolation(t *testing.T, open func() privatenotes.Store) {
+// testNotebooksAreKeptSeparate checks that the entries of one notebook never appear in another notebook, even if the
+// two have similar IDs.
+func testNotebooksAreKeptSeparate(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	all := []privatenotes.NotebookID{
 		{Person: "an", Meeting: "m1"}, {Person: "an", Meeting: "m2"}, {Person: "binh", Meeting: "m1"},
@@ -141,7 +141,7 @@ func testNotesIsolation(t *testing.T, open func() privatenotes.Store) {
 	for i, b := range all {
 		e := newNoteEntry(1)
 		e.Command = fmt.Sprint("of ", i)
-		wantNotes(t, s, b, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{e}})
+		wantNotes(t, s, b, 1, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{e}})
 	}
 }
 
@@ -163,8 +163,8 @@ func testNotesSnapshots(t *testing.T, open func() privatenotes.Store) {
 		}
 	}
 	want := snap(2)
-	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Snapshot: &want, Entries: []privatenotes.Entry{newNoteEntry(3)}})
-	wantNotes(t, s, testNotebook, 2, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Snapshot: &want, Entries: []privatenotes.StoredEvent{newNoteEntry(3)}})
+	wantNotes(t, s, testNotebook, 2, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)}})
 }
 
 func testNotesReopen(t *testing.T, open func() privatenotes.Store) {
@@ -175,7 +175,7 @@ func testNotesReopen(t *testing.T, open func() privatenotes.Store) {
 	}
 	for range 2 {
 		s = open()
-		wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Snapshot: &privatenotes.Snapshot{Seq: 1, State: []byte("s")}, Entries: []privatenotes.Entry{newNoteEntry(2)}})
+		wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Snapshot: &privatenotes.Snapshot{Seq: 1, State: []byte("s")}, Entries: []privatenotes.StoredEvent{newNoteEntry(2)}})
 	}
 	appendNotes(t, s, testNotebook, newNoteEntry(3))
 }
@@ -222,9 +222,9 @@ func testNotesCompact(t *testing.T, open func() privatenotes.Store) {
 		t.Error(err)
 	}
 	s = open()
-	wantNotes(t, s, testNotebook, 2, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1), newNoteEntry(3), newNoteEntry(5)}})
-	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Snapshot: &privatenotes.Snapshot{Seq: 2, State: []byte("s")}, Entries: []privatenotes.Entry{newNoteEntry(3), newNoteEntry(5)}})
-	wantNotes(t, s, other, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1), newNoteEntry(2)}})
+	wantNotes(t, s, testNotebook, 2, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(3), newNoteEntry(5)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Snapshot: &privatenotes.Snapshot{Seq: 2, State: []byte("s")}, Entries: []privatenotes.StoredEvent{newNoteEntry(3), newNoteEntry(5)}})
+	wantNotes(t, s, other, 1, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2)}})
 	if result, ok, err := s.Find(t.Context(), testNotebook, "c", "k4"); !ok || err != nil || result.Seq != 4 || result.Code != "" {
 		t.Errorf("Find for a compacted entry = %+v, %v, %v", result, ok, err)
 	}

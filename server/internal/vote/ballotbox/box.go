@@ -104,9 +104,9 @@ type Service struct {
 	quit             chan struct{}
 	wg               sync.WaitGroup
 
-	// signingSlots is a semaphore that limits how many tokens are signed at once, so that enough CPU remains for the
-	// rest of the meeting.
-	signingSlots chan struct{}
+	// signingSemaphore is a semaphore that limits how many tokens are signed at once, so that enough CPU remains for
+	// the rest of the meeting.
+	signingSemaphore chan struct{}
 
 	mu               sync.Mutex
 	verifierByVote   map[string]*ballotVerifier
@@ -115,16 +115,16 @@ type Service struct {
 
 // ballotVerifier holds what is needed to check the ballots of one vote.
 type ballotVerifier struct {
-	signatures *ballot.Verifier
-	poll       poll.Poll
+	signatureVerifier *ballot.Verifier
+	poll              poll.Poll
 }
 
 // Open starts the service. The caller remains responsible for closing store.
 func Open(store Store) *Service {
 	s := &Service{
 		store: store, pregeneratedKeys: make(chan *rsa.PrivateKey, pregeneratedKeyCount), pendingBallots: make(chan pendingBallot), quit: make(chan struct{}),
-		signingSlots:   make(chan struct{}, max(1, runtime.GOMAXPROCS(0)-1)),
-		verifierByVote: map[string]*ballotVerifier{}, privateKeyByVote: map[string]*rsa.PrivateKey{},
+		signingSemaphore: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)-1)),
+		verifierByVote:   map[string]*ballotVerifier{}, privateKeyByVote: map[string]*rsa.PrivateKey{},
 	}
 	s.wg.Go(s.generateKeys)
 	s.wg.Go(s.writeLoop)
@@ -165,8 +165,8 @@ func newKey() (*rsa.PrivateKey, error) {
 	return rsa.GenerateKey(rand.Reader, RSAKeyBits)
 }
 
-// Key returns the public key of a vote as a DER SubjectPublicKeyInfo. It creates the box on first use.
-func (s *Service) Key(ctx context.Context, vote string) ([]byte, error) {
+// PublicKey returns the public key of a vote as a DER SubjectPublicKeyInfo. It creates the box on first use.
+func (s *Service) PublicKey(ctx context.Context, vote string) ([]byte, error) {
 	b, err := s.store.Find(ctx, vote)
 	if err == nil {
 		return b.PublicKey, nil
@@ -249,8 +249,8 @@ func (s *Service) Sign(ctx context.Context, vote, person string, blinded []byte)
 		return nil, err
 	}
 	select {
-	case s.signingSlots <- struct{}{}:
-		defer func() { <-s.signingSlots }()
+	case s.signingSemaphore <- struct{}{}:
+		defer func() { <-s.signingSemaphore }()
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}

@@ -52,12 +52,12 @@ func (fx *fixture) close(t testing.TB) {
 
 func secretPoll() poll.Poll {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	return poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
+	return poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
 }
 
 func voteKey(t testing.TB, fx *fixture, name string) []byte {
 	t.Helper()
-	k, err := fx.Key(context.Background(), name)
+	k, err := fx.PublicKey(context.Background(), name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,7 +67,7 @@ func voteKey(t testing.TB, fx *fixture, name string) []byte {
 // obtainSignedBallot obtains a signed token as a device does.
 func obtainSignedBallot(t testing.TB, fx *fixture, name, person string, seed byte) ballotbox.Ballot {
 	t.Helper()
-	r, err := ballot.NewRequest(name, voteKey(t, fx, name), append(make([]byte, ballot.SeedSize-1), seed))
+	r, err := ballot.NewBlindSignatureRequest(name, voteKey(t, fx, name), append(make([]byte, ballot.SeedSize-1), seed))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -128,7 +128,7 @@ func TestSecretBallots(t *testing.T) {
 	if duplicate := obtainSignedBallot(t, fx, testVoteName, "binh", 2); duplicate.Token != binh.Token || string(duplicate.Signature) != string(binh.Signature) {
 		t.Error("the same request was signed differently")
 	}
-	r, err := ballot.NewRequest(testVoteName, voteKey(t, fx, testVoteName), make([]byte, ballot.SeedSize))
+	r, err := ballot.NewBlindSignatureRequest(testVoteName, voteKey(t, fx, testVoteName), make([]byte, ballot.SeedSize))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -256,11 +256,11 @@ func TestBurstOfBallots(t *testing.T) {
 	}
 }
 
-const childDirEnv = "PHONGHOP_TEST_BALLOTS"
+const childProcessDirEnvVar = "PHONGHOP_TEST_BALLOTS"
 
 // TestCastInChildProcess is the process that TestKilledWhileCasting kills.
 func TestCastInChildProcess(t *testing.T) {
-	dir := os.Getenv(childDirEnv)
+	dir := os.Getenv(childProcessDirEnvVar)
 	if dir == "" {
 		t.Skip("only as a child")
 	}
@@ -282,7 +282,7 @@ func TestKilledWhileCasting(t *testing.T) {
 	}
 	dir := t.TempDir()
 	child := exec.Command(os.Args[0], "-test.run", "^TestCastInChildProcess$") //nolint:gosec // the test binary
-	child.Env = append(os.Environ(), childDirEnv+"="+dir)
+	child.Env = append(os.Environ(), childProcessDirEnvVar+"="+dir)
 	out, err := child.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -323,15 +323,15 @@ func TestKilledWhileCasting(t *testing.T) {
 	t.Logf("%d acknowledged, %d kept", len(counted), len(list))
 }
 
-// BenchmarkCredential measures issuing ballot signatures one after another. Each step stores a blinded token durably
-// and signs it. Recording the voter's participation in the meeting is not measured.
-func BenchmarkCredential(b *testing.B) {
+// BenchmarkIssueBallotSignature measures issuing ballot signatures one after another. Each step stores a blinded token
+// durably and signs it. Recording the voter's participation in the meeting is not measured.
+func BenchmarkIssueBallotSignature(b *testing.B) {
 	fx := openFixtureInDir(b, b.TempDir())
 	defer fx.close(b)
 	pub := voteKey(b, fx, testVoteName)
-	var requests []*ballot.Request
+	var requests []*ballot.BlindSignatureRequest
 	for i := range 64 {
-		r, err := ballot.NewRequest(testVoteName, pub, append(make([]byte, ballot.SeedSize-1), byte(i)))
+		r, err := ballot.NewBlindSignatureRequest(testVoteName, pub, append(make([]byte, ballot.SeedSize-1), byte(i)))
 		if err != nil {
 			b.Fatal(err)
 		}

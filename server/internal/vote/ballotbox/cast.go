@@ -34,7 +34,7 @@ func (s *Service) Cast(ctx context.Context, b Ballot) (duplicate bool, err error
 	if _, problem := verifier.poll.NormalizeBallot(poll.Ballot{Marks: b.Marks}); problem != "" {
 		return false, fmt.Errorf("%w: %s", ErrInvalidBallot, problem)
 	}
-	if err := verifier.signatures.Verify(b.Token, b.Signature); err != nil {
+	if err := verifier.signatureVerifier.Verify(b.Token, b.Signature); err != nil {
 		return false, err
 	}
 	c := pendingBallot{b, make(chan error, 1)}
@@ -75,7 +75,7 @@ func (s *Service) verifierFor(ctx context.Context, vote string) (*ballotVerifier
 	if err := json.Unmarshal(b.PollJSON, &verifier.poll); err != nil {
 		return nil, fmt.Errorf("parse poll of %s: %w", vote, err)
 	}
-	if verifier.signatures, err = ballot.NewVerifier(vote, b.PublicKey); err != nil {
+	if verifier.signatureVerifier, err = ballot.NewVerifier(vote, b.PublicKey); err != nil {
 		return nil, err
 	}
 	if b.Sealed {

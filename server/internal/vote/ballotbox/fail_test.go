@@ -11,15 +11,17 @@ import (
 // fullDiskStore is a Store whose Add always fails.
 type fullDiskStore struct{ ballotbox.Store }
 
-var errFull = errors.New("the disk is full")
+var errDiskFull = errors.New("the disk is full")
 
-func (fullDiskStore) Add(context.Context, []ballotbox.Ballot) ([]error, error) { return nil, errFull }
+func (fullDiskStore) Add(context.Context, []ballotbox.Ballot) ([]error, error) {
+	return nil, errDiskFull
+}
 
 func TestDiskIsFull(t *testing.T) {
 	fx := openFixtureInDir(t, t.TempDir())
 	b := withMarks(obtainSignedBallot(t, fx, testVoteName, "an", 1), 0)
 	s := ballotbox.Open(fullDiskStore{fx.store})
-	if _, err := s.Cast(context.Background(), b); !errors.Is(err, errFull) {
+	if _, err := s.Cast(context.Background(), b); !errors.Is(err, errDiskFull) {
 		t.Errorf("%v", err)
 	}
 	s.Close()

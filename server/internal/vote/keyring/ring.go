@@ -74,8 +74,8 @@ var (
 	errInvalidName   = errors.New("invalid key name")
 )
 
-// keyEntry is a key held by this node.
-type keyEntry struct {
+// locallyHeldKey is a key held by this node.
+type locallyHeldKey struct {
 	key               Key
 	addedAt           time.Time
 	referencedByVote  bool // a vote in the room's database has referred to it
@@ -93,18 +93,18 @@ type Ring struct {
 	syncRequested chan struct{}
 
 	// The fields below are used only by the Run goroutine.
-	privateKey   hpke.PrivateKey
-	expectPeers  bool      // other nodes were there recently
-	noPeersSince time.Time // zero: not known to be alone
+	privateKey            hpke.PrivateKey
+	sawOtherNodesRecently bool      // other nodes were there recently
+	noPeersSince          time.Time // zero: not known to be alone
 
 	mu       sync.Mutex
-	keys     map[string]*keyEntry
+	keys     map[string]*locallyHeldKey
 	keyAdded chan struct{} // closed and replaced when a key is added
 }
 
 // Open loads the keys in the directory at path, creating it if needed.
 func Open(path string, exchange KeyExchange, log *slog.Logger) (*Ring, error) {
-	r := &Ring{exchange: exchange, dir: keyDir(path), log: log, id: rand.Text(), syncRequested: make(chan struct{}, 1), keys: map[string]*keyEntry{}, keyAdded: make(chan struct{})}
+	r := &Ring{exchange: exchange, dir: keyDir(path), log: log, id: rand.Text(), syncRequested: make(chan struct{}, 1), keys: map[string]*locallyHeldKey{}, keyAdded: make(chan struct{})}
 	found, err := r.dir.load()
 	if err == nil {
 		err = r.rotateKeyPair()
@@ -113,7 +113,7 @@ func Open(path string, exchange KeyExchange, log *slog.Logger) (*Ring, error) {
 		return nil, fmt.Errorf("load the keys of secret votes: %w", err)
 	}
 	for name, k := range found {
-		r.keys[name] = &keyEntry{key: k, addedAt: time.Now(), referencedByVote: true, replicationDone: make(chan struct{})}
+		r.keys[name] = &locallyHeldKey{key: k, addedAt: time.Now(), referencedByVote: true, replicationDone: make(chan struct{})}
 	}
 	return r, nil
 }
@@ -142,12 +142,12 @@ func (r *Ring) NewKey(ctx context.Context, room string) (name string, k Key, err
 	}
 }
 
-func (r *Ring) add(name string, k Key, createdHere bool) *keyEntry {
+func (r *Ring) add(name string, k Key, createdHere bool) *locallyHeldKey {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	entry := r.keys[name]
 	if entry == nil {
-		entry = &keyEntry{key: k, addedAt: time.Now(), createdByThisNode: createdHere, replicationDone: make(chan struct{})}
+		entry = &locallyHeldKey{key: k, addedAt: time.Now(), createdByThisNode: createdHere, replicationDone: make(chan struct{})}
 		r.keys[name] = entry
 		close(r.keyAdded)
 		r.keyAdded = make(chan struct{})
@@ -206,7 +206,7 @@ func (r *Ring) Destroy(name string) error {
 	return nil
 }
 
-func (r *Ring) copyKeyEntries() map[string]*keyEntry {
+func (r *Ring) copyKeyEntries() map[string]*locallyHeldKey {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return maps.Clone(r.keys)

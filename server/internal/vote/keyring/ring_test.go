@@ -36,7 +36,7 @@ func newFakeExchange() *fakeExchange {
 	return exchange
 }
 
-func (exchange *fakeExchange) do(f func()) error {
+func (exchange *fakeExchange) runUnlessUnavailable(f func()) error {
 	exchange.mu.Lock()
 	defer exchange.mu.Unlock()
 	if exchange.outageErr == nil {
@@ -49,8 +49,8 @@ func (exchange *fakeExchange) clearAll() {
 	exchange.nodes, exchange.copies = map[string]keyring.Node{}, map[[2]string]keyring.EncryptedKeyCopy{}
 }
 
-func (exchange *fakeExchange) change(f func()) error {
-	return exchange.do(func() {
+func (exchange *fakeExchange) changeAndNotify(f func()) error {
+	return exchange.runUnlessUnavailable(func() {
 		f()
 		close(exchange.changed)
 		exchange.changed = make(chan struct{})
@@ -58,7 +58,7 @@ func (exchange *fakeExchange) change(f func()) error {
 }
 
 func (exchange *fakeExchange) Announce(_ context.Context, self keyring.Node) (nodes []keyring.Node, copies []keyring.EncryptedKeyCopy, err error) {
-	err = exchange.do(func() {
+	err = exchange.runUnlessUnavailable(func() {
 		exchange.nodes[self.ID] = self
 		nodes, copies = slices.Collect(maps.Values(exchange.nodes)), slices.Collect(maps.Values(exchange.copies))
 	})
@@ -66,7 +66,7 @@ func (exchange *fakeExchange) Announce(_ context.Context, self keyring.Node) (no
 }
 
 func (exchange *fakeExchange) Put(_ context.Context, all []keyring.EncryptedKeyCopy) error {
-	return exchange.change(func() {
+	return exchange.changeAndNotify(func() {
 		for _, c := range all {
 			if _, ok := exchange.nodes[c.NodeID]; ok {
 				exchange.copies[[2]string{c.KeyName, c.NodeID}] = c
@@ -77,7 +77,7 @@ func (exchange *fakeExchange) Put(_ context.Context, all []keyring.EncryptedKeyC
 }
 
 func (exchange *fakeExchange) Delete(_ context.Context, all []keyring.EncryptedKeyCopy) error {
-	return exchange.change(func() {
+	return exchange.changeAndNotify(func() {
 		for _, c := range all {
 			delete(exchange.copies, [2]string{c.KeyName, c.NodeID})
 		}
@@ -85,7 +85,7 @@ func (exchange *fakeExchange) Delete(_ context.Context, all []keyring.EncryptedK
 }
 
 func (exchange *fakeExchange) KeysInUse(context.Context, string, []string) (inUse []string, err error) {
-	err = exchange.do(func() { inUse = slices.Clone(exchange.keysInUse) })
+	err = exchange.runUnlessUnavailable(func() { inUse = slices.Clone(exchange.keysInUse) })
 	return inUse, err
 }
 
@@ -102,7 +102,7 @@ func (exchange *fakeExchange) Wait(ctx context.Context) {
 }
 
 func (exchange *fakeExchange) Leave(_ context.Context, id string) error {
-	return exchange.do(func() { exchange.removeNode(id) })
+	return exchange.runUnlessUnavailable(func() { exchange.removeNode(id) })
 }
 
 func (exchange *fakeExchange) removeNode(id string) {
@@ -111,7 +111,7 @@ func (exchange *fakeExchange) removeNode(id string) {
 }
 
 func (exchange *fakeExchange) setKeysInUse(all ...string) {
-	_ = exchange.do(func() { exchange.keysInUse = all })
+	_ = exchange.runUnlessUnavailable(func() { exchange.keysInUse = all })
 }
 
 // testNode is a node's keyring with its directory.
@@ -180,7 +180,7 @@ func TestNodesShareKeys(t *testing.T) {
 		time.Sleep(keySyncWaitTime)
 		third.wantKey(t, name, k)
 
-		_ = exchange.change(exchange.clearAll) // a crash of the database
+		_ = exchange.changeAndNotify(exchange.clearAll) // a crash of the database
 		fourth := startTestNode(t, exchange, t.TempDir())
 		time.Sleep(keySyncWaitTime)
 		fourth.wantKey(t, name, k)
@@ -254,7 +254,7 @@ func TestNewKeyWaitsForPeersAfterFailover(t *testing.T) {
 		slow := &pausedExchange{exchange, make(chan struct{})}
 		first, second := startTestNode(t, exchange, t.TempDir()), startTestNode(t, slow, t.TempDir())
 		time.Sleep(keySyncWaitTime)
-		_ = exchange.change(exchange.clearAll)
+		_ = exchange.changeAndNotify(exchange.clearAll)
 		time.AfterFunc(2*time.Second, func() { close(slow.resume) })
 		name, k := newKey(t, first)
 		second.wantKey(t, name, k)
@@ -267,12 +267,12 @@ func TestNewKeyWaitsForPeersAfterFailover(t *testing.T) {
 
 // The commit that opens a vote may wait indefinitely for a standby database. The vote's key must not expire during this
 // wait.
-func TestUnreferencedKeySurvivesOutage(t *testing.T) {
+func TestNewKeyDoesNotExpireDuringDatabaseOutage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()
 		s := startTestNode(t, exchange, t.TempDir())
 		name, k := newKey(t, s)
-		_ = exchange.do(func() { exchange.outageErr = errors.New("away") })
+		_ = exchange.runUnlessUnavailable(func() { exchange.outageErr = errors.New("away") })
 		time.Sleep(time.Hour)
 		exchange.mu.Lock()
 		exchange.outageErr = nil
@@ -284,7 +284,7 @@ func TestUnreferencedKeySurvivesOutage(t *testing.T) {
 }
 
 // A key that no vote uses is destroyed, but only after unusedKeyTTL has passed.
-func TestKeyWithoutVote(t *testing.T) {
+func TestUnusedKeyIsDestroyedAfterTTL(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()
 		first, second := startTestNode(t, exchange, t.TempDir()), startTestNode(t, exchange, t.TempDir())

@@ -39,14 +39,14 @@ func (r *Ring) restartTimers() {
 // hasEnoughNodes reports whether there are enough live nodes to hold a new key.
 func (r *Ring) hasEnoughNodes(ctx context.Context, nodeCount int) (bool, error) {
 	if nodeCount > 1 {
-		r.expectPeers, r.noPeersSince = true, time.Time{}
+		r.sawOtherNodesRecently, r.noPeersSince = true, time.Time{}
 		return true, nil
 	}
 	if r.noPeersSince.IsZero() {
 		r.noPeersSince = time.Now()
 	}
-	r.expectPeers = r.expectPeers && time.Since(r.noPeersSince) < nodeRejoinTimeout
-	if r.expectPeers || len(r.copyKeyEntries()) == 0 {
+	r.sawOtherNodesRecently = r.sawOtherNodesRecently && time.Since(r.noPeersSince) < nodeRejoinTimeout
+	if r.sawOtherNodesRecently || len(r.copyKeyEntries()) == 0 {
 		return false, nil
 	}
 	replicated, err := r.exchange.Replicated(ctx)
@@ -204,7 +204,7 @@ func (r *Ring) distributeKeys(nodes []Node, copies []EncryptedKeyCopy, hasEnough
 				continue
 			}
 			allHaveIt = false
-			ciphertext, err := encryptFor(node, name, entry.key)
+			ciphertext, err := encryptKeyForNode(node, name, entry.key)
 			if err != nil {
 				return nil, err
 			}
@@ -217,7 +217,7 @@ func (r *Ring) distributeKeys(nodes []Node, copies []EncryptedKeyCopy, hasEnough
 	return toStore, nil
 }
 
-func encryptFor(node Node, name string, k Key) ([]byte, error) {
+func encryptKeyForNode(node Node, name string, k Key) ([]byte, error) {
 	public, err := hpke.MLKEM768X25519().NewPublicKey(node.PublicKey)
 	if err != nil {
 		return nil, fmt.Errorf("node %s has an invalid public key: %w", node.ID, err)

@@ -56,14 +56,14 @@ func (h *PeopleHandler) reportLostDevice(_ http.ResponseWriter, r *http.Request,
 	if err != nil {
 		return 0, nil, err
 	}
-	if err := h.requireHomeRoom(r, p.ID); err != nil { // the wipe would remove the person's data of all rooms
+	if err := h.requirePersonBelongsToThisRoom(r, p.ID); err != nil { // the wipe would remove the person's data of all rooms
 		return 0, nil, err
 	}
-	session, err := h.Accounts.RevokeAndWipe(r.Context(), p.ID, r.PathValue("device"))
+	session, err := h.Accounts.EndSessionAndRequestDeviceWipe(r.Context(), p.ID, r.PathValue("device"))
 	if errors.Is(err, account.ErrNoSession) {
 		return 0, nil, httpx.ErrNotFound
 	}
-	if err != nil || session.PendingWipe == protocol.WipeAll {
+	if err != nil || session.PendingWipe == protocol.WipeModeDeleteEverything {
 		return http.StatusNoContent, nil, err
 	}
 	record := protocol.SignInRecord{What: protocol.DeviceLost, Person: string(p.ID), Name: p.Name, Device: session.Device, By: caller.Person.Name}
@@ -72,7 +72,7 @@ func (h *PeopleHandler) reportLostDevice(_ http.ResponseWriter, r *http.Request,
 
 // logWipeConfirmation records in the sign-in log that a lost device has erased its data.
 func (h *PeopleHandler) logWipeConfirmation(r *http.Request, lost account.Session) error {
-	if lost.PendingWipe != protocol.WipeAll {
+	if lost.PendingWipe != protocol.WipeModeDeleteEverything {
 		return nil
 	}
 	record := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Unencrypted: httpx.IsPlainHTTP(r)}
@@ -133,7 +133,7 @@ func deviceLastSeenAt(d protocol.DeviceState) time.Time {
 func (h *PeopleHandler) signOutDevice(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	p, err := h.personFromURLPath(r, caller)
 	if err == nil {
-		err = h.requireHomeRoom(r, p.ID) // a session is valid in all rooms
+		err = h.requirePersonBelongsToThisRoom(r, p.ID) // a session is valid in all rooms
 	}
 	if err != nil {
 		return 0, nil, err

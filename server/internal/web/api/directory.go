@@ -40,7 +40,7 @@ func (h *PeopleHandler) searchDirectory(_ http.ResponseWriter, r *http.Request, 
 		return 0, nil, httpx.NewBadRequestError("q")
 	}
 	out := protocol.Directory{People: []protocol.DirectoryPerson{}}
-	if words := text.Tokens(text.Fold(query)); len(words) > 0 {
+	if words := text.Tokens(text.LowerWithoutAccents(query)); len(words) > 0 {
 		found, err := h.Directory.Find(r.Context(), words)
 		if err != nil {
 			return 0, nil, err
@@ -85,9 +85,9 @@ func (h *PeopleHandler) reservePersonID(r *http.Request, person roster.PersonID)
 	return err
 }
 
-// requireHomeRoom returns an error if the person belongs to another room of the cluster and is only a guest in this
-// room.
-func (h *PeopleHandler) requireHomeRoom(r *http.Request, person roster.PersonID) error {
+// requirePersonBelongsToThisRoom returns an error if the person belongs to another room of the cluster and is only a
+// guest in this room.
+func (h *PeopleHandler) requirePersonBelongsToThisRoom(r *http.Request, person roster.PersonID) error {
 	if h.Directory == nil {
 		return nil
 	}

@@ -35,16 +35,16 @@ type Annotator interface {
 // exportTimeout limits how long rewriting a document may take.
 const exportTimeout = 2 * time.Minute
 
-// rewriteDocument calls write to produce a modified copy of a document in a temporary file. It passes the file to the
-// function use, and then deletes the file. Only one document is rewritten at a time.
-func (h *DocumentHandler) rewriteDocument(w http.ResponseWriter, r *http.Request, hash string,
+// withModifiedDocumentCopy calls write to produce a modified copy of a document in a temporary file. It passes the
+// file to the function use, and then deletes the file. Only one document is rewritten at a time.
+func (h *DocumentHandler) withModifiedDocumentCopy(w http.ResponseWriter, r *http.Request, hash string,
 	write func(ctx context.Context, file, out string) error, use func(ctx context.Context, result *os.File) error) error {
 	httpx.SetDeadlines(w, exportTimeout, httpx.ResponseTimeout)
 	ctx, cancel := context.WithTimeout(r.Context(), exportTimeout)
 	defer cancel()
 	select {
-	case h.exportSlots <- struct{}{}:
-		defer func() { <-h.exportSlots }()
+	case h.exportSemaphore <- struct{}{}:
+		defer func() { <-h.exportSemaphore }()
 	case <-ctx.Done():
 		return ctx.Err()
 	}
@@ -81,7 +81,7 @@ func (h *DocumentHandler) exportAnnotated(w http.ResponseWriter, r *http.Request
 	if err != nil {
 		return 0, nil, err
 	}
-	return 0, nil, h.rewriteDocument(w, r, hash, func(ctx context.Context, file, out string) error {
+	return 0, nil, h.withModifiedDocumentCopy(w, r, hash, func(ctx context.Context, file, out string) error {
 		return h.Annotator.Annotate(ctx, file, out, strokes)
 	}, func(_ context.Context, result *os.File) error {
 		// The export may have taken minutes, and the caller may have lost access during that time. Check access again.
@@ -155,7 +155,7 @@ func (h *DocumentHandler) strokesForExport(r *http.Request, caller httpx.Caller,
 // newMarginNote returns a server-generated note at the top of the first page, moved down by lineOffset lines.
 func newMarginNote(id string, version, lineOffset int, text string) annotate.Stroke {
 	s := ink.Stroke{ID: id, Page: 1, Version: version, Tool: ink.Note, Colour: 1, Text: text}
-	s.Ink, _ = ink.Pack([]ink.Point{{X: 12, Y: 8 + float64(lineOffset)*s.Thickness()*ink.LineHeight}}, false) // packing a single point cannot fail
+	s.Ink, _ = ink.Pack([]ink.Point{{X: 12, Y: 8 + float64(lineOffset)*s.Thickness()*ink.NoteLineHeightFactor}}, false) // packing a single point cannot fail
 	return annotate.Stroke{Stroke: s}
 }
 
@@ -187,13 +187,14 @@ func (h *DocumentHandler) mapStrokesToVersion(ctx context.Context, strokes []ink
 		out = append(out, exported)
 	}
 	if len(unplacedPages) > 0 {
-		out = append(out, unplacedStrokesNote(unplacedPages, version))
+		out = append(out, marginNoteForUnplacedStrokes(unplacedPages, version))
 	}
 	return out, nil
 }
 
-// unplacedStrokesNote returns a margin note that lists the versions and pages of the strokes that could not be placed.
-func unplacedStrokesNote(unplacedPages map[int][]int, version int) annotate.Stroke {
+// marginNoteForUnplacedStrokes returns a margin note that lists the versions and pages of the strokes that could not
+// be placed.
+func marginNoteForUnplacedStrokes(unplacedPages map[int][]int, version int) annotate.Stroke {
 	var lines []string
 	for _, oldVersion := range slices.Sorted(maps.Keys(unplacedPages)) {
 		pages := unplacedPages[oldVersion]
@@ -235,7 +236,7 @@ func (h *DocumentHandler) rotatePages(w http.ResponseWriter, r *http.Request, ca
 		return 0, nil, httpx.NewError(http.StatusBadRequest, protocol.CodeInvalid, "degrees, pages")
 	}
 	var d document.Document
-	err = h.rewriteDocument(w, r, hash, func(ctx context.Context, file, out string) error {
+	err = h.withModifiedDocumentCopy(w, r, hash, func(ctx context.Context, file, out string) error {
 		return h.Annotator.Rotate(ctx, file, out, body.Pages, body.Degrees)
 	}, func(ctx context.Context, result *os.File) error {
 		signed, err := annotate.IsSigned(result)

@@ -29,8 +29,8 @@ type DocumentHandler struct {
 	MaxConcurrentUploads int // concurrent uploads
 	Log                  *slog.Logger
 
-	uploadSlots chan struct{} // semaphore for uploads in progress
-	exportSlots chan struct{} // one export at a time: exports share workers with page rendering
+	uploadSemaphore chan struct{} // semaphore for uploads in progress
+	exportSemaphore chan struct{} // one export at a time: exports share workers with page rendering
 }
 
 // authorizeDocument returns the hash and name of the document that the URL path identifies. It returns ErrNotFound if

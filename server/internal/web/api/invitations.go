@@ -16,18 +16,18 @@ import (
 	"phonghop/shared/text"
 )
 
-// invitationState is a meeting with the invitation emails sent for it so far.
-type invitationState struct {
+// invitationWithDeliveries is a meeting with the invitation emails sent for it so far.
+type invitationWithDeliveries struct {
 	invite.Invitation
 	people   []invite.Status
 	emails   []mailqueue.Delivery
 	contacts map[roster.PersonID]roster.Contact
 }
 
-// loadInvitationState loads the invitation state. The caller must be a secretary of the meeting.
-func (h *ReportHandler) loadInvitationState(r *http.Request, caller httpx.Caller) (inv invitationState, err error) {
+// loadInvitationWithDeliveries loads the invitation state. The caller must be a secretary of the meeting.
+func (h *ReportHandler) loadInvitationWithDeliveries(r *http.Request, caller httpx.Caller) (inv invitationWithDeliveries, err error) {
 	id := r.PathValue("meeting")
-	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, id)
+	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, id)
 	if err != nil {
 		return inv, err
 	}
@@ -40,12 +40,12 @@ func (h *ReportHandler) loadInvitationState(r *http.Request, caller httpx.Caller
 	if inv.contacts, err = h.Mail.Store.Contacts(r.Context()); err != nil {
 		return inv, err
 	}
-	edits, err := h.invitationEdits(r, state)
+	edits, err := h.loadEditedInvitationTexts(r, state)
 	if err != nil {
 		return inv, err
 	}
-	inv.Invitation = invite.Invitation{Data: h.toMeetingReportData(record.Planned(state)), State: state, Edits: edits, Meeting: id, At: h.Now()}
-	if inv.people, inv.Previous, err = invite.Statuses(state, inv.contacts, inv.emails); err != nil {
+	inv.Invitation = invite.Invitation{Data: h.toMeetingReportData(record.BuildPlannedMeeting(state)), State: state, Edits: edits, Meeting: id, At: h.Now()}
+	if inv.people, inv.Previous, err = invite.RecipientStatuses(state, inv.contacts, inv.emails); err != nil {
 		return inv, err
 	}
 	inv.Revision = inv.Previous.Next(state.Description, false)
@@ -55,19 +55,19 @@ func (h *ReportHandler) loadInvitationState(r *http.Request, caller httpx.Caller
 // listInvitations reports which participants were invited by email. For each participant who was not invited, it gives
 // the reason.
 func (h *ReportHandler) listInvitations(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	inv, err := h.loadInvitationState(r, caller)
+	inv, err := h.loadInvitationWithDeliveries(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}
-	return http.StatusOK, h.invitationStatus(inv), nil
+	return http.StatusOK, h.toProtocolInvitations(inv), nil
 }
 
-func (h *ReportHandler) invitationStatus(inv invitationState) protocol.Invitations {
+func (h *ReportHandler) toProtocolInvitations(inv invitationWithDeliveries) protocol.Invitations {
 	shown := inv.Invitation
 	if inv.Previous.Cancelled { // show the cancellation until new invitations are sent
 		shown.Revision = inv.Previous
 	}
-	out := protocol.Invitations{Mail: h.Mail.Enabled(), Withdrawn: inv.Previous.Cancelled, Text: shown.ShortText(), People: []protocol.Invitee{}}
+	out := protocol.Invitations{Mail: h.Mail.Enabled(), Withdrawn: inv.Previous.Cancelled, Text: shown.TextForSMSOrChat(), People: []protocol.Invitee{}}
 	for _, p := range inv.people {
 		if p.NeedsEmail(inv.Revision) {
 			out.Due++
@@ -97,7 +97,7 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 		return 0, nil, err
 	}
 	defer release()
-	inv, err := h.loadInvitationState(r, caller)
+	inv, err := h.loadInvitationWithDeliveries(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -109,7 +109,7 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 	case !text.ValidID(body.ID):
 		return 0, nil, httpx.NewBadRequestError("id")
 	case slices.ContainsFunc(inv.emails, func(email mailqueue.Delivery) bool { return email.MailingID == body.ID }):
-		return http.StatusOK, h.invitationStatus(inv), nil // a retry of the same request
+		return http.StatusOK, h.toProtocolInvitations(inv), nil // a retry of the same request
 	}
 	if body.Withdraw {
 		inv.Revision = inv.Previous.Next(inv.State.Description, true)
@@ -132,7 +132,7 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 
 // recipients returns the people who should get an invitation email. These are the people whose IDs are in selected. If
 // selected is empty, they are all participants who have not been sent the current version of the invitation.
-func (inv invitationState) recipients(selected []roster.PersonID) (recipients []invite.Status, err error) {
+func (inv invitationWithDeliveries) recipients(selected []roster.PersonID) (recipients []invite.Status, err error) {
 	for _, p := range inv.people {
 		if len(selected) == 0 && p.NeedsEmail(inv.Revision) || slices.Contains(selected, p.Person) && p.AddressFor(inv.Revision) != "" {
 			recipients = append(recipients, p)
@@ -148,7 +148,7 @@ func (inv invitationState) recipients(selected []roster.PersonID) (recipients []
 
 // servePhoneList sends the participants' phone list to the meeting's secretaries.
 func (h *ReportHandler) servePhoneList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	inv, err := h.loadInvitationState(r, caller)
+	inv, err := h.loadInvitationWithDeliveries(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -163,7 +163,7 @@ func (h *ReportHandler) servePhoneList(w http.ResponseWriter, r *http.Request, c
 // serveMeetingCalendar sends the meeting as an iCalendar file to its participants.
 func (h *ReportHandler) serveMeetingCalendar(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	id := r.PathValue("meeting")
-	state, err := h.mainStreamState(r, caller, id)
+	state, err := h.meetingStateFromMainStream(r, caller, id)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -171,12 +171,12 @@ func (h *ReportHandler) serveMeetingCalendar(w http.ResponseWriter, r *http.Requ
 	if err != nil {
 		return 0, nil, err
 	}
-	invitation := invite.Invitation{Data: h.toMeetingReportData(record.Planned(state)), State: state, Meeting: id, At: h.Now()}
-	if _, invitation.Previous, err = invite.Statuses(state, nil, emails); err != nil {
+	invitation := invite.Invitation{Data: h.toMeetingReportData(record.BuildPlannedMeeting(state)), State: state, Meeting: id, At: h.Now()}
+	if _, invitation.Previous, err = invite.RecipientStatuses(state, nil, emails); err != nil {
 		return 0, nil, err
 	}
 	invitation.Revision = invitation.Previous.Next(state.Description, false)
-	entry, err := invitation.Calendar()
+	entry, err := invitation.BuildCalendarFile()
 	if err != nil {
 		return 0, nil, err
 	}

@@ -21,7 +21,7 @@ type MeetingHandler struct {
 	Directory Directory                          // nil on a single server
 	Alerts    func() *protocol.MaintenanceAlerts // may be nil
 
-	ballotSlots chan struct{} // semaphore for secret ballots in progress
+	ballotSemaphore chan struct{} // semaphore for secret ballots in progress
 }
 
 // addPINGuessingAlerts adds the current PIN guessing alerts to alerts, which may be nil.
@@ -95,11 +95,11 @@ func (h *MeetingHandler) executeCommand(w http.ResponseWriter, r *http.Request, 
 }
 
 // submit executes a command and waits until it is durable. A refusal is returned as an error.
-func (h *MeetingHandler) submit(ctx context.Context, meetingID string, cmd engine.Command) (engine.Result, error) {
-	results := make(chan engine.Result, 1)
-	cmd.OnResult = func(res engine.Result) { results <- res }
+func (h *MeetingHandler) submit(ctx context.Context, meetingID string, cmd engine.Command) (engine.CommandResult, error) {
+	results := make(chan engine.CommandResult, 1)
+	cmd.OnResult = func(res engine.CommandResult) { results <- res }
 	if err := h.Registry.Submit(ctx, meetingID, cmd); err != nil {
-		return engine.Result{}, err
+		return engine.CommandResult{}, err
 	}
 	select {
 	case res := <-results:
@@ -108,6 +108,6 @@ func (h *MeetingHandler) submit(ctx context.Context, meetingID string, cmd engin
 		}
 		return res, nil
 	case <-ctx.Done():
-		return engine.Result{}, ctx.Err()
+		return engine.CommandResult{}, ctx.Err()
 	}
 }

@@ -89,7 +89,7 @@ func (h *PeopleHandler) setPerson(w http.ResponseWriter, r *http.Request, caller
 	}
 	existing.Order, existing.Admin = body.Order, body.Admin // these are local to each room
 	if existing != body {
-		if err := h.requireHomeRoom(r, body.ID); err != nil {
+		if err := h.requirePersonBelongsToThisRoom(r, body.ID); err != nil {
 			return 0, nil, err
 		}
 	}
@@ -143,7 +143,7 @@ func (h *PeopleHandler) setPIN(w http.ResponseWriter, r *http.Request, caller ht
 	if !ok {
 		return 0, nil, httpx.ErrNotFound
 	}
-	if err := h.requireHomeRoom(r, person); err != nil {
+	if err := h.requirePersonBelongsToThisRoom(r, person); err != nil {
 		return 0, nil, err
 	}
 	if err := h.Accounts.ResetSecret(r.Context(), person, body.New, caller.Person); err != nil {
@@ -186,7 +186,7 @@ func (h *PeopleHandler) setContact(w http.ResponseWriter, r *http.Request, _ htt
 	if body, err = body.Normalize(); err != nil {
 		return 0, nil, err
 	}
-	if err := h.requireHomeRoom(r, person); err != nil {
+	if err := h.requirePersonBelongsToThisRoom(r, person); err != nil {
 		return 0, nil, err
 	}
 	return http.StatusOK, body, h.Mail.Store.SetContact(r.Context(), person, body)

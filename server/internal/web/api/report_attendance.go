@@ -13,7 +13,7 @@ import (
 // serveAttendanceList sends a sitting's attendance list, as PDF or XLSX, to the meeting's secretaries and chairs. Like
 // all official documents, it is in Vietnamese.
 func (h *ReportHandler) serveAttendanceList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	state, err := h.meetingForReports(r, caller)
+	state, err := h.loadMeetingForSecretaryOrChair(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}

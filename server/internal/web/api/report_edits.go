@@ -24,11 +24,11 @@ import (
 // passageEdit is a user's manual edit of one passage of a generated document. It holds the new text and the generated
 // text that the new text replaced.
 type passageEdit struct {
-	Text   string    `json:"text"`
-	Source string    `json:"source"`
-	Style  string    `json:"as"`
-	By     string    `json:"by"`
-	At     time.Time `json:"at"`
+	Text                  string    `json:"text"`
+	OriginalGeneratedText string    `json:"source"`
+	Style                 string    `json:"as"`
+	EditedBy              string    `json:"by"`
+	EditedAt              time.Time `json:"at"`
 }
 
 // passageEdits maps a passage ID to the manual edit of that passage. A passage without an entry keeps its generated
@@ -45,7 +45,7 @@ func (e passageEdits) textByPassageID() map[string]string {
 
 // editsStorageKey returns the storage key of a document's edits.
 func editsStorageKey(meetingID, kind string, item meeting.ItemID) string {
-	return kvstore.PassagePrefix + meetingID + "/" + kind + "/" + string(item)
+	return kvstore.EditedPassageKeyPrefix + meetingID + "/" + kind + "/" + string(item)
 }
 
 func (h *ReportHandler) loadEdits(r *http.Request, kind string, item meeting.ItemID) (passageEdits, error) {
@@ -79,7 +79,7 @@ func (h *ReportHandler) buildReportText(doc requestedReport, edits passageEdits,
 	addPassage := func(id string, style decree30.PassageKind, source string) {
 		p := protocol.Passage{ID: id, Style: string(style), Text: source, CanAppend: style.InBody() && !strings.HasSuffix(id, protocol.AppendedPassageID(""))}
 		if edit, changed := remaining[id]; changed {
-			p.Text, p.GeneratedText, p.SourceChanged, p.At, p.By = edit.Text, source, edit.Source != source, edit.At, people[roster.PersonID(edit.By)].Name
+			p.Text, p.GeneratedText, p.SourceChanged, p.At, p.By = edit.Text, source, edit.OriginalGeneratedText != source, edit.EditedAt, people[roster.PersonID(edit.EditedBy)].Name
 			delete(remaining, id)
 		}
 		p.ETag = passageETag(p.Text, source)
@@ -93,7 +93,7 @@ func (h *ReportHandler) buildReportText(doc requestedReport, edits passageEdits,
 	}
 	for _, id := range slices.Sorted(maps.Keys(remaining)) {
 		if edit := remaining[id]; edit.Text != "" {
-			out.Orphaned = append(out.Orphaned, protocol.Passage{ID: id, Style: edit.Style, Text: edit.Text, ETag: passageETag(edit.Text, ""), At: edit.At, By: people[roster.PersonID(edit.By)].Name})
+			out.PassagesWithDeletedSource = append(out.PassagesWithDeletedSource, protocol.Passage{ID: id, Style: edit.Style, Text: edit.Text, ETag: passageETag(edit.Text, ""), At: edit.EditedAt, By: people[roster.PersonID(edit.EditedBy)].Name})
 		}
 	}
 	return out
@@ -101,7 +101,7 @@ func (h *ReportHandler) buildReportText(doc requestedReport, edits passageEdits,
 
 // canEdit reports whether the caller is a secretary of the meeting.
 func (d requestedReport) canEdit(caller httpx.Caller) bool {
-	return d.state.People[meeting.PersonID(caller.ID())].HasRole(meeting.Secretary)
+	return d.meetingState.People[meeting.PersonID(caller.ID())].HasRole(meeting.Secretary)
 }
 
 // passageETag returns a hash of a passage's text and source, used to detect concurrent edits.
@@ -164,21 +164,21 @@ func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, calle
 		source = p.GeneratedText
 	}
 	switch {
-	case change.Undo && (!found || old.At.IsZero()):
+	case change.Undo && (!found || old.EditedAt.IsZero()):
 		delete(next, change.ID) // also removes orphaned edits
 		return next, nil
 	case !found:
 		return nil, httpx.ErrNotFound
-	case !change.Undo && !old.At.IsZero() && old.Text == body && old.Source == source:
+	case !change.Undo && !old.EditedAt.IsZero() && old.Text == body && old.OriginalGeneratedText == source:
 		return edits, nil // already applied
 	case change.ETag != p.ETag:
-		return nil, httpx.NewError(http.StatusConflict, string(meeting.Changed), "passage")
+		return nil, httpx.NewError(http.StatusConflict, string(meeting.ChangedSinceRead), "passage")
 	case p.Style == string(decree30.KindTable) && !change.Undo && body != "":
 		return nil, httpx.NewBadRequestError("id") // a table can only be omitted
 	case change.Undo || body == source:
 		delete(next, change.ID)
 	default:
-		next[change.ID] = passageEdit{Text: body, Source: source, Style: p.Style, By: caller.ID(), At: h.Now().UTC().Truncate(time.Millisecond)}
+		next[change.ID] = passageEdit{Text: body, OriginalGeneratedText: source, Style: p.Style, EditedBy: caller.ID(), EditedAt: h.Now().UTC().Truncate(time.Millisecond)}
 	}
 	return next, nil
 }
@@ -212,7 +212,7 @@ func (h *ReportHandler) splitEditsByVisibility(r *http.Request, doc requestedRep
 			hidden[id] = edit
 		}
 	}
-	return visible.movedToCurrentPassages(doc.Passages()), hidden, nil
+	return visible.moveToCurrentPassages(doc.Passages()), hidden, nil
 }
 
 // isPassageVisible reports whether this document may show the edit of the passage with the given ID. Text about a
@@ -220,14 +220,14 @@ func (h *ReportHandler) splitEditsByVisibility(r *http.Request, doc requestedRep
 func (d requestedReport) isPassageVisible(id string) bool {
 	if vote, isVote := strings.CutPrefix(id, "vote "); isVote {
 		vote, _, _ = strings.Cut(vote, "/")
-		for item, content := range d.state.Contents {
+		for item, content := range d.meetingState.Contents {
 			if slices.ContainsFunc(content.Votes, func(v meeting.Voting) bool { return string(v.ID) == vote }) {
-				return !d.state.Items[item].Restricted
+				return !d.meetingState.Items[item].Restricted
 			}
 		}
 		return false
 	}
-	for item, details := range d.state.Items {
+	for item, details := range d.meetingState.Items {
 		prefix := "item " + string(item) + "/"
 		if details.Restricted && item != d.item && (strings.HasPrefix(id, prefix) || strings.HasPrefix(id, "programme/"+prefix)) {
 			return false
@@ -236,17 +236,17 @@ func (d requestedReport) isPassageVisible(id string) bool {
 	return true
 }
 
-// movedToCurrentPassages updates the passage IDs of the edits. A passage ID is a position, so it changes when a
+// moveToCurrentPassages updates the passage IDs of the edits. A passage ID is a position, so it changes when a
 // paragraph is inserted. Each edit remembers the generated text that it replaced, and is moved to the passage that now
 // has this text.
-func (e passageEdits) movedToCurrentPassages(passages []decree30.Passage) passageEdits {
+func (e passageEdits) moveToCurrentPassages(passages []decree30.Passage) passageEdits {
 	textByID := map[string]string{}
 	for _, p := range passages {
 		textByID[p.ID] = p.Text
 	}
 	out, displaced := passageEdits{}, []string{}
 	for _, id := range slices.Sorted(maps.Keys(e)) {
-		if e[id].Source == textByID[id] {
+		if e[id].OriginalGeneratedText == textByID[id] {
 			out[id] = e[id]
 		} else {
 			displaced = append(displaced, id)
@@ -255,7 +255,7 @@ func (e passageEdits) movedToCurrentPassages(passages []decree30.Passage) passag
 	for _, id := range displaced {
 		newID := id
 		for _, p := range passages {
-			if _, taken := out[p.ID]; !taken && p.Text == e[id].Source && sectionOfPassageID(p.ID) == sectionOfPassageID(id) {
+			if _, taken := out[p.ID]; !taken && p.Text == e[id].OriginalGeneratedText && sectionOfPassageID(p.ID) == sectionOfPassageID(id) {
 				newID = p.ID
 				break
 			}
@@ -271,27 +271,27 @@ func (e passageEdits) movedToCurrentPassages(passages []decree30.Passage) passag
 // sectionOfPassageID returns the section prefix of a passage ID.
 func sectionOfPassageID(id string) string { return id[:strings.LastIndexByte(id, '/')+1] }
 
-// withoutOutdated returns the edits that are still current. An edit is outdated if the generated text of its passage
-// has changed since the edit was made.
-func (e passageEdits) withoutOutdated(passages []decree30.Passage) passageEdits {
+// withoutOutdatedEdits returns the edits that are still current. An edit is outdated if the generated text of its
+// passage has changed since the edit was made.
+func (e passageEdits) withoutOutdatedEdits(passages []decree30.Passage) passageEdits {
 	out := maps.Clone(e)
 	for _, p := range passages {
-		if edit, changed := out[p.ID]; changed && edit.Source != p.Text {
+		if edit, changed := out[p.ID]; changed && edit.OriginalGeneratedText != p.Text {
 			delete(out, p.ID)
 		}
 	}
 	return out
 }
 
-// invitationEdits returns the manual edits for the invitation that is attached to emails. It omits an edit if the
-// passage's generated text has changed since the edit. Otherwise the attachment could state a different time or place
-// than the email.
-func (h *ReportHandler) invitationEdits(r *http.Request, state meeting.State) (map[string]string, error) {
-	invitation, err := h.toMeetingReportData(record.Planned(state)).Invitation()
+// loadEditedInvitationTexts returns the manual edits for the invitation that is attached to emails. It omits an edit
+// if the passage's generated text has changed since the edit. Otherwise the attachment could state a different time or
+// place than the email.
+func (h *ReportHandler) loadEditedInvitationTexts(r *http.Request, state meeting.State) (map[string]string, error) {
+	invitation, err := h.toMeetingReportData(record.BuildPlannedMeeting(state)).Invitation()
 	if err != nil {
 		return nil, err
 	}
-	doc := requestedReport{Document: invitation, state: state, kind: protocol.ReportInvitation}
+	doc := requestedReport{Document: invitation, meetingState: state, kind: protocol.ReportInvitation}
 	edits, _, err := h.splitEditsByVisibility(r, doc)
-	return edits.withoutOutdated(invitation.Passages()).textByPassageID(), err
+	return edits.withoutOutdatedEdits(invitation.Passages()).textByPassageID(), err
 }

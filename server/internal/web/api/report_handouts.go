@@ -26,7 +26,7 @@ func (h *ReportHandler) joinLink(address string, extra url.Values) string {
 // chairs.
 func (h *ReportHandler) serveSeatCards(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	id := r.PathValue("meeting")
-	state, err := h.mainStreamState(r, caller, id)
+	state, err := h.meetingStateFromMainStream(r, caller, id)
 	if err != nil {
 		return 0, nil, err
 	}

@@ -76,17 +76,17 @@ func (h *ReportHandler) loadOpinionPoll(r *http.Request, caller httpx.Caller) (e
 	if !ok || !v.Plan.InAdvance || v.Plan.Poll.Mode == poll.Secret {
 		return voteReport, httpx.ErrNotFound
 	}
-	if v.State == meeting.Prepared || v.State == meeting.Posed {
+	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		return voteReport, errPollNotOpened
 	}
 	return voteReport, nil
 }
 
-func (h *ReportHandler) opinionPollReportData(voteReport engine.VoteReport) report.Opinion {
+func (h *ReportHandler) opinionPollReportData(voteReport engine.VoteReport) report.WrittenOpinionReport {
 	if voteReport.Result == nil {
 		voteReport.Result = &poll.Result{}
 	}
-	return report.Opinion{Vote: h.voteReportData(voteReport), Document: voteReport.About, Times: voteReport.BallotTimes}
+	return report.WrittenOpinionReport{Vote: h.voteReportData(voteReport), Document: voteReport.About, Times: voteReport.BallotTimes}
 }
 
 // serveOpinionPollReport sends one of two documents of a written opinion poll. The summary of all opinions is available

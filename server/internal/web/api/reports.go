@@ -37,8 +37,8 @@ type ReportHandler struct {
 	Room, Fingerprint, Code string // for join links and handouts
 	Now                     func() time.Time
 
-	renderSlots chan struct{} // one large document is rendered at a time
-	editMu      sync.Mutex    // held while a generated document is edited
+	renderSemaphore chan struct{} // one large document is rendered at a time
+	editMu          sync.Mutex    // held while a generated document is edited
 }
 
 // reportKinds lists the generated documents of a meeting, with their file names.
@@ -53,10 +53,10 @@ var reportKinds = map[string]struct {
 	protocol.ReportAttendance:  {"Danh sách điểm danh", report.MeetingData.AttendanceList},
 }
 
-// meetingForReports returns the meeting that the URL path identifies. The caller must be a secretary or chair of that
-// meeting.
-func (h *ReportHandler) meetingForReports(r *http.Request, caller httpx.Caller) (meeting.State, error) {
-	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, r.PathValue("meeting"))
+// loadMeetingForSecretaryOrChair returns the meeting that the URL path identifies. The caller must be a secretary or
+// chair of that meeting.
+func (h *ReportHandler) loadMeetingForSecretaryOrChair(r *http.Request, caller httpx.Caller) (meeting.State, error) {
+	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, r.PathValue("meeting"))
 	if p := state.People[meeting.PersonID(caller.ID())]; err == nil && !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair) {
 		err = httpx.ErrNotAllowed
 	}
@@ -66,7 +66,7 @@ func (h *ReportHandler) meetingForReports(r *http.Request, caller httpx.Caller) 
 // requestedReport is a generated document before manual edits, with the parameters it was requested with.
 type requestedReport struct {
 	decree30.Document
-	state          meeting.State
+	meetingState   meeting.State
 	kind, fileName string // document kind and file name
 	item           meeting.ItemID
 }
@@ -74,12 +74,12 @@ type requestedReport struct {
 // buildReport generates the meeting document, such as the minutes, that the HTTP request asks for. The caller must be a
 // secretary or chair of the meeting.
 func (h *ReportHandler) buildReport(r *http.Request, caller httpx.Caller, kind string) (requestedReport, error) {
-	state, err := h.meetingForReports(r, caller)
+	state, err := h.loadMeetingForSecretaryOrChair(r, caller)
 	if err != nil {
 		return requestedReport{}, err
 	}
 	generator, known := reportKinds[kind]
-	out := requestedReport{state: state, kind: kind, fileName: generator.fileName, item: meeting.ItemID(r.URL.Query().Get("item"))}
+	out := requestedReport{meetingState: state, kind: kind, fileName: generator.fileName, item: meeting.ItemID(r.URL.Query().Get("item"))}
 	if !known || out.item != "" && (kind != protocol.ReportMinutes || !state.MaySeeItem(meeting.PersonID(caller.ID()), out.item)) {
 		return out, httpx.ErrNotFound
 	}
@@ -98,8 +98,8 @@ func (h *ReportHandler) buildReport(r *http.Request, caller httpx.Caller, kind s
 // acquireRenderSlot waits until no other large document is being generated. Call release when finished.
 func (h *ReportHandler) acquireRenderSlot(r *http.Request) (release func(), err error) {
 	select {
-	case h.renderSlots <- struct{}{}:
-		return func() { <-h.renderSlots }, nil
+	case h.renderSemaphore <- struct{}{}:
+		return func() { <-h.renderSemaphore }, nil
 	case <-r.Context().Done():
 		return nil, r.Context().Err()
 	}
@@ -151,11 +151,11 @@ func (h *ReportHandler) serveMeetingReport(w http.ResponseWriter, r *http.Reques
 }
 
 // templateKeyPrefix starts the storage key of every custom DOCX template. The rest of the key is the document kind.
-const templateKeyPrefix = kvstore.TemplatePrefix
+const templateKeyPrefix = kvstore.TemplateKeyPrefix
 
 // listTemplates lists the document kinds that have a custom template.
 func (h *ReportHandler) listTemplates(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if _, err := h.meetingForReports(r, caller); err != nil {
+	if _, err := h.loadMeetingForSecretaryOrChair(r, caller); err != nil {
 		return 0, nil, err
 	}
 	templates, err := h.KV.List(r.Context(), templateKeyPrefix)
@@ -164,14 +164,14 @@ func (h *ReportHandler) listTemplates(_ http.ResponseWriter, r *http.Request, ca
 	}
 	out, people := protocol.ReportTemplates{Templates: []protocol.ReportTemplate{}}, h.Registry.Roster().State().People
 	for _, f := range templates {
-		out.Templates = append(out.Templates, protocol.ReportTemplate{Report: strings.TrimPrefix(f.Name, templateKeyPrefix), Name: f.Title, At: f.At, By: people[roster.PersonID(f.By)].Name})
+		out.Templates = append(out.Templates, protocol.ReportTemplate{ReportKind: strings.TrimPrefix(f.Name, templateKeyPrefix), Name: f.Title, UploadedAt: f.At, UploaderName: people[roster.PersonID(f.By)].Name})
 	}
 	return http.StatusOK, out, nil
 }
 
-// templateKey returns the storage key of the custom template that the URL path identifies. The caller must be an
-// administrator.
-func templateKey(r *http.Request, caller httpx.Caller) (string, error) {
+// templateStorageKey returns the storage key of the custom template that the URL path identifies. The caller must be
+// an administrator.
+func templateStorageKey(r *http.Request, caller httpx.Caller) (string, error) {
 	if !caller.Person.Admin {
 		return "", httpx.ErrNotAllowed
 	}
@@ -184,7 +184,7 @@ func templateKey(r *http.Request, caller httpx.Caller) (string, error) {
 
 // saveTemplate stores or replaces the custom template of a document kind.
 func (h *ReportHandler) saveTemplate(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	name, err := templateKey(r, caller)
+	name, err := templateStorageKey(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -208,16 +208,16 @@ func (h *ReportHandler) saveTemplate(w http.ResponseWriter, r *http.Request, cal
 
 // deleteTemplate removes a custom template, leaving only the standard layout.
 func (h *ReportHandler) deleteTemplate(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	name, err := templateKey(r, caller)
+	name, err := templateStorageKey(r, caller)
 	if err != nil {
 		return 0, nil, err
 	}
 	return http.StatusNoContent, nil, h.KV.Delete(r.Context(), name)
 }
 
-// mainStreamState returns the meeting state that is built from the meeting's main event stream. It fails if the caller
-// may not read the meeting.
-func (h *ReportHandler) mainStreamState(r *http.Request, caller httpx.Caller, id string) (meeting.State, error) {
+// meetingStateFromMainStream returns the meeting state that is built from the meeting's main event stream. It fails if
+// the caller may not read the meeting.
+func (h *ReportHandler) meetingStateFromMainStream(r *http.Request, caller httpx.Caller, id string) (meeting.State, error) {
 	views, err := h.Registry.View(r.Context(), caller.ID(), id)
 	if err != nil {
 		return meeting.State{}, err
@@ -250,11 +250,11 @@ func (h *ReportHandler) loadMeetingReportData(r *http.Request) (report.MeetingDa
 // toMeetingReportData combines the record of a meeting with the room's settings.
 func (h *ReportHandler) toMeetingReportData(m record.Meeting) report.MeetingData {
 	room := h.Registry.Roster().State()
-	recipients, customized := room.Lists[roster.ListOfRecipients]
+	recipients, customized := room.AutocompleteLists[roster.ListOfRecipients]
 	if !customized {
 		recipients = lists.Recipients()
 	}
-	return report.MeetingData{Room: room.Name, Issuers: room.Lists[roster.ListOfIssuers], Recipients: recipients, Meeting: m, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
+	return report.MeetingData{Room: room.Name, Issuers: room.AutocompleteLists[roster.ListOfIssuers], Recipients: recipients, Meeting: m, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
 }
 
 // serveTaskList sends the tasks that the caller may browse, as PDF, DOCX or XLSX.

@@ -25,7 +25,7 @@ type RoomHandler struct {
 	StartedAt                           time.Time                                                                 // when the server started
 	Now                                 func() time.Time
 
-	people peopleCache
+	peopleListCache peopleCache
 }
 
 // serveHealthReport reports the health of the server and its host. Administrators may call it, and programs on the
@@ -61,7 +61,7 @@ func (h *RoomHandler) setVotingRule(w http.ResponseWriter, r *http.Request, call
 	if err := h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, roster.SetRule{Rule: body}); err != nil {
 		return 0, nil, err
 	}
-	return http.StatusOK, h.Registry.Roster().State().Rules[body.ID], nil
+	return http.StatusOK, h.Registry.Roster().State().VotingRules[body.ID], nil
 }
 
 // removeVotingRule deletes a voting rule.
@@ -79,7 +79,7 @@ func (h *RoomHandler) setDaysOff(w http.ResponseWriter, r *http.Request, caller 
 	if err != nil {
 		return 0, nil, httpx.ErrNotFound
 	}
-	body, err := httpx.ReadJSON[workday.Schedule](w, r)
+	body, err := httpx.ReadJSON[workday.HolidaySchedule](w, r)
 	if err != nil {
 		return 0, nil, err
 	}

@@ -20,7 +20,7 @@ import (
 // clients, so it is compressed only once. The part that differs between requests is sent before it.
 type precompressedResponseEnd struct{ uncompressed, deflated []byte }
 
-func compressSuffix(plain []byte) (precompressedResponseEnd, error) {
+func precompressResponseEnd(plain []byte) (precompressedResponseEnd, error) {
 	var out bytes.Buffer
 	w, err := flate.NewWriter(&out, flate.BestCompression)
 	if err != nil {
@@ -35,9 +35,9 @@ func compressSuffix(plain []byte) (precompressedResponseEnd, error) {
 	return precompressedResponseEnd{plain, out.Bytes()}, nil
 }
 
-// gzipWithHead returns a gzip stream (RFC 1952) of the whole response. The stream contains head, stored without
+// gzipWholeResponse returns a gzip stream (RFC 1952) of the whole response. The stream contains head, stored without
 // compression, followed by the precompressed data of p.
-func (p precompressedResponseEnd) gzipWithHead(head []byte) []byte {
+func (p precompressedResponseEnd) gzipWholeResponse(head []byte) []byte {
 	out := make([]byte, 0, len(head)+len(p.deflated)+32)
 	out = append(out, 0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff) // deflate; no time, no system
 	sum := crc32.Update(crc32.ChecksumIEEE(head), crc32.IEEETable, p.uncompressed)
@@ -87,7 +87,7 @@ func (p *peopleCache) get(state *roster.State) (precompressedResponseEnd, error)
 	if err != nil {
 		return precompressedResponseEnd{}, err
 	}
-	if p.precompressedResponseEnd, err = compressSuffix(append(list, '}')); err != nil {
+	if p.precompressedResponseEnd, err = precompressResponseEnd(append(list, '}')); err != nil {
 		return precompressedResponseEnd{}, err
 	}
 	p.state = state
@@ -98,7 +98,7 @@ func (p *peopleCache) get(state *roster.State) (precompressedResponseEnd, error)
 // serveRoomInfo returns the room's details and people. Every device calls it when connecting, so it must be cheap.
 func (h *RoomHandler) serveRoomInfo(w http.ResponseWriter, r *http.Request) (int, any, error) {
 	state := h.Registry.Roster().StatePointer()
-	suffix, err := h.people.get(state)
+	suffix, err := h.peopleListCache.get(state)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -115,7 +115,7 @@ func (h *RoomHandler) serveRoomInfo(w http.ResponseWriter, r *http.Request) (int
 	var body []byte
 	if acceptsGzip(r) {
 		header.Set("Content-Encoding", "gzip")
-		body = suffix.gzipWithHead(head)
+		body = suffix.gzipWholeResponse(head)
 	} else {
 		body = slices.Concat(head, suffix.uncompressed)
 	}

@@ -16,12 +16,12 @@ import (
 
 func TestCompressedSuffixIsValidGzip(t *testing.T) {
 	end := strings.Repeat("đại biểu, ", 1000)
-	p, err := compressSuffix([]byte(end))
+	p, err := precompressResponseEnd([]byte(end))
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, head := range []string{"", "{", strings.Repeat("x", 0xffff), strings.Repeat("xy", 0xffff)} {
-		r, err := gzip.NewReader(bytes.NewReader(p.gzipWithHead([]byte(head))))
+		r, err := gzip.NewReader(bytes.NewReader(p.gzipWholeResponse([]byte(head))))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -42,7 +42,7 @@ func (h *PeopleHandler) Register(r *httpx.Router) {
 
 // Register initializes h and adds the routes for meetings and votes.
 func (h *MeetingHandler) Register(r *httpx.Router) {
-	h.ballotSlots = make(chan struct{}, maxConcurrentBallots)
+	h.ballotSemaphore = make(chan struct{}, maxConcurrentBallots)
 	r.HandleSignedIn("GET /v1/meetings", h.listMeetings)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}", h.serveMeetingView)
 	r.HandleSignedIn("POST /v1/meetings/{meeting}/commands", h.executeCommand)
@@ -54,7 +54,7 @@ func (h *MeetingHandler) Register(r *httpx.Router) {
 
 // Register initializes h and adds the routes for uploaded documents.
 func (h *DocumentHandler) Register(r *httpx.Router) {
-	h.uploadSlots, h.exportSlots = make(chan struct{}, h.MaxConcurrentUploads), make(chan struct{}, 1)
+	h.uploadSemaphore, h.exportSemaphore = make(chan struct{}, h.MaxConcurrentUploads), make(chan struct{}, 1)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/search", h.search)
 	r.HandleSignedIn("GET /v1/search", h.searchAllMeetings)
 	r.HandleSignedIn("POST /v1/documents", h.upload)
@@ -81,7 +81,7 @@ func (h *DocumentHandler) Register(r *httpx.Router) {
 
 // Register initializes h and adds the routes for generated documents.
 func (h *ReportHandler) Register(r *httpx.Router) {
-	h.renderSlots = make(chan struct{}, 1)
+	h.renderSemaphore = make(chan struct{}, 1)
 	r.HandleAdmin("POST /v1/slips", h.servePINHandouts)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/invitations", h.listInvitations)
 	r.HandleSignedIn("POST /v1/meetings/{meeting}/invitations", h.sendInvitations)

@@ -150,7 +150,7 @@ func (h *DocumentHandler) searchAllMeetings(_ http.ResponseWriter, r *http.Reque
 	})
 	for i := range matches {
 		if err == nil && len(matches[i].hashes) > 0 {
-			err = h.addPageHits(r, matches[i], q, &out.Meetings[i])
+			err = h.addMatchingPages(r, matches[i], q, &out.Meetings[i])
 		}
 	}
 	if err != nil {
@@ -194,11 +194,11 @@ type matchingFiles struct {
 	filesByHash map[string]engine.ReadableFile
 }
 
-// addPageHits adds the first matching pages to a meeting's results.
-func (h *DocumentHandler) addPageHits(r *http.Request, files matchingFiles, q text.Query, result *protocol.MeetingMatch) error {
+// addMatchingPages adds the first matching pages to a meeting's results.
+func (h *DocumentHandler) addMatchingPages(r *http.Request, files matchingFiles, q text.Query, result *protocol.MeetingMatch) error {
 	count := 0
 	return h.Documents.Search(r.Context(), files.hashes, q, 0, func(hash string, page int, pageText document.Text) bool {
-		hit := files.PageHit(files.filesByHash[hash], page)
+		hit := files.SearchHitForPage(files.filesByHash[hash], page)
 		if matches := toPageText(page, pageText).Find(q, 1); len(matches) > 0 {
 			hit.Before, hit.Match, hit.After = matches[0].Before, matches[0].Match, matches[0].After
 		}

@@ -167,7 +167,7 @@ func (h *PeopleHandler) issueAdmissionCode(_ http.ResponseWriter, r *http.Reques
 		return 0, nil, httpx.ErrNotFound
 	}
 	admission, err := h.Accounts.IssueAdmissionCode(r.Context(), p.ID)
-	if errors.Is(err, account.ErrNoSecret) {
+	if errors.Is(err, account.ErrNoPINOrPassword) {
 		return 0, nil, httpx.ErrNotFound
 	}
 	if err != nil {

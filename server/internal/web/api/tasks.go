@@ -44,18 +44,18 @@ func (h *TaskHandler) serveTaskStats(_ http.ResponseWriter, r *http.Request, cal
 	return http.StatusOK, protocol.TaskStats{Stats: append([]task.Stats{}, task.ComputeStats(tasks, h.Registry.Roster().State().DaysOff, h.Now())...)}, nil
 }
 
-// calendarKeyPrefix, followed by a person ID, is the storage key of the secret token in that person's calendar feed
-// URL.
-const calendarKeyPrefix = "calendar/"
+// calendarStorageKeyPrefix, followed by a person ID, is the storage key of the secret token in that person's calendar
+// feed URL.
+const calendarStorageKeyPrefix = "calendar/"
 
 func calendarAddress(person, key string) protocol.TaskCalendar {
 	return protocol.TaskCalendar{Path: "/v1/calendars/" + person + "/" + key}
 }
 
-// pinGenerationTag returns the tag that ties a calendar feed's secret token to the person's current PIN. generation
+// formatPINGeneration returns the tag that ties a calendar feed's secret token to the person's current PIN. generation
 // increases with every PIN change. The tag is stored in the Title field of the token's key-value entry. Generation 0
 // gives "", so that entries that earlier versions wrote without a tag stay valid.
-func pinGenerationTag(generation int64) string {
+func formatPINGeneration(generation int64) string {
 	if generation == 0 {
 		return ""
 	}
@@ -65,15 +65,15 @@ func pinGenerationTag(generation int64) string {
 // loadCalendarSecret returns the secret part of a person's calendar address. It returns "" if there is none, or if the
 // person's PIN was changed in any room after the secret was created.
 func (h *TaskHandler) loadCalendarSecret(ctx context.Context, person roster.PersonID) (string, error) {
-	f, ok, err := h.KV.Open(ctx, calendarKeyPrefix+string(person))
+	f, ok, err := h.KV.Open(ctx, calendarStorageKeyPrefix+string(person))
 	if err != nil || !ok {
 		return "", err
 	}
 	generation, err := h.Accounts.SecretGeneration(ctx, person)
-	if errors.Is(err, account.ErrNoSecret) {
+	if errors.Is(err, account.ErrNoPINOrPassword) {
 		return "", nil
 	}
-	if err != nil || f.Title != pinGenerationTag(generation) {
+	if err != nil || f.Title != formatPINGeneration(generation) {
 		return "", err
 	}
 	return string(f.Data), nil
@@ -95,12 +95,12 @@ func (h *TaskHandler) replaceCalendarAddress(_ http.ResponseWriter, r *http.Requ
 		return 0, nil, err
 	}
 	key := rand.Text()
-	err = h.KV.Put(r.Context(), kvstore.File{Name: calendarKeyPrefix + caller.ID(), Title: pinGenerationTag(generation), By: caller.ID(), At: h.Now(), Data: []byte(key)})
+	err = h.KV.Put(r.Context(), kvstore.File{Name: calendarStorageKeyPrefix + caller.ID(), Title: formatPINGeneration(generation), By: caller.ID(), At: h.Now(), Data: []byte(key)})
 	return http.StatusOK, calendarAddress(caller.ID(), key), err
 }
 
 func (h *TaskHandler) deleteCalendarAddress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	return http.StatusNoContent, nil, h.KV.Delete(r.Context(), calendarKeyPrefix+caller.ID())
+	return http.StatusNoContent, nil, h.KV.Delete(r.Context(), calendarStorageKeyPrefix+caller.ID())
 }
 
 // serveCalendarFeed serves task deadlines to calendar apps, which cannot sign in. The secret URL is the only

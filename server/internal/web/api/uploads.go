@@ -18,8 +18,8 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 		return 0, nil, httpx.ErrNotAllowed
 	}
 	select {
-	case h.uploadSlots <- struct{}{}:
-		defer func() { <-h.uploadSlots }()
+	case h.uploadSemaphore <- struct{}{}:
+		defer func() { <-h.uploadSemaphore }()
 	default:
 		p := httpx.NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "too many uploads at a time")
 		p.RetryAfter = 5

@@ -36,8 +36,8 @@ func (h *MeetingHandler) voteFromURLPath(r *http.Request, caller httpx.Caller) (
 	return view, err
 }
 
-func voteName(r *http.Request) string {
-	return engine.VoteName(r.PathValue("meeting"), meeting.ItemID(r.PathValue("item")), meeting.VoteID(r.PathValue("vote")))
+func voteNameFromURLPath(r *http.Request) string {
+	return engine.VoteNameInBallotBox(r.PathValue("meeting"), meeting.ItemID(r.PathValue("item")), meeting.VoteID(r.PathValue("vote")))
 }
 
 func (h *MeetingHandler) serveVoteView(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
@@ -47,15 +47,15 @@ func (h *MeetingHandler) serveVoteView(_ http.ResponseWriter, r *http.Request, c
 	}
 	v := view.Voting
 	out := protocol.VoteView{
-		State: string(v.State), MayVote: view.MayVote && v.State == meeting.Polling,
+		State: string(v.State), MayVote: view.MayVote && v.State == meeting.AcceptingBallots,
 		Mine: view.OwnBallot, Connected: view.ConnectedPeople, Result: view.Result, Digest: view.Digest,
 	}
 	if view.CanManage && v.Plan.InAdvance && v.State == meeting.Tallied {
 		out.Choices = v.Choices.Map()
 	}
-	if view.CanManage && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Polling || v.State == meeting.PollClosed) && h.Ballots != nil {
-		if out.BallotsReceived, err = h.Ballots.Count(r.Context(), voteName(r)); err != nil {
-			return 0, nil, ballotBoxError(err)
+	if view.CanManage && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.AcceptingBallots || v.State == meeting.PollClosed) && h.Ballots != nil {
+		if out.BallotsReceived, err = h.Ballots.Count(r.Context(), voteNameFromURLPath(r)); err != nil {
+			return 0, nil, mapBallotBoxError(err)
 		}
 	}
 	return http.StatusOK, out, nil
@@ -83,15 +83,15 @@ func (h *MeetingHandler) issueBallotCredential(w http.ResponseWriter, r *http.Re
 	switch {
 	case v.Plan.Poll.Mode != poll.Secret || h.Ballots == nil:
 		return 0, nil, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "secret vote")
-	case v.State != meeting.Polling && !(isRetry && v.State == meeting.PollClosed):
+	case v.State != meeting.AcceptingBallots && !(isRetry && v.State == meeting.PollClosed):
 		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(v.State))
 	case !view.MayVote:
 		return 0, nil, httpx.NewError(http.StatusForbidden, protocol.CodeNotAllowed, "roll")
 	}
-	name := voteName(r)
+	name := voteNameFromURLPath(r)
 	voters := len(v.Roll.Voters) + len(v.Roll.Late) + 1
 	if err := h.Ballots.Claim(r.Context(), name, v.Plan.Poll, voters, caller.ID(), body.Blinded); err != nil {
-		return 0, nil, ballotBoxError(err)
+		return 0, nil, mapBallotBoxError(err)
 	}
 	if !isRetry {
 		if err := h.recordParticipation(r, caller); err != nil {
@@ -100,7 +100,7 @@ func (h *MeetingHandler) issueBallotCredential(w http.ResponseWriter, r *http.Re
 	}
 	signature, err := h.Ballots.Sign(r.Context(), name, caller.ID(), body.Blinded)
 	if err != nil {
-		return 0, nil, ballotBoxError(err)
+		return 0, nil, mapBallotBoxError(err)
 	}
 	return http.StatusOK, protocol.CredentialResponse{Signature: signature}, nil
 }
@@ -129,10 +129,10 @@ func (h *MeetingHandler) castSecretBallot(w http.ResponseWriter, r *http.Request
 		return 0, nil, httpx.NewBadRequestError("a ballot comes without session")
 	}
 	select {
-	case h.ballotSlots <- struct{}{}:
-		defer func() { <-h.ballotSlots }()
+	case h.ballotSemaphore <- struct{}{}:
+		defer func() { <-h.ballotSemaphore }()
 	default:
-		p := httpx.NewError(http.StatusTooManyRequests, protocol.CodeSlowDown, "")
+		p := httpx.NewError(http.StatusTooManyRequests, protocol.CodeTooManyAttempts, "")
 		p.RetryAfter = 1
 		return 0, nil, p
 	}
@@ -152,7 +152,7 @@ func (h *MeetingHandler) castSecretBallot(w http.ResponseWriter, r *http.Request
 	}
 	duplicate, err := h.Ballots.Cast(r.Context(), b)
 	if err != nil {
-		return 0, nil, ballotBoxError(err)
+		return 0, nil, mapBallotBoxError(err)
 	}
 	// If this notification fails, the ballot is still counted, but the vote may not close automatically. The error is
 	// not logged, because the time of a log line could link the ballot to its voter.
@@ -179,10 +179,10 @@ func (h *MeetingHandler) serveBallotList(_ http.ResponseWriter, r *http.Request,
 	if v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Announced || h.Ballots == nil {
 		return 0, nil, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "list of ballots")
 	}
-	name := voteName(r)
+	name := voteNameFromURLPath(r)
 	ballots, err := h.Ballots.Ballots(r.Context(), name)
 	if err != nil {
-		return 0, nil, ballotBoxError(err)
+		return 0, nil, mapBallotBoxError(err)
 	}
 	out := protocol.BallotList{
 		Format: protocol.BallotFormat, Vote: name, Question: v.Plan.Question, Poll: v.Plan.Poll, Roll: v.Roll,
@@ -197,17 +197,17 @@ func (h *MeetingHandler) serveBallotList(_ http.ResponseWriter, r *http.Request,
 	return http.StatusOK, out, nil
 }
 
-// ballotBoxError maps a ballot box error to a client error.
-func ballotBoxError(err error) error {
+// mapBallotBoxError maps a ballot box error to a client error.
+func mapBallotBoxError(err error) error {
 	switch {
 	case errors.Is(err, ballotbox.ErrNoVote):
 		return httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "vote")
 	case errors.Is(err, ballotbox.ErrVoteEnded):
 		return httpx.NewError(http.StatusConflict, string(meeting.BadState), "closed")
 	case errors.Is(err, ballotbox.ErrTokenAlreadyIssued):
-		return httpx.NewError(http.StatusConflict, string(meeting.Exists), "ballot of another device")
+		return httpx.NewError(http.StatusConflict, string(meeting.IDAlreadyUsed), "ballot of another device")
 	case errors.Is(err, ballotbox.ErrTokenUsed):
-		return httpx.NewError(http.StatusConflict, string(meeting.Exists), "token")
+		return httpx.NewError(http.StatusConflict, string(meeting.IDAlreadyUsed), "token")
 	case errors.Is(err, ballotbox.ErrInvalidBallot):
 		return httpx.NewBadRequestError("ballot")
 	case errors.Is(err, ballot.ErrForgedSignature):

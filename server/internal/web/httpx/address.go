@@ -21,7 +21,7 @@ type AdvertisedAddressFunc func(local, remote netip.Addr) string
 // ForRequest calls f with the local and remote IP addresses of a request, and returns the address that other devices
 // should use. It takes a trusted proxy into account. f may be nil.
 func (f AdvertisedAddressFunc) ForRequest(r *http.Request) string {
-	if ViaTrustedProxy(r) && HostPortPattern.MatchString(r.Host) {
+	if CameThroughTrustedProxy(r) && HostPortPattern.MatchString(r.Host) {
 		return proxyAddress(r)
 	}
 	if f == nil {
@@ -38,8 +38,8 @@ func LocalIP(r *http.Request) netip.Addr {
 	return netip.Addr{}
 }
 
-// HostOf strips the port, if any, from address.
-func HostOf(address string) string {
+// HostWithoutPort strips the port, if any, from address.
+func HostWithoutPort(address string) string {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
 		return address
@@ -53,8 +53,9 @@ const (
 	CheckInPersonParam  = "as"   // person to preselect if nobody is signed in
 )
 
-// CheckInQuery returns the check-in parameters of a join link, or "" if it has none. Only valid IDs are passed on.
-func CheckInQuery(query url.Values) string {
+// ExtractCheckInParams returns the check-in parameters of a join link, or "" if it has none. Only valid IDs are passed
+// on.
+func ExtractCheckInParams(query url.Values) string {
 	params := url.Values{}
 	for _, name := range []string{CheckInMeetingParam, CheckInPersonParam} {
 		if id := query.Get(name); text.ValidID(id) {

@@ -31,9 +31,10 @@ const cookieName = "__Host-phonghop"
 // CookieRequestHeader is sent by the browser client to request a session cookie. Cross-site pages cannot set it.
 const CookieRequestHeader = "X-Phonghop-Cookie"
 
-// personHeader is the HTTP header in which a browser tab sends the ID of the person who signed in there. It is needed
-// because all tabs share one session cookie, and a different person may since have signed in from another tab.
-const personHeader = "X-Phonghop-Person"
+// expectedPersonIDHeader is the HTTP header in which a browser tab sends the ID of the person who signed in there. It
+// is needed because all tabs share one session cookie, and a different person may since have signed in from another
+// tab.
+const expectedPersonIDHeader = "X-Phonghop-Person"
 
 // Caller is the authenticated user of a request.
 type Caller struct {
@@ -73,7 +74,7 @@ func (a *Authenticator) Authenticate(r *http.Request) (Caller, error) {
 	} else if err != nil {
 		return Caller{}, err
 	}
-	if personID := r.Header.Get(personHeader); personID != "" && personID != string(session.Person) {
+	if personID := r.Header.Get(expectedPersonIDHeader); personID != "" && personID != string(session.Person) {
 		return Caller{}, errSignInRequired // a wipe order applies only to the session's owner
 	}
 	if err != nil {
@@ -125,7 +126,7 @@ func (a *Authenticator) LogSignOut(r *http.Request, caller Caller) {
 
 // SignIn signs a person in. The sign-in or the refusal is logged before the client gets its answer.
 func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Caller, error) {
-	token, session, err := a.Accounts.SignInWithKey(r.Context(), req, HostOf(r.RemoteAddr))
+	token, session, err := a.Accounts.SignInWithKey(r.Context(), req, HostWithoutPort(r.RemoteAddr))
 	var caller Caller
 	if err == nil {
 		if caller, err = a.callerFor(token, session); err != nil {

@@ -48,7 +48,7 @@ var (
 	ErrCrossOrigin    = NewError(http.StatusForbidden, protocol.CodeNotAllowed, "cross-origin request")
 	errSignInRequired = NewError(http.StatusUnauthorized, protocol.CodeSignInRequired, "")
 	// errPersonRemoved tells the device of a removed person to wipe the room's data.
-	errPersonRemoved = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignInRequired, What: protocol.RemovedFromRoom, Wipe: protocol.WipeSynced}}
+	errPersonRemoved = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignInRequired, What: protocol.RemovedFromRoom, Wipe: protocol.WipeModeKeepUnsentCommands}}
 	// ErrSocketTicketUnavailable means that the one-time ticket for opening a WebSocket is unknown or expired. This
 	// does not mean that the client's session has ended: a server pause or restart also invalidates tickets.
 	ErrSocketTicketUnavailable = NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "ticket")
@@ -99,7 +99,7 @@ func (rs *Responder) WriteError(w http.ResponseWriter, r *http.Request, err erro
 
 // Message returns the text for an error in the request's language.
 func (rs *Responder) Message(r *http.Request, p Error) string {
-	if p.Code == protocol.CodeSlowDown && p.What == protocol.SignInBlocked {
+	if p.Code == protocol.CodeTooManyAttempts && p.What == protocol.SignInBlocked {
 		p.Code = protocol.SignInBlocked
 	}
 	return rs.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code)
@@ -113,7 +113,7 @@ func (rs *Responder) ToClientError(r *http.Request, err error) Error {
 		rosterRefusal   *roster.Refusal
 		documentRefusal *document.Refusal
 		tooLarge        *http.MaxBytesError
-		malformed       = errors.Is(err, errMalformed)
+		malformed       = errors.Is(err, errMalformedBody)
 	)
 	switch {
 	case errors.As(err, &known):
@@ -167,7 +167,7 @@ func mapAccountError(err error) *Error {
 	)
 	switch {
 	case errors.As(err, &rateLimited):
-		p := NewError(http.StatusTooManyRequests, protocol.CodeSlowDown, "")
+		p := NewError(http.StatusTooManyRequests, protocol.CodeTooManyAttempts, "")
 		if p.RetryAfter = RoundUpToSeconds(rateLimited.RetryAfter); rateLimited.SharedLimitReached {
 			p.What = protocol.SignInBlocked
 		}
@@ -202,7 +202,7 @@ func HTTPStatusForCode(code string) int {
 		return http.StatusNotFound
 	case protocol.CodeInvalid, string(document.CodeBadRequest), string(meeting.UnknownKind):
 		return http.StatusBadRequest
-	case string(meeting.Exists), string(meeting.BadState), string(meeting.InUse):
+	case string(meeting.IDAlreadyUsed), string(meeting.BadState), string(meeting.InUse):
 		return http.StatusConflict
 	case protocol.CodeTooLarge, string(document.CodeTooLarge):
 		return http.StatusRequestEntityTooLarge
@@ -214,8 +214,8 @@ func HTTPStatusForCode(code string) int {
 	return http.StatusUnprocessableEntity
 }
 
-// errMalformed reports that a request body is not the expected JSON.
-var errMalformed = errors.New("malformed request body")
+// errMalformedBody reports that a request body is not the expected JSON.
+var errMalformedBody = errors.New("malformed request body")
 
 // ReadJSON decodes a JSON request body of at most MaxBodyBytes bytes. It ignores unknown fields, so that newer clients
 // can send fields that this server does not know.
@@ -230,10 +230,10 @@ func ReadJSON[T any](w http.ResponseWriter, r *http.Request) (body T, err error)
 		if errors.As(err, &tooLarge) {
 			return body, err
 		}
-		return body, fmt.Errorf("%w: %w", errMalformed, err)
+		return body, fmt.Errorf("%w: %w", errMalformedBody, err)
 	}
 	if err := json.Unmarshal(data, &body); err != nil {
-		return body, fmt.Errorf("%w: %w", errMalformed, err)
+		return body, fmt.Errorf("%w: %w", errMalformedBody, err)
 	}
 	return body, nil
 }

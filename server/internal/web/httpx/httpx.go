@@ -21,7 +21,7 @@ type Router struct {
 
 // Request limits.
 const (
-	BodyTimeout     = 15 * time.Second // for reading a JSON request body
+	BodyReadTimeout = 15 * time.Second // for reading a JSON request body
 	ResponseTimeout = 30 * time.Second // for writing a response
 	MaxBodyBytes    = 128 << 10        // bytes of a JSON request
 )
@@ -36,9 +36,9 @@ type SignedInHandlerFunc func(w http.ResponseWriter, r *http.Request, caller Cal
 func (rt *Router) HandlePublic(pattern string, handle HandlerFunc) {
 	rt.Mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 		if r.ContentLength == 0 {
-			SetDeadlines(w, BodyTimeout+ResponseTimeout, 0)
+			SetDeadlines(w, BodyReadTimeout+ResponseTimeout, 0)
 		} else {
-			SetDeadlines(w, BodyTimeout, ResponseTimeout)
+			SetDeadlines(w, BodyReadTimeout, ResponseTimeout)
 		}
 		status, body, err := handle(w, r)
 		rt.respond(w, r, status, body, err)
@@ -75,8 +75,8 @@ func SetDeadlines(w http.ResponseWriter, read, write time.Duration) {
 	_ = c.SetWriteDeadline(time.Now().Add(read + write))
 }
 
-// VisibleMeeting returns the part of a meeting that the caller may see, or ErrNotFound.
-func VisibleMeeting(ctx context.Context, registry *engine.Registry, caller Caller, id string) (meeting.State, error) {
+// LoadMeetingVisibleToCaller returns the part of a meeting that the caller may see, or ErrNotFound.
+func LoadMeetingVisibleToCaller(ctx context.Context, registry *engine.Registry, caller Caller, id string) (meeting.State, error) {
 	state, ok, err := registry.VisibleState(ctx, caller.ID(), id)
 	if err == nil && !ok {
 		err = ErrNotFound

@@ -8,22 +8,22 @@ import (
 // On a closed network the operator may also serve plain HTTP on a separate port. An eavesdropper can read everything
 // there, including PINs, so every screen shows a warning and secret ballots are refused.
 
-// plainHTTPCookie is the name of the session cookie on the plain HTTP port. The HTTPS port uses a different cookie, and
-// each port accepts only its own.
-const plainHTTPCookie = "phonghop-clear"
+// plainHTTPCookieName is the name of the session cookie on the plain HTTP port. The HTTPS port uses a different
+// cookie, and each port accepts only its own.
+const plainHTTPCookieName = "phonghop-clear"
 
-type plainHTTPKey struct{}
+type plainHTTPContextKey struct{}
 
 // MarkPlainHTTP wraps the handler of the unencrypted port, so that IsPlainHTTP is true for its requests.
 func MarkPlainHTTP(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), plainHTTPKey{}, true)))
+		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), plainHTTPContextKey{}, true)))
 	})
 }
 
 // IsPlainHTTP reports whether a request arrived without encryption.
 func IsPlainHTTP(r *http.Request) bool {
-	plain, _ := r.Context().Value(plainHTTPKey{}).(bool)
+	plain, _ := r.Context().Value(plainHTTPContextKey{}).(bool)
 	return plain
 }
 
@@ -31,7 +31,7 @@ func IsPlainHTTP(r *http.Request) bool {
 // plain HTTP.
 func SessionCookieName(r *http.Request) string {
 	if IsPlainHTTP(r) {
-		return plainHTTPCookie
+		return plainHTTPCookieName
 	}
 	return cookieName
 }

@@ -13,10 +13,12 @@ import (
 	"golang.org/x/time/rate"
 )
 
-type viaProxyKey struct{}
+type viaProxyContextKey struct{}
 
-// ViaTrustedProxy reports whether a request came through a proxy that WithClientAddress trusts.
-func ViaTrustedProxy(r *http.Request) bool { return r.Context().Value(viaProxyKey{}) != nil }
+// CameThroughTrustedProxy reports whether a request came through a proxy that WithClientAddress trusts.
+func CameThroughTrustedProxy(r *http.Request) bool {
+	return r.Context().Value(viaProxyContextKey{}) != nil
+}
 
 // WithClientAddress sets RemoteAddr to the client's address if the request comes from a
 // trusted proxy. It is the only code that reads the value of a forwarding header.
@@ -33,7 +35,7 @@ func WithClientAddress(next http.Handler, proxies []netip.Prefix, log *slog.Logg
 					})
 				}
 			}
-			r = r.WithContext(context.WithValue(r.Context(), viaProxyKey{}, true))
+			r = r.WithContext(context.WithValue(r.Context(), viaProxyContextKey{}, true))
 			r.RemoteAddr = netip.AddrPortFrom(client, 0).String()
 		}
 		next.ServeHTTP(w, r)
@@ -57,7 +59,7 @@ func forwardedClientAddr(proxies []netip.Prefix, h http.Header) (client netip.Ad
 
 // parseAddress parses an IP address with an optional port. It returns the zero Addr on failure.
 func parseAddress(s string) netip.Addr {
-	a, _ := netip.ParseAddr(HostOf(s))
+	a, _ := netip.ParseAddr(HostWithoutPort(s))
 	return a.Unmap().WithZone("")
 }
 
@@ -73,14 +75,14 @@ func proxyAddress(r *http.Request) string {
 // connects from a loopback address. If the proxy is not configured as trusted, IsLocal detects it from the request
 // headers and returns false.
 func IsLocal(r *http.Request) bool {
-	host := strings.Trim(HostOf(r.Host), "[]")
+	host := strings.Trim(HostWithoutPort(r.Host), "[]")
 	return parseAddress(r.RemoteAddr).IsLoopback() && (host == "localhost" || parseAddress(host).IsLoopback()) &&
-		!ViaTrustedProxy(r) && !looksProxied(r)
+		!CameThroughTrustedProxy(r) && !seemsToComeThroughProxy(r)
 }
 
-// LocalOnly returns a handler that passes requests from the server's own host (see IsLocal) to the handler next. It
-// passes all other requests to the handler deny.
-func LocalOnly(next, deny http.Handler) http.Handler {
+// RestrictToLocalRequests returns a handler that passes requests from the server's own host (see IsLocal) to the
+// handler next. It passes all other requests to the handler deny.
+func RestrictToLocalRequests(next, deny http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !IsLocal(r) {
 			deny.ServeHTTP(w, r)
@@ -90,7 +92,7 @@ func LocalOnly(next, deny http.Handler) http.Handler {
 	})
 }
 
-func looksProxied(r *http.Request) bool {
+func seemsToComeThroughProxy(r *http.Request) bool {
 	for name := range r.Header {
 		if name == "Forwarded" || name == "Via" || name == "X-Real-Ip" || strings.HasPrefix(name, "X-Forwarded-") {
 			return true

@@ -64,7 +64,7 @@ func (h *Handler) serveAppleProfile(w http.ResponseWriter, r *http.Request) {
 		h.WriteError(w, r, httpx.ErrNotFound)
 		return
 	}
-	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 	base := h.commonPageDataFor(r)
 	var out bytes.Buffer
 	err := appleProfileTemplate.Execute(&out, appleProfileData{

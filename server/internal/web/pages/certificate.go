@@ -21,7 +21,7 @@ import (
 // CertificateStore holds the institution's TLS certificate, which browsers trust without installing anything.
 type CertificateStore interface {
 	InstitutionCert() *x509.Certificate // nil if there is none
-	InstallInstitutionCert(bundle *pki.Bundle) error
+	InstallInstitutionCert(bundle *pki.CertificateBundle) error
 	RemoveInstitutionCert() error
 	// Renews reports whether the certificate is renewed automatically and cannot be uploaded.
 	Renews() bool
@@ -45,7 +45,7 @@ var certificatePage = newPageTemplate("certificate", `<body><main><p><a href="/h
 {{if .Address}}<details><summary>{{.T "certificate.drop"}}</summary><p>{{.T "certificate.drop_help"}}</p><form method="post" action="/certificate/drop"><button>{{.T "certificate.drop"}}</button></form></details>{{end}}
 {{else}}<p class="help">{{if .Renews}}{{.T "certificate.renews"}}{{else}}{{.T "certificate.elsewhere"}}{{end}}</p>{{end}}</main></body>`)
 
-type certificateData struct {
+type certificatePageData struct {
 	commonPageData
 	ErrorText, SuccessText string
 	Address, ExpiryText    string // of the current certificate; "" if there is none
@@ -78,14 +78,14 @@ func (h *Handler) requireAdminForPage(handle signedInPageFunc) http.HandlerFunc 
 			next(w, r)
 			return
 		}
-		httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+		httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 		base := h.commonPageDataFor(r)
 		h.renderPage(w, r, http.StatusForbidden, errorPage, errorPageData{base, base.T("certificate.in_clear")})
 	}
 }
 
 func (h *Handler) renderCertificate(w http.ResponseWriter, r *http.Request, status int, errorText, successText string) {
-	data := certificateData{commonPageData: h.commonPageDataFor(r), ErrorText: errorText, SuccessText: successText, CanUpload: h.Certificates != nil && !h.Certificates.Renews()}
+	data := certificatePageData{commonPageData: h.commonPageDataFor(r), ErrorText: errorText, SuccessText: successText, CanUpload: h.Certificates != nil && !h.Certificates.Renews()}
 	if h.Certificates != nil {
 		data.Renews = h.Certificates.Renews()
 		h.fillCertificateDetails(r, &data, h.Certificates.InstitutionCert())
@@ -95,7 +95,7 @@ func (h *Handler) renderCertificate(w http.ResponseWriter, r *http.Request, stat
 
 // fillCertificateDetails stores in data the certificate's address and expiry date. It also records whether the
 // certificate's host name resolves to this server.
-func (h *Handler) fillCertificateDetails(r *http.Request, data *certificateData, cert *x509.Certificate) {
+func (h *Handler) fillCertificateDetails(r *http.Request, data *certificatePageData, cert *x509.Certificate) {
 	if cert == nil {
 		return
 	}
@@ -112,7 +112,7 @@ func (h *Handler) fillCertificateDetails(r *http.Request, data *certificateData,
 	}
 	data.ExpiryText = fillPlaceholders(data.T(expiryKey), pki.IssuerName(cert), formatDay(cert.NotAfter))
 	if !resolvesToThisHost(r.Context(), name, httpx.LocalIP(r).Unmap()) {
-		data.DNSWarning = fillPlaceholders(data.T("certificate.lost"), name, httpx.HostOf(h.externalAddress(r)))
+		data.DNSWarning = fillPlaceholders(data.T("certificate.lost"), name, httpx.HostWithoutPort(h.externalAddress(r)))
 	}
 }
 

@@ -18,7 +18,7 @@ func TestAutoRenewedCertificateWarning(t *testing.T) {
 	s := &Handler{Now: time.Now}
 	cert := &x509.Certificate{NotBefore: time.Now().AddDate(-1, 0, 0), NotAfter: time.Now().AddDate(0, 0, 5), DNSNames: []string{"localhost"}}
 	for _, language := range []string{"vi", "en"} {
-		data := certificateData{commonPageData: commonPageData{texts: translator.TextsFor(language)}, Renews: true}
+		data := certificatePageData{commonPageData: commonPageData{texts: translator.TextsFor(language)}, Renews: true}
 		if s.fillCertificateDetails(httptest.NewRequest("GET", certificatePath, nil), &data, cert); !data.ExpiresSoon || !strings.Contains(data.ExpiryText, "443") {
 			t.Error(data.ExpiryText)
 		}

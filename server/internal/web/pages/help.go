@@ -28,22 +28,22 @@ var helpPage = newPageTemplate("help", `{{define "steps"}}<section id="{{.System
 <h2>{{.T "help.old.name"}}</h2><p>{{.T "help.old.steps"}}</p><p><a class="go plain" href="{{.RoomURL}}read">{{.T "plain.title"}}</a></p>
 <p class="help"><a href="{{.RoomURL}}join">{{.T "plain.back"}}</a></p></main></body>`)
 
-type helpData struct {
+type helpPageData struct {
 	commonPageData
 	Code             string // "" if devices already trust the certificate
 	ScanURL          string // this page's URL for phones and tablets; "" if viewed on one
 	RoomURL          string // link to the room
-	Detected, Others []helpSteps
+	Detected, Others []operatingSystemInstructions
 }
 
-// helpSteps holds the instructions for one operating system.
-type helpSteps struct {
+// operatingSystemInstructions holds the instructions for one operating system.
+type operatingSystemInstructions struct {
 	commonPageData
 	System string
 }
 
 // Steps returns the numbered steps. It is empty if one sentence is enough.
-func (h helpSteps) Steps() []string {
+func (h operatingSystemInstructions) Steps() []string {
 	all := strings.Split(h.T("help."+h.System+".steps"), "\n")
 	if h.LastSentence() != "" {
 		return all[:len(all)-1]
@@ -53,7 +53,7 @@ func (h helpSteps) Steps() []string {
 
 // LastSentence returns the help sentence that introduces the terminal command. If the instructions are a single
 // sentence, it returns that sentence.
-func (h helpSteps) LastSentence() string {
+func (h operatingSystemInstructions) LastSentence() string {
 	all := strings.Split(h.T("help."+h.System+".steps"), "\n")
 	if h.Command() == "" && len(all) > 1 {
 		return ""
@@ -62,7 +62,7 @@ func (h helpSteps) LastSentence() string {
 }
 
 // File returns the path of the file to install.
-func (h helpSteps) File() string {
+func (h operatingSystemInstructions) File() string {
 	if h.Kind() == "profile" {
 		return "/phonghop.mobileconfig"
 	}
@@ -70,7 +70,7 @@ func (h helpSteps) File() string {
 }
 
 // Kind returns "profile" for systems that install a configuration profile, otherwise "file".
-func (h helpSteps) Kind() string {
+func (h operatingSystemInstructions) Kind() string {
 	if h.System == "ipad" {
 		return "profile"
 	}
@@ -82,7 +82,7 @@ var operatingSystemsWithHelp = []string{"android", "ipad", "windows", "macos", "
 
 // Command returns a terminal command that the user can run instead of following the steps, or "" if this operating
 // system has none.
-func (h helpSteps) Command() string {
+func (h operatingSystemInstructions) Command() string {
 	return map[string]string{
 		"windows": `certutil -addstore Root phonghop.crt`,
 		"macos":   `sudo security add-trusted-cert -d -r trustRoot -k /Library/Keychains/System.keychain phonghop.crt`,
@@ -91,19 +91,19 @@ func (h helpSteps) Command() string {
 }
 
 func (h *Handler) showHelp(w http.ResponseWriter, r *http.Request) {
-	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
-	data := helpData{commonPageData: h.commonPageDataFor(r), RoomURL: "/"}
+	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
+	data := helpPageData{commonPageData: h.commonPageDataFor(r), RoomURL: "/"}
 	if r.TLS == nil && !data.Unencrypted && httpx.HostPortPattern.MatchString(r.Host) {
 		data.RoomURL = "https://" + r.Host + "/"
 	}
 	if h.CACertPEM != nil {
 		detected := guessOperatingSystems(r.UserAgent())
 		for _, system := range detected {
-			data.Detected = append(data.Detected, helpSteps{data.commonPageData, system})
+			data.Detected = append(data.Detected, operatingSystemInstructions{data.commonPageData, system})
 		}
 		for _, system := range operatingSystemsWithHelp {
 			if !slices.Contains(detected, system) {
-				data.Others = append(data.Others, helpSteps{data.commonPageData, system})
+				data.Others = append(data.Others, operatingSystemInstructions{data.commonPageData, system})
 			}
 		}
 		data.Code = h.Code
@@ -116,7 +116,7 @@ func (h *Handler) showHelp(w http.ResponseWriter, r *http.Request) {
 
 // serveHelpQRCode serves a QR code that links to the help page.
 func (h *Handler) serveHelpQRCode(w http.ResponseWriter, r *http.Request) {
-	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 	png, err := discovery.QRPNG(h.helpURL(r), 8)
 	if err != nil {
 		h.WriteError(w, r, err)
@@ -128,7 +128,7 @@ func (h *Handler) serveHelpQRCode(w http.ResponseWriter, r *http.Request) {
 
 // helpURL returns the URL at which other devices can open the help page without a certificate warning.
 func (h *Handler) helpURL(r *http.Request) string {
-	if httpx.ViaTrustedProxy(r) { // its port speaks only TLS
+	if httpx.CameThroughTrustedProxy(r) { // its port speaks only TLS
 		return "https://" + h.externalAddress(r) + "/help"
 	}
 	return "http://" + h.externalAddress(r) + "/help"

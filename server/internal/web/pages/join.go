@@ -18,7 +18,7 @@ type WebClient interface {
 // serveFrontPage serves the browser client at the room's root URL. If the server has no browser client, it redirects to
 // /join.
 func (h *Handler) serveFrontPage(w http.ResponseWriter, r *http.Request) {
-	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 	if h.WebClient == nil {
 		http.Redirect(w, r, "/join", http.StatusFound)
 		return
@@ -27,7 +27,7 @@ func (h *Handler) serveFrontPage(w http.ResponseWriter, r *http.Request) {
 }
 
 func (h *Handler) serveClientFile(w http.ResponseWriter, r *http.Request) {
-	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 	if h.WebClient == nil || !h.WebClient.File(w, r) {
 		h.WriteError(w, r, httpx.ErrNotFound)
 	}
@@ -43,7 +43,7 @@ var joinPage = newPageTemplate("join", `<body><main><h1>{{.Title}}</h1>
 {{if not .HasWebClient}}<p class="help">{{.T "web.no_browser"}}</p>{{end}}
 </main></body>`)
 
-type joinData struct {
+type joinPageData struct {
 	commonPageData
 	Host, Code   string
 	HasCA        bool
@@ -51,13 +51,13 @@ type joinData struct {
 }
 
 func (h *Handler) showJoin(w http.ResponseWriter, r *http.Request) {
-	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
-	if query := httpx.CheckInQuery(r.URL.Query()); query != "" && h.WebClient != nil {
+	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
+	if query := httpx.ExtractCheckInParams(r.URL.Query()); query != "" && h.WebClient != nil {
 		target := url.URL{Path: "/", RawQuery: query}
 		http.Redirect(w, r, target.String(), http.StatusFound) // check-in links skip the choice of client
 		return
 	}
-	h.renderPage(w, r, http.StatusOK, joinPage, joinData{
+	h.renderPage(w, r, http.StatusOK, joinPage, joinPageData{
 		commonPageData: h.commonPageDataFor(r), Host: r.Host, Code: h.Code, HasCA: h.CACertPEM != nil, HasWebClient: h.WebClient != nil,
 	})
 }
@@ -68,7 +68,7 @@ func (h *Handler) serveCACertificate(w http.ResponseWriter, r *http.Request) {
 		h.WriteError(w, r, httpx.ErrNotFound)
 		return
 	}
-	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 	w.Header().Set("Content-Type", "application/x-x509-ca-cert")
 	w.Header().Set("Content-Disposition", `attachment; filename="phonghop.crt"`)
 	_, _ = w.Write(h.CACertPEM)

@@ -29,7 +29,7 @@ func TestCheckInLinkRedirectsToMeeting(t *testing.T) { // [J5]
 	}
 	for _, from := range []string{"here=//evil.example", "as=p-an", ""} {
 		r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/join?"+from, nil)
-		if got := httpx.CheckInQuery(r.URL.Query()); got != "" {
+		if got := httpx.ExtractCheckInParams(r.URL.Query()); got != "" {
 			t.Errorf("%q leads to %q", from, got)
 		}
 	}

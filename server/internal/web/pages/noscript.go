@@ -27,7 +27,7 @@ type signedInPageFunc func(w http.ResponseWriter, r *http.Request, caller httpx.
 // requireSignInForPage wraps a page handler that needs a session. Other visitors get the sign-in page.
 func (h *Handler) requireSignInForPage(handle signedInPageFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+		httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 		caller, err := h.Auth.Authenticate(r)
 		switch {
 		case err != nil && h.IsSignInRequired(r, err):
@@ -53,7 +53,7 @@ type signInPageData struct {
 // showSignInPage shows the sign-in form. errorText is the error message of the previous attempt.
 func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, status int, chosen roster.PersonID, errorText string) {
 	data := signInPageData{commonPageData: h.commonPageDataFor(r), Selected: chosen, ErrorText: errorText}
-	data.ReturnPath = adminReturnPath(r)
+	data.ReturnPath = adminPagePathAfterSignIn(r)
 	for _, p := range h.Registry.Roster().State().SortedPeople() {
 		if p.Kind != roster.KindProjector {
 			data.People = append(data.People, p)
@@ -66,7 +66,7 @@ func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, status 
 const maxFormBytes = 4 << 10
 
 func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
-	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 	r.Body = http.MaxBytesReader(w, r.Body, maxFormBytes)
 	if err := r.ParseForm(); err != nil {
 		h.showErrorPage(w, r, httpx.NewBadRequestError("form"))
@@ -87,12 +87,12 @@ func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 	}
 	httpx.SetSessionCookie(w, r, caller.Token, time.Time{}) // ends with the browser
 	setDeviceCookie(w, r, key)
-	http.Redirect(w, r, cmp.Or(adminReturnPath(r), "/read"), http.StatusSeeOther)
+	http.Redirect(w, r, cmp.Or(adminPagePathAfterSignIn(r), "/read"), http.StatusSeeOther)
 }
 
-// adminReturnPath returns the path of the administration page to which the user returns after signing in, or "" if
-// there is none.
-func adminReturnPath(r *http.Request) string {
+// adminPagePathAfterSignIn returns the path of the administration page to which the user returns after signing in, or
+// "" if there is none.
+func adminPagePathAfterSignIn(r *http.Request) string {
 	for _, path := range []string{certificatePath, recoveryPath} {
 		if strings.HasPrefix(r.URL.Path, path) || r.PostForm.Get("then") == path {
 			return path
@@ -124,7 +124,7 @@ func setDeviceCookie(w http.ResponseWriter, r *http.Request, key string) {
 }
 
 func (h *Handler) noScriptSignOut(w http.ResponseWriter, r *http.Request) {
-	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 	if token := httpx.SessionToken(r); token != "" {
 		caller, _ := h.Auth.Authenticate(r) // empty if the session has already ended, and then not logged
 		if err := h.Accounts.SignOut(r.Context(), token); err != nil && !h.IsSignInRequired(r, err) {
@@ -201,7 +201,7 @@ type documentRow struct {
 
 func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
 	id := r.PathValue("meeting")
-	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, id)
+	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, id)
 	if err != nil {
 		return err
 	}
@@ -246,7 +246,7 @@ func (d documentPageData) ImageURL() string {
 
 func (h *Handler) showNoScriptDocument(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
 	id, item, hash := r.PathValue("meeting"), meeting.ItemID(r.PathValue("item")), r.PathValue("hash")
-	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, id)
+	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, id)
 	if err != nil {
 		return err
 	}
@@ -274,7 +274,7 @@ const presentedPageRefreshSeconds = 4
 // showNoScriptPresentedPage shows the presented page and reloads periodically.
 func (h *Handler) showNoScriptPresentedPage(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
 	id := r.PathValue("meeting")
-	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, id)
+	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, id)
 	if err != nil {
 		return err
 	}

@@ -25,7 +25,7 @@ var recoveryPage = newPageTemplate("recovery", `<body><main>{{with .ErrorText}}<
 <button>{{.T "recovery.confirm"}}</button></form>
 {{else}}<h1>{{.Title}}</h1><p class="done" role="status">{{.T "recovery.done"}}</p><p class="help">{{.T "recovery.lost"}}</p><pre>phonghop-server backup-key replace</pre>{{end}}</main></body>`)
 
-type recoveryData struct {
+type recoveryPageData struct {
 	commonPageData
 	Sheet     template.HTML // empty if the server does not hold the key
 	ErrorText string
@@ -45,7 +45,7 @@ func (noRecoveryKeyStore) Sheet() (*sheet.Sheet, error) { return nil, nil }
 func (noRecoveryKeyStore) Confirm(string) (bool, error) { return false, nil }
 
 func (h *Handler) renderRecovery(w http.ResponseWriter, r *http.Request, caller httpx.Caller, wrongCode bool) error {
-	data := recoveryData{commonPageData: h.commonPageDataFor(r)}
+	data := recoveryPageData{commonPageData: h.commonPageDataFor(r)}
 	pending, err := h.Recovery.Sheet()
 	if err != nil {
 		return err

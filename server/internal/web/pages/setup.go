@@ -40,7 +40,7 @@ func (s *Setup) Handler(responder *httpx.Responder) http.Handler {
 	m := http.NewServeMux()
 	m.HandleFunc("GET /", s.handleGet)
 	m.HandleFunc("POST /{$}", s.handlePost)
-	return httpx.LocalOnly(m, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+	return httpx.RestrictToLocalRequests(m, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		http.Error(w, "only from this machine", http.StatusForbidden)
 	}))
 }
@@ -58,7 +58,7 @@ var setupPage = newPageTemplate("setup", `<body><main><h1>{{.Title}}</h1>
 <label for="again">{{.T "first.again"}}</label><input id="again" name="again" type="password" autocomplete="new-password" required maxlength="64">
 <button>{{.T "first.make"}}</button></form>{{end}}</main></body>`)
 
-type setupData struct {
+type setupPageData struct {
 	commonPageData
 	Room, Code string
 	Addresses  []string
@@ -68,10 +68,10 @@ type setupData struct {
 }
 
 // MaxNameLength returns the maximum length of a name, for the template.
-func (setupData) MaxNameLength() int { return roster.MaxName }
+func (setupPageData) MaxNameLength() int { return roster.MaxName }
 
-func (s *Setup) pageData(r *http.Request) setupData {
-	data := setupData{commonPageData: commonPageData{texts: s.pages.Translator.TextsFor(r.Header.Get("Accept-Language"))}, Room: s.roomName, Code: s.Code, Addresses: s.Addresses}
+func (s *Setup) pageData(r *http.Request) setupPageData {
+	data := setupPageData{commonPageData: commonPageData{texts: s.pages.Translator.TextsFor(r.Header.Get("Accept-Language"))}, Room: s.roomName, Code: s.Code, Addresses: s.Addresses}
 	if data.Title = data.T("first.title"); s.roomName != "" {
 		data.Title = s.roomName
 	}
@@ -81,14 +81,14 @@ func (s *Setup) pageData(r *http.Request) setupData {
 func (s *Setup) handleGet(w http.ResponseWriter, r *http.Request) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 	s.renderSetupPage(w, r, http.StatusOK, s.pageData(r))
 }
 
 func (s *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 	data := s.pageData(r)
 	r.Body = http.MaxBytesReader(w, r.Body, httpx.MaxBodyBytes)
 	data.Form.Room, data.Form.Secretary = strings.TrimSpace(r.PostFormValue("room")), strings.TrimSpace(r.PostFormValue("secretary"))
@@ -115,7 +115,7 @@ func (s *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
 }
 
 // renderSetupPage renders the page, or a plain-text summary for command-line clients.
-func (s *Setup) renderSetupPage(w http.ResponseWriter, r *http.Request, status int, data setupData) {
+func (s *Setup) renderSetupPage(w http.ResponseWriter, r *http.Request, status int, data setupPageData) {
 	if r.Header.Get("Accept") != "text/plain" {
 		s.pages.renderPage(w, r, status, setupPage, data)
 		return

@@ -64,8 +64,8 @@ type conn struct {
 	protocolRevision  int           // protocol revision, set by the hello message
 	readDone          chan struct{} // closed when reading has ended
 	removedFromHub    chan struct{} // closed when the hub has released the connection
-	quota             *personQuota  // the person's; set by hub.join
-	senders           *senderPool   // set by hub.join
+	personQuota       *personQuota  // the person's; set by hub.join
+	senderPool        *senderPool   // set by hub.join
 	writeQueuedFrames func()        // c.write
 
 	queuedBytes atomic.Int64 // size of the queued frames that are not shared with other connections
@@ -115,11 +115,11 @@ func (c *conn) Revision() int { return c.protocolRevision }
 // Deliver implements engine.Subscriber by queuing f for sending. If the queue is full or the person has too many queued
 // bytes, Deliver closes the connection; the client then reconnects and fetches what it missed. An empty queue accepts a
 // frame of any size.
-func (c *conn) Deliver(f *engine.Frame) { c.deliver(f, false) }
+func (c *conn) Deliver(f *engine.Frame) { c.queueFrame(f, false) }
 
-// deliver queues a frame for sending. If urgent is true, the sender pool serves this connection before connections that
-// have only broadcast frames queued.
-func (c *conn) deliver(f *engine.Frame, urgent bool) {
+// queueFrame queues a frame for sending. If urgent is true, the sender pool serves this connection before connections
+// that have only broadcast frames queued.
+func (c *conn) queueFrame(f *engine.Frame, urgent bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closeCode != 0 {
@@ -139,7 +139,7 @@ func (c *conn) deliver(f *engine.Frame, urgent bool) {
 func (c *conn) scheduleWrite(urgent bool) {
 	if !c.isWriting && (!c.writeScheduled || urgent) {
 		c.writeScheduled = true
-		c.senders.add(c.writeQueuedFrames, urgent)
+		c.senderPool.add(c.writeQueuedFrames, urgent)
 	}
 }
 
@@ -154,7 +154,7 @@ func (c *conn) addQueuedBytesToQuota(n int64) int64 {
 		return 0
 	}
 	c.queuedBytes.Add(n)
-	return c.quota.queuedBytes.Add(n)
+	return c.personQuota.queuedBytes.Add(n)
 }
 
 // Send implements privatenotes.Subscriber. It sends an urgent message to this connection only.
@@ -164,7 +164,7 @@ func (c *conn) Send(m protocol.Message) {
 		c.closeWith(websocket.CloseInternalServerErr) // cannot happen: all bodies are valid JSON
 		return
 	}
-	c.deliver(engine.NewFrame(data, nil), true)
+	c.queueFrame(engine.NewFrame(data, nil), true)
 }
 
 // closeWith starts closing the connection with a WebSocket close code. If closeWith is called more than once, the code
@@ -292,7 +292,7 @@ func (c *conn) sendClose() {
 	c.netConn.setCloseDeadline() // the deadline may have passed while waiting for a sender
 	data := websocket.FormatCloseMessage(c.closeCode, "")
 	err := c.ws.WriteControl(websocket.CloseMessage, data, time.Now().Add(closeTimeout))
-	if err != nil || c.closeCode == protocol.CloseClientTooSlow || c.closeCode == protocol.CloseReplaced {
+	if err != nil || c.closeCode == protocol.CloseClientTooSlow || c.closeCode == protocol.CloseReplacedByNewConnection {
 		return // the peer is not reading
 	}
 	// Wait for the peer's close frame. If the TCP connection closed earlier, the peer might never read the close code.

@@ -167,13 +167,13 @@ func TestCommandResultHasPriority(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := NewHub(2)
 		other, voter := newPipeConn(t, h, "other"), newPipeConn(t, h, "voter")
-		h.senders.senderStarting = true // keeps the pool from starting a sender
+		h.senders.isSenderStarting = true // keeps the pool from starting a sender
 		other.deliverNumberedMessages(0, 1)
 		voter.deliverNumberedMessages(0, 1)
-		voter.Send(protocol.Message{Type: protocol.TypeDone})
+		voter.Send(protocol.Message{Type: protocol.TypeCommandDone})
 		go h.senders.nextQueue().pop()()
 		voter.expectNumberedMessages(t, 0, 1)
-		if _, got, err := voter.peer.ReadMessage(); err != nil || !bytes.Contains(got, []byte(protocol.TypeDone)) || other.writeCount.Load() > 0 {
+		if _, got, err := voter.peer.ReadMessage(); err != nil || !bytes.Contains(got, []byte(protocol.TypeCommandDone)) || other.writeCount.Load() > 0 {
 			t.Errorf("%s, %v, after %d writes to the other", got, err, other.writeCount.Load())
 		}
 		go h.senders.run()
@@ -184,7 +184,7 @@ func TestCommandResultHasPriority(t *testing.T) {
 	})
 }
 
-func TestQueuedMessagesAreCoalesced(t *testing.T) {
+func TestQueuedMessagesAreSentInOneWrite(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPipeConn(t, NewHub(1), "one")
 		p.deliverNumberedMessages(0, 1)

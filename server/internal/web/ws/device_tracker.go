@@ -15,9 +15,9 @@ import (
 
 // These constants define how DeviceTracker stores its records, and the limits that apply to them.
 const (
-	deviceRecordsKey   = "devices/heard"  // key in the key-value store
-	maxTrackedDevices  = 5_000            // the least recently seen are evicted first
-	deviceSaveInterval = 10 * time.Minute // a power cut loses at most this much
+	deviceRecordsStoreKey = "devices/heard"  // key in the key-value store
+	maxTrackedDevices     = 5_000            // the least recently seen are evicted first
+	deviceSaveInterval    = 10 * time.Minute // a power cut loses at most this much
 )
 
 // DeviceRecord holds what a device reported about itself, and when it was last seen.
@@ -34,18 +34,18 @@ type DeviceTracker struct {
 	store kvstore.Store
 	now   func() time.Time
 
-	fileMu sync.Mutex // held while the file is read or written
-	loaded bool
+	fileMu        sync.Mutex // held while the file is read or written
+	recordsLoaded bool
 
-	mu                sync.Mutex
-	bySession         map[string]DeviceRecord
-	savedAt           time.Time
-	hasUnsavedChanges bool
+	mu                 sync.Mutex
+	recordsBySessionID map[string]DeviceRecord
+	savedAt            time.Time
+	hasUnsavedChanges  bool
 }
 
 // NewDeviceTracker creates a DeviceTracker that saves its records in store.
 func NewDeviceTracker(store kvstore.Store, now func() time.Time) *DeviceTracker {
-	return &DeviceTracker{store: store, now: now, bySession: map[string]DeviceRecord{}, savedAt: now()}
+	return &DeviceTracker{store: store, now: now, recordsBySessionID: map[string]DeviceRecord{}, savedAt: now()}
 }
 
 // MarkSeen sets the last-seen time of the session's device to now. If the function change is not nil, MarkSeen also
@@ -53,22 +53,24 @@ func NewDeviceTracker(store kvstore.Store, now func() time.Time) *DeviceTracker 
 func (t *DeviceTracker) MarkSeen(sessionID string, change func(*DeviceRecord)) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	record, ok := t.bySession[sessionID]
-	if !ok && len(t.bySession) >= maxTrackedDevices {
+	record, ok := t.recordsBySessionID[sessionID]
+	if !ok && len(t.recordsBySessionID) >= maxTrackedDevices {
 		t.evictOldest()
 	}
 	record.LastSeen = t.now().UTC().Truncate(time.Second)
 	if change != nil {
 		change(&record)
 	}
-	t.bySession[sessionID], t.hasUnsavedChanges = record, true
+	t.recordsBySessionID[sessionID], t.hasUnsavedChanges = record, true
 }
 
 // evictOldest removes the 10% of device records with the oldest last-seen times. The caller must hold t.mu.
 func (t *DeviceTracker) evictOldest() {
-	ids := slices.SortedFunc(maps.Keys(t.bySession), func(a, b string) int { return t.bySession[a].LastSeen.Compare(t.bySession[b].LastSeen) })
+	ids := slices.SortedFunc(maps.Keys(t.recordsBySessionID), func(a, b string) int {
+		return t.recordsBySessionID[a].LastSeen.Compare(t.recordsBySessionID[b].LastSeen)
+	})
 	for _, sessionID := range ids[:maxTrackedDevices/10] {
-		delete(t.bySession, sessionID)
+		delete(t.recordsBySessionID, sessionID)
 	}
 }
 
@@ -79,20 +81,20 @@ func (t *DeviceTracker) All(ctx context.Context) (map[string]DeviceRecord, error
 	t.fileMu.Unlock()
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return maps.Clone(t.bySession), err
+	return maps.Clone(t.recordsBySessionID), err
 }
 
 // load reads the saved device records from the store on the first call. Records already in memory are newer, so load
 // keeps them. The caller must hold t.fileMu.
 func (t *DeviceTracker) load(ctx context.Context) error {
-	if t.loaded {
+	if t.recordsLoaded {
 		return nil
 	}
-	f, ok, err := t.store.Open(ctx, deviceRecordsKey)
+	f, ok, err := t.store.Open(ctx, deviceRecordsStoreKey)
 	if err != nil {
 		return err
 	}
-	t.loaded = true
+	t.recordsLoaded = true
 	saved := map[string]DeviceRecord{}
 	if ok && json.Unmarshal(f.Data, &saved) != nil {
 		return nil // the next save replaces the corrupt file
@@ -100,8 +102,8 @@ func (t *DeviceTracker) load(ctx context.Context) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for sessionID, record := range saved {
-		if _, newer := t.bySession[sessionID]; !newer && len(t.bySession) < maxTrackedDevices {
-			t.bySession[sessionID] = record
+		if _, newer := t.recordsBySessionID[sessionID]; !newer && len(t.recordsBySessionID) < maxTrackedDevices {
+			t.recordsBySessionID[sessionID] = record
 		}
 	}
 	return nil
@@ -125,23 +127,23 @@ func (t *DeviceTracker) save(ctx context.Context, force bool) error {
 		return err
 	}
 	t.mu.Lock()
-	data, err := json.Marshal(t.bySession)
+	data, err := json.Marshal(t.recordsBySessionID)
 	t.mu.Unlock()
 	if err != nil {
 		return err
 	}
-	return t.store.Put(ctx, kvstore.File{Name: deviceRecordsKey, At: now.UTC().Truncate(time.Second), Data: data})
+	return t.store.Put(ctx, kvstore.File{Name: deviceRecordsStoreKey, At: now.UTC().Truncate(time.Second), Data: data})
 }
 
-// userAgentSystems maps User-Agent substrings to operating systems. The first match wins.
-var userAgentSystems = [][2]string{
+// userAgentToOSPairs maps User-Agent substrings to operating systems. The first match wins.
+var userAgentToOSPairs = [][2]string{
 	{"Android", protocol.SystemAndroid}, {"iPad", protocol.SystemIOS}, {"iPhone", protocol.SystemIOS}, {"Windows", protocol.SystemWindows},
 	{"Macintosh", protocol.SystemMac}, {"Linux", protocol.SystemLinux},
 }
 
 // operatingSystemOf returns the operating system named in a User-Agent, or "".
 func operatingSystemOf(userAgent string) string {
-	for _, s := range userAgentSystems {
+	for _, s := range userAgentToOSPairs {
 		if strings.Contains(userAgent, s[0]) {
 			return s[1]
 		}
@@ -153,7 +155,7 @@ func operatingSystemOf(userAgent string) string {
 func parseProgramAndOS(program string) (name, system string) {
 	name, rest, ok := strings.Cut(program, " (")
 	system, closed := strings.CutSuffix(rest, ")")
-	for _, s := range userAgentSystems {
+	for _, s := range userAgentToOSPairs {
 		if ok && closed && system == s[1] {
 			return name, system
 		}

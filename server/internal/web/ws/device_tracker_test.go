@@ -73,13 +73,13 @@ func TestDevicesAreRemembered(t *testing.T) {
 	now := time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)
 	clock := func() time.Time { return now }
 	h := NewDeviceTracker(store, clock)
-	written := func() bool { f, _, _ := store.Open(t.Context(), deviceRecordsKey); return f.At.Equal(now) }
+	written := func() bool { f, _, _ := store.Open(t.Context(), deviceRecordsStoreKey); return f.At.Equal(now) }
 	for i := range maxTrackedDevices + 1 {
 		now = now.Add(time.Second)
 		h.MarkSeen(fmt.Sprint("s", i), nil)
 	}
-	if _, hasOldest := h.bySession["s0"]; hasOldest || len(h.bySession) > maxTrackedDevices {
-		t.Errorf("%d devices are remembered, the first too: %t", len(h.bySession), hasOldest)
+	if _, hasOldest := h.recordsBySessionID["s0"]; hasOldest || len(h.recordsBySessionID) > maxTrackedDevices {
+		t.Errorf("%d devices are remembered, the first too: %t", len(h.recordsBySessionID), hasOldest)
 	}
 	if err := h.save(t.Context(), false); err != nil || !written() {
 		t.Error("not written", err)

@@ -31,15 +31,15 @@ type Hub struct {
 	closed        bool
 	conns         map[*conn]struct{}
 	quotaByPerson map[string]*personQuota
-	connByClient  map[clientKey]*conn
+	connByClient  map[personAndClientID]*conn
 }
 
-// clientKey identifies one client program of a person.
-type clientKey struct{ person, client string }
+// personAndClientID identifies one client program of a person.
+type personAndClientID struct{ person, client string }
 
 // NewHub creates a Hub that accepts at most maxConns connections.
 func NewHub(maxConns int) *Hub {
-	return &Hub{maxConns: maxConns, conns: map[*conn]struct{}{}, quotaByPerson: map[string]*personQuota{}, connByClient: map[clientKey]*conn{}}
+	return &Hub{maxConns: maxConns, conns: map[*conn]struct{}{}, quotaByPerson: map[string]*personQuota{}, connByClient: map[personAndClientID]*conn{}}
 }
 
 // addConn registers a connection and returns 0. If the connection must be rejected, addConn returns the WebSocket close
@@ -59,7 +59,7 @@ func (h *Hub) addConn(c *conn) (code int) {
 	}
 	h.conns[c] = struct{}{}
 	quota.socketCount++
-	c.quota, c.senders = quota, &h.senders
+	c.personQuota, c.senderPool = quota, &h.senders
 	h.wg.Add(1)
 	return 0
 }
@@ -68,11 +68,11 @@ func (h *Hub) addConn(c *conn) (code int) {
 func (h *Hub) removeConn(c *conn) {
 	h.mu.Lock()
 	delete(h.conns, c)
-	c.quota.queuedBytes.Add(-c.queuedBytes.Swap(0))
-	if c.quota.socketCount--; c.quota.socketCount == 0 {
+	c.personQuota.queuedBytes.Add(-c.queuedBytes.Swap(0))
+	if c.personQuota.socketCount--; c.personQuota.socketCount == 0 {
 		delete(h.quotaByPerson, c.personID)
 	}
-	if k := (clientKey{c.personID, c.clientID}); h.connByClient[k] == c {
+	if k := (personAndClientID{c.personID, c.clientID}); h.connByClient[k] == c {
 		delete(h.connByClient, k)
 	}
 	h.mu.Unlock()
@@ -85,14 +85,14 @@ func (h *Hub) removeConn(c *conn) {
 // new one.
 func (h *Hub) registerClient(ctx context.Context, c *conn, client string) error {
 	h.mu.Lock()
-	k := clientKey{c.personID, client}
+	k := personAndClientID{c.personID, client}
 	older := h.connByClient[k]
 	c.clientID, h.connByClient[k] = client, c
 	h.mu.Unlock()
 	if older == nil {
 		return nil
 	}
-	older.closeWith(protocol.CloseReplaced)
+	older.closeWith(protocol.CloseReplacedByNewConnection)
 	select {
 	case <-older.removedFromHub:
 		return nil

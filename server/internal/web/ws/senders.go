@@ -6,10 +6,10 @@ import "sync"
 // saves memory and wake-ups. A blocked connection does not delay the others, because the pool starts another goroutine
 // whenever work is waiting.
 type senderPool struct {
-	mu             sync.Mutex
-	urgentQueue    fifo[func()] // served first
-	normalQueue    fifo[func()]
-	senderStarting bool // a goroutine was started and has not taken work yet
+	mu               sync.Mutex
+	urgentQueue      fifo[func()] // served first
+	normalQueue      fifo[func()]
+	isSenderStarting bool // a goroutine was started and has not taken work yet
 }
 
 // add queues the function send, which a goroutine of the pool will call. add never blocks.
@@ -38,15 +38,15 @@ func (s *senderPool) nextQueue() *fifo[func()] {
 // startSenderIfNeeded starts a sender goroutine if work is queued, unless another sender goroutine is already starting.
 // The caller must hold s.mu.
 func (s *senderPool) startSenderIfNeeded() {
-	if !s.senderStarting && s.nextQueue() != nil {
-		s.senderStarting = true
+	if !s.isSenderStarting && s.nextQueue() != nil {
+		s.isSenderStarting = true
 		go s.run()
 	}
 }
 
 func (s *senderPool) run() {
 	s.mu.Lock()
-	s.senderStarting = false
+	s.isSenderStarting = false
 	for q := s.nextQueue(); q != nil; q = s.nextQueue() {
 		send := q.pop()
 		s.startSenderIfNeeded()

@@ -18,16 +18,16 @@ import (
 
 // socketSession is the protocol state of one WebSocket connection.
 type socketSession struct {
-	handler           *Handler
-	conn              *conn
-	clientID          string // set by the hello
-	helloReceived     bool
-	subscribedStreams map[string]struct{}
-	subscribeLimit    *rate.Limiter // each response may be large
+	handler              *Handler
+	conn                 *conn
+	clientID             string // set by the hello
+	helloReceived        bool
+	subscribedStreams    map[string]struct{}
+	subscribeRateLimiter *rate.Limiter // each response may be large
 }
 
 func newSocketSession(h *Handler, c *conn) *socketSession {
-	return &socketSession{handler: h, conn: c, subscribedStreams: map[string]struct{}{}, subscribeLimit: rate.NewLimiter(messagesPerSecond, protocol.MaxStreams)}
+	return &socketSession{handler: h, conn: c, subscribedStreams: map[string]struct{}{}, subscribeRateLimiter: rate.NewLimiter(messagesPerSecond, protocol.MaxStreams)}
 }
 
 func (s *socketSession) handle(ctx context.Context, m protocol.Message) error {
@@ -39,9 +39,9 @@ func (s *socketSession) handle(ctx context.Context, m protocol.Message) error {
 	}
 	switch m.Type {
 	case protocol.TypeSubscribe:
-		return s.subscribe(ctx, m.Streams)
+		return s.subscribe(ctx, m.StreamPositions)
 	case protocol.TypeUnsubscribe:
-		for _, position := range m.Streams {
+		for _, position := range m.StreamPositions {
 			delete(s.subscribedStreams, position.Stream)
 			if name, ok := protocol.ParseStream(position.Stream); ok && name.Private {
 				s.handler.Notes.Unsubscribe(s.conn, name.Meeting)
@@ -70,13 +70,13 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 		return closeError(protocol.CloseInvalidMessage)
 	case m.Version != protocol.Version:
 		return closeError(protocol.CloseVersionMismatch)
-	case !text.ValidID(m.Client):
+	case !text.ValidID(m.ClientID):
 		return closeError(protocol.CloseInvalidMessage)
 	}
-	if err := s.handler.Hub.registerClient(ctx, s.conn, m.Client); err != nil {
+	if err := s.handler.Hub.registerClient(ctx, s.conn, m.ClientID); err != nil {
 		return err
 	}
-	s.helloReceived, s.clientID = true, m.Client
+	s.helloReceived, s.clientID = true, m.ClientID
 	s.handler.Devices.MarkSeen(s.conn.sessionID, func(c *DeviceRecord) { s.conn.recordClientInfo(c, m.Program) })
 	s.conn.protocolRevision = max(0, min(m.Revision, protocol.Revision))
 	if err := s.conn.extendReadDeadline(); err != nil {
@@ -84,13 +84,13 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 	}
 	s.send(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Revision: s.conn.protocolRevision, Now: s.handler.Registry.Now(),
 		Person: s.conn.personID, Room: s.handler.RoomID, Program: s.handler.ProgramVersion, Address: s.conn.advertisedAddress,
-		Standby: s.handler.fallbackAddress(), RenderVersion: document.RendererVersion})
-	return s.subscribe(ctx, m.Streams)
+		StandbyAddress: s.handler.fallbackAddress(), RenderVersion: document.RendererVersion})
+	return s.subscribe(ctx, m.StreamPositions)
 }
 
 func (s *socketSession) subscribe(ctx context.Context, positions []protocol.Position) error {
 	for _, position := range positions {
-		if err := s.subscribeLimit.Wait(ctx); err != nil {
+		if err := s.subscribeRateLimiter.Wait(ctx); err != nil {
 			return err
 		}
 		if _, ok := s.subscribedStreams[position.Stream]; !ok && len(s.subscribedStreams) >= protocol.MaxStreams {
@@ -116,9 +116,9 @@ func (s *socketSession) subscribeOne(ctx context.Context, position protocol.Posi
 
 func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) error {
 	refuse := func(code, what string) {
-		s.send(protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Stream: m.Stream, Code: code, What: what})
+		s.send(protocol.Message{Type: protocol.TypeCommandRefused, Command: m.Command, Stream: m.Stream, Code: code, What: what})
 	}
-	if !text.ValidID(m.Command) || m.After != "" && !text.ValidID(m.After) {
+	if !text.ValidID(m.Command) || m.PreviousCommandID != "" && !text.ValidID(m.PreviousCommandID) {
 		return closeError(protocol.CloseInvalidMessage)
 	}
 	name, ok := protocol.ParseStream(m.Stream)
@@ -145,13 +145,13 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 	err = s.handler.Registry.Submit(ctx, name.Meeting, engine.Command{
 		Key:     engine.CommandKey{PersonID: s.conn.personID, ClientID: s.clientID, CommandID: m.Command},
 		Actor:   meeting.Actor{Person: meeting.PersonID(s.conn.personID)},
-		Payload: cmd, AfterCommandID: m.After,
-		OnResult: func(res engine.Result) {
+		Payload: cmd, AfterCommandID: m.PreviousCommandID,
+		OnResult: func(res engine.CommandResult) {
 			if res.Code != "" {
 				refuse(res.Code, res.RefusalSubject)
 				return
 			}
-			s.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: res.Positions})
+			s.send(protocol.Message{Type: protocol.TypeCommandDone, Command: m.Command, Stream: m.Stream, PositionsAfterCommand: res.Positions})
 		},
 	})
 	if err == nil || errors.Is(err, engine.ErrClosed) || ctx.Err() != nil {
@@ -165,12 +165,12 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 // handleNoteCommand executes a command on the user's private notes.
 func (s *socketSession) handleNoteCommand(ctx context.Context, m protocol.Message, meetingID string, cmd meeting.Command, refuse func(code, what string)) error {
 	positions, err := s.handler.Notes.Submit(ctx, privatenotes.Command{
-		NotebookID: privatenotes.NotebookID{Person: s.conn.personID, Meeting: meetingID}, Client: s.clientID, Command: m.Command, Payload: cmd, AfterCommandID: m.After,
+		NotebookID: privatenotes.NotebookID{Person: s.conn.personID, Meeting: meetingID}, Client: s.clientID, Command: m.Command, Payload: cmd, AfterCommandID: m.PreviousCommandID,
 	})
 	var refused *meeting.Refusal
 	switch {
 	case err == nil:
-		s.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: positions})
+		s.send(protocol.Message{Type: protocol.TypeCommandDone, Command: m.Command, Stream: m.Stream, PositionsAfterCommand: positions})
 	case errors.As(err, &refused):
 		refuse(string(refused.Code), refused.What)
 	case errors.Is(err, engine.ErrStorageFull):
@@ -207,7 +207,7 @@ func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Messag
 		return nil
 	}
 	result, err := s.handler.Registry.Tasks().Do(ctx, engine.TaskCommand{
-		Key: engine.CommandKey{PersonID: s.conn.personID, ClientID: s.clientID, CommandID: m.Command}, Payload: cmd, AfterCommandID: m.After,
+		Key: engine.CommandKey{PersonID: s.conn.personID, ClientID: s.clientID, CommandID: m.Command}, Payload: cmd, AfterCommandID: m.PreviousCommandID,
 	})
 	switch {
 	case errors.Is(err, engine.ErrClosed), ctx.Err() != nil:
@@ -218,7 +218,7 @@ func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Messag
 	case result.Code != "":
 		refuse(result.Code, result.RefusalSubject)
 	default:
-		s.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: result.Positions})
+		s.send(protocol.Message{Type: protocol.TypeCommandDone, Command: m.Command, Stream: m.Stream, PositionsAfterCommand: result.Positions})
 	}
 	return nil
 }

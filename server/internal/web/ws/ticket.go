@@ -18,18 +18,18 @@ const (
 // requests, so they put the ticket in the URL. URLs can appear in logs, so each ticket works only once and expires
 // quickly.
 type ticketStore struct {
-	now  func() time.Time
-	mu   sync.Mutex
-	byID map[string]ticket
+	now         func() time.Time
+	mu          sync.Mutex
+	ticketsByID map[string]socketTicket
 }
 
-type ticket struct {
+type socketTicket struct {
 	sessionToken string
-	expires      time.Time
+	expiresAt    time.Time
 }
 
 func newTicketStore(now func() time.Time) *ticketStore {
-	return &ticketStore{now: now, byID: map[string]ticket{}}
+	return &ticketStore{now: now, ticketsByID: map[string]socketTicket{}}
 }
 
 // issue creates a ticket for a session token. ok is false if too many unused tickets already exist.
@@ -37,18 +37,18 @@ func (s *ticketStore) issue(token string) (id string, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now := s.now()
-	if len(s.byID) >= maxTickets {
-		for id, t := range s.byID {
-			if now.After(t.expires) {
-				delete(s.byID, id)
+	if len(s.ticketsByID) >= maxTickets {
+		for id, t := range s.ticketsByID {
+			if now.After(t.expiresAt) {
+				delete(s.ticketsByID, id)
 			}
 		}
-		if len(s.byID) >= maxTickets {
+		if len(s.ticketsByID) >= maxTickets {
 			return "", false
 		}
 	}
 	id = rand.Text()
-	s.byID[id] = ticket{token, now.Add(ticketTTL)}
+	s.ticketsByID[id] = socketTicket{token, now.Add(ticketTTL)}
 	return id, true
 }
 
@@ -56,9 +56,9 @@ func (s *ticketStore) issue(token string) (id string, ok bool) {
 func (s *ticketStore) redeem(id string) (token string, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	t, ok := s.byID[id]
-	delete(s.byID, id)
-	if !ok || s.now().After(t.expires) {
+	t, ok := s.ticketsByID[id]
+	delete(s.ticketsByID, id)
+	if !ok || s.now().After(t.expiresAt) {
 		return "", false
 	}
 	return t.sessionToken, true

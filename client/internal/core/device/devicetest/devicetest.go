@@ -16,23 +16,23 @@ import (
 
 // Device is a fake device.Host without a session.
 type Device struct {
-	deviceArea *cache.Area
-	clock      time.Time
-	login      *device.Login
-	hooks      []device.Hooks
-	wg         sync.WaitGroup
+	deviceCache *cache.Area
+	clock       time.Time
+	login       *device.Login
+	hooks       []device.FeatureHooks
+	wg          sync.WaitGroup
 
 	mu       sync.Mutex
 	view     session.View
 	commands []meeting.Command
-	notices  []device.Notice
+	notices  []device.UserNotice
 }
 
 var _ device.Host = (*Device)(nil)
 
 // New creates a device with the given view and time. Register the features, then call Enter.
 func New(t testing.TB, v session.View, now time.Time) *Device {
-	d := &Device{deviceArea: cache.NewMemory(1 << 20).Area(), clock: now, view: v}
+	d := &Device{deviceCache: cache.NewMemory(1 << 20).Area(), clock: now, view: v}
 	t.Cleanup(d.wg.Wait)
 	return d
 }
@@ -46,8 +46,8 @@ func (d *Device) SetView(v session.View) { d.view = v }
 // Wait waits for the goroutines started by Go.
 func (d *Device) Wait() { d.wg.Wait() }
 
-// Enter simulates a sign-in.
-func (d *Device) Enter() {
+// SimulateSignIn simulates a sign-in.
+func (d *Device) SimulateSignIn() {
 	login := &device.Login{UserCache: cache.NewMemory(1 << 20).Area("somebody"), Context: context.Background()}
 	for _, hooks := range d.hooks {
 		if hooks.OnLoginStart != nil {
@@ -67,14 +67,14 @@ func (d *Device) TakeCommands() []meeting.Command {
 }
 
 // Notices returns the notices posted so far.
-func (d *Device) Notices() []device.Notice {
+func (d *Device) Notices() []device.UserNotice {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.notices
 }
 
 // AddHooks registers hooks. It and the following methods implement device.Host.
-func (d *Device) AddHooks(hooks device.Hooks) { d.hooks = append(d.hooks, hooks) }
+func (d *Device) AddHooks(hooks device.FeatureHooks) { d.hooks = append(d.hooks, hooks) }
 
 // SessionView returns the view set by New or SetView.
 func (d *Device) SessionView() session.View { return d.view }
@@ -86,10 +86,10 @@ func (d *Device) Now() time.Time { return d.clock }
 func (d *Device) CurrentLogin() *device.Login { return d.login }
 
 // DeviceCache returns an in-memory cache area.
-func (d *Device) DeviceCache() *cache.Area { return d.deviceArea }
+func (d *Device) DeviceCache() *cache.Area { return d.deviceCache }
 
 // JoinInfo returns the zero value.
-func (d *Device) JoinInfo() device.JoinInfo { return device.JoinInfo{} }
+func (d *Device) JoinInfo() device.RoomJoinDetails { return device.RoomJoinDetails{} }
 
 // Submit records the command.
 func (d *Device) Submit(_ string, _ meeting.ItemID, cmd meeting.Command) error {
@@ -125,7 +125,7 @@ func (d *Device) MarkChanged() {}
 func (d *Device) RefreshFeatures() {}
 
 // PostNotice records the notice.
-func (d *Device) PostNotice(n device.Notice) {
+func (d *Device) PostNotice(n device.UserNotice) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.notices = append(d.notices, n)

@@ -61,6 +61,6 @@ func (m *Meeting) View(person meeting.PersonID) session.View {
 	for id, p := range m.State.People {
 		people[id] = roster.Person{ID: id, Name: p.Name, Admin: id == "van"}
 	}
-	return session.View{ConnState: session.Live, Me: people[person], Roster: roster.State{Name: "Phòng 1", People: people},
+	return session.View{ConnState: session.ConnLive, Me: people[person], Roster: roster.State{Name: "Phòng 1", People: people},
 		Meetings: map[string]meeting.State{"m": m.State}}
 }

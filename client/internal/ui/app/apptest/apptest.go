@@ -34,26 +34,26 @@ func Main(m *testing.M) {
 func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 	a := app.New(servicesFromFake(h.Fake), w, o)
 	h.Shell, h.OpenAgenda, h.OpenReader, h.OpenSettings = a.Shell, a.Agenda.Open, a.Reader.Open, a.Settings.Open
-	h.Areas = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Agenda, &a.Attendance, &a.Speak,
-		&a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.Compare, &a.Projector, &a.Tasks}
+	h.ScreenGroups = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
+		&a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.VersionComparison, &a.Projector, &a.Tasks}
 }
 
 func servicesFromFake(f *screentest.Fake) app.Services {
 	return app.Services{
-		Shell:      shell.Services{Device: f, Agenda: f, Chair: f, Drafts: f},
-		SignIn:     signinscreen.Services{Device: f},
-		Settings:   settingsscreen.Services{Device: f, Agenda: f, Accounts: f, Votes: f},
-		Home:       homescreen.Services{Device: f, Agenda: f, Search: f, Admin: f, LoadDocument: f.Document},
-		Agenda:     agendascreen.Services{Device: f, Agenda: f, Chair: f, Speakers: f, RollCall: f, Requests: f},
-		Attendance: attendancescreen.Services{RollCall: f},
-		Speak:      speakscreen.Services{Agenda: f, Speakers: f},
-		Requests:   requestscreen.Services{Agenda: f, Requests: f},
-		Minutes:    minutesscreen.Services{Minutes: f, Conclusions: f, Requests: f},
-		Reports:    reportscreen.Services{Agenda: f, Reports: f},
-		Reader:     readerscreen.Services{Agenda: f, Search: f, Reader: f, Chair: f, Ink: f, Requests: f, LoadDocument: f.Document},
-		Compare:    comparescreen.Services{Agenda: f, Reader: f, Ink: f, LoadDocument: f.Document},
-		Projector:  projectorscreen.Services{Chair: f, LoadDocument: f.Document},
-		Tasks:      taskscreen.Services{Agenda: f, Admin: f, Tasks: f, Assign: f, Steps: f, Export: f, LoadDocument: f.TaskDocument},
-		Device:     f, Meetings: f, Documents: f,
+		Shell:             shell.Services{Device: f, Agenda: f, Chair: f, Drafts: f},
+		SignIn:            signinscreen.Services{Device: f},
+		Settings:          settingsscreen.Services{Device: f, Agenda: f, Accounts: f, Votes: f},
+		Home:              homescreen.Services{Device: f, Agenda: f, Search: f, Admin: f, LoadDocument: f.Document},
+		Agenda:            agendascreen.Services{Device: f, Agenda: f, Chair: f, Speakers: f, RollCall: f, Requests: f},
+		Attendance:        attendancescreen.Services{RollCall: f},
+		SpeakingScreens:   speakscreen.Services{Agenda: f, Speakers: f},
+		Requests:          requestscreen.Services{Agenda: f, Requests: f},
+		Minutes:           minutesscreen.Services{Minutes: f, Conclusions: f, Requests: f},
+		Reports:           reportscreen.Services{Agenda: f, Reports: f},
+		Reader:            readerscreen.Services{Agenda: f, Search: f, Reader: f, Chair: f, Ink: f, Requests: f, LoadDocument: f.Document},
+		VersionComparison: comparescreen.Services{Agenda: f, Reader: f, Ink: f, LoadDocument: f.Document},
+		Projector:         projectorscreen.Services{Chair: f, LoadDocument: f.Document},
+		Tasks:             taskscreen.Services{Agenda: f, Admin: f, Tasks: f, Assign: f, Steps: f, Export: f, LoadDocument: f.TaskDocument},
+		Device:            f, Meetings: f, Documents: f,
 	}
 }

@@ -26,7 +26,7 @@ import (
 type Fake struct {
 	uitest.FakeDraftStore
 	MeetingList      agenda.MeetingsView
-	View             admin.EditorView
+	View             admin.MeetingEditorView
 	Roster           admin.PeopleView
 	TaskStats        []task.Stats
 	RoomRules        admin.RulesView
@@ -37,8 +37,8 @@ type Fake struct {
 	Health           protocol.HealthReport
 	PageImage        []byte // page image of a submission
 	InvitationEmails protocol.Invitations
-	// OnGeneratedText, if set, replaces the default response of GeneratedText.
-	OnGeneratedText func(done func(protocol.ReportText, error))
+	// GeneratedTextOverride, if set, replaces the default response of GeneratedText.
+	GeneratedTextOverride func(done func(protocol.ReportText, error))
 	// PeopleOfOtherRooms lists the people who are on the rosters of other rooms, or is nil if there are none.
 	// SearchQueries records each query used to search for these people.
 	PeopleOfOtherRooms []protocol.DirectoryPerson
@@ -49,12 +49,12 @@ type Fake struct {
 	SignaturesErr      error
 	SignatureCallCount int
 	RecordedCalls      []string
-	Err                error
+	ErrToReturn        error
 	// uploadCount counts the uploaded files.
 	uploadCount int
 	// PendingCallbacks holds the callbacks of requests that await the server's response.
 	PendingCallbacks []func(error)
-	OnPINProgress    func(admin.PINBatch)
+	OnPINProgress    func(admin.BulkPINChangeProgress)
 }
 
 func (r *Fake) record(format string, args ...any) {
@@ -63,7 +63,7 @@ func (r *Fake) record(format string, args ...any) {
 
 func (r *Fake) recordCommand(format string, args ...any) error {
 	r.record(format, args...)
-	return r.Err
+	return r.ErrToReturn
 }
 
 func (r *Fake) recordAsync(done func(error), format string, args ...any) {
@@ -73,7 +73,7 @@ func (r *Fake) recordAsync(done func(error), format string, args ...any) {
 
 func (r *Fake) Meetings() agenda.MeetingsView { return r.MeetingList }
 
-func (r *Fake) MeetingEditorView(string) admin.EditorView { return r.View }
+func (r *Fake) MeetingEditorView(string) admin.MeetingEditorView { return r.View }
 
 func (r *Fake) LeaveMeeting(id string) { r.record("leave %s", id) }
 
@@ -115,7 +115,7 @@ func (r *Fake) CopyMeeting(sourceID string, f admin.MeetingForm, withDocuments b
 }
 
 func (r *Fake) UpdateMeeting(_ string, f admin.MeetingForm) error {
-	if r.Err == nil {
+	if r.ErrToReturn == nil {
 		r.View.Form = f
 	}
 	return r.recordCommand("describe %s|%s|%s|%s|%s", f.Title, f.Kind, f.Place, f.FormOfAddress, i18n.FormatTimeRange(f.Starts, f.Ends))
@@ -145,7 +145,7 @@ func (r *Fake) RestoreItem(_ string, i, parent, before meeting.ItemID) error {
 func (r *Fake) UpdateItem(id meeting.ItemID, change func(*agenda.ItemRow)) {
 	r.View.Items = slices.Clone(r.View.Items)
 	for n := range r.View.Items {
-		if r.View.Items[n].ID == id && r.Err == nil {
+		if r.View.Items[n].ID == id && r.ErrToReturn == nil {
 			change(&r.View.Items[n])
 		}
 	}
@@ -168,16 +168,16 @@ func (r *Fake) RestoreDocument(_ string, i meeting.ItemID, d meeting.Document, b
 
 func (r *Fake) GeneratedText(_, kind string, _ meeting.ItemID, done func(protocol.ReportText, error)) {
 	switch {
-	case r.OnGeneratedText != nil:
-		r.OnGeneratedText(done)
+	case r.GeneratedTextOverride != nil:
+		r.GeneratedTextOverride(done)
 	case kind != protocol.ReportInvitation:
 		done(protocol.ReportText{}, device.NewError("not_found"))
 	default:
 		done(protocol.ReportText{Passages: []protocol.Passage{
 			{Style: "issuer", Text: "ỦY BAN NHÂN DÂN\nTHÀNH PHỐ HẢI LAM"}, {Style: "number", Text: "12/GM-UBND"},
 			{Style: "title", Text: "GIẤY MỜI"}, {Style: "title", Text: "Dự phiên họp thường kỳ tháng 11"},
-			{Style: "text", Text: "Địa điểm: Hội trường.", GeneratedText: "Địa điểm: Phòng họp A.", At: MeetingStart},
-			{Style: "text", GeneratedText: "Chủ trì: Nguyễn Văn Minh.", At: MeetingStart},
+			{Style: "text", Text: "Địa điểm: Hội trường.", GeneratedText: "Địa điểm: Phòng họp A.", At: SampleMeetingStartTime},
+			{Style: "text", GeneratedText: "Chủ trì: Nguyễn Văn Minh.", At: SampleMeetingStartTime},
 			{Style: "heading", Text: "Chương trình:"}, {Style: "text", Text: "1. Báo cáo tình hình kinh tế - xã hội tháng 11"},
 			{Style: "signed", Text: "CHÁNH VĂN PHÒNG"}, {Style: "signed"}, {Style: "recipients", Text: "Như thành phần\nLưu: VT"},
 		}}, nil)
@@ -231,7 +231,7 @@ func (r *Fake) SetAudience(_ string, i meeting.ItemID, restricted bool, people [
 func (r *Fake) SetParticipant(_ string, p meeting.Participant) error {
 	r.View.People = slices.Clone(r.View.People)
 	for n := range r.View.People {
-		if r.View.People[n].Person == p.Person && r.Err == nil {
+		if r.View.People[n].Person == p.Person && r.ErrToReturn == nil {
 			r.View.People[n].Participant = p
 		}
 	}
@@ -280,7 +280,7 @@ func (r *Fake) ReturnSubmission(_ string, i meeting.ItemID, p desks.SubmissionID
 
 func (r *Fake) SubmissionPageImage(_ string, i meeting.ItemID, hash string, page int, done func([]byte, error)) {
 	r.record("page %d of %s of %s", page, hash, i)
-	done(r.PageImage, r.Err)
+	done(r.PageImage, r.ErrToReturn)
 }
 
 func (r *Fake) RemoveDocument(_ string, i meeting.ItemID, d meeting.DocumentID) error {
@@ -309,7 +309,7 @@ func (r *Fake) AddPerson(p roster.Person, pin string, contact roster.Contact, do
 }
 
 func (r *Fake) SetPerson(p roster.Person, done func(error)) {
-	r.recordAsync(wrapWithSuccessAction(done, func() {
+	r.recordAsync(applyOnSuccessBeforeDone(done, func() {
 		r.Roster.People = slices.Clone(r.Roster.People)
 		for n, q := range r.Roster.People {
 			if q.ID == p.ID {
@@ -329,7 +329,7 @@ func (r *Fake) SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
 }
 
 func (r *Fake) SetSuggestionList(list roster.ListName, entries []string, done func(error)) {
-	r.recordAsync(wrapWithSuccessAction(done, func() {
+	r.recordAsync(applyOnSuccessBeforeDone(done, func() {
 		r.Roster.SuggestionLists = maps.Clone(r.Roster.SuggestionLists)
 		if r.Roster.SuggestionLists == nil {
 			r.Roster.SuggestionLists = map[roster.ListName][]string{}
@@ -339,7 +339,7 @@ func (r *Fake) SetSuggestionList(list roster.ListName, entries []string, done fu
 }
 
 func (r *Fake) ResetSuggestionList(list roster.ListName, done func(error)) {
-	r.recordAsync(wrapWithSuccessAction(done, func() {
+	r.recordAsync(applyOnSuccessBeforeDone(done, func() {
 		r.Roster.SuggestionLists = maps.Clone(r.Roster.SuggestionLists)
 		delete(r.Roster.SuggestionLists, list)
 	}), "reset %s", list)
@@ -353,31 +353,33 @@ func (r *Fake) SetRule(rule roster.Rule, done func(error)) {
 
 func (r *Fake) SignIns(q admin.SignInQuery, done func(protocol.SignInLog, error)) {
 	r.record("sign-ins %+v", q)
-	done(r.SignInLog, r.Err)
+	done(r.SignInLog, r.ErrToReturn)
 }
 
 func (r *Fake) Devices(person meeting.PersonID, done func([]protocol.SignedInDevice, error)) {
 	r.record("devices of %s", person)
-	done(r.PersonDevices, r.Err)
+	done(r.PersonDevices, r.ErrToReturn)
 }
 
 func (r *Fake) AllDevices(done func(protocol.AllDevices, error)) {
 	r.record("all devices")
-	done(r.RoomDevices, r.Err)
+	done(r.RoomDevices, r.ErrToReturn)
 }
 
 func (r *Fake) HealthReport(_ string, done func(protocol.HealthReport, error)) {
-	done(r.Health, r.Err)
+	done(r.Health, r.ErrToReturn)
 }
 
-func (r *Fake) ServerLog(done func(protocol.ServerLog, error)) { done(r.ServerLogResult, r.Err) }
+func (r *Fake) ServerLog(done func(protocol.ServerLog, error)) {
+	done(r.ServerLogResult, r.ErrToReturn)
+}
 
 func (r *Fake) SignOutDevice(person meeting.PersonID, device string, done func(error)) {
 	r.recordAsync(done, "sign out %s %s", person, device)
 }
 
 func (r *Fake) Invitations(_ string, done func(protocol.Invitations, error)) {
-	done(r.InvitationEmails, r.Err)
+	done(r.InvitationEmails, r.ErrToReturn)
 }
 
 func (r *Fake) SendInvitations(id string, request protocol.SendInvitations, done func(protocol.Invitations, error)) {
@@ -389,30 +391,30 @@ func (r *Fake) SendInvitations(id string, request protocol.SendInvitations, done
 		case request.Withdraw && p.State == protocol.EmailSent:
 			r.InvitationEmails.People[i].State, r.InvitationEmails.People[i].Outdated = protocol.EmailWithdrawn, false
 		case !request.Withdraw && (p.Mail != "" && (p.State == "" || p.State == protocol.EmailSent && p.Outdated) || slices.Contains(request.People, p.Person)):
-			r.InvitationEmails.People[i] = protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Mail, Phone: p.Phone, State: protocol.EmailSent, At: MeetingStart.AddDate(0, 0, -4)}
+			r.InvitationEmails.People[i] = protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Mail, Phone: p.Phone, State: protocol.EmailSent, At: SampleMeetingStartTime.AddDate(0, 0, -4)}
 		}
 	}
-	done(r.InvitationEmails, r.Err)
+	done(r.InvitationEmails, r.ErrToReturn)
 }
 
 func (r *Fake) PhoneList(id string, done func([]byte, error)) {
-	done([]byte("phones of "+id), r.Err)
+	done([]byte("phones of "+id), r.ErrToReturn)
 }
 
 func (r *Fake) CalendarEntry(id string, done func([]byte, error)) {
-	done([]byte("entry of "+id), r.Err)
+	done([]byte("entry of "+id), r.ErrToReturn)
 }
 
 func (r *Fake) Contacts(done func(map[meeting.PersonID]roster.Contact, error)) {
-	done(r.ContactsByPerson, r.Err)
+	done(r.ContactsByPerson, r.ErrToReturn)
 }
 
 func (r *Fake) SetContact(person meeting.PersonID, contact roster.Contact, done func(error)) {
 	r.recordAsync(done, "contact %s %s|%s", person, contact.Mail, contact.Phone)
 }
 
-func (r *Fake) RequestAdmissionCode(person meeting.PersonID, done func(protocol.Admission, error)) {
-	r.recordAsync(func(err error) { done(protocol.Admission{Code: "480263917"}, err) }, "admit %s", person)
+func (r *Fake) RequestAdmissionCode(person meeting.PersonID, done func(protocol.SignInUnblockCode, error)) {
+	r.recordAsync(func(err error) { done(protocol.SignInUnblockCode{Code: "480263917"}, err) }, "admit %s", person)
 }
 
 func (r *Fake) ReportDeviceLost(person meeting.PersonID, device string, done func(error)) {
@@ -421,36 +423,36 @@ func (r *Fake) ReportDeviceLost(person meeting.PersonID, device string, done fun
 
 func (r *Fake) SignInsCSV(q admin.SignInQuery, done func([]byte, error)) {
 	r.record("sign-in table %+v", q)
-	done([]byte("table"), r.Err)
+	done([]byte("table"), r.ErrToReturn)
 }
 
 func (r *Fake) RemoveRule(id roster.RuleID, done func(error)) {
 	r.recordAsync(done, "remove rule %s", id)
 }
 
-func (r *Fake) SetDaysOff(year int, schedule workday.Schedule, done func(error)) {
-	r.recordAsync(done, "days off %d %s %v %v", year, schedule.Source, schedule.Off, schedule.Worked)
+func (r *Fake) SetDaysOff(year int, schedule workday.HolidaySchedule, done func(error)) {
+	r.recordAsync(done, "days off %d %s %v %v", year, schedule.OfficialNotice, schedule.DatesOff, schedule.ExtraWorkingDates)
 }
 
 func (r *Fake) RemoveDaysOff(year int, done func(error)) {
 	r.recordAsync(done, "no days off %d", year)
 }
 
-func (r *Fake) SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(admin.PINBatch)) {
+func (r *Fake) SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(admin.BulkPINChangeProgress)) {
 	r.OnPINProgress = onProgress
 	r.record("pins %v %d digits", people, len(newPIN()))
 }
 
-func (r *Fake) RetryPINHandouts(_ admin.PINBatch, onProgress func(admin.PINBatch)) {
+func (r *Fake) RetryPINHandouts(_ admin.BulkPINChangeProgress, onProgress func(admin.BulkPINChangeProgress)) {
 	r.OnPINProgress = onProgress
 }
 
 func (r *Fake) SetRoomName(name string, done func(error)) {
-	r.recordAsync(wrapWithSuccessAction(done, func() { r.Roster.RoomName = name }), "name room %s", name)
+	r.recordAsync(applyOnSuccessBeforeDone(done, func() { r.Roster.RoomName = name }), "name room %s", name)
 }
 
-// wrapWithSuccessAction wraps done so that apply runs first if the request succeeded.
-func wrapWithSuccessAction(done func(error), apply func()) func(error) {
+// applyOnSuccessBeforeDone wraps done so that apply runs first if the request succeeded.
+func applyOnSuccessBeforeDone(done func(error), apply func()) func(error) {
 	return func(err error) {
 		if err == nil {
 			apply()
@@ -460,8 +462,8 @@ func wrapWithSuccessAction(done func(error), apply func()) func(error) {
 }
 
 // NewFake creates a fake with the given meeting, a sample meeting list and a sample roster.
-func NewFake(view admin.EditorView) *Fake {
-	return &Fake{MeetingList: meetingsView(), View: view, Roster: RosterView(), ContactsByPerson: map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}}
+func NewFake(view admin.MeetingEditorView) *Fake {
+	return &Fake{MeetingList: meetingsView(), View: view, Roster: SampleRosterView(), ContactsByPerson: map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}}
 }
 
 // TaskStatistics returns sample statistics only if the meeting kind in the filter equals the kind of the sample
@@ -477,7 +479,7 @@ func (r *Fake) TaskStatistics(filter session.TaskFilter, done func([]task.Stats,
 // AddTaskReviewItem starts a fake request for the agenda item that reviews open tasks. The item is added only when the
 // test completes the request.
 func (r *Fake) AddTaskReviewItem(id string, done func(meeting.ItemID, error)) {
-	r.recordAsync(wrapWithSuccessAction(func(err error) { done("review", err) }, func() {
+	r.recordAsync(applyOnSuccessBeforeDone(func(err error) { done("review", err) }, func() {
 		if r.View.Items[0].ID != "review" {
 			r.View.Items = slices.Concat([]agenda.ItemRow{SampleItem("review", "1", task.TaskReviewItemTitle, "", 0)}, r.View.Items)
 		}

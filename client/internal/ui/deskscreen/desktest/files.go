@@ -25,15 +25,15 @@ func (FakeFileBrowser) List(folder string) (filepicker.FolderListing, error) {
 	switch folder {
 	case "/tai":
 		l.Folders = []filepicker.Folder{{Name: "Kỳ họp tháng 11", Path: "/tai/lieu"}}
-		l.Files = []filepicker.FileEntry{{File: admin.File{Name: "Giấy mời.pdf", Size: 120_000}, Modified: MeetingStart}}
+		l.Files = []filepicker.FileEntry{{File: admin.File{Name: "Giấy mời.pdf", Size: 120_000}, ModifiedAt: SampleMeetingStartTime}}
 	case "/tai/lieu":
-		l.Parent = "/tai"
+		l.ParentPath = "/tai"
 		for n := range 4 {
-			l.Files = append(l.Files, filepicker.FileEntry{File: admin.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, Modified: MeetingStart.Add(time.Duration(n) * time.Hour)})
+			l.Files = append(l.Files, filepicker.FileEntry{File: admin.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, ModifiedAt: SampleMeetingStartTime.Add(time.Duration(n) * time.Hour)})
 		}
 	case "/many":
 		for n := range filepicker.MaxFiles + 3 {
-			l.Files = append(l.Files, filepicker.FileEntry{File: admin.File{Name: fmt.Sprintf("%d.pdf", n), Size: 1}, Modified: MeetingStart})
+			l.Files = append(l.Files, filepicker.FileEntry{File: admin.File{Name: fmt.Sprintf("%d.pdf", n), Size: 1}, ModifiedAt: SampleMeetingStartTime})
 		}
 	default:
 		return l, os.ErrPermission
@@ -44,22 +44,22 @@ func (FakeFileBrowser) List(folder string) (filepicker.FolderListing, error) {
 // FakeFileDialogWithBrowser is a FakeFileDialog that uses the built-in file chooser.
 type FakeFileDialogWithBrowser struct{ FakeFileDialog }
 
-// Browser implements filepicker.Files.
+// Browser implements filepicker.FileChooser.
 func (FakeFileDialogWithBrowser) Browser() filepicker.FileBrowser { return FakeFileBrowser{} }
 
 // FakeFileDialog is a file dialog that always returns the same files.
 type FakeFileDialog struct{ Selection []admin.File }
 
-// Pick implements filepicker.Files.
+// Pick implements filepicker.FileChooser.
 func (s FakeFileDialog) Pick(onChosen func([]admin.File)) { onChosen(s.Selection) }
 
-// PickFolder implements filepicker.Files.
+// PickFolder implements filepicker.FileChooser.
 func (s FakeFileDialog) PickFolder(onChosen func([]admin.File)) { onChosen(s.Selection) }
 
-// CanPickFolder implements filepicker.Files.
+// CanPickFolder implements filepicker.FileChooser.
 func (FakeFileDialog) CanPickFolder() bool { return true }
 
-// Browser implements filepicker.Files.
+// Browser implements filepicker.FileChooser.
 func (FakeFileDialog) Browser() filepicker.FileBrowser { return nil }
 
 // FiveSampleFiles holds five files. The names of four files match agenda items of DraftMeetingView; the fifth name

@@ -44,7 +44,7 @@ type Harness[U any] struct {
 // NewHost returns a pane.Host whose bottom page is empty, so that a test can open a single page on it.
 func NewHost(f *Fake) *pane.Host {
 	stack := pane.NewStack(widget.Column(0))
-	host := pane.NewHost(f, stack.Refresh)
+	host := pane.NewScreenContext(f, stack.Refresh)
 	host.Stack = stack
 	return host
 }
@@ -57,12 +57,12 @@ func NewSession(f *Fake) *meetingedit.Session {
 	return m
 }
 
-// Show builds the UI in a window that is closed when the test ends.
-func (s Suite[U]) Show(t *testing.T, f *Fake, o theme.Options, size fyne.Size) Harness[U] {
+// ShowInWindow builds the UI in a window that is closed when the test ends.
+func (s Suite[U]) ShowInWindow(t *testing.T, f *Fake, o theme.Options, size fyne.Size) Harness[U] {
 	t.Helper()
 	uitest.App(o)
 	ui, host := s(f)
-	host.Now = func() time.Time { return MeetingStart.AddDate(0, 0, 1) }
+	host.Now = func() time.Time { return SampleMeetingStartTime.AddDate(0, 0, 1) }
 	t.Cleanup(host.Close)
 	w := test.NewTempWindow(t, host.Stack.Object())
 	w.SetPadded(false)
@@ -71,23 +71,23 @@ func (s Suite[U]) Show(t *testing.T, f *Fake, o theme.Options, size fyne.Size) H
 }
 
 // Run calls run in a synctest bubble, with the given meeting in a wide window.
-func (s Suite[U]) Run(t *testing.T, view admin.EditorView, run func(Harness[U])) {
+func (s Suite[U]) Run(t *testing.T, view admin.MeetingEditorView, run func(Harness[U])) {
 	t.Helper()
-	s.RunWith(t, NewFake(view), WideWindowSize, run)
+	s.RunWithFake(t, NewFake(view), WideWindowSize, run)
 }
 
-// RunWith is like Run, with the given fake and window size.
-func (s Suite[U]) RunWith(t *testing.T, f *Fake, size fyne.Size, run func(Harness[U])) {
+// RunWithFake is like Run, with the given fake and window size.
+func (s Suite[U]) RunWithFake(t *testing.T, f *Fake, size fyne.Size, run func(Harness[U])) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		t.Cleanup(mainthread.ReplaceRunner(runOrQueue))
-		run(s.Show(t, f, LightTheme, size))
+		run(s.ShowInWindow(t, f, LightTheme, size))
 	})
 }
 
-// Screenshot shows the UI, calls the open function (if not nil) to reach the screen under test, and checks that screen
-// with uitest.AssertScreenshot.
-func (s Suite[U]) Screenshot(t *testing.T, name string, fake func() *Fake, size fyne.Size, language i18n.Language, o theme.Options, open func(Harness[U])) {
+// TakeScreenshot shows the UI, calls the open function (if not nil) to reach the screen under test, and checks that
+// screen with uitest.AssertScreenshot.
+func (s Suite[U]) TakeScreenshot(t *testing.T, name string, fake func() *Fake, size fyne.Size, language i18n.Language, o theme.Options, open func(Harness[U])) {
 	uitest.AssertScreenshot(t, name, language, o, size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 		return s.open(t, fake(), o, size, open)
 	})
@@ -130,7 +130,7 @@ func (s Suite[U]) AssertNotClipped(t *testing.T, pages map[string]func(Harness[U
 }
 
 func (s Suite[U]) open(t *testing.T, f *Fake, o theme.Options, size fyne.Size, open func(Harness[U])) fyne.Canvas {
-	b := s.Show(t, f, o, size)
+	b := s.ShowInWindow(t, f, o, size)
 	if open != nil {
 		open(b)
 	}

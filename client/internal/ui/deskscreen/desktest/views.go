@@ -16,10 +16,10 @@ import (
 )
 
 // DiscardedMeetingView returns a deleted draft.
-func DiscardedMeetingView() admin.EditorView {
+func DiscardedMeetingView() admin.MeetingEditorView {
 	v := DraftMeetingView()
-	v.CanEdit, v.CanAttachDocuments, v.CanPublish, v.PhaseKey, v.PublishProblems = false, false, false, "meetings.discarded", nil
-	v.DraftDeletion = admin.DraftDeletion{Reason: "Lập trùng với phiên họp tháng 11", By: "Trần Thu Vân", At: time.Date(2026, 12, 18, 2, 30, 0, 0, time.UTC)}
+	v.CanEdit, v.CanAttachDocuments, v.CanPublish, v.PhaseTranslationKey, v.PublishProblems = false, false, false, "meetings.discarded", nil
+	v.DraftDeletion = admin.DraftDeletion{Reason: "Lập trùng với phiên họp tháng 11", DeletedBy: "Trần Thu Vân", At: time.Date(2026, 12, 18, 2, 30, 0, 0, time.UTC)}
 	return v
 }
 
@@ -41,13 +41,13 @@ func SampleInvitations() protocol.Invitations {
 // LongTitle is a realistic title that needs several lines.
 const LongTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
 
-// MeetingStart is when the sample meeting starts. The UI's clock is one day later.
-var MeetingStart = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
+// SampleMeetingStartTime is when the sample meeting starts. The UI's clock is one day later.
+var SampleMeetingStartTime = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 
 // SampleItem returns a planned discussion item.
 func SampleItem(id, number, title, unit string, minutes int, docs ...agenda.DocumentRow) agenda.ItemRow {
-	return agenda.ItemRow{ID: meeting.ItemID(id), Number: number, Title: title, Unit: unit, PlannedTime: time.Duration(minutes) * time.Minute, Readable: true,
-		Kind: meeting.ItemDiscussion, State: meeting.Waiting, StateKey: "agenda.planned", Documents: docs}
+	return agenda.ItemRow{ID: meeting.ItemID(id), Number: number, Title: title, Unit: unit, PlannedTime: time.Duration(minutes) * time.Minute, CanReadDocuments: true,
+		Kind: meeting.ItemDiscussion, State: meeting.Waiting, StateTranslationKey: "agenda.planned", Documents: docs}
 }
 
 func sampleDocument(id, title, kind string, pages int, size int64) agenda.DocumentRow {
@@ -60,10 +60,10 @@ func sampleParticipant(id, name, position, unit string, member bool, roles ...me
 
 // DraftMeetingView returns a half-prepared meeting: two items without documents, one active upload and one failed
 // upload.
-func DraftMeetingView() admin.EditorView {
-	v := admin.EditorView{MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Draft, PhaseKey: "meetings.draft",
-		IsSecretary: true, Status: agenda.Status{ConnState: session.Live}}, CanEdit: true, CanAttachDocuments: true}
-	v.Form = admin.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: MeetingStart, Ends: MeetingStart.Add(210 * time.Minute), FormOfAddress: meeting.SirMadam}
+func DraftMeetingView() admin.MeetingEditorView {
+	v := admin.MeetingEditorView{MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Draft, PhaseTranslationKey: "meetings.draft",
+		IsSecretary: true, Status: agenda.Status{ConnState: session.ConnLive}}, CanEdit: true, CanAttachDocuments: true}
+	v.Form = admin.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: SampleMeetingStartTime, Ends: SampleMeetingStartTime.Add(210 * time.Minute), FormOfAddress: meeting.SirMadam}
 	v.Items = []agenda.ItemRow{
 		SampleItem("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "Sở Tài chính", 40, sampleDocument("a", "Báo cáo kinh tế - xã hội", "Báo cáo", 64, 4_200_000)),
 		SampleItem("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", "Sở Tài chính", 30,
@@ -73,7 +73,7 @@ func DraftMeetingView() admin.EditorView {
 		SampleItem("i5", "5", "Công tác nhân sự", "Sở Nội vụ", 30),
 		SampleItem("i6", "6", "Kết luận phiên họp", "", 10),
 	}
-	v.Items[1].Reporter, v.Items[1].ReporterID = "Lê Thu Hà", "ha"
+	v.Items[1].ReporterName, v.Items[1].ReporterID = "Lê Thu Hà", "ha"
 	v.Items[4].Restricted, v.Items[4].Audience = true, []meeting.PersonID{"lan"}
 	v.People = []admin.ParticipantRow{
 		sampleParticipant("minh", "Nguyễn Văn Minh", "Chủ tịch", "Ủy ban nhân dân thành phố", true, meeting.Chair),
@@ -87,7 +87,7 @@ func DraftMeetingView() admin.EditorView {
 	v.PublishProblems = []admin.PublishProblem{{MessageKey: "desk.lacking_uploads", Count: 1, Items: []meeting.ItemID{"i2"}, BlocksPublishing: true}, {MessageKey: "desk.lacking", Count: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
 		{MessageKey: "desk.lacking_audience", Count: 1, Items: []meeting.ItemID{"i5"}},
 		{MessageKey: "desk.lacking_reporter", Count: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}}, {MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"i2"}}}
-	v.DocumentDeadline, v.DeadlineWorkingDays = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local), 3
+	v.DocumentDeadline, v.WorkingDaysFromDeadlineToMeeting = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local), 3
 	v.Uploads = []admin.Upload{
 		{ID: "u1", Item: "i2", Name: "Phụ lục 2 Danh mục công trình.pdf", SentBytes: 25_600_000, TotalBytes: 41_000_000, Stage: admin.UploadSending},
 		{ID: "u2", Item: "i2", Name: "Dự thảo Nghị quyết.pdf", TotalBytes: 900_000, Stage: admin.UploadFailed, ErrorCode: "pdf_encrypted"},
@@ -98,14 +98,14 @@ func DraftMeetingView() admin.EditorView {
 }
 
 // ViewWithUploads returns a meeting with three uploads.
-func ViewWithUploads() admin.EditorView {
+func ViewWithUploads() admin.MeetingEditorView {
 	v := DraftMeetingView()
 	v.Uploads = append(v.Uploads, admin.Upload{ID: "u4", Item: "i6", Name: "Kết luận.pdf", TotalBytes: 700_000, Stage: admin.UploadWaiting})
 	return v
 }
 
 // EmptyMeetingView returns a newly created meeting.
-func EmptyMeetingView() admin.EditorView {
+func EmptyMeetingView() admin.MeetingEditorView {
 	v := DraftMeetingView()
 	v.Items, v.Uploads, v.People = nil, nil, v.People[3:4]
 	v.Form.Place, v.Form.Starts, v.Form.Ends = "", time.Time{}, time.Time{}
@@ -115,7 +115,7 @@ func EmptyMeetingView() admin.EditorView {
 }
 
 // ViewWithManyItemsAndPeople returns a meeting with forty items with long titles, and sixty people.
-func ViewWithManyItemsAndPeople() admin.EditorView {
+func ViewWithManyItemsAndPeople() admin.MeetingEditorView {
 	v := DraftMeetingView()
 	v.Title = LongTitle
 	for n := 7; n <= 40; n++ {
@@ -128,7 +128,7 @@ func ViewWithManyItemsAndPeople() admin.EditorView {
 }
 
 // ViewWithSubItems returns a meeting with sub-items, including some under a restricted item.
-func ViewWithSubItems() admin.EditorView {
+func ViewWithSubItems() admin.MeetingEditorView {
 	v := DraftMeetingView()
 	sub := func(id, number, parent, title string) agenda.ItemRow {
 		i := SampleItem(id, number, title, "Sở Tài chính", 10)
@@ -144,33 +144,33 @@ func ViewWithSubItems() admin.EditorView {
 }
 
 // ReadyToPublishView returns a draft that is ready to publish.
-func ReadyToPublishView() admin.EditorView {
+func ReadyToPublishView() admin.MeetingEditorView {
 	v := DraftMeetingView()
 	v.Uploads, v.PublishProblems, v.CanPublish, v.DocumentDeadlinePassed = nil, nil, true, true
 	return v
 }
 
 // PublishedMeetingView returns a published meeting.
-func PublishedMeetingView() admin.EditorView {
+func PublishedMeetingView() admin.MeetingEditorView {
 	v := ReadyToPublishView()
-	v.Phase, v.PhaseKey, v.CanPublish = meeting.Published, "meetings.published", false
+	v.Phase, v.PhaseTranslationKey, v.CanPublish = meeting.Published, "meetings.published", false
 	return v
 }
 
 // ViewWithInvitationReplies returns a meeting to which some invitees have replied.
-func ViewWithInvitationReplies() admin.EditorView {
+func ViewWithInvitationReplies() admin.MeetingEditorView {
 	v := PublishedMeetingView()
 	row := func(n int, a meeting.RSVP) admin.InviteeResponseRow {
 		p := v.People[n]
 		return admin.InviteeResponseRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, IsMember: p.Member, Answer: a}
 	}
-	v.InvitationResponses = admin.InvitationResponsesView{AttendingCount: 1, AbsentCount: 1, StandInCount: 1, UnansweredCount: 1, CanRecordResponses: true, RemindedAt: MeetingStart.AddDate(0, 0, -2), Rows: []admin.InviteeResponseRow{
+	v.InvitationResponses = admin.InvitationResponsesView{AttendingCount: 1, AbsentCount: 1, StandInCount: 1, UnansweredCount: 1, CanRecordResponses: true, RemindedAt: SampleMeetingStartTime.AddDate(0, 0, -2), Rows: []admin.InviteeResponseRow{
 		row(0, meeting.RSVP{Reply: meeting.Coming, By: "minh"}),
-		row(1, meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác", By: "tuan"}),
+		row(1, meeting.RSVP{Reply: meeting.SendsSubstitute, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác", By: "tuan"}),
 		row(2, meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe", By: "lan"}),
 		row(4, meeting.RSVP{}),
 	}}
-	v.InvitationResponses.Rows[2].RecordedBy = "Đỗ Thị Lan"
+	v.InvitationResponses.Rows[2].RecordedByName = "Đỗ Thị Lan"
 	return v
 }
 
@@ -180,14 +180,14 @@ func meetingsView() agenda.MeetingsView {
 		return agenda.MeetingRow{ID: id, Title: title, Phase: phase, PhaseKey: key, Starts: at, Ends: at.Add(3 * time.Hour), Place: "Phòng họp A", Roles: secretary}
 	}
 	return agenda.MeetingsView{Loaded: true, CanCreate: true,
-		Running: []agenda.MeetingRow{row("r", "Giao ban tuần 48", meeting.Open, "meetings.open", MeetingStart)},
-		Upcoming: []agenda.MeetingRow{row("m", "Phiên họp thường kỳ tháng 11", meeting.Draft, "meetings.draft", MeetingStart.AddDate(0, 0, 3)),
-			row("n", "Phiên họp chuyên đề về đầu tư công", meeting.Published, "meetings.published", MeetingStart.AddDate(0, 0, 5)), {ID: "x", Title: "Không phải thư ký ở đây"}},
-		Past: []agenda.MeetingRow{row("o", "Phiên họp thường kỳ tháng 10", meeting.Closed, "meetings.closed", MeetingStart.AddDate(0, -1, 0))}}
+		Running: []agenda.MeetingRow{row("r", "Giao ban tuần 48", meeting.Open, "meetings.open", SampleMeetingStartTime)},
+		Upcoming: []agenda.MeetingRow{row("m", "Phiên họp thường kỳ tháng 11", meeting.Draft, "meetings.draft", SampleMeetingStartTime.AddDate(0, 0, 3)),
+			row("n", "Phiên họp chuyên đề về đầu tư công", meeting.Published, "meetings.published", SampleMeetingStartTime.AddDate(0, 0, 5)), {ID: "x", Title: "Không phải thư ký ở đây"}},
+		Past: []agenda.MeetingRow{row("o", "Phiên họp thường kỳ tháng 10", meeting.Closed, "meetings.closed", SampleMeetingStartTime.AddDate(0, -1, 0))}}
 }
 
-// RosterView returns four people and a projector account.
-func RosterView() admin.PeopleView {
+// SampleRosterView returns four people and a projector account.
+func SampleRosterView() admin.PeopleView {
 	return admin.PeopleView{RoomName: "Phòng họp A, Ủy ban nhân dân thành phố", CanEdit: true, People: []device.PersonRow{
 		{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Unit: "Ủy ban nhân dân thành phố", Precedence: 1},
 		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Precedence: 20},
@@ -198,7 +198,7 @@ func RosterView() admin.PeopleView {
 
 // HugeMeetingView returns a meeting with 200 agenda items that have 500-character titles. Five of the items have 200
 // documents each, and every document has 5,000 pages.
-func HugeMeetingView() admin.EditorView {
+func HugeMeetingView() admin.MeetingEditorView {
 	v := DraftMeetingView()
 	v.Items = nil
 	for n := range 200 {
@@ -217,11 +217,12 @@ func HugeMeetingView() admin.EditorView {
 	return v
 }
 
-// SubmissionsView returns a draft meeting with one overdue request for documents and one submitted document.
-func SubmissionsView() admin.EditorView {
+// ViewWithDocumentSubmissions returns a draft meeting with one overdue request for documents and one submitted
+// document.
+func ViewWithDocumentSubmissions() admin.MeetingEditorView {
 	v := DraftMeetingView()
 	v.Uploads = nil
-	at := MeetingStart.AddDate(0, 0, -4)
+	at := SampleMeetingStartTime.AddDate(0, 0, -4)
 	v.Submissions = []admin.ItemSubmissionsRow{
 		{Item: "i4", Number: "4", Title: "Đề án chuyển đổi số", Submitter: "tuan", SubmitterName: "Trần Anh Tuấn", DueDate: "2026-11-18", SubmissionExpected: true, Overdue: true, RemindedAt: at},
 		{Item: "i2", Number: "2", Title: v.Items[1].Title, Submitter: "ha", SubmitterName: "Lê Thu Hà", DueDate: "2026-11-18", AwaitingReview: []admin.SubmissionRow{
@@ -261,8 +262,8 @@ func fakeWithLongestTexts() *Fake {
 	return r
 }
 
-// QueuedInvitations returns e-mails that are queued because the office's mail server is unreachable.
-func QueuedInvitations() protocol.Invitations {
+// SampleQueuedInvitations returns e-mails that are queued because the office's mail server is unreachable.
+func SampleQueuedInvitations() protocol.Invitations {
 	queued := func(id meeting.PersonID, name string) protocol.Invitee {
 		return protocol.Invitee{Person: id, Name: name, Mail: string(id) + "@hailam.gov.vn", State: protocol.EmailQueued, Code: protocol.MailNoServer, ServerReply: "connection refused"}
 	}
@@ -273,6 +274,6 @@ func QueuedInvitations() protocol.Invitations {
 func FakeWithDraftMeeting() *Fake { return NewFake(DraftMeetingView()) }
 
 // FakeFactoryForView returns a function that creates a fake with the given meeting.
-func FakeFactoryForView(view func() admin.EditorView) func() *Fake {
+func FakeFactoryForView(view func() admin.MeetingEditorView) func() *Fake {
 	return func() *Fake { return NewFake(view()) }
 }

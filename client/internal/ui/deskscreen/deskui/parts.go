@@ -21,19 +21,19 @@ import (
 // ConnectionBanners returns the banners for an abnormal connection state, or nil if the connection is live.
 func ConnectionBanners(status agenda.Status) []fyne.CanvasObject {
 	switch status.ConnState {
-	case session.Offline:
+	case session.ConnOffline:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerOffline, i18n.T("desk.offline"), "", nil)}
-	case session.Ended:
+	case session.ConnEnded:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(status.EndErrorCode), "", nil)}
-	case session.Connecting:
-		return []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("state.connecting"), widget.ChipNeutral))}
+	case session.ConnConnecting:
+		return []fyne.CanvasObject{widget.NewWrappingRow(8, widget.NewChip(i18n.T("state.connecting"), widget.ChipNeutral))}
 	}
 	return nil
 }
 
-// IconLine returns a line of text with an icon before it.
-func IconLine(icon icons.Name, text string) fyne.CanvasObject {
-	return widget.Row(10, 1, widget.NewIcon(icon, theme.Secondary, 22), widget.NewText(text, widget.StyleBody))
+// TextLineWithIcon returns a line of text with an icon before it.
+func TextLineWithIcon(icon icons.Name, text string) fyne.CanvasObject {
+	return widget.Row(10, 1, widget.NewIcon(icon, theme.SecondaryTextColor, 22), widget.NewText(text, widget.StyleBody))
 }
 
 // AddContactInputs adds the e-mail and phone fields to the form.
@@ -78,5 +78,5 @@ func FieldValuesByFrequency(people []device.PersonRow, field func(device.PersonR
 // UnitOf returns a person's unit, for FieldValuesByFrequency.
 func UnitOf(p device.PersonRow) string { return p.Unit }
 
-// PositionOf returns a person's position, for FieldValuesByFrequency.
-func PositionOf(p device.PersonRow) string { return p.Position }
+// JobTitleOf returns a person's position, for FieldValuesByFrequency.
+func JobTitleOf(p device.PersonRow) string { return p.Position }

@@ -32,10 +32,10 @@ type PersonPicker struct {
 	// Header is shown above the search field. It may be nil.
 	Header fyne.CanvasObject
 
-	Selected map[meeting.PersonID]bool
-	search   *input.TextField
-	list     *pane.Component
-	body     fyne.CanvasObject
+	Selected    map[meeting.PersonID]bool
+	searchField *input.TextField
+	list        *pane.Component
+	body        fyne.CanvasObject
 }
 
 // NewPersonPicker creates a picker in which the people in chosen are selected.
@@ -60,25 +60,25 @@ func (p *PersonPicker) SelectedIDs() []meeting.PersonID {
 
 // Page returns the picker as a page, with footer as its button. emptyText is shown if there are no people.
 func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObject, emptyText string) pane.Page {
-	p.search = input.NewTextField("", i18n.T("desk.find_name"))
-	p.search.OnChanged = func(string) { p.refreshList(emptyText) }
-	p.search.OnCancelled = onLeave
-	objects := []fyne.CanvasObject{p.search, p.list.Object()}
+	p.searchField = input.NewTextField("", i18n.T("desk.find_name"))
+	p.searchField.OnChanged = func(string) { p.refreshList(emptyText) }
+	p.searchField.OnCancelled = onLeave
+	objects := []fyne.CanvasObject{p.searchField, p.list.Object()}
 	if p.Header != nil {
 		objects = slices.Insert(objects, 0, p.Header)
 	}
 	p.refreshList(emptyText)
-	p.body = pane.FormLayout(title, onLeave, widget.Flow(theme.Gap, footer), objects...)
+	p.body = pane.FormLayout(title, onLeave, widget.NewWrappingRow(theme.Gap, footer), objects...)
 	page := pane.Page{Object: p.body}
 	if !fyne.CurrentDevice().IsMobile() {
-		page.InitialFocus = p.search.Focusable()
+		page.InitialFocus = p.searchField.Focusable()
 	}
 	return page
 }
 
 func (p *PersonPicker) refreshList(emptyText string) {
-	built := p.list.RebuildIfChanged(p.search.Text(), func() fyne.CanvasObject {
-		found := SearchPeople(p.people, p.search.Text())
+	built := p.list.RebuildIfChanged(p.searchField.Text(), func() fyne.CanvasObject {
+		found := SearchPeople(p.people, p.searchField.Text())
 		var objects []fyne.CanvasObject
 		for _, r := range found[:min(len(found), MaxListRows)] {
 			objects = append(objects, p.card(r))
@@ -105,7 +105,7 @@ func (p *PersonPicker) cardData(r device.PersonRow) widget.CardData {
 		data.Badge = widget.Badge{Icon: icons.Plus}
 	}
 	if on {
-		data.Badge = widget.Badge{Done: true}
+		data.Badge = widget.Badge{ShowsCheckMark: true}
 	}
 	return data
 }

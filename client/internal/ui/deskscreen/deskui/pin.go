@@ -14,12 +14,12 @@ import (
 
 // ShowPIN shows a person's PIN once, in large digits, so that the secretary can pass it on to that person.
 func ShowPIN(h *pane.Host, name, pin string) {
-	ShowSecret(h, i18n.T("signin.pin"), i18n.T("signin.pin_of", name), pin, i18n.T("desk.pin_once"))
+	ShowPINOrAdmissionCode(h, i18n.T("signin.pin"), i18n.T("signin.pin_of", name), pin, i18n.T("desk.pin_once"))
 }
 
-// ShowSecret opens a page that shows a PIN or an admission code in large digits.
-func ShowSecret(h *pane.Host, title, heading, digits, help string) {
-	h.Stack.Push(pane.Page{Object: pane.FormLayout(title, h.Back, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.done"), widget.Filled, h.Back)),
+// ShowPINOrAdmissionCode opens a page that shows a PIN or an admission code in large digits.
+func ShowPINOrAdmissionCode(h *pane.Host, title, heading, digits, help string) {
+	h.Stack.Push(pane.Page{Object: pane.FormLayout(title, h.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, h.Back)),
 		widget.NewText(heading, widget.StyleHeading.Centered()), widget.NewText(FormatPIN(digits), widget.StyleLargeNumber.Centered()),
 		widget.NewText(help, widget.StyleSecondary.Centered()))})
 }

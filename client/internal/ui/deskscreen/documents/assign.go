@@ -55,7 +55,7 @@ type fileAssignmentPage struct {
 
 	list                  *sortable.List
 	showOnlyFilesToReview bool // list only the files that need review
-	changeCount           int  // counts manual changes
+	manualChangeCount     int  // counts manual changes
 	header                *pane.Component
 	footer                *pane.Component
 	lastDrawnModel        []any
@@ -73,7 +73,7 @@ func (d *Section) openFileAssignmentPage(files []admin.File, fallbackItem meetin
 	x.list = sortable.NewList(d.host.Lifecycle, nil)
 	x.list.OnTap = func(id string) {
 		if n, err := strconv.Atoi(id); err == nil && n < len(x.files) {
-			x.pickItem(n)
+			x.pickAgendaItemForFile(n)
 		}
 	}
 	x.refresh()
@@ -84,7 +84,7 @@ func (d *Section) openFileAssignmentPage(files []admin.File, fallbackItem meetin
 // matchFiles finds the agenda item for each file. If two files have equal names and sizes, the second file is uploaded
 // only if the user assigns it to an item by hand.
 func (x *fileAssignmentPage) matchFiles(files []admin.File, fallbackItem meeting.ItemID) {
-	find := newFileMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
+	find := newFileToItemMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
 	sizes := map[string][]int64{}
 	for _, f := range files {
 		p := fileAssignment{file: f, item: find.itemForFile(f)}
@@ -97,7 +97,7 @@ func (x *fileAssignmentPage) matchFiles(files []admin.File, fallbackItem meeting
 			p.item, p.hasNoMatchingItem = "", false
 		}
 		sizes[name] = append(sizes[name], f.Size)
-		p.file.Title, p.file.Kind = titleFromFileName(f.Name), find.guessKind(f.Name)
+		p.file.Title, p.file.Kind = titleFromFileName(f.Name), find.guessDocumentKind(f.Name)
 		x.files = append(x.files, p)
 	}
 }
@@ -124,7 +124,7 @@ func (x *fileAssignmentPage) countFilesToUploadAndReview() (uploadCount, reviewC
 // refresh updates the page and reports whether it should stay open.
 func (x *fileAssignmentPage) refresh() bool {
 	d := x.section
-	model := []any{x.changeCount, x.showOnlyFilesToReview, itemSummaries(d.meeting.View), pane.CurrentDisplaySettings()}
+	model := []any{x.manualChangeCount, x.showOnlyFilesToReview, agendaItemSummaries(d.meeting.View), pane.CurrentDisplaySettings()}
 	if reflect.DeepEqual(x.lastDrawnModel, model) {
 		return d.meeting.View.CanEdit
 	}
@@ -169,10 +169,10 @@ func (x *fileAssignmentPage) buildHeader(reviewCount int) fyne.CanvasObject {
 }
 
 func (x *fileAssignmentPage) buildFooter(uploadCount int) fyne.CanvasObject {
-	x.uploadButton = widget.NewButton("", widget.Filled, x.upload).WithIcon(icons.Upload).WithDoubleTapGuard() // the key press that opened the page must not start the upload
+	x.uploadButton = widget.NewButton("", widget.ButtonFilled, x.upload).WithIcon(icons.Upload).WithDoubleTapGuard() // the key press that opened the page must not start the upload
 	x.uploadButton.SetLabel(i18n.N("desk.files_send", uploadCount))
 	x.uploadButton.SetEnabled(uploadCount > 0)
-	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, x.section.host.Back), x.uploadButton)
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, x.section.host.Back), x.uploadButton)
 }
 
 func (x *fileAssignmentPage) card(f fileAssignment) widget.CardData {
@@ -228,12 +228,12 @@ func documentWithFileName(i agenda.ItemRow, name string) meeting.DocumentID {
 	return i.Documents[at].ID
 }
 
-// pickItem lets the user select the item for one file.
-func (x *fileAssignmentPage) pickItem(fileIndex int) {
+// pickAgendaItemForFile lets the user select the item for one file.
+func (x *fileAssignmentPage) pickAgendaItemForFile(fileIndex int) {
 	d, h := x.section, x.section.host
 	take := func(item meeting.ItemID) {
 		x.files[fileIndex].item, x.files[fileIndex].hasNoMatchingItem, x.files[fileIndex].isItemChosenByUser = item, false, true
-		x.changeCount++
+		x.manualChangeCount++
 		h.Back()
 		h.Refresh()
 	}
@@ -242,17 +242,17 @@ func (x *fileAssignmentPage) pickItem(fileIndex int) {
 	show := func() {
 		rows := []sortable.Row{{ID: "-", Card: widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: i18n.T("desk.file_none"), Selected: x.files[fileIndex].item == "", Compact: true}}}
 		for _, i := range d.meeting.View.Items {
-			if i.Readable {
+			if i.CanReadDocuments {
 				rows = append(rows, sortable.Row{ID: string(i.ID), Card: widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), Selected: i.ID == x.files[fileIndex].item, Compact: true}})
 			}
 		}
 		list.SetRows(rows, false, false)
 	}
-	shown := itemSummaries(d.meeting.View)
+	shown := agendaItemSummaries(d.meeting.View)
 	show()
 	page := pane.FormLayout(i18n.T("desk.files_to"), h.Back, nil, widget.NewText(x.files[fileIndex].file.Name, widget.StyleHeading), list)
 	h.Stack.Push(pane.Page{Object: page, Refresh: func() bool {
-		if now := itemSummaries(d.meeting.View); !slices.Equal(now, shown) {
+		if now := agendaItemSummaries(d.meeting.View); !slices.Equal(now, shown) {
 			shown = now
 			show()
 		}
@@ -260,18 +260,18 @@ func (x *fileAssignmentPage) pickItem(fileIndex int) {
 	}})
 }
 
-// itemSummary holds the fields of an item that the assignment page depends on.
-type itemSummary struct {
+// agendaItemSummary holds the fields of an item that the assignment page depends on.
+type agendaItemSummary struct {
 	id            meeting.ItemID
 	number, title string
-	readable      bool
+	userMayRead   bool
 	documentCount int
 }
 
-func itemSummaries(v admin.EditorView) []itemSummary {
-	out := make([]itemSummary, len(v.Items))
+func agendaItemSummaries(v admin.MeetingEditorView) []agendaItemSummary {
+	out := make([]agendaItemSummary, len(v.Items))
 	for n, i := range v.Items {
-		out[n] = itemSummary{i.ID, i.Number, meetingedit.ItemTitle(i), i.Readable, len(i.Documents)}
+		out[n] = agendaItemSummary{i.ID, i.Number, meetingedit.ItemTitle(i), i.CanReadDocuments, len(i.Documents)}
 	}
 	return out
 }

@@ -67,7 +67,7 @@ func BenchmarkManyFiles(b *testing.B) {
 
 // Before the upload, the user can assign each file to a different agenda item or skip the file. A file that has the
 // name of an existing document becomes a new version of that document.
-func TestAssignFiles(t *testing.T) {
+func TestAssignFilesToAgendaItems(t *testing.T) {
 	view := desktest.DraftMeetingView()
 	view.Items[2].Documents[0].FileName = "Mục 3 - Tờ trình quy hoạch.pdf"
 	suite.Run(t, view, func(b harness) {
@@ -95,7 +95,7 @@ func TestAssignFiles(t *testing.T) {
 // duplicate files by default and lists the names of unsupported files.
 func TestManyFilesAtOnce(t *testing.T) {
 	for _, size := range []fyne.Size{fyne.NewSize(1280, 800), fyne.NewSize(320, 640)} {
-		suite.RunWith(t, desktest.NewFake(desktest.HugeMeetingView()), size, func(b harness) {
+		suite.RunWithFake(t, desktest.NewFake(desktest.HugeMeetingView()), size, func(b harness) {
 			files, rejected := desktest.GenerateManyFiles(200)
 			files[17] = files[16] // a duplicate: same name and size
 			b.UI.openFileAssignmentPage(files, "", rejected)

@@ -22,7 +22,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func documentDetails(doc agenda.DocumentRow) string {
+func documentDetailsText(doc agenda.DocumentRow) string {
 	version := ""
 	if doc.Version > 1 {
 		version = i18n.T("desk.version", doc.Version)
@@ -58,12 +58,12 @@ func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 		return []any{doc, signed, len(i.Documents), d.meeting.View.CanEdit, slices.IndexFunc(i.Documents, func(x agenda.DocumentRow) bool { return x.ID == id })}, ok
 	}, func() fyne.CanvasObject {
 		i, doc, _ := d.findDocument(item, id)
-		objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleHeading), widget.NewText(documentDetails(doc), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleHeading), widget.NewText(documentDetailsText(doc), widget.StyleSecondary)}
 		if doc.FileName != "" && doc.FileName != doc.Title {
-			objects = append(objects, deskui.IconLine(icons.FileText, doc.FileName))
+			objects = append(objects, deskui.TextLineWithIcon(icons.FileText, doc.FileName))
 		}
 		if len(signed) > 0 {
-			objects = append(objects, widget.NewButton(pane.SignatureSummary(signed), widget.Plain, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed)))
+			objects = append(objects, widget.NewButton(pane.SignatureSummary(signed), widget.ButtonBorderless, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed)))
 		}
 		objects = append(objects, d.documentButtons(i, doc)...)
 		return pane.FormLayout(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), i18n.T("desk.documents")), h.Back, nil, objects...)
@@ -87,16 +87,16 @@ func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fy
 		out = append(out, b)
 	}
 	if d.options.OnOpenDocument != nil {
-		add(i18n.T("chair.read"), widget.Outlined, icons.BookOpen, true, func() { d.options.OnOpenDocument(d.meeting.ID, i.ID, doc.ID) })
+		add(i18n.T("chair.read"), widget.ButtonOutlined, icons.BookOpen, true, func() { d.options.OnOpenDocument(d.meeting.ID, i.ID, doc.ID) })
 	}
 	if !d.meeting.View.CanEdit && !(d.meeting.View.CanAttachDocuments && doc.AddedAfterClose) {
 		return out
 	}
-	add(i18n.T("desk.rename"), widget.Outlined, icons.Pencil, true, func() { d.renameDocument(i.ID, doc) })
+	add(i18n.T("desk.rename"), widget.ButtonOutlined, icons.Pencil, true, func() { d.renameDocument(i.ID, doc) })
 	if d.meeting.View.CanEdit {
 		d.addDocumentEditButtons(i, doc, add)
 	}
-	add(i18n.T("common.remove"), widget.Danger, icons.Trash2, true, func() {
+	add(i18n.T("common.remove"), widget.ButtonDestructive, icons.Trash2, true, func() {
 		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_document_ask", doc.Title), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() {
 				h.Back()
@@ -109,8 +109,8 @@ func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fy
 // addDocumentEditButtons adds the buttons that change a document's content or position.
 func (d *Section) addDocumentEditButtons(i agenda.ItemRow, doc agenda.DocumentRow, add func(label string, kind widget.ButtonKind, icon icons.Name, enabled bool, action func())) {
 	h := d.host
-	add(i18n.T("desk.replace"), widget.Outlined, icons.Upload, true, func() {
-		d.options.Files.PickFiles(false, func(files []admin.File) {
+	add(i18n.T("desk.replace"), widget.ButtonOutlined, icons.Upload, true, func() {
+		d.options.FilePicker.PickFiles(false, func(files []admin.File) {
 			if len(files) > 0 {
 				h.Back()
 				d.replaceDocument(i.ID, doc, files[0])
@@ -119,17 +119,17 @@ func (d *Section) addDocumentEditButtons(i agenda.ItemRow, doc agenda.DocumentRo
 	})
 	if admin.IsConvertible(doc.FileName) && h.Save != nil {
 		kind := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))
-		add(i18n.T("desk.original", kind), widget.Outlined, icons.Download, true, func() { d.downloadOriginalFile(i.ID, doc) })
+		add(i18n.T("desk.original", kind), widget.ButtonOutlined, icons.Download, true, func() { d.downloadOriginalFile(i.ID, doc) })
 	}
-	add(i18n.T("desk.turn"), widget.Outlined, icons.RotateCw, true, func() { d.openRotateForm(i.ID, doc) })
+	add(i18n.T("desk.turn"), widget.ButtonOutlined, icons.RotateCw, true, func() { d.openRotateForm(i.ID, doc) })
 	for _, m := range []struct {
 		n    sortable.Direction
 		word string
 		icon icons.Name
 	}{{sortable.Up, i18n.T("common.up"), icons.ArrowUp}, {sortable.Down, i18n.T("common.down"), icons.ArrowDown}} {
-		to, ok := sortable.TargetOneStepAway(documentNodes(i.Documents), string(doc.ID), m.n, true)
+		to, ok := sortable.TargetOneStepAway(documentListNodes(i.Documents), string(doc.ID), m.n, true)
 		if len(i.Documents) > 1 {
-			add(m.word, widget.Outlined, m.icon, ok, func() { d.moveDocument(i.ID, doc.ID, to) })
+			add(m.word, widget.ButtonOutlined, m.icon, ok, func() { d.moveDocument(i.ID, doc.ID, to) })
 		}
 	}
 }
@@ -137,13 +137,13 @@ func (d *Section) addDocumentEditButtons(i agenda.ItemRow, doc agenda.DocumentRo
 // downloadOriginalFile downloads the file from which a document was converted.
 func (d *Section) downloadOriginalFile(item meeting.ItemID, doc agenda.DocumentRow) {
 	h := d.host
-	onResult := h.Lifecycle.Callback(func(err error) { d.meeting.ShowCommandResult(err) })
+	onResult := h.Lifecycle.MainThreadCallback(func(err error) { d.meeting.ShowCommandResult(err) })
 	d.services.MeetingAdmin.OriginalFile(d.meeting.ID, item, doc.ID, func(data []byte, err error) {
 		if err != nil {
 			onResult(err)
 			return
 		}
-		h.Lifecycle.Post(func() { h.Save(doc.FileName, data, onResult) })
+		h.Lifecycle.RunOnMainThread(func() { h.Save(doc.FileName, data, onResult) })
 	})
 }
 
@@ -153,7 +153,7 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	title := f.AddInput(i18n.T("desk.document_title"), "", doc.Title, true, meeting.MaxTitle)
 	kind := f.AddInput(i18n.T("desk.document_kind"), i18n.T("desk.document_kind_hint"), doc.Kind, false, meeting.MaxKind)
 	f.AddSuggestions(kind, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
-	e := &meetingedit.FormEdit[documentTitleAndKind]{Session: d.meeting, BaseValue: documentTitleAndKind{doc.Title, doc.Kind}, Merge: mergeTitleAndKind, Equal: sameTitleAndKind,
+	e := &meetingedit.FormEditTracker[documentTitleAndKind]{Session: d.meeting, BaseValue: documentTitleAndKind{doc.Title, doc.Kind}, Merge: mergeTitleAndKind, Equal: sameTitleAndKind,
 		Current: func() (documentTitleAndKind, bool) {
 			_, now, ok := d.findDocument(item, doc.ID)
 			return documentTitleAndKind{now.Title, now.Kind}, ok

@@ -102,7 +102,7 @@ func TestDocumentShowsSignatures(t *testing.T) {
 
 func TestReplaceDocumentPicksOneFile(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.options.Files.Files = desktest.FakeFileDialogWithBrowser{}
+		b.UI.options.FilePicker.Chooser = desktest.FakeFileDialogWithBrowser{}
 		b.UI.openDocument("i2", "b")
 		b.PressButton(i18n.T("desk.replace"))
 		synctest.Wait()

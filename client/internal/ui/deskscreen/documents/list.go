@@ -15,10 +15,10 @@ import (
 
 // documentListModel holds everything that the selected item's document rows depend on.
 type documentListModel struct {
-	item     meeting.ItemID
-	rows     []documentRow
-	sortable bool
-	display  pane.DisplaySettings
+	item            meeting.ItemID
+	rows            []documentRow
+	canReorder      bool
+	displaySettings pane.DisplaySettings
 }
 
 type documentRow struct {
@@ -29,9 +29,9 @@ type documentRow struct {
 // RefreshList updates the selected item's document rows and reports whether they changed.
 func (d *Section) RefreshList() bool {
 	i, _ := d.meeting.FindItem(d.meeting.SelectedItemID)
-	now := documentListModel{item: i.ID, sortable: d.meeting.View.CanEdit && len(i.Documents) > 1, display: pane.CurrentDisplaySettings()}
+	now := documentListModel{item: i.ID, canReorder: d.meeting.View.CanEdit && len(i.Documents) > 1, displaySettings: pane.CurrentDisplaySettings()}
 	for _, doc := range i.Documents {
-		now.rows = append(now.rows, documentRow{doc.ID, doc.Title, documentDetails(doc)})
+		now.rows = append(now.rows, documentRow{doc.ID, doc.Title, documentDetailsText(doc)})
 	}
 	if reflect.DeepEqual(now, d.shownDocuments) {
 		return false
@@ -41,12 +41,12 @@ func (d *Section) RefreshList() bool {
 	for n, r := range now.rows {
 		rows[n] = sortable.Row{ID: string(r.id), Card: widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: r.title, Subtitle: r.subtitle, ShowChevron: true}}
 	}
-	d.List.SetRows(rows, now.sortable, true)
+	d.DocumentList.SetRows(rows, now.canReorder, true)
 	return true
 }
 
-func documentNodes(docs []agenda.DocumentRow) []sortable.Node {
-	out := make([]sortable.Node, len(docs))
+func documentListNodes(docs []agenda.DocumentRow) []sortable.TreeRow {
+	out := make([]sortable.TreeRow, len(docs))
 	for n, doc := range docs {
 		out[n].ID = string(doc.ID)
 	}
@@ -59,7 +59,7 @@ func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, targe
 	if !ok {
 		return
 	}
-	from := sortable.PositionOf(documentNodes(i.Documents), string(id))
+	from := sortable.PositionOf(documentListNodes(i.Documents), string(id))
 	move := func(target sortable.DropTarget) func() error {
 		return func() error {
 			return d.services.MeetingAdmin.MoveDocument(d.meeting.ID, item, id, meeting.DocumentID(target.BeforeID))
@@ -76,7 +76,7 @@ func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, targe
 func (d *Section) removeDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	svc := d.services.MeetingAdmin
 	i, _ := d.meeting.FindItem(item)
-	before := meeting.DocumentID(sortable.PositionOf(documentNodes(i.Documents), string(doc.ID)).BeforeID)
+	before := meeting.DocumentID(sortable.PositionOf(documentListNodes(i.Documents), string(doc.ID)).BeforeID)
 	whole, known := svc.FindDocument(d.meeting.ID, item, doc.ID)
 	remove := func() error { return svc.RemoveDocument(d.meeting.ID, item, doc.ID) }
 	err := remove()

@@ -16,7 +16,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// Patterns for file names. They are matched against names that text.Fold has converted to lower case without accents.
+// Patterns for file names. They are matched against names that text.LowerWithoutAccents has converted to lower case
+// without accents.
 var (
 	// itemNumberPattern matches an item number at the start of a name: "3. bao cao", "03_bao cao", "7a - to trinh",
 	// "muc 3 -", "noi dung 3:", "3.1 to trinh".
@@ -28,8 +29,8 @@ var (
 	documentNumberPattern = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`^\d{1,4}[\s_.\-]*(ttr|bc|tb|kh|qd|nq|cv|gm|bb|ubnd|hdnd)(?:[\s_.\-]|$)`)
 	})
-	// kindAbbreviations maps abbreviations to document kinds.
-	kindAbbreviations = map[string]string{"ttr": "Tờ trình", "bc": "Báo cáo", "nq": "Nghị quyết", "dtnq": "Dự thảo Nghị quyết", "qd": "Quyết định", "kh": "Kế hoạch", "pl": "Phụ lục",
+	// documentKindsByAbbreviation maps abbreviations to document kinds.
+	documentKindsByAbbreviation = map[string]string{"ttr": "Tờ trình", "bc": "Báo cáo", "nq": "Nghị quyết", "dtnq": "Dự thảo Nghị quyết", "qd": "Quyết định", "kh": "Kế hoạch", "pl": "Phụ lục",
 		"cv": "Công văn", "tb": "Thông báo", "bb": "Biên bản", "gm": "Giấy mời"}
 	separatorPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`[\s_]+`) })
 )
@@ -42,7 +43,7 @@ func baseName(name string) string {
 // splitItemNumber splits a file name into the leading item number ("" if none) and the rest.
 func splitItemNumber(name string) (number, rest string) {
 	all := baseName(name)
-	p := text.Fold(all)
+	p := text.LowerWithoutAccents(all)
 	if documentNumberPattern().MatchString(p) {
 		return "", all
 	}
@@ -54,15 +55,15 @@ func splitItemNumber(name string) (number, rest string) {
 	return m[1], strings.TrimLeft(rest, " .-–:)")
 }
 
-// fileMatcher matches files to agenda items. It builds an index of the item titles once, because comparing each of many
-// files with many long titles would be slow.
-type fileMatcher struct {
+// fileToItemMatcher matches files to agenda items. It builds an index of the item titles once, because comparing each
+// of many files with many long titles would be slow.
+type fileToItemMatcher struct {
 	items []agenda.ItemRow
 	// A bigram is a pair of adjacent syllables. bigramCountPerItem holds the number of bigrams in each agenda item's
 	// title. occurrencesByBigram maps a bigram to the titles that contain it and its count in each title.
 	bigramCountPerItem  []int
 	occurrencesByBigram map[string][]bigramOccurrence
-	kinds               []documentKind
+	documentKinds       []documentKind
 }
 
 type bigramOccurrence struct{ itemIndex, count int }
@@ -71,10 +72,10 @@ type bigramOccurrence struct{ itemIndex, count int }
 // names.
 type documentKind struct{ name, foldedName string }
 
-func newFileMatcher(items []agenda.ItemRow, kinds []string) *fileMatcher {
-	f := &fileMatcher{items: items, bigramCountPerItem: make([]int, len(items)), occurrencesByBigram: map[string][]bigramOccurrence{}}
+func newFileToItemMatcher(items []agenda.ItemRow, kinds []string) *fileToItemMatcher {
+	f := &fileToItemMatcher{items: items, bigramCountPerItem: make([]int, len(items)), occurrencesByBigram: map[string][]bigramOccurrence{}}
 	for n, i := range items {
-		if !i.Readable {
+		if !i.CanReadDocuments {
 			continue
 		}
 		own, size := countBigrams(i.Title)
@@ -85,15 +86,15 @@ func newFileMatcher(items []agenda.ItemRow, kinds []string) *fileMatcher {
 	}
 	for _, k := range kinds {
 		if p := strings.Join(splitSyllables(k), " "); utf8.RuneCountInString(k) <= meeting.MaxKind { // a longer kind could not be saved
-			f.kinds = append(f.kinds, documentKind{k, " " + p + " "})
+			f.documentKinds = append(f.documentKinds, documentKind{k, " " + p + " "})
 		}
 	}
 	return f
 }
 
-// itemForName returns the item that a file name refers to, by its leading number or else by similarity to a title. It
-// returns "" if neither matches.
-func (f *fileMatcher) itemForName(name string) meeting.ItemID {
+// itemForFileName returns the item that a file name refers to, by its leading number or else by similarity to a title.
+// It returns "" if neither matches.
+func (f *fileToItemMatcher) itemForFileName(name string) meeting.ItemID {
 	number, rest := splitItemNumber(name)
 	if number != "" {
 		at := slices.IndexFunc(f.items, func(i agenda.ItemRow) bool { return i.Number == number })
@@ -101,7 +102,7 @@ func (f *fileMatcher) itemForName(name string) meeting.ItemID {
 			at = slices.IndexFunc(f.items, func(i agenda.ItemRow) bool { return i.Number == whole })
 		}
 		switch {
-		case at >= 0 && f.items[at].Readable:
+		case at >= 0 && f.items[at].CanReadDocuments:
 			return f.items[at].ID
 		case at >= 0:
 			return ""
@@ -112,19 +113,19 @@ func (f *fileMatcher) itemForName(name string) meeting.ItemID {
 
 // itemForFile returns the agenda item that a file belongs to. For a file from an archive, it first looks for an item
 // number in the names of the file's folders. It then matches the file name, and finally the folder names.
-func (f *fileMatcher) itemForFile(file admin.File) meeting.ItemID {
-	folders := strings.Split(file.Folder, "/")
+func (f *fileToItemMatcher) itemForFile(file admin.File) meeting.ItemID {
+	folders := strings.Split(file.FolderInArchive, "/")
 	slices.Reverse(folders)
 	for _, folder := range folders {
 		if number, _ := splitItemNumber(folder + "."); number != "" {
-			if item := f.itemForName(folder + "."); item != "" {
+			if item := f.itemForFileName(folder + "."); item != "" {
 				return item
 			}
 		}
 	}
-	item := f.itemForName(file.Name)
+	item := f.itemForFileName(file.Name)
 	for i := 0; item == "" && i < len(folders); i++ {
-		item = f.itemForName(folders[i] + ".")
+		item = f.itemForFileName(folders[i] + ".")
 	}
 	return item
 }
@@ -132,7 +133,7 @@ func (f *fileMatcher) itemForFile(file admin.File) meeting.ItemID {
 // mostSimilarItem returns the item whose title is clearly the most similar to name, or "". Similarity (0 to 1) is the
 // mean of the Dice and overlap coefficients over unaccented syllable bigrams. Bigrams are used because Vietnamese
 // words often have two syllables.
-func (f *fileMatcher) mostSimilarItem(name string) meeting.ItemID {
+func (f *fileToItemMatcher) mostSimilarItem(name string) meeting.ItemID {
 	own, size := countBigrams(name)
 	common := map[int]int{}
 	for p, count := range own {
@@ -172,17 +173,17 @@ func countBigrams(s string) (pairs map[string]int, size int) {
 }
 
 func splitSyllables(s string) []string {
-	return strings.FieldsFunc(text.Fold(s), func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
+	return strings.FieldsFunc(text.LowerWithoutAccents(s), func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
 }
 
-// guessKind guesses the kind of a document from its file name, or returns "". If the name mentions several kinds, it
-// returns the first one mentioned.
-func (f *fileMatcher) guessKind(name string) string {
+// guessDocumentKind guesses the kind of a document from its file name, or returns "". If the name mentions several
+// kinds, it returns the first one mentioned.
+func (f *fileToItemMatcher) guessDocumentKind(name string) string {
 	_, rest := splitItemNumber(name)
 	words := splitSyllables(rest)
 	all := " " + strings.Join(words, " ") + " "
 	kind, at := "", len(all)
-	for _, k := range f.kinds {
+	for _, k := range f.documentKinds {
 		i := strings.Index(all, k.foldedName)
 		if i >= 0 && (i < at || i == at && len(k.name) > len(kind)) {
 			kind, at = k.name, i
@@ -192,7 +193,7 @@ func (f *fileMatcher) guessKind(name string) string {
 		return kind
 	}
 	for _, w := range words {
-		if k := kindAbbreviations[w]; k != "" {
+		if k := documentKindsByAbbreviation[w]; k != "" {
 			return k
 		}
 	}

@@ -35,12 +35,12 @@ func TestMatchFileNamesToItems(t *testing.T) {
 		".pdf":                                       "",
 		"":                                           "",
 	} {
-		if got := newFileMatcher(items, nil).itemForName(name); got != want {
+		if got := newFileToItemMatcher(items, nil).itemForFileName(name); got != want {
 			t.Errorf("%q matches %q, want %q", name, got, want)
 		}
 	}
-	items[2].Readable = false
-	if got := newFileMatcher(items, nil).itemForName("3. Báo cáo.pdf"); got != "" {
+	items[2].CanReadDocuments = false
+	if got := newFileToItemMatcher(items, nil).itemForFileName("3. Báo cáo.pdf"); got != "" {
 		t.Errorf("a file matches an unreadable item: %q", got)
 	}
 }
@@ -56,7 +56,7 @@ func TestGuessKindAndTitleFromFileName(t *testing.T) {
 		"Nội dung 4.pdf":                        {"", "Nội dung 4"},
 		"Danh sách.pdf":                         {"", "Danh sách"},
 	} {
-		if kind, title := newFileMatcher(nil, lists.Documents()).guessKind(name), titleFromFileName(name); kind != want[0] || title != want[1] {
+		if kind, title := newFileToItemMatcher(nil, lists.Documents()).guessDocumentKind(name), titleFromFileName(name); kind != want[0] || title != want[1] {
 			t.Errorf("%q: kind %q, title %q, want %q", name, kind, title, want)
 		}
 	}
@@ -71,7 +71,7 @@ func FuzzFileNames(f *testing.F) {
 	f.Add(norm.NFD.String("Mục 12a) Đề án.pdf"))
 	items := desktest.DraftMeetingView().Items
 	f.Fuzz(func(t *testing.T, name string) {
-		if id := newFileMatcher(items, nil).itemForName(name); id != "" && !func() bool {
+		if id := newFileToItemMatcher(items, nil).itemForFileName(name); id != "" && !func() bool {
 			for _, i := range items {
 				if i.ID == id {
 					return true
@@ -84,7 +84,7 @@ func FuzzFileNames(f *testing.F) {
 		if title := titleFromFileName(name); utf8.RuneCountInString(title) > meeting.MaxTitle {
 			t.Errorf("the title has %d characters", utf8.RuneCountInString(title))
 		}
-		newFileMatcher(nil, lists.Documents()).guessKind(name)
+		newFileToItemMatcher(nil, lists.Documents()).guessDocumentKind(name)
 	})
 }
 

@@ -18,8 +18,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// previewState is the state of the page-by-page preview of a submission.
-type previewState struct {
+// submissionPreviewState is the state of the page-by-page preview of a submission.
+type submissionPreviewState struct {
 	page int // 1-based
 	err  error
 	// image is nil while the page is loading.
@@ -29,15 +29,15 @@ type previewState struct {
 // previewSubmission shows a document that someone submitted for an agenda item. It has buttons to accept the document
 // or return it to its author.
 func (d *Section) previewSubmission(item meeting.ItemID, submission admin.SubmissionRow) {
-	h, x := d.host, &previewState{}
+	h, x := d.host, &submissionPreviewState{}
 	turn := func(page int) {
-		*x = previewState{page: page}
+		*x = submissionPreviewState{page: page}
 		d.services.MeetingAdmin.SubmissionPageImage(d.meeting.ID, item, submission.Hash, page, func(data []byte, err error) {
 			var picture image.Image
 			if err == nil {
 				picture, _, err = image.Decode(bytes.NewReader(data))
 			}
-			h.Lifecycle.Post(func() {
+			h.Lifecycle.RunOnMainThread(func() {
 				if x.page == page { // the user is still on this page
 					x.image, x.err = picture, err
 					h.Refresh()
@@ -68,8 +68,8 @@ func (d *Section) previewSubmission(item meeting.ItemID, submission admin.Submis
 		default:
 			objects = append(objects, newPageImage(x.image))
 		}
-		footer := widget.Flow(theme.Gap, widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { h.Back(); d.openReturnSubmissionForm(item, submission.ID) }).WithIcon(icons.Undo2),
-			widget.NewButton(i18n.T("approving.accept"), widget.Filled, func() { h.Back(); d.acceptSubmission(item, submission) }).WithIcon(icons.Check))
+		footer := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("approving.return"), widget.ButtonOutlined, func() { h.Back(); d.openReturnSubmissionForm(item, submission.ID) }).WithIcon(icons.Undo2),
+			widget.NewButton(i18n.T("approving.accept"), widget.ButtonFilled, func() { h.Back(); d.acceptSubmission(item, submission) }).WithIcon(icons.Check))
 		return pane.FormLayout(submission.FileName, h.Back, footer, objects...)
 	})
 	turn(1)

@@ -25,7 +25,7 @@ func (d *Section) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
 	}
 	ways := []int{270, 90, 180}
 	way := form.NewOptionGroup(false, []string{i18n.T("desk.turn_left"), i18n.T("desk.turn_right"), i18n.T("desk.turn_over")}, 1)
-	f.NonTextValues = func() any { return way.SelectedIndex() }
+	f.NonTextControlValues = func() any { return way.SelectedIndex() }
 	f.Save = func() error {
 		list, _ := parsePageList(pages.Value(), doc.PageCount)
 		d.rotatePages(f, item, doc, list, ways[max(way.SelectedIndex(), 0)])
@@ -40,10 +40,10 @@ func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.Docu
 	svc := d.services.MeetingAdmin
 	before, _ := svc.FindDocument(d.meeting.ID, item, doc.ID)
 	f.SetBusy(true)
-	svc.RotatePages(d.meeting.ID, item, doc.ID, pages, degrees, d.host.Lifecycle.Callback(func(err error) {
+	svc.RotatePages(d.meeting.ID, item, doc.ID, pages, degrees, d.host.Lifecycle.MainThreadCallback(func(err error) {
 		f.SetBusy(false)
 		if err != nil {
-			f.ShowRefusal(err)
+			f.ShowSaveError(err)
 			return
 		}
 		now, _ := svc.FindDocument(d.meeting.ID, item, doc.ID)

@@ -12,24 +12,24 @@ import (
 
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	suite.Screenshot(t, "document-signed", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
+	suite.TakeScreenshot(t, "document-signed", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
 		b.Fake.SignatureList = sampleSignatures()
 		b.UI.openDocument("i2", "b")
 	})
-	suite.Screenshot(t, "handin-ask", desktest.FakeFactoryForView(desktest.SubmissionsView), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openDocumentRequestForm(b.UI.meeting.View.Items[1]) })
-	suite.Screenshot(t, "handin-look", desktest.FakeFactoryForView(desktest.SubmissionsView), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, showSubmissionPreview)
-	suite.Screenshot(t, "document", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openDocument("i2", "b") })
-	suite.Screenshot(t, "turn", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
+	suite.TakeScreenshot(t, "handin-ask", desktest.FakeFactoryForView(desktest.ViewWithDocumentSubmissions), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openDocumentRequestForm(b.UI.meeting.View.Items[1]) })
+	suite.TakeScreenshot(t, "handin-look", desktest.FakeFactoryForView(desktest.ViewWithDocumentSubmissions), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, showSubmissionPreview)
+	suite.TakeScreenshot(t, "document", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openDocument("i2", "b") })
+	suite.TakeScreenshot(t, "turn", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
 		i, doc, _ := b.UI.findDocument("i2", "b")
 		b.UI.openRotateForm(i.ID, doc)
 	})
-	suite.Screenshot(t, "files", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openFileAssignmentPage(desktest.FiveSampleFiles, "i6", nil) })
-	suite.Screenshot(t, "files-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.openFileAssignmentPage(desktest.FiveSampleFiles, "", nil) })
-	suite.Screenshot(t, "files-many-200-en-dark", desktest.FakeFactoryForView(desktest.HugeMeetingView), desktest.WideWindowSize, i18n.English, theme.Options{Mode: theme.Dark, Scale: 2}, func(b harness) {
+	suite.TakeScreenshot(t, "files", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openFileAssignmentPage(desktest.FiveSampleFiles, "i6", nil) })
+	suite.TakeScreenshot(t, "files-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.openFileAssignmentPage(desktest.FiveSampleFiles, "", nil) })
+	suite.TakeScreenshot(t, "files-many-200-en-dark", desktest.FakeFactoryForView(desktest.HugeMeetingView), desktest.WideWindowSize, i18n.English, theme.Options{Mode: theme.Dark, Scale: 2}, func(b harness) {
 		files, no := desktest.GenerateManyFiles(200)
 		b.UI.openFileAssignmentPage(files, "", no)
 	})
-	suite.Screenshot(t, "files-many", desktest.FakeFactoryForView(desktest.HugeMeetingView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
+	suite.TakeScreenshot(t, "files-many", desktest.FakeFactoryForView(desktest.HugeMeetingView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
 		files, no := desktest.GenerateManyFiles(200)
 		b.UI.openFileAssignmentPage(files, "i6", no)
 		desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(1)

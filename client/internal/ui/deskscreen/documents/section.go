@@ -61,9 +61,9 @@ type RoomAdmin interface{ People() admin.PeopleView }
 
 // Options connects a Section to the editor around it.
 type Options struct {
-	Files *filepicker.Picker
-	// Scroll returns the scroll container around the selected item, or nil if the item has its own page.
-	Scroll func() *widget.Scroll
+	FilePicker *filepicker.Picker
+	// SelectedItemScroll returns the scroll container around the selected item, or nil if the item has its own page.
+	SelectedItemScroll func() *widget.Scroll
 	// OnSelectItem is called to show an item.
 	OnSelectItem func(meeting.ItemID)
 	// OnOpenDocument opens a document in the reader. It may be nil.
@@ -72,8 +72,8 @@ type Options struct {
 
 // Section shows the documents of a meeting's selected item. Use it only on the main goroutine.
 type Section struct {
-	// List holds the documents of the selected item.
-	List *sortable.List
+	// DocumentList holds the documents of the selected item.
+	DocumentList *sortable.List
 	// AddFilesButton adds files to the selected item. It is nil until an item that accepts files has been shown.
 	AddFilesButton *widget.Button
 
@@ -90,9 +90,9 @@ func New(m *meetingedit.Session, services Services, options Options) *Section {
 	d := &Section{host: m.Host, meeting: m, services: services, options: options}
 	d.uploads = &uploadTracker{host: m.Host, service: services.MeetingAdmin, rowsByID: map[string]*widget.ProgressRow{}, fileSizesByUploadID: map[string]int64{},
 		totalProgressRow: widget.NewProgressRow(icons.Upload, i18n.T("desk.all_title"))}
-	d.List = sortable.NewList(m.Host.Lifecycle, options.Scroll)
-	d.List.OnTap = func(id string) { d.openDocument(m.SelectedItemID, meeting.DocumentID(id)) }
-	d.List.OnMove = func(id string, to sortable.DropTarget) { d.moveDocument(m.SelectedItemID, meeting.DocumentID(id), to) }
+	d.DocumentList = sortable.NewList(m.Host.Lifecycle, options.SelectedItemScroll)
+	d.DocumentList.OnTap = func(id string) { d.openDocument(m.SelectedItemID, meeting.DocumentID(id)) }
+	d.DocumentList.OnMove = func(id string, to sortable.DropTarget) { d.moveDocument(m.SelectedItemID, meeting.DocumentID(id), to) }
 	return d
 }
 
@@ -112,14 +112,15 @@ func (d *Section) Model(item meeting.ItemID) any {
 	return []any{d.uploads.model(item), d.submissionsOf(item)}
 }
 
-// Objects builds the submissions, documents and uploads of the selected item i, and the controls that add files.
-func (d *Section) Objects(i agenda.ItemRow) (objects []fyne.CanvasObject) {
+// BuildItemDocumentWidgets builds the submissions, documents and uploads of the selected item i, and the controls that
+// add files.
+func (d *Section) BuildItemDocumentWidgets(i agenda.ItemRow) (objects []fyne.CanvasObject) {
 	for _, p := range d.submissionsOf(i.ID).AwaitingReview { // submissions come first, because someone is waiting for a decision
 		objects = append(objects, d.submissionPanel(i.ID, p))
 	}
-	objects = append(objects, widget.Divider(), widget.NewText(i18n.JoinWithDots(i18n.T("desk.documents"), i18n.FormatNumber(len(i.Documents))), widget.StyleLead))
+	objects = append(objects, widget.Divider(), widget.NewText(i18n.JoinWithDots(i18n.T("desk.documents"), i18n.FormatNumber(len(i.Documents))), widget.StyleCardTitle))
 	if len(i.Documents) > 0 {
-		objects = append(objects, d.List)
+		objects = append(objects, d.DocumentList)
 	}
 	objects = append(objects, d.buildDocumentPreparerLines(i.ID)...)
 	rows := d.uploads.buildProgressRows(i.ID)
@@ -138,18 +139,18 @@ func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 	item := i.ID
 	attach := func(files []admin.File) {
 		if slices.ContainsFunc(files, func(f admin.File) bool { return admin.IsZip(f.Name) }) {
-			d.acceptFiles(files, nil, item)
+			d.unpackAndUploadFiles(files, nil, item)
 			return
 		}
 		d.attachFiles(item, files)
 	}
-	d.AddFilesButton = widget.NewButton(i18n.T("desk.add_documents"), widget.Outlined, func() { d.options.Files.PickFiles(true, attach) }).WithIcon(icons.Upload)
+	d.AddFilesButton = widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonOutlined, func() { d.options.FilePicker.PickFiles(true, attach) }).WithIcon(icons.Upload)
 	buttons := []fyne.CanvasObject{d.AddFilesButton}
-	if d.options.Files.Files.CanPickFolder() && d.meeting.View.CanEdit {
-		buttons = append(buttons, widget.NewButton(i18n.T("desk.add_folder"), widget.Outlined, func() {
-			d.options.Files.PickFolder(func(files []admin.File) {
-				d.options.Files.UnpackArchives(files, nil, func(files []admin.File, rejected []string, problem string) {
-					if d.meeting.Notice = problem; len(files) > 0 {
+	if d.options.FilePicker.Chooser.CanPickFolder() && d.meeting.View.CanEdit {
+		buttons = append(buttons, widget.NewButton(i18n.T("desk.add_folder"), widget.ButtonOutlined, func() {
+			d.options.FilePicker.PickFolder(func(files []admin.File) {
+				d.options.FilePicker.UnpackArchives(files, nil, func(files []admin.File, rejected []string, problem string) {
+					if d.meeting.FileDropMessage = problem; len(files) > 0 {
 						d.openFileAssignmentPage(files, item, rejected)
 					}
 				})
@@ -157,14 +158,14 @@ func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 		}).WithIcon(icons.FolderOpen))
 	}
 	if d.meeting.View.CanEdit {
-		buttons = append(buttons, widget.NewButton(i18n.T("approving.ask"), widget.Outlined, func() { d.openDocumentRequestForm(i) }).WithIcon(icons.UserCheck))
+		buttons = append(buttons, widget.NewButton(i18n.T("approving.ask"), widget.ButtonOutlined, func() { d.openDocumentRequestForm(i) }).WithIcon(icons.UserCheck))
 	}
-	objects := []fyne.CanvasObject{widget.Flow(8, buttons...)}
+	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, buttons...)}
 	if !d.meeting.View.CanEdit {
 		objects = append(objects, widget.NewText(i18n.T("desk.add_afterwards"), widget.StyleSecondary))
 	}
 	if filepicker.SupportsFileDrop() {
-		objects = append(objects, widget.NewPanel(widget.NewText(i18n.T("desk.drop_here"), widget.StyleSecondary.Centered())).WithColors(theme.Background, theme.Border))
+		objects = append(objects, widget.NewPanel(widget.NewText(i18n.T("desk.drop_here"), widget.StyleSecondary.Centered())).WithColors(theme.Background, theme.BorderColor))
 	}
 	return widget.Column(10, objects...)
 }

@@ -30,8 +30,8 @@ func (d *Section) submissionsOf(item meeting.ItemID) admin.ItemSubmissionsRow {
 	return d.meeting.View.Submissions[at]
 }
 
-// UrgentSubmissions returns the items whose documents are overdue or await approval.
-func UrgentSubmissions(v admin.EditorView) (out []admin.ItemSubmissionsRow) {
+// OverdueOrUnapprovedSubmissions returns the items whose documents are overdue or await approval.
+func OverdueOrUnapprovedSubmissions(v admin.MeetingEditorView) (out []admin.ItemSubmissionsRow) {
 	if !v.CanEdit {
 		return nil
 	}
@@ -47,15 +47,15 @@ func UrgentSubmissions(v admin.EditorView) (out []admin.ItemSubmissionsRow) {
 // whose documents are overdue, or opens a submitted document that awaits approval.
 func (d *Section) BuildUrgentSubmissionCards() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	for _, r := range UrgentSubmissions(d.meeting.View) {
+	for _, r := range OverdueOrUnapprovedSubmissions(d.meeting.View) {
 		title := i18n.Join(". ", r.Number, r.Title)
 		if n := len(r.AwaitingReview); n > 0 {
 			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: i18n.N("approving.wait", n), ShowChevron: true},
 				func() { d.options.OnSelectItem(r.Item) }))
 			continue
 		}
-		out = append(out, widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleStrong), deskui.IconLine(icons.TriangleAlert, i18n.T("approving.late", r.SubmitterName, dueDayText(r.DueDate))),
-			d.remindButton(r))).WithColors(theme.Surface, theme.Negative))
+		out = append(out, widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleStrong), deskui.TextLineWithIcon(icons.TriangleAlert, i18n.T("approving.late", r.SubmitterName, dueDayText(r.DueDate))),
+			d.remindButton(r))).WithColors(theme.CardBackground, theme.NegativeColor))
 	}
 	return out
 }
@@ -63,12 +63,12 @@ func (d *Section) BuildUrgentSubmissionCards() []fyne.CanvasObject {
 // remindButton returns a button that sends a reminder to the person who was asked to prepare documents. It also shows
 // when the last reminder was sent.
 func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.Outlined, func() { d.meeting.ShowCommandResult(d.services.MeetingAdmin.RemindSubmitter(d.meeting.ID, r.Item)) }).WithIcon(icons.Bell)}
+	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonOutlined, func() { d.meeting.ShowCommandResult(d.services.MeetingAdmin.RemindSubmitter(d.meeting.ID, r.Item)) }).WithIcon(icons.Bell)}
 	if !r.RemindedAt.IsZero() {
 		at := r.RemindedAt.Local()
 		objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.FormatShortDate(at), i18n.FormatTimeOfDay(at)), widget.StyleSecondary))
 	}
-	return widget.Flow(theme.Gap, objects...)
+	return widget.NewWrappingRow(theme.Gap, objects...)
 }
 
 func dueDayText(dueDate string) string {
@@ -85,7 +85,7 @@ func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasO
 	if r.Submitter == "" {
 		return nil
 	}
-	out := []fyne.CanvasObject{deskui.IconLine(icons.UserCheck, i18n.T("approving.from", r.SubmitterName, dueDayText(r.DueDate)))}
+	out := []fyne.CanvasObject{deskui.TextLineWithIcon(icons.UserCheck, i18n.T("approving.from", r.SubmitterName, dueDayText(r.DueDate)))}
 	if r.SubmissionExpected && d.meeting.View.CanEdit {
 		out = append(out, d.remindButton(r))
 	}
@@ -95,22 +95,22 @@ func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasO
 // submissionPanel shows a submission that awaits approval, with buttons to accept, preview or return it.
 func (d *Section) submissionPanel(item meeting.ItemID, submission admin.SubmissionRow) fyne.CanvasObject {
 	at := submission.At.Local()
-	objects := []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipNotice)), widget.NewText(submission.FileName, widget.StyleStrong),
+	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipNotice)), widget.NewText(submission.FileName, widget.StyleStrong),
 		widget.NewText(i18n.JoinWithDots(submission.SubmitterName, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at), i18n.T("desk.pages_size", i18n.FormatNumber(submission.Pages), i18n.FormatFileSize(submission.Bytes))), widget.StyleSecondary)}
 	if submission.ReplacedDocumentTitle != "" {
 		objects = append(objects, widget.NewText(i18n.T("approving.next", submission.ReplacedDocumentTitle), widget.StyleSecondary))
 	}
 	if d.meeting.View.CanEdit {
-		objects = append(objects, widget.Flow(theme.Gap,
-			widget.NewButton(i18n.T("approving.accept"), widget.Filled, func() { d.acceptSubmission(item, submission) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("approving.look"), widget.Outlined, func() { d.previewSubmission(item, submission) }).WithIcon(icons.BookOpen),
-			widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { d.openReturnSubmissionForm(item, submission.ID) }).WithIcon(icons.Undo2)))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap,
+			widget.NewButton(i18n.T("approving.accept"), widget.ButtonFilled, func() { d.acceptSubmission(item, submission) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("approving.look"), widget.ButtonOutlined, func() { d.previewSubmission(item, submission) }).WithIcon(icons.BookOpen),
+			widget.NewButton(i18n.T("approving.return"), widget.ButtonOutlined, func() { d.openReturnSubmissionForm(item, submission.ID) }).WithIcon(icons.Undo2)))
 	}
-	return widget.NewPanel(widget.Column(8, objects...)).WithColors(theme.Surface, theme.Accent)
+	return widget.NewPanel(widget.Column(8, objects...)).WithColors(theme.CardBackground, theme.AccentColor)
 }
 
 func (d *Section) acceptSubmission(item meeting.ItemID, submission admin.SubmissionRow) {
-	kind := newFileMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds)).guessKind(submission.FileName)
+	kind := newFileToItemMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds)).guessDocumentKind(submission.FileName)
 	d.meeting.ShowCommandResult(d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, titleFromFileName(submission.FileName), kind))
 }
 
@@ -139,7 +139,7 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 	}
 	f := form.New(d.host, "papers", d.meeting.ID, string(i.ID))
 	until := f.AddInput(i18n.T("approving.due"), i18n.T("desk.date_hint"), due, true, 20)
-	f.MakeDateInput(until)
+	f.ConfigureAsDateInput(until)
 	card := widget.NewCard(widget.CardData{}, nil)
 	paint := func() {
 		name, sub := i18n.T("desk.nobody_chosen"), ""
@@ -156,11 +156,11 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 			f.ScheduleAutosave()
 			d.host.Back()
 		}
-		none := widget.NewButton(i18n.T("desk.nobody_chosen"), widget.Outlined, func() { p.OnPick("") })
+		none := widget.NewButton(i18n.T("desk.nobody_chosen"), widget.ButtonOutlined, func() { p.OnPick("") })
 		d.host.Stack.Push(p.Page(i18n.T("approving.who"), d.host.Back, none, i18n.T("desk.nobody_yet")))
 	}
 	paint()
-	f.NonTextValues = func() any { return from }
+	f.NonTextControlValues = func() any { return from }
 	f.Save = func() error {
 		day, _ := form.ParseDate(until.Value(), d.host.Now())
 		err := d.services.MeetingAdmin.RequestSubmission(d.meeting.ID, i.ID, from, day.AtMinuteOfDay(12*60).Format(time.DateOnly))
@@ -171,5 +171,5 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 		return err
 	}
 	f.Open(i18n.T("approving.ask"), i18n.T("common.done"), widget.NewText(meetingedit.ItemTitle(i), widget.StyleHeading),
-		widget.Column(4, form.Label(i18n.T("approving.who")), card), until.Field, widget.NewText(i18n.T("approving.help"), widget.StyleSecondary))
+		widget.Column(4, form.NewControlLabel(i18n.T("approving.who")), card), until.Field, widget.NewText(i18n.T("approving.help"), widget.StyleSecondary))
 }

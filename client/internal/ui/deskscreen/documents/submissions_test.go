@@ -30,7 +30,7 @@ func showSubmissionPreview(b harness) {
 }
 
 func TestSubmissionActions(t *testing.T) {
-	suite.Run(t, desktest.SubmissionsView(), func(b harness) {
+	suite.Run(t, desktest.ViewWithDocumentSubmissions(), func(b harness) {
 		b.PressButton(i18n.T("approving.remind"))
 		b.TapCard("2. " + b.Fake.View.Items[1].Title) // above the agenda
 		b.PressButton(i18n.T("approving.accept"))

@@ -14,10 +14,10 @@ type harness = desktest.Harness[*Section]
 
 // suite shows the documents Section alone on a page, without the meeting editor that normally contains it.
 var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Host) {
-	m := meetingedit.New(pane.NewHost(f, nil), "m", f.MeetingEditorView)
+	m := meetingedit.New(pane.NewScreenContext(f, nil), "m", f.MeetingEditorView)
 	m.SelectedItemID = "i1"
-	d := New(m, Services{MeetingAdmin: f, Reader: f, RoomAdmin: f}, Options{Files: filepicker.New(m.Host, desktest.DialogWithTwoFiles), OnSelectItem: func(id meeting.ItemID) { m.SelectedItemID = id; m.Host.Refresh() }})
-	base := pane.NewFillComponent()
+	d := New(m, Services{MeetingAdmin: f, Reader: f, RoomAdmin: f}, Options{FilePicker: filepicker.New(m.Host, desktest.DialogWithTwoFiles), OnSelectItem: func(id meeting.ItemID) { m.SelectedItemID = id; m.Host.Refresh() }})
+	base := pane.NewSpaceFillingComponent()
 	m.Host.Stack = pane.NewStack(base.Object())
 	m.Host.Refresh = func() {
 		m.Reload()
@@ -26,7 +26,7 @@ var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Hos
 		base.RebuildIfChanged([]any{m.SelectedItemID, d.Model(m.SelectedItemID), d.TotalProgressRow() != nil}, func() fyne.CanvasObject {
 			objects := d.BuildUrgentSubmissionCards()
 			if i, ok := m.FindItem(m.SelectedItemID); ok {
-				objects = append(objects, d.Objects(i)...)
+				objects = append(objects, d.BuildItemDocumentWidgets(i)...)
 			}
 			return pane.FormLayout("", func() {}, d.TotalProgressRow(), objects...)
 		})

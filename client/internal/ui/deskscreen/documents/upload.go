@@ -121,9 +121,9 @@ func undoOrRedoAllSteps(steps []*meetingedit.UndoStep, pickFunc func(*meetingedi
 	return first
 }
 
-// HandleDrop handles files dropped on the window. A single file goes to the selected item if it is visible; several
-// files open the assignment page. Unsupported files are rejected and listed.
-func (d *Section) HandleDrop(uris []fyne.URI, selectedIsVisible bool) {
+// HandleDroppedFiles handles files dropped on the window. A single file goes to the selected item if it is visible;
+// several files open the assignment page. Unsupported files are rejected and listed.
+func (d *Section) HandleDroppedFiles(uris []fyne.URI, selectedIsVisible bool) {
 	if !d.meeting.View.CanAttachDocuments {
 		return
 	}
@@ -137,19 +137,19 @@ func (d *Section) HandleDrop(uris []fyne.URI, selectedIsVisible bool) {
 		}
 	}
 	other := meeting.ItemID("")
-	if chosen, ok := d.meeting.FindItem(d.meeting.SelectedItemID); ok && chosen.Readable && selectedIsVisible {
+	if chosen, ok := d.meeting.FindItem(d.meeting.SelectedItemID); ok && chosen.CanReadDocuments && selectedIsVisible {
 		other = chosen.ID
 	}
-	d.acceptFiles(files, rejected, other)
+	d.unpackAndUploadFiles(files, rejected, other)
 }
 
-// acceptFiles unpacks archives and uploads the files. For several files it first opens the page that assigns them to
-// items.
-func (d *Section) acceptFiles(files []admin.File, rejectedNames []string, fallbackItem meeting.ItemID) {
-	d.options.Files.UnpackArchives(files, rejectedNames, func(files []admin.File, rejected []string, problem string) {
-		d.meeting.Notice = problem
+// unpackAndUploadFiles unpacks archives and uploads the files. For several files it first opens the page that assigns
+// them to items.
+func (d *Section) unpackAndUploadFiles(files []admin.File, rejectedNames []string, fallbackItem meeting.ItemID) {
+	d.options.FilePicker.UnpackArchives(files, rejectedNames, func(files []admin.File, rejected []string, problem string) {
+		d.meeting.FileDropMessage = problem
 		if len(rejected) > 0 {
-			d.meeting.Notice = strings.TrimPrefix(problem+"\n"+unsupportedFilesText(rejected), "\n")
+			d.meeting.FileDropMessage = strings.TrimPrefix(problem+"\n"+unsupportedFilesText(rejected), "\n")
 		}
 		d.host.Refresh()
 		switch {
@@ -178,9 +178,9 @@ func (d *Section) attachFiles(item meeting.ItemID, files []admin.File) {
 		d.meeting.SetNotice(i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), i18n.FormatNumber(over)))
 	}
 	all := make([]fileAssignment, len(files))
-	find := newFileMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
+	find := newFileToItemMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
 	for n, f := range files {
-		f.Title, f.Kind = titleFromFileName(f.Name), find.guessKind(f.Name)
+		f.Title, f.Kind = titleFromFileName(f.Name), find.guessDocumentKind(f.Name)
 		all[n] = fileAssignment{file: f, item: item}
 	}
 	d.uploadFiles(all)

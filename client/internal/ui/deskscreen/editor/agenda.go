@@ -28,11 +28,11 @@ type agendaRow struct {
 	UploadCount         int
 	FailedUploadCount   int
 	Restricted          bool
-	Readable            bool
+	UserMayRead         bool
 	StateTranslationKey string
 }
 
-func agendaRows(v admin.EditorView) []agendaRow {
+func agendaRows(v admin.MeetingEditorView) []agendaRow {
 	uploads, failed := map[meeting.ItemID]int{}, map[meeting.ItemID]int{}
 	for _, u := range v.Uploads {
 		switch u.Stage {
@@ -45,15 +45,15 @@ func agendaRows(v admin.EditorView) []agendaRow {
 	}
 	rows := make([]agendaRow, 0, len(v.Items))
 	for _, i := range v.Items {
-		r := agendaRow{ID: i.ID, Parent: i.Parent, Number: i.Number, Title: meetingedit.ItemTitle(i), DocumentCount: len(i.Documents), Restricted: i.Restricted, Readable: i.Readable,
+		r := agendaRow{ID: i.ID, Parent: i.Parent, Number: i.Number, Title: meetingedit.ItemTitle(i), DocumentCount: len(i.Documents), Restricted: i.Restricted, UserMayRead: i.CanReadDocuments,
 			UploadCount: uploads[i.ID], FailedUploadCount: failed[i.ID]}
 		minutes := ""
 		if m := admin.ItemFormOf(i).PlannedMinutes; m > 0 {
 			minutes = i18n.T("agenda.minutes", m)
 		}
-		r.Subtitle = i18n.JoinWithDots(i.Reporter, i.Unit, minutes)
+		r.Subtitle = i18n.JoinWithDots(i.ReporterName, i.Unit, minutes)
 		if i.State != meeting.Waiting {
-			r.StateTranslationKey = i.StateKey
+			r.StateTranslationKey = i.StateTranslationKey
 		}
 		rows = append(rows, r)
 	}
@@ -68,13 +68,13 @@ func (ed *Editor) buildAgenda() fyne.CanvasObject {
 	}
 	head := widget.Row(theme.Gap, 0, widget.NewText(i18n.T("agenda.title"), widget.StyleHeading))
 	if v.CanEdit {
-		head.Add(widget.NewButton(i18n.T("desk.add_item"), widget.Outlined, ed.addItem).WithIcon(icons.Plus))
+		head.Add(widget.NewButton(i18n.T("desk.add_item"), widget.ButtonOutlined, ed.addItem).WithIcon(icons.Plus))
 	}
 	objects := append([]fyne.CanvasObject{head}, ed.taskReview.button()...)
 	if len(v.Items) == 0 {
 		return widget.Column(10, append(objects, widget.NewText(i18n.T("desk.agenda_empty_help"), widget.StyleSecondary))...)
 	}
-	return widget.Column(10, append(append(objects, ed.documents.BuildUrgentSubmissionCards()...), ed.agendaList)...)
+	return widget.Column(10, append(append(objects, ed.documentsSection.BuildUrgentSubmissionCards()...), ed.agendaList)...)
 }
 
 func (ed *Editor) newAgendaList() *sortable.List {
@@ -87,12 +87,12 @@ func (ed *Editor) newAgendaList() *sortable.List {
 
 // agendaModel holds everything that the agenda rows depend on.
 type agendaModel struct {
-	rows       []agendaRow
-	selected   meeting.ItemID
-	sortable   bool
-	keepParent bool
-	wide       bool
-	display    pane.DisplaySettings
+	rows                []agendaRow
+	selectedItemID      meeting.ItemID
+	canReorder          bool
+	itemsMustKeepParent bool
+	isWideLayout        bool
+	displaySettings     pane.DisplaySettings
 }
 
 // refreshAgendaList updates the agenda rows and reports whether they changed.
@@ -105,12 +105,12 @@ func (ed *Editor) refreshAgendaList() bool {
 	rows := make([]sortable.Row, len(now.rows))
 	for n, r := range now.rows {
 		rows[n] = sortable.Row{ID: string(r.ID), Card: widget.CardData{Badge: widget.Badge{Text: r.Number}, Title: r.Title, Subtitle: r.Subtitle,
-			Selected: r.ID == ed.Meeting.SelectedItemID && now.wide, Chips: r.buildStatusChips(), ShowChevron: !now.wide}}
+			Selected: r.ID == ed.Meeting.SelectedItemID && now.isWideLayout, Chips: r.buildStatusChips(), ShowChevron: !now.isWideLayout}}
 		if r.Parent != "" {
-			rows[n].Level = 1
+			rows[n].NestingLevel = 1
 		}
 	}
-	ed.agendaList.SetRows(rows, now.sortable, now.keepParent)
+	ed.agendaList.SetRows(rows, now.canReorder, now.itemsMustKeepParent)
 	return true
 }
 
@@ -135,14 +135,14 @@ func (ed *Editor) moveItem(id meeting.ItemID, target sortable.DropTarget) {
 
 // moveItemOneStep moves an item one step in the given direction.
 func (ed *Editor) moveItemOneStep(id meeting.ItemID, dir sortable.Direction) {
-	if to, ok := sortable.TargetOneStepAway(ed.agendaList.Nodes(), string(id), dir, ed.agendaList.KeepParent); ok {
+	if to, ok := sortable.TargetOneStepAway(ed.agendaList.Nodes(), string(id), dir, ed.agendaList.ForbidParentChange); ok {
 		ed.moveItem(id, to)
 	}
 }
 
 // canMoveItemOneStep reports whether the item can move in the given direction.
 func (ed *Editor) canMoveItemOneStep(id meeting.ItemID, dir sortable.Direction) bool {
-	_, ok := sortable.TargetOneStepAway(ed.agendaList.Nodes(), string(id), dir, ed.agendaList.KeepParent)
+	_, ok := sortable.TargetOneStepAway(ed.agendaList.Nodes(), string(id), dir, ed.agendaList.ForbidParentChange)
 	return ok
 }
 
@@ -191,7 +191,7 @@ func (r agendaRow) buildStatusChips() []*widget.Chip {
 	case r.UploadCount > 0:
 		add(i18n.T("desk.sending_short", r.UploadCount), widget.ChipAccent, icons.Upload)
 	}
-	if r.Readable {
+	if r.UserMayRead {
 		kind := widget.ChipNeutral
 		if r.DocumentCount == 0 {
 			kind = widget.ChipNotice

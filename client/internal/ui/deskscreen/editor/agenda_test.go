@@ -32,7 +32,7 @@ func TestDragMovesItem(t *testing.T) {
 			from := d.AbsolutePositionForObject(g).AddXY(10, 10)
 			card := desktest.RowCard(list, to)
 			at := fyne.NewPos(from.X+dx, d.AbsolutePositionForObject(card).Y+card.Size().Height*fraction)
-			desktest.Drag(g, from, at)
+			desktest.DragHandleAlongPath(g, from, at)
 		}
 		dragTo("i3", 0, "i1", 0.1)
 		if !isDropIndicatorVisible(list) || dropIndicator(list).Position().Y > 10 {
@@ -62,7 +62,7 @@ func TestDragScrollsAtTheEdge(t *testing.T) {
 		list := b.UI.agendaList
 		g := desktest.RowDragHandle(list, "i2")
 		from := fyne.CurrentApp().Driver().AbsolutePositionForObject(g)
-		desktest.Drag(g, from, fyne.NewPos(from.X, 795))
+		desktest.DragHandleAlongPath(g, from, fyne.NewPos(from.X, 795))
 		desktest.AdvanceTime(time.Second)
 		scrolled := list.Scroll().Offset.Y
 		if scrolled < 300 {
@@ -101,7 +101,7 @@ func TestLongAgendaRendersOnlyVisibleRows(t *testing.T) {
 
 // The last row is reachable, with no empty space below it.
 func TestScrollHeightMatchesContent(t *testing.T) {
-	suite.RunWith(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(360, 640), func(b harness) {
+	suite.RunWithFake(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(360, 640), func(b harness) {
 		list := b.UI.agendaList
 		s, d := list.Scroll(), fyne.CurrentApp().Driver()
 		ends := d.AbsolutePositionForObject(list).Y - d.AbsolutePositionForObject(s.Content).Y + list.HeightFor(list.Size().Width)
@@ -197,7 +197,7 @@ func startDrag(b harness, id, below string) {
 	}
 	d := fyne.CurrentApp().Driver()
 	from, to := d.AbsolutePositionForObject(g), d.AbsolutePositionForObject(card).AddXY(0, card.Size().Height)
-	desktest.Drag(g, from, fyne.NewPos(from.X+60, to.Y))
+	desktest.DragHandleAlongPath(g, from, fyne.NewPos(from.X+60, to.Y))
 }
 
 // dropIndicator returns the line that marks the drop target. The list draws it last.

@@ -11,7 +11,7 @@ import (
 
 func TestBuiltInFileBrowser(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.options.Files.Files = desktest.FakeFileDialogWithBrowser{}
+		b.UI.options.FilePicker.Chooser = desktest.FakeFileDialogWithBrowser{}
 		b.TapCard("Đề án chuyển đổi số")
 		b.PressButton(i18n.T("desk.add_documents"))
 		synctest.Wait()
@@ -43,7 +43,7 @@ func TestBuiltInFileBrowser(t *testing.T) {
 func TestBrowseReportsFilesOverTheLimit(t *testing.T) {
 	for _, button := range []string{"desk.add_documents", "desk.add_folder"} {
 		suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-			b.UI.options.Files.Files, b.UI.options.Files.LastFolder = desktest.FakeFileDialogWithBrowser{}, "/many"
+			b.UI.options.FilePicker.Chooser, b.UI.options.FilePicker.LastFolder = desktest.FakeFileDialogWithBrowser{}, "/many"
 			b.TapCard("Đề án chuyển đổi số")
 			b.PressButton(i18n.T(button))
 			synctest.Wait()

@@ -17,9 +17,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// openPageToFixPublishCheck opens the page on which the user can fix a problem found by the checks before publishing.
-// It always makes a visible change, so that the user sees a response to the tap.
-func (ed *Editor) openPageToFixPublishCheck(c admin.PublishProblem) {
+// openPageToFixPublishProblem opens the page on which the user can fix a problem found by the checks before
+// publishing. It always makes a visible change, so that the user sees a response to the tap.
+func (ed *Editor) openPageToFixPublishProblem(c admin.PublishProblem) {
 	switch {
 	case c.MessageKey == "desk.lacking_audience" && len(c.Items) > 0:
 		ed.chooseAudience(c.Items[0])
@@ -28,15 +28,15 @@ func (ed *Editor) openPageToFixPublishCheck(c admin.PublishProblem) {
 	case c.MessageKey == "desk.lacking_invitation":
 		ed.openGuestInvitations()
 	case len(c.Items) > 0:
-		ed.revealItem(ed.nextItemAfterSelection(c.Items))
+		ed.selectItemAndFocusAddFiles(ed.nextItemAfterSelection(c.Items))
 	case c.MessageKey == "desk.lacking_items":
 		ed.addItem()
 	case c.MessageKey == "desk.lacking_rules":
 		ed.options.OnOpenRules()
 	case c.MessageKey == "desk.lacking_time":
-		ed.details.Open()
+		ed.detailsForms.Open()
 	default:
-		ed.participants.OpenParticipantList()
+		ed.participantPages.OpenParticipantList()
 	}
 }
 
@@ -55,23 +55,24 @@ func (ed *Editor) nextItemAfterSelection(items []meeting.ItemID) meeting.ItemID 
 	return items[0]
 }
 
-// revealItem closes the pages that cover the editor, selects an agenda item and focuses the item's add-files button. On
-// a wide screen the item may already be visible, and the moved focus is then the only visible response.
-func (ed *Editor) revealItem(id meeting.ItemID) {
+// selectItemAndFocusAddFiles closes the pages that cover the editor, selects an agenda item and focuses the item's
+// add-files button. On a wide screen the item may already be visible, and the moved focus is then the only visible
+// response.
+func (ed *Editor) selectItemAndFocusAddFiles(id meeting.ItemID) {
 	h := ed.host
 	for ed.isCoveredByPage() && h.Stack.Back() {
 		continue
 	}
 	ed.selectItem(id)
-	if ed.isWide() && ed.documents.AddFilesButton != nil {
-		pane.Focus(ed.documents.AddFilesButton, ed.documents.AddFilesButton)
+	if ed.isWide() && ed.documentsSection.AddFilesButton != nil {
+		pane.Focus(ed.documentsSection.AddFilesButton, ed.documentsSection.AddFilesButton)
 	}
 }
 
 // choosePresenter lets the user pick the presenter of an item, saves the choice and returns to the previous page.
 func (ed *Editor) choosePresenter(id meeting.ItemID) {
 	i, ok := ed.Meeting.FindItem(id)
-	if !ok || !i.Readable {
+	if !ok || !i.CanReadDocuments {
 		return
 	}
 	h := ed.host
@@ -90,28 +91,28 @@ func (ed *Editor) choosePresenter(id meeting.ItemID) {
 		ed.Meeting.ShowCommandResult(err)
 	}
 	p.Header = widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
-	cancel := widget.NewButton(i18n.T("common.cancel"), widget.Outlined, h.Back)
+	cancel := widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, h.Back)
 	h.Stack.Push(p.Page(i18n.T("desk.item_presenter"), h.Back, cancel, i18n.T("desk.nobody_yet")))
 }
 
-// buildPublishCheckCards returns one card for each problem found by the checks before publishing. Not every problem
+// buildPublishProblemCards returns one card for each problem found by the checks before publishing. Not every problem
 // blocks publishing. Tapping a card opens the page where the user can fix that problem.
-func (ed *Editor) buildPublishCheckCards(list []admin.PublishProblem) []fyne.CanvasObject {
+func (ed *Editor) buildPublishProblemCards(list []admin.PublishProblem) []fyne.CanvasObject {
 	if len(list) == 0 {
-		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: i18n.T("desk.complete"), Compact: true}, nil)}
+		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("desk.complete"), Compact: true}, nil)}
 	}
-	objects := []fyne.CanvasObject{form.Label(i18n.T("desk.checks"))}
+	objects := []fyne.CanvasObject{form.NewControlLabel(i18n.T("desk.checks"))}
 	for _, c := range list {
 		sub := ""
 		if c.BlocksPublishing {
 			sub = i18n.T("desk.check_blocks")
 		}
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: publishCheckText(c), Subtitle: sub, ShowChevron: true, Compact: true}, func() { ed.openPageToFixPublishCheck(c) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: publishProblemText(c), Subtitle: sub, ShowChevron: true, Compact: true}, func() { ed.openPageToFixPublishProblem(c) }))
 	}
 	return objects
 }
 
-func publishCheckText(c admin.PublishProblem) string {
+func publishProblemText(c admin.PublishProblem) string {
 	if c.Count > 0 {
 		return i18n.N(c.MessageKey, c.Count)
 	}

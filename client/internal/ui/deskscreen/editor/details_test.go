@@ -54,7 +54,7 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 // Tab visits every field and scrolls it into view, also on a small screen.
 func TestTabScrollsFieldIntoView(t *testing.T) {
 	uitest.RequireDesktop(t)
-	suite.RunWith(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(360, 640), func(b harness) {
+	suite.RunWithFake(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(360, 640), func(b harness) {
 		b.PressButton(i18n.T("desk.edit_details"))
 		for i := range 7 {
 			f := b.TextFieldAt(i)
@@ -71,10 +71,10 @@ func TestTabScrollsFieldIntoView(t *testing.T) {
 }
 
 // If the command is refused, the form stays open with its input. Escape asks before it discards the input.
-func TestInputSurvivesRefusalAndEscape(t *testing.T) {
+func TestTypedTextIsKeptAfterErrorOrEscapeKey(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.PressButton(i18n.T("desk.edit_details"))
-		b.Fake.Err = device.NewError("conflict")
+		b.Fake.ErrToReturn = device.NewError("conflict")
 		b.TextFieldAt(0).SetText("Phiên họp tháng 12")
 		b.PressButton(i18n.T("common.done"))
 		if b.TextFieldAt(0).Text() != "Phiên họp tháng 12" || !b.ShowsText(i18n.Refusal("conflict")) {
@@ -87,7 +87,7 @@ func TestInputSurvivesRefusalAndEscape(t *testing.T) {
 			t.Fatal("Escape left the form without asking")
 		}
 		b.PressButton(i18n.T("desk.stay"))
-		b.Fake.Err, b.Fake.RecordedCalls = nil, nil
+		b.Fake.ErrToReturn, b.Fake.RecordedCalls = nil, nil
 		b.PressButton(i18n.T("common.done"))
 		b.AssertCalls("describe Phiên họp tháng 12|Phiên họp thường kỳ|Phòng họp A, Trụ sở Ủy ban nhân dân thành phố|sir_madam|08:00 - 11:30 · Thứ Hai, 23/11/2026")
 		if b.Host.Stack.Depth() != 0 {

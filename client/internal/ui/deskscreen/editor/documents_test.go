@@ -48,7 +48,7 @@ func TestDroppedArchiveIsUnpacked(t *testing.T) {
 	})
 }
 
-func TestDocuments(t *testing.T) {
+func TestManageItemDocuments(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
 		b.PressButton(i18n.T("desk.add_documents"))
@@ -109,7 +109,7 @@ func TestDropFiles(t *testing.T) {
 			t.Error("the rejected file is not named")
 		}
 	})
-	suite.RunWith(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(360, 640), func(b harness) {
+	suite.RunWithFake(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(360, 640), func(b harness) {
 		b.UI.DropFiles(uris)
 		b.AssertCalls()
 		b.PressButton(i18n.N("desk.files_send", 1)) // the other file matches no item

@@ -9,7 +9,7 @@ import (
 
 // restartEditor returns a new editor for the same device, as after an app restart.
 func restartEditor(b harness) harness {
-	return suite.Show(b.T, b.Fake, desktest.LightTheme, desktest.WideWindowSize)
+	return suite.ShowInWindow(b.T, b.Fake, desktest.LightTheme, desktest.WideWindowSize)
 }
 
 func TestNewItemDraftSurvivesRestart(t *testing.T) {

@@ -24,8 +24,8 @@ import (
 
 // Options connects an Editor to the screen around it.
 type Options struct {
-	Forms *meetingform.Forms
-	Files *filepicker.Picker
+	MeetingForms *meetingform.Forms
+	FilePicker   *filepicker.Picker
 	// Votes shows the votes of the selected item. It may be nil.
 	Votes VotesPanel
 	// PageStackDepth is the number of pages on the page stack while the editor is on top. It is 0 if the editor is the
@@ -41,14 +41,14 @@ type Options struct {
 type Editor struct {
 	Meeting *meetingedit.Session
 
-	host         *pane.Host
-	services     Services
-	options      Options
-	details      *meetingform.DetailsForms
-	documents    *documents.Section
-	participants *participants.Pages
-	invitations  *invitations.Pages
-	taskReview   *taskReview
+	host             *pane.Host
+	services         Services
+	options          Options
+	detailsForms     *meetingform.DetailsForms
+	documentsSection *documents.Section
+	participantPages *participants.Pages
+	invitationPages  *invitations.Pages
+	taskReview       *taskReviewControl
 
 	topBar, footer, overview, agenda, item *pane.Component
 	agendaList                             *sortable.List
@@ -60,11 +60,11 @@ type Editor struct {
 // New creates the editor of the meeting with the given ID. Call Refresh before showing it.
 func New(host *pane.Host, id string, services Services, options Options) *Editor {
 	m := meetingedit.New(host, id, services.MeetingAdmin.MeetingEditorView)
-	ed := &Editor{Meeting: m, host: host, services: services, options: options, details: options.Forms.Details(m),
-		participants: participants.New(m, services.Participants), invitations: invitations.New(m, services.Invitations),
+	ed := &Editor{Meeting: m, host: host, services: services, options: options, detailsForms: options.MeetingForms.NewDetailsForms(m),
+		participantPages: participants.New(m, services.Participants), invitationPages: invitations.New(m, services.Invitations),
 		topBar: pane.NewComponent(), footer: pane.NewComponent(), overview: pane.NewComponent(), agenda: pane.NewComponent(), item: pane.NewComponent()}
-	ed.documents = documents.New(m, services.Documents, documents.Options{Files: options.Files, Scroll: ed.itemScroll, OnSelectItem: ed.selectItem, OnOpenDocument: options.OnOpenDocument})
-	ed.taskReview, ed.agendaList = &taskReview{editor: ed}, ed.newAgendaList()
+	ed.documentsSection = documents.New(m, services.Documents, documents.Options{FilePicker: options.FilePicker, SelectedItemScroll: ed.itemScroll, OnSelectItem: ed.selectItem, OnOpenDocument: options.OnOpenDocument})
+	ed.taskReview, ed.agendaList = &taskReviewControl{editor: ed}, ed.newAgendaList()
 	overview, agenda, item := ed.overview.Object(), ed.agenda.Object(), ed.item.Object()
 	ed.columns = pane.NewColumns(
 		pane.Breakpoint{MinWidth: 1180, Columns: [][]fyne.CanvasObject{{overview}, {agenda}, {item}}, Widths: []float32{320, 0, 420}},
@@ -77,9 +77,9 @@ func New(host *pane.Host, id string, services Services, options Options) *Editor
 	ed.columns.OnBreakpointChanged = ed.Refresh
 	ed.columns.OnScrolled = func() {
 		ed.agendaList.UpdateVisibleRows()
-		ed.documents.List.UpdateVisibleRows()
+		ed.documentsSection.DocumentList.UpdateVisibleRows()
 	}
-	ed.content = widget.Frame(ed.topBar.Object(), widget.WithNotices(ed.columns, ed.footer.Object()), nil)
+	ed.content = widget.NewTopMiddleBottomLayout(ed.topBar.Object(), widget.WithNotices(ed.columns, ed.footer.Object()), nil)
 	return ed
 }
 
@@ -96,15 +96,15 @@ func (ed *Editor) Refresh() {
 			ed.Meeting.SelectedItemID = v.Items[0].ID
 		}
 	}
-	ed.documents.UpdateUploads()
-	ed.invitations.ReloadEmailsIfChanged()
+	ed.documentsSection.UpdateUploads()
+	ed.invitationPages.ReloadEmailsIfChanged()
 	ed.taskReview.fetchIfNeeded()
-	changed := ed.topBar.RebuildIfChanged([]any{v.Exists, v.UnavailableCode, v.Title, v.PhaseKey, v.CanPublish, v.CanEdit, v.PublishProblems, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), ed.isWide()}, ed.buildTopBar)
-	changed = ed.footer.RebuildIfChanged([]any{v.Status.ConnState, v.Status.EndErrorCode, ed.Meeting.RefusalCode, ed.Meeting.Notice, ed.documents.TotalProgressRow() != nil, ed.Meeting.History.Notice, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), v.CanEdit}, ed.buildFooter) || changed
-	changed = ed.overview.RebuildIfChanged([]any{v.Exists, v.Form, v.PublishProblems, v.Phase, v.MemberCount, v.DelegateCount, v.GuestCount, v.CanEdit, v.DocumentCount, v.PlannedMinutes, len(v.Items), v.UnavailableCode, v.DocumentDeadline, v.DocumentDeadlinePassed, v.DeadlineUncertain, v.InvitationResponses, v.DraftDeletion, ed.invitations.EmailCardModel()}, ed.buildOverview) || changed
-	changed = ed.agenda.RebuildIfChanged([]any{v.Exists, len(v.Items) == 0, v.CanEdit, documents.UrgentSubmissions(v), ed.taskReview.model()}, ed.buildAgenda) || changed
+	changed := ed.topBar.RebuildIfChanged([]any{v.Exists, v.UnavailableErrorCode, v.Title, v.PhaseTranslationKey, v.CanPublish, v.CanEdit, v.PublishProblems, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), ed.isWide()}, ed.buildTopBar)
+	changed = ed.footer.RebuildIfChanged([]any{v.Status.ConnState, v.Status.EndErrorCode, ed.Meeting.RefusalCode, ed.Meeting.FileDropMessage, ed.documentsSection.TotalProgressRow() != nil, ed.Meeting.History.FooterMessage, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), v.CanEdit}, ed.buildFooter) || changed
+	changed = ed.overview.RebuildIfChanged([]any{v.Exists, v.Form, v.PublishProblems, v.Phase, v.MemberCount, v.DelegateCount, v.GuestCount, v.CanEdit, v.DocumentCount, v.PlannedMinutes, len(v.Items), v.UnavailableErrorCode, v.DocumentDeadline, v.DocumentDeadlinePassed, v.DeadlineUncertain, v.InvitationResponses, v.DraftDeletion, ed.invitationPages.EmailCardModel()}, ed.buildOverview) || changed
+	changed = ed.agenda.RebuildIfChanged([]any{v.Exists, len(v.Items) == 0, v.CanEdit, documents.OverdueOrUnapprovedSubmissions(v), ed.taskReview.model()}, ed.buildAgenda) || changed
 	changed = ed.refreshAgendaList() || changed
-	changed = ed.documents.RefreshList() || changed
+	changed = ed.documentsSection.RefreshList() || changed
 	changed = ed.item.RebuildIfChanged(ed.itemModel(), ed.buildSidePanel) || changed
 	changed = ed.refreshVotes() || changed
 	if changed {
@@ -147,9 +147,9 @@ func (ed *Editor) buildTopBar() fyne.CanvasObject {
 		}
 		add(icons.Undo2, i18n.T("common.undo"), ed.Meeting.History.CanUndo(), ed.Meeting.Undo)
 		add(icons.Redo2, i18n.T("common.redo"), ed.Meeting.History.CanRedo(), ed.Meeting.Redo)
-		trailing = append(trailing, widget.NewChip(i18n.T(v.PhaseKey), kind))
+		trailing = append(trailing, widget.NewChip(i18n.T(v.PhaseTranslationKey), kind))
 		if v.Phase == meeting.Draft && v.CanEdit {
-			trailing = append(trailing, widget.NewButton(i18n.T("desk.publish"), widget.Filled, ed.openPublish).WithIcon(icons.Send))
+			trailing = append(trailing, widget.NewButton(i18n.T("desk.publish"), widget.ButtonFilled, ed.openPublishPage).WithIcon(icons.Send))
 		}
 	}
 	return widget.NewTopBar(i18n.T("common.back"), ed.options.OnLeave, v.Title, trailing...)
@@ -163,10 +163,10 @@ func (ed *Editor) buildFooter() fyne.CanvasObject {
 	if ed.Meeting.RefusalCode != "" {
 		add(widget.NewBanner(widget.BannerError, i18n.Refusal(ed.Meeting.RefusalCode), i18n.T("common.close"), func() { ed.Meeting.ShowCommandResult(nil) }))
 	}
-	if ed.Meeting.Notice != "" {
-		add(widget.NewBanner(widget.BannerNotice, ed.Meeting.Notice, i18n.T("common.close"), func() { ed.Meeting.SetNotice("") }))
+	if ed.Meeting.FileDropMessage != "" {
+		add(widget.NewBanner(widget.BannerNotice, ed.Meeting.FileDropMessage, i18n.T("common.close"), func() { ed.Meeting.SetNotice("") }))
 	}
-	if total := ed.documents.TotalProgressRow(); total != nil {
+	if total := ed.documentsSection.TotalProgressRow(); total != nil {
 		add(total)
 	}
 	if b := ed.Meeting.UndoBanner(); b != nil {
@@ -175,7 +175,7 @@ func (ed *Editor) buildFooter() fyne.CanvasObject {
 	if len(objects) == 0 {
 		return nil
 	}
-	return widget.Inset(16, 8, widget.Column(8, objects...))
+	return widget.WithPadding(16, 8, widget.Column(8, objects...))
 }
 
 // isWide reports whether the layout is wide enough to show the selected item beside the agenda.
@@ -197,10 +197,10 @@ func (ed *Editor) selectItem(id meeting.ItemID) {
 		ed.host.Refresh()
 		return
 	}
-	ed.documents.RefreshList()
+	ed.documentsSection.RefreshList()
 	ed.host.Push(func() (any, bool) {
 		_, ok := ed.Meeting.FindItem(id)
-		ed.documents.RefreshList()
+		ed.documentsSection.RefreshList()
 		return ed.itemModel(), ok && ed.Meeting.SelectedItemID == id
 	}, func() fyne.CanvasObject {
 		i, _ := ed.Meeting.FindItem(id)
@@ -226,8 +226,10 @@ func (ed *Editor) itemScroll() *widget.Scroll {
 	return ed.columns.ScrollFor(ed.item.Object())
 }
 
-// DropFiles handles files dropped on the window; see documents.Section.HandleDrop.
-func (ed *Editor) DropFiles(uris []fyne.URI) { ed.documents.HandleDrop(uris, ed.isWide()) }
+// DropFiles handles files dropped on the window; see documents.Section.HandleDroppedFiles.
+func (ed *Editor) DropFiles(uris []fyne.URI) {
+	ed.documentsSection.HandleDroppedFiles(uris, ed.isWide())
+}
 
 // Undo reverts the last change to the meeting, unless another page covers the editor.
 func (ed *Editor) Undo() {

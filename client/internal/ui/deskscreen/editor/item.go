@@ -40,7 +40,7 @@ func (ed *Editor) itemModel() any {
 	for n := range moves {
 		moves[n] = ed.canMoveItemOneStep(i.ID, sortable.Direction(n))
 	}
-	return []any{ok, i, documents, moves, ed.documents.Model(ed.Meeting.SelectedItemID), ed.Meeting.View.CanEdit, ed.Meeting.View.Phase, ed.isWide(), len(ed.Meeting.View.People)}
+	return []any{ok, i, documents, moves, ed.documentsSection.Model(ed.Meeting.SelectedItemID), ed.Meeting.View.CanEdit, ed.Meeting.View.Phase, ed.isWide(), len(ed.Meeting.View.People)}
 }
 
 // buildItem builds the panel of the selected item with its documents and uploads.
@@ -56,22 +56,22 @@ func (ed *Editor) buildItem() fyne.CanvasObject {
 	if m := admin.ItemFormOf(i).PlannedMinutes; m > 0 {
 		minutes = i18n.T("agenda.minutes", m)
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), itemKindLabel(i.Kind), minutes), widget.StyleStrong.Colored(theme.Accent)),
+	objects := []fyne.CanvasObject{widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), itemKindLabel(i.Kind), minutes), widget.StyleStrong.Colored(theme.AccentColor)),
 		widget.NewText(meetingedit.ItemTitle(i), widget.StyleHeading)}
-	if by := i18n.JoinWithDots(i.Reporter, i.Unit); by != "" {
-		objects = append(objects, deskui.IconLine(icons.User, by))
+	if by := i18n.JoinWithDots(i.ReporterName, i.Unit); by != "" {
+		objects = append(objects, deskui.TextLineWithIcon(icons.User, by))
 	}
 	if i.Restricted {
-		objects = append(objects, widget.Flow(8, widget.NewChip(i18n.T("desk.only_for", len(i.Audience)), widget.ChipNotice).WithIcon(icons.Lock)))
+		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("desk.only_for", len(i.Audience)), widget.ChipNotice).WithIcon(icons.Lock)))
 	}
-	if !i.Readable {
+	if !i.CanReadDocuments {
 		objects = append(objects, widget.NewText(i18n.T("desk.not_for_you"), widget.StyleSecondary))
 		return widget.Column(10, append(objects, ed.itemButtons(i))...)
 	}
 	if ed.Meeting.View.CanEdit {
 		objects = append(objects, ed.itemButtons(i))
 	}
-	objects = append(objects, ed.documents.Objects(i)...)
+	objects = append(objects, ed.documentsSection.BuildItemDocumentWidgets(i)...)
 	return widget.Column(10, append(objects, ed.voteObjects()...)...)
 }
 
@@ -82,7 +82,7 @@ func (ed *Editor) itemButtons(i agenda.ItemRow) fyne.CanvasObject {
 	}
 	h := ed.host
 	var buttons []fyne.CanvasObject
-	if i.Readable {
+	if i.CanReadDocuments {
 		buttons = append(buttons, widget.NewIconButton(icons.Pencil, i18n.T("common.edit"), func() { ed.editItem(i) }))
 	}
 	move := func(icon icons.Name, key string, dir sortable.Direction) {
@@ -99,14 +99,14 @@ func (ed *Editor) itemButtons(i agenda.ItemRow) fyne.CanvasObject {
 	default:
 		move(icons.ListOutdent, "desk.outwards", sortable.Outdent)
 	}
-	if ed.Meeting.View.Phase == meeting.Draft && i.Readable {
+	if ed.Meeting.View.Phase == meeting.Draft && i.CanReadDocuments {
 		buttons = append(buttons, widget.NewIconButton(icons.Trash2, i18n.T("common.delete"), func() {
 			h.Confirm(widget.Confirmation{Title: i18n.T("desk.delete_item_ask", i.Number), HelpText: meetingedit.ItemTitle(i), YesLabel: i18n.T("desk.delete_item"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 				func() { ed.removeItem(i) })
 		}))
 	}
-	if i.Readable && i.Parent == "" {
+	if i.CanReadDocuments && i.Parent == "" {
 		buttons = append(buttons, widget.NewIconButton(icons.Plus, i18n.T("desk.add_sub_item"), func() { ed.addSubItem(i) }))
 	}
-	return widget.Flow(0, buttons...)
+	return widget.NewWrappingRow(0, buttons...)
 }

@@ -29,12 +29,12 @@ type itemFields struct {
 	presenterCard        *widget.Card
 	audience             []meeting.PersonID
 	audienceCard         *widget.Card
-	// parent is the parent agenda item if only some people may see it; otherwise parent is nil. widerThanParentOption
-	// is the control that makes this item visible to people who may not see the parent.
-	parent                *agenda.ItemRow
+	// restrictedParentItem is the parent agenda item if only some people may see it; otherwise parent is nil.
+	// widerThanParentOption is the control that makes this item visible to people who may not see the parent.
+	restrictedParentItem  *agenda.ItemRow
 	widerThanParentOption *form.OptionGroup
-	// edit remembers the values that were last loaded into the form's fields or saved from them.
-	edit meetingedit.FormEdit[admin.ItemForm]
+	// editTracker remembers the values that were last loaded into the form's fields or saved from them.
+	editTracker meetingedit.FormEditTracker[admin.ItemForm]
 }
 
 // newItemFields creates the fields for an item, or for a new item if itemID is "".
@@ -46,9 +46,9 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *it
 		unit:    f.AddInput(i18n.T("desk.item_unit"), i18n.T("desk.item_unit_hint"), values.Unit, false, roster.MaxUnit),
 		minutes: f.AddInput(i18n.T("desk.item_minutes"), i18n.T("desk.item_minutes_hint"), minutes, false, 10),
 	}
-	x.edit.BaseValue = values
+	x.editTracker.BaseValue = values
 	if p, ok := ed.Meeting.FindItem(values.Parent); ok && p.Restricted {
-		x.parent = &p
+		x.restrictedParentItem = &p
 	}
 	x.minutes.Validate = validateMinutes
 	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(ed.services.RoomAdmin.People().People, deskui.UnitOf, slices.Concat(ed.services.RoomAdmin.People().SuggestionEntries(roster.ListOfUnits), ed.services.RoomAdmin.People().SuggestionEntries(roster.ListOfIssuers))))
@@ -65,7 +65,7 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *it
 	x.presenterCard = widget.NewCard(widget.CardData{}, x.pickPresenter)
 	x.audienceCard = widget.NewCard(widget.CardData{}, x.pickAudience)
 	x.updateCards()
-	f.NonTextValues = func() any {
+	f.NonTextControlValues = func() any {
 		return []any{x.kind.SelectedIndex(), x.restrictedOption.SelectedIndex(), x.widerThanParentOption.SelectedIndex(), x.presenter, slices.Clone(x.audience)}
 	}
 	return x
@@ -111,36 +111,36 @@ func (x *itemFields) objects() []fyne.CanvasObject {
 	// scrolling.
 	who := []fyne.CanvasObject{x.restrictedOption.Object(i18n.T("desk.who_sees")), x.audienceCard,
 		widget.NewText(i18n.T("desk.guests_help")+" "+i18n.T("desk.restrict_help"), widget.StyleSecondary)}
-	if x.parent != nil {
-		who = append(who, x.widerThanParentOption.Object(i18n.T("desk.below_restricted", x.parent.Number)))
+	if x.restrictedParentItem != nil {
+		who = append(who, x.widerThanParentOption.Object(i18n.T("desk.below_restricted", x.restrictedParentItem.Number)))
 	}
-	return []fyne.CanvasObject{x.title.Field, x.unit.Object(), widget.Column(4, form.Label(i18n.T("desk.item_presenter")), x.presenterCard),
+	return []fyne.CanvasObject{x.title.Field, x.unit.Object(), widget.Column(4, form.NewControlLabel(i18n.T("desk.item_presenter")), x.presenterCard),
 		widget.Column(8, who...), x.minutes.Field, x.kind.Object(i18n.T("desk.item_kind"))}
 }
 
 func (x *itemFields) readFormValues() admin.ItemForm {
 	minutes, _ := strconv.Atoi(x.minutes.Value())
 	return admin.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter, Kind: itemKinds[max(x.kind.SelectedIndex(), 0)], PlannedMinutes: minutes,
-		Restricted: x.restrictedOption.SelectedIndex() >= 0, Audience: x.audience, AudienceWiderThanParent: x.widerThanParentOption.SelectedIndex() >= 0, Parent: x.edit.BaseValue.Parent}
+		Restricted: x.restrictedOption.SelectedIndex() >= 0, Audience: x.audience, AudienceWiderThanParent: x.widerThanParentOption.SelectedIndex() >= 0, Parent: x.editTracker.BaseValue.Parent}
 }
 
 // save saves the valid changes.
 func (x *itemFields) save() error {
-	edited, base := x.readFormValues(), x.edit.BaseValue
+	edited, base := x.readFormValues(), x.editTracker.BaseValue
 	edited.Title, edited.Unit = x.title.ValueOr(base.Title), x.unit.ValueOr(base.Unit)
 	if x.minutes.ErrorText() != "" {
 		edited.PlannedMinutes = base.PlannedMinutes
 	}
-	return x.edit.Save(edited)
+	return x.editTracker.Save(edited)
 }
 
 // applyRemoteChanges shows other users' changes in the fields that this user has not edited.
 func (x *itemFields) applyRemoteChanges() {
-	now, ok := x.edit.Current()
+	now, ok := x.editTracker.Current()
 	if !ok {
 		return
 	}
-	edited, base := x.readFormValues(), x.edit.BaseValue
+	edited, base := x.readFormValues(), x.editTracker.BaseValue
 	x.title.ApplyRemoteChange(base.Title, now.Title)
 	x.unit.ApplyRemoteChange(base.Unit, now.Unit)
 	x.minutes.ApplyRemoteChange(minutesText(base.PlannedMinutes), minutesText(now.PlannedMinutes))
@@ -149,7 +149,7 @@ func (x *itemFields) applyRemoteChanges() {
 	x.kind.Set(max(slices.Index(itemKinds, shown.Kind), 0), true)
 	x.restrictedOption.Set(0, shown.Restricted)
 	x.widerThanParentOption.Set(0, shown.AudienceWiderThanParent)
-	x.edit.BaseValue = now // the user's edits now count as changes to the current value
+	x.editTracker.BaseValue = now // the user's edits now count as changes to the current value
 	x.updateCards()
 }
 
@@ -161,7 +161,7 @@ func (x *itemFields) pickPresenter() {
 		x.onSelectionChanged()
 		h.Back()
 	}
-	none := widget.NewButton(i18n.T("desk.nobody_chosen"), widget.Outlined, func() { p.OnPick("") })
+	none := widget.NewButton(i18n.T("desk.nobody_chosen"), widget.ButtonOutlined, func() { p.OnPick("") })
 	h.Stack.Push(p.Page(i18n.T("desk.item_presenter"), h.Back, none, i18n.T("desk.nobody_yet")))
 }
 
@@ -174,7 +174,7 @@ func (x *itemFields) pickAudience() {
 	if restricted {
 		title = i18n.T("desk.audience")
 	}
-	done := widget.NewButton(i18n.T("common.done"), widget.Filled, func() {
+	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, func() {
 		x.audience = p.SelectedIDs()
 		x.onSelectionChanged()
 		h.Back()
@@ -183,17 +183,17 @@ func (x *itemFields) pickAudience() {
 }
 
 func (ed *Editor) addItem() {
-	ed.openNewItem(admin.ItemForm{Kind: meeting.ItemDiscussion}, i18n.T("desk.add_item"))
+	ed.openNewItemForm(admin.ItemForm{Kind: meeting.ItemDiscussion}, i18n.T("desk.add_item"))
 }
 
 // addSubItem opens the form for a new sub-item. The list of people who may see the sub-item is prefilled from the
 // parent item.
 func (ed *Editor) addSubItem(parent agenda.ItemRow) {
-	ed.openNewItem(admin.ItemForm{Kind: parent.Kind, Parent: parent.ID, Unit: parent.Unit, Reporter: parent.ReporterID, Restricted: parent.Restricted,
+	ed.openNewItemForm(admin.ItemForm{Kind: parent.Kind, Parent: parent.ID, Unit: parent.Unit, Reporter: parent.ReporterID, Restricted: parent.Restricted,
 		Audience: parent.Audience}, i18n.T("desk.add_sub_item_to", parent.Number))
 }
 
-func (ed *Editor) openNewItem(f admin.ItemForm, title string) {
+func (ed *Editor) openNewItemForm(f admin.ItemForm, title string) {
 	svc := ed.services.MeetingAdmin
 	x := newItemFields(ed, "", f)
 	x.form.Save = func() error {
@@ -218,7 +218,7 @@ func (ed *Editor) openNewItem(f admin.ItemForm, title string) {
 // editItem opens the autosaving form of an item.
 func (ed *Editor) editItem(i agenda.ItemRow) {
 	x := newItemFields(ed, i.ID, admin.ItemFormOf(i))
-	x.edit = meetingedit.FormEdit[admin.ItemForm]{Session: ed.Meeting, BaseValue: admin.ItemFormOf(i), Merge: mergeItem, Equal: sameItem,
+	x.editTracker = meetingedit.FormEditTracker[admin.ItemForm]{Session: ed.Meeting, BaseValue: admin.ItemFormOf(i), Merge: mergeItem, Equal: sameItem,
 		Current:  func() (admin.ItemForm, bool) { now, ok := ed.Meeting.FindItem(i.ID); return admin.ItemFormOf(now), ok },
 		Set:      func(now, want admin.ItemForm) error { return ed.setItem(i.ID, now, want) },
 		Describe: func() string { now, _ := ed.Meeting.FindItem(i.ID); return i18n.T("desk.did_item", now.Number) }}
@@ -245,8 +245,8 @@ func mergeItem(current, from, to admin.ItemForm, ifUnchanged bool) admin.ItemFor
 	return current
 }
 
-// runUntilRefused runs commands in order and returns the first error, skipping the rest.
-func runUntilRefused(commands ...func() error) error {
+// runUntilFirstError runs commands in order and returns the first error, skipping the rest.
+func runUntilFirstError(commands ...func() error) error {
 	for _, w := range commands {
 		if err := w(); err != nil {
 			return err
@@ -263,7 +263,7 @@ func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error
 	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.PlannedMinutes = want.Title, want.Unit, want.Reporter, want.Kind, want.PlannedMinutes
 	audience.Restricted, audience.Audience, audience.AudienceWiderThanParent = want.Restricted, want.Audience, want.AudienceWiderThanParent
 	same := sameItem(current, audience)
-	return runUntilRefused(func() error {
+	return runUntilFirstError(func() error {
 		if sameItem(current, brief) {
 			return nil
 		}

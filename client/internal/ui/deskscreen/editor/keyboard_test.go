@@ -60,7 +60,7 @@ func TestFocusMovesToNextItemAfterDelete(t *testing.T) {
 // Tab never focuses an invisible widget and skips disabled ones.
 func TestTabFocusIsAlwaysVisible(t *testing.T) {
 	uitest.RequireDesktop(t)
-	suite.RunWith(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(1280, 480), func(b harness) {
+	suite.RunWithFake(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(1280, 480), func(b harness) {
 		b.UI.selectItem("i2")
 		d := fyne.CurrentApp().Driver()
 		for range 60 {

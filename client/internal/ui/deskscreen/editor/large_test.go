@@ -22,7 +22,7 @@ import (
 // At any window width nothing is clipped, and only visible rows are rendered.
 func TestHugeMeetingRendersOnlyVisibleRows(t *testing.T) {
 	for _, width := range []float32{320, 1280, 5120} {
-		suite.RunWith(t, desktest.NewFake(desktest.HugeMeetingView()), fyne.NewSize(width, 900), func(b harness) {
+		suite.RunWithFake(t, desktest.NewFake(desktest.HugeMeetingView()), fyne.NewSize(width, 900), func(b harness) {
 			if cut := uitest.HorizontalOverflows(b.Canvas); len(cut) > 0 {
 				t.Errorf("%.0f wide: %q", width, cut[:min(len(cut), 5)])
 			}
@@ -30,7 +30,7 @@ func TestHugeMeetingRendersOnlyVisibleRows(t *testing.T) {
 				t.Errorf("%.0f wide: %d rows are rendered", width, n)
 			}
 			b.UI.selectItem("i2")
-			if n := desktest.CountRenderedRows(b.UI.documents.List); n == 0 && width > 320 || n > 40 {
+			if n := desktest.CountRenderedRows(b.UI.documentsSection.DocumentList); n == 0 && width > 320 || n > 40 {
 				t.Errorf("%.0f wide: %d documents are rendered", width, n)
 			}
 		})

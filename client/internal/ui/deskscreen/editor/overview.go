@@ -17,15 +17,15 @@ import (
 // copyMeeting opens the form that copies the open meeting.
 func (ed *Editor) copyMeeting() {
 	f := ed.Meeting.View.Form
-	ed.options.Forms.OpenCopyMeetingForm(agenda.MeetingRow{ID: ed.Meeting.ID, Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends}, true)
+	ed.options.MeetingForms.OpenCopyMeetingForm(agenda.MeetingRow{ID: ed.Meeting.ID, Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends}, true)
 }
 
 // buildOverview builds the meeting's details, its participants and the checklist of what is missing.
 func (ed *Editor) buildOverview() fyne.CanvasObject {
 	v := ed.Meeting.View
 	switch {
-	case !v.Exists && v.UnavailableCode != "":
-		return widget.EmptyState(icons.Info, i18n.Refusal(v.UnavailableCode), "", nil)
+	case !v.Exists && v.UnavailableErrorCode != "":
+		return widget.EmptyState(icons.Info, i18n.Refusal(v.UnavailableErrorCode), "", nil)
 	case !v.Exists:
 		return widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil)
 	}
@@ -34,37 +34,37 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 		when = i18n.T("desk.no_time")
 	}
 	facts := []fyne.CanvasObject{widget.NewText(i18n.JoinWithDots(v.Form.Kind, i18n.T("desk.summary", len(v.Items), v.PlannedMinutes, v.DocumentCount)), widget.StyleSecondary),
-		deskui.IconLine(icons.Clock, when)}
+		deskui.TextLineWithIcon(icons.Clock, when)}
 	if v.Form.Place != "" {
-		facts = append(facts, deskui.IconLine(icons.MapPin, v.Form.Place))
+		facts = append(facts, deskui.TextLineWithIcon(icons.MapPin, v.Form.Place))
 	}
 	if v.CanEdit {
-		facts = append(facts, widget.NewButton(i18n.T("desk.edit_details"), widget.Outlined, ed.details.Open).WithIcon(icons.Pencil))
+		facts = append(facts, widget.NewButton(i18n.T("desk.edit_details"), widget.ButtonOutlined, ed.detailsForms.Open).WithIcon(icons.Pencil))
 	}
 	var objects []fyne.CanvasObject
 	if !v.DraftDeletion.At.IsZero() {
-		objects = append(objects, ed.details.BuildDiscardedDraftPanel())
+		objects = append(objects, ed.detailsForms.BuildDiscardedDraftPanel())
 	}
 	objects = append(objects, widget.NewPanel(widget.Column(10, facts...)),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), ShowChevron: true}, ed.participants.OpenParticipantList))
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), ShowChevron: true}, ed.participantPages.OpenParticipantList))
 	if v.Phase != meeting.Draft && v.InvitationResponses.InviteeCount() > 0 {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.InvitationReplySummary(v.InvitationResponses), ShowChevron: true}, ed.participants.OpenInvitationReplies))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.InvitationReplySummary(v.InvitationResponses), ShowChevron: true}, ed.participantPages.OpenInvitationReplies))
 	}
 	if v.CanEdit && v.Phase != meeting.Draft {
-		objects = append(objects, ed.invitations.EmailCard()...)
+		objects = append(objects, ed.invitationPages.EmailCard()...)
 	}
 	draft := v.Phase == meeting.Draft && v.DraftDeletion.At.IsZero()
 	if draft && !v.DocumentDeadline.IsZero() {
 		objects = append(objects, documentDeadlineLine(v))
 	}
 	if draft {
-		objects = append(objects, ed.buildPublishCheckCards(v.PublishProblems)...)
+		objects = append(objects, ed.buildPublishProblemCards(v.PublishProblems)...)
 	}
 	row := func(title string, icon icons.Name, open func()) {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, ShowChevron: true, Compact: true}, open))
 	}
 	if v.CanEdit {
-		row(i18n.T("desk.invitation"), icons.Send, ed.invitations.OpenInvitationText)
+		row(i18n.T("desk.invitation"), icons.Send, ed.invitationPages.OpenInvitationText)
 	}
 	if ed.services.Agenda.Meetings().CanCreate {
 		row(i18n.T("desk.copy_this"), icons.Copy, ed.copyMeeting)
@@ -74,13 +74,13 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 
 // documentDeadlineLine shows the deadline for documents. It adds a warning if the holidays of the deadline's year are
 // not known yet, because the date may then be wrong.
-func documentDeadlineLine(v admin.EditorView) fyne.CanvasObject {
-	text := i18n.T("desk.due", i18n.FormatShortDate(v.DocumentDeadline), v.DeadlineWorkingDays)
+func documentDeadlineLine(v admin.MeetingEditorView) fyne.CanvasObject {
+	text := i18n.T("desk.due", i18n.FormatShortDate(v.DocumentDeadline), v.WorkingDaysFromDeadlineToMeeting)
 	if v.DocumentDeadlinePassed {
-		text = i18n.T("desk.overdue", i18n.FormatShortDate(v.DocumentDeadline), v.DeadlineWorkingDays)
+		text = i18n.T("desk.overdue", i18n.FormatShortDate(v.DocumentDeadline), v.WorkingDaysFromDeadlineToMeeting)
 	}
 	if v.DeadlineUncertain {
 		text += ". " + i18n.T("vote.ahead.deadline_lunar")
 	}
-	return deskui.IconLine(icons.Clock, text)
+	return deskui.TextLineWithIcon(icons.Clock, text)
 }

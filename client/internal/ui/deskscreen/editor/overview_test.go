@@ -78,8 +78,8 @@ func TestSendInvitations(t *testing.T) {
 // UI must not say that it is being retried.
 func TestQueuedEmailsArePolled(t *testing.T) {
 	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
-		b.Fake.InvitationEmails = desktest.QueuedInvitations()
-		b.UI.invitations.OpenEmails()
+		b.Fake.InvitationEmails = desktest.SampleQueuedInvitations()
+		b.UI.invitationPages.OpenEmails()
 		b.Host.Stack.HandleEscape()
 		gone := protocol.Invitee{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.gov.vn", State: protocol.EmailRefused, Code: protocol.MailNoServer}
 		b.Fake.InvitationEmails = protocol.Invitations{Mail: true, People: []protocol.Invitee{gone}}

@@ -20,40 +20,40 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// openPublish opens a page that shows which participants will receive which agenda items, with a button to publish the
-// meeting.
-func (ed *Editor) openPublish() {
+// openPublishPage opens a page that shows which participants will receive which agenda items, with a button to publish
+// the meeting.
+func (ed *Editor) openPublishPage() {
 	h := ed.host
 	h.Push(func() (any, bool) {
 		v := ed.Meeting.View
 		return []any{agendaRows(v), audiencesOfItems(v), v.People, v.PublishProblems, v.CanPublish, v.DocumentCount}, v.Phase == meeting.Draft && v.CanEdit
 	}, func() fyne.CanvasObject {
 		v := ed.Meeting.View
-		send := widget.NewButton("", widget.Filled, func() {
+		send := widget.NewButton("", widget.ButtonFilled, func() {
 			err := ed.services.Chair.Publish(ed.Meeting.ID)
 			if err == nil {
 				ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T(ed.Meeting.View.Status.ConfirmationMessageKey("desk.did_publish"))})
 			}
 			h.Back()
 			ed.Meeting.ShowCommandResult(err)
-		}).WithHeight(widget.HeightLarge).WithDoubleTapGuard()
+		}).WithHeight(widget.ButtonHeightLarge).WithDoubleTapGuard()
 		send.SetLabel(i18n.T("desk.publish"))
 		send.SetEnabled(v.CanPublish)
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.publish_ask"), widget.StyleHeading),
 			widget.NewText(i18n.T("desk.publish_to", ed.Meeting.ParticipantSummary()), widget.StyleBody)}
-		objects = append(objects, ed.buildPublishCheckCards(v.PublishProblems)...)
-		objects = append(objects, form.Label(i18n.T("desk.who_gets")))
+		objects = append(objects, ed.buildPublishProblemCards(v.PublishProblems)...)
+		objects = append(objects, form.NewControlLabel(i18n.T("desk.who_gets")))
 		for _, i := range v.Items {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i),
 				Subtitle: i18n.JoinWithDots(i18n.N("agenda.documents", len(i.Documents)), audienceText(i)), Compact: true}, nil))
 		}
 		objects = append(objects, ed.guestAccessCards()...)
-		return pane.FormLayout(i18n.T("desk.publish"), h.Back, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, h.Back).WithHeight(widget.HeightLarge), send), objects...)
+		return pane.FormLayout(i18n.T("desk.publish"), h.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, h.Back).WithHeight(widget.ButtonHeightLarge), send), objects...)
 	})
 }
 
 // audiencesOfItems returns, for each agenda item, the people who are explicitly given access to it.
-func audiencesOfItems(v admin.EditorView) [][]meeting.PersonID {
+func audiencesOfItems(v admin.MeetingEditorView) [][]meeting.PersonID {
 	out := make([][]meeting.PersonID, len(v.Items))
 	for n, i := range v.Items {
 		out[n] = i.Audience
@@ -91,7 +91,7 @@ func (ed *Editor) guestAccessCards() []fyne.CanvasObject {
 	if len(cards) == 0 {
 		return nil
 	}
-	return append([]fyne.CanvasObject{form.Label(i18n.T("desk.guests_get")), widget.NewText(i18n.T("desk.guests_help"), widget.StyleSecondary)}, cards...)
+	return append([]fyne.CanvasObject{form.NewControlLabel(i18n.T("desk.guests_get")), widget.NewText(i18n.T("desk.guests_help"), widget.StyleSecondary)}, cards...)
 }
 
 // invitedItemNumbers returns the numbers of the items that a guest is invited to.
@@ -117,7 +117,7 @@ func (ed *Editor) openGuestInvitations() {
 	}, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, i := range ed.Meeting.View.Items {
-			if i.Readable {
+			if i.CanReadDocuments {
 				objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), Subtitle: audienceText(i), ShowChevron: true},
 					func() { ed.chooseAudience(i.ID) }))
 			}
@@ -130,7 +130,7 @@ func (ed *Editor) openGuestInvitations() {
 // may see it.
 func (ed *Editor) chooseAudience(id meeting.ItemID) {
 	i, ok := ed.Meeting.FindItem(id)
-	if !ok || !i.Readable {
+	if !ok || !i.CanReadDocuments {
 		return
 	}
 	h := ed.host
@@ -142,7 +142,7 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 	}
 	failure := pane.NewComponent()
 	var page pane.Page
-	done := widget.NewButton(i18n.T("common.done"), widget.Filled, func() {
+	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, func() {
 		set := func(who []meeting.PersonID) func() error {
 			return func() error {
 				return ed.services.MeetingAdmin.SetAudience(ed.Meeting.ID, id, i.Restricted, who, i.AudienceWiderThanParent)

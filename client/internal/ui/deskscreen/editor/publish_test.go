@@ -32,7 +32,7 @@ func TestPublishPreviewListsGuestAccess(t *testing.T) {
 	})
 }
 
-func TestPublishChecksOpenPersonPicker(t *testing.T) {
+func TestTapOnPublishProblemOpensPersonPicker(t *testing.T) {
 	view := desktest.DraftMeetingView()
 	view.PublishProblems = append(view.PublishProblems, admin.PublishProblem{MessageKey: "desk.lacking_invitation", Count: 1})
 	suite.Run(t, view, func(b harness) {
@@ -64,7 +64,7 @@ func TestPublish(t *testing.T) {
 	})
 }
 
-func TestPublishChecksOpenPageToFixThem(t *testing.T) {
+func TestTapOnPublishProblemOpensPageToFixIt(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard(i18n.N("desk.lacking", 3))
 		if b.UI.Meeting.SelectedItemID != "i4" {
@@ -93,7 +93,7 @@ func TestTapOnEveryPublishCheckHasVisibleEffect(t *testing.T) {
 		}
 		for _, want := range []meeting.ItemID{"i4", "i5", "i6", "i4"} {
 			b.TapCard(i18n.N("desk.lacking", 3))
-			if b.UI.Meeting.SelectedItemID != want || b.Canvas.Focused() != fyne.Focusable(b.UI.documents.AddFilesButton) {
+			if b.UI.Meeting.SelectedItemID != want || b.Canvas.Focused() != fyne.Focusable(b.UI.documentsSection.AddFilesButton) {
 				t.Errorf("selected %q, want %q with the focus on the add button", b.UI.Meeting.SelectedItemID, want)
 			}
 		}

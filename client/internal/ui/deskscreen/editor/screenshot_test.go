@@ -17,38 +17,38 @@ func TestScreenshots(t *testing.T) {
 	choose := func(id meeting.ItemID) func(harness) {
 		return func(b harness) { b.UI.selectItem(b.Fake.View.Items[0].ID); b.UI.selectItem(id) }
 	}
-	suite.Screenshot(t, "copy-form", desktest.FakeFactoryForView(desktest.PublishedMeetingView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.copyMeeting() })
-	suite.Screenshot(t, "copy-form-phone-en", desktest.FakeFactoryForView(desktest.PublishedMeetingView), desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.copyMeeting() })
-	suite.Screenshot(t, "desk", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, choose("i2"))
-	suite.Screenshot(t, "desk-en-dark", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.English, desktest.DarkTheme, choose("i2"))
-	suite.Screenshot(t, "desk-200", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, nil)
-	suite.Screenshot(t, "desk-upright", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, choose("i4"))
-	suite.Screenshot(t, "desk-phone", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
-	suite.Screenshot(t, "desk-bare", desktest.FakeFactoryForView(desktest.EmptyMeetingView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
-	suite.Screenshot(t, "desk-review", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, offerTaskReview)
-	suite.Screenshot(t, "desk-review-phone-en-dark", desktest.FakeWithDraftMeeting, fyne.NewSize(360, 1600), i18n.English, desktest.DarkTheme, offerTaskReview)
-	suite.Screenshot(t, "desk-overfull-en", desktest.FakeFactoryForView(desktest.ViewWithManyItemsAndPeople), desktest.WideWindowSize, i18n.English, desktest.LightTheme, nil)
-	suite.Screenshot(t, "desk-complete", desktest.FakeFactoryForView(desktest.ReadyToPublishView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
-	suite.Screenshot(t, "desk-branched", desktest.FakeFactoryForView(desktest.ViewWithSubItems), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
+	suite.TakeScreenshot(t, "copy-form", desktest.FakeFactoryForView(desktest.PublishedMeetingView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.copyMeeting() })
+	suite.TakeScreenshot(t, "copy-form-phone-en", desktest.FakeFactoryForView(desktest.PublishedMeetingView), desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.copyMeeting() })
+	suite.TakeScreenshot(t, "desk", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, choose("i2"))
+	suite.TakeScreenshot(t, "desk-en-dark", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.English, desktest.DarkTheme, choose("i2"))
+	suite.TakeScreenshot(t, "desk-200", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, nil)
+	suite.TakeScreenshot(t, "desk-upright", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, choose("i4"))
+	suite.TakeScreenshot(t, "desk-phone", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
+	suite.TakeScreenshot(t, "desk-bare", desktest.FakeFactoryForView(desktest.EmptyMeetingView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
+	suite.TakeScreenshot(t, "desk-review", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, offerTaskReview)
+	suite.TakeScreenshot(t, "desk-review-phone-en-dark", desktest.FakeWithDraftMeeting, fyne.NewSize(360, 1600), i18n.English, desktest.DarkTheme, offerTaskReview)
+	suite.TakeScreenshot(t, "desk-overfull-en", desktest.FakeFactoryForView(desktest.ViewWithManyItemsAndPeople), desktest.WideWindowSize, i18n.English, desktest.LightTheme, nil)
+	suite.TakeScreenshot(t, "desk-complete", desktest.FakeFactoryForView(desktest.ReadyToPublishView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
+	suite.TakeScreenshot(t, "desk-branched", desktest.FakeFactoryForView(desktest.ViewWithSubItems), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
 		b.UI.moveItemOneStep("i4", sortable.Indent)
 		b.UI.selectItem("i2b")
 		startDrag(b, "i3", "i2a")
 	})
-	suite.Screenshot(t, "desk-branched-en-dark", desktest.FakeFactoryForView(desktest.ViewWithSubItems), desktest.PortraitWindowSize, i18n.English, desktest.DarkTheme, choose("i5a"))
-	suite.Screenshot(t, "sub-item-form", desktest.FakeFactoryForView(desktest.ViewWithSubItems), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { i, _ := b.UI.Meeting.FindItem("i5"); b.UI.addSubItem(i) })
-	suite.Screenshot(t, "desk-sent-en", desktest.FakeFactoryForView(desktest.PublishedMeetingView), desktest.WideWindowSize, i18n.English, desktest.LightTheme, nil)
-	suite.Screenshot(t, "desk-answers", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
-	suite.Screenshot(t, "handin", desktest.FakeFactoryForView(desktest.SubmissionsView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, choose("i2"))
-	suite.Screenshot(t, "handin-phone-en-dark", desktest.FakeFactoryForView(desktest.SubmissionsView), desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, choose("i2"))
-	suite.Screenshot(t, "handin-200", desktest.FakeFactoryForView(desktest.SubmissionsView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, choose("i2"))
-	suite.Screenshot(t, "item-phone", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, choose("i2"))
-	suite.Screenshot(t, "item-form", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.editItem(b.UI.Meeting.View.Items[1]) })
-	suite.Screenshot(t, "item-form-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.addItem() })
-	suite.Screenshot(t, "item-form-200", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { b.UI.addItem() })
-	suite.Screenshot(t, "discarded", desktest.FakeFactoryForView(desktest.DiscardedMeetingView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
-	suite.Screenshot(t, "desk-sending", desktest.FakeFactoryForView(desktest.ViewWithUploads), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
-	suite.Screenshot(t, "publish", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openPublish() })
-	suite.Screenshot(t, "publish-phone-en", desktest.FakeFactoryForView(desktest.ReadyToPublishView), desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.openPublish() })
+	suite.TakeScreenshot(t, "desk-branched-en-dark", desktest.FakeFactoryForView(desktest.ViewWithSubItems), desktest.PortraitWindowSize, i18n.English, desktest.DarkTheme, choose("i5a"))
+	suite.TakeScreenshot(t, "sub-item-form", desktest.FakeFactoryForView(desktest.ViewWithSubItems), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { i, _ := b.UI.Meeting.FindItem("i5"); b.UI.addSubItem(i) })
+	suite.TakeScreenshot(t, "desk-sent-en", desktest.FakeFactoryForView(desktest.PublishedMeetingView), desktest.WideWindowSize, i18n.English, desktest.LightTheme, nil)
+	suite.TakeScreenshot(t, "desk-answers", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
+	suite.TakeScreenshot(t, "handin", desktest.FakeFactoryForView(desktest.ViewWithDocumentSubmissions), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, choose("i2"))
+	suite.TakeScreenshot(t, "handin-phone-en-dark", desktest.FakeFactoryForView(desktest.ViewWithDocumentSubmissions), desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, choose("i2"))
+	suite.TakeScreenshot(t, "handin-200", desktest.FakeFactoryForView(desktest.ViewWithDocumentSubmissions), desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, choose("i2"))
+	suite.TakeScreenshot(t, "item-phone", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, choose("i2"))
+	suite.TakeScreenshot(t, "item-form", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.editItem(b.UI.Meeting.View.Items[1]) })
+	suite.TakeScreenshot(t, "item-form-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.addItem() })
+	suite.TakeScreenshot(t, "item-form-200", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { b.UI.addItem() })
+	suite.TakeScreenshot(t, "discarded", desktest.FakeFactoryForView(desktest.DiscardedMeetingView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
+	suite.TakeScreenshot(t, "desk-sending", desktest.FakeFactoryForView(desktest.ViewWithUploads), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
+	suite.TakeScreenshot(t, "publish", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openPublishPage() })
+	suite.TakeScreenshot(t, "publish-phone-en", desktest.FakeFactoryForView(desktest.ReadyToPublishView), desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.openPublishPage() })
 }
 
 func TestPagesFitSmallPhone(t *testing.T) {
@@ -56,7 +56,7 @@ func TestPagesFitSmallPhone(t *testing.T) {
 		"editor":      nil,
 		"item":        func(b harness) { b.UI.selectItem("i1"); b.UI.selectItem("i2") },
 		"add item":    func(b harness) { b.UI.addItem() },
-		"publish":     func(b harness) { b.UI.openPublish() },
+		"publish":     func(b harness) { b.UI.openPublishPage() },
 		"audience":    func(b harness) { b.UI.chooseAudience("i5") },
 		"invitations": func(b harness) { b.UI.openGuestInvitations() },
 	})
@@ -66,7 +66,7 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 	suite.AssertNotClipped(t, map[string]func(harness){
 		"editor":    func(b harness) { b.UI.selectItem("i1") },
 		"item form": func(b harness) { b.UI.editItem(b.Fake.View.Items[1]) },
-		"publish":   func(b harness) { b.UI.openPublish() },
+		"publish":   func(b harness) { b.UI.openPublishPage() },
 		"audience":  func(b harness) { b.UI.chooseAudience("i1") },
 	})
 }

@@ -13,8 +13,8 @@ import (
 
 // Services holds the feature services that the package uses.
 type Services struct {
-	Agenda       Agenda
-	Chair        Chair
+	Agenda       AgendaService
+	Chair        ChairService
 	MeetingAdmin MeetingAdmin
 	RoomAdmin    RoomAdmin
 	Tasks        Tasks
@@ -24,15 +24,15 @@ type Services struct {
 	Invitations  invitations.Services
 }
 
-// Agenda is implemented by agenda.Service.
-type Agenda interface{ Meetings() agenda.MeetingsView }
+// AgendaService is implemented by agenda.Service.
+type AgendaService interface{ Meetings() agenda.MeetingsView }
 
-// Chair is implemented by chair.Service.
-type Chair interface{ Publish(meetingID string) error }
+// ChairService is implemented by chair.Service.
+type ChairService interface{ Publish(meetingID string) error }
 
 // MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
-	MeetingEditorView(meetingID string) admin.EditorView
+	MeetingEditorView(meetingID string) admin.MeetingEditorView
 	AddItem(meetingID string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error)
 	SetItem(meetingID string, item meeting.ItemID, f admin.ItemForm) error
 	MoveItem(meetingID string, item, parent, before meeting.ItemID) error

@@ -14,14 +14,14 @@ type harness = desktest.Harness[*Editor]
 
 var suite = desktest.Suite[*Editor](func(f *desktest.Fake) (*Editor, *pane.Host) {
 	var ed *Editor
-	host := pane.NewHost(f, nil)
+	host := pane.NewScreenContext(f, nil)
 	host.Refresh = func() { ed.Refresh(); host.Stack.Refresh() }
 	services := Services{Agenda: f, Chair: f, MeetingAdmin: f, RoomAdmin: f, Tasks: f,
 		Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f},
 		Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
 		Invitations:  invitations.Services{Agenda: f, RollCall: f, RoomAdmin: f}}
 	forms := meetingform.New(host, meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f}, nil)
-	ed = New(host, "m", services, Options{Forms: forms, Files: filepicker.New(host, desktest.DialogWithTwoFiles), OnLeave: func() {}})
+	ed = New(host, "m", services, Options{MeetingForms: forms, FilePicker: filepicker.New(host, desktest.DialogWithTwoFiles), OnLeave: func() {}})
 	host.Stack = pane.NewStack(ed.Object())
 	host.Refresh()
 	return ed, host

@@ -15,9 +15,9 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// taskReview is the control that adds an agenda item for reviewing the tasks assigned in earlier meetings' conclusions.
-// The control is hidden if the room has no open tasks.
-type taskReview struct {
+// taskReviewControl is the control that adds an agenda item for reviewing the tasks assigned in earlier meetings'
+// conclusions. The control is hidden if the room has no open tasks.
+type taskReviewControl struct {
 	editor         *Editor
 	statsFetched   bool   // the tasks were fetched during the current connection
 	meetingKind    string // meeting kind of the last request; a meeting reviews the tasks of its own kind
@@ -27,44 +27,44 @@ type taskReview struct {
 
 // fetchIfNeeded fetches the number of open tasks. It fetches again only after a reconnection or when the kind of the
 // meeting changes.
-func (r *taskReview) fetchIfNeeded() {
+func (r *taskReviewControl) fetchIfNeeded() {
 	h, v := r.editor.host, r.editor.Meeting.View
-	live, kind := v.Status.ConnState == session.Live, v.Form.Kind
+	live, kind := v.Status.ConnState == session.ConnLive, v.Form.Kind
 	if asks := live && (!r.statsFetched || r.meetingKind != kind) && r.isAvailable(); !asks {
 		r.statsFetched = r.statsFetched && live
 		return
 	}
 	r.statsFetched, r.meetingKind = true, kind
 	r.editor.services.Tasks.TaskStatistics(session.TaskFilter{ForReview: true, MeetingKind: kind}, func(all []task.Stats, err error) {
-		h.Lifecycle.Post(func() {
+		h.Lifecycle.RunOnMainThread(func() {
 			if err != nil || kind != r.meetingKind {
 				return
 			}
 			r.openTaskCount = 0
 			for _, f := range all {
-				r.openTaskCount += f.Open + f.Overdue
+				r.openTaskCount += f.OpenCount + f.OverdueCount
 			}
 			h.Refresh()
 		})
 	})
 }
 
-func (r *taskReview) isAvailable() bool {
+func (r *taskReviewControl) isAvailable() bool {
 	v := r.editor.Meeting.View
 	return v.Exists && v.CanEdit && v.Phase != meeting.Closed
 }
 
 // isOnAgenda reports whether the agenda already has the item that reviews open tasks.
-func (r *taskReview) isOnAgenda() bool {
+func (r *taskReviewControl) isOnAgenda() bool {
 	return slices.ContainsFunc(r.editor.Meeting.View.Items, func(i agenda.ItemRow) bool { return i.Title == task.TaskReviewItemTitle })
 }
 
-func (r *taskReview) model() any {
-	return []any{r.isAvailable(), r.openTaskCount, r.requestPending, r.isOnAgenda(), r.editor.Meeting.View.Status.ConnState == session.Live}
+func (r *taskReviewControl) model() any {
+	return []any{r.isAvailable(), r.openTaskCount, r.requestPending, r.isOnAgenda(), r.editor.Meeting.View.Status.ConnState == session.ConnLive}
 }
 
 // button returns the button that adds the review item or updates its task list.
-func (r *taskReview) button() []fyne.CanvasObject {
+func (r *taskReviewControl) button() []fyne.CanvasObject {
 	exists := r.isOnAgenda()
 	if !r.isAvailable() || r.openTaskCount == 0 && !exists {
 		return nil
@@ -73,12 +73,12 @@ func (r *taskReview) button() []fyne.CanvasObject {
 	if exists {
 		label, icon = i18n.T("desk.review_again"), icons.RefreshCw
 	}
-	b := widget.NewButton(label, widget.Outlined, r.addToAgenda).WithIcon(icon)
-	b.SetEnabled(!r.requestPending && r.editor.Meeting.View.Status.ConnState == session.Live)
-	return []fyne.CanvasObject{widget.Flow(8, b)}
+	b := widget.NewButton(label, widget.ButtonOutlined, r.addToAgenda).WithIcon(icon)
+	b.SetEnabled(!r.requestPending && r.editor.Meeting.View.Status.ConnState == session.ConnLive)
+	return []fyne.CanvasObject{widget.NewWrappingRow(8, b)}
 }
 
-func (r *taskReview) addToAgenda() {
+func (r *taskReviewControl) addToAgenda() {
 	ed := r.editor
 	if r.requestPending {
 		return
@@ -86,7 +86,7 @@ func (r *taskReview) addToAgenda() {
 	exists := r.isOnAgenda()
 	r.requestPending = true
 	r.editor.services.MeetingAdmin.AddTaskReviewItem(ed.Meeting.ID, func(item meeting.ItemID, err error) {
-		ed.host.Lifecycle.Post(func() {
+		ed.host.Lifecycle.RunOnMainThread(func() {
 			r.requestPending = false
 			if err == nil {
 				r.showResultAndRecordUndo(item, exists)
@@ -99,7 +99,7 @@ func (r *taskReview) addToAgenda() {
 
 // showResultAndRecordUndo tells the user that the review item was added or updated. If the item is new, it also
 // records an undo step.
-func (r *taskReview) showResultAndRecordUndo(item meeting.ItemID, exists bool) {
+func (r *taskReviewControl) showResultAndRecordUndo(item meeting.ItemID, exists bool) {
 	ed := r.editor
 	if exists {
 		ed.Meeting.ShowUndoNotice(i18n.T("desk.did_replace", task.TaskReviewItemTitle))

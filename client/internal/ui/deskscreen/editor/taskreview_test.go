@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-var openTaskStats = []task.Stats{{Unit: "Sở Tài chính", Month: "2026-10", OnTime: 4, Open: 3, Overdue: 2}, {Unit: "Sở Xây dựng", Month: "2026-11", Late: 1, Open: 2}}
+var openTaskStats = []task.Stats{{Unit: "Sở Tài chính", Month: "2026-10", CompletedOnTimeCount: 4, OpenCount: 3, OverdueCount: 2}, {Unit: "Sở Xây dựng", Month: "2026-11", CompletedLateCount: 1, OpenCount: 2}}
 
 func offerTaskReview(b harness) {
 	b.Fake.TaskStats, b.UI.taskReview.statsFetched = openTaskStats, false

@@ -64,14 +64,14 @@ func TestUndoRedoSequence(t *testing.T) {
 // A refused command adds no undo step. An irreversible change shows a notice and prevents undoing earlier changes.
 func TestNothingToUndo(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.Err = device.NewError("forbidden")
+		b.Fake.ErrToReturn = device.NewError("forbidden")
 		b.UI.moveItemOneStep("i2", sortable.Up)
 		b.TapIconButton(i18n.T("common.undo"))
 		b.AssertCalls(`move i2 before "i1"`)
 	})
 	suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
 		b.UI.moveItemOneStep("i2", sortable.Up)
-		b.UI.openPublish()
+		b.UI.openPublishPage()
 		b.PressButton(i18n.T("desk.publish"))
 		b.UI.Undo()
 		b.AssertCalls(`move i2 before "i1"`, "publish")
@@ -81,7 +81,7 @@ func TestNothingToUndo(t *testing.T) {
 	})
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.moveItemOneStep("i2", sortable.Up)
-		b.Fake.Err = device.NewError("in_use")
+		b.Fake.ErrToReturn = device.NewError("in_use")
 		b.UI.Undo()
 		if !b.ShowsText(i18n.T("desk.undo_not", i18n.T("desk.did_move", "2"))) || !b.ShowsText(i18n.Refusal("in_use")) {
 			t.Error("the refusal is not shown")
@@ -123,7 +123,7 @@ func TestUndoKeepsRemoteChanges(t *testing.T) {
 
 // Two edits by the user can be merged into one undo step. If another user makes a change between the two edits, undoing
 // the step keeps that change.
-func TestUndoKeepsRemoteChangesWithinStep(t *testing.T) {
+func TestUndoOfMergedEditsKeepsOtherUsersChange(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[0])
 		b.TextFieldAt(0).SetText("Báo cáo mới")

@@ -19,29 +19,29 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// send sends invitation e-mails. The list then shows their delivery status.
-func (inv *Pages) send(request protocol.SendInvitations) {
-	inv.notice = ""
-	inv.updateStatus(func(id string, done func(protocol.Invitations, error)) {
+// sendInvitationEmails sends invitation e-mails. The list then shows their delivery status.
+func (inv *Pages) sendInvitationEmails(request protocol.SendInvitations) {
+	inv.lastActionMessage = ""
+	inv.requestAndStoreDeliveryStatus(func(id string, done func(protocol.Invitations, error)) {
 		inv.services.RoomAdmin.SendInvitations(id, request, done)
 	})
 	inv.host.Refresh()
 }
 
-// withdraw withdraws all invitations after a confirmation.
-func (inv *Pages) withdraw() {
+// confirmAndWithdrawInvitations withdraws all invitations after a confirmation.
+func (inv *Pages) confirmAndWithdrawInvitations() {
 	inv.host.Confirm(widget.Confirmation{Title: i18n.T("letters.withdraw_ask"), HelpText: i18n.T("letters.withdraw_help"), YesLabel: i18n.T("letters.withdraw"), NoLabel: i18n.T("common.cancel"), Destructive: true},
-		func() { inv.send(protocol.SendInvitations{Withdraw: true}) })
+		func() { inv.sendInvitationEmails(protocol.SendInvitations{Withdraw: true}) })
 }
 
-// copyText copies the invitation to the clipboard, as text for pasting into a chat app.
-func (inv *Pages) copyText() {
-	fyne.CurrentApp().Clipboard().SetContent(inv.emails.Text)
+// copyInvitationToClipboard copies the invitation to the clipboard, as text for pasting into a chat app.
+func (inv *Pages) copyInvitationToClipboard() {
+	fyne.CurrentApp().Clipboard().SetContent(inv.emailDeliveryStatus.Text)
 	inv.setNotice(i18n.T("desk.copied"))
 }
 
 func (inv *Pages) setNotice(message string) {
-	inv.notice = message
+	inv.lastActionMessage = message
 	inv.host.Refresh()
 }
 
@@ -50,15 +50,15 @@ func (inv *Pages) downloadPhoneList() {
 	inv.downloadFile(i18n.T("letters.phones_file"), inv.services.RoomAdmin.PhoneList, inv.setNotice)
 }
 
-// openPerson shows the delivery status of one person's invitation and the available actions.
-func (inv *Pages) openPerson(id meeting.PersonID) {
+// openInviteeDeliveryStatus shows the delivery status of one person's invitation and the available actions.
+func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 	h := inv.host
 	find := func() (protocol.Invitee, bool) {
-		n := slices.IndexFunc(inv.emails.People, func(p protocol.Invitee) bool { return p.Person == id })
+		n := slices.IndexFunc(inv.emailDeliveryStatus.People, func(p protocol.Invitee) bool { return p.Person == id })
 		if n < 0 {
 			return protocol.Invitee{}, false
 		}
-		return inv.emails.People[n], true
+		return inv.emailDeliveryStatus.People[n], true
 	}
 	h.Push(func() (any, bool) {
 		p, ok := find()
@@ -72,22 +72,22 @@ func (inv *Pages) openPerson(id meeting.PersonID) {
 		}
 		key, which := "letters.send_one", protocol.SendInvitations{People: []meeting.PersonID{id}}
 		switch {
-		case inv.emails.Withdrawn && p.State != "":
+		case inv.emailDeliveryStatus.Withdrawn && p.State != "":
 			key, which.Withdraw = "letters.withdraw_again", true
 		case p.State != "":
 			key = "letters.send_again"
 		}
-		again := widget.NewButton(i18n.T(key), widget.Filled, func() { h.Back(); inv.send(which) }).WithIcon(icons.Send)
+		again := widget.NewButton(i18n.T(key), widget.ButtonFilled, func() { h.Back(); inv.sendInvitationEmails(which) }).WithIcon(icons.Send)
 		again.SetEnabled(!inv.requestPending)
 		buttons := []fyne.CanvasObject{again}
 		if inv.services.Agenda.Meetings().CanCreate { // room administrators only
-			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("letters.contact"), widget.Outlined, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
+			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("letters.contact"), widget.ButtonOutlined, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
 		}
 		var notices []fyne.CanvasObject
 		if inv.lastErr != nil {
 			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.lastErr), "", nil))
 		}
-		return pane.FormLayout(i18n.T("letters.title"), h.Back, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), objects...)
+		return pane.FormLayout(i18n.T("letters.title"), h.Back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, buttons...), notices...), objects...)
 	})
 }
 
@@ -96,7 +96,7 @@ func deliveryDetails(invitee protocol.Invitee) string {
 	switch {
 	case invitee.State == protocol.EmailRefused && (isMailServerError(invitee.Code) || invitee.Code == protocol.MailTryAgainLater):
 		return i18n.T("letters.late") // it was retried until it was too late
-	case invitee.Code != "" && i18n.Has("letters.why."+invitee.Code):
+	case invitee.Code != "" && i18n.HasTranslation("letters.why."+invitee.Code):
 		return i18n.T("letters.why." + invitee.Code)
 	case invitee.Code != "":
 		return invitee.ServerReply
@@ -117,27 +117,27 @@ func isMailServerError(code string) bool {
 // editContact fetches a person's current contact details and then opens the form that edits them. It does not use the
 // address in the invitee list, because that may be the outdated address to which an earlier e-mail was sent.
 func (inv *Pages) editContact(invitee protocol.Invitee) {
-	inv.editSeq++
-	seq := inv.editSeq
+	inv.latestContactEditNumber++
+	seq := inv.latestContactEditNumber
 	inv.services.RoomAdmin.Contacts(func(found map[meeting.PersonID]roster.Contact, err error) {
-		inv.host.Lifecycle.Post(func() {
-			if seq != inv.editSeq || !inv.pageOpen {
+		inv.host.Lifecycle.RunOnMainThread(func() {
+			if seq != inv.latestContactEditNumber || !inv.pageOpen {
 				return
 			}
 			if inv.lastErr = err; err == nil {
-				inv.openContact(invitee, found[invitee.Person])
+				inv.openContactForm(invitee, found[invitee.Person])
 			}
 			inv.host.Refresh()
 		})
 	})
 }
 
-func (inv *Pages) openContact(invitee protocol.Invitee, current roster.Contact) {
+func (inv *Pages) openContactForm(invitee protocol.Invitee, current roster.Contact) {
 	h := inv.host
 	f := form.New(h, "contact", string(invitee.Person))
 	mail, phone := deskui.AddContactInputs(f, current)
 	f.Save = func() error {
-		inv.services.RoomAdmin.SetContact(invitee.Person, roster.Contact{Mail: mail.Value(), Phone: phone.Value()}, f.BeginRequest(func() { inv.updateStatus(inv.services.RoomAdmin.Invitations) }))
+		inv.services.RoomAdmin.SetContact(invitee.Person, roster.Contact{Mail: mail.Value(), Phone: phone.Value()}, f.BeginRequest(func() { inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations) }))
 		return nil
 	}
 	f.Open(i18n.T("letters.contact"), i18n.T("common.save"), widget.NewText(invitee.Name, widget.StyleHeading), mail.Field, phone.Field)

@@ -32,27 +32,27 @@ func (inv *Pages) ReloadEmailsIfChanged() {
 		return
 	}
 	about := fmt.Sprint(v.Form.Title, v.Form.Starts, v.Form.Ends, v.Form.Place, len(v.People), v.Status.ConnState)
-	if about != inv.meetingFingerprint {
-		inv.meetingFingerprint = about
-		inv.updateStatus(inv.services.RoomAdmin.Invitations)
+	if about != inv.meetingDetailsAtLastRequest {
+		inv.meetingDetailsAtLastRequest = about
+		inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations)
 	}
 }
 
-// updateStatus makes a server request and stores the e-mail delivery status from the response. The call argument makes
-// the request; it either fetches the status or sends the invitations.
-func (inv *Pages) updateStatus(call func(meetingID string, done func(protocol.Invitations, error))) {
+// requestAndStoreDeliveryStatus makes a server request and stores the e-mail delivery status from the response. The
+// call argument makes the request; it either fetches the status or sends the invitations.
+func (inv *Pages) requestAndStoreDeliveryStatus(call func(meetingID string, done func(protocol.Invitations, error))) {
 	h := inv.host
-	inv.requestSeq++
-	seq := inv.requestSeq
+	inv.latestRequestNumber++
+	seq := inv.latestRequestNumber
 	inv.requestPending, inv.lastErr = true, nil
 	call(inv.meeting.ID, func(found protocol.Invitations, err error) {
-		h.Lifecycle.Post(func() {
-			if seq != inv.requestSeq {
+		h.Lifecycle.RunOnMainThread(func() {
+			if seq != inv.latestRequestNumber {
 				return
 			}
 			inv.requestPending, inv.lastErr = false, err
 			if err == nil {
-				inv.emails = found
+				inv.emailDeliveryStatus = found
 				inv.schedulePoll(seq)
 			}
 			h.Refresh()
@@ -71,9 +71,9 @@ func (inv *Pages) schedulePoll(seq int) {
 		after = pollInterval
 	}
 	time.AfterFunc(after, func() {
-		inv.host.Lifecycle.Post(func() {
-			if seq == inv.requestSeq && !inv.meeting.Inactive {
-				inv.updateStatus(inv.services.RoomAdmin.Invitations)
+		inv.host.Lifecycle.RunOnMainThread(func() {
+			if seq == inv.latestRequestNumber && !inv.meeting.IsEditorClosedOrCovered {
+				inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations)
 			}
 		})
 	})
@@ -98,7 +98,7 @@ func deliveryState(invitee protocol.Invitee) string {
 }
 
 func (inv *Pages) countEmails(kind string) (n int) {
-	for _, p := range inv.emails.People {
+	for _, p := range inv.emailDeliveryStatus.People {
 		if deliveryState(p) == kind {
 			n++
 		}
@@ -109,10 +109,10 @@ func (inv *Pages) countEmails(kind string) (n int) {
 // emailSummary returns the delivery status in one line.
 func (inv *Pages) emailSummary() string {
 	switch {
-	case inv.emails.Withdrawn:
+	case inv.emailDeliveryStatus.Withdrawn:
 		return i18n.T("letters.kind.withdrawn")
-	case inv.emails.Due > 0:
-		return i18n.N("letters.due", inv.emails.Due)
+	case inv.emailDeliveryStatus.Due > 0:
+		return i18n.N("letters.due", inv.emailDeliveryStatus.Due)
 	}
 	var parts []string
 	for _, k := range deliveryStates {
@@ -126,7 +126,7 @@ func (inv *Pages) emailSummary() string {
 // EmailCard returns the card in the meeting overview that opens the list of invitation e-mails. It returns nil if no
 // mail server is configured.
 func (inv *Pages) EmailCard() []fyne.CanvasObject {
-	if !inv.emails.Mail {
+	if !inv.emailDeliveryStatus.Mail {
 		return nil
 	}
 	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: i18n.T("letters.title"), Subtitle: inv.emailSummary(), ShowChevron: true}, inv.OpenEmails)}
@@ -134,17 +134,17 @@ func (inv *Pages) EmailCard() []fyne.CanvasObject {
 
 // EmailCardModel returns the data that the card depends on.
 func (inv *Pages) EmailCardModel() any {
-	return []any{inv.emails.Mail, inv.emails.Due, inv.emails.People}
+	return []any{inv.emailDeliveryStatus.Mail, inv.emailDeliveryStatus.Due, inv.emailDeliveryStatus.People}
 }
 
 // OpenEmails lists who received an e-mail, and who did not and why.
 func (inv *Pages) OpenEmails() {
 	h := inv.host
 	inv.pageOpen = true
-	inv.updateStatus(inv.services.RoomAdmin.Invitations)
-	part := pane.NewFillComponent()
+	inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations)
+	part := pane.NewSpaceFillingComponent()
 	refresh := func() bool {
-		part.RebuildIfChanged([]any{inv.emails, inv.requestPending, device.ErrorCode(inv.lastErr), inv.notice, i18n.CurrentLanguage()}, inv.buildEmailPage)
+		part.RebuildIfChanged([]any{inv.emailDeliveryStatus, inv.requestPending, device.ErrorCode(inv.lastErr), inv.lastActionMessage, i18n.CurrentLanguage()}, inv.buildEmailPage)
 		return inv.meeting.View.Exists
 	}
 	refresh()
@@ -152,21 +152,21 @@ func (inv *Pages) OpenEmails() {
 }
 
 func (inv *Pages) leaveEmailPage() {
-	inv.pageOpen, inv.notice = false, ""
+	inv.pageOpen, inv.lastActionMessage = false, ""
 	inv.host.Back()
 }
 
 func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	if inv.emails.Due > 0 || inv.emails.Withdrawn { // otherwise the list is enough
+	if inv.emailDeliveryStatus.Due > 0 || inv.emailDeliveryStatus.Withdrawn { // otherwise the list is enough
 		objects = append(objects, widget.NewText(inv.emailSummary(), widget.StyleHeading))
 	}
 	mailError := inv.mailServerError()
 	for _, k := range deliveryStates {
 		if n := inv.countEmails(k.key); n > 0 {
-			objects = append(objects, form.Label(i18n.JoinWithDots(i18n.T("letters.kind."+k.key), i18n.FormatNumber(n))))
+			objects = append(objects, form.NewControlLabel(i18n.JoinWithDots(i18n.T("letters.kind."+k.key), i18n.FormatNumber(n))))
 		}
-		for _, p := range inv.emails.People {
+		for _, p := range inv.emailDeliveryStatus.People {
 			if deliveryState(p) == k.key {
 				objects = append(objects, inv.emailRow(p, k.icon, mailError))
 			}
@@ -174,49 +174,49 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 	}
 	var notices []fyne.CanvasObject
 	switch {
-	case inv.notice != "":
-		notices = append(notices, widget.NewBanner(widget.BannerNotice, inv.notice, "", nil))
+	case inv.lastActionMessage != "":
+		notices = append(notices, widget.NewBanner(widget.BannerNotice, inv.lastActionMessage, "", nil))
 	case inv.lastErr != nil:
-		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.lastErr), i18n.T("common.retry"), func() { inv.updateStatus(inv.services.RoomAdmin.Invitations); inv.host.Refresh() }))
+		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.lastErr), i18n.T("common.retry"), func() { inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations); inv.host.Refresh() }))
 	case mailError != "":
 		notices = append(notices, widget.NewBanner(widget.BannerOffline, i18n.T("letters.why."+mailError), "", nil))
 	}
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("letters.copy"), widget.Outlined, inv.copyText).WithIcon(icons.Copy)}
-	if inv.emails.Due > 0 {
-		kind := widget.Filled
-		if inv.emails.Withdrawn { // avoid inviting people again by accident
-			kind = widget.Outlined
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("letters.copy"), widget.ButtonOutlined, inv.copyInvitationToClipboard).WithIcon(icons.Copy)}
+	if inv.emailDeliveryStatus.Due > 0 {
+		kind := widget.ButtonFilled
+		if inv.emailDeliveryStatus.Withdrawn { // avoid inviting people again by accident
+			kind = widget.ButtonOutlined
 		}
-		send := widget.NewButton(i18n.N("letters.send", inv.emails.Due), kind, func() { inv.send(protocol.SendInvitations{}) }).WithIcon(icons.Send)
+		send := widget.NewButton(i18n.N("letters.send", inv.emailDeliveryStatus.Due), kind, func() { inv.sendInvitationEmails(protocol.SendInvitations{}) }).WithIcon(icons.Send)
 		send.SetEnabled(!inv.requestPending)
 		buttons = append(buttons, send)
 	}
-	return pane.FormLayout(i18n.T("letters.title"), inv.leaveEmailPage, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), append(objects, inv.secondaryButtons()...)...)
+	return pane.FormLayout(i18n.T("letters.title"), inv.leaveEmailPage, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, buttons...), notices...), append(objects, inv.secondaryButtons()...)...)
 }
 
 // secondaryButtons returns the rarely used buttons below the list.
 func (inv *Pages) secondaryButtons() []fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	if inv.host.Save != nil {
-		buttons = append(buttons, widget.NewButton(i18n.T("letters.phones"), widget.Outlined, inv.downloadPhoneList).WithIcon(icons.Download))
+		buttons = append(buttons, widget.NewButton(i18n.T("letters.phones"), widget.ButtonOutlined, inv.downloadPhoneList).WithIcon(icons.Download))
 	}
-	if !inv.emails.Withdrawn && slices.ContainsFunc(inv.emails.People, func(p protocol.Invitee) bool {
+	if !inv.emailDeliveryStatus.Withdrawn && slices.ContainsFunc(inv.emailDeliveryStatus.People, func(p protocol.Invitee) bool {
 		return p.State == protocol.EmailSent || p.State == protocol.EmailQueued
 	}) {
-		withdraw := widget.NewButton(i18n.T("letters.withdraw"), widget.Danger, inv.withdraw).WithIcon(icons.X)
+		withdraw := widget.NewButton(i18n.T("letters.withdraw"), widget.ButtonDestructive, inv.confirmAndWithdrawInvitations).WithIcon(icons.X)
 		withdraw.SetEnabled(!inv.requestPending)
 		buttons = append(buttons, withdraw)
 	}
 	if len(buttons) == 0 {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.Divider(), widget.Flow(theme.Gap, buttons...)}
+	return []fyne.CanvasObject{widget.Divider(), widget.NewWrappingRow(theme.Gap, buttons...)}
 }
 
 // mailServerError returns the error code if the office's mail server is failing, or "" otherwise. Such a failure gives
 // every queued e-mail the same error code.
 func (inv *Pages) mailServerError() string {
-	for _, p := range inv.emails.People {
+	for _, p := range inv.emailDeliveryStatus.People {
 		if p.State == protocol.EmailQueued && isMailServerError(p.Code) {
 			return p.Code
 		}
@@ -232,7 +232,7 @@ func (inv *Pages) emailRow(invitee protocol.Invitee, icon icons.Name, mailError 
 		why = ""
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icon}, Title: invitee.Name, Subtitle: i18n.Join("\n", i18n.JoinWithDots(invitee.Mail, invitee.Phone), why), Compact: true}
-	open := func() { inv.openPerson(invitee.Person) }
+	open := func() { inv.openInviteeDeliveryStatus(invitee.Person) }
 	if invitee.Mail == "" {
 		if !inv.services.Agenda.Meetings().CanCreate {
 			return widget.NewCard(data, nil)

@@ -21,7 +21,7 @@ func showEmailPage(b harness) {
 
 // showMailServerDown shows e-mails queued because the office's mail server is unreachable.
 func showMailServerDown(b harness) {
-	b.Fake.InvitationEmails = desktest.QueuedInvitations()
+	b.Fake.InvitationEmails = desktest.SampleQueuedInvitations()
 	b.UI.OpenEmails()
 }
 
@@ -73,12 +73,12 @@ func TestContactFormShowsCurrentAddress(t *testing.T) {
 		b.Fake.ContactsByPerson = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}
 		showEmailPage(b)
 		b.TapCard("Lê Thu Hà")
-		b.Fake.Err = device.NewError("network")
+		b.Fake.ErrToReturn = device.NewError("network")
 		b.PressButton(i18n.T("letters.contact"))
 		if len(desktest.FindAll[*input.TextField](b.Canvas)) > 0 || !b.ShowsText(i18n.Refusal("network")) {
 			t.Error("the form opened although the contacts could not be loaded")
 		}
-		b.Fake.Err = nil
+		b.Fake.ErrToReturn = nil
 		b.PressButton(i18n.T("letters.contact"))
 		b.TextFieldAt(1).SetText("0987654321")
 		b.PressButton(i18n.T("common.save"))

@@ -13,16 +13,16 @@ import (
 
 // Services holds the feature services that the package uses.
 type Services struct {
-	Agenda    Agenda
-	RollCall  RollCall
+	Agenda    AgendaService
+	RollCall  RollCallService
 	RoomAdmin RoomAdmin
 }
 
-// Agenda is implemented by agenda.Service.
-type Agenda interface{ Meetings() agenda.MeetingsView }
+// AgendaService is implemented by agenda.Service.
+type AgendaService interface{ Meetings() agenda.MeetingsView }
 
-// RollCall is implemented by rollcall.Service.
-type RollCall interface {
+// RollCallService is implemented by rollcall.Service.
+type RollCallService interface {
 	GeneratedText(meetingID, kind string, item meeting.ItemID, done func(t protocol.ReportText, err error))
 	GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(data []byte, err error))
 }
@@ -44,14 +44,14 @@ type Pages struct {
 	meeting  *meetingedit.Session
 	services Services
 
-	emails             protocol.Invitations
-	meetingFingerprint string // the meeting's details at the last request
-	requestSeq         int    // used to ignore stale responses
-	editSeq            int    // counts editContact calls; only the latest opens a form
-	requestPending     bool
-	lastErr            error
-	pageOpen           bool
-	notice             string // result of the last action
+	emailDeliveryStatus         protocol.Invitations
+	meetingDetailsAtLastRequest string // the meeting's details at the last request
+	latestRequestNumber         int    // used to ignore stale responses
+	latestContactEditNumber     int    // counts editContact calls; only the latest opens a form
+	requestPending              bool
+	lastErr                     error
+	pageOpen                    bool
+	lastActionMessage           string // result of the last action
 }
 
 // New creates the pages for a meeting.

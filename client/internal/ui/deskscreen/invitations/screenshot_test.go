@@ -10,12 +10,12 @@ import (
 
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	suite.Screenshot(t, "letters", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, showEmailPage)
-	suite.Screenshot(t, "letters-phone-en-dark", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, showEmailPage)
-	suite.Screenshot(t, "letter", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { showEmailPage(b); b.UI.openPerson("ha") })
-	suite.Screenshot(t, "letters-away-200", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, showMailServerDown)
-	suite.Screenshot(t, "invitation", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.OpenInvitationText() })
-	suite.Screenshot(t, "invitation-phone-200", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { b.UI.OpenInvitationText() })
-	suite.Screenshot(t, "invitation-offline-phone-200", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, showInvitationOffline)
-	suite.Screenshot(t, "invitation-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.OpenInvitationText() })
+	suite.TakeScreenshot(t, "letters", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, showEmailPage)
+	suite.TakeScreenshot(t, "letters-phone-en-dark", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, showEmailPage)
+	suite.TakeScreenshot(t, "letter", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { showEmailPage(b); b.UI.openInviteeDeliveryStatus("ha") })
+	suite.TakeScreenshot(t, "letters-away-200", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, showMailServerDown)
+	suite.TakeScreenshot(t, "invitation", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.OpenInvitationText() })
+	suite.TakeScreenshot(t, "invitation-phone-200", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { b.UI.OpenInvitationText() })
+	suite.TakeScreenshot(t, "invitation-offline-phone-200", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, showInvitationOffline)
+	suite.TakeScreenshot(t, "invitation-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.OpenInvitationText() })
 }

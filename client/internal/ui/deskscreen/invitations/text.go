@@ -18,50 +18,51 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// textPage shows the text of the invitation. The text comes from the server, so that it always matches the PDF.
-type textPage struct {
+// invitationTextPage shows the text of the invitation. The text comes from the server, so that it always matches the
+// PDF.
+type invitationTextPage struct {
 	*Pages
-	text        string // "" until it is loaded
-	err         error  // error of the last request
-	message     string // result of the last action
-	fingerprint string // invitationFingerprint at the last request
-	loadSeq     int    // used to ignore stale responses
+	text                     string // "" until it is loaded
+	err                      error  // error of the last request
+	lastActionMessage        string // result of the last action
+	fingerprintAtLastRequest string // invitationFingerprint at the last request
+	latestRequestNumber      int    // used to ignore stale responses
 }
 
 // OpenInvitationText shows the invitation, with buttons to copy it or to download it as a document or calendar entry.
 func (inv *Pages) OpenInvitationText() {
-	p := &textPage{Pages: inv}
+	p := &invitationTextPage{Pages: inv}
 	inv.host.Push(func() (any, bool) {
 		v := inv.meeting.View
-		if current := invitationFingerprint(v); v.Exists && current != p.fingerprint {
-			p.fingerprint = current
+		if current := invitationFingerprint(v); v.Exists && current != p.fingerprintAtLastRequest {
+			p.fingerprintAtLastRequest = current
 			p.load()
 		}
-		return []any{v.Form, p.text, device.ErrorCode(p.err), p.message}, v.Exists
+		return []any{v.Form, p.text, device.ErrorCode(p.err), p.lastActionMessage}, v.Exists
 	}, p.build)
 }
 
 // invitationFingerprint returns a string that changes whenever the invitation text must be fetched again. The string
 // includes the connection status. The server's text lacks this device's edits until the server acknowledges them, so
 // the text must be fetched again at that point.
-func invitationFingerprint(v admin.EditorView) string {
+func invitationFingerprint(v admin.MeetingEditorView) string {
 	parts := []any{v.Status.ConnState, v.Status.PendingCommands, v.Form}
 	for _, p := range v.People {
 		parts = append(parts, p.Participant)
 	}
 	for _, i := range v.Items {
-		parts = append(parts, i.Number, i.Title, i.Reporter, i.Unit, i.PlannedTime, i.State, i.Restricted)
+		parts = append(parts, i.Number, i.Title, i.ReporterName, i.Unit, i.PlannedTime, i.State, i.Restricted)
 	}
 	return fmt.Sprintln(parts...)
 }
 
-func (p *textPage) load() {
-	p.loadSeq++
-	seq := p.loadSeq
+func (p *invitationTextPage) load() {
+	p.latestRequestNumber++
+	seq := p.latestRequestNumber
 	p.err = nil
 	p.services.RollCall.GeneratedText(p.meeting.ID, protocol.ReportInvitation, "", func(t protocol.ReportText, err error) {
-		p.host.Lifecycle.Post(func() {
-			if seq == p.loadSeq {
+		p.host.Lifecycle.RunOnMainThread(func() {
+			if seq == p.latestRequestNumber {
 				p.text, p.err = plainText(t), err
 				p.host.Refresh()
 			}
@@ -78,7 +79,7 @@ func plainText(t protocol.ReportText) string {
 		if text == "" {
 			continue
 		}
-		if len(lines) > 0 && passage.Style != previousStyle && (startsSection[passage.Style] || previousStyle == "title") {
+		if len(lines) > 0 && passage.Style != previousStyle && (stylesThatStartSection[passage.Style] || previousStyle == "title") {
 			lines = append(lines, "")
 		}
 		lines, previousStyle = append(lines, text), passage.Style
@@ -86,15 +87,15 @@ func plainText(t protocol.ReportText) string {
 	return strings.Join(lines, "\n")
 }
 
-// startsSection is the set of paragraph styles that begin a new section of the invitation text.
-var startsSection = map[string]bool{"title": true, "heading": true, "signed": true, "recipients": true}
+// stylesThatStartSection is the set of paragraph styles that begin a new section of the invitation text.
+var stylesThatStartSection = map[string]bool{"title": true, "heading": true, "signed": true, "recipients": true}
 
-func (p *textPage) notify(message string) {
-	p.message = message
+func (p *invitationTextPage) notify(message string) {
+	p.lastActionMessage = message
 	p.host.Refresh()
 }
 
-func (p *textPage) build() fyne.CanvasObject {
+func (p *invitationTextPage) build() fyne.CanvasObject {
 	title, back := i18n.T("desk.invitation"), p.host.Back
 	switch {
 	case p.err != nil:
@@ -102,21 +103,21 @@ func (p *textPage) build() fyne.CanvasObject {
 		if device.ErrorCode(p.err) == session.CodeNetwork {
 			reason = i18n.T("desk.invitation_offline")
 		}
-		retry := widget.NewButton(i18n.T("common.retry"), widget.Filled, func() { p.load(); p.notify("") }).WithIcon(icons.RefreshCw)
-		return pane.FormLayout(title, back, pane.Footer(widget.Flow(theme.Gap, retry)), widget.NewText(i18n.T("papers.text_failed"), widget.StyleHeading), widget.NewText(reason, widget.StyleBody))
+		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonFilled, func() { p.load(); p.notify("") }).WithIcon(icons.RefreshCw)
+		return pane.FormLayout(title, back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, retry)), widget.NewText(i18n.T("papers.text_failed"), widget.StyleHeading), widget.NewText(reason, widget.StyleBody))
 	case p.text == "":
 		return pane.FormLayout(title, back, nil, widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil))
 	}
 	var notices []fyne.CanvasObject
-	if p.message != "" {
-		notices = append(notices, widget.NewBanner(widget.BannerNotice, p.message, "", nil))
+	if p.lastActionMessage != "" {
+		notices = append(notices, widget.NewBanner(widget.BannerNotice, p.lastActionMessage, "", nil))
 	}
-	return pane.FormLayout(title, back, pane.Footer(widget.Flow(theme.Gap, p.buttons()...), notices...),
+	return pane.FormLayout(title, back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, p.buttons()...), notices...),
 		widget.NewText(i18n.T("desk.invitation_help"), widget.StyleSecondary), widget.NewPanel(widget.NewText(p.text, widget.StyleBody)))
 }
 
-func (p *textPage) buttons() []fyne.CanvasObject {
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.invitation_copy"), widget.Filled, func() {
+func (p *invitationTextPage) buttons() []fyne.CanvasObject {
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.invitation_copy"), widget.ButtonFilled, func() {
 		fyne.CurrentApp().Clipboard().SetContent(p.text)
 		p.notify(i18n.T("desk.copied"))
 	}).WithIcon(icons.Copy)}
@@ -124,21 +125,21 @@ func (p *textPage) buttons() []fyne.CanvasObject {
 		return buttons
 	}
 	add := func(key string, icon icons.Name, onTapped func()) {
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, onTapped).WithIcon(icon))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, onTapped).WithIcon(icon))
 	}
-	add("papers.pdf", icons.Download, func() { p.saveInvitation("pdf", p.notify) })
-	add("papers.word", icons.Download, func() { p.saveInvitation("docx", p.notify) })
+	add("papers.pdf", icons.Download, func() { p.downloadInvitationDocument("pdf", p.notify) })
+	add("papers.word", icons.Download, func() { p.downloadInvitationDocument("docx", p.notify) })
 	if !p.meeting.View.Form.Starts.IsZero() {
 		add("desk.invitation_ics", icons.Calendar, func() { p.downloadFile(i18n.T("invitation.file"), p.services.RoomAdmin.CalendarEntry, p.notify) })
 	}
-	if !p.emails.Mail { // otherwise the button is on the e-mail page
+	if !p.emailDeliveryStatus.Mail { // otherwise the button is on the e-mail page
 		add("letters.phones", icons.Download, func() { p.downloadFile(i18n.T("letters.phones_file"), p.services.RoomAdmin.PhoneList, p.notify) })
 	}
 	return buttons
 }
 
-// saveInvitation downloads the invitation as a generated document, for signing or editing.
-func (inv *Pages) saveInvitation(format string, notify func(text string)) {
+// downloadInvitationDocument downloads the invitation as a generated document, for signing or editing.
+func (inv *Pages) downloadInvitationDocument(format string, notify func(text string)) {
 	inv.downloadFile("giay-moi."+format, func(id string, done func([]byte, error)) {
 		inv.services.RollCall.GeneratedDocument(id, protocol.ReportInvitation, format, "", done)
 	}, notify)
@@ -147,7 +148,7 @@ func (inv *Pages) saveInvitation(format string, notify func(text string)) {
 // downloadFile fetches a file of the meeting and saves it on the device.
 func (inv *Pages) downloadFile(name string, fetch func(meetingID string, done func(data []byte, err error)), notify func(text string)) {
 	h := inv.host
-	onResult := h.Lifecycle.Callback(func(err error) {
+	onResult := h.Lifecycle.MainThreadCallback(func(err error) {
 		if err != nil {
 			notify(i18n.ErrorMessage(err))
 			return
@@ -159,6 +160,6 @@ func (inv *Pages) downloadFile(name string, fetch func(meetingID string, done fu
 			onResult(err)
 			return
 		}
-		h.Lifecycle.Post(func() { h.Save(name, data, onResult) })
+		h.Lifecycle.RunOnMainThread(func() { h.Save(name, data, onResult) })
 	})
 }

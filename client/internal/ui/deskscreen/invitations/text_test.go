@@ -11,9 +11,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// serverInvitation is the invitation text that the fake server returns. In this text, the secretary has changed the
-// meeting place and deleted the line that names the chair.
-const serverInvitation = `ỦY BAN NHÂN DÂN
+// fakeServerInvitationText is the invitation text that the fake server returns. In this text, the secretary has
+// changed the meeting place and deleted the line that names the chair.
+const fakeServerInvitationText = `ỦY BAN NHÂN DÂN
 THÀNH PHỐ HẢI LAM
 Số: 12/GM-UBND
 
@@ -32,7 +32,7 @@ Nơi nhận:
 - Lưu: VT`
 
 func showInvitationOffline(b harness) {
-	b.Fake.OnGeneratedText = func(done func(protocol.ReportText, error)) { done(protocol.ReportText{}, device.NewError("network")) }
+	b.Fake.GeneratedTextOverride = func(done func(protocol.ReportText, error)) { done(protocol.ReportText{}, device.NewError("network")) }
 	b.UI.OpenInvitationText()
 }
 
@@ -42,9 +42,9 @@ func TestInvitationCanBeRetriedWhenOffline(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.invitation_offline")) {
 			t.Fatal("the offline message is not shown")
 		}
-		b.Fake.OnGeneratedText = nil
+		b.Fake.GeneratedTextOverride = nil
 		b.PressButton(i18n.T("common.retry"))
-		if !b.ShowsText(serverInvitation) {
+		if !b.ShowsText(fakeServerInvitationText) {
 			t.Error("the invitation is not shown after the retry")
 		}
 	})
@@ -53,7 +53,7 @@ func TestInvitationCanBeRetriedWhenOffline(t *testing.T) {
 func TestInvitationReloadsWhenMeetingChanges(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		var requests []func(protocol.ReportText, error)
-		b.Fake.OnGeneratedText = func(done func(protocol.ReportText, error)) { requests = append(requests, done) }
+		b.Fake.GeneratedTextOverride = func(done func(protocol.ReportText, error)) { requests = append(requests, done) }
 		b.UI.OpenInvitationText()
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("common.loading")) {
@@ -81,7 +81,7 @@ func TestInvitationIsCopiedAndSaved(t *testing.T) {
 		}
 		b.UI.OpenInvitationText()
 		b.PressButton(i18n.T("desk.invitation_copy"))
-		if got := fyne.CurrentApp().Clipboard().Content(); got != serverInvitation || !b.ShowsText(got) || !b.ShowsText(i18n.T("desk.copied")) {
+		if got := fyne.CurrentApp().Clipboard().Content(); got != fakeServerInvitationText || !b.ShowsText(got) || !b.ShowsText(i18n.T("desk.copied")) {
 			t.Errorf("copied: %q", got)
 		}
 		b.PressButton(i18n.T("papers.word"))

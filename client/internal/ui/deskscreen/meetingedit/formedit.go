@@ -6,9 +6,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// FormEdit tracks the changes that the user makes in an autosaving form. All of these changes form one undo step. Undo
-// reverts only the fields that still contain this user's values, so it keeps later changes by other users.
-type FormEdit[F any] struct {
+// FormEditTracker tracks the changes that the user makes in an autosaving form. All of these changes form one undo
+// step. Undo reverts only the fields that still contain this user's values, so it keeps later changes by other users.
+type FormEditTracker[F any] struct {
 	Session *Session
 	// Current returns the stored value that the form edits, or false if that value was removed. Set saves a new value
 	// by sending commands for the fields that changed.
@@ -23,12 +23,12 @@ type FormEdit[F any] struct {
 	Describe func() string
 
 	BaseValue F // the value last loaded into the fields or saved
-	change    *form.Change[F]
+	change    *form.UndoableChange[F]
 	step      *UndoStep
 }
 
 // Save saves the user's changes and returns the error. Other users' changes to other fields are preserved.
-func (e *FormEdit[F]) Save(edited F) error {
+func (e *FormEditTracker[F]) Save(edited F) error {
 	e.Session.Reload()
 	now, ok := e.Current()
 	if !ok {
@@ -50,13 +50,13 @@ func (e *FormEdit[F]) Save(edited F) error {
 }
 
 // beginUndoStep starts a new undo step, separate from earlier changes.
-func (e *FormEdit[F]) beginUndoStep(now, want F) {
-	c := &form.Change[F]{Before: now, After: want}
+func (e *FormEditTracker[F]) beginUndoStep(now, want F) {
+	c := &form.UndoableChange[F]{Before: now, After: want}
 	e.change = c
 	e.step = e.Session.RecordUndoStep(UndoStep{Description: e.Describe(), Undo: func() error { return e.applyChange(c.After, c.Before) }, Redo: func() error { return e.applyChange(c.Before, c.After) }})
 }
 
-func (e *FormEdit[F]) applyChange(from, to F) error {
+func (e *FormEditTracker[F]) applyChange(from, to F) error {
 	e.Session.Reload()
 	now, ok := e.Current()
 	if !ok {

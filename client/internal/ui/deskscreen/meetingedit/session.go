@@ -1,6 +1,6 @@
 // Package meetingedit holds the state that all pages of one meeting's editor share. Session contains the view model,
-// the selected agenda item, the error of the last refused command, and the undo history. FormEdit turns the changes in
-// an autosaving form into one undo step.
+// the selected agenda item, the error of the last refused command, and the undo history. FormEditTracker turns the
+// changes in an autosaving form into one undo step.
 package meetingedit
 
 import (
@@ -19,20 +19,20 @@ type Session struct {
 	Host *pane.Host
 	ID   string
 	// View is the meeting's data as read by the last call of Reload.
-	View           admin.EditorView
-	SelectedItemID meeting.ItemID
-	RefusalCode    string // error code of the last command that has no form of its own
-	Notice         string // message about the last file drop
-	History        UndoHistory
-	// Inactive is true after the user has left this meeting's editor, and also while the editor of another meeting is
-	// open on top of it.
-	Inactive bool
-	loadView func(meetingID string) admin.EditorView
+	View            admin.MeetingEditorView
+	SelectedItemID  meeting.ItemID
+	RefusalCode     string // error code of the last command that has no form of its own
+	FileDropMessage string // message about the last file drop
+	History         UndoHistory
+	// IsEditorClosedOrCovered is true after the user has left this meeting's editor, and also while the editor of
+	// another meeting is open on top of it.
+	IsEditorClosedOrCovered bool
+	loadView                func(meetingID string) admin.MeetingEditorView
 }
 
 // New creates the editing session of a meeting. The load function must return the meeting's current view model. Call
 // Reload before using View.
-func New(host *pane.Host, id string, load func(meetingID string) admin.EditorView) *Session {
+func New(host *pane.Host, id string, load func(meetingID string) admin.MeetingEditorView) *Session {
 	return &Session{Host: host, ID: id, loadView: load}
 }
 
@@ -41,8 +41,8 @@ func (m *Session) Reload() { m.View = m.loadView(m.ID) }
 
 // ItemTitle returns the title of an item, or the translated placeholder if the user may not read it.
 func ItemTitle(i agenda.ItemRow) string {
-	if i.Title == "" && i.TitleKey != "" {
-		return i18n.T(i.TitleKey)
+	if i.Title == "" && i.TitleTranslationKey != "" {
+		return i18n.T(i.TitleTranslationKey)
 	}
 	return i.Title
 }
@@ -64,7 +64,7 @@ func (m *Session) ShowCommandResult(err error) {
 
 // SetNotice shows an informational message. An empty message clears it.
 func (m *Session) SetNotice(message string) {
-	m.Notice = message
+	m.FileDropMessage = message
 	m.Host.Refresh()
 }
 

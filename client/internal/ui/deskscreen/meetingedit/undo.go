@@ -20,10 +20,10 @@ type UndoStep struct {
 // UndoHistory holds the steps of one meeting, oldest first.
 type UndoHistory struct {
 	undoStack, redoStack []*UndoStep
-	// Notice is the text shown in the editor's footer. A timer clears it. noticeSeq numbers the notices, so that the
-	// timer of an old notice does not clear a newer one.
-	Notice    string
-	noticeSeq int
+	// FooterMessage is the text shown in the editor's footer. A timer clears it. latestMessageNumber numbers the
+	// notices, so that the timer of an old notice does not clear a newer one.
+	FooterMessage       string
+	latestMessageNumber int
 }
 
 // RecordUndoStep adds a step to the history and shows its description.
@@ -39,13 +39,13 @@ func (m *Session) RecordUndoStep(s UndoStep) *UndoStep {
 // ShowUndoNotice shows a message in the editor's footer for NoticeDuration.
 func (m *Session) ShowUndoNotice(message string) {
 	h := &m.History
-	h.Notice = message
-	h.noticeSeq++
-	seq := h.noticeSeq
+	h.FooterMessage = message
+	h.latestMessageNumber++
+	seq := h.latestMessageNumber
 	time.AfterFunc(pane.NoticeDuration, func() {
-		m.Host.Lifecycle.Post(func() {
-			if h.noticeSeq == seq {
-				h.Notice = ""
+		m.Host.Lifecycle.RunOnMainThread(func() {
+			if h.latestMessageNumber == seq {
+				h.FooterMessage = ""
 				m.Host.Refresh()
 			}
 		})
@@ -103,16 +103,16 @@ func (m *Session) Redo() {
 // UndoBanner returns the notice about the last step with its undo or redo action, or nil.
 func (m *Session) UndoBanner() fyne.CanvasObject {
 	h := &m.History
-	if h.Notice == "" || !m.View.CanEdit {
+	if h.FooterMessage == "" || !m.View.CanEdit {
 		return nil
 	}
 	action, do := "", func() {}
-	if n := len(h.undoStack); n > 0 && h.Notice == h.undoStack[n-1].Description && h.undoStack[n-1].Undo != nil {
+	if n := len(h.undoStack); n > 0 && h.FooterMessage == h.undoStack[n-1].Description && h.undoStack[n-1].Undo != nil {
 		action, do = i18n.T("common.undo"), m.Undo
-	} else if n := len(h.redoStack); n > 0 && h.Notice == i18n.T("desk.undone", h.redoStack[n-1].Description) {
+	} else if n := len(h.redoStack); n > 0 && h.FooterMessage == i18n.T("desk.undone", h.redoStack[n-1].Description) {
 		action, do = i18n.T("common.redo"), m.Redo
 	}
-	return widget.NewBanner(widget.BannerNotice, h.Notice, action, do)
+	return widget.NewBanner(widget.BannerNotice, h.FooterMessage, action, do)
 }
 
 // isNextToUndo reports whether s is the next step to undo.

@@ -31,7 +31,7 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 		m.Ends = source.Ends.AddDate(0, 0, daysBetween(source.Starts, m.Starts))
 	}
 	x := newMeetingFields(mf, "from "+source.ID, m)
-	what := newCopySummary(mf, source.ID)
+	what := newCopyPreviewPanel(mf, source.ID)
 	if !sourceIsOpen {
 		x.form.OnClosed = func() { mf.services.Device.LeaveMeeting(source.ID) }
 	}
@@ -48,7 +48,7 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 		if !ok {
 			return nil
 		}
-		id, err := mf.services.MeetingAdmin.CopyMeeting(source.ID, m, what.copyDocuments.SelectedIndex() >= 0)
+		id, err := mf.services.MeetingAdmin.CopyMeeting(source.ID, m, what.copyDocumentsOption.SelectedIndex() >= 0)
 		if id == "" {
 			return err
 		}
@@ -56,28 +56,28 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 		mf.onCreated(id, err)
 		return nil
 	}
-	head := []fyne.CanvasObject{deskui.IconLine(icons.Copy, i18n.T("desk.copy_of", source.Title)), what.component.Object()}
+	head := []fyne.CanvasObject{deskui.TextLineWithIcon(icons.Copy, i18n.T("desk.copy_of", source.Title)), what.component.Object()}
 	x.form.Open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), append(head, x.objects()...)...)
 	x.form.SubmitButton.SetEnabled(ready)
 }
 
-// copySummary shows what will be copied, once the source meeting has loaded.
-type copySummary struct {
-	forms         *Forms
-	sourceID      string
-	copyDocuments *form.OptionGroup
-	component     *pane.Component
+// copyPreviewPanel shows what will be copied, once the source meeting has loaded.
+type copyPreviewPanel struct {
+	forms               *Forms
+	sourceID            string
+	copyDocumentsOption *form.OptionGroup
+	component           *pane.Component
 }
 
-func newCopySummary(mf *Forms, sourceID string) *copySummary {
-	return &copySummary{forms: mf, sourceID: sourceID, copyDocuments: form.NewOptionGroup(true, []string{""}), component: pane.NewComponent()}
+func newCopyPreviewPanel(mf *Forms, sourceID string) *copyPreviewPanel {
+	return &copyPreviewPanel{forms: mf, sourceID: sourceID, copyDocumentsOption: form.NewOptionGroup(true, []string{""}), component: pane.NewComponent()}
 }
 
 // refresh updates the summary of what will be copied. It reports whether the meeting can be copied now and whether the
 // summary was rebuilt.
-func (x *copySummary) refresh() (ready, rebuilt bool) {
+func (x *copyPreviewPanel) refresh() (ready, rebuilt bool) {
 	n, ok := x.forms.services.MeetingAdmin.PreviewCopy(x.sourceID)
-	gone := x.forms.services.MeetingAdmin.MeetingEditorView(x.sourceID).UnavailableCode
+	gone := x.forms.services.MeetingAdmin.MeetingEditorView(x.sourceID).UnavailableErrorCode
 	rebuilt = x.component.RebuildIfChanged([]any{n, ok, gone}, func() fyne.CanvasObject {
 		switch {
 		case gone != "":
@@ -87,8 +87,8 @@ func (x *copySummary) refresh() (ready, rebuilt bool) {
 		}
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.copy_count", n.PersonCount, n.ItemCount), widget.StyleBody)}
 		if n.DocumentCount > 0 {
-			x.copyDocuments.SetLabel(0, i18n.N("desk.copy_documents", n.DocumentCount))
-			objects = append(objects, widget.Flow(6, x.copyDocuments.Buttons[0]))
+			x.copyDocumentsOption.SetLabel(0, i18n.N("desk.copy_documents", n.DocumentCount))
+			objects = append(objects, widget.NewWrappingRow(6, x.copyDocumentsOption.Buttons[0]))
 		}
 		if n.SkippedCount > 0 {
 			objects = append(objects, widget.NewText(i18n.N("desk.copy_left", n.SkippedCount), widget.StyleSecondary))

@@ -19,8 +19,8 @@ type DetailsForms struct {
 	meeting *meetingedit.Session
 }
 
-// Details returns the forms that edit the details of a meeting that is open in the editor.
-func (mf *Forms) Details(m *meetingedit.Session) *DetailsForms {
+// NewDetailsForms returns the forms that edit the details of a meeting that is open in the editor.
+func (mf *Forms) NewDetailsForms(m *meetingedit.Session) *DetailsForms {
 	return &DetailsForms{forms: mf, meeting: m}
 }
 
@@ -42,8 +42,8 @@ func (d *DetailsForms) BuildDiscardedDraftPanel() fyne.CanvasObject {
 	v := d.meeting.View.DraftDeletion
 	at := v.At.Local()
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("discard.done"), widget.StyleHeading),
-		widget.NewText(v.Reason, widget.StyleBody), widget.NewText(i18n.JoinWithDots(v.By, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at)), widget.StyleSecondary),
-		widget.Flow(theme.Gap, widget.NewButton(i18n.T("discard.undo"), widget.Filled, func() { d.meeting.ShowCommandResult(d.forms.services.MeetingAdmin.RestoreMeeting(d.meeting.ID)) }).WithIcon(icons.Undo2)))).WithColors(theme.Surface, theme.Negative)
+		widget.NewText(v.Reason, widget.StyleBody), widget.NewText(i18n.JoinWithDots(v.DeletedBy, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at)), widget.StyleSecondary),
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("discard.undo"), widget.ButtonFilled, func() { d.meeting.ShowCommandResult(d.forms.services.MeetingAdmin.RestoreMeeting(d.meeting.ID)) }).WithIcon(icons.Undo2)))).WithColors(theme.CardBackground, theme.NegativeColor)
 }
 
 func sameMeeting(a, b admin.MeetingForm) bool {
@@ -66,7 +66,7 @@ func mergeMeeting(current, from, to admin.MeetingForm, ifUnchanged bool) admin.M
 // Open opens the autosaving form with the meeting's details.
 func (d *DetailsForms) Open() {
 	x := newMeetingFields(d.forms, d.meeting.ID, d.meeting.View.Form)
-	e := &meetingedit.FormEdit[admin.MeetingForm]{Session: d.meeting, BaseValue: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
+	e := &meetingedit.FormEditTracker[admin.MeetingForm]{Session: d.meeting, BaseValue: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
 		Current: func() (admin.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
 		Set: func(_, want admin.MeetingForm) error {
 			return d.forms.services.MeetingAdmin.UpdateMeeting(d.meeting.ID, want)
@@ -84,7 +84,7 @@ func (d *DetailsForms) Open() {
 	}
 	objects := x.objects()
 	if d.meeting.View.CanDiscard {
-		objects = append(objects, widget.Inset(0, 16, widget.Flow(theme.Gap, widget.NewButton(i18n.T("discard.title"), widget.Danger, func() {
+		objects = append(objects, widget.WithPadding(0, 16, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("discard.title"), widget.ButtonDestructive, func() {
 			if x.form.Flush() {
 				x.form.Close()
 				d.openDiscardForm()

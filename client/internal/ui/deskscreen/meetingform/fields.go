@@ -43,11 +43,11 @@ func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFi
 	x.lastDay = f.AddInput(i18n.T("desk.last_day"), i18n.T("desk.last_day_hint"), lastDayText(m), false, 20)
 	f.AddSuggestions(x.kind, mf.services.RoomAdmin.People().SuggestionEntries(roster.ListOfMeetingKinds))
 	f.AddSuggestions(x.place, mf.services.RoomAdmin.People().SuggestionEntries(roster.ListOfPlaces))
-	f.MakeDateInput(x.firstDay)
-	f.MakeDateInput(x.lastDay)
+	f.ConfigureAsDateInput(x.firstDay)
+	f.ConfigureAsDateInput(x.lastDay)
 	x.startTime.Validate, x.endTime.Validate = form.ValidateTimeOfDay, form.ValidateTimeOfDay
 	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.FormOfAddress), 0))
-	f.NonTextValues = func() any { return x.formOfAddress.SelectedIndex() }
+	f.NonTextControlValues = func() any { return x.formOfAddress.SelectedIndex() }
 	return x
 }
 

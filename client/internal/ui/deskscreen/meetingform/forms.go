@@ -10,20 +10,20 @@ import (
 
 // Services holds the feature services that the package uses.
 type Services struct {
-	Device       Device
+	Device       DeviceService
 	MeetingAdmin MeetingAdmin
 	RoomAdmin    RoomAdmin
 }
 
-// Device is implemented by device.Device.
-type Device interface {
+// DeviceService is implemented by device.Device.
+type DeviceService interface {
 	OpenMeeting(meetingID string)
 	LeaveMeeting(meetingID string)
 }
 
 // MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
-	MeetingEditorView(meetingID string) admin.EditorView
+	MeetingEditorView(meetingID string) admin.MeetingEditorView
 	PreviewCopy(meetingID string) (summary admin.CopySummary, ok bool)
 	CopyMeeting(meetingID string, f admin.MeetingForm, withDocuments bool) (id string, err error)
 	CreateMeeting(admin.MeetingForm) (id string, err error)

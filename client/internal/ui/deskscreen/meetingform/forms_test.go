@@ -38,7 +38,7 @@ func TestInvalidFieldsShowErrors(t *testing.T) {
 	})
 }
 
-func TestNextOccurrence(t *testing.T) {
+func TestGuessNextTitleAndStart(t *testing.T) {
 	at := func(y int, m time.Month, d int) time.Time { return time.Date(y, m, d, 8, 0, 0, 0, time.Local) }
 	for _, c := range []struct {
 		name, title  string
@@ -74,7 +74,7 @@ func TestParseTimeRange(t *testing.T) {
 		{"23/11/2026", "8:00", "", "8:00", "to", ""},
 		{"23/11/2026", "8:00", "22/11/2026", "9:00", "to", ""},
 	} {
-		from, to, field, message := parseTimeRange(desktest.MeetingStart, c.day, c.from, c.last, c.to)
+		from, to, field, message := parseTimeRange(desktest.SampleMeetingStartTime, c.day, c.from, c.last, c.to)
 		if field != c.field || (message == "") != (field == "") {
 			t.Errorf("%+v: %q, %q", c, field, message)
 		}
@@ -87,7 +87,7 @@ func TestParseTimeRange(t *testing.T) {
 func TestTimeRangeIsLocalised(t *testing.T) {
 	i18n.SetLanguage(i18n.English)
 	defer i18n.SetLanguage(i18n.Vietnamese)
-	if got := i18n.FormatTimeRange(desktest.MeetingStart, desktest.MeetingStart.Add(time.Hour)); got != "08:00 - 09:00 · Monday, 23/11/2026" {
+	if got := i18n.FormatTimeRange(desktest.SampleMeetingStartTime, desktest.SampleMeetingStartTime.Add(time.Hour)); got != "08:00 - 09:00 · Monday, 23/11/2026" {
 		t.Error(got)
 	}
 }
@@ -111,7 +111,7 @@ func visibleSuggestions(b harness) []string {
 
 // A field's suggestions appear only while that field has the focus. The user can tap a suggestion, but the Tab key
 // skips the suggestions.
-func TestSuggestions(t *testing.T) {
+func TestSuggestionsAppearOnlyForFocusedField(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.forms.OpenNewMeetingForm()
 		if got := visibleSuggestions(b); got != nil {

@@ -9,5 +9,5 @@ type harness = desktest.Harness[*DetailsForms]
 
 var suite = desktest.Suite[*DetailsForms](func(f *desktest.Fake) (*DetailsForms, *pane.Host) {
 	m := desktest.NewSession(f)
-	return New(m.Host, Services{Device: f, MeetingAdmin: f, RoomAdmin: f}, nil).Details(m), m.Host
+	return New(m.Host, Services{Device: f, MeetingAdmin: f, RoomAdmin: f}, nil).NewDetailsForms(m), m.Host
 })

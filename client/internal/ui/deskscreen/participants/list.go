@@ -78,7 +78,7 @@ func (pp *Pages) findCommitteeChairman() (admin.ParticipantRow, bool) {
 // isChairmanPosition reports whether a position is that of the Chairman of a People's Committee, such as "Phó Bí thư
 // Tỉnh ủy, Chủ tịch UBND tỉnh". Deputies and chairmen of other bodies do not match.
 func isChairmanPosition(position string) bool {
-	position = strings.ReplaceAll(text.Fold(position), "uy ban nhan dan", "ubnd")
+	position = strings.ReplaceAll(text.LowerWithoutAccents(position), "uy ban nhan dan", "ubnd")
 	for _, part := range strings.FieldsFunc(position, func(r rune) bool { return r == ',' || r == ';' }) {
 		part = strings.Join(strings.Fields(part), " ")
 		if part == "chu tich" || part == "chu tich ubnd" || strings.HasPrefix(part, "chu tich ubnd ") {
@@ -109,7 +109,7 @@ func (pp *Pages) OpenParticipantList() {
 		v := pp.meeting.View
 		objects := []fyne.CanvasObject{widget.NewText(pp.meeting.ParticipantSummary(), widget.StyleSecondary)}
 		if v.CanEdit {
-			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("desk.add_person"), widget.Filled, pp.addPeople).WithIcon(icons.Plus)))
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("desk.add_person"), widget.ButtonFilled, pp.addPeople).WithIcon(icons.Plus)))
 		}
 		if len(v.People) == 0 {
 			objects = append(objects, widget.EmptyState(icons.Users, i18n.T("desk.nobody_yet"), "", nil))
@@ -179,7 +179,7 @@ func (pp *Pages) addPeople() {
 	failure := pane.NewComponent()
 	var page pane.Page
 	var added []meeting.PersonID
-	add := widget.NewButton(i18n.T("desk.add_person"), widget.Filled, func() {
+	add := widget.NewButton(i18n.T("desk.add_person"), widget.ButtonFilled, func() {
 		as := part.SelectedIndex()
 		for _, id := range p.SelectedIDs() {
 			if err := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, pp.newParticipantWithRolePreset(id, as)); err != nil {

@@ -13,13 +13,13 @@ import (
 
 // Services holds the feature services that the package uses.
 type Services struct {
-	Agenda       Agenda
+	Agenda       AgendaService
 	MeetingAdmin MeetingAdmin
 	RoomAdmin    RoomAdmin
 }
 
-// Agenda is implemented by agenda.Service.
-type Agenda interface {
+// AgendaService is implemented by agenda.Service.
+type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	AnswerInvitation(meetingID string, reply meeting.GiveRSVP) error
 }

@@ -49,7 +49,7 @@ type participantFields struct {
 	roles          *form.OptionGroup
 	isMemberOption *form.OptionGroup
 	standIn        *standInField
-	edit           meetingedit.FormEdit[meeting.Participant]
+	editTracker    meetingedit.FormEditTracker[meeting.Participant]
 }
 
 // editParticipant opens the autosaving form for a participant's roles. The form has a button that removes the
@@ -57,7 +57,7 @@ type participantFields struct {
 func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 	h := pp.host
 	x := &participantFields{form: form.New(h, "part", pp.meeting.ID, string(p.Person)), roles: form.NewOptionGroup(true, roleLabels()), isMemberOption: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}), standIn: pp.newStandInField(p)}
-	x.edit = meetingedit.FormEdit[meeting.Participant]{Session: pp.meeting, BaseValue: p.Participant, Merge: mergeParticipant, Equal: sameParticipant,
+	x.editTracker = meetingedit.FormEditTracker[meeting.Participant]{Session: pp.meeting, BaseValue: p.Participant, Merge: mergeParticipant, Equal: sameParticipant,
 		Current: func() (meeting.Participant, bool) {
 			now, ok := pp.meeting.Participant(p.Person)
 			return now.Participant, ok
@@ -66,18 +66,18 @@ func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 		Describe: func() string { return i18n.T("desk.did_person", p.Name) }}
 	x.setFormValues(p.Participant)
 	x.roles.OnChange, x.isMemberOption.OnChange, x.standIn.onChange = x.form.ScheduleAutosave, x.form.ScheduleAutosave, x.form.ScheduleAutosave
-	x.form.NonTextValues = func() any {
+	x.form.NonTextControlValues = func() any {
 		return []any{slices.Clone(x.roles.Selected), slices.Clone(x.isMemberOption.Selected), x.standIn.representedMember}
 	}
-	x.form.Autosave = func() error { return x.edit.Save(x.readFormValues()) }
+	x.form.Autosave = func() error { return x.editTracker.Save(x.readFormValues()) }
 	x.form.OnModelChange = x.applyRemoteChanges
-	remove := widget.NewButton(i18n.T("desk.remove_participant"), widget.Danger, func() {
+	remove := widget.NewButton(i18n.T("desk.remove_participant"), widget.ButtonDestructive, func() {
 		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_participant_ask", p.Name), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() {
 				x.form.Flush()
 				now, _ := pp.meeting.Participant(p.Person)
 				if err := pp.removeParticipant(now); err != nil {
-					x.form.ShowRefusal(err)
+					x.form.ShowSaveError(err)
 					return
 				}
 				x.form.Close()
@@ -85,7 +85,7 @@ func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 	}).WithIcon(icons.Trash2)
 	objects := append([]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinWithDots(p.Position, p.Unit), widget.StyleSecondary)}, pp.buildUpdateFromRosterPanel(x.form, p)...)
 	x.form.Open(i18n.T("desk.person_role"), i18n.T("common.done"), append(objects,
-		x.roles.Object(i18n.T("desk.functions")), x.isMemberOption.Object(i18n.T("desk.roll")), widget.Column(4, form.Label(i18n.T("desk.stand_in")), x.standIn.card), widget.NewText(i18n.T("desk.functions_help"), widget.StyleSecondary), widget.Flow(theme.Gap, remove))...)
+		x.roles.Object(i18n.T("desk.functions")), x.isMemberOption.Object(i18n.T("desk.roll")), widget.Column(4, form.NewControlLabel(i18n.T("desk.stand_in")), x.standIn.card), widget.NewText(i18n.T("desk.functions_help"), widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, remove))...)
 }
 
 // buildUpdateFromRosterPanel offers to update a participant's name and position from the room's roster. A meeting
@@ -95,19 +95,19 @@ func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p admin.ParticipantRow
 	if !ok || now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit {
 		return nil
 	}
-	take := widget.NewButton(i18n.T("desk.take_name"), widget.Outlined, func() {
+	take := widget.NewButton(i18n.T("desk.take_name"), widget.ButtonOutlined, func() {
 		f.Flush()
 		part, _ := pp.meeting.Participant(p.Person)
 		want := part.Participant
 		want.Name, want.Position, want.Unit, want.Order = now.Name, now.Position, now.Unit, now.Precedence
 		err := pp.saveParticipant(want)
-		f.ShowRefusal(err)
+		f.ShowSaveError(err)
 		if err == nil {
 			f.Close()
 			pp.meeting.ShowCommandResult(nil)
 		}
 	}).WithIcon(icons.RefreshCw)
-	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("desk.name_now", i18n.JoinWithDots(now.Name, i18n.JoinWithDots(now.Position, now.Unit))), widget.StyleBody), widget.Flow(theme.Gap, take)))}
+	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("desk.name_now", i18n.JoinWithDots(now.Name, i18n.JoinWithDots(now.Position, now.Unit))), widget.StyleBody), widget.NewWrappingRow(theme.Gap, take)))}
 }
 
 // setFormValues sets the fields from p.
@@ -132,14 +132,14 @@ func (x *participantFields) readFormValues() meeting.Participant {
 	if chosen.Member {
 		chosen.StandInFor = "" // a member cannot be a stand-in
 	}
-	return mergeParticipant(x.edit.BaseValue, x.edit.BaseValue, chosen, false)
+	return mergeParticipant(x.editTracker.BaseValue, x.editTracker.BaseValue, chosen, false)
 }
 
 // applyRemoteChanges shows changes made by other users.
 func (x *participantFields) applyRemoteChanges() {
-	if now, ok := x.edit.Current(); ok {
-		x.setFormValues(mergeParticipant(x.readFormValues(), x.edit.BaseValue, now, true))
-		x.edit.BaseValue = now
+	if now, ok := x.editTracker.Current(); ok {
+		x.setFormValues(mergeParticipant(x.readFormValues(), x.editTracker.BaseValue, now, true))
+		x.editTracker.BaseValue = now
 	}
 }
 
@@ -184,6 +184,6 @@ func (s *standInField) pickRepresentedMember() {
 		h.Back()
 		s.onChange()
 	}
-	none := widget.NewButton(i18n.T("desk.no_stand_in"), widget.Outlined, func() { list.OnPick("") })
+	none := widget.NewButton(i18n.T("desk.no_stand_in"), widget.ButtonOutlined, func() { list.OnPick("") })
 	h.Stack.Push(list.Page(i18n.T("desk.stand_in"), h.Back, none, i18n.T("desk.nobody_yet")))
 }

@@ -60,7 +60,7 @@ func TestConcurrentRoleEdits(t *testing.T) {
 func TestRefusedRoleChangeKeepsFormOpen(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editParticipant(b.Fake.View.People[3])
-		b.Fake.Err = device.NewError("last_secretary")
+		b.Fake.ErrToReturn = device.NewError("last_secretary")
 		b.TapIconButton(i18n.T("role.secretary"))
 		b.PressButton(i18n.T("common.done"))
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.Refusal("last_secretary")) {
@@ -74,7 +74,7 @@ func TestRefusedParticipantRemovalKeepsForm(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenParticipantList()
 		b.TapCard("Đỗ Thị Lan")
-		b.Fake.Err = device.NewError("in_use")
+		b.Fake.ErrToReturn = device.NewError("in_use")
 		b.PressButton(i18n.T("desk.remove_participant"))
 		b.PressButton(i18n.T("common.remove"))
 		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("in_use")) {

@@ -26,7 +26,7 @@ func InvitationReplySummary(v admin.InvitationResponsesView) string {
 
 // replyDisplayOrder is the order in which invitees are listed, grouped by their reply to the invitation. The groups
 // that need the secretary's attention come first.
-var replyDisplayOrder = []meeting.RSVPReply{"", meeting.StandsIn, meeting.Absent, meeting.Coming}
+var replyDisplayOrder = []meeting.RSVPReply{"", meeting.SendsSubstitute, meeting.Absent, meeting.Coming}
 
 func replyLabelAndIcon(r meeting.RSVPReply) (label string, icon icons.Name) {
 	switch r {
@@ -34,7 +34,7 @@ func replyLabelAndIcon(r meeting.RSVPReply) (label string, icon icons.Name) {
 		return i18n.T("answer.coming"), icons.Check
 	case meeting.Absent:
 		return i18n.T("answer.absent"), icons.X
-	case meeting.StandsIn:
+	case meeting.SendsSubstitute:
 		return i18n.T("answer.standing_in"), icons.Users
 	}
 	return i18n.T("answer.none"), icons.Clock
@@ -64,13 +64,13 @@ func (pp *Pages) OpenInvitationReplies() {
 		}
 		var footer fyne.CanvasObject
 		if v.CanRecordResponses && v.UnansweredCount > 0 {
-			footer = widget.Flow(theme.Gap,
-				widget.NewButton(i18n.T("answer.copy_names"), widget.Outlined, func() {
+			footer = widget.NewWrappingRow(theme.Gap,
+				widget.NewButton(i18n.T("answer.copy_names"), widget.ButtonOutlined, func() {
 					fyne.CurrentApp().Clipboard().SetContent(peopleWithoutReplyText(v))
 					done = i18n.T("desk.copied")
 					h.Refresh()
 				}).WithIcon(icons.Copy),
-				widget.NewButton(i18n.N("answer.remind", v.UnansweredCount), widget.Filled, func() {
+				widget.NewButton(i18n.N("answer.remind", v.UnansweredCount), widget.ButtonFilled, func() {
 					err := pp.services.MeetingAdmin.RemindUnansweredInvitees(pp.meeting.ID)
 					if err == nil {
 						done = i18n.T(pp.meeting.View.Status.ConfirmationMessageKey("answer.remind_done"))
@@ -78,7 +78,7 @@ func (pp *Pages) OpenInvitationReplies() {
 					pp.meeting.ShowCommandResult(err)
 				}).WithIcon(icons.Bell))
 		}
-		return pane.FormLayout(i18n.T("answer.list"), h.Back, pane.Footer(footer, notices...), objects...)
+		return pane.FormLayout(i18n.T("answer.list"), h.Back, pane.FooterWithNotices(footer, notices...), objects...)
 	})
 }
 
@@ -99,20 +99,20 @@ func (pp *Pages) buildReplyCards(v admin.InvitationResponsesView, r meeting.RSVP
 	if len(out) == 0 {
 		return nil
 	}
-	return append([]fyne.CanvasObject{form.Label(i18n.JoinWithDots(label, i18n.FormatNumber(len(out))))}, out...)
+	return append([]fyne.CanvasObject{form.NewControlLabel(i18n.JoinWithDots(label, i18n.FormatNumber(len(out))))}, out...)
 }
 
 // replyDetailsText returns a person's position and unit and the details of their reply.
 func replyDetailsText(row admin.InviteeResponseRow) string {
 	a, said := row.Answer, ""
-	if a.Reply == meeting.StandsIn {
+	if a.Reply == meeting.SendsSubstitute {
 		said = i18n.T("answer.said_stand_in", i18n.Join(", ", a.Name, a.Position))
 	}
 	if a.Reason != "" {
 		said = i18n.Join("\n", said, i18n.T("answer.because", a.Reason))
 	}
-	if row.RecordedBy != "" {
-		said = i18n.Join("\n", said, i18n.T("answer.noted_by", row.RecordedBy))
+	if row.RecordedByName != "" {
+		said = i18n.Join("\n", said, i18n.T("answer.noted_by", row.RecordedByName))
 	}
 	return i18n.Join("\n", i18n.JoinWithDots(row.Position, row.Unit), said)
 }
@@ -121,7 +121,7 @@ func buildReplyChips(row admin.InviteeResponseRow) (out []*widget.Chip) {
 	if row.IsMember {
 		out = append(out, widget.NewChip(i18n.T("role.member"), widget.ChipNeutral))
 	}
-	if row.Answer.Reply == meeting.StandsIn && row.StandInName == "" {
+	if row.Answer.Reply == meeting.SendsSubstitute && row.StandInName == "" {
 		out = append(out, widget.NewChip(i18n.T("answer.no_account"), widget.ChipNotice))
 	}
 	return out
@@ -160,22 +160,22 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 		if pp.meeting.RefusalCode != "" {
 			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowCommandResult(nil) }))
 		}
-		objects = append(objects, widget.Flow(8, widget.NewChip(label, widget.ChipAccent).WithIcon(icon)))
-		if row.Answer.Reply == meeting.StandsIn {
+		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(label, widget.ChipAccent).WithIcon(icon)))
+		if row.Answer.Reply == meeting.SendsSubstitute {
 			if row.StandInName != "" {
 				objects = append(objects, widget.NewText(i18n.T("role.stand_in_for", row.StandInName, row.Name), widget.StyleBody))
 			} else if pp.services.Agenda.Meetings().CanCreate {
-				objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("answer.make_account"), widget.Filled, func() { pp.openStandInForm(row) }).WithIcon(icons.Plus)))
+				objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("answer.make_account"), widget.ButtonFilled, func() { pp.openStandInForm(row) }).WithIcon(icons.Plus)))
 			} else {
 				objects = append(objects, widget.NewText(i18n.T("answer.account_by_desk"), widget.StyleSecondary))
 			}
 		}
 		note := func(a meeting.GiveRSVP) { _ = pp.recordReplyForPerson(row, a) } // recordReplyForPerson shows the error
-		objects = append(objects, form.Label(i18n.T("answer.note_down")), widget.Flow(theme.Gap,
-			widget.NewButton(i18n.T("answer.coming"), widget.Outlined, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("answer.absent"), widget.Outlined, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X),
-			widget.NewButton(i18n.T("answer.stand_in"), widget.Outlined, func() { pp.openReplyForm(row, meeting.StandsIn) }).WithIcon(icons.Users)))
-		return pane.FormLayout(i18n.T("answer.list"), h.Back, pane.Footer(nil, notices...), objects...)
+		objects = append(objects, form.NewControlLabel(i18n.T("answer.note_down")), widget.NewWrappingRow(theme.Gap,
+			widget.NewButton(i18n.T("answer.coming"), widget.ButtonOutlined, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("answer.absent"), widget.ButtonOutlined, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X),
+			widget.NewButton(i18n.T("answer.stand_in"), widget.ButtonOutlined, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).WithIcon(icons.Users)))
+		return pane.FormLayout(i18n.T("answer.list"), h.Back, pane.FooterWithNotices(nil, notices...), objects...)
 	})
 }
 
@@ -199,7 +199,7 @@ func (pp *Pages) openReplyForm(row admin.InviteeResponseRow, r meeting.RSVPReply
 	f := form.New(pp.host, "answer", pp.meeting.ID, string(row.ID), string(r))
 	var name, position *form.Input
 	objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading)}
-	if r == meeting.StandsIn {
+	if r == meeting.SendsSubstitute {
 		name = f.AddInput(i18n.T("answer.stand_in_name"), "", row.Answer.Name, true, meeting.MaxName)
 		position = f.AddInput(i18n.T("answer.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
 		objects = append(objects, name.Field, position.Field)

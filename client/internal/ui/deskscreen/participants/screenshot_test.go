@@ -10,13 +10,13 @@ import (
 
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	suite.Screenshot(t, "answers", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.OpenInvitationReplies() })
-	suite.Screenshot(t, "answers-phone-en", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, func(b harness) { b.UI.OpenInvitationReplies() })
-	suite.Screenshot(t, "answer", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openReplyOfPerson("tuan") })
-	suite.Screenshot(t, "answer-account", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { row, _ := b.UI.findReplyOfPerson("tuan"); b.UI.openStandInForm(row) })
-	suite.Screenshot(t, "people", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.OpenParticipantList() })
-	suite.Screenshot(t, "participant-en", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.editParticipant(b.UI.meeting.View.People[0]) })
-	suite.Screenshot(t, "add-people", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.addPeople() })
+	suite.TakeScreenshot(t, "answers", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.OpenInvitationReplies() })
+	suite.TakeScreenshot(t, "answers-phone-en", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, func(b harness) { b.UI.OpenInvitationReplies() })
+	suite.TakeScreenshot(t, "answer", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openReplyOfPerson("tuan") })
+	suite.TakeScreenshot(t, "answer-account", desktest.FakeFactoryForView(desktest.ViewWithInvitationReplies), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { row, _ := b.UI.findReplyOfPerson("tuan"); b.UI.openStandInForm(row) })
+	suite.TakeScreenshot(t, "people", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.OpenParticipantList() })
+	suite.TakeScreenshot(t, "participant-en", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.editParticipant(b.UI.meeting.View.People[0]) })
+	suite.TakeScreenshot(t, "add-people", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.addPeople() })
 }
 
 func TestPagesFitSmallPhone(t *testing.T) {

@@ -46,7 +46,7 @@ func (d *otherRoomPeopleSearch) update() {
 	if writing && !rp.serverHasOneRoom && !d.requestPending && typed != d.lastQuery {
 		d.requestPending, d.lastQuery = true, typed
 		rp.services.RoomAdmin.FindPeople(typed, func(found []protocol.DirectoryPerson, err error) {
-			rp.host.Lifecycle.Post(func() {
+			rp.host.Lifecycle.RunOnMainThread(func() {
 				d.requestPending, d.results = false, found
 				rp.serverHasOneRoom = device.ErrorCode(err) == protocol.CodeNotFound
 				d.update()

@@ -35,12 +35,12 @@ func (rp *Pages) openPeopleImportPage() {
 			if n := countContactUpdates(fit); n > 0 && n == len(fit) {
 				label = i18n.N("desk.paste_reach", n)
 			}
-			add := widget.NewButton(label, widget.Filled, func() {
+			add := widget.NewButton(label, widget.ButtonFilled, func() {
 				rp.host.Back()
 				rp.importPeople(fit)
 			}).WithIcon(icons.Plus)
 			add.SetEnabled(len(fit) > 0)
-			return widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, rp.host.Back), add)
+			return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, rp.host.Back), add)
 		}) || built
 		if built && page.Object != nil {
 			page.Object.Refresh()
@@ -51,13 +51,13 @@ func (rp *Pages) openPeopleImportPage() {
 	refresh()
 	page.Refresh = refresh
 	page.Object = pane.FormLayout(i18n.T("desk.paste_people"), rp.host.Back, footer.Object(), widget.NewText(i18n.T("desk.paste_help"), widget.StyleSecondary),
-		widget.Column(4, form.Label(i18n.T("desk.paste_label")), entry), list.Object())
+		widget.Column(4, form.NewControlLabel(i18n.T("desk.paste_label")), entry), list.Object())
 	rp.host.Stack.Push(page)
 }
 
 // validRows returns the rows that can be imported.
 func validRows(rows []importRow) []importRow {
-	return slices.DeleteFunc(slices.Clone(rows), func(r importRow) bool { return r.errorKey != "" })
+	return slices.DeleteFunc(slices.Clone(rows), func(r importRow) bool { return r.errorTranslationKey != "" })
 }
 
 // countContactUpdates returns the number of imported rows that describe people already on the roster. For such a row,
@@ -79,9 +79,9 @@ func buildImportPreview(rows []importRow) fyne.CanvasObject {
 		if r.person.ID != "" {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("desk.paste_contact_new"), widget.ChipAccent))
 		}
-		if r.errorKey != "" {
+		if r.errorTranslationKey != "" {
 			data.Badge.Icon = icons.TriangleAlert
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T(r.errorKey), widget.ChipNotice))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T(r.errorTranslationKey), widget.ChipNotice))
 		}
 		objects = append(objects, widget.NewCard(data, nil))
 	}
@@ -115,7 +115,7 @@ func (rp *Pages) importPeople(rows []importRow) {
 	for _, r := range rows {
 		x.people = append(x.people, importedPerson{importRow: r, pin: deskui.GeneratePIN(), alreadyOnRoster: r.person.ID != ""})
 	}
-	part := pane.NewFillComponent()
+	part := pane.NewSpaceFillingComponent()
 	refresh := func() bool {
 		part.RebuildIfChanged([]any{x.importedCount, device.ErrorCode(x.lastErr), x.pinsCopied}, x.build)
 		return true
@@ -135,7 +135,7 @@ func (x *rosterImport) importNext() {
 		rp.host.Refresh()
 		return
 	}
-	onResult := rp.host.Lifecycle.Callback(func(err error) {
+	onResult := rp.host.Lifecycle.MainThreadCallback(func(err error) {
 		x.lastErr = err
 		if err == nil {
 			x.importedCount++
@@ -185,15 +185,15 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	for _, p := range x.addedPeople() {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: i18n.JoinWithDots(p.person.Name, deskui.FormatPIN(p.pin)), Subtitle: i18n.JoinWithDots(p.person.Position, p.person.Unit), Compact: true}, nil))
 	}
-	list := widget.NewButton(i18n.T("desk.copy_list"), widget.Outlined, func() {
+	list := widget.NewButton(i18n.T("desk.copy_list"), widget.ButtonOutlined, func() {
 		fyne.CurrentApp().Clipboard().SetContent(x.namesAndPINsAsText())
 		x.pinsCopied = true
 		x.pages.host.Refresh()
 	}).WithIcon(icons.Copy)
 	list.SetEnabled(len(x.addedPeople()) > 0)
-	done := widget.NewButton(i18n.T("common.done"), widget.Filled, x.closePage)
+	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, x.closePage)
 	done.SetEnabled(!x.isBusy())
-	return pane.FormLayout(i18n.T("desk.paste_pins"), x.closePage, widget.Flow(theme.Gap, list, done), objects...)
+	return pane.FormLayout(i18n.T("desk.paste_pins"), x.closePage, widget.NewWrappingRow(theme.Gap, list, done), objects...)
 }
 
 // namesAndPINsAsText returns the imported names and their PINs as tab-separated text. Each PIN contains a space, so

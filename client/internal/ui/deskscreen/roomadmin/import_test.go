@@ -38,7 +38,7 @@ func TestParseTable(t *testing.T) {
 	show := func(rows []importRow) string {
 		var out []string
 		for _, r := range rows {
-			out = append(out, fmt.Sprintf("%s|%s|%s|%d|%s", r.person.Name, r.person.Position, r.person.Unit, r.person.Order, strings.TrimPrefix(r.errorKey, "desk.paste_")))
+			out = append(out, fmt.Sprintf("%s|%s|%s|%d|%s", r.person.Name, r.person.Position, r.person.Unit, r.person.Order, strings.TrimPrefix(r.errorTranslationKey, "desk.paste_")))
 		}
 		return strings.Join(out, "; ")
 	}
@@ -63,17 +63,17 @@ func TestParseTable(t *testing.T) {
 		"1\tAn\tx\ty\tan@hailam.vn\t0912.345.678":                      {Mail: "an@hailam.vn", Phone: "0912345678"},
 		"An\tx\ty\t5\tghi chú":                                         {},
 	} {
-		if rows := parseTable(pasted, known); len(rows) != 1 || rows[0].contact != want || rows[0].errorKey != "" {
+		if rows := parseTable(pasted, known); len(rows) != 1 || rows[0].contact != want || rows[0].errorTranslationKey != "" {
 			t.Errorf("%q: %+v", pasted, rows)
 		}
 	}
-	if rows := parseTable("Tên\tEmail\nAn\tan@", known); rows[0].errorKey != "desk.paste_contact" {
+	if rows := parseTable("Tên\tEmail\nAn\tan@", known); rows[0].errorTranslationKey != "desk.paste_contact" {
 		t.Errorf("an invalid address gives %+v", rows)
 	}
 	if rows := parseTable(strings.Repeat("An\n", 1000), nil); len(rows) != maxPastedRows {
 		t.Errorf("%d people", len(rows))
 	}
-	if rows := parseTable(strings.Repeat("x", roster.MaxName+1), nil); len(rows) != 1 || rows[0].errorKey != "desk.paste_too_long" {
+	if rows := parseTable(strings.Repeat("x", roster.MaxName+1), nil); len(rows) != 1 || rows[0].errorTranslationKey != "desk.paste_too_long" {
 		t.Errorf("a name that is too long: %+v", rows)
 	}
 }
@@ -88,7 +88,7 @@ func FuzzParseTable(f *testing.F) {
 			if p.Name == "" || p.Order < 1 || p.Order > roster.MaxOrder {
 				t.Errorf("%+v", p)
 			}
-			if r.errorKey == "" && (!utf8.ValidString(p.Name+p.Position+p.Unit) || utf8.RuneCountInString(p.Name) > roster.MaxName) {
+			if r.errorTranslationKey == "" && (!utf8.ValidString(p.Name+p.Position+p.Unit) || utf8.RuneCountInString(p.Name) > roster.MaxName) {
 				t.Errorf("%+v", p)
 			}
 		}

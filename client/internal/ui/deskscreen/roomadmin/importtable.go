@@ -21,15 +21,15 @@ const (
 type importRow struct {
 	person  roster.Person // has an ID if already on the roster; then only the contact details are imported
 	contact roster.Contact
-	// errorKey is the i18n key of the reason why the row cannot be imported, or "".
-	errorKey string
+	// errorTranslationKey is the i18n key of the reason why the row cannot be imported, or "".
+	errorTranslationKey string
 }
 
 // columnIndexes holds the column of each field in a table, or -1 if it is absent.
 type columnIndexes struct{ name, position, unit, sortOrder, mail, phone int }
 
-// columnIndexAccessorsByHeading maps a column heading, in lower case without accents (see text.Fold), to a function.
-// The function returns the field of columnIndexes that stores that column's index.
+// columnIndexAccessorsByHeading maps a column heading, in lower case without accents (see text.LowerWithoutAccents),
+// to a function. The function returns the field of columnIndexes that stores that column's index.
 var columnIndexAccessorsByHeading = map[string]func(*columnIndexes) *int{
 	"ho va ten": nameColumnIndex, "ho ten": nameColumnIndex, "ten": nameColumnIndex, "name": nameColumnIndex, "full name": nameColumnIndex,
 	"chuc vu": jobTitleColumnIndex, "chuc danh": jobTitleColumnIndex, "position": jobTitleColumnIndex,
@@ -84,7 +84,7 @@ func parseTable(pasted string, existing []device.PersonRow) []importRow {
 			if x.person.Order == 0 {
 				x.person.Order = min(last+10*(len(out)+1), roster.MaxOrder)
 			}
-			if x.errorKey == "" {
+			if x.errorTranslationKey == "" {
 				x.matchExistingPerson(existing, out)
 			}
 			out = append(out, x)
@@ -120,7 +120,7 @@ func cellAt(row []string, n int) string {
 func parseHeader(row []string) (columnIndexes, bool) {
 	at := columnIndexes{-1, -1, -1, -1, -1, -1}
 	for n := range row {
-		if of := columnIndexAccessorsByHeading[strings.Trim(text.Fold(cellAt(row, n)), ".:")]; of != nil && *of(&at) < 0 {
+		if of := columnIndexAccessorsByHeading[strings.Trim(text.LowerWithoutAccents(cellAt(row, n)), ".:")]; of != nil && *of(&at) < 0 {
 			*of(&at) = n
 		}
 	}
@@ -146,10 +146,10 @@ func parseRow(row []string, columns columnIndexes, hasHeader bool) (importRow, b
 	}
 	var err error
 	if x.contact, err = (roster.Contact{Mail: cellAt(row, columns.mail), Phone: cellAt(row, columns.phone)}).Normalize(); err != nil && hasHeader {
-		x.errorKey = "desk.paste_contact"
+		x.errorTranslationKey = "desk.paste_contact"
 	}
 	if !valid {
-		x.errorKey = "desk.paste_too_long"
+		x.errorTranslationKey = "desk.paste_too_long"
 	}
 	return x, x.person.Name != ""
 }
@@ -158,7 +158,7 @@ func parseRow(row []string, columns columnIndexes, hasHeader bool) (importRow, b
 // comparing name, position and unit. A repeated person is not added again. If the person is on the roster, the row only
 // updates the contact details.
 func (x *importRow) matchExistingPerson(existing []device.PersonRow, earlierRows []importRow) {
-	key := func(parts ...string) string { return text.Fold(strings.Join(parts, "\t")) }
+	key := func(parts ...string) string { return text.LowerWithoutAccents(strings.Join(parts, "\t")) }
 	me := key(x.person.Name, x.person.Position, x.person.Unit)
 	n := slices.IndexFunc(existing, func(q device.PersonRow) bool { return key(q.Name, q.Position, q.Unit) == me })
 	twice := slices.ContainsFunc(earlierRows, func(q importRow) bool { return key(q.person.Name, q.person.Position, q.person.Unit) == me })
@@ -166,6 +166,6 @@ func (x *importRow) matchExistingPerson(existing []device.PersonRow, earlierRows
 	case n >= 0 && !twice && x.contact != roster.Contact{}:
 		x.person.ID, x.person.Order = existing[n].ID, existing[n].Precedence
 	case n >= 0 || twice:
-		x.errorKey = "desk.paste_known"
+		x.errorTranslationKey = "desk.paste_known"
 	}
 }

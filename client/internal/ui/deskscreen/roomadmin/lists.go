@@ -51,9 +51,9 @@ func (rp *Pages) OpenSuggestionLists() {
 // an entry by dragging its handle or by pressing Alt and an arrow key.
 func (rp *Pages) openSuggestionList(list roster.ListName) {
 	rows := sortable.NewList(rp.host.Lifecycle, nil)
-	rows.OnTap = func(entry string) { rp.editEntry(list, entry) }
+	rows.OnTap = func(entry string) { rp.editSuggestion(list, entry) }
 	rows.OnMove = func(entry string, to sortable.DropTarget) {
-		rp.moveEntry(list, entry, to.BeforeID, rp.history.showRefusal)
+		rp.moveSuggestion(list, entry, to.BeforeID, rp.history.showRefusal)
 	}
 	rp.pushPageWithModel(func() (any, bool) {
 		v := rp.roster()
@@ -69,11 +69,11 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 		entries, own := v.SuggestionEntries(list), isListCustomised(v, list)
 		objects := []fyne.CanvasObject{widget.NewText(suggestionListSummary(v, list), widget.StyleSecondary)}
 		if v.CanEdit {
-			buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("lists.add"), widget.Filled, func() { rp.addEntries(list) }).WithIcon(icons.Plus)}
+			buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("lists.add"), widget.ButtonFilled, func() { rp.openAddSuggestionsForm(list) }).WithIcon(icons.Plus)}
 			if own {
-				buttons = append(buttons, widget.NewButton(i18n.T("lists.back"), widget.Outlined, func() { rp.resetList(list) }).WithIcon(icons.List))
+				buttons = append(buttons, widget.NewButton(i18n.T("lists.back"), widget.ButtonOutlined, func() { rp.resetSuggestionList(list) }).WithIcon(icons.List))
 			}
-			objects = append(objects, widget.Flow(theme.Gap, append(buttons, rp.history.buttons()...)...))
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, append(buttons, rp.history.buttons()...)...))
 		}
 		if len(entries) == 0 {
 			objects = append(objects, widget.EmptyState(icons.List, i18n.T("lists.none"), "", nil))
@@ -82,8 +82,8 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 	})
 }
 
-// resetList restores the default entries after a confirmation. It can be undone.
-func (rp *Pages) resetList(list roster.ListName) {
+// resetSuggestionList restores the default entries after a confirmation. It can be undone.
+func (rp *Pages) resetSuggestionList(list roster.ListName) {
 	rp.host.Confirm(widget.Confirmation{Title: i18n.T("lists.back_ask", suggestionListTitle(list)), HelpText: i18n.T("lists.back_help"), YesLabel: i18n.T("lists.back"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
 		before := slices.Clone(rp.roster().SuggestionEntries(list))
 		reset := func(done func(error)) { rp.services.RoomAdmin.ResetSuggestionList(list, done) }
@@ -95,7 +95,7 @@ func (rp *Pages) resetList(list roster.ListName) {
 // runUndoableStep performs a change and adds it to the undo history once the server confirms it. onResult receives the
 // error on the main goroutine.
 func (rp *Pages) runUndoableStep(step *undoStep, onResult func(error)) {
-	step.redo(rp.host.Lifecycle.Callback(func(err error) {
+	step.redo(rp.host.Lifecycle.MainThreadCallback(func(err error) {
 		if err == nil {
 			rp.history.record(step)
 		}
@@ -104,9 +104,10 @@ func (rp *Pages) runUndoableStep(step *undoStep, onResult func(error)) {
 	}))
 }
 
-// changeList changes a suggestion list as an undoable step. One function makes the change and another reverts it. Each
-// function is applied to the list's entries at the time when it runs, so changes by other users are kept.
-func (rp *Pages) changeList(list roster.ListName, description string, apply, revert func(entries []string) []string, onResult func(error)) {
+// changeSuggestionList changes a suggestion list as an undoable step. One function makes the change and another
+// reverts it. Each function is applied to the list's entries at the time when it runs, so changes by other users are
+// kept.
+func (rp *Pages) changeSuggestionList(list roster.ListName, description string, apply, revert func(entries []string) []string, onResult func(error)) {
 	set := func(change func([]string) []string) func(func(error)) {
 		return func(done func(error)) {
 			rp.services.RoomAdmin.SetSuggestionList(list, change(slices.Clone(rp.roster().SuggestionEntries(list))), done)
@@ -115,14 +116,14 @@ func (rp *Pages) changeList(list roster.ListName, description string, apply, rev
 	rp.runUndoableStep(&undoStep{description: description, redo: set(apply), undo: set(revert)}, onResult)
 }
 
-// addEntries opens the form that adds entries to a list, one entry per line. Semicolons also separate entries, because
-// a single-line field cannot contain line breaks.
-func (rp *Pages) addEntries(list roster.ListName) {
+// openAddSuggestionsForm opens the form that adds entries to a list, one entry per line. Semicolons also separate
+// entries, because a single-line field cannot contain line breaks.
+func (rp *Pages) openAddSuggestionsForm(list roster.ListName) {
 	f := form.New(rp.host, "words", string(list))
 	area := input.NewTextArea(i18n.T("lists.add"), i18n.T("lists.add_hint"), 6)
 	area.OnSubmitted = func(string) { f.Submit() }
-	area.OnCancelled = f.Leave
-	f.TextArea, f.NonTextValues = area, func() any { return area.Text() }
+	area.OnCancelled = f.CloseAfterConfirmingUnsavedInput
+	f.TextArea, f.NonTextControlValues = area, func() any { return area.Text() }
 	f.Save = func() error {
 		known := rp.roster().SuggestionEntries(list)
 		var added []string
@@ -132,7 +133,7 @@ func (rp *Pages) addEntries(list roster.ListName) {
 			}
 		}
 		f.SetBusy(true)
-		rp.changeList(list, i18n.N("lists.did_add", len(added)), func(entries []string) []string { return append(entries, added...) },
+		rp.changeSuggestionList(list, i18n.N("lists.did_add", len(added)), func(entries []string) []string { return append(entries, added...) },
 			func(entries []string) []string {
 				return slices.DeleteFunc(entries, func(e string) bool { return slices.Contains(added, e) })
 			}, rp.closeFormOnSuccess(f))
@@ -146,19 +147,19 @@ func (rp *Pages) closeFormOnSuccess(f *form.Form) func(err error) {
 	return func(err error) {
 		f.SetBusy(false)
 		if err != nil {
-			f.ShowRefusal(err)
+			f.ShowSaveError(err)
 			return
 		}
 		f.Close()
 	}
 }
 
-// editEntry opens the autosaving form of a list entry, with buttons to move or remove the entry. The entry is
+// editSuggestion opens the autosaving form of a list entry, with buttons to move or remove the entry. The entry is
 // identified by its text and not by its index, because the list may change while the form is open.
-func (rp *Pages) editEntry(list roster.ListName, entry string) {
+func (rp *Pages) editSuggestion(list roster.ListName, entry string) {
 	f := form.New(rp.host, "word", string(list), entry)
 	line := f.AddInput(i18n.T("lists.entry"), "", entry, true, roster.MaxEntry)
-	e := &formEdit[string]{pages: rp, base: entry, describe: func() string { return i18n.T("lists.did_change", line.Value()) },
+	e := &formEditTracker[string]{pages: rp, base: entry, describe: func() string { return i18n.T("lists.did_change", line.Value()) },
 		merge: func(now, from, to string, ifUnchanged bool) string {
 			form.MergeField(&now, from, to, ifUnchanged)
 			return now
@@ -169,7 +170,7 @@ func (rp *Pages) editEntry(list roster.ListName, entry string) {
 		entries := slices.Clone(rp.roster().SuggestionEntries(list))
 		entries[slices.Index(entries, have)] = want
 		rp.services.RoomAdmin.SetSuggestionList(list, entries, func(err error) {
-			rp.host.Lifecycle.Post(func() {
+			rp.host.Lifecycle.RunOnMainThread(func() {
 				if err == nil {
 					have = want
 				}
@@ -184,11 +185,11 @@ func (rp *Pages) editEntry(list roster.ListName, entry string) {
 		return ""
 	}
 	f.AutosaveAsync = func(done func(error)) bool { return e.sendChanges(line.ValueOr(e.base), done) }
-	f.Open(suggestionListTitle(list), i18n.T("common.done"), line.Field, rp.entryButtons(list, f, func() string { return have }))
+	f.Open(suggestionListTitle(list), i18n.T("common.done"), line.Field, rp.moveAndRemoveSuggestionButtons(list, f, func() string { return have }))
 }
 
-// entryButtons returns the buttons that move or remove an entry. They take effect immediately.
-func (rp *Pages) entryButtons(list roster.ListName, f *form.Form, savedText func() string) fyne.CanvasObject {
+// moveAndRemoveSuggestionButtons returns the buttons that move or remove an entry. They take effect immediately.
+func (rp *Pages) moveAndRemoveSuggestionButtons(list roster.ListName, f *form.Form, savedText func() string) fyne.CanvasObject {
 	move := func(to func(at, last int) int) func() {
 		return func() {
 			rest := slices.Clone(rp.roster().SuggestionEntries(list))
@@ -202,7 +203,7 @@ func (rp *Pages) entryButtons(list roster.ListName, f *form.Form, savedText func
 			if n := min(max(to(at, len(rest)), 0), len(rest)); n < len(rest) {
 				before = rest[n]
 			}
-			rp.moveEntry(list, savedText(), before, f.ShowRefusal)
+			rp.moveSuggestion(list, savedText(), before, f.ShowSaveError)
 		}
 	}
 	remove := func() {
@@ -212,18 +213,18 @@ func (rp *Pages) entryButtons(list roster.ListName, f *form.Form, savedText func
 			f.Close()
 			return
 		}
-		rp.changeList(list, i18n.T("lists.did_remove", entry), func(entries []string) []string {
+		rp.changeSuggestionList(list, i18n.T("lists.did_remove", entry), func(entries []string) []string {
 			return slices.DeleteFunc(entries, func(e string) bool { return e == entry })
 		}, func(entries []string) []string { return slices.Insert(entries, min(at, len(entries)), entry) }, rp.closeFormOnSuccess(f))
 	}
-	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("lists.up"), widget.Outlined, move(func(at, _ int) int { return at - 1 })).WithIcon(icons.ArrowUp),
-		widget.NewButton(i18n.T("lists.down"), widget.Outlined, move(func(at, _ int) int { return at + 1 })).WithIcon(icons.ArrowDown),
-		widget.NewButton(i18n.T("lists.first"), widget.Outlined, move(func(int, int) int { return 0 })),
-		widget.NewButton(i18n.T("common.remove"), widget.Danger, remove).WithIcon(icons.Trash2))
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("lists.up"), widget.ButtonOutlined, move(func(at, _ int) int { return at - 1 })).WithIcon(icons.ArrowUp),
+		widget.NewButton(i18n.T("lists.down"), widget.ButtonOutlined, move(func(at, _ int) int { return at + 1 })).WithIcon(icons.ArrowDown),
+		widget.NewButton(i18n.T("lists.first"), widget.ButtonOutlined, move(func(int, int) int { return 0 })),
+		widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, remove).WithIcon(icons.Trash2))
 }
 
-// moveEntry moves an entry before another one, or to the end if before is "".
-func (rp *Pages) moveEntry(list roster.ListName, entry, before string, onResult func(error)) {
+// moveSuggestion moves an entry before another one, or to the end if before is "".
+func (rp *Pages) moveSuggestion(list roster.ListName, entry, before string, onResult func(error)) {
 	was := ""
 	if entries := rp.roster().SuggestionEntries(list); slices.Contains(entries, entry) {
 		if at := slices.Index(entries, entry) + 1; at < len(entries) {
@@ -246,5 +247,5 @@ func (rp *Pages) moveEntry(list roster.ListName, entry, before string, onResult 
 			return append(entries, entry)
 		}
 	}
-	rp.changeList(list, i18n.T("lists.did_move", entry), put(before), put(was), onResult)
+	rp.changeSuggestionList(list, i18n.T("lists.did_move", entry), put(before), put(was), onResult)
 }

@@ -130,6 +130,6 @@ func showReorderedList(b harness) {
 	r := b.Fake
 	b.UI.openSuggestionList(roster.ListOfPlaces)
 	entries := b.Fake.Roster.SuggestionEntries(roster.ListOfPlaces)
-	b.UI.moveEntry(roster.ListOfPlaces, entries[2], entries[0], b.UI.history.showRefusal)
+	b.UI.moveSuggestion(roster.ListOfPlaces, entries[2], entries[0], b.UI.history.showRefusal)
 	r.PendingCallbacks[len(r.PendingCallbacks)-1](nil)
 }

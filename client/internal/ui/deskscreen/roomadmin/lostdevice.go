@@ -26,7 +26,7 @@ type lostDevicePage struct {
 }
 
 func (rp *Pages) openLostDevice(person meeting.PersonID) {
-	l := &lostDevicePage{pages: rp, person: person, component: pane.NewFillComponent()}
+	l := &lostDevicePage{pages: rp, person: person, component: pane.NewSpaceFillingComponent()}
 	l.fetchDevices()
 	l.refresh()
 	rp.host.Stack.Push(pane.Page{Object: l.component.Object(), Refresh: l.refresh})
@@ -36,7 +36,7 @@ func (rp *Pages) openLostDevice(person meeting.PersonID) {
 func (l *lostDevicePage) fetchDevices() {
 	l.requestPending, l.lastErr = true, nil
 	l.pages.services.RoomAdmin.Devices(l.person, func(found []protocol.SignedInDevice, err error) {
-		l.pages.host.Lifecycle.Post(func() {
+		l.pages.host.Lifecycle.RunOnMainThread(func() {
 			l.requestPending, l.lastErr = false, err
 			l.responseCount++
 			if err == nil {
@@ -86,7 +86,7 @@ func (l *lostDevicePage) buildDeviceCard(name string, d protocol.SignedInDevice)
 	case d.Current:
 		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.here"))
 		return widget.NewCard(data, nil)
-	case d.Wipe == protocol.WipeAll:
+	case d.Wipe == protocol.WipeModeDeleteEverything:
 		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.reported"))
 		return widget.NewCard(data, nil)
 	case d.Wipe != "":
@@ -103,7 +103,7 @@ func (l *lostDevicePage) reportLost(signIn string) {
 	l.requestPending = true
 	l.refresh()
 	l.pages.services.RoomAdmin.ReportDeviceLost(l.person, signIn, func(err error) {
-		l.pages.host.Lifecycle.Post(func() {
+		l.pages.host.Lifecycle.RunOnMainThread(func() {
 			if err == nil || device.ErrorCode(err) == protocol.CodeNotFound { // not found: the device has signed out meanwhile
 				l.fetchDevices()
 			} else {

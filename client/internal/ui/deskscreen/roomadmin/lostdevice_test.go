@@ -27,7 +27,7 @@ func TestLostDeviceIsReported(t *testing.T) {
 			t.Error("the confirmation does not explain the consequences")
 		}
 		b.PressButton(i18n.T("lost.report"))
-		b.Fake.PersonDevices[1].Wipe = protocol.WipeAll
+		b.Fake.PersonDevices[1].Wipe = protocol.WipeModeDeleteEverything
 		b.Fake.PendingCallbacks[0](nil)
 		b.AssertCalls("devices of ha", "lost ha c", "devices of ha")
 		b.TapCard("Máy tính bảng 12")
@@ -55,8 +55,8 @@ func showDevices(b harness) {
 	b.Fake.PersonDevices = []protocol.SignedInDevice{
 		{ID: "d", Device: protocol.Device{Name: "vp-may-03"}, Since: at, Current: true},
 		{ID: "c", Device: protocol.Device{Name: "Máy tính bảng 12"}, Since: at.Add(-time.Hour)},
-		{ID: "b", Since: at.Add(-30 * time.Hour), Wipe: protocol.WipeSynced},
-		{ID: "a", Device: protocol.Device{Name: "Máy tính bảng 3"}, Since: at.Add(-80 * time.Hour), Wipe: protocol.WipeAll},
+		{ID: "b", Since: at.Add(-30 * time.Hour), Wipe: protocol.WipeModeKeepUnsentCommands},
+		{ID: "a", Device: protocol.Device{Name: "Máy tính bảng 3"}, Since: at.Add(-80 * time.Hour), Wipe: protocol.WipeModeDeleteEverything},
 	}
 	b.UI.openLostDevice("ha")
 }

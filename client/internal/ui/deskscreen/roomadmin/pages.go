@@ -14,12 +14,12 @@ import (
 
 // Services holds the feature services that the package uses.
 type Services struct {
-	Agenda    Agenda
+	Agenda    AgendaService
 	RoomAdmin RoomAdmin
 }
 
-// Agenda is implemented by agenda.Service.
-type Agenda interface{ Meetings() agenda.MeetingsView }
+// AgendaService is implemented by agenda.Service.
+type AgendaService interface{ Meetings() agenda.MeetingsView }
 
 // RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface {
@@ -34,12 +34,12 @@ type RoomAdmin interface {
 	RemovePerson(id meeting.PersonID, done func(error))
 	SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
 	SetRoomName(name string, done func(error))
-	SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(admin.PINBatch))
-	RetryPINHandouts(p admin.PINBatch, onProgress func(admin.PINBatch))
+	SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(admin.BulkPINChangeProgress))
+	RetryPINHandouts(p admin.BulkPINChangeProgress, onProgress func(admin.BulkPINChangeProgress))
 	SetSuggestionList(list roster.ListName, entries []string, done func(error))
 	ResetSuggestionList(list roster.ListName, done func(error))
 	Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, err error))
-	RequestAdmissionCode(person meeting.PersonID, done func(admission protocol.Admission, err error))
+	RequestAdmissionCode(person meeting.PersonID, done func(admission protocol.SignInUnblockCode, err error))
 	ReportDeviceLost(person meeting.PersonID, device string, done func(error))
 }
 

@@ -25,7 +25,7 @@ func (rp *Pages) openPINReset() {
 	}
 	p := deskui.NewPersonPicker(people, nil)
 	p.MultiSelect = true
-	give := widget.NewButton(i18n.T("pins.choose"), widget.Filled, nil)
+	give := widget.NewButton(i18n.T("pins.choose"), widget.ButtonFilled, nil)
 	give.SetEnabled(false)
 	give.OnTapped = func() {
 		who := p.SelectedIDs()
@@ -42,19 +42,19 @@ func (rp *Pages) openPINReset() {
 		}
 		give.SetEnabled(n > 0)
 	}
-	all := widget.NewButton(i18n.T("pins.all"), widget.Outlined, func() { p.ToggleSelectAll(i18n.T("desk.roster_empty")) })
-	p.Header = widget.Column(8, widget.NewText(i18n.T("pins.help"), widget.StyleSecondary), widget.Flow(theme.Gap, all))
+	all := widget.NewButton(i18n.T("pins.all"), widget.ButtonOutlined, func() { p.ToggleSelectAll(i18n.T("desk.roster_empty")) })
+	p.Header = widget.Column(8, widget.NewText(i18n.T("pins.help"), widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, all))
 	rp.host.Stack.Push(p.Page(i18n.T("pins.title"), rp.host.Back, give, i18n.T("desk.roster_empty")))
 }
 
 // resetPINs gives the people new PINs and shows the progress. It warns the user who tries to leave before saving the
 // printable sheets with the new PINs.
 func (rp *Pages) resetPINs(people []meeting.PersonID) {
-	at := admin.PINBatch{Total: len(people)}
+	at := admin.BulkPINChangeProgress{TotalCount: len(people)}
 	saved, failed := false, error(nil)
 	var save func()
-	onProgress := func(p admin.PINBatch) {
-		rp.host.Lifecycle.Post(func() {
+	onProgress := func(p admin.BulkPINChangeProgress) {
+		rp.host.Lifecycle.RunOnMainThread(func() {
 			ready := at.HandoutPDF == nil && p.HandoutPDF != nil && rp.host.Save != nil
 			at = p
 			rp.host.Stack.Refresh()
@@ -63,7 +63,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 			}
 		})
 	}
-	part := pane.NewFillComponent()
+	part := pane.NewSpaceFillingComponent()
 	leave := func() {
 		if at.Finished && (saved || at.DoneCount == 0) {
 			rp.host.Back()
@@ -72,13 +72,13 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 		rp.host.Confirm(widget.Confirmation{Title: i18n.T("pins.leave_ask"), HelpText: i18n.T("pins.leave_help"), YesLabel: i18n.T("desk.leave"), NoLabel: i18n.T("desk.stay"), Destructive: true}, rp.host.Back)
 	}
 	save = func() {
-		rp.host.Save(i18n.T("pins.file"), at.HandoutPDF, rp.host.Lifecycle.Callback(func(err error) {
+		rp.host.Save(i18n.T("pins.file"), at.HandoutPDF, rp.host.Lifecycle.MainThreadCallback(func(err error) {
 			saved, failed = saved || err == nil, err
 			rp.host.Stack.Refresh()
 		}))
 	}
 	build := func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("pins.done", at.DoneCount, at.Total), widget.StyleHeading)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("pins.done", at.DoneCount, at.TotalCount), widget.StyleHeading)}
 		if len(at.FailedPeople) > 0 {
 			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.N("pins.failed", len(at.FailedPeople), rp.joinNames(at.FailedPeople), i18n.Refusal(at.ErrorCode)), "", nil))
 		}
@@ -88,10 +88,10 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 			objects = append(objects, widget.NewText(i18n.T("pins.wait"), widget.StyleSecondary))
 		case at.HandoutPDF != nil && rp.host.Save != nil:
 			objects = append(objects, widget.NewText(i18n.T("pins.once"), widget.StyleBody))
-			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("pins.save"), widget.Filled, save).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
+			footer = widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("pins.save"), widget.ButtonFilled, save).WithIcon(icons.Download).WithHeight(widget.ButtonHeightLarge))
 		case at.DoneCount > 0:
 			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(at.ErrorCode), "", nil))
-			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.retry"), widget.Filled, func() { rp.services.RoomAdmin.RetryPINHandouts(at, onProgress) }).WithHeight(widget.HeightLarge))
+			footer = widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.retry"), widget.ButtonFilled, func() { rp.services.RoomAdmin.RetryPINHandouts(at, onProgress) }).WithHeight(widget.ButtonHeightLarge))
 		}
 		switch {
 		case failed != nil:

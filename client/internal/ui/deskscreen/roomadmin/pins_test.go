@@ -35,18 +35,18 @@ func TestBulkPINReset(t *testing.T) {
 		b.PressButton(i18n.N("pins.give_to", 4))
 		b.PressButton(i18n.T("pins.give"))
 		b.AssertCalls("pins [minh ha hung screen] 6 digits")
-		b.Fake.OnPINProgress(admin.PINBatch{DoneCount: 2, Total: 4})
+		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{DoneCount: 2, TotalCount: 4})
 		if !b.ShowsText(i18n.T("pins.done", 2, 4)) {
 			t.Error("the progress is not shown")
 		}
 		b.Host.Stack.HandleEscape()
 		b.PressButton(i18n.T("desk.stay"))
-		b.Fake.OnPINProgress(admin.PINBatch{DoneCount: 3, Total: 4, FailedPeople: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true})
+		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{DoneCount: 3, TotalCount: 4, FailedPeople: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true})
 		if !b.ShowsText("Đỗ Văn Hưng") {
 			t.Error("the person whose PIN failed is not named")
 		}
 		b.PressButton(i18n.T("common.retry"))
-		b.Fake.OnPINProgress(admin.PINBatch{DoneCount: 3, Total: 4, FailedPeople: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true, HandoutPDF: []byte("%PDF")})
+		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{DoneCount: 3, TotalCount: 4, FailedPeople: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true, HandoutPDF: []byte("%PDF")})
 		b.PressButton(i18n.T("pins.save"))
 		if string(kept) != "%PDF" || !b.ShowsText(i18n.T("pins.saved")) {
 			t.Errorf("saved %q", kept)

@@ -26,7 +26,7 @@ func mergeProfile(current, from, to profile, ifUnchanged bool) profile {
 // fetchContacts loads the contact details of the roster and calls done with the error.
 func (rp *Pages) fetchContacts(done func(error)) {
 	rp.services.RoomAdmin.Contacts(func(found map[meeting.PersonID]roster.Contact, err error) {
-		rp.host.Lifecycle.Post(func() {
+		rp.host.Lifecycle.RunOnMainThread(func() {
 			if err == nil {
 				rp.contactsByPerson = map[meeting.PersonID]roster.Contact{} // non-nil even if nobody has contact details
 				maps.Copy(rp.contactsByPerson, found)
@@ -40,7 +40,7 @@ func (rp *Pages) fetchContacts(done func(error)) {
 // saveProfile saves the wanted profile of a person. It sends to the server only the parts that differ from the stored
 // profile.
 func (rp *Pages) saveProfile(want profile, done func(error)) {
-	now, exists := rp.profile(want.person.ID)
+	now, exists := rp.findPersonWithContact(want.person.ID)
 	contact := func(err error) { // runs on any goroutine, possibly after the screen was closed
 		if err != nil || want.contact == now.contact {
 			done(err)
@@ -57,7 +57,7 @@ func (rp *Pages) saveProfile(want profile, done func(error)) {
 
 // setContact saves a person's contact details on the server.
 func (rp *Pages) setContact(id meeting.PersonID, contact roster.Contact, done func(error)) {
-	rp.services.RoomAdmin.SetContact(id, contact, rp.host.Lifecycle.Callback(func(err error) {
+	rp.services.RoomAdmin.SetContact(id, contact, rp.host.Lifecycle.MainThreadCallback(func(err error) {
 		if err == nil && rp.contactsByPerson != nil {
 			rp.contactsByPerson[id] = contact
 		}
@@ -65,7 +65,7 @@ func (rp *Pages) setContact(id meeting.PersonID, contact roster.Contact, done fu
 	}))
 }
 
-func (rp *Pages) profile(id meeting.PersonID) (profile, bool) {
+func (rp *Pages) findPersonWithContact(id meeting.PersonID) (profile, bool) {
 	p, ok := rp.roster().Person(id)
 	return profile{rosterPersonFromRow(p), rp.contactsByPerson[id]}, ok
 }
@@ -111,8 +111,8 @@ func (x *personFields) applyRemoteChanges(base, current profile, contactsLoaded 
 // editPerson opens the autosaving form of a person on the roster.
 func (rp *Pages) editPerson(p device.PersonRow) {
 	x := newPersonFields(rp, p)
-	e := &formEdit[profile]{pages: rp, base: profile{rosterPersonFromRow(p), rp.contactsByPerson[p.ID]}, merge: mergeProfile,
-		current:  func() (profile, bool) { return rp.profile(p.ID) },
+	e := &formEditTracker[profile]{pages: rp, base: profile{rosterPersonFromRow(p), rp.contactsByPerson[p.ID]}, merge: mergeProfile,
+		current:  func() (profile, bool) { return rp.findPersonWithContact(p.ID) },
 		set:      rp.saveProfile,
 		describe: func() string { return i18n.T("desk.did_room_person", x.name.Value()) }}
 	x.form.AutosaveAsync = func(done func(error)) bool { return e.sendChanges(x.readValidValues(e.base), done) }

@@ -27,7 +27,7 @@ func (rp *Pages) OpenRoster() {
 	find := input.NewTextField("", i18n.T("desk.find_name"))
 	find.OnCancelled = func() { rp.host.Back() }
 	list := pane.NewComponent()
-	part := pane.NewFillComponent()
+	part := pane.NewSpaceFillingComponent()
 	order := input.NewChoice([]string{i18n.T("desk.by_order"), i18n.T("desk.by_name")}, 0, nil)
 	refresh := func() bool {
 		v := rp.roster()
@@ -38,7 +38,7 @@ func (rp *Pages) OpenRoster() {
 		}
 		built := list.RebuildIfChanged([]any{v, find.Text()}, func() fyne.CanvasObject { return rp.buildRosterList(v, find.Text()) })
 		whole := part.RebuildIfChanged([]any{v.RoomName, v.CanEdit, link, rp.history.buttonsModel()}, func() fyne.CanvasObject {
-			return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, pane.Footer(nil, deskui.ConnectionBanners(link)...), rp.buildRosterHeader(v), find, order, list.Object())
+			return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, pane.FooterWithNotices(nil, deskui.ConnectionBanners(link)...), rp.buildRosterHeader(v), find, order, list.Object())
 		})
 		if built && !whole {
 			part.Object().Refresh()
@@ -53,12 +53,12 @@ func (rp *Pages) OpenRoster() {
 func (rp *Pages) buildRosterHeader(v admin.PeopleView) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(v.RoomName, widget.StyleHeading)}
 	if v.CanEdit {
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.add_person"), widget.Filled, rp.addToRoster).WithIcon(icons.Plus),
-			widget.NewButton(i18n.T("desk.paste_people"), widget.Outlined, rp.openPeopleImportPage).WithIcon(icons.Copy),
-			widget.NewButton(i18n.T("pins.title"), widget.Outlined, rp.openPINReset).WithIcon(icons.KeyRound),
-			widget.NewButton(i18n.T("desk.name_room"), widget.Outlined, rp.editRoomName).WithIcon(icons.Pencil),
-			widget.NewButton(i18n.T("sign_ins.title"), widget.Outlined, func() { signinlog.Open(rp.host, rp.services.RoomAdmin) }).WithIcon(icons.LogIn)}
-		objects = append(objects, widget.Flow(theme.Gap, append(buttons, rp.history.buttons()...)...))
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.add_person"), widget.ButtonFilled, rp.addToRoster).WithIcon(icons.Plus),
+			widget.NewButton(i18n.T("desk.paste_people"), widget.ButtonOutlined, rp.openPeopleImportPage).WithIcon(icons.Copy),
+			widget.NewButton(i18n.T("pins.title"), widget.ButtonOutlined, rp.openPINReset).WithIcon(icons.KeyRound),
+			widget.NewButton(i18n.T("desk.name_room"), widget.ButtonOutlined, rp.editRoomName).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("sign_ins.title"), widget.ButtonOutlined, func() { signinlog.Open(rp.host, rp.services.RoomAdmin) }).WithIcon(icons.LogIn)}
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, append(buttons, rp.history.buttons()...)...))
 	}
 	return widget.Column(theme.Gap, objects...)
 }
@@ -99,7 +99,7 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 	rp.pushPageWithModel(func() (any, bool) { p, ok := rp.roster().Person(id); return []any{p, rp.contactsByPerson[id]}, ok }, func() fyne.CanvasObject {
 		p, _ := rp.roster().Person(id)
 		onResult := func(then func()) func(error) {
-			return rp.host.Lifecycle.Callback(func(err error) {
+			return rp.host.Lifecycle.MainThreadCallback(func(err error) {
 				failure.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
 					if err == nil {
 						return nil
@@ -119,16 +119,18 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 			rp.services.RoomAdmin.SetPIN(id, "", pin, onResult(func() { deskui.ShowPIN(rp.host, p.Name, pin) }))
 		}
 		admit := func() {
-			rp.services.RoomAdmin.RequestAdmissionCode(id, func(a protocol.Admission, err error) { onResult(func() { rp.showAdmissionCode(p.Name, a.Code) })(err) })
+			rp.services.RoomAdmin.RequestAdmissionCode(id, func(a protocol.SignInUnblockCode, err error) {
+				onResult(func() { rp.showAdmissionCode(p.Name, a.Code) })(err)
+			})
 		}
 		return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", i18n.JoinWithDots(p.Position, p.Unit), i18n.JoinWithDots(rp.contactsByPerson[id].Mail, rp.contactsByPerson[id].Phone)), widget.StyleSecondary),
 			failure.Object(),
-			widget.NewButton(i18n.T("common.edit"), widget.Outlined, func() { rp.editPerson(p) }).WithIcon(icons.Pencil),
-			widget.NewButton(i18n.T("desk.new_pin"), widget.Outlined, reset).WithIcon(icons.KeyRound), widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary),
-			widget.NewButton(i18n.T("desk.choose_pin"), widget.Outlined, func() { rp.openPINForm(p) }).WithIcon(icons.Pencil),
-			widget.NewButton(i18n.T("desk.admit"), widget.Outlined, admit).WithIcon(icons.UserCheck), widget.NewText(i18n.T("desk.admit_help"), widget.StyleSecondary),
-			widget.NewButton(i18n.T("lost.title"), widget.Outlined, func() { rp.openLostDevice(p.ID) }).WithIcon(icons.Lock),
-			widget.NewButton(i18n.T("desk.remove_person"), widget.Danger, func() {
+			widget.NewButton(i18n.T("common.edit"), widget.ButtonOutlined, func() { rp.editPerson(p) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("desk.new_pin"), widget.ButtonOutlined, reset).WithIcon(icons.KeyRound), widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary),
+			widget.NewButton(i18n.T("desk.choose_pin"), widget.ButtonOutlined, func() { rp.openPINForm(p) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("desk.admit"), widget.ButtonOutlined, admit).WithIcon(icons.UserCheck), widget.NewText(i18n.T("desk.admit_help"), widget.StyleSecondary),
+			widget.NewButton(i18n.T("lost.title"), widget.ButtonOutlined, func() { rp.openLostDevice(p.ID) }).WithIcon(icons.Lock),
+			widget.NewButton(i18n.T("desk.remove_person"), widget.ButtonDestructive, func() {
 				rp.host.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_person_ask", p.Name), HelpText: i18n.T("desk.remove_person_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}, remove)
 			}).WithIcon(icons.Trash2))
 	})
@@ -159,7 +161,7 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 		return ""
 	}
 	people := rp.roster().People
-	f.AddSuggestions(x.position, deskui.FieldValuesByFrequency(people, deskui.PositionOf, rp.roster().SuggestionEntries(roster.ListOfPositions)))
+	f.AddSuggestions(x.position, deskui.FieldValuesByFrequency(people, deskui.JobTitleOf, rp.roster().SuggestionEntries(roster.ListOfPositions)))
 	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(people, deskui.UnitOf, rp.roster().SuggestionEntries(roster.ListOfUnits)))
 	x.accountKind = form.NewOptionGroup(false, []string{i18n.T("desk.kind_person"), i18n.T("role.projector")}, map[bool]int{true: 1}[p.IsProjector])
 	x.adminRight = form.NewOptionGroup(true, []string{i18n.T("desk.room_secretary")}, map[bool]int{true: 0, false: -1}[p.IsAdmin])
@@ -173,7 +175,7 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 		f.ScheduleAutosave()
 	}
 	x.adminRight.OnChange = f.ScheduleAutosave
-	f.NonTextValues = func() any { return []any{x.accountKind.SelectedIndex(), x.adminRight.SelectedIndex()} }
+	f.NonTextControlValues = func() any { return []any{x.accountKind.SelectedIndex(), x.adminRight.SelectedIndex()} }
 	return x
 }
 
@@ -240,7 +242,7 @@ func (rp *Pages) openPINForm(p device.PersonRow) {
 }
 
 func (rp *Pages) showAdmissionCode(name, code string) {
-	deskui.ShowSecret(rp.host, i18n.T("desk.admit"), i18n.T("desk.admit_of", name), code, i18n.T("desk.admit_steps"))
+	deskui.ShowPINOrAdmissionCode(rp.host, i18n.T("desk.admit"), i18n.T("desk.admit_of", name), code, i18n.T("desk.admit_steps"))
 }
 
 // editRoomName opens the autosaving form for the room's name.
@@ -249,7 +251,7 @@ func (rp *Pages) editRoomName() {
 	now := func() (string, bool) { return rp.roster().RoomName, true }
 	name, _ := now()
 	line := f.AddInput(i18n.T("desk.room_name"), "", name, true, roster.MaxName)
-	e := &formEdit[string]{pages: rp, base: name, current: now, set: rp.services.RoomAdmin.SetRoomName, describe: func() string { return i18n.T("desk.did_room_name", line.Value()) },
+	e := &formEditTracker[string]{pages: rp, base: name, current: now, set: rp.services.RoomAdmin.SetRoomName, describe: func() string { return i18n.T("desk.did_room_name", line.Value()) },
 		merge: func(now, from, to string, ifUnchanged bool) string {
 			form.MergeField(&now, from, to, ifUnchanged)
 			return now

@@ -36,7 +36,7 @@ func TestPersonFormEditsContactDetails(t *testing.T) {
 
 func TestUnloadedContactIsNotOverwritten(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.Err = device.NewError("network")
+		b.Fake.ErrToReturn = device.NewError("network")
 		b.UI.OpenRoster()
 		b.TapCard("Đỗ Văn Hưng")
 		b.PressButton(i18n.T("common.edit"))

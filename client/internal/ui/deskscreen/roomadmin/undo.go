@@ -26,9 +26,9 @@ type undoHistory struct {
 	host                 *pane.Host
 	undoStack, redoStack []*undoStep
 	requestPending       bool   // an undo or redo is in flight; further ones are ignored
-	notice               string // shown in the footer of room pages
+	footerMessage        string // shown in the footer of room pages
 	lastErr              error  // error of the last failed action
-	noticeSeq            int    // stops an old timer from clearing a newer notice
+	latestMessageNumber  int    // stops an old timer from clearing a newer notice
 }
 
 // record adds a step to the history and shows its description.
@@ -46,13 +46,13 @@ func (r *undoHistory) isNextToUndo(s *undoStep) bool {
 }
 
 func (r *undoHistory) setNotice(message string, err error) {
-	r.notice, r.lastErr = message, err
-	r.noticeSeq++
-	seq := r.noticeSeq
+	r.footerMessage, r.lastErr = message, err
+	r.latestMessageNumber++
+	seq := r.latestMessageNumber
 	time.AfterFunc(pane.NoticeDuration, func() {
-		r.host.Lifecycle.Post(func() {
-			if r.noticeSeq == seq {
-				r.notice, r.lastErr = "", nil
+		r.host.Lifecycle.RunOnMainThread(func() {
+			if r.latestMessageNumber == seq {
+				r.footerMessage, r.lastErr = "", nil
 				r.host.Refresh()
 			}
 		})
@@ -95,7 +95,7 @@ func (r *undoHistory) redo() {
 
 func (r *undoHistory) runRequest(do func(done func(error)), then func(error)) {
 	r.requestPending = true
-	do(r.host.Lifecycle.Callback(func(err error) {
+	do(r.host.Lifecycle.MainThreadCallback(func(err error) {
 		r.requestPending = false
 		then(err)
 		r.host.Refresh()
@@ -111,7 +111,7 @@ func (r *undoHistory) showRefusal(err error) {
 
 // footerModel returns the data that buildFooter displays.
 func (r *undoHistory) footerModel() any {
-	return []any{r.notice, device.ErrorCode(r.lastErr), r.buttonsModel()}
+	return []any{r.footerMessage, device.ErrorCode(r.lastErr), r.buttonsModel()}
 }
 
 func (r *undoHistory) buttonsModel() any { return []any{len(r.undoStack) > 0, len(r.redoStack) > 0} }
@@ -119,7 +119,7 @@ func (r *undoHistory) buttonsModel() any { return []any{len(r.undoStack) > 0, le
 // buildFooter builds the footer of a room page, or returns nil if there is nothing to show.
 func (r *undoHistory) buildFooter() fyne.CanvasObject {
 	if b := r.banners(); len(b) > 0 {
-		return widget.Inset(16, 8, widget.MaxWidth(680, widget.Column(8, b...)))
+		return widget.WithPadding(16, 8, widget.MaxWidth(680, widget.Column(8, b...)))
 	}
 	return nil
 }
@@ -141,21 +141,21 @@ func (r *undoHistory) banners() (out []fyne.CanvasObject) {
 	if r.lastErr != nil {
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(r.lastErr), "", nil))
 	}
-	if r.notice == "" {
+	if r.footerMessage == "" {
 		return out
 	}
 	action, do := "", func() {}
-	if n := len(r.undoStack); n > 0 && r.notice == r.undoStack[n-1].description {
+	if n := len(r.undoStack); n > 0 && r.footerMessage == r.undoStack[n-1].description {
 		action, do = i18n.T("common.undo"), r.undo
-	} else if n := len(r.redoStack); n > 0 && r.notice == i18n.T("desk.undone", r.redoStack[n-1].description) {
+	} else if n := len(r.redoStack); n > 0 && r.footerMessage == i18n.T("desk.undone", r.redoStack[n-1].description) {
 		action, do = i18n.T("common.redo"), r.redo
 	}
-	return append(out, widget.NewBanner(widget.BannerNotice, r.notice, action, do))
+	return append(out, widget.NewBanner(widget.BannerNotice, r.footerMessage, action, do))
 }
 
 // pushPageWithModel is like pane.Host.Push, but adds the footer of the room's undo history.
 func (rp *Pages) pushPageWithModel(model func() (any, bool), build func() fyne.CanvasObject) {
-	part := pane.NewFillComponent()
+	part := pane.NewSpaceFillingComponent()
 	rp.pushPage(part.Object(), func() bool {
 		m, exists := model()
 		if exists {
@@ -168,7 +168,7 @@ func (rp *Pages) pushPageWithModel(model func() (any, bool), build func() fyne.C
 // pushPage shows a page that refreshes itself, with the footer of the room's undo history.
 func (rp *Pages) pushPage(page fyne.CanvasObject, refresh func() bool) {
 	footer := pane.NewComponent()
-	whole := widget.Frame(nil, page, footer.Object())
+	whole := widget.NewTopMiddleBottomLayout(nil, page, footer.Object())
 	all := func() bool {
 		exists := refresh()
 		if footer.RebuildIfChanged(rp.history.footerModel(), rp.history.buildFooter) {
@@ -181,9 +181,9 @@ func (rp *Pages) pushPage(page fyne.CanvasObject, refresh func() bool) {
 	}
 }
 
-// formEdit tracks the changes made to the room in an autosaving form. It works like meetingedit.FormEdit, except that
-// each save completes later, when the server responds.
-type formEdit[F comparable] struct {
+// formEditTracker tracks the changes made to the room in an autosaving form. It works like
+// meetingedit.FormEditTracker, except that each save completes later, when the server responds.
+type formEditTracker[F comparable] struct {
 	pages    *Pages
 	current  func() (F, bool)
 	set      func(want F, done func(error))
@@ -191,12 +191,12 @@ type formEdit[F comparable] struct {
 	describe func() string
 
 	base   F
-	change *form.Change[F]
+	change *form.UndoableChange[F]
 	step   *undoStep
 }
 
 // sendChanges sends the changes and reports whether there were any. done is called on the main goroutine.
-func (e *formEdit[F]) sendChanges(edited F, done func(error)) bool {
+func (e *formEditTracker[F]) sendChanges(edited F, done func(error)) bool {
 	now, ok := e.current()
 	want := e.merge(now, e.base, edited, false)
 	if !ok || want == now {
@@ -204,7 +204,7 @@ func (e *formEdit[F]) sendChanges(edited F, done func(error)) bool {
 		return false
 	}
 	base := e.base
-	e.set(want, e.pages.host.Lifecycle.Callback(func(err error) {
+	e.set(want, e.pages.host.Lifecycle.MainThreadCallback(func(err error) {
 		if err == nil {
 			e.recordUndoStep(now, want, base, edited)
 		}
@@ -214,18 +214,18 @@ func (e *formEdit[F]) sendChanges(edited F, done func(error)) bool {
 }
 
 // recordUndoStep adds a saved change to this form's undo step, or starts a new step.
-func (e *formEdit[F]) recordUndoStep(now, want, base, edited F) {
+func (e *formEditTracker[F]) recordUndoStep(now, want, base, edited F) {
 	e.base = edited
 	if e.pages.history.isNextToUndo(e.step) {
 		e.change.AddEdit(now, base, edited, e.merge)
 		return
 	}
-	c := &form.Change[F]{Before: now, After: want}
+	c := &form.UndoableChange[F]{Before: now, After: want}
 	e.change = c
 	e.step = e.pages.history.record(&undoStep{description: e.describe(), undo: func(done func(error)) { e.applyChange(c.After, c.Before, done) }, redo: func(done func(error)) { e.applyChange(c.Before, c.After, done) }})
 }
 
-func (e *formEdit[F]) applyChange(from, to F, done func(error)) {
+func (e *formEditTracker[F]) applyChange(from, to F, done func(error)) {
 	now, ok := e.current()
 	want := e.merge(now, from, to, true)
 	switch {

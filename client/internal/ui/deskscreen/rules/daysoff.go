@@ -25,9 +25,9 @@ const maxDaysTextLen = 1000
 // buildDaysOffCardsByYear returns one card for each year, showing that year's days off. Tapping a card opens the form
 // for the official decree that sets the year's holidays.
 func (rp *Pages) buildDaysOffCardsByYear(v admin.RulesView) []fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.title"), widget.StyleStrong.Colored(theme.Secondary))}
-	for _, y := range v.Years {
-		mark, source := icons.Calendar, y.Source
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.title"), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
+	for _, y := range v.DaysOffByYear {
+		mark, source := icons.Calendar, y.OfficialNotice
 		switch {
 		case !y.DaysOffKnown:
 			mark, source = icons.TriangleAlert, i18n.T("days_off.unknown")
@@ -38,9 +38,9 @@ func (rp *Pages) buildDaysOffCardsByYear(v admin.RulesView) []fyne.CanvasObject 
 		if v.CanEdit {
 			open = func() { rp.editDaysOff(y) }
 		}
-		lines := i18n.Join("\n", source, i18n.T("days_off.off_are", formatDays(y.Off)))
-		if len(y.Worked) > 0 {
-			lines = i18n.Join("\n", lines, i18n.T("days_off.worked_are", formatDays(y.Worked)))
+		lines := i18n.Join("\n", source, i18n.T("days_off.off_are", formatDays(y.DatesOff)))
+		if len(y.ExtraWorkingDates) > 0 {
+			lines = i18n.Join("\n", lines, i18n.T("days_off.worked_are", formatDays(y.ExtraWorkingDates)))
 		}
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: mark}, Title: i18n.T("days_off.year", strconv.Itoa(y.Year)), Subtitle: lines, ShowChevron: v.CanEdit}, open))
 	}
@@ -51,14 +51,14 @@ func (rp *Pages) buildDaysOffCardsByYear(v admin.RulesView) []fyne.CanvasObject 
 // prefilled with the days currently in effect.
 func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 	f := form.New(rp.host, "days-off", strconv.Itoa(y.Year))
-	source := f.AddInput(i18n.T("days_off.source"), i18n.T("days_off.source_hint"), y.Source, true, roster.MaxRuleSource)
-	off := f.AddInput(i18n.T("days_off.off"), i18n.T("days_off.hint"), formatDays(y.Off), true, maxDaysTextLen)
-	worked := f.AddInput(i18n.T("days_off.worked"), i18n.T("days_off.worked_hint"), formatDays(y.Worked), false, maxDaysTextLen)
-	counted := widget.NewText("", widget.StyleStrong.Colored(theme.Accent))
-	read := func() workday.Schedule {
-		n := workday.Schedule{Source: source.Value()}
-		n.Off, _ = parseDays(off.Value(), y.Year)
-		n.Worked, _ = parseDays(worked.Value(), y.Year)
+	source := f.AddInput(i18n.T("days_off.source"), i18n.T("days_off.source_hint"), y.OfficialNotice, true, roster.MaxRuleSource)
+	off := f.AddInput(i18n.T("days_off.off"), i18n.T("days_off.hint"), formatDays(y.DatesOff), true, maxDaysTextLen)
+	worked := f.AddInput(i18n.T("days_off.worked"), i18n.T("days_off.worked_hint"), formatDays(y.ExtraWorkingDates), false, maxDaysTextLen)
+	counted := widget.NewText("", widget.StyleStrong.Colored(theme.AccentColor))
+	read := func() workday.HolidaySchedule {
+		n := workday.HolidaySchedule{OfficialNotice: source.Value()}
+		n.DatesOff, _ = parseDays(off.Value(), y.Year)
+		n.ExtraWorkingDates, _ = parseDays(worked.Value(), y.Year)
 		return n
 	}
 	tell := func(string) {
@@ -85,7 +85,7 @@ func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.help"), widget.StyleSecondary), source.Field, off.Field, worked.Field, widget.NewPanel(counted)}
 	if y.DaysOffEntered {
-		objects = append(objects, widget.NewButton(i18n.T("days_off.remove"), widget.Danger, func() {
+		objects = append(objects, widget.NewButton(i18n.T("days_off.remove"), widget.ButtonDestructive, func() {
 			rp.host.Confirm(widget.Confirmation{Title: i18n.T("days_off.remove_ask", strconv.Itoa(y.Year)), HelpText: i18n.T("days_off.remove_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 				func() { rp.service.RemoveDaysOff(y.Year, f.BeginRequest(nil)) })
 		}).WithIcon(icons.Trash2))
@@ -95,7 +95,7 @@ func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 
 // countWorkingDays returns the number of working days in a year. The form shows this number, so that the user can check
 // that the entered days off were parsed correctly.
-func countWorkingDays(year int, schedule workday.Schedule) (count int) {
+func countWorkingDays(year int, schedule workday.HolidaySchedule) (count int) {
 	c := workday.Calendar{year: schedule}
 	for t := time.Date(year, time.January, 1, 12, 0, 0, 0, workday.VietnamTimeZone); t.Year() == year; t = t.AddDate(0, 0, 1) {
 		if c.Is(t) {

@@ -13,7 +13,7 @@ import (
 
 func TestDaysOffFormatRoundTrip(t *testing.T) {
 	for year := 2026; year < 2036; year++ {
-		days := workday.Calendar(nil).ScheduleFor(year).Off
+		days := workday.Calendar(nil).ScheduleFor(year).DatesOff
 		if got, ok := parseDays(formatDays(days), year); !ok || !slices.Equal(got, days) {
 			t.Errorf("%s came back as %v", formatDays(days), got)
 		}
@@ -28,12 +28,12 @@ func TestDaysOffFormatRoundTrip(t *testing.T) {
 	}
 }
 
-func TestEnterHolidayDecree(t *testing.T) {
+func TestEnterOfficialDaysOff(t *testing.T) {
 	r := desktest.NewFake(desktest.DraftMeetingView())
 	r.RoomRules = sampleRules()
-	b := suite.Show(t, r, desktest.LightTheme, desktest.WideWindowSize)
+	b := suite.ShowInWindow(t, r, desktest.LightTheme, desktest.WideWindowSize)
 	b.UI.Open()
-	b.UI.editDaysOff(r.RoomRules.Years[2])
+	b.UI.editDaysOff(r.RoomRules.DaysOffByYear[2])
 	fields := desktest.FindAll[*input.TextField](b.Canvas)
 	fields = fields[len(fields)-3:]
 	save := func() {

@@ -29,7 +29,7 @@ type Service interface {
 	Rules() admin.RulesView
 	SetRule(r roster.Rule, done func(error))
 	RemoveRule(id roster.RuleID, done func(error))
-	SetDaysOff(year int, schedule workday.Schedule, done func(error))
+	SetDaysOff(year int, schedule workday.HolidaySchedule, done func(error))
 	RemoveDaysOff(year int, done func(error))
 }
 
@@ -53,9 +53,9 @@ func (rp *Pages) Open() {
 		v := rp.service.Rules()
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("rules.help"), widget.StyleSecondary)}
 		if v.CanEdit {
-			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("rules.add"), widget.Filled, func() { rp.editRule(defaultRule()) }).WithIcon(icons.Plus)))
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("rules.add"), widget.ButtonFilled, func() { rp.editRule(defaultRule()) }).WithIcon(icons.Plus)))
 		}
-		objects = append(objects, widget.NewText(i18n.T("rules.own"), widget.StyleStrong.Colored(theme.Secondary)))
+		objects = append(objects, widget.NewText(i18n.T("rules.own"), widget.StyleStrong.Colored(theme.SecondaryTextColor)))
 		if len(v.CustomRules) == 0 {
 			objects = append(objects, widget.NewText(i18n.T("rules.none"), widget.StyleBody))
 		}
@@ -67,16 +67,16 @@ func (rp *Pages) Open() {
 			objects = append(objects, widget.NewCard(ruleCard(r, v.CanEdit), open))
 		}
 		objects = append(objects, rp.buildDaysOffCardsByYear(v)...)
-		objects = append(objects, widget.Divider(), widget.NewText(i18n.T("rules.built"), widget.StyleStrong.Colored(theme.Secondary)))
+		objects = append(objects, widget.Divider(), widget.NewText(i18n.T("rules.built"), widget.StyleStrong.Colored(theme.SecondaryTextColor)))
 		for _, r := range v.BuiltInRules {
 			objects = append(objects, widget.NewCard(ruleCard(r, false), nil))
 		}
-		return pane.FormLayout(i18n.T("rules.title"), rp.host.Back, pane.Footer(nil, deskui.ConnectionBanners(v.Status)...), objects...)
+		return pane.FormLayout(i18n.T("rules.title"), rp.host.Back, pane.FooterWithNotices(nil, deskui.ConnectionBanners(v.Status)...), objects...)
 	})
 }
 
 func ruleCard(r admin.RuleRow, tappable bool) widget.CardData {
-	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: upperFirst(translatePhrase(r.Name)), Subtitle: i18n.Join("\n", translatePhrase(r.Source), upperFirst(translatePhrase(r.Threshold)), ruleExamplesText(r)), ShowChevron: tappable}
+	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: upperFirst(translatePhrase(r.Name)), Subtitle: i18n.Join("\n", translatePhrase(r.SourceCitation), upperFirst(translatePhrase(r.Threshold)), ruleExamplesText(r)), ShowChevron: tappable}
 }
 
 // ruleExamplesText returns examples, with concrete numbers, of how many votes a voting rule requires.
@@ -94,7 +94,7 @@ func translatePhrase(p poll.Phrase) string { return p.Render(i18n.T) }
 // defaultRule returns the initial values of a new voting rule. They come from a law that is no longer in force, so the
 // user must check them against the committee's regulations.
 func defaultRule() roster.Rule {
-	return roster.Rule{Base: roster.OfMembers, Need: roster.Share{Num: 1, Den: 2, More: true}, Tie: roster.TieChairmanDecides, Quorum: roster.Share{Num: 2, Den: 3}}
+	return roster.Rule{Base: roster.VoteBaseAllMembers, Need: roster.Fraction{Num: 1, Den: 2, More: true}, Tie: roster.TieChairmanDecides, Quorum: roster.Fraction{Num: 2, Den: 3}}
 }
 
 func (rp *Pages) findRule(id roster.RuleID) (admin.RuleRow, bool) {
@@ -111,7 +111,7 @@ func (rp *Pages) openRule(id roster.RuleID) {
 	failure := pane.NewComponent()
 	rp.host.Push(func() (any, bool) { r, ok := rp.findRule(id); return r, ok }, func() fyne.CanvasObject {
 		r, _ := rp.findRule(id)
-		onResult := rp.host.Lifecycle.Callback(func(err error) {
+		onResult := rp.host.Lifecycle.MainThreadCallback(func(err error) {
 			failure.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
 				if err == nil {
 					return nil
@@ -121,14 +121,14 @@ func (rp *Pages) openRule(id roster.RuleID) {
 			rp.host.Stack.Object().Refresh()
 			rp.host.Refresh()
 		})
-		lines := []fyne.CanvasObject{widget.NewText(r.Rule.Name, widget.StyleHeading), widget.NewText(translatePhrase(r.Source), widget.StyleBody),
+		lines := []fyne.CanvasObject{widget.NewText(r.Rule.Name, widget.StyleHeading), widget.NewText(translatePhrase(r.SourceCitation), widget.StyleBody),
 			widget.NewText(upperFirst(translatePhrase(r.Threshold)), widget.StyleStrong), widget.NewText(ruleExamplesText(r), widget.StyleBody), widget.NewText(i18n.T("rules.tie")+": "+i18n.T("rules.tie."+tieRuleTranslationKey(r.Rule.Tie)), widget.StyleBody)}
 		if r.Rule.StandIns {
 			lines = append(lines, widget.NewText(i18n.T("rules.stand_ins"), widget.StyleBody))
 		}
 		lines = append(lines, widget.NewText(i18n.T("rules.version", r.Rule.Version), widget.StyleSecondary), failure.Object(),
-			widget.NewButton(i18n.T("common.edit"), widget.Outlined, func() { rp.editRule(r.Rule) }).WithIcon(icons.Pencil),
-			widget.NewButton(i18n.T("rules.remove"), widget.Danger, func() {
+			widget.NewButton(i18n.T("common.edit"), widget.ButtonOutlined, func() { rp.editRule(r.Rule) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("rules.remove"), widget.ButtonDestructive, func() {
 				rp.host.Confirm(widget.Confirmation{Title: i18n.T("rules.remove_ask", r.Rule.Name), HelpText: i18n.T("rules.remove_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 					func() { rp.service.RemoveRule(id, onResult) })
 			}).WithIcon(icons.Trash2))
@@ -138,10 +138,10 @@ func (rp *Pages) openRule(id roster.RuleID) {
 
 // These are the choices offered in the rule form. The user can also type any other fraction.
 var (
-	commonVoteFractions = []roster.Share{{Num: 1, Den: 2, More: true}, {Num: 2, Den: 3}, {Num: 3, Den: 4}}
-	voteCountingBases   = []string{roster.OfMembers, roster.OfPresent, roster.OfCast}
+	commonVoteFractions = []roster.Fraction{{Num: 1, Den: 2, More: true}, {Num: 2, Den: 3}, {Num: 3, Den: 4}}
+	voteCountingBases   = []string{roster.VoteBaseAllMembers, roster.VoteBasePresentMembers, roster.VoteBaseCastBallots}
 	tieRules            = []string{roster.TieChairmanDecides, roster.TieFails, roster.TieUndecided}
-	zeroFraction        = roster.Share{}
+	zeroFraction        = roster.Fraction{}
 )
 
 func tieRuleTranslationKey(tie string) string {
@@ -155,47 +155,47 @@ func tieRuleTranslationKey(tie string) string {
 type voteFractionField struct {
 	form                   *form.Form
 	label                  string
-	presets                []roster.Share
-	choice                 *form.OptionGroup
+	presets                []roster.Fraction
+	presetOptions          *form.OptionGroup
 	numerator, denominator *form.Input
 	moreThanOrAtLeast      *form.OptionGroup
 	customSection          *fyne.Container
 }
 
-func addVoteFractionField(f *form.Form, label string, presets []roster.Share, names []string, value roster.Share, onChanged func()) *voteFractionField {
+func addVoteFractionField(f *form.Form, label string, presets []roster.Fraction, names []string, value roster.Fraction, onChanged func()) *voteFractionField {
 	x := &voteFractionField{form: f, label: label, presets: presets}
 	at := slices.Index(presets, value)
 	num, den := "", ""
 	if at < 0 {
 		at, num, den = len(presets), strconv.Itoa(value.Num), strconv.Itoa(value.Den)
 	}
-	x.choice = form.NewOptionGroup(false, append(names, i18n.T("rules.other_share")), at)
+	x.presetOptions = form.NewOptionGroup(false, append(names, i18n.T("rules.other_share")), at)
 	x.numerator, x.denominator = f.AddInput(i18n.T("rules.num"), "1", num, false, 4), f.AddInput(i18n.T("rules.den"), "2", den, false, 4)
 	x.moreThanOrAtLeast = form.NewOptionGroup(false, []string{i18n.T("rules.more"), i18n.T("rules.least")}, map[bool]int{true: 0, false: 1}[value.More])
 	x.customSection = widget.Column(theme.Gap, form.NewFieldPair(x.numerator.Field, x.denominator.Field), x.moreThanOrAtLeast.Object(i18n.T("rules.strict")))
 	x.customSection.Hidden = at < len(presets)
 	x.numerator.Field.OnChanged, x.denominator.Field.OnChanged = func(string) { onChanged() }, func(string) { onChanged() }
 	x.moreThanOrAtLeast.OnChange = onChanged
-	x.choice.OnChange = func() {
-		x.customSection.Hidden = x.choice.SelectedIndex() < len(presets)
+	x.presetOptions.OnChange = func() {
+		x.customSection.Hidden = x.presetOptions.SelectedIndex() < len(presets)
 		onChanged()
 	}
 	return x
 }
 
 func (x *voteFractionField) object() fyne.CanvasObject {
-	return widget.Column(theme.Gap, x.choice.Object(x.label), x.customSection)
+	return widget.Column(theme.Gap, x.presetOptions.Object(x.label), x.customSection)
 }
 
 // readFraction returns the fraction of votes that the user selected or typed. ok is false unless the fraction is
 // greater than 0 and at most 1.
-func (x *voteFractionField) readFraction() (s roster.Share, ok bool) {
-	if at := x.choice.SelectedIndex(); at >= 0 && at < len(x.presets) {
+func (x *voteFractionField) readFraction() (s roster.Fraction, ok bool) {
+	if at := x.presetOptions.SelectedIndex(); at >= 0 && at < len(x.presets) {
 		return x.presets[at], true
 	}
 	num, problem := strconv.Atoi(x.numerator.Value())
 	den, bad := strconv.Atoi(x.denominator.Value())
-	s = roster.Share{Num: num, Den: den, More: x.moreThanOrAtLeast.SelectedIndex() == 0}
+	s = roster.Fraction{Num: num, Den: den, More: x.moreThanOrAtLeast.SelectedIndex() == 0}
 	return s, problem == nil && bad == nil && num > 0 && num <= den && den <= 1000 && (!s.More || num < den)
 }
 
@@ -205,17 +205,17 @@ type ruleFields struct {
 	name, legalSource, date            *form.Input
 	countingBase, tieRule, standInRule *form.OptionGroup
 	fractionToPass, quorum             *voteFractionField
-	example                            *widget.Text
+	exampleText                        *widget.Text
 }
 
 func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 	f := form.New(rp.host, "rule", string(r.ID))
-	x := &ruleFields{form: f, example: widget.NewText("", widget.StyleStrong.Colored(theme.Accent)),
+	x := &ruleFields{form: f, exampleText: widget.NewText("", widget.StyleStrong.Colored(theme.AccentColor)),
 		name:        f.AddInput(i18n.T("rules.name"), i18n.T("rules.name_hint"), r.Name, true, roster.MaxRuleName),
 		legalSource: f.AddInput(i18n.T("rules.source"), i18n.T("rules.source_hint"), r.Source, true, roster.MaxRuleSource),
 		date:        f.AddInput(i18n.T("rules.date"), i18n.T("desk.date_hint"), formatRuleDate(r.Date), false, 20),
 	}
-	f.MakeDateInput(x.date)
+	f.ConfigureAsDateInput(x.date)
 	labels := func(prefix string, keys []string) (out []string) {
 		for _, k := range keys {
 			out = append(out, i18n.T(prefix+k))
@@ -224,12 +224,12 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 	}
 	x.countingBase = form.NewOptionGroup(false, []string{i18n.T("rules.base.members"), i18n.T("rules.base.present"), i18n.T("rules.base.cast")}, slices.Index(voteCountingBases, r.Base))
 	x.fractionToPass = addVoteFractionField(f, i18n.T("rules.need"), commonVoteFractions, labels("rules.share.", []string{"half", "thirds", "quarters"}), r.Need, x.updateExample)
-	x.quorum = addVoteFractionField(f, i18n.T("rules.quorum"), append([]roster.Share{zeroFraction}, commonVoteFractions...), labels("rules.share.", []string{"none", "half", "thirds", "quarters"}), r.Quorum, x.updateExample)
+	x.quorum = addVoteFractionField(f, i18n.T("rules.quorum"), append([]roster.Fraction{zeroFraction}, commonVoteFractions...), labels("rules.share.", []string{"none", "half", "thirds", "quarters"}), r.Quorum, x.updateExample)
 	x.tieRule = form.NewOptionGroup(false, []string{i18n.T("rules.tie.chairman"), i18n.T("rules.tie.lost"), i18n.T("rules.tie.open")}, slices.Index(tieRules, r.Tie))
 	x.standInRule = form.NewOptionGroup(true, []string{i18n.T("rules.stand_ins")}, map[bool]int{true: 0, false: -1}[r.StandIns])
 	x.countingBase.OnChange = x.updateExample
-	f.NonTextValues = func() any {
-		return []any{x.countingBase.SelectedIndex(), x.tieRule.SelectedIndex(), x.standInRule.SelectedIndex(), x.fractionToPass.choice.SelectedIndex(), x.fractionToPass.moreThanOrAtLeast.SelectedIndex(), x.quorum.choice.SelectedIndex(), x.quorum.moreThanOrAtLeast.SelectedIndex()}
+	f.NonTextControlValues = func() any {
+		return []any{x.countingBase.SelectedIndex(), x.tieRule.SelectedIndex(), x.standInRule.SelectedIndex(), x.fractionToPass.presetOptions.SelectedIndex(), x.fractionToPass.moreThanOrAtLeast.SelectedIndex(), x.quorum.presetOptions.SelectedIndex(), x.quorum.moreThanOrAtLeast.SelectedIndex()}
 	}
 	x.updateExample()
 	return x
@@ -245,13 +245,13 @@ func (x *ruleFields) updateExample() {
 	if message == "" {
 		text = i18n.T("rules.example", ruleExamplesText(admin.RuleRowOf(r)))
 	}
-	x.example.SetText(text)
+	x.exampleText.SetText(text)
 	x.form.Refresh()
 }
 
 func (x *ruleFields) objects() []fyne.CanvasObject {
 	return []fyne.CanvasObject{x.name.Field, x.legalSource.Field, x.date.Field, x.countingBase.Object(i18n.T("rules.base")), x.fractionToPass.object(), x.quorum.object(),
-		widget.NewPanel(x.example), x.tieRule.Object(i18n.T("rules.tie")), x.standInRule.Object(i18n.T("rules.stand_ins_title")), widget.NewText(i18n.T("rules.stand_ins_help"), widget.StyleSecondary)}
+		widget.NewPanel(x.exampleText), x.tieRule.Object(i18n.T("rules.tie")), x.standInRule.Object(i18n.T("rules.stand_ins_title")), widget.NewText(i18n.T("rules.stand_ins_help"), widget.StyleSecondary)}
 }
 
 // readRule returns the form's values, or the invalid field and its error message.

@@ -15,12 +15,12 @@ import (
 func sampleRules() admin.RulesView {
 	r := defaultRule()
 	r.ID, r.Version, r.Name, r.Source, r.Date, r.StandIns = "r-1", 2, "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam", "Quyết định số 12/2026/QĐ-UBND", "2026-09-05", true
-	off := workday.Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26", "2028-01-27", "2028-04-04"}, Worked: []string{"2028-02-05"}}}
-	v := admin.RulesView{CanEdit: true, CustomRules: []admin.RuleRow{admin.RuleRowOf(r)}, Years: []admin.YearDaysOffRow{
-		{Year: 2027, Schedule: off.ScheduleFor(2027), DaysOffKnown: true}, {Year: 2028, Schedule: off[2028], DaysOffEntered: true, DaysOffKnown: true}, {Year: 2029, Schedule: off.ScheduleFor(2029)}}}
+	off := workday.Calendar{2028: {OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: []string{"2028-01-25", "2028-01-26", "2028-01-27", "2028-04-04"}, ExtraWorkingDates: []string{"2028-02-05"}}}
+	v := admin.RulesView{CanEdit: true, CustomRules: []admin.RuleRow{admin.RuleRowOf(r)}, DaysOffByYear: []admin.YearDaysOffRow{
+		{Year: 2027, HolidaySchedule: off.ScheduleFor(2027), DaysOffKnown: true}, {Year: 2028, HolidaySchedule: off[2028], DaysOffEntered: true, DaysOffKnown: true}, {Year: 2029, HolidaySchedule: off.ScheduleFor(2029)}}}
 	for _, p := range poll.BuiltinRules() {
-		if p.Need != (poll.Share{}) {
-			v.BuiltInRules = append(v.BuiltInRules, admin.RuleRow{Name: poll.Phrase{Key: "vote.set." + p.Set}, Source: p.SourceWithStatus(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(19, 20)})
+		if p.Need != (poll.RequiredFraction{}) {
+			v.BuiltInRules = append(v.BuiltInRules, admin.RuleRow{Name: poll.Phrase{Key: "vote.set." + p.Set}, SourceCitation: p.SourceWithStatus(), Threshold: p.Need.Phrase(p.Base), Examples: p.DescribeRequiredVotesForSizes(19, 20)})
 		}
 	}
 	return v
@@ -28,20 +28,20 @@ func sampleRules() admin.RulesView {
 
 func TestRuleExampleUpdatesWhileEditing(t *testing.T) {
 	r := desktest.NewFake(desktest.DraftMeetingView())
-	b := suite.Show(t, r, desktest.LightTheme, desktest.WideWindowSize)
+	b := suite.ShowInWindow(t, r, desktest.LightTheme, desktest.WideWindowSize)
 	x := newRuleFields(b.UI, defaultRule())
 	wantExample := func(want string) {
 		t.Helper()
-		if got := x.example.Text(); got != want {
+		if got := x.exampleText.Text(); got != want {
 			t.Errorf("example = %q, want %q", got, want)
 		}
 	}
 	wantExample("Ví dụ: 19 thành viên: cần ít nhất 10; 20 thành viên: cần ít nhất 11; 19 thành viên: phiên họp cần ít nhất 13 người có mặt")
-	x.fractionToPass.choice.Tap(1)
+	x.fractionToPass.presetOptions.Tap(1)
 	x.countingBase.Tap(1)
-	x.quorum.choice.Tap(0)
+	x.quorum.presetOptions.Tap(0)
 	wantExample("Ví dụ: 19 thành viên có mặt: cần ít nhất 13; 20 thành viên có mặt: cần ít nhất 14")
-	x.fractionToPass.choice.Tap(3)
+	x.fractionToPass.presetOptions.Tap(3)
 	x.fractionToPass.numerator.Field.SetText("5")
 	x.fractionToPass.denominator.Field.SetText("4")
 	wantExample(i18n.T("rules.share_bad"))
@@ -53,7 +53,7 @@ func TestRuleExampleUpdatesWhileEditing(t *testing.T) {
 func TestAddAndEditRule(t *testing.T) {
 	r := desktest.NewFake(desktest.DraftMeetingView())
 	r.RoomRules = sampleRules()
-	b := suite.Show(t, r, desktest.LightTheme, desktest.WideWindowSize)
+	b := suite.ShowInWindow(t, r, desktest.LightTheme, desktest.WideWindowSize)
 	b.UI.Open()
 	b.UI.editRule(defaultRule())
 	x := newRuleFields(b.UI, r.RoomRules.CustomRules[0].Rule)
@@ -80,7 +80,7 @@ func TestAddAndEditRule(t *testing.T) {
 
 func TestRuleRequiresLegalSource(t *testing.T) {
 	r := desktest.NewFake(desktest.DraftMeetingView())
-	b := suite.Show(t, r, desktest.LightTheme, desktest.WideWindowSize)
+	b := suite.ShowInWindow(t, r, desktest.LightTheme, desktest.WideWindowSize)
 	before := len(r.RecordedCalls)
 	b.UI.editRule(defaultRule())
 	for _, x := range desktest.FindAll[*widget.Button](b.Canvas) {

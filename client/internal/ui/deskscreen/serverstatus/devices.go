@@ -24,8 +24,9 @@ const (
 	problemVersionMismatch  = "machine.other_version"
 )
 
-// adviceKeysByProblem maps each device problem to the translation key of the advice on how to fix that problem.
-var adviceKeysByProblem = map[string]string{problemMissingDocuments: "machine.behind_do", problemStorageFull: "machine.full_do", problemVersionMismatch: "machine.other_version_do"}
+// adviceTranslationKeysByProblem maps each device problem to the translation key of the advice on how to fix that
+// problem.
+var adviceTranslationKeysByProblem = map[string]string{problemMissingDocuments: "machine.behind_do", problemStorageFull: "machine.full_do", problemVersionMismatch: "machine.other_version_do"}
 
 // deviceProblems returns the problems of a device. A device may be online but lack documents, have full storage, or run
 // an app version that differs from the server's. A browser client always runs the server's version, so it never has the
@@ -54,7 +55,7 @@ type devicesPage struct {
 	screen           *Screen
 	searchField      *input.TextField
 	filter           *input.Choice
-	rows             *sortable.List
+	deviceList       *sortable.List
 	component        *pane.Component
 	footer           *pane.Component
 	maxListedDevices int // maximum rows listed, because measuring all texts is slow
@@ -70,15 +71,15 @@ const (
 	filterProblems
 )
 
-func (s *Screen) openDevices() {
+func (s *Screen) openDeviceListPage() {
 	h := s.host
-	p := &devicesPage{screen: s, maxListedDevices: devicesPageSize, component: pane.NewFillComponent(), footer: pane.NewComponent(), rows: sortable.NewList(h.Lifecycle, nil)}
+	p := &devicesPage{screen: s, maxListedDevices: devicesPageSize, component: pane.NewSpaceFillingComponent(), footer: pane.NewComponent(), deviceList: sortable.NewList(h.Lifecycle, nil)}
 	p.searchField = input.NewTextField("", i18n.T("machine.find"))
 	p.searchField.OnCancelled = h.Back
 	reload := func() { p.maxListedDevices = devicesPageSize; p.refresh() }
 	p.searchField.OnChanged = func(string) { reload() }
 	p.filter = input.NewChoice([]string{i18n.T("machine.all"), i18n.T("machine.online"), i18n.T("machine.wanting")}, filterAll, func(int) { reload() })
-	p.rows.OnTap = s.openDevice
+	p.deviceList.OnTap = s.openDeviceDetailsPage
 	p.refresh()
 	h.Stack.Push(pane.Page{Object: p.component.Object(), Refresh: p.refresh})
 }
@@ -91,14 +92,14 @@ func (p *devicesPage) refresh() bool {
 	for i, d := range found[:len(rows)] {
 		rows[i] = sortable.Row{ID: d.ID, Card: s.deviceCard(d, names[meeting.PersonID(d.Person)])}
 	}
-	p.rows.SetRows(rows, false, true)
+	p.deviceList.SetRows(rows, false, true)
 	p.footer.RebuildIfChanged([]any{len(found), len(rows), s.devices.modelForRedraw()}, func() fyne.CanvasObject {
 		rest := s.devices.buildLoadingOrErrorView(func() { s.fetchDevices(); s.host.Refresh() })
 		if len(rest) == 0 && len(found) == 0 {
 			rest = append(rest, widget.NewText(i18n.T("machine.none"), widget.StyleSecondary))
 		}
 		if len(rows) < len(found) {
-			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.Outlined, func() { p.maxListedDevices += devicesPageSize; p.refresh() }))
+			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonOutlined, func() { p.maxListedDevices += devicesPageSize; p.refresh() }))
 		} else if more := s.devices.value.More; more > 0 {
 			rest = append(rest, widget.NewText(i18n.T("machine.more", i18n.FormatNumber(more)), widget.StyleSecondary))
 		}
@@ -108,7 +109,7 @@ func (p *devicesPage) refresh() bool {
 		return widget.Column(8, rest...)
 	})
 	if !p.component.RebuildIfChanged(i18n.CurrentLanguage(), func() fyne.CanvasObject {
-		return pane.FormLayout(i18n.T("machine.devices"), s.host.Back, nil, p.searchField, p.filter, p.rows, p.footer.Object())
+		return pane.FormLayout(i18n.T("machine.devices"), s.host.Back, nil, p.searchField, p.filter, p.deviceList, p.footer.Object())
 	}) {
 		p.component.Object().Refresh()
 	}
@@ -145,7 +146,7 @@ func deviceName(d protocol.DeviceState) string {
 func (s *Screen) deviceCard(d protocol.DeviceState, person string) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: deviceName(d), Subtitle: i18n.Join("\n", person, lastSeenText(d)), ShowChevron: true}
 	if d.Online {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.online"), widget.ChipLive))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.online"), widget.ChipInSession))
 	}
 	for _, key := range deviceProblems(s.devices.value.Program, d) {
 		data.Chips = append(data.Chips, widget.NewChip(problemText(key, d), widget.ChipNotice))
@@ -163,7 +164,7 @@ func problemText(key string, d protocol.DeviceState) string {
 // lastSeenText describes when an offline device was last seen. It returns "" for a connected device.
 func lastSeenText(d protocol.DeviceState) string {
 	switch {
-	case d.Wipe == protocol.WipeAll:
+	case d.Wipe == protocol.WipeModeDeleteEverything:
 		return i18n.T("lost.reported")
 	case d.Wipe != "":
 		return i18n.T("lost.signed_out")
@@ -175,8 +176,8 @@ func lastSeenText(d protocol.DeviceState) string {
 	return i18n.T("machine.seen", formatDateTime(d.Seen))
 }
 
-// openDevice shows the details and actions of one device.
-func (s *Screen) openDevice(id string) {
+// openDeviceDetailsPage shows the details and actions of one device.
+func (s *Screen) openDeviceDetailsPage(id string) {
 	h := s.host
 	h.Push(func() (any, bool) {
 		d, ok := s.findDevice(id)
@@ -184,9 +185,9 @@ func (s *Screen) openDevice(id string) {
 	}, func() fyne.CanvasObject {
 		d, _ := s.findDevice(id)
 		p, _ := s.service.People().Person(meeting.PersonID(d.Person))
-		objects := []fyne.CanvasObject{widget.NewText(deviceName(d), widget.StyleHeading), widget.NewText(p.Name, widget.StyleStrong), widget.NewText(s.deviceDetails(d), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{widget.NewText(deviceName(d), widget.StyleHeading), widget.NewText(p.Name, widget.StyleStrong), widget.NewText(s.deviceDetailsText(d), widget.StyleSecondary)}
 		for _, key := range deviceProblems(s.devices.value.Program, d) {
-			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(". ", problemText(key, d), i18n.T(adviceKeysByProblem[key])), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(". ", problemText(key, d), i18n.T(adviceTranslationKeysByProblem[key])), "", nil))
 		}
 		if s.devices.lastErr != nil {
 			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.devices.lastErr), "", nil))
@@ -204,14 +205,14 @@ func (s *Screen) findDevice(id string) (protocol.DeviceState, bool) {
 	return all[at], true
 }
 
-// deviceDetails returns the details of a device as multi-line text.
-func (s *Screen) deviceDetails(d protocol.DeviceState) string {
+// deviceDetailsText returns the details of a device as multi-line text.
+func (s *Screen) deviceDetailsText(d protocol.DeviceState) string {
 	here := lastSeenText(d)
 	if d.Online {
 		here = i18n.T("machine.online")
 	}
 	system, program := "", ""
-	if key := "machine.system." + d.System; d.System != "" && i18n.Has(key) {
+	if key := "machine.system." + d.System; d.System != "" && i18n.HasTranslation(key) {
 		system = i18n.T(key)
 	}
 	if d.Browser {
@@ -232,19 +233,19 @@ func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.Canva
 	if d.Current {
 		return []fyne.CanvasObject{widget.NewText(i18n.T("lost.here"), widget.StyleSecondary)}
 	}
-	if d.Wipe == protocol.WipeAll {
+	if d.Wipe == protocol.WipeModeDeleteEverything {
 		return nil
 	}
 	h, title := s.host, deviceName(d)
 	person := meeting.PersonID(d.Person)
 	var out []fyne.CanvasObject
 	if d.Wipe == "" {
-		out = append(out, widget.NewButton(i18n.T("machine.sign_out"), widget.Outlined, func() {
+		out = append(out, widget.NewButton(i18n.T("machine.sign_out"), widget.ButtonOutlined, func() {
 			h.Confirm(widget.Confirmation{Title: i18n.T("machine.sign_out_ask", title), HelpText: i18n.T("machine.sign_out_help", name), YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel")},
 				func() { s.service.SignOutDevice(person, d.ID, s.newDeviceActionCallback()) })
 		}).WithIcon(icons.LogOut), widget.NewText(i18n.T("machine.sign_out_help", name), widget.StyleSecondary))
 	}
-	return append(out, widget.NewButton(i18n.T("machine.lose"), widget.Danger, func() {
+	return append(out, widget.NewButton(i18n.T("machine.lose"), widget.ButtonDestructive, func() {
 		h.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), HelpText: i18n.T("lost.ask_help", name), YesLabel: i18n.T("lost.report"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() { s.service.ReportDeviceLost(person, d.ID, s.newDeviceActionCallback()) })
 	}).WithIcon(icons.Trash2), widget.NewText(i18n.T("lost.ask_help", name), widget.StyleSecondary))
@@ -253,7 +254,7 @@ func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.Canva
 // newDeviceActionCallback returns a callback that reloads the device list after an action on a device. The callback
 // treats a "not found" error as success, because that error means that the device has already signed out.
 func (s *Screen) newDeviceActionCallback() func(err error) {
-	return s.host.Lifecycle.Callback(func(err error) {
+	return s.host.Lifecycle.MainThreadCallback(func(err error) {
 		if err == nil || device.ErrorCode(err) == protocol.CodeNotFound {
 			s.fetchDevices()
 		} else {

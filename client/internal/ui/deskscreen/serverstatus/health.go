@@ -9,14 +9,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// buildHealth shows the server's overall health, followed by the health checks that report errors or warnings. The
-// remaining checks are collapsed into one expandable row.
-func (s *Screen) buildHealth() []fyne.CanvasObject {
-	if !s.health.loaded {
+// buildHealthCheckCards shows the server's overall health, followed by the health checks that report errors or
+// warnings. The remaining checks are collapsed into one expandable row.
+func (s *Screen) buildHealthCheckCards() []fyne.CanvasObject {
+	if !s.healthReport.loaded {
 		return nil
 	}
 	by := map[string][]protocol.HealthCheck{}
-	for _, c := range s.health.value.Checks {
+	for _, c := range s.healthReport.value.Checks {
 		by[c.State] = append(by[c.State], c)
 	}
 	bad, warnings := by[protocol.HealthCheckBad], by[protocol.HealthCheckWarning]
@@ -27,7 +27,7 @@ func (s *Screen) buildHealth() []fyne.CanvasObject {
 	case len(warnings) > 0:
 		out = append(out, widget.NewText(i18n.N("machine.warning", len(warnings)), widget.StyleHeading))
 	default:
-		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: i18n.T("machine.well"), Subtitle: i18n.T("machine.checked", formatDateTime(s.health.value.Checked))}, nil))
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("machine.well"), Subtitle: i18n.T("machine.checked", formatDateTime(s.healthReport.value.Checked))}, nil))
 	}
 	for _, c := range bad {
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.Join("\n", c.Summary, c.Advice), "", nil))
@@ -55,7 +55,7 @@ func (s *Screen) buildHealth() []fyne.CanvasObject {
 			out = append(out, healthCheckCard(c, widget.Badge{Icon: icons.Info}))
 		}
 		for _, c := range good {
-			out = append(out, healthCheckCard(c, widget.Badge{Done: true}))
+			out = append(out, healthCheckCard(c, widget.Badge{ShowsCheckMark: true}))
 		}
 	}
 	return out

@@ -16,11 +16,12 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// openLog shows the server's warnings and errors exactly as they were logged. The page is meant for technical staff.
-func (s *Screen) openLog() {
+// openServerLogPage shows the server's warnings and errors exactly as they were logged. The page is meant for
+// technical staff.
+func (s *Screen) openServerLogPage() {
 	h := s.host
 	rows := sortable.NewList(h.Lifecycle, nil)
-	part := pane.NewFillComponent()
+	part := pane.NewSpaceFillingComponent()
 	copied := false
 	var only *input.Choice
 	refresh := func() bool {
@@ -30,8 +31,8 @@ func (s *Screen) openLog() {
 			cards[i] = sortable.Row{ID: strconv.Itoa(i), Card: logEntryCard(l)}
 		}
 		rows.SetRows(cards, false, true)
-		if !part.RebuildIfChanged([]any{s.log.modelForRedraw(), len(lines), copied}, func() fyne.CanvasObject {
-			objects := []fyne.CanvasObject{widget.NewText(i18n.T("machine.log_help", formatDateTime(s.log.value.Since)), widget.StyleSecondary), only}
+		if !part.RebuildIfChanged([]any{s.serverLog.modelForRedraw(), len(lines), copied}, func() fyne.CanvasObject {
+			objects := []fyne.CanvasObject{widget.NewText(i18n.T("machine.log_help", formatDateTime(s.serverLog.value.Since)), widget.StyleSecondary), only}
 			if len(lines) == 0 {
 				objects = append(objects, widget.NewText(i18n.T("machine.log_no_errors"), widget.StyleSecondary))
 			}
@@ -39,7 +40,7 @@ func (s *Screen) openLog() {
 			if copied {
 				notices = append(notices, widget.NewBanner(widget.BannerNotice, i18n.T("machine.copied"), "", nil))
 			}
-			footer := pane.Footer(widget.Flow(theme.Gap, widget.NewButton(i18n.T("machine.copy"), widget.Outlined, func() {
+			footer := pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("machine.copy"), widget.ButtonOutlined, func() {
 				input.CopyText(s.logText())
 				copied = true
 				h.Refresh()
@@ -56,7 +57,7 @@ func (s *Screen) openLog() {
 }
 
 func (s *Screen) logLines(onlyErrors bool) (out []protocol.LogEntry) {
-	for _, l := range s.log.value.Lines {
+	for _, l := range s.serverLog.value.Lines {
 		if l.Error || !onlyErrors {
 			out = append(out, l)
 		}
@@ -80,7 +81,7 @@ func logEntryCard(l protocol.LogEntry) widget.CardData {
 func (s *Screen) logText() string {
 	var b strings.Builder
 	b.WriteString(s.devices.value.Program + "\n")
-	for _, l := range s.log.value.Lines {
+	for _, l := range s.serverLog.value.Lines {
 		kind := "warning"
 		if l.Error {
 			kind = "error"

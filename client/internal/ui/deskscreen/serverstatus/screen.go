@@ -45,7 +45,7 @@ func (a *asyncResult[T]) fetch(h *pane.Host, request func(done func(found T, err
 	seq := a.requestSeq
 	a.requestPending, a.lastErr = true, nil
 	request(func(found T, err error) {
-		h.Lifecycle.Post(func() {
+		h.Lifecycle.RunOnMainThread(func() {
 			if seq != a.requestSeq {
 				return
 			}
@@ -83,18 +83,18 @@ type Screen struct {
 	service          Service
 	onLeave          func()
 	component        *pane.Component
-	health           asyncResult[protocol.HealthReport]
+	healthReport     asyncResult[protocol.HealthReport]
 	healthLanguage   i18n.Language // language of the health report
 	showPassedChecks bool          // passed checks are listed too
 	devices          asyncResult[protocol.AllDevices]
-	log              asyncResult[protocol.ServerLog]
+	serverLog        asyncResult[protocol.ServerLog]
 }
 
 // New creates the screen. onLeave is called when the user leaves the screen. The save function saves a file on the
 // device; see pane.Host.Save. The caller must call Close, and must call all methods on the main goroutine.
 func New(service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
-	s := &Screen{service: service, onLeave: onLeave, component: pane.NewFillComponent()}
-	s.host = pane.NewHost(nil, s.Refresh)
+	s := &Screen{service: service, onLeave: onLeave, component: pane.NewSpaceFillingComponent()}
+	s.host = pane.NewScreenContext(nil, s.Refresh)
 	s.host.Stack, s.host.Save = pane.NewStack(s.component.Object()), save
 	s.fetchAll()
 	s.Refresh()
@@ -118,47 +118,47 @@ func (s *Screen) fetchAll() {
 
 func (s *Screen) fetchHealth() {
 	s.healthLanguage = i18n.CurrentLanguage()
-	s.health.fetch(s.host, func(done func(protocol.HealthReport, error)) {
+	s.healthReport.fetch(s.host, func(done func(protocol.HealthReport, error)) {
 		s.service.HealthReport(string(s.healthLanguage), done)
 	})
 }
 
 func (s *Screen) fetchDevices() { s.devices.fetch(s.host, s.service.AllDevices) }
 
-func (s *Screen) fetchLog() { s.log.fetch(s.host, s.service.ServerLog) }
+func (s *Screen) fetchLog() { s.serverLog.fetch(s.host, s.service.ServerLog) }
 
 // Refresh redraws what has changed. Call it after every change of models, language or theme.
 func (s *Screen) Refresh() {
 	if s.healthLanguage != i18n.CurrentLanguage() {
 		s.fetchHealth()
 	}
-	s.component.RebuildIfChanged([]any{s.health.modelForRedraw(), s.showPassedChecks, s.devices.modelForRedraw(), s.log.modelForRedraw()}, s.build)
+	s.component.RebuildIfChanged([]any{s.healthReport.modelForRedraw(), s.showPassedChecks, s.devices.modelForRedraw(), s.serverLog.modelForRedraw()}, s.build)
 	s.host.Stack.Refresh()
 }
 
 func (s *Screen) build() fyne.CanvasObject {
 	h := s.host
 	again := func() { s.fetchAll(); h.Refresh() }
-	objects := slices.Concat(s.buildLoadingOrErrorView(again), s.buildHealth(), []fyne.CanvasObject{widget.Divider()}, s.devicesCard(), []fyne.CanvasObject{
+	objects := slices.Concat(s.buildLoadingOrErrorView(again), s.buildHealthCheckCards(), []fyne.CanvasObject{widget.Divider()}, s.devicesCard(), []fyne.CanvasObject{
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: i18n.T("sign_ins.title"), Subtitle: i18n.T("machine.sign_ins_help"), ShowChevron: true},
 			func() { signinlog.Open(h, s.service) }),
 	}, s.logCard())
 	if s.devices.loaded {
 		objects = append(objects, widget.NewText(i18n.T("machine.version", parseProgramVersion(s.devices.value.Program)), widget.StyleSecondary))
 	}
-	check := widget.NewButton(i18n.T("machine.check_again"), widget.Outlined, again).WithIcon(icons.RefreshCw)
-	if s.health.requestPending {
-		check = widget.NewButton(i18n.T("machine.checking"), widget.Outlined, func() {}).WithIcon(icons.RefreshCw)
+	check := widget.NewButton(i18n.T("machine.check_again"), widget.ButtonOutlined, again).WithIcon(icons.RefreshCw)
+	if s.healthReport.requestPending {
+		check = widget.NewButton(i18n.T("machine.checking"), widget.ButtonOutlined, func() {}).WithIcon(icons.RefreshCw)
 		check.Disable()
 	}
-	return pane.FormLayout(i18n.T("machine.title"), s.onLeave, widget.Flow(theme.Gap, check), objects...)
+	return pane.FormLayout(i18n.T("machine.title"), s.onLeave, widget.NewWrappingRow(theme.Gap, check), objects...)
 }
 
 // buildLoadingOrErrorView returns one loading or error message for the whole screen. The requests for health, log and
 // devices all fail when the server is unreachable, and one message is enough for them.
 func (s *Screen) buildLoadingOrErrorView(retry func()) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	for _, rest := range [][]fyne.CanvasObject{s.log.buildLoadingOrErrorView(retry), s.devices.buildLoadingOrErrorView(retry), s.health.buildLoadingOrErrorView(retry)} {
+	for _, rest := range [][]fyne.CanvasObject{s.serverLog.buildLoadingOrErrorView(retry), s.devices.buildLoadingOrErrorView(retry), s.healthReport.buildLoadingOrErrorView(retry)} {
 		if len(rest) > 0 {
 			out = rest
 		}
@@ -189,23 +189,23 @@ func (s *Screen) devicesCard() []fyne.CanvasObject {
 	if needAttention > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.to_see", i18n.FormatNumber(needAttention)), widget.ChipNotice))
 	}
-	return []fyne.CanvasObject{widget.NewCard(data, s.openDevices)}
+	return []fyne.CanvasObject{widget.NewCard(data, s.openDeviceListPage)}
 }
 
 // logCard returns the card with the time of the server's last warning or error.
 func (s *Screen) logCard() []fyne.CanvasObject {
-	if !s.log.loaded {
+	if !s.serverLog.loaded {
 		return nil
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("machine.log"), ShowChevron: true}
-	if lines := s.log.value.Lines; len(lines) == 0 {
-		data.Badge = widget.Badge{Done: true}
-		data.Subtitle = i18n.T("machine.log_none", formatDateTime(s.log.value.Since))
+	if lines := s.serverLog.value.Lines; len(lines) == 0 {
+		data.Badge = widget.Badge{ShowsCheckMark: true}
+		data.Subtitle = i18n.T("machine.log_none", formatDateTime(s.serverLog.value.Since))
 		data.ShowChevron = false
 		return []fyne.CanvasObject{widget.NewCard(data, nil)}
 	}
-	data.Subtitle = i18n.T("machine.log_last", formatDateTime(s.log.value.Lines[0].At))
-	return []fyne.CanvasObject{widget.NewCard(data, s.openLog)}
+	data.Subtitle = i18n.T("machine.log_last", formatDateTime(s.serverLog.value.Lines[0].At))
+	return []fyne.CanvasObject{widget.NewCard(data, s.openServerLogPage)}
 }
 
 // formatDateTime formats a time and date in the room's time zone.

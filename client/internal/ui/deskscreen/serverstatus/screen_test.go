@@ -28,7 +28,7 @@ func fakeWithProblems() *desktest.Fake {
 		device("c", "ha", "Máy tính bảng 12", protocol.DeviceState{Online: true, Seen: at, Program: "phonghop 1.1", System: protocol.SystemAndroid, DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 11}}),
 		device("f", "minh", "Chrome", protocol.DeviceState{Online: true, Seen: at, Program: "phonghop 1.2", System: protocol.SystemIOS, Browser: true, DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 14}}),
 		device("e", "hung", "", protocol.DeviceState{Seen: at.Add(-19 * 24 * time.Hour), Program: "phonghop 1.2", System: protocol.SystemLinux, DeviceReport: protocol.DeviceReport{Documents: 9, Ready: 4, Full: true}}),
-		device("a", "ha", "Máy tính bảng 3", protocol.DeviceState{SignedInDevice: protocol.SignedInDevice{Wipe: protocol.WipeAll}}),
+		device("a", "ha", "Máy tính bảng 3", protocol.DeviceState{SignedInDevice: protocol.SignedInDevice{Wipe: protocol.WipeModeDeleteEverything}}),
 	}}
 	r.ServerLogResult = protocol.ServerLog{Since: at.Add(-30 * time.Hour), Lines: []protocol.LogEntry{
 		{At: at.Add(-time.Hour), Error: true, Message: "backup failed", Details: "folder: /media/backup · fix: reconnect the disk or share, or create the folder; the server retries every few minutes", Count: 3},
@@ -48,8 +48,8 @@ func fakeWithProblems() *desktest.Fake {
 	return r
 }
 
-// healthyFake returns a fake without any problems.
-func healthyFake() *desktest.Fake {
+// fakeWithHealthyServer returns a fake without any problems.
+func fakeWithHealthyServer() *desktest.Fake {
 	r := fakeWithProblems()
 	r.Health.Checks = slices.DeleteFunc(r.Health.Checks, func(c protocol.HealthCheck) bool {
 		return c.State == protocol.HealthCheckBad || c.State == protocol.HealthCheckWarning
@@ -76,7 +76,7 @@ func TestDeviceProblems(t *testing.T) {
 // that the user is using.
 func TestSignOutDevice(t *testing.T) {
 	r := fakeWithProblems()
-	suite.RunWith(t, r, desktest.WideWindowSize, func(b harness) {
+	suite.RunWithFake(t, r, desktest.WideWindowSize, func(b harness) {
 		b.TapCard(i18n.T("machine.devices"))
 		b.TapCard("vp-may-03")
 		if !b.ShowsText(i18n.T("lost.here")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("machine.sign_out")) {
@@ -106,7 +106,7 @@ func TestSignOutDevice(t *testing.T) {
 }
 
 func TestDeviceSearch(t *testing.T) {
-	suite.RunWith(t, fakeWithProblems(), desktest.WideWindowSize, func(b harness) {
+	suite.RunWithFake(t, fakeWithProblems(), desktest.WideWindowSize, func(b harness) {
 		b.TapCard(i18n.T("machine.devices"))
 		b.TextFieldAt(0).SetText("ha")
 		if !b.ShowsText("Máy tính bảng 12") || b.ShowsText("vp-may-03") {
@@ -128,7 +128,7 @@ func TestDeviceListRendersOnlyVisibleRows(t *testing.T) {
 		one.ID, one.Device.Name, one.Person = fmt.Sprint("x", i), fmt.Sprint("Máy ", i), string(meeting.PersonID("ha"))
 		r.RoomDevices.Devices = append(r.RoomDevices.Devices, one)
 	}
-	suite.RunWith(t, r, desktest.WideWindowSize, func(b harness) {
+	suite.RunWithFake(t, r, desktest.WideWindowSize, func(b harness) {
 		b.TapCard(i18n.T("machine.devices"))
 		if n := len(desktest.FindAll[*widget.Card](b.Canvas)); n == 0 || n > 60 {
 			t.Errorf("%d rows are rendered", n)

@@ -36,37 +36,37 @@ var selectablePeriodsInDays = []int{1, 7, 30, 0}
 
 // signInLogPage shows the audit log of successful and refused sign-ins, with times and devices.
 type signInLogPage struct {
-	host          *pane.Host
-	service       Service
-	personFilter  meeting.PersonID
-	periodOptions *form.OptionGroup
-	refusedOnly   *form.OptionGroup
-	rows          *sortable.List
-	header        *pane.Component // shows the result of the export
-	footer        *pane.Component
-	component     *pane.Component
+	host              *pane.Host
+	service           Service
+	personFilter      meeting.PersonID
+	periodOptions     *form.OptionGroup
+	refusedOnlyOption *form.OptionGroup
+	recordList        *sortable.List
+	header            *pane.Component // shows the result of the export
+	footer            *pane.Component
+	component         *pane.Component
 
-	records        []protocol.SignInRecord
-	nextPageCursor int64
-	requestSeq     int // used to ignore stale responses
-	requestPending bool
-	lastErr        error
-	wasExported    bool
+	records             []protocol.SignInRecord
+	nextPageCursor      int64
+	latestRequestNumber int // used to ignore stale responses
+	requestPending      bool
+	lastErr             error
+	wasExported         bool
 }
 
 // Open shows the sign-in log, initially for the last seven days.
 func Open(h *pane.Host, service Service) {
-	l := &signInLogPage{host: h, service: service, header: pane.NewComponent(), footer: pane.NewComponent(), component: pane.NewFillComponent(), rows: sortable.NewList(h.Lifecycle, nil)}
+	l := &signInLogPage{host: h, service: service, header: pane.NewComponent(), footer: pane.NewComponent(), component: pane.NewSpaceFillingComponent(), recordList: sortable.NewList(h.Lifecycle, nil)}
 	l.periodOptions = form.NewOptionGroup(false, []string{i18n.T("sign_ins.today"), i18n.T("sign_ins.week"), i18n.T("sign_ins.month"), i18n.T("sign_ins.all")}, 1)
-	l.refusedOnly = form.NewOptionGroup(true, []string{i18n.T("sign_ins.only_refused")})
-	l.periodOptions.OnChange, l.refusedOnly.OnChange = l.reload, l.reload
+	l.refusedOnlyOption = form.NewOptionGroup(true, []string{i18n.T("sign_ins.only_refused")})
+	l.periodOptions.OnChange, l.refusedOnlyOption.OnChange = l.reload, l.reload
 	l.fetchNextPage()
 	l.refresh()
 	h.Stack.Push(pane.Page{Object: l.component.Object(), Refresh: l.refresh})
 }
 
-func (l *signInLogPage) query() admin.SignInQuery {
-	q := admin.SignInQuery{Person: string(l.personFilter), Refused: l.refusedOnly.Selected[0], Before: l.nextPageCursor}
+func (l *signInLogPage) buildQuery() admin.SignInQuery {
+	q := admin.SignInQuery{Person: string(l.personFilter), Refused: l.refusedOnlyOption.Selected[0], Before: l.nextPageCursor}
 	if days := selectablePeriodsInDays[l.periodOptions.SelectedIndex()]; days > 0 {
 		q.From = l.host.Now().In(workday.VietnamTimeZone).AddDate(0, 0, 1-days).Format(time.DateOnly)
 	}
@@ -82,12 +82,12 @@ func (l *signInLogPage) reload() {
 
 // fetchNextPage loads the next page of records.
 func (l *signInLogPage) fetchNextPage() {
-	l.requestSeq++
-	seq := l.requestSeq
+	l.latestRequestNumber++
+	seq := l.latestRequestNumber
 	l.requestPending, l.lastErr = true, nil
-	l.service.SignIns(l.query(), func(found protocol.SignInLog, err error) {
-		l.host.Lifecycle.Post(func() {
-			if seq != l.requestSeq {
+	l.service.SignIns(l.buildQuery(), func(found protocol.SignInLog, err error) {
+		l.host.Lifecycle.RunOnMainThread(func() {
+			if seq != l.latestRequestNumber {
 				return
 			}
 			l.requestPending, l.lastErr = false, err
@@ -104,9 +104,9 @@ func (l *signInLogPage) refresh() bool {
 	for i, r := range l.records {
 		cards[i] = sortable.Row{ID: strconv.FormatInt(r.ID, 10), Card: signInRow(r)}
 	}
-	l.rows.SetRows(cards, false, true)
+	l.recordList.SetRows(cards, false, true)
 	l.header.RebuildIfChanged(l.wasExported, l.buildHeader)
-	l.footer.RebuildIfChanged([]any{len(l.records), l.requestSeq, l.requestPending, device.ErrorCode(l.lastErr)}, l.buildFooter)
+	l.footer.RebuildIfChanged([]any{len(l.records), l.latestRequestNumber, l.requestPending, device.ErrorCode(l.lastErr)}, l.buildFooter)
 	whole := l.component.RebuildIfChanged([]any{l.personFilter, i18n.CurrentLanguage()}, func() fyne.CanvasObject {
 		of := i18n.T("sign_ins.everybody")
 		if p, ok := l.service.People().Person(l.personFilter); ok {
@@ -114,10 +114,10 @@ func (l *signInLogPage) refresh() bool {
 		}
 		var footer fyne.CanvasObject
 		if l.host.Save != nil {
-			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("sign_ins.save"), widget.Outlined, l.export).WithIcon(icons.Download))
+			footer = widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("sign_ins.save"), widget.ButtonOutlined, l.export).WithIcon(icons.Download))
 		}
 		return pane.FormLayout(i18n.T("sign_ins.title"), l.host.Back, footer, widget.NewText(i18n.T("sign_ins.help"), widget.StyleSecondary),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, ShowChevron: true}, l.pickPerson), l.periodOptions.Object(i18n.T("sign_ins.days")), l.refusedOnly.Object(""), l.header.Object(), l.rows, l.footer.Object())
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, ShowChevron: true}, l.pickPerson), l.periodOptions.Object(i18n.T("sign_ins.days")), l.refusedOnlyOption.Object(""), l.header.Object(), l.recordList, l.footer.Object())
 	})
 	if !whole {
 		l.component.Object().Refresh()
@@ -134,7 +134,7 @@ func (l *signInLogPage) pickPerson() {
 		h.Back()
 		l.reload()
 	}
-	all := widget.NewButton(i18n.T("sign_ins.everybody"), widget.Outlined, func() { p.OnPick("") })
+	all := widget.NewButton(i18n.T("sign_ins.everybody"), widget.ButtonOutlined, func() { p.OnPick("") })
 	h.Stack.Push(p.Page(i18n.T("sign_ins.whose"), h.Back, all, i18n.T("desk.roster_empty")))
 }
 
@@ -155,7 +155,7 @@ func (l *signInLogPage) buildFooter() fyne.CanvasObject {
 	case len(l.records) == 0:
 		return widget.NewText(i18n.T("sign_ins.none"), widget.StyleSecondary)
 	case l.nextPageCursor > 0:
-		return widget.NewButton(i18n.T("sign_ins.more"), widget.Outlined, func() { l.fetchNextPage(); l.refresh() })
+		return widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonOutlined, func() { l.fetchNextPage(); l.refresh() })
 	}
 	return nil
 }
@@ -210,16 +210,16 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 
 // export saves the log, with the current filters, as a table on the device.
 func (l *signInLogPage) export() {
-	q := l.query()
+	q := l.buildQuery()
 	q.Before = 0
 	l.service.SignInsCSV(q, func(data []byte, err error) {
-		l.host.Lifecycle.Post(func() {
+		l.host.Lifecycle.RunOnMainThread(func() {
 			if err != nil {
 				l.lastErr = err
 				l.host.Stack.Refresh()
 				return
 			}
-			l.host.Save(i18n.T("sign_ins.file"), data, l.host.Lifecycle.Callback(func(err error) {
+			l.host.Save(i18n.T("sign_ins.file"), data, l.host.Lifecycle.MainThreadCallback(func(err error) {
 				l.wasExported, l.lastErr = err == nil, err
 				l.host.Stack.Refresh()
 			}))

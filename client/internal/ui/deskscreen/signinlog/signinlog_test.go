@@ -34,6 +34,6 @@ var suite = desktest.Suite[Service](func(f *desktest.Fake) (Service, *pane.Host)
 
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	suite.Screenshot(t, "sign-ins", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showSignInLog)
-	suite.Screenshot(t, "sign-ins-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, showSignInLog)
+	suite.TakeScreenshot(t, "sign-ins", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showSignInLog)
+	suite.TakeScreenshot(t, "sign-ins-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, showSignInLog)
 }

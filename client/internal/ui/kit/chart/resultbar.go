@@ -11,8 +11,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Segment is one part of a ResultBar.
-type Segment struct {
+// ResultBarSegment is one part of a ResultBar.
+type ResultBarSegment struct {
 	Count      int
 	Appearance widget.VoteAppearance
 	// IsNonVoters marks the segment for members who did not vote: a neutral background and no icon.
@@ -23,12 +23,12 @@ type Segment struct {
 // and a very narrow one also omits the number. The legend shows the numbers too.
 type ResultBar struct {
 	fynewidget.BaseWidget
-	segments []Segment
+	segments []ResultBarSegment
 	height   float32
 }
 
 // NewResultBar creates a bar with the given height at 100 % scale.
-func NewResultBar(height float32, segments ...Segment) *ResultBar {
+func NewResultBar(height float32, segments ...ResultBarSegment) *ResultBar {
 	b := &ResultBar{segments: segments, height: height}
 	b.ExtendBaseWidget(b)
 	return b
@@ -64,31 +64,31 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 		}
 	}
 	refresh := func() {
-		render.StyleRect(background, theme.Muted, theme.Separator, 1, theme.RadiusSmall)
+		render.StyleRect(background, theme.DisabledBackground, theme.SeparatorColor, 1, theme.SmallCornerRadius)
 		for i, s := range b.segments {
 			strong, _ := s.Appearance.Colors()
 			ink := theme.TextOnAccent
 			if s.IsNonVoters {
-				strong, ink = theme.Muted, theme.Secondary
+				strong, ink = theme.DisabledBackground, theme.SecondaryTextColor
 			}
-			render.StyleRect(boxes[i], strong, "", 0, theme.RadiusSmall)
+			render.StyleRect(boxes[i], strong, "", 0, theme.SmallCornerRadius)
 			marks[i].Set(s.Appearance.Icon(), ink)
-			figures[i].SetStyle(b.countStyle(ink))
+			figures[i].SetStyle(b.countTextStyle(ink))
 		}
 	}
 	minimum := func() fyne.Size { return fyne.NewSize(theme.Scaled(120), theme.Scaled(b.height)) }
 	return render.NewRenderer(b, layout, minimum, refresh, objects...)
 }
 
-func (b *ResultBar) countStyle(foreground fyne.ThemeColorName) widget.Style {
-	s := widget.Style{Size: theme.Heading, Bold: true, Color: foreground}
+func (b *ResultBar) countTextStyle(foreground fyne.ThemeColorName) widget.Style {
+	s := widget.Style{Size: theme.HeadingTextSize, Bold: true, Color: foreground}
 	if b.height >= 80 {
-		s.Size = theme.LargeNumber
+		s.Size = theme.LargeNumberTextSize
 	}
 	return s
 }
 
-func (b *ResultBar) placeSegment(s Segment, x, w, height float32, box *canvas.Rectangle, icon render.IconRaster, countText *widget.Text) {
+func (b *ResultBar) placeSegment(s ResultBarSegment, x, w, height float32, box *canvas.Rectangle, icon render.IconRaster, countText *widget.Text) {
 	render.Place(box, x, 0, w, height)
 	box.Hidden = s.Count <= 0
 	side, gap := height*0.34, height*0.12

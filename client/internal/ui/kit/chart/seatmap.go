@@ -30,11 +30,11 @@ var seatStyles = map[SeatState]struct {
 	fill, border, ink fyne.ThemeColorName
 	icon              icons.Name
 }{
-	SeatFree:             {"", theme.Separator, theme.Secondary, ""},
-	SeatAwaitingOccupant: {theme.Surface, theme.Border, theme.Foreground, ""},
-	SeatPresent:          {theme.PositiveBackground, theme.Positive, theme.Positive, icons.Check},
+	SeatFree:             {"", theme.SeparatorColor, theme.SecondaryTextColor, ""},
+	SeatAwaitingOccupant: {theme.CardBackground, theme.BorderColor, theme.Foreground, ""},
+	SeatPresent:          {theme.PositiveBackground, theme.PositiveColor, theme.PositiveColor, icons.Check},
 	SeatAbsent:           {theme.GreyBackground, theme.AbstainColor, theme.AbstainColor, icons.X},
-	SeatSpeaking:         {theme.Accent, theme.Accent, theme.TextOnAccent, icons.Hand},
+	SeatSpeaking:         {theme.AccentColor, theme.AccentColor, theme.TextOnAccent, icons.Hand},
 }
 
 // Icon returns the state's icon, or "" if it has none.
@@ -166,7 +166,7 @@ func (m *SeatMap) nameStyle() widget.Style {
 	if m.fitHeight {
 		return widget.StyleStrong.Centered()
 	}
-	return widget.Style{Size: theme.Small, Bold: true}.Centered()
+	return widget.Style{Size: theme.SmallTextSize, Bold: true}.Centered()
 }
 
 // maxSeatsWithIcons is the largest number of seats for which every small seat shows an icon. On a map with more seats,
@@ -187,7 +187,7 @@ func (m *SeatMap) nameText(s Seat, c seatCellLayout) *widget.Text {
 	if len(words) == 0 || c.seatWidth >= theme.Scaled(SeatFullNameWidth) && len([]rune(s.Name)) <= maxFullNameRunes {
 		if !fits() { // prefer a smaller font to shortening the name
 			smaller := style
-			smaller.Size = theme.Small
+			smaller.Size = theme.SmallTextSize
 			whole = widget.NewText(s.Name, smaller)
 		}
 		if fits() {
@@ -197,7 +197,7 @@ func (m *SeatMap) nameText(s Seat, c seatCellLayout) *widget.Text {
 	return widget.NewText(words[len(words)-1], style)
 }
 
-// HeightFor implements widget.Wrapping.
+// HeightFor implements widget.HeightForWidthProvider.
 func (m *SeatMap) HeightFor(width float32) float32 {
 	if m.fitHeight {
 		return theme.Scaled(theme.MinTouchTarget)
@@ -232,15 +232,15 @@ func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasOb
 	case small && s.State == SeatAbsent && !few, small && s.State == SeatFree: // distinguish them by size too
 		gap = w * 0.3
 	case small && s.State == SeatPresent:
-		look.fill = theme.Positive
+		look.fill = theme.PositiveColor
 	case small && s.State == SeatSpeaking:
 		gap = 0
 	}
 	border := float32(1.5)
 	if s.Selected || m.HasFocus && index == m.focusedSeatIndex {
-		look.border, border = theme.Accent, 4
+		look.border, border = theme.AccentColor, 4
 	}
-	render.StyleRect(box, look.fill, look.border, border, min(theme.RadiusSmall, w/6))
+	render.StyleRect(box, look.fill, look.border, border, min(theme.SmallCornerRadius, w/6))
 	render.Place(box, x+gap, y+gap, w-2*gap, h-2*gap)
 	sign := render.NewIconRaster()
 	if small && (s.State == SeatSpeaking || few) {
@@ -255,7 +255,7 @@ func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasOb
 		return []fyne.CanvasObject{box}
 	}
 	number, name := &canvas.Text{}, m.nameText(s, c)
-	widget.SetCanvasText(number, strconv.Itoa(s.Number), widget.Style{Size: theme.Small, Color: look.ink})
+	widget.SetCanvasText(number, strconv.Itoa(s.Number), widget.Style{Size: theme.SmallTextSize, Color: look.ink})
 	size := number.MinSize()
 	render.Place(number, x+m.namePadding(), y+theme.Scaled(6), size.Width, size.Height)
 	sign.Set(look.icon, look.ink)

@@ -9,12 +9,12 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// BarSegment is one segment of a StackedBar. A segment has a solid fill unless PaleFill is set. Alternate solid and
-// pale segments, so that users can tell the segments apart without seeing colours.
+// BarSegment is one segment of a StackedBar. A segment has a solid fill unless PaleFillColor is set. Alternate solid
+// and pale segments, so that users can tell the segments apart without seeing colours.
 type BarSegment struct {
-	Count    int
-	Color    fyne.ThemeColorName
-	PaleFill fyne.ThemeColorName
+	Count         int
+	Color         fyne.ThemeColorName
+	PaleFillColor fyne.ThemeColorName
 }
 
 // StackedBar is a bar, 20 units high, with segments proportional to their counts. The numbers belong in a legend; see
@@ -81,7 +81,7 @@ func (s *StackedBar) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		for i, p := range s.segments {
-			fill := p.PaleFill
+			fill := p.PaleFillColor
 			if fill == "" {
 				fill = p.Color
 			}

@@ -33,7 +33,7 @@ var dayOffsetsByWord = map[string]int{"hom qua": -1, "hom nay": 0, "nay": 0, "ma
 // the date nearest to now.
 func ParseDate(s string, now time.Time) (Date, bool) {
 	now = now.Local()
-	if ahead, ok := dayOffsetsByWord[text.Fold(strings.Join(strings.Fields(s), " "))]; ok {
+	if ahead, ok := dayOffsetsByWord[text.LowerWithoutAccents(strings.Join(strings.Fields(s), " "))]; ok {
 		y, m, d := now.AddDate(0, 0, ahead).Date()
 		return Date{y, m, d}, true
 	}
@@ -95,8 +95,8 @@ func (d Date) AtMinuteOfDay(minutes int) time.Time {
 	return time.Date(d.year, d.month, d.day, minutes/60, minutes%60, 0, 0, time.Local)
 }
 
-// MakeDateInput makes a field accept a date. When it loses the focus, the field shows the parsed date in full.
-func (f *Form) MakeDateInput(in *Input) {
+// ConfigureAsDateInput makes a field accept a date. When it loses the focus, the field shows the parsed date in full.
+func (f *Form) ConfigureAsDateInput(in *Input) {
 	in.Validate = func(text string) string {
 		if _, ok := ParseDate(text, f.Now()); !ok {
 			return i18n.T("desk.date_bad")

@@ -32,7 +32,7 @@ func TestParseTimeOfDay(t *testing.T) {
 }
 
 // Parsing never panics, and parsed values survive formatting and parsing again.
-func FuzzParseDateAndClock(f *testing.F) {
+func FuzzParseDateAndTimeOfDay(f *testing.F) {
 	f.Add("23/11/2026", "8h30")
 	f.Add("9999999999/1/2026", "99:99")
 	f.Fuzz(func(t *testing.T, d, c string) {

@@ -11,11 +11,11 @@ import (
 // fieldPair lays out two fields side by side, or stacked if the width is below 440.
 type fieldPair struct {
 	fynewidget.BaseWidget
-	first, second widget.Wrapping
+	first, second widget.HeightForWidthProvider
 }
 
 // NewFieldPair creates a pair of fields.
-func NewFieldPair(first, second widget.Wrapping) *fieldPair {
+func NewFieldPair(first, second widget.HeightForWidthProvider) *fieldPair {
 	p := &fieldPair{first: first, second: second}
 	p.ExtendBaseWidget(p)
 	return p

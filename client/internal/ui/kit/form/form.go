@@ -27,8 +27,8 @@ type Form struct {
 	host        *pane.Host
 	inputs      []*Input
 	errorBanner *pane.Component
-	// NonTextValues returns the values of the non-text controls, for change detection. It may be nil.
-	NonTextValues func() any
+	// NonTextControlValues returns the values of the non-text controls, for change detection. It may be nil.
+	NonTextControlValues func() any
 	// Save is called when all fields are valid and returns the error of its command.
 	Save          func() error
 	initialValues []any
@@ -53,10 +53,10 @@ type Form struct {
 	// ValidateAcrossFields reports whether the individually valid fields are consistent, and shows an error under a
 	// field if not. It may be nil.
 	ValidateAcrossFields func() bool
-	// changeSeq is incremented on every change. Each change starts an autosave timer, and a timer saves only if no
+	// changeCounter is incremented on every change. Each change starts an autosave timer, and a timer saves only if no
 	// later change has happened.
-	changeSeq int
-	IsClosed  bool
+	changeCounter int
+	IsClosed      bool
 	// draftKey is the key under which draft stores unsaved input on the device.
 	draftKey string
 	draft    *pane.Draft
@@ -93,8 +93,8 @@ func (f *Form) currentValues() []any {
 	for _, in := range f.inputs {
 		out = append(out, in.Field.Text())
 	}
-	if f.NonTextValues != nil {
-		out = append(out, f.NonTextValues())
+	if f.NonTextControlValues != nil {
+		out = append(out, f.NonTextControlValues())
 	}
 	return out
 }
@@ -123,19 +123,19 @@ func (f *Form) ShowFieldError(in *Input, message string) {
 	pane.Focus(in.Field, in.Field.Focusable())
 }
 
-// autosaves reports whether the form saves its fields automatically.
-func (f *Form) autosaves() bool { return f.Autosave != nil || f.AutosaveAsync != nil }
+// isAutosaveEnabled reports whether the form saves its fields automatically.
+func (f *Form) isAutosaveEnabled() bool { return f.Autosave != nil || f.AutosaveAsync != nil }
 
 // ScheduleAutosave saves an autosaving form once typing has paused.
 func (f *Form) ScheduleAutosave() {
-	if !f.autosaves() {
+	if !f.isAutosaveEnabled() {
 		return
 	}
-	f.changeSeq++
-	seq := f.changeSeq
+	f.changeCounter++
+	seq := f.changeCounter
 	time.AfterFunc(AutosaveDelay, func() {
-		f.host.Lifecycle.Post(func() {
-			if f.changeSeq == seq && !f.IsClosed {
+		f.host.Lifecycle.RunOnMainThread(func() {
+			if f.changeCounter == seq && !f.IsClosed {
 				f.Flush()
 			}
 		})
@@ -151,9 +151,9 @@ func (f *Form) Flush() bool {
 	if f.Autosave == nil {
 		return true
 	}
-	f.changeSeq++
+	f.changeCounter++
 	err := f.Autosave()
-	f.ShowRefusal(err)
+	f.ShowSaveError(err)
 	f.clearDraftIfSaved(err)
 	return err == nil
 }
@@ -168,7 +168,7 @@ func (f *Form) clearDraftIfSaved(err error) {
 
 // sendChanges sends the changes to the server, one request at a time.
 func (f *Form) sendChanges() {
-	f.changeSeq++
+	f.changeCounter++
 	if f.requestPending {
 		f.hasUnsentChanges = true
 		return
@@ -186,7 +186,7 @@ func (f *Form) handleResponse(err error) {
 	if f.IsClosed {
 		return
 	}
-	f.ShowRefusal(err)
+	f.ShowSaveError(err)
 	if err == nil && f.hasUnsentChanges {
 		f.sendChanges()
 		return
@@ -238,19 +238,19 @@ func (f *Form) saveAndClose() {
 
 // Submit validates and saves the form, as the submit button does.
 func (f *Form) Submit() {
-	if f.autosaves() {
+	if f.isAutosaveEnabled() {
 		f.saveAndClose()
 		return
 	}
 	if !f.SubmitButton.Enabled() || !f.validate() {
 		return
 	}
-	f.ShowRefusal(nil)
-	f.ShowRefusal(f.Save())
+	f.ShowSaveError(nil)
+	f.ShowSaveError(f.Save())
 }
 
-// ShowRefusal shows an error above the buttons; nil clears it.
-func (f *Form) ShowRefusal(err error) {
+// ShowSaveError shows an error above the buttons; nil clears it.
+func (f *Form) ShowSaveError(err error) {
 	built := f.errorBanner.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
 		if err == nil {
 			return nil
@@ -265,8 +265,8 @@ func (f *Form) ShowRefusal(err error) {
 // SetBusy disables the submit button while a request is in flight, to prevent a double submit.
 func (f *Form) SetBusy(busy bool) { f.SubmitButton.SetEnabled(!busy) }
 
-// Leave closes the form, asking first if input would be lost.
-func (f *Form) Leave() {
+// CloseAfterConfirmingUnsavedInput closes the form, asking first if input would be lost.
+func (f *Form) CloseAfterConfirmingUnsavedInput() {
 	switch {
 	case f.AutosaveAsync != nil:
 		f.saveThenCall(func(saved bool) { f.closeOrAskToDiscard(saved) })
@@ -295,7 +295,7 @@ func (f *Form) Close() {
 		f.host.OpenForm = nil
 	}
 	f.host.Back()
-	if f.autosaves() {
+	if f.isAutosaveEnabled() {
 		f.host.Refresh()
 	}
 	if f.OnClosed != nil {
@@ -306,14 +306,14 @@ func (f *Form) Close() {
 // Open shows the form and, except on mobile devices, focuses its first field.
 func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	f.initialValues = f.currentValues()
-	f.SubmitButton = widget.NewButton(saveLabel, widget.Filled, f.Submit)
-	f.ShowRefusal(nil)
-	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, f.Leave), f.SubmitButton)
-	if f.autosaves() {
-		buttons = widget.Flow(theme.Gap, f.SubmitButton, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary))
+	f.SubmitButton = widget.NewButton(saveLabel, widget.ButtonFilled, f.Submit)
+	f.ShowSaveError(nil)
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, f.CloseAfterConfirmingUnsavedInput), f.SubmitButton)
+	if f.isAutosaveEnabled() {
+		buttons = widget.NewWrappingRow(theme.Gap, f.SubmitButton, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary))
 	}
-	page := pane.Page{OnBack: f.Leave}
-	page.Object = pane.FormLayout(title, f.Leave, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
+	page := pane.Page{OnBack: f.CloseAfterConfirmingUnsavedInput}
+	page.Object = pane.FormLayout(title, f.CloseAfterConfirmingUnsavedInput, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
 	f.Refresh = page.Object.Refresh
 	if f.OnModelChange != nil {
 		page.Refresh = func() bool { f.OnModelChange(); return true }
@@ -322,7 +322,7 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 		page.InitialFocus = f.inputs[0].Field.Focusable()
 	}
 	f.host.Stack.Push(page)
-	if f.autosaves() {
+	if f.isAutosaveEnabled() {
 		f.host.OpenForm = f
 	}
 	f.trackDraft()
@@ -332,14 +332,14 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 // callback closes the form and calls onSuccess. On failure, the callback shows the error on the form.
 func (f *Form) BeginRequest(onSuccess func()) func(err error) {
 	f.SetBusy(true)
-	return f.host.Lifecycle.Callback(func(err error) {
+	return f.host.Lifecycle.MainThreadCallback(func(err error) {
 		f.SetBusy(false)
 		switch {
 		case device.ErrorCode(err) == "weak_pin" && f.pinInput != nil:
 			f.ShowFieldError(f.pinInput, i18n.ErrorMessage(err)) // a banner would cover the field
 			return
 		case err != nil:
-			f.ShowRefusal(err)
+			f.ShowSaveError(err)
 			return
 		}
 		f.Close()

@@ -34,7 +34,7 @@ func (f *Form) AddInput(label, hint, value string, required bool, maxRunes int) 
 	}
 	in.Field.SetText(value)
 	in.Field.OnSubmitted = func(string) { f.Submit() }
-	in.Field.OnCancelled = f.Leave
+	in.Field.OnCancelled = f.CloseAfterConfirmingUnsavedInput
 	in.Field.OnChanged = func(string) { f.ScheduleAutosave() }
 	in.Field.OnFocus(func() { f.onFocus(in) })
 	f.inputs = append(f.inputs, in)

@@ -1,12 +1,12 @@
 package form
 
-// Change holds the values before and after an undo step.
-type Change[F any] struct{ Before, After F }
+// UndoableChange holds the values before and after an undo step.
+type UndoableChange[F any] struct{ Before, After F }
 
 // AddEdit adds another edit to the change. For a newly edited field, Before gets the field's current value. If another
 // user has changed a field meanwhile, After keeps this user's value, so that undo does not revert the other user's
 // change.
-func (c *Change[F]) AddEdit(current, base, edited F, merge func(current, from, to F, ifUnchanged bool) F) {
+func (c *UndoableChange[F]) AddEdit(current, base, edited F, merge func(current, from, to F, ifUnchanged bool) F) {
 	c.Before, c.After = merge(current, c.After, c.Before, false), merge(merge(current, c.Before, c.After, false), base, edited, false)
 }
 

@@ -87,12 +87,12 @@ func (o *OptionGroup) Object(label string) fyne.CanvasObject {
 	for i, b := range o.Buttons {
 		objects[i] = b
 	}
-	return widget.Column(4, Label(label), widget.Flow(6, objects...))
+	return widget.Column(4, NewControlLabel(label), widget.NewWrappingRow(6, objects...))
 }
 
-// Label returns the label above a control or a group of cards.
-func Label(label string) fyne.CanvasObject {
-	return widget.NewText(label, widget.Style{Size: theme.SubText, Bold: true})
+// NewControlLabel returns the label above a control or a group of cards.
+func NewControlLabel(label string) fyne.CanvasObject {
+	return widget.NewText(label, widget.Style{Size: theme.SecondaryTextSize, Bold: true})
 }
 
 // SetLabel changes the label of option i.

@@ -36,7 +36,7 @@ func (s *Suggestion) Tapped(*fyne.PointEvent) { s.onTap() }
 // NaturalWidth returns the width needed to show the text on one line.
 func (s *Suggestion) NaturalWidth() float32 { return s.Chip.NaturalWidth() }
 
-// HeightFor implements widget.Wrapping.
+// HeightFor implements widget.HeightForWidthProvider.
 func (s *Suggestion) HeightFor(width float32) float32 {
 	return max(theme.Scaled(theme.MinTouchTarget), s.Chip.HeightFor(width))
 }
@@ -82,7 +82,7 @@ func (f *Form) AddSuggestions(in *Input, list []string) {
 			if len(chips) == 0 {
 				return nil
 			}
-			return widget.Flow(8, chips...)
+			return widget.NewWrappingRow(8, chips...)
 		})
 		if built {
 			f.Refresh()
@@ -122,7 +122,7 @@ func matchSuggestions(list []string, typedText string) []string {
 	}
 	var begins, holds []string
 	for _, s := range text.FilterByName(list, typedText, func(s string) string { return s }) {
-		if strings.HasPrefix(text.Fold(s), text.Fold(typedText)) {
+		if strings.HasPrefix(text.LowerWithoutAccents(s), text.LowerWithoutAccents(typedText)) {
 			begins = append(begins, s)
 		} else {
 			holds = append(holds, s)

@@ -31,13 +31,13 @@ func placeholders(s string) []string {
 
 func TestReformattedFilesGiveTheSameTable(t *testing.T) {
 	for _, file := range [][]byte{translations.Vietnamese, translations.English} {
-		want := parseTable(file)
+		want := parseTranslationFile(file)
 		var compact, indented bytes.Buffer
 		if err := errors.Join(json.Compact(&compact, file), json.Indent(&indented, file, "\r", "\t")); err != nil {
 			t.Fatal(err)
 		}
 		for name, reformatted := range map[string][]byte{"compact": compact.Bytes(), "indented": indented.Bytes()} {
-			if got := parseTable(reformatted); len(got) == 0 || !maps.Equal(got, want) {
+			if got := parseTranslationFile(reformatted); len(got) == 0 || !maps.Equal(got, want) {
 				t.Errorf("%s: the table differs: got %d texts, want %d", name, len(got), len(want))
 			}
 		}
@@ -90,7 +90,7 @@ func TestNoForbiddenWords(t *testing.T) {
 
 // Every translation key that the client code uses must exist. This covers the keys passed to T, the plural keys passed
 // to N, and the keys that start with "refusal.".
-func TestNoKeyIsMissing(t *testing.T) {
+func TestNoTranslationKeyIsMissing(t *testing.T) {
 	root := filepath.Join("..", "..", "..", "..")
 	calls := 0
 	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
@@ -102,7 +102,7 @@ func TestNoKeyIsMissing(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		calls += checkKeys(t, set, file)
+		calls += checkTranslationKeysExist(t, set, file)
 		return nil
 	})
 	if err != nil {
@@ -113,7 +113,7 @@ func TestNoKeyIsMissing(t *testing.T) {
 	}
 }
 
-func checkKeys(t *testing.T, set *token.FileSet, file *ast.File) int {
+func checkTranslationKeysExist(t *testing.T, set *token.FileSet, file *ast.File) int {
 	calls := 0
 	ast.Inspect(file, func(n ast.Node) bool {
 		call, ok := n.(*ast.CallExpr)

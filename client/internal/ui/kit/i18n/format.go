@@ -8,11 +8,13 @@ import (
 	"time"
 )
 
-var weekdayKeys = [...]string{"date.sunday", "date.monday", "date.tuesday", "date.wednesday", "date.thursday", "date.friday", "date.saturday"}
+var weekdayTranslationKeys = [...]string{"date.sunday", "date.monday", "date.tuesday", "date.wednesday", "date.thursday", "date.friday", "date.saturday"}
 
 // FormatDate formats a date with its weekday, as in official documents: "Thứ Hai, 23/11/2026" or "Monday, 23/11/2026".
 // It uses t's own time zone, so convert t to the room's zone first.
-func FormatDate(t time.Time) string { return T(weekdayKeys[t.Weekday()]) + ", " + FormatShortDate(t) }
+func FormatDate(t time.Time) string {
+	return T(weekdayTranslationKeys[t.Weekday()]) + ", " + FormatShortDate(t)
+}
 
 // FormatShortDate formats a date as "23/11/2026" in both languages.
 func FormatShortDate(t time.Time) string { return t.Format("02/01/2006") }

@@ -1,7 +1,7 @@
 // Package i18n translates and formats UI text in the selected language, Vietnamese (the default) or English.
 //
-// The language can change at any time, so code that displays text should register with OnChange and rebuild. All
-// functions are safe for concurrent use.
+// The language can change at any time, so code that displays text should register with OnLanguageChange and rebuild.
+// All functions are safe for concurrent use.
 package i18n
 
 import (
@@ -28,13 +28,13 @@ const (
 // translationsByLanguage maps each language to a function that loads its translations on first use. Most users need
 // only one language, so loading on demand makes the browser client start faster.
 var translationsByLanguage = map[Language]func() map[string]string{
-	Vietnamese: sync.OnceValue(func() map[string]string { return parseTable(translations.Vietnamese) }),
-	English:    sync.OnceValue(func() map[string]string { return parseTable(translations.English) }),
+	Vietnamese: sync.OnceValue(func() map[string]string { return parseTranslationFile(translations.Vietnamese) }),
+	English:    sync.OnceValue(func() map[string]string { return parseTranslationFile(translations.English) }),
 }
 
-// parseTable decodes an embedded translation file. It panics if the file is invalid. The tests check that the embedded
-// files are valid.
-func parseTable(file []byte) map[string]string {
+// parseTranslationFile decodes an embedded translation file. It panics if the file is invalid. The tests check that
+// the embedded files are valid.
+func parseTranslationFile(file []byte) map[string]string {
 	var table map[string]string
 	if err := json.Unmarshal(file, &table); err != nil {
 		panic("i18n: embedded translations: " + err.Error())
@@ -48,8 +48,9 @@ var state = struct {
 	listeners []*func()
 }{language: Vietnamese}
 
-// Parse returns the language for a code or locale ("vi", "en", "en-US", "vi_VN.UTF-8"). The default is Vietnamese.
-func Parse(code string) Language {
+// ParseLanguage returns the language for a code or locale ("vi", "en", "en-US", "vi_VN.UTF-8"). The default is
+// Vietnamese.
+func ParseLanguage(code string) Language {
 	if strings.HasPrefix(strings.ToLower(code), string(English)) {
 		return English
 	}
@@ -82,8 +83,8 @@ func SetLanguage(l Language) {
 	}
 }
 
-// OnChange calls f after each change of language until cancel is called.
-func OnChange(f func()) (cancel func()) {
+// OnLanguageChange calls f after each change of language until cancel is called.
+func OnLanguageChange(f func()) (cancel func()) {
 	entry := &f
 	state.Lock()
 	defer state.Unlock()
@@ -98,7 +99,7 @@ func OnChange(f func()) (cancel func()) {
 // T returns the translation of key, with {0}, {1}, ... replaced by values. An unknown key is returned unchanged so
 // that it gets noticed; a test checks for missing keys.
 func T(key string, values ...any) string {
-	text, ok := lookup(key)
+	text, ok := lookupTranslation(key)
 	if !ok {
 		return key
 	}
@@ -112,23 +113,24 @@ func N(key string, n int, values ...any) string {
 	if n == 1 {
 		form = key + ".one"
 	}
-	text, ok := lookup(form)
+	text, ok := lookupTranslation(form)
 	if !ok {
 		return key
 	}
 	return substitutePlaceholders(text, append([]any{FormatNumber(n)}, values...))
 }
 
-// Has reports whether key has a translation. Use it for keys built from data, such as codes from a newer server.
-func Has(key string) bool {
-	_, ok := lookup(key)
+// HasTranslation reports whether key has a translation. Use it for keys built from data, such as codes from a newer
+// server.
+func HasTranslation(key string) bool {
+	_, ok := lookupTranslation(key)
 	return ok
 }
 
 // Refusal returns the user message for the error code in a view model or notice, or a generic message for an unknown
 // code.
 func Refusal(code string) string {
-	if key := "refusal." + code; Has(key) {
+	if key := "refusal." + code; HasTranslation(key) {
 		return T(key)
 	}
 	return T("refusal.other")
@@ -138,7 +140,7 @@ func Refusal(code string) string {
 // message.
 func ErrorMessage(err error) string { return Refusal(device.ErrorCode(err)) }
 
-func lookup(key string) (string, bool) {
+func lookupTranslation(key string) (string, bool) {
 	text, ok := translationsByLanguage[CurrentLanguage()]()[key]
 	return text, ok
 }

@@ -14,7 +14,7 @@ func withLanguage(t *testing.T, l Language) {
 	t.Cleanup(func() { SetLanguage(before) })
 }
 
-func TestTextAndValues(t *testing.T) {
+func TestTranslationFillsInPlaceholders(t *testing.T) {
 	for _, c := range []struct {
 		l    Language
 		got  func() string
@@ -41,9 +41,9 @@ func TestTextAndValues(t *testing.T) {
 	}
 }
 
-func TestParse(t *testing.T) {
+func TestParseLanguage(t *testing.T) {
 	for code, want := range map[string]Language{"": Vietnamese, "vi_VN.UTF-8": Vietnamese, "fr": Vietnamese, "en": English, "EN-us": English} {
-		if got := Parse(code); got != want {
+		if got := ParseLanguage(code); got != want {
 			t.Errorf("Parse(%q) = %s", code, got)
 		}
 	}
@@ -80,8 +80,8 @@ func TestDatesAndNumbers(t *testing.T) {
 func TestLanguageChangeListeners(t *testing.T) {
 	withLanguage(t, Vietnamese)
 	var calls []string
-	first := OnChange(func() { calls = append(calls, "first "+string(CurrentLanguage())) })
-	second := OnChange(func() { calls = append(calls, "second") })
+	first := OnLanguageChange(func() { calls = append(calls, "first "+string(CurrentLanguage())) })
+	second := OnLanguageChange(func() { calls = append(calls, "second") })
 	defer second()
 	SetLanguage(English)
 	SetLanguage(English)

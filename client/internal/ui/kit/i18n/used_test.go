@@ -20,8 +20,8 @@ var dynamicKeyPrefixes = []string{
 	"certificate.flaw.",
 }
 
-// keyPattern matches string literals that look like keys: lower-case words joined by dots.
-var keyPattern = regexp.MustCompile(`"([a-z_]+)(\.[a-z0-9_]+)+"`)
+// translationKeyPattern matches string literals that look like keys: lower-case words joined by dots.
+var translationKeyPattern = regexp.MustCompile(`"([a-z_]+)(\.[a-z0-9_]+)+"`)
 
 // Some translation keys are stored in lookup tables instead of being passed directly to T. This test therefore requires
 // a translation for every string literal that starts with a known key prefix.
@@ -35,7 +35,7 @@ func TestNoKeyInLookupTablesIsMissing(t *testing.T) {
 		}
 	}
 	kinds := slices.Concat(meeting.CommandKinds(), meeting.EventKinds())
-	for _, found := range keyPattern.FindAllStringSubmatch(readSources(t, "client"), -1) {
+	for _, found := range translationKeyPattern.FindAllStringSubmatch(readSources(t, "client"), -1) {
 		if key := strings.Trim(found[0], `"`); families[found[1]] && !known[key] && !slices.Contains(kinds, key) {
 			t.Errorf("no text for %s", key)
 		}
@@ -44,7 +44,7 @@ func TestNoKeyInLookupTablesIsMissing(t *testing.T) {
 
 // Every translation key must appear in the source code. For a key that is built at run time, the prefix of the key must
 // appear.
-func TestNoKeyIsUnused(t *testing.T) {
+func TestNoTranslationKeyIsUnused(t *testing.T) {
 	src := readSources(t, "client", "server", "shared", "assets")
 	for _, prefix := range dynamicKeyPrefixes {
 		if !strings.Contains(src, `"`+prefix+`"`) {
@@ -52,16 +52,16 @@ func TestNoKeyIsUnused(t *testing.T) {
 		}
 	}
 	for key := range translationsByLanguage[Vietnamese]() {
-		if !isUsed(src, key) {
+		if !isTranslationKeyUsed(src, key) {
 			t.Errorf("nothing uses %s", key)
 		}
 	}
-	if isUsed(src, "no.such"+".key") {
+	if isTranslationKeyUsed(src, "no.such"+".key") {
 		t.Error("a key that nothing names is found: the scan is blind")
 	}
 }
 
-func isUsed(src, key string) bool {
+func isTranslationKeyUsed(src, key string) bool {
 	for _, prefix := range dynamicKeyPrefixes {
 		if strings.HasPrefix(key, prefix) {
 			return true

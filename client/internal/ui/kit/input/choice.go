@@ -88,7 +88,7 @@ func (c *Choice) NaturalWidth() float32 {
 	return widest * float32(len(c.segments))
 }
 
-// HeightFor implements widget.Wrapping.
+// HeightFor implements widget.HeightForWidthProvider.
 func (c *Choice) HeightFor(width float32) float32 {
 	if c.segmentWidths(width) != nil {
 		return theme.Scaled(theme.MinTouchTarget)
@@ -122,7 +122,7 @@ func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
 			x += widths[i]
 		}
 	}
-	refresh := func() { render.StyleRect(background, theme.Surface, theme.Border, 1.5, theme.Radius) }
+	refresh := func() { render.StyleRect(background, theme.CardBackground, theme.BorderColor, 1.5, theme.CornerRadius) }
 	minSize := func() fyne.Size {
 		w := min(c.NaturalWidth(), widget.MinWrapWidth)
 		return fyne.NewSize(w, c.HeightFor(max(w, c.Size().Width)))
@@ -144,7 +144,7 @@ func newChoiceSegment(label string, selected bool, onPress func()) *choiceSegmen
 }
 
 func (p *choiceSegment) style() widget.Style {
-	s := widget.Style{Size: theme.SubText, Bold: true, Align: fyne.TextAlignCenter}
+	s := widget.Style{Size: theme.SecondaryTextSize, Bold: true, Align: fyne.TextAlignCenter}
 	if p.selected {
 		return s.Colored(theme.TextOnAccent)
 	}
@@ -172,10 +172,10 @@ func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
 	refresh := func() {
 		fill := fyne.ThemeColorName("")
 		if p.selected {
-			fill = theme.Accent
+			fill = theme.AccentColor
 		}
-		render.StyleRect(background, fill, "", 0, theme.RadiusSmall)
-		p.PaintFocusRing(ring, theme.Radius)
+		render.StyleRect(background, fill, "", 0, theme.SmallCornerRadius)
+		p.PaintFocusRing(ring, theme.CornerRadius)
 		word.SetStyle(p.style())
 	}
 	minSize := func() fyne.Size {

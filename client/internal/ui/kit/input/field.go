@@ -120,7 +120,7 @@ func NewPasswordField(label, hint string) *TextField {
 }
 
 func newField(entry *textEntry, label, hint string) *TextField {
-	f := &TextField{entry: entry, wheelInterceptor: newMouseWheelInterceptor(), hint: hint, label: widget.NewText(label, widget.Style{Size: theme.SubText, Bold: true}), message: widget.NewText("", widget.StyleSecondary)}
+	f := &TextField{entry: entry, wheelInterceptor: newMouseWheelInterceptor(), hint: hint, label: widget.NewText(label, widget.Style{Size: theme.SecondaryTextSize, Bold: true}), message: widget.NewText("", widget.StyleSecondary)}
 	entry.PlaceHolder = hint
 	entry.Scroll = fyne.ScrollHorizontalOnly
 	entry.OnChanged = func(s string) {
@@ -209,7 +209,7 @@ func (f *TextField) InsertSentence(sentence string) {
 		}
 		sentence = between + sentence
 	}
-	insertInto(f.entry, len(before), sentence)
+	insertTextIntoEntry(f.entry, len(before), sentence)
 }
 
 // OnFocus adds a callback for when the field gains focus. Callbacks run in the order they were added.
@@ -235,7 +235,7 @@ func (f *TextField) fieldHeight() float32 {
 	return max(theme.Scaled(theme.FieldHeight), f.entry.MinSize().Height)
 }
 
-// HeightFor implements widget.Wrapping.
+// HeightFor implements widget.HeightForWidthProvider.
 func (f *TextField) HeightFor(width float32) float32 {
 	h := f.fieldHeight()
 	if f.label.Text() != "" {
@@ -265,7 +265,7 @@ func (f *TextField) helpText(width float32) string {
 	return f.help
 }
 
-func (f *TextField) placeHint(width float32) {
+func (f *TextField) showHintIfItFits(width float32) {
 	hint := f.hint
 	if !f.hintFits(width) {
 		hint = ""
@@ -282,7 +282,7 @@ func (f *TextField) placeHint(width float32) {
 func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 	border := render.NewRect()
 	layout := func(size fyne.Size) {
-		f.placeHint(size.Width)
+		f.showHintIfItFits(size.Width)
 		y := float32(0)
 		if f.label.Text() != "" {
 			h := f.label.HeightFor(size.Width)
@@ -295,10 +295,10 @@ func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(f.message, 0, y+f.fieldHeight()+theme.Scaled(4), size.Width, f.message.HeightFor(size.Width))
 	}
 	refresh := func() {
-		render.StyleRect(border, "", theme.Negative, 2.5, 10)
+		render.StyleRect(border, "", theme.NegativeColor, 2.5, 10)
 		border.Hidden = !f.invalid
 		if f.invalid {
-			f.message.SetStyle(widget.StyleSecondary.Colored(theme.Negative))
+			f.message.SetStyle(widget.StyleSecondary.Colored(theme.NegativeColor))
 			return
 		}
 		f.message.SetStyle(widget.StyleSecondary)

@@ -32,15 +32,15 @@ const inputSyncIntervalMs = 80
 
 // htmlInput is an HTML input element together with the Fyne entry that the element currently covers.
 type htmlInput struct {
-	element                js.Value
-	entry                  *textEntry
-	timer                  js.Value
-	imeComposing           bool
-	pendingChangeCount     int // changes not yet applied to the entry
-	appliedStyle           string
-	refocusing             bool // blur and focus are being called within one touch
-	missedEntryLookupCount int  // consecutive lookups that did not find the entry
-	keyboardRequested      bool // the keyboard was already requested within a touch for this entry
+	element                       js.Value
+	entry                         *textEntry
+	timer                         js.Value
+	imeComposing                  bool
+	pendingChangeCount            int // changes not yet applied to the entry
+	appliedStyle                  string
+	isRestoringFocus              bool // blur and focus are being called within one touch
+	consecutiveFailedEntryLookups int  // consecutive lookups that did not find the entry
+	keyboardRequested             bool // the keyboard was already requested within a touch for this entry
 }
 
 // htmlInputs holds one input per element ID, created on first use.
@@ -89,10 +89,10 @@ func (k *htmlInput) onTouchEnd(touch js.Value) {
 	if fingers.Length() != 1 || !k.containsTouch(fingers.Index(0)) {
 		return
 	}
-	k.keyboardRequested, k.refocusing = true, true
+	k.keyboardRequested, k.isRestoringFocus = true, true
 	k.element.Call("blur")
 	k.element.Call("focus", map[string]any{"preventScroll": true})
-	k.refocusing = false
+	k.isRestoringFocus = false
 }
 
 // containsTouch reports whether a touch is over the input.
@@ -115,7 +115,7 @@ func (l *textEntry) OpenKeyboard() {
 		return
 	}
 	k.stop()
-	k.entry, k.imeComposing, k.pendingChangeCount, k.missedEntryLookupCount, k.keyboardRequested = l, false, 0, 0, false
+	k.entry, k.imeComposing, k.pendingChangeCount, k.consecutiveFailedEntryLookups, k.keyboardRequested = l, false, 0, 0, false
 	if !l.MultiLine {
 		kind := "text"
 		if l.Password {
@@ -220,8 +220,8 @@ func (k *htmlInput) saveCaret() {
 	k.entry.caretOffset = len(utf16.Decode(written[:min(k.element.Get("selectionStart").Int(), len(written))]))
 }
 
-// insertInto inserts text after the given number of runes.
-func insertInto(entry *textEntry, runeOffset int, text string) {
+// insertTextIntoEntry inserts text after the given number of runes.
+func insertTextIntoEntry(entry *textEntry, runeOffset int, text string) {
 	all := []rune(entry.Text)
 	entry.caretOffset = runeOffset + len([]rune(text))
 	entry.SetText(string(all[:runeOffset]) + text + string(all[runeOffset:]))
@@ -234,7 +234,7 @@ func (k *htmlInput) onBlur() {
 	if l != nil {
 		k.saveCaret()
 	}
-	if l == nil || k.refocusing || !js.Global().Get("document").Call("hasFocus").Bool() {
+	if l == nil || k.isRestoringFocus || !js.Global().Get("document").Call("hasFocus").Bool() {
 		return
 	}
 	mainthread.Do(func() {
@@ -251,13 +251,13 @@ func (k *htmlInput) syncWithEntry(entry *textEntry) {
 		return
 	}
 	if fyne.CurrentApp().Driver().AbsolutePositionForObject(entry).IsZero() { // it is no longer on the screen
-		k.missedEntryLookupCount++
-		if k.missedEntryLookupCount > 1 {
+		k.consecutiveFailedEntryLookups++
+		if k.consecutiveFailedEntryLookups > 1 {
 			k.detach(entry)
 		}
 		return
 	}
-	k.missedEntryLookupCount = 0
+	k.consecutiveFailedEntryLookups = 0
 	if k.pendingChangeCount == 0 && !k.imeComposing && k.element.Get("value").String() != entry.Text {
 		k.element.Set("value", entry.Text)
 	}

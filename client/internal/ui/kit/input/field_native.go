@@ -11,8 +11,8 @@ func (*textEntry) CloseKeyboard() {}
 // caretOffsetOf returns the number of runes before the cursor.
 func caretOffsetOf(entry *textEntry) int { return entry.CursorTextOffset() }
 
-// insertInto inserts text at the cursor and moves the cursor after it.
-func insertInto(entry *textEntry, _ int, text string) {
+// insertTextIntoEntry inserts text at the cursor and moves the cursor after it.
+func insertTextIntoEntry(entry *textEntry, _ int, text string) {
 	entry.Entry.TypedShortcut(&fyne.ShortcutPaste{Clipboard: fixedClipboard(text)})
 }
 

@@ -11,32 +11,32 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Day is the state of one day in a Month.
-type Day struct {
+// CalendarDayState is the state of one day in a Month.
+type CalendarDayState struct {
 	IsDayOff bool // non-working day, shown dimmed
 	IsToday  bool
 	Selected bool
 	Disabled bool // cannot be selected
 }
 
-// Month is a calendar grid for picking a day, one week per row. If seven touch targets do not fit, it uses fewer
-// columns and hides the weekday names.
-type Month struct {
+// MonthCalendar is a calendar grid for picking a day, one week per row. If seven touch targets do not fit, it uses
+// fewer columns and hides the weekday names.
+type MonthCalendar struct {
 	fynewidget.BaseWidget
 	firstWeekday int // days of the first week that belong to the previous month
 	weekdayNames []*widget.Text
 	days         []*dayCell
 }
 
-// NewMonth creates a calendar grid. weekdayNames lists the weekdays in order, and firstWeekday is the 0-based weekday
-// of the first day.
-func NewMonth(weekdayNames []string, firstWeekday int, days []Day, onPicked func(day int)) *Month {
-	m := &Month{firstWeekday: firstWeekday}
+// NewMonthCalendar creates a calendar grid. weekdayNames lists the weekdays in order, and firstWeekday is the 0-based
+// weekday of the first day.
+func NewMonthCalendar(weekdayNames []string, firstWeekday int, days []CalendarDayState, onPicked func(day int)) *MonthCalendar {
+	m := &MonthCalendar{firstWeekday: firstWeekday}
 	for _, n := range weekdayNames {
 		m.weekdayNames = append(m.weekdayNames, widget.NewText(n, widget.StyleSmall.Centered()))
 	}
 	for i, d := range days {
-		c := &dayCell{day: d, number: strconv.Itoa(i + 1)}
+		c := &dayCell{day: d, dayNumberText: strconv.Itoa(i + 1)}
 		c.OnPress = func() { onPicked(i + 1) }
 		c.SetEnabled(!d.Disabled)
 		c.ExtendBaseWidget(c)
@@ -50,19 +50,19 @@ func NewMonth(weekdayNames []string, firstWeekday int, days []Day, onPicked func
 const minDayCellSize = 41
 
 // columnCount returns how many days fit in a row, at most a week.
-func (m *Month) columnCount(width float32) int {
+func (m *MonthCalendar) columnCount(width float32) int {
 	return min(max(int(width/max(minDayCellSize, m.minTextWidth())), 1), max(len(m.weekdayNames), 1))
 }
 
 // minTextWidth returns the width needed for two digits.
-func (m *Month) minTextWidth() float32 { return widget.StyleStrong.Measure("28").Width + 6 }
+func (m *MonthCalendar) minTextWidth() float32 { return widget.StyleStrong.Measure("28").Width + 6 }
 
-func (m *Month) rowHeight() float32 {
+func (m *MonthCalendar) rowHeight() float32 {
 	return max(theme.MinTouchTarget, widget.StyleStrong.Measure("28").Height+10)
 }
 
 // arrange positions the weekday names and day cells and returns the total height.
-func (m *Month) arrange(width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+func (m *MonthCalendar) arrange(width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	columns, y, first := m.columnCount(width), float32(0), 0
 	// Limit the width so that the month can be read at a glance.
 	w, h := min(width, theme.Scaled(560))/float32(columns), m.rowHeight()
@@ -83,13 +83,13 @@ func (m *Month) arrange(width float32, place func(o fyne.CanvasObject, x, y, w, 
 	return y + float32((first+len(m.days)+columns-1)/columns)*h
 }
 
-// HeightFor implements widget.Wrapping.
-func (m *Month) HeightFor(width float32) float32 {
+// HeightFor implements widget.HeightForWidthProvider.
+func (m *MonthCalendar) HeightFor(width float32) float32 {
 	return m.arrange(width, func(fyne.CanvasObject, float32, float32, float32, float32) {})
 }
 
 // CreateRenderer implements fyne.Widget.
-func (m *Month) CreateRenderer() fyne.WidgetRenderer {
+func (m *MonthCalendar) CreateRenderer() fyne.WidgetRenderer {
 	objects := make([]fyne.CanvasObject, 0, len(m.weekdayNames)+len(m.days))
 	for _, n := range m.weekdayNames {
 		objects = append(objects, n)
@@ -106,8 +106,8 @@ func (m *Month) CreateRenderer() fyne.WidgetRenderer {
 // dayCell is a pressable day in a Month.
 type dayCell struct {
 	widget.Pressable
-	day    Day
-	number string
+	day           CalendarDayState
+	dayNumberText string
 }
 
 func (c *dayCell) style() widget.Style {
@@ -117,13 +117,13 @@ func (c *dayCell) style() widget.Style {
 		return s.Colored(theme.TextOnAccent)
 	case c.day.IsDayOff, c.day.Disabled:
 		s.Bold = false
-		return s.Colored(theme.Secondary)
+		return s.Colored(theme.SecondaryTextColor)
 	}
 	return s
 }
 
 func (c *dayCell) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, word := render.NewRect(), render.NewRect(), widget.NewText(c.number, c.style())
+	background, ring, word := render.NewRect(), render.NewRect(), widget.NewText(c.dayNumberText, c.style())
 	layout := func(size fyne.Size) {
 		render.Place(background, 2, 2, size.Width-4, size.Height-4)
 		render.Place(ring, 0, 0, size.Width, size.Height)
@@ -133,15 +133,15 @@ func (c *dayCell) CreateRenderer() fyne.WidgetRenderer {
 	refresh := func() {
 		switch {
 		case c.day.Selected:
-			render.StyleRect(background, theme.Accent, "", 0, theme.RadiusSmall)
+			render.StyleRect(background, theme.AccentColor, "", 0, theme.SmallCornerRadius)
 		case c.day.Disabled:
-			render.StyleRect(background, "", "", 0, theme.RadiusSmall)
+			render.StyleRect(background, "", "", 0, theme.SmallCornerRadius)
 		case c.day.IsToday:
-			render.StyleRect(background, theme.Surface, theme.Accent, 2, theme.RadiusSmall)
+			render.StyleRect(background, theme.CardBackground, theme.AccentColor, 2, theme.SmallCornerRadius)
 		default:
-			render.StyleRect(background, theme.Surface, theme.Separator, 1, theme.RadiusSmall)
+			render.StyleRect(background, theme.CardBackground, theme.SeparatorColor, 1, theme.SmallCornerRadius)
 		}
-		c.PaintFocusRing(ring, theme.RadiusSmall)
+		c.PaintFocusRing(ring, theme.SmallCornerRadius)
 		word.SetStyle(c.style())
 	}
 	return render.NewRenderer(c, layout, func() fyne.Size { return fyne.NewSquareSize(minDayCellSize) }, refresh, background, ring, word)

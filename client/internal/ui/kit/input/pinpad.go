@@ -49,8 +49,8 @@ func NewPINPad(onSubmit func(pin string)) *PINPad {
 	for _, d := range "123456789" {
 		p.keyButtons = append(p.keyButtons, p.newKeyButton(string(d)))
 	}
-	del := widget.NewButton("", widget.Outlined, p.backspace).WithIcon(icons.Delete).WithHeight(widget.HeightExtraLarge)
-	p.submitButton = widget.NewButton(i18n.T("pin.enter"), widget.Filled, p.submit).WithHeight(widget.HeightExtraLarge)
+	del := widget.NewButton("", widget.ButtonOutlined, p.backspace).WithIcon(icons.Delete).WithHeight(widget.ButtonHeightExtraLarge)
+	p.submitButton = widget.NewButton(i18n.T("pin.enter"), widget.ButtonFilled, p.submit).WithHeight(widget.ButtonHeightExtraLarge)
 	p.keyButtons = append(p.keyButtons, del, p.newKeyButton("0"), p.submitButton)
 	p.ExtendBaseWidget(p)
 	p.update()
@@ -58,7 +58,7 @@ func NewPINPad(onSubmit func(pin string)) *PINPad {
 }
 
 func (p *PINPad) newKeyButton(digit string) *widget.Button {
-	return widget.NewButton(digit, widget.Outlined, func() { p.addDigit(digit) }).WithHeight(widget.HeightExtraLarge)
+	return widget.NewButton(digit, widget.ButtonOutlined, func() { p.addDigit(digit) }).WithHeight(widget.ButtonHeightExtraLarge)
 }
 
 func (p *PINPad) addDigit(digit string) {
@@ -96,7 +96,7 @@ func (p *PINPad) Clear() {
 func (p *PINPad) SetMessage(text string, isError bool) {
 	s := widget.StyleSecondary.Centered()
 	if isError {
-		s = s.Colored(theme.Negative)
+		s = s.Colored(theme.NegativeColor)
 	}
 	p.message.SetStyle(s)
 	p.message.SetText(text)
@@ -152,9 +152,9 @@ const pinKeyGap = 10
 // NaturalWidth returns the keypad's preferred width.
 func (p *PINPad) NaturalWidth() float32 { return theme.Scaled(300) }
 
-// HeightFor implements widget.Wrapping.
+// HeightFor implements widget.HeightForWidthProvider.
 func (p *PINPad) HeightFor(width float32) float32 {
-	h := theme.Scaled(72) + p.messageHeight(width) + 4*theme.Scaled(widget.HeightExtraLarge) + 3*theme.Scaled(pinKeyGap) + theme.Scaled(12)
+	h := theme.Scaled(72) + p.messageHeight(width) + 4*theme.Scaled(widget.ButtonHeightExtraLarge) + 3*theme.Scaled(pinKeyGap) + theme.Scaled(12)
 	return h
 }
 
@@ -182,11 +182,11 @@ func (p *PINPad) CreateRenderer() fyne.WidgetRenderer {
 		p.placeKeys(size.Width, h+theme.Scaled(12)+mh)
 	}
 	refresh := func() {
-		border, stroke := theme.Border, float32(1.5)
+		border, stroke := theme.BorderColor, float32(1.5)
 		if p.focused {
-			border, stroke = theme.Accent, 2.5
+			border, stroke = theme.AccentColor, 2.5
 		}
-		render.StyleRect(box, theme.Surface, border, stroke, theme.Radius)
+		render.StyleRect(box, theme.CardBackground, border, stroke, theme.CornerRadius)
 	}
 	minSize := func() fyne.Size {
 		w := p.NaturalWidth()
@@ -197,10 +197,10 @@ func (p *PINPad) CreateRenderer() fyne.WidgetRenderer {
 
 func (p *PINPad) placeKeys(width, top float32) {
 	gap := theme.Scaled(pinKeyGap)
-	w, h := (width-2*gap)/3, theme.Scaled(widget.HeightExtraLarge)
+	w, h := (width-2*gap)/3, theme.Scaled(widget.ButtonHeightExtraLarge)
 	// Use an icon for the submit key if its label does not fit.
 	label, icon := i18n.T("pin.enter"), icons.Name("")
-	if widget.NewButton(label, widget.Filled, nil).WithHeight(widget.HeightExtraLarge).NaturalWidth() > w {
+	if widget.NewButton(label, widget.ButtonFilled, nil).WithHeight(widget.ButtonHeightExtraLarge).NaturalWidth() > w {
 		label, icon = "", icons.Check
 	}
 	p.submitButton.SetLabel(label)

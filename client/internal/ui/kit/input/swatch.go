@@ -45,12 +45,12 @@ func (s *Swatch) CreateRenderer() fyne.WidgetRenderer {
 		widget.PlaceFocusRing(focus, size)
 	}
 	refresh := func() {
-		s.PaintFocusRing(focus, theme.RadiusSmall)
+		s.PaintFocusRing(focus, theme.SmallCornerRadius)
 		dot.FillColor = s.color
-		dot.StrokeColor, dot.StrokeWidth = theme.Color(theme.Separator), 1
+		dot.StrokeColor, dot.StrokeWidth = theme.Color(theme.SeparatorColor), 1
 		ring.StrokeColor, ring.StrokeWidth = color.Transparent, 0
 		if s.selected {
-			ring.StrokeColor, ring.StrokeWidth = theme.Color(theme.Accent), 3
+			ring.StrokeColor, ring.StrokeWidth = theme.Color(theme.AccentColor), 3
 		}
 	}
 	return render.NewRenderer(s, layout, func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(swatchSize)) }, refresh, focus, ring, dot)

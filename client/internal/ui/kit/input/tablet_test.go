@@ -15,7 +15,7 @@ import (
 func TestMobileBackKey(t *testing.T) {
 	test.NewTempApp(t)
 	back := &fyne.KeyEvent{Name: mobile.KeyBack}
-	button, field := widget.NewButton("Lưu", widget.Filled, func() {}), NewTextField("Tên", "")
+	button, field := widget.NewButton("Lưu", widget.ButtonFilled, func() {}), NewTextField("Tên", "")
 	w := test.NewWindow(widget.Column(0, button, field))
 	defer w.Close()
 	heard := 0
@@ -46,7 +46,7 @@ func TestFieldStaysAboveTheKeyboard(t *testing.T) {
 	field, other := NewTextField("Tên", ""), NewTextField("", "")
 	s := widget.NewScroll(widget.Column(0, space, field))
 	field.OnFocus(func() { s.KeepVisible(field) })
-	w := test.NewWindow(widget.Frame(other, s, nil))
+	w := test.NewWindow(widget.NewTopMiddleBottomLayout(other, s, nil))
 	defer w.Close()
 	w.SetPadded(false)
 	w.Resize(fyne.NewSize(360, 720))

@@ -37,7 +37,7 @@ func (f *viewFixture) readPages(from, to int) {
 		if f.layout == Continuous {
 			for f.page < page {
 				f.geometry.pan(0, -200)
-				f.onUserMove()
+				f.onUserPannedOrZoomed()
 			}
 		} else {
 			f.SetPage(page)

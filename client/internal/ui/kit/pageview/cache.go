@@ -12,17 +12,17 @@ type imageKey struct {
 
 // imageCache is a size-limited LRU cache of page images and tiles. The zero value is ready to use.
 type imageCache struct {
-	entries    map[imageKey]*cacheEntry
-	usedBytes  int
-	maxBytes   int // 0 means the default limit
-	useCounter int
+	entries     map[imageKey]*cacheEntry
+	usedBytes   int
+	maxBytes    int // 0 means the default limit
+	accessCount int
 }
 
 type cacheEntry struct {
-	img            *image.RGBA
-	tile           *pageTile
-	sizeBytes      int
-	lastUseCounter int
+	img                      *image.RGBA
+	tile                     *pageTile
+	sizeBytes                int
+	lastAccessSequenceNumber int
 }
 
 // defaultCacheLimitBytes returns the default cache limit in bytes: about six large pages, or half that in a browser.
@@ -43,8 +43,8 @@ func (c *imageCache) get(k imageKey) (*image.RGBA, bool) {
 	if !ok {
 		return nil, false
 	}
-	c.useCounter++
-	e.lastUseCounter = c.useCounter
+	c.accessCount++
+	e.lastAccessSequenceNumber = c.accessCount
 	return e.img, true
 }
 
@@ -70,8 +70,8 @@ func (c *imageCache) store(k imageKey, entry *cacheEntry) {
 	if old, ok := c.entries[k]; ok {
 		c.usedBytes -= old.sizeBytes
 	}
-	c.useCounter++
-	entry.lastUseCounter = c.useCounter
+	c.accessCount++
+	entry.lastAccessSequenceNumber = c.accessCount
 	c.entries[k] = entry
 	c.usedBytes += entry.sizeBytes
 	limit := c.maxBytes
@@ -81,7 +81,7 @@ func (c *imageCache) store(k imageKey, entry *cacheEntry) {
 	for c.usedBytes > limit && len(c.entries) > 1 {
 		oldest := k
 		for key, e := range c.entries {
-			if e.lastUseCounter < c.entries[oldest].lastUseCounter {
+			if e.lastAccessSequenceNumber < c.entries[oldest].lastAccessSequenceNumber {
 				oldest = key
 			}
 		}

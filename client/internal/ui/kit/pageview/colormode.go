@@ -100,14 +100,14 @@ func (p ColorMode) MapColor(r, g, b uint8) (uint8, uint8, uint8) {
 
 func (p ColorMode) mapColor(r, g, b uint8) (uint8, uint8, uint8) {
 	if p == ColorModeSepia {
-		return multiply8(r, sepiaBackground.R), multiply8(g, sepiaBackground.G), multiply8(b, sepiaBackground.B)
+		return multiplyColorChannels(r, sepiaBackground.R), multiplyColorChannels(g, sepiaBackground.G), multiplyColorChannels(b, sepiaBackground.B)
 	}
 	turn := 255 - int(max(r, g, b)) - int(min(r, g, b))
-	return toNightRange(int(r) + turn), toNightRange(int(g) + turn), toNightRange(int(b) + turn)
+	return scaleToNightModeBrightness(int(r) + turn), scaleToNightModeBrightness(int(g) + turn), scaleToNightModeBrightness(int(b) + turn)
 }
 
-func multiply8(v, by uint8) uint8 { return uint8((int(v)*int(by) + 127) / 255) } //nolint:gosec // at most 255
+func multiplyColorChannels(v, by uint8) uint8 { return uint8((int(v)*int(by) + 127) / 255) } //nolint:gosec // at most 255
 
-func toNightRange(v int) uint8 {
+func scaleToNightModeBrightness(v int) uint8 {
 	return uint8(nightBlackLevel + v*(nightWhiteLevel-nightBlackLevel)/255)
 } //nolint:gosec // within 0 to 255

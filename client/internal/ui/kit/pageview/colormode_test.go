@@ -48,11 +48,11 @@ func TestColorModes(t *testing.T) {
 func TestColorModeKeepsViewport(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 600, h: 800}, fyne.NewSize(600, 400))
 	d.SetPage(2)
-	d.SetFit(FitWidth)
+	d.SetFitMode(FitWidth)
 	d.ScrollTo(300)
 	before := d.VisibleRect()
 	d.SetColorMode(ColorModeNight)
-	if d.Page() != 2 || d.VisibleRect() != before || d.Fit() != FitWidth || d.ColorMode() != ColorModeNight {
+	if d.Page() != 2 || d.VisibleRect() != before || d.FitMode() != FitWidth || d.ColorMode() != ColorModeNight {
 		t.Errorf("page %d, part %v, want %v", d.Page(), d.VisibleRect(), before)
 	}
 }
@@ -74,7 +74,7 @@ func TestHighlightPositions(t *testing.T) {
 		t.Errorf("%d marks on another page", n)
 	}
 	d.SetPage(2)
-	for _, change := range []func(){func() {}, func() { d.SetFit(FitWidth) }, func() { d.ZoomBy(2) }, func() { d.ScrollIntoView(part) }} {
+	for _, change := range []func(){func() {}, func() { d.SetFitMode(FitWidth) }, func() { d.ZoomBy(2) }, func() { d.ScrollIntoView(part) }} {
 		change()
 		n, last := shown()
 		if n != 2 {
@@ -97,7 +97,7 @@ func TestPageKeysScrollThenTurn(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 600, h: 1600}, fyne.NewSize(600, 800))
 	turned := 0
 	d.OnPageTurn = func(page int) { turned = page }
-	d.SetFit(FitWidth)
+	d.SetFitMode(FitWidth)
 	for range 6 {
 		if turned != 0 {
 			break

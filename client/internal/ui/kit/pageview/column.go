@@ -4,10 +4,10 @@ import "image"
 
 // Thresholds for detecting text columns, as fractions of the page size.
 const (
-	textColumnScanHeight     = 0.12  // fraction of the page height that is scanned above and below the given point
-	minGapBetweenTextColumns = 0.022 // fraction of the page width; narrower gaps are spaces between words
-	minTextColumnWidth       = 0.12  // fraction of the page width
-	columnInkThreshold       = 30    // minimum difference from the background colour
+	textColumnScanHeightFraction     = 0.12  // fraction of the page height that is scanned above and below the given point
+	minGapBetweenTextColumns         = 0.022 // fraction of the page width; narrower gaps are spaces between words
+	minTextColumnWidth               = 0.12  // fraction of the page width
+	minColorDifferenceFromBackground = 30    // minimum difference from the background colour
 )
 
 // textColumnAt returns the left and right edges of the text column at a point of a full-page image. Coordinates are
@@ -18,7 +18,7 @@ func textColumnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) 
 	}
 	b := img.Bounds()
 	w, h := b.Dx(), b.Dy()
-	ink := nonBlankPixelColumns(img, max(int((y-textColumnScanHeight)*float32(h)), 0), min(int((y+textColumnScanHeight)*float32(h)), h))
+	ink := nonBlankPixelColumns(img, max(int((y-textColumnScanHeightFraction)*float32(h)), 0), min(int((y+textColumnScanHeightFraction)*float32(h)), h))
 	at := min(max(int(x*float32(w)), 0), w-1)
 	gap := max(int(minGapBetweenTextColumns*float32(w)), 2)
 	from, to := findColumnEdge(ink, at, -1, gap), findColumnEdge(ink, at, 1, gap)
@@ -34,7 +34,7 @@ func nonBlankPixelColumns(img *image.RGBA, top, bottom int) []bool {
 	for row := top; row < bottom; row++ {
 		line := img.Pix[row*img.Stride:]
 		for x := range w {
-			if d := int(line[4*x+1]) - background; d > columnInkThreshold || d < -columnInkThreshold {
+			if d := int(line[4*x+1]) - background; d > minColorDifferenceFromBackground || d < -minColorDifferenceFromBackground {
 				out[x] = true
 			}
 		}

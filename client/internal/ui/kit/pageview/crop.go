@@ -82,7 +82,7 @@ func (c *CropView) size(width float32) (w, h float32) {
 	return c.crop.W * z, c.crop.H * z
 }
 
-// HeightFor implements widget.Wrapping.
+// HeightFor implements widget.HeightForWidthProvider.
 func (c *CropView) HeightFor(width float32) float32 {
 	w, h := c.size(width)
 	if w > width+0.5 {
@@ -142,9 +142,9 @@ func (c *CropView) paint(p *cropViewCanvasObjects) fyne.WidgetRenderer {
 		}
 	}
 	refresh := func() {
-		render.StyleRect(p.border, "", theme.Separator, 1, 0)
-		render.StyleRect(p.scrollbarTrack, theme.Muted, "", 0, cropScrollbarHeight/2)
-		render.StyleRect(p.scrollbarThumb, theme.Border, "", 0, cropScrollbarHeight/2)
+		render.StyleRect(p.border, "", theme.SeparatorColor, 1, 0)
+		render.StyleRect(p.scrollbarTrack, theme.DisabledBackground, "", 0, cropScrollbarHeight/2)
+		render.StyleRect(p.scrollbarThumb, theme.BorderColor, "", 0, cropScrollbarHeight/2)
 		layout(c.Size())
 	}
 	minSize := func() fyne.Size {

@@ -16,12 +16,12 @@ type pageGeometry struct {
 	margin                float32 // free space around the page
 	// These fields say how far the adjacent pages extend on each side of the current page, in the current page's
 	// points.
-	neighboursExtentLeft, neighboursExtentRight, neighboursExtentAbove, neighboursExtentBelow float32
-	continuous                                                                                bool            // pages are stacked vertically
-	textExtent                                                                                horizontalRange // horizontal extent of the text, in points; zero if unknown
-	fitMode                                                                                   FitMode
-	zoom                                                                                      float32 // canvas units per point
-	offsetX, offsetY                                                                          float32 // offset of the view's corner from the page's corner
+	adjacentPagesWidthLeft, adjacentPagesWidthRight, adjacentPagesHeightAbove, adjacentPagesHeightBelow float32
+	continuous                                                                                          bool            // pages are stacked vertically
+	textHorizontalRange                                                                                 horizontalRange // horizontal extent of the text, in points; zero if unknown
+	fitMode                                                                                             FitMode
+	zoom                                                                                                float32 // canvas units per point
+	offsetX, offsetY                                                                                    float32 // offset of the view's corner from the page's corner
 }
 
 func (g pageGeometry) valid() bool {
@@ -32,7 +32,7 @@ func (g pageGeometry) width() float32  { return g.pageWidth * g.zoom }
 func (g pageGeometry) height() float32 { return g.pageHeight * g.zoom }
 
 func (g pageGeometry) fitZoom(mode FitMode) float32 {
-	w, h := g.neighboursExtentLeft+g.pageWidth+g.neighboursExtentRight, g.pageHeight+g.neighboursExtentBelow
+	w, h := g.adjacentPagesWidthLeft+g.pageWidth+g.adjacentPagesWidthRight, g.pageHeight+g.adjacentPagesHeightBelow
 	if g.continuous {
 		h = g.pageHeight
 	}
@@ -44,24 +44,25 @@ func (g pageGeometry) fitZoom(mode FitMode) float32 {
 	if mode != FitWidth {
 		return whole
 	}
-	wide := min(byWidth, maxFitWidthRatio*g.viewHeight/w)
+	wide := min(byWidth, maxPageWidthToViewHeightRatio*g.viewHeight/w)
 	if g.continuous {
 		return wide // independent of the page's aspect ratio
 	}
 	return max(whole, wide)
 }
 
-// maxFitWidthRatio limits the width of a page that is zoomed to fit the view's width. The limit is this ratio times the
-// view's height. On a wide screen, it keeps half of a portrait page visible and stops the text from becoming huge.
-const maxFitWidthRatio = 1.6
+// maxPageWidthToViewHeightRatio limits the width of a page that is zoomed to fit the view's width. The limit is this
+// ratio times the view's height. On a wide screen, it keeps half of a portrait page visible and stops the text from
+// becoming huge.
+const maxPageWidthToViewHeightRatio = 1.6
 
 // marginFor returns the margin for a view dimension, reduced in very small views.
 func (g pageGeometry) marginFor(viewLength float32) float32 { return min(g.margin, viewLength/8) }
 
 func (g pageGeometry) minZoom() float32 { return min(g.fitZoom(FitPage), maxZoom) / 2 }
 
-// clamp brings the zoom and offset back within their limits.
-func (g *pageGeometry) clamp() {
+// clampZoomAndOffset brings the zoom and offset back within their limits.
+func (g *pageGeometry) clampZoomAndOffset() {
 	if !g.valid() {
 		return
 	}
@@ -70,13 +71,13 @@ func (g *pageGeometry) clamp() {
 	} else {
 		g.zoom = min(max(g.zoom, g.minZoom()), maxZoom)
 	}
-	left, above := g.neighboursExtentLeft*g.zoom, g.neighboursExtentAbove*g.zoom
+	left, above := g.adjacentPagesWidthLeft*g.zoom, g.adjacentPagesHeightAbove*g.zoom
 	if g.fitMode == FitText {
-		t := g.textSpan()
+		t := g.textRangeWithMargin()
 		g.offsetX = (t.from+t.to)/2*g.zoom - g.viewWidth/2
 	}
-	g.offsetX = clampOffset(g.offsetX+left, g.width()+left+g.neighboursExtentRight*g.zoom, g.viewWidth, g.marginFor(g.viewWidth)) - left
-	g.offsetY = clampOffset(g.offsetY+above, g.height()+above+g.neighboursExtentBelow*g.zoom, g.viewHeight, g.marginFor(g.viewHeight)) - above
+	g.offsetX = clampOffset(g.offsetX+left, g.width()+left+g.adjacentPagesWidthRight*g.zoom, g.viewWidth, g.marginFor(g.viewWidth)) - left
+	g.offsetY = clampOffset(g.offsetY+above, g.height()+above+g.adjacentPagesHeightBelow*g.zoom, g.viewHeight, g.marginFor(g.viewHeight)) - above
 }
 
 // clampOffset centres content that is smaller than the view, and stops larger content from scrolling out of it.
@@ -89,14 +90,14 @@ func clampOffset(offset, pageLength, viewLength, margin float32) float32 {
 
 func (g *pageGeometry) scrollToTop() {
 	g.offsetY = -g.margin
-	g.clamp()
+	g.clampZoomAndOffset()
 }
 
 // pan moves the page by a drag distance and returns how far it actually moved.
 func (g *pageGeometry) pan(dx, dy float32) (movedX, movedY float32) {
 	x, y := g.offsetX, g.offsetY
 	g.offsetX, g.offsetY = g.offsetX-dx, g.offsetY-dy
-	g.clamp()
+	g.clampZoomAndOffset()
 	return x - g.offsetX, y - g.offsetY
 }
 
@@ -109,7 +110,7 @@ func (g *pageGeometry) zoomAt(factor, atX, atY float32) {
 	g.fitMode = FitFree
 	g.zoom = min(max(g.zoom*factor, g.minZoom()), maxZoom)
 	g.offsetX, g.offsetY = px*g.zoom-atX, py*g.zoom-atY
-	g.clamp()
+	g.clampZoomAndOffset()
 }
 
 // visiblePageRect returns the visible part of the page, clipped to the page bounds.
@@ -130,12 +131,12 @@ func (g *pageGeometry) showRect(p PageRect) {
 	g.fitMode = FitFree
 	g.zoom = min(max(g.viewWidth/p.W, g.minZoom()), maxZoom)
 	g.offsetX, g.offsetY = p.X*g.zoom, p.Y*g.zoom
-	g.clamp()
+	g.clampZoomAndOffset()
 }
 
 // facingPagesWidth returns the total width of the pages shown side by side.
 func (g pageGeometry) facingPagesWidth() float32 {
-	return (g.neighboursExtentLeft + g.pageWidth + g.neighboursExtentRight) * g.zoom
+	return (g.adjacentPagesWidthLeft + g.pageWidth + g.adjacentPagesWidthRight) * g.zoom
 }
 
 // renderPlan describes a render job: the page's size in pixels and the region to render.

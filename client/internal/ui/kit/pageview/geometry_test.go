@@ -14,7 +14,7 @@ func TestGeometryStaysInBounds(t *testing.T) {
 		size := rapid.Float32Range(10, 3000)
 		g := pageGeometry{viewWidth: size.Draw(t, "vw"), viewHeight: size.Draw(t, "vh"), pageWidth: size.Draw(t, "pw"), pageHeight: size.Draw(t, "ph"),
 			margin: rapid.Float32Range(0, 24).Draw(t, "margin")}
-		g.clamp()
+		g.clampZoomAndOffset()
 		for range rapid.IntRange(1, 20).Draw(t, "n") {
 			d := rapid.Float32Range(-2000, 2000)
 			switch rapid.IntRange(0, 5).Draw(t, "what") {
@@ -24,10 +24,10 @@ func TestGeometryStaysInBounds(t *testing.T) {
 				g.zoomAt(rapid.Float32Range(0.01, 20).Draw(t, "f"), d.Draw(t, "x"), d.Draw(t, "y"))
 			case 2:
 				g.fitMode = FitMode(rapid.IntRange(0, 2).Draw(t, "fit"))
-				g.clamp()
+				g.clampZoomAndOffset()
 			case 3:
 				g.viewWidth, g.viewHeight = size.Draw(t, "vw"), size.Draw(t, "vh")
-				g.clamp()
+				g.clampZoomAndOffset()
 			case 4:
 				g.showRect(PageRect{d.Draw(t, "x"), d.Draw(t, "y"), d.Draw(t, "w"), d.Draw(t, "h")})
 			default:

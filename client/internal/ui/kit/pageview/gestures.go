@@ -31,22 +31,22 @@ func (v *PageView) handleGesture(g pointer.Gesture) {
 		x, y := v.geometry.pan(g.DX, g.DY)
 		v.trackOverscroll(g.DY, y)
 		if x != 0 || y != 0 {
-			v.onUserMove()
+			v.onUserPannedOrZoomed()
 		}
 	case pointer.PanEnd:
 		v.endPan(g)
 	case pointer.Pinch:
 		v.geometry.zoomAt(g.Scale, g.X, g.Y)
 		v.geometry.pan(g.DX, g.DY)
-		v.onUserMove()
+		v.onUserPannedOrZoomed()
 	case pointer.PinchEnd:
 		v.geometryChanged(true)
 	}
 }
 
-func (v *PageView) onUserMove() {
+func (v *PageView) onUserPannedOrZoomed() {
 	v.geometryChanged(false)
-	v.trackScrolledPage()
+	v.updateCurrentPageAfterScroll()
 	if v.OnViewportMoved != nil {
 		v.OnViewportMoved(v.VisibleRect())
 	}
@@ -57,11 +57,11 @@ func (v *PageView) onUserMove() {
 func (v *PageView) onDoubleTap(x, y float32) {
 	if v.geometry.fitMode == FitFree {
 		v.geometry.fitMode = FitPage
-		v.geometry.clamp()
+		v.geometry.clampZoomAndOffset()
 	} else if !v.zoomToColumn(x, y) {
 		v.geometry.zoomAt(max(2*v.geometry.fitZoom(FitWidth)/v.geometry.zoom, 1.2), x, y)
 	}
-	v.onUserMove()
+	v.onUserPannedOrZoomed()
 	v.geometryChanged(true)
 }
 
@@ -83,12 +83,12 @@ func (v *PageView) trackOverscroll(dragged, moved float32) {
 func (v *PageView) endPan(g pointer.Gesture) {
 	pulled := v.dragOverscroll
 	v.dragOverscroll = 0
-	if g.Swipe != pointer.NoSwipe && v.geometry.facingPagesWidth()+2*v.geometry.marginFor(v.geometry.viewWidth) <= v.geometry.viewWidth+1 {
+	if g.SwipeDirection != pointer.NoSwipe && v.geometry.facingPagesWidth()+2*v.geometry.marginFor(v.geometry.viewWidth) <= v.geometry.viewWidth+1 {
 		step := 1
-		if g.Swipe == pointer.Right {
+		if g.SwipeDirection == pointer.Right {
 			step = -1
 		}
-		v.requestPage(v.pageAfter(step))
+		v.requestPage(v.pageNumberAfterStep(step))
 		return
 	}
 	if far := theme.Scaled(overscrollDistanceForPageTurn); v.layout != Continuous && (pulled < -far || pulled > far) {
@@ -96,7 +96,7 @@ func (v *PageView) endPan(g pointer.Gesture) {
 		if pulled > 0 {
 			step = -1
 		}
-		v.requestPage(v.pageAfter(step))
+		v.requestPage(v.pageNumberAfterStep(step))
 		return
 	}
 	v.input.startInertialScroll(g.VX, g.VY)

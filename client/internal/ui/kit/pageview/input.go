@@ -16,15 +16,15 @@ import (
 // pageInput merges Fyne's mouse and touch events into one pointer stream, recognises gestures, and runs the timer for
 // time-based gestures.
 type pageInput struct {
-	view                *PageView
-	startTime           time.Time
-	mouse               pointer.Mouse
-	touches             pointer.Touches
-	recognizer          pointer.Recognizer
-	timer               *time.Timer
-	gracePeriodUsed     bool // the grace period after a stall has been granted
-	inertiaAnimation    *fyne.Animation
-	pointersOnOtherPage map[pointerKey]bool // pointers that went down on another page, and those that joined them
+	view                     *PageView
+	startTime                time.Time
+	mouse                    pointer.MouseEventConverter
+	touches                  pointer.TouchEventConverter
+	recognizer               pointer.GestureRecognizer
+	timer                    *time.Timer
+	lateTimerGracePeriodUsed bool // the grace period after a stall has been granted
+	inertiaAnimation         *fyne.Animation
+	pointersOnOtherPage      map[pointerKey]bool // pointers that went down on another page, and those that joined them
 }
 
 func (in *pageInput) init(v *PageView) {
@@ -47,7 +47,7 @@ func (in *pageInput) handleEvents(events []pointer.Event) {
 		if e.Phase == pointer.Down {
 			in.stopInertialScroll()
 		}
-		if in.divertToOtherPage(e) {
+		if in.turnPageIfStrokeStartsOnAdjacentPage(e) {
 			continue
 		}
 		left := []pointer.Event{e}
@@ -56,7 +56,7 @@ func (in *pageInput) handleEvents(events []pointer.Event) {
 		}
 		for _, e := range left {
 			if !in.view.handleSelectionDrag(e) {
-				in.dispatch(in.recognizer.Feed(e))
+				in.dispatch(in.recognizer.ProcessEvent(e))
 			}
 		}
 	}
@@ -71,10 +71,10 @@ type pointerKey struct {
 	id   int
 }
 
-// divertToOtherPage handles a pointer that would start a stroke on an adjacent page. It consumes the pointer's events
-// and requests a turn to that page. Until the pointer lifts, it also consumes the events of new pointers, so that a
-// second finger does not draw.
-func (in *pageInput) divertToOtherPage(e pointer.Event) bool {
+// turnPageIfStrokeStartsOnAdjacentPage handles a pointer that would start a stroke on an adjacent page. It consumes
+// the pointer's events and requests a turn to that page. Until the pointer lifts, it also consumes the events of new
+// pointers, so that a second finger does not draw.
+func (in *pageInput) turnPageIfStrokeStartsOnAdjacentPage(e pointer.Event) bool {
 	by := pointerKey{e.Kind, e.ID}
 	was := in.pointersOnOtherPage[by]
 	switch e.Phase {
@@ -110,7 +110,7 @@ func (in *pageInput) dispatch(gestures []pointer.Gesture) {
 	if in.timer != nil {
 		in.timer.Stop()
 	}
-	in.gracePeriodUsed = false
+	in.lateTimerGracePeriodUsed = false
 	if at, ok := in.recognizer.NextDeadline(); ok {
 		in.timer = time.AfterFunc(max(at-in.now(), 0), func() { mainthread.Do(in.checkTimedGestures) })
 	}
@@ -130,8 +130,8 @@ func (in *pageInput) checkTimedGestures() {
 	if !ok {
 		return
 	}
-	if !in.gracePeriodUsed && in.now()-at > lateTimerThreshold {
-		in.gracePeriodUsed = true
+	if !in.lateTimerGracePeriodUsed && in.now()-at > lateTimerThreshold {
+		in.lateTimerGracePeriodUsed = true
 		in.timer = time.AfterFunc(lateTimerGracePeriod, func() { mainthread.Do(in.checkTimedGestures) })
 		return
 	}
@@ -155,7 +155,7 @@ func (in *pageInput) startInertialScroll(vx, vy float32) {
 		step := at - gone
 		gone = at
 		in.view.geometry.pan(dx*step, dy*step)
-		in.view.onUserMove()
+		in.view.onUserPannedOrZoomed()
 	})
 	in.inertiaAnimation.Curve = fyne.AnimationEaseOut
 	in.inertiaAnimation.Start()
@@ -238,7 +238,7 @@ func (v *PageView) Scrolled(e *fyne.ScrollEvent) {
 	if d, ok := fyne.CurrentApp().Driver().(desktop.Driver); ok {
 		zoom = d.CurrentKeyModifiers()&(fyne.KeyModifierControl|fyne.KeyModifierSuper) != 0
 	}
-	v.handleWheel(pointer.Wheel{X: e.Position.X, Y: e.Position.Y, DX: e.Scrolled.DX, DY: e.Scrolled.DY, Zoom: zoom})
+	v.handleWheel(pointer.WheelEvent{X: e.Position.X, Y: e.Position.Y, DX: e.Scrolled.DX, DY: e.Scrolled.DY, IsZoom: zoom})
 }
 
 // Mouse wheel thresholds; distances are in canvas units.
@@ -249,19 +249,19 @@ const (
 
 // handleWheel scrolls the page. Past the top or bottom edge it turns the page, at most once per
 // minWheelPageTurnInterval.
-func (v *PageView) handleWheel(w pointer.Wheel) {
+func (v *PageView) handleWheel(w pointer.WheelEvent) {
 	if v.source == nil {
 		return
 	}
-	if w.Zoom {
+	if w.IsZoom {
 		v.geometry.zoomAt(1+min(max(w.DY, -60), 60)/250, w.X, w.Y)
-		v.onUserMove()
+		v.onUserPannedOrZoomed()
 		return
 	}
 	x, y := v.geometry.pan(w.DX, w.DY)
 	if x != 0 || y != 0 {
 		v.wheelOverscroll = 0
-		v.onUserMove()
+		v.onUserPannedOrZoomed()
 		return
 	}
 	if v.wheelOverscroll*w.DY < 0 {
@@ -277,7 +277,7 @@ func (v *PageView) handleWheel(w pointer.Wheel) {
 		step = -1
 	}
 	v.wheelOverscroll, v.lastWheelPageTurnAt = 0, now
-	v.requestPage(v.pageAfter(step))
+	v.requestPage(v.pageNumberAfterStep(step))
 }
 
 // FocusGained implements fyne.Focusable.
@@ -294,20 +294,20 @@ func (v *PageView) TypedRune(r rune) {
 	case '-':
 		v.ZoomBy(1 / 1.25)
 	case '0':
-		v.SetFit(FitPage)
+		v.SetFitMode(FitPage)
 	default:
 		return
 	}
-	v.onUserMove()
+	v.onUserPannedOrZoomed()
 }
 
 // scrollOrTurnPage scrolls by about one screen, or turns the page if it is already at the edge.
 func (v *PageView) scrollOrTurnPage(step int) {
 	if _, moved := v.geometry.pan(0, -float32(step)*v.geometry.viewHeight*0.85); moved != 0 {
-		v.onUserMove()
+		v.onUserPannedOrZoomed()
 		return
 	}
-	v.requestPage(v.pageAfter(step))
+	v.requestPage(v.pageNumberAfterStep(step))
 }
 
 // TypedKey implements fyne.Focusable. Left and Right turn the page. Page Up and Page Down scroll, and turn the page at
@@ -317,9 +317,9 @@ func (v *PageView) TypedKey(e *fyne.KeyEvent) {
 	step := v.geometry.viewHeight * 0.2
 	switch e.Name {
 	case fyne.KeyRight:
-		v.requestPage(v.pageAfter(1))
+		v.requestPage(v.pageNumberAfterStep(1))
 	case fyne.KeyLeft:
-		v.requestPage(v.pageAfter(-1))
+		v.requestPage(v.pageNumberAfterStep(-1))
 	case fyne.KeyPageDown, fyne.KeySpace:
 		v.scrollOrTurnPage(1)
 	case fyne.KeyPageUp:
@@ -330,9 +330,9 @@ func (v *PageView) TypedKey(e *fyne.KeyEvent) {
 		v.requestPage(v.Pages())
 	case fyne.KeyDown:
 		v.geometry.pan(0, -step)
-		v.onUserMove()
+		v.onUserPannedOrZoomed()
 	case fyne.KeyUp:
 		v.geometry.pan(0, step)
-		v.onUserMove()
+		v.onUserPannedOrZoomed()
 	}
 }

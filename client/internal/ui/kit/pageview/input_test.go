@@ -12,13 +12,13 @@ import (
 
 // If the UI thread was blocked, a second tap that is delivered late still makes a double tap. If no second tap comes,
 // the single tap fires shortly afterwards.
-func TestDoubleTapAfterStall(t *testing.T) {
+func TestDoubleTapIsDetectedAfterUIThreadWasBlocked(t *testing.T) {
 	for _, second := range []bool{true, false} {
 		d := newViewFixture(t, newStripedSource(800, 600), fyne.NewSize(400, 300))
 		in := &d.input
 		tapped := 0
 		d.OnTapped = func() { tapped++ }
-		touch := func(phase pointer.Phase, at time.Duration) {
+		touch := func(phase pointer.EventPhase, at time.Duration) {
 			in.handleEvents([]pointer.Event{{ID: 1, Kind: pointer.KindFinger, Phase: phase, X: 200, Y: 150, Time: at}})
 		}
 		from := in.now()

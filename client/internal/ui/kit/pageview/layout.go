@@ -60,10 +60,10 @@ func (v *PageView) Layout() PageLayout { return v.layout }
 
 // SetLastPage sets the last page that can be shown next to the current one or scrolled to. 0 means no limit.
 func (v *PageView) SetLastPage(page int) {
-	if v.lastPageLimit == page {
+	if v.maxPageNumberToShow == page {
 		return
 	}
-	v.lastPageLimit = page
+	v.maxPageNumberToShow = page
 	if v.source != nil {
 		v.geometry = v.withPageSize(v.geometry, v.page)
 		v.geometryChanged(true)
@@ -73,8 +73,8 @@ func (v *PageView) SetLastPage(page int) {
 // lastPage returns the last page that may be shown.
 func (v *PageView) lastPage() int {
 	n := v.source.Pages()
-	if v.lastPageLimit > 0 && v.lastPageLimit < n {
-		return max(v.lastPageLimit, v.page)
+	if v.maxPageNumberToShow > 0 && v.maxPageNumberToShow < n {
+		return max(v.maxPageNumberToShow, v.page)
 	}
 	return n
 }
@@ -107,8 +107,9 @@ func (v *PageView) facingPage(page int) int {
 	return left
 }
 
-// pageAfter returns the page reached by one step forward or back. Two pages shown side by side count as one step.
-func (v *PageView) pageAfter(step int) int {
+// pageNumberAfterStep returns the page reached by one step forward or back. Two pages shown side by side count as one
+// step.
+func (v *PageView) pageNumberAfterStep(step int) int {
 	if v.source == nil || !v.layout.isTwoPage() {
 		return v.page + step
 	}
@@ -123,8 +124,9 @@ func (v *PageView) pageAfter(step int) int {
 	return max(left, right) + 1
 }
 
-// PageAfter returns the page reached by one step forward or back. Two pages shown side by side count as one step.
-func (v *PageView) PageAfter(step int) int { return v.pageAfter(step) }
+// PageNumberAfterStep returns the page reached by one step forward or back. Two pages shown side by side count as one
+// step.
+func (v *PageView) PageNumberAfterStep(step int) int { return v.pageNumberAfterStep(step) }
 
 // FacingPages returns the first and last of the pages that are currently shown side by side.
 func (v *PageView) FacingPages() (first, last int) {
@@ -146,13 +148,13 @@ func (v *PageView) geometryFor(page int) pageGeometry {
 // adjacent pages extend around it.
 func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 	g.pageWidth, g.pageHeight = v.pageSize(page)
-	g.neighboursExtentLeft, g.neighboursExtentRight, g.neighboursExtentAbove, g.neighboursExtentBelow = 0, 0, 0, 0
-	g.textExtent = v.textRanges.forPageSize(g.pageWidth, g.pageHeight)
+	g.adjacentPagesWidthLeft, g.adjacentPagesWidthRight, g.adjacentPagesHeightAbove, g.adjacentPagesHeightBelow = 0, 0, 0, 0
+	g.textHorizontalRange = v.textRanges.forPageSize(g.pageWidth, g.pageHeight)
 	switch {
 	case v.layout == Continuous:
 		c := v.pageOffsets()
-		g.neighboursExtentAbove = g.pageWidth * float32(c[page-1])
-		g.neighboursExtentBelow = g.pageWidth * float32(c[max(v.lastPage(), page)]-c[page])
+		g.adjacentPagesHeightAbove = g.pageWidth * float32(c[page-1])
+		g.adjacentPagesHeightBelow = g.pageWidth * float32(c[max(v.lastPage(), page)]-c[page])
 	case v.layout.isTwoPage():
 		other := v.facingPage(page)
 		if other == 0 {
@@ -161,12 +163,12 @@ func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 		w, h := v.pageSize(other)
 		gap := pageGap * g.pageWidth
 		if other > page {
-			g.neighboursExtentRight = gap + w
+			g.adjacentPagesWidthRight = gap + w
 		} else {
 			gap = pageGap * w
-			g.neighboursExtentLeft = gap + w
+			g.adjacentPagesWidthLeft = gap + w
 		}
-		g.neighboursExtentBelow = max(h-g.pageHeight, 0)
+		g.adjacentPagesHeightBelow = max(h-g.pageHeight, 0)
 	}
 	return g
 }
@@ -210,7 +212,7 @@ func (v *PageView) adjacentGeometry(page int) (g pageGeometry, ok bool) {
 		if page > v.page {
 			g.offsetX -= (v.geometry.pageWidth * (1 + pageGap)) * g.zoom
 		} else {
-			g.offsetX += v.geometry.neighboursExtentLeft * g.zoom
+			g.offsetX += v.geometry.adjacentPagesWidthLeft * g.zoom
 		}
 		return g, true
 	}
@@ -286,10 +288,10 @@ func (v *PageView) placeAdjacentViews() {
 			l.placeObjects()
 		}
 	}
-	if changed && v.OnAdjacentViewsChanged != nil && !v.inCallback {
-		v.inCallback = true
+	if changed && v.OnAdjacentViewsChanged != nil && !v.isRunningCallback {
+		v.isRunningCallback = true
 		v.OnAdjacentViewsChanged()
-		v.inCallback = false
+		v.isRunningCallback = false
 	}
 }
 
@@ -371,9 +373,9 @@ func (v *PageView) scheduleRender(immediate bool) {
 	v.renderTimer = time.AfterFunc(pause, v.requestRenderAsync)
 }
 
-// trackScrolledPage keeps the current page up to date while the user scrolls in the continuous layout. It requests a
-// turn to the page that is now at the reading position.
-func (v *PageView) trackScrolledPage() {
+// updateCurrentPageAfterScroll keeps the current page up to date while the user scrolls in the continuous layout. It
+// requests a turn to the page that is now at the reading position.
+func (v *PageView) updateCurrentPageAfterScroll() {
 	if v.layout != Continuous || v.source == nil || !v.geometry.valid() || v.OnPageTurn == nil {
 		return
 	}

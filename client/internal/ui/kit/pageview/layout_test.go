@@ -73,7 +73,7 @@ func positionsWithin(a, b string, tolerance float64) bool {
 }
 
 // The test covers layouts with and without a cover page, and even and odd page counts.
-func TestTwoPageLayoutsTurnBySpread(t *testing.T) {
+func TestTwoPageLayoutsTurnTwoPagesAtOnce(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 6, w: 600, h: 800}, fyne.NewSize(1200, 700))
 	turned := 0
 	d.OnPageTurn = func(page int) { turned = page; d.SetPage(page) }
@@ -111,12 +111,12 @@ func TestTwoPageLayoutsTurnBySpread(t *testing.T) {
 }
 
 // If the presenter switches between two pages that are shown side by side, nothing on the followers' screens may move.
-func TestSwitchingPageWithinSpreadMovesNothing(t *testing.T) {
+func TestSwitchingBetweenFacingPagesMovesNothing(t *testing.T) {
 	d := newViewFixture(t, &mixedSizeSource{gradientSource: gradientSource{pages: 6}, sizes: [][2]float32{{600, 800}, {842, 595}, {300, 900}}}, fyne.NewSize(1200, 700))
 	d.SetLayout(TwoPages)
 	for range 2 {
 		for _, zoom := range []float32{1, 1.7, 2.5} {
-			d.SetFit(FitPage)
+			d.SetFitMode(FitPage)
 			d.ZoomBy(zoom)
 			d.geometry.pan(-90, -120)
 			d.geometryChanged(true)
@@ -167,7 +167,7 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 			default:
 				v.geometry.pan(0, rapid.Float32Range(-1500, 1500).Draw(rt, "dy"))
 				wish = 0
-				v.onUserMove()
+				v.onUserPannedOrZoomed()
 				if wish == 0 {
 					break
 				}
@@ -207,7 +207,7 @@ func TestContinuousLayoutStopsAtLastPage(t *testing.T) {
 	d.SetLastPage(3)
 	for range 60 {
 		d.geometry.pan(0, -300)
-		d.onUserMove()
+		d.onUserPannedOrZoomed()
 		for _, l := range d.AdjacentPageViews() {
 			if l.page > 3 {
 				t.Fatalf("page %d is shown", l.page)
@@ -220,7 +220,7 @@ func TestContinuousLayoutStopsAtLastPage(t *testing.T) {
 	d.SetLastPage(0)
 	for range 200 {
 		d.geometry.pan(0, -300)
-		d.onUserMove()
+		d.onUserPannedOrZoomed()
 	}
 	if d.Page() != 30 {
 		t.Errorf("scrolled to %d", d.Page())
@@ -236,7 +236,7 @@ func TestContinuousLayoutShowsAllVisiblePages(t *testing.T) {
 	d.ZoomBy(0.1)
 	for range 40 {
 		d.geometry.pan(0, -29)
-		d.onUserMove()
+		d.onUserPannedOrZoomed()
 		shown := []int{d.page}
 		for _, l := range d.AdjacentPageViews() {
 			shown = append(shown, l.page)
@@ -277,14 +277,14 @@ func TestLayoutChangeReleasesAdjacentViews(t *testing.T) {
 type fakeDrawingOverlay struct {
 	recordingOverlay
 	pointer.InkRouter
-	strokes int
+	strokeCount int
 }
 
 func (p *fakeDrawingOverlay) HandlePointer(e pointer.Event) []pointer.Event {
-	ink, page := p.Feed(e)
+	ink, page := p.RouteEvent(e)
 	for _, i := range ink {
 		if i.Phase == pointer.Down {
-			p.strokes++
+			p.strokeCount++
 		}
 	}
 	return page
@@ -292,9 +292,9 @@ func (p *fakeDrawingOverlay) HandlePointer(e pointer.Event) []pointer.Event {
 
 // Touching an adjacent page with the pen turns to that page and draws nothing. A resting palm does not turn the page.
 // After a pen has been used, a finger touch does not turn the page either.
-func TestDrawingOnAdjacentPageTurnsFirst(t *testing.T) {
+func TestDrawingOnAdjacentPageTurnsToThatPageFirst(t *testing.T) {
 	const here, there = 300, 900
-	at := func(kind pointer.Kind, id int, phase pointer.Phase, x float32, ms int) pointer.Event {
+	at := func(kind pointer.Kind, id int, phase pointer.EventPhase, x float32, ms int) pointer.Event {
 		return pointer.Event{Kind: kind, ID: id, Phase: phase, X: x, Y: 300, Time: time.Duration(ms) * time.Millisecond}
 	}
 	pen, finger := pointer.KindPen, pointer.KindFinger
@@ -323,8 +323,8 @@ func TestDrawingOnAdjacentPageTurnsFirst(t *testing.T) {
 			var turns []int
 			d.OnPageTurn = func(page int) { turns = append(turns, page); d.SetPage(page) }
 			d.input.handleEvents(c.events)
-			if !slices.Equal(turns, c.turns) || p.strokes != c.strokes || p.IsWriting() && len(c.events) != 3 {
-				t.Errorf("turned to %v, %d strokes, one under way %t", turns, p.strokes, p.IsWriting())
+			if !slices.Equal(turns, c.turns) || p.strokeCount != c.strokes || p.IsWriting() && len(c.events) != 3 {
+				t.Errorf("turned to %v, %d strokes, one under way %t", turns, p.strokeCount, p.IsWriting())
 			}
 		})
 	}

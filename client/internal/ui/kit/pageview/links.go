@@ -41,7 +41,7 @@ func (v *PageView) placeLinks(pageShown bool) {
 			continue
 		}
 		p, thick := parts[i], theme.Scaled(1.5)
-		render.StyleRect(line, theme.Accent, "", 0, 0)
+		render.StyleRect(line, theme.AccentColor, "", 0, 0)
 		high := thick / max(v.geometry.zoom, 1e-6)
 		at, size := v.viewRect(PageRect{p.X, p.Y + p.H - high, p.W, high})
 		line.Move(at)

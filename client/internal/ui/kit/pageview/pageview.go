@@ -76,13 +76,13 @@ type PageView struct {
 	OnNewAdjacentView      func(*PageView)
 	OnAdjacentViewsChanged func()
 	layout                 PageLayout
-	lastPageLimit          int         // last page to show, 0 for no limit
+	maxPageNumberToShow    int         // last page to show, 0 for no limit
 	parent                 *PageView   // set in adjacent views
 	adjacentViews          []*PageView // views of the other pages
 	reusableRendersByPage  map[int]renderedPage
 	cachedPageOffsets      []float64
 	lastScrolledToPage     int // page requested by scrolling
-	inCallback             bool
+	isRunningCallback      bool
 }
 
 // pageObjects holds the view's canvas objects, from bottom to top: page background, loading text, stretched preview,
@@ -200,7 +200,7 @@ func (v *PageView) SetPage(page int) {
 	}
 	v.page, v.loadErr, v.wheelOverscroll, v.lastScrolledToPage = page, nil, 0, 0
 	v.geometry = g
-	v.geometry.clamp()
+	v.geometry.clampZoomAndOffset()
 	v.fullResolutionRender = v.cachedRender(page)
 	v.evictDistantPages()
 	v.requestRender()
@@ -229,11 +229,11 @@ func (v *PageView) Retry() {
 	v.placeObjects()
 }
 
-// Fit returns the fit mode.
-func (v *PageView) Fit() FitMode { return v.geometry.fitMode }
+// FitMode returns the fit mode.
+func (v *PageView) FitMode() FitMode { return v.geometry.fitMode }
 
-// SetFit sets the fit mode; FitFree keeps the current zoom. Switching to FitWidth or FitText scrolls to the top.
-func (v *PageView) SetFit(mode FitMode) {
+// SetFitMode sets the fit mode; FitFree keeps the current zoom. Switching to FitWidth or FitText scrolls to the top.
+func (v *PageView) SetFitMode(mode FitMode) {
 	changed := v.geometry.fitMode != mode
 	v.geometry.fitMode = mode
 	if changed && (mode == FitWidth || mode == FitText) {
@@ -251,7 +251,7 @@ func (v *PageView) SetMargin(margin float32) {
 // geometryChanged handles a change of the zoom or scroll position. It moves the existing image at once and requests a
 // rendering of the missing area. If immediate is false, the request waits until the user pauses.
 func (v *PageView) geometryChanged(immediate bool) {
-	v.geometry.clamp()
+	v.geometry.clampZoomAndOffset()
 	if part := v.rectToScrollIntoView; part != nil && v.geometry.valid() {
 		v.rectToScrollIntoView = nil
 		v.ScrollIntoView(*part)
@@ -384,7 +384,7 @@ func (v *PageView) placeObjects() {
 	// and Fyne forgets which canvas a hidden object belongs to.
 	render.StyleRect(p.background, "", "", 0, 0)
 	if shown && v.loadErr == nil {
-		render.StyleRect(p.background, theme.PageBackground, theme.Separator, 1, 0)
+		render.StyleRect(p.background, theme.PageBackground, theme.SeparatorColor, 1, 0)
 		v.updateBackgroundColor()
 	}
 	render.Place(p.background, x-1, y-1, w+2, h+2)

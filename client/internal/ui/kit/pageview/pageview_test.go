@@ -172,7 +172,7 @@ func TestPageIsSharpAtEveryZoom(t *testing.T) {
 	if s.requestCount(imageKey{page: 1, width: ImageWidthLarge}) != 0 {
 		t.Error("the large picture was fetched for a page that is 340 wide")
 	}
-	d.SetFit(FitWidth)
+	d.SetFitMode(FitWidth)
 	d.runUntil("the width is sharp", d.isFullyRendered)
 	d.assertPixel(fyne.NewPos(100, 400))
 	for _, zoom := range []float32{2, 3, 5} {
@@ -199,7 +199,7 @@ func TestPageIsSharpAtEveryZoom(t *testing.T) {
 func TestPreviewIsShownFirst(t *testing.T) {
 	s := &gradientSource{pages: 1, w: 595, h: 842, unblockFetch: make(chan struct{})}
 	d := newViewFixture(t, s, fyne.NewSize(1400, 900))
-	d.SetFit(FitWidth)
+	d.SetFitMode(FitWidth)
 	if d.objects.loadingText.Hidden || !d.objects.fullResolutionImage.Hidden {
 		t.Error("an empty sheet has to say that it is loading")
 	}
@@ -287,7 +287,7 @@ func TestOverscrollTurnsPage(t *testing.T) {
 	swipe(-200) // the whole page is in view
 	swipe(200)
 	swipe(-20) // too short to turn the page
-	d.SetFit(FitWidth)
+	d.SetFitMode(FitWidth)
 	swipe(-100) // more of the page follows
 	if want := []int{2, 1}; !slices.Equal(requested, want) {
 		t.Fatalf("wishes %v, want %v", requested, want)
@@ -312,8 +312,8 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 	key(fyne.KeyPageDown)
 	key(fyne.KeyPageUp)
 	key(fyne.KeyHome)
-	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, Swipe: pointer.Left})
-	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, Swipe: pointer.Right})
+	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Left})
+	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Right})
 	if want := []int{2, 5, 4, 1, 2, 1}; len(requested) != len(want) {
 		t.Fatalf("wishes %v, want %v", requested, want)
 	}
@@ -325,11 +325,11 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 	moves = 0
 	x, y := d.ToPageCoordinates(fyne.NewPos(400, 200))
 	d.handleGesture(pointer.Gesture{Kind: pointer.DoubleTap, X: 400, Y: 200})
-	if nx, ny := d.ToPageCoordinates(fyne.NewPos(400, 200)); abs32(nx-x) > 1 || abs32(ny-y) > 1 || d.Fit() != FitFree || moves == 0 {
+	if nx, ny := d.ToPageCoordinates(fyne.NewPos(400, 200)); abs32(nx-x) > 1 || abs32(ny-y) > 1 || d.FitMode() != FitFree || moves == 0 {
 		t.Errorf("double tap at %v,%v went to %v,%v, %d moves", x, y, nx, ny, moves)
 	}
 	requested = nil
-	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, Swipe: pointer.Left, VX: -900})
+	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Left, VX: -900})
 	if len(requested) != 0 {
 		t.Error("a swipe turned a page that can be moved sideways")
 	}
@@ -344,7 +344,7 @@ func TestWheelScrollsThenTurnsPage(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 595, h: 842}, fyne.NewSize(700, 500))
 	var requested []int
 	d.OnPageTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
-	d.SetFit(FitWidth)
+	d.SetFitMode(FitWidth)
 	for range 40 {
 		d.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -20)})
 		if len(requested) > 0 {
@@ -362,7 +362,7 @@ func TestWheelScrollsThenTurnsPage(t *testing.T) {
 	}
 	x, _ := d.ToPageCoordinates(fyne.NewPos(200, 100))
 	before := d.Zoom()
-	d.handleWheel(pointer.Wheel{X: 200, Y: 100, DY: 50, Zoom: true})
+	d.handleWheel(pointer.WheelEvent{X: 200, Y: 100, DY: 50, IsZoom: true})
 	if nx, _ := d.ToPageCoordinates(fyne.NewPos(200, 100)); abs32(nx-x) > 0.5 || d.Zoom() <= before {
 		t.Errorf("zoom %v after %v, the point below the cursor went from %v to %v", d.Zoom(), before, x, nx)
 	}
@@ -375,7 +375,7 @@ func TestShowRectRoundTrips(t *testing.T) {
 	if got := d.VisibleRect(); abs32(got.X-100) > 1 || abs32(got.Y-300) > 1 || abs32(got.W-200) > 1 || abs32(got.H-150) > 1 {
 		t.Errorf("visible %v", got)
 	}
-	d.SetFit(FitWidth)
+	d.SetFitMode(FitWidth)
 	d.ScrollTo(200)
 	if got := d.VisibleRect(); abs32(got.Y-200) > 1 || abs32(got.W-595) > 1 {
 		t.Errorf("visible %v", got)
@@ -410,7 +410,7 @@ func BenchmarkNextPage(b *testing.B) {
 	for name, paint := range map[string]bool{"canvas": false, "frame": true} {
 		b.Run(name, func(b *testing.B) {
 			d := newViewFixture(b, &gradientSource{pages: 60, w: 595, h: 842}, fyne.NewSize(1280, 800))
-			d.SetFit(FitWidth)
+			d.SetFitMode(FitWidth)
 			for b.Loop() {
 				b.StopTimer()
 				if d.Page() == 60 {

@@ -49,25 +49,25 @@ type pageRenderer struct {
 	onRendered func(renderedPage)      // called on the renderer's goroutine
 	onFailed   func(page int, e error) // called on the renderer's goroutine
 
-	ctx  context.Context
-	stop context.CancelFunc
-	done chan struct{}
-	wake chan struct{}
+	ctx        context.Context
+	stop       context.CancelFunc
+	done       chan struct{}
+	wakeSignal chan struct{}
 	// The following fields are used only by the renderer's goroutine.
 	images     imageCache
 	lastRender renderedPage // last unrotated tile rendering; the next one usually overlaps it
 
-	mu             sync.Mutex
-	pendingRequest *renderRequest
-	activePage     int // page of the request being served
-	fetchingPage   int // page being fetched, 0 for none
-	cancel         context.CancelFunc
+	mu                sync.Mutex
+	pendingRequest    *renderRequest
+	pageBeingRendered int // page of the request being served
+	pageBeingFetched  int // page being fetched, 0 for none
+	cancel            context.CancelFunc
 }
 
 func newPageRenderer(source Source, colorMode ColorMode, rotation rotation, onRendered func(renderedPage), onFailed func(int, error)) *pageRenderer {
 	ctx, stop := context.WithCancel(context.Background())
 	p := &pageRenderer{source: source, colorMode: colorMode, rotation: rotation, onRendered: func(p renderedPage) { onRendered(rotation.rotateResult(p)) }, onFailed: onFailed, ctx: ctx, stop: stop,
-		done: make(chan struct{}), wake: make(chan struct{}, 1)}
+		done: make(chan struct{}), wakeSignal: make(chan struct{}, 1)}
 	go p.run()
 	return p
 }
@@ -80,12 +80,12 @@ func (p *pageRenderer) setCacheLimit(bytes int) { p.images.maxBytes = bytes }
 func (p *pageRenderer) submit(request renderRequest) {
 	p.mu.Lock()
 	p.pendingRequest = &request
-	if p.fetchingPage != 0 && p.fetchingPage != request.current.page {
+	if p.pageBeingFetched != 0 && p.pageBeingFetched != request.current.page {
 		p.cancel()
 	}
 	p.mu.Unlock()
 	select {
-	case p.wake <- struct{}{}:
+	case p.wakeSignal <- struct{}{}:
 	default:
 	}
 }
@@ -102,14 +102,14 @@ func (p *pageRenderer) run() {
 		select {
 		case <-p.ctx.Done():
 			return
-		case <-p.wake:
+		case <-p.wakeSignal:
 		}
 		for {
 			p.mu.Lock()
 			o := p.pendingRequest
 			p.pendingRequest = nil
 			if o != nil {
-				p.activePage = o.current.page
+				p.pageBeingRendered = o.current.page
 			}
 			p.mu.Unlock()
 			if o == nil {
@@ -126,22 +126,22 @@ func (p *pageRenderer) isRequestSuperseded() bool {
 	return p.pendingRequest != nil || p.ctx.Err() != nil
 }
 
-// yieldInterval is how long rendering may block the browser's thread: half a frame.
-const yieldInterval = 8 * time.Millisecond
+// maxBrowserThreadBlockTime is how long rendering may block the browser's thread: half a frame.
+const maxBrowserThreadBlockTime = 8 * time.Millisecond
 
-// newContinueCheck returns a function that long-running work on page calls between steps. The function returns false
-// once another page is requested. In a browser it also yields periodically, so that input and drawing continue.
-func (p *pageRenderer) newContinueCheck(page int) func() bool {
+// newShouldContinueFunc returns a function that long-running work on page calls between steps. The function returns
+// false once another page is requested. In a browser it also yields periodically, so that input and drawing continue.
+func (p *pageRenderer) newShouldContinueFunc(page int) func() bool {
 	var from time.Time // zero, so the first call yields: earlier work has already used the time slice
 	return func() bool {
-		if time.Since(from) < yieldInterval {
+		if time.Since(from) < maxBrowserThreadBlockTime {
 			return true
 		}
 		jsyield.Yield()
 		from = time.Now()
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		return p.ctx.Err() == nil && (p.pendingRequest == nil || p.pendingRequest.current.page == page || p.pendingRequest.current.page == p.activePage)
+		return p.ctx.Err() == nil && (p.pendingRequest == nil || p.pendingRequest.current.page == page || p.pendingRequest.current.page == p.pageBeingRendered)
 	}
 }
 
@@ -249,7 +249,7 @@ func (p *pageRenderer) renderFromImage(plan renderPlan, width int) (renderedPage
 	if err != nil {
 		return renderedPage{}, err
 	}
-	scaled, ok := scaleRegion(img, plan, func() func() bool { return p.newContinueCheck(plan.page) })
+	scaled, ok := scaleRegion(img, plan, func() func() bool { return p.newShouldContinueFunc(plan.page) })
 	if !ok {
 		return renderedPage{}, context.Canceled
 	}
@@ -280,7 +280,7 @@ func (p *pageRenderer) loadImage(k imageKey) (*image.RGBA, error) {
 	if err != nil {
 		return nil, fmt.Errorf("page %d at %d: %w", k.page, k.width, err)
 	}
-	img, ok := p.colorMode.applyCancellable(img, p.newContinueCheck(k.page))
+	img, ok := p.colorMode.applyCancellable(img, p.newShouldContinueFunc(k.page))
 	if !ok {
 		return nil, context.Canceled
 	}

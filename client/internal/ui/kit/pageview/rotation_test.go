@@ -161,7 +161,7 @@ func TestExtremePageSizes(t *testing.T) {
 		for _, layout := range []PageLayout{OnePage, TwoPages, Continuous} {
 			d := newViewFixture(t, &mixedSizeSource{gradientSource: gradientSource{pages: 3}, sizes: [][2]float32{size}}, fyne.NewSize(1280, 800))
 			d.SetLayout(layout)
-			for _, do := range []func(){func() { d.SetFit(FitPage) }, func() { d.SetFit(FitWidth) }, func() { d.ZoomBy(1000) }, func() { d.ZoomBy(0.0001) }, func() { d.ZoomBy(40) }} {
+			for _, do := range []func(){func() { d.SetFitMode(FitPage) }, func() { d.SetFitMode(FitWidth) }, func() { d.ZoomBy(1000) }, func() { d.ZoomBy(0.0001) }, func() { d.ZoomBy(40) }} {
 				do()
 				seen, plan := d.VisibleRect(), d.geometry.newRenderPlan(1, 2)
 				if layout == OnePage && (seen.W <= 0 || seen.H <= 0) {
@@ -175,7 +175,7 @@ func TestExtremePageSizes(t *testing.T) {
 				}
 			}
 			d.geometry.pan(-1e9, -1e9) // the offset is clamped
-			if d.geometry.offsetX > d.geometry.facingPagesWidth() || d.geometry.offsetY > d.geometry.height()+d.geometry.neighboursExtentBelow*d.geometry.zoom {
+			if d.geometry.offsetX > d.geometry.facingPagesWidth() || d.geometry.offsetY > d.geometry.height()+d.geometry.adjacentPagesHeightBelow*d.geometry.zoom {
 				t.Errorf("%s: pushed out to %v %v", name, d.geometry.offsetX, d.geometry.offsetY)
 			}
 		}

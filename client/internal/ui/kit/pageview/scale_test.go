@@ -115,7 +115,7 @@ func TestTilesTakeLittleMemory(t *testing.T) {
 			t.Errorf("%d bytes, at most %d", tile.sizeBytes(), c.most)
 		}
 		row := make([]uint32, 20)
-		tile.row(8, 0, row)
+		tile.readRow(8, 0, row)
 		for x, c2 := range row {
 			got := color.RGBA{byte(c2), byte(c2 >> 8), byte(c2 >> 16), byte(c2 >> 24)}
 			if want := c.img.RGBAAt(x, 8); got != want {

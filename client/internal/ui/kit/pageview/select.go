@@ -13,19 +13,19 @@ import (
 
 // PageWord is a selectable word: its bounds on the page and its line number.
 type PageWord struct {
-	Rect PageRect
-	Line int
+	Rect      PageRect
+	LineIndex int
 }
 
 // textSelection is the word selection on a page. It is made by a long press, a mouse drag from a word or a double
-// click, and adjusted with handles. Words are in reading order; firstWord to lastWord are selected.
+// click, and adjusted with handles. Words are in reading order; firstWordIndex to lastWordIndex are selected.
 type textSelection struct {
-	page                int
-	words               []PageWord
-	firstWord, lastWord int // both -1 if nothing is selected
-	anchorWord          int // the word where the selection started
-	drag                selectionDrag
-	pointerID           int // the pointer that drags a handle or continues after a long press
+	page                          int
+	words                         []PageWord
+	firstWordIndex, lastWordIndex int // both -1 if nothing is selected
+	startWordIndex                int // the word where the selection started
+	drag                          selectionDrag
+	pointerID                     int // the pointer that drags a handle or continues after a long press
 
 	mouseDetector mouseDetector
 	boxes         []*canvas.Rectangle
@@ -44,13 +44,13 @@ const (
 // mouseDetector distinguishes a real mouse from a finger touch that the system reports as a mouse. A real mouse sends
 // many small hover movements before a press, but a finger appears directly at the pressed position.
 type mouseDetector struct {
-	hoverSteps  int
-	x, y        float32
-	hasPosition bool
-	clicked     bool // a mouse clicked and has not moved since
+	hoverMoveCount int
+	x, y           float32
+	hasPosition    bool
+	clicked        bool // a mouse clicked and has not moved since
 }
 
-const minMouseHoverSteps = 3
+const minMouseHoverMoveCount = 3
 
 // observe must be called with every pointer event.
 func (h *mouseDetector) observe(e pointer.Event) {
@@ -60,9 +60,9 @@ func (h *mouseDetector) observe(e pointer.Event) {
 		dx, dy := e.X-h.x, e.Y-h.y
 		switch {
 		case !h.hasPosition || dx*dx+dy*dy > nearby*nearby:
-			h.hoverSteps = 1
+			h.hoverMoveCount = 1
 		case dx != 0 || dy != 0:
-			h.hoverSteps++
+			h.hoverMoveCount++
 		}
 		if dx != 0 || dy != 0 {
 			h.clicked = false
@@ -70,11 +70,11 @@ func (h *mouseDetector) observe(e pointer.Event) {
 		h.x, h.y, h.hasPosition = e.X, e.Y, true
 	case pointer.Up, pointer.Cancel:
 		h.clicked = h.isMouse()
-		h.hoverSteps = 0
+		h.hoverMoveCount = 0
 	}
 }
 
-func (h *mouseDetector) isMouse() bool { return h.hoverSteps >= minMouseHoverSteps }
+func (h *mouseDetector) isMouse() bool { return h.hoverMoveCount >= minMouseHoverMoveCount }
 
 // SetWords replaces the selectable words of a page, in reading order. nil means none.
 func (v *PageView) SetWords(page int, words []PageWord) {
@@ -93,7 +93,7 @@ func (v *PageView) SetWords(page int, words []PageWord) {
 
 // Selection returns the indexes of the first and last selected word; ok is false if nothing is selected.
 func (v *PageView) Selection() (first, last int, ok bool) {
-	return v.selection.firstWord, v.selection.lastWord, v.selection.active()
+	return v.selection.firstWordIndex, v.selection.lastWordIndex, v.selection.active()
 }
 
 // ClearSelection deselects all words.
@@ -105,11 +105,11 @@ func (v *PageView) ClearSelection() {
 }
 
 func (c *textSelection) active() bool {
-	return c.firstWord >= 0 && c.lastWord < len(c.words) && len(c.words) > 0
+	return c.firstWordIndex >= 0 && c.lastWordIndex < len(c.words) && len(c.words) > 0
 }
 
 func (c *textSelection) clear() {
-	c.firstWord, c.lastWord, c.anchorWord, c.drag, c.pointerID = -1, -1, -1, dragNone, noPointer
+	c.firstWordIndex, c.lastWordIndex, c.startWordIndex, c.drag, c.pointerID = -1, -1, -1, dragNone, noPointerID
 }
 
 func (v *PageView) selectionChanged() {
@@ -121,9 +121,9 @@ func (v *PageView) selectionChanged() {
 // canSelect reports whether the current page has selectable words.
 func (v *PageView) canSelect() bool { return v.selection.page == v.page && len(v.selection.words) > 0 }
 
-// wordAt returns the word nearest to a view position, or -1 if none is within maxDistance canvas units. A negative
-// maxDistance means no limit.
-func (v *PageView) wordAt(x, y, maxDistance float32) int {
+// wordIndexAt returns the word nearest to a view position, or -1 if none is within maxDistance canvas units. A
+// negative maxDistance means no limit.
+func (v *PageView) wordIndexAt(x, y, maxDistance float32) int {
 	px, py := v.ToPageCoordinates(fyne.NewPos(x, y))
 	best, at := float32(-1), -1
 	for i, w := range v.selection.words {
@@ -143,19 +143,19 @@ func (v *PageView) wordAt(x, y, maxDistance float32) int {
 // extendSelection selects all words from the word where the selection started to the word at wordIndex.
 func (v *PageView) extendSelection(wordIndex int) {
 	c := &v.selection
-	if wordIndex < 0 || c.anchorWord < 0 {
+	if wordIndex < 0 || c.startWordIndex < 0 {
 		return
 	}
-	first, last := min(c.anchorWord, wordIndex), max(c.anchorWord, wordIndex)
-	if first == c.firstWord && last == c.lastWord {
+	first, last := min(c.startWordIndex, wordIndex), max(c.startWordIndex, wordIndex)
+	if first == c.firstWordIndex && last == c.lastWordIndex {
 		return
 	}
-	c.firstWord, c.lastWord = first, last
+	c.firstWordIndex, c.lastWordIndex = first, last
 	v.selectionChanged()
 }
 
 func (v *PageView) startSelection(wordIndex int) {
-	v.selection.anchorWord, v.selection.firstWord, v.selection.lastWord = wordIndex, -1, -1
+	v.selection.startWordIndex, v.selection.firstWordIndex, v.selection.lastWordIndex = wordIndex, -1, -1
 	v.extendSelection(wordIndex)
 }
 
@@ -167,7 +167,7 @@ func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
 	c := &v.selection
 	if c.drag == dragByMouse {
 		if g.Kind == pointer.Pan {
-			v.extendSelection(v.wordAt(g.X, g.Y, -1))
+			v.extendSelection(v.wordIndexAt(g.X, g.Y, -1))
 			return true
 		}
 		c.drag = dragNone
@@ -185,7 +185,7 @@ func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
 	case pointer.LongPress:
 		return v.selectOnLongPress(g)
 	case pointer.DoubleTap:
-		at := v.wordAt(g.X, g.Y, wordHitTolerance)
+		at := v.wordIndexAt(g.X, g.Y, wordHitTolerance)
 		if !mouse && !c.mouseDetector.clicked || at < 0 {
 			return false
 		}
@@ -193,7 +193,7 @@ func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
 		v.focus()
 		return true
 	case pointer.PanStart:
-		at := v.wordAt(g.X, g.Y, wordHitTolerance)
+		at := v.wordIndexAt(g.X, g.Y, wordHitTolerance)
 		if !mouse || at < 0 {
 			return false
 		}
@@ -208,12 +208,12 @@ func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
 // selectOnLongPress starts a selection under a long press and lets that pointer extend it.
 func (v *PageView) selectOnLongPress(g pointer.Gesture) bool {
 	const fingertip = 16
-	at := v.wordAt(g.X, g.Y, fingertip)
+	at := v.wordIndexAt(g.X, g.Y, fingertip)
 	if at < 0 {
 		return false
 	}
 	v.startSelection(at)
-	v.selection.drag, v.selection.pointerID = dragBySelectionHandle, noPointer
+	v.selection.drag, v.selection.pointerID = dragBySelectionHandle, noPointerID
 	return true
 }
 
@@ -240,29 +240,29 @@ func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
 		if c.drag != dragBySelectionHandle {
 			return false
 		}
-		v.extendSelection(v.wordAt(e.X, e.Y-c.selectionHandleOffset(e, v), -1))
+		v.extendSelection(v.wordIndexAt(e.X, e.Y-c.selectionHandleOffset(e, v), -1))
 		return c.pointerID == e.ID
 	case pointer.Up, pointer.Cancel:
 		if c.drag != dragBySelectionHandle {
 			return false
 		}
 		mine := c.pointerID == e.ID
-		c.drag, c.pointerID = dragNone, noPointer
+		c.drag, c.pointerID = dragNone, noPointerID
 		return mine
 	}
 	return false
 }
 
-// noPointer is an ID that no real pointer has. While the selection tracks this ID, it consumes no events, so the
+// noPointerID is an ID that no real pointer has. While the selection tracks this ID, it consumes no events, so the
 // gesture recogniser receives the remaining events of a long press.
-const noPointer = -1 << 31
+const noPointerID = -1 << 31
 
 // selectionHandleOffset returns the vertical distance from a dragged handle up to its word.
 func (c *textSelection) selectionHandleOffset(e pointer.Event, v *PageView) float32 {
 	if c.pointerID != e.ID || len(c.words) == 0 {
 		return 0
 	}
-	return theme.Scaled(selectionHandleSize)/2 + c.words[c.firstWord].Rect.H*v.geometry.zoom/2
+	return theme.Scaled(selectionHandleSize)/2 + c.words[c.firstWordIndex].Rect.H*v.geometry.zoom/2
 }
 
 const selectionHandleSize = 20 // at 100 % scale
@@ -274,9 +274,9 @@ func (v *PageView) beginSelectionHandleDrag(x, y float32) bool {
 	ends := v.selectionHandlePositions()
 	for i, end := range ends {
 		if dx, dy := x-end.X, y-end.Y; dx*dx+dy*dy <= reach*reach {
-			c.anchorWord = c.lastWord
+			c.startWordIndex = c.lastWordIndex
 			if i == 1 {
-				c.anchorWord = c.firstWord
+				c.startWordIndex = c.firstWordIndex
 			}
 			return true
 		}
@@ -288,7 +288,7 @@ func (v *PageView) beginSelectionHandleDrag(x, y float32) bool {
 // of the last.
 func (v *PageView) selectionHandlePositions() [2]fyne.Position {
 	c := &v.selection
-	a, b := c.words[c.firstWord].Rect, c.words[c.lastWord].Rect
+	a, b := c.words[c.firstWordIndex].Rect, c.words[c.lastWordIndex].Rect
 	half := theme.Scaled(selectionHandleSize) / 2
 	from, to := v.ToViewPosition(a.X, a.Y+a.H), v.ToViewPosition(b.X+b.W, b.Y+b.H)
 	return [2]fyne.Position{fyne.NewPos(from.X-half/2, from.Y+half), fyne.NewPos(to.X+half/2, to.Y+half)}
@@ -300,9 +300,9 @@ func (c *textSelection) selectedRects() (out []PageRect) {
 		return nil
 	}
 	line := -1
-	for _, w := range c.words[c.firstWord : c.lastWord+1] {
-		if w.Line != line {
-			out, line = append(out, w.Rect), w.Line
+	for _, w := range c.words[c.firstWordIndex : c.lastWordIndex+1] {
+		if w.LineIndex != line {
+			out, line = append(out, w.Rect), w.LineIndex
 			continue
 		}
 		p := &out[len(out)-1]
@@ -337,13 +337,13 @@ func (v *PageView) placeSelection(pageShown bool) {
 	}
 	for i := range c.handles {
 		if c.handles[i] == nil {
-			c.handles[i] = canvas.NewCircle(theme.Color(theme.Accent))
+			c.handles[i] = canvas.NewCircle(theme.Color(theme.AccentColor))
 			layer.Objects = append(layer.Objects, c.handles[i])
 		}
 		h := c.handles[i]
 		h.Hidden = len(parts) == 0
 		if !h.Hidden {
-			h.FillColor, h.StrokeColor, h.StrokeWidth = theme.Color(theme.Accent), color.White, 2
+			h.FillColor, h.StrokeColor, h.StrokeWidth = theme.Color(theme.AccentColor), color.White, 2
 			at, side := v.selectionHandlePositions()[i], theme.Scaled(selectionHandleSize)
 			h.Move(at.SubtractXY(side/2, side/2))
 			h.Resize(fyne.NewSquareSize(side))

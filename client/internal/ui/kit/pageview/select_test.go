@@ -21,14 +21,14 @@ func newSelectionFixture(t *testing.T) *selectionFixture {
 	var words []PageWord
 	for line := range 3 {
 		for i := range 4 {
-			words = append(words, PageWord{Rect: PageRect{X: 100 + float32(i)*100, Y: 100 + float32(line)*100, W: 80, H: 20}, Line: line})
+			words = append(words, PageWord{Rect: PageRect{X: 100 + float32(i)*100, Y: 100 + float32(line)*100, W: 80, H: 20}, LineIndex: line})
 		}
 	}
 	h.SetWords(1, words)
 	return h
 }
 
-func (f *selectionFixture) event(kind pointer.Kind, phase pointer.Phase, x, y float32) {
+func (f *selectionFixture) event(kind pointer.Kind, phase pointer.EventPhase, x, y float32) {
 	f.eventTime += 20 * time.Millisecond
 	p := f.ToViewPosition(x, y)
 	f.input.handleEvents([]pointer.Event{{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Time: f.eventTime}})

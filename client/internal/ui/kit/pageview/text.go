@@ -12,13 +12,14 @@ const (
 	maxTextWidthRatio = 1.6
 )
 
-// textSpan returns the horizontal extent of the text plus a small margin, or the whole width if that is unknown.
-func (g pageGeometry) textSpan() horizontalRange {
-	if g.textExtent.to <= g.textExtent.from {
+// textRangeWithMargin returns the horizontal extent of the text plus a small margin, or the whole width if that is
+// unknown.
+func (g pageGeometry) textRangeWithMargin() horizontalRange {
+	if g.textHorizontalRange.to <= g.textHorizontalRange.from {
 		return horizontalRange{0, g.pageWidth}
 	}
 	free := textSideMargin * g.pageWidth
-	return horizontalRange{max(g.textExtent.from-free, 0), min(g.textExtent.to+free, g.pageWidth)}
+	return horizontalRange{max(g.textHorizontalRange.from-free, 0), min(g.textHorizontalRange.to+free, g.pageWidth)}
 }
 
 // textFitZoom returns the zoom at which the text fills the view's width, or 0 for a landscape page, which is meant to
@@ -27,7 +28,7 @@ func (g pageGeometry) textFitZoom() float32 {
 	if g.pageWidth >= g.pageHeight {
 		return 0
 	}
-	t := g.textSpan()
+	t := g.textRangeWithMargin()
 	return min(g.viewWidth, maxTextWidthRatio*g.viewHeight) / (t.to - t.from)
 }
 

@@ -19,8 +19,8 @@ func TestFitTextFillsView(t *testing.T) {
 	if got.from != 30*595/210. || got.to != 190*595/210. {
 		t.Errorf("from %v to %v", got.from, got.to)
 	}
-	g := pageGeometry{viewWidth: 1138, viewHeight: 590, pageWidth: 595, pageHeight: 842, fitMode: FitText, textExtent: got}
-	g.clamp()
+	g := pageGeometry{viewWidth: 1138, viewHeight: 590, pageWidth: 595, pageHeight: 842, fitMode: FitText, textHorizontalRange: got}
+	g.clampZoomAndOffset()
 	if g.zoom <= g.fitZoom(FitWidth) {
 		t.Errorf("the letters are no larger than by the page's width: %v", g.zoom)
 	}
@@ -28,7 +28,7 @@ func TestFitTextFillsView(t *testing.T) {
 		t.Errorf("text from %v to %v, seen %+v", got.from, got.to, v)
 	}
 	g.pageWidth, g.pageHeight = g.pageHeight, g.pageWidth
-	g.clamp()
+	g.clampZoomAndOffset()
 	if g.zoom != g.fitZoom(FitPage) {
 		t.Error("a lying page is not seen whole")
 	}

@@ -49,8 +49,8 @@ func (t *pageTile) sizeBytes() int {
 	return cap(t.grayPixels) + 64
 }
 
-// row fills row with the pixels of row y from column x.
-func (t *pageTile) row(y, x int, row []uint32) {
+// readRow fills row with the pixels of row y from column x.
+func (t *pageTile) readRow(y, x int, row []uint32) {
 	switch {
 	case t.img != nil:
 		pix := t.img.Pix[y*t.img.Stride+4*x:]
@@ -98,7 +98,7 @@ func (s tiledRowSource) rawRow(y, x int, row []uint32) {
 		n := min(TileSize-x%TileSize, len(row))
 		t := s.tiles[image.Pt(x/TileSize, y/TileSize)]
 		if t != nil && y%TileSize < t.h && x%TileSize+n <= t.w {
-			t.row(y%TileSize, x%TileSize, row[:n])
+			t.readRow(y%TileSize, x%TileSize, row[:n])
 		} else {
 			for i := range row[:n] {
 				row[i] = 0xffffffff

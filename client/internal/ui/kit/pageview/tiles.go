@@ -19,9 +19,9 @@ import (
 const (
 	maxTiles                 = 96 // per rendering; above this, only the visible area is rendered
 	maxConcurrentTileFetches = 4  // concurrent fetches
-	// Partial results are shown after firstProgressDelay and then every progressInterval.
-	firstProgressDelay = 120 * time.Millisecond
-	progressInterval   = 400 * time.Millisecond
+	// Partial results are shown after firstPartialResultDelay and then every partialResultInterval.
+	firstPartialResultDelay = 120 * time.Millisecond
+	partialResultInterval   = 400 * time.Millisecond
 )
 
 // matches reports whether the rendered image p has the page number and the pixel size that plan specifies.
@@ -29,9 +29,9 @@ func (p renderedPage) matches(plan renderPlan) bool {
 	return p.img != nil && p.page == plan.page && p.pageWidth == plan.pageWidth && p.pageHeight == plan.pageHeight
 }
 
-// tileWidth chooses the page width, in pixels, at which to fetch tiles. It returns the smallest available width that is
-// sharp enough for plan, or the largest width if none is.
-func (p *pageRenderer) tileWidth(plan renderPlan) int {
+// pageWidthForTiles chooses the page width, in pixels, at which to fetch tiles. It returns the smallest available
+// width that is sharp enough for plan, or the largest width if none is.
+func (p *pageRenderer) pageWidthForTiles(plan renderPlan) int {
 	width, finest := TiledWidthLarge, TiledWidthLargest
 	if f, ok := p.source.(HighResSource); ok {
 		finest = max(f.MaxTileWidth(plan.page), TiledWidthLargest)
@@ -45,9 +45,9 @@ func (p *pageRenderer) tileWidth(plan renderPlan) int {
 // renderFromTiles renders plan from tiles: at once if they are cached, otherwise progressively.
 func (p *pageRenderer) renderFromTiles(plan renderPlan) error {
 	for {
-		width := p.tileWidth(plan)
+		width := p.pageWidthForTiles(plan)
 		err := p.newTileJob(plan, width).run()
-		if err == nil || p.tileWidth(plan) >= width || p.isRequestSuperseded() {
+		if err == nil || p.pageWidthForTiles(plan) >= width || p.isRequestSuperseded() {
 			return err
 		}
 		// The source has lowered its maximum width; retry with coarser tiles.
@@ -137,7 +137,7 @@ func (j *tileJob) run() error {
 		return err
 	}
 	for _, part := range j.pendingRegions {
-		if !resample.ScaleRegion(j.source, j.plan.size(), part, j.dst, j.plan.region.Min, j.newContinueCheck) {
+		if !resample.ScaleRegion(j.source, j.plan.size(), part, j.dst, j.plan.region.Min, j.newShouldContinueFunc) {
 			return nil
 		}
 	}
@@ -200,7 +200,7 @@ func (j *tileJob) fetch() error {
 
 // collectResults dispatches fetches and collects results until all have arrived or the request is superseded.
 func (j *tileJob) collectResults(todo chan<- image.Point, results <-chan tileResult) error {
-	show := time.NewTimer(firstProgressDelay)
+	show := time.NewTimer(firstPartialResultDelay)
 	defer show.Stop()
 	var fresh []image.Point
 	for next, missing := 0, len(j.missingTiles); missing > 0 && !j.renderer.isRequestSuperseded(); {
@@ -223,7 +223,7 @@ func (j *tileJob) collectResults(todo chan<- image.Point, results <-chan tileRes
 				j.showProgress(fresh)
 				fresh = nil
 			}
-			show.Reset(progressInterval)
+			show.Reset(partialResultInterval)
 		}
 	}
 	return nil
@@ -276,14 +276,16 @@ func (j *tileJob) showProgress(newTiles []image.Point) {
 // renderTile renders the area of one tile. It returns false if another page has been requested.
 func (j *tileJob) renderTile(source resample.Source, tileCoord image.Point) bool {
 	for _, part := range j.pendingRegions {
-		if !resample.ScaleRegion(source, j.plan.size(), j.source.tileBounds(j.plan, tileCoord).Intersect(part), j.dst, j.plan.region.Min, j.newContinueCheck) {
+		if !resample.ScaleRegion(source, j.plan.size(), j.source.tileBounds(j.plan, tileCoord).Intersect(part), j.dst, j.plan.region.Min, j.newShouldContinueFunc) {
 			return false
 		}
 	}
 	return true
 }
 
-func (j *tileJob) newContinueCheck() func() bool { return j.renderer.newContinueCheck(j.plan.page) }
+func (j *tileJob) newShouldContinueFunc() func() bool {
+	return j.renderer.newShouldContinueFunc(j.plan.page)
+}
 
 // beginFetch records that page is being fetched. It returns false if another page has already been requested.
 func (p *pageRenderer) beginFetch(page int, cancel context.CancelFunc) bool {
@@ -292,12 +294,12 @@ func (p *pageRenderer) beginFetch(page int, cancel context.CancelFunc) bool {
 	if p.pendingRequest != nil && p.pendingRequest.current.page != page {
 		return false
 	}
-	p.fetchingPage, p.cancel = page, cancel
+	p.pageBeingFetched, p.cancel = page, cancel
 	return true
 }
 
 func (p *pageRenderer) endFetch() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.fetchingPage, p.cancel = 0, nil
+	p.pageBeingFetched, p.cancel = 0, nil
 }

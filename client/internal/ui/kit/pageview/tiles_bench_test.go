@@ -17,8 +17,8 @@ import (
 // pngTileSource is an A0 drawing with locally cached tiles, each decoded from PNG.
 type pngTileSource struct {
 	stripedSource
-	file    []byte
-	decoded atomic.Int64
+	file             []byte
+	decodedTileCount atomic.Int64
 }
 
 func newPNGTileSource(b *testing.B) *pngTileSource {
@@ -49,7 +49,7 @@ func newPNGTileSource(b *testing.B) *pngTileSource {
 }
 
 func (d *pngTileSource) Tile(context.Context, int, int, int, int) (*image.RGBA, error) {
-	d.decoded.Add(1)
+	d.decodedTileCount.Add(1)
 	img, err := png.Decode(bytes.NewReader(d.file))
 	if err != nil {
 		return nil, err
@@ -119,9 +119,9 @@ func panDrawing(b *testing.B, zoom float32) {
 		for range 4 {
 			coming += d.averageFrameTime(40, -6, 8)
 			crisp(0, 0)
-			fetched := source.decoded.Load()
+			fetched := source.decodedTileCount.Load()
 			device += crisp(-1180, -300)
-			tiles += source.decoded.Load() - fetched
+			tiles += source.decodedTileCount.Load() - fetched
 			memory += crisp(300, 100) // pan back
 			rests++
 			limit = max(limit, heapMiB()-before)

@@ -123,14 +123,14 @@ func TestTileResolutionMatchesScreen(t *testing.T) {
 		l := &stripedSource{w: side.Draw(t, "w"), h: side.Draw(t, "h")}
 		g := pageGeometry{viewWidth: rapid.Float32Range(200, 2600).Draw(t, "vw"), viewHeight: rapid.Float32Range(200, 1600).Draw(t, "vh"), pageWidth: l.w, pageHeight: l.h,
 			fitMode: FitFree, zoom: maxZoom * rapid.Float32Range(0, 1).Draw(t, "zoom")}
-		g.clamp()
+		g.clampZoomAndOffset()
 		density := rapid.Float32Range(1, 3).Draw(t, "density")
 		plan := g.newRenderPlan(1, density)
 		p := &pageRenderer{source: l}
 		if plan.pageWidth <= ImageWidthLarge {
 			return // whole-page images are used instead of tiles
 		}
-		got, finest := p.tileWidth(plan), l.MaxTileWidth(1)
+		got, finest := p.pageWidthForTiles(plan), l.MaxTileWidth(1)
 		if float64(got) < float64(plan.pageWidth)/1.05-1 && got < finest {
 			t.Fatalf("tiles of %d for %d pixels; there are some of %d", got, plan.pageWidth, finest)
 		}
@@ -182,7 +182,7 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 }
 
 // With an older server that lacks finer tiles, the page is rendered from coarser ones without an error.
-func TestServerWithoutFinerTiles(t *testing.T) {
+func TestUsesLowerResolutionTilesWithOlderServer(t *testing.T) {
 	l := newStripedSource(800, 600)
 	l.maxTileWidth.Store(TiledWidthLargest)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))

@@ -20,10 +20,10 @@ type Columns struct {
 	// OnScrolled is called after a column has scrolled. It may be nil.
 	OnScrolled func()
 
-	breakpoints      []Breakpoint
-	scrolls          []*widget.Scroll
-	separators       []*canvas.Line
-	activeBreakpoint int // index of the active breakpoint, -1 before the first layout
+	breakpoints           []Breakpoint
+	scrolls               []*widget.Scroll
+	separators            []*canvas.Line
+	activeBreakpointIndex int // index of the active breakpoint, -1 before the first layout
 }
 
 // Breakpoint is the column arrangement used from a minimum width upwards.
@@ -38,7 +38,7 @@ type Breakpoint struct {
 
 // NewColumns creates a Columns widget. Order the breakpoints from wide to narrow; the last must have MinWidth 0.
 func NewColumns(breakpoints ...Breakpoint) *Columns {
-	c := &Columns{breakpoints: breakpoints, activeBreakpoint: -1}
+	c := &Columns{breakpoints: breakpoints, activeBreakpointIndex: -1}
 	c.ExtendBaseWidget(c)
 	return c
 }
@@ -53,14 +53,14 @@ func (c *Columns) breakpointFor(width float32) int {
 }
 
 func (c *Columns) arrange(breakpoint int) {
-	c.activeBreakpoint = breakpoint
+	c.activeBreakpointIndex = breakpoint
 	// Detach the objects from the old columns before adding them to the new ones.
 	for _, s := range c.scrolls {
 		s.SetContentAndScrollToTop(widget.Column(0))
 	}
 	c.scrolls, c.separators = nil, nil
 	for i, parts := range c.breakpoints[breakpoint].Columns {
-		s := widget.NewScroll(widget.Inset(16, 16, widget.Column(16, parts...)))
+		s := widget.NewScroll(widget.WithPadding(16, 16, widget.Column(16, parts...)))
 		s.OnScrolled = func(fyne.Position) { c.notifyScrolled() }
 		c.scrolls = append(c.scrolls, s)
 		if i > 0 {
@@ -77,10 +77,10 @@ func (c *Columns) notifyScrolled() {
 
 // ScrollFor returns the scroll container that currently holds object, or nil.
 func (c *Columns) ScrollFor(object fyne.CanvasObject) *widget.Scroll {
-	if c.activeBreakpoint < 0 {
+	if c.activeBreakpointIndex < 0 {
 		return nil
 	}
-	for i, parts := range c.breakpoints[c.activeBreakpoint].Columns {
+	for i, parts := range c.breakpoints[c.activeBreakpointIndex].Columns {
 		if slices.Contains(parts, object) {
 			return c.scrolls[i]
 		}
@@ -89,16 +89,16 @@ func (c *Columns) ScrollFor(object fyne.CanvasObject) *widget.Scroll {
 }
 
 // IsNarrowest reports whether the last, single-column breakpoint is active. It is false before the first layout.
-func (c *Columns) IsNarrowest() bool { return c.activeBreakpoint == len(c.breakpoints)-1 }
+func (c *Columns) IsNarrowest() bool { return c.activeBreakpointIndex == len(c.breakpoints)-1 }
 
 // hasContent reports whether a column has a visible object. Empty columns take no space.
 func (c *Columns) hasContent(column int) bool {
-	return slices.ContainsFunc(c.breakpoints[c.activeBreakpoint].Columns[column], fyne.CanvasObject.Visible)
+	return slices.ContainsFunc(c.breakpoints[c.activeBreakpointIndex].Columns[column], fyne.CanvasObject.Visible)
 }
 
 // ScrollColumnTo scrolls a column so that offset y is near the top. It does nothing in the single-column layout.
 func (c *Columns) ScrollColumnTo(column int, y float32) {
-	if c.activeBreakpoint < 0 || c.IsNarrowest() {
+	if c.activeBreakpointIndex < 0 || c.IsNarrowest() {
 		return
 	}
 	s := c.scrolls[column]
@@ -145,14 +145,14 @@ func (r *columnsRenderer) Layout(size fyne.Size) {
 	if size.Width <= 0 {
 		return
 	}
-	if plan := r.breakpointFor(size.Width); plan != r.activeBreakpoint {
+	if plan := r.breakpointFor(size.Width); plan != r.activeBreakpointIndex {
 		r.arrange(plan)
 		if r.OnBreakpointChanged != nil {
 			r.OnBreakpointChanged()
 			size = r.Size() // the callback may have changed the available size
 		}
 	}
-	widths := r.breakpoints[r.activeBreakpoint].Widths
+	widths := r.breakpoints[r.activeBreakpointIndex].Widths
 	rest := size.Width
 	for i, w := range widths {
 		if r.hasContent(i) {
@@ -177,7 +177,7 @@ func (r *columnsRenderer) Layout(size fyne.Size) {
 		if i > 0 {
 			l := r.separators[i-1]
 			l.Position1, l.Position2 = fyne.NewPos(edge, 0), fyne.NewPos(edge, size.Height)
-			l.StrokeColor, l.StrokeWidth = theme.Color(theme.Separator), 1
+			l.StrokeColor, l.StrokeWidth = theme.Color(theme.SeparatorColor), 1
 		}
 		x += w
 	}

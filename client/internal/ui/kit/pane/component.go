@@ -21,11 +21,11 @@ type Component struct {
 	// nil if there is none, or if the parent handles this.
 	ParentScroll func() *widget.Scroll
 
-	container *fyne.Container
-	lastKey   renderKey
+	container         *fyne.Container
+	lastRebuildInputs rebuildInputs
 }
 
-type renderKey struct {
+type rebuildInputs struct {
 	model    any
 	language i18n.Language
 	scale    float32
@@ -34,9 +34,9 @@ type renderKey struct {
 // NewComponent creates an empty component.
 func NewComponent() *Component { return &Component{container: widget.Column(0)} }
 
-// NewFillComponent creates an empty component that fills the space it is given, such as a whole page, instead of
-// taking its natural height.
-func NewFillComponent() *Component { return &Component{container: container.New(FillLayout{})} }
+// NewSpaceFillingComponent creates an empty component that fills the space it is given, such as a whole page, instead
+// of taking its natural height.
+func NewSpaceFillingComponent() *Component { return &Component{container: container.New(FillLayout{})} }
 
 // Object returns the component's canvas object, which needs to be added to the screen only once.
 func (p *Component) Object() fyne.CanvasObject { return p.container }
@@ -44,11 +44,11 @@ func (p *Component) Object() fyne.CanvasObject { return p.container }
 // RebuildIfChanged rebuilds the component if the model, language or text scale has changed, and reports whether it
 // did. The model must contain everything that build uses. If build returns nil, the component is hidden.
 func (p *Component) RebuildIfChanged(model any, build func() fyne.CanvasObject) bool {
-	now := renderKey{model, i18n.CurrentLanguage(), theme.Scale()}
-	if reflect.DeepEqual(p.lastKey, now) {
+	now := rebuildInputs{model, i18n.CurrentLanguage(), theme.Scale()}
+	if reflect.DeepEqual(p.lastRebuildInputs, now) {
 		return false
 	}
-	p.lastKey = now
+	p.lastRebuildInputs = now
 	at, keyboard := saveFocus(p.container)
 	p.container.Objects = nil
 	o := build()
@@ -56,7 +56,7 @@ func (p *Component) RebuildIfChanged(model any, build func() fyne.CanvasObject) 
 	if o != nil {
 		p.container.Objects = []fyne.CanvasObject{o}
 		if p.ParentScroll != nil {
-			bindToScrollFunc(p.ParentScroll, func(interface{ SetParentScroll(*widget.Scroll) }) {}, p.container.Objects)
+			connectControlsToScrollFunc(p.ParentScroll, func(interface{ SetParentScroll(*widget.Scroll) }) {}, p.container.Objects)
 		}
 	}
 	p.container.Refresh()

@@ -15,18 +15,18 @@ type DraftStore interface {
 // Draft saves the text of form fields on the device as the user types, until it is sent or discarded. The text
 // survives a reload, a closed tab or an empty battery.
 type Draft struct {
-	store        DraftStore
-	key          string
-	fields       []*input.TextField
-	initialTexts []string
-	prefill      string
-	closed       bool
+	store         DraftStore
+	key           string
+	fields        []*input.TextField
+	initialTexts  []string
+	prefilledText string
+	closed        bool
 }
 
 // draftField is the saved state of one field: its original text and the edited text.
 type draftField struct {
-	Before string `json:"before,omitempty"`
-	Text   string `json:"text,omitempty"`
+	OriginalText string `json:"before,omitempty"`
+	Text         string `json:"text,omitempty"`
 }
 
 // NewDraft starts saving the text of the fields in store, under the given name. It also restores a draft that was saved
@@ -41,7 +41,7 @@ func NewDraft(store DraftStore, name string, fields ...*input.TextField) *Draft 
 		saved = nil
 	}
 	for i, was := range saved {
-		if was.Before == t.initialTexts[i] {
+		if was.OriginalText == t.initialTexts[i] {
 			fields[i].SetText(was.Text)
 		}
 	}
@@ -54,7 +54,7 @@ func NewDraft(store DraftStore, name string, fields ...*input.TextField) *Draft 
 // Prefill puts an initial text into the draft's only field if that field is empty. After a restart, the user's draft is
 // restored even if the initial text has changed.
 func (t *Draft) Prefill(text string) {
-	t.prefill = text
+	t.prefilledText = text
 	if f := t.fields[0]; f.Text() != "" {
 		f.SetTextAndMoveToEnd(f.Text())
 	} else {
@@ -69,7 +69,7 @@ func (t *Draft) save() {
 	changed, now := false, make([]draftField, len(t.fields))
 	for i, f := range t.fields {
 		now[i] = draftField{t.initialTexts[i], f.Text()}
-		changed = changed || now[i].Before != now[i].Text && now[i].Text != t.prefill
+		changed = changed || now[i].OriginalText != now[i].Text && now[i].Text != t.prefilledText
 	}
 	text := ""
 	if changed {

@@ -63,7 +63,7 @@ type focusState struct {
 
 // saveFocus returns the focus position inside o; ok is false if the focus is elsewhere.
 func saveFocus(o fyne.CanvasObject) (state focusState, ok bool) {
-	c := Canvas(o)
+	c := CanvasOf(o)
 	if c == nil || c.Focused() == nil {
 		return state, false
 	}

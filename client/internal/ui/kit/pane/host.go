@@ -27,9 +27,9 @@ type Host struct {
 	OpenForm interface{ Flush() bool }
 }
 
-// NewHost creates the Host for a screen. The refresh function must update the whole screen from its models. The caller
-// must call Close.
-func NewHost(drafts DraftStore, refresh func()) *Host {
+// NewScreenContext creates the Host for a screen. The refresh function must update the whole screen from its models.
+// The caller must call Close.
+func NewScreenContext(drafts DraftStore, refresh func()) *Host {
 	return &Host{Lifecycle: NewLifecycle(), Refresh: refresh, Drafts: drafts, Now: time.Now}
 }
 
@@ -41,9 +41,9 @@ func (h *Host) Close() {
 	h.Lifecycle.End()
 }
 
-// Push opens a page; see Stack.PushModel.
+// Push opens a page; see Stack.PushPageWithModel.
 func (h *Host) Push(model func() (any, bool), build func() fyne.CanvasObject) {
-	h.Stack.PushModel(model, build)
+	h.Stack.PushPageWithModel(model, build)
 }
 
 // Back closes the top page.
@@ -51,7 +51,7 @@ func (h *Host) Back() { h.Stack.Back() }
 
 // Confirm shows a confirmation dialog and calls onConfirm if the user agrees.
 func (h *Host) Confirm(confirmation widget.Confirmation, onConfirm func()) {
-	if c := Canvas(h.Stack.Object()); c != nil {
+	if c := CanvasOf(h.Stack.Object()); c != nil {
 		widget.NewConfirmDialog(confirmation, onConfirm).ShowOn(c)
 	}
 }

@@ -14,10 +14,10 @@ import (
 
 // Column widths at 100 % scale.
 const (
-	ListWidth    = 760
-	ReadingWidth = 820 // for long running text
-	SidebarWidth = 360
-	MinWideWidth = 960 // from this width, a sidebar is shown beside the list
+	ListWidth          = 760
+	LongTextWidth      = 820 // for long running text
+	SidebarWidth       = 360
+	MinWidthForSidebar = 960 // from this width, a sidebar is shown beside the list
 )
 
 // ButtonFooter stacks buttons vertically for the bottom edge. It returns nil if there are none.
@@ -25,12 +25,12 @@ func ButtonFooter(buttons []fyne.CanvasObject) fyne.CanvasObject {
 	if len(buttons) == 0 {
 		return nil
 	}
-	return widget.Inset(16, 12, widget.Column(10, buttons...))
+	return widget.WithPadding(16, 12, widget.Column(10, buttons...))
 }
 
 // WithLabelAbove places a label above o. The label's text is the translation of labelKey.
 func WithLabelAbove(labelKey string, o fyne.CanvasObject) fyne.CanvasObject {
-	return widget.Inset(0, 6, widget.Column(8, widget.NewText(i18n.T(labelKey), widget.StyleStrong), o))
+	return widget.WithPadding(0, 6, widget.Column(8, widget.NewText(i18n.T(labelKey), widget.StyleStrong), o))
 }
 
 // Paragraphs lays out each non-empty line of text as a paragraph.
@@ -52,13 +52,13 @@ func SetScrollContent(s *widget.Scroll, content fyne.CanvasObject) {
 	s.Refresh()
 }
 
-// ScrollBody fills s with a padded column of limited width, the standard body of a screen, and returns s.
-func ScrollBody(s *widget.Scroll, width float32, objects ...fyne.CanvasObject) *widget.Scroll {
-	SetScrollContent(s, widget.MaxWidth(width, widget.Inset(16, 20, widget.Column(theme.Gap, objects...))))
+// FillScrollWithColumn fills s with a padded column of limited width, the standard body of a screen, and returns s.
+func FillScrollWithColumn(s *widget.Scroll, width float32, objects ...fyne.CanvasObject) *widget.Scroll {
+	SetScrollContent(s, widget.MaxWidth(width, widget.WithPadding(16, 20, widget.Column(theme.Gap, objects...))))
 	return s
 }
 
-// NewScroll returns an empty scroll container for ScrollBody.
+// NewScroll returns an empty scroll container for FillScrollWithColumn.
 func NewScroll() *widget.Scroll { return widget.NewScroll(widget.Column(0)) }
 
 // BannerStack arranges banners in a column, or returns nil if there are none. The column is meant for the bottom edge
@@ -67,7 +67,7 @@ func BannerStack(banners []fyne.CanvasObject) fyne.CanvasObject {
 	if len(banners) == 0 {
 		return nil
 	}
-	return widget.Inset(16, 8, widget.Column(8, banners...))
+	return widget.WithPadding(16, 8, widget.Column(8, banners...))
 }
 
 // responsiveWidget is a widget that rebuilds its content when its width crosses the wide/narrow breakpoint.
@@ -78,7 +78,7 @@ type responsiveWidget struct {
 	wide      bool
 }
 
-// NewResponsive returns an object that calls build whenever its width crosses MinWideWidth.
+// NewResponsive returns an object that calls build whenever its width crosses MinWidthForSidebar.
 func NewResponsive(build func(wide bool) fyne.CanvasObject) fyne.CanvasObject {
 	a := &responsiveWidget{build: build, container: container.NewStack()}
 	a.ExtendBaseWidget(a)
@@ -86,7 +86,7 @@ func NewResponsive(build func(wide bool) fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func (a *responsiveWidget) Resize(size fyne.Size) {
-	wide := size.Width >= theme.Scaled(MinWideWidth)
+	wide := size.Width >= theme.Scaled(MinWidthForSidebar)
 	if len(a.container.Objects) == 0 || wide != a.wide {
 		a.wide = wide
 		a.container.Objects = []fyne.CanvasObject{a.build(wide)}

@@ -14,22 +14,24 @@ type Lifecycle struct {
 // NewLifecycle returns an active lifecycle.
 func NewLifecycle() *Lifecycle { return &Lifecycle{} }
 
-// Post calls f on the main goroutine unless the lifecycle has ended by then. It may be called from any goroutine.
-func (l *Lifecycle) Post(f func()) {
+// RunOnMainThread calls f on the main goroutine unless the lifecycle has ended by then. It may be called from any
+// goroutine.
+func (l *Lifecycle) RunOnMainThread(f func()) {
 	mainthread.Do(func() {
-		if !l.Ended() {
+		if !l.HasEnded() {
 			f()
 		}
 	})
 }
 
-// Callback wraps f so that a controller can call it from any goroutine. f receives the error on the main goroutine.
-func (l *Lifecycle) Callback(f func(error)) func(err error) {
-	return func(err error) { l.Post(func() { f(err) }) }
+// MainThreadCallback wraps f so that a controller can call it from any goroutine. f receives the error on the main
+// goroutine.
+func (l *Lifecycle) MainThreadCallback(f func(error)) func(err error) {
+	return func(err error) { l.RunOnMainThread(func() { f(err) }) }
 }
 
 // End ends the lifecycle. It is idempotent.
 func (l *Lifecycle) End() { l.ended.Store(true) }
 
-// Ended reports whether End has been called.
-func (l *Lifecycle) Ended() bool { return l.ended.Load() }
+// HasEnded reports whether End has been called.
+func (l *Lifecycle) HasEnded() bool { return l.ended.Load() }

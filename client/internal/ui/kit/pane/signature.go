@@ -37,7 +37,7 @@ func SignatureSummary(signatures []protocol.Signature) string {
 	if who == "" {
 		by = i18n.T("signed.somebody")
 	}
-	return i18n.JoinWithDots(by, formatSigningTime(last.At), i18n.T(verificationResultKey(signatures)))
+	return i18n.JoinWithDots(by, formatSigningTime(last.At), i18n.T(verificationResultTranslationKey(signatures)))
 }
 
 func formatSigningTime(signedAt time.Time) string {
@@ -48,9 +48,9 @@ func formatSigningTime(signedAt time.Time) string {
 	return i18n.FormatShortDate(signedAt) + " " + i18n.FormatTimeOfDay(signedAt)
 }
 
-// verificationResultKey returns the translation key for the combined result of verifying all signatures. In a signed
-// PDF, the last signature also protects all earlier content and signatures.
-func verificationResultKey(signatures []protocol.Signature) string {
+// verificationResultTranslationKey returns the translation key for the combined result of verifying all signatures. In
+// a signed PDF, the last signature also protects all earlier content and signatures.
+func verificationResultTranslationKey(signatures []protocol.Signature) string {
 	has := map[string]bool{}
 	for _, s := range signatures {
 		has[signatureStateOrUnchecked(s)] = true
@@ -70,7 +70,7 @@ func verificationResultKey(signatures []protocol.Signature) string {
 
 // SignatureIcon returns the icon for SignatureSummary: a warning if the document is invalid or changed after signing.
 func SignatureIcon(signatures []protocol.Signature) icons.Name {
-	switch verificationResultKey(signatures) {
+	switch verificationResultTranslationKey(signatures) {
 	case "signed.invalid", "signed.changed":
 		return icons.TriangleAlert
 	case "signed.unchecked":

@@ -64,10 +64,10 @@ func (s *Stack) Push(p Page) {
 	s.show()
 }
 
-// PushModel pushes a page that is rebuilt when its model changes. The model function returns the current model and
-// whether the page should stay open.
-func (s *Stack) PushModel(model func() (any, bool), build func() fyne.CanvasObject) {
-	part := NewFillComponent()
+// PushPageWithModel pushes a page that is rebuilt when its model changes. The model function returns the current model
+// and whether the page should stay open.
+func (s *Stack) PushPageWithModel(model func() (any, bool), build func() fyne.CanvasObject) {
+	part := NewSpaceFillingComponent()
 	refresh := func() bool {
 		m, there := model()
 		if there {
@@ -137,7 +137,7 @@ func (FillLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 
 // show displays the top page and restores its saved or initial focus. Focus never stays on a hidden page.
 func (s *Stack) show() {
-	c := Canvas(s.container)
+	c := CanvasOf(s.container)
 	if _, inside := saveFocus(s.container); inside {
 		c.Unfocus()
 	}
@@ -153,16 +153,16 @@ func (s *Stack) show() {
 	top.hadFocus = false
 }
 
-// bindToScroll connects the controls in objects to the scroll container s. Then s keeps the focused control visible and
-// receives the mouse wheel events over text fields. Lists that build only their visible rows also get s, which they
-// need to find those rows.
-func bindToScroll(s *widget.Scroll, objects []fyne.CanvasObject) {
-	bindToScrollFunc(func() *widget.Scroll { return s }, func(o interface{ SetParentScroll(*widget.Scroll) }) { o.SetParentScroll(s) }, objects)
+// connectControlsToScroll connects the controls in objects to the scroll container s. Then s keeps the focused control
+// visible and receives the mouse wheel events over text fields. Lists that build only their visible rows also get s,
+// which they need to find those rows.
+func connectControlsToScroll(s *widget.Scroll, objects []fyne.CanvasObject) {
+	connectControlsToScrollFunc(func() *widget.Scroll { return s }, func(o interface{ SetParentScroll(*widget.Scroll) }) { o.SetParentScroll(s) }, objects)
 }
 
-// bindToScrollFunc is like bindToScroll, but it calls parentScroll on each event to find the scroll container. It calls
-// onList for each list that builds only its visible rows.
-func bindToScrollFunc(parentScroll func() *widget.Scroll, onList func(interface{ SetParentScroll(*widget.Scroll) }), objects []fyne.CanvasObject) {
+// connectControlsToScrollFunc is like connectControlsToScroll, but it calls parentScroll on each event to find the
+// scroll container. It calls onList for each list that builds only its visible rows.
+func connectControlsToScrollFunc(parentScroll func() *widget.Scroll, onList func(interface{ SetParentScroll(*widget.Scroll) }), objects []fyne.CanvasObject) {
 	for _, o := range objects {
 		if l, ok := o.(interface{ SetParentScroll(*widget.Scroll) }); ok {
 			onList(l) // the list keeps its own rows visible
@@ -186,26 +186,26 @@ func bindToScrollFunc(parentScroll func() *widget.Scroll, onList func(interface{
 		}
 		switch o := o.(type) {
 		case *fyne.Container:
-			bindToScrollFunc(parentScroll, onList, o.Objects)
+			connectControlsToScrollFunc(parentScroll, onList, o.Objects)
 		case interface{ Parts() []fyne.CanvasObject }:
-			bindToScrollFunc(parentScroll, onList, o.Parts())
+			connectControlsToScrollFunc(parentScroll, onList, o.Parts())
 		}
 	}
 }
 
-// Canvas returns the canvas that contains o, or nil.
-func Canvas(o fyne.CanvasObject) fyne.Canvas { return fyne.CurrentApp().Driver().CanvasForObject(o) }
+// CanvasOf returns the canvas that contains o, or nil.
+func CanvasOf(o fyne.CanvasObject) fyne.Canvas { return fyne.CurrentApp().Driver().CanvasForObject(o) }
 
 // Focus focuses f on the canvas of o.
 func Focus(o fyne.CanvasObject, f fyne.Focusable) {
-	if c := Canvas(o); c != nil {
+	if c := CanvasOf(o); c != nil {
 		c.Focus(f)
 	}
 }
 
-// Footer places notices above a page's footer. The footer may be nil, and there may be no notices. Put temporary
-// notices here, so that they do not move the controls that the user is about to press.
-func Footer(footer fyne.CanvasObject, notices ...fyne.CanvasObject) fyne.CanvasObject {
+// FooterWithNotices places notices above a page's footer. The footer may be nil, and there may be no notices. Put
+// temporary notices here, so that they do not move the controls that the user is about to press.
+func FooterWithNotices(footer fyne.CanvasObject, notices ...fyne.CanvasObject) fyne.CanvasObject {
 	if len(notices) == 0 {
 		return footer
 	}
@@ -218,10 +218,10 @@ func Footer(footer fyne.CanvasObject, notices ...fyne.CanvasObject) fyne.CanvasO
 // FormLayout stacks objects in a scrollable column, at most 680 wide, under a top bar with a back button. footer stays
 // at the bottom and may be nil.
 func FormLayout(title string, onBack func(), footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	body := widget.NewScroll(widget.Inset(16, 16, widget.MaxWidth(680, widget.Column(theme.Gap, objects...))))
-	bindToScroll(body, objects)
+	body := widget.NewScroll(widget.WithPadding(16, 16, widget.MaxWidth(680, widget.Column(theme.Gap, objects...))))
+	connectControlsToScroll(body, objects)
 	if footer != nil {
-		footer = widget.Column(0, widget.Divider(), widget.Inset(16, 12, widget.MaxWidth(680, footer)))
+		footer = widget.Column(0, widget.Divider(), widget.WithPadding(16, 12, widget.MaxWidth(680, footer)))
 	}
-	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), onBack, title), body, footer)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), onBack, title), body, footer)
 }

@@ -12,25 +12,25 @@ import (
 // The four colour channels of a pixel are packed into one uint64, with 16 bits for each. An 8-bit channel value can
 // then be multiplied by up to 256 without overflowing into the next channel.
 const (
-	channelMask     = 0x00FF00FF00FF00FF
-	channelRounding = 0x0080008000800080 // half of 256 per channel, to round the next division
-	channelBits     = 8
-	weightSum       = 1 << channelBits // sum of the weights of one output pixel
+	channelMask           = 0x00FF00FF00FF00FF
+	channelRoundingOffset = 0x0080008000800080 // half of 256 per channel, to round the next division
+	channelBits           = 8
+	weightSum             = 1 << channelBits // sum of the weights of one output pixel
 )
 
-// filterTaps describes the consecutive source pixels that contribute to one output pixel. It contains the index of the
-// first source pixel and one weight per source pixel. The weights sum to 256.
-type filterTaps struct {
+// sourcePixelWeights describes the consecutive source pixels that contribute to one output pixel. It contains the
+// index of the first source pixel and one weight per source pixel. The weights sum to 256.
+type sourcePixelWeights struct {
 	firstSourcePixel int
 	weights          []uint64
 }
 
-// linearTaps returns the taps for output pixels [from, until) when scaling srcLen pixels to dstLen. The linear filter
-// is widened when downscaling.
-func linearTaps(srcLen, dstLen, from, until int) []filterTaps {
+// linearFilterWeights returns the taps for output pixels [from, until) when scaling srcLen pixels to dstLen. The
+// linear filter is widened when downscaling.
+func linearFilterWeights(srcLen, dstLen, from, until int) []sourcePixelWeights {
 	scale := float64(srcLen) / float64(dstLen)
 	reach := max(scale, 1)
-	out := make([]filterTaps, 0, until-from)
+	out := make([]sourcePixelWeights, 0, until-from)
 	for x := from; x < until; x++ {
 		middle := (float64(x)+0.5)*scale - 0.5
 		first, last := max(int(math.Floor(middle-reach)), 0), min(int(math.Ceil(middle+reach)), srcLen-1)
@@ -40,7 +40,7 @@ func linearTaps(srcLen, dstLen, from, until int) []filterTaps {
 			parts[i] = max(1-math.Abs(middle-float64(first+i))/reach, 0)
 			sum += parts[i]
 		}
-		t := filterTaps{first, make([]uint64, len(parts))}
+		t := sourcePixelWeights{first, make([]uint64, len(parts))}
 		given, done := uint64(0), 0.0
 		for i, part := range parts { // carry the rounding error to the next weight
 			done += part
@@ -65,8 +65,8 @@ func ScaleLinear(dst *image.RGBA, dstRect image.Rectangle, src *image.RGBA, srcR
 	if seen.Empty() || srcRect.Empty() || !srcRect.In(src.Bounds()) {
 		return true
 	}
-	across := linearTaps(srcRect.Dx(), dstRect.Dx(), seen.Min.X-dstRect.Min.X, seen.Max.X-dstRect.Min.X)
-	down := linearTaps(srcRect.Dy(), dstRect.Dy(), seen.Min.Y-dstRect.Min.Y, seen.Max.Y-dstRect.Min.Y)
+	across := linearFilterWeights(srcRect.Dx(), dstRect.Dx(), seen.Min.X-dstRect.Min.X, seen.Max.X-dstRect.Min.X)
+	down := linearFilterWeights(srcRect.Dy(), dstRect.Dy(), seen.Min.Y-dstRect.Min.Y, seen.Max.Y-dstRect.Min.Y)
 	left, right := across[0].firstSourcePixel, 0
 	for _, t := range across {
 		right = max(right, t.firstSourcePixel+len(t.weights))
@@ -78,7 +78,7 @@ func ScaleLinear(dst *image.RGBA, dstRect image.Rectangle, src *image.RGBA, srcR
 			at := src.PixOffset(srcRect.Min.X+left, srcRect.Min.Y+t.firstSourcePixel+i)
 			accumulateLine(line, src.Pix[at:at+4*(right-left)], w)
 		}
-		unpackSums(line)
+		convertSumsToPixels(line)
 		at := dst.PixOffset(seen.Min.X, seen.Min.Y+y)
 		resampleLine(dst.Pix[at:at+4*len(across)], line, across, left)
 		if !shouldContinue() {
@@ -104,19 +104,19 @@ func accumulateLine(sums []uint64, pixels []byte, weight uint64) {
 	}
 }
 
-// unpackSums converts the sums to one element per pixel, with 8-bit channel values.
-func unpackSums(sums []uint64) {
+// convertSumsToPixels converts the sums to one element per pixel, with 8-bit channel values.
+func convertSumsToPixels(sums []uint64) {
 	for len(sums) >= 2 {
-		even, odd := (sums[0]+channelRounding)>>channelBits&channelMask, (sums[1]+channelRounding)>>channelBits&channelMask
+		even, odd := (sums[0]+channelRoundingOffset)>>channelBits&channelMask, (sums[1]+channelRoundingOffset)>>channelBits&channelMask
 		sums[0], sums[1] = even&0xFFFFFFFF|odd<<32, even>>32|odd>>32<<32
 		sums = sums[2:]
 	}
 }
 
 // resampleLine scales line, whose first pixel is at firstColumn, horizontally into pixels.
-func resampleLine(pixels []byte, line []uint64, taps []filterTaps, firstColumn int) {
+func resampleLine(pixels []byte, line []uint64, taps []sourcePixelWeights, firstColumn int) {
 	for x, t := range taps {
-		sum := uint64(channelRounding)
+		sum := uint64(channelRoundingOffset)
 		part := line[t.firstSourcePixel-firstColumn:]
 		part = part[:len(t.weights)]
 		for i, w := range t.weights {

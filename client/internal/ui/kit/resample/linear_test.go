@@ -29,7 +29,7 @@ func alwaysProceed() bool { return true }
 
 // ScaleLinear must give the same result as package x/image/draw for every image size, including at the edges of the
 // image.
-func TestScaleLines(t *testing.T) {
+func TestScaleLinearMatchesImageDrawPackage(t *testing.T) {
 	src := randomNoiseImage(image.Rect(10, 20, 170, 240))
 	for _, x := range []struct {
 		from image.Rectangle
@@ -62,7 +62,7 @@ func TestScaleLines(t *testing.T) {
 	}
 }
 
-func TestScaleLinesPreservesSolidColors(t *testing.T) {
+func TestScaleLinearPreservesSolidColors(t *testing.T) {
 	for _, c := range []color.RGBA{{255, 255, 255, 255}, {0, 0, 0, 255}, {7, 74, 117, 255}} {
 		src := image.NewRGBA(image.Rect(0, 0, 160, 226))
 		ximage.Draw(src, src.Bounds(), image.NewUniform(c), image.Point{}, ximage.Src)
@@ -78,7 +78,7 @@ func TestScaleLinesPreservesSolidColors(t *testing.T) {
 	}
 }
 
-func TestScaleLinesStops(t *testing.T) {
+func TestScaleLinearStopsWhenCancelled(t *testing.T) {
 	src, dst := randomNoiseImage(image.Rect(0, 0, 40, 40)), image.NewRGBA(image.Rect(0, 0, 20, 20))
 	lines := 0
 	if ScaleLinear(dst, dst.Bounds(), src, src.Bounds(), func() bool { lines++; return lines < 5 }) {
@@ -89,8 +89,8 @@ func TestScaleLinesStops(t *testing.T) {
 	}
 }
 
-// BenchmarkScaleLines compares scaling a page to tablet size with x/image/draw.
-func BenchmarkScaleLines(b *testing.B) {
+// BenchmarkScaleLinear compares scaling a page to tablet size with x/image/draw.
+func BenchmarkScaleLinear(b *testing.B) {
 	src, dst := randomNoiseImage(image.Rect(0, 0, 1600, 2263)), image.NewRGBA(image.Rect(0, 0, 760, 1075))
 	var library float64
 	b.Run("library", func(b *testing.B) {

@@ -15,9 +15,9 @@ const fixedPointOne = 1 << 14
 
 // axisFilter holds, for one axis, the source pixels and weights of each output pixel.
 type axisFilter struct {
-	tapsPerPixel     int
-	firstSourcePixel []int   // first source pixel of each output pixel
-	weights          []int32 // tapsPerPixel weights per output pixel
+	weightsPerOutputPixel int
+	firstSourcePixel      []int   // first source pixel of each output pixel
+	weights               []int32 // weightsPerOutputPixel weights per output pixel
 }
 
 // newAxisFilter computes the weights for output pixels from..to when srcLen pixels are scaled to dstLen. Weights
@@ -26,12 +26,12 @@ func newAxisFilter(dstLen, srcLen, from, to int) axisFilter {
 	step := float64(srcLen) / float64(dstLen)
 	stretch := max(step, 1) // upscaling needs only the neighbours; downscaling needs every covered pixel
 	reach := kernelRadius() * stretch
-	a := axisFilter{tapsPerPixel: min(int(math.Ceil(2*reach))+1, srcLen), firstSourcePixel: make([]int, to-from)}
-	a.weights = make([]int32, a.tapsPerPixel*(to-from))
+	a := axisFilter{weightsPerOutputPixel: min(int(math.Ceil(2*reach))+1, srcLen), firstSourcePixel: make([]int, to-from)}
+	a.weights = make([]int32, a.weightsPerOutputPixel*(to-from))
 	for i := range a.firstSourcePixel {
 		centre := (float64(from+i)+0.5)*step - 0.5
-		a.firstSourcePixel[i] = min(max(int(math.Ceil(centre-reach)), 0), srcLen-a.tapsPerPixel)
-		a.fillWeights(a.weights[i*a.tapsPerPixel:(i+1)*a.tapsPerPixel], float64(a.firstSourcePixel[i])-centre, stretch)
+		a.firstSourcePixel[i] = min(max(int(math.Ceil(centre-reach)), 0), srcLen-a.weightsPerOutputPixel)
+		a.fillWeights(a.weights[i*a.weightsPerOutputPixel:(i+1)*a.weightsPerOutputPixel], float64(a.firstSourcePixel[i])-centre, stretch)
 	}
 	return a
 }
@@ -119,7 +119,7 @@ func ScaleRegion(src Source, size image.Point, region image.Rectangle, dst *imag
 // SourceBounds returns the pixels of a source of size src that ScaleRegion reads for a non-empty region.
 func SourceBounds(src, size image.Point, region image.Rectangle) image.Rectangle {
 	x, y := newAxisFilter(size.X, src.X, region.Min.X, region.Max.X), newAxisFilter(size.Y, src.Y, region.Min.Y, region.Max.Y)
-	return image.Rect(x.firstSourcePixel[0], y.firstSourcePixel[0], x.firstSourcePixel[len(x.firstSourcePixel)-1]+x.tapsPerPixel, y.firstSourcePixel[len(y.firstSourcePixel)-1]+y.tapsPerPixel)
+	return image.Rect(x.firstSourcePixel[0], y.firstSourcePixel[0], x.firstSourcePixel[len(x.firstSourcePixel)-1]+x.weightsPerOutputPixel, y.firstSourcePixel[len(y.firstSourcePixel)-1]+y.weightsPerOutputPixel)
 }
 
 // rowRangeScaler renders consecutive lines and caches the source rows that the next line also needs.
@@ -140,10 +140,10 @@ type scaledRow struct {
 }
 
 func newRowRangeScaler(src Source, horizontal, vertical axisFilter) *rowRangeScaler {
-	left, right := horizontal.firstSourcePixel[0], slices.Max(horizontal.firstSourcePixel)+horizontal.tapsPerPixel
+	left, right := horizontal.firstSourcePixel[0], slices.Max(horizontal.firstSourcePixel)+horizontal.weightsPerOutputPixel
 	p := &rowRangeScaler{src: src, horizontalFilter: horizontal, verticalFilter: vertical, firstColumn: left, previousY: -1}
 	p.sourceRow, p.previousRow = make([]uint32, right-left), make([]uint32, right-left)
-	p.rows, p.filterInputRows = make([]scaledRow, vertical.tapsPerPixel+1), make([][]uint32, vertical.tapsPerPixel)
+	p.rows, p.filterInputRows = make([]scaledRow, vertical.weightsPerOutputPixel+1), make([][]uint32, vertical.weightsPerOutputPixel)
 	for i := range p.rows {
 		p.rows[i] = scaledRow{y: -1, pix: make([]uint32, len(horizontal.firstSourcePixel))}
 	}
@@ -151,7 +151,7 @@ func newRowRangeScaler(src Source, horizontal, vertical axisFilter) *rowRangeSca
 }
 
 func (p *rowRangeScaler) renderLine(y int, out []byte) {
-	n := p.verticalFilter.tapsPerPixel
+	n := p.verticalFilter.weightsPerOutputPixel
 	rows, first := p.filterInputRows, p.verticalFilter.firstSourcePixel[y]
 	kind, same := 0, true
 	for k := range n {
@@ -231,7 +231,7 @@ func (p *rowRangeScaler) scaledRowAt(y int) scaledRow {
 //go:norace
 //go:nocheckptr
 func (p *rowRangeScaler) scaleRow(out []uint32) {
-	n := p.horizontalFilter.tapsPerPixel
+	n := p.horizontalFilter.weightsPerOutputPixel
 	for x := range out {
 		from := p.horizontalFilter.firstSourcePixel[x] - p.firstColumn
 		taps := p.sourceRow[from : from+n]

@@ -19,9 +19,9 @@ import (
 
 // Row is a row of a List.
 type Row struct {
-	ID    string
-	Level int // 0, or 1 for a child of the previous level-0 row
-	Card  widget.CardData
+	ID           string
+	NestingLevel int // 0, or 1 for a child of the previous level-0 row
+	Card         widget.CardData
 }
 
 // List is a list of one or two levels that the user can reorder by dragging a handle or with Alt and the arrow keys.
@@ -36,23 +36,23 @@ type List struct {
 	pageScroll *widget.Scroll
 	findScroll func() *widget.Scroll
 	lifecycle  *pane.Lifecycle
-	// reorderable allows moving rows, AllowNesting allows two levels, and KeepParent stops rows from changing level or
-	// parent.
-	reorderable, AllowNesting, KeepParent bool
+	// reorderable allows moving rows, AllowNesting allows two levels, and ForbidParentChange stops rows from changing
+	// level or parent.
+	reorderable, AllowNesting, ForbidParentChange bool
 
 	rows           []Row
-	heightsByRowID map[string]rowHeight // cache of measured rows
-	rowOffsets     []float32            // top of each row, then the bottom of the last
-	width          float32              // width for which offsets were computed
+	heightsByRowID map[string]cachedRowHeight // cache of measured rows
+	rowOffsets     []float32                  // top of each row, then the bottom of the last
+	width          float32                    // width for which offsets were computed
 	scale          float32
 	widgetsByRowID map[string]*rowWidgets
 	dropIndicator  *canvas.Rectangle // transparent rather than hidden when idle, because Fyne loses track of a hidden object's canvas
 	drag           *dragState
 }
 
-// rowHeight caches the height of a row at one width and scale. Measuring long texts is the most expensive part of a
-// list.
-type rowHeight struct {
+// cachedRowHeight caches the height of a row at one width and scale. Measuring long texts is the most expensive part
+// of a list.
+type cachedRowHeight struct {
 	row          Row
 	width, scale float32
 	height       float32
@@ -105,7 +105,7 @@ func (l *List) Scroll() *widget.Scroll {
 
 // SetRows replaces the rows. A row that is in both the old and the new list keeps its focus and any press in progress.
 func (l *List) SetRows(rows []Row, reorderable, keepParent bool) {
-	l.rows, l.reorderable, l.KeepParent, l.rowOffsets = rows, reorderable, keepParent, nil
+	l.rows, l.reorderable, l.ForbidParentChange, l.rowOffsets = rows, reorderable, keepParent, nil
 	if l.drag != nil && !l.hasRow(l.drag.rowID) {
 		l.cancelDrag()
 	}
@@ -122,17 +122,17 @@ func (l *List) hasRow(id string) bool {
 }
 
 // Nodes returns the ID and level of each row.
-func (l *List) Nodes() []Node {
-	out := make([]Node, len(l.rows))
+func (l *List) Nodes() []TreeRow {
+	out := make([]TreeRow, len(l.rows))
 	for i, r := range l.rows {
-		out[i] = Node{r.ID, r.Level}
+		out[i] = TreeRow{r.ID, r.NestingLevel}
 	}
 	return out
 }
 
 // cardX returns the x offset of a row's card.
 func (l *List) cardX(r Row) float32 {
-	x := theme.Scaled(levelIndent) * float32(r.Level)
+	x := theme.Scaled(levelIndent) * float32(r.NestingLevel)
 	if l.reorderable {
 		x += theme.Scaled(dragHandleWidth)
 	}
@@ -148,12 +148,12 @@ func (l *List) measure(width float32) {
 	l.rowOffsets = make([]float32, 0, len(l.rows)+1)
 	y := float32(0)
 	old := l.heightsByRowID
-	l.heightsByRowID = make(map[string]rowHeight, len(l.rows))
+	l.heightsByRowID = make(map[string]cachedRowHeight, len(l.rows))
 	for _, r := range l.rows {
 		l.rowOffsets = append(l.rowOffsets, y)
 		h, wide := old[r.ID], max(width-l.cardX(r), 1)
 		if h.width != wide || h.scale != l.scale || !sameLayout(h.row, r) {
-			h = rowHeight{r, wide, l.scale, r.Card.HeightFor(wide)}
+			h = cachedRowHeight{r, wide, l.scale, r.Card.HeightFor(wide)}
 		}
 		l.heightsByRowID[r.ID] = h
 		y += h.height + theme.Scaled(rowGap)
@@ -161,7 +161,7 @@ func (l *List) measure(width float32) {
 	l.rowOffsets = append(l.rowOffsets, max(y-theme.Scaled(rowGap), 0))
 }
 
-// HeightFor implements widget.Wrapping.
+// HeightFor implements widget.HeightForWidthProvider.
 func (l *List) HeightFor(width float32) float32 {
 	l.measure(width)
 	return l.rowOffsets[len(l.rows)]
@@ -206,7 +206,7 @@ func (l *List) UpdateVisibleRows() {
 // hasFocus reports whether a row has the keyboard focus. A focused row keeps its widgets even when it is scrolled out
 // of view.
 func (l *List) hasFocus(w *rowWidgets) bool {
-	c := pane.Canvas(l)
+	c := pane.CanvasOf(l)
 	return c != nil && l.hasRow(w.row.ID) && (c.Focused() == fyne.Focusable(w.card) || c.Focused() == fyne.Focusable(w.handle))
 }
 
@@ -251,7 +251,7 @@ func (l *List) scrollIntoView(o fyne.CanvasObject) {
 
 // sameAppearance reports whether two rows look the same.
 func sameAppearance(a, b Row) bool {
-	return a.ID == b.ID && a.Level == b.Level && a.Card.Badge == b.Card.Badge && a.Card.Selected == b.Card.Selected && sameLayout(a, b)
+	return a.ID == b.ID && a.NestingLevel == b.NestingLevel && a.Card.Badge == b.Card.Badge && a.Card.Selected == b.Card.Selected && sameLayout(a, b)
 }
 
 // sameLayout reports whether two rows need the same space.
@@ -278,7 +278,7 @@ func (l *List) handleShortcut(id string, s fyne.Shortcut) bool {
 	if !ok || !l.AllowNesting && (dir == Indent || dir == Outdent) {
 		return false
 	}
-	if to, ok := TargetOneStepAway(l.Nodes(), id, dir, l.KeepParent); ok {
+	if to, ok := TargetOneStepAway(l.Nodes(), id, dir, l.ForbidParentChange); ok {
 		l.OnMove(id, to)
 	}
 	return true
@@ -316,7 +316,7 @@ func (l *List) updateDropTarget() {
 		}
 		index++
 	}
-	level := block[0].Level
+	level := block[0].NestingLevel
 	if l.AllowNesting {
 		switch across := l.drag.pointerPos.X - l.drag.startPos.X; {
 		case across > theme.Scaled(levelIndent):
@@ -325,12 +325,12 @@ func (l *List) updateDropTarget() {
 			level = 0
 		}
 	}
-	l.drag.target, l.drag.hasTarget = findDropTarget(rows, l.drag.rowID, at, level, l.KeepParent)
+	l.drag.target, l.drag.hasTarget = findDropTarget(rows, l.drag.rowID, at, level, l.ForbidParentChange)
 	l.drawDropIndicator(rest)
 }
 
 // drawDropIndicator draws a line at the drop target.
-func (l *List) drawDropIndicator(otherRows []Node) {
+func (l *List) drawDropIndicator(otherRows []TreeRow) {
 	to := l.drag.target
 	y := l.rowOffsets[len(l.rows)]
 	if to.index < len(otherRows) {
@@ -344,7 +344,7 @@ func (l *List) drawDropIndicator(otherRows []Node) {
 	thick := theme.Scaled(4)
 	l.dropIndicator.FillColor, l.dropIndicator.CornerRadius = color.Transparent, thick/2
 	if l.drag.hasTarget {
-		l.dropIndicator.FillColor = theme.Color(theme.Accent)
+		l.dropIndicator.FillColor = theme.Color(theme.AccentColor)
 	}
 	l.dropIndicator.Move(fyne.NewPos(x, max(y-theme.Scaled(rowGap)/2-thick/2, 0)))
 	l.dropIndicator.Resize(fyne.NewSize(max(l.width-x, 1), thick))
@@ -372,7 +372,7 @@ func (l *List) autoScrollStep() float32 {
 // autoScroll keeps scrolling while the pointer stays near an edge.
 func (l *List) autoScroll(d *dragState) {
 	time.AfterFunc(16*time.Millisecond, func() {
-		l.lifecycle.Post(func() {
+		l.lifecycle.RunOnMainThread(func() {
 			if l.drag != d {
 				return
 			}

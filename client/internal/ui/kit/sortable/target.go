@@ -1,9 +1,9 @@
 package sortable
 
-// Node is a row of a two-level list. A row at level 1 is a child of the last level-0 row that precedes it.
-type Node struct {
-	ID    string
-	Level int
+// TreeRow is a row of a two-level list. A row at level 1 is a child of the last level-0 row that precedes it.
+type TreeRow struct {
+	ID           string
+	NestingLevel int
 }
 
 // DropTarget is the destination of a moved row. ParentID is the row's new parent, or "" for the top level. BeforeID is
@@ -17,7 +17,7 @@ type DropTarget struct {
 // findDropTarget returns the destination of the row with the given id when the row and its children are dropped at
 // index. index is a position among the rows that do not move. The row gets the given level if that position allows it.
 // If keepParent is true, the row keeps its parent. ok is false if the row does not exist.
-func findDropTarget(rows []Node, id string, index, level int, keepParent bool) (target DropTarget, ok bool) {
+func findDropTarget(rows []TreeRow, id string, index, level int, keepParent bool) (target DropTarget, ok bool) {
 	block, rest := splitSubtree(rows, id)
 	if len(block) == 0 {
 		return target, false
@@ -26,19 +26,19 @@ func findDropTarget(rows []Node, id string, index, level int, keepParent bool) (
 	if keepParent {
 		return findSiblingDropTarget(rows, rest, block, index)
 	}
-	inside := index < len(rest) && rest[index].Level == 1 // between a parent and its last child
+	inside := index < len(rest) && rest[index].NestingLevel == 1 // between a parent and its last child
 	if len(block) > 1 || index == 0 {
 		level = 0
 	} else if inside && level == 0 {
 		level = 1 // a top-level row cannot go between a parent and its children
 	}
 	if level == 0 {
-		for index < len(rest) && rest[index].Level == 1 {
+		for index < len(rest) && rest[index].NestingLevel == 1 {
 			index++
 		}
-		return DropTarget{BeforeID: idAt(rest, index), index: index}, true
+		return DropTarget{BeforeID: rowIDAt(rest, index), index: index}, true
 	}
-	target = DropTarget{ParentID: parentAt(rest, index), index: index, level: 1}
+	target = DropTarget{ParentID: parentIDForInsertionAt(rest, index), index: index, level: 1}
 	if inside {
 		target.BeforeID = rest[index].ID
 	}
@@ -46,21 +46,21 @@ func findDropTarget(rows []Node, id string, index, level int, keepParent bool) (
 }
 
 // findSiblingDropTarget is findDropTarget for a row that must keep its parent.
-func findSiblingDropTarget(rows, otherRows, subtree []Node, index int) (DropTarget, bool) {
-	if subtree[0].Level == 0 {
-		for index < len(otherRows) && otherRows[index].Level == 1 {
+func findSiblingDropTarget(rows, otherRows, subtree []TreeRow, index int) (DropTarget, bool) {
+	if subtree[0].NestingLevel == 0 {
+		for index < len(otherRows) && otherRows[index].NestingLevel == 1 {
 			index++
 		}
-		return DropTarget{BeforeID: idAt(otherRows, index), index: index}, true
+		return DropTarget{BeforeID: rowIDAt(otherRows, index), index: index}, true
 	}
-	parent := parentOf(rows, subtree[0].ID)
+	parent := parentIDOf(rows, subtree[0].ID)
 	first := 0
 	for first < len(otherRows) && otherRows[first].ID != parent {
 		first++
 	}
 	first++
 	last := first
-	for last < len(otherRows) && otherRows[last].Level == 1 {
+	for last < len(otherRows) && otherRows[last].NestingLevel == 1 {
 		last++
 	}
 	index = min(max(index, first), last)
@@ -72,7 +72,7 @@ func findSiblingDropTarget(rows, otherRows, subtree []Node, index int) (DropTarg
 }
 
 // splitSubtree separates a row and its children from the other rows.
-func splitSubtree(rows []Node, id string) (subtree, otherRows []Node) {
+func splitSubtree(rows []TreeRow, id string) (subtree, otherRows []TreeRow) {
 	for _, r := range rows {
 		if r.ID == id || len(subtree) > 0 && isChildInSubtree(subtree, r, rows) {
 			subtree = append(subtree, r)
@@ -84,37 +84,37 @@ func splitSubtree(rows []Node, id string) (subtree, otherRows []Node) {
 }
 
 // isChildInSubtree reports whether r is a child of the first row of subtree.
-func isChildInSubtree(subtree []Node, r Node, rows []Node) bool {
-	return subtree[0].Level == 0 && r.Level == 1 && parentOf(rows, r.ID) == subtree[0].ID
+func isChildInSubtree(subtree []TreeRow, r TreeRow, rows []TreeRow) bool {
+	return subtree[0].NestingLevel == 0 && r.NestingLevel == 1 && parentIDOf(rows, r.ID) == subtree[0].ID
 }
 
-// parentOf returns the ID of a row's parent, or "" for a top-level row.
-func parentOf(rows []Node, id string) string {
+// parentIDOf returns the ID of a row's parent, or "" for a top-level row.
+func parentIDOf(rows []TreeRow, id string) string {
 	parent := ""
 	for _, r := range rows {
 		switch {
-		case r.ID == id && r.Level == 1:
+		case r.ID == id && r.NestingLevel == 1:
 			return parent
 		case r.ID == id:
 			return ""
-		case r.Level == 0:
+		case r.NestingLevel == 0:
 			parent = r.ID
 		}
 	}
 	return ""
 }
 
-// parentAt returns the parent that a level-1 row would have if inserted at the given index.
-func parentAt(otherRows []Node, index int) string {
+// parentIDForInsertionAt returns the parent that a level-1 row would have if inserted at the given index.
+func parentIDForInsertionAt(otherRows []TreeRow, index int) string {
 	for i := index - 1; i >= 0; i-- {
-		if otherRows[i].Level == 0 {
+		if otherRows[i].NestingLevel == 0 {
 			return otherRows[i].ID
 		}
 	}
 	return ""
 }
 
-func idAt(rows []Node, index int) string {
+func rowIDAt(rows []TreeRow, index int) string {
 	if index < len(rows) {
 		return rows[index].ID
 	}
@@ -133,19 +133,19 @@ const (
 )
 
 // TargetOneStepAway returns where a row goes when moved one step. ok is false if it cannot move.
-func TargetOneStepAway(rows []Node, id string, dir Direction, keepParent bool) (target DropTarget, ok bool) {
+func TargetOneStepAway(rows []TreeRow, id string, dir Direction, keepParent bool) (target DropTarget, ok bool) {
 	block, rest := splitSubtree(rows, id)
 	if len(block) == 0 {
 		return target, false
 	}
-	level, parent := block[0].Level, parentOf(rows, id)
+	level, parent := block[0].NestingLevel, parentIDOf(rows, id)
 	var siblings []string
 	at, above := -1, ""
 	for _, r := range rows {
-		if r.Level == 0 {
+		if r.NestingLevel == 0 {
 			above = r.ID
 		}
-		if r.Level != level || level == 1 && above != parent {
+		if r.NestingLevel != level || level == 1 && above != parent {
 			continue
 		}
 		if r.ID == id {
@@ -177,15 +177,15 @@ func TargetOneStepAway(rows []Node, id string, dir Direction, keepParent bool) (
 		if keepParent || level == 0 {
 			return target, false
 		}
-		return DropTarget{BeforeID: idAfter(rest, parent)}, true
+		return DropTarget{BeforeID: nextTopLevelRowID(rest, parent)}, true
 	}
 }
 
-// idAfter returns the ID of the next top-level row after id, or "".
-func idAfter(otherRows []Node, id string) string {
+// nextTopLevelRowID returns the ID of the next top-level row after id, or "".
+func nextTopLevelRowID(otherRows []TreeRow, id string) string {
 	seen := false
 	for _, r := range otherRows {
-		if r.Level == 0 && seen {
+		if r.NestingLevel == 0 && seen {
 			return r.ID
 		}
 		seen = seen || r.ID == id
@@ -194,15 +194,15 @@ func idAfter(otherRows []Node, id string) string {
 }
 
 // PositionOf returns the current position of a row as a DropTarget.
-func PositionOf(rows []Node, id string) (target DropTarget) {
-	parent := parentOf(rows, id)
+func PositionOf(rows []TreeRow, id string) (target DropTarget) {
+	parent := parentIDOf(rows, id)
 	seen := false
 	for _, r := range rows {
 		if r.ID == id {
-			target = DropTarget{ParentID: parent, level: r.Level}
+			target = DropTarget{ParentID: parent, level: r.NestingLevel}
 			seen = true
-		} else if seen && r.Level <= target.level {
-			if r.Level == target.level {
+		} else if seen && r.NestingLevel <= target.level {
+			if r.NestingLevel == target.level {
 				target.BeforeID = r.ID
 			}
 			return target

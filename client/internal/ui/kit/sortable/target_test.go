@@ -10,12 +10,12 @@ import (
 )
 
 // parseNodes parses a list such as "1 1a 1b 2 3 3a". A letter suffix means level 1.
-func parseNodes(s string) []Node {
-	var out []Node
+func parseNodes(s string) []TreeRow {
+	var out []TreeRow
 	for _, id := range strings.Fields(s) {
-		b := Node{ID: id}
+		b := TreeRow{ID: id}
 		if last := id[len(id)-1]; last >= 'a' {
-			b.Level = 1
+			b.NestingLevel = 1
 		}
 		out = append(out, b)
 	}
@@ -57,7 +57,7 @@ func TestFindDropTarget(t *testing.T) {
 	}
 }
 
-func TestStepTarget(t *testing.T) {
+func TestTargetOneStepAway(t *testing.T) {
 	rows := parseNodes("1 1a 1b 2 3 3a 4")
 	for _, c := range []struct {
 		id    string
@@ -90,32 +90,32 @@ func TestPositionOf(t *testing.T) {
 }
 
 // applyDrop moves a row to the drop target, as the server does with an agenda item.
-func applyDrop(rows []Node, id string, target DropTarget) []Node {
+func applyDrop(rows []TreeRow, id string, target DropTarget) []TreeRow {
 	block, rest := splitSubtree(rows, id)
 	at := len(rest)
 	if target.ParentID != "" {
-		at = slices.IndexFunc(rest, func(b Node) bool { return b.ID == target.ParentID }) + 1
-		for at < len(rest) && rest[at].Level == 1 && rest[at].ID != target.BeforeID {
+		at = slices.IndexFunc(rest, func(b TreeRow) bool { return b.ID == target.ParentID }) + 1
+		for at < len(rest) && rest[at].NestingLevel == 1 && rest[at].ID != target.BeforeID {
 			at++
 		}
 	} else if target.BeforeID != "" {
-		at = slices.IndexFunc(rest, func(b Node) bool { return b.ID == target.BeforeID })
+		at = slices.IndexFunc(rest, func(b TreeRow) bool { return b.ID == target.BeforeID })
 	}
 	block = slices.Clone(block)
-	block[0].Level = target.level
+	block[0].NestingLevel = target.level
 	return slices.Insert(slices.Clone(rest), at, block...)
 }
 
 // No drop loses a row or separates children from their parent, and every drop can be reversed.
 func TestDropPreservesTree(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		var rows []Node
+		var rows []TreeRow
 		for i := range rapid.IntRange(1, 9).Draw(rt, "rows") {
 			level := 0
 			if i > 0 {
 				level = rapid.IntRange(0, 1).Draw(rt, "level")
 			}
-			rows = append(rows, Node{fmt.Sprint(i), level})
+			rows = append(rows, TreeRow{fmt.Sprint(i), level})
 		}
 		id := rapid.SampledFrom(rows).Draw(rt, "row").ID
 		was := PositionOf(rows, id)

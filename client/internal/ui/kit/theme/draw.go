@@ -26,7 +26,7 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 	for _, stroke := range icons.Strokes(name) {
 		for i := range stroke {
 			from, to := stroke[max(i-1, 0)], stroke[i]
-			updateDistances(distances, width, height, reach+1,
+			updatePixelDistancesToSegment(distances, width, height, reach+1,
 				left+from.X*scale, top+from.Y*scale, left+to.X*scale, top+to.Y*scale)
 		}
 	}
@@ -34,18 +34,18 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 	for i, d := range distances {
 		if cover := min(max(reach-d+0.5, 0), 1); cover > 0 {
 			a := cover * float64(n.A)
-			img.Pix[4*i], img.Pix[4*i+1] = premultiplied(n.R, a), premultiplied(n.G, a)
-			img.Pix[4*i+2], img.Pix[4*i+3] = premultiplied(n.B, a), uint8(a+0.5)
+			img.Pix[4*i], img.Pix[4*i+1] = multiplyByAlpha(n.R, a), multiplyByAlpha(n.G, a)
+			img.Pix[4*i+2], img.Pix[4*i+3] = multiplyByAlpha(n.B, a), uint8(a+0.5)
 		}
 	}
 	return img
 }
 
-func premultiplied(v uint8, a float64) uint8 { return uint8(float64(v)*a/255 + 0.5) }
+func multiplyByAlpha(v uint8, a float64) uint8 { return uint8(float64(v)*a/255 + 0.5) }
 
-// updateDistances computes the distance from each pixel to the line segment (x1, y1)-(x2, y2). It stores the result in
-// distances if the result is smaller than the pixel's current entry.
-func updateDistances(distances []float64, width, height int, maxDistance, x1, y1, x2, y2 float64) {
+// updatePixelDistancesToSegment computes the distance from each pixel to the line segment (x1, y1)-(x2, y2). It stores
+// the result in distances if the result is smaller than the pixel's current entry.
+func updatePixelDistancesToSegment(distances []float64, width, height int, maxDistance, x1, y1, x2, y2 float64) {
 	fromX, toX := max(int(min(x1, x2)-maxDistance), 0), min(int(max(x1, x2)+maxDistance)+1, width)
 	fromY, toY := max(int(min(y1, y2)-maxDistance), 0), min(int(max(y1, y2)+maxDistance)+1, height)
 	dx, dy := x2-x1, y2-y1

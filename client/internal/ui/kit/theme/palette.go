@@ -13,17 +13,17 @@ import (
 const (
 	Background                 = fynetheme.ColorNameBackground   // background of every screen
 	Foreground                 = fynetheme.ColorNameForeground   // normal text
-	Surface                    = fyne.ThemeColorName("card")     // background of cards, fields and outlined buttons
-	Secondary                  = fyne.ThemeColorName("second")   // secondary text
-	Separator                  = fynetheme.ColorNameSeparator    // thin dividing line
-	Border                     = fynetheme.ColorNameInputBorder  // border of buttons and fields, 3:1
-	Accent                     = fynetheme.ColorNamePrimary      // primary button, selection, links
+	CardBackground             = fyne.ThemeColorName("card")     // background of cards, fields and outlined buttons
+	SecondaryTextColor         = fyne.ThemeColorName("second")   // secondary text
+	SeparatorColor             = fynetheme.ColorNameSeparator    // thin dividing line
+	BorderColor                = fynetheme.ColorNameInputBorder  // border of buttons and fields, 3:1
+	AccentColor                = fynetheme.ColorNamePrimary      // primary button, selection, links
 	TextOnAccent               = fyne.ThemeColorName("onAccent") // text on a filled background, such as Accent, Positive or Negative
 	AccentBackground           = fyne.ThemeColorName("soft")     // tinted background for Accent
-	Muted                      = fyne.ThemeColorName("quiet")    // background of disabled controls
-	Positive                   = fyne.ThemeColorName("yes")      // vote for (tán thành), live, done
+	DisabledBackground         = fyne.ThemeColorName("quiet")    // background of disabled controls
+	PositiveColor              = fyne.ThemeColorName("yes")      // vote for (tán thành), live, done
 	PositiveBackground         = fyne.ThemeColorName("yesSoft")
-	Negative                   = fyne.ThemeColorName("no") // vote against (không tán thành), failed
+	NegativeColor              = fyne.ThemeColorName("no") // vote against (không tán thành), failed
 	NegativeBackground         = fyne.ThemeColorName("noSoft")
 	AbstainColor               = fyne.ThemeColorName("abstain") // abstention (không biểu quyết), offline
 	GreyBackground             = fyne.ThemeColorName("greySoft")
@@ -49,19 +49,19 @@ func translucentColor(rgb uint32, a uint8) color.NRGBA {
 }
 
 var lightPalette = palette{
-	Background: opaqueColor(0xF7F5F0), Foreground: opaqueColor(0x1E2328), Surface: opaqueColor(0xFFFFFF), Secondary: opaqueColor(0x474D56),
-	Separator: opaqueColor(0xD9D5CC), Border: opaqueColor(0x8A8577), Muted: opaqueColor(0xEDEAE3),
-	Accent: opaqueColor(0x084A77), TextOnAccent: opaqueColor(0xFFFFFF), AccentBackground: opaqueColor(0xE3EEF5),
-	Positive: opaqueColor(0x17591C), PositiveBackground: opaqueColor(0xE5F1E6), Negative: opaqueColor(0x8E1812), NegativeBackground: opaqueColor(0xF9E7E5),
+	Background: opaqueColor(0xF7F5F0), Foreground: opaqueColor(0x1E2328), CardBackground: opaqueColor(0xFFFFFF), SecondaryTextColor: opaqueColor(0x474D56),
+	SeparatorColor: opaqueColor(0xD9D5CC), BorderColor: opaqueColor(0x8A8577), DisabledBackground: opaqueColor(0xEDEAE3),
+	AccentColor: opaqueColor(0x084A77), TextOnAccent: opaqueColor(0xFFFFFF), AccentBackground: opaqueColor(0xE3EEF5),
+	PositiveColor: opaqueColor(0x17591C), PositiveBackground: opaqueColor(0xE5F1E6), NegativeColor: opaqueColor(0x8E1812), NegativeBackground: opaqueColor(0xF9E7E5),
 	AbstainColor: opaqueColor(0x454B56), GreyBackground: opaqueColor(0xECECEF), NoticeColor: opaqueColor(0x6A4100), NoticeBackground: opaqueColor(0xFBF1DF),
 	SharedAnnotationColor: opaqueColor(0x7F3500), SharedAnnotationBackground: opaqueColor(0xFCE8DA), DialogBackdrop: translucentColor(0x1E2328, 0x80), PageBackground: opaqueColor(0xFFFFFF), TextOnPage: opaqueColor(0x474D56),
 }
 
 var darkPalette = palette{
-	Background: opaqueColor(0x16191D), Foreground: opaqueColor(0xECEAE4), Surface: opaqueColor(0x1E2227), Secondary: opaqueColor(0xBFC4CB),
-	Separator: opaqueColor(0x3A4048), Border: opaqueColor(0x757D88), Muted: opaqueColor(0x262B31),
-	Accent: opaqueColor(0x8CC8F0), TextOnAccent: opaqueColor(0x10161C), AccentBackground: opaqueColor(0x183345),
-	Positive: opaqueColor(0x9BDBA0), PositiveBackground: opaqueColor(0x1B3320), Negative: opaqueColor(0xFFB4AB), NegativeBackground: opaqueColor(0x3F1D1B),
+	Background: opaqueColor(0x16191D), Foreground: opaqueColor(0xECEAE4), CardBackground: opaqueColor(0x1E2227), SecondaryTextColor: opaqueColor(0xBFC4CB),
+	SeparatorColor: opaqueColor(0x3A4048), BorderColor: opaqueColor(0x757D88), DisabledBackground: opaqueColor(0x262B31),
+	AccentColor: opaqueColor(0x8CC8F0), TextOnAccent: opaqueColor(0x10161C), AccentBackground: opaqueColor(0x183345),
+	PositiveColor: opaqueColor(0x9BDBA0), PositiveBackground: opaqueColor(0x1B3320), NegativeColor: opaqueColor(0xFFB4AB), NegativeBackground: opaqueColor(0x3F1D1B),
 	AbstainColor: opaqueColor(0xC2C7D0), GreyBackground: opaqueColor(0x2A2E35), NoticeColor: opaqueColor(0xF2C879), NoticeBackground: opaqueColor(0x3A2C12),
 	SharedAnnotationColor: opaqueColor(0xFFB98A), SharedAnnotationBackground: opaqueColor(0x40260F), DialogBackdrop: translucentColor(0x000000, 0xA0), PageBackground: opaqueColor(0xFFFFFF), TextOnPage: opaqueColor(0x474D56),
 }
@@ -70,14 +70,14 @@ var darkPalette = palette{
 // background. Other lines have at least 4.5:1.
 var (
 	lightHighContrast = lightPalette.withOverrides(palette{
-		Background: opaqueColor(0xFFFFFF), Foreground: opaqueColor(0x000000), Secondary: opaqueColor(0x1E2328), Separator: opaqueColor(0x5F5F5F), Border: opaqueColor(0x000000), Muted: opaqueColor(0xF2F2F2),
-		Accent: opaqueColor(0x003660), AccentBackground: opaqueColor(0xEAF3FA), Positive: opaqueColor(0x0B3F10), PositiveBackground: opaqueColor(0xEDF7EE), Negative: opaqueColor(0x650A06), NegativeBackground: opaqueColor(0xFCEFED),
+		Background: opaqueColor(0xFFFFFF), Foreground: opaqueColor(0x000000), SecondaryTextColor: opaqueColor(0x1E2328), SeparatorColor: opaqueColor(0x5F5F5F), BorderColor: opaqueColor(0x000000), DisabledBackground: opaqueColor(0xF2F2F2),
+		AccentColor: opaqueColor(0x003660), AccentBackground: opaqueColor(0xEAF3FA), PositiveColor: opaqueColor(0x0B3F10), PositiveBackground: opaqueColor(0xEDF7EE), NegativeColor: opaqueColor(0x650A06), NegativeBackground: opaqueColor(0xFCEFED),
 		AbstainColor: opaqueColor(0x2A2F38), GreyBackground: opaqueColor(0xF2F2F4), NoticeColor: opaqueColor(0x442900), NoticeBackground: opaqueColor(0xFDF6E9), SharedAnnotationColor: opaqueColor(0x551F00), SharedAnnotationBackground: opaqueColor(0xFDF1E8),
 		TextOnPage: opaqueColor(0x1E2328),
 	})
 	darkHighContrast = darkPalette.withOverrides(palette{
-		Background: opaqueColor(0x000000), Foreground: opaqueColor(0xFFFFFF), Surface: opaqueColor(0x0A0C0E), Secondary: opaqueColor(0xECECEC), Separator: opaqueColor(0x8A8F96), Border: opaqueColor(0xFFFFFF), Muted: opaqueColor(0x15181B),
-		Accent: opaqueColor(0xB5DDFA), TextOnAccent: opaqueColor(0x000000), AccentBackground: opaqueColor(0x0E2130), Positive: opaqueColor(0xB9F0BD), PositiveBackground: opaqueColor(0x0E2112), Negative: opaqueColor(0xFFD2CC), NegativeBackground: opaqueColor(0x2B100E),
+		Background: opaqueColor(0x000000), Foreground: opaqueColor(0xFFFFFF), CardBackground: opaqueColor(0x0A0C0E), SecondaryTextColor: opaqueColor(0xECECEC), SeparatorColor: opaqueColor(0x8A8F96), BorderColor: opaqueColor(0xFFFFFF), DisabledBackground: opaqueColor(0x15181B),
+		AccentColor: opaqueColor(0xB5DDFA), TextOnAccent: opaqueColor(0x000000), AccentBackground: opaqueColor(0x0E2130), PositiveColor: opaqueColor(0xB9F0BD), PositiveBackground: opaqueColor(0x0E2112), NegativeColor: opaqueColor(0xFFD2CC), NegativeBackground: opaqueColor(0x2B100E),
 		AbstainColor: opaqueColor(0xE2E6EC), GreyBackground: opaqueColor(0x1B1E23), NoticeColor: opaqueColor(0xFFDD9B), NoticeBackground: opaqueColor(0x271C08), SharedAnnotationColor: opaqueColor(0xFFD5B8), SharedAnnotationBackground: opaqueColor(0x2A1806),
 		TextOnPage: opaqueColor(0x1E2328),
 	})
@@ -90,36 +90,36 @@ func (p palette) withOverrides(overrides palette) palette {
 	return all
 }
 
-// fyneColors maps Fyne's colour names to this package's colour names, so that Fyne's built-in fields, menus and scroll
-// bars use the app's palette.
-var fyneColors = map[fyne.ThemeColorName]fyne.ThemeColorName{
-	fynetheme.ColorNameButton:              Surface,
-	fynetheme.ColorNameDisabledButton:      Muted,
-	fynetheme.ColorNameDisabled:            Secondary,
-	fynetheme.ColorNamePlaceHolder:         Secondary,
-	fynetheme.ColorNameError:               Negative,
-	fynetheme.ColorNameSuccess:             Positive,
+// paletteNameByFyneColorName maps Fyne's colour names to this package's colour names, so that Fyne's built-in fields,
+// menus and scroll bars use the app's palette.
+var paletteNameByFyneColorName = map[fyne.ThemeColorName]fyne.ThemeColorName{
+	fynetheme.ColorNameButton:              CardBackground,
+	fynetheme.ColorNameDisabledButton:      DisabledBackground,
+	fynetheme.ColorNameDisabled:            SecondaryTextColor,
+	fynetheme.ColorNamePlaceHolder:         SecondaryTextColor,
+	fynetheme.ColorNameError:               NegativeColor,
+	fynetheme.ColorNameSuccess:             PositiveColor,
 	fynetheme.ColorNameWarning:             NoticeColor,
-	fynetheme.ColorNameHyperlink:           Accent,
+	fynetheme.ColorNameHyperlink:           AccentColor,
 	fynetheme.ColorNameForegroundOnPrimary: TextOnAccent,
 	fynetheme.ColorNameForegroundOnError:   TextOnAccent,
 	fynetheme.ColorNameForegroundOnSuccess: TextOnAccent,
 	fynetheme.ColorNameForegroundOnWarning: TextOnAccent,
 	fynetheme.ColorNameHeaderBackground:    Background,
-	fynetheme.ColorNameInputBackground:     Surface,
-	fynetheme.ColorNameMenuBackground:      Surface,
+	fynetheme.ColorNameInputBackground:     CardBackground,
+	fynetheme.ColorNameMenuBackground:      CardBackground,
 	fynetheme.ColorNameOverlayBackground:   Background,
 	fynetheme.ColorNameSelection:           AccentBackground,
 	fynetheme.ColorNameFocus:               AccentBackground,
-	fynetheme.ColorNameHover:               Muted,
-	fynetheme.ColorNamePressed:             Muted,
-	fynetheme.ColorNameScrollBar:           Border,
-	fynetheme.ColorNameScrollBarBackground: Muted,
+	fynetheme.ColorNameHover:               DisabledBackground,
+	fynetheme.ColorNamePressed:             DisabledBackground,
+	fynetheme.ColorNameScrollBar:           BorderColor,
+	fynetheme.ColorNameScrollBarBackground: DisabledBackground,
 	fynetheme.ColorNameShadow:              Foreground,
 }
 
-// translucentAlphas holds the alpha of colours that Fyne paints over other content.
-var translucentAlphas = map[fyne.ThemeColorName]uint8{
+// alphaByColorName holds the alpha of colours that Fyne paints over other content.
+var alphaByColorName = map[fyne.ThemeColorName]uint8{
 	fynetheme.ColorNameHover:               0x30,
 	fynetheme.ColorNamePressed:             0x50,
 	fynetheme.ColorNameScrollBar:           0xB0,

@@ -7,29 +7,29 @@ import (
 
 // Font sizes in canvas units at 100 % scale. No text is smaller than Small.
 const (
-	Title         = fynetheme.SizeNameHeadingText    // 28: screen title
-	Heading       = fynetheme.SizeNameSubHeadingText // 22: section heading, dialog question
-	LeadText      = fyne.ThemeSizeName("lead")       // 19: card title, button of height 64 or more
-	Body          = fynetheme.SizeNameText           // 17: body text, labels, buttons
-	SubText       = fyne.ThemeSizeName("subText")    // 16: secondary text
-	Small         = fynetheme.SizeNameCaptionText    // 14: label under an icon
-	LargeNumber   = fyne.ThemeSizeName("figure")     // 44: number read from a distance
-	scaleSizeName = fyne.ThemeSizeName("scale")
+	Title               = fynetheme.SizeNameHeadingText    // 28: screen title
+	HeadingTextSize     = fynetheme.SizeNameSubHeadingText // 22: section heading, dialog question
+	CardTitleTextSize   = fyne.ThemeSizeName("lead")       // 19: card title, button of height 64 or more
+	BodyTextSize        = fynetheme.SizeNameText           // 17: body text, labels, buttons
+	SecondaryTextSize   = fyne.ThemeSizeName("subText")    // 16: secondary text
+	SmallTextSize       = fynetheme.SizeNameCaptionText    // 14: label under an icon
+	LargeNumberTextSize = fyne.ThemeSizeName("figure")     // 44: number read from a distance
+	scaleSizeName       = fyne.ThemeSizeName("scale")
 )
 
 // Lengths in canvas units at 100 % scale. Pass them through Scaled before use.
 const (
-	MinTouchTarget = 48 // minimum side of anything pressable
-	FieldHeight    = 56 // height of a text field
-	Radius         = 12 // corners of cards and buttons
-	RadiusSmall    = 8  // corners of small elements inside them
-	Gap            = 12 // space between related elements
-	Margin         = 24 // space around a screen's content
-	IconSize       = 24
+	MinTouchTarget    = 48 // minimum side of anything pressable
+	FieldHeight       = 56 // height of a text field
+	CornerRadius      = 12 // corners of cards and buttons
+	SmallCornerRadius = 8  // corners of small elements inside them
+	Gap               = 12 // space between related elements
+	ScreenMargin      = 24 // space around a screen's content
+	IconSize          = 24
 )
 
 var scaledSizes = map[fyne.ThemeSizeName]float32{
-	Title: 28, Heading: 22, LeadText: 19, Body: 17, SubText: 16, Small: 14, LargeNumber: 44,
+	Title: 28, HeadingTextSize: 22, CardTitleTextSize: 19, BodyTextSize: 17, SecondaryTextSize: 16, SmallTextSize: 14, LargeNumberTextSize: 44,
 	fynetheme.SizeNameInlineIcon:           24,
 	fynetheme.SizeNameInnerPadding:         14,
 	fynetheme.SizeNamePadding:              6,

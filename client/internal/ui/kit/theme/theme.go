@@ -40,9 +40,9 @@ type Options struct {
 	LeftHanded, ReduceMotion bool
 	// HighContrast makes text black or white, and lines as strong as text.
 	HighContrast bool
-	// Projector selects the theme for a large screen that is read from a distance. The scale then depends on the
+	// ForProjector selects the theme for a large screen that is read from a distance. The scale then depends on the
 	// screen's height and may exceed MaxScale.
-	Projector bool
+	ForProjector bool
 }
 
 // Theme is an immutable fyne.Theme.
@@ -55,7 +55,7 @@ var _ fyne.Theme = (*Theme)(nil)
 // New returns the theme for the given options.
 func New(o Options) *Theme {
 	most := float32(MaxScale)
-	if o.Projector {
+	if o.ForProjector {
 		most = maxProjectorScale
 	}
 	o.Scale = min(max(o.Scale, MinScale), most)
@@ -84,9 +84,9 @@ func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color
 	if c, ok := p[name]; ok {
 		return c
 	}
-	if ours, ok := fyneColors[name]; ok {
+	if ours, ok := paletteNameByFyneColorName[name]; ok {
 		c := p[ours]
-		if a, ok := translucentAlphas[name]; ok {
+		if a, ok := alphaByColorName[name]; ok {
 			c.A = a
 		}
 		return c

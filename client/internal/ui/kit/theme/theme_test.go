@@ -33,7 +33,7 @@ func contrast(a, b color.NRGBA) float64 {
 }
 
 func TestContrast(t *testing.T) {
-	grounds := []fyne.ThemeColorName{Background, Surface, AccentBackground, Muted, PositiveBackground, NegativeBackground, GreyBackground, NoticeBackground, SharedAnnotationBackground}
+	grounds := []fyne.ThemeColorName{Background, CardBackground, AccentBackground, DisabledBackground, PositiveBackground, NegativeBackground, GreyBackground, NoticeBackground, SharedAnnotationBackground}
 	for mode, p := range map[string]palette{"light": lightPalette, "dark": darkPalette} {
 		atLeast := func(text, ground fyne.ThemeColorName, want float64) {
 			t.Helper()
@@ -42,22 +42,22 @@ func TestContrast(t *testing.T) {
 			}
 		}
 		for _, g := range grounds {
-			for _, text := range []fyne.ThemeColorName{Foreground, Secondary, Accent, Positive, Negative, AbstainColor, NoticeColor, SharedAnnotationColor} {
+			for _, text := range []fyne.ThemeColorName{Foreground, SecondaryTextColor, AccentColor, PositiveColor, NegativeColor, AbstainColor, NoticeColor, SharedAnnotationColor} {
 				atLeast(text, g, 7)
 			}
 		}
-		for _, filled := range []fyne.ThemeColorName{Accent, Positive, Negative, AbstainColor, NoticeColor, SharedAnnotationColor} {
+		for _, filled := range []fyne.ThemeColorName{AccentColor, PositiveColor, NegativeColor, AbstainColor, NoticeColor, SharedAnnotationColor} {
 			atLeast(TextOnAccent, filled, 7)
 		}
 		atLeast(TextOnPage, PageBackground, 7)
-		for _, g := range []fyne.ThemeColorName{Background, Surface} {
-			atLeast(Border, g, 3)
+		for _, g := range []fyne.ThemeColorName{Background, CardBackground} {
+			atLeast(BorderColor, g, 3)
 		}
 	}
 }
 
 func TestHighContrast(t *testing.T) {
-	grounds := []fyne.ThemeColorName{Background, Surface, AccentBackground, Muted, PositiveBackground, NegativeBackground, GreyBackground, NoticeBackground, SharedAnnotationBackground}
+	grounds := []fyne.ThemeColorName{Background, CardBackground, AccentBackground, DisabledBackground, PositiveBackground, NegativeBackground, GreyBackground, NoticeBackground, SharedAnnotationBackground}
 	for mode, p := range map[string]palette{"light": lightHighContrast, "dark": darkHighContrast} {
 		atLeast := func(text, ground fyne.ThemeColorName, want float64) {
 			t.Helper()
@@ -66,35 +66,35 @@ func TestHighContrast(t *testing.T) {
 			}
 		}
 		for _, g := range grounds {
-			for _, text := range []fyne.ThemeColorName{Foreground, Secondary, Accent, Positive, Negative, AbstainColor, NoticeColor, SharedAnnotationColor} {
+			for _, text := range []fyne.ThemeColorName{Foreground, SecondaryTextColor, AccentColor, PositiveColor, NegativeColor, AbstainColor, NoticeColor, SharedAnnotationColor} {
 				atLeast(text, g, 10)
 			}
 		}
-		for _, filled := range []fyne.ThemeColorName{Accent, Positive, Negative, AbstainColor, NoticeColor, SharedAnnotationColor} {
+		for _, filled := range []fyne.ThemeColorName{AccentColor, PositiveColor, NegativeColor, AbstainColor, NoticeColor, SharedAnnotationColor} {
 			atLeast(TextOnAccent, filled, 10)
 		}
-		for _, g := range []fyne.ThemeColorName{Background, Surface} {
-			atLeast(Border, g, 10)
-			atLeast(Separator, g, 4.5)
+		for _, g := range []fyne.ThemeColorName{Background, CardBackground} {
+			atLeast(BorderColor, g, 10)
+			atLeast(SeparatorColor, g, 4.5)
 		}
 	}
 	if got := New(Options{Mode: Dark, HighContrast: true}).Color(Background, fynetheme.VariantLight); got != darkHighContrast[Background] {
 		t.Errorf("paper in the dark: %v", got)
 	}
-	if got := New(Options{HighContrast: true}).Color(Border, fynetheme.VariantLight); got != lightHighContrast[Border] {
+	if got := New(Options{HighContrast: true}).Color(BorderColor, fynetheme.VariantLight); got != lightHighContrast[BorderColor] {
 		t.Errorf("edge in the light: %v", got)
 	}
 }
 
 // A Fyne colour without a mapping would make Fyne's dialogs appear in the wrong colours.
 func TestEveryFyneColorMapsToPalette(t *testing.T) {
-	for from, to := range fyneColors {
+	for from, to := range paletteNameByFyneColorName {
 		if _, ok := lightPalette[to]; !ok {
 			t.Errorf("%s leads to %s, which light does not have", from, to)
 		}
 	}
-	for name := range translucentAlphas {
-		if _, ok := fyneColors[name]; !ok {
+	for name := range alphaByColorName {
+		if _, ok := paletteNameByFyneColorName[name]; !ok {
 			t.Errorf("%s is translucent but no toolkit colour of ours", name)
 		}
 	}
@@ -122,7 +122,7 @@ func TestModeAndScale(t *testing.T) {
 		if got := th.Color(Background, c.variant); got != c.paper {
 			t.Errorf("%+v: paper %v, want %v", c.o, got, c.paper)
 		}
-		if got := th.Size(Body); got != c.target {
+		if got := th.Size(BodyTextSize); got != c.target {
 			t.Errorf("%+v: body %v, want %v", c.o, got, c.target)
 		}
 	}
@@ -143,7 +143,7 @@ func TestScaledUsesCurrentAppTheme(t *testing.T) {
 func TestIconsAreColouredAndDrawn(t *testing.T) {
 	app := test.NewTempApp(t)
 	Apply(app, Options{Mode: Light})
-	before := Icon(icons.Hand, Accent)
+	before := Icon(icons.Hand, AccentColor)
 	if !bytes.Contains(before.Content(), []byte("#084a77")) || bytes.Contains(before.Content(), []byte("currentColor")) {
 		t.Errorf("not coloured: %s", before.Content())
 	}

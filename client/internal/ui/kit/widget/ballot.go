@@ -29,14 +29,14 @@ func (t VoteAppearance) Icon() icons.Name {
 func (t VoteAppearance) Colors() (foreground, background fyne.ThemeColorName) {
 	switch t {
 	case VoteAppearanceFor:
-		return theme.Positive, theme.PositiveBackground
+		return theme.PositiveColor, theme.PositiveBackground
 	case VoteAppearanceAgainst:
-		return theme.Negative, theme.NegativeBackground
+		return theme.NegativeColor, theme.NegativeBackground
 	case VoteAppearanceNeutral:
 		return theme.AbstainColor, theme.GreyBackground
 	case VoteAppearancePlain:
 	}
-	return theme.Accent, theme.AccentBackground
+	return theme.AccentColor, theme.AccentBackground
 }
 
 // BallotButton is a large button for one ballot answer. The icon is above the label if the button is wide enough,
@@ -93,7 +93,7 @@ func (b *BallotButton) Selected() bool { return b.selected }
 // LabelText returns the answer's label.
 func (b *BallotButton) LabelText() string { return b.label }
 
-const ballotStackedMinWidth = 220 // from this width the icon is above the label
+const minWidthForIconAboveLabel = 220 // from this width the icon is above the label
 
 type ballotMetrics struct {
 	iconBesideLabel             bool
@@ -105,18 +105,18 @@ type ballotMetrics struct {
 
 func (b *BallotButton) styles() (label, subtitle Style) {
 	strong, _ := b.appearance.Colors()
-	label = Style{Size: theme.Heading, Bold: true, Color: strong, Align: fyne.TextAlignCenter}
+	label = Style{Size: theme.HeadingTextSize, Bold: true, Color: strong, Align: fyne.TextAlignCenter}
 	if b.asListRow {
-		label.Size = theme.LeadText
+		label.Size = theme.CardTitleTextSize
 		if !b.selected {
 			label.Color = theme.Foreground
 		}
 	}
-	return label, StyleSecondary.Colored(theme.Secondary)
+	return label, StyleSecondary.Colored(theme.SecondaryTextColor)
 }
 
 func (b *BallotButton) measure(width float32, label, subtitle *Text) ballotMetrics {
-	p := ballotMetrics{iconBesideLabel: b.asListRow || b.iconBesideLabel || width < theme.Scaled(ballotStackedMinWidth), padding: theme.Scaled(16), iconSize: theme.Scaled(52)}
+	p := ballotMetrics{iconBesideLabel: b.asListRow || b.iconBesideLabel || width < theme.Scaled(minWidthForIconAboveLabel), padding: theme.Scaled(16), iconSize: theme.Scaled(52)}
 	minimum := float32(150)
 	switch {
 	case b.asListRow:
@@ -183,7 +183,7 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 		strong, soft := b.appearance.Colors()
 		edge, stroke := strong, float32(2)
 		if b.asListRow {
-			edge, soft = theme.Border, theme.Surface
+			edge, soft = theme.BorderColor, theme.CardBackground
 			if b.selected {
 				_, soft = b.appearance.Colors()
 				edge, stroke = strong, 3
@@ -192,8 +192,8 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 		if b.hovered && b.canBePressed() {
 			stroke = 3
 		}
-		render.StyleRect(background, soft, edge, stroke, theme.Radius)
-		b.PaintFocusRing(ring, theme.Radius+3)
+		render.StyleRect(background, soft, edge, stroke, theme.CornerRadius)
+		b.PaintFocusRing(ring, theme.CornerRadius+3)
 		icon.Set(b.icon, strong)
 	}
 	minimum := func() fyne.Size {

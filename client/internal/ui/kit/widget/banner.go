@@ -33,9 +33,9 @@ type Banner struct {
 func NewBanner(kind BannerKind, text, actionLabel string, onAction func()) *Banner {
 	b := &Banner{kind: kind, text: NewText(text, StyleBody)}
 	if actionLabel != "" {
-		b.action = NewButton(actionLabel, Outlined, onAction)
+		b.action = NewButton(actionLabel, ButtonOutlined, onAction)
 		if kind == BannerReturnToPresenter {
-			b.action.SetKind(Filled)
+			b.action.SetKind(ButtonFilled)
 			b.action.SetIcon(icons.CornerUpLeft)
 		}
 	}
@@ -62,9 +62,9 @@ func (b *Banner) appearance() (fill, foreground fyne.ThemeColorName, icon icons.
 	case BannerNotice:
 		return theme.NoticeBackground, theme.NoticeColor, icons.Info
 	case BannerReturnToPresenter:
-		return theme.AccentBackground, theme.Accent, icons.BookOpen
+		return theme.AccentBackground, theme.AccentColor, icons.BookOpen
 	case BannerError:
-		return theme.NegativeBackground, theme.Negative, icons.TriangleAlert
+		return theme.NegativeBackground, theme.NegativeColor, icons.TriangleAlert
 	default:
 		return theme.GreyBackground, theme.AbstainColor, icons.CloudOff
 	}
@@ -73,7 +73,7 @@ func (b *Banner) appearance() (fill, foreground fyne.ThemeColorName, icon icons.
 type bannerMetrics struct {
 	textX, textWidth, textHeight float32
 	actionWidth, actionHeight    float32
-	actionBelow                  bool
+	actionIsBelowText            bool
 	height                       float32
 }
 
@@ -84,14 +84,14 @@ func (b *Banner) measure(width float32) bannerMetrics {
 	if b.action != nil {
 		p.actionWidth = min(b.action.NaturalWidth(), p.textWidth)
 		p.actionHeight = b.action.HeightFor(p.actionWidth)
-		p.actionBelow = p.textWidth-p.actionWidth-gap < min(b.text.NaturalWidth(), width*0.4)
-		if !p.actionBelow {
+		p.actionIsBelowText = p.textWidth-p.actionWidth-gap < min(b.text.NaturalWidth(), width*0.4)
+		if !p.actionIsBelowText {
 			p.textWidth -= p.actionWidth + gap
 		}
 	}
 	p.textHeight = b.text.HeightFor(max(p.textWidth, 1))
 	p.height = p.textHeight + theme.Scaled(24)
-	if p.actionBelow {
+	if p.actionIsBelowText {
 		p.height += p.actionHeight + theme.Scaled(8)
 	}
 	p.height = max(p.height, theme.Scaled(56), p.actionHeight+theme.Scaled(16))
@@ -113,14 +113,14 @@ func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
 		pad, side := theme.Scaled(16), theme.Scaled(theme.IconSize)
 		render.Place(background, 0, 0, size.Width, size.Height)
 		top := (size.Height - p.textHeight) / 2
-		if p.actionBelow {
+		if p.actionIsBelowText {
 			top = theme.Scaled(12)
 		}
 		render.Place(icon, pad, top+(min(p.textHeight, theme.Scaled(24))-side)/2, side, side)
 		render.Place(b.text, p.textX, top, p.textWidth, p.textHeight)
 		switch {
 		case b.action == nil:
-		case p.actionBelow:
+		case p.actionIsBelowText:
 			render.Place(b.action, p.textX, top+p.textHeight+theme.Scaled(8), p.actionWidth, p.actionHeight)
 		default:
 			render.Place(b.action, size.Width-pad-p.actionWidth, (size.Height-p.actionHeight)/2, p.actionWidth, p.actionHeight)
@@ -128,7 +128,7 @@ func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		fill, ink, name := b.appearance()
-		render.StyleRect(background, fill, "", 0, theme.Radius)
+		render.StyleRect(background, fill, "", 0, theme.CornerRadius)
 		icon.Set(name, ink)
 		b.text.SetStyle(StyleBody.Colored(ink))
 	}
@@ -148,7 +148,7 @@ func EmptyState(icon icons.Name, title, help string, action *Button) fyne.Canvas
 	if action != nil {
 		objects = append(objects, MaxWidth(320, action))
 	}
-	return Inset(24, 32, MaxWidth(520, Column(14, objects...)))
+	return WithPadding(24, 32, MaxWidth(520, Column(14, objects...)))
 }
 
 // roundIcon is an icon in a tinted circle.
@@ -160,7 +160,7 @@ type roundIcon struct {
 }
 
 func newRoundIcon(icon icons.Name) *roundIcon {
-	p := &roundIcon{icon: icon, fill: theme.AccentBackground, foreground: theme.Accent}
+	p := &roundIcon{icon: icon, fill: theme.AccentBackground, foreground: theme.AccentColor}
 	p.ExtendBaseWidget(p)
 	return p
 }

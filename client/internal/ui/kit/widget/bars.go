@@ -21,7 +21,7 @@ type TopBar struct {
 
 // NewTopBar creates a top bar. A nil onBack omits the back button; backLabel names its destination.
 func NewTopBar(backLabel string, onBack func(), title string, trailing ...fyne.CanvasObject) *TopBar {
-	b := &TopBar{title: NewText(title, StyleLead), trailingObjects: trailing}
+	b := &TopBar{title: NewText(title, StyleCardTitle), trailingObjects: trailing}
 	if onBack != nil {
 		b.back = NewIconButton(icons.ChevronLeft, backLabel, onBack).WithLabelBeside()
 	}
@@ -121,7 +121,7 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 		line.Position1, line.Position2 = fyne.NewPos(0, size.Height-0.5), fyne.NewPos(size.Width, size.Height-0.5)
 	}
 	d.OnRefresh = func() {
-		line.StrokeColor, line.StrokeWidth = theme.Color(theme.Separator), 1
+		line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1
 		d.Children = []fyne.CanvasObject{line, b.title}
 		if b.back != nil {
 			d.Children = append(d.Children, b.back)
@@ -148,7 +148,7 @@ type Panel struct {
 
 // NewPanel creates a panel around content with a padding of 20.
 func NewPanel(content fyne.CanvasObject) *Panel {
-	p := &Panel{content: Inset(20, 18, content), fill: theme.Surface, border: theme.Separator}
+	p := &Panel{content: WithPadding(20, 18, content), fill: theme.CardBackground, border: theme.SeparatorColor}
 	p.ExtendBaseWidget(p)
 	return p
 }
@@ -170,6 +170,6 @@ func (p *Panel) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		render.Place(p.content, 0, 0, size.Width, size.Height)
 	}
-	refresh := func() { render.StyleRect(background, p.fill, p.border, 1, theme.Radius) }
+	refresh := func() { render.StyleRect(background, p.fill, p.border, 1, theme.CornerRadius) }
 	return render.NewRenderer(p, layout, func() fyne.Size { return p.content.MinSize() }, refresh, background, p.content)
 }

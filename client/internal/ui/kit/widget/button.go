@@ -15,18 +15,18 @@ type ButtonKind int
 
 // Button kinds.
 const (
-	Outlined ButtonKind = iota // a secondary action
-	Filled                     // the primary action
-	Plain                      // no border, for example to dismiss a dialog
-	Danger                     // red outline, for destructive actions
+	ButtonOutlined    ButtonKind = iota // a secondary action
+	ButtonFilled                        // the primary action
+	ButtonBorderless                    // no border, for example to dismiss a dialog
+	ButtonDestructive                   // red outline, for destructive actions
 )
 
 // Button heights at 100 % scale: normal for rows and bars, large for the primary action, extra large for the chair's
 // controls.
 const (
-	HeightNormal     = 48
-	HeightLarge      = 64
-	HeightExtraLarge = 72
+	ButtonHeightNormal     = 48
+	ButtonHeightLarge      = 64
+	ButtonHeightExtraLarge = 72
 )
 
 // DoubleTapGuardDelay is how long a guarded button ignores presses after its label changes. This stops the second tap
@@ -50,7 +50,7 @@ type Button struct {
 
 // NewButton creates a button that is 48 units high.
 func NewButton(label string, kind ButtonKind, onTapped func()) *Button {
-	b := &Button{label: label, kind: kind, height: HeightNormal, OnTapped: onTapped}
+	b := &Button{label: label, kind: kind, height: ButtonHeightNormal, OnTapped: onTapped}
 	b.OnPress = b.tapped
 	b.ExtendBaseWidget(b)
 	return b
@@ -63,7 +63,8 @@ func (b *Button) WithIcon(name icons.Name) *Button {
 	return b
 }
 
-// WithHeight sets the height to HeightNormal, HeightLarge or HeightExtraLarge and returns the button.
+// WithHeight sets the height to ButtonHeightNormal, ButtonHeightLarge or ButtonHeightExtraLarge and returns the
+// button.
 func (b *Button) WithHeight(height float32) *Button {
 	b.height = height
 	b.Refresh()
@@ -119,8 +120,8 @@ func (b *Button) tapped() {
 
 func (b *Button) style() Style {
 	s := Style{Bold: true, Align: fyne.TextAlignCenter}
-	if b.height >= HeightLarge {
-		s.Size = theme.LeadText
+	if b.height >= ButtonHeightLarge {
+		s.Size = theme.CardTitleTextSize
 	}
 	_, _, ink := b.colors()
 	return s.Colored(ink)
@@ -130,35 +131,35 @@ func (b *Button) style() Style {
 func (b *Button) colors() (fill, border, foreground fyne.ThemeColorName) {
 	switch {
 	case b.disabled:
-		return theme.Muted, "", theme.Secondary
-	case b.kind == Filled:
-		return theme.Accent, "", theme.TextOnAccent
-	case b.kind == Danger:
-		return theme.Surface, theme.Negative, theme.Negative
-	case b.kind == Plain && b.hovered:
-		return theme.Muted, "", theme.Accent
-	case b.kind == Plain:
-		return "", "", theme.Accent
+		return theme.DisabledBackground, "", theme.SecondaryTextColor
+	case b.kind == ButtonFilled:
+		return theme.AccentColor, "", theme.TextOnAccent
+	case b.kind == ButtonDestructive:
+		return theme.CardBackground, theme.NegativeColor, theme.NegativeColor
+	case b.kind == ButtonBorderless && b.hovered:
+		return theme.DisabledBackground, "", theme.AccentColor
+	case b.kind == ButtonBorderless:
+		return "", "", theme.AccentColor
 	case b.hovered:
-		return theme.AccentBackground, theme.Border, theme.Foreground
+		return theme.AccentBackground, theme.BorderColor, theme.Foreground
 	default:
-		return theme.Surface, theme.Border, theme.Foreground
+		return theme.CardBackground, theme.BorderColor, theme.Foreground
 	}
 }
 
 func (b *Button) padding() float32 { return theme.Scaled(20) }
 
-// iconWidthAt returns the icon's width for a button width, or 0 if the icon would force words to break.
-func (b *Button) iconWidthAt(width float32) float32 {
+// iconWidthForButtonWidth returns the icon's width for a button width, or 0 if the icon would force words to break.
+func (b *Button) iconWidthForButtonWidth(width float32) float32 {
 	if icon := b.iconWidth(); b.label == "" || width >= b.NaturalWidth() || width-icon-2*b.padding() >= minTextWidth {
 		return icon
 	}
 	return 0
 }
 
-// paddingAt returns the horizontal padding for a button width. Padding shrinks before a word is broken.
-func (b *Button) paddingAt(width float32) float32 {
-	available := width - b.iconWidthAt(width) - NewText(b.label, b.style()).longestWordWidth() - 1
+// paddingForButtonWidth returns the horizontal padding for a button width. Padding shrinks before a word is broken.
+func (b *Button) paddingForButtonWidth(width float32) float32 {
+	available := width - b.iconWidthForButtonWidth(width) - NewText(b.label, b.style()).longestWordWidth() - 1
 	return max(min(b.padding(), available/2), theme.Scaled(6))
 }
 
@@ -183,7 +184,7 @@ func (b *Button) NaturalWidth() float32 {
 
 // HeightFor implements Wrapping.
 func (b *Button) HeightFor(width float32) float32 {
-	text := NewText(b.label, b.style()).HeightFor(width - b.iconWidthAt(width) - 2*b.paddingAt(width))
+	text := NewText(b.label, b.style()).HeightFor(width - b.iconWidthForButtonWidth(width) - 2*b.paddingForButtonWidth(width))
 	return max(theme.Scaled(b.height), text+theme.Scaled(16))
 }
 
@@ -194,9 +195,9 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		PlaceFocusRing(ring, size)
-		iconWidth := b.iconWidthAt(size.Width)
+		iconWidth := b.iconWidthForButtonWidth(size.Width)
 		icon.Hidden = iconWidth == 0
-		available := max(size.Width-iconWidth-2*b.paddingAt(size.Width), 1)
+		available := max(size.Width-iconWidth-2*b.paddingForButtonWidth(size.Width), 1)
 		w := min(b.labelText.NaturalWidth()+1, available)
 		h := b.labelText.HeightFor(w)
 		x := (size.Width - w - iconWidth) / 2
@@ -209,10 +210,10 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		fill, border, ink := b.colors()
-		render.StyleRect(background, fill, border, 1.5, theme.Radius)
-		b.PaintFocusRing(ring, theme.Radius+3)
+		render.StyleRect(background, fill, border, 1.5, theme.CornerRadius)
+		b.PaintFocusRing(ring, theme.CornerRadius+3)
 		icon.Set(b.icon, ink)
-		icon.Hidden = b.iconWidthAt(b.Size().Width) == 0
+		icon.Hidden = b.iconWidthForButtonWidth(b.Size().Width) == 0
 		b.labelText.SetStyle(b.style())
 		b.labelText.SetText(b.label)
 	}

@@ -11,10 +11,10 @@ import (
 
 // Badge is the content of the circle at the start of a card: a number ("2", "7a"), a check mark, an icon or initials.
 type Badge struct {
-	Text    string     // number or initials
-	Icon    icons.Name // shown instead of Text
-	Done    bool       // shows a green check mark instead of Text and Icon
-	Current bool       // the circle is filled
+	Text           string     // number or initials
+	Icon           icons.Name // shown instead of Text
+	ShowsCheckMark bool       // shows a green check mark instead of Text and Icon
+	IsCurrent      bool       // the circle is filled
 }
 
 // CardData is the content of a Card.
@@ -51,7 +51,7 @@ type cachedCardMetrics struct {
 // NewCard creates a card.
 func NewCard(data CardData, onTapped func()) *Card {
 	c := &Card{data: data, OnTapped: onTapped}
-	c.title, c.subtitle = NewText("", StyleLead), NewText("", StyleSecondary)
+	c.title, c.subtitle = NewText("", StyleCardTitle), NewText("", StyleSecondary)
 	c.OnPress = func() {
 		if c.OnTapped != nil {
 			c.OnTapped()
@@ -83,12 +83,12 @@ func (c *Card) TypedShortcut(s fyne.Shortcut) {
 func (c *Card) Data() CardData { return c.data }
 
 func (c *Card) applyData() {
-	title := StyleLead
+	title := StyleCardTitle
 	if c.data.Compact {
 		title = StyleStrong
 	}
 	if c.disabled {
-		title = title.Colored(theme.Secondary)
+		title = title.Colored(theme.SecondaryTextColor)
 	}
 	c.metricsCache = [2]cachedCardMetrics{}
 	c.title.SetStyle(title)
@@ -98,7 +98,7 @@ func (c *Card) applyData() {
 
 // HeightFor returns the height of a card with this content at the given width.
 func (d CardData) HeightFor(width float32) float32 {
-	c := &Card{data: d, title: &Text{text: d.Title, style: StyleLead}, subtitle: &Text{text: d.Subtitle, style: StyleSecondary}}
+	c := &Card{data: d, title: &Text{text: d.Title, style: StyleCardTitle}, subtitle: &Text{text: d.Subtitle, style: StyleSecondary}}
 	if d.Compact {
 		c.title.style = StyleStrong
 	}
@@ -109,7 +109,7 @@ func (d CardData) HeightFor(width float32) float32 {
 type cardMetrics struct {
 	padding, badgeSize, textX, textWidth float32
 	titleHeight, subtitleHeight          float32
-	chipsBelow                           bool
+	chipsAreBelowText                    bool
 	chipsWidth, chipsHeight              float32
 	chevronWidth                         float32
 	// headerHeight is the height of the badge and chevron, plus the gap, when they are above the text; 0 when they are
@@ -161,23 +161,23 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 	objects := c.chips()
 	if len(objects) > 0 {
 		p.chipsWidth = naturalFlowWidth(objects, chips)
-		p.chipsBelow = p.chipsWidth > available*0.45 || p.headerHeight > 0 || available-p.chipsWidth-theme.Scaled(16) < minTextWidthBesideChips
-		if p.chipsBelow {
+		p.chipsAreBelowText = p.chipsWidth > available*0.45 || p.headerHeight > 0 || available-p.chipsWidth-theme.Scaled(16) < minTextWidthBesideChips
+		if p.chipsAreBelowText {
 			p.chipsWidth = available
 		}
 		p.chipsHeight = flow.heightFor(objects, p.chipsWidth)
 	}
 	p.textWidth = available
-	if p.chipsWidth > 0 && !p.chipsBelow {
+	if p.chipsWidth > 0 && !p.chipsAreBelowText {
 		p.textWidth -= p.chipsWidth + theme.Scaled(16)
 	}
 	p.textWidth = max(p.textWidth, 1)
 	p.titleHeight, p.subtitleHeight = c.title.HeightFor(p.textWidth), c.subtitle.HeightFor(p.textWidth)
 	content := p.titleHeight + p.subtitleHeight
-	if p.chipsBelow {
+	if p.chipsAreBelowText {
 		content += p.chipsHeight + chips
 	}
-	p.height = max(c.minHeight(), p.headerHeight+content+theme.Scaled(24), p.chipsHeightBeside()+theme.Scaled(24))
+	p.height = max(c.minHeight(), p.headerHeight+content+theme.Scaled(24), p.heightOfChipsBesideText()+theme.Scaled(24))
 	return p
 }
 
@@ -189,8 +189,8 @@ func (c *Card) minHeight() float32 {
 	return theme.Scaled(72)
 }
 
-func (p cardMetrics) chipsHeightBeside() float32 {
-	if p.chipsBelow {
+func (p cardMetrics) heightOfChipsBesideText() float32 {
+	if p.chipsAreBelowText {
 		return 0
 	}
 	return p.chipsHeight
@@ -232,7 +232,7 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 		c.applyData()
 		c.paint(background, ring)
 		paintBadge(c.data.Badge, circle, number, icon)
-		chevron.Set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.ShowChevron], theme.Secondary)
+		chevron.Set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.ShowChevron], theme.SecondaryTextColor)
 		d.Children = append([]fyne.CanvasObject{ring, background, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster}, c.chips()...)
 	}
 	d.OnMinSize = func() fyne.Size {
@@ -246,14 +246,14 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 
 func (c *Card) placeText(p cardMetrics, size fyne.Size) {
 	content := p.titleHeight + p.subtitleHeight
-	if p.chipsBelow {
+	if p.chipsAreBelowText {
 		content += p.chipsHeight + theme.Scaled(8)
 	}
 	y := (size.Height + p.headerHeight - content) / 2
 	render.Place(c.title, p.textX, y, p.textWidth, p.titleHeight)
 	render.Place(c.subtitle, p.textX, y+p.titleHeight, p.textWidth, p.subtitleHeight)
 	x, top := p.textX, y+p.titleHeight+p.subtitleHeight+theme.Scaled(8)
-	if !p.chipsBelow {
+	if !p.chipsAreBelowText {
 		x, top = size.Width-p.padding-p.chevronWidth-p.chipsWidth, (size.Height-p.chipsHeight)/2
 	}
 	flow := &flowLayout{gap: 8}
@@ -261,36 +261,36 @@ func (c *Card) placeText(p cardMetrics, size fyne.Size) {
 }
 
 func (c *Card) paint(background, ring *canvas.Rectangle) {
-	fill, border, stroke := theme.Surface, theme.Separator, float32(1)
+	fill, border, stroke := theme.CardBackground, theme.SeparatorColor, float32(1)
 	if c.hovered && c.canBePressed() && c.OnTapped != nil {
-		border = theme.Border
+		border = theme.BorderColor
 	}
 	if c.data.Compact {
 		fill, border = "", ""
 		if c.hovered && c.OnTapped != nil {
-			fill = theme.Muted
+			fill = theme.DisabledBackground
 		}
 	}
 	switch {
 	case c.data.Selected && c.data.Compact:
 		fill = theme.AccentBackground
 	case c.data.Selected:
-		border, stroke = theme.Accent, 2.5
+		border, stroke = theme.AccentColor, 2.5
 	}
-	render.StyleRect(background, fill, border, stroke, theme.Radius)
-	c.PaintFocusRing(ring, theme.Radius+3)
+	render.StyleRect(background, fill, border, stroke, theme.CornerRadius)
+	c.PaintFocusRing(ring, theme.CornerRadius+3)
 }
 
 func paintBadge(badge Badge, circle *canvas.Circle, number *canvas.Text, icon render.IconRaster) {
-	fill, border, ink := theme.Surface, theme.Border, theme.Foreground
+	fill, border, ink := theme.CardBackground, theme.BorderColor, theme.Foreground
 	name := badge.Icon
 	switch {
-	case badge.Done:
-		fill, border, ink, name = theme.PositiveBackground, "", theme.Positive, icons.Check
-	case badge.Current:
-		fill, border, ink = theme.Accent, "", theme.TextOnAccent
+	case badge.ShowsCheckMark:
+		fill, border, ink, name = theme.PositiveBackground, "", theme.PositiveColor, icons.Check
+	case badge.IsCurrent:
+		fill, border, ink = theme.AccentColor, "", theme.TextOnAccent
 	case badge.Icon != "":
-		fill, border, ink = theme.AccentBackground, "", theme.Accent
+		fill, border, ink = theme.AccentBackground, "", theme.AccentColor
 	}
 	circle.FillColor, circle.StrokeColor, circle.StrokeWidth = theme.Color(fill), nil, 0
 	if border != "" {
@@ -298,6 +298,6 @@ func paintBadge(badge Badge, circle *canvas.Circle, number *canvas.Text, icon re
 	}
 	circle.Hidden = badge == (Badge{})
 	icon.Set(name, ink)
-	SetCanvasText(number, badge.Text, Style{Size: theme.SubText, Bold: true, Color: ink, Align: fyne.TextAlignCenter})
+	SetCanvasText(number, badge.Text, Style{Size: theme.SecondaryTextSize, Bold: true, Color: ink, Align: fyne.TextAlignCenter})
 	number.Hidden = name != "" || badge.Text == ""
 }

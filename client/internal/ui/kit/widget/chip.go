@@ -16,7 +16,7 @@ type ChipKind int
 // Chip kinds. Each has its own colour; those that indicate a state also have a dot or an icon.
 const (
 	ChipNeutral          ChipKind = iota
-	ChipLive                      // in session: green with a dot
+	ChipInSession                 // in session: green with a dot
 	ChipAccent                    // the current item
 	ChipNotice                    // restricted, secret or missing
 	ChipOffline                   // no connection: grey, with a cloud icon
@@ -31,7 +31,7 @@ type Chip struct {
 	icon icons.Name
 }
 
-// NewChip creates a chip. ChipLive adds a dot and ChipOffline a cloud icon.
+// NewChip creates a chip. ChipInSession adds a dot and ChipOffline a cloud icon.
 func NewChip(text string, kind ChipKind) *Chip {
 	c := &Chip{text: text, kind: kind}
 	c.ExtendBaseWidget(c)
@@ -60,10 +60,10 @@ func (c *Chip) HasSameAppearance(o *Chip) bool {
 
 func (c *Chip) colors() (fill, border, foreground fyne.ThemeColorName) {
 	switch c.kind {
-	case ChipLive:
-		return theme.PositiveBackground, "", theme.Positive
+	case ChipInSession:
+		return theme.PositiveBackground, "", theme.PositiveColor
 	case ChipAccent:
-		return theme.AccentBackground, "", theme.Accent
+		return theme.AccentBackground, "", theme.AccentColor
 	case ChipNotice:
 		return theme.NoticeBackground, "", theme.NoticeColor
 	case ChipOffline:
@@ -71,13 +71,13 @@ func (c *Chip) colors() (fill, border, foreground fyne.ThemeColorName) {
 	case ChipSharedAnnotation:
 		return theme.SharedAnnotationBackground, "", theme.SharedAnnotationColor
 	default:
-		return theme.Surface, theme.Separator, theme.Foreground
+		return theme.CardBackground, theme.SeparatorColor, theme.Foreground
 	}
 }
 
 func (c *Chip) style() Style {
 	_, _, ink := c.colors()
-	return Style{Size: theme.SubText, Bold: c.kind != ChipNeutral, Color: ink}
+	return Style{Size: theme.SecondaryTextSize, Bold: c.kind != ChipNeutral, Color: ink}
 }
 
 func (c *Chip) iconName() icons.Name {
@@ -87,12 +87,12 @@ func (c *Chip) iconName() icons.Name {
 	return c.icon
 }
 
-// leadingWidth returns the width of the icon or dot before the text.
-func (c *Chip) leadingWidth() float32 {
+// leadingIconWidth returns the width of the icon or dot before the text.
+func (c *Chip) leadingIconWidth() float32 {
 	switch {
 	case c.iconName() != "":
 		return theme.Scaled(20 + 8)
-	case c.kind == ChipLive:
+	case c.kind == ChipInSession:
 		return theme.Scaled(10 + 8)
 	default:
 		return 0
@@ -101,12 +101,12 @@ func (c *Chip) leadingWidth() float32 {
 
 // NaturalWidth returns the width at which the text fits on one line.
 func (c *Chip) NaturalWidth() float32 {
-	return c.style().Measure(c.text).Width + 1 + c.leadingWidth() + theme.Scaled(28)
+	return c.style().Measure(c.text).Width + 1 + c.leadingIconWidth() + theme.Scaled(28)
 }
 
 // HeightFor implements Wrapping.
 func (c *Chip) HeightFor(width float32) float32 {
-	words := NewText(c.text, c.style()).HeightFor(width - c.leadingWidth() - theme.Scaled(28))
+	words := NewText(c.text, c.style()).HeightFor(width - c.leadingIconWidth() - theme.Scaled(28))
 	return max(theme.Scaled(34), words+theme.Scaled(10))
 }
 
@@ -121,16 +121,16 @@ func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
 		side, small := theme.Scaled(20), theme.Scaled(10)
 		render.Place(icon, pad, (size.Height-side)/2, side, side)
 		render.Place(dot, pad, (size.Height-small)/2, small, small)
-		w := size.Width - 2*pad - c.leadingWidth()
+		w := size.Width - 2*pad - c.leadingIconWidth()
 		h := words.HeightFor(w)
-		render.Place(words, pad+c.leadingWidth(), (size.Height-h)/2, w, h)
+		render.Place(words, pad+c.leadingIconWidth(), (size.Height-h)/2, w, h)
 	}
 	refresh := func() {
 		fill, border, ink := c.colors()
 		render.StyleRect(background, fill, border, 1, 17)
 		icon.Set(c.iconName(), ink)
 		dot.FillColor = theme.Color(ink)
-		dot.Hidden = c.kind != ChipLive || c.iconName() != ""
+		dot.Hidden = c.kind != ChipInSession || c.iconName() != ""
 		words.SetStyle(c.style())
 		words.SetText(c.text)
 	}

@@ -58,24 +58,24 @@ type Confirmation struct {
 // for the first DoubleTapGuardDelay, so that a double tap cannot confirm by accident.
 func NewConfirmDialog(q Confirmation, onYes func()) *Dialog {
 	s := &Dialog{width: 520}
-	kind := Filled
+	kind := ButtonFilled
 	if q.Destructive {
-		kind = Danger
+		kind = ButtonDestructive
 	}
 	yes := NewButton("", kind, func() {
 		s.Hide()
 		if onYes != nil {
 			onYes()
 		}
-	}).WithHeight(HeightLarge).WithDoubleTapGuard()
+	}).WithHeight(ButtonHeightLarge).WithDoubleTapGuard()
 	yes.SetLabel(q.YesLabel)
-	no := NewButton(q.NoLabel, Outlined, s.dismiss).WithHeight(HeightLarge)
+	no := NewButton(q.NoLabel, ButtonOutlined, s.dismiss).WithHeight(ButtonHeightLarge)
 	objects := []fyne.CanvasObject{NewText(q.Title, StyleHeading)}
 	if q.HelpText != "" {
-		objects = append(objects, NewText(q.HelpText, StyleBody.Colored(theme.Secondary)))
+		objects = append(objects, NewText(q.HelpText, StyleBody.Colored(theme.SecondaryTextColor)))
 	}
 	s.buttons = []*Button{no, yes}
-	s.content, s.footer = NewScroll(Column(dialogGap, objects...)), Flow(theme.Gap, no, yes)
+	s.content, s.footer = NewScroll(Column(dialogGap, objects...)), NewWrappingRow(theme.Gap, no, yes)
 	s.ExtendBaseWidget(s)
 	return s
 }
@@ -97,9 +97,9 @@ const shortCanvasHeight = 400
 
 // Resize implements fyne.CanvasObject.
 func (s *Dialog) Resize(size fyne.Size) {
-	height := float32(HeightLarge)
+	height := float32(ButtonHeightLarge)
 	if size.Height < theme.Scaled(shortCanvasHeight) {
-		height = HeightNormal
+		height = ButtonHeightNormal
 	}
 	for _, b := range s.buttons {
 		if b.height != height {
@@ -238,7 +238,7 @@ func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		scrim.FillColor = theme.Color(theme.DialogBackdrop)
-		render.StyleRect(panel, theme.Background, theme.Separator, 1, theme.Radius)
+		render.StyleRect(panel, theme.Background, theme.SeparatorColor, 1, theme.CornerRadius)
 	}
 	// On the narrowest canvas the panel has a margin of 12 and a padding of 14 on each side.
 	minSize := func() fyne.Size { return s.content.MinSize().AddWidthHeight(theme.Scaled(52), theme.Scaled(80)) }

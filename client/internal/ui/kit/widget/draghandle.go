@@ -111,11 +111,11 @@ func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
 		case g.isDragging:
 			fill = theme.AccentBackground
 		case g.hovered:
-			fill = theme.Muted
+			fill = theme.DisabledBackground
 		}
-		render.StyleRect(background, fill, "", 0, theme.RadiusSmall)
-		g.PaintFocusRing(ring, theme.RadiusSmall+3)
-		icon.Set(icons.GripVertical, theme.Secondary)
+		render.StyleRect(background, fill, "", 0, theme.SmallCornerRadius)
+		g.PaintFocusRing(ring, theme.SmallCornerRadius+3)
+		icon.Set(icons.GripVertical, theme.SecondaryTextColor)
 	}
 	return render.NewRenderer(g, layout, func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.Scaled(theme.MinTouchTarget)) }, refresh, ring, background, icon.Raster)
 }

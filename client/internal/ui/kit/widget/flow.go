@@ -8,9 +8,9 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// Wrapping is implemented by objects whose height depends on their width. This package's layouts use it, so that a
-// wrapped title enlarges its row, column and scroll area in one pass.
-type Wrapping interface {
+// HeightForWidthProvider is implemented by objects whose height depends on their width. This package's layouts use it,
+// so that a wrapped title enlarges its row, column and scroll area in one pass.
+type HeightForWidthProvider interface {
 	fyne.CanvasObject
 	// HeightFor returns the height needed at the given width. It has no side effects.
 	HeightFor(width float32) float32
@@ -30,7 +30,7 @@ type wrappingLayout interface {
 
 // HeightFor returns the height an object needs at a width.
 func HeightFor(o fyne.CanvasObject, width float32) float32 {
-	if w, ok := o.(Wrapping); ok {
+	if w, ok := o.(HeightForWidthProvider); ok {
 		return w.HeightFor(width)
 	}
 	if c, ok := o.(*fyne.Container); ok {
@@ -100,9 +100,9 @@ func (l *columnLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	}
 }
 
-// Flow lays out objects, such as chips or toolbar buttons, from left to right and wraps to a new line when the width
-// runs out.
-func Flow(gap float32, objects ...fyne.CanvasObject) *fyne.Container {
+// NewWrappingRow lays out objects, such as chips or toolbar buttons, from left to right and wraps to a new line when
+// the width runs out.
+func NewWrappingRow(gap float32, objects ...fyne.CanvasObject) *fyne.Container {
 	return container.New(&flowLayout{gap: gap}, objects...)
 }
 
@@ -201,8 +201,8 @@ func (l *indentLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	render.Place(objects[0], left, 0, size.Width-left, size.Height)
 }
 
-// Inset pads an object by x horizontally and y vertically (at 100 % scale).
-func Inset(x, y float32, o fyne.CanvasObject) *fyne.Container {
+// WithPadding pads an object by x horizontally and y vertically (at 100 % scale).
+func WithPadding(x, y float32, o fyne.CanvasObject) *fyne.Container {
 	return container.New(&insetLayout{x: x, y: y}, o)
 }
 

@@ -8,10 +8,10 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// Frame is the basic screen layout: top and bottom get the height they need and middle gets the rest. Top and bottom
-// may be nil. If that leaves middle too small (large text on a small phone), first top and then bottom shrinks and
-// becomes scrollable.
-func Frame(top, middle, bottom fyne.CanvasObject) *fyne.Container {
+// NewTopMiddleBottomLayout is the basic screen layout: top and bottom get the height they need and middle gets the
+// rest. Top and bottom may be nil. If that leaves middle too small (large text on a small phone), first top and then
+// bottom shrinks and becomes scrollable.
+func NewTopMiddleBottomLayout(top, middle, bottom fyne.CanvasObject) *fyne.Container {
 	l := &frameLayout{top: &frameTopOrBottom{object: top}, middle: middle, bottom: &frameTopOrBottom{object: bottom}}
 	l.container = container.New(l)
 	l.updateObjects()
@@ -21,7 +21,7 @@ func Frame(top, middle, bottom fyne.CanvasObject) *fyne.Container {
 // WithNotices puts notices below a scroll area, so that their appearance does not shift its content. notices may be
 // nil; they shrink like the top of a Frame.
 func WithNotices(middle, notices fyne.CanvasObject) *fyne.Container {
-	l := &frameLayout{top: &frameTopOrBottom{}, middle: middle, bottom: &frameTopOrBottom{object: notices}, bottomShrinks: true}
+	l := &frameLayout{top: &frameTopOrBottom{}, middle: middle, bottom: &frameTopOrBottom{object: notices}, bottomMayShrink: true}
 	l.container = container.New(l)
 	l.updateObjects()
 	return l.container
@@ -65,10 +65,10 @@ func (e *frameTopOrBottom) setScrollable(scrollable bool) bool {
 }
 
 type frameLayout struct {
-	container     *fyne.Container
-	top, bottom   *frameTopOrBottom
-	middle        fyne.CanvasObject
-	bottomShrinks bool // the bottom has no buttons that must stay visible
+	container       *fyne.Container
+	top, bottom     *frameTopOrBottom
+	middle          fyne.CanvasObject
+	bottomMayShrink bool // the bottom has no buttons that must stay visible
 }
 
 // updateObjects rebuilds the container's object list.
@@ -99,7 +99,7 @@ func (l *frameLayout) topAndBottomHeights(size fyne.Size) (top, bottom float32) 
 		return top, bottom
 	}
 	middle := max(min(theme.Scaled(preferredMiddleHeight), size.Height*0.45), min(minNestedMiddleHeight, size.Height/2))
-	if l.bottomShrinks {
+	if l.bottomMayShrink {
 		return 0, min(bottom, size.Height-middle)
 	}
 	top = min(top, max(size.Height-middle-bottom, min(theme.Scaled(minTopHeight), size.Height*0.3)))

@@ -73,14 +73,14 @@ func rowsGallery() fyne.CanvasObject {
 	done.Set(widget.Done, 1, i18n.T("desk.pages_size", 64, i18n.FormatFileSize(4_200_000)))
 	return widget.NewScroll(widget.Column(0,
 		widget.NewTopBar(i18n.T("agenda.title"), tap, "Phiên họp thường kỳ tháng 11",
-			widget.NewChip(i18n.T("meetings.open"), widget.ChipLive),
+			widget.NewChip(i18n.T("meetings.open"), widget.ChipInSession),
 			widget.NewChip(i18n.N("state.loaded", 16), widget.ChipNeutral).WithIcon(icons.Check)),
-		widget.Inset(galleryGap, galleryGap, widget.Column(10,
+		widget.WithPadding(galleryGap, galleryGap, widget.Column(10,
 			widget.NewBanner(widget.BannerOffline, sampleText("Mất kết nối: ghi chú và phiếu được lưu trên máy, sẽ tự gửi khi có mạng", "No connection: notes and votes are kept on this device and sent when the network is back"), "", nil),
 			widget.NewBanner(widget.BannerReturnToPresenter, i18n.T("state.reading_alone"), i18n.T("reader.back_to_presenter", 12), tap),
 			widget.NewBanner(widget.BannerNotice, i18n.N("desk.lacking", 2), "", nil),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", Done: true}, Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 3), ShowChevron: true}, tap),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", Current: true}, Title: "Nội dung trình Hội đồng nhân dân", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 4), Selected: true, ShowChevron: true,
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", ShowsCheckMark: true}, Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 3), ShowChevron: true}, tap),
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", IsCurrent: true}, Title: "Nội dung trình Hội đồng nhân dân", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 4), Selected: true, ShowChevron: true,
 				Chips: []*widget.Chip{widget.NewChip(i18n.T("agenda.running"), widget.ChipAccent)}}, tap),
 			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "7a"}, Title: longTitle, Subtitle: "Sở Khoa học và Công nghệ", ShowChevron: true,
 				Chips: []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock), widget.NewChip(i18n.T("agenda.postponed"), widget.ChipNeutral)}}, tap),
@@ -96,7 +96,7 @@ const galleryGap = 16
 
 func controlsGallery() fyne.CanvasObject {
 	tap := func() {}
-	disabled := widget.NewButton(i18n.T("vote.chair.open"), widget.Filled, tap)
+	disabled := widget.NewButton(i18n.T("vote.chair.open"), widget.ButtonFilled, tap)
 	disabled.SetEnabled(false)
 	selected := widget.NewIconButton(icons.LayoutGrid, i18n.T("reader.pages"), tap)
 	selected.SetSelected(true)
@@ -112,16 +112,16 @@ func controlsGallery() fyne.CanvasObject {
 	}
 	pad.SetMessage(i18n.Refusal("wrong_pin"), true)
 	bar := widget.NewProgressBar()
-	bar.Set(0.89, theme.Positive)
-	return widget.NewScroll(widget.Inset(20, 20, widget.Column(18,
+	bar.Set(0.89, theme.PositiveColor)
+	return widget.NewScroll(widget.WithPadding(20, 20, widget.Column(18,
 		widget.NewText(i18n.T("join.title"), widget.StyleTitle),
-		widget.Flow(12,
-			widget.NewButton(i18n.T("agenda.enter_presented"), widget.Filled, tap).WithHeight(widget.HeightLarge),
-			widget.NewButton(sampleText("Đăng ký phát biểu", "Ask for the floor"), widget.Outlined, tap).WithHeight(widget.HeightLarge).WithIcon(icons.Hand),
+		widget.NewWrappingRow(12,
+			widget.NewButton(i18n.T("agenda.enter_presented"), widget.ButtonFilled, tap).WithHeight(widget.ButtonHeightLarge),
+			widget.NewButton(sampleText("Đăng ký phát biểu", "Ask for the floor"), widget.ButtonOutlined, tap).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand),
 			disabled,
-			widget.NewButton(i18n.T("common.delete"), widget.Danger, tap).WithIcon(icons.Trash2),
-			widget.NewButton(i18n.T("signin.not_me"), widget.Plain, tap)),
-		widget.Flow(4, selected,
+			widget.NewButton(i18n.T("common.delete"), widget.ButtonDestructive, tap).WithIcon(icons.Trash2),
+			widget.NewButton(i18n.T("signin.not_me"), widget.ButtonBorderless, tap)),
+		widget.NewWrappingRow(4, selected,
 			widget.NewIconButton(icons.List, i18n.T("agenda.title"), tap), off,
 			widget.NewIconButton(icons.Search, i18n.T("common.search"), tap),
 			widget.NewIconButton(icons.Bookmark, sampleText("Đánh dấu", "Bookmark"), tap),
@@ -131,9 +131,9 @@ func controlsGallery() fyne.CanvasObject {
 			widget.NewChip(i18n.T("reader.shared_note"), widget.ChipSharedAnnotation)),
 		widget.Row(24, 1, widget.MaxWidth(340, pad), widget.Column(14, wrong, help,
 			widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("vote.chair.present"), widget.StyleSecondary),
-				widget.Row(10, 1, widget.NewText("17", widget.StyleLargeNumber), widget.NewText(sampleText("/ 19 thành viên", "of 19 members"), widget.StyleLead.Colored(theme.Secondary))),
-				bar, widget.NewText(sampleText("Đủ điều kiện tiến hành phiên họp (tối thiểu 13/19 thành viên)", "The meeting may be held (at least 13 of 19 members)"), widget.StyleSecondary.Colored(theme.Positive)))))),
-		widget.EmptyState(icons.Wifi, i18n.T("join.none"), i18n.T("join.none_help"), widget.NewButton(sampleText("Nhập địa chỉ", "Enter address"), widget.Outlined, tap)),
+				widget.Row(10, 1, widget.NewText("17", widget.StyleLargeNumber), widget.NewText(sampleText("/ 19 thành viên", "of 19 members"), widget.StyleCardTitle.Colored(theme.SecondaryTextColor))),
+				bar, widget.NewText(sampleText("Đủ điều kiện tiến hành phiên họp (tối thiểu 13/19 thành viên)", "The meeting may be held (at least 13 of 19 members)"), widget.StyleSecondary.Colored(theme.PositiveColor)))))),
+		widget.EmptyState(icons.Wifi, i18n.T("join.none"), i18n.T("join.none_help"), widget.NewButton(sampleText("Nhập địa chỉ", "Enter address"), widget.ButtonOutlined, tap)),
 	)))
 }
 
@@ -141,18 +141,18 @@ func controlsGallery() fyne.CanvasObject {
 func readerGallery() fyne.CanvasObject {
 	tap := func() {}
 	view := pageview.NewPageView()
-	side := widget.NewScroll(widget.Inset(8, 0, widget.Column(4,
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", Done: true}, Title: "Kinh tế - xã hội tháng 11", Subtitle: i18n.T("agenda.minutes_used", 42, 40), Compact: true}, tap),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", Current: true}, Title: longTitle, Subtitle: i18n.T("agenda.minutes_used", 18, 30), Compact: true, Selected: true}, tap),
+	side := widget.NewScroll(widget.WithPadding(8, 0, widget.Column(4,
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", ShowsCheckMark: true}, Title: "Kinh tế - xã hội tháng 11", Subtitle: i18n.T("agenda.minutes_used", 42, 40), Compact: true}, tap),
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", IsCurrent: true}, Title: longTitle, Subtitle: i18n.T("agenda.minutes_used", 18, 30), Compact: true, Selected: true}, tap),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "3"}, Title: "Quy hoạch khu đô thị ven sông", Subtitle: i18n.T("agenda.minutes", 40), Compact: true}, tap))))
 	column := widget.NewSidebar(i18n.T("agenda.title"), side, view, 320)
-	bar := widget.Inset(12, 4, widget.Flow(4,
+	bar := widget.WithPadding(12, 4, widget.NewWrappingRow(4,
 		widget.NewIconButton(icons.LayoutGrid, i18n.T("reader.pages"), tap),
 		widget.NewIconButton(icons.Hand, sampleText("Phát biểu", "Speak"), tap),
 		widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), tap),
 		widget.NewText(i18n.T("reader.page_short", 4, 27), widget.StyleStrong),
 		widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), tap)))
-	frame := widget.Frame(widget.NewTopBar(i18n.T("agenda.title"), tap, longTitle, widget.NewChip(i18n.T("state.reading_alone"), widget.ChipNeutral)), column, bar)
+	frame := widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("agenda.title"), tap, longTitle, widget.NewChip(i18n.T("state.reading_alone"), widget.ChipNeutral)), column, bar)
 	view.SetSource(blockingSource{}, 4)
 	pageViewsToClose = append(pageViewsToClose, view)
 	return frame

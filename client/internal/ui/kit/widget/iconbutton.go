@@ -15,10 +15,10 @@ type IconButton struct {
 	// OnTapped is called on a press.
 	OnTapped func()
 
-	icon        icons.Name
-	label       string
-	labelBeside bool
-	selected    bool
+	icon            icons.Name
+	label           string
+	labelBesideIcon bool
+	selected        bool
 }
 
 // NewIconButton creates a button with the label below the icon. Without a label it is a 48 x 48 square.
@@ -35,7 +35,7 @@ func NewIconButton(icon icons.Name, label string, onTapped func()) *IconButton {
 
 // WithLabelBeside puts the label beside the icon and returns the button.
 func (b *IconButton) WithLabelBeside() *IconButton {
-	b.labelBeside = true
+	b.labelBesideIcon = true
 	b.Refresh()
 	return b
 }
@@ -69,8 +69,8 @@ func (b *IconButton) Set(icon icons.Name, label string) {
 func (b *IconButton) LabelText() string { return b.label }
 
 func (b *IconButton) style() Style {
-	s := Style{Size: theme.Small, Bold: b.selected, Align: fyne.TextAlignCenter}
-	if b.labelBeside {
+	s := Style{Size: theme.SmallTextSize, Bold: b.selected, Align: fyne.TextAlignCenter}
+	if b.labelBesideIcon {
 		s = Style{Bold: true}
 	}
 	return s.Colored(b.foreground())
@@ -79,9 +79,9 @@ func (b *IconButton) style() Style {
 func (b *IconButton) foreground() fyne.ThemeColorName {
 	switch {
 	case b.disabled:
-		return theme.Secondary
+		return theme.SecondaryTextColor
 	case b.selected:
-		return theme.Accent
+		return theme.AccentColor
 	default:
 		return theme.Foreground
 	}
@@ -92,7 +92,7 @@ func (b *IconButton) background() fyne.ThemeColorName {
 	case b.selected:
 		return theme.AccentBackground
 	case b.hovered && b.canBePressed():
-		return theme.Muted
+		return theme.DisabledBackground
 	default:
 		return ""
 	}
@@ -104,7 +104,7 @@ func (b *IconButton) size() fyne.Size {
 		return fyne.NewSize(side, side)
 	}
 	word := b.style().Measure(b.label)
-	if b.labelBeside {
+	if b.labelBesideIcon {
 		return fyne.NewSize(icon+word.Width+theme.Scaled(8+24), max(side, word.Height+theme.Scaled(12)))
 	}
 	return fyne.NewSize(max(theme.Scaled(64), word.Width+theme.Scaled(16)), max(theme.Scaled(64), icon+word.Height+theme.Scaled(16)))
@@ -121,7 +121,7 @@ func (b *IconButton) labelWidth(width float32) float32 {
 // HeightFor implements Wrapping. A label beside the icon wraps if it does not fit.
 func (b *IconButton) HeightFor(width float32) float32 {
 	m := b.size()
-	if !b.labelBeside || b.label == "" || width >= m.Width-0.5 {
+	if !b.labelBesideIcon || b.label == "" || width >= m.Width-0.5 {
 		return m.Height
 	}
 	return max(m.Height, NewText(b.label, b.style()).HeightFor(b.labelWidth(width))+theme.Scaled(12))
@@ -139,7 +139,7 @@ func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
 		switch {
 		case b.label == "":
 			render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
-		case b.labelBeside:
+		case b.labelBesideIcon:
 			render.Place(icon, theme.Scaled(12), (size.Height-side)/2, side, side)
 			wide := b.labelWidth(size.Width)
 			h := w.Height
@@ -154,8 +154,8 @@ func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
 		}
 	}
 	refresh := func() {
-		render.StyleRect(background, b.background(), "", 0, theme.RadiusSmall)
-		b.PaintFocusRing(ring, theme.RadiusSmall+3)
+		render.StyleRect(background, b.background(), "", 0, theme.SmallCornerRadius)
+		b.PaintFocusRing(ring, theme.SmallCornerRadius+3)
 		icon.Set(b.icon, b.foreground())
 		word.SetStyle(b.style())
 		word.SetText(b.label)

@@ -64,12 +64,12 @@ func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
 	refresh := func() {
 		fill := fyne.ThemeColorName("")
 		if p.hovered && p.canBePressed() {
-			fill = theme.Muted
+			fill = theme.DisabledBackground
 		}
-		render.StyleRect(background, fill, "", 0, theme.Radius)
-		render.StyleRect(bar, theme.Accent, "", 0, 2)
+		render.StyleRect(background, fill, "", 0, theme.CornerRadius)
+		render.StyleRect(bar, theme.AccentColor, "", 0, 2)
 		bar.Hidden, p.note.Hidden = !p.isEdited, !p.isEdited
-		p.PaintFocusRing(ring, theme.Radius+3)
+		p.PaintFocusRing(ring, theme.CornerRadius+3)
 	}
 	minimum := func() fyne.Size {
 		if p.Size().Width <= 0 { // the parent asks for the height once it knows the width

@@ -143,7 +143,7 @@ func (p *Pressable) Disabled() bool { return !p.canBePressed() }
 // PaintFocusRing shows or hides the focus ring.
 func (p *Pressable) PaintFocusRing(ring *canvas.Rectangle, radius float32) {
 	if p.HasFocus && p.canBePressed() {
-		render.StyleRect(ring, "", theme.Accent, 3, radius)
+		render.StyleRect(ring, "", theme.AccentColor, 3, radius)
 		ring.Show()
 		return
 	}

@@ -29,7 +29,7 @@ type ProgressBar struct {
 
 // NewProgressBar creates a bar that is 8 units high, in the accent colour.
 func NewProgressBar() *ProgressBar {
-	b := &ProgressBar{color: theme.Accent}
+	b := &ProgressBar{color: theme.AccentColor}
 	b.ExtendBaseWidget(b)
 	return b
 }
@@ -52,7 +52,7 @@ func (b *ProgressBar) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(part, 0, 0, size.Width*b.fraction, size.Height)
 	}
 	refresh := func() {
-		render.StyleRect(background, theme.Separator, "", 0, 4)
+		render.StyleRect(background, theme.SeparatorColor, "", 0, 4)
 		render.StyleRect(part, b.color, "", 0, 4)
 		part.Hidden = b.fraction == 0
 	}
@@ -91,7 +91,7 @@ func (r *ProgressRow) Set(state ProgressState, fraction float32, detail string) 
 	if r.state = state; same && r.button() == r.visibleButton {
 		return
 	}
-	color := map[ProgressState]fyne.ThemeColorName{Running: theme.Accent, Done: theme.Positive, Failed: theme.Negative}[state]
+	color := map[ProgressState]fyne.ThemeColorName{Running: theme.AccentColor, Done: theme.PositiveColor, Failed: theme.NegativeColor}[state]
 	r.bar.Set(fraction, color)
 	r.detail.SetText(detail)
 	r.visibleButton = r.button()
@@ -165,16 +165,16 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 		}
 	}
 	refresh := func() {
-		border, ink, name := theme.Separator, theme.Accent, r.icon
+		border, ink, name := theme.SeparatorColor, theme.AccentColor, r.icon
 		detail := StyleSecondary
 		switch r.state {
 		case Done:
-			ink, name = theme.Positive, icons.CircleCheck
+			ink, name = theme.PositiveColor, icons.CircleCheck
 		case Failed:
-			border, ink, name = theme.Negative, theme.Negative, icons.TriangleAlert
-			detail = detail.Colored(theme.Negative)
+			border, ink, name = theme.NegativeColor, theme.NegativeColor, icons.TriangleAlert
+			detail = detail.Colored(theme.NegativeColor)
 		}
-		render.StyleRect(background, theme.Surface, border, 1.5, theme.Radius)
+		render.StyleRect(background, theme.CardBackground, border, 1.5, theme.CornerRadius)
 		icon.Set(name, ink)
 		r.detail.SetStyle(detail)
 		r.bar.Hidden = r.state != Running

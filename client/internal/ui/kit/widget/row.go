@@ -8,24 +8,24 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// Row lays out objects side by side at their natural widths, centred vertically. The object at index stretchAt (-1 for
-// none) takes the remaining width. If it would be too narrow to read, or the others do not fit, the row wraps. gap is
-// at 100 % scale.
+// Row lays out objects side by side at their natural widths, centred vertically. The object at index
+// stretchedObjectIndex (-1 for none) takes the remaining width. If it would be too narrow to read, or the others do
+// not fit, the row wraps. gap is at 100 % scale.
 func Row(gap float32, stretchAt int, objects ...fyne.CanvasObject) *fyne.Container {
-	return container.New(&rowLayout{gap: gap, stretchAt: stretchAt}, objects...)
+	return container.New(&rowLayout{gap: gap, stretchedObjectIndex: stretchAt}, objects...)
 }
 
 type rowLayout struct {
-	gap       float32
-	stretchAt int
-	width     float32
+	gap                  float32
+	stretchedObjectIndex int
+	width                float32
 }
 
-// stretchIndex returns the index of the object that takes the remaining width. If none was given and the row
+// indexOfObjectToStretch returns the index of the object that takes the remaining width. If none was given and the row
 // overflows, that is the widest Text.
-func (l *rowLayout) stretchIndex(objects []fyne.CanvasObject, width float32) int {
-	if l.stretchAt >= 0 && l.stretchAt < len(objects) && objects[l.stretchAt].Visible() {
-		return l.stretchAt
+func (l *rowLayout) indexOfObjectToStretch(objects []fyne.CanvasObject, width float32) int {
+	if l.stretchedObjectIndex >= 0 && l.stretchedObjectIndex < len(objects) && objects[l.stretchedObjectIndex].Visible() {
+		return l.stretchedObjectIndex
 	}
 	at, widest := -1, float32(0)
 	if naturalFlowWidth(objects, theme.Scaled(l.gap)) <= width+0.5 {
@@ -40,7 +40,7 @@ func (l *rowLayout) stretchIndex(objects []fyne.CanvasObject, width float32) int
 }
 
 func (l *rowLayout) widths(objects []fyne.CanvasObject, width float32) []float32 {
-	stretch := l.stretchIndex(objects, width)
+	stretch := l.indexOfObjectToStretch(objects, width)
 	ws := make([]float32, len(objects))
 	rest, visible := width, 0
 	for i, o := range objects {
@@ -64,7 +64,7 @@ func (l *rowLayout) mustWrap(objects []fyne.CanvasObject, width float32) bool {
 	if naturalFlowWidth(objects, theme.Scaled(l.gap)) <= width+0.5 {
 		return false
 	}
-	stretch := l.stretchIndex(objects, width)
+	stretch := l.indexOfObjectToStretch(objects, width)
 	if stretch < 0 {
 		return true
 	}
@@ -85,7 +85,7 @@ func (l *rowLayout) arrangeWrapped(objects []fyne.CanvasObject, width float32, p
 		flow, top := &flowLayout{gap: l.gap}, y
 		y += gap + flow.arrange(part, width, func(o fyne.CanvasObject, x, dy, w, h float32) { place(o, x, top+dy, w, h) })
 	}
-	stretch := l.stretchIndex(objects, width)
+	stretch := l.indexOfObjectToStretch(objects, width)
 	if stretch < 0 {
 		below(objects)
 		return y - gap
@@ -119,7 +119,7 @@ func (l *rowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 			continue
 		}
 		w := o.MinSize().Width
-		if i != l.stretchAt {
+		if i != l.stretchedObjectIndex {
 			w = naturalWidth(o)
 		}
 		width, height, n = width+w, max(height, o.MinSize().Height), n+1

@@ -16,11 +16,11 @@ import (
 // collapsed and, when expanded, overlaps the main content.
 type Sidebar struct {
 	fynewidget.BaseWidget
-	// OnCollapsed is called when the user collapses or expands the panel.
-	OnCollapsed func(collapsed bool)
+	// OnCollapsedChanged is called when the user collapses or expands the panel.
+	OnCollapsedChanged func(collapsed bool)
 
 	title                  *Text
-	side, main             fyne.CanvasObject
+	sideContent, main      fyne.CanvasObject
 	width                  float32
 	collapsed              bool
 	collapsedSetExplicitly bool // collapsed was set explicitly
@@ -29,11 +29,11 @@ type Sidebar struct {
 
 // NewSidebar creates an expanded sidebar with a title and a panel width at 100 % scale.
 func NewSidebar(title string, side, main fyne.CanvasObject, width float32) *Sidebar {
-	c := &Sidebar{title: NewText(title, StyleStrong), side: side, main: main, width: width}
+	c := &Sidebar{title: NewText(title, StyleStrong), sideContent: side, main: main, width: width}
 	c.toggleButton = NewIconButton(icons.PanelLeft, i18n.T("common.fold"), func() {
 		c.SetCollapsed(!c.Collapsed())
-		if c.OnCollapsed != nil {
-			c.OnCollapsed(c.Collapsed())
+		if c.OnCollapsedChanged != nil {
+			c.OnCollapsedChanged(c.Collapsed())
 		}
 	})
 	c.ExtendBaseWidget(c)
@@ -53,7 +53,7 @@ func (c *Sidebar) Collapsed() bool {
 
 // SetSideContent replaces the panel's content.
 func (c *Sidebar) SetSideContent(side fyne.CanvasObject) {
-	c.side = side
+	c.sideContent = side
 	c.Refresh()
 }
 
@@ -101,11 +101,11 @@ func (c *Sidebar) CreateRenderer() fyne.WidgetRenderer {
 		th := c.title.HeightFor(tw)
 		render.Place(c.title, theme.Scaled(16), (head-th)/2, tw, th)
 		head = max(head, th+theme.Scaled(8))
-		render.Place(c.side, 0, head, w-1, max(size.Height-head, 0))
+		render.Place(c.sideContent, 0, head, w-1, max(size.Height-head, 0))
 	}
 	d.OnRefresh = func() {
 		render.StyleRect(background, theme.Background, "", 0, 0)
-		line.StrokeColor, line.StrokeWidth = theme.Color(theme.Separator), 1
+		line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1
 		word := i18n.T("common.fold")
 		if c.Collapsed() {
 			word = i18n.T("common.unfold")
@@ -113,7 +113,7 @@ func (c *Sidebar) CreateRenderer() fyne.WidgetRenderer {
 		c.toggleButton.Set(icons.PanelLeft, word)
 		d.Children = []fyne.CanvasObject{c.main, background, line, c.toggleButton}
 		if !c.Collapsed() {
-			d.Children = append(d.Children, c.title, c.side)
+			d.Children = append(d.Children, c.title, c.sideContent)
 		}
 	}
 	d.OnMinSize = func() fyne.Size {

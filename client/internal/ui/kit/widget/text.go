@@ -24,13 +24,13 @@ type Style struct {
 // Standard text styles. Copies may change Color or Align, but not the size.
 var (
 	StyleTitle       = Style{Size: theme.Title, Bold: true}
-	StyleHeading     = Style{Size: theme.Heading, Bold: true}
-	StyleLead        = Style{Size: theme.LeadText, Bold: true}
+	StyleHeading     = Style{Size: theme.HeadingTextSize, Bold: true}
+	StyleCardTitle   = Style{Size: theme.CardTitleTextSize, Bold: true}
 	StyleBody        = Style{}
 	StyleStrong      = Style{Bold: true}
-	StyleSecondary   = Style{Size: theme.SubText, Color: theme.Secondary}
-	StyleSmall       = Style{Size: theme.Small}
-	StyleLargeNumber = Style{Size: theme.LargeNumber, Bold: true}
+	StyleSecondary   = Style{Size: theme.SecondaryTextSize, Color: theme.SecondaryTextColor}
+	StyleSmall       = Style{Size: theme.SmallTextSize}
+	StyleLargeNumber = Style{Size: theme.LargeNumberTextSize, Bold: true}
 )
 
 // Centered returns the style with its lines centred.
@@ -47,7 +47,7 @@ func (s Style) Colored(c fyne.ThemeColorName) Style {
 
 func (s Style) size() fyne.ThemeSizeName {
 	if s.Size == "" {
-		return theme.Body
+		return theme.BodyTextSize
 	}
 	return s.Size
 }
@@ -211,16 +211,16 @@ func wrap(text string, s Style, width float32) []string {
 	return lines
 }
 
-// wrapTolerance is the most that a line's width can differ from the sum of its cached word widths. Measuring a whole
-// line is slow, so it is done only if the sum is this close to the limit.
-const wrapTolerance = 4
+// maxLineWidthEstimateError is the most that a line's width can differ from the sum of its cached word widths.
+// Measuring a whole line is slow, so it is done only if the sum is this close to the limit.
+const maxLineWidthEstimateError = 4
 
 // fits reports whether text fits on one line.
 func (s Style) fits(text string, width float32) bool {
 	font := s.font()
 	space, wide := font.wordWidth(" "), float32(0)
 	for word := range strings.FieldsSeq(text) {
-		if wide += font.wordWidth(word); wide > width+wrapTolerance {
+		if wide += font.wordWidth(word); wide > width+maxLineWidthEstimateError {
 			return false
 		}
 		wide += space
@@ -238,7 +238,7 @@ func wrapParagraph(paragraph string, s Style, width float32) []string {
 		if line != "" {
 			candidate, length = line+" "+word, wide+space+length
 		}
-		if math.Abs(float64(length-width)) < wrapTolerance {
+		if math.Abs(float64(length-width)) < maxLineWidthEstimateError {
 			length = s.Measure(candidate).Width
 		}
 		if length <= width {

@@ -25,7 +25,7 @@ func TestGuardedButtonIgnoresPressAfterLabelChange(t *testing.T) {
 	theme.Apply(test.NewTempApp(t), theme.Options{})
 	synctest.Test(t, func(t *testing.T) {
 		pressed := 0
-		b := NewButton("Bắt đầu biểu quyết", Filled, func() { pressed++ }).WithDoubleTapGuard()
+		b := NewButton("Bắt đầu biểu quyết", ButtonFilled, func() { pressed++ }).WithDoubleTapGuard()
 		b.Tapped(nil)
 		b.SetLabel("Kết thúc biểu quyết")
 		b.Tapped(nil)
@@ -46,7 +46,7 @@ func TestGuardedButtonIgnoresPressAfterLabelChange(t *testing.T) {
 
 func TestDialogBlocksInputBehindIt(t *testing.T) {
 	below, yes, gone := 0, 0, 0
-	w := showInWindow(t, NewButton("dưới", Outlined, func() { below++ }), fyne.NewSize(800, 600))
+	w := showInWindow(t, NewButton("dưới", ButtonOutlined, func() { below++ }), fyne.NewSize(800, 600))
 	s := NewConfirmDialog(Confirmation{Title: "Bế mạc?", YesLabel: "Bế mạc", NoLabel: "Hủy"}, func() { yes++ })
 	s.OnDismissed = func() { gone++ }
 	s.ShowOn(w.Canvas())
@@ -95,9 +95,9 @@ func TestWrapKeepsAllCharacters(t *testing.T) {
 
 func TestScrollContentReportsWrappedHeight(t *testing.T) {
 	long := NewText("một hai ba bốn năm sáu bảy tám chín mười mười một mười hai", StyleBody)
-	s := NewScroll(Column(0, long, NewButton("cuối", Filled, nil)))
+	s := NewScroll(Column(0, long, NewButton("cuối", ButtonFilled, nil)))
 	showInWindow(t, s, fyne.NewSize(120, 100))
-	want := long.HeightFor(120) + HeightNormal
+	want := long.HeightFor(120) + ButtonHeightNormal
 	if got := s.Content.Size().Height; max(got-want, want-got) > 1 {
 		t.Errorf("scrolled height %v, want %v", got, want)
 	}

@@ -112,7 +112,7 @@ func checkDimensions(width, height int) error {
 		return document.Refuse(document.CodeBroken, "%d x %d pixels", width, height)
 	}
 	if int64(width)*int64(height) > maxPixels {
-		return document.Refuse(document.CodeMemory, "%d x %d pixels", width, height)
+		return document.Refuse(document.CodeNeedsTooMuchMemory, "%d x %d pixels", width, height)
 	}
 	return nil
 }

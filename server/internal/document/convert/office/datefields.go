@@ -12,7 +12,7 @@ func mayUseCurrentDate(data []byte) bool {
 		}
 	}
 	for _, name := range []string{"DATE", "TIME", "TODAY", "NOW"} {
-		if hasWord(data, []byte(name)) {
+		if containsWholeWord(data, []byte(name)) {
 			return true
 		}
 	}
@@ -29,8 +29,8 @@ func mayUseCurrentDate(data []byte) bool {
 	}
 }
 
-// hasWord reports whether data contains word as a whole word.
-func hasWord(data, word []byte) bool {
+// containsWholeWord reports whether data contains word as a whole word.
+func containsWholeWord(data, word []byte) bool {
 	isWordByte := func(i int) bool {
 		if i < 0 || i >= len(data) {
 			return false

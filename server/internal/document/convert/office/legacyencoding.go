@@ -50,9 +50,9 @@ func lookupLegacyFont(name string) (legacyFont, bool) {
 	return f, f.toUnicode != nil
 }
 
-// fromPrivateUse converts r from the Unicode private use area to the character code in the font. Word stores the
-// characters of symbol fonts in that area.
-func fromPrivateUse(r rune) rune {
+// privateUseRuneToFontCode converts r from the Unicode private use area to the character code in the font. Word stores
+// the characters of symbol fonts in that area.
+func privateUseRuneToFontCode(r rune) rune {
 	if r >= 0xf020 && r <= 0xf0ff {
 		return r - 0xf000
 	}
@@ -61,7 +61,7 @@ func fromPrivateUse(r rune) rune {
 
 func decodeTCVN3(text string) string {
 	return norm.NFC.String(strings.Map(func(r rune) rune {
-		r = fromPrivateUse(r)
+		r = privateUseRuneToFontCode(r)
 		if at := int(r) - 0xa1; at >= 0 && at < len(tcvn3Runes) {
 			return tcvn3Runes[at]
 		}
@@ -73,7 +73,7 @@ func decodeVNI(text string) string {
 	var out strings.Builder
 	previous := rune(0)
 	for _, r := range text {
-		r = fromPrivateUse(r)
+		r = privateUseRuneToFontCode(r)
 		lower := unicode.ToLower(r)
 		mark, isMark := vniMarks[lower]
 		letter, isLetter := vniLetters[lower]

@@ -101,9 +101,9 @@ func (c *cellFonts) fontOfCell(cellFont xmlToken) string {
 	return c.fontByFormat[n]
 }
 
-// wrapEditors adds a step to the edit that the given function selects for each workbook part. The added step runs last
-// and converts text in legacy (pre-Unicode) fonts to Unicode.
-func (c *cellFonts) wrapEditors(before func(string) func([]byte) []byte) func(string) func([]byte) []byte {
+// addTranscodingToEditors adds a step to the edit that the given function selects for each workbook part. The added
+// step runs last and converts text in legacy (pre-Unicode) fonts to Unicode.
+func (c *cellFonts) addTranscodingToEditors(before func(string) func([]byte) []byte) func(string) func([]byte) []byte {
 	if c == nil || !c.hasLegacyFont {
 		return before
 	}

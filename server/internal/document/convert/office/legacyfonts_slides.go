@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// slideFonts holds the default fonts of a slide's text. Fonts set by an individual layout are ignored.
-type slideFonts struct{ title, text, other string }
+// slideDefaultFonts holds the default fonts of a slide's text. Fonts set by an individual layout are ignored.
+type slideDefaultFonts struct{ title, text, other string }
 
 // slideFontMap maps slide part names to their default fonts.
-type slideFontMap map[string]slideFonts
+type slideFontMap map[string]slideDefaultFonts
 
 // readSlideFonts follows each slide to its layout, master and theme (ECMA-376, Part 1, 13.3 and 20.1.4.1).
 func readSlideFonts(file string) slideFontMap {
@@ -25,7 +25,7 @@ func readSlideFonts(file string) slideFontMap {
 		if path.Dir(f.Name) != "ppt/slides" {
 			continue
 		}
-		master := relatedPart(&z.Reader, relatedPart(&z.Reader, f.Name, "slideLayout"), "slideMaster")
+		master := findLinkedArchivePart(&z.Reader, findLinkedArchivePart(&z.Reader, f.Name, "slideLayout"), "slideMaster")
 		if _, seen := byMaster[master]; !seen {
 			byMaster[master] = readMasterFonts(&z.Reader, master)
 		}
@@ -34,9 +34,9 @@ func readSlideFonts(file string) slideFontMap {
 	return out
 }
 
-// relatedPart returns the name of the archive part that another part (from) links to with a relationship of type
-// relType. It returns "" if there is no such link.
-func relatedPart(z *zip.Reader, from, relType string) (to string) {
+// findLinkedArchivePart returns the name of the archive part that another part (from) links to with a relationship of
+// type relType. It returns "" if there is no such link.
+func findLinkedArchivePart(z *zip.Reader, from, relType string) (to string) {
 	data, _ := readPart(z, path.Join(path.Dir(from), "_rels", path.Base(from)+".rels"))
 	editor := &xmlEditor{data: data}
 	editor.walk(func(e xmlToken) {
@@ -52,7 +52,7 @@ func relatedPart(z *zip.Reader, from, relType string) (to string) {
 }
 
 // readMasterFonts reads the title, body and other fonts of a slide master.
-func readMasterFonts(z *zip.Reader, master string) slideFonts {
+func readMasterFonts(z *zip.Reader, master string) slideDefaultFonts {
 	faces := map[string]string{} // from the theme, then from the master's styles
 	read := func(name string, in ...string) {
 		data, _ := readPart(z, name)
@@ -72,7 +72,7 @@ func readMasterFonts(z *zip.Reader, master string) slideFonts {
 			}
 		})
 	}
-	read(relatedPart(z, master, "theme"), "majorFont", "minorFont")
+	read(findLinkedArchivePart(z, master, "theme"), "majorFont", "minorFont")
 	read(master, "titleStyle", "bodyStyle", "otherStyle")
 	named := func(style, fallback string) string {
 		switch face := faces[style]; face {
@@ -86,11 +86,11 @@ func readMasterFonts(z *zip.Reader, master string) slideFonts {
 			return face
 		}
 	}
-	return slideFonts{named("titleStyle", "majorFont"), named("bodyStyle", "minorFont"), named("otherStyle", "minorFont")}
+	return slideDefaultFonts{named("titleStyle", "majorFont"), named("bodyStyle", "minorFont"), named("otherStyle", "minorFont")}
 }
 
 // resolve returns the font for text, given its explicit font name and placeholder type.
-func (t slideFonts) resolve(named, placeholder string) string {
+func (t slideDefaultFonts) resolve(named, placeholder string) string {
 	switch {
 	case named == "+mj-lt":
 		return t.title
@@ -108,7 +108,7 @@ func (t slideFonts) resolve(named, placeholder string) string {
 
 // transcodeSlide converts legacy text and fonts in a slide to Unicode (ECMA-376, Part 1, 21.1.2.3.7) and records the
 // fonts in use.
-func transcodeSlide(data []byte, t slideFonts, usedFonts map[string]bool) []byte {
+func transcodeSlide(data []byte, t slideDefaultFonts, usedFonts map[string]bool) []byte {
 	editor := &xmlEditor{data: data}
 	inRun, inText, name, placeholder := false, false, "", ""
 	ok := editor.walk(func(e xmlToken) {

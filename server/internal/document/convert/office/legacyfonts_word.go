@@ -164,12 +164,12 @@ func (t *wordTranscoder) replaceLegacyFontNames(token xmlToken) {
 	}
 }
 
-// wordEditors returns a function that selects the edit for each part of a Word file. The edit applies editWord and then
-// converts text in legacy fonts to Unicode.
+// wordEditors returns a function that selects the edit for each part of a Word file. The edit applies
+// editorForWordPart and then converts text in legacy fonts to Unicode.
 func wordEditors(s wordStyles, usedFonts map[string]bool) func(name string) func([]byte) []byte {
 	translate := transcodeWord(s, usedFonts)
 	return func(name string) func([]byte) []byte {
-		edit := editWord(name)
+		edit := editorForWordPart(name)
 		if path.Dir(name) != "word" || path.Ext(name) != ".xml" || edit == nil {
 			return edit
 		}

@@ -2,9 +2,9 @@ package office
 
 import "strings"
 
-// editODF returns the edits to apply to an OpenDocument file before conversion. The edits make the PDF show the dates,
-// times and text that the author saw.
-func editODF(f odfStyles, usedFonts map[string]bool) func(name string) func([]byte) []byte {
+// odfPartEditors returns the edits to apply to an OpenDocument file before conversion. The edits make the PDF show the
+// dates, times and text that the author saw.
+func odfPartEditors(f odfStyles, usedFonts map[string]bool) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if name != "content.xml" && name != "styles.xml" {
 			return nil

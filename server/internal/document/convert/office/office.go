@@ -98,9 +98,9 @@ func (c *Converter) Convert(ctx context.Context, file string, use func(pdf strin
 	case format == formatEncrypted:
 		return document.Refuse(document.CodeEncrypted, "an office file")
 	case format == heic && c.heicDecoderPath == "":
-		return document.Refuse(document.CodeHEIC, "heif-convert is not installed")
+		return document.Refuse(document.CodeHEICDecoderMissing, "heif-convert is not installed")
 	case format != formatPhoto && format != heic && c.libreOfficePath == "":
-		return document.Refuse(document.CodeNoOffice, "LibreOffice is not installed")
+		return document.Refuse(document.CodeLibreOfficeMissing, "LibreOffice is not installed")
 	}
 	work, err := os.MkdirTemp(c.dir, "run-")
 	if err != nil {
@@ -138,14 +138,14 @@ type conversion struct {
 	converter       *Converter
 	dir             string
 	format          fileFormat
-	step            int
+	stepNumber      int
 	savedAt         time.Time       // from the file's metadata; zero if unknown
 	usesCurrentDate bool            // the file may show the current date
 	usedWarmProcess bool            // in the last step
 	usedFonts       map[string]bool // fonts known to be used by text
 }
 
-func (r *conversion) currentFilePath() string { return r.pathFor(r.step, r.format) }
+func (r *conversion) currentFilePath() string { return r.pathFor(r.stepNumber, r.format) }
 
 func (r *conversion) pathFor(step int, format fileFormat) string {
 	return filepath.Join(r.dir, fmt.Sprintf("%d", step), "document."+string(format))
@@ -153,11 +153,11 @@ func (r *conversion) pathFor(step int, format fileFormat) string {
 
 // nextPath returns the output path of the next step and creates its directory.
 func (r *conversion) nextPath(format fileFormat) (string, error) {
-	path := r.pathFor(r.step+1, format)
+	path := r.pathFor(r.stepNumber+1, format)
 	return path, os.MkdirAll(filepath.Dir(path), 0o700)
 }
 
-func (r *conversion) advanceStep(format fileFormat) { r.step, r.format = r.step+1, format }
+func (r *conversion) advanceStep(format fileFormat) { r.stepNumber, r.format = r.stepNumber+1, format }
 
 // copyInputFile copies the input file into the work directory.
 func (r *conversion) copyInputFile(file string) (err error) {
@@ -193,15 +193,15 @@ func (r *conversion) toPDF(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := r.prepare(); err != nil {
+	if err := r.validateAndEditBeforeConversion(); err != nil {
 		return err
 	}
 	return r.convert(ctx, "pdf", "pdf")
 }
 
-// prepare validates the file. It also edits content that LibreOffice would silently change during conversion, so that
-// the content stays as the author saw it.
-func (r *conversion) prepare() error {
+// validateAndEditBeforeConversion validates the file. It also edits content that LibreOffice would silently change
+// during conversion, so that the content stays as the author saw it.
+func (r *conversion) validateAndEditBeforeConversion() error {
 	if r.format == xlsx {
 		if err := validateWorkbook(r.currentFilePath()); err != nil {
 			return document.Refuse(document.CodeBroken, "%v", err)
@@ -231,11 +231,11 @@ func (r *conversion) partEditors() func(part string) func([]byte) []byte {
 	case docx:
 		return wordEditors(readWordStyles(r.currentFilePath()), r.usedFonts)
 	case xlsx:
-		return r.scanCellFonts().wrapEditors(editSheets(r.savedAt))
+		return r.scanCellFonts().addTranscodingToEditors(workbookPartEditors(r.savedAt))
 	case pptx:
-		return editSlides(readSlideFonts(r.currentFilePath()), r.usedFonts)
+		return presentationPartEditors(readSlideFonts(r.currentFilePath()), r.usedFonts)
 	case odt, odp:
-		return editODF(readODFStyles(r.currentFilePath()), r.usedFonts)
+		return odfPartEditors(readODFStyles(r.currentFilePath()), r.usedFonts)
 	}
 	return nil
 }

@@ -149,7 +149,7 @@ func TestVietnameseInCommonOfficeFonts(t *testing.T) {
 	}
 }
 
-func complexField(instruction, result string) string {
+func complexWordFieldXML(instruction, result string) string {
 	mark := func(format string) string { return `<w:r><w:fldChar w:fldCharType="` + format + `"/></w:r>` }
 	return mark("begin") + `<w:r><w:instrText xml:space="preserve"> ` + instruction + ` </w:instrText></w:r>` + mark("separate") + plainTextRunXML(result) + mark("end")
 }
@@ -189,12 +189,12 @@ func assertText(t testing.TB, text string, want []string, unwanted ...string) {
 func TestWordFieldsKeepStoredText(t *testing.T) {
 	c := newTestConverter(t)
 	text, _ := convertToText(t, c, writeDocx(t,
-		paragraph(plainTextRunXML("Hà Nội, ")+complexField(`DATE \@ "d/M/yyyy"`, "ngày 9 tháng 5 năm 2026"))+
+		paragraph(plainTextRunXML("Hà Nội, ")+complexWordFieldXML(`DATE \@ "d/M/yyyy"`, "ngày 9 tháng 5 năm 2026"))+
 			paragraph(plainTextRunXML("Ký: ")+`<w:fldSimple w:instr=" TIME \@ &quot;HH:mm&quot; ">`+plainTextRunXML("07:45")+`</w:fldSimple>`)+
-			paragraph(plainTextRunXML("Tổng số trang: ")+complexField("NUMPAGES", "17"))+
-			paragraph(plainTextRunXML("Tệp: ")+complexField("FILENAME", "Tờ trình 12.docx"))+
-			paragraph(plainTextRunXML("In ngày ")+complexField(`PRINTDATE \@ "d/M/yyyy"`, "8/5/2026"))+
-			paragraph(plainTextRunXML("Trang ")+complexField("PAGE", "9"))+
+			paragraph(plainTextRunXML("Tổng số trang: ")+complexWordFieldXML("NUMPAGES", "17"))+
+			paragraph(plainTextRunXML("Tệp: ")+complexWordFieldXML("FILENAME", "Tờ trình 12.docx"))+
+			paragraph(plainTextRunXML("In ngày ")+complexWordFieldXML(`PRINTDATE \@ "d/M/yyyy"`, "8/5/2026"))+
+			paragraph(plainTextRunXML("Trang ")+complexWordFieldXML("PAGE", "9"))+
 			paragraph(`<w:del w:id="1" w:author="A"><w:r><w:delText>đoạn đã xóa</w:delText></w:r></w:del><w:ins w:id="2" w:author="A">`+plainTextRunXML("đoạn mới thêm")+`</w:ins>`)))
 	assertText(t, text, []string{"ngày 9 tháng 5 năm 2026", "07:45", "trang: 17", "Tờ trình 12.docx", "In ngày 8/5/2026", "Trang 1", "đoạn mới thêm"}, "đoạn đã xóa")
 }
@@ -296,7 +296,7 @@ func TestWorkbookKeepsValuesAndFitsPage(t *testing.T) {
 
 // An HTML file with a .doc extension keeps its first line. An RTF file is converted to DOCX and then to PDF. Concurrent
 // conversions do not affect each other.
-func TestHTMLAndRTFNamedDoc(t *testing.T) {
+func TestHTMLAndRTFFilesWithDocExtension(t *testing.T) {
 	c := newTestConverter(t)
 	var all sync.WaitGroup
 	defer all.Wait()
@@ -354,7 +354,7 @@ func TestUnconvertibleFilesAreRefused(t *testing.T) {
 		}
 	}
 	c.libreOfficePath = ""
-	if err := c.Convert(t.Context(), ok, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeNoOffice}) {
+	if err := c.Convert(t.Context(), ok, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeLibreOfficeMissing}) {
 		t.Errorf("without LibreOffice: %v", err)
 	}
 	if left, _ := filepath.Glob(filepath.Join(c.dir, "run-*")); len(left) > 0 {

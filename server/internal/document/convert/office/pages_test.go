@@ -110,7 +110,7 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 		convertBatch(t, c, to, string(to)+":"+exportFilters[to], batch, sampleSaveTime)
 	}
 	for n, r := range runs {
-		if err := r.prepare(); err != nil {
+		if err := r.validateAndEditBeforeConversion(); err != nil {
 			t.Fatalf("%s: %v", samples[n].name, err)
 		}
 	}

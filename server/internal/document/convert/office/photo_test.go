@@ -33,7 +33,7 @@ func (a *fakeImageConverter) FromImage(_ context.Context, file, out string) erro
 }
 
 // Photos and scans are detected by content and need no LibreOffice.
-func TestPhotosNeedNoOffice(t *testing.T) {
+func TestPhotosAreConvertedWithoutLibreOffice(t *testing.T) {
 	a := &fakeImageConverter{}
 	c, err := Open(filepath.Join(t.TempDir(), "office"), a, slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -91,7 +91,7 @@ func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 		t.Errorf("cut off: %v", err)
 	}
 	c.heicDecoderPath = ""
-	if err := c.Convert(t.Context(), from, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeHEIC}) {
+	if err := c.Convert(t.Context(), from, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeHEICDecoderMissing}) {
 		t.Errorf("without a decoder: %v", err)
 	}
 }

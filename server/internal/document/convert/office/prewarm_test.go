@@ -59,7 +59,7 @@ func (c *Converter) waitForWarmProcess(t testing.TB) {
 func TestWarmProcessConvertsNextFile(t *testing.T) {
 	c := newTestConverter(t)
 	if len(c.sandbox.bwrapPrefix) == 0 {
-		prereq.Check(t, errors.New("bubblewrap cannot create a sandbox on this system"))
+		prereq.SkipOrFailIfMissing(t, errors.New("bubblewrap cannot create a sandbox on this system"))
 	}
 	c.prewarmer.closed = false
 	t.Cleanup(c.Close)

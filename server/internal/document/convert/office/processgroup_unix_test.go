@@ -42,7 +42,7 @@ func TestNothingOutlivesTheServer(t *testing.T) {
 			"running":        append(bwrap, inside...),
 			"still starting": shell("read _ <"+gate+` && exec "$@"`, append(bwrap, inside...)...),
 		} {
-			survived := killServer(t, command, gateFile)
+			survived := killServerAndCheckForSurvivors(t, command, gateFile)
 			if survived {
 				t.Errorf("%s, %d sandbox arguments: a process outlived the server", when, len(bwrap))
 			}
@@ -50,9 +50,9 @@ func TestNothingOutlivesTheServer(t *testing.T) {
 	}
 }
 
-// killServer starts a server process that runs command, and kills the server when the first output arrives. It then
-// uses gate to let the blocked command continue. It reports whether any process outlived the server.
-func killServer(t *testing.T, command []string, gate *os.File) (survived bool) {
+// killServerAndCheckForSurvivors starts a server process that runs command, and kills the server when the first output
+// arrives. It then uses gate to let the blocked command continue. It reports whether any process outlived the server.
+func killServerAndCheckForSurvivors(t *testing.T, command []string, gate *os.File) (survived bool) {
 	t.Helper()
 	output, stderr, err := os.Pipe()
 	if err != nil {

@@ -70,7 +70,7 @@ func wordSamples(t *testing.T) []officeSample {
 	note := func(id, format, text string) string {
 		return `<w:footnote w:id="` + id + `"` + format + `>` + paragraph(text) + `</w:footnote>`
 	}
-	macros := readParts(t, writeDocx(t, paragraph(plainTextRunXML("Tờ trình về ")+complexField("NUMPAGES", "12"))))
+	macros := readParts(t, writeDocx(t, paragraph(plainTextRunXML("Tờ trình về ")+complexWordFieldXML("NUMPAGES", "12"))))
 	for name, text := range macros { // other prefixes, as some programs write them, and macros
 		text = strings.ReplaceAll(text, "openxmlformats-officedocument.wordprocessingml.document.main", "ms-word.document.macroEnabled.main")
 		if strings.HasPrefix(name, "word/") && !strings.HasSuffix(name, ".rels") {
@@ -88,7 +88,7 @@ func wordSamples(t *testing.T) []officeSample {
 	return []officeSample{
 		{name: "Word: header, footer and another first page", wantPages: 2, wantTexts: []string{"mở đầu 1 \fHỘI ĐỒNG NHÂN DÂN TỈNH phần sau Trang 2"},
 			file: writeDocxWithParts(t, paragraph(plainTextRunXML("mở đầu")+pageBreak)+paragraph(plainTextRunXML("phần sau"))+`<w:sectPr><w:headerReference w:type="default" r:id="x0"/><w:footerReference w:type="default" r:id="x1"/><w:footerReference w:type="first" r:id="x2"/><w:pgSz w:w="11906" w:h="16838"/><w:titlePg/></w:sectPr>`,
-				docxPart{"header1", root("hdr", paragraph(plainTextRunXML("HỘI ĐỒNG NHÂN DÂN TỈNH")))}, docxPart{"footer1", root("ftr", paragraph(plainTextRunXML("Trang ")+complexField("PAGE", "9")))}, docxPart{"footer2", root("ftr", paragraph(complexField("PAGE", "9")))})},
+				docxPart{"header1", root("hdr", paragraph(plainTextRunXML("HỘI ĐỒNG NHÂN DÂN TỈNH")))}, docxPart{"footer1", root("ftr", paragraph(plainTextRunXML("Trang ")+complexWordFieldXML("PAGE", "9")))}, docxPart{"footer2", root("ftr", paragraph(complexWordFieldXML("PAGE", "9")))})},
 		{name: "Word: tracked changes and comments", wantPages: 1, wantTexts: append([]string{"Điều 2"}, changes...), unwantedTexts: hidden,
 			file: writeDocxWithParts(t, changed, remarks)},
 		{name: "Word: a table in a table", wantPages: 1, wantTexts: []string{"Thu 1.200 Chi 950"},
@@ -102,8 +102,8 @@ func wordSamples(t *testing.T) []officeSample {
 				docxPart{"footnotes", root("footnotes", note("0", ` w:type="separator"`, "<w:r><w:separator/></w:r>")+note("1", ` w:type="continuationSeparator"`, "<w:r><w:continuationSeparator/></w:r>")+note("2", "", `<w:r><w:footnoteRef/></w:r>`+plainTextRunXML(" Đã trừ phần bổ sung")))})},
 		{name: "Word: document property and mail merge fields", wantPages: 1, unwantedTexts: []string{"Error"},
 			wantTexts: []string{"Kính gửi ông Nguyễn Văn A: Tờ trình số 12, xem Phụ lục 2 trang 7, mục lục trang 1"},
-			file: writeDocxWithParts(t, paragraph(plainTextRunXML("Kính gửi ")+complexField(`IF "Nam" = "Nam" "ông" "bà"`, "ông")+plainTextRunXML(" ")+complexField("MERGEFIELD Ten", "Nguyễn Văn A")+plainTextRunXML(": ")+complexField("TITLE", "Tờ trình")+plainTextRunXML(" số ")+
-				complexField("DOCPROPERTY So", "12")+plainTextRunXML(", xem ")+complexField(`REF _Ref1 \h`, "Phụ lục 2")+plainTextRunXML(" trang ")+complexField(`PAGEREF _Ref1 \h`, "7")+plainTextRunXML(", mục lục trang ")+complexField(`PAGEREF _Toc1 \h`, "3"))+paragraph(`<w:bookmarkStart w:id="7" w:name="_Toc1"/>`+plainTextRunXML("Điều 1")+`<w:bookmarkEnd w:id="7"/>`))},
+			file: writeDocxWithParts(t, paragraph(plainTextRunXML("Kính gửi ")+complexWordFieldXML(`IF "Nam" = "Nam" "ông" "bà"`, "ông")+plainTextRunXML(" ")+complexWordFieldXML("MERGEFIELD Ten", "Nguyễn Văn A")+plainTextRunXML(": ")+complexWordFieldXML("TITLE", "Tờ trình")+plainTextRunXML(" số ")+
+				complexWordFieldXML("DOCPROPERTY So", "12")+plainTextRunXML(", xem ")+complexWordFieldXML(`REF _Ref1 \h`, "Phụ lục 2")+plainTextRunXML(" trang ")+complexWordFieldXML(`PAGEREF _Ref1 \h`, "7")+plainTextRunXML(", mục lục trang ")+complexWordFieldXML(`PAGEREF _Toc1 \h`, "3"))+paragraph(`<w:bookmarkStart w:id="7" w:name="_Toc1"/>`+plainTextRunXML("Điều 1")+`<w:bookmarkEnd w:id="7"/>`))},
 		{name: "Word: forms to fill in", wantPages: 1, wantTexts: []string{"Hà Nội, ngày 9 tháng 5 năm 2026", "Độ mật: Thường"},
 			file: writeDocxWithParts(t, paragraph(plainTextRunXML("Hà Nội, ")+`<w:sdt><w:sdtPr><w:date w:fullDate="2026-05-09T00:00:00Z"><w:dateFormat w:val="dd/MM/yyyy"/><w:lid w:val="vi-VN"/></w:date></w:sdtPr><w:sdtContent>`+plainTextRunXML("ngày 9 tháng 5 năm 2026")+`</w:sdtContent></w:sdt>`)+
 				paragraph(plainTextRunXML("Độ mật: ")+`<w:sdt><w:sdtPr><w:dropDownList><w:listItem w:displayText="Mật" w:value="1"/><w:listItem w:displayText="Thường" w:value="2"/></w:dropDownList></w:sdtPr><w:sdtContent>`+plainTextRunXML("Thường")+`</w:sdtContent></w:sdt>`))},
@@ -116,11 +116,11 @@ func wordSamples(t *testing.T) []officeSample {
 		{name: "macro-enabled file with custom namespace prefixes", wantPages: 1, wantTexts: []string{"Tờ trình về 12"}, file: writeArchive(t, "x.docm", macros)},
 		{name: "Word: strict Open XML", wantPages: 1, wantTexts: append([]string{"Quyết định số 12"}, changes...), unwantedTexts: hidden, file: writeArchive(t, "x.docx", strict)},
 		{name: "Word 97, in TCVN3", saveAs: formatDOC, wantPages: 1, wantTexts: append([]string{"UỶ BAN NHÂN DÂN phường", "lacks UTM Avo", "Hà Nội, 08/05/2026"}, changes...), unwantedTexts: hidden,
-			file: writeDocxWithParts(t, changed+paragraph(plainTextRunXML("Hà Nội, ")+complexField(`DATE \@ "dd/MM/yyyy"`, "9/5/2026"))+paragraph(runInFontXML(".VnTimeH", "Uû ban nh©n d©n ")+runInFontXML(".VnTime", "ph\u00adêng")+runInFontXML("UTM Avo", " số 5")), remarks)},
+			file: writeDocxWithParts(t, changed+paragraph(plainTextRunXML("Hà Nội, ")+complexWordFieldXML(`DATE \@ "dd/MM/yyyy"`, "9/5/2026"))+paragraph(runInFontXML(".VnTimeH", "Uû ban nh©n d©n ")+runInFontXML(".VnTime", "ph\u00adêng")+runInFontXML("UTM Avo", " số 5")), remarks)},
 		{name: "rich text in two fonts", wantPages: 1, wantTexts: []string{"Tờ trình Uỷ ban", "lacks UVN Bay Buom"},
 			file: writeTempFile(t, "x.doc", []byte(`{\rtf1\ansi\ansicpg1252\uc1{\fonttbl{\f0\froman\fcharset0 Times New Roman;}{\f1\fnil\fcharset0 .VnTime;}{\f2\fnil\fcharset0 UVN Bay Buom;}}\f0 T\u7901? tr\'ecnh \f1 U\'fb ban \f2 x}`))},
 		{name: "LibreOffice Writer", saveAs: odt, wantPages: 1, wantTexts: append([]string{"lacks UTM Avo", "UỶ BAN", "Hà Nội, 08/05/2026"}, changes...), unwantedTexts: hidden,
-			file: writeDocxWithParts(t, changed+paragraph(plainTextRunXML("Hà Nội, ")+complexField(`DATE \@ "dd/MM/yyyy"`, "9/5/2026"))+paragraph(runInFontXML("UTM Avo", "số 5 ")+runInFontXML(".VnTimeH", "Uû ban")), remarks)},
+			file: writeDocxWithParts(t, changed+paragraph(plainTextRunXML("Hà Nội, ")+complexWordFieldXML(`DATE \@ "dd/MM/yyyy"`, "9/5/2026"))+paragraph(runInFontXML("UTM Avo", "số 5 ")+runInFontXML(".VnTimeH", "Uû ban")), remarks)},
 	}
 }
 

@@ -10,9 +10,9 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// editSheets returns the edits to apply to a workbook before conversion. The edits keep each sheet as its author saw it
-// and fit the sheet to the width of one page. In headers and footers, savedAt replaces the current date.
-func editSheets(savedAt time.Time) func(name string) func([]byte) []byte {
+// workbookPartEditors returns the edits to apply to a workbook before conversion. The edits keep each sheet as its
+// author saw it and fit the sheet to the width of one page. In headers and footers, savedAt replaces the current date.
+func workbookPartEditors(savedAt time.Time) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if path.Dir(name) != "xl/worksheets" || path.Ext(name) != ".xml" {
 			return nil
@@ -45,15 +45,15 @@ type sheetEditor struct {
 	xmlEditor
 	savedAt time.Time
 
-	root, props, fitProps, setup xmlToken // start tags; to is 0 if absent
-	pageSetupOffset              int      // where to insert a pageSetup element
-	hasPageSetupOffset           bool
-	elementPath                  []string
-	formula                      textEdit
-	hasValue                     bool
-	columnCount                  int
-	widthByColumn                map[int]float64
-	hasColumnBreaks              bool // manual page breaks between columns
+	rootTag, sheetPropertiesTag, fitToPagePropertiesTag, pageSetupTag xmlToken // start tags; to is 0 if absent
+	pageSetupOffset                                                   int      // where to insert a pageSetup element
+	hasPageSetupOffset                                                bool
+	elementPath                                                       []string
+	formula                                                           textEdit
+	hasValue                                                          bool
+	columnCount                                                       int
+	widthByColumn                                                     map[int]float64
+	hasColumnBreaks                                                   bool // manual page breaks between columns
 }
 
 func (s *sheetEditor) visit(token xmlToken) {
@@ -78,13 +78,13 @@ func (s *sheetEditor) onStart(token xmlToken) {
 	name := token.start.Name.Local
 	switch name {
 	case "worksheet":
-		s.root = token
+		s.rootTag = token
 	case "sheetPr":
-		s.props = token
+		s.sheetPropertiesTag = token
 	case "pageSetUpPr":
-		s.fitProps = token
+		s.fitToPagePropertiesTag = token
 	case "pageSetup":
-		s.setup = token
+		s.pageSetupTag = token
 	case "colBreaks":
 		s.hasColumnBreaks = true
 	case "c":
@@ -151,26 +151,26 @@ func (s *sheetEditor) isWiderThanPage() bool {
 // fitToPageWidth scales the sheet to the width of one page. A wide sheet that sets no orientation becomes landscape.
 // Any scaling or column breaks that the author set are kept.
 func (s *sheetEditor) fitToPageWidth() {
-	fitted := s.fitProps.to > 0 && (s.fitProps.attr("fitToPage") == "1" || s.fitProps.attr("fitToPage") == "true")
-	if s.root.to == 0 || s.hasColumnBreaks || fitted {
+	fitted := s.fitToPagePropertiesTag.to > 0 && (s.fitToPagePropertiesTag.attr("fitToPage") == "1" || s.fitToPagePropertiesTag.attr("fitToPage") == "true")
+	if s.rootTag.to == 0 || s.hasColumnBreaks || fitted {
 		return
 	}
-	p := s.namespacePrefix(s.root)
+	p := s.namespacePrefix(s.rootTag)
 	fit := "<" + p + `pageSetUpPr fitToPage="1"/>`
 	switch {
-	case s.fitProps.to > 0:
-		s.setAttrs(s.fitProps, map[string]string{"fitToPage": "1"})
-	case s.props.to == 0:
-		s.replace(s.root.to, s.root.to, "<"+p+"sheetPr>"+fit+"</"+p+"sheetPr>")
+	case s.fitToPagePropertiesTag.to > 0:
+		s.setAttrs(s.fitToPagePropertiesTag, map[string]string{"fitToPage": "1"})
+	case s.sheetPropertiesTag.to == 0:
+		s.replace(s.rootTag.to, s.rootTag.to, "<"+p+"sheetPr>"+fit+"</"+p+"sheetPr>")
 	default:
-		s.prependChild(s.props, fit)
+		s.prependChild(s.sheetPropertiesTag, fit)
 	}
 	setup := map[string]string{"fitToWidth": "1", "fitToHeight": "0"}
-	if s.isWiderThanPage() && (s.setup.to == 0 || s.setup.attr("orientation") == "" || s.setup.attr("orientation") == "default") {
+	if s.isWiderThanPage() && (s.pageSetupTag.to == 0 || s.pageSetupTag.attr("orientation") == "" || s.pageSetupTag.attr("orientation") == "default") {
 		setup["orientation"] = "landscape"
 	}
-	if s.setup.to > 0 {
-		s.setAttrs(s.setup, setup)
+	if s.pageSetupTag.to > 0 {
+		s.setAttrs(s.pageSetupTag, setup)
 		return
 	}
 	tag := "<" + p + `pageSetup paperSize="9"`

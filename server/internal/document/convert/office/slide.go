@@ -5,22 +5,24 @@ import (
 	"strings"
 )
 
-// editSlides returns the edits to apply to a presentation before conversion. The edits keep the dates and text as the
-// author saw them. They also add the presentation's fonts to usedFonts.
-func editSlides(t slideFontMap, usedFonts map[string]bool) func(name string) func([]byte) []byte {
+// presentationPartEditors returns the edits to apply to a presentation before conversion. The edits keep the dates and
+// text as the author saw them. They also add the presentation's fonts to usedFonts.
+func presentationPartEditors(t slideFontMap, usedFonts map[string]bool) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		switch folder := path.Dir(name); {
 		case path.Ext(name) != ".xml" || !strings.HasPrefix(folder, "ppt/slide"):
 			return nil
 		case folder == "ppt/slides":
-			return func(data []byte) []byte { return transcodeSlide(freezeDates(data), t[name], usedFonts) }
+			return func(data []byte) []byte { return transcodeSlide(convertDateFieldsToText(data), t[name], usedFonts) }
 		}
-		return func(data []byte) []byte { return transcodeSlide(freezeDates(data), slideFonts{}, map[string]bool{}) } // layouts and masters hold only placeholder text
+		return func(data []byte) []byte {
+			return transcodeSlide(convertDateFieldsToText(data), slideDefaultFonts{}, map[string]bool{})
+		} // layouts and masters hold only placeholder text
 	}
 }
 
-// freezeDates converts date fields to plain text (ECMA-376, Part 1, 21.1.2.2.4).
-func freezeDates(data []byte) []byte {
+// convertDateFieldsToText converts date fields to plain text (ECMA-376, Part 1, 21.1.2.2.4).
+func convertDateFieldsToText(data []byte) []byte {
 	editor := &xmlEditor{data: data}
 	inDateField, paragraph := false, -1
 	ok := editor.walk(func(e xmlToken) {

@@ -31,7 +31,7 @@ func validateWorkbook(file string) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
-		for needed, sheet := range requiredParts(name, data) {
+		for needed, sheet := range requiredWorkbookParts(name, data) {
 			f := parts[needed]
 			if f == nil {
 				return fmt.Errorf("%s is missing", needed)
@@ -50,9 +50,9 @@ func validateWorkbook(file string) error {
 	return nil
 }
 
-// requiredParts reads a workbook's relationships file and returns the archive parts that are needed to show all rows.
-// The map key is the part's name. The value is true if the part is a sheet.
-func requiredParts(name string, relations []byte) map[string]bool {
+// requiredWorkbookParts reads a workbook's relationships file and returns the archive parts that are needed to show
+// all rows. The map key is the part's name. The value is true if the part is a sheet.
+func requiredWorkbookParts(name string, relations []byte) map[string]bool {
 	out := map[string]bool{}
 	folder := path.Dir(path.Dir(name))
 	m := &xmlEditor{data: relations}

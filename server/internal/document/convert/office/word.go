@@ -15,14 +15,14 @@ var fieldsWithFixedText = []string{
 	"TITLE", "SUBJECT", "KEYWORDS", "COMMENTS", "INFO", "DOCPROPERTY", "REVNUM", "TEMPLATE", "IF", "MERGEREC", "MERGESEQ", "REF",
 }
 
-// editWord returns the edit for the part of a Word file that has the given name. The edit keeps the part as the author
-// saw it: fields keep their stored text, and tracked deletions are hidden.
-func editWord(name string) func([]byte) []byte {
+// editorForWordPart returns the edit for the part of a Word file that has the given name. The edit keeps the part as
+// the author saw it: fields keep their stored text, and tracked deletions are hidden.
+func editorForWordPart(name string) func([]byte) []byte {
 	switch {
 	case name == "word/settings.xml":
 		return hideTrackedDeletions
 	case path.Dir(name) == "word" && path.Ext(name) == ".xml":
-		return freezeFields
+		return convertWordFieldsToText
 	}
 	return nil
 }
@@ -57,7 +57,7 @@ type fieldFreezer struct {
 	markerKind   string // type of the current marker
 }
 
-func freezeFields(data []byte) []byte {
+func convertWordFieldsToText(data []byte) []byte {
 	f := &fieldFreezer{xmlEditor: xmlEditor{data: data}}
 	if !f.walk(f.visit) {
 		return data
@@ -156,6 +156,6 @@ func hasUnsupportedAltChunk(file string) bool {
 		return false // refused in a later step
 	}
 	defer func() { _ = z.Close() }() // read-only
-	chunk := relatedPart(&z.Reader, "word/document.xml", "aFChunk")
+	chunk := findLinkedArchivePart(&z.Reader, "word/document.xml", "aFChunk")
 	return chunk != "" && path.Ext(chunk) != ".docx"
 }

@@ -22,9 +22,9 @@ import (
 )
 
 const (
-	maxAttempts     = 4
-	responseTimeout = 30 * time.Second // after the last byte was sent
-	maxOwnerBytes   = 100
+	maxAttempts         = 4
+	responseTimeout     = 30 * time.Second // after the last byte was sent
+	maxOwnerRoomIDBytes = 100
 )
 
 // client accesses one S3 bucket. Object names match the file paths of package blob (ab/abcd…), so files can be copied
@@ -71,20 +71,20 @@ func newClient(address string, env func(string) string) (*client, error) {
 
 func (c *client) objectName(hash string) string { return path.Join(c.prefix, hash[:2], hash) }
 
-// Put implements blob.Remote. The store verifies the content against its hash.
-func (c *client) Put(ctx context.Context, f *os.File, info blob.Info) error {
+// Put implements blob.RemoteStore. The store verifies the content against its hash.
+func (c *client) Put(ctx context.Context, f *os.File, info blob.HashAndSize) error {
 	_, err := c.PutObject(ctx, c.bucket, c.objectName(info.Hash), f, info.SizeBytes, "", info.Hash,
 		minio.PutObjectOptions{ContentType: "application/octet-stream", DisableContentSha256: true}) // disables only per-chunk signing
 	return mapError(err)
 }
 
-// Get implements blob.Remote.
+// Get implements blob.RemoteStore.
 func (c *client) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
 	body, _, _, err := c.GetObject(ctx, c.bucket, c.objectName(hash), minio.GetObjectOptions{})
 	return body, mapError(err)
 }
 
-// Delete implements blob.Remote.
+// Delete implements blob.RemoteStore.
 func (c *client) Delete(ctx context.Context, hash string) error {
 	err := mapError(c.RemoveObject(ctx, c.bucket, c.objectName(hash), minio.RemoveObjectOptions{}))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -110,7 +110,7 @@ func (c *client) claimBucket(ctx context.Context, room string) error {
 		return err
 	}
 	defer func() { _ = body.Close() }() // nothing was written
-	owner, err := io.ReadAll(io.LimitReader(body, maxOwnerBytes))
+	owner, err := io.ReadAll(io.LimitReader(body, maxOwnerRoomIDBytes))
 	if err == nil && string(owner) != room {
 		err = fmt.Errorf("%w: the owner is %s", ErrOtherRoom, owner)
 	}

@@ -31,9 +31,9 @@ func open(t testing.TB, address, folder string) *blob.Cache {
 
 // withEmptyCache returns a function that reopens the store with an empty cache. This simulates a second server that
 // uses the bucket.
-func withEmptyCache(t *testing.T, address string) func() document.Blobs {
+func withEmptyCache(t *testing.T, address string) func() document.BlobStore {
 	cacheDir := t.TempDir()
-	return func() document.Blobs {
+	return func() document.BlobStore {
 		if err := os.RemoveAll(filepath.Join(cacheDir, "aa")); err != nil {
 			t.Fatal(err)
 		}
@@ -49,7 +49,7 @@ func withEmptyCache(t *testing.T, address string) func() document.Blobs {
 }
 
 func TestStore(t *testing.T) {
-	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
+	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.BlobStore {
 		return withEmptyCache(t, s3test.New(t).Address)
 	})
 }
@@ -58,12 +58,12 @@ func TestStore(t *testing.T) {
 // environment must allow creating buckets.
 const s3AddressEnvVar = "PHONGHOP_TEST_S3"
 
-func TestRealStore(t *testing.T) {
+func TestAgainstRealS3Server(t *testing.T) {
 	endpoint := os.Getenv(s3AddressEnvVar)
 	if endpoint == "" {
 		t.Skipf("set %s=http://HOST, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY to test a real store", s3AddressEnvVar)
 	}
-	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
+	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.BlobStore {
 		address := fmt.Sprintf("s3://phonghop-%s/of/ours?endpoint=%s", strings.ToLower(rand.Text()), endpoint)
 		remote, err := newClient(address, os.Getenv)
 		if err != nil {

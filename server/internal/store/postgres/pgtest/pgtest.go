@@ -34,12 +34,12 @@ const testUser = "phonghop"
 
 // Server is a PostgreSQL server started for a test.
 type Server struct {
-	binDir, dir   string
-	settings      []string
-	runAs         *syscall.Credential
-	pgid          int
-	exited        chan struct{} // closed when the server has exited
-	databaseCount atomic.Int32
+	binDir, dir    string
+	settings       []string
+	runAs          *syscall.Credential
+	processGroupID int
+	exited         chan struct{} // closed when the server has exited
+	databaseCount  atomic.Int32
 }
 
 // findBinDir returns the directory of the PostgreSQL binaries, or "".
@@ -78,16 +78,16 @@ func Start(t testing.TB, settings ...string) *Server {
 // sharedServer is the server for tests that need no dedicated one.
 var sharedServer = sync.OnceValues(func() (*Server, error) {
 	s, err := start()
-	startedShared.Store(s)
+	sharedServerIfStarted.Store(s)
 	return s, err
 })
 
-var startedShared atomic.Pointer[Server]
+var sharedServerIfStarted atomic.Pointer[Server]
 
 // Main runs the tests of a package that call Database.
 func Main(m *testing.M) (code int) {
 	defer func() {
-		if s := startedShared.Load(); s != nil {
+		if s := sharedServerIfStarted.Load(); s != nil {
 			s.cleanup()
 		}
 	}()
@@ -106,11 +106,11 @@ func Database(t testing.TB) string {
 	return s.Database(t)
 }
 
-// noFsync disables fsync in PostgreSQL. That is safe because tests kill only processes, not the OS.
-const noFsync = "fsync=off"
+// disableFsyncSetting disables fsync in PostgreSQL. That is safe because tests kill only processes, not the OS.
+const disableFsyncSetting = "fsync=off"
 
 func start(settings ...string) (*Server, error) {
-	s := &Server{binDir: findBinDir(), settings: append([]string{noFsync}, settings...)}
+	s := &Server{binDir: findBinDir(), settings: append([]string{disableFsyncSetting}, settings...)}
 	err := s.create()
 	if err == nil {
 		err = s.Run()
@@ -194,7 +194,7 @@ func (s *Server) Run() error {
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	s.pgid, s.exited = cmd.Process.Pid, exited
+	s.processGroupID, s.exited = cmd.Process.Pid, exited
 	go func() { _ = cmd.Wait(); close(exited) }() // the output is more informative
 	for {
 		err := s.exec("postgres", "SELECT")
@@ -211,8 +211,8 @@ func (s *Server) Run() error {
 
 // Kill sends SIGKILL to all of the server's processes and waits for the server to exit.
 func (s *Server) Kill() {
-	if s.pgid != 0 {
-		_ = syscall.Kill(-s.pgid, syscall.SIGKILL) // it may have ended
+	if s.processGroupID != 0 {
+		_ = syscall.Kill(-s.processGroupID, syscall.SIGKILL) // it may have ended
 		<-s.exited
 	}
 }
@@ -247,8 +247,8 @@ func (s *Server) Exec(t testing.TB, database, statements string) {
 	}
 }
 
-// ExecAt runs statements as the superuser in the database at a URL.
-func (s *Server) ExecAt(t testing.TB, address, statements string) {
+// ExecInDatabaseAtURL runs statements as the superuser in the database at a URL.
+func (s *Server) ExecInDatabaseAtURL(t testing.TB, address, statements string) {
 	t.Helper()
 	u, err := url.Parse(address)
 	if err != nil {

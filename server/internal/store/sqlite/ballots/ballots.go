@@ -118,7 +118,7 @@ func (s *Store) prepare(ctx context.Context) error {
 		(SELECT user_version FROM pragma_user_version),
 		(SELECT count(*) FROM sqlite_schema)`).Scan(&id, &version, &tables)
 	if err != nil {
-		return wrapCorrupt(err)
+		return wrapCorruptionError(err)
 	}
 	switch {
 	case id == 0 && version == 0 && tables == 0:
@@ -135,7 +135,7 @@ func (s *Store) prepare(ctx context.Context) error {
 	}
 	var found string
 	if err := s.db.QueryRowContext(ctx, "PRAGMA integrity_check(1)").Scan(&found); err != nil {
-		return wrapCorrupt(err)
+		return wrapCorruptionError(err)
 	}
 	if found != "ok" {
 		return fmt.Errorf("%w: %s", ErrDamaged, found)
@@ -220,7 +220,7 @@ type querier interface {
 func findBox(ctx context.Context, q querier, vote string) (b ballotBox, err error) {
 	b.Vote = vote
 	err = q.QueryRowContext(ctx, `SELECT private, public, poll, size, room, slots, sealed FROM box WHERE vote = ?`, vote).
-		Scan(&b.PrivateKey, &b.PublicKey, &b.PollJSON, &b.BallotBlock, &b.ballotsPerSlot, &b.slotCount, &b.Sealed)
+		Scan(&b.PrivateKey, &b.PublicKey, &b.PollJSON, &b.BallotBlockLayout, &b.ballotsPerSlot, &b.slotCount, &b.Sealed)
 	if errors.Is(err, sql.ErrNoRows) {
 		return b, fmt.Errorf("%s: %w", vote, ballotbox.ErrNoVote)
 	}
@@ -235,8 +235,8 @@ func (s *Store) Allocate(ctx context.Context, vote string, poll []byte, marks, v
 			return err
 		}
 		l := newSlotLayout(marks, voters)
-		c.exec(`UPDATE box SET poll = ?, size = ?, room = ?, slots = ? WHERE vote = ?`, poll, int(l.BallotBlock), l.ballotsPerSlot, l.slotCount, vote)
-		empty := make([]byte, int(l.BallotBlock)*l.ballotsPerSlot)
+		c.exec(`UPDATE box SET poll = ?, size = ?, room = ?, slots = ? WHERE vote = ?`, poll, int(l.BallotBlockLayout), l.ballotsPerSlot, l.slotCount, vote)
+		empty := make([]byte, int(l.BallotBlockLayout)*l.ballotsPerSlot)
 		for n := range l.slotCount {
 			c.exec(`INSERT INTO slot (vote, number, ballots) VALUES (?, ?, ?)`, vote, n, empty)
 		}

@@ -54,7 +54,7 @@ func TestCopyLeavesOutOpenVotes(t *testing.T) {
 		t.Fatal(err)
 	}
 	storetest.CreateBox(t, s, testVoteID, 1, 20)
-	if open, err := ballots.Copy(t.Context(), dir, to); err != nil || !open {
+	if open, err := ballots.CopyClosedVotes(t.Context(), dir, to); err != nil || !open {
 		t.Fatalf("Copy = %t, %v", open, err)
 	}
 	copied, err := os.ReadFile(filepath.Join(to, ballots.FileName))

@@ -12,9 +12,9 @@ import (
 	"phonghop/server/internal/vote/ballotbox"
 )
 
-// newBaselineInserter returns a function that inserts n ballot-sized rows into an unindexed table in one transaction,
-// as a baseline.
-func newBaselineInserter(b *testing.B, n int, settings string) func() {
+// newUnindexedTableInserter returns a function that inserts n ballot-sized rows into an unindexed table in one
+// transaction, as a baseline.
+func newUnindexedTableInserter(b *testing.B, n int, settings string) func() {
 	db, err := sql.Open("sqlite", filepath.Join(b.TempDir(), "raw.db")+"?_txlock=immediate&"+settings)
 	if err != nil {
 		b.Fatal(err)
@@ -52,8 +52,8 @@ func BenchmarkAdd(b *testing.B) {
 	for _, n := range []int{1, 64, 512} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
 			s := openAt(b, b.TempDir())
-			journal := newBaselineInserter(b, n, "_pragma=page_size(16384)&_pragma=journal_mode(DELETE)&_pragma=synchronous(EXTRA)&_pragma=secure_delete(ON)")
-			wal := newBaselineInserter(b, n, "_journal_mode=WAL&_synchronous=FULL")
+			journal := newUnindexedTableInserter(b, n, "_pragma=page_size(16384)&_pragma=journal_mode(DELETE)&_pragma=synchronous(EXTRA)&_pragma=secure_delete(ON)")
+			wal := newUnindexedTableInserter(b, n, "_journal_mode=WAL&_synchronous=FULL")
 			var storeTime, journalTime, walTime time.Duration
 			total, next, round := 0, 0, 0
 			storetest.CreateBox(b, s, testVoteID, 1, 1000)

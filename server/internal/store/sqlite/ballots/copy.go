@@ -40,11 +40,12 @@ func (s *Store) ClosedVotes(ctx context.Context) (votes []string, err error) {
 	return votes, rows.Err()
 }
 
-// Copy writes the closed votes of the data folder dir to a new ballot database in the destination folder. It can run
-// while a server uses dir, and writes nothing if there never was a vote. No key, voter record or ballot of an open vote
-// is written, not even temporarily, because comparing two copies made during one vote would reveal the order of
-// casting. hasOpenVote reports that an open vote was left out. The error wraps ErrDamaged if the source is corrupt.
-func Copy(ctx context.Context, dir, to string) (hasOpenVote bool, err error) {
+// CopyClosedVotes writes the closed votes of the data folder dir to a new ballot database in the destination folder.
+// It can run while a server uses dir, and writes nothing if there never was a vote. No key, voter record or ballot of
+// an open vote is written, not even temporarily, because comparing two copies made during one vote would reveal the
+// order of casting. hasOpenVote reports that an open vote was left out. The error wraps ErrDamaged if the source is
+// corrupt.
+func CopyClosedVotes(ctx context.Context, dir, to string) (hasOpenVote bool, err error) {
 	from, err := filepath.Abs(filepath.Join(dir, FileName))
 	if err != nil {
 		return false, fmt.Errorf("find the ballot boxes: %w", err)
@@ -69,7 +70,7 @@ func Copy(ctx context.Context, dir, to string) (hasOpenVote bool, err error) {
 		err = conn.QueryRowContext(ctx, strings.Replace(voteInProgressSQL, "box", "live.box", 1)).Scan(&hasOpenVote)
 	}
 	if err != nil {
-		return false, fmt.Errorf("copy %s: %w", from, wrapCorrupt(wrapDiskFull(err)))
+		return false, fmt.Errorf("copy %s: %w", from, wrapCorruptionError(wrapDiskFull(err)))
 	}
 	return hasOpenVote, nil
 }

@@ -11,7 +11,7 @@ import (
 	sqlite3 "modernc.org/sqlite/lib"
 )
 
-func wrapCorrupt(err error) error {
+func wrapCorruptionError(err error) error {
 	var e *sqlite.Error
 	if errors.As(err, &e) && (e.Code()&0xff == sqlite3.SQLITE_CORRUPT || e.Code()&0xff == sqlite3.SQLITE_NOTADB) {
 		return fmt.Errorf("%w: %w", ErrDamaged, err)
@@ -19,9 +19,9 @@ func wrapCorrupt(err error) error {
 	return err
 }
 
-// Quarantine renames the ballot database in a data directory, so that a new one can be created, and returns the new
-// path. It deletes nothing.
-func Quarantine(dir string) (string, error) {
+// RenameDamagedDatabase renames the ballot database in a data directory, so that a new one can be created, and returns
+// the new path. It deletes nothing.
+func RenameDamagedDatabase(dir string) (string, error) {
 	path := filepath.Join(dir, FileName)
 	for n := 1; ; n++ {
 		newPath := fmt.Sprintf("%s.damaged-%d", path, n)

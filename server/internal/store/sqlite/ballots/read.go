@@ -11,9 +11,9 @@ import (
 	"phonghop/server/internal/vote/ballotbox"
 )
 
-// Read returns the ballots of a closed vote from a data folder. It can run while a server uses the folder, and it
-// creates no file. The error wraps ballotbox.ErrNoVote if the folder has no ballots for the vote.
-func Read(ctx context.Context, dir, vote string) (all []ballotbox.Ballot, err error) {
+// ReadBallotsOfClosedVote returns the ballots of a closed vote from a data folder. It can run while a server uses the
+// folder, and it creates no file. The error wraps ballotbox.ErrNoVote if the folder has no ballots for the vote.
+func ReadBallotsOfClosedVote(ctx context.Context, dir, vote string) (all []ballotbox.Ballot, err error) {
 	path, err := filepath.Abs(filepath.Join(dir, FileName))
 	if err != nil {
 		return nil, err

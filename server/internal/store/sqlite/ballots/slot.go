@@ -19,15 +19,15 @@ const (
 // slotLayout describes how a ballot box is divided into slots (blocks of ballots): the number of slots, and the number
 // of ballots that fit in each.
 type slotLayout struct {
-	codec.BallotBlock
+	codec.BallotBlockLayout
 	ballotsPerSlot, slotCount int
 }
 
 // newSlotLayout chooses the number and size of the slots (blocks of ballots). When everyone votes, a slot is a quarter
 // full on average, so a slot rarely overflows.
 func newSlotLayout(marks, voters int) slotLayout {
-	l := slotLayout{BallotBlock: codec.BallotBlockFor(marks), slotCount: 1}
-	l.ballotsPerSlot = max(4, slotBytes/int(l.BallotBlock))
+	l := slotLayout{BallotBlockLayout: codec.BallotBlockLayoutFor(marks), slotCount: 1}
+	l.ballotsPerSlot = max(4, slotBytes/int(l.BallotBlockLayout))
 	for l.slotCount*l.ballotsPerSlot < 4*voters && l.slotCount < maxSlots {
 		l.slotCount *= 2
 	}

@@ -25,16 +25,16 @@ type Log struct {
 	previousEpoch                  string
 	lastSeqByStreamInPreviousEpoch map[string]uint64 // stream positions at the end of previousEpoch
 	logByOwner                     map[string]*ownerLog
-	summaries                      map[string]engine.Summary
+	summaries                      map[string]engine.StoredMeetingSummary
 	tasks                          map[string]engine.TaskRow
 	injectedErrors                 []error
 	appendCount                    int
 }
 
 type ownerLog struct {
-	streams         []string // in creation order
+	streamNames     []string // in creation order
 	lastSeqByStream map[string]uint64
-	entries         []engine.Entry
+	entries         []engine.LogEntry
 	receipts        map[engine.CommandKey]engine.Receipt
 	snapshots       map[string]snapshot
 }
@@ -46,7 +46,7 @@ type snapshot struct {
 
 // New returns an empty log with the given epoch (history ID).
 func New(epoch string) *Log {
-	return &Log{epoch: epoch, logByOwner: map[string]*ownerLog{}, summaries: map[string]engine.Summary{}, tasks: map[string]engine.TaskRow{}}
+	return &Log{epoch: epoch, logByOwner: map[string]*ownerLog{}, summaries: map[string]engine.StoredMeetingSummary{}, tasks: map[string]engine.TaskRow{}}
 }
 
 // FailNext makes the next call of Append write nothing and return an error that wraps err. Each call of FailNext makes
@@ -65,7 +65,7 @@ func (l *Log) AppendCount() int {
 }
 
 // Append implements engine.Log.
-func (l *Log) Append(ctx context.Context, b engine.Batch) error {
+func (l *Log) Append(ctx context.Context, b engine.LogWriteBatch) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -76,7 +76,7 @@ func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 		l.injectedErrors = l.injectedErrors[1:]
 		return fmt.Errorf("append to %s: %w", b.Owner, err)
 	}
-	all := append([]engine.Batch{b}, b.OtherOwners...)
+	all := append([]engine.LogWriteBatch{b}, b.OtherOwners...)
 	for _, b := range all {
 		if err := l.logByOwner[b.Owner].checkConflicts(b); err != nil {
 			return fmt.Errorf("append to %s: %w", b.Owner, err)
@@ -90,10 +90,10 @@ func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 }
 
 // write stores a validated batch.
-func (l *Log) write(b engine.Batch) {
+func (l *Log) write(b engine.LogWriteBatch) {
 	o := l.logByOwner[b.Owner]
 	if o == nil {
-		o = newOwner()
+		o = newOwnerLog()
 		l.logByOwner[b.Owner] = o
 	}
 	for _, e := range b.Entries {
@@ -108,7 +108,7 @@ func (l *Log) write(b engine.Batch) {
 		o.receipts[r.CommandKey] = r
 	}
 	if s := b.Summary; s != nil {
-		l.summaries[s.MeetingID] = engine.Summary{MeetingID: s.MeetingID, ChangedAt: truncateToMillis(s.ChangedAt), Body: bytes.Clone(s.Body)}
+		l.summaries[s.MeetingID] = engine.StoredMeetingSummary{MeetingID: s.MeetingID, ChangedAt: truncateToMillis(s.ChangedAt), Body: bytes.Clone(s.Body)}
 	}
 	for _, t := range b.Tasks {
 		t.ChangedAt, t.Body, t.People = truncateToMillis(t.ChangedAt), bytes.Clone(t.Body), slices.Clone(t.People)
@@ -136,12 +136,12 @@ func (l *Log) Tasks(ctx context.Context, filter engine.TaskFilter) ([]engine.Tas
 	return out, nil
 }
 
-func newOwner() *ownerLog {
+func newOwnerLog() *ownerLog {
 	return &ownerLog{lastSeqByStream: map[string]uint64{}, receipts: map[engine.CommandKey]engine.Receipt{}, snapshots: map[string]snapshot{}}
 }
 
 // checkConflicts returns ErrConflict if the batch b conflicts with the stored data. The receiver may be nil.
-func (o *ownerLog) checkConflicts(b engine.Batch) error {
+func (o *ownerLog) checkConflicts(b engine.LogWriteBatch) error {
 	heads := map[string]uint64{}
 	for _, e := range b.Entries {
 		last, ok := heads[e.Stream]
@@ -168,8 +168,8 @@ func (o *ownerLog) checkConflicts(b engine.Batch) error {
 }
 
 func (o *ownerLog) addStream(stream string) {
-	if !slices.Contains(o.streams, stream) {
-		o.streams = append(o.streams, stream)
+	if !slices.Contains(o.streamNames, stream) {
+		o.streamNames = append(o.streamNames, stream)
 	}
 }
 
@@ -186,7 +186,7 @@ func (l *Log) Load(ctx context.Context, name string, reducerVersion int) (engine
 		return out, nil
 	}
 	snapshotSeq := map[string]uint64{}
-	for _, stream := range o.streams {
+	for _, stream := range o.streamNames {
 		if s, ok := o.snapshots[stream]; ok && s.reducerVersion == reducerVersion {
 			snapshotSeq[stream] = s.Seq
 			s.State = bytes.Clone(s.State)
@@ -259,7 +259,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, ownerID string, reducerVersion 
 	defer l.mu.Unlock()
 	o := l.logByOwner[ownerID]
 	if o == nil {
-		o = newOwner()
+		o = newOwnerLog()
 	}
 	for _, s := range snapshots {
 		if s.Seq > o.lastSeqByStream[s.Stream] {
@@ -276,18 +276,18 @@ func (l *Log) SaveSnapshots(ctx context.Context, ownerID string, reducerVersion 
 }
 
 // Summaries implements engine.Log. The summaries are ordered by meeting ID.
-func (l *Log) Summaries(ctx context.Context) ([]engine.Summary, error) {
+func (l *Log) Summaries(ctx context.Context) ([]engine.StoredMeetingSummary, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	var out []engine.Summary
+	var out []engine.StoredMeetingSummary
 	for _, s := range l.summaries {
 		s.Body = bytes.Clone(s.Body)
 		out = append(out, s)
 	}
-	slices.SortFunc(out, func(a, b engine.Summary) int { return cmp.Compare(a.MeetingID, b.MeetingID) })
+	slices.SortFunc(out, func(a, b engine.StoredMeetingSummary) int { return cmp.Compare(a.MeetingID, b.MeetingID) })
 	return out, nil
 }
 

@@ -19,7 +19,7 @@ func TestLog(t *testing.T) {
 
 func TestFailNext(t *testing.T) {
 	l := memlog.New("epoch")
-	b := engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: 1, Body: []byte("{}")}}}
+	b := engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{{Stream: "room", Seq: 1, Body: []byte("{}")}}}
 	l.FailNext(engine.ErrStorageFull)
 	if err := l.Append(context.Background(), b); !errors.Is(err, engine.ErrStorageFull) {
 		t.Fatalf("the first append: %v", err)

@@ -42,7 +42,7 @@ func (m *Accounts) Secret(_ context.Context, person roster.PersonID) (string, er
 	defer m.mu.Unlock()
 	s, ok := m.secrets[person]
 	if !ok {
-		return "", account.ErrNoSecret
+		return "", account.ErrNoPINOrPassword
 	}
 	return s, nil
 }
@@ -69,7 +69,7 @@ func (m *Accounts) Account(_ context.Context, person roster.PersonID) (account.A
 	defer m.mu.Unlock()
 	a, ok := m.accounts[person]
 	if !ok {
-		return a, account.ErrNoSecret
+		return a, account.ErrNoPINOrPassword
 	}
 	return a, nil
 }
@@ -80,7 +80,7 @@ func (m *Accounts) SwapState(_ context.Context, person roster.PersonID, old, sta
 	defer m.mu.Unlock()
 	a, ok := m.accounts[person]
 	if !ok || a.State != old {
-		return account.ErrConflict
+		return account.ErrConcurrentChange
 	}
 	m.accounts[person] = account.Account{SecretGeneration: a.SecretGeneration, State: state}
 	return nil
@@ -91,7 +91,7 @@ func (m *Accounts) ChangeSecret(_ context.Context, person roster.PersonID, old, 
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.secretEquals(person, old) {
-		return nil, account.ErrConflict
+		return nil, account.ErrConcurrentChange
 	}
 	m.replaceSecret(person, secret)
 	return m.revokeSessions(person, keepToken), nil
@@ -102,7 +102,7 @@ func (m *Accounts) RehashSecret(_ context.Context, person roster.PersonID, old, 
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.secretEquals(person, old) {
-		return account.ErrConflict
+		return account.ErrConcurrentChange
 	}
 	m.secrets[person] = secret
 	return nil
@@ -126,13 +126,13 @@ func (m *Accounts) AddSession(_ context.Context, r account.StoredSession, secret
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.secretEquals(r.Person, secret) {
-		return nil, account.ErrConflict
+		return nil, account.ErrConcurrentChange
 	}
 	if slices.ContainsFunc(m.sessions, func(s account.StoredSession) bool { return s.TokenHash == r.TokenHash }) {
 		return nil, errDuplicateToken
 	}
 	m.sessions = slices.DeleteFunc(m.sessions, func(s account.StoredSession) bool {
-		return !s.ExpiresAt.After(r.StartedAt) && (s.PendingWipe == "" || !s.ExpiresAt.Add(account.PendingWipeRetention).After(r.StartedAt))
+		return !s.ExpiresAt.After(r.StartedAt) && (s.PendingWipe == "" || !s.ExpiresAt.Add(account.RetentionOfSessionsAwaitingWipe).After(r.StartedAt))
 	})
 	m.sessions = append(m.sessions, r)
 	ended := -limit
@@ -191,7 +191,7 @@ func (m *Accounts) WipeSession(_ context.Context, person roster.PersonID, id str
 	defer m.mu.Unlock()
 	for i, s := range m.sessions {
 		if s.Person == person && s.ID == id {
-			m.sessions[i].PendingWipe = protocol.WipeAll
+			m.sessions[i].PendingWipe = protocol.WipeModeDeleteEverything
 			return s, nil
 		}
 	}
@@ -203,13 +203,13 @@ func (m *Accounts) secretEquals(person roster.PersonID, secret string) bool {
 	return ok && current == secret
 }
 
-// revokeSessions ends all of a person's sessions except the one with keepToken. It marks them with protocol.WipeSynced,
-// which tells their devices to erase synced data.
+// revokeSessions ends all of a person's sessions except the one with keepToken. It marks them with
+// protocol.WipeModeKeepUnsentCommands, which tells their devices to erase synced data.
 func (m *Accounts) revokeSessions(person roster.PersonID, keepToken account.TokenHash) (ended []account.StoredSession) {
 	for i, s := range m.sessions {
 		if s.Person == person && s.TokenHash != keepToken && s.PendingWipe == "" {
 			ended = append(ended, s)
-			m.sessions[i].PendingWipe = protocol.WipeSynced
+			m.sessions[i].PendingWipe = protocol.WipeModeKeepUnsentCommands
 		}
 	}
 	return ended

@@ -16,15 +16,15 @@ type Documents struct {
 	mu                   sync.Mutex
 	records              map[string]document.Record
 	pageTextsByHash      map[string]map[int]document.Text
-	uploadersByHash      map[string]map[string]bool   // by document hash
-	originals            map[string]document.Original // by document hash
-	insertionOrderByHash map[string]int               // insertion order, from 1
+	uploadersByHash      map[string]map[string]bool       // by document hash
+	originals            map[string]document.OriginalFile // by document hash
+	insertionOrderByHash map[string]int                   // insertion order, from 1
 	lastSeq              int
 }
 
 // NewDocuments returns an empty store.
 func NewDocuments() *Documents {
-	return &Documents{records: map[string]document.Record{}, pageTextsByHash: map[string]map[int]document.Text{}, uploadersByHash: map[string]map[string]bool{}, originals: map[string]document.Original{}, insertionOrderByHash: map[string]int{}}
+	return &Documents{records: map[string]document.Record{}, pageTextsByHash: map[string]map[int]document.Text{}, uploadersByHash: map[string]map[string]bool{}, originals: map[string]document.OriginalFile{}, insertionOrderByHash: map[string]int{}}
 }
 
 // PutDocument implements document.Store.
@@ -84,7 +84,7 @@ func (m *Documents) DeleteDocument(_ context.Context, hash string) error {
 }
 
 // PutOriginal implements document.Store.
-func (m *Documents) PutOriginal(_ context.Context, hash string, o document.Original) error {
+func (m *Documents) PutOriginal(_ context.Context, hash string, o document.OriginalFile) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if _, ok := m.records[hash]; !ok {
@@ -95,12 +95,12 @@ func (m *Documents) PutOriginal(_ context.Context, hash string, o document.Origi
 }
 
 // Original implements document.Store.
-func (m *Documents) Original(_ context.Context, hash string) (document.Original, error) {
+func (m *Documents) Original(_ context.Context, hash string) (document.OriginalFile, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	o, ok := m.originals[hash]
 	if !ok {
-		return document.Original{}, document.ErrNotFound
+		return document.OriginalFile{}, document.ErrNotFound
 	}
 	return o, nil
 }

@@ -17,8 +17,8 @@ type Notes struct {
 }
 
 type notebook struct {
-	entries        []privatenotes.Entry
-	results        []privatenotes.Result
+	entries        []privatenotes.StoredEvent
+	results        []privatenotes.CommandResult
 	snapshot       *privatenotes.Snapshot
 	reducerVersion int
 }
@@ -34,29 +34,29 @@ func (m *Notes) FailNext(err error) {
 }
 
 // Load implements privatenotes.Store.
-func (m *Notes) Load(ctx context.Context, id privatenotes.NotebookID, reducerVersion int) (privatenotes.LoadResult, error) {
+func (m *Notes) Load(ctx context.Context, id privatenotes.NotebookID, reducerVersion int) (privatenotes.StoredNotebook, error) {
 	if err := ctx.Err(); err != nil {
-		return privatenotes.LoadResult{}, err
+		return privatenotes.StoredNotebook{}, err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	book, ok := m.notebooks[id]
 	if !ok {
-		return privatenotes.LoadResult{}, nil
+		return privatenotes.StoredNotebook{}, nil
 	}
 	if book.snapshot == nil || book.reducerVersion != reducerVersion {
-		return privatenotes.LoadResult{Entries: slices.Clone(book.entries)}, nil
+		return privatenotes.StoredNotebook{Entries: slices.Clone(book.entries)}, nil
 	}
 	s := *book.snapshot
-	after := slices.IndexFunc(book.entries, func(e privatenotes.Entry) bool { return e.Seq > s.Seq })
+	after := slices.IndexFunc(book.entries, func(e privatenotes.StoredEvent) bool { return e.Seq > s.Seq })
 	if after < 0 {
-		return privatenotes.LoadResult{Snapshot: &s}, nil
+		return privatenotes.StoredNotebook{Snapshot: &s}, nil
 	}
-	return privatenotes.LoadResult{Snapshot: &s, Entries: slices.Clone(book.entries[after:])}, nil
+	return privatenotes.StoredNotebook{Snapshot: &s, Entries: slices.Clone(book.entries[after:])}, nil
 }
 
 // Append implements privatenotes.Store.
-func (m *Notes) Append(ctx context.Context, id privatenotes.NotebookID, e privatenotes.Entry, results ...privatenotes.Result) error {
+func (m *Notes) Append(ctx context.Context, id privatenotes.NotebookID, e privatenotes.StoredEvent, results ...privatenotes.CommandResult) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -71,7 +71,7 @@ func (m *Notes) Append(ctx context.Context, id privatenotes.NotebookID, e privat
 	if book == nil {
 		book = &notebook{}
 	}
-	same := func(o privatenotes.Entry) bool { return o.Client == e.Client && o.Command == e.Command }
+	same := func(o privatenotes.StoredEvent) bool { return o.Client == e.Client && o.Command == e.Command }
 	if e.Seq != book.lastSeq()+1 || slices.ContainsFunc(book.entries, same) {
 		return privatenotes.ErrConflict
 	}
@@ -85,7 +85,7 @@ func (m *Notes) Append(ctx context.Context, id privatenotes.NotebookID, e privat
 }
 
 // SaveResults implements privatenotes.Store.
-func (m *Notes) SaveResults(ctx context.Context, id privatenotes.NotebookID, results ...privatenotes.Result) error {
+func (m *Notes) SaveResults(ctx context.Context, id privatenotes.NotebookID, results ...privatenotes.CommandResult) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -104,9 +104,11 @@ func (m *Notes) SaveResults(ctx context.Context, id privatenotes.NotebookID, res
 
 // addResults stores the results of several commands. If one of the commands already has a stored result, it stores
 // nothing and returns false.
-func (book *notebook) addResults(results []privatenotes.Result) bool {
+func (book *notebook) addResults(results []privatenotes.CommandResult) bool {
 	for _, result := range results {
-		if slices.ContainsFunc(book.results, func(o privatenotes.Result) bool { return o.Client == result.Client && o.Command == result.Command }) {
+		if slices.ContainsFunc(book.results, func(o privatenotes.CommandResult) bool {
+			return o.Client == result.Client && o.Command == result.Command
+		}) {
 			return false
 		}
 	}
@@ -115,16 +117,16 @@ func (book *notebook) addResults(results []privatenotes.Result) bool {
 }
 
 // Find implements privatenotes.Store.
-func (m *Notes) Find(ctx context.Context, id privatenotes.NotebookID, client, command string) (privatenotes.Result, bool, error) {
+func (m *Notes) Find(ctx context.Context, id privatenotes.NotebookID, client, command string) (privatenotes.CommandResult, bool, error) {
 	if err := ctx.Err(); err != nil {
-		return privatenotes.Result{}, false, err
+		return privatenotes.CommandResult{}, false, err
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if book, ok := m.notebooks[id]; ok {
 		for _, e := range book.entries {
 			if e.Client == client && e.Command == command {
-				return privatenotes.Result{Client: client, Command: command, Seq: e.Seq}, true, nil
+				return privatenotes.CommandResult{Client: client, Command: command, Seq: e.Seq}, true, nil
 			}
 		}
 		for _, result := range book.results {
@@ -133,7 +135,7 @@ func (m *Notes) Find(ctx context.Context, id privatenotes.NotebookID, client, co
 			}
 		}
 	}
-	return privatenotes.Result{}, false, nil
+	return privatenotes.CommandResult{}, false, nil
 }
 
 // SaveSnapshot implements privatenotes.Store.
@@ -169,11 +171,11 @@ func (m *Notes) Compact(ctx context.Context, id privatenotes.NotebookID, seqs []
 	defer m.mu.Unlock()
 	if book, ok := m.notebooks[id]; ok {
 		last := book.lastSeq()
-		book.entries = slices.DeleteFunc(book.entries, func(e privatenotes.Entry) bool {
+		book.entries = slices.DeleteFunc(book.entries, func(e privatenotes.StoredEvent) bool {
 			if e.Seq == last || !slices.Contains(seqs, e.Seq) {
 				return false
 			}
-			book.results = append(book.results, privatenotes.Result{Client: e.Client, Command: e.Command, Seq: e.Seq})
+			book.results = append(book.results, privatenotes.CommandResult{Client: e.Client, Command: e.Command, Seq: e.Seq})
 			return true
 		})
 	}

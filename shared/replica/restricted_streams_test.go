@@ -24,7 +24,7 @@ func stateWithSecretary() meeting.State {
 func requestedStreams(c *client) (out []string) {
 	for _, m := range c.lastEffects.MessagesToSend {
 		if m.Type == protocol.TypeSubscribe {
-			for _, at := range m.Streams {
+			for _, at := range m.StreamPositions {
 				out = append(out, at.Stream)
 			}
 		}
@@ -35,7 +35,7 @@ func requestedStreams(c *client) (out []string) {
 // newSecretaryClient returns a client that is subscribed to the meeting's secretariat streams.
 func newSecretaryClient(t *testing.T) *client {
 	c := newClient(t, "member")
-	c.Open("m1")
+	c.OpenMeeting("m1")
 	c.receiveWelcome()
 	c.receive(snapshotMessage("meeting/m1", "e", 5, stateWithSecretary()))
 	if got := requestedStreams(c); !slices.Equal(got, []string{"item/m1/i1", "box/m1/member", "desk/m1", "absence/m1", "desk/m1/i1"}) {
@@ -105,9 +105,9 @@ func TestNotesSurviveOfflineRestart(t *testing.T) { // [C9]
 	if noteIDs(again) != "ab" {
 		t.Errorf("after a restart: %q", noteIDs(again))
 	}
-	again.Open("m1")
-	hello := again.Connected(noon)
-	if at := hello[0].Streams; !slices.ContainsFunc(at, func(p protocol.Position) bool { return p.Stream == "desk/m1/i1" && p.Seq == 1 }) {
+	again.OpenMeeting("m1")
+	hello := again.HandleConnected(noon)
+	if at := hello[0].StreamPositions; !slices.ContainsFunc(at, func(p protocol.Position) bool { return p.Stream == "desk/m1/i1" && p.Seq == 1 }) {
 		t.Errorf("goes on from %+v", at)
 	}
 }
@@ -115,7 +115,7 @@ func TestNotesSurviveOfflineRestart(t *testing.T) { // [C9]
 func TestNotesAreResubmittedToRestoredServer(t *testing.T) { // [R9]
 	c := newSecretaryClient(t)
 	c.OpenNotes("m1")
-	c.Disconnected()
+	c.HandleDisconnected()
 	c.receiveWelcome()
 	c.receive(snapshotMessage("person/m1", "x", 0, struct{}{}))
 	c.receive(snapshotMessage("meeting/m1", "x", 5, stateWithSecretary()))

@@ -1,0 +1,134 @@
+package replica
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// isRestrictedStream reports whether the stream holds the secretaries' private data, the reasons for absence, or a
+// participant's inbox. Only a few people may read such a stream. The replica subscribes to these streams when a
+// meeting is opened, after the streams of the agenda items.
+
+func isRestrictedStream(name protocol.StreamName) bool {
+	return name.Secretariat || name.Absence || name.Person != "" && !name.IsTasks()
+}
+
+// restrictedStreamsToSubscribe returns the secretariat streams (the secretaries' private data) and inbox streams that
+// the user may read. The stream of the agenda item in progress comes before the streams of the other items.
+func (r *Replica) restrictedStreamsToSubscribe(sub *meetingSubscription) []protocol.StreamName {
+	s := sub.confirmedState
+	var out []protocol.StreamName
+	if s.MaySeeInbox(r.options.Person, r.options.Person) {
+		out = append(out, protocol.StreamName{Meeting: sub.id, Person: string(r.options.Person)})
+	}
+	if s.MaySeeSecretariatStream(r.options.Person, "") {
+		out = append(out, protocol.StreamName{Meeting: sub.id, Secretariat: true})
+	}
+	if s.MaySeeAbsences(r.options.Person) {
+		out = append(out, protocol.StreamName{Meeting: sub.id, Absence: true})
+	}
+	for _, id := range r.itemsToSubscribe(sub) {
+		if s.MaySeeSecretariatStream(r.options.Person, id) {
+			out = append(out, protocol.StreamName{Meeting: sub.id, Item: string(id), Secretariat: true})
+		}
+	}
+	return out
+}
+
+func (sub *meetingSubscription) restrictedStream(name protocol.StreamName) *subscription {
+	l, ok := sub.restrictedStreams[name]
+	if !ok {
+		l = &subscription{}
+		sub.restrictedStreams[name] = l
+	}
+	return l
+}
+
+// reconcileRestrictedStreams subscribes to the secretariat and inbox streams that the user may read, and removes the
+// others from the cache.
+func (r *Replica) reconcileRestrictedStreams(sub *meetingSubscription, effects *Effects) {
+	wanted := r.restrictedStreamsToSubscribe(sub)
+	for _, name := range sortedRestrictedStreams(sub) {
+		if !slices.Contains(wanted, name) {
+			l := sub.restrictedStreams[name]
+			effects.unsubscribe(markUnsubscribed(l, name.String())...)
+			r.evictRestrictedStream(sub, name, effects)
+			if l.pendingResponses == 0 {
+				delete(sub.restrictedStreams, name)
+			}
+		}
+	}
+	if !sub.isOpen || !sub.isLive {
+		return
+	}
+	var requests []protocol.Position
+	n := r.subscriptionCount()
+	for _, name := range wanted {
+		if l := sub.restrictedStream(name); !l.isLive && !l.isAwaitingResponse() && l.refusalCode == "" && n < protocol.MaxStreams {
+			n++
+			requests = append(requests, markSubscriptionRequested(l, name.String()))
+		}
+	}
+	effects.subscribe(requests...)
+}
+
+// closeRestrictedStreams unsubscribes from the secretariat and inbox streams and keeps their cached state.
+func (sub *meetingSubscription) closeRestrictedStreams(effects *Effects) {
+	for _, name := range sortedRestrictedStreams(sub) {
+		l := sub.restrictedStreams[name]
+		effects.unsubscribe(markUnsubscribed(l, name.String())...)
+		if !l.hasCachedState && l.pendingResponses == 0 {
+			delete(sub.restrictedStreams, name)
+		}
+	}
+}
+
+// evictRestrictedStream removes the cached state of a secretariat or inbox stream.
+func (r *Replica) evictRestrictedStream(sub *meetingSubscription, name protocol.StreamName, effects *Effects) {
+	l := sub.restrictedStreams[name]
+	if l.hasCachedState {
+		effects.markChanged(name.String())
+	}
+	l.hasCachedState, l.epoch, l.seq = false, "", 0
+	switch {
+	case name.Absence:
+		sub.confirmedState.AbsenceReasons = nil
+	case name.Secretariat:
+		sub.confirmedState = sub.confirmedState.WithoutSecretariatStream(meeting.ItemID(name.Item))
+	default:
+		sub.confirmedState = sub.confirmedState.WithoutInbox(meeting.PersonID(name.Person))
+	}
+}
+
+func (r *Replica) exportRestrictedStreams(sub *meetingSubscription, out *savedState) error {
+	for _, name := range sortedRestrictedStreams(sub) {
+		if l := sub.restrictedStreams[name]; l.hasCachedState {
+			snapshot, err := sub.confirmedState.InboxSnapshot(meeting.PersonID(name.Person))
+			if name.Secretariat {
+				snapshot, err = sub.confirmedState.SecretariatSnapshot(meeting.ItemID(name.Item))
+			} else if name.Absence {
+				snapshot, err = sub.confirmedState.AbsenceSnapshot()
+			}
+			if err != nil {
+				return fmt.Errorf("cannot export %s: %w", name, err)
+			}
+			out.add(name.String(), l, snapshot)
+		}
+	}
+	return nil
+}
+
+func sortedRestrictedStreams(sub *meetingSubscription) []protocol.StreamName {
+	out := make([]protocol.StreamName, 0, len(sub.restrictedStreams))
+	for name := range sub.restrictedStreams {
+		out = append(out, name)
+	}
+	slices.SortFunc(out, func(a, b protocol.StreamName) int {
+		return cmp.Or(cmp.Compare(a.Person, b.Person), cmp.Compare(a.Item, b.Item), cmp.Compare(a.String(), b.String()))
+	})
+	return out
+}
