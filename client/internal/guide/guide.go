@@ -17,10 +17,10 @@ import (
 
 // File names of the guides for each role.
 const (
-	DelegateGuideFile  = "dai-bieu.md"
-	ChairGuideFile     = "chu-tri.md"
-	SecretaryGuideFile = "thu-ky.md" // for secretaries
-	SignIn             = "dang-nhap.md"
+	DelegateGuideFile = "dai-bieu.md"
+	ChairGuideFile    = "chu-tri.md"
+	DeskGuideFile     = "thu-ky.md" // for secretaries
+	SignIn            = "dang-nhap.md"
 )
 
 // Guide is one parsed user guide file. All callers share a single copy of each Guide, so they must not modify it.

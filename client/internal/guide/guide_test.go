@@ -37,7 +37,7 @@ func TestAllListsEveryFileWithTheNamedOnesFirst(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	first := []string{SecretaryGuideFile, ChairGuideFile, DelegateGuideFile, SignIn}
+	first := []string{DeskGuideFile, ChairGuideFile, DelegateGuideFile, SignIn}
 	want := slices.Clone(first)
 	for _, p := range paths {
 		if name := filepath.Base(p); !slices.Contains(first, name) {
@@ -240,9 +240,9 @@ func TestBoldTextMatchesAUILabel(t *testing.T) {
 
 func TestGuidesCoverTheMainTopics(t *testing.T) {
 	for file, anchors := range map[string][]string{
-		DelegateGuideFile:  {"vào-họp-và-điểm-danh", "ghi-chú-bằng-bút", "đăng-ký-phát-biểu", "biểu-quyết", "việc-được-giao"},
-		ChairGuideFile:     {"mời-phát-biểu", "biểu-quyết", "kết-luận-và-giao-việc"},
-		SecretaryGuideFile: {"điểm-danh", "chuẩn-bị-biểu-quyết", "biên-bản-và-thông-báo-kết-luận", "giao-việc-và-theo-dõi"},
+		DelegateGuideFile: {"vào-họp-và-điểm-danh", "ghi-chú-bằng-bút", "đăng-ký-phát-biểu", "biểu-quyết", "việc-được-giao"},
+		ChairGuideFile:    {"mời-phát-biểu", "biểu-quyết", "kết-luận-và-giao-việc"},
+		DeskGuideFile:     {"điểm-danh", "chuẩn-bị-biểu-quyết", "biên-bản-và-thông-báo-kết-luận", "giao-việc-và-theo-dõi"},
 	} {
 		for _, anchor := range anchors {
 			if !slices.ContainsFunc(Find(file).Blocks, func(b Block) bool { return b.HeadingAnchor == anchor }) {

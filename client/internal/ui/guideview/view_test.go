@@ -84,7 +84,7 @@ func tapButton(t *testing.T, c fyne.Canvas, label string) {
 
 func TestLinks(t *testing.T) {
 	var opened []guide.Link
-	_, c := showGuide(t, guide.Link{File: guide.SecretaryGuideFile}, lightTheme, phoneSize, func(to guide.Link) { opened = append(opened, to) })
+	_, c := showGuide(t, guide.Link{File: guide.DeskGuideFile}, lightTheme, phoneSize, func(to guide.Link) { opened = append(opened, to) })
 	tapButton(t, c, "Hướng dẫn quản trị")
 	want := guide.Link{File: "quan-tri.md", Anchor: "cán-bộ-và-mã-pin"}
 	tapButton(t, c, "Biểu quyết")
@@ -123,7 +123,7 @@ func TestScreenshots(t *testing.T) {
 		{"delegate-phone", guide.Link{File: guide.DelegateGuideFile}, lightTheme, phoneSize},
 		{"steps-phone-200", guide.Link{File: guide.DelegateGuideFile, Anchor: "biểu-quyết"}, theme.Options{Mode: theme.Light, Scale: 2}, phoneSize},
 		{"table-phone-dark", guide.Link{File: "quan-tri.md", Anchor: "cài-đặt"}, theme.Options{Mode: theme.Dark}, phoneSize},
-		{"secretary-tablet", guide.Link{File: guide.SecretaryGuideFile}, lightTheme, tabletSize},
+		{"secretary-tablet", guide.Link{File: guide.DeskGuideFile}, lightTheme, tabletSize},
 	} {
 		uitest.AssertScreenshot(t, s.name, i18n.Vietnamese, s.options, s.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			_, c := showGuide(t, s.at, o, size, nil)

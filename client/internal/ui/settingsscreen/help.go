@@ -104,7 +104,7 @@ func (v *helpPage) guideSection() []fyne.CanvasObject {
 		first = append(first, guide.ChairGuideFile)
 	}
 	if slices.Contains(roles, "role.secretary") {
-		first = append(first, guide.SecretaryGuideFile)
+		first = append(first, guide.DeskGuideFile)
 	}
 	for _, g := range guide.All(append(first, guide.DelegateGuideFile, guide.SignIn)...) {
 		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.BookOpen}, Title: g.Title, ShowChevron: true}, func() { v.openGuide(guide.Link{File: g.File}) })

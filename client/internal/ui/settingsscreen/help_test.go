@@ -40,7 +40,7 @@ func TestHelp(t *testing.T) {
 }
 
 func TestHelpListsTheGuideForTheRoleFirst(t *testing.T) {
-	for role, want := range map[meeting.Role]string{meeting.Chair: guide.ChairGuideFile, meeting.Secretary: guide.SecretaryGuideFile, "": guide.DelegateGuideFile} {
+	for role, want := range map[meeting.Role]string{meeting.Chair: guide.ChairGuideFile, meeting.Secretary: guide.DeskGuideFile, "": guide.DelegateGuideFile} {
 		f := screentest.SignedInFake()
 		f.MeetingsView = agenda.MeetingsView{Loaded: true, Past: []agenda.MeetingRow{{ID: "m", Roles: []meeting.Role{role}}}}
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
