@@ -64,6 +64,7 @@ type Doc struct {
 	drawBackground  func()          // draws under the text of each new page
 	pendingHeadings []measuredBlock // drawn together with the next block
 	deferredBlock   measuredBlock   // the last block, not yet drawn; it follows pendingHeadings
+	anchors         Anchors
 	err             error
 }
 

@@ -19,6 +19,9 @@ type Letterhead struct {
 	Draft    bool      // adds the draft stamp under the number
 	// Unnumbered omits the number, place and date, for forms that have the place and date at the end.
 	Unnumbered bool
+	// LeaveBlanks replaces the dots that stand for the number, day, month or year with empty spaces, which the clerk
+	// fills in. Doc.Anchors returns their positions.
+	LeaveBlanks bool
 }
 
 const (
@@ -50,13 +53,13 @@ func (d *Doc) DrawLetterhead(h Letterhead) {
 		return
 	}
 	if h.Number+h.Symbol != "" || h.DateLine == "" { // a list has a date but no number
-		d.DrawTextInBox(d.LeftMargin(), bottom, leftW, "Số: "+h.numberText(), "", letterheadFontSize, "C")
+		d.drawLetterheadLine(d.LeftMargin(), bottom, leftW, "Số: "+h.numberText(), "", h.LeaveBlanks)
 	}
 	when := h.DateLine
 	if when == "" {
 		when = placeAndDate(h.Place, h.Date)
 	}
-	d.DrawTextInBox(d.LeftMargin()+leftW, bottom, d.ContentWidth()-leftW, when, "I", letterheadFontSize, "C")
+	d.drawLetterheadLine(d.LeftMargin()+leftW, bottom, d.ContentWidth()-leftW, when, "I", h.LeaveBlanks)
 	d.y = bottom + lh
 	if h.Subject != "" {
 		d.WithColumn(d.LeftMargin(), leftW, func() {
@@ -273,9 +276,8 @@ type Signature struct {
 // DrawSignatureBlock writes the signature block. Like DrawSignatureOnRight and DrawTwoSignatures, it keeps the block
 // on one page together with the paragraph or table row before it, unless that row is nearly as tall as a page.
 func (d *Doc) DrawSignatureBlock(s Signature) {
-	const signRoom = 26.0
 	lh := LineHeight(letterheadFontSize)
-	height := max(float64(len(s.Lines)+1)*lh+signRoom, float64(len(s.Recipients)+2)*LineHeight(recipientsFontSize))
+	height := max(float64(len(s.Lines)+1)*lh+signatureSpace, float64(len(s.Recipients)+2)*LineHeight(recipientsFontSize))
 	d.startSignature(3, height)
 	top := d.y
 	half := d.ContentWidth() * 0.48
@@ -286,7 +288,8 @@ func (d *Doc) DrawSignatureBlock(s Signature) {
 		d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, line, "B", letterheadFontSize, "C")
 		y += lh
 	}
-	y += signRoom
+	d.setChairAnchors(d.LeftMargin()+(half+d.ContentWidth())/2, y)
+	y += signatureSpace
 	d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, s.Name, "B", letterheadFontSize+0.5, "C")
 	d.y = max(left, y+lh)
 }
@@ -310,9 +313,8 @@ func (d *Doc) drawRecipients(list []string, width float64) {
 
 // DrawSignatureOnRight writes one signature on the right, keeping it on one page.
 func (d *Doc) DrawSignatureOnRight(s Signature) {
-	const signRoom = 26.0
 	lh := LineHeight(letterheadFontSize)
-	d.startSignature(0, float64(len(s.Lines)+2)*lh+signRoom)
+	d.startSignature(0, float64(len(s.Lines)+2)*lh+signatureSpace)
 	half := d.ContentWidth() / 2
 	x := d.LeftMargin() + half
 	for _, line := range s.Lines {
@@ -323,7 +325,7 @@ func (d *Doc) DrawSignatureOnRight(s Signature) {
 		d.DrawTextInBox(x, d.y, half, s.Note, "I", letterheadFontSize-1, "C")
 		d.y += lh
 	}
-	d.y += signRoom
+	d.y += signatureSpace
 	d.DrawTextInBox(x, d.y, half, s.Name, "B", letterheadFontSize+0.5, "C")
 	d.y += lh
 }
@@ -331,9 +333,9 @@ func (d *Doc) DrawSignatureOnRight(s Signature) {
 // DrawTwoSignatures writes the two signatures at the end of a meeting's minutes, side by side. It writes
 // right.Recipients below them.
 func (d *Doc) DrawTwoSignatures(left, right Signature) {
-	const signRoom, recipientsGap = 26.0, 4.0
+	const recipientsGap = 4.0
 	lh := LineHeight(letterheadFontSize)
-	height := float64(max(len(left.Lines), len(right.Lines))+1)*lh + signRoom
+	height := float64(max(len(left.Lines), len(right.Lines))+1)*lh + signatureSpace
 	if len(right.Recipients) > 0 {
 		height += recipientsGap + LineHeight(12) + float64(len(right.Recipients))*LineHeight(recipientsFontSize)
 	}
@@ -346,7 +348,12 @@ func (d *Doc) DrawTwoSignatures(left, right Signature) {
 			d.DrawTextInBox(x, y, half, line, "B", letterheadFontSize, "C")
 			y += lh
 		}
-		y += signRoom
+		if i == 0 {
+			d.anchors.Secretary = d.signatureAnchor(x+half/2, y)
+		} else {
+			d.setChairAnchors(x+half/2, y)
+		}
+		y += signatureSpace
 		d.DrawTextInBox(x, y, half, s.Name, "B", letterheadFontSize+0.5, "C")
 		bottom = max(bottom, y+lh)
 	}

@@ -14,17 +14,28 @@ const (
 )
 
 // PDF writes the document for printing.
-func (p Document) PDF(w io.Writer) error {
+func (p Document) PDF(w io.Writer) error { return p.layOut(false).Write(w) }
+
+// PDFForSigning writes the document as it is approved and signed: without the draft label, and with empty spaces
+// instead of the dots that stand for the number and the date. It returns the places of these blanks, of the signatures
+// and of the seal. A number or date that the document already states has no anchor.
+func (p Document) PDFForSigning(w io.Writer) (typeset.Anchors, error) {
+	p.Head.Draft = false
+	d := p.layOut(true)
+	return d.Anchors(), d.Write(w)
+}
+
+func (p Document) layOut(leaveBlanks bool) *typeset.Doc {
 	d := typeset.New(typeset.Options{Title: p.Title, Author: p.Author, Subject: strings.Join(p.Subject, " "), Date: p.Created, BodySize: p.fontSize(),
 		Margins: [4]float64{marginTop, marginRight, marginBottom, marginLeft}})
 	d.DrawLetterhead(typeset.Letterhead{Superior: sanitizeAll(p.Head.Superior), Issuer: sanitizeAll(p.Head.Issuer), Number: sanitize(p.Head.Number), DateLine: sanitize(p.Head.PlaceAndDate), Draft: p.Head.Draft,
-		Unnumbered: p.Head.Number == "" && p.Head.PlaceAndDate == ""})
+		Unnumbered: p.Head.Number == "" && p.Head.PlaceAndDate == "", LeaveBlanks: leaveBlanks})
 	d.Title(sanitize(p.Kind), sanitizeAll(p.Subject)...)
 	for _, b := range p.blocks() {
 		drawBlock(d, b)
 	}
 	p.drawSignatures(d)
-	return d.Write(w)
+	return d
 }
 
 func sanitize(text string) string { return typeset.Sanitize(text, maxWordRunes) }
