@@ -28,6 +28,9 @@ const (
 	SignatureChanged SignatureState = "changed"
 	// SignatureInvalid means that the signature does not match its certificate, or does not cover the whole file.
 	SignatureInvalid SignatureState = "invalid"
+	// SignatureRewritten means that a program saved the whole file again after signing, for example to add an arrival
+	// stamp. The signed bytes are lost, so the file cannot be told from a forgery.
+	SignatureRewritten SignatureState = "rewritten"
 	// SignatureUnchecked means that the signature is unsupported or corrupt, or the file is too large to verify.
 	SignatureUnchecked SignatureState = "unchecked"
 )

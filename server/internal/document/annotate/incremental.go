@@ -9,12 +9,15 @@ import (
 	"github.com/pdfcpu/pdfcpu/pkg/api"
 )
 
-// byteRangeKey is the PDF key that lists the bytes covered by a digital signature (ISO 32000-1, 12.8.1). The key is
-// never compressed or encrypted.
-var byteRangeKey = []byte("/ByteRange")
+// IsSigned reports whether a file has a digital signature that may still be valid. It looks for the PDF key that lists
+// the signed bytes (ISO 32000-1, 12.8.1). In a valid signature, that key is never compressed or encrypted.
+func IsSigned(src io.ReadSeeker) (bool, error) { return containsText(src, "/ByteRange") }
 
-// IsSigned reports whether a file has a digital signature.
-func IsSigned(src io.ReadSeeker) (bool, error) {
+// HasObjectStreams reports whether a file has compressed objects (ISO 32000-1, 7.5.7). If a signed file was saved again
+// in that form, only a parser can find its signatures.
+func HasObjectStreams(src io.ReadSeeker) (bool, error) { return containsText(src, "/ObjStm") }
+
+func containsText(src io.ReadSeeker, text string) (bool, error) {
 	if _, err := src.Seek(0, io.SeekStart); err != nil {
 		return false, fmt.Errorf("reread file: %w", err)
 	}
@@ -22,7 +25,7 @@ func IsSigned(src io.ReadSeeker) (bool, error) {
 	for {
 		n, err := io.ReadFull(src, window[len(window):cap(window)])
 		window = window[:len(window)+n]
-		if bytes.Contains(window, byteRangeKey) {
+		if bytes.Contains(window, []byte(text)) {
 			return true, nil
 		}
 		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
@@ -31,7 +34,7 @@ func IsSigned(src io.ReadSeeker) (bool, error) {
 		if err != nil {
 			return false, fmt.Errorf("reread file: %w", err)
 		}
-		kept := copy(window, window[len(window)-len(byteRangeKey)+1:])
+		kept := copy(window, window[len(window)-len(text)+1:])
 		window = window[:kept]
 	}
 }

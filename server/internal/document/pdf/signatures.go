@@ -12,20 +12,30 @@ import (
 )
 
 // verifySignatures verifies the signatures of a file. If verification cannot finish, it reports an unchecked signature
-// instead of refusing the file.
+// instead of refusing the file, provided that the file is known to be signed.
 func (p *Pool) verifySignatures(ctx context.Context, file string) ([]document.Signature, error) {
+	in, err := os.Open(file)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = in.Close() }() // read-only
+	signed, err := annotate.IsSigned(in)
+	if err != nil {
+		return nil, err
+	}
+	if !signed {
+		if compressed, err := annotate.HasObjectStreams(in); err != nil || !compressed {
+			return nil, err
+		}
+	}
 	res, _, err := p.call(ctx, request{Op: opSignatures, File: file, TrustedCADir: p.config.TrustedCADir})
-	if err == nil {
-		return res.Signatures, nil
+	if _, refused := err.(*document.Refusal); !refused { //nolint:errorlint // call never wraps it
+		return res.Signatures, err
 	}
-	if _, refused := err.(*document.Refusal); refused { //nolint:errorlint // call never wraps it
-		return uncheckedSignatures(), nil
+	if signed {
+		return []document.Signature{{State: document.SignatureUnchecked}}, nil
 	}
-	return nil, err
-}
-
-func uncheckedSignatures() []document.Signature {
-	return []document.Signature{{State: document.SignatureUnchecked}}
+	return nil, nil
 }
 
 // verifySignatures handles opSignatures.
@@ -35,10 +45,7 @@ func (e *engine) verifySignatures(req request) ([]document.Signature, error) {
 		return nil, err
 	}
 	defer func() { _ = in.Close() }() // read-only
-	if signed, err := annotate.IsSigned(in); err != nil || !signed {
-		return nil, err
-	}
-	e.close() // free pdfium's memory first
+	e.close()                         // free pdfium's memory first
 	defer debug.FreeOSMemory()
 	stat, err := in.Stat()
 	if err != nil {
@@ -50,7 +57,7 @@ func (e *engine) verifySignatures(req request) ([]document.Signature, error) {
 	}
 	all, err := signature.Verify(in, stat.Size(), authorities)
 	if err != nil {
-		return uncheckedSignatures(), nil //nolint:nilerr // the document is still usable
+		return nil, document.Refuse(document.CodeBroken, "%v", err)
 	}
 	for i := range all {
 		s := &all[i]

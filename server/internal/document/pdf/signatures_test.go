@@ -40,3 +40,14 @@ func TestSignatures(t *testing.T) {
 		t.Errorf("file without strokes: got %v, %v", info.Signatures, err)
 	}
 }
+
+func TestSignaturesInObjectStreamsAreFound(t *testing.T) {
+	file, err := filepath.Abs("../signature/testdata/rewritten-in-object-streams.pdf")
+	if err != nil {
+		t.Fatal(err)
+	}
+	info, err := newPool(t, func(*Config) {}).Inspect(testContext(t), file)
+	if err != nil || len(info.Signatures) != 2 || info.Signatures[0].State != document.SignatureRewritten {
+		t.Errorf("got %+v, %v; want two rewritten signatures", info.Signatures, err)
+	}
+}

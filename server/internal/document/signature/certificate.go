@@ -26,15 +26,7 @@ var oidSigningTime = asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 5}
 
 // parseSignerCert returns the signer's certificate from a signature dictionary, or nil.
 func parseSignerCert(value types.Dict) *signerCert {
-	text := value.HexLiteralEntry("Contents")
-	if text == nil {
-		return nil
-	}
-	data, err := text.Bytes()
-	if err != nil {
-		return nil
-	}
-	message, err := pkcs7.Parse(data)
+	message, err := pkcs7.Parse(stringBytes(value["Contents"]))
 	if err != nil || len(message.Signers) != 1 {
 		return nil
 	}

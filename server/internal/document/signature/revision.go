@@ -1,14 +1,10 @@
 package signature
 
 import (
-	"crypto/sha256"
-	"errors"
 	"fmt"
-	"hash"
 	"io"
 	"maps"
 	"math"
-	"slices"
 
 	"github.com/pdfcpu/pdfcpu/pkg/api"
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/model"
@@ -27,18 +23,26 @@ type revision struct {
 
 // signatureField is a signature form field.
 type signatureField struct {
-	value               types.Dict // the signature; nil if unsigned
-	widgetObjectNumbers []int      // object numbers of its widget annotations
-	coveredArea         float64    // of the largest widget, in square points; 0 if invisible
+	value types.Dict // the signature; nil if unsigned
+	// drawnAreas maps the object numbers of the field and its widgets to the page area that each one draws on, in square
+	// points. The area is 0 for an invisible widget.
+	drawnAreas map[int]float64
 }
 
-// maxSignatureStampArea limits the size of the visible stamp (seal) of a signature added to an already signed PDF. A
-// larger stamp could hide signed content. The limit is one eighth of an A4 page, in square points.
-const maxSignatureStampArea = 595 * 842 / 8
+// isVisible reports whether the field draws anything on a page.
+func (f signatureField) isVisible() bool {
+	for _, area := range f.drawnAreas {
+		if area != 0 {
+			return true
+		}
+	}
+	return false
+}
 
-// keepsEarlierSignaturesValid reports whether adding this field leaves earlier signatures valid.
+// keepsEarlierSignaturesValid reports whether adding this field leaves earlier signatures valid. Only a signature by a
+// person may draw on a page. See also maxSignatureStampArea.
 func (f signatureField) keepsEarlierSignaturesValid() bool {
-	return f.coveredArea == 0 || f.value != nil && !isTimestamp(f.value) && f.coveredArea <= maxSignatureStampArea
+	return !f.isVisible() || f.value != nil && !isTimestamp(f.value)
 }
 
 // openRevision parses the first size bytes of a file.
@@ -57,21 +61,25 @@ func openRevision(file io.ReaderAt, size int64) (*revision, error) {
 	if form := r.acroForm(); form != nil {
 		r.collectFields(form["Fields"], nil, seen)
 	}
-	for number, entry := range ctx.Table { // some programs omit fields from the form, or corrupt it
-		if d, ok := entry.Object.(types.Dict); ok && !seen[number] && d["FT"] == types.Name("Sig") {
-			r.collectFields(types.Array{*types.NewIndirectRef(number, 0)}, nil, seen)
+	for number := range ctx.Table { // some programs omit fields from the form, or corrupt it
+		ref := *types.NewIndirectRef(number, 0)
+		if !seen[number] && r.resolveDict(ref)["FT"] == types.Name("Sig") {
+			r.collectFields(types.Array{ref}, nil, seen)
 		}
 	}
 	return r, nil
 }
 
 // acroForm returns the AcroForm dictionary, or nil.
-func (r *revision) acroForm() types.Dict {
-	form, err := r.ctx.DereferenceDict(r.root["AcroForm"])
+func (r *revision) acroForm() types.Dict { return r.resolveDict(r.root["AcroForm"]) }
+
+// resolveDict resolves o to a dictionary, or returns nil. It also reads objects that are stored in object streams.
+func (r *revision) resolveDict(o types.Object) types.Dict {
+	d, err := r.ctx.DereferenceDict(o)
 	if err != nil {
 		return nil
 	}
-	return form
+	return d
 }
 
 // resolveArray resolves o to an array, or returns nil.
@@ -111,15 +119,9 @@ func (r *revision) collectFields(list types.Object, kind types.Object, seen map[
 		if own != types.Name("Sig") {
 			continue
 		}
-		value, err := r.ctx.DereferenceDict(d["V"])
-		if err != nil {
-			value = nil
-		}
-		f := signatureField{value: value, widgetObjectNumbers: widgets, coveredArea: r.coveredArea(d)}
+		f := signatureField{value: r.resolveDict(d["V"]), drawnAreas: map[int]float64{number: r.drawnArea(d)}}
 		for _, widget := range widgets {
-			if kid, err := r.ctx.DereferenceDict(*types.NewIndirectRef(widget, 0)); err == nil {
-				f.coveredArea = max(f.coveredArea, r.coveredArea(kid))
-			}
+			f.drawnAreas[widget] = r.drawnArea(r.resolveDict(*types.NewIndirectRef(widget, 0)))
 		}
 		r.fieldsByObjectNumber[number] = f
 	}
@@ -132,9 +134,10 @@ func isFieldOrWidget(d types.Dict) bool {
 	return d != nil && (kind == nil || kind == types.Name("Annot")) && (subtype == nil || subtype == types.Name("Widget"))
 }
 
-// coveredArea returns the page area that an annotation covers, in square points.
-func (r *revision) coveredArea(d types.Dict) float64 {
-	if _, drawn := d.Find("AP"); !drawn {
+// drawnArea returns the page area that a widget draws on, in square points.
+func (r *revision) drawnArea(d types.Dict) float64 {
+	style := r.resolveDict(d["MK"]) // without an appearance, some viewers draw this background and caption
+	if d["AP"] == nil && style["BG"] == nil && style["CA"] == nil {
 		return 0
 	}
 	var at [4]float64
@@ -166,7 +169,7 @@ func (r *revision) splitWidgetsAndFields(d types.Dict) (widgets []int, fields ty
 		if err != nil || !isFieldOrWidget(kid) {
 			continue
 		}
-		if _, named := kid.Find("T"); named {
+		if kid["T"] != nil || kid["FT"] != nil && kid["FT"] != types.Name("Sig") {
 			fields = append(fields, ref)
 		} else {
 			widgets = append(widgets, ref.ObjectNumber.Value())
@@ -184,166 +187,6 @@ func (r *revision) signedFields() map[int]bool {
 		}
 	}
 	return out
-}
-
-// objectHashes maps each PDF object number to the hash of that object. It covers all visible content of one revision of
-// the file. The root object has number 0.
-type objectHashes map[int][sha256.Size]byte
-
-// allowedNewSignatureFields returns the object numbers of the newly added signature fields that do not invalidate
-// earlier signatures. It omits the fields in signedBefore, which were already signed.
-func (r *revision) allowedNewSignatureFields(signedBefore map[int]bool) map[int]bool {
-	out := map[int]bool{}
-	for number, f := range r.fieldsByObjectNumber {
-		if signedBefore[number] || !f.keepsEarlierSignaturesValid() {
-			continue
-		}
-		out[number] = true
-		for _, widget := range f.widgetObjectNumbers {
-			out[widget] = true
-		}
-	}
-	return out
-}
-
-// hashObjects hashes the objects of the revision. It omits what a later signature may add: the excluded objects and
-// certificate validation data. The fields in signedBefore are always hashed.
-func (r *revision) hashObjects(signedBefore, excluded map[int]bool) (objectHashes, error) {
-	w := &objectHasher{revision: r, hashes: objectHashes{}, excludedObjects: excluded, pendingObjectNumbers: slices.Sorted(maps.Keys(signedBefore))}
-	root := maps.Clone(r.root)
-	for _, name := range []string{"AcroForm", "DSS", "Extensions", "MarkInfo", "Metadata", "Perms", "StructTreeRoot", "Version"} {
-		delete(root, name)
-	}
-	if form := w.formWithoutSignatures(); form != nil {
-		root["AcroForm"] = form
-	}
-	if err := w.add(0, root); err != nil {
-		return nil, err
-	}
-	for len(w.pendingObjectNumbers) > 0 {
-		number := w.pendingObjectNumbers[len(w.pendingObjectNumbers)-1]
-		w.pendingObjectNumbers = w.pendingObjectNumbers[:len(w.pendingObjectNumbers)-1]
-		if _, known := w.hashes[number]; known {
-			continue
-		}
-		o, err := r.ctx.Dereference(*types.NewIndirectRef(number, 0))
-		if err != nil {
-			return nil, fmt.Errorf("signatures: object %d: %w", number, err)
-		}
-		if err := w.add(number, o); err != nil {
-			return nil, err
-		}
-	}
-	return w.hashes, nil
-}
-
-// objectHasher hashes all objects reachable from the root.
-type objectHasher struct {
-	*revision
-	hashes               objectHashes
-	excludedObjects      map[int]bool
-	pendingObjectNumbers []int
-	hash                 hash.Hash
-}
-
-// formWithoutSignatures returns the AcroForm without the excluded signature fields, or nil if nothing else remains.
-func (w *objectHasher) formWithoutSignatures() types.Dict {
-	form := w.acroForm()
-	if form == nil {
-		return nil
-	}
-	form = maps.Clone(form)
-	delete(form, "SigFlags")
-	if len(w.filterExcluded(form["Fields"])) > 0 {
-		return form
-	}
-	out := types.Dict{}
-	if other, ok := form.Find("XFA"); ok {
-		out["XFA"] = other
-	}
-	if len(out) == 0 {
-		return nil
-	}
-	return out
-}
-
-// filterExcluded returns an array without the excluded objects.
-func (w *objectHasher) filterExcluded(list types.Object) types.Array {
-	return slices.DeleteFunc(slices.Clone(w.resolveArray(list)), func(o types.Object) bool {
-		ref, ok := o.(types.IndirectRef)
-		return ok && w.excludedObjects[ref.ObjectNumber.Value()]
-	})
-}
-
-func (w *objectHasher) add(number int, o types.Object) error {
-	w.hash = sha256.New()
-	if err := w.write(o, 0); err != nil {
-		return err
-	}
-	w.hashes[number] = [sha256.Size]byte(w.hash.Sum(nil))
-	return nil
-}
-
-// maxObjectDepth limits nesting within one object.
-const maxObjectDepth = 100
-
-var errTooDeep = errors.New("signatures: object is nested too deeply")
-
-// write adds an object to the hash and queues the objects it references.
-func (w *objectHasher) write(o types.Object, depth int) error {
-	if depth > maxObjectDepth {
-		return errTooDeep
-	}
-	switch o := o.(type) {
-	case nil:
-		w.printf("null")
-	case types.IndirectRef:
-		w.printf("%d R", o.ObjectNumber.Value())
-		w.pendingObjectNumbers = append(w.pendingObjectNumbers, o.ObjectNumber.Value())
-	case types.Array:
-		w.printf("[%d", len(o))
-		for _, one := range o {
-			if err := w.write(one, depth+1); err != nil {
-				return err
-			}
-		}
-	case types.Dict:
-		return w.writeDict(o, depth)
-	case types.StreamDict:
-		w.printf("stream %d", len(o.Raw))
-		_, _ = w.hash.Write(o.Raw) // a hash never fails
-		return w.writeDict(o.Dict, depth)
-	default:
-		text := o.PDFString()
-		w.printf("%T %d %s", o, len(text), text)
-	}
-	return nil
-}
-
-func (w *objectHasher) writeDict(d types.Dict, depth int) error {
-	w.printf("<<")
-	_, pages := d.Find("Count") // a page tree node, which signing never changes
-	for _, name := range slices.Sorted(maps.Keys(d)) {
-		value := d[name]
-		switch {
-		case name == "Annots", name == "Fields", name == "Kids" && !pages: // signing adds to these arrays
-			all := w.filterExcluded(value)
-			if len(all) == 0 {
-				continue
-			}
-			value = all
-		}
-		w.printf("/%d %s", len(name), name)
-		if err := w.write(value, depth+1); err != nil {
-			return err
-		}
-	}
-	w.printf(">>")
-	return nil
-}
-
-func (w *objectHasher) printf(format string, args ...any) {
-	_, _ = fmt.Fprintf(w.hash, format+"\n", args...)
 }
 
 // compareRevisions checks whether the file changed after each signature. It compares each signed revision with the next
@@ -383,6 +226,8 @@ func compareRevisions(file io.ReaderAt, size int64, all []*foundSignature) (func
 	}
 	return func(s *foundSignature) document.SignatureState {
 		switch {
+		case s.fieldObjectNumber == noField:
+			return document.SignatureChanged // a later update removed the signature from the form
 		case !signedFieldsAt[s.signedRangeEnd][s.fieldObjectNumber]:
 			return document.SignatureInvalid // the signature is not part of the revision it covers
 		case s.signedRangeEnd <= changed:
@@ -393,11 +238,10 @@ func compareRevisions(file io.ReaderAt, size int64, all []*foundSignature) (func
 }
 
 // isUnchanged reports whether the current revision has the same content as an earlier revision, which ends at the given
-// byte offset. Which additions are allowed depends on the current revision, so the earlier revision must be parsed
-// again. Keeping both revisions parsed would double the memory use.
+// byte offset. signedBefore holds the fields that were signed in the earlier revision.
 func isUnchanged(file io.ReaderAt, earlier int64, current *revision, signedBefore map[int]bool) (bool, error) {
-	excluded := current.allowedNewSignatureFields(signedBefore)
-	after, err := current.hashObjects(signedBefore, excluded)
+	added := current.unsignedOrNewFields(signedBefore, func(_ int, f signatureField) bool { return f.keepsEarlierSignaturesValid() })
+	after, err := current.hashObjects(signedBefore, added)
 	if err != nil {
 		return false, err
 	}
@@ -405,9 +249,26 @@ func isUnchanged(file io.ReaderAt, earlier int64, current *revision, signedBefor
 	if err != nil {
 		return false, err
 	}
-	maps.Copy(excluded, previous.allowedNewSignatureFields(signedBefore)) // invisible fields that were removed later
-	before, err := previous.hashObjects(signedBefore, excluded)
+	// Each revision excludes only its own signature fields. Otherwise a new field could take the object number of an
+	// annotation, and so remove that annotation unnoticed.
+	placeholders := previous.unsignedOrNewFields(signedBefore, func(number int, f signatureField) bool {
+		now := current.fieldsByObjectNumber[number]
+		return !f.isVisible() || now.value != nil && now.isVisible() && now.keepsEarlierSignaturesValid()
+	})
+	before, err := previous.hashObjects(signedBefore, placeholders)
 	return maps.Equal(before, after), err
+}
+
+// unsignedOrNewFields returns the drawn areas, by object number, of the signature fields that are not in signedBefore and
+// that accept selects, and of their widgets.
+func (r *revision) unsignedOrNewFields(signedBefore map[int]bool, accept func(number int, f signatureField) bool) map[int]float64 {
+	out := map[int]float64{}
+	for number, f := range r.fieldsByObjectNumber {
+		if !signedBefore[number] && accept(number, f) {
+			maps.Copy(out, f.drawnAreas)
+		}
+	}
+	return out
 }
 
 // hasNoDataAfterEOFMarker reports whether the file has no data after %%EOF. Viewers disagree on whether such data

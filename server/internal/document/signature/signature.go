@@ -5,11 +5,13 @@
 package signature
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"crypto/x509"
-	"errors"
 	"fmt"
 	"io"
+	"math"
 	"regexp"
 	"slices"
 	"time"
@@ -59,10 +61,13 @@ func Verify(file io.ReaderAt, size int64, authorities *x509.CertPool) (out []doc
 	return out, nil
 }
 
+// noField is the field object number of a signature that no form field refers to.
+const noField = -1
+
 // foundSignature is a signature with its location in the file.
 type foundSignature struct {
 	document.Signature
-	fieldObjectNumber int   // object number
+	fieldObjectNumber int   // or noField
 	signedRangeEnd    int64 // end of the signed bytes
 }
 
@@ -73,23 +78,27 @@ func findSignatures(file io.ReaderAt, size int64, authorities *x509.CertPool) ([
 		return nil, err
 	}
 	var out []*foundSignature
-	for number, f := range r.fieldsByObjectNumber {
-		if f.value == nil || isTimestamp(f.value) {
-			continue
+	add := func(field int, value types.Dict) {
+		if value == nil || isTimestamp(value) {
+			return
 		}
-		s := &foundSignature{fieldObjectNumber: number}
-		s.signedRangeEnd, err = signedRangeEnd(file, size, f.value)
-		if err != nil {
-			s.State = document.SignatureInvalid
-		}
-		s.verify(file, r.ctx, f.value, authorities)
+		s := &foundSignature{fieldObjectNumber: field}
+		s.signedRangeEnd, s.State = checkByteRange(file, size, value)
+		s.verify(file, r.ctx, value, authorities)
 		out = append(out, s)
 	}
-	slices.SortFunc(out, func(a, b *foundSignature) int {
-		if a.signedRangeEnd != b.signedRangeEnd {
-			return int(a.signedRangeEnd - b.signedRangeEnd) // at most MaxBytes
+	for number, f := range r.fieldsByObjectNumber {
+		add(number, f.value)
+	}
+	if len(out) == 0 { // a program that stamps a file may drop the form and keep the signature objects
+		for number := range r.ctx.Table {
+			if d := r.resolveDict(*types.NewIndirectRef(number, 0)); d["ByteRange"] != nil && d["Contents"] != nil && !r.grantsUsageRights(d) {
+				add(noField, d)
+			}
 		}
-		return a.fieldObjectNumber - b.fieldObjectNumber
+	}
+	slices.SortFunc(out, func(a, b *foundSignature) int {
+		return cmp.Or(cmp.Compare(a.signedRangeEnd, b.signedRangeEnd), cmp.Compare(a.fieldObjectNumber, b.fieldObjectNumber))
 	})
 	return out[:min(len(out), document.MaxSignatures)], nil
 }
@@ -100,38 +109,78 @@ func isTimestamp(value types.Dict) bool {
 	return kind != nil && *kind == "ETSI.RFC3161"
 }
 
-var errInvalidByteRange = errors.New("signatures: signature does not cover the whole revision")
+// grantsUsageRights reports whether a signature only enables features of Adobe Reader (ISO 32000-1, 12.8.2.3). Such a
+// signature has no human signer.
+func (r *revision) grantsUsageRights(value types.Dict) bool {
+	return slices.ContainsFunc(r.resolveArray(value["Reference"]), func(o types.Object) bool {
+		method := r.resolveDict(o)["TransformMethod"]
+		return method == types.Name("UR") || method == types.Name("UR3")
+	})
+}
 
 // trailerPattern matches the end of every saved revision (ISO 32000-1, 7.5.5).
 var trailerPattern = regexp.MustCompile(`startxref\s+\d+\s+%%EOF\s*$`)
 
-// signedRangeEnd returns the file offset at which the signed bytes end. A valid signature covers all bytes from the
-// start of the file to the end of a revision, except for the signature value.
-func signedRangeEnd(file io.ReaderAt, size int64, value types.Dict) (end int64, err error) {
-	list := value.ArrayEntry("ByteRange")
-	if len(list) != 4 {
-		return 0, errInvalidByteRange
+// checkByteRange returns the file offset at which the signed bytes end, according to the signature. A valid signature
+// covers all bytes from the start of the file to the end of a revision, except for the signature value. The state is
+// empty if that is so.
+func checkByteRange(file io.ReaderAt, size int64, value types.Dict) (end int64, state document.SignatureState) {
+	gapStart, gapEnd, end, ok := parseByteRange(value)
+	if !ok {
+		return 0, document.SignatureInvalid
 	}
-	var byteRange [4]int64
+	if end > size {
+		return end, document.SignatureRewritten
+	}
+	gap, err := readRange(file, gapStart, gapEnd)
+	if err != nil {
+		return end, document.SignatureUnchecked
+	}
+	if !hexStringPattern.Match(gap) {
+		if bytes.Contains(bytes.ToLower(gap), fmt.Appendf(nil, "<%x>", stringBytes(value["Contents"]))) {
+			return end, document.SignatureInvalid // the value is in place, but other bytes are left unsigned too
+		}
+		return end, document.SignatureRewritten // the value has moved, which an incremental update cannot cause
+	}
+	tail, err := readRange(file, max(gapEnd, end-1024), end)
+	if err != nil || !trailerPattern.Match(tail) {
+		return end, document.SignatureInvalid
+	}
+	return end, ""
+}
+
+// parseByteRange returns the offsets of the unsigned gap and of the end of the signed bytes. ok is false unless the
+// signature declares two ranges, of which the first starts at offset 0.
+func parseByteRange(value types.Dict) (gapStart, gapEnd, end int64, ok bool) {
+	var numbers [4]int64
+	list := value.ArrayEntry("ByteRange")
+	if len(list) != len(numbers) {
+		return 0, 0, 0, false
+	}
 	for i, o := range list {
 		n, ok := o.(types.Integer)
-		if !ok || n < 0 || int64(n) > size {
-			return 0, errInvalidByteRange
+		if !ok || n < 0 || n > math.MaxInt32 {
+			return 0, 0, 0, false
 		}
-		byteRange[i] = int64(n)
+		numbers[i] = int64(n)
 	}
-	end = byteRange[2] + byteRange[3]
-	if byteRange[0] != 0 || byteRange[1] == 0 || byteRange[2] <= byteRange[1] || end > size {
-		return 0, errInvalidByteRange
+	return numbers[1], numbers[2], numbers[2] + numbers[3], numbers[0] == 0 && numbers[1] > 0 && numbers[2] > numbers[1]
+}
+
+// stringBytes returns the bytes of a PDF string in either notation, or nil if o is not a valid string.
+func stringBytes(o types.Object) []byte {
+	var data []byte
+	var err error
+	switch o := o.(type) {
+	case types.HexLiteral:
+		data, err = o.Bytes()
+	case types.StringLiteral:
+		data, err = types.Unescape(o.Value())
 	}
-	if gap, err := readRange(file, byteRange[1], byteRange[2]); err != nil || !hexStringPattern.Match(gap) {
-		return 0, errInvalidByteRange
+	if err != nil {
+		return nil
 	}
-	tail, err := readRange(file, max(byteRange[2], end-1024), end)
-	if err != nil || !trailerPattern.Match(tail) {
-		return 0, errInvalidByteRange
-	}
-	return end, nil
+	return data
 }
 
 // hexStringPattern matches a signature value, which is a PDF hex string. The gap between the two signed byte ranges
@@ -169,7 +218,8 @@ func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value type
 	if presetState != "" {
 		s.State = presetState
 	}
-	s.Trusted = s.Trusted && authentic // anyone can embed someone else's certificate
+	// Anyone can embed someone else's certificate, or copy a whole signature from another file.
+	s.Trusted = s.Trusted && authentic && s.State != document.SignatureRewritten
 }
 
 // signatureStateFromValidation converts pdfcpu's validation result for one signer to a document.SignatureState.
@@ -185,19 +235,26 @@ func signatureStateFromValidation(e model.SignerValidationEvidence) document.Sig
 	return document.SignatureUnchecked
 }
 
-// claimedSigningTime returns the signing time stated by the signer, or zero.
+// maxSigningDelay is how much the two signing times of one signature may differ. The signer may have to enter a PIN
+// between them.
+const maxSigningDelay = 30 * time.Minute
+
+// claimedSigningTime returns the signing time stated by the signer, or zero. A signature can state it twice: in the CMS
+// attributes and in the /M entry. The CMS time is used, unless it is the local time of /M labelled as UTC, which is what
+// common Vietnamese signing tools write.
 func claimedSigningTime(c *signerCert, value types.Dict) time.Time {
-	if !c.signedAt.IsZero() {
+	text, err := model.Text(value["M"])
+	if err != nil {
 		return c.signedAt
 	}
-	o, ok := value.Find("M")
+	entry, ok := types.DateTime(text, true)
 	if !ok {
-		return time.Time{}
+		return c.signedAt
 	}
-	text, err := model.Text(o)
-	if err != nil {
-		return time.Time{}
+	_, offset := entry.Zone()
+	localAsUTC := entry.Add(time.Duration(offset) * time.Second)
+	if c.signedAt.IsZero() || offset != 0 && c.signedAt.Sub(localAsUTC).Abs() < maxSigningDelay {
+		return entry
 	}
-	parsed, _ := types.DateTime(text, true)
-	return parsed
+	return c.signedAt
 }

@@ -19,6 +19,11 @@ type PDF struct {
 	xrefOffset         int            // offset of the last xref table
 	fieldObjectNumbers []int
 	emptyFieldNumber   int // object number; 0 if none
+
+	// Raw PDF text that Sign and AddEmptyField add to the objects that they write.
+	SignatureEntries string // entries of the signature dictionary
+	FormEntries      string // entries of the AcroForm
+	OtherFields      string // references in the form's /Fields and the page's /Annots
 }
 
 // Numbers of the objects that every file has.
@@ -69,9 +74,14 @@ func (p *PDF) AppendUpdate(objects map[int]string) {
 	for _, n := range slices.Sorted(maps.Keys(at)) {
 		fmt.Fprintf(&b, "%d 1\n%010d 00000 n \n", n, at[n])
 	}
-	fmt.Fprintf(&b, "trailer\n<</Size %d/Root 1 0 R%s>>\nstartxref\n%d\n%%%%EOF\n", len(p.objects)+1, before, p.xrefOffset)
+	fmt.Fprintf(&b, "trailer\n<</Size %d/Root 1 0 R%s>>\nstartxref\n%d\n%%%%EOF\n", p.nextObjectNumber(), before, p.xrefOffset)
 	p.data = b.Bytes()
 }
+
+func (p *PDF) nextObjectNumber() int { return slices.Max(slices.Collect(maps.Keys(p.objects))) + 1 }
+
+// Object returns the current text of an object.
+func (p *PDF) Object(number int) string { return p.objects[number] }
 
 // SetText replaces the text of the page.
 func (p *PDF) SetText(text string) { p.AppendUpdate(map[int]string{content: stream(text)}) }
@@ -80,7 +90,7 @@ const maxSignatureBytes = 8 << 10
 
 // AddEmptyField adds an unsigned field, which the next Sign uses.
 func (p *PDF) AddEmptyField() {
-	p.emptyFieldNumber = len(p.objects) + 1
+	p.emptyFieldNumber = p.nextObjectNumber()
 	p.fieldObjectNumbers = append(p.fieldObjectNumbers, p.emptyFieldNumber)
 	catalogObject, pageObject := p.catalogAndPage()
 	p.AppendUpdate(map[int]string{catalogObjectNumber: catalogObject, page: pageObject, p.emptyFieldNumber: p.fieldObject(p.emptyFieldNumber, "")})
@@ -89,11 +99,12 @@ func (p *PDF) AddEmptyField() {
 // catalogAndPage returns the catalog and page objects with the current fields.
 func (p *PDF) catalogAndPage() (catalogObject, pageObject string) {
 	var refs strings.Builder
+	refs.WriteString(p.OtherFields)
 	for _, f := range p.fieldObjectNumbers {
 		fmt.Fprintf(&refs, " %d 0 R", f)
 	}
 	pageObject, _, _ = strings.Cut(strings.TrimSuffix(p.objects[page], ">>"), "/Annots")
-	return fmt.Sprintf("<</Type/Catalog/Pages 2 0 R/AcroForm<</SigFlags 3/Fields[%s]>>>>", refs.String()), fmt.Sprintf("%s/Annots[%s]>>", pageObject, refs.String())
+	return fmt.Sprintf("<</Type/Catalog/Pages 2 0 R/AcroForm<</SigFlags 3/Fields[%s]%s>>>>", refs.String(), p.FormEntries), fmt.Sprintf("%s/Annots[%s]>>", pageObject, refs.String())
 }
 
 func (p *PDF) fieldObject(number int, more string) string {
@@ -104,7 +115,7 @@ func (p *PDF) fieldObject(number int, more string) string {
 // Sign adds a signature with a visible seal.
 func (p *PDF) Sign(by *Signer, at time.Time) {
 	p.t.Helper()
-	next := len(p.objects) + 1
+	next := p.nextObjectNumber()
 	field := p.emptyFieldNumber
 	if p.emptyFieldNumber = 0; field == 0 {
 		field = next
@@ -118,7 +129,7 @@ func (p *PDF) Sign(by *Signer, at time.Time) {
 		catalogObjectNumber: catalogObject,
 		page:                pageObject,
 		field:               p.fieldObject(field, fmt.Sprintf("/V %d 0 R/AP<</N %d 0 R>>", next, next+1)),
-		next:                "<</Type/Sig/Filter/Adobe.PPKLite/SubFilter/adbe.pkcs7.detached" + ranges + "/Contents<" + strings.Repeat("0", 2*maxSignatureBytes) + ">>>",
+		next:                "<</Type/Sig/Filter/Adobe.PPKLite/SubFilter/adbe.pkcs7.detached" + p.SignatureEntries + ranges + "/Contents<" + strings.Repeat("0", 2*maxSignatureBytes) + ">>>",
 		next + 1:            fmt.Sprintf("<</Type/XObject/Subtype/Form/BBox[0 0 160 50]/Resources<</Font<</F 5 0 R>>>>/Length %d>>\nstream\n%s\nendstream", len(seal), seal),
 	})
 	from := bytes.LastIndex(p.data, []byte("/Contents<0000")) + len("/Contents")
