@@ -47,6 +47,7 @@ linters:
             - "**/shared/domain/meeting/*.go"
             - "**/shared/domain/secretariat/*.go"
             - "**/shared/domain/search/*.go"
+            - "**/shared/domain/official/*.go"
             - "**/shared/domain/floor/*.go"
             - "**/shared/domain/ink/*.go"
             - "**/shared/domain/notes/*.go"
@@ -224,7 +225,7 @@ linters:
       - path: _test\.go
         linters: [funlen, gocyclo, gosec, noctx, unparam, errcheck, durationcheck]
       # One-line Kind methods need no doc comments.
-      - path: shared/domain/(meeting|ink|poll|task)/
+      - path: shared/domain/(meeting|ink|official|poll|task)/
         linters: [revive]
         text: exported method \w+\.Kind
       # Document content is easier to read in one function.
@@ -237,7 +238,7 @@ linters:
         linters: [revive]
         text: should have comment
       # The ban on reading the clock applies only to domain packages.
-      - path-except: (^|/)shared/(domain/(meeting|ink|notes|poll|roster|task)|protocol|replica|text)/[^/]*\.go$
+      - path-except: (^|/)shared/(domain/(meeting|ink|notes|official|poll|roster|task)|protocol|replica|text)/[^/]*\.go$
         linters: [forbidigo]
       - path: _test\.go
         linters: [forbidigo]

@@ -20,6 +20,7 @@ import (
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
 	"phonghop/shared/domain/secretariat"
@@ -184,6 +185,7 @@ func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 		"MaxQueryRunes": text.MaxQueryRunes, "MaxHits": protocol.MaxHits, "MaxSnippetContext": protocol.MaxSnippetContext, "MaxFoundMeetings": protocol.MaxFoundMeetings, "MaxMeetingHits": protocol.MaxMeetingHits,
 		"MaxLivePoints": protocol.MaxLivePoints, "MaxVotes": meeting.MaxVotes, "MaxQuestion": meeting.MaxQuestion,
 		"MaxRequestsToSpeak": floor.MaxRequestsToSpeak, "MaxPastSpeeches": floor.MaxPastSpeeches, "MaxSeconds": floor.MaxSeconds, "MaxQuestions": floor.MaxQuestions, "MaxQuestionsPerPerson": floor.MaxQuestionsPerPerson, "MaxQuestionText": floor.MaxQuestionText, "MaxNotes": secretariat.MaxNotes, "MaxNoteText": secretariat.MaxNoteText, "MaxNotesSize": secretariat.MaxNotesSize, "MaxServiceRequests": secretariat.MaxServiceRequests, "MaxServiceTextLen": secretariat.MaxServiceTextLen, "MaxAnnouncements": secretariat.MaxAnnouncements, "MaxAnnouncementTextLen": secretariat.MaxAnnouncementTextLen, "MaxRecent": secretariat.MaxRecent, "MaxSubmissions": secretariat.MaxSubmissions, "MaxReturnText": secretariat.MaxReturnText, "MaxConclusion": meeting.MaxConclusion, "MaxConclusions": meeting.MaxConclusions, "MaxConclusionsSize": meeting.MaxConclusionsSize, "MaxReadingPositions": notes.MaxReadingPositions, "MaxBookmarks": notes.MaxBookmarks,
+		"MaxOfficialVersions": official.MaxVersions, "MaxSerial": official.MaxSerial, "MaxSymbol": official.MaxSymbol, "MaxRemarkText": official.MaxRemarkText, "MaxRemarksSize": official.MaxRemarksSize, "MaxCommentsPerPerson": official.MaxCommentsPerPerson,
 		"MaxText": task.MaxText, "MaxSourceTitleLen": task.MaxSourceTitleLen, "MaxHelpers": task.MaxHelpers, "MaxFiles": task.MaxFiles, "MaxDepth": task.MaxDepth, "MaxTasksInTree": task.MaxTasksInTree, "MaxFormerAssignees": task.MaxFormerAssignees,
 		"MaxOpen": task.MaxOpen, "MaxRecentSteps": task.MaxRecentSteps, "MaxSteps": task.MaxSteps, "MaxStepsSize": task.MaxStepsSize, "MaxListSize": task.MaxListSize, "MaxAdvanceReminders": task.MaxAdvanceReminders, "MaxReminderDays": task.MaxReminderDays,
 	}
@@ -323,6 +325,9 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 		}
 		if row[0] == "question.ask" { // the speaker and those waiting may ask too
 			want = append(want, "member", "invited")
+		}
+		if row[0] == "official.comment" { // the presenter too
+			want = append(want, "member")
 		}
 		if row[0] == "call.make" { // anyone may request service
 			want = append(want, "member", "invited", "guest")

@@ -1,6 +1,9 @@
 package replica
 
-import "phonghop/shared/domain/meeting"
+import (
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+)
 
 // isPredictable reports whether an event caused by the user's own command may be shown before the server confirms it.
 // Direct effects, such as a page turn or an edit, are predictable. Facts that only the server knows are not: a vote's
@@ -11,6 +14,8 @@ func isPredictable(b meeting.Body) bool {
 	case meeting.VotePosed, meeting.VoteOpened, meeting.VoteHeldOpen, meeting.VoteClosed, meeting.VoteCounted, meeting.VoteTallied, meeting.VoteAnnounced, meeting.VoteCorrected:
 		return false
 	case meeting.VotersReminded, meeting.InvitedReminded, meeting.SubmitterReminded, meeting.FollowersRecalled, meeting.ChairDisconnected, meeting.ChairReconnected:
+		return false
+	case official.VersionSubmitted, official.VersionApproved, official.VersionSigned, official.VersionScanned, official.VersionNumbered, official.VersionIssued:
 		return false
 	}
 	return true

@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"phonghop/shared/domain/official"
 )
 
 // Apply returns the state after one event. It is deterministic and never fails: an event of an unknown kind, or one
@@ -48,6 +50,8 @@ func Apply(s State, e Event) State {
 		s.ProjectorView = b.Show
 	case MeetingTakenOver:
 		s.TakenOver = AdminTakeoverRecord{e.By, e.At}
+	case official.Event:
+		s.Official = s.Official.Apply(b, e.action())
 	case MeetingDiscarded:
 		return s.applyMeetingDiscarded(e, b)
 	case MeetingPublished, SittingStarted, SittingPaused, SittingResumed, SittingEnded, MeetingClosed, ChairPassed:
@@ -319,6 +323,8 @@ func (c Content) apply(e Event) (Content, bool) {
 		return c.applyFloor(e)
 	case ConclusionRecorded, ConclusionApproved:
 		return c.applyConclusion(e)
+	case official.Event:
+		c.Official = c.Official.Apply(b, e.action())
 	default:
 		return c.applyDocument(e)
 	}

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/secretariat"
 )
 
@@ -36,7 +37,7 @@ var floorEventKinds = []string{
 
 var sealedEventKinds = []string{meeting.BallotSealed{}.Kind(), meeting.VoteCounted{}.Kind()}
 
-var secretariatEventKinds = []string{meeting.NoteTaken{}.Kind(), meeting.NoteEdited{}.Kind(), meeting.NoteRemoved{}.Kind(),
+var secretariatEventKinds = []string{official.RemarkAdded{}.Kind(), meeting.NoteTaken{}.Kind(), meeting.NoteEdited{}.Kind(), meeting.NoteRemoved{}.Kind(),
 	meeting.SubmissionRequested{}.Kind(), meeting.SubmitterReminded{}.Kind(), meeting.Submitted{}.Kind(), meeting.SubmissionResolved{}.Kind()}
 
 // Events about service requests go to two streams: the stream for the meeting's secretaries and the requester's inbox.
@@ -77,6 +78,8 @@ func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
 						if sealed {
 							continue
 						}
+					case strings.HasPrefix(kind, "official.") && !sealed: // of the meeting or of an item
+						continue
 					case slices.Contains(itemEventKinds, kind) == (item != "") && !sealed:
 						continue
 					}

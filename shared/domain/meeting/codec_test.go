@@ -48,6 +48,8 @@ func sampleField(typ reflect.Type, field string) reflect.Value {
 		v.SetBool(true)
 	case typ.Kind() == reflect.Int, typ.Kind() == reflect.Int64:
 		v.SetInt(int64(len(field)))
+	case typ.Kind() == reflect.Float64:
+		v.SetFloat(float64(len(field)) + 0.25)
 	case typ.Kind() == reflect.String:
 		v.SetString("Mẫu-" + field)
 	default:

@@ -93,6 +93,8 @@ func (d *decision) decide(c Command) error {
 		return d.decidePresenceCommand(c)
 	case RecordConclusion, ApproveConclusion:
 		return d.decideConclusionCommand(c)
+	case RequestOfficialComments, CommentOnOfficial, ReturnOfficial, CorrectOfficial:
+		return d.decideOfficialCommand(c.(officialCommand))
 	case RequestSubmission, RemindSubmitter, Submit, WithdrawSubmission, AcceptSubmission, ReturnSubmission:
 		return d.decideSubmission(c)
 	case SaveReadingPosition, BookmarkPage, MarkMeetingSeen: // only valid on the private notes stream
@@ -126,13 +128,14 @@ func (d *decision) isHiddenFromActor(c Command) bool {
 	return !d.state.Exists() || !d.state.MaySeeMeeting(d.actor.Person) && !d.isSubmitterCommand(c)
 }
 
-// decideIfMeetingClosed refuses commands on a closed meeting, except commands on conclusions and on documents added
-// after closing. It also processes the commands on secretaries' notes, whether or not the meeting is closed.
+// decideIfMeetingClosed refuses commands on a closed meeting, except commands on conclusions, on official documents and
+// on documents added after closing. It also processes the commands on secretaries' notes, whether or not the meeting is
+// closed.
 func (d *decision) decideIfMeetingClosed(c Command) (handled bool, err error) {
 	switch c := c.(type) {
 	case TakeNote, EditNote, RemoveNote:
 		return true, d.decideNoteCommand(c)
-	case RecordConclusion, ApproveConclusion, AttachDocument:
+	case RecordConclusion, ApproveConclusion, AttachDocument, officialCommand:
 		return false, nil
 	case RetitleDocument:
 		if !d.wasAttachedBeforeClose(c.Item, c.Document) {

@@ -144,6 +144,8 @@ func (d *decision) decideServerCommand(c Command) error {
 		return nil
 	case Reassign:
 		return d.reassignAfterPeopleRemoved(c)
+	case officialCommand:
+		return d.decideOfficialCommand(c)
 	case MigrateReasons:
 		d.migrateLegacyAbsenceReasons()
 		return nil

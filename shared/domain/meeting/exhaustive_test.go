@@ -1,6 +1,7 @@
 package meeting_test
 
 import (
+	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -35,7 +36,7 @@ func TestDecideHandlesEveryCommand(t *testing.T) {
 // the source code and checks that every event type has a case.
 func TestApplyHandlesEveryEvent(t *testing.T) {
 	handled := map[string]bool{}
-	for _, pattern := range []string{"*.go", "../ink/*.go"} {
+	for _, pattern := range []string{"*.go", "../ink/*.go", "../official/*.go"} {
 		paths, _ := filepath.Glob(pattern)
 		for _, path := range paths {
 			if strings.HasSuffix(path, "_test.go") {
@@ -75,6 +76,8 @@ func collectHandledTypes(f *ast.FuncDecl, pkg string, handled map[string]bool) {
 		for _, typ := range types {
 			if id, ok := typ.(*ast.Ident); ok {
 				handled[pkg+"."+id.Name] = true
+			} else if qualified, ok := typ.(*ast.SelectorExpr); ok {
+				handled[fmt.Sprint(qualified.X, ".", qualified.Sel)] = true
 			}
 		}
 		return true

@@ -12,6 +12,7 @@ import (
 
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/seating"
 )
 
@@ -211,6 +212,8 @@ func genValue(t *rapid.T, typ reflect.Type, field string) reflect.Value {
 		v.SetBool(rapid.Bool().Draw(t, field))
 	case reflect.Int, reflect.Int64:
 		v.SetInt(int64(rapid.SampledFrom([]int{0, 1, 1, 2, 3, 3, 5, -1, 9000}).Draw(t, field)))
+	case reflect.Float64:
+		v.SetFloat(rapid.Float64Range(0, 842).Draw(t, field))
 	case reflect.String:
 		v.SetString(rapid.SampledFrom([]string{"", "Một", "Hai", "Ba", "x\u202e\x00y"}).Draw(t, field))
 	default:
@@ -237,6 +240,8 @@ func genValueOfKnownType(t *rapid.T, typ reflect.Type, field string) reflect.Val
 		v = rapid.SampledFrom([]meeting.Role{meeting.Chair, meeting.Secretary, meeting.Guest, meeting.Projector, "odd"}).Draw(t, field)
 	case reflect.TypeFor[attendance.Presence]():
 		v = rapid.SampledFrom([]attendance.Presence{"", attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.AttendsByPhone, attendance.CalledIntoRoom, attendance.CalledIntoRoom, "odd"}).Draw(t, field)
+	case reflect.TypeFor[official.Kind]():
+		v = rapid.SampledFrom([]official.Kind{official.Minutes, official.Minutes, official.Invitation, "odd"}).Draw(t, field)
 	case reflect.TypeFor[seating.Shape]():
 		v = rapid.SampledFrom([]seating.Shape{seating.NoSeatingPlan, seating.UShape, seating.UShape, seating.Round, seating.Hall, "odd"}).Draw(t, field)
 	case reflect.TypeFor[meeting.FormOfAddress]():

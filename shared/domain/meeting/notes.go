@@ -3,8 +3,10 @@ package meeting
 import (
 	"encoding/json"
 	"maps"
+	"slices"
 	"time"
 
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/text"
 )
@@ -132,6 +134,8 @@ func (s State) applySecretariatEvent(e Event) State {
 		d.ServiceRequests = e.applyToServiceRequests(d.ServiceRequests)
 	case SubmissionRequested, SubmitterReminded, Submitted, SubmissionResolved:
 		d = e.applySubmission(d)
+	case official.RemarkAdded:
+		d.Remarks = append(slices.Clip(d.Remarks), official.Remark{RemarkAdded: b, Action: e.action()})
 	default:
 		return s
 	}

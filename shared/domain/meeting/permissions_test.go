@@ -62,7 +62,7 @@ func sampleCommands() []meeting.Command {
 		meeting.AssignSeat{Person: invitedPerson},
 		meeting.SetGuestPresence{Item: "alpha", As: attendance.Left},
 		meeting.SetGuestPresence{Item: "alpha", People: []meeting.PersonID{invitedPerson}, As: attendance.Present},
-	}, slices.Concat(sampleFloorCommands(), sampleConclusionCommands(), sampleNoteCommands(), sampleSubmissionCommands(), sampleServiceCommands(), sampleVoteCommands(liveResultsVoteID))...)
+	}, slices.Concat(sampleFloorCommands(), sampleConclusionCommands(), sampleOfficialCommands(), sampleNoteCommands(), sampleSubmissionCommands(), sampleServiceCommands(), sampleVoteCommands(liveResultsVoteID))...)
 }
 
 // sampleRestrictedItemCommands returns the item commands, applied to the restricted item.
@@ -136,6 +136,7 @@ func statesByPhase(t *testing.T) (names []string, states map[string]meeting.Stat
 	w.mustDo(t, chair, meeting.EndSitting{})
 	note("adjourned", w.state)
 	w.mustDo(t, chair, meeting.Close{})
+	submitSampleDocuments(t, w)
 	note("closed", w.state)
 	return names, states
 }
@@ -243,6 +244,8 @@ func generalRuleOutcome(who meeting.PersonID, phase string, c meeting.Command) (
 		return "", "[C30]"
 	case phase == "closed" && slices.Contains(commandKindsAllowedAfterClose, c.Kind()):
 		return "", "[C33]"
+	case phase == "closed" && strings.HasPrefix(c.Kind(), "official."):
+		return "", "[O3]"
 	case phase == "closed":
 		return string(meeting.BadState), "[C12]"
 	}

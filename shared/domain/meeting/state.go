@@ -17,6 +17,7 @@ import (
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
@@ -261,6 +262,8 @@ type Content struct {
 	Announcements secretariat.Announcements `json:"notices,omitempty"`
 	// Conclusions holds all revisions of the item's conclusion; the last one is in force.
 	Conclusions []Conclusion `json:"conclusions,omitempty"`
+	// Official holds a restricted item's own minutes.
+	Official official.Documents `json:"official,omitempty"`
 }
 
 // Document returns the document with the given ID.
@@ -318,6 +321,8 @@ type State struct {
 	// FormerParticipants holds participants removed after publication, so that their actions are still shown with
 	// their names.
 	FormerParticipants map[PersonID]Participant `json:"former,omitempty"`
+	// Official holds the official documents of the whole meeting that have been submitted.
+	Official official.Documents `json:"official,omitempty"`
 	// RoomProjectors are the projectors on the room's roster. They show every meeting and are not part of its event
 	// log.
 	RoomProjectors []PersonID `json:"-"`
@@ -352,7 +357,7 @@ func (s State) ItemDetails(id ItemID) ItemDetails {
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 11
+const ReducerVersion = 12
 
 // Snapshot encodes the state of the meeting stream.
 func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 )
 
@@ -59,6 +60,8 @@ type State struct {
 	// SubmissionRequest names who submits the item's documents, and Submissions holds what was submitted.
 	SubmissionRequest SubmissionRequest `json:"request,omitzero"`
 	Submissions       Submissions       `json:"papers,omitempty"`
+	// Remarks holds the comments on official documents and the reasons for returning or correcting them, oldest first.
+	Remarks []official.Remark `json:"remarks,omitempty"`
 }
 
 // Note returns the note with the given ID.

@@ -1,0 +1,168 @@
+package official
+
+import (
+	"slices"
+	"time"
+)
+
+// Target identifies the version that an event changes. The event's stream identifies the meeting and the item.
+type Target struct {
+	Type    Kind `json:"paper"`
+	Version int  `json:"version"`
+}
+
+func (t Target) target() Target { return t }
+
+// Event is an event that changes a version.
+type Event interface {
+	Kind() string
+	target() Target
+}
+
+// Events of the meeting's stream, or of a restricted item's stream for that item's minutes.
+type (
+	// VersionSubmitted sends a file to the chair. It creates version 1, or replaces the file of a version that is not
+	// approved.
+	VersionSubmitted struct {
+		Target
+		File       File    `json:"file"`
+		TextDigest string  `json:"digest"`
+		Symbol     string  `json:"symbol,omitempty"`
+		Anchors    Anchors `json:"anchors,omitzero"`
+	}
+	// CommentsRequested lets the members read the submitted file, and comment on it until the deadline.
+	CommentsRequested struct {
+		Target
+		Until time.Time `json:"until"`
+	}
+	// Commented records that the event's author has commented. RemarkAdded has the text.
+	Commented struct{ Target }
+	// VersionReturned sends a version back to the secretaries. RemarkAdded has the reason.
+	VersionReturned struct{ Target }
+	// VersionApproved freezes the file with the given hash.
+	VersionApproved struct {
+		Target
+		Hash string `json:"hash"`
+	}
+	// VersionSigned appends a digitally signed revision.
+	VersionSigned struct {
+		Target
+		File       File        `json:"file"`
+		Signatures []Signature `json:"signatures"`
+	}
+	// VersionScanned attaches or replaces the scan of the signed paper.
+	VersionScanned struct {
+		Target
+		File File `json:"file"`
+	}
+	// VersionNumbered sets or corrects the number. It removes the scan, which shows the previous number.
+	VersionNumbered struct {
+		Target
+		Number Number `json:"number"`
+	}
+	// VersionIssued issues a version, which replaces the one issued before.
+	VersionIssued struct {
+		Target
+		Hash string `json:"hash"` // of the issued file
+		Mail bool   `json:"mail,omitempty"`
+	}
+	// CorrectionStarted appends a draft, whose number is in Target. RemarkAdded has the reason.
+	CorrectionStarted struct{ Target }
+)
+
+// RemarkAdded is an event of a secretaries' stream. Remarks are not in the meeting's stream, because guests and
+// projectors read that stream, and a remark may quote any item.
+type RemarkAdded struct {
+	Target
+	ID      string        `json:"id,omitempty"` // of a comment
+	Purpose RemarkPurpose `json:"purpose"`
+	Text    string        `json:"text"`
+}
+
+// Kind returns the event's stored name, which must never change.
+func (VersionSubmitted) Kind() string  { return "official.submitted" }
+func (CommentsRequested) Kind() string { return "official.comments_requested" }
+func (Commented) Kind() string         { return "official.commented" }
+func (VersionReturned) Kind() string   { return "official.returned" }
+func (VersionApproved) Kind() string   { return "official.approved" }
+func (VersionSigned) Kind() string     { return "official.signed" }
+func (VersionScanned) Kind() string    { return "official.scanned" }
+func (VersionNumbered) Kind() string   { return "official.numbered" }
+func (VersionIssued) Kind() string     { return "official.issued" }
+func (CorrectionStarted) Kind() string { return "official.correction_started" }
+func (RemarkAdded) Kind() string       { return "official.remark_added" }
+
+// RemarkPurpose is the reason why a remark was written.
+type RemarkPurpose string
+
+// Purposes of a remark.
+const (
+	Comment          RemarkPurpose = "comment"
+	ReturnReason     RemarkPurpose = "return"
+	CorrectionReason RemarkPurpose = "correction"
+)
+
+// Remark is a comment on a version, or the reason for returning or starting it.
+type Remark struct {
+	RemarkAdded
+	Action
+}
+
+// Apply returns the documents after an event. It ignores an event for any version but the newest.
+func (all Documents) Apply(e Event, action Action) Documents {
+	t := e.target()
+	d := all.Find(t.Type)
+	d.Versions = slices.Clone(d.Versions)
+	_, submits := e.(VersionSubmitted)
+	_, corrects := e.(CorrectionStarted)
+	if t.Version == len(d.Versions)+1 && (submits && t.Version == 1 || corrects && t.Version > 1) {
+		d.changeStates(Approved, Cancelled)
+		d.Versions = append(d.Versions, Version{Version: t.Version, State: Draft})
+	}
+	if t.Version != len(d.Versions) || t.Version == 0 {
+		return all
+	}
+	if _, issues := e.(VersionIssued); issues {
+		d.changeStates(Issued, Replaced)
+	}
+	d.Versions[t.Version-1] = d.Latest().apply(e, action)
+	at := slices.IndexFunc(all, func(o Document) bool { return o.Kind == d.Kind })
+	if at < 0 {
+		return append(slices.Clip(all), d)
+	}
+	return slices.Replace(slices.Clone(all), at, at+1, d)
+}
+
+// changeStates modifies d.Versions in place.
+func (d Document) changeStates(from, to State) {
+	for n := range d.Versions {
+		if d.Versions[n].State == from {
+			d.Versions[n].State = to
+		}
+	}
+}
+
+func (v Version) apply(e Event, action Action) Version {
+	switch e := e.(type) {
+	case VersionSubmitted:
+		v.State, v.Submitted, v.Returned = Submitted, action, Action{}
+		v.File, v.TextDigest, v.Symbol, v.Anchors = e.File, e.TextDigest, e.Symbol, e.Anchors
+	case CommentsRequested:
+		v.CommentsUntil = e.Until
+	case Commented:
+		v.Commenters = append(slices.Clip(v.Commenters), action.By)
+	case VersionReturned:
+		v.State, v.Returned, v.CommentsUntil = Draft, action, time.Time{}
+	case VersionApproved:
+		v.State, v.Approved = Approved, action
+	case VersionSigned:
+		v.Revisions = append(slices.Clip(v.Revisions), Revision{e.File, e.Signatures, action})
+	case VersionScanned:
+		v.Scan = e.File
+	case VersionNumbered:
+		v.Number, v.Scan = e.Number, File{}
+	case VersionIssued:
+		v.State, v.Issued, v.Mail = Issued, action, e.Mail
+	}
+	return v
+}

@@ -1,0 +1,290 @@
+// Package official models the path of a meeting's official documents, such as the minutes, from draft to issued:
+//
+//	draft -> submitted -> approved -> (signed or scanned, numbered) -> issued
+//
+// A [Document] has numbered versions. Approval freezes a [Version]; a correction is a new version. This package has the
+// state and its events. The commands and permissions are in package meeting. All values are immutable, and the package
+// has no clock, randomness or I/O.
+package official
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/roster"
+)
+
+// Limits on official documents.
+const (
+	MaxVersions          = 20        // per document
+	MaxSerial            = 9999      // highest number of a kind in a year; the letterhead has space for four digits
+	MaxSymbol            = 40        // runes of a number's suffix
+	MaxRemarkText        = 2000      // runes
+	MaxRemarksSize       = 512 << 10 // bytes of the remarks in one stream; comments may use half of it
+	MaxCommentsPerPerson = 10        // per version
+	MaxCommentPeriod     = 90 * 24 * time.Hour
+)
+
+// RouteItem takes the place of the agenda item in the document routes, for files that belong to the whole meeting.
+const RouteItem = "official"
+
+// Kind is a kind of official document. The values equal the report kinds of package protocol.
+type Kind string
+
+// Kinds of official document.
+const (
+	Minutes        Kind = "minutes"
+	Notice         Kind = "notice" // notice of conclusions
+	Resolution     Kind = "resolution"
+	AttendanceList Kind = "attendance"
+	Invitation     Kind = "invitation"
+)
+
+// Kinds returns all kinds, in the order in which a secretary needs them after a meeting.
+func Kinds() []Kind { return []Kind{Minutes, Notice, Resolution, AttendanceList, Invitation} }
+
+// Title returns the Vietnamese name of the kind, or "" for an unknown kind.
+func (k Kind) Title() string {
+	return map[Kind]string{Minutes: "Biên bản", Notice: "Thông báo kết luận", Resolution: "Nghị quyết",
+		AttendanceList: "Danh sách điểm danh", Invitation: "Giấy mời"}[k]
+}
+
+// IsNumbered reports whether documents of this kind get a number from the register.
+func (k Kind) IsNumbered() bool { return k != AttendanceList }
+
+// SignerRoles returns the digital signatures that a document of this kind needs. The secretary and the chair may sign
+// in either order, so that the chair can approve and sign in one action. The seal is always last.
+func (k Kind) SignerRoles() []SignerRole {
+	switch k {
+	case Minutes:
+		return []SignerRole{SecretarySigner, ChairSigner, Seal}
+	case AttendanceList:
+		return []SignerRole{SecretarySigner, ChairSigner}
+	}
+	return []SignerRole{ChairSigner, Seal}
+}
+
+// SignerRole is the purpose of a digital signature.
+type SignerRole string
+
+// Signer roles.
+const (
+	SecretarySigner SignerRole = "secretary" // the left signature block
+	ChairSigner     SignerRole = "chair"     // the right or only signature block
+	Seal            SignerRole = "seal"      // the office's seal, which also draws the number and the date
+)
+
+// State is the state of a version.
+type State string
+
+// States of a version.
+const (
+	Draft     State = "draft"     // returned by the chair, or started as a correction
+	Submitted State = "submitted" // waits for the chair
+	Approved  State = "approved"  // frozen; is being signed and numbered
+	Issued    State = "issued"
+	Replaced  State = "replaced"  // was issued, and a later version has been issued since
+	Cancelled State = "cancelled" // was approved, and a correction was started before it was issued
+)
+
+// File is a PDF in the server's document store. Hash is its SHA-256 in lower-case hexadecimal.
+type File struct {
+	Hash  string `json:"hash"`
+	Pages int    `json:"pages"`
+	Bytes int64  `json:"bytes"`
+}
+
+// Anchor is a rectangle on a page, in points from the bottom left corner. Page starts at 1, and is 0 if the document
+// has no such place.
+type Anchor struct {
+	Page   int     `json:"page"`
+	X      float64 `json:"x"`
+	Y      float64 `json:"y"`
+	Width  float64 `json:"width"`
+	Height float64 `json:"height"`
+}
+
+// Anchors holds the places of a frozen file that digital signatures draw in.
+type Anchors struct {
+	Secretary Anchor `json:"secretary,omitzero"`
+	Chair     Anchor `json:"chair,omitzero"`
+	Seal      Anchor `json:"seal,omitzero"`
+	Number    Anchor `json:"number,omitzero"`
+	Day       Anchor `json:"day,omitzero"`
+	Month     Anchor `json:"month,omitzero"`
+	Year      Anchor `json:"year,omitzero"`
+}
+
+// Signature describes a digital signature that the server has verified.
+type Signature struct {
+	Role SignerRole `json:"role"`
+	// Name is the subject of the certificate, and Issuer is its certificate authority.
+	Name   string `json:"name"`
+	Issuer string `json:"issuer,omitempty"`
+	// Trusted is true if the certificate chains to an authority that the server trusts.
+	Trusted bool `json:"trusted,omitempty"`
+}
+
+// Action records who took a step, and when.
+type Action struct {
+	By roster.PersonID `json:"by"`
+	At time.Time       `json:"at"`
+}
+
+// Revision is a file that begins with the bytes of the previous one and adds digital signatures.
+type Revision struct {
+	File       File        `json:"file"`
+	Signatures []Signature `json:"signatures"`
+	Action
+}
+
+// Number is an entry of the register, which counts per kind and year. The zero value means no number.
+type Number struct {
+	Serial int    `json:"serial"` // 1 to MaxSerial
+	Date   string `json:"date"`   // the document's date, as 2006-01-02
+}
+
+// Day returns the date at midnight UTC, or the zero time if it is malformed.
+func (n Number) Day() time.Time {
+	day, _ := time.Parse(time.DateOnly, n.Date)
+	return day
+}
+
+// Text returns the number as it is printed, such as "07/BB-UBND" (Decree 30/2020, annex I), or "" for the zero Number.
+func (n Number) Text(symbol string) string {
+	switch {
+	case n.Serial == 0:
+		return ""
+	case symbol == "":
+		return fmt.Sprintf("%02d", n.Serial)
+	}
+	return fmt.Sprintf("%02d/%s", n.Serial, symbol)
+}
+
+// Version is one version of a document. The zero Version stands for a document that was never submitted.
+type Version struct {
+	Version int   `json:"version"` // 1-based
+	State   State `json:"state"`
+	// File is the PDF that was submitted last. Approval freezes it. Its number and date are blank.
+	File File `json:"file,omitzero"`
+	// TextDigest is a hash of the text of File. The server uses it to detect that the text or the facts have changed.
+	TextDigest string  `json:"digest,omitempty"`
+	Anchors    Anchors `json:"anchors,omitzero"`
+	// Symbol is the suffix of the number, such as "BB-UBND".
+	Symbol    string `json:"symbol,omitempty"`
+	Submitted Action `json:"submitted,omitzero"`
+	// CommentsUntil is the deadline for the members' comments, or zero if they were not asked. Commenters has the
+	// author of each comment. The texts are Remarks.
+	CommentsUntil time.Time         `json:"comments_until,omitzero"`
+	Commenters    []roster.PersonID `json:"commenters,omitempty"`
+	// Returned is set from the chair's return until the next submission.
+	Returned Action `json:"returned,omitzero"`
+	Approved Action `json:"approved,omitzero"`
+	// Revisions holds the digitally signed files, oldest first. Scan is the scan of the signed paper.
+	Revisions []Revision `json:"revisions,omitempty"`
+	Scan      File       `json:"scan,omitzero"`
+	Number    Number     `json:"number,omitzero"`
+	Issued    Action     `json:"issued,omitzero"`
+	// Mail is true if the issued document is sent by e-mail.
+	Mail bool `json:"mail,omitempty"`
+}
+
+// IsFrozen reports whether the version has been approved, so that its text can no longer change.
+func (v Version) IsFrozen() bool { return !v.Approved.At.IsZero() }
+
+// WasIssued reports whether the version is issued or replaced.
+func (v Version) WasIssued() bool { return v.State == Issued || v.State == Replaced }
+
+// AcceptsComments reports whether members may comment at the given time.
+func (v Version) AcceptsComments(now time.Time) bool {
+	return v.State == Submitted && now.Before(v.CommentsUntil)
+}
+
+// NumberText returns the number as it is printed, or "" if there is none.
+func (v Version) NumberText() string { return v.Number.Text(v.Symbol) }
+
+// LatestFile returns the file to show: the scan, or else the last signed revision, or else the submitted file.
+func (v Version) LatestFile() File {
+	switch {
+	case v.Scan.Hash != "":
+		return v.Scan
+	case len(v.Revisions) > 0:
+		return v.Revisions[len(v.Revisions)-1].File
+	}
+	return v.File
+}
+
+// Files returns all files of the version, oldest first.
+func (v Version) Files() []File {
+	out := []File{v.File}
+	for _, r := range v.Revisions {
+		out = append(out, r.File)
+	}
+	return slices.DeleteFunc(append(out, v.Scan), func(f File) bool { return f.Hash == "" })
+}
+
+// HasSignature reports whether the version has a digital signature in the role.
+func (v Version) HasSignature(role SignerRole) bool {
+	return slices.ContainsFunc(v.Revisions, func(r Revision) bool {
+		return slices.ContainsFunc(r.Signatures, func(s Signature) bool { return s.Role == role })
+	})
+}
+
+// MissingSignatures returns the digital signatures that a version of this kind still needs, in order. A version with a
+// scan needs none.
+func (v Version) MissingSignatures(kind Kind) []SignerRole {
+	if v.Scan.Hash != "" {
+		return nil
+	}
+	return slices.DeleteFunc(kind.SignerRoles(), v.HasSignature)
+}
+
+// Document is an official document with its versions, oldest first.
+type Document struct {
+	Kind     Kind      `json:"paper"`
+	Versions []Version `json:"versions"`
+}
+
+// Latest returns the newest version, or the zero Version if there is none.
+func (d Document) Latest() Version {
+	v, _ := d.Version(len(d.Versions))
+	return v
+}
+
+// Version returns the version with the given 1-based number.
+func (d Document) Version(number int) (Version, bool) {
+	if number < 1 || number > len(d.Versions) {
+		return Version{}, false
+	}
+	return d.Versions[number-1], true
+}
+
+// InForce returns the issued version that has not been replaced.
+func (d Document) InForce() (Version, bool) {
+	return d.Version(slices.IndexFunc(d.Versions, func(v Version) bool { return v.State == Issued }) + 1)
+}
+
+// Predecessor returns the version that the newest version corrects: the last one that was issued, or else the one
+// before it. ok is false if there is only one version.
+func (d Document) Predecessor() (v Version, ok bool) {
+	for n := len(d.Versions) - 2; n >= 0; n-- {
+		if d.Versions[n].WasIssued() {
+			return d.Versions[n], true
+		}
+	}
+	return d.Version(len(d.Versions) - 1)
+}
+
+// Documents holds the documents of a meeting, or of a restricted item, in the order of their first submission.
+type Documents []Document
+
+// Find returns the document of a kind. It has no versions if it was never submitted.
+func (all Documents) Find(kind Kind) Document {
+	for _, d := range all {
+		if d.Kind == kind {
+			return d
+		}
+	}
+	return Document{Kind: kind}
+}

@@ -1,0 +1,89 @@
+package official
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/roster"
+)
+
+// Step is what a person should do next with a document.
+type Step string
+
+// Steps. A screen shows the step as the main action; other actions may be allowed too.
+const (
+	StepNone    Step = ""        // the document does not concern the person now
+	StepSubmit  Step = "submit"  // secretary: finish the text and send it to the chair
+	StepComment Step = "comment" // member: read it and comment
+	StepApprove Step = "approve" // chair: approve or return it
+	StepSign    Step = "sign"    // sign digitally; a secretary may instead take a number, to sign on paper
+	StepNumber  Step = "number"  // secretary: take or type the number
+	StepSeal    Step = "seal"    // secretary: add the office's digital seal
+	StepScan    Step = "scan"    // secretary: attach the scan of the signed, numbered and stamped paper
+	StepIssue   Step = "issue"   // secretary: issue it
+	StepWait    Step = "wait"    // someone else has the next step
+	StepRead    Step = "read"    // it is issued
+)
+
+// NeedsAction reports whether the step asks the person to do something.
+func (s Step) NeedsAction() bool { return s != StepNone && s != StepWait && s != StepRead }
+
+// Viewer describes a person's relation to one document.
+type Viewer struct {
+	Person roster.PersonID
+	// IsSecretary and IsChair are the person's roles in the meeting. IsMember is true for every participant except
+	// guests and projectors. IsReader is true if the person may read the issued document. All are false for a person
+	// outside the document's audience.
+	IsSecretary, IsChair, IsMember, IsReader bool
+}
+
+// MayRead reports whether the viewer may read the files of a version.
+func (w Viewer) MayRead(v Version) bool {
+	wasAskedForComments := !v.CommentsUntil.IsZero() && v.State != Cancelled
+	return w.IsSecretary || w.IsChair || w.IsMember && wasAskedForComments || w.IsReader && v.WasIssued()
+}
+
+// NextStep returns what the viewer should do next with the document.
+func (d Document) NextStep(w Viewer, now time.Time) Step {
+	v := d.Latest()
+	_, inForce := d.InForce()
+	switch {
+	case w.IsSecretary && (v.State == "" || v.State == Draft):
+		return StepSubmit
+	case w.IsChair && v.State == Submitted:
+		return StepApprove
+	case w.IsSecretary && v.State == Approved:
+		return v.nextStepOfSecretary(d.Kind, w.IsChair)
+	case w.IsChair && v.State == Approved && !v.isSignedOnPaper() && slices.Contains(v.MissingSignatures(d.Kind), ChairSigner):
+		return StepSign
+	case (w.IsSecretary || w.IsChair) && v.State != "" && v.State != Issued:
+		return StepWait
+	case w.IsMember && v.AcceptsComments(now) && !slices.Contains(v.Commenters, w.Person):
+		return StepComment
+	case w.IsMember && v.AcceptsComments(now):
+		return StepWait
+	case w.IsReader && inForce:
+		return StepRead
+	}
+	return StepNone
+}
+
+// isSignedOnPaper reports whether the office has chosen paper: it took the number before any digital signature.
+func (v Version) isSignedOnPaper() bool { return v.Number.Serial > 0 && len(v.Revisions) == 0 }
+
+func (v Version) nextStepOfSecretary(kind Kind, isChair bool) Step {
+	missing := v.MissingSignatures(kind)
+	switch {
+	case len(missing) == 0:
+		return StepIssue
+	case v.isSignedOnPaper():
+		return StepScan
+	case missing[0] == SecretarySigner, missing[0] == ChairSigner && (isChair || len(v.Revisions) == 0):
+		return StepSign
+	case missing[0] == ChairSigner:
+		return StepWait
+	case v.Number.Serial == 0:
+		return StepNumber
+	}
+	return StepSeal
+}

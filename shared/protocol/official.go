@@ -1,0 +1,75 @@
+package protocol
+
+import (
+	"time"
+
+	"phonghop/shared/domain/official"
+)
+
+// The routes of an official document are below /v1/meetings/{meeting}/official/{paper}. They take the parameter "item"
+// for the minutes of a restricted item. All of them respond with an OfficialStatus, and all can be retried.
+
+// OfficialStatus is the state of an official document as one person sees it.
+type OfficialStatus struct {
+	Document official.Document `json:"document"`
+	Step     official.Step     `json:"step,omitempty"`
+	// Outdated is true if the text or the facts have changed since the newest version was submitted. Such a version
+	// cannot be approved. It is reported only to secretaries and chairs.
+	Outdated bool `json:"outdated,omitempty"`
+	// Remarks has the comments and reasons that the person may read, oldest first.
+	Remarks []official.Remark `json:"remarks,omitempty"`
+	// NextSerial is the number that the register would give now. Mail is true if the server can send e-mail. Both are
+	// reported only to secretaries.
+	NextSerial int  `json:"next_serial,omitempty"`
+	Mail       bool `json:"mail,omitempty"`
+}
+
+// SubmitOfficial is the body of POST …/submit. Version is the newest version, or 1 for the first submission.
+type SubmitOfficial struct {
+	Version int `json:"version"`
+	// CommentsUntil, if set, also asks the members for comments.
+	CommentsUntil time.Time `json:"comments_until,omitzero"`
+}
+
+// OfficialFile is the body of POST …/approve, where Hash is that of the file that the chair read, and of POST …/scan,
+// where it is that of a file that the caller has uploaded.
+type OfficialFile struct {
+	Version int    `json:"version"`
+	Hash    string `json:"hash"`
+}
+
+// NumberOfficial is the body of POST …/number.
+type NumberOfficial struct {
+	Version int `json:"version"`
+	// Serial is a typed number. If it is 0, the version keeps its number or takes the next one from the register.
+	Serial int `json:"serial,omitempty"`
+	// Date is the document's date, as 2006-01-02. If it is empty, the version keeps its date or gets today's.
+	Date string `json:"date,omitempty"`
+}
+
+// IssueOfficial is the body of POST …/issue. Hash is that of the version's latest file.
+type IssueOfficial struct {
+	Version int    `json:"version"`
+	Hash    string `json:"hash"`
+	// NoMail issues the document without sending e-mail.
+	NoMail bool `json:"no_mail,omitempty"`
+}
+
+// NumberRegister is the response of GET /v1/register: the numbers of one year, by kind and then by number.
+type NumberRegister struct {
+	Year    int             `json:"year"`
+	Entries []RegisterEntry `json:"entries"`
+}
+
+// RegisterEntry is one number of the register.
+type RegisterEntry struct {
+	Kind official.Kind `json:"paper"`
+	official.Number
+	Symbol string         `json:"symbol,omitempty"`
+	State  official.State `json:"state"`
+	// Meeting, Title (of the meeting), Item and Version are set only if the caller takes part in the meeting.
+	Meeting string `json:"meeting,omitempty"`
+	Title   string `json:"title,omitempty"`
+	Item    string `json:"item,omitempty"`
+	Version int    `json:"version,omitempty"`
+}
