@@ -68,11 +68,14 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	if forms := awaitResult(t, func(done func([]protocol.ReportTemplate, error)) { secretary.RollCall.Templates(id, done) }); len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
 		t.Errorf("the forms: %+v", forms)
 	}
-	data := awaitResult(t, func(done func([]byte, error)) {
+	file := awaitResult(t, func(done func(session.File, error)) {
 		secretary.RollCall.GeneratedDocument(id, paper, session.FormatCustomTemplate, "", done)
 	})
-	if said := servertest.DOCXText(t, data); !strings.Contains(said, "Mời họp tại Hội trường") {
-		t.Errorf("the document says %s", said)
+	if text := servertest.DOCXText(t, file.Data); !strings.Contains(text, "Mời họp tại Hội trường") || !strings.HasPrefix(file.Name, "giay-moi") {
+		t.Errorf("%s contains %s", file.Name, text)
+	}
+	if sample := awaitResult(t, func(done func(session.File, error)) { secretary.RollCall.SampleTemplate(paper, done) }); sample.Name != "giay-moi-mau.docx" {
+		t.Errorf("the sample template is named %q", sample.Name)
 	}
 	awaitResult(t, func(done func(bool, error)) {
 		secretary.RollCall.DeleteTemplate(paper, func(err error) { done(true, err) })

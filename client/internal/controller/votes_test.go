@@ -377,7 +377,7 @@ func TestVoteReport(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
 	fetch := func(d *testDevice, form string) (data string, err error) {
 		got := make(chan struct{})
-		d.Votes.VoteReport(h.voteRef, form, func(b []byte, c error) { data, err = string(b), c; close(got) })
+		d.Votes.VoteReport(h.voteRef, form, func(f session.File, c error) { data, err = string(f.Data), c; close(got) })
 		<-got
 		return data, err
 	}

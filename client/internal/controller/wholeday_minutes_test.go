@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )
@@ -20,11 +21,11 @@ var updateGolden = flag.Bool("update", false, "write the minutes anew: read them
 func (d *sessionScenario) verifyMinutes() {
 	d.t.Helper()
 	got := make(chan []byte, 1)
-	d.secretary.RollCall.GeneratedDocument(d.meetingID, protocol.ReportMinutes, "docx", "", func(data []byte, err error) {
+	d.secretary.RollCall.GeneratedDocument(d.meetingID, protocol.ReportMinutes, "docx", "", func(file session.File, err error) {
 		if err != nil {
 			d.t.Errorf("the minutes: %s", err)
 		}
-		got <- data
+		got <- file.Data
 	})
 	text := normalizeMinutes(servertest.DOCXText(d.t, <-got))
 	file := filepath.Join("testdata", "minutes.txt")

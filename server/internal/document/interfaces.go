@@ -92,6 +92,8 @@ type BlobStore interface {
 // *Refusal. An unknown format gives the code CodeNotPDF.
 type Converter interface {
 	Convert(ctx context.Context, file string, use func(pdf string, replacedFonts []string) error) error
+	// ToDOCX converts a Word 97-2003 file to DOCX. It refuses other formats with CodeNotPDF.
+	ToDOCX(ctx context.Context, data []byte) ([]byte, error)
 }
 
 // Renderer reads PDF files. If the PDF file causes a failure, the methods return a *Refusal. Page numbers start at 1.

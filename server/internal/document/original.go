@@ -2,6 +2,7 @@ package document
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
@@ -25,6 +26,17 @@ func (s *Service) convertUpload(ctx context.Context, name string, file blob.Hash
 			return Record{}, fmt.Errorf("cannot save original file record: %w", err)
 		}
 		return record, nil
+	})
+}
+
+// ConvertToDOCX converts a Word 97-2003 file to DOCX without storing either file. If the file or a missing LibreOffice
+// causes the failure, the error is a *Refusal.
+func (s *Service) ConvertToDOCX(ctx context.Context, data []byte) ([]byte, error) {
+	if s.config.Converter == nil {
+		return nil, Refuse(CodeLibreOfficeMissing, "no converter is configured")
+	}
+	return runJob(ctx, s.conversionQueue, fmt.Sprintf("docx %x", sha256.Sum256(data)), false, func(ctx context.Context) ([]byte, error) {
+		return s.config.Converter.ToDOCX(ctx, data)
 	})
 }
 

@@ -17,8 +17,9 @@ import (
 
 // fakeConverter converts "office N pages" to a fake PDF of N pages and counts its calls.
 type fakeConverter struct {
-	dir      string
-	runCount atomic.Int32
+	Converter // for ToDOCX, which these tests do not call
+	dir       string
+	runCount  atomic.Int32
 }
 
 func (converter *fakeConverter) Convert(_ context.Context, file string, use func(string, []string) error) error {

@@ -2,20 +2,14 @@ package engine
 
 import (
 	"context"
-	"maps"
 	"time"
 
 	"phonghop/shared/domain/meeting"
 )
 
-// VoteReport is the data for a vote's generated documents, limited to what one person may see.
+// VoteReport is the part of a vote that one person may see in its generated documents.
 type VoteReport struct {
 	VoteView
-	// VoteRecord holds the vote's details at the time of counting. Before counting, it holds the current details.
-	meeting.VoteRecord
-	// People contains all participants, keyed by person ID. For a person who appears in VoteRecord, it uses the details
-	// stored there.
-	People map[meeting.PersonID]meeting.Participant
 	// BallotTimes maps each voter to the time at which the voter cast a ballot. It includes only the ballots that the
 	// reader of the report may see.
 	BallotTimes map[meeting.PersonID]time.Time
@@ -25,25 +19,11 @@ type VoteReport struct {
 func (reg *Registry) VoteReport(ctx context.Context, person, id, item, vote string) (report VoteReport, ok bool, err error) {
 	var out VoteReport
 	var found bool
-	room := reg.rosterActor.State().Name
 	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
 		itemID := meeting.ItemID(item)
 		out.VoteView, found = voteViewFor(actor.state, meeting.PersonID(person), itemID, meeting.VoteID(vote))
 		if !found {
 			return
-		}
-		record := actor.state.BuildVoteRecord(itemID, out.Voting)
-		if sealedRecord := actor.state.Sealed[itemID].Votes[out.Voting.ID].Record; sealedRecord.Title != "" && out.Voting.HasResult() {
-			record = sealedRecord
-		}
-		if record.Room == "" {
-			record.Room = room
-		}
-		out.VoteRecord, out.People = record, map[meeting.PersonID]meeting.Participant{}
-		maps.Copy(out.People, actor.state.FormerParticipants)
-		maps.Copy(out.People, actor.state.People) // people who may still be admitted get a form too
-		for _, submission := range record.People {
-			out.People[submission.Person] = submission
 		}
 		out.BallotTimes = visibleBallotTimes(actor.state.Sealed[itemID].Votes[out.Voting.ID].CastTimes, meeting.PersonID(person), out.VoteView)
 	})

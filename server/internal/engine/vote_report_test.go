@@ -3,14 +3,11 @@ package engine_test
 import (
 	"context"
 	"maps"
-	"reflect"
 	"slices"
 	"testing"
 
-	"phonghop/server/internal/engine"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/domain/roster"
 )
 
 // The time of a ballot is revealed to others only when the voters' choices are revealed. Before that, only the voter
@@ -40,42 +37,5 @@ func TestBallotTimesAreRevealedWithChoices(t *testing.T) {
 		fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
 		all := []meeting.PersonID{"deputy", "member"}
 		checkTimes("after it", map[string][]meeting.PersonID{"head": all, "member": all, "guest": all})
-	})
-}
-
-// The report of a counted vote still lists a voter who leaves afterwards. Its signer does not change when another
-// person becomes chair.
-func TestReportOfCountedVoteIsFinal(t *testing.T) {
-	withFixture(t, func(t *testing.T, fx *fixture) {
-		fx.openSitting()
-		renameRoom := func(to string) {
-			t.Helper()
-			if err := fx.registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetRoomName{Name: to}); err != nil {
-				t.Fatal(err)
-			}
-		}
-		const oldName = "Ủy ban nhân dân thành phố Hải Lam"
-		renameRoom(oldName)
-		fx.openVote(poll.NamesShownAfterResult, nil)
-		fx.castBallot("member", 0)
-		fx.mustSubmit("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
-		fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
-		loadReport := func() (s engine.VoteReport) {
-			t.Helper()
-			s, ok, err := fx.registry.VoteReport(context.Background(), "head", "m1", "i1", "v1")
-			if err != nil || !ok {
-				t.Fatal(ok, err)
-			}
-			return s
-		}
-		before := loadReport()
-		if before.Room != oldName || before.People["member"].Name == "" || before.Secretary == "" || before.Presiding != "head" {
-			t.Fatalf("%+v", before.VoteRecord)
-		}
-		fx.mustSubmit(string(before.Secretary), "m1", meeting.RemoveParticipant{Person: "member"})
-		renameRoom("Ủy ban nhân dân phường Hải Lam")
-		if now := loadReport(); !reflect.DeepEqual(now.VoteRecord, before.VoteRecord) || now.People["member"].Name != before.People["member"].Name {
-			t.Errorf("was %+v\nnow %+v", before.VoteRecord, now.VoteRecord)
-		}
 	})
 }

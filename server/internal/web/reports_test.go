@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"net/http"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -50,21 +51,42 @@ func TestOnlyInvitationIsGeneratedBeforeMeetingStarts(t *testing.T) { // [H31]
 	if bytes.Equal(get("minutes.docx?item=a"), get("minutes.docx")) {
 		t.Error("the minutes of one item are those of the meeting")
 	}
+	checkFileNames(t, d, path)
 	checkCustomTemplate(t, d, path)
 	for _, name := range []string{"minutes", "minutes.doc", "x.pdf", ".pdf", "minutes.pdf?item=x", "notice.pdf?item=a"} {
 		d.expectError("GET", path+name, nil, http.StatusNotFound, protocol.CodeNotFound)
 	}
 }
 
+// checkFileNames checks that file names have the kind, the date and a number that the secretary typed. [H31]
+func checkFileNames(t *testing.T, d *testDevice, path string) {
+	t.Helper()
+	var text protocol.ReportText
+	d.callJSON("GET", path+"minutes/text", nil, &text)
+	for _, p := range text.Passages {
+		if p.ID == "number" {
+			d.callJSON("PUT", path+"minutes/text", protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "07/BB-UBND"}, &protocol.ReportText{})
+		}
+	}
+	for name, want := range map[string]string{"minutes.pdf": `bien-ban_07-BB-UBND_20\d\d-\d\d-\d\d\.pdf`, "minutes.docx?item=a": `bien-ban-noi-dung-1_20[\d-]+\.docx`,
+		"resolution.docx": `nghi-quyet-du-thao_20[\d-]+\.docx`, "../attendance?form=xlsx": `danh-sach-diem-danh_20[\d-]+\.xlsx`} {
+		resp := d.do("GET", strings.Replace(path+name, "papers/../", "", 1), nil, nil)
+		_ = resp.Body.Close()
+		if got := resp.Header.Get("Content-Disposition"); !regexp.MustCompile("''" + want + "$").MatchString(got) {
+			t.Errorf("%s: Content-Disposition = %q, want the name %s", name, got, want)
+		}
+	}
+}
+
 // checkCustomTemplate checks that a custom template is stored once for all users and replaces the previous one. [H32]
 func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 	t.Helper()
-	saveTemplate := func(said string) (int, string) {
+	saveTemplate := func(content string) (int, string) {
 		var file bytes.Buffer
 		z := zip.NewWriter(&file)
 		f, err := z.Create("word/document.xml")
 		if err == nil {
-			_, err = io.WriteString(f, "<w:p><w:r><w:t>"+said+"</w:t></w:r></w:p>")
+			_, err = io.WriteString(f, "<w:p><w:r><w:t>"+content+"</w:t></w:r></w:p>")
 		}
 		if err := errors.Join(err, z.Close()); err != nil {
 			t.Fatal(err)
@@ -72,8 +94,8 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 		return d.readResponse("PUT", "/v1/forms/minutes?name=M%E1%BA%ABu.docx", &file)
 	}
 	d.expectError("GET", path+"minutes.docx?own", nil, http.StatusNotFound, protocol.CodeNotFound)
-	for _, said := range []string{"Họp {{địa điểm}}", "Về {{trích yếu}}"} {
-		if status, text := saveTemplate(said); status != http.StatusNoContent {
+	for _, content := range []string{"Họp {{địa điểm}}", "Về {{trích yếu}}"} {
+		if status, text := saveTemplate(content); status != http.StatusNoContent {
 			t.Fatalf("saving the template: status = %d, %s, want 204", status, text)
 		}
 	}
@@ -82,6 +104,12 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 	}
 	if status, text := saveTemplate("{{số}} {{địa chỉ}}"); status != http.StatusBadRequest || !strings.Contains(text, `"form: {{địa chỉ}}"`) {
 		t.Errorf("a file with an unknown field: %d, %s", status, text)
+	}
+	if status, text := saveTemplate("{{số}} {{tới dự}}"); status != http.StatusBadRequest || !strings.Contains(text, `"form: {{tới dự}}"`) {
+		t.Errorf("a file with a field of the invitation: %d, %s", status, text)
+	}
+	if _, text := d.readResponse("PUT", "/v1/forms/minutes?name=x.doc", strings.NewReader(`{\rtf1 x}`)); !strings.Contains(text, "office_missing") {
+		t.Errorf("a .doc file on a server without LibreOffice: %s", text)
 	}
 	var all protocol.ReportTemplates
 	if d.callJSON("GET", strings.TrimSuffix(path, "/"), nil, &all); len(all.Templates) != 1 || all.Templates[0].ReportKind != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].UploaderName == "" {

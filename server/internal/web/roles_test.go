@@ -236,6 +236,7 @@ var routeCases = []routeCase{
 	{"GET /v1/meetings/{meeting}/papers/{paper}/text", "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound), ""},
 	{"PUT /v1/meetings/{meeting}/papers/{paper}/text", "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound), "{}"},
 	{"PUT /v1/forms/{paper}", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), "no DOCX"},
+	{"GET /v1/forms/{paper}/sample", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
 	{"DELETE /v1/forms/{paper}", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
 	{"GET /v1/meetings/{meeting}/invitations", "H34", allowSecretaryOnly, ""},
 	{"POST /v1/meetings/{meeting}/invitations", "H34", allowSecretaryOnly, "{}"},

@@ -3,8 +3,10 @@ package session
 import (
 	"bytes"
 	"context"
+	"mime"
 	"net/http"
 	"net/url"
+	"strings"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -19,13 +21,13 @@ func generatedDocPath(meetingID, kind string) string {
 
 // GeneratedDocument fetches one of a meeting's generated documents (see protocol.ReportKinds) as "pdf", "docx" or
 // FormatCustomTemplate. A non-empty item limits the minutes to that item.
-func (s *Server) GeneratedDocument(ctx context.Context, meetingID, kind, format string, item meeting.ItemID) ([]byte, error) {
+func (s *Server) GeneratedDocument(ctx context.Context, meetingID, kind, format string, item meeting.ItemID) (File, error) {
 	query := url.Values{"item": {string(item)}}
 	if format == FormatCustomTemplate {
 		format = "docx"
 		query.Set("own", "")
 	}
-	return s.fetch(ctx, generatedDocPath(meetingID, kind+"."+format)+"?"+query.Encode(), maxReportBytes)
+	return s.fetchReport(ctx, generatedDocPath(meetingID, kind+"."+format)+"?"+query.Encode())
 }
 
 // Templates returns the office's custom templates for a meeting's generated documents.
@@ -49,6 +51,11 @@ func (s *Server) SaveTemplate(ctx context.Context, kind, name string, data []byt
 	return s.decodeResponse(ctx, resp, nil)
 }
 
+// SampleTemplate fetches a DOCX template that produces the complete document of the given kind.
+func (s *Server) SampleTemplate(ctx context.Context, kind string) (File, error) {
+	return s.fetchReport(ctx, "/v1/forms/"+url.PathEscape(kind)+"/sample")
+}
+
 // DeleteTemplate deletes the custom template for a generated document.
 func (s *Server) DeleteTemplate(ctx context.Context, kind string) error {
 	return s.callJSON(ctx, http.MethodDelete, "/v1/forms/"+url.PathEscape(kind), nil, nil)
@@ -62,4 +69,36 @@ func (s *Server) GeneratedText(ctx context.Context, meetingID, kind string, item
 // EditGeneratedText replaces one passage of a generated document and returns the whole text.
 func (s *Server) EditGeneratedText(ctx context.Context, meetingID, kind string, item meeting.ItemID, c protocol.PassageChange) (t protocol.ReportText, err error) {
 	return t, s.callJSON(ctx, http.MethodPut, generatedDocPath(meetingID, kind)+"/text?item="+url.QueryEscape(string(item)), c, &t)
+}
+
+// File is a downloaded document. The server chooses its name, because only the server knows its number and date.
+type File struct {
+	Name string // without a directory
+	Data []byte
+}
+
+// fetchReport downloads a generated document.
+func (s *Server) fetchReport(ctx context.Context, path string) (File, error) {
+	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
+	defer cancel()
+	r, err := s.newRequest(reqCtx, http.MethodGet, path, nil)
+	if err != nil {
+		return File{}, err
+	}
+	resp, err := s.client.Do(r)
+	if err != nil {
+		return File{}, wrapTransportError(ctx, err)
+	}
+	defer resp.Body.Close()
+	data, err := readResponseBody(ctx, resp, maxReportBytes)
+	return File{attachmentName(resp.Header.Get("Content-Disposition")), data}, err
+}
+
+// attachmentName returns the file name in a Content-Disposition header, or a default if it is missing or is a path.
+func attachmentName(header string) string {
+	_, params, _ := mime.ParseMediaType(header) // a malformed header has no parameters
+	if name := params["filename"]; name != "" && name[0] != '.' && !strings.ContainsAny(name, `/\:`) {
+		return name
+	}
+	return "document"
 }

@@ -231,6 +231,11 @@ func (s *Server) doAndReadAll(ctx context.Context, r *http.Request, maxBytes int
 		return nil, wrapTransportError(ctx, err)
 	}
 	defer resp.Body.Close()
+	return readResponseBody(ctx, resp, maxBytes)
+}
+
+// readResponseBody returns the body, of at most maxBytes, of a response with status 200.
+func readResponseBody(ctx context.Context, resp *http.Response, maxBytes int64) ([]byte, error) {
 	if resp.StatusCode != http.StatusOK {
 		return nil, errorFromResponse(resp)
 	}

@@ -47,13 +47,13 @@ func (s *Server) BallotList(ctx context.Context, ref VoteRef) (l protocol.Ballot
 const maxReportBytes = 32 << 20
 
 // VoteReport fetches the record of a vote as "pdf", "docx", "csv" or "json".
-func (s *Server) VoteReport(ctx context.Context, ref VoteRef, format string) ([]byte, error) {
-	return s.fetch(ctx, ref.path()+"/report?form="+url.QueryEscape(format), maxReportBytes)
+func (s *Server) VoteReport(ctx context.Context, ref VoteRef, format string) (File, error) {
+	return s.fetchReport(ctx, ref.path()+"/report?form="+url.QueryEscape(format))
 }
 
 // AttendanceReport fetches the attendance list of a meeting's last sitting as "pdf" or "xlsx".
-func (s *Server) AttendanceReport(ctx context.Context, meetingID, format string) ([]byte, error) {
-	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meetingID)+"/attendance?form="+url.QueryEscape(format), maxReportBytes)
+func (s *Server) AttendanceReport(ctx context.Context, meetingID, format string) (File, error) {
+	return s.fetchReport(ctx, "/v1/meetings/"+url.PathEscape(meetingID)+"/attendance?form="+url.QueryEscape(format))
 }
 
 // SeatCardsPDF fetches a PDF with the QR codes for a meeting's door and seats. address is the room address to encode;
@@ -72,13 +72,13 @@ func (s *Server) OriginalFile(ctx context.Context, r DocumentRef) ([]byte, error
 
 // OpinionReport fetches a document with all written opinions. format is protocol.OpinionReportSummary or
 // protocol.OpinionReportForms.
-func (s *Server) OpinionReport(ctx context.Context, ref VoteRef, format string) ([]byte, error) {
-	return s.fetch(ctx, ref.path()+"/opinions?form="+url.QueryEscape(format), maxReportBytes)
+func (s *Server) OpinionReport(ctx context.Context, ref VoteRef, format string) (File, error) {
+	return s.fetchReport(ctx, ref.path()+"/opinions?form="+url.QueryEscape(format))
 }
 
 // OpinionForm fetches one person's written opinion form.
-func (s *Server) OpinionForm(ctx context.Context, ref VoteRef, person string) ([]byte, error) {
-	return s.fetch(ctx, ref.path()+"/opinions/"+url.PathEscape(person), maxReportBytes)
+func (s *Server) OpinionForm(ctx context.Context, ref VoteRef, person string) (File, error) {
+	return s.fetchReport(ctx, ref.path()+"/opinions/"+url.PathEscape(person))
 }
 
 // CastSecretBallot casts a secret ballot over a separate connection that carries no credentials.

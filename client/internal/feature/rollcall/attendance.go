@@ -141,8 +141,8 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 }
 
 // AttendanceReport fetches the attendance list as "pdf" or "xlsx". done is called once, on any goroutine.
-func (svc *Service) AttendanceReport(meetingID, format string, done func(data []byte, err error)) {
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+func (svc *Service) AttendanceReport(meetingID, format string, done func(session.File, error)) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (session.File, error) {
 		return s.AttendanceReport(ctx, meetingID, format)
 	})
 }

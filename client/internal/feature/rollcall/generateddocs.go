@@ -13,8 +13,8 @@ import (
 // GeneratedDocument fetches one of a meeting's generated documents (see protocol.ReportKinds) as "pdf", "docx" or
 // session.FormatCustomTemplate. A non-empty item limits the minutes to that item. done is called once, on any
 // goroutine.
-func (svc *Service) GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(data []byte, err error)) {
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+func (svc *Service) GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(session.File, error)) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (session.File, error) {
 		return s.GeneratedDocument(ctx, meetingID, kind, format, item)
 	})
 }
@@ -53,6 +53,11 @@ func (svc *Service) SaveTemplate(kind, name string, open func() (io.ReadCloser, 
 		}
 		done(err)
 	}, done)
+}
+
+// SampleTemplate fetches the sample template for a kind of document. done is called once, on any goroutine.
+func (svc *Service) SampleTemplate(kind string, done func(session.File, error)) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (session.File, error) { return s.SampleTemplate(ctx, kind) })
 }
 
 // DeleteTemplate deletes a custom template. done is called once, on any goroutine.

@@ -3,6 +3,7 @@
 package attendancescreen
 
 import (
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/attendance"
@@ -25,7 +26,7 @@ type RollCallService interface {
 	PendingGuestCall() rollcall.RequestForGuestToEnter
 	AcceptGuestCall(call rollcall.RequestForGuestToEnter) error
 	Attendance(meetingID string) rollcall.AttendanceView
-	AttendanceReport(meetingID, format string, done func(data []byte, err error))
+	AttendanceReport(meetingID, format string, done func(session.File, error))
 	RecordPresence(meetingID string, person meeting.PersonID, presence attendance.Presence) error
 	MarkAllPresent(meetingID string) error
 	Seats(meetingID string) rollcall.SeatsView

@@ -178,5 +178,5 @@ func (v *rollCallPage) showPresenceDialog(r rollcall.Attendee) {
 
 // exportAttendanceList fetches the attendance list as a file and lets the user save it.
 func (v *rollCallPage) exportAttendanceList(format string) {
-	v.Shell.SaveGeneratedFile("diem-danh."+format, func(done func([]byte, error)) { v.RollCall.AttendanceReport(v.meetingID, format, done) })
+	v.RollCall.AttendanceReport(v.meetingID, format, v.Shell.SaveDownload)
 }

@@ -5,6 +5,7 @@ package reportscreen
 import (
 	"io"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/shell"
@@ -39,10 +40,11 @@ type AgendaService interface {
 
 // ReportService is the part of rollcall.Service that generates documents and stores their templates.
 type ReportService interface {
-	GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(data []byte, err error))
+	GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(session.File, error))
 	GeneratedText(meetingID, kind string, item meeting.ItemID, done func(t protocol.ReportText, err error))
 	EditGeneratedText(meetingID, kind string, item meeting.ItemID, c protocol.PassageChange, done func(t protocol.ReportText, err error))
 	Templates(meetingID string, done func(templates []protocol.ReportTemplate, err error))
 	SaveTemplate(kind, name string, open func() (io.ReadCloser, error), done func(error))
+	SampleTemplate(kind string, done func(session.File, error))
 	DeleteTemplate(kind string, done func(error))
 }

@@ -18,12 +18,6 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// reportFileNames maps each kind of generated document to its file name without extension.
-var reportFileNames = map[string]string{
-	protocol.ReportMinutes: "bien-ban", protocol.ReportConclusions: "thong-bao-ket-luan", protocol.ReportResolution: "du-thao-nghi-quyet",
-	protocol.ReportAttendance: "danh-sach-diem-danh", protocol.ReportInvitation: "giay-moi",
-}
-
 // reportsPage lists the generated documents of a meeting, such as the minutes, for editing or download.
 type reportsPage struct {
 	shell.BaseView
@@ -105,9 +99,5 @@ func (v *reportsPage) buildReportRow(title, kind string, item meeting.ItemID) fy
 }
 
 func (v *reportsPage) export(report, format string, item meeting.ItemID) {
-	kind := format
-	if format == session.FormatCustomTemplate {
-		kind = "docx"
-	}
-	v.Shell.SaveGeneratedFile(reportFileNames[report]+"."+kind, func(done func([]byte, error)) { v.Reports.GeneratedDocument(v.meetingID, report, format, item, done) })
+	v.Reports.GeneratedDocument(v.meetingID, report, format, item, v.Shell.SaveDownload)
 }

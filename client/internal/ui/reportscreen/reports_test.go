@@ -60,7 +60,7 @@ func TestExportGeneratedDocuments(t *testing.T) {
 	s.Tap(i18n.T("papers.word"))
 	s.RunQueuedWork()
 	s.ExpectCommands("minutes of m as docx")
-	if len(saved) != 1 || saved[0] != "bien-ban.docx docx" {
+	if len(saved) != 1 || saved[0] != "minutes.docx docx" {
 		t.Errorf("saved file: %q", saved)
 	}
 	if i := f.MeetingView.Items[1]; !s.ShowsText(i18n.T("papers.apart", i.Number, i.Title)) {

@@ -1,10 +1,13 @@
 package reportscreen
 
 import (
+	"errors"
+	"strings"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -16,23 +19,25 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// templatePlaceholders lists the placeholders that a custom DOCX template may contain.
-const templatePlaceholders = "{{số}}, {{địa danh, ngày}}, {{trích yếu}}, {{thời gian bắt đầu}}, {{địa điểm}}, {{chủ tọa}}, {{thư ký}}, {{thành phần tham dự}}, {{chương trình}}, {{nội dung}}"
-
 // templatesPage is the screen on which a secretary manages the custom document templates, which apply to all meetings.
 type templatesPage struct {
 	shell.BaseView
 	*Area
 	reports *reportsPage
 	scroll  *widget.Scroll
+	// rejection explains why the last upload, for the document kind rejectedKind, was refused. It stays on screen,
+	// because the user needs it while correcting the file in Word.
+	rejectedKind, rejection string
 }
 
-func (v *templatesPage) Model() any { return []any{v.reports.templates, i18n.CurrentLanguage()} }
+func (v *templatesPage) Model() any {
+	return []any{v.reports.templates, v.rejectedKind, v.rejection, i18n.CurrentLanguage()}
+}
 
 func (v *templatesPage) Title() string { return i18n.T("papers.own") }
 
 func (v *templatesPage) Draw() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("papers.own_help", templatePlaceholders), widget.StyleBody)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("papers.own_help"), widget.StyleBody)}
 	for _, report := range protocol.ReportKinds() {
 		objects = append(objects, v.buildTemplateRow(report))
 	}
@@ -40,36 +45,67 @@ func (v *templatesPage) Draw() fyne.CanvasObject {
 }
 
 func (v *templatesPage) buildTemplateRow(kind string) fyne.CanvasObject {
-	f, own := v.reports.customTemplate(kind)
-	caption, word, actions := i18n.T("papers.own_usual"), "papers.own_choose", []fyne.CanvasObject{}
-	if own {
-		caption, word = display.JoinWithDots(f.Name, f.UploaderName, i18n.FormatShortDate(f.UploadedAt.Local())), "papers.own_replace"
-		actions = append(actions, widget.NewButton(i18n.T("papers.own_drop"), widget.ButtonOutlined, func() { v.Reports.DeleteTemplate(kind, v.showTemplateChangeResult) }).WithIcon(icons.Trash2))
+	button := func(key string, icon icons.Name, onTapped func()) fyne.CanvasObject {
+		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, onTapped).WithIcon(icon)
 	}
-	choose := widget.NewButton(i18n.T(word), widget.ButtonOutlined, func() { v.chooseTemplateFile(kind) }).WithIcon(icons.Upload)
-	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("papers.kind."+kind), widget.StyleHeading), widget.NewText(caption, widget.StyleBody),
-		widget.NewWrappingRow(theme.Gap, append([]fyne.CanvasObject{choose}, actions...)...)))
+	var actions []fyne.CanvasObject
+	if v.Shell.Options.SaveFile != nil {
+		actions = append(actions, button("papers.own_sample", icons.Download, func() { v.Reports.SampleTemplate(kind, v.Shell.SaveDownload) }))
+	}
+	caption, choose := i18n.T("papers.own_usual"), func() { v.chooseTemplateFile(kind) }
+	if f, own := v.reports.customTemplate(kind); own {
+		caption = display.JoinWithDots(f.Name, f.UploaderName, i18n.FormatShortDate(f.UploadedAt.Local()))
+		actions = append(actions, button("papers.own_replace", icons.Upload, choose),
+			button("papers.own_drop", icons.Trash2, func() { v.Reports.DeleteTemplate(kind, v.resultHandler(kind)) }))
+	} else {
+		actions = append(actions, button("papers.own_choose", icons.Upload, choose))
+	}
+	fields := "{{" + strings.Join(protocol.TemplateFields(kind), "}}, {{") + "}}"
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("papers.kind."+kind), widget.StyleHeading), widget.NewText(caption, widget.StyleBody),
+		widget.NewText(i18n.T("papers.own_fields", fields), widget.StyleSecondary)}
+	if v.rejectedKind == kind && v.rejection != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerError, v.rejection, "", nil))
+	}
+	return widget.NewPanel(widget.Column(theme.Gap, append(objects, widget.NewWrappingRow(theme.Gap, actions...))...))
 }
 
 func (v *templatesPage) chooseTemplateFile(kind string) {
 	v.Shell.Options.PickFiles(v.Shell.Window, func(files []admin.File) {
 		if len(files) > 0 {
-			v.Reports.SaveTemplate(kind, files[0].Name, files[0].Open, v.showTemplateChangeResult)
+			v.Reports.SaveTemplate(kind, files[0].Name, files[0].Open, v.resultHandler(kind))
 		}
 	})
 }
 
-// showTemplateChangeResult shows the result of a template change. It is safe to call from any goroutine.
-func (v *templatesPage) showTemplateChangeResult(err error) {
-	mainthread.Do(func() {
-		switch device.ErrorCode(err) {
-		case "":
-			v.reports.loadTemplates()
-		case protocol.CodeInvalid:
-			v.Shell.ShowToast(i18n.T("papers.own_none"))
-		default:
-			v.Shell.ShowCommandResult(err)
-		}
-		v.Shell.Update()
-	})
+// resultHandler returns a callback that shows the result of changing a template. It is safe to call from any goroutine.
+func (v *templatesPage) resultHandler(kind string) func(error) {
+	return func(err error) {
+		mainthread.Do(func() {
+			v.rejectedKind, v.rejection = kind, templateRejectionText(err)
+			if err == nil {
+				v.reports.loadTemplates()
+			} else if v.rejection == "" {
+				v.Shell.ShowCommandResult(err)
+			}
+			v.Shell.Update()
+		})
+	}
+}
+
+// templateRejectionText explains why the server refused a template file. It returns "" for any other result.
+func templateRejectionText(err error) string {
+	var refused *session.Error
+	if !errors.As(err, &refused) {
+		return ""
+	}
+	fields, hasUnknownFields := strings.CutPrefix(refused.Detail, protocol.UnknownTemplateFieldsPrefix)
+	switch {
+	case refused.Code == "office_missing":
+		return i18n.T("papers.own_doc")
+	case refused.Code != protocol.CodeInvalid:
+		return ""
+	case hasUnknownFields:
+		return i18n.T("papers.own_unknown", fields)
+	}
+	return i18n.T("papers.own_none")
 }

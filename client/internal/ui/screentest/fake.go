@@ -177,12 +177,12 @@ func (f *Fake) AnswerInvitation(id string, reply meeting.GiveRSVP) error {
 	return f.recordCommand("answer %s %s|%s|%s|%s", id, reply.Reply, reply.Reason, reply.Name, reply.Position)
 }
 
-func (f *Fake) AttendanceReport(id, format string, done func([]byte, error)) {
-	done([]byte(format), f.recordCommand("attendance of %s as %s", id, format))
+func (f *Fake) AttendanceReport(id, format string, done func(session.File, error)) {
+	done(session.File{Name: "diem-danh." + format, Data: []byte(format)}, f.recordCommand("attendance of %s as %s", id, format))
 }
 
-func (f *Fake) GeneratedDocument(id, kind, format string, item meeting.ItemID, done func([]byte, error)) {
-	done([]byte(format), f.recordCommand("%s of %s%s as %s", kind, id, item, format))
+func (f *Fake) GeneratedDocument(id, kind, format string, item meeting.ItemID, done func(session.File, error)) {
+	done(session.File{Name: kind + "." + format, Data: []byte(format)}, f.recordCommand("%s of %s%s as %s", kind, id, item, format))
 }
 
 func (f *Fake) GeneratedText(_, _ string, _ meeting.ItemID, done func(protocol.ReportText, error)) {
@@ -200,6 +200,10 @@ func (f *Fake) Templates(_ string, done func([]protocol.ReportTemplate, error)) 
 
 func (f *Fake) SaveTemplate(kind, name string, _ func() (io.ReadCloser, error), done func(error)) {
 	done(f.recordCommand("keep %s for %s", name, kind))
+}
+
+func (f *Fake) SampleTemplate(kind string, done func(session.File, error)) {
+	done(session.File{Name: "sample-" + kind + ".docx"}, f.recordCommand("sample of %s", kind))
 }
 
 func (f *Fake) DeleteTemplate(kind string, done func(error)) {

@@ -16,6 +16,7 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
@@ -153,18 +154,22 @@ func (s *Shell) ShowToast(text string) { s.toast.show(text) }
 // SaveGeneratedFile fetches a generated document, lets the user save it and shows the outcome. Options.SaveFile must
 // not be nil.
 func (s *Shell) SaveGeneratedFile(name string, fetch func(done func(data []byte, err error))) {
-	fetch(func(data []byte, err error) {
-		mainthread.Do(func() {
-			if err != nil {
-				s.ShowCommandResult(err)
-				return
-			}
-			s.Options.SaveFile(s.Window, name, data, func(err error) {
-				mainthread.Do(func() {
-					if s.ShowCommandResult(err); err == nil {
-						s.ShowToast(i18n.T("vote.chair.saved"))
-					}
-				})
+	fetch(func(data []byte, err error) { s.SaveDownload(session.File{Name: name, Data: data}, err) })
+}
+
+// SaveDownload lets the user save a downloaded file and shows the outcome, or shows err if it is not nil. It is safe to
+// call from any goroutine. Options.SaveFile must not be nil.
+func (s *Shell) SaveDownload(file session.File, err error) {
+	mainthread.Do(func() {
+		if err != nil {
+			s.ShowCommandResult(err)
+			return
+		}
+		s.Options.SaveFile(s.Window, file.Name, file.Data, func(err error) {
+			mainthread.Do(func() {
+				if s.ShowCommandResult(err); err == nil {
+					s.ShowToast(i18n.T("vote.chair.saved"))
+				}
 			})
 		})
 	})

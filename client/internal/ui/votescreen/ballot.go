@@ -30,7 +30,7 @@ type BallotActions interface {
 	// CastBallot casts a ballot.
 	CastBallot(vote agenda.VoteRef, b poll.Ballot) error
 	// OpinionForm downloads the form of a written opinion. An empty person means the current user.
-	OpinionForm(vote agenda.VoteRef, person meeting.PersonID, done func(data []byte, err error))
+	OpinionForm(vote agenda.VoteRef, person meeting.PersonID, done func(session.File, error))
 }
 
 // ballotStep is the user's progress in casting a ballot.

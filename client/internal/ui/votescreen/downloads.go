@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
@@ -17,56 +18,35 @@ import (
 // the user cancels.
 type FileSaver func(name string, data []byte, done func(error))
 
-// fetchFunc downloads a file from the server and calls done once, on any goroutine.
-type fetchFunc func(done func(data []byte, err error))
-
-// download fetches a file and lets the user save it.
-func (c *ChairPanel) download(name string, fetch fetchFunc) {
-	fetch(func(data []byte, err error) {
-		c.lifecycle.RunOnMainThread(func() {
-			if err != nil {
-				c.showCommandResult(err)
-				return
+// saveDownload lets the user save a downloaded file, or shows the error. It is safe to call from any goroutine.
+func (c *ChairPanel) saveDownload(file session.File, err error) {
+	c.lifecycle.RunOnMainThread(func() {
+		if err != nil {
+			c.showCommandResult(err)
+			return
+		}
+		c.saveFile(file.Name, file.Data, c.lifecycle.MainThreadCallback(func(err error) {
+			c.showCommandResult(err)
+			if err == nil {
+				c.successMessageTranslationKey = "vote.chair.saved"
 			}
-			c.saveFile(name, data, c.lifecycle.MainThreadCallback(func(err error) {
-				c.showCommandResult(err)
-				if err == nil {
-					c.successMessageTranslationKey = "vote.chair.saved"
-				}
-				c.stack.Refresh()
-			}))
-		})
+			c.stack.Refresh()
+		}))
 	})
 }
 
 // addDownloadButtons adds the buttons that download the documents of a result.
 func (c *ChairPanel) addDownloadButtons(vote votes.VoteRow, add func(enabled bool, key string, kind widget.ButtonKind, icon icons.Name, action func())) {
 	saves := vote.Result != nil && c.saveFile != nil
-	get := func(name string, fetch fetchFunc) func() { return func() { c.download(name, fetch) } }
-	protocolOf := func(form string) fetchFunc {
-		return func(done func([]byte, error)) { c.actions.VoteReport(vote.VoteRef, form, done) }
+	protocolAs := func(format string) func() {
+		return func() { c.actions.VoteReport(vote.VoteRef, format, c.saveDownload) }
 	}
-	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.ButtonOutlined, icons.Download, get("tong-hop-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
-		func(done func([]byte, error)) { c.actions.OpinionSummary(vote.VoteRef, done) }))
-	add(saves && vote.IsWrittenOpinion && vote.UserManagesVote && len(vote.Result.NamedBallots) > 0, "vote.ahead.forms", widget.ButtonOutlined, icons.Download, get("phieu-lay-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
-		func(done func([]byte, error)) { c.actions.OpinionForms(vote.VoteRef, done) }))
-	add(saves && !vote.IsWrittenOpinion, "vote.chair.paper", widget.ButtonOutlined, icons.Download, get(voteReportFileName(vote, "pdf"), protocolOf("pdf")))
-	add(saves && !vote.IsWrittenOpinion, "vote.chair.word", widget.ButtonOutlined, icons.Download, get(voteReportFileName(vote, "docx"), protocolOf("docx")))
-	add(saves, "vote.chair.table", widget.ButtonOutlined, icons.Download, get(voteReportFileName(vote, "csv"), protocolOf("csv")))
-}
-
-// sanitizeFileName keeps only digits and lower-case ASCII letters, which every file system accepts.
-func sanitizeFileName(text string) string {
-	return strings.Map(func(x rune) rune {
-		if x >= '0' && x <= '9' || x >= 'a' && x <= 'z' {
-			return x
-		}
-		return -1
-	}, text)
-}
-
-func voteReportFileName(vote votes.VoteRow, format string) string {
-	return "bieu-quyet-" + sanitizeFileName(vote.ItemNumber) + "." + format
+	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.ButtonOutlined, icons.Download, func() { c.actions.OpinionSummary(vote.VoteRef, c.saveDownload) })
+	add(saves && vote.IsWrittenOpinion && vote.UserManagesVote && len(vote.Result.NamedBallots) > 0, "vote.ahead.forms", widget.ButtonOutlined, icons.Download,
+		func() { c.actions.OpinionForms(vote.VoteRef, c.saveDownload) })
+	add(saves && !vote.IsWrittenOpinion, "vote.chair.paper", widget.ButtonOutlined, icons.Download, protocolAs("pdf"))
+	add(saves && !vote.IsWrittenOpinion, "vote.chair.word", widget.ButtonOutlined, icons.Download, protocolAs("docx"))
+	add(saves, "vote.chair.table", widget.ButtonOutlined, icons.Download, protocolAs("csv"))
 }
 
 // buildBallotListByVoter lists the ballots of a non-secret vote by voter name. If downloadForm is not nil, a tap calls
@@ -114,7 +94,7 @@ func (c *ChairPanel) newOpinionFormDownloader(vote votes.VoteRow) func(votes.Vot
 		return nil
 	}
 	return func(v votes.VoterWithChoice) {
-		c.download("phieu-lay-y-kien-"+sanitizeFileName(vote.ItemNumber)+"-"+sanitizeFileName(string(v.ID))+".pdf", func(done func([]byte, error)) { c.actions.OpinionForm(vote.VoteRef, v.ID, done) })
+		c.actions.OpinionForm(vote.VoteRef, v.ID, c.saveDownload)
 	}
 }
 
@@ -139,11 +119,11 @@ func (b *Ballot) downloadOpinionForm() {
 			b.Refresh()
 		}
 	})
-	b.actions.OpinionForm(at, "", func(data []byte, err error) {
+	b.actions.OpinionForm(at, "", func(file session.File, err error) {
 		if err != nil {
 			onDone(err)
 			return
 		}
-		b.lifecycle.RunOnMainThread(func() { b.SaveFile("phieu-lay-y-kien-"+sanitizeFileName(b.view.Item.Number)+".pdf", data, onDone) })
+		b.lifecycle.RunOnMainThread(func() { b.SaveFile(file.Name, file.Data, onDone) })
 	})
 }

@@ -41,9 +41,9 @@ func (a *fakeBallotActions) CastBallot(vote agenda.VoteRef, b poll.Ballot) error
 	return a.err
 }
 
-func (a *fakeBallotActions) OpinionForm(vote agenda.VoteRef, person meeting.PersonID, done func([]byte, error)) {
+func (a *fakeBallotActions) OpinionForm(vote agenda.VoteRef, person meeting.PersonID, done func(session.File, error)) {
 	a.calls = append(a.calls, fmt.Sprintf("form %s %q", vote.Vote, person))
-	done([]byte("form"), a.err)
+	done(session.File{Name: "phieu-lay-y-kien-3.pdf", Data: []byte("form")}, a.err)
 }
 
 var ballotCountedAt = time.Date(2026, 11, 25, 9, 41, 0, 0, time.Local)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
@@ -74,21 +75,21 @@ func (a *fakeVotePanelActions) RepeatVote(vote agenda.VoteRef, asOpenVote bool) 
 func (a *fakeVotePanelActions) AnnounceResult(vote agenda.VoteRef) error {
 	return a.record("announce %s", vote.Vote)
 }
-func (a *fakeVotePanelActions) VoteReport(_ agenda.VoteRef, format string, done func([]byte, error)) {
+func (a *fakeVotePanelActions) VoteReport(_ agenda.VoteRef, format string, done func(session.File, error)) {
 	a.record("paper %s", format)
-	done([]byte("data"), a.err)
+	done(session.File{Name: "bieu-quyet-2." + format, Data: []byte("data")}, a.err)
 }
-func (a *fakeVotePanelActions) OpinionSummary(_ agenda.VoteRef, done func([]byte, error)) {
+func (a *fakeVotePanelActions) OpinionSummary(_ agenda.VoteRef, done func(session.File, error)) {
 	a.record("summary")
-	done([]byte("data"), a.err)
+	done(session.File{Name: "tong-hop-y-kien-7a.pdf", Data: []byte("data")}, a.err)
 }
-func (a *fakeVotePanelActions) OpinionForms(_ agenda.VoteRef, done func([]byte, error)) {
+func (a *fakeVotePanelActions) OpinionForms(_ agenda.VoteRef, done func(session.File, error)) {
 	a.record("forms")
-	done([]byte("data"), a.err)
+	done(session.File{Name: "phieu-lay-y-kien-7a.pdf", Data: []byte("data")}, a.err)
 }
-func (a *fakeVotePanelActions) OpinionForm(_ agenda.VoteRef, person meeting.PersonID, done func([]byte, error)) {
+func (a *fakeVotePanelActions) OpinionForm(_ agenda.VoteRef, person meeting.PersonID, done func(session.File, error)) {
 	a.record("form %s", person)
-	done([]byte("data"), a.err)
+	done(session.File{Name: "phieu-lay-y-kien-7a-" + string(person) + ".pdf", Data: []byte("data")}, a.err)
 }
 func (a *fakeVotePanelActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error {
 	a.savedDeadline, a.savedForms = f.Deadline, append(a.savedForms, f)

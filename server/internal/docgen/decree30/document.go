@@ -43,7 +43,7 @@ type Signature struct {
 	Name  string
 }
 
-// Block is a Text, Heading, Table, BlankLines or Part.
+// Block is a Text, Heading, Table, BlankLines or BlockGroup.
 type Block interface{ isBlock() }
 
 // Text is a paragraph. It consists of runs, which are pieces of text in one style each.

@@ -171,7 +171,7 @@ func (t Table) write(b *strings.Builder, keepLastRow bool) {
 		total += c.Width
 	}
 	widths := make([]float64, len(t.Columns))
-	b.WriteString(`<w:tbl><w:tblPr><w:tblW w:w="0" w:type="auto"/><w:tblBorders>`)
+	b.WriteString(`<w:tbl><w:tblPr><w:tblW w:w="5000" w:type="pct"/><w:tblBorders>`) // the full width, also in a template with other margins
 	for _, side := range []string{"top", "left", "bottom", "right", "insideH", "insideV"} {
 		b.WriteString(`<w:` + side + ` w:val="single" w:sz="4" w:space="0" w:color="auto"/>`)
 	}
@@ -200,7 +200,7 @@ func (t Table) row(b *strings.Builder, widths []float64, cells []string, head, k
 		if head || t.Columns[i].Center {
 			align = "center"
 		}
-		fmt.Fprintf(b, `<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:vAlign w:val="center"/></w:tcPr>%s</w:tc>`, millimetresToTwips(widths[i]),
+		fmt.Fprintf(b, `<w:tc><w:tcPr><w:tcW w:w="%d" w:type="pct"/><w:vAlign w:val="center"/></w:tcPr>%s</w:tc>`, int(widths[i]/textWidth*5000),
 			paragraphFormat{align: align, fontSize: tableFontSize, keepWithNext: keepWithNext}.render(Run{Text: c, Bold: head}))
 	}
 	b.WriteString(`</w:tr>`)

@@ -7,40 +7,41 @@ import (
 	"phonghop/shared/text"
 )
 
-// fieldNames lists the fields that a template may use, as in SPEC [H32]. Not every document has all of them.
-var fieldNames = []string{
-	"cơ quan", "số", "địa danh, ngày", "loại văn bản", "trích yếu", "toàn văn", "nội dung", "quyền hạn, chức vụ", "người ký", "người ký bên trái", "nơi nhận",
-	"thời gian bắt đầu", "địa điểm", "chủ tọa", "thư ký", "thành phần tham dự", "chương trình", "tới dự", "chủ trì", "thời gian", "thành phần",
+// Line is one paragraph of a field's value, or a table.
+type Line struct {
+	Text
+	table *Table
 }
 
-// isKnownField reports whether name is in fieldNames. The name must already be folded, that is, in lower case and
-// without accents.
-func isKnownField(name string) bool {
-	return slices.ContainsFunc(fieldNames, func(known string) bool { return text.LowerWithoutAccents(known) == name })
-}
+func plainLine(text string) Line { return Line{Text: Paragraph(text)} }
 
 // isMultilinePhraseField reports whether a field's value is one phrase that is broken into several lines, such as the
 // issuer's name. Inside a sentence, these lines are joined. The name must be in lower case and without accents.
 func isMultilinePhraseField(name string) bool {
-	return name == "co quan" || name == "quyen han, chuc vu"
+	return strings.HasPrefix(name, "co quan") || name == "quyen han, chuc vu" || name == "trich yeu"
 }
 
 // Fields returns the document's paragraphs by field name, for use with Fill. Each labelled paragraph such as
 // "Địa điểm: …" is a field, and so is the content under each top-level heading. "nội dung" is the whole body unless a
 // heading has that name. Names ignore accents, case and numbering.
-func (p Document) Fields() map[string][]Text {
+func (p Document) Fields() map[string][]Line {
 	out := p.bodyFields()
 	add := func(name string, lines ...string) {
 		name = text.LowerWithoutAccents(name)
 		for _, line := range lines {
-			out[name] = append(out[name], Paragraph(line))
+			out[name] = append(out[name], plainLine(line))
 		}
 	}
 	add("cơ quan", slices.Concat(p.Head.Superior, p.Head.Issuer)...)
+	add("cơ quan chủ quản", p.Head.Superior...)
+	if len(p.Head.Superior) == 0 { // there is nothing to fill in by hand
+		add("cơ quan chủ quản", "")
+	}
+	add("cơ quan ban hành", p.Head.Issuer...)
 	add("số", p.Head.Number)
 	add("địa danh, ngày", p.Head.PlaceAndDate)
 	add("loại văn bản", p.Kind)
-	add("trích yếu", strings.Join(p.Subject, " "))
+	add("trích yếu", p.Subject...)
 	add("người ký", p.Right.Name)
 	add("quyền hạn, chức vụ", p.Right.Lines...)
 	add("người ký bên trái", p.Left.Name)
@@ -48,13 +49,13 @@ func (p Document) Fields() map[string][]Text {
 	return out
 }
 
-func (p Document) bodyFields() map[string][]Text {
-	out := map[string][]Text{}
-	add := func(name string, lines ...Text) {
+func (p Document) bodyFields() map[string][]Line {
+	out := map[string][]Line{}
+	add := func(name string, lines ...Line) {
 		name = text.LowerWithoutAccents(name)
 		out[name] = append(out[name], lines...)
 	}
-	section := ""
+	section, lastLabel := "", ""
 	for _, b := range p.blocks() {
 		lines := styledLines(b)
 		add("toàn văn", lines...)
@@ -68,13 +69,18 @@ func (p Document) bodyFields() map[string][]Text {
 		if section != "" {
 			add(section, lines...)
 		}
-		if t, ok := b.(Text); ok && len(t.Runs) == 2 && t.Runs[0].Bold {
-			label, isLabel := strings.CutSuffix(t.Runs[0].Text, ": ")
-			if strings.HasPrefix(label, "Buổi ") { // minutes of several sittings give the time of each
-				add("thời gian bắt đầu", t)
-			} else if isLabel {
-				add(label, Paragraph(strings.TrimSuffix(t.Runs[1].Text, ".")))
-			}
+		if _, isTable := b.(Table); isTable {
+			add("danh sách", lines...)
+		}
+		switch label, value := splitLabel(b); {
+		case strings.HasPrefix(label, "Buổi "): // minutes of several sittings give the time of each
+			lastLabel = "thời gian bắt đầu"
+			add(lastLabel, lines...)
+		case label != "":
+			lastLabel = label
+			add(label, plainLine(strings.TrimSuffix(value, ".")))
+		case section == "" && lastLabel != "": // a paragraph that the secretary added after a labelled one
+			add(lastLabel, lines...)
 		}
 	}
 	if len(out["noi dung"]) == 0 {
@@ -83,25 +89,60 @@ func (p Document) bodyFields() map[string][]Text {
 	return out
 }
 
-// styledLines returns a block as paragraphs. Headings and the column titles of a table are bold.
-func styledLines(b Block) (out []Text) {
-	bold := func(line string) Text { return Text{Runs: []Run{{Text: line, Bold: true}}} }
+// splitLabel returns the parts of a block made by LabeledParagraph. For any other block they are empty.
+func splitLabel(b Block) (label, value string) {
+	if t, ok := b.(Text); ok && len(t.Runs) == 2 && t.Runs[0].Bold {
+		if label, ok := strings.CutSuffix(t.Runs[0].Text, ": "); ok {
+			return label, t.Runs[1].Text
+		}
+	}
+	return "", ""
+}
+
+func boldLine(text string) Line { return Line{Text: Text{Runs: []Run{{Text: text, Bold: true}}}} }
+
+// styledLines returns a block as lines of a field's value. Headings are bold.
+func styledLines(b Block) (out []Line) {
 	switch b := b.(type) {
 	case Text:
-		return []Text{b}
+		return []Line{{Text: b}}
 	case Heading:
-		return []Text{bold(b.Text)}
+		return []Line{boldLine(b.Text)}
 	case Table:
-		var titles []string
-		for _, c := range b.Columns {
-			titles = append(titles, c.Title)
-		}
-		out = append(out, bold(strings.Join(titles, "\u2003")))
+		return []Line{{table: &b}}
 	}
 	for _, line := range plainLines(b) {
-		out = append(out, Paragraph(line))
+		out = append(out, plainLine(line))
 	}
 	return out
+}
+
+// withoutTables replaces each table with one line per row, for places where a table is not allowed.
+func withoutTables(lines []Line) (out []Line) {
+	for _, line := range lines {
+		if line.table == nil {
+			out = append(out, line)
+			continue
+		}
+		var titles []string
+		for _, c := range line.table.Columns {
+			titles = append(titles, c.Title)
+		}
+		out = append(out, boldLine(strings.Join(titles, "\u2003")))
+		for _, row := range plainLines(*line.table) {
+			out = append(out, plainLine(row))
+		}
+	}
+	return out
+}
+
+// joinLines returns the text of the lines as one phrase.
+func joinLines(lines []Line) string {
+	phrases := make([]string, len(lines))
+	for i, line := range lines {
+		phrases[i] = line.plain()
+	}
+	return strings.Join(phrases, " ")
 }
 
 // plainLines returns the text of a block without formatting.

@@ -8,6 +8,10 @@ import (
 	"io"
 	"regexp"
 	"slices"
+	"strings"
+	"time"
+
+	"phonghop/shared/protocol"
 )
 
 // ErrTemplate is returned if a file is not a usable DOCX template.
@@ -20,27 +24,86 @@ const (
 	maxFilledPartBytes   = 32 << 20 // bytes per part after filling
 )
 
+// propertiesPart holds the title and subject. They can contain fields, because Word copies the title from the first line.
+const propertiesPart = "docProps/core.xml"
+
 var textPartPattern = regexp.MustCompile(`^word/(document\d*|header\d*|footer\d*|footnotes|endnotes|comments)\.xml$`)
 
 // Fill writes a custom DOCX template with its fields, such as {{địa điểm}}, replaced by values. A value keeps the
 // field's formatting, even if Word split the field into several runs, and each of its lines becomes a paragraph. A
-// field without a value becomes a dotted blank. Fill returns ErrTemplate if no field has a value.
-func Fill(w io.Writer, template []byte, fields map[string][]Text) error {
-	return fill(w, template, func(name, _ string) []Text { return fields[name] })
+// table stays a table. A field without a value becomes a dotted blank.
+// Fill returns ErrTemplate if no field has a value.
+func Fill(w io.Writer, template []byte, fields map[string][]Line) error {
+	return fill(w, template, func(name, _ string) []Line { return fields[name] })
 }
 
-// UnknownFields returns the fields of a template that are not defined for any kind of document, spelled as in the
-// template. It also reports unpaired double braces, and returns at most ten entries. It returns ErrTemplate if the file
-// is not a DOCX file or has no fields.
-func UnknownFields(template []byte) (unknown []string, err error) {
+// UnknownFields returns the fields of a template that are not among the known names, spelled as in the template. It also
+// reports unpaired double braces and fields in places that Fill cannot fill in, and returns at most ten entries. It
+// returns ErrTemplate if the file is not a DOCX file or has no fields.
+func UnknownFields(template []byte, known []string) (unknown []string, err error) {
 	const maxReported = 10
-	err = fill(io.Discard, template, func(name, written string) []Text {
-		if written = fmt.Sprintf("%.60s", written); len(unknown) < maxReported && !isKnownField(name) && !slices.Contains(unknown, written) {
+	report := func(written string) {
+		if written = fmt.Sprintf("%.60s", written); written != "" && len(unknown) < maxReported && !slices.Contains(unknown, written) {
 			unknown = append(unknown, written)
 		}
-		return []Text{Paragraph(name)}
+	}
+	err = fill(io.Discard, template, func(name, written string) []Line {
+		if !slices.ContainsFunc(known, func(k string) bool { return fieldName(k) == name }) {
+			report(written)
+		}
+		return []Line{plainLine(name)}
 	})
+	if err == nil {
+		err = findFieldsInGraphics(template, report)
+	}
 	return unknown, err
+}
+
+// graphicFieldPattern matches a field in a diagram, chart, formula or watermark. The group is the field.
+var graphicFieldPattern = regexp.MustCompile(`(?:<[am]:t(?: [^>]*)?>|<v:textpath [^>]*string=")[^<"]*?(\{\{[^{}<"]*\}\})`)
+
+// findFieldsInGraphics calls found for each field that is not in ordinary text.
+func findFieldsInGraphics(template []byte, found func(field string)) error {
+	in, err := zip.NewReader(bytes.NewReader(template), int64(len(template)))
+	if err != nil {
+		return ErrTemplate
+	}
+	left := maxTemplateTextBytes
+	for _, part := range in.File {
+		if !strings.HasPrefix(part.Name, "word/") || !strings.HasSuffix(part.Name, ".xml") {
+			continue
+		}
+		data, err := readPart(part, left)
+		if err != nil {
+			return ErrTemplate
+		}
+		left -= len(data)
+		for _, match := range graphicFieldPattern.FindAllSubmatch(data, -1) {
+			found(string(match[1]))
+		}
+	}
+	return nil
+}
+
+// SampleTemplate returns a template in the standard layout for a kind of document (see protocol.ReportKinds). When it
+// is filled in, it contains the complete document.
+func SampleTemplate(kind string) Document {
+	out := Document{Head: Head{Issuer: []string{"{{cơ quan}}"}, Number: "{{số}}", PlaceAndDate: "{{địa danh, ngày}}"},
+		Kind: "{{loại văn bản}}", Subject: []string{"{{trích yếu}}"}, Body: []Block{Paragraph("{{toàn văn}}")},
+		Right: Signature{Lines: []string{"{{quyền hạn, chức vụ}}"}, Name: "{{người ký}}"}, Recipients: []string{"{{nơi nhận}}"},
+		Created: time.Unix(0, 0)}
+	switch kind {
+	case protocol.ReportAttendance:
+		out.Head.Number, out.Recipients = "", nil
+		fallthrough
+	case protocol.ReportMinutes:
+		out.Left, out.FontSize = Signature{Lines: []string{"THƯ KÝ"}, Name: "{{người ký bên trái}}"}, 13
+	case protocol.ReportConclusions:
+		out.Head.Superior, out.Head.Issuer = []string{"{{cơ quan chủ quản}}"}, []string{"{{cơ quan ban hành}}"}
+	case protocol.ReportResolution:
+		out.Head.Draft = true
+	}
+	return out
 }
 
 func fill(w io.Writer, template []byte, lookup fieldLookup) error {
@@ -50,7 +113,7 @@ func fill(w io.Writer, template []byte, lookup fieldLookup) error {
 	}
 	out, filled, left := zip.NewWriter(w), 0, maxTemplateTextBytes
 	for _, part := range in.File {
-		if !textPartPattern.MatchString(part.Name) {
+		if !textPartPattern.MatchString(part.Name) && part.Name != propertiesPart {
 			if err := out.Copy(part); err != nil {
 				return ErrTemplate
 			}
@@ -62,7 +125,12 @@ func fill(w io.Writer, template []byte, lookup fieldLookup) error {
 		}
 		left -= len(data)
 		f := templateFiller{templateXML: data, lookup: lookup}
-		if scanParagraphs(data, f.fillParagraph) != nil || f.writtenBytes > maxFilledPartBytes {
+		if part.Name == propertiesPart {
+			f.fillProperties()
+		} else {
+			err = scanParagraphs(data, f.fillParagraph)
+		}
+		if err != nil || f.writtenBytes > maxFilledPartBytes {
 			return ErrTemplate
 		}
 		filled += f.filledFieldCount

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/docgen/decree30/decree30test"
+	"phonghop/shared/protocol"
 )
 
 func sampleMinutes() Document {
@@ -97,7 +98,7 @@ func TestUnknownFieldsInAllParts(t *testing.T) {
 			t.Errorf("a field remains in %s", got)
 		}
 	}
-	unknown, err := UnknownFields(template.Bytes())
+	unknown, err := UnknownFields(template.Bytes(), protocol.TemplateFields(protocol.ReportMinutes))
 	if want := []string{"{{lạ}}", "{{document}}", "{{header1}}", "{{footer2}}", "{{footnotes}}"}; err != nil || !slices.Equal(unknown, want) {
 		t.Errorf("UnknownFields = %q, %v, want %q", unknown, err, want)
 	}
@@ -115,7 +116,39 @@ func TestFieldNamesMatchSpec(t *testing.T) { // [H32]
 		listed = append(listed, field[1])
 	}
 	slices.Sort(listed)
-	if want := slices.Sorted(slices.Values(fieldNames)); !slices.Equal(slices.Compact(listed), want) {
+	var all []string
+	for _, kind := range protocol.ReportKinds() {
+		all = append(all, protocol.TemplateFields(kind)...)
+	}
+	if want := slices.Compact(slices.Sorted(slices.Values(all))); !slices.Equal(slices.Compact(listed), want) {
 		t.Errorf("the specification lists %q, want %q", listed, want)
+	}
+}
+
+func TestUnknownFieldsDependOnKindAndPlace(t *testing.T) {
+	template := customTemplate(t, `<w:p>`+runXML("{{số}} {{chủ tọa}}")+`<w:r><v:textpath style="" string="Số {{Số}}"/><a:t>{{người ký}}</a:t></w:r></w:p>`)
+	unknown, err := UnknownFields(template, protocol.TemplateFields(protocol.ReportConclusions))
+	if want := []string{"{{chủ tọa}}", "{{Số}}", "{{người ký}}"}; err != nil || !slices.Equal(unknown, want) {
+		t.Errorf("UnknownFields = %q, %v, want %q", unknown, err, want)
+	}
+}
+
+func TestFillKeepsTablesAndCentering(t *testing.T) {
+	table := Table{Columns: []Column{{Title: "Tên", Width: 1}}, Rows: [][]string{{"An"}}}
+	doc := Document{Body: []Block{Text{Center: true, Runs: []Run{{Text: "Giữa"}}}, table, table, Paragraph("Sau"), Paragraph("Hết")}}
+	field := `<w:r><w:rPr><w:rFonts w:ascii="X"/></w:rPr><w:t>{{toàn văn}}</w:t></w:r>`
+	for body, wantCounts := range map[string]map[string]int{
+		`<w:p><w:pPr><w:keepNext/><w:jc w:val="both"/><w:rPr/></w:pPr>` + field + `</w:p>`: {
+			"<w:tbl>": 2, `<w:keepNext/><w:ind w:firstLine="0"/><w:jc w:val="center"/><w:rPr/>`: 1, `<w:rFonts w:ascii="X"/><w:sz`: 2,
+			`<w:pPr><w:jc w:val="both"/><w:rPr/></w:pPr>`: 1, // only "Sau" may end a page
+		},
+		`<w:p><w:hyperlink>` + field + `</w:hyperlink></w:p>`: {"<w:tbl>": 0, ">An<": 2},
+	} {
+		got := readXMLPart(t, fillBody(t, doc, body), "word/document.xml")
+		for want, count := range wantCounts {
+			if n := strings.Count(got, want); n != count {
+				t.Errorf("%s occurs %d times, want %d, in\n%s", want, n, count, got)
+			}
+		}
 	}
 }

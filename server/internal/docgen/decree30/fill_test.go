@@ -56,7 +56,7 @@ func TestFill(t *testing.T) {
 
 func TestFillRejectsInvalidTemplates(t *testing.T) {
 	fields := sampleDocument().Fields()
-	fields["toan van"] = []Text{Paragraph(strings.Repeat("x", maxFilledPartBytes/2))}
+	fields["toan van"] = []Line{plainLine(strings.Repeat("x", maxFilledPartBytes/2))}
 	for name, file := range map[string][]byte{"no archive": []byte("x"), "no field": customTemplate(t, `<w:p><w:r><w:t>Số</w:t></w:r></w:p>`), "a field that nobody knows": customTemplate(t, `<w:p><w:r><w:t>{{x}}</w:t></w:r></w:p>`),
 		"far too much": customTemplate(t, strings.Repeat(`<w:p><w:r><w:t>{{toàn văn}}</w:t></w:r></w:p>`, 3))} {
 		if err := Fill(&bytes.Buffer{}, file, fields); !errors.Is(err, ErrTemplate) {

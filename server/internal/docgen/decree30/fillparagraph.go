@@ -2,6 +2,7 @@ package decree30
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,17 +20,22 @@ var (
 	propertiesBeforeKeepNextPattern = regexp.MustCompile(`^<w:pPr>(\s*<w:pStyle\b[^>]*/>)?`)
 	boldItalicPattern               = regexp.MustCompile(`<w:(b|bCs|i|iCs)\b[^>]*/>`)
 	keepNextPattern                 = regexp.MustCompile(`<w:keepNext\b[^>]*/>`)
+	fontsPattern                    = regexp.MustCompile(`<w:rFonts\b[^>]*/>`)
+	// alignmentPattern matches w:ind, w:jc and the properties that the schema places between them.
+	alignmentPattern                = regexp.MustCompile(`<w:(ind|contextualSpacing|mirrorIndents|suppressOverlap|jc)\b[^>]*/>`)
+	propertiesAfterAlignmentPattern = regexp.MustCompile(`<w:(textDirection|textAlignment|textboxTightWrap|outlineLvl|divId|cnfStyle|rPr|pPrChange)\b|</w:pPr>`)
 	pageBreakPattern                = regexp.MustCompile(`<w:pageBreakBefore\b[^>]*/>`)
 )
 
 const (
+	maxPropertyFields       = 100
 	missingValuePlaceholder = "…………" // to be filled in by hand
 	textOpeningTag          = `<w:t xml:space="preserve">`
 )
 
 // fieldLookup returns the value of a template field, or nil. The name argument is the field's name in lower case and
-// without accents. The written argument is the field as it is spelled in the template.
-type fieldLookup func(name, written string) []Text
+// without accents. The written argument is the field as it is spelled in the template, or "" in metadata.
+type fieldLookup func(name, written string) []Line
 
 // replacement is new XML that replaces a range of bytes in one XML file of the DOCX template.
 type replacement struct {
@@ -83,8 +89,10 @@ func (f *templateFiller) fillParagraph(p templateParagraph) {
 		for end += len(t.text); len(fields) > 0 && fields[0][0] < end && f.writtenBytes <= maxFilledPartBytes; fields = fields[1:] {
 			from, to := fields[0][0], fields[0][1]
 			lines := f.fieldValueLines(content[from:to], content[:from], content[to:], strings.Contains(properties, "<w:numPr"))
-			if first && len(lines) > 1 && keepsWithNext(lines[0]) {
-				f.replacements = append(f.replacements, replacement{p.properties, withKeepNext(properties)})
+			if !canSplit(t, properties) {
+				lines = withoutTables(lines)
+			} else if first {
+				f.replacements = append(f.replacements, replacement{p.properties, lineProperties(properties, lines, 0)})
 			}
 			out.WriteString(escapeXML(content[at:from]))
 			f.writeLines(&out, lines, t, properties)
@@ -98,13 +106,30 @@ func (f *templateFiller) fillParagraph(p templateParagraph) {
 	}
 }
 
+// fillProperties replaces the fields in the file's metadata. Nobody can see them in the template, so an unknown field
+// is removed without being reported.
+func (f *templateFiller) fillProperties() {
+	for _, at := range fieldPattern.FindAllIndex(f.templateXML, maxPropertyFields) {
+		field := span{at[0], at[1]}
+		if written := f.templateXMLInRange(field); !strings.ContainsAny(written, "<>") {
+			value := fmt.Sprintf("%.200s", joinLines(f.lookup(fieldName(written), "")))
+			f.replacements = append(f.replacements, replacement{field, escapeXML(value)})
+		}
+	}
+}
+
+// fieldName returns the name in a field such as "{{ Địa điểm }}", in lower case and without accents.
+func fieldName(field string) string {
+	return text.LowerWithoutAccents(strings.Join(strings.Fields(strings.Trim(field, "{}")), " "))
+}
+
 // fieldValueLines returns the lines of a field, adapted to the text before and after it. bulleted is true if Word
 // numbers or bullets the paragraph.
-func (f *templateFiller) fieldValueLines(field, before, after string, bulleted bool) []Text {
-	name := text.LowerWithoutAccents(strings.Join(strings.Fields(strings.Trim(field, "{}")), " "))
+func (f *templateFiller) fieldValueLines(field, before, after string, bulleted bool) []Line {
+	name := fieldName(field)
 	lines := slices.Clone(f.lookup(name, field))
 	if len(lines) == 0 {
-		return []Text{Paragraph(missingValuePlaceholder)}
+		return []Line{plainLine(missingValuePlaceholder)}
 	}
 	f.filledFieldCount++
 	label, after := strings.TrimSpace(before), strings.TrimSpace(after)
@@ -113,24 +138,20 @@ func (f *templateFiller) fieldValueLines(field, before, after string, bulleted b
 	}
 	switch {
 	case isMultilinePhraseField(name) && label+after != "":
-		var words []string
-		for _, line := range lines {
-			words = append(words, line.plain())
-		}
-		return []Text{Paragraph(strings.Join(words, " "))}
+		return []Line{plainLine(joinLines(lines))}
 	case slices.Contains([]string{"-", "–", "+", "•"}, label):
 		return withBullet(lines, label+" ")
 	case bulleted && label == "":
 		return withBullet(lines, "")
 	case strings.HasSuffix(label, ":") && (len(lines) > 1 || strings.HasPrefix(lines[0].plain(), "- ")):
-		return append([]Text{{}}, lines...) // the label keeps its own line
+		return append([]Line{{}}, lines...) // the label keeps its own line
 	}
 	return lines
 }
 
 // withBullet replaces the dash at the start of each line with the bullet that the template uses. The first line gets no
 // bullet, because the template already has one before the field.
-func withBullet(lines []Text, bullet string) []Text {
+func withBullet(lines []Line, bullet string) []Line {
 	for i, line := range lines {
 		if len(line.Runs) == 0 {
 			continue
@@ -147,27 +168,70 @@ func withBullet(lines []Text, bullet string) []Text {
 
 // keepsWithNext reports whether a line must stay on the same page as the next line, because it is a heading or a label.
 // An empty line also counts, because it represents the label that is already in the template.
-func keepsWithNext(line Text) bool {
+func keepsWithNext(line Line) bool {
 	return line.introducesNextParagraph() || !slices.ContainsFunc(line.Runs, func(r Run) bool { return !r.Bold })
 }
 
+// canSplit reports whether a paragraph can be split at the text element t. It cannot if that would break the XML or
+// repeat a section break.
+func canSplit(t templateText, paragraphProperties string) bool {
+	return !t.isRunNested && !strings.Contains(paragraphProperties, "<w:sectPr")
+}
+
+// lineProperties adapts the properties of a field's paragraph to line i of its value. A page break applies only to the
+// first line, and "keep with next" only to the last, or else the whole value would be kept on one page.
+func lineProperties(properties string, lines []Line, i int) string {
+	if i > 0 {
+		properties = pageBreakPattern.ReplaceAllString(properties, "")
+	}
+	if lines[i].Center {
+		properties = withCentering(properties)
+	}
+	switch {
+	case i == len(lines)-1:
+		return properties
+	case keepsWithNext(lines[i]):
+		return withKeepNext(properties)
+	}
+	return keepNextPattern.ReplaceAllString(properties, "")
+}
+
+// withCentering returns a w:pPr element that centres its paragraph, without an indent.
+func withCentering(properties string) string {
+	const centered = `<w:ind w:firstLine="0"/><w:jc w:val="center"/>`
+	properties = alignmentPattern.ReplaceAllString(properties, "")
+	at := propertiesAfterAlignmentPattern.FindStringIndex(properties)
+	if at == nil {
+		return `<w:pPr>` + centered + `</w:pPr>`
+	}
+	return properties[:at[0]] + centered + properties[at[0]:]
+}
+
+// writeTable ends the current paragraph and writes a table in the font of the field.
+func (f *templateFiller) writeTable(out *strings.Builder, t Table, runProperties string) {
+	var table strings.Builder
+	t.write(&table, false)
+	f.write(out, `</w:t></w:r></w:p>`+strings.ReplaceAll(table.String(), `<w:rPr>`, `<w:rPr>`+fontsPattern.FindString(runProperties)))
+}
+
 // writeLines writes the lines of a field's value into the text element t, whose start tag is already written. For each
-// new line it splits the paragraph. Copying the paragraph would duplicate its bookmarks and pictures. Where a split
-// would break the XML or repeat a section break, it writes a line break instead.
-func (f *templateFiller) writeLines(out *strings.Builder, lines []Text, t templateText, paragraphProperties string) {
-	canSplit := !t.isRunNested && !strings.Contains(paragraphProperties, "<w:sectPr")
+// new line it splits the paragraph. Copying the paragraph would duplicate its bookmarks and pictures. Where a split is
+// not possible, it writes a line break instead.
+func (f *templateFiller) writeLines(out *strings.Builder, lines []Line, t templateText, paragraphProperties string) {
 	runProperties := f.templateXMLInRange(t.runProperties)
+	startParagraph := func(properties string) { f.write(out, `<w:p>`+properties+`<w:r>`+runProperties+textOpeningTag) }
 	for i, line := range lines {
 		switch {
 		case f.writtenBytes > maxFilledPartBytes:
 			return
-		case i > 0 && canSplit:
-			properties := pageBreakPattern.ReplaceAllString(paragraphProperties, "")
-			if i < len(lines)-1 && keepsWithNext(line) {
-				properties = withKeepNext(properties)
-			}
-			f.write(out, `</w:t></w:r></w:p><w:p>`+properties+`<w:r>`+runProperties+textOpeningTag)
-		case i > 0:
+		case line.table != nil:
+			f.writeTable(out, *line.table, runProperties)
+			startParagraph(lineProperties(pageBreakPattern.ReplaceAllString(paragraphProperties, ""), lines, min(i+1, len(lines)-1)))
+		case i == 0 || lines[i-1].table != nil: // the paragraph is already open
+		case canSplit(t, paragraphProperties):
+			f.write(out, `</w:t></w:r></w:p>`)
+			startParagraph(lineProperties(paragraphProperties, lines, i))
+		default:
 			f.write(out, `</w:t><w:br/>`+textOpeningTag)
 		}
 		for _, r := range line.Runs {

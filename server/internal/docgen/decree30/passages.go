@@ -63,7 +63,7 @@ type blockWithPassageID struct {
 	Block
 }
 
-// flattenBlockGroups replaces each Part with the blocks that it contains, and gives each block a passage ID. The "in"
+// flattenBlockGroups replaces each BlockGroup with the blocks that it contains, and gives each block a passage ID. The "in"
 // argument is the prefix of these IDs.
 func flattenBlockGroups(in string, all []Block) (out []blockWithPassageID) {
 	count := map[string]int{}

@@ -55,7 +55,7 @@ func TestWithEdits(t *testing.T) {
 	for id, want := range map[string]string{"number": "08/TB-VP", "right name": "Đỗ Thị Lan", "recipients": "Như trên\nCác phường", "dia diem.0": "Địa điểm: Phòng số 2",
 		"text.0": "Thay bằng", "text.1": "hai đoạn", "text.3": "Thêm vào"} {
 		if got := passageText(now, id); got != want {
-			t.Errorf("%s says %q, want %q", id, got, want)
+			t.Errorf("%s has the text %q, want %q", id, got, want)
 		}
 	}
 	if got := now.Body[1].(Text).Runs; len(got) != 2 || !got[0].Bold || got[1].Bold {

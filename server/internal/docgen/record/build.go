@@ -15,6 +15,9 @@ type meetingRecordBuilder struct {
 	state    meeting.State
 	sittings []*sittingHistory
 	items    map[meeting.ItemID]*itemHistory
+	// doneItems are the items that were most recently marked as done, all at the time doneAt.
+	doneItems []*itemHistory
+	doneAt    time.Time
 }
 
 // Build returns the record of a meeting from all its events, in log order. Events of annotation layers and inboxes may
@@ -135,7 +138,9 @@ func (b *meetingRecordBuilder) finish() Meeting {
 		sitting.atEnd = s
 	}
 	if n := len(b.sittings); n > 0 && s.Phase == meeting.Closed {
-		out.Invitation = invitationOf(b.sittings[n-1].atStart, s)
+		planned := b.sittings[n-1].atStart.Starts
+		first := slices.IndexFunc(b.sittings, func(h *sittingHistory) bool { return h.atStart.Starts.Equal(planned) })
+		out.Invitation = invitationOf(b.sittings[first].atStart, s)
 		b.sittings[n-1].stateWithLatestReplies = s // a reason entered before the closing can only be about the last sitting
 	}
 	b.addVoteRolls()

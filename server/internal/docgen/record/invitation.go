@@ -3,7 +3,7 @@ package record
 import "phonghop/shared/domain/meeting"
 
 // Invitation describes the meeting as it is planned. For a closed meeting, it describes the plan as it was when the
-// last sitting opened.
+// first sitting opened or, if the meeting was rescheduled, the first sitting at the new time.
 type Invitation struct {
 	meeting.Description
 	// Chair is the first person in order of precedence who may preside.

@@ -23,6 +23,8 @@ type itemHistory struct {
 	// calledToAnswer is the person who must answer the question that was called most recently. It is cleared the next
 	// time anyone is given the floor.
 	calledToAnswer meeting.PersonID
+	// wasEndedAutomatically is true if the item was last marked as done by starting another item or closing the meeting.
+	wasEndedAutomatically bool
 }
 
 // itemEvent is an Entry before names, notes and results are filled in. One of speaker, question, vote and change is
@@ -53,6 +55,7 @@ func (b *meetingRecordBuilder) item(id meeting.ItemID) *itemHistory {
 // trackItem adds an event to the history of its item.
 func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 	next := itemEvent{at: e.At, sitting: b.currentSittingNumber()}
+	b.trackItemEnd(e)
 	switch body := e.Body.(type) {
 	case meeting.ItemStateSet:
 		b.item(body.ID).setState(body.State, next)
@@ -84,6 +87,28 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 		return
 	}
 	b.trackRunningItem(e)
+}
+
+// trackItemEnd records whether an item was ended by another action. The log has no flag for that, but
+// the events of one command are consecutive and have the same time.
+func (b *meetingRecordBuilder) trackItemEnd(e meeting.Event) {
+	set, isItemState := e.Body.(meeting.ItemStateSet)
+	_, isClosing := e.Body.(meeting.MeetingClosed)
+	if !isItemState && !isClosing {
+		return
+	}
+	if !e.At.Equal(b.doneAt) {
+		b.doneItems = nil
+	}
+	if isClosing || set.State == meeting.Running {
+		for _, h := range b.doneItems {
+			h.wasEndedAutomatically = true
+		}
+	}
+	if set.State == meeting.Done {
+		b.item(set.ID).wasEndedAutomatically = false
+		b.doneItems, b.doneAt = append(b.doneItems, b.item(set.ID)), e.At
+	}
 }
 
 // trackRunningItem notes the sitting, chair, reporter and audience of the item that is running now.
@@ -191,7 +216,8 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 	}
 	out.Entries = b.buildEntriesWithNotes(h.entries, id, sittings)
 	out.Outcome = b.outcome(id)
-	if out.Outcome == NotOpened {
+	out.VoteSettings = b.voteSettings(id, sittings)
+	if out.Outcome == NotOpened || (out.Outcome == Postponed || out.Outcome == Withdrawn) && !b.wasTreated(id) {
 		out.Sittings, out.Chair = nil, Person{}
 	}
 	for _, n := range out.Sittings {
@@ -210,7 +236,9 @@ func (b *meetingRecordBuilder) outcome(id meeting.ItemID) Outcome {
 	case meeting.Withdrawn:
 		return Withdrawn
 	case meeting.Done:
-		return Finished
+		if !b.item(id).wasEndedAutomatically || b.wasTreated(id) || b.conclusion(id).Draft != "" {
+			return Finished
+		} // otherwise it was opened by mistake
 	case meeting.Running:
 		return Unfinished
 	case meeting.Waiting, meeting.Suspended:

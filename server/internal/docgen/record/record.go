@@ -131,7 +131,7 @@ type Outcome int
 
 // Values of Outcome.
 const (
-	NotOpened  Outcome = iota // the meeting never turned to it
+	NotOpened  Outcome = iota // never opened, or opened only by mistake
 	Unfinished                // opened, and still running or suspended
 	Finished
 	Postponed
@@ -158,6 +158,8 @@ type Item struct {
 	Entries    []Entry
 	Conclusion Conclusion
 	Outcome    Outcome
+	// VoteSettings has an entry for every vote that was opened, announced or not.
+	VoteSettings map[meeting.VoteID]VoteSetting
 }
 
 // Votes returns the item's votes that were announced, oldest first.

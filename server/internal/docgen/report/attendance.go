@@ -23,13 +23,23 @@ type Attendance struct {
 // Attendance returns the attendance list of a sitting, which must be one of s.Meeting.Sittings.
 func (s MeetingData) Attendance(sitting record.Sitting) Attendance { return Attendance{s, sitting} }
 
-// AttendanceList returns the attendance list of the last sitting as a document.
+// AttendanceList returns the attendance of all sittings as one document, with a table for each.
 func (s MeetingData) AttendanceList() (decree30.Document, error) {
 	n := len(s.Meeting.Sittings)
 	if n == 0 {
 		return decree30.Document{}, ErrNotHeld
 	}
-	return s.Attendance(s.Meeting.Sittings[n-1]).Document(), nil
+	out := s.Attendance(s.Meeting.Sittings[n-1]).Document()
+	if n == 1 {
+		return out, nil
+	}
+	out.Title, out.Subject, out.Body = "Danh sách điểm danh "+s.Meeting.Title, []string{s.Meeting.Title}, nil
+	for _, sitting := range s.Meeting.Sittings {
+		heading := decree30.Heading{Text: fmt.Sprint("Buổi ", sitting.Number), Level: 2}
+		blocks := append([]decree30.Block{heading}, s.Attendance(sitting).Document().Body...)
+		out.Body = append(out.Body, decree30.BlockGroup{ID: fmt.Sprint("sitting ", sitting.Number), Blocks: blocks})
+	}
+	return out, nil
 }
 
 // attendanceRow is one row of the attendance list.
@@ -148,7 +158,7 @@ func (a Attendance) XLSX(w io.Writer) error {
 	out.addTitles(attendanceTitle, append([]string{a.subject()}, a.introLines()...)...)
 	out.addHeader(attendanceColumns)
 	for i, l := range a.rows() {
-		out.addRow(i+1, l.name, l.position, l.arrived, l.left, l.note)
+		out.addRow(i+1, l.name, l.position, timeOfDay(l.arrived), timeOfDay(l.left), l.note)
 	}
 	out.recordErr(out.f.SetDocProps(&excelize.DocProperties{Title: attendanceTitle, Creator: a.data.Room, LastModifiedBy: a.data.Room,
 		Created: a.sitting.Started.UTC().Format(time.RFC3339), Modified: a.sitting.Started.UTC().Format(time.RFC3339)}))

@@ -95,7 +95,7 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 	})
 }
 
-func TestDocumentsTellEverythingThatHappenedToAnItem(t *testing.T) {
+func TestDocumentsReportEverythingThatHappenedToAnItem(t *testing.T) {
 	runFactCases(t, map[string]documentContentTestCase{
 		"debated, voted on and concluded, then withdrawn": {func(s *meetingScript) {
 			s.open(sevenMembers...).speak("m4", "Mức phí quá cao")
@@ -106,6 +106,18 @@ func TestDocumentsTellEverythingThatHappenedToAnItem(t *testing.T) {
 			"minutes: rút khỏi chương trình. Lý do: Chờ ý kiến thẩm định.", "notice: Giao nghiên cứu lại.", "notice: rút khỏi chương trình"}},
 		"never opened": {func(s *meetingScript) { s.open(sevenMembers...) },
 			[]string{"minutes: Nội dung 2. Đường liên thôn\nNội dung này chưa được đưa ra xem xét", "notice: Đường liên thôn\nNội dung này chưa được đưa ra xem xét"}},
+		"opened by mistake and ended by starting the right item": {func(s *meetingScript) {
+			s.open(sevenMembers...).mustExecute(chairman, setItem("road", meeting.Running))
+		}, []string{"fee! Trình bày", "fee! Kết luận", "fee: chưa được đưa ra xem xét", "notice: đỗ xe\nNội dung này chưa được đưa ra xem xét", "road: Trình bày"}},
+		"opened by mistake and ended by closing the meeting": {func(s *meetingScript) { s.open(sevenMembers...).mustExecute(chairman, meeting.Close{}) },
+			[]string{"fee! Trình bày", "fee: chưa được đưa ra xem xét"}},
+		"opened only to be postponed": {func(s *meetingScript) {
+			s.open(sevenMembers...).mustExecute(chairman, setItem("fee", meeting.Postponed))
+		},
+			[]string{"fee! Trình bày", "fee: được hoãn"}},
+		"marked as done at once": {func(s *meetingScript) {
+			s.open(sevenMembers...).mustExecute(chairman, setItem("fee", meeting.Done), setItem("road", meeting.Running))
+		}, []string{"fee! Nội dung này chưa"}},
 		"a postponement that is undone at once": {func(s *meetingScript) {
 			s.open(sevenMembers...).mustExecute(chairman, setItem("road", meeting.Postponed), setItem("road", meeting.Waiting), setItem("road", meeting.Running))
 		}, []string{"minutes! hoãn", "minutes! trở lại"}},
@@ -148,7 +160,7 @@ func TestDocumentsStateWhoAttended(t *testing.T) {
 		"counted in a vote, then found absent": {func(s *meetingScript) {
 			s.open(sevenMembers[:6]...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "000000.")
 			s.recordPresence(attendance.Absent, "m7")
-		}, []string{"minutes: Thành viên dự họp: 6/7", "minutes: sau đó được ghi nhận là vắng mặt: đồng chí Lê Văn H."}},
+		}, []string{"minutes: Thành viên dự họp: 6/7", "minutes: sau đó được ghi nhận là vắng mặt: đồng chí Lê Văn H.", "protocols: sau đó được ghi nhận là vắng mặt"}},
 		"a member is removed before the opening": {func(s *meetingScript) {
 			s.add(numberedMember(8))
 			s.mustExecute(secretary, meeting.RemoveParticipant{Person: "m8"})
@@ -163,7 +175,7 @@ func TestDocumentsStateWhoAttended(t *testing.T) {
 			s.mustExecute(secretary, meeting.RemoveParticipant{Person: "m7"})
 			s.at(25, 7, 50).checkIn("m2", "m3", "m4", "m5")
 			s.mustExecute(deputy, openSitting())
-		}, []string{"minutes: Buổi 2: Đồng chí Trần Thị An", "minutes: Thành viên dự họp: 7/7", "minutes: Thành viên dự họp: 4/6", "notice: 7/7", "notice: 4/6"}},
+		}, []string{"minutes: Buổi 2: Đồng chí Trần Thị An", "minutes: Thành viên dự họp: 7/7", "minutes: Thành viên dự họp: 4/6", "notice: 7/7", "notice: 4/6", "list: dự họp: 7/7", "list: dự họp: 4/6"}},
 		"opened early": {func(s *meetingScript) {
 			s.at(24, 7, 57).mustExecute(chairman, openSitting())
 			s.at(24, 7, 59).checkIn("m2")
@@ -310,6 +322,6 @@ func TestMinutesOfAdjournedMeetingEndWithTheSitting(t *testing.T) {
 	s := newCommune(t).open(sevenMembers...)
 	s.mustExecute(chairman, meeting.EndSitting{})
 	if minutes := s.documentTextsByKind()["minutes"]; !strings.Contains(minutes, "Buổi 1 kết thúc lúc 08 giờ 00") {
-		t.Errorf("the minutes do not say that only the sitting has ended:\n%s", minutes)
+		t.Errorf("the minutes do not state that only the sitting has ended:\n%s", minutes)
 	}
 }

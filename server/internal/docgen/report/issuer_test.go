@@ -5,7 +5,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestIssuerAndTownComeFromTheRoomAndThePlace(t *testing.T) {
@@ -45,11 +45,13 @@ func FuzzIssuer(f *testing.F) {
 }
 
 func TestHeadingDependsOnRoomName(t *testing.T) {
-	v := sampleVote(t, poll.NamesShownWhileVoting, 12, 3, 2)
-	known := pdf(t, v)
-	v.Room = "Phòng họp số 1"
-	if string(known) == string(pdf(t, v)) {
-		t.Error("the heading does not follow the room")
+	s := newCommune(t).open(sevenMembers...)
+	s.vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0000000")
+	data := s.data()
+	data.Room = "Phòng họp UBND phường Hòa An"
+	want := "ỦY BAN NHÂN DÂN\nPHƯỜNG HÒA AN\n……/BB-UBND\nHòa An, ngày"
+	if got := s.protocolText(data, "fee", &data.Meeting.Items[0].Votes()[0]); !strings.HasPrefix(got, want) {
+		t.Errorf("the protocol does not start with %q:\n%s", want, got)
 	}
 }
 

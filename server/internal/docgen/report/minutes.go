@@ -32,6 +32,7 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 	}
 	if item, ok := m.Item(s.Item); ok {
 		title := item.Number + ". " + item.Title
+		out.Created = last.Started.In(s.Zone)
 		out.Title, out.Subject = "Biên bản "+title, append(out.Subject, "Nội dung "+title)
 		out.Body = append(out.Body, decree30.Heading{Text: "II. NỘI DUNG", Level: 1}, s.itemPart(item))
 	} else {

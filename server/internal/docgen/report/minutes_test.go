@@ -6,7 +6,6 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -14,7 +13,6 @@ import (
 	"phonghop/server/internal/docgen/decree30/decree30test"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/text"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden texts")
@@ -48,7 +46,7 @@ func TestDocumentsMatchGoldenFiles(t *testing.T) {
 				t.Fatal(err)
 			}
 			if got != string(want) {
-				t.Errorf("%s says something else:\n%s", file, got)
+				t.Errorf("%s differs from the generated text:\n%s", file, got)
 			}
 		})
 	}
@@ -68,7 +66,7 @@ func TestARestrictedItemHasItsOwnMinutes(t *testing.T) {
 		return decree30test.DOCXText(t, out.Bytes())
 	}
 	if all := words(); strings.Contains(all, "nhân sự") {
-		t.Errorf("the minutes for everybody have\n%s", all)
+		t.Errorf("the public minutes name the restricted item:\n%s", all)
 	}
 	s.Item = "c"
 	if own := words(); !strings.Contains(own, "3. Công tác nhân sự") || !strings.Contains(own, "Trần Thị An") || strings.Contains(own, "Lê Quốc Bình") || strings.Contains(own, "Dự toán") {
@@ -102,35 +100,6 @@ func TestTheOfficeOfAWardServesItsCouncilToo(t *testing.T) {
 	for room, want := range map[string]string{"UBND phường Hòa An": "VĂN PHÒNG HĐND VÀ UBND", "Ủy ban nhân dân thành phố Hải Lam": "VĂN PHÒNG", "UBND xã Xuân Thủy": "VĂN PHÒNG HĐND VÀ UBND"} {
 		if got := strings.Join(MeetingData{Room: room}.officeName(), " "); got != want {
 			t.Errorf("%s: %s, want %s", room, got, want)
-		}
-	}
-}
-
-func TestTemplateFieldsMatchSpec(t *testing.T) { // [H32]
-	spec, err := os.ReadFile("../../../../shared/protocol/SPEC.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, told, _ := strings.Cut(string(spec), "**[H32]**")
-	told, _, _ = strings.Cut(told, "\n\n")
-	minutes, first := sampleMeeting(t).Minutes()
-	invitation, second := sampleMeeting(t).Invitation()
-	if err := errors.Join(first, second); err != nil {
-		t.Fatal(err)
-	}
-	both, own, _ := strings.Cut(told, "; invitations")
-	for _, part := range []struct {
-		told string
-		of   map[string][]decree30.Text
-	}{{both, minutes.Fields()}, {own, invitation.Fields()}} {
-		names := regexp.MustCompile(`\{\{([^}]+)\}\}`).FindAllStringSubmatch(part.told, -1)
-		if len(names) < 5 {
-			t.Errorf("only %d fields are told of", len(names))
-		}
-		for _, n := range names {
-			if len(part.of[text.LowerWithoutAccents(n[1])]) == 0 {
-				t.Errorf("nothing stands in the place of %s", n[0])
-			}
 		}
 	}
 }

@@ -38,12 +38,12 @@ var wordPattern = regexp.MustCompile(`<word xMin="([0-9.]+)" yMin="([0-9.]+)".*>
 
 func pdfWords(t *testing.T, file string) (out []placedWord) {
 	t.Helper()
-	told, err := exec.CommandContext(t.Context(), "pdftotext", "-bbox", file, "-").Output()
+	output, err := exec.CommandContext(t.Context(), "pdftotext", "-bbox", file, "-").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
 	page := 0
-	for line := range strings.Lines(string(told)) {
+	for line := range strings.Lines(string(output)) {
 		if strings.Contains(line, "<page ") {
 			page++
 		}

@@ -58,7 +58,7 @@ func (o WrittenOpinionReport) writeForms(w io.Writer, all []meeting.PersonID) er
 		return ErrNoOpinion
 	}
 	const kind = "PHIẾU LẤY Ý KIẾN"
-	d := typeset.New(typeset.Options{Title: kind, Author: o.Room, Subject: sanitize(truncate(o.Voting.Plan.Question)), Date: o.Voting.Opened.In(o.Zone),
+	d := typeset.New(typeset.Options{Title: kind, Author: o.Issuer, Subject: sanitize(truncate(o.Voting.Plan.Question)), Date: o.Voting.Opened.In(o.Zone),
 		BodySize: 13, Unnumbered: true})
 	for i, who := range all {
 		if i > 0 {
@@ -67,7 +67,7 @@ func (o WrittenOpinionReport) writeForms(w io.Writer, all []meeting.PersonID) er
 		if len(all) > 1 {
 			d.AddBookmark(sanitize(o.name(who)), 0)
 		}
-		d.DrawLetterhead(typeset.Letterhead{Issuer: issuerLines(issuingBody(o.Room, o.Place)), Unnumbered: true})
+		d.DrawLetterhead(typeset.Letterhead{Issuer: issuerLines(o.Issuer), Unnumbered: true})
 		d.Title(kind, sanitize(o.Voting.Plan.Question))
 		o.drawPerson(d, who)
 		o.drawSubject(d)
@@ -120,13 +120,13 @@ func (o WrittenOpinionReport) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 		o.drawComplexAnswer(d, who, given)
 		return
 	}
-	said := false
+	remarkDrawn := false
 	for i, option := range p.Options {
 		ticked := given && len(b.Marks) == 1 && b.Marks[0] == i
 		d.Checkbox(sanitize(o.translatePhrase(option.LabelPhrase())), ticked)
 		switch {
 		case ticked && b.Remark != "":
-			said = true
+			remarkDrawn = true
 			o.drawRemark(d, remarkTitle(option), b.Remark)
 		case !given && option.Remark:
 			d.Text(remarkTitle(option) + ":")
@@ -134,7 +134,7 @@ func (o WrittenOpinionReport) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 			d.DrawDottedLines(3)
 		}
 	}
-	if !said && given && b.Remark != "" {
+	if !remarkDrawn && given && b.Remark != "" {
 		o.drawRemark(d, "Ý kiến", b.Remark)
 	}
 }
@@ -180,7 +180,7 @@ func (o WrittenOpinionReport) drawSignature(d *typeset.Doc, who meeting.PersonID
 		at = at.In(o.Zone)
 	}
 	d.AddVerticalSpace(2)
-	d.DrawPlaceAndDate(townName(o.Room, o.Place), at)
+	d.DrawPlaceAndDate(o.Town, at)
 	d.DrawSignatureOnRight(typeset.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Note: "(Ký, ghi rõ họ tên)", Name: sanitize(o.name(who))})
 }
 
@@ -194,16 +194,16 @@ func (o WrittenOpinionReport) Summary(w io.Writer) error {
 	}
 	const kind = "BẢNG TỔNG HỢP Ý KIẾN"
 	day := o.Voting.Closed.In(o.Zone)
-	d := typeset.New(typeset.Options{Title: kind, Author: o.Room, Subject: sanitize(truncate(o.Voting.Plan.Question)), Date: day, BodySize: 13, Landscape: true,
+	d := typeset.New(typeset.Options{Title: kind, Author: o.Issuer, Subject: sanitize(truncate(o.Voting.Plan.Question)), Date: day, BodySize: 13, Landscape: true,
 		Margins: [4]float64{20, 18, 18, 25}})
-	d.DrawLetterhead(typeset.Letterhead{Issuer: issuerLines(issuingBody(o.Room, o.Place)), Symbol: "/BTH", Place: townName(o.Room, o.Place), Date: day})
+	d.DrawLetterhead(typeset.Letterhead{Issuer: issuerLines(o.Issuer), Symbol: "/BTH", Place: o.Town, Date: day})
 	d.Title(kind, sanitize(o.Voting.Plan.Question))
 	o.drawSubject(d)
 	d.Text("Gửi lấy ý kiến: " + o.formatDateTime(o.Voting.Opened) + ". Kết thúc: " + o.formatDateTime(o.Voting.Closed) + ".")
 	d.Text(o.countsSentence())
 	d.Paragraph(sanitize(o.resultSentence(o.Result))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
 	d.Text(sanitize(o.translatePhrase(o.Result.Rule.SourcePhrase())) + ".")
-	for _, text := range o.correctionTexts() {
+	for _, text := range append(o.correctionTexts(), o.remarks...) {
 		d.Text(sanitize(text))
 	}
 	if o.Voting.Choices.Len() > 0 {

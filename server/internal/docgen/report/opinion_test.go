@@ -16,7 +16,6 @@ import (
 // sampleOpinion has 19 members, two of whom have not answered.
 func sampleOpinion(t *testing.T) WrittenOpinionReport {
 	v := sampleVote(t, poll.NamesShownAfterResult, 12, 3, 2)
-	v.Room, v.Place = "Ủy ban nhân dân thành phố Hải Lam", "Phòng họp số 1"
 	plan, _ := meeting.VoteTemplate(meeting.TemplateWrittenOpinions)
 	plan.Question = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc của Ủy ban nhân dân thành phố"
 	v.Voting.Plan, v.Voting.Roll.Absent = plan, nil
@@ -52,7 +51,7 @@ func renderPDF(t *testing.T, write func(*bytes.Buffer) error) []byte {
 func TestWriteOpinionSamplesForReview(t *testing.T) {
 	folder := os.Getenv("PHONGHOP_PAPERS")
 	if folder == "" {
-		t.Skip("nobody looks")
+		t.Skip("PHONGHOP_PAPERS is not set")
 	}
 	o := sampleOpinion(t)
 	for name, write := range map[string]func(*bytes.Buffer) error{

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strconv"
@@ -37,8 +38,8 @@ func (v Vote) Record() (decree30.Document, error) {
 		kind = "BIÊN BẢN KIỂM PHIẾU"
 	}
 	day := v.Voting.Closed.In(v.Zone)
-	out := decree30.Document{Title: kind, Author: v.Room, Created: day, FontSize: 13, Kind: kind, Subject: []string{v.Voting.Plan.Question},
-		Head: decree30.Head{Issuer: issuerLines(issuingBody(v.Room, v.Place)), Number: blank + "/BB", PlaceAndDate: townName(v.Room, v.Place) + ", " + typeset.LongDate(day)},
+	out := decree30.Document{Title: kind, Author: v.Issuer, Created: day, FontSize: 13, Kind: kind, Subject: []string{v.Voting.Plan.Question},
+		Head: decree30.Head{Issuer: issuerLines(v.Issuer), Number: v.documentNumber, PlaceAndDate: v.Town + ", " + typeset.LongDate(day)},
 		Left: decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: v.Secretary.Name}, Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: v.Presiding.Name}}
 	out.Body = append(v.contextBlocks(), decree30.Heading{Text: "I. THÀNH PHẦN", Level: 1})
 	out.Body = append(append(out.Body, v.attendanceBlocks()...), decree30.Heading{Text: "II. KẾT QUẢ", Level: 1})
@@ -46,7 +47,7 @@ func (v Vote) Record() (decree30.Document, error) {
 	if v.Result.NeedsConfirmation && v.Voting.State != meeting.Announced {
 		out.Body = append(out.Body, decree30.Paragraph("Kết quả trên là đề nghị, có hiệu lực khi chủ tọa xác nhận."))
 	}
-	for _, text := range v.correctionTexts() {
+	for _, text := range append(v.correctionTexts(), v.remarks...) {
 		out.Body = append(out.Body, decree30.Paragraph(text))
 	}
 	if secret {
@@ -86,7 +87,9 @@ func (v Vote) contextBlocks() []decree30.Block {
 	x := v.Voting
 	from, to := x.Opened.In(v.Zone), x.Closed.In(v.Zone)
 	when := fmt.Sprintf("từ %s đến %s, %s", from.Format("15 giờ 04"), to.Format("15 giờ 04"), typeset.LongDate(to))
-	if !sameDay(from, to) {
+	if from.Truncate(time.Minute).Equal(to.Truncate(time.Minute)) {
+		when = to.Format("15 giờ 04") + ", " + typeset.LongDate(to)
+	} else if !sameDay(from, to) {
 		when = fmt.Sprintf("từ %s, %s đến %s, %s", from.Format("15 giờ 04"), typeset.LongDate(from), to.Format("15 giờ 04"), typeset.LongDate(to))
 	}
 	out := []decree30.Block{decree30.Paragraph("Thời gian: " + when + ".")}
@@ -105,7 +108,7 @@ func (v Vote) attendanceBlocks() []decree30.Block {
 	if v.Voting.Plan.InAdvance {
 		return []decree30.Block{decree30.Paragraph(fmt.Sprintf("Tổng số thành viên: %d. Số người được lấy ý kiến: %d.", r.Members, r.Voters))}
 	}
-	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf("Tổng số thành viên: %d. Có mặt khi biểu quyết: %d.", r.Members, r.Present))}
+	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf("Tổng số thành viên: %d. %s: %d.", r.Members, capitalize(cmp.Or(v.presentLabel, "có mặt khi biểu quyết")), r.Present))}
 	if r.Quorum > 0 {
 		out = append(out, decree30.Paragraph(fmt.Sprintf("Số thành viên tối thiểu phải có mặt: %d.", r.Quorum)))
 	}

@@ -85,7 +85,7 @@ func changeText(c record.AgendaChange) string {
 	text := "Nội dung này được đưa trở lại chương trình."
 	switch c.To {
 	case meeting.Postponed:
-		text = "Nội dung này được hoãn sang phiên sau."
+		text = "Nội dung này được hoãn lại." // without "until when", which a motion may have decided
 	case meeting.Withdrawn:
 		text = "Nội dung này được rút khỏi chương trình."
 	}
@@ -182,7 +182,7 @@ func (s MeetingData) questionText(q record.Question) string {
 	return text + " Câu hỏi chưa được trả lời tại buổi họp."
 }
 
-// conclusionBlocks returns the approved conclusion and any newer draft, each under a line that says which it is.
+// conclusionBlocks returns the approved conclusion and any newer draft, each under its own label.
 func (s MeetingData) conclusionBlocks(c record.Conclusion) (out []decree30.Block) {
 	add := func(id, label, text string) {
 		heading := decree30.Text{Runs: []decree30.Run{{Text: label + ":", Bold: true}}}
@@ -213,7 +213,7 @@ func trimQuestion(question string) string {
 	return strings.TrimRight(strings.Join(strings.Fields(question), " "), ".?! ")
 }
 
-// voteIntro quotes the question of a vote and says whether it was held in writing.
+// voteIntro quotes the question of a vote and states whether it was held in writing.
 func voteIntro(v record.Vote) string {
 	kind := "Biểu quyết"
 	if v.Plan.InAdvance {
@@ -239,32 +239,42 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 		out = append(out, gradesTable(w))
 	}
 	out = append(out, decree30.Text{Runs: []decree30.Run{{Text: w.resultSentence(v.Result) + ".", Bold: true}}})
-	for _, text := range w.correctionTexts() {
+	for _, text := range append(w.correctionTexts(), s.voteRemarks(v)...) {
 		out = append(out, decree30.Paragraph(text))
 	}
+	return out
+}
+
+// voteRemarks returns the sentences about later events that affect how a vote's result must be read.
+func (s MeetingData) voteRemarks(v record.Vote) (out []string) {
 	if len(v.FoundAbsent) > 0 {
-		out = append(out, decree30.Paragraph("Được tính là có mặt khi biểu quyết, sau đó được ghi nhận là vắng mặt: "+s.joinPeople(v.FoundAbsent, "; ")+"."))
+		out = append(out, "Được tính là có mặt khi biểu quyết, sau đó được ghi nhận là vắng mặt: "+s.joinPeople(v.FoundAbsent, "; ")+".")
 	}
 	if v.Repeated {
-		out = append(out, decree30.Paragraph("Vấn đề này sau đó được biểu quyết lại."))
+		out = append(out, "Vấn đề này sau đó được biểu quyết lại.")
 	}
 	return out
+}
+
+// presentLabel returns the label for the number of members present at a vote, starting in lower case.
+func (s MeetingData) presentLabel(v record.Vote) string {
+	label := "có mặt khi biểu quyết"
+	if item, _ := s.Meeting.Item(s.Item); item.Restricted { // the figure includes members outside the audience
+		label = "có mặt tại phiên họp khi biểu quyết"
+	}
+	if v.CountsStandIns {
+		label += ", kể cả người dự thay"
+	}
+	return label
 }
 
 func (s MeetingData) voteCounts(v record.Vote) []string {
 	w, r := s.voteReportFor(v), v.Result
 	counts := []string{"tổng số thành viên " + formatCount(r.Members)}
-	present := "có mặt khi biểu quyết"
-	if item, _ := s.Meeting.Item(s.Item); item.Restricted { // the figure includes members outside the audience
-		present = "có mặt tại phiên họp khi biểu quyết"
-	}
-	switch {
-	case v.Plan.InAdvance:
+	if v.Plan.InAdvance {
 		counts = append(counts, "số phiếu gửi đi "+formatCount(r.Voters), "số phiếu nhận về "+formatCount(r.Cast))
-	case v.CountsStandIns:
-		counts = append(counts, present+", kể cả người dự thay "+formatCount(r.Present))
-	default:
-		counts = append(counts, present+" "+formatCount(r.Present))
+	} else {
+		counts = append(counts, s.presentLabel(v)+" "+formatCount(r.Present))
 	}
 	if r.Voters != r.Members && !v.Plan.InAdvance {
 		counts = append(counts, "số người được biểu quyết "+formatCount(r.Voters))

@@ -27,7 +27,7 @@ type randomMeeting struct {
 	// activePeopleBySitting has one set of names per sitting. Each set contains the people who presided, spoke or
 	// voted in that sitting.
 	activePeopleBySitting []map[string]bool
-	// endedSittingTexts holds what the documents said about each sitting when it ended.
+	// endedSittingTexts holds the text of the documents about each sitting when it ended.
 	endedSittingTexts []string
 }
 
@@ -117,7 +117,7 @@ func (m *randomMeeting) holdVote(item meeting.ItemID) {
 	} else if m.tryCommand(chair, meeting.OpenVote{Item: item, Vote: id, Absent: absent}) == nil {
 		for _, who := range slices.Sorted(maps.Keys(m.state.People)) {
 			ballot := poll.Ballot{Marks: []int{pick(m, 0, 0, 0, 1, -1)}} // -1 is refused, so that person does not vote
-			if m.tryCommand(who, meeting.CastVote{Item: item, Vote: id, Ballot: ballot}) == nil && !plan.InAdvance && who != secretary {
+			if m.tryCommand(who, meeting.CastVote{Item: item, Vote: id, Ballot: ballot}) == nil && !plan.InAdvance && !m.state.People[who].HasRole(meeting.Secretary) {
 				m.recordActivePerson(who)
 			}
 		}
@@ -127,8 +127,8 @@ func (m *randomMeeting) holdVote(item meeting.ItemID) {
 	_ = m.tryCommand(chair, meeting.CancelVote{Item: item, Vote: id, Reason: "Nhầm"})
 }
 
-// documentTextAboutSitting returns what the minutes, the notice and the attendance list say about a sitting, apart
-// from its number.
+// documentTextAboutSitting returns the text about a sitting in the minutes, the notice, the attendance list and the vote
+// protocols, apart from the sitting's number.
 func (m *randomMeeting) documentTextAboutSitting(number int) string {
 	data := m.data()
 	sitting := data.Meeting.Sittings[number-1]
@@ -137,7 +137,7 @@ func (m *randomMeeting) documentTextAboutSitting(number int) string {
 	for _, item := range data.Meeting.Items {
 		for _, e := range item.Entries {
 			if e.Sitting == number {
-				text += fmt.Sprintln(data.entryBlocks(append(item.Entries[:0:0], e)))
+				text += fmt.Sprintln(data.entryBlocks(append(item.Entries[:0:0], e)), m.protocolText(data, item.ID, e.Vote))
 			}
 		}
 	}
@@ -151,6 +151,7 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 		m.translate = func() func(string, ...any) string { return translate }
 		m.mustExecute(secretary, meeting.EnableQuestions{On: true}, meeting.AddItem{ID: "staff", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "restricted-title"},
 			Restricted: true, Audience: []meeting.PersonID{secretary, chairman, deputy, "m3"}})
+		m.add(meeting.Participant{Person: "office", Name: "Phan Văn Định", Order: 19, Roles: []meeting.Role{meeting.Secretary}}) // outranks the secretary who takes the notes
 		m.at(24, 7, 50).checkIn(sevenMembers[pick(m, 0, 1, 4):]...)
 		m.openOrEndSitting()
 		for range pick(m, 60, 20, 100) {
@@ -159,6 +160,7 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 		documents := m.documentTextsByKind()
 		m.checkAttendance(documents)
 		m.checkItems(documents)
+		m.checkVoteDocuments()
 		for i, before := range m.endedSittingTexts {
 			if now := m.documentTextAboutSitting(i + 1); now != before {
 				rt.Fatalf("sitting %d changed from\n%s\nto\n%s", i+1, before, now)
@@ -190,7 +192,7 @@ func (m *randomMeeting) checkAttendance(documents map[string]string) {
 		list := plainText(data.Attendance(data.Meeting.Sittings[i]).Document())
 		for _, got := range [][]string{attendingRatio.FindStringSubmatch(section), attendingRatio.FindStringSubmatch(list), inNotice[i]} {
 			if !slices.Equal(got[1:], want) {
-				m.t.Fatalf("sitting %d: a document says %q, but the lists give %v:\n%s", i+1, got[0], want, section)
+				m.t.Fatalf("sitting %d: a document has %q, but the lists give %v:\n%s", i+1, got[0], want, section)
 			}
 		}
 		for name := range m.activePeopleBySitting[i] {

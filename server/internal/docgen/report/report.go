@@ -2,7 +2,7 @@
 // ([MeetingData]), vote records ([Vote]), attendance and task lists, seat cards and PIN slips. Official documents
 // follow Decree 30/2020. The facts come from package record; this package only words them.
 //
-// The same vote always produces the same bytes.
+// The same data always produces the same bytes.
 package report
 
 import (
@@ -16,6 +16,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/text"
@@ -29,7 +30,9 @@ type Person struct{ Name, Position string }
 
 // Vote holds the data for the record of a vote.
 type Vote struct {
-	Room, Meeting, Place string
+	// Issuer is the issuing body, and Town the place name before the date.
+	Issuer, Town         string
+	Meeting, Place       string
 	Number, Item         string
 	Presiding, Secretary Person
 	Voting               meeting.Voting
@@ -40,6 +43,33 @@ type Vote struct {
 	Zone *time.Location
 	// Translate returns the translated text for a message key and its arguments.
 	Translate func(key string, values ...any) string
+
+	documentNumber string
+	presentLabel   string // see MeetingData.presentLabel; empty until the result is announced
+	remarks        []string
+}
+
+// VoteDocuments returns the data for the documents of a vote on an item. voting, result and digest are the vote as the
+// reader may see it. All other facts come from the meeting's record, so they agree with the minutes.
+func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting, result poll.Result, digest string) WrittenOpinionReport {
+	s.Item = itemID
+	item, _ := s.Meeting.Item(itemID)
+	setting := item.VoteSettings[voting.ID]
+	signer := func(p record.Person) Person {
+		if !s.nameablePersonFilter()(p) {
+			return Person{}
+		}
+		return Person{p.Name, p.Position}
+	}
+	out := Vote{Issuer: s.resolveIssuer(), Town: townName(s.resolveIssuer(), s.Meeting.Place), Meeting: s.Meeting.Title, Place: setting.Place,
+		Number: item.Number, Item: item.Title, Presiding: signer(setting.Chair), Secretary: signer(setting.Secretary), People: setting.People,
+		Voting: voting, Result: result, Digest: digest, Zone: s.Zone, Translate: s.Translate, documentNumber: s.documentNumber("BB")}
+	for _, v := range item.Votes() {
+		if v.ID == voting.ID {
+			out.presentLabel, out.remarks = s.presentLabel(v), s.voteRemarks(v)
+		}
+	}
+	return WrittenOpinionReport{Vote: out, Document: setting.Document}
 }
 
 func (v Vote) translatePhrase(p poll.Phrase) string { return p.Render(v.Translate) }

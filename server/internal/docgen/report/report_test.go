@@ -42,7 +42,7 @@ func vietnameseTranslator(t testingT) func(string, ...any) string {
 func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
-	v := Vote{Room: "Ủy ban nhân dân thành phố Hải Lam", Meeting: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Number: "2",
+	v := Vote{Issuer: "Ủy ban nhân dân thành phố Hải Lam", Town: "Hải Lam", Meeting: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Number: "2",
 		Item: "Dự toán ngân sách", Presiding: Person{Name: "Nguyễn Văn Minh"}, Secretary: Person{Name: "Đỗ Thị Lan"}, Zone: time.FixedZone("", 7*3600),
 		Translate: vietnameseTranslator(t), People: map[meeting.PersonID]meeting.Participant{}}
 	opened := time.Date(2026, 11, 25, 2, 38, 0, 0, time.UTC)
@@ -79,7 +79,7 @@ func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 func TestWriteSamplesForReview(t *testing.T) {
 	folder := os.Getenv("PHONGHOP_PAPERS")
 	if folder == "" {
-		t.Skip("nobody looks")
+		t.Skip("PHONGHOP_PAPERS is not set")
 	}
 	for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.Secret} {
 		if err := os.WriteFile(filepath.Join(folder, string(mode)+".pdf"), pdf(t, sampleVote(t, mode, 12, 3, 2)), 0o600); err != nil {
@@ -155,7 +155,7 @@ func TestHostileTextsAreTypeset(t *testing.T) {
 		"strange": "😀 \u202e đảo \u0301 ‰ 漢字", "one": "x",
 	} {
 		v := sampleVote(t, poll.NamesShownWhileVoting, 9, 9)
-		v.Voting.Plan.Question, v.Meeting, v.Item, v.Room, v.Place = text, text, text, text, text
+		v.Voting.Plan.Question, v.Meeting, v.Item, v.Issuer, v.Place = text, text, text, text, text
 		v.Presiding.Name = text
 		for id, p := range v.People {
 			p.Name, p.Position = text[:min(len(text), 300)], text[:min(len(text), 300)]

@@ -200,8 +200,8 @@ func plainText(doc decree30.Document) string {
 	return strings.Join(lines, "\n")
 }
 
-// documentTextsByKind returns a map from document kind to document text. The key "list" gives the attendance list of
-// the last sitting. The key "protocols" gives the records of all announced votes.
+// documentTextsByKind returns a map from document kind to document text. The key "list" gives the attendance list.
+// The key "protocols" gives the records of all announced votes.
 func (s *meetingScript) documentTextsByKind() map[string]string {
 	data, out := s.data(), map[string]string{}
 	for kind, build := range map[string]func() (decree30.Document, error){"minutes": data.Minutes, "notice": data.ConclusionNotice,
@@ -214,9 +214,7 @@ func (s *meetingScript) documentTextsByKind() map[string]string {
 	}
 	for _, item := range data.Meeting.Items {
 		for _, v := range item.Votes() {
-			protocol := data.voteReportFor(v)
-			protocol.People = s.state.People
-			doc, err := protocol.Record()
+			doc, err := data.VoteDocuments(item.ID, v.Voting, v.Result, v.Digest).Record()
 			if err != nil {
 				s.t.Fatal(err)
 			}

@@ -116,6 +116,9 @@ func (b *workbook) addHeader(titles []string) {
 	b.setStyle(1, len(b.widths), style)
 }
 
+// timeOfDay is a cell value in the form "15:04", or "" for an empty cell.
+type timeOfDay string
+
 // addRow adds a table row. A time.Time becomes a date in its own zone, or an empty cell if it is zero. A string is
 // never treated as a number or a formula.
 func (b *workbook) addRow(cells ...any) {
@@ -123,18 +126,29 @@ func (b *workbook) addRow(cells ...any) {
 	b.setStyle(1, len(b.widths), tableStyle())
 	lines := 1
 	for i, value := range cells {
-		if text, ok := value.(string); ok {
-			lines = max(lines, wrappedLines(text, b.widths[i]))
-		}
-		t, isDate := value.(time.Time)
-		if !isDate {
+		switch value := value.(type) {
+		case time.Time:
+			if !value.IsZero() {
+				b.setFormatted(i+1, time.Date(value.Year(), value.Month(), value.Day(), 0, 0, 0, 0, time.UTC), "dd/mm/yyyy")
+			}
+		case timeOfDay:
+			if t, err := time.Parse("15:04", string(value)); err == nil {
+				b.setFormatted(i+1, float64(t.Hour()*60+t.Minute())/(24*60), "hh:mm") // a fraction of a day
+			}
+		case string:
+			lines = max(lines, wrappedLines(value, b.widths[i]))
+			b.recordErr(b.f.SetCellStr(b.sheetName, b.cell(i+1), value))
+		default:
 			b.recordErr(b.f.SetCellValue(b.sheetName, b.cell(i+1), value))
-		} else if !t.IsZero() {
-			b.recordErr(b.f.SetCellValue(b.sheetName, b.cell(i+1), time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC)))
-			style, format := tableStyle(), "dd/mm/yyyy"
-			style.CustomNumFmt = &format
-			b.setStyle(i+1, i+1, style)
 		}
 	}
 	b.setHeight(lines)
+}
+
+// setFormatted sets a table cell of the last row to a value with an Excel number format.
+func (b *workbook) setFormatted(column int, value any, format string) {
+	b.recordErr(b.f.SetCellValue(b.sheetName, b.cell(column), value))
+	style := tableStyle()
+	style.CustomNumFmt = &format
+	b.setStyle(column, column, style)
 }

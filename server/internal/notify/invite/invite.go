@@ -12,6 +12,7 @@ import (
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 	"phonghop/shared/typeset"
 )
 
@@ -63,10 +64,12 @@ func (inv Invitation) BuildPDFAttachment() (mailqueue.Attachment, error) {
 		return mailqueue.Attachment{}, err
 	}
 	var b bytes.Buffer
-	if err := p.WithEdits(inv.Edits).PDF(&b); err != nil {
+	p = p.WithEdits(inv.Edits)
+	if err := p.PDF(&b); err != nil {
 		return mailqueue.Attachment{}, fmt.Errorf("invitation: %w", err)
 	}
-	return mailqueue.Attachment{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: b.Bytes()}, nil
+	file := protocol.ReportFile{Kind: protocol.ReportInvitation, Number: p.Head.Number, Date: p.Created}
+	return mailqueue.Attachment{Name: file.Name("pdf"), MediaType: "application/pdf", Data: b.Bytes()}, nil
 }
 
 // BuildEmail returns the e-mail for a current or former participant. A person who is no longer invited gets an e-mail

@@ -8,6 +8,7 @@ import (
 	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // serveAttendanceList sends a sitting's attendance list, as PDF or XLSX, to the meeting's secretaries and chairs. Like
@@ -26,15 +27,19 @@ func (h *ReportHandler) serveAttendanceList(w http.ResponseWriter, r *http.Reque
 		return 0, nil, err
 	}
 	list := data.Attendance(sitting)
+	file := protocol.ReportFile{Kind: protocol.ReportAttendance, Date: sitting.Started}
+	if len(data.Meeting.Sittings) > 1 {
+		file.Part = "buổi " + strconv.Itoa(sitting.Number)
+	}
 	var out bytes.Buffer
 	switch format := r.URL.Query().Get("form"); format {
 	case "", "pdf":
 		if err = list.PDF(&out); err == nil {
-			sendDownload(w, "application/pdf", "Danh sách điểm danh.pdf", out.Bytes())
+			sendDownload(w, "application/pdf", file.Name("pdf"), out.Bytes())
 		}
 	case "xlsx":
 		if err = list.XLSX(&out); err == nil {
-			sendDownload(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "Danh sách điểm danh.xlsx", out.Bytes())
+			sendDownload(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", file.Name("xlsx"), out.Bytes())
 		}
 	default:
 		return 0, nil, httpx.NewBadRequestError("form")

@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"net/http"
 	"slices"
@@ -12,7 +13,6 @@ import (
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -31,7 +31,10 @@ func (h *ReportHandler) serveVoteReport(w http.ResponseWriter, r *http.Request, 
 	}
 	format := r.URL.Query().Get("form")
 	var out bytes.Buffer
-	vote := h.voteReportData(voteReport)
+	vote, err := h.voteDocuments(r, voteReport)
+	if err != nil {
+		return 0, nil, err
+	}
 	var contentType string
 	switch format {
 	case "", "pdf":
@@ -48,19 +51,26 @@ func (h *ReportHandler) serveVoteReport(w http.ResponseWriter, r *http.Request, 
 	if err != nil {
 		return 0, nil, err
 	}
-	sendDownload(w, contentType, "Biểu quyết nội dung "+voteReport.Number+"."+format, out.Bytes())
+	sendDownload(w, contentType, voteFile("Biểu quyết", vote.Vote).Name(format), out.Bytes())
 	return 0, nil, nil
 }
 
-// voteReportData builds the input for a vote's record.
-func (h *ReportHandler) voteReportData(voteReport engine.VoteReport) report.Vote {
-	personOf := func(id meeting.PersonID) report.Person {
-		p := voteReport.People[id]
-		return report.Person{Name: p.Name, Position: p.Position}
+// voteDocuments returns the data for the documents of the vote that the URL path identifies, as far as the caller may
+// see it.
+func (h *ReportHandler) voteDocuments(r *http.Request, view engine.VoteReport) (report.WrittenOpinionReport, error) {
+	data, err := h.loadMeetingReportData(r)
+	if view.Result == nil {
+		view.Result = &poll.Result{}
 	}
-	return report.Vote{Room: voteReport.Room, Meeting: voteReport.Title, Place: voteReport.Place, Number: voteReport.Number, Item: voteReport.Item,
-		Presiding: personOf(voteReport.Presiding), Secretary: personOf(voteReport.Secretary), Voting: voteReport.Voting, Result: *voteReport.Result, Digest: voteReport.Digest, People: voteReport.People,
-		Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
+	out := data.VoteDocuments(meeting.ItemID(r.PathValue("item")), view.Voting, *view.Result, view.Digest)
+	out.Times = view.BallotTimes
+	return out, err
+}
+
+// voteFile describes the file of a vote's document. The time distinguishes the votes of one item.
+func voteFile(kind string, v report.Vote) protocol.ReportFile {
+	at := cmp.Or(v.Voting.Closed, v.Voting.Opened)
+	return protocol.ReportFile{Kind: kind, Part: "nội dung " + v.Number + at.In(v.Zone).Format(" 15h04"), Date: at}
 }
 
 // errPollNotOpened reports that the poll has not been opened.
@@ -82,13 +92,6 @@ func (h *ReportHandler) loadOpinionPoll(r *http.Request, caller httpx.Caller) (e
 	return voteReport, nil
 }
 
-func (h *ReportHandler) opinionPollReportData(voteReport engine.VoteReport) report.WrittenOpinionReport {
-	if voteReport.Result == nil {
-		voteReport.Result = &poll.Result{}
-	}
-	return report.WrittenOpinionReport{Vote: h.voteReportData(voteReport), Document: voteReport.About, Times: voteReport.BallotTimes}
-}
-
 // serveOpinionPollReport sends one of two documents of a written opinion poll. The summary of all opinions is available
 // to everyone who may see the result. The set of all completed forms is available only to the person who runs the poll.
 func (h *ReportHandler) serveOpinionPollReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
@@ -105,17 +108,21 @@ func (h *ReportHandler) serveOpinionPollReport(w http.ResponseWriter, r *http.Re
 	case voteReport.Result == nil:
 		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
 	}
+	opinions, err := h.voteDocuments(r, voteReport)
+	if err != nil {
+		return 0, nil, err
+	}
 	var out bytes.Buffer
-	name := "Bảng tổng hợp ý kiến nội dung "
+	name := "Tổng hợp ý kiến"
 	if form == protocol.OpinionReportForms {
 		release, slotErr := h.acquireRenderSlot(r)
 		if slotErr != nil {
 			return 0, nil, slotErr
 		}
 		defer release()
-		name, err = "Phiếu lấy ý kiến nội dung ", h.opinionPollReportData(voteReport).Forms(&out)
+		name, err = "Phiếu lấy ý kiến", opinions.Forms(&out)
 	} else {
-		err = h.opinionPollReportData(voteReport).Summary(&out)
+		err = opinions.Summary(&out)
 	}
 	if errors.Is(err, report.ErrNoResult) {
 		return 0, nil, httpx.ErrNotFound // nobody has answered in writing
@@ -123,7 +130,7 @@ func (h *ReportHandler) serveOpinionPollReport(w http.ResponseWriter, r *http.Re
 	if err != nil {
 		return 0, nil, err
 	}
-	sendDownload(w, "application/pdf", name+voteReport.Number+".pdf", out.Bytes())
+	sendDownload(w, "application/pdf", voteFile(name, opinions.Vote).Name("pdf"), out.Bytes())
 	return 0, nil, nil
 }
 
@@ -148,10 +155,16 @@ func (h *ReportHandler) serveOpinionPollForm(w http.ResponseWriter, r *http.Requ
 	} else if voteReport.Result == nil {
 		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
 	}
-	var out bytes.Buffer
-	if err := h.opinionPollReportData(voteReport).Form(&out, person); err != nil {
+	opinions, err := h.voteDocuments(r, voteReport)
+	if err != nil {
 		return 0, nil, err
 	}
-	sendDownload(w, "application/pdf", "Phiếu lấy ý kiến nội dung "+voteReport.Number+", "+voteReport.People[person].Name+".pdf", out.Bytes())
+	file := voteFile("Phiếu lấy ý kiến", opinions.Vote)
+	file.Part += " " + opinions.People[person].Name
+	var out bytes.Buffer
+	if err := opinions.Form(&out, person); err != nil {
+		return 0, nil, err
+	}
+	sendDownload(w, "application/pdf", file.Name("pdf"), out.Bytes())
 	return 0, nil, nil
 }

@@ -15,6 +15,7 @@ import (
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/store/kvstore"
@@ -32,6 +33,7 @@ import (
 type ReportHandler struct {
 	Registry                *engine.Registry
 	KV                      kvstore.Store
+	Documents               *document.Service
 	Mail                    *mailqueue.Service
 	Translator              *httpx.Translator
 	Room, Fingerprint, Code string // for join links and handouts
@@ -69,6 +71,17 @@ type requestedReport struct {
 	meetingState   meeting.State
 	kind, fileName string // document kind and file name
 	item           meeting.ItemID
+}
+
+// file describes the file for the edited version of the document, in which the secretary may have typed the number.
+func (d requestedReport) file(edited decree30.Document) protocol.ReportFile {
+	out := protocol.ReportFile{Kind: d.kind, Number: edited.Head.Number, Date: edited.Created}
+	if d.item != "" {
+		out.Part = "nội dung " + d.meetingState.ItemNumber(d.item)
+	} else if edited.Head.Draft {
+		out.Part = "dự thảo"
+	}
+	return out
 }
 
 // buildReport generates the meeting document, such as the minutes, that the HTTP request asks for. The caller must be a
@@ -146,7 +159,7 @@ func (h *ReportHandler) serveMeetingReport(w http.ResponseWriter, r *http.Reques
 	} else if err != nil {
 		return 0, nil, err
 	}
-	sendDownload(w, contentType, requested.fileName+"."+format, out.Bytes())
+	sendDownload(w, contentType, requested.file(doc).Name(format), out.Bytes())
 	return 0, nil, nil
 }
 
@@ -196,14 +209,45 @@ func (h *ReportHandler) saveTemplate(w http.ResponseWriter, r *http.Request, cal
 	if err != nil {
 		return 0, nil, err
 	}
-	unknown, err := decree30.UnknownFields(data)
-	if err != nil {
-		return 0, nil, httpx.NewBadRequestError("form")
-	}
-	if len(unknown) > 0 {
-		return 0, nil, httpx.NewBadRequestError("form: " + strings.Join(unknown, " "))
+	if data, err = h.validateTemplate(r, data); err != nil {
+		return 0, nil, err
 	}
 	return http.StatusNoContent, nil, h.KV.Put(r.Context(), kvstore.File{Name: name, Title: title, By: caller.ID(), At: h.Now(), Data: data})
+}
+
+// validateTemplate checks the fields of an uploaded template and returns it as DOCX.
+func (h *ReportHandler) validateTemplate(r *http.Request, data []byte) (docx []byte, err error) {
+	if isZIP := bytes.HasPrefix(data, []byte("PK")); !isZIP {
+		data, err = h.Documents.ConvertToDOCX(r.Context(), data)
+		var refusal *document.Refusal
+		if errors.As(err, &refusal) && refusal.Code != document.CodeLibreOfficeMissing || len(data) > protocol.MaxTemplate {
+			return nil, httpx.NewBadRequestError("form")
+		} else if err != nil {
+			return nil, err
+		}
+	}
+	unknown, err := decree30.UnknownFields(data, protocol.TemplateFields(r.PathValue("paper")))
+	if err != nil {
+		return nil, httpx.NewBadRequestError("form")
+	}
+	if len(unknown) > 0 {
+		return nil, httpx.NewBadRequestError(protocol.UnknownTemplateFieldsPrefix + strings.Join(unknown, " "))
+	}
+	return data, nil
+}
+
+// serveSampleTemplate sends a template in the standard layout, for the office to adapt.
+func (h *ReportHandler) serveSampleTemplate(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	if _, err := templateStorageKey(r, caller); err != nil {
+		return 0, nil, err
+	}
+	var out bytes.Buffer
+	kind := r.PathValue("paper")
+	if err := decree30.SampleTemplate(kind).DOCX(&out); err != nil {
+		return 0, nil, err
+	}
+	sendDownload(w, decree30.ContentType, protocol.ReportFile{Kind: kind, Part: "mẫu"}.Name("docx"), out.Bytes())
+	return 0, nil, nil
 }
 
 // deleteTemplate removes a custom template, leaving only the standard layout.

@@ -97,6 +97,7 @@ func (h *ReportHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("PUT /v1/meetings/{meeting}/papers/{paper}/text", h.editReportText)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/papers", h.listTemplates)
 	r.HandleSignedIn("PUT /v1/forms/{paper}", h.saveTemplate)
+	r.HandleSignedIn("GET /v1/forms/{paper}/sample", h.serveSampleTemplate)
 	r.HandleSignedIn("DELETE /v1/forms/{paper}", h.deleteTemplate)
 	r.HandleSignedIn("GET /v1/tasks", h.serveTaskList)
 }

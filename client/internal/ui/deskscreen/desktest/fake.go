@@ -184,8 +184,8 @@ func (r *Fake) GeneratedText(_, kind string, _ meeting.ItemID, done func(protoco
 	}
 }
 
-func (r *Fake) GeneratedDocument(id, kind, format string, _ meeting.ItemID, done func([]byte, error)) {
-	done([]byte(kind+" of "+id), nil)
+func (r *Fake) GeneratedDocument(id, kind, format string, _ meeting.ItemID, done func(session.File, error)) {
+	done(session.File{Name: "giay-moi." + format, Data: []byte(kind + " of " + id)}, nil)
 }
 
 func (r *Fake) Signatures(string, meeting.ItemID, string) ([]protocol.Signature, error) {

@@ -3,6 +3,7 @@
 package invitations
 
 import (
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/pane"
@@ -24,7 +25,7 @@ type AgendaService interface{ Meetings() agenda.MeetingsView }
 // RollCallService is implemented by rollcall.Service.
 type RollCallService interface {
 	GeneratedText(meetingID, kind string, item meeting.ItemID, done func(t protocol.ReportText, err error))
-	GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(data []byte, err error))
+	GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(session.File, error))
 }
 
 // RoomAdmin is implemented by admin.RoomService.

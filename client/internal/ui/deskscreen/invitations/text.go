@@ -70,6 +70,9 @@ func (p *invitationTextPage) load() {
 	})
 }
 
+// nationalHeading follows the issuer on every official document. It cannot be edited, so it is not a passage.
+const nationalHeading = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\nĐộc lập - Tự do - Hạnh phúc"
+
 // plainText joins the passages of a document, with a blank line before each section.
 func plainText(t protocol.ReportText) string {
 	var lines []string
@@ -78,6 +81,10 @@ func plainText(t protocol.ReportText) string {
 		text := display.PassageText(passage)
 		if text == "" {
 			continue
+		}
+		if previousStyle == "issuer" && passage.Style != "issuer" {
+			lines = append(lines, "", nationalHeading, "")
+			previousStyle = passage.Style
 		}
 		if len(lines) > 0 && passage.Style != previousStyle && (stylesThatStartSection[passage.Style] || previousStyle == "title") {
 			lines = append(lines, "")
@@ -140,13 +147,17 @@ func (p *invitationTextPage) buttons() []fyne.CanvasObject {
 
 // downloadInvitationDocument downloads the invitation as a generated document, for signing or editing.
 func (inv *Pages) downloadInvitationDocument(format string, notify func(text string)) {
-	inv.downloadFile("giay-moi."+format, func(id string, done func([]byte, error)) {
-		inv.services.RollCall.GeneratedDocument(id, protocol.ReportInvitation, format, "", done)
-	}, notify)
+	inv.services.RollCall.GeneratedDocument(inv.meeting.ID, protocol.ReportInvitation, format, "", inv.fileSaver(notify))
 }
 
 // downloadFile fetches a file of the meeting and saves it on the device.
 func (inv *Pages) downloadFile(name string, fetch func(meetingID string, done func(data []byte, err error)), notify func(text string)) {
+	save := inv.fileSaver(notify)
+	fetch(inv.meeting.ID, func(data []byte, err error) { save(session.File{Name: name, Data: data}, err) })
+}
+
+// fileSaver returns a callback that saves a download on the device and passes the outcome to notify.
+func (inv *Pages) fileSaver(notify func(text string)) func(session.File, error) {
 	h := inv.host
 	onResult := h.Lifecycle.MainThreadCallback(func(err error) {
 		if err != nil {
@@ -155,11 +166,11 @@ func (inv *Pages) downloadFile(name string, fetch func(meetingID string, done fu
 		}
 		notify(i18n.T("vote.chair.saved"))
 	})
-	fetch(inv.meeting.ID, func(data []byte, err error) {
+	return func(file session.File, err error) {
 		if err != nil {
 			onResult(err)
 			return
 		}
-		h.Lifecycle.RunOnMainThread(func() { h.Save(name, data, onResult) })
-	})
+		h.Lifecycle.RunOnMainThread(func() { h.Save(file.Name, file.Data, onResult) })
+	}
 }

@@ -15,6 +15,10 @@ import (
 // changed the meeting place and deleted the line that names the chair.
 const fakeServerInvitationText = `ỦY BAN NHÂN DÂN
 THÀNH PHỐ HẢI LAM
+
+CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM
+Độc lập - Tự do - Hạnh phúc
+
 Số: 12/GM-UBND
 
 GIẤY MỜI

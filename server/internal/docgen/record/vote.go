@@ -1,0 +1,66 @@
+package record
+
+import (
+	"maps"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// VoteSetting holds the circumstances of a vote that was opened. It has no ballots and no result.
+type VoteSetting struct {
+	// Place is where the sitting was held. It is empty for a vote outside any sitting.
+	Place string
+	// Chair presided when the vote was counted. Before the first sitting, it is the chair named in the invitation.
+	Chair Person
+	// Secretary took the minutes of the sitting in which the vote closed. Outside a sitting, it is the first secretary.
+	Secretary Person
+	// People has the names and positions that applied at the time. It must not be modified.
+	People map[meeting.PersonID]Person
+	// Document is the title of the document that the vote was about, or "".
+	Document string
+}
+
+// voteSettings returns the settings of an item's votes. They start from the details that the log stored when a vote was
+// counted, or from the current details if there are none.
+func (b *meetingRecordBuilder) voteSettings(item meeting.ItemID, sittings []Sitting) map[meeting.VoteID]VoteSetting {
+	out := map[meeting.VoteID]VoteSetting{}
+	for _, v := range b.state.Contents[item].Votes {
+		if v.Opened.IsZero() {
+			continue
+		}
+		stored := b.state.Sealed[item].Votes[v.ID].Record
+		if stored.Title == "" || !v.HasResult() {
+			stored = b.state.BuildVoteRecord(item, v)
+		}
+		setting, n := VoteSetting{Document: stored.About}, sittingAt(sittings, v.Closed)
+		if n > 0 && !v.Plan.InAdvance {
+			setting.People = b.sittings[n-1].people
+		} else {
+			setting.People = b.peopleWith(stored.People)
+		}
+		setting.Secretary = setting.People[stored.Secretary]
+		if n > 0 {
+			setting.Place, setting.Secretary = sittings[n-1].Place, sittings[n-1].Secretary
+		}
+		if setting.Chair = setting.People[stored.Presiding]; stored.Presiding == "" {
+			planned := b.state
+			if len(b.sittings) > 0 {
+				planned = b.sittings[0].atStart
+			}
+			setting.Chair = invitationOf(planned, planned).Chair
+		}
+		out[v.ID] = setting
+	}
+	return out
+}
+
+// peopleWith returns all current and former participants. The given details replace the current ones.
+func (b *meetingRecordBuilder) peopleWith(details []Person) map[meeting.PersonID]Person {
+	out := map[meeting.PersonID]Person{}
+	maps.Copy(out, b.state.FormerParticipants)
+	maps.Copy(out, b.state.People)
+	for _, p := range details {
+		out[p.Person] = p
+	}
+	return out
+}

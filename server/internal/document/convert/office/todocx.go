@@ -1,0 +1,39 @@
+package office
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+
+	"phonghop/server/internal/document"
+)
+
+// ToDOCX implements document.Converter. It also accepts RTF and HTML, which programs often save with a .doc extension.
+func (c *Converter) ToDOCX(ctx context.Context, data []byte) ([]byte, error) {
+	work, err := os.MkdirTemp(c.dir, "run-")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = os.RemoveAll(work) }() // the next startup removes leftovers
+	file := filepath.Join(work, "upload")
+	if err := os.WriteFile(file, data, 0o600); err != nil {
+		return nil, err
+	}
+	format, err := detectFormat(file)
+	switch {
+	case err != nil:
+		return nil, err
+	case format != formatDOC && format != rtf && format != html:
+		return nil, document.Refuse(document.CodeNotPDF, "not a readable Word 97-2003 file")
+	case c.libreOfficePath == "":
+		return nil, document.Refuse(document.CodeLibreOfficeMissing, "LibreOffice is not installed")
+	}
+	r := conversion{usesCurrentDate: true, converter: c, dir: work, format: format}
+	if err := r.copyInputFile(file); err != nil {
+		return nil, err
+	}
+	if err := r.convert(ctx, docx, string(docx)+":"+exportFilters[docx]); err != nil {
+		return nil, err
+	}
+	return os.ReadFile(r.currentFilePath())
+}
