@@ -22,6 +22,7 @@ import (
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/mailqueue/smtptest"
 	"phonghop/server/internal/privatenotes"
@@ -176,6 +177,7 @@ func (r *Room) Start() {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
+	distribution.Service{Registry: r.services.Registry, Documents: r.services.Documents, Mail: mailQueue}.QueueIssued(ctx)
 	go func() { mailQueue.Run(ctx); close(done) }()
 	r.stopMail = func() { cancel(); <-done }
 	r.web, err = web.New(web.Config{

@@ -17,6 +17,7 @@ const (
 	CodeVersionMismatch   = "version"
 	CodeOtherRoom         = "other_room"    // the person belongs to another room of the installation
 	CodeWrongUploadOffset = "upload_offset" // the offset is beyond what has been uploaded
+	CodeUnreviewedEdits   = "unreviewed"    // a fact has changed under an edited passage
 )
 
 // IsTransient reports whether a refusal is temporary, so that the same command may succeed when retried.

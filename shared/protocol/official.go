@@ -1,8 +1,10 @@
 package protocol
 
 import (
+	"strconv"
 	"time"
 
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 )
 
@@ -72,4 +74,18 @@ type RegisterEntry struct {
 	Title   string `json:"title,omitempty"`
 	Item    string `json:"item,omitempty"`
 	Version int    `json:"version,omitempty"`
+}
+
+// OfficialFileName returns the name for a file of a version. It has the meeting's date until the version has its own.
+func OfficialFileName(s meeting.State, v meeting.OfficialVersion) string {
+	file := ReportFile{Kind: string(v.Ref.Type), Number: v.NumberText(), Date: s.Starts}
+	if v.Ref.Item != "" {
+		file.Part = "nội dung " + s.ItemNumber(v.Ref.Item)
+	}
+	if v.Number.Serial > 0 {
+		file.Date = v.Number.Day()
+	} else if v.Version.Version > 1 {
+		file.Part += " bản " + strconv.Itoa(v.Version.Version)
+	}
+	return file.Name("pdf")
 }

@@ -3,6 +3,7 @@ package protocol
 import (
 	"strings"
 
+	"phonghop/shared/domain/official"
 	"phonghop/shared/text"
 )
 
@@ -52,11 +53,15 @@ type (
 		Number   string `json:"number,omitempty"`
 		Title    string `json:"title,omitempty"`
 		Document string `json:"document,omitempty"`
-		Version  int    `json:"version,omitempty"`
-		Page     int    `json:"page,omitempty"` // 1-based
-		Before   string `json:"before,omitempty"`
-		Match    string `json:"match"`
-		After    string `json:"after,omitempty"`
+		// Official and Hash are set instead of Document for a hit in an issued official document. Item is then empty,
+		// except for the minutes of a restricted item.
+		Official official.Kind `json:"paper,omitempty"`
+		Hash     string        `json:"hash,omitempty"`
+		Version  int           `json:"version,omitempty"`
+		Page     int           `json:"page,omitempty"` // 1-based
+		Before   string        `json:"before,omitempty"`
+		Match    string        `json:"match"`
+		After    string        `json:"after,omitempty"`
 	}
 )
 

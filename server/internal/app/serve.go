@@ -24,6 +24,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
 	"phonghop/server/internal/auth/pki"
+	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/reminder"
 	"phonghop/server/internal/ops/backup"
@@ -218,6 +219,9 @@ func (s *Server) Run(ctx context.Context) error {
 	}
 	wait.Go(func() { s.dataDir.Registry.WarmSearchCache(ctx) })
 	wait.Go(func() { s.mail.Run(ctx) })
+	wait.Go(func() {
+		distribution.Service{Registry: s.dataDir.Registry, Documents: s.dataDir.Documents, Mail: s.mail}.Run(ctx)
+	})
 	wait.Go(func() { s.watchCertificate(ctx) })
 	if s.acmeRenewer != nil {
 		wait.Go(func() { s.acmeRenewer.Run(ctx) })

@@ -7,6 +7,8 @@ import (
 	"sync"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
 )
 
 // Each meeting has one goroutine (its actor) that writes events to the log. Access checks run outside that goroutine,
@@ -94,7 +96,7 @@ func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, er
 
 // MayReadFile reports whether the person may read a file, and returns the file's name. The file must be a version of a
 // document in an agenda item that the person may see. A file that the person submitted, or that was submitted to the
-// person, is also readable.
+// person, is also readable. So are the files of official documents, under the rules of official.Viewer.
 func (reg *Registry) MayReadFile(ctx context.Context, person, id, item, hash string) (name string, ok bool, err error) {
 	s, err := reg.committedStateOf(ctx, id)
 	if err != nil {
@@ -108,6 +110,9 @@ func (reg *Registry) MayReadFile(ctx context.Context, person, id, item, hash str
 	}
 	if submission, ok := s.FindSubmission(who, itemID, hash); ok && submission.Hash != "" {
 		return submission.Name, true, nil
+	}
+	if v, ok := findOfficialFile(s, who, itemID, hash); ok {
+		return protocol.OfficialFileName(s, v), true, nil
 	}
 	return "", false, nil
 }
@@ -130,6 +135,8 @@ type ReadableFile struct {
 	Document meeting.DocumentID
 	Version  int
 	Hash     string
+	// Official is set instead of Document for a file of an official document.
+	Official meeting.OfficialRef
 }
 
 // ReadableFiles lists the newest version of each document that the person may read, in agenda order and without
@@ -138,7 +145,7 @@ type ReadableFile struct {
 func (reg *Registry) ReadableFiles(ctx context.Context, person, id, item, hash string) (files []ReadableFile, ok bool, err error) {
 	s, err := reg.committedStateOf(ctx, id)
 	who := meeting.PersonID(person)
-	if err != nil || !s.MaySeeMeeting(who) || item != "" && !s.MaySeeItem(who, meeting.ItemID(item)) {
+	if err != nil || !s.MaySeeMeeting(who) || item != "" && item != official.RouteItem && !s.MaySeeItem(who, meeting.ItemID(item)) {
 		return nil, false, err
 	}
 	files = readableFiles(s, who, meeting.ItemID(item), hash)
@@ -150,7 +157,7 @@ func readableFiles(s meeting.State, person meeting.PersonID, item meeting.ItemID
 	add := func(i meeting.ItemID, d meeting.DocumentID, v meeting.Version) {
 		if v.Hash != "" && !seen[v.Hash] {
 			seen[v.Hash] = true
-			out = append(out, ReadableFile{i, d, v.Number, v.Hash})
+			out = append(out, ReadableFile{Item: i, Document: d, Version: v.Number, Hash: v.Hash})
 		}
 	}
 	for _, i := range s.Agenda {
@@ -167,6 +174,11 @@ func readableFiles(s meeting.State, person meeting.PersonID, item meeting.ItemID
 					add(i, d.ID, v)
 				}
 			}
+		}
+	}
+	for _, f := range searchableOfficialFiles(s, person, item, hash) {
+		if !seen[f.Hash] {
+			out = append(out, f)
 		}
 	}
 	return out

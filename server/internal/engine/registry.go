@@ -77,6 +77,7 @@ type Registry struct {
 	tasks       *Tasks
 
 	searchCache searchCache
+	numberMu    sync.Mutex // held while a document number is chosen and committed; taken before mu
 
 	mu                sync.Mutex
 	actorByMeeting    map[string]*loadingActor

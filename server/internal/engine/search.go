@@ -71,6 +71,11 @@ func (m SearchableMeeting) Documents() []ReadableFile {
 
 // SearchHitForPage returns the search hit for a page of a document.
 func (m SearchableMeeting) SearchHitForPage(d ReadableFile, page int) protocol.MeetingHit {
+	if state, ref := m.indexedMeeting.state, d.Official; ref.Type != "" {
+		v, _ := state.OfficialDocument(ref).Version(d.Version)
+		return protocol.MeetingHit{In: protocol.HitInPage, Item: string(ref.Item), Number: state.Items[ref.Item].Number, Title: state.OfficialTitle(meeting.OfficialVersion{Ref: ref, Version: v}),
+			Official: ref.Type, Hash: d.Hash, Version: d.Version, Page: page}
+	}
 	doc, _ := m.indexedMeeting.state.Contents[d.Item].Document(d.Document)
 	return protocol.MeetingHit{In: protocol.HitInPage, Item: string(d.Item), Number: m.indexedMeeting.state.ItemNumber(d.Item), Title: doc.Title,
 		Document: string(d.Document), Version: d.Version, Page: page}
@@ -86,10 +91,10 @@ type indexedMeeting struct {
 // newIndexedMeeting builds a search entry from only the parts of s that search needs. Keeping the strokes and votes of
 // hundreds of meetings would use too much memory.
 func newIndexedMeeting(s meeting.State, stateVersion uint64) *indexedMeeting {
-	trimmed := meeting.State{Description: s.Description, Phase: s.Phase, People: s.People, Agenda: s.Agenda, Items: s.Items,
+	trimmed := meeting.State{Description: s.Description, Phase: s.Phase, People: s.People, Agenda: s.Agenda, Items: s.Items, Official: s.Official,
 		Contents: make(map[meeting.ItemID]meeting.Content, len(s.Contents))}
 	for id, c := range s.Contents {
-		trimmed.Contents[id] = meeting.Content{Details: c.Details, Documents: c.Documents}
+		trimmed.Contents[id] = meeting.Content{Details: c.Details, Documents: c.Documents, Official: c.Official}
 	}
 	return &indexedMeeting{stateVersion, trimmed, search.New(s)}
 }

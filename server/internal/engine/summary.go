@@ -24,6 +24,8 @@ type meetingSummaryBody struct {
 	HasPendingVote bool `json:"due,omitempty"`
 	// SubmissionRequests maps a person's ID to the open requests for that person to submit documents.
 	SubmissionRequests map[string][]protocol.SubmissionRequest `json:"to_hand_in,omitempty"`
+	// Official lists the numbered and the issued versions of official documents.
+	Official []officialSummary `json:"official,omitempty"`
 }
 
 func summaryOf(id string, s meeting.State) ([]byte, error) {
@@ -35,7 +37,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		},
 		RolesByPerson:  make(map[string][]string, len(s.People)),
 		RSVPByPerson:   map[string]string{},
-		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s),
+		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s), Official: officialSummaries(s),
 	}
 	if n := len(s.Sittings); n > 0 {
 		b.Since = s.Sittings[n-1].Ended

@@ -151,6 +151,7 @@ const (
 	itemPath         = "/v1/meetings/{meeting}/items/{item}"
 	documentPath     = itemPath + "/documents/{hash}"
 	votePath         = itemPath + "/votes/{vote}"
+	officialPath     = "/v1/meetings/{meeting}/official/{paper}"
 	taskDocumentPath = "/v1/tasks/{task}/documents/{hash}"
 )
 
@@ -235,6 +236,13 @@ var routeCases = []routeCase{
 	{"GET /v1/meetings/{meeting}/papers", "H32", allowChairOrSecretary, ""},
 	{"GET /v1/meetings/{meeting}/papers/{paper}/text", "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound), ""},
 	{"PUT /v1/meetings/{meeting}/papers/{paper}/text", "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound), "{}"},
+	{"GET " + officialPath, "O4", allowParticipants, ""},
+	{"POST " + officialPath + "/submit", "O5", allowSecretaryOnly, "no JSON"},
+	{"POST " + officialPath + "/approve", "O5", allowIfBoth(allowParticipants, allowOnly(protocol.CodeNotAllowed, servertest.Chair)), "no JSON"},
+	{"POST " + officialPath + "/number", "O6", allowSecretaryOnly, "no JSON"},
+	{"POST " + officialPath + "/scan", "O7", allowSecretaryOnly, "no JSON"},
+	{"POST " + officialPath + "/issue", "O8", allowSecretaryOnly, "no JSON"},
+	{"GET /v1/register", "O6", allowUploaders, ""},
 	{"PUT /v1/forms/{paper}", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), "no DOCX"},
 	{"GET /v1/forms/{paper}/sample", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
 	{"DELETE /v1/forms/{paper}", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
@@ -346,7 +354,7 @@ func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) st
 		}
 	}
 	path = strings.NewReplacer("{meeting}", testMeetingID, "{item}", item, "{hash}", p.documentHashByItemID[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "{list}", "places",
-		"{person}", map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete], "{rule}", "r", "{year}", "2040", "{upload}", "u", "{task}", "t", "{paper}", "minutes.docx").Replace(path)
+		"{person}", map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete], "{rule}", "r", "{year}", "2040", "{upload}", "u", "{task}", "t", "official/{paper}", "official/minutes", "{paper}", "minutes.docx").Replace(path)
 	p.requestCount++
 	body := strings.NewReplacer("COMMAND", fmt.Sprint("k", p.requestCount), "ROLE", role).Replace(row.body)
 	r := httptest.NewRequest(method, "https://room"+path, strings.NewReader(body))

@@ -1,9 +1,7 @@
 package meeting
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"phonghop/shared/domain/official"
@@ -238,17 +236,4 @@ func (s State) OfficialTitle(v OfficialVersion) string {
 		title += " số " + v.NumberText()
 	}
 	return title
-}
-
-// OfficialFileName returns the name for a version's file, with kind, number and date, such as "Biên bản số 07-BB-UBND
-// ngày 24-11-2026.pdf".
-func (s State) OfficialFileName(v OfficialVersion) string {
-	name := strings.ReplaceAll(s.OfficialTitle(v), "/", "-")
-	switch {
-	case v.Number.Serial > 0:
-		name += v.Number.Day().Format(" ngày 02-01-2006")
-	case v.Version.Version > 1:
-		name += fmt.Sprintf(" (bản %d)", v.Version.Version)
-	}
-	return name + ".pdf"
 }

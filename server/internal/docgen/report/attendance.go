@@ -83,6 +83,8 @@ func (a Attendance) notes(p record.Attendee) (notes []string) {
 
 func (a Attendance) absenceNote(p record.Attendee) string {
 	switch {
+	case p.AbsenceReason != "" && a.data.OmitAbsenceReasons:
+		return "vắng có lý do"
 	case p.AbsenceReason != "":
 		return "vắng có lý do: " + strings.TrimRight(p.AbsenceReason, ". ")
 	case !p.Unrecorded:

@@ -24,6 +24,8 @@ type MeetingData struct {
 	Zone                *time.Location
 	// Item limits the minutes to one item. Empty means the whole meeting.
 	Item meeting.ItemID
+	// OmitAbsenceReasons makes the attendance list say only that an absence is excused, as the other documents do.
+	OmitAbsenceReasons bool
 	// Translate returns the translated text for a message key and its arguments.
 	Translate func(key string, values ...any) string
 }

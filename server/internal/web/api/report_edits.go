@@ -16,6 +16,7 @@ import (
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -74,7 +75,7 @@ func (h *ReportHandler) serveReportText(_ http.ResponseWriter, r *http.Request, 
 }
 
 func (h *ReportHandler) buildReportText(doc requestedReport, edits passageEdits, caller httpx.Caller) protocol.ReportText {
-	out := protocol.ReportText{Passages: []protocol.Passage{}, MayEdit: doc.canEdit(caller)}
+	out := protocol.ReportText{Passages: []protocol.Passage{}, MayEdit: doc.canEdit(caller) && !doc.isFrozen()}
 	people, remaining := h.Registry.Roster().State().People, maps.Clone(edits)
 	addPassage := func(id string, style decree30.PassageKind, source string) {
 		p := protocol.Passage{ID: id, Style: string(style), Text: source, CanAppend: style.InBody() && !strings.HasSuffix(id, protocol.AppendedPassageID(""))}
@@ -125,6 +126,9 @@ func (h *ReportHandler) editReportText(w http.ResponseWriter, r *http.Request, c
 	}
 	if !doc.canEdit(caller) {
 		return 0, nil, httpx.ErrNotAllowed
+	}
+	if doc.isFrozen() {
+		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(official.Approved))
 	}
 	edits, stored, err := h.splitEditsByVisibility(r, doc)
 	if err != nil {

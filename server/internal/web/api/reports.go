@@ -21,6 +21,7 @@ import (
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
@@ -29,7 +30,7 @@ import (
 )
 
 // ReportHandler serves generated documents (minutes, invitations, vote records, lists and handouts), their manual edits
-// and templates, and sends invitations by email.
+// and templates, takes them from draft to issued, and sends invitations by email.
 type ReportHandler struct {
 	Registry                *engine.Registry
 	KV                      kvstore.Store
@@ -68,6 +69,7 @@ func (h *ReportHandler) loadMeetingForSecretaryOrChair(r *http.Request, caller h
 // requestedReport is a generated document before manual edits, with the parameters it was requested with.
 type requestedReport struct {
 	decree30.Document
+	data           report.MeetingData
 	meetingState   meeting.State
 	kind, fileName string // document kind and file name
 	item           meeting.ItemID
@@ -101,6 +103,7 @@ func (h *ReportHandler) buildReport(r *http.Request, caller httpx.Caller, kind s
 		return out, err
 	}
 	data.Item = out.item
+	out.data = data
 	out.Document, err = generator.build(data)
 	if errors.Is(err, report.ErrNotHeld) {
 		err = httpx.NewError(http.StatusConflict, string(meeting.BadState), string(state.Phase))
@@ -122,6 +125,15 @@ func (h *ReportHandler) acquireRenderSlot(r *http.Request) (release func(), err 
 // room's custom template.
 func (h *ReportHandler) serveMeetingReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	kind, format, _ := strings.Cut(r.PathValue("paper"), ".")
+	if kind == protocol.ReportInvitation && format == "pdf" {
+		state, err := h.Registry.UnfilteredState(r.Context(), r.PathValue("meeting"))
+		if err != nil {
+			return 0, nil, err
+		}
+		if who := state.OfficialViewer(caller.Person.ID, meeting.OfficialRef{Type: official.Invitation}); who.IsReader && !who.IsSecretary && !who.IsChair {
+			return 0, nil, h.serveInvitationToInvitee(w, r, state)
+		}
+	}
 	if format != "pdf" && format != "docx" {
 		kind = "" // results in ErrNotFound
 	}

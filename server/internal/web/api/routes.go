@@ -3,7 +3,10 @@
 // web.Config describes, and call Register once. It is then safe for concurrent use.
 package api
 
-import "phonghop/server/internal/web/httpx"
+import (
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+)
 
 // Register adds the routes for the room's settings and health.
 func (h *RoomHandler) Register(r *httpx.Router) {
@@ -96,6 +99,13 @@ func (h *ReportHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/papers/{paper}/text", h.serveReportText)
 	r.HandleSignedIn("PUT /v1/meetings/{meeting}/papers/{paper}/text", h.editReportText)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/papers", h.listTemplates)
+	r.HandleSignedIn("GET /v1/meetings/{meeting}/official/{paper}", h.serveOfficialStatus)
+	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/submit", officialStep(h, meeting.Secretary, h.submitOfficial))
+	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/approve", officialStep(h, meeting.Chair, h.approveOfficial))
+	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/number", officialStep(h, meeting.Secretary, h.numberOfficial))
+	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/scan", officialStep(h, meeting.Secretary, h.attachOfficialScan))
+	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/issue", officialStep(h, meeting.Secretary, h.issueOfficial))
+	r.HandleSignedIn("GET /v1/register", h.serveNumberRegister)
 	r.HandleSignedIn("PUT /v1/forms/{paper}", h.saveTemplate)
 	r.HandleSignedIn("GET /v1/forms/{paper}/sample", h.serveSampleTemplate)
 	r.HandleSignedIn("DELETE /v1/forms/{paper}", h.deleteTemplate)

@@ -1,0 +1,148 @@
+// Package distribution sends issued official documents to their readers by e-mail.
+//
+// The event that issues a document records that it is to be mailed. [Service] derives one mailing from each such event,
+// with an ID that depends only on the version. The mail queue ignores an ID that it has seen, so each reader's e-mail
+// is queued exactly once, even if the server crashes between the event and the mailing.
+package distribution
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net/mail"
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+	"phonghop/shared/typeset"
+)
+
+const (
+	// deliveryPeriod is how long after a document is issued the server tries to send it.
+	deliveryPeriod = 7 * 24 * time.Hour
+	// maxAttachmentBytes keeps a message, after base64 encoding, below the usual limits of mail servers.
+	maxAttachmentBytes = 10 << 20
+	retryInterval      = 10 * time.Minute
+)
+
+// Service queues the e-mails for issued documents. It has no state, and is safe for concurrent use.
+type Service struct {
+	Registry  *engine.Registry
+	Documents *document.Service
+	Mail      *mailqueue.Service
+}
+
+// Run calls QueueIssued at once and then periodically, until ctx is done.
+func (s Service) Run(ctx context.Context) {
+	for {
+		s.QueueIssued(ctx)
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(retryInterval):
+		}
+	}
+}
+
+// QueueIssued queues the e-mails of recently issued documents that have not been queued yet. It only logs failures,
+// because Run tries again.
+func (s Service) QueueIssued(ctx context.Context) {
+	if !s.Mail.Enabled() {
+		return
+	}
+	for _, issued := range s.Registry.IssuedForMail(s.Registry.Now().Add(-deliveryPeriod)) {
+		if err := s.queue(ctx, issued); err != nil && ctx.Err() == nil && !errors.Is(err, engine.ErrClosed) {
+			slog.Error("cannot queue e-mails for an issued document; will retry", "meeting", issued.Meeting, "kind", issued.Type, "err", err)
+		}
+	}
+}
+
+func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
+	// The queue replaces a person's unsent e-mail by a newer one with the same MeetingID. With one value per document,
+	// a correction replaces the old version, and leaves invitations and other documents alone.
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%s/%s", issued.Meeting, issued.Type, issued.Item))
+	out := mailqueue.Mailing{MeetingID: fmt.Sprintf("official-%x", sum[:16])}
+	out.ID = fmt.Sprint(out.MeetingID, "-", issued.Version)
+	queued, err := s.Mail.Store.Deliveries(ctx, out.MeetingID)
+	if err != nil || slices.ContainsFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID == out.ID }) {
+		return err
+	}
+	state, err := s.Registry.UnfilteredState(ctx, issued.Meeting)
+	if err != nil {
+		return err
+	}
+	version, _ := state.OfficialDocument(issued.OfficialRef).Version(issued.Version)
+	v := meeting.OfficialVersion{Ref: issued.OfficialRef, Version: version}
+	out.QueuedAt, out.Expires = s.Mail.Now(), v.Issued.At.Add(deliveryPeriod)
+	if out.Emails, err = s.emails(ctx, state, v); err != nil {
+		return err
+	}
+	if len(out.Emails) > 0 && isAttached(v) {
+		data, err := s.readFile(ctx, v.LatestFile().Hash)
+		if err != nil {
+			return err
+		}
+		out.Attachments = []mailqueue.Attachment{{Name: protocol.OfficialFileName(state, v), MediaType: "application/pdf", Data: data}}
+	}
+	return s.Mail.Send(ctx, out)
+}
+
+// isAttached is false for the minutes of a restricted item, because e-mail passes through external servers.
+func isAttached(v meeting.OfficialVersion) bool {
+	return v.Ref.Item == "" && v.LatestFile().Bytes <= maxAttachmentBytes
+}
+
+func (s Service) readFile(ctx context.Context, hash string) ([]byte, error) {
+	f, err := s.Documents.Open(ctx, hash)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = f.Close() }() // read-only
+	return io.ReadAll(f)
+}
+
+// emails returns an e-mail for each reader who is still on the roster and has an address.
+func (s Service) emails(ctx context.Context, state meeting.State, v meeting.OfficialVersion) (out []mailqueue.Email, err error) {
+	contacts, err := s.Mail.Store.Contacts(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("read contacts: %w", err)
+	}
+	room := s.Registry.Roster().State()
+	for _, p := range room.SortedPeople() {
+		if address := contacts[p.ID].Mail; address != "" && state.OfficialViewer(p.ID, v.Ref).IsReader {
+			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.Position, ", ")
+			out = append(out, mailqueue.Email{Person: p.ID, To: mail.Address{Name: p.Name, Address: address},
+				Subject: state.OfficialTitle(v) + ": " + state.Title, Text: greeting + "\n\n" + announcement(state, v) + "\n\n" + room.Name})
+		}
+	}
+	return out, nil
+}
+
+// announcement states what was issued, what it replaces and where to find it.
+func announcement(state meeting.State, v meeting.OfficialVersion) string {
+	describe := func(version official.Version) string {
+		title := state.OfficialTitle(meeting.OfficialVersion{Ref: v.Ref, Version: version})
+		if version.Number.Serial > 0 {
+			title += " " + typeset.LongDate(version.Number.Day())
+		}
+		return title
+	}
+	lines := []string{describe(v.Version) + " đã được ban hành.", "Cuộc họp: " + state.Title + "."}
+	earlier := official.Document{Versions: state.OfficialDocument(v.Ref).Versions[:v.Version.Version]}
+	if old, ok := earlier.Predecessor(); ok && old.WasIssued() {
+		lines = append(lines, "Văn bản này thay thế "+describe(old)+" đã ban hành trước đây.")
+	}
+	if isAttached(v) {
+		return strings.Join(append(lines, "Văn bản được gửi kèm thư này và có trong ứng dụng Phòng họp không giấy."), "\n")
+	}
+	return strings.Join(append(lines, "Đề nghị đọc văn bản trong ứng dụng Phòng họp không giấy."), "\n")
+}

@@ -1,0 +1,196 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strconv"
+
+	"phonghop/server/internal/notify/distribution"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// officialRequest is the official document that a request identifies.
+type officialRequest struct {
+	meetingID string
+	ref       meeting.OfficialRef
+	document  official.Document
+	viewer    official.Viewer
+	state     meeting.State // with all streams, so it must not be sent to the caller
+}
+
+// loadOfficial returns the document that the URL identifies, or ErrNotFound if the caller may not see its stream.
+func (h *ReportHandler) loadOfficial(r *http.Request, caller httpx.Caller) (officialRequest, error) {
+	ref := meeting.OfficialRef{Type: official.Kind(r.PathValue("paper")), Item: meeting.ItemID(r.URL.Query().Get("item"))}
+	state, err := h.Registry.UnfilteredState(r.Context(), r.PathValue("meeting"))
+	if err != nil {
+		return officialRequest{}, err
+	}
+	who := caller.Person.ID
+	if !state.MaySeeMeeting(who) || !slices.Contains(state.OfficialRefs(), ref) || ref.Item != "" && !state.MaySeeItem(who, ref.Item) {
+		return officialRequest{}, httpx.ErrNotFound
+	}
+	return officialRequest{r.PathValue("meeting"), ref, state.OfficialDocument(ref), state.OfficialViewer(who, ref), state}, nil
+}
+
+// serveOfficialStatus returns a protocol.OfficialStatus. Every step responds with it.
+func (h *ReportHandler) serveOfficialStatus(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	o, err := h.loadOfficial(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	now, latest := h.Registry.Now(), o.document.Latest()
+	out := protocol.OfficialStatus{Document: o.document, Step: o.state.NextOfficialStep(caller.Person.ID, o.ref, now),
+		Remarks: o.state.OfficialRemarks(caller.Person.ID, o.ref), Mail: o.viewer.IsSecretary && h.Mail.Enabled()}
+	if out.Document.Versions == nil {
+		out.Document.Versions = []official.Version{}
+	}
+	if o.viewer.IsSecretary && o.ref.Type.IsNumbered() {
+		out.NextSerial = h.Registry.NextSerial(o.ref.Type, now.In(workday.VietnamTimeZone).Year())
+	}
+	if (o.viewer.IsSecretary || o.viewer.IsChair) && latest.TextDigest != "" {
+		current, err := h.buildOfficialText(r, caller, o)
+		if err != nil {
+			return 0, nil, err
+		}
+		out.Outdated = current.digest != latest.TextDigest
+	}
+	return http.StatusOK, out, nil
+}
+
+// officialStep returns the handler of a step whose request body is a T. If the caller has the role, the handler calls
+// do and responds with the document's status.
+func officialStep[T any](h *ReportHandler, role meeting.Role, do func(*http.Request, httpx.Caller, officialRequest, T) error) func(http.ResponseWriter, *http.Request, httpx.Caller) (int, any, error) {
+	return func(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+		o, err := h.loadOfficial(r, caller)
+		if err != nil {
+			return 0, nil, err
+		}
+		if !o.state.People[caller.Person.ID].HasRole(role) {
+			return 0, nil, httpx.ErrNotAllowed // before any work is done; the meeting checks it again
+		}
+		body, err := httpx.ReadJSON[T](w, r)
+		if err != nil {
+			return 0, nil, err
+		}
+		if err := do(r, caller, o, body); err != nil {
+			return 0, nil, err
+		}
+		return h.serveOfficialStatus(w, r, caller)
+	}
+}
+
+// submitOfficial renders the current text, stores the file and sends it to the chair.
+func (h *ReportHandler) submitOfficial(r *http.Request, caller httpx.Caller, o officialRequest, body protocol.SubmitOfficial) error {
+	text, err := h.buildOfficialText(r, caller, o)
+	if err != nil {
+		return err
+	}
+	if text.hasUnreviewedEdits {
+		return httpx.NewError(http.StatusConflict, protocol.CodeUnreviewedEdits, "text")
+	}
+	latest := o.document.Latest()
+	cmd := meeting.SubmitOfficial{OfficialRef: o.ref, Version: body.Version, File: latest.File, Anchors: latest.Anchors,
+		TextDigest: text.digest, Symbol: text.symbol, Until: body.CommentsUntil}
+	if text.digest != latest.TextDigest {
+		// Stored files are never deleted, so do not store one for a command that will be refused.
+		trial := cmd
+		trial.File = official.File{Hash: text.digest, Pages: 1, Bytes: 1}
+		if _, err := meeting.Decide(o.state, meeting.Actor{Person: caller.Person.ID, IsServer: true}, trial, h.Registry.Now()); err != nil {
+			return err
+		}
+		if cmd.File, cmd.Anchors, err = h.storeOfficialPDF(r, text.Document); err != nil {
+			return err
+		}
+	}
+	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, caller.Person.ID, cmd)
+}
+
+// approveOfficial freezes the file that the chair has read, unless the text or the facts have changed since.
+func (h *ReportHandler) approveOfficial(r *http.Request, caller httpx.Caller, o officialRequest, body protocol.OfficialFile) error {
+	h.editMu.Lock()
+	defer h.editMu.Unlock()
+	return h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, caller.Person.ID, func() (meeting.Command, error) {
+		text, err := h.buildOfficialText(r, caller, o)
+		return meeting.ApproveOfficial{OfficialRef: o.ref, Version: body.Version, Hash: body.Hash, TextDigest: text.digest}, err
+	})
+}
+
+func (h *ReportHandler) numberOfficial(r *http.Request, caller httpx.Caller, o officialRequest, body protocol.NumberOfficial) error {
+	return h.Registry.NumberOfficial(r.Context(), o.meetingID, caller.Person.ID,
+		meeting.NumberOfficial{OfficialRef: o.ref, Version: body.Version, Number: official.Number{Serial: body.Serial, Date: body.Date}})
+}
+
+// attachOfficialScan attaches a file that the caller has uploaded. Knowing the hash of a file is not enough, because
+// attaching it makes it readable.
+func (h *ReportHandler) attachOfficialScan(r *http.Request, caller httpx.Caller, o officialRequest, body protocol.OfficialFile) error {
+	uploaded, err := h.Documents.UploadedBy(r.Context(), body.Hash, caller.ID())
+	if err != nil {
+		return err
+	}
+	if !uploaded {
+		return httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "hash")
+	}
+	file, err := h.storedFile(r.Context(), body.Hash)
+	if err != nil {
+		return err
+	}
+	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, caller.Person.ID, meeting.AttachOfficialScan{OfficialRef: o.ref, Version: body.Version, File: file})
+}
+
+// appendSignedRevision appends a signed file to a version. The file must be in h.Documents, and the calling code must
+// have verified that it begins with the bytes of cmd.PreviousHash and has cmd.Signatures. The command's reference and
+// file are filled in here. See meeting.SignOfficial for the refusals.
+func (h *ReportHandler) appendSignedRevision(ctx context.Context, o officialRequest, hash string, cmd meeting.SignOfficial) (err error) {
+	if cmd.File, err = h.storedFile(ctx, hash); err != nil {
+		return err
+	}
+	cmd.OfficialRef = o.ref
+	return h.Registry.ExecuteTrusted(ctx, o.meetingID, o.viewer.Person, cmd)
+}
+
+func (h *ReportHandler) storedFile(ctx context.Context, hash string) (official.File, error) {
+	record, err := h.Documents.Document(ctx, hash)
+	return official.File{Hash: hash, Pages: record.Info.PageCount(), Bytes: record.SizeBytes}, err
+}
+
+func (h *ReportHandler) issueOfficial(r *http.Request, caller httpx.Caller, o officialRequest, body protocol.IssueOfficial) error {
+	err := h.Registry.ExecuteTrusted(r.Context(), o.meetingID, caller.Person.ID,
+		meeting.IssueOfficial{OfficialRef: o.ref, Version: body.Version, Hash: body.Hash, Mail: h.Mail.Enabled() && !body.NoMail})
+	if err == nil {
+		distribution.Service{Registry: h.Registry, Documents: h.Documents, Mail: h.Mail}.QueueIssued(r.Context())
+	}
+	return err
+}
+
+// serveNumberRegister lists the document numbers of a year to those who prepare meetings.
+func (h *ReportHandler) serveNumberRegister(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	if !h.Registry.MayPrepareMeetings(caller.ID()) {
+		return 0, nil, httpx.ErrNotAllowed
+	}
+	year, kind := h.Registry.Now().In(workday.VietnamTimeZone).Year(), official.Kind(r.URL.Query().Get("paper"))
+	if param := r.URL.Query().Get("year"); param != "" {
+		var err error
+		if year, err = strconv.Atoi(param); err != nil {
+			return 0, nil, httpx.NewBadRequestError("year")
+		}
+	}
+	takesPart := map[string]bool{}
+	for _, m := range h.Registry.Meetings(caller.ID()) {
+		takesPart[m.ID] = true
+	}
+	out := protocol.NumberRegister{Year: year, Entries: []protocol.RegisterEntry{}}
+	for _, e := range h.Registry.NumberRegister(year) {
+		if !takesPart[e.Meeting] {
+			e.Meeting, e.Title, e.Item, e.Version = "", "", "", 0
+		}
+		if kind == "" || kind == e.Kind {
+			out.Entries = append(out.Entries, e)
+		}
+	}
+	return http.StatusOK, out, nil
+}

@@ -1,0 +1,101 @@
+package api
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"net/http"
+
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/record"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// officialText is the current text of an official document, in the form in which it is approved.
+type officialText struct {
+	decree30.Document
+	symbol string
+	// digest covers the text both with and without manual edits, so it also changes when a fact changes under an
+	// edited passage. It does not cover the layout.
+	digest string
+	// hasUnreviewedEdits is true if a fact has changed under an edited passage since it was last saved.
+	hasUnreviewedEdits bool
+}
+
+// buildOfficialText generates the text for a secretary or chair. It is the same for each of them.
+func (h *ReportHandler) buildOfficialText(r *http.Request, caller httpx.Caller, o officialRequest) (out officialText, err error) {
+	draft, err := h.buildReport(r, caller, string(o.ref.Type))
+	if err != nil {
+		return out, err
+	}
+	edits, _, err := h.splitEditsByVisibility(r, draft)
+	if err != nil {
+		return out, err
+	}
+	out.hasUnreviewedEdits = len(edits.withoutOutdatedEdits(draft.Passages())) < len(edits)
+	draft.data.OmitAbsenceReasons = true
+	generated, err := reportKinds[draft.kind].build(draft.data)
+	if err != nil {
+		return out, err
+	}
+	out.Document, out.symbol = draft.data.ForApproval(generated.WithEdits(edits.textByPassageID()), draft.meetingState.OfficialDocument(o.ref))
+	encoded, err := json.Marshal([][]decree30.Passage{generated.Passages(), out.Passages()})
+	sum := sha256.Sum256(encoded)
+	out.digest = hex.EncodeToString(sum[:])
+	return out, err
+}
+
+// storeOfficialPDF renders a document and stores it durably, like an upload. The document store gives it page images,
+// search, backups and the check by verify-log.
+func (h *ReportHandler) storeOfficialPDF(r *http.Request, doc decree30.Document) (official.File, official.Anchors, error) {
+	release, err := h.acquireRenderSlot(r)
+	if err != nil {
+		return official.File{}, official.Anchors{}, err
+	}
+	defer release()
+	doc.Created = h.Now().In(workday.VietnamTimeZone)
+	var out bytes.Buffer
+	a, err := doc.PDFForSigning(&out)
+	if err != nil {
+		return official.File{}, official.Anchors{}, err
+	}
+	stored, err := h.Documents.Upload(r.Context(), "official.pdf", &out)
+	anchors := official.Anchors{Secretary: official.Anchor(a.Secretary), Chair: official.Anchor(a.Chair), Seal: official.Anchor(a.Seal),
+		Number: official.Anchor(a.Number), Day: official.Anchor(a.Day), Month: official.Anchor(a.Month), Year: official.Anchor(a.Year)}
+	return official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}, anchors, err
+}
+
+// isFrozen reports whether the document's newest version is approved, so that its text must not be edited.
+func (d requestedReport) isFrozen() bool {
+	return d.meetingState.IsOfficialFrozen(meeting.OfficialRef{Type: official.Kind(d.kind), Item: d.item})
+}
+
+// serveInvitationToInvitee sends the invitation as it is attached to e-mails, to a participant who does not prepare
+// the meeting. It contains only what every participant can read in the meeting's stream, and the secretary's edits.
+func (h *ReportHandler) serveInvitationToInvitee(w http.ResponseWriter, r *http.Request, state meeting.State) error {
+	data := h.toMeetingReportData(record.BuildPlannedMeeting(state))
+	invitation, err := data.Invitation()
+	if err != nil {
+		return err
+	}
+	edits, err := h.loadEditedInvitationTexts(r, state)
+	if err != nil {
+		return err
+	}
+	release, err := h.acquireRenderSlot(r)
+	if err != nil {
+		return err
+	}
+	defer release()
+	var out bytes.Buffer
+	if err := invitation.WithEdits(edits).PDF(&out); err != nil {
+		return err
+	}
+	sendDownload(w, "application/pdf", protocol.ReportFile{Kind: protocol.ReportInvitation, Date: state.Starts}.Name("pdf"), out.Bytes())
+	return nil
+}
