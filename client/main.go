@@ -74,7 +74,9 @@ func run(settings settings) {
 		mainthread.ClaimCurrentGoroutine() // never released, so that late callbacks do not run after shutdown
 	}
 	widget.ListenToBrowserPointers()
+	var size windowSize
 	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), IsResumedTab: hasAlreadyRunInBrowserTab(), SharedDevice: settings.sharedDevice,
+		WindowSize:   size.get,
 		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })})
 	defer ctrl.Device.Close()
 
@@ -99,6 +101,7 @@ func run(settings settings) {
 	defer ui.Close()
 	stop := forwardControllerUpdatesToUI(ctrl, ui, settings)
 	defer stop()
+	defer ctrl.Device.Subscribe(func() { mainthread.Do(func() { size.update(window) }) })()
 	defer serveUIInspector(window)()
 
 	a.Lifecycle().SetOnExitedForeground(func() { inBackground.Store(true) })

@@ -453,6 +453,7 @@ const (
 	WidthThumb  = 200
 	WidthSmall  = 800
 	WidthLarge  = 1600
+	WidthXL     = 2400
 	TileSize    = 512
 	TileWidth   = 3200
 	TileWidthXL = 6400

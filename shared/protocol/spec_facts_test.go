@@ -179,7 +179,7 @@ func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 		"MaxReason": meeting.MaxReason, "MaxRSVPReasonLen": meeting.MaxRSVPReasonLen, "MaxPresences": attendance.MaxPresences, "MaxEntries": roster.MaxEntries, "MaxTemplate": protocol.MaxTemplate, "MaxTemplateNameLen": protocol.MaxTemplateNameLen, "MaxPassage": protocol.MaxPassage, "MaxPassages": protocol.MaxPassages, "MaxEditedTextBytes": protocol.MaxEditedTextBytes, "MaxPINHandouts": protocol.MaxPINHandouts, "MaxDevices": protocol.MaxDevices, "MaxReported": protocol.MaxReported, "MaxLogEntries": protocol.MaxLogEntries, "MaxOtherRoomMeetings": protocol.MaxOtherRoomMeetings, "MaxDirectory": protocol.MaxDirectory, "MaxEntry": roster.MaxEntry, "MaxItems": meeting.MaxItems, "MaxParticipants": meeting.MaxParticipants, "MaxSeats": seating.MaxSeats,
 		"MaxDocuments": meeting.MaxDocuments, "MaxVersions": meeting.MaxVersions, "MaxMinutes": meeting.MaxMinutes,
 		"MaxPages": meeting.MaxPages, "MaxBytes": meeting.MaxBytes, "MaxFileName": meeting.MaxFileName,
-		"WidthThumb": protocol.WidthThumb, "WidthSmall": protocol.WidthSmall, "WidthLarge": protocol.WidthLarge,
+		"WidthThumb": protocol.WidthThumb, "WidthSmall": protocol.WidthSmall, "WidthLarge": protocol.WidthLarge, "WidthXL": protocol.WidthXL,
 		"TileSize": protocol.TileSize, "TileWidth": protocol.TileWidth, "TileWidthXL": protocol.TileWidthXL,
 		"TileWidthFine": protocol.TileWidthFine, "TileWidthFinest": protocol.TileWidthFinest, "TileDensity": protocol.TileDensity, "TileSideMost": protocol.MaxTiledSidePixels,
 		"MaxQueryRunes": text.MaxQueryRunes, "MaxHits": protocol.MaxHits, "MaxSnippetContext": protocol.MaxSnippetContext, "MaxFoundMeetings": protocol.MaxFoundMeetings, "MaxMeetingHits": protocol.MaxMeetingHits,

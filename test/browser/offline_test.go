@@ -25,7 +25,7 @@ func TestFrozenTabCatchesUpAfterNetworkLoss(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
 	b.tapPrimaryButtonUntilPage(all, 1)
-	b.waitFor("the pages are cached", func() bool { return b.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
+	b.waitFor("the pages are cached", func() bool { return b.countStoredKeys("pages", `-(1600|2400)\.\d+$`) >= referencePageCount })
 	for _, to := range []int{5, 7} {
 		callCDP(b, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: page.SetWebLifecycleStateStateFrozen})
 		h.proxy.setDisconnected(true)

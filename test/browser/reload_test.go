@@ -142,7 +142,7 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	t.Logf("online reload: page shown after %v", time.Since(from).Round(10*time.Millisecond))
 	b.turnPageByKey(all, 2)
 	h.waitUntilPagePresented(b, 2)
-	b.waitFor("the pages are cached", func() bool { return b.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
+	b.waitFor("the pages are cached", func() bool { return b.countStoredKeys("pages", `-(1600|2400)\.\d+$`) >= referencePageCount })
 
 	h.proxy.setDisconnected(true)
 	b.turnPageByKey(all, 3)
@@ -198,7 +198,7 @@ func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
 	front(two)
 	two.visit(h.proxyURL + "/")
 	two.tapPrimaryButtonUntilPage(all, 1)
-	two.waitFor("the pages are cached", func() bool { return two.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
+	two.waitFor("the pages are cached", func() bool { return two.countStoredKeys("pages", `-(1600|2400)\.\d+$`) >= referencePageCount })
 	sent := two.recordCommands()
 	front(one)
 	one.turnPageByKey(all, 2)

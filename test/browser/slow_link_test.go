@@ -33,7 +33,7 @@ func TestSlowLinkLoadsPresentedPageFirst(t *testing.T) {
 		b.waitForPage(all, pages[len(pages)-1])
 		t.Logf("%d page turns in a row: the last page was shown after %v", len(pages), time.Since(from).Round(100*time.Millisecond))
 	}
-	if n := b.countStoredKeys("pages", `-800\.\d+$`); n >= 77 {
+	if n := b.countStoredKeys("pages", `-(1600|2400)\.\d+$`); n >= 77 {
 		t.Errorf("%d pages were fetched before the presented one", n)
 	}
 	b.saveScreenshot("slow-link")

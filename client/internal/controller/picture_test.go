@@ -15,7 +15,7 @@ func BenchmarkNextPage(b *testing.B) {
 	for name, c := range map[string]struct {
 		title string
 		width int
-	}{"text800": {"Báo cáo", 800}, "text1600": {"Báo cáo", 1600}, "scan1600": {servertest.TitlePrefixNoText, 1600}} {
+	}{"text1600": {"Báo cáo", 1600}, "scan1600": {servertest.TitlePrefixNoText, 1600}} {
 		b.Run(name, func(b *testing.B) {
 			r := servertest.New(b)
 			secretary := startDevice(b, b.TempDir())

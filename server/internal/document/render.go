@@ -17,13 +17,14 @@ const (
 	WidthThumb = 200
 	WidthSmall = 800
 	WidthLarge = 1600
+	WidthXL    = 2400
 	TileSize   = 512 // tiles at the right and bottom edges are smaller
 )
 
 // Widths lists the valid widths, in pixels, for rendering a page as one image. TileWidths lists the valid page widths
 // for rendering a page as tiles.
 var (
-	Widths     = []int{WidthThumb, WidthSmall, WidthLarge}
+	Widths     = []int{WidthThumb, WidthSmall, WidthLarge, WidthXL}
 	TileWidths = protocol.TileWidths
 )
 

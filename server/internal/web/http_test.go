@@ -274,8 +274,15 @@ func TestDocuments(t *testing.T) {
 	if delegate.callJSON("GET", base+"/pages/3/text", nil, &text) != 200 || text.Lines[0].Words[1].Text != "3" || text.Lines[0].Words[0].Box != [4]float64{72, 72, 172, 84} {
 		t.Errorf("text: %+v", text)
 	}
+	for accept, want := range map[string]string{"gzip": "gzip", "identity": ""} {
+		resp := delegate.do("GET", base+"/pages/3/text", nil, map[string]string{"Accept-Encoding": accept})
+		_ = resp.Body.Close()
+		if got := resp.Header.Get("Content-Encoding"); got != want {
+			t.Errorf("text for Accept-Encoding %s has the encoding %q", accept, got)
+		}
+	}
 	for path, want := range map[string]int{
-		"/pages/3?width=800": 200, "/pages/20?width=200": 200, "/pages/3/tile?width=3200&x=1&y=2": 200,
+		"/pages/3?width=800": 200, "/pages/3?width=2400": 200, "/pages/20?width=200": 200, "/pages/3/tile?width=3200&x=1&y=2": 200,
 		"/pages/3/tile?width=12800&x=24&y=35": 200, "/pages/3/tile?width=12800&x=25&y=0": 400, "/pages/3/tile?width=51200&x=0&y=0": 400,
 		"/pages/0?width=800": 404, "/pages/21?width=800": 404, "/pages/x?width=800": 400, "/pages/3?width=801": 400,
 		"/pages/3": 400, "/pages/3/tile?width=3200&x=-1&y=0": 400, "/pages/3/tile?width=3200&x=99&y=0": 400, "/pages/99999999999999999999?width=800": 400,

@@ -59,6 +59,8 @@ type Options struct {
 	OpenRoomPage func(baseURL, meetingID string, shared bool)
 	// Now is the device's clock; nil means time.Now.
 	Now func() time.Time
+	// WindowSize returns the size of the window in pixels; see session.Options. It may be nil.
+	WindowSize func() (width, height int)
 	// FindRooms starts room discovery. If nil, multicast DNS is used where the platform supports it.
 	FindRooms func(probe discovery.RoomProbeFunc) RoomFinder
 }

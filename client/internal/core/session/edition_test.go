@@ -23,7 +23,7 @@ func TestPagesAreRefetchedForNewRendererVersion(t *testing.T) {
 		ref := DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
 		width := func(s *Session, when string, want int) {
 			t.Helper()
-			data, err := s.PageImage(t.Context(), ref, 1, 800)
+			data, err := s.PageImage(t.Context(), ref, 1, 1600)
 			if err != nil {
 				t.Fatalf("%s: %v", when, err)
 			}
@@ -45,14 +45,14 @@ func TestPagesAreRefetchedForNewRendererVersion(t *testing.T) {
 				t.Errorf("asked for %s", path)
 			}
 		}
-		if len(fetched) != 1+2*2 {
+		if len(fetched) != 1+2 {
 			t.Errorf("fetched anew: %v", fetched)
 		}
 		width(s, "then", 42)
 		if !s.View().DownloadProgressByHash[fakeHash(1)].IsComplete() {
 			t.Errorf("loading: %v", s.View().DownloadProgressByHash)
 		}
-		if area.HasDocumentPart(fakeHash(1), "p1-800") {
+		if area.HasDocumentPart(fakeHash(1), "p1-1600") {
 			t.Error("the old image is still cached")
 		}
 

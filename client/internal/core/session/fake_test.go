@@ -32,6 +32,8 @@ const (
 
 // fakeServer is an in-memory room server, so that tests can use a fake clock.
 type fakeServer struct {
+	lacksWidthXL bool // set before the session starts
+
 	mu                      sync.Mutex
 	unreachable             bool
 	dialErr                 error
@@ -352,6 +354,8 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 	case strings.HasSuffix(r.URL.Path, "/info"):
 		f.requestedPaths = append(f.requestedPaths, path)
 		body = f.documentInfo(path)
+	case f.lacksWidthXL && strings.Contains(path, "width=2400"):
+		status, body = http.StatusBadRequest, must(json.Marshal(protocol.Problem{Code: codeUnsupportedWidth}))
 	case strings.Contains(path, "width="):
 		f.requestedPaths = append(f.requestedPaths, path)
 		body = pagePNG(40+f.rendererVersion, 56)
@@ -394,9 +398,16 @@ func must[T any](v T, err error) T {
 // startSession starts a session connected to the fake server.
 func startSession(t *testing.T, f *fakeServer, area *cache.Area, onRefused func(replica.RefusedCommand)) *Session {
 	t.Helper()
+	return startSessionWith(t, f, Options{UserCache: area, OnCommandRefused: onRefused})
+}
+
+// startSessionWith is like startSession, with further options.
+func startSessionWith(t *testing.T, f *fakeServer, o Options) *Session {
+	t.Helper()
 	server := NewServer("https://192.0.2.1:8443", keypin.New(keypin.Fingerprint{}))
 	server.client = &http.Client{Transport: f}
-	s := Start(Options{Server: server, Me: f.roster.People[testUser], UserCache: area, DeviceID: "device-1", ClientVersion: "test", Dial: f.dial, OnCommandRefused: onRefused})
+	o.Server, o.Me, o.DeviceID, o.ClientVersion, o.Dial = server, f.roster.People[testUser], "device-1", "test", f.dial
+	s := Start(o)
 	t.Cleanup(s.Close)
 	return s
 }

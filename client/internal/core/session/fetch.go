@@ -62,7 +62,10 @@ func documentInfoPart(r DocumentRef) documentPart {
 	}}
 }
 
-func pageImageCacheName(page, width int) string { return fmt.Sprintf("p%d-%d", page, width) }
+// pageImageNameFormat is the format of a page image's cache name: page number and width.
+const pageImageNameFormat = "p%d-%d"
+
+func pageImageCacheName(page, width int) string { return fmt.Sprintf(pageImageNameFormat, page, width) }
 
 func pageImagePart(r DocumentRef, page, width int) documentPart {
 	path := fmt.Sprintf("%s/pages/%d?width=%d", r.path(), page, width)
@@ -160,6 +163,17 @@ func (s *Session) PageImage(ctx context.Context, r DocumentRef, page, width int)
 // CachedPageImage is like PageImage but reads only the cache.
 func (s *Session) CachedPageImage(r DocumentRef, page, width int) ([]byte, bool) {
 	return s.readCachedDocumentPart(pageImagePart(r, page, width))
+}
+
+// CachedImageWidth returns the width in pixels of the largest cached image of a page, or 0 if there is none that is
+// large enough to read. It ignores images from the previous renderer version, and does not block.
+func (s *Session) CachedImageWidth(r DocumentRef, page int) int {
+	for _, width := range []int{protocol.WidthXL, protocol.WidthLarge, protocol.WidthSmall} {
+		if s.isDocumentPartCached(pageImagePart(r, page, width)) {
+			return width
+		}
+	}
+	return 0
 }
 
 // Tile returns the encoded image of one tile of a page.

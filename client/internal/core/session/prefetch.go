@@ -2,6 +2,7 @@ package session
 
 import (
 	"cmp"
+	"fmt"
 	"iter"
 	"maps"
 	"slices"
@@ -25,6 +26,9 @@ type documentDownloadState struct {
 	// nextPageToPrefetch maps a document and image width to the first page that the session has not tried to prefetch
 	// yet. The search for the next page starts there instead of at page 1.
 	nextPageToPrefetch map[documentAndImageWidth]int
+	// needsWidthXL is set once the window has been too large for images of protocol.WidthLarge. serverLacksWidthXL is
+	// set once the server has refused protocol.WidthXL.
+	needsWidthXL, serverLacksWidthXL bool
 }
 
 // documentAndImageWidth identifies the series of all page images of a document at one width in pixels. Width 0 stands
@@ -75,15 +79,14 @@ func (f *documentDownloadState) recordCachedPage(hash, name string) bool {
 	if !ok || f.cachedPagesByHash[hash] == nil { // a recount is pending and will include this page
 		return false
 	}
-	for page := range l.TotalPages {
-		if name == pageImageCacheName(page+1, protocol.WidthSmall) && !f.cachedPagesByHash[hash][page+1] {
-			f.cachedPagesByHash[hash][page+1] = true
-			l.CachedPages++
-			f.progressByHash = copyMapWithEntry(f.progressByHash, hash, l)
-			return true
-		}
+	var page, width int
+	if _, err := fmt.Sscanf(name, pageImageNameFormat, &page, &width); err != nil || width < protocol.WidthSmall || page > l.TotalPages || f.cachedPagesByHash[hash][page] {
+		return false
 	}
-	return false
+	f.cachedPagesByHash[hash][page] = true
+	l.CachedPages = max(l.CachedPages, len(f.cachedPagesByHash[hash]))
+	f.progressByHash = copyMapWithEntry(f.progressByHash, hash, l)
+	return true
 }
 
 // prefetchRetryDelay is the delay before prefetching resumes after a temporary failure.
@@ -146,9 +149,16 @@ func (s *Session) shouldSkipFailedPrefetch(item prefetchItem, err error) bool {
 		s.documentDownloads.unmarkPrefetchAttempted(item)
 		s.mu.Unlock()
 		return false
+	case codeUnsupportedWidth:
+		s.mu.Lock()
+		s.documentDownloads.serverLacksWidthXL = s.documentDownloads.serverLacksWidthXL || item.width == protocol.WidthXL
+		s.mu.Unlock()
 	}
 	return true
 }
+
+// codeUnsupportedWidth is the server's error code for an image width that it does not render.
+const codeUnsupportedWidth = "pdf_bad_request"
 
 func (w prefetchItem) key() string { return w.ref.Hash + "/" + w.toDocumentPart().cacheBaseName }
 
@@ -159,12 +169,35 @@ func (s *Session) nextPrefetch() (prefetchItem, bool) {
 	if s.ctx.Err() != nil || !s.replica.IsReady() || s.documentDownloads.foregroundFetchCount > 0 {
 		return prefetchItem{}, false
 	}
-	for w := range prefetchPlan(s.replica.ConfirmedMeeting, s.subscribedMeetingIDs, s.documentDownloads.firstUntriedPage) {
-		if s.documentDownloads.markPrefetchAttempted(w) && !s.isDocumentPartCached(w.toDocumentPart()) {
+	for w := range s.prefetchPlan() {
+		if s.documentDownloads.markPrefetchAttempted(w) && !s.hasPrefetchItem(w) {
 			return w, true
 		}
 	}
 	return prefetchItem{}, false
+}
+
+// hasPrefetchItem reports whether the item is cached. A wider image of a page replaces a narrower one.
+func (s *Session) hasPrefetchItem(w prefetchItem) bool {
+	if w.width > 0 {
+		return s.CachedImageWidth(w.ref, w.page) >= w.width
+	}
+	return s.isDocumentPartCached(w.toDocumentPart())
+}
+
+// prefetchImageWidth returns the only width in which page images are prefetched. The caller holds s.mu.
+func (s *Session) prefetchImageWidth() int {
+	f := &s.documentDownloads
+	if s.opt.WindowSize != nil {
+		// The reader makes a page as wide as the window, but at most 1.6 times the height between its bars. The device
+		// may be turned either way. Enlarging an image by 5 % is not noticeable.
+		w, h := s.opt.WindowSize()
+		f.needsWidthXL = f.needsWidthXL || min(max(w, h), min(w, h)*7/5) > protocol.WidthLarge*21/20
+	}
+	if f.needsWidthXL && !f.serverLacksWidthXL {
+		return protocol.WidthXL
+	}
+	return protocol.WidthLarge
 }
 
 // updateDownloadProgress counts the cached pages of each document.
@@ -182,7 +215,7 @@ func (s *Session) updateDownloadProgress() {
 		if !counted {
 			have = map[int]bool{}
 			for page := 1; page <= pages; page++ {
-				if s.isDocumentPartCached(pageImagePart(w.ref, page, protocol.WidthSmall)) {
+				if s.CachedImageWidth(w.ref, page) > 0 {
 					have[page] = true
 				}
 			}
@@ -282,27 +315,27 @@ func presentedPage(meetingID string, m meeting.State) (ref DocumentRef, page, pa
 }
 
 // prefetchPlan yields the parts to prefetch, in this order:
-//   - the presented page and its neighbours in high resolution
-//   - all pages in low resolution
+//   - a small image of the presented page, then that page and its neighbours
+//   - all pages
 //   - anchor maps, for annotations on earlier versions
 //   - page texts, for offline search
-//   - all pages in high resolution
 //
-// firstPage returns the page at which to start each document.
-func prefetchPlan(lookup meetingLookup, subscribed map[string]bool, firstPage func(ref DocumentRef, width int) int) iter.Seq[prefetchItem] {
+// The caller holds s.mu.
+func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
+	lookup, subscribed, imageWidth := s.replica.ConfirmedMeeting, s.subscribedMeetingIDs, s.prefetchImageWidth()
 	return func(yield func(prefetchItem) bool) {
 		for _, id := range meetingsByPriority(lookup, subscribed) {
 			m, _ := lookup(id)
-			if !yieldPresentedPages(id, m, yield) {
+			if !yieldPresentedPages(id, m, imageWidth, yield) {
 				return
 			}
 		}
-		for _, width := range []int{protocol.WidthSmall, 0, protocol.WidthLarge} {
+		for _, width := range []int{imageWidth, 0} {
 			if width == 0 && !yieldAnchorMaps(lookup, subscribed, yield) {
 				return
 			}
 			for d := range documentsByPriority(lookup, subscribed) {
-				if !yieldDocumentPages(d.ref, firstPage(d.ref, width), d.page, width, yield) {
+				if !yieldDocumentPages(d.ref, s.documentDownloads.firstUntriedPage(d.ref, width), d.page, width, yield) {
 					return
 				}
 			}
@@ -331,16 +364,16 @@ func yieldAnchorMaps(lookup meetingLookup, subscribed map[string]bool, yield fun
 	return true
 }
 
-func yieldPresentedPages(meetingID string, m meeting.State, yield func(prefetchItem) bool) bool {
+func yieldPresentedPages(meetingID string, m meeting.State, width int, yield func(prefetchItem) bool) bool {
 	ref, page, pages, ok := presentedPage(meetingID, m)
 	if !ok {
 		return true
 	}
-	if !yield(prefetchItem{ref: ref}) || !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall}) || !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthLarge}) {
+	if !yield(prefetchItem{ref: ref}) || !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall}) {
 		return false
 	}
-	for _, near := range []int{page + 1, page - 1, page + 2} {
-		if near >= 1 && near <= pages && !yield(prefetchItem{ref: ref, page: near, width: protocol.WidthLarge}) {
+	for _, near := range []int{page, page + 1, page - 1, page + 2} {
+		if near >= 1 && near <= pages && !yield(prefetchItem{ref: ref, page: near, width: width}) {
 			return false
 		}
 	}

@@ -32,17 +32,17 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 		paths := f.requestedDocumentPaths()
 		at := "item-2/documents/" + fakeHash(2)
 		first := []string{at + "/info", at + "/pages/3?width=800", at + "/pages/3?width=1600", at + "/pages/4?width=1600", at + "/pages/2?width=1600",
-			at + "/pages/1?width=800"}
+			at + "/pages/1?width=1600"}
 		if len(paths) < len(first) || !slices.Equal(paths[:len(first)], first) {
 			t.Errorf("fetched first:\n%v\nwant\n%v", paths[:min(len(paths), 8)], first)
 		}
-		other := slices.IndexFunc(paths, func(p string) bool { return p == "item-1/documents/"+fakeHash(1)+"/pages/1?width=800" })
-		last := slices.Index(paths, at+"/pages/4?width=800")
+		other := slices.IndexFunc(paths, func(p string) bool { return p == "item-1/documents/"+fakeHash(1)+"/pages/1?width=1600" })
+		last := slices.Index(paths, at+"/pages/1?width=1600")
 		if other < last || last < 0 {
 			t.Errorf("another document at %d before the presented one is complete at %d", other, last)
 		}
-		if want := 2 + 2*(2+4); len(paths) != want {
-			t.Errorf("%d fetches, want %d: each part once", len(paths), want)
+		if want := 2 + 1 + (2 + 4); len(paths) != want {
+			t.Errorf("%d fetches, want %d: each page in one width, and a preview of the presented page", len(paths), want)
 		}
 		v := s.View()
 		if v.DownloadProgressByHash[fakeHash(1)] != (DownloadProgress{2, 2}) || v.DownloadProgressByHash[fakeHash(2)] != (DownloadProgress{4, 4}) {
@@ -51,10 +51,45 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 	})
 }
 
+func TestPrefetchUsesOneWidthThatSuitsTheWindow(t *testing.T) {
+	for name, c := range map[string]struct {
+		width, height int
+		oldServer     bool
+		want          []string
+	}{
+		"phone":           {1080, 2340, false, []string{"1?width=1600", "2?width=1600"}},
+		"laptop":          {1920, 1080, false, []string{"1?width=1600", "2?width=1600"}},
+		"tablet":          {2360, 1640, false, []string{"1?width=2400", "2?width=2400"}},
+		"portrait tablet": {1640, 2360, false, []string{"1?width=2400", "2?width=2400"}},
+		"old server":      {2360, 1640, true, []string{"1?width=1600", "2?width=1600"}},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			f := newFakeServer(2)
+			f.lacksWidthXL = c.oldServer
+			s := startSessionWith(t, f, Options{UserCache: cache.NewMemory(1 << 20).Area("a"), WindowSize: func() (int, int) { return c.width, c.height }})
+			s.SubscribeMeetings(testMeetingID)
+			time.Sleep(time.Minute)
+			if got := f.requestedImages(); !slices.Equal(got, c.want) || !s.View().DownloadProgressByHash[fakeHash(1)].IsComplete() {
+				t.Errorf("%s: fetched %v, want %v; progress %v", name, got, c.want, s.View().DownloadProgressByHash)
+			}
+		})
+	}
+}
+
+// requestedImages lists the page images that were fetched, as "PAGE?width=WIDTH".
+func (f *fakeServer) requestedImages() (images []string) {
+	for _, path := range f.requestedDocumentPaths() {
+		if _, image, ok := strings.Cut(path, "/pages/"); ok {
+			images = append(images, image)
+		}
+	}
+	return images
+}
+
 func TestPrefetchResumesAfterReconnect(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(3)
-		f.bodyOverrides["item-1/documents/"+fakeHash(1)+"/pages/2?width=800"] = []byte("not a picture")
+		f.bodyOverrides["item-1/documents/"+fakeHash(1)+"/pages/2?width=1600"] = []byte("not a picture")
 		f.unreachable = true
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeetingID)
@@ -101,15 +136,15 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		s := startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
-		if !area.HasDocumentPart(fakeHash(1), pageImageCacheName(1, 800)) {
+		if !area.HasDocumentPart(fakeHash(1), pageImageCacheName(1, 1600)) {
 			t.Fatal("not prefetched")
 		}
 		f.executeAsSecretary(meeting.SetAudience{ID: "item-1", Restricted: true})
 		synctest.Wait()
-		if area.HasDocumentPart(fakeHash(1), pageImageCacheName(1, 800)) || area.HasDocumentPart(fakeHash(1), "info") {
+		if area.HasDocumentPart(fakeHash(1), pageImageCacheName(1, 1600)) || area.HasDocumentPart(fakeHash(1), "info") {
 			t.Error("the restricted document is still on the device")
 		}
-		if !area.HasDocumentPart(fakeHash(2), pageImageCacheName(1, 800)) {
+		if !area.HasDocumentPart(fakeHash(2), pageImageCacheName(1, 1600)) {
 			t.Error("the other one is gone too")
 		}
 		saved, _ := area.LoadRecord(meetingRecordPrefix + testMeetingID)
@@ -123,7 +158,7 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		s = startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Second)
-		if area.HasDocumentPart(fakeHash(2), pageImageCacheName(1, 800)) {
+		if area.HasDocumentPart(fakeHash(2), pageImageCacheName(1, 1600)) {
 			t.Error("a newly restricted item stays on the device")
 		}
 	})

@@ -32,6 +32,9 @@ type Options struct {
 	// DeviceID is the device's random ID. ClientVersion is the client's name and version.
 	DeviceID      string
 	ClientVersion string
+	// WindowSize returns the size of the window in pixels, which selects the width of prefetched page images. It must
+	// not block, and may be nil.
+	WindowSize func() (width, height int)
 	// Now is the device's clock; nil means time.Now.
 	Now func() time.Time
 	// Dial opens the socket; nil means Server.Dial.

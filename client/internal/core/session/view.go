@@ -33,7 +33,7 @@ type Viewport struct {
 	Top, Height float64
 }
 
-// DownloadProgress is the download status of one document. CachedPages is the number of pages cached in low resolution,
+// DownloadProgress is the download status of one document. CachedPages is the number of pages that can be read offline,
 // and TotalPages is the document's page count.
 type DownloadProgress struct{ CachedPages, TotalPages int }
 

@@ -146,51 +146,34 @@ func (d *Document) Text(ctx context.Context, page int) (Text, error) {
 	return d.session.PageText(ctx, d.ref, page)
 }
 
-// PageImage returns a page rendered at width 200, 800 or 1600 pixels. If the download fails, it falls back to any
-// cached width. Callers must not modify the image. Use device.ErrorCode to classify errors.
+// CachedImageWidth returns the width in pixels of the largest image of a page that needs no download, or 0.
+func (d *Document) CachedImageWidth(page int) int { return d.session.CachedImageWidth(d.ref, page) }
+
+// PageImage returns a page rendered at width 200, 800, 1600 or 2400 pixels. It scales down a larger cached image instead
+// of downloading. If the download fails, it falls back to any cached width. Callers must not modify the image. Use
+// device.ErrorCode to classify errors.
 func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA, error) {
-	if width == protocol.WidthThumb {
-		if img, ok := d.thumbnailFromCache(page); ok {
-			return img, nil
-		}
-	}
-	data, err := d.session.PageImage(ctx, d.ref, page, width)
+	sourceWidth := max(width, d.CachedImageWidth(page))
+	data, err := d.session.PageImage(ctx, d.ref, page, sourceWidth)
 	if err == nil {
 		img, bad := decodeImage(data)
 		if bad == nil {
-			return img, nil
+			return shrinkToWidth(img, width), nil
 		}
-		d.session.EvictPageImage(d.ref, page, width)
+		d.session.EvictPageImage(d.ref, page, sourceWidth)
 		err = &session.Error{Code: session.CodeBadResponse, Detail: "picture", Err: bad}
 	}
 	if ctx.Err() == nil {
-		if img, ok := d.bestCachedImage(page, width); ok {
-			return img, nil
+		if img, ok := d.bestCachedImage(page, sourceWidth); ok {
+			return shrinkToWidth(img, width), nil
 		}
 	}
 	return nil, err
 }
 
-// thumbnailFromCache makes a page's thumbnail by scaling down a larger cached image of the page, so that the thumbnail
-// need not be downloaded.
-func (d *Document) thumbnailFromCache(page int) (*image.RGBA, bool) {
-	if _, ok := d.session.CachedPageImage(d.ref, page, protocol.WidthThumb); ok {
-		return nil, false
-	}
-	data, ok := d.session.CachedPageImage(d.ref, page, protocol.WidthSmall)
-	if !ok {
-		return nil, false
-	}
-	img, err := decodeImage(data)
-	if err != nil {
-		return nil, false
-	}
-	return shrinkToWidth(img, protocol.WidthThumb), true
-}
-
 // bestCachedImage returns the largest cached image of a page, excluding the given width.
 func (d *Document) bestCachedImage(page, width int) (*image.RGBA, bool) {
-	for _, w := range []int{protocol.WidthLarge, protocol.WidthSmall, protocol.WidthThumb} {
+	for _, w := range []int{protocol.WidthXL, protocol.WidthLarge, protocol.WidthSmall, protocol.WidthThumb} {
 		if w == width {
 			continue
 		}

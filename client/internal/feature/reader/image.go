@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/image/draw"
 
+	"phonghop/client/internal/downsample"
 	"phonghop/shared/protocol"
 )
 
@@ -55,6 +56,9 @@ func shrinkToWidth(img *image.RGBA, width int) *image.RGBA {
 	b := img.Bounds()
 	if b.Dx() <= width {
 		return img
+	}
+	if b.Dx()%width == 0 {
+		return downsample.ByFactor(img, b.Dx()/width)
 	}
 	out := image.NewRGBA(image.Rect(0, 0, width, max(b.Dy()*width/b.Dx(), 1)))
 	draw.ApproxBiLinear.Scale(out, out.Bounds(), img, b, draw.Src, nil)

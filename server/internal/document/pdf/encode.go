@@ -141,8 +141,7 @@ func luma(r, g, b byte) byte {
 
 func encodePNG(img image.Image) ([]byte, error) {
 	var out bytes.Buffer
-	encoder := png.Encoder{CompressionLevel: png.BestSpeed}
-	if err := encoder.Encode(&out, img); err != nil {
+	if err := png.Encode(&out, img); err != nil {
 		return nil, fmt.Errorf("png: %w", err)
 	}
 	return out.Bytes(), nil

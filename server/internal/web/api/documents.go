@@ -2,13 +2,16 @@ package api
 
 import (
 	"bytes"
+	"compress/gzip"
 	"context"
+	"encoding/json"
 	"errors"
 	"log/slog"
 	"math"
 	"net/http"
 	"net/url"
 	"strconv"
+	"sync"
 	"time"
 
 	"phonghop/server/internal/document"
@@ -183,8 +186,33 @@ func (h *DocumentHandler) servePageText(w http.ResponseWriter, r *http.Request, 
 		return 0, nil, err
 	}
 	setImmutableCacheHeaders(w, r)
-	return http.StatusOK, toPageText(page, found), nil
+	return sendCompressedJSON(w, r, toPageText(page, found))
 }
+
+// sendCompressedJSON sends body with gzip if the client accepts that. Use it only for responses that hold no data from
+// the request, because the compressed size could otherwise reveal their content.
+func sendCompressedJSON(w http.ResponseWriter, r *http.Request, body any) (int, any, error) {
+	w.Header().Add("Vary", "Accept-Encoding")
+	if !acceptsGzip(r) {
+		return http.StatusOK, body, nil
+	}
+	var out bytes.Buffer
+	compressor := gzipWriters.Get().(*gzip.Writer)
+	defer gzipWriters.Put(compressor)
+	compressor.Reset(&out)
+	if err := errors.Join(json.NewEncoder(compressor).Encode(body), compressor.Close()); err != nil {
+		return 0, nil, err
+	}
+	h := w.Header()
+	h.Set("Content-Type", "application/json")
+	h.Set("Content-Encoding", "gzip")
+	h.Set("Content-Length", strconv.Itoa(out.Len()))
+	_, _ = w.Write(out.Bytes()) // a disconnected client will retry
+	return 0, nil, nil
+}
+
+// gzipWriters reuses compressors, because each allocates about 1 MB.
+var gzipWriters = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
 
 func (h *DocumentHandler) authorizePage(r *http.Request, caller httpx.Caller) (hash string, page int, err error) {
 	if hash, _, err = h.authorizeDocument(r, caller); err != nil {

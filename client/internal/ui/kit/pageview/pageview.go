@@ -316,7 +316,7 @@ func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
 		v.updateTextSpan(result.page)
 	}
 	if result.page != v.page {
-		if result.isBestQuality || result.sourceWidth == ImageWidthLarge {
+		if result.isBestQuality || result.sourceWidth >= ImageWidthLarge {
 			v.prefetchedRendersByPage[result.page] = result
 		}
 		return

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/client/internal/downsample"
 	"phonghop/client/internal/platform/jsyield"
 	"phonghop/client/internal/ui/kit/resample"
 )
@@ -171,17 +172,34 @@ func (p *pageRenderer) handleRequest(request renderRequest) {
 	}
 }
 
+// cachedImageWidth returns the width of the image of a page that the source has on the device, or 0.
+func (p *pageRenderer) cachedImageWidth(page int) int {
+	if s, ok := p.source.(CachingSource); ok {
+		return s.CachedImageWidth(page)
+	}
+	return 0
+}
+
 // bestImageWidth returns the width of the whole-page image that suits plan best.
 func (p *pageRenderer) bestImageWidth(plan renderPlan) int {
 	if isWideEnough(plan.pageWidth, ImageWidthSmall) {
 		return ImageWidthSmall
 	}
-	return ImageWidthLarge
+	return max(ImageWidthLarge, p.cachedImageWidth(plan.page))
 }
 
 // isWideEnough reports whether an image of haveWidth pixels is sharp enough for wantWidth. Upscaling by 5 % is not
 // noticeable.
 func isWideEnough(wantWidth, haveWidth int) bool { return wantWidth <= haveWidth+haveWidth/20 }
+
+// maxWidthWithoutTiles is the width in pixels of the widest tablet screens.
+const maxWidthWithoutTiles = 2800
+
+// needsTiles reports whether a whole-page image of imageWidth pixels is too coarse for plan. An image wider than
+// ImageWidthLarge is used up to maxWidthWithoutTiles, so that turning pages downloads nothing on any tablet.
+func needsTiles(plan renderPlan, imageWidth int) bool {
+	return !isWideEnough(plan.pageWidth, imageWidth) && (imageWidth <= ImageWidthLarge || plan.pageWidth > maxWidthWithoutTiles)
+}
 
 // isHighZoom reports whether the zoom is so high that a whole-page image cannot give a sharp result. At such a zoom,
 // the whole-page image is only stretched as a preview while the tiles load.
@@ -215,14 +233,14 @@ func (p *pageRenderer) renderAtHighZoom(plan renderPlan) error {
 func (p *pageRenderer) render(plan renderPlan) error {
 	best := p.bestImageWidth(plan)
 	switch {
-	case isWideEnough(plan.pageWidth, ImageWidthLarge):
+	case !needsTiles(plan, best):
 		p.lastRender = renderedPage{}
 	case p.lastRender.matches(plan):
 		return p.renderFromTiles(plan)
 	case isHighZoom(plan):
 		return p.renderAtHighZoom(plan)
 	}
-	if best != ImageWidthSmall && !p.images.has(imageKey{page: plan.page, width: best}) {
+	if best != ImageWidthSmall && !p.images.has(imageKey{page: plan.page, width: best}) && p.cachedImageWidth(plan.page) < best {
 		small, err := p.renderFromImage(plan, ImageWidthSmall)
 		if err != nil {
 			return err
@@ -237,7 +255,7 @@ func (p *pageRenderer) render(plan renderPlan) error {
 		return err
 	}
 	p.onRendered(ready)
-	if isWideEnough(plan.pageWidth, ImageWidthLarge) || p.isRequestSuperseded() {
+	if !needsTiles(plan, best) || p.isRequestSuperseded() {
 		return nil
 	}
 	return p.renderFromTiles(plan)
@@ -253,10 +271,12 @@ func (p *pageRenderer) renderFromImage(plan renderPlan, width int) (renderedPage
 	if !ok {
 		return renderedPage{}, context.Canceled
 	}
-	out := renderedPage{renderPlan: plan, sourceWidth: width, isBestQuality: isWideEnough(plan.pageWidth, width), img: scaled}
-	if small, ok := p.images.get(imageKey{page: plan.page, width: ImageWidthSmall}); ok {
-		out.preview = small
+	out := renderedPage{renderPlan: plan, sourceWidth: width, isBestQuality: !needsTiles(plan, width), img: scaled}
+	small := imageKey{page: plan.page, width: ImageWidthSmall}
+	if !p.images.has(small) && p.cachedImageWidth(plan.page) >= width {
+		p.images.put(small, downsample.ByFactor(img, width/ImageWidthSmall))
 	}
+	out.preview, _ = p.images.get(small)
 	return out, nil
 }
 

@@ -41,6 +41,14 @@ type HighResSource interface {
 	MaxTileWidth(page int) int
 }
 
+// CachingSource is a Source that stores page images on the device. The view shows a stored image instead of asking for
+// other widths, which would have to be downloaded.
+type CachingSource interface {
+	// CachedImageWidth returns the width of the largest stored image of a page, or 0. PageImage accepts that width even
+	// if it is above ImageWidthLarge. The method does not block.
+	CachedImageWidth(page int) int
+}
+
 // PageRect is a rectangle in points from the page's top-left corner. It may extend beyond the page.
 type PageRect struct{ X, Y, W, H float32 }
 

@@ -247,7 +247,7 @@ func (j *tileJob) addTile(result tileResult) error {
 
 // showProgress shows the tiles received so far and fills the gaps from the whole-page image.
 func (j *tileJob) showProgress(newTiles []image.Point) {
-	base, ok := j.renderer.images.get(imageKey{page: j.plan.page, width: ImageWidthLarge})
+	base, ok := j.renderer.images.get(imageKey{page: j.plan.page, width: j.renderer.bestImageWidth(j.plan)})
 	if !ok {
 		base, ok = j.renderer.images.get(imageKey{page: j.plan.page, width: ImageWidthSmall})
 	}
