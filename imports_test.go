@@ -287,6 +287,7 @@ func TestWebClientHasNoUnneededDependencies(t *testing.T) {
 	forbidden := []string{
 		"github.com/alecthomas/kong", "github.com/grandcat/zeroconf", "github.com/miekg/dns", "github.com/gorilla/websocket",
 		"golang.org/x/net/ipv4", "golang.org/x/net/ipv6", "github.com/prometheus", "codeberg.org/go-pdf/fpdf", "github.com/pdfcpu/pdfcpu",
+		"github.com/ebitengine/purego", "software.sslmate.com/src/go-pkcs12",
 		module + "shared/typeset", module + "server/internal/app/demodata", "os/exec", "go/doc", "net/http/pprof", "net/http/httptest", "testing",
 	}
 	seen, natively := false, map[string]bool{}
@@ -330,7 +331,8 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 		"github.com/minio/minio-go":       {"server/internal/store/blob/s3"},
 		"github.com/klippa-app/go-pdfium": {"server/internal/document/pdf"},
 		"github.com/tetratelabs/wazero":   {"server/internal/document/pdf"},
-		"github.com/pdfcpu/pdfcpu":        {"server/internal/document/annotate", "server/internal/document/signature"},
+		"github.com/pdfcpu/pdfcpu":        {"server/internal/document/annotate", "server/internal/document/signature", "server/internal/document/pades", "server/internal/document/pdffont"},
+		"github.com/ebitengine/purego":    {"client/internal/platform/signkey"},
 		"github.com/arran4/golang-ical":   {"server/internal/notify/invite"},
 		"github.com/wneessen/go-mail":     {"server/internal/notify/mailqueue"},
 		"github.com/grandcat/zeroconf":    {"shared/discovery"},

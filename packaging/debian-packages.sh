@@ -93,6 +93,9 @@ group_office() {
     need fonts-crosextra-carlito [ -e /usr/share/fonts/truetype/crosextra/Carlito-Regular.ttf ]
     need libheif-examples has heif-convert
     need poppler-utils has pdftotext
+    need libnss3-tools has certutil
+    need softhsm2 has softhsm2-util
+    need opensc has pkcs11-tool
 }
 
 group_database() {

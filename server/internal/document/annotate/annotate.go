@@ -11,11 +11,14 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/pdfcpu/pdfcpu/pkg/api"
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/model"
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
 
+	"phonghop/assets/fonts"
+	"phonghop/server/internal/document/pdffont"
 	"phonghop/shared/domain/ink"
 )
 
@@ -77,7 +80,7 @@ func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	}
 	w := &annotationWriter{ctx: ctx, firstNewObjectNumber: *ctx.Size}
 	byPage := map[int][]Stroke{}
-	if w.font, err = newFontSubset(strokes); err != nil {
+	if w.font, err = pdffont.New(fonts.NotoSansRegular, noteText(strokes)); err != nil {
 		return err
 	}
 	for _, s := range strokes {
@@ -103,12 +106,23 @@ func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	return nil
 }
 
+// noteText returns the text of all notes among the strokes.
+func noteText(strokes []Stroke) string {
+	var all strings.Builder
+	for _, s := range strokes {
+		if s.Tool == ink.Note {
+			all.WriteString(s.Text)
+		}
+	}
+	return all.String()
+}
+
 // annotationWriter adds objects to a PDF file.
 type annotationWriter struct {
 	ctx  *model.Context
-	font *fontSubset
-	// fontRef and multiplyRef are created on first use. All annotations share them.
-	fontRef, multiplyRef *types.IndirectRef
+	font *pdffont.Subset
+	// multiplyRef is created on first use. All annotations share it.
+	multiplyRef          *types.IndirectRef
 	firstNewObjectNumber int
 	changedPages         []int // object numbers
 }

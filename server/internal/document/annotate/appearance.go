@@ -28,7 +28,7 @@ func (w *annotationWriter) buildAppearanceStream(s Stroke, points []ink.Point, v
 		if len(points) != 1 {
 			return nil, box, nil
 		}
-		ref, err := w.embedFont()
+		ref, err := w.font.Embed(w.ctx)
 		if err != nil {
 			return nil, box, err
 		}
@@ -103,7 +103,7 @@ func (w *annotationWriter) drawNote(b *bytes.Buffer, s Stroke, at ink.Point) ink
 	size := s.Thickness()
 	widest, y := 0.0, at.Y
 	for _, line := range strings.Split(s.Text, "\n") {
-		hex, width := w.font.encode(line)
+		hex, width := w.font.Encode(line)
 		fmt.Fprintf(b, "BT /F %s Tf 1 0 0 -1 %s %s Tm <%s> Tj ET\n", formatNumber(size), formatNumber(at.X), formatNumber(y+size*ink.NoteBaselineFactor), hex)
 		widest = max(widest, width*size)
 		y += size * ink.NoteLineHeightFactor

@@ -9,6 +9,8 @@ import (
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
+	"phonghop/server/internal/document/pades"
+	"phonghop/server/internal/document/signature"
 )
 
 // The server and its workers exchange messages called frames. A frame consists of two big-endian 32-bit lengths, a JSON
@@ -35,7 +37,9 @@ const (
 	opRotate    workerOperation = "turn"    // copy with pages rotated
 	opFromImage workerOperation = "picture" // convert a photo or scan to PDF
 
-	opSignatures workerOperation = "signatures"
+	opSignatures       workerOperation = "signatures"
+	opPrepareSignature workerOperation = "prepare signature"
+	opAddedSignatures  workerOperation = "added signatures"
 )
 
 // request is one operation on one file.
@@ -51,7 +55,9 @@ type request struct {
 	Pages      []int             `json:"pages,omitempty"`
 	Degrees    int               `json:"degrees,omitempty"`
 
-	TrustedCADir string `json:"authorities,omitempty"` // directory of trusted CA certificates
+	TrustedCADir string       `json:"authorities,omitempty"` // directory of trusted CA certificates
+	Field        *pades.Field `json:"field,omitempty"`
+	KnownBytes   int64        `json:"known,omitempty"`
 }
 
 // response is a message from a worker to the server. A worker sends its first response after it has compiled pdfium,
@@ -66,6 +72,7 @@ type response struct {
 	Picture *imageHeader   `json:"picture,omitempty"`
 
 	Signatures []document.Signature `json:"signatures,omitempty"`
+	Added      []signature.Added    `json:"added,omitempty"`
 }
 
 // imageHeader describes the image in a frame's body.

@@ -65,6 +65,10 @@ func (e *engine) handle(req request) (response, []byte) {
 		res.Info, err = e.inspect(req.File)
 	case opSignatures:
 		res.Signatures, err = e.verifySignatures(req)
+	case opPrepareSignature:
+		body, err = prepareSignature(req)
+	case opAddedSignatures:
+		res.Added, err = verifyAddedSignatures(req)
 	case opAnnotate:
 		err = e.annotateFile(req)
 	case opRotate:

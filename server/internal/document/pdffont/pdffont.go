@@ -1,69 +1,91 @@
-package annotate
+// Package pdffont embeds a subset of a bundled TrueType font in an existing PDF file. A [Subset] encodes text for a
+// content stream and writes the font objects.
+package pdffont
 
 import (
 	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"maps"
+	"math"
 	"slices"
 	"strings"
 
+	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/model"
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
 	"golang.org/x/image/font"
 	"golang.org/x/image/font/sfnt"
 	"golang.org/x/image/math/fixed"
-
-	"phonghop/assets/fonts"
-	"phonghop/shared/domain/ink"
 )
 
-// fontSubset is the part of the font that the text notes in one file need. Each glyph has the same ID as in the full
-// font, and the PDF content streams refer to glyphs by these IDs.
-type fontSubset struct {
+// Subset is the part of a font that some text needs. Each glyph has the same ID as in the full font, and content
+// streams refer to glyphs by these IDs. Use a Subset for one file only. It is not safe for concurrent use.
+type Subset struct {
 	glyphIDByRune  map[rune]uint16
 	widthByGlyphID map[uint16]float64 // in em
 	data           []byte             // font file with only these glyph outlines
+	descriptor     types.Dict
+	ref            *types.IndirectRef // set by Embed
 }
 
-// newFontSubset builds the subset for the text notes among the strokes. Characters missing from the font use its
-// .notdef glyph.
-func newFontSubset(strokes []Stroke) (*fontSubset, error) {
-	f := &fontSubset{glyphIDByRune: map[rune]uint16{}, widthByGlyphID: map[uint16]float64{}}
-	fullFont, err := sfnt.Parse(fonts.NotoSansRegular)
+// unitsPerEm is the scale of glyph metrics in PDF.
+const unitsPerEm = 1000
+
+// New builds the subset of a font file for the characters of text. Characters missing from the font use its .notdef
+// glyph.
+func New(file []byte, text string) (*Subset, error) {
+	f := &Subset{glyphIDByRune: map[rune]uint16{}, widthByGlyphID: map[uint16]float64{}}
+	fullFont, err := sfnt.Parse(file)
 	if err != nil {
-		return nil, fmt.Errorf("annotate: font: %w", err)
+		return nil, fmt.Errorf("pdffont: %w", err)
 	}
 	var buf sfnt.Buffer
 	used := map[uint16]bool{0: true}
-	for _, s := range strokes {
-		if s.Tool != ink.Note {
+	for _, r := range text {
+		if _, ok := f.glyphIDByRune[r]; ok {
 			continue
 		}
-		for _, r := range s.Text {
-			if _, ok := f.glyphIDByRune[r]; ok {
-				continue
-			}
-			g, err := fullFont.GlyphIndex(&buf, r)
-			if err != nil {
-				return nil, fmt.Errorf("annotate: font: %w", err)
-			}
-			width, err := fullFont.GlyphAdvance(&buf, g, fixed.I(1000), font.HintingNone)
-			if err != nil {
-				return nil, fmt.Errorf("annotate: font: %w", err)
-			}
-			f.glyphIDByRune[r] = uint16(g)
-			f.widthByGlyphID[uint16(g)] = float64(width) / 64 / 1000
-			used[uint16(g)] = true
+		g, err := fullFont.GlyphIndex(&buf, r)
+		if err != nil {
+			return nil, fmt.Errorf("pdffont: %w", err)
 		}
+		width, err := fullFont.GlyphAdvance(&buf, g, fixed.I(unitsPerEm), font.HintingNone)
+		if err != nil {
+			return nil, fmt.Errorf("pdffont: %w", err)
+		}
+		f.glyphIDByRune[r] = uint16(g)
+		f.widthByGlyphID[uint16(g)] = float64(width) / 64 / unitsPerEm
+		used[uint16(g)] = true
 	}
-	if len(f.glyphIDByRune) > 0 {
-		f.data, err = subsetFont(fonts.NotoSansRegular, used)
+	if len(f.glyphIDByRune) == 0 {
+		return f, nil
 	}
+	if f.descriptor, err = describe(fullFont); err != nil {
+		return nil, fmt.Errorf("pdffont: %w", err)
+	}
+	f.data, err = subsetFont(file, used)
 	return f, err
 }
 
-// encode returns a line as hexadecimal glyph IDs, and its width in em.
-func (f *fontSubset) encode(line string) (hex string, width float64) {
+// describe returns the font descriptor (ISO 32000-1, 9.8), without the font file.
+func describe(f *sfnt.Font) (types.Dict, error) {
+	name, nameErr := f.Name(nil, sfnt.NameIDPostScript)
+	box, boxErr := f.Bounds(nil, fixed.I(unitsPerEm), font.HintingNone)
+	m, metricsErr := f.Metrics(nil, fixed.I(unitsPerEm), font.HintingNone)
+	return types.Dict{
+		"Type": types.Name("FontDescriptor"), "FontName": types.Name("PHGHOP+" + name), "Flags": types.Integer(4),
+		"ItalicAngle": types.Integer(int(f.PostTable().ItalicAngle)), "StemV": types.Integer(80),
+		"FontBBox": types.NewIntegerArray(box.Min.X.Round(), -box.Max.Y.Round(), box.Max.X.Round(), -box.Min.Y.Round()), // sfnt's Y axis points down
+		"Ascent":   types.Integer(m.Ascent.Round()), "Descent": types.Integer(-m.Descent.Round()), "CapHeight": types.Integer(m.CapHeight.Round()),
+	}, errors.Join(nameErr, boxErr, metricsErr)
+}
+
+// Has reports whether the subset has a glyph for r. PDF/A forbids drawing other characters.
+func (f *Subset) Has(r rune) bool { return f.glyphIDByRune[r] != 0 }
+
+// Encode returns a line as hexadecimal glyph IDs, and its width in em.
+func (f *Subset) Encode(line string) (hex string, width float64) {
 	var b strings.Builder
 	for _, r := range line {
 		g := f.glyphIDByRune[r]
@@ -73,39 +95,30 @@ func (f *fontSubset) encode(line string) (hex string, width float64) {
 	return b.String(), width
 }
 
-// embedFont embeds the font on first use and returns its reference.
-func (w *annotationWriter) embedFont() (*types.IndirectRef, error) {
-	if w.fontRef != nil {
-		return w.fontRef, nil
+// Embed adds the font to the file on first use, and returns its reference.
+func (f *Subset) Embed(ctx *model.Context) (*types.IndirectRef, error) {
+	if f.ref != nil {
+		return f.ref, nil
 	}
-	file, err := w.addStreamObject(w.font.data, types.Dict{"Length1": types.Integer(len(w.font.data))})
+	file, err := AddStream(ctx, f.data, types.Dict{"Length1": types.Integer(len(f.data))})
 	if err != nil {
 		return nil, err
 	}
-	unicode, err := w.addStreamObject(w.font.buildToUnicodeCMap(), types.Dict{})
+	unicode, err := AddStream(ctx, f.buildToUnicodeCMap(), nil)
 	if err != nil {
 		return nil, err
 	}
-	const name = types.Name("PHGHOP+NotoSans-Regular")
-	descriptor, err := w.ctx.IndRefForNewObject(types.Dict{
-		"Type": types.Name("FontDescriptor"), "FontName": name, "Flags": types.Integer(4), "ItalicAngle": types.Integer(0),
-		"FontBBox": types.Array{types.Integer(-621), types.Integer(-389), types.Integer(2800), types.Integer(1067)},
-		"Ascent":   types.Integer(1069), "Descent": types.Integer(-293), "CapHeight": types.Integer(714), "StemV": types.Integer(80),
-		"FontFile2": *file,
-	})
+	f.descriptor["FontFile2"] = *file
+	descriptor, err := ctx.IndRefForNewObject(f.descriptor)
 	if err != nil {
 		return nil, err
 	}
 	var widths types.Array
-	glyphs := make([]uint16, 0, len(w.font.widthByGlyphID))
-	for g := range w.font.widthByGlyphID {
-		glyphs = append(glyphs, g)
+	for _, g := range slices.Sorted(maps.Keys(f.widthByGlyphID)) {
+		widths = append(widths, types.Integer(g), types.Array{types.Float(math.Round(f.widthByGlyphID[g]*unitsPerEm*100) / 100)})
 	}
-	slices.Sort(glyphs)
-	for _, g := range glyphs {
-		widths = append(widths, types.Integer(g), types.Array{pdfNumber(w.font.widthByGlyphID[g] * 1000)})
-	}
-	cid, err := w.ctx.IndRefForNewObject(types.Dict{
+	name := f.descriptor["FontName"]
+	cid, err := ctx.IndRefForNewObject(types.Dict{
 		"Type": types.Name("Font"), "Subtype": types.Name("CIDFontType2"), "BaseFont": name, "CIDToGIDMap": types.Name("Identity"),
 		"CIDSystemInfo":  types.Dict{"Registry": types.StringLiteral("Adobe"), "Ordering": types.StringLiteral("Identity"), "Supplement": types.Integer(0)},
 		"FontDescriptor": *descriptor, "DW": types.Integer(600), "W": widths,
@@ -113,29 +126,28 @@ func (w *annotationWriter) embedFont() (*types.IndirectRef, error) {
 	if err != nil {
 		return nil, err
 	}
-	w.fontRef, err = w.ctx.IndRefForNewObject(types.Dict{
+	f.ref, err = ctx.IndRefForNewObject(types.Dict{
 		"Type": types.Name("Font"), "Subtype": types.Name("Type0"), "BaseFont": name, "Encoding": types.Name("Identity-H"),
 		"DescendantFonts": types.Array{*cid}, "ToUnicode": *unicode,
 	})
-	return w.fontRef, err
+	return f.ref, err
 }
 
-func (w *annotationWriter) addStreamObject(data []byte, entries types.Dict) (*types.IndirectRef, error) {
-	sd, err := w.ctx.NewStreamDictForBuf(data)
+// AddStream adds a compressed stream object with the given dictionary entries to the file.
+func AddStream(ctx *model.Context, data []byte, entries types.Dict) (*types.IndirectRef, error) {
+	sd, err := ctx.NewStreamDictForBuf(data)
 	if err != nil {
 		return nil, err
 	}
-	for k, v := range entries {
-		sd.Dict[k] = v
-	}
+	maps.Copy(sd.Dict, entries)
 	if err := sd.Encode(); err != nil {
 		return nil, err
 	}
-	return w.ctx.IndRefForNewObject(*sd)
+	return ctx.IndRefForNewObject(*sd)
 }
 
-// buildToUnicodeCMap returns the CMap that lets viewers search and copy note text.
-func (f *fontSubset) buildToUnicodeCMap() []byte {
+// buildToUnicodeCMap returns the CMap that lets viewers search and copy the text.
+func (f *Subset) buildToUnicodeCMap() []byte {
 	runes := make([]rune, 0, len(f.glyphIDByRune))
 	for r, g := range f.glyphIDByRune {
 		if g != 0 && r < 0x10000 {
@@ -158,7 +170,7 @@ func (f *fontSubset) buildToUnicodeCMap() []byte {
 	return b.Bytes()
 }
 
-var errUnsupportedFont = errors.New("annotate: unsupported font file")
+var errUnsupportedFont = errors.New("pdffont: unsupported font file")
 
 // subsetFont returns a TrueType file with only the outlines of the used glyphs and their components. All other glyphs
 // become empty.

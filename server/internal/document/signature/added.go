@@ -1,0 +1,81 @@
+package signature
+
+import (
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
+
+	"phonghop/server/internal/document"
+)
+
+// Errors of VerifyAdded.
+var (
+	ErrNoneAdded      = errors.New("signatures: no signature was added")
+	ErrContentChanged = errors.New("signatures: more than signatures was changed")
+	ErrNotIntact      = errors.New("signatures: a signature is not valid")
+)
+
+// Added is a valid signature that was appended to a known file.
+type Added struct {
+	document.Signature
+	Certificate []byte // the signer's, in DER
+	// Final means that the signature forbids all later changes, including further signatures.
+	Final bool
+}
+
+// VerifyAdded returns the signatures that follow the first knownSize bytes of a file, earliest first. It fails unless
+// the rest of the file adds at least one signature, changes nothing else, and leaves every signature intact.
+func VerifyAdded(file io.ReaderAt, knownSize, size int64, authorities *x509.CertPool) (out []Added, err error) {
+	defer func() {
+		if v := recover(); v != nil {
+			out, err = nil, fmt.Errorf("signatures: %v", v)
+		}
+	}()
+	all, err := Verify(file, size, authorities)
+	if err != nil {
+		return nil, err
+	}
+	known, err := openRevision(file, knownSize)
+	if err != nil {
+		return nil, err
+	}
+	current, err := openRevision(file, size)
+	if err != nil {
+		return nil, err
+	}
+	signedBefore := known.signedFields()
+	// Verify does not notice what was changed before the first signature.
+	if same, err := isUnchanged(file, knownSize, current, signedBefore); err != nil || !same {
+		return nil, errors.Join(ErrContentChanged, err)
+	}
+	if len(all) >= document.MaxSignatures || slices.ContainsFunc(all, func(s document.Signature) bool { return s.State != document.SignatureIntact }) {
+		return nil, ErrNotIntact
+	}
+	found, err := findSignatures(file, size, x509.NewCertPool()) // in the same order as all
+	if err != nil {
+		return nil, err
+	}
+	for i, s := range found {
+		if signedBefore[s.fieldObjectNumber] {
+			continue
+		}
+		value := current.fieldsByObjectNumber[s.fieldObjectNumber].value
+		out = append(out, Added{Signature: all[i], Certificate: parseSignerCert(value).Raw, Final: current.forbidsChanges(value)})
+	}
+	if len(out) == 0 {
+		return nil, ErrNoneAdded
+	}
+	return out, nil
+}
+
+// forbidsChanges reports whether a signature certifies or locks the document with "no changes allowed" (ISO 32000-1,
+// 12.8.2.2).
+func (r *revision) forbidsChanges(value types.Dict) bool {
+	return slices.ContainsFunc(r.resolveArray(value["Reference"]), func(o types.Object) bool {
+		return r.resolveDict(r.resolveDict(o)["TransformParams"])["P"] == types.Integer(1)
+	})
+}

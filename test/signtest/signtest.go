@@ -1,0 +1,121 @@
+// Package signtest provides what tests of digital signatures need: an [Identity] with a key and a certificate, a
+// SoftHSM2 [Token], Poppler's pdfsig as an independent signer and verifier, and a fake of VGCA SignService.
+package signtest
+
+import (
+	"crypto"
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/rand"
+	"crypto/rsa"
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"software.sslmate.com/src/go-pkcs12"
+
+	"phonghop/test/prereq"
+)
+
+// Password protects the files of Identity.WritePKCS12. PIN unlocks a Token.
+const Password, PIN = "mật khẩu", "246810"
+
+// Identity is a private key with a certificate from a throwaway authority.
+type Identity struct {
+	Key                 crypto.Signer
+	Certificate, Issuer *x509.Certificate
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err) // only broken test data gets here
+	}
+	return value
+}
+
+// RSA returns a new RSA key.
+func RSA(bits int) crypto.Signer { return must(rsa.GenerateKey(rand.Reader, bits)) }
+
+// ECDSA returns a new P-256 key.
+func ECDSA() crypto.Signer { return must(ecdsa.GenerateKey(elliptic.P256(), rand.Reader)) }
+
+// New returns an identity that is valid from 2020 to 2060.
+func New(name string, key crypto.Signer) Identity { return newIdentity(name, key, 2060) }
+
+// NewExpired returns an identity that expired in 2021.
+func NewExpired(name string, key crypto.Signer) Identity { return newIdentity(name, key, 2021) }
+
+func newIdentity(name string, key crypto.Signer, endYear int) Identity {
+	start, authorityKey := time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC), ECDSA()
+	issue := func(c, parent *x509.Certificate, public crypto.PublicKey) *x509.Certificate {
+		return must(x509.ParseCertificate(must(x509.CreateCertificate(rand.Reader, c, parent, public, authorityKey))))
+	}
+	ca := &x509.Certificate{Subject: pkix.Name{CommonName: "CA thử nghiệm"}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
+		NotBefore: start, NotAfter: start.AddDate(50, 0, 0)}
+	ca = issue(ca, ca, authorityKey.Public())
+	own := &x509.Certificate{Subject: pkix.Name{CommonName: name}, KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageContentCommitment,
+		NotBefore: start, NotAfter: start.AddDate(endYear-start.Year(), 0, 0)}
+	return Identity{Key: key, Certificate: issue(own, ca, key.Public()), Issuer: ca}
+}
+
+// Chain returns the certificate and its issuer in DER.
+func (id Identity) Chain() [][]byte { return [][]byte{id.Certificate.Raw, id.Issuer.Raw} }
+
+// Sign signs a SHA-256 digest.
+func (id Identity) Sign(digest []byte) []byte {
+	return must(id.Key.Sign(rand.Reader, digest, crypto.SHA256))
+}
+
+// WritePKCS12 writes the identity to a temporary file, and returns its path.
+func (id Identity) WritePKCS12(t testing.TB) string {
+	t.Helper()
+	return WriteFile(t, "key.p12", must(pkcs12.Modern.Encode(id.Key, id.Certificate, []*x509.Certificate{id.Issuer}, Password)))
+}
+
+// WriteFile writes a file into a new temporary directory, and returns its path.
+func WriteFile(t testing.TB, name string, data []byte) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), name)
+	if err := os.WriteFile(path, data, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+func run(t testing.TB, program string, args ...string) string {
+	t.Helper()
+	out, err := exec.CommandContext(t.Context(), program, args...).CombinedOutput() //nolint:gosec // test programs
+	if err != nil {
+		t.Fatalf("%s: %v\n%s", program, err, out)
+	}
+	return string(out)
+}
+
+// SignWithPdfsig returns the file with a signature that Poppler added.
+func (id Identity) SignWithPdfsig(t testing.TB, file []byte) []byte {
+	t.Helper()
+	prereq.RequirePrograms(t, "pdfsig", "certutil", "pk12util")
+	dir := t.TempDir()
+	run(t, "certutil", "-N", "-d", dir, "--empty-password")
+	run(t, "pk12util", "-d", dir, "-W", "x", "-i", WriteFile(t, "key.p12", must(pkcs12.Modern.Encode(id.Key, id.Certificate, nil, "x"))))
+	_, nicknames, _ := strings.Cut(run(t, "pdfsig", "-nssdir", dir, "-list-nicks"), "\n")
+	signed := filepath.Join(dir, "signed.pdf")
+	run(t, "pdfsig", "-nssdir", dir, "-add-signature", "-nick", strings.TrimSpace(nicknames), WriteFile(t, "in.pdf", file), signed)
+	return must(os.ReadFile(signed)) //nolint:gosec // in the test's directory
+}
+
+// CheckWithPdfsig fails the test unless Poppler finds exactly the given number of signatures, all valid, and the last
+// one covers the whole file.
+func CheckWithPdfsig(t testing.TB, file []byte, signatures int) {
+	t.Helper()
+	prereq.RequirePrograms(t, "pdfsig")
+	out := run(t, "pdfsig", "-nocert", WriteFile(t, "signed.pdf", file))
+	if strings.Count(out, "Signature #") != signatures || strings.Count(out, "Signature is Valid") != signatures || !strings.Contains(out, "- Total document signed") {
+		t.Errorf("want %d valid signatures:\n%s", signatures, out)
+	}
+}
