@@ -16,8 +16,8 @@ import (
 //
 // A certificate with the name of one of the meeting's secretaries or chairs gets that role, if it is missing. Any other
 // gets the preferred role, or else the first missing one. Signers beyond the missing roles are not listed. AssignRoles
-// refuses a signer who has signed in another role, unless that person is both secretary and chair, and a signature that
-// forbids the ones still missing.
+// refuses a signer who has signed in another role, unless that person is both secretary and chair. It also refuses a
+// seal with their personal certificates, and a signature that forbids the ones still missing.
 func AssignRoles(state meeting.State, kind official.Kind, v official.Version, preferred official.SignerRole, added []signature.Added) ([]official.Signature, error) {
 	var earlier, out []official.Signature
 	for _, r := range v.Revisions {
@@ -31,7 +31,7 @@ func AssignRoles(state meeting.State, kind official.Kind, v official.Version, pr
 		}
 		own := rolesOfName(state, s.SignerName)
 		role := chooseRole(missing, own, preferred)
-		if slices.ContainsFunc(earlier, sameName) && !slices.Contains(own, role) {
+		if slices.ContainsFunc(earlier, sameName) && !slices.Contains(own, role) || role == official.Seal && len(own) > 0 {
 			return nil, refuse(protocol.CodeCertificateReused)
 		}
 		out = append(out, official.Signature{Role: role, Name: s.SignerName, Issuer: s.Issuer, Trusted: s.Trusted})
@@ -61,7 +61,7 @@ func chooseRole(missing, own []official.SignerRole, preferred official.SignerRol
 // capitals or without accents.
 func rolesOfName(state meeting.State, name string) (roles []official.SignerRole) {
 	for _, p := range state.People {
-		if text.Fold(strings.TrimSpace(name)) != text.Fold(p.Name) {
+		if text.LowerWithoutAccents(strings.TrimSpace(name)) != text.LowerWithoutAccents(p.Name) {
 			continue
 		}
 		if p.HasRole(meeting.Secretary) {
