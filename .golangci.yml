@@ -108,6 +108,7 @@ linters:
             - "**/client/internal/feature/minutes/*.go"
             - "**/client/internal/feature/conclusions/*.go"
             - "**/client/internal/feature/requests/*.go"
+            - "**/client/internal/feature/signing/*.go"
             - "**/client/internal/feature/speakers/*.go"
             - "**/client/internal/feature/admin/*.go"
             - "**/client/internal/controller/*.go"

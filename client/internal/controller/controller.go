@@ -25,6 +25,7 @@ import (
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/feature/signing"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/feature/votes"
@@ -40,6 +41,7 @@ type Controller struct {
 	Chair        *chair.Service
 	RollCall     *rollcall.Service
 	Tasks        *tasks.Service
+	Signing      *signing.Service
 	Speakers     *speakers.Service
 	Minutes      *minutes.Service
 	Conclusions  *conclusions.Service
@@ -61,6 +63,7 @@ func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *C
 	c.Votes = votes.New(c.Device, c.Agenda, ballotDelay)
 	c.Chair = chair.New(c.Device, c.Agenda, c.Annotations, c.Votes)
 	c.RollCall = rollcall.New(c.Device)
+	c.Signing = signing.New(c.Device)
 	c.Speakers = speakers.New(c.Device)
 	c.Minutes = minutes.New(c.Device)
 	c.Conclusions = conclusions.New(c.Device)

@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strconv"
 	"time"
+
+	"phonghop/shared/protocol"
 )
 
 // indexTemplate is the start page. It has no inline script or style, so that the content security policy can block
@@ -62,8 +64,10 @@ func (l assetLinks) Icon(name string) string   { return l.client.iconURLs[name] 
 // safeHostPattern matches a Host header that is safe to embed in a content security policy.
 var safeHostPattern = regexp.MustCompile(`^[A-Za-z0-9.\-]{1,253}(:[0-9]{1,5})?$|^\[[0-9A-Fa-f:]{2,45}\](:[0-9]{1,5})?$`)
 
-// contentSecurityPolicy returns the Content-Security-Policy of the start page. The page may use only this server and
-// images that the client generates. The policy lists the WebSocket host explicitly, because in older Safari versions
+// contentSecurityPolicy returns the Content-Security-Policy of the start page. The page may use only this server,
+// images that the client generates, and VGCA SignService on the user's own computer.
+//
+// The policy lists the WebSocket host explicitly, because in older Safari versions
 // 'self' does not cover WebSocket URLs.
 func contentSecurityPolicy(host string) string {
 	socket := ""
@@ -71,7 +75,7 @@ func contentSecurityPolicy(host string) string {
 		socket = " wss://" + host
 	}
 	return "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' blob: data:; font-src 'self'; " +
-		"connect-src 'self'" + socket + "; manifest-src 'self'; worker-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'; object-src 'none'"
+		"connect-src 'self'" + socket + " " + protocol.SignServiceOrigin + "; manifest-src 'self'; worker-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'; object-src 'none'"
 }
 
 // Page serves the start page with the given translated texts. Browsers must revalidate the cached page on each visit,

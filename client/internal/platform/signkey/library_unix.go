@@ -31,8 +31,3 @@ func loadSymbol(library, name string) (uintptr, error) {
 	}
 	return purego.Dlsym(handle, name)
 }
-
-func callFunction(address uintptr, args ...uintptr) uintptr {
-	result, _, _ := purego.SyscallN(address, args...)
-	return result
-}

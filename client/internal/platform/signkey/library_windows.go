@@ -3,7 +3,6 @@ package signkey
 import (
 	"os"
 	"path/filepath"
-	"syscall"
 
 	"golang.org/x/sys/windows"
 )
@@ -34,9 +33,4 @@ func loadSymbol(library, name string) (uintptr, error) {
 		return 0, err
 	}
 	return windows.GetProcAddress(handle, name)
-}
-
-func callFunction(address uintptr, args ...uintptr) uintptr {
-	result, _, _ := syscall.SyscallN(address, args...)
-	return result
 }

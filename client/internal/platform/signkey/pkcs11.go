@@ -8,6 +8,8 @@ import (
 	"slices"
 	"sync"
 	"unsafe"
+
+	"github.com/ebitengine/purego"
 )
 
 // function is the position of a function in CK_FUNCTION_LIST (PKCS #11 version 2.40).
@@ -69,6 +71,11 @@ const (
 	maxSignatureBytes    = 1024
 )
 
+func callFunction(address uintptr, args ...uintptr) ulong {
+	result, _, _ := purego.SyscallN(address, args...)
+	return ulong(result) //nolint:unconvert // needed on Windows
+}
+
 // driverMu is held while a driver is open, because drivers have global state and are not initialized for threads.
 var driverMu sync.Mutex
 
@@ -86,7 +93,7 @@ func openDriver(library string) (*driver, error) {
 		return nil, err
 	}
 	d, list := &driver{}, new(unsafe.Pointer)
-	result := ulong(callFunction(getFunctionList, pin(d, list)))
+	result := callFunction(getFunctionList, pin(d, list))
 	d.pinned.Unpin()
 	if d.functions = *list; result != 0 || d.functions == nil {
 		return nil, fmt.Errorf("signkey: %s has no function list", library)
@@ -127,7 +134,7 @@ const pointerSize = unsafe.Sizeof(uintptr(0))
 
 func (d *driver) call(f function, args ...uintptr) error {
 	entry := unsafe.Slice((*byte)(unsafe.Add(d.functions, firstFunctionOffset+uintptr(f)*pointerSize)), pointerSize) //nolint:gosec // within CK_FUNCTION_LIST
-	result := ulong(callFunction(valueAt[uintptr](entry), args...))
+	result := callFunction(valueAt[uintptr](entry), args...)
 	if err, known := errorByResult[result]; known {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/attendancescreen"
 	"phonghop/client/internal/ui/comparescreen"
+	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/minutesscreen"
 	"phonghop/client/internal/ui/projectorscreen"
@@ -19,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/settingsscreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/signinscreen"
+	"phonghop/client/internal/ui/signscreen"
 	"phonghop/client/internal/ui/speakscreen"
 	"phonghop/client/internal/ui/taskscreen"
 )
@@ -40,6 +42,7 @@ type App struct {
 	VersionComparison comparescreen.Area
 	Projector         projectorscreen.Area
 	Tasks             taskscreen.Area
+	Signing           signscreen.Area
 
 	device DeviceService
 	agenda AgendaService
@@ -91,6 +94,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
 	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison}
 	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}
+	a.Signing = signscreen.Area{Shell: s, Services: services.Signing, PickKeyFile: filepicker.FileDialogs{Window: s.Window}.PickKeyFile}
 	a.Tasks = taskscreen.Area{Shell: s, Services: services.Tasks, OpenTaskOrigin: a.openTaskOrigin}
 }
 

@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/settingsscreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/signinscreen"
+	"phonghop/client/internal/ui/signscreen"
 	"phonghop/client/internal/ui/speakscreen"
 	"phonghop/client/internal/ui/taskscreen"
 	"phonghop/shared/domain/meeting"
@@ -40,6 +41,7 @@ type Services struct {
 	VersionComparison comparescreen.Services
 	Projector         projectorscreen.Services
 	Tasks             taskscreen.Services
+	Signing           signscreen.Services
 
 	Device    DeviceService
 	Meetings  AgendaService
@@ -89,6 +91,7 @@ func ServicesFromController(c *controller.Controller) Services {
 			Ink: c.Annotations, Requests: c.Requests, LoadDocument: loadDocument},
 		VersionComparison: comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader, Ink: c.Annotations, LoadDocument: loadDocument},
 		Projector:         projectorscreen.Services{Chair: c.Chair, LoadDocument: loadDocument},
+		Signing:           signscreen.Services{Signing: c.Signing},
 		Tasks: taskscreen.Services{Agenda: c.Agenda, Admin: c.MeetingAdmin, Tasks: c.Tasks, Assign: c.Tasks,
 			Steps: c.Tasks, Export: c.Tasks, LoadDocument: loadTaskDocument},
 		Device: c.Device, Meetings: c.Agenda, Documents: c.Reader,

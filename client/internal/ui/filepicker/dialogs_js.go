@@ -48,6 +48,9 @@ func (d FileDialogs) Pick(onChosen func([]admin.File)) {
 	input.Call("click")
 }
 
+// PickKeyFile does nothing, because a browser cannot sign with a key file.
+func (FileDialogs) PickKeyFile(func(path string)) {}
+
 // acceptedFileTypes returns the file types for the accept attribute of the browser's file input. On iPhone and iPad the
 // list omits HEIC, because the system then converts HEIC photos to JPEG automatically.
 func acceptedFileTypes() []string {

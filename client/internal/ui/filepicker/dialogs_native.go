@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/dialog"
+	"fyne.io/fyne/v2/storage"
 
 	"phonghop/client/internal/feature/admin"
 )
@@ -23,6 +24,19 @@ func (d FileDialogs) Pick(onChosen func([]admin.File)) {
 		onChosen([]admin.File{FileFromURI(uri)})
 	}, d.Window)
 	open.SetFilter(supportedFileFilter{})
+	open.Resize(d.Window.Canvas().Size())
+	open.Show()
+}
+
+// PickKeyFile selects a PKCS #12 file on a desktop, and calls onChosen with its path unless the user cancels.
+func (d FileDialogs) PickKeyFile(onChosen func(path string)) {
+	open := dialog.NewFileOpen(func(r fyne.URIReadCloser, err error) {
+		if err == nil && r != nil {
+			_ = r.Close() // the file is read each time that it signs
+			onChosen(r.URI().Path())
+		}
+	}, d.Window)
+	open.SetFilter(storage.NewExtensionFileFilter([]string{".p12", ".pfx"}))
 	open.Resize(d.Window.Canvas().Size())
 	open.Show()
 }

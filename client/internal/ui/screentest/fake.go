@@ -78,6 +78,7 @@ type Fake struct {
 	RequestsView          requests.View
 	AnnouncementRows      []requests.Announcement
 	FakeTasks
+	FakeSigning
 }
 
 func (f *Fake) ChairAbsence() chair.ChairAbsence { return f.ChairAbsenceToReturn }

@@ -21,6 +21,7 @@ import (
 	"phonghop/client/internal/ui/settingsscreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/signinscreen"
+	"phonghop/client/internal/ui/signscreen"
 	"phonghop/client/internal/ui/speakscreen"
 	"phonghop/client/internal/ui/taskscreen"
 )
@@ -34,7 +35,7 @@ func Main(m *testing.M) {
 func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 	a := app.New(servicesFromFake(h.Fake), w, o)
 	h.Shell, h.OpenAgenda, h.OpenReader, h.OpenSettings = a.Shell, a.Agenda.Open, a.Reader.Open, a.Settings.Open
-	h.ScreenGroups = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
+	h.ScreenGroups = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Signing, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
 		&a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.VersionComparison, &a.Projector, &a.Tasks}
 }
 
@@ -53,6 +54,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		Reader:            readerscreen.Services{Agenda: f, Search: f, Reader: f, Chair: f, Ink: f, Requests: f, LoadDocument: f.Document},
 		VersionComparison: comparescreen.Services{Agenda: f, Reader: f, Ink: f, LoadDocument: f.Document},
 		Projector:         projectorscreen.Services{Chair: f, LoadDocument: f.Document},
+		Signing:           signscreen.Services{Signing: f},
 		Tasks:             taskscreen.Services{Agenda: f, Admin: f, Tasks: f, Assign: f, Steps: f, Export: f, LoadDocument: f.TaskDocument},
 		Device:            f, Meetings: f, Documents: f,
 	}

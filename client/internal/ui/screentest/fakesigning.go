@@ -1,0 +1,38 @@
+package screentest
+
+import (
+	"io"
+
+	"phonghop/client/internal/feature/signing"
+	"phonghop/shared/domain/official"
+)
+
+// FakeSigning is the part of Fake for digital signing.
+type FakeSigning struct {
+	AvailableSigningMethods []signing.Method
+	RememberedChoice        signing.Choice
+	TokenCertificates       []signing.Certificate
+	// FinishSigning completes the last call of Sign.
+	FinishSigning func(error)
+}
+
+func (f *Fake) SigningMethods() []signing.Method { return f.AvailableSigningMethods }
+
+func (f *Fake) LastChoice(official.SignerRole) signing.Choice { return f.RememberedChoice }
+
+func (f *Fake) FindCertificates(done func([]signing.Certificate)) { done(f.TokenCertificates) }
+
+func (f *Fake) LoadImage(open func() (io.ReadCloser, error), done func([]byte, error)) {
+	r, err := open()
+	if err != nil {
+		done(nil, err)
+		return
+	}
+	done(io.ReadAll(r))
+}
+
+func (f *Fake) Sign(doc signing.Document, c signing.Choice, secret string, done func(error)) (cancel func()) {
+	f.record("sign %s as %s with %s %s%s, secret %q, image %t", doc.Hash, doc.Role, c.Method, c.Certificate.Fingerprint, c.FilePath, secret, len(c.Image) > 0)
+	f.FinishSigning = done
+	return func() { f.record("stop signing") }
+}

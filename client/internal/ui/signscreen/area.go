@@ -1,0 +1,46 @@
+// Package signscreen implements the page on which a person signs or seals an official document digitally.
+package signscreen
+
+import (
+	"io"
+
+	"phonghop/client/internal/feature/signing"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/official"
+)
+
+// Area opens the screens of this package and holds their dependencies.
+type Area struct {
+	Shell *shell.Shell
+	Services
+	// PickKeyFile lets the user choose a PKCS #12 file. It calls onChosen only if one is chosen.
+	PickKeyFile func(onChosen func(path string))
+}
+
+// Services holds the feature services that this package uses.
+type Services struct{ Signing SigningService }
+
+// SigningService is the part of signing.Service that this package uses.
+type SigningService interface {
+	SigningMethods() []signing.Method
+	LastChoice(role official.SignerRole) signing.Choice
+	FindCertificates(done func([]signing.Certificate))
+	LoadImage(open func() (io.ReadCloser, error), done func([]byte, error))
+	Sign(doc signing.Document, choice signing.Choice, secret string, done func(error)) (cancel func())
+}
+
+// CanSign reports whether this device has a way to sign.
+func (a *Area) CanSign() bool { return len(a.Signing.SigningMethods()) > 0 }
+
+// Open shows the page for signing a document, whose name is title. The page closes itself after signing. Call it only
+// if CanSign is true.
+func (a *Area) Open(doc signing.Document, title string) {
+	v := &signPage{Area: a, document: doc, title: title, scroll: pane.NewScroll(), secret: input.NewPasswordField(i18n.T("sign.pin"), "")}
+	v.secret.OnSubmitted, v.secret.OnCancelled = func(string) { v.sign() }, a.Shell.GoBack
+	v.state.choice = a.Signing.LastChoice(doc.Role)
+	a.Shell.Push(v)
+	v.selectMethod(v.method())
+}

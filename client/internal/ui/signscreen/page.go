@@ -1,0 +1,264 @@
+package signscreen
+
+import (
+	"bytes"
+	"errors"
+	"image/color"
+	"path/filepath"
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/signing"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/official"
+)
+
+// signPage asks how to sign, and for the PIN. It starts with the person's last choice and with the PIN field focused.
+type signPage struct {
+	shell.BaseView
+	*Area
+	document signing.Document
+	title    string
+	state    pageState
+	secret   *input.TextField
+	scroll   *widget.Scroll
+	cancel   func() // stops the signing in progress; may be nil
+	closed   bool
+}
+
+type pageState struct {
+	choice             signing.Choice
+	certificates       []signing.Certificate // on the tokens that are plugged in
+	searching, signing bool
+	problem            string
+}
+
+var (
+	methodLabelKeys = map[signing.Method]string{signing.Token: "sign.with_token", signing.KeyFile: "sign.with_file", signing.SignService: "sign.with_service"}
+	roleTextKeys    = map[official.SignerRole]string{official.SecretarySigner: "sign.as_secretary", official.ChairSigner: "sign.as_chair", official.Seal: "sign.as_seal"}
+)
+
+// textFor returns one text for a signature and another for the seal.
+func (v *signPage) textFor(signatureKey, sealKey string) string {
+	if v.document.Role == official.Seal {
+		return i18n.T(sealKey)
+	}
+	return i18n.T(signatureKey)
+}
+
+func (v *signPage) Title() string { return v.textFor("sign.title", "sign.seal_title") }
+
+func (v *signPage) Model() any { return []any{v.state, i18n.CurrentLanguage(), theme.Scale()} }
+
+func (v *signPage) Close() {
+	v.closed = true
+	v.secret.SetText("")
+	if v.cancel != nil {
+		v.cancel()
+	}
+}
+
+// method returns the chosen method, or the first one of this device.
+func (v *signPage) method() signing.Method {
+	methods := v.Signing.SigningMethods()
+	return methods[max(slices.Index(methods, v.state.choice.Method), 0)]
+}
+
+func (v *signPage) Draw() fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	if v.state.problem != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerError, v.state.problem, "", nil))
+	}
+	objects = append(objects, widget.NewText(v.title, widget.StyleHeading), helpText(i18n.T(roleTextKeys[v.document.Role])))
+	label := v.textFor("sign.sign", "sign.seal")
+	if v.state.signing {
+		label = i18n.T("sign.busy")
+	}
+	if v.state.signing && v.method() == signing.SignService {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("sign.service_waiting"), "", nil))
+	} else if !v.state.signing {
+		objects = append(objects, v.buildForm()...)
+	}
+	sign := widget.NewButton(label, widget.ButtonFilled, v.sign).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.ShieldCheck)
+	sign.SetEnabled(v.canSign())
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()),
+		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.ButtonFooter([]fyne.CanvasObject{sign}))
+}
+
+func helpText(text string) fyne.CanvasObject {
+	return widget.NewText(text, widget.StyleBody.Colored(theme.SecondaryTextColor))
+}
+
+func (v *signPage) buildForm() (objects []fyne.CanvasObject) {
+	if methods := v.Signing.SigningMethods(); len(methods) > 1 {
+		var labels []string
+		for _, m := range methods {
+			labels = append(labels, i18n.T(methodLabelKeys[m]))
+		}
+		objects = append(objects, input.NewChoice(labels, slices.Index(methods, v.method()), func(i int) { v.selectMethod(methods[i]) }))
+	}
+	switch v.method() {
+	case signing.Token:
+		v.secret.SetLabel(i18n.T("sign.pin"))
+		objects = append(objects, v.buildCertificates()...)
+	case signing.KeyFile:
+		v.secret.SetLabel(i18n.T("sign.password"))
+		objects = append(objects, v.buildKeyFile())
+	default:
+		return append(objects, widget.NewText(i18n.T("sign.service_help"), widget.StyleBody))
+	}
+	return append(objects, v.secret, v.buildImage())
+}
+
+// buildCertificates lists the certificates that were found, and the chosen one even if its token is not plugged in.
+func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
+	all, chosen := v.state.certificates, v.state.choice.Certificate
+	isChosen := func(c signing.Certificate) bool { return c.Fingerprint == chosen.Fingerprint }
+	if chosen.Fingerprint != "" && !slices.ContainsFunc(all, isChosen) {
+		all = append([]signing.Certificate{chosen}, all...)
+	}
+	for _, c := range all {
+		card := widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound, IsCurrent: isChosen(c)}, Title: c.Subject, Selected: isChosen(c),
+			Subtitle: i18n.T("sign.certificate", c.Issuer, i18n.FormatShortDate(c.NotAfter.Local()))}
+		objects = append(objects, widget.NewCard(card, func() { v.change(func() { v.state.choice.Certificate = c }) }))
+	}
+	switch {
+	case v.state.searching && len(all) == 0:
+		objects = append(objects, helpText(i18n.T("sign.searching")))
+	case !v.state.searching && !slices.ContainsFunc(v.state.certificates, isChosen) && (chosen.Fingerprint != "" || len(all) == 0):
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("sign.no_token"), i18n.T("sign.search"), v.findCertificates))
+	}
+	return objects
+}
+
+func (v *signPage) buildKeyFile() fyne.CanvasObject {
+	card := widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: i18n.T("sign.choose_file"), ShowChevron: true}
+	if path := v.state.choice.FilePath; path != "" {
+		card.Title, card.Subtitle = filepath.Base(path), card.Title
+	}
+	return widget.NewCard(card, func() {
+		v.PickKeyFile(func(path string) { v.change(func() { v.state.choice.FilePath = path }) })
+	})
+}
+
+func (v *signPage) buildImage() fyne.CanvasObject {
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("sign.choose_image"), widget.ButtonOutlined, v.chooseImage).WithIcon(icons.Upload)}
+	preview := helpText(i18n.T("sign.no_image"))
+	if data := v.state.choice.Image; len(data) > 0 {
+		picture := canvas.NewImageFromReader(bytes.NewReader(data), "signature.png")
+		picture.FillMode = canvas.ImageFillContain
+		picture.SetMinSize(fyne.NewSquareSize(110))
+		preview = container.NewStack(canvas.NewRectangle(color.White), picture) // like paper, also in dark mode
+		remove := func() { v.change(func() { v.state.choice.Image = nil }) }
+		buttons = append(buttons, widget.NewButton(i18n.T("common.remove"), widget.ButtonOutlined, remove).WithIcon(icons.Trash2))
+	}
+	return widget.Column(theme.Gap, widget.NewText(v.textFor("sign.image", "sign.seal_image"), widget.StyleStrong), preview, widget.NewWrappingRow(theme.Gap, buttons...))
+}
+
+// change applies a change of the state, redraws the page and focuses the PIN field. It does nothing once the page is
+// closed.
+func (v *signPage) change(apply func()) {
+	if v.closed {
+		return
+	}
+	apply()
+	v.Shell.Update()
+	if v.Shell.TopView() == shell.View(v) && !v.state.signing && v.method() != signing.SignService {
+		v.Shell.Window.Canvas().Focus(v.secret.Focusable())
+	}
+}
+
+func (v *signPage) selectMethod(m signing.Method) {
+	v.secret.SetText("") // a file's password must not use up one of the token's attempts
+	v.change(func() { v.state.choice.Method, v.state.problem = m, "" })
+	if m == signing.Token {
+		v.findCertificates()
+	}
+}
+
+// findCertificates searches the tokens. It selects a certificate only if none is selected and there is no other, so
+// that a PIN never goes to another person's token.
+func (v *signPage) findCertificates() {
+	v.change(func() { v.state.searching = true })
+	v.Signing.FindCertificates(func(found []signing.Certificate) {
+		mainthread.Do(func() {
+			v.change(func() {
+				v.state.searching, v.state.certificates = false, found
+				for _, c := range found {
+					if chosen := v.state.choice.Certificate.Fingerprint; chosen == c.Fingerprint || chosen == "" && len(found) == 1 {
+						v.state.choice.Certificate = c // also if only its driver has changed
+					}
+				}
+			})
+		})
+	})
+}
+
+func (v *signPage) chooseImage() {
+	v.Shell.Options.PickFiles(v.Shell.Window, func(files []admin.File) {
+		if len(files) == 0 {
+			return
+		}
+		v.Signing.LoadImage(files[0].Open, func(data []byte, err error) {
+			mainthread.Do(func() {
+				if err != nil {
+					v.showProblem(err)
+					return
+				}
+				v.change(func() { v.state.choice.Image, v.state.problem = data, "" })
+			})
+		})
+	})
+}
+
+func (v *signPage) showProblem(err error) {
+	text := i18n.ErrorMessage(err)
+	if e, ok := errors.AsType[*session.Error](err); ok && e.Code == signing.CodeSignServiceFailed && e.Detail != "" {
+		text += "\n" + e.Detail
+	}
+	v.change(func() { v.state.signing, v.state.problem = false, text })
+	v.scroll.ScrollToTop()
+}
+
+func (v *signPage) canSign() bool {
+	c := v.state.choice
+	return !v.state.signing && (c.Method == signing.SignService || c.Method == signing.Token && c.Certificate.Fingerprint != "" || c.Method == signing.KeyFile && c.FilePath != "")
+}
+
+func (v *signPage) sign() {
+	secret := v.secret.Text()
+	if !v.canSign() {
+		return
+	}
+	if secret == "" && v.method() == signing.Token {
+		v.change(func() { v.state.problem = i18n.T("sign.enter_pin") })
+		return
+	}
+	v.secret.SetText("")
+	v.Shell.Window.Canvas().Unfocus()
+	v.change(func() { v.state.signing, v.state.problem = true, "" })
+	v.cancel = v.Signing.Sign(v.document, v.state.choice, secret, func(err error) {
+		mainthread.Do(func() {
+			if err != nil {
+				v.showProblem(err)
+				return
+			}
+			if v.Shell.TopView() == shell.View(v) {
+				v.Shell.Pop()
+			}
+			v.Shell.ShowToast(v.textFor("sign.done", "sign.seal_done"))
+		})
+	})
+}

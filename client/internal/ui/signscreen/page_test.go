@@ -1,0 +1,162 @@
+package signscreen
+
+import (
+	"bytes"
+	"io"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/signing"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+	"phonghop/test/signtest"
+)
+
+var (
+	expiry            = time.Date(2029, 6, 15, 12, 0, 0, 0, time.UTC)
+	chairCertificate  = signing.Certificate{Fingerprint: "hung", Subject: "Nguyễn Văn Hùng", Issuer: "CA phục vụ các cơ quan Nhà nước", NotAfter: expiry}
+	officeCertificate = signing.Certificate{Fingerprint: "office", Subject: "Ủy ban nhân dân xã Tân Minh", Issuer: "CA phục vụ các cơ quan Nhà nước", NotAfter: expiry}
+	desktopSize       = fyne.NewSize(1024, 768)
+)
+
+func desktop(remembered signing.Choice, plugged ...signing.Certificate) func() *screentest.Fake {
+	return func() *screentest.Fake {
+		f := screentest.SignedInFake()
+		f.AvailableSigningMethods = []signing.Method{signing.Token, signing.KeyFile, signing.SignService}
+		f.RememberedChoice, f.TokenCertificates = remembered, plugged
+		return f
+	}
+}
+
+func browser() *screentest.Fake {
+	f := screentest.SignedInFake()
+	f.AvailableSigningMethods = []signing.Method{signing.SignService}
+	return f
+}
+
+var chairChoice = signing.Choice{Method: signing.Token, Certificate: chairCertificate, Image: signtest.SignatureImage()}
+
+func openAs(role official.SignerRole) func(*screentest.Harness) {
+	return func(s *screentest.Harness) {
+		screentest.ScreensOf[*Area](s).Open(signing.Document{SigningTarget: protocol.SigningTarget{Version: 1, Hash: "abc", Role: role}}, "Biên bản")
+		s.RunQueuedWork()
+	}
+}
+
+func start(t *testing.T, fake func() *screentest.Fake) *screentest.Harness {
+	s := screentest.New(t, fake(), screentest.VietnameseOptions(1), desktopSize)
+	openAs(official.ChairSigner)(s)
+	s.Fake.RecordedCommands = nil
+	return s
+}
+
+func enterSecret(s *screentest.Harness, secret string) {
+	s.TypeText(secret)
+	s.Window.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+}
+
+func finish(s *screentest.Harness, err error) {
+	s.Fake.FinishSigning(err)
+	s.RunQueuedWork()
+}
+
+func isOpen(s *screentest.Harness) bool {
+	_, open := s.TopView().(*signPage)
+	return open
+}
+
+func TestReturningSignerOnlyTypesThePIN(t *testing.T) {
+	s := start(t, desktop(chairChoice, officeCertificate, chairCertificate))
+	enterSecret(s, "1234")
+	s.Tap(i18n.T("sign.busy"))
+	s.ExpectCommands(`sign abc as chair with token hung, secret "1234", image true`)
+	if finish(s, nil); isOpen(s) {
+		t.Error("the page is still open")
+	}
+}
+
+func TestFailuresAreExplainedAndClearThePIN(t *testing.T) {
+	s := start(t, desktop(chairChoice, chairCertificate))
+	for _, code := range []string{signing.CodeWrongPIN, signing.CodeLastPINTry, signing.CodePINLocked, signing.CodeNoToken, signing.CodeTokenRemoved, signing.CodeTokenFailed,
+		signing.CodeWrongPassword, signing.CodeBadKeyFile, signing.CodeSignServiceMissing, protocol.CodeCertificateExpired, protocol.CodeSigningOutdated} {
+		enterSecret(s, "1234")
+		s.ExpectCommands(`sign abc as chair with token hung, secret "1234", image true`)
+		if finish(s, device.NewError(code)); !isOpen(s) || !i18n.HasTranslation("refusal."+code) || !s.ShowsText(i18n.Refusal(code)) {
+			t.Errorf("%s is not explained", code)
+		}
+	}
+	enterSecret(s, "")
+	s.ExpectCommands()
+}
+
+func TestOnlyAnUnambiguousCertificateIsSelected(t *testing.T) {
+	for name, c := range map[string]struct {
+		fake func() *screentest.Fake
+		want []string
+	}{
+		"one token":            {desktop(signing.Choice{}, chairCertificate), []string{`sign abc as chair with token hung, secret "1", image false`}},
+		"two tokens":           {desktop(signing.Choice{}, chairCertificate, officeCertificate), nil},
+		"only another's token": {desktop(chairChoice, officeCertificate), []string{`sign abc as chair with token hung, secret "1", image true`}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := start(t, c.fake)
+			enterSecret(s, "1")
+			s.ExpectCommands(c.want...)
+		})
+	}
+}
+
+func TestFirstSignatureWithKeyFileAndImage(t *testing.T) {
+	s := start(t, desktop(signing.Choice{Method: signing.KeyFile}))
+	screentest.ScreensOf[*Area](s).PickKeyFile = func(onChosen func(string)) { onChosen("/keys/hung.p12") }
+	s.Options.PickFiles = func(_ fyne.Window, onChosen func([]admin.File)) {
+		onChosen([]admin.File{{Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(chairChoice.Image)), nil }}})
+	}
+	s.Tap(i18n.T("sign.choose_file"))
+	s.Tap(i18n.T("sign.choose_image"))
+	s.RunQueuedWork()
+	enterSecret(s, "mật khẩu")
+	s.ExpectCommands(`sign abc as chair with file /keys/hung.p12, secret "mật khẩu", image true`)
+}
+
+func TestSignServiceShowsItsMessageAndStopsWhenThePageCloses(t *testing.T) {
+	s := start(t, browser)
+	s.Tap(i18n.T("sign.sign"))
+	if finish(s, &session.Error{Code: signing.CodeSignServiceFailed, Detail: "Người dùng hủy"}); !s.ShowsText("Người dùng hủy") {
+		t.Error("the program's message is not shown")
+	}
+	s.Fake.RecordedCommands = nil
+	s.Tap(i18n.T("sign.sign"))
+	s.Pop()
+	s.ExpectCommands(`sign abc as chair with service , secret "", image false`, "stop signing")
+}
+
+func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
+
+func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screenCases()) }
+
+func screenCases() []screentest.Case {
+	wrongPIN := func(s *screentest.Harness) {
+		openAs(official.Seal)(s)
+		enterSecret(s, "1")
+		finish(s, device.NewError(signing.CodeWrongPIN))
+	}
+	sealChoice := signing.Choice{Method: signing.Token, Certificate: officeCertificate, Image: signtest.SignatureImage()}
+	largeText := shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Scale: 2}}
+	return []screentest.Case{
+		{"sign-token", desktop(chairChoice, chairCertificate), screentest.VietnameseOptions(1), desktopSize, openAs(official.ChairSigner)},
+		{"sign-no-token", desktop(signing.Choice{}), screentest.VietnameseOptions(1), desktopSize, openAs(official.SecretarySigner)},
+		{"seal-wrong-pin-en", desktop(sealChoice, chairCertificate, officeCertificate), screentest.EnglishOptions(theme.Dark), desktopSize, wrongPIN},
+		{"sign-file-200", desktop(signing.Choice{Method: signing.KeyFile, FilePath: "/keys/hung.p12"}), largeText, desktopSize, openAs(official.ChairSigner)},
+		{"sign-service-phone", browser, screentest.VietnameseOptions(1), screentest.PhoneSize, openAs(official.ChairSigner)},
+	}
+}
