@@ -16,6 +16,8 @@ import (
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
+	"phonghop/server/internal/document/pades"
+	"phonghop/server/internal/document/pdf"
 	"phonghop/shared/protocol"
 )
 
@@ -51,7 +53,8 @@ func PDF(title string, pages int) []byte {
 
 // Renderer is a fake document.Renderer for files made by PDF. It renders each page in its own shade of gray.
 type Renderer struct {
-	// BeforeAnnotate, if set, runs before an annotated file is written.
+	pdf.InProcessSigner // only real files are signed
+	// BeforeAnnotate, if set, runs before an annotated file is written or a signature is prepared.
 	BeforeAnnotate func()
 }
 
@@ -72,6 +75,14 @@ func parseFakePDF(file string) (title string, pages int, err error) {
 		return "", 0, document.Refuse(document.CodeBroken, "pages %q", n)
 	}
 	return title, pages, nil
+}
+
+// PrepareSignature implements signing.Worker.
+func (r Renderer) PrepareSignature(ctx context.Context, file []byte, field pades.Field) ([]byte, error) {
+	if r.BeforeAnnotate != nil {
+		r.BeforeAnnotate()
+	}
+	return r.InProcessSigner.PrepareSignature(ctx, file, field)
 }
 
 // Inspect implements document.Renderer.

@@ -44,7 +44,7 @@ type Room struct {
 	URL         string
 	Fingerprint keypin.Fingerprint
 	ID          string
-	// BeforeAnnotate, if set, runs before an annotated file is written.
+	// BeforeAnnotate, if set, runs before an annotated file is written or a signature is prepared.
 	BeforeAnnotate func()
 	// AdvertisedAddress is the host:port that the server advertises for other devices.
 	AdvertisedAddress string

@@ -241,6 +241,12 @@ var routeCases = []routeCase{
 	{"POST " + officialPath + "/approve", "O5", allowIfBoth(allowParticipants, allowOnly(protocol.CodeNotAllowed, servertest.Chair)), "no JSON"},
 	{"POST " + officialPath + "/number", "O6", allowSecretaryOnly, "no JSON"},
 	{"POST " + officialPath + "/scan", "O7", allowSecretaryOnly, "no JSON"},
+	{"POST " + officialPath + "/signed", "O11", allowChairOrSecretary, "no PDF"},
+	{"POST " + officialPath + "/signing", "O12", allowChairOrSecretary, "no JSON"},
+	{"POST " + officialPath + "/signing/{signing}", "O12", allowChairOrSecretary, "no JSON"},
+	{"POST " + officialPath + "/sign-service", "O13", allowChairOrSecretary, "no JSON"},
+	{"GET /v1/sign-service/{token}/{file}", "O13", denyAsNotFound, ""}, // nobody has the token
+	{"POST /v1/sign-service/{token}", "O13", allowEveryone, ""},        // the refusal is in the body
 	{"POST " + officialPath + "/issue", "O8", allowSecretaryOnly, "no JSON"},
 	{"GET /v1/register", "O6", allowUploaders, ""},
 	{"PUT /v1/forms/{paper}", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), "no DOCX"},

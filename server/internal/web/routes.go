@@ -29,9 +29,11 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 	(&api.DocumentHandler{
 		Auth: auth, Registry: c.Registry, Documents: c.Documents, Notes: c.Notes, Annotator: c.Annotator, MaxConcurrentUploads: c.MaxConcurrentUploads, Log: c.Log,
 	}).Register(router)
-	(&api.ReportHandler{
+	reports := &api.ReportHandler{
 		Registry: c.Registry, KV: c.KV, Documents: c.Documents, Mail: c.Mail, Translator: responder.Translator, Room: c.RoomID, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, Now: c.Now,
-	}).Register(router)
+	}
+	reports.Register(router)
+	(&api.SigningHandler{Reports: reports, Auth: auth, Worker: c.Annotator}).Register(router)
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Now: c.Now}).Register(router)
 	(&pages.Handler{
 		Responder: responder, Auth: auth, Registry: c.Registry, Accounts: c.Accounts, WebClient: c.WebClient, Certificates: c.Certificates,

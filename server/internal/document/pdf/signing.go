@@ -48,7 +48,25 @@ func prepareSignature(req request) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	prepared, err := pades.Prepare(file, *req.Field)
+	return InProcessSigner{}.PrepareSignature(context.Background(), file, *req.Field)
+}
+
+// verifyAddedSignatures handles opAddedSignatures.
+func verifyAddedSignatures(req request) ([]signature.Added, error) {
+	file, err := os.ReadFile(req.File)
+	if err != nil {
+		return nil, err
+	}
+	return InProcessSigner{req.TrustedCADir}.VerifyAddedSignatures(context.Background(), file, int(req.KnownBytes))
+}
+
+// InProcessSigner does the work of Pool's signing methods in the calling process, without any limit. It is for workers
+// and tests only.
+type InProcessSigner struct{ trustedCADir string }
+
+// PrepareSignature is like Pool.PrepareSignature.
+func (InProcessSigner) PrepareSignature(_ context.Context, file []byte, field pades.Field) ([]byte, error) {
+	prepared, err := pades.Prepare(file, field)
 	switch {
 	case errors.Is(err, pades.ErrBadImage):
 		return nil, &document.Refusal{Code: protocol.CodeSignatureImage}
@@ -58,17 +76,13 @@ func prepareSignature(req request) ([]byte, error) {
 	return prepared, nil
 }
 
-// verifyAddedSignatures handles opAddedSignatures.
-func verifyAddedSignatures(req request) ([]signature.Added, error) {
-	file, err := os.ReadFile(req.File)
-	if err != nil {
-		return nil, err
-	}
+// VerifyAddedSignatures is like Pool.VerifyAddedSignatures.
+func (p InProcessSigner) VerifyAddedSignatures(_ context.Context, file []byte, knownBytes int) ([]signature.Added, error) {
 	var authorities *x509.CertPool
-	if req.TrustedCADir != "" {
-		authorities = signature.LoadTrustedCAs(os.DirFS(req.TrustedCADir))
+	if p.trustedCADir != "" {
+		authorities = signature.LoadTrustedCAs(os.DirFS(p.trustedCADir))
 	}
-	added, err := signature.VerifyAdded(bytes.NewReader(file), req.KnownBytes, int64(len(file)), authorities)
+	added, err := signature.VerifyAdded(bytes.NewReader(file), int64(knownBytes), int64(len(file)), authorities)
 	switch {
 	case errors.Is(err, signature.ErrNoneAdded):
 		return nil, &document.Refusal{Code: protocol.CodeSignatureMissing}

@@ -16,6 +16,7 @@ import (
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
+	"phonghop/server/internal/signing"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
@@ -24,9 +25,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Annotator writes a modified copy of a PDF, with annotations added or pages rotated. It returns a *document.Refusal
-// if the file cannot be rewritten.
+// Annotator writes a modified copy of a PDF, with annotations or a signature added, or pages rotated. It returns a
+// *document.Refusal if the file cannot be rewritten.
 type Annotator interface {
+	signing.Worker
 	Annotate(ctx context.Context, file, out string, strokes []annotate.Stroke) error
 	// Rotate rotates pages (1-based; empty means all) clockwise.
 	Rotate(ctx context.Context, file, out string, pages []int, degrees int) error

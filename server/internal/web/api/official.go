@@ -26,7 +26,11 @@ type officialRequest struct {
 // loadOfficial returns the document that the URL identifies, or ErrNotFound if the caller may not see its stream.
 func (h *ReportHandler) loadOfficial(r *http.Request, caller httpx.Caller) (officialRequest, error) {
 	ref := meeting.OfficialRef{Type: official.Kind(r.PathValue("paper")), Item: meeting.ItemID(r.URL.Query().Get("item"))}
-	state, err := h.Registry.UnfilteredState(r.Context(), r.PathValue("meeting"))
+	return h.findOfficial(r.Context(), caller, r.PathValue("meeting"), ref)
+}
+
+func (h *ReportHandler) findOfficial(ctx context.Context, caller httpx.Caller, meetingID string, ref meeting.OfficialRef) (officialRequest, error) {
+	state, err := h.Registry.UnfilteredState(ctx, meetingID)
 	if err != nil {
 		return officialRequest{}, err
 	}
@@ -34,7 +38,7 @@ func (h *ReportHandler) loadOfficial(r *http.Request, caller httpx.Caller) (offi
 	if !state.MaySeeMeeting(who) || !slices.Contains(state.OfficialRefs(), ref) || ref.Item != "" && !state.MaySeeItem(who, ref.Item) {
 		return officialRequest{}, httpx.ErrNotFound
 	}
-	return officialRequest{r.PathValue("meeting"), ref, state.OfficialDocument(ref), state.OfficialViewer(who, ref), state}, nil
+	return officialRequest{meetingID, ref, state.OfficialDocument(ref), state.OfficialViewer(who, ref), state}, nil
 }
 
 // serveOfficialStatus returns a protocol.OfficialStatus. Every step responds with it.

@@ -1,6 +1,6 @@
 // Package api serves the REST API of shared/protocol/SPEC.md, with one handler type per resource: RoomHandler,
-// PeopleHandler, MeetingHandler, DocumentHandler, ReportHandler and TaskHandler. Set a handler's exported fields, which
-// web.Config describes, and call Register once. It is then safe for concurrent use.
+// PeopleHandler, MeetingHandler, DocumentHandler, ReportHandler, SigningHandler and TaskHandler. Set a handler's
+// exported fields, which web.Config describes, and call Register once. It is then safe for concurrent use.
 package api
 
 import (
@@ -110,6 +110,17 @@ func (h *ReportHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("GET /v1/forms/{paper}/sample", h.serveSampleTemplate)
 	r.HandleSignedIn("DELETE /v1/forms/{paper}", h.deleteTemplate)
 	r.HandleSignedIn("GET /v1/tasks", h.serveTaskList)
+}
+
+// Register initializes h and adds the routes for digital signatures.
+func (h *SigningHandler) Register(r *httpx.Router) {
+	h.attemptByPerson = map[meeting.PersonID]*signingAttempt{}
+	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/signed", h.acceptSignedFile)
+	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/signing", h.beginSigning)
+	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/signing/{signing}", h.continueSigning)
+	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/sign-service", h.createSignServiceURLs)
+	r.HandlePublic("GET /v1/sign-service/{token}/{file}", h.serveSignServiceDownload)
+	r.HandlePublic("POST /v1/sign-service/{token}", h.acceptSignServiceUpload)
 }
 
 // Register adds the routes for tasks.

@@ -1,0 +1,256 @@
+package api
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/signing"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+)
+
+// SigningHandler adds digital signatures to official documents: from an uploaded file, from a key on the signer's
+// device, or through VGCA SignService.
+type SigningHandler struct {
+	Reports *ReportHandler
+	Auth    *httpx.Authenticator
+	Worker  signing.Worker
+
+	mu              sync.Mutex
+	attemptByPerson map[meeting.PersonID]*signingAttempt
+}
+
+// signingAttempt is a signature that a person has begun. Attempts exist only in memory, and are immutable once saved.
+type signingAttempt struct {
+	protocol.SigningTarget
+	meetingID string
+	ref       meeting.OfficialRef
+	number    official.Number // when the attempt began
+	expires   time.Time
+
+	id      string           // set for a key on the device
+	session *signing.Session // likewise
+
+	downloadToken, uploadToken string // set for SignService
+	sessionToken               string // likewise; the person's own, so that signing out ends the attempt
+}
+
+var (
+	errSigningOutdated = httpx.NewError(http.StatusConflict, protocol.CodeSigningOutdated, "")
+	errSigningExpired  = httpx.NewError(http.StatusNotFound, protocol.CodeSigningExpired, "")
+)
+
+// saveAttempt replaces the person's attempt, and frees its memory when it expires.
+func (h *SigningHandler) saveAttempt(person meeting.PersonID, a *signingAttempt) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.attemptByPerson[person] = a
+	expires := a.expires // the timer must not keep a replaced attempt in memory
+	time.AfterFunc(protocol.SigningTimeout, func() {
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		if current := h.attemptByPerson[person]; current != nil && !current.expires.After(expires) {
+			delete(h.attemptByPerson, person)
+		}
+	})
+}
+
+// findAttempt returns the unexpired attempt that matches, or errSigningExpired.
+func (h *SigningHandler) findAttempt(matches func(meeting.PersonID, *signingAttempt) bool) (*signingAttempt, error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for person, a := range h.attemptByPerson {
+		if h.Reports.Now().Before(a.expires) && matches(person, a) {
+			return a, nil
+		}
+	}
+	return nil, errSigningExpired
+}
+
+// loadForSigner returns the document that the URL identifies. The caller must be one of its secretaries or chairs.
+func (h *SigningHandler) loadForSigner(r *http.Request, caller httpx.Caller) (officialRequest, error) {
+	o, err := h.Reports.loadOfficial(r, caller)
+	if err == nil && !o.viewer.IsSecretary && !o.viewer.IsChair {
+		err = httpx.ErrNotAllowed
+	}
+	return o, err
+}
+
+// checkCommand returns the refusal that the meeting would give if a file with these signatures were appended now.
+func (h *SigningHandler) checkCommand(o officialRequest, cmd meeting.SignOfficial) error {
+	cmd.OfficialRef, cmd.File = o.ref, official.File{Hash: strings.Repeat("0", 2*sha256.Size), Pages: 1, Bytes: meeting.MaxBytes}
+	_, err := meeting.Decide(o.state, meeting.Actor{Person: o.viewer.Person, IsServer: true}, cmd, h.Reports.Registry.Now())
+	return reportChangeAsOutdated(err)
+}
+
+func reportChangeAsOutdated(err error) error {
+	if refusal, ok := errors.AsType[*meeting.Refusal](err); ok && refusal.Code == meeting.ChangedSinceRead {
+		return errSigningOutdated
+	}
+	return err
+}
+
+// newAttempt checks that the caller may sign the target now.
+func (h *SigningHandler) newAttempt(o officialRequest, target protocol.SigningTarget) (*signingAttempt, error) {
+	version, _ := o.document.Version(target.Version)
+	a := &signingAttempt{SigningTarget: target, meetingID: o.meetingID, ref: o.ref, number: version.Number, expires: h.Reports.Now().Add(protocol.SigningTimeout)}
+	return a, h.checkAttempt(o, a)
+}
+
+// checkAttempt reports whether the attempt can still succeed.
+func (h *SigningHandler) checkAttempt(o officialRequest, a *signingAttempt) error {
+	if version, _ := o.document.Version(a.Version); version.State == official.Cancelled {
+		return errSigningOutdated
+	}
+	return h.checkCommand(o, a.command(official.Signature{Role: a.Role}))
+}
+
+func (a *signingAttempt) command(signatures ...official.Signature) meeting.SignOfficial {
+	return meeting.SignOfficial{Version: a.Version, PreviousHash: a.Hash, Number: a.number, Signatures: signatures}
+}
+
+func (h *SigningHandler) readFile(ctx context.Context, hash string) ([]byte, error) {
+	f, err := h.Reports.Documents.Open(ctx, hash)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	return io.ReadAll(f)
+}
+
+// record verifies a signed file and appends it to the version, unless it is there already. It returns the file's hash.
+func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signingAttempt, signed []byte) (string, error) {
+	hash := fmt.Sprintf("%x", sha256.Sum256(signed))
+	version, _ := o.document.Version(a.Version)
+	if slices.ContainsFunc(version.Revisions, func(r official.Revision) bool { return r.File.Hash == hash }) {
+		return hash, nil
+	}
+	if err := h.checkAttempt(o, a); err != nil {
+		return "", err
+	}
+	current, err := h.readFile(ctx, a.Hash)
+	if err != nil {
+		return "", err
+	}
+	added, err := signing.Verify(ctx, h.Worker, current, signed, h.Reports.Now())
+	if err != nil {
+		return "", err
+	}
+	signatures, err := signing.AssignRoles(o.state, o.ref.Type, version, a.Role, added)
+	if err != nil {
+		return "", err
+	}
+	if a.session != nil && signatures[0].Role != a.Role { // it is drawn in the place of a.Role
+		return "", httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeCertificateReused, "")
+	}
+	cmd := a.command(signatures...)
+	if err := h.checkCommand(o, cmd); err != nil { // stored files are never deleted, so check before storing
+		return "", err
+	}
+	if _, err := h.Reports.Documents.Upload(ctx, "signed.pdf", bytes.NewReader(signed)); err != nil {
+		return "", err
+	}
+	return hash, reportChangeAsOutdated(h.Reports.appendSignedRevision(ctx, o, hash, cmd))
+}
+
+// limitBody limits the size of a request body, and the pause between its chunks instead of its total time.
+func limitBody(w http.ResponseWriter, r *http.Request, maxBytes int64) io.ReadCloser {
+	return http.MaxBytesReader(w, io.NopCloser(&idleTimeoutReader{body: r.Body, controller: http.NewResponseController(w)}), maxBytes)
+}
+
+// acceptSignedFile records a file that was signed with another program.
+func (h *SigningHandler) acceptSignedFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	if _, err := h.loadForSigner(r, caller); err != nil {
+		return 0, nil, err
+	}
+	number, err := strconv.Atoi(r.URL.Query().Get("version"))
+	if err != nil {
+		return 0, nil, httpx.NewBadRequestError("version")
+	}
+	signed, err := io.ReadAll(limitBody(w, r, protocol.MaxSignedFile))
+	if err != nil {
+		return 0, nil, err
+	}
+	o, err := h.loadForSigner(r, caller) // again, because the upload may have taken long
+	if err != nil {
+		return 0, nil, err
+	}
+	version, _ := o.document.Version(number)
+	role := official.SignerRole(r.URL.Query().Get("role"))
+	if missing := version.MissingSignatures(o.ref.Type); o.viewer.IsSecretary && len(missing) > 0 {
+		role = cmp.Or(role, missing[0])
+	}
+	target := protocol.SigningTarget{Version: number, Hash: version.LatestFile().Hash, Role: cmp.Or(role, official.ChairSigner)}
+	if _, err := h.record(r.Context(), o, &signingAttempt{SigningTarget: target, number: version.Number}, signed); err != nil {
+		return 0, nil, err
+	}
+	return h.Reports.serveOfficialStatus(w, r, caller)
+}
+
+// beginSigning prepares a signature with a key on the caller's device, and returns the first digest.
+func (h *SigningHandler) beginSigning(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	o, err := h.loadForSigner(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	var body protocol.BeginSigning // with its image, it is too large for httpx.ReadJSON
+	if json.NewDecoder(limitBody(w, r, 2*protocol.MaxSignatureImage)).Decode(&body) != nil {
+		return 0, nil, httpx.NewBadRequestError("body")
+	}
+	a, err := h.newAttempt(o, body.SigningTarget)
+	if err != nil {
+		return 0, nil, err
+	}
+	request := signing.Request{Version: o.document.Latest(), Role: body.Role, Certificates: body.Certificates, Image: body.Image, Time: h.Reports.Now()}
+	if request.File, err = h.readFile(r.Context(), a.Hash); err != nil {
+		return 0, nil, err
+	}
+	if a.session, err = signing.Begin(r.Context(), h.Worker, request); err != nil {
+		return 0, nil, err
+	}
+	a.id = rand.Text()
+	h.saveAttempt(caller.Person.ID, a)
+	digest, _ := a.session.Progress()
+	return http.StatusOK, protocol.SigningProgress{ID: a.id, Digest: digest}, nil
+}
+
+// continueSigning takes the signature of a digest. It returns the next digest, or records the signed file.
+func (h *SigningHandler) continueSigning(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	o, err := h.loadForSigner(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	body, err := httpx.ReadJSON[protocol.SignedDigest](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	a, err := h.findAttempt(func(person meeting.PersonID, a *signingAttempt) bool {
+		return person == caller.Person.ID && a.id == r.PathValue("signing") && a.meetingID == o.meetingID && a.ref == o.ref
+	})
+	if err != nil {
+		return 0, nil, err
+	}
+	if err := a.session.Attach(r.Context(), body); err != nil {
+		return 0, nil, err
+	}
+	digest, signed := a.session.Progress()
+	if signed != nil {
+		_, err = h.record(r.Context(), o, a, signed)
+	}
+	return http.StatusOK, protocol.SigningProgress{ID: a.id, Digest: digest}, err
+}
