@@ -24,6 +24,7 @@ import (
 	"phonghop/shared/ballot"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/task"
 )
@@ -52,6 +53,7 @@ func newRoomWithAllDataKinds(t *testing.T, database string) (dir string) {
 	f.runSecretVote()
 	f.writePrivateNotes()
 	f.createTasks()
+	f.numberInvitation(hash)
 	for _, name := range []string{editedPassagesKey, kvstore.TemplateKeyPrefix + "minutes", kvstore.TemplateKeyPrefix + "dropped", "calendar/" + firstSecretaryID} {
 		noError(t, f.KV.Put(t.Context(), kvstore.File{Name: name, Title: "Mẫu", By: firstSecretaryID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
 	}
@@ -156,6 +158,16 @@ func (f *verifyLogFixture) runMeeting(hash string) {
 		meeting.CloseVote{Item: "i", Vote: "open"},
 		meeting.AnnounceVote{Item: "i", Vote: "open"},
 	)
+}
+
+// numberInvitation approves an official document and enters it in the register.
+func (f *verifyLogFixture) numberInvitation(hash string) {
+	ctx, ref := f.t.Context(), meeting.OfficialRef{Type: official.Invitation}
+	noError(f.t, errors.Join(
+		f.Registry.ExecuteTrusted(ctx, "m", firstSecretaryID, meeting.SubmitOfficial{OfficialRef: ref, Version: 1, File: official.File{Hash: hash, Pages: 2, Bytes: 12}, TextDigest: hash}),
+		f.Registry.ExecuteTrusted(ctx, "m", firstSecretaryID, meeting.ApproveOfficial{OfficialRef: ref, Version: 1, Hash: hash, TextDigest: hash}),
+		f.Registry.NumberOfficial(ctx, "m", firstSecretaryID, meeting.NumberOfficial{OfficialRef: ref, Version: 1, Number: official.Number{Serial: 7}}),
+	))
 }
 
 func textNoteStroke() ink.Stroke {

@@ -63,6 +63,8 @@ func tamperingTestCases(replace string) []tamperingTestCase {
 	}
 	return []tamperingTestCase{
 		snapshot("meeting/m", "2 tỷ", "9 tỷ"),
+		snapshot("meeting/m", `"serial":7`, `"serial":8`),
+		{edit("summary", "body", `"serial":7`, `"serial":8`), `meeting list: "m"`},
 		snapshot("item/m/i", "2 tỷ", "9 tỷ"),
 		snapshot("item/m/i", `"verdict":"failed"`, `"verdict":"passed"`),
 		snapshot("item/m/i", `{"brief"`, `garbage`),

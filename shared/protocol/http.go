@@ -281,6 +281,8 @@ type (
 		// TakenOver records when an administrator last made themselves a secretary of the meeting. It is sent only to
 		// the meeting's secretaries.
 		TakenOver TakenOver `json:"taken_over,omitzero"`
+		// OfficialAt is when an official document that the caller may read was last submitted, approved or issued.
+		OfficialAt time.Time `json:"official_at,omitzero"`
 	}
 
 	// TakenOver records which administrator made themselves a secretary of a meeting, and when.

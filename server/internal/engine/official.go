@@ -44,6 +44,22 @@ func officialSummaries(s meeting.State) (out []officialSummary) {
 	return out
 }
 
+// officialTimesByPerson returns the value of protocol.MeetingSummary.OfficialAt for each person who has one.
+func officialTimesByPerson(s meeting.State) map[string]time.Time {
+	out := map[string]time.Time{}
+	for _, ref := range s.OfficialRefs() {
+		for _, v := range s.OfficialDocument(ref).Versions {
+			at := laterTime(v.Submitted.At, laterTime(v.Approved.At, v.Issued.At))
+			for who := range s.People {
+				if at.After(out[string(who)]) && s.OfficialViewer(who, ref).MayRead(v) {
+					out[string(who)] = at
+				}
+			}
+		}
+	}
+	return out
+}
+
 // UnfilteredState returns a meeting's committed state with all streams. It checks no permissions. The state of an
 // unknown meeting is empty.
 func (reg *Registry) UnfilteredState(ctx context.Context, id string) (meeting.State, error) {

@@ -26,6 +26,8 @@ type meetingSummaryBody struct {
 	SubmissionRequests map[string][]protocol.SubmissionRequest `json:"to_hand_in,omitempty"`
 	// Official lists the numbered and the issued versions of official documents.
 	Official []officialSummary `json:"official,omitempty"`
+	// OfficialAtByPerson maps a person's ID to that person's OfficialAt.
+	OfficialAtByPerson map[string]time.Time `json:"official_times,omitempty"`
 }
 
 func summaryOf(id string, s meeting.State) ([]byte, error) {
@@ -37,7 +39,8 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		},
 		RolesByPerson:  make(map[string][]string, len(s.People)),
 		RSVPByPerson:   map[string]string{},
-		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s), Official: officialSummaries(s),
+		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s),
+		Official: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
 	}
 	if n := len(s.Sittings); n > 0 {
 		b.Since = s.Sittings[n-1].Ended
@@ -88,7 +91,7 @@ func (b meetingSummaryBody) summaryForPerson(person string, stored StoredMeeting
 		return protocol.MeetingSummary{}, false
 	}
 	out := b.MeetingSummary
-	out.Roles, out.RSVP = roles, b.RSVPByPerson[person]
+	out.Roles, out.RSVP, out.OfficialAt = roles, b.RSVPByPerson[person], b.OfficialAtByPerson[person]
 	out.Changed = stored.ChangedAt
 	if slices.Contains(roles, string(meeting.Secretary)) {
 		return out, true

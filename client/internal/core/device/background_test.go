@@ -18,9 +18,10 @@ func TestBackgroundMeetings(t *testing.T) {
 		{ID: "runs", Phase: "open"}, {ID: "tomorrow", Phase: "published", Starts: agendatest.CommandTime.Add(20 * time.Hour)},
 		{ID: "later", Phase: "published", Starts: agendatest.CommandTime.Add(15 * 24 * time.Hour)}, {ID: "past", Phase: "published", Starts: agendatest.CommandTime.Add(-49 * time.Hour)}, {ID: "draft", Phase: "draft", Starts: agendatest.CommandTime},
 		{ID: "was closed", Phase: "closed"}, {ID: "is closed", Phase: "closed"},
+		{ID: "new minutes", Phase: "closed", OfficialAt: agendatest.CommandTime.Add(-time.Hour)}, {ID: "old minutes", Phase: "closed", OfficialAt: agendatest.CommandTime.Add(-15 * 24 * time.Hour)},
 	}}
 	held := map[string]meeting.Phase{"was closed": meeting.Open, "is closed": meeting.Closed}
-	if got := selectBackgroundMeetingIDs(v, held, agendatest.CommandTime); !slices.Equal(got, []string{"runs", "was closed", "tomorrow"}) {
+	if got := selectBackgroundMeetingIDs(v, held, agendatest.CommandTime); !slices.Equal(got, []string{"runs", "was closed", "tomorrow", "new minutes"}) {
 		t.Errorf("followed: %v", got)
 	}
 	for range 50 {

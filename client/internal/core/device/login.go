@@ -152,6 +152,10 @@ func (d *Device) onCommandDeferred(code string) {
 
 // updateSubscriptionsAndRunHooks handles an ended sign-in, updates the meeting subscriptions and runs the Reconcile
 // hooks.
+// subscribeWindowAfterOfficialStep is how long the device subscribes to a meeting in the background after one of its
+// official documents was submitted, approved or issued, so that the user can read the document offline.
+const subscribeWindowAfterOfficialStep = 14 * 24 * time.Hour
+
 func (d *Device) updateSubscriptionsAndRunHooks() {
 	d.mu.Lock()
 	login, v := d.login, d.view
@@ -245,10 +249,10 @@ func (d *Device) updateSubscriptions(login *Login, v session.View) {
 }
 
 // selectBackgroundMeetingIDs lists the meetings to subscribe to even if no screen shows them: the meetings that are in
-// progress or start soon. It also lists meetings whose cached state is out of date. Subscribing updates that state, and
-// the device then deletes content that the user may no longer read.
+// progress, start soon or have a new official document. It also lists meetings whose cached state is out of date.
+// Subscribing updates that state, and the device then deletes content that the user may no longer read.
 func selectBackgroundMeetingIDs(v session.View, cachedPhases map[string]meeting.Phase, now time.Time) []string {
-	var run, next, old []string
+	var run, next, old, official []string
 	// The meeting list is sorted by start time, latest first. Iterate backwards, so that meetings that start earlier
 	// are selected first.
 	for _, m := range slices.Backward(v.MeetingList) {
@@ -263,9 +267,11 @@ func selectBackgroundMeetingIDs(v session.View, cachedPhases map[string]meeting.
 			next = append(next, m.ID)
 		case here && have != phase:
 			old = append(old, m.ID)
+		case !m.OfficialAt.IsZero() && now.Sub(m.OfficialAt) < subscribeWindowAfterOfficialStep:
+			official = slices.Insert(official, 0, m.ID) // latest first
 		}
 	}
-	out := slices.Concat(run, old, next) // out-of-date meetings need only a short subscription
+	out := slices.Concat(run, old, next, official) // out-of-date meetings need only a short subscription
 	return out[:min(len(out), maxBackgroundMeetings)]
 }
 

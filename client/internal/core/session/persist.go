@@ -328,19 +328,31 @@ func (s *Session) documentsToRetain() (docs documentHashes) {
 		confirmed, _ := s.replica.ConfirmedMeeting(id)
 		predicted, _ := s.replica.Meeting(id)
 		for _, m := range []meeting.State{confirmed, predicted} {
-			for _, content := range m.Contents {
-				for _, d := range content.Documents {
-					for _, v := range d.Versions {
-						docs.all = append(docs.all, v.Hash)
-						if s.subscribedMeetingIDs[id] {
-							docs.open = append(docs.open, v.Hash)
-						}
-					}
-				}
+			hashes := fileHashes(m, s.opt.Me.ID)
+			docs.all = append(docs.all, hashes...)
+			if s.subscribedMeetingIDs[id] {
+				docs.open = append(docs.open, hashes...)
 			}
 		}
 	}
 	return docs
+}
+
+// fileHashes lists the files of a meeting's loaded items, and of the official documents that the person may read.
+func fileHashes(m meeting.State, who meeting.PersonID) (out []string) {
+	for _, content := range m.Contents {
+		for _, d := range content.Documents {
+			for _, v := range d.Versions {
+				out = append(out, v.Hash)
+			}
+		}
+	}
+	for _, v := range m.ReadableOfficialVersions(who) {
+		for _, f := range v.Files() {
+			out = append(out, f.Hash)
+		}
+	}
+	return out
 }
 
 type documentHashes struct{ all, open []string }

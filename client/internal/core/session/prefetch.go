@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
@@ -209,7 +210,7 @@ func (s *Session) updateDownloadProgress() {
 		clear(s.documentDownloads.cachedPagesByHash)
 		s.documentDownloads.lastEvictionCount = evictions
 	}
-	for w := range documentsByPriority(s.replica.ConfirmedMeeting, s.subscribedMeetingIDs) {
+	for w := range documentsByPriority(s.replica.ConfirmedMeeting, s.opt.Me.ID, s.subscribedMeetingIDs) {
 		hash, pages := w.ref.Hash, w.page
 		have, counted := s.documentDownloads.cachedPagesByHash[hash]
 		if !counted {
@@ -281,7 +282,7 @@ func itemsByPriority(m meeting.State) []meeting.ItemID {
 // documentsByPriority yields the document version that is being presented and the latest version of every document. The
 // documents come in the order in which the user will need them. In each result, the page field holds the document's
 // page count, not a page number.
-func documentsByPriority(lookup meetingLookup, subscribed map[string]bool) iter.Seq[prefetchItem] {
+func documentsByPriority(lookup meetingLookup, me meeting.PersonID, subscribed map[string]bool) iter.Seq[prefetchItem] {
 	return func(yield func(prefetchItem) bool) {
 		for _, id := range meetingsByPriority(lookup, subscribed) {
 			m, ok := lookup(id)
@@ -299,8 +300,23 @@ func documentsByPriority(lookup meetingLookup, subscribed map[string]bool) iter.
 					}
 				}
 			}
+			if !yieldOfficialDocuments(id, m, me, yield) {
+				return
+			}
 		}
 	}
+}
+
+// yieldOfficialDocuments yields the official documents that wait for approval or are in force, as documentsByPriority
+// does.
+func yieldOfficialDocuments(meetingID string, m meeting.State, me meeting.PersonID, yield func(prefetchItem) bool) bool {
+	for _, v := range m.ReadableOfficialVersions(me) {
+		f := v.LatestFile()
+		if (v.State == official.Submitted || v.State == official.Issued) && !yield(prefetchItem{ref: DocumentRef{Meeting: meetingID, Item: v.Ref.RouteItem(), Hash: f.Hash}, page: f.Pages}) {
+			return false
+		}
+	}
+	return true
 }
 
 // presentedPage returns the document and page being presented in a meeting.
@@ -334,7 +350,7 @@ func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
 			if width == 0 && !yieldAnchorMaps(lookup, subscribed, yield) {
 				return
 			}
-			for d := range documentsByPriority(lookup, subscribed) {
+			for d := range documentsByPriority(lookup, s.opt.Me.ID, subscribed) {
 				if !yieldDocumentPages(d.ref, s.documentDownloads.firstUntriedPage(d.ref, width), d.page, width, yield) {
 					return
 				}

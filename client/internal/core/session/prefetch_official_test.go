@@ -1,0 +1,34 @@
+package session
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/client/internal/core/cache"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+)
+
+func TestOfficialDocumentsArePrefetchedAndKept(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, hash := newFakeServer(), fakeHash(9)
+		f.execute(meeting.Actor{Person: "van", IsServer: true}, meeting.SubmitOfficial{OfficialRef: meeting.OfficialRef{Type: official.Invitation},
+			Version: 1, File: official.File{Hash: hash, Pages: 2, Bytes: 1}, TextDigest: hash})
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		s.SubscribeMeetings(testMeetingID)
+		time.Sleep(time.Minute)
+		paths := f.requestedDocumentPaths()
+		if !slices.ContainsFunc(paths, func(p string) bool { return strings.HasPrefix(p, "official/documents/"+hash+"/pages/2?") }) {
+			t.Errorf("fetched: %v", paths)
+		}
+		s.UnsubscribeMeeting(testMeetingID)
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if !slices.Contains(s.documentsToRetain().all, hash) {
+			t.Error("the cache may not keep the document")
+		}
+	})
+}
