@@ -1,6 +1,9 @@
 package protocol
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Limits on manual edits to a generated report.
 const (
@@ -17,6 +20,29 @@ type ReportText struct {
 	PassagesWithDeletedSource []Passage `json:"gone,omitempty"`
 	// MayEdit is true if the caller may edit the text.
 	MayEdit bool `json:"may_change,omitempty"`
+}
+
+// Passage returns the passage with the given ID. The ID may also name the empty place after a passage where text can be
+// added. Passages with a deleted source are not found.
+func (t ReportText) Passage(id string) (Passage, bool) {
+	if i := slices.IndexFunc(t.Passages, func(p Passage) bool { return p.ID == id }); i >= 0 {
+		return t.Passages[i], true
+	}
+	if slices.ContainsFunc(t.Passages, func(p Passage) bool { return p.CanAppend && AppendedPassageID(p.ID) == id }) {
+		return Passage{ID: id, Style: "text"}, true
+	}
+	return Passage{}, false
+}
+
+// CountToReview returns the number of edited passages whose generated text has changed or no longer exists.
+func (t ReportText) CountToReview() int {
+	n := len(t.PassagesWithDeletedSource)
+	for _, p := range t.Passages {
+		if p.SourceChanged {
+			n++
+		}
+	}
+	return n
 }
 
 // Passage is a paragraph or other block of a generated report.
@@ -45,6 +71,9 @@ type PassageChange struct {
 	ETag string `json:"mark"`
 	Text string `json:"text,omitempty"`
 	Undo bool   `json:"undo,omitempty"`
+	// Unreviewed keeps the passage's SourceChanged flag. Without it, the change confirms that the user has read the
+	// current generated text.
+	Unreviewed bool `json:"unreviewed,omitempty"`
 }
 
 // AppendedPassageID returns the ID of the passage that a user appends after the passage with the given ID.

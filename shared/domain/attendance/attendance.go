@@ -38,6 +38,9 @@ type PresenceChange struct {
 	At time.Time `json:"at"`
 	// By is the person who recorded the entry: the attendee or a secretary.
 	By roster.PersonID `json:"by"`
+	// Corrected is true if the entry comes from a secretary's correction. At is then the stated time, or zero
+	// for "from the opening".
+	Corrected bool `json:"corrected,omitempty"`
 }
 
 // Register maps each person's ID to their attendance entries for one sitting, oldest first. A Register is immutable:

@@ -34,6 +34,8 @@ type Question struct {
 	Text  string        `json:"text"`
 	Since time.Time     `json:"since"`
 	State QuestionState `json:"state,omitempty"`
+	// AnsweredAt is when the question was marked as answered, or zero.
+	AnsweredAt time.Time `json:"answered,omitzero"`
 }
 
 // IsOpen reports whether the question still awaits an answer.
@@ -83,10 +85,13 @@ func (f Floor) AddQuestion(q Question) Floor {
 }
 
 // SetQuestionState changes the state of a question.
-func (f Floor) SetQuestionState(id QuestionID, state QuestionState) Floor {
+func (f Floor) SetQuestionState(id QuestionID, state QuestionState, now time.Time) Floor {
 	if at := f.questionIndex(id); at >= 0 {
 		f.Questions = slices.Clone(f.Questions)
 		f.Questions[at].State = state
+		if state == Answered {
+			f.Questions[at].AnsweredAt = now
+		}
 	}
 	return f
 }

@@ -40,6 +40,8 @@ func Apply(s State, e Event) State {
 		return s.applyRSVP(e)
 	case PresenceRecorded:
 		return s.applyPresence(b, e)
+	case AttendanceCorrected:
+		return s.applyAttendanceCorrection(b, e.By)
 	case SeatsArranged, SeatAssigned:
 		return s.applySeatingEvent(b)
 	case ActingAllowed, ActingTaken, ActingEnded, ChairDisconnected, ChairReconnected:
@@ -197,7 +199,9 @@ func (s State) applyPhaseEvent(e Event) State {
 		s.Sittings = append(slices.Clip(s.Sittings), Sitting{Started: e.At, Presided: []PersonID{b.Presiding}, Quorum: b.Quorum, Rule: b.Rule})
 	case ChairPassed:
 		s.Presiding = b.To
-		s = s.withLastSitting(func(x *Sitting) { x.Presided = append(slices.Clip(x.Presided), b.To) })
+		s = s.withLastSitting(func(x *Sitting) {
+			x.Presided, x.Handovers = append(slices.Clip(x.Presided), b.To), append(slices.Clip(x.Handovers), e.At)
+		})
 	case SittingPaused:
 		s.Phase, s.ResumesAt = Paused, b.Until
 		s = s.setItemTimer(s.Current, e.At, false)

@@ -38,6 +38,7 @@ var floorEventKinds = []string{
 var sealedEventKinds = []string{meeting.BallotSealed{}.Kind(), meeting.VoteCounted{}.Kind()}
 
 var secretariatEventKinds = []string{official.RemarkAdded{}.Kind(), meeting.NoteTaken{}.Kind(), meeting.NoteEdited{}.Kind(), meeting.NoteRemoved{}.Kind(),
+	meeting.SpeakerCorrected{}.Kind(), meeting.AttendanceCorrectionExplained{}.Kind(),
 	meeting.SubmissionRequested{}.Kind(), meeting.SubmitterReminded{}.Kind(), meeting.Submitted{}.Kind(), meeting.SubmissionResolved{}.Kind()}
 
 // Events about service requests go to two streams: the stream for the meeting's secretaries and the requester's inbox.

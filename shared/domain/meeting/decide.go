@@ -129,12 +129,16 @@ func (d *decision) isHiddenFromActor(c Command) bool {
 }
 
 // decideIfMeetingClosed refuses commands on a closed meeting, except commands on conclusions, on official documents and
-// on documents added after closing. It also processes the commands on secretaries' notes, whether or not the meeting is
-// closed.
+// on documents added after closing. It also processes the secretaries' notes and corrections, whether or not the
+// meeting is closed.
 func (d *decision) decideIfMeetingClosed(c Command) (handled bool, err error) {
 	switch c := c.(type) {
 	case TakeNote, EditNote, RemoveNote:
 		return true, d.decideNoteCommand(c)
+	case CorrectAttendance:
+		return true, d.correctAttendance(c)
+	case CorrectSpeaker:
+		return true, d.correctSpeaker(c)
 	case RecordConclusion, ApproveConclusion, AttachDocument, officialCommand:
 		return false, nil
 	case RetitleDocument:

@@ -163,7 +163,7 @@ func (c Content) applyFloor(e Event) (Content, bool) {
 	case QuestionAsked:
 		c.Floor = c.Floor.AddQuestion(floor.Question{ID: b.Question, Asker: b.Asker, To: b.To, Text: b.Text, Since: e.At})
 	case QuestionStateSet:
-		c.Floor = c.Floor.SetQuestionState(b.Question, b.State)
+		c.Floor = c.Floor.SetQuestionState(b.Question, b.State, e.At)
 	case FloorCleared:
 		c.Floor = c.Floor.ClearSpeechAndQueue(e.At)
 	default:

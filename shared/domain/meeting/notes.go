@@ -68,13 +68,14 @@ func (NoteRemoved) Kind() string { return "note.removed" }
 // secretariatEventBodies returns a zero value of each event type used for the secretaries' work, so that the codec can
 // register the types.
 func secretariatEventBodies() []Body {
-	return []Body{NoteTaken{}, NoteEdited{}, NoteRemoved{}, ServiceRequested{}, ServiceStateSet{}, AnnouncementMade{}, SubmissionRequested{}, SubmitterReminded{}, Submitted{}, SubmissionResolved{}}
+	return []Body{NoteTaken{}, NoteEdited{}, NoteRemoved{}, SpeakerCorrected{}, AttendanceCorrected{}, AttendanceCorrectionExplained{},
+		ServiceRequested{}, ServiceStateSet{}, AnnouncementMade{}, SubmissionRequested{}, SubmitterReminded{}, Submitted{}, SubmissionResolved{}}
 }
 
 // secretariatCommands returns a zero value of each command type used for the secretaries' work, so that the codec can
 // register the types.
 func secretariatCommands() []Command {
-	return []Command{TakeNote{}, EditNote{}, RemoveNote{}, RequestService{}, SetServiceState{}, Announce{},
+	return []Command{TakeNote{}, EditNote{}, RemoveNote{}, CorrectSpeaker{}, CorrectAttendance{}, RequestService{}, SetServiceState{}, Announce{},
 		RequestSubmission{}, RemindSubmitter{}, Submit{}, WithdrawSubmission{}, AcceptSubmission{}, ReturnSubmission{}}
 }
 
@@ -127,6 +128,10 @@ func (s State) applySecretariatEvent(e Event) State {
 		d = d.EditNote(b.Note, b.Text, e.By, e.At)
 	case NoteRemoved:
 		d = d.RemoveNote(b.Note)
+	case SpeakerCorrected:
+		d = d.AddCorrection(secretariat.Correction{Note: b.Note, Person: b.Speaker, Reason: b.Reason, By: e.By, At: e.At})
+	case AttendanceCorrectionExplained:
+		d = d.AddCorrection(secretariat.Correction{Sitting: b.Sitting, Person: b.Person, Excuse: b.Excuse, Reason: b.Reason, By: e.By, At: e.At})
 	case ServiceRequested, ServiceStateSet:
 		if e.Item != "" {
 			return s
@@ -204,7 +209,7 @@ func (d *decision) takeNote(c TakeNote) error {
 		}
 		return newRefusal(IDAlreadyUsed, "note")
 	}
-	taken := NoteTaken{c.Note, at, d.state.Contents[c.Item].Floor.SpeakerAt(at), body}
+	taken := NoteTaken{c.Note, at, d.state.speakerOfNewNote(c.Item, c.Note, at), body}
 	if d.state.countNotes() >= secretariat.MaxNotes || !d.state.Secretariat[c.Item].HasSpaceForNote(secretariat.Note{ID: c.Note, At: at, Speaker: taken.Speaker, By: d.actor.Person, Text: body}) {
 		return newRefusal(TooMany, "notes")
 	}

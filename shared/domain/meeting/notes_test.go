@@ -9,11 +9,13 @@ import (
 
 	"pgregory.net/rapid"
 
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
 )
 
-var noteCommandKinds = []string{meeting.TakeNote{}.Kind(), meeting.EditNote{}.Kind(), meeting.RemoveNote{}.Kind()}
+var noteCommandKinds = []string{meeting.TakeNote{}.Kind(), meeting.EditNote{}.Kind(), meeting.RemoveNote{}.Kind(),
+	meeting.CorrectSpeaker{}.Kind(), meeting.CorrectAttendance{}.Kind()}
 
 // sampleNoteCommands returns one valid command of each kind for the notes on the test item "alpha".
 func sampleNoteCommands() []meeting.Command {
@@ -22,6 +24,8 @@ func sampleNoteCommands() []meeting.Command {
 		meeting.TakeNote{Note: "n2", Text: "Chào cờ"},
 		meeting.EditNote{Item: "alpha", Note: "n1", Text: "Đề nghị làm rõ số liệu thu"},
 		meeting.RemoveNote{Item: "alpha", Note: "n1"},
+		meeting.CorrectSpeaker{Item: "alpha", Note: "n1", Speaker: chair, Reason: "Ghi nhầm"},
+		meeting.CorrectAttendance{Sitting: 1, Person: delegate, As: attendance.Present, Reason: "Quên điểm danh"},
 	}
 }
 

@@ -89,6 +89,7 @@ func sampleRestrictedItemCommands() []meeting.Command {
 		meeting.TakeNote{Item: "beta", Note: "n2", Text: "Đồng ý"},
 		meeting.EditNote{Item: "beta", Note: "n1", Text: "Không đồng ý"},
 		meeting.RemoveNote{Item: "beta", Note: "n1"},
+		meeting.CorrectSpeaker{Item: "beta", Note: "n1", Speaker: delegate, Reason: "Ghi nhầm"},
 		meeting.RecordConclusion{Item: "beta", Text: "Thống nhất phương án 2"},
 		meeting.ApproveConclusion{Item: "beta", Number: 1},
 		meeting.RequestSubmission{Item: "beta", From: member, Due: "2026-11-20"},

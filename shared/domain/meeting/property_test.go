@@ -194,7 +194,8 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 }
 
 var refusalCodes = []meeting.Code{meeting.NotAllowed, meeting.NotFound, meeting.BadState, meeting.Invalid, meeting.TooMany,
-	meeting.IDAlreadyUsed, meeting.ChangedSinceRead, meeting.SpeakerListIsClosed, meeting.NeedsReason, meeting.NoChair, meeting.InUse, meeting.UnknownKind}
+	meeting.IDAlreadyUsed, meeting.ChangedSinceRead, meeting.SpeakerListIsClosed, meeting.NeedsReason, meeting.NoChair, meeting.InUse,
+	meeting.MinutesApproved, meeting.OutsideSitting, meeting.PersonPresided, meeting.PersonVoted, meeting.PersonSpoke, meeting.PersonTookNotes, meeting.SpeakerWasAbsent, meeting.UnknownKind}
 
 func TestRefusedCommandsChangeNothing(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {

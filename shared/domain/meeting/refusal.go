@@ -23,6 +23,17 @@ const (
 	UnknownKind             Code = "unknown_kind" // unknown command kind
 )
 
+// Refusal codes of a correction that contradicts the record of the meeting.
+const (
+	MinutesApproved  Code = "minutes_approved" // the minutes must first get a new version
+	OutsideSitting   Code = "outside_sitting"  // the times are out of order or not within the sitting
+	PersonPresided   Code = "presided"         // the person presided at a time when they would be absent
+	PersonVoted      Code = "voted"            // the person voted at such a time, or a manual tally counted them
+	PersonSpoke      Code = "spoke"            // the person spoke, asked or answered at such a time
+	PersonTookNotes  Code = "took_notes"       // the person took notes at such a time
+	SpeakerWasAbsent Code = "speaker_absent"   // the new speaker was not attending at the time of the note
+)
+
 // Refusal is the error for a rejected command. A rejected command has no effect.
 type Refusal struct {
 	Code Code

@@ -177,6 +177,8 @@ type Sitting struct {
 	Ended   time.Time `json:"ended,omitzero"`
 	// Presided lists the people who chaired the sitting, in order.
 	Presided []PersonID `json:"presided"`
+	// Handovers holds the time at which each person in Presided, except the first, took the chair.
+	Handovers []time.Time `json:"handovers,omitempty"`
 	// Quorum holds the numbers of members present and required when the sitting started. Rule is the quorum rule that
 	// applied. Both are zero for sittings recorded by older program versions.
 	Quorum attendance.Quorum `json:"quorum,omitzero"`
@@ -357,7 +359,7 @@ func (s State) ItemDetails(id ItemID) ItemDetails {
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 12
+const ReducerVersion = 13
 
 // Snapshot encodes the state of the meeting stream.
 func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }

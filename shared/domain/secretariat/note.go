@@ -62,6 +62,9 @@ type State struct {
 	Submissions       Submissions       `json:"papers,omitempty"`
 	// Remarks holds the comments on official documents and the reasons for returning or correcting them, oldest first.
 	Remarks []official.Remark `json:"remarks,omitempty"`
+	// Corrections lists the corrections of the notes' speakers, oldest first. In the State of the whole meeting, it
+	// also lists the corrections of attendance.
+	Corrections []Correction `json:"corrections,omitempty"`
 }
 
 // Note returns the note with the given ID.

@@ -32,6 +32,7 @@ func Build(events []meeting.Event) Meeting {
 		b.trackSitting(e)
 		b.recordAttendanceFromAction(e)
 		b.trackItem(e)
+		b.trackCorrection(e)
 	}
 	return b.finish()
 }
@@ -144,6 +145,7 @@ func (b *meetingRecordBuilder) finish() Meeting {
 		b.sittings[n-1].stateWithLatestReplies = s // a reason entered before the closing can only be about the last sitting
 	}
 	b.addVoteRolls()
+	b.addCorrectedSpeakers()
 	for i, sitting := range b.sittings {
 		register := s.Sittings[i].Attendance
 		if !sitting.ended {
@@ -172,26 +174,14 @@ func (b *meetingRecordBuilder) addVoteRolls() {
 			for _, who := range v.Roll.Members {
 				sitting.onVoteRoll[who] = true
 			}
-			for _, who := range peopleCountedAsPresent(v, sitting.people) {
+			for _, who := range v.CountedAsPresent(sitting.people) {
+				if sitting.corrections[who].at.After(v.Opened) {
+					continue // the vote's entry reports any difference
+				}
 				sitting.attendanceEvidenceByPerson[who] = append(sitting.attendanceEvidenceByPerson[who], mark{presence: counted, at: v.Opened})
 			}
 		}
 	}
-}
-
-// peopleCountedAsPresent returns the people whom a vote counted as present in person.
-func peopleCountedAsPresent(v meeting.Voting, people map[meeting.PersonID]Person) []meeting.PersonID {
-	skip := map[meeting.PersonID]bool{}
-	for _, who := range v.Roll.Absent {
-		skip[who] = true
-	}
-	if v.Plan.Poll.Rule.StandIns { // the roll gives a represented member the presence of the stand-in
-		for _, p := range people {
-			skip[p.StandInFor] = skip[p.StandInFor] || !v.Roll.MayVote(p.StandInFor)
-		}
-	}
-	all := slices.Compact(slices.Sorted(slices.Values(slices.Concat(v.Roll.Members, v.Roll.Voters))))
-	return slices.DeleteFunc(all, func(who meeting.PersonID) bool { return skip[who] })
 }
 
 // personAt returns a person as they were in the sitting with the given number, or as they are now if it is 0.

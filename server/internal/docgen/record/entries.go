@@ -3,24 +3,28 @@ package record
 import (
 	"slices"
 	"sort"
+	"time"
 
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/domain/secretariat"
 )
 
 // buildEntriesWithNotes turns an item's history into entries, with the secretaries' notes attached to their speeches.
 // A note that belongs to no speech becomes an entry of its own.
 func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item meeting.ItemID, sittings []Sitting) []Entry {
-	notes := make([][]string, len(history))
+	history = b.withCorrectedSpeakers(history, item)
+	notes, corrected := make([][]string, len(history)), b.state.Secretariat[item].SpeakerCorrections()
 	var loose []Entry
 	for _, n := range b.state.Secretariat[item].Notes {
-		if i := speechIndexForNote(history, n); i >= 0 {
+		sitting, i := sittingAt(sittings, n.At), speechIndexAt(history, n.At)
+		if _, is := corrected[n.ID]; is {
+			i = nearbySpeechOf(history, i, n.Speaker, sitting)
+		}
+		if i >= 0 && history[i].speaker == n.Speaker {
 			notes[i] = append(notes[i], n.Text)
 			continue
 		}
-		sitting := sittingAt(sittings, n.At)
 		loose = append(loose, Entry{At: n.At, Sitting: sitting, Speech: &Speech{Speaker: b.personAt(sitting, n.Speaker), Notes: []string{n.Text}}})
 	}
 	var out []Entry
@@ -43,14 +47,11 @@ func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item m
 	return out
 }
 
-// speechIndexForNote returns the index of the speech during which a note was taken, or -1.
-func speechIndexForNote(history []itemEvent, n secretariat.Note) int {
-	i := sort.Search(len(history), func(i int) bool { return history[i].at.After(n.At) }) - 1
+// speechIndexAt returns the index of the last speech that had begun at the given time, or -1.
+func speechIndexAt(history []itemEvent, at time.Time) int {
+	i := sort.Search(len(history), func(i int) bool { return history[i].at.After(at) }) - 1
 	for i >= 0 && history[i].speaker == "" {
 		i--
-	}
-	if i < 0 || history[i].speaker != n.Speaker {
-		return -1
 	}
 	return i
 }
@@ -86,10 +87,16 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 	for _, a := range sittings[e.sitting-1].Attendees {
 		attended[a.Person] = a.Attended
 	}
-	for _, who := range slices.Concat(peopleCountedAsPresent(v, people), v.Voted.List()) {
+	corrections := b.sittings[e.sitting-1].corrections
+	for _, who := range slices.Concat(v.CountedAsPresent(people), v.Voted.List()) {
 		out.CountsStandIns = out.CountsStandIns || people[who].StandInFor != ""
-		if !attended[who] {
+		if c := corrections[who]; !attended[who] || c.at.After(v.Opened) && !c.wasInRoom(v.Opened) && !v.Voted.Has(who) {
 			out.FoundAbsent = append(out.FoundAbsent, people[who])
+		}
+	}
+	for _, who := range v.AbsentNonVoters() {
+		if c := corrections[who]; attended[who] && c.at.After(v.Opened) && c.wasInRoom(v.Opened) && v.Roll.MayVote(who) {
+			out.FoundPresent = append(out.FoundPresent, people[who])
 		}
 	}
 	return out

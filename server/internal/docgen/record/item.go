@@ -11,9 +11,10 @@ import (
 
 // itemHistory is what the builder collects about one item.
 type itemHistory struct {
-	entries           []itemEvent
-	sittingNumbers    []int
-	openedAtBySitting map[int]time.Time // by sitting, when the item first ran in it
+	entries            []itemEvent
+	sittingNumbers     []int
+	openedAtBySitting  map[int]time.Time // by sitting, when the item first ran in it
+	stoppedAtBySitting map[int]time.Time // by sitting, when the item last stopped; absent while it runs
 	// chair and reporter are the people who presided and who presented when the agenda item was last in progress.
 	chair, reporter meeting.PersonID
 	audience        map[meeting.PersonID]bool
@@ -47,7 +48,7 @@ type itemEvent struct {
 
 func (b *meetingRecordBuilder) item(id meeting.ItemID) *itemHistory {
 	if b.items[id] == nil {
-		b.items[id] = &itemHistory{openedAtBySitting: map[int]time.Time{}, audience: map[meeting.PersonID]bool{}}
+		b.items[id] = &itemHistory{openedAtBySitting: map[int]time.Time{}, stoppedAtBySitting: map[int]time.Time{}, audience: map[meeting.PersonID]bool{}}
 	}
 	return b.items[id]
 }
@@ -59,6 +60,7 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 	switch body := e.Body.(type) {
 	case meeting.ItemStateSet:
 		b.item(body.ID).setState(body.State, next)
+		b.item(body.ID).trackStop(body.State, next)
 	case meeting.ItemReasonSet:
 		if all := b.item(e.Item).entries; len(all) > 0 && all[len(all)-1].change != nil {
 			all[len(all)-1].change.Reason = body.Reason
@@ -151,6 +153,23 @@ func (h *itemHistory) forgetSittingsAfter(last int) {
 	}
 }
 
+// trackStop notes when the item stops running.
+func (h *itemHistory) trackStop(to meeting.ItemState, e itemEvent) {
+	if _, stopped := h.stoppedAtBySitting[e.sitting]; to == meeting.Running {
+		delete(h.stoppedAtBySitting, e.sitting)
+	} else if !stopped {
+		h.stoppedAtBySitting[e.sitting] = e.at
+	}
+}
+
+// ranDuringStayOf reports whether the attendee was there for part of the time that the item ran in a sitting.
+func (h *itemHistory) ranDuringStayOf(a Attendee, sitting int) bool {
+	opened := h.openedAtBySitting[sitting]
+	stopped, hasStopped := h.stoppedAtBySitting[sitting]
+	wasAway := slices.ContainsFunc(a.Away, func(p Period) bool { return !p.From.After(opened) && p.To.After(stopped) })
+	return a.Attended && (a.Left.IsZero() || a.Left.After(opened)) && (!hasStopped || !wasAway && (a.ByPhone || !a.Arrived.After(stopped)))
+}
+
 func (h *itemHistory) hasQuestion(id floor.QuestionID, sitting int) bool {
 	return slices.ContainsFunc(h.entries, func(x itemEvent) bool { return x.question == id && x.sitting == sitting })
 }
@@ -221,7 +240,7 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 		out.Sittings, out.Chair = nil, Person{}
 	}
 	for _, n := range out.Sittings {
-		if a := sittings[n-1].Attendee(h.reporter); out.Reporter.Person == "" && a.Attended && (a.Left.IsZero() || a.Left.After(h.openedAtBySitting[n])) {
+		if out.Reporter.Person == "" && h.ranDuringStayOf(sittings[n-1].Attendee(h.reporter), n) {
 			out.Reporter = b.personAt(n, h.reporter)
 		}
 	}

@@ -151,8 +151,8 @@ type Item struct {
 	Sittings []int
 	// Chair presided when the item last ran. It is zero if the item never ran.
 	Chair Person
-	// Reporter presented the item. It is zero if the item was not opened, or if the planned reporter was absent or had
-	// left.
+	// Reporter presented the item. It is zero if the item was not opened, or if the planned reporter was absent, had
+	// left or had not yet arrived.
 	Reporter Person
 	// Entries is everything that happened to the item, oldest first.
 	Entries    []Entry
@@ -214,6 +214,8 @@ type Vote struct {
 	// FoundAbsent lists the people who were counted as present for the vote, but did not vote and were later marked
 	// absent.
 	FoundAbsent []Person
+	// FoundPresent lists the voters who were counted as absent, but were in the room according to a later correction.
+	FoundPresent []Person
 }
 
 // AgendaChange is the postponement or withdrawal of an item, or its return to the agenda.

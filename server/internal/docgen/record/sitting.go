@@ -25,11 +25,14 @@ type sittingHistory struct {
 	attendanceEvidenceByPerson map[meeting.PersonID][]mark
 	onVoteRoll                 map[meeting.PersonID]bool // members whom an announced vote counted in its total
 	noteCountByAuthor          map[meeting.PersonID]int
+	corrections                map[meeting.PersonID]attendanceCorrection // the latest per person
+	correctedSpeakers          map[meeting.PersonID]bool                 // people to whom a secretary attributed a note
 }
 
 func newSittingHistory(s meeting.State) *sittingHistory {
 	h := &sittingHistory{atStart: s, people: map[meeting.PersonID]Person{}, memberships: map[meeting.PersonID]Period{},
-		attendanceEvidenceByPerson: map[meeting.PersonID][]mark{}, onVoteRoll: map[meeting.PersonID]bool{}, noteCountByAuthor: map[meeting.PersonID]int{}}
+		attendanceEvidenceByPerson: map[meeting.PersonID][]mark{}, onVoteRoll: map[meeting.PersonID]bool{}, noteCountByAuthor: map[meeting.PersonID]int{},
+		corrections: map[meeting.PersonID]attendanceCorrection{}, correctedSpeakers: map[meeting.PersonID]bool{}}
 	for id, p := range s.People {
 		h.people[id] = p
 		if p.Member {
@@ -81,7 +84,8 @@ func (h *sittingHistory) finish(number int, register attendance.Register) Sittin
 	var atOpening []meeting.PersonID
 	for _, p := range sortPeopleByPrecedence(people) {
 		t := deriveAttendance(out, h.attendanceMarksOf(p.Person, register, rollCalls, out))
-		a := h.attendee(p, t.withVisits(visits[p.Person]))
+		t = h.withVisitsAndCorrections(p.Person, t, visits[p.Person])
+		a := h.attendee(p, t)
 		_, stillListed := h.atEnd.People[p.Person]
 		if !a.Member && !a.Attended && (!stillListed || a.Unrecorded && len(a.Visits) == 0 && p.StandInFor == "") {
 			continue
@@ -132,6 +136,9 @@ func (h *sittingHistory) attendee(p Person, t attendanceAccumulator) Attendee {
 		reply = later
 	}
 	a.AbsenceReason = reply.Reason
+	if c, corrected := h.corrections[p.Person]; corrected && c.stay.As == attendance.Absent {
+		a.AbsenceReason = c.excuse
+	}
 	a.Unrecorded = !t.markedAbsent && reply.Reply != meeting.Absent && reply.Reply != meeting.SendsSubstitute
 	if _, listed := h.atEnd.StandInOf(p.Person); !listed && reply.Reply == meeting.SendsSubstitute {
 		a.NamedStandIn = Person{Name: reply.Name, Position: reply.Position}
@@ -190,7 +197,7 @@ func countPresentByRollCall(register attendance.Register) map[rollCall]int {
 	out := map[rollCall]int{}
 	for _, entries := range register {
 		for _, e := range entries {
-			if e.As == attendance.Present {
+			if e.As == attendance.Present && !e.Corrected {
 				out[rollCall{e.By, e.At}]++
 			}
 		}
@@ -206,7 +213,7 @@ func (h *sittingHistory) attendanceMarksOf(who meeting.PersonID, register attend
 		m := mark{presence: e.As, at: e.At}
 		isCorrection := !s.Ended.IsZero() && !e.At.Before(s.Ended)
 		isRollCall := e.As == attendance.Present && e.At.After(s.Started) && rollCalls[rollCall{e.By, e.At}] > 1
-		m.isTimeExact = !isCorrection && !isRollCall
+		m.isTimeExact = e.Corrected || !isCorrection && !isRollCall
 		out = append(out, m)
 	}
 	out = append(out, h.attendanceEvidenceByPerson[who]...)

@@ -49,7 +49,9 @@ func (m *randomMeeting) recordActivePerson(who meeting.PersonID) {
 func (m *randomMeeting) step() {
 	m.now = m.now.Add(pick(m, 0, time.Second, 5*time.Minute))
 	chair, item, person := m.state.Presiding, pick[meeting.ItemID](m, "fee", "road", "staff"), m.anyMember()
-	switch pick(m, "item", "speech", "vote", "presence", "people", "chair", "item", "sitting", "question", "vote", "presence", "conclusion") {
+	switch pick(m, "item", "speech", "vote", "presence", "people", "chair", "item", "sitting", "question", "vote", "presence", "conclusion", "correction") {
+	case "correction":
+		m.correctAtRandom()
 	case "sitting":
 		m.openOrEndSitting()
 	case "presence":
@@ -157,6 +159,10 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 		for range pick(m, 60, 20, 100) {
 			m.step()
 		}
+		for range pick(m, 0, 8) {
+			m.correctAtRandom()
+		}
+		m.checkSpeakersAttended()
 		documents := m.documentTextsByKind()
 		m.checkAttendance(documents)
 		m.checkItems(documents)

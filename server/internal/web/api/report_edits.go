@@ -162,10 +162,14 @@ func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, calle
 		return nil, httpx.NewBadRequestError("text")
 	}
 	next, old := maps.Clone(edits), edits[change.ID]
-	p, found := findPassage(h.buildReportText(doc, edits, caller).Passages, change.ID)
+	p, found := h.buildReportText(doc, edits, caller).Passage(change.ID)
 	source := p.Text
 	if !p.At.IsZero() {
 		source = p.GeneratedText
+	}
+	reviewed := source
+	if change.Unreviewed && p.SourceChanged {
+		reviewed = old.OriginalGeneratedText
 	}
 	switch {
 	case change.Undo && (!found || old.EditedAt.IsZero()):
@@ -173,7 +177,7 @@ func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, calle
 		return next, nil
 	case !found:
 		return nil, httpx.ErrNotFound
-	case !change.Undo && !old.EditedAt.IsZero() && old.Text == body && old.OriginalGeneratedText == source:
+	case !change.Undo && !old.EditedAt.IsZero() && old.Text == body && old.OriginalGeneratedText == reviewed:
 		return edits, nil // already applied
 	case change.ETag != p.ETag:
 		return nil, httpx.NewError(http.StatusConflict, string(meeting.ChangedSinceRead), "passage")
@@ -182,23 +186,9 @@ func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, calle
 	case change.Undo || body == source:
 		delete(next, change.ID)
 	default:
-		next[change.ID] = passageEdit{Text: body, OriginalGeneratedText: source, Style: p.Style, EditedBy: caller.ID(), EditedAt: h.Now().UTC().Truncate(time.Millisecond)}
+		next[change.ID] = passageEdit{Text: body, OriginalGeneratedText: reviewed, Style: p.Style, EditedBy: caller.ID(), EditedAt: h.Now().UTC().Truncate(time.Millisecond)}
 	}
 	return next, nil
-}
-
-// findPassage returns the passage with the given ID. The ID may also refer to the empty position after a passage of the
-// document's body, where a user can add text.
-func findPassage(passages []protocol.Passage, id string) (protocol.Passage, bool) {
-	if i := slices.IndexFunc(passages, func(p protocol.Passage) bool { return p.ID == id }); i >= 0 {
-		return passages[i], true
-	}
-	previousID, isAppended := strings.CutSuffix(id, protocol.AppendedPassageID(""))
-	i := slices.IndexFunc(passages, func(p protocol.Passage) bool { return p.ID == previousID })
-	if !isAppended || i < 0 || !passages[i].CanAppend {
-		return protocol.Passage{}, false
-	}
-	return protocol.Passage{ID: id, Style: string(decree30.KindText)}, true
 }
 
 // splitEditsByVisibility splits a document's manual edits into the edits that the caller may see and the edits that are

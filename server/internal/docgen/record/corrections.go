@@ -1,0 +1,113 @@
+package record
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+)
+
+// attendanceCorrection is a secretary's correction of one person's attendance at a sitting.
+type attendanceCorrection struct {
+	at     time.Time // when it was made
+	stay   attendance.Stay
+	excuse string
+}
+
+func (c attendanceCorrection) wasInRoom(at time.Time) bool {
+	return c.stay.As == attendance.Present && c.stay.Covers(at, at)
+}
+
+// trackCorrection records what the attendance register does not keep about a correction.
+func (b *meetingRecordBuilder) trackCorrection(e meeting.Event) {
+	exists := func(number int) bool { return number >= 1 && number <= len(b.sittings) }
+	switch body := e.Body.(type) {
+	case meeting.AttendanceCorrected:
+		p, known := b.state.Person(body.Person)
+		if !known || !exists(body.Sitting) {
+			return
+		}
+		h := b.sittings[body.Sitting-1]
+		h.corrections[body.Person] = attendanceCorrection{at: e.At, stay: body.Stay()}
+		if _, listed := h.people[body.Person]; !listed { // not a participant at the time, so not a member either
+			p.Member = false
+			h.people[body.Person] = p
+		}
+	case meeting.AttendanceCorrectionExplained:
+		if exists(body.Sitting) {
+			c := b.sittings[body.Sitting-1].corrections[body.Person]
+			c.excuse = body.Excuse
+			b.sittings[body.Sitting-1].corrections[body.Person] = c
+		}
+	}
+}
+
+// addCorrectedSpeakers notes the people to whom a secretary attributed a note. They attended, whatever was entered in
+// the register afterwards.
+func (b *meetingRecordBuilder) addCorrectedSpeakers() {
+	for item, data := range b.state.Secretariat {
+		for id := range data.SpeakerCorrections() {
+			note, _ := data.Note(id)
+			if n := b.state.SittingOfNote(item, note.At); n > 0 && n <= len(b.sittings) {
+				b.sittings[n-1].correctedSpeakers[note.Speaker] = true
+			}
+		}
+	}
+}
+
+// withVisitsAndCorrections completes the attendance that was derived from a person's marks. If the attendance was
+// corrected, visits do not change it, and earlier visits that contradict it are dropped.
+func (h *sittingHistory) withVisitsAndCorrections(who meeting.PersonID, t attendanceAccumulator, visits []Visit) attendanceAccumulator {
+	c, corrected := h.corrections[who]
+	if corrected {
+		visits = slices.DeleteFunc(visits, func(v Visit) bool {
+			return !v.Entered.IsZero() && v.Entered.Before(c.at) && (!c.wasInRoom(v.Entered) || !c.stay.Covers(v.Entered, v.Left))
+		})
+	}
+	if corrected && t.Attended {
+		t.Visits = visits
+	} else {
+		t = t.withVisits(visits)
+	}
+	if h.correctedSpeakers[who] && !t.Attended {
+		t.Attended, t.InRoom = true, true
+	}
+	return t
+}
+
+// withCorrectedSpeakers returns an item's history with each speech attributed to the person who really gave it. If all
+// notes on a speech were attributed to one other person, the floor was recorded for the wrong person. That does not
+// apply if the other person spoke just before or after, because the notes were then typed early or late.
+func (b *meetingRecordBuilder) withCorrectedSpeakers(history []itemEvent, item meeting.ItemID) []itemEvent {
+	data := b.state.Secretariat[item]
+	corrected := data.SpeakerCorrections()
+	if len(corrected) == 0 {
+		return history
+	}
+	speakers := map[int][]meeting.PersonID{} // by speech, the speakers of its notes
+	for _, n := range data.Notes {
+		if i := speechIndexAt(history, n.At); i >= 0 && b.state.Contents[item].Floor.SpeakerAt(n.At) == history[i].speaker {
+			speakers[i] = append(speakers[i], n.Speaker)
+		}
+	}
+	out := slices.Clone(history)
+	for i, all := range speakers {
+		who, e := all[0], history[i]
+		if who != "" && who != e.speaker && len(slices.Compact(all)) == 1 && nearbySpeechOf(history, i, who, e.sitting) < 0 {
+			out[i].speaker, out[i].isAnswer = who, false
+		}
+	}
+	return out
+}
+
+// nearbySpeechOf returns the index of the person's speech in the sitting, if that is speech i or the speech directly
+// before or after it. Otherwise it returns -1.
+func nearbySpeechOf(history []itemEvent, i int, who meeting.PersonID, sitting int) int {
+	for _, k := range []int{i, i - 1, i + 1} {
+		if k >= 0 && k < len(history) && who != "" && history[k].speaker == who && history[k].sitting == sitting {
+			return k
+		}
+	}
+	return -1
+}
