@@ -4,9 +4,12 @@ package reportscreen
 
 import (
 	"io"
+	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -17,6 +20,10 @@ import (
 type Area struct {
 	Shell *shell.Shell
 	Services
+
+	autosavers map[documentKey]*autosaver
+	// afterFunc replaces the autosavers' timer in tests. It returns a function that cancels the call.
+	afterFunc func(delay time.Duration, f func()) (cancel func())
 }
 
 // Open shows the generated documents of a meeting.
@@ -28,8 +35,9 @@ func (a *Area) Open(meetingID string) {
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
-	Agenda  AgendaService
-	Reports ReportService
+	Agenda      AgendaService
+	Reports     ReportService
+	Corrections CorrectionService
 }
 
 // AgendaService is the part of agenda.Service that this package uses.
@@ -47,4 +55,12 @@ type ReportService interface {
 	SaveTemplate(kind, name string, open func() (io.ReadCloser, error), done func(error))
 	SampleTemplate(kind string, done func(session.File, error))
 	DeleteTemplate(kind string, done func(error))
+}
+
+// CorrectionService is the part of minutes.Service that corrects attendance and speakers.
+type CorrectionService interface {
+	Corrections(meetingID string, sitting int) minutes.CorrectionsView
+	PossibleSpeakers(meetingID string, item meeting.ItemID) []device.PersonRow
+	CorrectAttendance(meetingID string, c meeting.CorrectAttendance) error
+	CorrectSpeaker(meetingID string, c meeting.CorrectSpeaker) error
 }

@@ -2,195 +2,114 @@ package reportscreen
 
 import (
 	"cmp"
-	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
 
-	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
-	"phonghop/shared/domain/meeting"
-	"phonghop/shared/protocol"
 )
 
-// reportPreview shows the text of a generated document in one column. Tapping a paragraph edits it.
-type reportPreview struct {
-	shell.BaseView
-	*Area
-	reportsPage            *reportsPage
-	reportKind             string
-	item                   meeting.ItemID
-	title                  string
-	scroll                 *widget.Scroll
-	text                   protocol.ReportText
-	receivedResponseCount  int // number of responses received; 0 while loading
-	err                    error
-	firstShownPassageIndex int // index of the first passage shown
-}
-
-// passagesPerPage is how many passages are shown at once. Longer documents are paginated.
-const passagesPerPage = 150
-
-func newReportPreview(list *reportsPage, kind string, item meeting.ItemID, title string) *reportPreview {
-	v := &reportPreview{Area: list.Area, reportsPage: list, reportKind: kind, item: item, title: title, scroll: pane.NewScroll()}
-	v.load()
-	return v
-}
-
-func (v *reportPreview) load() { v.reload(func() {}) }
-
-// reload fetches the text again and calls done after success or failure.
-func (v *reportPreview) reload(done func()) {
-	v.err = nil
-	v.Reports.GeneratedText(v.reportsPage.meetingID, v.reportKind, v.item, func(t protocol.ReportText, err error) {
-		mainthread.Do(func() {
-			v.handleTextResponse(t, err)
-			done()
-		})
-	})
-}
-
-// handleTextResponse shows the fetched text or the error.
-func (v *reportPreview) handleTextResponse(t protocol.ReportText, err error) {
-	if v.err = err; err == nil {
-		v.text = t
-		v.receivedResponseCount++
-	}
-	v.Shell.Update()
-}
-
-func (v *reportPreview) Model() any {
-	return []any{v.receivedResponseCount, device.ErrorCode(v.err), v.firstShownPassageIndex, v.reportsPage.templates, i18n.CurrentLanguage()}
-}
-
-func (v *reportPreview) Title() string { return v.title }
-
-func (v *reportPreview) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
-	switch {
-	case v.err != nil:
-		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, func() { v.load(); v.Shell.Redraw() }).WithIcon(icons.RefreshCw)
-		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("papers.text_failed"), i18n.ErrorMessage(v.err), again)), nil)
-	case v.receivedResponseCount == 0:
-		return widget.NewTopMiddleBottomLayout(top, widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil), nil)
-	}
-	var objects []fyne.CanvasObject
-	if v.text.MayEdit {
-		objects = append(objects, widget.NewText(i18n.T("papers.tap"), widget.StyleSecondary))
-	}
-	all := v.text.Passages
-	to := min(v.firstShownPassageIndex+passagesPerPage, len(all))
-	lines := make([]fyne.CanvasObject, 0, to-v.firstShownPassageIndex)
-	for _, p := range all[v.firstShownPassageIndex:to] {
-		lines = append(lines, v.buildPassage(p))
-	}
-	objects = append(objects, widget.NewPanel(widget.Column(0, lines...)))
-	if len(all) > passagesPerPage {
-		objects = append(objects, v.buildPaginationButtons(to))
-	}
-	objects, actions := append(objects, v.buildEditedPassagesWithoutSource()...), v.exportButtons()
-	if v.Shell.IsTinyWidth() { // a footer would leave no space for the text
-		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, append(objects, widget.NewWrappingRow(theme.Gap, actions...))...), nil)
-	}
-	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), widget.Column(0, widget.Divider(), widget.WithPadding(16, 10, widget.NewWrappingRow(theme.Gap, actions...))))
-}
-
-// buildPaginationButtons returns the pagination controls of a long document.
-func (v *reportPreview) buildPaginationButtons(endIndex int) fyne.CanvasObject {
-	turn := func(key string, icon icons.Name, from int) fyne.CanvasObject {
-		b := widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
-			v.firstShownPassageIndex = from
-			v.Shell.Redraw()
-			v.scroll.ScrollToTop()
-		}).WithIcon(icon)
-		b.SetEnabled(from >= 0 && from < len(v.text.Passages))
-		return b
-	}
-	return widget.NewWrappingRow(theme.Gap, widget.NewText(i18n.T("list.part", v.firstShownPassageIndex+1, endIndex, len(v.text.Passages)), widget.StyleStrong),
-		turn("list.before", icons.ChevronLeft, v.firstShownPassageIndex-passagesPerPage), turn("list.next", icons.ChevronRight, v.firstShownPassageIndex+passagesPerPage))
-}
-
-// passageStyle returns the text style for a kind of passage.
-func passageStyle(kind string) widget.Style {
-	switch kind {
-	case "title", "issuer", "signed":
-		return widget.StyleStrong.Centered()
-	case "number", "when", "centered":
-		return widget.StyleBody.Centered()
-	case "heading", "subheading":
-		return widget.StyleStrong
-	case "recipients":
-		return widget.StyleSecondary
-	}
-	return widget.StyleBody
-}
+// nationalHeading is printed at the top of every document. Documents are always in Vietnamese.
+const nationalHeading = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\nĐộc lập - Tự do - Hạnh phúc"
 
 // blankPlaceholder marks a passage that is to be filled in by hand.
 const blankPlaceholder = "………………………………"
 
-func (v *reportPreview) buildPassage(p protocol.Passage) fyne.CanvasObject {
-	text, style, note := cmp.Or(display.PassageText(p), blankPlaceholder), passageStyle(p.Style), ""
-	if !p.At.IsZero() {
-		note = i18n.T("papers.changed", cmp.Or(p.By, "?"), i18n.FormatTimeOfDay(p.At.Local()), i18n.FormatShortDate(p.At.Local()))
-		if p.Text == "" {
-			text, note, style = p.GeneratedText, i18n.T("papers.left_out")+" · "+note, style.Colored(theme.SecondaryTextColor)
-		}
-		if p.SourceChanged {
-			note = i18n.T("papers.news") + " · " + note
-		}
+// minColumnWidth is the width below which the two columns of the letterhead or the signatures are stacked.
+const minColumnWidth = 200
+
+// Keys of the preview's rows that combine several passages.
+const (
+	letterheadKey = "letterhead"
+	signaturesKey = "signatures"
+)
+
+var (
+	previewText    = widget.Style{Size: theme.SecondaryTextSize}
+	previewHeading = widget.Style{Size: theme.SecondaryTextSize, Bold: true}
+	previewSmall   = widget.Style{Size: theme.SmallTextSize}
+	previewOffice  = widget.Style{Size: theme.SmallTextSize, Bold: true, Align: fyne.TextAlignCenter}
+)
+
+// letterhead and signatures hold the passages that are printed side by side.
+type (
+	letterhead struct{ superior, issuer, number, placeAndDate string }
+	signatures struct{ left, leftName, right, rightName, recipients string }
+)
+
+// previewKey returns the key of the preview's row that shows the passage.
+func previewKey(p minutes.Passage) string {
+	switch p.Style {
+	case "issuer", "number", "when":
+		return letterheadKey
+	case "signed", "recipients":
+		return signaturesKey
 	}
-	if !v.text.MayEdit {
-		return widget.NewPassage(text, style, note, nil)
-	}
-	return widget.NewPassage(text, style, note, func() { v.Shell.Push(newPassageEditor(v, p)) })
+	return p.ID
 }
 
-// buildEditedPassagesWithoutSource lists the hand-edited passages that were generated from meeting data that no longer
-// exists. The edited text is kept, but it no longer appears in the document.
-func (v *reportPreview) buildEditedPassagesWithoutSource() (out []fyne.CanvasObject) {
-	if len(v.text.PassagesWithDeletedSource) == 0 {
-		return nil
-	}
-	out = append(out, widget.NewText(i18n.T("papers.gone"), widget.StyleHeading), widget.NewText(i18n.T("papers.gone_help"), widget.StyleSecondary))
-	for _, p := range v.text.PassagesWithDeletedSource {
-		objects := []fyne.CanvasObject{widget.NewText(p.Text, widget.StyleBody)}
-		if v.text.MayEdit {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("papers.forget"), widget.ButtonOutlined, func() {
-				v.changePassage(protocol.PassageChange{ID: p.ID, Undo: true}, v.Shell.ShowCommandResult)
-			}).WithIcon(icons.Trash2)))
+// previewRows arranges the passages as they will be printed, without page breaks. Omitted passages do not appear.
+func previewRows(passages []minutes.Passage) []row {
+	out, around := make([]row, 1, len(passages)+2), map[string]string{}
+	for _, p := range passages {
+		switch {
+		case p.Orphaned:
+		case previewKey(p) != p.ID:
+			around[p.ID] = display.PassageText(p.Passage)
+		case p.Text != "" || p.Style == "blank":
+			out = append(out, row{key: p.ID, model: p.Text, build: func() fyne.CanvasObject { return buildPreviewPassage(p) }})
 		}
-		out = append(out, widget.NewPanel(widget.Column(theme.Gap, objects...)))
 	}
-	return out
+	head := letterhead{around["superior"], around["issuer"], around["number"], around["when"]}
+	foot := signatures{around["left"], around["left name"], around["right"], around["right name"], around["recipients"]}
+	out[0] = row{key: letterheadKey, model: head, build: head.build}
+	return append(out, row{key: signaturesKey, model: foot, build: foot.build})
 }
 
-// changePassage sends an edit. done receives the result on the main goroutine, after the text has been updated.
-func (v *reportPreview) changePassage(c protocol.PassageChange, done func(error)) {
-	v.Reports.EditGeneratedText(v.reportsPage.meetingID, v.reportKind, v.item, c, func(t protocol.ReportText, err error) {
-		mainthread.Do(func() {
-			if err == nil {
-				v.handleTextResponse(t, nil)
-			}
-			done(err)
-		})
-	})
+func buildPreviewPassage(p minutes.Passage) fyne.CanvasObject {
+	style := previewText
+	switch p.Style {
+	case "title":
+		style = previewHeading.Centered()
+	case "centered":
+		style = previewText.Centered()
+	case "heading", "subheading":
+		style = previewHeading
+	}
+	var paragraphs []fyne.CanvasObject
+	for line := range strings.Lines(cmp.Or(p.Text, blankPlaceholder)) {
+		if line = strings.TrimSpace(line); line != "" {
+			paragraphs = append(paragraphs, widget.NewText(line, style))
+		}
+	}
+	return widget.WithPadding(12, 4, widget.Column(8, paragraphs...))
 }
 
-// exportButtons returns the buttons that download the document, including all edits.
-func (v *reportPreview) exportButtons() []fyne.CanvasObject {
-	get := func(key, format string, kind widget.ButtonKind) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), kind, func() { v.reportsPage.export(v.reportKind, format, v.item) }).WithIcon(icons.Download)
+func (h letterhead) build() fyne.CanvasObject {
+	return widget.WithPadding(12, 16, widget.EqualColumnsOrStack(theme.Gap, minColumnWidth,
+		widget.Column(2, widget.NewText(h.superior, previewSmall.Centered()), widget.NewText(h.issuer, previewOffice), widget.NewText(h.number, previewSmall.Centered())),
+		widget.Column(2, widget.NewText("", previewSmall), widget.NewText(nationalHeading, previewOffice), widget.NewText(h.placeAndDate, previewSmall.Centered()))))
+}
+
+func (s signatures) build() fyne.CanvasObject {
+	signature := func(title, name string) fyne.CanvasObject {
+		return widget.Column(40, widget.NewText(title, previewOffice), widget.NewText(name, previewOffice))
 	}
-	actions := []fyne.CanvasObject{get("papers.pdf", "pdf", widget.ButtonFilled), get("papers.word", "docx", widget.ButtonOutlined)}
-	if slices.ContainsFunc(v.reportsPage.templates, func(f protocol.ReportTemplate) bool { return f.ReportKind == v.reportKind }) {
-		actions = append(actions, get("papers.word_own", session.FormatCustomTemplate, widget.ButtonOutlined))
+	recipients, right := widget.NewText(s.recipients, previewSmall), signature(s.right, s.rightName)
+	if s.left == "" && s.leftName == "" {
+		return widget.WithPadding(12, 16, widget.EqualColumnsOrStack(theme.Gap, minColumnWidth, recipients, right))
 	}
-	return actions
+	return widget.WithPadding(12, 16, widget.Column(theme.Gap, widget.EqualColumnsOrStack(theme.Gap, minColumnWidth, signature(s.left, s.leftName), right), recipients))
+}
+
+// onPaper puts o on a background that sets the preview apart from the editor.
+func onPaper(o fyne.CanvasObject) fyne.CanvasObject {
+	paper := render.NewRect()
+	render.StyleRect(paper, theme.CardBackground, theme.BorderColor, 1, 0)
+	return container.NewStack(paper, o)
 }

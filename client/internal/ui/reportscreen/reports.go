@@ -90,7 +90,7 @@ func (v *reportsPage) buildReportRow(title, kind string, item meeting.ItemID) fy
 	if v.view.IsSecretary {
 		openKey = "papers.open"
 	}
-	read := widget.NewButton(i18n.T(openKey), widget.ButtonOutlined, func() { v.Shell.Push(newReportPreview(v, kind, item, title)) }).WithIcon(icons.Pencil)
+	read := widget.NewButton(i18n.T(openKey), widget.ButtonOutlined, func() { v.openEditor(kind, item, title) }).WithIcon(icons.Pencil)
 	actions := []fyne.CanvasObject{read, get("papers.pdf", "pdf"), get("papers.word", "docx")}
 	if _, own := v.customTemplate(kind); own {
 		actions = append(actions, get("papers.word_own", session.FormatCustomTemplate))
@@ -99,5 +99,7 @@ func (v *reportsPage) buildReportRow(title, kind string, item meeting.ItemID) fy
 }
 
 func (v *reportsPage) export(report, format string, item meeting.ItemID) {
-	v.Reports.GeneratedDocument(v.meetingID, report, format, item, v.Shell.SaveDownload)
+	v.afterEditsAreSaved(documentKey{v.meetingID, report, item}, func() {
+		v.Reports.GeneratedDocument(v.meetingID, report, format, item, v.Shell.SaveDownload)
+	})
 }

@@ -20,9 +20,26 @@ func screenCases() []screentest.Case {
 	return []screentest.Case{
 		{"papers-vi", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openReports},
 		{"papers-en-phone", fakeClosedMeeting, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, openReports},
-		{"papers-text", fakeWithMinutesText, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openReportPreview},
-		{"papers-text-en-phone-200", fakeWithMinutesText, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.PhoneSize, openReportPreview},
-		{"papers-passage-phone", fakeWithMinutesText, screentest.VietnameseOptions(1), screentest.PhoneSize, openPassageEditor},
+		{"papers-text", fakeWithMinutesText, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openMinutesEditor},
+		{"papers-text-en-phone-200", fakeWithMinutesText, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.PhoneSize, openMinutesEditor},
+		{"papers-passage-phone", fakeWithMinutesText, screentest.VietnameseOptions(1), screentest.PhoneSize, editPassage("Hải Lam, ngày 24 tháng 11 năm 2026")},
+		{"papers-editor-desktop", fakeWithMinutesText, screentest.VietnameseOptions(1), fyne.NewSize(1024, 768), editPassage("Địa điểm: Phòng khánh tiết.")},
+		{"papers-preview-phone", fakeWithMinutesText, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, showPreview},
+		{"corrections", fakeWithFactsToCorrect, screentest.VietnameseOptions(1), fyne.NewSize(1024, 768), openCorrections},
+		{"corrections-attendance-phone", fakeWithFactsToCorrect, screentest.VietnameseOptions(1), screentest.PhoneSize, openAttendanceForm},
+		{"corrections-speaker-phone", fakeWithFactsToCorrect, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, openSpeakerForm},
 		{"papers-forms", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openTemplates},
 	}
+}
+
+func editPassage(text string) func(*screentest.Harness) {
+	return func(s *screentest.Harness) {
+		openMinutesEditor(s)
+		tapPassage(s, text)
+	}
+}
+
+func showPreview(s *screentest.Harness) {
+	openMinutesEditor(s)
+	s.TopView().(*editor).selectPreview(true)
 }

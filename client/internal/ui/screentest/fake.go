@@ -68,6 +68,7 @@ type Fake struct {
 	MeetingsToTakeOver    []admin.MeetingToTakeOver
 	TemplateRows          []protocol.ReportTemplate
 	ReportText            protocol.ReportText
+	CorrectionsView       minutes.CorrectionsView
 	OrganizationUnitNames []string
 	ChairAbsenceToReturn  chair.ChairAbsence
 	GuestCall             rollcall.RequestForGuestToEnter

@@ -251,7 +251,7 @@ func (s MeetingData) voteRemarks(v record.Vote) (out []string) {
 		out = append(out, "Được tính là có mặt khi biểu quyết, sau đó được ghi nhận là vắng mặt: "+s.joinPeople(v.FoundAbsent, "; ")+".")
 	}
 	if len(v.FoundPresent) > 0 {
-		out = append(out, decree30.Paragraph("Được tính là vắng mặt khi biểu quyết, sau đó được ghi nhận là có mặt: "+s.joinPeople(v.FoundPresent, "; ")+"."))
+		out = append(out, "Được tính là vắng mặt khi biểu quyết, sau đó được ghi nhận là có mặt: "+s.joinPeople(v.FoundPresent, "; ")+".")
 	}
 	if v.Repeated {
 		out = append(out, "Vấn đề này sau đó được biểu quyết lại.")

@@ -22,6 +22,7 @@ type TextField struct {
 	label, message   *widget.Text
 	hint, help       string
 	invalid          bool
+	grows            bool // the height follows the text
 	entry            *textEntry
 	wheelInterceptor *mouseWheelInterceptor
 }
@@ -53,9 +54,10 @@ func (w *mouseWheelInterceptor) CreateRenderer() fyne.WidgetRenderer {
 // key events. Package uitest finds this type by its name.
 type textEntry struct {
 	fynewidget.Entry
-	onEscape    func()
-	onFocus     func()
-	caretOffset int // runes before the cursor; used in browsers
+	onEscape     func()
+	onFocus      func()
+	onCursorLeft func(step int)
+	caretOffset  int // runes before the cursor; used in browsers
 	// releaseHTMLInput releases the resources that the browser input holds for this entry.
 	releaseHTMLInput func() //nolint:unused // used only in browsers
 }
@@ -84,6 +86,8 @@ func (l *textEntry) TypedKey(e *fyne.KeyEvent) {
 		render.CallIfSet(l.onEscape)
 	case isFunctionKey(e.Name) || e.Name == mobile.KeyBack:
 		widget.ForwardKey(l, e)
+	case l.onCursorLeft != nil && (e.Name == fyne.KeyUp || e.Name == fyne.KeyDown):
+		l.typedVerticalKey(e)
 	default:
 		l.Entry.TypedKey(e)
 	}
@@ -231,13 +235,17 @@ func (f *TextField) OnWheel(scroll func(*fyne.ScrollEvent)) { f.wheelInterceptor
 // Focusable returns the object to pass to canvas.Focus to focus the field.
 func (f *TextField) Focusable() fyne.Focusable { return f.entry }
 
-func (f *TextField) fieldHeight() float32 {
-	return max(theme.Scaled(theme.FieldHeight), f.entry.MinSize().Height)
+func (f *TextField) fieldHeight(width float32) float32 {
+	height := max(theme.Scaled(theme.FieldHeight), f.entry.MinSize().Height)
+	if f.grows {
+		height += f.extraLinesHeight(width)
+	}
+	return height
 }
 
 // HeightFor implements widget.HeightForWidthProvider.
 func (f *TextField) HeightFor(width float32) float32 {
-	h := f.fieldHeight()
+	h := f.fieldHeight(width)
 	if f.label.Text() != "" {
 		h += f.label.HeightFor(width) + theme.Scaled(4)
 	}
@@ -289,10 +297,14 @@ func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 			render.Place(f.label, 0, 0, size.Width, h)
 			y = h + theme.Scaled(4)
 		}
-		render.Place(f.entry, 0, y, size.Width, f.fieldHeight())
-		render.Place(border, 0, y, size.Width, f.fieldHeight())
-		render.Place(f.wheelInterceptor, 0, y, size.Width, f.fieldHeight())
-		render.Place(f.message, 0, y+f.fieldHeight()+theme.Scaled(4), size.Width, f.message.HeightFor(size.Width))
+		height := f.fieldHeight(size.Width)
+		if f.grows { // the wheel scrolls the surrounding list, unless the text has to scroll
+			f.wheelInterceptor.Hidden = f.extraLinesHeight(size.Width) >= (maxGrownLines-1.5)*lineHeight()
+		}
+		render.Place(f.entry, 0, y, size.Width, height)
+		render.Place(border, 0, y, size.Width, height)
+		render.Place(f.wheelInterceptor, 0, y, size.Width, height)
+		render.Place(f.message, 0, y+height+theme.Scaled(4), size.Width, f.message.HeightFor(size.Width))
 	}
 	refresh := func() {
 		render.StyleRect(border, "", theme.NegativeColor, 2.5, 10)

@@ -12,6 +12,7 @@ type Passage struct {
 	Pressable
 	text, note *Text
 	isEdited   bool
+	tap        *fyne.PointEvent // the tap that is being handled, or nil
 }
 
 // NewPassage creates a paragraph, read-only if onTapped is nil. A non-empty note is shown below it and marks it as
@@ -25,6 +26,21 @@ func NewPassage(text string, s Style, note string, onTapped func()) *Passage {
 
 // Text returns the paragraph's text.
 func (p *Passage) Text() string { return p.text.Text() }
+
+// Tapped implements fyne.Tappable.
+func (p *Passage) Tapped(e *fyne.PointEvent) {
+	p.tap = e
+	p.Pressable.Tapped(e)
+	p.tap = nil
+}
+
+// TapPosition returns where the paragraph was tapped. ok is false outside the callback, and for a key press.
+func (p *Passage) TapPosition() (at fyne.Position, ok bool) {
+	if p.tap == nil {
+		return at, false
+	}
+	return p.tap.Position, true
+}
 
 // Padding and minimum height, so that even a short line is easy to tap.
 const (
