@@ -244,6 +244,12 @@ func TestApprovalIsRefusedAfterTextOrFactsChange(t *testing.T) { // [O5]
 		f.chair.expectError("POST", f.path(minutesRef, "/approve"), read, 422, "changed")
 	}
 	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), submit, 409, protocol.CodeUnreviewedEdits)
+	autosave := f.edit("phương án hai", "Chọn phương án hai nhé")
+	autosave.Unreviewed = true
+	if status := f.secretary.callJSON("PUT", f.textPath(), autosave, &protocol.ReportText{}); status != 200 {
+		t.Fatalf("autosave: status = %d", status)
+	}
+	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), submit, 409, protocol.CodeUnreviewedEdits)
 	f.mustEdit("phương án hai", "Chọn phương án ba")
 	v := f.step(f.secretary, minutesRef, "/submit", submit)
 	f.chair.expectError("POST", f.path(minutesRef, "/approve"), read, 422, "changed")
@@ -333,4 +339,17 @@ func TestIssuedDocumentSurvivesBackupAndRestore(t *testing.T) {
 	if s := f.status(f.secretary, minutesRef); s.Outdated || s.NextSerial != 2 || f.register("") != "minutes 1 issued" {
 		t.Errorf("status %+v, register %s", s, f.register(""))
 	}
+}
+
+func TestSubmissionIsRefusedWhileEditedPassageHasNoSource(t *testing.T) { // [O5]
+	f := newOfficialFixture(t, servertest.New(t))
+	f.secretary.runCommand(testMeetingID, meeting.TakeNote{Item: "open", Note: "late", Text: "Ghi thêm"})
+	edit := f.edit("Ghi thêm", "Ý kiến quan trọng")
+	f.mustEdit("Ghi thêm", edit.Text)
+	f.secretary.runCommand(testMeetingID, meeting.RemoveNote{Item: "open", Note: "late"})
+	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), protocol.SubmitOfficial{Version: 1}, 409, protocol.CodeUnreviewedEdits)
+	if status := f.secretary.callJSON("PUT", f.textPath(), protocol.PassageChange{ID: edit.ID, Undo: true}, &protocol.ReportText{}); status != 200 {
+		t.Fatalf("deleting the edit: status = %d", status)
+	}
+	f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
 }

@@ -1,4 +1,5 @@
-// Package minutes lets a meeting's secretaries take notes on who said what, and when.
+// Package minutes lets a meeting's secretaries take notes on who said what, correct attendance and speakers, and edit
+// the text of generated documents. Its main types are Service and TextEdits.
 package minutes
 
 import (

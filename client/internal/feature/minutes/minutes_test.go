@@ -3,12 +3,15 @@
 package minutes
 
 import (
+	"strings"
 	"testing"
 	"time"
 
 	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // meetingInSitting returns a meeting in which the member "ngan" has the floor on the first of two items.
@@ -70,5 +73,42 @@ func TestOnlySecretariesHaveNotes(t *testing.T) {
 		if got, all := order(c.who, c.of, c.most); got != c.want || all != c.all {
 			t.Errorf("%s, of %q: %s of %d", c.who, c.of, got, all)
 		}
+	}
+}
+
+func TestCorrectionsShowAttendanceAndSpeakers(t *testing.T) {
+	m := meetingInSitting(t)
+	m.MustExecute("van", meeting.TakeNote{Item: "1", Note: "n1", Text: "Đồng ý"})
+	m.MustExecute("van", meeting.CorrectSpeaker{Item: "1", Note: "n1", Speaker: "tuong", Reason: "Ghi nhầm"})
+	m.MustExecute("van", meeting.CorrectAttendance{Sitting: 1, Person: "ngan", As: attendance.AttendsByPhone, Reason: "Dự từ xa"})
+	v := New(devicetest.New(t, m.View("van"), agendatest.CommandTime)).Corrections("m", 1)
+	if len(v.Notes) != 1 || v.Notes[0].SpeakerID != "tuong" || v.Notes[0].Correction.Reason != "Ghi nhầm" {
+		t.Errorf("notes = %+v", v.Notes)
+	}
+	got := map[meeting.PersonID]Attendee{}
+	for _, a := range v.Attendees {
+		got[a.ID] = a
+	}
+	if got["tuong"].As != attendance.Present || got["ngan"].As != attendance.AttendsByPhone || got["ngan"].Correction.Reason != "Dự từ xa" {
+		t.Errorf("attendees = %+v", v.Attendees)
+	}
+	if v := New(devicetest.New(t, m.View("ngan"), agendatest.CommandTime)).Corrections("m", 1); len(v.Attendees)+len(v.Notes) > 0 {
+		t.Errorf("a member sees %+v", v)
+	}
+}
+
+func TestEditThatCannotBeSavedIsKept(t *testing.T) {
+	edits := RestoreTextEdits("")
+	edits.SetServerText(protocol.ReportText{Passages: []protocol.Passage{{ID: "a", Text: "A", ETag: "1"}, {ID: "b", Text: "B", ETag: "2"}}})
+	edits.SetText("a", strings.Repeat("x", protocol.MaxPassage+1))
+	edits.SetText("b", "Typed")
+	if c, _ := edits.NextChange(); c.ID != "b" {
+		t.Errorf("next change is for %q, want the passage that is not too long", c.ID)
+	}
+	edits = RestoreTextEdits(edits.Draft())
+	edits.SetServerText(protocol.ReportText{Passages: []protocol.Passage{{ID: "a", Text: "A", ETag: "1"}}})
+	all := edits.Passages("")
+	if len(all) != 2 || len(all[0].Text) != protocol.MaxPassage+1 || !all[1].Orphaned || all[1].Text != "Typed" {
+		t.Errorf("after passage b disappeared, there are %d passages", len(all))
 	}
 }

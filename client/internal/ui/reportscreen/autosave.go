@@ -34,6 +34,7 @@ type autosaver struct {
 	key   documentKey
 	owner string // see Area.currentUser
 	edits *minutes.TextEdits
+	draft string // what the device has stored
 
 	editorOpen  bool
 	loaded      bool  // the server's text has arrived at least once
@@ -55,8 +56,8 @@ func (a *Area) autosaverFor(key documentKey) *autosaver {
 	if s := a.autosavers[key]; s != nil && s.isActive() {
 		return s
 	}
-	s := &autosaver{area: a, key: key, owner: a.currentUser(), stale: true, cancelTimer: func() {},
-		edits: minutes.RestoreTextEdits(a.Shell.Drafts.LoadDraft(key.draftName()))}
+	draft := a.Shell.Drafts.LoadDraft(key.draftName())
+	s := &autosaver{area: a, key: key, owner: a.currentUser(), edits: minutes.RestoreTextEdits(draft), draft: draft, stale: true, cancelTimer: func() {}}
 	if a.autosavers == nil {
 		a.autosavers = map[documentKey]*autosaver{}
 	}
@@ -96,7 +97,10 @@ func (s *autosaver) changed(delay time.Duration) {
 
 func (s *autosaver) saveDraft() {
 	s.revision++
-	s.area.Shell.Drafts.SaveDraft(s.key.draftName(), s.edits.Draft())
+	if draft := s.edits.Draft(); draft != s.draft {
+		s.draft = draft
+		s.area.Shell.Drafts.SaveDraft(s.key.draftName(), draft)
+	}
 }
 
 // schedule replaces the timer.

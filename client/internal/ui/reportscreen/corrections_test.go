@@ -40,6 +40,7 @@ func openCorrections(s *screentest.Harness) {
 
 func openAttendanceForm(s *screentest.Harness) {
 	openCorrections(s)
+	s.TopView().(*correctionsPage).list.reveal("person ngan")
 	s.Tap("Lưu Thị Hoài Ngân")
 }
 
@@ -50,6 +51,7 @@ func chooseOption(s *screentest.Harness, index int) {
 func openSpeakerForm(s *screentest.Harness) {
 	openCorrections(s)
 	chooseOption(s, 1)
+	s.TopView().(*correctionsPage).list.reveal("i1/n1")
 	s.Tap("Đề nghị bổ sung số liệu")
 }
 

@@ -19,6 +19,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
+// minWidthForFooterButtons is in units at 100 % scale.
+const minWidthForFooterButtons = 700
+
 // editor shows the whole text of a generated document for editing in place, with a preview. The preview is beside the
 // text on a wide screen, and replaces it on request on a narrow one. A user who may not edit sees only the preview.
 type editor struct {
@@ -75,7 +78,7 @@ func (v *editor) Model() any {
 	if v.frame != nil && !v.Shell.NeedsFullRedraw() {
 		v.update()
 	}
-	return []any{v.isEditable(), v.previewSelected, v.Shell.IsTinyWidth(), pane.CurrentDisplaySettings()}
+	return []any{v.isEditable(), v.saver.edits.MayEdit(), v.previewSelected, v.isCompact(), v.Shell.IsTinyWidth(), pane.CurrentDisplaySettings()}
 }
 
 func (v *editor) Draw() fyne.CanvasObject {
@@ -104,12 +107,56 @@ func (v *editor) buildColumns(wide bool) fyne.CanvasObject {
 	case wide:
 		return widget.EqualHalves(v.text.view, onPaper(v.preview.view))
 	}
-	selected, shown := 0, fyne.CanvasObject(v.text.view)
+	shown := fyne.CanvasObject(v.text.view)
 	if v.previewSelected {
-		selected, shown = 1, onPaper(v.preview.view)
+		shown = onPaper(v.preview.view)
 	}
-	choice := input.NewChoice([]string{i18n.T("common.edit"), i18n.T("editor.preview")}, selected, func(i int) { v.selectPreview(i == 1) })
-	return widget.NewTopMiddleBottomLayout(widget.WithPadding(12, 6, choice), shown, nil)
+	if v.Shell.IsTinyWidth() {
+		return shown
+	}
+	return widget.NewTopMiddleBottomLayout(widget.WithPadding(12, 6, v.buildViewChoice()), shown, nil)
+}
+
+func (v *editor) buildViewChoice() fyne.CanvasObject {
+	selected := 0
+	if v.previewSelected {
+		selected = 1
+	}
+	return input.NewChoice([]string{i18n.T("common.edit"), i18n.T("editor.preview")}, selected, func(i int) { v.selectPreview(i == 1) })
+}
+
+// isCompact reports whether a footer with buttons would leave too little space for the text.
+func (v *editor) isCompact() bool {
+	return v.Shell.Window.Canvas().Size().Width < theme.Scaled(minWidthForFooterButtons)
+}
+
+// headerRow returns a row with the controls that a small screen has no fixed place for.
+func (v *editor) headerRow(buttons func() []fyne.CanvasObject) row {
+	tiny, toReview := v.Shell.IsTinyWidth() && v.isEditable(), v.countToReview()
+	return row{key: "header", model: [5]any{tiny, toReview, v.previewSelected, v.saver.edits.MayEdit(), len(v.reports.templates)}, build: func() fyne.CanvasObject {
+		var parts []fyne.CanvasObject
+		if tiny {
+			parts = append(v.reviewBanners(toReview), v.buildViewChoice())
+		}
+		return widget.WithPadding(0, 6, widget.Column(8, append(parts, widget.NewWrappingRow(8, buttons()...))...))
+	}}
+}
+
+func (v *editor) countToReview() (n int) {
+	for _, p := range v.passages {
+		if p.NeedsReview() {
+			n++
+		}
+	}
+	return n
+}
+
+// reviewBanners returns the banner that leads to the passages that need review, or nothing if there are none.
+func (v *editor) reviewBanners(count int) []fyne.CanvasObject {
+	if count == 0 || !v.isEditable() {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("editor.to_review", count), i18n.T("editor.show"), v.showNextToReview)}
 }
 
 // selectPreview switches a narrow screen between the text and the preview, which shows the passage being edited.
@@ -128,13 +175,7 @@ func (v *editor) update() {
 	if v.shownRevision != v.saver.revision {
 		v.updateRows()
 	}
-	toReview := 0
-	for _, p := range v.passages {
-		if p.NeedsReview() {
-			toReview++
-		}
-	}
-	status := v.statusText()
+	toReview, status := v.countToReview(), v.statusText()
 	changed := v.status.Text() != status
 	v.status.SetText(status)
 	if v.footer.RebuildIfChanged([]any{toReview, len(v.reports.templates)}, func() fyne.CanvasObject { return v.buildFooter(toReview) }) || changed {
@@ -152,11 +193,8 @@ func (v *editor) updateRows() {
 		v.Shell.Window.Canvas().Unfocus()
 	}
 	text, preview := v.textRows(), previewRows(v.passages)
-	if v.Shell.IsTinyWidth() { // a footer with buttons would leave no space for the text
-		actions := row{key: "actions", model: len(v.reports.templates), build: func() fyne.CanvasObject {
-			return widget.WithPadding(0, 6, widget.NewWrappingRow(theme.Gap, v.actions()...))
-		}}
-		text, preview = slices.Insert(text, 0, actions), append(preview, actions)
+	if v.isCompact() {
+		text, preview = slices.Insert(text, 0, v.headerRow(v.correctionButtons)), slices.Insert(preview, 0, v.headerRow(v.downloads))
 	}
 	v.text.setRows(text, v.open.passageID())
 	v.preview.setRows(preview, "")
@@ -176,26 +214,26 @@ func (v *editor) statusText() string {
 
 func (v *editor) buildFooter(toReview int) fyne.CanvasObject {
 	var parts []fyne.CanvasObject
-	if toReview > 0 && v.isEditable() {
-		parts = append(parts, widget.NewBanner(widget.BannerNotice, i18n.T("editor.to_review", toReview), i18n.T("editor.show"), v.showNextToReview))
+	if !v.Shell.IsTinyWidth() {
+		parts = v.reviewBanners(toReview)
 	}
 	line := []fyne.CanvasObject{v.status}
-	if !v.Shell.IsTinyWidth() {
-		line = append(v.actions(), v.status)
+	if !v.isCompact() {
+		line = slices.Concat(v.correctionButtons(), v.downloads(), line)
 	}
 	return widget.Column(0, widget.Divider(), widget.WithPadding(12, 8, widget.Column(8, append(parts, widget.NewWrappingRow(theme.Gap, line...))...)))
 }
 
-// actions returns the buttons that apply to the whole document.
-func (v *editor) actions() []fyne.CanvasObject {
+// correctionButtons returns the button that opens the corrections, or nothing if they do not apply.
+func (v *editor) correctionButtons() []fyne.CanvasObject {
 	if !v.saver.edits.MayEdit() || v.saver.key.kind == protocol.ReportInvitation {
-		return v.downloads()
+		return nil
 	}
 	correct := widget.NewButton(i18n.T("correct.title"), widget.ButtonOutlined, func() {
 		v.closePassage()
 		v.openCorrections(v.saver.key.meetingID, v.saver.reload)
 	}).WithIcon(icons.UserCheck)
-	return append([]fyne.CanvasObject{correct}, v.downloads()...)
+	return []fyne.CanvasObject{correct}
 }
 
 // downloads returns the buttons that download the document, including all edits.

@@ -8,12 +8,16 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -306,6 +310,57 @@ func TestLongDocumentDrawsOnlyVisiblePassages(t *testing.T) {
 	}
 	s.tap("editor.show")
 	s.wantShown("Đoạn 499", "Thống nhất chủ trương.")
+}
+
+// BenchmarkKeystroke compares the cost of a keystroke, without painting, in a short and a long document.
+func BenchmarkKeystroke(b *testing.B) {
+	for name, fake := range map[string]func() *screentest.Fake{"17 passages": fakeWithMinutesText, "517 passages": fakeWithLongMinutes} {
+		b.Run(name, func(b *testing.B) {
+			uitest.App(theme.Options{})
+			var queue []func()
+			defer mainthread.ReplaceRunner(func(f func()) { queue = append(queue, f) })()
+			w := test.NewTempWindow(b, nil)
+			w.Resize(fyne.NewSize(1280, 800))
+			s := screentest.StartAppInWindow(fake(), w, screentest.VietnameseOptions(1))
+			defer s.Close()
+			start := time.Now()
+			screensUnderTest(s).afterFunc = func(time.Duration, func()) func() { return func() {} }
+			screensUnderTest(s).Open("m")
+			s.TopView().(*reportsPage).openEditor(protocol.ReportMinutes, "", "")
+			for i := 0; i < len(queue); i++ {
+				queue[i]()
+			}
+			opening := time.Since(start)
+			s.TopView().(*editor).editPassage("said")
+			for b.Loop() {
+				w.Canvas().Focused().TypedRune('a')
+				w.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyBackspace})
+			}
+			b.ReportMetric(b.Elapsed().Seconds()*1000/float64(2*b.N), "ms/key")
+			b.ReportMetric(opening.Seconds()*1000, "ms/open")
+		})
+	}
+}
+
+func TestTapPutsCursorWhereItHappened(t *testing.T) {
+	s := newEditorFixture(t, fakeWithMinutesText())
+	for _, p := range screentest.FindAll[*widget.Passage](s.Harness) {
+		if p.Text() == chairText {
+			p.Tapped(&fyne.PointEvent{Position: fyne.NewPos(1, 20)})
+		}
+	}
+	s.TypeText("1. ")
+	s.fireTimer()
+	s.wantStored("chair", "1. "+chairText)
+}
+
+func TestEditsAreNotSentForAnotherUser(t *testing.T) {
+	s := newEditorFixture(t, fakeWithMinutesText())
+	tapPassage(s.Harness, chairText)
+	s.TypeText(" Một")
+	s.Fake.MeetingsView.Me.ID = "another"
+	s.fireTimer()
+	s.wantStored("chair", chairText)
 }
 
 func TestReadOnlyDocumentShowsOnlyPreview(t *testing.T) {

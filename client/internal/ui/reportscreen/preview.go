@@ -23,6 +23,9 @@ const blankPlaceholder = "………………………………"
 // minColumnWidth is the width below which the two columns of the letterhead or the signatures are stacked.
 const minColumnWidth = 200
 
+// letterheadScale makes the national heading fit on one line in half of a 1024 pixel wide screen.
+const letterheadScale = 0.8
+
 // Keys of the preview's rows that combine several passages.
 const (
 	letterheadKey = "letterhead"
@@ -32,8 +35,8 @@ const (
 var (
 	previewText    = widget.Style{Size: theme.SecondaryTextSize}
 	previewHeading = widget.Style{Size: theme.SecondaryTextSize, Bold: true}
-	previewSmall   = widget.Style{Size: theme.SmallTextSize}
-	previewOffice  = widget.Style{Size: theme.SmallTextSize, Bold: true, Align: fyne.TextAlignCenter}
+	previewSmall   = widget.Style{Size: theme.SmallTextSize, Scale: letterheadScale}
+	previewOffice  = widget.Style{Size: theme.SmallTextSize, Scale: letterheadScale, Bold: true, Align: fyne.TextAlignCenter}
 )
 
 // letterhead and signatures hold the passages that are printed side by side.

@@ -57,6 +57,8 @@ type rowList struct {
 func newRowList() *rowList {
 	l := &rowList{}
 	l.ExtendBaseWidget(l)
+	l.renderer = &render.Renderer{OnLayout: l.placeRows, OnRefresh: func() {}, Size: l.Size,
+		OnMinSize: func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, l.measure(l.Size().Width)) }}
 	l.scroll = widget.NewScroll(l)
 	l.scroll.OnScrolled = func(fyne.Position) { l.placeRows(l.Size()) }
 	l.view = container.New(viewportLayout{l}, l.scroll)
@@ -154,7 +156,7 @@ func (l *rowList) HeightFor(width float32) float32 { return l.measure(width) }
 
 // placeRows attaches the rows in the viewport and detaches the others.
 func (l *rowList) placeRows(size fyne.Size) {
-	if l.renderer == nil || l.measure(size.Width) == 0 {
+	if l.measure(size.Width) == 0 {
 		return
 	}
 	var children []fyne.CanvasObject
@@ -170,8 +172,4 @@ func (l *rowList) placeRows(size fyne.Size) {
 }
 
 // CreateRenderer implements fyne.Widget.
-func (l *rowList) CreateRenderer() fyne.WidgetRenderer {
-	l.renderer = &render.Renderer{OnLayout: l.placeRows, OnRefresh: func() {}, Size: l.Size,
-		OnMinSize: func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, l.measure(l.Size().Width)) }}
-	return l.renderer.Init()
-}
+func (l *rowList) CreateRenderer() fyne.WidgetRenderer { return l.renderer.Init() }

@@ -22,8 +22,8 @@ func screenCases() []screentest.Case {
 		{"papers-en-phone", fakeClosedMeeting, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, openReports},
 		{"papers-text", fakeWithMinutesText, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openMinutesEditor},
 		{"papers-text-en-phone-200", fakeWithMinutesText, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.PhoneSize, openMinutesEditor},
-		{"papers-passage-phone", fakeWithMinutesText, screentest.VietnameseOptions(1), screentest.PhoneSize, editPassage("Hải Lam, ngày 24 tháng 11 năm 2026")},
-		{"papers-editor-desktop", fakeWithMinutesText, screentest.VietnameseOptions(1), fyne.NewSize(1024, 768), editPassage("Địa điểm: Phòng khánh tiết.")},
+		{"papers-passage-phone", fakeWithMinutesText, screentest.VietnameseOptions(1), screentest.PhoneSize, editPassage("said")},
+		{"papers-editor-desktop", fakeWithMinutesText, screentest.VietnameseOptions(1), fyne.NewSize(1024, 768), editPassage("place")},
 		{"papers-preview-phone", fakeWithMinutesText, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, showPreview},
 		{"corrections", fakeWithFactsToCorrect, screentest.VietnameseOptions(1), fyne.NewSize(1024, 768), openCorrections},
 		{"corrections-attendance-phone", fakeWithFactsToCorrect, screentest.VietnameseOptions(1), screentest.PhoneSize, openAttendanceForm},
@@ -32,10 +32,10 @@ func screenCases() []screentest.Case {
 	}
 }
 
-func editPassage(text string) func(*screentest.Harness) {
+func editPassage(id string) func(*screentest.Harness) {
 	return func(s *screentest.Harness) {
 		openMinutesEditor(s)
-		tapPassage(s, text)
+		s.TopView().(*editor).editPassage(id)
 	}
 }
 

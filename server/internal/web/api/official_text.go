@@ -23,7 +23,8 @@ type officialText struct {
 	// digest covers the text both with and without manual edits, so it also changes when a fact changes under an
 	// edited passage. It does not cover the layout.
 	digest string
-	// hasUnreviewedEdits is true if a fact has changed under an edited passage since it was last saved.
+	// hasUnreviewedEdits is true if a fact under an edited passage has changed or no longer exists, and no secretary has
+	// reviewed the passage since.
 	hasUnreviewedEdits bool
 }
 
@@ -37,7 +38,7 @@ func (h *ReportHandler) buildOfficialText(r *http.Request, caller httpx.Caller, 
 	if err != nil {
 		return out, err
 	}
-	out.hasUnreviewedEdits = len(edits.withoutOutdatedEdits(draft.Passages())) < len(edits)
+	out.hasUnreviewedEdits = h.buildReportText(draft, edits, caller).CountToReview() > 0
 	draft.data.OmitAbsenceReasons = true
 	generated, err := reportKinds[draft.kind].build(draft.data)
 	if err != nil {
