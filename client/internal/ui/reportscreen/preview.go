@@ -23,7 +23,7 @@ const blankPlaceholder = "………………………………"
 // minColumnWidth is the width below which the two columns of the letterhead or the signatures are stacked.
 const minColumnWidth = 200
 
-// letterheadScale makes the national heading fit on one line in half of a 1024 pixel wide screen.
+// letterheadScale shrinks the letterhead and the signatures, whose two columns share half of the screen.
 const letterheadScale = 0.8
 
 // Keys of the preview's rows that combine several passages.
