@@ -49,7 +49,9 @@ func newConsoles(ctrl *controller.Controller) shell.ConsoleConstructors {
 			return target
 		},
 		ServerStatus: func(on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
-			return serverstatus.New(ctrl.RoomAdmin, nav.Leave, votescreen.NewPrintSaver(on))
+			screen := serverstatus.New(ctrl.RoomAdmin, nav.Leave, votescreen.NewPrintSaver(on))
+			screen.PickTrustFiles = filepicker.FileDialogs{Window: on, Extensions: admin.TrustFileExtensions}.Pick
+			return screen
 		},
 	}
 }

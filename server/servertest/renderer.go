@@ -3,6 +3,7 @@ package servertest
 import (
 	"bytes"
 	"context"
+	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"image"
@@ -13,11 +14,14 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"testing"
+	"time"
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/document/pades"
 	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/document/signature/signaturetest"
 	"phonghop/shared/protocol"
 )
 
@@ -49,6 +53,19 @@ const (
 // PDF returns a fake PDF that Renderer accepts. The title makes the content unique and appears on every page.
 func PDF(title string, pages int) []byte {
 	return fmt.Appendf(nil, "%%PDF-test %d %s", pages, title)
+}
+
+// certificateMarker precedes the signer's certificate in the title of a fake document.
+const certificateMarker = " certificate:"
+
+// SignedPDF returns a fake PDF with one page and one signature, and the DER files with which a room can first trust the
+// signer and then revoke the signer's certificate.
+func SignedPDF(t testing.TB) (file, caCertificate, revocationList []byte) {
+	t.Helper()
+	ca := signaturetest.NewCA(t, "CA của tỉnh")
+	signer := ca.Issue(t, SignerName, "", 2024, 2029)
+	revokedAt := time.Date(2026, 11, 1, 0, 0, 0, 0, time.UTC)
+	return PDF(TitleSigned+certificateMarker+hex.EncodeToString(signer.Certificate.Raw), 1), ca.Certificate.Raw, ca.RevocationList(t, revokedAt, signer.Revocation(revokedAt, 0))
 }
 
 // Renderer is a fake document.Renderer for files made by PDF. It renders each page in its own shade of gray.
@@ -94,6 +111,13 @@ func (Renderer) Inspect(_ context.Context, file string) (document.Info, error) {
 	info := document.Info{Title: title, MissingGlyphs: strings.HasPrefix(title, TitlePrefixMissingGlyphs), Outline: []document.OutlineEntry{{Title: title, Page: 1}}}
 	if strings.Contains(title, TitleSigned) {
 		info.Signatures = []document.Signature{{State: document.SignatureIntact, SignerName: SignerName}}
+		if _, certificate, ok := strings.Cut(title, certificateMarker); ok {
+			der, err := hex.DecodeString(certificate)
+			if err != nil {
+				return document.Info{}, err
+			}
+			info.Signatures[0].Certificates = [][]byte{der}
+		}
 	}
 	for range pages {
 		info.PageSizes = append(info.PageSizes, document.Size{W: 595, H: 842})

@@ -362,10 +362,15 @@ type (
 		Issuer string `json:"issuer,omitempty"`
 		// At is the signing time according to the signer's clock.
 		At time.Time `json:"at,omitzero"`
-		// Trusted is true if the certificate was issued by a CA that the room trusts.
+		// Trusted is true if the certificate was issued by a CA that the room trusts, and no revocation affects the
+		// signature.
 		Trusted bool `json:"known,omitempty"`
 		// Expired is true if the certificate was outside its validity period at signing time.
 		Expired bool `json:"expired,omitempty"`
+		// RevokedAt is when the certificate or one of its issuers was revoked, or zero.
+		RevokedAt time.Time `json:"revoked,omitzero"`
+		// RevocationListDate is when the list that the certificate was checked against was issued, or zero if the room has none.
+		RevocationListDate time.Time `json:"list_date,omitzero"`
 	}
 
 	// OutlineEntry is an entry in the document's own table of contents.
@@ -473,6 +478,8 @@ const (
 	// SignatureInvalid means that the signature was not made by the signer stated in it, or that it does not cover the
 	// whole document.
 	SignatureInvalid = "invalid"
+	// SignatureRewritten means that a program saved the whole file again after signing, so the signed bytes are lost.
+	SignatureRewritten = "rewritten"
 	// SignatureUnchecked means that the signature could not be verified here.
 	SignatureUnchecked = "unchecked"
 )

@@ -106,6 +106,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"SignServiceURLs":    reflect.TypeFor[protocol.SignServiceURLs](),
 	"SignServiceReceipt": reflect.TypeFor[protocol.SignServiceReceipt](),
 	"NumberRegister":     reflect.TypeFor[protocol.NumberRegister](),
+	"SignatureTrust":     reflect.TypeFor[protocol.SignatureTrust](),
 	"Admission":          reflect.TypeFor[protocol.SignInUnblockCode](),
 	"Devices":            reflect.TypeFor[protocol.Devices](),
 	"AllDevices":         reflect.TypeFor[protocol.AllDevices](),

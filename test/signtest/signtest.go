@@ -10,6 +10,7 @@ import (
 	"crypto/rsa"
 	"crypto/x509"
 	"crypto/x509/pkix"
+	"math/big"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -29,6 +30,7 @@ const Password, PIN = "mật khẩu", "246810"
 type Identity struct {
 	Key                 crypto.Signer
 	Certificate, Issuer *x509.Certificate
+	issuerKey           crypto.Signer
 }
 
 func must[T any](value T, err error) T {
@@ -55,16 +57,24 @@ func newIdentity(name string, key crypto.Signer, endYear int) Identity {
 	issue := func(c, parent *x509.Certificate, public crypto.PublicKey) *x509.Certificate {
 		return must(x509.ParseCertificate(must(x509.CreateCertificate(rand.Reader, c, parent, public, authorityKey))))
 	}
-	ca := &x509.Certificate{Subject: pkix.Name{CommonName: "CA thử nghiệm"}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
+	ca := &x509.Certificate{Subject: pkix.Name{CommonName: "CA thử nghiệm"}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageCRLSign,
 		NotBefore: start, NotAfter: start.AddDate(50, 0, 0)}
 	ca = issue(ca, ca, authorityKey.Public())
 	own := &x509.Certificate{Subject: pkix.Name{CommonName: name}, KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageContentCommitment,
 		NotBefore: start, NotAfter: start.AddDate(endYear-start.Year(), 0, 0)}
-	return Identity{Key: key, Certificate: issue(own, ca, key.Public()), Issuer: ca}
+	return Identity{Key: key, Certificate: issue(own, ca, key.Public()), Issuer: ca, issuerKey: authorityKey}
 }
 
 // Chain returns the certificate and its issuer in DER.
 func (id Identity) Chain() [][]byte { return [][]byte{id.Certificate.Raw, id.Issuer.Raw} }
+
+// RevocationList returns a list of the issuer, in DER, that revokes the certificate in 2021.
+func (id Identity) RevocationList() []byte {
+	at := id.Certificate.NotBefore.AddDate(1, 0, 0)
+	list := &x509.RevocationList{Number: big.NewInt(1), ThisUpdate: at, NextUpdate: at.AddDate(0, 0, 7),
+		RevokedCertificateEntries: []x509.RevocationListEntry{{SerialNumber: id.Certificate.SerialNumber, RevocationTime: at}}}
+	return must(x509.CreateRevocationList(rand.Reader, list, id.Issuer, id.issuerKey))
+}
 
 // Sign signs a SHA-256 digest.
 func (id Identity) Sign(digest []byte) []byte {

@@ -43,12 +43,13 @@ type DataDir struct {
 type DocumentTools struct {
 	pdfPool   *pdf.Pool
 	converter *office.Converter
+	trustDir  string
 }
 
 // OpenDocumentTools starts the tools, with their caches under folder.
 func OpenDocumentTools(folder string, log *slog.Logger) (t *DocumentTools, err error) {
-	t = &DocumentTools{}
-	t.pdfPool, err = pdf.NewPool(pdf.Config{CacheDir: filepath.Join(folder, "cache", "code"), TrustedCADir: filepath.Join(folder, "authorities")})
+	t = &DocumentTools{trustDir: filepath.Join(folder, "authorities")}
+	t.pdfPool, err = pdf.NewPool(pdf.Config{CacheDir: filepath.Join(folder, "cache", "code")})
 	if err != nil {
 		return nil, err
 	}
@@ -120,6 +121,7 @@ func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps D
 		f.ownsDocumentTools = true
 	}
 	deps.Blobs, deps.Renderer, deps.Converter = blobs, f.documentTools.pdfPool, f.documentTools.converter
+	deps.TrustDir = f.documentTools.trustDir
 	deps.ImageCacheDir, deps.Now, deps.Logger = filepath.Join(f.Path, "cache", "pages"), time.Now, log
 	if f.Services, err = NewServices(ctx, deps); err != nil {
 		return err

@@ -12,6 +12,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/trust"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/privatenotes"
@@ -37,6 +38,7 @@ type Dependencies struct {
 	// Converter converts other formats to PDF. If it is nil, only PDF files are accepted.
 	Converter document.Converter
 
+	TrustDir      string             // optional files with certificates and revocation lists for signatures
 	ImageCacheDir string             // for rendered pages
 	HashParams    account.HashParams // for hashing PINs; zero means the defaults
 	Now           func() time.Time
@@ -62,6 +64,7 @@ type Services struct {
 func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	docs, err := document.New(document.Config{
 		Store: deps.Documents, Blobs: deps.Blobs, Renderer: deps.Renderer, Converter: deps.Converter, Log: deps.Logger, CacheDir: deps.ImageCacheDir,
+		Trust: trust.NewStore(deps.KV, deps.TrustDir),
 	})
 	if err != nil {
 		return nil, fmt.Errorf("open the documents: %w", err)

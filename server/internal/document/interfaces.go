@@ -13,7 +13,7 @@ import (
 // ErrNotFound is returned by a Store when a document, its original file or the text of a page is not stored.
 var ErrNotFound = errors.New("not in the store")
 
-// Record is the stored, immutable metadata of a document.
+// Record is the stored metadata of a document. Only its signatures change; see Service.Signatures.
 type Record struct {
 	Hash      string // SHA-256 of the file, 64 lower-case hexadecimal digits
 	SizeBytes int64

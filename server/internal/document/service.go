@@ -12,6 +12,7 @@ import (
 	"os"
 	"sync"
 
+	"phonghop/server/internal/document/trust"
 	"phonghop/server/internal/store/blob"
 )
 
@@ -22,6 +23,7 @@ type Config struct {
 	Renderer Renderer
 	// Converter converts non-PDF uploads. It is optional.
 	Converter Converter
+	Trust     *trust.Store // for signatures; nil trusts nobody
 	Log       *slog.Logger // for background work; nil disables logging
 
 	CacheDir       string // directory for rendered images
@@ -72,8 +74,10 @@ type Service struct {
 	prefetcher      *prefetcher
 	pageMaps        *pageMapCache
 
+	replaceMu sync.Mutex // keeps replaceRecord from restoring a record that Delete removes
+
 	mu                     sync.Mutex
-	cachedRecordsByHash    map[string]Record        // cache; records are immutable
+	cachedRecordsByHash    map[string]Record        // cache
 	uploadCountByHash      map[string]int           // received uploads being inspected, by hash
 	fileDeletionDoneByHash map[string]chan struct{} // closed once a refused upload's file is deleted
 	damagedHashes          map[string]struct{}      // hashes of corrupt or missing files
@@ -159,7 +163,7 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.HashAndSize, rep
 		if s.clearDamaged(file.Hash) {
 			s.prefetcher.add(file.Hash) // redo work that failed while the file was damaged
 		}
-		return record, nil
+		return s.withCurrentSignatures(ctx, record), nil
 	} else if !errors.Is(err, &Refusal{Code: CodeNotFound}) {
 		return Record{}, err
 	}
@@ -177,7 +181,7 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.HashAndSize, rep
 	if info.PageCount() > s.config.MaxPages {
 		return Record{}, Refuse(CodeTooManyPages, "%d pages; at most %d are allowed", info.PageCount(), s.config.MaxPages)
 	}
-	info.ReplacedFonts = replacedFonts
+	info.ReplacedFonts, info.SignatureVersion = replacedFonts, signatureVersion
 	record := Record{Hash: file.Hash, SizeBytes: file.SizeBytes, Info: info}
 	if err := s.config.Store.PutDocument(ctx, record); err != nil {
 		return Record{}, fmt.Errorf("cannot save document: %w", err)
@@ -237,7 +241,7 @@ func (s *Service) deleteRefusedFile(ctx context.Context, hash string) error {
 	return s.config.Blobs.Delete(hash)
 }
 
-// maxCachedRecords limits the records held in memory. A record takes at most 100 kB.
+// maxCachedRecords limits the records held in memory. A record takes at most 100 kB, plus MaxChainBytes per signature.
 const maxCachedRecords = 200
 
 // loadRecord returns a document's record, or a refusal with CodeNotFound.
@@ -311,6 +315,8 @@ func (s *Service) Delete(ctx context.Context, hash string) error {
 		return nil
 	}
 	s.prefetcher.remove(hash)
+	s.replaceMu.Lock()
+	defer s.replaceMu.Unlock()
 	original, _ := s.config.Store.Original(ctx, hash)
 	if err := s.config.Store.DeleteDocument(ctx, hash); err != nil {
 		return fmt.Errorf("cannot delete document: %w", err)

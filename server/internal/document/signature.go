@@ -1,8 +1,15 @@
 package document
 
-import "time"
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
 
-// Signature is the result of verifying a digital signature offline. Certificate revocation is not checked.
+	"phonghop/server/internal/document/trust"
+)
+
+// Signature is the result of verifying a digital signature offline.
 type Signature struct {
 	State SignatureState `json:"state"`
 	// SignerName and SignerUnit come from the certificate's subject and may be empty. Issuer is the CA that issued it.
@@ -11,10 +18,14 @@ type Signature struct {
 	Issuer     string `json:"issuer,omitempty"`
 	// SignedAt is the signing time according to the signer's clock, or zero if absent.
 	SignedAt time.Time `json:"at,omitzero"`
-	// Trusted means that the certificate chains to a CA that this tenant trusts.
-	Trusted bool `json:"known,omitempty"`
 	// Expired means that SignedAt is outside the certificate's validity period.
 	Expired bool `json:"expired,omitempty"`
+	// Certificates holds the signer's certificate and then those of its issuers, in DER, at most MaxChainBytes in all. It
+	// is empty unless the signer's key is known to have made the signature.
+	Certificates [][]byte `json:"chain,omitempty"`
+	// Result is what the room knows about the certificate now. It is never stored, and is zero until Service.CheckTrust
+	// fills it in.
+	trust.Result `json:"-"`
 }
 
 // SignatureState is the outcome of verifying a signature.
@@ -37,3 +48,89 @@ const (
 
 // MaxSignatures limits the signatures reported per file. The first ones are kept.
 const MaxSignatures = 32
+
+// MaxChainBytes limits the certificates that are kept per signature. A real chain takes 2 to 5 kB.
+const MaxChainBytes = 12 << 10
+
+// signatureVersion must be incremented whenever the verification of a file can give another result. Stored documents are
+// then verified again when their signatures are next requested.
+const signatureVersion = 1
+
+// Trust returns the certificates and revocation lists that signatures are checked against.
+func (s *Service) Trust() *trust.Store { return s.config.Trust }
+
+// Signatures returns a document's signatures, checked against the room's current certificates and revocation lists. Use
+// it instead of Info.Signatures, which may be outdated and says nothing about trust. It returns a *Refusal with
+// CodeNotFound if there is no such document.
+func (s *Service) Signatures(ctx context.Context, hash string) ([]Signature, error) {
+	record, err := s.loadRecord(ctx, hash)
+	if err == nil && record.Info.SignatureVersion < signatureVersion {
+		record, err = runJob(ctx, s.jobs, hash+"/signatures", false, func(ctx context.Context) (Record, error) {
+			latest, err := s.loadRecord(ctx, hash)
+			if err != nil {
+				return Record{}, err
+			}
+			return s.withCurrentSignatures(ctx, latest), nil
+		})
+	}
+	if err != nil {
+		return nil, err
+	}
+	all := slices.Clone(record.Info.Signatures)
+	for i := range all {
+		s.CheckTrust(ctx, &all[i])
+	}
+	return all, nil
+}
+
+// CheckTrust fills in a signature's trust.Result. If the room's certificates cannot be read, it logs the error and trusts
+// nobody, so that documents stay readable.
+func (s *Service) CheckTrust(ctx context.Context, signature *Signature) {
+	signature.Result = trust.Result{}
+	if s.config.Trust == nil {
+		return
+	}
+	set, err := s.config.Trust.Current(ctx)
+	if err != nil {
+		s.config.Log.Warn("cannot read the trusted certificates for signatures", "error", err)
+		return
+	}
+	signature.Result = set.Check(signature.Certificates, signature.SignedAt)
+}
+
+// withCurrentSignatures verifies a document again if an older version verified it, and saves the result. After a failure, a
+// later call tries again. It must run in a job.
+func (s *Service) withCurrentSignatures(ctx context.Context, record Record) Record {
+	if record.Info.SignatureVersion >= signatureVersion {
+		return record
+	}
+	var info Info
+	path, err := s.config.Blobs.Path(record.Hash)
+	if err == nil {
+		info, err = s.config.Renderer.Inspect(ctx, path)
+	}
+	if err == nil {
+		record.Info.Signatures, record.Info.SignatureVersion = info.Signatures, signatureVersion
+		err = s.replaceRecord(ctx, record)
+	}
+	if err != nil && !errors.Is(err, ErrNotFound) && ctx.Err() == nil {
+		s.config.Log.Warn("cannot update the signatures of a document", "hash", record.Hash, "error", err)
+	}
+	return record
+}
+
+// replaceRecord saves a changed record. It returns ErrNotFound if the document was deleted meanwhile.
+func (s *Service) replaceRecord(ctx context.Context, record Record) error {
+	s.replaceMu.Lock()
+	defer s.replaceMu.Unlock()
+	if _, err := s.config.Store.Document(ctx, record.Hash); err != nil {
+		return err
+	}
+	if err := s.config.Store.PutDocument(ctx, record); err != nil {
+		return err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.cachedRecordsByHash, record.Hash)
+	return nil
+}

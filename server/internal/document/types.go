@@ -44,6 +44,8 @@ type Info struct {
 	ReplacedFonts []string `json:"replaced,omitempty"`
 	// Signatures holds up to MaxSignatures digital signatures, earliest first.
 	Signatures []Signature `json:"signatures,omitempty"`
+	// SignatureVersion is the version of the verification that found Signatures. The Service sets it, not the Renderer.
+	SignatureVersion int `json:"signatureVersion,omitempty"`
 }
 
 // PageCount returns the number of pages.

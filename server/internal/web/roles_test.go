@@ -191,6 +191,9 @@ var routeCases = []routeCase{
 	{"GET /v1/devices", "H37", allowAdminsOnly, ""},
 	{"PUT /v1/devices/current", "H38", allowAnySignedIn, "{}"},
 	{"GET /v1/server-log", "H39", allowAdminsOnly, ""},
+	{"GET /v1/signature-trust", "H19a", allowAdminsOnly, ""},
+	{"POST /v1/signature-trust", "H19a", allowAdminsOnly, "no certificate"},
+	{"DELETE /v1/signature-trust/{entry}", "H19a", allowAdminsOnly, ""},
 	{"GET /v1/contacts", "H33", allowAdminsOnly, ""},
 	{"GET /v1/directory", "H40", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
 	{"PUT /v1/people/{person}/contact", "H33", allowAdminsOnly, "{}"},
@@ -360,7 +363,7 @@ func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) st
 		}
 	}
 	path = strings.NewReplacer("{meeting}", testMeetingID, "{item}", item, "{hash}", p.documentHashByItemID[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "{list}", "places",
-		"{person}", map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete], "{rule}", "r", "{year}", "2040", "{upload}", "u", "{task}", "t", "official/{paper}", "official/minutes", "{paper}", "minutes.docx").Replace(path)
+		"{person}", map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete], "{rule}", "r", "{entry}", strings.Repeat("0", 64), "{year}", "2040", "{upload}", "u", "{task}", "t", "official/{paper}", "official/minutes", "{paper}", "minutes.docx").Replace(path)
 	p.requestCount++
 	body := strings.NewReplacer("COMMAND", fmt.Sprint("k", p.requestCount), "ROLE", role).Replace(row.body)
 	r := httptest.NewRequest(method, "https://room"+path, strings.NewReader(body))

@@ -108,6 +108,15 @@ func (s *Session) DocumentInfo(ctx context.Context, r DocumentRef) (info protoco
 	return info, s.decodeDocumentPart(documentInfoPart(r), data, &info)
 }
 
+// RefreshDocumentInfo is like DocumentInfo but always asks the server, and replaces the cached copy.
+func (s *Session) RefreshDocumentInfo(ctx context.Context, r DocumentRef) (info protocol.DocumentInfo, err error) {
+	data, err := s.downloadAndPausePrefetching(ctx, documentInfoPart(r))
+	if err != nil {
+		return info, err
+	}
+	return info, s.decodeDocumentPart(documentInfoPart(r), data, &info)
+}
+
 // CachedDocumentInfo is like DocumentInfo but reads only the cache.
 func (s *Session) CachedDocumentInfo(r DocumentRef) (info protocol.DocumentInfo, ok bool) {
 	data, ok := s.readCachedDocumentPart(documentInfoPart(r))

@@ -37,9 +37,14 @@ func (s *Server) Templates(ctx context.Context, meetingID string) (f protocol.Re
 
 // SaveTemplate uploads a custom template for a generated document, replacing the previous one.
 func (s *Server) SaveTemplate(ctx context.Context, kind, name string, data []byte) error {
+	return s.sendFile(ctx, http.MethodPut, "/v1/forms/"+url.PathEscape(kind)+"?name="+url.QueryEscape(name), data, nil)
+}
+
+// sendFile sends a small file as the request body, and decodes the JSON response into out, which may be nil.
+func (s *Server) sendFile(ctx context.Context, method, path string, data []byte, out any) error {
 	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
 	defer cancel()
-	r, err := s.newRequest(reqCtx, http.MethodPut, "/v1/forms/"+url.PathEscape(kind)+"?name="+url.QueryEscape(name), bytes.NewReader(data))
+	r, err := s.newRequest(reqCtx, method, path, bytes.NewReader(data))
 	if err != nil {
 		return err
 	}
@@ -48,7 +53,7 @@ func (s *Server) SaveTemplate(ctx context.Context, kind, name string, data []byt
 	if err != nil {
 		return wrapTransportError(ctx, err)
 	}
-	return s.decodeResponse(ctx, resp, nil)
+	return s.decodeResponse(ctx, resp, out)
 }
 
 // SampleTemplate fetches a DOCX template that produces the complete document of the given kind.

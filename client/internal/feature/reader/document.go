@@ -5,6 +5,7 @@ import (
 	"image"
 	"slices"
 	"sync"
+	"time"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
@@ -18,10 +19,13 @@ import (
 type Document struct {
 	session *session.Session
 	ref     session.DocumentRef
-	info    protocol.DocumentInfo
+	info    protocol.DocumentInfo // Signatures is guarded by mu
+	device  device.Host
+	login   *device.Login
 
 	mu                 sync.Mutex
 	maxTileWidthByPage map[int]int // by page; set after the server rejected finer tiles
+	signaturesAskedAt  time.Time   // when the server was last asked for the signatures
 }
 
 // documentLoadResult is the state of loading a document's info. Both fields are zero while it is in progress.
@@ -69,7 +73,7 @@ func (svc *Service) getOrLoadDocument(ref session.DocumentRef, allowed bool) (d 
 	o = &documentLoadResult{}
 	svc.documentLoads[key] = o
 	if info, cached := login.Session.CachedDocumentInfo(ref); cached {
-		o.doc = &Document{session: login.Session, ref: ref, info: info}
+		o.doc = svc.newDocument(login, ref, info)
 		return o.doc, nil
 	}
 	svc.device.Go(func() { svc.loadDocumentInfo(login, ref, o) })
@@ -86,13 +90,17 @@ func (svc *Service) Signatures(meetingID string, item meeting.ItemID, hash strin
 	return d.Signatures(), nil
 }
 
+func (svc *Service) newDocument(login *device.Login, ref session.DocumentRef, info protocol.DocumentInfo) *Document {
+	return &Document{session: login.Session, ref: ref, info: info, device: svc.device, login: login}
+}
+
 func (svc *Service) loadDocumentInfo(login *device.Login, ref session.DocumentRef, load *documentLoadResult) {
 	info, err := login.Session.DocumentInfo(login.Context, ref)
 	svc.mu.Lock()
 	if err != nil {
 		load.err = err
 	} else {
-		load.doc = &Document{session: login.Session, ref: ref, info: info}
+		load.doc = svc.newDocument(login, ref, info)
 	}
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
@@ -138,8 +146,36 @@ func (d *Document) Outline() []protocol.OutlineEntry { return d.info.Outline }
 // AllowsCopyingText reports whether the PDF's permissions allow copying text.
 func (d *Document) AllowsCopyingText() bool { return !d.info.NoCopy }
 
-// Signatures returns the document's digital signatures, oldest first.
-func (d *Document) Signatures() []protocol.Signature { return d.info.Signatures }
+// signatureRefreshInterval is how often a signed document that is being shown is checked with the server. The result
+// changes when an administrator adds a certificate or a revocation list.
+const signatureRefreshInterval = time.Minute
+
+// Signatures returns the document's digital signatures as last known, oldest first. It may ask the server for newer
+// results in the background; the device notifies its subscribers when they arrive.
+func (d *Document) Signatures() []protocol.Signature {
+	d.mu.Lock()
+	all := d.info.Signatures
+	isDue := len(all) > 0 && d.device.Now().Sub(d.signaturesAskedAt).Abs() >= signatureRefreshInterval
+	if isDue {
+		d.signaturesAskedAt = d.device.Now()
+	}
+	d.mu.Unlock()
+	if isDue {
+		d.device.Go(d.refreshSignatures)
+	}
+	return all
+}
+
+func (d *Document) refreshSignatures() {
+	info, err := d.session.RefreshDocumentInfo(d.login.Context, d.ref)
+	if err != nil {
+		return // the device keeps showing what it has
+	}
+	d.mu.Lock()
+	d.info.Signatures = info.Signatures
+	d.mu.Unlock()
+	d.device.MarkChanged()
+}
 
 // Text returns a page's words and their positions.
 func (d *Document) Text(ctx context.Context, page int) (Text, error) {

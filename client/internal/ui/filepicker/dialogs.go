@@ -11,7 +11,11 @@ import (
 )
 
 // FileDialogs implements Files with Fyne dialogs on Window. In a web browser it uses the browser's file dialog.
-type FileDialogs struct{ Window fyne.Window }
+type FileDialogs struct {
+	Window fyne.Window
+	// Extensions lists the file types that Pick offers, such as ".cer". If it is nil, Pick offers documents.
+	Extensions []string
+}
 
 // CanPickFolder implements Files.
 func (FileDialogs) CanPickFolder() bool {

@@ -23,7 +23,11 @@ func (d FileDialogs) Pick(onChosen func([]admin.File)) {
 	input := js.Global().Get("document").Call("createElement", "input")
 	input.Set("type", "file")
 	input.Set("multiple", true)
-	input.Set("accept", strings.Join(acceptedFileTypes(), ","))
+	accepted := d.Extensions
+	if accepted == nil {
+		accepted = acceptedFileTypes()
+	}
+	input.Set("accept", strings.Join(accepted, ","))
 	var change, cancel js.Func
 	end := func(files []admin.File) {
 		change.Release()

@@ -24,6 +24,9 @@ func (d FileDialogs) Pick(onChosen func([]admin.File)) {
 		onChosen([]admin.File{FileFromURI(uri)})
 	}, d.Window)
 	open.SetFilter(supportedFileFilter{})
+	if d.Extensions != nil {
+		open.SetFilter(storage.NewExtensionFileFilter(d.Extensions))
+	}
 	open.Resize(d.Window.Canvas().Size())
 	open.Show()
 }

@@ -19,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
 )
 
 // OpenDocument opens a document at the presented page if it is being presented, otherwise at the last page read.
@@ -142,6 +143,7 @@ type readerModel struct {
 	Announcements                  []requests.Announcement
 	SomeToolsDoNotFit              bool // the tools panel is open and some tools do not fit in the toolbar
 	ShowsSignature                 bool // the signature line is shown below the page
+	Signatures                     []protocol.Signature
 }
 
 // Model implements shell.View.
@@ -163,7 +165,10 @@ func (r *Page) Model() any {
 	m.ItemRow.Documents = display.RoundDownloadProgress(m.ItemRow.Documents)
 	m.Document.Progress = session.DownloadProgress{}
 	r.followPresenterViewport()
-	r.lastModel = readerModel{m, len(r.readerView.ItemRow.Documents), device.ErrorCode(r.loadErr), r.documentHash, r.barsHidden, r.openSidePanel, r.pageView.FitMode(), r.showsJumpToPresenterButton, r.bookmarks(), r.isShortWindow, r.isTinyWindow, r.isNarrowReader(), r.Shell.IsPhoneWidth(), r.panelCoversPage(), r.documentFinder.Model(), r.documentFinder.CurrentHitIndex, r.documentFinder.MaxListedHits, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.speakerControls.Model(), r.Requests.Announcements(r.meetingID), false, r.showsSignatureLine()}
+	r.lastModel = readerModel{m, len(r.readerView.ItemRow.Documents), device.ErrorCode(r.loadErr), r.documentHash, r.barsHidden, r.openSidePanel, r.pageView.FitMode(), r.showsJumpToPresenterButton, r.bookmarks(), r.isShortWindow, r.isTinyWindow, r.isNarrowReader(), r.Shell.IsPhoneWidth(), r.panelCoversPage(), r.documentFinder.Model(), r.documentFinder.CurrentHitIndex, r.documentFinder.MaxListedHits, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.speakerControls.Model(), r.Requests.Announcements(r.meetingID), false, r.showsSignatureLine(), nil}
+	if r.doc != nil {
+		r.lastModel.Signatures = r.doc.Signatures()
+	}
 	r.lastModel.SomeToolsDoNotFit = r.openSidePanel == morePanel && r.hasToolsThatDoNotFit()
 	return r.lastModel
 }

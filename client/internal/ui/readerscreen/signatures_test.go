@@ -53,6 +53,19 @@ func TestSignatureScreenshots(t *testing.T) {
 	}
 }
 
+func TestRewrittenAndRevokedScreenshot(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	f := fakeWithSignedDocument()
+	first, second := &f.Doc.SignatureList[0], &f.Doc.SignatureList[1]
+	first.State, first.Trusted = protocol.SignatureRewritten, false
+	second.Trusted, second.RevokedAt = false, second.At.AddDate(0, 0, -3)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(screensUnderTest(s), "m")
+	s.Push(r)
+	r.togglePanel(signaturesPanel)
+	s.AssertScreenshot("signed-rewritten-vi")
+}
+
 func TestSignersShownOnFirstPageOnly(t *testing.T) {
 	f := fakeWithSignedDocument()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)

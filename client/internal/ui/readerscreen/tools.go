@@ -1,6 +1,8 @@
 package readerscreen
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -11,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
 )
 
 // compareVersionsButton returns the button that compares versions of the document, or nil if there is only one
@@ -56,8 +59,12 @@ func (r *Page) signaturePanelContent() []fyne.CanvasObject {
 	if r.doc == nil {
 		return nil
 	}
-	original := widget.NewButton(i18n.T("ink.take_original"), widget.ButtonOutlined, func() { r.annotator.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download)
-	return append(pane.SignatureDetails(r.doc.Signatures()), original)
+	all, label := r.doc.Signatures(), i18n.T("ink.take_original")
+	if slices.ContainsFunc(all, func(s protocol.Signature) bool { return s.State == protocol.SignatureRewritten }) {
+		label = i18n.T("signed.save_file") // the room does not have the signed original
+	}
+	original := widget.NewButton(label, widget.ButtonOutlined, func() { r.annotator.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download)
+	return append(pane.SignatureDetails(all), original)
 }
 
 // toolsPanelContent returns the less frequently used tools, plus those that do not fit in the toolbar.

@@ -55,9 +55,8 @@ type request struct {
 	Pages      []int             `json:"pages,omitempty"`
 	Degrees    int               `json:"degrees,omitempty"`
 
-	TrustedCADir string       `json:"authorities,omitempty"` // directory of trusted CA certificates
-	Field        *pades.Field `json:"field,omitempty"`
-	KnownBytes   int64        `json:"known,omitempty"`
+	Field      *pades.Field `json:"field,omitempty"`
+	KnownBytes int64        `json:"known,omitempty"`
 }
 
 // response is a message from a worker to the server. A worker sends its first response after it has compiled pdfium,

@@ -28,8 +28,6 @@ type Config struct {
 	// MemoryLimitBytes limits pdfium's memory per document, in bytes. On Linux, a worker is killed if its resident
 	// memory grows by more than MemoryLimitBytes plus 256 MiB. The default is 512 MiB and the maximum is 3 GiB.
 	MemoryLimitBytes int64
-	// TrustedCADir is the directory of CA certificates trusted for signatures. It need not exist.
-	TrustedCADir string
 	// MaxPages is the number of pages above which a document is refused.
 	// Default 5,000.
 	MaxPages int

@@ -2,7 +2,6 @@ package pdf
 
 import (
 	"context"
-	"crypto/x509"
 	"os"
 	"runtime/debug"
 
@@ -28,7 +27,7 @@ func (p *Pool) verifySignatures(ctx context.Context, file string) ([]document.Si
 			return nil, err
 		}
 	}
-	res, _, err := p.call(ctx, request{Op: opSignatures, File: file, TrustedCADir: p.config.TrustedCADir})
+	res, _, err := p.call(ctx, request{Op: opSignatures, File: file})
 	if _, refused := err.(*document.Refusal); !refused { //nolint:errorlint // call never wraps it
 		return res.Signatures, err
 	}
@@ -51,11 +50,7 @@ func (e *engine) verifySignatures(req request) ([]document.Signature, error) {
 	if err != nil {
 		return nil, err
 	}
-	var authorities *x509.CertPool
-	if req.TrustedCADir != "" {
-		authorities = signature.LoadTrustedCAs(os.DirFS(req.TrustedCADir))
-	}
-	all, err := signature.Verify(in, stat.Size(), authorities)
+	all, err := signature.Verify(in, stat.Size())
 	if err != nil {
 		return nil, document.Refuse(document.CodeBroken, "%v", err)
 	}

@@ -1,7 +1,6 @@
 package pdf
 
 import (
-	"os"
 	"path/filepath"
 	"testing"
 	"time"
@@ -12,26 +11,23 @@ import (
 	"phonghop/server/internal/document/signature/signaturetest"
 )
 
-// Inspect returns the signers, verified against the trusted CA directory.
+// Inspect returns the signers with their certificates.
 func TestSignatures(t *testing.T) {
 	root := signaturetest.NewCA(t, "CA của tỉnh")
-	trusted := t.TempDir()
-	if err := os.WriteFile(filepath.Join(trusted, "root.cer"), root.Certificate.Raw, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	an, clerk := root.Issue(t, "Nguye\u0302\u0303n Văn A\n", "UBND", 2024, 2029), root.Issue(t, "Văn thư", "", 2024, 2029)
 	at := time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
 	paper := signaturetest.New(t, "To trinh")
-	paper.Sign(root.Issue(t, "Nguye\u0302\u0303n Văn A\n", "UBND", 2024, 2029), at)
+	paper.Sign(an, at)
 	paper.SetText("Quyet dinh")
-	paper.Sign(root.Issue(t, "Văn thư", "", 2024, 2029), at.Add(time.Hour))
-	p := newPool(t, func(c *Config) { c.TrustedCADir = trusted })
+	paper.Sign(clerk, at.Add(time.Hour))
+	p := newPool(t, func(*Config) {})
 	info, err := p.Inspect(testContext(t), writeTempFile(t, "signed.pdf", paper.Bytes()))
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := []document.Signature{
-		{State: document.SignatureChanged, SignerName: "Nguyễn Văn A", SignerUnit: "UBND", Issuer: "CA của tỉnh", SignedAt: at, Trusted: true},
-		{State: document.SignatureIntact, SignerName: "Văn thư", Issuer: "CA của tỉnh", SignedAt: at.Add(time.Hour), Trusted: true},
+		{State: document.SignatureChanged, SignerName: "Nguyễn Văn A", SignerUnit: "UBND", Issuer: "CA của tỉnh", SignedAt: at, Certificates: [][]byte{an.Certificate.Raw}},
+		{State: document.SignatureIntact, SignerName: "Văn thư", Issuer: "CA của tỉnh", SignedAt: at.Add(time.Hour), Certificates: [][]byte{clerk.Certificate.Raw}},
 	}
 	if diff := cmp.Diff(want, info.Signatures); diff != "" {
 		t.Error(diff)

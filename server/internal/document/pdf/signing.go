@@ -3,7 +3,6 @@ package pdf
 import (
 	"bytes"
 	"context"
-	"crypto/x509"
 	"errors"
 	"os"
 
@@ -23,7 +22,7 @@ func (p *Pool) PrepareSignature(ctx context.Context, file []byte, field pades.Fi
 // VerifyAddedSignatures runs signature.VerifyAdded in a worker. If the file is not acceptable, it returns a
 // *document.Refusal with protocol.CodeSignatureMissing, CodeSignedFileDiffers or CodeSignatureInvalid.
 func (p *Pool) VerifyAddedSignatures(ctx context.Context, file []byte, knownBytes int) ([]signature.Added, error) {
-	res, _, err := p.callWithFile(ctx, file, request{Op: opAddedSignatures, KnownBytes: int64(knownBytes), TrustedCADir: p.config.TrustedCADir})
+	res, _, err := p.callWithFile(ctx, file, request{Op: opAddedSignatures, KnownBytes: int64(knownBytes)})
 	return res.Added, err
 }
 
@@ -57,12 +56,12 @@ func verifyAddedSignatures(req request) ([]signature.Added, error) {
 	if err != nil {
 		return nil, err
 	}
-	return InProcessSigner{req.TrustedCADir}.VerifyAddedSignatures(context.Background(), file, int(req.KnownBytes))
+	return InProcessSigner{}.VerifyAddedSignatures(context.Background(), file, int(req.KnownBytes))
 }
 
 // InProcessSigner does the work of Pool's signing methods in the calling process, without any limit. It is for workers
 // and tests only.
-type InProcessSigner struct{ trustedCADir string }
+type InProcessSigner struct{}
 
 // PrepareSignature is like Pool.PrepareSignature.
 func (InProcessSigner) PrepareSignature(_ context.Context, file []byte, field pades.Field) ([]byte, error) {
@@ -77,12 +76,8 @@ func (InProcessSigner) PrepareSignature(_ context.Context, file []byte, field pa
 }
 
 // VerifyAddedSignatures is like Pool.VerifyAddedSignatures.
-func (p InProcessSigner) VerifyAddedSignatures(_ context.Context, file []byte, knownBytes int) ([]signature.Added, error) {
-	var authorities *x509.CertPool
-	if p.trustedCADir != "" {
-		authorities = signature.LoadTrustedCAs(os.DirFS(p.trustedCADir))
-	}
-	added, err := signature.VerifyAdded(bytes.NewReader(file), int64(knownBytes), int64(len(file)), authorities)
+func (InProcessSigner) VerifyAddedSignatures(_ context.Context, file []byte, knownBytes int) ([]signature.Added, error) {
+	added, err := signature.VerifyAdded(bytes.NewReader(file), int64(knownBytes), int64(len(file)))
 	switch {
 	case errors.Is(err, signature.ErrNoneAdded):
 		return nil, &document.Refusal{Code: protocol.CodeSignatureMissing}

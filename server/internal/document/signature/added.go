@@ -1,7 +1,6 @@
 package signature
 
 import (
-	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
@@ -29,13 +28,13 @@ type Added struct {
 
 // VerifyAdded returns the signatures that follow the first knownSize bytes of a file, earliest first. It fails unless
 // the rest of the file adds at least one signature, changes nothing else, and leaves every signature intact.
-func VerifyAdded(file io.ReaderAt, knownSize, size int64, authorities *x509.CertPool) (out []Added, err error) {
+func VerifyAdded(file io.ReaderAt, knownSize, size int64) (out []Added, err error) {
 	defer func() {
 		if v := recover(); v != nil {
 			out, err = nil, fmt.Errorf("signatures: %v", v)
 		}
 	}()
-	all, err := Verify(file, size, authorities)
+	all, err := Verify(file, size)
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +54,7 @@ func VerifyAdded(file io.ReaderAt, knownSize, size int64, authorities *x509.Cert
 	if len(all) >= document.MaxSignatures || slices.ContainsFunc(all, func(s document.Signature) bool { return s.State != document.SignatureIntact }) {
 		return nil, ErrNotIntact
 	}
-	found, err := findSignatures(file, size, x509.NewCertPool()) // in the same order as all
+	found, err := findSignatures(file, size) // in the same order as all
 	if err != nil {
 		return nil, err
 	}

@@ -1,17 +1,17 @@
 package signature
 
 import (
+	"bytes"
 	"crypto/x509"
 	"encoding/asn1"
-	"encoding/pem"
-	"io"
-	"io/fs"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/pkcs7"
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
+
+	"phonghop/server/internal/document"
 )
 
 // signerCert contains a signer's certificate, the other certificates embedded in the signature, and the signing time
@@ -46,8 +46,8 @@ func parseSignerCert(value types.Dict) *signerCert {
 	return c
 }
 
-// setSigner fills in the signer's identity and whether the certificate is trusted.
-func (s *foundSignature) setSigner(c *signerCert, at time.Time, authorities *x509.CertPool) {
+// setSigner fills in the signer's identity.
+func (s *foundSignature) setSigner(c *signerCert, at time.Time) {
 	s.SignedAt = at
 	s.SignerName = firstNonEmptyName(c.Subject.CommonName, c.Subject.Organization, c.Subject.OrganizationalUnit)
 	s.SignerUnit = strings.Join(slices.Concat(c.Subject.OrganizationalUnit, c.Subject.Organization), ", ")
@@ -56,11 +56,22 @@ func (s *foundSignature) setSigner(c *signerCert, at time.Time, authorities *x50
 	}
 	s.Issuer = firstNonEmptyName(c.Issuer.CommonName, c.Issuer.Organization, c.Issuer.OrganizationalUnit)
 	s.Expired = !at.IsZero() && (at.Before(c.NotBefore) || at.After(c.NotAfter))
-	if at.IsZero() || s.Expired {
-		at = c.NotAfter // expiry does not change the signer's identity
+}
+
+// chain returns the signer's certificate and the embedded certificates of intermediate CAs, as far as they fit in
+// document.MaxChainBytes. Self-signed roots are omitted, because only the room's own copy of a root counts.
+func (c *signerCert) chain() (out [][]byte) {
+	size := 0
+	for i, one := range append([]*x509.Certificate{c.Certificate}, c.otherCerts...) {
+		if i > 0 && (!one.IsCA || bytes.Equal(one.RawSubject, one.RawIssuer)) {
+			continue
+		}
+		if size += len(one.Raw); size > document.MaxChainBytes {
+			break
+		}
+		out = append(out, one.Raw)
 	}
-	_, err := pkcs7.VerifyCertChain(c.Certificate, c.otherCerts, authorities, at)
-	s.Trusted = err == nil
+	return out
 }
 
 func firstNonEmptyName(name string, more ...[]string) string {
@@ -70,50 +81,4 @@ func firstNonEmptyName(name string, more ...[]string) string {
 		}
 	}
 	return name
-}
-
-// Limits on the directory of trusted CA certificates.
-const (
-	maxTrustedCAs  = 500
-	maxCAFileBytes = 256 << 10
-)
-
-// LoadTrustedCAs reads the trusted CA certificates from a directory. Each file holds one (DER) or several (PEM).
-// Invalid files are ignored.
-func LoadTrustedCAs(folder fs.FS) *x509.CertPool {
-	pool := x509.NewCertPool()
-	files, err := fs.ReadDir(folder, ".")
-	if err != nil {
-		return pool // the directory is optional
-	}
-	for _, f := range files[:min(len(files), maxTrustedCAs)] {
-		data, err := readCertFile(folder, f.Name())
-		if err != nil {
-			continue
-		}
-		// Some programs append a newline to a DER certificate. Find the certificate's end from its ASN.1 length.
-		// Trimming white space is unsafe, because the last byte of DER data can have any value.
-		var der asn1.RawValue
-		if _, err := asn1.Unmarshal(data, &der); err == nil {
-			if one, err := x509.ParseCertificate(der.FullBytes); err == nil {
-				pool.AddCert(one)
-				continue
-			}
-		}
-		for block, rest := pem.Decode(data); block != nil; block, rest = pem.Decode(rest) {
-			if one, err := x509.ParseCertificate(block.Bytes); err == nil {
-				pool.AddCert(one)
-			}
-		}
-	}
-	return pool
-}
-
-func readCertFile(folder fs.FS, name string) ([]byte, error) {
-	f, err := folder.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = f.Close() }() // read-only
-	return io.ReadAll(io.LimitReader(f, maxCAFileBytes))
 }

@@ -30,9 +30,9 @@ const MaxBytes = 100 << 20
 // process, and the server kills a worker that takes too long.
 var noDeadline = context.Background()
 
-// Verify verifies up to document.MaxSignatures signatures of a file, earliest first. authorities holds the trusted
-// CAs; nil trusts none. It returns an error if the file is too large or cannot be parsed.
-func Verify(file io.ReaderAt, size int64, authorities *x509.CertPool) (out []document.Signature, err error) {
+// Verify verifies up to document.MaxSignatures signatures of a file, earliest first. It does not decide whether a
+// signer is trusted; document.Service.CheckTrust does. It returns an error if the file is too large or cannot be parsed.
+func Verify(file io.ReaderAt, size int64) (out []document.Signature, err error) {
 	defer func() {
 		if v := recover(); v != nil {
 			out, err = nil, fmt.Errorf("signatures: %v", v)
@@ -41,10 +41,7 @@ func Verify(file io.ReaderAt, size int64, authorities *x509.CertPool) (out []doc
 	if size > MaxBytes {
 		return nil, fmt.Errorf("signatures: the file has more than %d bytes", MaxBytes)
 	}
-	if authorities == nil {
-		authorities = x509.NewCertPool() // nil would select the system roots
-	}
-	all, err := findSignatures(file, size, authorities)
+	all, err := findSignatures(file, size)
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +69,7 @@ type foundSignature struct {
 }
 
 // findSignatures returns the signatures, each verified against its own byte range.
-func findSignatures(file io.ReaderAt, size int64, authorities *x509.CertPool) ([]*foundSignature, error) {
+func findSignatures(file io.ReaderAt, size int64) ([]*foundSignature, error) {
 	r, err := openRevision(file, size)
 	if err != nil {
 		return nil, err
@@ -84,7 +81,7 @@ func findSignatures(file io.ReaderAt, size int64, authorities *x509.CertPool) ([
 		}
 		s := &foundSignature{fieldObjectNumber: field}
 		s.signedRangeEnd, s.State = checkByteRange(file, size, value)
-		s.verify(file, r.ctx, value, authorities)
+		s.verify(file, r.ctx, value)
 		out = append(out, s)
 	}
 	for number, f := range r.fieldsByObjectNumber {
@@ -196,11 +193,12 @@ func readRange(file io.ReaderAt, from, to int64) ([]byte, error) {
 
 // verify fills in the signer's details and checks the signature against the bytes that it covers. If the signature's
 // state is already set, verify does not change it.
-func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value types.Dict, authorities *x509.CertPool) {
+func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value types.Dict) {
 	presetState := s.State
 	s.State = document.SignatureUnchecked
-	if c := parseSignerCert(value); c != nil {
-		s.setSigner(c, claimedSigningTime(c, value).UTC(), authorities)
+	c := parseSignerCert(value)
+	if c != nil {
+		s.setSigner(c, claimedSigningTime(c, value).UTC())
 	}
 	authentic := false
 	var found model.SignatureValidationResult
@@ -209,7 +207,7 @@ func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value type
 	}
 	switch found.Details.SubFilter {
 	case "adbe.pkcs7.detached", "ETSI.CAdES.detached", "adbe.pkcs7.sha1":
-		err := sign.ValidatePKCS7Signatures(noDeadline, file, value, false, false, true, 0, authorities, &found, ctx)
+		err := sign.ValidatePKCS7Signatures(noDeadline, file, value, false, false, true, 0, x509.NewCertPool(), &found, ctx)
 		if err == nil && len(found.Details.Signers) == 1 {
 			evidence := found.Details.Signers[0].Evidence
 			s.State, authentic = signatureStateFromValidation(evidence), evidence.SignatureAuthenticated == model.True
@@ -219,7 +217,9 @@ func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value type
 		s.State = presetState
 	}
 	// Anyone can embed someone else's certificate, or copy a whole signature from another file.
-	s.Trusted = s.Trusted && authentic && s.State != document.SignatureRewritten
+	if c != nil && authentic && s.State != document.SignatureRewritten {
+		s.Certificates = c.chain()
+	}
 }
 
 // signatureStateFromValidation converts pdfcpu's validation result for one signer to a document.SignatureState.

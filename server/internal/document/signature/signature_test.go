@@ -2,12 +2,9 @@ package signature_test
 
 import (
 	"bytes"
-	"crypto/x509"
-	"encoding/pem"
 	"fmt"
 	"strings"
 	"testing"
-	"testing/fstest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
@@ -15,19 +12,30 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/signature"
 	"phonghop/server/internal/document/signature/signaturetest"
+	"phonghop/server/internal/document/trust"
+	"phonghop/server/internal/store/storetest/memstore"
 )
 
 var signedAt = time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
 
 func verifyFile(t *testing.T, file []byte, trusted ...*signaturetest.Signer) []document.Signature {
 	t.Helper()
-	pool := x509.NewCertPool()
+	store := trust.NewStore(memstore.NewKVStore(), "")
 	for _, a := range trusted {
-		pool.AddCert(a.Certificate)
+		if err := store.Add(t.Context(), a.Certificate.Raw, "admin", signedAt); err != nil {
+			t.Fatal(err)
+		}
 	}
-	got, err := signature.Verify(bytes.NewReader(file), int64(len(file)), pool)
+	set, err := store.Current(t.Context())
 	if err != nil {
 		t.Fatal(err)
+	}
+	got, err := signature.Verify(bytes.NewReader(file), int64(len(file)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, s := range got {
+		got[i].Result = set.Check(s.Certificates, s.SignedAt)
 	}
 	return got
 }
@@ -48,7 +56,8 @@ func TestSignerAndTime(t *testing.T) {
 		t.Errorf("unsigned file: got %v, want no signatures", got)
 	}
 	pdf.Sign(person, signedAt)
-	want := document.Signature{State: document.SignatureIntact, SignerName: "Nguyễn Thị Ánh Tuyết", SignerUnit: "UBND tỉnh Thừa Thiên Huế", Issuer: "CA của phòng", SignedAt: signedAt, Trusted: true}
+	want := document.Signature{State: document.SignatureIntact, SignerName: "Nguyễn Thị Ánh Tuyết", SignerUnit: "UBND tỉnh Thừa Thiên Huế", Issuer: "CA của phòng", SignedAt: signedAt,
+		Certificates: [][]byte{person.Certificate.Raw}, Result: trust.Result{Trusted: true}}
 	if diff := cmp.Diff([]document.Signature{want}, verifyFile(t, pdf.Bytes(), root)); diff != "" {
 		t.Error(diff)
 	}
@@ -63,6 +72,15 @@ func TestSignerAndTime(t *testing.T) {
 	got := verifyFile(t, late.Bytes(), root)
 	if len(got) != 1 || !got[0].Expired || !got[0].Trusted || got[0].State != document.SignatureIntact {
 		t.Errorf("with a certificate that had expired: %+v", got)
+	}
+}
+
+func TestEmbeddedIssuerLeadsToTheRoot(t *testing.T) {
+	root := signaturetest.NewCA(t, "Root")
+	p := signaturetest.New(t, "To trinh")
+	p.Sign(root.IssueCA(t, "CA").Issue(t, "An", "", 2024, 2029), signedAt)
+	if got := verifyFile(t, p.Bytes(), root); len(got) != 1 || !got[0].Trusted {
+		t.Errorf("got %+v, want a trusted signature", got)
 	}
 }
 
@@ -135,30 +153,7 @@ func TestByteRangeMustCoverRevision(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
-	if got, err := signature.Verify(strings.NewReader("no paper"), 8, nil); err == nil {
+	if got, err := signature.Verify(strings.NewReader("no paper"), 8); err == nil {
 		t.Errorf("invalid file: got %v", got)
-	}
-}
-
-func TestLoadTrustedCAs(t *testing.T) {
-	a, b, c := signaturetest.NewCA(t, "A"), signaturetest.NewCA(t, "B"), signaturetest.NewCA(t, "C")
-	text := func(s *signaturetest.Signer) []byte {
-		return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: s.Certificate.Raw})
-	}
-	line := bytes.Clone(a.Certificate.Raw)
-	line[len(line)-1] = '\n' // about one signature in 40 ends in a whitespace byte
-	space, err := x509.ParseCertificate(line)
-	if err != nil {
-		t.Fatal(err)
-	}
-	want := x509.NewCertPool()
-	for _, one := range []*x509.Certificate{a.Certificate, b.Certificate, c.Certificate, space} {
-		want.AddCert(one)
-	}
-	got := signature.LoadTrustedCAs(fstest.MapFS{
-		"a.cer": {Data: append(bytes.Clone(a.Certificate.Raw), "\r\n"...)}, "space.cer": {Data: line}, "two.pem": {Data: append(text(b), text(c)...)}, "README.txt": {Data: []byte("x")}, "more/d.pem": {Data: text(a)},
-	})
-	if !got.Equal(want) {
-		t.Error("other authorities than those of the files")
 	}
 }

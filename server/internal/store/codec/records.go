@@ -46,13 +46,13 @@ type RecordSelector struct {
 
 const (
 	pageKeySQL = `d.hash || '/' || CAST(p.number AS text)`
-	// Only templates and passages are selected. The other files in the key-value store are secrets or statistics, and
-	// do not affect any document.
-	templatesAndPassagesSQL = `(name LIKE '` + kvstore.TemplateKeyPrefix + `%' OR name LIKE '` + kvstore.EditedPassageKeyPrefix + `%')`
+	// Only templates, passages and trust entries are selected. The other files in the key-value store are secrets or
+	// statistics, and do not affect any document.
+	chainedFilesSQL = `(name LIKE '` + kvstore.TemplateKeyPrefix + `%' OR name LIKE '` + kvstore.EditedPassageKeyPrefix + `%' OR name LIKE '` + kvstore.TrustKeyPrefix + `%')`
 )
 
 var (
-	kvFileSelector       = RecordSelector{kind: "drawer", contentColumnCount: 4, sql: `SELECT name, title, by, at, data FROM drawer WHERE ` + templatesAndPassagesSQL}
+	kvFileSelector       = RecordSelector{kind: "drawer", contentColumnCount: 4, sql: `SELECT name, title, by, at, data FROM drawer WHERE ` + chainedFilesSQL}
 	documentSelector     = RecordSelector{kind: "document", contentColumnCount: 3, sql: `SELECT d.hash, d.bytes, d.pages, d.info FROM document d WHERE true`}
 	originalFileSelector = RecordSelector{kind: "original", contentColumnCount: 3, sql: `SELECT d.hash, o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE true`}
 	pageTextSelector     = RecordSelector{kind: "page", contentColumnCount: 2, sql: `SELECT ` + pageKeySQL + `, p.edition, p.words FROM document d JOIN page p ON p.document = d.id WHERE true`}
@@ -68,8 +68,7 @@ func AllRecords() []RecordSelector {
 	return []RecordSelector{kvFileSelector, documentSelector, originalFileSelector, pageTextSelector}
 }
 
-// SelectKVRecord selects a file in the key-value store. It selects nothing unless the file is a template or holds
-// edited passages.
+// SelectKVRecord selects a file in the key-value store. It selects nothing unless the hash chain covers the file.
 func SelectKVRecord(name string) []RecordSelector {
 	return []RecordSelector{kvFileSelector.where(`name = $1`, name)}
 }

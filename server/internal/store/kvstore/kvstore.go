@@ -7,11 +7,12 @@ import (
 	"time"
 )
 
-// These name prefixes mark the files that affect the text of official documents. The event log's hash chain covers only
-// these files.
+// These name prefixes mark the files that affect the text of official documents or how their signatures are shown. The
+// event log's hash chain covers only these files.
 const (
-	TemplateKeyPrefix      = "form/" // custom DOCX templates
-	EditedPassageKeyPrefix = "text/" // passages edited by hand
+	TemplateKeyPrefix      = "form/"  // custom DOCX templates
+	EditedPassageKeyPrefix = "text/"  // passages edited by hand
+	TrustKeyPrefix         = "trust/" // certificates and revocation lists for PDF signatures
 )
 
 // File is a stored file with its metadata.

@@ -31,6 +31,7 @@ type DocumentHandler struct {
 	Annotator            Annotator
 	MaxConcurrentUploads int // concurrent uploads
 	Log                  *slog.Logger
+	Now                  func() time.Time
 
 	uploadSemaphore chan struct{} // semaphore for uploads in progress
 	exportSemaphore chan struct{} // one export at a time: exports share workers with page rendering
@@ -116,22 +117,29 @@ func (h *DocumentHandler) serveDocumentInfo(w http.ResponseWriter, r *http.Reque
 	if err != nil {
 		return 0, nil, err
 	}
+	signatures, err := h.Documents.Signatures(r.Context(), hash)
+	if err != nil {
+		return 0, nil, err
+	}
 	out := protocol.DocumentInfo{Hash: hash, Pages: record.Info.PageCount(), Sizes: make([][2]float64, 0, record.Info.PageCount()), NoCopy: record.Info.NoCopy,
-		Signatures: toProtocolSignatures(record.Info)}
+		Signatures: toProtocolSignatures(signatures)}
 	for _, size := range record.Info.PageSizes {
 		out.Sizes = append(out.Sizes, [2]float64{roundToHundredthOfPoint(size.W), roundToHundredthOfPoint(size.H)})
 	}
 	for _, o := range record.Info.Outline {
 		out.Outline = append(out.Outline, protocol.OutlineEntry{Title: o.Title, Page: o.Page, Level: o.Level})
 	}
-	setImmutableCacheHeaders(w, r)
+	if len(signatures) == 0 { // whether a signer is trusted can change
+		setImmutableCacheHeaders(w, r)
+	}
 	return http.StatusOK, out, nil
 }
 
-func toProtocolSignatures(info document.Info) []protocol.Signature {
+func toProtocolSignatures(all []document.Signature) []protocol.Signature {
 	var out []protocol.Signature
-	for _, s := range info.Signatures {
-		out = append(out, protocol.Signature{State: string(s.State), Name: s.SignerName, Unit: s.SignerUnit, Issuer: s.Issuer, At: s.SignedAt, Trusted: s.Trusted, Expired: s.Expired})
+	for _, s := range all {
+		out = append(out, protocol.Signature{State: string(s.State), Name: s.SignerName, Unit: s.SignerUnit, Issuer: s.Issuer, At: s.SignedAt, Trusted: s.Trusted, Expired: s.Expired,
+			RevokedAt: s.RevokedAt, RevocationListDate: s.ListDate})
 	}
 	return out
 }

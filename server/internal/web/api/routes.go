@@ -63,6 +63,9 @@ func (h *DocumentHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("POST /v1/documents", h.upload)
 	r.HandleSignedIn("GET /v1/uploads/{upload}", h.serveUploadProgress)
 	r.HandleSignedIn("DELETE /v1/uploads/{upload}", h.cancelUpload)
+	r.HandleAdmin("GET /v1/signature-trust", h.listSignatureTrust)
+	r.HandleAdmin("POST /v1/signature-trust", h.addSignatureTrust)
+	r.HandleAdmin("DELETE /v1/signature-trust/{entry}", h.removeSignatureTrust)
 	const doc = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}"
 	r.HandleSignedIn(doc, h.serveDocumentFile)
 	r.HandleSignedIn(doc+"/info", h.serveDocumentInfo)

@@ -17,6 +17,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/document/signature"
 	"phonghop/server/internal/signing"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -151,6 +152,9 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 	if err != nil {
 		return "", err
 	}
+	if err := h.checkTrust(ctx, added); err != nil {
+		return "", err
+	}
 	signatures, err := signing.AssignRoles(o.state, o.ref.Type, version, a.Role, added)
 	if err != nil {
 		return "", err
@@ -166,6 +170,19 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 		return "", err
 	}
 	return hash, reportChangeAsOutdated(h.Reports.appendSignedRevision(ctx, o, hash, cmd))
+}
+
+// checkTrust records whether the room trusts each new signer, and refuses a revoked certificate. It uses the server's
+// clock, so a signature cannot be backdated to before a revocation.
+func (h *SigningHandler) checkTrust(ctx context.Context, added []signature.Added) error {
+	for i := range added {
+		s := &added[i].Signature
+		s.SignedAt = h.Reports.Now()
+		if h.Reports.Documents.CheckTrust(ctx, s); !s.Trusted && !s.RevokedAt.IsZero() {
+			return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeCertificateRevoked, "")
+		}
+	}
+	return nil
 }
 
 // limitBody limits the size of a request body, and the pause between its chunks instead of its total time.

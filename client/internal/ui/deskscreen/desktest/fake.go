@@ -34,6 +34,7 @@ type Fake struct {
 	PersonDevices    []protocol.SignedInDevice
 	RoomDevices      protocol.AllDevices
 	ServerLogResult  protocol.ServerLog
+	Trust            protocol.SignatureTrust
 	Health           protocol.HealthReport
 	PageImage        []byte // page image of a submission
 	InvitationEmails protocol.Invitations

@@ -1,5 +1,5 @@
-// Package serverstatus is the administrator's screen with the server's health, its log and the room's devices. Screen is
-// the main type.
+// Package serverstatus is the administrator's screen with the server's health, its log, the room's devices and the
+// certificates that it trusts for signatures. Screen is the main type.
 package serverstatus
 
 import (
@@ -11,6 +11,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/signinlog"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -29,6 +30,9 @@ type Service interface {
 	HealthReport(language string, done func(found protocol.HealthReport, err error))
 	SignOutDevice(person meeting.PersonID, device string, done func(error))
 	ServerLog(done func(found protocol.ServerLog, err error))
+	SignatureTrust(done func(protocol.SignatureTrust, error))
+	AddSignatureTrust(file admin.File, done func(protocol.SignatureTrust, error))
+	RemoveSignatureTrust(id string, done func(protocol.SignatureTrust, error))
 }
 
 // asyncResult holds the result and the progress of a request to the server.
@@ -79,6 +83,9 @@ func (a *asyncResult[T]) buildLoadingOrErrorView(retry func()) []fyne.CanvasObje
 // Screen shows the server's health and log and the room's devices. It is meant for occasional use by an
 // administrator.
 type Screen struct {
+	// PickTrustFiles lets the user choose certificates and revocation lists. The caller of New must set it.
+	PickTrustFiles func(onChosen func([]admin.File))
+
 	host             *pane.Host
 	service          Service
 	onLeave          func()
@@ -142,6 +149,7 @@ func (s *Screen) build() fyne.CanvasObject {
 	objects := slices.Concat(s.buildLoadingOrErrorView(again), s.buildHealthCheckCards(), []fyne.CanvasObject{widget.Divider()}, s.devicesCard(), []fyne.CanvasObject{
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: i18n.T("sign_ins.title"), Subtitle: i18n.T("machine.sign_ins_help"), ShowChevron: true},
 			func() { signinlog.Open(h, s.service) }),
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: i18n.T("trust.title"), Subtitle: i18n.T("trust.summary"), ShowChevron: true}, s.openTrustPage),
 	}, s.logCard())
 	if s.devices.loaded {
 		objects = append(objects, widget.NewText(i18n.T("machine.version", parseProgramVersion(s.devices.value.Program)), widget.StyleSecondary))

@@ -1,6 +1,7 @@
 package pane
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -51,15 +52,20 @@ func formatSigningTime(signedAt time.Time) string {
 // verificationResultTranslationKey returns the translation key for the combined result of verifying all signatures. In
 // a signed PDF, the last signature also protects all earlier content and signatures.
 func verificationResultTranslationKey(signatures []protocol.Signature) string {
-	has := map[string]bool{}
+	has, revoked := map[string]bool{}, false
 	for _, s := range signatures {
 		has[signatureStateOrUnchecked(s)] = true
+		revoked = revoked || !s.RevokedAt.IsZero() && !s.Trusted
 	}
 	switch {
 	case has[protocol.SignatureInvalid]:
 		return "signed.invalid"
+	case has[protocol.SignatureRewritten]:
+		return "signed.rewritten"
 	case signatures[len(signatures)-1].State == protocol.SignatureChanged:
 		return "signed.changed"
+	case revoked:
+		return "signed.revoked"
 	case has[protocol.SignatureUnchecked]:
 		return "signed.unchecked"
 	case has[protocol.SignatureChanged]:
@@ -68,10 +74,10 @@ func verificationResultTranslationKey(signatures []protocol.Signature) string {
 	return "signed.whole"
 }
 
-// SignatureIcon returns the icon for SignatureSummary: a warning if the document is invalid or changed after signing.
+// SignatureIcon returns the icon for SignatureSummary: a warning if the signatures cannot be relied on.
 func SignatureIcon(signatures []protocol.Signature) icons.Name {
 	switch verificationResultTranslationKey(signatures) {
-	case "signed.invalid", "signed.changed":
+	case "signed.invalid", "signed.changed", "signed.rewritten", "signed.revoked":
 		return icons.TriangleAlert
 	case "signed.unchecked":
 		return icons.Info
@@ -79,9 +85,12 @@ func SignatureIcon(signatures []protocol.Signature) icons.Name {
 	return icons.ShieldCheck
 }
 
-// SignatureDetails returns the check results for each signature, and a note on what cannot be verified offline.
+// SignatureDetails returns the check results for each signature, and notes on what could not be verified.
 func SignatureDetails(signatures []protocol.Signature) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
+	if slices.ContainsFunc(signatures, func(s protocol.Signature) bool { return s.State == protocol.SignatureRewritten }) {
+		out = append(out, widget.NewText(i18n.T("signed.rewritten_help"), widget.StyleBody), widget.Divider())
+	}
 	for _, s := range signatures {
 		name := s.Name
 		if name == "" {
@@ -101,21 +110,47 @@ func SignatureDetails(signatures []protocol.Signature) []fyne.CanvasObject {
 		if s.Expired {
 			add(i18n.T("signed.expired"), widget.StyleBody)
 		}
-		switch {
-		case s.Trusted:
-			add(i18n.T("signed.known", s.Issuer), widget.StyleSecondary)
-		case s.Issuer != "":
-			add(i18n.T("signed.unknown", s.Issuer), widget.StyleSecondary)
-		}
+		add(revocationText(s), widget.StyleBody)
+		add(issuerText(s), widget.StyleSecondary)
 		out = append(out, widget.Column(4, lines...), widget.Divider())
 	}
-	return append(out, widget.NewText(i18n.T("signed.offline"), widget.StyleSecondary))
+	if slices.ContainsFunc(signatures, func(s protocol.Signature) bool {
+		return s.RevocationListDate.IsZero() && s.RevokedAt.IsZero() && s.State != protocol.SignatureRewritten
+	}) {
+		out = append(out, widget.NewText(i18n.T("signed.offline"), widget.StyleSecondary))
+	}
+	return out
+}
+
+// issuerText says who issued the certificate and whether the room trusts that issuer. It returns "" if the signature is
+// untrusted for a reason other than its issuer.
+func issuerText(s protocol.Signature) string {
+	switch {
+	case s.Trusted:
+		return i18n.T("signed.known", s.Issuer)
+	case s.Issuer != "" && s.RevokedAt.IsZero() && s.State != protocol.SignatureRewritten:
+		return i18n.T("signed.unknown", s.Issuer)
+	}
+	return ""
+}
+
+// revocationText says what the room's revocation lists contain about the certificate, or returns "" if none covers it.
+func revocationText(s protocol.Signature) string {
+	switch {
+	case !s.RevokedAt.IsZero() && s.Trusted:
+		return i18n.T("signed.revoked_later", formatSigningTime(s.RevokedAt))
+	case !s.RevokedAt.IsZero():
+		return i18n.T("signed.says_revoked", formatSigningTime(s.RevokedAt))
+	case !s.RevocationListDate.IsZero():
+		return i18n.T("signed.not_revoked", i18n.FormatShortDate(s.RevocationListDate.Local()))
+	}
+	return ""
 }
 
 // labelKeysBySignatureState maps signature states to translation keys.
 var labelKeysBySignatureState = map[string]string{
 	protocol.SignatureIntact: "signed.says_whole", protocol.SignatureChanged: "signed.says_changed", protocol.SignatureInvalid: "signed.says_invalid",
-	protocol.SignatureUnchecked: "signed.says_unchecked",
+	protocol.SignatureUnchecked: "signed.says_unchecked", protocol.SignatureRewritten: "signed.says_rewritten",
 }
 
 // signatureStateOrUnchecked returns the signature's state. Unknown states from a newer server count as unchecked.

@@ -19,13 +19,46 @@ import (
 type Signer struct {
 	Certificate *x509.Certificate
 	key         *ecdsa.PrivateKey
+	issuer      *Signer // nil for a root
 }
 
 // NewCA creates a self-signed CA, valid from 2020 to 2040.
 func NewCA(t testing.TB, name string) *Signer {
 	t.Helper()
-	return issueCertificate(t, nil, &x509.Certificate{Subject: pkix.Name{CommonName: name}, IsCA: true, BasicConstraintsValid: true,
-		KeyUsage: x509.KeyUsageCertSign, NotBefore: startOfYear(2020), NotAfter: startOfYear(2040)})
+	return issueCertificate(t, nil, caTemplate(name))
+}
+
+// IssueCA creates an intermediate CA signed by s. The people whom it certifies embed it in their signatures.
+func (s *Signer) IssueCA(t testing.TB, name string) *Signer {
+	t.Helper()
+	return issueCertificate(t, s, caTemplate(name))
+}
+
+func caTemplate(name string) *x509.Certificate {
+	return &x509.Certificate{Subject: pkix.Name{CommonName: name}, IsCA: true, BasicConstraintsValid: true,
+		KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageCRLSign, NotBefore: startOfYear(2020), NotAfter: startOfYear(2040)}
+}
+
+// Revocation returns the entry that revokes s's certificate. reason is a code of RFC 5280, 5.3.1.
+func (s *Signer) Revocation(at time.Time, reason int) x509.RevocationListEntry {
+	return x509.RevocationListEntry{SerialNumber: s.Certificate.SerialNumber, RevocationTime: at, ReasonCode: reason}
+}
+
+// RevocationList returns a revocation list of the CA s, in DER.
+func (s *Signer) RevocationList(t testing.TB, issuedAt time.Time, revoked ...x509.RevocationListEntry) []byte {
+	t.Helper()
+	return s.SignRevocationList(t, &x509.RevocationList{ThisUpdate: issuedAt, RevokedCertificateEntries: revoked})
+}
+
+// SignRevocationList gives a list a number and a validity of one week, and returns it signed, in DER.
+func (s *Signer) SignRevocationList(t testing.TB, list *x509.RevocationList) []byte {
+	t.Helper()
+	list.Number, list.NextUpdate = big.NewInt(list.ThisUpdate.Unix()), list.ThisUpdate.AddDate(0, 0, 7)
+	der, err := x509.CreateRevocationList(rand.Reader, list, s.Certificate, s.key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return der
 }
 
 // Issue creates a personal certificate signed by s. The from and to arguments are years. The certificate is valid from
@@ -60,7 +93,7 @@ func issueCertificate(t testing.TB, by *Signer, c *x509.Certificate) *Signer {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &Signer{Certificate: cert, key: key}
+	return &Signer{Certificate: cert, key: key, issuer: by}
 }
 
 // sign returns a detached PKCS #7 signature, as PDF signing tools produce.
@@ -74,6 +107,11 @@ func (s *Signer) sign(t testing.TB, data []byte, at time.Time) []byte {
 	said := pkcs7.SignerInfoConfig{ExtraSignedAttributes: []pkcs7.Attribute{{Type: asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 5}, Value: at.UTC()}}}
 	if err := message.AddSigner(s.Certificate, s.key, sum[:], pkcs7.OIDDigestAlgorithmSHA256, said); err != nil {
 		t.Fatal(err)
+	}
+	for ca := s.issuer; ca != nil; ca = ca.issuer {
+		if err := message.AddCertificate(ca.Certificate); err != nil {
+			t.Fatal(err)
+		}
 	}
 	out, err := message.Finish()
 	if err != nil {

@@ -1,0 +1,47 @@
+package protocol
+
+import "time"
+
+// SignatureTrust is the response of the routes under /v1/signature-trust: what the room checks PDF signatures against.
+type SignatureTrust struct {
+	Entries []TrustEntry `json:"entries"` // certificates, then revocation lists, each sorted by name
+}
+
+// TrustEntry describes a trusted certificate or a revocation list.
+type TrustEntry struct {
+	// ID is 64 hexadecimal digits. For a certificate, it is the SHA-256 fingerprint.
+	ID   string `json:"id"`
+	Kind string `json:"kind"`
+	// Name is the certificate's subject, or the CA that issued the list.
+	Name   string `json:"name"`
+	Issuer string `json:"issuer,omitempty"` // of a certificate
+	// ValidFrom and ValidUntil are a certificate's validity period. For a list, they are when it was issued and when its
+	// next edition is due; the latter may be zero.
+	ValidFrom    time.Time `json:"from"`
+	ValidUntil   time.Time `json:"until,omitzero"`
+	RevokedCount int       `json:"revoked,omitempty"` // certificates in a list
+	// FromFolder means that the entry is a file in the server's "authorities" folder, which clients cannot remove.
+	FromFolder bool `json:"from_folder,omitempty"`
+}
+
+// The kinds of a TrustEntry.
+const (
+	TrustCertificate    = "certificate"
+	TrustRevocationList = "revocation_list"
+)
+
+// Limits on trusted certificates and revocation lists.
+const (
+	MaxTrustFileBytes      = 10 << 20
+	MaxTrustedCertificates = 500
+	MaxRevocationLists     = 50
+)
+
+// Values of the "what" field of the CodeInvalid error with which POST /v1/signature-trust rejects a file.
+const (
+	TrustRejectedFormat = "format" // neither a certificate nor a revocation list
+	TrustRejectedIssuer = "issuer" // the list is not signed by a certificate that the room has
+	TrustRejectedOlder  = "older"  // the room has a newer edition of the list
+	TrustRejectedDelta  = "delta"  // the list holds only the changes since another list
+	TrustRejectedLimit  = "limit"  // the room would have too many entries
+)
