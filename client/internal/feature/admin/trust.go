@@ -10,7 +10,7 @@ import (
 )
 
 // TrustFileExtensions lists the usual extensions of certificates and revocation lists.
-var TrustFileExtensions = []string{".cer", ".crt", ".der", ".pem", ".crl"}
+var TrustFileExtensions = []string{".cer", ".crt", ".der", ".pem", ".p7b", ".crl"}
 
 // SignatureTrust fetches the certificates and revocation lists that the room checks PDF signatures against. done is
 // called once, on any goroutine.

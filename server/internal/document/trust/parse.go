@@ -9,6 +9,7 @@ import (
 	"encoding/asn1"
 	"encoding/hex"
 	"encoding/pem"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -52,20 +53,44 @@ func (l *revocationList) isSignedBy(issuer *x509.Certificate) bool {
 	return signed == true
 }
 
-// parseFile returns the certificates and revocation lists in a file, which holds one (DER) or several (PEM). It skips
-// everything else, such as private keys.
+// parseFile returns the certificates and revocation lists in a DER, PEM or PKCS #7 file. It skips everything else,
+// such as private keys.
 func parseFile(data []byte) (out []entry) {
 	// Some programs append a newline to DER data. Find the end from the ASN.1 length. Trimming white space is unsafe,
 	// because the last byte of DER data can have any value.
 	var der asn1.RawValue
 	if _, err := asn1.Unmarshal(data, &der); err == nil {
-		if e, ok := parseDER(der.FullBytes); ok {
-			return []entry{e}
+		if out = parseEntryOrBundle(der.FullBytes); len(out) > 0 {
+			return out
 		}
 	}
 	data = bytes.TrimPrefix(data, []byte("\ufeff")) // added by Notepad
 	for block, rest := pem.Decode(data); block != nil; block, rest = pem.Decode(rest) {
-		if e, ok := parseDER(block.Bytes); ok {
+		out = append(out, parseEntryOrBundle(block.Bytes)...)
+	}
+	return out
+}
+
+// bundle is a PKCS #7 message that carries certificates and revocation lists (RFC 5652, 5.1). Vietnam's national root is
+// published in this form, as a .p7b file.
+type bundle struct {
+	Type    asn1.ObjectIdentifier
+	Content struct {
+		Version                   int
+		DigestAlgorithms, Message asn1.RawValue
+		Certificates              []asn1.RawValue `asn1:"optional,tag:0"`
+		Lists                     []asn1.RawValue `asn1:"optional,tag:1"`
+	} `asn1:"explicit,tag:0"`
+}
+
+func parseEntryOrBundle(der []byte) (out []entry) {
+	parts := []asn1.RawValue{{FullBytes: der}}
+	var b bundle
+	if _, err := asn1.Unmarshal(der, &b); err == nil {
+		parts = slices.Concat(b.Content.Certificates, b.Content.Lists)
+	}
+	for _, part := range parts {
+		if e, ok := parseDER(part.FullBytes); ok {
 			out = append(out, e)
 		}
 	}

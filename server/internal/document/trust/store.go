@@ -107,8 +107,8 @@ func (s *Store) listFiles() (paths []string, state string) {
 	return paths, b.String()
 }
 
-// Add stores the certificates and revocation lists in a DER or PEM file. by is the ID of the person who adds them. A list
-// replaces an older edition of itself, and adding an entry again changes nothing. If any entry is not acceptable, Add
+// Add stores the certificates and revocation lists in a DER, PEM or PKCS #7 file. by is the ID of the person who adds
+// them. A list replaces an older edition of itself, and adding an entry again changes nothing. If any entry is not acceptable, Add
 // stores none and returns a RejectedError.
 func (s *Store) Add(ctx context.Context, data []byte, by string, at time.Time) error {
 	added := parseFile(data)

@@ -99,6 +99,9 @@ func TestSHA1CertificateAndList(t *testing.T) {
 	if got := set.Check([][]byte{signer}, time.Time{}); got.Trusted || got.RevokedAt.IsZero() {
 		t.Errorf("got %+v, want revoked", got)
 	}
+	if got := current(t, newStore(t, read("sha1-ca.p7b"))).Entries(); !slices.Equal(got, set.Entries()) {
+		t.Errorf("the same entries in a PKCS #7 bundle: got %+v", got)
+	}
 	if got := set.Check([][]byte{bytes.Replace(signer, []byte("Nguoi Ky"), []byte("Chu Tich"), 1)}, time.Time{}); got != (trust.Result{}) {
 		t.Errorf("forged certificate: got %+v", got)
 	}
