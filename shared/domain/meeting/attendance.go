@@ -167,8 +167,9 @@ func (d *decision) filterPresenceChanges(register, effective attendance.Register
 }
 
 // EffectiveAttendance returns the attendance of a sitting. Sittings are numbered from 1; 0 means the current sitting
-// or, if none is open, the next one. Everyone who chaired, spoke or voted in the room counts as present, and gets an
-// entry without a time if needed. Only agenda items loaded in this State are considered.
+// or, if none is open, the next one. Everyone who chaired, spoke, asked or answered a question, took notes, voted in the
+// room or was counted in an announced vote counts as present, as in the generated documents, and gets an entry without
+// a time if needed. Only agenda items loaded in this State are considered.
 func (s State) EffectiveAttendance(sitting int) attendance.Register {
 	if sitting == 0 && s.isSittingInProgress() {
 		sitting = len(s.Sittings)
@@ -181,7 +182,7 @@ func (s State) EffectiveAttendance(sitting int) attendance.Register {
 	if sat.Ended.IsZero() {
 		sheet = s.Attendance
 	}
-	sheet = sheet.WithEntry(attendance.PresenceChange{As: attendance.Present}, s.unrecordedSpeakers(sat, sheet)...)
+	sheet = sheet.WithEntry(attendance.PresenceChange{As: attendance.Present}, s.unrecordedAttendees(sitting, sheet)...)
 	for _, v := range s.votesInSitting(sat) {
 		var missed []PersonID
 		for who := range v.Voted.All() {
@@ -195,24 +196,31 @@ func (s State) EffectiveAttendance(sitting int) attendance.Register {
 	return sheet
 }
 
-// unrecordedSpeakers returns the sorted IDs of the people who presided or spoke in a sitting but were not recorded as
-// attending. It omits guests, because their presence is recorded per item.
-func (s State) unrecordedSpeakers(sat Sitting, sheet attendance.Register) (out []PersonID) {
+// unrecordedAttendees returns the sorted IDs of the people who acted in a sitting, or were counted in one of its
+// announced votes, while the register did not have them as attending. It omits guests, because their presence is recorded
+// per item.
+func (s State) unrecordedAttendees(sitting int, sheet attendance.Register) (out []PersonID) {
+	found := map[PersonID]bool{}
 	add := func(who PersonID, at time.Time) {
 		p, listed := s.People[who]
-		inSitting := !at.Before(sat.Started) && (sat.Ended.IsZero() || !at.After(sat.Ended))
 		last := sheet.LatestEntry(who)
-		if listed && !p.HasRole(Guest) && inSitting && last.As != attendance.Present && last.As != attendance.AttendsByPhone && last.At.Before(at) {
-			out = append(out, who)
+		if listed && !found[who] && !p.HasRole(Guest) && last.As != attendance.Present && last.As != attendance.AttendsByPhone && last.At.Before(at) {
+			found[who], out = true, append(out, who)
 		}
 	}
-	for _, who := range sat.Presided {
-		add(who, sat.Started)
+	for who, actions := range s.actionsIn(sitting) {
+		for _, a := range actions {
+			add(who, a.from)
+		}
 	}
-	for _, c := range s.Contents {
-		add(c.Floor.Speech.Person, c.Floor.Speech.Since)
-		for _, speech := range c.Floor.History {
-			add(speech.Person, speech.From)
+	for _, v := range s.votesInSitting(s.Sittings[sitting-1]) {
+		if v.State != Announced {
+			continue
+		}
+		for _, who := range v.CountedAsPresent(s.People) {
+			if !sheet.LatestEntry(who).Corrected { // a correction overrides the count
+				add(who, v.Opened)
+			}
 		}
 	}
 	return sortedPeople(out)

@@ -17,7 +17,7 @@ type Actor struct {
 	// IsServer is true for commands that the server itself issues, for example at a vote's deadline. It is never true
 	// for a client's command.
 	IsServer bool
-	// RoomName is the room's current name, recorded for generated documents. Only the server sets it.
+	// RoomName is the room's current name, recorded with the result of a vote. Only the server sets it.
 	RoomName string
 }
 

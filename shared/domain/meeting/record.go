@@ -7,7 +7,8 @@ import (
 )
 
 // VoteRecord holds the meeting details that are printed in a vote's documents. They are copied when the vote is
-// tallied, so later changes to the meeting do not alter the documents.
+// tallied, so later changes to the participants do not alter them. The room name, titles and place are kept only as
+// evidence; documents take those from the same source as the minutes.
 type VoteRecord struct {
 	Room   string `json:"room,omitempty"` // room name
 	Title  string `json:"title"`          // meeting title

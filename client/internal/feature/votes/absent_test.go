@@ -42,3 +42,18 @@ func TestAbsenteesWhenVoteOpens(t *testing.T) {
 		t.Errorf("without a roll call: absent %v", got)
 	}
 }
+
+func TestSpeakerWithoutCheckInIsNotAbsentWhenVoteOpens(t *testing.T) {
+	m := agendatest.New(t)
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "speaker", Name: "speaker", Member: true}})
+	m.AddItem("1", 0)
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("tuong", meeting.OpenSitting{})
+	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "speaker"})
+	mc := newMeetingContext(m.View("tuong"), "m", agendatest.CommandTime)
+	v := meeting.Voting{Plan: meeting.VotePlan{Electors: meeting.Members, Poll: poll.Poll{Method: poll.Approve}}}
+	if got := mc.currentAbsentees(v, mc.State.CurrentVoterRoll("1", v.Plan), fetchedVoteStatus{loaded: true}, nil); !slices.Equal(got, []meeting.PersonID{"ngan"}) {
+		t.Errorf("absent are %v, want only ngan", got)
+	}
+}

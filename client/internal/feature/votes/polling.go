@@ -235,10 +235,11 @@ func (c meetingContext) currentAbsentees(v meeting.Voting, roll poll.VoterRoll, 
 	}
 	all := slices.Concat(roll.Voters, roll.Members)
 	slices.Sort(all)
+	register := c.State.EffectiveAttendance(0)
 	for _, who := range slices.Compact(all) {
 		off, marked := overrides[who]
 		if !marked {
-			off = c.isAbsent(who, status)
+			off = c.isAbsent(who, register, status)
 		}
 		if off {
 			out = append(out, who)
@@ -251,9 +252,9 @@ func (c meetingContext) currentAbsentees(v meeting.Voting, roll poll.VoterRoll, 
 // recorded as absent counts as present if connected, because they may have arrived late. A person who left is absent
 // even if their device is still connected. A person with no attendance entry is absent unless connected; this applies
 // only if connectivity or some attendance is known.
-func (c meetingContext) isAbsent(person meeting.PersonID, status fetchedVoteStatus) bool {
+func (c meetingContext) isAbsent(person meeting.PersonID, register attendance.Register, status fetchedVoteStatus) bool {
 	connected := status.loaded && slices.Contains(status.view.Connected, person)
-	switch c.State.Attendance.LatestEntry(person).As {
+	switch register.LatestEntry(person).As {
 	case attendance.Present:
 		return false
 	case attendance.Left, attendance.AttendsByPhone:

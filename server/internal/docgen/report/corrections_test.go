@@ -66,7 +66,9 @@ func (m *randomMeeting) correctAtRandom() {
 		return m.state.Sittings[number-1].Started.Add(pick(m, minutes...) * time.Minute)
 	}
 	c := meeting.CorrectAttendance{Sitting: number, Person: m.anyMember().Person, As: pick(m, attendance.Present, attendance.Absent, attendance.AttendsByPhone), Reason: "private-reason"}
-	if c.As == attendance.Present {
+	// A chair who is still presiding may be recorded as having left, but items that they started later show a return.
+	stillPresides := c.Person == m.state.Presiding && m.state.Sittings[number-1].Ended.IsZero()
+	if c.As == attendance.Present && !stillPresides {
 		c.Spans = pick(m, nil, []attendance.Span{{From: at(-5, 1, 12)}}, []attendance.Span{{To: at(1, 12)}}, []attendance.Span{{To: at(1, 6)}, {From: at(7, 20)}})
 	}
 	before := m.data().Meeting

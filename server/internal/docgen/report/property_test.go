@@ -158,6 +158,7 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 		m.openOrEndSitting()
 		for range pick(m, 60, 20, 100) {
 			m.step()
+			m.checkScreensAgreeWithRecord()
 		}
 		for range pick(m, 0, 8) {
 			m.correctAtRandom()
