@@ -3,6 +3,7 @@ package web_test
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -12,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/server/internal/engine"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -352,4 +354,34 @@ func TestSubmissionIsRefusedWhileEditedPassageHasNoSource(t *testing.T) { // [O5
 		t.Fatalf("deleting the edit: status = %d", status)
 	}
 	f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
+}
+
+func TestFailedCommitTakesNoNumber(t *testing.T) { // [O6]
+	f := newOfficialFixture(t, servertest.New(t))
+	f.approve(minutesRef, 1)
+	f.room.MemoryEventLog().FailNext(engine.ErrStorageFull)
+	f.secretary.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1}, 507, protocol.CodeStorageFull)
+	if got := f.register(""); got != "" {
+		t.Errorf("register: %s", got)
+	}
+	if v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1}); v.Number.Serial != 1 {
+		t.Errorf("number %d", v.Number.Serial)
+	}
+}
+
+// An approval must not use a digest that was computed before a concurrent change.
+func TestApprovalIsPreparedAgainAfterAConcurrentChange(t *testing.T) { // [O5]
+	f := newOfficialFixture(t, servertest.New(t))
+	v := f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
+	digest := v.TextDigest
+	err := f.room.Services().Registry.ExecuteTrustedIfUnchanged(t.Context(), testMeetingID, servertest.Chair, func() (meeting.Command, error) {
+		cmd := meeting.ApproveOfficial{OfficialRef: minutesRef, Version: 1, Hash: v.File.Hash, TextDigest: digest}
+		f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: "Khác"}) // no effect the second time
+		digest = "changed"
+		return cmd, nil
+	})
+	var refusal *meeting.Refusal
+	if !errors.As(err, &refusal) || refusal.Code != meeting.ChangedSinceRead {
+		t.Errorf("error %v", err)
+	}
 }

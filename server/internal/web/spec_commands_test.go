@@ -5,11 +5,14 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -67,108 +70,115 @@ const (
 // submissionSteps are the steps that precede a command on a submitted document.
 var submissionSteps = []string{"p-vp EXAMPLE papers.ask", "p-binh EXAMPLE paper.hand_in"}
 
+// submitMinutesSteps close the meeting and submit the first document as its minutes.
+var submitMinutesSteps = []string{`p-an {"kind":"meeting.close"}`, "p-vp SUBMIT"}
+
 // specExampleSetupsByCommandKind maps a command kind to the setup for its SPEC.md example: the sender, the setup stage
 // and the steps to run first. If a kind has two examples, the key of the second has the suffix "2".
 var specExampleSetupsByCommandKind = map[string]struct {
 	who, stage string
 	before     []string
 }{
-	"meeting.create":       {personOffice, "nothing", nil},
-	"meeting.take_over":    {"p-dung", "documents", nil},
-	"meeting.discard":      {personOffice, "documents", nil},
-	"meeting.describe":     {personOffice, "documents", nil},
-	"participant.set":      {personOffice, "documents", nil},
-	"participant.remove":   {personOffice, "documents", nil},
-	"item.add":             {personOffice, "people", nil},
-	"item.change":          {personOffice, "items", nil},
-	"item.move":            {personOffice, "items", nil},
-	"item.move 2":          {personOffice, "items", []string{`p-vp {"kind":"item.move","data":{"id":"i-04","parent":"i-03"}}`}},
-	"item.remove":          {personOffice, "documents", nil},
-	"item.restore":         {personOffice, "documents", []string{"p-vp EXAMPLE item.remove"}},
-	"item.set_audience":    {personOffice, "documents", nil},
-	"document.attach":      {personOffice, "items", nil},
-	"document.replace":     {personOffice, "documents", nil},
-	"document.retitle":     {personOffice, "documents", nil},
-	"document.move":        {personOffice, "documents", nil},
-	"document.remove":      {personOffice, "documents", nil},
-	"meeting.publish":      {personOffice, "documents", nil},
-	"acting.allow":         {personAn, "published", nil},
-	"sitting.open":         {personAn, "published", nil},
-	"sitting.pause":        {personAn, "open", nil},
-	"sitting.resume":       {personAn, "open", []string{"p-an EXAMPLE sitting.pause"}},
-	"sitting.end":          {personAn, "open", nil},
-	"meeting.close":        {personAn, "open", nil},
-	"wall.choose":          {personAn, "open", nil},
-	"conclusion.record":    {personOffice, "open", nil},
-	"conclusion.approve":   {personAn, "open", []string{"p-vp EXAMPLE conclusion.record"}},
-	"chair.pass":           {personAn, "open", nil},
-	"item.set_state":       {personAn, "open", nil},
-	"item.set_state 2":     {personAn, "open", nil},
-	"followers.recall":     {personAn, "open", nil},
-	"followers.hold":       {personAn, "open", nil},
-	"presenter.give":       {personAn, "open", nil},
-	"presenter.ask":        {personBinh, "open", nil},
-	"presenter.drop":       {personBinh, "open", []string{"p-binh EXAMPLE presenter.ask"}},
-	"page.show":            {personAn, "open", nil},
-	"page.show 2":          {personAn, "open", nil},
-	"answer.give":          {personBinh, "published", nil},
-	"answer.remind":        {personOffice, "published", nil},
-	"presence.note":        {personOffice, "open", nil},
-	"floor.ask":            {personBinh, "open", nil},
-	"floor.drop":           {personBinh, "open", []string{"p-binh EXAMPLE floor.ask"}},
-	"floor.move":           {personAn, "open", []string{`p-chi {"kind":"floor.ask","data":{"item":"i-03","type":"point"}}`, "p-binh EXAMPLE floor.ask"}},
-	"floor.sort":           {personAn, "open", []string{`p-chi {"kind":"floor.ask","data":{"item":"i-03","type":"point"}}`, "p-binh EXAMPLE floor.ask"}},
-	"floor.give":           {personAn, "open", []string{"p-binh EXAMPLE floor.ask"}},
-	"floor.limit":          {personAn, "open", []string{"p-an EXAMPLE floor.give"}},
-	"floor.end":            {personAn, "open", []string{"p-an EXAMPLE floor.give"}},
-	"floor.close":          {personAn, "open", nil},
-	"questions.use":        {personOffice, "open", nil},
-	"question.ask":         {personBinh, "open", []string{"p-vp EXAMPLE questions.use"}},
-	"question.withdraw":    {personBinh, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
-	"question.call":        {personAn, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
-	"question.settle":      {personAn, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
-	"place.keep":           {personBinh, "published", []string{replaceDocumentStep}},
-	"page.mark":            {personBinh, "published", []string{replaceDocumentStep}},
-	"meeting.see":          {personBinh, "published", nil},
-	"ink.open":             {personAn, "open", nil},
-	"ink.close":            {personAn, "open", []string{"p-an EXAMPLE ink.open"}},
-	"stroke.add":           {personAn, "open", nil},
-	"strokes.erase":        {personAn, "open", []string{addStrokeStep}},
-	"strokes.replace":      {personAn, "open", []string{addStrokeStep}},
-	"layer.clear":          {personAn, "open", []string{addStrokeStep}},
-	"layer.lock":           {personAn, "open", nil},
-	"layer.hide":           {personAn, "open", []string{`p-an {"kind":"layer.hide","data":{"item":"i-03","document":"d-1","on":true}}`}},
-	"vote.prepare":         {personOffice, "open", nil},
-	"vote.remove":          {personOffice, "open", []string{"p-vp EXAMPLE vote.prepare"}},
-	"vote.pose":            {personAn, "open", []string{"p-vp EXAMPLE vote.prepare"}},
-	"vote.open":            {personAn, "open", []string{"p-vp EXAMPLE vote.prepare"}},
-	"vote.cast":            {personBinh, "voting", nil},
-	"vote.take":            {personBinh, "open", []string{prepareSecretVoteStep, "p-an EXAMPLE vote.open"}},
-	"vote.remind":          {personAn, "voting", nil},
-	"vote.extend":          {personAn, "voting", nil},
-	"vote.close":           {personAn, "voting", nil},
-	"vote.cancel":          {personAn, "voting", nil},
-	"vote.repeat":          {personOffice, "counted", nil},
-	"vote.enter_figures":   {personOffice, "open", []string{"p-vp EXAMPLE vote.prepare"}},
-	"vote.enter_figures 2": {personOffice, "open", []string{prepareGradeVoteStep, `p-an {"kind":"vote.pose","data":{"item":"i-03","vote":"v-2"}}`}},
-	"vote.correct":         {personAn, "open", []string{"p-vp EXAMPLE vote.prepare", "p-vp EXAMPLE vote.enter_figures", "p-an EXAMPLE vote.announce"}},
-	"vote.announce":        {personAn, "counted", nil},
-	"seats.arrange":        {personOffice, "open", nil},
-	"seat.give":            {personOffice, "open", []string{`p-vp {"kind":"seats.arrange","data":{"shape":"u","seats":20}}`, `p-vp {"kind":"seat.give","data":{"person":"p-an","seat":3}}`}},
-	"guests.note":          {personAn, "open", []string{`p-vp {"kind":"item.set_audience","data":{"id":"i-03","audience":["p-khach"]}}`}},
-	"note.take":            {personOffice, "open", nil},
-	"note.mend":            {personOffice, "open", []string{"p-vp EXAMPLE note.take"}},
-	"note.remove":          {personOffice, "open", []string{"p-vp EXAMPLE note.take"}},
-	"call.make":            {personBinh, "open", nil},
-	"call.mark":            {personOffice, "open", []string{"p-binh EXAMPLE call.make"}},
-	"notice.give":          {personOffice, "open", nil},
-	"papers.ask":           {personOffice, "documents", nil},
-	"papers.remind":        {personOffice, "documents", []string{"p-vp EXAMPLE papers.ask"}},
-	"paper.hand_in":        {personBinh, "documents", []string{"p-vp EXAMPLE papers.ask"}},
-	"paper.take_back":      {personBinh, "open", submissionSteps},
-	"paper.accept":         {personOffice, "open", submissionSteps},
-	"paper.return":         {personOffice, "open", submissionSteps},
-	"meeting.publish 2":    {personOffice, "documents", nil},
+	"meeting.create":            {personOffice, "nothing", nil},
+	"meeting.take_over":         {"p-dung", "documents", nil},
+	"meeting.discard":           {personOffice, "documents", nil},
+	"meeting.describe":          {personOffice, "documents", nil},
+	"participant.set":           {personOffice, "documents", nil},
+	"participant.remove":        {personOffice, "documents", nil},
+	"item.add":                  {personOffice, "people", nil},
+	"item.change":               {personOffice, "items", nil},
+	"item.move":                 {personOffice, "items", nil},
+	"item.move 2":               {personOffice, "items", []string{`p-vp {"kind":"item.move","data":{"id":"i-04","parent":"i-03"}}`}},
+	"item.remove":               {personOffice, "documents", nil},
+	"item.restore":              {personOffice, "documents", []string{"p-vp EXAMPLE item.remove"}},
+	"item.set_audience":         {personOffice, "documents", nil},
+	"document.attach":           {personOffice, "items", nil},
+	"document.replace":          {personOffice, "documents", nil},
+	"document.retitle":          {personOffice, "documents", nil},
+	"document.move":             {personOffice, "documents", nil},
+	"document.remove":           {personOffice, "documents", nil},
+	"meeting.publish":           {personOffice, "documents", nil},
+	"acting.allow":              {personAn, "published", nil},
+	"sitting.open":              {personAn, "published", nil},
+	"sitting.pause":             {personAn, "open", nil},
+	"sitting.resume":            {personAn, "open", []string{"p-an EXAMPLE sitting.pause"}},
+	"sitting.end":               {personAn, "open", nil},
+	"meeting.close":             {personAn, "open", nil},
+	"wall.choose":               {personAn, "open", nil},
+	"conclusion.record":         {personOffice, "open", nil},
+	"conclusion.approve":        {personAn, "open", []string{"p-vp EXAMPLE conclusion.record"}},
+	"official.request_comments": {personOffice, "open", submitMinutesSteps},
+	"official.comment":          {personBinh, "open", append(slices.Clip(submitMinutesSteps), "p-vp EXAMPLE official.request_comments")},
+	"official.return":           {personAn, "open", submitMinutesSteps},
+	"official.correct":          {personOffice, "open", append(slices.Clip(submitMinutesSteps), "p-an APPROVE")},
+	"chair.pass":                {personAn, "open", nil},
+	"item.set_state":            {personAn, "open", nil},
+	"item.set_state 2":          {personAn, "open", nil},
+	"followers.recall":          {personAn, "open", nil},
+	"followers.hold":            {personAn, "open", nil},
+	"presenter.give":            {personAn, "open", nil},
+	"presenter.ask":             {personBinh, "open", nil},
+	"presenter.drop":            {personBinh, "open", []string{"p-binh EXAMPLE presenter.ask"}},
+	"page.show":                 {personAn, "open", nil},
+	"page.show 2":               {personAn, "open", nil},
+	"answer.give":               {personBinh, "published", nil},
+	"answer.remind":             {personOffice, "published", nil},
+	"presence.note":             {personOffice, "open", nil},
+	"floor.ask":                 {personBinh, "open", nil},
+	"floor.drop":                {personBinh, "open", []string{"p-binh EXAMPLE floor.ask"}},
+	"floor.move":                {personAn, "open", []string{`p-chi {"kind":"floor.ask","data":{"item":"i-03","type":"point"}}`, "p-binh EXAMPLE floor.ask"}},
+	"floor.sort":                {personAn, "open", []string{`p-chi {"kind":"floor.ask","data":{"item":"i-03","type":"point"}}`, "p-binh EXAMPLE floor.ask"}},
+	"floor.give":                {personAn, "open", []string{"p-binh EXAMPLE floor.ask"}},
+	"floor.limit":               {personAn, "open", []string{"p-an EXAMPLE floor.give"}},
+	"floor.end":                 {personAn, "open", []string{"p-an EXAMPLE floor.give"}},
+	"floor.close":               {personAn, "open", nil},
+	"questions.use":             {personOffice, "open", nil},
+	"question.ask":              {personBinh, "open", []string{"p-vp EXAMPLE questions.use"}},
+	"question.withdraw":         {personBinh, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
+	"question.call":             {personAn, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
+	"question.settle":           {personAn, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
+	"place.keep":                {personBinh, "published", []string{replaceDocumentStep}},
+	"page.mark":                 {personBinh, "published", []string{replaceDocumentStep}},
+	"meeting.see":               {personBinh, "published", nil},
+	"ink.open":                  {personAn, "open", nil},
+	"ink.close":                 {personAn, "open", []string{"p-an EXAMPLE ink.open"}},
+	"stroke.add":                {personAn, "open", nil},
+	"strokes.erase":             {personAn, "open", []string{addStrokeStep}},
+	"strokes.replace":           {personAn, "open", []string{addStrokeStep}},
+	"layer.clear":               {personAn, "open", []string{addStrokeStep}},
+	"layer.lock":                {personAn, "open", nil},
+	"layer.hide":                {personAn, "open", []string{`p-an {"kind":"layer.hide","data":{"item":"i-03","document":"d-1","on":true}}`}},
+	"vote.prepare":              {personOffice, "open", nil},
+	"vote.remove":               {personOffice, "open", []string{"p-vp EXAMPLE vote.prepare"}},
+	"vote.pose":                 {personAn, "open", []string{"p-vp EXAMPLE vote.prepare"}},
+	"vote.open":                 {personAn, "open", []string{"p-vp EXAMPLE vote.prepare"}},
+	"vote.cast":                 {personBinh, "voting", nil},
+	"vote.take":                 {personBinh, "open", []string{prepareSecretVoteStep, "p-an EXAMPLE vote.open"}},
+	"vote.remind":               {personAn, "voting", nil},
+	"vote.extend":               {personAn, "voting", nil},
+	"vote.close":                {personAn, "voting", nil},
+	"vote.cancel":               {personAn, "voting", nil},
+	"vote.repeat":               {personOffice, "counted", nil},
+	"vote.enter_figures":        {personOffice, "open", []string{"p-vp EXAMPLE vote.prepare"}},
+	"vote.enter_figures 2":      {personOffice, "open", []string{prepareGradeVoteStep, `p-an {"kind":"vote.pose","data":{"item":"i-03","vote":"v-2"}}`}},
+	"vote.correct":              {personAn, "open", []string{"p-vp EXAMPLE vote.prepare", "p-vp EXAMPLE vote.enter_figures", "p-an EXAMPLE vote.announce"}},
+	"vote.announce":             {personAn, "counted", nil},
+	"seats.arrange":             {personOffice, "open", nil},
+	"seat.give":                 {personOffice, "open", []string{`p-vp {"kind":"seats.arrange","data":{"shape":"u","seats":20}}`, `p-vp {"kind":"seat.give","data":{"person":"p-an","seat":3}}`}},
+	"guests.note":               {personAn, "open", []string{`p-vp {"kind":"item.set_audience","data":{"id":"i-03","audience":["p-khach"]}}`}},
+	"note.take":                 {personOffice, "open", nil},
+	"note.mend":                 {personOffice, "open", []string{"p-vp EXAMPLE note.take"}},
+	"note.remove":               {personOffice, "open", []string{"p-vp EXAMPLE note.take"}},
+	"call.make":                 {personBinh, "open", nil},
+	"call.mark":                 {personOffice, "open", []string{"p-binh EXAMPLE call.make"}},
+	"notice.give":               {personOffice, "open", nil},
+	"papers.ask":                {personOffice, "documents", nil},
+	"papers.remind":             {personOffice, "documents", []string{"p-vp EXAMPLE papers.ask"}},
+	"paper.hand_in":             {personBinh, "documents", []string{"p-vp EXAMPLE papers.ask"}},
+	"paper.take_back":           {personBinh, "open", submissionSteps},
+	"paper.accept":              {personOffice, "open", submissionSteps},
+	"paper.return":              {personOffice, "open", submissionSteps},
+	"meeting.publish 2":         {personOffice, "documents", nil},
 }
 
 // specExample is an example command from SPEC.md.
@@ -273,6 +283,12 @@ func (s *specExampleRunner) runSetupSteps(id, stage string, before []string) {
 	}
 	for _, step := range append(steps, before...) {
 		who, body, _ := strings.Cut(step, " ")
+		if cmd, ok := s.serverCommand(body); ok {
+			if err := s.room.Services().Registry.ExecuteTrusted(s.t.Context(), id, meeting.PersonID(who), cmd); err != nil {
+				s.t.Fatalf("%s: before the example: %s: %v", id, body, err)
+			}
+			continue
+		}
 		if key, ok := strings.CutPrefix(body, "EXAMPLE "); ok {
 			body = s.exampleBodyByKey[key]
 		}
@@ -280,6 +296,16 @@ func (s *specExampleRunner) runSetupSteps(id, stage string, before []string) {
 			s.t.Fatalf("%s: before the example: %s: %s %s", id, body, m.Code, m.What)
 		}
 	}
+}
+
+// serverCommand returns the command of a setup step that clients cannot send.
+func (s *specExampleRunner) serverCommand(step string) (meeting.Command, bool) {
+	hash := s.replacer.Replace("FIRST")
+	cmd, ok := map[string]meeting.Command{
+		"SUBMIT":  meeting.SubmitOfficial{OfficialRef: minutesRef, Version: 1, File: official.File{Hash: hash, Pages: 20, Bytes: 1}, TextDigest: hash},
+		"APPROVE": meeting.ApproveOfficial{OfficialRef: minutesRef, Version: 1, Hash: hash, TextDigest: hash},
+	}[step]
+	return cmd, ok
 }
 
 // newSpecExampleRunner makes a room with the people of the examples.
@@ -297,7 +323,7 @@ func newSpecExampleRunner(t *testing.T) *specExampleRunner {
 	first, second := admin.upload("a.pdf", servertest.PDF("first", 20)).Hash, admin.upload("b.pdf", servertest.PDF("second", 20)).Hash
 	s.replacer = strings.NewReplacer("FIRST", first, "SECOND", second, // substitute existing files and a future date
 		"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08", first, "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752", second,
-		"2026-11-24T", time.Now().AddDate(0, 0, 1).Format("2006-01-02T"))
+		"2026-11-26T", time.Now().AddDate(0, 0, 3).Format("2006-01-02T"), "2026-11-24T", time.Now().AddDate(0, 0, 1).Format("2006-01-02T"))
 	for _, e := range commandExamples(t) {
 		s.exampleBodyByKey[e.key] = e.body
 	}

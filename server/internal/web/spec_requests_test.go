@@ -10,10 +10,13 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -48,6 +51,9 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if body == "PassageChange" {
 			continue // needs a current ETag; see report_text_test.go
 		}
+		if strings.Contains(route, "/official/") {
+			continue // each step needs the result of the one before; see TestServerAcceptsSpecOfficialSteps and the signing tests
+		}
 		found := specExamplesWithLabel(t, body)
 		if body == "Person" { // SPEC.md shows it only inside other examples
 			found = []specExample{{body: `{"id":"p-binh","kind":"person","name":"Lê Văn Bình"}`}}
@@ -71,6 +77,26 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 	}
 	if requests < 11 {
 		t.Errorf("only %d requests were found", requests)
+	}
+}
+
+// The examples take minutes from draft to issued, once their hashes and dates are replaced by real ones.
+func TestServerAcceptsSpecOfficialSteps(t *testing.T) { // [O5] [O6] [O7] [O8]
+	f := newOfficialFixture(t, servertest.New(t))
+	var v official.Version
+	step := func(d *testDevice, name, label, hash string) {
+		now := f.room.Now().In(workday.VietnamTimeZone)
+		body := regexp.MustCompile(`[0-9a-f]{64}`).ReplaceAllString(specExamplesWithLabel(t, label)[0].body, hash)
+		body = strings.NewReplacer("2026-11-26T", now.AddDate(0, 0, 2).Format("2006-01-02T"), "2026-11-26", now.Format(time.DateOnly)).Replace(body)
+		v = f.step(d, minutesRef, name, json.RawMessage(body))
+	}
+	step(f.secretary, "/submit", "SubmitOfficial", "")
+	step(f.chair, "/approve", "OfficialFile", v.File.Hash)
+	step(f.secretary, "/number", "NumberOfficial", "")
+	step(f.secretary, "/scan", "OfficialFile", f.secretary.upload("scan.pdf", servertest.PDF("scan", 1)).Hash)
+	step(f.secretary, "/issue", "IssueOfficial", v.Scan.Hash)
+	if v.State != official.Issued || v.Number.Serial != 7 || v.Mail || v.CommentsUntil.IsZero() {
+		t.Errorf("version %+v", v)
 	}
 }
 

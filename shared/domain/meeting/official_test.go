@@ -261,4 +261,7 @@ func TestOfficialStepsAreRefused(t *testing.T) { // [O2] [O3] [O5] [O6] [O7]
 	seal := step(secretary, official.StepSeal)
 	w.mustDoTrusted(t, secretary, step(secretary, official.StepNumber))
 	want(meeting.ChangedSinceRead, secretary, seal) // it has drawn the previous number
+	w.mustDoTrusted(t, secretary, step(secretary, official.StepScan))
+	w.mustDoTrusted(t, secretary, step(secretary, official.StepNumber))
+	want(meeting.BadState, secretary, step(secretary, official.StepIssue)) // the scan shows the previous number
 }
