@@ -176,12 +176,14 @@ func (t *TextEdits) Revert(id string) {
 	}
 }
 
-// KeepMine resolves a conflict in favour of the user's text. If there is no conflict, it confirms that the edited text
-// stays although the generated text has changed.
+// KeepMine resolves a conflict in favour of the user's text, or retries an edit that was refused. Otherwise it confirms
+// that the edited text stays although the generated text has changed.
 func (t *TextEdits) KeepMine(id string) {
 	p, _ := t.text.Passage(id)
+	old := t.pendingEdit(id)
+	wasBlocked := old != nil && (old.conflict || old.errorCode != "")
 	e := t.edit(id)
-	e.Unreviewed = e.conflict
+	e.Unreviewed = wasBlocked
 	e.rebase(p)
 }
 
