@@ -127,22 +127,29 @@ func (d *decision) correctAttendance(c CorrectAttendance) error {
 	if err != nil {
 		return err
 	}
-	last, _ := d.state.Secretariat[""].AttendanceCorrection(c.Sitting, c.Person)
-	if last.Excuse == excuse && slices.EqualFunc(d.state.registerOf(c.Sitting)[c.Person], stay.Entries(""), sameEntry) {
+	for _, a := range d.state.actionsIn(c.Sitting)[c.Person] {
+		if !a.isPossibleDuring(stay) {
+			return newRefusal(a.refusal, "person")
+		}
+	}
+	if d.state.isCorrectedTo(c.Sitting, c.Person, stay, excuse) {
 		return nil
 	}
 	listsPerson := func(of ItemID) bool { return of == "" || slices.Contains(d.state.Items[of].Audience, c.Person) }
 	if err := d.checkRecordIsOpen("", listsPerson); err != nil {
 		return err
 	}
-	for _, a := range d.state.actionsIn(c.Sitting)[c.Person] {
-		if !a.isPossibleDuring(stay) {
-			return newRefusal(a.refusal, "person")
-		}
-	}
 	d.emit("", AttendanceCorrected{c.Sitting, c.Person, stay.As, stay.Spans})
 	d.emitToSecretariatStream("", AttendanceCorrectionExplained{c.Sitting, c.Person, excuse, reason})
 	return nil
+}
+
+// isCorrectedTo reports whether the same correction is already in force. A vote that was opened after a correction may
+// have counted the person as present again.
+func (s State) isCorrectedTo(sitting int, who PersonID, stay attendance.Stay, excuse string) bool {
+	last, _ := s.Secretariat[""].AttendanceCorrection(sitting, who)
+	return last.Excuse == excuse && slices.EqualFunc(s.registerOf(sitting)[who], stay.Entries(""), sameEntry) &&
+		!slices.ContainsFunc(s.votesInSitting(s.Sittings[sitting-1]), func(v Voting) bool { return v.Opened.After(last.At) })
 }
 
 func sameEntry(a, b attendance.PresenceChange) bool {

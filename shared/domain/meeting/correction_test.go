@@ -141,3 +141,13 @@ func TestApprovedMinutesPreventCorrectionsUntilNewVersion(t *testing.T) { // [C3
 		w.mustDo(t, secretary, c)
 	}
 }
+
+func TestRepeatedCorrectionIsRefusedOnceThePersonHasVoted(t *testing.T) { // [C37]
+	w := newOpenMeeting(t)
+	w.mustDo(t, secretary, correction(member, attendance.Absent))
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "v", Plan: newVotePlan(poll.NamesShownWhileVoting)})
+	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "v"})
+	w.mustDo(t, member, meeting.CastVote{Item: "alpha", Vote: "v", Ballot: ballotFor(0)})
+	w.mustDo(t, chair, meeting.CancelVote{Item: "alpha", Vote: "v", Reason: "Nhầm"})
+	wantRefusal(t, w, secretary, correction(member, attendance.Absent), meeting.PersonVoted)
+}

@@ -109,7 +109,7 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 			add(q.To, PersonSpoke, q.AnsweredAt)
 		}
 		for _, v := range s.Contents[item].Votes {
-			if v.State == AcceptingBallots && !v.Plan.InAdvance {
+			if v.Closed.IsZero() && !v.Plan.InAdvance { // still open, or cancelled while open
 				for who := range v.Voted.All() {
 					add(who, PersonVoted, v.Opened)
 				}
