@@ -89,7 +89,7 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 	}
 	turns := append([]time.Time{x.Started}, x.Handovers...)
 	for i, who := range x.Presided[:min(len(x.Presided), len(turns))] {
-		until := x.endOr(turns[i]) // the last chair of a sitting in progress may still leave
+		until := x.endOr(x.Started.AddDate(1, 0, 0)) // the current chair cannot have left yet
 		if i+1 < len(turns) {
 			until = turns[i+1]
 		}
