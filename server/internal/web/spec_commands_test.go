@@ -167,6 +167,8 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"seat.give":                 {personOffice, "open", []string{`p-vp {"kind":"seats.arrange","data":{"shape":"u","seats":20}}`, `p-vp {"kind":"seat.give","data":{"person":"p-an","seat":3}}`}},
 	"guests.note":               {personAn, "open", []string{`p-vp {"kind":"item.set_audience","data":{"id":"i-03","audience":["p-khach"]}}`}},
 	"note.take":                 {personOffice, "open", nil},
+	"attendance.correct":        {personOffice, "open", nil},
+	"speaker.correct":           {personOffice, "open", []string{"p-vp EXAMPLE note.take"}},
 	"note.mend":                 {personOffice, "open", []string{"p-vp EXAMPLE note.take"}},
 	"note.remove":               {personOffice, "open", []string{"p-vp EXAMPLE note.take"}},
 	"call.make":                 {personBinh, "open", nil},
@@ -343,6 +345,10 @@ func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 		}
 		id := fmt.Sprint("m-", e.lineNumber)
 		s.runSetupSteps(id, f.stage, f.before)
+		if e.key == "attendance.correct" { // the arrival must be within the sitting
+			e.body = strings.Replace(e.body, "2026-11-24T01:20:00Z", s.room.Now().UTC().Format(time.RFC3339Nano), 1)
+			s.room.AdvanceClock(time.Second)
+		}
 		if m := s.mustSendCommand(id, f.who, e.body); m.Type != protocol.TypeCommandDone || len(m.PositionsAfterCommand) == 0 && !commandsWithEventsHiddenFromSender[e.key] {
 			t.Errorf("SPEC.md, line %d: the server answers %s with %s %s %s", e.lineNumber, e.body, m.Type, m.Code, m.What)
 		}
