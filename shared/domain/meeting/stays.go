@@ -115,9 +115,10 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 				}
 			}
 		}
+		corrections := s.Secretariat[item].SpeakerCorrections()
 		for _, n := range s.Secretariat[item].Notes {
 			add(n.By, PersonTookNotes, n.At)
-			if n.Speaker != "" && s.SittingOfNote(item, n.At) == number && f.SpeakerAt(n.At) != n.Speaker {
+			if _, corrected := corrections[n.ID]; corrected && n.Speaker != "" && s.SittingOfNote(item, n.At) == number {
 				out[n.Speaker] = append(out[n.Speaker], speechOfNote(x, n))
 			}
 		}
