@@ -133,3 +133,16 @@ func voteResults(m record.Meeting) (out []poll.Result) {
 	}
 	return out
 }
+
+func TestCorrectionCanBeRepeatedAfterAVote(t *testing.T) {
+	s := newCommune(t).open(sevenMembers[:6]...)
+	absent := meeting.CorrectAttendance{Sitting: 1, Person: "m7", As: attendance.Absent, Reason: "Không đến"}
+	s.mustExecute(secretary, absent)
+	s.vote("fee", "v", meeting.TemplateResolution, "Thông qua đề án", "000000.") // counts m7 as present
+	s.mustExecute(secretary, absent)
+	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "Thành viên dự họp: 6/7")
+	s.speak("m7", "Xin có ý kiến")
+	if s.tryCommand(secretary, absent) == nil {
+		t.Error("a speaker was accepted as absent")
+	}
+}
