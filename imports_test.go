@@ -254,21 +254,22 @@ func TestClientServerAndSharedAreIndependent(t *testing.T) {
 // featureImports maps each of the client's feature packages to the others that it may import. Add a new feature as a
 // new package here.
 var featureImports = map[string][]string{
-	"client/internal/core/device":         nil,
-	"client/internal/feature/agenda":      {"client/internal/core/device"},
-	"client/internal/feature/reader":      {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/annotations": {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/reader"},
-	"client/internal/feature/votes":       {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/signing":     {"client/internal/core/device"},
-	"client/internal/feature/tasks":       {"client/internal/core/device", "client/internal/feature/admin"},
-	"client/internal/feature/rollcall":    {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/requests":    {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/conclusions": {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/minutes":     {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/speakers":    {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/feature/chair":       {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/annotations", "client/internal/feature/votes", "client/internal/feature/rollcall"},
-	"client/internal/feature/admin":       {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/controller":          {"client/internal"},
+	"client/internal/core/device":          nil,
+	"client/internal/feature/agenda":       {"client/internal/core/device"},
+	"client/internal/feature/reader":       {"client/internal/core/device", "client/internal/feature/agenda"},
+	"client/internal/feature/annotations":  {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/reader"},
+	"client/internal/feature/votes":        {"client/internal/core/device", "client/internal/feature/agenda"},
+	"client/internal/feature/signing":      {"client/internal/core/device"},
+	"client/internal/feature/tasks":        {"client/internal/core/device", "client/internal/feature/admin"},
+	"client/internal/feature/rollcall":     {"client/internal/core/device", "client/internal/feature/agenda"},
+	"client/internal/feature/requests":     {"client/internal/core/device", "client/internal/feature/agenda"},
+	"client/internal/feature/conclusions":  {"client/internal/core/device", "client/internal/feature/agenda"},
+	"client/internal/feature/minutes":      {"client/internal/core/device", "client/internal/feature/agenda"},
+	"client/internal/feature/speakers":     {"client/internal/core/device", "client/internal/feature/agenda"},
+	"client/internal/feature/chair":        {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/annotations", "client/internal/feature/votes", "client/internal/feature/rollcall"},
+	"client/internal/feature/admin":        {"client/internal/core/device", "client/internal/feature/agenda"},
+	"client/internal/feature/officialdocs": {"client/internal/core/device", "client/internal/feature/agenda"},
+	"client/internal/controller":           {"client/internal"},
 }
 
 func TestFeatureImportsAreAllowed(t *testing.T) {

@@ -26,6 +26,26 @@ type OfficialStatus struct {
 	Mail       bool `json:"mail,omitempty"`
 }
 
+// OfficialNotice is an entry of MeetingSummary.Official: a document that waits for the person, or was issued recently.
+type OfficialNotice struct {
+	Kind official.Kind `json:"paper"`
+	Item string        `json:"item,omitempty"`
+	Step official.Step `json:"step"`
+	// State, Returned, Number and Symbol describe the version in force for official.StepRead, and otherwise the newest.
+	State    official.State  `json:"state,omitempty"`
+	Returned bool            `json:"returned,omitempty"`
+	Number   official.Number `json:"number,omitzero"`
+	Symbol   string          `json:"symbol,omitempty"`
+	// Until is when the notice expires, or zero if it stays until the step is taken. For official.StepComment it is the
+	// deadline.
+	Until time.Time `json:"until,omitzero"`
+}
+
+// HasExpired reports whether the notice should no longer be shown.
+func (n OfficialNotice) HasExpired(now time.Time) bool {
+	return !n.Until.IsZero() && !now.Before(n.Until)
+}
+
 // SubmitOfficial is the body of POST …/submit. Version is the newest version, or 1 for the first submission.
 type SubmitOfficial struct {
 	Version int `json:"version"`

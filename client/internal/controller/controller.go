@@ -22,6 +22,7 @@ import (
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/conclusions"
 	"phonghop/client/internal/feature/minutes"
+	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/feature/rollcall"
@@ -45,6 +46,7 @@ type Controller struct {
 	Speakers     *speakers.Service
 	Minutes      *minutes.Service
 	Conclusions  *conclusions.Service
+	Official     *officialdocs.Service
 	Requests     *requests.Service
 	MeetingAdmin *admin.MeetingService
 	RoomAdmin    *admin.RoomService
@@ -67,6 +69,7 @@ func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *C
 	c.Speakers = speakers.New(c.Device)
 	c.Minutes = minutes.New(c.Device)
 	c.Conclusions = conclusions.New(c.Device)
+	c.Official = officialdocs.New(c.Device)
 	c.Requests = requests.New(c.Device)
 	c.MeetingAdmin = admin.NewMeetingService(c.Device)
 	c.Tasks = tasks.New(c.Device, c.MeetingAdmin)

@@ -20,6 +20,8 @@ type meetingSummaryBody struct {
 	RolesByPerson map[string][]string `json:"people"` // roles by person
 	// RSVPByPerson maps a person's ID to that person's reply to the invitation.
 	RSVPByPerson map[string]string `json:"answers,omitempty"`
+	// OfficialNotices has the participants' next steps for each official document that has been submitted.
+	OfficialNotices []officialNotices `json:"official_notices,omitempty"`
 	// HasPendingVote is true if the meeting's actor must be running so that it can close or count a vote.
 	HasPendingVote bool `json:"due,omitempty"`
 	// SubmissionRequests maps a person's ID to the open requests for that person to submit documents.
@@ -42,6 +44,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s),
 		Official: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
 	}
+	b.OfficialNotices = officialNoticesOf(s)
 	if n := len(s.Sittings); n > 0 {
 		b.Since = s.Sittings[n-1].Ended
 		if b.Since.IsZero() {
@@ -113,6 +116,7 @@ func (reg *Registry) Meetings(person string) []protocol.MeetingSummary {
 			summary, ok = s.body.summaryForProjector(s.StoredMeetingSummary, now)
 		}
 		if ok {
+			summary.Official = s.body.officialNoticesFor(person, now)
 			out = append(out, summary)
 		}
 	}

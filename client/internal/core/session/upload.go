@@ -42,14 +42,20 @@ func (s *Server) Upload(ctx context.Context, f UploadFile) (protocol.UploadRespo
 		return out, err
 	}
 	defer body.Close()
+	err = s.postFile(ctx, "/v1/documents?"+f.query(from), f, body, from, &out)
+	return out, err
+}
+
+// postFile sends body, which is the content of f after its first from bytes, and decodes the response into result.
+func (s *Server) postFile(ctx context.Context, path string, f UploadFile, body io.Reader, from int64, result any) error {
 	reqCtx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	counted := &progressReader{source: body, size: f.Size, sentBytes: from, onProgress: f.OnProgress}
 	counted.startStallTimer(uploadStallTimeout, cancel)
 	defer counted.stop()
-	r, err := s.newRequest(reqCtx, http.MethodPost, "/v1/documents?"+f.query(from), counted)
+	r, err := s.newRequest(reqCtx, http.MethodPost, path, counted)
 	if err != nil {
-		return out, err
+		return err
 	}
 	r.Header.Set("Content-Type", "application/octet-stream")
 	if f.Size >= 0 {
@@ -58,11 +64,11 @@ func (s *Server) Upload(ctx context.Context, f UploadFile) (protocol.UploadRespo
 	resp, err := s.transferClient.Do(r)
 	if err != nil {
 		if bad := counted.failure(); bad != nil {
-			return out, &Error{Code: CodeFileUnreadable, Err: bad}
+			return &Error{Code: CodeFileUnreadable, Err: bad}
 		}
-		return out, wrapTransportError(ctx, err)
+		return wrapTransportError(ctx, err)
 	}
-	return out, s.decodeResponse(ctx, resp, &out)
+	return s.decodeResponse(ctx, resp, result)
 }
 
 func (f UploadFile) query(offset int64) string {

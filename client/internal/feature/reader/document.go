@@ -39,7 +39,10 @@ type documentLoadResult struct {
 // returns the error, and the call after that starts a new download.
 func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string) (d *Document, err error) {
 	view := svc.device.SessionView()
-	allowed := hasVersion(view.Meetings[meetingID], item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash)
+	allowed := hasVersion(view.Meetings[meetingID], item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash) ||
+		slices.ContainsFunc(view.Meetings[meetingID].ReadableOfficialVersions(view.Me.ID), func(v meeting.OfficialVersion) bool {
+			return v.Ref.RouteItem() == item && v.LatestFile().Hash == hash
+		})
 	return svc.getOrLoadDocument(session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, allowed)
 }
 

@@ -30,6 +30,7 @@ type Page struct {
 	sidebarScroll *widget.Scroll
 	// isEditingInvitationReply is true while the user is changing their reply to the invitation.
 	isEditingInvitationReply bool
+	officialSection          display.Section
 	floorControls            display.RequestToSpeakControls
 	// cachedCardsByItem caches the last card drawn for each item, so that only changed items are rebuilt. An agenda
 	// may have 200 items.
@@ -60,13 +61,14 @@ func (v *Page) Model() any {
 		v.cachedCardsByItem = nil // the language, scale or theme may have changed
 	}
 	v.view = v.Agenda.Meeting(v.MeetingID)
+	v.officialSection = v.OfficialSection(v.view)
 	m := v.view
 	m.Now = m.Now.Truncate(time.Minute)
 	m.Items = make([]agenda.ItemRow, len(v.view.Items))
 	for i, row := range v.view.Items {
 		m.Items[i] = roundItemTimeAndProgress(row)
 	}
-	return agendaModel{m, v.isEditingInvitationReply, v.floorControls.Model(), v.Speakers.Questions(v.MeetingID).CanAsk, v.Requests.AssistanceRequests(v.MeetingID), v.Requests.Announcements(v.MeetingID)}
+	return agendaModel{m, v.officialSection.Model, v.isEditingInvitationReply, v.floorControls.Model(), v.Speakers.Questions(v.MeetingID).CanAsk, v.Requests.AssistanceRequests(v.MeetingID), v.Requests.Announcements(v.MeetingID)}
 }
 
 // roundItemTimeAndProgress rounds the used time and download progress of an item to the precision shown on screen.
@@ -78,6 +80,7 @@ func roundItemTimeAndProgress(i agenda.ItemRow) agenda.ItemRow {
 
 type agendaModel struct {
 	Meeting                  agenda.MeetingView
+	OfficialDocuments        any
 	IsEditingInvitationReply bool
 	FloorControlsModel       any
 	CanAskQuestion           bool
@@ -213,6 +216,7 @@ func (v *Page) buildAgendaList(indent float32) []fyne.CanvasObject {
 			out = append(out, p)
 		}
 	}
+	out = append(out, v.officialSection.Draw()...)
 	if len(m.Items) == 0 {
 		out = append(out, widget.EmptyState(icons.List, i18n.T("agenda.empty"), "", nil))
 	}
@@ -231,7 +235,7 @@ func (v *Page) buildAgendaList(indent float32) []fyne.CanvasObject {
 		for _, vote := range i.Votes {
 			out = append(out, widget.WithPadding(indent, 0, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) })))
 		}
-		if line := v.ConclusionCard(v.MeetingID, i); line != nil {
+		if line := v.ConclusionCard(v.MeetingID, i, m.Phase == meeting.Closed); line != nil {
 			out = append(out, widget.WithPadding(indent, 0, line))
 		}
 		if i.IsCurrent && len(i.Documents) > 1 {

@@ -33,7 +33,8 @@ type Area struct {
 	OpenChairConsole     func(meetingID string) // nil if that console is not available
 	OpenSecretaryConsole func(meetingID string) // nil if that console is not available
 	UserButton           func() fyne.CanvasObject
-	ConclusionCard       func(meetingID string, i agenda.ItemRow) fyne.CanvasObject
+	OfficialSection      func(m agenda.MeetingView) display.Section
+	ConclusionCard       func(meetingID string, i agenda.ItemRow, meetingClosed bool) fyne.CanvasObject
 	ServiceCallCard      func(meetingID string) fyne.CanvasObject
 	AnnouncementBanner   func(meetingID string) fyne.CanvasObject
 	NewFloorControls     func(meetingID string) display.RequestToSpeakControls

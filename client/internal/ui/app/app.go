@@ -49,6 +49,7 @@ type App struct {
 	reader ReaderService
 
 	autoOpenedMeetingID string                     // ID of the meeting that was opened automatically
+	servedMeetingID     string                     // ID of the meeting in session that the user has open as its secretary
 	pendingSearchHit    *selectedSearchHit         // search hit waiting for its data, or nil
 	routeToRestore      *shell.SavedScreenLocation // route saved by the previous run, until it has been restored
 	routeLoaded         bool
@@ -78,23 +79,27 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.Settings = settingsscreen.Area{Shell: s, Services: services.Settings}
 	a.Home = homescreen.Area{Shell: s, Services: services.Home,
 		OpenAgenda: a.Agenda.Open, OpenSearchHit: a.openSearchHit, OpenAllSearchHits: a.openAllSearchHits, OpenReadingListEntry: a.openReadingListEntry,
-		UserButton: a.Settings.UserButton, BuildInvitationReplyButtons: a.Agenda.BuildInvitationReplyButtons, TaskSection: a.Tasks.HomeSection}
+		UserButton: a.Settings.UserButton, BuildInvitationReplyButtons: a.Agenda.BuildInvitationReplyButtons, TaskSection: a.Tasks.HomeSection,
+		OfficialSection: a.Reports.HomeSection}
 	a.Agenda = agendascreen.Area{Shell: s, Services: services.Agenda,
 		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
 		OpenAttendance: a.Attendance.Open, OpenQuestions: a.SpeakingScreens.OpenQuestions, OpenMinutes: a.Minutes.OpenMinutes, OpenReports: a.Reports.Open,
-		UserButton: a.Settings.UserButton, ConclusionCard: a.Minutes.ConclusionCard, ServiceCallCard: a.Requests.ServiceCallCard,
+		OfficialSection: a.Reports.MeetingSection, UserButton: a.Settings.UserButton, ConclusionCard: a.Minutes.ConclusionCard, ServiceCallCard: a.Requests.ServiceCallCard,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
 	a.Attendance = attendancescreen.Area{Shell: s, Services: services.Attendance}
 	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, ServiceCallCard: a.Requests.ServiceCallCard, TaskSection: a.Tasks.ConclusionSection}
-	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports}
+	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenAgenda: a.Agenda.Open, OpenConclusion: a.Minutes.OpenConclusion}
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader,
 		OpenVersionComparison: a.VersionComparison.Open, OpenServiceCalls: a.Requests.Open, OpenHelp: a.OpenHelp,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
 	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison}
 	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}
 	a.Signing = signscreen.Area{Shell: s, Services: services.Signing, PickKeyFile: filepicker.FileDialogs{Window: s.Window}.PickKeyFile}
+	if a.Signing.CanSign() {
+		a.Reports.OpenSignDialog = a.openSignDialog
+	}
 	a.Tasks = taskscreen.Area{Shell: s, Services: services.Tasks, OpenTaskOrigin: a.openTaskOrigin}
 }
 
@@ -120,6 +125,7 @@ func (a *App) BeforeDraw() {
 	a.restoreRoute()
 	a.autoOpenMeeting()
 	a.openPendingSearchHit()
+	a.openReportsAfterClosing()
 	a.Settings.ShowPINResetNotices()
 }
 

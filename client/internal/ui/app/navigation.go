@@ -5,11 +5,15 @@ import (
 	"time"
 
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/signing"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
@@ -23,6 +27,37 @@ func (a *App) autoOpenMeeting() {
 		a.autoOpenedMeetingID = id
 		a.Agenda.Open(id)
 	}
+}
+
+// openReportsAfterClosing takes a secretary to the meeting's documents when the meeting closes in front of them. On a
+// screen where they may be reading or typing, it waits until they return to the agenda.
+func (a *App) openReportsAfterClosing() {
+	var page *agendascreen.Page
+	for _, v := range a.Shell.Views() {
+		if p, ok := v.(*agendascreen.Page); ok {
+			page = p
+		}
+	}
+	if page == nil {
+		a.servedMeetingID = ""
+		return
+	}
+	meetings := a.agenda.Meetings()
+	isServed := func(m agenda.MeetingRow) bool {
+		return m.ID == page.MeetingID && slices.Contains(m.Roles, meeting.Secretary)
+	}
+	isClosed := func(m agenda.MeetingRow) bool { return isServed(m) && m.Phase == meeting.Closed }
+	switch top := a.Shell.TopView(); {
+	case slices.ContainsFunc(meetings.Running, isServed):
+		a.servedMeetingID = page.MeetingID
+	case a.servedMeetingID == page.MeetingID && slices.ContainsFunc(meetings.Past, isClosed) && (top == shell.View(page) || isChairConsole(top)):
+		a.servedMeetingID = ""
+		a.Reports.Open(page.MeetingID)
+	}
+}
+
+func (a *App) openSignDialog(t officialdocs.Target, role official.SignerRole, title string) {
+	a.Signing.Open(signing.Document{MeetingID: t.Meeting, Ref: t.Ref, SigningTarget: protocol.SigningTarget{Version: t.Version, Hash: t.Hash, Role: role}}, title)
 }
 
 // findItem returns an agenda item as the user sees it, or the zero value if there is none.
@@ -72,6 +107,11 @@ type selectedSearchHit struct {
 
 // openSearchHit opens the agenda and then the search hit on top of it, with the phrase highlighted.
 func (a *App) openSearchHit(meetingID string, hit protocol.MeetingHit, phrase string) {
+	if hit.Official != "" {
+		a.Agenda.Open(meetingID)
+		a.Reports.OpenOfficial(meetingID, meeting.OfficialRef{Type: hit.Official, Item: meeting.ItemID(hit.Item)}, hit.Page)
+		return
+	}
 	a.pendingSearchHit = &selectedSearchHit{meetingID, hit, time.Now().Add(searchHitLoadTimeout)}
 	_ = a.reader.Search(meetingID, reader.SearchScope{}, phrase) // cannot fail: the search across meetings has accepted this phrase
 	a.Agenda.Open(meetingID)

@@ -86,7 +86,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		SpeakingScreens: speakscreen.Services{Agenda: c.Agenda, Speakers: c.Speakers},
 		Requests:        requestscreen.Services{Agenda: c.Agenda, Requests: c.Requests},
 		Minutes:         minutesscreen.Services{Minutes: c.Minutes, Conclusions: c.Conclusions, Requests: c.Requests},
-		Reports:         reportscreen.Services{Agenda: c.Agenda, Reports: c.RollCall, Corrections: c.Minutes},
+		Reports:         reportscreen.Services{Agenda: c.Agenda, Reports: c.RollCall, Corrections: c.Minutes, Official: c.Official, LoadDocument: loadDocument},
 		Reader: readerscreen.Services{Agenda: c.Agenda, Search: c.Reader, Reader: c.Reader, Chair: c.Chair,
 			Ink: c.Annotations, Requests: c.Requests, LoadDocument: loadDocument},
 		VersionComparison: comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader, Ink: c.Annotations, LoadDocument: loadDocument},

@@ -15,40 +15,64 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-// fileViewer shows a submitted file or a task attachment as its readers will see it.
+// fileViewer is a screen that shows only a file.
 type fileViewer struct {
-	shell.BaseView
-	shell    *shell.Shell
+	*Pages
 	fileName string
-	load     func() (d display.Document, err error)
-	scroll   *widget.Scroll
-	pageView *pageview.PageView
-	doc      display.Document
-	err      error
 }
 
-// Open shows a file, with name as the title. The load function provides the file's pages. It is called on every UI
-// update until it returns a document or an error.
+// Open shows a file, with name as the title. See NewPages for load.
 func Open(s *shell.Shell, name string, load func() (display.Document, error)) {
-	v := &fileViewer{shell: s, fileName: name, load: load, scroll: pane.NewScroll(), pageView: pageview.NewPageView()}
+	s.Push(&fileViewer{NewPages(s, 1, load), name})
+}
+
+func (v *fileViewer) Title() string { return v.fileName }
+
+func (v *fileViewer) Back() bool { return false }
+
+func (v *fileViewer) Draw() fyne.CanvasObject {
+	return v.DrawBelow(widget.NewTopBar(i18n.T("common.back"), v.shell.Pop, v.Title()))
+}
+
+// Pages shows the pages of a file, with buttons to turn them, as a part of a screen. The screen must forward the calls
+// of Model, TypedKey, TypedRune and Close.
+type Pages struct {
+	shell     *shell.Shell
+	load      func() (d display.Document, err error)
+	scroll    *widget.Scroll
+	pageView  *pageview.PageView
+	firstPage int
+	doc       display.Document
+	err       error
+}
+
+// NewPages creates a viewer that starts at firstPage (1-based). The load function provides the file's pages. It is
+// called on every UI update until it returns a document or an error.
+func NewPages(s *shell.Shell, firstPage int, load func() (display.Document, error)) *Pages {
+	v := &Pages{shell: s, firstPage: firstPage, load: load, scroll: pane.NewScroll(), pageView: pageview.NewPageView()}
 	v.pageView.SetColorMode(s.Preferences().Paper)
 	v.pageView.OnPageTurn = v.goToPage
-	s.Push(v)
+	return v
 }
 
-func (v *fileViewer) Model() any {
+// Model continues loading the file, and returns the data that DrawBelow shows.
+func (v *Pages) Model() any {
 	if v.doc == nil && v.err == nil {
 		if v.doc, v.err = v.load(); v.doc != nil {
-			v.pageView.SetSource(v.doc, 1)
+			v.pageView.SetSource(v.doc, min(max(v.firstPage, 1), v.doc.Pages()))
 		}
 	}
 	return []any{v.doc != nil, device.ErrorCode(v.err), v.pageView.Page(), i18n.CurrentLanguage()}
 }
 
-func (v *fileViewer) Title() string { return v.fileName }
+// FitWidth makes the pages fill the width, which keeps their text legible when they share the screen.
+func (v *Pages) FitWidth() { v.pageView.SetFitMode(pageview.FitWidth) }
 
-func (v *fileViewer) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.shell.Pop, v.Title())
+// IsLoaded reports whether the file can be shown.
+func (v *Pages) IsLoaded() bool { return v.doc != nil }
+
+// DrawBelow returns the current page, or the loading state, below top, which may be nil.
+func (v *Pages) DrawBelow(top fyne.CanvasObject) fyne.CanvasObject {
 	switch {
 	case v.err != nil:
 		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, func() { v.err = nil; v.shell.Redraw() }).WithIcon(icons.RefreshCw)
@@ -67,14 +91,15 @@ func (v *fileViewer) Draw() fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(top, v.pageView, widget.Column(0, widget.Divider(), widget.WithPadding(12, 4, foot)))
 }
 
-func (v *fileViewer) goToPage(page int) {
+func (v *Pages) goToPage(page int) {
 	if v.doc != nil && page >= 1 && page <= v.doc.Pages() {
 		v.pageView.SetPage(page)
 		v.shell.Redraw()
 	}
 }
 
-func (v *fileViewer) TypedKey(e *fyne.KeyEvent) {
+// TypedKey turns the page with the arrow and page keys.
+func (v *Pages) TypedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyRight, fyne.KeyPageDown:
 		v.goToPage(v.pageView.Page() + 1)
@@ -83,6 +108,8 @@ func (v *fileViewer) TypedKey(e *fyne.KeyEvent) {
 	}
 }
 
-func (v *fileViewer) TypedRune(r rune) { v.pageView.TypedRune(r) }
+// TypedRune passes a character to the page view.
+func (v *Pages) TypedRune(r rune) { v.pageView.TypedRune(r) }
 
-func (v *fileViewer) Close() { v.pageView.Close() }
+// Close releases the page images.
+func (v *Pages) Close() { v.pageView.Close() }

@@ -30,6 +30,7 @@ type Area struct {
 	UserButton                  func() fyne.CanvasObject
 	BuildInvitationReplyButtons func(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject
 	TaskSection                 func() display.Section
+	OfficialSection             func() display.Section
 
 	openingMeetingID string // ID of the meeting being opened in another room
 }

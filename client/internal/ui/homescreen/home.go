@@ -28,6 +28,7 @@ type Page struct {
 	readingList            agenda.ReadingListView
 	submissionsDue         []admin.SubmissionDueRow
 	taskSection            display.Section
+	officialSection        display.Section
 	takeoverCandidateCount int
 	scroll                 *widget.Scroll
 	meetingSearch          *meetingSearch
@@ -38,7 +39,8 @@ func (v *Page) Model() any {
 	v.meetingsView, v.readingList, v.submissionsDue = v.Agenda.Meetings(), v.Agenda.ReadingList(), v.requestedSubmissions()
 	v.readingList.Updates, v.readingList.PriorityDocuments = roundReadingListProgress(v.readingList.Updates), roundReadingListProgress(v.readingList.PriorityDocuments)
 	v.taskSection, v.takeoverCandidateCount = v.TaskSection(), len(v.Admin.TakeoverCandidates())
-	return meetingsModel{v.meetingsView, v.readingList, v.submissionsDue, v.taskSection.Model, v.takeoverCandidateCount, v.meetingSearch.snapshot()}
+	v.officialSection = v.OfficialSection()
+	return meetingsModel{v.meetingsView, v.readingList, v.submissionsDue, v.taskSection.Model, v.officialSection.Model, v.takeoverCandidateCount, v.meetingSearch.snapshot()}
 }
 
 type meetingsModel struct {
@@ -46,6 +48,7 @@ type meetingsModel struct {
 	ReadingList            agenda.ReadingListView
 	Submissions            []admin.SubmissionDueRow
 	Tasks                  any
+	OfficialDocuments      any
 	TakeoverCandidateCount int
 	SearchResults          reader.MeetingSearchView
 }
@@ -101,7 +104,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 	for _, m := range v.meetingsView.Running {
 		objects = append(objects, v.buildRunningMeetingPanel(m))
 	}
-	objects = append(objects, v.taskSection.Draw()...)
+	objects = slices.Concat(objects, v.officialSection.Draw(), v.taskSection.Draw())
 	objects = append(objects, v.submissionPanels(v.submissionsDue)...)
 	today, later := []agenda.MeetingRow{}, []agenda.MeetingRow{}
 	for _, m := range v.meetingsView.Upcoming {

@@ -180,7 +180,8 @@ func (f *meetingSearch) buildResultList() []fyne.CanvasObject {
 			}
 			rows = append(rows, widget.NewDocumentExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.OpenSearchHit(m.Meeting.ID, p, v.Phrase) }))
 		}
-		if m.Pages > pages {
+		// The search within a meeting omits official documents. They come last, so no other page remains after one.
+		if m.Pages > pages && !slices.ContainsFunc(m.Hits, func(h protocol.MeetingHit) bool { return h.Official != "" }) {
 			rows = append(rows, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("finding.pages", m.Pages), widget.ButtonOutlined, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))
 		}
 		if len(rows) > 0 {
@@ -195,6 +196,9 @@ func (f *meetingSearch) buildResultList() []fyne.CanvasObject {
 
 // searchHitLabel returns a label that says where in a meeting the search text was found.
 func searchHitLabel(p protocol.MeetingHit) string {
+	if p.Official != "" {
+		return p.Title
+	}
 	at := i18n.T("agenda.item", p.Number)
 	switch p.In {
 	case protocol.HitInPage:

@@ -15,11 +15,13 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// ConclusionCard returns the card for the conclusion of an agenda item, or nil. While the item is under discussion, a
-// user who may write the conclusion gets the card even if no conclusion exists yet.
-func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow) fyne.CanvasObject {
+// ConclusionCard returns the card for the conclusion of an agenda item, or nil. A user who may write the conclusion
+// gets the card even if none exists yet: while the item is under discussion, and once the meeting is closed if the item
+// was discussed.
+func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow, meetingClosed bool) fyne.CanvasObject {
 	conclusion := i.Conclusion
-	if conclusion.Revision == 0 && !(i.IsCurrent && a.Conclusions.Conclusion(meetingID, i.ID).CanWrite) {
+	isDue := i.IsCurrent || meetingClosed && (i.State == meeting.Done || i.UsedTime > 0)
+	if conclusion.Revision == 0 && !(isDue && a.Conclusions.Conclusion(meetingID, i.ID).CanWrite) {
 		return nil
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), Compact: true, ShowChevron: true}

@@ -1,5 +1,5 @@
-// Package reportscreen implements the list, preview and editing of generated documents, such as the minutes, and their
-// custom templates.
+// Package reportscreen implements the screens of generated documents, such as the minutes: their list, preview, editing
+// and custom templates, and their path from draft to issued.
 package reportscreen
 
 import (
@@ -10,9 +10,12 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/minutes"
+	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
@@ -21,29 +24,59 @@ type Area struct {
 	Shell *shell.Shell
 	Services
 
+	// These callbacks lead to the screens of other packages. Package app sets them.
+	OpenAgenda     func(meetingID string)
+	OpenConclusion func(meetingID string, item meeting.ItemID)
+	// OpenSignDialog signs a file in a role with a key on this device. It is nil if the device cannot sign. The
+	// document's screen updates itself when the signature is recorded.
+	OpenSignDialog func(t officialdocs.Target, role official.SignerRole, title string)
+
 	autosavers map[documentKey]*autosaver
 	// afterFunc replaces the autosavers' timer in tests. It returns a function that cancels the call.
 	afterFunc func(delay time.Duration, f func()) (cancel func())
 }
 
 // Open shows the generated documents of a meeting.
-func (a *Area) Open(meetingID string) {
+func (a *Area) Open(meetingID string) { a.Shell.Push(a.newReportsPage(meetingID)) }
+
+func (a *Area) newReportsPage(meetingID string) *reportsPage {
 	v := &reportsPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}
 	v.loadTemplates()
-	a.Shell.Push(v)
+	return v
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
-	Agenda      AgendaService
-	Reports     ReportService
-	Corrections CorrectionService
+	Agenda       AgendaService
+	Reports      ReportService
+	Official     OfficialService
+	LoadDocument display.DocumentLoader
+	Corrections  CorrectionService
 }
 
 // AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	Meeting(meetingID string) agenda.MeetingView
+}
+
+// OfficialService is the part of officialdocs.Service that this package uses.
+type OfficialService interface {
+	Inbox() []officialdocs.InboxEntry
+	Rows(meetingID string) []officialdocs.Row
+	Document(meetingID string, ref meeting.OfficialRef) officialdocs.View
+	Reload()
+	Submit(t officialdocs.Target, commentsUntil time.Time, done func(error))
+	RequestComments(t officialdocs.Target, until time.Time) error
+	Comment(t officialdocs.Target, text string) error
+	Approve(t officialdocs.Target, done func(error))
+	Return(t officialdocs.Target, reason string) error
+	Download(t officialdocs.Target, done func(data []byte, err error))
+	AttachSignedFile(t officialdocs.Target, role official.SignerRole, file session.UploadFile, done func(error))
+	AttachScan(t officialdocs.Target, file session.UploadFile, done func(error))
+	SetNumber(t officialdocs.Target, n official.Number, done func(error))
+	Issue(t officialdocs.Target, mail bool, done func(error))
+	StartCorrection(t officialdocs.Target, reason string) error
 }
 
 // ReportService is the part of rollcall.Service that generates documents and stores their templates.

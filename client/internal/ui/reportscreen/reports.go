@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
@@ -15,30 +16,33 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
-// reportsPage lists the generated documents of a meeting, such as the minutes, for editing or download.
+// reportsPage lists the generated documents of a meeting, such as the minutes, with the state and next step of each.
 type reportsPage struct {
 	shell.BaseView
 	*Area
 	meetingID string
 	scroll    *widget.Scroll
 	view      agenda.MeetingView
+	rows      []officialdocs.Row
 	templates []protocol.ReportTemplate
 }
 
 type reportsModel struct {
 	Title     string
 	Items     []agenda.ItemRow
+	Rows      []officialdocs.Row
 	Status    agenda.Status
 	Templates []protocol.ReportTemplate
 	Language  i18n.Language
 }
 
 func (v *reportsPage) Model() any {
-	v.view = v.Agenda.Meeting(v.meetingID)
-	return reportsModel{v.view.Title, v.view.Items, v.view.Status, v.templates, i18n.CurrentLanguage()}
+	v.view, v.rows = v.Agenda.Meeting(v.meetingID), v.Official.Rows(v.meetingID)
+	return reportsModel{v.view.Title, v.view.Items, v.rows, v.view.Status, v.templates, i18n.CurrentLanguage()}
 }
 
 func (v *reportsPage) Title() string { return i18n.T("papers.title") }
@@ -46,13 +50,13 @@ func (v *reportsPage) Title() string { return i18n.T("papers.title") }
 func (v *reportsPage) Draw() fyne.CanvasObject {
 	objects := append(v.Shell.StatusBanners(v.view.Status), widget.NewText(v.view.Title, widget.StyleHeading), widget.NewText(i18n.T("papers.help"), widget.StyleSecondary))
 	for _, report := range protocol.ReportKinds() {
-		objects = append(objects, v.buildReportRow(i18n.T("papers.kind."+report), report, ""))
+		objects = append(objects, v.buildReportRow(report, agenda.ItemRow{}))
 		if report != protocol.ReportMinutes {
 			continue
 		}
 		for _, i := range v.view.Items { // a restricted item has separate minutes
 			if i.Restricted && i.CanReadDocuments {
-				objects = append(objects, v.buildReportRow(i18n.T("papers.apart", i.Number, i.Title), report, i.ID))
+				objects = append(objects, v.buildReportRow(report, i))
 			}
 		}
 	}
@@ -82,20 +86,41 @@ func (v *reportsPage) customTemplate(kind string) (protocol.ReportTemplate, bool
 	return v.templates[at], true
 }
 
-func (v *reportsPage) buildReportRow(title, kind string, item meeting.ItemID) fyne.CanvasObject {
+// buildReportRow shows a document, or the minutes of a restricted item. Once it is approved, only the frozen file is
+// offered, on the document's own screen.
+func (v *reportsPage) buildReportRow(kind string, item agenda.ItemRow) fyne.CanvasObject {
+	ref := meeting.OfficialRef{Type: official.Kind(kind), Item: item.ID}
+	row := officialdocs.Row{Target: officialdocs.Target{Ref: ref}, ItemNumber: item.Number, ItemTitle: item.Title}
+	if at := slices.IndexFunc(v.rows, func(r officialdocs.Row) bool { return r.Ref == ref }); at >= 0 {
+		row = v.rows[at]
+	}
+	if row.State == "" && ref.Type != official.Minutes {
+		row.Step = official.StepNone // many meetings do not need the other kinds
+	}
+	data := documentCard(row)
+	data.Compact = true
+	card := widget.NewCard(data, func() { v.OpenOfficial(v.meetingID, ref, 0) })
+	if row.State == official.Approved || row.State == official.Issued {
+		return widget.NewPanel(card)
+	}
 	get := func(key, format string) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { v.export(kind, format, item) }).WithIcon(icons.Download)
+		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { v.export(kind, format, item.ID) }).WithIcon(icons.Download)
 	}
 	openKey := "approving.look"
 	if v.view.IsSecretary {
 		openKey = "papers.open"
 	}
-	read := widget.NewButton(i18n.T(openKey), widget.ButtonOutlined, func() { v.openEditor(kind, item, title) }).WithIcon(icons.Pencil)
+	read := widget.NewButton(i18n.T(openKey), widget.ButtonOutlined, func() { v.openText(row) }).WithIcon(icons.Pencil)
 	actions := []fyne.CanvasObject{read, get("papers.pdf", "pdf"), get("papers.word", "docx")}
 	if _, own := v.customTemplate(kind); own {
 		actions = append(actions, get("papers.word_own", session.FormatCustomTemplate))
 	}
-	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(title, widget.StyleHeading), widget.NewWrappingRow(theme.Gap, actions...)))
+	return widget.NewPanel(widget.Column(theme.Gap, card, widget.NewWrappingRow(theme.Gap, actions...)))
+}
+
+// openText shows the current text of a document, which a secretary can edit.
+func (v *reportsPage) openText(r officialdocs.Row) {
+	v.openEditor(string(r.Ref.Type), r.Ref.Item, documentName(r))
 }
 
 func (v *reportsPage) export(report, format string, item meeting.ItemID) {

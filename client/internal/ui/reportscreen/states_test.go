@@ -17,7 +17,7 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 
 // screenCases returns the states that have golden files.
 func screenCases() []screentest.Case {
-	return []screentest.Case{
+	return append(officialCases(), []screentest.Case{
 		{"papers-vi", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openReports},
 		{"papers-en-phone", fakeClosedMeeting, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, openReports},
 		{"papers-text", fakeWithMinutesText, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openMinutesEditor},
@@ -29,7 +29,7 @@ func screenCases() []screentest.Case {
 		{"corrections-attendance-phone", fakeWithFactsToCorrect, screentest.VietnameseOptions(1), screentest.PhoneSize, openAttendanceForm},
 		{"corrections-speaker-phone", fakeWithFactsToCorrect, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, openSpeakerForm},
 		{"papers-forms", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openTemplates},
-	}
+	}...)
 }
 
 func editPassage(id string) func(*screentest.Harness) {

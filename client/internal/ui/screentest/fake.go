@@ -78,6 +78,7 @@ type Fake struct {
 	ConclusionView        conclusions.View
 	RequestsView          requests.View
 	AnnouncementRows      []requests.Announcement
+	Official              FakeOfficial
 	FakeTasks
 	FakeSigning
 }

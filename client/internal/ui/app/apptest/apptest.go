@@ -50,7 +50,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		SpeakingScreens:   speakscreen.Services{Agenda: f, Speakers: f},
 		Requests:          requestscreen.Services{Agenda: f, Requests: f},
 		Minutes:           minutesscreen.Services{Minutes: f, Conclusions: f, Requests: f},
-		Reports:           reportscreen.Services{Agenda: f, Reports: f, Corrections: f},
+		Reports:           reportscreen.Services{Agenda: f, Reports: f, Corrections: f, Official: &f.Official, LoadDocument: f.Document},
 		Reader:            readerscreen.Services{Agenda: f, Search: f, Reader: f, Chair: f, Ink: f, Requests: f, LoadDocument: f.Document},
 		VersionComparison: comparescreen.Services{Agenda: f, Reader: f, Ink: f, LoadDocument: f.Document},
 		Projector:         projectorscreen.Services{Chair: f, LoadDocument: f.Document},

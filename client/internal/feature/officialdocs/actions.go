@@ -1,0 +1,100 @@
+package officialdocs
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/official"
+)
+
+// Action is something that the user can do with a document.
+type Action string
+
+// Actions.
+const (
+	ActionEdit             Action = "edit"
+	ActionSubmit           Action = "submit"
+	ActionRequestComments  Action = "request_comments" // also submits a draft
+	ActionComment          Action = "comment"
+	ActionApprove          Action = "approve"
+	ActionReturn           Action = "return"
+	ActionSign             Action = "sign" // in View.SignerRole, with a key on this device
+	ActionDownload         Action = "download"
+	ActionUploadSigned     Action = "upload_signed"
+	ActionNumber           Action = "number" // before any digital signature, this chooses signing on paper
+	ActionAttachScan       Action = "attach_scan"
+	ActionIssue            Action = "issue"
+	ActionIssueWithoutMail Action = "issue_without_mail"
+	ActionCorrect          Action = "correct"
+)
+
+// mainActionsByStep lists the ways to take each step. View.actions removes those that are not allowed.
+var mainActionsByStep = map[official.Step][]Action{
+	official.StepSubmit:  {ActionSubmit, ActionEdit},
+	official.StepComment: {ActionComment},
+	official.StepApprove: {ActionApprove, ActionReturn},
+	official.StepSign:    {ActionSign, ActionNumber, ActionAttachScan, ActionDownload, ActionUploadSigned},
+	official.StepNumber:  {ActionNumber},
+	official.StepSeal:    {ActionSign, ActionDownload, ActionUploadSigned},
+	official.StepScan:    {ActionAttachScan, ActionDownload},
+	official.StepIssue:   {ActionIssue},
+	official.StepRead:    {ActionDownload},
+}
+
+// actions splits the allowed actions into those that take the next step and the rest. acceptsSubmission reports whether
+// the meeting's phase allows submitting and correcting the document.
+func (v View) actions(acceptsSubmission bool) (main, other []Action) {
+	other = v.allowedActions(acceptsSubmission)
+	wanted := mainActionsByStep[v.Step]
+	if v.Outdated {
+		wanted = []Action{ActionSubmit, ActionReturn}
+	}
+	for _, a := range wanted {
+		if at := slices.Index(other, a); at >= 0 {
+			main, other = append(main, a), slices.Delete(other, at, at+1)
+		}
+	}
+	return main, other
+}
+
+func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
+	allow := func(a Action, condition bool) {
+		if condition {
+			out = append(out, a)
+		}
+	}
+	secretary, chair := v.Viewer.IsSecretary, v.Viewer.IsChair
+	frozen, submitted, approved := !v.Approved.At.IsZero(), v.State == official.Submitted, v.State == official.Approved
+	needsNumber := v.Ref.Type.IsNumbered() && v.Number == ""
+	sealed := slices.ContainsFunc(v.Signatures, func(s official.Signature) bool { return s.Role == official.Seal })
+	allow(ActionEdit, secretary && !frozen)
+	allow(ActionSubmit, secretary && !frozen && acceptsSubmission)
+	allow(ActionRequestComments, (secretary || chair) && submitted || secretary && !frozen && acceptsSubmission)
+	allow(ActionComment, !secretary && !chair && !v.CommentsUntil.IsZero())
+	allow(ActionApprove, chair && submitted && !v.Outdated)
+	allow(ActionReturn, chair && submitted)
+	allow(ActionSign, v.SignerRole != "")
+	allow(ActionDownload, v.Hash != "")
+	// A secretary may also upload a file that the chair has signed.
+	allow(ActionUploadSigned, v.SignerRole != "" || secretary && approved && slices.Contains(v.MissingSignatures, official.ChairSigner))
+	allow(ActionNumber, secretary && approved && v.Ref.Type.IsNumbered() && !sealed)
+	allow(ActionAttachScan, secretary && approved && !needsNumber && (v.HasScan || len(v.MissingSignatures) > 0))
+	allow(ActionIssue, secretary && approved && len(v.MissingSignatures) == 0)
+	allow(ActionIssueWithoutMail, slices.Contains(out, ActionIssue) && v.CanMail)
+	allow(ActionCorrect, secretary && frozen && acceptsSubmission)
+	return out
+}
+
+// signerRole returns the role in which the user can sign now, or "".
+func (v View) signerRole() official.SignerRole {
+	if v.State != official.Approved {
+		return ""
+	}
+	for _, role := range v.MissingSignatures {
+		switch {
+		case role == official.SecretarySigner && v.Viewer.IsSecretary, role == official.ChairSigner && v.Viewer.IsChair,
+			role == official.Seal && v.Viewer.IsSecretary && len(v.MissingSignatures) == 1 && v.Number != "":
+			return role
+		}
+	}
+	return ""
+}

@@ -1,0 +1,235 @@
+// Package officialdocs takes a meeting's official documents, such as the minutes, from draft to issued. [View] shows
+// where a document stands and which actions the user has; [Service] performs them.
+//
+// Comments, returns and corrections are commands, so they also work offline. The other steps need the server: they take
+// a callback, which is called once, on any goroutine.
+package officialdocs
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"reflect"
+	"sync"
+	"time"
+
+	"github.com/google/uuid"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+)
+
+// Service provides the views and actions of official documents. It is safe for concurrent use.
+type Service struct {
+	device device.Host
+
+	mu     sync.Mutex
+	cached *cachedStatus // of the document that was viewed last, or nil
+}
+
+// cachedStatus holds the facts about a document that only the server knows.
+type cachedStatus struct {
+	meetingID string
+	ref       meeting.OfficialRef
+	document  official.Document // the device's state when the request started
+	stale     bool
+	status    protocol.OfficialStatus
+	errorCode string
+}
+
+// New creates the service and registers its hooks with d.
+func New(d device.Host) *Service {
+	svc := &Service{device: d}
+	d.AddHooks(device.FeatureHooks{OnLoginStart: func(*device.Login) {
+		svc.mu.Lock()
+		defer svc.mu.Unlock()
+		svc.cached = nil
+	}})
+	return svc
+}
+
+func (svc *Service) meetingContext(meetingID string) agenda.MeetingContext {
+	return agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+}
+
+// Rows returns the documents of a meeting in which the user has a part, as BuildRows does.
+func (svc *Service) Rows(meetingID string) []Row { return BuildRows(svc.meetingContext(meetingID)) }
+
+// Document returns the view of one document. Whenever the document has changed, it fetches the remarks and the other
+// facts that only the server knows, and the device notifies its subscribers when they arrive.
+func (svc *Service) Document(meetingID string, ref meeting.OfficialRef) View {
+	c := svc.meetingContext(meetingID)
+	known, fetch := svc.lookUpStatus(c, ref)
+	if fetch != nil {
+		device.FetchInBackground(svc.device, func(status protocol.OfficialStatus, err error) {
+			svc.mu.Lock()
+			if fetch.errorCode = device.ErrorCode(err); err == nil {
+				fetch.status = status
+			}
+			svc.mu.Unlock()
+			svc.device.MarkChanged()
+		}, func(ctx context.Context, s *session.Server) (protocol.OfficialStatus, error) {
+			return s.OfficialStatus(ctx, meetingID, ref)
+		})
+	}
+	out := BuildView(c, ref, known.status)
+	out.StatusErrorCode = known.errorCode
+	return out
+}
+
+// lookUpStatus returns the cached status. If that is out of date and the server has all of the user's commands, it also
+// returns a new cache entry for the caller to fill. Replacing the entry discards the responses to older requests.
+func (svc *Service) lookUpStatus(c agenda.MeetingContext, ref meeting.OfficialRef) (known cachedStatus, fetch *cachedStatus) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	if svc.cached == nil || svc.cached.meetingID != c.ID || svc.cached.ref != ref {
+		svc.cached = &cachedStatus{meetingID: c.ID, ref: ref, stale: true}
+	}
+	document := c.State.OfficialDocument(ref)
+	switch {
+	case !isInSync(c.View) || c.State.OfficialViewer(c.Me, ref) == official.Viewer{}:
+		svc.cached.stale = true
+	case svc.cached.stale || !reflect.DeepEqual(document, svc.cached.document):
+		fetch = &cachedStatus{meetingID: c.ID, ref: ref, document: document, status: svc.cached.status}
+		svc.cached = fetch
+	}
+	return *svc.cached, fetch
+}
+
+// isInSync reports whether the server is reachable and has answered all of the user's commands.
+func isInSync(v session.View) bool {
+	return v.ConnState == session.ConnLive && v.PendingCommandCount == 0
+}
+
+// Reload makes the next call of Document fetch the server's facts again. Call it after the text may have been edited,
+// because an edit changes no state on the device.
+func (svc *Service) Reload() {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	if svc.cached != nil {
+		svc.cached.stale = true
+	}
+}
+
+// RequestComments asks the members to comment on the submitted version until the deadline, or moves the deadline.
+func (svc *Service) RequestComments(t Target, until time.Time) error {
+	return svc.submitCommand(t, meeting.RequestOfficialComments{OfficialRef: t.Ref, Version: t.Version, Until: until})
+}
+
+// Comment sends the user's comment to the secretaries and the chair.
+func (svc *Service) Comment(t Target, text string) error {
+	return svc.submitCommand(t, meeting.CommentOnOfficial{OfficialRef: t.Ref, Version: t.Version, ID: uuid.NewString(), Text: text})
+}
+
+// Return sends the submitted file back to the secretaries.
+func (svc *Service) Return(t Target, reason string) error {
+	return svc.submitCommand(t, meeting.ReturnOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Reason: reason})
+}
+
+// StartCorrection starts a new version after an approved or issued one.
+func (svc *Service) StartCorrection(t Target, reason string) error {
+	return svc.submitCommand(t, meeting.CorrectOfficial{OfficialRef: t.Ref, Version: t.Version, Reason: reason})
+}
+
+func (svc *Service) submitCommand(t Target, cmd meeting.Command) error {
+	return specificError(svc.device.Submit(t.Meeting, t.Ref.Item, cmd))
+}
+
+// Submit has the server render the current text and send it to the chair. If commentsUntil is not zero, it also asks
+// the members for comments.
+func (svc *Service) Submit(t Target, commentsUntil time.Time, done func(error)) {
+	svc.post(t, "submit", protocol.SubmitOfficial{Version: t.Version, CommentsUntil: commentsUntil}, done)
+}
+
+// Approve approves exactly the file that t names.
+func (svc *Service) Approve(t Target, done func(error)) {
+	svc.post(t, "approve", protocol.OfficialFile{Version: t.Version, Hash: t.Hash}, done)
+}
+
+// SetNumber numbers an approved version. A serial of 0 keeps the version's number, or takes the next one from the
+// register. An empty date keeps the version's date, or is today.
+func (svc *Service) SetNumber(t Target, n official.Number, done func(error)) {
+	svc.post(t, "number", protocol.NumberOfficial{Version: t.Version, Serial: n.Serial, Date: n.Date}, done)
+}
+
+// Issue issues exactly the file that t names. If mail is true and the server can send e-mail, it also mails the file.
+func (svc *Service) Issue(t Target, mail bool, done func(error)) {
+	svc.post(t, "issue", protocol.IssueOfficial{Version: t.Version, Hash: t.Hash, NoMail: !mail}, done)
+}
+
+// AttachScan uploads the scan or photo of the signed paper and attaches it.
+func (svc *Service) AttachScan(t Target, file session.UploadFile, done func(error)) {
+	svc.runStep(done, func(ctx context.Context, s *session.Server) error {
+		uploaded, err := s.Upload(ctx, file)
+		if err != nil {
+			return err
+		}
+		return s.PostOfficialStep(ctx, t.Meeting, t.Ref, "scan", protocol.OfficialFile{Version: t.Version, Hash: uploaded.Hash})
+	})
+}
+
+// AttachSignedFile uploads a PDF that was signed with another program. The server accepts it only if it begins with the
+// bytes of the version's latest file and its signatures verify. role applies to a signature whose certificate has no
+// participant's name; it may be empty.
+func (svc *Service) AttachSignedFile(t Target, role official.SignerRole, file session.UploadFile, done func(error)) {
+	svc.runStep(done, func(ctx context.Context, s *session.Server) error {
+		return s.UploadSignedOfficial(ctx, t.Meeting, t.Ref, t.Version, role, file)
+	})
+}
+
+func (svc *Service) post(t Target, step string, request any, done func(error)) {
+	svc.runStep(done, func(ctx context.Context, s *session.Server) error {
+		return s.PostOfficialStep(ctx, t.Meeting, t.Ref, step, request)
+	})
+}
+
+func (svc *Service) runStep(done func(error), step func(context.Context, *session.Server) error) {
+	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		err := step(ctx, s)
+		svc.Reload() // a refusal may mean that the version is outdated
+		done(specificError(err))
+	}, done)
+}
+
+// Download fetches the file that t names, byte for byte.
+func (svc *Service) Download(t Target, done func(data []byte, err error)) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+		var data bytes.Buffer
+		err := s.Download(ctx, session.DocumentRef{Meeting: t.Meeting, Item: t.Ref.RouteItem(), Hash: t.Hash}, session.OriginalDocument, &data)
+		return data.Bytes(), err
+	})
+}
+
+// specificCodes maps a refusal, as its code and its field, to an error code whose message says what to do.
+var specificCodes = map[meeting.Refusal]string{
+	{Code: meeting.ChangedSinceRead, What: "text"}: "official_outdated",
+	{Code: meeting.IDAlreadyUsed, What: "serial"}:  "official_number_taken",
+	{Code: meeting.Invalid, What: "date"}:          "official_date",
+	{Code: meeting.Invalid, What: "until"}:         "official_deadline",
+	{Code: meeting.Invalid, What: "scan"}:          "official_not_a_scan",
+	{Code: meeting.BadState, What: "comments"}:     "official_comments_closed",
+	{Code: meeting.TooMany, What: "comments"}:      "official_too_many_comments",
+	{Code: meeting.TooMany, What: "remarks"}:       "official_too_many_comments",
+}
+
+// specificError replaces a refusal of the device or the server that is in specificCodes. It returns other errors
+// unchanged.
+func specificError(err error) error {
+	var local *meeting.Refusal
+	var remote *session.Error
+	var code string
+	switch {
+	case errors.As(err, &local):
+		code = specificCodes[*local]
+	case errors.As(err, &remote):
+		code = specificCodes[meeting.Refusal{Code: meeting.Code(remote.Code), What: remote.Detail}]
+	}
+	if code == "" {
+		return err
+	}
+	return &session.Error{Code: code, Err: err}
+}

@@ -1,0 +1,179 @@
+package officialdocs
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+)
+
+// Target identifies the version and the file that the user saw when choosing an action. The server refuses the action
+// if that is no longer the current file.
+type Target struct {
+	Meeting string
+	Ref     meeting.OfficialRef
+	Version int    // 1 for a document that was never submitted
+	Hash    string // of the version's latest file; empty while the version is a draft
+}
+
+// Row is one version of a document, and the user's next step.
+type Row struct {
+	Target
+	// ItemNumber and ItemTitle are set for the minutes of a restricted item.
+	ItemNumber, ItemTitle string
+	State                 official.State // empty if the document was never submitted
+	Step                  official.Step
+	// Number is the printed number, such as "07/BB-UBND", and Date is the document's date. Both are zero until it is
+	// numbered.
+	Number string
+	Date   time.Time
+	// CommentsUntil is the deadline for comments while the version accepts them, and otherwise zero.
+	CommentsUntil time.Time
+	Returned      bool
+	FileName      string
+}
+
+// Milestone records who took a step, and when. It is zero until the step is taken.
+type Milestone struct {
+	Name string
+	At   time.Time
+}
+
+// Remark is a comment on the shown version, or the reason for returning or starting it.
+type Remark struct {
+	Milestone
+	Purpose official.RemarkPurpose
+	Text    string
+}
+
+// View is the view model of one document.
+type View struct {
+	Status       agenda.Status
+	MeetingTitle string
+	// Loaded is false until the device has the meeting. Visible is false if the document has nothing for the user.
+	Loaded, Visible bool
+	// Row is the newest version for a secretary or a chair. For others it is the version that they are asked to
+	// comment on, or else the one in force.
+	Row
+	// OtherVersions lists the other approved versions that the user may read, newest first.
+	OtherVersions []Row
+	Viewer        official.Viewer
+
+	Submitted, Approved, Issued Milestone
+	Signatures                  []official.Signature
+	MissingSignatures           []official.SignerRole
+	HasScan                     bool
+	// OpenConclusions lists the discussed items whose conclusion is missing or not approved, while the text can change.
+	// It is set only for secretaries and chairs, and only for documents that print conclusions.
+	OpenConclusions []agenda.ItemRow
+
+	// MainActions are the ways to take the next step, the usual one first. OtherActions are also allowed.
+	MainActions, OtherActions []Action
+	// SignerRole is the role in which ActionSign signs.
+	SignerRole official.SignerRole
+	// InSync is false while the device is offline or has unanswered commands. Actions that need the server must wait:
+	// otherwise a submission could miss a conclusion that the user has just saved.
+	InSync bool
+
+	// The remaining fields come from the server, and are zero until it has answered. StatusErrorCode is set if the
+	// request failed. Remarks are newest first. See protocol.OfficialStatus for the others.
+	Remarks           []Remark
+	Outdated, CanMail bool
+	NextSerial        int
+	StatusErrorCode   string
+}
+
+// BuildRows returns the documents that the user prepares, approves, is asked to comment on, or may read, in the order
+// of meeting.State.OfficialRefs.
+func BuildRows(c agenda.MeetingContext) (out []Row) {
+	for _, ref := range c.State.OfficialRefs() {
+		if v, visible := shownVersion(c, ref); visible {
+			out = append(out, buildRow(c, ref, v))
+		}
+	}
+	return out
+}
+
+// shownVersion returns the version that View.Row describes.
+func shownVersion(c agenda.MeetingContext, ref meeting.OfficialRef) (v official.Version, visible bool) {
+	doc, viewer := c.State.OfficialDocument(ref), c.State.OfficialViewer(c.Me, ref)
+	if viewer.IsSecretary || viewer.IsChair || viewer.IsMember && doc.Latest().AcceptsComments(c.Now) {
+		return doc.Latest(), true
+	}
+	v, inForce := doc.InForce()
+	return v, inForce && viewer.IsReader
+}
+
+func buildRow(c agenda.MeetingContext, ref meeting.OfficialRef, v official.Version) Row {
+	row := Row{Target: Target{Meeting: c.ID, Ref: ref, Version: max(v.Version, 1)}, State: v.State, Step: c.State.NextOfficialStep(c.Me, ref, c.Now),
+		Number: v.NumberText(), Date: v.Number.Day(), Returned: !v.Returned.At.IsZero(), FileName: protocol.OfficialFileName(c.State, meeting.OfficialVersion{Ref: ref, Version: v})}
+	if v.State != official.Draft { // a returned file no longer matches the text
+		row.Hash = v.LatestFile().Hash
+	}
+	if v.AcceptsComments(c.Now) {
+		row.CommentsUntil = v.CommentsUntil
+	}
+	if ref.Item != "" {
+		row.ItemNumber, row.ItemTitle = c.State.ItemNumber(ref.Item), c.State.ItemDetails(ref.Item).Title
+	}
+	return row
+}
+
+// BuildView returns the view of a document. status is the server's last answer about it, or zero.
+func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol.OfficialStatus) View {
+	out := View{Status: agenda.SyncStatusOf(c.View), MeetingTitle: c.State.Title, Loaded: c.State.Exists(), InSync: isInSync(c.View)}
+	v, visible := shownVersion(c, ref)
+	if out.Ref = ref; !visible {
+		return out
+	}
+	milestone := func(a official.Action) Milestone { return Milestone{c.PersonName(a.By), a.At} }
+	out.Visible, out.Row, out.Viewer = true, buildRow(c, ref, v), c.State.OfficialViewer(c.Me, ref)
+	out.Approved, out.Issued = milestone(v.Approved), milestone(v.Issued)
+	if v.State != official.Draft {
+		out.Submitted = milestone(v.Submitted)
+	}
+	out.MissingSignatures, out.HasScan = v.MissingSignatures(ref.Type), v.Scan.Hash != ""
+	for _, r := range v.Revisions {
+		out.Signatures = append(out.Signatures, r.Signatures...)
+	}
+	for _, other := range slices.Backward(c.State.OfficialDocument(ref).Versions) {
+		if other.Version != v.Version && other.IsFrozen() && out.Viewer.MayRead(other) {
+			row := buildRow(c, ref, other)
+			row.Step = official.StepNone
+			out.OtherVersions = append(out.OtherVersions, row)
+		}
+	}
+	for _, r := range slices.Backward(status.Remarks) {
+		if r.Version == v.Version {
+			out.Remarks = append(out.Remarks, Remark{milestone(r.Action), r.Purpose, r.Text})
+		}
+	}
+	out.Outdated = status.Outdated && v.State == official.Submitted && status.Document.Latest().File == v.File
+	out.NextSerial, out.CanMail = status.NextSerial, status.Mail
+	if (out.Viewer.IsSecretary || out.Viewer.IsChair) && !v.IsFrozen() {
+		out.OpenConclusions = openConclusions(c, ref)
+	}
+	out.SignerRole = out.signerRole()
+	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref.Type))
+	return out
+}
+
+func openConclusions(c agenda.MeetingContext, ref meeting.OfficialRef) (out []agenda.ItemRow) {
+	if ref.Type != official.Minutes && ref.Type != official.Notice {
+		return nil
+	}
+	for _, id := range c.State.Agenda {
+		item := c.State.Items[id]
+		if id != ref.Item && (item.Restricted || ref.Item != "") {
+			continue // another document has it
+		}
+		row := c.BuildItemRow(id)
+		if row.Conclusion.ApprovedAt.IsZero() && (row.Conclusion.Text != "" || item.State == meeting.Done) {
+			out = append(out, agenda.ItemRow{ID: id, Number: row.Number, Title: row.Title, Conclusion: row.Conclusion})
+		}
+	}
+	return out
+}

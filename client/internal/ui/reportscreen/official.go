@@ -1,0 +1,302 @@
+package reportscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/fileviewer"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+)
+
+// officialSidebarWidth is the width of the column beside the PDF on a wide screen.
+const officialSidebarWidth = 400
+
+// OpenOfficial shows an official document with the user's next step. A positive page shows the PDF at that page. The
+// caller keeps the meeting subscribed.
+func (a *Area) OpenOfficial(meetingID string, ref meeting.OfficialRef, page int) {
+	a.Official.Reload()
+	a.Shell.Push(&officialPage{Area: a, meetingID: meetingID, ref: ref, firstPage: page, scroll: pane.NewScroll()})
+}
+
+// officialPage shows the exact PDF of an official document, where it stands, and what the user can do. A wide screen
+// shows the PDF and the details side by side; a narrow one shows one of them.
+type officialPage struct {
+	*Area
+	meetingID string
+	ref       meeting.OfficialRef
+	firstPage int // 0 unless the screen was opened for a search hit
+	view      officialdocs.View
+	scroll    *widget.Scroll
+	pages     *fileviewer.Pages // of view.Hash, or nil if there is no file
+	officialPageState
+	reloadWhenShown bool // a screen that can change the text was opened on top
+}
+
+// officialPageState is the state of officialPage that is not in the view model.
+type officialPageState struct {
+	showsPDF     bool   // on a narrow screen
+	fileReplaced bool   // another file was submitted while the screen was open
+	busyKey      string // translation key that describes the running request, or ""
+	failure      string // message of the last failed request; it stays until the next one
+}
+
+func (v *officialPage) Model() any {
+	if v.reloadWhenShown && v.Shell.TopView() == shell.View(v) {
+		v.reloadWhenShown = false
+		v.afterSaving(func() {
+			v.Official.Reload()
+			v.Shell.ScheduleUpdate()
+		})
+	}
+	before := v.view
+	if v.view = v.Official.Document(v.meetingID, v.ref); v.view.Hash != before.Hash {
+		v.replaceFile(before)
+	}
+	var pages any
+	if v.pages != nil {
+		pages = v.pages.Model()
+	}
+	return []any{v.view, pages, v.officialPageState, i18n.CurrentLanguage()}
+}
+
+// replaceFile shows the file that the view model now names.
+func (v *officialPage) replaceFile(before officialdocs.View) {
+	v.Close()
+	v.pages = nil
+	v.fileReplaced = before.State == official.Submitted && v.view.State == official.Submitted && !v.view.Viewer.IsSecretary
+	if v.view.Hash == "" {
+		return
+	}
+	v.pages = fileviewer.NewPages(v.Shell, v.firstPage, v.fileLoader(v.view.Target))
+	v.pages.FitWidth()
+	v.showsPDF, v.firstPage = v.firstPage > 0 || !v.view.Viewer.IsSecretary || v.view.Step == official.StepApprove, 0
+}
+
+func (a *Area) fileLoader(t officialdocs.Target) func() (display.Document, error) {
+	return func() (display.Document, error) { return a.LoadDocument(t.Meeting, t.Ref.RouteItem(), t.Hash) }
+}
+
+func (v *officialPage) Title() string { return documentName(v.view.Row) }
+
+func (v *officialPage) Back() bool { return false }
+
+func (v *officialPage) Close() {
+	if v.pages != nil {
+		v.pages.Close()
+	}
+}
+
+func (v *officialPage) TypedKey(e *fyne.KeyEvent) {
+	if v.pages != nil {
+		v.pages.TypedKey(e)
+	}
+}
+
+func (v *officialPage) TypedRune(r rune) {
+	if v.pages != nil {
+		v.pages.TypedRune(r)
+	}
+}
+
+func (v *officialPage) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	if !v.view.Visible {
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()), nil)
+	}
+	return widget.NewTopMiddleBottomLayout(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
+		switch {
+		case v.pages != nil && wide:
+			return pane.WithSidebar(v.pages.DrawBelow(nil), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(false)...), officialSidebarWidth)
+		case v.pages != nil && v.showsPDF && !v.Shell.IsTinyWidth():
+			return widget.NewTopMiddleBottomLayout(nil, v.pages.DrawBelow(pane.BannerStack(v.buildNotices())), v.buildFooter())
+		}
+		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(v.pages != nil)...)
+	}), nil)
+}
+
+func (v *officialPage) buildPlaceholder() fyne.CanvasObject {
+	switch {
+	case v.view.Loaded:
+		return widget.EmptyState(icons.FileText, i18n.T("issuing.not_issued"), "", nil)
+	case v.view.Status.ConnState == session.ConnOffline:
+		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil)
+	}
+	return widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil)
+}
+
+// buildFooter returns the bar below the PDF on a narrow screen.
+func (v *officialPage) buildFooter() fyne.CanvasObject {
+	label := i18n.T("issuing.details")
+	if len(v.view.Remarks) > 0 {
+		label = i18n.T("issuing.details_with_remarks", len(v.view.Remarks))
+	}
+	details := widget.NewButton(label, widget.ButtonBorderless, func() { v.showPDF(false) })
+	state, _ := stateLabel(v.view.Row)
+	rows := []fyne.CanvasObject{widget.Row(8, 0, widget.NewText(display.JoinWithDots(state, stepText(v.view.Row)), widget.StyleStrong), details)}
+	if buttons := v.buildButtons(v.view.MainActions, v.view.Step.NeedsAction()); len(buttons) > 0 {
+		rows = append(rows, widget.NewWrappingRow(8, buttons...))
+	}
+	return widget.Column(0, widget.Divider(), widget.WithPadding(12, 8, widget.Column(4, rows...)))
+}
+
+func (v *officialPage) showPDF(show bool) {
+	v.showsPDF = show
+	v.Shell.Update()
+}
+
+// read shows the PDF on a narrow screen. On a tiny screen the footer would leave no space, so it gets its own screen.
+func (v *officialPage) read() {
+	if v.Shell.IsTinyWidth() {
+		fileviewer.Open(v.Shell, v.Title(), v.fileLoader(v.view.Target))
+		return
+	}
+	v.showPDF(true)
+}
+
+// buildNotices returns the banners that the user must see before acting.
+func (v *officialPage) buildNotices() []fyne.CanvasObject {
+	out := v.Shell.StatusBanners(v.view.Status)
+	add := func(kind widget.BannerKind, text string) { out = append(out, widget.NewBanner(kind, text, "", nil)) }
+	switch {
+	case v.busyKey != "":
+		add(widget.BannerNotice, i18n.T(v.busyKey))
+	case v.view.Outdated && v.view.Viewer.IsSecretary:
+		add(widget.BannerNotice, i18n.T("issuing.outdated"))
+	case v.view.Outdated:
+		add(widget.BannerNotice, i18n.Refusal("official_outdated"))
+	case v.failure != "":
+		add(widget.BannerError, v.failure)
+	case v.fileReplaced && v.view.State == official.Submitted:
+		add(widget.BannerNotice, i18n.T("issuing.file_replaced"))
+	}
+	if v.view.Outdated && v.view.Viewer.IsSecretary && v.failure != "" {
+		add(widget.BannerError, v.failure)
+	}
+	return out
+}
+
+// buildDetails returns the state, the next step and everything else except the PDF.
+func (v *officialPage) buildDetails(withReadButton bool) []fyne.CanvasObject {
+	out := append(v.buildNotices(), widget.NewText(v.view.MeetingTitle, widget.StyleSecondary), v.buildNextStep(withReadButton))
+	out = append(out, v.buildRemarks()...)
+	out = append(out, v.buildOpenConclusions()...)
+	out = append(out, v.buildProgress()...)
+	out = append(out, titled("issuing.other_versions", v.buildOtherVersions())...)
+	if buttons := v.buildButtons(v.view.OtherActions, false); len(buttons) > 0 {
+		out = append(out, titled("common.more", []fyne.CanvasObject{widget.NewWrappingRow(8, buttons...)})...)
+	}
+	return out
+}
+
+// titled returns the objects below a heading, or nothing if there are none.
+func titled(headingKey string, objects []fyne.CanvasObject) []fyne.CanvasObject {
+	if len(objects) == 0 {
+		return nil
+	}
+	return append([]fyne.CanvasObject{widget.WithPadding(0, 4, widget.NewText(i18n.T(headingKey), widget.StyleCardTitle))}, objects...)
+}
+
+func (v *officialPage) buildNextStep(withReadButton bool) fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, stateChip(v.view.Row))}
+	if step := stepText(v.view.Row); step != "" && !v.view.Outdated {
+		objects = append(objects, widget.NewText(step, widget.StyleCardTitle))
+	}
+	if help := stepHelp(v.view); help != "" && !v.view.Outdated {
+		objects = append(objects, widget.NewText(help, widget.StyleBody))
+	}
+	urgent := v.view.Step.NeedsAction() || v.view.Outdated
+	buttons := v.buildButtons(v.view.MainActions, urgent)
+	if withReadButton {
+		buttons = append(buttons, widget.NewButton(i18n.T("issuing.read"), widget.ButtonOutlined, v.read).WithIcon(icons.BookOpen))
+	}
+	if len(buttons) > 0 {
+		objects = append(objects, widget.NewWrappingRow(8, buttons...))
+	}
+	panel := widget.NewPanel(widget.Column(theme.Gap, objects...))
+	if urgent {
+		panel.WithColors(theme.CardBackground, theme.AccentColor)
+	}
+	return panel
+}
+
+var remarkKeyByPurpose = map[official.RemarkPurpose]string{official.ReturnReason: "issuing.return_reason", official.CorrectionReason: "issuing.correction_reason"}
+
+func (v *officialPage) buildRemarks() (out []fyne.CanvasObject) {
+	if v.view.StatusErrorCode != "" && v.view.State != "" && v.view.InSync {
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.T("issuing.remarks_failed"), i18n.T("common.retry"), func() {
+			v.Official.Reload()
+			v.Shell.Update()
+		}))
+	}
+	for _, r := range v.view.Remarks {
+		var objects []fyne.CanvasObject
+		if key, isReason := remarkKeyByPurpose[r.Purpose]; isReason {
+			objects = append(objects, widget.NewText(i18n.T(key), widget.StyleStrong))
+		}
+		out = append(out, widget.NewPanel(widget.Column(6, append(objects, pane.Paragraphs(r.Text, widget.StyleBody), widget.NewText(milestoneText(r.Milestone), widget.StyleSecondary))...)))
+	}
+	return titled("issuing.remarks", out)
+}
+
+// buildOpenConclusions lists the conclusions that can still be written or approved before the text is frozen.
+func (v *officialPage) buildOpenConclusions() (out []fyne.CanvasObject) {
+	for _, i := range v.view.OpenConclusions {
+		data := widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: i.Title, Subtitle: i18n.T("conclusion.none"), Compact: true, ShowChevron: true}
+		if i.Conclusion.Text != "" {
+			data.Subtitle = i18n.T("issuing.conclusion_unapproved")
+		}
+		out = append(out, widget.NewCard(data, func() {
+			v.reloadWhenShown = true
+			v.OpenConclusion(v.meetingID, i.ID)
+		}))
+	}
+	return titled("issuing.open_conclusions", out)
+}
+
+// buildProgress lists the stages from submission to issue, and marks those that are complete.
+func (v *officialPage) buildProgress() (out []fyne.CanvasObject) {
+	m := v.view
+	if !m.Viewer.IsSecretary && !m.Viewer.IsChair && m.State != official.Issued {
+		return nil
+	}
+	stage := func(key string, done bool, detail string) {
+		icon, color := icons.Circle, theme.SecondaryTextColor
+		if done {
+			icon, color = icons.CircleCheck, theme.PositiveColor
+		}
+		lines := []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleBody)}
+		if detail != "" {
+			lines = append(lines, widget.NewText(detail, widget.StyleSecondary))
+		}
+		out = append(out, widget.Row(10, 1, widget.NewIcon(icon, color, 24), widget.Column(0, lines...)))
+	}
+	stage("issuing.stage_submit", !m.Submitted.At.IsZero(), milestoneText(m.Submitted))
+	stage("issuing.stage_approve", !m.Approved.At.IsZero(), milestoneText(m.Approved))
+	if m.Ref.Type.IsNumbered() {
+		stage("issuing.stage_number", m.Number != "", numberText(m.Row))
+	}
+	stage("issuing.stage_sign", len(m.MissingSignatures) == 0, signaturesText(m))
+	stage("issuing.stage_issue", !m.Issued.At.IsZero(), milestoneText(m.Issued))
+	return titled("issuing.progress", out)
+}
+
+func (v *officialPage) buildOtherVersions() (out []fyne.CanvasObject) {
+	for _, row := range v.view.OtherVersions {
+		title := i18n.T("issuing.version", row.Version)
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: numberText(row), Chips: []*widget.Chip{stateChip(row)}, ShowChevron: true}
+		out = append(out, widget.NewCard(data, func() {
+			label, _ := stateLabel(row)
+			fileviewer.Open(v.Shell, display.JoinWithDots(label, documentName(row)), v.fileLoader(row.Target))
+		}))
+	}
+	return out
+}

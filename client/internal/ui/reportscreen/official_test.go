@@ -1,0 +1,465 @@
+package reportscreen
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/feature/signing"
+	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+)
+
+const secretaryID, chairID, memberID meeting.PersonID = "van", "khoi", "ha"
+
+var (
+	minutesRef   = meeting.OfficialRef{Type: official.Minutes}
+	portraitSize = fyne.NewSize(800, 1280)
+	smallDesktop = fyne.NewSize(1024, 768)
+)
+
+func must(err error) {
+	if err != nil {
+		panic(err)
+	}
+}
+
+// fakeWithOfficialDocuments returns a fake for the secretary of a closed meeting. Its second item has a conclusion that
+// is not approved.
+func fakeWithOfficialDocuments() *screentest.Fake {
+	f := fakeClosedMeeting()
+	f.Doc, f.MeetingView.IsChair, f.MeetingView.Items[1].Restricted = &screentest.FakeDocument{PageCount: 3}, false, false
+	o := &f.Official
+	o.User = secretaryID
+	for _, cmd := range []meeting.Command{
+		meeting.Create{Description: meeting.Description{Title: f.MeetingView.Title, Starts: screentest.SampleMeetingTime}, Creator: meeting.Participant{Person: secretaryID, Name: "Trần Thu Vân"}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: chairID, Name: "Trần Minh Khôi", Member: true, Roles: []meeting.Role{meeting.Chair}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: memberID, Name: "Lê Thu Hà", Member: true}},
+		meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo tình hình kinh tế - xã hội tháng 11"}},
+		meeting.AddItem{ID: "i2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Kế hoạch đầu tư công năm 2027"}},
+		meeting.Publish{},
+	} {
+		must(o.Execute(secretaryID, cmd))
+	}
+	for _, cmd := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "i2", To: meeting.Running}, meeting.RecordConclusion{Item: "i2", Text: "Thống nhất kế hoạch."}, meeting.Close{}} {
+		must(o.Execute(chairID, cmd))
+	}
+	return f
+}
+
+// A stage moves the minutes forward without the screens.
+type stage func(o *screentest.FakeOfficial, t officialdocs.Target)
+
+func submitted(o *screentest.FakeOfficial, t officialdocs.Target) { o.Submit(t, time.Time{}, must) }
+
+func commented(o *screentest.FakeOfficial, t officialdocs.Target) {
+	o.Submit(t, screentest.SampleMeetingTime.Add(48*time.Hour), must)
+	o.User = memberID
+	must(o.Comment(t, "Trang 2: số thu ngân sách là 1.250 tỷ đồng, đề nghị sửa lại."))
+}
+
+func returned(o *screentest.FakeOfficial, t officialdocs.Target) {
+	o.User = chairID
+	must(o.Return(t, "Bổ sung ý kiến của Sở Tài chính."))
+}
+
+func approved(o *screentest.FakeOfficial, t officialdocs.Target) {
+	o.User = chairID
+	o.Approve(t, must)
+}
+
+func numbered(o *screentest.FakeOfficial, t officialdocs.Target) {
+	o.SetNumber(t, official.Number{}, must)
+}
+
+func scanned(o *screentest.FakeOfficial, t officialdocs.Target) {
+	o.AttachScan(t, session.UploadFile{Name: t.Hash}, must)
+}
+
+func issued(o *screentest.FakeOfficial, t officialdocs.Target) { o.Issue(t, true, must) }
+
+func corrected(o *screentest.FakeOfficial, t officialdocs.Target) {
+	must(o.StartCorrection(t, "Sai số liệu thu."))
+}
+
+func signedAs(person meeting.PersonID, role official.SignerRole) stage {
+	return func(o *screentest.FakeOfficial, t officialdocs.Target) {
+		o.User = person
+		o.AttachSignedFile(t, role, session.UploadFile{}, must)
+	}
+}
+
+var issuedOnPaper = []stage{submitted, approved, numbered, scanned, issued}
+
+func advance(o *screentest.FakeOfficial, stages ...stage) {
+	user := o.User
+	for _, next := range stages {
+		o.User = secretaryID
+		next(o, o.Document("m", minutesRef).Target)
+	}
+	o.User = user
+}
+
+// fakeAfter returns a function that builds a fake for the user, with the minutes after the given stages.
+func fakeAfter(user meeting.PersonID, stages ...stage) func() *screentest.Fake {
+	return func() *screentest.Fake {
+		f := fakeWithOfficialDocuments()
+		advance(&f.Official, stages...)
+		f.AvailableSigningMethods = []signing.Method{signing.Token}
+		f.Official.User, f.MeetingView.IsSecretary, f.MeetingView.IsChair = user, user == secretaryID, user == chairID
+		return f
+	}
+}
+
+// installFileDialogs makes every file dialog succeed at once.
+func installFileDialogs(s *screentest.Harness) {
+	s.Options.SaveFile = func(_ fyne.Window, _ string, _ []byte, done func(error)) { done(nil) }
+	s.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "signed.pdf"}}) }
+}
+
+func openMinutes(s *screentest.Harness) {
+	installFileDialogs(s)
+	screensUnderTest(s).OpenOfficial("m", minutesRef, 0)
+}
+
+func startOnMinutes(t *testing.T, fake func() *screentest.Fake) *screentest.Harness {
+	s := screentest.New(t, fake(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	openMinutes(s)
+	return s
+}
+
+// press taps the buttons or cards with the given translation keys.
+func press(s *screentest.Harness, keys ...string) {
+	s.T.Helper()
+	for _, key := range keys {
+		if s.Window.Canvas().Overlays().Top() != nil {
+			s.TapDialogButton(i18n.T(key))
+		} else {
+			s.Tap(i18n.T(key))
+		}
+		s.RunQueuedWork()
+	}
+}
+
+func expectText(s *screentest.Harness, texts ...string) {
+	s.T.Helper()
+	for _, text := range texts {
+		if !s.ShowsText(text) {
+			s.T.Errorf("%s does not show %q", s.TopViewTypeName(), text)
+		}
+	}
+}
+
+func isEnabled(s *screentest.Harness, key string) bool {
+	return slices.ContainsFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool { return b.Label() == i18n.T(key) && b.Enabled() })
+}
+
+func latestMinutes(s *screentest.Harness) official.Version {
+	return s.Fake.Official.State.OfficialDocument(minutesRef).Latest()
+}
+
+// clickCounter lets several people take turns in one window, and counts their clicks. A file dialog counts as one
+// more click.
+type clickCounter struct {
+	*screentest.Harness
+	clicks map[meeting.PersonID]int
+}
+
+// newClickCounter closes the meeting in front of its secretary.
+func newClickCounter(t *testing.T, size fyne.Size, canSign bool) clickCounter {
+	f := fakeWithOfficialDocuments()
+	running := &f.MeetingsView.Running[0]
+	running.Roles, f.Official.CanMail = []meeting.Role{meeting.Secretary}, true
+	if canSign {
+		f.AvailableSigningMethods, f.TokenCertificates = []signing.Method{signing.Token}, []signing.Certificate{{Fingerprint: "token", Subject: "Người ký"}}
+	}
+	c := clickCounter{screentest.New(t, f, screentest.VietnameseOptions(1), size), map[meeting.PersonID]int{}}
+	c.Options.SaveFile = func(_ fyne.Window, _ string, _ []byte, done func(error)) { c.count(); done(nil) }
+	c.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { c.count(); chosen([]admin.File{{Name: "signed.pdf"}}) }
+	c.OpenAgenda("m")
+	c.Update()
+	running.Phase = meeting.Closed
+	f.MeetingsView.Running, f.MeetingsView.Past = nil, []agenda.MeetingRow{*running}
+	c.Update()
+	return c
+}
+
+func (c clickCounter) count() { c.clicks[c.Fake.Official.User]++ }
+
+func (c clickCounter) click(keys ...string) {
+	c.T.Helper()
+	for _, key := range keys {
+		c.count()
+		press(c.Harness, key)
+	}
+}
+
+// signWithToken types the PIN on the signing page and taps its button. It records the signature in place of the server.
+func (c clickCounter) signWithToken(buttonKey string, role official.SignerRole) {
+	c.T.Helper()
+	o := &c.Fake.Official
+	target := o.Document("m", minutesRef).Target
+	c.TypeText("1234")
+	c.Fake.RecordedCommands = nil
+	c.click(buttonKey)
+	c.ExpectCommands(fmt.Sprintf(`sign %s as %s with token token, secret "1234", image false`, target.Hash, role))
+	o.AttachSignedFile(target, role, session.UploadFile{}, c.Fake.FinishSigning)
+	c.RunQueuedWork()
+}
+
+// comeBackAs starts on the person's home screen, and opens the minutes from there.
+func (c clickCounter) comeBackAs(person meeting.PersonID) {
+	c.T.Helper()
+	o := &c.Fake.Official
+	o.User = person
+	o.Entries = []officialdocs.InboxEntry{{Row: o.Document("m", minutesRef).Row, MeetingTitle: "Phiên họp"}}
+	c.ResetToFirstView()
+	c.Update()
+	expectText(c.Harness, i18n.T("issuing.waiting"))
+	c.count()
+	c.Tap(i18n.T("papers.kind.minutes") + " · Phiên họp")
+}
+
+func TestClicksFromClosingToIssued(t *testing.T) {
+	paths := map[string]func(c clickCounter){
+		"digital": func(c clickCounter) {
+			c.click("issuing.approve", "issuing.sign")
+			c.signWithToken("sign.sign", official.ChairSigner)
+			c.comeBackAs(secretaryID)
+			c.click("issuing.sign")
+			c.signWithToken("sign.sign", official.SecretarySigner)
+			c.click("issuing.number", "issuing.number", "issuing.seal")
+			c.signWithToken("sign.seal", official.Seal)
+		},
+		"paper": func(c clickCounter) {
+			c.click("issuing.approve")
+			c.comeBackAs(secretaryID)
+			c.click("issuing.sign_on_paper", "issuing.number", "issuing.download", "issuing.attach_scan")
+		},
+	}
+	for name, signAndNumber := range paths {
+		for _, size := range []fyne.Size{screentest.TabletSize, portraitSize, screentest.PhoneSize} {
+			t.Run(name, func(t *testing.T) {
+				c := newClickCounter(t, size, name == "digital")
+				c.click("papers.kind.minutes", "issuing.submit")
+				c.comeBackAs(chairID)
+				signAndNumber(c)
+				c.click("issuing.issue", "issuing.issue_and_mail")
+				if v := latestMinutes(c.Harness); v.State != official.Issued || !v.Mail || v.NumberText() != "07/BB-UBND" {
+					t.Errorf("the minutes are not issued with number and e-mail: %+v", v)
+				}
+				t.Logf("secretary: %d clicks, chair: %d", c.clicks[secretaryID], c.clicks[chairID])
+				if c.clicks[secretaryID] > 15 || c.clicks[chairID] > 4 {
+					t.Error("want at most 15 clicks for the secretary and 4 for the chair")
+				}
+			})
+		}
+	}
+}
+
+func TestSecretaryIsTakenToTheDocumentsOnlyOnce(t *testing.T) {
+	c := newClickCounter(t, screentest.TabletSize, false)
+	c.Pop()
+	c.Update()
+	if got := c.TopViewTypeName(); got != "*agendascreen.Page" {
+		t.Errorf("going back shows %s", got)
+	}
+	expectText(c.Harness, i18n.T("issuing.step_submit"), i18n.T("papers.title"))
+}
+
+func TestChairReturnsWithAReason(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(chairID, commented))
+	expectText(s, "1.250 tỷ đồng")
+	press(s, "issuing.return", "issuing.return")
+	expectText(s, i18n.T("desk.needed"))
+	s.TypeText("Thiếu ý kiến")
+	press(s, "issuing.return")
+	s.Fake.Official.User = secretaryID
+	s.Update()
+	expectText(s, i18n.T("issuing.state_returned"), "Thiếu ý kiến", i18n.T("issuing.resubmit"))
+}
+
+func TestApprovingNeedsTheCurrentPDFAndTheServer(t *testing.T) {
+	for name, spoil := range map[string]func(*screentest.Fake){
+		"the PDF is not loaded": func(f *screentest.Fake) { f.Doc = nil },
+		"the text has changed":  func(f *screentest.Fake) { f.Official.Text = "edited" },
+		"offline":               func(f *screentest.Fake) { f.Official.Offline = true },
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := fakeAfter(chairID, submitted)()
+			spoil(f)
+			if s := startOnMinutes(t, func() *screentest.Fake { return f }); isEnabled(s, "issuing.approve") || !isEnabled(s, "issuing.return") {
+				t.Error("want approving disabled and returning enabled")
+			}
+		})
+	}
+}
+
+func TestChairIsToldWhenTheFileIsReplaced(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(chairID, submitted))
+	s.Fake.Official.Text = "edited"
+	advance(&s.Fake.Official, submitted)
+	s.Update()
+	expectText(s, i18n.T("issuing.file_replaced"))
+	press(s, "issuing.approve")
+	if v := latestMinutes(s); v.State != official.Approved || v.File.Hash != s.Fake.Doc.ContentHash {
+		t.Errorf("approved %+v, but showed %s", v, s.Fake.Doc.ContentHash)
+	}
+}
+
+func TestMemberCommentsByTheDeadline(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(secretaryID))
+	press(s, "issuing.request_comments", "issuing.submit_and_request")
+	s.Fake.Official.User = memberID
+	s.Update()
+	expectText(s, i18n.T("issuing.step_comment", "17:00 26/11/2026"))
+	press(s, "issuing.comment")
+	s.TypeText("Sửa số liệu")
+	press(s, "issuing.comment_send")
+	s.Fake.Official.User = secretaryID
+	s.Update()
+	expectText(s, "Sửa số liệu", "Lê Thu Hà")
+}
+
+func TestIssueWithoutMail(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered, scanned))
+	s.Fake.Official.CanMail = true
+	s.Update()
+	press(s, "issuing.issue_without_mail", "issuing.issue")
+	if v := latestMinutes(s); v.State != official.Issued || v.Mail {
+		t.Errorf("want issued without e-mail, got %+v", v)
+	}
+}
+
+func TestConclusionsCanBeWrittenAfterClosing(t *testing.T) {
+	f := fakeAfter(secretaryID)()
+	f.ConclusionView.CanWrite, f.MeetingView.Items = true, f.MeetingView.Items[:1] // discussed, without a conclusion
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.OpenAgenda("m")
+	expectText(s, i18n.T("conclusion.write"))
+	openMinutes(s)
+	s.Tap("Kế hoạch đầu tư công năm 2027")
+	if got := s.TopViewTypeName(); got != "*minutesscreen.conclusionEditor" {
+		t.Errorf("an open conclusion leads to %s", got)
+	}
+}
+
+func TestMemberDownloadsTheInvitationThatWasNotIssued(t *testing.T) {
+	f := fakeAfter(memberID)()
+	f.MeetingView.Phase = meeting.Published
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	installFileDialogs(s)
+	s.OpenAgenda("m")
+	f.RecordedCommands = nil
+	press(s, "papers.kind.invitation")
+	s.ExpectCommands("invitation of m as pdf")
+}
+
+func TestTypedNumber(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved))
+	press(s, "issuing.sign_on_paper")
+	fields := screentest.FindAll[*input.TextField](s)
+	fields[0].SetText("mười")
+	press(s, "issuing.number")
+	expectText(s, i18n.T("issuing.number_bad", official.MaxSerial))
+	fields[0].SetText("45/BB-UBND")
+	fields[1].SetText("hôm nay")
+	press(s, "issuing.number")
+	expectText(s, i18n.T("issuing.number_and_date", "45/BB-UBND", "23/11/2026"))
+}
+
+func TestRefusedUploadIsExplainedAndCanBeRepeated(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved))
+	s.Fake.Official.UploadErr = device.NewError(session.CodeNetwork)
+	press(s, "issuing.upload_signed")
+	expectText(s, i18n.Refusal(session.CodeNetwork))
+	s.Fake.Official.UploadErr = nil
+	press(s, "issuing.upload_signed")
+	if s.ShowsText(i18n.Refusal(session.CodeNetwork)) || !latestMinutes(s).HasSignature(official.SecretarySigner) {
+		t.Error("the second upload did not replace the error with a signature")
+	}
+}
+
+func TestSeveralScannedFilesAreRefused(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered))
+	s.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "1.jpg"}, {Name: "2.jpg"}}) }
+	press(s, "issuing.attach_scan")
+	if expectText(s, i18n.T("issuing.one_file")); latestMinutes(s).Scan.Hash != "" {
+		t.Error("only the first page was attached")
+	}
+}
+
+func TestMemberKeepsTheIssuedVersionDuringACorrection(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(secretaryID, issuedOnPaper...))
+	first := latestMinutes(s).Scan.Hash
+	press(s, "issuing.correct")
+	s.TypeText("Sai số liệu")
+	press(s, "issuing.correct")
+	expectText(s, i18n.T("issuing.state_correction"), i18n.T("issuing.submit"))
+	s.Fake.Official.User = memberID
+	s.Update()
+	var saved string
+	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, _ func(error)) { saved = name + " " + string(data) }
+	press(s, "issuing.download")
+	if want := "bien-ban_07-BB-UBND_2026-11-23.pdf " + first; saved != want {
+		t.Errorf("saved %q, want %q", saved, want)
+	}
+	advance(&s.Fake.Official, issuedOnPaper...)
+	s.Update()
+	expectText(s, "08/BB-UBND", i18n.T("issuing.state_replaced"))
+}
+
+func TestSearchHitOpensTheIssuedDocumentAtItsPage(t *testing.T) {
+	s := screentest.New(t, fakeAfter(memberID, issuedOnPaper...)(), screentest.VietnameseOptions(1), portraitSize)
+	screentest.ScreensOf[*homescreen.Area](s).OpenSearchHit("m", protocol.MeetingHit{In: protocol.HitInPage, Official: official.Minutes, Version: 1, Page: 2}, "ngân sách")
+	expectText(s, i18n.T("approving.page", 2, 3))
+}
+
+// officialCases returns the states of the path from draft to issued that have golden files.
+func officialCases() []screentest.Case {
+	vi, large := screentest.VietnameseOptions(1), shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}
+	then := func(keys ...string) func(*screentest.Harness) {
+		return func(s *screentest.Harness) {
+			openMinutes(s)
+			press(s, keys...)
+		}
+	}
+	withInbox := func() *screentest.Fake {
+		f := fakeAfter(chairID, submitted)()
+		f.MeetingsView.Running, f.MeetingsView.CanCreate = nil, false
+		f.Official.Entries = []officialdocs.InboxEntry{{Row: f.Official.Rows("m")[0], MeetingTitle: f.MeetingView.Title},
+			{Row: fakeAfter(memberID, issuedOnPaper...)().Official.Rows("m")[0], MeetingTitle: f.MeetingsView.Past[0].Title}}
+		return f
+	}
+	digital := []stage{submitted, approved, signedAs(chairID, official.ChairSigner), signedAs(secretaryID, official.SecretarySigner), numbered}
+	return []screentest.Case{
+		{"official-home", withInbox, vi, smallDesktop, nil},
+		{"official-agenda", fakeAfter(memberID, issuedOnPaper...), vi, screentest.PhoneSize, func(s *screentest.Harness) { s.OpenAgenda("m") }},
+		{"official-list", fakeAfter(secretaryID, submitted, approved), vi, smallDesktop, openReports},
+		{"official-returned", fakeAfter(secretaryID, commented, returned), vi, portraitSize, openMinutes},
+		{"official-approve", fakeAfter(chairID, commented), vi, smallDesktop, openMinutes},
+		{"official-approve-phone", fakeAfter(chairID, commented), vi, screentest.PhoneSize, openMinutes},
+		{"official-approve-en-phone-200", fakeAfter(chairID, submitted), large, screentest.PhoneSize, openMinutes},
+		{"official-sign", fakeAfter(secretaryID, submitted, approved), vi, screentest.TabletSize, openMinutes},
+		{"official-seal-en", fakeAfter(secretaryID, digital...), screentest.EnglishOptions(theme.Dark), screentest.TabletSize, openMinutes},
+		{"official-number", fakeAfter(secretaryID, submitted, approved), vi, screentest.PhoneSize, then("issuing.sign_on_paper")},
+		{"official-issue", fakeAfter(secretaryID, submitted, approved, numbered, scanned), vi, smallDesktop, then("issuing.issue")},
+		{"official-replaced", fakeAfter(memberID, slices.Concat(issuedOnPaper, []stage{corrected}, issuedOnPaper)...), vi, screentest.TabletSize, openMinutes},
+	}
+}

@@ -1,0 +1,203 @@
+package reportscreen
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/official"
+)
+
+// stepForm is a screen that asks for the input of one step, such as a reason or a number.
+type stepForm struct {
+	shell.BaseView
+	shell                    *shell.Shell
+	title, help, submitLabel string
+	fields                   []*input.TextField
+	// send validates the fields. If they are valid, it takes the step and passes the result to done, on any goroutine.
+	// Otherwise it sets an error on a field and returns false.
+	send    func(done func(error)) bool
+	draft   *pane.Draft // nil if the input is not worth saving
+	scroll  *widget.Scroll
+	busy    bool
+	failure string
+}
+
+func (v *stepForm) open(s *shell.Shell) {
+	v.shell, v.scroll = s, pane.NewScroll()
+	for _, f := range v.fields {
+		f.OnSubmitted, f.OnCancelled = func(string) { v.submit() }, s.Pop
+	}
+	s.Push(v)
+	s.Window.Canvas().Focus(v.fields[0].Focusable())
+}
+
+func (v *stepForm) Title() string { return v.title }
+
+func (v *stepForm) Model() any { return []any{v.busy, v.failure} }
+
+func (v *stepForm) Draw() fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.NewText(v.help, widget.StyleBody)}
+	for _, f := range v.fields {
+		objects = append(objects, f)
+	}
+	if v.failure != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerError, v.failure, "", nil))
+	}
+	submit := widget.NewButton(v.submitLabel, widget.ButtonFilled, v.submit).WithHeight(widget.ButtonHeightLarge)
+	submit.SetEnabled(!v.busy)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.shell.Pop, v.title),
+		pane.FillScrollWithColumn(v.scroll, 680, append(objects, widget.NewWrappingRow(theme.Gap, submit))...), nil)
+}
+
+func (v *stepForm) submit() {
+	if v.busy {
+		return
+	}
+	for _, f := range v.fields {
+		f.SetError("")
+	}
+	v.failure = ""
+	v.busy = v.send(func(err error) { mainthread.Do(func() { v.showResult(err) }) })
+	v.shell.Redraw()
+}
+
+func (v *stepForm) showResult(err error) {
+	v.busy = false
+	if err == nil && v.draft != nil {
+		v.draft.Discard()
+	}
+	switch {
+	case v.shell.TopView() != shell.View(v):
+		v.shell.ShowCommandResult(err)
+	case err != nil:
+		v.failure = i18n.ErrorMessage(err)
+		v.shell.Update()
+	default:
+		v.shell.Pop()
+	}
+}
+
+// require sets the message as the field's error unless ok is true. It returns ok.
+func require(ok bool, field *input.TextField, message string) bool {
+	if !ok {
+		field.SetError(message)
+	}
+	return ok
+}
+
+func (v *officialPage) openCommentForm() {
+	v.openRemarkForm("issuing.comment", "issuing.comment_label", "issuing.comment_help", "issuing.comment_send", v.Official.Comment)
+}
+
+func (v *officialPage) openReturnForm() {
+	v.openRemarkForm("issuing.return", "issuing.return_reason", "issuing.return_help", "issuing.return", v.Official.Return)
+}
+
+func (v *officialPage) openCorrectionForm() {
+	help := "issuing.correct_help_approved"
+	if v.view.State == official.Issued {
+		help = "issuing.correct_help_issued"
+	}
+	v.openRemarkForm("issuing.correct", "issuing.correction_reason", help, "issuing.correct", v.Official.StartCorrection)
+}
+
+// openRemarkForm asks for a comment or a reason. The text is kept as a draft, so the user can go back to the PDF.
+func (v *officialPage) openRemarkForm(titleKey, labelKey, helpKey, submitKey string, send func(officialdocs.Target, string) error) {
+	t, field := v.view.Target, input.NewTextArea(i18n.T(labelKey), "", 5)
+	draftKey := fmt.Sprintf("%s/%s/%s/%s/%d", titleKey, t.Meeting, t.Ref.Type, t.Ref.Item, t.Version)
+	f := &stepForm{title: i18n.T(titleKey), help: i18n.T(helpKey), submitLabel: i18n.T(submitKey), fields: []*input.TextField{field}, draft: pane.NewDraft(v.Shell.Drafts, draftKey, field)}
+	f.send = func(done func(error)) bool {
+		text := strings.TrimSpace(field.Text())
+		if !require(text != "", field, i18n.T("desk.needed")) || !require(len([]rune(text)) <= official.MaxRemarkText, field, i18n.Refusal("too_long")) {
+			return false
+		}
+		err := send(t, text)
+		if err == nil {
+			v.Shell.ShowToast(i18n.T(v.Official.Document(v.meetingID, v.ref).Status.ConfirmationMessageKey("issuing.recorded")))
+		}
+		done(err)
+		return true
+	}
+	f.open(v.Shell)
+}
+
+// The deadline that the form proposes is the end of the office hours, this many days from today.
+const (
+	defaultCommentDays = 3
+	endOfOfficeHours   = "17:00"
+)
+
+// openDeadlineForm asks until when the members may comment. For a draft, it also submits the document.
+func (v *officialPage) openDeadlineForm() {
+	m, now := v.view, v.Agenda.Meeting(v.meetingID).Now
+	date, clock := input.NewTextField(i18n.T("issuing.deadline_date"), ""), input.NewTextField(i18n.T("issuing.deadline_time"), "")
+	date.SetText(form.FormatDate(now.AddDate(0, 0, defaultCommentDays)))
+	clock.SetText(endOfOfficeHours)
+	if !m.CommentsUntil.IsZero() {
+		date.SetText(form.FormatDate(m.CommentsUntil))
+		clock.SetText(form.FormatTimeOfDay(m.CommentsUntil))
+	}
+	f := &stepForm{title: i18n.T("issuing.request_comments"), help: i18n.T("issuing.deadline_help"), submitLabel: i18n.T("common.send"), fields: []*input.TextField{date, clock}}
+	if m.State != official.Submitted {
+		f.submitLabel = i18n.T("issuing.submit_and_request")
+	}
+	f.send = func(done func(error)) bool {
+		day, isDate := form.ParseDate(date.Text(), now)
+		minutes, isTime := form.ParseTimeOfDay(clock.Text())
+		switch {
+		case !require(isDate, date, i18n.T("desk.date_bad")), !require(isTime, clock, i18n.T("desk.time_bad")):
+			return false
+		case m.State == official.Submitted:
+			done(v.Official.RequestComments(m.Target, day.AtMinuteOfDay(minutes)))
+		default:
+			v.Official.Submit(m.Target, day.AtMinuteOfDay(minutes), done)
+		}
+		return true
+	}
+	f.open(v.Shell)
+}
+
+// openNumberForm takes the next number from the register, unless the user types another number or date.
+func (v *officialPage) openNumberForm() {
+	m, now := v.view, v.Agenda.Meeting(v.meetingID).Now
+	f := &stepForm{title: i18n.T("issuing.number"), help: i18n.T("issuing.number_help"), submitLabel: i18n.T("issuing.number")}
+	serialHint, dateHint := official.Number{Serial: m.NextSerial}.Text(""), form.FormatDate(now)
+	if m.Number != "" {
+		f.title, f.help, f.submitLabel = i18n.T("issuing.change_number"), i18n.T("issuing.change_number_help"), i18n.T("common.save")
+		serialHint, dateHint = m.Number, i18n.FormatShortDate(m.Date)
+	}
+	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
+	f.fields = []*input.TextField{serial, date}
+	f.send = func(done func(error)) bool {
+		var n official.Number
+		if digits, _, _ := strings.Cut(serial.Text(), "/"); strings.TrimSpace(serial.Text()) != "" { // the server adds the suffix
+			n.Serial, _ = strconv.Atoi(strings.TrimSpace(digits))
+			if !require(n.Serial >= 1 && n.Serial <= official.MaxSerial, serial, i18n.T("issuing.number_bad", official.MaxSerial)) {
+				return false
+			}
+		}
+		if strings.TrimSpace(date.Text()) != "" {
+			day, ok := form.ParseDate(date.Text(), now)
+			if !require(ok, date, i18n.T("desk.date_bad")) {
+				return false
+			}
+			n.Date = day.AtMinuteOfDay(12 * 60).Format(time.DateOnly)
+		}
+		v.Official.SetNumber(m.Target, n, done)
+		return true
+	}
+	f.open(v.Shell)
+}

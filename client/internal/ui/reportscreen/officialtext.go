@@ -1,0 +1,134 @@
+package reportscreen
+
+import (
+	"time"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/official"
+)
+
+// documentName returns the kind of a document, or the name of a restricted item's minutes.
+func documentName(r officialdocs.Row) string {
+	switch {
+	case r.ItemTitle != "":
+		return i18n.T("papers.apart", r.ItemNumber, r.ItemTitle)
+	case r.Ref.Item != "":
+		return i18n.T("issuing.item_minutes")
+	}
+	return i18n.T("papers.kind." + string(r.Ref.Type))
+}
+
+func stateLabel(r officialdocs.Row) (string, widget.ChipKind) {
+	switch {
+	case r.Returned:
+		return i18n.T("issuing.state_returned"), widget.ChipNotice
+	case r.State == official.Draft:
+		return i18n.T("issuing.state_correction"), widget.ChipNotice
+	case r.State == official.Submitted:
+		return i18n.T("issuing.state_submitted"), widget.ChipAccent
+	case r.State == official.Approved:
+		return i18n.T("issuing.state_approved"), widget.ChipAccent
+	case r.State == official.Issued:
+		return i18n.T("issuing.state_issued"), widget.ChipInSession
+	case r.State == official.Replaced:
+		return i18n.T("issuing.state_replaced"), widget.ChipNotice
+	case r.State == official.Cancelled:
+		return i18n.T("issuing.state_cancelled"), widget.ChipNotice
+	}
+	return i18n.T("issuing.state_draft"), widget.ChipNeutral
+}
+
+func stateChip(r officialdocs.Row) *widget.Chip {
+	chip := widget.NewChip(stateLabel(r))
+	if r.State == official.Issued {
+		chip.WithIcon(icons.Check)
+	}
+	return chip
+}
+
+var stepKeys = map[official.Step]string{
+	official.StepSubmit: "issuing.step_submit", official.StepApprove: "issuing.step_approve", official.StepSign: "issuing.step_sign",
+	official.StepNumber: "issuing.step_number", official.StepSeal: "issuing.step_seal", official.StepScan: "issuing.step_scan",
+	official.StepIssue: "issuing.step_issue",
+}
+
+// stepText returns one line with the user's next step, or with the number of an issued document. It may be empty.
+func stepText(r officialdocs.Row) string {
+	if key, ok := stepKeys[r.Step]; ok {
+		return i18n.T(key)
+	}
+	switch {
+	case r.Step == official.StepComment:
+		return i18n.T("issuing.step_comment", deadlineText(r.CommentsUntil))
+	case r.State == official.Submitted:
+		return i18n.T("issuing.wait_approval")
+	case r.State == official.Approved:
+		return i18n.T("issuing.wait_signing")
+	case r.State == official.Draft:
+		return i18n.T("issuing.wait_secretary")
+	}
+	return numberText(r)
+}
+
+// stepHelp explains the next step. It may be empty.
+func stepHelp(v officialdocs.View) string {
+	switch {
+	case v.Step == official.StepSign && v.Viewer.IsSecretary:
+		return i18n.T("issuing.help_sign")
+	case v.Step == official.StepSign:
+		return i18n.T("issuing.help_sign_chair")
+	case v.Step == official.StepSeal:
+		return i18n.T("issuing.help_seal", v.Number, i18n.FormatShortDate(v.Date))
+	case v.Step == official.StepScan && v.Number != "":
+		return i18n.T("issuing.help_scan", v.Number, i18n.FormatShortDate(v.Date))
+	case v.Step == official.StepWait && v.State == official.Approved && v.Viewer.IsSecretary:
+		return i18n.T("issuing.help_wait_chair")
+	case v.Step == official.StepNone && v.State == "" && v.Viewer.IsSecretary && v.Ref.Type != official.Invitation:
+		return i18n.T("issuing.help_after_closing")
+	case v.Step != official.StepComment && !v.CommentsUntil.IsZero():
+		return i18n.T("issuing.help_comments", deadlineText(v.CommentsUntil))
+	}
+	return ""
+}
+
+func deadlineText(t time.Time) string {
+	return i18n.FormatTimeOfDay(t.Local()) + " " + i18n.FormatShortDate(t.Local())
+}
+
+func numberText(r officialdocs.Row) string {
+	if r.Number == "" {
+		return ""
+	}
+	return i18n.T("issuing.number_and_date", r.Number, i18n.FormatShortDate(r.Date))
+}
+
+func milestoneText(m officialdocs.Milestone) string {
+	if m.At.IsZero() {
+		return ""
+	}
+	return display.JoinWithDots(m.Name, deadlineText(m.At))
+}
+
+var signatureKeyByRole = map[official.SignerRole]string{
+	official.SecretarySigner: "issuing.signed_secretary", official.ChairSigner: "issuing.signed_chair", official.Seal: "issuing.signed_seal",
+}
+
+// signaturesText lists the digital signatures, one per line, or mentions the scan that replaces them.
+func signaturesText(v officialdocs.View) string {
+	if v.HasScan {
+		return i18n.T("issuing.signed_paper")
+	}
+	var lines []string
+	for _, s := range v.Signatures {
+		line := i18n.T(signatureKeyByRole[s.Role], s.Name)
+		if !s.Trusted {
+			line = display.JoinWithDots(line, i18n.T("issuing.signed_untrusted"))
+		}
+		lines = append(lines, line)
+	}
+	return i18n.Join("\n", lines...)
+}

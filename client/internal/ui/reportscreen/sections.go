@@ -1,0 +1,69 @@
+package reportscreen
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+)
+
+// documentCard returns the card data of a document: its name, state and next step.
+func documentCard(r officialdocs.Row) widget.CardData {
+	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText, IsCurrent: r.Step.NeedsAction()}, Title: documentName(r), Subtitle: stepText(r),
+		Chips: []*widget.Chip{stateChip(r)}, ShowChevron: true}
+}
+
+// HomeSection lists, for the home screen, the documents of all meetings that wait for the user or were issued recently.
+func (a *Area) HomeSection() display.Section {
+	entries := a.Official.Inbox()
+	return display.Section{Model: entries, Draw: func() (out []fyne.CanvasObject) {
+		heading := ""
+		for _, e := range entries {
+			key := "issuing.recently_issued"
+			if e.Step.NeedsAction() {
+				key = "issuing.waiting"
+			}
+			if key != heading {
+				heading = key
+				out = append(out, widget.WithPadding(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading)))
+			}
+			data := documentCard(e.Row)
+			data.Title = display.JoinWithDots(data.Title, e.MeetingTitle)
+			out = append(out, widget.NewCard(data, func() {
+				a.OpenAgenda(e.Meeting)
+				a.OpenOfficial(e.Meeting, e.Ref, 0)
+			}))
+		}
+		return out
+	}}
+}
+
+// MeetingSection lists, for the agenda screen, the documents that are on their way or issued. Of those that were never
+// submitted, it shows the secretary the one that is due: the invitation before the meeting, and the minutes after it.
+func (a *Area) MeetingSection(m agenda.MeetingView) display.Section {
+	rows := slices.DeleteFunc(a.Official.Rows(m.ID), func(r officialdocs.Row) bool {
+		isDue := r.Ref.Type == official.Minutes || r.Ref.Type == official.Invitation && m.Phase == meeting.Published
+		return r.State == "" && (r.Step != official.StepSubmit || !isDue)
+	})
+	offersInvitation := m.Phase == meeting.Published && !m.IsProjector && a.Shell.Options.SaveFile != nil &&
+		!slices.ContainsFunc(rows, func(r officialdocs.Row) bool { return r.Ref.Type == official.Invitation })
+	return display.Section{Model: rows, Draw: func() (out []fyne.CanvasObject) {
+		for _, r := range rows {
+			out = append(out, widget.NewCard(documentCard(r), func() { a.OpenOfficial(r.Meeting, r.Ref, 0) }))
+		}
+		if offersInvitation { // many offices send it without issuing it here
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.Download}, Title: i18n.T("papers.kind.invitation"), Subtitle: i18n.T("issuing.download"), Compact: true}
+			out = append(out, widget.NewCard(data, func() { (&reportsPage{Area: a, meetingID: m.ID}).export(protocol.ReportInvitation, "pdf", "") }))
+		}
+		return out
+	}}
+}

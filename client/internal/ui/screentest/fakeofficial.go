@@ -1,0 +1,130 @@
+package screentest
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+)
+
+// FakeOfficial replaces officialdocs.Service and the server. It runs the real state machine and builds the real views,
+// so a test can take a document through all steps. The zero value has no documents.
+type FakeOfficial struct {
+	State   meeting.State
+	User    meeting.PersonID
+	Entries []officialdocs.InboxEntry
+	// Text stands for the document's current text. Changing it makes a submitted version outdated.
+	Text             string
+	Offline, CanMail bool
+	UploadErr        error
+}
+
+func fakeFile(content string, bytes int64) official.File {
+	return official.File{Hash: fmt.Sprintf("%x", sha256.Sum256([]byte(content))), Pages: 3, Bytes: bytes}
+}
+
+// Execute applies a command as the given person, with the server's authority.
+func (f *FakeOfficial) Execute(person meeting.PersonID, cmd meeting.Command) error {
+	actor := meeting.Actor{Person: person, IsAdmin: true}
+	switch cmd.(type) {
+	case meeting.SubmitOfficial, meeting.ApproveOfficial, meeting.SignOfficial, meeting.NumberOfficial, meeting.AttachOfficialScan, meeting.IssueOfficial:
+		actor.IsServer = true
+	}
+	events, err := meeting.Decide(f.State, actor, cmd, SampleMeetingTime)
+	for _, e := range events {
+		f.State = meeting.Apply(f.State, e)
+	}
+	return err
+}
+
+func (f *FakeOfficial) meetingContext() agenda.MeetingContext {
+	view := session.View{ConnState: session.ConnLive}
+	if f.Offline {
+		view.ConnState = session.ConnOffline
+	}
+	return agenda.MeetingContext{View: view, ID: "m", State: f.State, Me: f.User, Now: SampleMeetingTime}
+}
+
+func (f *FakeOfficial) textDigest() string { return fakeFile(f.Text, 1).Hash }
+
+func (f *FakeOfficial) Inbox() []officialdocs.InboxEntry { return f.Entries }
+
+func (f *FakeOfficial) Rows(string) []officialdocs.Row {
+	return officialdocs.BuildRows(f.meetingContext())
+}
+
+func (f *FakeOfficial) Document(_ string, ref meeting.OfficialRef) officialdocs.View {
+	doc := f.State.OfficialDocument(ref)
+	return officialdocs.BuildView(f.meetingContext(), ref, protocol.OfficialStatus{Document: doc, Remarks: f.State.OfficialRemarks(f.User, ref),
+		Outdated: doc.Latest().TextDigest != f.textDigest(), NextSerial: 7, Mail: f.CanMail})
+}
+
+func (f *FakeOfficial) Reload() {}
+
+func (f *FakeOfficial) RequestComments(t officialdocs.Target, until time.Time) error {
+	return f.Execute(f.User, meeting.RequestOfficialComments{OfficialRef: t.Ref, Version: t.Version, Until: until})
+}
+
+func (f *FakeOfficial) Comment(t officialdocs.Target, text string) error {
+	return f.Execute(f.User, meeting.CommentOnOfficial{OfficialRef: t.Ref, Version: t.Version, ID: fakeFile(text, 1).Hash[:8], Text: text})
+}
+
+func (f *FakeOfficial) Return(t officialdocs.Target, reason string) error {
+	return f.Execute(f.User, meeting.ReturnOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Reason: reason})
+}
+
+func (f *FakeOfficial) StartCorrection(t officialdocs.Target, reason string) error {
+	return f.Execute(f.User, meeting.CorrectOfficial{OfficialRef: t.Ref, Version: t.Version, Reason: reason})
+}
+
+func (f *FakeOfficial) Submit(t officialdocs.Target, until time.Time, done func(error)) {
+	done(f.Execute(f.User, meeting.SubmitOfficial{OfficialRef: t.Ref, Version: t.Version, File: fakeFile(fmt.Sprint(t.Version, f.Text), 1),
+		TextDigest: f.textDigest(), Symbol: "BB-UBND", Until: until}))
+}
+
+func (f *FakeOfficial) Approve(t officialdocs.Target, done func(error)) {
+	done(f.Execute(f.User, meeting.ApproveOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, TextDigest: f.textDigest()}))
+}
+
+func (f *FakeOfficial) SetNumber(t officialdocs.Target, n official.Number, done func(error)) {
+	if n.Serial == 0 {
+		n.Serial = 6 + t.Version
+	}
+	if n.Date == "" {
+		n.Date = SampleMeetingTime.Format(time.DateOnly)
+	}
+	done(f.Execute(f.User, meeting.NumberOfficial{OfficialRef: t.Ref, Version: t.Version, Number: n}))
+}
+
+func (f *FakeOfficial) Issue(t officialdocs.Target, mail bool, done func(error)) {
+	done(f.Execute(f.User, meeting.IssueOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Mail: mail && f.CanMail}))
+}
+
+func (f *FakeOfficial) AttachScan(t officialdocs.Target, file session.UploadFile, done func(error)) {
+	done(f.Execute(f.User, meeting.AttachOfficialScan{OfficialRef: t.Ref, Version: t.Version, File: fakeFile(file.Name, 1)}))
+}
+
+// AttachSignedFile adds a signature in the role, or fails with UploadErr.
+func (f *FakeOfficial) AttachSignedFile(t officialdocs.Target, role official.SignerRole, _ session.UploadFile, done func(error)) {
+	if f.UploadErr != nil {
+		done(f.UploadErr)
+		return
+	}
+	v := f.State.OfficialDocument(t.Ref).Latest()
+	signature := official.Signature{Role: role, Name: f.State.People[f.User].Name, Trusted: true}
+	if role == official.Seal {
+		signature.Name = "Ủy ban nhân dân xã Tân Minh"
+	}
+	done(f.Execute(f.User, meeting.SignOfficial{OfficialRef: t.Ref, Version: t.Version, PreviousHash: t.Hash, Number: v.Number,
+		File: fakeFile(t.Hash, v.LatestFile().Bytes+1), Signatures: []official.Signature{signature}}))
+}
+
+func (f *FakeOfficial) Download(t officialdocs.Target, done func([]byte, error)) {
+	done([]byte(t.Hash), nil)
+}
