@@ -4,6 +4,8 @@ package signscreen
 import (
 	"io"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/client/internal/feature/signing"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -32,8 +34,12 @@ type SigningService interface {
 	Sign(doc signing.Document, choice signing.Choice, secret string, done func(error)) (cancel func())
 }
 
-// CanSign reports whether this device has a way to sign.
-func (a *Area) CanSign() bool { return len(a.Signing.SigningMethods()) > 0 }
+// CanSign reports whether this device has a way to sign. A tablet's browser has none, because VGCA SignService runs
+// only on computers.
+func (a *Area) CanSign() bool {
+	d := fyne.CurrentDevice()
+	return len(a.Signing.SigningMethods()) > 0 && (!d.IsBrowser() || !d.IsMobile())
+}
 
 // Open shows the page for signing a document, whose name is title. The page closes itself after signing. Call it only
 // if CanSign is true.

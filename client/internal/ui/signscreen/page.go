@@ -177,6 +177,9 @@ func (v *signPage) change(apply func()) {
 	v.Shell.Update()
 	if v.Shell.TopView() == shell.View(v) && !v.state.signing && v.method() != signing.SignService {
 		v.Shell.Window.Canvas().Focus(v.secret.Focusable())
+		if v.state.problem == "" {
+			v.scroll.ScrollIntoView(v.secret)
+		}
 	}
 }
 

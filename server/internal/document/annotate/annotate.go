@@ -78,6 +78,13 @@ func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	if err != nil {
 		return err
 	}
+	signed, err := IsSigned(src)
+	if err != nil {
+		return err
+	}
+	if head, ok := ctx.FindTableEntryLight(0); ok && signed {
+		head.Offset = new(int64) // empty the free list, because an update has only the objects from firstNewObjectNumber on
+	}
 	w := &annotationWriter{ctx: ctx, firstNewObjectNumber: *ctx.Size}
 	byPage := map[int][]Stroke{}
 	if w.font, err = pdffont.New(fonts.NotoSansRegular, noteText(strokes)); err != nil {
@@ -92,10 +99,6 @@ func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 		if err := w.annotatePage(page, all); err != nil {
 			return fmt.Errorf("%w: page %d: %w", ErrCannotAnnotate, page, err)
 		}
-	}
-	signed, err := IsSigned(src)
-	if err != nil {
-		return err
 	}
 	if signed {
 		return w.writeIncremental(src, out)
