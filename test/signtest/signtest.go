@@ -106,8 +106,8 @@ func run(t testing.TB, program string, args ...string) string {
 	return string(out)
 }
 
-// SignWithPdfsig returns the file with a signature that Poppler added. The key must be RSA: pdfsig 22.12 fails with
-// ECDSA.
+// SignWithPdfsig returns the file with a signature that Poppler added. The key must be RSA: pdfsig 22.12 fails at
+// random with ECDSA.
 func (id Identity) SignWithPdfsig(t testing.TB, file []byte) []byte {
 	t.Helper()
 	prereq.RequirePrograms(t, "pdfsig", "certutil", "pk12util")

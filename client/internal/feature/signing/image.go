@@ -10,6 +10,7 @@ import (
 	"golang.org/x/image/draw"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/platform/signkey"
 	"phonghop/shared/protocol"
 )
 
@@ -22,6 +23,10 @@ const (
 
 // LoadImage reads the PNG or JPEG image of a signature or seal, and returns it as a small PNG file.
 func (svc *Service) LoadImage(open func() (io.ReadCloser, error), done func([]byte, error)) {
+	if !signkey.Supported { // keeps the scaler and the encoder out of the browser client
+		done(nil, device.NewError(protocol.CodeSignatureImage))
+		return
+	}
 	svc.device.Go(func() {
 		if data, err := shrinkImage(open); err != nil {
 			done(nil, device.NewError(protocol.CodeSignatureImage))
