@@ -42,6 +42,11 @@ func TestYieldInBrowser(t *testing.T) {
 	runPackageTestsInBrowser(t, "phonghop/client/internal/platform/jsyield", http.NotFoundHandler(), 1)
 }
 
+func TestSignServiceInBrowser(t *testing.T) {
+	t.Parallel()
+	runPackageTestsInBrowser(t, "phonghop/client/internal/platform/signservice", http.NotFoundHandler(), 1)
+}
+
 // fetchTestHandler serves the endpoints of the fetch tests.
 func fetchTestHandler() http.Handler {
 	mux := http.NewServeMux()
