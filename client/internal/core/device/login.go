@@ -150,12 +150,12 @@ func (d *Device) onCommandDeferred(code string) {
 	}
 }
 
-// updateSubscriptionsAndRunHooks handles an ended sign-in, updates the meeting subscriptions and runs the Reconcile
-// hooks.
 // subscribeWindowAfterOfficialStep is how long the device subscribes to a meeting in the background after one of its
 // official documents was submitted, approved or issued, so that the user can read the document offline.
 const subscribeWindowAfterOfficialStep = 14 * 24 * time.Hour
 
+// updateSubscriptionsAndRunHooks handles an ended sign-in, updates the meeting subscriptions and runs the Reconcile
+// hooks.
 func (d *Device) updateSubscriptionsAndRunHooks() {
 	d.mu.Lock()
 	login, v := d.login, d.view

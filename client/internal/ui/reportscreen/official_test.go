@@ -337,6 +337,26 @@ func TestMemberCommentsByTheDeadline(t *testing.T) {
 	expectText(s, "Sửa số liệu", "Lê Thu Hà")
 }
 
+func TestSubmissionWaitsForUnsavedEdits(t *testing.T) {
+	f := fakeAfter(secretaryID)()
+	f.ReportText = fakeWithMinutesText().ReportText
+	s := newEditorFixture(t, f)
+	tapPassage(s.Harness, chairText)
+	s.server.offline = true
+	s.TypeText(" Một")
+	s.Pop()
+	s.RunQueuedWork()
+	press(s.Harness, "papers.kind.minutes", "issuing.submit")
+	if latestMinutes(s.Harness).State != "" {
+		t.Fatal("the minutes were submitted without the edit")
+	}
+	s.server.offline = false
+	press(s.Harness, "issuing.submit")
+	if s.wantStored("chair", chairText+" Một"); latestMinutes(s.Harness).State != official.Submitted {
+		t.Error("the minutes were not submitted after the edit was saved")
+	}
+}
+
 func TestIssueWithoutMail(t *testing.T) {
 	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered, scanned))
 	s.Fake.Official.CanMail = true

@@ -1,0 +1,54 @@
+package engine
+
+import (
+	"encoding/json"
+	"fmt"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+)
+
+func TestOfficialNoticesReachOnlyTheAudienceAndExpire(t *testing.T) {
+	const day = 24 * time.Hour
+	closed := time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)
+	minutes := official.Version{Version: 1, State: official.Submitted, CommentsUntil: closed.Add(2 * day)}
+	issued := official.Version{Version: 1, State: official.Issued, Issued: official.Action{At: closed}}
+	s := meeting.State{Phase: meeting.Closed, Sittings: []meeting.Sitting{{Started: closed.Add(-time.Hour), Ended: closed}},
+		People: map[meeting.PersonID]meeting.Participant{
+			"secretary": {Roles: []meeting.Role{meeting.Secretary}}, "chair": {Roles: []meeting.Role{meeting.Chair}},
+			"insider": {}, "member": {}, "guest": {Roles: []meeting.Role{meeting.Guest}},
+		},
+		Agenda: []meeting.ItemID{"closed"}, Items: map[meeting.ItemID]meeting.AgendaItem{"closed": {Restricted: true, Audience: []meeting.PersonID{"chair", "insider"}}},
+		Contents: map[meeting.ItemID]meeting.Content{"closed": {Official: official.Documents{{Kind: official.Minutes, Versions: []official.Version{minutes}}}}},
+		Official: official.Documents{{Kind: official.Notice, Versions: []official.Version{issued}}}}
+	var body meetingSummaryBody
+	stored, err := summaryOf("m", s)
+	if err != nil || json.Unmarshal(stored, &body) != nil {
+		t.Fatalf("summary %s: %v", stored, err)
+	}
+	for _, c := range []struct {
+		person string
+		after  time.Duration
+		want   string
+	}{
+		{"secretary", day, "[minutes//submit notice//read]"},
+		{"secretary", 8 * day, "[minutes//submit]"},
+		{"secretary", 15 * day, "[]"},
+		{"chair", 100 * day, "[minutes/closed/approve]"},
+		{"insider", day, "[notice//read minutes/closed/comment]"},
+		{"insider", 2 * day, "[notice//read]"},
+		{"member", day, "[notice//read]"},
+		{"guest", day, "[]"},
+		{"stranger", day, "[]"},
+	} {
+		var got []string
+		for _, n := range body.officialNoticesFor(c.person, closed.Add(c.after)) {
+			got = append(got, fmt.Sprintf("%s/%s/%s", n.Kind, n.Item, n.Step))
+		}
+		if fmt.Sprint(got) != c.want {
+			t.Errorf("%s after %s: got %s, want %s", c.person, c.after, got, c.want)
+		}
+	}
+}
