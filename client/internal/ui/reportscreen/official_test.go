@@ -479,7 +479,7 @@ func officialCases() []screentest.Case {
 		{"official-sign", fakeAfter(secretaryID, submitted, approved), vi, screentest.TabletSize, openMinutes},
 		{"official-seal-en", fakeAfter(secretaryID, digital...), screentest.EnglishOptions(theme.Dark), screentest.TabletSize, openMinutes},
 		{"official-number", fakeAfter(secretaryID, submitted, approved), vi, screentest.PhoneSize, then("issuing.sign_on_paper")},
-		{"official-issue", fakeAfter(secretaryID, submitted, approved, numbered, scanned), vi, smallDesktop, then("issuing.issue")},
+		{"official-issue", fakeAfter(secretaryID, submitted, approved, numbered, scanned), vi, screentest.PhoneSize, then("issuing.issue")},
 		{"official-replaced", fakeAfter(memberID, slices.Concat(issuedOnPaper, []stage{corrected}, issuedOnPaper)...), vi, screentest.TabletSize, openMinutes},
 	}
 }
