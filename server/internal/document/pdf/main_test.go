@@ -19,6 +19,9 @@ import (
 
 var cacheDir = pdftest.CacheDir()
 
+// stubFileDir holds the files of stubFile.
+var stubFileDir string
+
 func TestMain(m *testing.M) {
 	if IsWorker(os.Args) {
 		os.Exit(WorkerMain())
@@ -30,6 +33,7 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		panic(err)
 	}
+	stubFileDir = folder
 	workerCommand = sync.OnceValues(func() ([]string, error) { return buildWorkerWithoutRace(folder) })
 	code := m.Run()
 	_ = os.RemoveAll(folder)

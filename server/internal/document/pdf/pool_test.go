@@ -26,6 +26,17 @@ func stubPool(t testing.TB, change func(*Config)) *Pool {
 	})
 }
 
+// stubFile returns the path of an empty file. Its name tells the stub worker what to do. The file must exist, because
+// the pool itself searches it for signatures.
+func stubFile(t testing.TB, name string) string {
+	t.Helper()
+	path := filepath.Join(stubFileDir, name)
+	if err := os.WriteFile(path, nil, 0o600); err != nil {
+		t.Error(err)
+	}
+	return path
+}
+
 // workerPID returns the PID of the worker that handled the file.
 func workerPID(t testing.TB, p *Pool, file string) int {
 	t.Helper()
@@ -60,10 +71,10 @@ func TestPoolHandlesFaultyWorkers(t *testing.T) {
 		t.Run(c.file, func(t *testing.T) {
 			t.Parallel()
 			p := stubPool(t, func(c *Config) { c.Workers, c.Timeout = 1, time.Second })
-			before := workerPID(t, p, "/good")
+			before := workerPID(t, p, stubFile(t, "good"))
 			_, err := p.Inspect(testContext(t), "/"+c.file)
 			wantCode(t, err, c.code)
-			if after := workerPID(t, p, "/good"); after == before {
+			if after := workerPID(t, p, stubFile(t, "good")); after == before {
 				t.Error("the worker was not replaced")
 			}
 		})
@@ -78,22 +89,24 @@ func TestPoolEnforcesMemoryLimit(t *testing.T) {
 	p := stubPool(t, func(c *Config) { c.Workers, c.MemoryLimitBytes, c.Timeout = 1, 16<<20, 2*time.Minute })
 	_, err := p.Inspect(testContext(t), "/eat")
 	wantCode(t, err, document.CodeNeedsTooMuchMemory)
-	workerPID(t, p, "/good")
+	workerPID(t, p, stubFile(t, "good"))
 }
 
 func TestPoolRetriesOnce(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, nil)
-	workerPID(t, p, filepath.Join(t.TempDir(), "die-once"))
+	file := stubFile(t, "die-once")
+	t.Cleanup(func() { _ = os.Remove(file + ".mark") }) // so that the test can be repeated
+	workerPID(t, p, file)
 }
 
 func TestPoolWorkerKilledDuringCall(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.Workers = 1 })
-	before := workerPID(t, p, "/good")
+	before := workerPID(t, p, stubFile(t, "good"))
 	var after int
 	var wg sync.WaitGroup
-	wg.Go(func() { after = workerPID(t, p, "/slow") })
+	wg.Go(func() { after = workerPID(t, p, stubFile(t, "slow")) })
 	for !hasBusySlot(p) {
 		runtime.Gosched()
 	}
@@ -124,12 +137,12 @@ func hasBusySlot(p *Pool) bool {
 func TestPoolReusesWorkerForSameFile(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, nil)
-	a, b := workerPID(t, p, "/a"), workerPID(t, p, "/b")
+	a, b := workerPID(t, p, stubFile(t, "a")), workerPID(t, p, stubFile(t, "b"))
 	if a == b {
 		t.Error("two files share a worker while another is free")
 	}
 	for range 5 {
-		if workerPID(t, p, "/a") != a || workerPID(t, p, "/b") != b {
+		if workerPID(t, p, stubFile(t, "a")) != a || workerPID(t, p, stubFile(t, "b")) != b {
 			t.Fatal("a file moved to another worker")
 		}
 	}
@@ -138,7 +151,7 @@ func TestPoolReusesWorkerForSameFile(t *testing.T) {
 func TestPoolContextStopsTheWait(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.Workers = 1 })
-	pid := workerPID(t, p, "/good")
+	pid := workerPID(t, p, stubFile(t, "good"))
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()
 	if _, err := p.Inspect(ctx, "/slow"); !errors.Is(err, context.DeadlineExceeded) {
@@ -147,7 +160,7 @@ func TestPoolContextStopsTheWait(t *testing.T) {
 	if _, err := p.Inspect(ctx, "/queued"); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("Inspect() error = %v, want context.DeadlineExceeded", err)
 	}
-	if workerPID(t, p, "/good") != pid {
+	if workerPID(t, p, stubFile(t, "good")) != pid {
 		t.Error("the worker was stopped before it finished")
 	}
 }
@@ -157,7 +170,7 @@ func TestPoolManyCallers(t *testing.T) {
 	p := stubPool(t, nil)
 	var wg sync.WaitGroup
 	for i := range 60 {
-		wg.Go(func() { workerPID(t, p, "/"+string(rune('a'+i%5))) })
+		wg.Go(func() { workerPID(t, p, stubFile(t, string(rune('a'+i%5)))) })
 	}
 	wg.Wait()
 	p.mu.Lock()
@@ -170,7 +183,7 @@ func TestPoolManyCallers(t *testing.T) {
 func TestPoolClose(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.Workers = 1 })
-	workerPID(t, p, "/good")
+	workerPID(t, p, stubFile(t, "good"))
 	errs := make(chan error, 3)
 	for range cap(errs) { // one in a worker, two in the queue
 		go func() {
@@ -197,7 +210,7 @@ func TestPoolClose(t *testing.T) {
 func TestPoolStopsIdleWorkers(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.IdleTimeout = 50 * time.Millisecond })
-	first := workerPID(t, p, "/good")
+	first := workerPID(t, p, stubFile(t, "good"))
 	deadline := time.Now().Add(10 * time.Second)
 	for hasRunningWorker(p) && time.Now().Before(deadline) {
 		time.Sleep(10 * time.Millisecond)
@@ -205,7 +218,7 @@ func TestPoolStopsIdleWorkers(t *testing.T) {
 	if hasRunningWorker(p) {
 		t.Fatal("the worker is still running")
 	}
-	if workerPID(t, p, "/good") == first {
+	if workerPID(t, p, stubFile(t, "good")) == first {
 		t.Error("a dead worker process handled the request")
 	}
 }
