@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/watchdog"
+	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
@@ -76,7 +77,7 @@ func run(settings settings) {
 	widget.ListenToBrowserPointers()
 	var size windowSize
 	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), IsResumedTab: hasAlreadyRunInBrowserTab(), SharedDevice: settings.sharedDevice,
-		WindowSize:   size.get,
+		WindowSize: size.get, PDFEngine: pdfrender.Start(),
 		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })})
 	defer ctrl.Device.Close()
 

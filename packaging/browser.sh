@@ -4,7 +4,7 @@
 #   browser.sh VERSION
 #
 # BROTLI sets the compression level: 11 (default) for releases, 5 for fast test builds.
-# INTO sets another output directory. Compression is skipped if the binary has not changed.
+# INTO sets another output directory. Files that have not changed are not compressed again.
 set -eu
 version=${1:-unknown}
 cd "$(dirname "$0")/.."
@@ -18,12 +18,10 @@ GO=$go packaging/patch-fyne.sh "$work/go.mod"
 GOOS=js GOARCH=wasm $go build -trimpath -modfile "$work/go.mod" -tags no_emoji,no_metadata \
     -ldflags "-s -w -X main.version=$version" -o "$work/phonghop.wasm" ./client
 
-hash=$(sha256sum "$work/phonghop.wasm" | cut -d' ' -f1)
-if grep -s "$hash" "$into/built.json" | grep -q "\"quality\":${BROTLI:-11}}"; then
-    echo "unchanged"
-    exit 0
-fi
+# Browsers get the build of pdfium that the server uses. go.sum pins it.
+$go mod download github.com/klippa-app/go-pdfium
+pdfium=$($go list -m -f '{{.Dir}}' github.com/klippa-app/go-pdfium)/internal/pdfium_wasm/pdfium.wasm
 
 runtime=$($go env GOROOT)/lib/wasm/wasm_exec.js
 [ -f "$runtime" ] || runtime=$($go env GOROOT)/misc/wasm/wasm_exec.js
-$go run ./packaging/browser -quality "${BROTLI:-11}" "$work/phonghop.wasm" "$runtime" "$into"
+$go run ./packaging/browser -quality "${BROTLI:-11}" -pdfium "$pdfium" "$work/phonghop.wasm" "$runtime" "$into"

@@ -1,7 +1,7 @@
 // Command browser copies the built web client to the directory that the server embeds. It compresses the client with
-// brotli and gzip, and records its hash in built.json.
+// brotli and gzip, and records its hash in built.json. With -pdfium, it does the same for pdfium and its fonts.
 //
-//	browser PROGRAM.wasm WASM_EXEC.js FOLDER
+//	browser [-quality N] [-pdfium PDFIUM.wasm] PROGRAM.wasm WASM_EXEC.js FOLDER
 package main
 
 import (
@@ -19,6 +19,8 @@ import (
 	"sync"
 
 	"github.com/andybalholm/brotli"
+
+	"phonghop/assets/fonts/pdffonts"
 )
 
 // maxWasmBytes limits the uncompressed size of the client, because a device must load and compile all of it. If you
@@ -28,20 +30,35 @@ const maxWasmBytes = 39e6
 
 func main() {
 	quality := flag.Int("quality", brotli.BestCompression, "brotli compression level, 0 to 11")
+	pdfium := flag.String("pdfium", "", "pdfium as WebAssembly; without it, browsers show the server's page images")
 	flag.Parse()
 	if flag.NArg() != 3 {
-		fmt.Fprintln(os.Stderr, "browser [-quality N] PROGRAM.wasm WASM_EXEC.js FOLDER")
+		fmt.Fprintln(os.Stderr, "browser [-quality N] [-pdfium PDFIUM.wasm] PROGRAM.wasm WASM_EXEC.js FOLDER")
 		os.Exit(2)
 	}
-	if err := writeWebClientFiles(flag.Arg(0), flag.Arg(1), flag.Arg(2), *quality); err != nil {
+	if err := writeWebClientFiles(flag.Arg(0), flag.Arg(1), *pdfium, flag.Arg(2), *quality); err != nil {
 		fmt.Fprintln(os.Stderr, "browser:", err)
 		os.Exit(1)
 	}
 }
 
+// fileInfo describes a compressed file.
+type fileInfo struct {
+	Hash    string `json:"hash"`  // SHA-256 of the content, hex
+	Bytes   int    `json:"bytes"` // uncompressed
+	Quality int    `json:"quality"`
+}
+
+// buildInfo is the content of built.json.
+type buildInfo struct {
+	fileInfo          // the program
+	PDFium   fileInfo `json:"pdfium,omitzero"`
+	PDFFonts fileInfo `json:"pdf_fonts,omitzero"`
+}
+
 // writeWebClientFiles writes the files of the web client to outputDir. It writes built.json last, so that an
 // interrupted build does not look complete.
-func writeWebClientFiles(wasmPath, wasmExecPath, outputDir string, quality int) error {
+func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, outputDir string, quality int) error {
 	data, err := os.ReadFile(wasmPath) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
@@ -53,29 +70,65 @@ func writeWebClientFiles(wasmPath, wasmExecPath, outputDir string, quality int) 
 	if err != nil {
 		return err
 	}
+	var previous, built buildInfo
 	described := filepath.Join(outputDir, "built.json")
+	if old, err := os.ReadFile(described); err == nil { //nolint:gosec // the path comes from the command line
+		_ = json.Unmarshal(old, &previous) // without it, everything is compressed again
+	}
 	if err := os.Remove(described); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	br, gz, err := compressBrotliAndGzip(data, quality)
-	if err != nil {
+	if built.fileInfo, err = writeCompressed(filepath.Join(outputDir, "phonghop.wasm"), data, quality, previous.fileInfo); err != nil {
 		return err
 	}
-	sum := sha256.Sum256(data)
-	description, err := json.Marshal(map[string]any{"hash": hex.EncodeToString(sum[:]), "bytes": len(data), "quality": quality})
-	if err != nil {
-		return err
-	}
-	for _, f := range []struct {
-		name string
-		data []byte
-	}{{"phonghop.wasm.br", br}, {"phonghop.wasm.gz", gz}, {"wasm_exec.js", exec}, {"built.json", append(description, '\n')}} {
-		if err := os.WriteFile(filepath.Join(outputDir, f.name), f.data, 0o644); err != nil { //nolint:gosec // the file is public
+	if pdfiumPath != "" {
+		if built.PDFium, built.PDFFonts, err = writePDFEngine(pdfiumPath, outputDir, quality, previous); err != nil {
 			return err
 		}
 	}
-	_, err = fmt.Printf("browser client: %.1f MB, as brotli %.2f MB, as gzip %.2f MB\n", bytesToMegabytes(len(data)), bytesToMegabytes(len(br)), bytesToMegabytes(len(gz)))
-	return err
+	description, err := json.Marshal(built)
+	if err != nil {
+		return err
+	}
+	if err := writePublicFile(filepath.Join(outputDir, "wasm_exec.js"), exec); err != nil {
+		return err
+	}
+	return writePublicFile(described, append(description, '\n'))
+}
+
+func writePDFEngine(pdfiumPath, outputDir string, quality int, previous buildInfo) (pdfium, fonts fileInfo, err error) {
+	data, err := os.ReadFile(pdfiumPath) //nolint:gosec // the path comes from the command line
+	if err != nil {
+		return pdfium, fonts, err
+	}
+	if pdfium, err = writeCompressed(filepath.Join(outputDir, "pdfium.wasm"), data, quality, previous.PDFium); err != nil {
+		return pdfium, fonts, err
+	}
+	fonts, err = writeCompressed(filepath.Join(outputDir, "pdf-fonts.bin"), pdffonts.Bundle(), quality, previous.PDFFonts)
+	return pdfium, fonts, err
+}
+
+// writeCompressed writes data to path.br and path.gz, unless the previous build wrote the same.
+func writeCompressed(path string, data []byte, quality int, previous fileInfo) (fileInfo, error) {
+	sum := sha256.Sum256(data)
+	info := fileInfo{Hash: hex.EncodeToString(sum[:]), Bytes: len(data), Quality: quality}
+	if info == previous {
+		_, err := fmt.Printf("%s: unchanged\n", filepath.Base(path))
+		return info, err
+	}
+	br, gz, err := compressBrotliAndGzip(data, quality)
+	if err != nil {
+		return info, err
+	}
+	if err := errors.Join(writePublicFile(path+".br", br), writePublicFile(path+".gz", gz)); err != nil {
+		return info, err
+	}
+	_, err = fmt.Printf("%s: %.1f MB, as brotli %.2f MB, as gzip %.2f MB\n", filepath.Base(path), bytesToMegabytes(len(data)), bytesToMegabytes(len(br)), bytesToMegabytes(len(gz)))
+	return info, err
+}
+
+func writePublicFile(path string, data []byte) error {
+	return os.WriteFile(path, data, 0o644) //nolint:gosec // the file is public
 }
 
 func bytesToMegabytes(n int) float64 { return float64(n) / 1e6 }

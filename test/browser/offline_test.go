@@ -25,7 +25,7 @@ func TestFrozenTabCatchesUpAfterNetworkLoss(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
 	b.tapPrimaryButtonUntilPage(all, 1)
-	b.waitFor("the pages are cached", func() bool { return b.countStoredKeys("pages", `-(1600|2400)\.\d+$`) >= referencePageCount })
+	b.waitUntilPresentedDocumentIsCached()
 	for _, to := range []int{5, 7} {
 		callCDP(b, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: page.SetWebLifecycleStateStateFrozen})
 		h.proxy.setDisconnected(true)
@@ -51,7 +51,7 @@ func TestSearchWorksOfflineAfterReload(t *testing.T) {
 	b.signIn(h.personWithRole("delegate"))
 	b.tapPrimaryButtonUntilPage(all, 1)
 	b.waitUntilReadyForOffline()
-	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", `[/]x\d+\.\d+$`) >= 77 })
+	b.waitUntilAllDocumentsAreCached()
 	h.proxy.setDisconnected(true)
 	b.reload()
 	b.waitForPage(all, 1)

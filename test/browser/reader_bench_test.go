@@ -110,7 +110,7 @@ func setUpReaderBench(b *testing.B) (srv *testServer, refPages referencePages, t
 	tab.visit(srv.proxyURL + "/")
 	tab.signIn(srv.personWithRole("delegate"))
 	tab.tapPrimaryButtonUntilPage(refPages, 1)
-	tab.waitFor("the pages are cached", func() bool { return tab.countStoredKeys("pages", `-(1600|2400)\.\d+$`) >= 77 })
+	tab.waitUntilAllDocumentsAreCached()
 	return srv, refPages, tab, pageMillis, frameMillis
 }
 

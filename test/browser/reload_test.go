@@ -37,6 +37,28 @@ func (b *browserTab) countStoredKeys(storeName, pattern string) int {
 	return b.countInDB(storeName, "getAllKeys", "k => /"+pattern+"/.test(k)")
 }
 
+// Patterns of the keys of cached document parts.
+const (
+	pageImageKeyPattern  = `-(1600|2400)\.\d+$`
+	pageTextKeyPattern   = `[/]x\d+\.\d+$`
+	checkedPDFKeyPattern = `[/]checked\.\d+$`
+)
+
+// waitUntilPresentedDocumentIsCached waits for the PDF or the page images of the document that is downloaded first.
+func (b *browserTab) waitUntilPresentedDocumentIsCached() {
+	b.t.Helper()
+	b.waitFor("the document is cached", func() bool {
+		return b.countStoredKeys("pages", checkedPDFKeyPattern) > 0 || b.countStoredKeys("pages", pageImageKeyPattern) >= referencePageCount
+	})
+}
+
+// waitUntilAllDocumentsAreCached waits for the 77 page texts of the sample's first document. Texts are downloaded after
+// all documents.
+func (b *browserTab) waitUntilAllDocumentsAreCached() {
+	b.t.Helper()
+	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", pageTextKeyPattern) >= 77 })
+}
+
 // countRecordsContaining counts the records in the IndexedDB store named "small" that contain the given text.
 func (b *browserTab) countRecordsContaining(text string) int {
 	b.t.Helper()
@@ -142,7 +164,7 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	t.Logf("online reload: page shown after %v", time.Since(from).Round(10*time.Millisecond))
 	b.turnPageByKey(all, 2)
 	h.waitUntilPagePresented(b, 2)
-	b.waitFor("the pages are cached", func() bool { return b.countStoredKeys("pages", `-(1600|2400)\.\d+$`) >= referencePageCount })
+	b.waitUntilPresentedDocumentIsCached()
 
 	h.proxy.setDisconnected(true)
 	b.turnPageByKey(all, 3)
@@ -198,7 +220,7 @@ func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
 	front(two)
 	two.visit(h.proxyURL + "/")
 	two.tapPrimaryButtonUntilPage(all, 1)
-	two.waitFor("the pages are cached", func() bool { return two.countStoredKeys("pages", `-(1600|2400)\.\d+$`) >= referencePageCount })
+	two.waitUntilPresentedDocumentIsCached()
 	sent := two.recordCommands()
 	front(one)
 	one.turnPageByKey(all, 2)

@@ -189,11 +189,13 @@ func (srv *testServer) personWithRole(role string) person {
 	return person{}
 }
 
-// call sends a request with JSON request and response bodies, and returns the status code.
+// call sends a request with JSON or raw ([]byte) request and response bodies, and returns the status code.
 func (srv *testServer) call(method, path string, reqBody, respBody any) int {
 	srv.t.Helper()
 	var body io.Reader
-	if reqBody != nil {
+	if file, ok := reqBody.([]byte); ok {
+		body = bytes.NewReader(file)
+	} else if reqBody != nil {
 		data, err := json.Marshal(reqBody)
 		if err != nil {
 			srv.t.Fatal(err)
@@ -235,7 +237,13 @@ func (srv *testServer) call(method, path string, reqBody, respBody any) int {
 // signInChair signs the chair in and finds the published meeting.
 func (srv *testServer) signInChair() {
 	srv.t.Helper()
-	p := srv.personWithRole("chair")
+	srv.signInAs("chair")
+}
+
+// signInAs is like signInChair for another role. Later commands are sent in that person's name.
+func (srv *testServer) signInAs(role string) {
+	srv.t.Helper()
+	p := srv.personWithRole(role)
 	var s protocol.Session
 	srv.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: srv.clientID, Name: "test"}}, &s)
 	srv.sessionToken = s.Token

@@ -15,11 +15,18 @@ const (
 // the presenter showed earlier and that are not downloaded yet.
 func TestSlowLinkLoadsPresentedPageFirst(t *testing.T) {
 	t.Parallel()
+	t.Run("PDFs", func(t *testing.T) { checkSlowLink(t, "") })
+	t.Run("page images", func(t *testing.T) { checkSlowLink(t, withoutPDFWorkerScript) })
+}
+
+func checkSlowLink(t *testing.T, initScript string) {
+	t.Helper()
 	h := startServerWithAllDocuments(t)
 	h.signInChair()
 	h.openMeeting()
 	all := h.renderReferencePages()
 	b := newTab(t, startBrowser(t, h), phone.lowDPI())
+	b.addInitScript(initScript)
 	b.visit(h.proxyURL + "/")
 	h.proxy.setBandwidth(slowLinkBytesPerSecond)
 	h.proxy.setLatency(slowLinkLatency)
@@ -33,7 +40,7 @@ func TestSlowLinkLoadsPresentedPageFirst(t *testing.T) {
 		b.waitForPage(all, pages[len(pages)-1])
 		t.Logf("%d page turns in a row: the last page was shown after %v", len(pages), time.Since(from).Round(100*time.Millisecond))
 	}
-	if n := b.countStoredKeys("pages", `-(1600|2400)\.\d+$`); n >= 77 {
+	if n := b.countStoredKeys("pages", pageImageKeyPattern); n >= 77 {
 		t.Errorf("%d pages were fetched before the presented one", n)
 	}
 	b.saveScreenshot("slow-link")

@@ -11,7 +11,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -108,10 +107,22 @@ func modifiedWebClient(t *testing.T) (dir string) {
 		}
 	}
 	sum := sha256.Sum256(program)
+	var built map[string]any
+	description, err := os.ReadFile(filepath.Join(webClientDir, "built.json"))
+	if err == nil {
+		err = json.Unmarshal(description, &built)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	built["hash"], built["bytes"] = hex.EncodeToString(sum[:]), len(program)
+	if description, err = json.Marshal(built); err != nil {
+		t.Fatal(err)
+	}
 	dir = t.TempDir()
 	for name, data := range map[string][]byte{
 		"phonghop.wasm.br": br.Bytes(), "phonghop.wasm.gz": gz.Bytes(), "wasm_exec.js": runtime,
-		"built.json": []byte(`{"hash":"` + hex.EncodeToString(sum[:]) + `","bytes":` + strconv.Itoa(len(program)) + `}`),
+		"built.json": description,
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), data, 0o600); err != nil {
 			t.Fatal(err)

@@ -27,6 +27,7 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 <link rel="stylesheet" href="{{.Assets.Style}}">
 <script defer src="{{.Assets.Runtime}}"></script><script defer src="{{.Assets.Script "boot.js"}}"></script>
 </head><body data-program="{{.Assets.Program}}" data-bytes="{{.Assets.Bytes}}" data-wire="{{.Assets.CompressedBytes}}" data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}" data-lang="{{.T "language.code"}}"
+ data-pdf-worker="{{.Assets.Script "pdf-worker.js"}}" data-pdfium="{{.Assets.PDFium}}" data-pdf-fonts="{{.Assets.PDFFonts}}"
  data-loading="{{.T "browser.loading"}}" data-starting="{{.T "browser.starting"}}" data-network="{{.T "browser.network"}}" data-broken="{{.T "browser.broken"}}"
  data-no-wasm="{{.T "browser.no_wasm"}}" data-no-webgl="{{.T "browser.no_webgl"}}" data-again="{{.T "browser.again"}}"
  data-captive="{{.T "browser.captive"}}" data-retrying="{{.T "browser.retrying"}}" data-plain="{{.T "plain.title"}}" data-help="{{.T "browser.help"}}">
@@ -57,6 +58,8 @@ func (l assetLinks) Worker() string            { return PathPrefix + serviceWork
 func (l assetLinks) CompressedBytes() int      { return len(l.client.wasmAsset.brotliContent) }
 func (l assetLinks) Runtime() string           { return l.client.wasmExecScriptURL }
 func (l assetLinks) Script(name string) string { return l.client.scriptURLs[name] }
+func (l assetLinks) PDFium() string            { return l.client.pdfiumURL }
+func (l assetLinks) PDFFonts() string          { return l.client.pdfFontsURL }
 func (l assetLinks) Style() string             { return l.client.styleURL }
 func (l assetLinks) Manifest() string          { return l.client.manifestURL }
 func (l assetLinks) Icon(name string) string   { return l.client.iconURLs[name] }

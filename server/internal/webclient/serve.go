@@ -37,6 +37,9 @@ func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
 	h.Set("Cache-Control", "public, max-age=31536000, immutable")
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Vary", "Accept-Encoding")
+	if f.contentType == contentTypes[".js"] { // a web worker follows the policy of its script, not that of the page
+		h.Set("Content-Security-Policy", "default-src 'none'; script-src 'wasm-unsafe-eval'; connect-src 'self'")
+	}
 	body, encoding := f.chooseEncoding(r.Header.Get("Accept-Encoding"))
 	etag := `"` + f.hash[:16] + etagSuffix(encoding) + `"`
 	h.Set("ETag", etag)

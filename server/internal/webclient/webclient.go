@@ -28,37 +28,47 @@ var pageFS embed.FS
 // ErrClientNotBuilt means that the server was built without the browser client.
 var ErrClientNotBuilt = errors.New("this server has no browser client; build it with make browser")
 
-// Names of the build outputs. The program is stored only in compressed form.
+// Names of the build outputs. The program, pdfium and its fonts are stored only in compressed form, with the further
+// extensions .br and .gz.
 const (
-	buildInfoFile  = "built.json"
-	wasmBrotliFile = "phonghop.wasm.br"
-	wasmGzipFile   = "phonghop.wasm.gz"
-	wasmExecFile   = "wasm_exec.js"
+	buildInfoFile = "built.json"
+	programFile   = "phonghop.wasm"
+	pdfiumFile    = "pdfium.wasm"
+	pdfFontsFile  = "pdf-fonts.bin"
+	wasmExecFile  = "wasm_exec.js"
 )
 
-// buildInfo describes the built program.
+// buildInfo describes the build outputs. A build without pdfium shows the server's page images.
 type buildInfo struct {
-	Hash              string `json:"hash"`  // SHA-256 of the program, hex
+	fileInfo           // the program
+	PDFium   *fileInfo `json:"pdfium"`
+	PDFFonts *fileInfo `json:"pdf_fonts"`
+}
+
+// fileInfo describes a compressed build output.
+type fileInfo struct {
+	Hash              string `json:"hash"`  // SHA-256 of the content, hex
 	UncompressedBytes int64  `json:"bytes"` // uncompressed size
 }
 
 // Client serves the files of the browser client. It is safe for concurrent use.
 type Client struct {
-	assetsByHashedName map[string]*asset // by hashed file name
-	wasmAsset          *asset
-	wasmExecScriptURL  string
-	scriptURLs         map[string]string // URLs by source file name
-	styleURL           string
-	manifestURL        string
-	serviceWorker      []byte
-	allFilesHash       string // hash of all files
-	iconURLs           map[string]string
+	assetsByHashedName     map[string]*asset // by hashed file name
+	wasmAsset              *asset
+	wasmExecScriptURL      string
+	pdfiumURL, pdfFontsURL string            // empty if the build has no pdfium
+	scriptURLs             map[string]string // URLs by source file name
+	styleURL               string
+	manifestURL            string
+	serviceWorker          []byte
+	allFilesHash           string // hash of all files
+	iconURLs               map[string]string
 }
 
 // asset is an immutable file whose name contains its hash.
 type asset struct {
 	contentType         string
-	uncompressedContent []byte // nil for the program
+	uncompressedContent []byte // nil if only compressed forms are stored
 	gzipContent         []byte // nil if not worth compressing
 	brotliContent       []byte
 	hash                string
@@ -84,17 +94,21 @@ func load(files fs.FS) (*Client, error) {
 		return nil, err
 	}
 	var info buildInfo
-	if err := json.Unmarshal(data, &info); err != nil || len(info.Hash) != 2*sha256.Size || info.UncompressedBytes <= 0 {
-		return nil, fmt.Errorf("%s is invalid: rebuild with make browser", buildInfoFile)
+	if err := json.Unmarshal(data, &info); err != nil {
+		return nil, errInvalidBuildInfo
 	}
 	c := &Client{assetsByHashedName: map[string]*asset{}, iconURLs: map[string]string{}, scriptURLs: map[string]string{}}
-	c.wasmAsset = &asset{contentType: "application/wasm", hash: info.Hash, uncompressedSize: info.UncompressedBytes}
-	for name, dst := range map[string]*[]byte{wasmBrotliFile: &c.wasmAsset.brotliContent, wasmGzipFile: &c.wasmAsset.gzipContent} {
-		if *dst, err = fs.ReadFile(files, name); err != nil {
-			return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
-		}
+	if c.wasmAsset, err = c.addCompressedFile(files, programFile, &info.fileInfo); err != nil {
+		return nil, err
 	}
-	c.registerAsset("phonghop.wasm", c.wasmAsset)
+	if info.PDFium != nil {
+		pdfium, pdfiumErr := c.addCompressedFile(files, pdfiumFile, info.PDFium)
+		fonts, fontsErr := c.addCompressedFile(files, pdfFontsFile, info.PDFFonts)
+		if err := errors.Join(pdfiumErr, fontsErr); err != nil {
+			return nil, err
+		}
+		c.pdfiumURL, c.pdfFontsURL = pdfium.url, fonts.url
+	}
 	wasmExec, err := fs.ReadFile(files, wasmExecFile)
 	if err != nil {
 		return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
@@ -106,9 +120,26 @@ func load(files fs.FS) (*Client, error) {
 	return c, c.buildServiceWorker()
 }
 
+var errInvalidBuildInfo = errors.New(buildInfoFile + " is invalid: rebuild with make browser")
+
+// addCompressedFile registers a build output that is stored only in compressed form.
+func (c *Client) addCompressedFile(files fs.FS, name string, info *fileInfo) (f *asset, err error) {
+	if info == nil || len(info.Hash) != 2*sha256.Size || info.UncompressedBytes <= 0 {
+		return nil, errInvalidBuildInfo
+	}
+	f = &asset{contentType: contentTypes[path.Ext(name)], hash: info.Hash, uncompressedSize: info.UncompressedBytes}
+	for extension, content := range map[string]*[]byte{".br": &f.brotliContent, ".gz": &f.gzipContent} {
+		if *content, err = fs.ReadFile(files, name+extension); err != nil {
+			return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
+		}
+	}
+	c.registerAsset(name, f)
+	return f, nil
+}
+
 // loadPageAssets loads the page's files. The manifest comes last, because it refers to the icons.
 func (c *Client) loadPageAssets() error {
-	for _, name := range []string{"boot.js", "graphics.js", "boot.css", "icon.svg", "icon-192.png", "icon-512.png", "icon-maskable.png", "icon-touch.png", "app.webmanifest"} {
+	for _, name := range []string{"boot.js", "graphics.js", "pdf-worker.js", "boot.css", "icon.svg", "icon-192.png", "icon-512.png", "icon-maskable.png", "icon-touch.png", "app.webmanifest"} {
 		data, err := fs.ReadFile(pageFS, path.Join("page", name))
 		if err != nil {
 			return err
@@ -133,7 +164,7 @@ func (c *Client) loadPageAssets() error {
 // contentTypes maps file extensions to content types.
 var contentTypes = map[string]string{
 	".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8", ".svg": "image/svg+xml",
-	".png": "image/png", ".webmanifest": "application/manifest+json",
+	".png": "image/png", ".webmanifest": "application/manifest+json", ".wasm": "application/wasm", ".bin": "application/octet-stream",
 }
 
 // addFile registers a small file and returns its URL.

@@ -266,3 +266,29 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 		}
 	}
 }
+
+func TestPDFEngineIsOfferedOnlyIfBuilt(t *testing.T) {
+	if links := (assetLinks{newTestClient(t)}); links.PDFium() != "" || links.PDFFonts() != "" {
+		t.Errorf("a build without pdfium offers %q and %q", links.PDFium(), links.PDFFonts())
+	}
+	files, info := fakeBuild(t), `"hash":"`+strings.Repeat("cd", 32)+`","bytes":`+itoa(len(fakeWasmProgram))
+	files["built.json"].Data = []byte(`{` + info + `,"pdfium":{` + info + `},"pdf_fonts":{` + info + `}}`)
+	if _, err := load(files); err == nil {
+		t.Error("a build with missing files was loaded")
+	}
+	for _, name := range []string{pdfiumFile, pdfFontsFile} {
+		files[name+".br"], files[name+".gz"] = files["phonghop.wasm.br"], files["phonghop.wasm.gz"]
+	}
+	c, err := load(files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, url := range []string{c.pdfiumURL, c.pdfFontsURL, c.scriptURLs["pdf-worker.js"]} {
+		if got := get(c, url, nil); got.Code != 200 || !bytes.Contains(c.serviceWorker, []byte(url)) {
+			t.Errorf("%q has status %d, or is not available offline", url, got.Code)
+		}
+	}
+	if policy := get(c, c.scriptURLs["pdf-worker.js"], nil).Header().Get("Content-Security-Policy"); !strings.Contains(policy, "default-src 'none'") {
+		t.Errorf("the worker's policy is %q", policy)
+	}
+}

@@ -13,6 +13,7 @@ import (
 
 	"phonghop/client/internal/core/cache"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/shared/discovery"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
@@ -61,6 +62,8 @@ type Options struct {
 	Now func() time.Time
 	// WindowSize returns the size of the window in pixels; see session.Options. It may be nil.
 	WindowSize func() (width, height int)
+	// PDFEngine renders documents on the device; see session.Options. It may be nil.
+	PDFEngine pdfrender.Engine
 	// FindRooms starts room discovery. If nil, multicast DNS is used where the platform supports it.
 	FindRooms func(probe discovery.RoomProbeFunc) RoomFinder
 }

@@ -53,7 +53,7 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 	// The new session may call its callbacks right away. These callbacks block until this function releases d.mu.
 	login.Session = session.Start(session.Options{
 		Server: server, Me: room.LastUser, UserCache: login.UserCache, DeviceID: d.id, ClientVersion: d.opt.ClientVersion, Now: d.Now,
-		WindowSize: d.opt.WindowSize, OutboxName: d.outboxName, ClaimOutbox: claimOutbox,
+		WindowSize: d.opt.WindowSize, PDFEngine: d.opt.PDFEngine, OutboxName: d.outboxName, ClaimOutbox: claimOutbox,
 		OnChange:          func() { d.onSessionChange(login) },
 		OnCommandRefused:  d.onCommandRefused,
 		OnCommandDeferred: d.onCommandDeferred,

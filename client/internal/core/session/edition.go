@@ -52,7 +52,7 @@ func (s *Session) updateRendererVersion(m protocol.Message) {
 // cacheName returns the name under which the part is cached for a renderer version. Version 0 means an old server that
 // announces no version.
 func (p documentPart) cacheName(edition int64) string {
-	if edition == 0 {
+	if edition == 0 || p.byteRange != "" {
 		return p.cacheBaseName
 	}
 	return fmt.Sprintf("%s.%d", p.cacheBaseName, edition)
@@ -60,7 +60,7 @@ func (p documentPart) cacheName(edition int64) string {
 
 // urlPath returns the URL path of the part for a renderer version.
 func (p documentPart) urlPath(edition int64) string {
-	if edition == 0 {
+	if edition == 0 || p.byteRange != "" {
 		return p.path
 	}
 	mark := "?"

@@ -10,6 +10,7 @@ import (
 	"image/png"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"sync"
@@ -32,7 +33,9 @@ const (
 
 // fakeServer is an in-memory room server, so that tests can use a fake clock.
 type fakeServer struct {
-	lacksWidthXL bool // set before the session starts
+	lacksWidthXL bool  // set before the session starts
+	pdfSize      int64 // size of every PDF; 0 refuses their download
+	pdfBytesSent int64
 
 	mu                      sync.Mutex
 	unreachable             bool
@@ -354,6 +357,12 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 	case strings.HasSuffix(r.URL.Path, "/info"):
 		f.requestedPaths = append(f.requestedPaths, path)
 		body = f.documentInfo(path)
+	case r.Header.Get("Range") != "" && f.pdfSize > 0:
+		f.requestedPaths = append(f.requestedPaths, path)
+		recorder := httptest.NewRecorder()
+		http.ServeContent(recorder, r, "", time.Time{}, bytes.NewReader(fakePDF(f.pdfSize)))
+		status, body = recorder.Code, recorder.Body.Bytes()
+		f.pdfBytesSent += int64(len(body))
 	case f.lacksWidthXL && strings.Contains(path, "width=2400"):
 		status, body = http.StatusBadRequest, must(json.Marshal(protocol.Problem{Code: codeUnsupportedWidth}))
 	case strings.Contains(path, "width="):

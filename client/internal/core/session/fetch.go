@@ -33,19 +33,21 @@ func (r DocumentRef) path() string {
 	return "/v1/meetings/" + url.PathEscape(r.Meeting) + "/items/" + url.PathEscape(string(r.Item)) + "/documents/" + url.PathEscape(r.Hash)
 }
 
-// documentPart is a piece of a document (info, page image, tile, text) that is fetched and cached as a unit.
+// documentPart is a piece of a document (info, page image, tile, text, piece of the PDF) that is fetched and cached as a unit.
 type documentPart struct {
 	ref           DocumentRef
 	cacheBaseName string
 	path          string
 	validate      func([]byte) error
+	// byteRange is the Range header for a piece of the PDF. Such a part does not depend on the renderer version.
+	byteRange string
 }
 
 // maxImageSidePixels is the largest accepted image width or height, in pixels.
 const maxImageSidePixels = 20000
 
 func documentInfoPart(r DocumentRef) documentPart {
-	return documentPart{r, "info", r.path() + "/info", func(data []byte) error {
+	return documentPart{ref: r, cacheBaseName: "info", path: r.path() + "/info", validate: func(data []byte) error {
 		var info protocol.DocumentInfo
 		if err := json.Unmarshal(data, &info); err != nil {
 			return err
@@ -69,16 +71,16 @@ func pageImageCacheName(page, width int) string { return fmt.Sprintf(pageImageNa
 
 func pageImagePart(r DocumentRef, page, width int) documentPart {
 	path := fmt.Sprintf("%s/pages/%d?width=%d", r.path(), page, width)
-	return documentPart{r, pageImageCacheName(page, width), path, validateImage}
+	return documentPart{ref: r, cacheBaseName: pageImageCacheName(page, width), path: path, validate: validateImage}
 }
 
 func tilePart(r DocumentRef, page, width, x, y int) documentPart {
 	path := fmt.Sprintf("%s/pages/%d/tile?width=%d&x=%d&y=%d", r.path(), page, width, x, y)
-	return documentPart{r, fmt.Sprintf("%s%d-%d-%d-%d", cache.TileNamePrefix, page, width, x, y), path, validateImage}
+	return documentPart{ref: r, cacheBaseName: fmt.Sprintf("%s%d-%d-%d-%d", cache.TileNamePrefix, page, width, x, y), path: path, validate: validateImage}
 }
 
 func pageTextPart(r DocumentRef, page int) documentPart {
-	return documentPart{r, "x" + strconv.Itoa(page), fmt.Sprintf("%s/pages/%d/text", r.path(), page), func(data []byte) error {
+	return documentPart{ref: r, cacheBaseName: "x" + strconv.Itoa(page), path: fmt.Sprintf("%s/pages/%d/text", r.path(), page), validate: func(data []byte) error {
 		return json.Unmarshal(data, new(protocol.PageText))
 	}}
 }
@@ -86,7 +88,7 @@ func pageTextPart(r DocumentRef, page int) documentPart {
 // anchorMapPart returns the document part that contains an anchor map. The map converts positions in an earlier
 // document version (earlierVersionHash) to positions in version r.
 func anchorMapPart(r DocumentRef, oldHash string) documentPart {
-	return documentPart{r, "c-" + oldHash, r.path() + "/carried?from=" + url.QueryEscape(oldHash), func(data []byte) error {
+	return documentPart{ref: r, cacheBaseName: "c-" + oldHash, path: r.path() + "/carried?from=" + url.QueryEscape(oldHash), validate: func(data []byte) error {
 		return json.Unmarshal(data, new(reanchor.Map))
 	}}
 }
@@ -284,9 +286,9 @@ func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]b
 func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p documentPart) {
 	defer f.cancel()
 	edition := s.rendererVersions.current.Load()
-	data, err := s.opt.Server.fetch(ctx, p.urlPath(edition), maxImageBytes)
+	data, err := s.opt.Server.fetchRange(ctx, p.urlPath(edition), p.byteRange, maxImageBytes)
 	if CodeOf(err) == CodeNetwork && ctx.Err() == nil && s.isConnected() {
-		data, err = s.opt.Server.fetch(ctx, p.urlPath(edition), maxImageBytes) // the connection was stale
+		data, err = s.opt.Server.fetchRange(ctx, p.urlPath(edition), p.byteRange, maxImageBytes) // the connection was stale
 	}
 	if err == nil {
 		if bad := p.validate(data); bad != nil {

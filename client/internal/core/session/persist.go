@@ -383,7 +383,7 @@ func (s *Session) cacheDocumentPart(p documentPart, edition int64, data []byte) 
 		s.pruneDocuments()
 		err = s.opt.UserCache.PutDocumentPart(p.ref.Hash, p.cacheName(edition), data)
 	}
-	if before := s.rendererVersions.previous.Load(); err == nil && before != edition {
+	if before := s.rendererVersions.previous.Load(); err == nil && p.cacheName(before) != p.cacheName(edition) {
 		_ = s.opt.UserCache.DeleteDocumentPart(p.ref.Hash, p.cacheName(before)) // the part from the new renderer version replaces this one
 	}
 	return err

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
@@ -30,6 +31,8 @@ type documentDownloadState struct {
 	// needsWidthXL is set once the window has been too large for images of protocol.WidthLarge. serverLacksWidthXL is
 	// set once the server has refused protocol.WidthXL.
 	needsWidthXL, serverLacksWidthXL bool
+	// failedPDFs is the set of hashes of the documents that could not be downloaded or rendered as a PDF.
+	failedPDFs map[string]bool
 }
 
 // documentAndImageWidth identifies the series of all page images of a document at one width in pixels. Width 0 stands
@@ -40,7 +43,7 @@ type documentAndImageWidth struct {
 }
 
 func newDocumentDownloadState() documentDownloadState {
-	return documentDownloadState{runningFetchByKey: map[string]*inflightFetch{}, cachedPagesByHash: map[string]map[int]bool{}, prefetchAttemptedParts: map[string]bool{}, nextPageToPrefetch: map[documentAndImageWidth]int{}}
+	return documentDownloadState{failedPDFs: map[string]bool{}, runningFetchByKey: map[string]*inflightFetch{}, cachedPagesByHash: map[string]map[int]bool{}, prefetchAttemptedParts: map[string]bool{}, nextPageToPrefetch: map[documentAndImageWidth]int{}}
 }
 
 func (f *documentDownloadState) firstUntriedPage(ref DocumentRef, width int) int {
@@ -96,9 +99,10 @@ const prefetchRetryDelay = 3 * time.Second
 // prefetchItem identifies one part to prefetch.
 type prefetchItem struct {
 	ref                DocumentRef
-	page               int    // 0 means the document info
-	width              int    // 0 means the page text
-	earlierVersionHash string // hash of an earlier version, to fetch its anchor map
+	page               int             // 0 means the document info
+	width              int             // 0 means the page text; see also pdfChunks
+	earlierVersionHash string          // hash of an earlier version, to fetch its anchor map
+	version            meeting.Version // set for the pieces and the check of a PDF
 }
 
 func (w prefetchItem) toDocumentPart() documentPart {
@@ -108,8 +112,13 @@ func (w prefetchItem) toDocumentPart() documentPart {
 	if w.page == 0 {
 		return documentInfoPart(w.ref)
 	}
-	if w.width == 0 {
+	switch w.width {
+	case 0:
 		return pageTextPart(w.ref, w.page)
+	case pdfChunks:
+		return pdfChunkPart(w.ref, w.version.Bytes, w.page)
+	case pdfCheck:
+		return pdfCheckPart(w.ref)
 	}
 	return pageImagePart(w.ref, w.page, w.width)
 }
@@ -118,22 +127,28 @@ func (w prefetchItem) toDocumentPart() documentPart {
 // running.
 func (s *Session) prefetchLoop() {
 	var again <-chan time.Time
+	var engineLoaded <-chan struct{}
+	if s.opt.PDFEngine != nil {
+		engineLoaded = s.opt.PDFEngine.Loaded()
+	}
 	for {
 		select {
 		case <-s.ctx.Done():
 			return
 		case <-s.wakePrefetchLoop:
 		case <-again:
+		case <-engineLoaded:
+			engineLoaded = nil
 		}
 		again = nil
+		s.deleteRestrictedPDFs()
 		s.updateDownloadProgress()
 		for {
 			w, ok := s.nextPrefetch()
 			if !ok {
 				break
 			}
-			_, err := s.downloadDocumentPart(s.ctx, w.toDocumentPart())
-			if err != nil && !s.shouldSkipFailedPrefetch(w, err) {
+			if err := s.prefetch(w); err != nil && !s.shouldSkipFailedPrefetch(w, err) {
 				again = time.After(prefetchRetryDelay)
 				break
 			}
@@ -141,19 +156,40 @@ func (s *Session) prefetchLoop() {
 	}
 }
 
+// prefetch downloads one part, or checks a downloaded PDF.
+func (s *Session) prefetch(item prefetchItem) (err error) {
+	if item.width == pdfCheck {
+		err = s.checkPDF(item.ref, item.version)
+	} else {
+		_, err = s.downloadDocumentPart(s.ctx, item.toDocumentPart())
+	}
+	if item.width == pdfChunks || item.width == pdfCheck {
+		s.recordPDFError(item.ref, err)
+		s.updateDownloadProgress()
+	}
+	return err
+}
+
+// isTemporary reports whether a download that failed with err may succeed later.
+func isTemporary(err error) bool {
+	switch CodeOf(err) {
+	case CodeNetwork, protocol.CodeUnavailable, protocol.CodeTooManyAttempts, protocol.CodeSignInRequired, "canceled":
+		return true
+	}
+	return false
+}
+
 // shouldSkipFailedPrefetch reports whether a prefetch failure is permanent. After a temporary network or server error
 // it marks the part for a retry.
 func (s *Session) shouldSkipFailedPrefetch(item prefetchItem, err error) bool {
-	switch CodeOf(err) {
-	case CodeNetwork, protocol.CodeUnavailable, protocol.CodeTooManyAttempts, protocol.CodeSignInRequired, "canceled":
-		s.mu.Lock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if isTemporary(err) {
 		s.documentDownloads.unmarkPrefetchAttempted(item)
-		s.mu.Unlock()
 		return false
-	case codeUnsupportedWidth:
-		s.mu.Lock()
-		s.documentDownloads.serverLacksWidthXL = s.documentDownloads.serverLacksWidthXL || item.width == protocol.WidthXL
-		s.mu.Unlock()
+	}
+	if CodeOf(err) == codeUnsupportedWidth && item.width == protocol.WidthXL {
+		s.documentDownloads.serverLacksWidthXL = true
 	}
 	return true
 }
@@ -222,11 +258,12 @@ func (s *Session) updateDownloadProgress() {
 			}
 			s.documentDownloads.cachedPagesByHash[hash] = have
 		}
-		fresh[hash] = DownloadProgress{CachedPages: len(have), TotalPages: pages}
+		fresh[hash] = DownloadProgress{CachedPages: max(len(have), s.pdfProgress(w.ref)), TotalPages: pages}
 	}
 	for hash := range s.documentDownloads.cachedPagesByHash {
 		if _, ok := fresh[hash]; !ok {
 			s.documentDownloads.removeDocument(hash)
+			s.closePDFs()
 		}
 	}
 	changed := !maps.Equal(fresh, s.documentDownloads.progressByHash)
@@ -331,8 +368,8 @@ func presentedPage(meetingID string, m meeting.State) (ref DocumentRef, page, pa
 }
 
 // prefetchPlan yields the parts to prefetch, in this order:
-//   - a small image of the presented page, then that page and its neighbours
-//   - all pages
+//   - a small image of the presented page, then its PDF, or else that page and its neighbours
+//   - all documents, each as its PDF if the device renders it, and otherwise as page images
 //   - anchor maps, for annotations on earlier versions
 //   - page texts, for offline search
 //
@@ -342,7 +379,7 @@ func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
 	return func(yield func(prefetchItem) bool) {
 		for _, id := range meetingsByPriority(lookup, subscribed) {
 			m, _ := lookup(id)
-			if !yieldPresentedPages(id, m, imageWidth, yield) {
+			if !s.yieldPresentedPages(id, m, imageWidth, yield) {
 				return
 			}
 		}
@@ -351,7 +388,11 @@ func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
 				return
 			}
 			for d := range documentsByPriority(lookup, s.opt.Me.ID, subscribed) {
-				if !yieldDocumentPages(d.ref, s.documentDownloads.firstUntriedPage(d.ref, width), d.page, width, yield) {
+				if v, ok := s.prefetchedPDF(d.ref); ok && width > 0 {
+					if !s.yieldPDF(d.ref, v, yield) {
+						return
+					}
+				} else if !yieldDocumentPages(d.ref, s.documentDownloads.firstUntriedPage(d.ref, width), d.page, width, yield) {
 					return
 				}
 			}
@@ -380,13 +421,18 @@ func yieldAnchorMaps(lookup meetingLookup, subscribed map[string]bool, yield fun
 	return true
 }
 
-func yieldPresentedPages(meetingID string, m meeting.State, width int, yield func(prefetchItem) bool) bool {
+func (s *Session) yieldPresentedPages(meetingID string, m meeting.State, width int, yield func(prefetchItem) bool) bool {
 	ref, page, pages, ok := presentedPage(meetingID, m)
 	if !ok {
 		return true
 	}
-	if !yield(prefetchItem{ref: ref}) || !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall}) {
+	v, asPDF := s.prefetchedPDF(ref)
+	needsImage := !asPDF || s.opt.PDFEngine.State() != pdfrender.Ready || pdfChunkCount(v.Bytes) > maxForegroundChunks && s.missingChunkCount(ref, v) > maxForegroundChunks
+	if !yield(prefetchItem{ref: ref}) || needsImage && !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall}) {
 		return false
+	}
+	if asPDF {
+		return s.yieldPDF(ref, v, yield)
 	}
 	for _, near := range []int{page, page + 1, page - 1, page + 2} {
 		if near >= 1 && near <= pages && !yield(prefetchItem{ref: ref, page: near, width: width}) {

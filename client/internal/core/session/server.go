@@ -200,11 +200,19 @@ func (s *Server) decodeResponse(ctx context.Context, resp *http.Response, result
 
 // fetch returns the raw body of a GET response of at most maxBytes.
 func (s *Server) fetch(ctx context.Context, path string, maxBytes int64) ([]byte, error) {
+	return s.fetchRange(ctx, path, "", maxBytes)
+}
+
+// fetchRange is like fetch, and sends byteRange as the Range header unless it is empty.
+func (s *Server) fetchRange(ctx context.Context, path, byteRange string, maxBytes int64) ([]byte, error) {
 	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
 	defer cancel()
 	r, err := s.newRequest(reqCtx, http.MethodGet, path, nil)
 	if err != nil {
 		return nil, err
+	}
+	if byteRange != "" {
+		r.Header.Set("Range", byteRange)
 	}
 	return s.doAndReadAll(ctx, r, maxBytes)
 }
@@ -236,7 +244,7 @@ func (s *Server) doAndReadAll(ctx context.Context, r *http.Request, maxBytes int
 
 // readResponseBody returns the body, of at most maxBytes, of a response with status 200.
 func readResponseBody(ctx context.Context, resp *http.Response, maxBytes int64) ([]byte, error) {
-	if resp.StatusCode != http.StatusOK {
+	if resp.StatusCode != http.StatusOK && resp.StatusCode != http.StatusPartialContent {
 		return nil, errorFromResponse(resp)
 	}
 	data, err := io.ReadAll(io.LimitReader(resp.Body, maxBytes+1))

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/cache"
+	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -35,6 +36,8 @@ type Options struct {
 	// WindowSize returns the size of the window in pixels, which selects the width of prefetched page images. It must
 	// not block, and may be nil.
 	WindowSize func() (width, height int)
+	// PDFEngine renders documents on the device. If it is nil, the session uses only the server's page images.
+	PDFEngine pdfrender.Engine
 	// Now is the device's clock; nil means time.Now.
 	Now func() time.Time
 	// Dial opens the socket; nil means Server.Dial.
@@ -136,6 +139,7 @@ func (s *Session) Close() {
 	}
 	s.mu.Unlock()
 	s.wg.Wait()
+	s.closePDFs()
 }
 
 // View returns a snapshot of the session's state.

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
@@ -188,10 +189,34 @@ func (d *Document) Text(ctx context.Context, page int) (Text, error) {
 // CachedImageWidth returns the width in pixels of the largest image of a page that needs no download, or 0.
 func (d *Document) CachedImageWidth(page int) int { return d.session.CachedImageWidth(d.ref, page) }
 
-// PageImage returns a page rendered at width 200, 800, 1600 or 2400 pixels. It scales down a larger cached image instead
-// of downloading. If the download fails, it falls back to any cached width. Callers must not modify the image. Use
-// device.ErrorCode to classify errors.
+// RenderPage renders part of a page on the device. After an error, use PageImage and Tile instead.
+func (d *Document) RenderPage(ctx context.Context, request pdfrender.Request) (pdfrender.Bitmap, error) {
+	return d.session.RenderPage(ctx, d.ref, request)
+}
+
+// maxImageHeightRatio limits the height of a page image that is rendered on the device, as a multiple of its width.
+const maxImageHeightRatio = 4
+
+// renderImage renders a whole page on the device. A very tall page is made narrower than width.
+func (d *Document) renderImage(ctx context.Context, page, width int) (*image.RGBA, error) {
+	w, h := d.PageSize(page)
+	scale := float32(width) / max(w, h/maxImageHeightRatio)
+	size := image.Pt(max(int(w*scale+0.5), 1), max(int(h*scale+0.5), 1))
+	bitmap, err := d.RenderPage(ctx, pdfrender.Request{Page: page, Size: size, Region: image.Rectangle{Max: size}})
+	if err != nil {
+		return nil, err
+	}
+	defer bitmap.Release()
+	return bitmap.Pixels(), nil
+}
+
+// PageImage returns a page at width 200, 800, 1600 or 2400 pixels. It downloads the image only if the device can
+// neither render the page nor scale down a larger cached image. If the download fails, it falls back to any cached
+// width. Callers must not modify the image. Use device.ErrorCode to classify errors.
 func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA, error) {
+	if img, err := d.renderImage(ctx, page, width); err == nil {
+		return img, nil
+	}
 	sourceWidth := max(width, d.CachedImageWidth(page))
 	data, err := d.session.PageImage(ctx, d.ref, page, sourceWidth)
 	if err == nil {

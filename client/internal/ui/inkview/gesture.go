@@ -138,6 +138,7 @@ func (v *View) newStroke() ink.Stroke {
 
 // startLiveStroke starts displaying a new stroke.
 func (v *View) startLiveStroke(s ink.Stroke) *liveStroke {
+	v.readPageImageFor(s)
 	w := newLiveStroke(s, v.placement, v.pageView.Repaint)
 	v.liveLayer.Objects = append(v.liveLayer.Objects, w.container)
 	return w

@@ -6,6 +6,7 @@ package inkview
 
 import (
 	"image/color"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -198,6 +199,7 @@ func (v *View) mergeLayers(onDrawn func()) {
 		}
 		strokes = append(kept, v.erasedStrokeFragments...)
 	}
+	v.readPageImageFor(strokes...)
 	v.tiles.setStrokes(strokes, onDrawn)
 }
 
@@ -215,6 +217,7 @@ func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
 		}
 		added = append(added, came...)
 	}
+	v.readPageImageFor(added...)
 	v.tiles.appendStrokes(added, onDrawn)
 	return true
 }
@@ -266,6 +269,7 @@ func (v *View) showRemoteStrokes() {
 		there[id] = true
 		w := v.liveStrokes[id]
 		if w == nil {
+			v.readPageImageFor(l.Stroke)
 			w = newLiveStroke(l.Stroke, v.placement, v.pageView.Repaint)
 			v.liveStrokes[id] = w
 			v.liveLayer.Objects = append(v.liveLayer.Objects, w.container)
@@ -306,10 +310,13 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 		!sameImage(placement.Image, v.placement.Image)
 	v.placement = placement
 	v.tiles.setBackground(placement.Image)
+	if placement.Page == v.pageNumber {
+		v.readPageImageFor(v.tiles.strokes...)
+	}
 	if moved {
 		v.positionTilesOverPage()
 		for _, w := range v.liveStrokes {
-			w.setPlacement(placement)
+			w.setPlacement(v.placement)
 		}
 		if v.gesture != nil {
 			v.gesture.reposition()
@@ -318,6 +325,14 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 		v.drawSelectionBox()
 	}
 	v.update()
+}
+
+// readPageImageFor fetches the page's pixels from the GPU if one of the strokes is blended with them.
+func (v *View) readPageImageFor(strokes ...ink.Stroke) {
+	if v.placement.ReadImage != nil && slices.ContainsFunc(strokes, func(s ink.Stroke) bool { return s.Tool.UsesMultiplyBlend() }) {
+		v.placement.Image, v.placement.ReadImage = v.placement.ReadImage(), nil
+		v.tiles.setBackground(v.placement.Image)
+	}
 }
 
 // positionTilesOverPage positions the tiles over the page.

@@ -20,6 +20,7 @@ import (
 	"github.com/tetratelabs/wazero/api"
 	"github.com/tetratelabs/wazero/experimental"
 
+	"phonghop/assets/fonts/pdffonts"
 	"phonghop/server/internal/document"
 )
 
@@ -62,7 +63,7 @@ func newEngine(ctx context.Context, set workerSettings) (*engine, error) {
 	pool, err := webassembly.Init(webassembly.Config{
 		Context:       e.memoryBudget.withAllocator(ctx),
 		MaxTotal:      1,
-		FSConfig:      wazero.NewFSConfig().WithFSMount(fallbackFonts(), "/"), // no host files
+		FSConfig:      wazero.NewFSConfig().WithFSMount(memFS(pdffonts.Files()), "/"), // no host files
 		RuntimeConfig: config,
 		Stdout:        io.Discard,
 		Stderr:        io.Discard,

@@ -13,12 +13,13 @@ import (
 	"golang.org/x/image/math/fixed"
 
 	"phonghop/assets/fonts"
+	"phonghop/assets/fonts/pdffonts"
 	"phonghop/server/internal/document"
 )
 
 func TestFallbackFontFS(t *testing.T) {
 	t.Parallel()
-	if err := fstest.TestFS(fallbackFonts(), "usr/share/fonts/Times-New-Roman-Regular.ttf", "usr/share/fonts/Arial-Bold.ttf"); err != nil {
+	if err := fstest.TestFS(memFS(pdffonts.Files()), "usr/share/fonts/Times-New-Roman-Regular.ttf", "usr/share/fonts/Arial-Bold.ttf"); err != nil {
 		t.Error(err)
 	}
 }

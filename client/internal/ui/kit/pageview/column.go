@@ -1,58 +1,6 @@
 package pageview
 
-import "image"
-
-// Thresholds for detecting text columns, as fractions of the page size.
-const (
-	textColumnScanHeightFraction     = 0.12  // fraction of the page height that is scanned above and below the given point
-	minGapBetweenTextColumns         = 0.022 // fraction of the page width; narrower gaps are spaces between words
-	minTextColumnWidth               = 0.12  // fraction of the page width
-	minColorDifferenceFromBackground = 30    // minimum difference from the background colour
-)
-
-// textColumnAt returns the left and right edges of the text column at a point of a full-page image. Coordinates are
-// fractions of the page size; ok is false if there is no column.
-func textColumnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) {
-	if img == nil || img.Bounds().Empty() {
-		return 0, 0, false
-	}
-	b := img.Bounds()
-	w, h := b.Dx(), b.Dy()
-	ink := nonBlankPixelColumns(img, max(int((y-textColumnScanHeightFraction)*float32(h)), 0), min(int((y+textColumnScanHeightFraction)*float32(h)), h))
-	at := min(max(int(x*float32(w)), 0), w-1)
-	gap := max(int(minGapBetweenTextColumns*float32(w)), 2)
-	from, to := findColumnEdge(ink, at, -1, gap), findColumnEdge(ink, at, 1, gap)
-	left, right = float32(from)/float32(w), float32(to+1)/float32(w)
-	return left, right, right-left >= minTextColumnWidth
-}
-
-// nonBlankPixelColumns reports which pixel columns are not blank between the rows top and bottom.
-func nonBlankPixelColumns(img *image.RGBA, top, bottom int) []bool {
-	w := img.Bounds().Dx()
-	out := make([]bool, w)
-	background := int(img.Pix[1]) // green channel of the corner pixel
-	for row := top; row < bottom; row++ {
-		line := img.Pix[row*img.Stride:]
-		for x := range w {
-			if d := int(line[4*x+1]) - background; d > minColorDifferenceFromBackground || d < -minColorDifferenceFromBackground {
-				out[x] = true
-			}
-		}
-	}
-	return out
-}
-
-// findColumnEdge scans from start in the direction of step and returns the last non-blank pixel column. It stops after
-// gap blank columns in a row.
-func findColumnEdge(hasInk []bool, start, step, gap int) int {
-	last, white := start, 0
-	for x := start; x >= 0 && x < len(hasInk) && white < gap; x += step {
-		if white++; hasInk[x] {
-			last, white = x, 0
-		}
-	}
-	return last
-}
+import "phonghop/client/internal/ui/kit/pagescan"
 
 // zoomToColumn zooms so that the text column at a view position fills the width, keeping the vertical position. It
 // returns false if there is no column or the zoom would barely change.
@@ -60,7 +8,7 @@ func (v *PageView) zoomToColumn(x, y float32) bool {
 	const margin, minimum = 0.012, 1.15 // fraction of the page width; minimum zoom gain
 	g := &v.geometry
 	px, py := (x+g.offsetX)/g.zoom, (y+g.offsetY)/g.zoom
-	left, right, ok := textColumnAt(v.previewsByPage[v.page], px/g.pageWidth, py/g.pageHeight)
+	left, right, ok := pagescan.TextColumnAt(v.previewsByPage[v.page], px/g.pageWidth, py/g.pageHeight)
 	if !ok {
 		return false
 	}

@@ -284,7 +284,7 @@ func (v *PageView) placeAdjacentViews() {
 		if !l.objects.clip.Hidden {
 			changed = true
 			l.objects.clip.Hide()
-			l.page = 0
+			l.page, l.fullResolutionRender, l.prefetchedRendersByPage = 0, renderedPage{}, map[int]renderedPage{}
 			l.placeObjects()
 		}
 	}
@@ -345,7 +345,7 @@ func (v *PageView) cachedRender(page int) renderedPage {
 func (v *PageView) saveReusableRenders() {
 	v.reusableRendersByPage = map[int]renderedPage{}
 	for _, l := range append(v.AdjacentPageViews(), v) {
-		if l.fullResolutionRender.img != nil && l.fullResolutionRender.page == l.page {
+		if l.fullResolutionRender.picture() != nil && l.fullResolutionRender.page == l.page {
 			v.reusableRendersByPage[l.page] = l.fullResolutionRender
 		}
 		if s := l.previewsByPage[l.page]; s != nil {
@@ -415,6 +415,7 @@ func (v *PageView) adjacentPageNumberAt(pos fyne.Position) int {
 func (v *PageView) closeAdjacentViews() {
 	for _, l := range v.adjacentViews {
 		l.release()
+		l.wholePageRender = renderedPage{}
 		l.source, l.fullResolutionRender, l.page, l.prefetchedRendersByPage, l.previewsByPage = nil, renderedPage{}, 0, nil, nil
 		l.objects.clip.Hide()
 		l.placeObjects()

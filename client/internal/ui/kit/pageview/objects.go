@@ -1,6 +1,8 @@
 package pageview
 
 import (
+	"image"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
@@ -38,4 +40,57 @@ func previewScaleMode() canvas.ImageScale {
 		return canvas.ImageScalePixels
 	}
 	return canvas.ImageScaleFastest
+}
+
+func (v *PageView) placeFullResolutionImage(fits bool, x, y, scale float32) {
+	img := v.objects.fullResolutionImage
+	img.Hidden = !fits
+	if !fits {
+		img.Image = nil
+		return
+	}
+	r := v.fullResolutionRender.region
+	at := fyne.NewPos(x+float32(r.Min.X)/scale, y+float32(r.Min.Y)/scale)
+	size := fyne.NewSize(float32(r.Dx())/scale, float32(r.Dy())/scale)
+	fresh := img.Image != v.fullResolutionRender.picture()
+	img.Image = v.fullResolutionRender.picture()
+	img.Move(at)
+	img.Resize(size)
+	if fresh {
+		img.Refresh()
+	}
+}
+
+// previewPicture returns the best image of the whole current page to stretch, or nil.
+func (v *PageView) previewPicture() image.Image {
+	switch r := v.fullResolutionRender; {
+	case v.wholePageRender.bitmap != nil:
+		return v.wholePageRender.bitmap
+	case v.previewsByPage[v.page] != nil:
+		return v.previewsByPage[v.page]
+	case r.page == v.page && r.region.Size() == r.size():
+		return r.picture()
+	}
+	return nil
+}
+
+// placePreview shows a temporary image stretched over the page.
+func (v *PageView) placePreview(wanted bool, x, y, w, h float32) {
+	img := v.objects.preview
+	var picture image.Image
+	if wanted {
+		picture = v.previewPicture()
+	}
+	img.Hidden = picture == nil
+	if picture == nil {
+		img.Image = nil
+		return
+	}
+	fresh := img.Image != picture
+	img.Image = picture
+	img.Move(fyne.NewPos(x, y))
+	img.Resize(fyne.NewSize(w, h))
+	if fresh {
+		img.Refresh()
+	}
 }

@@ -25,6 +25,9 @@ type Placement struct {
 	// Image is the rendered, unrotated page, with bounds in whole-page pixels. It is nil until rendered at this size
 	// and must not be modified.
 	Image *image.RGBA
+	// ReadImage is set instead of Image while the pixels are only on the GPU. It fetches them, which is slow; later
+	// placements then have Image. Call it on the main goroutine.
+	ReadImage func() *image.RGBA
 	// ColorMode is the page's colour mode.
 	ColorMode ColorMode
 }
@@ -57,12 +60,29 @@ func (v *PageView) placement(pageShown bool, x, y, scale float32) Placement {
 	}
 	w, h := v.unrotatedSize()
 	p := Placement{ColorMode: v.colorMode, Page: v.page, X: x, Y: y, Zoom: v.geometry.zoom, W: w, H: h, Rotation: int(v.rotation), ViewSize: fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight), PixelsPerUnit: scale}
-	if !v.objects.fullResolutionImage.Hidden && v.fullResolutionRender.img != nil {
-		img, region := v.fullResolutionRender.img, v.fullResolutionRender.region
-		if v.fullResolutionRender.unrotated != nil {
-			img, region = v.fullResolutionRender.unrotated, v.fullResolutionRender.unrotatedRegion
-		}
-		p.Image = &image.RGBA{Pix: img.Pix, Stride: img.Stride, Rect: img.Rect.Sub(img.Rect.Min).Add(region.Min)}
+	switch r := v.fullResolutionRender; {
+	case v.objects.fullResolutionImage.Hidden:
+	case r.unrotated != nil:
+		p.Image = moveImage(r.unrotated, r.unrotatedRegion.Min)
+	case r.img != nil:
+		p.Image = moveImage(r.img, r.region.Min)
+	case r.bitmap != nil:
+		p.ReadImage = v.readBitmap
 	}
 	return p
+}
+
+// readBitmap copies the current bitmap from the GPU and returns it as Placement.Image describes.
+func (v *PageView) readBitmap() *image.RGBA {
+	r := &v.fullResolutionRender
+	if r.bitmap == nil {
+		return nil
+	}
+	r.unrotated, r.unrotatedRegion = (4 - v.rotation).normalize().rotateImage(r.bitmap.Pixels()), v.rotation.unrotatePlan(r.renderPlan).region
+	return moveImage(r.unrotated, r.unrotatedRegion.Min)
+}
+
+// moveImage returns img with its top-left corner at origin. The result shares its pixels with img.
+func moveImage(img *image.RGBA, origin image.Point) *image.RGBA {
+	return &image.RGBA{Pix: img.Pix, Stride: img.Stride, Rect: img.Rect.Sub(img.Rect.Min).Add(origin)}
 }

@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/container"
 	fynewidget "fyne.io/fyne/v2/widget"
 
+	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
@@ -47,7 +48,9 @@ type PageView struct {
 	page     int
 	geometry pageGeometry
 
-	fullResolutionRender    renderedPage         // rendering of the current page; img is nil until it is ready
+	fullResolutionRender    renderedPage         // rendering of the current page; empty until it is ready
+	wholePageRender         renderedPage         // last bitmap of the whole current page, stretched while zooming
+	bitmaps                 []pdfrender.Bitmap   // received by this view and its adjacent views, and not yet released
 	prefetchedRendersByPage map[int]renderedPage // neighbouring pages, best quality only
 	previewsByPage          map[int]*image.RGBA  // small images of the current page and its neighbours
 	textRanges              textRangesByPageSize
@@ -122,6 +125,7 @@ func (v *PageView) SetSource(source Source, page int) {
 	v.source, v.loadErr, v.fullResolutionRender, v.rectToScrollIntoView = source, nil, renderedPage{}, nil
 	v.cachedPageOffsets, v.reusableRendersByPage, v.lastScrolledToPage, v.textRanges = nil, nil, 0, nil
 	v.prefetchedRendersByPage, v.previewsByPage = map[int]renderedPage{}, map[int]*image.RGBA{}
+	v.releaseUnusedBitmaps()
 	if source == nil {
 		v.Refresh()
 		return
@@ -154,6 +158,7 @@ func (v *PageView) release() {
 	if v.renderTimer != nil {
 		v.renderTimer.Stop()
 	}
+	v.wholePageRender = renderedPage{}
 	v.input.release()
 	v.closeAdjacentViews()
 }
@@ -165,6 +170,8 @@ func (v *PageView) Close() {
 	}
 	v.release()
 	v.closed, v.source, v.fullResolutionRender = true, nil, renderedPage{}
+	clear(v.prefetchedRendersByPage)
+	v.releaseUnusedBitmaps()
 	v.Refresh()
 }
 
@@ -206,6 +213,7 @@ func (v *PageView) SetPage(page int) {
 	v.requestRender()
 	v.placeObjects()
 	v.reusableRendersByPage = nil
+	v.releaseUnusedBitmaps()
 }
 
 // evictDistantPages drops the images of pages that are not adjacent to the current one.
@@ -273,9 +281,7 @@ func (v *PageView) requestRender() {
 	scale := v.scale()
 	v.requestedScale = scale
 	o := renderRequest{current: v.geometry.newRenderPlan(v.page, scale)}
-	if o.current.region.Empty() {
-		return
-	}
+	o.hasCurrentBitmap = v.fullResolutionRender.bitmap != nil && v.fullResolutionRender.covers(o.current, o.current.visible)
 	for _, n := range []int{v.page + 1, v.page - 1} {
 		if n < 1 || n > v.source.Pages() || v.parent != nil || v.layout != OnePage {
 			continue
@@ -305,11 +311,15 @@ func (v *PageView) scale() float32 {
 
 // onRendered receives a result from a renderer.
 func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
-	if renderer != v.renderer || v.closed {
+	if result.bitmap != nil {
+		v.root().bitmaps = append(v.root().bitmaps, result.bitmap)
+		defer v.root().releaseUnusedBitmaps()
+	}
+	if renderer != v.renderer || v.closed || result.page < v.page-1 || result.page > v.page+1 {
 		return
 	}
-	if result.page < v.page-1 || result.page > v.page+1 {
-		return
+	if result.bitmap != nil {
+		result.bitmap.Upload() // now, so that turning to a prefetched page has nothing left to do
 	}
 	if result.preview != nil {
 		v.previewsByPage[result.page] = result.preview
@@ -321,7 +331,10 @@ func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
 		}
 		return
 	}
-	if result.img == nil {
+	if result.picture() == nil {
+		if v.objects.built && v.objects.preview.Hidden && !v.needsRender() {
+			return // the preview would not be visible
+		}
 		v.loadErr = nil
 		v.placeObjects()
 		return
@@ -388,7 +401,13 @@ func (v *PageView) placeObjects() {
 		v.updateBackgroundColor()
 	}
 	render.Place(p.background, x-1, y-1, w+2, h+2)
-	fits := shown && v.fullResolutionRender.page == v.page && v.fullResolutionRender.img != nil && v.fullResolutionRender.pageWidth == plan.pageWidth && v.fullResolutionRender.pageHeight == plan.pageHeight
+	fits := shown && v.fullResolutionRender.matches(plan)
+	if r := v.fullResolutionRender; r.bitmap != nil && r.region.Size() == r.size() {
+		v.wholePageRender = r
+	}
+	if v.wholePageRender.page != v.page {
+		v.wholePageRender = renderedPage{}
+	}
 	v.placeFullResolutionImage(fits, x, y, scale)
 	v.placePreview(shown && !(fits && v.fullResolutionRender.covers(plan, v.geometry.visiblePixels(scale))), x, y, w, h)
 	v.placeHighlights(shown && v.loadErr == nil)
@@ -421,47 +440,3 @@ func (v *PageView) placeLoadingOrErrorMessage(pageShown bool, x, y, w, h float32
 }
 
 func snapToPixel(coordinate, scale float32) float32 { return float32(round(coordinate*scale)) / scale }
-
-func (v *PageView) placeFullResolutionImage(fits bool, x, y, scale float32) {
-	img := v.objects.fullResolutionImage
-	img.Hidden = !fits
-	if !fits {
-		img.Image = nil
-		return
-	}
-	r := v.fullResolutionRender.region
-	at := fyne.NewPos(x+float32(r.Min.X)/scale, y+float32(r.Min.Y)/scale)
-	size := fyne.NewSize(float32(r.Dx())/scale, float32(r.Dy())/scale)
-	fresh := img.Image != image.Image(v.fullResolutionRender.img)
-	img.Image = v.fullResolutionRender.img
-	img.Move(at)
-	img.Resize(size)
-	if fresh {
-		img.Refresh()
-	}
-}
-
-// placePreview shows a temporary image stretched over the page. It uses the low-resolution page image or, if there is
-// none, a whole-page rendering that was made for another zoom.
-func (v *PageView) placePreview(wanted bool, x, y, w, h float32) {
-	img := v.objects.preview
-	var picture *image.RGBA
-	if wanted {
-		picture = v.previewsByPage[v.page]
-		if s := v.fullResolutionRender; picture == nil && s.page == v.page && s.img != nil && s.region == image.Rect(0, 0, s.pageWidth, s.pageHeight) {
-			picture = s.img
-		}
-	}
-	img.Hidden = picture == nil
-	if picture == nil {
-		img.Image = nil
-		return
-	}
-	fresh := img.Image != image.Image(picture)
-	img.Image = picture
-	img.Move(fyne.NewPos(x, y))
-	img.Resize(fyne.NewSize(w, h))
-	if fresh {
-		img.Refresh()
-	}
-}

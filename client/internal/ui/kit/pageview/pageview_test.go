@@ -155,8 +155,8 @@ func (f *viewFixture) areAdjacentPagesPrefetched() bool {
 func (f *viewFixture) assertPixel(pos fyne.Position) {
 	f.t.Helper()
 	x, y := f.ToPageCoordinates(pos)
-	s, _ := f.source.(*gradientSource)
-	want := s.colorAt(f.page, float64(x/s.w), float64(y/s.h))
+	w, h := f.source.PageSize(f.page)
+	want := new(gradientSource).colorAt(f.page, float64(x/w), float64(y/h))
 	r, g, b, _ := f.window.Canvas().Capture().At(int(pos.X), int(pos.Y)).RGBA()
 	near := func(a uint32, b uint8) bool { d := int(a>>8) - int(b); return d >= -4 && d <= 4 }
 	if !near(r, want.R) || !near(g, want.G) || !near(b, want.B) {

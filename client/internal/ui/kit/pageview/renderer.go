@@ -13,6 +13,7 @@ import (
 
 	"phonghop/client/internal/downsample"
 	"phonghop/client/internal/platform/jsyield"
+	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/ui/kit/resample"
 )
 
@@ -22,41 +23,53 @@ type renderedPage struct {
 	sourceWidth   int // width of the source image or tile grid
 	isBestQuality bool
 	img           *image.RGBA
-	preview       *image.RGBA // small whole-page image shown while moving; may be nil
+	bitmap        pdfrender.Bitmap // set instead of img if the page was rendered on the device
+	preview       *image.RGBA      // small whole-page image shown while moving; may be nil
 	// unrotated is img before rotation, and unrotatedRegion is its region of the page. It is nil if the page is not
 	// rotated.
 	unrotated       *image.RGBA
 	unrotatedRegion image.Rectangle
 }
 
+// picture returns the rendered image or bitmap, or nil if there is none.
+func (p renderedPage) picture() image.Image {
+	if p.img != nil {
+		return p.img
+	}
+	return p.bitmap
+}
+
 // covers reports whether the rendered image p contains all of region. p must also have the page number and the pixel
 // size that plan specifies.
 func (p renderedPage) covers(plan renderPlan, region image.Rectangle) bool {
-	return p.img != nil && p.page == plan.page && p.pageWidth == plan.pageWidth && p.pageHeight == plan.pageHeight && region.In(p.region)
+	return p.matches(plan) && region.In(p.region)
 }
 
 // renderRequest lists what the view wants rendered: the current page, then its neighbours.
 type renderRequest struct {
 	current  renderPlan
 	prefetch []renderPlan
+	// hasCurrentBitmap means that the view already has the current page from a DeviceSource.
+	hasCurrentBitmap bool
 }
 
 // pageRenderer fetches and scales page images on its own goroutine until it is closed. The newest request takes
 // priority.
 type pageRenderer struct {
-	source     Source
-	colorMode  ColorMode
-	rotation   rotation
-	onRendered func(renderedPage)      // called on the renderer's goroutine
-	onFailed   func(page int, e error) // called on the renderer's goroutine
+	source    Source
+	colorMode ColorMode
+	rotation  rotation
+	deliver   func(renderedPage)      // receives rotated results, on the renderer's goroutine
+	onFailed  func(page int, e error) // called on the renderer's goroutine
 
 	ctx        context.Context
 	stop       context.CancelFunc
 	done       chan struct{}
 	wakeSignal chan struct{}
 	// The following fields are used only by the renderer's goroutine.
-	images     imageCache
-	lastRender renderedPage // last unrotated tile rendering; the next one usually overlaps it
+	images         imageCache
+	devicePreviews imageCache   // rotated, unlike images
+	lastRender     renderedPage // last unrotated tile rendering; the next one usually overlaps it
 
 	mu                sync.Mutex
 	pendingRequest    *renderRequest
@@ -67,11 +80,14 @@ type pageRenderer struct {
 
 func newPageRenderer(source Source, colorMode ColorMode, rotation rotation, onRendered func(renderedPage), onFailed func(int, error)) *pageRenderer {
 	ctx, stop := context.WithCancel(context.Background())
-	p := &pageRenderer{source: source, colorMode: colorMode, rotation: rotation, onRendered: func(p renderedPage) { onRendered(rotation.rotateResult(p)) }, onFailed: onFailed, ctx: ctx, stop: stop,
-		done: make(chan struct{}), wakeSignal: make(chan struct{}, 1)}
+	p := &pageRenderer{source: source, colorMode: colorMode, rotation: rotation, deliver: onRendered, onFailed: onFailed, ctx: ctx, stop: stop,
+		done: make(chan struct{}), wakeSignal: make(chan struct{}, 1), devicePreviews: imageCache{maxBytes: devicePreviewCacheBytes}}
 	go p.run()
 	return p
 }
+
+// onRendered rotates and delivers a result that was made from page images.
+func (p *pageRenderer) onRendered(result renderedPage) { p.deliver(p.rotation.rotateResult(result)) }
 
 // setCacheLimit limits the image cache, in bytes. Call it before the first request.
 func (p *pageRenderer) setCacheLimit(bytes int) { p.images.maxBytes = bytes }
@@ -147,6 +163,9 @@ func (p *pageRenderer) newShouldContinueFunc(page int) func() bool {
 }
 
 func (p *pageRenderer) handleRequest(request renderRequest) {
+	if p.renderOnDevice(request) || request.current.region.Empty() || p.isRequestSuperseded() {
+		return
+	}
 	request.current = p.rotation.unrotatePlan(request.current)
 	for i := range request.prefetch {
 		request.prefetch[i] = p.rotation.unrotatePlan(request.prefetch[i])

@@ -3,6 +3,8 @@ package pageview
 import (
 	"context"
 	"image"
+
+	"phonghop/client/internal/platform/pdfrender"
 )
 
 // These are the page widths, in pixels, at which a Source renders. The ImageWidth constants are for whole-page images.
@@ -47,6 +49,12 @@ type CachingSource interface {
 	// CachedImageWidth returns the width of the largest stored image of a page, or 0. PageImage accepts that width even
 	// if it is above ImageWidthLarge. The method does not block.
 	CachedImageWidth(page int) int
+}
+
+// DeviceSource is a Source that may be able to render pages on the device. The view always tries that first.
+type DeviceSource interface {
+	// RenderPage renders part of a page. The view releases the result. After an error it uses page images and tiles.
+	RenderPage(ctx context.Context, request pdfrender.Request) (pdfrender.Bitmap, error)
 }
 
 // PageRect is a rectangle in points from the page's top-left corner. It may extend beyond the page.

@@ -1,6 +1,10 @@
 package pageview
 
-import "image"
+import (
+	"image"
+
+	"phonghop/client/internal/ui/kit/pagescan"
+)
 
 // horizontalRange is a horizontal range of a page, in points.
 type horizontalRange struct{ from, to float32 }
@@ -63,30 +67,8 @@ func (v *PageView) updateTextSpan(page int) {
 	v.geometryChanged(true)
 }
 
-// blankPixelThreshold is the lowest colour channel value of a blank pixel. It is low enough for the grey background of
-// scans.
-const blankPixelThreshold = 0xE0
-
-// findNonBlankRange returns the horizontal range of the page that is not blank.
+// findNonBlankRange returns the horizontal range that is not blank on a page of the given width.
 func findNonBlankRange(img *image.RGBA, width float32) horizontalRange {
-	if img == nil || img.Rect.Empty() {
-		return horizontalRange{}
-	}
-	w, h := img.Rect.Dx(), img.Rect.Dy()
-	first, last := w, -1
-	for y := range h {
-		row := img.Pix[y*img.Stride : y*img.Stride+4*w]
-		for x := range w {
-			if x >= first && x <= last {
-				continue
-			}
-			if p := row[4*x : 4*x+3]; min(p[0], p[1], p[2]) < blankPixelThreshold {
-				first, last = min(first, x), max(last, x)
-			}
-		}
-	}
-	if last < first {
-		return horizontalRange{}
-	}
-	return horizontalRange{float32(first) * width / float32(w), float32(last+1) * width / float32(w)}
+	from, to := pagescan.NonBlankRange(img)
+	return horizontalRange{from * width, to * width}
 }

@@ -26,7 +26,7 @@ const (
 
 // matches reports whether the rendered image p has the page number and the pixel size that plan specifies.
 func (p renderedPage) matches(plan renderPlan) bool {
-	return p.img != nil && p.page == plan.page && p.pageWidth == plan.pageWidth && p.pageHeight == plan.pageHeight
+	return p.picture() != nil && p.page == plan.page && p.pageWidth == plan.pageWidth && p.pageHeight == plan.pageHeight
 }
 
 // pageWidthForTiles chooses the page width, in pixels, at which to fetch tiles. It returns the smallest available

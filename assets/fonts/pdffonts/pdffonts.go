@@ -1,18 +1,21 @@
-package pdf
+// Package pdffonts provides the fonts that pdfium uses for documents that do not embed theirs. The server and browsers
+// use the same files, so that a page looks the same wherever it is rendered.
+package pdffonts
 
 import (
 	"encoding/binary"
+	"maps"
 	"slices"
 	"strings"
 
 	"phonghop/assets/fonts"
 )
 
-// fallbackFonts returns a file system with metric-compatible substitutes for Times New Roman and Arial. The substitutes
+// Files returns, by path, metric-compatible substitutes for Times New Roman and Arial. The substitutes
 // are renamed to "Times New Roman" and "Arial". pdfium also uses Arial for glyphs that other fonts lack, such as
 // Vietnamese letters.
-func fallbackFonts() memFS {
-	out := memFS{}
+func Files() map[string][]byte {
+	out := map[string][]byte{}
 	for _, face := range []struct {
 		family, style string
 		font          []byte
@@ -33,6 +36,18 @@ func fallbackFonts() memFS {
 	return out
 }
 
+// Bundle returns Files as one file, sorted by path. Each path and each font follows its length in bytes, which is a
+// 32-bit big-endian number.
+func Bundle() (out []byte) {
+	files := Files()
+	for _, path := range slices.Sorted(maps.Keys(files)) {
+		for _, field := range [][]byte{[]byte(path), files[path]} {
+			out = append(binary.BigEndian.AppendUint32(out, uint32(len(field))), field...) //nolint:gosec // below 1 MB
+		}
+	}
+	return out
+}
+
 // A TrueType file has a 12-byte header and a 16-byte entry per table: tag, checksum, offset and length. See "Table
 // Directory" and "name" in the OpenType specification.
 const (
@@ -40,8 +55,7 @@ const (
 	sfntEntrySize  = 16
 )
 
-// renameFont returns a copy of a TrueType font with the given family and style name. The copy exists only in the
-// worker's memory.
+// renameFont returns a copy of a TrueType font with the given family and style name.
 func renameFont(font []byte, family, style string) []byte {
 	order := binary.BigEndian
 	out := slices.Clone(font)

@@ -1,0 +1,238 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+
+	"phonghop/client/internal/platform/pdfrender"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// A device with a PDF engine downloads a document's PDF instead of its page images. See docs/adr/0007-device-rendering.md.
+
+const (
+	// pdfChunkBytes is the size of the pieces in which a PDF is downloaded and cached. A piece is about as large as a
+	// page image, so the page that the user waits for is never delayed for long, and an interruption loses little.
+	pdfChunkBytes = 256 << 10
+	// maxForegroundChunks is how many missing pieces are downloaded while the user waits. If more are missing, the
+	// server's image of the page arrives sooner.
+	maxForegroundChunks = 2
+	// A PDF is not downloaded if it is larger than maxPDFBytes, which would strain a tablet's memory, or larger than
+	// pdfBaseBytes plus maxPDFBytesPerPage for each page, which would cost more than its page images.
+	maxPDFBytes        = 32 << 20
+	pdfBaseBytes       = 1 << 20
+	maxPDFBytesPerPage = 600 << 10
+)
+
+// These values of prefetchItem.width stand for parts other than page images.
+const (
+	pdfChunks = -1 // the item's page is the number of a piece of the PDF, from 1
+	pdfCheck  = -2 // the engine's check of the downloaded PDF
+)
+
+func pdfChunkCount(sizeBytes int64) int { return int((sizeBytes + pdfChunkBytes - 1) / pdfChunkBytes) }
+
+// pdfChunkPart returns a piece, numbered from 1, of a PDF of sizeBytes.
+func pdfChunkPart(r DocumentRef, sizeBytes int64, number int) documentPart {
+	from := int64(number-1) * pdfChunkBytes
+	return documentPart{
+		ref: r, cacheBaseName: "f" + strconv.Itoa(number), path: r.path(), byteRange: fmt.Sprintf("bytes=%d-%d", from, from+pdfChunkBytes-1),
+		validate: func(data []byte) error {
+			if want := min(sizeBytes-from, pdfChunkBytes); int64(len(data)) != want {
+				return fmt.Errorf("got %d bytes of the PDF, want %d", len(data), want)
+			}
+			return nil
+		},
+	}
+}
+
+// pdfCheckPart returns the empty cache entry which records that the engine can render all pages of a document.
+func pdfCheckPart(r DocumentRef) documentPart { return documentPart{ref: r, cacheBaseName: "checked"} }
+
+// renderableVersion returns a document's version if this device may render it. Restricted agenda items are excluded,
+// so that their files are not stored on devices. The caller holds s.mu.
+func (s *Session) renderableVersion(r DocumentRef) (meeting.Version, bool) {
+	if s.opt.PDFEngine == nil || s.opt.PDFEngine.State() == pdfrender.Unsupported {
+		return meeting.Version{}, false
+	}
+	m, ok := s.replica.ConfirmedMeeting(r.Meeting)
+	if !ok || m.Items[r.Item].Restricted {
+		return meeting.Version{}, false
+	}
+	for _, d := range m.Contents[r.Item].Documents {
+		for _, v := range d.Versions {
+			if v.Hash == r.Hash {
+				return v, v.Bytes > 0 && v.Bytes <= min(maxPDFBytes, pdfBaseBytes+int64(v.Pages)*maxPDFBytesPerPage)
+			}
+		}
+	}
+	return meeting.Version{}, false
+}
+
+// prefetchedPDF is like renderableVersion, but also excludes a document that failed. The caller holds s.mu.
+func (s *Session) prefetchedPDF(r DocumentRef) (meeting.Version, bool) {
+	v, ok := s.renderableVersion(r)
+	return v, ok && !s.documentDownloads.failedPDFs[r.Hash]
+}
+
+func (s *Session) missingChunkCount(r DocumentRef, v meeting.Version) (missing int) {
+	for number := range pdfChunkCount(v.Bytes) {
+		if !s.isDocumentPartCached(pdfChunkPart(r, v.Bytes, number+1)) {
+			missing++
+		}
+	}
+	return missing
+}
+
+// RenderPage renders part of a page on the device. After any error, the caller uses the server's page images; the
+// error is pdfrender.ErrUnavailable if rendering was not tried. The caller must release the result.
+func (s *Session) RenderPage(ctx context.Context, r DocumentRef, request pdfrender.Request) (pdfrender.Bitmap, error) {
+	s.mu.Lock()
+	v, ok := s.renderableVersion(r)
+	failed, online := s.documentDownloads.failedPDFs[r.Hash], s.connState == ConnLive
+	s.mu.Unlock()
+	switch {
+	case !ok:
+	case online:
+		ok = !failed && s.opt.PDFEngine.State() == pdfrender.Ready && s.missingChunkCount(r, v) <= maxForegroundChunks
+	default: // without the server, waiting for the engine or trying again is better than no page
+		ok = s.missingChunkCount(r, v) == 0 && (!failed || s.CachedImageWidth(r, request.Page) == 0)
+	}
+	if !ok || s.ctx.Err() != nil {
+		return nil, pdfrender.ErrUnavailable
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(s.ctx, cancel)()
+	bitmap, err := s.opt.PDFEngine.Render(ctx, s.pdfDocument(ctx, r, v), request)
+	s.recordPDFError(r, err)
+	return bitmap, err
+}
+
+// recordPDFError switches a document to page images for the rest of the session, unless err is nil or temporary.
+func (s *Session) recordPDFError(r DocumentRef, err error) {
+	if err == nil || isTemporary(err) || CodeOf(err) == CodeNotCached || errors.Is(err, pdfrender.ErrUnavailable) {
+		return
+	}
+	s.mu.Lock()
+	s.documentDownloads.failedPDFs[r.Hash] = true
+	s.mu.Unlock()
+	trySignal(s.wakePrefetchLoop)
+}
+
+func (s *Session) pdfDocument(ctx context.Context, r DocumentRef, v meeting.Version) pdfrender.Document {
+	return pdfrender.Document{ID: r.Hash, SizeBytes: v.Bytes, Open: func() io.Reader {
+		return &chunkReader{count: pdfChunkCount(v.Bytes), load: func(number int) ([]byte, error) {
+			return s.loadDocumentPart(ctx, pdfChunkPart(r, v.Bytes, number))
+		}}
+	}}
+}
+
+// chunkReader reads count pieces in order, and holds one at a time.
+type chunkReader struct {
+	load          func(number int) ([]byte, error)
+	count, loaded int
+	unread        []byte
+}
+
+// Read implements io.Reader.
+func (c *chunkReader) Read(p []byte) (n int, err error) {
+	if len(c.unread) == 0 {
+		if c.loaded == c.count {
+			return 0, io.EOF
+		}
+		if c.unread, err = c.load(c.loaded + 1); err != nil {
+			return 0, err
+		}
+		c.loaded++
+	}
+	n = copy(p, c.unread)
+	c.unread = c.unread[n:]
+	return n, nil
+}
+
+// yieldPDF yields the pieces of a PDF, and then its check if the engine is ready. The caller holds s.mu.
+func (s *Session) yieldPDF(r DocumentRef, v meeting.Version, yield func(prefetchItem) bool) bool {
+	withVersion := func(item prefetchItem) bool {
+		item.version = v
+		return yield(item)
+	}
+	if !yieldDocumentPages(r, s.documentDownloads.firstUntriedPage(r, pdfChunks), pdfChunkCount(v.Bytes), pdfChunks, withVersion) {
+		return false
+	}
+	return s.opt.PDFEngine.State() != pdfrender.Ready || yieldDocumentPages(r, s.documentDownloads.firstUntriedPage(r, pdfCheck), 1, pdfCheck, withVersion)
+}
+
+// checkPDF lets the engine load every page of a downloaded PDF. A document that needs the server is thus found while
+// its page images can still be downloaded.
+func (s *Session) checkPDF(r DocumentRef, v meeting.Version) error {
+	if s.missingChunkCount(r, v) > 0 { // the cache is full or failing
+		return nil
+	}
+	err := s.opt.PDFEngine.Check(s.ctx, s.pdfDocument(s.ctx, r, v), v.Pages)
+	if errors.Is(err, pdfrender.ErrUnavailable) {
+		return &Error{Code: protocol.CodeUnavailable, Err: err}
+	}
+	if err == nil {
+		s.onDocumentPartStored(pdfCheckPart(r), s.cacheDocumentPart(pdfCheckPart(r), s.rendererVersions.current.Load(), nil))
+	}
+	return err
+}
+
+// pdfProgress expresses the download of a PDF as a number of pages. It reaches the page count only when the device can
+// render all pages. The caller holds s.mu.
+func (s *Session) pdfProgress(r DocumentRef) int {
+	v, ok := s.prefetchedPDF(r)
+	if !ok {
+		return 0
+	}
+	count, missing := pdfChunkCount(v.Bytes), s.missingChunkCount(r, v)
+	if missing == 0 && s.opt.PDFEngine.State() == pdfrender.Ready && s.isDocumentPartCached(pdfCheckPart(r)) {
+		return v.Pages
+	}
+	return min(v.Pages*(count-missing)/count, v.Pages-1)
+}
+
+// deleteRestrictedPDFs deletes the PDFs of agenda items that became restricted after their download, unless an
+// unrestricted item has the same file.
+func (s *Session) deleteRestrictedPDFs() {
+	if s.opt.PDFEngine == nil {
+		return
+	}
+	sizeByHash, unrestricted := map[string]int64{}, map[string]bool{}
+	s.mu.Lock()
+	for id := range s.knownMeetingIDs {
+		m, _ := s.replica.ConfirmedMeeting(id)
+		for item, content := range m.Contents {
+			for _, d := range content.Documents {
+				for _, v := range d.Versions {
+					sizeByHash[v.Hash] = min(v.Bytes, maxPDFBytes)
+					unrestricted[v.Hash] = unrestricted[v.Hash] || !m.Items[item].Restricted
+				}
+			}
+		}
+	}
+	s.mu.Unlock()
+	for hash, size := range sizeByHash {
+		for number := 1; !unrestricted[hash] && number <= pdfChunkCount(size); number++ {
+			if part := pdfChunkPart(DocumentRef{Hash: hash}, size, number); s.isDocumentPartCached(part) {
+				s.evictDocumentPart(part)
+				s.closePDFs()
+				s.mu.Lock()
+				s.documentDownloads.removeDocument(hash) // it is prefetched again if the restriction ends
+				s.mu.Unlock()
+			}
+		}
+	}
+}
+
+// closePDFs drops all documents from the engine's memory.
+func (s *Session) closePDFs() {
+	if s.opt.PDFEngine != nil {
+		s.opt.PDFEngine.CloseDocuments()
+	}
+}

@@ -1,0 +1,166 @@
+package browser
+
+import (
+	"encoding/base64"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// withoutPDFWorkerScript makes the PDF worker fail to start, as in an old browser.
+const withoutPDFWorkerScript = `window.Worker = new Proxy(Worker, {construct(real, [url]) { if (url.includes("pdf-worker")) throw new Error("no worker"); return new real(url) }})`
+
+// hangingPDFWorkerScript makes the PDF worker ignore all requests to render.
+const hangingPDFWorkerScript = `const post = Worker.prototype.postMessage;
+	Worker.prototype.postMessage = function (m, transfer) { if (m.op !== "render") post.call(this, m, transfer) }`
+
+// compareScript defines compare(id, pdf, image), which renders a first page in a worker of its own. It sets
+// window.result to the worker's error, or to the number of values that differ from the server's image by more than its
+// compression explains. A PNG is compared by pixels, and a JPEG by the brightness of its blocks.
+const compareScript = `(() => {
+	const config = document.body.dataset, worker = new Worker(config.pdfWorker), decode = text => Uint8Array.from(atob(text), c => c.charCodeAt(0));
+	const call = message => new Promise(done => { worker.onmessage = e => done(e.data); worker.postMessage(message) });
+	const started = call({op: "start", pdfium: config.pdfium, fonts: config.pdfFonts});
+	window.compare = async (id, pdf, image) => {
+		window.result = "";
+		await started;
+		const bitmap = await createImageBitmap(new Blob([decode(image)])), {width, height} = bitmap;
+		const context = new OffscreenCanvas(width, height).getContext("2d");
+		context.drawImage(bitmap, 0, 0);
+		const want = context.getImageData(0, 0, width, height).data;
+		const reply = await call({op: "render", id, file: decode(pdf), page: 1, pageWidth: width, pageHeight: height, turns: 0, x: 0, y: 0, width, height});
+		if (reply.error) return window.result = reply.error;
+		const differences = Int16Array.from(reply.pixels, (v, i) => v - want[i]);
+		if (decode(image)[0] !== 0xff) return window.result = String(differences.filter(d => Math.abs(d) > 28).length);
+		const side = 16, columns = Math.ceil(width / side), sums = new Float32Array(columns * Math.ceil(height / side)), luma = [0.299, 0.587, 0.114, 0];
+		differences.forEach((d, i) => { sums[Math.floor((i >> 2) / width / side) * columns + Math.floor((i >> 2) % width / side)] += d * luma[i % 4] });
+		window.result = String(sums.filter(sum => Math.abs(sum) > 6 * side * side).length);
+	};
+	return 0;
+})()`
+
+// A line annotation without an appearance stream. pdfium repairs the missing cross-reference table.
+const lineAnnotationPDF = `%PDF-1.4
+1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
+2 0 obj <</Type/Pages/Kids[3 0 R]/Count 1>> endobj
+3 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 200 200]/Annots[<</Subtype/Line/Rect[0 0 200 200]/L[10 10 190 190]/C[1 0 0]>>]>> endobj
+trailer <</Root 1 0 R>>
+`
+
+// Seals, form fields and substituted fonts look the same on the device as on the server.
+func TestDeviceRendersLikeServer(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInAs("secretary")
+	item := h.meetingState().Agenda[0]
+	b := newTab(t, startBrowser(t, h), laptop)
+	b.visit(h.proxyURL + "/")
+	eval[int](b, compareScript)
+	count := 0
+	compare := func(pdf []byte) (result string) {
+		count++
+		var uploaded struct{ Hash string }
+		h.call("POST", "/v1/documents?name=sample.pdf", pdf, &uploaded)
+		h.sendAsChair(meeting.AttachDocument{Item: item, Document: meeting.DocumentID("sample-" + strconv.Itoa(count)), Title: "Mẫu", Hash: uploaded.Hash, Name: "sample.pdf"})
+		image := h.fetchBody("/v1/meetings/" + h.meetingID + "/items/" + string(item) + "/documents/" + uploaded.Hash + "/pages/1?width=1600")
+		eval[int](b, fmt.Sprintf(`(compare(%q, %q, %q), 0)`, uploaded.Hash, base64.StdEncoding.EncodeToString(pdf), base64.StdEncoding.EncodeToString(image)))
+		b.waitFor("the page is compared", func() bool { result = eval[string](b, `window.result`); return result != "" })
+		return result
+	}
+	samples, err := filepath.Glob("../../server/compare/samples/*.pdf")
+	if err != nil || len(samples) == 0 {
+		t.Fatalf("no samples: %v", err)
+	}
+	for _, path := range samples {
+		pdf, err := os.ReadFile(path) //nolint:gosec // a sample file
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := compare(pdf); got != "0" {
+			t.Errorf("%s: differing values or error: %s", filepath.Base(path), got)
+		}
+	}
+	if got := compare([]byte(lineAnnotationPDF)); got != "Error: page 1 has a shape without an appearance" {
+		t.Errorf("a line that only the server can draw: %s", got)
+	}
+	b.assertNoConsoleErrors()
+}
+
+// documentTraffic returns the number of the tab's requests for documents, and the bytes of their responses.
+func (b *browserTab) documentTraffic() (requests, bytes int64) {
+	b.t.Helper()
+	sizes := eval[[]int64](b, `performance.getEntriesByType("resource").filter(e => e.name.includes("/documents/")).map(e => e.encodedBodySize)`)
+	for _, size := range sizes {
+		bytes += size
+	}
+	return int64(len(sizes)), bytes
+}
+
+// A tablet downloads the PDFs and their text, and after that nothing, whatever the user reads.
+func TestTabletDownloadsLittleMoreThanThePDFs(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	var pdfBytes int64
+	state, delegate, pages := h.meetingState(), h.personWithRole("delegate"), 0
+	for item, content := range state.Contents {
+		for _, d := range content.Documents {
+			if v := d.LatestVersion(); state.MaySeeItem(meeting.PersonID(delegate.ID), item) {
+				pdfBytes, pages = pdfBytes+v.Bytes, pages+v.Pages
+			}
+		}
+	}
+	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	b.addInitScript(`performance.setResourceTimingBufferSize(10000)`)
+	b.visit(h.proxyURL + "/")
+	b.signIn(delegate)
+	b.waitFor("all page texts are cached", func() bool { return b.countStoredKeys("pages", pageTextKeyPattern) >= pages })
+	b.tapPrimaryButtonUntilPage(all, 1)
+	requests, bytes := b.documentTraffic()
+	t.Logf("%d requests with %d bytes for %d pages in PDFs of %d bytes", requests, bytes, pages, pdfBytes)
+	if bytes > 2*pdfBytes {
+		t.Errorf("downloaded %d bytes for PDFs of %d bytes", bytes, pdfBytes)
+	}
+	h.presentPage(9)
+	b.waitForPage(all, 9)
+	b.pressKeys(kb.ArrowRight)
+	b.waitForPage(all, 10)
+	b.saveScreenshot("device-1x")
+	b.drag(10, [2]point{{540, 400}, {440, 400}}, [2]point{{640, 400}, {740, 400}})
+	b.waitUntilScreenIsStable()
+	b.saveScreenshot("device-3x")
+	if after, _ := b.documentTraffic(); after != requests {
+		t.Errorf("turning pages and zooming made %d requests", after-requests)
+	}
+	b.assertNoConsoleErrors()
+}
+
+func TestPageImagesReplaceFailingPDFWorker(t *testing.T) {
+	t.Parallel()
+	for name, script := range map[string]string{"cannot start": withoutPDFWorkerScript, "hangs": hangingPDFWorkerScript} {
+		t.Run(name, func(t *testing.T) {
+			h := startServer(t)
+			h.signInChair()
+			h.openMeeting()
+			all := h.renderReferencePages()
+			b := newTab(t, startBrowser(t, h), portraitTablet)
+			b.addInitScript(script)
+			b.visit(h.proxyURL + "/")
+			b.signIn(h.personWithRole("delegate"))
+			b.tapPrimaryButtonUntilPage(all, 1)
+			b.waitFor("the page images are cached", func() bool { return b.countStoredKeys("pages", pageImageKeyPattern) >= referencePageCount })
+			h.proxy.setDisconnected(true)
+			b.pressKeys(kb.ArrowRight)
+			b.waitForPage(all, 2)
+			b.assertNoConsoleErrors()
+		})
+	}
+}
