@@ -16,12 +16,12 @@ type OfficialStatus struct {
 	Document official.Document `json:"document"`
 	Step     official.Step     `json:"step,omitempty"`
 	// Outdated is true if the text or the facts have changed since the newest version was submitted. Such a version
-	// cannot be approved. It is reported only to secretaries and chairs.
+	// cannot be approved, and is issued only with AcceptOutdated. It is reported only to secretaries and chairs.
 	Outdated bool `json:"outdated,omitempty"`
 	// Remarks has the comments and reasons that the person may read, oldest first.
 	Remarks []official.Remark `json:"remarks,omitempty"`
-	// NextSerial is the number that the register would give now. Mail is true if the server can send e-mail. Both are
-	// reported only to secretaries.
+	// NextSerial is the number that the register would give now. Mail is true if the server can mail the document.
+	// Both are reported only to secretaries.
 	NextSerial int  `json:"next_serial,omitempty"`
 	Mail       bool `json:"mail,omitempty"`
 }
@@ -75,6 +75,8 @@ type IssueOfficial struct {
 	Hash    string `json:"hash"`
 	// NoMail issues the document without sending e-mail.
 	NoMail bool `json:"no_mail,omitempty"`
+	// AcceptOutdated issues the approved file even if the text or the facts have changed since.
+	AcceptOutdated bool `json:"accept_outdated,omitempty"`
 }
 
 // NumberRegister is the response of GET /v1/register: the numbers of one year, by kind and then by number.

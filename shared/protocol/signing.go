@@ -22,7 +22,7 @@ const (
 	CodeCertificateExpired = "certificate_expired" // or not valid yet
 	CodeCertificateWeak    = "certificate_weak"    // the key is too short or not meant for signing
 	CodeCertificateRevoked = "certificate_revoked" // according to the room's revocation lists
-	CodeCertificateReused  = "certificate_reused"  // its holder has already signed in another role
+	CodeCertificateReused  = "certificate_reused"  // its holder is not the person or office that signs in this role
 	CodeSignatureImage     = "signature_image"     // not a usable PNG or JPEG file
 	CodeSignatureMissing   = "signature_missing"   // the uploaded file has no new signature
 	CodeSignatureInvalid   = "signature_invalid"   // a signature does not verify

@@ -227,7 +227,7 @@ func findOfficialFile(s meeting.State, who meeting.PersonID, item meeting.ItemID
 }
 
 // searchableOfficialFiles is the counterpart of readableFiles for official documents. Without a hash it lists the
-// versions in force. A scan has no text, so the approved file stands in for it.
+// versions in force.
 func searchableOfficialFiles(s meeting.State, who meeting.PersonID, item meeting.ItemID, hash string) (out []ReadableFile) {
 	add := func(v meeting.OfficialVersion, hash string) {
 		out = append(out, ReadableFile{Item: v.Ref.RouteItem(), Version: v.Version.Version, Hash: hash, Official: v.Ref})
@@ -240,8 +240,7 @@ func searchableOfficialFiles(s meeting.State, who meeting.PersonID, item meeting
 	}
 	for _, v := range s.ReadableOfficialVersions(who) {
 		if v.State == official.Issued && (item == "" || item == v.Ref.RouteItem()) {
-			v.Scan = official.File{}
-			add(v, v.LatestFile().Hash)
+			add(v, v.SearchableFile().Hash)
 		}
 	}
 	return out

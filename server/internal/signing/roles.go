@@ -2,22 +2,21 @@ package signing
 
 import (
 	"slices"
-	"strings"
 
 	"phonghop/server/internal/document/signature"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
-	"phonghop/shared/text"
 )
 
 // AssignRoles returns one signature for each new signer of a version, in the order of signing. Several signatures with
 // one name count once, because programs sign the number, the date and the seal separately.
 //
-// A certificate with the name of one of the meeting's secretaries or chairs gets that role, if it is missing. Any other
-// gets the preferred role, or else the first missing one. Signers beyond the missing roles are not listed. AssignRoles
-// refuses a signer who has signed in another role, unless that person is both secretary and chair. It also refuses a
-// seal with their personal certificates, and a signature that forbids the ones still missing.
+// A signature block that has a name accepts only a certificate with that name. A block without a name goes to a secretary
+// or chair by their role in the meeting. A certificate with none of these names gets the preferred role, or else the
+// first missing one, unless that role's block has a name. Signers beyond the missing roles are not listed. AssignRoles
+// also refuses a signer who has signed in another role that is not their own, a seal with a participant's certificate,
+// and a signature that forbids the ones still missing.
 func AssignRoles(state meeting.State, kind official.Kind, v official.Version, preferred official.SignerRole, added []signature.Added) ([]official.Signature, error) {
 	var earlier, out []official.Signature
 	for _, r := range v.Revisions {
@@ -29,9 +28,10 @@ func AssignRoles(state meeting.State, kind official.Kind, v official.Version, pr
 		if len(missing) == 0 || slices.ContainsFunc(out, sameName) {
 			continue
 		}
-		own := rolesOfName(state, s.SignerName)
+		own, takesPart := rolesOfName(state, v.Signers, s.SignerName)
 		role := chooseRole(missing, own, preferred)
-		if slices.ContainsFunc(earlier, sameName) && !slices.Contains(own, role) || role == official.Seal && len(own) > 0 {
+		isOpenToOthers := v.Signers.Name(role) == "" && len(own) == 0 && !slices.ContainsFunc(earlier, sameName) && (role != official.Seal || !takesPart)
+		if !slices.Contains(own, role) && !isOpenToOthers {
 			return nil, refuse(protocol.CodeCertificateReused)
 		}
 		out = append(out, official.Signature{Role: role, Name: s.SignerName, Issuer: s.Issuer, Trusted: s.Trusted})
@@ -45,7 +45,7 @@ func AssignRoles(state meeting.State, kind official.Kind, v official.Version, pr
 	return out, nil
 }
 
-// chooseRole returns the missing role that fits best. own holds the roles that the signer has in the meeting.
+// chooseRole returns the missing role that fits best. own holds the roles that belong to the signer.
 func chooseRole(missing, own []official.SignerRole, preferred official.SignerRole) official.SignerRole {
 	candidates := slices.DeleteFunc(slices.Clone(missing), func(r official.SignerRole) bool { return !slices.Contains(own, r) })
 	if len(candidates) == 0 {
@@ -57,19 +57,20 @@ func chooseRole(missing, own []official.SignerRole, preferred official.SignerRol
 	return candidates[0]
 }
 
-// rolesOfName returns the roles of the participants who have the name in a certificate. Certificates often have names in
-// capitals or without accents.
-func rolesOfName(state meeting.State, name string) (roles []official.SignerRole) {
+// rolesOfName returns the roles that belong to the holder of a certificate, and whether a participant has that name.
+func rolesOfName(state meeting.State, blocks official.Signers, name string) (roles []official.SignerRole, takesPart bool) {
+	var meetingRoles []meeting.Role
 	for _, p := range state.People {
-		if text.LowerWithoutAccents(strings.TrimSpace(name)) != text.LowerWithoutAccents(p.Name) {
-			continue
-		}
-		if p.HasRole(meeting.Secretary) {
-			roles = append(roles, official.SecretarySigner)
-		}
-		if p.HasRole(meeting.Chair) {
-			roles = append(roles, official.ChairSigner)
+		if official.SameName(name, p.Name) && !p.HasRole(meeting.Projector) {
+			meetingRoles, takesPart = append(meetingRoles, p.Roles...), true
 		}
 	}
-	return roles
+	add := func(role official.SignerRole, meetingRole meeting.Role) {
+		if printed := blocks.Name(role); official.SameName(name, printed) || printed == "" && slices.Contains(meetingRoles, meetingRole) {
+			roles = append(roles, role)
+		}
+	}
+	add(official.SecretarySigner, meeting.Secretary)
+	add(official.ChairSigner, meeting.Chair)
+	return roles, takesPart
 }

@@ -36,6 +36,7 @@ func TestAssignRoles(t *testing.T) {
 		"secretary signs for the chair":     {bySecretary("Vân"), official.ChairSigner, "Vân", protocol.CodeCertificateReused},
 		"seal with an earlier certificate":  {byBoth, official.Seal, "An", protocol.CodeCertificateReused},
 		"seal with a personal certificate":  {byBoth, official.Seal, "Vân", protocol.CodeCertificateReused},
+		"a secretary in the chair's block":  {bySecretary("An"), official.ChairSigner, "Vân", protocol.CodeCertificateReused},
 		"locked too early":                  {nil, "", "Vân!", protocol.CodeSignatureFinal},
 	} {
 		var added []signature.Added

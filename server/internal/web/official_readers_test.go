@@ -71,11 +71,7 @@ func TestFrozenFilesStateNothingFalseOrPrivate(t *testing.T) { // [O2] [O5]
 }
 
 func TestInviteesReadTheInvitation(t *testing.T) { // [O9]
-	r := servertest.New(t)
-	f := &officialFixture{t: t, room: r, meetingID: testMeetingID}
-	f.secretary, _, _ = prepareMeeting(t, r)
-	f.chair, f.delegate, f.guest = newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Guest)
-	f.secretary.runCommand(testMeetingID, meeting.Describe{Description: descriptionWithStartHour(8)}) // fixes the date in the metadata
+	f := newPublishedFixture(t)
 	const path = "/v1/meetings/" + testMeetingID + "/papers/invitation.pdf"
 	download := func(d *testDevice) []byte {
 		resp := d.do("GET", path, nil, nil)
@@ -86,7 +82,7 @@ func TestInviteesReadTheInvitation(t *testing.T) { // [O9]
 	if want := download(f.secretary); !bytes.HasPrefix(want, []byte("%PDF")) || !bytes.Equal(download(f.guest), want) || !bytes.Equal(download(f.delegate), want) {
 		t.Error("the invitees do not get the secretary's invitation")
 	}
-	newSignedInDevice(t, r, servertest.Screen).expectError("GET", path, nil, 403, "not_allowed")
+	newSignedInDevice(t, f.room, servertest.Screen).expectError("GET", path, nil, 403, "not_allowed")
 	ref := meeting.OfficialRef{Type: official.Invitation}
 	f.wantReaders(ref, f.issue(ref, 1).Scan.Hash, "chair delegate guest secretary")
 }

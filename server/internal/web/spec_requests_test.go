@@ -1,9 +1,13 @@
 package web_test
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
+	"image"
+	"image/png"
 	"io"
+	"net/http"
 	"os"
 	"regexp"
 	"slices"
@@ -51,8 +55,9 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if body == "PassageChange" {
 			continue // needs a current ETag; see report_text_test.go
 		}
-		if strings.Contains(route, "/official/") {
-			continue // each step needs the result of the one before; see TestServerAcceptsSpecOfficialSteps and the signing tests
+		if slices.Contains([]string{"SubmitOfficial", "OfficialFile", "NumberOfficial", "IssueOfficial", "BeginSigning", "SignedDigest", "SigningTarget"}, body) ||
+			strings.HasSuffix(route, "/signed") {
+			continue // each step needs the result of the one before; see TestServerAcceptsSpecOfficialSteps and TestServerAcceptsSpecSigningSteps
 		}
 		found := specExamplesWithLabel(t, body)
 		if body == "Person" { // SPEC.md shows it only inside other examples
@@ -97,6 +102,39 @@ func TestServerAcceptsSpecOfficialSteps(t *testing.T) { // [O5] [O6] [O7] [O8]
 	step(f.secretary, "/issue", "IssueOfficial", v.Scan.Hash)
 	if v.State != official.Issued || v.Number.Serial != 7 || v.Mail || v.CommentsUntil.IsZero() {
 		t.Errorf("version %+v", v)
+	}
+}
+
+// The examples sign minutes and begin the seal, once their hashes, certificates, images and signatures are real.
+func TestServerAcceptsSpecSigningSteps(t *testing.T) { // [O12] [O13]
+	f := newApprovedMinutes(t, servertest.New(t))
+	post := func(d *testDevice, step, label string, values map[string]any, out any) {
+		var body map[string]any
+		if err := json.Unmarshal([]byte(specExamplesWithLabel(t, label)[0].body), &body); err != nil {
+			t.Fatal(err)
+		}
+		for name, value := range values {
+			if body[name] == nil {
+				t.Errorf("SPEC.md's %s has no %q", label, name)
+			}
+			body[name] = value
+		}
+		if code := d.callJSON("POST", f.path(minutesRef, step), body, out); code != http.StatusOK {
+			t.Fatalf("SPEC.md's %s: %d %+v", label, code, out)
+		}
+	}
+	var picture bytes.Buffer
+	if err := png.Encode(&picture, image.NewGray(image.Rect(0, 0, 60, 30))); err != nil {
+		t.Fatal(err)
+	}
+	var begun, finished signingReply
+	post(f.chair, "/signing", "BeginSigning", map[string]any{"hash": f.latestMinutes().File.Hash, "certificates": chairKey.Chain(), "image": picture.Bytes()}, &begun)
+	post(f.chair, "/signing/"+begun.ID, "SignedDigest", map[string]any{"digest": begun.Digest, "signature": chairKey.Sign(begun.Digest)}, &finished)
+	f.wantSigned("secretary", f.signWithKey(f.secretary, official.SecretarySigner, secretaryKey), "", "chair secretary")
+	v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: 7})
+	var urls protocol.SignServiceURLs
+	if post(f.secretary, "/sign-service", "SigningTarget", map[string]any{"hash": v.LatestFile().Hash}, &urls); urls.Number != "07" || urls.Date != v.Number.Date {
+		t.Errorf("URLs for the seal: %+v", urls)
 	}
 }
 

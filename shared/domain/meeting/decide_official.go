@@ -104,7 +104,8 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 		return err
 	}
 	if o.version.State != official.Submitted || !unchanged {
-		o.record(official.VersionSubmitted{Target: o.target, File: c.File, TextDigest: c.TextDigest, Symbol: symbol, Anchors: c.Anchors})
+		signers := official.Signers{Secretary: cleanSignerName(c.Signers.Secretary), Chair: cleanSignerName(c.Signers.Chair)}
+		o.record(official.VersionSubmitted{Target: o.target, File: c.File, TextDigest: c.TextDigest, Symbol: symbol, Anchors: c.Anchors, Signers: signers})
 	}
 	if c.Until.IsZero() {
 		return nil
@@ -247,14 +248,14 @@ func (c SignOfficial) decide(o officialDecision) error {
 			return newRefusal(ChangedSinceRead, "number")
 		}
 		missing = slices.DeleteFunc(missing, func(r official.SignerRole) bool { return r == s.Role })
-		signatures[n].Name, signatures[n].Issuer = cleanCertificateName(s.Name), cleanCertificateName(s.Issuer)
+		signatures[n].Name, signatures[n].Issuer = cleanSignerName(s.Name), cleanSignerName(s.Issuer)
 	}
 	o.record(official.VersionSigned{Target: o.target, File: c.File, Signatures: signatures})
 	return nil
 }
 
-// cleanCertificateName shortens a long name instead of refusing it, because the signer cannot change the certificate.
-func cleanCertificateName(name string) string {
+// cleanSignerName shortens a long name instead of refusing it, because the signer cannot change the certificate.
+func cleanSignerName(name string) string {
 	runes := []rune(name)
 	out, _ := text.CleanLine(string(runes[:min(len(runes), roster.MaxName)]), 0, MaxTitle)
 	return out
@@ -268,14 +269,21 @@ func (c AttachOfficialScan) decide(o officialDecision) error {
 		return o.badState()
 	case c.Type.IsNumbered() && o.version.Number.Serial == 0:
 		return newRefusal(BadState, "number")
-	case slices.Contains(o.version.Files(), c.File):
-		return newRefusal(Invalid, "scan") // it is not a scan
+	case o.state.hasOfficialFile(c.File):
+		return newRefusal(Invalid, "scan") // it is not a scan, or it shows another version or document
 	}
 	if err := checkOfficialFile(c.File); err != nil {
 		return err
 	}
 	o.record(official.VersionScanned{Target: o.target, File: c.File})
 	return nil
+}
+
+// hasOfficialFile reports whether any version of any of the meeting's documents has the file.
+func (s State) hasOfficialFile(file official.File) bool {
+	return slices.ContainsFunc(s.OfficialRefs(), func(ref OfficialRef) bool {
+		return slices.ContainsFunc(s.OfficialDocument(ref).Versions, func(v official.Version) bool { return slices.Contains(v.Files(), file) })
+	})
 }
 
 func (c NumberOfficial) decide(o officialDecision) error {
@@ -308,6 +316,8 @@ func (c IssueOfficial) decide(o officialDecision) error {
 		return o.badState()
 	case len(o.version.MissingSignatures(c.Type)) > 0:
 		return newRefusal(BadState, "signatures")
+	case c.TextDigest != "" && c.TextDigest != o.version.TextDigest:
+		return newRefusal(ChangedSinceRead, "approved_text")
 	}
 	o.record(official.VersionIssued{Target: o.target, Hash: c.Hash, Mail: c.Mail})
 	return nil

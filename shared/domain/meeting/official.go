@@ -65,6 +65,7 @@ type (
 		File               official.File
 		TextDigest, Symbol string
 		Anchors            official.Anchors
+		Signers            official.Signers
 		Until              time.Time
 	}
 	// ApproveOfficial approves the file with the given hash. TextDigest is the digest of the document's current text.
@@ -100,12 +101,13 @@ type (
 		Version int
 		Number  official.Number
 	}
-	// IssueOfficial issues a version that is completely signed or scanned. Hash is that of its latest file.
+	// IssueOfficial issues a version that is completely signed or scanned. Hash is that of its latest file. A
+	// TextDigest, if set, is that of the current text, and must equal the approved one (ChangedSinceRead).
 	IssueOfficial struct {
 		OfficialRef
-		Version int
-		Hash    string
-		Mail    bool
+		Version          int
+		Hash, TextDigest string
+		Mail             bool
 	}
 )
 
@@ -165,7 +167,7 @@ func (s State) OfficialViewer(who PersonID, ref OfficialRef) official.Viewer {
 	case ref.Item != "" && (ref.Type != official.Minutes || !s.Items[ref.Item].Restricted || !s.MaySeeItem(who, ref.Item)):
 		return official.Viewer{}
 	}
-	return official.Viewer{Person: who, IsSecretary: p.HasRole(Secretary), IsChair: p.HasRole(Chair), IsMember: !p.HasRole(Guest),
+	return official.Viewer{Person: who, Name: p.Name, IsSecretary: p.HasRole(Secretary), IsChair: p.HasRole(Chair), IsMember: !p.HasRole(Guest),
 		IsReader: !p.HasRole(Guest) || ref.Type == official.Invitation}
 }
 
@@ -181,11 +183,10 @@ func (s State) AcceptsOfficialSubmission(kind official.Kind) bool {
 // NextOfficialStep returns what a person should do next with a document.
 func (s State) NextOfficialStep(who PersonID, ref OfficialRef, now time.Time) official.Step {
 	doc, viewer := s.OfficialDocument(ref), s.OfficialViewer(who, ref)
-	step := doc.NextStep(viewer, now)
-	if step == official.StepSubmit && !s.AcceptsOfficialSubmission(ref.Type) {
-		return doc.NextStep(official.Viewer{IsReader: true}, now)
+	if !s.AcceptsOfficialSubmission(ref.Type) { // too early, or an invitation to a meeting that is over
+		viewer = official.Viewer{IsReader: viewer.IsReader}
 	}
-	return step
+	return doc.NextStep(viewer, now)
 }
 
 // IsOfficialFrozen reports whether a document's newest version is approved or issued. Its text may then be changed only

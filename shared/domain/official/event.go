@@ -29,6 +29,7 @@ type (
 		TextDigest string  `json:"digest"`
 		Symbol     string  `json:"symbol,omitempty"`
 		Anchors    Anchors `json:"anchors,omitzero"`
+		Signers    Signers `json:"signers,omitzero"`
 	}
 	// CommentsRequested lets the members read the submitted file, and comment on it until the deadline.
 	CommentsRequested struct {
@@ -146,7 +147,7 @@ func (v Version) apply(e Event, action Action) Version {
 	switch e := e.(type) {
 	case VersionSubmitted:
 		v.State, v.Submitted, v.Returned = Submitted, action, Action{}
-		v.File, v.TextDigest, v.Symbol, v.Anchors = e.File, e.TextDigest, e.Symbol, e.Anchors
+		v.File, v.TextDigest, v.Symbol, v.Anchors, v.Signers = e.File, e.TextDigest, e.Symbol, e.Anchors, e.Signers
 	case CommentsRequested:
 		v.CommentsUntil = e.Until
 	case Commented:

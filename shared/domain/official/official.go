@@ -171,6 +171,7 @@ type Version struct {
 	// TextDigest is a hash of the text of File. The server uses it to detect that the text or the facts have changed.
 	TextDigest string  `json:"digest,omitempty"`
 	Anchors    Anchors `json:"anchors,omitzero"`
+	Signers    Signers `json:"signers,omitzero"`
 	// Symbol is the suffix of the number, such as "BB-UBND".
 	Symbol    string `json:"symbol,omitempty"`
 	Submitted Action `json:"submitted,omitzero"`
@@ -213,6 +214,12 @@ func (v Version) LatestFile() File {
 		return v.Revisions[len(v.Revisions)-1].File
 	}
 	return v.File
+}
+
+// SearchableFile returns the latest file that is not the scan, because a scan has no text.
+func (v Version) SearchableFile() File {
+	v.Scan = File{}
+	return v.LatestFile()
 }
 
 // Files returns all files of the version, oldest first.

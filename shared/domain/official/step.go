@@ -31,6 +31,7 @@ func (s Step) NeedsAction() bool { return s != StepNone && s != StepWait && s !=
 // Viewer describes a person's relation to one document.
 type Viewer struct {
 	Person roster.PersonID
+	Name   string
 	// IsSecretary and IsChair are the person's roles in the meeting. IsMember is true for every participant except
 	// guests and projectors. IsReader is true if the person may read the issued document. All are false for a person
 	// outside the document's audience.
@@ -53,8 +54,8 @@ func (d Document) NextStep(w Viewer, now time.Time) Step {
 	case w.IsChair && v.State == Submitted:
 		return StepApprove
 	case w.IsSecretary && v.State == Approved:
-		return v.nextStepOfSecretary(d.Kind, w.IsChair)
-	case w.IsChair && v.State == Approved && !v.isSignedOnPaper() && slices.Contains(v.MissingSignatures(d.Kind), ChairSigner):
+		return v.nextStepOfSecretary(d.Kind, w.IsSigner(d.Kind, v, ChairSigner))
+	case v.State == Approved && !v.isSignedOnPaper() && slices.Contains(v.MissingSignatures(d.Kind), ChairSigner) && w.IsSigner(d.Kind, v, ChairSigner):
 		return StepSign
 	case (w.IsSecretary || w.IsChair) && v.State != "" && v.State != Issued:
 		return StepWait
@@ -71,14 +72,14 @@ func (d Document) NextStep(w Viewer, now time.Time) Step {
 // isSignedOnPaper reports whether the office has chosen paper: it took the number before any digital signature.
 func (v Version) isSignedOnPaper() bool { return v.Number.Serial > 0 && len(v.Revisions) == 0 }
 
-func (v Version) nextStepOfSecretary(kind Kind, isChair bool) Step {
+func (v Version) nextStepOfSecretary(kind Kind, signsAsChair bool) Step {
 	missing := v.MissingSignatures(kind)
 	switch {
 	case len(missing) == 0:
 		return StepIssue
 	case v.isSignedOnPaper():
 		return StepScan
-	case missing[0] == SecretarySigner, missing[0] == ChairSigner && (isChair || len(v.Revisions) == 0):
+	case missing[0] == SecretarySigner, missing[0] == ChairSigner && (signsAsChair || len(v.Revisions) == 0):
 		return StepSign
 	case missing[0] == ChairSigner:
 		return StepWait

@@ -86,12 +86,14 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 	if out.Emails, err = s.emails(ctx, state, v); err != nil {
 		return err
 	}
-	if len(out.Emails) > 0 && isAttached(v) {
-		data, err := s.readFile(ctx, v.LatestFile().Hash)
+	if len(out.Emails) > 0 {
+		file, err := s.Attachment(ctx, state, v)
 		if err != nil {
 			return err
 		}
-		out.Attachments = []mailqueue.Attachment{{Name: protocol.OfficialFileName(state, v), MediaType: "application/pdf", Data: data}}
+		if file != nil {
+			out.Attachments = []mailqueue.Attachment{*file}
+		}
 	}
 	return s.Mail.Send(ctx, out)
 }
@@ -101,13 +103,18 @@ func isAttached(v meeting.OfficialVersion) bool {
 	return v.Ref.Item == "" && v.LatestFile().Bytes <= maxAttachmentBytes
 }
 
-func (s Service) readFile(ctx context.Context, hash string) ([]byte, error) {
-	f, err := s.Documents.Open(ctx, hash)
+// Attachment returns the latest file of a version, or nil if it is restricted or too large for e-mail.
+func (s Service) Attachment(ctx context.Context, state meeting.State, v meeting.OfficialVersion) (*mailqueue.Attachment, error) {
+	if !isAttached(v) {
+		return nil, nil
+	}
+	f, err := s.Documents.Open(ctx, v.LatestFile().Hash)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = f.Close() }() // read-only
-	return io.ReadAll(f)
+	data, err := io.ReadAll(f)
+	return &mailqueue.Attachment{Name: protocol.OfficialFileName(state, v), MediaType: "application/pdf", Data: data}, err
 }
 
 // emails returns an e-mail for each reader who is still on the roster and has an address.

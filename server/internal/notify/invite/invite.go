@@ -48,6 +48,8 @@ type Invitation struct {
 	Revision Revision
 	Previous Revision  // last revision sent to anyone
 	At       time.Time // time of sending
+	// IssuedFile, if not nil, is the signed invitation. It is attached instead of a generated one.
+	IssuedFile *mailqueue.Attachment
 }
 
 // Recipient is a person who gets an e-mail.
@@ -59,6 +61,9 @@ type Recipient struct {
 
 // BuildPDFAttachment returns the invitation PDF that is attached to the e-mails.
 func (inv Invitation) BuildPDFAttachment() (mailqueue.Attachment, error) {
+	if inv.IssuedFile != nil {
+		return *inv.IssuedFile, nil
+	}
 	p, err := inv.Data.Invitation()
 	if err != nil {
 		return mailqueue.Attachment{}, err

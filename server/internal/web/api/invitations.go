@@ -119,6 +119,9 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 		return 0, nil, err
 	}
 	if len(recipients) > 0 {
+		if inv.IssuedFile, err = h.issuedInvitation(r, caller); err != nil {
+			return 0, nil, err
+		}
 		mailing, err := inv.BuildMailing(body.ID, h.Mail.From, recipients)
 		if err != nil {
 			return 0, nil, err

@@ -49,7 +49,7 @@ func (h *ReportHandler) serveOfficialStatus(_ http.ResponseWriter, r *http.Reque
 	}
 	now, latest := h.Registry.Now(), o.document.Latest()
 	out := protocol.OfficialStatus{Document: o.document, Step: o.state.NextOfficialStep(caller.Person.ID, o.ref, now),
-		Remarks: o.state.OfficialRemarks(caller.Person.ID, o.ref), Mail: o.viewer.IsSecretary && h.Mail.Enabled()}
+		Remarks: o.state.OfficialRemarks(caller.Person.ID, o.ref), Mail: o.viewer.IsSecretary && h.canMail(o)}
 	if out.Document.Versions == nil {
 		out.Document.Versions = []official.Version{}
 	}
@@ -99,7 +99,8 @@ func (h *ReportHandler) submitOfficial(r *http.Request, caller httpx.Caller, o o
 	}
 	latest := o.document.Latest()
 	cmd := meeting.SubmitOfficial{OfficialRef: o.ref, Version: body.Version, File: latest.File, Anchors: latest.Anchors,
-		TextDigest: text.digest, Symbol: text.symbol, Until: body.CommentsUntil}
+		TextDigest: text.digest, Symbol: text.symbol, Until: body.CommentsUntil,
+		Signers: official.Signers{Secretary: text.Left.Name, Chair: text.Right.Name}}
 	if text.digest != latest.TextDigest {
 		// Stored files are never deleted, so do not store one for a command that will be refused.
 		trial := cmd
@@ -162,9 +163,22 @@ func (h *ReportHandler) storedFile(ctx context.Context, hash string) (official.F
 	return official.File{Hash: hash, Pages: record.Info.PageCount(), Bytes: record.SizeBytes}, err
 }
 
+// canMail is false for the invitation to a meeting that is over, which may still be issued for the archive.
+func (h *ReportHandler) canMail(o officialRequest) bool {
+	return h.Mail.Enabled() && (o.ref.Type != official.Invitation || o.state.Phase != meeting.Closed)
+}
+
+// issueOfficial checks the text again, because notes, conclusions and settings can change after the approval.
 func (h *ReportHandler) issueOfficial(r *http.Request, caller httpx.Caller, o officialRequest, body protocol.IssueOfficial) error {
-	err := h.Registry.ExecuteTrusted(r.Context(), o.meetingID, caller.Person.ID,
-		meeting.IssueOfficial{OfficialRef: o.ref, Version: body.Version, Hash: body.Hash, Mail: h.Mail.Enabled() && !body.NoMail})
+	err := h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, caller.Person.ID, func() (meeting.Command, error) {
+		cmd := meeting.IssueOfficial{OfficialRef: o.ref, Version: body.Version, Hash: body.Hash, Mail: h.canMail(o) && !body.NoMail}
+		if body.AcceptOutdated {
+			return cmd, nil
+		}
+		text, err := h.buildOfficialText(r, caller, o)
+		cmd.TextDigest = text.digest
+		return cmd, err
+	})
 	if err == nil {
 		distribution.Service{Registry: h.Registry, Documents: h.Documents, Mail: h.Mail}.QueueIssued(r.Context())
 	}

@@ -9,6 +9,8 @@ import (
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
+	"phonghop/server/internal/notify/distribution"
+	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -76,8 +78,23 @@ func (d requestedReport) isFrozen() bool {
 	return d.meetingState.IsOfficialFrozen(meeting.OfficialRef{Type: official.Kind(d.kind), Item: d.item})
 }
 
-// serveInvitationToInvitee sends the invitation as it is attached to e-mails, to a participant who does not prepare
-// the meeting. It contains only what every participant can read in the meeting's stream, and the secretary's edits.
+// issuedInvitation returns the issued invitation as an attachment. It returns nil if there is none, if it is too large,
+// or if the text or the facts have changed since: the attachment must not contradict the e-mail.
+func (h *ReportHandler) issuedInvitation(r *http.Request, caller httpx.Caller) (*mailqueue.Attachment, error) {
+	o, err := h.findOfficial(r.Context(), caller, r.PathValue("meeting"), meeting.OfficialRef{Type: official.Invitation})
+	v := o.document.Latest()
+	if err != nil || v.State != official.Issued {
+		return nil, err
+	}
+	text, err := h.buildOfficialText(r, caller, o)
+	if err != nil || text.digest != v.TextDigest {
+		return nil, err
+	}
+	return distribution.Service{Documents: h.Documents}.Attachment(r.Context(), o.state, meeting.OfficialVersion{Ref: o.ref, Version: v})
+}
+
+// serveInvitationToInvitee sends the generated invitation to a participant who does not prepare the meeting. It
+// contains only what every participant can read in the meeting's stream, and the secretary's edits.
 func (h *ReportHandler) serveInvitationToInvitee(w http.ResponseWriter, r *http.Request, state meeting.State) error {
 	data := h.toMeetingReportData(record.BuildPlannedMeeting(state))
 	invitation, err := data.Invitation()

@@ -1,0 +1,125 @@
+package web_test
+
+import (
+	"bytes"
+	"encoding/base64"
+	"net/http"
+	"slices"
+	"testing"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+	"phonghop/test/signtest"
+)
+
+var invitationRef = meeting.OfficialRef{Type: official.Invitation}
+
+// newPublishedFixture returns a meeting that has not been opened.
+func newPublishedFixture(t *testing.T) *officialFixture {
+	r := servertest.New(t)
+	f := &officialFixture{t: t, room: r, meetingID: testMeetingID}
+	f.secretary, _, _ = prepareMeeting(t, r)
+	f.chair, f.delegate, f.guest = newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Guest)
+	f.secretary.runCommand(testMeetingID, meeting.Describe{Description: descriptionWithStartHour(8)}) // fixes the date in the metadata
+	return f
+}
+
+func TestVersionThatChangedAfterApprovalIsIssuedOnlyOnRequest(t *testing.T) { // [O8]
+	f := newOfficialFixture(t, servertest.New(t))
+	ref := meeting.OfficialRef{Type: official.Notice}
+	issue := protocol.IssueOfficial{Version: 1, Hash: f.scan(ref, 1).Scan.Hash}
+	f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: "Không thống nhất phương án 1"})
+	f.chair.runCommand(testMeetingID, meeting.ApproveConclusion{Item: "open", Number: 2})
+	f.secretary.expectError("POST", f.path(ref, "/issue"), issue, 422, "changed")
+	f.step(f.secretary, ref, "/issue", protocol.IssueOfficial{Version: 1, Hash: issue.Hash, AcceptOutdated: true})
+	if v := f.step(f.secretary, ref, "/issue", issue); v.State != official.Issued || !f.status(f.secretary, ref).Outdated {
+		t.Errorf("want an issued version that is reported as outdated: %+v", v)
+	}
+}
+
+func TestOnlyThePersonNamedInTheBlockSigns(t *testing.T) { // [O11]
+	f := newApprovedMinutes(t, servertest.New(t))
+	for name, key := range map[string]signtest.Identity{"a stranger": signtest.New("Lê Văn Bình", signtest.ECDSA()), "the office": officeKey} {
+		f.wantSigned(name+" as the chair", f.signWithKey(f.chair, official.ChairSigner, key), protocol.CodeCertificateReused, "")
+		f.wantSigned(name+" as the secretary", f.signWithKey(f.secretary, official.SecretarySigner, key), protocol.CodeCertificateReused, "")
+	}
+	f.wantSigned("a name without accents", f.signWithKey(f.chair, official.ChairSigner, signtest.New("DO KHAC TUONG - Chu tich", signtest.ECDSA())), "", "chair")
+	f.wantSigned("secretary", f.signWithKey(f.secretary, official.SecretarySigner, secretaryKey), "", "chair secretary")
+	f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
+	f.wantSigned("a member's key as the seal", f.signWithKey(f.secretary, official.Seal, signtest.New("Lưu Thị Hoài Ngân", signtest.ECDSA())), protocol.CodeCertificateReused, "chair secretary")
+}
+
+// mustEditPassage replaces the text of the passage of the minutes that has the given ID.
+func (f *officialFixture) mustEditPassage(id, replacement string) {
+	f.t.Helper()
+	var text protocol.ReportText
+	f.secretary.callJSON("GET", f.textPath(), nil, &text)
+	p, _ := text.Passage(id)
+	if code := f.secretary.callJSON("PUT", f.textPath(), protocol.PassageChange{ID: id, ETag: p.ETag, Text: replacement}, nil); code != http.StatusOK {
+		f.t.Fatalf("edit of %q: %d", id, code)
+	}
+}
+
+func TestChairIsNotAskedToSignForAnotherPerson(t *testing.T) { // [O7]
+	f := newOfficialFixture(t, servertest.New(t))
+	f.mustEditPassage("right name", "Lưu Thị Hoài Ngân")
+	f.approve(minutesRef, 1)
+	if step := f.status(f.chair, minutesRef).Step; step != official.StepWait {
+		t.Errorf("the chair's step is %q", step)
+	}
+	f.wantSigned("the chair", f.signWithKey(f.chair, official.ChairSigner, chairKey), protocol.CodeCertificateReused, "")
+	f.wantSigned("the named person", f.signWithKey(f.secretary, official.ChairSigner, signtest.New("Lưu Thị Hoài Ngân", signtest.ECDSA())), "", "chair")
+}
+
+func TestScanOfAnotherVersionOrDocumentIsRefused(t *testing.T) { // [O7]
+	f := newOfficialFixture(t, servertest.New(t))
+	old := f.issue(minutesRef, 1).Scan.Hash
+	f.secretary.runCommand(testMeetingID, meeting.CorrectOfficial{OfficialRef: minutesRef, Version: 1, Reason: "Ghi nhầm"})
+	for ref, version := range map[meeting.OfficialRef]int{minutesRef: 2, {Type: official.Notice}: 1} {
+		f.scan(ref, version)
+		f.secretary.expectError("POST", f.path(ref, "/scan"), protocol.OfficialFile{Version: version, Hash: old}, 400, "invalid")
+	}
+}
+
+func TestUnfinishedInvitationNeedsNothingAfterTheMeeting(t *testing.T) { // [O2] [O8]
+	f := newPublishedFixture(t)
+	v := f.scan(invitationRef, 1)
+	f.chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	f.chair.runCommand(testMeetingID, meeting.Close{})
+	if s := f.status(f.secretary, invitationRef); s.Step != official.StepNone || s.Mail {
+		t.Errorf("step %q, mail %t", s.Step, s.Mail)
+	}
+	if f.step(f.secretary, invitationRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: v.Scan.Hash}).Mail {
+		t.Error("an invitation to a closed meeting is mailed")
+	}
+}
+
+func TestInvitationEmailsCarryTheIssuedFileWhileItIsCurrent(t *testing.T) { // [O9]
+	f := newPublishedFixture(t)
+	f.setAddresses()
+	scan := f.scan(invitationRef, 1).Scan.Hash
+	f.step(f.secretary, invitationRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: scan, NoMail: true})
+	encodedScan := []byte(base64.StdEncoding.EncodeToString(f.read(f.secretary, invitationRef, scan)))
+	var sent []string
+	sendAndCountScans := func(id string) (scans int) {
+		request := protocol.SendInvitations{ID: id, People: []meeting.PersonID{servertest.Delegate}}
+		if code := f.secretary.callJSON("POST", "/v1/meetings/"+testMeetingID+"/invitations", request, nil); code != http.StatusOK {
+			t.Fatal(code)
+		}
+		sent = append(sent, servertest.Delegate+"+")
+		f.wantEmails(slices.Clone(sent)...)
+		for _, m := range f.room.SMTPServer.Messages() {
+			scans += bytes.Count(bytes.Join(bytes.Fields(m.Body), nil), encodedScan)
+		}
+		return scans
+	}
+	if sendAndCountScans("first") != 1 {
+		t.Fatal("the issued invitation is not attached")
+	}
+	f.secretary.runCommand(testMeetingID, meeting.Describe{Description: descriptionWithStartHour(14)})
+	if sendAndCountScans("second") != 1 {
+		t.Error("the issued invitation is attached, although it has the old time")
+	}
+}
