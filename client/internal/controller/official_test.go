@@ -138,6 +138,10 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 		found := results.Meetings
 		return len(found) == 1 && slices.ContainsFunc(found[0].Hits, func(h protocol.MeetingHit) bool { return h.Official == official.Minutes && h.Version == 2 })
 	})
+	found := member.searchAndWait(m.id, reader.SearchScope{}, "paper")
+	if len(found.Groups) != 1 || found.Groups[0].Title != "Biên bản số "+v.Number || found.Hits()[0].Official != minutesRef {
+		t.Errorf("the search within the meeting finds %+v", found.Groups)
+	}
 }
 
 // issueOnPaper approves the submitted minutes, numbers them, attaches a scan and issues them. A serial other than 0 is
@@ -165,7 +169,7 @@ func issueOnPaper(t *testing.T, meetingID string, secretary, chair *testDevice, 
 		secretary.Official.AttachScan(v.Target, session.UploadFile{Name: scan.Name, Size: scan.Size, Open: scan.Open}, done)
 	}))
 	v = secretary.openFromInbox(meetingID, official.StepIssue)
-	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Official.Issue(v.Target, false, done) }))
+	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Official.Issue(v.Target, false, false, done) }))
 }
 
 // The chair signs with another program, and the secretary signs and seals on the device.
@@ -202,7 +206,7 @@ func TestMinutesAreSignedDigitally(t *testing.T) {
 	v = secretary.openFromInbox(m.id, official.StepSeal)
 	sign("Ủy ban nhân dân xã Tân Minh")
 	v = secretary.openFromInbox(m.id, official.StepIssue)
-	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Official.Issue(v.Target, false, done) }))
+	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Official.Issue(v.Target, false, false, done) }))
 	if issued := chair.readOfficial(t, chair.openFromInbox(m.id, official.StepRead).Target); !bytes.HasPrefix(issued, approved) {
 		t.Error("the issued file does not begin with the approved bytes")
 	}

@@ -48,6 +48,9 @@ func (v View) actions(acceptsSubmission bool) (main, other []Action) {
 	if v.Outdated {
 		wanted = []Action{ActionSubmit, ActionReturn}
 	}
+	if v.ChangedSinceApproval && v.Viewer.IsSecretary {
+		wanted = append([]Action{ActionCorrect}, wanted...)
+	}
 	for _, a := range wanted {
 		if at := slices.Index(other, a); at >= 0 {
 			main, other = append(main, a), slices.Delete(other, at, at+1)
@@ -74,8 +77,8 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	allow(ActionReturn, chair && submitted)
 	allow(ActionSign, v.SignerRole != "")
 	allow(ActionDownload, v.Hash != "")
-	// A secretary may also upload a file that the chair has signed.
-	allow(ActionUploadSigned, v.SignerRole != "" || secretary && approved && slices.Contains(v.MissingSignatures, official.ChairSigner))
+	// A secretary may also upload a file that another person has signed.
+	allow(ActionUploadSigned, v.SignerRole != "" || secretary && approved && len(v.MissingSignatures) > 0 && v.MissingSignatures[0] != official.Seal)
 	allow(ActionNumber, secretary && approved && v.Ref.Type.IsNumbered() && !sealed)
 	allow(ActionAttachScan, secretary && approved && !needsNumber && (v.HasScan || len(v.MissingSignatures) > 0))
 	allow(ActionIssue, secretary && approved && len(v.MissingSignatures) == 0)
@@ -85,14 +88,12 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 }
 
 // signerRole returns the role in which the user can sign now, or "".
-func (v View) signerRole() official.SignerRole {
+func (v View) signerRole(version official.Version) official.SignerRole {
 	if v.State != official.Approved {
 		return ""
 	}
 	for _, role := range v.MissingSignatures {
-		switch {
-		case role == official.SecretarySigner && v.Viewer.IsSecretary, role == official.ChairSigner && v.Viewer.IsChair,
-			role == official.Seal && v.Viewer.IsSecretary && len(v.MissingSignatures) == 1 && v.Number != "":
+		if v.Viewer.IsSigner(v.Ref.Type, version, role) && (role != official.Seal || len(v.MissingSignatures) == 1 && v.Number != "") {
 			return role
 		}
 	}

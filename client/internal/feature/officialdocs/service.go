@@ -157,8 +157,9 @@ func (svc *Service) SetNumber(t Target, n official.Number, done func(error)) {
 }
 
 // Issue issues exactly the file that t names. If mail is true and the server can send e-mail, it also mails the file.
-func (svc *Service) Issue(t Target, mail bool, done func(error)) {
-	svc.post(t, "issue", protocol.IssueOfficial{Version: t.Version, Hash: t.Hash, NoMail: !mail}, done)
+// Set acceptOutdated only if the user was told of View.ChangedSinceApproval.
+func (svc *Service) Issue(t Target, mail, acceptOutdated bool, done func(error)) {
+	svc.post(t, "issue", protocol.IssueOfficial{Version: t.Version, Hash: t.Hash, NoMail: !mail, AcceptOutdated: acceptOutdated}, done)
 }
 
 // AttachScan uploads the scan or photo of the signed paper and attaches it.
@@ -206,14 +207,15 @@ func (svc *Service) Download(t Target, done func(data []byte, err error)) {
 
 // specificCodes maps a refusal, as its code and its field, to an error code whose message says what to do.
 var specificCodes = map[meeting.Refusal]string{
-	{Code: meeting.ChangedSinceRead, What: "text"}: "official_outdated",
-	{Code: meeting.IDAlreadyUsed, What: "serial"}:  "official_number_taken",
-	{Code: meeting.Invalid, What: "date"}:          "official_date",
-	{Code: meeting.Invalid, What: "until"}:         "official_deadline",
-	{Code: meeting.Invalid, What: "scan"}:          "official_not_a_scan",
-	{Code: meeting.BadState, What: "comments"}:     "official_comments_closed",
-	{Code: meeting.TooMany, What: "comments"}:      "official_too_many_comments",
-	{Code: meeting.TooMany, What: "remarks"}:       "official_too_many_comments",
+	{Code: meeting.ChangedSinceRead, What: "text"}:          "official_outdated",
+	{Code: meeting.ChangedSinceRead, What: "approved_text"}: "official_changed_since_approval",
+	{Code: meeting.IDAlreadyUsed, What: "serial"}:           "official_number_taken",
+	{Code: meeting.Invalid, What: "date"}:                   "official_date",
+	{Code: meeting.Invalid, What: "until"}:                  "official_deadline",
+	{Code: meeting.Invalid, What: "scan"}:                   "official_not_a_scan",
+	{Code: meeting.BadState, What: "comments"}:              "official_comments_closed",
+	{Code: meeting.TooMany, What: "comments"}:               "official_too_many_comments",
+	{Code: meeting.TooMany, What: "remarks"}:                "official_too_many_comments",
 }
 
 // specificError replaces a refusal of the device or the server that is in specificCodes. It returns other errors

@@ -65,6 +65,7 @@ type View struct {
 	Submitted, Approved, Issued Milestone
 	Signatures                  []official.Signature
 	MissingSignatures           []official.SignerRole
+	Signers                     official.Signers
 	HasScan                     bool
 	// OpenConclusions lists the discussed items whose conclusion is missing or not approved, while the text can change.
 	// It is set only for secretaries and chairs, and only for documents that print conclusions.
@@ -82,8 +83,10 @@ type View struct {
 	// request failed. Remarks are newest first. See protocol.OfficialStatus for the others.
 	Remarks           []Remark
 	Outdated, CanMail bool
-	NextSerial        int
-	StatusErrorCode   string
+	// ChangedSinceApproval takes the place of Outdated once the version is approved.
+	ChangedSinceApproval bool
+	NextSerial           int
+	StatusErrorCode      string
 }
 
 // BuildRows returns the documents that the user prepares, approves, is asked to comment on, or may read, in the order
@@ -135,7 +138,7 @@ func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	if v.State != official.Draft {
 		out.Submitted = milestone(v.Submitted)
 	}
-	out.MissingSignatures, out.HasScan = v.MissingSignatures(ref.Type), v.Scan.Hash != ""
+	out.MissingSignatures, out.Signers, out.HasScan = v.MissingSignatures(ref.Type), v.Signers, v.Scan.Hash != ""
 	for _, r := range v.Revisions {
 		out.Signatures = append(out.Signatures, r.Signatures...)
 	}
@@ -152,11 +155,13 @@ func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		}
 	}
 	out.Outdated = status.Outdated && v.State == official.Submitted && status.Document.Latest().File == v.File
+	canStillAct := v.State == official.Approved || v.State == official.Issued && c.State.AcceptsOfficialSubmission(ref.Type)
+	out.ChangedSinceApproval = status.Outdated && canStillAct && status.Document.Latest().File == v.File
 	out.NextSerial, out.CanMail = status.NextSerial, status.Mail
 	if (out.Viewer.IsSecretary || out.Viewer.IsChair) && !v.IsFrozen() {
 		out.OpenConclusions = openConclusions(c, ref)
 	}
-	out.SignerRole = out.signerRole()
+	out.SignerRole = out.signerRole(v)
 	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref.Type))
 	return out
 }

@@ -3,6 +3,7 @@ package reader
 import (
 	"context"
 	"encoding/json"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -10,6 +11,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -31,9 +33,11 @@ type SearchHit struct {
 	TextBefore, MatchedText, TextAfter string
 	// LineRectangles holds one rectangle per text line: left, top, right, bottom in points.
 	LineRectangles [][4]float64
+	// Official is set for a hit in an issued document. Position then has no document.
+	Official meeting.OfficialRef
 }
 
-// DocumentSearchHits holds the hits in one document.
+// DocumentSearchHits holds the hits in one document. For an issued document, only Title, Hash and Hits are set.
 type DocumentSearchHits struct {
 	Item       meeting.ItemID
 	ItemNumber string
@@ -131,14 +135,20 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 	if search == nil {
 		return SearchView{}
 	}
-	v, m := search.view, svc.device.SessionView().Meetings[meetingID]
+	view := svc.device.SessionView()
+	v, m := search.view, view.Meetings[meetingID]
+	issued := issuedVersions(m, view.Me.ID)
 	for _, h := range search.hits {
-		d, ok := m.Contents[h.Position.Item].Document(h.Position.Place.Document)
-		if !ok || agenda.ResolvePosition(m, h.Position) != h.Position {
+		group := DocumentSearchHits{Hash: h.Hash}
+		if d, ok := m.Contents[h.Position.Item].Document(h.Position.Place.Document); ok && agenda.ResolvePosition(m, h.Position) == h.Position {
+			group.Item, group.ItemNumber, group.Document, group.Title = h.Position.Item, m.ItemNumber(h.Position.Item), d.ID, d.Title
+		} else if at := slices.IndexFunc(issued, func(o meeting.OfficialVersion) bool { return o.SearchableFile().Hash == h.Hash }); at >= 0 {
+			h.Official, group.Title = issued[at].Ref, m.OfficialTitle(issued[at])
+		} else {
 			continue
 		}
-		if n := len(v.Groups); n == 0 || v.Groups[n-1].Document != d.ID || v.Groups[n-1].Hash != h.Hash {
-			v.Groups = append(v.Groups, DocumentSearchHits{Item: h.Position.Item, ItemNumber: m.ItemNumber(h.Position.Item), Document: d.ID, Title: d.Title, Hash: h.Hash})
+		if n := len(v.Groups); n == 0 || v.Groups[n-1].Document != group.Document || v.Groups[n-1].Hash != h.Hash {
+			v.Groups = append(v.Groups, group)
 		}
 		g := &v.Groups[len(v.Groups)-1]
 		g.Hits = append(g.Hits, h)
@@ -151,6 +161,11 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 		}
 	}
 	return v
+}
+
+// issuedVersions lists the official documents in force that a person may read.
+func issuedVersions(m meeting.State, person meeting.PersonID) []meeting.OfficialVersion {
+	return slices.DeleteFunc(m.ReadableOfficialVersions(person), func(v meeting.OfficialVersion) bool { return v.State != official.Issued })
 }
 
 // runSearch searches on the server and falls back to the cache.
@@ -221,7 +236,8 @@ func (l *documentSearch) addHit(h SearchHit) {
 
 // searchCache searches the cached texts and publishes results after each document.
 func (svc *Service) searchCache(ctx context.Context, s *session.Session, meetingID string, search *documentSearch) {
-	m := svc.device.SessionView().Meetings[meetingID]
+	view := svc.device.SessionView()
+	m := view.Meetings[meetingID]
 	svc.mu.Lock()
 	search.view.SearchedCacheOnly, search.hits, search.unsearchable, search.view.HasMore, search.view.UnindexedPageCount = true, nil, nil, false, 0
 	svc.mu.Unlock()
@@ -240,6 +256,14 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 					return
 				}
 			}
+		}
+	}
+	for _, v := range issuedVersions(m, view.Me.ID) {
+		file, scope := v.SearchableFile(), search.view.Scope
+		pos := agenda.Position{Item: v.Ref.RouteItem(), Place: meeting.PageRef{Version: v.Version.Version}}
+		if wanted := scope.Hash == "" && (scope.Item == "" || scope.Item == pos.Item); wanted &&
+			!svc.searchCachedDocument(ctx, s, meetingID, search, pos, meeting.Version{Hash: file.Hash, Pages: file.Pages}) {
+			return
 		}
 	}
 }

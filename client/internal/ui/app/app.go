@@ -92,7 +92,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, ServiceCallCard: a.Requests.ServiceCallCard, TaskSection: a.Tasks.ConclusionSection}
 	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenAgenda: a.Agenda.Open, OpenConclusion: a.Minutes.OpenConclusion}
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader,
-		OpenVersionComparison: a.VersionComparison.Open, OpenServiceCalls: a.Requests.Open, OpenHelp: a.OpenHelp,
+		OpenVersionComparison: a.VersionComparison.Open, OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Reports.OpenOfficial, OpenHelp: a.OpenHelp,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
 	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison}
 	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}

@@ -168,7 +168,11 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 		if index >= f.MaxListedHits {
 			break
 		}
-		out = append(out, widget.WithPadding(0, 4, widget.Column(2, widget.NewText(display.JoinWithDots(i18n.T("agenda.item", g.ItemNumber), g.Title), widget.StyleStrong),
+		title := g.Title
+		if g.Item != "" {
+			title = display.JoinWithDots(i18n.T("agenda.item", g.ItemNumber), title)
+		}
+		out = append(out, widget.WithPadding(0, 4, widget.Column(2, widget.NewText(title, widget.StyleStrong),
 			widget.NewText(i18n.N("search.hits", len(g.Hits)), widget.StyleSecondary))))
 		var rows []fyne.CanvasObject
 		for _, h := range g.Hits {

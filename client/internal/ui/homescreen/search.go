@@ -180,8 +180,7 @@ func (f *meetingSearch) buildResultList() []fyne.CanvasObject {
 			}
 			rows = append(rows, widget.NewDocumentExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.OpenSearchHit(m.Meeting.ID, p, v.Phrase) }))
 		}
-		// The search within a meeting omits official documents. They come last, so no other page remains after one.
-		if m.Pages > pages && !slices.ContainsFunc(m.Hits, func(h protocol.MeetingHit) bool { return h.Official != "" }) {
+		if m.Pages > pages {
 			rows = append(rows, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("finding.pages", m.Pages), widget.ButtonOutlined, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))
 		}
 		if len(rows) > 0 {

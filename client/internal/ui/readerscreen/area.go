@@ -27,6 +27,7 @@ type Area struct {
 	// These callbacks open or embed screens that other packages implement. Package app sets the callbacks.
 	OpenVersionComparison func(meetingID string, position agenda.Position)
 	OpenServiceCalls      func(meetingID string)
+	OpenOfficial          func(meetingID string, ref meeting.OfficialRef, page int)
 	OpenHelp              func()
 	ShowChairConsole      func(meetingID string) // opens the chair's console or returns to it; nil if it is not available
 	AnnouncementBanner    func(meetingID string) fyne.CanvasObject

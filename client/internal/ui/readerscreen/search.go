@@ -25,6 +25,10 @@ func newSearchScreen(a *Area, meetingID string) *searchScreen {
 	v := &searchScreen{Area: a, scroll: pane.NewScroll()}
 	v.finder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return "" }, func(index int, h reader.SearchHit) {
 		at := h.Position.Place
+		if h.Official.Type != "" {
+			a.OpenOfficial(meetingID, h.Official, at.Page)
+			return
+		}
 		if err := a.Reader.OpenDocument(meetingID, h.Position.Item, at.Document, at.Version, at.Page); err != nil {
 			a.Shell.ShowCommandResult(err)
 			return
@@ -71,6 +75,10 @@ func (r *Page) StartSearch() {
 // openSearchHit navigates to a search hit. In a narrow window it closes the panel to show the page.
 func (r *Page) openSearchHit(_ int, h reader.SearchHit) {
 	a := r.Area
+	if h.Official.Type != "" {
+		a.OpenOfficial(r.meetingID, h.Official, h.Position.Place.Page)
+		return
+	}
 	if r.openSidePanel == searchPanel && a.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar) {
 		r.openSidePanel = noPanel
 	}

@@ -11,6 +11,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 )
 
 func offlineSearchResults() reader.SearchView {
@@ -67,6 +69,24 @@ func TestSearchInTheReader(t *testing.T) {
 }
 
 // Text typed after Escape must not start a search.
+func TestHitInAnIssuedDocumentOpensIt(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	hit := reader.SearchHit{Official: meeting.OfficialRef{Type: official.Minutes}}
+	hit.Position.Place.Page = 3
+	s.Fake.SearchView = reader.SearchView{Phrase: "thu", HitCount: 1, Groups: []reader.DocumentSearchHits{{Title: "Biên bản số 07/BB", Hits: []reader.SearchHit{hit}}}}
+	a, opened := screensUnderTest(s), 0
+	a.OpenOfficial = func(_ string, ref meeting.OfficialRef, page int) {
+		if ref == hit.Official && page == 3 {
+			opened++
+		}
+	}
+	newSearchScreen(a, "m").finder.GoToAdjacentHit(1)
+	newPage(a, "m").documentFinder.GoToAdjacentHit(1)
+	if opened != 2 {
+		t.Errorf("opened %d times, want once from the search screen and once from the reader", opened)
+	}
+}
+
 func TestEscapeLeavesTheSearch(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")

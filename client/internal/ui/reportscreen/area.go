@@ -75,7 +75,7 @@ type OfficialService interface {
 	AttachSignedFile(t officialdocs.Target, role official.SignerRole, file session.UploadFile, done func(error))
 	AttachScan(t officialdocs.Target, file session.UploadFile, done func(error))
 	SetNumber(t officialdocs.Target, n official.Number, done func(error))
-	Issue(t officialdocs.Target, mail bool, done func(error))
+	Issue(t officialdocs.Target, mail, acceptOutdated bool, done func(error))
 	StartCorrection(t officialdocs.Target, reason string) error
 }
 

@@ -178,6 +178,9 @@ func (v *officialPage) buildNotices() []fyne.CanvasObject {
 	case v.fileReplaced && v.view.State == official.Submitted:
 		add(widget.BannerNotice, i18n.T("issuing.file_replaced"))
 	}
+	if changed := i18n.Refusal("official_changed_since_approval"); v.view.ChangedSinceApproval && v.failure != changed {
+		add(widget.BannerNotice, changed)
+	}
 	if v.view.Outdated && v.view.Viewer.IsSecretary && v.failure != "" {
 		add(widget.BannerError, v.failure)
 	}

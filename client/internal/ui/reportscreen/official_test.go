@@ -92,7 +92,7 @@ func scanned(o *screentest.FakeOfficial, t officialdocs.Target) {
 	o.AttachScan(t, session.UploadFile{Name: t.Hash}, must)
 }
 
-func issued(o *screentest.FakeOfficial, t officialdocs.Target) { o.Issue(t, true, must) }
+func issued(o *screentest.FakeOfficial, t officialdocs.Target) { o.Issue(t, true, false, must) }
 
 func corrected(o *screentest.FakeOfficial, t officialdocs.Target) {
 	must(o.StartCorrection(t, "Sai số liệu thu."))

@@ -117,7 +117,8 @@ var signatureKeyByRole = map[official.SignerRole]string{
 	official.SecretarySigner: "issuing.signed_secretary", official.ChairSigner: "issuing.signed_chair", official.Seal: "issuing.signed_seal",
 }
 
-// signaturesText lists the digital signatures, one per line, or mentions the scan that replaces them.
+// signaturesText lists the digital signatures and the people who have yet to sign, one per line, or mentions the scan
+// that replaces them.
 func signaturesText(v officialdocs.View) string {
 	if v.HasScan {
 		return i18n.T("issuing.signed_paper")
@@ -129,6 +130,11 @@ func signaturesText(v officialdocs.View) string {
 			line = display.JoinWithDots(line, i18n.T("issuing.signed_untrusted"))
 		}
 		lines = append(lines, line)
+	}
+	for _, role := range v.MissingSignatures {
+		if name := v.Signers.Name(role); name != "" && v.State == official.Approved {
+			lines = append(lines, i18n.T("issuing.to_be_signed_by", name))
+		}
 	}
 	return i18n.Join("\n", lines...)
 }

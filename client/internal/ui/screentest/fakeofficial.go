@@ -21,6 +21,7 @@ type FakeOfficial struct {
 	Entries []officialdocs.InboxEntry
 	// Text stands for the document's current text. Changing it makes a submitted version outdated.
 	Text             string
+	Signers          official.Signers // of the next submission
 	Offline, CanMail bool
 	UploadErr        error
 }
@@ -85,7 +86,7 @@ func (f *FakeOfficial) StartCorrection(t officialdocs.Target, reason string) err
 
 func (f *FakeOfficial) Submit(t officialdocs.Target, until time.Time, done func(error)) {
 	done(f.Execute(f.User, meeting.SubmitOfficial{OfficialRef: t.Ref, Version: t.Version, File: fakeFile(fmt.Sprint(t.Version, f.Text), 1),
-		TextDigest: f.textDigest(), Symbol: "BB-UBND", Until: until}))
+		TextDigest: f.textDigest(), Symbol: "BB-UBND", Signers: f.Signers, Until: until}))
 }
 
 func (f *FakeOfficial) Approve(t officialdocs.Target, done func(error)) {
@@ -102,8 +103,12 @@ func (f *FakeOfficial) SetNumber(t officialdocs.Target, n official.Number, done 
 	done(f.Execute(f.User, meeting.NumberOfficial{OfficialRef: t.Ref, Version: t.Version, Number: n}))
 }
 
-func (f *FakeOfficial) Issue(t officialdocs.Target, mail bool, done func(error)) {
-	done(f.Execute(f.User, meeting.IssueOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Mail: mail && f.CanMail}))
+func (f *FakeOfficial) Issue(t officialdocs.Target, mail, acceptOutdated bool, done func(error)) {
+	cmd := meeting.IssueOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Mail: mail && f.CanMail}
+	if !acceptOutdated {
+		cmd.TextDigest = f.textDigest()
+	}
+	done(f.Execute(f.User, cmd))
 }
 
 func (f *FakeOfficial) AttachScan(t officialdocs.Target, file session.UploadFile, done func(error)) {

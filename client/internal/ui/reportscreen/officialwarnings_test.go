@@ -1,0 +1,39 @@
+package reportscreen
+
+import (
+	"testing"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/official"
+)
+
+func TestSecretaryIsWarnedOfAChangeAfterApproval(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered, scanned))
+	press(s, "issuing.issue")
+	s.Fake.Official.Text = "changed while the dialog is open"
+	press(s, "issuing.issue")
+	if latestMinutes(s).State != official.Approved {
+		t.Fatal("issued without a warning")
+	}
+	expectText(s, i18n.Refusal("official_changed_since_approval"))
+	press(s, "issuing.issue", "issuing.issue")
+	if latestMinutes(s).State != official.Issued {
+		t.Error("not issued after the warning")
+	}
+	expectText(s, i18n.Refusal("official_changed_since_approval"))
+}
+
+func TestOnlyTheNamedPersonIsOfferedSigning(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(secretaryID))
+	s.Fake.Official.Signers = official.Signers{Secretary: "Lê Thu Hà", Chair: "Trần Minh Khôi"}
+	advance(&s.Fake.Official, submitted, approved)
+	s.Update()
+	expectText(s, i18n.T("issuing.to_be_signed_by", "Lê Thu Hà"))
+	if isEnabled(s, "issuing.sign") || !isEnabled(s, "issuing.upload_signed") {
+		t.Error("another secretary must be able to upload the signed file, but not to sign")
+	}
+	s.Fake.Official.User = chairID
+	if s.Update(); !isEnabled(s, "issuing.sign") {
+		t.Error("the named chair cannot sign")
+	}
+}
