@@ -63,14 +63,15 @@ func sampleField(typ reflect.Type, field string) reflect.Value {
 // kept.
 var addedFieldsByEventKind = map[string][][]string{
 	"item.added": {{"Parent", "Wider"}}, "item.moved": {{"Parent"}}, "item.audience_set": {{"Wider"}},
-	"document.attached": {{"Afterwards"}},
-	"sitting.started":   {{"Quorum", "Rule"}},
-	"sitting.paused":    {{"Until"}},
-	"sitting.ended":     {{"Undone"}},
-	"vote.prepared":     {{"Plan.Poll.Rule.Version", "Plan.Poll.Rule.StandIns"}},
-	"vote.counted":      {{"Result.Rule.Version", "Result.Rule.StandIns"}, {"Record"}, {"Record.Room"}},
-	"vote.corrected":    {{"Result.Rule.Version", "Result.Rule.StandIns"}},
-	"vote.announced":    {{"Result.Rule.Version", "Result.Rule.StandIns"}},
+	"document.attached":  {{"Afterwards"}},
+	"sitting.started":    {{"Quorum", "Rule"}},
+	"sitting.paused":     {{"Until"}},
+	"sitting.ended":      {{"Undone"}},
+	"vote.prepared":      {{"Plan.Poll.Rule.Version", "Plan.Poll.Rule.StandIns"}},
+	"vote.counted":       {{"Result.Rule.Version", "Result.Rule.StandIns"}, {"Record"}, {"Record.Room"}},
+	"vote.corrected":     {{"Result.Rule.Version", "Result.Rule.StandIns"}},
+	"official.submitted": {{"Signers"}},
+	"vote.announced":     {{"Result.Rule.Version", "Result.Rule.StandIns"}},
 }
 
 // Events written by any earlier version must stay readable. Add a golden file for each new kind or version, and never

@@ -176,11 +176,11 @@ func (v *officialPage) confirmIssue(mail bool) {
 		label = i18n.T("issuing.issue_and_mail")
 	}
 	help, changed := i18n.JoinWithDots(v.Title(), numberText(v.view.Row)), v.view.ChangedSinceApproval
-	if changed {
-		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_changed"))
-	}
 	if v.view.Number != "" { // the server cannot read what a clerk or another program has written
 		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_check_number"))
+	}
+	if changed {
+		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_changed"))
 	}
 	help = i18n.Join("\n\n", help, i18n.T("issuing.issue_help"))
 	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("issuing.issue_ask"), HelpText: help, YesLabel: label, NoLabel: i18n.T("common.cancel")},
