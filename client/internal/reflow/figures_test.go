@@ -135,3 +135,28 @@ func TestFiguresWithInvalidInput(t *testing.T) {
 		t.Errorf("%d figures on a page of specks", len(got))
 	}
 }
+
+// The curve of a line chart touches neither its top grid line nor its axis.
+func TestLineChartIsOneRegion(t *testing.T) {
+	small := func(x, y float64, text string) protocol.TextLine {
+		l := lineAt(x, y, text)
+		for i := range l.Words {
+			l.Words[i].Box[3] = y + 8
+		}
+		return l
+	}
+	text := protocol.PageText{Lines: []protocol.TextLine{
+		small(112, 96, "14"), small(112, 146, "10"), small(112, 236, "6"), small(150, 246, "T1"), small(500, 246, "T2"),
+		lineToRightMargin(85, 300), lineToRightMargin(85, 320), lineToRightMargin(85, 340), lineToRightMargin(85, 360), lineToRightMargin(85, 380), lineToRightMargin(85, 400),
+	}}
+	s := newPageImage(color.White)
+	s.drawText(text, color.Black)
+	for _, y := range []float64{100, 150, 240, 430} { // the last one is a rule below the paragraph
+		s.fill(134, y, 540, y+0.5, color.Gray{128})
+	}
+	s.fill(150, 140, 520, 180, color.Gray{90})
+	blocks := reflow.Page(text, a4Width, a4Height, s.findFigures(text))
+	if len(blocks) != 2 || blocks[0].Kind != reflow.ImageRegion || len(blocks[0].Lines) != 5 || blocks[0].Box[1] > 100 || blocks[1].Kind != reflow.Paragraph {
+		t.Errorf("got %+v, want the chart with its five labels, then the paragraph", blocks)
+	}
+}

@@ -1,6 +1,10 @@
 package reflow
 
-import "slices"
+import (
+	"slices"
+	"strings"
+	"unicode"
+)
 
 // markTableCells marks lines that stand side by side on one baseline as table cells. It skips lines that belong to
 // columns of ordinary body text.
@@ -113,9 +117,15 @@ func (p *page) assignLinesToRegions() bool {
 	return grew
 }
 
-// isFigureLabel reports whether a line is small text close to a figure.
+// isFigureLabel reports whether a line is small text close to a figure: above it, below it, or beside it like the
+// values of an axis.
 func (p *page) isFigureLabel(l line, r imageRegion) bool {
-	return r.isFigure && !l.isHeaderOrFooter && l.height < 0.9*p.bodyLineHeight && overlapsHorizontally(l.box, r.box) && max(r.box[1]-l.box[3], l.box[1]-r.box[3]) < p.bodyLineHeight
+	distance := max(r.box[1]-l.box[3], l.box[1]-r.box[3], r.box[0]-l.box[2], l.box[0]-r.box[2])
+	reach := p.bodyLineHeight
+	if !strings.ContainsFunc(l.text(), unicode.IsLetter) { // an axis extends beyond the curve or the bars
+		reach *= 4
+	}
+	return r.isFigure && !l.isHeaderOrFooter && l.height < 0.9*p.bodyLineHeight && distance < reach
 }
 
 // mergeRegions joins overlapping or adjacent regions and reports whether it joined any.
@@ -123,7 +133,7 @@ func (p *page) mergeRegions() bool {
 	var out []imageRegion
 	for _, r := range p.regions {
 		for {
-			n := slices.IndexFunc(out, func(o imageRegion) bool { return p.shouldMerge(o.box, r.box) })
+			n := slices.IndexFunc(out, func(o imageRegion) bool { return p.shouldMerge(o.box, r.box) || p.areOneChart(o, r) })
 			if n < 0 {
 				break
 			}
@@ -135,6 +145,22 @@ func (p *page) mergeRegions() bool {
 	merged := len(out) < len(p.regions)
 	p.regions = out
 	return merged
+}
+
+// maxGapInChart is the largest distance between a chart's curve or bars and the labels of its axis, in points.
+const maxGapInChart = 160
+
+// areOneChart reports whether a figure and another region lie above each other with no words between them. A chart
+// falls into such parts, because its curve does not touch its axis, and thin grid lines are not figures.
+func (p *page) areOneChart(a, b imageRegion) bool {
+	between := union(a.box, b.box)
+	between[1], between[3] = min(a.box[3], b.box[3]), max(a.box[1], b.box[1])
+	if !a.isFigure && !b.isFigure || !overlapsHorizontally(a.box, b.box) || between[3]-between[1] > maxGapInChart {
+		return false
+	}
+	return !slices.ContainsFunc(p.lines, func(l line) bool {
+		return overlapFraction(l.box, between) > 0 && !l.inTable && strings.ContainsFunc(l.text(), unicode.IsLetter)
+	})
 }
 
 func (p *page) shouldMerge(a, b Box) bool {

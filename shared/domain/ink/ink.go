@@ -215,6 +215,12 @@ const (
 	NoteBaselineFactor   = 1.0
 )
 
+// NotePadding is how far the background of a note extends beyond its text, in points.
+const NotePadding = 3
+
+// NoteBackground is the colour behind a note's text, which keeps it readable over the text of the page.
+var NoteBackground = RGB{0xff, 0xf6, 0xc8}
+
 // Box is a rectangle in page points, with MinX <= MaxX and MinY <= MaxY.
 type Box struct{ MinX, MinY, MaxX, MaxY float64 }
 

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -112,7 +113,7 @@ func (v *Page) roleLabel() string {
 
 // Draw implements shell.View.
 func (v *Page) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, "", v.topBarButtons()...)
+	top := bar.NewHeader(bar.NormalHeight, i18n.T("meetings.title"), v.Shell.Pop, nil, v.topBarButtons()...)
 	if !v.view.Exists {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildLoadingPlaceholder()...), nil)
 	}
@@ -138,16 +139,12 @@ func (v *Page) Draw() fyne.CanvasObject {
 }
 
 // topBarButtons returns the search button, if the meeting has documents, and the user button.
-func (v *Page) topBarButtons() []fyne.CanvasObject {
-	var out []fyne.CanvasObject
+func (v *Page) topBarButtons() []bar.Item {
+	var out []bar.Item
 	if v.view.Status.TotalDocuments > 0 {
-		word := i18n.T("common.search")
-		if v.Shell.IsTinyWidth() {
-			word = ""
-		}
-		out = append(out, widget.NewIconButton(icons.Search, word, v.StartSearch).WithLabelBeside())
+		out = append(out, bar.NewItem(widget.NewIconButton(icons.Search, i18n.T("common.search"), v.StartSearch).WithLabelBeside()))
 	}
-	return append(out, v.UserButton())
+	return append(out, bar.NewItem(v.UserButton()))
 }
 
 // StartSearch implements shell.SearchShortcutHandler.

@@ -30,8 +30,6 @@ type RequestToSpeakControls interface {
 	// Model loads and returns the state that the controls display. The other methods use the state from the last call
 	// of Model.
 	Model() any
-	// HasRequestToSpeakButton reports whether the user is in the speaker queue or may ask to speak.
-	HasRequestToSpeakButton() bool
 	// Button and ToolbarButton return a button that asks to speak or shows the user's queue position. They return nil
 	// if the user cannot ask.
 	Button() fyne.CanvasObject

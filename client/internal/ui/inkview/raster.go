@@ -3,6 +3,7 @@ package inkview
 import (
 	"image"
 	"image/color"
+	"image/draw"
 	"math"
 	"strings"
 	"sync"
@@ -186,7 +187,7 @@ func (b *brush) fontFace(size float64) font.Face {
 	return f
 }
 
-// drawNote draws a note's text line by line.
+// drawNote draws a note's background and then its text, line by line.
 func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
 	points, err := ink.Unpack(s.Ink)
 	size := s.Thickness()
@@ -194,9 +195,18 @@ func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
 	if err != nil || len(points) != 1 || face == nil {
 		return
 	}
+	lines, width := strings.Split(s.Text, "\n"), 0.0
+	for _, line := range lines {
+		width = max(width, float64(font.MeasureString(face, line))/64/scale)
+	}
+	box := s.Bounds()
+	box.MaxX = box.MinX + width
+	paper := color.RGBA{A: 255}
+	paper.R, paper.G, paper.B = b.colorMode.MapColor(ink.NoteBackground.R, ink.NoteBackground.G, ink.NoteBackground.B)
+	draw.Draw(dst, pixelBounds(box.Grow(ink.NotePadding), scale), image.NewUniform(paper), image.Point{}, draw.Src)
 	c := b.colour(s)
 	d := font.Drawer{Dst: dst, Src: image.NewUniform(color.RGBA{c.R, c.G, c.B, 255}), Face: face}
-	for i, line := range strings.Split(s.Text, "\n") {
+	for i, line := range lines {
 		y := points[0].Y + size*(ink.NoteBaselineFactor+float64(i)*ink.NoteLineHeightFactor)
 		d.Dot = fixed.Point26_6{X: fixed.Int26_6(points[0].X * scale * 64), Y: fixed.Int26_6(y * scale * 64)}
 		d.DrawString(line)

@@ -3,6 +3,7 @@ package inkview
 import (
 	"math"
 
+	"phonghop/client/internal/feature/annotations"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/protocol"
 )
@@ -83,3 +84,17 @@ func nearestWord(words []ink.Box, x float64) int {
 }
 
 func distanceToRange(x, low, high float64) float64 { return max(low-x, x-high, 0) }
+
+// NewTextHighlight returns a stroke that highlights the given boxes, at most ink.MaxHighlightLines, in the colour of
+// the highlighter.
+func NewTextHighlight(settings annotations.PenSettings, target annotations.StrokeDestination, lines []ink.Box) (s ink.Stroke, err error) {
+	var corners []ink.Point
+	for _, box := range lines {
+		corners = append(corners, ink.Point{X: box.MinX, Y: box.MinY}, ink.Point{X: box.MaxX, Y: box.MaxY})
+	}
+	s = ink.Stroke{ID: annotations.NewStrokeID(), Page: target.Page, Version: target.Version, Tool: ink.TextHighlight, Colour: settings.HighlighterColour}
+	if s.Ink, err = ink.Pack(corners, false); err != nil {
+		return s, err
+	}
+	return s.Normalize()
+}

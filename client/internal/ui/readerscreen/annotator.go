@@ -18,14 +18,13 @@ import (
 	"phonghop/client/internal/ui/inkview"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/protocol"
 )
 
-// annotator handles annotation in the reader: the ink layer over the page, the palette and the text note dialog.
+// annotator handles annotation in the reader: the ink layer over the page, the tools and the text note dialog.
 type annotator struct {
 	reader                          *Page
 	view                            *inkview.View
@@ -34,7 +33,6 @@ type annotator struct {
 
 	textByPage          map[documentPageID]protocol.PageText
 	isTextLoadingByPage map[documentPageID]bool
-	scroll              *widget.Scroll
 	exportProgress      *annotations.DownloadProgress // progress of the running export, or nil
 	cancel              context.CancelFunc
 	ctx                 context.Context
@@ -50,7 +48,7 @@ type documentPageID struct {
 const maxCachedPageTexts = 20
 
 func newAnnotator(r *Page) *annotator {
-	p := &annotator{reader: r, textByPage: map[documentPageID]protocol.PageText{}, isTextLoadingByPage: map[documentPageID]bool{}, scroll: pane.NewScroll()}
+	p := &annotator{reader: r, textByPage: map[documentPageID]protocol.PageText{}, isTextLoadingByPage: map[documentPageID]bool{}}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	a, id := r.Area, r.meetingID
 	p.view = inkview.New(r.pageView, inkview.Callbacks{
@@ -148,7 +146,7 @@ func (p *annotator) selectSharedLayer(enabled bool) {
 
 func (p *annotator) applySettings(settings annotations.PenSettings) {
 	p.reader.Ink.SetPenSettings(settings)
-	if p.reader.openSidePanel == inkPanel && p.reader.isNarrowReader() {
+	if p.reader.openSidePanel == inkPanel {
 		p.reader.openSidePanel = noPanel
 	}
 	p.reader.Shell.Redraw()
@@ -223,9 +221,9 @@ func (p *annotator) layerChip() fyne.CanvasObject {
 	case !p.view.IsDrawingEnabled():
 		return nil
 	case p.inkState.Target.IsShared:
-		return widget.NewChip(i18n.T("reader.shared_note"), widget.ChipSharedAnnotation)
+		return widget.NewChip(i18n.T("reader.shared_note"), widget.ChipSharedAnnotation).WithIcon(icons.Users)
 	}
-	return widget.NewChip(i18n.T("ink.private_note"), widget.ChipNeutral)
+	return widget.NewChip(i18n.T("ink.private_note"), widget.ChipNeutral).WithIcon(icons.Lock)
 }
 
 // exportPDF saves the current document as a PDF. If the PDF includes annotations, its file name marks it as a copy.

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -16,6 +17,8 @@ type toolbarCache struct {
 	model            readerModel
 	pageNumberLength int // length of the page number text, which affects the row width
 	top, bottom      fyne.CanvasObject
+	toolbar          *bar.Toolbar    // part of bottom; built on first use
+	layouts          []toolbarLayout // the variants of toolbar
 	pageTurnControls []pageTurnButtons
 }
 
@@ -47,11 +50,6 @@ func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
 	r.cachedToolbars = toolbarCache{model: m, pageNumberLength: digits}
 	if !r.barsHidden {
 		r.cachedToolbars.top = r.topBar()
-		if strip := r.tabs.buildStrip(); strip != nil && r.hasInlineTabs() {
-			r.cachedToolbars.top = r.topBarWithTabs(strip)
-		} else if strip != nil {
-			r.cachedToolbars.top = widget.Column(0, r.cachedToolbars.top, strip, widget.Divider())
-		}
 	}
 	r.cachedToolbars.bottom = r.footer()
 	return r.cachedToolbars.top, r.cachedToolbars.bottom

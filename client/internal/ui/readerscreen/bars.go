@@ -7,23 +7,15 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// minWideReaderWidth is the width from which the reader also shows document tabs and the side palette.
+// minWideReaderWidth is the width from which the bars also show document tabs and the pen's tools.
 const minWideReaderWidth = 760
-
-// backButtonHeight is the height of the back-to-presenter button. It is less than that of a large button, to leave more
-// space for the page.
-const backButtonHeight = 56
-
-// maxPhoneTitleRunes limits the title on a phone to one line, to leave space for the page. The tools panel shows the
-// full title.
-const maxPhoneTitleRunes = 34
 
 // barTitle returns the item number and the document title.
 func (r *Page) barTitle() string {
@@ -34,21 +26,28 @@ func (r *Page) barTitle() string {
 	return title
 }
 
+// topBar builds the one row above the page: the back button, the title or the tabs, and the status.
 func (r *Page) topBar() fyne.CanvasObject {
-	title := r.barTitle()
-	if r.annotator.usesCompactToolbar() {
-		return widget.NewTopBar(i18n.T("agenda.title"), r.leaveReader, "", r.annotator.layerChip())
-	}
-	if r.isShortWindow && r.isTinyWindow {
-		return widget.NewTopBar(i18n.T("agenda.title"), r.leaveReader, "")
-	}
+	var items []bar.Item
+	middle := r.tabs.buildStrip()
 	switch {
-	case r.Shell.IsPhoneWidth():
-		title = display.Truncate(title, maxPhoneTitleRunes)
-	case r.panelCoversPage():
-		title = display.Truncate(title, maxBarTitleRunes)
+	case r.annotator.usesCompactToolbar():
+		return bar.NewHeader(bar.CompactHeight, i18n.T("agenda.title"), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()))
+	case r.annotator.usesPenBars():
+		return bar.NewHeader(bar.CompactHeight, "", r.leaveReader, nil, r.annotator.topBarItems()...)
+	case middle != nil || r.barTitle() == "":
+	case r.isNarrowReader():
+		middle = bar.NewTitle(r.readerView.Document.Title, r.barTitle())
+	default:
+		middle = bar.NewTitle(r.barTitle(), r.barTitle())
 	}
-	return widget.NewTopBar(i18n.T("agenda.title"), r.leaveReader, title, r.statusChips()...)
+	if r.lastModel.ShowsSignature && !r.showsSignersBelowPage() {
+		items = append(items, r.signatureBarItem())
+	}
+	for _, o := range r.statusChips() {
+		items = append(items, bar.NewItem(o))
+	}
+	return bar.NewHeader(bar.CompactHeight, i18n.T("agenda.title"), r.leaveReader, middle, items...)
 }
 
 // panelCoversPage reports whether an open panel replaces the page.
@@ -60,7 +59,7 @@ func (r *Page) panelCoversPage() bool {
 // replaces the page, the back-to-presenter button is hidden to make room for the panel.
 const minHeightForPanelAndBackButton = 600
 
-// maxBarTitleRunes limits the title in the bar above a panel and on the back-to-presenter button.
+// maxBarTitleRunes limits the title of the presented document in buttons and messages.
 const maxBarTitleRunes = 80
 
 func (r *Page) leaveReader() {
@@ -86,9 +85,6 @@ func (r *Page) statusChips() []fyne.CanvasObject {
 	}
 	if v.HasFollowerCounts && !r.annotator.view.IsDrawingEnabled() && v.Followers.Following+v.Followers.NotFollowing > 0 {
 		out = append(out, widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users))
-	}
-	if chip := r.annotator.layerChip(); chip != nil {
-		out = append(out, chip)
 	}
 	if b := r.reflow.topBarButton(); b != nil {
 		out = append(out, b)
@@ -139,8 +135,10 @@ func (r *Page) footer() fyne.CanvasObject {
 	case r.barsHidden:
 	case r.annotator.usesCompactToolbar():
 		rows = append(rows, widget.Divider(), r.annotator.compactToolbar())
+	case r.annotator.usesPenBars():
+		rows = append(rows, r.annotator.toolbar())
 	default:
-		rows = append(rows, widget.Divider(), r.toolbar())
+		rows = append(rows, r.toolbar())
 	}
 	if len(rows) == 0 {
 		return nil
@@ -164,13 +162,13 @@ func (r *Page) buildFooterMessage() fyne.CanvasObject {
 	if n := r.AnnouncementBanner(r.meetingID); n != nil && !r.annotator.view.IsDrawingEnabled() { // the layout must not shift while the user annotates
 		return widget.WithPadding(12, 4, n)
 	}
-	if bar := r.documentFinder.NavigationBar(window.Width < theme.Scaled(minWideReaderWidth)); bar != nil {
-		return widget.Column(0, widget.Divider(), widget.WithPadding(12, 0, widget.MaxWidth(760, bar)))
+	if hits := r.documentFinder.NavigationBar(window.Width < theme.Scaled(minWideReaderWidth)); hits != nil {
+		return widget.Column(0, widget.Divider(), widget.WithPadding(12, 0, widget.MaxWidth(760, hits)))
 	}
 	switch {
 	case r.meetingChanges.hasMeetingEnded(r.readerView.Phase) && !r.barsHidden && !r.readerView.Position.IsZero():
 		return notice(meetingEndedLabel(r.readerView.Phase), i18n.T("agenda.title"), r.leaveReader)
-	case r.backToPresenterFitsInToolbar():
+	case r.readerView.IsAwayFromPresentedPage && !r.barsHidden && (r.annotator.usesPenBars() || r.toolbarLayout().hasBackButton()):
 	case r.readerView.IsAwayFromPresentedPage && !(over && low):
 		return r.buildBackToPresenterButton()
 	case over:
@@ -182,23 +180,46 @@ func (r *Page) buildFooterMessage() fyne.CanvasObject {
 	return r.signatureFooter(low || over)
 }
 
+// buildBackToPresenterButton builds the row with the button that returns to the presented page. The button has the
+// longest label that fits on one line.
 func (r *Page) buildBackToPresenterButton() fyne.CanvasObject {
-	back := widget.NewButton(r.backToPresenterLabel(), widget.ButtonFilled, r.backToPresenter).WithHeight(backButtonHeight)
+	const maxWidth, margin = 720, 8
+	width := min(r.Shell.Window.Canvas().Size().Width-theme.Scaled(2*margin), theme.Scaled(maxWidth))
+	long, short := r.backToPresenterLabels()
+	labels := []string{long, short}
+	if at := r.readerView.Presenting; !r.readerView.IsInPresentedDocument {
+		labels = []string{i18n.T("reader.back_to_document", presentedTitle(at), at.Position.Place.Page), long, short}
+	}
+	var back *widget.Button
+	for _, label := range labels {
+		if back = r.newBackToPresenterButton(label); back.NaturalWidth() <= width {
+			break
+		}
+	}
+	if r.isNarrowReader() {
+		return widget.WithPadding(margin, 0, back)
+	}
+	return widget.WithPadding(margin, 6, widget.MaxWidth(maxWidth, back))
+}
+
+func (r *Page) newBackToPresenterButton(label string) *widget.Button {
+	back := widget.NewButton(label, widget.ButtonFilled, r.backToPresenter)
 	if !r.isTinyWindow {
 		back.SetIcon(icons.CornerUpLeft)
 	}
-	return widget.WithPadding(12, 6, widget.MaxWidth(560, back))
+	return back
 }
 
-func (r *Page) backToPresenterLabel() string {
-	at := r.readerView.Presenting
-	if r.isTinyWindow {
-		return i18n.T("reader.back_short", at.Position.Place.Page)
+func (r *Page) backToPresenter() {
+	r.Reader.BackToPresenter(r.meetingID)
+	r.Shell.Update()
+}
+
+func (r *Page) backToPresenterLabels() (long, short string) {
+	if page := r.readerView.Presenting.Position.Place.Page; r.readerView.IsInPresentedDocument {
+		return i18n.T("reader.back_to_presenter", page), i18n.T("reader.back_short", page)
 	}
-	if r.readerView.IsInPresentedDocument {
-		return i18n.T("reader.back_to_presenter", at.Position.Place.Page)
-	}
-	return i18n.T("reader.back_to_document", presentedTitle(at), at.Position.Place.Page)
+	return i18n.T("reader.back_to_other"), i18n.T("reader.back_to_other_short")
 }
 
 // presentedTitle returns the title of the presented document, marked as old if a newer version exists.
@@ -226,121 +247,6 @@ func presenterStatusText(v reader.View) string {
 
 func (r *Page) openNewestVersion() {
 	r.Shell.ShowCommandResult(r.Reader.OpenLatestVersion(r.meetingID))
-}
-
-// toolbar builds the bottom toolbar with as many tools as fit.
-func (r *Page) toolbar() fyne.CanvasObject {
-	if r.isTinyWindow { // only three buttons fit; the pen is in the tools panel
-		row := func() fyne.CanvasObject {
-			return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, false), r.buildMoreToolsButton().WithoutLabel())
-		}
-		return pane.NewFirstThatFits(withWideMargins(row()), withNarrowMargins(row()))
-	}
-	if r.backToPresenterFitsInToolbar() {
-		return pane.NewFirstThatFits(r.toolbarVariantsWithBackButton()...)
-	}
-	return pane.NewFirstThatFits(r.toolbarVariants()...)
-}
-
-// withWideMargins pads a toolbar row with the normal side margins.
-func withWideMargins(row fyne.CanvasObject) fyne.CanvasObject { return widget.WithPadding(12, 4, row) }
-
-func withNarrowMargins(row fyne.CanvasObject) fyne.CanvasObject { return widget.WithPadding(2, 4, row) }
-
-// fullToolbarVariantCount is the number of toolbar variants, counted from the widest, that contain all tools.
-const fullToolbarVariantCount = 2
-
-// toolbarVariants returns the toolbar variants from widest to narrowest. Each variant omits one more thing: first the
-// labels of the page-turn buttons, then the tools that the tools panel also offers, then the icon labels, and last the
-// page number.
-func (r *Page) toolbarVariants() []fyne.CanvasObject {
-	whole := func() fyne.CanvasObject {
-		return widget.Row(8, -1, append(r.buildWideScreenTools(), r.buildMoreToolsButton())...)
-	}
-	few := func() fyne.CanvasObject {
-		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, true), r.annotator.buildAnnotateToggleButton(), r.buildMoreToolsButton())
-	}
-	speak := func() fyne.CanvasObject {
-		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, true), r.annotator.buildAnnotateToggleButton(), r.speakerControls.ToolbarButton(), r.buildMoreToolsButton())
-	}
-	plain := func(withNumber bool) fyne.CanvasObject {
-		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, withNumber), r.annotator.buildAnnotateToggleButton().WithoutLabel(), r.buildMoreToolsButton().WithoutLabel())
-	}
-	rows := []fyne.CanvasObject{withWideMargins(pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(true, true), whole())), withWideMargins(pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, true), whole()))}
-	if r.speakerControls.HasRequestToSpeakButton() {
-		rows = append(rows, withWideMargins(speak()), withNarrowMargins(speak()))
-	}
-	return append(rows,
-		withWideMargins(few()),
-		withNarrowMargins(few()),
-		withWideMargins(plain(true)),
-		withWideMargins(plain(false)),
-	)
-}
-
-// hasToolsThatDoNotFit reports whether some tools do not fit in the toolbar and must go in the panel.
-func (r *Page) hasToolsThatDoNotFit() bool {
-	return pane.IndexOfFirstFittingSize(pane.MinSizes(r.toolbarVariants()), r.Shell.Window.Canvas().Size().Width) >= fullToolbarVariantCount
-}
-
-func (r *Page) buildMoreToolsButton() *widget.IconButton {
-	return r.panelButton(icons.Ellipsis, "reader.tools", morePanel)
-}
-
-func (r *Page) buildWideScreenTools() []fyne.CanvasObject {
-	out := []fyne.CanvasObject{r.annotator.buildAnnotateToggleButton(), r.panelButton(icons.LayoutGrid, "reader.pages", pagesPanel), r.buildSearchButton(), r.buildFitModeToolbarButton(), r.panelButton(icons.Presentation, "reader.presenting", presentPanel)}
-	if speak := r.speakerControls.ToolbarButton(); speak != nil {
-		out = append(out, speak)
-	}
-	return out
-}
-
-func (r *Page) panelButton(icon icons.Name, key string, p sidePanelKind) *widget.IconButton {
-	b := widget.NewIconButton(icon, i18n.T(key), func() { r.togglePanel(p) })
-	b.SetSelected(r.openSidePanel == p)
-	return b
-}
-
-func (r *Page) buildSearchButton() *widget.IconButton {
-	b := widget.NewIconButton(icons.Search, i18n.T("reader.find"), func() {
-		if r.openSidePanel == searchPanel {
-			r.togglePanel(noPanel)
-			return
-		}
-		r.StartSearch()
-	})
-	b.SetSelected(r.openSidePanel == searchPanel)
-	return b
-}
-
-func (r *Page) buildFitModeToolbarButton() *widget.IconButton {
-	if r.pageView.FitMode() == pageview.FitWidth {
-		return widget.NewIconButton(icons.Minimize, i18n.T("reader.fit_page"), func() { r.setFit(pageview.FitPage) })
-	}
-	return widget.NewIconButton(icons.MoveHorizontal, i18n.T("reader.fit_width"), func() { r.setFit(pageview.FitWidth) })
-}
-
-func (r *Page) setFit(mode pageview.FitMode) {
-	r.pageView.SetFitMode(mode)
-	r.sendViewport()
-	r.Shell.Redraw()
-}
-
-// buildPageTurnButtons builds the previous and next buttons, optionally with labels and the page number between them.
-func (r *Page) buildPageTurnButtons(withLabels, withNumber bool) fyne.CanvasObject {
-	previous, next := "", ""
-	if withLabels {
-		previous, next = i18n.T("reader.previous"), i18n.T("reader.next")
-	}
-	t := pageTurnButtons{previous: widget.NewIconButton(icons.ChevronLeft, previous, func() { r.turnPages(-1) }), next: widget.NewIconButton(icons.ChevronRight, next, func() { r.turnPages(1) })}
-	row := []fyne.CanvasObject{t.previous, t.next}
-	if withNumber && r.readerView.PageCount > 0 {
-		t.pageNumberButton = widget.NewButton("", widget.ButtonOutlined, func() { r.togglePanel(pagesPanel) })
-		row = []fyne.CanvasObject{t.previous, t.pageNumberButton, t.next}
-	}
-	t.update(r)
-	r.cachedToolbars.pageTurnControls = append(r.cachedToolbars.pageTurnControls, t)
-	return widget.Row(4, -1, row...)
 }
 
 // withPanel shows the open panel beside the page, or instead of it in a narrow window.

@@ -9,16 +9,16 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/ink"
 )
 
-// paletteWidth is the width of the side palette at 100 % scale.
-const paletteWidth = 250
+// penToolWidth is the minimum width of a tool button at 100 % scale.
+const penToolWidth = 76
 
 // penTool describes a tool button in the palette.
 type penTool struct {
@@ -27,19 +27,20 @@ type penTool struct {
 	labelTranslationKey string
 }
 
+// penTools lists the tools, most used first. The toolbar shows as many as fit.
 var penTools = []penTool{
 	{annotations.ToolPen, icons.Pencil, "reader.pen"},
 	{annotations.ToolHighlighter, icons.Highlighter, "reader.highlighter"},
-	{annotations.ToolTextHighlight, icons.ScanText, "ink.mark"},
 	{annotations.ToolEraser, icons.Eraser, "reader.eraser"},
-	{annotations.ToolPartialEraser, icons.Delete, "ink.rubber"},
 	{annotations.ToolNote, icons.Type, "ink.note"},
-	{annotations.ToolLine, icons.Slash, "ink.line"},
-	{annotations.ToolArrow, icons.MoveUpRight, "ink.arrow"},
-	{annotations.ToolRect, icons.Square, "ink.rect"},
-	{annotations.ToolEllipse, icons.Circle, "ink.ellipse"},
-	{annotations.ToolLasso, icons.Lasso, "ink.lasso"},
+	{annotations.ToolTextHighlight, icons.ScanText, "ink.mark"},
 	{annotations.ToolLaser, icons.Crosshair, "ink.laser"},
+	{annotations.ToolArrow, icons.MoveUpRight, "ink.arrow"},
+	{annotations.ToolEllipse, icons.Circle, "ink.ellipse"},
+	{annotations.ToolRect, icons.Square, "ink.rect"},
+	{annotations.ToolLasso, icons.Lasso, "ink.lasso"},
+	{annotations.ToolLine, icons.Slash, "ink.line"},
+	{annotations.ToolPartialEraser, icons.Delete, "ink.rubber"},
 }
 
 var penColourLabelKeys = [ink.ColourCount]string{"ink.blue", "ink.red", "ink.black", "ink.green", "ink.violet"}
@@ -78,31 +79,23 @@ func (p *annotator) layerHint() fyne.CanvasObject {
 	return widget.NewText(i18n.T("ink.private_note"), widget.StyleSecondary)
 }
 
-// palette builds the annotation palette shown beside the page.
-func (p *annotator) palette() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{p.layerSelector()}
-	if p.inkState.Locked || p.inkState.Hidden {
-		objects = append(objects, p.layerHint())
-	}
-	pane.SetScrollContent(p.scroll, widget.WithPadding(10, 8, widget.Column(6, append(objects, p.toolControls()...)...)))
-	return p.scroll
-}
-
 // toolControls returns the controls for tool, colour, width and undo.
 func (p *annotator) toolControls() []fyne.CanvasObject {
-	out := []fyne.CanvasObject{p.toolButtons()}
+	out := []fyne.CanvasObject{bar.NewGrid(penToolWidth, p.toolButtons(len(penTools))...)}
 	out = append(out, p.styleControls()...)
-	out = append(out, p.undoButtons())
+	out = append(out, widget.Row(8, -1, p.undoButton(), p.redoButton()))
 	if p.view.SelectedStrokeCount() > 0 {
 		out = append(out, widget.NewButton(i18n.T("ink.delete_caught"), widget.ButtonOutlined, p.view.DeleteSelection).WithIcon(icons.Trash2))
 	}
 	return out
 }
 
-func (p *annotator) toolButtons() fyne.CanvasObject {
+// toolButtons returns the buttons of the most used tools, at most limit. The selected tool is always among them.
+func (p *annotator) toolButtons(limit int) []fyne.CanvasObject {
 	var all []fyne.CanvasObject
 	for _, t := range penTools {
-		if t.tool == annotations.ToolLaser && !p.inkState.CanUseLaser {
+		selected := p.inkState.Pen.Tool == t.tool
+		if t.tool == annotations.ToolLaser && !p.inkState.CanUseLaser || len(all) == limit && !selected {
 			continue
 		}
 		b := widget.NewIconButton(t.icon, i18n.T(t.labelTranslationKey), func() {
@@ -110,67 +103,65 @@ func (p *annotator) toolButtons() fyne.CanvasObject {
 			h.Tool = t.tool
 			p.applySettings(h)
 		})
-		b.SetSelected(p.inkState.Pen.Tool == t.tool)
-		all = append(all, b)
+		b.SetSelected(selected)
+		all = append(all[:min(len(all), limit-1)], b)
 	}
-	return widget.NewWrappingRow(4, all...)
+	return all
 }
 
-// styleControls returns the colour and width choices of the selected tool. An eraser has only widths.
-func (p *annotator) styleControls() []fyne.CanvasObject {
+// styleSwatches returns the colour and width choices of the selected tool, and the names of the chosen ones. An eraser
+// has only widths, a text highlight only colours, and the lasso and the laser have neither.
+func (p *annotator) styleSwatches() (colours, widths []fyne.CanvasObject, caption string) {
 	h := p.inkState.Pen
 	tool, draws := h.Tool.InkTool()
 	colour, width := h.Style()
 	if h.Tool == annotations.ToolLasso || h.Tool == annotations.ToolLaser {
-		return nil
+		return nil, nil, ""
 	}
-	var out []fyne.CanvasObject
-	names := penColourLabelKeys
-	if tool.UsesMultiplyBlend() {
-		names = highlighterColourLabelKeys
-	}
-	dark := theme.Color(theme.Foreground)
 	if draws {
-		var dots []fyne.CanvasObject
 		for i := range ink.ColourCount {
 			c := ink.Stroke{Tool: tool, Colour: i}.RGB()
-			dots = append(dots, input.NewSwatch(color.NRGBA{c.R, c.G, c.B, 255}, 14, i == colour, func() { p.applySettings(h.WithColour(i)) }))
+			colours = append(colours, input.NewSwatch(color.NRGBA{c.R, c.G, c.B, 255}, 14, i == colour, func() { p.applySettings(h.WithColour(i)) }))
 		}
-		out = append(out, widget.NewWrappingRow(2, dots...))
-	}
-	caption := i18n.T(penWidthLabelKeys[width])
-	if draws {
-		caption = display.JoinWithDots(i18n.T(names[colour]), caption)
+		if caption = i18n.T(penColourLabelKeys[colour]); tool.UsesMultiplyBlend() {
+			caption = i18n.T(highlighterColourLabelKeys[colour])
+		}
 	}
 	if tool != ink.TextHighlight {
-		var dots []fyne.CanvasObject
 		for i, r := range []float32{3, 6, 10} {
-			dots = append(dots, input.NewSwatch(dark, r, i == width, func() { p.applySettings(h.WithWidth(i)) }))
+			widths = append(widths, input.NewSwatch(theme.Color(theme.Foreground), r, i == width, func() { p.applySettings(h.WithWidth(i)) }))
 		}
-		out = append(out, widget.Row(8, 1, widget.Row(2, -1, dots...), widget.NewText(caption, widget.StyleSecondary)))
-	} else {
-		out = append(out, widget.NewText(i18n.T(names[colour]), widget.StyleSecondary))
+		caption = display.JoinWithDots(caption, i18n.T(penWidthLabelKeys[width]))
 	}
-	return out
+	return colours, widths, caption
 }
 
-func (p *annotator) undoButtons() fyne.CanvasObject {
-	a, id := p.reader.Area, p.reader.meetingID
-	back := widget.NewIconButton(icons.Undo2, i18n.T("ink.undo"), func() { p.showCommandResult(a.Ink.UndoInk(id)) })
+// styleControls returns the colour and width choices for the panel.
+func (p *annotator) styleControls() []fyne.CanvasObject {
+	colours, widths, caption := p.styleSwatches()
+	if caption == "" {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewWrappingRow(2, colours...), widget.Row(8, 1, widget.Row(2, -1, widths...), widget.NewText(caption, widget.StyleSecondary))}
+}
+
+func (p *annotator) undoButton() *widget.IconButton {
+	key := "ink.undo"
 	if p.inkState.Target.IsShared {
-		back.Set(icons.Undo2, i18n.T("ink.withdraw"))
+		key = "ink.withdraw"
 	}
-	back.SetEnabled(p.inkState.CanUndo)
-	again := widget.NewIconButton(icons.Redo2, i18n.T("ink.redo"), func() { p.showCommandResult(a.Ink.RedoInk(id)) })
-	again.SetEnabled(p.inkState.CanRedo)
-	if p.reader.openSidePanel == inkPanel {
-		return widget.Row(8, -1, back, again)
-	}
-	more := widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), func() { p.reader.togglePanel(inkPanel) })
-	return widget.Row(4, -1, back, again, more)
+	b := widget.NewIconButton(icons.Undo2, i18n.T(key), func() { p.showCommandResult(p.reader.Ink.UndoInk(p.reader.meetingID)) })
+	b.SetEnabled(p.inkState.CanUndo)
+	return b
 }
 
-// compactToolbar builds the toolbar that replaces the palette on narrow screens.
+func (p *annotator) redoButton() *widget.IconButton {
+	b := widget.NewIconButton(icons.Redo2, i18n.T("ink.redo"), func() { p.showCommandResult(p.reader.Ink.RedoInk(p.reader.meetingID)) })
+	b.SetEnabled(p.inkState.CanRedo)
+	return b
+}
+
+// compactToolbar builds the toolbar for annotating on narrow screens.
 func (p *annotator) compactToolbar() fyne.CanvasObject {
 	tool := penTools[0]
 	for _, t := range penTools {
@@ -180,9 +171,7 @@ func (p *annotator) compactToolbar() fyne.CanvasObject {
 	}
 	now := widget.NewIconButton(tool.icon, i18n.T(tool.labelTranslationKey), func() { p.reader.togglePanel(inkPanel) })
 	now.SetSelected(true)
-	back := widget.NewIconButton(icons.Undo2, "", func() { p.showCommandResult(p.reader.Ink.UndoInk(p.reader.meetingID)) })
-	back.SetEnabled(p.inkState.CanUndo)
-	row := []fyne.CanvasObject{p.buildAnnotateToggleButton(), now, widget.Column(0), back, p.pageButton(icons.ChevronLeft, -1, p.reader.readerView.HasPreviousPage), p.pageButton(icons.ChevronRight, 1, p.reader.readerView.HasNextPage)}
+	row := []fyne.CanvasObject{p.buildAnnotateToggleButton(), now, widget.Column(0), p.undoButton().WithoutLabel(), p.pageButton(icons.ChevronLeft, -1, p.reader.readerView.HasPreviousPage), p.pageButton(icons.ChevronRight, 1, p.reader.readerView.HasNextPage)}
 	if p.reader.isTinyWindow {
 		row = row[:3]
 	}
@@ -201,15 +190,10 @@ func (p *annotator) usesCompactToolbar() bool {
 	return p.view.IsDrawingEnabled() && p.reader.isNarrowReader() && p.reader.openSidePanel == noPanel
 }
 
-// panelContent returns the less frequently used annotation actions. On narrow screens it includes the palette
-// controls.
+// panelContent returns all tools and the less frequently used annotation actions.
 func (p *annotator) panelContent() []fyne.CanvasObject {
-	var out []fyne.CanvasObject
-	if p.reader.isNarrowReader() {
-		out = append(out, p.layerHint())
-		out = append(out, p.toolControls()...)
-		out = append(out, widget.Divider())
-	}
+	out := append([]fyne.CanvasObject{p.layerHint()}, p.toolControls()...)
+	out = append(out, widget.Divider())
 	a, id, v := p.reader.Area, p.reader.meetingID, p.inkState
 	add := func(enabled bool, key string, icon icons.Name, do func() error) {
 		if enabled {

@@ -129,10 +129,7 @@ type readerModel struct {
 	FitMode                        pageview.FitMode
 	ShowsJumpToPresenterButton     bool
 	Bookmarks                      []reader.Bookmark
-	IsShortWindow, IsTinyWindow    bool
-	IsNarrow                       bool // see isNarrowReader
-	IsPhone                        bool
-	PanelCoversPage                bool
+	WindowSize                     fyne.Size // the bars and panels depend on it
 	Search                         reader.SearchView
 	CurrentHitIndex, MaxListedHits int
 	Annotator                      annotatorState
@@ -141,8 +138,7 @@ type readerModel struct {
 	Tabs                           []tabState
 	SpeakerControlsState           any
 	Announcements                  []requests.Announcement
-	SomeToolsDoNotFit              bool // the tools panel is open and some tools do not fit in the toolbar
-	ShowsSignature                 bool // the signature line is shown below the page
+	ShowsSignature                 bool // the signers are shown
 	Signatures                     []protocol.Signature
 }
 
@@ -165,11 +161,10 @@ func (r *Page) Model() any {
 	m.ItemRow.Documents = display.RoundDownloadProgress(m.ItemRow.Documents)
 	m.Document.Progress = session.DownloadProgress{}
 	r.followPresenterViewport()
-	r.lastModel = readerModel{m, len(r.readerView.ItemRow.Documents), device.ErrorCode(r.loadErr), r.documentHash, r.barsHidden, r.openSidePanel, r.pageView.FitMode(), r.showsJumpToPresenterButton, r.bookmarks(), r.isShortWindow, r.isTinyWindow, r.isNarrowReader(), r.Shell.IsPhoneWidth(), r.panelCoversPage(), r.documentFinder.Model(), r.documentFinder.CurrentHitIndex, r.documentFinder.MaxListedHits, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.speakerControls.Model(), r.Requests.Announcements(r.meetingID), false, r.showsSignatureLine(), nil}
+	r.lastModel = readerModel{m, len(r.readerView.ItemRow.Documents), device.ErrorCode(r.loadErr), r.documentHash, r.barsHidden, r.openSidePanel, r.pageView.FitMode(), r.showsJumpToPresenterButton, r.bookmarks(), r.Shell.Window.Canvas().Size(), r.documentFinder.Model(), r.documentFinder.CurrentHitIndex, r.documentFinder.MaxListedHits, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.speakerControls.Model(), r.Requests.Announcements(r.meetingID), r.showsSignatureLine(), nil}
 	if r.doc != nil {
 		r.lastModel.Signatures = r.doc.Signatures()
 	}
-	r.lastModel.SomeToolsDoNotFit = r.openSidePanel == morePanel && r.hasToolsThatDoNotFit()
 	return r.lastModel
 }
 
@@ -297,6 +292,7 @@ func (r *Page) togglePanel(p sidePanelKind) {
 // Draw implements shell.View.
 func (r *Page) Draw() fyne.CanvasObject {
 	r.showPage()
+	top, bottom := r.drawBars() // first, because the tools panel offers what the toolbar omits
 	middle := r.textLayer.withActionBar(r.annotator.withLayerBorder(r.pageView))
 	switch {
 	case r.readerView.Position.IsZero():
@@ -311,12 +307,9 @@ func (r *Page) Draw() fyne.CanvasObject {
 	}
 	if r.openSidePanel != noPanel {
 		middle = r.withPanel(middle)
-	} else if r.annotator.view.IsDrawingEnabled() && !r.isNarrowReader() {
-		middle = pane.WithSidebar(middle, r.annotator.palette(), paletteWidth)
 	} else if r.barsHidden {
 		middle = container.NewStack(middle, container.New(cornerLayout{}, r.cornerIndicators()...))
 	}
-	top, bottom := r.drawBars()
 	return widget.NewTopMiddleBottomLayout(top, middle, bottom)
 }
 

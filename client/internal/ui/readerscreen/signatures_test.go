@@ -68,7 +68,7 @@ func TestRewrittenAndRevokedScreenshot(t *testing.T) {
 
 func TestSignersShownOnFirstPageOnly(t *testing.T) {
 	f := fakeWithSignedDocument()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280))
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	const line = "Đã ký số: Nguyễn Văn Minh, Ủy ban nhân dân tỉnh · 20/11/2026 09:55 · còn nguyên vẹn"

@@ -5,14 +5,15 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 )
 
-// maxTabs is how many documents of a meeting can be open at once. The limit lets the full titles of all tabs fit side
-// by side. Opening one more document closes the least recently used tab.
+// maxTabs is how many documents of a meeting can be open at once. Opening one more document closes the least
+// recently used tab.
 const maxTabs = 6
 
 // openTab is an open document with its reading position and zoom. The document's page images are in memory only while
@@ -225,17 +226,28 @@ func (t *tabStrip) rows() []fyne.CanvasObject {
 	return out
 }
 
-// buildStrip lays out the tabs horizontally. It returns nil on narrow screens or with fewer than two tabs.
-func (t *tabStrip) buildStrip() fyne.CanvasObject {
+// buildStrip returns the tabs for the top bar. It returns nil on narrow screens or with fewer than two tabs.
+func (t *tabStrip) buildStrip() bar.Middle {
 	if len(t.shownTabs) < 2 || t.reader.isNarrowReader() {
 		return nil
 	}
-	return widget.EqualWidths(420, t.rows()...)
+	tabs := make([]bar.Tab, len(t.shownTabs))
+	current := t.shownTabs[0]
+	for i, l := range t.shownTabs {
+		tabs[i] = bar.Tab{Title: l.Title, Rank: t.lastVisitNumberOf(l.Position), OnSelect: func() { t.selectTab(l) }}
+		if l.IsBeingPresented {
+			tabs[i].Icon = icons.Presentation
+		}
+		if l.IsCurrent {
+			current = l
+		}
+	}
+	return bar.NewTabs(tabs, func() { t.closeTab(current) }, func() { t.reader.togglePanel(morePanel) })
 }
 
-// buildTabList returns the tabs as a list for the tools panel of narrow screens.
+// buildTabList returns the tabs with their whole titles, as a list for the tools panel.
 func (t *tabStrip) buildTabList() []fyne.CanvasObject {
-	if len(t.shownTabs) < 2 || !t.reader.isNarrowReader() {
+	if len(t.shownTabs) < 2 {
 		return nil
 	}
 	return append([]fyne.CanvasObject{widget.NewText(i18n.T("reader.open_documents"), widget.StyleStrong)}, t.rows()...)

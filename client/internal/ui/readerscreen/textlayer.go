@@ -8,7 +8,6 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/reflow"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -122,19 +121,6 @@ func (w *textLayer) show() {
 	r.pageView.SetWords(w.loadedPage.page, w.words)
 }
 
-// copySelection copies the selected words to the clipboard if the document allows copying.
-func (w *textLayer) copySelection() {
-	r := w.reader
-	first, last, ok := r.pageView.Selection()
-	if !ok || r.doc == nil || !r.doc.AllowsCopyingText() {
-		return
-	}
-	width, height := r.doc.PageSize(w.loadedPage.page)
-	input.CopyText(reflow.SelectedText(w.text, float64(width), float64(height), first, last))
-	r.pageView.ClearSelection()
-	r.Shell.ShowToast(i18n.T("reader.copied"))
-}
-
 // actionBar returns the actions for the selection or the tapped link, or nil if there are none.
 func (w *textLayer) actionBar() fyne.CanvasObject {
 	r := w.reader
@@ -147,15 +133,7 @@ func (w *textLayer) actionBar() fyne.CanvasObject {
 	if _, _, ok := r.pageView.Selection(); !ok || r.reflow.isShowing() || r.doc == nil {
 		return nil
 	}
-	closeButton := widget.NewIconButton(icons.X, i18n.T("reader.unchoose"), r.pageView.ClearSelection).WithLabelBeside()
-	if !r.doc.AllowsCopyingText() {
-		return widget.NewWrappingRow(8, widget.NewText(i18n.T("reader.no_copy"), widget.StyleBody), closeButton)
-	}
-	take := widget.NewButton(i18n.T("reader.copy"), widget.ButtonFilled, w.copySelection)
-	if !r.isTinyWindow {
-		take.SetIcon(icons.Copy)
-	}
-	return widget.NewWrappingRow(8, take, closeButton)
+	return w.selectionBar()
 }
 
 // linkBar shows the URL of an external link. The app never opens such a link, because the device may have no Internet

@@ -1,6 +1,8 @@
 package readerscreen
 
 import (
+	"math"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -8,10 +10,12 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/protocol"
 )
 
@@ -166,5 +170,40 @@ func TestTextSelectionScreenshots(t *testing.T) {
 			c.then(s, r)
 			s.AssertScreenshot(c.name)
 		})
+	}
+}
+
+func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
+	uitest.RequireDesktop(t)
+	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.Fake.InkView = fakeWithAnnotations(t).InkView
+	waitForTextLayer(s, r)
+	lastStroke := func() ink.Stroke {
+		all := s.Fake.InkView.Private.StrokesOnPage(6)
+		return all[len(all)-1]
+	}
+
+	selectWords(s, r, 9, 30)
+	first, lines := r.textLayer.words[9], r.textLayer.words[30].LineIndex-r.textLayer.words[9].LineIndex+1
+	s.TapIcon(i18n.T("reader.highlighter"))
+	corners, _ := ink.Unpack(lastStroke().Ink)
+	if lastStroke().Tool != ink.TextHighlight || len(corners) != 2*lines || math.Abs(corners[0].X-float64(first.Rect.X)) > 1 {
+		t.Errorf("got %v with corners %v, want a highlight of %d lines from %v", lastStroke(), corners, lines, first.Rect)
+	}
+
+	selectWords(s, r, 9, 12)
+	s.TapIcon(i18n.T("reader.add_note"))
+	s.TypeText("Hỏi lại số liệu")
+	s.TapDialogButton(i18n.T("common.save"))
+	if got := lastStroke(); got.Text != "Hỏi lại số liệu" || got.Bounds().MinY < float64(first.Rect.Y+first.Rect.H) {
+		t.Errorf("got note %q at %v, want it below %v", got.Text, got.Bounds(), first.Rect)
+	}
+	s.AssertScreenshot("note-on-selection-vi")
+
+	selectWords(s, r, 9, 12)
+	want := r.textLayer.selectedText()
+	s.TapIcon(i18n.T("reader.find"))
+	if r.openSidePanel != searchPanel || !slices.ContainsFunc(s.Fake.RecordedCommands, func(c string) bool { return strings.Contains(c, want) }) {
+		t.Errorf("no search for %q; commands: %q", want, s.Fake.RecordedCommands)
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pageview"
@@ -31,15 +32,27 @@ func (r *Page) compareVersionsButton() fyne.CanvasObject {
 	}).WithIcon(icons.PanelLeft)
 }
 
-// showsSignatureLine reports whether the signers are shown below the page. They appear only on the first page, to save
+// showsSignatureLine reports whether the bars show the signers. They appear only on the first page, to save
 // space on the others.
 func (r *Page) showsSignatureLine() bool {
 	return r.doc != nil && r.readerView.Page == 1 && r.openSidePanel != signaturesPanel && !r.annotator.view.IsDrawingEnabled() && len(r.doc.Signatures()) > 0
 }
 
+// showsSignersBelowPage reports whether the signers get a line of their own instead of a place in the top bar. They do
+// in a tall window, and always if the signature check has failed. There must be a document.
+func (r *Page) showsSignersBelowPage() bool {
+	return r.hasHeightForFooterLine() && !r.readerView.IsAwayFromPresentedPage || pane.SignatureIcon(r.doc.Signatures()) == icons.TriangleAlert
+}
+
+// signatureBarItem returns the top bar button that opens the signature details. It names the signers if there is space.
+func (r *Page) signatureBarItem() bar.Item {
+	short := widget.NewIconButton(pane.SignatureIcon(r.doc.Signatures()), i18n.T("signed.title"), func() { r.togglePanel(signaturesPanel) })
+	return bar.NewItem(r.signatureButton(), short.WithLabelBeside())
+}
+
 // signatureFooter returns the signature line for the footer, or nil if there is none or no space for it.
 func (r *Page) signatureFooter(noSpace bool) fyne.CanvasObject {
-	if !r.lastModel.ShowsSignature || r.barsHidden || noSpace {
+	if !r.lastModel.ShowsSignature || !r.showsSignersBelowPage() || r.barsHidden || noSpace {
 		return nil
 	}
 	return widget.WithPadding(12, 0, r.signatureButton())

@@ -33,11 +33,11 @@ type floorControlsModel struct {
 
 func (s *floorControls) Model() any {
 	s.floorView = s.Speakers.Floor(s.meetingID)
-	return floorControlsModel{HasRequestToSpeakButton: s.HasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(), IsLastSpeakingMinute: s.floorView.Speaker.InLastMinute(), QueuePosition: s.floorView.QueuePosition, Kind: s.floorView.RequestKind, SpeakingTurnText: s.speakingTurnText()}
+	return floorControlsModel{HasRequestToSpeakButton: s.hasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(), IsLastSpeakingMinute: s.floorView.Speaker.InLastMinute(), QueuePosition: s.floorView.QueuePosition, Kind: s.floorView.RequestKind, SpeakingTurnText: s.speakingTurnText()}
 }
 
-// HasRequestToSpeakButton reports whether the user is in the speaker queue or may ask to speak.
-func (s *floorControls) HasRequestToSpeakButton() bool {
+// hasRequestToSpeakButton reports whether the user is in the speaker queue or may ask to speak.
+func (s *floorControls) hasRequestToSpeakButton() bool {
 	return s.floorView.CanRequestToSpeak || s.floorView.CanRaisePointOfOrder || s.floorView.CanWithdrawRequest
 }
 
@@ -78,7 +78,7 @@ func (s *floorControls) Button() fyne.CanvasObject {
 	if s.canQueueOtherSpeakers() && s.floorView.QueuePosition == 0 { // that list includes the user
 		return widget.NewButton(i18n.T("floor.enter"), widget.ButtonOutlined, func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.meetingID)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand)
 	}
-	if !s.HasRequestToSpeakButton() {
+	if !s.hasRequestToSpeakButton() {
 		return nil
 	}
 	word := i18n.T("floor.ask")
@@ -90,7 +90,7 @@ func (s *floorControls) Button() fyne.CanvasObject {
 
 // ToolbarButton is the toolbar variant of Button.
 func (s *floorControls) ToolbarButton() *widget.IconButton {
-	if !s.HasRequestToSpeakButton() {
+	if !s.hasRequestToSpeakButton() {
 		return nil
 	}
 	word := i18n.T("floor.ask_short")

@@ -16,12 +16,14 @@ func (w *annotationWriter) buildAppearanceStream(s Stroke, points []ink.Point, v
 	var b bytes.Buffer
 	resources := types.Dict{}
 	fmt.Fprintf(&b, "q %s cm %s RG %s rg\n", v.formatMatrix(), formatRGB(s.RGB()), formatRGB(s.RGB()))
-	if s.Tool.UsesMultiplyBlend() {
+	if s.Tool.UsesMultiplyBlend() || s.Tool == ink.Note {
 		ref, err := w.multiplyBlendStateRef()
 		if err != nil {
 			return nil, box, err
 		}
 		resources["ExtGState"] = types.Dict{"M": *ref}
+	}
+	if s.Tool.UsesMultiplyBlend() {
 		b.WriteString("/M gs\n")
 	}
 	if s.Tool == ink.Note {
@@ -102,13 +104,18 @@ func drawPolygon(b *bytes.Buffer, edge ink.Polygon) {
 func (w *annotationWriter) drawNote(b *bytes.Buffer, s Stroke, at ink.Point) ink.Box {
 	size := s.Thickness()
 	widest, y := 0.0, at.Y
+	var text bytes.Buffer
 	for _, line := range strings.Split(s.Text, "\n") {
 		hex, width := w.font.Encode(line)
-		fmt.Fprintf(b, "BT /F %s Tf 1 0 0 -1 %s %s Tm <%s> Tj ET\n", formatNumber(size), formatNumber(at.X), formatNumber(y+size*ink.NoteBaselineFactor), hex)
+		fmt.Fprintf(&text, "BT /F %s Tf 1 0 0 -1 %s %s Tm <%s> Tj ET\n", formatNumber(size), formatNumber(at.X), formatNumber(y+size*ink.NoteBaselineFactor), hex)
 		widest = max(widest, width*size)
 		y += size * ink.NoteLineHeightFactor
 	}
-	return ink.Box{MinX: at.X, MinY: at.Y, MaxX: at.X + widest, MaxY: y}.Grow(2)
+	box := ink.Box{MinX: at.X, MinY: at.Y, MaxX: at.X + widest, MaxY: y}.Grow(ink.NotePadding)
+	// The background is multiplied with the page, so that a copy never hides any of the document's own text.
+	fmt.Fprintf(b, "q /M gs %s rg %s %s %s %s re f Q\n", formatRGB(ink.NoteBackground), formatNumber(box.MinX), formatNumber(box.MinY), formatNumber(box.MaxX-box.MinX), formatNumber(box.MaxY-box.MinY))
+	b.Write(text.Bytes())
+	return box
 }
 
 // newFormXObject creates a form XObject from a content stream.

@@ -6,22 +6,29 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
 // TopBar is a screen header, 64 units high: a labelled back button, the title and trailing controls. If the title
-// would get less than half the width, it moves to its own line below.
+// would get less than half the width, it moves to its own line below. A title is clamped to two lines, and a tap then
+// shows all of it.
 type TopBar struct {
 	fynewidget.BaseWidget
 	back            *IconButton
 	title           *Text
+	titleButton     *titleButton
 	trailingObjects []fyne.CanvasObject
 }
 
 // NewTopBar creates a top bar. A nil onBack omits the back button; backLabel names its destination.
 func NewTopBar(backLabel string, onBack func(), title string, trailing ...fyne.CanvasObject) *TopBar {
-	b := &TopBar{title: NewText(title, StyleCardTitle), trailingObjects: trailing}
+	style := StyleCardTitle
+	style.MaxLines = 2
+	b := &TopBar{title: NewText(title, style), titleButton: &titleButton{}, trailingObjects: trailing}
+	b.titleButton.OnPress = func() { ShowWholeText(b, title) }
+	b.titleButton.ExtendBaseWidget(b.titleButton)
 	if onBack != nil {
 		b.back = NewIconButton(icons.ChevronLeft, backLabel, onBack).WithLabelBeside()
 	}
@@ -29,16 +36,20 @@ func NewTopBar(backLabel string, onBack func(), title string, trailing ...fyne.C
 	return b
 }
 
-// SetTitle changes the title.
-func (b *TopBar) SetTitle(title string) {
-	b.title.SetText(title)
-	b.Refresh()
+// titleButton is an invisible button over a clamped title.
+type titleButton struct{ Pressable }
+
+func (*titleButton) CreateRenderer() fyne.WidgetRenderer {
+	return fynewidget.NewSimpleRenderer(render.NewRect())
 }
 
-// SetTrailing replaces the trailing controls.
-func (b *TopBar) SetTrailing(objects ...fyne.CanvasObject) {
-	b.trailingObjects = objects
-	b.Refresh()
+// ShowWholeText shows a clamped text in full, in a dialog on the canvas that contains o.
+func ShowWholeText(o fyne.CanvasObject, text string) {
+	if c := fyne.CurrentApp().Driver().CanvasForObject(o); c != nil {
+		d := NewDialog(NewScroll(NewText(text, StyleCardTitle)), 640)
+		d.footer = NewButton(i18n.T("common.close"), ButtonOutlined, d.Hide)
+		d.ShowOn(c)
+	}
 }
 
 type topBarMetrics struct {
@@ -114,6 +125,8 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 			render.Place(b.back, theme.Scaled(8), (p.rowHeight-p.backHeight)/2, p.backWidth, p.backHeight)
 		}
 		render.Place(b.title, p.titleX, p.titleY, p.titleWidth, p.titleHeight)
+		render.Place(b.titleButton, p.titleX, p.titleY, p.titleWidth, p.titleHeight)
+		b.titleButton.Hidden = len(wrap(b.title.text, b.title.style, p.titleWidth)) <= b.title.style.MaxLines
 		flow := &flowLayout{gap: theme.Gap}
 		flow.arrange(b.trailingObjects, p.trailingWidth+1, func(o fyne.CanvasObject, x, y, w, h float32) {
 			render.Place(o, p.trailingX+x, p.trailingY+y, w, h)
@@ -122,7 +135,7 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 	}
 	d.OnRefresh = func() {
 		line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1
-		d.Children = []fyne.CanvasObject{line, b.title}
+		d.Children = []fyne.CanvasObject{line, b.title, b.titleButton}
 		if b.back != nil {
 			d.Children = append(d.Children, b.back)
 		}

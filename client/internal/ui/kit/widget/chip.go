@@ -45,6 +45,14 @@ func (c *Chip) WithIcon(name icons.Name) *Chip {
 	return c
 }
 
+// IconOnly returns a copy of the chip without its text, or nil if the chip has no icon.
+func (c *Chip) IconOnly() *Chip {
+	if c.iconName() == "" {
+		return nil
+	}
+	return NewChip("", c.kind).WithIcon(c.icon)
+}
+
 // Set changes the text and kind.
 func (c *Chip) Set(text string, kind ChipKind) {
 	if c.text != text || c.kind != kind {
@@ -90,6 +98,8 @@ func (c *Chip) iconName() icons.Name {
 // leadingIconWidth returns the width of the icon or dot before the text.
 func (c *Chip) leadingIconWidth() float32 {
 	switch {
+	case c.text == "":
+		return theme.Scaled(20)
 	case c.iconName() != "":
 		return theme.Scaled(20 + 8)
 	case c.kind == ChipInSession:

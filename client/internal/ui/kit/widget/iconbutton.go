@@ -46,6 +46,13 @@ func (b *IconButton) WithoutLabel() *IconButton {
 	return b
 }
 
+// IconOnly returns a copy of the button without its label.
+func (b *IconButton) IconOnly() *IconButton {
+	c := NewIconButton(b.icon, "", b.OnTapped)
+	c.selected, c.disabled = b.selected, b.disabled
+	return c
+}
+
 // SetSelected sets whether the button is selected.
 func (b *IconButton) SetSelected(selected bool) {
 	if b.selected != selected {
@@ -118,11 +125,14 @@ func (b *IconButton) labelWidth(width float32) float32 {
 	return min(b.style().Measure(b.label).Width+1, max(width-theme.Scaled(theme.IconSize+12+8+4), 1))
 }
 
-// HeightFor implements Wrapping. A label beside the icon wraps if it does not fit.
+// HeightFor implements Wrapping. The label wraps if it does not fit.
 func (b *IconButton) HeightFor(width float32) float32 {
 	m := b.size()
-	if !b.labelBesideIcon || b.label == "" || width >= m.Width-0.5 {
+	if b.label == "" || width >= m.Width-0.5 {
 		return m.Height
+	}
+	if !b.labelBesideIcon {
+		return max(m.Height, NewText(b.label, b.style()).HeightFor(width)+theme.Scaled(theme.IconSize+10))
 	}
 	return max(m.Height, NewText(b.label, b.style()).HeightFor(b.labelWidth(width))+theme.Scaled(12))
 }
@@ -148,6 +158,7 @@ func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
 			}
 			render.Place(word, theme.Scaled(12+8)+side, (size.Height-h)/2, wide, h)
 		default:
+			w.Height = word.HeightFor(size.Width)
 			top := (size.Height - side - w.Height - theme.Scaled(2)) / 2
 			render.Place(icon, (size.Width-side)/2, top, side, side)
 			render.Place(word, 0, top+side+theme.Scaled(2), size.Width, w.Height)

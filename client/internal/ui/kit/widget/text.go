@@ -19,6 +19,8 @@ type Style struct {
 	Bold  bool
 	Align fyne.TextAlign
 	Scale float32 // factor applied to Size for user-enlarged text; 0 means none
+	// MaxLines limits the number of lines; the last one then ends with an ellipsis. 0 means no limit.
+	MaxLines int
 }
 
 // Standard text styles. Copies may change Color or Align, but not the size.
@@ -76,7 +78,7 @@ func (s Style) fontSize() float32 {
 // looks too low beside an icon.
 func (s Style) BaselineShift() float32 { return s.fontSize() * 0.06 }
 
-// Text is a label that wraps at spaces and is never truncated. A word is broken only if it is wider than the line. The
+// Text is a label that wraps at spaces. A word is broken only if it is wider than the line. The
 // height follows from the width it is given.
 type Text struct {
 	fynewidget.BaseWidget
@@ -105,6 +107,13 @@ func (t *Text) wrapLines(width float32) []string {
 		}
 	}
 	now.lines = wrap(t.text, t.style, width)
+	if n := t.style.MaxLines; n > 0 && len(now.lines) > n {
+		last := []rune(now.lines[n-1] + " " + now.lines[n])
+		for len(last) > 0 && !t.style.fits(string(last)+"…", width) {
+			last = last[:len(last)-1]
+		}
+		now.lines = append(now.lines[:n-1], strings.TrimSpace(string(last))+"…")
+	}
 	t.wrapCache[0], t.wrapCache[1] = now, t.wrapCache[0]
 	return now.lines
 }

@@ -1,14 +1,15 @@
-package widget
+package comparescreen
 
 import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
-// EqualHalves lays out two objects side by side, each with half the width.
-func EqualHalves(left, right fyne.CanvasObject) *fyne.Container {
+// equalHalves lays out two objects side by side, each with half the width.
+func equalHalves(left, right fyne.CanvasObject) *fyne.Container {
 	return container.New(halvesLayout{}, left, right)
 }
 
@@ -16,7 +17,7 @@ type halvesLayout struct{}
 
 func (halvesLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	a, b := objects[0].MinSize(), objects[1].MinSize()
-	return fyne.NewSize(MinWrapWidth, max(a.Height, b.Height))
+	return fyne.NewSize(widget.MinWrapWidth, max(a.Height, b.Height))
 }
 
 func (halvesLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {

@@ -1,0 +1,142 @@
+// Package bar provides bars that are always one row high, for screens on which the content needs the height: Header
+// with a Title or Tabs, and Toolbar. It also provides Grid for tool palettes. Use it only on Fyne's main goroutine.
+package bar
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Heights at 100 % scale. Together they take less than 15 % of a window that is 768 units high.
+const (
+	CompactHeight = theme.MinTouchTarget
+	NormalHeight  = 64
+)
+
+// Item is a control or chip in a Header. It lists the item's forms from widest to narrowest.
+type Item []fyne.CanvasObject
+
+// NewItem returns an item with the given forms, followed by the icon of the last one if that is an IconButton or a
+// Chip. A chip without an icon is omitted when there is no space for it.
+func NewItem(forms ...fyne.CanvasObject) Item {
+	switch o := forms[len(forms)-1].(type) {
+	case *widget.IconButton:
+		return append(forms, o.IconOnly())
+	case *widget.Chip:
+		if short := o.IconOnly(); short != nil {
+			return append(forms, short)
+		}
+		return append(forms, nil)
+	}
+	return forms
+}
+
+// Middle is the part of a Header that takes the remaining width.
+type Middle interface {
+	fyne.CanvasObject
+	// UsefulWidth returns the width for which the other items of a header that is headerWidth wide give up their labels.
+	UsefulWidth(headerWidth float32) float32
+}
+
+// Header is a screen header with a back button, a middle part and trailing items. If they do not fit, the widest items
+// lose their labels first. If the icons do not fit either, the first trailing items are omitted.
+type Header struct {
+	fynewidget.BaseWidget
+	height float32
+	items  []Item // the back button, then the trailing items
+	middle Middle
+}
+
+// NewHeader creates a header of the given height at 100 % scale. middle may be nil.
+func NewHeader(height float32, backLabel string, onBack func(), middle Middle, trailing ...Item) *Header {
+	back := NewItem(widget.NewIconButton(icons.ChevronLeft, backLabel, onBack).WithLabelBeside())
+	h := &Header{height: height, items: append([]Item{back}, trailing...), middle: middle}
+	h.ExtendBaseWidget(h)
+	return h
+}
+
+// gap is the space between items and at both ends, at 100 % scale.
+const gap = 4
+
+func naturalWidth(o fyne.CanvasObject) float32 {
+	if n, ok := o.(interface{ NaturalWidth() float32 }); ok {
+		return n.NaturalWidth()
+	}
+	return o.MinSize().Width
+}
+
+// width returns the width of the item's first form, including the gap after it.
+func (i Item) width() float32 {
+	if i[0] == nil {
+		return 0
+	}
+	return naturalWidth(i[0]) + theme.Scaled(gap)
+}
+
+// fit returns the items, each starting with the form to show, and the width that is left for the middle.
+func (h *Header) fit(width float32) (items []Item, rest float32) {
+	items, rest = slices.Clone(h.items), width-theme.Scaled(gap)
+	for _, item := range items {
+		rest -= item.width()
+	}
+	replace := func(i int, with Item) { rest, items[i] = rest+items[i].width()-with.width(), with }
+	wanted := float32(0)
+	if h.middle != nil {
+		wanted = h.middle.UsefulWidth(width)
+	}
+	for rest < wanted {
+		widest := -1
+		for i, item := range items {
+			if len(item) > 1 && (widest < 0 || item.width() > items[widest].width()) {
+				widest = i
+			}
+		}
+		if widest < 0 {
+			break
+		}
+		replace(widest, items[widest][1:])
+	}
+	for i := 1; rest < 0 && i < len(items); i++ {
+		replace(i, Item{nil})
+	}
+	return items, rest
+}
+
+// CreateRenderer implements fyne.Widget.
+func (h *Header) CreateRenderer() fyne.WidgetRenderer {
+	line := canvas.NewLine(nil)
+	d := &render.Renderer{Size: h.Size}
+	d.OnLayout = func(size fyne.Size) {
+		line.Position1, line.Position2 = fyne.NewPos(0, size.Height-0.5), fyne.NewPos(size.Width, size.Height-0.5)
+		d.Children = []fyne.CanvasObject{line}
+		items, rest := h.fit(size.Width)
+		x := theme.Scaled(gap)
+		for i, item := range items {
+			if o := item[0]; o != nil {
+				w := naturalWidth(o)
+				high := min(widget.HeightFor(o, w), size.Height)
+				render.Place(o, x, (size.Height-high)/2, w, high)
+				d.Children, x = append(d.Children, o), x+item.width()
+			}
+			if i > 0 {
+				continue
+			}
+			if w := rest - theme.Scaled(gap); h.middle != nil && w >= theme.Scaled(minTitleWidth) {
+				render.Place(h.middle, x, 0, w, size.Height)
+				d.Children = append(d.Children, h.middle)
+			}
+			x += rest
+		}
+	}
+	d.OnRefresh = func() { line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1 }
+	d.OnMinSize = func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, theme.Scaled(h.height)) }
+	return d.Init()
+}
