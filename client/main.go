@@ -77,7 +77,7 @@ func run(settings settings) {
 	widget.ListenToBrowserPointers()
 	var size windowSize
 	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), IsResumedTab: hasAlreadyRunInBrowserTab(), SharedDevice: settings.sharedDevice,
-		WindowSize: size.get, PDFEngine: pdfrender.Start(),
+		WindowSize: size.get, PDFEngine: pdfrender.Start(), TabKeyStore: tabKeyStore(),
 		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })})
 	defer ctrl.Device.Close()
 
@@ -85,12 +85,14 @@ func run(settings settings) {
 	window := a.NewWindow("phonghop")
 	window.Resize(settings.windowSize)
 	window.SetMaster()
-	ui := app.New(app.ServicesFromController(ctrl), window, shell.Options{
+	var ui *shell.Shell
+	ui = app.New(app.ServicesFromController(ctrl), window, shell.Options{
 		Preferences:            settings.preferences(a.Preferences()),
 		SavePreferences:        func(p shell.Preferences) { settings.savePreferences(a.Preferences(), p) },
 		ShowProjectorView:      settings.Projector,
 		DisableRoomSelection:   settings.homeURL() != "",
 		LastScreenStore:        routeStore(),
+		History:                browserHistory(func() *shell.Shell { return ui }),
 		QRCodeTarget:           settings.scannedQRCodeTarget,
 		Unencrypted:            strings.HasPrefix(settings.homeURL(), "http://"),
 		ToggleFullScreen:       fullScreenToggler(),

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/hex"
 	"encoding/json"
 	"strconv"
 	"syscall/js"
@@ -9,6 +10,8 @@ import (
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/platform/history"
+	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/shell"
 )
 
@@ -17,6 +20,7 @@ import (
 const (
 	clientStartedStorageKey = "phonghop-tab"
 	routeStorageKey         = "phonghop-stay"
+	cacheKeyStorageKey      = "phonghop-cache-key"
 	reloadTimeStorageKey    = "phonghop-loaded"
 )
 
@@ -62,6 +66,34 @@ func (tabRouteStore) Save(route shell.SavedScreenLocation) {
 	if data, err := json.Marshal(route); err == nil {
 		writeSessionStorage(routeStorageKey, string(data))
 	}
+}
+
+// browserHistory connects the browser's Back and Forward buttons to the shell that ui returns once the client runs.
+func browserHistory(ui func() *shell.Shell) shell.History {
+	var tracker *history.Tracker
+	tracker = history.Listen(func(to history.Entry) {
+		go mainthread.Do(func() { // browser callbacks must not block
+			tracker.Moved(to, ui().TryGoBack)
+			ui().Update()
+		})
+	})
+	return tracker
+}
+
+// sessionKeyStore keeps the cache key of a shared device in the sessionStorage of the browser tab.
+type sessionKeyStore struct{}
+
+func tabKeyStore() device.TabKeyStore { return sessionKeyStore{} }
+
+// Load implements device.TabKeyStore.
+func (sessionKeyStore) Load() []byte {
+	key, _ := hex.DecodeString(readSessionStorage(cacheKeyStorageKey)) // the device rejects an incomplete key
+	return key
+}
+
+// Save implements device.TabKeyStore.
+func (sessionKeyStore) Save(key []byte) {
+	writeSessionStorage(cacheKeyStorageKey, hex.EncodeToString(key))
 }
 
 // minReloadInterval is the shortest time between two automatic page reloads. It prevents endless reloading when the

@@ -4,6 +4,7 @@ package main
 
 import (
 	"phonghop/client/internal/controller"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/shell"
 )
 
@@ -17,3 +18,9 @@ func routeStore() shell.ScreenLocationStore { return nil }
 // reloadOnVersionMismatch does nothing in a native client. Only the web client can get a matching version from the
 // server by reloading.
 func reloadOnVersionMismatch(*controller.Controller) {}
+
+// browserHistory returns nil, because a native client has no address bar.
+func browserHistory(func() *shell.Shell) shell.History { return nil }
+
+// tabKeyStore returns nil, because a native client keeps the cache key of a shared device only in memory.
+func tabKeyStore() device.TabKeyStore { return nil }

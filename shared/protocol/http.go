@@ -130,6 +130,8 @@ type (
 		// Documents is how many documents the device should have. Ready is how many it has fully downloaded.
 		Documents int `json:"documents,omitempty"`
 		Ready     int `json:"ready,omitempty"`
+		// SecondsLeft estimates how long the rest will take, at most MaxReported. It is 0 if that is unknown.
+		SecondsLeft int `json:"seconds_left,omitempty"`
 		// Full is true if the device's storage is full or broken.
 		Full bool `json:"full,omitempty"`
 	}

@@ -113,6 +113,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"Directory":          reflect.TypeFor[protocol.Directory](),
 	"ServerLog":          reflect.TypeFor[protocol.ServerLog](),
 	"DeviceReport":       reflect.TypeFor[protocol.DeviceReport](),
+	"CacheKey":           reflect.TypeFor[protocol.CacheKey](),
 	"NewPIN":             reflect.TypeFor[protocol.ChangePINRequest](),
 	"Meetings":           reflect.TypeFor[protocol.Meetings](),
 	"CommandRequest":     reflect.TypeFor[protocol.CommandRequest](),

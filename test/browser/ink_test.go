@@ -78,11 +78,11 @@ func (b *browserTab) findPencilButton(img image.Image) (point, bool) {
 	return point{}, false
 }
 
-// openAnnotationPalette switches to annotating and waits for the palette.
+// openAnnotationPalette switches to annotating and waits for the pen's bars.
 func (b *browserTab) openAnnotationPalette() {
 	b.t.Helper()
 	b.waitFor("the palette is shown", func() bool {
-		if at, ok := b.findPrimaryButton(b.screenshot()); ok && at.x > float64(b.width)*0.7 && at.y < float64(b.height)*0.3 {
+		if at, ok := b.findPrimaryButton(b.screenshot()); ok && at.y < 48 { // the layer selector
 			return true
 		}
 		if at, ok := b.findPencilButton(b.screenshot()); ok {
@@ -226,15 +226,17 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	b.assertNoConsoleErrors()
 }
 
+// penToolAt returns the position of a cell of the pen's toolbar, counted from the first tool.
+func (b *browserTab) penToolAt(index int) point {
+	const left, cellWidth = 80, 76
+	return point{left + cellWidth*(float64(index)+0.5), float64(b.height) - 32}
+}
+
 // writeNote places a text note with the pen, types in it, and taps outside the dialog. The hidden HTML input element
 // must close with the dialog, or it would cover a corner of the screen.
 func (b *browserTab) writeNote(at point, text string) {
 	b.t.Helper()
-	layer, ok := b.findPrimaryButton(b.screenshot())
-	if !ok {
-		b.t.Fatal("there is no palette")
-	}
-	pen, note := point{layer.x - 26, layer.y + 60}, point{layer.x - 26, layer.y + 194} // below the layer button
+	pen, note := b.penToolAt(0), b.penToolAt(3)
 	b.tap(note.x, note.y)
 	b.waitFrames()
 	b.drawLine(at, at, nil)
@@ -275,24 +277,16 @@ func (b *browserTab) drawWithPalmDown(line func(float64) [2]point) {
 // enablePenPressure taps the pen setting that enables pressure.
 func (b *browserTab) enablePenPressure() {
 	b.t.Helper()
-	b.waitFor("the pen settings are open", func() bool {
-		if at, ok := b.findLowestPanelButton(b.screenshot()); ok {
-			b.tap(at.x, at.y)
-			return true
-		}
-		img := b.screenshot()
-		size := img.Bounds().Size()
-		for y := size.Y * 88 / 100; y > size.Y/2; y-- { // the palette's last label, on the right; the button next to it is undo
-			for x := size.X - 1; x > size.X*9/10; x-- {
-				if isDark(img, x, y) {
-					b.tap(float64(x)/b.scale-12, float64(y)/b.scale-4)
-					b.waitFrames()
-					return false
-				}
-			}
-		}
-		return false
-	})
+	more, x := b.penToolAt(8), float64(b.width)-100 // follows the eight tools that fit on the landscape tablet
+	b.tap(more.x, more.y)
+	b.waitUntilScreenIsStable()
+	b.drag(8, [2]point{{x, 440}, {x, 100}}) // the setting is at the end of the panel
+	b.waitUntilScreenIsStable()
+	at, ok := b.findLowestPanelButton(b.screenshot())
+	if !ok {
+		b.t.Fatal("the panel with the pen settings is not open")
+	}
+	b.tap(at.x, at.y)
 	b.waitUntilScreenIsStable()
 	b.saveScreenshot("ink-panel")
 }
@@ -300,7 +294,7 @@ func (b *browserTab) enablePenPressure() {
 // findLowestPanelButton finds the lowest wide button of the side panel.
 func (b *browserTab) findLowestPanelButton(img image.Image) (point, bool) {
 	size := img.Bounds().Size()
-	for y := size.Y * 88 / 100; y > size.Y/5; y-- {
+	for y := size.Y * 91 / 100; y > size.Y/5; y-- {
 		run := 0
 		for x := size.X * 7 / 10; x < size.X; x++ {
 			if !isWhite(img, x, y) {

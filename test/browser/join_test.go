@@ -129,6 +129,16 @@ func (b *browserTab) signIn(p person) {
 		b.waitFrames()
 		return !open()
 	})
+	b.waitFor("the device is declared shared", func() bool {
+		if !strings.Contains(eval[string](b, `document.title`), "?") { // the question is not shown
+			return true
+		}
+		if y, ok := b.findLastWhiteRow(b.screenshot()); ok {
+			b.tap(float64(b.width)/2, y-20)
+			b.waitFrames()
+		}
+		return false
+	})
 	b.pressKeys(p.PIN)
 	b.pressKeys("\r")
 }

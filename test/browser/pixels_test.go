@@ -153,8 +153,17 @@ func (b *browserTab) findPrimaryButton(img image.Image) (point, bool) {
 
 // findFirstWhiteRow returns the y of the topmost wide white area.
 func (b *browserTab) findFirstWhiteRow(img image.Image) (float64, bool) {
+	return b.findWhiteRow(img, 0, 1)
+}
+
+// findLastWhiteRow returns the bottom edge of the lowest wide white area.
+func (b *browserTab) findLastWhiteRow(img image.Image) (float64, bool) {
+	return b.findWhiteRow(img, img.Bounds().Dy()-1, -1)
+}
+
+func (b *browserTab) findWhiteRow(img image.Image, fromY, step int) (float64, bool) {
 	size := img.Bounds().Size()
-	for y := 0; y < size.Y; y++ {
+	for y := fromY; y >= 0 && y < size.Y; y += step {
 		run := 0
 		for x := size.X / 4; x < size.X*3/4 && isWhite(img, x, y); x++ {
 			run++

@@ -20,7 +20,9 @@ import (
 // reload reloads the page and waits until the client is displayed.
 func (b *browserTab) reload() {
 	b.t.Helper()
-	b.navigate(eval[string](b, `location.href`))
+	// Navigating to the same URL would not reload the page, because the URL has a fragment.
+	eval[int](b, `(window.isOldPage = true, setTimeout(() => location.reload(), 0), 0)`)
+	b.waitFor("the page is reloaded", func() bool { return eval[bool](b, `!window.isOldPage`) })
 	b.waitForClient()
 }
 

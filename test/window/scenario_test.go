@@ -154,7 +154,7 @@ func (c *scenario) joinAsNewDevice() (err error) {
 		c.tap(d, who.Name),
 		func() error {
 			if !c.isPersonalDevice {
-				return nil
+				return c.tap(d, c.label("signin.shared"))()
 			}
 			return c.tap(d, c.label("signin.own"))()
 		},

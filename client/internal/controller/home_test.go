@@ -4,6 +4,7 @@ package controller
 
 import (
 	"bytes"
+	"os"
 	"slices"
 	"testing"
 
@@ -15,7 +16,17 @@ import (
 // startWebDevice starts a device like the web client, with one fixed room.
 func startWebDevice(t *testing.T, dir, homeURL string, resumed bool) *testDevice {
 	t.Helper()
-	return startDeviceWith(t, device.Options{CacheDir: dir, HomeURL: homeURL, IsResumedTab: resumed}, nil)
+	return startDeviceWith(t, device.Options{CacheDir: dir, HomeURL: homeURL, IsResumedTab: resumed, TabKeyStore: tabKeyFile(dir + "-tab")}, nil)
+}
+
+// tabKeyFile is a device.TabKeyStore in a file.
+type tabKeyFile string
+
+func (f tabKeyFile) Save(key []byte) { _ = os.WriteFile(string(f), key, 0o600) }
+
+func (f tabKeyFile) Load() []byte {
+	key, _ := os.ReadFile(string(f))
+	return key
 }
 
 func (d *testDevice) signInToHomeRoom(sharedDevice bool) {
@@ -45,17 +56,17 @@ func TestSharedBrowserStaysSignedInOnlyInSameTab(t *testing.T) {
 	room, dir := servertest.New(t), t.TempDir()
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(true)
-	d.waitFor("something is kept", func() bool { return len(d.Device.CurrentLogin().UserCache.RecordNames("")) > 0 })
+	d.waitFor("something is kept", func() bool { return len(d.Device.CurrentLogin().UserCache.RecordNames("list")) > 0 })
 	// The page closes without signing out.
 	next := startWebDevice(t, dir, room.URL, true)
 	if next.Device.Stage() != device.StageSignedIn || len(next.Device.CurrentLogin().UserCache.RecordNames("")) == 0 {
 		t.Fatalf("the same tab: %s, or nothing is cached", next.Device.Stage())
 	}
-	area := next.Device.CurrentLogin().UserCache
-	other := startWebDevice(t, dir, room.URL, false)
-	area.ReloadRecords()
-	if left := area.RecordNames(""); other.Device.Stage() == device.StageSignedIn || len(left) != 0 {
-		t.Errorf("another tab: %s, %v", other.Device.Stage(), left)
+	if !next.Agenda.Meetings().Loaded {
+		t.Error("the same tab cannot read the cache")
+	}
+	if other := startWebDevice(t, dir, room.URL, false); other.Device.Stage() == device.StageSignedIn {
+		t.Error("another tab is signed in")
 	}
 }
 

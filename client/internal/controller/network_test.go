@@ -17,6 +17,7 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 func TestDroppedConnectionLosesNothing(t *testing.T) {
@@ -82,7 +83,7 @@ func countCachedPages(t *testing.T, dir string) int {
 	return n
 }
 
-func TestSharedDeviceKeepsNoUserData(t *testing.T) {
+func TestSharedDeviceForgetsItsUser(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
@@ -93,10 +94,10 @@ func TestSharedDeviceKeepsNoUserData(t *testing.T) {
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 	d.Device.Close()
+	d = startDeviceWith(t, device.Options{CacheDir: dir, Now: func() time.Time { return time.Now().Add(protocol.CacheKeyTTL) }}, nil)
 	if n := countCachedPages(t, dir); n != 0 {
-		t.Errorf("%d pages stay", n)
+		t.Errorf("%d pages stay after their key has expired", n)
 	}
-	d = startDevice(t, dir)
 	if d.Device.Stage() != device.StageRoomList {
 		t.Errorf("stage %s", d.Device.Stage())
 	}
@@ -107,7 +108,7 @@ func TestSharedDeviceKeepsNoUserData(t *testing.T) {
 	d.waitFor("the room answers", func() bool { return d.Device.Rooms().Rooms[0].Status == device.RoomReachable })
 	d.Device.ChooseRoom(rows[0].Key)
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
-	if v := d.Device.SignIn(); v.IsFirstVisit || v.LastSignedInPerson != "" {
+	if v := d.Device.SignIn(); v.IsFirstVisit || v.LastSignedInPerson != "" || v.Usage != device.UsageShared {
 		t.Errorf("sign-in: %+v", v)
 	}
 }

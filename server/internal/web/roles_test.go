@@ -177,6 +177,7 @@ var routeCases = []routeCase{
 	{"GET /v1/room", "H6", allowEveryone, ""},
 	{"POST /v1/sessions", "H6", allowEveryone, "{}"},
 	{"DELETE /v1/sessions/current", "G5", allowAnySignedIn, ""},
+	{"POST /v1/sessions/current/cache-key", "G5", allowAnySignedIn, ""},
 	{"GET /v1/me", "H1", allowAnySignedIn, ""},
 	{"PUT /v1/room", "H12", allowAdminsOnly, "{}"},
 	{"PUT /v1/lists/{list}", "H25", allowAdminsOnly, "{}"},

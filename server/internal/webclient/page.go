@@ -26,7 +26,7 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 <meta name="apple-mobile-web-app-title" content="{{.Room}}"><meta name="apple-mobile-web-app-status-bar-style" content="default"><meta name="color-scheme" content="light dark">
 <link rel="stylesheet" href="{{.Assets.Style}}">
 <script defer src="{{.Assets.Runtime}}"></script><script defer src="{{.Assets.Script "boot.js"}}"></script>
-</head><body data-program="{{.Assets.Program}}" data-bytes="{{.Assets.Bytes}}" data-wire="{{.Assets.CompressedBytes}}" data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}" data-lang="{{.T "language.code"}}"
+</head><body data-program="{{.Assets.Program}}" data-hash="{{.Assets.ProgramHash}}" data-bytes="{{.Assets.Bytes}}" data-wire="{{.Assets.CompressedBytes}}" data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}" data-lang="{{.T "language.code"}}"
  data-pdf-worker="{{.Assets.Script "pdf-worker.js"}}" data-pdfium="{{.Assets.PDFium}}" data-pdf-fonts="{{.Assets.PDFFonts}}"
  data-loading="{{.T "browser.loading"}}" data-starting="{{.T "browser.starting"}}" data-network="{{.T "browser.network"}}" data-broken="{{.T "browser.broken"}}"
  data-no-wasm="{{.T "browser.no_wasm"}}" data-no-webgl="{{.T "browser.no_webgl"}}" data-again="{{.T "browser.again"}}"
@@ -53,6 +53,7 @@ func (d pageData) T(key string) string { return d.texts[key] }
 type assetLinks struct{ client *Client }
 
 func (l assetLinks) Program() string           { return l.client.wasmAsset.url }
+func (l assetLinks) ProgramHash() string       { return l.client.wasmAsset.hash }
 func (l assetLinks) Bytes() int64              { return l.client.wasmAsset.uncompressedSize }
 func (l assetLinks) Worker() string            { return PathPrefix + serviceWorkerFile }
 func (l assetLinks) CompressedBytes() int      { return len(l.client.wasmAsset.brotliContent) }

@@ -12,12 +12,13 @@ import (
 type Area struct {
 	store *Store
 	dir   string
+	key   *userKey // nil unless set by WithUserKey
 }
 
 // Area returns the area that the given strings identify, for example one user in one room. Without arguments it returns
 // the area that all users of the device share.
 func (s *Store) Area(owner ...string) *Area {
-	return &Area{s, hashName(strings.Join(owner, "\n"))}
+	return &Area{store: s, dir: hashName(strings.Join(owner, "\n"))}
 }
 
 // Backend file names have the form AREA/record/NAME or AREA/page/DOCUMENT/NAME. For a record, NAME is a hash of the
@@ -56,21 +57,25 @@ func (a *Area) pagePath(doc, name string) string {
 	return a.dir + "/" + pageDir + "/" + hashName(doc) + "/" + name
 }
 
+func (a *Area) encodeRecord(name string, data []byte) []byte {
+	return slices.Concat([]byte(name), []byte{'\n'}, a.keyForRecord(name).encrypt(a.recordPath(name), data))
+}
+
 // SaveRecord writes a record durably.
 func (a *Area) SaveRecord(name string, data []byte) error {
-	return a.store.put(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data), true)
+	return a.store.put(a.recordPath(name), a.encodeRecord(name, data), true)
 }
 
 // SaveRecordAsync is like Save, but on a slow backend (IndexedDB) it returns before the record is durable.
 func (a *Area) SaveRecordAsync(name string, data []byte) error {
 	_, slow := a.store.backend.(sharedBackend)
-	return a.store.put(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data), !slow)
+	return a.store.put(a.recordPath(name), a.encodeRecord(name, data), !slow)
 }
 
 // CreateRecord is like Save but fails with fs.ErrExist if the record exists. It also detects a record written by
 // another client instance, such as another browser tab.
 func (a *Area) CreateRecord(name string, data []byte) error {
-	return a.store.create(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data))
+	return a.store.create(a.recordPath(name), a.encodeRecord(name, data))
 }
 
 // IsPersistent reports whether the store's data survives a restart.
@@ -85,7 +90,10 @@ func (a *Area) LoadRecord(name string) (data []byte, ok bool) {
 	if !ok {
 		return nil, false
 	}
-	return stripRecordNameHeader(raw, name)
+	if raw, ok = stripRecordNameHeader(raw, name); !ok {
+		return nil, false
+	}
+	return a.keyForRecord(name).decrypt(a.recordPath(name), raw)
 }
 
 func stripRecordNameHeader(raw []byte, name string) ([]byte, bool) {
@@ -127,7 +135,7 @@ func (a *Area) PutDocumentPart(doc, name string, data []byte) error {
 	if !a.mayCacheDocument(doc) {
 		return ErrNotRetained
 	}
-	if err := a.store.put(a.pagePath(doc, name), data, false); err != nil {
+	if err := a.store.put(a.pagePath(doc, name), a.key.encrypt(a.pagePath(doc, name), data), false); err != nil {
 		return err
 	}
 	if !a.mayCacheDocument(doc) { // Retain excluded it during the write
@@ -138,7 +146,14 @@ func (a *Area) PutDocumentPart(doc, name string, data []byte) error {
 
 // GetDocumentPart reads a part of a document. ok is false if it is missing or corrupt.
 func (a *Area) GetDocumentPart(doc, name string) (data []byte, ok bool) {
-	return a.store.get(a.pagePath(doc, name))
+	path := a.pagePath(doc, name)
+	if data, ok = a.store.get(path); !ok {
+		return nil, false
+	}
+	if data, ok = a.key.decrypt(path, data); !ok {
+		_ = a.store.remove(path) // so that it is downloaded again
+	}
+	return data, ok
 }
 
 // HasDocumentPart reports whether a part of a document is cached, without reading it.

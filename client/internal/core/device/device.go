@@ -52,6 +52,8 @@ type Options struct {
 	// IsResumedTab is true if this start continues the previous run, as after a page reload. Nobody else can have used
 	// the device in between.
 	IsResumedTab bool
+	// TabKeyStore lets a reloaded page read the cache of a shared device while offline. It may be nil.
+	TabKeyStore TabKeyStore
 	// SharedDevice is true if several people use this device. The value is used when the device finds that a user is
 	// already signed in to the room at HomeURL.
 	SharedDevice bool
@@ -95,23 +97,27 @@ type FeatureHooks struct {
 	// UnsentRecords returns the names of the cache records whose content has not reached the server yet. The device
 	// keeps these records when the user signs out.
 	UnsentRecords func(area *cache.Area) []string
+	// UnsentRecordPrefix starts the name of every record that UnsentRecords reads or returns.
+	UnsentRecordPrefix string
 }
 
 // Device holds the known rooms, the sign-in flow and the current session of one client. It is safe for concurrent use.
 type Device struct {
-	opt             Options
-	store           *cache.Store
-	deviceCache     *cache.Area
-	id              string              // random device ID, persisted across restarts
-	secretKey       string              // protocol.SignInRequest.DeviceKey: like id, but secret
-	pinResets       []protocol.PINReset // PIN resets reported at the last sign-in, until they are shown
-	outboxName      string              // this instance's outbox name; see session.Options
-	warnedNoStorage bool                // the user was told that storage is not persistent
-	roomFinder      RoomFinder
-	hooks           []FeatureHooks // not modified after Start
-	ctx             context.Context
-	cancel          context.CancelFunc
-	wg              sync.WaitGroup
+	opt         Options
+	store       *cache.Store
+	deviceCache *cache.Area
+	id          string              // random device ID, persisted across restarts
+	secretKey   string              // protocol.SignInRequest.DeviceKey: like id, but secret
+	pinResets   []protocol.PINReset // PIN resets reported at the last sign-in, until they are shown
+	// keyOfEndedSignIn is the cache key of the last sign-in that the server ended without a wipe.
+	keyOfEndedSignIn cacheKey
+	outboxName       string // this instance's outbox name; see session.Options
+	warnedNoStorage  bool   // the user was told that storage is not persistent
+	roomFinder       RoomFinder
+	hooks            []FeatureHooks // not modified after Start
+	ctx              context.Context
+	cancel           context.CancelFunc
+	wg               sync.WaitGroup
 
 	// changeSignal is signalled when the views may have changed, and noticeReady when a notice is queued.
 	changeSignal, noticeReady chan struct{}
@@ -168,7 +174,7 @@ func (d *Device) AddHooks(hooks FeatureHooks) { d.hooks = append(d.hooks, hooks)
 
 // Start starts room discovery and re-enters the last room if the user is still signed in.
 func (d *Device) Start() {
-	d.wipeSharedDeviceData()
+	d.cleanSharedDeviceData()
 	d.wg.Go(d.dispatchLoop)
 	d.startDiscovery()
 	switch {
@@ -191,7 +197,7 @@ func (d *Device) Close() {
 	d.mu.Unlock()
 	d.cancel()
 	d.endLogin(login)
-	d.wipeSharedDeviceData()
+	d.cleanSharedDeviceData()
 	if d.roomFinder != nil {
 		d.roomFinder.Stop()
 	}

@@ -18,14 +18,18 @@ import (
 func (d *Device) enterHomeRoomOrStartSignIn() {
 	d.mu.Lock()
 	i := slices.IndexFunc(d.knownRooms, func(r knownRoom) bool {
-		return r.Address == d.opt.HomeURL && r.UsesCookie && !r.SignOutPending && r.LastUser.ID != "" && (!r.SharedDevice || d.opt.IsResumedTab)
+		return r.Address == d.opt.HomeURL && r.UsesCookie && !r.SignOutPending && r.LastUser.ID != ""
 	})
 	var room knownRoom
 	if i >= 0 {
 		room = d.knownRooms[i]
 	}
 	d.mu.Unlock()
-	if i < 0 {
+	ok := i >= 0
+	if ok && room.SharedDevice {
+		room.cacheKey, ok = d.cacheKeyOfTab(room)
+	}
+	if !ok {
 		d.beginHomeSignIn()
 		return
 	}
@@ -54,6 +58,9 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget,
 		room = knownRoom{SharedDevice: d.opt.SharedDevice}
 	}
 	room.ID, room.Name, room.Address, room.LastUser = info.Room, info.Name, target.baseURL, me
+	if room.SharedDevice {
+		room.cacheKey = d.fetchCacheKey(ctx, server)
+	}
 	d.startLogin(room, server)
 	return true
 }
@@ -62,7 +69,7 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget,
 func (d *Device) clearSignIn(room knownRoom) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	room.Token, room.UsesCookie = "", false
+	room.Token, room.UsesCookie, room.cacheKey = "", false, cacheKey{}
 	d.rememberRoom(room)
 }
 

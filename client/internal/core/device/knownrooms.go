@@ -45,6 +45,8 @@ type knownRoom struct {
 	// CachedUsers lists everyone who may have data cached on the device.
 	CachedUsers []meeting.PersonID `json:"people,omitempty"`
 	LastUsed    time.Time          `json:"used"`
+	// cacheKey is set while a user is signed in on a shared device. It is never saved.
+	cacheKey cacheKey
 }
 
 // forStorage returns the copy of the room that is saved. On a shared device the copy has no token.
@@ -132,18 +134,4 @@ func (d *Device) findKnownRoom(id string, key keypin.Fingerprint) (knownRoom, bo
 // userCacheNamespace returns the cache area of one user in one room.
 func (d *Device) userCacheNamespace(r knownRoom, person meeting.PersonID) *cache.Area {
 	return d.store.Area("person", r.ID, r.ServerKeyFingerprint.String(), string(person))
-}
-
-// wipeSharedDeviceData deletes the cached data of the users who chose "shared device" at sign-in. It keeps unsent
-// commands and ballots, because no other copy exists. Those stay hidden from other users until the user who created
-// them signs in again. A page reload does not trigger the wipe.
-func (d *Device) wipeSharedDeviceData() {
-	d.mu.Lock()
-	rooms := slices.Clone(d.knownRooms)
-	d.mu.Unlock()
-	for _, r := range rooms {
-		if r.SharedDevice && r.LastUser.ID != "" && !(r.UsesCookie && d.opt.IsResumedTab) {
-			_ = d.userCacheNamespace(r, r.LastUser.ID).DeleteAllExcept(d.unsentRecordNames(r)...) // retried at the next start
-		}
-	}
 }

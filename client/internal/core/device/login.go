@@ -26,7 +26,7 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 	if !slices.Contains(room.CachedUsers, room.LastUser.ID) {
 		room.CachedUsers = append(slices.Clone(room.CachedUsers), room.LastUser.ID)
 	}
-	login := &Login{device: d, room: room, UserCache: d.userCacheNamespace(room, room.LastUser.ID), displayedMeetings: map[string]bool{}, subscribedMeetings: map[string]bool{}}
+	login := &Login{device: d, room: room, displayedMeetings: map[string]bool{}, subscribedMeetings: map[string]bool{}}
 	login.Context, login.cancel = context.WithCancel(d.ctx)
 	d.loginStartMu.Lock()
 	defer d.loginStartMu.Unlock()
@@ -35,6 +35,7 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 		login.cancel()
 		return
 	}
+	login.UserCache = d.openUserCache(room)
 	for _, hooks := range d.hooks {
 		if hooks.OnLoginStart != nil {
 			hooks.OnLoginStart(login)
@@ -180,6 +181,7 @@ func (d *Device) updateSubscriptionsAndRunHooks() {
 // removed only from this room and stays signed in to the server's other rooms.
 func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bool) {
 	d.endLogin(login)
+	d.saveTabKey(nil)
 	room := login.room
 	elsewhere, lost := d.signedOutInOtherTab(room)
 	switch {
@@ -193,6 +195,11 @@ func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bo
 	}
 	if !elsewhere {
 		d.clearSignIn(room)
+	}
+	if wipeScope == "" {
+		d.mu.Lock()
+		d.keyOfEndedSignIn = room.cacheKey
+		d.mu.Unlock()
 	}
 	code := ErrorCode(ErrSignedOut)
 	if room.ReportedLost {

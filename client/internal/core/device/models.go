@@ -76,6 +76,8 @@ type SignInView struct {
 	KeyCode            string
 	People             []PersonRow // sorted by order of precedence
 	LastSignedInPerson meeting.PersonID
+	// Usage is what the last person who signed in said about the device, or "" if nobody has.
+	Usage Usage
 	// Busy is true while a PIN is being checked.
 	Busy bool
 	// ErrorCode is why the last attempt failed, e.g. wrong_pin, slow_down, network or key_changed, or signed_out if

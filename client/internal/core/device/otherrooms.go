@@ -49,7 +49,7 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 	room, _ := d.findKnownRoom(target.ID, key)
 	d.mu.Unlock()
 	room.ID, room.Name, room.Address, room.ServerKeyFingerprint = target.ID, target.Name, base, key
-	room.Token, room.SharedDevice = from.Token(), login.room.SharedDevice
+	room.Token, room.SharedDevice, room.cacheKey = from.Token(), login.room.SharedDevice, login.room.cacheKey
 	// A meeting that is already cached can be opened even if the target room is unreachable.
 	if me := login.room.LastUser.ID; room.LastUser.ID != me || !session.IsMeetingCached(d.userCacheNamespace(room, me), meetingID) {
 		ctx, cancel := context.WithTimeout(login.Context, probeTimeout)

@@ -151,7 +151,7 @@ func (d *Device) SignIn() SignInView {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	e := d.signIn
-	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsServerKeyConfirmation, Busy: e.busy, ErrorCode: e.errorCode, RetryAllowedAt: e.retryAllowedAt}
+	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsServerKeyConfirmation, Busy: e.busy, ErrorCode: e.errorCode, RetryAllowedAt: e.retryAllowedAt, Usage: d.usage(e.room)}
 	if !e.room.ServerKeyFingerprint.IsZero() {
 		out.KeyCode = e.room.ServerKeyFingerprint.ShortCode()
 	}
@@ -177,7 +177,7 @@ func (d *Device) ConfirmKeyCode() {
 }
 
 // SignInAs starts signing a user in with a PIN. The result appears in SignIn (Busy, ErrorCode, RetryAllowedAt) and
-// Stage. On a shared device the token is not saved.
+// Stage. On a shared device the token is not saved. A successful sign-in saves the choice; see SignInView.Usage.
 func (d *Device) SignInAs(person meeting.PersonID, pin string, sharedDevice bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -199,6 +199,10 @@ func (d *Device) SignInAs(person meeting.PersonID, pin string, sharedDevice bool
 
 func (d *Device) performSignIn(ctx context.Context, server *session.Server, login protocol.SignInRequest) {
 	got, err := server.SignIn(ctx, login)
+	var key cacheKey
+	if err == nil && login.Device.Shared {
+		key = d.fetchCacheKey(ctx, server)
+	}
 	d.mu.Lock()
 	e := &d.signIn
 	if ctx.Err() != nil || e.server != server {
@@ -220,8 +224,13 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 	}
 	room := e.room
 	room.LastUser, room.Token, room.SharedDevice = got.Person, got.Token, login.Device.Shared
-	d.pinResets = got.PINResets
+	room.cacheKey, d.pinResets = key, got.PINResets
+	// A server that was restored from a backup has lost the key, and needs the notes in the cache.
+	if record, ok := loadCacheKeyRecord(d.userCacheNamespace(room, got.Person.ID)); ok && !record.matches(key.secret[:]) && record.matches(d.keyOfEndedSignIn.secret[:]) {
+		room.cacheKey = d.keyOfEndedSignIn
+	}
 	d.mu.Unlock()
+	d.rememberUsage(room)
 	d.startLogin(room, server)
 }
 
@@ -257,6 +266,7 @@ func (d *Device) SignOut() {
 		return
 	}
 	d.endLogin(login)
+	d.saveTabKey(nil)
 	if err := errors.Join(d.wipeAllButUnsentData(login.room), d.signOutOfSiblingRooms(login)); err != nil {
 		d.PostNotice(UserNotice{ErrorCode: session.CodeOther})
 	}

@@ -47,6 +47,13 @@ func (s *Server) SignOut(ctx context.Context) error {
 	return s.callJSON(ctx, http.MethodDelete, "/v1/sessions/current", nil, nil)
 }
 
+// CacheKey returns the key for the signed-in user's cache on this shared device.
+func (s *Server) CacheKey(ctx context.Context) ([]byte, error) {
+	var out protocol.CacheKey
+	err := s.callJSON(ctx, http.MethodPost, "/v1/sessions/current/cache-key", nil, &out)
+	return out.Key, err
+}
+
 // SignedInUser returns the signed-in user.
 func (s *Server) SignedInUser(ctx context.Context) (p roster.Person, err error) {
 	return p, s.callJSON(ctx, http.MethodGet, "/v1/me", nil, &p)

@@ -29,3 +29,15 @@ func TestReportsDownloadProgress(t *testing.T) {
 		}
 	})
 }
+
+func TestEstimateFollowsTheSpeedOfTheLastMinute(t *testing.T) {
+	var e downloadEstimator
+	for i, c := range []struct{ cached, total, want int }{
+		{0, 100, 0}, {20, 100, 40}, {20, 100, 80}, {100, 100, 0}, {100, 100, 0}, {150, 300, 30},
+		{150, 300, 60}, {150, 300, 90}, {150, 300, 120}, {150, 300, 150}, {150, 300, 180}, {150, 300, 0},
+	} {
+		if got := e.secondsLeft(DownloadProgress{c.cached, c.total}); got != c.want {
+			t.Errorf("sample %d: %d s, want %d s", i, got, c.want)
+		}
+	}
+}

@@ -47,7 +47,8 @@ func New(d device.Host, agendaService *agenda.Service, castDelay func() time.Dur
 		castDelay = randomDelay
 	}
 	svc := &Service{device: d, agenda: agendaService, secretBallotDelay: castDelay}
-	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, Reconcile: svc.wakeSenderAndFetchResults, OnCommandRefused: svc.onCommandRefused, UnsentRecords: pendingBallotRecordNames})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, Reconcile: svc.wakeSenderAndFetchResults, OnCommandRefused: svc.onCommandRefused,
+		UnsentRecords: pendingBallotRecordNames, UnsentRecordPrefix: ballotRecordPrefix})
 	return svc
 }
 

@@ -50,7 +50,8 @@ type App struct {
 
 	autoOpenedMeetingID string                     // ID of the meeting that was opened automatically
 	servedMeetingID     string                     // ID of the meeting in session that the user has open as its secretary
-	pendingSearchHit    *selectedSearchHit         // search hit waiting for its data, or nil
+	skipAutoOpen        bool                       // an address has opened a meeting, so going back must stop at the meeting list
+	pendingSearchHit    *selectedSearchHit         // search hit or address waiting for its data, or nil
 	routeToRestore      *shell.SavedScreenLocation // route saved by the previous run, until it has been restored
 	routeLoaded         bool
 	isAgendaRestored    bool // restoreRoute has already opened the agenda
@@ -92,7 +93,8 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, ServiceCallCard: a.Requests.ServiceCallCard, TaskSection: a.Tasks.ConclusionSection}
 	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenAgenda: a.Agenda.Open, OpenConclusion: a.Minutes.OpenConclusion}
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader,
-		OpenVersionComparison: a.VersionComparison.Open, OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Reports.OpenOfficial, OpenHelp: a.OpenHelp,
+		OpenVersionComparison: a.VersionComparison.Open, OpenSideBySide: a.VersionComparison.OpenSideBySide,
+		OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Reports.OpenOfficial, OpenHelp: a.OpenHelp,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
 	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison}
 	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}
@@ -122,6 +124,7 @@ func (a *App) FirstView(stage device.SignInStage) shell.View {
 
 // BeforeDraw implements shell.Router. It continues navigation that was waiting for data.
 func (a *App) BeforeDraw() {
+	a.openRequestedAddress()
 	a.restoreRoute()
 	a.autoOpenMeeting()
 	a.openPendingSearchHit()

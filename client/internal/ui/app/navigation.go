@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
@@ -11,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -22,6 +24,9 @@ import (
 func (a *App) autoOpenMeeting() {
 	if _, list := a.Shell.TopView().(*homescreen.Page); !list {
 		return
+	}
+	if a.skipAutoOpen {
+		a.skipAutoOpen, a.autoOpenedMeetingID = false, a.meetingIDToAutoOpen()
 	}
 	if id := a.meetingIDToAutoOpen(); id != "" && id != a.autoOpenedMeetingID {
 		a.autoOpenedMeetingID = id
@@ -119,7 +124,7 @@ func (a *App) openSearchHit(meetingID string, hit protocol.MeetingHit, phrase st
 }
 
 // openPendingSearchHit opens the search result that the user selected, as soon as the result's data has loaded. It
-// gives up after a timeout or if the user navigates elsewhere.
+// gives up after a timeout, which runs only while connected, or if the user navigates elsewhere.
 func (a *App) openPendingSearchHit() {
 	t := a.pendingSearchHit
 	if t == nil {
@@ -128,7 +133,7 @@ func (a *App) openPendingSearchHit() {
 	top, onAgenda := a.Shell.TopView().(*agendascreen.Page)
 	item, doc := meeting.ItemID(t.hit.Item), meeting.DocumentID(t.hit.Document)
 	switch {
-	case !onAgenda || top.MeetingID != t.meetingID || time.Now().After(t.deadline):
+	case !onAgenda || top.MeetingID != t.meetingID:
 		a.pendingSearchHit = nil
 	case doc != "" && a.reader.OpenDocument(t.meetingID, item, doc, t.hit.Version, t.hit.Page) == nil:
 		a.pendingSearchHit = nil
@@ -136,6 +141,11 @@ func (a *App) openPendingSearchHit() {
 	case doc == "" && a.findItem(t.meetingID, item).CanReadDocuments:
 		a.pendingSearchHit = nil
 		a.Agenda.OpenItem(t.meetingID, item)
+	case a.agenda.Meeting(t.meetingID).Status.ConnState != session.ConnLive:
+		t.deadline = time.Now().Add(searchHitLoadTimeout)
+	case time.Now().After(t.deadline):
+		a.pendingSearchHit = nil
+		a.Shell.ShowToast(i18n.Refusal(protocol.CodeNotFound))
 	}
 }
 

@@ -1,4 +1,4 @@
-// Package comparescreen shows two versions of a document side by side.
+// Package comparescreen shows two versions of a document, or two different documents, side by side.
 package comparescreen
 
 import (
@@ -22,6 +22,11 @@ func (a *Area) Open(meetingID string, position agenda.Position) {
 	a.Shell.Push(newComparePage(a, meetingID, position))
 }
 
+// OpenSideBySide shows the page at position beside another document of the meeting, which the user chooses first.
+func (a *Area) OpenSideBySide(meetingID string, position agenda.Position) {
+	a.Shell.Push(newSideBySidePage(a, meetingID, position))
+}
+
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
 	Agenda       AgendaService
@@ -37,6 +42,8 @@ type AgendaService interface {
 
 // ReaderService is the part of reader.Service that this package uses.
 type ReaderService interface {
+	View(meetingID string) reader.View
+	LastReadPage(meetingID string, item meeting.ItemID, doc meeting.DocumentID) int
 	Versions(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (title string, versions []reader.VersionRow)
 	// PageMapping maps each page of an older version to the page of the newer version with the same text, or to 0 if
 	// there is none.

@@ -106,7 +106,7 @@ func (c *comparePage) Model() any {
 	c.title, c.versions = c.Reader.Versions(c.meetingID, c.item, c.documentID)
 	c.status = c.Agenda.Meeting(c.meetingID).Status
 	for _, s := range []*comparedVersion{c.older, c.newer} {
-		c.loadDocument(s)
+		s.load(c.Area, c.meetingID, c.item)
 	}
 	c.recomputePagePairs()
 	p := c.currentPair()
@@ -123,12 +123,12 @@ func (s *comparedVersion) model() comparedVersionModel {
 	return out
 }
 
-// loadDocument loads the document of one compared version. It does not retry after a failure until the user asks.
-func (c *comparePage) loadDocument(s *comparedVersion) {
+// load loads the document of one compared version. It does not retry after a failure until the user asks.
+func (s *comparedVersion) load(a *Area, meetingID string, item meeting.ItemID) {
 	if s.version.Hash == "" || s.err != nil || s.doc != nil && s.doc.Hash() == s.version.Hash {
 		return
 	}
-	s.doc, s.err = c.LoadDocument(c.meetingID, c.item, s.version.Hash)
+	s.doc, s.err = a.LoadDocument(meetingID, item, s.version.Hash)
 }
 
 func (c *comparePage) showAnnotations(s *comparedVersion, page int) {
@@ -185,8 +185,8 @@ func (c *comparePage) Draw() fyne.CanvasObject {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(err), again)), nil)
 	}
 	p := c.currentPair()
-	c.showPage(c.older, p.olderPage)
-	c.showPage(c.newer, p.newerPage)
+	c.older.showPage(p.olderPage)
+	c.newer.showPage(p.newerPage)
 	middle := pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
 			return equalHalves(c.buildVersionView(c.older, p.olderPage), c.buildVersionView(c.newer, p.newerPage))
@@ -209,7 +209,7 @@ func (c *comparePage) Draw() fyne.CanvasObject {
 }
 
 // showPage shows a page on one side. It ignores pages that are out of range.
-func (c *comparePage) showPage(s *comparedVersion, page int) {
+func (s *comparedVersion) showPage(page int) {
 	if s.doc == nil || page < 1 || page > s.doc.Pages() {
 		return
 	}

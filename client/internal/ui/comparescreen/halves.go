@@ -8,9 +8,10 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// equalHalves lays out two objects side by side, each with half the width.
-func equalHalves(left, right fyne.CanvasObject) *fyne.Container {
-	return container.New(halvesLayout{}, left, right)
+// equalHalves lays out two objects side by side, each with half the width. In a portrait window it puts them above
+// each other.
+func equalHalves(first, second fyne.CanvasObject) *fyne.Container {
+	return container.New(halvesLayout{}, first, second)
 }
 
 type halvesLayout struct{}
@@ -22,6 +23,12 @@ func (halvesLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 
 func (halvesLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	const gap = 2
+	if size.Height > size.Width {
+		h := (size.Height - gap) / 2
+		render.Place(objects[0], 0, 0, size.Width, h)
+		render.Place(objects[1], 0, h+gap, size.Width, h)
+		return
+	}
 	w := (size.Width - gap) / 2
 	render.Place(objects[0], 0, 0, w, size.Height)
 	render.Place(objects[1], w+gap, 0, w, size.Height)

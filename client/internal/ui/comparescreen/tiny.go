@@ -21,7 +21,7 @@ func (c *comparePage) drawForTinyScreen() fyne.CanvasObject {
 	if c.showOlderVersion {
 		s, page = c.older, c.currentPair().olderPage
 	}
-	c.showPage(s, page)
+	s.showPage(page)
 	var middle fyne.CanvasObject = s.pageView
 	switch {
 	case !hasMultipleVersions(c.versions):

@@ -26,6 +26,7 @@ type Area struct {
 
 	// These callbacks open or embed screens that other packages implement. Package app sets the callbacks.
 	OpenVersionComparison func(meetingID string, position agenda.Position)
+	OpenSideBySide        func(meetingID string, position agenda.Position)
 	OpenServiceCalls      func(meetingID string)
 	OpenOfficial          func(meetingID string, ref meeting.OfficialRef, page int)
 	OpenHelp              func()

@@ -34,7 +34,7 @@ func (r *Page) topBar() fyne.CanvasObject {
 	case r.annotator.usesCompactToolbar():
 		return bar.NewHeader(bar.CompactHeight, i18n.T("agenda.title"), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()))
 	case r.annotator.usesPenBars():
-		return bar.NewHeader(bar.CompactHeight, "", r.leaveReader, nil, r.annotator.topBarItems()...)
+		return bar.NewHeader(bar.CompactHeight, "", r.leaveReader, nil, r.annotator.topBarItems()...).WithLeadingItems(2)
 	case middle != nil || r.barTitle() == "":
 	case r.isNarrowReader():
 		middle = bar.NewTitle(r.readerView.Document.Title, r.barTitle())

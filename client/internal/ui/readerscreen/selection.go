@@ -37,13 +37,12 @@ func (w *textLayer) selectionBar() fyne.CanvasObject {
 	if r.doc.AllowsCopyingText() {
 		add(icons.Copy, "reader.copy", w.copySelection)
 	}
-	add(icons.X, "reader.unchoose", r.pageView.ClearSelection)
-	cellWidth := float32(penToolWidth)
-	if r.Shell.IsPhoneWidth() {
-		cellWidth = theme.MinTouchTarget + 8
+	if !r.Shell.IsPhoneWidth() || !r.doc.AllowsCopyingText() { // a phone has four columns; a tap on the page also clears the selection
+		add(icons.X, "reader.unchoose", r.pageView.ClearSelection)
 	}
+	cellWidth := float32(penToolWidth)
 	if r.isTinyWindow {
-		cellWidth = 40
+		cellWidth = theme.MinTouchTarget
 	}
 	if !r.doc.AllowsCopyingText() {
 		return widget.Column(4, widget.NewText(i18n.T("reader.no_copy"), widget.StyleSecondary), bar.NewGrid(cellWidth, buttons...))
@@ -116,14 +115,25 @@ func (w *textLayer) highlightSelection() {
 	r.Shell.ShowCommandResult(err)
 }
 
-// addNoteToSelection highlights the selected words and opens the editor for a private note below them.
+// minNoteWidth is the narrowest margin that can hold a note, in points.
+const minNoteWidth = 60
+
+// addNoteToSelection highlights the selected words and opens the editor for a private note. The note goes in the left
+// margin, where it covers no text, or below the words if the margin is too narrow.
 func (w *textLayer) addNoteToSelection() {
 	r, lines := w.reader, w.selectedLines()
 	if len(lines) == 0 {
 		return
 	}
 	w.highlightSelection()
-	last := lines[len(lines)-1]
-	width, _ := r.doc.PageSize(w.loadedPage.page)
-	r.annotator.startNote(r.annotator.inkState.Target, min(last.MinX, float64(width)/2), last.MaxY+ink.NotePadding)
+	margin := lines[0].MinX
+	for _, word := range w.words {
+		margin = min(margin, float64(word.Rect.X))
+	}
+	const inset = 2 * ink.NotePadding
+	note := noteDraft{To: r.annotator.inkState.Target, X: inset, Y: lines[0].MinY, MaxWidth: margin - 2*inset}
+	if note.MaxWidth < minNoteWidth {
+		note.X, note.Y, note.MaxWidth = margin, lines[len(lines)-1].MaxY+inset, 0
+	}
+	r.annotator.editNote(note)
 }

@@ -195,8 +195,8 @@ func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
 	s.TapIcon(i18n.T("reader.add_note"))
 	s.TypeText("Hỏi lại số liệu")
 	s.TapDialogButton(i18n.T("common.save"))
-	if got := lastStroke(); got.Text != "Hỏi lại số liệu" || got.Bounds().MinY < float64(first.Rect.Y+first.Rect.H) {
-		t.Errorf("got note %q at %v, want it below %v", got.Text, got.Bounds(), first.Rect)
+	if got := lastStroke(); strings.Join(strings.Fields(got.Text), " ") != "Hỏi lại số liệu" || got.Bounds().MaxX > float64(first.Rect.X) {
+		t.Errorf("got note %q at %v, want it to the left of %v", got.Text, got.Bounds(), first.Rect)
 	}
 	s.AssertScreenshot("note-on-selection-vi")
 

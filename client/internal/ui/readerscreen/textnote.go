@@ -1,6 +1,7 @@
 package readerscreen
 
 import (
+	"cmp"
 	"encoding/json"
 	"strings"
 
@@ -24,6 +25,8 @@ type noteDraft struct {
 	To   annotations.StrokeDestination
 	X, Y float64
 	Text string
+	// MaxWidth is the width at which the text wraps, in points. 0 means at the edge of the page.
+	MaxWidth float64 `json:",omitempty"`
 }
 
 // noteDraftKey returns the storage key of the note draft. There is one draft per meeting.
@@ -86,7 +89,7 @@ func (p *annotator) editNote(n noteDraft) {
 		if r.doc != nil {
 			w, _ = r.doc.PageSize(n.To.Page)
 		}
-		s, ok := inkview.NewTextNote(p.inkState.Pen, n.To, n.X, n.Y, wrapText(text, noteRunesPerLine(p.inkState.Pen, float64(w)-n.X)))
+		s, ok := inkview.NewTextNote(p.inkState.Pen, n.To, n.X, n.Y, wrapText(text, noteRunesPerLine(p.inkState.Pen, cmp.Or(n.MaxWidth, float64(w)-n.X))))
 		if !ok {
 			field.SetError(i18n.T("ink.note_long"))
 			return

@@ -97,6 +97,12 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 	}
 	out = append(out, r.tabs.buildTabList()...)
 	out = append(out, r.reflow.toggleButton())
+	if !r.readerView.Position.IsZero() && r.readerView.LastAllowedPage == 0 && !r.isTinyWindow {
+		out = append(out, widget.NewButton(i18n.T("compare.side_by_side"), widget.ButtonOutlined, func() {
+			r.openSidePanel = noPanel
+			r.OpenSideBySide(r.meetingID, r.readerView.Position)
+		}).WithIcon(icons.PanelRight))
+	}
 	if b := r.compareVersionsButton(); b != nil {
 		out = append(out, b)
 	}

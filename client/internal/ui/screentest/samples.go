@@ -38,7 +38,7 @@ func SampleRooms() device.RoomsView {
 }
 
 func SampleSignIn() device.SignInView {
-	return device.SignInView{RoomName: "Phòng họp A - Trụ sở Ủy ban nhân dân", People: SamplePeople()}
+	return device.SignInView{RoomName: "Phòng họp A - Trụ sở Ủy ban nhân dân", People: SamplePeople(), Usage: device.UsageShared}
 }
 
 func SampleMeetings() agenda.MeetingsView {

@@ -85,7 +85,7 @@ func FakeWithExtremeData() *Fake {
 		{Key: "a", Name: LongWord, Address: "phong-hop-" + strings.Repeat("a", 200) + ".local:8443", Status: device.RoomReachable, LastUserName: LongName},
 		{Key: "b", Name: LongTitle, Address: "[2001:db8:ffff:ffff:ffff:ffff:ffff:ffff]:8443", Status: device.RoomUnreachable, Remembered: true, KeyMismatch: true},
 	}}
-	f.SignInView = device.SignInView{RoomName: LongTitle, People: append([]device.PersonRow{who, {ID: "word", Name: LongWord}}, SamplePeople()...)}
+	f.SignInView = device.SignInView{Usage: device.UsageShared, RoomName: LongTitle, People: append([]device.PersonRow{who, {ID: "word", Name: LongWord}}, SamplePeople()...)}
 	f.MeetingsView.Me = who
 	for _, list := range [][]agenda.MeetingRow{f.MeetingsView.Running, f.MeetingsView.Upcoming, f.MeetingsView.Past} {
 		for i := range list {

@@ -31,7 +31,7 @@ func (s *Shell) bindKeyboardHandlers() {
 	c := s.Window.Canvas()
 	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
 		switch {
-		case c.Overlays().Top() != nil:
+		case c.Overlays().Top() != nil && e.Name != mobile.KeyBack:
 		case e.Name == fyne.KeyEscape, e.Name == mobile.KeyBack:
 			s.GoBack()
 		case !s.acceptsKeyboardInput():

@@ -21,6 +21,8 @@ type Options struct {
 	// LastScreenStore saves which screen the user is on, so that the app can return there after a restart. If Routes
 	// is nil, the app always starts at the meeting list.
 	LastScreenStore ScreenLocationStore
+	// History is the browser's session history, or nil.
+	History History
 	// QRCodeTarget is the content of the QR code that opened the app, if any.
 	QRCodeTarget QRCodeTarget
 	// Unencrypted is true if the connection uses plain HTTP. Every screen then shows a warning.
@@ -104,4 +106,12 @@ type ScreenLocationStore interface {
 	// Load returns the route saved by the previous run, and false if there is none.
 	Load() (SavedScreenLocation, bool)
 	Save(s SavedScreenLocation)
+}
+
+// History connects the screens to the browser's Back button and address bar.
+type History interface {
+	// Show records the number of open screens and the address of the top one.
+	Show(depth int, address string)
+	// TakeRequest returns the address that the user has asked for, as with a bookmark, once; otherwise "".
+	TakeRequest() string
 }

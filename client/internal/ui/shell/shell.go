@@ -32,6 +32,8 @@ type Router interface {
 	// BeforeDraw and AfterDraw are called by every Update while a user is signed in.
 	BeforeDraw()
 	AfterDraw()
+	// Address returns the address of the open screens for the History; "" for the first view.
+	Address() string
 	// OpenHelp handles the help keys.
 	OpenHelp()
 }
@@ -134,6 +136,9 @@ func (s *Shell) Update() {
 	s.updatePrompts(false)
 	if s.signInStage == device.StageSignedIn {
 		s.router.AfterDraw()
+	}
+	if s.Options.History != nil {
+		s.Options.History.Show(len(s.viewStack), s.router.Address())
 	}
 	select {
 	case f := <-s.afterUpdateCallback:

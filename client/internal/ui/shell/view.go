@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // View is one screen on the Shell's stack. The Shell redraws a view when the view's model changes. The view is
@@ -115,6 +116,9 @@ func (s *Shell) onTopViewChanged() {
 	s.lastDrawnModel = nil
 	s.Window.Canvas().Unfocus()
 	s.Refresh()
+	if s.Options.History != nil {
+		s.ScheduleUpdate()
+	}
 }
 
 func (s *Shell) closeAllViews() {
@@ -145,12 +149,25 @@ func (s *Shell) Redraw() {
 	s.Refresh()
 }
 
-// GoBack goes one step back: within the ballot, within the top view, or to the previous view.
-func (s *Shell) GoBack() {
-	if s.ballotOverlay != nil && s.ballotOverlay.Back() {
-		return
+// GoBack goes one step back: out of a dialog, within the ballot, within the top view, or to the previous view.
+func (s *Shell) GoBack() { s.TryGoBack() }
+
+// TryGoBack is like GoBack, and reports whether there was a step.
+func (s *Shell) TryGoBack() bool {
+	c := s.Window.Canvas()
+	switch top := c.Overlays().Top().(type) {
+	case nil:
+	case *widget.Dialog:
+		c.OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape}) // the dialog may first ask about unsaved text
+		return true
+	default:
+		top.Hide()
+		return true
 	}
-	if len(s.viewStack) > 0 && !s.TopView().Back() {
-		s.Pop()
+	if s.ballotOverlay != nil && s.ballotOverlay.Back() || len(s.viewStack) > 0 && s.TopView().Back() {
+		return true
 	}
+	hadPrevious := len(s.viewStack) > 1
+	s.Pop()
+	return hadPrevious
 }

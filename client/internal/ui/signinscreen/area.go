@@ -25,7 +25,7 @@ func (a *Area) NewJoinPage() shell.View { return &joinPage{Area: a, scroll: pane
 
 // NewSignInPage returns the screen for choosing a name and entering the PIN.
 func (a *Area) NewSignInPage() shell.View {
-	return &signInPage{Area: a, scroll: pane.NewScroll(), namesScroll: pane.NewScroll(), isSharedDevice: true}
+	return &signInPage{Area: a, scroll: pane.NewScroll(), namesScroll: pane.NewScroll()}
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.

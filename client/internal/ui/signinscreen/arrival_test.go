@@ -20,7 +20,7 @@ func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 	o := screentest.VietnameseOptions(1)
 	o.QRCodeTarget = shell.QRCodeTarget{MeetingID: "n", Person: "hoa"}
 	s := screentest.New(t, f, o, screentest.PhoneSize)
-	if in, ok := s.TopView().(*signInPage); !ok || in.selectedPersonID != "hoa" || !in.isSharedDevice {
+	if in, ok := s.TopView().(*signInPage); !ok || in.selectedPersonID != "hoa" || in.deviceUsage() != device.UsageShared {
 		t.Errorf("wrong person preselected: %+v", s.TopView())
 	}
 	exists := screentest.FakeWithAttendance(false)

@@ -1,6 +1,7 @@
 package signinscreen
 
 import (
+	"cmp"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -29,9 +30,9 @@ type signInPage struct {
 	*Area
 	signInView            device.SignInView
 	selectedPersonID      meeting.PersonID
-	isLastUserPreselected bool // the last user has been preselected
-	isSharedDevice        bool
-	query                 string // text in the name search field
+	isLastUserPreselected bool         // the last user has been preselected
+	usage                 device.Usage // chosen on this screen; "" means the remembered answer
+	query                 string       // text in the name search field
 	scroll                *widget.Scroll
 	namesScroll           *widget.Scroll
 	searchField           *input.TextField
@@ -46,7 +47,7 @@ type signInModel struct {
 	SelectedID      meeting.PersonID
 	Query           string
 	LockoutTimeText string // remaining lockout time, formatted
-	SharedDevice    bool
+	Usage           device.Usage
 }
 
 func (v *signInPage) Model() any {
@@ -54,16 +55,16 @@ func (v *signInPage) Model() any {
 	if !v.isLastUserPreselected && len(v.signInView.People) > 0 {
 		v.isLastUserPreselected = true
 		if v.signInView.LastSignedInPerson != "" {
-			v.selectedPersonID, v.isSharedDevice = v.signInView.LastSignedInPerson, false
+			v.selectedPersonID = v.signInView.LastSignedInPerson
 		}
 		if who := v.Shell.Options.QRCodeTarget.Person; who != "" && who != v.selectedPersonID {
-			v.selectedPersonID, v.isSharedDevice = who, true
+			v.selectedPersonID = who
 		}
 	}
 	if _, ok := v.selectedPerson(); !ok && len(v.signInView.People) > 0 {
 		v.selectedPersonID = ""
 	}
-	return signInModel{v.signInView, v.selectedPersonID, v.query, v.lockoutTimeText(), v.isSharedDevice}
+	return signInModel{v.signInView, v.selectedPersonID, v.query, v.lockoutTimeText(), v.usage}
 }
 
 // lockoutTimeText formats the time until the next attempt is allowed. It returns "" if there is no wait.
@@ -78,7 +79,21 @@ func (v *signInPage) lockoutTimeText() string {
 	return i18n.FormatDuration(d)
 }
 
-func (v *signInPage) Title() string { return i18n.T("signin.title") }
+func (v *signInPage) Title() string {
+	if _, ok := v.selectedPerson(); ok && v.deviceUsage() == "" {
+		return i18n.T("signin.usage_ask")
+	}
+	return i18n.T("signin.title")
+}
+
+// deviceUsage returns whether the device is personal or shared, or "" if the user must be asked. A projector's device
+// is personal by default, so that it stays signed in after a restart.
+func (v *signInPage) deviceUsage() device.Usage {
+	if p, _ := v.selectedPerson(); p.IsProjector {
+		return cmp.Or(v.usage, device.UsagePersonal)
+	}
+	return cmp.Or(v.usage, v.signInView.Usage)
+}
 
 func (v *signInPage) Close() {}
 
@@ -96,19 +111,16 @@ func (v *signInPage) Back() bool {
 		v.selectPerson("")
 		return true
 	}
-	if leave := v.Shell.LeaveRoomAction(); leave != nil {
+	leave := v.Shell.LeaveRoomAction()
+	if leave != nil {
 		leave()
 	}
-	return true
+	return leave != nil
 }
 
-// selectPerson selects a person and shows the PIN pad. The "shared device" option is on by default. It is off for the
-// person who last used this device and for projector accounts, so that they stay signed in after a restart.
+// selectPerson selects a person and shows the PIN pad, after the question about the device if that is unanswered.
 func (v *signInPage) selectPerson(person meeting.PersonID) {
 	v.selectedPersonID, v.pinPad = person, nil
-	if p, ok := v.selectedPerson(); ok {
-		v.isSharedDevice = !p.IsProjector && person != v.signInView.LastSignedInPerson
-	}
 	v.Shell.Window.Canvas().Unfocus()
 	v.Shell.Redraw()
 }
@@ -140,6 +152,9 @@ func (v *signInPage) Draw() fyne.CanvasObject {
 	}
 	if p, ok := v.selectedPerson(); ok {
 		top := widget.NewTopBar(i18n.T("signin.not_me"), func() { v.selectPerson("") }, "", settings)
+		if v.deviceUsage() == "" {
+			return widget.NewTopMiddleBottomLayout(top, v.drawUsageQuestion(), nil)
+		}
 		return widget.NewTopMiddleBottomLayout(top, v.drawPINEntry(p), nil)
 	}
 	v.pinPad = nil
@@ -232,7 +247,7 @@ func (v *signInPage) drawPINEntry(p device.PersonRow) fyne.CanvasObject {
 		v.language = i18n.CurrentLanguage()
 		v.pinPad = input.NewPINPad(func(pin string) {
 			v.isWrongPINCleared = false
-			v.Device.SignInAs(v.selectedPersonID, pin, v.isSharedDevice)
+			v.Device.SignInAs(v.selectedPersonID, pin, v.deviceUsage() == device.UsageShared)
 			v.Shell.Update()
 		})
 		v.searchField = nil
@@ -274,15 +289,29 @@ func (v *signInPage) updatePINMessage() {
 	}
 }
 
-// drawSharedDeviceChoice asks whether the device is personal or shared. A shared device deletes the user's data when
-// the user signs out.
+// drawUsageQuestion asks whether the device is personal or shared. Neither answer is preselected.
+func (v *signInPage) drawUsageQuestion() fyne.CanvasObject {
+	v.searchField = nil // typed keys must not go to the name list
+	answer := func(usage device.Usage, icon icons.Name, title, help string) fyne.CanvasObject {
+		return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Subtitle: help, ShowChevron: true}, func() {
+			v.usage = usage
+			v.Shell.Window.Canvas().Unfocus()
+			v.Shell.Refresh()
+		})
+	}
+	return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.NewText(i18n.T("signin.usage_ask"), widget.StyleTitle), widget.NewText(i18n.T("signin.usage_once"), widget.StyleSecondary),
+		answer(device.UsagePersonal, icons.User, i18n.T("signin.own"), i18n.T("signin.own_help")),
+		answer(device.UsageShared, icons.Users, i18n.T("signin.shared"), i18n.T("signin.shared_help")))
+}
+
+// drawSharedDeviceChoice shows whether the device is personal or shared, and lets the user change the answer.
 func (v *signInPage) drawSharedDeviceChoice() fyne.CanvasObject {
 	at, help := 0, "signin.own_help"
-	if v.isSharedDevice {
+	if v.deviceUsage() == device.UsageShared {
 		at, help = 1, "signin.shared_help"
 	}
 	choice := input.NewChoice([]string{i18n.T("signin.own"), i18n.T("signin.shared")}, at, func(i int) {
-		v.isSharedDevice = i == 1
+		v.usage = []device.Usage{device.UsagePersonal, device.UsageShared}[i]
 		v.Shell.Refresh()
 	})
 	return widget.Column(8, choice, widget.NewText(i18n.T(help), widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))

@@ -12,8 +12,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// A projector account stays signed in after a restart. For an ordinary user, the "shared device" option is selected by
-// default.
+// A projector account stays signed in after a restart, also on a device that people share.
 func TestProjectorAccountStaysSignedIn(t *testing.T) {
 	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
@@ -22,8 +21,8 @@ func TestProjectorAccountStaysSignedIn(t *testing.T) {
 		who    meeting.PersonID
 		shared bool
 	}{{"hoa", true}, {"big", false}, {"hoa", true}} {
-		if in.selectPerson(p.who); in.isSharedDevice != p.shared {
-			t.Errorf("%s: shared %v", p.who, in.isSharedDevice)
+		if in.selectPerson(p.who); (in.deviceUsage() == device.UsageShared) != p.shared {
+			t.Errorf("%s: usage %q", p.who, in.deviceUsage())
 		}
 	}
 }
@@ -113,5 +112,25 @@ func TestSignInListIsBounded(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if !s.ShowsText(i18n.N("signin.more_names", 5000-maxNamesListed)) {
 		t.Error("the number of unlisted names is not shown")
+	}
+}
+
+func TestDeviceUsageIsAskedOnlyUntilItIsRemembered(t *testing.T) {
+	for remembered, want := range map[device.Usage]string{"": "false", device.UsagePersonal: "false", device.UsageShared: "true"} {
+		f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+		f.SignInView.Usage = remembered
+		t.Run(string(remembered), func(t *testing.T) {
+			s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
+			s.Tap(screentest.SampleUser.Name)
+			if asks := s.ShowsText(i18n.T("signin.usage_ask")); asks != (remembered == "") {
+				t.Fatalf("the question is shown: %t", asks)
+			} else if asks {
+				s.AssertScreenshot("usage-vi-phone")
+				s.Tap(i18n.T("signin.own"))
+			}
+			s.TypeText("204060")
+			s.PressKey(fyne.KeyReturn)
+			s.ExpectCommands("sign in hoa 204060 " + want)
+		})
 	}
 }

@@ -116,10 +116,15 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 	return s.resetGuessLimits(ctx, person)
 }
 
-// resetGuessLimits lifts the limits that earlier failures have put on an account.
+// resetGuessLimits lifts the limits that earlier failures have put on an account, after its PIN was set. It also
+// deletes the cache keys, so that what shared devices have kept becomes unreadable.
 func (s *Service) resetGuessLimits(ctx context.Context, person roster.PersonID) error {
 	s.signInRateLimiter.clearBackoffs(person)
-	return s.updateState(ctx, person, func(st *accountSignInState) error { st.refillBuckets(); return nil })
+	return s.updateState(ctx, person, func(st *accountSignInState) error {
+		st.refillBuckets()
+		st.CacheKeys = nil
+		return nil
+	})
 }
 
 // isCurrentSecret reports whether secret is the person's current PIN or password. It returns false if the stored hash

@@ -102,7 +102,11 @@ func (s *Service) EndSessionAndRequestDeviceWipe(ctx context.Context, person ros
 		return Session{}, fmt.Errorf("end a session: %w", err)
 	}
 	s.evictSessionsAndNotifyRevoked(r)
-	err = s.updateState(ctx, person, func(st *accountSignInState) error { st.forgetDevice(r.Device.ID); return nil })
+	err = s.updateState(ctx, person, func(st *accountSignInState) error {
+		st.forgetDevice(r.Device.ID)
+		st.deleteCacheKey(r.Device.ID)
+		return nil
+	})
 	if errors.Is(err, ErrNoPINOrPassword) {
 		err = nil
 	}

@@ -46,6 +46,7 @@ type accountSignInState struct {
 	AdmissionBucket tokenBucket           `json:"admissions,omitempty"`
 	Admission       extraPINAttemptsGrant `json:"admission,omitzero"`
 	Resets          []pinResetNotice      `json:"resets,omitempty"`
+	CacheKeys       []cacheKey            `json:"cache_keys,omitempty"` // the most recently used last
 }
 
 // deviceIdentity identifies a device. Key is the digest of its secret key; older clients have none.

@@ -159,6 +159,7 @@ func (h *PeopleHandler) saveDeviceReport(w http.ResponseWriter, r *http.Request,
 	if body.Documents < 0 || body.Documents > protocol.MaxReported || body.Ready < 0 || body.Ready > body.Documents {
 		return 0, nil, httpx.NewBadRequestError("documents")
 	}
+	body.SecondsLeft = min(max(body.SecondsLeft, 0), protocol.MaxReported)
 	h.Devices.MarkSeen(caller.Session.ID, func(c *ws.DeviceRecord) { c.Report = body })
 	return http.StatusNoContent, nil, nil
 }

@@ -26,6 +26,7 @@ func (h *RoomHandler) Register(r *httpx.Router) {
 func (h *PeopleHandler) Register(r *httpx.Router) {
 	r.HandlePublic("POST /v1/sessions", h.signIn)
 	r.HandlePublic("DELETE /v1/sessions/current", h.signOut)
+	r.HandleSignedIn("POST /v1/sessions/current/cache-key", h.issueCacheKey)
 	r.HandleSignedIn("GET /v1/me", h.getCurrentPerson)
 	r.HandleAdmin("GET /v1/directory", h.searchDirectory)
 	r.HandleAdmin("POST /v1/people", h.addPerson)

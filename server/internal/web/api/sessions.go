@@ -62,6 +62,11 @@ func (h *PeopleHandler) signOut(w http.ResponseWriter, r *http.Request) (int, an
 	return http.StatusNoContent, nil, nil
 }
 
+func (h *PeopleHandler) issueCacheKey(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	key, err := h.Accounts.CacheKey(r.Context(), caller.Session)
+	return http.StatusOK, protocol.CacheKey{Key: key}, err
+}
+
 func (h *PeopleHandler) getCurrentPerson(_ http.ResponseWriter, _ *http.Request, caller httpx.Caller) (int, any, error) {
 	return http.StatusOK, caller.Person, nil
 }

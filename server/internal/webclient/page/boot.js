@@ -6,6 +6,7 @@
   var bar = document.getElementById("boot-progress");
   var text = document.getElementById("boot-text");
   var lastProgramKey = "phonghop-program"; // localStorage key of the program URL that was last started
+  var storedProgramKey = "phonghop-stored-program"; // localStorage key of the URL of the program in IndexedDB
   var maxRetries = 6; // for an interrupted download
   var failed = false; // once set, the error message is not overwritten
   var downloadAbort = window.AbortController ? new AbortController() : null; // cancels the download if the client cannot run
@@ -108,11 +109,78 @@
       var kind = response.headers.get("Content-Type") || "";
       if (response.redirected || response.ok && kind.indexOf("application/wasm") !== 0 || response.status === 511) throw new CaptivePortalError();
       if (!response.ok) throw new TypeError("status " + response.status);
-      return response;
+      return keepCopy(response);
+    });
+  }
+
+  // Where the certificate warning was passed by hand, Chromium allows neither its HTTP cache nor a service worker, so the
+  // program is kept in IndexedDB. downloadedProgram is the promise of a Blob, held until it is known to be needed.
+  var downloadedProgram = null;
+
+  function keepCopy(response) {
+    if (window.isSecureContext && navigator.serviceWorker && !navigator.serviceWorker.controller) {
+      downloadedProgram = response.clone().blob().catch(function () { return null; });
+    }
+    return response;
+  }
+
+  // withProgramStore resolves to the result of the request that use makes, or to null if storage fails or does not respond.
+  function withProgramStore(mode, use) {
+    return new Promise(function (resolve, reject) {
+      var open = indexedDB.open("phonghop-program", 1), timer = setTimeout(reject, 3000);
+      open.onerror = reject;
+      open.onupgradeneeded = function () { open.result.createObjectStore("program"); };
+      open.onsuccess = function () {
+        clearTimeout(timer);
+        try {
+          var transaction = open.result.transaction("program", mode), request = use(transaction.objectStore("program"));
+          transaction.oncomplete = function () { resolve(request.result); };
+          transaction.onabort = reject;
+        } catch (e) { reject(e); }
+        open.result.close();
+      };
+    }).catch(function () { return null; });
+  }
+
+  // storeProgram replaces the stored program with the downloaded one. With keep = false it deletes the stored program.
+  function storeProgram(keep) {
+    var blob = keep ? downloadedProgram : null;
+    downloadedProgram = null;
+    if (keep && !blob || !keep && !storedProgramURL()) return;
+    Promise.resolve(blob).then(function (blob) {
+      return withProgramStore("readwrite", function (store) { return blob ? store.put(blob, "current") : store.clear(); });
+    }).then(function (stored) {
+      if (stored) localStorage.setItem(storedProgramKey, config.program);
+      else localStorage.removeItem(storedProgramKey);
+    }).catch(function () { /* the program is downloaded again next time */ });
+  }
+
+  function storedProgramURL() {
+    try { return localStorage.getItem(storedProgramKey); } catch (e) { return null; }
+  }
+
+  // readStoredProgram rejects unless the stored program has the hash that the page names. Otherwise whoever once
+  // impersonated the server could leave a program behind.
+  function readStoredProgram() {
+    return withProgramStore("readonly", function (store) { return store.get("current"); }).then(function (blob) {
+      return blob.arrayBuffer();
+    }).then(function (bytes) {
+      return crypto.subtle.digest("SHA-256", bytes).then(function (sum) {
+        var hex = Array.from(new Uint8Array(sum), function (b) { return b.toString(16).padStart(2, "0"); }).join("");
+        if (hex !== config.hash) throw new Error("the stored program is damaged");
+        return bytes;
+      });
     });
   }
 
   function load(imports) {
+    if (storedProgramURL() !== config.program) return download(imports);
+    bar.removeAttribute("value");
+    showStatus(config.starting);
+    return readStoredProgram().then(function (bytes) { return WebAssembly.instantiate(bytes, imports); }, function () { return download(imports); });
+  }
+
+  function download(imports) {
     if (!WebAssembly.instantiateStreaming) {
       return fetchProgram().then(function (a) { return trackProgress(a).arrayBuffer(); }).then(function (bytes) { return WebAssembly.instantiate(bytes, imports); });
     }
@@ -166,12 +234,14 @@
   function registerWorker(attempt) {
     if (!navigator.serviceWorker) return;
     navigator.serviceWorker.register(config.worker, { scope: "/", updateViaCache: "none" }).then(function (registration) {
+      storeProgram(false);
       registration.onupdatefound = function () { watchInstall(registration.installing, attempt); };
       if (registration.active) return registration.update();
       registration.onupdatefound();
     }).catch(function (err) {
       console.info("phonghop: this browser does not start the client without the network: " + err.message);
       if (err instanceof TypeError) retryRegisterWorker(attempt); // a network error
+      else storeProgram(true);
     });
   }
 

@@ -4,6 +4,8 @@
 package editor
 
 import (
+	"time"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -49,6 +51,7 @@ type Editor struct {
 	participantPages *participants.Pages
 	invitationPages  *invitations.Pages
 	taskReview       *taskReviewControl
+	readiness        readinessCard
 
 	topBar, footer, overview, agenda, item *pane.Component
 	agendaList                             *sortable.List
@@ -64,6 +67,7 @@ func New(host *pane.Host, id string, services Services, options Options) *Editor
 		participantPages: participants.New(m, services.Participants), invitationPages: invitations.New(m, services.Invitations),
 		topBar: pane.NewComponent(), footer: pane.NewComponent(), overview: pane.NewComponent(), agenda: pane.NewComponent(), item: pane.NewComponent()}
 	ed.documentsSection = documents.New(m, services.Documents, documents.Options{FilePicker: options.FilePicker, SelectedItemScroll: ed.itemScroll, OnSelectItem: ed.selectItem, OnOpenDocument: options.OnOpenDocument})
+	ed.readiness.editor = ed
 	ed.taskReview, ed.agendaList = &taskReviewControl{editor: ed}, ed.newAgendaList()
 	overview, agenda, item := ed.overview.Object(), ed.agenda.Object(), ed.item.Object()
 	ed.columns = pane.NewColumns(
@@ -99,9 +103,10 @@ func (ed *Editor) Refresh() {
 	ed.documentsSection.UpdateUploads()
 	ed.invitationPages.ReloadEmailsIfChanged()
 	ed.taskReview.fetchIfNeeded()
+	ed.readiness.fetchIfDue(time.Now())
 	changed := ed.topBar.RebuildIfChanged([]any{v.Exists, v.UnavailableErrorCode, v.Title, v.PhaseTranslationKey, v.CanPublish, v.CanEdit, v.PublishProblems, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), ed.isWide()}, ed.buildTopBar)
 	changed = ed.footer.RebuildIfChanged([]any{v.Status.ConnState, v.Status.EndErrorCode, ed.Meeting.RefusalCode, ed.Meeting.FileDropMessage, ed.documentsSection.TotalProgressRow() != nil, ed.Meeting.History.FooterMessage, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), v.CanEdit}, ed.buildFooter) || changed
-	changed = ed.overview.RebuildIfChanged([]any{v.Exists, v.Form, v.PublishProblems, v.Phase, v.MemberCount, v.DelegateCount, v.GuestCount, v.CanEdit, v.DocumentCount, v.PlannedMinutes, len(v.Items), v.UnavailableErrorCode, v.DocumentDeadline, v.DocumentDeadlinePassed, v.DeadlineUncertain, v.InvitationResponses, v.DraftDeletion, ed.invitationPages.EmailCardModel()}, ed.buildOverview) || changed
+	changed = ed.overview.RebuildIfChanged([]any{v.Exists, v.Form, v.PublishProblems, v.Phase, v.MemberCount, v.DelegateCount, v.GuestCount, v.CanEdit, v.DocumentCount, v.PlannedMinutes, len(v.Items), v.UnavailableErrorCode, v.DocumentDeadline, v.DocumentDeadlinePassed, v.DeadlineUncertain, v.InvitationResponses, v.DraftDeletion, ed.invitationPages.EmailCardModel(), ed.readiness.counts}, ed.buildOverview) || changed
 	changed = ed.agenda.RebuildIfChanged([]any{v.Exists, len(v.Items) == 0, v.CanEdit, documents.OverdueOrUnapprovedSubmissions(v), ed.taskReview.model()}, ed.buildAgenda) || changed
 	changed = ed.refreshAgendaList() || changed
 	changed = ed.documentsSection.RefreshList() || changed

@@ -47,6 +47,7 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 	}
 	objects = append(objects, widget.NewPanel(widget.Column(10, facts...)),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), ShowChevron: true}, ed.participantPages.OpenParticipantList))
+	objects = append(objects, ed.readiness.build()...)
 	if v.Phase != meeting.Draft && v.InvitationResponses.InviteeCount() > 0 {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.InvitationReplySummary(v.InvitationResponses), ShowChevron: true}, ed.participantPages.OpenInvitationReplies))
 	}

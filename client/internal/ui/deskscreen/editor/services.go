@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/participants"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
 // Services holds the feature services that the package uses.
@@ -44,7 +45,10 @@ type MeetingAdmin interface {
 }
 
 // RoomAdmin is implemented by admin.RoomService.
-type RoomAdmin interface{ People() admin.PeopleView }
+type RoomAdmin interface {
+	People() admin.PeopleView
+	AllDevices(done func(found protocol.AllDevices, err error))
+}
 
 // Tasks is implemented by tasks.Service.
 type Tasks interface {

@@ -50,9 +50,10 @@ type Middle interface {
 // lose their labels first. If the icons do not fit either, the first trailing items are omitted.
 type Header struct {
 	fynewidget.BaseWidget
-	height float32
-	items  []Item // the back button, then the trailing items
-	middle Middle
+	height       float32
+	items        []Item // the back button, then the trailing items
+	middle       Middle
+	leadingCount int // items between the back button and the middle
 }
 
 // NewHeader creates a header of the given height at 100 % scale. middle may be nil.
@@ -60,6 +61,12 @@ func NewHeader(height float32, backLabel string, onBack func(), middle Middle, t
 	back := NewItem(widget.NewIconButton(icons.ChevronLeft, backLabel, onBack).WithLabelBeside())
 	h := &Header{height: height, items: append([]Item{back}, trailing...), middle: middle}
 	h.ExtendBaseWidget(h)
+	return h
+}
+
+// WithLeadingItems moves the first count trailing items to the left of the middle, and returns the header.
+func (h *Header) WithLeadingItems(count int) *Header {
+	h.leadingCount = count
 	return h
 }
 
@@ -126,7 +133,7 @@ func (h *Header) CreateRenderer() fyne.WidgetRenderer {
 				render.Place(o, x, (size.Height-high)/2, w, high)
 				d.Children, x = append(d.Children, o), x+item.width()
 			}
-			if i > 0 {
+			if i != h.leadingCount {
 				continue
 			}
 			if w := rest - theme.Scaled(gap); h.middle != nil && w >= theme.Scaled(minTitleWidth) {

@@ -34,6 +34,12 @@ func NewTitle(text, wholeText string) *Title {
 	return t
 }
 
+// WithIcon adds a leading icon and returns the title.
+func (t *Title) WithIcon(name icons.Name) *Title {
+	t.icon = name
+	return t
+}
+
 // Selected reports whether the title is the current tab.
 func (t *Title) Selected() bool { return t.selected }
 

@@ -134,9 +134,12 @@ func (s *Dialog) ShowOn(c fyne.Canvas) {
 	}
 	c.Overlays().Add(s)
 	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
+		if e.Name == mobile.KeyBack { // a field would forward it to this handler again
+			e = &fyne.KeyEvent{Name: fyne.KeyEscape}
+		}
 		if s.focusField() {
 			s.inputField.TypedKey(e)
-		} else if e.Name == fyne.KeyEscape || e.Name == mobile.KeyBack {
+		} else if e.Name == fyne.KeyEscape {
 			s.dismiss()
 		}
 	})

@@ -1,0 +1,107 @@
+// Package history keeps the browser's session history in step with the client's screens, so that Back goes back one
+// screen and the address bar shows an address that can be bookmarked. Tracker holds the logic and Browser abstracts
+// the History API.
+//
+// The history has one entry for each open screen, above a base entry. The entries are only placeholders: when the user
+// goes back, the client decides what that means, such as closing a dialog, and the tracker then returns to the entry
+// of the top screen. It returns by moving forward, not by adding an entry, because after a page has added an entry
+// without a user gesture, Chromium's Back button skips all of the page's entries.
+package history
+
+import (
+	"cmp"
+)
+
+// Entry is an entry of the session history.
+type Entry struct {
+	// Index is 0 for the base entry, and -1 for an entry that the browser created.
+	Index int
+	// Address is the URL's fragment without "#".
+	Address string
+	// IsRequest means that the address came from the user, as from a bookmark, and has not been opened yet.
+	IsRequest bool
+}
+
+// Browser changes the session history. Go is asynchronous and ends with a call of Tracker.Moved.
+type Browser interface {
+	Push(e Entry)
+	Replace(e Entry)
+	Go(delta int)
+}
+
+// Tracker implements shell.History. Use it only on one goroutine.
+type Tracker struct {
+	browser   Browser
+	current   Entry
+	lastIndex int // of the last entry that is known to exist
+	moving    bool
+	leaving   bool // the user went back from the first screen, and there was no earlier page
+	depth     int
+	request   string
+}
+
+// NewTracker returns a tracker for a page that was loaded at the given entry.
+func NewTracker(b Browser, at Entry) *Tracker {
+	t := &Tracker{browser: b, current: at, lastIndex: max(at.Index, 0)}
+	if at.Index < 0 || at.IsRequest {
+		t.request = at.Address
+	}
+	if at.Index < 0 {
+		t.replace(Entry{Address: at.Address, IsRequest: true})
+	}
+	return t
+}
+
+func (t *Tracker) replace(e Entry) {
+	t.current = e
+	t.browser.Replace(e)
+}
+
+// TakeRequest returns the address that the user has asked for, once, or "". Until it is taken, it stays in the
+// address bar and survives a reload.
+func (t *Tracker) TakeRequest() (address string) {
+	address, t.request = t.request, ""
+	return address
+}
+
+// Show records the number of open screens, at least 1, and the address of the top one.
+func (t *Tracker) Show(depth int, address string) {
+	t.leaving = t.leaving && depth == t.depth
+	t.depth = depth
+	want := Entry{Index: depth, Address: cmp.Or(t.request, address), IsRequest: t.request != ""}
+	if t.moving || t.leaving {
+		return
+	}
+	if target := min(depth, t.lastIndex); target != t.current.Index {
+		t.moving = true
+		t.browser.Go(target - t.current.Index)
+		return
+	}
+	for t.lastIndex < depth {
+		t.lastIndex++
+		t.current = Entry{t.lastIndex, want.Address, want.IsRequest}
+		t.browser.Push(t.current)
+	}
+	if t.current != want {
+		t.replace(want)
+	}
+}
+
+// Moved handles the browser's popstate event. If the user went back, it calls goBack, which reports whether the client
+// had anywhere to go back to; if not, the browser leaves the page. Call Show afterwards.
+func (t *Tracker) Moved(to Entry, goBack func() bool) {
+	from, wasOwnMove := t.current.Index, t.moving
+	t.current, t.moving, t.leaving = to, false, false
+	t.lastIndex = max(t.lastIndex, to.Index)
+	switch {
+	case to.Index < 0: // a bookmark or an edited address; the browser has dropped the later entries
+		t.request, t.lastIndex = to.Address, from+1
+		t.replace(Entry{from + 1, to.Address, true})
+	case wasOwnMove:
+	case to.Index > from:
+		t.request = to.Address
+	case !goBack():
+		t.leaving = true
+		t.browser.Go(-to.Index - 1)
+	}
+}

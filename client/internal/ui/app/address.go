@@ -1,0 +1,80 @@
+package app
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/agendascreen"
+	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/readerscreen"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// An address names a meeting, or a page in it:
+//
+//	/meeting/MEETING
+//	/meeting/MEETING/item/ITEM/document/DOCUMENT[/version/N][/page/N]
+//
+// Without a version it means the newest one. An address holds only IDs and grants no access.
+
+// Address implements shell.Router.
+func (a *App) Address() (address string) {
+	for _, v := range a.Shell.Views() {
+		switch v := v.(type) {
+		case *agendascreen.Page:
+			address = "/meeting/" + v.MeetingID
+		case *readerscreen.Page:
+			address = formatAddress(v.MeetingID(), a.reader.View(v.MeetingID()))
+		}
+	}
+	return address
+}
+
+func formatAddress(meetingID string, v reader.View) string {
+	address, at := "/meeting/"+meetingID, v.Position
+	if at.IsZero() {
+		return address
+	}
+	address += "/item/" + string(at.Item) + "/document/" + string(at.Place.Document)
+	if v.HasNewerVersion {
+		address += "/version/" + strconv.Itoa(at.Place.Version)
+	}
+	return address + "/page/" + strconv.Itoa(at.Place.Page)
+}
+
+// parseAddress returns the meeting and the page that an address names. The meeting is "" if the address is invalid.
+func parseAddress(address string) (meetingID string, at protocol.MeetingHit) {
+	values := map[string]string{}
+	for pair := range slices.Chunk(strings.Split(strings.Trim(address, "/"), "/"), 2) {
+		if len(pair) < 2 || !text.ValidID(pair[1]) {
+			return "", at
+		}
+		values[pair[0]] = pair[1]
+	}
+	version, _ := strconv.Atoi(values["version"]) // 0 if it is absent
+	page, _ := strconv.Atoi(values["page"])
+	return values["meeting"], protocol.MeetingHit{Item: values["item"], Document: values["document"], Version: max(version, 0), Page: max(page, 1)}
+}
+
+// openRequestedAddress opens the address that the user has asked for, above the meeting list.
+func (a *App) openRequestedAddress() {
+	if _, home := a.Shell.Views()[0].(*homescreen.Page); !home || a.Shell.Options.History == nil {
+		return
+	}
+	meetingID, at := parseAddress(a.Shell.Options.History.TakeRequest())
+	if meetingID == "" {
+		return
+	}
+	for len(a.Shell.Views()) > 1 {
+		a.Shell.Pop()
+	}
+	a.routeLoaded, a.routeToRestore, a.skipAutoOpen = true, nil, true
+	a.Agenda.Open(meetingID)
+	if at.Item != "" {
+		a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
+	}
+}

@@ -1,0 +1,83 @@
+package app
+
+import (
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2/driver/mobile"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/screentest"
+)
+
+type fakeHistory struct {
+	depth            int
+	address, request string
+}
+
+func (h *fakeHistory) Show(depth int, address string) { h.depth, h.address = depth, address }
+
+func (h *fakeHistory) TakeRequest() (address string) {
+	address, h.request = h.request, ""
+	return address
+}
+
+func TestBookmarkOpensItsPageAfterSignIn(t *testing.T) {
+	f, o := screentest.SignedInFake(), screentest.VietnameseOptions(1)
+	h := &fakeHistory{request: "/meeting/past/item/i2/document/d1/page/6"}
+	o.History, f.CurrentSignInStage, f.MeetingsView.AutoOpenID = h, device.StageSignIn, "m"
+	s := screentest.New(t, f, o, screentest.TabletSize)
+	want := h.request
+	if want == "" {
+		t.Fatal("the address was taken before sign-in")
+	}
+	f.CurrentSignInStage, f.CommandErr = device.StageSignedIn, device.NewError("not_found") // not loaded yet
+	s.Update()
+	f.CommandErr = nil
+	s.Update()
+	if !s.HasRecordedCommand("document i2 d1 0 6") || h.depth != 3 || h.address != want {
+		t.Fatalf("history %+v after the commands %q", h, f.RecordedCommands)
+	}
+	for _, want := range []fakeHistory{{depth: 2, address: "/meeting/past"}, {depth: 1}} {
+		went := s.TryGoBack()
+		if s.Update(); !went || *h != want {
+			t.Errorf("after going back: %+v, want %+v", h, want)
+		}
+	}
+	if s.TryGoBack() {
+		t.Error("there is a step before the meeting list")
+	}
+}
+
+func TestInvalidAddressesNameNoMeeting(t *testing.T) {
+	for _, address := range []string{"", "/", "/meeting", "/meeting/a b", "/page/3", "/meeting/m/item", "/meeting/" + strings.Repeat("a", 500)} {
+		if id, _ := parseAddress(address); id != "" {
+			t.Errorf("%q names the meeting %q", address, id)
+		}
+	}
+}
+
+// The browser's Back calls GoBack, and Android's back gesture sends a key.
+func TestBackClosesADialogFirst(t *testing.T) {
+	for name, back := range map[string]func(*screentest.Harness){
+		"browser": func(s *screentest.Harness) { s.GoBack() },
+		"android": func(s *screentest.Harness) { s.PressKey(mobile.KeyBack) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := screentest.New(t, fakeWithoutAutoOpen(), screentest.VietnameseOptions(1), screentest.TabletSize)
+			s.OpenAgenda("m")
+			field := input.NewTextField("", "")
+			dialog := widget.NewDialog(field, 400).WithFocus(field)
+			field.OnCancelled = dialog.Hide
+			dialog.ShowOn(s.Window.Canvas())
+			if back(s); dialog.IsShown() || len(s.Views()) != 2 {
+				t.Errorf("dialog shown: %t, %d screens", dialog.IsShown(), len(s.Views()))
+			}
+			if back(s); len(s.Views()) != 1 {
+				t.Errorf("%d screens after going back again", len(s.Views()))
+			}
+		})
+	}
+}

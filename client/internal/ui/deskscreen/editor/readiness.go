@@ -1,0 +1,99 @@
+package editor
+
+import (
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// readinessPollInterval is how often the devices are counted. Devices report at most this often.
+const readinessPollInterval = 10 * time.Second
+
+// readinessCounts summarises the downloads on the connected devices of a meeting's participants.
+type readinessCounts struct {
+	Ready, Connected int
+	// MinutesLeft is the estimate of the slowest device, rounded up; 0 if no device has one.
+	MinutesLeft int
+	StorageFull int // devices that cannot finish
+}
+
+// readinessCard shows how many devices have all documents.
+type readinessCard struct {
+	editor    *Editor
+	counts    readinessCounts
+	fetchedAt time.Time
+}
+
+func (c *readinessCard) isNeeded() bool {
+	v := c.editor.Meeting.View
+	return v.CanEdit && v.Phase != meeting.Draft && v.DocumentCount > 0 && v.Status.ConnState == session.ConnLive
+}
+
+// fetchIfDue counts the devices again. After a failure the card is hidden, because its numbers would be out of date.
+func (c *readinessCard) fetchIfDue(now time.Time) {
+	if !c.isNeeded() {
+		c.counts, c.fetchedAt = readinessCounts{}, time.Time{}
+		return
+	}
+	if now.Sub(c.fetchedAt) < readinessPollInterval {
+		return
+	}
+	c.fetchedAt = now
+	h := c.editor.host
+	c.editor.services.RoomAdmin.AllDevices(func(all protocol.AllDevices, _ error) {
+		h.Lifecycle.RunOnMainThread(func() {
+			if counts := countReadyDevices(all.Devices, c.editor.Meeting.View.People); counts != c.counts {
+				c.counts = counts
+				h.Refresh()
+			}
+		})
+	})
+}
+
+// countReadyDevices counts the connected devices of the participants. A device that has not reported yet is not ready.
+func countReadyDevices(devices []protocol.DeviceState, people []admin.ParticipantRow) (c readinessCounts) {
+	for _, d := range devices {
+		if !d.Online || !slices.ContainsFunc(people, func(p admin.ParticipantRow) bool { return string(p.Person) == d.Person }) {
+			continue
+		}
+		c.Connected++
+		switch {
+		case d.Documents > 0 && d.Ready == d.Documents:
+			c.Ready++
+		case d.Full:
+			c.StorageFull++
+		default:
+			c.MinutesLeft = max(c.MinutesLeft, (d.SecondsLeft+59)/60)
+		}
+	}
+	return c
+}
+
+// build returns the card, or nothing while no device is connected.
+func (c *readinessCard) build() []fyne.CanvasObject {
+	n := c.counts
+	if n.Connected == 0 {
+		return nil
+	}
+	var left, full string
+	switch {
+	case n.MinutesLeft > 0:
+		left = i18n.N("desk.devices_left", n.MinutesLeft)
+	case n.Ready+n.StorageFull < n.Connected:
+		left = i18n.T("desk.devices_no_estimate")
+	}
+	if n.StorageFull > 0 {
+		full = i18n.T("desk.devices_full", n.StorageFull)
+	}
+	badge := widget.Badge{Icon: icons.Download, ShowsCheckMark: n.Ready == n.Connected}
+	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: badge, Title: i18n.T("desk.devices_ready", n.Ready, n.Connected), Subtitle: i18n.JoinWithDots(left, full), Compact: true}, nil)}
+}
