@@ -189,7 +189,7 @@ func (c *comparePage) Draw() fyne.CanvasObject {
 	c.newer.showPage(p.newerPage)
 	middle := pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
-			return equalHalves(c.buildVersionView(c.older, p.olderPage), c.buildVersionView(c.newer, p.newerPage))
+			return widget.EqualHalves(c.buildVersionView(c.older, p.olderPage), c.buildVersionView(c.newer, p.newerPage))
 		}
 		s, page := c.newer, p.newerPage
 		if c.showOlderVersion {

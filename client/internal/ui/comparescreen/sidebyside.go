@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
@@ -56,14 +57,14 @@ type sideModel struct {
 }
 
 type sideBySideModel struct {
-	Sides    [2]sideModel
-	Choices  []string
-	IsLocked bool
+	Sides                [2]sideModel
+	Choices              []string
+	IsLocked, IsPortrait bool
 }
 
 func (p *sideBySidePage) Model() any {
 	p.items, p.isLocked = p.Agenda.Meeting(p.meetingID).Items, p.Reader.View(p.meetingID).LastAllowedPage > 0
-	m := sideBySideModel{IsLocked: p.isLocked}
+	m := sideBySideModel{IsLocked: p.isLocked, IsPortrait: p.isPortrait()}
 	for i, s := range p.sides {
 		p.load(s)
 		m.Sides[i] = sideModel{s.title, s.position, s.model()}
@@ -76,6 +77,11 @@ func (p *sideBySidePage) Model() any {
 		}
 	}
 	return m
+}
+
+func (p *sideBySidePage) isPortrait() bool {
+	size := p.Shell.Window.Canvas().Size()
+	return size.Height > size.Width
 }
 
 // load loads the document and the annotations of a side. A document that the user may no longer read is removed.
@@ -127,8 +133,10 @@ func (p *sideBySidePage) Draw() fyne.CanvasObject {
 		body = pane.FillScrollWithColumn(p.scroll, pane.ListWidth, widget.EmptyState(icons.Users, i18n.T("presenter.together"), "", nil))
 	case p.choosing != nil:
 		body = pane.FillScrollWithColumn(p.scroll, pane.ListWidth, p.documentCards()...)
+	case p.isPortrait():
+		body = container.NewGridWithRows(2, p.drawSide(p.sides[0]), p.drawSide(p.sides[1]))
 	default:
-		body = equalHalves(p.drawSide(p.sides[0]), p.drawSide(p.sides[1]))
+		body = widget.EqualHalves(p.drawSide(p.sides[0]), p.drawSide(p.sides[1]))
 	}
 	return widget.NewTopMiddleBottomLayout(bar.NewHeader(bar.CompactHeight, i18n.T("common.back"), p.Shell.GoBack, bar.NewTitle(p.Title(), p.Title())), body, nil)
 }

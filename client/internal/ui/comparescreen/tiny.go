@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -39,7 +40,7 @@ func (c *comparePage) drawForTinyScreen() fyne.CanvasObject {
 	back.SetEnabled(c.currentPairIndex > 0)
 	on := widget.NewIconButton(icons.ChevronRight, "", func() { c.turnPages(1) })
 	on.SetEnabled(c.currentPairIndex < len(c.pagePairs)-1)
-	foot := widget.WithPadding(4, 4, widget.EqualWidths(200, back, turn, on))
+	foot := widget.WithPadding(4, 4, bar.NewGridRow(theme.MinTouchTarget, back, turn, on))
 	caption := widget.NewText(shortVersionLabel(s, page), widget.StyleSecondary)
 	head := fyne.CanvasObject(caption)
 	if hasMultipleVersions(c.versions) {

@@ -362,6 +362,10 @@ func (r *Fake) Devices(person meeting.PersonID, done func([]protocol.SignedInDev
 	done(r.PersonDevices, r.ErrToReturn)
 }
 
+func (r *Fake) DeviceReadiness(people []admin.ParticipantRow, done func(admin.Readiness, error)) {
+	done(admin.CountReadyDevices(r.RoomDevices.Devices, people), nil)
+}
+
 func (r *Fake) AllDevices(done func(protocol.AllDevices, error)) {
 	r.record("all devices")
 	done(r.RoomDevices, r.ErrToReturn)

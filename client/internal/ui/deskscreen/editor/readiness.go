@@ -1,7 +1,6 @@
 package editor
 
 import (
-	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -12,24 +11,15 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/protocol"
 )
 
 // readinessPollInterval is how often the devices are counted. Devices report at most this often.
 const readinessPollInterval = 10 * time.Second
 
-// readinessCounts summarises the downloads on the connected devices of a meeting's participants.
-type readinessCounts struct {
-	Ready, Connected int
-	// MinutesLeft is the estimate of the slowest device, rounded up; 0 if no device has one.
-	MinutesLeft int
-	StorageFull int // devices that cannot finish
-}
-
 // readinessCard shows how many devices have all documents.
 type readinessCard struct {
 	editor    *Editor
-	counts    readinessCounts
+	counts    admin.Readiness
 	fetchedAt time.Time
 }
 
@@ -41,7 +31,7 @@ func (c *readinessCard) isNeeded() bool {
 // fetchIfDue counts the devices again. After a failure the card is hidden, because its numbers would be out of date.
 func (c *readinessCard) fetchIfDue(now time.Time) {
 	if !c.isNeeded() {
-		c.counts, c.fetchedAt = readinessCounts{}, time.Time{}
+		c.counts, c.fetchedAt = admin.Readiness{}, time.Time{}
 		return
 	}
 	if now.Sub(c.fetchedAt) < readinessPollInterval {
@@ -49,33 +39,14 @@ func (c *readinessCard) fetchIfDue(now time.Time) {
 	}
 	c.fetchedAt = now
 	h := c.editor.host
-	c.editor.services.RoomAdmin.AllDevices(func(all protocol.AllDevices, _ error) {
+	c.editor.services.RoomAdmin.DeviceReadiness(c.editor.Meeting.View.People, func(counts admin.Readiness, _ error) {
 		h.Lifecycle.RunOnMainThread(func() {
-			if counts := countReadyDevices(all.Devices, c.editor.Meeting.View.People); counts != c.counts {
+			if counts != c.counts {
 				c.counts = counts
 				h.Refresh()
 			}
 		})
 	})
-}
-
-// countReadyDevices counts the connected devices of the participants. A device that has not reported yet is not ready.
-func countReadyDevices(devices []protocol.DeviceState, people []admin.ParticipantRow) (c readinessCounts) {
-	for _, d := range devices {
-		if !d.Online || !slices.ContainsFunc(people, func(p admin.ParticipantRow) bool { return string(p.Person) == d.Person }) {
-			continue
-		}
-		c.Connected++
-		switch {
-		case d.Documents > 0 && d.Ready == d.Documents:
-			c.Ready++
-		case d.Full:
-			c.StorageFull++
-		default:
-			c.MinutesLeft = max(c.MinutesLeft, (d.SecondsLeft+59)/60)
-		}
-	}
-	return c
 }
 
 // build returns the card, or nothing while no device is connected.

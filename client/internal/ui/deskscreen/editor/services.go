@@ -9,7 +9,6 @@ import (
 	"phonghop/client/internal/ui/deskscreen/participants"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
-	"phonghop/shared/protocol"
 )
 
 // Services holds the feature services that the package uses.
@@ -47,7 +46,7 @@ type MeetingAdmin interface {
 // RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface {
 	People() admin.PeopleView
-	AllDevices(done func(found protocol.AllDevices, err error))
+	DeviceReadiness(people []admin.ParticipantRow, done func(admin.Readiness, error))
 }
 
 // Tasks is implemented by tasks.Service.

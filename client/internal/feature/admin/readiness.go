@@ -1,0 +1,39 @@
+package admin
+
+import (
+	"slices"
+
+	"phonghop/shared/protocol"
+)
+
+// Readiness summarises the downloads on the connected devices of a meeting's participants.
+type Readiness struct {
+	Ready, Connected int
+	// MinutesLeft is the estimate of the slowest device, rounded up; 0 if no device has one.
+	MinutesLeft int
+	StorageFull int // devices that cannot finish
+}
+
+// DeviceReadiness counts the devices of a meeting's participants. done is called once, on any goroutine.
+func (svc *RoomService) DeviceReadiness(people []ParticipantRow, done func(Readiness, error)) {
+	svc.AllDevices(func(all protocol.AllDevices, err error) { done(CountReadyDevices(all.Devices, people), err) })
+}
+
+// CountReadyDevices counts the connected devices of the participants. A device that has not reported yet is not ready.
+func CountReadyDevices(devices []protocol.DeviceState, people []ParticipantRow) (c Readiness) {
+	for _, d := range devices {
+		if !d.Online || !slices.ContainsFunc(people, func(p ParticipantRow) bool { return string(p.Person) == d.Person }) {
+			continue
+		}
+		c.Connected++
+		switch {
+		case d.Documents > 0 && d.Ready == d.Documents:
+			c.Ready++
+		case d.Full:
+			c.StorageFull++
+		default:
+			c.MinutesLeft = max(c.MinutesLeft, (d.SecondsLeft+59)/60)
+		}
+	}
+	return c
+}
