@@ -56,13 +56,13 @@ type meetingsModel struct {
 // Title implements shell.View.
 func (v *Page) Title() string { return i18n.T("meetings.title") }
 
-// Back ends any search in progress. It always returns true (handled), so the back key never leaves the home screen. The
-// user must use the on-screen button to leave.
+// Back ends any search in progress. The back key does not leave the room; the on-screen button does.
 func (v *Page) Back() bool {
-	if v.meetingSearch.resultsView.IsActive() {
+	active := v.meetingSearch.resultsView.IsActive()
+	if active {
 		v.meetingSearch.reset()
 	}
-	return true
+	return active
 }
 
 // Close implements shell.View.

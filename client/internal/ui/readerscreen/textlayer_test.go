@@ -198,6 +198,7 @@ func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
 	if got := lastStroke(); strings.Join(strings.Fields(got.Text), " ") != "Hỏi lại số liệu" || got.Bounds().MaxX > float64(first.Rect.X) {
 		t.Errorf("got note %q at %v, want it to the left of %v", got.Text, got.Bounds(), first.Rect)
 	}
+	uitest.DropRenderers(t, s.Window.Canvas()) // looking for a button has given the page view a second renderer
 	s.AssertScreenshot("note-on-selection-vi")
 
 	selectWords(s, r, 9, 12)
