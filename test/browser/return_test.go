@@ -34,7 +34,9 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 		t.Cleanup(end)
 		b = newTab(t, ctx, portraitTablet)
 		_ = chromedp.Do(b.ctx, chromedp.Navigate(h.proxyURL+"/#"+document+"4")) // fails with the certificate warning
-		eval[int](b, `(window.certificateErrorPageController?.proceed(), 0)`)
+		b.waitFor("the warning is passed", func() bool {
+			return eval[bool](b, `(document.getElementById("proceed-link")?.click(), !!document.getElementById("boot"))`)
+		})
 		b.waitForClient()
 		b.signIn(h.personWithRole("delegate"))
 		b.waitForPage(pages, 4)
