@@ -37,13 +37,32 @@ const tryTableModule = [0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1,
 async function start(m) {
   try {
     if (!WebAssembly.validate(new Uint8Array(tryTableModule))) throw new Error("WebAssembly has no try_table");
-    pdfium = await WebAssembly.compile(await download(m.pdfium));
-    fonts = unpackFonts(await download(m.fonts));
+    pdfium = await WebAssembly.compile(await load(m.pdfium, m));
+    fonts = unpackFonts(await load(m.fonts, m));
     postMessage({ supported: true });
   } catch (err) {
     console.info("phonghop: this browser shows the server's page images: " + err.message);
     postMessage({ supported: false });
   }
+}
+
+// load returns a file from Cache Storage, or downloads and stores it. Where the certificate warning was passed by hand,
+// there is no HTTP cache and no service worker to do that. A stored file must have the hash that its URL contains.
+async function load(url, current) {
+  try {
+    const stored = await (await caches.match(url, { ignoreVary: true })).arrayBuffer();
+    const sum = new DataView(await crypto.subtle.digest("SHA-256", stored));
+    if (url.includes("-" + sum.getBigUint64(0).toString(16).padStart(16, "0") + ".")) return stored;
+  } catch (err) { /* not stored, or no Cache Storage */ }
+  const body = await download(url);
+  store(url, new Response(body), [current.pdfium, current.fonts]).catch(() => { /* downloaded again next time */ });
+  return body;
+}
+
+async function store(url, response, currentURLs) {
+  const cache = await caches.open("phonghop-pdf");
+  for (const old of await cache.keys()) if (!currentURLs.includes(new URL(old.url).pathname)) await cache.delete(old);
+  await cache.put(url, response);
 }
 
 // download retries until the network or the server is back.
