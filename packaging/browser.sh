@@ -15,7 +15,9 @@ trap 'rm -rf "$work"' EXIT
 
 echo "building the browser client (the first build takes a few minutes)"
 GO=$go packaging/patch-fyne.sh "$work/go.mod"
+# Screens and features have no hot loops, so inlining there only makes the program larger.
 GOOS=js GOARCH=wasm $go build -trimpath -modfile "$work/go.mod" -tags no_emoji,no_metadata \
+    -gcflags 'phonghop/client/internal/ui/...screen...=-l' -gcflags 'phonghop/client/internal/feature/...=-l' \
     -ldflags "-s -w -X main.version=$version" -o "$work/phonghop.wasm" ./client
 
 # Browsers get the build of pdfium that the server uses. go.sum pins it.
