@@ -10,6 +10,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -22,11 +23,16 @@ const hangingPDFWorkerScript = `const post = Worker.prototype.postMessage;
 
 // compareScript defines compare(id, pdf, image), which renders a first page in a worker of its own. It sets
 // window.result to the worker's error, or to the number of values that differ from the server's image by more than its
-// compression explains. A PNG is compared by pixels, and a JPEG by the brightness of its blocks.
+// compression explains. A PNG is compared by pixels, and a JPEG by the brightness of its blocks. mapWhite(id, colors)
+// sets window.result to the corner pixel of a document that is already open.
 const compareScript = `(() => {
 	const config = document.body.dataset, worker = new Worker(config.pdfWorker), decode = text => Uint8Array.from(atob(text), c => c.charCodeAt(0));
 	const call = message => new Promise(done => { worker.onmessage = e => done(e.data); worker.postMessage(message) });
 	const started = call({op: "start", pdfium: config.pdfium, fonts: config.pdfFonts});
+	window.mapWhite = async (id, colors) => {
+		window.result = "";
+		window.result = String((await call({op: "render", id, page: 1, pageWidth: 842, pageHeight: 595, turns: 1, x: 0, y: 0, width: 1, height: 1, colors})).pixels);
+	};
 	window.compare = async (id, pdf, image) => {
 		window.result = "";
 		await started;
@@ -62,10 +68,10 @@ func TestDeviceRendersLikeServer(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), laptop)
 	b.visit(h.proxyURL + "/")
 	eval[int](b, compareScript)
+	var uploaded struct{ Hash string }
 	count := 0
 	compare := func(pdf []byte) (result string) {
 		count++
-		var uploaded struct{ Hash string }
 		h.call("POST", "/v1/documents?name=sample.pdf", pdf, &uploaded)
 		h.sendAsChair(meeting.AttachDocument{Item: item, Document: meeting.DocumentID("sample-" + strconv.Itoa(count)), Title: "Mẫu", Hash: uploaded.Hash, Name: "sample.pdf"})
 		image := h.fetchBody("/v1/meetings/" + h.meetingID + "/items/" + string(item) + "/documents/" + uploaded.Hash + "/pages/1?width=1600")
@@ -85,6 +91,13 @@ func TestDeviceRendersLikeServer(t *testing.T) {
 		if got := compare(pdf); got != "0" {
 			t.Errorf("%s: differing values or error: %s", filepath.Base(path), got)
 		}
+	}
+	for colors, want := range map[string]string{
+		`{invert: true, black: [24, 24, 24], white: [226, 226, 226]}`: "24,24,24,255",
+		`{invert: false, black: [0, 0, 0], white: [249, 241, 222]}`:   "249,241,222,255",
+	} {
+		eval[int](b, fmt.Sprintf(`(mapWhite(%q, %s), 0)`, uploaded.Hash, colors))
+		b.waitFor("white becomes "+want, func() bool { return eval[string](b, `window.result`) == want })
 	}
 	if got := compare([]byte(lineAnnotationPDF)); got != "Error: page 1 has a shape without an appearance" {
 		t.Errorf("a line that only the server can draw: %s", got)
@@ -163,4 +176,43 @@ func TestPageImagesReplaceFailingPDFWorker(t *testing.T) {
 			b.assertNoConsoleErrors()
 		})
 	}
+}
+
+// The highlighter is blended with the page's pixels, which the client must first read back from the GPU.
+func TestHighlighterKeepsTextOfDevicePageBlack(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), portraitTablet)
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("delegate"))
+	b.tapPrimaryButtonUntilPage(all, 1)
+	b.waitFor("the PDF is cached", func() bool { return b.countStoredKeys("pages", checkedPDFKeyPattern) > 0 })
+	h.presentPage(10)
+	b.waitForPage(all, 10)
+	before := b.waitUntilScreenIsStable()
+	points, err := ink.Pack([]ink.Point{{X: 100, Y: 100}, {X: 500, Y: 400}}, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	stroke := ink.Stroke{ID: "highlight001", Page: 10, Version: h.presentedPage.Version, Tool: ink.Highlighter, Width: 2, Ink: points}
+	h.sendAsChair(meeting.AddStroke{Item: h.item, Document: h.presentedPage.Document, Stroke: stroke})
+	b.waitFor("the highlight is shown", func() bool { return countHighlightPixels(b.screenshot()) > countHighlightPixels(before)+2000 })
+	after := b.waitUntilScreenIsStable()
+	b.saveScreenshot("device-highlight")
+	lighter := 0
+	for y := after.Bounds().Dy() / 10; y < after.Bounds().Dy()/2; y++ {
+		for x := range after.Bounds().Dx() {
+			old, _, _ := colourAt(before, x, y)
+			if now, _, _ := colourAt(after, x, y); now > old+40 {
+				lighter++
+			}
+		}
+	}
+	if lighter > 20 {
+		t.Errorf("the highlighter made %d pixels of the text lighter", lighter)
+	}
+	b.assertNoConsoleErrors()
 }

@@ -78,7 +78,7 @@ func (c *imageCache) store(k imageKey, entry *cacheEntry) {
 	if limit == 0 {
 		limit = defaultCacheLimitBytes()
 	}
-	for c.usedBytes > limit && len(c.entries) > 1 {
+	for c.usedBytes > limit && len(c.entries) > 2 { // a large page image and its preview must not evict each other
 		oldest := k
 		for key, e := range c.entries {
 			if e.lastAccessSequenceNumber < c.entries[oldest].lastAccessSequenceNumber {
