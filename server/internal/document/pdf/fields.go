@@ -54,9 +54,10 @@ func noopFormCallbacks() structs.FPDF_FORMFILLINFO {
 const hiddenAnnotationFlags = enums.FPDF_ANNOT_FLAG_INVISIBLE | enums.FPDF_ANNOT_FLAG_HIDDEN | enums.FPDF_ANNOT_FLAG_NOVIEW
 
 // flattenAnnotationText merges form fields, stamps and text notes into the page content, so that text extraction
-// includes them. Characters at index contentChars and later come from these annotations. If merged is true, the page
-// was modified and must be used only for text extraction.
-func (o *openFile) flattenAnnotationText(page requests.Page) (contentChars int, merged bool, err error) {
+// includes them. Characters at index contentChars and later come from these annotations. If merged is true, *ref was
+// replaced with a modified copy of the page, which stays in memory until the file is closed.
+func (o *openFile) flattenAnnotationText(ref *requests.Page) (contentChars int, merged bool, err error) {
+	page := *ref
 	contentChars = maxCharsReadPerPage
 	if _, err := o.initForm(page); err != nil { // generates missing appearances
 		return contentChars, false, err
@@ -78,8 +79,12 @@ func (o *openFile) flattenAnnotationText(page requests.Page) (contentChars int, 
 	if len(other) == annots.Count {
 		return contentChars, false, nil
 	}
+	if page, err = o.copyPage(page); err != nil {
+		return contentChars, true, ignoreUnlessWasmTrap(err)
+	}
+	*ref = page
 	if contentChars, err = o.countChars(page); err != nil {
-		return contentChars, false, err
+		return contentChars, true, err
 	}
 	for i := len(other) - 1; i >= 0; i-- {
 		_, err := o.pdfium.FPDFPage_RemoveAnnot(&requests.FPDFPage_RemoveAnnot{Page: page, Index: other[i]})
@@ -89,6 +94,17 @@ func (o *openFile) flattenAnnotationText(page requests.Page) (contentChars int, 
 	}
 	_, err = o.pdfium.FPDFPage_Flatten(&requests.FPDFPage_Flatten{Page: page, Usage: requests.FPDFPage_FlattenUsageNormalDisplay})
 	return contentChars, true, ignoreUnlessWasmTrap(err)
+}
+
+// copyPage copies a page into a new document. The copy has its own /Resources, also if the page inherits them from the
+// page tree. Flattening gives a page without its own /Resources an empty dictionary, which hides the inherited fonts.
+func (o *openFile) copyPage(page requests.Page) (requests.Page, error) {
+	created, err := o.pdfium.FPDF_CreateNewDocument(&requests.FPDF_CreateNewDocument{})
+	if err != nil {
+		return page, err
+	}
+	_, err = o.pdfium.FPDF_ImportPagesByIndex(&requests.FPDF_ImportPagesByIndex{Source: o.doc, Destination: created.Document, PageIndices: []int{page.ByIndex.Index}})
+	return requests.Page{ByIndex: &requests.PageByIndex{Document: created.Document}}, err
 }
 
 // countChars returns the number of characters in the page content.

@@ -3,6 +3,7 @@ package pdf
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"phonghop/server/internal/document"
@@ -68,6 +69,17 @@ func TestFormFieldsAreRenderedAndExtracted(t *testing.T) {
 				t.Errorf("%d red pixels, of one seal %.0f", reds, want)
 			}
 		})
+	}
+}
+
+// A page may inherit its fonts from the page tree.
+func TestFieldOnPageWithInheritedFonts(t *testing.T) {
+	t.Parallel()
+	text := readText(t, newPool(t, nil), "testdata/inherited-fonts-and-a-field.pdf", 1).String()
+	for _, want := range []string{"QUYẾT ĐỊNH", "ngân sách nhà nước", "482"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("%q is not in %q", want, text)
+		}
 	}
 }
 

@@ -31,7 +31,7 @@ func (e *engine) extractText(path string, number int) (*document.Text, error) {
 			return err
 		}
 		var contentChars int
-		if contentChars, merged, err = o.flattenAnnotationText(page); err != nil {
+		if contentChars, merged, err = o.flattenAnnotationText(&page); err != nil {
 			return err
 		}
 		loaded, err := o.pdfium.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
@@ -48,7 +48,7 @@ func (e *engine) extractText(path string, number int) (*document.Text, error) {
 		return err
 	})
 	if merged {
-		e.close() // flattening modified the page, so reload it for the next request
+		e.close() // frees the flattened copy of the page
 	}
 	if err != nil {
 		return nil, err
