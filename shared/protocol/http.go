@@ -331,6 +331,20 @@ type (
 		MissingGlyphs bool `json:"lacks_letters,omitempty"`
 		// SubstitutedFonts lists the fonts that the server lacks and replaced with others.
 		SubstitutedFonts []string `json:"replaced,omitempty"`
+		// LegacyTextConverted is true if text in a pre-Unicode encoding (TCVN3, VNI) was converted to Unicode.
+		LegacyTextConverted bool `json:"legacy_text_converted,omitempty"`
+		// MissingText lists the first 5 places of the uploaded file whose words or numbers are not all in the converted
+		// document. MissingTextCount is the number of all such places.
+		MissingText      []MissingText `json:"missing_text,omitempty"`
+		MissingTextCount int           `json:"missing_text_count,omitempty"`
+	}
+
+	// MissingText is a place of an uploaded file that lost text in conversion. Each string has at most 60 characters.
+	MissingText struct {
+		Place string `json:"place"`         // "paragraph", "footnote", "table", "cell" or "slide"
+		Ref   string `json:"ref,omitempty"` // the number of the table or slide, or a cell such as "Dự toán!B4"
+		Start string `json:"start"`         // the beginning of the paragraph or cell
+		Words string `json:"words"`         // the missing words and numbers
 	}
 
 	// RotatePagesRequest is the body of POST …/documents/{hash}/turned. Degrees is the clockwise rotation: 90, 180, 270

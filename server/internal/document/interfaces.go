@@ -87,11 +87,11 @@ type BlobStore interface {
 	Delete(hash string) error
 }
 
-// Converter converts files of other formats to PDF. Its Convert method passes the PDF's path and the names of
-// substituted fonts to a callback, and then deletes the PDF. If the input file causes the failure, the error is a
-// *Refusal. An unknown format gives the code CodeNotPDF.
+// Converter converts files of other formats to PDF. Its Convert method passes the result to a callback, and then
+// deletes the PDF. name is the file's name at upload, which file name fields show. If the input file causes the
+// failure, the error is a *Refusal. An unknown format gives the code CodeNotPDF.
 type Converter interface {
-	Convert(ctx context.Context, file string, use func(pdf string, replacedFonts []string) error) error
+	Convert(ctx context.Context, file, name string, use func(Conversion) error) error
 	// ToDOCX converts a Word 97-2003 file to DOCX. It refuses other formats with CodeNotPDF.
 	ToDOCX(ctx context.Context, data []byte) ([]byte, error)
 }

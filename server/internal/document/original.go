@@ -16,7 +16,7 @@ import (
 // download. A file that is uploaded again is not converted again.
 func (s *Service) convertUpload(ctx context.Context, name string, file blob.HashAndSize) (Record, error) {
 	return runJob(ctx, s.conversionQueue, file.Hash, false, func(ctx context.Context) (Record, error) {
-		record, err := s.findOrConvert(ctx, file.Hash)
+		record, err := s.findOrConvert(ctx, file.Hash, CleanName(name))
 		if err != nil {
 			return Record{}, err
 		}
@@ -42,7 +42,7 @@ func (s *Service) ConvertToDOCX(ctx context.Context, data []byte) ([]byte, error
 
 // findOrConvert returns the record of the PDF that was converted from the file with the given hash. If no such PDF
 // exists yet, it converts the file.
-func (s *Service) findOrConvert(ctx context.Context, hash string) (Record, error) {
+func (s *Service) findOrConvert(ctx context.Context, hash, name string) (Record, error) {
 	path, err := s.blobPath(hash)
 	if err != nil {
 		return Record{}, err
@@ -55,16 +55,16 @@ func (s *Service) findOrConvert(ctx context.Context, hash string) (Record, error
 		return Record{}, err
 	}
 	var record Record
-	err = s.config.Converter.Convert(ctx, path, func(pdf string, replacedFonts []string) (err error) {
-		record, err = s.storeConverted(ctx, pdf, replacedFonts)
+	err = s.config.Converter.Convert(ctx, path, name, func(c Conversion) (err error) {
+		record, err = s.storeConverted(ctx, c)
 		return err
 	})
 	return record, err
 }
 
 // storeConverted stores and inspects a PDF produced by the Converter.
-func (s *Service) storeConverted(ctx context.Context, pdf string, replacedFonts []string) (Record, error) {
-	f, err := os.Open(pdf) //nolint:gosec // path from the converter
+func (s *Service) storeConverted(ctx context.Context, c Conversion) (Record, error) {
+	f, err := os.Open(c.PDF)
 	if err != nil {
 		return Record{}, err
 	}
@@ -73,7 +73,9 @@ func (s *Service) storeConverted(ctx context.Context, pdf string, replacedFonts 
 	if err != nil {
 		return Record{}, s.mapBlobError(err)
 	}
-	return s.inspectAndDeleteIfInvalid(ctx, info, func() (Record, error) { return s.inspectOnce(ctx, info, replacedFonts) })
+	return s.inspectAndDeleteIfInvalid(ctx, info, func() (Record, error) {
+		return s.inspectOnce(ctx, info, s.checkConversion(ctx, info.Hash, c))
+	})
 }
 
 // OpenOriginal opens the file that a document was converted from and returns its name. It returns a *Refusal with

@@ -13,16 +13,19 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"phonghop/server/internal/document/textcheck"
 )
 
 // fakeConverter converts "office N pages" to a fake PDF of N pages and counts its calls.
 type fakeConverter struct {
-	Converter // for ToDOCX, which these tests do not call
-	dir       string
-	runCount  atomic.Int32
+	Converter  // for ToDOCX, which these tests do not call
+	dir        string
+	runCount   atomic.Int32
+	sourceText []textcheck.Passage
 }
 
-func (converter *fakeConverter) Convert(_ context.Context, file string, use func(string, []string) error) error {
+func (converter *fakeConverter) Convert(_ context.Context, file, name string, use func(Conversion) error) error {
 	converter.runCount.Add(1)
 	data, err := os.ReadFile(file)
 	if err != nil {
@@ -36,7 +39,7 @@ func (converter *fakeConverter) Convert(_ context.Context, file string, use func
 	if err := os.WriteFile(pdf, pages, 0o600); err != nil {
 		return err
 	}
-	return use(pdf, []string{"Tahoma"})
+	return use(Conversion{PDF: pdf, ReplacedFonts: []string{"Tahoma"}, LegacyTextConverted: name == "tcvn3.doc", SourceText: converter.sourceText})
 }
 
 func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
@@ -84,6 +87,22 @@ func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 	}
 	if _, err := s.config.Blobs.Path(hashOf(original)); err == nil {
 		t.Error("the original remains after its document was deleted")
+	}
+}
+
+func TestUploadReportsTextLostInConversion(t *testing.T) {
+	t.Parallel()
+	converter := &fakeConverter{dir: t.TempDir()}
+	for _, text := range strings.Fields("page-1 page-3 41 42 43 44 45 46") { // the pages have the texts page-1 to page-3
+		converter.sourceText = append(converter.sourceText, textcheck.Passage{Place: textcheck.Slide, Ref: "2", Text: text})
+	}
+	s := newService(t, func(c *Config) { c.Converter = converter })
+	for range 2 { // the second upload gets the stored warnings
+		d, err := s.Upload(t.Context(), "tcvn3.doc", strings.NewReader("office 3 pages"))
+		got, first := d.Info.ConversionWarnings, textcheck.Loss{Place: textcheck.Slide, Ref: "2", Start: "41", Words: "41"}
+		if err != nil || !got.LegacyTextConverted || got.MissingTextCount != 6 || len(got.MissingText) != MaxMissingText || got.MissingText[0] != first {
+			t.Errorf("warnings = %+v, error = %v", got, err)
+		}
 	}
 }
 

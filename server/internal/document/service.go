@@ -120,7 +120,7 @@ func (s *Service) finishUpload(ctx context.Context, name string, info blob.HashA
 	// The whole file has arrived, so processing continues even if the client disconnects.
 	ctx = context.WithoutCancel(ctx)
 	record, err := s.inspectAndDeleteIfInvalid(ctx, info, func() (Record, error) {
-		record, err := s.inspectOnce(ctx, info, nil)
+		record, err := s.inspectOnce(ctx, info, ConversionWarnings{})
 		if s.config.Converter != nil && errors.Is(err, &Refusal{Code: CodeNotPDF}) {
 			return s.convertUpload(ctx, name, info)
 		}
@@ -153,12 +153,12 @@ func (s *Service) inspectAndDeleteIfInvalid(ctx context.Context, info blob.HashA
 	return record, err
 }
 
-func (s *Service) inspectOnce(ctx context.Context, info blob.HashAndSize, replacedFonts []string) (Record, error) {
-	return runJob(ctx, s.jobs, info.Hash+"/inspect", false, func(ctx context.Context) (Record, error) { return s.inspectAndSave(ctx, info, replacedFonts) })
+func (s *Service) inspectOnce(ctx context.Context, info blob.HashAndSize, warnings ConversionWarnings) (Record, error) {
+	return runJob(ctx, s.jobs, info.Hash+"/inspect", false, func(ctx context.Context) (Record, error) { return s.inspectAndSave(ctx, info, warnings) })
 }
 
 // inspectAndSave inspects a stored file and saves its record.
-func (s *Service) inspectAndSave(ctx context.Context, file blob.HashAndSize, replacedFonts []string) (Record, error) {
+func (s *Service) inspectAndSave(ctx context.Context, file blob.HashAndSize, warnings ConversionWarnings) (Record, error) {
 	if record, err := s.loadRecord(ctx, file.Hash); err == nil {
 		if s.clearDamaged(file.Hash) {
 			s.prefetcher.add(file.Hash) // redo work that failed while the file was damaged
@@ -181,7 +181,7 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.HashAndSize, rep
 	if info.PageCount() > s.config.MaxPages {
 		return Record{}, Refuse(CodeTooManyPages, "%d pages; at most %d are allowed", info.PageCount(), s.config.MaxPages)
 	}
-	info.ReplacedFonts, info.SignatureVersion = replacedFonts, signatureVersion
+	info.ConversionWarnings, info.SignatureVersion = warnings, signatureVersion
 	record := Record{Hash: file.Hash, SizeBytes: file.SizeBytes, Info: info}
 	if err := s.config.Store.PutDocument(ctx, record); err != nil {
 		return Record{}, fmt.Errorf("cannot save document: %w", err)

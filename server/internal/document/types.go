@@ -39,9 +39,8 @@ type Info struct {
 	NoCopy bool `json:"noCopy,omitempty"`
 	// MissingGlyphs means that some characters render incorrectly because their font is not embedded.
 	MissingGlyphs bool `json:"lacksLetters,omitempty"`
-	// ReplacedFonts lists fonts of the original file that were substituted during conversion. Line breaks may differ
-	// as a result.
-	ReplacedFonts []string `json:"replaced,omitempty"`
+	// ConversionWarnings is set by the Service if the document was converted from another format.
+	ConversionWarnings
 	// Signatures holds up to MaxSignatures digital signatures, earliest first.
 	Signatures []Signature `json:"signatures,omitempty"`
 	// SignatureVersion is the version of the verification that found Signatures. The Service sets it, not the Renderer.

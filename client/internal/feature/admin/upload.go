@@ -210,6 +210,7 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 	switch code := device.ErrorCode(err); {
 	case err == nil:
 		u.Stage, u.MissingGlyphs, u.Pages, u.SubstitutedFonts = UploadDone, response.MissingGlyphs, response.Pages, response.SubstitutedFonts
+		u.LegacyTextConverted, u.MissingText, u.MissingTextCount = response.LegacyTextConverted, response.MissingText, response.MissingTextCount
 		if !u.HasWarnings() || u.onDone != nil {
 			svc.uploads = slices.DeleteFunc(svc.uploads, func(o *uploadJob) bool { return o == u })
 		}

@@ -2,6 +2,7 @@ package admin
 
 import (
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // Upload is the status of one file upload.
@@ -21,10 +22,16 @@ type Upload struct {
 	// replaced with other fonts. If it is not empty, the finished upload stays in the upload list as a warning.
 	Pages            int
 	SubstitutedFonts []string
+	// LegacyTextConverted, MissingText and MissingTextCount are further warnings; see protocol.UploadResponse.
+	LegacyTextConverted bool
+	MissingText         []protocol.MissingText
+	MissingTextCount    int
 }
 
 // HasWarnings reports whether a successful upload has warnings for the user.
-func (u Upload) HasWarnings() bool { return u.MissingGlyphs || len(u.SubstitutedFonts) > 0 }
+func (u Upload) HasWarnings() bool {
+	return u.MissingGlyphs || len(u.SubstitutedFonts) > 0 || u.LegacyTextConverted || len(u.MissingText) > 0
+}
 
 // UploadStage is the state of an upload.
 type UploadStage string

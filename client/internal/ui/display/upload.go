@@ -40,7 +40,7 @@ func UploadRow(s *shell.Shell, u admin.Upload, cancel, retry func(uploadID strin
 		}
 		row.Set(widget.Failed, part, i18n.Refusal(u.ErrorCode))
 	case admin.UploadDone:
-		row.Set(widget.Done, 1, i18n.T("desk.lacks_letters"))
+		row.Set(widget.Warning, 1, UploadWarnings(u))
 	case admin.UploadProcessing:
 		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
 	default:

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/convert/office"
 	"phonghop/test/prereq"
 )
@@ -102,7 +103,8 @@ func TestDOCXAndPDFHaveSameLayout(t *testing.T) {
 		}
 	}
 	want, got := sortedWords(pdfText(t, printed)), ""
-	if err := c.Convert(t.Context(), worked, func(pdf string, _ []string) error {
+	if err := c.Convert(t.Context(), worked, "Tờ trình 5.doc", func(result document.Conversion) error {
+		pdf := result.PDF
 		got = sortedWords(pdfText(t, pdf))
 		assertSameLayout(t, pdfWords(t, printed), pdfWords(t, pdf))
 		if os.Getenv("PHONGHOP_PAPERS") == "" {

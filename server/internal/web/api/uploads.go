@@ -40,7 +40,15 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 	if err := h.Documents.RecordUploader(r.Context(), d.Hash, caller.ID()); err != nil {
 		return 0, nil, err
 	}
-	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.PageCount(), Bytes: d.SizeBytes, MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts}, nil
+	response := protocol.UploadResponse{
+		Hash: d.Hash, Name: d.Name, Pages: d.Info.PageCount(), Bytes: d.SizeBytes,
+		MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts,
+		LegacyTextConverted: d.Info.LegacyTextConverted, MissingTextCount: d.Info.MissingTextCount,
+	}
+	for _, loss := range d.Info.MissingText {
+		response.MissingText = append(response.MissingText, protocol.MissingText{Place: string(loss.Place), Ref: loss.Ref, Start: loss.Start, Words: loss.Words})
+	}
+	return http.StatusCreated, response, nil
 }
 
 // receiveUpload stores an uploaded file. A request without an upload ID must contain the whole file. A request with an

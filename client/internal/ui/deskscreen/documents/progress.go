@@ -9,6 +9,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
@@ -68,11 +69,7 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload admin.Upload) 
 		}
 		row.Set(widget.Failed, fraction, i18n.Refusal(upload.ErrorCode))
 	case admin.UploadDone:
-		text := i18n.T("desk.lacks_letters")
-		if !upload.MissingGlyphs {
-			text = i18n.T("desk.fonts_replaced", i18n.FormatNumber(upload.Pages), strings.Join(upload.SubstitutedFonts, ", "))
-		}
-		row.Set(widget.Done, 1, text)
+		row.Set(widget.Warning, 1, display.UploadWarnings(upload))
 	case admin.UploadSending:
 		row.Set(widget.Running, fraction, i18n.T("desk.sent_of", i18n.FormatFileSize(upload.SentBytes), i18n.FormatFileSize(max(upload.TotalBytes, upload.SentBytes))))
 	case admin.UploadProcessing:

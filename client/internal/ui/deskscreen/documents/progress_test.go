@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
 )
 
 // One progress row covers all files that are uploaded together, and stays until no uploads remain.
@@ -69,6 +70,27 @@ func TestMissingGlyphsWarning(t *testing.T) {
 		}
 		b.PressButton(i18n.T("common.close"))
 		b.AssertCalls("cancel 1")
+	})
+}
+
+func showConversionWarnings(b harness) {
+	b.UI.options.OnSelectItem("i2")
+	b.Fake.View.Uploads = []admin.Upload{{
+		ID: "1", Item: "i2", Name: "Dự toán.xls", Stage: admin.UploadDone, LegacyTextConverted: true, MissingTextCount: 9,
+		MissingText: []protocol.MissingText{{Place: "cell", Ref: "Thu!L4", Words: "999.888"}, {Place: "paragraph", Start: "Điều 2. Xã không thu", Words: "không"}},
+	}}
+	b.Host.Refresh()
+}
+
+func TestConversionWarningsNameThePlaces(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		showConversionWarnings(b)
+		want := i18n.T("desk.missing_text") + "\n• " + i18n.T("desk.missing_text_in_cell", "Thu!L4", "999.888") +
+			"\n• " + i18n.T("desk.missing_text_in_paragraph", "Điều 2. Xã không thu", "không") +
+			"\n• " + i18n.T("desk.missing_text_more", "7") + "\n" + i18n.T("desk.legacy_text_converted")
+		if !b.ShowsText(want) {
+			t.Errorf("not shown: %s", want)
+		}
 	})
 }
 

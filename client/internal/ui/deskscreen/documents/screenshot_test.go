@@ -19,6 +19,7 @@ func TestScreenshots(t *testing.T) {
 	suite.TakeScreenshot(t, "handin-ask", desktest.FakeFactoryForView(desktest.ViewWithDocumentSubmissions), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openDocumentRequestForm(b.UI.meeting.View.Items[1]) })
 	suite.TakeScreenshot(t, "handin-look", desktest.FakeFactoryForView(desktest.ViewWithDocumentSubmissions), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, showSubmissionPreview)
 	suite.TakeScreenshot(t, "document", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openDocument("i2", "b") })
+	suite.TakeScreenshot(t, "conversion-warnings", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showConversionWarnings)
 	suite.TakeScreenshot(t, "turn", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
 		i, doc, _ := b.UI.findDocument("i2", "b")
 		b.UI.openRotateForm(i.ID, doc)
@@ -38,7 +39,8 @@ func TestScreenshots(t *testing.T) {
 
 func TestPagesFitSmallPhone(t *testing.T) {
 	suite.AssertFitsPhone(t, map[string]func(harness){
-		"document": func(b harness) { b.UI.openDocument("i2", "b") },
+		"document":            func(b harness) { b.UI.openDocument("i2", "b") },
+		"conversion warnings": showConversionWarnings,
 	})
 }
 

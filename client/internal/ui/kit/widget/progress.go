@@ -18,6 +18,7 @@ const (
 	Running ProgressState = iota
 	Done
 	Failed
+	Warning // done, but the user must check the result
 )
 
 // ProgressBar is a plain bar that shows a fraction.
@@ -91,7 +92,7 @@ func (r *ProgressRow) Set(state ProgressState, fraction float32, detail string) 
 	if r.state = state; same && r.button() == r.visibleButton {
 		return
 	}
-	color := map[ProgressState]fyne.ThemeColorName{Running: theme.AccentColor, Done: theme.PositiveColor, Failed: theme.NegativeColor}[state]
+	color := map[ProgressState]fyne.ThemeColorName{Running: theme.AccentColor, Done: theme.PositiveColor, Failed: theme.NegativeColor, Warning: theme.NoticeColor}[state]
 	r.bar.Set(fraction, color)
 	r.detail.SetText(detail)
 	r.visibleButton = r.button()
@@ -170,6 +171,8 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 		switch r.state {
 		case Done:
 			ink, name = theme.PositiveColor, icons.CircleCheck
+		case Warning:
+			border, ink, name = theme.NoticeColor, theme.NoticeColor, icons.TriangleAlert
 		case Failed:
 			border, ink, name = theme.NegativeColor, theme.NegativeColor, icons.TriangleAlert
 			detail = detail.Colored(theme.NegativeColor)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/richardlehane/mscfb"
 
+	"phonghop/server/internal/document/convert/htmldoc"
 	"phonghop/server/internal/document/convert/imagepdf"
 )
 
@@ -29,10 +30,28 @@ const (
 	ods             fileFormat = "ods"
 	odp             fileFormat = "odp"
 	rtf             fileFormat = "rtf"
-	html            fileFormat = "html" // some programs save HTML with a .doc extension
+	formatHTML      fileFormat = "html"          // also MHTML and delimited text, which programs export under Word and Excel names
+	wordXML         fileFormat = "wordml"        // Word 2003 XML
+	excelXML        fileFormat = "spreadsheetml" // Excel 2003 XML
 	formatPhoto     fileFormat = "photo"
 	heic            fileFormat = "heic" // iPhone photo
 )
+
+// extension returns the file name extension by which LibreOffice recognises the format.
+func (f fileFormat) extension() string {
+	if f == wordXML || f == excelXML {
+		return "xml"
+	}
+	return string(f)
+}
+
+// importOptions returns LibreOffice's options for reading the format. Its default filter for HTML loses the first line.
+func (f fileFormat) importOptions() []string {
+	if f == formatHTML {
+		return []string{"--infilter=HTML (StarWriter)"}
+	}
+	return nil
+}
 
 // ooxmlContentTypes identifies Office Open XML formats by the content type of the main part (ECMA-376, Part 1, section
 // 11.3). Macro-enabled files have their own types.
@@ -59,7 +78,7 @@ func detectFormat(file string) (fileFormat, error) {
 		return formatUnknown, err
 	}
 	defer func() { _ = f.Close() }() // read-only
-	head := make([]byte, 1024)
+	head := make([]byte, 16<<10)
 	n, err := io.ReadFull(f, head)
 	if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) && !errors.Is(err, io.EOF) {
 		return formatUnknown, err
@@ -71,6 +90,7 @@ func detectFormat(file string) (fileFormat, error) {
 	default:
 		return formatPhoto, nil
 	}
+	isHTML := htmldoc.Detect(head[:n], n < len(head))
 	head = bytes.TrimLeft(bytes.TrimPrefix(head[:n], []byte("\xef\xbb\xbf")), " \t\r\n")
 	switch {
 	case bytes.HasPrefix(head, []byte("PK")):
@@ -79,10 +99,12 @@ func detectFormat(file string) (fileFormat, error) {
 		return detectCFBFormat(f), nil
 	case bytes.HasPrefix(head, []byte(`{\rtf`)):
 		return rtf, nil
-	}
-	head = bytes.ToLower(head)
-	if bytes.HasPrefix(head, []byte("<!doctype html")) || bytes.Contains(head, []byte("<html")) {
-		return html, nil
+	case bytes.HasPrefix(head, []byte("<?xml")) && bytes.Contains(head, []byte("wordDocument")) && bytes.Contains(head, []byte("/word/2003/wordml")):
+		return wordXML, nil
+	case bytes.HasPrefix(head, []byte("<?xml")) && bytes.Contains(head, []byte("Workbook")) && bytes.Contains(head, []byte("urn:schemas-microsoft-com:office:spreadsheet")) && !bytes.Contains(head, []byte("<html")):
+		return excelXML, nil
+	case isHTML:
+		return formatHTML, nil
 	}
 	return formatUnknown, nil
 }
@@ -125,22 +147,18 @@ func detectCFBFormat(f io.ReaderAt) fileFormat {
 		case "EncryptedPackage":
 			return formatEncrypted
 		case "WordDocument":
-			if hasPassword(e) {
+			if isEncryptedDocument(e) {
 				return formatEncrypted
 			}
 			return formatDOC
 		case "Workbook", "Book":
 			return xls
 		case "PowerPoint Document":
+			if isEncryptedPresentation(c) {
+				return formatEncrypted
+			}
 			return ppt
 		}
 	}
 	return formatUnknown
-}
-
-// hasPassword reports whether the fEncrypted bit of a Word document is set ([MS-DOC], 2.5.2).
-func hasPassword(e *mscfb.File) bool {
-	head := make([]byte, 12)
-	_, err := io.ReadFull(e, head)
-	return err == nil && head[11]&1 != 0
 }

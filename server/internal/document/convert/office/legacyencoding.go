@@ -23,10 +23,35 @@ var vniMarks = map[rune]string{
 // vniLetters maps the characters that are complete letters in "VNI-" fonts.
 var vniLetters = map[rune]rune{'ñ': 'đ', 'ô': 'ơ', 'ö': 'ư', 'ì': 'ì', 'í': 'í', 'æ': 'ỉ', 'ó': 'ĩ', 'ò': 'ị', 'î': 'ỵ'}
 
+// legacyEncoding is a pre-Unicode Vietnamese encoding.
+type legacyEncoding struct {
+	decode  func(string) string
+	hasCode func(rune) bool // reports whether the encoding uses a code above ASCII
+}
+
+var (
+	// tcvn3 has only the codes that the .Vn fonts draw; TCVN 5712 has more.
+	tcvn3 = &legacyEncoding{decodeTCVN3, func(r rune) bool {
+		return r >= 0xa1 && r <= 0xfe && !strings.ContainsRune("¯°±²³´º¿ÀÁÂÃÄÅÙÚÛàð", r)
+	}}
+	vni = &legacyEncoding{decodeVNI, func(r rune) bool {
+		return r <= 0xff && (vniMarks[unicode.ToLower(r)] != "" || vniLetters[unicode.ToLower(r)] != 0)
+	}}
+	legacyEncodings = []*legacyEncoding{tcvn3, vni}
+)
+
 // legacyFont is a font with a pre-Unicode Vietnamese encoding.
 type legacyFont struct {
-	toUnicode       func(string) string
+	encoding        *legacyEncoding
+	isUpperCase     bool   // the font has only capitals
 	replacementFont string // name of a Unicode font
+}
+
+func (f legacyFont) toUnicode(text string) string {
+	if f.isUpperCase {
+		return strings.ToUpper(f.encoding.decode(text))
+	}
+	return f.encoding.decode(text)
 }
 
 // lookupLegacyFont returns the pre-Unicode Vietnamese font with the given name. It reports false if the name does not
@@ -34,20 +59,20 @@ type legacyFont struct {
 func lookupLegacyFont(name string) (legacyFont, bool) {
 	lower := strings.ToLower(name)
 	f := legacyFont{replacementFont: "Times New Roman"}
+	switch {
+	case strings.HasPrefix(lower, ".vn"):
+		f.encoding, f.isUpperCase = tcvn3, strings.HasSuffix(name, "H")
+	case strings.HasPrefix(lower, "vni-"), strings.HasPrefix(lower, "vni "):
+		f.encoding = vni
+	default:
+		return legacyFont{}, false
+	}
 	for _, sansSerif := range []string{"arial", "helve", "avant", "univer", "swiss", "tahoma", "verdana"} {
 		if strings.Contains(lower, sansSerif) {
 			f.replacementFont = "Arial"
 		}
 	}
-	switch {
-	case strings.HasPrefix(lower, ".vn") && strings.HasSuffix(name, "H"): // upper-case-only font
-		f.toUnicode = func(text string) string { return strings.ToUpper(decodeTCVN3(text)) }
-	case strings.HasPrefix(lower, ".vn"):
-		f.toUnicode = decodeTCVN3
-	case strings.HasPrefix(lower, "vni-"):
-		f.toUnicode = decodeVNI
-	}
-	return f, f.toUnicode != nil
+	return f, true
 }
 
 // privateUseRuneToFontCode converts r from the Unicode private use area to the character code in the font. Word stores

@@ -2,9 +2,13 @@ package office
 
 import (
 	"archive/zip"
+	"bytes"
+	"cmp"
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // cellFonts records which font each text in a workbook uses. A cell refers to a cell format, and the cell format refers
@@ -13,21 +17,22 @@ type cellFonts struct {
 	fontByFormat       []string       // font by format index
 	fontBySharedString map[int]string // font by shared string index
 	hasLegacyFont      bool           // some format uses a legacy font
+	decoder            *textDecoder
 }
 
-// scanCellFonts scans a workbook and records the fonts in use. It returns nil if no cell format uses a legacy
-// (pre-Unicode) font or a font that is not installed.
+// scanCellFonts scans a workbook and records the fonts in use. It skips the sheets if no cell format uses a
+// legacy (pre-Unicode) font or a font that is not installed.
 func (r *conversion) scanCellFonts() *cellFonts {
+	c := &cellFonts{fontBySharedString: map[int]string{}, decoder: r.decoder}
 	z, err := zip.OpenReader(r.currentFilePath())
 	if err != nil {
-		return nil
+		return c
 	}
 	defer func() { _ = z.Close() }() // read-only
 	data, _ := readPart(&z.Reader, "xl/styles.xml")
-	c := &cellFonts{fontBySharedString: map[int]string{}}
 	c.parseStyles(data)
 	if !c.hasLegacyFont && !slices.ContainsFunc(c.fontByFormat, r.converter.isFontMissing) {
-		return nil
+		return c
 	}
 	for _, f := range z.File {
 		if path.Dir(f.Name) != "xl/worksheets" {
@@ -48,9 +53,11 @@ func (r *conversion) scanCellFonts() *cellFonts {
 			case e.endTagName != "":
 				inValue = false
 			case inValue:
-				r.usedFonts[font] = true
+				r.decoder.usedFonts[font] = true
 				if n, err := strconv.Atoi(string(e.text)); err == nil && shared {
-					c.fontBySharedString[n] = font
+					if _, isLegacy := lookupLegacyFont(c.fontBySharedString[n]); !isLegacy { // cells in several fonts may share it
+						c.fontBySharedString[n] = font
+					}
 				}
 			}
 		})
@@ -104,9 +111,6 @@ func (c *cellFonts) fontOfCell(cellFont xmlToken) string {
 // addTranscodingToEditors adds a step to the edit that the given function selects for each workbook part. The added
 // step runs last and converts text in legacy (pre-Unicode) fonts to Unicode.
 func (c *cellFonts) addTranscodingToEditors(before func(string) func([]byte) []byte) func(string) func([]byte) []byte {
-	if c == nil || !c.hasLegacyFont {
-		return before
-	}
 	return func(name string) func([]byte) []byte {
 		edit := before(name)
 		switch {
@@ -115,13 +119,16 @@ func (c *cellFonts) addTranscodingToEditors(before func(string) func([]byte) []b
 		case name == "xl/sharedStrings.xml", name == "xl/styles.xml":
 			return c.transcode
 		}
-		return edit
+		return drawingEditor(name, c.decoder)
 	}
 }
 
-// transcode converts legacy text and font names in sheets (inline strings), shared strings and styles.
+// transcode converts legacy text and font names in sheets, shared strings and styles.
 func (c *cellFonts) transcode(data []byte) []byte {
-	editor := &xmlEditor{data: data}
+	if !c.hasLegacyFont && !bytes.ContainsFunc(data, func(r rune) bool { return r > 0x7f }) && !bytes.Contains(data, []byte("&#")) {
+		return data // a sheet of numbers and shared strings
+	}
+	editor, paragraph := &xmlEditor{data: data}, paragraphDecoder{file: c.decoder}
 	text, runFont, cellFont, element, isFormulaString := -1, "", "", "", false
 	ok := editor.walk(func(e xmlToken) {
 		switch {
@@ -139,23 +146,52 @@ func (c *cellFonts) transcode(data []byte) []byte {
 			case "rFont", "name":
 				runFont = e.attr("val")
 				if font, isLegacy := lookupLegacyFont(runFont); isLegacy {
-					editor.replace(e.from, e.to, "<"+editor.namespacePrefix(e)+element+` val="`+font.replacementFont+`"/>`)
+					editor.setAttr(e, "val", font.replacementFont)
 				}
+			case "numFmt": // may contain a unit, such as "®ång"
+				c.decoder.decodeAttribute(editor, e, "formatCode", "")
 			}
 		case e.endTagName != "":
-			element = ""
+			if element = ""; e.endTagName == "si" || e.endTagName == "c" {
+				paragraph.flush()
+			}
 		case element == "t" || element == "v" && isFormulaString:
-			name := runFont
-			if name == "" {
-				name = cellFont
-			}
-			if font, isLegacy := lookupLegacyFont(name); isLegacy {
-				editor.replace(e.from, e.to, escapeXML(font.toUnicode(string(e.text))))
-			}
+			paragraph.addToken(editor, e, cmp.Or(runFont, cellFont))
+		case strings.HasSuffix(element, "Header") || strings.HasSuffix(element, "Footer"):
+			editor.replace(e.from, e.to, escapeXML(c.transcodeHeader(string(e.text))))
 		}
 	})
 	if !ok {
 		return data
 	}
 	return editor.bytes()
+}
+
+// headerPiecePattern matches a formatting code of a header or footer (18.3.1.39), or the text between codes.
+var headerPiecePattern = regexp.MustCompile(`(?s)&"([^",]*)[^"]*"|&.?|[^&]+`)
+
+func (c *cellFonts) transcodeHeader(header string) string {
+	paragraph, defaultFont := paragraphDecoder{file: c.decoder}, ""
+	if len(c.fontByFormat) > 0 {
+		defaultFont = c.fontByFormat[0]
+	}
+	font := defaultFont
+	matches := headerPiecePattern.FindAllStringSubmatch(header, -1)
+	pieces := make([]string, len(matches))
+	for i, m := range matches {
+		switch pieces[i] = m[0]; {
+		case m[0][0] != '&':
+			paragraph.add(m[0], font, func(text string) { pieces[i] = text })
+		case m[0] == "&L" || m[0] == "&C" || m[0] == "&R":
+			paragraph.flush()
+			font = defaultFont
+		case m[1] != "" && m[1] != "-":
+			font = m[1]
+			if legacy, isLegacy := lookupLegacyFont(font); isLegacy {
+				pieces[i] = strings.Replace(m[0], font, legacy.replacementFont, 1)
+			}
+		}
+	}
+	paragraph.flush()
+	return strings.Join(pieces, "")
 }

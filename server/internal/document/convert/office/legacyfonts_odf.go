@@ -102,9 +102,8 @@ func (f odfStyles) fontOfElement(token xmlToken) string {
 }
 
 // transcode converts text in legacy Vietnamese fonts to Unicode and replaces those fonts, in one XML part of the file.
-// It adds the fonts that the part uses to usedFonts.
-func (f odfStyles) transcode(data []byte, usedFonts map[string]bool) []byte {
-	editor := &xmlEditor{data: data}
+func (f odfStyles) transcode(data []byte, decoder *textDecoder) []byte {
+	editor, paragraph := &xmlEditor{data: data}, paragraphDecoder{file: decoder}
 	defaultFont := f.fontByStyle["paragraph"]
 	if defaultFont == "" {
 		defaultFont = f.fontByStyle["graphic"]
@@ -120,6 +119,9 @@ func (f odfStyles) transcode(data []byte, usedFonts map[string]bool) []byte {
 			}
 			fontStack = append(fontStack, font)
 			inBody = inBody || e.start.Name.Local == "body" || e.start.Name.Local == "master-styles"
+			if name := e.start.Name.Local; name != "span" && name != "a" {
+				paragraph.addSeparator()
+			}
 			for _, a := range e.start.Attr {
 				if legacy, isLegacy := lookupLegacyFont(unquoteFamily(a.Value)); isLegacy && a.Name.Local == "font-family" {
 					before, family, _ := strings.Cut(string(data[e.from:e.to]), "font-family=") // keep the font-face name, which styles refer to
@@ -128,12 +130,15 @@ func (f odfStyles) transcode(data []byte, usedFonts map[string]bool) []byte {
 			}
 		case e.endTagName != "":
 			fontStack = fontStack[:max(1, len(fontStack)-1)]
-		case inBody && strings.TrimSpace(string(e.text)) != "":
-			font := fontStack[len(fontStack)-1]
-			usedFonts[font] = true
-			if legacy, isLegacy := lookupLegacyFont(font); isLegacy {
-				editor.replace(e.from, e.to, escapeXML(legacy.toUnicode(string(e.text))))
+			if e.endTagName == "p" || e.endTagName == "h" {
+				paragraph.flush()
 			}
+		case inBody:
+			font := fontStack[len(fontStack)-1]
+			if strings.TrimSpace(string(e.text)) != "" {
+				decoder.usedFonts[font] = true
+			}
+			paragraph.addToken(editor, e, font)
 		}
 	})
 	if !ok {

@@ -2,6 +2,7 @@ package office
 
 import (
 	"archive/zip"
+	"cmp"
 	"path"
 	"strings"
 )
@@ -106,50 +107,77 @@ func (t slideDefaultFonts) resolve(named, placeholder string) string {
 	return t.other
 }
 
-// transcodeSlide converts legacy text and fonts in a slide to Unicode (ECMA-376, Part 1, 21.1.2.3.7) and records the
-// fonts in use.
-func transcodeSlide(data []byte, t slideDefaultFonts, usedFonts map[string]bool) []byte {
-	editor := &xmlEditor{data: data}
-	inRun, inText, name, placeholder := false, false, "", ""
-	ok := editor.walk(func(e xmlToken) {
-		switch {
-		case e.start != nil:
-			switch e.start.Name.Local {
-			case "sp", "graphicFrame":
-				placeholder = ""
-			case "ph":
-				if placeholder = e.attr("type"); placeholder == "" {
-					placeholder = "body"
-				}
-			case "r":
-				inRun, name = true, ""
-			case "t":
-				inText = inRun
-			case "latin":
-				face := e.attr("typeface")
-				font, isLegacy := lookupLegacyFont(face)
-				if inRun {
-					name = face
-				}
-				if isLegacy {
-					editor.replace(e.from, e.to, strings.Replace(string(data[e.from:e.to]), `"`+escapeXML(face)+`"`, `"`+font.replacementFont+`"`, 1))
-				}
-			}
-		case e.endTagName != "":
-			inText = false
-			inRun = inRun && e.endTagName != "r"
-		case inText:
-			face := t.resolve(name, placeholder)
-			if strings.TrimSpace(string(e.text)) != "" {
-				usedFonts[face] = true
-			}
-			if font, isLegacy := lookupLegacyFont(face); isLegacy {
-				editor.replace(e.from, e.to, escapeXML(font.toUnicode(string(e.text))))
-			}
-		}
-	})
-	if !ok {
+// drawingEditor returns the edit for a chart, a SmartArt diagram or the shapes of a sheet, or nil for other parts.
+func drawingEditor(part string, decoder *textDecoder) func([]byte) []byte {
+	if folder := path.Base(path.Dir(part)); path.Ext(part) != ".xml" || folder != "charts" && folder != "diagrams" && folder != "drawings" {
+		return nil
+	}
+	return func(data []byte) []byte {
+		return transcodeDrawing(data, slideDefaultFonts{}, decoder, map[string]bool{})
+	}
+}
+
+// drawingTranscoder converts legacy text and fonts in DrawingML to Unicode (ECMA-376, Part 1, 21.1.2.3.7).
+type drawingTranscoder struct {
+	xmlEditor
+	defaults                        slideDefaultFonts
+	paragraph                       paragraphDecoder
+	usedFonts                       map[string]bool
+	inRun, inText                   bool
+	runFont, shapeFont, placeholder string
+}
+
+// transcodeDrawing converts a slide or drawing, and adds the fonts of its text to usedFonts.
+func transcodeDrawing(data []byte, defaults slideDefaultFonts, decoder *textDecoder, usedFonts map[string]bool) []byte {
+	t := &drawingTranscoder{xmlEditor: xmlEditor{data: data}, defaults: defaults, paragraph: paragraphDecoder{file: decoder}, usedFonts: usedFonts}
+	if !t.walk(t.visit) {
 		return data
 	}
-	return editor.bytes()
+	return t.bytes()
+}
+
+func (t *drawingTranscoder) visit(e xmlToken) {
+	switch {
+	case e.start != nil:
+		t.onStart(e)
+	case e.endTagName != "":
+		t.inText, t.inRun = false, t.inRun && e.endTagName != "r"
+		if e.endTagName == "p" || e.endTagName == "v" {
+			t.paragraph.flush()
+		}
+	case t.inText:
+		font := t.defaults.resolve(cmp.Or(t.runFont, t.shapeFont), t.placeholder)
+		if strings.TrimSpace(string(e.text)) != "" {
+			t.usedFonts[font] = true
+		}
+		t.paragraph.addToken(&t.xmlEditor, e, font)
+	}
+}
+
+func (t *drawingTranscoder) onStart(e xmlToken) {
+	switch e.start.Name.Local {
+	case "sp", "graphicFrame", "tx":
+		t.placeholder, t.shapeFont = "", ""
+	case "ph":
+		t.placeholder = cmp.Or(e.attr("type"), "body")
+	case "r":
+		t.inRun, t.runFont = true, ""
+	case "br":
+		t.paragraph.addSeparator()
+	case "t":
+		t.inText = t.inRun
+	case "v": // a label of a chart
+		t.inText, t.runFont, t.shapeFont = true, "", ""
+	case "latin":
+		face := e.attr("typeface")
+		font, isLegacy := lookupLegacyFont(face)
+		if t.inRun {
+			t.runFont = face
+		} else if isLegacy {
+			t.shapeFont = face
+		}
+		if isLegacy {
+			t.setAttr(e, "typeface", font.replacementFont)
+		}
+	}
 }

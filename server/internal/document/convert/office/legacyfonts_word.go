@@ -2,7 +2,9 @@ package office
 
 import (
 	"archive/zip"
+	"cmp"
 	"path"
+	"strconv"
 	"strings"
 )
 
@@ -82,15 +84,17 @@ type runStyleContext struct {
 type wordTranscoder struct {
 	xmlEditor
 	styles        wordStyles
-	usedFonts     map[string]bool
+	paragraph     paragraphDecoder
+	listLabel     xmlToken // the lvlText element of the current list level, which precedes the level's font
+	listFont      string
 	runs          []runStyleContext // a stack, because text boxes nest inside runs
 	inTextElement bool
 }
 
 // transcodeWord returns an edit that converts legacy text in a Word part to Unicode and records the fonts in use.
-func transcodeWord(s wordStyles, usedFonts map[string]bool) func([]byte) []byte {
+func transcodeWord(s wordStyles, decoder *textDecoder) func([]byte) []byte {
 	return func(data []byte) []byte {
-		t := &wordTranscoder{xmlEditor: xmlEditor{data: data}, styles: s, usedFonts: usedFonts, runs: []runStyleContext{{}}}
+		t := &wordTranscoder{xmlEditor: xmlEditor{data: data}, styles: s, paragraph: paragraphDecoder{file: decoder}, runs: []runStyleContext{{}}}
 		if !t.walk(t.visit) {
 			return data
 		}
@@ -105,22 +109,24 @@ func (t *wordTranscoder) visit(token xmlToken) {
 		t.onStart(token, current)
 	case token.endTagName == "p" && len(t.runs) > 1:
 		t.runs = t.runs[:len(t.runs)-1]
+		t.paragraph.flush()
+	case token.endTagName == "lvl" && t.listLabel.start != nil:
+		t.paragraph.file.decodeAttribute(&t.xmlEditor, t.listLabel, "val", cmp.Or(t.listFont, t.font(runStyleContext{paragraph: t.styles.defaultParagraphStyle})))
 	case token.endTagName == "r":
 		current.inRun = false
 	case token.endTagName != "":
 		t.inTextElement = false
 	case t.inTextElement && len(token.text) > 0:
 		name := t.font(*current)
-		t.usedFonts[name] = true
-		if font, isLegacy := lookupLegacyFont(name); isLegacy {
-			t.replace(token.from, token.to, escapeXML(font.toUnicode(string(token.text))))
-		}
+		t.paragraph.file.usedFonts[name] = true
+		t.paragraph.addToken(&t.xmlEditor, token, name)
 	}
 }
 
 func (t *wordTranscoder) onStart(token xmlToken, current *runStyleContext) {
 	switch token.start.Name.Local {
 	case "p":
+		t.paragraph.addSeparator()
 		t.runs = append(t.runs, runStyleContext{paragraph: t.styles.defaultParagraphStyle})
 	case "pStyle":
 		current.paragraph = token.attr("val")
@@ -132,14 +138,39 @@ func (t *wordTranscoder) onStart(token xmlToken, current *runStyleContext) {
 		if current.inRun && current.font == "" {
 			current.font = highANSIFont(token)
 		}
+		t.listFont = highANSIFont(token)
 		t.replaceLegacyFontNames(token)
+	case "lvl":
+		t.listLabel, t.listFont = xmlToken{}, ""
+	case "lvlText":
+		t.listLabel = token
+	case "textpath": // WordArt
+		_, family, _ := strings.Cut(token.attr("style"), "font-family:")
+		family, _, _ = strings.Cut(family, ";")
+		t.paragraph.file.decodeAttribute(&t.xmlEditor, token, "string", unquoteFamily(family))
+	case "tab", "br", "cr", "noBreakHyphen":
+		t.paragraph.addSeparator()
+	case "sym":
+		code, err := strconv.ParseUint(token.attr("char"), 16, 16)
+		if _, isLegacy := lookupLegacyFont(token.attr("font")); isLegacy && err == nil {
+			t.addCharacterElement(token, rune(code), token.attr("font"))
+		}
 	case "t":
 		t.inTextElement = true
 	case "softHyphen": // TCVN3 encodes ư as the soft hyphen
-		if font, isLegacy := lookupLegacyFont(t.font(*current)); isLegacy && font.toUnicode("\u00ad") != "\u00ad" {
-			t.replace(token.from, token.to, "<"+t.namespacePrefix(token)+"t>"+font.toUnicode("\u00ad")+"</"+t.namespacePrefix(token)+"t>")
-		}
+		t.addCharacterElement(token, '\u00ad', t.font(*current))
 	}
+}
+
+// addCharacterElement adds an empty element that stands for one character. If the character is converted, the element
+// becomes text.
+func (t *wordTranscoder) addCharacterElement(token xmlToken, char rune, font string) {
+	if t.data[token.to-2] != '/' {
+		return
+	}
+	t.paragraph.add(string(char), font, func(text string) {
+		t.replace(token.from, token.to, "<"+t.namespacePrefix(token)+"t>"+escapeXML(text)+"</"+t.namespacePrefix(token)+"t>")
+	})
 }
 
 func (t *wordTranscoder) font(r runStyleContext) string {
@@ -164,15 +195,17 @@ func (t *wordTranscoder) replaceLegacyFontNames(token xmlToken) {
 	}
 }
 
-// wordEditors returns a function that selects the edit for each part of a Word file. The edit applies
-// editorForWordPart and then converts text in legacy fonts to Unicode.
-func wordEditors(s wordStyles, usedFonts map[string]bool) func(name string) func([]byte) []byte {
-	translate := transcodeWord(s, usedFonts)
-	return func(name string) func([]byte) []byte {
-		edit := editorForWordPart(name)
-		if path.Dir(name) != "word" || path.Ext(name) != ".xml" || edit == nil {
-			return edit
+// wordEditors returns a function that selects the edit for each part of a Word file. The edits keep the parts as the
+// author saw them: fields keep their stored text, tracked deletions are hidden, and legacy text becomes Unicode.
+func wordEditors(s wordStyles, name fileNameField, decoder *textDecoder) func(part string) func([]byte) []byte {
+	transcode := transcodeWord(s, decoder)
+	return func(part string) func([]byte) []byte {
+		switch {
+		case part == "word/settings.xml":
+			return hideTrackedDeletions
+		case path.Dir(part) == "word" && path.Ext(part) == ".xml":
+			return func(data []byte) []byte { return transcode(convertWordFieldsToText(data, name)) }
 		}
-		return func(data []byte) []byte { return translate(edit(data)) }
+		return drawingEditor(part, decoder)
 	}
 }

@@ -31,9 +31,16 @@ func listFontFamilies(list *exec.Cmd) map[string]bool {
 
 const maxMissingFonts = 10
 
-// substitutableFontPrefixes lists fonts that have a good substitute: symbol fonts, and legacy fonts shaped like Times
-// and Arial.
-var substitutableFontPrefixes = []string{"symbol", "opensymbol", "starsymbol", "wingdings", "webdings", ".vntime", ".vnarial", "vni-times", "vni-helve"}
+// isSymbolFont reports whether a font draws symbols in place of letters. LibreOffice has a substitute for these fonts.
+func isSymbolFont(name string) bool {
+	return hasAnyPrefix(name, "symbol", "opensymbol", "starsymbol", "wingdings", "webdings")
+}
+
+// hasAnyPrefix ignores case and spaces in name.
+func hasAnyPrefix(name string, prefixes ...string) bool {
+	name = strings.ReplaceAll(strings.ToLower(name), " ", "")
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(name, prefix) })
+}
 
 // missingFonts returns the sorted names of the fonts that the file uses and that LibreOffice had to replace.
 func (c *Converter) missingFonts(usedFonts map[string]bool) (out []string) {
@@ -47,7 +54,7 @@ func (c *Converter) missingFonts(usedFonts map[string]bool) (out []string) {
 }
 
 func (c *Converter) isFontMissing(font string) bool {
-	lower := strings.ToLower(font)
-	known := font == "" || font == "-" || len(font) > 64 || c.installedFonts[lower] || slices.ContainsFunc(substitutableFontPrefixes, func(a string) bool { return strings.HasPrefix(lower, a) })
+	hasSubstitute := isSymbolFont(font) || hasAnyPrefix(font, ".vntime", ".vnarial", "vni-times", "vni-helve") // shaped like Times and Arial
+	known := font == "" || font == "-" || len(font) > 64 || c.installedFonts[strings.ToLower(font)] || hasSubstitute
 	return c.installedFonts != nil && !known
 }

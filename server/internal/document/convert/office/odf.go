@@ -4,17 +4,17 @@ import "strings"
 
 // odfPartEditors returns the edits to apply to an OpenDocument file before conversion. The edits make the PDF show the
 // dates, times and text that the author saw.
-func odfPartEditors(f odfStyles, usedFonts map[string]bool) func(name string) func([]byte) []byte {
+func odfPartEditors(f odfStyles, decoder *textDecoder) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if name != "content.xml" && name != "styles.xml" {
 			return nil
 		}
-		return func(data []byte) []byte { return f.transcode(freezeODFDatesAndChanges(data), usedFonts) }
+		return func(data []byte) []byte { return f.transcode(freezeODFDatesAndChanges(data), decoder) }
 	}
 }
 
-// freezeODFDatesAndChanges makes date and time fields keep their stored values (OpenDocument 1.3, part 3, 7.3.2 and
-// 19.851). It also accepts tracked changes, by removing the list of deleted text (5.5).
+// freezeODFDatesAndChanges makes date, time and file name fields keep their stored values (OpenDocument 1.3, part 3,
+// 7.3.2 and 19.851). It also accepts tracked changes, by removing the list of deleted text (5.5).
 func freezeODFDatesAndChanges(data []byte) []byte {
 	editor := &xmlEditor{data: data}
 	changesStart := 0
@@ -25,7 +25,7 @@ func freezeODFDatesAndChanges(data []byte) []byte {
 		case e.start == nil || e.start.Name.Space != "text":
 		case e.start.Name.Local == "tracked-changes":
 			changesStart = e.from
-		case (e.start.Name.Local == "date" || e.start.Name.Local == "time") && e.attr("fixed") != "true":
+		case (e.start.Name.Local == "date" || e.start.Name.Local == "time" || e.start.Name.Local == "file-name") && e.attr("fixed") != "true":
 			tag := string(data[e.from:e.to])
 			tag = strings.Replace(tag, ` text:fixed="false"`, "", 1)
 			editor.replace(e.from, e.to, strings.Replace(tag, "<text:"+e.start.Name.Local, "<text:"+e.start.Name.Local+` text:fixed="true"`, 1))

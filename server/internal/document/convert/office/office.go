@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/textcheck"
 )
 
 // runTimeout limits one run of LibreOffice.
@@ -88,7 +89,7 @@ func removeAllWithRetry(dir string) (err error) {
 const InstallCommand = "apt install --no-install-recommends libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui bubblewrap faketime fonts-crosextra-carlito libheif-examples"
 
 // Convert implements document.Converter.
-func (c *Converter) Convert(ctx context.Context, file string, use func(pdf string, replacedFonts []string) error) error {
+func (c *Converter) Convert(ctx context.Context, file, name string, use func(document.Conversion) error) error {
 	format, err := detectFormat(file)
 	switch {
 	case err != nil:
@@ -117,9 +118,9 @@ func (c *Converter) Convert(ctx context.Context, file string, use func(pdf strin
 		if err := c.imageConverter.FromImage(ctx, file, output); err != nil {
 			return err
 		}
-		return use(output, nil)
+		return use(document.Conversion{PDF: output})
 	}
-	r := conversion{usedFonts: map[string]bool{}, usesCurrentDate: true, converter: c, dir: work, format: format, savedAt: lastSaveTime(file, format)}
+	r := conversion{decoder: newTextDecoder(), fileName: fileNameField{name: name}, usesCurrentDate: true, converter: c, dir: work, format: format, savedAt: lastSaveTime(file, format)}
 	if err := r.copyInputFile(file); err != nil {
 		return err
 	}
@@ -130,7 +131,13 @@ func (c *Converter) Convert(ctx context.Context, file string, use func(pdf strin
 	if err := makeDeterministic(r.currentFilePath()); err != nil {
 		return err
 	}
-	return use(r.currentFilePath(), c.missingFonts(r.usedFonts))
+	return use(r.result())
+}
+
+func (r *conversion) result() document.Conversion {
+	return document.Conversion{
+		PDF: r.currentFilePath(), ReplacedFonts: r.converter.missingFonts(r.decoder.usedFonts), LegacyTextConverted: r.decoder.converted, SourceText: r.sourceText,
+	}
 }
 
 // conversion is the state of one multi-step conversion. The current file is DIR/STEP/document.FORMAT.
@@ -139,16 +146,18 @@ type conversion struct {
 	dir             string
 	format          fileFormat
 	stepNumber      int
-	savedAt         time.Time       // from the file's metadata; zero if unknown
-	usesCurrentDate bool            // the file may show the current date
-	usedWarmProcess bool            // in the last step
-	usedFonts       map[string]bool // fonts known to be used by text
+	savedAt         time.Time // from the file's metadata; zero if unknown
+	usesCurrentDate bool      // the file may show the current date
+	usedWarmProcess bool      // in the last step
+	fileName        fileNameField
+	decoder         *textDecoder
+	sourceText      []textcheck.Passage // of the input of the last step
 }
 
 func (r *conversion) currentFilePath() string { return r.pathFor(r.stepNumber, r.format) }
 
 func (r *conversion) pathFor(step int, format fileFormat) string {
-	return filepath.Join(r.dir, fmt.Sprintf("%d", step), "document."+string(format))
+	return filepath.Join(r.dir, fmt.Sprintf("%d", step), "document."+format.extension())
 }
 
 // nextPath returns the output path of the next step and creates its directory.
@@ -181,7 +190,7 @@ func (r *conversion) copyInputFile(file string) (err error) {
 
 // intermediateFormats maps each format that this package cannot edit to an editable format. A file is first converted
 // to the editable format and then to PDF.
-var intermediateFormats = map[fileFormat]fileFormat{formatDOC: docx, rtf: docx, xls: xlsx, ods: xlsx, ppt: pptx}
+var intermediateFormats = map[fileFormat]fileFormat{formatDOC: docx, rtf: docx, wordXML: docx, xls: xlsx, excelXML: xlsx, ods: xlsx, ppt: pptx}
 
 // exportFilters maps formats to LibreOffice export filter names.
 var exportFilters = map[fileFormat]string{docx: "MS Word 2007 XML", xlsx: "Calc MS Excel 2007 XML", pptx: "Impress MS PowerPoint 2007 XML"}
@@ -189,7 +198,7 @@ var exportFilters = map[fileFormat]string{docx: "MS Word 2007 XML", xlsx: "Calc 
 // toPDF runs all steps from the input file to the PDF.
 func (r *conversion) toPDF(ctx context.Context) error {
 	if to, needsConversion := intermediateFormats[r.format]; needsConversion {
-		if err := r.convert(ctx, to, string(to)+":"+exportFilters[to]); err != nil {
+		if err := r.convertToEditable(ctx, to); err != nil {
 			return err
 		}
 	}
@@ -199,9 +208,40 @@ func (r *conversion) toPDF(ctx context.Context) error {
 	return r.convert(ctx, "pdf", "pdf")
 }
 
+// convertToEditable converts the current file to DOCX, XLSX or PPTX.
+func (r *conversion) convertToEditable(ctx context.Context, to fileFormat) error {
+	if err := r.convert(ctx, to, string(to)+":"+exportFilters[to]); err != nil {
+		return err
+	}
+	return r.repairEditable()
+}
+
+// repairEditable corrects what LibreOffice changed when it wrote the current file.
+func (r *conversion) repairEditable() error {
+	r.fileName.overwrite = true
+	if r.format != docx {
+		return nil
+	}
+	path, err := r.nextPath(docx)
+	if err != nil {
+		return err
+	}
+	from := r.currentFilePath()
+	r.advanceStep(docx)
+	return rewriteArchive(from, path, func(part string) func([]byte) []byte {
+		if part == "word/settings.xml" {
+			return useWord2003Layout
+		}
+		return nil
+	})
+}
+
 // validateAndEditBeforeConversion validates the file. It also edits content that LibreOffice would silently change
 // during conversion, so that the content stays as the author saw it.
 func (r *conversion) validateAndEditBeforeConversion() error {
+	if r.format == formatHTML {
+		return r.prepareHTML()
+	}
 	if r.format == xlsx {
 		if err := validateWorkbook(r.currentFilePath()); err != nil {
 			return document.Refuse(document.CodeBroken, "%v", err)
@@ -218,10 +258,11 @@ func (r *conversion) validateAndEditBeforeConversion() error {
 	if err != nil {
 		return err
 	}
-	if err := rewriteArchive(r.currentFilePath(), path, r.withDateDetection(edit)); err != nil {
+	if err := r.decoder.run(func() error { return rewriteArchive(r.currentFilePath(), path, r.withDateDetection(edit)) }); err != nil {
 		return document.Refuse(document.CodeBroken, "%v", err)
 	}
 	r.advanceStep(r.format)
+	r.sourceText = readSourceText(path, r.format)
 	return nil
 }
 
@@ -229,13 +270,13 @@ func (r *conversion) validateAndEditBeforeConversion() error {
 func (r *conversion) partEditors() func(part string) func([]byte) []byte {
 	switch r.format {
 	case docx:
-		return wordEditors(readWordStyles(r.currentFilePath()), r.usedFonts)
+		return wordEditors(readWordStyles(r.currentFilePath()), r.fileName, r.decoder)
 	case xlsx:
-		return r.scanCellFonts().addTranscodingToEditors(workbookPartEditors(r.savedAt))
+		return r.scanCellFonts().addTranscodingToEditors(workbookPartEditors(r.savedAt, r.fileName.name))
 	case pptx:
-		return presentationPartEditors(readSlideFonts(r.currentFilePath()), r.usedFonts)
+		return presentationPartEditors(readSlideFonts(r.currentFilePath()), r.decoder)
 	case odt, odp:
-		return odfPartEditors(readODFStyles(r.currentFilePath()), r.usedFonts)
+		return odfPartEditors(readODFStyles(r.currentFilePath()), r.decoder)
 	}
 	return nil
 }
@@ -247,10 +288,7 @@ func (r *conversion) convert(ctx context.Context, to fileFormat, filter string) 
 	if err != nil {
 		return err
 	}
-	args := []string{"--convert-to", filter, "--outdir", filepath.Dir(path), r.currentFilePath()}
-	if r.format == html {
-		args = append([]string{"--infilter=HTML (StarWriter)"}, args...)
-	}
+	args := append(r.format.importOptions(), "--convert-to", filter, "--outdir", filepath.Dir(path), r.currentFilePath())
 	output, err := r.converter.sandbox.run(ctx, r, args)
 	if errors.Is(err, errTimeout) {
 		return document.Refuse(document.CodeTimeout, "%v", err)
@@ -262,6 +300,9 @@ func (r *conversion) convert(ctx context.Context, to fileFormat, filter string) 
 		if r.usedWarmProcess { // the pre-warmed process may be at fault; retry with a new one
 			r.usesCurrentDate = true
 			return r.convert(ctx, to, filter)
+		}
+		if r.format == xls && isEncryptedWorkbook(r.currentFilePath()) {
+			return document.Refuse(document.CodeEncrypted, "an Excel 97-2003 file")
 		}
 		r.converter.log.Info("LibreOffice produced no output", "kind", r.format, "error", err, "output", output)
 		return document.Refuse(document.CodeBroken, "LibreOffice cannot read it")

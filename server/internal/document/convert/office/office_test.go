@@ -135,7 +135,8 @@ func TestVietnameseInCommonOfficeFonts(t *testing.T) {
 	for _, font := range []string{"Times New Roman", "Arial", "Calibri", "Cambria"} {
 		body += paragraph(strings.ReplaceAll(plainTextRunXML("Ủy ban nhân dân phường"), "Times New Roman", font))
 	}
-	err := c.Convert(t.Context(), writeDocx(t, body), func(pdf string, _ []string) error {
+	err := c.Convert(t.Context(), writeDocx(t, body), "Tờ trình 5.doc", func(result document.Conversion) error {
+		pdf := result.PDF
 		out, err := exec.CommandContext(t.Context(), "pdffonts", pdf).Output()
 		for _, line := range strings.Split(string(out), "\n")[2:] {
 			if line != "" && !strings.Contains(line, "Tinos") && !strings.Contains(line, "Arimo") && !strings.Contains(line, "Carlito") {
@@ -157,10 +158,11 @@ func complexWordFieldXML(instruction, result string) string {
 // convertToText converts a file and returns its text and page count.
 func convertToText(t testing.TB, c *Converter, from string) (text string, pages int) {
 	t.Helper()
-	err := c.Convert(t.Context(), from, func(pdf string, replacedFonts []string) error {
+	err := c.Convert(t.Context(), from, "Tờ trình 5.doc", func(result document.Conversion) error {
+		pdf := result.PDF
 		data, err := exec.CommandContext(t.Context(), "pdftotext", "-layout", pdf, "-").Output()
 		text = string(data)
-		for _, font := range replacedFonts {
+		for _, font := range result.ReplacedFonts {
 			text += "lacks " + font
 		}
 		return err
@@ -219,7 +221,8 @@ func TestConversionIsDeterministic(t *testing.T) {
 			c.prewarmer.start()
 			c.waitForWarmProcess(t)
 		}
-		err := c.Convert(t.Context(), from, func(pdf string, _ []string) (err error) {
+		err := c.Convert(t.Context(), from, "Tờ trình 5.doc", func(result document.Conversion) (err error) {
+			pdf := result.PDF
 			outputs[i], err = os.ReadFile(pdf) //nolint:gosec // path from the converter
 			return err
 		})
@@ -307,7 +310,8 @@ func TestHTMLAndRTFFilesWithDocExtension(t *testing.T) {
 	} {
 		from := writeTempFile(t, "x.doc", []byte(tc.text))
 		all.Go(func() {
-			err := c.Convert(t.Context(), from, func(pdf string, _ []string) error {
+			err := c.Convert(t.Context(), from, "Tờ trình 5.doc", func(result document.Conversion) error {
+				pdf := result.PDF
 				text, err := exec.CommandContext(t.Context(), "pdftotext", pdf, "-").Output()
 				assertText(t, string(text), []string{tc.want})
 				if pages := bytes.Count(text, []byte("\f")); pages != 1 {
@@ -349,12 +353,12 @@ func TestUnconvertibleFilesAreRefused(t *testing.T) {
 		"a password":   {secret, document.CodeEncrypted},
 		"HTML in Word": {page, document.CodeBroken},
 	} {
-		if err := c.Convert(t.Context(), want.file, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: want.code}) {
+		if err := c.Convert(t.Context(), want.file, "x", expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: want.code}) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	c.libreOfficePath = ""
-	if err := c.Convert(t.Context(), ok, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeLibreOfficeMissing}) {
+	if err := c.Convert(t.Context(), ok, "x", expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeLibreOfficeMissing}) {
 		t.Errorf("without LibreOffice: %v", err)
 	}
 	if left, _ := filepath.Glob(filepath.Join(c.dir, "run-*")); len(left) > 0 {
@@ -363,8 +367,8 @@ func TestUnconvertibleFilesAreRefused(t *testing.T) {
 }
 
 // expectNoPDF returns a callback that fails the test if it is called.
-func expectNoPDF(t *testing.T) func(string, []string) error {
-	return func(string, []string) error { t.Error("a PDF was written, want none"); return nil }
+func expectNoPDF(t *testing.T) func(document.Conversion) error {
+	return func(document.Conversion) error { t.Error("a PDF was written, want none"); return nil }
 }
 
 func TestCancelLeavesNoProcess(t *testing.T) {
@@ -383,7 +387,7 @@ func TestCancelLeavesNoProcess(t *testing.T) {
 			}
 			cancel()
 		}()
-		err := c.Convert(ctx, writeDocx(t, strings.Repeat(paragraph(plainTextRunXML("Nội dung")), 2000)), expectNoPDF(t))
+		err := c.Convert(ctx, writeDocx(t, strings.Repeat(paragraph(plainTextRunXML("Nội dung")), 2000)), "x", expectNoPDF(t))
 		cancel()
 		if !errors.Is(err, context.Canceled) {
 			t.Fatalf("want the process to be killed, got: %v", err)

@@ -23,6 +23,7 @@ type officeSample struct {
 	wantPages     int
 	wantTexts     []string // "lacks X" means that font X was substituted
 	unwantedTexts []string
+	wantLosses    []string // "REF: WORDS" for each place that lost text
 }
 
 // convertBatch runs one conversion step for many files in a single LibreOffice process, because starting LibreOffice
@@ -36,9 +37,9 @@ func convertBatch(t *testing.T, c *Converter, to fileFormat, filter string, runs
 	if err != nil {
 		t.Fatal(err)
 	}
-	args := []string{"--convert-to", filter, "--outdir", filepath.Join(dir, "out")}
+	args := append(runs[0].format.importOptions(), "--convert-to", filter, "--outdir", filepath.Join(dir, "out"))
 	for n, r := range runs {
-		from := filepath.Join(dir, fmt.Sprintf("%02d.%s", n, r.format))
+		from := filepath.Join(dir, fmt.Sprintf("%02d.%s", n, r.format.extension()))
 		if err := os.Rename(r.currentFilePath(), from); err != nil {
 			t.Fatal(err)
 		}
@@ -70,7 +71,7 @@ var sampleSaveTime = time.Date(2026, 5, 8, 18, 30, 0, 0, vietnamZone)
 func TestFilesFromDifferentProducers(t *testing.T) {
 	c := newTestConverter(t)
 	prereq.RequirePrograms(t, "faketime")
-	samples := slices.Concat(wordSamples(t), excelSamples(t), powerPointSamples(t))
+	samples := slices.Concat(wordSamples(t), excelSamples(t), powerPointSamples(t), damageSamples(t))
 	if len(samples) < 20 {
 		t.Errorf("%d files", len(samples))
 	}
@@ -81,7 +82,7 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 		if err != nil || format == formatUnknown {
 			t.Fatalf("%s: %q, %v", s.name, format, err)
 		}
-		runs[n] = &conversion{converter: c, dir: filepath.Join(c.dir, fmt.Sprintf("run-%d", n)), format: format, usedFonts: map[string]bool{}}
+		runs[n] = &conversion{converter: c, dir: filepath.Join(c.dir, fmt.Sprintf("run-%d", n)), format: format, decoder: newTextDecoder(), fileName: fileNameField{name: "5 Tờ trình & phụ lục.doc"}}
 		if err := runs[n].copyInputFile(s.file); err != nil {
 			t.Fatal(err)
 		}
@@ -99,7 +100,7 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 			t.Errorf("%s: format = %q, error = %v", samples[n].name, format, err)
 		}
 		r.savedAt = lastSaveTime(r.currentFilePath(), r.format)
-		if old := []fileFormat{formatDOC, xls, ppt}; slices.Contains(old, r.format) && !r.savedAt.Equal(sampleSaveTime) {
+		if old := []fileFormat{formatDOC, xls, ppt}; slices.Contains(old, samples[n].saveAs) && !r.savedAt.Equal(sampleSaveTime) {
 			t.Errorf("%s was saved at %v", samples[n].name, r.savedAt)
 		}
 		if to, is := intermediateFormats[r.format]; is {
@@ -108,13 +109,24 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 	}
 	for to, batch := range old {
 		convertBatch(t, c, to, string(to)+":"+exportFilters[to], batch, sampleSaveTime)
+		for _, r := range batch {
+			if err := r.repairEditable(); err != nil {
+				t.Fatal(err)
+			}
+		}
 	}
 	for n, r := range runs {
 		if err := r.validateAndEditBeforeConversion(); err != nil {
 			t.Fatalf("%s: %v", samples[n].name, err)
 		}
 	}
-	convertBatch(t, c, "pdf", "pdf", runs, time.Time{})
+	byIsHTML := map[bool][]*conversion{}
+	for _, r := range runs {
+		byIsHTML[r.format == formatHTML] = append(byIsHTML[r.format == formatHTML], r)
+	}
+	for _, batch := range byIsHTML {
+		convertBatch(t, c, "pdf", "pdf", batch, time.Time{})
+	}
 	for n, s := range samples {
 		t.Run(s.name, func(t *testing.T) {
 			data, err := exec.CommandContext(t.Context(), "pdftotext", "-layout", runs[n].currentFilePath(), "-").Output()
@@ -122,9 +134,11 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 				t.Fatal(err)
 			}
 			text := strings.Join(strings.FieldsFunc(string(data), func(r rune) bool { return r == ' ' || r == '\n' }), " ")
-			for _, font := range c.missingFonts(runs[n].usedFonts) {
+			result := runs[n].result()
+			for _, font := range result.ReplacedFonts {
 				text += " lacks " + font
 			}
+			checkLosses(t, result, s.wantLosses)
 			assertText(t, text, s.wantTexts, s.unwantedTexts...)
 			if pages := strings.Count(text, "\f"); pages != s.wantPages {
 				t.Errorf("got %d pages, want %d: %s", pages, s.wantPages, text)

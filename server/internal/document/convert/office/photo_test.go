@@ -42,7 +42,8 @@ func TestPhotosAreConvertedWithoutLibreOffice(t *testing.T) {
 	c.libreOfficePath = ""
 	for n, head := range []string{"\xff\xd8\xff\xe1 and more of it", "\x89PNG\r\n\x1a\n and more", "II*\x00 and more of it", "MM\x00* and more of it"} {
 		taken := false
-		err := c.Convert(t.Context(), writeTempFile(t, "x.docx", []byte(head)), func(pdf string, _ []string) error {
+		err := c.Convert(t.Context(), writeTempFile(t, "x.docx", []byte(head)), "Tờ trình 5.doc", func(result document.Conversion) error {
+			pdf := result.PDF
 			data, err := os.ReadFile(pdf) //nolint:gosec // path from the converter
 			taken = string(data) == "%PDF-"
 			return err
@@ -70,7 +71,7 @@ func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 	from := writeTempFile(t, "IMG_0001.HEIC", portraitHEIC)
 	for _, bwrap := range availableSandboxes(c) {
 		c.sandbox.bwrapPrefix = bwrap
-		if err := c.Convert(t.Context(), from, func(string, []string) error { return nil }); err != nil {
+		if err := c.Convert(t.Context(), from, "x", func(document.Conversion) error { return nil }); err != nil {
 			t.Fatal(err)
 		}
 		seen, err := jpeg.Decode(bytes.NewReader(a.lastInput))
@@ -86,12 +87,12 @@ func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 			t.Error("the page would be rotated twice")
 		}
 	}
-	err = c.Convert(t.Context(), writeTempFile(t, "x.heic", portraitHEIC[:500]), expectNoPDF(t))
+	err = c.Convert(t.Context(), writeTempFile(t, "x.heic", portraitHEIC[:500]), "x", expectNoPDF(t))
 	if !errors.Is(err, &document.Refusal{Code: document.CodeBroken}) {
 		t.Errorf("cut off: %v", err)
 	}
 	c.heicDecoderPath = ""
-	if err := c.Convert(t.Context(), from, expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeHEICDecoderMissing}) {
+	if err := c.Convert(t.Context(), from, "x", expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeHEICDecoderMissing}) {
 		t.Errorf("without a decoder: %v", err)
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"phonghop/server/internal/document"
 	"phonghop/test/prereq"
 )
 
@@ -97,7 +98,7 @@ func BenchmarkConvertWord(b *testing.B) {
 		}
 		return time.Since(begun)
 	}
-	ours := func() error { return c.Convert(b.Context(), from, func(string, []string) error { return nil }) }
+	ours := func() error { return c.Convert(b.Context(), from, "x", func(document.Conversion) error { return nil }) }
 	var bare, first, second time.Duration
 	for b.Loop() {
 		bare += timed(func() error {

@@ -2,6 +2,7 @@ package office
 
 import (
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,14 +12,15 @@ import (
 )
 
 // workbookPartEditors returns the edits to apply to a workbook before conversion. The edits keep each sheet as its
-// author saw it and fit the sheet to the width of one page. In headers and footers, savedAt replaces the current date.
-func workbookPartEditors(savedAt time.Time) func(name string) func([]byte) []byte {
+// author saw it and fit the sheet to the width of one page. In headers and footers, savedAt replaces the current date,
+// and fileName the name of the temporary file.
+func workbookPartEditors(savedAt time.Time, fileName string) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if path.Dir(name) != "xl/worksheets" || path.Ext(name) != ".xml" {
 			return nil
 		}
 		return func(data []byte) []byte {
-			s := &sheetEditor{xmlEditor: xmlEditor{data: data}, savedAt: savedAt}
+			s := &sheetEditor{xmlEditor: xmlEditor{data: data}, savedAt: savedAt, fileName: fileName}
 			if !s.walk(s.visit) {
 				return data
 			}
@@ -40,10 +42,15 @@ var elementsAfterPageSetup = []string{
 	"drawingHF", "picture", "oleObjects", "controls", "webPublishItems", "tableParts", "extLst",
 }
 
+// fontSizeBeforeFieldPattern matches a font size in a header that would absorb the leading digits of a field's text.
+// Switching bold on and off separates them.
+var fontSizeBeforeFieldPattern = regexp.MustCompile(`(&\d+)(&[DTFZ])`)
+
 // sheetEditor holds the state collected while editing one worksheet.
 type sheetEditor struct {
 	xmlEditor
-	savedAt time.Time
+	savedAt  time.Time
+	fileName string
 
 	rootTag, sheetPropertiesTag, fitToPagePropertiesTag, pageSetupTag xmlToken // start tags; to is 0 if absent
 	pageSetupOffset                                                   int      // where to insert a pageSetup element
@@ -65,10 +72,12 @@ func (s *sheetEditor) visit(token xmlToken) {
 		s.onEnd(token)
 		s.elementPath = s.elementPath[:max(0, len(s.elementPath)-1)]
 	case len(s.elementPath) > 1 && s.elementPath[len(s.elementPath)-2] == "headerFooter":
-		if day := s.savedAt.In(vietnamZone); !s.savedAt.IsZero() { // && is a literal ampersand
-			codes := strings.NewReplacer("&amp;&amp;", "&amp;&amp;", "&amp;D", day.Format("02/01/2006"), "&amp;T", day.Format("15:04"))
-			s.replace(token.from, token.to, codes.Replace(string(s.data[token.from:token.to])))
+		codes := []string{"&&", "&&", "&Z", "", "&F", strings.ReplaceAll(s.fileName, "&", "&&")} // && is a literal ampersand
+		if day := s.savedAt.In(vietnamZone); !s.savedAt.IsZero() {
+			codes = append(codes, "&D", day.Format("02/01/2006"), "&T", day.Format("15:04"))
 		}
+		header := fontSizeBeforeFieldPattern.ReplaceAllString(string(token.text), "$1&B&B$2")
+		s.replace(token.from, token.to, escapeXML(strings.NewReplacer(codes...).Replace(header)))
 	case len(s.elementPath) > 1 && s.elementPath[len(s.elementPath)-1] == "v" && len(token.text) > 0:
 		s.hasValue = true
 	}

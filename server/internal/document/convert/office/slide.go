@@ -6,17 +6,19 @@ import (
 )
 
 // presentationPartEditors returns the edits to apply to a presentation before conversion. The edits keep the dates and
-// text as the author saw them. They also add the presentation's fonts to usedFonts.
-func presentationPartEditors(t slideFontMap, usedFonts map[string]bool) func(name string) func([]byte) []byte {
+// text as the author saw them.
+func presentationPartEditors(t slideFontMap, decoder *textDecoder) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		switch folder := path.Dir(name); {
 		case path.Ext(name) != ".xml" || !strings.HasPrefix(folder, "ppt/slide"):
-			return nil
+			return drawingEditor(name, decoder)
 		case folder == "ppt/slides":
-			return func(data []byte) []byte { return transcodeSlide(convertDateFieldsToText(data), t[name], usedFonts) }
+			return func(data []byte) []byte {
+				return transcodeDrawing(convertDateFieldsToText(data), t[name], decoder, decoder.usedFonts)
+			}
 		}
 		return func(data []byte) []byte {
-			return transcodeSlide(convertDateFieldsToText(data), slideDefaultFonts{}, map[string]bool{})
+			return transcodeDrawing(convertDateFieldsToText(data), slideDefaultFonts{}, decoder, map[string]bool{})
 		} // layouts and masters hold only placeholder text
 	}
 }

@@ -23,16 +23,21 @@ func (c *Converter) ToDOCX(ctx context.Context, data []byte) ([]byte, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case format != formatDOC && format != rtf && format != html:
+	case format != formatDOC && format != rtf && format != formatHTML && format != wordXML:
 		return nil, document.Refuse(document.CodeNotPDF, "not a readable Word 97-2003 file")
 	case c.libreOfficePath == "":
 		return nil, document.Refuse(document.CodeLibreOfficeMissing, "LibreOffice is not installed")
 	}
-	r := conversion{usesCurrentDate: true, converter: c, dir: work, format: format}
+	r := conversion{decoder: newTextDecoder(), usesCurrentDate: true, converter: c, dir: work, format: format}
 	if err := r.copyInputFile(file); err != nil {
 		return nil, err
 	}
-	if err := r.convert(ctx, docx, string(docx)+":"+exportFilters[docx]); err != nil {
+	if format == formatHTML {
+		if err := r.prepareHTML(); err != nil {
+			return nil, err
+		}
+	}
+	if err := r.convertToEditable(ctx, docx); err != nil {
 		return nil, err
 	}
 	return os.ReadFile(r.currentFilePath())

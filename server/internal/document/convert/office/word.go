@@ -15,16 +15,11 @@ var fieldsWithFixedText = []string{
 	"TITLE", "SUBJECT", "KEYWORDS", "COMMENTS", "INFO", "DOCPROPERTY", "REVNUM", "TEMPLATE", "IF", "MERGEREC", "MERGESEQ", "REF",
 }
 
-// editorForWordPart returns the edit for the part of a Word file that has the given name. The edit keeps the part as
-// the author saw it: fields keep their stored text, and tracked deletions are hidden.
-func editorForWordPart(name string) func([]byte) []byte {
-	switch {
-	case name == "word/settings.xml":
-		return hideTrackedDeletions
-	case path.Dir(name) == "word" && path.Ext(name) == ".xml":
-		return convertWordFieldsToText
-	}
-	return nil
+// fileNameField is the text for FILENAME fields that have no stored text.
+type fileNameField struct {
+	name string
+	// overwrite is true if an earlier conversion step has replaced the stored text with the name of a temporary file.
+	overwrite bool
 }
 
 // wordField is a complex or simple Word field (ECMA-376, Part 1, 17.16). To freeze a field means to remove its markers
@@ -32,6 +27,7 @@ func editorForWordPart(name string) func([]byte) []byte {
 type wordField struct {
 	instruction   strings.Builder
 	markerEdits   []textEdit
+	resultEdits   []textEdit // delete the text of the result
 	isSimpleField bool
 	inResult      bool
 	hasText       bool // the result is not empty
@@ -52,13 +48,14 @@ func (f *wordField) shouldFreeze(part []byte) bool {
 // fieldFreezer tracks the nested fields of a part.
 type fieldFreezer struct {
 	xmlEditor
+	fileName     fileNameField
 	openFields   []*wordField
 	markerOffset int    // start offset of the current marker or instruction
 	markerKind   string // type of the current marker
 }
 
-func convertWordFieldsToText(data []byte) []byte {
-	f := &fieldFreezer{xmlEditor: xmlEditor{data: data}}
+func convertWordFieldsToText(data []byte, name fileNameField) []byte {
+	f := &fieldFreezer{xmlEditor: xmlEditor{data: data}, fileName: name}
 	if !f.walk(f.visit) {
 		return data
 	}
@@ -76,6 +73,9 @@ func (f *fieldFreezer) visit(token xmlToken) {
 	case f.markerKind == "t":
 		for _, o := range f.openFields {
 			o.hasText = o.hasText || o.inResult
+		}
+		if n := len(f.openFields); n > 0 && f.openFields[n-1].inResult {
+			f.openFields[n-1].resultEdits = append(f.openFields[n-1].resultEdits, textEdit{from: token.from, to: token.to})
 		}
 	}
 }
@@ -125,9 +125,34 @@ func (f *fieldFreezer) onEnd(token xmlToken) {
 // closeField ends the innermost open field. from and to are the byte range of the field's last marker.
 func (f *fieldFreezer) closeField(top *wordField, from, to int) {
 	f.openFields = f.openFields[:len(f.openFields)-1]
-	if top.shouldFreeze(f.data) {
-		f.edits = append(append(f.edits, top.markerEdits...), textEdit{from: from, to: to})
+	last := textEdit{from: from, to: to}
+	words := strings.Fields(top.instruction.String())
+	switch isFileName := len(words) > 0 && strings.EqualFold(words[0], "FILENAME"); {
+	case isFileName && len(top.resultEdits) == 0 && len(top.markerEdits) > 0:
+		prefix := f.namespacePrefix(xmlToken{from: top.markerEdits[0].from, to: top.markerEdits[0].to})
+		last.text = "<" + prefix + "t>" + escapeXML(f.fileName.name) + "</" + prefix + "t>"
+		if top.isSimpleField {
+			last.text = "<" + prefix + "r>" + last.text + "</" + prefix + "r>"
+		}
+	case isFileName && len(top.resultEdits) > 0 && f.fileName.overwrite:
+		top.resultEdits[0].text = escapeXML(f.fileName.name)
+		f.edits = append(f.edits, top.resultEdits...)
+	case !top.shouldFreeze(f.data):
+		return
 	}
+	f.edits = append(append(f.edits, top.markerEdits...), last)
+}
+
+// useWord2003Layout edits the settings of a DOCX file that LibreOffice wrote from a DOC or RTF file. LibreOffice
+// declares the layout rules of Word 2013 there, which break lines at tab stops beyond the margin, as old forms have them.
+func useWord2003Layout(data []byte) []byte {
+	editor := &xmlEditor{data: data}
+	editor.walk(func(e xmlToken) {
+		if e.start != nil && e.start.Name.Local == "compatSetting" && e.attr("name") == "compatibilityMode" {
+			editor.setAttr(e, "val", "11")
+		}
+	})
+	return editor.bytes()
 }
 
 // hideTrackedDeletions edits the settings so that tracked insertions show as plain text and deletions are hidden

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/xml"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -50,6 +51,18 @@ func (editor *xmlEditor) prependChild(token xmlToken, text string) {
 	}
 	editor.replace(token.to, token.to, text)
 }
+
+// setAttr replaces the value of an existing attribute in a start tag.
+func (editor *xmlEditor) setAttr(token xmlToken, name, value string) {
+	tag := editor.data[token.from:token.to]
+	for _, m := range attributePattern.FindAllSubmatchIndex(tag, -1) {
+		if string(tag[m[2]:m[3]]) == name {
+			editor.replace(token.from+m[4], token.from+m[5], `"`+escapeXML(value)+`"`)
+		}
+	}
+}
+
+var attributePattern = regexp.MustCompile(`([\w.-]+)\s*=\s*("[^"]*"|'[^']*')`)
 
 // xmlToken is a start tag, end tag or text, with its byte range.
 type xmlToken struct {

@@ -1,0 +1,47 @@
+package display
+
+import (
+	"strings"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/protocol"
+)
+
+// UploadWarnings returns the warnings of a finished upload, one per line, the most serious first.
+func UploadWarnings(upload admin.Upload) string {
+	var lines []string
+	if len(upload.MissingText) > 0 {
+		lines = append(lines, i18n.T("desk.missing_text"))
+		for _, missing := range upload.MissingText {
+			lines = append(lines, "• "+describeMissingText(missing))
+		}
+		if more := upload.MissingTextCount - len(upload.MissingText); more > 0 {
+			lines = append(lines, "• "+i18n.T("desk.missing_text_more", i18n.FormatNumber(more)))
+		}
+	}
+	if upload.MissingGlyphs {
+		lines = append(lines, i18n.T("desk.lacks_letters"))
+	}
+	if upload.LegacyTextConverted {
+		lines = append(lines, i18n.T("desk.legacy_text_converted"))
+	}
+	if len(upload.SubstitutedFonts) > 0 {
+		lines = append(lines, i18n.T("desk.fonts_replaced", i18n.FormatNumber(upload.Pages), strings.Join(upload.SubstitutedFonts, ", ")))
+	}
+	return strings.Join(lines, "\n")
+}
+
+func describeMissingText(m protocol.MissingText) string {
+	switch m.Place {
+	case "table":
+		return i18n.T("desk.missing_text_in_table", m.Ref, m.Words)
+	case "cell":
+		return i18n.T("desk.missing_text_in_cell", m.Ref, m.Words)
+	case "slide":
+		return i18n.T("desk.missing_text_in_slide", m.Ref, m.Words)
+	case "footnote":
+		return i18n.T("desk.missing_text_in_footnote", m.Start, m.Words)
+	}
+	return i18n.T("desk.missing_text_in_paragraph", m.Start, m.Words)
+}

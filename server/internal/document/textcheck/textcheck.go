@@ -1,0 +1,175 @@
+// Package textcheck finds the words and numbers that a conversion lost. [Compare] takes the [Passage] values of the
+// source file and the text of the result, and returns a [Loss] for each passage that is incomplete.
+package textcheck
+
+import (
+	"index/suffixarray"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+)
+
+// Place is the kind of place in a source file. Its values are stored, and are part of the HTTP API.
+type Place string
+
+// The kinds of place. The comments give the meaning of Passage.Ref.
+const (
+	Paragraph Place = "paragraph" // Ref is empty
+	Footnote  Place = "footnote"  // Ref is empty
+	Table     Place = "table"     // the table's 1-based number
+	Cell      Place = "cell"      // sheet and cell, such as "Dự toán!B4"
+	Slide     Place = "slide"     // the slide's 1-based number
+)
+
+// Passage is a paragraph or cell that the author of the source file can see.
+type Passage struct {
+	Place Place
+	Ref   string
+	Text  string
+}
+
+// Loss describes a passage with missing words. Each string has at most MaxExcerptRunes runes.
+type Loss struct {
+	Place Place  `json:"place"`
+	Ref   string `json:"ref,omitempty"`
+	Start string `json:"start"` // the beginning of the passage
+	Words string `json:"words"` // the missing words and numbers, separated by spaces
+}
+
+// MaxExcerptRunes limits the strings of a Loss.
+const MaxExcerptRunes = 60
+
+// minDistinctBytes is the length from which a word is unlikely to occur by chance inside other words.
+const minDistinctBytes = 7
+
+// Compare returns the passages of source that have words or numbers which result lacks, in the order of source. It
+// ignores order, case, punctuation, the separators in numbers and line breaks inside words. It counts repetitions: a
+// number that the source has three times must be in the result three times.
+func Compare(source []Passage, result string) []Loss {
+	resultTokens := tokenize(result)
+	unmatched := map[string]int{}
+	for _, t := range resultTokens {
+		unmatched[t.key]++
+	}
+	whole := suffixarray.New([]byte(joinKeys(resultTokens)))
+	missing, sourceCount := matchWholeWords(source, whole, unmatched)
+
+	// A word may be split over two lines, or joined to a neighbour such as a footnote mark.
+	leftover := suffixarray.New([]byte(joinKeys(slices.DeleteFunc(resultTokens, func(t token) bool {
+		unmatched[t.key]--
+		return unmatched[t.key] < 0
+	}))))
+	spare := map[string]int{}
+	isFoundInPieces := func(t token) bool {
+		if _, counted := spare[t.key]; !counted {
+			need := sourceCount[t.key]
+			spare[t.key] = len(leftover.Lookup([]byte(t.key), need))
+			if len(t.key) >= minDistinctBytes && len(whole.Lookup([]byte(t.key), need)) == need {
+				spare[t.key] = need
+			}
+		}
+		spare[t.key]--
+		return spare[t.key] >= 0
+	}
+	var losses []Loss
+	for i, p := range source {
+		var words []string
+		for _, t := range missing[i] {
+			if !isFoundInPieces(t) {
+				words = append(words, t.text)
+			}
+		}
+		if len(words) > 0 {
+			losses = append(losses, Loss{Place: p.Place, Ref: excerpt(p.Ref), Start: excerpt(p.Text), Words: excerpt(strings.Join(words, " "))})
+		}
+	}
+	return losses
+}
+
+// matchWholeWords subtracts the source's words from unmatched. It returns the words without a match, by passage, and
+// how often the source has each word. Passages that the result contains in one piece are matched first, so that the
+// loss of a common word is attributed to the passage that lost it.
+func matchWholeWords(source []Passage, result *suffixarray.Index, unmatched map[string]int) (missing [][]token, sourceCount map[string]int) {
+	missing, sourceCount = make([][]token, len(source)), map[string]int{}
+	match := func(i int, tokens []token) {
+		for _, t := range tokens {
+			sourceCount[t.key]++
+			if unmatched[t.key] > 0 {
+				unmatched[t.key]--
+			} else {
+				missing[i] = append(missing[i], t)
+			}
+		}
+	}
+	var broken []int
+	for i, p := range source {
+		if tokens := tokenize(p.Text); len(result.Lookup([]byte(joinKeys(tokens)), 1)) > 0 {
+			match(i, tokens)
+		} else {
+			broken = append(broken, i)
+		}
+	}
+	for _, i := range broken {
+		match(i, tokenize(source[i].Text))
+	}
+	return missing, sourceCount
+}
+
+// token is a word or a number.
+type token struct {
+	text string // as written
+	key  string // in lower case and without separators
+}
+
+var separatorRemover = strings.NewReplacer(".", "", ",", "")
+
+func tokenize(text string) []token {
+	runes := []rune(norm.NFKC.String(strings.ReplaceAll(text, "\u00ad", ""))) // NFKC expands ligatures
+	var out []token
+	for from := 0; from < len(runes); {
+		to := from + 1
+		switch {
+		case unicode.IsDigit(runes[from]):
+			for to < len(runes) && (unicode.IsDigit(runes[to]) || (runes[to] == '.' || runes[to] == ',') && to+1 < len(runes) && unicode.IsDigit(runes[to+1])) {
+				to++
+			}
+		case isComparableLetter(runes[from]):
+			for to < len(runes) && isComparableLetter(runes[to]) {
+				to++
+			}
+		default:
+			from++
+			continue
+		}
+		word := string(runes[from:to])
+		out, from = append(out, token{word, separatorRemover.Replace(strings.ToLower(word))}), to
+	}
+	return out
+}
+
+// isComparableLetter excludes the scripts whose letters are reordered or merged in the text of a PDF.
+func isComparableLetter(r rune) bool {
+	return unicode.In(r, unicode.Latin, unicode.Greek, unicode.Cyrillic, unicode.Han)
+}
+
+func joinKeys(tokens []token) string {
+	var out strings.Builder
+	for _, t := range tokens {
+		out.WriteString(t.key)
+	}
+	return out.String()
+}
+
+func excerpt(text string) string {
+	runes := []rune(strings.Join(strings.Fields(text), " "))
+	if len(runes) <= MaxExcerptRunes {
+		return string(runes)
+	}
+	cut := string(runes[:MaxExcerptRunes-1])
+	if space := strings.LastIndexByte(cut, ' '); space > 0 { // half a number would mislead
+		cut = cut[:space]
+	}
+	return cut + "…"
+}

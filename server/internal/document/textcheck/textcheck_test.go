@@ -1,0 +1,39 @@
+package textcheck
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+func TestCompare(t *testing.T) {
+	for _, c := range []struct {
+		name, source, result string // "|" separates the passages
+		want                 []string
+	}{
+		{"other order, case and punctuation", "Dự toán:|năm 2027", "NĂM 2027 - DỰ TOÁN", nil},
+		{"decomposed accents and ligatures", "Ha\u0300 office", "Hà oﬃce", nil},
+		{"other separators and added decimals", "1234567|1,250|40", "1.234.567 1.250 40,00", nil},
+		{"number split over lines", "1.234.567.000|000", "1.234.567.\n000 000", nil},
+		{"spaced letters and a footnote mark", "LỆNH|năm 2027", "L Ệ N H năm 20271", nil},
+		{"cut number", "Phường 1|7.234.567.000", "Phường 1 7.23", []string{"1: 7.234.567.000"}},
+		{"one of two equal numbers", "9.234.567|9.234.567", "9.234.567", []string{"1: 9.234.567"}},
+		{"number that is part of another", "năm 2015|15", "năm 2015", []string{"1: 15"}},
+		{"common word", "xã không đồng ý|huyện không họp", "xã đồng ý huyện không họp", []string{"0: không"}},
+		{"empty result", "Điều 1|…", "", []string{"0: Điều 1"}},
+		{"long loss", strings.Repeat("123456789 ", 20), "", []string{"0: " + strings.Repeat("123456789 ", 4) + "123456789…"}},
+	} {
+		var source []Passage
+		for i, text := range strings.Split(c.source, "|") {
+			source = append(source, Passage{Place: Table, Ref: strconv.Itoa(i), Text: text})
+		}
+		var got []string
+		for _, loss := range Compare(source, c.result) {
+			got = append(got, loss.Ref+": "+loss.Words)
+		}
+		if !slices.Equal(got, c.want) {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
