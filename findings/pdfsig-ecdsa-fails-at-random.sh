@@ -4,11 +4,14 @@
 # Seen: with a P-256 key, which Circular 15/2025/TT-BKHCN allows, the same command on the same file sometimes signs and
 # sometimes fails with "unable update signature". With an RSA key it always signs.
 # What follows: use RSA keys when pdfsig is the signer in a test. It does verify ECDSA signatures of other programs.
-# Needs poppler-utils, libnss3-tools and openssl.
+# Needs micromamba (for conda-forge's Poppler, NSS and OpenSSL).
 set -euo pipefail
 dir=$(mktemp -d)
 trap 'rm -rf "$dir"' EXIT
 cd "$dir"
+micromamba create --yes --quiet --prefix "$dir/env" --channel conda-forge poppler=22.12.0 nss openssl >/dev/null
+PATH=$dir/env/bin:$PATH
+[ -x env/bin/pdfsig ]
 printf '%%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]>>endobj\ntrailer<</Root 1 0 R>>\n' >draft.pdf
 pdftocairo -pdf draft.pdf page.pdf 2>/dev/null
 certutil -N -d . --empty-password
