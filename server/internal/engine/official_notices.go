@@ -51,6 +51,24 @@ func officialNoticesOf(s meeting.State) (out []officialNotices) {
 	return out
 }
 
+// conclusionNoticesOf returns the notices for chairs whose approval a conclusion lacks, in minutes that were never
+// submitted. officialNoticesOf covers the other minutes.
+func conclusionNoticesOf(s meeting.State, closedAt time.Time) (out []officialNoticeGroup) {
+	for _, ref := range s.OfficialRefs() {
+		if s.Phase != meeting.Closed || ref.Type != official.Minutes || len(s.OfficialDocument(ref).Versions) > 0 {
+			continue
+		}
+		chairs := slices.DeleteFunc(slices.Sorted(maps.Keys(s.People)), func(who meeting.PersonID) bool {
+			return s.NextOfficialStep(who, ref, time.Time{}) != official.StepConclude
+		})
+		if len(chairs) > 0 {
+			notice := protocol.OfficialNotice{Kind: ref.Type, Item: string(ref.Item), Step: official.StepConclude, Until: closedAt.Add(unsubmittedNoticePeriod)}
+			out = append(out, officialNoticeGroup{notice, chairs})
+		}
+	}
+	return out
+}
+
 func newOfficialNotice(ref meeting.OfficialRef, doc official.Document, step official.Step) protocol.OfficialNotice {
 	v, until := doc.Latest(), time.Time{}
 	switch step {
@@ -66,13 +84,14 @@ func newOfficialNotice(ref meeting.OfficialRef, doc official.Document, step offi
 
 // officialNoticesFor returns the notices that a person has at the given time.
 func (b meetingSummaryBody) officialNoticesFor(person string, now time.Time) (out []protocol.OfficialNotice) {
-	hasMinutes := false
+	hasMinutes, groups := false, slices.Clip(b.ConclusionNotices)
 	for _, doc := range b.OfficialNotices {
 		hasMinutes = hasMinutes || doc.OfficialRef == meeting.OfficialRef{Type: official.Minutes}
-		for _, g := range doc.Groups {
-			if _, gets := slices.BinarySearch(g.People, meeting.PersonID(person)); gets {
-				out = append(out, g.Notice)
-			}
+		groups = append(groups, doc.Groups...)
+	}
+	for _, g := range groups {
+		if _, gets := slices.BinarySearch(g.People, meeting.PersonID(person)); gets {
+			out = append(out, g.Notice)
 		}
 	}
 	if !hasMinutes && isClosed(b.Phase) && !b.Since.IsZero() && slices.Contains(b.RolesByPerson[person], string(meeting.Secretary)) {

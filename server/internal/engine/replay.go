@@ -91,7 +91,19 @@ func (r *MeetingReplayer) CheckSummary(body []byte) error {
 	if err != nil {
 		return err
 	}
-	return checkSameState(body, want, reencode[meetingSummaryBody])
+	if bytes.Contains(body, []byte(`"conclusion_notices":`)) {
+		return checkSameState(body, want, reencode[meetingSummaryBody])
+	}
+	return checkSameState(body, want, reencodeWithoutConclusionNotices)
+}
+
+func reencodeWithoutConclusionNotices(data []byte) ([]byte, error) {
+	var b meetingSummaryBody
+	if err := json.Unmarshal(data, &b); err != nil {
+		return nil, err
+	}
+	b.ConclusionNotices = nil
+	return json.Marshal(b)
 }
 
 // TasksReplayer replays a top-level task with its subtasks, or the tasks of one person.

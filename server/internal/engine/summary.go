@@ -22,6 +22,8 @@ type meetingSummaryBody struct {
 	RSVPByPerson map[string]string `json:"answers,omitempty"`
 	// OfficialNotices has the participants' next steps for each official document that has been submitted.
 	OfficialNotices []officialNotices `json:"official_notices,omitempty"`
+	// ConclusionNotices is missing from entries that earlier versions stored, and CheckSummary accepts that.
+	ConclusionNotices []officialNoticeGroup `json:"conclusion_notices,omitempty"`
 	// HasPendingVote is true if the meeting's actor must be running so that it can close or count a vote.
 	HasPendingVote bool `json:"due,omitempty"`
 	// SubmissionRequests maps a person's ID to the open requests for that person to submit documents.
@@ -51,6 +53,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 			b.Since = s.Sittings[n-1].Started
 		}
 	}
+	b.ConclusionNotices = conclusionNoticesOf(s, b.Since)
 	for id, p := range s.People {
 		roles := make([]string, len(p.Roles))
 		for i, f := range p.Roles {

@@ -186,7 +186,30 @@ func (s State) NextOfficialStep(who PersonID, ref OfficialRef, now time.Time) of
 	if !s.AcceptsOfficialSubmission(ref.Type) { // too early, or an invitation to a meeting that is over
 		viewer = official.Viewer{IsReader: viewer.IsReader}
 	}
-	return doc.NextStep(viewer, now)
+	step, state := doc.NextStep(viewer, now), doc.Latest().State
+	isDraftOfMinutes := ref.Type == official.Minutes && (state == "" || state == official.Draft)
+	if isDraftOfMinutes && viewer.IsChair && !step.NeedsAction() && slices.ContainsFunc(s.ItemsConcludedIn(ref), s.hasUnapprovedConclusion) {
+		return official.StepConclude
+	}
+	return step
+}
+
+// ItemsConcludedIn lists, in agenda order, the items whose conclusions a document prints if they have one.
+func (s State) ItemsConcludedIn(ref OfficialRef) (out []ItemID) {
+	if ref.Type != official.Minutes && ref.Type != official.Notice {
+		return nil
+	}
+	for _, id := range s.Agenda {
+		if id == ref.Item || ref.Item == "" && !s.Items[id].Restricted {
+			out = append(out, id)
+		}
+	}
+	return out
+}
+
+func (s State) hasUnapprovedConclusion(item ItemID) bool {
+	c, revision := s.Contents[item].Conclusion()
+	return revision > 0 && c.ApprovedAt.IsZero()
 }
 
 // IsOfficialFrozen reports whether a document's newest version is approved or issued. Its text may then be changed only

@@ -12,17 +12,18 @@ type Step string
 
 // Steps. A screen shows the step as the main action; other actions may be allowed too.
 const (
-	StepNone    Step = ""        // the document does not concern the person now
-	StepSubmit  Step = "submit"  // secretary: finish the text and send it to the chair
-	StepComment Step = "comment" // member: read it and comment
-	StepApprove Step = "approve" // chair: approve or return it
-	StepSign    Step = "sign"    // sign digitally; a secretary may instead take a number, to sign on paper
-	StepNumber  Step = "number"  // secretary: take or type the number
-	StepSeal    Step = "seal"    // secretary: add the office's digital seal
-	StepScan    Step = "scan"    // secretary: attach the scan of the signed, numbered and stamped paper
-	StepIssue   Step = "issue"   // secretary: issue it
-	StepWait    Step = "wait"    // someone else has the next step
-	StepRead    Step = "read"    // it is issued
+	StepNone     Step = ""         // the document does not concern the person now
+	StepSubmit   Step = "submit"   // secretary: finish the text and send it to the chair
+	StepConclude Step = "conclude" // chair: approve the conclusions that the draft would print as unapproved
+	StepComment  Step = "comment"  // member: read it and comment
+	StepApprove  Step = "approve"  // chair: approve or return it
+	StepSign     Step = "sign"     // sign digitally; a secretary may instead take a number, to sign on paper
+	StepNumber   Step = "number"   // secretary: take or type the number
+	StepSeal     Step = "seal"     // secretary: add the office's digital seal
+	StepScan     Step = "scan"     // secretary: attach the scan of the signed, numbered and stamped paper
+	StepIssue    Step = "issue"    // secretary: issue it
+	StepWait     Step = "wait"     // someone else has the next step
+	StepRead     Step = "read"     // it is issued
 )
 
 // NeedsAction reports whether the step asks the person to do something.

@@ -40,3 +40,9 @@ func (s *Server) UploadSignedOfficial(ctx context.Context, meetingID string, ref
 	query := url.Values{"version": {strconv.Itoa(version)}, "role": {string(role)}}
 	return s.postFile(ctx, officialPath(meetingID, ref, "/signed")+"&"+query.Encode(), f, body, 0, nil)
 }
+
+// NumberRegister fetches the document numbers of a year (SPEC [O6]).
+func (s *Server) NumberRegister(ctx context.Context, year int) (out protocol.NumberRegister, err error) {
+	err = s.callJSON(ctx, http.MethodGet, "/v1/register?year="+strconv.Itoa(year), nil, &out)
+	return out, err
+}

@@ -130,6 +130,18 @@ func (svc *Service) Return(t Target, reason string) error {
 	return svc.submitCommand(t, meeting.ReturnOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Reason: reason})
 }
 
+// ApproveConclusion approves one revision of an item's conclusion.
+func (svc *Service) ApproveConclusion(meetingID string, item meeting.ItemID, revision int) error {
+	return svc.device.Submit(meetingID, item, meeting.ApproveConclusion{Item: item, Number: revision})
+}
+
+// Register fetches the document numbers of a year.
+func (svc *Service) Register(year int, done func(protocol.NumberRegister, error)) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.NumberRegister, error) {
+		return s.NumberRegister(ctx, year)
+	})
+}
+
 // StartCorrection starts a new version after an approved or issued one.
 func (svc *Service) StartCorrection(t Target, reason string) error {
 	return svc.submitCommand(t, meeting.CorrectOfficial{OfficialRef: t.Ref, Version: t.Version, Reason: reason})

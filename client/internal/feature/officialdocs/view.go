@@ -70,6 +70,8 @@ type View struct {
 	// OpenConclusions lists the discussed items whose conclusion is missing or not approved, while the text can change.
 	// It is set only for secretaries and chairs, and only for documents that print conclusions.
 	OpenConclusions []agenda.ItemRow
+	// CanApproveConclusions is true if the user may approve those that are written.
+	CanApproveConclusions bool
 
 	// MainActions are the ways to take the next step, the usual one first. OtherActions are also allowed.
 	MainActions, OtherActions []Action
@@ -93,9 +95,15 @@ type View struct {
 // of meeting.State.OfficialRefs.
 func BuildRows(c agenda.MeetingContext) (out []Row) {
 	for _, ref := range c.State.OfficialRefs() {
-		if v, visible := shownVersion(c, ref); visible {
-			out = append(out, buildRow(c, ref, v))
+		v, visible := shownVersion(c, ref)
+		if !visible {
+			continue
 		}
+		row, item := buildRow(c, ref, v), c.State.Items[ref.Item]
+		if ref.Item != "" && row.State == "" && row.Step == official.StepSubmit && item.State != meeting.Done && item.TimeSpent == 0 {
+			row.Step = official.StepNone // an item that was never discussed needs no minutes of its own
+		}
+		out = append(out, row)
 	}
 	return out
 }
@@ -159,7 +167,7 @@ func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	out.ChangedSinceApproval = status.Outdated && canStillAct && status.Document.Latest().File == v.File
 	out.NextSerial, out.CanMail = status.NextSerial, status.Mail
 	if (out.Viewer.IsSecretary || out.Viewer.IsChair) && !v.IsFrozen() {
-		out.OpenConclusions = openConclusions(c, ref)
+		out.OpenConclusions, out.CanApproveConclusions = openConclusions(c, ref), out.Viewer.IsChair && c.State.MayChair(c.Me)
 	}
 	out.SignerRole = out.signerRole(v)
 	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref.Type))
@@ -167,17 +175,20 @@ func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 }
 
 func openConclusions(c agenda.MeetingContext, ref meeting.OfficialRef) (out []agenda.ItemRow) {
-	if ref.Type != official.Minutes && ref.Type != official.Notice {
-		return nil
-	}
-	for _, id := range c.State.Agenda {
-		item := c.State.Items[id]
-		if id != ref.Item && (item.Restricted || ref.Item != "") {
-			continue // another document has it
-		}
+	for _, id := range c.State.ItemsConcludedIn(ref) {
 		row := c.BuildItemRow(id)
-		if row.Conclusion.ApprovedAt.IsZero() && (row.Conclusion.Text != "" || item.State == meeting.Done) {
+		if row.Conclusion.ApprovedAt.IsZero() && (row.Conclusion.Text != "" || row.State == meeting.Done) {
 			out = append(out, agenda.ItemRow{ID: id, Number: row.Number, Title: row.Title, Conclusion: row.Conclusion})
+		}
+	}
+	return out
+}
+
+// UnapprovedItemNumbers lists the items of OpenConclusions whose conclusion is written but not approved.
+func (v View) UnapprovedItemNumbers() (out []string) {
+	for _, i := range v.OpenConclusions {
+		if i.Conclusion.Text != "" {
+			out = append(out, i.Number)
 		}
 	}
 	return out

@@ -27,6 +27,7 @@ func (d FileDialogs) Pick(onChosen func([]admin.File)) {
 	if d.Extensions != nil {
 		open.SetFilter(storage.NewExtensionFileFilter(d.Extensions))
 	}
+	open.SetView(dialog.ListView) // the grid cuts names off after a few letters
 	open.Resize(d.Window.Canvas().Size())
 	open.Show()
 }
@@ -40,6 +41,7 @@ func (d FileDialogs) PickKeyFile(onChosen func(path string)) {
 		}
 	}, d.Window)
 	open.SetFilter(storage.NewExtensionFileFilter([]string{".p12", ".pfx"}))
+	open.SetView(dialog.ListView) // the grid cuts names off after a few letters
 	open.Resize(d.Window.Canvas().Size())
 	open.Show()
 }

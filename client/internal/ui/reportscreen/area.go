@@ -77,6 +77,8 @@ type OfficialService interface {
 	SetNumber(t officialdocs.Target, n official.Number, done func(error))
 	Issue(t officialdocs.Target, mail, acceptOutdated bool, done func(error))
 	StartCorrection(t officialdocs.Target, reason string) error
+	ApproveConclusion(meetingID string, item meeting.ItemID, revision int) error
+	Register(year int, done func(protocol.NumberRegister, error))
 }
 
 // ReportService is the part of rollcall.Service that generates documents and stores their templates.

@@ -117,7 +117,7 @@ func (v *officialPage) Draw() fyne.CanvasObject {
 		case v.pages != nil && wide:
 			return pane.WithSidebar(v.pages.DrawBelow(nil), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(false)...), officialSidebarWidth)
 		case v.pages != nil && v.showsPDF && !v.Shell.IsTinyWidth():
-			return widget.NewTopMiddleBottomLayout(nil, v.pages.DrawBelow(pane.BannerStack(v.buildNotices())), v.buildFooter())
+			return widget.NewTopMiddleBottomLayout(nil, v.pages.DrawBelow(pane.BannerStack(append(v.buildNotices(), v.buildConclusionsBanner()...))), v.buildFooter())
 		}
 		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(v.pages != nil)...)
 	}), nil)
@@ -248,21 +248,6 @@ func (v *officialPage) buildRemarks() (out []fyne.CanvasObject) {
 		out = append(out, widget.NewPanel(widget.Column(6, append(objects, pane.Paragraphs(r.Text, widget.StyleBody), widget.NewText(milestoneText(r.Milestone), widget.StyleSecondary))...)))
 	}
 	return titled("issuing.remarks", out)
-}
-
-// buildOpenConclusions lists the conclusions that can still be written or approved before the text is frozen.
-func (v *officialPage) buildOpenConclusions() (out []fyne.CanvasObject) {
-	for _, i := range v.view.OpenConclusions {
-		data := widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: i.Title, Subtitle: i18n.T("conclusion.none"), Compact: true, ShowChevron: true}
-		if i.Conclusion.Text != "" {
-			data.Subtitle = i18n.T("issuing.conclusion_unapproved")
-		}
-		out = append(out, widget.NewCard(data, func() {
-			v.reloadWhenShown = true
-			v.OpenConclusion(v.meetingID, i.ID)
-		}))
-	}
-	return titled("issuing.open_conclusions", out)
 }
 
 // buildProgress lists the stages from submission to issue, and marks those that are complete.

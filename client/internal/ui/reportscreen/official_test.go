@@ -257,7 +257,7 @@ func TestClicksFromClosingToIssued(t *testing.T) {
 		for _, size := range []fyne.Size{screentest.TabletSize, portraitSize, screentest.PhoneSize} {
 			t.Run(name, func(t *testing.T) {
 				c := newClickCounter(t, size, name == "digital")
-				c.click("papers.kind.minutes", "issuing.submit")
+				c.click("papers.kind.minutes", "issuing.submit", "issuing.submit_anyway")
 				c.comeBackAs(chairID)
 				signAndNumber(c)
 				c.click("issuing.issue", "issuing.issue_and_mail")
@@ -346,12 +346,12 @@ func TestSubmissionWaitsForUnsavedEdits(t *testing.T) {
 	s.TypeText(" Một")
 	s.Pop()
 	s.RunQueuedWork()
-	press(s.Harness, "papers.kind.minutes", "issuing.submit")
+	press(s.Harness, "papers.kind.minutes", "issuing.submit", "issuing.submit_anyway")
 	if latestMinutes(s.Harness).State != "" {
 		t.Fatal("the minutes were submitted without the edit")
 	}
 	s.server.offline = false
-	press(s.Harness, "issuing.submit")
+	press(s.Harness, "issuing.submit", "issuing.submit_anyway")
 	if s.wantStored("chair", chairText+" Một"); latestMinutes(s.Harness).State != official.Submitted {
 		t.Error("the minutes were not submitted after the edit was saved")
 	}
@@ -473,6 +473,10 @@ func officialCases() []screentest.Case {
 		{"official-agenda", fakeAfter(memberID, issuedOnPaper...), vi, screentest.PhoneSize, func(s *screentest.Harness) { s.OpenAgenda("m") }},
 		{"official-list", fakeAfter(secretaryID, submitted, approved), vi, smallDesktop, openReports},
 		{"official-returned", fakeAfter(secretaryID, commented, returned), vi, portraitSize, openMinutes},
+		{"official-conclude", fakeAfter(chairID), vi, smallDesktop, openMinutes},
+		{"official-submit-warning", fakeAfter(secretaryID), vi, screentest.PhoneSize, then("issuing.submit")},
+		{"official-register", fakeWithRegister, vi, smallDesktop, openRegister},
+		{"official-register-en-phone-200", fakeWithRegister, large, screentest.PhoneSize, openRegister},
 		{"official-approve", fakeAfter(chairID, commented), vi, smallDesktop, openMinutes},
 		{"official-approve-phone", fakeAfter(chairID, commented), vi, screentest.PhoneSize, openMinutes},
 		{"official-approve-en-phone-200", fakeAfter(chairID, submitted), large, screentest.PhoneSize, openMinutes},

@@ -121,7 +121,14 @@ func (v *officialPage) afterSaving(f func()) {
 
 func (v *officialPage) submit() {
 	t := v.view.Target
-	v.afterSaving(func() { v.Official.Submit(t, time.Time{}, v.startRequest("issuing.busy")) })
+	send := func() { v.afterSaving(func() { v.Official.Submit(t, time.Time{}, v.startRequest("issuing.busy")) }) }
+	warning := v.unapprovedConclusionsText()
+	if warning == "" {
+		send()
+		return
+	}
+	v.Shell.Confirm(widget.Confirmation{Title: warning, HelpText: i18n.T("issuing.unapproved_help"),
+		YesLabel: i18n.T("issuing.submit_anyway"), NoLabel: i18n.T("issuing.submit_later")}, send)
 }
 
 func (v *officialPage) requestComments() { v.afterSaving(v.openDeadlineForm) }

@@ -25,7 +25,9 @@ type stepForm struct {
 	shell.BaseView
 	shell                    *shell.Shell
 	title, help, submitLabel string
+	warning                  string // may be empty
 	fields                   []*input.TextField
+	otherButtons             []fyne.CanvasObject
 	// send validates the fields. If they are valid, it takes the step and passes the result to done, on any goroutine.
 	// Otherwise it sets an error on a field and returns false.
 	send    func(done func(error)) bool
@@ -50,6 +52,9 @@ func (v *stepForm) Model() any { return []any{v.busy, v.failure} }
 
 func (v *stepForm) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(v.help, widget.StyleBody)}
+	if v.warning != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, v.warning, "", nil))
+	}
 	for _, f := range v.fields {
 		objects = append(objects, f)
 	}
@@ -59,7 +64,7 @@ func (v *stepForm) Draw() fyne.CanvasObject {
 	submit := widget.NewButton(v.submitLabel, widget.ButtonFilled, v.submit).WithHeight(widget.ButtonHeightLarge)
 	submit.SetEnabled(!v.busy)
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.shell.Pop, v.title),
-		pane.FillScrollWithColumn(v.scroll, 680, append(objects, widget.NewWrappingRow(theme.Gap, submit))...), nil)
+		pane.FillScrollWithColumn(v.scroll, 680, append(objects, widget.NewWrappingRow(theme.Gap, append([]fyne.CanvasObject{submit}, v.otherButtons...)...))...), nil)
 }
 
 func (v *stepForm) submit() {
@@ -152,7 +157,7 @@ func (v *officialPage) openDeadlineForm() {
 	}
 	f := &stepForm{title: i18n.T("issuing.request_comments"), help: i18n.T("issuing.deadline_help"), submitLabel: i18n.T("common.send"), fields: []*input.TextField{date, clock}}
 	if m.State != official.Submitted {
-		f.submitLabel = i18n.T("issuing.submit_and_request")
+		f.submitLabel, f.warning = i18n.T("issuing.submit_and_request"), v.unapprovedConclusionsText()
 	}
 	f.send = func(done func(error)) bool {
 		day, isDate := form.ParseDate(date.Text(), now)
@@ -181,6 +186,10 @@ func (v *officialPage) openNumberForm() {
 	}
 	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
 	f.fields = []*input.TextField{serial, date}
+	if v.Agenda.Meetings().CanCreate {
+		register := widget.NewButton(i18n.T("register.title"), widget.ButtonOutlined, func() { v.openRegister(now.Year()) })
+		f.otherButtons = []fyne.CanvasObject{register.WithHeight(widget.ButtonHeightLarge)}
+	}
 	f.send = func(done func(error)) bool {
 		var n official.Number
 		if digits, _, _ := strings.Cut(serial.Text(), "/"); strings.TrimSpace(serial.Text()) != "" { // the server adds the suffix

@@ -53,7 +53,7 @@ func stateChip(r officialdocs.Row) *widget.Chip {
 var stepKeys = map[official.Step]string{
 	official.StepSubmit: "issuing.step_submit", official.StepApprove: "issuing.step_approve", official.StepSign: "issuing.step_sign",
 	official.StepNumber: "issuing.step_number", official.StepSeal: "issuing.step_seal", official.StepScan: "issuing.step_scan",
-	official.StepIssue: "issuing.step_issue",
+	official.StepIssue: "issuing.step_issue", official.StepConclude: "issuing.step_conclude",
 }
 
 // stepText returns one line with the user's next step, or with the number of an issued document. It may be empty.
@@ -77,6 +77,10 @@ func stepText(r officialdocs.Row) string {
 // stepHelp explains the next step. It may be empty.
 func stepHelp(v officialdocs.View) string {
 	switch {
+	case v.Step == official.StepConclude:
+		return i18n.T("issuing.help_conclude")
+	case v.Step == official.StepNone && v.State == "" && !v.Viewer.IsSecretary && v.Viewer.IsChair:
+		return i18n.T("issuing.help_not_submitted")
 	case v.Step == official.StepSign && v.Viewer.IsSecretary:
 		return i18n.T("issuing.help_sign")
 	case v.Step == official.StepSign:

@@ -60,6 +60,10 @@ func (v *reportsPage) Draw() fyne.CanvasObject {
 			}
 		}
 	}
+	if v.Agenda.Meetings().CanCreate {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("register.title"), Subtitle: i18n.T("register.what"), ShowChevron: true},
+			func() { v.openRegister(v.view.Now.Year()) }))
+	}
 	if v.Agenda.Meetings().CanCreate && v.Shell.Options.PickFiles != nil {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.own"), Subtitle: i18n.T("papers.own_what"), ShowChevron: true},
 			func() { v.Shell.Push(&templatesPage{Area: v.Area, reports: v, scroll: pane.NewScroll()}) }))

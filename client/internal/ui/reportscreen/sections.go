@@ -48,11 +48,11 @@ func (a *Area) HomeSection() display.Section {
 }
 
 // MeetingSection lists, for the agenda screen, the documents that are on their way or issued. Of those that were never
-// submitted, it shows the secretary the one that is due: the invitation before the meeting, and the minutes after it.
+// submitted, it shows the one that waits for the user: the invitation before the meeting, and the minutes after it.
 func (a *Area) MeetingSection(m agenda.MeetingView) display.Section {
 	rows := slices.DeleteFunc(a.Official.Rows(m.ID), func(r officialdocs.Row) bool {
 		isDue := r.Ref.Type == official.Minutes || r.Ref.Type == official.Invitation && m.Phase == meeting.Published
-		return r.State == "" && (r.Step != official.StepSubmit || !isDue)
+		return r.State == "" && (!r.Step.NeedsAction() || !isDue)
 	})
 	offersInvitation := m.Phase == meeting.Published && !m.IsProjector && a.Shell.Options.SaveFile != nil &&
 		!slices.ContainsFunc(rows, func(r officialdocs.Row) bool { return r.Ref.Type == official.Invitation })

@@ -24,6 +24,7 @@ type FakeOfficial struct {
 	Signers          official.Signers // of the next submission
 	Offline, CanMail bool
 	UploadErr        error
+	Numbers          []protocol.RegisterEntry // of all years
 }
 
 func fakeFile(content string, bytes int64) official.File {
@@ -132,4 +133,23 @@ func (f *FakeOfficial) AttachSignedFile(t officialdocs.Target, role official.Sig
 
 func (f *FakeOfficial) Download(t officialdocs.Target, done func([]byte, error)) {
 	done([]byte(t.Hash), nil)
+}
+
+func (f *FakeOfficial) ApproveConclusion(_ string, item meeting.ItemID, revision int) error {
+	f.Text += " approved " + string(item)
+	return f.Execute(f.User, meeting.ApproveConclusion{Item: item, Number: revision})
+}
+
+func (f *FakeOfficial) Register(year int, done func(protocol.NumberRegister, error)) {
+	if f.Offline {
+		done(protocol.NumberRegister{}, &session.Error{Code: session.CodeNetwork})
+		return
+	}
+	out := protocol.NumberRegister{Year: year}
+	for _, e := range f.Numbers {
+		if e.Day().Year() == year {
+			out.Entries = append(out.Entries, e)
+		}
+	}
+	done(out, nil)
 }

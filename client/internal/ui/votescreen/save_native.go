@@ -30,6 +30,7 @@ func newDialogSaver(window fyne.Window, onSaved func(fyne.URI)) FileSaver {
 			done(writeAndClose(w, data, onSaved))
 		}, window)
 		save.SetFileName(name)
+		save.SetView(dialog.ListView) // the grid cuts names off after a few letters
 		save.Resize(window.Canvas().Size())
 		save.Show()
 	}

@@ -1,0 +1,102 @@
+package reportscreen
+
+import (
+	"slices"
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+)
+
+// registerPage lists the document numbers of one year by kind, highest first.
+type registerPage struct {
+	shell.BaseView
+	*Area
+	currentYear int
+	state       registerState
+	scroll      *widget.Scroll
+}
+
+type registerState struct {
+	year    int
+	loading bool
+	failure string
+	entries []protocol.RegisterEntry
+}
+
+func (a *Area) openRegister(currentYear int) {
+	v := &registerPage{Area: a, currentYear: currentYear, scroll: pane.NewScroll()}
+	v.load(currentYear)
+	a.Shell.Push(v)
+}
+
+func (v *registerPage) load(year int) {
+	v.state = registerState{year: year, loading: true}
+	v.Official.Register(year, func(r protocol.NumberRegister, err error) {
+		mainthread.Do(func() {
+			if year != v.state.year {
+				return
+			}
+			if v.state = (registerState{year: year, entries: r.Entries}); err != nil {
+				v.state.failure = i18n.ErrorMessage(err)
+			}
+			v.Shell.Update()
+		})
+	})
+	v.Shell.Update()
+}
+
+func (v *registerPage) Title() string { return i18n.T("register.title") }
+
+func (v *registerPage) Model() any { return []any{v.state, i18n.CurrentLanguage()} }
+
+func (v *registerPage) Draw() fyne.CanvasObject {
+	// The choice always offers the year before the selected one, so that every earlier year can be reached.
+	const yearsOffered = 3
+	first := min(v.currentYear-yearsOffered+1, v.state.year-1)
+	var years []string
+	for n := range yearsOffered {
+		years = append(years, strconv.Itoa(first+n))
+	}
+	objects := []fyne.CanvasObject{input.NewChoice(years, v.state.year-first, func(n int) { v.load(first + n) })}
+	switch {
+	case v.state.loading:
+		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
+	case v.state.failure != "":
+		objects = append(objects, widget.NewBanner(widget.BannerError, v.state.failure, i18n.T("common.retry"), func() { v.load(v.state.year) }))
+	case len(v.state.entries) == 0:
+		objects = append(objects, widget.EmptyState(icons.List, i18n.T("register.empty", strconv.Itoa(v.state.year)), "", nil))
+	}
+	for _, kind := range official.Kinds() {
+		objects = append(objects, titled("papers.kind."+string(kind), v.buildEntries(kind))...)
+	}
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+}
+
+func (v *registerPage) buildEntries(kind official.Kind) (out []fyne.CanvasObject) {
+	for _, e := range slices.Backward(v.state.entries) {
+		if e.Kind != kind {
+			continue
+		}
+		row := officialdocs.Row{State: e.State, Number: e.Text(e.Symbol), Date: e.Day()}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: numberText(row), Subtitle: e.Title, Chips: []*widget.Chip{stateChip(row)}, Compact: true}
+		switch {
+		case e.Meeting == "":
+			data.Subtitle = i18n.T("register.other_meeting")
+		case e.Item != "":
+			data.Subtitle = i18n.JoinWithDots(i18n.T("issuing.item_minutes"), e.Title)
+		}
+		out = append(out, widget.NewCard(data, nil))
+	}
+	return out
+}
