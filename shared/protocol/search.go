@@ -25,6 +25,8 @@ type (
 		Next int `json:"next,omitempty"`
 		// Unsearched lists the documents that could not be searched completely.
 		Unsearched []UnsearchedDocument `json:"unseen,omitempty"`
+		// Own holds the hits in the caller's own notes, questions and opinions, at most MaxHits.
+		Own []MeetingHit `json:"own,omitempty"`
 	}
 
 	// Hit is one occurrence of the phrase in a document.
@@ -44,6 +46,8 @@ type (
 		Match  string       `json:"match"`
 		After  string       `json:"after,omitempty"`
 		Boxes  [][4]float64 `json:"boxes"`
+		// Near is true for a near miss; see text.Query.
+		Near bool `json:"near,omitempty"`
 	}
 
 	// UnsearchedDocument is a document with pages that have no text (scans) or are not indexed yet.
@@ -72,7 +76,7 @@ func (p PageText) HasLegibleText() bool {
 	return b.Len() > 0 && text.IsLegible(b.String())
 }
 
-// Find returns up to limit matches of q on the page, in reading order.
+// Find returns up to limit matches of q on the page, in the order of text.Query.Find.
 func (p PageText) Find(q text.Query, limit int) []PageMatch {
 	var words []string
 	for _, line := range p.Lines {
@@ -89,6 +93,7 @@ func (p PageText) Find(q text.Query, limit int) []PageMatch {
 }
 
 func (p PageText) matchAt(s text.WordRange) (out PageMatch) {
+	out.Near = s.Near
 	begin := 0 // page-wide index of the line's first word
 	for _, line := range p.Lines {
 		end := begin + len(line.Words)

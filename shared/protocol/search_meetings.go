@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"slices"
 	"strings"
 
 	"phonghop/shared/domain/official"
@@ -12,7 +13,7 @@ const (
 	// MaxFoundMeetings is the number of meetings per response. Use the response's Next to fetch more.
 	MaxFoundMeetings = 10
 	// MaxMeetingHits is the maximum number of hits per meeting. It applies separately to hits in titles and
-	// conclusions, and to hits in document pages.
+	// conclusions, to hits in the caller's own texts, and to hits in document pages.
 	MaxMeetingHits = 3
 )
 
@@ -23,6 +24,9 @@ const (
 	HitInConclusion = "conclusion" // an item's current conclusion
 	HitInDocument   = "document"   // the document's title
 	HitInPage       = "page"       // a page of a document
+	HitInNote       = "note"       // the caller's typed note on a page, or a note that the caller took as secretary
+	HitInQuestion   = "question"   // the caller's formal question
+	HitInOpinion    = "opinion"    // the comment on the caller's ballot
 )
 
 type (
@@ -38,7 +42,8 @@ type (
 	// MeetingMatch is a meeting that contains the phrase.
 	MeetingMatch struct {
 		Meeting MeetingSummary `json:"meeting"`
-		// Hits holds the first hits in the meeting. Hits in titles and conclusions come before hits in document pages.
+		// Hits holds the first hits in the meeting, exact matches first. Among equally exact hits, those in document pages
+		// come last.
 		Hits []MeetingHit `json:"places,omitempty"`
 		// Pages is the number of document pages that contain the phrase.
 		Pages int `json:"pages,omitempty"`
@@ -62,17 +67,40 @@ type (
 		Before   string        `json:"before,omitempty"`
 		Match    string        `json:"match"`
 		After    string        `json:"after,omitempty"`
+		// Near is true for a near miss; see text.Query.
+		Near bool `json:"near,omitempty"`
 	}
 )
 
-// Snippet returns the first match of q in content, with the text before and after the match. That text is shortened
-// like the snippet of a PageMatch. ok is false if there is no match.
-func Snippet(content string, q text.Query) (before, match, after string, ok bool) {
+// WithSnippet returns h with the best match of q in content, and the text before and after the match. That text is
+// shortened like the snippet of a PageMatch. ok is false if there is no match.
+func (h MeetingHit) WithSnippet(content string, q text.Query) (hit MeetingHit, ok bool) {
 	words := strings.Fields(content)
-	at := q.Find(words, 1)
-	if len(at) == 0 {
-		return "", "", "", false
+	found := q.Find(words, 1)
+	if len(found) == 0 {
+		return h, false
 	}
-	join := func(some []string) string { return strings.Join(some, " ") }
-	return truncateStart(join(words[:at[0].First]), MaxSnippetContext), truncateEnd(join(words[at[0].First:at[0].Last+1]), 2*MaxSnippetContext), truncateEnd(join(words[at[0].Last+1:]), MaxSnippetContext), true
+	at := found[0]
+	h.Before = truncateStart(strings.Join(words[:at.First], " "), MaxSnippetContext)
+	h.Match = truncateEnd(strings.Join(words[at.First:at.Last+1], " "), 2*MaxSnippetContext)
+	h.After = truncateEnd(strings.Join(words[at.Last+1:], " "), MaxSnippetContext)
+	h.Near = at.Near
+	return h, true
 }
+
+// ExactHitsFirst returns the first limit hits after moving the near misses to the end. It reorders hits in place.
+func ExactHitsFirst(hits []MeetingHit, limit int) []MeetingHit {
+	slices.SortStableFunc(hits, func(a, b MeetingHit) int {
+		switch {
+		case a.Near == b.Near:
+			return 0
+		case a.Near:
+			return 1
+		}
+		return -1
+	})
+	return hits[:min(len(hits), limit)]
+}
+
+// IsNear reports whether the meeting has only near misses.
+func (m MeetingMatch) IsNear() bool { return len(m.Hits) > 0 && m.Hits[0].Near }

@@ -18,6 +18,7 @@ func TestCanonicalAndFold(t *testing.T) {
 		{"khỏe khoẻ", "khoẻ khoẻ", "khoe khoe"},
 		{"đường ĐƯỜNG", "đường đường", "duong duong"},
 		{norm.NFD.String("Ngân sách"), "ngân sách", "ngan sach"},
+		{"nƣớc TƢ \u00d0ề", "nước tư đề", "nuoc tu de"},
 		{"KT-XH 2027", "kt-xh 2027", "kt-xh 2027"},
 		{"", "", ""},
 	} {
@@ -108,10 +109,10 @@ func TestIndexAgreesWithFind(t *testing.T) {
 		if !ok {
 			return
 		}
-		exact, folded := text.SearchableForms(strings.Join(words, " "))
-		in := folded
+		forms := text.SearchableForms(strings.Join(words, " "))
+		in := forms.Folded
 		if q.IsAccentSensitive() {
-			in = exact
+			in = forms.Exact
 		}
 		indexed := strings.Contains(" "+in+" ", " "+q.Phrase()+" ")
 		if found := q.Find(words, 1); indexed != (len(found) > 0) {
@@ -142,18 +143,50 @@ func FuzzParseQuery(f *testing.F) {
 
 func TestMatchesAgreesWithFind(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		some := rapid.SliceOfN(rapid.SampledFrom([]string{"đầu", "Đầu-tư", "tư", "tu", "dau", "t", "tư,", "–", "đầu1"}), 0, 9)
+		some := rapid.SliceOfN(rapid.SampledFrom([]string{"đầu", "Đầu-tư", "tư", "tu", "dau", "t", "tư,", "–", "đầu1", "1", "01", "250", "1.250", "1250", "1,05", "tƣ"}), 0, 9)
 		words := some.Draw(t, "words")
 		q, ok := text.ParseQuery(strings.Join(some.Draw(t, "typed"), " "))
 		if !ok {
 			return
 		}
-		exact, folded := text.SearchableForms(strings.Join(words, " "))
-		if in, found := q.Matches(exact, folded), len(q.Find(words, 1)) > 0; in != found {
+		if rapid.Bool().Draw(t, "near") {
+			q = q.WithNearMisses()
+		}
+		page := strings.Join(words, " ")
+		if in, found := q.Matches(text.SearchableForms(page)), len(q.Find(words, 1)) > 0; in != found || found && !q.MayOccurIn(page) {
 			t.Fatalf("%q in %q: %v, found: %v", q.Phrase(), words, in, found)
 		}
 	})
-	if exact, folded := text.SearchableForms("đầu tư"); (text.Query{}).Matches(exact, folded) {
+	if (text.Query{}).WithNearMisses().Matches(text.SearchableForms("đầu tư")) {
 		t.Error("nothing is found")
+	}
+}
+
+func TestNearMissesFollowExactMatches(t *testing.T) { // [H24]
+	for _, c := range []struct{ query, page, want string }{ // ~ marks a near miss
+		{"ngân sach", "thu ngân sách năm", "~ngân sách"},
+		{"kinh tế", "BC kinh te và kinh tế", "kinh tế|~kinh te"},
+		{"5/2026/QĐ-UBND", "số 05/2026/QĐ-UBND, 15/2026/QĐ-UBND và 5/2026/QĐ-UBND", "5/2026/QĐ-UBND|~05/2026/QĐ-UBND,"},
+		{"05/2026/qd-ubnd", "số 5/2026/QĐ-UBND", "~5/2026/QĐ-UBND"},
+		{"1250", "1.250 1,250 1.250,5 12.50 1.250.000 11.250 1250", "1250|~1.250|~1,250|~1.250,5"},
+		{"1.250.000 đồng", "là 1250000đồng.", "~1250000đồng."},
+		{"250", "1.250", "1.250"},
+		{"20261755", "mã CV20261755 CV202617550", "~CV20261755"},
+		{"cv20261755", "CV 20261755", "~CV 20261755"},
+		{"5/1/2026", "ngày 05.01.2026", "~05.01.2026"},
+		{"1,5", "1,05 và 15", ""},
+		{"0", "00 100", "~00"},
+		{"nhà nước", "nhà nƣớc", "nhà nƣớc"},
+		{"nha nuoc", "nhà nƣớc", "nhà nƣớc"},
+	} {
+		q, _ := text.ParseQuery(c.query)
+		words := strings.Fields(c.page)
+		var got []string
+		for _, r := range q.WithNearMisses().Find(words, 100) {
+			got = append(got, map[bool]string{true: "~"}[r.Near]+strings.Join(words[r.First:r.Last+1], " "))
+		}
+		if g := strings.Join(got, "|"); g != c.want {
+			t.Errorf("%q in %q finds %q, want %q", c.query, c.page, g, c.want)
+		}
 	}
 }

@@ -37,7 +37,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	row := d.Agenda.Meeting(m.id).Items[0].Documents[0]
 	d.waitFor("its texts", func() bool { return d.countPagesWithCachedText(m, row) == row.PageCount })
 	title := d.Agenda.Meeting(m.id).Title
-	asked := []string{"bao cao 7", "báo cáo", "bao cao", title, "không có ở đâu"}
+	asked := []string{"bao cao 7", "báo cáo", "bao cao", "báo cao 07", title, "không có ở đâu"}
 	online := map[string][]protocol.MeetingMatch{}
 	for _, typed := range asked {
 		v := d.findMeetingsAndWait(reader.MeetingFilter{}, typed)

@@ -66,7 +66,7 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 		typed string
 		total int
 	}
-	all := []asked{{reader.SearchScope{}, "ĐẦU TƯ", 70}, {reader.SearchScope{}, "dau tu cong", 70}, {reader.SearchScope{}, "đau", 0}, {reader.SearchScope{}, "báo cáo 7", 1},
+	all := []asked{{reader.SearchScope{}, "ĐẦU TƯ", 70}, {reader.SearchScope{}, "dau tu cong", 70}, {reader.SearchScope{}, "đau", 70}, {reader.SearchScope{}, "báo cao 07", 1}, {reader.SearchScope{}, "báo cáo 7", 1},
 		{reader.SearchScope{Hash: rows()[0].Hash}, "bao cao", 12}, {reader.SearchScope{Item: m.item}, "1", 2}, {reader.SearchScope{Hash: rows()[1].Hash}, "bao cao", 0}}
 	online := map[asked]reader.SearchView{}
 	for _, a := range all {
@@ -77,7 +77,7 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 		online[a] = v
 	}
 	v := online[all[0]]
-	if len(v.Groups) != 1 || v.Groups[0].Title != "Đầu tư công" || v.Groups[0].ItemNumber != "1" || !v.MatchDiacritics || v.Groups[0].Hits[69].Position.Place.Page != 70 {
+	if len(v.Groups) != 1 || v.Groups[0].Title != "Đầu tư công" || v.Groups[0].ItemNumber != "1" || v.Groups[0].Hits[69].Position.Place.Page != 70 {
 		t.Errorf("groups: %+v", v.Groups)
 	}
 	if len(v.UnsearchableDocuments) != 1 || !v.UnsearchableDocuments[0].AllPagesAreScans || v.UnsearchableDocuments[0].Title != servertest.TitlePrefixNoText {

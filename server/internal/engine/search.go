@@ -54,6 +54,13 @@ func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFi
 	return nil
 }
 
+// Searchable returns one meeting for a search, without its Summary. The caller must have checked that the person may
+// see the meeting.
+func (reg *Registry) Searchable(ctx context.Context, person, meetingID string) (SearchableMeeting, error) {
+	entry, err := reg.indexedMeetingFor(ctx, meetingID)
+	return SearchableMeeting{viewer: meeting.PersonID(person), indexedMeeting: entry}, err
+}
+
 func (m SearchableMeeting) matchesUnit(q text.Query) bool {
 	return q.Phrase() == "" || m.indexedMeeting.index.MatchesUnit(m.indexedMeeting.state, m.viewer, q)
 }
@@ -62,6 +69,12 @@ func (m SearchableMeeting) matchesUnit(q text.Query) bool {
 // q, up to limit.
 func (m SearchableMeeting) FindText(q text.Query, limit int) []protocol.MeetingHit {
 	return m.indexedMeeting.index.Find(m.indexedMeeting.state, m.viewer, q, limit)
+}
+
+// FindOwn searches the notes, questions and opinions of the searching person, who replaces author.Person.
+func (m SearchableMeeting) FindOwn(author search.Author, q text.Query, limit int) []protocol.MeetingHit {
+	author.Person = m.viewer
+	return m.indexedMeeting.index.FindOwn(m.indexedMeeting.state, author, q, limit)
 }
 
 // Documents lists the documents that the person may read.

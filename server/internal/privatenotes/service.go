@@ -64,6 +64,8 @@ type Service struct {
 
 	mu        sync.Mutex
 	notebooks map[NotebookID]*notebook
+	// evictedTypedNotes keeps the text of evicted notebooks for TypedNotes. Loading a notebook removes its entry.
+	evictedTypedNotes map[NotebookID][]notes.TypedNote
 }
 
 // notebook is the in-memory state of one person's notes in one meeting.
@@ -93,7 +95,7 @@ func New(config Config) *Service {
 	if config.Log == nil {
 		config.Log = slog.New(slog.DiscardHandler)
 	}
-	return &Service{config: config, notebooks: map[NotebookID]*notebook{}}
+	return &Service{config: config, notebooks: map[NotebookID]*notebook{}, evictedTypedNotes: map[NotebookID][]notes.TypedNote{}}
 }
 
 // withNotebook loads a notebook if needed and runs f with exclusive access to it.
@@ -104,6 +106,7 @@ func (s *Service) withNotebook(ctx context.Context, id NotebookID, f func(*noteb
 		s.evictUnusedNotebooks()
 		b = &notebook{id: id, subscribers: map[Subscriber]struct{}{}, lastReadingPositionSeq: map[meeting.LayerID]uint64{}}
 		s.notebooks[id] = b
+		delete(s.evictedTypedNotes, id)
 	}
 	b.refCount++
 	s.mu.Unlock()
@@ -138,6 +141,7 @@ func (s *Service) evictUnusedNotebooks() {
 		}
 		if len(b.subscribers) == 0 {
 			s.saveSnapshot(b)
+			s.keepTypedNotes(b)
 			delete(s.notebooks, id)
 		}
 		b.mu.Unlock()

@@ -27,13 +27,13 @@ func (d *testDevice) searchAll(query string) (found protocol.MeetingSearchRespon
 	return found
 }
 
-// formatMeetingSearchResults formats search results as "meeting 20: item/page …".
+// formatMeetingSearchResults formats search results as "meeting 20: item/page …". ~ marks a near miss.
 func formatMeetingSearchResults(f protocol.MeetingSearchResponse) string {
 	var out []string
 	for _, m := range f.Meetings {
 		one := fmt.Sprintf("%s %d:", m.Meeting.ID, m.Pages)
 		for _, p := range m.Hits {
-			one += fmt.Sprintf(" %s/%s/%d", p.In, p.Item, p.Page)
+			one += fmt.Sprintf(" %s%s/%s/%d", map[bool]string{true: "~"}[p.Near], p.In, p.Item, p.Page)
 		}
 		out = append(out, one)
 	}
@@ -59,7 +59,7 @@ func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 		{delegate, "q=report", "m1 20: page/open/1 page/open/2 page/open/3"},
 		{delegate, "q=report+7", "m1 1: page/open/7"},
 		{delegate, "q=bao+cao", "m1 0: item/open/0 document/open/0"},
-		{delegate, "q=" + url.QueryEscape("báo cao"), ""},
+		{delegate, "q=" + url.QueryEscape("báo cao"), "m1 0: ~item/open/0 ~document/open/0"},
 		{delegate, "q=personnel", ""},
 		{delegate, "q=" + url.QueryEscape("nhân sự"), ""},
 		{chair, "q=personnel", "m1 3: page/closed/1 page/closed/2 page/closed/3"},

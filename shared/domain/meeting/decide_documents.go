@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"slices"
+	"strings"
 
 	"phonghop/shared/text"
 )
@@ -82,7 +83,23 @@ func (d *decision) attachDocument(c AttachDocument) error {
 		return err
 	}
 	d.emit(c.Item, DocumentAttached{c.Document, c.Title, c.Type, c.Hash, name, c.Pages, c.Bytes, d.state.Phase == Closed})
+	d.moveSubmissionBeforeAnnex(c.Item, append(slices.Clip(content.Documents), Document{ID: c.Document, Kind: c.Type}), c.Document)
 	return nil
+}
+
+// moveSubmissionBeforeAnnex moves an item's first submission (tờ trình) before its first annex (phụ lục), if the
+// document that was just attached or given a kind is one of these two. Other changes keep the order that the secretary
+// chose. documents is the item's list after the change.
+func (d *decision) moveSubmissionBeforeAnnex(item ItemID, documents []Document, changed DocumentID) {
+	firstOfKind := func(kind string) int {
+		return slices.IndexFunc(documents, func(doc Document) bool {
+			return strings.HasPrefix(strings.TrimPrefix(text.FoldedForm(doc.Kind), "du thao "), kind)
+		})
+	}
+	submission, annex := firstOfKind("to trinh"), firstOfKind("phu luc")
+	if d.state.Phase != Closed && annex >= 0 && submission > annex && (documents[submission].ID == changed || documents[annex].ID == changed) {
+		d.emit(item, DocumentMoved{documents[submission].ID, documents[annex].ID})
+	}
 }
 
 // wasAttachedBeforeClose reports whether the document was attached before the meeting closed. Such a document belongs
@@ -112,7 +129,7 @@ func (d *decision) replaceDocument(c ReplaceDocument) error {
 	return nil
 }
 
-func (d *decision) retitleDocument(c RetitleDocument, _ Content, doc Document) error {
+func (d *decision) retitleDocument(c RetitleDocument, content Content, doc Document) error {
 	title, err := cleanLine("title", c.Title, 1, MaxTitle)
 	if err != nil {
 		return err
@@ -123,6 +140,11 @@ func (d *decision) retitleDocument(c RetitleDocument, _ Content, doc Document) e
 	}
 	if doc.Title != title || doc.Kind != kind {
 		d.emit(c.Item, DocumentRetitled{c.Document, title, kind})
+	}
+	if doc.Kind != kind {
+		documents := slices.Clone(content.Documents)
+		documents[slices.IndexFunc(documents, func(x Document) bool { return x.ID == doc.ID })].Kind = kind
+		d.moveSubmissionBeforeAnnex(c.Item, documents, doc.ID)
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/core/cache"
 	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
@@ -217,6 +218,15 @@ func (s *Session) CachedMeeting(meetingID string) (meeting.State, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.replica.ConfirmedMeeting(meetingID)
+}
+
+// CachedNotes returns the user's private notes in a meeting as far as they are cached, whether or not the meeting is
+// subscribed.
+func (s *Session) CachedNotes(meetingID string) notes.State {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	cached, _ := s.replica.Notes(meetingID)
+	return cached
 }
 
 // Submit validates a command locally and queues it for sending. The command applies to the given agenda item, or to the

@@ -43,9 +43,8 @@ type MeetingSearchView struct {
 	Filter      MeetingFilter
 	IsSearching bool
 	ErrorCode   string
-	// MatchDiacritics means that diacritics must match, because the phrase contains some.
-	MatchDiacritics bool
-	Meetings        []protocol.MeetingMatch
+	// Meetings lists the meetings with an exact match, followed by those that have only near misses.
+	Meetings []protocol.MeetingMatch
 	// HasMore means that FindMoreMeetings can load more results.
 	HasMore bool
 	// SearchedCacheOnly means that only cached data was searched.
@@ -98,7 +97,7 @@ func (svc *Service) FindMeetings(filter MeetingFilter, phrase string) error {
 		}
 		return device.NewError(protocol.CodeInvalid)
 	}
-	svc.meetingSearch = &meetingSearch{query: q, view: MeetingSearchView{Phrase: phrase, Filter: filter, MatchDiacritics: q.IsAccentSensitive()}, meetingStatesAtSearch: map[string]meeting.State{}}
+	svc.meetingSearch = &meetingSearch{query: q.WithNearMisses(), view: MeetingSearchView{Phrase: phrase, Filter: filter}, meetingStatesAtSearch: map[string]meeting.State{}}
 	svc.fetchMeetingResults(svc.meetingSearch)
 	return nil
 }
@@ -242,13 +241,20 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 		if !matchesUnit(m, view.Me.ID, search.view.Filter) {
 			continue
 		}
-		one := protocol.MeetingMatch{Meeting: line, Hits: index.New(m).Find(m, view.Me.ID, search.query, protocol.MaxMeetingHits)}
+		texts := index.New(m)
+		one := protocol.MeetingMatch{Meeting: line, Hits: texts.Find(m, view.Me.ID, search.query, protocol.MaxMeetingHits)}
 		if search.view.Phrase != "" {
+			author := index.Author{Person: view.Me.ID, Notes: s.CachedNotes(line.ID).TypedNotes()}
+			one.Hits = append(one.Hits, texts.FindOwn(m, author, search.query, protocol.MaxMeetingHits)...)
 			addCachedPageHits(ctx, s, m, view.Me.ID, search.query, &one)
 		}
 		if len(one.Hits) > 0 || search.view.Phrase == "" {
 			svc.updateMeetingSearch(ctx, search, func() {
-				search.view.Meetings, search.meetingStatesAtSearch[line.ID] = append(search.view.Meetings, one), m
+				at := slices.IndexFunc(search.view.Meetings, protocol.MeetingMatch.IsNear)
+				if at < 0 || one.IsNear() {
+					at = len(search.view.Meetings)
+				}
+				search.view.Meetings, search.meetingStatesAtSearch[line.ID] = slices.Insert(search.view.Meetings, at, one), m
 			})
 		}
 	}
@@ -257,6 +263,7 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 // addCachedPageHits adds the cached pages that contain the phrase.
 func addCachedPageHits(ctx context.Context, s *session.Session, m meeting.State, person meeting.PersonID, q text.Query, match *protocol.MeetingMatch) {
 	searched := map[string]bool{}
+	var hits []protocol.MeetingHit
 	for _, item := range m.Agenda {
 		if !m.MaySeeItem(person, item) {
 			continue
@@ -276,12 +283,13 @@ func addCachedPageHits(ctx context.Context, s *session.Session, m meeting.State,
 				if len(places) == 0 {
 					continue
 				}
-				if match.Pages++; match.Pages <= protocol.MaxMeetingHits {
-					at := places[0]
-					match.Hits = append(match.Hits, protocol.MeetingHit{In: protocol.HitInPage, Item: string(item), Number: m.ItemNumber(item), Title: d.Title,
-						Document: string(d.ID), Version: v.Number, Page: page, Before: at.Before, Match: at.Match, After: at.After})
-				}
+				match.Pages++
+				at := places[0]
+				hits = protocol.ExactHitsFirst(append(hits, protocol.MeetingHit{In: protocol.HitInPage, Item: string(item), Number: m.ItemNumber(item), Title: d.Title,
+					Document: string(d.ID), Version: v.Number, Page: page, Before: at.Before, Match: at.Match, After: at.After, Near: at.Near}), protocol.MaxMeetingHits)
 			}
 		}
 	}
+	hits = slices.Concat(match.Hits, hits)
+	match.Hits = protocol.ExactHitsFirst(hits, len(hits))
 }

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	index "phonghop/shared/domain/search"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -31,6 +32,7 @@ type SearchHit struct {
 	Position                           agenda.Position
 	Hash                               string
 	TextBefore, MatchedText, TextAfter string
+	IsNearMiss                         bool
 	// LineRectangles holds one rectangle per text line: left, top, right, bottom in points.
 	LineRectangles [][4]float64
 	// Official is set for a hit in an issued document. Position then has no document.
@@ -63,10 +65,11 @@ type SearchView struct {
 	Scope       SearchScope
 	IsSearching bool
 	ErrorCode   string
-	// MatchDiacritics means that diacritics must match, because the phrase contains some.
-	MatchDiacritics bool
-	Groups          []DocumentSearchHits
-	HitCount        int // number of hits in Groups
+	// Own holds the hits in the user's own notes, questions and opinions.
+	Own []protocol.MeetingHit
+	// Groups holds the exact matches in the documents, followed by the near misses.
+	Groups   []DocumentSearchHits
+	HitCount int // number of hits in Groups
 	// HasMore means that there are more than MaxSearchHits hits.
 	HasMore               bool
 	UnsearchableDocuments []UnsearchableDocument
@@ -86,13 +89,25 @@ func (v SearchView) Hits() []SearchHit {
 	return out
 }
 
-// documentSearch is a search within one meeting. The service's mutex guards all fields except query.
+// DocumentCount returns the number of documents with hits. A document can have two groups.
+func (v SearchView) DocumentCount() int {
+	seen := map[string]bool{}
+	for _, g := range v.Groups {
+		seen[string(g.Document)+"/"+g.Hash] = true
+	}
+	return len(seen)
+}
+
+// documentSearch is a search within one meeting. The service's mutex guards all fields except query and
+// cachedNearMisses, which only the searching goroutine uses.
 type documentSearch struct {
 	query        text.Query
 	cancel       context.CancelFunc
 	view         SearchView // without Groups and Unsearchable
 	hits         []SearchHit
 	unsearchable []UnsearchableDocument
+	// cachedNearMisses holds the near misses that a search of the cache has found so far. They follow hits when it ends.
+	cachedNearMisses []SearchHit
 }
 
 // Search starts a search in a meeting's documents and cancels the previous search. It searches on the server if the
@@ -115,7 +130,7 @@ func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) e
 		}
 		return device.NewError(protocol.CodeInvalid)
 	}
-	search := &documentSearch{query: q, view: SearchView{Phrase: phrase, Scope: scope, IsSearching: true, MatchDiacritics: q.IsAccentSensitive()}}
+	search := &documentSearch{query: q.WithNearMisses(), view: SearchView{Phrase: phrase, Scope: scope, IsSearching: true}}
 	ctx, cancel := context.WithCancel(login.Context)
 	search.cancel = cancel
 	svc.searchByMeeting[meetingID] = search
@@ -154,6 +169,10 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 		g.Hits = append(g.Hits, h)
 		v.HitCount++
 	}
+	v.Groups = splitAtFirstNearMiss(v.Groups)
+	v.Own = slices.DeleteFunc(slices.Clone(v.Own), func(h protocol.MeetingHit) bool {
+		return h.Item != "" && !m.MaySeeItem(view.Me.ID, meeting.ItemID(h.Item))
+	})
 	for _, s := range search.unsearchable {
 		if d, ok := m.Contents[s.Item].Document(s.Document); ok {
 			s.Title = d.Title
@@ -173,10 +192,14 @@ func (svc *Service) runSearch(ctx context.Context, s *session.Session, meetingID
 	err := svc.searchServer(ctx, s, meetingID, search)
 	kept := session.CodeOf(err) == session.CodeNetwork || session.CodeOf(err) == session.CodeNotCached
 	if kept && ctx.Err() == nil {
+		svc.searchOwnCachedTexts(ctx, meetingID, search)
 		svc.searchCache(ctx, s, meetingID, search)
 		err = nil
 	}
 	svc.updateSearch(ctx, meetingID, search, func() {
+		for _, h := range search.cachedNearMisses {
+			search.addHit(h)
+		}
 		search.view.IsSearching = false
 		if err != nil {
 			search.view.ErrorCode = device.ErrorCode(err)
@@ -206,9 +229,10 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 		}
 		total += len(found.Hits)
 		svc.updateSearch(ctx, meetingID, search, func() {
+			search.view.Own = append(search.view.Own, found.Own...)
 			for _, h := range found.Hits {
 				search.addHit(SearchHit{Position: agenda.Position{Item: meeting.ItemID(h.Item), Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
-					Hash: h.Hash, TextBefore: h.Before, MatchedText: h.Match, TextAfter: h.After, LineRectangles: h.Boxes})
+					Hash: h.Hash, TextBefore: h.Before, MatchedText: h.Match, TextAfter: h.After, LineRectangles: h.Boxes, IsNearMiss: h.Near})
 			}
 			for _, u := range found.Unsearched {
 				search.view.UnindexedPageCount += u.Unread
@@ -288,7 +312,12 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 		}
 		pos.Place.Page = page
 		for _, p := range places {
-			hits = append(hits, SearchHit{Position: pos, Hash: v.Hash, TextBefore: p.Before, MatchedText: p.Match, TextAfter: p.After, LineRectangles: p.Boxes})
+			h := SearchHit{Position: pos, Hash: v.Hash, TextBefore: p.Before, MatchedText: p.Match, TextAfter: p.After, LineRectangles: p.Boxes, IsNearMiss: p.Near}
+			if !p.Near {
+				hits = append(hits, h)
+			} else if len(search.cachedNearMisses) <= MaxSearchHits {
+				search.cachedNearMisses = append(search.cachedNearMisses, h)
+			}
 		}
 	}
 	full := false
@@ -305,6 +334,25 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 	return !full
 }
 
+// searchOwnCachedTexts searches the user's notes, questions and opinions as the device knows them.
+func (svc *Service) searchOwnCachedTexts(ctx context.Context, meetingID string, search *documentSearch) {
+	view, scope := svc.device.SessionView(), search.view.Scope
+	m, author := view.Meetings[meetingID], index.Author{Person: view.Me.ID, Notes: view.Notes[meetingID].TypedNotes(), Item: scope.Item, Hash: scope.Hash}
+	own := index.New(m).FindOwn(m, author, search.query, protocol.MaxHits)
+	svc.updateSearch(ctx, meetingID, search, func() { search.view.Own = own })
+}
+
+// splitAtFirstNearMiss splits the group that has both exact matches and near misses, if there is one.
+func splitAtFirstNearMiss(groups []DocumentSearchHits) []DocumentSearchHits {
+	for i, g := range groups {
+		if at := slices.IndexFunc(g.Hits, func(h SearchHit) bool { return h.IsNearMiss }); at > 0 {
+			groups[i].Hits, g.Hits = g.Hits[:at], g.Hits[at:]
+			return slices.Insert(groups, i+1, g)
+		}
+	}
+	return groups
+}
+
 // isUnreadableRune reports whether r is a replacement or private-use character, which can fill pages that have no
 // usable text.
 func isUnreadableRune(r rune) bool { return r == unicode.ReplacementChar || unicode.Is(unicode.Co, r) }
@@ -313,16 +361,8 @@ func isUnreadableRune(r rune) bool { return r == unicode.ReplacementChar || unic
 // on the raw JSON, so that most pages without a match need not be decoded.
 func searchPageText(data []byte, q text.Query) (matches []protocol.PageMatch, blank bool) {
 	raw := string(data)
-	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, isUnreadableRune) {
-		form := text.LowerWithoutAccents(raw)
-		if q.IsAccentSensitive() {
-			form = text.LowerWithAccents(raw)
-		}
-		for _, word := range strings.Fields(q.Phrase()) {
-			if !strings.Contains(form, word) {
-				return nil, false
-			}
-		}
+	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, isUnreadableRune) && !q.MayOccurIn(raw) {
+		return nil, false
 	}
 	var page protocol.PageText
 	if json.Unmarshal(data, &page) != nil {

@@ -21,6 +21,7 @@ type Service struct {
 	followStateByMeeting     map[string]PresenterFollowState // keyed by meeting ID
 	subscribedLayerByMeeting map[string]meeting.LayerID      // subscribed shared layer, by meeting
 	documentLoads            map[string]*documentLoadResult
+	letterheadsByHash        map[string]*letterheadLoad
 	searchByMeeting          map[string]*documentSearch // keyed by meeting ID
 	meetingSearch            *meetingSearch             // nil if there is none
 	navigationByMeeting      map[string]*navigationState
@@ -43,7 +44,7 @@ func (svc *Service) onLoginStart(login *device.Login) {
 	defer svc.mu.Unlock()
 	svc.login = login
 	svc.followStateByMeeting, svc.subscribedLayerByMeeting, svc.documentLoads = map[string]PresenterFollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoadResult{}
-	svc.meetingSearch = nil
+	svc.meetingSearch, svc.letterheadsByHash = nil, map[string]*letterheadLoad{}
 	svc.searchByMeeting, svc.navigationByMeeting, svc.positionsMigratedByMeeting = map[string]*documentSearch{}, map[string]*navigationState{}, map[string]bool{}
 }
 

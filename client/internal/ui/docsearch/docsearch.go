@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -16,6 +17,8 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // Service is the part of reader.Service that this package uses.
@@ -41,6 +44,8 @@ type SearchPanel struct {
 	MaxListedHits      int               // number of hits listed
 	CurrentHitIndex    int               // index of the current hit, or -1
 	View               reader.SearchView // the results that Model last loaded
+	// OpenItem opens the agenda item of a hit that is not on a page. It must be set before the panel is drawn.
+	OpenItem func(meetingID string, item meeting.ItemID)
 
 	shell               *shell.Shell
 	service             Service
@@ -52,7 +57,7 @@ type SearchPanel struct {
 
 // New returns a Finder for a meeting and restores the last search in that meeting. The hash function returns the hash
 // of the open document, or "" if there is none. The open function displays a hit; it also receives the hit's index
-// among all hits.
+// among all hits, or -1 for one of the user's notes.
 func New(s *shell.Shell, service Service, meetingID string, hash func() string, open func(int, reader.SearchHit)) *SearchPanel {
 	f := &SearchPanel{shell: s, service: service, meetingID: meetingID, currentDocumentHash: hash, openHit: open, MaxListedHits: hitsPageSize, CurrentHitIndex: -1}
 	f.QueryField = input.NewTextField("", i18n.T("search.hint"))
@@ -162,7 +167,7 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 	if v.Phrase == "" {
 		return []fyne.CanvasObject{widget.NewText(i18n.T("search.help"), widget.StyleSecondary)}
 	}
-	out := f.statusMessages()
+	out := append(f.statusMessages(), f.ownHitRows()...)
 	hits, index := v.Hits(), 0
 	for _, g := range v.Groups {
 		if index >= f.MaxListedHits {
@@ -173,7 +178,7 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 			title = display.JoinWithDots(i18n.T("agenda.item", g.ItemNumber), title)
 		}
 		out = append(out, widget.WithPadding(0, 4, widget.Column(2, widget.NewText(title, widget.StyleStrong),
-			widget.NewText(i18n.N("search.hits", len(g.Hits)), widget.StyleSecondary))))
+			widget.NewText(hitCountText(g.Hits), widget.StyleSecondary))))
 		var rows []fyne.CanvasObject
 		for _, h := range g.Hits {
 			if index >= f.MaxListedHits {
@@ -194,6 +199,44 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 	return out
 }
 
+// hitCountText returns the number of hits in a group. They are either all exact or all near misses.
+func hitCountText(hits []reader.SearchHit) string {
+	count := i18n.N("search.hits", len(hits))
+	if len(hits) > 0 && hits[0].IsNearMiss {
+		return display.JoinWithDots(i18n.T("search.near"), count)
+	}
+	return count
+}
+
+// ownHitRows lists the hits in the user's notes, questions and opinions.
+func (f *SearchPanel) ownHitRows() (out []fyne.CanvasObject) {
+	caption := ""
+	for _, h := range f.View.Own {
+		if label := display.SearchHitLabel(h); label != caption {
+			caption = label
+			out = append(out, widget.WithPadding(0, 4, widget.NewText(label, widget.StyleStrong)))
+		}
+		page := ""
+		if h.Page > 0 {
+			page = strconv.Itoa(h.Page)
+		}
+		out = append(out, widget.NewDocumentExcerptRow(page, h.Before, h.Match, h.After, false, func() { f.openOwnHit(h) }))
+	}
+	return out
+}
+
+// openOwnHit opens the page of a note, or the agenda item of any other text.
+func (f *SearchPanel) openOwnHit(h protocol.MeetingHit) {
+	f.CurrentHitIndex = -1
+	f.shell.Window.Canvas().Unfocus()
+	switch item := meeting.ItemID(h.Item); {
+	case h.Document != "":
+		f.openHit(-1, reader.SearchHit{Position: agenda.Position{Item: item, Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}}})
+	case item != "":
+		f.OpenItem(f.meetingID, item)
+	}
+}
+
 // statusMessages returns the search status and lists what could not be searched.
 func (f *SearchPanel) statusMessages() []fyne.CanvasObject {
 	v := f.View
@@ -207,15 +250,14 @@ func (f *SearchPanel) statusMessages() []fyne.CanvasObject {
 		}))
 	case v.IsSearching && v.HitCount == 0:
 		say(i18n.T("search.busy"))
+	case v.HitCount == 0 && len(v.Own) > 0:
+		say(i18n.N("search.hits", len(v.Own)))
 	case v.HitCount == 0:
 		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleStrong))
-		if v.MatchDiacritics {
-			say(i18n.T("search.none_exact"))
-		}
 	case v.HasMore:
 		say(i18n.T("search.first", v.HitCount))
 	default:
-		say(i18n.N("search.hits_in", v.HitCount, i18n.N("agenda.documents", len(v.Groups))))
+		say(i18n.N("search.hits_in", v.HitCount, i18n.N("agenda.documents", v.DocumentCount())))
 	}
 	if v.SearchedCacheOnly {
 		text := i18n.T("search.kept")

@@ -68,21 +68,20 @@ func (v *Page) Back() bool {
 // Close implements shell.View.
 func (v *Page) Close() { v.meetingSearch.stopDebounceTimer() }
 
-// hasManyMeetings reports whether the list is long enough to need a search field.
-func (v *Page) hasManyMeetings() bool {
-	return len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past) > maxMeetingsWithoutSearch
+func (v *Page) meetingCount() int {
+	return len(v.meetingsView.Running) + len(v.meetingsView.Upcoming) + len(v.meetingsView.Past)
 }
 
-// StartSearch implements shell.SearchShortcutHandler. The search field exists only when the meeting list is long.
+// StartSearch implements shell.SearchShortcutHandler. The search field exists from the first meeting on.
 func (v *Page) StartSearch() {
-	if v.hasManyMeetings() {
+	if v.meetingCount() > 0 {
 		v.Shell.Window.Canvas().Focus(v.meetingSearch.queryField.Focusable())
 	}
 }
 
 // TypedRune starts a search of the meetings when the user types a character on the home screen.
 func (v *Page) TypedRune(r rune) {
-	if v.hasManyMeetings() {
+	if v.meetingCount() > 0 {
 		v.StartSearch()
 		v.meetingSearch.queryField.Focusable().TypedRune(r)
 	}
@@ -90,7 +89,7 @@ func (v *Page) TypedRune(r rune) {
 
 // Draw implements shell.View.
 func (v *Page) Draw() fyne.CanvasObject {
-	if v.hasManyMeetings() && v.meetingSearch.resultsView.IsActive() {
+	if v.meetingCount() > 0 && v.meetingSearch.resultsView.IsActive() {
 		return v.drawSearchResults()
 	}
 	top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", v.UserButton())
@@ -98,7 +97,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 	if room := v.Shell.RoomName(); room != "" {
 		objects = append(objects, widget.NewText(room, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	}
-	if v.hasManyMeetings() {
+	if v.meetingCount() > 0 {
 		objects = append(objects, v.meetingSearch.draw())
 	}
 	for _, m := range v.meetingsView.Running {
@@ -187,7 +186,7 @@ func (v *Page) buildMeetingSection(titleKey string, rows []agenda.MeetingRow) []
 
 // buildPastMeetingsSection lists the past meetings, latest first. A long list is grouped by month.
 func (v *Page) buildPastMeetingsSection() []fyne.CanvasObject {
-	if !v.hasManyMeetings() {
+	if v.meetingCount() <= maxMeetingsWithoutFilters {
 		return v.buildMeetingSection("meetings.past", v.meetingsView.Past)
 	}
 	out := []fyne.CanvasObject{widget.WithPadding(0, 6, widget.NewText(i18n.T("meetings.past"), widget.StyleHeading))}

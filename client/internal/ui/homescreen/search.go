@@ -24,9 +24,9 @@ import (
 )
 
 const (
-	// maxMeetingsWithoutSearch is the largest number of meetings that the home screen lists without showing a search
-	// field.
-	maxMeetingsWithoutSearch = 8
+	// maxMeetingsWithoutFilters is the largest number of meetings that the home screen lists without filters and without
+	// grouping them by month.
+	maxMeetingsWithoutFilters = 8
 	// pastMeetingsPageSize is how many past meetings are listed initially, and how many the "show more" button adds.
 	pastMeetingsPageSize = 30
 	// maxFilterChoices is the maximum number of years, and also of meeting kinds, that the search offers as filters.
@@ -170,13 +170,16 @@ func (f *meetingSearch) buildResultList() []fyne.CanvasObject {
 			if p.In == protocol.HitInMeeting {
 				continue // already shown on the card
 			}
-			if label := searchHitLabel(p); label != caption {
+			if label := display.SearchHitLabel(p); label != caption {
 				caption = label
 				rows = append(rows, widget.WithPadding(0, 4, widget.NewText(label, widget.StyleSecondary)))
 			}
 			number := ""
+			if p.Page > 0 {
+				number = strconv.Itoa(p.Page)
+			}
 			if p.In == protocol.HitInPage {
-				number, pages = strconv.Itoa(p.Page), pages+1
+				pages++
 			}
 			rows = append(rows, widget.NewDocumentExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.OpenSearchHit(m.Meeting.ID, p, v.Phrase) }))
 		}
@@ -193,21 +196,6 @@ func (f *meetingSearch) buildResultList() []fyne.CanvasObject {
 	return out
 }
 
-// searchHitLabel returns a label that says where in a meeting the search text was found.
-func searchHitLabel(p protocol.MeetingHit) string {
-	if p.Official != "" {
-		return p.Title
-	}
-	at := i18n.T("agenda.item", p.Number)
-	switch p.In {
-	case protocol.HitInPage:
-		return display.JoinWithDots(at, p.Title)
-	case protocol.HitInConclusion:
-		return display.JoinWithDots(at, i18n.T("finding.conclusion"))
-	}
-	return at
-}
-
 // statusMessages returns the progress, empty-result and error messages of the search.
 func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
 	v := f.resultsView
@@ -220,9 +208,6 @@ func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
 		out = append(out, widget.NewText(i18n.T("finding.none"), widget.StyleStrong))
 	case len(v.Meetings) == 0:
 		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleStrong))
-		if v.MatchDiacritics {
-			out = append(out, widget.NewText(i18n.T("search.none_exact"), widget.StyleSecondary))
-		}
 	}
 	if v.SearchedCacheOnly {
 		out = append(out, widget.NewBanner(widget.BannerOffline, i18n.T("finding.kept"), "", nil))

@@ -16,8 +16,8 @@ import (
 
 func TestMeetingSearch(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	if len(screentest.FindAll[*input.Choice](s))+len(screentest.FindAll[*input.TextField](s)) > 0 {
-		t.Error("a list of four meetings has search controls")
+	if len(screentest.FindAll[*input.Choice](s)) > 0 || len(screentest.FindAll[*input.TextField](s)) != 1 {
+		t.Error("a list of four meetings must have the search field and no filters")
 	}
 	s = screentest.New(t, screentest.FakeWithManyMeetings(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	home := s.TopView().(*Page)

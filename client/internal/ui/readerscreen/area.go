@@ -23,6 +23,8 @@ import (
 type Area struct {
 	Shell *shell.Shell
 	Services
+	// OpenItem opens the page of an agenda item.
+	OpenItem func(meetingID string, item meeting.ItemID)
 
 	// These callbacks open or embed screens that other packages implement. Package app sets the callbacks.
 	OpenVersionComparison func(meetingID string, position agenda.Position)

@@ -102,6 +102,7 @@ func newPage(a *Area, meetingID string) *Page {
 	r := &Page{Area: a, meetingID: meetingID, pageView: pageview.NewPageView(), scroll: pane.NewScroll(), speakerControls: a.NewFloorControls(meetingID)}
 	r.pages = newPageList(r)
 	r.documentFinder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return r.readerView.DocumentHash }, r.openSearchHit)
+	r.documentFinder.OpenItem = a.OpenItem
 	r.annotator = newAnnotator(r)
 	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
 	r.tabs = newTabStrip(r)

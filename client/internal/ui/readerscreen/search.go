@@ -37,7 +37,7 @@ func newSearchScreen(a *Area, meetingID string) *searchScreen {
 		r.documentFinder.CurrentHitIndex = index
 		a.Shell.Push(r)
 	})
-	v.finder.SearchAllDocuments = true
+	v.finder.SearchAllDocuments, v.finder.OpenItem = true, a.OpenItem
 	return v
 }
 

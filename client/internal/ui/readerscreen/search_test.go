@@ -17,7 +17,7 @@ import (
 
 func offlineSearchResults() reader.SearchView {
 	v := screentest.SampleSearchResults()
-	v.Phrase, v.MatchDiacritics, v.SearchedCacheOnly, v.UncachedPageCount = "dau tu", false, true, 31
+	v.Phrase, v.SearchedCacheOnly, v.UncachedPageCount = "dau tu", true, 31
 	return v
 }
 

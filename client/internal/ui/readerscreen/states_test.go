@@ -79,7 +79,7 @@ func screenCases(t *testing.T) []screentest.Case {
 		{"reader-presenting-en", with(presenterView()), screentest.EnglishOptions(theme.Dark), screentest.TabletSize, withPanel(presentPanel)},
 		{"search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) }},
 		{"search-offline-en-phone", looked(offlineSearchResults()), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) }},
-		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư", MatchDiacritics: true}), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) }},
+		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư"}), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) }},
 		{"reader-search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
 			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)

@@ -147,7 +147,7 @@ func FakeWithSearchResults() *Fake {
 	page := func(n int, before, match, after string) protocol.MeetingHit {
 		return protocol.MeetingHit{In: protocol.HitInPage, Item: "i2", Number: "2", Title: "Tờ trình về dự toán ngân sách năm 2027", Document: "d1", Version: 1, Page: n, Before: before, Match: match, After: after}
 	}
-	f.MeetingSearchView = reader.MeetingSearchView{Phrase: "đầu tư", MatchDiacritics: true, HasMore: true, Meetings: []protocol.MeetingMatch{
+	f.MeetingSearchView = reader.MeetingSearchView{Phrase: "đầu tư", HasMore: true, Meetings: []protocol.MeetingMatch{
 		{Meeting: line(0), Pages: 14, Hits: []protocol.MeetingHit{
 			{In: protocol.HitInConclusion, Item: "i2", Number: "2", Title: "Dự toán", Before: "Thống nhất kế hoạch", Match: "đầu tư", After: "công trung hạn; giao Sở Tài chính hoàn thiện tờ trình."},
 			page(6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng"), page(11, "…theo Luật", "Đầu tư", "công")}},
@@ -193,7 +193,7 @@ func SampleSearchResults() reader.SearchView {
 		return reader.SearchHit{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: doc, Version: 1, Page: page}}, Hash: hash,
 			TextBefore: before, MatchedText: match, TextAfter: after, LineRectangles: [][4]float64{{230, y, 300, y + 14}}}
 	}
-	return reader.SearchView{Phrase: "đầu tư", MatchDiacritics: true, HitCount: 4,
+	return reader.SearchView{Phrase: "đầu tư", HitCount: 4,
 		Groups: []reader.DocumentSearchHits{
 			{Item: "i2", ItemNumber: "2", Document: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Hash: "h1", Hits: []reader.SearchHit{
 				hit("d1", "h1", 6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng, trong đó", 205),

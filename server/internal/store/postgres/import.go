@@ -87,8 +87,8 @@ func convertSearchRow(row []any) []any {
 	if words == "" {
 		return nil
 	}
-	exact, folded := text.SearchableForms(words)
-	return append(row[:2], exact, folded, searchIndexTokens(folded))
+	forms := text.SearchableForms(words)
+	return append(row[:2], forms.Exact, forms.Folded, forms.Loose, pageIndexTokens(forms))
 }
 
 // targetTable returns the name of the table to insert into.
@@ -104,7 +104,7 @@ func (table tableImport) targetColumns() []string {
 	case "page":
 		return []string{"document", "number", "words", "edition", "blank"}
 	case "page_text":
-		return []string{"document", "number", "exact", "folded", "words"}
+		return []string{"document", "number", "exact", "folded", "loose", "words"}
 	}
 	return append(append([]string{}, table.columns...), table.extraColumns...)
 }

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/postgres/pgtest"
+	"phonghop/server/internal/store/storetest"
 	"phonghop/shared/protocol"
 )
 
@@ -128,6 +129,19 @@ func TestOpenRejectsUnusableDatabases(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestUpgradeRebuildsSearchIndexForNearMisses(t *testing.T) {
+	server := pgtest.Start(t)
+	address := server.Database(t)
+	db := openAt(t, address)
+	storetest.PutNearMissSample(t, db.Documents())
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+	server.ExecInDatabaseAtURL(t, address, `ALTER TABLE page_text DROP COLUMN loose; UPDATE page_text SET exact = '', folded = '', words = '{}';
+		DELETE FROM migration WHERE name LIKE '%loose_search.sql'`)
+	storetest.CheckNearMissSample(t, openAt(t, address).Documents())
 }
 
 func TestChainReportsTamperedEntry(t *testing.T) {

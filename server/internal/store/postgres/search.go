@@ -4,10 +4,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/jackc/pgx/v5"
 
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/text"
 )
@@ -34,21 +36,62 @@ func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, plain stri
 		_, err := tx.Exec(ctx, `DELETE FROM page_text WHERE document = (SELECT id FROM document WHERE hash = $1) AND number = $2`, hash, page)
 		return err
 	}
-	exact, folded := text.SearchableForms(plain)
-	_, err := tx.Exec(ctx, `INSERT INTO page_text (document, number, exact, folded, words) SELECT id, $2, $3, $4, $5 FROM document WHERE hash = $1
-		ON CONFLICT (document, number) DO UPDATE SET exact = excluded.exact, folded = excluded.folded, words = excluded.words`,
-		hash, page, exact, folded, searchIndexTokens(folded))
+	forms := text.SearchableForms(plain)
+	_, err := tx.Exec(ctx, `INSERT INTO page_text (document, number, exact, folded, loose, words) SELECT id, $2, $3, $4, $5, $6 FROM document WHERE hash = $1
+		ON CONFLICT (document, number) DO UPDATE SET exact = excluded.exact, folded = excluded.folded, loose = excluded.loose, words = excluded.words`,
+		hash, page, forms.Exact, forms.Folded, forms.Loose, pageIndexTokens(forms))
 	return err
 }
 
-// searchPhraseSQLCondition returns the SQL condition that matches pages containing the search phrase. In the SQL, f is
-// the alias of the page table, $1 is the phrase, and $2 holds the phrase's index tokens.
+// pageIndexTokens returns the words by which the search index finds a page.
+func pageIndexTokens(forms text.Forms) []string {
+	return searchIndexTokens(forms.Folded + " " + forms.Loose)
+}
+
+// reindexBatchSize is the number of pages that upgradeSearchIndex rebuilds per transaction.
+const reindexBatchSize = 200
+
+// upgradeSearchIndex rebuilds the search index entries that an older version wrote. It commits each batch, so an
+// interrupted upgrade continues at the next start.
+func upgradeSearchIndex(ctx context.Context, conn *pgx.Conn) error {
+	type row struct {
+		document int64
+		number   int
+		words    []byte
+	}
+	for {
+		rows, _ := conn.Query(ctx, `SELECT f.document, f.number, p.words FROM page_text f LEFT JOIN page p USING (document, number)
+			WHERE f.loose IS NULL ORDER BY f.document, f.number LIMIT $1`, reindexBatchSize)
+		outdated, err := sqlcommon.Collect(rows, func(r *row) []any { return []any{&r.document, &r.number, &r.words} })
+		if err != nil || len(outdated) == 0 {
+			return err
+		}
+		var batch pgx.Batch
+		for _, r := range outdated {
+			page, _ := codec.DecodePageText(r.words) // a corrupt page is indexed as empty, so that the room still opens
+			forms := text.SearchableForms(strings.Join(page.WordTexts(), " "))
+			batch.Queue(`UPDATE page_text SET exact = $3, folded = $4, loose = $5, words = $6 WHERE document = $1 AND number = $2`,
+				r.document, r.number, forms.Exact, forms.Folded, forms.Loose, pageIndexTokens(forms))
+		}
+		if err := conn.SendBatch(ctx, &batch).Close(); err != nil {
+			return err
+		}
+	}
+}
+
+// searchPhraseSQLCondition returns the SQL condition that matches the pages on which q occurs. In the SQL, f is the
+// alias of the page_text table, and args are the parameters $1 to $4.
 func searchPhraseSQLCondition(q text.Query) (condition string, args []any) {
 	column := "folded"
 	if q.IsAccentSensitive() {
 		column = "exact"
 	}
-	return `f.words @> $2 AND strpos(' ' || f.` + column + ` || ' ', ' ' || $1 || ' ') > 0`, []any{q.Phrase(), searchIndexTokens(text.LowerWithoutAccents(q.Phrase()))}
+	var looseTokens []string // nil is sent as NULL, which matches no page
+	if loose := q.LoosePhrase(); loose != "" {
+		looseTokens = searchIndexTokens(loose)
+	}
+	return `(f.words @> $2 AND strpos(' ' || f.` + column + ` || ' ', ' ' || $1 || ' ') > 0 OR f.words @> $4 AND strpos(' ' || f.loose || ' ', ' ' || $3 || ' ') > 0)`,
+		[]any{q.Phrase(), searchIndexTokens(text.LowerWithoutAccents(q.Phrase())), q.LoosePhrase(), looseTokens}
 }
 
 // searchBatchSize is the number of matching pages read per query.
@@ -64,8 +107,8 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 	condition, args := searchPhraseSQLCondition(q)
 	err := d.db.view(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		rows, _ := tx.Query(ctx, `SELECT f.document, f.number
-			FROM unnest($3::text[]) WITH ORDINALITY wanted (hash, place) JOIN document d ON d.hash = wanted.hash JOIN page_text f ON f.document = d.id
-			WHERE `+condition+` ORDER BY wanted.place, f.number OFFSET $4`, append(args, hashes, skip)...)
+			FROM unnest($5::text[]) WITH ORDINALITY wanted (hash, place) JOIN document d ON d.hash = wanted.hash JOIN page_text f ON f.document = d.id
+			WHERE `+condition+` ORDER BY wanted.place, f.number OFFSET $6`, append(args, hashes, skip)...)
 		matches, err := sqlcommon.Collect(rows, func(p *pageRef) []any { return []any{&p.document, &p.number} })
 		if err != nil {
 			return err

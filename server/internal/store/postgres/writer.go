@@ -88,6 +88,9 @@ func (w *writer) takeRoomOwnership(ctx context.Context) error {
 	if err := roomMigrations.migrate(ctx, w.conn); err != nil {
 		return err
 	}
+	if err := upgradeSearchIndex(ctx, w.conn); err != nil {
+		return fmt.Errorf("upgrade the search index: %w", err)
+	}
 	// This commit waits for the standby. Commits are replicated in order, so afterwards the standby also has all
 	// commits of the server that served the room before.
 	err := w.conn.QueryRow(ctx, `UPDATE hold SET holder = $1 RETURNING writes`, w.db.fencingToken).Scan(&w.lastWriteNumber)

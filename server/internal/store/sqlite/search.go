@@ -17,16 +17,13 @@ import (
 // registerSearchFuncs registers the SQL functions that normalize page text, which are needed to index text that is
 // already stored.
 var registerSearchFuncs = sync.OnceFunc(func() {
-	for name, pick := range map[string]func(exact, folded string) string{
-		"search_exact":  func(exact, _ string) string { return exact },
-		"search_folded": func(_, folded string) string { return folded },
-	} {
+	for name, form := range map[string]func(string) string{"search_exact": text.ExactForm, "search_folded": text.FoldedForm, "search_loose": text.LooseForm} {
 		sqlite.MustRegisterDeterministicScalarFunction(name, 1, func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
 			page, ok := args[0].(string)
 			if !ok {
 				return nil, fmt.Errorf("%s: argument is not text", name)
 			}
-			return pick(text.SearchableForms(page)), nil
+			return form(page), nil
 		})
 	}
 })
@@ -36,8 +33,8 @@ func (c *txn) indexPage(hash string, page int, encoded string) error {
 	if _, err := c.Exec(`DELETE FROM page_text WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`, page, hash); err != nil || encoded == "" {
 		return err
 	}
-	exact, folded := text.SearchableForms(encoded)
-	_, err := c.Exec(`INSERT INTO page_text (rowid, exact, folded) SELECT id << 20 | ?, ?, ? FROM document WHERE hash = ?`, page, exact, folded, hash)
+	forms := text.SearchableForms(encoded)
+	_, err := c.Exec(`INSERT INTO page_text (rowid, exact, folded, loose) SELECT id << 20 | ?, ?, ?, ? FROM document WHERE hash = ?`, page, forms.Exact, forms.Folded, forms.Loose, hash)
 	return err
 }
 
@@ -69,7 +66,11 @@ func fullTextMatchExpression(q text.Query) string {
 	if q.IsAccentSensitive() {
 		column = "exact"
 	}
-	return column + ` : "` + q.Phrase() + `"`
+	expression := column + ` : "` + q.Phrase() + `"`
+	if loose := q.LoosePhrase(); loose != "" {
+		expression += ` OR loose : "` + loose + `"`
+	}
+	return expression
 }
 
 // SearchAll implements document.Store. It counts the matches with a single query of the search index and does not load

@@ -13,6 +13,7 @@ import (
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/storetest"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -160,6 +161,17 @@ func TestSearchIndexesTextFromOlderSchema(t *testing.T) {
 	if old, err = documents.ListOutdatedText(t.Context(), 1); err != nil || len(old) != 0 {
 		t.Errorf("ListOutdatedText(1) = %v, %v, want none", old, err)
 	}
+}
+
+func TestUpgradeRebuildsSearchIndexForNearMisses(t *testing.T) {
+	dir := t.TempDir()
+	db := openAt(t, dir)
+	storetest.PutNearMissSample(t, db.Documents())
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+	downgrade(t, dir, 17)
+	storetest.CheckNearMissSample(t, openAt(t, dir).Documents())
 }
 
 // BenchmarkSearch searches 10,000 pages in 50 documents for a phrase on every fifth page (one result page) and for a

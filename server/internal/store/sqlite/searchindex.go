@@ -26,7 +26,7 @@ func dropSearchIndex(ctx context.Context, db *sql.DB) error {
 }
 
 // ensureSearchIndex rebuilds the search index if the index is missing. It builds the index from the stored page text,
-// as the schema migration that added the index does.
+// as the latest schema migration of the index does.
 func ensureSearchIndex(ctx context.Context, db *sql.DB) error {
 	var exists bool
 	err := db.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'page_text')`).Scan(&exists)
@@ -39,10 +39,10 @@ func ensureSearchIndex(ctx context.Context, db *sql.DB) error {
 	}
 	_, err = tx.ExecContext(ctx, `
 		CREATE VIRTUAL TABLE page_text USING fts5 (
-			exact, folded, content = '', contentless_delete = 1, tokenize = 'unicode61 remove_diacritics 0'
+			exact, folded, loose, content = '', contentless_delete = 1, tokenize = 'unicode61 remove_diacritics 0'
 		);
-		INSERT INTO page_text (rowid, exact, folded)
-		SELECT document << 20 | number, search_exact(text), search_folded(text) FROM page WHERE text <> '';`)
+		INSERT INTO page_text (rowid, exact, folded, loose)
+		SELECT document << 20 | number, search_exact(text), search_folded(text), search_loose(text) FROM page WHERE text <> '';`)
 	if err != nil {
 		_ = tx.Rollback() // SQLite may have rolled back already
 		return err

@@ -23,12 +23,15 @@ func textFromLines(lines ...string) (out document.Text) {
 }
 
 // searchPages searches for a phrase and returns the matching pages as one string. For example, "a3 b1" means page 3 of
-// document a and page 1 of document b.
+// document a and page 1 of document b. A phrase that starts with ~ also finds near misses.
 func searchPages(t *testing.T, s document.Store, input string, skip, limit int, digits ...string) string {
 	t.Helper()
 	q, ok := text.ParseQuery(input)
 	if !ok {
 		t.Fatalf("ParseQuery(%q) failed", input)
+	}
+	if strings.HasPrefix(input, "~") {
+		q = q.WithNearMisses()
 	}
 	var hashes, out []string
 	for _, d := range digits {
@@ -53,6 +56,7 @@ func testDocumentSearch(t *testing.T, open func() document.Store) {
 		"a": {textFromLines("Tổng mức Đầu", "tư công năm 2027"), {}, textFromLines("dau tu (khong dau)"), textFromLines("ĐẦU-TƯ CÔNG: 12%", "đầu tư")},
 		"b": {textFromLines("hoà bình"), textFromLines("Hòa Bình", `"OR" NEAR * công`)},
 		"c": {textFromLines("đầu tư")},
+		"e": {textFromLines("ngân sách nhà nƣớc", "số 05/2026/QĐ-UBND"), textFromLines("1.250 tỷ, CV20261755"), textFromLines("1250 ngan sach")},
 	} {
 		putDocument(t, s, newDocument(digit, 10))
 		for i := len(pages); i > 0; i-- {
@@ -77,6 +81,17 @@ func testDocumentSearch(t *testing.T, open func() document.Store) {
 		check("b2", `"or" near *`, "b")
 		check("a4", "12%", "a")
 		check("", "dau tu")
+		check("", "ngân sach", "e")
+		check("e1 e3", "~ngân sach", "e")
+		check("e1", "~5/2026/QĐ-UBND", "e")
+		check("e3", "1250", "e")
+		check("e2 e3", "~1250", "e")
+		check("e2", "~250", "e")
+		check("e2", "~20261755", "e")
+		check("", "~2026175", "e")
+		check("e1", "nhà nước", "e")
+		check("e1", "nha nuoc", "e")
+		check("c1 a1 a3 a4", "~đầu tư", "c", "a")
 		check("c1", "dau tu", "9", "c", "8")
 		s = open()
 	}
@@ -116,6 +131,9 @@ func testDocumentSearchAll(t *testing.T, open func() document.Store) {
 	check := func(input string, want map[string]int) {
 		t.Helper()
 		q, ok := text.ParseQuery(input)
+		if strings.HasPrefix(input, "~") {
+			q = q.WithNearMisses()
+		}
 		if got, err := s.SearchAll(t.Context(), q); !ok || err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%q: %v, %v, want %v", input, got, err, want)
 		}
@@ -124,6 +142,7 @@ func testDocumentSearchAll(t *testing.T, open func() document.Store) {
 		check("đầu tư", map[string]int{fakeHash("a"): 2, fakeHash("c"): 1})
 		check("dau tu", map[string]int{fakeHash("a"): 3, fakeHash("c"): 1})
 		check("hòa bình", map[string]int{fakeHash("b"): 1})
+		check("~đầu tu", map[string]int{fakeHash("a"): 3, fakeHash("c"): 1})
 		check("tư đầu", map[string]int{})
 		s = open()
 	}
@@ -151,5 +170,27 @@ func testDocumentTextCoverage(t *testing.T, open func() document.Store) {
 	putText(t, s, fakeHash("a"), 2, textFromLines("đã đọc lại"))
 	if got, err := s.Coverage(t.Context(), []string{fakeHash("a")}); err != nil || got[fakeHash("a")].BlankPages != 1 {
 		t.Errorf("Coverage: %v, %v", got, err)
+	}
+}
+
+// nearMissSamplePages is more than one batch of an index upgrade.
+const nearMissSamplePages = 210
+
+// PutNearMissSample stores a document for CheckNearMissSample.
+func PutNearMissSample(t *testing.T, s document.Store) {
+	t.Helper()
+	putDocument(t, s, newDocument("a", nearMissSamplePages))
+	for page := range nearMissSamplePages {
+		putText(t, s, fakeHash("a"), page+1, textFromLines("nhà nƣớc", "cấp 1.250 tỷ"))
+	}
+}
+
+// CheckNearMissSample checks that the search index has all forms of the text that PutNearMissSample stored.
+func CheckNearMissSample(t *testing.T, s document.Store) {
+	t.Helper()
+	for input, want := range map[string]int{"nhà nước cấp": nearMissSamplePages, "nha nuoc": nearMissSamplePages, "~1250": nearMissSamplePages, "1250": 0} {
+		if got := len(strings.Fields(searchPages(t, s, input, 0, 2*nearMissSamplePages, "a"))); got != want {
+			t.Errorf("%q is found on %d pages, want %d", input, got, want)
+		}
 	}
 }

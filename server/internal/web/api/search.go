@@ -1,14 +1,19 @@
 package api
 
 import (
+	"cmp"
+	"context"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"time"
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/search"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -17,7 +22,11 @@ import (
 // page, or a meeting when all meetings are searched.
 const maxSearchOffset = 1_000_000
 
-// search searches the documents of a meeting that the caller may read.
+// firstNearMissOffset is the offset at which the pages with near misses start in a search within a meeting. Smaller
+// offsets count the pages with exact matches.
+const firstNearMissOffset = maxSearchOffset / 2
+
+// search searches the documents of a meeting that the caller may read, and the caller's own texts.
 func (h *DocumentHandler) search(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	query := r.URL.Query()
 	q, ok := text.ParseQuery(query.Get("q"))
@@ -35,31 +44,77 @@ func (h *DocumentHandler) search(_ http.ResponseWriter, r *http.Request, caller 
 	if err != nil {
 		return 0, nil, err
 	}
-	hashes, filesByHash := make([]string, len(files)), map[string]engine.ReadableFile{}
-	for i, file := range files {
-		hashes[i], filesByHash[file.Hash] = file.Hash, file
-	}
 	out := protocol.SearchResponse{Exact: q.IsAccentSensitive(), Hits: []protocol.Hit{}}
-	pages := offset
-	err = h.Documents.Search(r.Context(), hashes, q, offset, func(hash string, page int, pageText document.Text) bool {
-		if len(out.Hits) >= protocol.MaxHits {
-			out.Next = pages
-			return false
-		}
-		pages++
-		file := filesByHash[hash]
-		for _, match := range toPageText(page, pageText).Find(q, protocol.MaxHits) {
-			out.Hits = append(out.Hits, protocol.Hit{Item: string(file.Item), Document: string(file.Document), Version: file.Version, Hash: hash, Page: page, PageMatch: match})
-		}
-		return true
-	})
+	if offset < firstNearMissOffset {
+		err = h.addHits(r.Context(), &out, files, q, offset)
+	}
+	if err == nil && out.Next == 0 {
+		err = h.addHits(r.Context(), &out, files, q.WithNearMisses(), max(offset, firstNearMissOffset))
+	}
 	if err == nil && offset == 0 {
-		out.Unsearched, err = h.listUnsearchableDocuments(r, files, hashes)
+		out.Unsearched, err = h.listUnsearchableDocuments(r, files)
+	}
+	if err == nil && offset == 0 {
+		out.Own, err = h.findOwnInMeeting(r, caller, q.WithNearMisses())
 	}
 	if err != nil {
 		return 0, nil, err
 	}
 	return http.StatusOK, out, nil
+}
+
+// addHits adds the hits from the given offset on, and sets out.Next when the response is full. It adds only exact
+// matches below firstNearMissOffset, and only near misses from there on.
+func (h *DocumentHandler) addHits(ctx context.Context, out *protocol.SearchResponse, files []engine.ReadableFile, q text.Query, offset int) error {
+	near, skip := offset >= firstNearMissOffset, offset
+	if near {
+		skip -= firstNearMissOffset
+	}
+	return h.Documents.Search(ctx, hashesOf(files), q, skip, func(hash string, page int, pageText document.Text) bool {
+		matches := findOnPage(page, pageText, q, near)
+		if len(matches) > 0 && len(out.Hits) >= protocol.MaxHits {
+			out.Next = offset
+			return false
+		}
+		offset++
+		file := fileWithHash(files, hash)
+		for _, match := range matches {
+			out.Hits = append(out.Hits, protocol.Hit{Item: string(file.Item), Document: string(file.Document), Version: file.Version, Hash: hash, Page: page, PageMatch: match})
+		}
+		return true
+	})
+}
+
+// findOnPage returns either the near misses or the exact matches on a page.
+func findOnPage(page int, pageText document.Text, q text.Query, near bool) []protocol.PageMatch {
+	return slices.DeleteFunc(toPageText(page, pageText).Find(q, protocol.MaxHits), func(m protocol.PageMatch) bool { return m.Near != near })
+}
+
+func hashesOf(files []engine.ReadableFile) []string {
+	hashes := make([]string, len(files))
+	for i, file := range files {
+		hashes[i] = file.Hash
+	}
+	return hashes
+}
+
+// fileWithHash returns the file that has the given hash. There must be one.
+func fileWithHash(files []engine.ReadableFile, hash string) engine.ReadableFile {
+	return files[slices.IndexFunc(files, func(f engine.ReadableFile) bool { return f.Hash == hash })]
+}
+
+// findOwnInMeeting searches the caller's notes, questions and opinions within the scope of the request.
+func (h *DocumentHandler) findOwnInMeeting(r *http.Request, caller httpx.Caller, q text.Query) ([]protocol.MeetingHit, error) {
+	id := r.PathValue("meeting")
+	m, err := h.Registry.Searchable(r.Context(), caller.ID(), id)
+	if err != nil {
+		return nil, err
+	}
+	typed, err := h.Notes.TypedNotes(r.Context(), caller.ID(), id)
+	if err != nil {
+		return nil, err
+	}
+	return m.FindOwn(search.Author{Notes: typed, Item: meeting.ItemID(r.URL.Query().Get("item")), Hash: r.URL.Query().Get("hash")}, q, protocol.MaxHits), nil
 }
 
 // parseOffset parses the "from" parameter of a search.
@@ -77,8 +132,8 @@ func parseOffset(query url.Values) (int, error) {
 
 // listUnsearchableDocuments lists the documents that cannot be searched completely, because some of their pages are
 // scanned images or are not yet indexed.
-func (h *DocumentHandler) listUnsearchableDocuments(r *http.Request, files []engine.ReadableFile, hashes []string) (out []protocol.UnsearchedDocument, err error) {
-	coverage, err := h.Documents.Coverage(r.Context(), hashes)
+func (h *DocumentHandler) listUnsearchableDocuments(r *http.Request, files []engine.ReadableFile) (out []protocol.UnsearchedDocument, err error) {
+	coverage, err := h.Documents.Coverage(r.Context(), hashesOf(files))
 	if err != nil {
 		return nil, err
 	}
@@ -99,6 +154,9 @@ func toPageText(page int, pageText document.Text) protocol.PageText {
 		words := make([]protocol.TextWord, 0, len(line.Words))
 		for _, word := range line.Words {
 			b := word.Box
+			if !line.LegacyEncoded {
+				word.Text = text.RepairLetters(word.Text)
+			}
 			words = append(words, protocol.TextWord{Text: word.Text,
 				Box: [4]float64{roundToHundredthOfPoint(b.X), roundToHundredthOfPoint(b.Y), roundToHundredthOfPoint(b.X + b.W), roundToHundredthOfPoint(b.Y + b.H)}})
 		}
@@ -118,45 +176,73 @@ func (h *DocumentHandler) searchAllMeetings(_ http.ResponseWriter, r *http.Reque
 	if err != nil {
 		return 0, nil, err
 	}
-	pagesByHash := map[string]int{}
-	if q.Phrase() != "" {
-		if pagesByHash, err = h.Documents.SearchAll(r.Context(), q); err != nil {
-			return 0, nil, err
-		}
-	}
-	out := protocol.MeetingSearchResponse{Exact: q.IsAccentSensitive(), Meetings: []protocol.MeetingMatch{}}
-	var matches []matchingFiles
-	matched := 0
-	err = h.Registry.Search(r.Context(), caller.ID(), filter, func(m engine.SearchableMeeting) bool {
-		match := protocol.MeetingMatch{Meeting: m.Summary, Hits: m.FindText(q, protocol.MaxMeetingHits)}
-		files := matchingFiles{SearchableMeeting: m, filesByHash: map[string]engine.ReadableFile{}}
-		for _, d := range m.Documents() {
-			if n := pagesByHash[d.Hash]; n > 0 {
-				match.Pages += n
-				files.hashes, files.filesByHash[d.Hash] = append(files.hashes, d.Hash), d
-			}
-		}
-		switch {
-		case q.Phrase() != "" && len(match.Hits) == 0 && match.Pages == 0:
-			return true
-		case len(out.Meetings) == protocol.MaxFoundMeetings:
-			out.Next = matched
-			return false
-		}
-		if matched++; matched > offset {
-			out.Meetings, matches = append(out.Meetings, match), append(matches, files)
-		}
-		return true
-	})
-	for i := range matches {
-		if err == nil && len(matches[i].hashes) > 0 {
-			err = h.addMatchingPages(r, matches[i], q, &out.Meetings[i])
-		}
-	}
+	end := offset + protocol.MaxFoundMeetings
+	found, err := h.findMeetings(r.Context(), caller.ID(), q, filter, end+1)
 	if err != nil {
 		return 0, nil, err
 	}
+	out := protocol.MeetingSearchResponse{Exact: q.IsAccentSensitive(), Meetings: []protocol.MeetingMatch{}}
+	if len(found) > end {
+		out.Next = end
+	}
+	for _, m := range found[min(offset, len(found)):min(end, len(found))] {
+		pages, err := h.firstMatchingPages(r.Context(), m, q)
+		if err != nil {
+			return 0, nil, err
+		}
+		hits := slices.Concat(m.textHits, pages)
+		out.Meetings = append(out.Meetings, protocol.MeetingMatch{Meeting: m.Summary, Hits: protocol.ExactHitsFirst(hits, len(hits)), Pages: m.pages})
+	}
 	return http.StatusOK, out, nil
+}
+
+// foundMeeting is a meeting that matches a search, before any page text is loaded.
+type foundMeeting struct {
+	engine.SearchableMeeting
+	textHits          []protocol.MeetingHit
+	files             []engine.ReadableFile // the documents with matching pages
+	pages, exactPages int                   // pages includes exactPages
+}
+
+// findMeetings returns the meetings with an exact match, followed by those that have only near misses. It stops when it
+// has found enough meetings with an exact match.
+func (h *DocumentHandler) findMeetings(ctx context.Context, person string, q text.Query, filter engine.MeetingFilter, enough int) ([]foundMeeting, error) {
+	var exact, near []foundMeeting
+	if q.Phrase() == "" {
+		err := h.Registry.Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
+			exact = append(exact, foundMeeting{SearchableMeeting: m})
+			return len(exact) < enough
+		})
+		return exact, err
+	}
+	exactPagesByHash, err := h.Documents.SearchAll(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	q = q.WithNearMisses()
+	pagesByHash, err := h.Documents.SearchAll(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	var notesErr error
+	err = h.Registry.Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
+		var author search.Author
+		author.Notes, notesErr = h.Notes.TypedNotes(ctx, person, m.Summary.ID)
+		f := foundMeeting{SearchableMeeting: m, textHits: append(m.FindText(q, protocol.MaxMeetingHits), m.FindOwn(author, q, protocol.MaxMeetingHits)...)}
+		for _, d := range m.Documents() {
+			if n := pagesByHash[d.Hash]; n > 0 {
+				f.files, f.pages, f.exactPages = append(f.files, d), f.pages+n, f.exactPages+exactPagesByHash[d.Hash]
+			}
+		}
+		switch {
+		case f.exactPages > 0 || slices.ContainsFunc(f.textHits, func(hit protocol.MeetingHit) bool { return !hit.Near }):
+			exact = append(exact, f)
+		case f.pages > 0 || len(f.textHits) > 0:
+			near = append(near, f)
+		}
+		return notesErr == nil && len(exact) < enough
+	})
+	return append(exact, near...), cmp.Or(err, notesErr)
 }
 
 // parseSearchQuery parses the phrase, filter and offset of a search.
@@ -187,23 +273,23 @@ func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFil
 	return q, filter, offset, err
 }
 
-// matchingFiles holds those documents of one meeting in which the search phrase was found.
-type matchingFiles struct {
-	engine.SearchableMeeting
-	hashes      []string
-	filesByHash map[string]engine.ReadableFile
-}
-
-// addMatchingPages adds the first matching pages to a meeting's results.
-func (h *DocumentHandler) addMatchingPages(r *http.Request, files matchingFiles, q text.Query, result *protocol.MeetingMatch) error {
-	count := 0
-	return h.Documents.Search(r.Context(), files.hashes, q, 0, func(hash string, page int, pageText document.Text) bool {
-		hit := files.SearchHitForPage(files.filesByHash[hash], page)
-		if matches := toPageText(page, pageText).Find(q, 1); len(matches) > 0 {
-			hit.Before, hit.Match, hit.After = matches[0].Before, matches[0].Match, matches[0].After
-		}
-		result.Hits = append(result.Hits, hit)
-		count++
-		return count < protocol.MaxMeetingHits
-	})
+// firstMatchingPages returns a hit for each of a meeting's first matching pages, those with an exact match first.
+func (h *DocumentHandler) firstMatchingPages(ctx context.Context, m foundMeeting, q text.Query) (hits []protocol.MeetingHit, err error) {
+	add := func(q text.Query, near bool) error {
+		return h.Documents.Search(ctx, hashesOf(m.files), q, 0, func(hash string, page int, pageText document.Text) bool {
+			if best := toPageText(page, pageText).Find(q, 1); len(best) > 0 && best[0].Near == near {
+				hit := m.SearchHitForPage(fileWithHash(m.files, hash), page)
+				hit.Before, hit.Match, hit.After, hit.Near = best[0].Before, best[0].Match, best[0].After, near
+				hits = append(hits, hit)
+			}
+			return len(hits) < protocol.MaxMeetingHits
+		})
+	}
+	if m.exactPages > 0 {
+		err = add(q, false)
+	}
+	if err == nil && m.pages > m.exactPages && len(hits) < protocol.MaxMeetingHits {
+		err = add(q.WithNearMisses(), true)
+	}
+	return hits, err
 }

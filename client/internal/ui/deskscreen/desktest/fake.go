@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/letterhead"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
@@ -45,6 +46,8 @@ type Fake struct {
 	PeopleOfOtherRooms []protocol.DirectoryPerson
 	SearchQueries      []string
 	ContactsByPerson   map[meeting.PersonID]roster.Contact
+	// FirstPage is the letterhead of every document.
+	FirstPage letterhead.Letterhead
 	// SignatureList and SignaturesErr are returned for every document.
 	SignatureList      []protocol.Signature
 	SignaturesErr      error
@@ -188,6 +191,8 @@ func (r *Fake) GeneratedText(_, kind string, _ meeting.ItemID, done func(protoco
 func (r *Fake) GeneratedDocument(id, kind, format string, _ meeting.ItemID, done func(session.File, error)) {
 	done(session.File{Name: "giay-moi." + format, Data: []byte(kind + " of " + id)}, nil)
 }
+
+func (r *Fake) Letterhead(string, meeting.ItemID, string) letterhead.Letterhead { return r.FirstPage }
 
 func (r *Fake) Signatures(string, meeting.ItemID, string) ([]protocol.Signature, error) {
 	r.SignatureCallCount++

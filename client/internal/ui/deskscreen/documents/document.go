@@ -55,7 +55,8 @@ func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 			all, err := d.services.Reader.Signatures(d.meeting.ID, i.ID, doc.Hash)
 			signed, missed[doc.Hash] = all, err != nil
 		}
-		return []any{doc, signed, len(i.Documents), d.meeting.View.CanEdit, slices.IndexFunc(i.Documents, func(x agenda.DocumentRow) bool { return x.ID == id })}, ok
+		proposal, _ := d.proposeName(item, doc)
+		return []any{doc, signed, proposal, len(i.Documents), d.meeting.View.CanEdit, slices.IndexFunc(i.Documents, func(x agenda.DocumentRow) bool { return x.ID == id })}, ok
 	}, func() fyne.CanvasObject {
 		i, doc, _ := d.findDocument(item, id)
 		objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleHeading), widget.NewText(documentDetailsText(doc), widget.StyleSecondary)}
@@ -64,6 +65,9 @@ func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 		}
 		if len(signed) > 0 {
 			objects = append(objects, widget.NewButton(pane.SignatureSummary(signed), widget.ButtonBorderless, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed)))
+		}
+		if p, ok := d.proposeName(item, doc); ok {
+			objects = append(objects, d.proposalPanel(item, p))
 		}
 		objects = append(objects, d.documentButtons(i, doc)...)
 		return pane.FormLayout(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), i18n.T("desk.documents")), h.Back, nil, objects...)

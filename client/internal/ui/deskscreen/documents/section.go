@@ -11,6 +11,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/letterhead"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -54,6 +55,7 @@ type MeetingAdmin interface {
 // Reader is implemented by reader.Service.
 type Reader interface {
 	Signatures(meetingID string, item meeting.ItemID, hash string) (signatures []protocol.Signature, err error)
+	Letterhead(meetingID string, item meeting.ItemID, hash string) letterhead.Letterhead
 }
 
 // RoomAdmin is implemented by admin.RoomService.
@@ -107,9 +109,9 @@ func (d *Section) TotalProgressRow() fyne.CanvasObject {
 	return d.uploads.totalProgressRow
 }
 
-// Model returns the upload and submission data of an item. When this data changes, the caller must call Objects again.
+// Model returns the uploads, submissions and proposed names of an item. When this data changes, the caller must call Objects again.
 func (d *Section) Model(item meeting.ItemID) any {
-	return []any{d.uploads.model(item), d.submissionsOf(item)}
+	return []any{d.uploads.model(item), d.submissionsOf(item), d.nameProposals(item)}
 }
 
 // BuildItemDocumentWidgets builds the submissions, documents and uploads of the selected item i, and the controls that
@@ -121,6 +123,9 @@ func (d *Section) BuildItemDocumentWidgets(i agenda.ItemRow) (objects []fyne.Can
 	objects = append(objects, widget.Divider(), widget.NewText(i18n.JoinWithDots(i18n.T("desk.documents"), i18n.FormatNumber(len(i.Documents))), widget.StyleCardTitle))
 	if len(i.Documents) > 0 {
 		objects = append(objects, d.DocumentList)
+	}
+	for _, p := range d.nameProposals(i.ID) {
+		objects = append(objects, d.proposalPanel(i.ID, p))
 	}
 	objects = append(objects, d.buildDocumentPreparerLines(i.ID)...)
 	rows := d.uploads.buildProgressRows(i.ID)

@@ -1,0 +1,46 @@
+package reader
+
+import (
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/letterhead"
+	"phonghop/shared/domain/meeting"
+)
+
+// letterheadRetryDelay is how long Letterhead waits before it repeats a failed download.
+const letterheadRetryDelay = 10 * time.Second
+
+// letterheadLoad is the state of reading a document's letterhead.
+type letterheadLoad struct {
+	result   letterhead.Letterhead
+	failedAt time.Time // zero unless the download failed
+}
+
+// Letterhead returns what the first page of a document version says about it. The first call starts to load the page's
+// text and returns the zero value. The device notifies its subscribers when the result is known.
+func (svc *Service) Letterhead(meetingID string, item meeting.ItemID, hash string) letterhead.Letterhead {
+	login, allowed := svc.device.CurrentLogin(), hasVersion(svc.device.SessionView().Meetings[meetingID], item, hash)
+	if login == nil || !allowed {
+		return letterhead.Letterhead{}
+	}
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	if known := svc.letterheadsByHash[hash]; known != nil && (known.failedAt.IsZero() || svc.device.Now().Sub(known.failedAt).Abs() < letterheadRetryDelay) {
+		return known.result
+	}
+	load := &letterheadLoad{}
+	svc.letterheadsByHash[hash] = load
+	svc.device.Go(func() {
+		page, err := login.Session.PageText(login.Context, session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, 1)
+		loaded := letterheadLoad{failedAt: svc.device.Now()}
+		if err == nil {
+			loaded = letterheadLoad{result: letterhead.Read(page)}
+		}
+		svc.mu.Lock()
+		*load = loaded
+		svc.mu.Unlock()
+		svc.device.MarkChanged()
+	})
+	return letterhead.Letterhead{}
+}

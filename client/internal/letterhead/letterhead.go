@@ -1,0 +1,199 @@
+// Package letterhead reads the kind, number and subject of a Vietnamese administrative document from the text of its
+// first page, laid out as in Decree 30/2020/NĐ-CP, appendix I. Read returns them as a Letterhead.
+package letterhead
+
+import (
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// Letterhead identifies a document. The zero value means that the page has no letterhead.
+type Letterhead struct {
+	Kind    string // e.g. "Tờ trình" or "Dự thảo Nghị quyết"
+	Number  string // e.g. "12/TTr-STC"; "" if the document has none yet
+	Subject string // as printed; may be ""
+}
+
+// Title returns a document title of at most meeting.MaxTitle runes, or "" if nothing but the kind is known.
+func (l Letterhead) Title() string {
+	if l.Number == "" && l.Subject == "" {
+		return ""
+	}
+	title := strings.TrimSpace(l.Kind + " " + l.Number)
+	if about, ok := strings.CutPrefix(l.Subject, "Về "); ok {
+		title += " về " + about
+	} else if l.Subject != "" {
+		title += ": " + l.Subject
+	}
+	if runes := []rune(title); len(runes) > meeting.MaxTitle {
+		title = string(runes[:meeting.MaxTitle-1]) + "…"
+	}
+	title, _ = text.CleanLine(title, 0, meeting.MaxTitle)
+	return title
+}
+
+// kinds lists the headings of documents: those of article 7 of the decree, and of legal and Party documents. A kind
+// comes before any kind that is its prefix.
+var kinds = []string{"Báo cáo thẩm tra", "Báo cáo", "Tờ trình", "Nghị quyết", "Quyết định", "Chỉ thị", "Quy chế", "Quy định", "Thông cáo", "Thông báo",
+	"Hướng dẫn", "Chương trình", "Kế hoạch", "Phương án", "Đề án", "Dự án", "Biên bản", "Hợp đồng", "Công điện", "Bản ghi nhớ", "Bản thỏa thuận",
+	"Giấy ủy quyền", "Giấy mời", "Giấy giới thiệu", "Giấy nghỉ phép", "Phiếu gửi", "Phiếu chuyển", "Phiếu báo", "Phiếu trình", "Phiếu lấy ý kiến", "Kết luận",
+	"Bộ luật", "Luật", "Pháp lệnh", "Nghị định", "Thông tư liên tịch", "Thông tư", annex}
+
+const (
+	annex  = "Phụ lục"
+	letter = "Công văn"
+	// maxHeadingRow is the number of rows in which the heading is expected, and maxSubjectRows the length of a subject.
+	maxHeadingRow  = 20
+	maxSubjectRows = 6
+	// maxSubjectRowDistance is the largest distance in points between the rows of a subject. The first row may be twice
+	// as far from the heading.
+	maxSubjectRowDistance = 26
+	// maxCentreOffset is how far in points a centred row may be off centre. It is less than half of a first-line indent.
+	maxCentreOffset = 12
+)
+
+func lazyPattern(expr string) func() *regexp.Regexp {
+	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr) })
+}
+
+var (
+	numberPattern = lazyPattern(`(?i)^(?:luật |nghị quyết )?số ?:?[ .…]*(\d{1,6}[a-z]?)[ .…]*((?:[/-] ?[\pL\d&]+ ?)+)`)
+	// letterSubjectPattern matches the start of the subject of an official letter (công văn), which has no heading.
+	letterSubjectPattern = lazyPattern(`(?i)^(?:v/v|về việc)[ .:]*`)
+	annexNumberPattern   = lazyPattern(`(?i)^(?:số )?([IVX]+|\d{1,2}[a-z]?)(?:[.:]? |[.:]?$)`)
+	// These patterns match a text.FoldedForm.
+	draftPattern = lazyPattern(`^du thao(?: lan(?: thu)? \w+| \d+)?$`)
+	bodyPattern  = lazyPattern(`^(?:kinh gui|can cu|dieu \d|chuong (?:[ivx]+|\d+)\b|phan thu|(?:[ivx]+|\d) )`)
+)
+
+// Read finds the letterhead on the first page of a document.
+func Read(page protocol.PageText) (out Letterhead) {
+	rows, isDraft := withoutDraftMarks(rowsOf(page))
+	for i, r := range rows[:min(len(rows), maxHeadingRow)] {
+		line := r.text()
+		if m := numberPattern().FindStringSubmatch(line); m != nil && out.Number == "" {
+			out.Number = strings.ReplaceAll(m[1]+m[2], " ", "")
+			continue
+		}
+		if kind, rest, ok := parseHeading(line); ok {
+			out.Kind, out.Subject = kind, strings.TrimSpace(rest+" "+subjectBelow(r, rows[i+1:]))
+			break
+		}
+		if letterSubjectPattern().MatchString(line) && hasMotto(rows[:i]) {
+			out.Kind, out.Subject = letter, letterSubject(rows[i:])
+			break
+		}
+		if folded := text.FoldedForm(line); strings.HasPrefix(folded, "kinh gui") || strings.HasPrefix(folded, "can cu") {
+			if out.Number != "" && numberPattern().MatchString(rows[i-1].text()) && strings.HasPrefix(folded, "kinh gui") {
+				out.Kind = letter // without a subject
+			}
+			break
+		}
+	}
+	if out.Kind == "" {
+		return Letterhead{}
+	}
+	if m := annexNumberPattern().FindStringSubmatch(out.Subject); m != nil && out.Kind == annex {
+		out.Number, out.Subject = m[1], out.Subject[len(m[0]):]
+	}
+	if isDraft {
+		out.Kind = "Dự thảo " + out.Kind
+	}
+	if start := letterSubjectPattern().FindString(out.Subject); start != "" {
+		out.Subject = "Về việc " + out.Subject[len(start):]
+	}
+	return out
+}
+
+// withoutDraftMarks removes the box "DỰ THẢO" from the letterhead, and reports whether there was one.
+func withoutDraftMarks(rows []row) (out []row, isDraft bool) {
+	for i, r := range rows {
+		var words []protocol.TextWord
+		for _, c := range r.columns() {
+			if i < maxHeadingRow && draftPattern().MatchString(text.FoldedForm(c.text())) && c.text() != strings.ToLower(c.text()) {
+				isDraft = true
+			} else {
+				words = append(words, c.words...)
+			}
+		}
+		if len(words) > 0 {
+			out = append(out, row{words, r.bold})
+		}
+	}
+	return out, isDraft
+}
+
+func isUpper(s string) bool { return s == strings.ToUpper(s) }
+
+func hasMotto(rows []row) bool {
+	return slices.ContainsFunc(rows, func(r row) bool {
+		folded := text.FoldedForm(r.text())
+		return strings.Contains(folded, "hanh phuc") || strings.Contains(folded, "dang cong san")
+	})
+}
+
+// parseHeading splits a heading such as "BÁO CÁO" into the kind and the rest of the row. Headings are in capitals,
+// except that of an annex.
+func parseHeading(line string) (kind, rest string, ok bool) {
+	words, prefix := strings.Fields(line), ""
+	if len(words) > 2 && text.FoldedForm(words[0]+" "+words[1]) == "du thao" {
+		words, prefix = words[2:], "Dự thảo "
+	}
+	for _, kind := range kinds {
+		n := strings.Count(kind, " ") + 1
+		if n > len(words) || text.FoldedForm(strings.Join(words[:n], " ")) != text.FoldedForm(kind) {
+			continue
+		}
+		rest = strings.Join(words[n:], " ")
+		return prefix + kind, rest, isUpper(line) || kind == annex && (rest == "" || annexNumberPattern().FindString(rest) == rest)
+	}
+	return "", "", false
+}
+
+// subjectBelow joins the rows of the subject that follows a heading. The subject is centred or bold, and ends at a rule,
+// a gap, a remark in brackets, a change to capitals, or the first words of the body.
+func subjectBelow(heading row, rows []row) string {
+	var lines []string
+	previous := heading
+	for i, r := range rows[:min(len(rows), maxSubjectRows)] {
+		line, maxDistance := r.text(), float64(maxSubjectRowDistance)
+		folded := text.FoldedForm(line)
+		if i == 0 {
+			maxDistance *= 2
+		}
+		isPlaced := r.bold || math.Abs(r.centre()-heading.centre()) < maxCentreOffset || i == 0 && letterSubjectPattern().MatchString(line)
+		startsBlock := line != strings.ToLower(line) && (bodyPattern().MatchString(folded) && startsUpperOrDigit(line) || line[0] == '(' || i > 0 && isUpper(line) && !isUpper(lines[0]) && len(r.words) > 1)
+		if folded == "" || !isPlaced || startsBlock || r.middle()-previous.middle() > maxDistance || i > 0 && previous.bold && !r.bold || len(r.columns()) > 1 {
+			break
+		}
+		lines, previous = append(lines, line), r
+	}
+	return strings.Join(lines, " ")
+}
+
+func startsUpperOrDigit(s string) bool { return isUpper(string([]rune(s)[0])) }
+
+// letterSubject joins the rows of an official letter's subject, which is in the left column, starting with rows[0].
+func letterSubject(rows []row) string {
+	first := rows[0].columns()[0]
+	lines, previous := []string{first.text()}, first
+	for _, r := range rows[1:min(len(rows), maxSubjectRows+1)] {
+		c := r.columns()[0]
+		if c.left() > first.right() {
+			continue // the date in the right column
+		}
+		folded := text.FoldedForm(c.text())
+		if folded == "" || strings.HasPrefix(folded, "kinh gui") || c.middle()-previous.middle() > maxSubjectRowDistance || math.Abs(c.centre()-first.centre()) > maxCentreOffset && math.Abs(c.left()-first.left()) > maxCentreOffset {
+			break
+		}
+		lines, previous = append(lines, c.text()), c
+	}
+	return strings.Join(lines, " ")
+}

@@ -1,0 +1,70 @@
+package letterhead_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"phonghop/client/internal/letterhead"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// layOut builds a page with one row per line. "a|b" is a row with two columns, and ">" indents a row. Other rows are
+// centred. The lines are stored from the bottom up, because their order in a PDF means nothing.
+func layOut(rows string) (page protocol.PageText) {
+	const runeWidth = 5
+	for n, row := range strings.Split(rows, "\n") {
+		columns := strings.Split(row, "|")
+		for i, column := range columns {
+			centre := 300.0
+			if len(columns) == 2 {
+				centre = 140 + 290*float64(i)
+			}
+			x, y := centre-runeWidth*float64(utf8.RuneCountInString(column))/2, 18*float64(n)
+			if body, ok := strings.CutPrefix(column, ">"); ok {
+				column, x = body, 90
+			}
+			var line protocol.TextLine
+			for _, w := range strings.Fields(column) {
+				width := runeWidth * float64(utf8.RuneCountInString(w))
+				line.Words = append(line.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y, x + width, y + 13}})
+				x += width + runeWidth
+			}
+			page.Lines = append(page.Lines, line)
+		}
+	}
+	slices.Reverse(page.Lines)
+	return page
+}
+
+func TestRead(t *testing.T) {
+	const top = "UBND TỈNH AN PHÚ|CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\nSỞ TÀI CHÍNH|Độc lập - Tự do - Hạnh phúc\n"
+	const date = "|An Phú, ngày 5 tháng 12 năm 2026\n"
+	for _, c := range []struct{ page, kind, title string }{
+		{top + "Số: 12 /TTr-STC" + date + "\nTỜ TRÌNH\nVề dự toán ngân sách\nnhà nƣớc năm 2027\nKính gửi: UBND tỉnh", "Tờ trình", "Tờ trình 12/TTr-STC về dự toán ngân sách nhà nước năm 2027"},
+		{top + "Số: 05/2026/QĐ-UBND" + date + "QUYẾT ĐỊNH\nBan hành Quy chế làm việc\nỦY BAN NHÂN DÂN TỈNH", "Quyết định", "Quyết định 05/2026/QĐ-UBND: Ban hành Quy chế làm việc"},
+		{top + "Số: 7/BC-STC" + date + "BÁO CÁO\nTình hình tháng 12\n>Thực hiện chương trình công tác", "Báo cáo", "Báo cáo 7/BC-STC: Tình hình tháng 12"},
+		{top + "Số: /NQ-HĐND" + date + "DỰ THẢO|\nNGHỊ QUYẾT\nVề phí chợ\n______\nHội đồng", "Dự thảo Nghị quyết", "Dự thảo Nghị quyết về phí chợ"},
+		{top + "Số: 88/STC-NS|\nV/v góp ý dự toán" + date + "năm 2027|\nKính gửi: Các sở", "Công văn", "Công văn 88/STC-NS về việc góp ý dự toán năm 2027"},
+		{top + "Số: 482/UBND-TH" + date + "Kính gửi: Các sở", "Công văn", "Công văn 482/UBND-TH"},
+		{"TỈNH ỦY|ĐẢNG CỘNG SẢN VIỆT NAM\nSố 12-KL/TU" + date + "KẾT LUẬN\nVề công tác cán bộ", "Kết luận", "Kết luận 12-KL/TU về công tác cán bộ"},
+		{"Phụ lục II\nDANH MỤC CÔNG TRÌNH\n(Kèm theo Tờ trình số 12/TTr-STC)", "Phụ lục", "Phụ lục II: DANH MỤC CÔNG TRÌNH"},
+		{top + "Kính gửi: UBND tỉnh\nQUYẾT ĐỊNH\nVề phí chợ", "", ""},
+		{">Báo cáo này nêu kết quả theo\n>Quyết định số 5/QĐ-UBND", "", ""},
+		{"BÁO CÁO", "Báo cáo", ""},
+		{"", "", ""},
+	} {
+		if got := letterhead.Read(layOut(c.page)); got.Kind != c.kind || got.Title() != c.title {
+			t.Errorf("%q:\nkind %q, title %q, want %q, %q", c.page, got.Kind, got.Title(), c.kind, c.title)
+		}
+	}
+}
+
+func TestTitleIsBounded(t *testing.T) {
+	title := letterhead.Letterhead{Kind: "Báo cáo", Subject: strings.Repeat("ư", 9000)}.Title()
+	if n := utf8.RuneCountInString(title); n != meeting.MaxTitle {
+		t.Errorf("the title has %d runes, want %d", n, meeting.MaxTitle)
+	}
+}

@@ -1,0 +1,50 @@
+package documents
+
+import (
+	"testing"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/letterhead"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// viewWithFileNameAsTitle has one document that is named after its file, in item i2.
+func viewWithFileNameAsTitle() admin.MeetingEditorView {
+	v := desktest.DraftMeetingView()
+	docs := v.Items[1].Documents
+	for i := range docs {
+		docs[i].FileName = "scan.pdf"
+	}
+	docs[0].Title, docs[0].Kind, docs[0].FileName = "TTr du toan", "", "2. TTr_du_toan.docx"
+	return v
+}
+
+func showProposal(b harness) {
+	b.Fake.FirstPage = letterhead.Letterhead{Kind: "Tờ trình", Number: "15/TTr-STC", Subject: "Về dự toán ngân sách năm 2027"}
+	b.UI.options.OnSelectItem("i2")
+}
+
+func TestProposedNameIsAcceptedWithOneClick(t *testing.T) {
+	suite.Run(t, viewWithFileNameAsTitle(), func(b harness) {
+		b.UI.options.OnSelectItem("i2")
+		if b.ShowsText(i18n.T("desk.proposed_name")) {
+			t.Error("a name is proposed for a document without a letterhead")
+		}
+		showProposal(b)
+		if got := b.UI.nameProposals("i2"); len(got) != 1 {
+			t.Errorf("proposals = %v, want none for the titles that the secretary typed", got)
+		}
+		b.PressButton(i18n.T("desk.proposed_accept"))
+		b.AssertCalls("rename b of i2: Tờ trình 15/TTr-STC về dự toán ngân sách năm 2027|Tờ trình")
+	})
+}
+
+func TestProposalScreenshots(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	fake := desktest.FakeFactoryForView(viewWithFileNameAsTitle)
+	suite.TakeScreenshot(t, "proposed-name", fake, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, showProposal)
+	suite.TakeScreenshot(t, "proposed-name-phone-en-dark", fake, desktest.PhoneWindowSize, i18n.English, theme.Options{Mode: theme.Dark, Scale: 1}, showProposal)
+}

@@ -1,0 +1,30 @@
+package display
+
+import (
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/protocol"
+)
+
+// SearchHitLabel returns a label that says where in a meeting the search text was found, and whether it is a near miss.
+func SearchHitLabel(h protocol.MeetingHit) string {
+	var item, place, near string
+	if h.Item != "" && h.Official == "" {
+		item = i18n.T("agenda.item", h.Number)
+	}
+	switch h.In {
+	case protocol.HitInPage:
+		place = h.Title
+	case protocol.HitInConclusion:
+		place = i18n.T("finding.conclusion")
+	case protocol.HitInNote:
+		place = JoinWithDots(i18n.T("search.my_note"), h.Title)
+	case protocol.HitInQuestion:
+		place = i18n.T("search.my_question")
+	case protocol.HitInOpinion:
+		place = i18n.T("search.my_opinion")
+	}
+	if h.Near {
+		near = i18n.T("search.near")
+	}
+	return JoinWithDots(near, item, place)
+}

@@ -1,0 +1,42 @@
+package meeting_test
+
+import (
+	"strings"
+	"testing"
+
+	"phonghop/shared/domain/meeting"
+)
+
+func TestSubmissionIsPlacedBeforeItsAnnex(t *testing.T) {
+	w := newOpenMeeting(t)
+	before := len(w.state.Contents["gamma"].Documents)
+	attach := func(id meeting.DocumentID, kind string) meeting.Command {
+		return meeting.AttachDocument{Item: "gamma", Document: id, Type: kind, Hash: fakeHash("c"), Name: "c.pdf", Pages: 1, Bytes: 9}
+	}
+	retitle := func(id meeting.DocumentID, title, kind string) meeting.Command {
+		return meeting.RetitleDocument{Item: "gamma", Document: id, Title: title, Type: kind}
+	}
+	for _, step := range []struct {
+		command meeting.Command
+		want    string
+	}{
+		{attach("a1", "Phụ lục"), "a1"},
+		{attach("a2", "Phụ lục"), "a1 a2"},
+		{attach("s1", "Tờ trình"), "s1 a1 a2"},
+		{attach("s2", "Tờ trình"), "s1 a1 a2 s2"}, // the annexes already have a submission
+		{meeting.MoveDocument{Item: "gamma", Document: "a1", Before: "s1"}, "a1 s1 a2 s2"},
+		{retitle("s1", "Tờ trình 12", "Tờ trình"), "a1 s1 a2 s2"}, // the secretary's order stays
+		{attach("r", "Báo cáo"), "a1 s1 a2 s2 r"},
+		{retitle("a1", "Biểu", ""), "a1 s1 a2 s2 r"},
+		{retitle("a1", "Biểu", "Phụ lục"), "s1 a1 a2 s2 r"},
+	} {
+		w.mustDo(t, secretary, step.command)
+		var got []string
+		for _, d := range w.state.Contents["gamma"].Documents[before:] {
+			got = append(got, string(d.ID))
+		}
+		if strings.Join(got, " ") != step.want {
+			t.Fatalf("after %+v: %v, want %s", step.command, got, step.want)
+		}
+	}
+}
