@@ -61,6 +61,9 @@ func (v *officialPage) Model() any {
 	if v.view = v.Official.Document(v.meetingID, v.ref); v.view.Hash != before.Hash {
 		v.replaceFile(before)
 	}
+	if v.view.State != before.State { // the state and the next step are at the top
+		v.scroll.ScrollToTop()
+	}
 	var pages any
 	if v.pages != nil {
 		pages = v.pages.Model()

@@ -59,3 +59,16 @@ func TestRestrictedItemNeedsMinutesOnlyIfItWasDiscussed(t *testing.T) {
 		t.Errorf("steps by item: %v", steps)
 	}
 }
+
+func TestNextStepIsInViewAfterTheStateChanges(t *testing.T) {
+	s := screentest.New(t, fakeAfter(secretaryID)(), screentest.VietnameseOptions(1), screentest.PhoneSize)
+	openMinutes(s)
+	scroll := s.TopView().(*officialPage).scroll
+	if scroll.ScrollToBottom(); scroll.Offset.Y == 0 {
+		t.Fatal("the page is too short to scroll")
+	}
+	advance(&s.Fake.Official, submitted, returned)
+	if s.Update(); scroll.Offset.Y != 0 {
+		t.Errorf("the page stays scrolled down by %v", scroll.Offset.Y)
+	}
+}
