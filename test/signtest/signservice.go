@@ -32,7 +32,7 @@ func NewSignService(t testing.TB, sign func(r SignServiceRequest, file []byte) [
 		if err != nil {
 			return
 		}
-		defer conn.Close()
+		defer func() { _ = conn.Close() }()
 		request := SignServiceRequest{Function: r.URL.Path}
 		if conn.ReadJSON(&request) != nil {
 			return

@@ -24,7 +24,7 @@ import (
 )
 
 // Password protects the files of Identity.WritePKCS12. PIN unlocks a Token.
-const Password, PIN = "mật khẩu", "246810"
+const Password, PIN = "mật khẩu", "246810" //nolint:gosec // test keys only
 
 // Identity is a private key with a certificate from a throwaway authority.
 type Identity struct {

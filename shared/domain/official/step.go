@@ -56,18 +56,27 @@ func (d Document) NextStep(w Viewer, now time.Time) Step {
 		return StepApprove
 	case w.IsSecretary && v.State == Approved:
 		return v.nextStepOfSecretary(d.Kind, w.IsSigner(d.Kind, v, ChairSigner))
-	case v.State == Approved && !v.isSignedOnPaper() && slices.Contains(v.MissingSignatures(d.Kind), ChairSigner) && w.IsSigner(d.Kind, v, ChairSigner):
+	case v.awaitsChairSignature(d.Kind) && w.IsSigner(d.Kind, v, ChairSigner):
 		return StepSign
 	case (w.IsSecretary || w.IsChair) && v.State != "" && v.State != Issued:
 		return StepWait
-	case w.IsMember && v.AcceptsComments(now) && !slices.Contains(v.Commenters, w.Person):
-		return StepComment
 	case w.IsMember && v.AcceptsComments(now):
-		return StepWait
+		return v.nextStepOfCommenter(w)
 	case w.IsReader && inForce:
 		return StepRead
 	}
 	return StepNone
+}
+
+func (v Version) awaitsChairSignature(kind Kind) bool {
+	return v.State == Approved && !v.isSignedOnPaper() && slices.Contains(v.MissingSignatures(kind), ChairSigner)
+}
+
+func (v Version) nextStepOfCommenter(w Viewer) Step {
+	if slices.Contains(v.Commenters, w.Person) {
+		return StepWait
+	}
+	return StepComment
 }
 
 // isSignedOnPaper reports whether the office has chosen paper: it took the number before any digital signature.

@@ -47,7 +47,7 @@ func (k *userKey) encrypt(path string, data []byte) []byte {
 	nonce := make([]byte, nonceSize)
 	_, _ = rand.Read(nonce) // never fails
 	if box, ok := cryptInBrowser("encrypt", k.secret, nonce, path, data); ok {
-		return append(nonce, box...)
+		return slices.Concat(nonce, box)
 	}
 	return k.aead.Seal(nonce, nonce, data, []byte(path)) //nolint:gosec // the nonce is random
 }

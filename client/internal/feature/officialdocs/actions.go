@@ -60,8 +60,8 @@ func (v View) actions(acceptsSubmission bool) (main, other []Action) {
 }
 
 func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
-	allow := func(a Action, condition bool) {
-		if condition {
+	allow := func(a Action, conditions ...bool) {
+		if !slices.Contains(conditions, false) {
 			out = append(out, a)
 		}
 	}
@@ -69,21 +69,21 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	frozen, submitted, approved := !v.Approved.At.IsZero(), v.State == official.Submitted, v.State == official.Approved
 	needsNumber := v.Ref.Type.IsNumbered() && v.Number == ""
 	sealed := slices.ContainsFunc(v.Signatures, func(s official.Signature) bool { return s.Role == official.Seal })
-	allow(ActionEdit, secretary && !frozen)
-	allow(ActionSubmit, secretary && !frozen && acceptsSubmission)
-	allow(ActionRequestComments, (secretary || chair) && submitted || secretary && !frozen && acceptsSubmission)
-	allow(ActionComment, !secretary && !chair && !v.CommentsUntil.IsZero())
-	allow(ActionApprove, chair && submitted && !v.Outdated)
-	allow(ActionReturn, chair && submitted)
+	allow(ActionEdit, secretary, !frozen)
+	allow(ActionSubmit, secretary, !frozen, acceptsSubmission)
+	allow(ActionRequestComments, (secretary || chair) && submitted || slices.Contains(out, ActionSubmit))
+	allow(ActionComment, !secretary, !chair, !v.CommentsUntil.IsZero())
+	allow(ActionApprove, chair, submitted, !v.Outdated)
+	allow(ActionReturn, chair, submitted)
 	allow(ActionSign, v.SignerRole != "")
 	allow(ActionDownload, v.Hash != "")
 	// A secretary may also upload a file that another person has signed.
 	allow(ActionUploadSigned, v.SignerRole != "" || secretary && approved && len(v.MissingSignatures) > 0 && v.MissingSignatures[0] != official.Seal)
-	allow(ActionNumber, secretary && approved && v.Ref.Type.IsNumbered() && !sealed)
-	allow(ActionAttachScan, secretary && approved && !needsNumber && (v.HasScan || len(v.MissingSignatures) > 0))
-	allow(ActionIssue, secretary && approved && len(v.MissingSignatures) == 0)
-	allow(ActionIssueWithoutMail, slices.Contains(out, ActionIssue) && v.CanMail)
-	allow(ActionCorrect, secretary && frozen && acceptsSubmission)
+	allow(ActionNumber, secretary, approved, v.Ref.Type.IsNumbered(), !sealed)
+	allow(ActionAttachScan, secretary, approved, !needsNumber, v.HasScan || len(v.MissingSignatures) > 0)
+	allow(ActionIssue, secretary, approved, len(v.MissingSignatures) == 0)
+	allow(ActionIssueWithoutMail, slices.Contains(out, ActionIssue), v.CanMail)
+	allow(ActionCorrect, secretary, frozen, acceptsSubmission)
 	return out
 }
 

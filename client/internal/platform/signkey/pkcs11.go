@@ -167,8 +167,8 @@ type tokenSession struct {
 
 func (d *driver) openSession(slot ulong) (tokenSession, error) {
 	handle := new(ulong)
-	err := d.call(cOpenSession, uintptr(slot), uintptr(ckfSerialSession), 0, 0, pin(d, handle))
-	return tokenSession{d, uintptr(slot), uintptr(*handle)}, err
+	err := d.call(cOpenSession, uintptr(slot), uintptr(ckfSerialSession), 0, 0, pin(d, handle)) //nolint:unconvert // ulong is uint32 on Windows
+	return tokenSession{d, uintptr(slot), uintptr(*handle)}, err                                //nolint:unconvert // ulong is uint32 on Windows
 }
 
 // tokenFlags returns the flags of CK_TOKEN_INFO.
@@ -195,7 +195,7 @@ func (s tokenSession) find(attributes ...[]byte) ([]ulong, error) {
 func (s tokenSession) read(object, kind ulong) []byte {
 	value := make([]byte, maxAttributeBytes)
 	template := s.attribute(kind, value)
-	if s.call(cGetAttributeValue, s.handle, uintptr(object), pin(s.driver, &template[0]), 1) != nil {
+	if s.call(cGetAttributeValue, s.handle, uintptr(object), pin(s.driver, &template[0]), 1) != nil { //nolint:unconvert // ulong is uint32 on Windows
 		return nil
 	}
 	return value[:min(valueAt[ulong](template[unsafe.Sizeof(kind)+pointerSize:]), maxAttributeBytes)]

@@ -133,7 +133,7 @@ func (k *tokenKey) login(user ulong) error {
 	if len(k.pin) == 0 {
 		return ErrWrongPIN // without using up one of the token's attempts
 	}
-	err := k.call(cLogin, k.handle, uintptr(user), pin(k.driver, &k.pin[0]), uintptr(len(k.pin)))
+	err := k.call(cLogin, k.handle, uintptr(user), pin(k.driver, &k.pin[0]), uintptr(len(k.pin))) //nolint:unconvert // ulong is uint32 on Windows
 	if !errors.Is(err, ErrWrongPIN) {
 		return err
 	}
@@ -174,7 +174,7 @@ func (k *tokenKey) signWith(mechanism ulong, data []byte) ([]byte, error) {
 		return nil, errors.New("signkey: the digest is too short")
 	}
 	needsPINEachTime := slices.Equal(k.read(k.object, ckaAlwaysAuthenticate), []byte{1})
-	if err := k.call(cSignInit, k.handle, pin(k.driver, &k.attribute(mechanism, nil)[0]), uintptr(k.object)); err != nil {
+	if err := k.call(cSignInit, k.handle, pin(k.driver, &k.attribute(mechanism, nil)[0]), uintptr(k.object)); err != nil { //nolint:unconvert // ulong is uint32 on Windows
 		return nil, err
 	}
 	if needsPINEachTime {

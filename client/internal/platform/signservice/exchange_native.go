@@ -21,7 +21,7 @@ func (c Client) exchange(ctx context.Context, url string, request []byte) ([]byt
 		return nil, fmt.Errorf("%w: %w", ErrNotRunning, err)
 	}
 	_ = response.Body.Close() // the handshake response has no body
-	defer conn.Close()
+	defer func() { _ = conn.Close() }()
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 	conn.SetReadLimit(maxReplyBytes)
 	if err := conn.WriteMessage(websocket.TextMessage, request); err != nil {

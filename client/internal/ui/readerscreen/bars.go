@@ -151,11 +151,6 @@ func (r *Page) footer() fyne.CanvasObject {
 // signatures.
 func (r *Page) buildFooterMessage() fyne.CanvasObject {
 	window := r.Shell.Window.Canvas().Size()
-	over := r.panelCoversPage() // messages about the page are hidden while a panel covers it
-	low := r.isTinyWindow || window.Height < theme.Scaled(minHeightForPanelAndBackButton)
-	notice := func(key, action string, do func()) fyne.CanvasObject {
-		return widget.WithPadding(12, 4, widget.NewBanner(widget.BannerNotice, key, action, do))
-	}
 	if mine := r.speakerControls.Banner(); mine != nil {
 		return widget.WithPadding(12, 4, mine)
 	}
@@ -164,6 +159,15 @@ func (r *Page) buildFooterMessage() fyne.CanvasObject {
 	}
 	if hits := r.documentFinder.NavigationBar(window.Width < theme.Scaled(minWideReaderWidth)); hits != nil {
 		return widget.Column(0, widget.Divider(), widget.WithPadding(12, 0, widget.MaxWidth(760, hits)))
+	}
+	return r.buildPageMessage(r.isTinyWindow || window.Height < theme.Scaled(minHeightForPanelAndBackButton))
+}
+
+// buildPageMessage returns the footer's line about the meeting or the page, or nil. low is true in a short window.
+func (r *Page) buildPageMessage(low bool) fyne.CanvasObject {
+	over := r.panelCoversPage() // messages about the page are hidden while a panel covers it
+	notice := func(key, action string, do func()) fyne.CanvasObject {
+		return widget.WithPadding(12, 4, widget.NewBanner(widget.BannerNotice, key, action, do))
 	}
 	switch {
 	case r.meetingChanges.hasMeetingEnded(r.readerView.Phase) && !r.barsHidden && !r.readerView.Position.IsZero():
