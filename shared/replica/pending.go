@@ -352,7 +352,7 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 }
 
 func (r *Replica) actor() meeting.Actor {
-	return meeting.Actor{Person: r.options.Person, IsAdmin: r.roster.People[r.options.Person].Admin}
+	return meeting.Actor{Person: r.options.Person, IsAdmin: r.roster.People[r.options.Person].Admin, RemovedFromRoster: r.roster.RemovedPersonIDs}
 }
 
 // withRosterNames returns c with the people's details filled in from the cached roster, as the server does when it

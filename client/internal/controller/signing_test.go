@@ -120,6 +120,25 @@ func TestSignAndSealWithTokenAndKeyFile(t *testing.T) {
 	}
 }
 
+func TestSigningChoiceIsKeptPerPersonAcrossSignIns(t *testing.T) {
+	f := newSigningFixture(t)
+	choice := keyFileChoice(t, signtest.New("Đỗ Khắc Tường", signtest.ECDSA()))
+	choice.Image = signtest.SignatureImage()
+	f.sign(f.chair, f.document(official.ChairSigner), choice, signtest.Password, "")
+	choiceOf := func(person meeting.PersonID) signing.Choice {
+		f.chair.Device.SignOut()
+		f.chair.signInAgain(person, true)
+		f.chair.waitFor("the meetings", func() bool { return f.chair.Agenda.Meetings().Loaded })
+		return f.chair.Signing.LastChoice(official.ChairSigner)
+	}
+	if got := choiceOf(servertest.Delegate); got.Method != "" {
+		t.Errorf("another person gets the key file %q", got.FilePath)
+	}
+	if got := choiceOf(servertest.Chair); !reflect.DeepEqual(got, choice) {
+		t.Errorf("the chair gets the key file %q and an image of %d bytes", got.FilePath, len(got.Image))
+	}
+}
+
 func TestSignAndSealWithSignService(t *testing.T) {
 	f, key := newSigningFixture(t), signtest.RSA(2048)
 	choice := signing.Choice{Method: signing.SignService}

@@ -279,7 +279,7 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 	if err != nil {
 		return err
 	}
-	c.Payload = cmd
+	c.Payload, c.Actor.RemovedFromRoster = cmd, reg.rosterActor.State().RemovedPersonIDs
 	return actor.enqueueRequest(ctx, &c)
 }
 

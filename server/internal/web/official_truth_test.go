@@ -123,3 +123,17 @@ func TestInvitationEmailsCarryTheIssuedFileWhileItIsCurrent(t *testing.T) { // [
 		t.Error("the issued invitation is attached, although it has the old time")
 	}
 }
+
+func TestMinutesAreIssuedAfterTheOnlyChairLeftTheRoster(t *testing.T) { // [O2]
+	f := newOfficialFixture(t, servertest.New(t))
+	submitted := f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
+	if code := f.secretary.callJSON("DELETE", "/v1/people/"+servertest.Chair, nil, nil); code != http.StatusNoContent {
+		t.Fatal(code)
+	}
+	f.secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Chair}}})
+	f.chair = f.delegate
+	if v := f.issue(minutesRef, 1); v.Approved.By != servertest.Delegate || v.TextDigest != submitted.TextDigest {
+		t.Errorf("want the same text, approved by the delegate: %+v", v)
+	}
+	f.delegate.expectError("GET", f.path(restrictedMinutesRef, ""), nil, 404, "not_found")
+}

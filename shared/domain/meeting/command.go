@@ -19,6 +19,8 @@ type Actor struct {
 	IsServer bool
 	// RoomName is the room's current name, recorded with the result of a vote. Only the server sets it.
 	RoomName string
+	// RemovedFromRoster is the set of people who were removed from the room's roster. It is never modified.
+	RemovedFromRoster map[PersonID]bool
 }
 
 // Commands that prepare a meeting. Only the meeting's secretaries may send them.
@@ -34,7 +36,7 @@ type (
 		Description
 	}
 	// SetParticipant adds or changes a participant. The server fills in name, position, unit and order from the
-	// roster.
+	// roster. In a closed meeting it can only fill a Vacancy.
 	SetParticipant struct {
 		Participant Participant `json:"participant"`
 	}

@@ -129,8 +129,8 @@ func (d *decision) isHiddenFromActor(c Command) bool {
 }
 
 // decideIfMeetingClosed refuses commands on a closed meeting, except commands on conclusions, on official documents and
-// on documents added after closing. It also processes the secretaries' notes and corrections, whether or not the
-// meeting is closed.
+// on documents added after closing, and the filling of a Vacancy. It also processes the secretaries' notes and
+// corrections, whether or not the meeting is closed.
 func (d *decision) decideIfMeetingClosed(c Command) (handled bool, err error) {
 	switch c := c.(type) {
 	case TakeNote, EditNote, RemoveNote:
@@ -148,6 +148,10 @@ func (d *decision) decideIfMeetingClosed(c Command) (handled bool, err error) {
 	case RemoveDocument:
 		if !d.wasAttachedBeforeClose(c.Item, c.Document) {
 			return false, nil
+		}
+	case SetParticipant:
+		if d.state.Phase == Closed {
+			return true, d.fillVacancy(c)
 		}
 	case Close:
 		return d.state.Phase == Closed, nil

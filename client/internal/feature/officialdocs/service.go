@@ -221,6 +221,7 @@ func (svc *Service) Download(t Target, done func(data []byte, err error)) {
 var specificCodes = map[meeting.Refusal]string{
 	{Code: meeting.ChangedSinceRead, What: "text"}:          "official_outdated",
 	{Code: meeting.ChangedSinceRead, What: "approved_text"}: "official_changed_since_approval",
+	{Code: meeting.NoChair, What: "audience"}:               "official_no_chair",
 	{Code: meeting.IDAlreadyUsed, What: "serial"}:           "official_number_taken",
 	{Code: meeting.Invalid, What: "date"}:                   "official_date",
 	{Code: meeting.Invalid, What: "until"}:                  "official_deadline",

@@ -100,7 +100,7 @@ func BuildRows(c agenda.MeetingContext) (out []Row) {
 			continue
 		}
 		row, item := buildRow(c, ref, v), c.State.Items[ref.Item]
-		if ref.Item != "" && row.State == "" && row.Step == official.StepSubmit && item.State != meeting.Done && item.TimeSpent == 0 {
+		if ref.Item != "" && row.State == "" && row.Step == official.StepSubmit && !wasDiscussed(item) {
 			row.Step = official.StepNone // an item that was never discussed needs no minutes of its own
 		}
 		out = append(out, row)

@@ -99,14 +99,17 @@ func (*Service) SigningMethods() []Method {
 	return nil
 }
 
-func choiceRecordName(role official.SignerRole) string { return "signing-" + string(role) }
+// choiceRecordName names the signed-in person's choice in the device's cache. The user's cache is not used, because
+// signing out deletes it.
+func (svc *Service) choiceRecordName(role official.SignerRole) string {
+	view := svc.device.SessionView()
+	return "signing " + view.RoomID + " " + string(view.Me.ID) + " " + string(role)
+}
 
 // LastChoice returns how the signed-in person last signed in a role on this device, or the zero Choice.
 func (svc *Service) LastChoice(role official.SignerRole) (c Choice) {
-	if login := svc.device.CurrentLogin(); login != nil {
-		if data, ok := login.UserCache.LoadRecord(choiceRecordName(role)); ok && json.Unmarshal(data, &c) != nil {
-			return Choice{}
-		}
+	if data, ok := svc.device.DeviceCache().LoadRecord(svc.choiceRecordName(role)); ok && json.Unmarshal(data, &c) != nil {
+		return Choice{}
 	}
 	return c
 }
@@ -120,7 +123,7 @@ func (svc *Service) FindCertificates(done func([]Certificate)) {
 // After an error the document is unchanged, unless the server's last reply was lost. cancel stops the wait.
 func (svc *Service) Sign(doc Document, choice Choice, secret string, done func(error)) (cancel func()) {
 	cancelled, cancel := context.WithCancel(context.Background())
-	login := svc.device.CurrentLogin()
+	recordName := svc.choiceRecordName(doc.Role)
 	svc.device.RunRequest(func(ctx context.Context, server *session.Server) {
 		ctx, stop := context.WithTimeout(ctx, protocol.SigningTimeout)
 		defer stop()
@@ -131,8 +134,8 @@ func (svc *Service) Sign(doc Document, choice Choice, secret string, done func(e
 		} else {
 			err = signWithLocalKey(ctx, server, doc, choice, secret)
 		}
-		if data, encodeErr := json.Marshal(choice); err == nil && encodeErr == nil && login != nil {
-			_ = login.UserCache.SaveRecord(choiceRecordName(doc.Role), data) // otherwise the person chooses again
+		if data, encodeErr := json.Marshal(choice); err == nil && encodeErr == nil {
+			_ = svc.device.DeviceCache().SaveRecord(recordName, data) // otherwise the person chooses again
 		}
 		done(err)
 	}, done)

@@ -78,6 +78,8 @@ type OfficialService interface {
 	Issue(t officialdocs.Target, mail, acceptOutdated bool, done func(error))
 	StartCorrection(t officialdocs.Target, reason string) error
 	ApproveConclusion(meetingID string, item meeting.ItemID, revision int) error
+	Vacancies(meetingID string) []officialdocs.Vacancy
+	FillVacancy(meetingID string, candidate meeting.Participant, role meeting.Role) error
 	Register(year int, done func(protocol.NumberRegister, error))
 }
 

@@ -35,6 +35,7 @@ type officialPage struct {
 	ref       meeting.OfficialRef
 	firstPage int // 0 unless the screen was opened for a search hit
 	view      officialdocs.View
+	vacancies []officialdocs.Vacancy // of the whole meeting
 	scroll    *widget.Scroll
 	pages     *fileviewer.Pages // of view.Hash, or nil if there is no file
 	officialPageState
@@ -68,7 +69,8 @@ func (v *officialPage) Model() any {
 	if v.pages != nil {
 		pages = v.pages.Model()
 	}
-	return []any{v.view, pages, v.officialPageState, i18n.CurrentLanguage()}
+	v.vacancies = v.Official.Vacancies(v.meetingID)
+	return []any{v.view, v.vacancies, pages, v.officialPageState, i18n.CurrentLanguage()}
 }
 
 // replaceFile shows the file that the view model now names.
@@ -186,6 +188,11 @@ func (v *officialPage) buildNotices() []fyne.CanvasObject {
 	}
 	if v.view.Outdated && v.view.Viewer.IsSecretary && v.failure != "" {
 		add(widget.BannerError, v.failure)
+	}
+	for _, vacancy := range v.vacancies {
+		if vacancy.Ref.Item == v.ref.Item {
+			out = append(out, v.buildVacancyBanner(v.meetingID, vacancy))
+		}
 	}
 	return out
 }

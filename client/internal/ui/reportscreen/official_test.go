@@ -23,6 +23,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -187,7 +188,10 @@ func newClickCounter(t *testing.T, size fyne.Size, canSign bool) clickCounter {
 	running := &f.MeetingsView.Running[0]
 	running.Roles, f.Official.CanMail = []meeting.Role{meeting.Secretary}, true
 	if canSign {
-		f.AvailableSigningMethods, f.TokenCertificates = []signing.Method{signing.Token}, []signing.Certificate{{Fingerprint: "token", Subject: "Người ký"}}
+		// Nobody has signed on this computer before, and all three tokens are plugged in.
+		f.AvailableSigningMethods = []signing.Method{signing.Token, signing.KeyFile, signing.SignService}
+		f.TokenCertificates = []signing.Certificate{{Fingerprint: "secretary", Subject: "Trần Thu Vân"}, {Fingerprint: "chair", Subject: "TRAN MINH KHOI"}, {Fingerprint: "seal", Subject: "Ủy ban nhân dân xã Tân Minh"}}
+		f.Official.Roster.People = map[roster.PersonID]roster.Person{secretaryID: {Name: "Trần Thu Vân"}, chairID: {Name: "Trần Minh Khôi"}}
 	}
 	c := clickCounter{screentest.New(t, f, screentest.VietnameseOptions(1), size), map[meeting.PersonID]int{}}
 	c.Options.SaveFile = func(_ fyne.Window, _ string, _ []byte, done func(error)) { c.count(); done(nil) }
@@ -218,7 +222,7 @@ func (c clickCounter) signWithToken(buttonKey string, role official.SignerRole) 
 	c.TypeText("1234")
 	c.Fake.RecordedCommands = nil
 	c.click(buttonKey)
-	c.ExpectCommands(fmt.Sprintf(`sign %s as %s with token token, secret "1234", image false`, target.Hash, role))
+	c.ExpectCommands(fmt.Sprintf(`sign %s as %s with token %[2]s, secret "1234", image false`, target.Hash, role))
 	o.AttachSignedFile(target, role, session.UploadFile{}, c.Fake.FinishSigning)
 	c.RunQueuedWork()
 }

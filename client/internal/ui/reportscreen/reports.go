@@ -28,6 +28,7 @@ type reportsPage struct {
 	scroll    *widget.Scroll
 	view      agenda.MeetingView
 	rows      []officialdocs.Row
+	vacancies []officialdocs.Vacancy
 	templates []protocol.ReportTemplate
 }
 
@@ -35,6 +36,7 @@ type reportsModel struct {
 	Title     string
 	Items     []agenda.ItemRow
 	Rows      []officialdocs.Row
+	Vacancies []officialdocs.Vacancy
 	Status    agenda.Status
 	Templates []protocol.ReportTemplate
 	Language  i18n.Language
@@ -42,13 +44,19 @@ type reportsModel struct {
 
 func (v *reportsPage) Model() any {
 	v.view, v.rows = v.Agenda.Meeting(v.meetingID), v.Official.Rows(v.meetingID)
-	return reportsModel{v.view.Title, v.view.Items, v.rows, v.view.Status, v.templates, i18n.CurrentLanguage()}
+	v.vacancies = v.Official.Vacancies(v.meetingID)
+	return reportsModel{v.view.Title, v.view.Items, v.rows, v.vacancies, v.view.Status, v.templates, i18n.CurrentLanguage()}
 }
 
 func (v *reportsPage) Title() string { return i18n.T("papers.title") }
 
 func (v *reportsPage) Draw() fyne.CanvasObject {
 	objects := append(v.Shell.StatusBanners(v.view.Status), widget.NewText(v.view.Title, widget.StyleHeading), widget.NewText(i18n.T("papers.help"), widget.StyleSecondary))
+	for _, vacancy := range v.vacancies {
+		if vacancy.BlocksWork {
+			objects = append(objects, v.buildVacancyBanner(v.meetingID, vacancy))
+		}
+	}
 	for _, report := range protocol.ReportKinds() {
 		objects = append(objects, v.buildReportRow(report, agenda.ItemRow{}))
 		if report != protocol.ReportMinutes {

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -18,6 +19,7 @@ import (
 type FakeOfficial struct {
 	State   meeting.State
 	User    meeting.PersonID
+	Roster  roster.State
 	Entries []officialdocs.InboxEntry
 	// Text stands for the document's current text. Changing it makes a submitted version outdated.
 	Text             string
@@ -33,7 +35,7 @@ func fakeFile(content string, bytes int64) official.File {
 
 // Execute applies a command as the given person, with the server's authority.
 func (f *FakeOfficial) Execute(person meeting.PersonID, cmd meeting.Command) error {
-	actor := meeting.Actor{Person: person, IsAdmin: true}
+	actor := meeting.Actor{Person: person, IsAdmin: true, RemovedFromRoster: f.Roster.RemovedPersonIDs}
 	switch cmd.(type) {
 	case meeting.SubmitOfficial, meeting.ApproveOfficial, meeting.SignOfficial, meeting.NumberOfficial, meeting.AttachOfficialScan, meeting.IssueOfficial:
 		actor.IsServer = true
@@ -46,7 +48,7 @@ func (f *FakeOfficial) Execute(person meeting.PersonID, cmd meeting.Command) err
 }
 
 func (f *FakeOfficial) meetingContext() agenda.MeetingContext {
-	view := session.View{ConnState: session.ConnLive}
+	view := session.View{ConnState: session.ConnLive, Roster: f.Roster}
 	if f.Offline {
 		view.ConnState = session.ConnOffline
 	}
@@ -68,6 +70,14 @@ func (f *FakeOfficial) Document(_ string, ref meeting.OfficialRef) officialdocs.
 }
 
 func (f *FakeOfficial) Reload() {}
+
+func (f *FakeOfficial) Vacancies(string) []officialdocs.Vacancy {
+	return officialdocs.BuildVacancies(f.meetingContext())
+}
+
+func (f *FakeOfficial) FillVacancy(_ string, candidate meeting.Participant, role meeting.Role) error {
+	return f.Execute(f.User, meeting.SetParticipant{Participant: candidate.WithRole(role)})
+}
 
 func (f *FakeOfficial) RequestComments(t officialdocs.Target, until time.Time) error {
 	return f.Execute(f.User, meeting.RequestOfficialComments{OfficialRef: t.Ref, Version: t.Version, Until: until})

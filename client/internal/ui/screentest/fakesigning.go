@@ -22,6 +22,12 @@ func (f *Fake) LastChoice(official.SignerRole) signing.Choice { return f.Remembe
 
 func (f *Fake) FindCertificates(done func([]signing.Certificate)) { done(f.TokenCertificates) }
 
+// SuggestCertificate takes the signer and the roster from f.Official.
+func (f *Fake) SuggestCertificate(found []signing.Certificate, role official.SignerRole) signing.Certificate {
+	o := &f.Official
+	return signing.MatchCertificate(found, role, o.Roster.People[o.User].Name, o.Roster, SampleMeetingTime)
+}
+
 func (f *Fake) LoadImage(open func() (io.ReadCloser, error), done func([]byte, error)) {
 	r, err := open()
 	if err != nil {

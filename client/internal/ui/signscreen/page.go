@@ -191,16 +191,19 @@ func (v *signPage) selectMethod(m signing.Method) {
 	}
 }
 
-// findCertificates searches the tokens. It selects a certificate only if none is selected and there is no other, so
-// that a PIN never goes to another person's token.
+// findCertificates searches the tokens. If no certificate is selected, it selects the signer's own, and never one
+// with another person's name, because the PIN would go to that person's token.
 func (v *signPage) findCertificates() {
 	v.change(func() { v.state.searching = true })
 	v.Signing.FindCertificates(func(found []signing.Certificate) {
 		mainthread.Do(func() {
 			v.change(func() {
 				v.state.searching, v.state.certificates = false, found
+				if v.state.choice.Certificate.Fingerprint == "" {
+					v.state.choice.Certificate = v.Signing.SuggestCertificate(found, v.document.Role)
+				}
 				for _, c := range found {
-					if chosen := v.state.choice.Certificate.Fingerprint; chosen == c.Fingerprint || chosen == "" && len(found) == 1 {
+					if c.Fingerprint == v.state.choice.Certificate.Fingerprint {
 						v.state.choice.Certificate = c // also if only its driver has changed
 					}
 				}

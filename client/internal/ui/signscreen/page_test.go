@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/test/signtest"
 )
@@ -33,6 +34,7 @@ func desktop(remembered signing.Choice, plugged ...signing.Certificate) func() *
 		f := screentest.SignedInFake()
 		f.AvailableSigningMethods = []signing.Method{signing.Token, signing.KeyFile, signing.SignService}
 		f.RememberedChoice, f.TokenCertificates = remembered, plugged
+		f.Official.User, f.Official.Roster.People = "hung", map[roster.PersonID]roster.Person{"hung": {Name: chairCertificate.Subject}}
 		return f
 	}
 }
@@ -99,12 +101,18 @@ func TestFailuresAreExplainedAndClearThePIN(t *testing.T) {
 }
 
 func TestOnlyAnUnambiguousCertificateIsSelected(t *testing.T) {
+	namesake := signing.Certificate{Fingerprint: "namesake", Subject: "NGUYEN VAN HUNG", NotAfter: expiry}
+	expired := signing.Certificate{Fingerprint: "expired", Subject: chairCertificate.Subject, NotAfter: expiry.AddDate(-10, 0, 0)}
+	signsWithOwn := []string{`sign abc as chair with token hung, secret "1", image false`}
 	for name, c := range map[string]struct {
 		fake func() *screentest.Fake
 		want []string
 	}{
-		"one token":            {desktop(signing.Choice{}, chairCertificate), []string{`sign abc as chair with token hung, secret "1", image false`}},
-		"two tokens":           {desktop(signing.Choice{}, chairCertificate, officeCertificate), nil},
+		"one token":            {desktop(signing.Choice{}, chairCertificate), signsWithOwn},
+		"two tokens":           {desktop(signing.Choice{}, officeCertificate, chairCertificate), signsWithOwn},
+		"renewed certificate":  {desktop(signing.Choice{}, expired, chairCertificate), signsWithOwn},
+		"two with the name":    {desktop(signing.Choice{}, chairCertificate, namesake), nil},
+		"none with the name":   {desktop(signing.Choice{}, officeCertificate), nil},
 		"only another's token": {desktop(chairChoice, officeCertificate), []string{`sign abc as chair with token hung, secret "1", image true`}},
 	} {
 		t.Run(name, func(t *testing.T) {
