@@ -20,16 +20,17 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"page.shown", "seat.given", "seats.arranged", "participant.removed", "participant.set", "presence.noted", "presenter.asked", "presenter.dropped", "presenter.set", "sitting.ended", "sitting.paused",
 		"sitting.resumed", "sitting.started", "stroke.added", "strokes.erased", "strokes.replaced", "vote.admitted", "vote.cancelled", "vote.cast", "vote.extended",
 		"vote.prepared", "vote.removed", "vote.sealed", "vote.taken", "wall.chosen",
-		"official.comments_requested", "official.commented", "official.returned", "official.correction_started", "official.remark_added"}
+		"official.comments_requested", "official.commented", "official.returned", "official.correction_started", "official.remark_added",
+		"attendance.corrected", "attendance.explained", "speaker.corrected"}
 	for _, kind := range meeting.EventKinds() {
 		body, err := meeting.DecodeBody([]byte(`{"kind":"` + kind + `","v":1,"data":{}}`))
 		if err != nil {
 			t.Fatal(kind, err)
 		}
 		if slices.Contains(server, kind) == slices.Contains(tap, kind) {
-			t.Errorf("%s: decide whether it is foreseen", kind)
+			t.Errorf("%s: decide whether clients predict it", kind)
 		} else if isPredictable(body) != slices.Contains(tap, kind) {
-			t.Errorf("%s: foreseen is %t", kind, isPredictable(body))
+			t.Errorf("%s: isPredictable = %t", kind, isPredictable(body))
 		}
 	}
 }
