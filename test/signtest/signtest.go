@@ -23,8 +23,11 @@ import (
 	"phonghop/test/prereq"
 )
 
-// Password protects the files of Identity.WritePKCS12. PIN unlocks a Token.
-const Password, PIN = "mật khẩu", "246810" //nolint:gosec // test keys only
+// Password protects the files of Identity.WritePKCS12.
+const Password = "mật khẩu" //nolint:gosec // test keys only
+
+// PIN unlocks a Token.
+const PIN = "246810"
 
 // Identity is a private key with a certificate from a throwaway authority.
 type Identity struct {

@@ -168,7 +168,7 @@ func subjectBelow(heading row, rows []row) string {
 		if i == 0 {
 			maxDistance *= 2
 		}
-		isPlaced := r.bold || math.Abs(r.centre()-heading.centre()) < maxCentreOffset || i == 0 && letterSubjectPattern().MatchString(line)
+		isPlaced := r.isBoldOrCentredUnder(heading) || i == 0 && letterSubjectPattern().MatchString(line)
 		startsBlock := line != strings.ToLower(line) && (bodyPattern().MatchString(folded) && startsUpperOrDigit(line) || line[0] == '(' || i > 0 && isUpper(line) && !isUpper(lines[0]) && len(r.words) > 1)
 		if folded == "" || !isPlaced || startsBlock || r.middle()-previous.middle() > maxDistance || i > 0 && previous.bold && !r.bold || len(r.columns()) > 1 {
 			break
@@ -176,6 +176,10 @@ func subjectBelow(heading row, rows []row) string {
 		lines, previous = append(lines, line), r
 	}
 	return strings.Join(lines, " ")
+}
+
+func (r row) isBoldOrCentredUnder(heading row) bool {
+	return r.bold || math.Abs(r.centre()-heading.centre()) < maxCentreOffset
 }
 
 func startsUpperOrDigit(s string) bool { return isUpper(string([]rune(s)[0])) }

@@ -76,10 +76,11 @@ func stepText(r officialdocs.Row) string {
 
 // stepHelp explains the next step. It may be empty.
 func stepHelp(v officialdocs.View) string {
+	notStarted := v.Step == official.StepNone && v.State == ""
 	switch {
 	case v.Step == official.StepConclude:
 		return i18n.T("issuing.help_conclude")
-	case v.Step == official.StepNone && v.State == "" && !v.Viewer.IsSecretary && v.Viewer.IsChair:
+	case notStarted && !v.Viewer.IsSecretary && v.Viewer.IsChair:
 		return i18n.T("issuing.help_not_submitted")
 	case v.Step == official.StepSign && v.Viewer.IsSecretary:
 		return i18n.T("issuing.help_sign")
@@ -91,7 +92,7 @@ func stepHelp(v officialdocs.View) string {
 		return i18n.T("issuing.help_scan", v.Number, i18n.FormatShortDate(v.Date))
 	case v.Step == official.StepWait && v.State == official.Approved && v.Viewer.IsSecretary:
 		return i18n.T("issuing.help_wait_chair")
-	case v.Step == official.StepNone && v.State == "" && v.Viewer.IsSecretary && v.Ref.Type != official.Invitation:
+	case notStarted && v.Viewer.IsSecretary && v.Ref.Type != official.Invitation:
 		return i18n.T("issuing.help_after_closing")
 	case v.Step != official.StepComment && !v.CommentsUntil.IsZero():
 		return i18n.T("issuing.help_comments", deadlineText(v.CommentsUntil))
