@@ -32,7 +32,7 @@ func (r *Page) topBar() fyne.CanvasObject {
 	middle := r.tabs.buildStrip()
 	switch {
 	case r.annotator.usesCompactToolbar():
-		return bar.NewHeader(bar.CompactHeight, i18n.T("agenda.title"), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()))
+		return bar.NewHeader(bar.CompactHeight, i18n.T("agenda.title"), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()), bar.NewItem(display.ConnectionChip(r.readerView.Status)))
 	case r.annotator.usesPenBars():
 		return bar.NewHeader(bar.CompactHeight, "", r.leaveReader, nil, r.annotator.topBarItems()...).WithLeadingItems(2)
 	case middle != nil || r.barTitle() == "":

@@ -142,3 +142,16 @@ func TestPickingUpThePenDoesNotResizeThePage(t *testing.T) {
 		}
 	}
 }
+
+func TestLostConnectionIsNamedWhileWriting(t *testing.T) {
+	for _, size := range []fyne.Size{{Width: 390, Height: 844}, {Width: 1024, Height: 768}, screentest.TabletSize} {
+		f := fakeWithAnnotations(t)
+		f.ReaderView.Status.ConnState = session.ConnOffline
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
+		s.OpenReader("m")
+		s.TypeText("p")
+		if !s.ShowsText(i18n.T("state.offline_short")) {
+			t.Errorf("%v: the lost connection is not shown in words", size)
+		}
+	}
+}
