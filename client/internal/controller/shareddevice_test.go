@@ -26,7 +26,7 @@ func TestSharedDeviceKeepsAnEncryptedCacheForTheUsersReturn(t *testing.T) {
 	if pages == 0 {
 		t.Fatal("no page is kept")
 	}
-	// This is what somebody gets who has the device's files, including its own keys.
+	// An attacker with the device's files, including its keys, can read this much.
 	stored, ok := cache.Open(dir, 0).Area("person", room, key.String(), string(servertest.Delegate)).LoadRecord("probe")
 	if !ok || bytes.Contains(stored, []byte(secret)) {
 		t.Errorf("stored record: %q, %t; want it encrypted", stored, ok)

@@ -76,7 +76,7 @@ type SignInView struct {
 	KeyCode            string
 	People             []PersonRow // sorted by order of precedence
 	LastSignedInPerson meeting.PersonID
-	// Usage is what the last person who signed in said about the device, or "" if nobody has.
+	// Usage is the device type (personal or shared) chosen at the last sign-in, or "" if none.
 	Usage Usage
 	// Busy is true while a PIN is being checked.
 	Busy bool

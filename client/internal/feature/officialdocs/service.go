@@ -217,7 +217,7 @@ func (svc *Service) Download(t Target, done func(data []byte, err error)) {
 	})
 }
 
-// specificCodes maps a refusal, as its code and its field, to an error code whose message says what to do.
+// specificCodes maps a refusal, as its code and its field, to an error code whose message gives the remedy.
 var specificCodes = map[meeting.Refusal]string{
 	{Code: meeting.ChangedSinceRead, What: "text"}:          "official_outdated",
 	{Code: meeting.ChangedSinceRead, What: "approved_text"}: "official_changed_since_approval",

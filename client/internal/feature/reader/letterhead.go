@@ -17,7 +17,7 @@ type letterheadLoad struct {
 	failedAt time.Time // zero unless the download failed
 }
 
-// Letterhead returns what the first page of a document version says about it. The first call starts to load the page's
+// Letterhead returns the metadata parsed from page 1 of a document version. The first call starts to load the page's
 // text and returns the zero value. The device notifies its subscribers when the result is known.
 func (svc *Service) Letterhead(meetingID string, item meeting.ItemID, hash string) letterhead.Letterhead {
 	login, allowed := svc.device.CurrentLogin(), hasVersion(svc.device.SessionView().Meetings[meetingID], item, hash)

@@ -1,4 +1,4 @@
-// Package history keeps the browser's session history in step with the client's screens, so that Back goes back one
+// Package history keeps the browser's session history in sync with the client's screens, so that Back goes back one
 // screen and the address bar shows an address that can be bookmarked. Tracker holds the logic and Browser abstracts
 // the History API.
 //

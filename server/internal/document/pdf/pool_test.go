@@ -26,7 +26,7 @@ func stubPool(t testing.TB, change func(*Config)) *Pool {
 	})
 }
 
-// stubFile returns the path of an empty file. Its name tells the stub worker what to do. The file must exist, because
+// stubFile returns the path of an empty file. Its name selects the stub worker's behaviour. The file must exist, because
 // the pool itself searches it for signatures.
 func stubFile(t testing.TB, name string) string {
 	t.Helper()

@@ -134,7 +134,7 @@ func issuerText(s protocol.Signature) string {
 	return ""
 }
 
-// revocationText says what the room's revocation lists contain about the certificate, or returns "" if none covers it.
+// revocationText returns the certificate's revocation status, or "" if no revocation list covers it.
 func revocationText(s protocol.Signature) string {
 	switch {
 	case !s.RevokedAt.IsZero() && s.Trusted:

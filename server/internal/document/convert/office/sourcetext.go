@@ -152,7 +152,7 @@ func readWordText(z *zip.Reader) []textcheck.Passage {
 }
 
 func (r *wordTextReader) visit(e xmlToken) {
-	if e.text == nil || r.openFields == 0 { // the fields that were not frozen are computed anew
+	if e.text == nil || r.openFields == 0 { // the fields that were not frozen are recomputed
 		r.passageReader.visit(e)
 	}
 	if e.endTagName == "tbl" {
