@@ -154,13 +154,13 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 	}
 }
 
-// isExemptFromChecks reports whether the checks for controls skip o. They skip a dialog's backdrop and Fyne's internal
-// widgets.
+// isExemptFromChecks reports whether the checks for controls skip o. They skip the backdrop of a dialog or menu, and
+// Fyne's internal widgets.
 func (l *layoutChecker) isExemptFromChecks(o fyne.Widget) bool {
 	if _, ok := o.(*widget.Dialog); ok {
 		return true
 	}
-	return strings.HasPrefix(fmt.Sprintf("%T", o), "*internal") || strings.HasPrefix(fmt.Sprintf("%T", o), "*widget.scroll")
+	return fmt.Sprintf("%T", o) == "*dropdown.popup" || strings.HasPrefix(fmt.Sprintf("%T", o), "*internal") || strings.HasPrefix(fmt.Sprintf("%T", o), "*widget.scroll")
 }
 
 func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *ancestorLayoutContext) {

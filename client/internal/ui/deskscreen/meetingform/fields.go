@@ -45,7 +45,8 @@ func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFi
 	f.AddSuggestions(x.place, mf.services.RoomAdmin.People().SuggestionEntries(roster.ListOfPlaces))
 	f.ConfigureAsDateInput(x.firstDay)
 	f.ConfigureAsDateInput(x.lastDay)
-	x.startTime.Validate, x.endTime.Validate = form.ValidateTimeOfDay, form.ValidateTimeOfDay
+	f.ConfigureAsTimeInput(x.startTime)
+	f.ConfigureAsTimeInput(x.endTime)
 	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.FormOfAddress), 0))
 	f.NonTextControlValues = func() any { return x.formOfAddress.SelectedIndex() }
 	return x

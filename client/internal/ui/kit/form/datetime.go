@@ -1,6 +1,7 @@
 package form
 
 import (
+	"fmt"
 	"math"
 	"regexp"
 	"strconv"
@@ -8,6 +9,8 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/text"
 )
@@ -95,8 +98,16 @@ func (d Date) AtMinuteOfDay(minutes int) time.Time {
 	return time.Date(d.year, d.month, d.day, minutes/60, minutes%60, 0, 0, time.Local)
 }
 
-// ConfigureAsDateInput makes a field accept a date. When it loses the focus, the field shows the parsed date in full.
+// ConfigureAsDateInput makes a field accept a date, typed or picked from a calendar. When it loses the focus, the field
+// shows the parsed date in full.
 func (f *Form) ConfigureAsDateInput(in *Input) {
+	in.Field.SetPicker(icons.Calendar, func() {
+		var selected time.Time
+		if d, ok := ParseDate(in.Value(), f.Now()); ok {
+			selected = d.AtMinuteOfDay(12 * 60)
+		}
+		dropdown.ShowCalendar(in.Field, f.Now().Local(), selected, func(day time.Time) { in.Field.SetTextAndMoveToEnd(FormatDate(day)) })
+	})
 	in.Validate = func(text string) string {
 		if _, ok := ParseDate(text, f.Now()); !ok {
 			return i18n.T("desk.date_bad")
@@ -107,6 +118,24 @@ func (f *Form) ConfigureAsDateInput(in *Input) {
 		d, _ := ParseDate(text, f.Now())
 		return FormatDate(d.AtMinuteOfDay(12 * 60))
 	}
+}
+
+// ConfigureAsTimeInput makes a field accept a time of day, typed or picked from the half hours of a working day.
+func (f *Form) ConfigureAsTimeInput(in *Input) {
+	const first, last, step = 7 * 60, 20 * 60, 30 // minutes
+	format := func(minutes int) string { return fmt.Sprintf("%02d:%02d", minutes/60, minutes%60) }
+	in.Validate = ValidateTimeOfDay
+	in.Field.SetPicker(icons.Clock, func() {
+		menu := dropdown.Menu{NoSearch: true, OnPicked: func(i int) { in.Field.SetTextAndMoveToEnd(format(first + i*step)) }}
+		current, _ := ParseTimeOfDay(in.Value())
+		for minutes := first; minutes <= last; minutes += step {
+			if minutes == current {
+				menu.Selected = []int{len(menu.Options)}
+			}
+			menu.Options = append(menu.Options, dropdown.Option{Label: format(minutes)})
+		}
+		menu.ShowBelow(in.Field)
+	})
 }
 
 // ValidateTimeOfDay is an Input.Validate function for a time of day.

@@ -25,6 +25,7 @@ type TextField struct {
 	grows            bool // the height follows the text
 	entry            *textEntry
 	wheelInterceptor *mouseWheelInterceptor
+	picker           *PickerButton // nil unless SetPicker was called
 }
 
 // mouseWheelInterceptor lies over a text entry and receives only mouse wheel events. Without it, Fyne's entry would
@@ -261,7 +262,7 @@ func (f *TextField) HeightFor(width float32) float32 {
 
 // hintFits reports whether the placeholder fits in the field without truncation.
 func (f *TextField) hintFits(width float32) bool {
-	return widget.StyleBody.Measure(f.hint).Width+theme.Scaled(56) <= width
+	return widget.StyleBody.Measure(f.hint).Width+theme.Scaled(56)+f.pickerWidth() <= width
 }
 
 // helpText returns the text shown below a field that has no error. This is the help text, or the placeholder if the
@@ -301,8 +302,12 @@ func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 		if f.grows { // the wheel scrolls the surrounding list, unless the text has to scroll
 			f.wheelInterceptor.Hidden = f.extraLinesHeight(size.Width) >= (maxGrownLines-1.5)*lineHeight()
 		}
-		render.Place(f.entry, 0, y, size.Width, height)
-		render.Place(border, 0, y, size.Width, height)
+		width := size.Width - f.pickerWidth()
+		if f.picker != nil {
+			render.Place(f.picker, width, y, f.pickerWidth(), height)
+		}
+		render.Place(f.entry, 0, y, width, height)
+		render.Place(border, 0, y, width, height)
 		render.Place(f.wheelInterceptor, 0, y, size.Width, height)
 		render.Place(f.message, 0, y+height+theme.Scaled(4), size.Width, f.message.HeightFor(size.Width))
 	}
@@ -320,5 +325,9 @@ func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 		w := float32(widget.MinWrapWidth)
 		return fyne.NewSize(w, f.HeightFor(max(w, f.Size().Width)))
 	}
-	return render.NewRenderer(f, layout, minSize, refresh, f.label, f.entry, border, f.wheelInterceptor, f.message)
+	objects := []fyne.CanvasObject{f.label, f.entry, border, f.wheelInterceptor, f.message}
+	if f.picker != nil {
+		objects = append(objects, f.picker)
+	}
+	return render.NewRenderer(f, layout, minSize, refresh, objects...)
 }

@@ -46,6 +46,9 @@ func NewMonthCalendar(weekdayNames []string, firstWeekday int, days []CalendarDa
 	return m
 }
 
+// Day returns the cell of a day of the month, counted from 1, so that the caller can focus it.
+func (m *MonthCalendar) Day(day int) fyne.Focusable { return m.days[day-1] }
+
 // minDayCellSize is the minimum touch target of a day (not scaled).
 const minDayCellSize = 41
 

@@ -218,10 +218,24 @@ func FooterWithNotices(footer fyne.CanvasObject, notices ...fyne.CanvasObject) f
 // FormLayout stacks objects in a scrollable column, at most 680 wide, under a top bar with a back button. footer stays
 // at the bottom and may be nil.
 func FormLayout(title string, onBack func(), footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	body := widget.NewScroll(widget.WithPadding(16, 16, widget.MaxWidth(680, widget.Column(theme.Gap, objects...))))
-	connectControlsToScroll(body, objects)
 	if footer != nil {
-		footer = widget.Column(0, widget.Divider(), widget.WithPadding(16, 12, widget.MaxWidth(680, footer)))
+		footer = widget.MaxWidth(680, footer)
+	}
+	return WideLayout(title, onBack, footer, widget.MaxWidth(680, widget.Column(theme.Gap, objects...)))
+}
+
+// WideLayout is like FormLayout, but uses the whole width of the window.
+func WideLayout(title string, onBack func(), footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
+	body := widget.NewScroll(widget.WithPadding(16, 16, widget.Column(theme.Gap, objects...)))
+	connectControlsToScroll(body, objects)
+	return PageLayout(title, onBack, footer, body)
+}
+
+// PageLayout gives body all the space between a top bar with a back button and footer, which may be nil. Use it for a
+// body that scrolls by itself, such as a table.
+func PageLayout(title string, onBack func(), footer, body fyne.CanvasObject) fyne.CanvasObject {
+	if footer != nil {
+		footer = widget.Column(0, widget.Divider(), widget.WithPadding(16, 12, footer))
 	}
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), onBack, title), body, footer)
 }

@@ -1,0 +1,107 @@
+package dropdown_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
+)
+
+func show(t *testing.T, scale float32, size fyne.Size, o fyne.CanvasObject) fyne.Canvas {
+	uitest.App(theme.Options{Mode: theme.Light, Scale: scale})
+	w := test.NewTempWindow(t, widget.NewScroll(widget.WithPadding(16, 16, widget.Column(0, o))))
+	w.SetPadded(false)
+	w.Resize(size)
+	return w.Canvas()
+}
+
+func press(c fyne.Canvas, keys ...fyne.KeyName) {
+	for _, key := range keys {
+		c.Focused().TypedKey(&fyne.KeyEvent{Name: key})
+	}
+}
+
+func people() []dropdown.Option {
+	options := []dropdown.Option{{Label: "Nguyễn Văn An", Detail: "Chủ tịch UBND xã"}, {Label: "Trần Thị Bình", Detail: "Trưởng phòng Kinh tế"}}
+	for i := range 100 {
+		options = append(options, dropdown.Option{Label: fmt.Sprint("Đại biểu ", i)})
+	}
+	return options
+}
+
+func TestDropDownWithKeyboard(t *testing.T) {
+	var picked []int
+	d := dropdown.New("Loại", dropdown.Labels("Báo cáo", "Thảo luận", "Biểu quyết"), 1, func(i int) { picked = append(picked, i) })
+	c := show(t, 1, fyne.NewSize(800, 600), d)
+	escapes := 0
+	c.SetOnTypedKey(func(*fyne.KeyEvent) { escapes++ })
+	c.Focus(d)
+	press(c, fyne.KeyDown, fyne.KeyUp, fyne.KeyEscape)
+	if len(picked) != 0 || escapes != 0 || c.Overlays().Top() != nil {
+		t.Fatalf("after Escape: picked %v, the page got %d keys, overlay %v", picked, escapes, c.Overlays().Top())
+	}
+	press(c, fyne.KeyReturn, fyne.KeyDown, fyne.KeyDown, fyne.KeyReturn, fyne.KeyEscape)
+	if !slices.Equal(picked, []int{2}) || d.Text() != "Biểu quyết" || escapes != 1 {
+		t.Errorf("picked %v, shows %q, the page got %d keys", picked, d.Text(), escapes)
+	}
+}
+
+func TestMenuSearchesWithoutAccents(t *testing.T) {
+	uitest.RequireDesktop(t)
+	d := dropdown.New("Người trình bày", people(), -1, nil)
+	c := show(t, 1, fyne.NewSize(800, 600), d)
+	test.Tap(d)
+	test.Type(c.Focused(), "kinh te")
+	press(c, fyne.KeyReturn)
+	if d.Selected() != 1 {
+		t.Errorf("selected %d", d.Selected())
+	}
+}
+
+func TestMultipleMenuStaysOpenUntilTapOutside(t *testing.T) {
+	anchor := widget.NewText("Khách mời", widget.StyleBody)
+	c := show(t, 1, fyne.NewSize(800, 600), anchor)
+	var selected []int
+	dropdown.Menu{Options: dropdown.Labels("A", "B", "C"), Selected: []int{0}, Multiple: true, OnClosed: func(s []int) { selected = s }}.ShowBelow(anchor)
+	press(c, fyne.KeySpace, fyne.KeyEnd, fyne.KeySpace)
+	test.TapCanvas(c, fyne.NewPos(790, 590))
+	if !slices.Equal(selected, []int{2}) || c.Overlays().Top() != nil {
+		t.Errorf("selected %v, overlay %v", selected, c.Overlays().Top())
+	}
+}
+
+func TestCalendarWithKeyboard(t *testing.T) {
+	anchor := widget.NewText("Ngày họp", widget.StyleBody)
+	c := show(t, 1, fyne.NewSize(800, 600), anchor)
+	var picked time.Time
+	dropdown.ShowCalendar(anchor, time.Date(2027, 1, 31, 8, 0, 0, 0, time.UTC), time.Time{}, func(day time.Time) { picked = day })
+	press(c, fyne.KeyPageDown, fyne.KeyDown, fyne.KeyLeft, fyne.KeyReturn) // 28 February, 7 March, 6 March
+	if got := picked.Format(time.DateOnly); got != "2027-03-06" || c.Overlays().Top() != nil {
+		t.Errorf("picked %s, overlay %v", got, c.Overlays().Top())
+	}
+}
+
+func TestPopupsFitSmallWindows(t *testing.T) {
+	for _, scale := range []float32{1, 2} {
+		d := dropdown.New("Người trình bày", people(), 0, nil)
+		c := show(t, scale, fyne.NewSize(360, 640), d)
+		for name, open := range map[string]func(){
+			"menu":     func() { test.Tap(d) },
+			"calendar": func() { dropdown.ShowCalendar(d, time.Date(2026, 11, 23, 8, 0, 0, 0, time.UTC), time.Time{}, nil) },
+		} {
+			open()
+			for _, problem := range uitest.LayoutProblems(c) {
+				t.Errorf("%s at %.0f %%: %s", name, 100*scale, problem)
+			}
+			press(c, fyne.KeyEscape)
+		}
+	}
+}

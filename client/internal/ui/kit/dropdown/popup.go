@@ -1,0 +1,145 @@
+// Package dropdown provides choices that open below a control instead of on a page of their own: DropDown, a field
+// that selects one option; Menu, a searchable list of options; and ShowCalendar, a date picker.
+//
+// All of them work with touch, the mouse and the keyboard: the arrow keys move, Enter picks and Escape closes. Use the
+// package only on the main goroutine.
+package dropdown
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/mobile"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Lengths at 100 % scale.
+const (
+	popupMargin    = 8 // between the panel and the edge of the window
+	popupPadding   = 6
+	minPopupHeight = 220 // with less space above and below the anchor, the panel covers the anchor
+	maxPopupHeight = 460
+)
+
+// popup is a transparent overlay with a panel next to an anchor. Fyne's widget.PopUp is not used, because it takes the
+// minimum size of its content, which is wrong for wrapping text, and it leaves Escape to the page behind it.
+type popup struct {
+	fynewidget.BaseWidget
+	header, content fyne.CanvasObject // the header does not scroll and may be nil
+	scroll          *widget.Scroll
+	minWidth        float32 // at 100 % scale
+	// onKey receives the keys that the focused control does not handle, except Escape.
+	onKey    func(fyne.KeyName)
+	onClosed func() // may be nil
+
+	canvas         fyne.Canvas
+	anchorAt       fyne.Position
+	anchorSize     fyne.Size
+	previousOnKey  func(*fyne.KeyEvent)
+	previousOnRune func(rune)
+}
+
+func newPopup(header, content fyne.CanvasObject, minWidth float32) *popup {
+	p := &popup{header: header, content: content, scroll: widget.NewScroll(content), minWidth: minWidth}
+	p.ExtendBaseWidget(p)
+	return p
+}
+
+// show opens the popup and reports whether it could. It cannot if the anchor is not on a canvas.
+func (p *popup) show(anchor fyne.CanvasObject) bool {
+	driver := fyne.CurrentApp().Driver()
+	c := driver.CanvasForObject(anchor)
+	if c == nil {
+		return false
+	}
+	p.canvas, p.previousOnKey, p.previousOnRune = c, c.OnTypedKey(), c.OnTypedRune()
+	p.anchorAt, p.anchorSize = driver.AbsolutePositionForObject(anchor), anchor.Size()
+	if field, ok := c.Focused().(interface{ CloseKeyboard() }); ok {
+		field.CloseKeyboard() // in a browser, its HTML input would keep the keys
+	}
+	p.Resize(c.Size())
+	c.Overlays().Add(p)
+	c.SetOnTypedRune(nil)
+	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
+		if e.Name == fyne.KeyEscape || e.Name == mobile.KeyBack {
+			p.close()
+			return
+		}
+		p.onKey(e.Name)
+	})
+	return true
+}
+
+func (p *popup) close() {
+	c := p.canvas
+	if c == nil {
+		return
+	}
+	p.canvas = nil
+	c.Unfocus()
+	c.Overlays().Remove(p)
+	c.SetOnTypedKey(p.previousOnKey)
+	c.SetOnTypedRune(p.previousOnRune)
+	if field, ok := c.Focused().(interface{ OpenKeyboard() }); ok {
+		field.OpenKeyboard()
+	}
+	render.CallIfSet(p.onClosed)
+}
+
+// Tapped implements fyne.Tappable. A tap outside the panel closes the popup.
+func (p *popup) Tapped(e *fyne.PointEvent) {
+	at, size := p.panelBounds(p.Size())
+	if d := e.Position.Subtract(at); d.X < 0 || d.Y < 0 || d.X > size.Width || d.Y > size.Height {
+		p.close()
+	}
+}
+
+func (p *popup) headerHeight(width float32) float32 {
+	if p.header == nil {
+		return 0
+	}
+	return widget.HeightFor(p.header, width) + theme.Scaled(popupPadding)
+}
+
+// panelBounds places the panel below the anchor, or above it if it fits better there.
+func (p *popup) panelBounds(window fyne.Size) (fyne.Position, fyne.Size) {
+	margin, padding := theme.Scaled(popupMargin), theme.Scaled(popupPadding)
+	width := min(max(p.anchorSize.Width, theme.Scaled(p.minWidth)), theme.Scaled(560), window.Width-2*margin)
+	x := max(min(p.anchorAt.X, window.Width-margin-width), margin)
+	inner := width - 2*padding
+	height := min(p.headerHeight(inner)+widget.HeightFor(p.content, inner)+2*padding, theme.Scaled(maxPopupHeight))
+	bottom := p.anchorAt.Y + p.anchorSize.Height
+	above, below := p.anchorAt.Y-margin, window.Height-margin-bottom
+	switch {
+	case below >= height || below >= above && below >= theme.Scaled(minPopupHeight):
+		return fyne.NewPos(x, bottom), fyne.NewSize(width, min(height, below))
+	case above >= min(height, theme.Scaled(minPopupHeight)):
+		height = min(height, above)
+		return fyne.NewPos(x, p.anchorAt.Y-height), fyne.NewSize(width, height)
+	}
+	return fyne.NewPos(x, margin), fyne.NewSize(width, min(height, window.Height-2*margin))
+}
+
+// CreateRenderer implements fyne.Widget.
+func (p *popup) CreateRenderer() fyne.WidgetRenderer {
+	panel := render.NewRect()
+	objects := []fyne.CanvasObject{panel}
+	if p.header != nil {
+		objects = append(objects, p.header)
+	}
+	layout := func(window fyne.Size) {
+		at, size := p.panelBounds(window)
+		padding := theme.Scaled(popupPadding)
+		x, y, width := at.X+padding, at.Y+padding, size.Width-2*padding
+		header := p.headerHeight(width)
+		render.Place(panel, at.X, at.Y, size.Width, size.Height)
+		if p.header != nil {
+			render.Place(p.header, x, y, width, header-padding)
+		}
+		render.Place(p.scroll, x, y+header, width, size.Height-2*padding-header)
+	}
+	refresh := func() { render.StyleRect(panel, theme.CardBackground, theme.BorderColor, 1.5, theme.SmallCornerRadius) }
+	return render.NewRenderer(p, layout, func() fyne.Size { return fyne.Size{} }, refresh, append(objects, p.scroll)...)
+}
