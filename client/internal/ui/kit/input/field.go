@@ -17,6 +17,8 @@ type TextField struct {
 	OnChanged   func(string)
 	OnSubmitted func(string)
 	OnCancelled func()
+	// OnFocusLost is called when the field loses the keyboard focus.
+	OnFocusLost func()
 
 	onEdited         func() // set by OnEdited
 	label, message   *widget.Text
@@ -57,6 +59,8 @@ type textEntry struct {
 	fynewidget.Entry
 	onEscape     func()
 	onFocus      func()
+	onFocusLost  func()
+	hasFocus     bool
 	onCursorLeft func(step int)
 	caretOffset  int // runes before the cursor; used in browsers
 	// releaseHTMLInput releases the resources that the browser input holds for this entry.
@@ -71,6 +75,7 @@ func newTextEntry() *textEntry {
 }
 
 func (l *textEntry) FocusGained() {
+	l.hasFocus = true
 	l.Entry.FocusGained()
 	render.CallIfSet(l.onFocus)
 	l.OpenKeyboard()
@@ -79,6 +84,8 @@ func (l *textEntry) FocusGained() {
 func (l *textEntry) FocusLost() {
 	l.CloseKeyboard()
 	l.Entry.FocusLost()
+	l.hasFocus = false
+	render.CallIfSet(l.onFocusLost)
 }
 
 func (l *textEntry) TypedKey(e *fyne.KeyEvent) {
@@ -140,6 +147,7 @@ func newField(entry *textEntry, label, hint string) *TextField {
 			f.OnSubmitted(s)
 		}
 	}
+	entry.onFocusLost = func() { render.CallIfSet(f.OnFocusLost) }
 	entry.onEscape = func() { render.CallIfSet(f.OnCancelled) }
 	f.ExtendBaseWidget(f)
 	return f
@@ -150,6 +158,9 @@ func (f *TextField) Text() string { return f.entry.Text }
 
 // SetText replaces the content and calls OnChanged if it changed.
 func (f *TextField) SetText(text string) { f.entry.SetText(text) }
+
+// HasFocus reports whether the field has the keyboard focus.
+func (f *TextField) HasFocus() bool { return f.entry.hasFocus }
 
 // Label returns the field's label.
 func (f *TextField) Label() string { return f.label.Text() }

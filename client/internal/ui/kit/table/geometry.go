@@ -1,0 +1,287 @@
+package table
+
+import (
+	"sort"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Lengths at 100 % scale.
+const (
+	compactRowHeight = 40
+	checkColumnWidth = 44
+	cellPadding      = 10 // left and right of a cell's content
+	symbolSize       = 20 // of icons and checkboxes
+	symbolGap        = 8
+	stackedPadding   = 6 // above and below the cells of a stacked row
+	overscan         = 600
+)
+
+// checkColumn is the column index of the selection checkbox.
+const checkColumn = -1
+
+// geometry holds the positions of the columns and rows for one width.
+type geometry struct {
+	width, scale float32
+	stacked      bool
+	checkWidth   float32
+	columnWidths []float32
+	headerHeight float32
+	rowTops      []float32 // has one more entry, which is the table's height
+	runeWidths   map[rune]float32
+}
+
+// placedCell is a cell as it is displayed, with its bounds in the row.
+type placedCell struct {
+	Cell
+	column        int
+	x, y          float32
+	width, height float32
+}
+
+func (c Cell) hasAction() bool { return c.OnEdit != nil || c.OnChoose != nil || c.OnPress != nil }
+
+func (c Cell) style() widget.Style {
+	return widget.Style{Size: theme.SecondaryTextSize, Color: c.Color, Bold: c.Bold}
+}
+
+// textBounds returns the left edge and the width of the text in a cell of the given width.
+func (c Cell) textBounds(width float32) (x, w float32) {
+	x, right := theme.Scaled(cellPadding), theme.Scaled(cellPadding)
+	if c.Icon != "" || c.Checkbox {
+		x += theme.Scaled(symbolSize + symbolGap)
+	}
+	if c.OnChoose != nil {
+		right += theme.Scaled(symbolSize)
+	}
+	return x, max(width-x-right, 1)
+}
+
+// minRowHeight is compact for a mouse, and a full touch target on a phone or tablet.
+func minRowHeight() float32 {
+	if fyne.CurrentDevice().IsMobile() {
+		return theme.Scaled(theme.MinTouchTarget)
+	}
+	return theme.Scaled(compactRowHeight)
+}
+
+func (t *Table) geometryFor(width float32) *geometry {
+	if g := t.geometry; g != nil && g.width == width && g.scale == theme.Scale() {
+		return g
+	}
+	g := &geometry{width: width, scale: theme.Scale(), runeWidths: map[rune]float32{}}
+	if t.isSelectable() {
+		g.checkWidth = theme.Scaled(checkColumnWidth)
+	}
+	spare, stretch := width-g.checkWidth, float32(0)
+	for _, c := range t.columns {
+		spare, stretch = spare-theme.Scaled(c.Width), stretch+c.Stretch
+	}
+	g.stacked = spare < 0
+	for _, c := range t.columns {
+		g.columnWidths = append(g.columnWidths, theme.Scaled(c.Width)+spare*c.Stretch/max(stretch, 1e-6))
+	}
+	_, g.headerHeight = g.placeCells(t.headerCells(g))
+	g.rowTops = append(make([]float32, 0, len(t.rows)+1), g.headerHeight)
+	for i := range t.rows {
+		_, height := g.placeCells(t.rowCells(g, i))
+		g.rowTops = append(g.rowTops, g.rowTops[i]+height)
+	}
+	t.geometry = g
+	return g
+}
+
+// headerCells returns the column titles. Stacked rows have a header only for selecting all rows.
+func (t *Table) headerCells(g *geometry) []placedCell {
+	if g.stacked {
+		if !t.isSelectable() || len(t.rows) == 0 {
+			return nil
+		}
+		return []placedCell{{Cell: Cell{Text: i18n.T("table.select_all"), Bold: true, OnPress: func() { t.selectAll(!t.allSelected()) }}}}
+	}
+	cells := make([]placedCell, len(t.columns))
+	for i, c := range t.columns {
+		cells[i] = placedCell{Cell: Cell{Text: c.Title, Bold: true, Color: theme.SecondaryTextColor}, column: i}
+	}
+	return cells
+}
+
+// rowCells returns the cells that a row displays.
+func (t *Table) rowCells(g *geometry, row int) []placedCell {
+	cells := make([]placedCell, 0, len(t.columns))
+	for i, column := range t.columns {
+		c := t.cell(row, i)
+		if g.stacked {
+			if t.OnActivated != nil {
+				c.OnEdit = nil
+			}
+			if column.WideOnly || c.Text == "" && !c.hasAction() {
+				continue
+			}
+			if c.Text == "" { // without a header, an empty control needs a label
+				c.Text, c.Color = column.Title, theme.SecondaryTextColor
+			}
+			c.Bold = c.Bold || i == 0
+		}
+		cells = append(cells, placedCell{Cell: c, column: i})
+	}
+	return cells
+}
+
+// placeCells sets the bounds of a row's cells, and returns the cells and the row's height.
+func (g *geometry) placeCells(cells []placedCell) ([]placedCell, float32) {
+	if len(cells) == 0 {
+		return nil, 0
+	}
+	if g.stacked {
+		return cells, g.stackCells(cells)
+	}
+	x, height := g.checkWidth, minRowHeight()
+	for i := range cells {
+		c := &cells[i]
+		c.x, c.width = x, g.columnWidths[c.column]
+		x += c.width
+		height = max(height, g.textHeight(c)+theme.Scaled(8))
+	}
+	for i := range cells {
+		cells[i].height = height
+	}
+	return cells, height
+}
+
+func (g *geometry) stackCells(cells []placedCell) (height float32) {
+	y := theme.Scaled(stackedPadding)
+	for i := range cells {
+		c := &cells[i]
+		c.x, c.y, c.width = g.checkWidth, y, g.width-g.checkWidth
+		c.height = g.textHeight(c) + theme.Scaled(2)
+		if c.hasAction() || len(cells) == 1 {
+			c.height = max(c.height, minRowHeight())
+		}
+		y += c.height
+	}
+	return max(y+theme.Scaled(stackedPadding), minRowHeight())
+}
+
+// textHeight returns the height of a cell's text. Shaping the texts of thousands of rows would take seconds, so a text
+// whose letters clearly fit on one line is not shaped. Bold letters are the wider ones.
+func (g *geometry) textHeight(c *placedCell) float32 {
+	_, width := c.textBounds(c.width)
+	estimate := theme.Scaled(4)
+	for _, r := range c.Text {
+		w, ok := g.runeWidths[r]
+		if !ok {
+			w = Cell{Bold: true}.style().Measure(string(r)).Width
+			g.runeWidths[r] = w
+		}
+		estimate += w
+	}
+	if estimate <= width && !strings.Contains(c.Text, "\n") {
+		return c.style().Measure("Ặg").Height
+	}
+	return widget.NewText(c.Text, c.style()).HeightFor(width)
+}
+
+// rowAt returns the index of the row at y, or the number of rows if y is below the table.
+func (g *geometry) rowAt(y float32) int {
+	return sort.Search(len(g.rowTops)-1, func(i int) bool { return g.rowTops[i+1] > y })
+}
+
+// HeightFor implements widget.HeightForWidthProvider.
+func (t *Table) HeightFor(width float32) float32 {
+	if width <= 0 {
+		return 0
+	}
+	return t.geometryFor(width).rowTops[len(t.rows)]
+}
+
+// viewport returns the part of the table that the parent scroll shows. ok is false if that is not known.
+func (t *Table) viewport() (top, height float32, ok bool) {
+	if t.scroll == nil {
+		return 0, 0, false
+	}
+	y, ok := offsetWithin(t.scroll.Content, t)
+	return t.scroll.Offset.Y - y, t.scroll.Size().Height, ok
+}
+
+// offsetWithin returns the distance from the top of parent to the top of target. Unlike the driver's
+// AbsolutePositionForObject, it works before the first paint.
+func offsetWithin(parent, target fyne.CanvasObject) (y float32, found bool) {
+	var children []fyne.CanvasObject
+	switch p := parent.(type) {
+	case *fyne.Container:
+		children = p.Objects
+	case interface{ Parts() []fyne.CanvasObject }:
+		children = p.Parts()
+	}
+	for _, child := range children {
+		if y, found := offsetWithin(child, target); found {
+			return child.Position().Y + y, true
+		}
+	}
+	return 0, parent == target
+}
+
+// layout builds and places the rows near the viewport, the header and the editor.
+func (t *Table) layout(size fyne.Size) {
+	if size.Width <= 0 {
+		return
+	}
+	g := t.geometryFor(size.Width)
+	first, end, headerTop := 0, len(t.rows), float32(0)
+	if t.scroll != nil {
+		top, height, known := t.viewport()
+		first, end = g.rowAt(top-overscan), min(g.rowAt(top+height+overscan)+1, len(t.rows))
+		if known && !g.stacked {
+			headerTop = max(min(top, g.rowTops[len(t.rows)]-g.headerHeight), 0)
+		}
+	}
+	views, children := make(map[string]*rowView, end-first), make([]fyne.CanvasObject, 0, end-first+4)
+	for i := first; i < end; i++ {
+		id := t.rows[i].ID
+		v := t.views[id] // reused, so that a press in progress survives a change of the data
+		if v == nil {
+			v = newRowView(t, id)
+		}
+		v.update(g, i)
+		render.Place(v, 0, g.rowTops[i], size.Width, g.rowTops[i+1]-g.rowTops[i])
+		views[id], children = v, append(children, v)
+	}
+	t.views, children = views, append(children, t.menuAnchor)
+	if g.headerHeight > 0 {
+		t.header.update(g, headerRow)
+		render.Place(t.header, 0, headerTop, size.Width, g.headerHeight)
+		children = append(children, t.header)
+	}
+	t.renderer.Children = append(children, t.placeEditor(g)...)
+}
+
+// CreateRenderer implements fyne.Widget.
+func (t *Table) CreateRenderer() fyne.WidgetRenderer {
+	t.header = newRowView(t, "")
+	t.renderer = &render.Renderer{Size: t.Size, OnLayout: t.layout, OnRefresh: func() {}}
+	t.renderer.OnMinSize = func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, t.HeightFor(t.Size().Width)) }
+	return t.renderer.Init()
+}
+
+// scrollToCursor scrolls the least distance that shows the cursor's row below the header.
+func (t *Table) scrollToCursor() {
+	top, height, ok := t.viewport()
+	if !ok || len(t.rows) == 0 || t.Size().Width <= 0 {
+		return
+	}
+	g := t.geometryFor(t.Size().Width)
+	above, below := top+g.headerHeight-g.rowTops[t.cursorRow], g.rowTops[t.cursorRow+1]-top-height
+	switch {
+	case above > 0:
+		t.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, above)})
+	case below > 0:
+		t.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -below)})
+	}
+}
