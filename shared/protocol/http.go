@@ -193,6 +193,8 @@ type (
 		Meetings           []MeetingSummary    `json:"meetings"`
 		SubmissionRequests []SubmissionRequest `json:"to_hand_in,omitempty"`
 		TakeoverCandidates []TakeoverCandidate `json:"others,omitempty"`
+		// Bookings is sent only to people who prepare meetings.
+		Bookings []Booking `json:"bookings,omitempty"`
 		// OtherRooms lists the caller's unfinished meetings in the installation's other rooms, earliest first. It has
 		// at most MaxOtherRoomMeetings entries.
 		OtherRooms  []OtherRoomMeeting `json:"elsewhere,omitempty"`
@@ -268,7 +270,9 @@ type (
 		Place string `json:"place,omitempty"`
 		Phase string `json:"phase"`
 		// Discarded is the reason why the draft was deleted, or empty.
-		Discarded string    `json:"discarded,omitempty"`
+		Discarded string `json:"discarded,omitempty"`
+		// Cancelled is the reason why the meeting was called off, or empty. Phase is then "closed".
+		Cancelled string    `json:"cancelled,omitempty"`
 		Starts    time.Time `json:"starts,omitzero"`
 		Ends      time.Time `json:"ends,omitzero"`
 		Items     int       `json:"items"`

@@ -45,6 +45,22 @@ type (
 		Due       int       `json:"due,omitempty"`       // number of people who would be e-mailed now
 		Text      string    `json:"text"`                // text to paste into an SMS or a chat
 		People    []Invitee `json:"people"`              // by precedence, followed by those no longer invited
+		// Copies describes the latest copy of each form that a secretary took for all invitees.
+		Copies []InvitationCopy `json:"copies,omitempty"`
+	}
+
+	// RecordInvitationCopy is the body of POST /v1/meetings/{meeting}/invitations/copies. It reports that a secretary
+	// took the current invitation to pass it on outside the system.
+	RecordInvitationCopy struct {
+		Form   string          `json:"form"`             // InvitationAsText or InvitationAsDocument
+		Person roster.PersonID `json:"person,omitempty"` // empty if the copy is for all invitees
+	}
+
+	// InvitationCopy is an invitation that left the system in another way than by e-mail.
+	InvitationCopy struct {
+		Form    string    `json:"form"` // such as InvitationAsText
+		At      time.Time `json:"at"`
+		Changes []string  `json:"changes,omitempty"` // what has changed since, such as ChangedTime
 	}
 
 	// Invitee is the invitation status of one person.
@@ -55,10 +71,35 @@ type (
 		Phone       string          `json:"phone,omitempty"`
 		State       string          `json:"state,omitempty"` // state of the last e-mail, such as EmailQueued
 		At          time.Time       `json:"at,omitzero"`     // when State was reached
-		Outdated    bool            `json:"old,omitempty"`   // the e-mail names a time or venue that has since changed
+		Outdated    bool            `json:"old,omitempty"`   // the person holds an old version; see Changes
 		Code        string          `json:"code,omitempty"`  // why it was refused or is still queued, such as MailNoMailbox
 		ServerReply string          `json:"said,omitempty"`  // the mail server's reply text
+		// Changes lists what has changed since the version that the person holds, such as ChangedTime.
+		Changes []string `json:"changes,omitempty"`
+		// Copy is the form in which the person holds the invitation, if no e-mail has reached them.
+		Copy string `json:"copy,omitempty"`
+		// Text replaces Invitations.Text for a guest of single items, and for a person who is no longer invited.
+		Text string `json:"text,omitempty"`
 	}
+)
+
+// Forms in which an invitation leaves the system, apart from e-mail.
+const (
+	InvitationAsText     = "text"     // the short text for SMS and chat
+	InvitationAsDocument = "document" // the full text, or the PDF or DOCX file
+	InvitationAsCalendar = "calendar" // the calendar file
+)
+
+// Differences between two versions of an invitation.
+const (
+	ChangedCancelled = "cancelled" // the meeting was cancelled or the invitation withdrawn, or it is valid again
+	ChangedTime      = "time"
+	ChangedPlace     = "place"
+	ChangedTitle     = "title"
+	ChangedChair     = "chair"
+	ChangedAgenda    = "agenda"
+	ChangedItems     = "items"   // the items to which a guest is invited
+	ChangedWording   = "wording" // passages of the document that were edited by hand
 )
 
 // Delivery states of an e-mail.

@@ -37,7 +37,7 @@ type meetingSummaryBody struct {
 func summaryOf(id string, s meeting.State) ([]byte, error) {
 	b := meetingSummaryBody{
 		MeetingSummary: protocol.MeetingSummary{
-			ID: id, Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Phase: string(s.Phase), Discarded: s.Discarded.Reason,
+			ID: id, Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Phase: string(s.Phase), Discarded: s.Discarded.Reason, Cancelled: s.Cancelled.Reason,
 			Starts: s.Starts, Ends: s.Ends, Items: len(s.Agenda),
 			TakenOver: protocol.TakenOver{By: string(s.TakenOver.By), At: s.TakenOver.At},
 		},

@@ -82,6 +82,8 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"meeting.create":            {personOffice, "nothing", nil},
 	"meeting.take_over":         {"p-dung", "documents", nil},
 	"meeting.discard":           {personOffice, "documents", nil},
+	"meeting.cancel":            {personOffice, "published", nil},
+	"meeting.reschedule":        {personOffice, "published", nil},
 	"meeting.describe":          {personOffice, "documents", nil},
 	"participant.set":           {personOffice, "documents", nil},
 	"participant.remove":        {personOffice, "documents", nil},

@@ -56,6 +56,8 @@ func Apply(s State, e Event) State {
 		s.Official = s.Official.Apply(b, e.action())
 	case MeetingDiscarded:
 		return s.applyMeetingDiscarded(e, b)
+	case MeetingCancelled:
+		s.Cancelled = CancellationRecord{b.Reason, e.By, e.At}
 	case MeetingPublished, SittingStarted, SittingPaused, SittingResumed, SittingEnded, MeetingClosed, ChairPassed:
 		return s.applyPhaseEvent(e)
 	default:

@@ -20,7 +20,7 @@ type Envelope struct {
 var eventTypeByKind = indexByKind(append(slices.Concat(inkEventBodies(), floorEventBodies(), secretariatEventBodies(), officialEventBodies()),
 	Created{}, Described{}, ParticipantSet{}, ParticipantRemoved{}, ItemAdded{}, ItemChanged{}, ItemMoved{},
 	ItemRemoved{}, AudienceSet{}, MeetingPublished{}, SittingStarted{}, SittingPaused{}, SittingResumed{},
-	SittingEnded{}, MeetingClosed{}, MeetingDiscarded{}, MeetingTakenOver{}, ChairPassed{}, ChairDisconnected{}, ChairReconnected{}, ActingAllowed{}, ActingTaken{}, ActingEnded{}, ItemStateSet{}, ItemDetailsSet{},
+	SittingEnded{}, MeetingClosed{}, MeetingDiscarded{}, MeetingCancelled{}, MeetingTakenOver{}, ChairPassed{}, ChairDisconnected{}, ChairReconnected{}, ActingAllowed{}, ActingTaken{}, ActingEnded{}, ItemStateSet{}, ItemDetailsSet{},
 	ItemReasonSet{}, ConclusionRecorded{}, ConclusionApproved{}, DocumentAttached{}, DocumentReplaced{}, DocumentRetitled{}, DocumentMoved{}, DocumentRemoved{},
 	PresenterSet{}, PresenterRequested{}, PresenterRequestCancelled{}, PageShown{}, FollowersRecalled{}, FollowersHeld{},
 	RSVPGiven{}, AbsenceExplained{}, InvitedReminded{}, PresenceRecorded{}, GuestPresenceSet{}, SeatsArranged{}, SeatAssigned{}, ProjectorViewSet{},
@@ -29,7 +29,7 @@ var eventTypeByKind = indexByKind(append(slices.Concat(inkEventBodies(), floorEv
 ))
 
 var commandTypeByKind = indexByKind(append(slices.Concat(floorCommands(), secretariatCommands(), officialCommands()),
-	Create{}, TakeOver{}, Discard{}, Describe{}, SetParticipant{}, RemoveParticipant{}, AddItem{}, ChangeItem{}, MoveItem{}, RemoveItem{}, RestoreItem{},
+	Create{}, TakeOver{}, Discard{}, Cancel{}, Reschedule{}, Describe{}, SetParticipant{}, RemoveParticipant{}, AddItem{}, ChangeItem{}, MoveItem{}, RemoveItem{}, RestoreItem{},
 	SetAudience{}, AttachDocument{}, ReplaceDocument{}, RetitleDocument{}, MoveDocument{}, RemoveDocument{}, Publish{},
 	AllowActing{}, OpenSitting{}, PauseSitting{}, ResumeSitting{}, EndSitting{}, Close{}, PassChair{}, SetItemState{},
 	RecordConclusion{}, ApproveConclusion{}, RecallFollowers{}, HoldFollowers{}, GivePresenter{}, RequestPresenter{}, CancelPresenterRequest{}, ShowPage{},

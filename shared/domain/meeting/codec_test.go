@@ -65,10 +65,12 @@ var addedFieldsByEventKind = map[string][][]string{
 	"item.added": {{"Parent", "Wider"}}, "item.moved": {{"Parent"}}, "item.audience_set": {{"Wider"}},
 	"document.attached":  {{"Afterwards"}},
 	"sitting.started":    {{"Quorum", "Rule"}},
+	"meeting.described":  {{"Reason"}},
+	"participant.set":    {{"Participant.WholeMeetingGuest"}},
 	"sitting.paused":     {{"Until"}},
 	"sitting.ended":      {{"Undone"}},
 	"vote.prepared":      {{"Plan.Poll.Rule.Version", "Plan.Poll.Rule.StandIns"}},
-	"vote.counted":       {{"Result.Rule.Version", "Result.Rule.StandIns"}, {"Record"}, {"Record.Room"}},
+	"vote.counted":       {{"Result.Rule.Version", "Result.Rule.StandIns"}, {"Record"}, {"Record.Room"}, {"Record.People.WholeMeetingGuest"}},
 	"vote.corrected":     {{"Result.Rule.Version", "Result.Rule.StandIns"}},
 	"official.submitted": {{"Signers"}},
 	"vote.announced":     {{"Result.Rule.Version", "Result.Rule.StandIns"}},
@@ -77,7 +79,7 @@ var addedFieldsByEventKind = map[string][][]string{
 // Events written by any earlier version must stay readable. Add a golden file for each new kind or version, and never
 // change one.
 func TestEveryEventKindHasGoldenFile(t *testing.T) {
-	files := []string{"v1", "v1.later", "v1.again", "v1.once-more"}
+	files := []string{"v1", "v1.later", "v1.again", "v1.once-more", "v1.fifth"}
 	for _, kind := range meeting.EventKinds() {
 		for n := range len(addedFieldsByEventKind[kind]) + 1 {
 			checkGoldenEvent(t, kind, files[n], newEventBodyOfKind(kind, sampleValueWithoutFields(slices.Concat(addedFieldsByEventKind[kind][n:]...))))
@@ -90,13 +92,23 @@ func sampleValueWithoutFields(fields []string) func(reflect.Type) reflect.Value 
 	return func(typ reflect.Type) reflect.Value {
 		v := sampleValue(typ)
 		for _, f := range fields {
-			field := v
-			for name := range strings.SplitSeq(f, ".") {
-				field = field.FieldByName(name)
-			}
-			field.SetZero()
+			clearField(v, strings.Split(f, "."))
 		}
 		return v
+	}
+}
+
+// clearField zeroes the field at the path. A slice on the path stands for all its elements.
+func clearField(v reflect.Value, path []string) {
+	switch {
+	case len(path) == 0:
+		v.SetZero()
+	case v.Kind() == reflect.Slice:
+		for i := range v.Len() {
+			clearField(v.Index(i), path)
+		}
+	default:
+		clearField(v.FieldByName(path[0]), path[1:])
 	}
 }
 

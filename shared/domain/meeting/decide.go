@@ -39,6 +39,7 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 	d.resetProjectorView()
 	d.updateSpeakerQueuesAfterCommand()
 	d.handleDepartures()
+	d.admitGuestWhoGetsFloor()
 	d.dismissGuestsNoLongerNeeded()
 	return d.events, nil
 }
@@ -104,12 +105,16 @@ func (d *decision) decide(c Command) error {
 	}
 }
 
-// checkPreconditions runs the checks that all commands share: whether the meeting is hidden from the actor, closed or
-// discarded, and whether the actor is a projector. If handled is true, the command needs no further processing and err
-// is its result.
+// checkPreconditions runs the checks that all commands share: whether the meeting is hidden from the actor,
+// cancelled, closed or discarded, and whether the actor is a projector. If handled is true, the command needs no
+// further processing and err is its result.
 func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
 	if d.isHiddenFromActor(c) {
 		return true, newRefusal(NotFound, "meeting")
+	}
+	if d.state.IsCancelled() {
+		_, isRetry := c.(Cancel)
+		return !isRetry, newRefusal(BadState, "cancelled")
 	}
 	if handled, err := d.decideIfMeetingClosed(c); handled {
 		return true, err
@@ -192,14 +197,11 @@ func (d *decision) decidePreparationCommand(c Command) error {
 	}
 	switch c := c.(type) {
 	case Describe:
-		desc, err := c.Description.normalize()
-		if err != nil {
-			return err
-		}
-		if desc != d.state.Description {
-			d.emit("", Described{desc})
-		}
-		return nil
+		return d.describe(c.Description, "")
+	case Reschedule:
+		return d.reschedule(c)
+	case Cancel:
+		return d.cancelMeeting(c)
 	case SetParticipant:
 		return d.setParticipant(c.Participant)
 	case RemoveParticipant:
@@ -380,6 +382,7 @@ func (p Participant) normalize() (Participant, error) {
 	if len(p.Roles) == 0 {
 		p.Roles = nil
 	}
+	p.WholeMeetingGuest = p.WholeMeetingGuest && p.Roles == nil && !p.Member
 	return p, nil
 }
 
@@ -405,7 +408,7 @@ func (p Participant) checkRoles() error {
 func (p Participant) equal(q Participant) bool {
 	return p.Person == q.Person && p.Name == q.Name && p.Position == q.Position && p.Unit == q.Unit &&
 		p.Order == q.Order && p.Member == q.Member && p.Chairman == q.Chairman &&
-		p.StandInFor == q.StandInFor && slices.Equal(p.Roles, q.Roles)
+		p.StandInFor == q.StandInFor && p.WholeMeetingGuest == q.WholeMeetingGuest && slices.Equal(p.Roles, q.Roles)
 }
 
 func cleanLine(field, s string, minLen, maxLen int) (string, error) {

@@ -7,8 +7,7 @@ import (
 )
 
 // Discard deletes a draft meeting and records a reason, which the meeting's secretaries can still see. If Undo is true,
-// it restores the draft instead. A published meeting cannot be deleted; users must close it or withdraw its agenda
-// items.
+// it restores the draft instead. A published meeting cannot be deleted; see Cancel.
 type Discard struct {
 	Reason string `json:"reason,omitempty"` // may have several paragraphs
 	Undo   bool   `json:"undo,omitempty"`

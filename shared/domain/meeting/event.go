@@ -41,6 +41,8 @@ type (
 	// Described records a new description of the meeting.
 	Described struct {
 		Description
+		// Reason explains a change of time or venue to the participants. Only Reschedule sets it.
+		Reason string `json:"reason,omitempty"`
 	}
 	// ParticipantSet adds or replaces a participant. Someone who loses the Secretary role also stops acting for the
 	// chair.

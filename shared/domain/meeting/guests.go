@@ -125,6 +125,21 @@ func (d *decision) guestsWhosePresenceChanges(item AgendaItem, c SetGuestPresenc
 	return out, nil
 }
 
+// admitGuestWhoGetsFloor records a guest of the running item as present when they are given the floor, even if nobody
+// called them in.
+func (d *decision) admitGuestWhoGetsFloor() {
+	item := d.state.Items[d.state.Current]
+	for _, e := range d.events {
+		b, ok := e.Body.(FloorGiven)
+		if !ok || e.Item != item.ID || !slices.Contains(d.state.GuestsOf(item.ID), b.Person) {
+			continue
+		}
+		if item.Guests.LatestEntry(b.Person).As != attendance.Present && len(item.Guests[b.Person]) < attendance.MaxPresences {
+			d.emit("", GuestPresenceSet{item.ID, []PersonID{b.Person}, attendance.Present})
+		}
+	}
+}
+
 // dismissGuestsNoLongerNeeded dismisses guests when their item ends, and dismisses people who are no longer guests of
 // the item. Guests who are also invited to the next item stay, so they need not be called in again.
 func (d *decision) dismissGuestsNoLongerNeeded() {

@@ -167,8 +167,8 @@ func (s State) OfficialViewer(who PersonID, ref OfficialRef) official.Viewer {
 	case ref.Item != "" && (ref.Type != official.Minutes || !s.Items[ref.Item].Restricted || !s.MaySeeItem(who, ref.Item)):
 		return official.Viewer{}
 	}
-	return official.Viewer{Person: who, Name: p.Name, IsSecretary: p.HasRole(Secretary), IsChair: p.HasRole(Chair), IsMember: !p.HasRole(Guest),
-		IsReader: !p.HasRole(Guest) || ref.Type == official.Invitation}
+	return official.Viewer{Person: who, Name: p.Name, IsSecretary: p.HasRole(Secretary), IsChair: p.HasRole(Chair), IsMember: !p.IsGuest(),
+		IsReader: !p.IsGuest() || ref.Type == official.Invitation}
 }
 
 // AcceptsOfficialSubmission reports whether the meeting's phase allows submitting a document of this kind: the

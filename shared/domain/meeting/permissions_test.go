@@ -25,6 +25,8 @@ func sampleCommands() []meeting.Command {
 		meeting.Create{Description: meeting.Description{Title: "Phiên họp"}, Creator: meeting.Participant{Name: "Thư ký"}},
 		meeting.TakeOver{By: meeting.Participant{Name: "Thư ký"}},
 		meeting.Discard{Reason: "Lập trùng"},
+		meeting.Cancel{Reason: "Bão"},
+		meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 7), Reason: "Bão"},
 		meeting.Describe{Description: meeting.Description{Title: "Phiên họp bất thường"}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Đến sau"}},
 		meeting.RemoveParticipant{Person: guest},

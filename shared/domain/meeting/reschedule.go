@@ -1,6 +1,25 @@
 package meeting
 
-import "time"
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/workday"
+)
+
+// Reschedule changes the time or venue of a published or adjourned meeting, and gives the participants a reason. Only
+// the meeting's secretaries may send it. A new start withdraws the replies to the invitation, and moves the deadlines
+// of the documents that are still awaited by the same number of days.
+type Reschedule struct {
+	Place  string    `json:"place,omitempty"`
+	Starts time.Time `json:"starts,omitzero"` // zero postpones the meeting until further notice
+	Ends   time.Time `json:"ends,omitzero"`
+	Reason string    `json:"reason"` // one line
+}
+
+// Kind implements Command.
+func (Reschedule) Kind() string { return "meeting.reschedule" }
 
 // RescheduleRecord records the latest change of time or venue after publication.
 type RescheduleRecord struct {
@@ -9,14 +28,78 @@ type RescheduleRecord struct {
 	Starts time.Time `json:"starts,omitzero"`
 	Ends   time.Time `json:"ends,omitzero"`
 	Place  string    `json:"place,omitempty"`
+	// Reason is empty if the change was made with Describe.
+	Reason string `json:"reason,omitempty"`
+}
+
+// AwaitsSitting reports whether the meeting is published or adjourned, which is when it can be rescheduled.
+func (s State) AwaitsSitting() bool { return s.Phase == Published || s.Phase == Adjourned }
+
+func (desc Description) hasSameSchedule(o Description) bool {
+	return desc.Starts.Equal(o.Starts) && desc.Ends.Equal(o.Ends) && desc.Place == o.Place
+}
+
+func (d *decision) reschedule(c Reschedule) error {
+	if !d.state.AwaitsSitting() {
+		return newRefusal(BadState, string(d.state.Phase))
+	}
+	reason, err := cleanReasonForInvitees(c.Reason)
+	if err != nil {
+		return err
+	}
+	desc := d.state.Description
+	desc.Place, desc.Starts, desc.Ends = c.Place, c.Starts, c.Ends
+	return d.describe(desc, reason)
+}
+
+// describe decides both Describe and Reschedule, so that a new start has the same effects whichever command sets it.
+func (d *decision) describe(desc Description, reason string) error {
+	desc, err := desc.normalize()
+	if err != nil || desc.equal(d.state.Description) {
+		return err
+	}
+	d.emit("", Described{desc, reason})
+	if desc.Starts.Equal(d.state.Starts) || d.state.isSittingInProgress() {
+		return nil
+	}
+	for _, who := range slices.Sorted(maps.Keys(d.state.RSVPs)) {
+		d.emit("", RSVPGiven{Person: who})
+	}
+	d.moveSubmissionDeadlines(d.state.Starts, desc.Starts)
+	return nil
+}
+
+// moveSubmissionDeadlines moves the deadline of each awaited submission by as many days as the meeting moved, but not
+// into the past. An overdue deadline stays if the meeting is brought forward.
+func (d *decision) moveSubmissionDeadlines(oldStart, newStart time.Time) {
+	if oldStart.IsZero() || newStart.IsZero() {
+		return
+	}
+	shift, today := dateInVietnam(newStart).Sub(dateInVietnam(oldStart)), dateInVietnam(d.now)
+	for _, id := range d.state.Agenda {
+		request := d.state.Secretariat[id].SubmissionRequest
+		due, err := time.Parse(time.DateOnly, request.Due)
+		if err != nil || !d.state.AwaitsSubmission(id) || shift == 0 || shift < 0 && !due.After(today) {
+			continue
+		}
+		if due = due.Add(shift); due.Before(today) {
+			due = today
+		}
+		d.emitToSecretariatStream(id, SubmissionRequested{request.From, due.Format(time.DateOnly)})
+	}
+}
+
+// dateInVietnam returns the calendar date of t in Vietnam, as midnight UTC.
+func dateInVietnam(t time.Time) time.Time {
+	year, month, day := t.In(workday.VietnamTimeZone).Date()
+	return time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
 }
 
 // applyNewDescription replaces the meeting's description. If the time or venue of a published meeting changes, it also
 // stores the previous values in Rescheduled, so that invitees can see the change.
 func (s State) applyNewDescription(b Described, at time.Time) State {
-	old := s.Description
-	if s.Exists() && s.Phase != Draft && (!old.Starts.Equal(b.Starts) || !old.Ends.Equal(b.Ends) || old.Place != b.Place) {
-		s.Rescheduled = RescheduleRecord{At: at, Starts: old.Starts, Ends: old.Ends, Place: old.Place}
+	if old := s.Description; s.Exists() && s.Phase != Draft && !old.hasSameSchedule(b.Description) {
+		s.Rescheduled = RescheduleRecord{At: at, Starts: old.Starts, Ends: old.Ends, Place: old.Place, Reason: b.Reason}
 	}
 	s.Description = b.Description
 	return s

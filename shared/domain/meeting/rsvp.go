@@ -51,6 +51,9 @@ type (
 		Reason   string    `json:"reason,omitempty"`
 		Name     string    `json:"name,omitempty"`
 		Position string    `json:"position,omitempty"`
+		// ExpectedStart is the meeting's start as the sender saw it. If it is set and the meeting has been moved, the
+		// command is refused, so that a reply that was queued offline does not count for another day.
+		ExpectedStart time.Time `json:"starts,omitzero"`
 	}
 	// RemindInvited reminds the invitees who have not responded.
 	RemindInvited struct{}
@@ -58,8 +61,9 @@ type (
 
 // RSVP events, in the meeting stream.
 type (
-	// RSVPGiven replaces a person's answer to the invitation. Reason is set only in events that older program versions
-	// wrote; such events must not be sent to clients.
+	// RSVPGiven replaces a person's answer to the invitation. An empty Reply withdraws the answer; older programs then
+	// also ask again. Reason is set only in events that older program versions wrote; such events must not be sent to
+	// clients.
 	RSVPGiven struct {
 		Person   PersonID  `json:"person"`
 		Reply    RSVPReply `json:"reply"`
@@ -142,6 +146,8 @@ func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 		return newRefusal(NotAllowed, "person")
 	case d.state.Phase == Draft:
 		return newRefusal(BadState, string(Draft))
+	case !c.ExpectedStart.IsZero() && !c.ExpectedStart.Equal(d.state.Starts):
+		return newRefusal(ChangedSinceRead, "starts")
 	}
 	c, err := c.normalize()
 	if err != nil {
@@ -194,8 +200,8 @@ func (c GiveRSVP) normalize() (GiveRSVP, error) {
 func (s State) applyRSVP(e Event) State {
 	switch b := e.Body.(type) {
 	case RSVPGiven:
-		if _, ok := s.People[b.Person]; !ok {
-			return s
+		if _, ok := s.People[b.Person]; !ok || b.Reply == "" {
+			return s.withoutRSVP(b.Person)
 		}
 		s.RSVPs = maps.Clone(s.RSVPs)
 		if s.RSVPs == nil {
@@ -208,7 +214,7 @@ func (s State) applyRSVP(e Event) State {
 	return s
 }
 
-// withoutRSVP deletes the RSVP of a participant who is removed from the meeting.
+// withoutRSVP deletes a person's RSVP.
 func (s State) withoutRSVP(who PersonID) State {
 	if _, ok := s.RSVPs[who]; ok {
 		s.RSVPs = maps.Clone(s.RSVPs)

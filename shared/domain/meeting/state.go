@@ -121,7 +121,14 @@ type Participant struct {
 	// StandInFor is the absent participant whom this person represents. A stand-in may speak, and votes only if the
 	// vote's rule allows it.
 	StandInFor PersonID `json:"stand_in_for,omitempty"`
+	// WholeMeetingGuest marks a guest who is invited to the whole meeting instead of single items. Such a guest has no
+	// role and is not a member, and so reads documents and checks in like a delegate, also in older programs.
+	WholeMeetingGuest bool `json:"whole_meeting_guest,omitempty"`
 }
+
+// IsGuest reports whether the participant is a guest of single items or of the whole meeting. A guest votes only if
+// named, and reads no official document except the invitation.
+func (p Participant) IsGuest() bool { return p.WholeMeetingGuest || p.HasRole(Guest) }
 
 // HasRole reports whether the participant has the role.
 func (p Participant) HasRole(role Role) bool { return slices.Contains(p.Roles, role) }
@@ -316,6 +323,8 @@ type State struct {
 	Questions OptionalOnOffSetting `json:"questions,omitempty"`
 	// Discarded is set if the draft was deleted.
 	Discarded DraftDeletionRecord `json:"discarded,omitzero"`
+	// Cancelled is set if the meeting was called off after publication.
+	Cancelled CancellationRecord `json:"cancelled,omitzero"`
 	// TakenOver records the latest takeover by an administrator, so that the other secretaries can be informed.
 	TakenOver AdminTakeoverRecord `json:"taken_over,omitzero"`
 	// Announcements holds the announcements for all participants.
@@ -359,7 +368,7 @@ func (s State) ItemDetails(id ItemID) ItemDetails {
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 13
+const ReducerVersion = 14
 
 // Snapshot encodes the state of the meeting stream.
 func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }

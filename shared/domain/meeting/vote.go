@@ -248,7 +248,7 @@ func (s State) isEligibleVoter(who PersonID, p VotePlan, represented map[PersonI
 	case Members:
 		return person.Member
 	case Everybody:
-		return !person.HasRole(Guest)
+		return !person.IsGuest()
 	case NamedElectors:
 		return containsSorted(p.Named, who)
 	}

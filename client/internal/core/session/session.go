@@ -77,6 +77,7 @@ type Session struct {
 	meetingList            []protocol.MeetingSummary
 	submissionsDue         []protocol.SubmissionRequest
 	takeoverCandidates     []protocol.TakeoverCandidate
+	bookings               []protocol.Booking
 	otherRoomMeetings      []protocol.OtherRoomMeeting
 	meetingListLoaded      bool
 	maintenanceAlerts      *protocol.MaintenanceAlerts

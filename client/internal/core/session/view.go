@@ -65,6 +65,8 @@ type View struct {
 	SubmissionsDue []protocol.SubmissionRequest
 	// TakeoverCandidates lists the meetings that a secretary of the room can take over.
 	TakeoverCandidates []protocol.TakeoverCandidate
+	// Bookings lists the times, venues and chairs of the room's coming meetings, if the user prepares meetings.
+	Bookings []protocol.Booking
 	// OtherRoomMeetings lists the user's meetings in other rooms of the installation.
 	OtherRoomMeetings []protocol.OtherRoomMeeting
 	// Maintenance holds maintenance alerts for the room's secretaries, or nil if unknown.

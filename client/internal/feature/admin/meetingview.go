@@ -29,7 +29,7 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 		out.People = append(out.People, ParticipantRow{Participant: p, RoleMessageKey: roleMessageKey(p), InRoster: known})
 		switch {
 		case p.HasRole(meeting.Projector):
-		case p.HasRole(meeting.Guest):
+		case p.IsGuest():
 			out.GuestCount++
 		case p.Member:
 			out.MemberCount++
@@ -72,7 +72,7 @@ func roleMessageKey(p meeting.Participant) string {
 		return "role.chair"
 	case p.HasRole(meeting.Secretary):
 		return "role.secretary"
-	case p.HasRole(meeting.Guest):
+	case p.IsGuest():
 		return "role.guest"
 	case p.StandInFor != "":
 		return "role.stand_in"

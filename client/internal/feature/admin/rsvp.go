@@ -76,7 +76,7 @@ func (c meetingContext) invitationResponses() InvitationResponsesView {
 // device's copy of the roster yet.
 func (svc *MeetingService) AddStandIn(meetingID string, absentee meeting.PersonID, account roster.Person) (err error) {
 	s := svc.device.SessionView().Meetings[meetingID]
-	p := meeting.Participant{Person: account.ID, Name: account.Name, Position: account.Position, Unit: account.Unit, Order: account.Order, StandInFor: absentee}
+	p := meeting.Participant{Person: account.ID, Name: account.Name, Position: account.Position, Unit: account.Unit, Order: account.Order, StandInFor: absentee, WholeMeetingGuest: s.People[absentee].WholeMeetingGuest}
 	if s.People[absentee].HasRole(meeting.Guest) {
 		p.Roles = []meeting.Role{meeting.Guest}
 	}

@@ -136,7 +136,7 @@ func (c meetingContext) expectedAttendees() (names []ExpectedAttendee, guests in
 	for _, p := range agenda.ParticipantsByPrecedence(c.State) {
 		answer := c.State.RSVPs[p.Person]
 		switch {
-		case p.HasRole(meeting.Guest):
+		case p.IsGuest():
 			if answer.Reply != meeting.Absent {
 				guests++
 			}

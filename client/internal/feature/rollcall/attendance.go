@@ -121,7 +121,7 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 			answer.Reason = ""
 		}
 		row := Attendee{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, IsGuest: p.HasRole(meeting.Guest), Presence: last.As, Since: last.At,
-			ArrivedLate: !p.HasRole(meeting.Guest) && sheet.IsLate(p.Person, due), InvitationResponse: answer}
+			ArrivedLate: !p.IsGuest() && sheet.IsLate(p.Person, due), InvitationResponse: answer}
 		if p.StandInFor != "" {
 			row.StandInFor = c.PersonName(p.StandInFor)
 		}

@@ -125,7 +125,7 @@ func (c meetingContext) eligibleVoters(item meeting.ItemID) (out EligibleVoters)
 			out.StandIns = append(out.StandIns, StandIn{c.PersonName(who), c.PersonName(p.StandInFor)})
 			continue
 		}
-		out.People = append(out.People, EligibleVoter{ID: who, Name: c.PersonName(who), Position: c.jobTitleOf(who), IsMember: p.Member, IsGuest: p.HasRole(meeting.Guest)})
+		out.People = append(out.People, EligibleVoter{ID: who, Name: c.PersonName(who), Position: c.jobTitleOf(who), IsMember: p.Member, IsGuest: p.IsGuest()})
 	}
 	return out
 }

@@ -103,7 +103,7 @@ func (v *Page) roleLabel() string {
 		return i18n.T("role.chair")
 	case v.view.Me.HasRole(meeting.Secretary):
 		return i18n.T("role.secretary")
-	case v.view.Me.HasRole(meeting.Guest):
+	case v.view.Me.IsGuest():
 		return i18n.T("role.guest")
 	case v.view.Me.Member:
 		return i18n.T("role.member")

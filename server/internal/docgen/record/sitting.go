@@ -127,7 +127,7 @@ func (h *sittingHistory) attendee(p Person, t attendanceAccumulator) Attendee {
 		a.Member, a.MemberFrom, a.MemberUntil = false, time.Time{}, time.Time{}
 	}
 	_, wasInvited := h.atStart.People[p.Person]
-	a.Late = wasInvited && !p.HasRole(meeting.Guest) && attendance.IsLate(a.Arrived, h.atStart.ArrivalDeadline())
+	a.Late = wasInvited && !p.IsGuest() && attendance.IsLate(a.Arrived, h.atStart.ArrivalDeadline())
 	if a.Attended {
 		return a
 	}

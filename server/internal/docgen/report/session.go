@@ -102,7 +102,7 @@ func (s MeetingData) nameWithHonorific(p record.Person) string {
 	switch form := cmp.Or(s.Meeting.Address, meeting.Comrade); {
 	case p.Name == "":
 		return ""
-	case form == meeting.Comrade && !p.HasRole(meeting.Guest):
+	case form == meeting.Comrade && !p.IsGuest():
 		title = "đồng chí "
 	case form == meeting.Deputy && p.Member:
 		title = "đại biểu "

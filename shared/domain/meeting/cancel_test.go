@@ -1,0 +1,125 @@
+package meeting_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+)
+
+func wantRefusalCode(t *testing.T, w *meetingFixture, who meeting.PersonID, c meeting.Command, want meeting.Code) {
+	t.Helper()
+	if _, err := w.do(who, c); refusalCode(err) != want {
+		t.Errorf("%s by %s: %v, want %s", c.Kind(), who, err, want)
+	}
+}
+
+func TestCancelEndsEverythingThatIsPending(t *testing.T) { // [C38]
+	w := newPublishedMeeting(t)
+	w.mustDo(t, secretary, meeting.RequestSubmission{Item: "gamma", From: member, Due: "2026-11-25"})
+	wantRefusalCode(t, w, secretary, meeting.Cancel{Reason: " "}, meeting.NeedsReason)
+	wantRefusalCode(t, w, secretary, meeting.Cancel{Reason: strings.Repeat("a", meeting.MaxScheduleReason+1)}, meeting.Invalid)
+	w.mustDo(t, secondSecretary, meeting.Cancel{Reason: "Bão số 9"}) // this secretary may not see the item "beta"
+	s := w.state
+	if s.Phase != meeting.Closed || s.Cancelled != (meeting.CancellationRecord{Reason: "Bão số 9", By: secondSecretary, At: w.now}) {
+		t.Errorf("phase %s, %+v", s.Phase, s.Cancelled)
+	}
+	if s.MayRSVP(member) || s.AwaitsSubmission("gamma") || s.AcceptsOfficialSubmission(official.Minutes) {
+		t.Error("a reply, a document or minutes are still expected")
+	}
+	for id, c := range s.Contents {
+		for _, v := range c.Votes {
+			if v.State != meeting.Cancelled {
+				t.Errorf("vote %s of %s is %s", v.ID, id, v.State)
+			}
+		}
+	}
+	for _, c := range sampleCommands() {
+		switch c.(type) {
+		case meeting.Create, meeting.TakeOver:
+		case meeting.Cancel:
+			if events := w.mustDo(t, secretary, c); len(events) > 0 {
+				t.Errorf("cancelled twice: %v", events)
+			}
+		default:
+			wantRefusalCode(t, w, secretary, c, meeting.BadState)
+		}
+	}
+}
+
+func TestNewStartWithdrawsReplies(t *testing.T) { // [C39]
+	nextWeek := meetingStartTime.AddDate(0, 0, 7)
+	for _, c := range []struct {
+		name      string
+		command   meeting.Command
+		asksAgain bool
+	}{
+		{"rescheduled", meeting.Reschedule{Starts: nextWeek, Reason: "Bão"}, true},
+		{"postponed without a date", meeting.Reschedule{Reason: "Bão"}, true},
+		{"described by an older client", meeting.Describe{Description: meeting.Description{Title: "Họp", Starts: nextWeek}}, true},
+		{"another venue", meeting.Reschedule{Starts: meetingStartTime, Place: "Hội trường", Reason: "Sửa phòng"}, false},
+		{"another title", meeting.Describe{Description: meeting.Description{Title: "Họp", Starts: meetingStartTime}}, false},
+	} {
+		w := newPublishedMeeting(t)
+		away := meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Đi công tác", ExpectedStart: meetingStartTime}
+		w.mustDo(t, member, away)
+		w.mustDo(t, secretary, c.command)
+		if got := w.state.InvitationAnswerOf(member); (got == meeting.RSVP{}) != c.asksAgain {
+			t.Errorf("%s: reply = %+v", c.name, got)
+		}
+		if move, ok := c.command.(meeting.Reschedule); ok && w.state.Rescheduled.Reason != move.Reason {
+			t.Errorf("%s: %+v", c.name, w.state.Rescheduled)
+		}
+		if events := w.mustDo(t, secretary, c.command); len(events) > 0 {
+			t.Errorf("%s twice: %v", c.name, events)
+		}
+		if c.asksAgain { // the same reply, queued offline on another device
+			wantRefusalCode(t, w, member, away, meeting.ChangedSinceRead)
+		}
+	}
+	wantRefusalCode(t, newPublishedMeeting(t), secretary, meeting.Reschedule{Starts: nextWeek}, meeting.NeedsReason)
+}
+
+func TestRescheduleMovesAwaitedSubmissions(t *testing.T) { // [C39]
+	w := newPublishedMeeting(t)
+	w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 7), Reason: "Bão"})
+	w.mustDo(t, secretary, meeting.RequestSubmission{Item: "gamma", From: member, Due: "2026-11-27"})
+	for _, step := range []struct {
+		after time.Duration
+		due   string
+	}{{14 * 24 * time.Hour, "2026-12-04"}, {14*24*time.Hour + 6*time.Hour, "2026-12-04"}, {24 * time.Hour, "2026-11-24"}} {
+		w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.Add(step.after), Reason: "Bão"})
+		if got := w.state.Secretariat["gamma"].SubmissionRequest.Due; got != step.due || !w.state.AwaitsSubmission("gamma") {
+			t.Errorf("start after %v: due %s, want %s", step.after, got, step.due)
+		}
+	}
+}
+
+func TestWholeMeetingGuest(t *testing.T) { // [C40]
+	w := newOpenMeeting(t)
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: guest, Name: "Khách", WholeMeetingGuest: true}})
+	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}})
+	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: guest})
+	if len(w.state.Items["alpha"].Guests[guest]) > 0 || len(w.state.GuestsOf("delta")) > 0 {
+		t.Error("the guest is called in item by item")
+	}
+	w.mustDo(t, chair, meeting.Close{})
+	for item, want := range map[meeting.ItemID]bool{"alpha": true, "beta": false, "gamma": true, "delta": true} {
+		if got := w.state.MaySeeItem(guest, item); got != want {
+			t.Errorf("may see %s after closing = %t", item, got)
+		}
+	}
+	if w.state.OfficialViewer(guest, meeting.OfficialRef{Type: official.Minutes}).IsReader {
+		t.Error("the guest may read the minutes")
+	}
+}
+
+func TestGuestWhoGetsFloorIsPresent(t *testing.T) { // [C23]
+	w := newOpenMeeting(t)
+	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: invitedPerson})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
+	wantGuestHistory(t, w, "alpha", invitedPerson, attendance.Present, attendance.Left)
+}
