@@ -175,6 +175,10 @@ func InboxStream(meeting, person string) string { return "box/" + meeting + "/" 
 // secretaries and chairs may read it.
 func AbsenceStream(meeting string) string { return "absence/" + meeting }
 
+// ScriptStream returns the name of the stream that holds the chair's script for an agenda item. Only the secretaries
+// and chairs who see the item may read it.
+func ScriptStream(meeting, item string) string { return "script/" + meeting + "/" + item }
+
 // InkStream returns the name of the stream of a document's shared annotation layer. Clients subscribe to it while the
 // document is open.
 func InkStream(meeting, item, document string) string {
@@ -196,6 +200,7 @@ type StreamName struct {
 	Private, Secretariat    bool
 	Person                  string
 	Absence                 bool // the meeting's AbsenceStream
+	Script                  bool // the item's ScriptStream
 }
 
 // IsTasks reports whether the name is that of a task stream.
@@ -210,9 +215,9 @@ func ParseStream(name string) (s StreamName, ok bool) {
 	switch kind {
 	case "meeting":
 		return StreamName{Meeting: rest}, text.ValidID(rest)
-	case "item":
+	case "item", "script":
 		m, i, _ := strings.Cut(rest, "/")
-		return StreamName{Meeting: m, Item: i}, text.ValidID(m) && text.ValidID(i)
+		return StreamName{Meeting: m, Item: i, Script: kind == "script"}, text.ValidID(m) && text.ValidID(i)
 	case "desk":
 		m, i, of := strings.Cut(rest, "/")
 		return StreamName{Meeting: m, Item: i, Secretariat: true}, text.ValidID(m) && of == (i != "") && (!of || text.ValidID(i))
@@ -242,6 +247,8 @@ func (s StreamName) String() string {
 		return TasksStream(s.Person)
 	case s.Person != "":
 		return InboxStream(s.Meeting, s.Person)
+	case s.Script:
+		return ScriptStream(s.Meeting, s.Item)
 	case s.Absence:
 		return AbsenceStream(s.Meeting)
 	case s.Secretariat:

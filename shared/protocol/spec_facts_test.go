@@ -185,6 +185,7 @@ func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 		"TileWidthFine": protocol.TileWidthFine, "TileWidthFinest": protocol.TileWidthFinest, "TileDensity": protocol.TileDensity, "TileSideMost": protocol.MaxTiledSidePixels,
 		"MaxQueryRunes": text.MaxQueryRunes, "MaxHits": protocol.MaxHits, "MaxSnippetContext": protocol.MaxSnippetContext, "MaxFoundMeetings": protocol.MaxFoundMeetings, "MaxMeetingHits": protocol.MaxMeetingHits,
 		"MaxLivePoints": protocol.MaxLivePoints, "MaxVotes": meeting.MaxVotes, "MaxQuestion": meeting.MaxQuestion,
+		"MaxTopic": floor.MaxTopic, "MaxScript": meeting.MaxScript, "MaxEmblemBytes": roster.MaxEmblemBytes, "MaxEmblemSide": roster.MaxEmblemSide,
 		"MaxRequestsToSpeak": floor.MaxRequestsToSpeak, "MaxPastSpeeches": floor.MaxPastSpeeches, "MaxSeconds": floor.MaxSeconds, "MaxQuestions": floor.MaxQuestions, "MaxQuestionsPerPerson": floor.MaxQuestionsPerPerson, "MaxQuestionText": floor.MaxQuestionText, "MaxNotes": secretariat.MaxNotes, "MaxNoteText": secretariat.MaxNoteText, "MaxNotesSize": secretariat.MaxNotesSize, "MaxServiceRequests": secretariat.MaxServiceRequests, "MaxServiceTextLen": secretariat.MaxServiceTextLen, "MaxAnnouncements": secretariat.MaxAnnouncements, "MaxAnnouncementTextLen": secretariat.MaxAnnouncementTextLen, "MaxRecent": secretariat.MaxRecent, "MaxSubmissions": secretariat.MaxSubmissions, "MaxReturnText": secretariat.MaxReturnText, "MaxConclusion": meeting.MaxConclusion, "MaxConclusions": meeting.MaxConclusions, "MaxConclusionsSize": meeting.MaxConclusionsSize, "MaxReadingPositions": notes.MaxReadingPositions, "MaxBookmarks": notes.MaxBookmarks,
 		"MaxOfficialVersions": official.MaxVersions, "MaxSerial": official.MaxSerial, "MaxSymbol": official.MaxSymbol, "MaxRemarkText": official.MaxRemarkText, "MaxRemarksSize": official.MaxRemarksSize, "MaxCommentsPerPerson": official.MaxCommentsPerPerson,
 		"MaxSignatureImage": protocol.MaxSignatureImage, "MaxSignedFile": protocol.MaxSignedFile, "SigningTimeout": protocol.SigningTimeout,
@@ -228,7 +229,7 @@ func TestSpecFieldsMatchCode(t *testing.T) { // [C1] [E1]
 	for _, b := range privateEvents {
 		types["Event "+b.Kind()] = reflect.TypeOf(b)
 	}
-	for _, e := range []roster.Event{roster.RoomNamed{}, roster.PersonSet{}, roster.PersonRemoved{}, roster.ListSet{}, roster.RuleSet{}, roster.RuleRemoved{}, roster.DaysOffSet{}, roster.DaysOffRemoved{}} {
+	for _, e := range []roster.Event{roster.RoomNamed{}, roster.PersonSet{}, roster.PersonRemoved{}, roster.ListSet{}, roster.EmblemSet{}, roster.RuleSet{}, roster.RuleRemoved{}, roster.DaysOffSet{}, roster.DaysOffRemoved{}} {
 		types["Event "+e.Kind()] = reflect.TypeOf(e)
 	}
 	var seen, all []string

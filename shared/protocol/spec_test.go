@@ -77,6 +77,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"Rule":                 reflect.TypeFor[roster.Rule](),
 	"DaysOff":              reflect.TypeFor[workday.HolidaySchedule](),
 	"Name":                 reflect.TypeFor[roster.SetRoomName](),
+	"Emblem":               reflect.TypeFor[roster.SetEmblem](),
 	"Ticket":               reflect.TypeFor[socketTicket](),
 	"Health":               reflect.TypeFor[protocol.Health](),
 	"HealthReport":         reflect.TypeFor[protocol.HealthReport](),

@@ -16,6 +16,7 @@ func TestStreamNames(t *testing.T) { // [S1] [B2]
 		protocol.InkStream("m", "i", "d"):            {Meeting: "m", Item: "i", Document: "d"},
 		protocol.SecretariatStream("m", ""):          {Meeting: "m", Secretariat: true},
 		protocol.SecretariatStream("m", "i"):         {Meeting: "m", Item: "i", Secretariat: true},
+		protocol.ScriptStream("m", "i"):              {Meeting: "m", Item: "i", Script: true},
 		protocol.InboxStream("m", "p"):               {Meeting: "m", Person: "p"},
 		protocol.PrivateStream("m"):                  {Meeting: "m", Private: true},
 		protocol.TasksStream("p"):                    {Person: "p"},
@@ -27,7 +28,7 @@ func TestStreamNames(t *testing.T) { // [S1] [B2]
 	}
 	for _, name := range []string{
 		"", "room/", "rooms", "Room", "meeting", "meeting/", "meeting/a/b", "meeting/a b", "item/", "item/m", "item/m/", "item//i",
-		"item/m/i/x", "ink/m/i", "ink/m/i/", "ink/m//d", "ink/m/i/d/x", "person/", "desk", "desk/", "desk/m/", "desk//i", "box/m", "box/m/", "box/m/p/x", "desk/m/i/x", "person/m/x", "tasks", "tasks/", "tasks/p/x", "item/m/ế", "/item/m/i", "document/d", "meeting/" + strings.Repeat("x", text.MaxID+1),
+		"item/m/i/x", "ink/m/i", "ink/m/i/", "ink/m//d", "ink/m/i/d/x", "person/", "desk", "desk/", "desk/m/", "desk//i", "script/m", "script/m/i/x", "box/m", "box/m/", "box/m/p/x", "desk/m/i/x", "person/m/x", "tasks", "tasks/", "tasks/p/x", "item/m/ế", "/item/m/i", "document/d", "meeting/" + strings.Repeat("x", text.MaxID+1),
 	} {
 		if got, ok := protocol.ParseStream(name); ok {
 			t.Errorf("%q is read as %+v", name, got)

@@ -321,13 +321,15 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 			continue
 		}
 		stream := protocol.MeetingStream(sub.id)
-		if ev.Secretariat || ev.Absence || ev.To != "" {
+		if ev.Secretariat || ev.Absence || ev.Script || ev.To != "" {
 			if !sub.predictedState.MayReceive(r.options.Person, ev) {
 				continue // addressed to someone else
 			}
 			stream = protocol.InboxStream(sub.id, string(ev.To))
 			if ev.Secretariat {
 				stream = protocol.SecretariatStream(sub.id, string(ev.Item))
+			} else if ev.Script {
+				stream = protocol.ScriptStream(sub.id, string(ev.Item))
 			} else if ev.Absence {
 				stream = protocol.AbsenceStream(sub.id)
 			}
@@ -352,7 +354,7 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 }
 
 func (r *Replica) actor() meeting.Actor {
-	return meeting.Actor{Person: r.options.Person, IsAdmin: r.roster.People[r.options.Person].Admin, RemovedFromRoster: r.roster.RemovedPersonIDs}
+	return meeting.Actor{Person: r.options.Person, IsAdmin: r.roster.People[r.options.Person].Admin, RemovedFromRoster: r.roster.RemovedPersonIDs, VotingRules: r.roster.VotingRules}
 }
 
 // withRosterNames returns c with the people's details filled in from the cached roster, as the server does when it

@@ -21,7 +21,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"sitting.resumed", "sitting.started", "stroke.added", "strokes.erased", "strokes.replaced", "vote.admitted", "vote.cancelled", "vote.cast", "vote.extended",
 		"vote.prepared", "vote.removed", "vote.sealed", "vote.taken", "wall.chosen",
 		"official.comments_requested", "official.commented", "official.returned", "official.correction_started", "official.remark_added",
-		"attendance.corrected", "attendance.explained", "speaker.corrected"}
+		"script.written", "speaker_clock.shown", "attendance.corrected", "attendance.explained", "speaker.corrected"}
 	for _, kind := range meeting.EventKinds() {
 		body, err := meeting.DecodeBody([]byte(`{"kind":"` + kind + `","v":1,"data":{}}`))
 		if err != nil {

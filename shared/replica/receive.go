@@ -168,6 +168,8 @@ func (r *Replica) restoreStreamSnapshot(name protocol.StreamName, sub *meetingSu
 		if s, err = notes.Restore(snapshot); err == nil {
 			sub.notes.confirmedNotes = s
 		}
+	case name.Script:
+		sub.confirmedState, err = sub.confirmedState.RestoreScript(meeting.ItemID(name.Item), snapshot)
 	case name.Absence:
 		sub.confirmedState, err = sub.confirmedState.RestoreAbsences(snapshot)
 	case name.Secretariat:
@@ -214,7 +216,7 @@ func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription
 			return protocolError("%s %d: %v", name, ev.Seq, err)
 		}
 		s = meeting.Apply(s, meeting.Event{
-			Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Secretariat: name.Secretariat, Absence: name.Absence, To: meeting.PersonID(name.Person), By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body,
+			Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Secretariat: name.Secretariat, Absence: name.Absence, Script: name.Script, To: meeting.PersonID(name.Person), By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body,
 		})
 	}
 	sub.confirmedState = s

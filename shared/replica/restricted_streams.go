@@ -9,12 +9,11 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// isRestrictedStream reports whether the stream holds the secretaries' private data, the reasons for absence, or a
-// participant's inbox. Only a few people may read such a stream. The replica subscribes to these streams when a
-// meeting is opened, after the streams of the agenda items.
-
+// isRestrictedStream reports whether the stream holds the secretaries' private data, the reasons for absence, the
+// chair's script or a participant's inbox. Only a few people may read such a stream. The replica subscribes to these
+// streams when a meeting is opened, after the streams of the agenda items.
 func isRestrictedStream(name protocol.StreamName) bool {
-	return name.Secretariat || name.Absence || name.Person != "" && !name.IsTasks()
+	return name.Secretariat || name.Absence || name.Script || name.Person != "" && !name.IsTasks()
 }
 
 // restrictedStreamsToSubscribe returns the secretariat streams (the secretaries' private data) and inbox streams that
@@ -34,6 +33,11 @@ func (r *Replica) restrictedStreamsToSubscribe(sub *meetingSubscription) []proto
 	for _, id := range r.itemsToSubscribe(sub) {
 		if s.MaySeeSecretariatStream(r.options.Person, id) {
 			out = append(out, protocol.StreamName{Meeting: sub.id, Item: string(id), Secretariat: true})
+		}
+	}
+	for _, id := range r.itemsToSubscribe(sub) {
+		if s.MaySeeScript(r.options.Person, id) {
+			out = append(out, protocol.StreamName{Meeting: sub.id, Item: string(id), Script: true})
 		}
 	}
 	return out
@@ -95,6 +99,8 @@ func (r *Replica) evictRestrictedStream(sub *meetingSubscription, name protocol.
 	}
 	l.hasCachedState, l.epoch, l.seq = false, "", 0
 	switch {
+	case name.Script:
+		sub.confirmedState = sub.confirmedState.WithScript(meeting.ItemID(name.Item), "")
 	case name.Absence:
 		sub.confirmedState.AbsenceReasons = nil
 	case name.Secretariat:
@@ -110,6 +116,8 @@ func (r *Replica) exportRestrictedStreams(sub *meetingSubscription, out *savedSt
 			snapshot, err := sub.confirmedState.InboxSnapshot(meeting.PersonID(name.Person))
 			if name.Secretariat {
 				snapshot, err = sub.confirmedState.SecretariatSnapshot(meeting.ItemID(name.Item))
+			} else if name.Script {
+				snapshot, err = sub.confirmedState.ScriptSnapshot(meeting.ItemID(name.Item))
 			} else if name.Absence {
 				snapshot, err = sub.confirmedState.AbsenceSnapshot()
 			}

@@ -38,7 +38,7 @@ func newSecretaryClient(t *testing.T) *client {
 	c.OpenMeeting("m1")
 	c.receiveWelcome()
 	c.receive(snapshotMessage("meeting/m1", "e", 5, stateWithSecretary()))
-	if got := requestedStreams(c); !slices.Equal(got, []string{"item/m1/i1", "box/m1/member", "desk/m1", "absence/m1", "desk/m1/i1"}) {
+	if got := requestedStreams(c); !slices.Equal(got, []string{"item/m1/i1", "box/m1/member", "desk/m1", "absence/m1", "desk/m1/i1", "script/m1/i1"}) {
 		t.Fatalf("a secretary follows %v", got)
 	}
 	c.receive(snapshotMessage("item/m1/i1", "e", 3, newRunningItemContent()))

@@ -25,6 +25,8 @@ func (sim *simulation) checkStreamState(d *device, stream string) {
 		held = must(s.Snapshot())
 		if name.Person != "" {
 			held = must(s.InboxSnapshot(meeting.PersonID(name.Person)))
+		} else if name.Script {
+			held = must(s.ScriptSnapshot(meeting.ItemID(name.Item)))
 		} else if name.Absence {
 			held = must(s.AbsenceSnapshot())
 		} else if name.Secretariat {
@@ -34,7 +36,7 @@ func (sim *simulation) checkStreamState(d *device, stream string) {
 		}
 	}
 	want := sim.server.stateByPosition[stateKey(at.Epoch, stream, at.Seq)]
-	if (name.Secretariat || name.Absence || name.Person != "") && at.Seq == 0 {
+	if (name.Secretariat || name.Absence || name.Script || name.Person != "") && at.Seq == 0 {
 		want = "{}" // nothing was written yet
 	}
 	if string(held) != want {

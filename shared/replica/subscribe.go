@@ -258,7 +258,7 @@ func (r *Replica) evictMeeting(sub *meetingSubscription, effects *Effects) {
 		effects.markChanged(protocol.MeetingStream(sub.id))
 	}
 	sub.hasCachedState, sub.epoch, sub.seq, sub.title = false, "", 0, sub.confirmedState.Title
-	sub.confirmedState = meeting.State{Contents: sub.confirmedState.Contents, Layers: sub.confirmedState.Layers, Secretariat: sub.confirmedState.Secretariat, Inboxes: sub.confirmedState.Inboxes, AbsenceReasons: sub.confirmedState.AbsenceReasons, RoomProjectors: sub.confirmedState.RoomProjectors}
+	sub.confirmedState = meeting.State{Contents: sub.confirmedState.Contents, Layers: sub.confirmedState.Layers, Secretariat: sub.confirmedState.Secretariat, Inboxes: sub.confirmedState.Inboxes, AbsenceReasons: sub.confirmedState.AbsenceReasons, Scripts: sub.confirmedState.Scripts, RoomProjectors: sub.confirmedState.RoomProjectors}
 	r.reconcileSubscriptions(sub, effects)
 }
 

@@ -278,7 +278,7 @@ func (srv *testServer) meetingState() meeting.State {
 	srv.call("GET", "/v1/meetings/"+srv.meetingID, nil, &view)
 	for _, v := range view.Streams {
 		name, ok := protocol.ParseStream(v.Stream)
-		if !ok || name.Meeting != srv.meetingID || name.Secretariat || name.Absence || name.Person != "" {
+		if !ok || name.Meeting != srv.meetingID || name.Secretariat || name.Absence || name.Script || name.Person != "" {
 			continue
 		}
 		var err error

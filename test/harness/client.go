@@ -133,6 +133,8 @@ func (r *Client) MeetingState(ctx context.Context, meetingID string) (meeting.St
 			continue
 		case name.Person != "":
 			s, err = s.RestoreInbox(meeting.PersonID(name.Person), v.Snapshot)
+		case name.Script:
+			s, err = s.RestoreScript(meeting.ItemID(name.Item), v.Snapshot)
 		case name.Absence:
 			s, err = s.RestoreAbsences(v.Snapshot)
 		case name.Secretariat:

@@ -49,15 +49,15 @@ func (reg *Registry) committedStateOf(ctx context.Context, id string) (meeting.S
 	return s, nil
 }
 
-// VisibleState returns the meeting state that the given person's device would receive, without annotation layers and
-// the personal inbox. ok is false if the person may not see the meeting.
+// VisibleState returns the meeting state that the given person's device would receive, without annotation layers,
+// the personal inbox and the chair's scripts. ok is false if the person may not see the meeting.
 func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visible meeting.State, ok bool, err error) {
 	s, err := reg.committedStateOf(ctx, id)
 	if err != nil {
 		return visible, false, err
 	}
 	for _, name := range readableStreams(s, id, meeting.PersonID(person)) {
-		if name.Person != "" {
+		if name.Person != "" || name.Script {
 			continue
 		}
 		snapshot, err := snapshotOf(s, name.String())
@@ -72,8 +72,9 @@ func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visib
 	return visible, ok, nil
 }
 
-// Events returns a meeting's committed events in log order, except those of annotation layers. It checks no
-// permissions, and includes restricted and server-only streams. An unknown meeting has no events.
+// Events returns a meeting's committed events in log order, except those of annotation layers and the chair's
+// scripts, which are not part of the record. It checks no permissions, and includes restricted and server-only streams.
+// An unknown meeting has no events.
 func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, error) {
 	const noSnapshots = -1 // no snapshot has this reducer version, so Load returns every entry
 	saved, err := reg.options.Log.Load(ctx, logOwnerOf(id), noSnapshots)
@@ -82,7 +83,7 @@ func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, er
 	}
 	events := make([]meeting.Event, 0, len(saved.Entries))
 	for _, e := range saved.Entries {
-		if name, _, _ := parseLogStream(e.Stream); name.Document != "" {
+		if name, _, _ := parseLogStream(e.Stream); name.Document != "" || name.Script {
 			continue
 		}
 		event, err := decodeEntry(e)

@@ -144,7 +144,7 @@ func decodeEntry(e LogEntry) (meeting.Event, error) {
 		return meeting.Event{}, fmt.Errorf("%s %d: %w", e.Stream, e.Seq, err)
 	}
 	return meeting.Event{
-		Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Sealed: sealed, Secretariat: name.Secretariat, Absence: name.Absence, To: meeting.PersonID(name.Person),
+		Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Sealed: sealed, Secretariat: name.Secretariat, Absence: name.Absence, Script: name.Script, To: meeting.PersonID(name.Person),
 		By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body,
 	}, nil
 }

@@ -245,6 +245,8 @@ func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (LogEntry, e
 		stream = serverOnlyStreamName(a.id, string(e.Item))
 	} else if e.To != "" {
 		stream = protocol.InboxStream(a.id, string(e.To))
+	} else if e.Script {
+		stream = protocol.ScriptStream(a.id, string(e.Item))
 	} else if e.Absence {
 		stream = protocol.AbsenceStream(a.id)
 	} else if e.Secretariat {

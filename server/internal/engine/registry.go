@@ -279,7 +279,8 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 	if err != nil {
 		return err
 	}
-	c.Payload, c.Actor.RemovedFromRoster = cmd, reg.rosterActor.State().RemovedPersonIDs
+	room := reg.rosterActor.State()
+	c.Payload, c.Actor.RemovedFromRoster, c.Actor.VotingRules = cmd, room.RemovedPersonIDs, room.VotingRules
 	return actor.enqueueRequest(ctx, &c)
 }
 
@@ -399,7 +400,7 @@ func (reg *Registry) UnsubscribeAll(sub Subscriber) {
 // SendPresence forwards a presence update from sub to the stream's meeting.
 func (reg *Registry) SendPresence(ctx context.Context, sub Subscriber, stream string, p protocol.Presence) error {
 	name, ok := protocol.ParseStream(stream)
-	if !ok || name.Item == "" || name.Secretariat {
+	if !ok || name.Item == "" || name.Secretariat || name.Script {
 		return nil
 	}
 	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.enqueueRequest(ctx, &presenceRequest{sub, name, p}) })

@@ -154,6 +154,8 @@ func (fx *fixture) checkMatchesReplay() {
 				want, err := s.Snapshot()
 				if name.Person != "" {
 					want, err = s.InboxSnapshot(meeting.PersonID(name.Person))
+				} else if name.Script {
+					want, err = s.ScriptSnapshot(meeting.ItemID(name.Item))
 				} else if name.Absence {
 					want, err = s.AbsenceSnapshot()
 				} else if name.Secretariat {

@@ -285,6 +285,11 @@ func (s *testClient) checkReplicaMatchesServer(id string) {
 	if _, ok := s.replica.Position(protocol.AbsenceStream(id)); ok {
 		snapshot++
 	}
+	for _, item := range confirmed.Agenda {
+		if _, ok := s.replica.Position(protocol.ScriptStream(id, string(item))); ok {
+			snapshot++
+		}
+	}
 	if snapshot != len(views) {
 		s.fixture.t.Errorf("%s: replica has %d streams of %s, want %d", s.personID, snapshot, id, len(views))
 	}
@@ -294,6 +299,8 @@ func (s *testClient) checkReplicaMatchesServer(id string) {
 			data, err := state.Snapshot()
 			if name.Person != "" {
 				data, err = state.InboxSnapshot(meeting.PersonID(name.Person))
+			} else if name.Script {
+				data, err = state.ScriptSnapshot(meeting.ItemID(name.Item))
 			} else if name.Absence {
 				data, err = state.AbsenceSnapshot()
 			} else if name.Secretariat {

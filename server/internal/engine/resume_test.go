@@ -55,7 +55,7 @@ func decodeEvent(t testingT, m protocol.Message) meeting.Event {
 	name, _ := protocol.ParseStream(m.Stream)
 	body, err := meeting.DecodeBody(m.Body)
 	must(t, err)
-	return meeting.Event{Item: meeting.ItemID(name.Item), Secretariat: name.Secretariat, Absence: name.Absence, To: meeting.PersonID(name.Person), By: meeting.PersonID(m.By), For: meeting.PersonID(m.For), At: m.At, Body: body}
+	return meeting.Event{Item: meeting.ItemID(name.Item), Secretariat: name.Secretariat, Absence: name.Absence, Script: name.Script, To: meeting.PersonID(name.Person), By: meeting.PersonID(m.By), For: meeting.PersonID(m.For), At: m.At, Body: body}
 }
 
 func TestResume(t *testing.T) { // [R2]

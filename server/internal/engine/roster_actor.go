@@ -14,7 +14,7 @@ import (
 
 const (
 	rosterLogOwner       = protocol.RoomStream
-	rosterReducerVersion = 3
+	rosterReducerVersion = 4
 	// meetingListNotifyInterval is the minimum interval between notifications that the meeting list changed.
 	meetingListNotifyInterval = 300 * time.Millisecond
 )

@@ -137,6 +137,8 @@ func snapshotOf(s meeting.State, stream string) ([]byte, error) {
 		return s.SealedStreamSnapshot(meeting.ItemID(name.Item))
 	case name.Person != "":
 		return s.InboxSnapshot(meeting.PersonID(name.Person))
+	case name.Script:
+		return s.ScriptSnapshot(meeting.ItemID(name.Item))
 	case name.Absence:
 		return s.AbsenceSnapshot()
 	case name.Secretariat:
@@ -154,6 +156,8 @@ func restoreSnapshot(s meeting.State, name protocol.StreamName, sealed bool, sna
 	switch {
 	case name.Person != "":
 		return s.RestoreInbox(meeting.PersonID(name.Person), snapshot)
+	case name.Script:
+		return s.RestoreScript(meeting.ItemID(name.Item), snapshot)
 	case name.Absence:
 		return s.RestoreAbsences(snapshot)
 	case name.Secretariat:

@@ -58,7 +58,7 @@ func (s *subscribeRequest) reply(msg protocol.Message) {
 // isItemStream reports whether name is the main event stream of an agenda item. The server counts the subscribers of
 // such streams.
 func isItemStream(name protocol.StreamName) bool {
-	return name.Item != "" && name.Document == "" && !name.Secretariat
+	return name.Item != "" && name.Document == "" && !name.Secretariat && !name.Script
 }
 
 func mayRead(s meeting.State, person meeting.PersonID, name protocol.StreamName) bool {
@@ -67,6 +67,8 @@ func mayRead(s meeting.State, person meeting.PersonID, name protocol.StreamName)
 		return false // private notes are not part of the meeting
 	case name.Person != "":
 		return s.MaySeeInbox(person, meeting.PersonID(name.Person))
+	case name.Script:
+		return s.MaySeeScript(person, meeting.ItemID(name.Item))
 	case name.Absence:
 		return s.MaySeeAbsences(person)
 	case name.Secretariat:
@@ -87,7 +89,7 @@ func readableStreams(s meeting.State, id string, person meeting.PersonID) []prot
 	}
 	names = append(names, protocol.StreamName{Meeting: id, Person: string(person)}, protocol.StreamName{Meeting: id, Secretariat: true}, protocol.StreamName{Meeting: id, Absence: true})
 	for _, item := range s.Agenda {
-		names = append(names, protocol.StreamName{Meeting: id, Item: string(item), Secretariat: true})
+		names = append(names, protocol.StreamName{Meeting: id, Item: string(item), Secretariat: true}, protocol.StreamName{Meeting: id, Item: string(item), Script: true})
 	}
 	return slices.DeleteFunc(names, func(n protocol.StreamName) bool { return !mayRead(s, person, n) })
 }

@@ -78,6 +78,7 @@ var routeCases = []routeCase{
 	{"GET /v1/me", "H1", allowAnySignedIn, ""},
 	{"PUT /v1/room", "H12", allowAdminsOnly, "{}"},
 	{"PUT /v1/lists/{list}", "H25", allowAdminsOnly, "{}"},
+	{"PUT /v1/emblem", "T7", allowAdminsOnly, "{}"},
 	{"POST /v1/people", "H9", allowAdminsOnly, "{}"},
 	{"PUT /v1/people/{person}", "H10", allowAdminsOnly, "{}"},
 	{"DELETE /v1/people/{person}", "H6", allowAdminsOnly, ""},

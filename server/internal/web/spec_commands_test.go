@@ -107,6 +107,8 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"sitting.end":               {personAn, "open", nil},
 	"meeting.close":             {personAn, "open", nil},
 	"wall.choose":               {personAn, "open", nil},
+	"speaker_clock.show":        {personAn, "open", nil},
+	"script.write":              {personOffice, "items", nil},
 	"conclusion.record":         {personOffice, "open", nil},
 	"conclusion.approve":        {personAn, "open", []string{"p-vp EXAMPLE conclusion.record"}},
 	"official.request_comments": {personOffice, "open", submitMinutesSteps},

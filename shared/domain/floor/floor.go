@@ -5,6 +5,7 @@
 package floor
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 const (
 	MaxRequestsToSpeak   = 500             // people waiting to speak
 	MaxPastSpeeches      = 1000            // most recent speeches retained
+	MaxTopic             = 120             // runes in the topic of a request to speak
 	MaxSeconds           = 4 * 60 * 60     // time limit of a speech
 	SpeechEndWarningTime = 1 * time.Minute // how long before the time limit the warning appears
 )
@@ -54,6 +56,8 @@ type RequestToSpeak struct {
 	Person PersonID  `json:"person"`
 	Kind   Kind      `json:"kind"`
 	Since  time.Time `json:"since"`
+	// Topic is what the person wants to speak about, or "".
+	Topic string `json:"topic,omitempty"`
 }
 
 // Speech describes the speech in progress. Its Person field is empty if nobody is speaking.
@@ -97,7 +101,8 @@ type PastSpeech struct {
 
 // Floor is the speakers' list of one agenda item.
 type Floor struct {
-	// Requests are the pending requests to speak, in speaking order.
+	// Requests are the pending requests to speak, in speaking order. A person can have two: a point of order and an
+	// ordinary request.
 	Requests []RequestToSpeak `json:"wishes,omitempty"`
 	Sorted   QueueOrder       `json:"sorted,omitempty"`
 	Speech   Speech           `json:"speech,omitzero"`
@@ -112,11 +117,24 @@ type Floor struct {
 // IsIdle reports whether nobody is speaking or waiting, and the list is open.
 func (f Floor) IsIdle() bool { return len(f.Requests) == 0 && f.Speech.Person == "" && !f.Closed }
 
-// QueuePosition returns the person's 1-based position in the queue, or 0 if they are not waiting.
+// QueuePosition returns the 1-based position of the person's first request, or 0 if they are not waiting.
 func (f Floor) QueuePosition(who PersonID) int { return f.requestIndex(who) + 1 }
 
 func (f Floor) requestIndex(who PersonID) int {
 	return slices.IndexFunc(f.Requests, func(w RequestToSpeak) bool { return w.Person == who })
+}
+
+// PositionOfKind returns the 1-based position of the person's point of order if kind is PointOfOrder, and of their
+// ordinary request for any other kind. It returns 0 if there is no such request.
+func (f Floor) PositionOfKind(who PersonID, kind Kind) int {
+	return 1 + slices.IndexFunc(f.Requests, func(w RequestToSpeak) bool {
+		return w.Person == who && (w.Kind == PointOfOrder) == (kind == PointOfOrder)
+	})
+}
+
+// ordinaryRequestIndex returns the index of the person's ordinary request, or else of their point of order, or -1.
+func (f Floor) ordinaryRequestIndex(who PersonID) int {
+	return cmp.Or(f.PositionOfKind(who, NewPoint), f.QueuePosition(who)) - 1
 }
 
 // FindInsertPosition finds the queue position for a new request to speak. It returns the person in front of whom the
@@ -161,14 +179,33 @@ func (f Floor) SortedWaitingPeople(compare func(a, b PersonID) int) []PersonID {
 	return out
 }
 
-// AddRequest inserts a request to speak in front of the request of the person given as before, or at the end of the
-// queue. If the requester is already in the queue, the new request replaces the old one.
+// AddRequest is like SetRequest, but first removes all the person's requests. Events written before a person could have
+// two requests are applied with it.
 func (f Floor) AddRequest(request RequestToSpeak, before PersonID) Floor {
+	if request.Person == f.Speech.Person {
+		return f
+	}
+	return f.RemoveRequest(request.Person).SetRequest(request, before)
+}
+
+// SetRequest inserts a request in front of the request of the person given as before, or at the end of the queue. If
+// the requester already has a matching request (see PositionOfKind), that request keeps its place and gets the new
+// kind and topic. The current speaker cannot add a request.
+func (f Floor) SetRequest(request RequestToSpeak, before PersonID) Floor {
 	if request.Person == "" || request.Person == f.Speech.Person {
 		return f
 	}
-	f = f.RemoveRequest(request.Person)
-	at := f.requestIndex(before)
+	at := f.PositionOfKind(request.Person, request.Kind) - 1
+	if at < 0 {
+		return f.insertRequest(request, f.ordinaryRequestIndex(before))
+	}
+	f.Requests = slices.Clone(f.Requests)
+	f.Requests[at].Kind, f.Requests[at].Topic = request.Kind, request.Topic
+	return f
+}
+
+// insertRequest inserts a request at an index. A negative index means the end.
+func (f Floor) insertRequest(request RequestToSpeak, at int) Floor {
 	if at < 0 {
 		at = len(f.Requests)
 	}
@@ -176,42 +213,61 @@ func (f Floor) AddRequest(request RequestToSpeak, before PersonID) Floor {
 	return f
 }
 
-// RemoveRequest removes the person's request.
-func (f Floor) RemoveRequest(who PersonID) Floor {
-	if at := f.requestIndex(who); at >= 0 {
+func (f Floor) removeRequestAt(at int) Floor {
+	if at >= 0 {
 		f.Requests = nilIfEmpty(slices.Delete(slices.Clone(f.Requests), at, at+1))
 	}
 	return f
 }
 
-// MoveRequest moves the person's request before another person's, or to the end.
+// RemoveRequest removes all the person's requests.
+func (f Floor) RemoveRequest(who PersonID) Floor {
+	return f.RemoveRequestOfKind(who, PointOfOrder).RemoveRequestOfKind(who, NewPoint)
+}
+
+// RemoveRequestOfKind removes the request that PositionOfKind finds.
+func (f Floor) RemoveRequestOfKind(who PersonID, kind Kind) Floor {
+	return f.removeRequestAt(f.PositionOfKind(who, kind) - 1)
+}
+
+// MoveRequest moves the person's request before another person's first request, or to the end. If the person has two
+// requests, the ordinary one moves.
 func (f Floor) MoveRequest(who, before PersonID) Floor {
-	at := f.requestIndex(who)
+	at := f.ordinaryRequestIndex(who)
 	if at < 0 || who == before {
 		return f
 	}
-	return f.AddRequest(f.Requests[at], before)
+	rest := f.removeRequestAt(at)
+	return rest.insertRequest(f.Requests[at], rest.requestIndex(before))
 }
 
 // SortRequests reorders the waiting requests to match the people slice; requesters missing from that slice come last.
-// It also stores the given Sorting, which determines where future requests are inserted.
+// A person with two requests is listed twice, first for the point of order. SortRequests also stores the order, which
+// determines where future requests are inserted.
 func (f Floor) SortRequests(by QueueOrder, people []PersonID) Floor {
 	f.Sorted = by
-	rank := make(map[PersonID]int, len(people))
-	for i, who := range slices.Backward(people) {
-		rank[who] = i - len(people)
+	first, last := map[PersonID]int{}, map[PersonID]int{}
+	for i, who := range people {
+		last[who] = i - len(people)
+		first[who] = min(first[who], last[who])
+	}
+	rank := func(w RequestToSpeak) int {
+		if w.Kind == PointOfOrder {
+			return first[w.Person]
+		}
+		return last[w.Person]
 	}
 	f.Requests = slices.Clone(f.Requests)
-	slices.SortStableFunc(f.Requests, func(a, b RequestToSpeak) int { return rank[a.Person] - rank[b.Person] })
+	slices.SortStableFunc(f.Requests, func(a, b RequestToSpeak) int { return rank(a) - rank(b) })
 	return f
 }
 
-// StartSpeech starts a speech and ends the previous one.
+// StartSpeech starts a speech, ends the previous one, and removes the speaker's first request.
 func (f Floor) StartSpeech(s Speech) Floor {
 	if s.Person == "" {
 		return f
 	}
-	f = f.EndSpeech(s.Since).RemoveRequest(s.Person)
+	f = f.EndSpeech(s.Since).removeRequestAt(f.requestIndex(s.Person))
 	f.Speech = s
 	return f
 }

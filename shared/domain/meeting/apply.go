@@ -50,6 +50,8 @@ func Apply(s State, e Event) State {
 		s.Announcements = s.Announcements.Add(e.toAnnouncement(b))
 	case ProjectorViewSet:
 		s.ProjectorView = b.Show
+	case SpeakerClockSet:
+		s.ShowSpeakerClock = b.On
 	case MeetingTakenOver:
 		s.TakenOver = AdminTakeoverRecord{e.By, e.At}
 	case official.Event:
@@ -97,6 +99,8 @@ func (s State) applyPrivateStreamEvent(e Event) (next State, handled bool) {
 		return s.applySealedStreamEvent(e), true
 	case e.Secretariat:
 		return s.applySecretariatEvent(e), true
+	case e.Script:
+		return s.applyScript(e), true
 	case e.Absence:
 		return s.applyAbsence(e), true
 	case e.To != "":

@@ -45,6 +45,7 @@ var secretariatEventKinds = []string{official.RemarkAdded{}.Kind(), meeting.Note
 // An announcement goes to the stream that its recipients read.
 var (
 	serviceEventKinds     = []string{meeting.ServiceRequested{}.Kind(), meeting.ServiceStateSet{}.Kind()}
+	scriptEventKind       = meeting.ScriptSet{}.Kind()
 	announcementEventKind = meeting.AnnouncementMade{}.Kind()
 	absenceEventKind      = meeting.AbsenceExplained{}.Kind() // in the absence stream and in the person's
 )
@@ -56,15 +57,18 @@ func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
 		rapid.Check(t, func(rt *rapid.T) {
 			e := genEventOfKind(rt, kind)
 			for _, item := range []meeting.ItemID{"", "alpha"} {
-				for _, rides := range []string{"", "sealed", "desk", "box", "absence"} {
+				for _, rides := range []string{"", "sealed", "desk", "box", "absence", "script"} {
 					sealed := rides == "sealed"
 					e.Item, e.Sealed, e.Secretariat, e.To = item, sealed, rides == "desk", ""
-					e.Absence = rides == "absence"
+					e.Absence, e.Script = rides == "absence", rides == "script"
 					if rides == "box" {
 						e.Item, e.To = "", member
 					}
 					called := slices.Contains(serviceEventKinds, kind)
 					switch {
+					case kind == scriptEventKind && e.Script && item != "":
+						continue
+					case kind == scriptEventKind || e.Script:
 					case kind == absenceEventKind && (e.Absence || e.To != ""):
 						continue
 					case kind == absenceEventKind || e.Absence:
@@ -130,6 +134,12 @@ func withMarkerTexts(c meeting.Command, n int) (meeting.Command, meeting.ItemID,
 	case meeting.AskQuestion:
 		c.Text = mark("asked")
 		return c, c.Item, []string{c.Text}
+	case meeting.SetScript:
+		c.Text = mark("script")
+		return c, c.Item, []string{c.Text}
+	case meeting.RequestFloor:
+		c.Topic = mark("topic")
+		return c, c.Item, []string{c.Topic}
 	case meeting.TakeNote:
 		c.Text = mark("note")
 		return c, c.Item, []string{c.Text}
@@ -201,7 +211,9 @@ func checkEventStream(t rapid.TB, e meeting.Event) {
 		return
 	} else if kind == absenceEventKind && e.Absence == (e.To != "") {
 		t.Fatalf("%s is not in exactly one private stream", kind)
-	} else if kind == announcementEventKind {
+	} else if (kind == scriptEventKind) != e.Script {
+		t.Fatalf("%s in the script stream: %v", kind, e.Script)
+	} else if kind == announcementEventKind || e.Script {
 		return
 	}
 	if ofLayer := slices.Contains(layerEventKinds, e.Body.Kind()); ofLayer != (e.Document != "") {

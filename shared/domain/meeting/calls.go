@@ -80,6 +80,8 @@ func (s State) MayReceive(who PersonID, e Event) bool {
 		return false
 	case e.Secretariat:
 		return s.MaySeeSecretariatStream(who, e.Item)
+	case e.Script:
+		return s.MaySeeScript(who, e.Item)
 	case e.Absence:
 		return s.MaySeeAbsences(who)
 	case e.To != "":

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 )
 
 // Command is a request to change a meeting. Kind has the form "noun.verb", in the imperative.
@@ -21,6 +22,8 @@ type Actor struct {
 	RoomName string
 	// RemovedFromRoster is the set of people who were removed from the room's roster. It is never modified.
 	RemovedFromRoster map[PersonID]bool
+	// VotingRules are the committee's current voting rules. The map is never modified.
+	VotingRules map[roster.RuleID]roster.Rule
 }
 
 // Commands that prepare a meeting. Only the meeting's secretaries may send them.

@@ -71,7 +71,7 @@ func (d *decision) decide(c Command) error {
 		return err
 	}
 	switch c := c.(type) {
-	case OpenSitting, PauseSitting, ResumeSitting, EndSitting, Close, PassChair, SetItemState, SetProjectorView:
+	case OpenSitting, PauseSitting, ResumeSitting, EndSitting, Close, PassChair, SetItemState, SetProjectorView, SetSpeakerClock:
 		return d.decideSittingCommand(c)
 	case RecallFollowers, HoldFollowers, GivePresenter, RequestPresenter, CancelPresenterRequest, ShowPage:
 		return d.decidePresentationCommand(c)
@@ -86,6 +86,8 @@ func (d *decision) decide(c Command) error {
 		return d.decideQuestionCommand(c)
 	case RequestService, SetServiceState, Announce:
 		return d.decideServiceCommand(c)
+	case SetScript:
+		return d.setScript(c)
 	case AllowActing:
 		return d.allowActingForChair(c)
 	case GiveRSVP, RemindInvited:

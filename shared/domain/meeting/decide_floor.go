@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"phonghop/shared/domain/floor"
+	"phonghop/shared/text"
 )
 
 // decideFloorCommand validates a command that changes the list of speakers, and emits the resulting events.
@@ -66,25 +67,44 @@ func (d *decision) requestFloor(c RequestFloor) error {
 		return err
 	}
 	f := d.state.Contents[c.Item].Floor
-	turn := f.QueuePosition(who)
+	var old floor.RequestToSpeak
+	turn := f.PositionOfKind(who, c.Type)
+	if turn > 0 {
+		old = f.Requests[turn-1]
+	}
+	topic, ok := text.CleanLine(c.Topic, 0, floor.MaxTopic)
+	topic = cmp.Or(topic, old.Topic)
 	switch {
+	case !ok:
+		return newRefusal(Invalid, "topic")
 	case !c.Type.Valid():
 		return newRefusal(Invalid, "type")
 	case !d.state.maySpeak(who, c.Item) && who == d.actor.Person:
 		return newRefusal(NotAllowed, c.Kind())
 	case !d.state.maySpeak(who, c.Item):
 		return newRefusal(NotFound, "person")
-	case f.Speech.Person == who || turn > 0 && f.Requests[turn-1].Kind == c.Type:
+	case f.Speech.Person == who || old.Kind == c.Type && old.Topic == topic:
 		return nil
-	case f.Closed && c.Type != floor.PointOfOrder && !d.state.MayChair(d.actor.Person):
+	case f.Closed && turn == 0 && c.Type != floor.PointOfOrder && !d.state.MayChair(d.actor.Person):
 		return newRefusal(SpeakerListIsClosed, "floor")
-	case turn == 0 && len(f.Requests) >= floor.MaxRequestsToSpeak:
+	case f.QueuePosition(who) == 0 && len(f.Requests) >= floor.MaxRequestsToSpeak:
 		return newRefusal(TooMany, "floor")
 	}
-	ranks := d.speakerComparator(f.Sorted)
-	before := f.RemoveRequest(who).FindInsertPosition(c.Type, func(of PersonID) bool { return ranks(who, of) < 0 })
-	d.emit(c.Item, FloorRequested{who, c.Type, before})
+	d.emit(c.Item, FloorRequested{Person: who, Type: c.Type, Before: d.queueSuccessor(f, who, c.Type), Topic: topic, KeepPlace: f.QueuePosition(who) > 0})
 	return nil
+}
+
+// queueSuccessor returns the person before whom a request goes, or "" for the end. For a request that is only changed,
+// it is the person who already follows it, so that clients that ignore KeepPlace also keep the order.
+func (d *decision) queueSuccessor(f floor.Floor, who PersonID, kind floor.Kind) PersonID {
+	switch turn := f.PositionOfKind(who, kind); {
+	case turn == 0:
+		ranks := d.speakerComparator(f.Sorted)
+		return f.FindInsertPosition(kind, func(of PersonID) bool { return ranks(who, of) < 0 })
+	case turn < len(f.Requests):
+		return f.Requests[turn].Person
+	}
+	return ""
 }
 
 func (d *decision) cancelFloorRequest(c CancelFloorRequest) error {
@@ -94,8 +114,11 @@ func (d *decision) cancelFloorRequest(c CancelFloorRequest) error {
 	if err := d.requireMayManageRequestToSpeak(c, c.Person); err != nil {
 		return err
 	}
-	if d.state.Contents[c.Item].Floor.QueuePosition(c.Person) > 0 {
-		d.emit(c.Item, FloorRequestCancelled{c.Person})
+	switch f := d.state.Contents[c.Item].Floor; {
+	case c.Type != "" && !c.Type.Valid():
+		return newRefusal(Invalid, "type")
+	case c.Type == "" && f.QueuePosition(c.Person) > 0, f.PositionOfKind(c.Person, c.Type) > 0:
+		d.emit(c.Item, FloorRequestCancelled{c.Person, c.Type})
 	}
 	return nil
 }
@@ -125,7 +148,7 @@ func (d *decision) sortFloorRequests(c SortFloorRequests) error {
 	}
 	f := d.state.Contents[c.Item].Floor
 	people := f.SortedWaitingPeople(d.speakerComparator(c.By))
-	if f.Sorted != c.By || !slices.EqualFunc(f.Requests, people, func(w floor.RequestToSpeak, who PersonID) bool { return w.Person == who }) {
+	if f.Sorted != c.By || !slices.Equal(f.Requests, f.SortRequests(c.By, people).Requests) {
 		d.emit(c.Item, FloorRequestsSorted{c.By, people})
 	}
 	return nil
@@ -235,7 +258,7 @@ func (d *decision) updateSpeakerQueuesAfterCommand() {
 		}
 		for _, w := range f.Requests {
 			if !after.maySpeak(w.Person, id) {
-				d.emit(id, FloorRequestCancelled{w.Person})
+				d.emit(id, FloorRequestCancelled{Person: w.Person})
 			}
 		}
 	}

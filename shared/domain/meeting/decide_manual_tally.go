@@ -29,6 +29,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 			return err
 		}
 	}
+	v = d.updateVoteRule(c.Item, v)
 	roll := d.state.buildVoterRoll(c.Item, v.Plan, c.Absent)
 	if len(roll.Voters) == 0 {
 		return newRefusal(NotFound, "voters")

@@ -1,6 +1,10 @@
 package meeting
 
-import "slices"
+import (
+	"slices"
+
+	"phonghop/shared/domain/attendance"
+)
 
 func (d *decision) decidePresentationCommand(c Command) error {
 	switch c := c.(type) {
@@ -120,4 +124,28 @@ func (d *decision) showPage(c ShowPage) error {
 		d.emit(c.Item, PageShown{place})
 	}
 	return nil
+}
+
+// initialPresenter returns who presents an item when it starts: its reporter, or else the reporter's stand-in, or else
+// the person presiding. It skips people who are away or outside the item's audience, and returns "" if nobody is left.
+func (s State) initialPresenter(item ItemID) PersonID {
+	canPresent := func(who PersonID) bool { return s.maySpeak(who, item) && !s.IsAway(who) }
+	reporter := s.ItemDetails(item).Reporter
+	if canPresent(reporter) {
+		return reporter
+	}
+	standIn := s.firstByPrecedence(func(p Participant) bool { return reporter != "" && p.StandInFor == reporter && canPresent(p.Person) })
+	if standIn == "" && s.MaySeeItem(s.Presiding, item) {
+		return s.Presiding
+	}
+	return standIn
+}
+
+// IsAway reports whether the person is known not to be in the room. Without an attendance entry, their reply to the
+// invitation decides.
+func (s State) IsAway(who PersonID) bool {
+	if as := s.Attendance.LatestEntry(who).As; as != "" {
+		return as != attendance.Present
+	}
+	return s.RSVPs[who].Reply == Absent || s.RSVPs[who].Reply == SendsSubstitute
 }

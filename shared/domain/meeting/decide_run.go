@@ -39,6 +39,11 @@ func (d *decision) decideSittingCommand(c Command) error {
 		return d.setItemState(c)
 	case SetProjectorView:
 		return d.setProjectorView(c)
+	case SetSpeakerClock:
+		if d.state.ShowSpeakerClock != c.On {
+			d.emit("", SpeakerClockSet(c))
+		}
+		return nil
 	}
 	return newRefusal(UnknownKind, c.Kind())
 }
@@ -254,7 +259,7 @@ func (d *decision) postponeOrWithdraw(c SetItemState, item AgendaItem) error {
 }
 
 // startItem starts or restarts an agenda item and ends the item that was running. If the started item has no presenter,
-// the chair becomes the presenter. The first page of the item's first document is shown.
+// it gets one (see initialPresenter). The first page of the item's first document is shown.
 func (d *decision) startItem(c SetItemState) error {
 	if d.state.Phase != Open {
 		return newRefusal(BadState, string(d.state.Phase))
@@ -280,8 +285,8 @@ func (d *decision) startItem(c SetItemState) error {
 	d.emit("", ItemStateSet{c.Item, Running})
 	content, known := d.state.Contents[c.Item]
 	if !d.state.MaySeeItem(content.Presenter, c.Item) || d.state.IsProjector(content.Presenter) || d.state.isPresenterFormerChair(content) {
-		if d.state.MaySeeItem(d.state.Presiding, c.Item) {
-			d.emit(c.Item, PresenterSet{d.state.Presiding})
+		if who := d.state.initialPresenter(c.Item); who != "" {
+			d.emit(c.Item, PresenterSet{who})
 		}
 	}
 	if known && content.Shown.Page == 0 && len(content.Documents) > 0 {

@@ -107,6 +107,7 @@ func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) 
 		return p, err
 	}
 	p.Named = sortedPeople(p.Named)
+	p.KeepDefaultRule = p.Poll.Rule.Set == poll.RuleSetCommittee && len(d.actor.VotingRules) > 0
 	if p.Seconds < 0 || p.Seconds > int(MaxVoteDuration.Seconds()) || !isPlausibleTime(p.Until) || p.Seconds > 0 && !p.Until.IsZero() {
 		return p, newRefusal(Invalid, "seconds")
 	}
@@ -244,6 +245,7 @@ func (d *decision) showVoteQuestion(c PoseVote) error {
 	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
 		return err
 	}
+	d.updateVoteRule(c.Item, v)
 	d.emit(c.Item, VotePosed{c.Vote})
 	return nil
 }
@@ -262,6 +264,7 @@ func (d *decision) openVote(c OpenVote) error {
 	if len(c.Absent) > MaxParticipants || len(c.Key) > maxVoteKeyLen {
 		return newRefusal(Invalid, "absent, key")
 	}
+	v = d.updateVoteRule(c.Item, v)
 	e := VoteOpened{Vote: c.Vote, Roll: d.state.buildVoterRoll(c.Item, v.Plan, c.Absent), About: d.resolveDocumentVersion(c.Item, v.Plan.About), Deadline: v.Plan.Until}
 	if len(e.Roll.Voters) == 0 {
 		return newRefusal(NotFound, "voters")
@@ -399,6 +402,6 @@ func (d *decision) recordSecretBallotIssued(c TakeBallot) error {
 func (p VotePlan) equal(q VotePlan) bool {
 	same := p.Question == q.Question && p.About == q.About && p.Template == q.Template && p.Electors == q.Electors &&
 		p.Seconds == q.Seconds && p.Until.Equal(q.Until) && p.InAdvance == q.InAdvance && p.AllowLate == q.AllowLate &&
-		p.AutoClose == q.AutoClose && p.WaitForOffline == q.WaitForOffline
+		p.AutoClose == q.AutoClose && p.WaitForOffline == q.WaitForOffline && p.KeepDefaultRule == q.KeepDefaultRule
 	return same && slices.Equal(p.Named, q.Named) && p.Poll.Equal(q.Poll)
 }

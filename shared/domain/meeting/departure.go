@@ -37,7 +37,7 @@ func (d *decision) handleDepartures() {
 			d.emit(cur, SpeechEnded{})
 		}
 		if f.QueuePosition(who) > 0 {
-			d.emit(cur, FloorRequestCancelled{who})
+			d.emit(cur, FloorRequestCancelled{Person: who})
 		}
 		if who != d.state.Presiding {
 			d.returnPresenterRoleToChair(d.state, who)

@@ -21,6 +21,8 @@ type Event struct {
 	Secretariat bool
 	// Absence is true if the event belongs to the stream that holds the reasons for absence.
 	Absence bool
+	// Script is true if the event belongs to the stream that holds the chair's script for Item.
+	Script bool
 	// To is the person whose private inbox stream contains the event. It is empty for events of other streams.
 	To PersonID
 	// By is the actor. For is the person on whose behalf they acted, if any.

@@ -9,17 +9,21 @@ import (
 // Commands on the speakers' list of the running item.
 type (
 	// RequestFloor adds a request to speak for Person, or for the sender if Person is empty. Only the chair and
-	// secretaries may send it for someone else, such as a person who raised a hand. Each person has at most one
-	// request, so a request of a different type replaces the earlier one.
+	// secretaries may send it for someone else, such as a person who raised a hand. A person can have a point of order
+	// and an ordinary request at the same time. Changing the type or topic of a request does not change its place. An
+	// empty Topic keeps the earlier one.
 	RequestFloor struct {
 		Item   ItemID     `json:"item"`
 		Type   floor.Kind `json:"type"`
 		Person PersonID   `json:"person,omitempty"`
+		Topic  string     `json:"topic,omitempty"`
 	}
-	// CancelFloorRequest withdraws a request to speak.
+	// CancelFloorRequest withdraws a person's requests to speak. If Type is set, it withdraws only the point of order
+	// or only the ordinary request.
 	CancelFloorRequest struct {
-		Item   ItemID   `json:"item"`
-		Person PersonID `json:"person"`
+		Item   ItemID     `json:"item"`
+		Person PersonID   `json:"person"`
+		Type   floor.Kind `json:"type,omitempty"`
 	}
 	// MoveFloorRequest moves a request before another person's, or to the end.
 	MoveFloorRequest struct {
@@ -69,10 +73,14 @@ type (
 		Person PersonID   `json:"person"`
 		Type   floor.Kind `json:"type"`
 		Before PersonID   `json:"before,omitempty"`
+		Topic  string     `json:"topic,omitempty"`
+		// KeepPlace is true if the person's earlier requests keep their places. Otherwise this request replaces them.
+		KeepPlace bool `json:"keep,omitempty"`
 	}
-	// FloorRequestCancelled removes a request to speak.
+	// FloorRequestCancelled removes a person's requests to speak or, if Type is set, one of them.
 	FloorRequestCancelled struct {
-		Person PersonID `json:"person"`
+		Person PersonID   `json:"person"`
+		Type   floor.Kind `json:"type,omitempty"`
 	}
 	// FloorRequestMoved moves a request before another person's, or to the end.
 	FloorRequestMoved struct {
@@ -129,7 +137,7 @@ func (FloorCleared) Kind() string          { return "floor.cleared" }
 func floorEventBodies() []Body {
 	return []Body{
 		FloorRequested{}, FloorRequestCancelled{}, FloorRequestMoved{}, FloorRequestsSorted{}, FloorGiven{}, SpeechLimited{}, SpeechEnded{}, SpeakerListClosed{}, FloorCleared{},
-		QuestionsEnabled{}, QuestionAsked{}, QuestionStateSet{},
+		QuestionsEnabled{}, QuestionAsked{}, QuestionStateSet{}, SpeakerClockSet{},
 	}
 }
 
@@ -137,7 +145,7 @@ func floorEventBodies() []Body {
 func floorCommands() []Command {
 	return []Command{
 		RequestFloor{}, CancelFloorRequest{}, MoveFloorRequest{}, SortFloorRequests{}, GiveFloor{}, LimitSpeech{}, EndSpeech{}, CloseSpeakerList{},
-		EnableQuestions{}, AskQuestion{}, WithdrawQuestion{}, CallQuestion{}, MarkQuestionAnswered{},
+		EnableQuestions{}, AskQuestion{}, WithdrawQuestion{}, CallQuestion{}, MarkQuestionAnswered{}, SetSpeakerClock{},
 	}
 }
 
@@ -145,9 +153,18 @@ func floorCommands() []Command {
 func (c Content) applyFloor(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
 	case FloorRequested:
-		c.Floor = c.Floor.AddRequest(floor.RequestToSpeak{Person: b.Person, Kind: b.Type, Since: e.At}, b.Before)
+		request := floor.RequestToSpeak{Person: b.Person, Kind: b.Type, Since: e.At, Topic: b.Topic}
+		if b.KeepPlace {
+			c.Floor = c.Floor.SetRequest(request, b.Before)
+		} else {
+			c.Floor = c.Floor.AddRequest(request, b.Before)
+		}
 	case FloorRequestCancelled:
-		c.Floor = c.Floor.RemoveRequest(b.Person)
+		if b.Type != "" {
+			c.Floor = c.Floor.RemoveRequestOfKind(b.Person, b.Type)
+		} else {
+			c.Floor = c.Floor.RemoveRequest(b.Person)
+		}
 	case FloorRequestMoved:
 		c.Floor = c.Floor.MoveRequest(b.Person, b.Before)
 	case FloorRequestsSorted:

@@ -3,6 +3,7 @@ package meeting_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -186,4 +187,37 @@ func TestFloorLimits(t *testing.T) {
 	wantRefusal(t, w, chair, meeting.MoveFloorRequest{Item: "alpha", Person: member}, meeting.NotFound)
 	wantRefusal(t, w, chair, meeting.MoveFloorRequest{Item: "alpha", Person: "p-7", Before: member}, meeting.NotFound)
 	wantRefusal(t, w, member, requestFloor(viceChair, floor.NewPoint), meeting.NotAllowed)
+}
+
+func TestPointOfOrderKeepsPlaceInQueue(t *testing.T) { // [C19]
+	for name, end := range map[string]meeting.Command{
+		"heard":     meeting.GiveFloor{Item: "alpha", To: member},
+		"withdrawn": meeting.CancelFloorRequest{Item: "alpha", Person: member, Type: floor.PointOfOrder},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newOpenMeeting(t)
+			for _, who := range []meeting.PersonID{viceChair, member, delegate} {
+				w.mustDo(t, who, requestFloor("", floor.NewPoint))
+			}
+			w.mustDo(t, member, requestFloor("", floor.PointOfOrder))
+			wantWaitingSpeakers(t, w, member, viceChair, member, delegate)
+			w.mustDo(t, chair, meeting.SortFloorRequests{Item: "alpha", By: floor.ByPrecedence})
+			wantWaitingSpeakers(t, w, member, viceChair, member, delegate)
+			w.mustDo(t, chair, end)
+			w.mustDo(t, chair, end) // from a second console
+			wantWaitingSpeakers(t, w, viceChair, member, delegate)
+		})
+	}
+}
+
+func TestTopicCanChangeWithoutLosingPlace(t *testing.T) { // [C19]
+	w := newMeetingWithSpeaker(t)
+	w.mustDo(t, chair, meeting.CloseSpeakerList{Item: "alpha", On: true})
+	w.mustDo(t, member, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint, Topic: " Vốn đầu tư công "})
+	w.mustDo(t, secretary, requestFloor(member, floor.Reply))
+	wantWaitingSpeakers(t, w, member, invitedPerson)
+	if got := w.state.Contents["alpha"].Floor.Requests[0]; got.Topic != "Vốn đầu tư công" || got.Kind != floor.Reply {
+		t.Errorf("request %+v", got)
+	}
+	wantRefusal(t, w, member, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint, Topic: strings.Repeat("a", floor.MaxTopic+1)}, meeting.Invalid)
 }

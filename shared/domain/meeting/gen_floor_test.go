@@ -50,24 +50,29 @@ func sampleFloorCommands() []meeting.Command {
 // findBrokenSpeakerQueueInvariant returns the first invariant of the speakers' list that the state violates, or "".
 func findBrokenSpeakerQueueInvariant(s meeting.State) string {
 	for id, c := range s.Contents {
-		f, waits := c.Floor, map[meeting.PersonID]bool{}
+		type turn struct {
+			who          meeting.PersonID
+			pointOfOrder bool
+		}
+		f, waits := c.Floor, map[turn]bool{}
 		if who := f.Speech.Person; who != "" {
 			if s.Phase != meeting.Open || s.Current != id {
 				return "somebody speaks while the item does not run"
 			}
-			waits[who] = true
+			waits[turn{who, f.Speech.Kind == floor.PointOfOrder}] = true
 		}
 		for _, w := range f.Requests {
-			waits[w.Person] = true
+			waits[turn{w.Person, w.Kind == floor.PointOfOrder}] = true
 		}
 		n := len(f.Requests)
 		if f.Speech.Person != "" {
 			n++
 		}
 		if len(waits) != n {
-			return "somebody waits twice, or speaks and waits"
+			return "somebody waits twice, or speaks and waits, for the same kind of speech"
 		}
-		for who := range waits {
+		for w := range waits {
+			who := w.who
 			i, p := s.Items[id], s.People[who]
 			if p.Person == "" || p.HasRole(meeting.Projector) {
 				return "the floor has somebody who does not take part"

@@ -68,14 +68,14 @@ func (NoteRemoved) Kind() string { return "note.removed" }
 // secretariatEventBodies returns a zero value of each event type used for the secretaries' work, so that the codec can
 // register the types.
 func secretariatEventBodies() []Body {
-	return []Body{NoteTaken{}, NoteEdited{}, NoteRemoved{}, SpeakerCorrected{}, AttendanceCorrected{}, AttendanceCorrectionExplained{},
+	return []Body{ScriptSet{}, NoteTaken{}, NoteEdited{}, NoteRemoved{}, SpeakerCorrected{}, AttendanceCorrected{}, AttendanceCorrectionExplained{},
 		ServiceRequested{}, ServiceStateSet{}, AnnouncementMade{}, SubmissionRequested{}, SubmitterReminded{}, Submitted{}, SubmissionResolved{}}
 }
 
 // secretariatCommands returns a zero value of each command type used for the secretaries' work, so that the codec can
 // register the types.
 func secretariatCommands() []Command {
-	return []Command{TakeNote{}, EditNote{}, RemoveNote{}, CorrectSpeaker{}, CorrectAttendance{}, RequestService{}, SetServiceState{}, Announce{},
+	return []Command{SetScript{}, TakeNote{}, EditNote{}, RemoveNote{}, CorrectSpeaker{}, CorrectAttendance{}, RequestService{}, SetServiceState{}, Announce{},
 		RequestSubmission{}, RemindSubmitter{}, Submit{}, WithdrawSubmission{}, AcceptSubmission{}, ReturnSubmission{}}
 }
 

@@ -35,7 +35,21 @@ type (
 	ProjectorViewSet struct {
 		Show ProjectorView `json:"show,omitempty"`
 	}
+	// SetSpeakerClock sets whether the projectors show the speaker's time. It lasts for the whole meeting.
+	SetSpeakerClock struct {
+		On bool `json:"on"`
+	}
+	// SpeakerClockSet sets whether the projectors show the speaker's time.
+	SpeakerClockSet struct {
+		On bool `json:"on"`
+	}
 )
+
+// Kind implements Command.
+func (SetSpeakerClock) Kind() string { return "speaker_clock.show" }
+
+// Kind implements Body. The value is persisted and must never change.
+func (SpeakerClockSet) Kind() string { return "speaker_clock.shown" }
 
 // Kind implements Command.
 func (SetProjectorView) Kind() string { return "wall.choose" }

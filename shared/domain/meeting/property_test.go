@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
 	"testing"
 
@@ -35,7 +36,7 @@ func stateFingerprint(t rapid.TB, s meeting.State) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return string(boxes) + string(snapshot) + "\n" + string(contents) + "\n" + string(sealed) + "\n" + string(desks)
+	return fmt.Sprint(s.Scripts) + string(boxes) + string(snapshot) + "\n" + string(contents) + "\n" + string(sealed) + "\n" + string(desks)
 }
 
 // runRandomCommands runs random commands by random actors and calls afterEach after each command.
@@ -92,10 +93,11 @@ func TestStreamsApplyIndependently(t *testing.T) {
 			desk    bool
 			to      meeting.PersonID
 			absence bool
+			script  bool
 		}
 		streams := map[stream]meeting.State{}
 		for _, e := range w.events {
-			at := stream{e.Item, e.Sealed, e.Secretariat, e.To, e.Absence}
+			at := stream{e.Item, e.Sealed, e.Secretariat, e.To, e.Absence, e.Script}
 			streams[at] = meeting.Apply(streams[at], e)
 		}
 		want, _ := w.state.Snapshot()

@@ -301,6 +301,8 @@ type State struct {
 	// what the projectors show.
 	ResumesAt     time.Time     `json:"resumes,omitzero"`
 	ProjectorView ProjectorView `json:"wall,omitempty"`
+	// ShowSpeakerClock is true if the projectors show the speaker's time.
+	ShowSpeakerClock bool `json:"speaker_clock,omitempty"`
 	// ActingSecretaries lists the secretaries who may act for the chair. Sorted.
 	ActingSecretaries []PersonID `json:"acting,omitempty"`
 	// ActingWithoutConsent is the subset of ActingSecretaries who act without the chair's consent. Sorted.
@@ -352,6 +354,8 @@ type State struct {
 	Inboxes map[PersonID]secretariat.Inbox `json:"-"`
 	// AbsenceReasons holds each person's reason for absence, if the absence stream is loaded.
 	AbsenceReasons map[PersonID]string `json:"-"`
+	// Scripts holds the chair's script for each item whose script stream is loaded and not empty.
+	Scripts map[ItemID]string `json:"-"`
 }
 
 // Exists reports whether the meeting was created.
@@ -368,7 +372,7 @@ func (s State) ItemDetails(id ItemID) ItemDetails {
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 14
+const ReducerVersion = 15
 
 // Snapshot encodes the state of the meeting stream.
 func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }
@@ -399,7 +403,7 @@ func (s State) RestoreMeeting(snapshot []byte) (State, error) {
 	if err := json.Unmarshal(snapshot, &out); err != nil {
 		return s, err
 	}
-	out.Contents, out.Sealed, out.AbsenceReasons = s.Contents, s.Sealed, s.AbsenceReasons
+	out.Contents, out.Sealed, out.AbsenceReasons, out.Scripts = s.Contents, s.Sealed, s.AbsenceReasons, s.Scripts
 	out.Layers, out.RoomProjectors, out.Secretariat, out.Inboxes = s.Layers, s.RoomProjectors, s.Secretariat, s.Inboxes
 	return out, nil
 }

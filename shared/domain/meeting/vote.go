@@ -81,6 +81,9 @@ type VotePlan struct {
 	// WaitForOffline keeps the vote open past its deadline while someone who has not voted is disconnected. The chair
 	// is notified and can then extend or close the vote.
 	WaitForOffline bool `json:"hold,omitempty"`
+	// KeepDefaultRule is true if the default rule was chosen although the committee had rules of its own. Decide sets
+	// it. See WithCurrentRule.
+	KeepDefaultRule bool `json:"keep_rule,omitempty"`
 }
 
 // Voting is the state of one vote on an item.

@@ -93,6 +93,8 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 		return []Event{RoomNamed{name}}, nil
 	case SetPerson:
 		return decideSetPerson(s, c)
+	case SetEmblem:
+		return decideSetEmblem(s, c)
 	case SetList:
 		return decideSetList(s, c)
 	case RemovePerson:
@@ -200,6 +202,8 @@ func Apply(s State, e Event) State {
 			s.RemovedPersonIDs = maps.Clone(s.RemovedPersonIDs)
 			delete(s.RemovedPersonIDs, e.Person.ID)
 		}
+	case EmblemSet:
+		s.Emblem = e.PNG
 	case ListSet:
 		return s.withList(e)
 	case PersonRemoved:

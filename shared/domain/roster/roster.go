@@ -63,6 +63,8 @@ type State struct {
 	VotingRules map[RuleID]Rule `json:"rules,omitempty"`
 	// DaysOff holds the yearly holiday schedules entered by the office.
 	DaysOff workday.Calendar `json:"days_off,omitempty"`
+	// Emblem is the office's emblem as a PNG image, or empty.
+	Emblem []byte `json:"emblem,omitempty"`
 }
 
 // SortedPeople returns the people ordered by precedence, then name, then ID.

@@ -39,7 +39,7 @@ type Fraction struct {
 }
 
 // Rule is a voting rule from the committee's own regulations. A rule that the committee enters counts as confirmed.
-// Each vote stores a copy of its rule, so a change affects only votes that are prepared later.
+// Each vote stores a copy of its rule, so a change does not affect votes that have been opened.
 type Rule struct {
 	ID RuleID `json:"id"`
 	// Version starts at 1 and grows with each change of the rule. In a SetRule command, Version must be the current

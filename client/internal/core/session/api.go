@@ -165,6 +165,11 @@ func (s *Server) PINHandouts(ctx context.Context, request protocol.PINHandoutReq
 	return s.post(ctx, "/v1/slips", request, maxReportBytes)
 }
 
+// SetEmblem replaces the office's emblem with a PNG image, or removes it if png is empty.
+func (s *Server) SetEmblem(ctx context.Context, png []byte) error {
+	return s.callJSON(ctx, http.MethodPut, "/v1/emblem", roster.SetEmblem{PNG: png}, nil)
+}
+
 // SetSuggestionList replaces one of the room's suggestion lists.
 func (s *Server) SetSuggestionList(ctx context.Context, list roster.ListName, suggestions protocol.SuggestionList) error {
 	return s.callJSON(ctx, http.MethodPut, "/v1/lists/"+url.PathEscape(string(list)), suggestions, nil)

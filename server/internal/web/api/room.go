@@ -109,6 +109,14 @@ func (h *RoomHandler) setRoomName(w http.ResponseWriter, r *http.Request, caller
 	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, body)
 }
 
+func (h *RoomHandler) setEmblem(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	body, err := httpx.ReadJSON[roster.SetEmblem](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, body)
+}
+
 // setSuggestionList replaces one of the room's suggestion lists.
 func (h *RoomHandler) setSuggestionList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	body, err := httpx.ReadJSON[protocol.SuggestionList](w, r)

@@ -14,6 +14,7 @@ func (h *RoomHandler) Register(r *httpx.Router) {
 	r.HandlePublic("GET /v1/room", h.serveRoomInfo)
 	r.HandleSignedIn("PUT /v1/room", h.setRoomName)
 	r.HandleSignedIn("PUT /v1/lists/{list}", h.setSuggestionList)
+	r.HandleSignedIn("PUT /v1/emblem", h.setEmblem)
 	r.HandleSignedIn("PUT /v1/rules/{rule}", h.setVotingRule)
 	r.HandleSignedIn("DELETE /v1/rules/{rule}", h.removeVotingRule)
 	r.HandleSignedIn("PUT /v1/days-off/{year}", h.setDaysOff)
