@@ -1,6 +1,7 @@
 package speakers
 
 import (
+	"cmp"
 	"time"
 
 	"phonghop/client/internal/core/device"
@@ -55,6 +56,16 @@ type WaitingSpeaker struct {
 	device.PersonRow
 	Kind floor.Kind
 	floor.SpeakingStats
+	FormOfAddress meeting.FormOfAddress
+}
+
+// formOfAddress returns how the chair addresses p. A guest may not be a party member, and is never called "comrade".
+func formOfAddress(s meeting.State, p meeting.Participant) meeting.FormOfAddress {
+	form := cmp.Or(s.Address, meeting.Comrade)
+	if form == meeting.Comrade && p.HasRole(meeting.Guest) {
+		return meeting.Deputy
+	}
+	return form
 }
 
 // Floor returns the floor view of a meeting.
@@ -99,7 +110,7 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 	spoken := s.SpeakingStats(c.Now)
 	for _, w := range f.Requests {
 		p, _ := s.Person(w.Person)
-		out.Queue = append(out.Queue, WaitingSpeaker{PersonRow: agenda.PersonRowOf(p), Kind: w.Kind, SpeakingStats: spoken[w.Person]})
+		out.Queue = append(out.Queue, WaitingSpeaker{PersonRow: agenda.PersonRowOf(p), Kind: w.Kind, SpeakingStats: spoken[w.Person], FormOfAddress: formOfAddress(s, p)})
 	}
 	return out
 }

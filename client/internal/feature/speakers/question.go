@@ -21,6 +21,8 @@ type QuestionRow struct {
 	BeingAnswered    bool // the addressee has the floor to answer
 	CanWithdraw      bool // the user may withdraw the question
 	CanStartAnswer   bool // the user may give the addressee the floor
+	// FormOfAddress is how the chair addresses the addressee.
+	FormOfAddress meeting.FormOfAddress
 }
 
 // QuestionsView is the view model of the running item's open questions.
@@ -53,7 +55,7 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 		}
 		asker, _ := s.Person(q.Asker)
 		to, _ := s.Person(q.To)
-		out.Rows = append(out.Rows, QuestionRow{ID: q.ID, Asker: agenda.PersonRowOf(asker), Addressee: agenda.PersonRowOf(to), Text: q.Text, State: q.State,
+		out.Rows = append(out.Rows, QuestionRow{ID: q.ID, Asker: agenda.PersonRowOf(asker), Addressee: agenda.PersonRowOf(to), Text: q.Text, State: q.State, FormOfAddress: formOfAddress(s, to),
 			AskedByUser: q.Asker == c.Me, BeingAnswered: q.State == floor.CalledForAnswer && content.Floor.Speech.Person == q.To,
 			CanWithdraw:    c.WouldCommandChangeState(meeting.WithdrawQuestion{Item: s.Current, Question: q.ID}),
 			CanStartAnswer: isChair && c.WouldAcceptCommand(meeting.CallQuestion{Item: s.Current, Question: q.ID})})

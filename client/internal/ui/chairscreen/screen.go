@@ -3,7 +3,6 @@
 package chairscreen
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -243,7 +242,7 @@ func (s *Screen) stopActingForChair() {
 func buildMeetingPhaseChip(v chair.ConsoleView) *widget.Chip {
 	switch v.Phase {
 	case meeting.Open:
-		return widget.NewChip(i18n.T("state.live_for", formatHoursMinutes(timeSinceOpened(v))), widget.ChipInSession)
+		return widget.NewChip(i18n.T("state.live_for", i18n.FormatHoursAndMinutes(timeSinceOpened(v))), widget.ChipInSession)
 	case meeting.Paused:
 		word := i18n.T(v.PhaseTranslationKey)
 		if !v.BreakEndsAt.IsZero() {
@@ -262,9 +261,3 @@ func timeSinceOpened(v chair.ConsoleView) time.Duration {
 }
 
 func wholeMinutes(d time.Duration) int { return int(d / time.Minute) }
-
-// formatHoursMinutes formats a duration as hours and minutes, such as "1:12".
-func formatHoursMinutes(d time.Duration) string {
-	m := wholeMinutes(d)
-	return fmt.Sprintf("%d:%02d", m/60, m%60)
-}

@@ -156,7 +156,7 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
 	if next := v.Queue[0]; v.CanGiveFloor {
-		out = append(out, widget.NewButton(i18n.T("floor.invite", next.Name), widget.ButtonOutlined, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
+		out = append(out, widget.NewButton(i18n.T("floor.invite", addressedName(next.FormOfAddress, next.Name)), widget.ButtonOutlined, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
 			WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand).WithDoubleTapGuard())
 	}
 	rows := v.Queue

@@ -214,7 +214,7 @@ func TestOneTapLetsNextPersonSpeak(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := &fakeSpeakerActions{view: discussionView()}
 		_, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
-		pressButton(t, on, i18n.T("floor.invite", "Nguyễn Quốc Bảo"))
+		pressButton(t, on, i18n.T("floor.invite", "đồng chí Nguyễn Quốc Bảo"))
 		pressButton(t, on, i18n.T("floor.extend", 2))
 		pressButton(t, on, i18n.T("floor.end"))
 		if want := []string{"give bao false", "extend 2m0s", "end ha"}; !slices.Equal(r.recordedCommands, want) {
@@ -245,7 +245,7 @@ func TestChairCallsQuestionAndMarksItAnswered(t *testing.T) {
 		r := &fakeSpeakerActions{view: viewWithOneQueuedSpeaker(), questions: pendingQuestionView()}
 		c, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
 		c.openQuestion("q1")
-		pressButton(t, on, i18n.T("question.call", "Lê Thu Hà"))
+		pressButton(t, on, i18n.T("question.call", "đồng chí Lê Thu Hà"))
 		r.questions.Rows[0].BeingAnswered = true
 		c.Refresh()
 		c.openQuestion("q1")

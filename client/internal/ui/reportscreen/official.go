@@ -205,7 +205,7 @@ func (v *officialPage) buildDetails(withReadButton bool) []fyne.CanvasObject {
 	out = append(out, v.buildProgress()...)
 	out = append(out, titled("issuing.other_versions", v.buildOtherVersions())...)
 	if buttons := v.buildButtons(v.view.OtherActions, false); len(buttons) > 0 {
-		out = append(out, titled("common.more", []fyne.CanvasObject{widget.NewWrappingRow(8, buttons...)})...)
+		out = append(out, titled("common.more_actions", []fyne.CanvasObject{widget.NewWrappingRow(8, buttons...)})...)
 	}
 	return out
 }

@@ -33,7 +33,7 @@ func taskEditScreens() map[string]taskScreenCase {
 	}
 	more := func(s *screentest.Harness) {
 		areaUnderTest(s).openTask("theirs")
-		s.Tap(i18n.T("common.more"))
+		s.Tap(i18n.T("common.more_actions"))
 	}
 	return map[string]taskScreenCase{
 		"task-amend":        {upright, screentest.VietnameseOptions(1), fakeWithHelper, amend},
@@ -54,7 +54,7 @@ func TestEditAssignedTask(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	areaUnderTest(s).openTask("theirs")
 	f.RecordedCommands = nil
-	s.Tap(i18n.T("common.more"))
+	s.Tap(i18n.T("common.more_actions"))
 	s.Tap(i18n.T("task.do.amend"))
 	v := s.TopView().(*taskEditor)
 	if v.Field.Text() != "Lập danh mục dự án trọng điểm" {
@@ -85,7 +85,7 @@ func TestSelectReminderSchedule(t *testing.T) {
 	s := screentest.New(t, fakeWithHelper(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	areaUnderTest(s).openTask("theirs")
 	for _, r := range append(reminderPresets[1:], reminderPresets[0]) {
-		s.Tap(i18n.T("common.more"))
+		s.Tap(i18n.T("common.more_actions"))
 		s.Tap(i18n.T("task.remind"))
 		s.Tap(i18n.T(r.labelTranslationKey))
 		if now, _ := s.Fake.Task("theirs"); !now.Rules.Equal(r.rules) {

@@ -102,7 +102,7 @@ func (v *taskPage) authorName(who task.PersonID) string {
 func (v *taskPage) buttons(isPrimary bool) fyne.CanvasObject {
 	actions, more := v.availableActions()
 	if len(more) > 0 {
-		actions = append(actions, taskAction{"common.more", icons.Ellipsis, func() { v.showMoreActions(more) }})
+		actions = append(actions, taskAction{"common.more_actions", icons.Ellipsis, func() { v.showMoreActions(more) }})
 	}
 	if len(actions) == 0 {
 		return nil
@@ -147,7 +147,7 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 // showMoreActions shows the rarely used actions in a dialog.
 func (v *taskPage) showMoreActions(actions []taskAction) {
 	var popup *widget.Dialog
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("common.more"), widget.StyleHeading)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("common.more_actions"), widget.StyleHeading)}
 	for _, w := range actions {
 		objects = append(objects, widget.NewButton(i18n.T(w.labelTranslationKey), widget.ButtonOutlined, func() {
 			popup.Hide()

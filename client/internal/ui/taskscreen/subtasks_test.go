@@ -63,7 +63,7 @@ func TestAssignSubtask(t *testing.T) {
 	if !s.ShowsText(i18n.T("task.parts_done", "1", "4")) {
 		t.Error("the progress of the subtasks is not shown")
 	}
-	s.Tap(i18n.T("common.more"))
+	s.Tap(i18n.T("common.more_actions"))
 	s.Tap(i18n.T("task.do.part"))
 	s.TypeText("Sở Tài chính lập dự toán")
 	s.Tap(i18n.T("task.give_now"))

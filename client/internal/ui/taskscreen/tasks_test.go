@@ -228,7 +228,7 @@ func TestTaskLifecycle(t *testing.T) {
 	s.ExpectCommands("ask on new: Có gồm trụ sở cấp xã không?")
 	s.Pop()
 	areaUnderTest(s).openTask("late")
-	s.Tap(i18n.T("common.more"))
+	s.Tap(i18n.T("common.more_actions"))
 	s.Tap(i18n.T("task.do.more_time"))
 	typeComment(s, "Chờ số liệu")
 	s.Tap(i18n.T("common.send"))

@@ -61,14 +61,14 @@ func audiencesOfItems(v admin.MeetingEditorView) [][]meeting.PersonID {
 	return out
 }
 
-// audienceText describes who receives an agenda item. The text "All" means all participants except guests. A guest
+// audienceText describes who receives an agenda item. The text "Members" means all participants except guests. A guest
 // receives only the items to which the guest is invited.
 func audienceText(i agenda.ItemRow) string {
 	switch {
 	case i.Restricted:
 		return i18n.T("desk.only_for", len(i.Audience))
 	case len(i.Audience) > 0:
-		return i18n.JoinWithDots(i18n.T("desk.for_all"), i18n.N("desk.invited_count", len(i.Audience)))
+		return i18n.T("desk.for_all_and_guests", i18n.N("desk.invited_count", len(i.Audience)))
 	}
 	return i18n.T("desk.for_all")
 }

@@ -1,6 +1,8 @@
 package serverstatus
 
 import (
+	"regexp"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -16,7 +18,11 @@ func (s *Screen) buildHealthCheckCards() []fyne.CanvasObject {
 		return nil
 	}
 	by := map[string][]protocol.HealthCheck{}
+	hasTechnicalDetails := false
 	for _, c := range s.healthReport.value.Checks {
+		if plain := withoutTechnicalDetails(c); plain != c && !s.showTechnicalDetails {
+			c, hasTechnicalDetails = plain, hasTechnicalDetails || s.showPassedChecks || c.State == protocol.HealthCheckBad || c.State == protocol.HealthCheckWarning
+		}
 		by[c.State] = append(by[c.State], c)
 	}
 	bad, warnings := by[protocol.HealthCheckBad], by[protocol.HealthCheckWarning]
@@ -35,9 +41,35 @@ func (s *Screen) buildHealthCheckCards() []fyne.CanvasObject {
 	for _, c := range warnings {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.Join("\n", c.Summary, c.Advice), "", nil))
 	}
-	good, unknown := by[protocol.HealthCheckGood], by[protocol.HealthCheckUnknown]
+	out = append(out, s.buildPassedCheckCards(by[protocol.HealthCheckGood], by[protocol.HealthCheckUnknown])...)
+	if hasTechnicalDetails {
+		out = append(out, widget.NewWrappingRow(0, widget.NewButton(i18n.T("machine.technical"), widget.ButtonBorderless, func() {
+			s.showTechnicalDetails = true
+			s.host.Refresh()
+		})))
+	}
+	return out
+}
+
+// The health checks are those of the server's doctor command, and are written for an IT officer.
+var (
+	systemPathPattern = regexp.MustCompile(`(^|[ (])(/[^ /]+/[^(),:]*|([A-Za-z]:|\\)\\[^(),:]*)[^ (),:.]`)
+	commandPattern    = regexp.MustCompile(`--[a-z]|sudo|phonghop-server|netsh|services\.msc|pg_dump|systemd|PHONGHOP_`)
+)
+
+// withoutTechnicalDetails returns c without commands, flags and system paths.
+func withoutTechnicalDetails(c protocol.HealthCheck) protocol.HealthCheck {
+	c.Summary = systemPathPattern.ReplaceAllString(c.Summary, "$1…")
+	if systemPathPattern.MatchString(c.Advice) || commandPattern.MatchString(c.Advice) {
+		c.Advice = i18n.T("machine.ask_it")
+	}
+	return c
+}
+
+// buildPassedCheckCards returns the expandable row with the checks that passed or have no result.
+func (s *Screen) buildPassedCheckCards(good, unknown []protocol.HealthCheck) (out []fyne.CanvasObject) {
 	if len(good)+len(unknown) == 0 {
-		return out
+		return nil
 	}
 	var counts []string
 	if len(good) > 0 {

@@ -93,8 +93,10 @@ type Screen struct {
 	healthReport     asyncResult[protocol.HealthReport]
 	healthLanguage   i18n.Language // language of the health report
 	showPassedChecks bool          // passed checks are listed too
-	devices          asyncResult[protocol.AllDevices]
-	serverLog        asyncResult[protocol.ServerLog]
+	// showTechnicalDetails shows the commands and paths in the health checks.
+	showTechnicalDetails bool
+	devices              asyncResult[protocol.AllDevices]
+	serverLog            asyncResult[protocol.ServerLog]
 }
 
 // New creates the screen. onLeave is called when the user leaves the screen. The save function saves a file on the
@@ -139,7 +141,7 @@ func (s *Screen) Refresh() {
 	if s.healthLanguage != i18n.CurrentLanguage() {
 		s.fetchHealth()
 	}
-	s.component.RebuildIfChanged([]any{s.healthReport.modelForRedraw(), s.showPassedChecks, s.devices.modelForRedraw(), s.serverLog.modelForRedraw()}, s.build)
+	s.component.RebuildIfChanged([]any{s.healthReport.modelForRedraw(), s.showPassedChecks, s.showTechnicalDetails, s.devices.modelForRedraw(), s.serverLog.modelForRedraw()}, s.build)
 	s.host.Stack.Refresh()
 }
 

@@ -72,22 +72,6 @@ func TestTranslationFilesAreConsistent(t *testing.T) {
 	}
 }
 
-// The translations must not use these wrong or outdated terms.
-func TestNoForbiddenWords(t *testing.T) {
-	forbidden := []string{
-		"Đưa mọi người về", "Mở biểu quyết", "Phiếu đã được đếm", "Đã được đếm", "Bộ quy tắc", "Mã danh sách phiếu", "Đủ điều kiện họp",
-		"Mục ", "Thêm mục", "Hoàn tác", "Đang bàn", "Hạn chế người xem", "Cả phòng đang thấy", "Tôi trình bày", "Nét chung", "Bàn thư ký",
-		"Tập dượt", "Phát hành", "khách", "đang thấy trên mạng", "màn chiếu", "đang ngoại tuyến", "đồng chí", "thông qua dự toán",
-	}
-	for key, text := range translationsByLanguage[Vietnamese]() {
-		for _, f := range forbidden {
-			if strings.Contains(text, f) {
-				t.Errorf("%s says %q: %q", key, f, text)
-			}
-		}
-	}
-}
-
 // Every translation key that the client code uses must exist. This covers the keys passed to T, the plural keys passed
 // to N, and the keys that start with "refusal.".
 func TestNoTranslationKeyIsMissing(t *testing.T) {

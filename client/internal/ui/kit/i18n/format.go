@@ -31,6 +31,19 @@ func FormatDuration(d time.Duration) string {
 	return fmt.Sprintf("%d:%02d", s/60, s%60)
 }
 
+// FormatHoursAndMinutes formats d in words and rounded down, such as "5 phút" or "1 giờ 12 phút". Unlike "1:12", it cannot
+// be mistaken for minutes and seconds.
+func FormatHoursAndMinutes(d time.Duration) string {
+	minutes := int(max(d, 0) / time.Minute)
+	switch {
+	case minutes < 60:
+		return T("duration.minutes", minutes)
+	case minutes%60 == 0:
+		return T("duration.hours", minutes/60)
+	}
+	return T("duration.hours", minutes/60) + " " + T("duration.minutes", minutes%60)
+}
+
 // FormatNumber formats an integer with thousands separators: "1.234" in Vietnamese, "1,234" in English.
 func FormatNumber(n int) string {
 	digits := strconv.Itoa(n)
