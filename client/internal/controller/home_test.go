@@ -57,7 +57,8 @@ func TestSharedBrowserStaysSignedInOnlyInSameTab(t *testing.T) {
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(true)
 	d.waitFor("something is kept", func() bool { return len(d.Device.CurrentLogin().UserCache.RecordNames("list")) > 0 })
-	// The page closes without signing out.
+	// The page closes without signing out. A test device has no cookie, so a running server would sign it out.
+	room.Stop()
 	next := startWebDevice(t, dir, room.URL, true)
 	if next.Device.Stage() != device.StageSignedIn || len(next.Device.CurrentLogin().UserCache.RecordNames("")) == 0 {
 		t.Fatalf("the same tab: %s, or nothing is cached", next.Device.Stage())
