@@ -10,6 +10,7 @@
 #   debian-packages.sh office       to convert Word, Excel and PowerPoint files
 #   debian-packages.sh database     to test with PostgreSQL
 #   debian-packages.sh proxy        to test the nginx configuration
+#   debian-packages.sh mail         to test with Postfix
 #   debian-packages.sh backup       to test that the age program opens backups
 #   debian-packages.sh failover     to test the recipes of packaging/ha in network namespaces
 #   debian-packages.sh rpm          to test the RPM packages
@@ -104,6 +105,12 @@ group_database() {
 
 group_proxy() {
     need nginx [ -x /usr/sbin/nginx ]
+}
+
+group_mail() {
+    need postfix [ -x /usr/sbin/postfix ]
+    need sasl2-bin [ -x /usr/sbin/saslpasswd2 ]
+    need libsasl2-modules sh -c 'ls /usr/lib*/sasl2/libplain.so* || ls /usr/lib/*/sasl2/libplain.so*'
 }
 
 group_backup() {

@@ -10,22 +10,21 @@ import (
 
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/reminder"
-	"phonghop/shared/domain/roster"
 )
 
 // mailConfig returns the SMTP sender and the From address. The sender is nil if --smtp is not set.
-func (c serveCommand) mailConfig() (mailqueue.Transport, mail.Address, error) {
+func (c serveCommand) mailConfig() (*mailqueue.SMTP, mail.Address, error) {
 	if c.SMTPAddr == "" {
 		return nil, mail.Address{}, nil
 	}
 	from, err := mail.ParseAddress(c.MailFrom)
-	if err == nil {
-		_, err = roster.Contact{Mail: from.Address}.Normalize()
-	}
-	if err != nil {
+	if err != nil || !mailqueue.IsAddress(from.Address) {
 		return nil, mail.Address{}, fmt.Errorf("--mail-from %q is not an e-mail address such as vanphong@example.vn", c.MailFrom)
 	}
-	out := &mailqueue.SMTP{User: c.SMTPUser, Password: c.SMTPPassword}
+	if c.SMTPGreeting != "" && !mailqueue.IsGreeting(c.SMTPGreeting) {
+		return nil, mail.Address{}, fmt.Errorf("--smtp-greeting %q is not a full host name such as hop.example.vn", c.SMTPGreeting)
+	}
+	out := &mailqueue.SMTP{User: c.SMTPUser, Password: c.SMTPPassword, Greeting: c.SMTPGreeting}
 	if out.Host, out.Port, err = net.SplitHostPort(c.SMTPAddr); err != nil || out.Host == "" || out.Port == "" {
 		return nil, mail.Address{}, fmt.Errorf("--smtp %q is not a host:port such as mail.example.vn:587", c.SMTPAddr)
 	}

@@ -6,8 +6,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"phonghop/server/internal/notify/mailqueue"
 )
 
 func TestMailConfig(t *testing.T) {
@@ -19,19 +17,19 @@ func TestMailConfig(t *testing.T) {
 		t.Fatal(err)
 	}
 	c := serveCommand{SMTPAddr: "mail.hailam.vn:587", MailFrom: "Văn phòng <vp@hailam.vn>", SMTPUser: "vp", PasswordFile: file}
-	sender, from, err := c.mailConfig()
+	s, from, err := c.mailConfig()
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, ok := sender.(*mailqueue.SMTP)
-	if !ok || s.Host != "mail.hailam.vn" || s.Port != "587" || s.User != "vp" || s.Password != "mật khẩu " || from != (mail.Address{Name: "Văn phòng", Address: "vp@hailam.vn"}) {
-		t.Errorf("%+v, %v", sender, from)
+	if s.Host != "mail.hailam.vn" || s.Port != "587" || s.User != "vp" || s.Password != "mật khẩu " || from != (mail.Address{Name: "Văn phòng", Address: "vp@hailam.vn"}) {
+		t.Errorf("%+v, %v", s, from)
 	}
 	for _, wrong := range []struct {
 		c    serveCommand
 		want string
 	}{
 		{serveCommand{SMTPAddr: "mail.hailam.vn", MailFrom: "vp@hailam.vn"}, "host:port"},
+		{serveCommand{SMTPAddr: "mail.hailam.vn:25", MailFrom: "vp@hailam.vn", SMTPGreeting: "localhost"}, "--smtp-greeting"},
 		{serveCommand{SMTPAddr: ":25", MailFrom: "vp@hailam.vn"}, "host:port"},
 		{serveCommand{SMTPAddr: "mail.hailam.vn:25", MailFrom: "Văn phòng"}, "--mail-from"},
 		{serveCommand{SMTPAddr: "mail.hailam.vn:25", MailFrom: "vp@localhost"}, "--mail-from"},

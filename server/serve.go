@@ -49,6 +49,7 @@ type serveCommand struct {
 
 	SMTPAddr     string `name:"smtp" help:"SMTP server (host:port) for invitations and reminders. Port 465 uses implicit TLS; other ports use STARTTLS if it is offered." placeholder:"ADDR" env:"PHONGHOP_SMTP" group:"mail" and:"mail"`
 	MailFrom     string `help:"Sender address, which also receives replies: vanphong@example.vn or 'Văn phòng <vanphong@example.vn>'." placeholder:"MAIL" env:"PHONGHOP_MAIL_FROM" group:"mail" and:"mail"`
+	SMTPGreeting string `name:"smtp-greeting" help:"Host name to send in EHLO. The default is this machine's name in DNS, or else its address." placeholder:"HOST" env:"PHONGHOP_SMTP_GREETING" group:"mail"`
 	SMTPUser     string `name:"smtp-user" help:"SMTP user name. The password is sent only over TLS." placeholder:"NAME" env:"PHONGHOP_SMTP_USER" group:"mail"`
 	SMTPPassword string `name:"smtp-password" help:"SMTP password. Prefer the environment variable." placeholder:"PASSWORD" env:"PHONGHOP_SMTP_PASSWORD" group:"mail" xor:"smtp-password"`
 	PasswordFile string `name:"smtp-password-file" help:"A file that contains only the SMTP password." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_SMTP_PASSWORD_FILE" group:"mail" xor:"smtp-password"`
@@ -99,7 +100,7 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 		return err
 	}
 	opt := app.Options{
-		ListenAddr: c.ListenAddr, PlainHTTPAddr: c.PlainHTTPAddr, MetricsAddr: c.MetricsAddr, HostNames: c.HostNames, CertFile: c.CertFile, KeyFile: c.KeyFile, ACME: issuer, ACMEListenAddr: c.acmeFlags.ChallengeAddr, AnnounceMDNS: c.MDNS, MailTransport: sender, MailFrom: from, ReminderWebhook: hook, ProgramVersion: programVersion(), Log: log,
+		ListenAddr: c.ListenAddr, PlainHTTPAddr: c.PlainHTTPAddr, MetricsAddr: c.MetricsAddr, HostNames: c.HostNames, CertFile: c.CertFile, KeyFile: c.KeyFile, ACME: issuer, ACMEListenAddr: c.acmeFlags.ChallengeAddr, AnnounceMDNS: c.MDNS, MailServer: sender, MailFrom: from, ReminderWebhook: hook, ProgramVersion: programVersion(), Log: log,
 	}
 	if opt.TrustedProxies, err = parseTrustedProxies(c.TrustedProxy); err != nil {
 		return err

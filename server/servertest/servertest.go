@@ -171,9 +171,12 @@ func (r *Room) Start() {
 		r.t.Fatal(err)
 	}
 	metrics := prometheus.NewRegistry()
-	mailQueue := mailqueue.New(mailqueue.Config{Store: r.services.Mail, From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: r.Now, Log: r.deps.Logger})
+	mailQueue := mailqueue.New(mailqueue.Config{Store: r.services.Mail, KV: r.services.KV, From: mail.Address{Name: "Văn phòng"}, Now: r.Now, Log: r.deps.Logger})
 	if !r.WithoutMail {
-		mailQueue.Transport = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}
+		mailQueue.Fixed, mailQueue.From.Address = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}, "vanphong@hailam.gov.vn"
+	}
+	if err := mailQueue.LoadSettings(context.Background()); err != nil {
+		r.t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})

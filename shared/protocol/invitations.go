@@ -12,12 +12,15 @@ const (
 	MailNoMailbox            = "no_mailbox"   // unknown recipient address
 	MailMailboxFull          = "mailbox_full" // the mailbox is full
 	MailTooLarge             = "too_large"
-	MailRefused              = "refused"     // another reason, given in the server's reply
-	MailTryAgainLater        = "later"       // the server asked to retry later
-	MailNoServer             = "no_server"   // the mail server is unreachable
-	MailSignInFailed         = "sign_in"     // the mail server rejected the user name or password
-	MailSenderRejected       = "sender"      // the mail server rejected the room's sender address
-	MailCertificateUntrusted = "certificate" // the mail server's certificate is not trusted
+	MailRefused              = "refused"       // another reason, given in the server's reply
+	MailTryAgainLater        = "later"         // the server asked to retry later
+	MailNoServer             = "no_server"     // the mail server is unreachable
+	MailSignInFailed         = "sign_in"       // the mail server rejected the user name or password
+	MailSenderRejected       = "sender"        // the mail server rejected the room's sender address
+	MailCertificateUntrusted = "certificate"   // the mail server's certificate is not trusted
+	MailGreetingRejected     = "greeting"      // the mail server rejected the name in EHLO
+	MailNotPermitted         = "not_permitted" // the mail server does not let this machine or account send to the address
+	MailNoEncryption         = "no_encryption" // the mail server offers no TLS, so the password was not sent
 )
 
 // Bodies of the routes for external invitations.

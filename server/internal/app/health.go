@@ -28,6 +28,7 @@ func (s *Server) doctorConfig() doctor.Config {
 		OfficeCapabilities: s.dataDir.documentTools.converter.Capabilities,
 		PingDB:             func(ctx context.Context) error { _, err := s.dataDir.db.RoomID(ctx); return err },
 		DamagedDocuments:   func() int { return len(s.dataDir.Documents.DamagedHashes()) },
+		Mail:               s.mail,
 		HasRemoteClient:    s.hasRemoteClientConnected.Load,
 	}
 	c := doctor.Config{

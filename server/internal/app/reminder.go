@@ -10,15 +10,13 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// newReminderServices creates the services that send task reminders. One sends email, if a mail server is configured.
+// newReminderServices creates the services that send task reminders. One sends email, while the room has a mail server.
 // Another calls the webhook, if a webhook is configured.
 func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *reminder.Webhook, log *slog.Logger) (out []*reminder.Service) {
 	by := func(name string, notifier reminder.Notifier) {
 		out = append(out, &reminder.Service{Tasks: f.Registry.Tasks(), Settings: f.db, Notifier: notifierThatAddsRoomID{notifier, f.RoomID}, Name: name, Now: time.Now, Log: log})
 	}
-	if mailQueue.Enabled() {
-		by("", reminder.EmailNotifier{Queue: reminderMailQueue{mailQueue}, Roster: f.Registry.Roster().State})
-	}
+	by("", reminder.EmailNotifier{Queue: reminderMailQueue{mailQueue}, Roster: f.Registry.Roster().State})
 	if hook != nil {
 		own := *hook // copied, because other rooms share hook
 		own.Roster, own.Contacts = f.Registry.Roster().State, reminderMailQueue{mailQueue}.Contacts
@@ -42,6 +40,14 @@ func (w notifierThatAddsRoomID) Remind(ctx context.Context, batch reminder.Morni
 
 // reminderMailQueue wraps the mail queue and adds a method that looks up people's contact details.
 type reminderMailQueue struct{ *mailqueue.Service }
+
+// Send implements reminder.MailQueue. It drops the reminders while the room has no mail server.
+func (p reminderMailQueue) Send(ctx context.Context, m mailqueue.Mailing) error {
+	if !p.Enabled() {
+		return nil
+	}
+	return p.Service.Send(ctx, m)
+}
 
 // Contacts implements reminder.MailQueue.
 func (p reminderMailQueue) Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error) {

@@ -42,22 +42,22 @@ import (
 
 // Options configures a Server.
 type Options struct {
-	ListenAddr        string              // host:port; an empty host means all IPv4 and IPv6 addresses
-	Listener          net.Listener        // used instead of ListenAddr if set
-	FallbackAddr      func() string       // returns the host:port of another node that serves the room; may be nil
-	Cluster           Cluster             // zero on a single server
-	HostNames         []string            // host names and addresses for devices, best first
-	CertFile, KeyFile string              // PEM files of the institution's certificate; set both or neither
-	ACME              *pki.ACMEConfig     // the institution's ACME CA; may be nil
-	ACMEListenAddr    string              // host:port for ACME HTTP challenges
-	PlainHTTPAddr     string              // host:port for plain HTTP; "" disables it
-	MetricsAddr       string              // host:port for Prometheus metrics over plain HTTP; "" disables it
-	AnnounceMDNS      bool                // announce the room by mDNS
-	MailTransport     mailqueue.Transport // the mail server; nil disables email
-	MailFrom          mail.Address        // the name defaults to the room's
-	ReminderWebhook   *reminder.Webhook   // webhook for reminders; may be nil
-	Backups           *backup.Scheduler   // started by the caller after New; nil disables scheduled backups
-	ProgramVersion    string              // the server's name and version
+	ListenAddr        string            // host:port; an empty host means all IPv4 and IPv6 addresses
+	Listener          net.Listener      // used instead of ListenAddr if set
+	FallbackAddr      func() string     // returns the host:port of another node that serves the room; may be nil
+	Cluster           Cluster           // zero on a single server
+	HostNames         []string          // host names and addresses for devices, best first
+	CertFile, KeyFile string            // PEM files of the institution's certificate; set both or neither
+	ACME              *pki.ACMEConfig   // the institution's ACME CA; may be nil
+	ACMEListenAddr    string            // host:port for ACME HTTP challenges
+	PlainHTTPAddr     string            // host:port for plain HTTP; "" disables it
+	MetricsAddr       string            // host:port for Prometheus metrics over plain HTTP; "" disables it
+	AnnounceMDNS      bool              // announce the room by mDNS
+	MailServer        *mailqueue.SMTP   // nil lets an administrator enter a mail server
+	MailFrom          mail.Address      // the name defaults to the room's
+	ReminderWebhook   *reminder.Webhook // webhook for reminders; may be nil
+	Backups           *backup.Scheduler // started by the caller after New; nil disables scheduled backups
+	ProgramVersion    string            // the server's name and version
 	Log               *slog.Logger
 
 	TrustedProxies []netip.Prefix // see web.Config
@@ -120,7 +120,10 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	s.registerCertificateMetrics(reg)
 	from := options.MailFrom
 	from.Name = cmp.Or(from.Name, dataDir.Registry.Roster().State().Name)
-	s.mail = mailqueue.New(mailqueue.Config{Store: dataDir.Mail, Transport: options.MailTransport, From: from, Now: time.Now, Log: options.Log})
+	s.mail = mailqueue.New(mailqueue.Config{Store: dataDir.Mail, KV: dataDir.KV, Fixed: options.MailServer, From: from, Now: time.Now, Log: options.Log})
+	if err := s.mail.LoadSettings(ctx); err != nil {
+		return nil, err
+	}
 	s.reminders = dataDir.newReminderServices(s.mail, options.ReminderWebhook, options.Log)
 	client, err := loadBrowserClient(options.Log)
 	if err != nil {

@@ -23,7 +23,7 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 	c.Accounts.OnPINGuessing(people.ReportPINGuessing)
 	(&api.RoomHandler{
 		Auth: auth, Registry: c.Registry, Translator: responder.Translator, RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, Fingerprint: c.Fingerprint,
-		CheckHealth: c.CheckHealth, RecentLogs: c.RecentLogs, StartedAt: c.Now().UTC().Truncate(time.Second), Now: c.Now,
+		Mail: c.Mail, CheckHealth: c.CheckHealth, RecentLogs: c.RecentLogs, StartedAt: c.Now().UTC().Truncate(time.Second), Now: c.Now,
 	}).Register(router)
 	(&api.MeetingHandler{Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
 	(&api.DocumentHandler{

@@ -3,7 +3,9 @@ package mailqueue
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"log/slog"
 	"net/mail"
 	"slices"
@@ -11,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -23,21 +26,11 @@ type SendFailure struct {
 	Temporary bool
 	// AffectsAllEmails means that the failure is not specific to one e-mail, so no e-mail can be sent at the moment.
 	AffectsAllEmails bool
+	// Certificate is the hexadecimal SHA-256 of the mail server's certificate, if that was not trusted.
+	Certificate string
 }
 
 func (f *SendFailure) Error() string { return strings.TrimSpace(f.Code + ": " + f.ServerReply) }
-
-// Transport connects to a mail server. Its errors are of type *Failure.
-type Transport interface {
-	Open(ctx context.Context) (Conn, error)
-}
-
-// Conn is an open connection to a mail server.
-type Conn interface {
-	// Send returns nil once the server has accepted the message.
-	Send(ctx context.Context, m Message) error
-	Close()
-}
 
 // The retry delay starts at minRetryDelay and doubles up to maxRetryDelay.
 const (
@@ -51,11 +44,14 @@ func retryDelayAfter(attempts int) time.Duration {
 
 // Config configures a Service.
 type Config struct {
-	Store     Store
-	Transport Transport // nil disables sending
-	From      mail.Address
-	Now       func() time.Time
-	Log       *slog.Logger
+	Store Store
+	// KV holds the settings that an administrator entered. They are used if Fixed is nil.
+	KV kvstore.Store
+	// Fixed is the mail server from the server's configuration, or nil. From has an address only if Fixed is set.
+	Fixed *SMTP
+	From  mail.Address
+	Now   func() time.Time
+	Log   *slog.Logger
 }
 
 // Service sends the e-mails in its store. After a crash or a broken connection, the service may not know whether the
@@ -65,7 +61,10 @@ type Service struct {
 	Config
 	wakeUpSignal chan struct{}
 
+	saveMu sync.Mutex // orders calls of SaveSettings
+
 	mu                 sync.Mutex
+	saved              protocol.MailSettings
 	retryByEmail       map[emailKey]*retryState
 	serverFailure      *SendFailure // nil if the mail server works
 	serverFailureCount int          // number of rounds in a row with a server failure
@@ -88,19 +87,20 @@ func New(c Config) *Service {
 	return &Service{Config: c, wakeUpSignal: make(chan struct{}, 1), retryByEmail: map[emailKey]*retryState{}}
 }
 
-// Enabled reports whether a Transport is configured.
-func (s *Service) Enabled() bool { return s.Transport != nil }
-
 // Send queues a mailing. It is stored durably when Send returns.
 func (s *Service) Send(ctx context.Context, m Mailing) error {
 	if err := s.Store.Add(ctx, m); err != nil {
 		return err
 	}
+	s.wakeUp()
+	return nil
+}
+
+func (s *Service) wakeUp() {
 	select {
 	case s.wakeUpSignal <- struct{}{}:
 	default:
 	}
-	return nil
 }
 
 // Deliveries returns the delivery status of all e-mails about a meeting, as Store.Deliveries does. For each pending
@@ -133,9 +133,6 @@ func (s *Service) lastFailure(k emailKey) *SendFailure {
 
 // Run sends e-mails until ctx is done. An e-mail that is being sent at that moment gets a few more seconds to finish.
 func (s *Service) Run(ctx context.Context) {
-	if !s.Enabled() {
-		return
-	}
 	for {
 		select {
 		case <-s.wakeUpSignal: // the round below sees that mailing
@@ -166,6 +163,9 @@ type dueEmail struct {
 
 // sendDueEmails sends the e-mails that are due and returns the delay until the next round.
 func (s *Service) sendDueEmails(ctx context.Context) time.Duration {
+	if !s.Enabled() {
+		return idlePollInterval
+	}
 	all, err := s.Store.ListPending(ctx)
 	if err != nil {
 		s.Log.Error("cannot read mail queue", "err", err)
@@ -195,7 +195,7 @@ func (s *Service) sendDueEmails(ctx context.Context) time.Duration {
 
 // sendBatch sends e-mails over one connection and returns the delay until the next retry.
 func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
-	var conn Conn
+	var conn *Conn
 	defer func() {
 		if conn != nil {
 			conn.Close()
@@ -212,7 +212,7 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 			continue
 		}
 		if conn == nil {
-			conn, err = s.Transport.Open(ctx)
+			conn, err = s.connect(ctx)
 		}
 		if err == nil {
 			pending, readErr := s.Store.IsPending(ctx, d.emailKey.mailingID, d.person)
@@ -322,11 +322,18 @@ func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *SendFailure) {
 }
 
 func (s *Service) buildMessage(d dueEmail) Message {
-	_, domain, _ := strings.Cut(s.From.Address, "@")
-	m := Message{ID: d.emailKey.mailingID + "." + string(d.person) + "@" + domain, From: s.From, To: d.email.To, Date: d.mailing.QueuedAt,
+	from := s.Sender()
+	m := Message{ID: messageID(d.emailKey.mailingID+"\n"+string(d.person), from), From: from, To: d.email.To, Date: d.mailing.QueuedAt,
 		Subject: d.email.Subject, Text: d.email.Text, Calendar: d.email.Calendar, CalendarMethod: d.email.CalendarMethod}
 	if !d.email.NoAttachments {
 		m.Attachments = d.mailing.Attachments
 	}
 	return m
+}
+
+// messageID derives a Message-ID from a key. The key is hashed, because RFC 5322, 3.6.4, allows only some characters.
+func messageID(key string, from mail.Address) string {
+	_, domain, _ := strings.Cut(from.Address, "@")
+	sum := sha256.Sum256([]byte(key))
+	return fmt.Sprintf("%x@%s", sum[:16], domain)
 }

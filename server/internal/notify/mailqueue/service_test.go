@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"net/mail"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -39,7 +40,7 @@ func newFixture(t *testing.T) *fixture {
 
 // start starts a new Service that uses the fixture's existing store, as after a server restart.
 func (fx *fixture) start() {
-	fx.Service = mailqueue.New(mailqueue.Config{Store: fx.store, Transport: &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: fx.mail.Dial},
+	fx.Service = mailqueue.New(mailqueue.Config{Store: fx.store, Fixed: &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: fx.mail.Dial},
 		From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: time.Now, Log: slog.New(slog.NewTextHandler(&fx.log, nil))})
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan struct{})
@@ -103,7 +104,7 @@ func (fx *fixture) wantRecipients(want ...string) {
 func TestSomeRecipientsAreRefused(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
-		fx.mail.RcptReplies = map[string]string{address(0): "550 5.1.1 <p0>: no such user here", address(2): "552 5.2.2 mailbox full", address(4): "554 5.7.1 relay access denied"}
+		fx.mail.RcptReplies = map[string]string{address(0): "550 5.1.1 <p0>: no such user here", address(2): "552 5.2.2 mailbox full", address(4): "554 5.7.1 blocked by the recipient"}
 		fx.enqueue("one", 6)
 		fx.enqueue("one", 6) // the client retries after a lost reply
 		synctest.Wait()
@@ -136,6 +137,60 @@ func TestServerClosesConnection(t *testing.T) {
 		fx.stop()
 		if logged := fx.log.String(); logged == "" || strings.Contains(logged, address(1)) {
 			t.Errorf("the log: %s", logged)
+		}
+	})
+}
+
+// Mail servers report many of their own objections only in reply to RCPT. Such e-mails must stay queued, and must not be
+// blamed on the recipient.
+func TestRejectionIsBlamedOnTheRightParty(t *testing.T) {
+	const waiting, refused = "waiting ", "refused "
+	for reply, want := range map[string]string{
+		"504 5.5.2 <localhost>: Helo command rejected: need fully-qualified hostname": waiting + protocol.MailGreetingRejected,
+		"550 Access denied - Invalid HELO name (See RFC2821 4.1.1.1)":                 waiting + protocol.MailGreetingRejected,
+		"550 Sender verify failed": waiting + protocol.MailSenderRejected,
+		"550 5.1.0 <vp@hailam.gov.vn>: Sender address rejected: User unknown": waiting + protocol.MailSenderRejected,
+		"550 relay not permitted": waiting + protocol.MailNotPermitted,
+		"550 5.7.54 SMTP; Unable to relay recipient in non-accepted domain":     waiting + protocol.MailNotPermitted,
+		"553 sorry, that domain isn't in my list of allowed rcpthosts (#5.7.1)": waiting + protocol.MailNotPermitted,
+		"530 5.7.0 Authentication required":                                     waiting + protocol.MailSignInFailed,
+		"550 5.1.1 <sender@helo.vn>: User unknown in relay recipient table":     refused + protocol.MailNoMailbox,
+		"550 No such user sender.relay@hailam.gov.vn":                           refused + protocol.MailNoMailbox,
+		"503 5.5.1 bad sequence of commands":                                    refused + protocol.MailRefused,
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			fx := newFixture(t)
+			fx.mail.RcptReplies[address(0)] = reply
+			fx.enqueue("one", 1)
+			synctest.Wait()
+			if got := fx.deliveryStates(); got[0] != want {
+				t.Errorf("%s: %s, want %s", reply, got[0], want)
+			}
+		})
+	}
+}
+
+func TestRelayRefusalDelaysOnlyOutsideRecipients(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		fx := newFixture(t)
+		fx.mail.RcptReplies[address(0)] = "554 5.7.1 Relay access denied"
+		fx.enqueue("one", 2)
+		synctest.Wait()
+		fx.wantStates("waiting "+protocol.MailNotPermitted, "sent ")
+		fx.mail.Set(func(s *smtptest.Server) { clear(s.RcptReplies) })
+		time.Sleep(time.Hour)
+		fx.wantStates("sent ", "sent ")
+	})
+}
+
+func TestMessageIDIsValidForAnyMailingID(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		fx := newFixture(t)
+		fx.enqueue("tasks/2027-01-18T00:30:00Z/phòng..1", 2)
+		synctest.Wait()
+		got, valid := fx.mail.Messages(), regexp.MustCompile(`^<\w+@hailam\.gov\.vn>$`)
+		if !valid.MatchString(got[0].ID) || got[0].ID == got[1].ID {
+			t.Errorf("Message-IDs %s and %s", got[0].ID, got[1].ID)
 		}
 	})
 }

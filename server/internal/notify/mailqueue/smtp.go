@@ -2,25 +2,27 @@ package mailqueue
 
 import (
 	"context"
+	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
-	"errors"
 	"fmt"
 	"net"
 	"net/smtp"
-	"net/textproto"
 	"strings"
 	"time"
 
 	"phonghop/shared/protocol"
-	"phonghop/shared/text"
 )
 
-// SMTP is a Transport that connects to an SMTP server.
+// SMTP describes how to connect to a mail server.
 type SMTP struct {
 	Host, Port string
 	// User and Password are optional credentials. They are never sent unencrypted.
 	User, Password string
+	// Greeting is the host name to send in EHLO. If it is empty, the machine's own name is looked up.
+	Greeting string
+	// Certificate is the hexadecimal SHA-256 of a certificate to accept even if Roots did not issue it. It may be empty.
+	Certificate string
 
 	Dial  func(ctx context.Context, network, address string) (net.Conn, error) // nil uses the system default
 	Roots *x509.CertPool                                                       // nil uses the system default
@@ -40,8 +42,8 @@ const (
 	messageAcceptTimeout = 10 * time.Minute
 )
 
-// Open implements Transport.
-func (s *SMTP) Open(ctx context.Context) (Conn, error) {
+// Open connects and signs in. Its errors, like those of Conn, are of type *SendFailure.
+func (s *SMTP) Open(ctx context.Context) (*Conn, error) {
 	dial := s.Dial
 	if dial == nil {
 		dial = new(net.Dialer).DialContext
@@ -52,28 +54,35 @@ func (s *SMTP) Open(ctx context.Context) (Conn, error) {
 	if err != nil {
 		return nil, newServerFailure(protocol.MailNoServer, err)
 	}
-	c := &smtpConn{conn: conn}
+	c := &Conn{conn: conn}
 	c.stopContextWatch = context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now().Add(shutdownGracePeriod)) })
 	if err := c.setDeadline(ctx, connectTimeout); err != nil {
 		c.Close()
 		return nil, err
 	}
-	if err := s.handshake(c); err != nil {
+	if err := s.handshake(ctx, c); err != nil {
 		c.Close()
 		return nil, err
 	}
 	return c, nil
 }
 
-// handshake starts TLS if available, and authenticates.
-func (s *SMTP) handshake(c *smtpConn) (err error) {
-	conf := &tls.Config{ServerName: s.Host, RootCAs: s.Roots, MinVersion: tls.VersionTLS12}
+// handshake greets the server, starts TLS if available, and authenticates.
+func (s *SMTP) handshake(ctx context.Context, c *Conn) (err error) {
+	conf := &tls.Config{ServerName: s.Host, MinVersion: tls.VersionTLS12, InsecureSkipVerify: true, VerifyConnection: s.verifyCertificate} //nolint:gosec // verifyCertificate checks it
 	conn := c.conn
 	if s.Port == implicitTLSPort {
 		conn = tls.Client(conn, conf)
 	}
 	if c.client, err = smtp.NewClient(conn, s.Host); err != nil {
 		return newServerFailure(protocol.MailNoServer, err)
+	}
+	greeting := s.Greeting
+	if greeting == "" {
+		greeting = ownName(ctx, net.DefaultResolver, conn.LocalAddr())
+	}
+	if err := c.client.Hello(greeting); err != nil {
+		return newServerFailure(protocol.MailGreetingRejected, err)
 	}
 	if ok, _ := c.client.Extension("STARTTLS"); ok && s.Port != implicitTLSPort {
 		if err := c.client.StartTLS(conf); err != nil {
@@ -84,13 +93,32 @@ func (s *SMTP) handshake(c *smtpConn) (err error) {
 		return nil
 	}
 	if _, encrypted := c.client.TLSConnectionState(); !encrypted {
-		return &SendFailure{Code: protocol.MailCertificateUntrusted, ServerReply: "the mail server offers no encryption: the password is not sent", Temporary: true, AffectsAllEmails: true}
+		return &SendFailure{Code: protocol.MailNoEncryption, Temporary: true, AffectsAllEmails: true}
 	}
 	if err := c.client.Auth(smtpAuth{s.User, s.Password}); err != nil {
 		return newServerFailure(protocol.MailSignInFailed, err)
 	}
 	return nil
 }
+
+// verifyCertificate checks the mail server's certificate. Without a password, STARTTLS accepts any certificate: the
+// e-mail would also go to a server that offers no encryption (opportunistic TLS, RFC 7435).
+func (s *SMTP) verifyCertificate(state tls.ConnectionState) error {
+	chain := state.PeerCertificates
+	if s.User == "" && s.Port != implicitTLSPort || fingerprint(chain[0]) == s.Certificate {
+		return nil
+	}
+	options := x509.VerifyOptions{DNSName: s.Host, Roots: s.Roots, Intermediates: x509.NewCertPool()}
+	for _, c := range chain[1:] {
+		options.Intermediates.AddCert(c)
+	}
+	if _, err := chain[0].Verify(options); err != nil {
+		return &tls.CertificateVerificationError{UnverifiedCertificates: chain, Err: err}
+	}
+	return nil
+}
+
+func fingerprint(c *x509.Certificate) string { return fmt.Sprintf("%x", sha256.Sum256(c.Raw)) }
 
 // smtpAuth implements AUTH PLAIN, with LOGIN as a fallback. It is used only over TLS.
 type smtpAuth struct{ user, password string }
@@ -118,14 +146,15 @@ func (a smtpAuth) Next(challenge []byte, more bool) ([]byte, error) {
 	return nil, fmt.Errorf("unexpected SMTP auth challenge %q", challenge)
 }
 
-type smtpConn struct {
+// Conn is an open connection to a mail server. It is not safe for concurrent use.
+type Conn struct {
 	conn             net.Conn
 	client           *smtp.Client
 	stopContextWatch func() bool
 }
 
 // setDeadline sets the connection deadline, shortened to shutdownGracePeriod once ctx is done.
-func (c *smtpConn) setDeadline(ctx context.Context, limit time.Duration) error {
+func (c *Conn) setDeadline(ctx context.Context, limit time.Duration) error {
 	err := c.conn.SetDeadline(time.Now().Add(limit))
 	if ctx.Err() != nil {
 		err = c.conn.SetDeadline(time.Now().Add(shutdownGracePeriod))
@@ -136,28 +165,35 @@ func (c *smtpConn) setDeadline(ctx context.Context, limit time.Duration) error {
 	return nil
 }
 
-// Send implements Conn.
-func (c *smtpConn) Send(ctx context.Context, m Message) error {
-	if err := c.setDeadline(ctx, sendTimeout); err != nil {
-		return err
+// Send returns nil once the server has accepted the message.
+func (c *Conn) Send(ctx context.Context, m Message) error {
+	err := c.address(ctx, m.From.Address, m.To.Address)
+	if err == nil {
+		if err = c.sendData(ctx, m); err != nil {
+			err = newMessageFailure(err, protocol.MailRefused, m.To.Address)
+		}
 	}
-	if err := c.client.Mail(m.From.Address); err != nil {
-		return newServerFailure(protocol.MailSenderRejected, err)
-	}
-	err := c.client.Rcpt(m.To.Address)
-	if err != nil {
-		err = newMessageFailure(err, protocol.MailNoMailbox)
-	} else if err = c.sendData(ctx, m); err != nil {
-		err = newMessageFailure(err, protocol.MailRefused)
-	}
-	var f *SendFailure
-	if errors.As(err, &f) && !f.AffectsAllEmails {
+	if f := toFailure(err); f != nil && !f.AffectsAllEmails {
 		_ = c.client.Reset() // the next e-mail detects a broken connection
 	}
 	return err
 }
 
-func (c *smtpConn) sendData(ctx context.Context, m Message) error {
+// address starts an e-mail by naming its sender and its recipient.
+func (c *Conn) address(ctx context.Context, from, to string) error {
+	if err := c.setDeadline(ctx, sendTimeout); err != nil {
+		return err
+	}
+	if err := c.client.Mail(from); err != nil {
+		return newServerFailure(protocol.MailSenderRejected, err)
+	}
+	if err := c.client.Rcpt(to); err != nil {
+		return newMessageFailure(err, protocol.MailNoMailbox, to)
+	}
+	return nil
+}
+
+func (c *Conn) sendData(ctx context.Context, m Message) error {
 	w, err := c.client.Data()
 	if err != nil {
 		return err
@@ -171,73 +207,11 @@ func (c *smtpConn) sendData(ctx context.Context, m Message) error {
 	return w.Close() // reads the server's reply
 }
 
-// Close implements Conn.
-func (c *smtpConn) Close() {
+// Close ends the connection.
+func (c *Conn) Close() {
 	c.stopContextWatch()
 	if c.client != nil {
 		_ = c.client.Quit() // every e-mail already has its outcome
 	}
 	_ = c.conn.Close()
-}
-
-// maxReplyRunes limits the stored reply text.
-const maxReplyRunes = 300
-
-// newServerFailure classifies an error that affects the mail server as a whole.
-func newServerFailure(code string, err error) *SendFailure {
-	var certErr *tls.CertificateVerificationError
-	if errors.As(err, &certErr) {
-		code = protocol.MailCertificateUntrusted
-	}
-	var reply *textproto.Error
-	switch {
-	case code == protocol.MailCertificateUntrusted:
-	case !errors.As(err, &reply):
-		code = protocol.MailNoServer
-	case reply.Code == 530: // authentication required
-		code = protocol.MailSignInFailed
-	case reply.Code < 500:
-		code = protocol.MailTryAgainLater
-	}
-	return &SendFailure{Code: code, ServerReply: replyText(err), Temporary: true, AffectsAllEmails: true}
-}
-
-// newMessageFailure classifies the server's rejection of one e-mail. defaultCode applies if the reply gives no
-// specific reason.
-func newMessageFailure(err error, defaultCode string) *SendFailure {
-	var reply *textproto.Error
-	if !errors.As(err, &reply) {
-		return newServerFailure(protocol.MailNoServer, err)
-	}
-	if reply.Code == 421 { // the server closes the connection; omit its text, which may name the recipient, because all e-mails show this failure
-		return &SendFailure{Code: protocol.MailTryAgainLater, ServerReply: "421", Temporary: true, AffectsAllEmails: true}
-	}
-	f := &SendFailure{Code: defaultCode, ServerReply: replyText(err), Temporary: reply.Code < 500}
-	status, _, _ := strings.Cut(reply.Msg, " ") // such as 5.1.1, see RFC 3463
-	_, detail, _ := strings.Cut(status, ".")
-	switch {
-	case detail == "2.2":
-		f.Code = protocol.MailMailboxFull
-	case detail == "3.4", detail == "2.3", reply.Code == 552 && defaultCode == protocol.MailRefused:
-		f.Code = protocol.MailTooLarge
-	case reply.Code == 552:
-		f.Code = protocol.MailMailboxFull
-	case f.Temporary:
-		f.Code = protocol.MailTryAgainLater
-	case strings.HasPrefix(detail, "7."), reply.Code == 554:
-		f.Code = protocol.MailRefused
-	}
-	return f
-}
-
-// replyText returns the server's reply as one line of limited length.
-func replyText(err error) string {
-	message := err.Error()
-	var reply *textproto.Error
-	if errors.As(err, &reply) {
-		message = fmt.Sprintf("%d %s", reply.Code, reply.Msg)
-	}
-	s := []rune(strings.ToValidUTF8(message, "?"))
-	out, _ := text.CleanLine(string(s[:min(len(s), maxReplyRunes)]), 0, maxReplyRunes)
-	return out
 }

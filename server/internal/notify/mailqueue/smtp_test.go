@@ -2,12 +2,15 @@ package mailqueue_test
 
 import (
 	"context"
+	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
+	"fmt"
 	"net"
 	"net/http/httptest"
 	"net/mail"
+	"strings"
 	"testing"
 	"time"
 
@@ -24,6 +27,10 @@ func testTLS(t *testing.T) (*tls.Config, *x509.CertPool) {
 	roots := x509.NewCertPool()
 	roots.AddCert(s.Certificate())
 	return &tls.Config{Certificates: s.TLS.Certificates, MinVersion: tls.VersionTLS12}, roots
+}
+
+func fingerprintOf(conf *tls.Config) string {
+	return fmt.Sprintf("%x", sha256.Sum256(conf.Certificates[0].Certificate[0]))
 }
 
 // sendVia sends one e-mail and returns the failure code.
@@ -68,8 +75,11 @@ func TestSMTPAuth(t *testing.T) {
 		{"implicit TLS with an untrusted certificate", &smtptest.Server{TLS: conf, ImplicitTLS: true}, &mailqueue.SMTP{}, protocol.MailCertificateUntrusted},
 		{"wrong password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "2", Roots: roots}, protocol.MailSignInFailed},
 		{"no password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{Roots: roots}, protocol.MailSignInFailed},
-		{"no encryption", &smtptest.Server{User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1"}, protocol.MailCertificateUntrusted},
-		{"untrusted certificate", &smtptest.Server{TLS: conf}, &mailqueue.SMTP{}, protocol.MailCertificateUntrusted},
+		{"no encryption", &smtptest.Server{User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1"}, protocol.MailNoEncryption},
+		{"untrusted certificate", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1"}, protocol.MailCertificateUntrusted},
+		{"another confirmed certificate", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1", Certificate: strings.Repeat("0", 64)}, protocol.MailCertificateUntrusted},
+		{"confirmed certificate", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1", Certificate: fingerprintOf(conf)}, ""},
+		{"untrusted certificate without a password", &smtptest.Server{TLS: conf}, &mailqueue.SMTP{}, ""},
 		{"local relay without TLS or authentication", &smtptest.Server{}, &mailqueue.SMTP{}, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -49,6 +49,7 @@ type RunningServerState struct {
 	// renewed automatically. The field is nil if this information is not available.
 	InstitutionCert func() (cert *x509.Certificate, renews bool)
 	HasRemoteClient func() bool // whether another machine has connected since startup
+	Mail            MailServer  // may be nil
 }
 
 // Time limits for running the checks.

@@ -23,6 +23,7 @@ import (
 
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/document/convert/office"
+	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/shared/protocol"
 )
@@ -46,6 +47,10 @@ var (
 // institutionCert returns an institution's certificate for one host name.
 func institutionCert(from, until time.Time) []*x509.Certificate {
 	return []*x509.Certificate{{Issuer: pkix.Name{CommonName: "CA Văn phòng"}, DNSNames: []string{"hop.example.vn"}, NotBefore: from, NotAfter: until}}
+}
+
+func failedMail(code string) Finding {
+	return mailFinding("mail.example.vn", &mailqueue.SendFailure{Code: code, ServerReply: "554 no"})
 }
 
 // findingCases lists every possible finding with inputs that produce it.
@@ -147,6 +152,17 @@ func findingCases() []struct {
 		{checkClock(today, yesterday, false, false), stateUnknown, "unknown"},
 		{checkClock(today, today.Add(time.Hour), true, true), stateBad, "back"},
 		{checkClock(time.Unix(0, 0), yesterday, true, true), stateBad, "wrong"},
+
+		{mailFinding("", nil), stateGood, "none"},
+		{mailFinding("mail.example.vn", nil), stateGood, "works"},
+		{failedMail(protocol.MailNoServer), stateWarning, "no_server"},
+		{failedMail(protocol.MailSignInFailed), stateWarning, "sign_in"},
+		{failedMail(protocol.MailSenderRejected), stateWarning, "sender"},
+		{failedMail(protocol.MailCertificateUntrusted), stateWarning, "certificate"},
+		{failedMail(protocol.MailNoEncryption), stateWarning, "no_encryption"},
+		{failedMail(protocol.MailGreetingRejected), stateWarning, "greeting"},
+		{failedMail(protocol.MailNotPermitted), stateWarning, "not_permitted"},
+		{failedMail(protocol.MailNoMailbox), stateWarning, "refused"},
 
 		{checkConverters(allConverters), stateGood, "whole"},
 		{checkConverters(office.Capabilities{HasSandbox: true}), stateWarning, "none"},

@@ -122,7 +122,7 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 		if inv.IssuedFile, err = h.issuedInvitation(r, caller); err != nil {
 			return 0, nil, err
 		}
-		mailing, err := inv.BuildMailing(body.ID, h.Mail.From, recipients)
+		mailing, err := inv.BuildMailing(body.ID, h.Mail.Sender(), recipients)
 		if err != nil {
 			return 0, nil, err
 		}

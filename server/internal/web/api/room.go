@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
@@ -18,6 +19,7 @@ import (
 type RoomHandler struct {
 	Auth                                *httpx.Authenticator
 	Registry                            *engine.Registry
+	Mail                                *mailqueue.Service
 	Translator                          *httpx.Translator
 	RoomID, ProgramVersion, Fingerprint string
 	CheckHealth                         func(ctx context.Context, language string) (protocol.HealthReport, error) // may be nil

@@ -21,6 +21,9 @@ func (h *RoomHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("DELETE /v1/days-off/{year}", h.removeDaysOff)
 	r.HandlePublic("GET /v1/health-report", h.serveHealthReport)
 	r.HandleAdmin("GET /v1/server-log", h.serveRecentLogs)
+	r.HandleAdmin("GET /v1/mail", h.serveMailSettings)
+	r.HandleAdmin("PUT /v1/mail", h.saveMailSettings)
+	r.HandleAdmin("POST /v1/mail/test", h.sendTestMail)
 }
 
 // Register adds the routes for people, sessions and devices.

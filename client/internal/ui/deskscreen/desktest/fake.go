@@ -36,6 +36,8 @@ type Fake struct {
 	RoomDevices      protocol.AllDevices
 	ServerLogResult  protocol.ServerLog
 	Trust            protocol.SignatureTrust
+	Mail             protocol.MailSettings
+	MailTest         protocol.MailTestResult
 	Health           protocol.HealthReport
 	PageImage        []byte // page image of a submission
 	InvitationEmails protocol.Invitations

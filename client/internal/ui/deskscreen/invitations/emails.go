@@ -182,6 +182,7 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 		notices = append(notices, widget.NewBanner(widget.BannerOffline, i18n.T("letters.why."+mailError), "", nil))
 	}
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("letters.copy"), widget.ButtonOutlined, inv.copyInvitationToClipboard).WithIcon(icons.Copy)}
+	buttons = append(buttons, inv.retryAllButton()...)
 	if inv.emailDeliveryStatus.Due > 0 {
 		kind := widget.ButtonFilled
 		if inv.emailDeliveryStatus.Withdrawn { // avoid inviting people again by accident

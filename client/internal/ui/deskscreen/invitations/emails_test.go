@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 func showEmailPage(b harness) {
@@ -47,6 +48,20 @@ func TestResendWithdrawAndPhoneList(t *testing.T) {
 		b.TapCard("Đỗ Thị Lan")
 		b.PressButton(i18n.T("letters.withdraw_again"))
 		b.AssertCalls("e-mails of m to [ha]", "e-mails of m to [] withdrawn", "e-mails of m to [lan] withdrawn")
+	})
+}
+
+func TestRetryAllFailedEmailsWithOneClick(t *testing.T) {
+	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
+		b.Fake.InvitationEmails = protocol.Invitations{Mail: true, People: []protocol.Invitee{
+			{Person: "a", Name: "A", Mail: "a@x.vn", State: protocol.EmailRefused, Code: protocol.MailRefused},
+			{Person: "b", Name: "B", Mail: "b@x.vn", State: protocol.EmailQueued, Code: protocol.MailGreetingRejected},
+			{Person: "c", Name: "C", Mail: "c@x.vn", State: protocol.EmailQueued},
+			{Person: "d", Name: "D", Mail: "d@x.vn", State: protocol.EmailSent},
+		}}
+		b.UI.OpenEmails()
+		b.PressButton(i18n.N("letters.retry_all", 2))
+		b.AssertCalls("e-mails of m to [a b]")
 	})
 }
 

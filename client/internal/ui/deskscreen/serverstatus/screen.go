@@ -1,5 +1,5 @@
-// Package serverstatus is the administrator's screen with the server's health, its log, the room's devices and the
-// certificates that it trusts for signatures. Screen is the main type.
+// Package serverstatus is the administrator's screen with the server's health, its log, the room's devices, its
+// mail settings and the certificates that it trusts for signatures. Screen is the main type.
 package serverstatus
 
 import (
@@ -25,6 +25,7 @@ import (
 // Service is implemented by admin.RoomService.
 type Service interface {
 	signinlog.Service
+	MailService
 	ReportDeviceLost(person meeting.PersonID, device string, done func(error))
 	AllDevices(done func(found protocol.AllDevices, err error))
 	HealthReport(language string, done func(found protocol.HealthReport, err error))
@@ -152,6 +153,7 @@ func (s *Screen) build() fyne.CanvasObject {
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: i18n.T("sign_ins.title"), Subtitle: i18n.T("machine.sign_ins_help"), ShowChevron: true},
 			func() { signinlog.Open(h, s.service) }),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: i18n.T("trust.title"), Subtitle: i18n.T("trust.summary"), ShowChevron: true}, s.openTrustPage),
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: i18n.T("mail.title"), Subtitle: i18n.T("mail.summary"), ShowChevron: true}, s.openMailPage),
 	}, s.logCard())
 	if s.devices.loaded {
 		objects = append(objects, widget.NewText(i18n.T("machine.version", parseProgramVersion(s.devices.value.Program)), widget.StyleSecondary))

@@ -72,11 +72,11 @@ func New(h *pane.Host, draftKeyParts ...string) *Form {
 	return &Form{host: h, errorBanner: pane.NewComponent(), Refresh: func() {}, draftKey: "form/" + strings.Join(draftKeyParts, "/")}
 }
 
-// trackDraft stores unsaved input on the device, except for a PIN.
+// trackDraft stores unsaved input on the device, except for a PIN or a password.
 func (f *Form) trackDraft() {
 	var fields []*input.TextField
 	for _, in := range f.inputs {
-		if in != f.pinInput {
+		if in != f.pinInput && !in.isSecret {
 			fields = append(fields, in.Field)
 		}
 	}

@@ -16,6 +16,7 @@ import (
 type Input struct {
 	Field          *input.TextField
 	minLen, maxLen int // in characters
+	isSecret       bool
 	// Validate returns an error message, or "" if the text is valid. It is called only for text that is not empty and
 	// not too long. It may be nil.
 	Validate func(string) string
@@ -33,6 +34,15 @@ func (f *Form) AddInput(label, hint, value string, required bool, maxRunes int) 
 		in.minLen = 1
 	}
 	in.Field.SetText(value)
+	return f.add(in)
+}
+
+// AddPasswordInput adds an optional, masked field, whose text is never stored on the device.
+func (f *Form) AddPasswordInput(label, hint string, maxRunes int) *Input {
+	return f.add(&Input{Field: input.NewPasswordField(label, hint), maxLen: maxRunes, isSecret: true})
+}
+
+func (f *Form) add(in *Input) *Input {
 	in.Field.OnSubmitted = func(string) { f.Submit() }
 	in.Field.OnCancelled = f.CloseAfterConfirmingUnsavedInput
 	in.Field.OnChanged = func(string) { f.ScheduleAutosave() }

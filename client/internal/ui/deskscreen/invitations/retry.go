@@ -1,0 +1,27 @@
+package invitations
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
+)
+
+// retryAllButton returns a button that sends again every e-mail that was refused or waits after a failure. It returns
+// nothing if there is no such e-mail.
+func (inv *Pages) retryAllButton() []fyne.CanvasObject {
+	request := protocol.SendInvitations{Withdraw: inv.emailDeliveryStatus.Withdrawn}
+	for _, p := range inv.emailDeliveryStatus.People {
+		if p.Mail != "" && (p.State == protocol.EmailRefused || p.State == protocol.EmailQueued && p.Code != "") {
+			request.People = append(request.People, p.Person)
+		}
+	}
+	if len(request.People) == 0 {
+		return nil
+	}
+	retry := widget.NewButton(i18n.N("letters.retry_all", len(request.People)), widget.ButtonOutlined, func() { inv.sendInvitationEmails(request) }).WithIcon(icons.RefreshCw)
+	retry.SetEnabled(!inv.requestPending)
+	return []fyne.CanvasObject{retry}
+}

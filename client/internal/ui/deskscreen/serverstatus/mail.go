@@ -1,0 +1,180 @@
+package serverstatus
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// MailService is the part of Service for the mail settings.
+type MailService interface {
+	MailSettings(done func(protocol.MailSettings, error))
+	SaveMailSettings(in protocol.MailSettings, done func(protocol.MailSettings, error))
+	SendTestMail(to string, done func(protocol.MailTestResult, error))
+}
+
+const (
+	submissionPort = 587 // RFC 6409
+	maxHostName    = 253
+)
+
+// mailPage shows the mail settings and the result of the latest test message.
+type mailPage struct {
+	host     *pane.Host
+	service  MailService
+	settings asyncResult[protocol.MailSettings]
+	test     asyncResult[protocol.MailTestResult]
+	testTo   string
+}
+
+func (s *Screen) openMailPage() {
+	p := &mailPage{host: s.host, service: s.service}
+	p.fetch()
+	s.host.Push(func() (any, bool) {
+		return []any{p.settings.modelForRedraw(), p.settings.value, p.test.modelForRedraw()}, true
+	}, p.build)
+}
+
+func (p *mailPage) fetch() { p.settings.fetch(p.host, p.service.MailSettings) }
+
+func (p *mailPage) build() fyne.CanvasObject {
+	objects, now := p.settings.buildLoadingOrErrorView(func() { p.fetch(); p.host.Refresh() }), p.settings.value
+	var buttons []fyne.CanvasObject
+	switch {
+	case !p.settings.loaded:
+	case now.Host == "":
+		objects = append(objects, widget.NewText(i18n.T("mail.none"), widget.StyleBody))
+		buttons = append(buttons, widget.NewButton(i18n.T("mail.set_up"), widget.ButtonFilled, p.openSettingsForm))
+	default:
+		objects = slices.Concat(objects, p.buildTestResult(), []fyne.CanvasObject{
+			widget.NewText(now.Host+":"+strconv.Itoa(now.Port), widget.StyleHeading), widget.NewText(i18n.T("mail.from")+": "+now.From, widget.StyleBody)})
+		test := widget.NewButton(i18n.T("mail.test"), widget.ButtonFilled, p.openTestForm).WithIcon(icons.Send)
+		test.SetEnabled(!p.test.requestPending)
+		buttons = append(buttons, test)
+		if now.Fixed {
+			objects = append(objects, widget.NewText(i18n.T("mail.fixed"), widget.StyleSecondary))
+		} else {
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("mail.edit"), widget.ButtonOutlined, p.openSettingsForm).WithIcon(icons.Pencil),
+				widget.NewButton(i18n.T("mail.turn_off"), widget.ButtonDestructive, p.confirmTurningOff)))
+		}
+	}
+	return pane.FormLayout(i18n.T("mail.title"), p.host.Back, widget.NewWrappingRow(theme.Gap, buttons...), objects...)
+}
+
+func (p *mailPage) buildTestResult() []fyne.CanvasObject {
+	result := p.test.value
+	switch {
+	case p.test.requestPending:
+		return []fyne.CanvasObject{widget.NewText(i18n.T("mail.testing"), widget.StyleSecondary)}
+	case p.test.lastErr != nil:
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.test.lastErr), "", nil)}
+	case !p.test.loaded:
+		return nil
+	case result.Code == "":
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("mail.test_sent", p.testTo), "", nil)}
+	}
+	if !i18n.HasTranslation("mail.failure." + result.Code) {
+		result.Code = protocol.MailRefused
+	}
+	out := []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.T("mail.failure."+result.Code), "", nil)}
+	if result.ServerReply != "" {
+		out = append(out, widget.NewText(result.ServerReply, widget.StyleSecondary))
+	}
+	if trusting := p.settings.value; result.Certificate != "" && !trusting.Fixed {
+		trusting.Certificate = result.Certificate
+		out = append(out, widget.NewText(i18n.T("mail.trust_help", formatFingerprint(result.Certificate)), widget.StyleBody),
+			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("mail.trust"), widget.ButtonOutlined, func() { p.saveAndTest(trusting) }).WithIcon(icons.ShieldCheck)))
+	}
+	return append(out, widget.Divider())
+}
+
+func (p *mailPage) sendTest() {
+	to := p.testTo
+	p.test.fetch(p.host, func(done func(protocol.MailTestResult, error)) { p.service.SendTestMail(to, done) })
+	p.host.Refresh()
+}
+
+func (p *mailPage) saveAndTest(settings protocol.MailSettings) {
+	p.settings.fetch(p.host, func(done func(protocol.MailSettings, error)) {
+		p.service.SaveMailSettings(settings, func(saved protocol.MailSettings, err error) {
+			if done(saved, err); err == nil {
+				p.host.Lifecycle.RunOnMainThread(p.sendTest)
+			}
+		})
+	})
+}
+
+func (p *mailPage) confirmTurningOff() {
+	p.host.Confirm(widget.Confirmation{Title: i18n.T("mail.turn_off_ask"), HelpText: i18n.T("mail.turn_off_help"), YesLabel: i18n.T("mail.turn_off"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
+		p.settings.fetch(p.host, func(done func(protocol.MailSettings, error)) {
+			p.service.SaveMailSettings(protocol.MailSettings{}, done)
+		})
+	})
+}
+
+func addAddressInput(f *form.Form, label, value string) *form.Input {
+	in := f.AddInput(label, "", value, true, roster.MaxMail)
+	in.Validate = func(address string) string {
+		if _, err := (roster.Contact{Mail: address}).Normalize(); err != nil {
+			return i18n.T("letters.bad_mail")
+		}
+		return ""
+	}
+	return in
+}
+
+func (p *mailPage) openTestForm() {
+	f := form.New(p.host, "mail-test")
+	to := addAddressInput(f, i18n.T("mail.test_to"), cmp.Or(p.testTo, p.settings.value.From))
+	f.Save = func() error {
+		f.BeginRequest(func() { p.testTo = to.Value(); p.sendTest() })(nil)
+		return nil
+	}
+	f.Open(i18n.T("mail.title"), i18n.T("mail.test"), to.Field)
+}
+
+func (p *mailPage) openSettingsForm() {
+	old, f := p.settings.value, form.New(p.host, "mail-settings")
+	host := f.AddInput(i18n.T("mail.host"), "mail.hailam.gov.vn", old.Host, true, maxHostName)
+	port := f.AddInput(i18n.T("mail.port"), "", strconv.Itoa(cmp.Or(old.Port, submissionPort)), true, 5)
+	from := addAddressInput(f, i18n.T("mail.from"), old.From)
+	user := f.AddInput(i18n.T("mail.user"), "", old.User, false, protocol.MaxMailPassword)
+	hint := ""
+	if old.User != "" {
+		hint = i18n.T("mail.password_kept")
+	}
+	password := f.AddPasswordInput(i18n.T("mail.password"), hint, protocol.MaxMailPassword)
+	greeting := f.AddInput(i18n.T("mail.greeting"), "", old.Greeting, false, maxHostName)
+	fields := map[string]*form.Input{"host": host, "port": port, "password": password, "greeting": greeting}
+	messages := map[string]string{"host": "mail.bad_host", "port": "mail.bad_port", "password": "mail.bad_password", "greeting": "mail.bad_host"}
+	f.Save = func() error {
+		in := protocol.MailSettings{Host: host.Value(), From: from.Value(), User: user.Value(), Password: password.Field.Text(), Greeting: greeting.Value()}
+		in.Port, _ = strconv.Atoi(port.Value()) // the server rejects 0
+		if in.Host == old.Host {
+			in.Certificate = old.Certificate
+		}
+		done := f.BeginRequest(func() { p.test.loaded, p.test.lastErr = false, nil; p.fetch() })
+		p.service.SaveMailSettings(in, func(_ protocol.MailSettings, err error) {
+			if refusal, ok := errors.AsType[*session.Error](err); ok && fields[refusal.Detail] != nil {
+				p.host.Lifecycle.RunOnMainThread(func() { f.SetBusy(false); f.ShowFieldError(fields[refusal.Detail], i18n.T(messages[refusal.Detail])) })
+				return
+			}
+			done(err)
+		})
+		return nil
+	}
+	f.Open(i18n.T("mail.title"), i18n.T("common.save"), host.Field, port.Field, from.Field, user.Field, password.Field, greeting.Field)
+}

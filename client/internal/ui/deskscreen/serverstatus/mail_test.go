@@ -1,0 +1,93 @@
+package serverstatus
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/protocol"
+)
+
+var sampleCertificate = strings.Repeat("9f86d081", 8)
+
+func showMailPage(b harness) {
+	b.Fake.Mail = protocol.MailSettings{Host: "mail.hailam.gov.vn", Port: 587, From: "vp@hailam.gov.vn", User: "vp"}
+	b.UI.openMailPage()
+}
+
+func showMailForm(b harness) {
+	showMailPage(b)
+	b.PressButton(i18n.T("mail.edit"))
+}
+
+func showUntrustedMailServer(b harness) {
+	showMailPage(b)
+	b.Fake.MailTest = protocol.MailTestResult{Code: protocol.MailCertificateUntrusted, ServerReply: "x509: certificate signed by unknown authority", Certificate: sampleCertificate}
+	b.PressButton(i18n.T("mail.test"))
+	b.PressButton(i18n.T("mail.test"))
+	b.Fake.PendingCallbacks[0](nil)
+}
+
+func TestSetUpMailServer(t *testing.T) {
+	r := fakeWithHealthyServer()
+	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
+		b.TapCard(i18n.T("mail.title"))
+		b.PressButton(i18n.T("mail.set_up"))
+		for i, text := range []string{"mail hailam", "465", "vp@hailam.gov.vn", "vp", " secret"} {
+			b.TextFieldAt(i).SetText(text)
+		}
+		b.PressButton(i18n.T("common.save"))
+		r.PendingCallbacks[0](&session.Error{Code: protocol.CodeInvalid, Detail: "host"})
+		if !b.ShowsText(i18n.T("mail.bad_host")) {
+			t.Error("the invalid field is not named")
+		}
+		b.TextFieldAt(0).SetText("mail.hailam.gov.vn")
+		b.PressButton(i18n.T("common.save"))
+		r.PendingCallbacks[1](nil)
+		b.AssertCalls("all devices", "save mail mail hailam:465 vp@hailam.gov.vn vp/ secret ", "save mail mail.hailam.gov.vn:465 vp@hailam.gov.vn vp/ secret ")
+		if !b.ShowsText("mail.hailam.gov.vn:465") {
+			t.Error("the saved settings are not shown")
+		}
+	})
+}
+
+func TestTrustMailCertificateAndTestAgain(t *testing.T) {
+	r := fakeWithHealthyServer()
+	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
+		showUntrustedMailServer(b)
+		b.PressButton(i18n.T("mail.trust"))
+		r.MailTest = protocol.MailTestResult{}
+		r.PendingCallbacks[1](nil)
+		r.PendingCallbacks[2](nil)
+		b.AssertCalls("all devices", "test mail vp@hailam.gov.vn", "save mail mail.hailam.gov.vn:587 vp@hailam.gov.vn vp/ "+sampleCertificate, "test mail vp@hailam.gov.vn")
+		if !b.ShowsText(i18n.T("mail.test_sent", "vp@hailam.gov.vn")) {
+			t.Error("the success is not shown")
+		}
+	})
+}
+
+func TestFixedMailSettingsCanOnlyBeTested(t *testing.T) {
+	r := fakeWithHealthyServer()
+	r.Mail = protocol.MailSettings{Host: "mail.hailam.gov.vn", Port: 25, Fixed: true}
+	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
+		b.UI.openMailPage()
+		if labels := desktest.ButtonLabels(b.Canvas); slices.Contains(labels, i18n.T("mail.edit")) || !slices.Contains(labels, i18n.T("mail.test")) {
+			t.Errorf("buttons: %q", labels)
+		}
+	})
+}
+
+func TestMailPagesFitPhone(t *testing.T) {
+	suite.AssertFitsPhone(t, map[string]func(harness){"form": showMailForm, "untrusted": showUntrustedMailServer})
+}
+
+func TestMailScreenshots(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	suite.TakeScreenshot(t, "mail-form", fakeWithHealthyServer, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showMailForm)
+	suite.TakeScreenshot(t, "mail-untrusted-phone-dark", fakeWithHealthyServer, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.DarkTheme, showUntrustedMailServer)
+	suite.TakeScreenshot(t, "mail-en-200", fakeWithHealthyServer, desktest.WideWindowSize, i18n.English, desktest.LargeTextTheme, showMailPage)
+}
