@@ -174,9 +174,9 @@ has_chromium() {
 [ $# -gt 0 ] || set -- build
 for group in "$@"; do
     case $group in
-    build | demo | bench | browser | typing | package | office | backup | database | failover | proxy | rpm) "group_$group" ;;
+    build | demo | bench | browser | typing | package | office | backup | database | failover | proxy | mail | rpm) "group_$group" ;;
     *)
-        echo "debian-packages.sh: unknown group \"$group\"; use build, demo, bench, browser, typing, package, office, backup, proxy, database, failover or rpm" >&2
+        echo "debian-packages.sh: unknown group \"$group\"; use build, demo, bench, browser, typing, package, office, backup, proxy, mail, database, failover or rpm" >&2
         exit 2
         ;;
     esac

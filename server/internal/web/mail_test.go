@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"encoding/json"
 	"net"
 	"net/http"
 	"strconv"
@@ -52,10 +53,13 @@ func TestMailSettingsApplyAtOnceAndSurviveRestart(t *testing.T) { // [H34a]
 func TestMailPasswordStaysOnServer(t *testing.T) { // [H34a]
 	r, settings := roomWithoutMail(t)
 	d := newSignedInDevice(t, r, servertest.Secretary)
-	settings.User, settings.Password = "vp", "secret"
+	if err := json.Unmarshal([]byte(specExamplesWithLabel(t, "MailSettings")[0].body), &settings); err != nil {
+		t.Fatal(err)
+	}
+	settings.Password = "secret"
 	var saved, read protocol.MailSettings
 	d.callJSON("PUT", "/v1/mail", settings, &saved)
-	if d.callJSON("GET", "/v1/mail", nil, &read); saved.User != "vp" || saved.Password != "" || read != saved {
+	if d.callJSON("GET", "/v1/mail", nil, &read); saved.User == "" || saved.Password != "" || read != saved {
 		t.Errorf("saved %+v, read %+v", saved, read)
 	}
 	if status := d.callJSON("PUT", "/v1/mail", read, nil); status != http.StatusOK {

@@ -52,6 +52,9 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if body == "CredentialRequest" || body == "SecretBallot" {
 			continue // the examples belong to another vote's key; see votes_test.go
 		}
+		if body == "MailSettings" {
+			continue // this room's mail server is fixed; see TestMailPasswordStaysOnServer
+		}
 		if body == "PassageChange" {
 			continue // needs a current ETag; see report_text_test.go
 		}

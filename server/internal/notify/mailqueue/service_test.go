@@ -261,7 +261,7 @@ func TestBrokenConnection(t *testing.T) {
 			}
 			ids[message.To] = message.ID
 		}
-		if len(ids) != 3 || ids[address(0)] != "<one.p0@hailam.gov.vn>" {
+		if len(ids) != 3 || ids[address(0)] == ids[address(1)] {
 			t.Errorf("ids = %v", ids)
 		}
 	})

@@ -125,7 +125,7 @@ func TestDiagnosePrefersServerResults(t *testing.T) {
 	for _, c := range got.Checks {
 		all[c.ID] = c
 	}
-	const omitted = 2 // recovery_sheet and plain_backups have nothing to report
+	const omitted = 3 // recovery_sheet, plain_backups and mail have nothing to report
 	if len(all) != len(got.Checks) || len(all) != len(Config{}.checks())-omitted {
 		t.Errorf("%d checks, %d different ones", len(got.Checks), len(all))
 	}

@@ -83,7 +83,7 @@ func (f *Form) trackDraft() {
 	if f.TextArea != nil {
 		fields = append(fields, f.TextArea)
 	}
-	if len(fields) > 0 {
+	if len(fields) > 0 && f.host.Drafts != nil {
 		f.draft = pane.NewDraft(f.host.Drafts, f.draftKey, fields...)
 	}
 }
