@@ -3,7 +3,7 @@ package protocol
 // MaxMailPassword limits MailSettings.Password, in bytes.
 const MaxMailPassword = 256
 
-// Bodies of the routes under /v1/mail. See [H34a].
+// Bodies of the routes under /v1/mail. See [H34b].
 type (
 	// MailSettings says how the room sends e-mail. An empty Host means that it sends none.
 	MailSettings struct {

@@ -25,7 +25,7 @@ func roomWithoutMail(t *testing.T) (*servertest.Room, protocol.MailSettings) {
 	return r, settings
 }
 
-func TestMailSettingsApplyAtOnceAndSurviveRestart(t *testing.T) { // [H34a]
+func TestMailSettingsApplyAtOnceAndSurviveRestart(t *testing.T) { // [H34b]
 	r, settings := roomWithoutMail(t)
 	d := setUpInvitations(t, r)
 	d.runCommand(testMeetingID, meeting.Publish{})
@@ -50,7 +50,7 @@ func TestMailSettingsApplyAtOnceAndSurviveRestart(t *testing.T) { // [H34a]
 	}
 }
 
-func TestMailPasswordStaysOnServer(t *testing.T) { // [H34a]
+func TestMailPasswordStaysOnServer(t *testing.T) { // [H34b]
 	r, settings := roomWithoutMail(t)
 	d := newSignedInDevice(t, r, servertest.Secretary)
 	if err := json.Unmarshal([]byte(specExamplesWithLabel(t, "MailSettings")[0].body), &settings); err != nil {
@@ -81,7 +81,7 @@ func TestMailPasswordStaysOnServer(t *testing.T) { // [H34a]
 	}
 }
 
-func TestConfiguredMailServerCannotBeChanged(t *testing.T) { // [H34a]
+func TestConfiguredMailServerCannotBeChanged(t *testing.T) { // [H34b]
 	d := newSignedInDevice(t, servertest.New(t), servertest.Secretary)
 	var got protocol.MailSettings
 	if d.callJSON("GET", "/v1/mail", nil, &got); !got.Fixed || got.Host != "mail.test" {
