@@ -40,10 +40,11 @@ type mailPage struct {
 	testTo   string
 }
 
-func (s *Screen) openMailPage() {
-	p := &mailPage{host: s.host, service: s.service}
+func (s *Screen) openMailPage() { (&mailPage{host: s.host, service: s.service}).open() }
+
+func (p *mailPage) open() {
 	p.fetch()
-	s.host.Push(func() (any, bool) {
+	p.host.Push(func() (any, bool) {
 		return []any{p.settings.modelForRedraw(), p.settings.value, p.test.modelForRedraw()}, true
 	}, p.build)
 }

@@ -14,21 +14,20 @@ import (
 
 var sampleCertificate = strings.Repeat("9f86d081", 8)
 
-func showMailPage(b harness) {
+func openSampleMailPage(b harness) *mailPage {
 	b.Fake.Mail = protocol.MailSettings{Host: "mail.hailam.gov.vn", Port: 587, From: "vp@hailam.gov.vn", User: "vp"}
-	b.UI.openMailPage()
+	p := &mailPage{host: b.Host, service: b.Fake, testTo: b.Fake.Mail.From}
+	p.open()
+	return p
 }
 
-func showMailForm(b harness) {
-	showMailPage(b)
-	b.PressButton(i18n.T("mail.edit"))
-}
+func showMailPage(b harness) { openSampleMailPage(b) }
+
+func showMailForm(b harness) { openSampleMailPage(b).openSettingsForm() }
 
 func showUntrustedMailServer(b harness) {
-	showMailPage(b)
 	b.Fake.MailTest = protocol.MailTestResult{Code: protocol.MailCertificateUntrusted, ServerReply: "x509: certificate signed by unknown authority", Certificate: sampleCertificate}
-	b.PressButton(i18n.T("mail.test"))
-	b.PressButton(i18n.T("mail.test"))
+	openSampleMailPage(b).sendTest()
 	b.Fake.PendingCallbacks[0](nil)
 }
 
@@ -51,6 +50,12 @@ func TestSetUpMailServer(t *testing.T) {
 		b.AssertCalls("all devices", "save mail mail hailam:465 vp@hailam.gov.vn vp/ secret ", "save mail mail.hailam.gov.vn:465 vp@hailam.gov.vn vp/ secret ")
 		if !b.ShowsText("mail.hailam.gov.vn:465") {
 			t.Error("the saved settings are not shown")
+		}
+		b.PressButton(i18n.T("mail.test"))
+		b.TextFieldAt(0).SetText("an@example.vn")
+		b.PressButton(i18n.T("mail.test"))
+		if r.PendingCallbacks[2](nil); !b.ShowsText(i18n.T("mail.test_sent", "an@example.vn")) {
+			t.Error("the result of the test is not shown")
 		}
 	})
 }
