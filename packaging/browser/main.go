@@ -25,8 +25,8 @@ import (
 
 // maxWasmBytes limits the uncompressed size of the client, because a device must load and compile all of it. If you
 // raise the limit, write the reason here. The client grew beyond 35 MB through new features, not new libraries: e-mail,
-// search across meetings, editing documents in place, and tasks.
-const maxWasmBytes = 39e6
+// search across meetings, editing documents in place, and tasks; and beyond 39 MB through the desk's tables and calendar.
+const maxWasmBytes = 41e6
 
 func main() {
 	quality := flag.Int("quality", brotli.BestCompression, "brotli compression level, 0 to 11")
