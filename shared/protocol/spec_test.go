@@ -92,6 +92,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"Invitations":          reflect.TypeFor[protocol.Invitations](),
 	"Slips":                reflect.TypeFor[protocol.PINHandoutRequest](),
 	"SignIns":              reflect.TypeFor[protocol.SignInLog](),
+	"Group":                reflect.TypeFor[roster.Group](),
 	"WordList":             reflect.TypeFor[protocol.SuggestionList](),
 	"PaperText":            reflect.TypeFor[protocol.ReportText](),
 	"PassageChange":        reflect.TypeFor[protocol.PassageChange](),

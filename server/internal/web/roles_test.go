@@ -104,6 +104,8 @@ var routeCases = []routeCase{
 	{"GET /v1/health-report", "H27a", allowAdminsOnly, ""},
 	{"PUT /v1/days-off/{year}", "T6", allowAdminsOnly, "{}"},
 	{"DELETE /v1/days-off/{year}", "T6", allowAdminsOnly, ""},
+	{"PUT /v1/groups/{group}", "T8", allowAdminsOnly, "{}"},
+	{"DELETE /v1/groups/{group}", "T8", allowAdminsOnly, ""},
 	{"PUT /v1/rules/{rule}", "T5", allowAdminsOnly, "{}"},
 	{"DELETE /v1/rules/{rule}", "T5", allowAdminsOnly, ""},
 	{"GET /v1/meetings", "H14", allowAnySignedIn, ""},

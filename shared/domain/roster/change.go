@@ -98,14 +98,11 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 	case SetList:
 		return decideSetList(s, c)
 	case RemovePerson:
-		p, ok := s.People[c.Person]
-		if !ok {
-			return nil, nil // already removed
-		}
-		if p.Admin && s.countAdmins() == 1 {
-			return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
-		}
-		return []Event{PersonRemoved(c)}, nil
+		return decideRemovePerson(s, c)
+	case SetGroup:
+		return decideSetGroup(s, c.Group)
+	case RemoveGroup:
+		return decideRemoveGroup(s, c), nil
 	case SetRule:
 		return decideSetRule(s, c.Rule)
 	case RemoveRule:
@@ -168,6 +165,17 @@ func decideSetPerson(s State, c SetPerson) ([]Event, error) {
 	return []Event{PersonSet{p}}, nil
 }
 
+func decideRemovePerson(s State, c RemovePerson) ([]Event, error) {
+	p, ok := s.People[c.Person]
+	if !ok {
+		return nil, nil // already removed
+	}
+	if p.Admin && s.countAdmins() == 1 {
+		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
+	}
+	return []Event{PersonRemoved(c)}, nil
+}
+
 // checkNewPersonID checks that a person who is not on the roster may be added under an id.
 func (s State) checkNewPersonID(id PersonID, returning bool) error {
 	switch {
@@ -212,6 +220,10 @@ func Apply(s State, e Event) State {
 		removed := map[PersonID]bool{e.Person: true}
 		maps.Copy(removed, s.RemovedPersonIDs)
 		s.RemovedPersonIDs = removed
+	case GroupSet:
+		return s.withGroup(e.Group)
+	case GroupRemoved:
+		return s.withoutGroup(e.Group)
 	case RuleSet:
 		return s.withRule(e.Rule)
 	case RuleRemoved:

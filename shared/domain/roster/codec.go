@@ -49,6 +49,10 @@ func DecodeEvent(b []byte) (Event, error) {
 		return decode[EmblemSet](e)
 	case ListSet{}.Kind():
 		return decode[ListSet](e)
+	case GroupSet{}.Kind():
+		return decode[GroupSet](e)
+	case GroupRemoved{}.Kind():
+		return decode[GroupRemoved](e)
 	case RuleSet{}.Kind():
 		return decode[RuleSet](e)
 	case RuleRemoved{}.Kind():

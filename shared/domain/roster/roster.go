@@ -1,5 +1,5 @@
 // Package roster holds the room-wide data: the room's name, its people, autocomplete lists, the committee's voting
-// rules and holiday schedules.
+// rules, holiday schedules and saved groups of participants.
 //
 // It is the state machine behind the "room" stream. It never holds secrets such as PINs or sessions: every signed-in
 // device can read it, and names and positions are shown before sign-in so that people can pick their own.
@@ -65,6 +65,8 @@ type State struct {
 	DaysOff workday.Calendar `json:"days_off,omitempty"`
 	// Emblem is the office's emblem as a PNG image, or empty.
 	Emblem []byte `json:"emblem,omitempty"`
+	// Groups are the saved groups of participants.
+	Groups map[GroupID]Group `json:"groups,omitempty"`
 }
 
 // SortedPeople returns the people ordered by precedence, then name, then ID.

@@ -133,6 +133,16 @@ func (s *Server) RemoveRule(ctx context.Context, id roster.RuleID) error {
 	return s.callJSON(ctx, http.MethodDelete, "/v1/rules/"+url.PathEscape(string(id)), nil, nil)
 }
 
+// SetGroup creates or replaces a saved group of participants.
+func (s *Server) SetGroup(ctx context.Context, g roster.Group) error {
+	return s.callJSON(ctx, http.MethodPut, "/v1/groups/"+url.PathEscape(string(g.ID)), g, nil)
+}
+
+// RemoveGroup deletes a saved group of participants.
+func (s *Server) RemoveGroup(ctx context.Context, id roster.GroupID) error {
+	return s.callJSON(ctx, http.MethodDelete, "/v1/groups/"+url.PathEscape(string(id)), nil, nil)
+}
+
 // SetDaysOff stores the official list of days off for a year.
 func (s *Server) SetDaysOff(ctx context.Context, year int, schedule workday.HolidaySchedule) error {
 	return s.callJSON(ctx, http.MethodPut, "/v1/days-off/"+strconv.Itoa(year), schedule, nil)

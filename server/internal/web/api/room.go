@@ -75,6 +75,22 @@ func (h *RoomHandler) removeVotingRule(_ http.ResponseWriter, r *http.Request, c
 	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, roster.RemoveRule{Rule: roster.RuleID(rule)})
 }
 
+// setGroup adds or replaces a saved group of participants.
+func (h *RoomHandler) setGroup(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	body, err := httpx.ReadJSON[roster.Group](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	body.ID = roster.GroupID(r.PathValue("group"))
+	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, roster.SetGroup{Group: body})
+}
+
+// removeGroup deletes a saved group of participants.
+func (h *RoomHandler) removeGroup(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	c := roster.RemoveGroup{Group: roster.GroupID(r.PathValue("group"))}
+	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, c)
+}
+
 // setDaysOff stores a year's official holiday schedule.
 func (h *RoomHandler) setDaysOff(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	year, err := strconv.Atoi(r.PathValue("year"))

@@ -15,6 +15,8 @@ func (h *RoomHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("PUT /v1/room", h.setRoomName)
 	r.HandleSignedIn("PUT /v1/lists/{list}", h.setSuggestionList)
 	r.HandleSignedIn("PUT /v1/emblem", h.setEmblem)
+	r.HandleSignedIn("PUT /v1/groups/{group}", h.setGroup)
+	r.HandleSignedIn("DELETE /v1/groups/{group}", h.removeGroup)
 	r.HandleSignedIn("PUT /v1/rules/{rule}", h.setVotingRule)
 	r.HandleSignedIn("DELETE /v1/rules/{rule}", h.removeVotingRule)
 	r.HandleSignedIn("PUT /v1/days-off/{year}", h.setDaysOff)
