@@ -135,7 +135,7 @@ func TestNewMeetingByKeyboard(t *testing.T) {
 		if b.Canvas.Focused() != b.TextFieldAt(0).Focusable() {
 			t.Fatal("the first field does not have the focus")
 		}
-		for i, text := range []string{"Giao ban tuần 49", "Giao ban", "Phòng họp B", "30-11-2026", "8h30", "", "11:00"} {
+		for i, text := range []string{"Giao ban tuần 49", "Giao ban", "Phòng họp B", "30-11-2026", "8h30", "11:00", ""} {
 			if b.Canvas.Focused() != b.TextFieldAt(i).Focusable() {
 				t.Fatalf("Tab does not lead to field %d", i)
 			}

@@ -262,6 +262,9 @@ func (l *layoutChecker) checkOverlaps() {
 		}
 	})
 	forEachOverlap(l.controls, 4, func(a, b paintedItem, both rect) {
+		if strings.HasPrefix(a.name, "table.rowView") && strings.HasPrefix(b.name, "table.rowView") {
+			return // rows scroll under their table's header
+		}
 		if b.paintOrder > a.lastDescendantPaintOrder && !l.isHiddenByOpaqueBackground(a, b.paintOrder, both) || a.paintOrder < b.paintOrder && b.paintOrder <= a.lastDescendantPaintOrder && !a.bounds.contains(both, 1) {
 			l.report("%s lies over %s at %v", b.name, a.name, both)
 		}

@@ -80,7 +80,7 @@ func (d Driver) PressButton(label string) {
 	d.T.Fatalf("no button %q among %q", label, ButtonLabels(d.Canvas))
 }
 
-// TapCard taps the card with the given title.
+// TapCard taps the card with the given title, or the first cell of the table row that has this text.
 func (d Driver) TapCard(title string) {
 	d.T.Helper()
 	for _, x := range FindAll[*widget.Card](d.Canvas) {
@@ -89,7 +89,7 @@ func (d Driver) TapCard(title string) {
 			return
 		}
 	}
-	d.T.Fatalf("no card %q", title)
+	d.PressCell(title, 0)
 }
 
 // TapIconButton taps the icon button with the given label.

@@ -29,6 +29,7 @@ type Fake struct {
 	MeetingList      agenda.MeetingsView
 	View             admin.MeetingEditorView
 	Roster           admin.PeopleView
+	SavedGroups      []admin.Group
 	TaskStats        []task.Stats
 	RoomRules        admin.RulesView
 	SignInLog        protocol.SignInLog
@@ -128,7 +129,7 @@ func (r *Fake) UpdateMeeting(_ string, f admin.MeetingForm) error {
 }
 
 func (r *Fake) AddItem(_ string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error) {
-	return "new", r.recordCommand("add %s|%s|%s|%s|%d|%t|%v", f.Title, f.Unit, f.Reporter, f.Kind, f.PlannedMinutes, f.Restricted, f.Audience)
+	return "new", r.recordCommand("add %s|%s|%s|%s|%d|%t|%v%s", f.Title, f.Unit, f.Reporter, f.Kind, f.PlannedMinutes, f.Restricted, f.Audience, formatParentSuffix(f.Parent))
 }
 
 func (r *Fake) SetItem(_ string, i meeting.ItemID, f admin.ItemForm) error {

@@ -5,22 +5,23 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
 )
 
-// MaxListRows is the maximum number of people that a list shows at a time. The user must search to find people beyond
-// this limit.
+// MaxListRows is the maximum number of cards that a list shows at a time. The user must search to find those beyond this
+// limit.
 const MaxListRows = 150
 
-// PersonPicker is a searchable list for selecting one or several people.
+// PersonPicker is a page with a searchable table for selecting one or several people. Inside a form, use a
+// PersonDropDown instead.
 type PersonPicker struct {
 	people      []device.PersonRow
 	MultiSelect bool
@@ -32,17 +33,19 @@ type PersonPicker struct {
 	// Header is shown above the search field. It may be nil.
 	Header fyne.CanvasObject
 
-	Selected    map[meeting.PersonID]bool
+	selected    map[meeting.PersonID]bool // includes people whom the search hides
 	searchField *input.TextField
-	list        *pane.Component
+	table       *table.Table
+	note        *widget.Text
+	emptyText   string
 	body        fyne.CanvasObject
 }
 
 // NewPersonPicker creates a picker in which the people in chosen are selected.
 func NewPersonPicker(people []device.PersonRow, chosen []meeting.PersonID) *PersonPicker {
-	p := &PersonPicker{people: people, Selected: map[meeting.PersonID]bool{}, list: pane.NewComponent()}
+	p := &PersonPicker{people: people, selected: map[meeting.PersonID]bool{}}
 	for _, id := range chosen {
-		p.Selected[id] = true
+		p.selected[id] = true
 	}
 	return p
 }
@@ -51,7 +54,7 @@ func NewPersonPicker(people []device.PersonRow, chosen []meeting.PersonID) *Pers
 func (p *PersonPicker) SelectedIDs() []meeting.PersonID {
 	var out []meeting.PersonID
 	for _, r := range p.people {
-		if p.Selected[r.ID] {
+		if p.selected[r.ID] {
 			out = append(out, r.ID)
 		}
 	}
@@ -60,15 +63,21 @@ func (p *PersonPicker) SelectedIDs() []meeting.PersonID {
 
 // Page returns the picker as a page, with footer as its button. emptyText is shown if there are no people.
 func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObject, emptyText string) pane.Page {
-	p.searchField = input.NewTextField("", i18n.T("desk.find_name"))
-	p.searchField.OnChanged = func(string) { p.refreshList(emptyText) }
+	p.searchField, p.note, p.emptyText = input.NewTextField("", i18n.T("desk.find_name")), widget.NewText("", widget.StyleSecondary), emptyText
+	p.searchField.OnChanged = func(string) { p.refreshList() }
 	p.searchField.OnCancelled = onLeave
-	objects := []fyne.CanvasObject{p.searchField, p.list.Object()}
+	p.table = table.New(table.Column{Title: i18n.T("desk.column_name"), Width: 200, Stretch: 1}, table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2})
+	if p.MultiSelect {
+		p.table.OnSelectionChanged = p.readSelection
+	} else {
+		p.table.OnActivated = func(id string) { p.OnPick(meeting.PersonID(id)) }
+	}
+	objects := []fyne.CanvasObject{p.searchField, p.table, p.note}
 	if p.Header != nil {
 		objects = slices.Insert(objects, 0, p.Header)
 	}
-	p.refreshList(emptyText)
-	p.body = pane.FormLayout(title, onLeave, widget.NewWrappingRow(theme.Gap, footer), objects...)
+	p.body = pane.WideLayout(title, onLeave, widget.NewWrappingRow(theme.Gap, footer), objects...)
+	p.refreshList()
 	page := pane.Page{Object: p.body}
 	if !fyne.CurrentDevice().IsMobile() {
 		page.InitialFocus = p.searchField.Focusable()
@@ -76,54 +85,36 @@ func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObje
 	return page
 }
 
-func (p *PersonPicker) refreshList(emptyText string) {
-	built := p.list.RebuildIfChanged(p.searchField.Text(), func() fyne.CanvasObject {
-		found := SearchPeople(p.people, p.searchField.Text())
-		var objects []fyne.CanvasObject
-		for _, r := range found[:min(len(found), MaxListRows)] {
-			objects = append(objects, p.card(r))
+func (p *PersonPicker) refreshList() {
+	var rows []table.Row
+	var selected []string
+	for _, r := range SearchPeople(p.people, p.searchField.Text()) {
+		rows = append(rows, table.Row{ID: string(r.ID), Cells: []table.Cell{{Text: r.Name, Bold: true}, {Text: i18n.JoinWithDots(r.Position, r.Unit)}}})
+		if p.selected[r.ID] {
+			selected = append(selected, string(r.ID))
 		}
-		switch {
-		case len(p.people) == 0:
-			objects = append(objects, widget.EmptyState(icons.Users, emptyText, "", nil))
-		case len(found) == 0:
-			objects = append(objects, widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary))
-		case len(found) > MaxListRows:
-			objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.FormatNumber(len(found)-MaxListRows)), widget.StyleSecondary))
-		}
-		return widget.Column(8, objects...)
-	})
-	if built && p.body != nil {
-		p.body.Refresh()
 	}
+	p.table.SetRows(rows)
+	p.table.SetSelection(selected...)
+	p.note.SetText(i18n.T("signin.no_name"))
+	if len(p.people) == 0 {
+		p.note.SetText(p.emptyText)
+	}
+	p.note.Hidden = len(rows) > 0
+	p.body.Refresh()
 }
 
-func (p *PersonPicker) cardData(r device.PersonRow) widget.CardData {
-	on := p.Selected[r.ID]
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.Name, Subtitle: i18n.JoinWithDots(r.Position, r.Unit), Selected: on, ShowChevron: !p.MultiSelect}
-	if p.MultiSelect {
-		data.Badge = widget.Badge{Icon: icons.Plus}
+// readSelection copies the selection of the rows that the table shows.
+func (p *PersonPicker) readSelection() {
+	for _, row := range p.table.Rows() {
+		delete(p.selected, meeting.PersonID(row.ID))
 	}
-	if on {
-		data.Badge = widget.Badge{ShowsCheckMark: true}
+	for _, id := range p.table.Selection() {
+		p.selected[meeting.PersonID(id)] = true
 	}
-	return data
-}
-
-func (p *PersonPicker) card(r device.PersonRow) *widget.Card {
-	card := widget.NewCard(p.cardData(r), nil)
-	card.OnTapped = func() {
-		if !p.MultiSelect {
-			p.OnPick(r.ID)
-			return
-		}
-		p.Selected[r.ID] = !p.Selected[r.ID]
-		card.Set(p.cardData(r))
-		if p.OnChange != nil {
-			p.OnChange(len(p.SelectedIDs()))
-		}
+	if p.OnChange != nil {
+		p.OnChange(len(p.SelectedIDs()))
 	}
-	return card
 }
 
 // SearchPeople returns the people whose name, position or unit matches the query. A query word matches any word that
@@ -132,13 +123,11 @@ func SearchPeople(people []device.PersonRow, query string) []device.PersonRow {
 	return text.FilterByName(people, query, func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
 }
 
-// ToggleSelectAll selects everybody, or nobody if everybody is selected. emptyText is shown if there are no people.
-func (p *PersonPicker) ToggleSelectAll(emptyText string) {
-	on := len(p.SelectedIDs()) < len(p.people)
+// SelectAll selects everybody, also those whom the search hides. Call it only after Page.
+func (p *PersonPicker) SelectAll() {
 	for _, r := range p.people {
-		p.Selected[r.ID] = on
+		p.selected[r.ID] = true
 	}
-	p.list.RebuildIfChanged(nil, func() fyne.CanvasObject { return nil }) // force a rebuild: the query is the same but the selection changed
-	p.refreshList(emptyText)
-	p.OnChange(len(p.SelectedIDs()))
+	p.refreshList()
+	p.readSelection()
 }

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
@@ -23,7 +24,8 @@ type agendaRow struct {
 	Parent              meeting.ItemID
 	Number              string
 	Title               string
-	Subtitle            string
+	Presenter, Unit     string
+	Minutes             int
 	DocumentCount       int
 	UploadCount         int
 	FailedUploadCount   int
@@ -47,11 +49,7 @@ func agendaRows(v admin.MeetingEditorView) []agendaRow {
 	for _, i := range v.Items {
 		r := agendaRow{ID: i.ID, Parent: i.Parent, Number: i.Number, Title: meetingedit.ItemTitle(i), DocumentCount: len(i.Documents), Restricted: i.Restricted, UserMayRead: i.CanReadDocuments,
 			UploadCount: uploads[i.ID], FailedUploadCount: failed[i.ID]}
-		minutes := ""
-		if m := admin.ItemFormOf(i).PlannedMinutes; m > 0 {
-			minutes = i18n.T("agenda.minutes", m)
-		}
-		r.Subtitle = i18n.JoinWithDots(i.ReporterName, i.Unit, minutes)
+		r.Presenter, r.Unit, r.Minutes = i.ReporterName, i.Unit, admin.ItemFormOf(i).PlannedMinutes
 		if i.State != meeting.Waiting {
 			r.StateTranslationKey = i.StateTranslationKey
 		}
@@ -68,13 +66,19 @@ func (ed *Editor) buildAgenda() fyne.CanvasObject {
 	}
 	head := widget.Row(theme.Gap, 0, widget.NewText(i18n.T("agenda.title"), widget.StyleHeading))
 	if v.CanEdit {
-		head.Add(widget.NewButton(i18n.T("desk.add_item"), widget.ButtonOutlined, ed.addItem).WithIcon(icons.Plus))
+		head.Add(widget.NewButton(i18n.T("desk.paste_agenda"), widget.ButtonOutlined, ed.openPastePage).WithIcon(icons.Copy))
+		head.Add(widget.NewButton(i18n.T("desk.add_item"), widget.ButtonOutlined, ed.openNewItem).WithIcon(icons.Plus))
 	}
 	objects := append([]fyne.CanvasObject{head}, ed.taskReview.button()...)
 	if len(v.Items) == 0 {
-		return widget.Column(10, append(objects, widget.NewText(i18n.T("desk.agenda_empty_help"), widget.StyleSecondary))...)
+		objects = append(objects, widget.NewText(i18n.T("desk.agenda_empty_help"), widget.StyleSecondary))
+	} else {
+		objects = append(append(objects, ed.documentsSection.BuildUrgentSubmissionCards()...), ed.agendaList)
 	}
-	return widget.Column(10, append(append(objects, ed.documentsSection.BuildUrgentSubmissionCards()...), ed.agendaList)...)
+	if v.CanEdit && ed.isAtLeast(minWidthForTable) {
+		objects = append(objects, ed.newQuickAddField())
+	}
+	return widget.Column(10, objects...)
 }
 
 func (ed *Editor) newAgendaList() *sortable.List {
@@ -87,31 +91,55 @@ func (ed *Editor) newAgendaList() *sortable.List {
 
 // agendaModel holds everything that the agenda rows depend on.
 type agendaModel struct {
-	rows                []agendaRow
-	selectedItemID      meeting.ItemID
-	canReorder          bool
-	itemsMustKeepParent bool
-	isWideLayout        bool
-	displaySettings     pane.DisplaySettings
+	rows                                 []agendaRow
+	selectedItemID                       meeting.ItemID
+	canEdit                              bool
+	itemsMustKeepParent                  bool
+	isWideLayout, isTable, hasUnitColumn bool
+	presenters                           []device.PersonRow
+	displaySettings                      pane.DisplaySettings
 }
 
 // refreshAgendaList updates the agenda rows and reports whether they changed.
 func (ed *Editor) refreshAgendaList() bool {
-	now := agendaModel{agendaRows(ed.Meeting.View), ed.Meeting.SelectedItemID, ed.Meeting.View.CanEdit && len(ed.Meeting.View.Items) > 1, ed.Meeting.View.Phase != meeting.Draft, ed.isWide(), pane.CurrentDisplaySettings()}
+	m := ed.Meeting
+	now := agendaModel{agendaRows(m.View), m.SelectedItemID, m.View.CanEdit, m.View.Phase != meeting.Draft, ed.isWide(), ed.isAtLeast(minWidthForTable), ed.isAtLeast(minWidthForUnitColumn),
+		m.PresenterOrAudienceCandidates(false), pane.CurrentDisplaySettings()}
 	if reflect.DeepEqual(now, ed.lastDrawnAgenda) {
 		return false
 	}
+	selectionMoved := now.selectedItemID != ed.lastDrawnAgenda.selectedItemID
 	ed.lastDrawnAgenda = now
+	if now.isTable {
+		ed.fillAgendaTable(now)
+		if selectionMoved {
+			ed.agendaTable.SetCursor(string(now.selectedItemID))
+		}
+		ed.agendaList.SetBody(ed.agendaTable)
+	} else {
+		ed.agendaList.SetBody(nil)
+	}
 	rows := make([]sortable.Row, len(now.rows))
 	for n, r := range now.rows {
-		rows[n] = sortable.Row{ID: string(r.ID), Card: widget.CardData{Badge: widget.Badge{Text: r.Number}, Title: r.Title, Subtitle: r.Subtitle,
-			Selected: r.ID == ed.Meeting.SelectedItemID && now.isWideLayout, Chips: r.buildStatusChips(), ShowChevron: !now.isWideLayout}}
+		rows[n].ID = string(r.ID)
+		if !now.isTable {
+			rows[n].Card = widget.CardData{Badge: widget.Badge{Text: r.Number}, Title: r.Title, Subtitle: i18n.JoinWithDots(r.Presenter, r.Unit, durationText(r.Minutes)),
+				Selected: r.ID == m.SelectedItemID && now.isWideLayout, Chips: r.buildStatusChips(), ShowChevron: !now.isWideLayout}
+		}
 		if r.Parent != "" {
 			rows[n].NestingLevel = 1
 		}
 	}
-	ed.agendaList.SetRows(rows, now.canReorder, now.itemsMustKeepParent)
+	ed.agendaList.SetRows(rows, now.canEdit && len(rows) > 1, now.itemsMustKeepParent)
 	return true
+}
+
+// durationText returns a planned duration with its unit, or "" if there is none.
+func durationText(minutes int) string {
+	if minutes <= 0 {
+		return ""
+	}
+	return i18n.T("agenda.minutes", minutes)
 }
 
 // moveItem moves an item to the given position and records an undo step.
@@ -126,11 +154,7 @@ func (ed *Editor) moveItem(id meeting.ItemID, target sortable.DropTarget) {
 			return ed.services.MeetingAdmin.MoveItem(ed.Meeting.ID, id, meeting.ItemID(target.ParentID), meeting.ItemID(target.BeforeID))
 		}
 	}
-	err := move(target)()
-	if err == nil {
-		ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_move", i.Number), Undo: move(from), Redo: move(target)})
-	}
-	ed.Meeting.ShowCommandResult(err)
+	ed.Meeting.ShowCommandResult(ed.Meeting.Do(meetingedit.UndoStep{Description: i18n.T("desk.did_move", i.Number), Undo: move(from), Redo: move(target)}))
 }
 
 // moveItemOneStep moves an item one step in the given direction.
@@ -147,31 +171,31 @@ func (ed *Editor) canMoveItemOneStep(id meeting.ItemID, dir sortable.Direction) 
 }
 
 // removeItem removes an item and its sub-items from the draft.
-func (ed *Editor) removeItem(i agenda.ItemRow) {
+func (ed *Editor) removeItem(i agenda.ItemRow) error {
 	svc := ed.services.MeetingAdmin
-	place := sortable.PositionOf(ed.agendaList.Nodes(), string(i.ID))
 	var children []meeting.ItemID
+	var nextSibling meeting.ItemID
+	passed := false
 	for _, x := range ed.Meeting.View.Items {
 		if x.Parent == i.ID {
 			children = append(children, x.ID)
 		}
+		if passed && x.Parent == i.Parent && nextSibling == "" {
+			nextSibling = x.ID
+		}
+		passed = passed || x.ID == i.ID
 	}
-	remove := func() error { return svc.RemoveItem(ed.Meeting.ID, i.ID) }
-	err := remove()
-	if err == nil {
-		ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_remove", i.Number), Redo: remove, Undo: func() error {
-			if err := svc.RestoreItem(ed.Meeting.ID, i.ID, meeting.ItemID(place.ParentID), meeting.ItemID(place.BeforeID)); err != nil {
+	return ed.Meeting.Do(meetingedit.UndoStep{Description: i18n.T("desk.did_remove", i.Number), Redo: func() error { return svc.RemoveItem(ed.Meeting.ID, i.ID) }, Undo: func() error {
+		if err := svc.RestoreItem(ed.Meeting.ID, i.ID, i.Parent, nextSibling); err != nil {
+			return err
+		}
+		for _, id := range children {
+			if err := svc.RestoreItem(ed.Meeting.ID, id, i.ID, ""); err != nil {
 				return err
 			}
-			for _, id := range children {
-				if err := svc.RestoreItem(ed.Meeting.ID, id, i.ID, ""); err != nil {
-					return err
-				}
-			}
-			return nil
-		}})
-	}
-	ed.Meeting.ShowCommandResult(err)
+		}
+		return nil
+	}})
 }
 
 func (r agendaRow) buildStatusChips() []*widget.Chip {

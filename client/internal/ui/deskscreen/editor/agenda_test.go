@@ -30,12 +30,12 @@ func TestDragMovesItem(t *testing.T) {
 			g := desktest.RowDragHandle(list, id)
 			d := fyne.CurrentApp().Driver()
 			from := d.AbsolutePositionForObject(g).AddXY(10, 10)
-			card := desktest.RowCard(list, to)
+			card := desktest.RowDragHandle(list, to) // as high as its row
 			at := fyne.NewPos(from.X+dx, d.AbsolutePositionForObject(card).Y+card.Size().Height*fraction)
 			desktest.DragHandleAlongPath(g, from, at)
 		}
 		dragTo("i3", 0, "i1", 0.1)
-		if !isDropIndicatorVisible(list) || dropIndicator(list).Position().Y > 10 {
+		if !isDropIndicatorVisible(list) || dropIndicator(list).Position().Y > desktest.RowDragHandle(list, "i1").Position().Y {
 			t.Errorf("no drop indicator above the first item: %v", dropIndicator(list).Position())
 		}
 		desktest.RowDragHandle(list, "i3").DragEnd()
@@ -132,16 +132,16 @@ func TestAddItem(t *testing.T) {
 			t.Error("no error for non-numeric minutes")
 		}
 		b.TextFieldAt(2).SetText("45")
-		b.TapCard(i18n.T("desk.no_reporter"))
-		b.TextFieldAt(0).SetText("ha le") // without accents, in any order
-		b.TapCard("Lê Thu Hà")
-		b.TapIconButton(i18n.T("desk.kind_vote"))
+		b.OpenDropDown(i18n.T("desk.item_presenter"))
+		b.PickOption("Lê Thu Hà")
+		b.OpenDropDown(i18n.T("desk.item_kind"))
+		b.PickOption(i18n.T("desk.kind_vote"))
 		b.TapIconButton(i18n.T("desk.restrict"))
 		b.TapCard(i18n.T("desk.audience"))
-		b.TapCard("Nguyễn Văn Minh")
-		b.TapCard("Trần Anh Tuấn")
-		b.TapCard("Trần Anh Tuấn") // deselect again
-		b.PressButton(i18n.T("common.done"))
+		b.PickOption("Nguyễn Văn Minh")
+		b.PickOption("Trần Anh Tuấn")
+		b.PickOption("Trần Anh Tuấn") // deselect again
+		b.CloseMenu()
 		b.PressButton(i18n.T("common.add"))
 		b.AssertCalls("add Quy hoạch vùng|Sở Xây dựng|ha|vote|45|true|[minh]")
 	})
@@ -151,7 +151,8 @@ func TestEditItemAndItsAudience(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
 		b.TapIconButton(i18n.T("common.edit"))
-		b.TapIconButton(i18n.T("desk.kind_decide"))
+		b.OpenDropDown(i18n.T("desk.item_kind"))
+		b.PickOption(i18n.T("desk.kind_decide"))
 		b.PressButton(i18n.T("common.done"))
 		b.TapIconButton(i18n.T("common.edit"))
 		b.TapIconButton(i18n.T("desk.restrict"))
@@ -191,7 +192,7 @@ func TestAudienceIsVisibleWithoutScrolling(t *testing.T) {
 
 // startDrag drags an item's row to below another, without dropping it.
 func startDrag(b harness, id, below string) {
-	g, card := desktest.RowDragHandle(b.UI.agendaList, id), desktest.RowCard(b.UI.agendaList, below)
+	g, card := desktest.RowDragHandle(b.UI.agendaList, id), desktest.RowDragHandle(b.UI.agendaList, below)
 	if g == nil || card == nil {
 		return // not visible on this device
 	}

@@ -30,7 +30,7 @@ func (ed *Editor) openPageToFixPublishProblem(c admin.PublishProblem) {
 	case len(c.Items) > 0:
 		ed.selectItemAndFocusAddFiles(ed.nextItemAfterSelection(c.Items))
 	case c.MessageKey == "desk.lacking_items":
-		ed.addItem()
+		ed.openNewItem()
 	case c.MessageKey == "desk.lacking_rules":
 		ed.options.OnOpenRules()
 	case c.MessageKey == "desk.lacking_time":
@@ -76,19 +76,14 @@ func (ed *Editor) choosePresenter(id meeting.ItemID) {
 		return
 	}
 	h := ed.host
+	if ed.isAtLeast(minWidthForTable) && !ed.isCoveredByPage() {
+		ed.agendaTable.Edit(string(id), presenterColumn)
+		return
+	}
 	p := deskui.NewPersonPicker(ed.Meeting.PresenterOrAudienceCandidates(false), nil)
 	p.OnPick = func(who meeting.PersonID) {
-		want := admin.ItemFormOf(i)
-		want.Reporter = who
-		set := func(now, want admin.ItemForm) func() error {
-			return func() error { return ed.setItem(id, now, want) }
-		}
-		err := set(admin.ItemFormOf(i), want)()
-		if err == nil {
-			ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_item", i.Number), Undo: set(want, admin.ItemFormOf(i)), Redo: set(admin.ItemFormOf(i), want)})
-		}
 		h.Back()
-		ed.Meeting.ShowCommandResult(err)
+		ed.setPresenter([]string{string(id)}, who)
 	}
 	p.Header = widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
 	cancel := widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, h.Back)

@@ -14,7 +14,7 @@ func restartEditor(b harness) harness {
 
 func TestNewItemDraftSurvivesRestart(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.addItem()
+		b.UI.openNewItem()
 		b.TextFieldAt(0).SetText("Phương án sắp x")
 		b = restartEditor(b)
 		b.UI.addSubItem(b.Fake.View.Items[0])
@@ -22,7 +22,7 @@ func TestNewItemDraftSurvivesRestart(t *testing.T) {
 			t.Errorf("the draft %q appears in another form", got)
 		}
 		b.Host.Stack.HandleEscape()
-		b.UI.addItem()
+		b.UI.openNewItem()
 		if got := b.TextFieldAt(0).Text(); got != "Phương án sắp x" {
 			t.Fatalf("restored draft = %q", got)
 		}

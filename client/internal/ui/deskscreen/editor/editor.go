@@ -4,13 +4,13 @@
 package editor
 
 import (
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/invitations"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
@@ -20,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 )
@@ -35,6 +36,8 @@ type Options struct {
 	PageStackDepth int
 	// OnLeave is called when the user leaves the editor, and OnOpenRules to show the room's voting rules.
 	OnLeave, OnOpenRules func()
+	// OnImportPeople opens the page that adds pasted people to the room's roster. It may be nil.
+	OnImportPeople func()
 	// OnOpenDocument opens a document in the reader. It may be nil.
 	OnOpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
 }
@@ -53,11 +56,13 @@ type Editor struct {
 	taskReview       *taskReviewControl
 	readiness        readinessCard
 
-	topBar, footer, overview, agenda, item *pane.Component
-	agendaList                             *sortable.List
-	lastDrawnAgenda                        agendaModel // what agendaList currently displays
-	columns                                *pane.Columns
-	content                                *fyne.Container
+	topBar, footer, summary, overview, agenda, item *pane.Component
+	agendaList                                      *sortable.List
+	agendaTable                                     *table.Table // the body of agendaList on a wide screen
+	quickAddText                                    string       // the text in the field below the table
+	lastDrawnAgenda                                 agendaModel  // what agendaList currently displays
+	columns                                         *pane.Columns
+	content                                         *fyne.Container
 }
 
 // New creates the editor of the meeting with the given ID. Call Refresh before showing it.
@@ -65,17 +70,21 @@ func New(host *pane.Host, id string, services Services, options Options) *Editor
 	m := meetingedit.New(host, id, services.MeetingAdmin.MeetingEditorView)
 	ed := &Editor{Meeting: m, host: host, services: services, options: options, detailsForms: options.MeetingForms.NewDetailsForms(m),
 		participantPages: participants.New(m, services.Participants), invitationPages: invitations.New(m, services.Invitations),
-		topBar: pane.NewComponent(), footer: pane.NewComponent(), overview: pane.NewComponent(), agenda: pane.NewComponent(), item: pane.NewComponent()}
+		topBar: pane.NewComponent(), footer: pane.NewComponent(), summary: pane.NewComponent(), overview: pane.NewComponent(), agenda: pane.NewComponent(), item: pane.NewComponent()}
 	ed.documentsSection = documents.New(m, services.Documents, documents.Options{FilePicker: options.FilePicker, SelectedItemScroll: ed.itemScroll, OnSelectItem: ed.selectItem, OnOpenDocument: options.OnOpenDocument})
 	ed.readiness.editor = ed
-	ed.taskReview, ed.agendaList = &taskReviewControl{editor: ed}, ed.newAgendaList()
-	overview, agenda, item := ed.overview.Object(), ed.agenda.Object(), ed.item.Object()
+	ed.participantPages.OnImportPeople = options.OnImportPeople
+	ed.taskReview, ed.agendaList, ed.agendaTable = &taskReviewControl{editor: ed}, ed.newAgendaList(), ed.newAgendaTable()
+	summary, overview, agenda, item := ed.summary.Object(), ed.overview.Object(), ed.agenda.Object(), ed.item.Object()
+	twoColumns := [][]fyne.CanvasObject{{summary, agenda, overview}, {item}}
 	ed.columns = pane.NewColumns(
-		pane.Breakpoint{MinWidth: 1180, Columns: [][]fyne.CanvasObject{{overview}, {agenda}, {item}}, Widths: []float32{320, 0, 420}},
-		pane.Breakpoint{MinWidth: 780, Columns: [][]fyne.CanvasObject{{overview, agenda}, {item}}, Widths: []float32{0, 400}},
-		pane.Breakpoint{Columns: [][]fyne.CanvasObject{{overview, agenda}}, Widths: []float32{0}},
+		pane.Breakpoint{MinWidth: minWidthForOverviewColumn, Columns: [][]fyne.CanvasObject{{summary, overview}, {agenda}, {item}}, Widths: []float32{340, 0, 440}},
+		pane.Breakpoint{MinWidth: minWidthForUnitColumn, Columns: twoColumns, Widths: []float32{0, 420}},
+		pane.Breakpoint{MinWidth: minWidthForTable, Columns: twoColumns, Widths: []float32{0, 380}},
+		pane.Breakpoint{MinWidth: 780, Columns: twoColumns, Widths: []float32{0, 400}},
+		pane.Breakpoint{Columns: [][]fyne.CanvasObject{{summary, overview, agenda}}, Widths: []float32{0}},
 	)
-	for _, part := range []*pane.Component{ed.overview, ed.agenda, ed.item} {
+	for _, part := range []*pane.Component{ed.summary, ed.overview, ed.agenda, ed.item} {
 		part.ParentScroll = func() *widget.Scroll { return ed.columns.ScrollFor(part.Object()) }
 	}
 	ed.columns.OnBreakpointChanged = ed.Refresh
@@ -105,10 +114,11 @@ func (ed *Editor) Refresh() {
 	ed.taskReview.fetchIfNeeded()
 	ed.readiness.fetchIfDue(time.Now())
 	changed := ed.topBar.RebuildIfChanged([]any{v.Exists, v.UnavailableErrorCode, v.Title, v.PhaseTranslationKey, v.CanPublish, v.CanEdit, v.PublishProblems, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), ed.isWide()}, ed.buildTopBar)
-	changed = ed.footer.RebuildIfChanged([]any{v.Status.ConnState, v.Status.EndErrorCode, ed.Meeting.RefusalCode, ed.Meeting.FileDropMessage, ed.documentsSection.TotalProgressRow() != nil, ed.Meeting.History.FooterMessage, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), v.CanEdit}, ed.buildFooter) || changed
-	changed = ed.overview.RebuildIfChanged([]any{v.Exists, v.Form, v.PublishProblems, v.Phase, v.MemberCount, v.DelegateCount, v.GuestCount, v.CanEdit, v.DocumentCount, v.PlannedMinutes, len(v.Items), v.UnavailableErrorCode, v.DocumentDeadline, v.DocumentDeadlinePassed, v.DeadlineUncertain, v.InvitationResponses, v.DraftDeletion, ed.invitationPages.EmailCardModel(), ed.readiness.counts}, ed.buildOverview) || changed
-	changed = ed.agenda.RebuildIfChanged([]any{v.Exists, len(v.Items) == 0, v.CanEdit, documents.OverdueOrUnapprovedSubmissions(v), ed.taskReview.model()}, ed.buildAgenda) || changed
+	changed = ed.summary.RebuildIfChanged([]any{v.Exists, v.UnavailableErrorCode, v.Form, v.CanEdit, v.DraftDeletion, ed.Meeting.ParticipantSummary(), len(v.Items), v.PlannedMinutes, v.DocumentCount, ed.hasWideMainColumn()}, ed.buildSummary) || changed
+	changed = ed.overview.RebuildIfChanged([]any{v.Exists, v.Form, v.PublishProblems, v.Phase, v.MemberCount, v.DelegateCount, v.GuestCount, v.CanEdit, v.DocumentCount, v.PlannedMinutes, len(v.Items), v.UnavailableErrorCode, v.DocumentDeadline, v.DocumentDeadlinePassed, v.DeadlineUncertain, v.InvitationResponses, v.DraftDeletion, ed.invitationPages.EmailCardModel(), ed.readiness.counts, ed.hasWideMainColumn()}, ed.buildOverview) || changed
+	changed = ed.agenda.RebuildIfChanged([]any{v.Exists, len(v.Items) == 0, v.CanEdit, documents.OverdueOrUnapprovedSubmissions(v), ed.taskReview.model(), ed.isAtLeast(minWidthForTable)}, ed.buildAgenda) || changed
 	changed = ed.refreshAgendaList() || changed
+	changed = ed.footer.RebuildIfChanged([]any{ed.Meeting.NoticesModel(), ed.documentsSection.TotalProgressRow() != nil, ed.tickedItemCount(), v.Phase}, ed.buildFooter) || changed
 	changed = ed.documentsSection.RefreshList() || changed
 	changed = ed.item.RebuildIfChanged(ed.itemModel(), ed.buildSidePanel) || changed
 	changed = ed.refreshVotes() || changed
@@ -163,24 +173,13 @@ func (ed *Editor) buildTopBar() fyne.CanvasObject {
 // buildFooter builds the status banners and the undo notice. They are placed at the bottom, because at the top they
 // would push the content down just as the user is about to press a button.
 func (ed *Editor) buildFooter() fyne.CanvasObject {
-	objects := deskui.ConnectionBanners(ed.Meeting.View.Status)
-	add := func(b fyne.CanvasObject) { objects = append(objects, b) }
-	if ed.Meeting.RefusalCode != "" {
-		add(widget.NewBanner(widget.BannerError, i18n.Refusal(ed.Meeting.RefusalCode), i18n.T("common.close"), func() { ed.Meeting.ShowCommandResult(nil) }))
-	}
-	if ed.Meeting.FileDropMessage != "" {
-		add(widget.NewBanner(widget.BannerNotice, ed.Meeting.FileDropMessage, i18n.T("common.close"), func() { ed.Meeting.SetNotice("") }))
-	}
-	if total := ed.documentsSection.TotalProgressRow(); total != nil {
-		add(total)
-	}
-	if b := ed.Meeting.UndoBanner(); b != nil {
-		add(b)
-	}
-	if len(objects) == 0 {
-		return nil
-	}
-	return widget.WithPadding(16, 8, widget.Column(8, objects...))
+	optional := slices.DeleteFunc([]fyne.CanvasObject{ed.selectionBar(), ed.documentsSection.TotalProgressRow()}, func(o fyne.CanvasObject) bool { return o == nil })
+	return pane.BannerStack(append(optional, ed.Meeting.Notices()...))
+}
+
+// hasWideMainColumn reports whether the summary and the overview share a wide column with the agenda table.
+func (ed *Editor) hasWideMainColumn() bool {
+	return ed.isAtLeast(minWidthForTable) && !ed.isAtLeast(minWidthForOverviewColumn)
 }
 
 // isWide reports whether the layout is wide enough to show the selected item beside the agenda.

@@ -52,11 +52,7 @@ func (ed *Editor) buildItem() fyne.CanvasObject {
 		}
 		return widget.EmptyState(icons.FileText, i18n.T("desk.choose_item"), "", nil)
 	}
-	minutes := ""
-	if m := admin.ItemFormOf(i).PlannedMinutes; m > 0 {
-		minutes = i18n.T("agenda.minutes", m)
-	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), itemKindLabel(i.Kind), minutes), widget.StyleStrong.Colored(theme.AccentColor)),
+	objects := []fyne.CanvasObject{widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), itemKindLabel(i.Kind), durationText(admin.ItemFormOf(i).PlannedMinutes)), widget.StyleStrong.Colored(theme.AccentColor)),
 		widget.NewText(meetingedit.ItemTitle(i), widget.StyleHeading)}
 	if by := i18n.JoinWithDots(i.ReporterName, i.Unit); by != "" {
 		objects = append(objects, deskui.TextLineWithIcon(icons.User, by))
@@ -80,7 +76,6 @@ func (ed *Editor) itemButtons(i agenda.ItemRow) fyne.CanvasObject {
 	if !ed.Meeting.View.CanEdit {
 		return widget.Column(0)
 	}
-	h := ed.host
 	var buttons []fyne.CanvasObject
 	if i.CanReadDocuments {
 		buttons = append(buttons, widget.NewIconButton(icons.Pencil, i18n.T("common.edit"), func() { ed.editItem(i) }))
@@ -100,10 +95,7 @@ func (ed *Editor) itemButtons(i agenda.ItemRow) fyne.CanvasObject {
 		move(icons.ListOutdent, "desk.outwards", sortable.Outdent)
 	}
 	if ed.Meeting.View.Phase == meeting.Draft && i.CanReadDocuments {
-		buttons = append(buttons, widget.NewIconButton(icons.Trash2, i18n.T("common.delete"), func() {
-			h.Confirm(widget.Confirmation{Title: i18n.T("desk.delete_item_ask", i.Number), HelpText: meetingedit.ItemTitle(i), YesLabel: i18n.T("desk.delete_item"), NoLabel: i18n.T("common.cancel"), Destructive: true},
-				func() { ed.removeItem(i) })
-		}))
+		buttons = append(buttons, widget.NewIconButton(icons.Trash2, i18n.T("common.delete"), func() { ed.confirmRemoveItems([]string{string(i.ID)}) }))
 	}
 	if i.CanReadDocuments && i.Parent == "" {
 		buttons = append(buttons, widget.NewIconButton(icons.Plus, i18n.T("desk.add_sub_item"), func() { ed.addSubItem(i) }))

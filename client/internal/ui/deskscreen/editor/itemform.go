@@ -11,8 +11,10 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -23,10 +25,9 @@ type itemFields struct {
 	editor               *Editor
 	form                 *form.Form
 	title, unit, minutes *form.Input
-	kind                 *form.OptionGroup
+	kind                 *dropdown.DropDown
 	restrictedOption     *form.OptionGroup
-	presenter            meeting.PersonID
-	presenterCard        *widget.Card
+	presenter            *deskui.PersonDropDown
 	audience             []meeting.PersonID
 	audienceCard         *widget.Card
 	// restrictedParentItem is the parent agenda item if only some people may see it; otherwise parent is nil.
@@ -41,18 +42,18 @@ type itemFields struct {
 func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *itemFields {
 	f := form.New(ed.host, "item", ed.Meeting.ID, string(itemID), string(values.Parent))
 	minutes := minutesText(values.PlannedMinutes)
-	x := &itemFields{editor: ed, form: f, presenter: values.Reporter, audience: slices.Clone(values.Audience),
+	x := &itemFields{editor: ed, form: f, audience: slices.Clone(values.Audience),
 		title:   f.AddInput(i18n.T("desk.item_title"), i18n.T("desk.item_title_hint"), values.Title, true, meeting.MaxTitle),
 		unit:    f.AddInput(i18n.T("desk.item_unit"), i18n.T("desk.item_unit_hint"), values.Unit, false, roster.MaxUnit),
 		minutes: f.AddInput(i18n.T("desk.item_minutes"), i18n.T("desk.item_minutes_hint"), minutes, false, 10),
 	}
-	x.editTracker.BaseValue = values
+	x.editTracker.BaseValue, f.UseFullWidth = values, true
 	if p, ok := ed.Meeting.FindItem(values.Parent); ok && p.Restricted {
 		x.restrictedParentItem = &p
 	}
 	x.minutes.Validate = validateMinutes
 	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(ed.services.RoomAdmin.People().People, deskui.UnitOf, slices.Concat(ed.services.RoomAdmin.People().SuggestionEntries(roster.ListOfUnits), ed.services.RoomAdmin.People().SuggestionEntries(roster.ListOfIssuers))))
-	x.kind = form.NewOptionGroup(false, itemKindLabels(), max(slices.Index(itemKinds, values.Kind), 0))
+	x.kind = dropdown.New(i18n.T("desk.item_kind"), dropdown.Labels(itemKindLabels()...), max(slices.Index(itemKinds, values.Kind), 0), func(int) { f.ScheduleAutosave() })
 	restricted := []int{}
 	if values.Restricted {
 		restricted = append(restricted, 0)
@@ -61,12 +62,12 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *it
 	x.widerThanParentOption = form.NewOptionGroup(true, []string{i18n.T("desk.wider")}, map[bool]int{true: 0, false: -1}[values.AudienceWiderThanParent])
 	x.restrictedOption.OnChange = x.onSelectionChanged
 	x.widerThanParentOption.OnChange = x.onSelectionChanged
-	x.kind.OnChange = f.ScheduleAutosave
-	x.presenterCard = widget.NewCard(widget.CardData{}, x.pickPresenter)
+	x.presenter = deskui.NewPersonDropDown(i18n.T("desk.item_presenter"), i18n.T("desk.no_reporter"), ed.Meeting.PresenterOrAudienceCandidates(false), values.Reporter)
+	x.presenter.OnChanged = f.ScheduleAutosave
 	x.audienceCard = widget.NewCard(widget.CardData{}, x.pickAudience)
-	x.updateCards()
+	x.updateAudienceCard()
 	f.NonTextControlValues = func() any {
-		return []any{x.kind.SelectedIndex(), x.restrictedOption.SelectedIndex(), x.widerThanParentOption.SelectedIndex(), x.presenter, slices.Clone(x.audience)}
+		return []any{x.kind.Selected(), x.restrictedOption.SelectedIndex(), x.widerThanParentOption.SelectedIndex(), x.presenter.Selected(), slices.Clone(x.audience)}
 	}
 	return x
 }
@@ -80,7 +81,7 @@ func minutesText(minutes int) string {
 
 // onSelectionChanged is called when the user changes a form control other than a text field.
 func (x *itemFields) onSelectionChanged() {
-	x.updateCards()
+	x.updateAudienceCard()
 	x.form.ScheduleAutosave()
 }
 
@@ -91,14 +92,8 @@ func validateMinutes(s string) string {
 	return ""
 }
 
-// updateCards updates the form's cards that show who presents the agenda item and who may see it.
-func (x *itemFields) updateCards() {
-	name := i18n.T("desk.no_reporter")
-	sub := ""
-	if p, ok := x.editor.Meeting.Participant(x.presenter); ok {
-		name, sub = p.Name, i18n.JoinWithDots(p.Position, p.Unit)
-	}
-	x.presenterCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, ShowChevron: true})
+// updateAudienceCard updates the card that shows who may see the agenda item.
+func (x *itemFields) updateAudienceCard() {
 	who, help := i18n.T("desk.audience"), i18n.N("desk.audience_count", len(x.audience))
 	if x.restrictedOption.SelectedIndex() < 0 {
 		who, help = i18n.T("desk.invited"), i18n.N("desk.invited_count", len(x.audience))
@@ -107,20 +102,18 @@ func (x *itemFields) updateCards() {
 }
 
 func (x *itemFields) objects() []fyne.CanvasObject {
-	// Put the choice of who may see the item before the less important fields, so that the choice is visible without
-	// scrolling.
 	who := []fyne.CanvasObject{x.restrictedOption.Object(i18n.T("desk.who_sees")), x.audienceCard,
 		widget.NewText(i18n.T("desk.guests_help")+" "+i18n.T("desk.restrict_help"), widget.StyleSecondary)}
 	if x.restrictedParentItem != nil {
 		who = append(who, x.widerThanParentOption.Object(i18n.T("desk.below_restricted", x.restrictedParentItem.Number)))
 	}
-	return []fyne.CanvasObject{x.title.Field, x.unit.Object(), widget.Column(4, form.NewControlLabel(i18n.T("desk.item_presenter")), x.presenterCard),
-		widget.Column(8, who...), x.minutes.Field, x.kind.Object(i18n.T("desk.item_kind"))}
+	return []fyne.CanvasObject{x.title.Field, widget.EqualColumnsOrStack(theme.Gap, 320, x.unit.Object(), widget.Column(0, x.presenter.Field)),
+		widget.EqualColumnsOrStack(theme.Gap, 220, widget.Column(0, x.minutes.Field), widget.Column(0, x.kind)), widget.Column(8, who...)}
 }
 
 func (x *itemFields) readFormValues() admin.ItemForm {
 	minutes, _ := strconv.Atoi(x.minutes.Value())
-	return admin.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter, Kind: itemKinds[max(x.kind.SelectedIndex(), 0)], PlannedMinutes: minutes,
+	return admin.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter.Selected(), Kind: itemKinds[max(x.kind.Selected(), 0)], PlannedMinutes: minutes,
 		Restricted: x.restrictedOption.SelectedIndex() >= 0, Audience: x.audience, AudienceWiderThanParent: x.widerThanParentOption.SelectedIndex() >= 0, Parent: x.editTracker.BaseValue.Parent}
 }
 
@@ -145,44 +138,36 @@ func (x *itemFields) applyRemoteChanges() {
 	x.unit.ApplyRemoteChange(base.Unit, now.Unit)
 	x.minutes.ApplyRemoteChange(minutesText(base.PlannedMinutes), minutesText(now.PlannedMinutes))
 	shown := mergeItem(edited, base, now, true)
-	x.presenter, x.audience = shown.Reporter, slices.Clone(shown.Audience)
-	x.kind.Set(max(slices.Index(itemKinds, shown.Kind), 0), true)
+	x.audience = slices.Clone(shown.Audience)
+	x.presenter.Select(shown.Reporter)
+	x.kind.SetSelected(max(slices.Index(itemKinds, shown.Kind), 0))
 	x.restrictedOption.Set(0, shown.Restricted)
 	x.widerThanParentOption.Set(0, shown.AudienceWiderThanParent)
 	x.editTracker.BaseValue = now // the user's edits now count as changes to the current value
-	x.updateCards()
+	x.updateAudienceCard()
 }
 
-func (x *itemFields) pickPresenter() {
-	h := x.editor.host
-	p := deskui.NewPersonPicker(x.editor.Meeting.PresenterOrAudienceCandidates(false), []meeting.PersonID{x.presenter})
-	p.OnPick = func(id meeting.PersonID) {
-		x.presenter = id
-		x.onSelectionChanged()
-		h.Back()
-	}
-	none := widget.NewButton(i18n.T("desk.nobody_chosen"), widget.ButtonOutlined, func() { p.OnPick("") })
-	h.Stack.Push(p.Page(i18n.T("desk.item_presenter"), h.Back, none, i18n.T("desk.nobody_yet")))
-}
-
+// pickAudience opens a menu of the guests or, for a restricted item, of all participants.
 func (x *itemFields) pickAudience() {
-	h := x.editor.host
-	restricted := x.restrictedOption.SelectedIndex() >= 0
-	p := deskui.NewPersonPicker(x.editor.Meeting.PresenterOrAudienceCandidates(!restricted), x.audience)
-	p.MultiSelect = true
-	title := i18n.T("desk.invited")
-	if restricted {
-		title = i18n.T("desk.audience")
+	people := x.editor.Meeting.PresenterOrAudienceCandidates(x.restrictedOption.SelectedIndex() < 0)
+	menu := dropdown.Menu{Options: deskui.PersonOptions(people), Multiple: true}
+	for n, p := range people {
+		if slices.Contains(x.audience, p.ID) {
+			menu.Selected = append(menu.Selected, n)
+		}
 	}
-	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, func() {
-		x.audience = p.SelectedIDs()
+	menu.OnPicked = func(n int) {
+		if at := slices.Index(x.audience, people[n].ID); at >= 0 {
+			x.audience = slices.Delete(slices.Clone(x.audience), at, at+1)
+		} else {
+			x.audience = append(slices.Clone(x.audience), people[n].ID)
+		}
 		x.onSelectionChanged()
-		h.Back()
-	})
-	h.Stack.Push(p.Page(title, h.Back, done, i18n.T("desk.nobody_yet")))
+	}
+	menu.ShowBelow(x.audienceCard)
 }
 
-func (ed *Editor) addItem() {
+func (ed *Editor) openNewItem() {
 	ed.openNewItemForm(admin.ItemForm{Kind: meeting.ItemDiscussion}, i18n.T("desk.add_item"))
 }
 
@@ -194,20 +179,11 @@ func (ed *Editor) addSubItem(parent agenda.ItemRow) {
 }
 
 func (ed *Editor) openNewItemForm(f admin.ItemForm, title string) {
-	svc := ed.services.MeetingAdmin
 	x := newItemFields(ed, "", f)
 	x.form.Save = func() error {
-		id, err := svc.AddItem(ed.Meeting.ID, x.readFormValues(), "")
-		if err != nil {
+		if _, err := ed.addItem(x.readFormValues()); err != nil {
 			return err
 		}
-		ed.Meeting.SelectedItemID = id
-		s := meetingedit.UndoStep{Description: i18n.T("desk.did_add", x.title.Value())}
-		if ed.Meeting.View.Phase == meeting.Draft {
-			s.Undo = func() error { return svc.RemoveItem(ed.Meeting.ID, id) }
-			s.Redo = func() error { return svc.RestoreItem(ed.Meeting.ID, id, f.Parent, "") }
-		}
-		ed.Meeting.RecordUndoStep(s)
 		x.form.Close()
 		ed.Meeting.ShowCommandResult(nil)
 		return nil
@@ -218,12 +194,17 @@ func (ed *Editor) openNewItemForm(f admin.ItemForm, title string) {
 // editItem opens the autosaving form of an item.
 func (ed *Editor) editItem(i agenda.ItemRow) {
 	x := newItemFields(ed, i.ID, admin.ItemFormOf(i))
-	x.editTracker = meetingedit.FormEditTracker[admin.ItemForm]{Session: ed.Meeting, BaseValue: admin.ItemFormOf(i), Merge: mergeItem, Equal: sameItem,
+	x.editTracker = ed.newItemTracker(i)
+	x.form.Autosave, x.form.OnModelChange = x.save, x.applyRemoteChanges
+	x.form.Open(i18n.JoinWithDots(i18n.T("common.edit"), i18n.T("agenda.item", i.Number)), i18n.T("common.done"), x.objects()...)
+}
+
+// newItemTracker returns the tracker that saves changes to an item and records their undo step.
+func (ed *Editor) newItemTracker(i agenda.ItemRow) meetingedit.FormEditTracker[admin.ItemForm] {
+	return meetingedit.FormEditTracker[admin.ItemForm]{Session: ed.Meeting, BaseValue: admin.ItemFormOf(i), Merge: mergeItem, Equal: sameItem,
 		Current:  func() (admin.ItemForm, bool) { now, ok := ed.Meeting.FindItem(i.ID); return admin.ItemFormOf(now), ok },
 		Set:      func(now, want admin.ItemForm) error { return ed.setItem(i.ID, now, want) },
 		Describe: func() string { now, _ := ed.Meeting.FindItem(i.ID); return i18n.T("desk.did_item", now.Number) }}
-	x.form.Autosave, x.form.OnModelChange = x.save, x.applyRemoteChanges
-	x.form.Open(i18n.JoinWithDots(i18n.T("common.edit"), i18n.T("agenda.item", i.Number)), i18n.T("common.done"), x.objects()...)
 }
 
 func sameItem(a, b admin.ItemForm) bool {

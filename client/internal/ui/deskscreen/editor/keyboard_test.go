@@ -22,14 +22,17 @@ func TestFocusIsRestoredAfterClosingPage(t *testing.T) {
 		if b.Canvas.Focused() != nil {
 			t.Errorf("a hidden widget has the focus: %T", b.Canvas.Focused())
 		}
-		b.FocusCard("Trần Anh Tuấn")
-		b.PressEnter()
+		people, _ := b.FindRow("Trần Anh Tuấn")
+		b.Canvas.Focus(people)
+		b.PressKeys(fyne.KeyDown, fyne.KeyReturn)
 		b.TapIconButton(i18n.T("role.secretary")) // the list below has been rebuilt
 		b.PressButton(i18n.T("common.done"))
 		b.AssertCalls("participant tuan [secretary] true ")
-		if b.FocusedCardTitle() != "Trần Anh Tuấn" {
-			t.Errorf("the focus is on %q, %T", b.FocusedCardTitle(), b.Canvas.Focused())
+		b.PressEnter()
+		if b.Host.Stack.Depth() != 2 || !b.ShowsText("Trần Anh Tuấn") {
+			t.Errorf("the focus is not on the same person: %T", b.Canvas.Focused())
 		}
+		b.Host.Stack.HandleEscape()
 		b.Host.Stack.HandleEscape()
 		if b.FocusedCardTitle() != i18n.T("desk.people") {
 			t.Errorf("in the editor the focus is on %q", b.FocusedCardTitle())
@@ -69,8 +72,12 @@ func TestTabFocusIsAlwaysVisible(t *testing.T) {
 			if !ok {
 				t.Fatal("nothing has the focus")
 			}
-			at := d.AbsolutePositionForObject(o)
-			if at.Y < 0 || at.Y+o.Size().Height > 480+1 {
+			at, height := d.AbsolutePositionForObject(o), o.Size().Height
+			if o == fyne.CanvasObject(b.UI.agendaTable) { // only the row under the cursor must be visible
+				tops := b.UI.agendaTable.RowTops(o.Size().Width)
+				at.Y, height = at.Y+tops[1], tops[2]-tops[1]
+			}
+			if at.Y < 0 || at.Y+height > 480+1 {
 				t.Errorf("the focus is outside the window on %T: %v", o, at)
 			}
 			if x, ok := o.(fyne.Disableable); ok && x.Disabled() {

@@ -20,8 +20,8 @@ func (ed *Editor) copyMeeting() {
 	ed.options.MeetingForms.OpenCopyMeetingForm(agenda.MeetingRow{ID: ed.Meeting.ID, Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends}, true)
 }
 
-// buildOverview builds the meeting's details, its participants and the checklist of what is missing.
-func (ed *Editor) buildOverview() fyne.CanvasObject {
+// buildSummary builds the meeting's details and the card that opens its participants.
+func (ed *Editor) buildSummary() fyne.CanvasObject {
 	v := ed.Meeting.View
 	switch {
 	case !v.Exists && v.UnavailableErrorCode != "":
@@ -33,21 +33,46 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 	if when == "" {
 		when = i18n.T("desk.no_time")
 	}
-	facts := []fyne.CanvasObject{widget.NewText(i18n.JoinWithDots(v.Form.Kind, i18n.T("desk.summary", len(v.Items), v.PlannedMinutes, v.DocumentCount)), widget.StyleSecondary),
-		deskui.TextLineWithIcon(icons.Clock, when)}
-	if v.Form.Place != "" {
-		facts = append(facts, deskui.TextLineWithIcon(icons.MapPin, v.Form.Place))
-	}
+	contents := i18n.JoinWithDots(v.Form.Kind, i18n.T("desk.summary", len(v.Items), v.PlannedMinutes, v.DocumentCount))
+	details := widget.CardData{Badge: widget.Badge{Icon: icons.Clock}, Title: when, Subtitle: v.Form.Place, ShowChevron: v.CanEdit, Compact: true}
+	var edit func()
 	if v.CanEdit {
-		facts = append(facts, widget.NewButton(i18n.T("desk.edit_details"), widget.ButtonOutlined, ed.detailsForms.Open).WithIcon(icons.Pencil))
+		edit = ed.detailsForms.Open
 	}
 	var objects []fyne.CanvasObject
 	if !v.DraftDeletion.At.IsZero() {
 		objects = append(objects, ed.detailsForms.BuildDiscardedDraftPanel())
 	}
-	objects = append(objects, widget.NewPanel(widget.Column(10, facts...)),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), ShowChevron: true}, ed.participantPages.OpenParticipantList))
-	objects = append(objects, ed.readiness.build()...)
+	header := widget.Row(theme.Gap, 0, widget.NewText(contents, widget.StyleSecondary))
+	if v.CanEdit {
+		header.Add(widget.NewButton(i18n.T("desk.edit_details"), widget.ButtonBorderless, edit).WithIcon(icons.Pencil))
+	}
+	people := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), ShowChevron: true, Compact: true}
+	return widget.Column(8, append(objects, header, ed.arrangeCards(widget.NewCard(details, edit), widget.NewCard(people, ed.participantPages.OpenParticipantList)))...)
+}
+
+// arrangeCards stacks objects. In a wide column, it puts neighbouring cards side by side in pairs.
+func (ed *Editor) arrangeCards(objects ...fyne.CanvasObject) fyne.CanvasObject {
+	isCard := func(i int) bool { _, ok := objects[i].(*widget.Card); return ok }
+	column := widget.Column(theme.Gap)
+	for i := 0; i < len(objects); i++ {
+		if ed.hasWideMainColumn() && i+1 < len(objects) && isCard(i) && isCard(i+1) {
+			column.Objects = append(column.Objects, widget.EqualColumnsOrStack(theme.Gap, 280, objects[i], objects[i+1]))
+			i++
+		} else {
+			column.Objects = append(column.Objects, objects[i])
+		}
+	}
+	return column
+}
+
+// buildOverview builds the checklist of what is missing, and the cards for invitations and other actions.
+func (ed *Editor) buildOverview() fyne.CanvasObject {
+	v := ed.Meeting.View
+	if !v.Exists {
+		return nil
+	}
+	objects := ed.readiness.build()
 	if v.Phase != meeting.Draft && v.InvitationResponses.InviteeCount() > 0 {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.InvitationReplySummary(v.InvitationResponses), ShowChevron: true}, ed.participantPages.OpenInvitationReplies))
 	}
@@ -61,6 +86,7 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 	if draft {
 		objects = append(objects, ed.buildPublishProblemCards(v.PublishProblems)...)
 	}
+	objects = append(objects, widget.Divider())
 	row := func(title string, icon icons.Name, open func()) {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, ShowChevron: true, Compact: true}, open))
 	}
@@ -70,7 +96,7 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 	if ed.services.Agenda.Meetings().CanCreate {
 		row(i18n.T("desk.copy_this"), icons.Copy, ed.copyMeeting)
 	}
-	return widget.Column(theme.Gap, objects...)
+	return ed.arrangeCards(objects...)
 }
 
 // documentDeadlineLine shows the deadline for documents. It adds a warning if the holidays of the deadline's year are

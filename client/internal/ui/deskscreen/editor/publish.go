@@ -48,7 +48,7 @@ func (ed *Editor) openPublishPage() {
 				Subtitle: i18n.JoinWithDots(i18n.N("agenda.documents", len(i.Documents)), audienceText(i)), Compact: true}, nil))
 		}
 		objects = append(objects, ed.guestAccessCards()...)
-		return pane.FormLayout(i18n.T("desk.publish"), h.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, h.Back).WithHeight(widget.ButtonHeightLarge), send), objects...)
+		return pane.WideLayout(i18n.T("desk.publish"), h.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, h.Back).WithHeight(widget.ButtonHeightLarge), send), ed.arrangeCards(objects...))
 	})
 }
 
@@ -122,7 +122,7 @@ func (ed *Editor) openGuestInvitations() {
 					func() { ed.chooseAudience(i.ID) }))
 			}
 		}
-		return pane.FormLayout(i18n.T("desk.choose_invited"), h.Back, nil, objects...)
+		return pane.WideLayout(i18n.T("desk.choose_invited"), h.Back, nil, objects...)
 	})
 }
 

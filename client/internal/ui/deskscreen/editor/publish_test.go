@@ -84,10 +84,7 @@ func TestTapOnPublishProblemOpensPageToFixIt(t *testing.T) {
 func TestTapOnEveryPublishCheckHasVisibleEffect(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard(i18n.N("desk.lacking_reporter", 4))
-		if !b.ShowsText(i18n.T("desk.item_presenter")) || b.Host.Stack.Depth() != 1 {
-			t.Fatal("the presenter picker is not open")
-		}
-		b.TapCard("Trần Anh Tuấn")
+		b.PickOption("Trần Anh Tuấn")
 		if b.Host.Stack.Depth() != 0 || len(b.Fake.RecordedCalls) != 1 || !strings.Contains(b.Fake.RecordedCalls[0], "tuan") {
 			t.Errorf("calls = %q", b.Fake.RecordedCalls)
 		}

@@ -20,6 +20,11 @@ func TestScreenshots(t *testing.T) {
 	suite.TakeScreenshot(t, "copy-form", desktest.FakeFactoryForView(desktest.PublishedMeetingView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.copyMeeting() })
 	suite.TakeScreenshot(t, "copy-form-phone-en", desktest.FakeFactoryForView(desktest.PublishedMeetingView), desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.copyMeeting() })
 	suite.TakeScreenshot(t, "desk", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, choose("i2"))
+	suite.TakeScreenshot(t, "desk-1024", desktest.FakeWithDraftMeeting, fyne.NewSize(1024, 768), i18n.Vietnamese, desktest.LightTheme, func(b harness) {
+		b.UI.agendaTable.SetSelection("i3", "i4")
+		b.Host.Refresh()
+	})
+	suite.TakeScreenshot(t, "paste", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, pasteSampleAgenda)
 	suite.TakeScreenshot(t, "desk-en-dark", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.English, desktest.DarkTheme, choose("i2"))
 	suite.TakeScreenshot(t, "desk-200", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, nil)
 	suite.TakeScreenshot(t, "desk-upright", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, choose("i4"))
@@ -43,8 +48,8 @@ func TestScreenshots(t *testing.T) {
 	suite.TakeScreenshot(t, "handin-200", desktest.FakeFactoryForView(desktest.ViewWithDocumentSubmissions), desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, choose("i2"))
 	suite.TakeScreenshot(t, "item-phone", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, choose("i2"))
 	suite.TakeScreenshot(t, "item-form", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.editItem(b.UI.Meeting.View.Items[1]) })
-	suite.TakeScreenshot(t, "item-form-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.addItem() })
-	suite.TakeScreenshot(t, "item-form-200", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { b.UI.addItem() })
+	suite.TakeScreenshot(t, "item-form-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.openNewItem() })
+	suite.TakeScreenshot(t, "item-form-200", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { b.UI.openNewItem() })
 	suite.TakeScreenshot(t, "discarded", desktest.FakeFactoryForView(desktest.DiscardedMeetingView), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
 	suite.TakeScreenshot(t, "desk-sending", desktest.FakeFactoryForView(desktest.ViewWithUploads), desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
 	suite.TakeScreenshot(t, "publish", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openPublishPage() })
@@ -55,7 +60,7 @@ func TestPagesFitSmallPhone(t *testing.T) {
 	suite.AssertFitsPhone(t, map[string]func(harness){
 		"editor":      nil,
 		"item":        func(b harness) { b.UI.selectItem("i1"); b.UI.selectItem("i2") },
-		"add item":    func(b harness) { b.UI.addItem() },
+		"add item":    func(b harness) { b.UI.openNewItem() },
 		"publish":     func(b harness) { b.UI.openPublishPage() },
 		"audience":    func(b harness) { b.UI.chooseAudience("i5") },
 		"invitations": func(b harness) { b.UI.openGuestInvitations() },

@@ -34,11 +34,11 @@ func TestUndo(t *testing.T) {
 	}, []string{"change i5: Nhân sự|Sở Nội vụ||discuss|30", "audience i5: false [lan]"},
 		[]string{"change i5: Công tác nhân sự|Sở Nội vụ||discuss|30", "audience i5: true [lan]"}, []string{"change i5: Nhân sự|Sở Nội vụ||discuss|30", "audience i5: false [lan]"})
 	assertUndoable(t, "new item", func(b harness) {
-		b.UI.addItem()
+		b.UI.openNewItem()
 		b.TextFieldAt(0).SetText("Nội dung khác")
 		b.PressButton(i18n.T("common.add"))
 	}, []string{"add Nội dung khác|||discuss|0|false|[]"}, []string{"remove new"}, []string{`restore new before ""`})
-	assertUndoable(t, "delete item", func(b harness) { b.UI.removeItem(b.Fake.View.Items[1]) }, []string{"remove i2"}, []string{`restore i2 before "i3"`}, []string{"remove i2"})
+	assertUndoable(t, "delete item", func(b harness) { b.UI.Meeting.ShowCommandResult(b.UI.removeItem(b.Fake.View.Items[1])) }, []string{"remove i2"}, []string{`restore i2 before "i3"`}, []string{"remove i2"})
 }
 
 func TestUndoRedoSequence(t *testing.T) {

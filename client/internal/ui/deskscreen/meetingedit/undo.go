@@ -15,6 +15,9 @@ type UndoStep struct {
 	// Description is shown to the user, for example "Đã xóa nội dung 3".
 	Description string
 	Undo, Redo  func() error // Undo is nil for an irreversible step, which also blocks undoing earlier steps
+	// Notice, if set, returns the text to show instead of Description, or "" for none. It is for a step that is still
+	// running or may yet fail, such as an upload.
+	Notice func() string
 }
 
 // UndoHistory holds the steps of one meeting, oldest first.
@@ -24,11 +27,18 @@ type UndoHistory struct {
 	// notices, so that the timer of an old notice does not clear a newer one.
 	FooterMessage       string
 	latestMessageNumber int
+	// batch collects the recorded steps while DoEach runs, and is nil otherwise.
+	batch *[]*UndoStep
 }
 
 // RecordUndoStep adds a step to the history and shows its description.
 func (m *Session) RecordUndoStep(s UndoStep) *UndoStep {
 	h := &m.History
+	if h.batch != nil {
+		*h.batch = append(*h.batch, &s)
+		m.Reload()
+		return &s
+	}
 	h.undoStack = append(h.undoStack, &s)
 	h.undoStack = h.undoStack[max(0, len(h.undoStack)-pane.MaxUndoSteps):]
 	h.redoStack = nil
@@ -103,7 +113,7 @@ func (m *Session) Redo() {
 // UndoBanner returns the notice about the last step with its undo or redo action, or nil.
 func (m *Session) UndoBanner() fyne.CanvasObject {
 	h := &m.History
-	if h.FooterMessage == "" || !m.View.CanEdit {
+	if h.noticeText() == "" || !m.View.CanEdit {
 		return nil
 	}
 	action, do := "", func() {}
@@ -112,7 +122,15 @@ func (m *Session) UndoBanner() fyne.CanvasObject {
 	} else if n := len(h.redoStack); n > 0 && h.FooterMessage == i18n.T("desk.undone", h.redoStack[n-1].Description) {
 		action, do = i18n.T("common.redo"), m.Redo
 	}
-	return widget.NewBanner(widget.BannerNotice, h.FooterMessage, action, do)
+	return widget.NewBanner(widget.BannerNotice, h.noticeText(), action, do)
+}
+
+// noticeText returns the text that the footer shows now.
+func (h *UndoHistory) noticeText() string {
+	if n := len(h.undoStack); n > 0 && h.undoStack[n-1].Notice != nil && h.FooterMessage == h.undoStack[n-1].Description {
+		return h.undoStack[n-1].Notice()
+	}
+	return h.FooterMessage
 }
 
 // isNextToUndo reports whether s is the next step to undo.

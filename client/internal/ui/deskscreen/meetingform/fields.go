@@ -9,6 +9,8 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )
@@ -32,6 +34,7 @@ type meetingFields struct {
 // device. It is the ID of the meeting being edited or copied.
 func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFields {
 	f := form.New(mf.host, "meeting", draftID)
+	f.UseFullWidth = true
 	x := &meetingFields{form: f,
 		title:     f.AddInput(i18n.T("desk.meeting_title"), i18n.T("desk.meeting_title_hint"), m.Title, true, meeting.MaxTitle),
 		kind:      f.AddInput(i18n.T("desk.kind"), i18n.T("desk.kind_hint"), m.Kind, false, meeting.MaxKind),
@@ -53,7 +56,8 @@ func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFi
 }
 
 func (x *meetingFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.title.Field, x.kind.Object(), x.place.Object(), form.NewFieldPair(x.firstDay.Field, x.startTime.Field), form.NewFieldPair(x.lastDay.Field, x.endTime.Field), x.formOfAddress.Object(i18n.T("desk.address"))}
+	return []fyne.CanvasObject{x.title.Field, widget.EqualColumnsOrStack(theme.Gap, 320, x.kind.Object(), x.place.Object()),
+		widget.EqualColumnsOrStack(theme.Gap, 460, form.NewFieldPair(x.firstDay.Field, x.startTime.Field), form.NewFieldPair(x.endTime.Field, x.lastDay.Field)), x.formOfAddress.Object(i18n.T("desk.address"))}
 }
 
 // readFormValues returns the form's values. If the times are inconsistent, it shows an error under the field and

@@ -29,7 +29,7 @@ func TestInvalidFieldsShowErrors(t *testing.T) {
 		b.TextFieldAt(0).SetText("Giao ban")
 		b.TextFieldAt(3).SetText("30/11/2026")
 		b.TextFieldAt(4).SetText("14:00")
-		b.TextFieldAt(6).SetText("13:00")
+		b.TextFieldAt(5).SetText("13:00")
 		b.PressButton(i18n.T("desk.create"))
 		b.AssertCalls()
 		if !b.ShowsText(i18n.T("desk.ends_before")) {

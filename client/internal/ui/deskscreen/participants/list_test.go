@@ -1,11 +1,16 @@
 package participants
 
 import (
+	"slices"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestIsChairmanPosition(t *testing.T) {
@@ -23,18 +28,16 @@ func TestIsChairmanPosition(t *testing.T) {
 func TestParticipants(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenParticipantList()
-		b.PressButton(i18n.T("desk.add_person"))
-		b.TapIconButton(i18n.T("role.guest"))
-		b.TapCard("Phạm Thị Ngọc Ánh")
-		b.TapCard("Đỗ Văn Hưng")
+		b.TickRows("Phạm Thị Ngọc Ánh", "Đỗ Văn Hưng")
 		b.PressButton(i18n.N("desk.add_count", 2))
+		b.PickOption(i18n.T("role.item_guest"))
 		b.TapCard("Trần Anh Tuấn")
 		b.TapIconButton(i18n.T("role.chair"))
 		b.PressButton(i18n.T("common.done"))
 		b.TapCard("Nguyễn Quốc Bảo")
 		b.TapIconButton(i18n.T("role.guest"))
-		b.TapCard(i18n.T("desk.no_stand_in"))
-		b.TapCard("Trần Anh Tuấn")
+		b.OpenDropDown(i18n.T("desk.stand_in"))
+		b.PickOption("Trần Anh Tuấn")
 		b.PressButton(i18n.T("common.done"))
 		b.TapCard("Nguyễn Quốc Bảo")
 		b.PressButton(i18n.T("desk.remove_participant"))
@@ -47,16 +50,88 @@ func TestFocusSurvivesRemoteChanges(t *testing.T) {
 	uitest.RequireDesktop(t)
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenParticipantList()
-		b.FocusCard("Lê Thu Hà")
+		people, id := b.FindRow("Lê Thu Hà")
+		b.Canvas.Focus(people)
+		people.SetCursor(id)
+		assertCursorOn := func(want string) {
+			t.Helper()
+			b.PressKeys(fyne.KeySpace)
+			if got := people.Selection(); !slices.Equal(got, []string{want}) {
+				t.Errorf("the cursor is on %q, want %s", got, want)
+			}
+			b.PressKeys(fyne.KeySpace)
+		}
 		b.Fake.View.People = append(b.Fake.View.People[:0:0], b.Fake.View.People[1:]...)
 		b.Host.Refresh()
-		if b.FocusedCardTitle() != "Lê Thu Hà" {
-			t.Errorf("the focus is on %q", b.FocusedCardTitle())
-		}
+		assertCursorOn("ha")
 		b.Fake.View.People = append(b.Fake.View.People[:1:1], b.Fake.View.People[2:]...)
 		b.Host.Refresh()
-		if b.FocusedCardTitle() != "Đỗ Thị Lan" { // the row that took her position
-			t.Errorf("the focus is on %q", b.FocusedCardTitle())
+		assertCursorOn("lan") // the row that took her position
+	})
+}
+
+func TestChangeRolesInTable(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.OpenParticipantList()
+		b.PressCell("Nguyễn Quốc Bảo", 2)
+		b.PickOption(i18n.T("role.whole_meeting_guest"))
+		if p := b.Fake.View.People[4]; !p.WholeMeetingGuest || len(p.Roles) > 0 {
+			t.Errorf("the guest is %+v", p)
 		}
+		b.Fake.RecordedCalls = nil
+		b.TickRows("Trần Anh Tuấn", "Lê Thu Hà", "Đỗ Thị Lan", "Màn hình Phòng họp A") // the secretary and the display keep their roles
+		b.PressButton(i18n.T("desk.change_role"))
+		b.PickOption(i18n.T("role.delegate"))
+		b.PressButton(i18n.T("common.undo"))
+		b.AssertCalls("participant tuan [] false ", "participant ha [] false ", "participant ha [] true ", "participant tuan [] true ")
+	})
+}
+
+func TestRemoveSeveralParticipants(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.OpenParticipantList()
+		b.TickRows("Trần Anh Tuấn", "Lê Thu Hà")
+		b.PressButton(i18n.T("common.remove"))
+		b.AssertCalls()
+		b.PressButton(i18n.T("common.remove"))
+		b.AssertCalls("remove participant tuan", "remove participant ha")
+	})
+}
+
+// On a phone, the roster has a page of its own. A search does not lose the people who are already ticked.
+func TestAddChairmanOnPhone(t *testing.T) {
+	f := desktest.NewFake(desktest.EmptyMeetingView())
+	f.View.NonParticipants[1].Position = "Chủ tịch UBND xã"
+	suite.RunWithFake(t, f, desktest.PhoneWindowSize, func(b harness) {
+		b.UI.OpenParticipantList()
+		b.PressButton(i18n.T("desk.add_person"))
+		b.TapCard("Phạm Thị Ngọc Ánh")
+		b.TextFieldAt(0).SetText("hung")
+		b.TextFieldAt(0).OnSubmitted("hung")
+		b.PressButton(i18n.N("desk.add_count", 2))
+		b.PickOption(i18n.T("role.member"))
+		b.AssertCalls("participant anh [] true ", "participant hung [chair] true ")
+		if b.Host.Stack.Depth() != 1 {
+			t.Error("the roster is still open")
+		}
+	})
+}
+
+func TestSavedGroups(t *testing.T) {
+	f := desktest.FakeWithDraftMeeting()
+	f.SavedGroups = []admin.Group{{ID: "g", Name: "Ủy ban", Participants: []meeting.Participant{{Person: "tuan"}, {Person: "anh", Member: true}}}}
+	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
+		b.UI.OpenParticipantList()
+		b.PressButton(i18n.T("groups.add"))
+		b.PickOption("Ủy ban") // a participant keeps the role that they have
+		b.PressButton(i18n.T("groups.add"))
+		b.PickOption(i18n.T("groups.delete"))
+		b.PickOption("Ủy ban")
+		b.PressButton(i18n.T("common.delete"))
+		b.TickRows("Nguyễn Văn Minh", "Lê Thu Hà")
+		b.PressButton(i18n.T("groups.save"))
+		b.TextFieldAt(0).SetText("Thường trực")
+		b.PressButton(i18n.T("common.save"))
+		b.AssertCalls("participant anh [] true ", "remove group g", "save group Thường trực: [minh ha]")
 	})
 }

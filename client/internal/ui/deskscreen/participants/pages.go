@@ -1,5 +1,5 @@
-// Package participants is the part of the meeting editor that manages who takes part: their roles, their stand-ins and
-// their replies to the invitation. Pages is the main type.
+// Package participants is the part of the meeting editor that manages who takes part: their roles, their stand-ins,
+// their replies to the invitation, and the room's saved groups. Pages is the main type.
 package participants
 
 import (
@@ -36,11 +36,17 @@ type MeetingAdmin interface {
 // RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface {
 	People() admin.PeopleView
+	Groups() []admin.Group
+	SaveGroup(name string, participants []meeting.Participant, done func(error))
+	RemoveGroup(id roster.GroupID, done func(error))
 	AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) meeting.PersonID
 }
 
 // Pages opens the participant pages of one meeting. Use it only on the main goroutine.
 type Pages struct {
+	// OnImportPeople opens the page that adds pasted people to the room's roster. It may be nil.
+	OnImportPeople func()
+
 	host     *pane.Host
 	meeting  *meetingedit.Session
 	services Services

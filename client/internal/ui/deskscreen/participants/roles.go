@@ -18,7 +18,7 @@ import (
 )
 
 func sameParticipant(a, b meeting.Participant) bool {
-	return a.Member == b.Member && a.Chairman == b.Chairman && a.StandInFor == b.StandInFor &&
+	return a.Member == b.Member && a.Chairman == b.Chairman && a.StandInFor == b.StandInFor && a.WholeMeetingGuest == b.WholeMeetingGuest &&
 		!slices.ContainsFunc(assignableRoles, func(f meeting.Role) bool { return a.HasRole(f) != b.HasRole(f) })
 }
 
@@ -28,6 +28,7 @@ func mergeParticipant(current, from, to meeting.Participant, ifUnchanged bool) m
 	form.MergeField(&current.Member, from.Member, to.Member, ifUnchanged)
 	form.MergeField(&current.Chairman, from.Chairman, to.Chairman, ifUnchanged)
 	form.MergeField(&current.StandInFor, from.StandInFor, to.StandInFor, ifUnchanged)
+	form.MergeField(&current.WholeMeetingGuest, from.WholeMeetingGuest, to.WholeMeetingGuest, ifUnchanged)
 	current.Roles = slices.Clone(current.Roles)
 	for _, f := range assignableRoles {
 		on := current.HasRole(f)
@@ -48,26 +49,20 @@ type participantFields struct {
 	form           *form.Form
 	roles          *form.OptionGroup
 	isMemberOption *form.OptionGroup
-	standIn        *standInField
-	editTracker    meetingedit.FormEditTracker[meeting.Participant]
+	standIn        *deskui.PersonDropDown
+	editTracker    *meetingedit.FormEditTracker[meeting.Participant]
 }
 
 // editParticipant opens the autosaving form for a participant's roles. The form has a button that removes the
 // participant from the meeting.
 func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 	h := pp.host
-	x := &participantFields{form: form.New(h, "part", pp.meeting.ID, string(p.Person)), roles: form.NewOptionGroup(true, roleLabels()), isMemberOption: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}), standIn: pp.newStandInField(p)}
-	x.editTracker = meetingedit.FormEditTracker[meeting.Participant]{Session: pp.meeting, BaseValue: p.Participant, Merge: mergeParticipant, Equal: sameParticipant,
-		Current: func() (meeting.Participant, bool) {
-			now, ok := pp.meeting.Participant(p.Person)
-			return now.Participant, ok
-		},
-		Set:      func(_, want meeting.Participant) error { return pp.saveParticipant(want) },
-		Describe: func() string { return i18n.T("desk.did_person", p.Name) }}
+	x := &participantFields{form: form.New(h, "part", pp.meeting.ID, string(p.Person)), roles: form.NewOptionGroup(true, roleLabels()), isMemberOption: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}), standIn: pp.newStandInDropDown(p)}
+	x.editTracker = pp.newEditTracker(p)
 	x.setFormValues(p.Participant)
-	x.roles.OnChange, x.isMemberOption.OnChange, x.standIn.onChange = x.form.ScheduleAutosave, x.form.ScheduleAutosave, x.form.ScheduleAutosave
+	x.roles.OnChange, x.isMemberOption.OnChange, x.standIn.OnChanged = x.form.ScheduleAutosave, x.form.ScheduleAutosave, x.form.ScheduleAutosave
 	x.form.NonTextControlValues = func() any {
-		return []any{slices.Clone(x.roles.Selected), slices.Clone(x.isMemberOption.Selected), x.standIn.representedMember}
+		return []any{slices.Clone(x.roles.Selected), slices.Clone(x.isMemberOption.Selected), x.standIn.Selected()}
 	}
 	x.form.Autosave = func() error { return x.editTracker.Save(x.readFormValues()) }
 	x.form.OnModelChange = x.applyRemoteChanges
@@ -85,7 +80,7 @@ func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 	}).WithIcon(icons.Trash2)
 	objects := append([]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinWithDots(p.Position, p.Unit), widget.StyleSecondary)}, pp.buildUpdateFromRosterPanel(x.form, p)...)
 	x.form.Open(i18n.T("desk.person_role"), i18n.T("common.done"), append(objects,
-		x.roles.Object(i18n.T("desk.functions")), x.isMemberOption.Object(i18n.T("desk.roll")), widget.Column(4, form.NewControlLabel(i18n.T("desk.stand_in")), x.standIn.card), widget.NewText(i18n.T("desk.functions_help"), widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, remove))...)
+		x.roles.Object(i18n.T("desk.functions")), x.isMemberOption.Object(i18n.T("desk.roll")), x.standIn.Field, widget.NewText(i18n.T("desk.functions_help"), widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, remove))...)
 }
 
 // buildUpdateFromRosterPanel offers to update a participant's name and position from the room's roster. A meeting
@@ -117,18 +112,18 @@ func (x *participantFields) setFormValues(p meeting.Participant) {
 	}
 	x.isMemberOption.Set(0, p.Member)
 	x.isMemberOption.Set(1, p.Chairman)
-	x.standIn.representedMember = p.StandInFor
-	x.standIn.updateCard()
+	x.standIn.Select(p.StandInFor)
 }
 
 // readFormValues returns the participant with the values of the fields applied.
 func (x *participantFields) readFormValues() meeting.Participant {
-	chosen := meeting.Participant{Member: x.isMemberOption.Selected[0] || x.isMemberOption.Selected[1], Chairman: x.isMemberOption.Selected[1], StandInFor: x.standIn.representedMember}
+	chosen := meeting.Participant{Member: x.isMemberOption.Selected[0] || x.isMemberOption.Selected[1], Chairman: x.isMemberOption.Selected[1], StandInFor: x.standIn.Selected()}
 	for i, fn := range assignableRoles {
 		if x.roles.Selected[i] {
 			chosen.Roles = append(chosen.Roles, fn)
 		}
 	}
+	chosen.WholeMeetingGuest = x.editTracker.BaseValue.WholeMeetingGuest && !chosen.Member && len(chosen.Roles) == 0
 	if chosen.Member {
 		chosen.StandInFor = "" // a member cannot be a stand-in
 	}
@@ -143,47 +138,13 @@ func (x *participantFields) applyRemoteChanges() {
 	}
 }
 
-// standInField is the form field that selects which absent member this participant replaces at the meeting.
-type standInField struct {
-	pages             *Pages
-	person            meeting.PersonID
-	representedMember meeting.PersonID
-	card              *widget.Card
-	onChange          func()
-}
-
-func (pp *Pages) newStandInField(p admin.ParticipantRow) *standInField {
-	s := &standInField{pages: pp, person: p.Person, representedMember: p.StandInFor}
-	s.card = widget.NewCard(widget.CardData{}, s.pickRepresentedMember)
-	s.updateCard()
-	return s
-}
-
-func (s *standInField) updateCard() {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("desk.no_stand_in"), ShowChevron: true}
-	if p, ok := s.pages.meeting.Participant(s.representedMember); ok {
-		data.Title, data.Subtitle = p.Name, i18n.JoinWithDots(p.Position, p.Unit)
-	}
-	s.card.Set(data)
-}
-
-// pickRepresentedMember lets the user choose the person whom the stand-in represents, from the people who must reply
-// to the invitation.
-func (s *standInField) pickRepresentedMember() {
-	h := s.pages.host
-	var members []device.PersonRow
-	for _, p := range s.pages.meeting.View.People {
-		if p.ExpectsRSVP() && p.Person != s.person {
-			members = append(members, device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit})
+// newStandInDropDown offers the people whom a participant can represent: those who must reply to the invitation.
+func (pp *Pages) newStandInDropDown(standIn admin.ParticipantRow) *deskui.PersonDropDown {
+	var people []device.PersonRow
+	for _, p := range pp.meeting.View.People {
+		if p.ExpectsRSVP() && p.Person != standIn.Person {
+			people = append(people, device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit})
 		}
 	}
-	list := deskui.NewPersonPicker(members, []meeting.PersonID{s.representedMember})
-	list.OnPick = func(id meeting.PersonID) {
-		s.representedMember = id
-		s.updateCard()
-		h.Back()
-		s.onChange()
-	}
-	none := widget.NewButton(i18n.T("desk.no_stand_in"), widget.ButtonOutlined, func() { list.OnPick("") })
-	h.Stack.Push(list.Page(i18n.T("desk.stand_in"), h.Back, none, i18n.T("desk.nobody_yet")))
+	return deskui.NewPersonDropDown(i18n.T("desk.stand_in"), i18n.T("desk.no_stand_in"), people, standIn.StandInFor)
 }

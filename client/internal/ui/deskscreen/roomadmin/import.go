@@ -19,8 +19,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// openPeopleImportPage opens the page for pasting a table of people, with a live preview.
-func (rp *Pages) openPeopleImportPage() {
+// OpenPeopleImportPage opens the page for pasting a table of people, with a live preview.
+func (rp *Pages) OpenPeopleImportPage() {
 	entry := fynewidget.NewMultiLineEntry()
 	entry.SetMinRowsVisible(6)
 	entry.Wrapping = fyne.TextWrapOff

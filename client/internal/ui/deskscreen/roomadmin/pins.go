@@ -42,7 +42,7 @@ func (rp *Pages) openPINReset() {
 		}
 		give.SetEnabled(n > 0)
 	}
-	all := widget.NewButton(i18n.T("pins.all"), widget.ButtonOutlined, func() { p.ToggleSelectAll(i18n.T("desk.roster_empty")) })
+	all := widget.NewButton(i18n.T("pins.all"), widget.ButtonOutlined, p.SelectAll)
 	p.Header = widget.Column(8, widget.NewText(i18n.T("pins.help"), widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, all))
 	rp.host.Stack.Push(p.Page(i18n.T("pins.title"), rp.host.Back, give, i18n.T("desk.roster_empty")))
 }

@@ -54,7 +54,7 @@ func (rp *Pages) buildRosterHeader(v admin.PeopleView) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(v.RoomName, widget.StyleHeading)}
 	if v.CanEdit {
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.add_person"), widget.ButtonFilled, rp.addToRoster).WithIcon(icons.Plus),
-			widget.NewButton(i18n.T("desk.paste_people"), widget.ButtonOutlined, rp.openPeopleImportPage).WithIcon(icons.Copy),
+			widget.NewButton(i18n.T("desk.paste_people"), widget.ButtonOutlined, rp.OpenPeopleImportPage).WithIcon(icons.Copy),
 			widget.NewButton(i18n.T("pins.title"), widget.ButtonOutlined, rp.openPINReset).WithIcon(icons.KeyRound),
 			widget.NewButton(i18n.T("desk.name_room"), widget.ButtonOutlined, rp.editRoomName).WithIcon(icons.Pencil),
 			widget.NewButton(i18n.T("sign_ins.title"), widget.ButtonOutlined, func() { signinlog.Open(rp.host, rp.services.RoomAdmin) }).WithIcon(icons.LogIn)}

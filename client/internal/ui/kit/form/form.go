@@ -62,6 +62,8 @@ type Form struct {
 	draft    *pane.Draft
 	// TextArea is an optional multi-line field in addition to inputs.
 	TextArea *input.TextField
+	// UseFullWidth gives the page the whole width of the window. Set it for a form that has several columns.
+	UseFullWidth bool
 }
 
 // AutosaveDelay is how long typing must pause before a form autosaves.
@@ -313,7 +315,11 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 		buttons = widget.NewWrappingRow(theme.Gap, f.SubmitButton, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary))
 	}
 	page := pane.Page{OnBack: f.CloseAfterConfirmingUnsavedInput}
-	page.Object = pane.FormLayout(title, f.CloseAfterConfirmingUnsavedInput, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
+	layout := pane.FormLayout
+	if f.UseFullWidth {
+		layout = pane.WideLayout
+	}
+	page.Object = layout(title, f.CloseAfterConfirmingUnsavedInput, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
 	f.Refresh = page.Object.Refresh
 	if f.OnModelChange != nil {
 		page.Refresh = func() bool { f.OnModelChange(); return true }

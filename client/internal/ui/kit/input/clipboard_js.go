@@ -38,3 +38,6 @@ func copyViaTextArea(text string) {
 	document.Call("execCommand", "copy")
 	field.Call("remove")
 }
+
+// ClipboardText returns "", because a browser would ask the user for permission to read the clipboard.
+func ClipboardText() string { return "" }

@@ -101,6 +101,9 @@ func (l *textEntry) TypedKey(e *fyne.KeyEvent) {
 	}
 }
 
+// AcceptsTab implements fyne.Tabbable. Tab always moves the focus, also out of a multi-line field.
+func (l *textEntry) AcceptsTab() bool { return false }
+
 func (l *textEntry) Holds(x any) bool { return l == x }
 
 // isFunctionKey reports whether name is one of F1 to F12.
@@ -208,6 +211,12 @@ func (f *TextField) SetTextAndMoveToEnd(text string) {
 		return
 	}
 	f.entry.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd})
+}
+
+// SetTextAndSelectAll replaces the content and selects it, so that typing or pasting replaces it.
+func (f *TextField) SetTextAndSelectAll(text string) {
+	f.entry.SetText(text)
+	f.entry.TypedShortcut(&fyne.ShortcutSelectAll{})
 }
 
 // InsertSentence inserts a sentence at the cursor. It starts a new line unless the preceding text ends in a space,

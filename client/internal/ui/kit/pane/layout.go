@@ -98,6 +98,9 @@ func (a *responsiveWidget) Resize(size fyne.Size) {
 // MinSize implements fyne.CanvasObject. The minimum is fixed; the widget fills the space it is given.
 func (a *responsiveWidget) MinSize() fyne.Size { return fyne.NewSize(280, 120) }
 
+// Parts returns the content, so that the focus inside it can be saved and restored.
+func (a *responsiveWidget) Parts() []fyne.CanvasObject { return a.container.Objects }
+
 func (a *responsiveWidget) CreateRenderer() fyne.WidgetRenderer {
 	return fynewidget.NewSimpleRenderer(a.container)
 }

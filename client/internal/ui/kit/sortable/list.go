@@ -48,6 +48,7 @@ type List struct {
 	widgetsByRowID map[string]*rowWidgets
 	dropIndicator  *canvas.Rectangle // transparent rather than hidden when idle, because Fyne loses track of a hidden object's canvas
 	drag           *dragState
+	body           Body // nil if the rows are cards
 }
 
 // cachedRowHeight caches the height of a row at one width and scale. Measuring long texts is the most expensive part
@@ -145,6 +146,10 @@ func (l *List) measure(width float32) {
 		return
 	}
 	l.width, l.scale = width, theme.Scale()
+	if l.body != nil {
+		l.rowOffsets = l.body.RowTops(width - l.bodyX())
+		return
+	}
 	l.rowOffsets = make([]float32, 0, len(l.rows)+1)
 	y := float32(0)
 	old := l.heightsByRowID
@@ -185,6 +190,11 @@ func (l *List) UpdateVisibleRows() {
 	if l.rowOffsets == nil || l.width <= 0 {
 		return
 	}
+	layout := l.layoutRow
+	if l.body != nil {
+		layout = l.layoutHandle
+		l.placeBody()
+	}
 	from, to := l.visibleRange()
 	room := (to - from) / 2
 	keep := map[string]bool{}
@@ -194,7 +204,7 @@ func (l *List) UpdateVisibleRows() {
 			continue
 		}
 		keep[r.ID] = true
-		l.layoutRow(i, r)
+		layout(i, r)
 	}
 	for id, w := range l.widgetsByRowID {
 		if !keep[id] && !l.hasFocus(w) {
@@ -233,7 +243,7 @@ func (l *List) newRowWidgets(r Row) *rowWidgets {
 	if l.OnTap != nil {
 		w.card.OnTapped = func() { l.OnTap(r.ID) }
 	}
-	keys := func(s fyne.Shortcut) bool { return l.handleShortcut(r.ID, s) }
+	keys := func(s fyne.Shortcut) bool { return l.HandleShortcut(r.ID, s) }
 	w.card.OnShortcut, w.handle.OnShortcut = keys, keys
 	w.card.OnFocus(func() { l.scrollIntoView(w.card) })
 	w.handle.OnFocus(func() { l.scrollIntoView(w.handle) })
@@ -268,8 +278,8 @@ func sameLayout(a, b Row) bool {
 	return true
 }
 
-// handleShortcut moves a row on Alt and an arrow key, and reports whether it handled the shortcut.
-func (l *List) handleShortcut(id string, s fyne.Shortcut) bool {
+// HandleShortcut moves a row on Alt and an arrow key, and reports whether it handled the shortcut.
+func (l *List) HandleShortcut(id string, s fyne.Shortcut) bool {
 	key, ok := s.(*desktop.CustomShortcut)
 	if !ok || key.Modifier != fyne.KeyModifierAlt || !l.reorderable {
 		return false
@@ -435,6 +445,9 @@ func (r *listRenderer) MinSize() fyne.Size {
 // Parts returns the rendered rows in list order, which is the Tab order.
 func (l *List) Parts() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
+	if l.body != nil {
+		out = append(out, l.body)
+	}
 	for _, row := range l.rows {
 		if w, ok := l.widgetsByRowID[row.ID]; ok {
 			out = append(out, w.handle, w.card)

@@ -92,5 +92,18 @@ func (t *Table) placeEditor(g *geometry) []fyne.CanvasObject {
 // openOptions shows the drop-down of the cell under the cursor.
 func (t *Table) openOptions(c placedCell) {
 	render.Place(t.menuAnchor, c.x, t.geometryFor(t.Size().Width).rowTops[t.cursorRow]+c.y, c.width, c.height)
-	dropdown.Menu{Options: dropdown.Labels(c.Options...), Selected: []int{slices.Index(c.Options, c.Text)}, OnPicked: c.OnChoose}.ShowBelow(t.menuAnchor)
+	options := dropdown.Labels(c.Options...)
+	for i, detail := range c.OptionDetails {
+		options[i].Detail = detail
+	}
+	dropdown.Menu{Options: options, Selected: []int{slices.Index(c.Options, c.Text)}, OnPicked: c.OnChoose}.ShowBelow(t.menuAnchor)
+}
+
+// CommitEdit saves the text of an open editor, and reports whether no editor is open afterwards. Call it before acting
+// on the data, because pressing a button does not take the focus from the editor.
+func (t *Table) CommitEdit() bool {
+	if t.editor != nil {
+		t.saveEditor(t.editor)
+	}
+	return t.editor == nil
 }

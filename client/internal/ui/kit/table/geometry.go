@@ -201,6 +201,9 @@ func (t *Table) HeightFor(width float32) float32 {
 	return t.geometryFor(width).rowTops[len(t.rows)]
 }
 
+// RowTops returns the top of each row at a width, followed by the table's height. The caller must not modify it.
+func (t *Table) RowTops(width float32) []float32 { return t.geometryFor(width).rowTops }
+
 // viewport returns the part of the table that the parent scroll shows. ok is false if that is not known.
 func (t *Table) viewport() (top, height float32, ok bool) {
 	if t.scroll == nil {

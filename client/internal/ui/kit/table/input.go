@@ -46,6 +46,13 @@ func (t *Table) press(row, column int, modifier fyne.KeyModifier) {
 		return
 	}
 	t.activateCursorCell()
+	t.notifyCursorMoved()
+}
+
+func (t *Table) notifyCursorMoved() {
+	if t.OnCursorMoved != nil && len(t.rows) > 0 {
+		t.OnCursorMoved(t.cursorID())
+	}
 }
 
 // displayedCells returns the cells of a row with their bounds.
@@ -146,6 +153,7 @@ func (t *Table) moveCursor(key fyne.KeyName) bool {
 	if t.shiftHeld && vertical {
 		t.selectRange(from, t.cursorRow, true)
 	}
+	t.notifyCursorMoved()
 	return true
 }
 
@@ -171,10 +179,12 @@ func (t *Table) runKeyAction(key fyne.KeyName) bool {
 	return true
 }
 
-// TypedShortcut implements fyne.Shortcutable. Shortcuts other than Ctrl+A go to the canvas.
+// TypedShortcut implements fyne.Shortcutable. Shortcuts other than Ctrl+A go to OnShortcut, then to the canvas.
 func (t *Table) TypedShortcut(s fyne.Shortcut) {
 	if _, ok := s.(*fyne.ShortcutSelectAll); ok {
 		t.selectAll(true)
+	} else if t.OnShortcut != nil && t.OnShortcut(t.cursorID(), s) {
+		t.scrollToCursor() // the shortcut may have moved the row
 	} else if c, ok := t.canvas().(fyne.Shortcutable); ok {
 		c.TypedShortcut(s)
 	}

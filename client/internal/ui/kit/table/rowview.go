@@ -29,6 +29,7 @@ type rowView struct {
 // rowState is what a row displays besides its cells.
 type rowState struct {
 	selected     bool
+	highlighted  bool
 	hasCursor    bool
 	cursorColumn int
 }
@@ -42,7 +43,7 @@ func newRowView(t *Table, id string) *rowView {
 // update redraws the view if its row has changed. New rows always come with a new geometry.
 func (v *rowView) update(g *geometry, row int) {
 	t := v.table
-	state := rowState{selected: t.selected[v.id]}
+	state := rowState{selected: t.selected[v.id], highlighted: row != headerRow && t.rows[row].Highlighted}
 	if row == headerRow {
 		state.selected = t.allSelected()
 	} else if t.hasFocus && t.cursorRow == row {
@@ -140,11 +141,14 @@ func (v *rowView) paint(p *painter, size fyne.Size) {
 	background := theme.CardBackground
 	if v.id == "" {
 		background = theme.DisabledBackground
-	} else if v.state.selected {
+	} else if v.state.selected || v.state.highlighted {
 		background = theme.AccentBackground
 	}
 	p.rect(background, "", 0, 0, 0, size.Width, size.Height)
 	p.rect(theme.SeparatorColor, "", 0, 0, size.Height-1, size.Width, 1)
+	if v.state.highlighted {
+		p.rect(theme.AccentColor, "", 0, 0, 0, theme.Scaled(4), size.Height)
+	}
 	if width := v.geometry.checkWidth; width > 0 {
 		side := theme.Scaled(symbolSize)
 		p.checkbox(v.state.selected, (width-side)/2, (size.Height-side)/2)

@@ -32,6 +32,8 @@ type Row struct {
 	ID string
 	// Cells has at most one entry per column.
 	Cells []Cell
+	// Highlighted marks the row whose details are shown elsewhere on the screen.
+	Highlighted bool
 }
 
 // Cell is the content of one cell. Text wraps and is never truncated. Set at most one of OnEdit, OnChoose and OnPress.
@@ -49,6 +51,8 @@ type Cell struct {
 	// OnChoose makes the cell a drop-down of Options, and receives the index of the chosen one.
 	OnChoose func(index int)
 	Options  []string
+	// OptionDetails is nil, or holds a second line for each option.
+	OptionDetails []string
 	// OnPress makes the cell a button.
 	OnPress func()
 }
@@ -67,6 +71,10 @@ type Table struct {
 	OnActivated func(id string)
 	// OnDelete, if set, is called on the Delete key with the selected rows, or else the row under the cursor.
 	OnDelete func(ids []string)
+	// OnCursorMoved, if set, is called after a key or a press on a cell has moved the cursor.
+	OnCursorMoved func(id string)
+	// OnShortcut, if set, receives shortcuts with the row under the cursor, and reports whether it handled them.
+	OnShortcut func(id string, s fyne.Shortcut) bool
 
 	columns   []Column
 	rows      []Row
@@ -127,9 +135,20 @@ func (t *Table) SetRows(rows []Row) {
 	t.Refresh()
 }
 
+// Rows returns the rows. The caller must not modify them.
+func (t *Table) Rows() []Row { return t.rows }
+
 func (t *Table) hasRow(id string) bool {
 	_, ok := t.indexByID[id]
 	return ok
+}
+
+// SetCursor moves the keyboard cursor to a row, without a call of OnCursorMoved. It ignores an unknown ID.
+func (t *Table) SetCursor(id string) {
+	if row, ok := t.indexByID[id]; ok {
+		t.cursorRow = row
+		t.Refresh()
+	}
 }
 
 // cursorID returns the ID of the row under the cursor, or "" if there are no rows.

@@ -1,0 +1,51 @@
+package deskui
+
+import (
+	"slices"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+)
+
+// PersonOptions returns a menu option for each person.
+func PersonOptions(people []device.PersonRow) []dropdown.Option {
+	options := make([]dropdown.Option, len(people))
+	for i, p := range people {
+		options[i] = dropdown.Option{Label: p.Name, Detail: i18n.JoinWithDots(p.Position, p.Unit)}
+	}
+	return options
+}
+
+// PersonDropDown selects one person or nobody.
+type PersonDropDown struct {
+	// Field is the widget to show.
+	Field *dropdown.DropDown
+	// OnChanged is called after the user has picked another option. It may be nil.
+	OnChanged func()
+
+	people   []device.PersonRow
+	selected meeting.PersonID
+}
+
+// NewPersonDropDown creates a drop-down whose first option, nobodyLabel, selects nobody.
+func NewPersonDropDown(label, nobodyLabel string, people []device.PersonRow, selected meeting.PersonID) *PersonDropDown {
+	d := &PersonDropDown{people: append([]device.PersonRow{{Name: nobodyLabel}}, people...)}
+	d.Field = dropdown.New(label, PersonOptions(d.people), 0, func(i int) {
+		if d.selected = d.people[i].ID; d.OnChanged != nil {
+			d.OnChanged()
+		}
+	})
+	d.Select(selected)
+	return d
+}
+
+// Selected returns the selected person, or "".
+func (d *PersonDropDown) Selected() meeting.PersonID { return d.selected }
+
+// Select selects a person without calling OnChanged. It keeps the ID of a person who is not among the options.
+func (d *PersonDropDown) Select(id meeting.PersonID) {
+	d.selected = id
+	d.Field.SetSelected(slices.IndexFunc(d.people, func(p device.PersonRow) bool { return p.ID == id }))
+}

@@ -1,0 +1,105 @@
+package participants
+
+import (
+	"slices"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+)
+
+// saveParticipant saves a participant. The committee has only one Chairman, so a new Chairman replaces the previous
+// one.
+func (pp *Pages) saveParticipant(want meeting.Participant) error {
+	if old, ok := pp.findCommitteeChairman(); ok && want.Chairman && old.Person != want.Person {
+		old.Chairman = false
+		if err := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, old.Participant); err != nil {
+			return err
+		}
+	}
+	return pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, want)
+}
+
+// withPreset returns people from the roster as participants with a preset's roles. A member whose job title is that of
+// the committee's Chairman becomes the Chairman if the meeting has none, and then also its chair if it has none.
+func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Participant) {
+	_, hasChairman := pp.findCommitteeChairman()
+	hasChair := slices.ContainsFunc(pp.meeting.View.People, func(p admin.ParticipantRow) bool { return p.HasRole(meeting.Chair) })
+	for _, person := range pp.meeting.View.NonParticipants {
+		if !slices.Contains(ids, string(person.ID)) {
+			continue
+		}
+		p := preset.applyTo(meeting.Participant{Person: person.ID})
+		if person.IsProjector {
+			p = meeting.Participant{Person: person.ID, Roles: []meeting.Role{meeting.Projector}}
+		}
+		if p.Member && !hasChairman && isChairmanPosition(person.Position) {
+			p.Chairman, hasChairman = true, true
+			if !hasChair {
+				p.Roles = []meeting.Role{meeting.Chair}
+			}
+		}
+		out = append(out, p)
+	}
+	return out
+}
+
+// addParticipants adds those of the people who are not in the meeting yet, as one undo step.
+func (pp *Pages) addParticipants(people []meeting.Participant) {
+	m, svc := pp.meeting, pp.services.MeetingAdmin
+	_, hasChairman := pp.findCommitteeChairman()
+	people = slices.DeleteFunc(slices.Clone(people), func(p meeting.Participant) bool { _, ok := m.Participant(p.Person); return ok })
+	if len(people) == 0 {
+		m.ShowUndoNotice(i18n.T("groups.nobody_new"))
+	}
+	m.ShowCommandResult(meetingedit.DoEach(m, people, "desk.did_people", func(p meeting.Participant) error {
+		p.Chairman = p.Chairman && !hasChairman
+		return m.Do(meetingedit.UndoStep{Redo: func() error { return svc.SetParticipant(m.ID, p) }, Undo: func() error { return svc.RemoveParticipant(m.ID, p.Person) }})
+	}))
+}
+
+// setRoles gives participants the roles of a preset, as one undo step. In a selection of several people, it skips
+// secretaries and shared displays, so that "select all" cannot lock the user out of the meeting.
+func (pp *Pages) setRoles(people []admin.ParticipantRow, preset rolePreset) {
+	if len(people) > 1 {
+		people = slices.DeleteFunc(people, func(p admin.ParticipantRow) bool { return p.HasRole(meeting.Secretary) || p.HasRole(meeting.Projector) })
+	}
+	pp.meeting.ShowCommandResult(meetingedit.DoEach(pp.meeting, people, "desk.did_roles", func(p admin.ParticipantRow) error {
+		return pp.newEditTracker(p).Save(preset.applyTo(p.Participant))
+	}))
+}
+
+// newEditTracker returns the tracker that saves changes to a participant and records their undo step.
+func (pp *Pages) newEditTracker(p admin.ParticipantRow) *meetingedit.FormEditTracker[meeting.Participant] {
+	return &meetingedit.FormEditTracker[meeting.Participant]{Session: pp.meeting, BaseValue: p.Participant, Merge: mergeParticipant, Equal: sameParticipant,
+		Current: func() (meeting.Participant, bool) {
+			now, ok := pp.meeting.Participant(p.Person)
+			return now.Participant, ok
+		},
+		Set:      func(_, want meeting.Participant) error { return pp.saveParticipant(want) },
+		Describe: func() string { return i18n.T("desk.did_person", p.Name) }}
+}
+
+// removeParticipant removes a person from the meeting. Undo adds the person again and also restores the person's access
+// to individual agenda items.
+func (pp *Pages) removeParticipant(p admin.ParticipantRow) error {
+	svc := pp.services.MeetingAdmin
+	var named []agenda.ItemRow
+	for _, i := range pp.meeting.View.Items {
+		if slices.Contains(i.Audience, p.Person) {
+			named = append(named, i)
+		}
+	}
+	remove := func() error { return svc.RemoveParticipant(pp.meeting.ID, p.Person) }
+	return pp.meeting.Do(meetingedit.UndoStep{Description: i18n.T("desk.did_person_remove", p.Name), Redo: remove, Undo: func() error {
+		err := svc.SetParticipant(pp.meeting.ID, p.Participant)
+		for _, was := range named {
+			if i, ok := pp.meeting.FindItem(was.ID); ok && err == nil && !slices.Contains(i.Audience, p.Person) {
+				err = svc.SetAudience(pp.meeting.ID, i.ID, i.Restricted, append(slices.Clone(i.Audience), p.Person), i.AudienceWiderThanParent)
+			}
+		}
+		return err
+	}})
+}

@@ -1,0 +1,64 @@
+package participants
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+func groupOptions(groups []admin.Group) (options []dropdown.Option) {
+	for _, g := range groups {
+		options = append(options, dropdown.Option{Label: g.Name, Detail: i18n.N("desk.audience_count", len(g.Participants))})
+	}
+	return options
+}
+
+// showGroups opens the menu of saved groups and passes the people of the picked one to add. For the room's
+// administrators, the last entry deletes a group.
+func (pp *Pages) showGroups(anchor fyne.CanvasObject, add func([]meeting.Participant)) {
+	groups := pp.services.RoomAdmin.Groups()
+	options := groupOptions(groups)
+	if pp.services.RoomAdmin.People().CanEdit {
+		options = append(options, dropdown.Option{Label: i18n.T("groups.delete")})
+	}
+	dropdown.Menu{Options: options, OnPicked: func(i int) {
+		if i < len(groups) {
+			add(groups[i].Participants)
+			return
+		}
+		dropdown.Menu{Options: groupOptions(groups), OnPicked: func(i int) { pp.confirmDeleteGroup(groups[i]) }}.ShowBelow(anchor)
+	}}.ShowBelow(anchor)
+}
+
+func (pp *Pages) confirmDeleteGroup(g admin.Group) {
+	pp.host.Confirm(widget.Confirmation{Title: i18n.T("groups.delete_ask", g.Name), HelpText: i18n.T("groups.delete_help"), YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+		func() {
+			pp.services.RoomAdmin.RemoveGroup(g.ID, pp.host.Lifecycle.MainThreadCallback(pp.meeting.ShowCommandResult))
+		})
+}
+
+// openSaveGroupForm asks for a name and saves the people with their roles as a group.
+func (pp *Pages) openSaveGroupForm(people []admin.ParticipantRow) {
+	f := form.New(pp.host, "group", pp.meeting.ID)
+	name := f.AddInput(i18n.T("groups.name"), i18n.T("groups.name_hint"), "", true, roster.MaxName)
+	var names []string
+	for _, g := range pp.services.RoomAdmin.Groups() {
+		names = append(names, g.Name)
+	}
+	f.AddSuggestions(name, names)
+	participants := make([]meeting.Participant, len(people))
+	for i, p := range people {
+		participants[i] = p.Participant
+	}
+	f.Save = func() error {
+		pp.services.RoomAdmin.SaveGroup(name.Value(), participants, f.BeginRequest(func() { pp.meeting.ShowUndoNotice(i18n.T("groups.saved", name.Value())) }))
+		return nil
+	}
+	f.Open(i18n.T("groups.save"), i18n.T("common.save"), widget.NewText(i18n.T("groups.save_help", i18n.N("desk.audience_count", len(people))), widget.StyleBody), name.Object())
+}

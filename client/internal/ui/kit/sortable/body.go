@@ -1,0 +1,51 @@
+package sortable
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Body displays the rows of a List in place of its cards. table.Table implements it.
+type Body interface {
+	fyne.CanvasObject
+	// RowTops returns the top of each row at a width, followed by the bottom of the last.
+	RowTops(width float32) []float32
+	SetParentScroll(*widget.Scroll)
+}
+
+// SetBody makes the list show only its drag handles, beside body, which must have the same rows. With nil, the list
+// shows cards again. Call SetRows afterwards.
+func (l *List) SetBody(body Body) {
+	if l.body != body {
+		l.body, l.rowOffsets = body, nil
+		clear(l.widgetsByRowID)
+	}
+}
+
+func (l *List) bodyX() float32 {
+	if l.reorderable {
+		return theme.Scaled(dragHandleWidth)
+	}
+	return 0
+}
+
+func (l *List) placeBody() {
+	if s := l.Scroll(); s != nil {
+		l.body.SetParentScroll(s)
+	}
+	render.Place(l.body, l.bodyX(), 0, l.width-l.bodyX(), l.rowOffsets[len(l.rows)])
+}
+
+// layoutHandle places a row's drag handle beside the body.
+func (l *List) layoutHandle(i int, r Row) {
+	w, ok := l.widgetsByRowID[r.ID]
+	if !ok {
+		w = l.newRowWidgets(r)
+		l.widgetsByRowID[r.ID] = w
+	}
+	w.row, w.card.Hidden, w.handle.Hidden = r, true, !l.reorderable
+	render.Place(w.handle, 0, l.rowOffsets[i], theme.Scaled(dragHandleWidth), l.rowOffsets[i+1]-l.rowOffsets[i])
+}
