@@ -94,6 +94,7 @@ group_office() {
     need fonts-crosextra-carlito [ -e /usr/share/fonts/truetype/crosextra/Carlito-Regular.ttf ]
     need libheif-examples has heif-convert
     need poppler-utils has pdftotext
+    need python3-icalendar /usr/bin/python3 -c 'import icalendar'
     need libnss3-tools has certutil
     need softhsm2 has softhsm2-util
     need opensc has pkcs11-tool

@@ -134,3 +134,36 @@ func (reg *Registry) visibleTaskSourceFilter(ctx context.Context, person roster.
 		return visible
 	}
 }
+
+// LatestReports returns the latest progress or completion report with a text, for each of the tasks that has one. It
+// checks no permissions.
+func (t *Tasks) LatestReports(ctx context.Context, tasks []task.Task) (map[task.ID]task.HistoryStep, error) {
+	out := map[task.ID]task.HistoryStep{}
+	for _, row := range tasks {
+		full, err := t.loadWithHistory(ctx, row)
+		if err != nil {
+			return nil, err
+		}
+		for _, step := range append([]task.HistoryStep{full.Result}, full.Steps...) {
+			isReport := step.Kind == (task.Reported{}).Kind() || step.Kind == (task.TaskSubmitted{}).Kind()
+			if isReport && step.Text != "" && !step.At.Before(out[row.ID].At) {
+				out[row.ID] = step
+			}
+		}
+	}
+	return out, nil
+}
+
+func (t *Tasks) loadWithHistory(ctx context.Context, row task.Task) (task.Task, error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.closed {
+		return row, ErrClosed
+	}
+	stream, err := t.loadStream(ctx, rootTaskStreamPrefix+string(cmp.Or(row.Root, row.ID)))
+	if err != nil {
+		return row, err
+	}
+	full, _ := stream.list.Task(row.ID)
+	return full, nil
+}

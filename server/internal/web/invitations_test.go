@@ -177,3 +177,95 @@ func TestContactsAreForSecretaries(t *testing.T) { // [H33]
 		t.Errorf("%v", got)
 	}
 }
+
+func TestCancelledMeetingNotifiesInvitees(t *testing.T) { // [C38] [H34]
+	r := servertest.New(t)
+	d := setUpInvitations(t, r)
+	d.runCommand(testMeetingID, meeting.Publish{})
+	sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1", People: []roster.PersonID{servertest.Chair}})
+	d.runCommand(testMeetingID, meeting.Cancel{Reason: "Bão số 9"})
+	got := sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s2"})
+	if formatDeliveryStates(got) != "chair:withdrawn delegate:withdrawn guest:" || got.Due != 0 || !strings.Contains(got.Text, "Lý do: Bão số 9.") {
+		t.Errorf("%s: %+v", formatDeliveryStates(got), got)
+	}
+	var list protocol.Meetings
+	newSignedInDevice(t, r, servertest.Guest).callJSON("GET", "/v1/meetings", nil, &list)
+	if m := list.Meetings[0]; m.Cancelled != "Bão số 9" || m.Phase != string(meeting.Closed) || m.RSVP != "" {
+		t.Errorf("%+v", m)
+	}
+}
+
+// Texts and calendar files are versioned also if no e-mail is ever sent, and across a restart.
+func TestCopiesOfInvitationsBecomeOutdated(t *testing.T) { // [H34a] [H35]
+	r := servertest.New(t)
+	d := setUpInvitations(t, r)
+	d.runCommand(testMeetingID, meeting.Publish{})
+	wantCalendar := func(lines ...string) {
+		t.Helper()
+		resp := d.do("GET", "/v1/meetings/"+testMeetingID+"/calendar", nil, nil)
+		data, err := io.ReadAll(resp.Body)
+		_ = resp.Body.Close()
+		for _, line := range lines {
+			if err != nil || !bytes.Contains(data, []byte("\r\n"+line+"\r\n")) {
+				t.Errorf("%v: no %s in\n%s", err, line, data)
+			}
+		}
+	}
+	wantOutdated := func(want string) {
+		t.Helper()
+		var got protocol.Invitations
+		d.callJSON("GET", invitationsPath, nil, &got)
+		var parts []string
+		for _, c := range got.Copies {
+			parts = append(parts, c.Form+":"+strings.Join(c.Changes, ","))
+		}
+		for _, p := range got.People {
+			parts = append(parts, string(p.Person)+"/"+p.Copy+":"+strings.Join(p.Changes, ","))
+		}
+		if s := strings.Join(parts, " "); s != want {
+			t.Errorf("got  %s\nwant %s", s, want)
+		}
+	}
+	wantCalendar("SEQUENCE:1", "METHOD:PUBLISH")
+	d.callJSON("POST", invitationsPath+"/copies", protocol.RecordInvitationCopy{Form: protocol.InvitationAsText}, nil)
+	d.callJSON("POST", invitationsPath+"/copies", protocol.RecordInvitationCopy{Form: protocol.InvitationAsText, Person: servertest.Guest}, nil)
+	d.expectError("POST", invitationsPath+"/copies", protocol.RecordInvitationCopy{Form: protocol.InvitationAsText, Person: "nobody"}, http.StatusBadRequest, protocol.CodeInvalid)
+	wantOutdated("calendar: text: chair/text: delegate/text: guest/text:")
+	d.runCommand(testMeetingID, meeting.AddItem{ID: "b", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Kế hoạch"}, Audience: []meeting.PersonID{servertest.Guest}})
+	wantOutdated("calendar:agenda text: chair/text: delegate/text: guest/text:items")
+	wantCalendar("SEQUENCE:2")
+	wantCalendar("SEQUENCE:2")
+	r.Stop()
+	r.Start()
+	d = newSignedInDevice(t, r, servertest.Secretary)
+	d.runCommand(testMeetingID, meeting.Reschedule{Place: "Phòng họp số 1", Starts: descriptionWithStartHour(14).Starts, Reason: "Trùng lịch"})
+	wantOutdated("text:time calendar:time chair/calendar:time delegate/calendar:time guest/calendar:time")
+	wantCalendar("SEQUENCE:3")
+	d.runCommand(testMeetingID, meeting.Cancel{Reason: "Bão"})
+	wantCalendar("SEQUENCE:4", "METHOD:CANCEL", "STATUS:CANCELLED")
+}
+
+func TestBookingsAreForThoseWhoPrepareMeetings(t *testing.T) { // [H14b]
+	r := servertest.New(t)
+	d := setUpInvitations(t, r)
+	bookingsOf := func(who string) []protocol.Booking {
+		var list protocol.Meetings
+		newSignedInDevice(t, r, who).callJSON("GET", "/v1/meetings", nil, &list)
+		return list.Bookings
+	}
+	if got := bookingsOf(servertest.Delegate); got != nil {
+		t.Errorf("a delegate gets %+v", got)
+	}
+	d.runCommand("other", meeting.Create{Description: meeting.Description{Title: "Không có giờ"}})
+	d.runCommand("other", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	for who, title := range map[string]string{servertest.Secretary: "Phiên họp thường kỳ", servertest.Delegate: ""} {
+		if got := bookingsOf(who); len(got) != 1 || got[0].Title != title || !slices.Equal(got[0].Chairs, []roster.PersonID{servertest.Chair}) {
+			t.Errorf("%s gets %+v", who, got)
+		}
+	}
+	d.runCommand(testMeetingID, meeting.Publish{})
+	d.runCommand(testMeetingID, meeting.Cancel{Reason: "Bão"})
+	if got := bookingsOf(servertest.Secretary); got != nil {
+		t.Errorf("after cancelling: %+v", got)
+	}
+}

@@ -161,6 +161,7 @@ var routeCases = []routeCase{
 	{"DELETE /v1/forms/{paper}", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
 	{"GET /v1/meetings/{meeting}/invitations", "H34", allowSecretaryOnly, ""},
 	{"POST /v1/meetings/{meeting}/invitations", "H34", allowSecretaryOnly, "{}"},
+	{"POST /v1/meetings/{meeting}/invitations/copies", "H34a", allowSecretaryOnly, "{}"},
 	{"GET /v1/meetings/{meeting}/phones", "H35", allowSecretaryOnly, ""},
 	{"GET /v1/meetings/{meeting}/calendar", "H35", allowParticipants, ""},
 	{"GET " + votePath, "Q7", allowItemViewers, ""},

@@ -18,8 +18,10 @@ import (
 // TaskList contains the data for a list of tasks. The list can be written as an Excel workbook, or as an official
 // document for a review of progress.
 type TaskList struct {
-	Room    string
-	All     []task.Task // without steps
+	Room string
+	All  []task.Task // without steps
+	// Reports holds the latest report on each task. The document prints them if it is not nil.
+	Reports map[task.ID]task.HistoryStep
 	DaysOff workday.Calendar
 	Now     time.Time
 }
@@ -135,13 +137,29 @@ func (t TaskList) Document() decree30.Document {
 	list := decree30.Table{Columns: []decree30.Column{
 		{Title: "STT", Width: 11, Center: true}, {Title: "Nội dung", Width: 66}, {Title: "Chủ trì", Width: 36}, {Title: "Hạn", Width: 23, Center: true}, {Title: "Tình trạng", Width: 32},
 	}}
+	if t.Reports != nil {
+		list.Columns[1].Width, list.Columns[2].Width = 48, 30
+		list.Columns[4] = decree30.Column{Title: "Tình trạng và báo cáo gần nhất", Width: 56}
+	}
 	for i, e := range all {
-		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), e.Description, partyName(e.Assignee), formatDate(e.Due), e.state})
+		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), e.Description, partyName(e.Assignee), formatDate(e.Due), e.state + t.reportText(e.ID)})
 	}
 	if len(all) > 0 {
 		out.Body = append(out.Body, list)
 	}
 	return out
+}
+
+// reportText returns the text that follows a task's status in the document.
+func (t TaskList) reportText(id task.ID) string {
+	step, reported := t.Reports[id]
+	switch {
+	case t.Reports == nil:
+		return ""
+	case !reported:
+		return ". Chưa có nội dung báo cáo."
+	}
+	return ". Báo cáo ngày " + step.At.In(workday.VietnamTimeZone).Format("02/01/2006") + ": " + strings.Join(strings.Fields(step.Text), " ")
 }
 
 var tasksColumns = []string{"STT", "Nội dung", "Chủ trì", "Đơn vị", "Phối hợp", "Người giao", "Ngày giao", "Hạn", "Tình trạng", "Theo văn bản"}

@@ -2,19 +2,28 @@ package invite
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"net/mail"
 	"strings"
-	"time"
 
 	ics "github.com/arran4/golang-ical"
+
+	"phonghop/shared/protocol"
 )
 
-// BuildCalendarFile returns the meeting as an iCalendar file for any recipient, for example to share in a chat. It
-// returns nil if the meeting has no start time.
-func (inv Invitation) BuildCalendarFile() ([]byte, error) {
-	return inv.buildCalendarFor(mail.Address{}, mail.Address{}, inv.Previous, inv.Revision.Cancelled)
+// BuildCalendarFile returns the meeting as an iCalendar file for any recipient, for example to share in a chat. If the
+// meeting is cancelled, or postponed without a new time, the file removes the entry. It returns nil if the meeting has
+// never had a time. from is the organizer, and may lack an address.
+func (inv Invitation) BuildCalendarFile(from mail.Address) ([]byte, error) {
+	inv.Revision = inv.RevisionToPassOn()
+	from = mail.Address{Name: cmp.Or(from.Name, inv.Data.Issuer()), Address: cmp.Or(from.Address, organizerWithoutMail)}
+	held := inv.Revision.withFallbackIfUnscheduled(Revision{Starts: inv.State.Rescheduled.Starts, Ends: inv.State.Rescheduled.Ends})
+	return inv.buildCalendarFor(from, mail.Address{}, held, inv.Revision.Cancelled || inv.Revision.Starts.IsZero())
 }
+
+// organizerWithoutMail is the address of a room without a mail server. RFC 5546 requires an organizer for all methods.
+const organizerWithoutMail = "noreply@phonghop.invalid"
 
 // buildCalendarFor returns the iCalendar entry for one person. All versions of a meeting's invitation have one UID, so
 // a calendar replaces the old entry with the new one. Times are in UTC, and each calendar program converts them to its
@@ -35,11 +44,7 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	event.SetDtStampTime(inv.At)
 	event.SetSequence(inv.Revision.Sequence)
 	event.SetStartAt(revision.Starts)
-	ends := revision.Ends
-	if !ends.After(revision.Starts) {
-		ends = revision.Starts.Add(defaultMeetingDuration)
-	}
-	event.SetEndAt(ends)
+	event.SetEndAt(protocol.Booking{Starts: revision.Starts, Ends: revision.Ends}.EndOrDefault())
 	event.SetSummary(sanitizeText(inv.Data.Meeting.Title))
 	if revision.Place != "" {
 		event.SetLocation(sanitizeText(revision.Place))
@@ -50,8 +55,8 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	} else {
 		event.SetDescription(sanitizeText(strings.Join(append(append(inv.detailLines(), inv.agendaLines()...), inv.Data.Issuer()), "\n")))
 	}
+	event.SetOrganizer(from.Address, ics.WithCN(sanitizeParam(from.Name)))
 	if to.Address != "" {
-		event.SetOrganizer(from.Address, ics.WithCN(sanitizeParam(from.Name)))
 		event.AddAttendee(to.Address, ics.WithCN(sanitizeParam(to.Name)), ics.ParticipationRoleReqParticipant, ics.ParticipationStatusNeedsAction, ics.WithRSVP(!withdrawn))
 	}
 	var b bytes.Buffer
@@ -60,9 +65,6 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	}
 	return b.Bytes(), nil
 }
-
-// defaultMeetingDuration is used for meetings without a planned end.
-const defaultMeetingDuration = 3 * time.Hour
 
 // calendarMethodFor returns the calendar method: PUBLISH, REQUEST or CANCEL.
 func calendarMethodFor(to mail.Address, withdrawn bool) string {

@@ -1,11 +1,12 @@
 // Package invite builds meeting invitations: e-mails with the invitation as PDF, iCalendar entries, and a short text
-// for SMS or Zalo.
+// for SMS or Zalo. Each of them is a [Revision] of the content, so that [Status] can tell who holds an old version.
 package invite
 
 import (
 	"bytes"
 	"fmt"
 	"net/mail"
+	"slices"
 	"strings"
 	"time"
 
@@ -15,26 +16,6 @@ import (
 	"phonghop/shared/protocol"
 	"phonghop/shared/typeset"
 )
-
-// Revision is one version of a meeting's time and place, as sent in invitations.
-type Revision struct {
-	// Sequence increases with every change that calendars must apply.
-	Sequence  int       `json:"sequence"`
-	Starts    time.Time `json:"starts,omitzero"`
-	Ends      time.Time `json:"ends,omitzero"`
-	Place     string    `json:"place,omitempty"`
-	Cancelled bool      `json:"cancelled,omitempty"`
-}
-
-// Next returns the revision that follows e, given the meeting's current details. Before the first invitation, e is the
-// zero Revision. If the details did not change, the result has the same Sequence as e.
-func (e Revision) Next(m meeting.Description, cancelled bool) Revision {
-	out := Revision{Sequence: e.Sequence, Starts: m.Starts, Ends: m.Ends, Place: m.Place, Cancelled: cancelled}
-	if !e.Starts.Equal(out.Starts) || !e.Ends.Equal(out.Ends) || e.Place != out.Place || e.Cancelled != cancelled {
-		out.Sequence++
-	}
-	return out
-}
 
 // Invitation holds the data for inviting people to a meeting.
 type Invitation struct {
@@ -46,7 +27,7 @@ type Invitation struct {
 	Edits    map[string]string
 	Meeting  string // meeting ID, used in the calendar UID
 	Revision Revision
-	Previous Revision  // last revision sent to anyone
+	Previous Revision  // latest revision that has left the system
 	At       time.Time // time of sending
 	// IssuedFile, if not nil, is the signed invitation. It is attached instead of a generated one.
 	IssuedFile *mailqueue.Attachment
@@ -82,12 +63,17 @@ func (inv Invitation) BuildPDFAttachment() (mailqueue.Attachment, error) {
 func (inv Invitation) BuildEmail(from mail.Address, recipient Recipient) (mailqueue.Email, error) {
 	withdrawn := inv.isWithdrawnFor(recipient.Person)
 	to := mail.Address{Name: recipient.Name, Address: recipient.Address}
-	calendar, err := inv.buildCalendarFor(from, to, recipient.LastSent, withdrawn)
-	if err != nil {
-		return mailqueue.Email{}, err
-	}
-	return mailqueue.Email{Person: recipient.Person, To: to, Subject: inv.subject(recipient.LastSent, withdrawn), Text: inv.emailBody(recipient, withdrawn),
-		Calendar: calendar, CalendarMethod: calendarMethodFor(to, withdrawn), NoAttachments: withdrawn}, nil
+	email := mailqueue.Email{Person: recipient.Person, To: to, NoAttachments: withdrawn || inv.isPostponedFor(recipient.LastSent)}
+	email.Subject, email.Text = inv.subjectAndBody(recipient, withdrawn)
+	var err error
+	email.CalendarMethod = calendarMethodFor(to, email.NoAttachments)
+	email.Calendar, err = inv.buildCalendarFor(from, to, recipient.LastSent, email.NoAttachments)
+	return email, err
+}
+
+// isPostponedFor reports whether the meeting has lost the time that a recipient was given, and has no new one yet.
+func (inv Invitation) isPostponedFor(held Revision) bool {
+	return inv.Revision.Starts.IsZero() && !held.Starts.IsZero() && !held.Cancelled
 }
 
 func (inv Invitation) isWithdrawnFor(recipient meeting.PersonID) bool {
@@ -95,48 +81,83 @@ func (inv Invitation) isWithdrawnFor(recipient meeting.PersonID) bool {
 	return inv.Revision.Cancelled || !isParticipant || !p.ExpectsRSVP()
 }
 
-// supersedes reports whether e changes an invitation that was already sent.
-func (e Revision) supersedes(lastSent Revision) bool {
-	return lastSent.Sequence > 0 && !lastSent.Cancelled && lastSent.Sequence != e.Sequence
+// changeNames holds the Vietnamese name of each change in an updated invitation.
+var changeNames = map[string]string{
+	protocol.ChangedTime: "thời gian", protocol.ChangedPlace: "địa điểm", protocol.ChangedTitle: "tên cuộc họp", protocol.ChangedChair: "người chủ trì",
+	protocol.ChangedAgenda: "chương trình", protocol.ChangedItems: "nội dung được mời dự", protocol.ChangedWording: "nội dung giấy mời",
 }
 
-func (inv Invitation) subject(lastSent Revision, withdrawn bool) string {
-	title := inv.Data.Meeting.Title
+// subjectAndBody returns the subject and the plain text of an e-mail. The recipient can understand the text without
+// opening the attachments.
+func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subject, body string) {
+	title, issuer, held := inv.Data.Meeting.Title, inv.Data.Issuer(), recipient.LastSent
+	letter := func(lines ...string) string {
+		return strings.Join(slices.Concat([]string{"Kính gửi: " + nameWithPosition(recipient.Participant), ""}, lines, []string{"", issuer}), "\n")
+	}
 	switch {
+	case inv.State.IsCancelled():
+		return "Hủy cuộc họp: " + title, letter(inv.withdrawalText(held))
 	case withdrawn:
-		return "Thu hồi giấy mời: " + title
-	case inv.Revision.supersedes(lastSent):
-		return "Thay đổi thời gian, địa điểm: " + title
+		return "Thu hồi giấy mời: " + title, letter(inv.withdrawalText(held))
+	case inv.isPostponedFor(held):
+		return "Hoãn cuộc họp: " + title, letter(inv.postponementText(held.Starts))
 	}
-	return "Giấy mời: " + title
-}
-
-// emailBody returns the plain text of the e-mail. The recipient can understand the text without opening the
-// attachments.
-func (inv Invitation) emailBody(recipient Recipient, withdrawn bool) string {
-	m, issuer := inv.Data.Meeting, inv.Data.Issuer()
-	out := []string{"Kính gửi: " + nameWithPosition(recipient.Participant), ""}
-	if withdrawn {
-		return strings.Join(append(out, inv.withdrawalText(recipient.LastSent), "", issuer), "\n")
+	subject, lines := "Giấy mời: "+title, []string{issuer + " trân trọng kính mời đại biểu dự " + title + "."}
+	current := inv.Revision
+	current.Items = itemsDigest(inv.State, recipient.Participant)
+	if changes := current.ChangesSince(held); len(changes) > 0 && !held.Cancelled {
+		subject, lines = inv.announceChanges(held, changes)
+	} else if held.Sequence == 0 && inv.State.Rescheduled.Reason != "" { // they may have seen the old time in the app
+		lines = append(lines, "Cuộc họp đã đổi lịch."+sentence(" Lý do: ", inv.State.Rescheduled.Reason))
 	}
-	if inv.Revision.supersedes(recipient.LastSent) {
-		out = append(out, m.Title+" có thay đổi so với giấy mời đã gửi. Nay kính mời đại biểu dự theo thời gian, địa điểm mới:")
-	} else {
-		out = append(out, issuer+" trân trọng kính mời đại biểu dự "+m.Title+".")
-	}
-	out = append(append(out, ""), inv.detailLines()...)
+	lines = append(append(lines, ""), inv.detailLines()...)
 	if items := guestItemLines(inv.State, recipient.Participant); len(items) > 0 {
-		out = append(append(out, "", "Nội dung mời đại biểu dự:"), items...)
+		lines = append(append(lines, "", "Nội dung mời đại biểu dự:"), items...)
 	}
-	out = append(out, "", "Giấy mời và chương trình ở tệp PDF kèm theo.")
+	lines = append(lines, "", "Giấy mời và chương trình ở tệp PDF kèm theo.")
 	if !inv.Revision.Starts.IsZero() {
-		out = append(out, "Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện thoại hoặc máy tính.")
+		lines = append(lines, "Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện thoại hoặc máy tính.")
 	}
-	return strings.Join(append(out, "", issuer), "\n")
+	return subject, letter(lines...)
 }
 
-func (inv Invitation) withdrawalText(lastSent Revision) string {
-	return inv.Data.Issuer() + " xin thu hồi giấy mời dự " + inv.Data.Meeting.Title + formatDateTime(" dự kiến ", inv.Data, lastSent.withFallbackIfUnscheduled(inv.Revision).Starts) + ". Mong đại biểu thông cảm."
+// announceChanges returns the subject and the first lines of an updated invitation.
+func (inv Invitation) announceChanges(held Revision, changes []string) (subject string, lines []string) {
+	names := make([]string, len(changes))
+	for i, c := range changes {
+		names[i] = changeNames[c]
+	}
+	title, what := inv.Data.Meeting.Title, strings.Join(names, ", ")
+	lines = []string{title + " có thay đổi về " + what + ". Giấy mời này thay giấy mời đã gửi."}
+	if reason := inv.State.Rescheduled.Reason; reason != "" && (changes[0] == protocol.ChangedTime || changes[0] == protocol.ChangedPlace) {
+		lines = append(lines, sentence("Lý do: ", reason))
+	}
+	if !held.Starts.IsZero() && !held.Starts.Equal(inv.Revision.Starts) {
+		lines = append(lines, formatDateTime("Cuộc họp không diễn ra lúc ", inv.Data, held.Starts)+" như đã mời. Đề nghị đại biểu xác nhận lại việc dự họp theo thời gian mới.")
+	}
+	return "Thay đổi " + what + ": " + title, lines
+}
+
+// sentence returns text after the prefix and with one full stop, or "" if text is empty.
+func sentence(prefix, text string) string {
+	if text == "" {
+		return ""
+	}
+	return prefix + strings.TrimRight(text, ".") + "."
+}
+
+// withdrawalText announces that the meeting is cancelled, or that an invitation to it is withdrawn.
+func (inv Invitation) withdrawalText(held Revision) string {
+	what := inv.Data.Meeting.Title + formatDateTime(" dự kiến ", inv.Data, held.withFallbackIfUnscheduled(inv.Revision).Starts) + "."
+	if inv.State.IsCancelled() {
+		return inv.Data.Issuer() + " thông báo hủy " + what + sentence(" Lý do: ", inv.State.Cancelled.Reason) + " Mong đại biểu thông cảm."
+	}
+	return inv.Data.Issuer() + " xin thu hồi giấy mời dự " + what + " Mong đại biểu thông cảm."
+}
+
+func (inv Invitation) postponementText(planned time.Time) string {
+	return inv.Data.Issuer() + " thông báo hoãn " + inv.Data.Meeting.Title + formatDateTime(" dự kiến ", inv.Data, planned) + "." +
+		sentence(" Lý do: ", inv.State.Rescheduled.Reason) + " Thời gian họp sẽ được thông báo sau."
 }
 
 func nameWithPosition(p meeting.Participant) string {
@@ -182,7 +203,7 @@ func (inv Invitation) agendaLines() (out []string) {
 }
 
 // guestItemLines returns one line for each agenda item that a guest is invited to. It returns nil if the recipient is
-// not a guest. The line for a restricted item shows only the item's number.
+// not a guest of single items. The line for a restricted item shows only the item's number.
 func guestItemLines(m meeting.State, recipient meeting.Participant) (out []string) {
 	if !recipient.HasRole(meeting.Guest) {
 		return nil
@@ -212,18 +233,33 @@ func formatDateTime(prefix string, s report.MeetingData, t time.Time) string {
 	return prefix + t.Format("15 giờ 04") + ", " + day + ", " + typeset.LongDate(t)
 }
 
-// TextForSMSOrChat returns the invitation as one text for all recipients, to paste into SMS or Zalo.
+// TextForSMSOrChat returns the invitation, or the notice that replaces it, as one text for all recipients.
 func (inv Invitation) TextForSMSOrChat() string {
-	m, issuer := inv.Data.Meeting, inv.Data.Issuer()
-	details := strings.Join(inv.detailLines(), ". ")
-	if details != "" {
-		details += "."
+	title, issuer, moved := inv.Data.Meeting.Title, inv.Data.Issuer(), inv.State.Rescheduled
+	details := sentence(" ", strings.Join(inv.detailLines(), ". "))
+	switch revision := inv.RevisionToPassOn(); {
+	case revision.Cancelled:
+		return inv.withdrawalText(revision)
+	case revision.Starts.IsZero() && !moved.Starts.IsZero():
+		return inv.postponementText(moved.Starts)
+	case moved.Reason != "":
+		return title + " đổi lịch." + sentence(" Lý do: ", moved.Reason) + details + " Đề nghị đại biểu xác nhận việc dự họp. " + issuer + " trân trọng kính mời."
+	case revision.Corrects:
+		return title + " có thay đổi." + details + " " + issuer + " trân trọng kính mời."
 	}
+	return issuer + " trân trọng kính mời đại biểu dự " + title + "." + details
+}
+
+// personalText returns the short text for one person, or "" if it equals TextForSMSOrChat.
+func (inv Invitation) personalText(s Status) string {
+	items := guestItemLines(inv.State, s.Participant)
 	switch {
-	case inv.Revision.Cancelled:
-		return inv.withdrawalText(inv.Previous)
-	case inv.Revision.supersedes(inv.Previous):
-		return m.Title + " có thay đổi. " + details + " " + issuer + " trân trọng kính mời."
+	case inv.RevisionToPassOn().Cancelled:
+		return ""
+	case !s.OnGuestList:
+		return inv.withdrawalText(s.LastSent)
+	case len(items) == 0:
+		return ""
 	}
-	return strings.TrimSpace(issuer + " trân trọng kính mời đại biểu dự " + m.Title + ". " + details)
+	return inv.TextForSMSOrChat() + sentence(" Mời đại biểu dự: ", strings.Join(items, "; "))
 }

@@ -44,7 +44,7 @@ func sampleMeeting() meeting.State {
 
 func newInvitation(m meeting.State, previous Revision) Invitation {
 	return Invitation{Data: report.MeetingData{Room: "UBND thành phố Hải Lam", Meeting: record.BuildPlannedMeeting(m), Zone: workday.VietnamTimeZone}, State: m, Meeting: "m",
-		Previous: previous, Revision: previous.Next(m.Description, false), At: time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)}
+		Previous: previous, Revision: previous.Next(m, false), At: time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)}
 }
 
 func recipient(m meeting.State, id meeting.PersonID, lastSent Revision) Recipient {
@@ -96,7 +96,7 @@ func TestCalendarLineFolding(t *testing.T) {
 	m := sampleMeeting()
 	for range 60 { // moves a three-byte character through every position
 		m.Title, m.Place = "a"+m.Title, strings.Repeat("ở", len(m.Title)%80)
-		data, err := newInvitation(m, Revision{}).BuildCalendarFile()
+		data, err := newInvitation(m, Revision{}).BuildCalendarFile(sender)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -113,14 +113,14 @@ func TestCalendarLineFolding(t *testing.T) {
 
 func TestRevisionsUpdateOneCalendarEntry(t *testing.T) {
 	m := sampleMeeting()
-	first := Revision{}.Next(m.Description, false)
-	if again := first.Next(m.Description, false); again != first {
+	first := Revision{}.Next(m, false)
+	if again := first.Next(m, false); again != first {
 		t.Errorf("Next without a change = %+v, want the same revision", again)
 	}
-	renamed := m.Description
+	renamed := m
 	renamed.Title = "Phiên họp"
-	if again := first.Next(renamed, false); again.Sequence != first.Sequence {
-		t.Error("a title change increased the sequence number")
+	if again := first.Next(renamed, false); again.Sequence != first.Sequence+1 {
+		t.Error("a title change did not increase the sequence number")
 	}
 	last := first
 	for name, change := range map[string]func(*meeting.Description){
@@ -129,21 +129,21 @@ func TestRevisionsUpdateOneCalendarEntry(t *testing.T) {
 		"place": func(d *meeting.Description) { d.Place = "Hội trường" },
 	} {
 		change(&m.Description)
-		next := last.Next(m.Description, false)
+		next := last.Next(m, false)
 		if next.Sequence != last.Sequence+1 {
 			t.Errorf("after a change of the %s: %+v", name, next)
 		}
 		last = next
 	}
-	cancelled := last.Next(m.Description, true)
-	if cancelled.Sequence != last.Sequence+1 || cancelled.Next(m.Description, false).Sequence != cancelled.Sequence+1 {
+	cancelled := last.Next(m, true)
+	if cancelled.Sequence != last.Sequence+1 || cancelled.Next(m, false).Sequence != cancelled.Sequence+1 {
 		t.Errorf("withdrawn: %+v", cancelled)
 	}
 }
 
 func TestEmailAnnouncesChanges(t *testing.T) {
 	m := sampleMeeting()
-	first := Revision{}.Next(m.Description, false)
+	first := Revision{}.Next(m, false)
 	m.Starts, m.Place = m.Starts.Add(24*time.Hour), "Hội trường"
 	inv := newInvitation(m, first)
 	moved, err := inv.BuildEmail(sender, recipient(m, "an", first))
@@ -167,7 +167,7 @@ func TestEmailAnnouncesChanges(t *testing.T) {
 // last sent to that recipient.
 func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 	m := sampleMeeting()
-	first := Revision{}.Next(m.Description, false)
+	first := Revision{}.Next(m, false)
 	removed := recipient(m, "moi", first)
 	delete(m.People, "moi")
 	m.Starts = m.Starts.Add(time.Hour)
@@ -187,7 +187,7 @@ func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 	check(inv, removed)
 	m = sampleMeeting()
 	inv = newInvitation(m, first)
-	inv.Revision = first.Next(m.Description, true)
+	inv.Revision = first.Next(m, true)
 	check(inv, recipient(m, "an", first))
 	if s := inv.TextForSMSOrChat(); !strings.Contains(s, "thu hồi") {
 		t.Error(s)
@@ -204,7 +204,7 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 			t.Fatal(err)
 		}
 		inv := newInvitation(m, previous)
-		inv.Revision = previous.Next(m.Description, withdraw)
+		inv.Revision = previous.Next(m, withdraw)
 		people = slices.DeleteFunc(people, func(p Status) bool { return !p.NeedsEmail(inv.Revision) })
 		sent, err := inv.BuildMailing("", sender, people)
 		if err != nil || len(sent.Emails) != 1 {

@@ -12,6 +12,7 @@ import (
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // Status is the invitation status of one person.
@@ -21,6 +22,8 @@ type Status struct {
 	LastDelivery       mailqueue.Delivery // last e-mail; State is empty if there is none
 	LastRevision       Revision           // revision in that e-mail
 	deliveredToAddress string             // address of the last e-mail that was sent
+	items              string             // the person's current Revision.Items
+	meetingCancelled   bool
 }
 
 // emailMetadata is stored with each e-mail's delivery record.
@@ -61,7 +64,7 @@ func RecipientStatuses(m meeting.State, contacts map[roster.PersonID]roster.Cont
 		if !p.ExpectsRSVP() {
 			continue
 		}
-		s := Status{OnGuestList: true}
+		s := Status{OnGuestList: true, items: itemsDigest(m, p), meetingCancelled: m.IsCancelled()}
 		if old := byPerson[id]; old != nil {
 			s.Recipient, s.LastDelivery, s.LastRevision, s.deliveredToAddress = old.Recipient, old.LastDelivery, old.LastRevision, old.deliveredToAddress
 			delete(byPerson, id)
@@ -89,21 +92,51 @@ func (s Status) HasValidInvitation() bool {
 // address has changed.
 func (s Status) AddressFor(revision Revision) string {
 	if revision.Cancelled || !s.OnGuestList {
-		return cmp.Or(s.deliveredToAddress, s.LastDelivery.Address)
+		if address := cmp.Or(s.deliveredToAddress, s.LastDelivery.Address); address != "" || !s.meetingCancelled {
+			return address
+		}
 	}
 	return s.Address
 }
 
 // NeedsEmail reports whether the person must get an e-mail about this revision of the invitation. An e-mail is also
-// needed if the person's address has changed.
+// needed if the person's address has changed. A cancellation also goes to invitees who got no invitation by e-mail.
 func (s Status) NeedsEmail(revision Revision) bool {
+	revision.Items = s.items
 	switch {
+	case s.meetingCancelled && s.LastDelivery.State == "":
+		return s.Address != ""
 	case revision.Cancelled, !s.OnGuestList:
 		return s.HasValidInvitation()
 	case s.Address == "":
 		return false
 	}
-	return s.LastDelivery.State == "" || s.LastRevision.Cancelled || s.LastRevision.Sequence != revision.Sequence || s.LastDelivery.Address != s.Address
+	return s.LastDelivery.State == "" || len(revision.ChangesSince(s.LastRevision)) > 0 || s.LastDelivery.Address != s.Address
+}
+
+// DescribeInvitee returns a person's last e-mail and how the version that the person holds is out of date. That version
+// is the one in the last e-mail that was sent or is queued, or else the person's latest copy.
+func (inv Invitation) DescribeInvitee(s Status, copies Copies) protocol.Invitee {
+	last := s.LastDelivery
+	out := protocol.Invitee{Person: s.Person, Name: s.Name, Mail: s.Address, State: string(last.State), At: last.At, Code: last.Code, ServerReply: last.ServerReply,
+		Text: inv.personalText(s)}
+	if last.State == mailqueue.Sent && s.LastRevision.Cancelled {
+		out.State = protocol.EmailWithdrawn
+	}
+	held := s.LastSent
+	if last.State == mailqueue.Pending {
+		held = s.LastRevision
+	}
+	if c := copies.heldBy(s.Person); held.Sequence == 0 && (s.OnGuestList || c.Person != "") {
+		held, out.Copy = c.Revision, c.Form
+	}
+	current := inv.RevisionToPassOn()
+	current.Items, current.Cancelled = s.items, current.Cancelled || !s.OnGuestList
+	if !held.Cancelled { // a person whose invitation was withdrawn holds no invitation
+		out.Changes = current.ChangesSince(held)
+	}
+	out.Outdated = len(out.Changes) > 0
+	return out
 }
 
 // defaultEmailExpiry is how long the queue retries an e-mail if the meeting has no start time or has already started.
@@ -122,8 +155,9 @@ func (inv Invitation) BuildMailing(id string, from mail.Address, to []Status) (m
 		if err != nil {
 			return out, err
 		}
-		meta := emailMetadata{Revision: inv.Revision, OnlyThisPerson: email.NoAttachments && !inv.Revision.Cancelled}
-		meta.Cancelled = email.NoAttachments
+		withdrawn := inv.isWithdrawnFor(s.Person)
+		meta := emailMetadata{Revision: inv.Revision, OnlyThisPerson: withdrawn && !inv.Revision.Cancelled}
+		meta.Cancelled, meta.Items = withdrawn, s.items
 		if email.Metadata, err = json.Marshal(meta); err != nil {
 			return out, err
 		}

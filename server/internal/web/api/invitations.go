@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"encoding/json"
 	"net/http"
 	"slices"
 
@@ -9,6 +10,7 @@ import (
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/invite"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -21,6 +23,7 @@ type invitationWithDeliveries struct {
 	invite.Invitation
 	people   []invite.Status
 	emails   []mailqueue.Delivery
+	copies   invite.Copies
 	contacts map[roster.PersonID]roster.Contact
 }
 
@@ -34,22 +37,71 @@ func (h *ReportHandler) loadInvitationWithDeliveries(r *http.Request, caller htt
 	if !state.People[caller.Person.ID].HasRole(meeting.Secretary) {
 		return inv, httpx.ErrNotAllowed
 	}
+	if inv, err = h.loadInvitationHistory(r, state); err != nil {
+		return inv, err
+	}
+	inv.Edits, err = h.loadEditedInvitationTexts(r, state)
+	inv.Revision = inv.Revision.WithEdits(inv.Edits)
+	return inv, err
+}
+
+// loadInvitationHistory loads the emails and copies of a meeting's invitation, and derives its current revision. It
+// checks no permissions.
+func (h *ReportHandler) loadInvitationHistory(r *http.Request, state meeting.State) (inv invitationWithDeliveries, err error) {
+	id := r.PathValue("meeting")
+	inv.Invitation = invite.Invitation{Data: h.toMeetingReportData(record.BuildPlannedMeeting(state)), State: state, Meeting: id, At: h.Now()}
 	if inv.emails, err = h.Mail.Deliveries(r.Context(), id); err != nil {
 		return inv, err
 	}
 	if inv.contacts, err = h.Mail.Store.Contacts(r.Context()); err != nil {
 		return inv, err
 	}
-	edits, err := h.loadEditedInvitationTexts(r, state)
-	if err != nil {
-		return inv, err
-	}
-	inv.Invitation = invite.Invitation{Data: h.toMeetingReportData(record.BuildPlannedMeeting(state)), State: state, Edits: edits, Meeting: id, At: h.Now()}
 	if inv.people, inv.Previous, err = invite.RecipientStatuses(state, inv.contacts, inv.emails); err != nil {
 		return inv, err
 	}
-	inv.Revision = inv.Previous.Next(state.Description, false)
-	return inv, nil
+	stored, found, err := h.KV.Open(r.Context(), invitationCopiesKeyPrefix+id)
+	if found {
+		err = json.Unmarshal(stored.Data, &inv.copies)
+	}
+	inv.Previous = inv.copies.Latest(inv.Previous)
+	inv.Revision = inv.Previous.Next(state, false)
+	return inv, err
+}
+
+// invitationCopiesKeyPrefix, followed by a meeting ID, is the storage key of the meeting's invite.Copies.
+const invitationCopiesKeyPrefix = "invitation-copies/"
+
+// saveInvitationCopy adds a copy to inv and stores it. The caller must have held h.copiesMu since it loaded inv.
+func (h *ReportHandler) saveInvitationCopy(r *http.Request, caller httpx.Caller, inv *invitationWithDeliveries, form string, person roster.PersonID) error {
+	inv.copies = inv.copies.With(inv.Invitation, form, person)
+	data, err := json.Marshal(inv.copies)
+	if err != nil {
+		return err
+	}
+	return h.KV.Put(r.Context(), kvstore.File{Name: invitationCopiesKeyPrefix + inv.Meeting, By: caller.ID(), At: inv.At, Data: data})
+}
+
+// recordInvitationCopy records that a secretary took the invitation to pass it on outside the system.
+func (h *ReportHandler) recordInvitationCopy(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	body, err := httpx.ReadJSON[protocol.RecordInvitationCopy](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	h.copiesMu.Lock()
+	defer h.copiesMu.Unlock()
+	inv, err := h.loadInvitationWithDeliveries(r, caller)
+	switch {
+	case err != nil:
+		return 0, nil, err
+	case body.Form != protocol.InvitationAsText && body.Form != protocol.InvitationAsDocument:
+		return 0, nil, httpx.NewBadRequestError("form")
+	case body.Person != "" && !slices.ContainsFunc(inv.people, func(p invite.Status) bool { return p.Person == body.Person }):
+		return 0, nil, httpx.NewBadRequestError("person")
+	}
+	if err := h.saveInvitationCopy(r, caller, &inv, body.Form, body.Person); err != nil {
+		return 0, nil, err
+	}
+	return http.StatusOK, h.toProtocolInvitations(inv), nil
 }
 
 // listInvitations reports which participants were invited by email. For each participant who was not invited, it gives
@@ -63,23 +115,14 @@ func (h *ReportHandler) listInvitations(_ http.ResponseWriter, r *http.Request, 
 }
 
 func (h *ReportHandler) toProtocolInvitations(inv invitationWithDeliveries) protocol.Invitations {
-	shown := inv.Invitation
-	if inv.Previous.Cancelled { // show the cancellation until new invitations are sent
-		shown.Revision = inv.Previous
-	}
-	out := protocol.Invitations{Mail: h.Mail.Enabled(), Withdrawn: inv.Previous.Cancelled, Text: shown.TextForSMSOrChat(), People: []protocol.Invitee{}}
+	out := protocol.Invitations{Mail: h.Mail.Enabled(), Withdrawn: inv.Previous.Cancelled, Text: inv.TextForSMSOrChat(), People: []protocol.Invitee{},
+		Copies: inv.DescribeCopiesForAll(inv.copies)}
 	for _, p := range inv.people {
 		if p.NeedsEmail(inv.Revision) {
 			out.Due++
 		}
-		invitee := protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Address, Phone: inv.contacts[p.Person].Phone,
-			State: string(p.LastDelivery.State), At: p.LastDelivery.At, Code: p.LastDelivery.Code, ServerReply: p.LastDelivery.ServerReply}
-		if p.LastDelivery.State != "" {
-			invitee.Outdated = p.LastRevision.Sequence != inv.Revision.Sequence && !p.LastRevision.Cancelled
-		}
-		if p.LastDelivery.State == mailqueue.Sent && p.LastRevision.Cancelled {
-			invitee.State = protocol.EmailWithdrawn
-		}
+		invitee := inv.DescribeInvitee(p, inv.copies)
+		invitee.Phone = inv.contacts[p.Person].Phone
 		out.People = append(out.People, invitee)
 	}
 	return out
@@ -104,7 +147,7 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 	switch phase := inv.State.Phase; {
 	case !h.Mail.Enabled():
 		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), "mail")
-	case phase == meeting.Draft, phase == meeting.Closed:
+	case phase == meeting.Draft, phase == meeting.Closed && !inv.State.IsCancelled():
 		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(phase))
 	case !text.ValidID(body.ID):
 		return 0, nil, httpx.NewBadRequestError("id")
@@ -112,7 +155,7 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 		return http.StatusOK, h.toProtocolInvitations(inv), nil // a retry of the same request
 	}
 	if body.Withdraw {
-		inv.Revision = inv.Previous.Next(inv.State.Description, true)
+		inv.Revision = inv.Previous.Next(inv.State, true)
 	}
 	recipients, err := inv.recipients(body.People)
 	if err != nil {
@@ -163,29 +206,38 @@ func (h *ReportHandler) servePhoneList(w http.ResponseWriter, r *http.Request, c
 	return 0, nil, nil
 }
 
-// serveMeetingCalendar sends the meeting as an iCalendar file to its participants.
+// serveMeetingCalendar sends the meeting as an iCalendar file to its participants. It records the download, so that the
+// file of the next version gets a higher sequence number.
 func (h *ReportHandler) serveMeetingCalendar(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	id := r.PathValue("meeting")
-	state, err := h.meetingStateFromMainStream(r, caller, id)
+	state, err := h.meetingStateFromMainStream(r, caller, r.PathValue("meeting"))
 	if err != nil {
 		return 0, nil, err
 	}
-	emails, err := h.Mail.Store.Deliveries(r.Context(), id)
+	entry, err := h.buildAndRecordCalendarFile(r, caller, state)
 	if err != nil {
 		return 0, nil, err
-	}
-	invitation := invite.Invitation{Data: h.toMeetingReportData(record.BuildPlannedMeeting(state)), State: state, Meeting: id, At: h.Now()}
-	if _, invitation.Previous, err = invite.RecipientStatuses(state, nil, emails); err != nil {
-		return 0, nil, err
-	}
-	invitation.Revision = invitation.Previous.Next(state.Description, false)
-	entry, err := invitation.BuildCalendarFile()
-	if err != nil {
-		return 0, nil, err
-	}
-	if entry == nil {
-		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), "starts")
 	}
 	sendDownload(w, "text/calendar; charset=utf-8", "Lịch họp.ics", entry)
 	return 0, nil, nil
+}
+
+func (h *ReportHandler) buildAndRecordCalendarFile(r *http.Request, caller httpx.Caller, state meeting.State) ([]byte, error) {
+	h.copiesMu.Lock()
+	defer h.copiesMu.Unlock()
+	inv, err := h.loadInvitationHistory(r, state)
+	if err != nil {
+		return nil, err
+	}
+	entry, err := inv.BuildCalendarFile(h.Mail.From)
+	if err != nil {
+		return nil, err
+	}
+	if entry == nil {
+		return nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), "starts")
+	}
+	holder := caller.Person.ID
+	if state.People[holder].HasRole(meeting.Secretary) {
+		holder = "" // a secretary passes the file on
+	}
+	return entry, h.saveInvitationCopy(r, caller, &inv, protocol.InvitationAsCalendar, holder)
 }

@@ -42,6 +42,7 @@ type ReportHandler struct {
 
 	renderSemaphore chan struct{} // one large document is rendered at a time
 	editMu          sync.Mutex    // held while a generated document is edited
+	copiesMu        sync.Mutex    // held while a copy of an invitation is recorded
 }
 
 // reportKinds lists the generated documents of a meeting, with their file names.
@@ -321,6 +322,11 @@ func (h *ReportHandler) serveTaskList(w http.ResponseWriter, r *http.Request, ca
 	}
 	state := h.Registry.Roster().State()
 	list := report.TaskList{Room: state.Name, All: tasks, DaysOff: state.DaysOff, Now: h.Now()}
+	if parseTaskQuery(r).ForPublicReview {
+		if list.Reports, err = h.Registry.Tasks().LatestReports(r.Context(), tasks); err != nil {
+			return 0, nil, err
+		}
+	}
 	format := r.URL.Query().Get("form")
 	write, contentType := list.XLSX, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	switch format {

@@ -98,6 +98,7 @@ func (h *ReportHandler) Register(r *httpx.Router) {
 	r.HandleAdmin("POST /v1/slips", h.servePINHandouts)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/invitations", h.listInvitations)
 	r.HandleSignedIn("POST /v1/meetings/{meeting}/invitations", h.sendInvitations)
+	r.HandleSignedIn("POST /v1/meetings/{meeting}/invitations/copies", h.recordInvitationCopy)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/phones", h.servePhoneList)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/calendar", h.serveMeetingCalendar)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/report", h.serveVoteReport)

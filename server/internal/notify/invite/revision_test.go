@@ -1,0 +1,193 @@
+package invite
+
+import (
+	"bytes"
+	"encoding/json"
+	"net/mail"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/test/prereq"
+)
+
+// sendingFixture sends the invitations of a meeting. The member "an" and the guest "moi" have an e-mail address.
+type sendingFixture struct {
+	t          *testing.T
+	state      meeting.State
+	edits      map[string]string
+	deliveries []mailqueue.Delivery
+}
+
+func (f *sendingFixture) load() (Invitation, []Status) {
+	f.t.Helper()
+	people, previous, err := RecipientStatuses(f.state, map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}, "moi": {Mail: "moi@hailam.gov.vn"}}, f.deliveries)
+	if err != nil {
+		f.t.Fatal(err)
+	}
+	inv := newInvitation(f.state, previous)
+	inv.Revision = inv.Revision.WithEdits(f.edits)
+	inv.IssuedFile = &mailqueue.Attachment{} // saves rendering the PDF
+	return inv, people
+}
+
+// sendDue returns the e-mails that are due, by person, and records them as sent.
+func (f *sendingFixture) sendDue() map[roster.PersonID]mailqueue.Email {
+	f.t.Helper()
+	inv, people := f.load()
+	mailing, err := inv.BuildMailing("", sender, slices.DeleteFunc(people, func(p Status) bool { return !p.NeedsEmail(inv.Revision) }))
+	if err != nil {
+		f.t.Fatal(err)
+	}
+	out := map[roster.PersonID]mailqueue.Email{}
+	for _, e := range mailing.Emails {
+		out[e.Person] = e
+		f.deliveries = append(f.deliveries, mailqueue.Delivery{Person: e.Person, Address: e.To.Address, State: mailqueue.Sent, Metadata: e.Metadata})
+	}
+	return out
+}
+
+func (f *sendingFixture) outdated() string {
+	inv, people := f.load()
+	var out []string
+	for _, p := range people {
+		if got := inv.DescribeInvitee(p, nil); got.Outdated {
+			out = append(out, string(p.Person)+":"+strings.Join(got.Changes, ","))
+		}
+	}
+	slices.Sort(out)
+	return strings.Join(out, " ")
+}
+
+func (f *sendingFixture) changeItem(id meeting.ItemID, change func(*meeting.AgendaItem)) {
+	item := f.state.Items[id]
+	change(&item)
+	f.state.Items[id] = item
+}
+
+func TestOnlyAffectedInviteesHoldAnOldVersion(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*sendingFixture)
+		want   string
+	}{
+		"title": {func(f *sendingFixture) { f.state.Title = "Họp" }, "an:title moi:title"},
+		"item's title": {func(f *sendingFixture) {
+			f.changeItem("b", func(i *meeting.AgendaItem) { i.Details.Title = "Khác" })
+		}, "an:agenda moi:agenda,items"},
+		"guest's items": {func(f *sendingFixture) { f.changeItem("b", func(i *meeting.AgendaItem) { i.Audience = nil }) }, "moi:items"},
+		"chair": {func(f *sendingFixture) {
+			f.state.People["minh"] = meeting.Participant{Person: "minh", Name: "Người khác", Roles: []meeting.Role{meeting.Chair}}
+		}, "an:chair moi:chair"},
+		"edited passage":  {func(f *sendingFixture) { f.edits = map[string]string{"p": "Mang theo báo cáo."} }, "an:wording moi:wording"},
+		"removed invitee": {func(f *sendingFixture) { delete(f.state.People, "an") }, "an:cancelled"},
+		"added invitee":   {func(f *sendingFixture) { f.state.People["x"] = meeting.Participant{Person: "x", Name: "X"} }, ""},
+		"item postponed in a sitting": {func(f *sendingFixture) {
+			f.state.Sittings = []meeting.Sitting{{}}
+			f.changeItem("a", func(i *meeting.AgendaItem) { i.State = meeting.Postponed })
+		}, ""},
+	} {
+		f := &sendingFixture{t: t, state: sampleMeeting()}
+		f.sendDue()
+		c.change(f)
+		if got := f.outdated(); got != c.want {
+			t.Errorf("%s: outdated = %q, want %q", name, got, c.want)
+		}
+		if sent := f.sendDue(); len(sent) != strings.Count(c.want, ":") || f.outdated() != "" {
+			t.Errorf("%s: %d e-mails, then outdated = %q", name, len(sent), f.outdated())
+		}
+	}
+}
+
+func TestEmailsOfEarlierVersionsStayCurrent(t *testing.T) {
+	f := &sendingFixture{t: t, state: sampleMeeting(), deliveries: []mailqueue.Delivery{{Person: "an", Address: "an@hailam.gov.vn", State: mailqueue.Sent,
+		Metadata: json.RawMessage(`{"sequence":3,"starts":"2026-11-24T01:00:00Z","ends":"2026-11-24T04:30:00Z","place":"Phòng họp số 1, tầng 2"}`)}}}
+	if _, resent := f.sendDue()["an"]; resent || f.outdated() != "" {
+		t.Errorf("sent again = %t, outdated = %q", resent, f.outdated())
+	}
+}
+
+// emailsOfEventfulMeeting returns the guest's e-mails about a meeting that changes in every way and is then cancelled.
+func emailsOfEventfulMeeting(t *testing.T) (emails []mailqueue.Email, f *sendingFixture) {
+	f = &sendingFixture{t: t, state: sampleMeeting()}
+	guest, planned := f.state.People["moi"], f.state.Starts
+	for _, change := range []func(){
+		func() {},
+		func() { f.changeItem("b", func(i *meeting.AgendaItem) { i.Audience = nil }) },
+		func() { delete(f.state.People, "moi") },
+		func() { f.state.People["moi"] = guest },
+		func() {
+			f.state.Starts, f.state.Ends = planned.AddDate(0, 0, 7), time.Time{}
+			f.state.Rescheduled = meeting.RescheduleRecord{Starts: planned, Reason: "Chủ tịch đi công tác."}
+		},
+		func() { f.state.Starts, f.state.Rescheduled.Reason = time.Time{}, "Chờ ý kiến của tỉnh" },
+		func() { f.state.Starts = planned.AddDate(0, 0, 14) },
+		func() { f.state.Cancelled = meeting.CancellationRecord{Reason: "Bão số 9", At: planned} },
+	} {
+		change()
+		emails = append(emails, f.sendDue()["moi"])
+	}
+	return emails, f
+}
+
+func TestEmailsExplainEachChange(t *testing.T) {
+	emails, _ := emailsOfEventfulMeeting(t)
+	for i, want := range [][2]string{
+		{"Giấy mời: ", "Nội dung 2: Quy hoạch ven sông"},
+		{"Thay đổi nội dung được mời dự: ", "Giấy mời này thay giấy mời đã gửi."},
+		{"Thu hồi giấy mời: ", "xin thu hồi giấy mời"},
+		{"Giấy mời: ", "trân trọng kính mời"},
+		{"Thay đổi thời gian: ", "Lý do: Chủ tịch đi công tác.\nCuộc họp không diễn ra lúc 08 giờ 00, thứ Ba, ngày 24 tháng 11 năm 2026 như đã mời. Đề nghị đại biểu xác nhận lại"},
+		{"Hoãn cuộc họp: ", "ngày 01 tháng 12 năm 2026. Lý do: Chờ ý kiến của tỉnh. Thời gian họp sẽ được thông báo sau."},
+		{"Thay đổi thời gian: ", "ngày 08 tháng 12 năm 2026"},
+		{"Hủy cuộc họp: ", "ngày 08 tháng 12 năm 2026. Lý do: Bão số 9."},
+	} {
+		if !strings.HasPrefix(emails[i].Subject, want[0]) || !strings.Contains(emails[i].Text, want[1]) {
+			t.Errorf("e-mail %d lacks %q:\n%s\n%s", i, want, emails[i].Subject, emails[i].Text)
+		}
+	}
+}
+
+const printCalendars = `
+import icalendar, sys
+for c in icalendar.Calendar.from_ical(sys.stdin.buffer.read(), multiple=True):
+    [e] = c.walk("VEVENT")
+    assert not e.errors and e["DTSTAMP"] and e["SUMMARY"] and e.decoded("DTEND") > e.decoded("DTSTART")
+    print(c["METHOD"], e["UID"], e["SEQUENCE"], e["STATUS"], e.decoded("DTSTART").date(), e["ORGANIZER"], e.get("ATTENDEE"))
+`
+
+// RFC 5546 requires one UID, a higher SEQUENCE for each update and cancellation, and an ORGANIZER.
+func TestCalendarsWithPythonICalendar(t *testing.T) {
+	const python = "/usr/bin/python3"
+	prereq.SkipOrFailIfMissing(t, exec.CommandContext(t.Context(), python, "-c", "import icalendar").Run())
+	emails, f := emailsOfEventfulMeeting(t)
+	var all []byte
+	for _, e := range emails {
+		all = append(all, e.Calendar...)
+	}
+	inv, _ := f.load()
+	file, err := inv.BuildCalendarFile(mail.Address{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.CommandContext(t.Context(), python, "-c", printCalendars)
+	cmd.Stdin = bytes.NewReader(append(all, file...))
+	out, err := cmd.CombinedOutput()
+	const want = `REQUEST m@phonghop 1 CONFIRMED 2026-11-24
+REQUEST m@phonghop 2 CONFIRMED 2026-11-24
+CANCEL m@phonghop 3 CANCELLED 2026-11-24
+REQUEST m@phonghop 4 CONFIRMED 2026-11-24
+REQUEST m@phonghop 5 CONFIRMED 2026-12-01
+CANCEL m@phonghop 6 CANCELLED 2026-12-01
+REQUEST m@phonghop 7 CONFIRMED 2026-12-08
+CANCEL m@phonghop 8 CANCELLED 2026-12-08
+CANCEL m@phonghop 8 CANCELLED 2026-12-08 mailto:noreply@phonghop.invalid None
+`
+	if got := strings.ReplaceAll(string(out), " mailto:vanphong@hailam.gov.vn mailto:moi@hailam.gov.vn", ""); err != nil || got != want {
+		t.Errorf("%v:\n%s", err, out)
+	}
+}
