@@ -3,6 +3,7 @@
 package controller
 
 import (
+	"reflect"
 	"testing"
 	"time"
 
@@ -26,7 +27,7 @@ func TestCopyMeeting(t *testing.T) {
 	d.waitFor("agenda", func() bool {
 		return len(d.MeetingAdmin.MeetingEditorView(m.id).Items) == 3 && d.MeetingAdmin.MeetingEditorView(m.id).Status.PendingCommands == 0
 	})
-	if n, ok := d.MeetingAdmin.PreviewCopy(m.id); !ok || n != (admin.CopySummary{PersonCount: 4, ItemCount: 2, DocumentCount: 1}) {
+	if n, ok := d.MeetingAdmin.PreviewCopy(m.id); !ok || !reflect.DeepEqual(n, admin.CopySummary{PersonCount: 4, ItemCount: 2, DocumentCount: 1}) {
 		t.Errorf("copyable: %+v %t", n, ok)
 	}
 	if _, ok := d.MeetingAdmin.PreviewCopy("nowhere"); ok {
@@ -34,7 +35,7 @@ func TestCopyMeeting(t *testing.T) {
 	}
 	starts := time.Date(2026, 12, 23, 1, 0, 0, 0, time.UTC)
 	for _, documents := range []bool{false, true} {
-		id, err := d.MeetingAdmin.CopyMeeting(m.id, admin.MeetingForm{Title: "Phiên họp tháng 12", Starts: starts}, documents)
+		id, err := d.MeetingAdmin.CopyMeeting(m.id, admin.MeetingForm{Title: "Phiên họp tháng 12", Starts: starts}, admin.CopyOptions{OtherItems: true, OtherDocuments: documents})
 		d.mustSucceed(err)
 		d.waitFor("the copy", func() bool {
 			v := d.MeetingAdmin.MeetingEditorView(id)
@@ -63,7 +64,7 @@ func TestCopyMeeting(t *testing.T) {
 	if len(d.Notices()) > 0 {
 		t.Errorf("notices: %v", d.Notices())
 	}
-	if _, err := d.MeetingAdmin.CopyMeeting("nowhere", admin.MeetingForm{Title: "x"}, false); device.ErrorCode(err) != string(meeting.NotFound) {
+	if _, err := d.MeetingAdmin.CopyMeeting("nowhere", admin.MeetingForm{Title: "x"}, admin.CopyOptions{}); device.ErrorCode(err) != string(meeting.NotFound) {
 		t.Errorf("missing meeting: %q", err)
 	}
 }

@@ -237,7 +237,6 @@ func TestCopiesOfInvitationsBecomeOutdated(t *testing.T) { // [H34a] [H35]
 	wantCalendar("SEQUENCE:2")
 	r.Stop()
 	r.Start()
-	d = newSignedInDevice(t, r, servertest.Secretary)
 	d.runCommand(testMeetingID, meeting.Reschedule{Place: "Phòng họp số 1", Starts: descriptionWithStartHour(14).Starts, Reason: "Trùng lịch"})
 	wantOutdated("text:time calendar:time chair/calendar:time delegate/calendar:time guest/calendar:time")
 	wantCalendar("SEQUENCE:3")

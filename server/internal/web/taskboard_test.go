@@ -42,6 +42,14 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 			}
 		}
 	}
+	lead := p.devices[servertest.Delegate].connect()
+	for _, step := range []string{"first", "latest"} {
+		lead.taskCommand(servertest.Delegate, step, task.Report{Ref: task.Ref{Task: "t-open"}, Message: task.Message{Step: task.StepID(step), Text: "Báo cáo " + step}})
+	}
+	_, review := p.devices[servertest.Secretary].readResponse("GET", "/v1/tasks?form=docx&review", nil)
+	if text := servertest.DOCXText(t, []byte(review)); !strings.Contains(text, "Báo cáo latest") || strings.Contains(text, "Báo cáo first") {
+		t.Errorf("the review lacks the latest report: %s", text)
+	}
 	var figures protocol.TaskStats
 	if status := p.devices[meetingSecretary].callJSON("GET", "/v1/task-figures", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].OpenCount != 1 {
 		t.Errorf("%d, %+v", status, figures)

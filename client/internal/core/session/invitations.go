@@ -23,6 +23,11 @@ func (s *Server) SendInvitations(ctx context.Context, meetingID string, request 
 	return out, s.callJSON(ctx, http.MethodPost, invitationsPath(meetingID), request, &out)
 }
 
+// RecordInvitationCopy reports a copy of the invitation and returns the same status as Invitations.
+func (s *Server) RecordInvitationCopy(ctx context.Context, meetingID string, taken protocol.RecordInvitationCopy) (out protocol.Invitations, err error) {
+	return out, s.callJSON(ctx, http.MethodPost, invitationsPath(meetingID)+"/copies", taken, &out)
+}
+
 // FetchPhoneListSpreadsheet fetches the contact details of a meeting's invitees as a spreadsheet.
 func (s *Server) FetchPhoneListSpreadsheet(ctx context.Context, meetingID string) ([]byte, error) {
 	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meetingID)+"/phones", maxReportBytes)

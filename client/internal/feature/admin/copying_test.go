@@ -3,6 +3,7 @@
 package admin
 
 import (
+	"reflect"
 	"testing"
 
 	"phonghop/client/internal/core/device/devicetest"
@@ -22,10 +23,10 @@ func TestCopyMeetingSkipsWithdrawnItems(t *testing.T) {
 	d := devicetest.New(t, m.View("van"), agendatest.CommandTime)
 	c := NewMeetingService(d)
 	d.SimulateSignIn()
-	if n, ok := c.PreviewCopy("m"); !ok || n != (CopySummary{PersonCount: 3, ItemCount: 1, DocumentCount: 1}) {
+	if n, ok := c.PreviewCopy("m"); !ok || !reflect.DeepEqual(n, CopySummary{PersonCount: 3, ItemCount: 1, DocumentCount: 1}) {
 		t.Errorf("copyable: %+v", n)
 	}
-	if _, err := c.CopyMeeting("m", MeetingForm{Title: "Phiên sau"}, true); err != nil {
+	if _, err := c.CopyMeeting("m", MeetingForm{Title: "Phiên sau"}, CopyOptions{OtherItems: true, OtherDocuments: true}); err != nil {
 		t.Fatalf("refused: %q", err)
 	}
 	count := map[string]int{}

@@ -1,40 +1,79 @@
 package admin
 
 import (
+	"context"
+	"slices"
+
 	"github.com/google/uuid"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/seating"
+	"phonghop/shared/domain/task"
 )
 
-// CopySummary counts what copying a meeting would include.
+// CopySummary describes what the next meeting can take over from an earlier one.
 type CopySummary struct {
+	// Unfinished lists the items that were postponed or, in a closed meeting, never finished.
+	Unfinished []UnfinishedItem
+	// ItemCount and DocumentCount count the other items and their documents.
 	PersonCount, ItemCount, DocumentCount int
 	// SkippedCount counts what cannot be copied: people no longer on the roster and items hidden from the user.
 	SkippedCount int
+	HasSeatPlan  bool
 }
 
-// PreviewCopy counts what CopyMeeting would copy. ok is false if the meeting is not loaded yet.
+// UnfinishedItem is an agenda item that a later meeting should take up.
+type UnfinishedItem struct {
+	ID            meeting.ItemID
+	Title         string
+	DocumentCount int
+}
+
+// CopyOptions selects what CopyMeeting copies besides the participants and the seating plan.
+type CopyOptions struct {
+	// Unfinished lists the unfinished items to copy. They always keep their documents.
+	Unfinished []meeting.ItemID
+	// OtherItems copies the remaining items, and OtherDocuments also their documents.
+	OtherItems, OtherDocuments bool
+	// ReviewTasks adds the item of AddTaskReviewItem in the background, if there are tasks to review.
+	ReviewTasks bool
+}
+
+func isUnfinished(s meeting.State, id meeting.ItemID) bool {
+	state := s.Items[id].State
+	return state == meeting.Postponed || s.Phase == meeting.Closed && (state == meeting.Waiting || state == meeting.Suspended)
+}
+
+// isNeverCopied is true for withdrawn items, and for the review of tasks, whose list is out of date.
+func isNeverCopied(s meeting.State, id meeting.ItemID) bool {
+	return s.Items[id].State == meeting.Withdrawn || s.ItemDetails(id).Title == task.TaskReviewItemTitle
+}
+
+// PreviewCopy describes what CopyMeeting can copy. ok is false if the meeting is not loaded yet.
 func (svc *MeetingService) PreviewCopy(sourceID string) (summary CopySummary, ok bool) {
 	v := svc.device.SessionView()
 	s := v.Meetings[sourceID]
 	if !s.Exists() {
 		return summary, false
 	}
-	for id := range s.People {
-		if _, known := v.Roster.People[id]; known {
-			summary.PersonCount++
-		} else {
+	summary.HasSeatPlan = s.Seating.Shape != seating.NoSeatingPlan
+	for id, p := range s.People {
+		if _, known := v.Roster.People[id]; !known {
 			summary.SkippedCount++
+		} else if p.StandInFor == "" {
+			summary.PersonCount++
 		}
 	}
 	for _, id := range s.Agenda {
-		switch _, readable := itemDetails(s, id); {
-		case s.Items[id].State == meeting.Withdrawn:
+		switch details, readable := itemDetails(s, id); {
+		case isNeverCopied(s, id):
 		case !readable:
 			summary.SkippedCount++
+		case isUnfinished(s, id):
+			summary.Unfinished = append(summary.Unfinished, UnfinishedItem{id, details.Title, len(s.Contents[id].Documents)})
 		default:
 			summary.ItemCount++
 			summary.DocumentCount += len(s.Contents[id].Documents)
@@ -43,11 +82,11 @@ func (svc *MeetingService) PreviewCopy(sourceID string) (summary CopySummary, ok
 	return summary, true
 }
 
-// CopyMeeting creates a draft meeting with the participants, agenda and optionally the documents of an earlier meeting.
-// It does not copy results, votes, the time spent on items, substitute attendees or withdrawn items. It uses cached
-// state, so it works offline. If one of its commands is rejected, the partial draft remains, and the draft's ID is
-// returned with the error.
-func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, withDocuments bool) (id string, err error) {
+// CopyMeeting creates a draft meeting with the participants, the seating plan and the chosen items of an earlier
+// meeting. It does not copy results, votes, the time spent on items, stand-ins, or guests whose items are all left out.
+// It uses cached state, so it works offline. If one of its commands is rejected, the partial draft remains, and the
+// draft's ID is returned with the error.
+func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, options CopyOptions) (id string, err error) {
 	v := svc.device.SessionView()
 	s := v.Meetings[sourceID]
 	if !s.Exists() {
@@ -56,37 +95,69 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, withDocum
 	if id, err = svc.CreateMeeting(f); err != nil {
 		return "", err
 	}
-	return id, svc.copyContents(id, v, s, withDocuments)
+	items := slices.DeleteFunc(slices.Clone(s.Agenda), func(item meeting.ItemID) bool {
+		_, readable := itemDetails(s, item)
+		chosen := slices.Contains(options.Unfinished, item) || options.OtherItems && !isUnfinished(s, item)
+		return !chosen || !readable || isNeverCopied(s, item)
+	})
+	included, err := svc.copyParticipants(id, v, s, items)
+	if err != nil {
+		return id, err
+	}
+	copies := map[meeting.ItemID]meeting.ItemID{}
+	for _, old := range items {
+		details, _ := itemDetails(s, old)
+		copies[old], err = svc.copyItem(id, s, old, copies[s.Items[old].Parent], details, included, options.OtherDocuments || isUnfinished(s, old))
+		if err != nil {
+			return id, err
+		}
+	}
+	if options.ReviewTasks {
+		svc.addTaskReviewIfNeeded(id, f.Kind)
+	}
+	return id, svc.copySeats(id, s.Seating, included)
 }
 
-func (svc *MeetingService) copyContents(meetingID string, v session.View, s meeting.State, withDocuments bool) error {
+// copyParticipants returns the set of the new meeting's participants. items are the items that will be copied.
+func (svc *MeetingService) copyParticipants(meetingID string, v session.View, s meeting.State, items []meeting.ItemID) (map[meeting.PersonID]bool, error) {
 	included := map[meeting.PersonID]bool{v.Me.ID: true}
 	for _, p := range agenda.ParticipantsByPrecedence(s) {
-		if _, known := v.Roster.People[p.Person]; !known {
+		invited := func(item meeting.ItemID) bool { return slices.Contains(s.Items[item].Audience, p.Person) }
+		isGuestOfOmittedItems := p.HasRole(meeting.Guest) && slices.ContainsFunc(s.Agenda, invited) && !slices.ContainsFunc(items, invited)
+		if _, known := v.Roster.People[p.Person]; !known || p.StandInFor != "" || isGuestOfOmittedItems {
 			continue
 		}
-		p.StandInFor = ""
 		if p.Person == v.Me.ID && !p.HasRole(meeting.Secretary) {
 			p.Roles = append([]meeting.Role{meeting.Secretary}, p.Roles...)
 		}
 		if err := svc.device.Submit(meetingID, "", meeting.SetParticipant{Participant: p}); err != nil {
-			return err
+			return nil, err
 		}
 		included[p.Person] = true
 	}
-	copies := map[meeting.ItemID]meeting.ItemID{}
-	for _, old := range s.Agenda {
-		details, readable := itemDetails(s, old)
-		if !readable || s.Items[old].State == meeting.Withdrawn {
-			continue
-		}
-		item, err := svc.copyItem(meetingID, s, old, copies[s.Items[old].Parent], details, included, withDocuments)
-		if err != nil {
-			return err
-		}
-		copies[old] = item
+	return included, nil
+}
+
+func (svc *MeetingService) copySeats(meetingID string, plan seating.Plan, included map[meeting.PersonID]bool) error {
+	if plan.Shape == seating.NoSeatingPlan {
+		return nil
 	}
-	return nil
+	err := svc.device.Submit(meetingID, "", meeting.ArrangeSeats{Shape: plan.Shape, Seats: plan.Seats})
+	for i, who := range plan.People {
+		if err == nil && included[who] {
+			err = svc.device.Submit(meetingID, "", meeting.AssignSeat{Person: who, Seat: i + 1})
+		}
+	}
+	return err
+}
+
+// addTaskReviewIfNeeded ignores errors, because the editor offers the review for as long as it is not on the agenda.
+func (svc *MeetingService) addTaskReviewIfNeeded(meetingID, kind string) {
+	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		if stats, err := s.TaskStatistics(ctx, session.TaskFilter{ForReview: true, MeetingKind: kind}); err == nil && len(stats) > 0 {
+			svc.AddTaskReviewItem(meetingID, func(meeting.ItemID, error) {})
+		}
+	}, func(error) {})
 }
 
 // copyItem copies one agenda item to the new meeting. A sub-item is placed under the copy of its parent. The item's

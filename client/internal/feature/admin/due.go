@@ -35,6 +35,24 @@ func documentDeadline(calendar workday.Calendar, kind string, starts time.Time) 
 	return time.Date(y, m, d, 0, 0, 0, 0, starts.Location()), days
 }
 
+// proposeSubmissionDeadline returns the deadline for documents if it has not passed. Otherwise it returns the next
+// working day if that is before the day of the meeting, and else today.
+func proposeSubmissionDeadline(calendar workday.Calendar, deadline, starts, now time.Time) time.Time {
+	if !isAfterDay(now, deadline) {
+		return deadline
+	}
+	y, m, d := now.Date()
+	for n := 1; ; n++ {
+		day := time.Date(y, m, d+n, 0, 0, 0, 0, now.Location())
+		if !isAfterDay(starts, day) {
+			return time.Date(y, m, d, 0, 0, 0, 0, now.Location())
+		}
+		if calendar.Is(time.Date(y, m, d+n, 12, 0, 0, 0, workday.VietnamTimeZone)) {
+			return day
+		}
+	}
+}
+
 // isAfterDay reports whether t is later than the end of day.
 func isAfterDay(t, day time.Time) bool {
 	return !day.IsZero() && !t.Before(day.AddDate(0, 0, 1))

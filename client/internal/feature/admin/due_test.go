@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
 )
 
 func TestDocumentDeadline(t *testing.T) {
@@ -66,5 +67,15 @@ func TestPublishChecksForDeadlineAndReporters(t *testing.T) {
 		return a.MessageKey == b.MessageKey && a.Count == b.Count && a.BlocksPublishing == b.BlocksPublishing && slices.Equal(a.Items, b.Items)
 	}) {
 		t.Errorf("checks %+v, want %+v", got.PublishProblems, want)
+	}
+}
+
+func TestProposedSubmissionDeadlineIsNeverInThePast(t *testing.T) {
+	day := func(d int) time.Time { return time.Date(2026, 10, d, 0, 0, 0, 0, workday.VietnamTimeZone) }
+	starts := day(20).Add(8 * time.Hour) // a Tuesday; documents are due on Thursday the 15th
+	for today, want := range map[int]int{12: 15, 15: 15, 16: 19, 18: 19, 19: 19, 20: 20, 22: 22} {
+		if got := proposeSubmissionDeadline(workday.Calendar{}, day(15), starts, day(today).Add(7*time.Hour)); !got.Equal(day(want)) {
+			t.Errorf("on the %dth: %v, want the %dth", today, got, want)
+		}
 	}
 }

@@ -31,6 +31,14 @@ func (svc *RoomService) SendInvitations(meetingID string, request protocol.SendI
 	})
 }
 
+// RecordInvitationCopy reports that the user took the invitation to pass it on, and fetches the status as Invitations
+// does. done is called once, on any goroutine.
+func (svc *RoomService) RecordInvitationCopy(meetingID string, taken protocol.RecordInvitationCopy, done func(found protocol.Invitations, err error)) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.Invitations, error) {
+		return s.RecordInvitationCopy(ctx, meetingID, taken)
+	})
+}
+
 // PhoneList fetches the invitees' phone list as a spreadsheet. done is called once, on any goroutine.
 func (svc *RoomService) PhoneList(meetingID string, done func(data []byte, err error)) {
 	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {

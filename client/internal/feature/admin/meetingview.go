@@ -18,9 +18,10 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	}
 	s := c.State
 	out.Form = MeetingForm{Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Starts: s.Starts, Ends: s.Ends, FormOfAddress: s.Address}
-	out.CanAttachDocuments = out.IsSecretary && !s.IsDiscarded()
+	out.CanAttachDocuments = out.IsSecretary && !s.IsDiscarded() && !s.IsCancelled()
 	out.CanEdit = out.IsSecretary && s.Phase != meeting.Closed && !s.IsDiscarded()
 	out.CanDiscard = out.CanEdit && s.Phase == meeting.Draft
+	out.addScheduleActionsAndConflicts(v, s)
 	if d := s.Discarded; s.IsDiscarded() {
 		out.DraftDeletion = DraftDeletion{d.Reason, c.PersonName(d.By), d.At}
 	}
@@ -51,6 +52,7 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	if !s.Starts.IsZero() {
 		out.DocumentDeadline, out.WorkingDaysFromDeadlineToMeeting = documentDeadline(v.Roster.DaysOff, s.Description.Kind, s.Starts.Local())
 		out.DocumentDeadlinePassed = isAfterDay(c.Now.Local(), out.DocumentDeadline)
+		out.ProposedSubmissionDeadline = proposeSubmissionDeadline(v.Roster.DaysOff, out.DocumentDeadline, s.Starts, c.Now.Local())
 		out.DeadlineUncertain = !v.Roster.DaysOff.HasHolidaySchedule(out.DocumentDeadline) || !v.Roster.DaysOff.HasHolidaySchedule(s.Starts)
 	}
 	out.InvitationResponses = c.invitationResponses()
@@ -72,6 +74,8 @@ func roleMessageKey(p meeting.Participant) string {
 		return "role.chair"
 	case p.HasRole(meeting.Secretary):
 		return "role.secretary"
+	case p.WholeMeetingGuest:
+		return "role.whole_meeting_guest"
 	case p.IsGuest():
 		return "role.guest"
 	case p.StandInFor != "":

@@ -41,6 +41,9 @@ type MeetingEditorView struct {
 	// CanDiscard means that the meeting is a draft that can be deleted. Discarded.At is non-zero if it was deleted.
 	CanDiscard    bool
 	DraftDeletion DraftDeletion
+	// CanCancel and CanReschedule apply to a published meeting. Conflicts is empty once a sitting is in progress.
+	CanCancel, CanReschedule bool
+	Conflicts                []ScheduleConflict
 	// CanAttachDocuments means that the user may add documents, even after the meeting is closed.
 	CanAttachDocuments bool
 	// MemberCount, DelegateCount and GuestCount count the invitees.
@@ -54,6 +57,8 @@ type MeetingEditorView struct {
 	// DocumentDeadlinePassed means that the deadline for documents has passed. DeadlineUncertain means that the year's
 	// days off are unknown. The deadline is counted in working days and may then be wrong, so the user should check it.
 	DocumentDeadlinePassed, DeadlineUncertain bool
+	// ProposedSubmissionDeadline is DocumentDeadline or, if that has passed, a day that is still possible.
+	ProposedSubmissionDeadline time.Time
 	// InvitationResponses summarises the invitation responses.
 	InvitationResponses InvitationResponsesView
 	// Submissions lists the agenda items for which documents were requested or for which submitted documents await

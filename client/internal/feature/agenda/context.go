@@ -16,6 +16,7 @@ import (
 // Translation keys of the placeholder texts for a restricted item and a deleted meeting.
 const (
 	restrictedMessageKey = "state.restricted"
+	cancelledMessageKey  = "meetings.cancelled"
 	discardedMessageKey  = "meetings.discarded"
 )
 
@@ -213,6 +214,10 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	out.Title, out.Kind, out.Place, out.FormOfAddress = s.Title, s.Description.Kind, s.Place, s.Address
 	out.Phase, out.PhaseTranslationKey = s.Phase, c.phaseTranslationKey()
 	out.Starts, out.Ends, out.BreakEndsAt = s.Starts, s.Ends, s.ResumesAt
+	out.CancellationReason = s.Cancelled.Reason
+	if s.AwaitsSitting() && (len(s.Sittings) == 0 || s.Rescheduled.At.After(s.Sittings[len(s.Sittings)-1].Ended)) {
+		out.Rescheduled = s.Rescheduled
+	}
 	out.PresidingName = c.PersonName(s.Presiding)
 	out.Items, out.CurrentItem = c.buildItemRows(), s.Current
 	if n := len(s.Sittings); n > 0 && s.Sittings[n-1].Ended.IsZero() {
@@ -240,6 +245,9 @@ func (c MeetingContext) phaseTranslationKey() string {
 	}
 	if c.State.IsDiscarded() {
 		return discardedMessageKey
+	}
+	if c.State.IsCancelled() {
+		return cancelledMessageKey
 	}
 	return MessageKeyByPhase[c.State.Phase]
 }

@@ -20,12 +20,13 @@ type InvitationStatus struct {
 // AnswerInvitation records whether a person will attend. If answer.Person is empty, the answer is for the signed-in
 // user. Only secretaries may answer for another person.
 func (svc *Service) AnswerInvitation(meetingID string, answer meeting.GiveRSVP) error {
+	answer.ExpectedStart = svc.device.SessionView().Meetings[meetingID].Starts
 	return svc.device.Submit(meetingID, "", answer)
 }
 
 func (c MeetingContext) invitation() InvitationStatus {
 	out := InvitationStatus{CanAnswer: c.State.MayRSVP(c.Me), Answer: c.State.InvitationAnswerOf(c.Me)}
-	out.Reminded = out.NeedsAnswer() && !c.State.RemindedAt.IsZero()
+	out.Reminded = out.NeedsAnswer() && c.State.RemindedAt.After(c.State.Rescheduled.At)
 	return out
 }
 

@@ -25,6 +25,8 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 		case wasNeverOpened(row, now):
 			row.Missed, row.PhaseKey = true, "meetings.not_opened"
 			out.Past = append(out.Past, row)
+		case row.CancellationReason != "" && (row.StartsToday || row.Starts.After(now)):
+			out.Upcoming = append(out.Upcoming, row)
 		case row.Phase == meeting.Closed:
 			out.Past = append(out.Past, row)
 		default:
@@ -80,7 +82,9 @@ func recentTakeover(v session.View, m protocol.MeetingSummary, now time.Time) Se
 func meetingIDToAutoOpen(v MeetingsView) string {
 	at := slices.DeleteFunc(slices.Clone(v.Running), func(m MeetingRow) bool { return m.StaleSitting })
 	if len(at) == 0 {
-		at = slices.DeleteFunc(slices.Clone(v.Upcoming), func(m MeetingRow) bool { return m.Phase == meeting.Draft || !m.StartsToday })
+		at = slices.DeleteFunc(slices.Clone(v.Upcoming), func(m MeetingRow) bool {
+			return m.Phase == meeting.Draft || m.Phase == meeting.Closed || !m.StartsToday
+		})
 	}
 	if len(at) != 1 || !at[0].IsInCurrentRoom() {
 		return ""
@@ -94,6 +98,9 @@ func meetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 		StartsToday: sameDay(m.Starts, now), StaleSitting: IsSittingLeftOpen(m, now)}
 	if m.Discarded != "" {
 		row.PhaseKey = discardedMessageKey
+	}
+	if m.Cancelled != "" {
+		row.PhaseKey, row.CancellationReason = cancelledMessageKey, m.Cancelled
 	}
 	for _, f := range m.Roles {
 		row.Roles = append(row.Roles, meeting.Role(f))

@@ -54,6 +54,9 @@ type MeetingRow struct {
 	// PendingOpinions counts the written opinions that the user has yet to give. It is known only for subscribed
 	// meetings.
 	PendingOpinions int
+	// CancellationReason is why the meeting was called off, or "". A cancelled meeting is listed as upcoming until its
+	// planned day is over, so that the invitees notice.
+	CancellationReason string
 	// Missed means that the scheduled day has passed and no sitting was opened.
 	Missed bool
 	// StaleSitting means that the sitting began on an earlier day and was never ended.
@@ -155,6 +158,10 @@ type MeetingView struct {
 	PresidingName       string
 	Items               []ItemRow
 	CurrentItem         meeting.ItemID
+	// CancellationReason is why the meeting was called off, or "". Rescheduled is the latest change of time or venue
+	// for the coming sitting, or zero.
+	CancellationReason string
+	Rescheduled        meeting.RescheduleRecord
 	// OpenedAt is the start of the current sitting, or zero between sittings.
 	OpenedAt time.Time
 	// BreakEndsAt is the planned end of the break, or zero if unknown.

@@ -208,7 +208,7 @@ func (v *Page) buildAgendaList(indent float32) []fyne.CanvasObject {
 		out = append(out, widget.NewText(sub, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	}
 	out = append(out, widget.WithPadding(0, 4, widget.NewWrappingRow(8, v.buildStatusChips()...)))
-	for _, p := range []fyne.CanvasObject{v.checkInPanel(), v.buildInvitationReplyPanel(), v.attendanceCard(), v.reportsCard()} {
+	for _, p := range []fyne.CanvasObject{v.scheduleChangePanel(), v.checkInPanel(), v.buildInvitationReplyPanel(), v.attendanceCard(), v.reportsCard()} {
 		if p != nil {
 			out = append(out, p)
 		}
@@ -232,7 +232,7 @@ func (v *Page) buildAgendaList(indent float32) []fyne.CanvasObject {
 		for _, vote := range i.Votes {
 			out = append(out, widget.WithPadding(indent, 0, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) })))
 		}
-		if line := v.ConclusionCard(v.MeetingID, i, m.Phase == meeting.Closed); line != nil {
+		if line := v.ConclusionCard(v.MeetingID, i, m.Phase == meeting.Closed && m.CancellationReason == ""); line != nil {
 			out = append(out, widget.WithPadding(indent, 0, line))
 		}
 		if i.IsCurrent && len(i.Documents) > 1 {

@@ -66,7 +66,7 @@ func (v *itemPage) Draw() fyne.CanvasObject {
 	for _, vote := range v.row.Votes {
 		objects = append(objects, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) }))
 	}
-	if line := v.ConclusionCard(v.meetingID, v.row, v.view.Phase == meeting.Closed); line != nil {
+	if line := v.ConclusionCard(v.meetingID, v.row, v.view.Phase == meeting.Closed && v.view.CancellationReason == ""); line != nil {
 		objects = append(objects, line)
 	}
 	if len(v.row.Documents) == 0 {

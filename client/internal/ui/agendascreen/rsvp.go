@@ -14,6 +14,30 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
+// scheduleChangePanel states that the meeting was cancelled or moved, and why. It returns nil otherwise.
+func (v *Page) scheduleChangePanel() fyne.CanvasObject {
+	m, moved := v.view, v.view.Rescheduled
+	var title, details string
+	reason, color := moved.Reason, theme.AccentColor
+	switch {
+	case m.CancellationReason != "":
+		title, reason, color = i18n.T("schedule.cancelled"), m.CancellationReason, theme.NegativeColor
+	case moved.At.IsZero(), moved.Starts.IsZero() && reason == "":
+		return nil
+	case m.Starts.IsZero():
+		title = i18n.T("schedule.postponed")
+	default:
+		title = i18n.T("schedule.moved")
+	}
+	if before := display.JoinWithDots(display.FormatSchedule(moved.Starts, moved.Ends), moved.Place); before != "" {
+		details = i18n.T("schedule.before", before)
+	}
+	if reason != "" {
+		details = i18n.Join("\n", i18n.T("answer.because", reason), details)
+	}
+	return widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleHeading), widget.NewText(details, widget.StyleBody))).WithColors(theme.CardBackground, color)
+}
+
 // buildInvitationReplyPanel asks whether the user will attend, or shows the reply already given. It returns nil before
 // the invitation is sent and once the sitting has started.
 func (v *Page) buildInvitationReplyPanel() fyne.CanvasObject {
@@ -27,7 +51,9 @@ func (v *Page) buildInvitationReplyPanel() fyne.CanvasObject {
 			kind = widget.ButtonFilled
 		}
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("answer.title"), widget.StyleHeading)}
-		if i.Reminded {
+		if moved := v.view.Rescheduled; i.NeedsAnswer() && !v.view.Starts.IsZero() && !moved.Starts.IsZero() && !moved.Starts.Equal(v.view.Starts) {
+			objects = append(objects, widget.NewText(i18n.T("schedule.answer_again"), widget.StyleBody))
+		} else if i.Reminded {
 			objects = append(objects, widget.NewText(i18n.T("answer.reminded"), widget.StyleBody))
 		}
 		objects = append(objects, v.BuildInvitationReplyButtons(v.MeetingID, kind, func() { v.isEditingInvitationReply = false }))

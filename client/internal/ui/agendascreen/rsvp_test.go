@@ -108,3 +108,33 @@ func TestInvitationReplyDraftIsKeptAfterRestart(t *testing.T) {
 		t.Errorf("drafts remain after sending: %v", f.TextsByName)
 	}
 }
+
+func fakeWithRescheduledMeeting() *screentest.Fake {
+	f := screentest.FakeBeforeMeeting(agenda.InvitationStatus{CanAnswer: true})()
+	f.MeetingView.Rescheduled = meeting.RescheduleRecord{At: screentest.SampleMeetingTime, Starts: f.MeetingView.Starts.AddDate(0, 0, -2), Reason: "Chủ tọa đi công tác"}
+	return f
+}
+
+func fakeWithCancelledMeeting() *screentest.Fake {
+	f := screentest.FakeBeforeMeeting(agenda.InvitationStatus{})()
+	m, row := &f.MeetingView, &f.MeetingsView.Upcoming[0]
+	m.Phase, m.PhaseTranslationKey, m.CancellationReason = meeting.Closed, "meetings.cancelled", "Tập trung ứng phó bão số 9"
+	row.Phase, row.PhaseKey, row.CancellationReason = m.Phase, m.PhaseTranslationKey, m.CancellationReason
+	return f
+}
+
+func TestInviteeSeesWhyMeetingWasMovedOrCancelled(t *testing.T) {
+	s := screentest.New(t, fakeWithRescheduledMeeting(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.OpenAgenda("m")
+	if !s.ShowsText("Chủ tọa đi công tác") || !s.ShowsText(i18n.T("schedule.answer_again")) {
+		t.Error("the reason or the request to reply again is missing")
+	}
+	s = screentest.New(t, fakeWithCancelledMeeting(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	if !s.ShowsText("bão số 9") {
+		t.Error("the list of meetings lacks the reason")
+	}
+	s.OpenAgenda("m")
+	if !s.ShowsText(i18n.T("schedule.cancelled")) {
+		t.Error("the agenda does not show the cancellation")
+	}
+}

@@ -26,6 +26,8 @@ func screenCases() []screentest.Case {
 		{"agenda-news-vi", screentest.FakeWithNewDocuments, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
 		{"agenda-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
 		{"agenda-invited-vi-phone", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.PhoneSize, toMeeting},
+		{"agenda-rescheduled-vi-phone", fakeWithRescheduledMeeting, screentest.VietnameseOptions(1), screentest.PhoneSize, toMeeting},
+		{"agenda-cancelled-vi", fakeWithCancelledMeeting, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
 		{"agenda-answered-en", screentest.FakeBeforeMeeting(gone), screentest.EnglishOptions(theme.Light), screentest.TabletSize, toMeeting},
 		{"answer-absent-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
 			s.Push(newInvitationReplyForm(areaUnderTest(s), "m", meeting.Absent, nil))

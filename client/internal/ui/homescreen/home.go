@@ -231,6 +231,10 @@ func (v *Page) buildMeetingCards(rows []agenda.MeetingRow, withReplyButtons bool
 		if m.Phase == meeting.Draft || m.Phase == meeting.Adjourned || m.Missed {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNotice))
 		}
+		if m.CancellationReason != "" {
+			data.Badge.Icon, data.Subtitle = icons.X, i18n.Join("\n", data.Subtitle, i18n.T("answer.because", m.CancellationReason))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNotice))
+		}
 		if m.Unseen {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
 		}

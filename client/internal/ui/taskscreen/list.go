@@ -110,11 +110,13 @@ func (v *tasksPage) emptyState() fyne.CanvasObject {
 
 // buildTaskGroups groups the tasks by urgency.
 func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
-	var waiting, late, soon, going, finished []tasks.TaskRow
+	var waiting, updated, late, soon, going, finished []tasks.TaskRow
 	for _, r := range slices.Concat(v.board.AssignedToUser, v.board.AssignedByUser) {
 		switch {
 		case r.NeedsAction:
 			waiting = append(waiting, r)
+		case r.HasUnseenChange && (r.IsFinished() || r.IsApprover && !r.IsAssignee): // the cases below would hide the update
+			updated = append(updated, r)
 		case r.IsApprover && !r.IsAssignee: // other tasks assigned by the user are on the task board
 		case r.IsFinished():
 			finished = append(finished, r)
@@ -136,6 +138,7 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 		}
 	}
 	group("task.waiting", waiting)
+	group("task.updated", updated)
 	group("task.late", late)
 	group("task.soon", soon)
 	group("task.going", going)

@@ -159,8 +159,15 @@ func (t TaskList) reportText(id task.ID) string {
 	case !reported:
 		return ". Chưa có nội dung báo cáo."
 	}
-	return ". Báo cáo ngày " + step.At.In(workday.VietnamTimeZone).Format("02/01/2006") + ": " + strings.Join(strings.Fields(step.Text), " ")
+	words := strings.Fields(step.Text)
+	if len(words) > maxReportWords {
+		words = append(words[:maxReportWords], "… (xem tiếp trong ứng dụng)")
+	}
+	return ". Báo cáo ngày " + step.At.In(workday.VietnamTimeZone).Format("02/01/2006") + ": " + strings.Join(words, " ")
 }
+
+// maxReportWords keeps a row of the table well within one page.
+const maxReportWords = 120
 
 var tasksColumns = []string{"STT", "Nội dung", "Chủ trì", "Đơn vị", "Phối hợp", "Người giao", "Ngày giao", "Hạn", "Tình trạng", "Theo văn bản"}
 

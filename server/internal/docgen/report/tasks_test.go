@@ -69,11 +69,13 @@ func TestTasksAsAWorkbook(t *testing.T) {
 }
 
 func TestTaskListPDF(t *testing.T) {
+	list := sampleTasks()
+	list.Reports = map[task.ID]task.HistoryStep{list.All[3].ID: {At: list.Now, Text: strings.Repeat("Đã khảo sát 12 trụ sở. ", 30)}}
 	var out, again bytes.Buffer
-	if err := sampleTasks().Document().PDF(&out); err != nil {
+	if err := list.Document().PDF(&out); err != nil {
 		t.Fatal(err)
 	}
-	if err := sampleTasks().Document().PDF(&again); err != nil || !bytes.Equal(out.Bytes(), again.Bytes()) {
+	if err := list.Document().PDF(&again); err != nil || !bytes.Equal(out.Bytes(), again.Bytes()) {
 		t.Errorf("the same list gives other bytes: %v", err)
 	}
 	if dir := os.Getenv("PHONGHOP_PAPERS"); dir != "" {

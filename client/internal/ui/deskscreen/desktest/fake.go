@@ -42,6 +42,9 @@ type Fake struct {
 	Health           protocol.HealthReport
 	PageImage        []byte // page image of a submission
 	InvitationEmails protocol.Invitations
+	InvitationCopies []protocol.RecordInvitationCopy
+	UnfinishedItems  []admin.UnfinishedItem
+	Bookings         []protocol.Booking
 	// GeneratedTextOverride, if set, replaces the default response of GeneratedText.
 	GeneratedTextOverride func(done func(protocol.ReportText, error))
 	// PeopleOfOtherRooms lists the people who are on the rosters of other rooms, or is nil if there are none.
@@ -111,14 +114,6 @@ func (r *Fake) RetryUpload(uploadID string) { r.record("retry %s", uploadID) }
 
 func (r *Fake) CreateMeeting(f admin.MeetingForm) (id string, err error) {
 	return "new", r.recordCommand("create %s %s", f.Title, i18n.FormatTimeRange(f.Starts, f.Ends))
-}
-
-func (r *Fake) PreviewCopy(string) (admin.CopySummary, bool) {
-	return admin.CopySummary{PersonCount: 6, ItemCount: 5, DocumentCount: 4, SkippedCount: 1}, r.View.Exists
-}
-
-func (r *Fake) CopyMeeting(sourceID string, f admin.MeetingForm, withDocuments bool) (id string, err error) {
-	return "new", r.recordCommand("copy %s as %s|%s|%s|%t", sourceID, f.Title, f.Kind, i18n.FormatTimeRange(f.Starts, f.Ends), withDocuments)
 }
 
 func (r *Fake) UpdateMeeting(_ string, f admin.MeetingForm) error {

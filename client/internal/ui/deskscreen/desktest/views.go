@@ -31,7 +31,8 @@ var invitationSentAt = time.Date(2026, 11, 17, 8, 0, 0, 0, time.UTC)
 func SampleInvitations() protocol.Invitations {
 	return protocol.Invitations{Mail: true, Due: 2, Text: "Trân trọng kính mời", People: []protocol.Invitee{
 		{Person: "minh", Name: "Nguyễn Văn Minh", Mail: "minh.nguyen@hailam.gov.vn"},
-		{Person: "tuan", Name: "Trần Anh Tuấn", Mail: "tuan.tran@hailam.gov.vn", Phone: "0912345678", State: protocol.EmailSent, At: invitationSentAt, Outdated: true},
+		{Person: "tuan", Name: "Trần Anh Tuấn", Mail: "tuan.tran@hailam.gov.vn", Phone: "0912345678", State: protocol.EmailSent, At: invitationSentAt, Outdated: true,
+			Changes: []string{protocol.ChangedTime, protocol.ChangedAgenda}},
 		{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.vn", State: protocol.EmailRefused, Code: protocol.MailNoMailbox, ServerReply: "550 5.1.1 no such user"},
 		{Person: "lan", Name: "Đỗ Thị Lan", Mail: "lan.do@hailam.gov.vn", State: protocol.EmailSent, At: invitationSentAt},
 		{Person: "bao", Name: "Nguyễn Quốc Bảo", Phone: "0987654321"},
@@ -88,6 +89,7 @@ func DraftMeetingView() admin.MeetingEditorView {
 		{MessageKey: "desk.lacking_audience", Count: 1, Items: []meeting.ItemID{"i5"}},
 		{MessageKey: "desk.lacking_reporter", Count: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}}, {MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"i2"}}}
 	v.DocumentDeadline, v.WorkingDaysFromDeadlineToMeeting = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local), 3
+	v.ProposedSubmissionDeadline = v.DocumentDeadline
 	v.Uploads = []admin.Upload{
 		{ID: "u1", Item: "i2", Name: "Phụ lục 2 Danh mục công trình.pdf", SentBytes: 25_600_000, TotalBytes: 41_000_000, Stage: admin.UploadSending},
 		{ID: "u2", Item: "i2", Name: "Dự thảo Nghị quyết.pdf", TotalBytes: 900_000, Stage: admin.UploadFailed, ErrorCode: "pdf_encrypted"},

@@ -135,7 +135,7 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 	r := d.submissionsOf(i.ID)
 	from, due := r.Submitter, dueDayText(r.DueDate)
 	if from == "" {
-		from, due = i.ReporterID, form.FormatDate(d.meeting.View.DocumentDeadline)
+		from, due = i.ReporterID, form.FormatDate(d.meeting.View.ProposedSubmissionDeadline)
 	}
 	f := form.New(d.host, "papers", d.meeting.ID, string(i.ID))
 	until := f.AddInput(i18n.T("approving.due"), i18n.T("desk.date_hint"), due, true, 20)

@@ -48,7 +48,11 @@ func (ed *Editor) buildSummary() fyne.CanvasObject {
 		header.Add(widget.NewButton(i18n.T("desk.edit_details"), widget.ButtonBorderless, edit).WithIcon(icons.Pencil))
 	}
 	people := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), ShowChevron: true, Compact: true}
-	return widget.Column(8, append(objects, header, ed.arrangeCards(widget.NewCard(details, edit), widget.NewCard(people, ed.participantPages.OpenParticipantList)))...)
+	if v.CanReschedule && !v.Form.Starts.IsZero() {
+		edit = func() { ed.detailsForms.OpenRescheduleForm(ed.invitationPages.OpenEmails) }
+	}
+	objects = append(objects, header, ed.arrangeCards(widget.NewCard(details, edit), widget.NewCard(people, ed.participantPages.OpenParticipantList)))
+	return widget.Column(8, append(objects, ed.detailsForms.BuildScheduleSection(ed.invitationPages.OpenEmails)...)...)
 }
 
 // arrangeCards stacks objects. In a wide column, it puts neighbouring cards side by side in pairs.
@@ -76,9 +80,7 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 	if v.Phase != meeting.Draft && v.InvitationResponses.InviteeCount() > 0 {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.InvitationReplySummary(v.InvitationResponses), ShowChevron: true}, ed.participantPages.OpenInvitationReplies))
 	}
-	if v.CanEdit && v.Phase != meeting.Draft {
-		objects = append(objects, ed.invitationPages.EmailCard()...)
-	}
+	objects = append(objects, ed.invitationPages.EmailCard()...)
 	draft := v.Phase == meeting.Draft && v.DraftDeletion.At.IsZero()
 	if draft && !v.DocumentDeadline.IsZero() {
 		objects = append(objects, documentDeadlineLine(v))

@@ -46,7 +46,7 @@ func TestSendInvitations(t *testing.T) {
 			t.Error("the overview does not count the unsent e-mails")
 		}
 		b.TapCard(i18n.T("letters.title"))
-		if !b.ShowsText(i18n.T("letters.why.no_mailbox")) || !b.ShowsText(i18n.T("letters.old")) {
+		if !b.ShowsText(i18n.T("letters.why.no_mailbox")) || !b.ShowsText(i18n.T("letters.changed", "thời gian, chương trình")) {
 			t.Error("the list does not show the reasons")
 		}
 		b.PressButton(i18n.N("letters.send", 2))

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/deskscreen/meetingform"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -26,7 +27,7 @@ func (ed *Editor) openPublishPage() {
 	h := ed.host
 	h.Push(func() (any, bool) {
 		v := ed.Meeting.View
-		return []any{agendaRows(v), audiencesOfItems(v), v.People, v.PublishProblems, v.CanPublish, v.DocumentCount}, v.Phase == meeting.Draft && v.CanEdit
+		return []any{agendaRows(v), audiencesOfItems(v), v.People, v.PublishProblems, v.Conflicts, v.CanPublish, v.DocumentCount}, v.Phase == meeting.Draft && v.CanEdit
 	}, func() fyne.CanvasObject {
 		v := ed.Meeting.View
 		send := widget.NewButton("", widget.ButtonFilled, func() {
@@ -41,6 +42,7 @@ func (ed *Editor) openPublishPage() {
 		send.SetEnabled(v.CanPublish)
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.publish_ask"), widget.StyleHeading),
 			widget.NewText(i18n.T("desk.publish_to", ed.Meeting.ParticipantSummary()), widget.StyleBody)}
+		objects = append(objects, meetingform.ConflictBanners(v.Conflicts)...)
 		objects = append(objects, ed.buildPublishProblemCards(v.PublishProblems)...)
 		objects = append(objects, form.NewControlLabel(i18n.T("desk.who_gets")))
 		for _, i := range v.Items {
@@ -77,11 +79,13 @@ func audienceText(i agenda.ItemRow) string {
 func (ed *Editor) guestAccessCards() []fyne.CanvasObject {
 	var cards []fyne.CanvasObject
 	for _, p := range ed.Meeting.View.People {
-		if !p.HasRole(meeting.Guest) {
+		if !p.IsGuest() {
 			continue
 		}
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.T("desk.guest_sees_none"), Compact: true}
-		if numbers := ed.invitedItemNumbers(p.Person); len(numbers) > 0 {
+		if p.WholeMeetingGuest {
+			data.Subtitle = i18n.T("role.whole_meeting_guest")
+		} else if numbers := ed.invitedItemNumbers(p.Person); len(numbers) > 0 {
 			data.Subtitle = i18n.T("desk.guest_sees", strings.Join(numbers, ", "))
 		} else {
 			data.Badge.Icon = icons.TriangleAlert

@@ -34,12 +34,6 @@ func (inv *Pages) confirmAndWithdrawInvitations() {
 		func() { inv.sendInvitationEmails(protocol.SendInvitations{Withdraw: true}) })
 }
 
-// copyInvitationToClipboard copies the invitation to the clipboard, as text for pasting into a chat app.
-func (inv *Pages) copyInvitationToClipboard() {
-	fyne.CurrentApp().Clipboard().SetContent(inv.emailDeliveryStatus.Text)
-	inv.setNotice(i18n.T("desk.copied"))
-}
-
 func (inv *Pages) setNotice(message string) {
 	inv.lastActionMessage = message
 	inv.host.Refresh()
@@ -66,12 +60,14 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 	}, func() fyne.CanvasObject {
 		p, _ := find()
 		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinWithDots(p.Mail, p.Phone), widget.StyleBody),
-			widget.NewText(i18n.Join(". ", i18n.T("letters.kind."+deliveryState(p)), deliveryDetails(p)), widget.StyleBody)}
+			widget.NewText(i18n.Join(". ", inv.stateLabel(inv.deliveryState(p)), deliveryDetails(p), describeHeldVersion(p)), widget.StyleBody)}
 		if p.Code != "" && p.ServerReply != "" {
 			objects = append(objects, widget.NewText(i18n.T("letters.server_said", p.ServerReply), widget.StyleSecondary))
 		}
 		key, which := "letters.send_one", protocol.SendInvitations{People: []meeting.PersonID{id}}
 		switch {
+		case inv.isCancelled():
+			key = "letters.send_cancel_one"
 		case inv.emailDeliveryStatus.Withdrawn && p.State != "":
 			key, which.Withdraw = "letters.withdraw_again", true
 		case p.State != "":
@@ -79,7 +75,10 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		}
 		again := widget.NewButton(i18n.T(key), widget.ButtonFilled, func() { h.Back(); inv.sendInvitationEmails(which) }).WithIcon(icons.Send)
 		again.SetEnabled(!inv.requestPending)
-		buttons := []fyne.CanvasObject{again}
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("letters.copy_one"), widget.ButtonOutlined, func() { h.Back(); inv.copyTextMessage(id) }).WithIcon(icons.Copy)}
+		if inv.emailDeliveryStatus.Mail && (p.Mail != "" || p.State != "") {
+			buttons = append(buttons, again)
+		}
 		if inv.services.Agenda.Meetings().CanCreate { // room administrators only
 			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("letters.contact"), widget.ButtonOutlined, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
 		}
@@ -87,7 +86,7 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		if inv.lastErr != nil {
 			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.lastErr), "", nil))
 		}
-		return pane.FormLayout(i18n.T("letters.title"), h.Back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, buttons...), notices...), objects...)
+		return pane.FormLayout(inv.title(), h.Back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, buttons...), notices...), objects...)
 	})
 }
 
@@ -100,8 +99,6 @@ func deliveryDetails(invitee protocol.Invitee) string {
 		return i18n.T("letters.why." + invitee.Code)
 	case invitee.Code != "":
 		return invitee.ServerReply
-	case invitee.Outdated:
-		return i18n.T("letters.old")
 	case invitee.State == protocol.EmailSent:
 		at := invitee.At.In(workday.VietnamTimeZone)
 		return i18n.T("letters.at", i18n.FormatTimeOfDay(at), i18n.FormatShortDate(at))

@@ -1,7 +1,6 @@
 package invitations
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -25,13 +24,21 @@ const (
 	BackgroundPollInterval = 30 * time.Second
 )
 
+// isAvailable reports whether the user can send invitations or a cancellation.
+func (inv *Pages) isAvailable() bool {
+	v := inv.meeting.View
+	return v.Exists && (v.CanEdit && v.Phase != meeting.Draft || v.IsSecretary && inv.isCancelled())
+}
+
+func (inv *Pages) isCancelled() bool { return inv.meeting.View.CancellationReason != "" }
+
 // ReloadEmailsIfChanged fetches the status again if the meeting changed in a way that concerns the invitees.
 func (inv *Pages) ReloadEmailsIfChanged() {
 	v := inv.meeting.View
-	if !v.Exists || !v.CanEdit || v.Phase == meeting.Draft || v.Phase == meeting.Closed {
+	if !inv.isAvailable() || v.Status.PendingCommands > 0 { // the server does not know this device's changes yet
 		return
 	}
-	about := fmt.Sprint(v.Form.Title, v.Form.Starts, v.Form.Ends, v.Form.Place, len(v.People), v.Status.ConnState)
+	about := invitationFingerprint(v)
 	if about != inv.meetingDetailsAtLastRequest {
 		inv.meetingDetailsAtLastRequest = about
 		inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations)
@@ -52,6 +59,9 @@ func (inv *Pages) requestAndStoreDeliveryStatus(call func(meetingID string, done
 			}
 			inv.requestPending, inv.lastErr = false, err
 			if err == nil {
+				if !found.Mail {
+					found.Due = 0
+				}
 				inv.emailDeliveryStatus = found
 				inv.schedulePoll(seq)
 			}
@@ -83,23 +93,47 @@ func (inv *Pages) schedulePoll(seq int) {
 var deliveryStates = []struct {
 	key  string
 	icon icons.Name
-}{{"refused", icons.TriangleAlert}, {"missing", icons.TriangleAlert}, {"due", icons.Send}, {"waiting", icons.Clock}, {"sent", icons.Check}, {"withdrawn", icons.X}}
+}{{"refused", icons.TriangleAlert}, {"old", icons.TriangleAlert}, {"missing", icons.TriangleAlert}, {"due", icons.Send}, {"waiting", icons.Clock}, {"sent", icons.Check}, {"copied", icons.Copy}, {"withdrawn", icons.X}}
 
-func deliveryState(invitee protocol.Invitee) string {
+func (inv *Pages) deliveryState(invitee protocol.Invitee) string {
+	hasMailServer := inv.emailDeliveryStatus.Mail
 	switch {
-	case invitee.State == protocol.EmailRefused, invitee.State == protocol.EmailQueued, invitee.State == protocol.EmailWithdrawn:
+	case invitee.State == protocol.EmailRefused:
 		return invitee.State
-	case invitee.Mail == "" && (invitee.State == "" || invitee.Outdated):
+	case invitee.Outdated:
+		return "old"
+	case invitee.State != "":
+		return invitee.State
+	case invitee.Copy != "" && (!hasMailServer || invitee.Mail == ""):
+		return "copied"
+	case hasMailServer && invitee.Mail == "":
 		return "missing"
-	case invitee.State == "", invitee.Outdated:
-		return "due"
 	}
-	return invitee.State
+	return "due"
+}
+
+// stateLabel returns the heading of a delivery state.
+func (inv *Pages) stateLabel(state string) string {
+	switch {
+	case inv.isCancelled() && state == "old":
+		return i18n.T("letters.cancel_unknown")
+	case inv.isCancelled() && state == protocol.EmailWithdrawn:
+		return i18n.T("letters.cancel_sent")
+	}
+	return i18n.T("letters.kind." + state)
+}
+
+// title returns the title of the page that lists the invitees.
+func (inv *Pages) title() string {
+	if inv.isCancelled() || !inv.emailDeliveryStatus.Mail {
+		return i18n.T("letters.notify")
+	}
+	return i18n.T("letters.title")
 }
 
 func (inv *Pages) countEmails(kind string) (n int) {
 	for _, p := range inv.emailDeliveryStatus.People {
-		if deliveryState(p) == kind {
+		if inv.deliveryState(p) == kind {
 			n++
 		}
 	}
@@ -108,7 +142,12 @@ func (inv *Pages) countEmails(kind string) (n int) {
 
 // emailSummary returns the delivery status in one line.
 func (inv *Pages) emailSummary() string {
-	switch {
+	switch old := inv.countEmails("old"); {
+	case inv.isCancelled():
+	case old > 0 && inv.emailDeliveryStatus.Due > old:
+		return i18n.JoinWithDots(i18n.N("letters.old_count", old), i18n.N("letters.due", inv.emailDeliveryStatus.Due))
+	case old > 0:
+		return i18n.N("letters.old_count", old)
 	case inv.emailDeliveryStatus.Withdrawn:
 		return i18n.T("letters.kind.withdrawn")
 	case inv.emailDeliveryStatus.Due > 0:
@@ -117,25 +156,27 @@ func (inv *Pages) emailSummary() string {
 	var parts []string
 	for _, k := range deliveryStates {
 		if n := inv.countEmails(k.key); n > 0 {
-			parts = append(parts, i18n.T("letters.kind."+k.key)+" "+i18n.FormatNumber(n))
+			parts = append(parts, inv.stateLabel(k.key)+" "+i18n.FormatNumber(n))
 		}
 	}
 	return i18n.JoinWithDots(parts...)
 }
 
-// EmailCard returns the card in the meeting overview that opens the list of invitation e-mails. It returns nil if no
-// mail server is configured.
+// EmailCard returns the card in the meeting overview that shows who has been invited, and who holds an old version. It
+// returns nil for a draft and after the meeting was held.
 func (inv *Pages) EmailCard() []fyne.CanvasObject {
-	if !inv.emailDeliveryStatus.Mail {
+	if !inv.isAvailable() || !inv.emailDeliveryStatus.Mail && len(inv.emailDeliveryStatus.People) == 0 {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: i18n.T("letters.title"), Subtitle: inv.emailSummary(), ShowChevron: true}, inv.OpenEmails)}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: inv.title(), Subtitle: inv.emailSummary(), ShowChevron: true}
+	if inv.countEmails("old") > 0 || len(inv.outdatedCopyBanners()) > 0 {
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("letters.old_chip"), widget.ChipNotice).WithIcon(icons.TriangleAlert)}
+	}
+	return []fyne.CanvasObject{widget.NewCard(data, inv.OpenEmails)}
 }
 
 // EmailCardModel returns the data that the card depends on.
-func (inv *Pages) EmailCardModel() any {
-	return []any{inv.emailDeliveryStatus.Mail, inv.emailDeliveryStatus.Due, inv.emailDeliveryStatus.People}
-}
+func (inv *Pages) EmailCardModel() any { return []any{inv.emailDeliveryStatus, inv.isAvailable()} }
 
 // OpenEmails lists who received an e-mail, and who did not and why.
 func (inv *Pages) OpenEmails() {
@@ -144,7 +185,7 @@ func (inv *Pages) OpenEmails() {
 	inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations)
 	part := pane.NewSpaceFillingComponent()
 	refresh := func() bool {
-		part.RebuildIfChanged([]any{inv.emailDeliveryStatus, inv.requestPending, device.ErrorCode(inv.lastErr), inv.lastActionMessage, i18n.CurrentLanguage()}, inv.buildEmailPage)
+		part.RebuildIfChanged([]any{inv.emailDeliveryStatus, inv.isCancelled(), inv.requestPending, device.ErrorCode(inv.lastErr), inv.lastActionMessage, i18n.CurrentLanguage()}, inv.buildEmailPage)
 		return inv.meeting.View.Exists
 	}
 	refresh()
@@ -158,16 +199,19 @@ func (inv *Pages) leaveEmailPage() {
 
 func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	if inv.emailDeliveryStatus.Due > 0 || inv.emailDeliveryStatus.Withdrawn { // otherwise the list is enough
+	if inv.isCancelled() {
+		objects = append(objects, widget.NewText(i18n.T("schedule.cancelled"), widget.StyleHeading))
+	} else if inv.emailDeliveryStatus.Due > 0 || inv.emailDeliveryStatus.Withdrawn || inv.countEmails("old") > 0 { // otherwise the list is enough
 		objects = append(objects, widget.NewText(inv.emailSummary(), widget.StyleHeading))
 	}
+	objects = append(objects, inv.outdatedCopyBanners()...)
 	mailError := inv.mailServerError()
 	for _, k := range deliveryStates {
 		if n := inv.countEmails(k.key); n > 0 {
-			objects = append(objects, form.NewControlLabel(i18n.JoinWithDots(i18n.T("letters.kind."+k.key), i18n.FormatNumber(n))))
+			objects = append(objects, form.NewControlLabel(i18n.JoinWithDots(inv.stateLabel(k.key), i18n.FormatNumber(n))))
 		}
 		for _, p := range inv.emailDeliveryStatus.People {
-			if deliveryState(p) == k.key {
+			if inv.deliveryState(p) == k.key {
 				objects = append(objects, inv.emailRow(p, k.icon, mailError))
 			}
 		}
@@ -181,18 +225,26 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 	case mailError != "":
 		notices = append(notices, widget.NewBanner(widget.BannerOffline, i18n.T("letters.why."+mailError), "", nil))
 	}
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("letters.copy"), widget.ButtonOutlined, inv.copyInvitationToClipboard).WithIcon(icons.Copy)}
+	return pane.FormLayout(inv.title(), inv.leaveEmailPage, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, inv.mainButtons()...), notices...), append(objects, inv.secondaryButtons()...)...)
+}
+
+// mainButtons returns the buttons below the list that copy the short text and send the e-mails that are due.
+func (inv *Pages) mainButtons() []fyne.CanvasObject {
+	status := inv.emailDeliveryStatus
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("letters.copy"), widget.ButtonOutlined, func() { inv.copyTextMessage("") }).WithIcon(icons.Copy)}
 	buttons = append(buttons, inv.retryAllButton()...)
-	if inv.emailDeliveryStatus.Due > 0 {
-		kind := widget.ButtonFilled
-		if inv.emailDeliveryStatus.Withdrawn { // avoid inviting people again by accident
-			kind = widget.ButtonOutlined
-		}
-		send := widget.NewButton(i18n.N("letters.send", inv.emailDeliveryStatus.Due), kind, func() { inv.sendInvitationEmails(protocol.SendInvitations{}) }).WithIcon(icons.Send)
-		send.SetEnabled(!inv.requestPending)
-		buttons = append(buttons, send)
+	if status.Due == 0 {
+		return buttons
 	}
-	return pane.FormLayout(i18n.T("letters.title"), inv.leaveEmailPage, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, buttons...), notices...), append(objects, inv.secondaryButtons()...)...)
+	label, kind := i18n.N("letters.send", status.Due), widget.ButtonFilled
+	if inv.isCancelled() {
+		label = i18n.N("letters.send_cancel", status.Due)
+	} else if status.Withdrawn { // avoid inviting people again by accident
+		kind = widget.ButtonOutlined
+	}
+	send := widget.NewButton(label, kind, func() { inv.sendInvitationEmails(protocol.SendInvitations{}) }).WithIcon(icons.Send)
+	send.SetEnabled(!inv.requestPending)
+	return append(buttons, send)
 }
 
 // secondaryButtons returns the rarely used buttons below the list.
@@ -201,7 +253,7 @@ func (inv *Pages) secondaryButtons() []fyne.CanvasObject {
 	if inv.host.Save != nil {
 		buttons = append(buttons, widget.NewButton(i18n.T("letters.phones"), widget.ButtonOutlined, inv.downloadPhoneList).WithIcon(icons.Download))
 	}
-	if !inv.emailDeliveryStatus.Withdrawn && slices.ContainsFunc(inv.emailDeliveryStatus.People, func(p protocol.Invitee) bool {
+	if !inv.emailDeliveryStatus.Withdrawn && !inv.isCancelled() && slices.ContainsFunc(inv.emailDeliveryStatus.People, func(p protocol.Invitee) bool {
 		return p.State == protocol.EmailSent || p.State == protocol.EmailQueued
 	}) {
 		withdraw := widget.NewButton(i18n.T("letters.withdraw"), widget.ButtonDestructive, inv.confirmAndWithdrawInvitations).WithIcon(icons.X)
@@ -232,9 +284,10 @@ func (inv *Pages) emailRow(invitee protocol.Invitee, icon icons.Name, mailError 
 	if invitee.State == protocol.EmailQueued && invitee.Code == mailError {
 		why = ""
 	}
+	why = i18n.Join("\n", why, describeHeldVersion(invitee))
 	data := widget.CardData{Badge: widget.Badge{Icon: icon}, Title: invitee.Name, Subtitle: i18n.Join("\n", i18n.JoinWithDots(invitee.Mail, invitee.Phone), why), Compact: true}
 	open := func() { inv.openInviteeDeliveryStatus(invitee.Person) }
-	if invitee.Mail == "" {
+	if inv.deliveryState(invitee) == "missing" && invitee.Text == "" {
 		if !inv.services.Agenda.Meetings().CanCreate {
 			return widget.NewCard(data, nil)
 		}

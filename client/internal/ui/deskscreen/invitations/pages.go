@@ -1,5 +1,5 @@
 // Package invitations is the part of the meeting editor that invites the participants: the text of the invitation, its
-// downloads, and the delivery status of the e-mails. Pages is the main type.
+// downloads, the delivery status of the e-mails, and who holds an old version. Pages is the main type.
 package invitations
 
 import (
@@ -32,6 +32,7 @@ type RollCallService interface {
 type RoomAdmin interface {
 	Invitations(meetingID string, done func(found protocol.Invitations, err error))
 	SendInvitations(meetingID string, request protocol.SendInvitations, done func(found protocol.Invitations, err error))
+	RecordInvitationCopy(meetingID string, taken protocol.RecordInvitationCopy, done func(found protocol.Invitations, err error))
 	PhoneList(meetingID string, done func(data []byte, err error))
 	CalendarEntry(meetingID string, done func(data []byte, err error))
 	Contacts(done func(found map[meeting.PersonID]roster.Contact, err error))

@@ -46,12 +46,12 @@ func (inv *Pages) OpenInvitationText() {
 // includes the connection status. The server's text lacks this device's edits until the server acknowledges them, so
 // the text must be fetched again at that point.
 func invitationFingerprint(v admin.MeetingEditorView) string {
-	parts := []any{v.Status.ConnState, v.Status.PendingCommands, v.Form}
+	parts := []any{v.Status.ConnState, v.Status.PendingCommands, v.Form, v.CancellationReason}
 	for _, p := range v.People {
 		parts = append(parts, p.Participant)
 	}
 	for _, i := range v.Items {
-		parts = append(parts, i.Number, i.Title, i.ReporterName, i.Unit, i.PlannedTime, i.State, i.Restricted)
+		parts = append(parts, i.Number, i.Title, i.ReporterName, i.Unit, i.PlannedTime, i.State, i.Restricted, i.Audience)
 	}
 	return fmt.Sprintln(parts...)
 }
@@ -126,6 +126,7 @@ func (p *invitationTextPage) build() fyne.CanvasObject {
 func (p *invitationTextPage) buttons() []fyne.CanvasObject {
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.invitation_copy"), widget.ButtonFilled, func() {
 		fyne.CurrentApp().Clipboard().SetContent(p.text)
+		p.recordDocumentCopy()
 		p.notify(i18n.T("desk.copied"))
 	}).WithIcon(icons.Copy)}
 	if p.host.Save == nil {
@@ -137,7 +138,12 @@ func (p *invitationTextPage) buttons() []fyne.CanvasObject {
 	add("papers.pdf", icons.Download, func() { p.downloadInvitationDocument("pdf", p.notify) })
 	add("papers.word", icons.Download, func() { p.downloadInvitationDocument("docx", p.notify) })
 	if !p.meeting.View.Form.Starts.IsZero() {
-		add("desk.invitation_ics", icons.Calendar, func() { p.downloadFile(i18n.T("invitation.file"), p.services.RoomAdmin.CalendarEntry, p.notify) })
+		add("desk.invitation_ics", icons.Calendar, func() {
+			p.downloadFile(i18n.T("invitation.file"), p.services.RoomAdmin.CalendarEntry, func(result string) {
+				p.requestAndStoreDeliveryStatus(p.services.RoomAdmin.Invitations) // the server has recorded the download
+				p.notify(result)
+			})
+		})
 	}
 	if !p.emailDeliveryStatus.Mail { // otherwise the button is on the e-mail page
 		add("letters.phones", icons.Download, func() { p.downloadFile(i18n.T("letters.phones_file"), p.services.RoomAdmin.PhoneList, p.notify) })
@@ -147,6 +153,7 @@ func (p *invitationTextPage) buttons() []fyne.CanvasObject {
 
 // downloadInvitationDocument downloads the invitation as a generated document, for signing or editing.
 func (inv *Pages) downloadInvitationDocument(format string, notify func(text string)) {
+	inv.recordDocumentCopy()
 	inv.services.RollCall.GeneratedDocument(inv.meeting.ID, protocol.ReportInvitation, format, "", inv.fileSaver(notify))
 }
 

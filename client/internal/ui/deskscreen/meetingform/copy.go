@@ -2,6 +2,7 @@ package meetingform
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -16,8 +17,8 @@ import (
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // OpenCopyMeetingForm opens the form that creates a copy of the source meeting. The form is prefilled with the source's
@@ -36,7 +37,9 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 		x.form.OnClosed = func() { mf.services.Device.LeaveMeeting(source.ID) }
 	}
 	ready, _ := what.refresh()
+	updateConflicts := x.watchConflicts(mf, "", source.ID)
 	x.form.OnModelChange = func() {
+		updateConflicts()
 		ready, built := what.refresh()
 		x.form.SubmitButton.SetEnabled(ready)
 		if built {
@@ -48,7 +51,7 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 		if !ok {
 			return nil
 		}
-		id, err := mf.services.MeetingAdmin.CopyMeeting(source.ID, m, what.copyDocumentsOption.SelectedIndex() >= 0)
+		id, err := mf.services.MeetingAdmin.CopyMeeting(source.ID, m, what.selectedOptions())
 		if id == "" {
 			return err
 		}
@@ -61,41 +64,105 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 	x.form.SubmitButton.SetEnabled(ready)
 }
 
-// copyPreviewPanel shows what will be copied, once the source meeting has loaded.
+// copyPreviewPanel offers what can be copied, once the source meeting has loaded.
 type copyPreviewPanel struct {
-	forms               *Forms
-	sourceID            string
-	copyDocumentsOption *form.OptionGroup
-	component           *pane.Component
+	forms     *Forms
+	sourceID  string
+	summary   admin.CopySummary
+	component *pane.Component
+	// chosenItems and chosenOptions hold the check boxes that the user has changed. The others have their defaults.
+	chosenItems   map[meeting.ItemID]bool
+	chosenOptions map[copyOption]bool
 }
+
+type copyOption int
+
+const (
+	copyOtherItems copyOption = iota
+	copyOtherDocuments
+	copyReviewTasks
+)
 
 func newCopyPreviewPanel(mf *Forms, sourceID string) *copyPreviewPanel {
-	return &copyPreviewPanel{forms: mf, sourceID: sourceID, copyDocumentsOption: form.NewOptionGroup(true, []string{""}), component: pane.NewComponent()}
+	return &copyPreviewPanel{forms: mf, sourceID: sourceID, component: pane.NewComponent(), chosenItems: map[meeting.ItemID]bool{}, chosenOptions: map[copyOption]bool{}}
 }
 
-// refresh updates the summary of what will be copied. It reports whether the meeting can be copied now and whether the
-// summary was rebuilt.
+// selectedOptions returns the state of the check boxes. By default, the next meeting continues with the unfinished
+// items or, if there are none, repeats the agenda.
+func (x *copyPreviewPanel) selectedOptions() admin.CopyOptions {
+	option := func(o copyOption, byDefault bool) bool {
+		if on, changed := x.chosenOptions[o]; changed {
+			return on
+		}
+		return byDefault
+	}
+	out := admin.CopyOptions{OtherItems: option(copyOtherItems, len(x.summary.Unfinished) == 0), ReviewTasks: option(copyReviewTasks, true)}
+	out.OtherDocuments = out.OtherItems && option(copyOtherDocuments, false)
+	for _, i := range x.summary.Unfinished {
+		if on, changed := x.chosenItems[i.ID]; on || !changed {
+			out.Unfinished = append(out.Unfinished, i.ID)
+		}
+	}
+	return out
+}
+
+// refresh updates the panel. It reports whether the meeting can be copied now and whether the panel was rebuilt.
 func (x *copyPreviewPanel) refresh() (ready, rebuilt bool) {
-	n, ok := x.forms.services.MeetingAdmin.PreviewCopy(x.sourceID)
+	var loaded bool
+	x.summary, loaded = x.forms.services.MeetingAdmin.PreviewCopy(x.sourceID)
 	gone := x.forms.services.MeetingAdmin.MeetingEditorView(x.sourceID).UnavailableErrorCode
-	rebuilt = x.component.RebuildIfChanged([]any{n, ok, gone}, func() fyne.CanvasObject {
+	rebuilt = x.component.RebuildIfChanged([]any{x.summary, loaded, gone}, func() fyne.CanvasObject {
 		switch {
 		case gone != "":
 			return widget.NewBanner(widget.BannerError, i18n.Refusal(gone), "", nil)
-		case !ok:
+		case !loaded:
 			return widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)
 		}
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.copy_count", n.PersonCount, n.ItemCount), widget.StyleBody)}
-		if n.DocumentCount > 0 {
-			x.copyDocumentsOption.SetLabel(0, i18n.N("desk.copy_documents", n.DocumentCount))
-			objects = append(objects, widget.NewWrappingRow(6, x.copyDocumentsOption.Buttons[0]))
-		}
-		if n.SkippedCount > 0 {
-			objects = append(objects, widget.NewText(i18n.N("desk.copy_left", n.SkippedCount), widget.StyleSecondary))
-		}
-		return widget.NewPanel(widget.Column(theme.Gap, objects...))
+		return x.build()
 	})
-	return ok && gone == "", rebuilt
+	return loaded && gone == "", rebuilt
+}
+
+func (x *copyPreviewPanel) build() fyne.CanvasObject {
+	n, selected := x.summary, x.selectedOptions()
+	people := i18n.N("next.people", n.PersonCount)
+	if n.HasSeatPlan {
+		people = i18n.N("next.people_and_seats", n.PersonCount)
+	}
+	objects := []fyne.CanvasObject{widget.NewText(people, widget.StyleBody)}
+	addCheckBox := func(label string, on bool, onChange func(bool)) *form.OptionGroup {
+		box := form.NewOptionGroup(true, []string{label})
+		box.Set(0, on)
+		box.OnChange = func() { onChange(box.Selected[0]) }
+		objects = append(objects, widget.NewWrappingRow(6, box.Buttons[0]))
+		return box
+	}
+	for _, i := range n.Unfinished {
+		label := i18n.T("next.unfinished", i.Title)
+		if i.DocumentCount > 0 {
+			label = i18n.JoinWithDots(label, i18n.N("agenda.documents", i.DocumentCount))
+		}
+		addCheckBox(label, slices.Contains(selected.Unfinished, i.ID), func(on bool) { x.chosenItems[i.ID] = on })
+	}
+	addCheckBox(i18n.T("next.review_tasks"), selected.ReviewTasks, func(on bool) { x.chosenOptions[copyReviewTasks] = on })
+	var items, documents *form.OptionGroup
+	if n.ItemCount > 0 {
+		items = addCheckBox(i18n.N("next.other_items", n.ItemCount), selected.OtherItems, func(on bool) {
+			if x.chosenOptions[copyOtherItems] = on; documents != nil {
+				documents.Set(0, x.selectedOptions().OtherDocuments)
+			}
+		})
+	}
+	if n.DocumentCount > 0 {
+		documents = addCheckBox(i18n.N("desk.copy_documents", n.DocumentCount), selected.OtherDocuments, func(on bool) {
+			x.chosenOptions[copyOtherDocuments], x.chosenOptions[copyOtherItems] = on, true // documents need their items
+			items.Set(0, true)
+		})
+	}
+	if n.SkippedCount > 0 {
+		objects = append(objects, widget.NewText(i18n.N("desk.copy_left", n.SkippedCount), widget.StyleSecondary))
+	}
+	return widget.NewPanel(widget.Column(6, objects...))
 }
 
 var (

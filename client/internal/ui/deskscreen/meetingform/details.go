@@ -78,11 +78,16 @@ func (d *DetailsForms) Open() {
 		_, ok := x.readFormValues()
 		return ok
 	}
+	updateConflicts := x.watchConflicts(d.forms, d.meeting.ID, d.meeting.ID)
 	x.form.OnModelChange = func() {
+		defer updateConflicts()
 		x.applyRemoteChanges(e.BaseValue, d.meeting.View.Form)
 		e.BaseValue = d.meeting.View.Form
 	}
 	objects := x.objects()
+	if v := d.meeting.View; v.CanReschedule && !v.Form.Starts.IsZero() { // autosaving a half-typed date would withdraw all replies
+		objects = []fyne.CanvasObject{x.title.Field, x.kind.Object(), x.formOfAddress.Object(i18n.T("desk.address")), widget.NewText(i18n.T("schedule.move_elsewhere"), widget.StyleSecondary)}
+	}
 	if d.meeting.View.CanDiscard {
 		objects = append(objects, widget.WithPadding(0, 16, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("discard.title"), widget.ButtonDestructive, func() {
 			if x.form.Flush() {

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -28,6 +29,7 @@ type meetingFields struct {
 	firstDay, startTime *form.Input
 	lastDay, endTime    *form.Input
 	formOfAddress       *form.OptionGroup
+	conflicts           *pane.Component // see watchConflicts
 }
 
 // newMeetingFields creates the fields of the meeting form. draftID is the key under which unsent input is saved on the
@@ -35,42 +37,56 @@ type meetingFields struct {
 func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFields {
 	f := form.New(mf.host, "meeting", draftID)
 	f.UseFullWidth = true
-	x := &meetingFields{form: f,
-		title:     f.AddInput(i18n.T("desk.meeting_title"), i18n.T("desk.meeting_title_hint"), m.Title, true, meeting.MaxTitle),
-		kind:      f.AddInput(i18n.T("desk.kind"), i18n.T("desk.kind_hint"), m.Kind, false, meeting.MaxKind),
+	title := f.AddInput(i18n.T("desk.meeting_title"), i18n.T("desk.meeting_title_hint"), m.Title, true, meeting.MaxTitle)
+	kind := f.AddInput(i18n.T("desk.kind"), i18n.T("desk.kind_hint"), m.Kind, false, meeting.MaxKind)
+	f.AddSuggestions(kind, mf.services.RoomAdmin.People().SuggestionEntries(roster.ListOfMeetingKinds))
+	x := addScheduleInputs(mf, f, m)
+	x.title, x.kind = title, kind
+	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.FormOfAddress), 0))
+	f.NonTextControlValues = func() any { return x.formOfAddress.SelectedIndex() }
+	return x
+}
+
+// addScheduleInputs adds the fields for the place and the time to a form. The other fields of the result are nil.
+func addScheduleInputs(mf *Forms, f *form.Form, m admin.MeetingForm) *meetingFields {
+	x := &meetingFields{form: f, conflicts: pane.NewComponent(),
 		place:     f.AddInput(i18n.T("desk.place"), i18n.T("desk.place_hint"), m.Place, false, meeting.MaxPlace),
 		firstDay:  f.AddInput(i18n.T("desk.date"), i18n.T("desk.date_hint"), form.FormatDate(m.Starts), false, 20),
 		startTime: f.AddInput(i18n.T("desk.from"), i18n.T("desk.time_hint"), form.FormatTimeOfDay(m.Starts), false, 20),
 		endTime:   f.AddInput(i18n.T("desk.to"), i18n.T("desk.time_hint"), form.FormatTimeOfDay(m.Ends), false, 20),
 	}
 	x.lastDay = f.AddInput(i18n.T("desk.last_day"), i18n.T("desk.last_day_hint"), lastDayText(m), false, 20)
-	f.AddSuggestions(x.kind, mf.services.RoomAdmin.People().SuggestionEntries(roster.ListOfMeetingKinds))
 	f.AddSuggestions(x.place, mf.services.RoomAdmin.People().SuggestionEntries(roster.ListOfPlaces))
 	f.ConfigureAsDateInput(x.firstDay)
 	f.ConfigureAsDateInput(x.lastDay)
 	f.ConfigureAsTimeInput(x.startTime)
 	f.ConfigureAsTimeInput(x.endTime)
-	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.FormOfAddress), 0))
-	f.NonTextControlValues = func() any { return x.formOfAddress.SelectedIndex() }
 	return x
 }
 
 func (x *meetingFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.title.Field, widget.EqualColumnsOrStack(theme.Gap, 320, x.kind.Object(), x.place.Object()),
-		widget.EqualColumnsOrStack(theme.Gap, 460, form.NewFieldPair(x.firstDay.Field, x.startTime.Field), form.NewFieldPair(x.endTime.Field, x.lastDay.Field)), x.formOfAddress.Object(i18n.T("desk.address"))}
+	return []fyne.CanvasObject{x.title.Field, widget.EqualColumnsOrStack(theme.Gap, 320, x.kind.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object(), x.formOfAddress.Object(i18n.T("desk.address"))}
+}
+
+func (x *meetingFields) timeFields() fyne.CanvasObject {
+	return widget.EqualColumnsOrStack(theme.Gap, 460, form.NewFieldPair(x.firstDay.Field, x.startTime.Field), form.NewFieldPair(x.endTime.Field, x.lastDay.Field))
 }
 
 // readFormValues returns the form's values. If the times are inconsistent, it shows an error under the field and
 // returns false.
 func (x *meetingFields) readFormValues() (admin.MeetingForm, bool) {
-	m := admin.MeetingForm{Title: x.title.Value(), Kind: x.kind.Value(), Place: x.place.Value(), FormOfAddress: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)]}
+	m, ok := x.readSchedule()
+	m.Title, m.Kind, m.FormOfAddress = x.title.Value(), x.kind.Value(), formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)]
+	return m, ok
+}
+
+// readSchedule is like readFormValues, for only the place and the time.
+func (x *meetingFields) readSchedule() (admin.MeetingForm, bool) {
 	from, to, field, message := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
 	if message != "" {
 		x.form.ShowFieldError(map[string]*form.Input{"day": x.firstDay, "from": x.startTime, "to": x.endTime}[field], message)
-		return m, false
 	}
-	m.Starts, m.Ends = from, to
-	return m, true
+	return admin.MeetingForm{Place: x.place.Value(), Starts: from, Ends: to}, message == ""
 }
 
 // parseTimeRange combines two date texts and two time-of-day texts into a start and an end. Each text must be valid or

@@ -1,5 +1,6 @@
 // Package meetingform has the forms for a meeting's title, kind, place and time. Forms creates a meeting, empty or as a
-// copy of an earlier one. DetailsForms edits an open meeting and discards a draft.
+// copy of an earlier one. DetailsForms edits an open meeting, discards a draft, and reschedules or cancels a published
+// meeting. All of them warn if the venue or a chair is booked twice.
 package meetingform
 
 import (
@@ -25,11 +26,14 @@ type DeviceService interface {
 type MeetingAdmin interface {
 	MeetingEditorView(meetingID string) admin.MeetingEditorView
 	PreviewCopy(meetingID string) (summary admin.CopySummary, ok bool)
-	CopyMeeting(meetingID string, f admin.MeetingForm, withDocuments bool) (id string, err error)
+	CopyMeeting(meetingID string, f admin.MeetingForm, options admin.CopyOptions) (id string, err error)
 	CreateMeeting(admin.MeetingForm) (id string, err error)
 	UpdateMeeting(meetingID string, f admin.MeetingForm) error
 	DiscardMeeting(meetingID, reason string, done func(error))
 	RestoreMeeting(meetingID string) error
+	CancelMeeting(meetingID, reason string, done func(error))
+	RescheduleMeeting(meetingID string, f admin.MeetingForm, reason string, done func(error))
+	ScheduleConflicts(meetingID, chairsFromID string, f admin.MeetingForm) []admin.ScheduleConflict
 }
 
 // RoomAdmin is implemented by admin.RoomService.
@@ -51,6 +55,7 @@ func New(host *pane.Host, services Services, onCreated func(id string, lastErr e
 // OpenNewMeetingForm opens the form for a new meeting.
 func (mf *Forms) OpenNewMeetingForm() {
 	x := newMeetingFields(mf, "new", admin.MeetingForm{})
+	x.form.OnModelChange = x.watchConflicts(mf, "", "")
 	x.form.Save = func() error {
 		m, ok := x.readFormValues()
 		if !ok {

@@ -1,0 +1,77 @@
+package admin
+
+import (
+	"context"
+
+	"github.com/google/uuid"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// CancelMeeting calls off a published meeting and e-mails the invitees. It needs a connection. done is called once, on
+// any goroutine.
+func (svc *MeetingService) CancelMeeting(meetingID, reason string, done func(error)) {
+	svc.sendCommandAndEmails(meetingID, meeting.Cancel{Reason: reason}, done)
+}
+
+// RescheduleMeeting moves a published meeting to the form's time and place, and e-mails the invitees. It needs a
+// connection. done is called once, on any goroutine.
+func (svc *MeetingService) RescheduleMeeting(meetingID string, f MeetingForm, reason string, done func(error)) {
+	svc.sendCommandAndEmails(meetingID, meeting.Reschedule{Place: f.Place, Starts: f.Starts, Ends: f.Ends, Reason: reason}, done)
+}
+
+func (svc *MeetingService) sendCommandAndEmails(meetingID string, c meeting.Command, done func(error)) {
+	id := uuid.NewString()
+	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		err := s.SendCommand(ctx, meetingID, id, c)
+		if err == nil {
+			// This fails if the room has no mail server. In any case, the invitation status lists who was not notified.
+			_, _ = s.SendInvitations(ctx, meetingID, protocol.SendInvitations{ID: id})
+		}
+		done(err)
+	}, done)
+}
+
+func (out *MeetingEditorView) addScheduleActionsAndConflicts(v session.View, s meeting.State) {
+	out.CanCancel, out.CanReschedule = out.CanEdit && s.Phase == meeting.Published, out.CanEdit && s.AwaitsSitting()
+	if out.CanDiscard || out.CanReschedule {
+		out.Conflicts = scheduleConflicts(v, out.ID, s, out.Form)
+	}
+}
+
+// ScheduleConflict is another meeting that needs the same venue or a same chair at the same time.
+type ScheduleConflict struct {
+	Other      protocol.Booking
+	SamePlace  bool
+	ChairNames []string
+}
+
+// ScheduleConflicts lists the conflicts that a meeting would have at the form's time and place. meetingID is "" for a
+// new meeting. The chairs are those of the meeting chairsFromID, if it is loaded.
+func (svc *MeetingService) ScheduleConflicts(meetingID, chairsFromID string, f MeetingForm) []ScheduleConflict {
+	v := svc.device.SessionView()
+	return scheduleConflicts(v, meetingID, v.Meetings[chairsFromID], f)
+}
+
+func scheduleConflicts(v session.View, meetingID string, s meeting.State, f MeetingForm) (out []ScheduleConflict) {
+	wanted := protocol.Booking{Meeting: meetingID, Place: f.Place, Starts: f.Starts, Ends: f.Ends}
+	for id, p := range s.People {
+		if p.HasRole(meeting.Chair) {
+			wanted.Chairs = append(wanted.Chairs, id)
+		}
+	}
+	for _, other := range v.Bookings {
+		samePlace, chairs := other.ConflictWith(wanted)
+		if !samePlace && len(chairs) == 0 {
+			continue
+		}
+		conflict := ScheduleConflict{Other: other, SamePlace: samePlace}
+		for _, id := range chairs {
+			conflict.ChairNames = append(conflict.ChairNames, s.People[id].Name)
+		}
+		out = append(out, conflict)
+	}
+	return out
+}

@@ -1,0 +1,72 @@
+package desktest
+
+import (
+	"time"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// PreviewCopy returns a fixed summary with the fake's UnfinishedItems.
+func (r *Fake) PreviewCopy(string) (admin.CopySummary, bool) {
+	return admin.CopySummary{Unfinished: r.UnfinishedItems, PersonCount: 6, ItemCount: 5, DocumentCount: 4, SkippedCount: 1, HasSeatPlan: true}, r.View.Exists
+}
+
+// CopyMeeting records the call.
+func (r *Fake) CopyMeeting(sourceID string, f admin.MeetingForm, options admin.CopyOptions) (id string, err error) {
+	return "new", r.recordCommand("copy %s as %s|%s|%s|%v", sourceID, f.Title, f.Kind, i18n.FormatTimeRange(f.Starts, f.Ends), options)
+}
+
+// CancelMeeting starts a request that the test completes.
+func (r *Fake) CancelMeeting(_, reason string, done func(error)) {
+	r.recordAsync(done, "cancel meeting: %s", reason)
+}
+
+// RescheduleMeeting starts a request that the test completes.
+func (r *Fake) RescheduleMeeting(_ string, f admin.MeetingForm, reason string, done func(error)) {
+	r.recordAsync(done, "reschedule %s|%s: %s", i18n.FormatTimeRange(f.Starts, f.Ends), f.Place, reason)
+}
+
+// ScheduleConflicts returns the fake's Bookings that need the form's place.
+func (r *Fake) ScheduleConflicts(meetingID, _ string, f admin.MeetingForm) (out []admin.ScheduleConflict) {
+	for _, other := range r.Bookings {
+		if samePlace, _ := other.ConflictWith(protocol.Booking{Meeting: meetingID, Place: f.Place, Starts: f.Starts, Ends: f.Ends}); samePlace {
+			out = append(out, admin.ScheduleConflict{Other: other, SamePlace: true})
+		}
+	}
+	return out
+}
+
+// RecordInvitationCopy appends to InvitationCopies.
+func (r *Fake) RecordInvitationCopy(_ string, taken protocol.RecordInvitationCopy, done func(protocol.Invitations, error)) {
+	r.InvitationCopies = append(r.InvitationCopies, taken)
+	done(r.InvitationEmails, r.ErrToReturn)
+}
+
+// SampleUnfinishedItems returns two postponed items.
+func SampleUnfinishedItems() []admin.UnfinishedItem {
+	return []admin.UnfinishedItem{{ID: "land", Title: "Phương án bồi thường, hỗ trợ, tái định cư dự án đường ven sông giai đoạn 2", DocumentCount: 3}, {ID: "market", Title: "Sắp xếp chợ trung tâm"}}
+}
+
+// SampleBooking returns another meeting in the hall, one week after the sample meeting.
+func SampleBooking() protocol.Booking {
+	starts := SampleMeetingStartTime.AddDate(0, 0, 7)
+	return protocol.Booking{Meeting: "other", Title: "Họp Ban Chỉ đạo chuyển đổi số", Place: "Hội trường", Starts: starts, Ends: starts.Add(2 * time.Hour)}
+}
+
+// ReschedulableMeetingView returns a published meeting that can be rescheduled and cancelled.
+func ReschedulableMeetingView() admin.MeetingEditorView {
+	v := PublishedMeetingView()
+	v.CanCancel, v.CanReschedule = true, true
+	return v
+}
+
+// CancelledMeetingView returns a meeting that was called off.
+func CancelledMeetingView() admin.MeetingEditorView {
+	v := PublishedMeetingView()
+	v.IsSecretary, v.CanEdit, v.CanAttachDocuments = true, false, false
+	v.Phase, v.PhaseTranslationKey, v.CancellationReason = meeting.Closed, "meetings.cancelled", "Tập trung ứng phó bão số 9"
+	return v
+}

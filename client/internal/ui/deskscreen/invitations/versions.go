@@ -1,0 +1,88 @@
+package invitations
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// describeChanges names what has changed, such as "time, agenda". It omits changes that this version does not know.
+func describeChanges(changes []string) string {
+	var names []string
+	for _, c := range changes {
+		if key := "letters.changed." + c; i18n.HasTranslation(key) {
+			names = append(names, i18n.T(key))
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+// describeHeldVersion states what has changed since the version that a person holds, or returns "" if it is current.
+func describeHeldVersion(invitee protocol.Invitee) string {
+	if !invitee.Outdated {
+		return ""
+	}
+	if changes := describeChanges(invitee.Changes); changes != "" {
+		return i18n.T("letters.changed", changes)
+	}
+	return i18n.T("letters.old")
+}
+
+// outdatedCopyBanners returns a warning for each text or file that was taken for all invitees and is out of date.
+// After a cancellation only the short text can be taken again, so the other forms are omitted once that is current.
+func (inv *Pages) outdatedCopyBanners() (out []fyne.CanvasObject) {
+	copies := inv.emailDeliveryStatus.Copies
+	if inv.isCancelled() && slices.ContainsFunc(copies, func(c protocol.InvitationCopy) bool {
+		return c.Form == protocol.InvitationAsText && len(c.Changes) == 0
+	}) {
+		return nil
+	}
+	for _, c := range copies {
+		if key := "letters.old_copy." + c.Form; len(c.Changes) > 0 && i18n.HasTranslation(key) {
+			at := c.At.Local()
+			message := i18n.T(key, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at)) + " " + i18n.T("letters.changed", describeChanges(c.Changes))
+			out = append(out, widget.NewBanner(widget.BannerNotice, message, "", nil))
+		}
+	}
+	return out
+}
+
+// textMessageFor returns the short text for one person or, if person is "", for all.
+func textMessageFor(status protocol.Invitations, person meeting.PersonID) string {
+	for _, p := range status.People {
+		if p.Person == person && p.Text != "" {
+			return p.Text
+		}
+	}
+	return status.Text
+}
+
+// copyTextMessage copies the short text to the clipboard and records that. It copies at once, because browsers allow
+// that only during a click, and again if the server has recorded a newer text.
+func (inv *Pages) copyTextMessage(person meeting.PersonID) {
+	clipboard, copied := fyne.CurrentApp().Clipboard(), textMessageFor(inv.emailDeliveryStatus, person)
+	clipboard.SetContent(copied)
+	inv.lastActionMessage = i18n.T("desk.copied")
+	inv.requestAndStoreDeliveryStatus(func(id string, done func(protocol.Invitations, error)) {
+		inv.services.RoomAdmin.RecordInvitationCopy(id, protocol.RecordInvitationCopy{Form: protocol.InvitationAsText, Person: person}, func(found protocol.Invitations, err error) {
+			if recorded := textMessageFor(found, person); err == nil && recorded != copied {
+				inv.host.Lifecycle.RunOnMainThread(func() { clipboard.SetContent(recorded) })
+			}
+			done(found, err)
+		})
+	})
+	inv.host.Refresh()
+}
+
+// recordDocumentCopy records that the user took the full invitation.
+func (inv *Pages) recordDocumentCopy() {
+	inv.requestAndStoreDeliveryStatus(func(id string, done func(protocol.Invitations, error)) {
+		inv.services.RoomAdmin.RecordInvitationCopy(id, protocol.RecordInvitationCopy{Form: protocol.InvitationAsDocument}, done)
+	})
+}

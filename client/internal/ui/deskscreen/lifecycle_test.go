@@ -1,0 +1,155 @@
+package deskscreen
+
+import (
+	"slices"
+	"testing"
+
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/protocol"
+)
+
+// The count starts at the list of meetings and ends when the new meeting has been sent to its participants.
+func TestNextMeetingWithPostponedItemsTakesAtMostSixClicks(t *testing.T) {
+	homeSuite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
+		b.Fake.UnfinishedItems = desktest.SampleUnfinishedItems()
+		clicks := 0
+		click := func(do func(string), label string) { clicks++; do(label) }
+		click(b.PressButton, i18n.T("desk.from_earlier"))
+		click(b.TapCard, "Phiên họp thường kỳ tháng 10")
+		click(b.PressButton, i18n.T("desk.create"))
+		click(b.PressButton, i18n.T("desk.publish"))
+		click(b.PressButton, i18n.T("desk.publish"))
+		b.AssertCalls("open o", "copy o as Phiên họp thường kỳ tháng 11||08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[land market] false false true}", "leave o", "open new", "publish")
+		if clicks > 6 {
+			t.Errorf("%d clicks", clicks)
+		}
+	})
+}
+
+func openNextMeetingForm(b harness) {
+	b.Fake.UnfinishedItems = desktest.SampleUnfinishedItems()
+	b.TapCard(i18n.T("desk.copy_this"))
+}
+
+func TestNextMeetingCopiesOnlyTickedItems(t *testing.T) {
+	meetingSuite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
+		openNextMeetingForm(b)
+		b.TapIconButton(i18n.T("next.unfinished", "Sắp xếp chợ trung tâm"))
+		b.TapIconButton(i18n.T("next.review_tasks"))
+		b.TapIconButton(i18n.N("next.other_items", 5))
+		b.PressButton(i18n.T("desk.create"))
+		b.AssertCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[land] true false false}", "open new")
+	})
+}
+
+// tapButtonAtOnce is for screenshots, which have no fake clock for PressButton.
+func tapButtonAtOnce(b harness, label string) {
+	buttons := desktest.FindAll[*widget.Button](b.Canvas)
+	test.Tap(buttons[slices.IndexFunc(buttons, func(x *widget.Button) bool { return x.Label() == label })])
+}
+
+// moveIntoBookedHall fills in the reschedule form, whose fields are the reason, the place and the times.
+func moveIntoBookedHall(b harness) {
+	b.Fake.Bookings = []protocol.Booking{desktest.SampleBooking()}
+	tapButtonAtOnce(b, i18n.T("schedule.move"))
+	for i, text := range []string{"Chủ tọa đi công tác", "Hội trường", "30/11/2026"} {
+		b.TextFieldAt(i).SetText(text)
+	}
+}
+
+func TestRescheduleWarnsOfConflictAndShowsWhoWasNotified(t *testing.T) {
+	meetingSuite.Run(t, desktest.ReschedulableMeetingView(), func(b harness) {
+		moveIntoBookedHall(b)
+		warning := i18n.T("schedule.same_place", "Hội trường")
+		if !b.ShowsText(warning) {
+			t.Error("no warning for the booked hall")
+		}
+		b.TextFieldAt(2).SetText("20/11/2026")
+		b.PressButton(i18n.T("schedule.move_submit"))
+		if b.ShowsText(warning) || !b.ShowsText(i18n.T("schedule.in_past")) {
+			t.Error("the warning stays, or a past date is accepted")
+		}
+		b.TextFieldAt(2).SetText("01/12/2026")
+		b.PressButton(i18n.T("schedule.move_submit"))
+		b.AssertCalls("reschedule 08:00 - 11:30 · Thứ Ba, 01/12/2026|Hội trường: Chủ tọa đi công tác")
+		b.Fake.InvitationEmails = desktest.SampleInvitations()
+		b.Fake.PendingCallbacks[0](nil)
+		if !b.ShowsText(i18n.N("letters.old_count", 1)) || !b.ShowsText(i18n.T("letters.changed", "thời gian, chương trình")) {
+			t.Error("the holder of an old invitation is not shown")
+		}
+	})
+}
+
+func TestDetailsOfPublishedMeetingOmitTimeAndPlace(t *testing.T) {
+	meetingSuite.Run(t, desktest.ReschedulableMeetingView(), func(b harness) {
+		b.PressButton(i18n.T("desk.edit_details"))
+		if n := len(desktest.FindAll[*input.TextField](b.Canvas)); n != 2 {
+			t.Errorf("%d fields, want only the title and the kind", n)
+		}
+	})
+}
+
+// fakeAfterCancellation returns a cancelled meeting in a room without a mail server, whose invitation was shared as text.
+func fakeAfterCancellation() *desktest.Fake {
+	f, cancelled := desktest.NewFake(desktest.CancelledMeetingView()), []string{protocol.ChangedCancelled}
+	f.InvitationEmails = protocol.Invitations{Due: 1, Text: "Thông báo hủy",
+		Copies: []protocol.InvitationCopy{{Form: protocol.InvitationAsText, At: desktest.SampleMeetingStartTime.AddDate(0, 0, -5), Changes: cancelled}},
+		People: []protocol.Invitee{{Person: "ha", Name: "Lê Thu Hà", Phone: "0912345678", Copy: protocol.InvitationAsText, Outdated: true, Changes: cancelled}}}
+	return f
+}
+
+func TestCancelNeedsReasonAndConfirmation(t *testing.T) {
+	meetingSuite.Run(t, desktest.ReschedulableMeetingView(), func(b harness) {
+		b.PressButton(i18n.T("schedule.cancel"))
+		b.PressButton(i18n.T("schedule.cancel"))
+		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("schedule.cancel_submit")) {
+			t.Fatal("no reason is needed")
+		}
+		b.TextFieldAt(0).SetText("Bão")
+		for attempt, result := range []error{device.NewError("network"), nil} {
+			b.PressButton(i18n.T("schedule.cancel"))
+			b.PressButton(i18n.T("schedule.cancel_submit"))
+			if after := fakeAfterCancellation(); result == nil {
+				b.Fake.View, b.Fake.InvitationEmails = after.View, after.InvitationEmails
+			}
+			b.Fake.PendingCallbacks[attempt](result)
+		}
+		b.AssertCalls("cancel meeting: Bão", "cancel meeting: Bão")
+		if !b.ShowsText(i18n.T("letters.cancel_unknown")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.N("letters.send_cancel", 1)) {
+			t.Error("those who were not told are missing, or e-mail is offered without a mail server")
+		}
+		b.TapCard("Lê Thu Hà")
+		b.PressButton(i18n.T("letters.copy_one"))
+		b.PressButton(i18n.T("letters.copy"))
+		if want := []protocol.RecordInvitationCopy{{Form: protocol.InvitationAsText, Person: "ha"}, {Form: protocol.InvitationAsText}}; !slices.Equal(b.Fake.InvitationCopies, want) {
+			t.Errorf("recorded copies = %v", b.Fake.InvitationCopies)
+		}
+	})
+}
+
+func TestLifecycleScreenshots(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	published := desktest.FakeFactoryForView(desktest.ReschedulableMeetingView)
+	conflicting := func() *desktest.Fake {
+		f := published()
+		f.InvitationEmails = desktest.SampleInvitations()
+		f.View.Conflicts = []admin.ScheduleConflict{{Other: desktest.SampleBooking(), ChairNames: []string{"Nguyễn Văn Minh"}}}
+		return f
+	}
+	wide, phone, light := desktest.WideWindowSize, desktest.PhoneWindowSize, desktest.LightTheme
+	meetingSuite.TakeScreenshot(t, "conflict", conflicting, wide, i18n.Vietnamese, light, nil)
+	meetingSuite.TakeScreenshot(t, "reschedule", published, wide, i18n.Vietnamese, light, moveIntoBookedHall)
+	meetingSuite.TakeScreenshot(t, "next-meeting", published, wide, i18n.Vietnamese, light, openNextMeetingForm)
+	meetingSuite.TakeScreenshot(t, "next-meeting-phone-en-dark", published, phone, i18n.English, desktest.DarkTheme, openNextMeetingForm)
+	meetingSuite.TakeScreenshot(t, "cancel-200", published, wide, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { tapButtonAtOnce(b, i18n.T("schedule.cancel")) })
+	meetingSuite.TakeScreenshot(t, "cancelled", fakeAfterCancellation, wide, i18n.Vietnamese, light, nil)
+	meetingSuite.TakeScreenshot(t, "cancelled-notify-phone", fakeAfterCancellation, phone, i18n.Vietnamese, light, func(b harness) { b.TapCard(i18n.T("letters.notify")) })
+}

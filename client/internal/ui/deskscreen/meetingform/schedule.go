@@ -1,0 +1,143 @@
+package meetingform
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// ScheduleModel returns the data that BuildScheduleSection depends on.
+func (d *DetailsForms) ScheduleModel() any {
+	v := d.meeting.View
+	return []any{v.CancellationReason, v.Conflicts, v.CanCancel, v.CanReschedule}
+}
+
+// BuildScheduleSection returns why the meeting was cancelled, its conflicts, and the buttons that reschedule or cancel
+// it. onChanged is called after either has succeeded, to show who has been notified.
+func (d *DetailsForms) BuildScheduleSection(onChanged func()) (objects []fyne.CanvasObject) {
+	v := d.meeting.View
+	if v.CancellationReason != "" {
+		objects = append(objects, widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("schedule.cancelled"), widget.StyleHeading),
+			widget.NewText(i18n.T("answer.because", v.CancellationReason), widget.StyleBody))).WithColors(theme.CardBackground, theme.NegativeColor))
+	}
+	objects = append(objects, ConflictBanners(v.Conflicts)...)
+	var buttons []fyne.CanvasObject
+	if v.CanReschedule {
+		buttons = append(buttons, widget.NewButton(i18n.T("schedule.move"), widget.ButtonOutlined, func() { d.OpenRescheduleForm(onChanged) }).WithIcon(icons.Calendar))
+	}
+	if v.CanCancel {
+		buttons = append(buttons, widget.NewButton(i18n.T("schedule.cancel"), widget.ButtonOutlined, func() { d.openCancelForm(onChanged) }).WithIcon(icons.X))
+	}
+	if len(buttons) > 0 {
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
+	}
+	return objects
+}
+
+// maxConflictBanners limits the warnings that are shown together.
+const maxConflictBanners = 3
+
+// ConflictBanners returns a warning for each of the first few conflicts.
+func ConflictBanners(conflicts []admin.ScheduleConflict) (out []fyne.CanvasObject) {
+	for _, c := range conflicts[:min(len(conflicts), maxConflictBanners)] {
+		var lines []string
+		if c.SamePlace {
+			lines = append(lines, i18n.T("schedule.same_place", c.Other.Place))
+		}
+		if len(c.ChairNames) > 0 {
+			lines = append(lines, i18n.T("schedule.same_chair", strings.Join(c.ChairNames, ", ")))
+		}
+		title := c.Other.Title
+		if title == "" {
+			title = i18n.T("schedule.other_meeting")
+		}
+		lines = append(lines, i18n.T("schedule.conflict_with", title, i18n.FormatTimeRange(c.Other.Starts, c.Other.Ends)))
+		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(lines, "\n"), "", nil))
+	}
+	return out
+}
+
+// watchConflicts shows the conflicts of the time and place in the form while the user types. The IDs are those of
+// admin.MeetingService.ScheduleConflicts. Call the returned function when the models change.
+func (x *meetingFields) watchConflicts(mf *Forms, meetingID, chairsFromID string) (update func()) {
+	update = func() {
+		starts, ends, _, _ := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
+		conflicts := mf.services.MeetingAdmin.ScheduleConflicts(meetingID, chairsFromID, admin.MeetingForm{Place: x.place.Value(), Starts: starts, Ends: ends})
+		if x.conflicts.RebuildIfChanged(conflicts, func() fyne.CanvasObject {
+			if len(conflicts) == 0 {
+				return nil
+			}
+			return widget.Column(8, ConflictBanners(conflicts)...)
+		}) {
+			x.form.Refresh()
+		}
+	}
+	for _, in := range []*form.Input{x.place, x.firstDay, x.startTime, x.lastDay, x.endTime} {
+		previous := in.Field.OnChanged
+		in.Field.OnChanged = func(text string) {
+			previous(text)
+			update()
+		}
+	}
+	update()
+	return update
+}
+
+// addReasonInput adds the field for the reason that the invitees will read.
+func addReasonInput(f *form.Form) *form.Input {
+	reason := f.AddInput(i18n.T("schedule.reason"), "", "", true, meeting.MaxScheduleReason)
+	f.AddSuggestions(reason, []string{i18n.T("schedule.reason_chair"), i18n.T("schedule.reason_clash"), i18n.T("schedule.reason_documents"), i18n.T("schedule.reason_weather")})
+	return reason
+}
+
+func (d *DetailsForms) openCancelForm(onCancelled func()) {
+	f := form.New(d.forms.host, "cancel", d.meeting.ID)
+	reason := addReasonInput(f)
+	f.Save = func() error {
+		d.forms.host.Confirm(widget.Confirmation{Title: i18n.T("schedule.cancel_ask"), HelpText: i18n.T("schedule.cancel_final"), YesLabel: i18n.T("schedule.cancel_submit"), NoLabel: i18n.T("common.back"), Destructive: true},
+			func() {
+				d.forms.services.MeetingAdmin.CancelMeeting(d.meeting.ID, reason.Value(), f.BeginRequest(onCancelled))
+			})
+		return nil
+	}
+	f.Open(i18n.T("schedule.cancel"), i18n.T("schedule.cancel"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),
+		widget.NewText(i18n.T("schedule.cancel_help"), widget.StyleSecondary), reason.Object())
+}
+
+// OpenRescheduleForm asks for the new time and place of a published meeting, and for a reason.
+func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
+	old := d.meeting.View.Form
+	f := form.New(d.forms.host, "reschedule", d.meeting.ID)
+	f.UseFullWidth = true
+	reason := addReasonInput(f)
+	x := addScheduleInputs(d.forms, f, old)
+	f.OnModelChange = x.watchConflicts(d.forms, d.meeting.ID, d.meeting.ID)
+	f.Save = func() error {
+		m, ok := x.readSchedule()
+		switch {
+		case !ok:
+		case m.Starts.Equal(old.Starts) && m.Ends.Equal(old.Ends) && m.Place == old.Place:
+			f.ShowFieldError(x.firstDay, i18n.T("schedule.unchanged"))
+		case !m.Starts.IsZero() && !m.Starts.Equal(old.Starts) && m.Starts.Before(f.Now()):
+			f.ShowFieldError(x.firstDay, i18n.T("schedule.in_past"))
+		default:
+			d.forms.services.MeetingAdmin.RescheduleMeeting(d.meeting.ID, m, reason.Value(), f.BeginRequest(onRescheduled))
+		}
+		return nil
+	}
+	noDate := widget.NewButton(i18n.T("schedule.no_date"), widget.ButtonOutlined, func() {
+		for _, in := range []*form.Input{x.firstDay, x.startTime, x.lastDay, x.endTime} {
+			in.Field.SetText("")
+		}
+	})
+	f.Open(i18n.T("schedule.move"), i18n.T("schedule.move_submit"), widget.NewText(d.meeting.View.Title, widget.StyleHeading), widget.NewText(i18n.T("schedule.move_help"), widget.StyleSecondary),
+		widget.EqualColumnsOrStack(theme.Gap, 320, reason.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object(), widget.NewWrappingRow(theme.Gap, noDate))
+}

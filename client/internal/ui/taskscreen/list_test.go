@@ -1,0 +1,25 @@
+package taskscreen
+
+import (
+	"testing"
+
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/task"
+)
+
+// Without an update, finished tasks and tasks that the user assigned are behind a button.
+func TestEveryTaskCountedAsUpdatedIsListed(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.TaskBoard = tasks.Board{Loaded: true, UnseenCount: 2,
+		AssignedToUser: []tasks.TaskRow{{IsAssignee: true, HasUnseenChange: true, Task: task.Task{ID: "done", Description: "Rà soát quỹ đất", State: task.Confirmed}}},
+		AssignedByUser: []tasks.TaskRow{{IsApprover: true, HasUnseenChange: true, Task: task.Task{ID: "given", Description: "Lập dự toán", State: task.Accepted}}}}
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.Push(newTasksPage(areaUnderTest(s)))
+	for _, want := range []string{i18n.T("task.updated"), "Rà soát quỹ đất", "Lập dự toán"} {
+		if !s.ShowsText(want) {
+			t.Errorf("%q is not shown", want)
+		}
+	}
+}
