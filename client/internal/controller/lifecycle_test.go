@@ -89,7 +89,7 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 		v := desk.MeetingEditorView(id)
 		return v.DocumentCount == 2 && v.Status.PendingCommands == 0
 	})
-	items, seats := desk.MeetingEditorView(id).Items, d.SessionView().Meetings[id].Seating
+	items, seats := desk.MeetingEditorView(id).Items, d.Device.SessionView().Meetings[id].Seating
 	if len(items) != 2 || items[0].Title != task.TaskReviewItemTitle || items[1].Title != "Báo cáo kinh tế - xã hội" || seats.Seats != 9 || seats.Occupant(7) != servertest.Delegate {
 		t.Errorf("items = %+v, seats = %+v", items, seats)
 	}

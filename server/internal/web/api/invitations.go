@@ -228,7 +228,7 @@ func (h *ReportHandler) buildAndRecordCalendarFile(r *http.Request, caller httpx
 	if err != nil {
 		return nil, err
 	}
-	entry, err := inv.BuildCalendarFile(h.Mail.From)
+	entry, err := inv.BuildCalendarFile(h.Mail.Sender())
 	if err != nil {
 		return nil, err
 	}
