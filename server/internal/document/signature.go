@@ -54,7 +54,7 @@ const MaxChainBytes = 12 << 10
 
 // signatureVersion must be incremented whenever the verification of a file can give another result. Stored documents are
 // then verified again when their signatures are next requested.
-const signatureVersion = 1
+const signatureVersion = 2
 
 // Trust returns the certificates and revocation lists that signatures are checked against.
 func (s *Service) Trust() *trust.Store { return s.config.Trust }

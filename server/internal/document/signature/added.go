@@ -48,7 +48,7 @@ func VerifyAdded(file io.ReaderAt, knownSize, size int64) (out []Added, err erro
 	}
 	signedBefore := known.signedFields()
 	// Verify does not notice what was changed before the first signature.
-	if same, err := isUnchanged(file, knownSize, current, signedBefore); err != nil || !same {
+	if same, err := isUnchanged(known, current); err != nil || !same {
 		return nil, errors.Join(ErrContentChanged, err)
 	}
 	if len(all) >= document.MaxSignatures || slices.ContainsFunc(all, func(s document.Signature) bool { return s.State != document.SignatureIntact }) {

@@ -20,6 +20,7 @@ type signerCert struct {
 	*x509.Certificate
 	otherCerts []*x509.Certificate
 	signedAt   time.Time
+	info       pkcs7.SignerInfo
 }
 
 var oidSigningTime = asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 5}
@@ -35,7 +36,7 @@ func parseSignerCert(value types.Dict) *signerCert {
 	if err != nil || own == nil {
 		return nil
 	}
-	c := &signerCert{Certificate: own, otherCerts: message.Certificates}
+	c := &signerCert{Certificate: own, otherCerts: message.Certificates, info: signer}
 	for _, a := range signer.AuthenticatedAttributes {
 		if a.Type.Equal(oidSigningTime) {
 			if _, err := asn1.Unmarshal(a.Value.Bytes, &c.signedAt); err != nil {

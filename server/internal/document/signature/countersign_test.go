@@ -76,6 +76,26 @@ func TestCountersigningIsNotAChange(t *testing.T) {
 	}
 }
 
+func TestNumbersMayBeWrittenWithAnotherPrecision(t *testing.T) {
+	an := signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029)
+	for _, c := range []struct{ signed, later, want string }{
+		{"/CropBox[0 0 594.34997559 841.95001221]", "/CropBox[0 0 594.35 841.95]", "whole"},
+		{"/CropBox[0 0 594.27559 841.88976]", "/CropBox[0 0 594.28 841.89]", "whole"},
+		{"/UserUnit 1.1", "/UserUnit 1.10000002", "whole"},
+		{"/CropBox[0 0 594.35 841.95]", "/CropBox[0 0 594.35 841.5]", "changed"},
+		{"/UserUnit 0.001", "/UserUnit 0.002", "changed"},
+		{"/Amount 123456789.5", "/Amount 123456790.5", "changed"},
+	} {
+		p := signaturetest.New(t, "To trinh")
+		replaceInObject(t, p, pageObject, "/Parent", c.signed+"/Parent")
+		p.Sign(an, signedAt)
+		replaceInObject(t, p, pageObject, c.signed, c.later)
+		if got := formatStates(verifyFile(t, p.Bytes())); got != c.want {
+			t.Errorf("%s, then %s: %s, want %s", c.signed, c.later, got, c.want)
+		}
+	}
+}
+
 // Each change is tested alone, and followed by a signature that makes the changes that signing tools are allowed.
 func TestChangesAreFoundInACountersignedForm(t *testing.T) {
 	an := signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"hash"
 	"maps"
+	"math"
 	"regexp"
 	"slices"
 
@@ -169,7 +170,7 @@ func (w *objectHasher) write(o types.Object, depth int) error {
 	case types.Integer:
 		w.printf("number %v", float64(o))
 	case types.Float:
-		w.printf("number %v", float64(o))
+		w.printf("number %v", withSinglePrecision(float64(o)))
 	default:
 		if data := stringBytes(o); data != nil {
 			w.printf("string %x", data)
@@ -178,6 +179,31 @@ func (w *objectHasher) write(o types.Object, depth int) error {
 		}
 	}
 	return nil
+}
+
+// withSinglePrecision rounds a real number as viewers do (ISO 32000-1, annex C). A signing tool that does the same
+// writes 595.35 as 595.34997559. Large numbers stay exact, because rounding could change their integer part.
+func withSinglePrecision(n float64) float64 {
+	if math.Abs(n) > math.MaxInt16 {
+		return n
+	}
+	return float64(float32(n))
+}
+
+// roundedRectangle rounds the sides of a rectangle to a hundredth of a point, the least precision with which signing
+// tools write them. It returns other values unchanged.
+func roundedRectangle(value types.Object) types.Object {
+	sides, ok := value.(types.Array)
+	if !ok {
+		return value
+	}
+	sides = slices.Clone(sides)
+	for i, side := range sides {
+		if n, ok := side.(types.Float); ok {
+			sides[i] = types.Float(math.Round(withSinglePrecision(float64(n))*100) / 100)
+		}
+	}
+	return sides
 }
 
 func (w *objectHasher) writeDict(d types.Dict, depth int) error {
@@ -214,6 +240,8 @@ func (w *objectHasher) contentOfEntry(d types.Dict, name string) types.Object {
 		if d["TransformMethod"] != nil && w.resolveDict(value)["Type"] == types.Name("Catalog") {
 			return nil
 		}
+	case "MediaBox", "CropBox", "BleedBox", "TrimBox", "ArtBox", "Rect":
+		return roundedRectangle(value)
 	case "Tabs":
 		if _, isName := value.(types.Name); isName { // the keyboard order of a page's fields
 			return nil

@@ -203,7 +203,7 @@ func compareRevisions(file io.ReaderAt, size int64, all []*foundSignature) (func
 	}
 	changed := int64(-1) // end of the last revision after which content changed
 	signedFieldsAt := map[int64]map[int]bool{}
-	var signedBefore map[int]bool
+	var previous *revision
 	for i, end := range append(ends, size) {
 		if i > 0 && i == len(ends) && ends[i-1] == size {
 			break
@@ -213,7 +213,7 @@ func compareRevisions(file io.ReaderAt, size int64, all []*foundSignature) (func
 			return nil, err
 		}
 		if i > 0 {
-			same, err := isUnchanged(file, ends[i-1], current, signedBefore)
+			same, err := isUnchanged(previous, current)
 			if err != nil {
 				return nil, err
 			}
@@ -221,8 +221,7 @@ func compareRevisions(file io.ReaderAt, size int64, all []*foundSignature) (func
 				changed = ends[i-1]
 			}
 		}
-		signedBefore = current.signedFields()
-		signedFieldsAt[end] = signedBefore
+		previous, signedFieldsAt[end] = current, current.signedFields()
 	}
 	return func(s *foundSignature) document.SignatureState {
 		switch {
@@ -237,15 +236,11 @@ func compareRevisions(file io.ReaderAt, size int64, all []*foundSignature) (func
 	}, nil
 }
 
-// isUnchanged reports whether the current revision has the same content as an earlier revision, which ends at the given
-// byte offset. signedBefore holds the fields that were signed in the earlier revision.
-func isUnchanged(file io.ReaderAt, earlier int64, current *revision, signedBefore map[int]bool) (bool, error) {
+// isUnchanged reports whether the current revision has the same content as an earlier one.
+func isUnchanged(previous, current *revision) (bool, error) {
+	signedBefore := previous.signedFields()
 	added := current.unsignedOrNewFields(signedBefore, func(_ int, f signatureField) bool { return f.keepsEarlierSignaturesValid() })
 	after, err := current.hashObjects(signedBefore, added)
-	if err != nil {
-		return false, err
-	}
-	previous, err := openRevision(file, earlier)
 	if err != nil {
 		return false, err
 	}

@@ -212,6 +212,9 @@ func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value type
 			evidence := found.Details.Signers[0].Evidence
 			s.State, authentic = signatureStateFromValidation(evidence), evidence.SignatureAuthenticated == model.True
 		}
+		if (!authentic || s.State == document.SignatureUnchecked) && presetState == "" && c != nil && isValidRSAVariant(file, value, c) {
+			s.State, authentic = document.SignatureIntact, true
+		}
 	}
 	if presetState != "" {
 		s.State = presetState

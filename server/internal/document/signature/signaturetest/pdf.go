@@ -115,6 +115,12 @@ func (p *PDF) fieldObject(number int, more string) string {
 // Sign adds a signature with a visible seal.
 func (p *PDF) Sign(by *Signer, at time.Time) {
 	p.t.Helper()
+	p.SignWith(func(data []byte) []byte { return by.sign(p.t, data, at) })
+}
+
+// SignWith is like Sign, but takes the CMS message for the signed bytes from a function.
+func (p *PDF) SignWith(sign func(data []byte) []byte) {
+	p.t.Helper()
 	next := p.nextObjectNumber()
 	field := p.emptyFieldNumber
 	if p.emptyFieldNumber = 0; field == 0 {
@@ -136,7 +142,7 @@ func (p *PDF) Sign(by *Signer, at time.Time) {
 	to := from + 2*maxSignatureBytes + 2
 	said := fmt.Sprintf("/ByteRange[0 %010d %010d %010d]", from, to, len(p.data)-to)
 	copy(p.data[bytes.LastIndex(p.data, []byte(ranges)):], said)
-	signature := by.sign(p.t, slices.Concat(p.data[:from], p.data[to:]), at)
+	signature := sign(slices.Concat(p.data[:from], p.data[to:]))
 	if len(signature) > maxSignatureBytes {
 		p.t.Fatalf("a signature of %d bytes", len(signature))
 	}
