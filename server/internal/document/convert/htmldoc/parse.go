@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"encoding/base64"
 	"encoding/csv"
+	"encoding/hex"
 	"errors"
 	"io"
 	"mime"
@@ -154,18 +155,14 @@ func readMHTML(data []byte) (page string, images map[string]string, err error) {
 	images = map[string]string{}
 	var sheets strings.Builder
 	for parts := multipart.NewReader(message.Body, params["boundary"]); ; {
-		part, err := parts.NextPart() // decodes quoted-printable
+		part, err := parts.NextRawPart()
 		if errors.Is(err, io.EOF) {
 			break
 		}
 		if err != nil {
 			return "", nil, err
 		}
-		var body io.Reader = part
-		if strings.EqualFold(part.Header.Get("Content-Transfer-Encoding"), "base64") {
-			body = base64.NewDecoder(base64.StdEncoding, part)
-		}
-		content, err := io.ReadAll(body)
+		content, err := readMIMEPart(part)
 		if err != nil {
 			return "", nil, err
 		}
@@ -186,6 +183,25 @@ func readMHTML(data []byte) (page string, images map[string]string, err error) {
 		return "", nil, errors.New("the web archive has no page")
 	}
 	return page, images, nil
+}
+
+var quotedBytePattern = regexp.MustCompile(`=(?:[ \t]*\r?\n|[0-9A-Fa-f]{2})`)
+
+// readMIMEPart returns the decoded content of a part. Web applications write quoted-printable text without breaking its
+// lines, which package mime/quotedprintable rejects.
+func readMIMEPart(part *multipart.Part) ([]byte, error) {
+	encoding := strings.ToLower(part.Header.Get("Content-Transfer-Encoding"))
+	if encoding == "base64" {
+		return io.ReadAll(base64.NewDecoder(base64.StdEncoding, part))
+	}
+	content, err := io.ReadAll(part)
+	if encoding == "quoted-printable" {
+		content = quotedBytePattern.ReplaceAllFunc(content, func(quoted []byte) []byte {
+			decoded, _ := hex.DecodeString(string(quoted[1:])) // empty for a soft line break
+			return decoded
+		})
+	}
+	return content, err
 }
 
 // readDelimited returns the rows of a table whose cells are separated by tabs, semicolons or commas, or nil. Most rows

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os/exec"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -50,6 +51,11 @@ func damageSamples(t *testing.T) []officeSample {
 		return row
 	}
 	export := func(text string) string { return writeTempFile(t, "x.xls", []byte(text)) }
+	slideRun := func(font, text string) string {
+		return `<a:r><a:rPr><a:` + font + `/></a:rPr><a:t>` + text + `</a:t></a:r>`
+	}
+	symbols := writePptx(t, textShape(1, slideTextRunXML("x")+slideRun(`latin typeface="Symbol"`, "\uf0a3")+slideRun(`sym typeface="Symbol"`, "5 tăng \uf0b1 2 ")+slideRun(`latin typeface="Symbol"`, "a"))+
+		textShape(2, slideRun(`latin typeface=".VnTime"/><a:sym typeface="Symbol"`, "Uû ban \uf0ae x·")))
 	return []officeSample{
 		{name: "Unicode in legacy fonts", file: "testdata/unicode-in-a-legacy-font.docx", wantPages: 1, wantTexts: []string{strings.Repeat(typed, 3) + "Công tác năm 2027"}, unwantedTexts: []string{"lacks"}},
 		{name: "wide HTML table", file: "testdata/wide-table-as-html.xls", wantPages: 1, wantTexts: lastRow},
@@ -74,9 +80,39 @@ func damageSamples(t *testing.T) []officeSample {
 			file: writeDocx(t, `<w:tbl><w:tblPr><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="14000"/><w:gridCol w:w="2000"/></w:tblGrid><w:tr><w:tc>`+
 				paragraph(plainTextRunXML("Thu"))+`</w:tc><w:tc>`+paragraph(plainTextRunXML("Tổng 950"))+`</w:tc></w:tr></w:tbl>`+
 				paragraph(`<w:r><w:rPr><w:vanish/></w:rPr><w:t>chữ ẩn</w:t></w:r>`))},
+		{name: "Excel: an export without column widths", wantPages: 1, wantTexts: []string{"Sở Tài nguyên và Môi trường 01/01/2024 123.456.789.012,50"},
+			file: withoutColumnWidths(t, sheet(`<row r="1"><c r="A1" t="str"><v>Sở Tài nguyên và Môi trường</v></c><c r="B1" t="str"><v>01/01/2024</v></c><c r="C1" s="1"><v>123456789012.5</v></c></row>`, ""))},
+		{name: "PowerPoint: the Symbol font", wantPages: 1, wantTexts: []string{"x≤5 tăng ± 2 α", "Uỷ ban → xã"}, file: symbols},
+		{name: "PowerPoint 97: the Symbol font", saveAs: ppt, wantPages: 1, wantTexts: []string{"x≤5"}, file: symbols},
+		{name: "PowerPoint: WordArt and Wingdings are no loss", wantPages: 1, wantTexts: []string{"thu"},
+			file: writePptx(t, strings.Replace(textShape(1, slideTextRunXML("Phần 01")), "<a:bodyPr/>", `<a:bodyPr><a:prstTxWarp prst="textArchUp"><a:avLst/></a:prstTxWarp></a:bodyPr>`, 1)+
+				textShape(2, slideTextRunXML("thu")+slideRun(`latin typeface="Wingdings"`, "\uf0e0")+slideTextRunXML("chi")))},
 		{name: "PowerPoint: text below the slide", wantPages: 1, wantLosses: []string{"1: Kiến nghị"},
 			file: writePptx(t, textShape(1, slideTextRunXML("Kết quả"))+textShape(9, slideTextRunXML("Kiến nghị")))},
 	}
+}
+
+func TestDOCXThatWrapsHTMLIsConverted(t *testing.T) {
+	line := strings.Repeat("Giấy mời ", 600) + "a=b"
+	archive := "MIME-Version: 1.0\nContent-Type: multipart/related;\n    boundary=\"part\"\n\n--part\nContent-Type: text/html\n" +
+		"Content-Transfer-Encoding: quoted-printable\n\n<p>" + strings.Replace(line, "=", "=\n=3D", 1) + "</p>\n--part--\n"
+	for body, accepted := range map[string]bool{"": true, paragraph(plainTextRunXML("x")): false, `<w:altChunk r:id="r9"/>`: false} {
+		parts := readParts(t, writeDocx(t, body+`<w:altChunk r:id="r9"/>`, relationshipXML("r9", "aFChunk", "/word/page.mht")))
+		parts["word/page.mht"] = archive
+		r := &conversion{dir: t.TempDir(), format: docx, decoder: newTextDecoder()}
+		err := errors.Join(r.copyInputFile(writeArchive(t, "x.docx", parts)), r.validateAndEditBeforeConversion())
+		if (err == nil) != accepted || accepted && (r.format != formatHTML || len(r.sourceText) != 1 || r.sourceText[0].Text != line) {
+			t.Errorf("%q: error = %v, format %s, %d passages", body, err, r.format, len(r.sourceText))
+		}
+	}
+}
+
+func withoutColumnWidths(t *testing.T, workbook string) string {
+	t.Helper()
+	const sheet = "xl/worksheets/sheet1.xml"
+	parts := readParts(t, workbook)
+	parts[sheet] = regexp.MustCompile(`<cols>.*</cols>`).ReplaceAllString(parts[sheet], "")
+	return writeArchive(t, "x.xlsx", parts)
 }
 
 // compoundFile returns a minimal Office 97-2003 container with up to three streams, given as name and content.

@@ -1,8 +1,10 @@
 package office
 
 import (
+	"archive/zip"
 	"errors"
 	"os"
+	"slices"
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/convert/htmldoc"
@@ -17,8 +19,35 @@ func (r *conversion) prepareHTML() error {
 	if err != nil {
 		return err
 	}
+	return r.rewriteHTML(data)
+}
+
+// prepareWrappedHTML is like prepareHTML for a DOCX file that only wraps one HTML page, as web applications export it. It
+// refuses a file that has other content too.
+func (r *conversion) prepareWrappedHTML() error {
+	z, err := zip.OpenReader(r.currentFilePath())
+	if err != nil {
+		return err
+	}
+	defer func() { _ = z.Close() }() // read-only
+	const body = "word/document.xml"
+	contents := 0
+	walkPart(&z.Reader, body, func(e xmlToken) {
+		if e.start != nil && slices.Contains([]string{"altChunk", "t", "drawing", "pict", "object", "headerReference", "footerReference"}, e.start.Name.Local) {
+			contents++
+		}
+	})
+	data, err := readPart(&z.Reader, findLinkedArchivePart(&z.Reader, body, "aFChunk"))
+	if err != nil || contents != 1 {
+		return document.Refuse(document.CodeBroken, "some of its text is a page of HTML")
+	}
+	return r.rewriteHTML(data)
+}
+
+// rewriteHTML writes a page as the next step's file.
+func (r *conversion) rewriteHTML(data []byte) error {
 	var page *htmldoc.Document
-	err = r.decoder.run(func() (err error) {
+	err := r.decoder.run(func() (err error) {
 		if page, err = htmldoc.Parse(data); err == nil {
 			transcodeHTML(page, r.decoder)
 		}

@@ -123,7 +123,7 @@ type drawingTranscoder struct {
 	defaults                        slideDefaultFonts
 	paragraph                       paragraphDecoder
 	usedFonts                       map[string]bool
-	inRun, inText                   bool
+	inRun, inText, hasSymbols       bool
 	runFont, shapeFont, placeholder string
 }
 
@@ -150,8 +150,22 @@ func (t *drawingTranscoder) visit(e xmlToken) {
 		if strings.TrimSpace(string(e.text)) != "" {
 			t.usedFonts[font] = true
 		}
-		t.paragraph.addToken(&t.xmlEditor, e, font)
+		if t.hasSymbols {
+			t.addSymbols(e, font)
+		} else {
+			t.paragraph.addToken(&t.xmlEditor, e, font)
+		}
 	}
+}
+
+// addSymbols adds the text of a run that uses the Symbol font, for all its characters or beside the given font.
+func (t *drawingTranscoder) addSymbols(e xmlToken, font string) {
+	text, edit := decodeSymbols(string(e.text), font == symbolFont), len(t.edits)
+	if text == decodeSymbols(string(e.text), true) {
+		font = symbolFont // so that × is not taken for a legacy letter
+	}
+	t.replace(e.from, e.to, escapeXML(text))
+	t.paragraph.add(text, font, func(text string) { t.edits[edit].text = escapeXML(text) })
 }
 
 func (t *drawingTranscoder) onStart(e xmlToken) {
@@ -161,13 +175,15 @@ func (t *drawingTranscoder) onStart(e xmlToken) {
 	case "ph":
 		t.placeholder = cmp.Or(e.attr("type"), "body")
 	case "r":
-		t.inRun, t.runFont = true, ""
+		t.inRun, t.runFont, t.hasSymbols = true, "", false
 	case "br":
 		t.paragraph.addSeparator()
 	case "t":
 		t.inText = t.inRun
 	case "v": // a label of a chart
-		t.inText, t.runFont, t.shapeFont = true, "", ""
+		t.inText, t.runFont, t.shapeFont, t.hasSymbols = true, "", "", false
+	case "sym":
+		t.hasSymbols = t.hasSymbols || t.inRun && e.attr("typeface") == symbolFont
 	case "latin":
 		face := e.attr("typeface")
 		font, isLegacy := lookupLegacyFont(face)
@@ -178,6 +194,9 @@ func (t *drawingTranscoder) onStart(e xmlToken) {
 		}
 		if isLegacy {
 			t.setAttr(e, "typeface", font.replacementFont)
+		} else if t.inRun && face == symbolFont {
+			t.hasSymbols = true
+			t.setAttr(e, "typeface", "Times New Roman")
 		}
 	}
 }

@@ -64,7 +64,7 @@ func TestLegacyTextOutsideParagraphs(t *testing.T) {
 		return wordEditors(wordStyles{}, fileNameField{}, d)
 	}
 	excel := func(d *textDecoder) func(string) func([]byte) []byte {
-		return (&cellFonts{decoder: d}).addTranscodingToEditors(workbookPartEditors(sampleSaveTime, ""))
+		return (&cellFonts{decoder: d}).addTranscodingToEditors(workbookPartEditors(sampleSaveTime, "", nil))
 	}
 	for _, c := range []struct {
 		editors         func(*textDecoder) func(string) func([]byte) []byte

@@ -248,7 +248,7 @@ func (r *conversion) validateAndEditBeforeConversion() error {
 		}
 	}
 	if r.format == docx && hasUnsupportedAltChunk(r.currentFilePath()) {
-		return document.Refuse(document.CodeBroken, "some of its text is a page of HTML")
+		return r.prepareWrappedHTML()
 	}
 	edit := r.partEditors()
 	if edit == nil {
@@ -272,7 +272,7 @@ func (r *conversion) partEditors() func(part string) func([]byte) []byte {
 	case docx:
 		return wordEditors(readWordStyles(r.currentFilePath()), r.fileName, r.decoder)
 	case xlsx:
-		return r.scanCellFonts().addTranscodingToEditors(workbookPartEditors(r.savedAt, r.fileName.name))
+		return r.scanCellFonts().addTranscodingToEditors(workbookPartEditors(r.savedAt, r.fileName.name, fitColumnWidths(r.currentFilePath())))
 	case pptx:
 		return presentationPartEditors(readSlideFonts(r.currentFilePath()), r.decoder)
 	case odt, odp:

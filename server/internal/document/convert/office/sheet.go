@@ -1,6 +1,8 @@
 package office
 
 import (
+	"fmt"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -13,14 +15,14 @@ import (
 
 // workbookPartEditors returns the edits to apply to a workbook before conversion. The edits keep each sheet as its
 // author saw it and fit the sheet to the width of one page. In headers and footers, savedAt replaces the current date,
-// and fileName the name of the temporary file.
-func workbookPartEditors(savedAt time.Time, fileName string) func(name string) func([]byte) []byte {
+// and fileName the name of the temporary file. fittedWidths is the result of fitColumnWidths.
+func workbookPartEditors(savedAt time.Time, fileName string, fittedWidths map[string]map[int]float64) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if path.Dir(name) != "xl/worksheets" || path.Ext(name) != ".xml" {
 			return nil
 		}
 		return func(data []byte) []byte {
-			s := &sheetEditor{xmlEditor: xmlEditor{data: data}, savedAt: savedAt, fileName: fileName}
+			s := &sheetEditor{xmlEditor: xmlEditor{data: data}, savedAt: savedAt, fileName: fileName, fittedWidths: fittedWidths[name]}
 			if !s.walk(s.visit) {
 				return data
 			}
@@ -49,8 +51,9 @@ var fontSizeBeforeFieldPattern = regexp.MustCompile(`(&\d+)(&[DTFZ])`)
 // sheetEditor holds the state collected while editing one worksheet.
 type sheetEditor struct {
 	xmlEditor
-	savedAt  time.Time
-	fileName string
+	savedAt      time.Time
+	fileName     string
+	fittedWidths map[int]float64 // by column
 
 	rootTag, sheetPropertiesTag, fitToPagePropertiesTag, pageSetupTag xmlToken // start tags; to is 0 if absent
 	pageSetupOffset                                                   int      // where to insert a pageSetup element
@@ -94,6 +97,8 @@ func (s *sheetEditor) onStart(token xmlToken) {
 		s.fitToPagePropertiesTag = token
 	case "pageSetup":
 		s.pageSetupTag = token
+	case "sheetData":
+		s.insertFittedWidths(token)
 	case "colBreaks":
 		s.hasColumnBreaks = true
 	case "c":
@@ -124,6 +129,18 @@ func (s *sheetEditor) onEnd(token xmlToken) {
 			s.pageSetupOffset, s.hasPageSetupOffset = token.from, true
 		}
 	}
+}
+
+func (s *sheetEditor) insertFittedWidths(sheetData xmlToken) {
+	if len(s.fittedWidths) == 0 {
+		return
+	}
+	p, columns := s.namespacePrefix(s.rootTag), ""
+	for _, c := range slices.Sorted(maps.Keys(s.fittedWidths)) {
+		columns += fmt.Sprintf(`<%scol min="%d" max="%[2]d" width="%.1f" customWidth="1"/>`, p, c, s.fittedWidths[c])
+	}
+	s.replace(sheetData.from, sheetData.from, "<"+p+"cols>"+columns+"</"+p+"cols>")
+	s.widthByColumn, s.fittedWidths = maps.Clone(s.fittedWidths), nil
 }
 
 // recordColumnWidth records the width of a column range. Hidden columns have width 0.

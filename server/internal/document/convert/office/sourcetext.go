@@ -85,6 +85,12 @@ func (r *passageReader) skipEnclosing(names ...string) {
 	}
 }
 
+// skipSymbols skips a run in a symbol font. The symbols still separate the words around them.
+func (r *passageReader) skipSymbols() {
+	r.text.WriteByte(' ')
+	r.skipEnclosing("r")
+}
+
 // parent returns the name of the element n levels above the current one.
 func (r *passageReader) parent(n int) string {
 	if n >= len(r.open) {
@@ -177,9 +183,13 @@ func (r *wordTextReader) onStart(e xmlToken) {
 		r.openFields = max(0, r.openFields+map[string]int{"begin": 1, "end": -1}[e.attr("fldCharType")])
 	case "Fallback", "moveFrom", "del", "fldSimple", "oMath":
 		r.skipEnclosing(name)
-	case "vanish", "rStyle", "rFonts":
-		if isRunProperty && (name == "vanish" && !isFalse(e.attr("val")) || name == "rStyle" && r.hiddenStyles[e.attr("val")] || isSymbolFont(e.attr("ascii"))) {
+	case "vanish", "rStyle":
+		if isRunProperty && (name == "vanish" && !isFalse(e.attr("val")) || name == "rStyle" && r.hiddenStyles[e.attr("val")]) {
 			r.skipEnclosing("r")
+		}
+	case "rFonts":
+		if isRunProperty && isSymbolFont(e.attr("ascii")) {
+			r.skipSymbols()
 		}
 	case "pStyle":
 		if r.hiddenStyles[e.attr("val")] {
@@ -225,7 +235,9 @@ func readPresentationText(z *zip.Reader) []textcheck.Passage {
 			case name == "cNvPr" && isTrue(e.attr("hidden")):
 				r.skipEnclosing("sp", "grpSp", "graphicFrame")
 			case name == "latin" && r.parent(2) == "r" && isSymbolFont(e.attr("typeface")):
-				r.skipEnclosing("r")
+				r.skipSymbols()
+			case name == "prstTxWarp" && e.attr("prst") != "textNoShape": // WordArt is drawn as outlines
+				r.skipEnclosing("txBody")
 			}
 		})
 	}

@@ -60,9 +60,13 @@ type workbookTextReader struct {
 	textBytes     int
 }
 
+func newWorkbookTextReader(z *zip.Reader) *workbookTextReader {
+	return &workbookTextReader{archive: z, sharedStrings: readSharedStrings(z), numberFormats: readNumberFormats(z)}
+}
+
 func readWorkbookText(z *zip.Reader) []textcheck.Passage {
 	const workbook = "xl/workbook.xml"
-	r := &workbookTextReader{archive: z, sharedStrings: readSharedStrings(z), numberFormats: readNumberFormats(z)}
+	r := newWorkbookTextReader(z)
 	var sheets []xmlToken
 	printAreas, areaOf := map[string][]cellRange{}, ""
 	walkPart(z, workbook, func(e xmlToken) {

@@ -1,0 +1,64 @@
+package office
+
+import (
+	"archive/zip"
+	"bytes"
+	"path"
+	"slices"
+	"unicode/utf8"
+)
+
+// Widths are in characters.
+const (
+	maxFittedWidth = 70
+	dateWidth      = 11
+)
+
+// fitColumnWidths returns the widths that show all text, by archive part and 1-based column. It covers only the sheets
+// that set no width, as programs export them, and only the columns that are too narrow. On paper, a reader cannot select
+// a cell to see the rest of its text.
+func fitColumnWidths(file string) map[string]map[int]float64 {
+	z, err := zip.OpenReader(file)
+	if err != nil {
+		return nil // refused in a later step
+	}
+	defer func() { _ = z.Close() }() // read-only
+	out := map[string]map[int]float64{}
+	var r *workbookTextReader
+	for _, f := range z.File {
+		if path.Dir(f.Name) != "xl/worksheets" {
+			continue
+		}
+		if data, err := readZipFile(f); err != nil || bytes.Contains(data, []byte("cols>")) || bytes.Contains(data, []byte("cols/>")) || bytes.Contains(data, []byte("defaultColWidth")) {
+			continue
+		}
+		if r == nil {
+			r = newWorkbookTextReader(&z.Reader)
+		}
+		out[f.Name] = r.fitColumns(f.Name)
+	}
+	return out
+}
+
+func (r *workbookTextReader) fitColumns(part string) map[int]float64 {
+	cells, _, merged := readCells(r.archive, part)
+	merged = merged[:min(len(merged), maxRangesPerCell)]
+	widths := map[int]float64{}
+	for i, c := range cells {
+		isNumber := c.valueType == "" || c.valueType == "n"
+		hasNeighbour := i+1 < len(cells) && cells[i+1].row == c.row && cells[i+1].column == c.column+1
+		if !isNumber && !hasNeighbour || widths[c.column] == maxFittedWidth || r.textBytes > maxWorkbookTextBytes {
+			continue // text continues in an empty cell
+		}
+		text := r.displayedText(c)
+		r.textBytes += len(text)
+		width := 1.3 * float64(utf8.RuneCountInString(text)) // allows for capitals and thousands separators
+		if isNumber && text == "" && c.style != "" && c.style != "0" {
+			width = dateWidth
+		}
+		if width > max(widths[c.column], defaultColumnWidth) && !slices.ContainsFunc(merged, func(m cellRange) bool { return m.contains(c.column, c.row) }) {
+			widths[c.column] = min(width, maxFittedWidth)
+		}
+	}
+	return widths
+}
