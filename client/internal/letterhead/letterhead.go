@@ -160,6 +160,9 @@ func parseHeading(line string) (kind, rest string, ok bool) {
 // subjectBelow joins the rows of the subject that follows a heading. The subject is centred or bold, and ends at a rule,
 // a gap, a remark in brackets, a change to capitals, or the first words of the body.
 func subjectBelow(heading row, rows []row) string {
+	if subject := bracketedSubject(rows); subject != "" {
+		return subject
+	}
 	var lines []string
 	previous := heading
 	for i, r := range rows[:min(len(rows), maxSubjectRows)] {
@@ -176,6 +179,22 @@ func subjectBelow(heading row, rows []row) string {
 		lines, previous = append(lines, line), r
 	}
 	return strings.Join(lines, " ")
+}
+
+// bracketedSubject returns the subject if the rows start with one in brackets, such as "(V/v: mua sắm thiết bị)".
+func bracketedSubject(rows []row) string {
+	var lines []string
+	for _, r := range rows[:min(len(rows), maxSubjectRows)] {
+		lines = append(lines, r.text())
+		inside, opens := strings.CutPrefix(strings.Join(lines, " "), "(")
+		if !opens || !letterSubjectPattern().MatchString(inside) {
+			break
+		}
+		if subject, closes := strings.CutSuffix(inside, ")"); closes {
+			return subject
+		}
+	}
+	return ""
 }
 
 func (r row) isBoldOrCentredUnder(heading row) bool {

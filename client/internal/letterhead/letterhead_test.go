@@ -50,6 +50,7 @@ func TestRead(t *testing.T) {
 		{top + "Số: 88/STC-NS|\nV/v góp ý dự toán" + date + "năm 2027|\nKính gửi: Các sở", "Công văn", "Công văn 88/STC-NS về việc góp ý dự toán năm 2027"},
 		{top + "Số: 482/UBND-TH" + date + "Kính gửi: Các sở", "Công văn", "Công văn 482/UBND-TH"},
 		{"TỈNH ỦY|ĐẢNG CỘNG SẢN VIỆT NAM\nSố 12-KL/TU" + date + "KẾT LUẬN\nVề công tác cán bộ", "Kết luận", "Kết luận 12-KL/TU về công tác cán bộ"},
+		{top + "Số: 9/TTr-VP" + date + "TỜ TRÌNH\n(V/v: mua sắm thiết bị\nnăm 2027)\nKính gửi: UBND tỉnh", "Tờ trình", "Tờ trình 9/TTr-VP về việc mua sắm thiết bị năm 2027"},
 		{"Phụ lục II\nDANH MỤC CÔNG TRÌNH\n(Kèm theo Tờ trình số 12/TTr-STC)", "Phụ lục", "Phụ lục II: DANH MỤC CÔNG TRÌNH"},
 		{top + "Kính gửi: UBND tỉnh\nQUYẾT ĐỊNH\nVề phí chợ", "", ""},
 		{">Báo cáo này nêu kết quả theo\n>Quyết định số 5/QĐ-UBND", "", ""},
