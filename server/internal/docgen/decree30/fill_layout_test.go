@@ -68,6 +68,25 @@ func TestFillKeepsHeadingsBoldAndMarkupValid(t *testing.T) {
 	}
 }
 
+func TestFillTemplateFromAnotherProgram(t *testing.T) {
+	template, err := os.ReadFile("testdata/minutes-template.docx")
+	var out bytes.Buffer
+	if err := errors.Join(err, Fill(&out, template, sampleMinutes().Fields())); err != nil {
+		t.Fatal(err)
+	}
+	text := decree30test.DOCXText(t, out.Bytes())
+	for _, want := range []string{"dự: \n- Ông An;\n- Bà Bình.\n", "\n- Như trên;\n- Lưu: VT."} {
+		if !strings.Contains(text, want) {
+			t.Errorf("%q is missing from %q", want, text)
+		}
+	}
+	body := readXMLPart(t, out.Bytes(), "word/document.xml")
+	before, _, _ := strings.Cut(body, ">Nội dung 1<")
+	if heading := before[strings.LastIndex(before, "<w:r>"):]; !strings.Contains(heading, "<w:b/>") || strings.Count(body, "<w:bookmarkStart") != 1 {
+		t.Errorf("want a bold heading and one bookmark in\n%s", body)
+	}
+}
+
 func TestEveryDocumentHasBodyField(t *testing.T) {
 	got := decree30test.DOCXText(t, fillBody(t, sampleDocument(), `<w:p>`+runXML("{{số}}")+`</w:p><w:p>`+runXML("{{nội dung}}")+`</w:p>`))
 	for _, want := range []string{"1. Về dự toán", "STT", "Thu tiền sử dụng đất", "Hết./."} {

@@ -43,3 +43,14 @@ func TestTextOfRealWorldSamples(t *testing.T) {
 		}
 	}
 }
+
+// Word 2010 writes ƣ for ư in the text of a PDF.
+func TestTextFromWord2010IsFound(t *testing.T) {
+	t.Parallel()
+	words := readText(t, newPool(t, nil), filepath.Join("testdata", "u-horn-of-word-2010.pdf"), 1).WordTexts()
+	for _, phrase := range []string{"nhà nước", "nha nuoc"} {
+		if q, _ := text.ParseQuery(phrase); len(q.Find(words, 1)) == 0 {
+			t.Errorf("%q is not found in %q", phrase, words)
+		}
+	}
+}
