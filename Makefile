@@ -200,9 +200,9 @@ microbench: build-packages ## run the Go benchmarks of single packages
 		$$($(GO) list ./... | packaging/filter-packages.sh Benchmark)
 
 .PHONY: compare
-compare: ## compare rendering and text extraction with Poppler (PDFS: files and folders)
+compare: ## compare uploads with LibreOffice and Poppler (FILES: files and folders)
 	@$(DEBIAN) bench
-	$(GO) run ./server/compare -images '$(BIN)/compare' $(PDFS)
+	$(GO) run ./server/compare -images '$(BIN)/compare' $(FILES) $(PDFS)
 
 .PHONY: chaos
 chaos: ## kill and pause the server and fill its disk during a meeting; check that nothing is lost

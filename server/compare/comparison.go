@@ -9,9 +9,9 @@ import (
 	"image"
 	_ "image/jpeg" // the server renders some pages as JPEG
 	"image/png"
-	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"phonghop/server/internal/document"
@@ -29,8 +29,8 @@ const (
 //go:embed known-differences.txt
 var knownDifferencesFile string
 
-// knownDifferences reads known-differences.txt. It returns a map from a PDF file name to the reason why our output for
-// that file differs from Poppler's.
+// knownDifferences reads known-differences.txt. It returns a map from a file name to the reason why our output for
+// that file differs from the reference.
 func knownDifferences() map[string]string {
 	out := map[string]string{}
 	for line := range strings.Lines(knownDifferencesFile) {
@@ -42,50 +42,76 @@ func knownDifferences() map[string]string {
 	return out
 }
 
-type pdfRendererComparison struct {
-	ourRenderer                                                     *pdf.Pool
-	popplerRenderer                                                 poppler
-	maxPagesPerFile                                                 int
-	imageDir                                                        string
-	out                                                             io.Writer
-	knownDifferenceByFile                                           map[string]string
-	comparedPageCount, differingPageCount, knownDifferencePageCount int
+// comparison compares files one at a time.
+type comparison struct {
+	uploader        *uploader
+	ourRenderer     *pdf.Pool
+	popplerRenderer poppler
+	dir             string // for temporary files
+	maxPagesPerFile int
+	outputDir       string // for the results that differ; may be empty
+	report          *report
 }
 
-// compareFile compares our output with Poppler's output for the first pages of a PDF file.
-func (c *pdfRendererComparison) compareFile(ctx context.Context, path string) error {
-	info, err := c.ourRenderer.Inspect(ctx, path)
-	var refusal *document.Refusal
-	if errors.As(err, &refusal) {
-		c.comparedPageCount++
-		_, err := c.popplerRenderer.render(ctx, path, 1, renderWidthPixels)
-		if errors.Is(err, errUnreadable) {
-			return nil // neither program can open it
-		}
-		if err != nil {
-			return err
-		}
-		return c.reportDifference(path, 1, "refused: "+string(refusal.Code))
-	}
+// compareFile uploads a file and returns how the result differs from that of LibreOffice and Poppler.
+func (c *comparison) compareFile(ctx context.Context, path string) ([]difference, error) {
+	ours, err := c.uploader.upload(ctx, path)
 	if err != nil {
-		return fmt.Errorf("%s: %w", path, err)
+		return nil, err
 	}
+	extension := strings.ToLower(filepath.Ext(path))
+	reference, isConverted := path, slices.Contains(officeExtensions, extension)
+	if isConverted {
+		reference, err = convertWithLibreOffice(ctx, c.dir, path)
+	}
+	var theirs referenceText
+	if err == nil {
+		theirs, err = c.popplerRenderer.extractFileText(ctx, reference)
+	}
+	switch unreadable := errors.Is(err, errUnreadable); {
+	case unreadable && ours.refusal != "":
+		return nil, nil
+	case unreadable:
+		return []difference{{kind: kindRefused, detail: "by the reference only", reason: "the server accepts more files"}}, nil
+	case err != nil:
+		return nil, err
+	case ours.refusal != "":
+		return []difference{{kind: kindRefused, detail: string(ours.refusal)}}, nil
+	}
+	out := compareContent(ours, theirs, strings.HasPrefix(extension, ".xls") || extension == ".ods")
+	if !isConverted {
+		more, err := c.comparePDF(ctx, path, ours.info)
+		return append(out, more...), err
+	}
+	if len(out) == 0 {
+		return nil, nil
+	}
+	return out, errors.Join(c.savePDF(path, "server", ours.pdf), c.savePDF(path, "libreoffice", reference))
+}
+
+// comparePDF compares the signatures and the first pages of a PDF file.
+func (c *comparison) comparePDF(ctx context.Context, path string, info document.Info) ([]difference, error) {
+	signatures, err := c.popplerRenderer.verifySignatures(ctx, path)
+	if err != nil {
+		return nil, err
+	}
+	c.report.signatures += len(info.Signatures)
+	out := compareSignatures(info.Signatures, signatures)
 	for page := 1; page <= min(info.PageCount(), c.maxPagesPerFile); page++ {
-		c.comparedPageCount++
 		what, err := c.comparePage(ctx, path, page)
-		if err == nil && what != "" {
-			err = c.reportDifference(path, page, what)
-		}
 		if err != nil {
-			return fmt.Errorf("%s, page %d: %w", path, page, err)
+			return nil, fmt.Errorf("page %d: %w", page, err)
+		}
+		if what != "" {
+			out = append(out, difference{kind: kindPageContent, detail: fmt.Sprintf("page %d: %s", page, what)})
 		}
 	}
-	return nil
+	return out, nil
 }
 
 // comparePage describes how our output for one page differs from Poppler's output. It returns "" if there is no
 // difference.
-func (c *pdfRendererComparison) comparePage(ctx context.Context, path string, page int) (string, error) {
+func (c *comparison) comparePage(ctx context.Context, path string, page int) (string, error) {
 	var out []string
 	read, err := c.ourRenderer.Text(ctx, path, page)
 	if err != nil {
@@ -140,23 +166,24 @@ func formatFirstWords(words []string) string {
 	return strings.Join(words, " ")
 }
 
-func (c *pdfRendererComparison) reportDifference(path string, page int, difference string) error {
-	c.differingPageCount++
-	name := filepath.Base(path)
-	if reason := c.knownDifferenceByFile[name]; reason != "" {
-		c.knownDifferencePageCount++
-		difference += "\n    known: " + reason
+// savePDF keeps the PDF that a program made of the file at path.
+func (c *comparison) savePDF(path, program, result string) error {
+	if c.outputDir == "" {
+		return nil
 	}
-	_, err := fmt.Fprintf(c.out, "%s, page %d: %s\n", name, page, difference)
-	return err
+	data, err := os.ReadFile(result) //nolint:gosec // in a temporary directory
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(c.outputDir, filepath.Base(path)+"-"+program+".pdf"), data, 0o600) //nolint:gosec // the path comes from the command line
 }
 
-func (c *pdfRendererComparison) saveImage(path string, page int, img image.Image) error {
-	if c.imageDir == "" {
+func (c *comparison) saveImage(path string, page int, img image.Image) error {
+	if c.outputDir == "" {
 		return nil
 	}
 	name := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))
-	f, err := os.Create(filepath.Join(c.imageDir, fmt.Sprintf("%s-%d.png", name, page))) //nolint:gosec // the path comes from the command line
+	f, err := os.Create(filepath.Join(c.outputDir, fmt.Sprintf("%s-%d.png", name, page))) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
 	}

@@ -80,19 +80,19 @@ func TestKnownDifferences(t *testing.T) {
 	}
 }
 
-func TestFindPDFs(t *testing.T) {
+func TestFindFiles(t *testing.T) {
 	dir := t.TempDir()
-	for _, name := range []string{"b.pdf", "a.PDF", "notes.txt"} {
+	for _, name := range []string{"b.pdf", "a.PDF", "c.xls", "notes.txt", "other.txt"} {
 		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
-	got, err := findPDFs([]string{dir, filepath.Join(dir, "notes.txt")})
-	want := []string{filepath.Join(dir, "a.PDF"), filepath.Join(dir, "b.pdf"), filepath.Join(dir, "notes.txt")}
+	got, err := findFiles([]string{dir, filepath.Join(dir, "notes.txt")})
+	want := []string{filepath.Join(dir, "a.PDF"), filepath.Join(dir, "b.pdf"), filepath.Join(dir, "c.xls"), filepath.Join(dir, "notes.txt")}
 	if err != nil || !slices.Equal(got, want) {
 		t.Errorf("%q, %v", got, err)
 	}
-	if _, err := findPDFs([]string{t.TempDir()}); err == nil {
+	if _, err := findFiles([]string{t.TempDir()}); err == nil {
 		t.Error("an empty folder was accepted")
 	}
 }

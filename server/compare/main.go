@@ -1,10 +1,10 @@
-// Command compare extracts text from PDF files and renders them, both with the server's code and with Poppler
-// (pdftotext, pdftoppm), and reports the pages that differ. README.md explains the known differences.
+// Command compare uploads PDF and office files to the server's document service, and reports where the results differ
+// from those of LibreOffice and Poppler (pdftotext, pdftoppm, pdfsig). README.md explains the report.
 //
 //	compare [-pages N] [-images FOLDER] [FILE or FOLDER ...]
 //
-// Without arguments it uses the sample meeting's documents and the samples directory. It exits with 1 if a page differs
-// and known-differences.txt gives no reason.
+// Without arguments it uses the sample meeting's documents and the samples directory. It exits with 1 if a file differs
+// for no known reason.
 package main
 
 import (
@@ -17,6 +17,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -28,8 +29,8 @@ func main() {
 	if pdf.IsWorker(os.Args) {
 		os.Exit(pdf.WorkerMain())
 	}
-	pages := flag.Int("pages", 3, "number of pages to compare in each file")
-	imageDir := flag.String("images", "", "folder for side-by-side images of the pages that differ")
+	pages := flag.Int("pages", 3, "number of pages of each PDF file whose images are compared")
+	imageDir := flag.String("images", "", "folder for side-by-side images of the pages that differ, and for the converted files that differ")
 	flag.StringVar(imageDir, "pictures", "", "former name of -images")
 	flag.Parse()
 	found, err := run(context.Background(), os.Stdout, *pages, *imageDir, flag.Args())
@@ -42,8 +43,8 @@ func main() {
 	}
 }
 
-// run compares the files and returns how many pages differ for no known reason.
-func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args []string) (unexplainedPages int, err error) {
+// run compares the files and returns how many of them differ for no known reason.
+func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args []string) (unexplained int, err error) {
 	dir, err := os.MkdirTemp("", "compare")
 	if err != nil {
 		return 0, err
@@ -54,7 +55,7 @@ func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args
 			return 0, err
 		}
 	}
-	files, err := findPDFs(args)
+	files, err := findFiles(args)
 	if err != nil {
 		return 0, err
 	}
@@ -69,14 +70,22 @@ func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, pool.Close()) }()
-	c := pdfRendererComparison{ourRenderer: pool, popplerRenderer: poppler{dir: dir}, maxPagesPerFile: maxPages, imageDir: imageDir, out: out, knownDifferenceByFile: knownDifferences()}
+	uploader, err := newUploader(dir, pool)
+	if err != nil {
+		return 0, err
+	}
+	defer func() { err = errors.Join(err, uploader.close()) }()
+	c := comparison{uploader: uploader, ourRenderer: pool, popplerRenderer: poppler{dir: dir}, dir: dir, maxPagesPerFile: maxPages, outputDir: imageDir, report: newReport(out)}
 	for _, f := range files {
-		if err := c.compareFile(ctx, f); err != nil {
-			return 0, err
+		differences, err := c.compareFile(ctx, f)
+		if err == nil {
+			err = c.report.addFile(f, differences)
+		}
+		if err != nil {
+			return 0, fmt.Errorf("%s: %w", f, err)
 		}
 	}
-	_, err = fmt.Fprintf(out, "\n%d files, %d pages: %d differ, %d of them for a known reason\n", len(files), c.comparedPageCount, c.differingPageCount, c.knownDifferencePageCount)
-	return c.differingPageCount - c.knownDifferencePageCount, err
+	return c.report.total.unexplained, c.report.printTotals()
 }
 
 // compiledPDFiumCacheDir returns the directory in which the compiled code of pdfium, the PDF engine, is cached between
@@ -110,12 +119,16 @@ func writeSamples(dir string) (files []string, err error) {
 	return append(files, filepath.Join(dir, "samples")), os.CopyFS(dir, samplePDFs)
 }
 
-// findPDFs returns the files to compare, in order. Each argument is a file, which is returned as it is, or a directory,
-// whose PDF files are returned.
-func findPDFs(args []string) (files []string, err error) {
+// officeExtensions lists the types of file that are compared with LibreOffice.
+var officeExtensions = []string{".doc", ".docx", ".odp", ".ods", ".odt", ".ppt", ".pptx", ".rtf", ".xls", ".xlsx"}
+
+// findFiles returns the files to compare, in order. Each argument is a file, which is returned as it is, or a directory,
+// whose PDF and office files are returned.
+func findFiles(args []string) (files []string, err error) {
 	for _, a := range args {
 		err := filepath.WalkDir(a, func(path string, d fs.DirEntry, err error) error {
-			if err == nil && !d.IsDir() && (path == a || strings.EqualFold(filepath.Ext(path), ".pdf")) {
+			extension := strings.ToLower(filepath.Ext(path))
+			if err == nil && !d.IsDir() && (path == a || extension == ".pdf" || slices.Contains(officeExtensions, extension)) {
 				files = append(files, path)
 			}
 			return err
@@ -125,7 +138,7 @@ func findPDFs(args []string) (files []string, err error) {
 		}
 	}
 	if len(files) == 0 {
-		return nil, errors.New("no PDF files found")
+		return nil, errors.New("no PDF or office files found")
 	}
 	return files, nil
 }

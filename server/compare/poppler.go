@@ -19,8 +19,8 @@ type poppler struct{ dir string }
 
 const pageTimeout = 30 * time.Second
 
-// errUnreadable means that Poppler cannot open the page.
-var errUnreadable = errors.New("poppler cannot open the page")
+// errUnreadable means that a reference program cannot open the file or page.
+var errUnreadable = errors.New("the reference program cannot open it")
 
 func (p poppler) extractText(ctx context.Context, file string, page int) (string, error) {
 	n := strconv.Itoa(page)
@@ -51,14 +51,16 @@ func (p poppler) render(ctx context.Context, file string, page, width int) (imag
 }
 
 func (p poppler) runTool(ctx context.Context, program string, args ...string) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, pageTimeout)
+	ctx, cancel := context.WithTimeout(ctx, fileTimeout)
 	defer cancel()
-	out, err := exec.CommandContext(ctx, program, args...).Output() //nolint:gosec // a tool for developers
+	cmd := exec.CommandContext(ctx, program, args...)          //nolint:gosec // a tool for developers
+	cmd.Env = append(os.Environ(), "TZ=UTC", "LC_ALL=C.UTF-8") // for the times that pdfsig prints
+	out, err := cmd.Output()
 	if errors.Is(err, exec.ErrNotFound) {
 		return nil, fmt.Errorf("%w (Debian: poppler-utils)", err)
 	}
 	if err != nil {
-		return nil, errUnreadable
+		return out, errUnreadable
 	}
 	return out, nil
 }

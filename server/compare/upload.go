@@ -1,0 +1,80 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/convert/office"
+	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/storetest/memstore"
+)
+
+// uploader passes files through the server's document service, as an upload does.
+type uploader struct {
+	service   *document.Service
+	converter *office.Converter
+	blobs     *blob.Store
+}
+
+func newUploader(dir string, pool *pdf.Pool) (*uploader, error) {
+	blobs, err := blob.Open(filepath.Join(dir, "blobs"))
+	if err != nil {
+		return nil, err
+	}
+	converter, err := office.Open(filepath.Join(dir, "office"), pool, slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn})))
+	if err != nil {
+		return nil, err
+	}
+	service, err := document.New(document.Config{
+		Store: memstore.NewDocuments(), Blobs: blobs, Renderer: pool, Converter: converter, CacheDir: filepath.Join(dir, "images"), PrerenderPages: -1,
+	})
+	if err != nil {
+		converter.Close()
+		return nil, err
+	}
+	return &uploader{service: service, converter: converter, blobs: blobs}, nil
+}
+
+func (u *uploader) close() error {
+	defer u.converter.Close()
+	return u.service.Close()
+}
+
+// uploadResult is what the server made of a file.
+type uploadResult struct {
+	refusal document.Code // if set, the other fields are empty
+	pdf     string        // path of the stored PDF
+	info    document.Info
+	pages   []string // text
+}
+
+func (u *uploader) upload(ctx context.Context, path string) (out uploadResult, err error) {
+	f, err := os.Open(path) //nolint:gosec // the path comes from the command line
+	if err != nil {
+		return out, err
+	}
+	defer func() { _ = f.Close() }() // read-only
+	d, err := u.service.Upload(ctx, filepath.Base(path), f)
+	if refusal := (*document.Refusal)(nil); errors.As(err, &refusal) {
+		return uploadResult{refusal: refusal.Code}, nil
+	}
+	if err != nil {
+		return out, err
+	}
+	out.info = d.Info
+	for page := 1; page <= d.Info.PageCount(); page++ {
+		text, err := u.service.Text(ctx, d.Hash, page)
+		if err != nil {
+			return out, fmt.Errorf("page %d: %w", page, err)
+		}
+		out.pages = append(out.pages, text.String())
+	}
+	out.pdf, err = u.blobs.Path(d.Hash)
+	return out, err
+}
