@@ -22,6 +22,9 @@ BENCHTIME ?= 1s
 LOAD ?=
 SOAK ?= 1h
 
+# Flags for `make bench-tablet`, such as -devices phone -rows turn,jump. See docs/dev/tablet-benchmark.md.
+TABLET ?=
+
 # Flags for `make chaos`, such as -for 10m -clients 100 -seed 4711. FAULTS is the former name.
 CHAOS ?= $(FAULTS)
 
@@ -184,6 +187,12 @@ bench-cluster: load-program ## load test of 20 rooms on three nodes, and a capac
 	@$(DEBIAN) database
 	$(BIN)/phonghop-load -cluster -programs $(BIN) -out $(BIN)/bench-cluster $(LOAD)
 	@$(BIN)/phonghop-load -simulate
+
+.PHONY: bench-tablet
+bench-tablet: dev-browser-client client-program ## what reading costs a tablet, compared with pdf.js and an earlier version
+	@$(DEBIAN) browser demo
+	$(MAKE) server-program
+	$(GO) test -vet=off -run '^$$' -bench '^BenchmarkTablet$$' -benchtime 1x -timeout 0 ./test/browser -args -programs '$(abspath $(BIN))' $(TABLET)
 
 .PHONY: soak
 soak: load-program ## run a 200-client meeting for SOAK and check for leaks

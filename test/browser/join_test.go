@@ -32,7 +32,11 @@ func (p referencePages) aspectRatio() float64 {
 
 // visiblePage returns the number and position of the page on screen; the number is 0 if there is none.
 func (b *browserTab) visiblePage(refPages referencePages) (int, rect) {
-	img := b.screenshot()
+	return b.recognisePage(b.screenshot(), refPages)
+}
+
+// recognisePage is like visiblePage for a given screenshot.
+func (b *browserTab) recognisePage(img image.Image, refPages referencePages) (int, rect) {
 	in, ok := b.findPage(img, refPages.aspectRatio())
 	if !ok {
 		return 0, in

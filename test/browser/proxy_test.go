@@ -6,6 +6,7 @@ import (
 	"net"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -13,7 +14,8 @@ import (
 // tcpProxy sits between the browsers and the server. It can cut, throttle and delay connections.
 type tcpProxy struct {
 	net.Listener
-	wg sync.WaitGroup
+	wg             sync.WaitGroup
+	bytesToClients atomic.Int64
 
 	mu             sync.Mutex
 	target         string
@@ -21,6 +23,9 @@ type tcpProxy struct {
 	bytesPerSecond int           // 0 means unlimited
 	latency        time.Duration // one-way
 	conns          map[net.Conn]bool
+
+	sharedBytesPerSecond int       // for all connections and both directions together; 0 means unlimited
+	sharedLinkFreeAt     time.Time // when the shared link has sent all data queued so far
 }
 
 // startProxy starts a proxy to an address.
@@ -72,7 +77,7 @@ func (w *tcpProxy) forward(c net.Conn) {
 	var both sync.WaitGroup
 	for _, pair := range [][2]net.Conn{{s, c}, {c, s}} {
 		both.Go(func() {
-			w.relay(pair[0], &throttledReader{w, pair[1]})
+			w.relay(pair[0], &throttledReader{w, pair[1], pair[1] == s})
 			_ = pair[0].Close()
 			_ = pair[1].Close()
 		})
@@ -120,6 +125,25 @@ func (w *tcpProxy) setBandwidth(bytesPerSecond int) {
 	w.bytesPerSecond = bytesPerSecond
 }
 
+// setSharedBandwidth limits all connections together, in bytes per second, as one Wi-Fi channel does.
+func (w *tcpProxy) setSharedBandwidth(bytesPerSecond int) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.sharedBytesPerSecond = bytesPerSecond
+}
+
+// waitForSharedLink queues data on the shared link and waits until it has been sent.
+func (w *tcpProxy) waitForSharedLink(bytes int) {
+	var wait time.Duration
+	w.mu.Lock()
+	if w.sharedBytesPerSecond > 0 {
+		wait = max(time.Until(w.sharedLinkFreeAt), 0) + time.Duration(bytes)*time.Second/time.Duration(w.sharedBytesPerSecond)
+		w.sharedLinkFreeAt = time.Now().Add(wait)
+	}
+	w.mu.Unlock()
+	time.Sleep(wait)
+}
+
 // setLatency sets the delay that the proxy adds to all data.
 func (w *tcpProxy) setLatency(latency time.Duration) {
 	w.mu.Lock()
@@ -163,18 +187,22 @@ func (w *tcpProxy) relay(to io.Writer, from io.Reader) {
 
 // throttledReader reads no faster than the proxy's bandwidth.
 type throttledReader struct {
-	proxy  *tcpProxy
-	source io.Reader
+	proxy        *tcpProxy
+	source       io.Reader
+	isFromServer bool
 }
 
 func (p *throttledReader) Read(b []byte) (int, error) {
 	p.proxy.mu.Lock()
 	slow := p.proxy.bytesPerSecond
 	p.proxy.mu.Unlock()
-	if slow == 0 {
-		return p.source.Read(b)
-	}
 	n, err := p.source.Read(b[:min(len(b), 16<<10)])
-	time.Sleep(time.Duration(n) * time.Second / time.Duration(slow))
+	if slow > 0 {
+		time.Sleep(time.Duration(n) * time.Second / time.Duration(slow))
+	}
+	p.proxy.waitForSharedLink(n)
+	if p.isFromServer {
+		p.proxy.bytesToClients.Add(int64(n))
+	}
 	return n, err
 }

@@ -45,6 +45,7 @@ type testServer struct {
 	plainHTTPURL  string // plain HTTP; "" if it is disabled
 	proxy         *tcpProxy
 	dataDir       string
+	pid           int
 	people        []person
 	http          *http.Client
 	sessionToken  string
@@ -105,7 +106,7 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet, extraArgs []s
 	t.Helper()
 	folder := t.TempDir()
 	program := buildServer(t)
-	h := &testServer{t: t, dataDir: folder, clientID: uuid.NewString()}
+	h := &testServer{t: t, dataDir: folder}
 	data := filepath.Join(folder, "data")
 	var err error
 	if h.people, err = sharedFixtures.CopySampleData(t.Context(), documents, data); err != nil {
@@ -116,12 +117,19 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet, extraArgs []s
 			t.Error(err)
 		}
 	})
-	h.serve(program, extraArgs)
-	h.proxy = startProxy(t, strings.TrimPrefix(h.url, "https://"))
-	h.proxyURL = "https://" + h.proxy.Addr().String()
-	h.http = &http.Client{Timeout: time.Minute, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))}}
-	t.Cleanup(h.http.CloseIdleConnections)
+	h.start(program, extraArgs)
 	return h
+}
+
+// start starts the server and the proxy in front of it.
+func (srv *testServer) start(program string, extraArgs []string) {
+	srv.t.Helper()
+	srv.clientID = uuid.NewString()
+	srv.serve(program, extraArgs)
+	srv.proxy = startProxy(srv.t, strings.TrimPrefix(srv.url, "https://"))
+	srv.proxyURL = "https://" + srv.proxy.Addr().String()
+	srv.http = &http.Client{Timeout: time.Minute, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))}}
+	srv.t.Cleanup(srv.http.CloseIdleConnections)
 }
 
 var (
@@ -141,6 +149,7 @@ func (srv *testServer) serve(program string, extraArgs []string) {
 	if err := cmd.Start(); err != nil {
 		srv.t.Fatal(err)
 	}
+	srv.pid = cmd.Process.Pid
 	port, ended := make(chan string, 1), make(chan struct{})
 	go func() {
 		defer close(ended)

@@ -63,6 +63,13 @@ func (b *browserTab) addTraceMarker() {
 // call. It picks the busiest thread in the trace, so this tab must be the busiest tab in its browser.
 func (b *browserTab) traceThreadTasks(do func()) []threadTask {
 	b.t.Helper()
+	return busiestThreadTasks(b.trace([]string{"disabled-by-default-devtools.timeline"}, []string{eventRunTask}, do))
+}
+
+// trace calls the function do and returns the thread names, the markers and the named events that the browser recorded
+// meanwhile. categories adds to the trace categories that the first two need.
+func (b *browserTab) trace(categories, eventNames []string, do func()) []traceEvent {
+	b.t.Helper()
 	var mu sync.Mutex
 	var all []traceEvent
 	done := make(chan struct{})
@@ -76,7 +83,7 @@ func (b *browserTab) traceThreadTasks(do func()) []threadTask {
 			defer mu.Unlock()
 			for _, v := range e.Value {
 				var t traceEvent
-				if json.Unmarshal(v, &t) == nil && (t.Name == eventThreadName || t.Name == eventRunTask || t.Name == eventTimeStamp) {
+				if json.Unmarshal(v, &t) == nil && (t.Name == eventThreadName || t.Name == eventTimeStamp || slices.Contains(eventNames, t.Name)) {
 					all = append(all, t)
 				}
 			}
@@ -90,7 +97,7 @@ func (b *browserTab) traceThreadTasks(do func()) []threadTask {
 	callCDP(b, tracing.Start, tracing.StartParams{
 		TransferMode: tracing.StartTransferModeReportEvents,
 		TraceConfig: &tracing.TraceConfig{
-			IncludedCategories: []string{"__metadata", "devtools.timeline", "disabled-by-default-devtools.timeline"}, ExcludedCategories: []string{"*"},
+			IncludedCategories: append([]string{"__metadata", "devtools.timeline"}, categories...), ExcludedCategories: []string{"*"},
 		},
 	})
 	do()
@@ -102,7 +109,7 @@ func (b *browserTab) traceThreadTasks(do func()) []threadTask {
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	return busiestThreadTasks(all)
+	return all
 }
 
 // busiestThreadTasks returns the tasks of the busiest renderer thread, in order.

@@ -1,0 +1,178 @@
+package browser
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/test/fixtures"
+)
+
+// choice is a flag that selects some of a fixed set of names, and by default all.
+type choice struct{ all, selected []string }
+
+func newChoice(name, usage string, all ...string) *choice {
+	c := &choice{all, all}
+	flag.Var(c, name, usage)
+	return c
+}
+
+func (c *choice) String() string { return strings.Join(c.selected, ",") }
+
+func (c *choice) Set(list string) error {
+	c.selected = strings.Split(list, ",")
+	for _, name := range c.selected {
+		if !slices.Contains(c.all, name) {
+			return fmt.Errorf("%q is not one of %s", name, strings.Join(c.all, ","))
+		}
+	}
+	return nil
+}
+
+func (c *choice) has(names ...string) bool {
+	return slices.ContainsFunc(names, func(name string) bool { return slices.Contains(c.selected, name) })
+}
+
+// Flags of BenchmarkTablet. See docs/dev/tablet-benchmark.md.
+var (
+	programsFlag  = flag.String("programs", "", "`folder` with phonghop-server and phonghop; without it BenchmarkTablet is skipped")
+	devicesFlag   = newChoice("devices", "emulated devices", "landscape", "portrait", "phone")
+	subjectsFlag  = newChoice("subjects", "measured programs", string(ours), string(pdfjs), string(baseline))
+	rowsFlag      = newChoice("rows", "measurements", append(slices.Clone(browserRows), "native", "room")...)
+	slowdownsFlag = newChoice("slowdowns", "CPU throttling rates", "1", "4")
+	stepsFlag     = flag.Int("steps", 5, "page turns or jumps per median")
+	pagesFlag     = flag.Int("pages", 300, "pages to read before memory is measured")
+	wholeRoomFlag = flag.Bool("whole-room", false, "let the old version finish the row \"room\", which takes over ten minutes")
+	profileFlag   = flag.Bool("profiles", false, "save a CPU profile of each row in PHONGHOP_PICTURES; this distorts the results")
+
+	browserRows = []string{"pack", "jump", "scan", "turn", "pen", "memory", "idle", "scroll"}
+)
+
+var benchDevices = map[string]device{
+	"landscape": landscapeTablet,
+	"portrait":  {landscapeTablet.height, landscapeTablet.width, 2, landscapeTablet.userAgent, landscapeTablet.platform},
+	"phone":     phone,
+}
+
+var processStart = time.Now()
+
+func progress(format string, args ...any) {
+	fmt.Fprintf(os.Stderr, "%4.0f s  %s\n", time.Since(processStart).Seconds(), fmt.Sprintf(format, args...))
+}
+
+// tabletBench is one run of BenchmarkTablet.
+type tabletBench struct {
+	files   pack
+	tables  []*table
+	byTitle map[string]*table
+}
+
+func (tb *tabletBench) table(title string) *table {
+	if tb.byTitle[title] == nil {
+		tb.byTitle[title] = &table{title: title}
+		tb.tables = append(tb.tables, tb.byTitle[title])
+	}
+	return tb.byTitle[title]
+}
+
+func (tb *tabletBench) deviceTable(name string, slowdown float64) *table {
+	d := benchDevices[name]
+	title := fmt.Sprintf("%s, %dx%d at scale %v", name, d.width, d.height, d.scale)
+	if slowdown > 1 {
+		title += fmt.Sprintf(", %vx throttling", slowdown)
+	}
+	t := tb.table(title)
+	t.isPhone, t.throttled = d == phone, slowdown > 1
+	return t
+}
+
+func slowdowns() (all []float64) {
+	for _, text := range slowdownsFlag.selected {
+		rate, _ := strconv.ParseFloat(text, 64) // the flag accepts only numbers
+		all = append(all, rate)
+	}
+	return all
+}
+
+// BenchmarkTablet compares what reading costs a device with this client, with pdf.js and with baselineCommit, and prints
+// the results as Markdown tables. Run it with make bench-tablet.
+func BenchmarkTablet(b *testing.B) {
+	if *programsFlag == "" {
+		b.Skip("run make bench-tablet")
+	}
+	if runtime.GOOS != "linux" {
+		b.Fatal("this benchmark needs Linux")
+	}
+	tb := &tabletBench{files: generatePack(b), byTitle: map[string]*table{}}
+	bytes, pages, _ := tb.files.totals()
+	for _, name := range devicesFlag.selected {
+		for _, slowdown := range slowdowns() {
+			tb.deviceTable(name, slowdown) // fixes the order of the tables
+		}
+	}
+	load := strings.Fields(readProc("/proc/loadavg"))[0]
+	for _, s := range subjectsFlag.selected {
+		b.Run(s, func(b *testing.B) { tb.measureSubject(b, subject(s)) })
+	}
+	fmt.Printf("\nMeasured on %s in %.0f minutes, on %d cores with a load of %s at the start, with %s and pdf.js %s.\n",
+		time.Now().Format(time.DateOnly), time.Since(processStart).Minutes(), runtime.NumCPU(), load,
+		strings.TrimSpace(string(runShell(b, `"$1" --version 2>/dev/null | cut -d' ' -f1,2`, chromiumPath(b)))), pdfjsVersion)
+	fmt.Printf("The pack has %d pages in %d PDFs of %.1f MB. Memory is measured after %d pages.\n", pages, len(fixtures.Pack), float64(bytes)/1e6, *pagesFlag)
+	fmt.Println(`"main" is the CPU time of the main thread, to which the targets apply, and "all" that of all threads of the tab.`)
+	for _, t := range tb.tables {
+		fmt.Print(t.markdown())
+	}
+}
+
+func (tb *tabletBench) measureSubject(b *testing.B, s subject) {
+	var srv *testServer
+	binDir, err := filepath.Abs(*programsFlag)
+	check(b, err)
+	if s == baseline {
+		binDir = buildBaseline(b)
+	}
+	if s != pdfjs {
+		srv = startPackServer(b, s, binDir, tb.files)
+	}
+	// run continues with the next measurement after a failure.
+	run := func(name string, do func(b *testing.B)) {
+		b.Run(name, func(inner *testing.B) {
+			if srv != nil {
+				srv.t = inner
+				defer func() { srv.t = b }()
+			}
+			do(inner)
+		})
+	}
+	var downloads []documentRequest
+	for i, name := range devicesFlag.selected {
+		needsDownloads := i == 0 && srv != nil && rowsFlag.has("room")
+		if !rowsFlag.has(browserRows...) && !needsDownloads {
+			continue
+		}
+		run(name, func(b *testing.B) {
+			r := &readerBench{tabletBench: tb, subject: s, deviceName: name, srv: srv}
+			if requests := r.open(b); i == 0 {
+				downloads = requests
+			}
+			r.measureRows()
+		})
+	}
+	if srv != nil && rowsFlag.has("native") {
+		run("native", func(b *testing.B) {
+			measureNativeClient(b, srv, binDir, s, tb.table("native client, 1180x820 at scale 2"))
+		})
+	}
+	if srv != nil && rowsFlag.has("room") && downloads != nil {
+		run("room", func(b *testing.B) {
+			measureRoom(b, srv, downloads, s, tb.table(fmt.Sprintf("%d devices behind one link of %d Mbit/s", roomDevices, roomBitsPerSecond/1_000_000)))
+		})
+	}
+}

@@ -1,0 +1,206 @@
+package browser
+
+import (
+	"crypto/sha256"
+	"crypto/sha512"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/test/fixtures"
+)
+
+// The programs that BenchmarkTablet compares the client with.
+const (
+	baselineCommit = "2930c879" // the last commit that sent only page images
+	pdfjsVersion   = "6.5.438"
+	pdfjsSHA512    = "vg8Pw1x+AFKy4AMDvhuWl5cOYV8d698UoEANoFFhc79hqXDnZQqnOXoxw3HG907WHOg1JYOvLhP756boddFxpA=="
+)
+
+// cachedDir returns a directory in the user's cache. If it does not exist yet, create fills it first.
+func cachedDir(t testing.TB, name string, create func(dir string)) string {
+	t.Helper()
+	root, err := os.UserCacheDir()
+	check(t, err)
+	root = filepath.Join(root, "phonghop", "bench-tablet")
+	dir := filepath.Join(root, name)
+	if _, err := os.Stat(dir); err == nil {
+		return dir
+	}
+	progress("preparing %s, once", dir)
+	check(t, os.MkdirAll(root, 0o700))
+	unfinished, err := os.MkdirTemp(root, "unfinished-")
+	check(t, err)
+	defer func() { _ = os.RemoveAll(unfinished) }()
+	create(unfinished)
+	if err := os.Rename(unfinished, dir); !os.IsExist(err) { // another run may have been faster
+		check(t, err)
+	}
+	return dir
+}
+
+func check(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// runShell runs a script with positional parameters, and returns its standard output.
+func runShell(t testing.TB, script string, parameters ...string) []byte {
+	t.Helper()
+	cmd := exec.Command("sh", append([]string{"-euc", script, "sh"}, parameters...)...) //nolint:gosec // fixed scripts
+	cmd.Stderr = os.Stderr
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%s: %v\n%s", script, err, out)
+	}
+	return out
+}
+
+// buildBaseline builds the server and the native client of baselineCommit, and returns their directory.
+func buildBaseline(t testing.TB) string {
+	t.Helper()
+	return cachedDir(t, baselineCommit, func(dir string) {
+		if exec.Command("git", "cat-file", "-e", baselineCommit).Run() != nil {
+			t.Fatalf("commit %s is not in this clone: run git fetch --unshallow, or leave out the subject \"old\"", baselineCommit)
+		}
+		runShell(t, `mkdir "$1/src"; git -C ../.. archive "$2" | tar -x -C "$1/src"; cd "$1/src"
+			BROTLI=5 packaging/browser.sh "$2"
+			CGO_ENABLED=0 go build -buildvcs=false -trimpath -ldflags '-s -w' -o ../phonghop-server ./server
+			packaging/client.sh "$1/phonghop" -buildvcs=false -trimpath -ldflags '-s -w'
+			rm -r "$1/src"`, dir, baselineCommit)
+	})
+}
+
+// pack maps the ID of each document in fixtures.Pack to its PDF.
+type pack map[string][]byte
+
+func generatePack(t testing.TB) pack {
+	t.Helper()
+	generator, err := os.ReadFile("../fixtures/pack.go")
+	check(t, err)
+	dir := cachedDir(t, fmt.Sprintf("pack-%.4x", sha256.Sum256(generator)), func(dir string) {
+		for _, d := range fixtures.Pack {
+			file, err := d.PDF()
+			check(t, err)
+			check(t, os.WriteFile(filepath.Join(dir, d.ID+".pdf"), file, 0o600))
+		}
+	})
+	files := pack{}
+	for _, d := range fixtures.Pack {
+		files[d.ID], err = os.ReadFile(filepath.Join(dir, d.ID+".pdf")) //nolint:gosec // in the cache directory
+		check(t, err)
+	}
+	return files
+}
+
+func (p pack) totals() (bytes, pages int, checksum string) {
+	sum := sha256.New()
+	for _, d := range fixtures.Pack {
+		bytes, pages = bytes+len(p[d.ID]), pages+d.Pages
+		sum.Write(p[d.ID])
+	}
+	return bytes, pages, fmt.Sprintf("%.4x", sum.Sum(nil))
+}
+
+// servePDFJS serves the pack and a page with the pdf.js viewer, and returns the page's URL.
+func servePDFJS(t testing.TB, files pack) string {
+	t.Helper()
+	dir := cachedDir(t, "pdfjs-"+pdfjsVersion, func(dir string) {
+		archive := runShell(t, `cd "$1"; npm pack --silent "pdfjs-dist@$2" >/dev/null; tar -xzf ./*.tgz; cat ./*.tgz; rm ./*.tgz`, dir, pdfjsVersion)
+		if sum := sha512.Sum512(archive); base64.StdEncoding.EncodeToString(sum[:]) != pdfjsSHA512 {
+			t.Fatal("pdfjs-dist does not have the pinned checksum")
+		}
+	})
+	mux := http.NewServeMux()
+	mux.Handle("/pdfjs/", http.StripPrefix("/pdfjs", http.FileServer(http.Dir(filepath.Join(dir, "package")))))
+	mux.HandleFunc("/documents/{id}", func(w http.ResponseWriter, r *http.Request) { _, _ = w.Write(files[r.PathValue("id")]) })
+	mux.HandleFunc("/{$}", func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, "testdata/pdfjs.html") })
+	server := httptest.NewServer(mux)
+	t.Cleanup(server.Close)
+	return server.URL
+}
+
+// startPackServer starts the server in binDir with the sample meeting, whose documents are replaced by the pack. The
+// meeting is open, and the chair presents the pack's first page.
+func startPackServer(t testing.TB, s subject, binDir string, files pack) *testServer {
+	t.Helper()
+	program := filepath.Join(binDir, "phonghop-server")
+	_, _, checksum := files.totals()
+	// The sample meeting takes place on the day of its creation. Rendered pages are taken over from an earlier day.
+	prepared := cachedDir(t, fmt.Sprintf("room-%s-%s-%s", s, checksum, time.Now().Format(time.DateOnly)), func(dir string) {
+		runShell(t, `mkdir -m 700 "$1/data"
+			for earlier in "$1/../room-$3-"*; do
+				if [ -d "$earlier" ]; then cp -a "$earlier/data/cache" "$1/data"; rm -r "$earlier"; fi
+			done
+			"$2" demo --data "$1/data" --json >"$1/people.json"`, dir, program, string(s))
+		srv := servePrepared(t, program, dir)
+		srv.replaceDocuments(files, s)
+		srv.waitUntilServerIsIdle()
+		srv.stop()
+	})
+	dir := t.TempDir()
+	runShell(t, `cp -a "$1/." "$2"`, prepared, dir)
+	srv := servePrepared(t, program, dir)
+	srv.signInChair()
+	srv.openMeeting()
+	srv.waitUntilServerIsIdle()
+	return srv
+}
+
+func servePrepared(t testing.TB, program, dir string) *testServer {
+	t.Helper()
+	srv := &testServer{t: t, dataDir: dir}
+	people, err := os.ReadFile(filepath.Join(dir, "people.json")) //nolint:gosec // in the cache directory
+	check(t, err)
+	check(t, json.Unmarshal(people, &srv.people))
+	srv.start(program, []string{"--backups", "-"})
+	return srv
+}
+
+// replaceDocuments replaces the documents of the published meeting with the pack.
+func (srv *testServer) replaceDocuments(files pack, s subject) {
+	srv.t.Helper()
+	prefetchedParts := []string{"/text"}
+	if s == baseline {
+		prefetchedParts = append(prefetchedParts, "?width=800", "?width=1600")
+	}
+	srv.signInAs("secretary")
+	state := srv.meetingState()
+	var items []meeting.ItemID
+	for _, item := range state.Agenda {
+		for _, d := range state.Contents[item].Documents {
+			srv.sendAsChair(meeting.RemoveDocument{Item: item, Document: d.ID})
+		}
+		if !state.Items[item].Restricted {
+			items = append(items, item)
+		}
+	}
+	for _, d := range fixtures.Pack {
+		var file protocol.UploadResponse
+		srv.call("POST", "/v1/documents?name="+d.ID+".pdf", files[d.ID], &file)
+		srv.sendAsChair(meeting.AttachDocument{Item: items[d.Item], Document: meeting.DocumentID(d.ID), Title: d.Title, Hash: file.Hash, Name: d.ID + ".pdf"})
+		for page := 1; page <= d.Pages; page++ { // so that no measurement includes the server's first rendering
+			path := "/v1/meetings/" + srv.meetingID + "/items/" + string(items[d.Item]) + "/documents/" + file.Hash + "/pages/" + strconv.Itoa(page)
+			for _, part := range prefetchedParts {
+				srv.call("GET", path+part, nil, nil)
+			}
+		}
+	}
+}
+
+// waitUntilServerIsIdle waits until the server and its child processes have prepared all documents.
+func (srv *testServer) waitUntilServerIsIdle() {
+	waitUntilCPUIsIdle(2*time.Second, 0.03, func() time.Duration { return processTreeDemand(srv.pid) })
+}
