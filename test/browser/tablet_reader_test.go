@@ -119,7 +119,7 @@ func (r *readerBench) waitForPack(pages int) []documentRequest {
 		}
 		texts := 0
 		for _, request := range requests {
-			if strings.HasSuffix(request.path, "/text") {
+			if strings.Contains(request.path, "/text") {
 				texts++
 			}
 		}
