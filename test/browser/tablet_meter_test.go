@@ -2,8 +2,10 @@ package browser
 
 import (
 	"bytes"
+	"fmt"
 	"hash/crc32"
 	"image/png"
+	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -98,8 +100,12 @@ func hashFrameMiddle(file []byte) (hash uint32) {
 // attach finds the processes of the loaded page and starts the screencast.
 func (m *meter) attach() {
 	m.t.Helper()
-	r := m.record(func() {})
-	m.rendererPID, m.gpuPID = int(r.main.PID), r.gpuPID
+	m.rendererPID = int(m.record(func() {}).main.PID)
+	for _, pid := range processTree(os.Getpid()) { // only one browser runs at a time
+		if strings.Contains(readProc(fmt.Sprintf("/proc/%d/cmdline", pid)), "--type=gpu-process") {
+			m.gpuPID = pid
+		}
+	}
 	callCDP(m.browserTab, performance.Disable, cdp.Empty{})
 	callCDP(m.browserTab, performance.Enable, performance.EnableParams{TimeDomain: "threadTicks"})
 	callCDP(m.browserTab, page.Enable, page.EnableParams{})
@@ -176,7 +182,6 @@ type span struct{ from, to time.Time }
 // recording is the trace of a tab.
 type recording struct {
 	main       thread
-	gpuPID     int
 	tasks      []traceEvent // of all threads of the tab's process
 	timers     int          // timer and animation frame callbacks
 	epochShift float64      // added to a time in the trace, it gives Unix time in µs
@@ -204,11 +209,9 @@ func (m *meter) record(do func()) recording {
 // newRecording selects the events of the process that wrote the trace marker, at the Unix time markedAt in µs.
 func newRecording(events []traceEvent, markedAt float64) (r recording) {
 	for _, e := range events {
-		switch {
-		case e.Name == eventTimeStamp && r.main == thread{}:
+		if e.Name == eventTimeStamp {
 			r.main, r.epochShift = e.thread, markedAt-e.TimestampMicros
-		case e.Name == eventThreadName && e.Args.Name == "CrGpuMain":
-			r.gpuPID = int(e.PID)
+			break
 		}
 	}
 	for _, e := range events {

@@ -27,11 +27,11 @@ type nativeClient struct {
 func measureNativeClient(b *testing.B, srv *testServer, binDir string, s subject, results *table) {
 	c := startNativeClient(b, srv, binDir)
 	c.waitForPage(1, true)
-	waitUntilCPUIsIdle(3*time.Second, 0.001, func() time.Duration { return time.Duration(srv.proxy.bytesToClients.Load()) * time.Microsecond })
+	waitUntilSteady(b, 3*time.Second, 3000, srv.proxy.bytesToClients.Load) // until the pack is downloaded
 	position, backwards := 1, false
 	for range *pagesFlag {
 		check(b, c.PressKeys(b.Context(), map[string]string{kb.ArrowLeft: "Left", kb.ArrowRight: "Right"}[nextKey(&position, &backwards)]))
-		waitUntilCPUIsIdle(50*time.Millisecond, 0.5, func() time.Duration { return threadDemand(c.Client.PID(), "") })
+		waitUntilSteady(b, 50*time.Millisecond, 25*time.Millisecond, func() time.Duration { return threadDemand(c.Client.PID(), "") })
 		if position == typedDocument.Pages {
 			c.waitForPage(position, false)
 		}

@@ -42,30 +42,31 @@ func threadDemand(pid int, namePrefix string) time.Duration {
 	return running + waiting
 }
 
-// processTreeDemand returns the threadDemand of a process and its descendants.
-func processTreeDemand(pid int) time.Duration {
-	sum := threadDemand(pid, "")
+// processTree returns a process and its descendants.
+func processTree(pid int) []int {
+	all := []int{pid}
 	for _, dir := range threadDirs(pid) {
 		for field := range strings.FieldsSeq(readProc(dir + "/children")) {
 			child, _ := strconv.Atoi(field)
-			sum += processTreeDemand(child)
+			all = append(all, processTree(child)...)
 		}
 	}
-	return sum
+	return all
 }
 
-// waitUntilCPUIsIdle waits for a period in which used changes by less than a share of the period. It reports whether
-// that happened within ten minutes.
-func waitUntilCPUIsIdle(period time.Duration, share float64, used func() time.Duration) bool {
-	for deadline, before := time.Now().Add(10*time.Minute), used(); time.Now().Before(deadline); {
+// waitUntilSteady waits for a period in which a counter changes by less than limit.
+func waitUntilSteady[T ~int64](t testing.TB, period time.Duration, limit T, counter func() T) {
+	t.Helper()
+	const timeout = 30 * time.Minute // recognising the text of the scans takes minutes
+	for deadline, before := time.Now().Add(timeout), counter(); time.Now().Before(deadline); {
 		time.Sleep(period)
-		after := used()
-		if (after - before).Abs().Seconds() < share*period.Seconds() {
-			return true
+		after := counter()
+		if max(after-before, before-after) < limit {
+			return
 		}
 		before = after
 	}
-	return false
+	t.Fatalf("still busy after %v", timeout)
 }
 
 var residentPattern = regexp.MustCompile(`VmRSS:\s*(\d+) kB`)

@@ -202,5 +202,10 @@ func (srv *testServer) replaceDocuments(files pack, s subject) {
 
 // waitUntilServerIsIdle waits until the server and its child processes have prepared all documents.
 func (srv *testServer) waitUntilServerIsIdle() {
-	waitUntilCPUIsIdle(2*time.Second, 0.03, func() time.Duration { return processTreeDemand(srv.pid) })
+	waitUntilSteady(srv.t, 2*time.Second, 60*time.Millisecond, func() (sum time.Duration) {
+		for _, pid := range processTree(srv.pid) {
+			sum += threadDemand(pid, "")
+		}
+		return sum
+	})
 }
