@@ -35,7 +35,7 @@ func newConsoles(ctrl *controller.Controller) shell.ConsoleConstructors {
 		},
 		Chair: func(id string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			services := chairscreen.Services{Chair: ctrl.Chair, Reader: ctrl.Reader, Conclusions: ctrl.Conclusions,
-				RollCall: ctrl.RollCall, Drafts: ctrl.Annotations}
+				RollCall: ctrl.RollCall, Announcements: ctrl.Requests, Scripts: ctrl.Chair, Drafts: ctrl.Annotations}
 			return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnOpenDocuments: func(item meeting.ItemID) { nav.OpenDocument(id, item, "") },
 				OnOpenAttendance: func() { nav.OpenAttendance(id) },
 				OnOpenConclusion: func(item meeting.ItemID) { nav.OpenConclusion(id, item) },
@@ -43,7 +43,7 @@ func newConsoles(ctrl *controller.Controller) shell.ConsoleConstructors {
 		},
 		Secretary: func(id string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			desk := deskscreen.New(deskServices(ctrl), id, filepicker.FileDialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
-				Votes: votescreen.NewSecretaryPanel(ctrl.Votes, newVotePanel("", on), ctrl.RoomAdmin.Rules), SaveFile: votescreen.NewPrintSaver(on)})
+				Votes: newItemPanel(ctrl, newVotePanel("", on)), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: votescreen.NewPrintSaver(on)})
 			target := &fileDropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target

@@ -223,6 +223,8 @@ func (s *desktopAndBrowserMeeting) joinAndOpenMeeting() {
 	s.tapUntilGone(s.label("attendance.open_anyway"))
 	s.tapUntilGone(s.label("chair.start_item", "1"))
 	s.waitForText(s.label("chair.screen_shows"))
+	s.sendAsChair(meeting.GivePresenter{Item: s.item, To: meeting.PersonID(s.personWithRole("chair").ID)}) // the item starts with its reporter
+	s.waitForText(s.label("presenter.you_turn"))
 	s.portraitTab.tapPrimaryButtonUntilPage(s.referencePages, 1)
 	s.landscapeTab.tapPrimaryButtonUntilPage(s.referencePages, 1)
 }

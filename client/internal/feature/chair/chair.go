@@ -45,7 +45,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 		agenda.MoveReporterFirst(out.PresenterCandidates, s.ItemDetails(s.Current).Reporter)
 		out.HiddenFromProjector = c.isHiddenFromProjector(s.Current)
 	}
-	out.ActingSecretaries = s.ActingSecretaries
+	out.ActingSecretaries, out.Waiting = s.ActingSecretaries, c.WaitingForChair()
 	out.CanTakeChair = s.People[c.Me].HasRole(meeting.Chair) && !s.MayChair(c.Me) && c.WouldCommandChangeState(meeting.PassChair{To: c.Me})
 	out.CanStartBreak = c.WouldCommandChangeState(meeting.PauseSitting{})
 	out.CanExtendBreak = s.Phase == meeting.Paused && c.WouldAcceptCommand(meeting.PauseSitting{})

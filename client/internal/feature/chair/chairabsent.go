@@ -12,9 +12,11 @@ import (
 // ChairAbsence describes a meeting in progress in which everyone who can chair it is disconnected, so nobody can lead
 // the meeting. The signed-in user is allowed to take over the chair's work.
 type ChairAbsence struct {
-	Meeting   string
-	ChairName string // name of the presiding chair
-	Since     time.Time
+	Meeting string
+	// MeetingTitle and ItemNumber name the meeting and its running item. ItemNumber is "" between items.
+	MeetingTitle, ItemNumber string
+	ChairName                string // name of the presiding chair
+	Since                    time.Time
 	// UserCanPreside is true if the user may become the presiding chair. If it is false, the user is a secretary who
 	// may act for the chair without the chair's consent.
 	UserCanPreside bool
@@ -30,10 +32,10 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s, me := v.Meetings[id], v.Me.ID
 		presides := s.People[me].HasRole(meeting.Chair)
-		if s.ChairAwaySince.IsZero() || s.MayChair(me) || !presides && !s.People[me].HasRole(meeting.Secretary) {
+		if s.ChairAwaySince.IsZero() || s.MayChair(me) || !presides && !s.People[me].HasRole(meeting.Secretary) || svc.agenda.IsInOtherSitting(id) {
 			continue
 		}
-		return ChairAbsence{Meeting: id, ChairName: s.People[s.Presiding].Name, Since: s.ChairAwaySince, UserCanPreside: presides}
+		return ChairAbsence{Meeting: id, MeetingTitle: s.Title, ItemNumber: s.ItemNumber(s.Current), ChairName: s.People[s.Presiding].Name, Since: s.ChairAwaySince, UserCanPreside: presides}
 	}
 	return ChairAbsence{}
 }

@@ -84,6 +84,7 @@ type ConsoleView struct {
 	Guests                rollcall.GuestsView
 	Followers             session.FollowerCounts
 	PresenterRequests     []PresenterRequest
+	Waiting               agenda.WaitingForChair
 	// ChairCandidates lists the other people who are eligible to preside.
 	ChairCandidates []device.PersonRow
 	// PresenterCandidates lists who can be made the presenter.
@@ -138,6 +139,12 @@ type ProjectorView struct {
 	PresenterIsReporter bool
 	// SpeakerName is the name of the person who has the floor.
 	SpeakerName string
+	// NextSpeakerName is the first person in the speaker queue, or "".
+	NextSpeakerName string
+	// SpeakerClock is the speaker's time. It is nil if nobody speaks or the chair has not turned the clock on.
+	SpeakerClock *SpeakerClock
+	// Emblem is the office's emblem as a PNG image, or empty.
+	Emblem []byte
 	// Vote is the item's current vote or its last announced result.
 	Vote *votes.VoteOnProjector
 	// CurrentItemHidden is true if the running item is restricted. The projector then shows only the message
@@ -165,3 +172,10 @@ type ProjectorView struct {
 // ExpectedAttendee is a person who is expected at a meeting. If this person attends instead of an invitee, StandInFor
 // is the invitee's name.
 type ExpectedAttendee struct{ Name, Position, StandInFor string }
+
+// SpeakerClock is a speaker's time in whole seconds. With a limit, Time is what remains, and is negative after the
+// limit. Otherwise it is the time spoken.
+type SpeakerClock struct {
+	Time     time.Duration
+	HasLimit bool
+}

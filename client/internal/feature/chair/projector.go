@@ -27,6 +27,7 @@ func (svc *Service) Projector() ProjectorView {
 		}
 		out.AwaitingSitting = awaited && !agenda.IsSittingInProgress(out.Phase)
 	}
+	out.Emblem = v.Roster.Emblem
 	d := svc.device.JoinInfo()
 	out.RoomName, out.JoinURL, out.QRCodeLink, out.ShortKeyFingerprint = cmp.Or(out.RoomName, d.RoomName), d.URL, d.QRLink, d.KeyCode
 	if out.Meeting != "" && d.QRLink != "" { // the QR code opens this meeting
@@ -114,9 +115,7 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	out.Item = c.BuildItemRow(s.Current)
 	p := c.CurrentPresentation()
 	out.PresenterName, out.Position = p.PresenterName, p.Position
-	if who := s.Contents[s.Current].Floor.Speech.Person; who != "" {
-		out.SpeakerName = c.PersonName(who)
-	}
+	c.fillSpeakers(&out)
 	out.PresenterIsReporter = p.PresenterName != "" && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
 	out.Vote = votes.BuildVoteOnProjector(v, meetingID, deviceTime, s.Current)
 	if d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document); ok {
@@ -128,6 +127,25 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 		out.Viewport = &part
 	}
 	return out
+}
+
+// fillSpeakers sets who speaks on the running item, for how long, and who is next.
+func (c meetingContext) fillSpeakers(out *ProjectorView) {
+	f := c.State.Contents[c.State.Current].Floor
+	if len(f.Requests) > 0 {
+		out.NextSpeakerName = c.PersonName(f.Requests[0].Person)
+	}
+	if f.Speech.Person == "" {
+		return
+	}
+	out.SpeakerName = c.PersonName(f.Speech.Person)
+	if c.State.ShowSpeakerClock {
+		shown, limited := f.Speech.RemainingTime(c.Now)
+		if !limited {
+			shown = max(c.Now.Sub(f.Speech.Since), 0)
+		}
+		out.SpeakerClock = &SpeakerClock{shown.Truncate(time.Second), limited}
+	}
 }
 
 // expectedAttendees lists the expected attendees, based on their responses to the invitation. Guests are counted but

@@ -134,7 +134,7 @@ func (l itemUndoState) commandsToRestoreItem(s meeting.State) (out []meeting.Com
 		out = append(out, meeting.GivePresenter{Item: l.item, To: l.presenter})
 	}
 	for _, w := range l.speakerQueue {
-		out = append(out, meeting.RequestFloor{Item: l.item, Type: w.Kind, Person: w.Person})
+		out = append(out, meeting.RequestFloor{Item: l.item, Type: w.Kind, Person: w.Person, Topic: w.Topic})
 	}
 	return out
 }

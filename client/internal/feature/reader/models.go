@@ -46,8 +46,8 @@ type View struct {
 	// presented page in the running item.
 	Phase                  meeting.Phase
 	ReturnToPresenterCount int
-	// PresenterRequestCount counts the requests to present. It is 0 unless the user can act as chair.
-	PresenterRequestCount int
+	// Waiting is what waits for the user as the chair.
+	Waiting agenda.WaitingForChair
 	// UserPresentedInCurrentItem means that the user has presented in the running item.
 	UserPresentedInCurrentItem bool
 	HasNewerVersion            bool

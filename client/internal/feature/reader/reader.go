@@ -44,11 +44,7 @@ func (c meetingContext) fillPresenterActions(out *View) {
 	out.CanWithdrawPresenterRequest = c.WouldCommandChangeState(meeting.CancelPresenterRequest{Item: cur, Person: c.Me})
 	out.CanTakePresenterRole = c.WouldCommandChangeState(meeting.GivePresenter{Item: cur, To: c.Me})
 	out.CanReturnAllToPresenter = c.WouldCommandChangeState(meeting.RecallFollowers{Item: cur})
-	content := c.State.Contents[cur]
-	out.ReturnToPresenterCount = content.RecallCount
-	if c.State.MayChair(c.Me) {
-		out.PresenterRequestCount = len(content.PresenterRequests)
-	}
+	out.ReturnToPresenterCount, out.Waiting = c.State.Contents[cur].RecallCount, c.WaitingForChair()
 }
 
 func (c meetingContext) hasFollowerCounts() bool {

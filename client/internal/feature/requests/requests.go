@@ -46,6 +46,9 @@ type Announcement struct {
 	SenderName string
 	Text       string
 	At         time.Time
+	// ItemNumber is set for a message to an item's audience. Private is true for a message to the user alone.
+	ItemNumber string
+	Private    bool
 }
 
 // announcementLifetime is how long an announcement is shown unless it is dismissed.
@@ -121,17 +124,17 @@ func (svc *Service) Announcements(meetingID string) []Announcement {
 	s := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	dismissed := svc.dismissedAnnouncementIDs(meetingID)
 	var out []Announcement
-	add := func(all secretariat.Announcements) {
+	add := func(all secretariat.Announcements, item meeting.ItemID, private bool) {
 		for _, n := range all {
 			if n.By != s.Me && s.Now.Sub(n.At) < announcementLifetime && !slices.Contains(dismissed, string(n.ID)) {
-				out = append(out, Announcement{n.ID, s.PersonName(n.By), n.Text, n.At})
+				out = append(out, Announcement{n.ID, s.PersonName(n.By), n.Text, n.At, s.State.ItemNumber(item), private})
 			}
 		}
 	}
-	add(s.State.Announcements)
-	add(s.State.Inboxes[s.Me].Announcements)
+	add(s.State.Announcements, "", false)
+	add(s.State.Inboxes[s.Me].Announcements, "", true)
 	for _, item := range s.State.Agenda {
-		add(s.State.Contents[item].Announcements)
+		add(s.State.Contents[item].Announcements, item, false)
 	}
 	slices.SortStableFunc(out, func(a, b Announcement) int { return a.At.Compare(b.At) })
 	return out

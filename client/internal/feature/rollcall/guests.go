@@ -55,6 +55,7 @@ func (svc *Service) SetGuestPresence(meetingID string, item meeting.ItemID, pres
 // item's number but not its title.
 type RequestForGuestToEnter struct {
 	Meeting       string // "" if there is no call
+	MeetingTitle  string
 	Item          meeting.ItemID
 	ItemNumber    string
 	FormOfAddress meeting.FormOfAddress
@@ -71,7 +72,7 @@ func guestCallFor(v session.View) RequestForGuestToEnter {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s := v.Meetings[id]
 		if last := s.Items[s.Current].Guests.LatestEntry(v.Me.ID); last.As == attendance.CalledIntoRoom {
-			return RequestForGuestToEnter{Meeting: id, Item: s.Current, ItemNumber: s.ItemNumber(s.Current), FormOfAddress: s.Address, Since: last.At}
+			return RequestForGuestToEnter{Meeting: id, MeetingTitle: s.Title, Item: s.Current, ItemNumber: s.ItemNumber(s.Current), FormOfAddress: s.Address, Since: last.At}
 		}
 	}
 	return RequestForGuestToEnter{}

@@ -14,14 +14,19 @@ import (
 type SpeakerQueueView struct {
 	// Item is the running item, or "" if there is none that the user may see.
 	Item meeting.ItemID
+	// MeetingTitle and ItemNumber name the meeting and the running item.
+	MeetingTitle, ItemNumber string
 	// Speaker is the person who is speaking now. Its ID is "" if nobody is speaking.
 	Speaker Speaker
 	// IsSpeaking is true if the user is the current speaker.
 	IsSpeaking bool
-	// QueuePosition is the user's 1-based place in the queue, or 0. Kind is the kind of their request.
-	QueuePosition int
-	RequestKind   floor.Kind
-	QueueLength   int
+	// QueuePosition is the 1-based place of the user's request, or 0. RequestKind and Topic describe that request. If the
+	// user has both an ordinary request and a point of order, these fields describe the ordinary one.
+	QueuePosition   int
+	RequestKind     floor.Kind
+	Topic           string
+	HasPointOfOrder bool
+	QueueLength     int
 	// QueueClosed is true if the queue accepts only points of order (objections about procedure).
 	QueueClosed                           bool
 	CanRequestToSpeak, CanWithdrawRequest bool
@@ -29,9 +34,10 @@ type SpeakerQueueView struct {
 	// CanAddSpeakers is true if the user may add other people, who raised a hand, to the speaker queue. CanGiveFloor is
 	// true if the user acts as chair and can let a person speak.
 	CanAddSpeakers, CanGiveFloor bool
+	Queue                        []WaitingSpeaker
 	// The remaining fields are set only if CanAddSpeakers is true.
-	Queue     []WaitingSpeaker
-	SortOrder floor.QueueOrder
+	ClockOnProjector bool // the projectors show the speaker's time
+	SortOrder        floor.QueueOrder
 	// TimeLimit is the limit for the next speech, or 0 for none.
 	TimeLimit time.Duration
 }
@@ -54,7 +60,8 @@ func (s Speaker) InLastMinute() bool {
 // WaitingSpeaker is a person waiting to speak, with their speaking time so far today.
 type WaitingSpeaker struct {
 	device.PersonRow
-	Kind floor.Kind
+	Kind  floor.Kind
+	Topic string
 	floor.SpeakingStats
 	FormOfAddress meeting.FormOfAddress
 }
@@ -87,30 +94,32 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 	if !known || !agenda.IsSittingInProgress(s.Phase) || !s.MaySeeItem(c.Me, s.Current) {
 		return SpeakerQueueView{}
 	}
-	out, f := SpeakerQueueView{Item: s.Current}, content.Floor
+	out, f := SpeakerQueueView{Item: s.Current, MeetingTitle: s.Title, ItemNumber: s.ItemNumber(s.Current)}, content.Floor
 	if who := f.Speech.Person; who != "" {
 		p, _ := s.Person(who)
 		out.Speaker = Speaker{PersonRow: agenda.PersonRowOf(p), Elapsed: max(0, c.Now.Sub(f.Speech.Since))}
 		out.Speaker.Remaining, out.Speaker.HasTimeLimit = f.Speech.RemainingTime(c.Now)
 		out.IsSpeaking = who == c.Me
 	}
-	out.QueuePosition, out.QueueLength, out.QueueClosed = f.QueuePosition(c.Me), len(f.Requests), f.Closed
+	order := f.PositionOfKind(c.Me, floor.PointOfOrder)
+	out.QueuePosition, out.HasPointOfOrder = cmp.Or(f.PositionOfKind(c.Me, floor.NewPoint), order), order > 0
+	out.QueueLength, out.QueueClosed = len(f.Requests), f.Closed
 	if out.QueuePosition > 0 {
-		out.RequestKind = f.Requests[out.QueuePosition-1].Kind
+		own := f.Requests[out.QueuePosition-1]
+		out.RequestKind, out.Topic = own.Kind, own.Topic
 	}
 	out.CanRequestToSpeak = c.WouldCommandChangeState(meeting.RequestFloor{Item: s.Current, Type: floor.NewPoint}) && out.QueuePosition == 0
 	out.CanRaisePointOfOrder = c.WouldCommandChangeState(meeting.RequestFloor{Item: s.Current, Type: floor.PointOfOrder})
 	out.CanWithdrawRequest = out.QueuePosition > 0
 	out.CanGiveFloor = s.MayChair(c.Me)
 	out.CanAddSpeakers = out.CanGiveFloor || s.People[c.Me].HasRole(meeting.Secretary)
-	if !out.CanAddSpeakers {
-		return out
+	var spoken map[meeting.PersonID]floor.SpeakingStats
+	if out.CanAddSpeakers {
+		out.SortOrder, out.TimeLimit, out.ClockOnProjector, spoken = f.Sorted, lastTimeLimit(s), s.ShowSpeakerClock, s.SpeakingStats(c.Now)
 	}
-	out.SortOrder, out.TimeLimit = f.Sorted, lastTimeLimit(s)
-	spoken := s.SpeakingStats(c.Now)
 	for _, w := range f.Requests {
 		p, _ := s.Person(w.Person)
-		out.Queue = append(out.Queue, WaitingSpeaker{PersonRow: agenda.PersonRowOf(p), Kind: w.Kind, SpeakingStats: spoken[w.Person], FormOfAddress: formOfAddress(s, p)})
+		out.Queue = append(out.Queue, WaitingSpeaker{PersonRow: agenda.PersonRowOf(p), Kind: w.Kind, Topic: w.Topic, SpeakingStats: spoken[w.Person], FormOfAddress: formOfAddress(s, p)})
 	}
 	return out
 }
@@ -150,12 +159,29 @@ func (svc *Service) RequestToSpeak(meetingID string, person meeting.PersonID, ki
 	})
 }
 
-// WithdrawRequestToSpeak withdraws a person's request to speak. An empty person means the user.
-func (svc *Service) WithdrawRequestToSpeak(meetingID string, person meeting.PersonID) error {
-	if person == "" {
-		person = svc.device.SessionView().Me.ID
+// SetTopic sets the topic of the user's request to speak, which keeps its place.
+func (svc *Service) SetTopic(meetingID, topic string) error {
+	kind := svc.Floor(meetingID).RequestKind
+	if kind == "" {
+		return device.NewError(meeting.BadState) // the turn has come, or the item has ended
 	}
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.CancelFloorRequest{Item: i, Person: person} })
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
+		return meeting.RequestFloor{Item: i, Type: kind, Topic: topic}
+	})
+}
+
+// WithdrawRequestToSpeak withdraws a person's point of order or ordinary request, depending on kind. An empty person
+// means the user.
+func (svc *Service) WithdrawRequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error {
+	person = cmp.Or(person, svc.device.SessionView().Me.ID)
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
+		return meeting.CancelFloorRequest{Item: i, Person: person, Type: kind}
+	})
+}
+
+// ShowSpeakerClock sets whether the projectors show the speaker's time. Only the chair may call it.
+func (svc *Service) ShowSpeakerClock(meetingID string, on bool) error {
+	return svc.device.Submit(meetingID, "", meeting.SetSpeakerClock{On: on})
 }
 
 // GiveFloor lets a person speak, with the current time limit. If makePresenter is set, the person also becomes the

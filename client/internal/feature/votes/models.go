@@ -47,9 +47,13 @@ type Choice struct {
 // BallotView is the view model of a vote for a voter.
 type BallotView struct {
 	agenda.VoteRef
-	Status   agenda.Status
-	Item     agenda.ItemRow
-	Question string
+	Status       agenda.Status
+	MeetingTitle string
+	// UserInOtherSitting is true while the user attends a sitting of another meeting, which this vote must not
+	// interrupt.
+	UserInOtherSitting bool
+	Item               agenda.ItemRow
+	Question           string
 	// SubjectPage is the page that the vote is about. Its Item is "" if there is none.
 	SubjectPage  agenda.Position
 	SubjectTitle string

@@ -26,6 +26,7 @@ func (svc *Service) ActiveBallots() []BallotView {
 				b := mc.ballotView(item, vote, known[agenda.VoteRef{Meeting: id, Item: item, Vote: vote.ID}])
 				svc.fillPageBeingVotedOn(&b, vote.Opened)
 				if b.MayVote || b.BallotState == BallotWaitingForConnection || b.BallotState == BallotSending {
+					b.UserInOtherSitting = svc.agenda.IsInOtherSitting(id)
 					out = append(out, b)
 				}
 			}
@@ -43,6 +44,7 @@ func (svc *Service) Ballot(ref agenda.VoteRef) (b BallotView, ok bool) {
 	}
 	b = mc.ballotView(ref.Item, vote, svc.ballotRecords()[ref])
 	svc.fillPageBeingVotedOn(&b, vote.Opened)
+	b.UserInOtherSitting = svc.agenda.IsInOtherSitting(ref.Meeting)
 	return b, true
 }
 
@@ -58,7 +60,8 @@ func (c meetingContext) findVote(ref agenda.VoteRef) (meeting.Voting, bool) {
 	if !c.State.MaySeeItem(c.Me, ref.Item) {
 		return meeting.Voting{}, false
 	}
-	return c.State.Contents[ref.Item].FindVote(ref.Vote)
+	v, ok := c.State.Contents[ref.Item].FindVote(ref.Vote)
+	return v.WithCurrentRule(c.View.Roster.VotingRules), ok
 }
 
 func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, remaining time.Duration) {
@@ -70,7 +73,7 @@ func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, remaining t
 
 func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ballotRecord) BallotView {
 	p := v.Plan.Poll
-	out := BallotView{VoteRef: c.VoteRef(item, v), Status: agenda.SyncStatusOf(c.View), Item: c.BuildItemRow(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
+	out := BallotView{VoteRef: c.VoteRef(item, v), Status: agenda.SyncStatusOf(c.View), MeetingTitle: c.State.Title, Item: c.BuildItemRow(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
 		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: p.DescribeRequiredVotes(c.voterRollOf(item, v)), State: v.State,
 		VotedCount: v.Voted.Len(), VoterCount: len(v.Roll.Voters) + len(v.Roll.Late), ReminderCount: v.Reminded, CancelReason: v.Reason, BallotListCheck: rec.PublishedListCheck, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
 	out.Item.UsedTime, out.Item.ExceedsPlannedTime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil

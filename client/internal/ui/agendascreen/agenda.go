@@ -69,7 +69,7 @@ func (v *Page) Model() any {
 	for i, row := range v.view.Items {
 		m.Items[i] = roundItemTimeAndProgress(row)
 	}
-	return agendaModel{m, v.officialSection.Model, v.isEditingInvitationReply, v.floorControls.Model(), v.Speakers.Questions(v.MeetingID).CanAsk, v.Requests.AssistanceRequests(v.MeetingID), v.Requests.Announcements(v.MeetingID)}
+	return agendaModel{m, v.officialSection.Model, v.isEditingInvitationReply, v.floorControls.Model(), v.Speakers.Questions(v.MeetingID).CanAsk, v.Requests.AssistanceRequests(v.MeetingID), v.Requests.Announcements(v.MeetingID), v.OverviewSection(v.MeetingID).Model}
 }
 
 // roundItemTimeAndProgress rounds the used time and download progress of an item to the precision shown on screen.
@@ -87,6 +87,7 @@ type agendaModel struct {
 	CanAskQuestion           bool
 	AssistanceRequests       requests.View
 	Announcements            []requests.Announcement
+	Overview                 any
 }
 
 // Title implements shell.View.
@@ -121,7 +122,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 		if wide {
 			return pane.WithSidebar(widget.WithNotices(pane.FillScrollWithColumn(v.scroll, 1200, v.buildAgendaList(24)...), pane.BannerStack(v.buildBanners())), v.buildSidebar(), pane.SidebarWidth)
 		}
-		list, foot := slices.Concat(v.buildAgendaList(0), v.buildPresenterPanels(), v.buildServiceCallAndMinutesCards()), v.buildFollowAndSpeakButtons()
+		list, foot := slices.Concat(v.buildAgendaList(0), v.buildPresenterPanels(), v.buildServiceCallAndMinutesCards(), v.OverviewSection(v.MeetingID).Draw()), v.buildFollowAndSpeakButtons()
 		for _, b := range v.buildConsoleButtons() {
 			if b.Kind() == widget.ButtonFilled {
 				foot = append(foot, b)
@@ -366,6 +367,6 @@ func (v *Page) buildSidebar() fyne.CanvasObject {
 	for _, b := range v.buildConsoleButtons() {
 		buttons = append(buttons, b)
 	}
-	pane.SetScrollContent(v.sidebarScroll, widget.WithPadding(16, 20, widget.Column(theme.Gap, append(v.buildPresenterPanels(), v.buildServiceCallAndMinutesCards()...)...)))
+	pane.SetScrollContent(v.sidebarScroll, widget.WithPadding(16, 20, widget.Column(theme.Gap, slices.Concat(v.buildPresenterPanels(), v.buildServiceCallAndMinutesCards(), v.OverviewSection(v.MeetingID).Draw())...)))
 	return widget.NewTopMiddleBottomLayout(nil, v.sidebarScroll, pane.ButtonFooter(buttons))
 }

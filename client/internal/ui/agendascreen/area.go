@@ -35,6 +35,7 @@ type Area struct {
 	UserButton           func() fyne.CanvasObject
 	OfficialSection      func(m agenda.MeetingView) display.Section
 	ConclusionCard       func(meetingID string, i agenda.ItemRow, meetingClosed bool) fyne.CanvasObject
+	OverviewSection      func(meetingID string) display.Section
 	ServiceCallCard      func(meetingID string) fyne.CanvasObject
 	AnnouncementBanner   func(meetingID string) fyne.CanvasObject
 	NewFloorControls     func(meetingID string) display.RequestToSpeakControls

@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -22,6 +23,7 @@ func (a *Area) buildAbsentChairPanel(absence chair.ChairAbsence, postpone func()
 		help, yes = "alone.chair_help", "alone.preside"
 	}
 	return widget.NewPanel(widget.Column(10,
+		widget.NewText(display.MeetingAndItem(absence.MeetingTitle, absence.ItemNumber), widget.StyleSecondary),
 		widget.NewText(i18n.T("alone.title", absence.ChairName, i18n.FormatTimeOfDay(absence.Since.Local())), widget.StyleStrong),
 		widget.NewText(i18n.T(help), widget.StyleSecondary),
 		widget.NewWrappingRow(theme.Gap,

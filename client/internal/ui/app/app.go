@@ -86,8 +86,8 @@ func (a *App) connectScreenCallbacks(services Services) {
 		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
 		OpenAttendance: a.Attendance.Open, OpenQuestions: a.SpeakingScreens.OpenQuestions, OpenMinutes: a.Minutes.OpenMinutes, OpenReports: a.Reports.Open,
 		OfficialSection: a.Reports.MeetingSection, UserButton: a.Settings.UserButton, ConclusionCard: a.Minutes.ConclusionCard, ServiceCallCard: a.Requests.ServiceCallCard,
-		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
-	a.Attendance = attendancescreen.Area{Shell: s, Services: services.Attendance}
+		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls, OverviewSection: a.SpeakingScreens.OverviewSection}
+	a.Attendance = attendancescreen.Area{Shell: s, Services: services.Attendance, ServiceCallSection: a.Requests.PendingCallsSection}
 	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, ServiceCallCard: a.Requests.ServiceCallCard, TaskSection: a.Tasks.ConclusionSection}
@@ -134,7 +134,9 @@ func (a *App) BeforeDraw() {
 
 // AfterDraw implements shell.Router.
 func (a *App) AfterDraw() {
-	a.Tasks.NotifyUpdates()
+	if !a.agenda.IsInOtherSitting("") { // the alerts are kept until the sitting ends
+		a.Tasks.NotifyUpdates()
+	}
 	a.saveRoute()
 }
 

@@ -57,6 +57,8 @@ type DeviceService interface {
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	Meeting(meetingID string) agenda.MeetingView
+	WaitingForChair() agenda.WaitingForChair
+	IsInOtherSitting(meetingID string) bool
 }
 
 // ReaderService is the part of reader.Service that navigation uses.

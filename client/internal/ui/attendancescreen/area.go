@@ -3,6 +3,8 @@
 package attendancescreen
 
 import (
+	"phonghop/client/internal/ui/display"
+
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/shell"
@@ -14,6 +16,8 @@ import (
 type Area struct {
 	Shell *shell.Shell
 	Services
+	// ServiceCallSection returns the pending assistance requests. Package app sets it.
+	ServiceCallSection func(meetingID string) display.Section
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.

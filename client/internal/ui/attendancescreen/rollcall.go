@@ -19,7 +19,7 @@ import (
 
 // Open shows the attendance list of a meeting.
 func (a *Area) Open(meetingID string) {
-	a.Shell.Push(&rollCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()})
+	a.Shell.Push(a.withServiceCalls(meetingID, &rollCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}))
 }
 
 // rollCallPage is the attendance list. A secretary records presence with a tap; for the chair it is read-only.

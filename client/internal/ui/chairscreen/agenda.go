@@ -86,7 +86,7 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 
 // scrollToCurrentItem scrolls the agenda list to the item in progress. It scrolls only once for each item.
 func (s *Screen) scrollToCurrentItem() {
-	if s.lastAutoScrolledItem == s.view.CurrentItem || s.currentItemCard == nil || s.content.Size().IsZero() {
+	if s.lastAutoScrolledItem == s.view.CurrentItem || s.currentItemCard == nil || s.content.Size().Width < theme.Scaled(minThreeColumnWidth) {
 		return
 	}
 	s.lastAutoScrolledItem = s.view.CurrentItem

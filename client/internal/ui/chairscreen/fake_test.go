@@ -8,10 +8,12 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
 )
 
 // fakeConsoleServices is a fake controller. It returns a fixed view, records commands and answers with a preset error.
@@ -23,10 +25,26 @@ type fakeConsoleServices struct {
 	// pageIsPortrait is true if the presented page is in portrait orientation. The projector then shows only a part of
 	// the page at a time.
 	pageIsPortrait bool
+	announcements  []requests.Announcement
+	scripts        map[meeting.ItemID]string // nil if the user may not write scripts
 }
 
 func fakeServices(r *fakeConsoleServices) Services {
-	return Services{Chair: r, Reader: r, Conclusions: r, RollCall: r, Drafts: r}
+	return Services{Chair: r, Reader: r, Conclusions: r, RollCall: r, Announcements: r, Scripts: r, Drafts: r}
+}
+
+func (f *fakeConsoleServices) Announcements(string) []requests.Announcement { return f.announcements }
+func (f *fakeConsoleServices) DismissAnnouncement(string, secretariat.AnnouncementID) {
+	f.announcements = f.announcements[1:]
+}
+func (f *fakeConsoleServices) Script(_ string, item meeting.ItemID) (string, bool) {
+	return f.scripts[item], f.scripts != nil
+}
+func (f *fakeConsoleServices) SetScript(_ string, item meeting.ItemID, text string) error {
+	if f.err == nil {
+		f.scripts[item] = text
+	}
+	return f.err
 }
 
 func (f *fakeConsoleServices) record(format string, args ...any) error {

@@ -104,11 +104,14 @@ func (f *footer) runNextStep() {
 			return
 		}
 	}
-	if !st.NeedsConfirmation {
+	switch {
+	case st.Kind == chair.StepNextItem || st.Kind == chair.StepEndLastItem:
+		s.confirmLeavingItem(nextStepButtonLabel(st), do)
+	case st.NeedsConfirmation:
+		s.confirm(stepConfirmation(st, s.view.Items), do)
+	default:
 		do()
-		return
 	}
-	s.confirm(stepConfirmation(st, s.view.Items), do)
 }
 
 // noQuorumConfirmation returns the question shown before a sitting is opened without a quorum. Opening is still

@@ -43,7 +43,8 @@ func (s *Screen) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
 func (s *Screen) openItem(id meeting.ItemID) {
 	s.pushPage(func() (any, bool) {
 		i, ok := s.findItem(id)
-		return []any{newAgendaRow(i), i.State, i.CanReadDocuments, i.ReporterName, i.Unit, s.view.Phase, s.view.CurrentItem, len(i.Documents), s.canRunMeeting()}, ok
+		script, _ := s.services.Scripts.Script(s.meetingID, id)
+		return []any{script, newAgendaRow(i), i.State, i.CanReadDocuments, i.ReporterName, i.Unit, s.view.Phase, s.view.CurrentItem, len(i.Documents), s.canRunMeeting()}, ok
 	}, func() fyne.CanvasObject {
 		i, _ := s.findItem(id)
 		r := newAgendaRow(i)
@@ -57,6 +58,9 @@ func (s *Screen) openItem(id meeting.ItemID) {
 			}
 		}
 		objects = append(objects, s.itemButtons(i)...)
+		if script := s.scriptPanel.Build(s.meetingID, i, s.Refresh); script != nil {
+			objects = append(objects, script)
+		}
 		return pane.FormLayout(i18n.T("agenda.item", i.Number), s.closeTopPage, nil, objects...)
 	})
 }
@@ -82,14 +86,17 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	}
 	inSitting := v.Phase == meeting.Open
 	if inSitting && !i.IsCurrent {
-		start := widget.NewButton(i18n.T("chair.start_item", i.Number), widget.ButtonFilled, func() { s.closePagesAndShowResult(s.services.Chair.StartItem(s.meetingID, i.ID)) }).WithHeight(widget.ButtonHeightLarge)
+		label := i18n.T("chair.start_item", i.Number)
+		start := widget.NewButton(label, widget.ButtonFilled, s.itemAction(label, i, true, s.services.Chair.StartItem)).WithHeight(widget.ButtonHeightLarge)
 		out = slices.Insert(out, 0, fyne.CanvasObject(start))
 	}
 	if inSitting && i.IsCurrent {
-		add(i18n.T("chair.suspend_item"), widget.ButtonOutlined, icons.Pause, func() { s.closePagesAndShowResult(s.services.Chair.SuspendItem(s.meetingID, i.ID)) })
+		label := i18n.T("chair.suspend_item")
+		add(label, widget.ButtonOutlined, icons.Pause, s.itemAction(label, i, true, s.services.Chair.SuspendItem))
 	}
 	if i.State == meeting.Running || i.State == meeting.Suspended {
-		add(i18n.T("chair.end_item", i.Number), widget.ButtonOutlined, icons.Check, func() { s.closePagesAndShowResult(s.services.Chair.EndItem(s.meetingID, i.ID)) })
+		label := i18n.T("chair.end_item", i.Number)
+		add(label, widget.ButtonOutlined, icons.Check, s.itemAction(label, i, i.IsCurrent, s.services.Chair.EndItem))
 	}
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
 		add(i18n.T("chair.hold_after_all"), widget.ButtonOutlined, icons.CornerUpLeft, func() { s.closePagesAndShowResult(s.services.Chair.ReinstateItem(s.meetingID, i.ID)) })
@@ -103,6 +110,15 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 		}
 	}
 	return out
+}
+
+// itemAction returns the handler of a button that sends a command for an item.
+func (s *Screen) itemAction(label string, i agenda.ItemRow, leavesRunningItem bool, send func(string, meeting.ItemID) error) func() {
+	do := func() { s.closePagesAndShowResult(send(s.meetingID, i.ID)) }
+	if !leavesRunningItem {
+		return do
+	}
+	return func() { s.confirmLeavingItem(label, do) }
 }
 
 // askReasonToPostponeOrWithdraw asks the user why an agenda item is postponed or withdrawn; a reason is required. If
@@ -129,8 +145,11 @@ func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string
 	}
 	field.OnSubmitted = func(string) { submit() }
 	foot := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { typed.Discard(); s.closeTopPage() }), widget.NewButton(labelKey, widget.ButtonFilled, submit))
-	page := pane.FormLayout(labelKey, s.closeTopPage, foot, widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading),
-		widget.NewText(i18n.T("chair.drop_help"), widget.StyleSecondary), field)
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading), widget.NewText(i18n.T("chair.drop_help"), widget.StyleSecondary), field}
+	if waiting := s.waitingPeopleText(); waiting != "" && s.includesRunningItem(i) { // this form already asks, so no dialog follows
+		objects = slices.Insert(objects, 1, fyne.CanvasObject(widget.NewBanner(widget.BannerNotice, waiting, "", nil)))
+	}
+	page := pane.FormLayout(labelKey, s.closeTopPage, foot, objects...)
 	s.pageStack.Push(pane.Page{Object: page, InitialFocus: field.Focusable()})
 }
 
@@ -192,12 +211,12 @@ func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
 }
 
 func (s *Screen) confirmEndSitting() {
-	s.confirm(widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), HelpText: i18n.T("chair.end_sitting_help"), YesLabel: i18n.T("chair.end_sitting"), NoLabel: i18n.T("common.cancel")},
+	s.confirm(s.withWaitingPeople(widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), HelpText: i18n.T("chair.end_sitting_help"), YesLabel: i18n.T("chair.end_sitting"), NoLabel: i18n.T("common.cancel")}),
 		func() { s.closePagesAndShowResult(s.services.Chair.EndSitting(s.meetingID)) })
 }
 
 func (s *Screen) confirmCloseMeeting() {
-	s.confirm(closeMeetingConfirmation(s.view.Items), func() { s.closePagesAndShowResult(s.services.Chair.CloseMeeting(s.meetingID)) })
+	s.confirm(s.withWaitingPeople(closeMeetingConfirmation(s.view.Items)), func() { s.closePagesAndShowResult(s.services.Chair.CloseMeeting(s.meetingID)) })
 }
 
 func (s *Screen) pickPresenter() {

@@ -12,9 +12,12 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/scriptview"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -35,8 +38,14 @@ type Options struct {
 	OnOpenConclusion func(item meeting.ItemID)
 	// Votes is the section for the votes of the running item. It may be nil.
 	Votes Section
-	// SpeakerQueue is the section for the speaker queue. It may be nil.
-	SpeakerQueue Section
+	// SpeakerQueue is the section for the speaker queue and the questions. It may be nil.
+	SpeakerQueue SpeakerSection
+}
+
+// SpeakerSection is a Section with a second object, the list of questions.
+type SpeakerSection interface {
+	Section
+	QuestionsObject() fyne.CanvasObject
 }
 
 // Section is a component of the console that manages its own content.
@@ -51,11 +60,12 @@ type Section interface {
 
 // Screen is the chair's console for one meeting. All methods must be called on the main goroutine.
 type Screen struct {
-	services  Services
-	meetingID string
-	options   Options
-	view      chair.ConsoleView
-	lastErr   error // error of the last command
+	services      Services
+	meetingID     string
+	options       Options
+	view          chair.ConsoleView
+	announcements []requests.Announcement
+	lastErr       error // error of the last command
 	// lastAutoScrolledItem is the item to which the agenda was last scrolled automatically. After that, the user
 	// controls the scrolling.
 	lastAutoScrolledItem    meeting.ItemID
@@ -73,38 +83,55 @@ type Screen struct {
 	presentationPanel      *pane.Component
 	presenterRequestsPanel *pane.Component
 	agendaPanel            *pane.Component
-	footer                 *footer
-	content                *fyne.Container
+	scriptPanel            *scriptview.Panel
+	// waitingBar is above the footer. waitingBarBelowPage replaces it while a page covers the console.
+	waitingBar, waitingBarBelowPage *pane.Component
+	footer                          *footer
+	content, root                   *fyne.Container
 }
 
 // New creates the chair's console for a meeting. The controller must already be subscribed to that meeting.
 func New(services Services, meetingID string, options Options) *Screen {
 	s := &Screen{services: services, meetingID: meetingID, options: options, header: pane.NewComponent(), noticeBanners: pane.NewComponent(), currentItemPanel: pane.NewComponent(), attendancePanel: pane.NewComponent(), guestsPanel: pane.NewComponent(), conclusionPanel: pane.NewComponent(),
 		presentationPanel: pane.NewComponent(), presenterRequestsPanel: pane.NewComponent(), agendaPanel: pane.NewComponent()}
-	now, shows, wishes, agenda := s.currentItemPanel.Object(), s.presentationPanel.Object(), s.presenterRequestsPanel.Object(), s.agendaPanel.Object()
-	there, guests := s.attendancePanel.Object(), s.guestsPanel.Object()
-	middle := []fyne.CanvasObject{now, s.conclusionPanel.Object(), shows}
-	if options.Votes != nil {
-		middle = []fyne.CanvasObject{now, options.Votes.Object(), s.conclusionPanel.Object(), shows}
-	}
-	side := []fyne.CanvasObject{there, wishes}
-	if options.SpeakerQueue != nil {
-		side = []fyne.CanvasObject{options.SpeakerQueue.Object(), there, wishes}
-	}
-	narrow := append(slices.Insert(slices.Clone(middle), 1, guests), side...) // guests are called in when the item starts
-	s.columns = pane.NewColumns(
-		pane.Breakpoint{MinWidth: 1120, Columns: [][]fyne.CanvasObject{{agenda}, middle, slices.Insert(side, 0, guests)}, Widths: []float32{320, 0, 360}},
-		pane.Breakpoint{MinWidth: 760, Columns: [][]fyne.CanvasObject{{agenda}, narrow}, Widths: []float32{330, 0}},
-		pane.Breakpoint{Columns: [][]fyne.CanvasObject{append(slices.Clip(narrow), agenda)}, Widths: []float32{0}},
-	)
-	s.footer = newFooter(s)
-	s.content = widget.NewTopMiddleBottomLayout(s.header.Object(), widget.WithNotices(s.columns, s.noticeBanners.Object()), s.footer)
+	s.waitingBar, s.waitingBarBelowPage, s.scriptPanel = pane.NewComponent(), pane.NewComponent(), scriptview.NewPanel(services.Scripts, services.Drafts)
+	s.columns, s.footer = s.newColumns(), newFooter(s)
+	s.content = widget.NewTopMiddleBottomLayout(s.header.Object(), widget.WithNotices(s.columns, s.noticeBanners.Object()), widget.Column(0, s.waitingBar.Object(), s.footer))
 	s.pageStack = pane.NewStack(s.content)
+	s.root = widget.WithNotices(s.pageStack.Object(), s.waitingBarBelowPage.Object())
+	s.pageStack.OnTopChanged = s.refreshWaitingBarBelowPage
+	s.scriptPanel.HideIfEmpty = true
+	s.scriptPanel.Attach(s.pageStack)
 	for _, part := range s.optionalSections() {
 		part.Attach(s.pageStack)
 	}
 	s.Refresh()
 	return s
+}
+
+// minThreeColumnWidth is the width at 100 % scale from which the agenda has its own column.
+const minThreeColumnWidth = 1000
+
+// newColumns arranges the panels. Except on a phone, the people who wait have a column of their own.
+func (s *Screen) newColumns() *pane.Columns {
+	type list = []fyne.CanvasObject
+	var votes, waiting list
+	if s.options.Votes != nil {
+		votes = list{s.options.Votes.Object()}
+	}
+	if s.options.SpeakerQueue != nil {
+		waiting = list{s.options.SpeakerQueue.Object(), s.options.SpeakerQueue.QuestionsObject()}
+	}
+	item, guests, agenda := list{s.currentItemPanel.Object()}, list{s.guestsPanel.Object()}, list{s.agendaPanel.Object()}
+	script, details := list{s.scriptPanel.Object()}, list{s.conclusionPanel.Object(), s.presentationPanel.Object()}
+	waiting, attendance := append(waiting, s.presenterRequestsPanel.Object()), list{s.attendancePanel.Object()}
+	middle, side := slices.Concat(item, votes, script, details), slices.Concat(guests, waiting, attendance)
+	return pane.NewColumns(
+		pane.Breakpoint{MinWidth: 1120, Columns: []list{agenda, middle, side}, Widths: []float32{320, 0, 360}},
+		pane.Breakpoint{MinWidth: minThreeColumnWidth, Columns: []list{agenda, middle, side}, Widths: []float32{280, 0, 350}},
+		pane.Breakpoint{MinWidth: 720, Columns: []list{slices.Concat(middle, agenda), side}, Widths: []float32{0, 350}},
+		pane.Breakpoint{Columns: []list{slices.Concat(item, guests, votes, script, waiting, details, attendance, agenda)}, Widths: []float32{0}},
+	)
 }
 
 // optionalSections returns the optional sections that are set.
@@ -118,7 +145,7 @@ func (s *Screen) optionalSections() (out []Section) {
 }
 
 // Object returns the content to place in the window.
-func (s *Screen) Object() fyne.CanvasObject { return s.pageStack.Object() }
+func (s *Screen) Object() fyne.CanvasObject { return s.root }
 
 // Close closes the sections of the console.
 func (s *Screen) Close() {
@@ -135,9 +162,13 @@ func (s *Screen) Back() bool { return s.pageStack.HandleEscape() }
 // language or theme changes. Also call it every few seconds to update the displayed times.
 func (s *Screen) Refresh() {
 	s.view = s.services.Chair.ConsoleView(s.meetingID)
+	s.announcements = s.services.Announcements.Announcements(s.meetingID)
 	v := s.view
 	changed := s.header.RebuildIfChanged(s.headerModel(), s.buildHeader)
-	changed = s.noticeBanners.RebuildIfChanged([]any{v.Status.ConnState, device.ErrorCode(s.lastErr), v.ItemToReturnTo, v.CanUndoSittingOpening}, s.buildNotices) || changed
+	changed = s.noticeBanners.RebuildIfChanged([]any{v.Status.ConnState, device.ErrorCode(s.lastErr), v.ItemToReturnTo, v.CanUndoSittingOpening, s.announcements, s.showsAnnouncementText()}, s.buildNotices) || changed
+	changed = s.waitingBar.RebuildIfChanged(s.waitingEntries(), s.buildWaitingBar) || changed
+	item, _ := s.currentItem()
+	changed = s.scriptPanel.Refresh(s.meetingID, item) || changed
 	changed = s.currentItemPanel.RebuildIfChanged(s.currentItemModel(), s.buildCurrentItem) || changed
 	changed = s.attendancePanel.RebuildIfChanged([]any{v.Exists, v.Phase, v.Quorum}, s.buildAttendanceCard) || changed
 	changed = s.guestsPanel.RebuildIfChanged(v.Guests, s.buildGuestsPanel) || changed
@@ -150,6 +181,7 @@ func (s *Screen) Refresh() {
 	}
 	s.footer.update(v)
 	s.pageStack.Refresh()
+	s.refreshWaitingBarBelowPage()
 	if changed {
 		s.content.Refresh()
 	}
@@ -205,6 +237,10 @@ func (s *Screen) buildHeader() fyne.CanvasObject {
 // banner appears or disappears.
 func (s *Screen) buildNotices() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
+	if s.showsAnnouncementText() {
+		n := s.announcements[0]
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, display.AnnouncementText(n), i18n.T("notice.read"), func() { s.dismissAnnouncement(n) }))
+	}
 	if s.view.Status.ConnState == session.ConnOffline {
 		objects = append(objects, widget.NewBanner(widget.BannerOffline, i18n.T("chair.offline"), "", nil))
 	}
@@ -212,7 +248,9 @@ func (s *Screen) buildNotices() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.lastErr), i18n.T("common.close"), func() { s.showCommandResult(nil) }))
 	}
 	if back := s.view.ItemToReturnTo; back.ID != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.left_item", back.Number), i18n.T("chair.undo"), func() { s.showCommandResult(s.services.Chair.ReturnToItem(s.meetingID)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.left_item", back.Number), i18n.T("chair.undo"), func() {
+			s.confirmLeavingItem(i18n.T("chair.undo"), func() { s.showCommandResult(s.services.Chair.ReturnToItem(s.meetingID)) })
+		}))
 	}
 	if s.view.CanUndoSittingOpening {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.opened"), i18n.T("chair.undo"), func() { s.showCommandResult(s.services.Chair.UndoOpening(s.meetingID)) }))

@@ -5,18 +5,23 @@ import (
 
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/scriptview"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
 )
 
 // Services holds the feature services that the console uses. All are required.
 type Services struct {
-	Chair       ChairService
-	Reader      ReaderService
-	Conclusions ConclusionService
-	RollCall    RollCallService
-	Drafts      pane.DraftStore
+	Chair         ChairService
+	Reader        ReaderService
+	Conclusions   ConclusionService
+	RollCall      RollCallService
+	Announcements AnnouncementService
+	Scripts       scriptview.Service
+	Drafts        pane.DraftStore
 }
 
 // ChairService runs the sitting and its agenda.
@@ -65,4 +70,10 @@ type RollCallService interface {
 	// SetGuestPresence records the presence of an item's guests. If people is empty, it applies to all guests of the
 	// item.
 	SetGuestPresence(meetingID string, item meeting.ItemID, presence attendance.Presence, people ...meeting.PersonID) error
+}
+
+// AnnouncementService provides the announcements that the user has not dismissed.
+type AnnouncementService interface {
+	Announcements(meetingID string) []requests.Announcement
+	DismissAnnouncement(meetingID string, id secretariat.AnnouncementID)
 }

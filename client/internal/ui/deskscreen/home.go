@@ -49,7 +49,7 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 			widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonOutlined, s.openCopySourceList).WithIcon(icons.Copy),
 			widget.NewButton(i18n.T("desk.roster"), widget.ButtonOutlined, s.roomAdminPages.OpenRoster).WithIcon(icons.Users),
 			widget.NewButton(i18n.T("lists.title"), widget.ButtonOutlined, s.roomAdminPages.OpenSuggestionLists).WithIcon(icons.List),
-			widget.NewButton(i18n.T("rules.title"), widget.ButtonOutlined, s.rulesPages.Open).WithIcon(icons.Vote)))
+			widget.NewButton(i18n.T("rules.title"), widget.ButtonOutlined, s.rulesPages.Open).WithIcon(icons.Vote), s.emblemButton()))
 	}
 	objects = append(objects, buildMaintenanceBanners(v.Maintenance)...)
 	none := true

@@ -55,6 +55,8 @@ type Callbacks struct {
 	SaveFile func(name string, data []byte, done func(error))
 	// Votes shows the votes of an item.
 	Votes editor.VotesPanel
+	// OpenEmblem opens the page for the office's emblem.
+	OpenEmblem func(*pane.Host)
 }
 
 // Screen is the secretary's screen. All methods must be called on the main goroutine.

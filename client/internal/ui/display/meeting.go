@@ -6,7 +6,9 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
@@ -84,4 +86,37 @@ func SeatState(s rollcall.SeatRow) chart.SeatState {
 		return chart.SeatAwaitingOccupant
 	}
 	return chart.SeatAbsent
+}
+
+// maxPromptTitleRunes limits a meeting's title in a prompt.
+const maxPromptTitleRunes = 80
+
+// MeetingAndItem returns the line with which a prompt names its meeting and agenda item. itemNumber may be "".
+func MeetingAndItem(meetingTitle, itemNumber string) string {
+	if itemNumber != "" {
+		itemNumber = i18n.T("agenda.item", itemNumber)
+	}
+	return JoinWithDots(Truncate(meetingTitle, maxPromptTitleRunes), itemNumber)
+}
+
+// AnnouncementText returns an announcement with its sender and audience.
+func AnnouncementText(n requests.Announcement) string {
+	audience := MeetingAndItem("", n.ItemNumber)
+	if n.Private {
+		audience = i18n.T("notice.private")
+	}
+	return i18n.T("notice.from", JoinWithDots(audience, n.SenderName), n.Text)
+}
+
+// SpeakerTime returns the text and style of a speaker's clock.
+func SpeakerTime(s speakers.Speaker) (string, widget.ChipKind) {
+	switch {
+	case !s.HasTimeLimit:
+		return i18n.FormatDuration(s.Elapsed), widget.ChipNeutral
+	case s.Remaining < 0:
+		return i18n.T("floor.over", i18n.FormatDuration(-s.Remaining)), widget.ChipNotice
+	case s.InLastMinute():
+		return i18n.T("floor.left", i18n.FormatDuration(s.Remaining)), widget.ChipNotice
+	}
+	return i18n.T("floor.left", i18n.FormatDuration(s.Remaining)), widget.ChipNeutral
 }

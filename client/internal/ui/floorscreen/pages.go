@@ -23,8 +23,8 @@ func (c *Section) pushPage(model func() (any, bool), build func() fyne.CanvasObj
 
 func (c *Section) closeTopPage() { c.pageStack.Back() }
 
-func (c *Section) findInQueue(person meeting.PersonID) (speakers.WaitingSpeaker, int) {
-	at := slices.IndexFunc(c.view.Queue, func(w speakers.WaitingSpeaker) bool { return w.ID == person })
+func (c *Section) findInQueue(person meeting.PersonID, kind floor.Kind) (speakers.WaitingSpeaker, int) {
+	at := slices.IndexFunc(c.view.Queue, func(w speakers.WaitingSpeaker) bool { return w.ID == person && w.Kind == kind })
 	if at < 0 {
 		return speakers.WaitingSpeaker{}, at
 	}
@@ -32,13 +32,13 @@ func (c *Section) findInQueue(person meeting.PersonID) (speakers.WaitingSpeaker,
 }
 
 // openWaitingSpeakerActions opens the page with the actions for a waiting speaker.
-func (c *Section) openWaitingSpeakerActions(person meeting.PersonID) {
+func (c *Section) openWaitingSpeakerActions(person meeting.PersonID, kind floor.Kind) {
 	c.pushPage(func() (any, bool) {
-		w, at := c.findInQueue(person)
+		w, at := c.findInQueue(person, kind)
 		return []any{w, at, c.view.CanGiveFloor}, at >= 0
 	}, func() fyne.CanvasObject {
-		w, at := c.findInQueue(person)
-		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(joinLines(w.Position, speakingStatsText(w.SpeakingStats)), widget.StyleSecondary)}
+		w, at := c.findInQueue(person, kind)
+		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(speakerDetails(w), widget.StyleSecondary)}
 		if c.view.CanGiveFloor {
 			objects = append(objects,
 				widget.NewButton(i18n.T("floor.invite_short"), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, false)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand),
@@ -48,7 +48,7 @@ func (c *Section) openWaitingSpeakerActions(person meeting.PersonID) {
 				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.MoveInQueue(c.meetingID, person, first)) }).WithIcon(icons.ArrowUp))
 			}
 		}
-		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.WithdrawRequestToSpeak(c.meetingID, person)) }).WithIcon(icons.X))
+		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.WithdrawRequestToSpeak(c.meetingID, person, kind)) }).WithIcon(icons.X))
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil, objects...)
 	})
 }
@@ -76,7 +76,7 @@ var (
 // accepted.
 func (c *Section) openQueueOptions() {
 	c.pushPage(func() (any, bool) {
-		return []any{c.view.SortOrder, c.view.TimeLimit, c.view.QueueClosed, c.questionsView.Enabled}, c.view.CanGiveFloor
+		return []any{c.view.SortOrder, c.view.TimeLimit, c.view.QueueClosed, c.view.ClockOnProjector, c.questionsView.Enabled}, c.view.CanGiveFloor
 	}, func() fyne.CanvasObject {
 		v := c.view
 		orders := []string{i18n.T("floor.by_turn"), i18n.T("floor.by_precedence"), i18n.T("floor.by_least")}
@@ -90,6 +90,9 @@ func (c *Section) openQueueOptions() {
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil,
 			widget.NewText(i18n.T("floor.each"), widget.StyleStrong),
 			input.NewChoice(each, slices.Index(speechTimeLimits, v.TimeLimit), func(i int) { c.service.SetSpeechTimeLimit(c.meetingID, speechTimeLimits[i]); c.showCommandResult(nil) }),
+			widget.NewText(i18n.T("floor.clock"), widget.StyleStrong),
+			input.NewChoice([]string{i18n.T("floor.clock_off"), i18n.T("floor.clock_on")}, map[bool]int{true: 1}[v.ClockOnProjector],
+				func(i int) { c.showCommandResult(c.service.ShowSpeakerClock(c.meetingID, i == 1)) }),
 			widget.NewText(i18n.T("floor.order"), widget.StyleStrong),
 			input.NewChoice(orders, slices.Index(queueSortOrders, v.SortOrder), func(i int) { c.showCommandResult(c.service.SortQueue(c.meetingID, queueSortOrders[i])) }),
 			widget.NewText(i18n.T("floor.list"), widget.StyleStrong), list,

@@ -33,12 +33,12 @@ func questionPreviewText(text string) string {
 	return text
 }
 
-// buildQuestions lists the unanswered questions below the speaker queue.
-func (c *Section) buildQuestions() []fyne.CanvasObject {
+// buildQuestions lists the unanswered questions.
+func (c *Section) buildQuestions() fyne.CanvasObject {
 	if len(c.questionsView.Rows) == 0 || !c.view.CanGiveFloor {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	for _, q := range c.questionsView.Rows {
 		data := widget.CardData{Title: questionPreviewText(q.Text), Subtitle: i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name), ShowChevron: true, Compact: true}
 		if q.BeingAnswered {
@@ -46,7 +46,7 @@ func (c *Section) buildQuestions() []fyne.CanvasObject {
 		}
 		out = append(out, widget.NewCard(data, func() { c.openQuestion(q.ID) }))
 	}
-	return out
+	return widget.NewPanel(widget.Column(theme.Gap, out...))
 }
 
 // openQuestion opens a page with the full question and its actions.

@@ -10,6 +10,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -23,7 +24,8 @@ type SpeakerQueueService interface {
 	Floor(meetingID string) speakers.SpeakerQueueView
 	SpeakerCandidates(meetingID string) []device.PersonRow
 	RequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
-	WithdrawRequestToSpeak(meetingID string, person meeting.PersonID) error
+	WithdrawRequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
+	ShowSpeakerClock(meetingID string, on bool) error
 	GiveFloor(meetingID string, person meeting.PersonID, asPresenter bool) error
 	ExtendSpeakingTime(meetingID string, extra time.Duration) error
 	EndSpeech(meetingID string, person meeting.PersonID) error
@@ -46,6 +48,7 @@ type Section struct {
 	meetingID     string
 	pageStack     *pane.Stack
 	component     *pane.Component
+	questions     *pane.Component
 	view          speakers.SpeakerQueueView
 	questionsView speakers.QuestionsView
 	lastErr       error
@@ -57,7 +60,7 @@ type Section struct {
 
 // NewSection creates the speaker queue section for a meeting.
 func NewSection(actions SpeakerQueueService, meetingID string) *Section {
-	return &Section{service: actions, meetingID: meetingID, component: pane.NewComponent(), speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
+	return &Section{service: actions, meetingID: meetingID, component: pane.NewComponent(), questions: pane.NewComponent(), speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
 }
 
 // Attach sets the stack on which the section opens its pages.
@@ -66,32 +69,23 @@ func (c *Section) Attach(stack *pane.Stack) { c.pageStack = stack }
 // Object returns the content to place in the console.
 func (c *Section) Object() fyne.CanvasObject { return c.component.Object() }
 
+// QuestionsObject returns the list of unanswered questions, which the console places separately.
+func (c *Section) QuestionsObject() fyne.CanvasObject { return c.questions.Object() }
+
 // Close does nothing; the section holds no resources.
 func (c *Section) Close() {}
 
 // Refresh updates the section from the controller and reports whether anything was rebuilt.
 func (c *Section) Refresh() bool {
 	c.view, c.questionsView = c.service.Floor(c.meetingID), c.service.Questions(c.meetingID)
-	c.speakerTimerChip.Set(speakerTimerText(c.view.Speaker))
-	return c.component.RebuildIfChanged([]any{withoutSpeakerTimes(c.view), c.questionsView, device.ErrorCode(c.lastErr), c.queueExpanded}, c.build)
+	c.speakerTimerChip.Set(display.SpeakerTime(c.view.Speaker))
+	changed := c.questions.RebuildIfChanged([]any{c.questionsView, c.view.CanGiveFloor}, c.buildQuestions)
+	return c.component.RebuildIfChanged([]any{withoutSpeakerTimes(c.view), device.ErrorCode(c.lastErr), c.queueExpanded}, c.build) || changed
 }
 
 func withoutSpeakerTimes(v speakers.SpeakerQueueView) speakers.SpeakerQueueView {
 	v.Speaker.Elapsed, v.Speaker.Remaining = 0, 0
 	return v
-}
-
-// speakerTimerText returns the text and style of the speaker's clock.
-func speakerTimerText(s speakers.Speaker) (string, widget.ChipKind) {
-	switch {
-	case !s.HasTimeLimit:
-		return i18n.FormatDuration(s.Elapsed), widget.ChipNeutral
-	case s.Remaining < 0:
-		return i18n.T("floor.over", i18n.FormatDuration(-s.Remaining)), widget.ChipNotice
-	case s.InLastMinute():
-		return i18n.T("floor.left", i18n.FormatDuration(s.Remaining)), widget.ChipNotice
-	}
-	return i18n.T("floor.left", i18n.FormatDuration(s.Remaining)), widget.ChipNeutral
 }
 
 func (c *Section) showCommandResult(err error) {
@@ -122,8 +116,7 @@ func (c *Section) build() fyne.CanvasObject {
 	if !v.CanGiveFloor {
 		more.Hide()
 	}
-	objects = append(append(objects, widget.NewWrappingRow(8, enter, more)), c.buildQuestions()...)
-	return widget.NewPanel(widget.Column(theme.Gap, objects...))
+	return widget.NewPanel(widget.Column(theme.Gap, append(objects, widget.NewWrappingRow(8, enter, more))...))
 }
 
 // buildCurrentSpeaker shows the current speaker and their time.
@@ -155,7 +148,7 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 	if len(v.Queue) == 0 {
 		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
-	if next := v.Queue[0]; v.CanGiveFloor {
+	if next := v.Queue[0]; v.CanGiveFloor && next.ID != v.Speaker.ID { // somebody raising a point of order may also be next
 		out = append(out, widget.NewButton(i18n.T("floor.invite", addressedName(next.FormOfAddress, next.Name)), widget.ButtonOutlined, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
 			WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand).WithDoubleTapGuard())
 	}
@@ -164,7 +157,7 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 		rows = rows[:collapsedQueueLength]
 	}
 	for i, w := range rows {
-		out = append(out, widget.NewCard(queueCardData(i, w), func() { c.openWaitingSpeakerActions(w.ID) }))
+		out = append(out, widget.NewCard(queueCardData(i, w), func() { c.openWaitingSpeakerActions(w.ID, w.Kind) }))
 	}
 	if n := len(v.Queue) - len(rows); n > 0 {
 		out = append(out, widget.NewButton(i18n.T("floor.others", n), widget.ButtonBorderless, func() { c.queueExpanded = true; c.Refresh() }))
@@ -173,18 +166,19 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 }
 
 func queueCardData(index int, entry speakers.WaitingSpeaker) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(index + 1)}, Title: entry.Name, Subtitle: joinLines(entry.Position, speakingStatsText(entry.SpeakingStats)), ShowChevron: true, Compact: true}
+	data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(index + 1)}, Title: entry.Name, Subtitle: speakerDetails(entry), ShowChevron: true, Compact: true}
 	if entry.Kind != floor.NewPoint {
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("floor.kind."+string(entry.Kind)), widget.ChipAccent)}
 	}
 	return data
 }
 
-func joinLines(a, b string) string {
-	if a == "" {
-		return b
+func speakerDetails(w speakers.WaitingSpeaker) string {
+	topic := ""
+	if w.Topic != "" {
+		topic = i18n.T("floor.about", w.Topic)
 	}
-	return a + "\n" + b
+	return i18n.Join("\n", w.Position, topic, speakingStatsText(w.SpeakingStats))
 }
 
 // speakingStatsText describes how often and how long a person has spoken today.

@@ -12,6 +12,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -43,7 +44,10 @@ func (f *fakeSpeakerActions) SpeakerCandidates(string) []device.PersonRow {
 func (f *fakeSpeakerActions) RequestToSpeak(_ string, person meeting.PersonID, kind floor.Kind) error {
 	return f.record("ask %s %s", person, kind)
 }
-func (f *fakeSpeakerActions) WithdrawRequestToSpeak(_ string, person meeting.PersonID) error {
+func (f *fakeSpeakerActions) ShowSpeakerClock(_ string, on bool) error {
+	return f.record("clock %t", on)
+}
+func (f *fakeSpeakerActions) WithdrawRequestToSpeak(_ string, person meeting.PersonID, _ floor.Kind) error {
 	return f.record("drop %s", person)
 }
 func (f *fakeSpeakerActions) GiveFloor(_ string, person meeting.PersonID, asPresenter bool) error {
@@ -98,7 +102,7 @@ func discussionView() speakers.SpeakerQueueView {
 		Speaker: speakers.Speaker{PersonRow: person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"), Elapsed: 100 * time.Second, Remaining: 200 * time.Second, HasTimeLimit: true},
 		Queue: []speakers.WaitingSpeaker{
 			{PersonRow: person("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra thành phố"), Kind: floor.PointOfOrder},
-			{PersonRow: person("anh", "Phạm Thị Ngọc Ánh", "Giám đốc Sở Y tế"), Kind: floor.NewPoint, SpeakingStats: floor.SpeakingStats{Times: 2, Total: 6 * time.Minute}},
+			{PersonRow: person("anh", "Phạm Thị Ngọc Ánh", "Giám đốc Sở Y tế"), Kind: floor.NewPoint, Topic: "Vốn cho trạm y tế xã", SpeakingStats: floor.SpeakingStats{Times: 2, Total: 6 * time.Minute}},
 			{PersonRow: person("dung", "Hoàng Văn Dũng", "Giám đốc Sở Nông nghiệp và Môi trường"), Kind: floor.Reply, SpeakingStats: floor.SpeakingStats{Times: 1, Total: 90 * time.Second}},
 		}}
 }
@@ -130,7 +134,7 @@ func showSection(t *testing.T, r *fakeSpeakerActions, o theme.Options, size fyne
 	t.Helper()
 	uitest.App(o)
 	c := NewSection(r, "m")
-	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(0, c.Object()))))
+	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(16, c.Object(), c.QuestionsObject()))))
 	c.Attach(stack)
 	c.Refresh()
 	w := test.NewTempWindow(t, stack.Object())
@@ -158,7 +162,7 @@ func TestScreenshots(t *testing.T) {
 		{"quiet", emptyQueueView, column, i18n.Vietnamese, light, nil},
 		{"asked", viewWithOneQueuedSpeaker, column, i18n.Vietnamese, light, nil},
 		{"question", viewWithOneQueuedSpeaker, tablet, i18n.Vietnamese, light, func(c *Section) { c.openQuestion("q1") }},
-		{"one", discussionView, tablet, i18n.Vietnamese, light, func(c *Section) { c.openWaitingSpeakerActions("anh") }},
+		{"one", discussionView, tablet, i18n.Vietnamese, light, func(c *Section) { c.openWaitingSpeakerActions("anh", floor.NewPoint) }},
 		{"enter", discussionView, tablet, i18n.Vietnamese, light, (*Section).openAddSpeakerPage},
 		{"options", discussionView, tablet, i18n.Vietnamese, light, (*Section).openQueueOptions},
 	} {
@@ -231,11 +235,11 @@ func TestClockTickDoesNotRebuild(t *testing.T) {
 	if c.Refresh() {
 		t.Error("a second built the list anew")
 	}
-	if text, kind := speakerTimerText(r.view.Speaker); text != i18n.T("floor.left", "3:19") || kind != widget.ChipNeutral {
+	if text, kind := display.SpeakerTime(r.view.Speaker); text != i18n.T("floor.left", "3:19") || kind != widget.ChipNeutral {
 		t.Errorf("the clock says %q", text)
 	}
 	r.view.Speaker.Remaining = 59 * time.Second
-	if _, kind := speakerTimerText(r.view.Speaker); kind != widget.ChipNotice {
+	if _, kind := display.SpeakerTime(r.view.Speaker); kind != widget.ChipNotice {
 		t.Error("the last minute is not told")
 	}
 }

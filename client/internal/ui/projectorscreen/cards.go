@@ -9,7 +9,6 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -33,13 +32,16 @@ func headlineStyle(sizeIndex int) widget.Style {
 func (p *Page) cardFrame(title string, build func(sizeIndex int) fyne.CanvasObject) fyne.CanvasObject {
 	var top fyne.CanvasObject
 	if title != "" {
-		top = widget.WithPadding(40, 16, widget.NewText(title, projectorTitleStyle(title).Colored(theme.SecondaryTextColor)))
+		top = widget.WithPadding(40, 16, p.withEmblem(widget.NewText(title, projectorTitleStyle(title).Colored(theme.SecondaryTextColor))))
 	}
 	return widget.NewTopMiddleBottomLayout(top, votescreen.FitToProjector(p.slideIndex(), cardTextSizeCount, func(size int) fyne.CanvasObject { return widget.WithPadding(40, 12, build(size)) }), p.footer())
 }
 
 // messageCard shows a single centered message.
 func (p *Page) messageCard(title, headline, help string) fyne.CanvasObject {
+	if title == "" && len(p.projectorView.Emblem) > 0 {
+		title = p.projectorView.RoomName // the emblem is shown beside the title
+	}
 	return p.cardFrame(title, func(size int) fyne.CanvasObject {
 		// Limit the width, so that a single word is not left alone on the second line.
 		objects := []fyne.CanvasObject{widget.MaxWidth(760, widget.NewText(headline, headlineStyle(size).Centered()))}
@@ -119,9 +121,9 @@ func (p *Page) welcomeCard() fyne.CanvasObject {
 	return p.cardFrame("", func(size int) fyne.CanvasObject {
 		joinObjects := p.buildJoinInstructions()
 		if v.Title == "" {
-			return widget.Column(20, append([]fyne.CanvasObject{widget.NewText(v.RoomName, headlineStyle(size).Centered())}, joinObjects...)...)
+			return widget.Column(20, append([]fyne.CanvasObject{p.withEmblem(widget.NewText(v.RoomName, headlineStyle(size).Centered()))}, joinObjects...)...)
 		}
-		objects := []fyne.CanvasObject{widget.NewText(v.RoomName, widget.StyleHeading.Colored(theme.SecondaryTextColor)), widget.NewText(v.Title, headlineStyle(size+1))}
+		objects := []fyne.CanvasObject{p.withEmblem(widget.NewText(v.RoomName, widget.StyleHeading.Colored(theme.SecondaryTextColor))), widget.NewText(v.Title, headlineStyle(size+1))}
 		if when := p.startTimeAndVenueText(); when != "" {
 			objects = append(objects, widget.NewText(when, widget.StyleTitle.Colored(theme.AccentColor)))
 		}
@@ -207,19 +209,4 @@ func stripItemDetails(items []agenda.ItemRow) []agenda.ItemRow {
 		out[i].UsedTime, out[i].ExceedsPlannedTime, out[i].Documents, out[i].Votes = 0, false, nil, nil
 	}
 	return out
-}
-
-// seatingPlan draws the seating plan for the projector. It does not show the names of guests, because a guest may be
-// invited for a restricted agenda item.
-func (p *Page) seatingPlan() fyne.CanvasObject {
-	v := p.projectorView.Seats
-	seats := make([]chart.Seat, len(v.Seats))
-	for i, s := range v.Seats {
-		seats[i] = chart.Seat{X: float32(s.Location.X), Y: float32(s.Location.Y), Number: s.Number, Name: s.Person.Name, State: display.SeatState(s)}
-		if s.IsGuest {
-			seats[i].Name = ""
-		}
-	}
-	top := widget.WithPadding(40, 12, widget.NewWrappingRow(24, widget.NewText(i18n.T("seats.title"), widget.StyleHeading), widget.NewWrappingRow(16, p.speakerLabel()...)))
-	return widget.NewTopMiddleBottomLayout(top, chart.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).FitHeight(), p.footer())
 }

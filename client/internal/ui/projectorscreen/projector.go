@@ -40,6 +40,8 @@ type Page struct {
 	lastLoadFailureAt time.Time
 	joinURL           string
 	qrImage           image.Image
+	emblemPNG         []byte
+	emblemImage       image.Image // decoded from emblemPNG, or nil
 	viewport          session.Viewport
 	// lastVoteWithShownResult is the most recent vote whose result the projector showed. presentedPageWhenResultShown
 	// is the document page that was being presented at that time. The result is hidden when the presenter moves to
@@ -225,7 +227,7 @@ func (p *Page) Draw() fyne.CanvasObject {
 		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.loading"))
 	}
 	p.showPage()
-	return widget.NewTopMiddleBottomLayout(p.header(), p.pageView, nil)
+	return widget.NewTopMiddleBottomLayout(p.header(), p.pageView, p.floorLineBelowPage())
 }
 
 // hideStaleVoteResult hides an announced vote result once another page is presented.
@@ -289,8 +291,8 @@ func (p *Page) header() fyne.CanvasObject {
 	}
 	objects := append(titles, widget.NewText(item, style))
 	stretch := len(objects) - 1
-	if utf8.RuneCountInString(item) <= maxOneLineTitleRunes || v.PresenterIsReporter || v.SpeakerName != "" { // a long title displaces the name of someone who only turns pages
-		objects = append(objects, p.speakerLabel()...)
+	if v.SpeakerName == "" && (utf8.RuneCountInString(item) <= maxOneLineTitleRunes || v.PresenterIsReporter) { // a long title displaces the name of someone who only turns pages
+		objects = append(objects, p.presenterLabel()...)
 	}
 	objects = append(objects, widget.NewText(i18n.T("projector.page", v.Page, v.PageCount), widget.StyleStrong.Colored(theme.SecondaryTextColor)))
 	// While offline, the last page stays visible with a small indicator.
@@ -300,13 +302,9 @@ func (p *Page) header() fyne.CanvasObject {
 	return widget.WithPadding(24, 4, widget.Row(16, stretch, append(objects, p.buildClock())...))
 }
 
-// speakerLabel returns a label with the name of the person who is speaking. If nobody is speaking, the label shows the
-// presenter's name.
-func (p *Page) speakerLabel() []fyne.CanvasObject {
+// presenterLabel returns a label with the presenter's name.
+func (p *Page) presenterLabel() []fyne.CanvasObject {
 	v := p.projectorView
-	if v.SpeakerName != "" {
-		return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Hand, theme.Foreground, 22), widget.NewText(i18n.T("projector.speaks", v.SpeakerName), widget.StyleStrong))}
-	}
 	if v.PresenterName == "" {
 		return nil
 	}
@@ -319,9 +317,9 @@ func (p *Page) speakerLabel() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Presentation, theme.Foreground, 22), widget.NewText(i18n.T(who, v.PresenterName), widget.StyleStrong))}
 }
 
-// footer shows the time and the connection state on screens without a page.
+// footer shows the speakers, the time and the connection state on screens without a page.
 func (p *Page) footer() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.Column(0)}
+	objects := []fyne.CanvasObject{p.floorLine()}
 	if mark := display.ConnectionChip(p.projectorView.Status); mark != nil {
 		objects = append(objects, mark)
 	}

@@ -32,9 +32,9 @@ func (r *Page) topBar() fyne.CanvasObject {
 	middle := r.tabs.buildStrip()
 	switch {
 	case r.annotator.usesCompactToolbar():
-		return bar.NewHeader(bar.CompactHeight, i18n.T("agenda.title"), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()), bar.NewItem(display.ConnectionChip(r.readerView.Status)))
+		return bar.NewHeader(bar.CompactHeight, i18n.T("agenda.title"), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()), bar.NewItem(display.ConnectionChip(r.readerView.Status)), r.waitingForChair())
 	case r.annotator.usesPenBars():
-		return bar.NewHeader(bar.CompactHeight, "", r.leaveReader, nil, r.annotator.topBarItems()...).WithLeadingItems(2)
+		return bar.NewHeader(bar.CompactHeight, "", r.leaveReader, nil, append(r.annotator.topBarItems(), r.waitingForChair())...).WithLeadingItems(2)
 	case middle != nil || r.barTitle() == "":
 	case r.isNarrowReader():
 		middle = bar.NewTitle(r.readerView.Document.Title, r.barTitle())
@@ -47,7 +47,7 @@ func (r *Page) topBar() fyne.CanvasObject {
 	for _, o := range r.statusChips() {
 		items = append(items, bar.NewItem(o))
 	}
-	return bar.NewHeader(bar.CompactHeight, i18n.T("agenda.title"), r.leaveReader, middle, items...)
+	return bar.NewHeader(bar.CompactHeight, i18n.T("agenda.title"), r.leaveReader, middle, append(items, r.waitingForChair())...)
 }
 
 // panelCoversPage reports whether an open panel replaces the page.
@@ -100,9 +100,6 @@ func (r *Page) statusChips() []fyne.CanvasObject {
 	}
 	if left := r.annotator.buildOldVersionNotesButton(); left != nil {
 		out = append(out, left)
-	}
-	if requestsButton := r.presenterRequestsButton(); requestsButton != nil {
-		out = append(out, requestsButton)
 	}
 	return out
 }

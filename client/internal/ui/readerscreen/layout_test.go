@@ -33,7 +33,7 @@ func TestReaderFitsSmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	following, alone, presenter := screentest.ViewFollowingPresenter(), screentest.ViewReadingIndependently(), presenterView()
 	asked := following
-	asked.PresenterRequestCount, asked.CanWithdrawPresenterRequest = 2, true
+	asked.Waiting, asked.CanWithdrawPresenterRequest = screentest.SampleWaiting(), true
 	for name, c := range map[string]struct {
 		view  reader.View
 		panel sidePanelKind

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/waitingbar"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -25,12 +26,12 @@ func TestChairSeesPresenterRequestsInReader(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	s.OpenReader("m")
-	if s.TapIcon(i18n.T("presenter.wishes", 2)) {
+	if len(screentest.FindAll[*waitingbar.Bar](s)) > 0 {
 		t.Fatal("the button is shown without any request")
 	}
-	f.ReaderView.PresenterRequestCount = 2
+	f.ReaderView.Waiting = screentest.SampleWaiting()
 	s.Update()
-	if !s.TapIcon(i18n.T("presenter.wishes", 2)) || opened != "m" {
+	if screentest.FindAll[*waitingbar.Bar](s)[0].Tapped(nil); opened != "m" {
 		t.Error("one tap does not open the chair's console")
 	}
 }

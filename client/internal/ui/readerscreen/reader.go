@@ -378,8 +378,8 @@ func (r *Page) cornerIndicators() []fyne.CanvasObject {
 	if r.meetingChanges.hasMeetingEnded(r.readerView.Phase) {
 		out = append(out, widget.NewChip(meetingEndedLabel(r.readerView.Phase), widget.ChipNeutral))
 	}
-	if requestsButton := r.presenterRequestsButton(); requestsButton != nil {
-		out = append(out, requestsButton)
+	if forms := r.waitingForChair(); forms[0] != nil {
+		out = append(out, forms[len(forms)-1])
 	}
 	return out
 }

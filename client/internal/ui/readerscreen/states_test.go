@@ -107,7 +107,7 @@ func screenCases(t *testing.T) []screentest.Case {
 		{"reader-ended-vi", with(reader.View{Phase: meeting.Closed}), screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
 		{"reader-wishes-vi-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.ReaderView.PresenterRequestCount, f.ReaderView.CanWithdrawPresenterRequest = 2, true
+			f.ReaderView.Waiting, f.ReaderView.CanWithdrawPresenterRequest = screentest.SampleWaiting(), true
 			return f
 		}, screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
 		{"reader-two-vi", func() *screentest.Fake {

@@ -1,11 +1,9 @@
 package readerscreen
 
 import (
-	"fyne.io/fyne/v2"
-
-	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/waitingbar"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -55,15 +53,12 @@ func meetingEndedLabel(p meeting.Phase) string {
 	return ""
 }
 
-// presenterRequestsButton returns a button that shows how many people are asking to present. The button opens the
-// chair's console. The result is nil if the user has no such requests to answer.
-func (r *Page) presenterRequestsButton() fyne.CanvasObject {
-	if r.readerView.PresenterRequestCount == 0 || r.ShowChairConsole == nil {
-		return nil
+// waitingForChair returns the forms of the bar that shows what waits for the chair and opens the console.
+func (r *Page) waitingForChair() bar.Item {
+	if r.ShowChairConsole == nil {
+		return bar.Item{nil}
 	}
-	b := widget.NewIconButton(icons.Hand, i18n.T("presenter.wishes", r.readerView.PresenterRequestCount), r.goToChairConsole).WithLabelBeside()
-	b.SetSelected(true)
-	return b
+	return waitingbar.HeaderItem(waitingbar.Entries(r.readerView.Waiting, len(r.lastModel.Announcements)), r.goToChairConsole)
 }
 
 // goToChairConsole opens the chair's console, or returns to it if the reader was opened from there.

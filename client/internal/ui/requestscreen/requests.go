@@ -47,6 +47,19 @@ func serviceRequestStateLabel(c secretariat.ServiceRequest) string {
 	return i18n.T("call.state." + string(c.State))
 }
 
+// PendingCallsSection returns a banner with the oldest pending assistance request, for screens on which a secretary
+// stays for long. Its button opens the list of requests. The section is empty if nobody waits.
+func (a *Area) PendingCallsSection(meetingID string) display.Section {
+	calls := a.Requests.AssistanceRequests(meetingID).OpenRequests
+	return display.Section{Model: calls, Draw: func() []fyne.CanvasObject {
+		if len(calls) == 0 {
+			return nil
+		}
+		text := display.JoinWithDots(i18n.N("call.waiting", len(calls)), serviceRequestKindLabel(calls[0].Kind), calls[0].Requester.Name)
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, text, i18n.T("common.open"), func() { a.Open(meetingID) })}
+	}}
+}
+
 // AnnouncementBanner returns a banner for the oldest announcement that is not dismissed, or nil.
 func (a *Area) AnnouncementBanner(meetingID string) fyne.CanvasObject {
 	all := a.Requests.Announcements(meetingID)
@@ -54,7 +67,7 @@ func (a *Area) AnnouncementBanner(meetingID string) fyne.CanvasObject {
 		return nil
 	}
 	n := all[0]
-	return widget.NewBanner(widget.BannerNotice, i18n.T("notice.from", n.SenderName, n.Text), i18n.T("notice.read"), func() {
+	return widget.NewBanner(widget.BannerNotice, display.AnnouncementText(n), i18n.T("notice.read"), func() {
 		a.Requests.DismissAnnouncement(meetingID, n.ID)
 		a.Shell.Update()
 	})

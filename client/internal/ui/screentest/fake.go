@@ -53,6 +53,8 @@ type Fake struct {
 	ReaderView            reader.View
 	SearchView            reader.SearchView
 	MeetingSearchView     reader.MeetingSearchView
+	InOtherSitting        bool
+	ParticipantRows       []speakers.Participant
 	BookmarkRows          []reader.Bookmark
 	LastPageRead          int
 	Doc                   *FakeDocument

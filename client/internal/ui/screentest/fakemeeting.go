@@ -41,8 +41,8 @@ func (f *Fake) RequestToSpeak(_ string, person meeting.PersonID, kind floor.Kind
 	return f.recordCommand("speak %s%s", person, kind)
 }
 
-func (f *Fake) WithdrawRequestToSpeak(string, meeting.PersonID) error {
-	return f.recordCommand("drop speak")
+func (f *Fake) WithdrawRequestToSpeak(_ string, _ meeting.PersonID, kind floor.Kind) error {
+	return f.recordCommand("drop speak %s", kind)
 }
 
 func (f *Fake) EndSpeech(string, meeting.PersonID) error { return f.recordCommand("end speech") }

@@ -110,7 +110,7 @@ func FakeWithExtremeData() *Fake {
 	f.ReaderView = ViewReadingIndependently()
 	f.ReaderView.IsInPresentedDocument, f.ReaderView.ItemRow, f.ReaderView.Document, f.ReaderView.Presenting = false, items[1], items[1].Documents[1], f.MeetingView.Presenting
 	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.PageCount, f.ReaderView.HasNewerVersion, f.ReaderView.ReadingAheadForbidden, f.ReaderView.LastAllowedPage = 4999, 4999, 5000, true, true, 5000
-	f.ReaderView.CanWithdrawPresenterRequest, f.ReaderView.PresenterRequestCount, f.ReaderView.Status.ConnState, f.ReaderView.CanTakePresenterRole = true, 99, session.ConnOffline, true
+	f.ReaderView.CanWithdrawPresenterRequest, f.ReaderView.Waiting.PresenterRequests, f.ReaderView.Status.ConnState, f.ReaderView.CanTakePresenterRole = true, 99, session.ConnOffline, true
 	f.Doc.PageCount = 5000
 	f.SearchView = SampleSearchResults()
 	for g := range f.SearchView.Groups {

@@ -52,6 +52,8 @@ type Shell struct {
 	lastDrawnModel any // model of the top view when it was last drawn; nil forces a redraw
 
 	content            *fyne.Container
+	footer             *pane.Component
+	contentWithFooter  *fyne.Container
 	toast              *toast
 	prompts            []floatingPrompt
 	unencryptedWarning *widget.Banner   // nil if the connection is encrypted
@@ -70,6 +72,8 @@ type Shell struct {
 func New(services Services, window fyne.Window, options Options) *Shell {
 	s := &Shell{Window: window, Options: options, Drafts: services.Drafts, services: services, prefs: options.Preferences,
 		content: container.New(pane.FillLayout{}), toast: newToast(), afterUpdateCallback: make(chan func(), 1)}
+	s.footer = pane.NewComponent()
+	s.contentWithFooter = widget.WithNotices(s.content, s.footer.Object())
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	i18n.SetLanguage(s.prefs.Language)
 	s.ApplyTheme(0)
@@ -82,7 +86,7 @@ func (s *Shell) Start(router Router, ballot BallotOverlay) {
 	s.router, s.ballotOverlay = router, ballot
 	s.Window.SetPadded(false)
 	s.ballotLayout = &ballotBarLayout{shell: s}
-	s.ballotLayout.box = container.New(s.ballotLayout, s.content, s.ballotLayer())
+	s.ballotLayout.box = container.New(s.ballotLayout, s.contentWithFooter, s.ballotLayer())
 	layers := []fyne.CanvasObject{s.ballotLayout.box}
 	for _, p := range s.prompts {
 		layers = append(layers, p.layer)

@@ -133,6 +133,7 @@ func (s *Shell) Refresh() {
 	if len(s.viewStack) == 0 {
 		return
 	}
+	s.refreshFooter()
 	m := s.TopView().Model()
 	if s.lastDrawnModel != nil && reflect.DeepEqual(m, s.lastDrawnModel) {
 		return

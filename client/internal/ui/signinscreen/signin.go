@@ -2,6 +2,7 @@ package signinscreen
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -209,10 +210,20 @@ func (v *signInPage) errorBanner() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(v.signInView.ErrorCode), "", nil)}
 }
 
+// accountsToList returns the accounts to choose from. A device that is started as the projector lists only the
+// projector accounts, if the room has any; the others are found by searching.
+func (v *signInPage) accountsToList() []device.PersonRow {
+	projectors := slices.DeleteFunc(slices.Clone(v.signInView.People), func(p device.PersonRow) bool { return !p.IsProjector })
+	if v.Shell.Options.ShowProjectorView && len(projectors) > 0 && v.query == "" {
+		return projectors
+	}
+	return v.signInView.People
+}
+
 func (v *signInPage) nameCards() []fyne.CanvasObject {
 	var people, screens []fyne.CanvasObject
 	hidden := 0
-	for _, p := range text.FilterByName(v.signInView.People, v.query, personSearchText) {
+	for _, p := range text.FilterByName(v.accountsToList(), v.query, personSearchText) {
 		if len(people)+len(screens) == maxNamesListed {
 			hidden++
 			continue

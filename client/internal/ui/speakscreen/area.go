@@ -1,5 +1,5 @@
-// Package speakscreen implements a participant's requests to speak and written questions. The chair's side is in
-// package floorscreen.
+// Package speakscreen implements a participant's requests to speak and written questions, and the overview of the
+// speakers, participants and remaining time. The chair's side is in package floorscreen.
 package speakscreen
 
 import (
@@ -45,7 +45,10 @@ type SpeakerService interface {
 	Floor(meetingID string) speakers.SpeakerQueueView
 	SpeakerCandidates(meetingID string) []device.PersonRow
 	RequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
-	WithdrawRequestToSpeak(meetingID string, person meeting.PersonID) error
+	SetTopic(meetingID, topic string) error
+	WithdrawRequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
+	Participants(meetingID string) []speakers.Participant
+	CountParticipants(meetingID string) int
 	EndSpeech(meetingID string, person meeting.PersonID) error
 	Questions(meetingID string) speakers.QuestionsView
 	QuestionAddressees(meetingID string) []device.PersonRow

@@ -7,9 +7,12 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/floor"
 )
 
@@ -70,7 +73,7 @@ func (s *floorControls) Banner() fyne.CanvasObject {
 	if mine == "" {
 		return nil
 	}
-	return widget.NewBanner(widget.BannerNotice, mine, i18n.T("floor.done"), func() { s.Shell.ShowCommandResult(s.Speakers.EndSpeech(s.meetingID, "")) })
+	return widget.NewBanner(widget.BannerNotice, display.JoinWithDots(mine, display.MeetingAndItem("", s.floorView.ItemNumber)), i18n.T("floor.done"), func() { s.Shell.ShowCommandResult(s.Speakers.EndSpeech(s.meetingID, "")) })
 }
 
 // Button returns the button that asks to speak or shows the queue position, or nil if the user cannot ask.
@@ -120,32 +123,60 @@ func (s *floorControls) requestToSpeak(kind floor.Kind) {
 	}
 }
 
-// showOptions shows the queue position and lets the user change the kind of request or withdraw it.
+// showOptions shows the queue position and lets the user add a topic, change the kind of request or withdraw it.
 func (s *floorControls) showOptions() {
+	v := s.floorView
 	var popup *widget.Dialog
-	title := i18n.T("floor.closed")
-	if s.floorView.QueuePosition > 0 {
-		title = i18n.T("floor.turn", s.floorView.QueuePosition)
-	}
-	objects := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading)}
-	if s.floorView.QueuePosition > 0 {
-		objects = append(objects, widget.NewText(i18n.T("floor.change"), widget.StyleSecondary))
-	}
-	add := func(key string, icon icons.Name, do func()) {
-		objects = append(objects, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
+	button := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
+		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
 			popup.Hide()
 			do()
-		}).WithIcon(icon))
+		}).WithIcon(icon)
 	}
-	for _, kind := range []floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder} {
-		if kind != s.floorView.RequestKind && (kind == floor.PointOfOrder || !s.floorView.QueueClosed) {
-			add("floor.kind."+string(kind), icons.Hand, func() { s.requestToSpeak(kind) })
+	withdraw := func(key string, kind floor.Kind) fyne.CanvasObject {
+		return button(key, icons.X, func() { s.Shell.ShowCommandResult(s.Speakers.WithdrawRequestToSpeak(s.meetingID, "", kind)) })
+	}
+	title := i18n.T("floor.closed")
+	if v.QueuePosition > 0 {
+		title = i18n.T("floor.turn", v.QueuePosition)
+	}
+	objects := []fyne.CanvasObject{widget.Column(2, widget.NewText(display.MeetingAndItem(v.MeetingTitle, v.ItemNumber), widget.StyleSecondary), widget.NewText(title, widget.StyleHeading))}
+	if v.QueuePosition > 0 {
+		objects = append(objects, s.topicField(func() { popup.Hide() }, func() { popup.Refresh() }))
+	}
+	hasOrdinaryRequest := v.QueuePosition > 0 && v.RequestKind != floor.PointOfOrder
+	for _, kind := range []floor.Kind{floor.NewPoint, floor.Reply} {
+		if kind != v.RequestKind && (hasOrdinaryRequest || !v.QueueClosed) {
+			objects = append(objects, button("floor.kind."+string(kind), icons.Hand, func() { s.requestToSpeak(kind) }))
 		}
 	}
-	if s.floorView.CanWithdrawRequest {
-		add("floor.withdraw", icons.X, func() { s.Shell.ShowCommandResult(s.Speakers.WithdrawRequestToSpeak(s.meetingID, "")) })
+	if v.HasPointOfOrder {
+		objects = append(objects, withdraw("floor.withdraw_order", floor.PointOfOrder))
+	} else {
+		objects = append(objects, button("floor.kind.order", icons.TriangleAlert, func() { s.requestToSpeak(floor.PointOfOrder) }))
 	}
-	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.ButtonBorderless, func() { popup.Hide() }))
-	popup = widget.NewDialog(widget.Column(theme.Gap, objects...), 460)
+	if hasOrdinaryRequest {
+		objects = append(objects, withdraw("floor.withdraw", v.RequestKind))
+	}
+	objects = append(objects, button("overview.title", icons.Users, func() { s.openOverview(s.meetingID) }),
+		widget.NewButton(i18n.T("common.close"), widget.ButtonBorderless, func() { popup.Hide() }))
+	popup = widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 0, widget.Column(theme.Gap, objects...))), 460)
 	popup.ShowOn(s.Shell.Window.Canvas())
+}
+
+// topicField returns the field and the button with which the user says what they want to speak about. onRefused is
+// called after an error has been put under the field.
+func (s *floorControls) topicField(onSent, onRefused func()) fyne.CanvasObject {
+	topic := shell.TextFieldWithDraft{Field: input.NewTextField(i18n.T("floor.topic"), i18n.T("floor.topic_hint"))}
+	topic.Field.SetText(s.floorView.Topic)
+	send := func() {
+		if !topic.SubmitText(floor.MaxTopic, func(text string) error { return s.Speakers.SetTopic(s.meetingID, text) }) {
+			onRefused()
+			return
+		}
+		onSent()
+		s.Shell.ShowToast(i18n.T(s.Agenda.Meeting(s.meetingID).Status.ConfirmationMessageKey("floor.topic_sent")))
+	}
+	topic.Field.OnSubmitted = func(string) { send() }
+	return widget.Column(8, topic.Field, widget.NewButton(i18n.T("floor.topic_send"), widget.ButtonFilled, send).WithIcon(icons.Send), widget.Divider())
 }

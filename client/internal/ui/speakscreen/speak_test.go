@@ -18,7 +18,7 @@ func areaUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*A
 
 var (
 	viewThatAllowsSpeakRequest = speakers.SpeakerQueueView{Item: "i2", CanRequestToSpeak: true, CanRaisePointOfOrder: true}
-	viewOfQueuedSpeaker        = speakers.SpeakerQueueView{Item: "i2", QueuePosition: 3, QueueLength: 5, RequestKind: floor.NewPoint, CanWithdrawRequest: true, CanRaisePointOfOrder: true}
+	viewOfQueuedSpeaker        = speakers.SpeakerQueueView{Item: "i2", MeetingTitle: "Phiên họp thường kỳ tháng 11", ItemNumber: "2", QueuePosition: 3, QueueLength: 5, RequestKind: floor.NewPoint, CanWithdrawRequest: true, CanRaisePointOfOrder: true}
 )
 
 // viewOfCurrentSpeaker returns the view of a user who is speaking and has the given time left.
@@ -72,11 +72,11 @@ func TestRequestToSpeakWithOneTap(t *testing.T) {
 	f.FloorView, f.RecordedCommands = viewOfQueuedSpeaker, nil
 	s.Update()
 	s.Tap(i18n.T("floor.turn", 3))
-	if s.HasRecordedCommand("drop speak") {
+	if s.HasRecordedCommand("drop speak point") {
 		t.Fatal("a single tap withdrew the request")
 	}
 	s.TapDialogButton(i18n.T("floor.withdraw"))
-	if !s.HasRecordedCommand("drop speak") {
+	if !s.HasRecordedCommand("drop speak point") {
 		t.Errorf("commands after withdrawing: %q", f.RecordedCommands)
 	}
 	f.FloorView = viewOfCurrentSpeaker(90 * time.Second)

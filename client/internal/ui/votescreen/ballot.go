@@ -155,6 +155,10 @@ func (b *Ballot) Refresh() {
 		b.updates.markSeen(b.view.VoteRef)
 		b.isShown, b.minimized = false, false
 	}
+	if b.isShown && b.minimized && waitsForEndOfSitting(b.view) {
+		b.keepDraftInMemory()
+		b.isShown = false
+	}
 	if !b.isShown {
 		b.showNextVote()
 	}
@@ -172,21 +176,30 @@ func (b *Ballot) Refresh() {
 	b.storeDraft()
 }
 
+// opensAsBanner reports whether a vote first appears as a banner, so that it covers nothing.
+func opensAsBanner(v votes.BallotView) bool { return v.IsWrittenOpinion || v.UserInOtherSitting }
+
+// waitsForEndOfSitting reports whether a vote stays hidden because the user attends another meeting. A live vote cannot
+// wait, so it still appears as a banner.
+func waitsForEndOfSitting(v votes.BallotView) bool {
+	return v.UserInOtherSitting && (v.IsWrittenOpinion || !v.MayVote)
+}
+
 // showNextVote shows the first vote that needs the user's ballot or has an update for them.
 func (b *Ballot) showNextVote() {
 	for _, v := range b.ballotsByPriority() {
 		if state, over := b.statesOfDismissedVotes[v.VoteRef]; over && state == v.State && !v.MayVote {
 			continue
 		}
-		if b.isSnoozed(v) {
+		if b.isSnoozed(v) || waitsForEndOfSitting(v) {
 			continue
 		}
-		b.isShown, b.minimized, b.reminderCount = true, v.IsWrittenOpinion, v.ReminderCount
+		b.isShown, b.minimized, b.reminderCount = true, opensAsBanner(v), v.ReminderCount
 		b.resumeDraft(v)
 		b.setView(v)
 		return
 	}
-	if v, ok := b.actions.Ballot(b.updates.voteWithUnseenUpdate); ok && b.updates.hasUnseenUpdate() {
+	if v, ok := b.actions.Ballot(b.updates.voteWithUnseenUpdate); ok && b.updates.hasUnseenUpdate() && !v.UserInOtherSitting {
 		b.isShown, b.step, b.minimized, b.storedOpinionDraft = true, stepBallotSent, true, "" // show the result as a banner, so that it does not interrupt
 		b.setView(v)
 	}
@@ -201,7 +214,7 @@ func (b *Ballot) setView(v votes.BallotView) {
 		b.step = stepBallotSent
 	}
 	if v.ReminderCount > b.reminderCount && v.MayVote {
-		b.reminderCount, b.minimized = v.ReminderCount, b.minimized && v.IsWrittenOpinion
+		b.reminderCount, b.minimized = v.ReminderCount, b.minimized && opensAsBanner(v)
 	}
 	b.reminderCount = v.ReminderCount
 }

@@ -8,6 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -88,7 +89,17 @@ func (b *Ballot) header() []fyne.CanvasObject {
 	case b.isNarrowerThan(760), len([]rune(v.Question)) > 160, b.step == stepConfirming:
 		style = widget.StyleHeading
 	}
-	return []fyne.CanvasObject{widget.NewWrappingRow(10, chips...), widget.NewText(v.Question, style)}
+	return []fyne.CanvasObject{widget.NewWrappingRow(10, chips...), b.withOrigin(widget.NewText(v.Question, style), fyne.TextAlignLeading)}
+}
+
+// withOrigin puts the vote's meeting and agenda item above o.
+func (b *Ballot) withOrigin(o fyne.CanvasObject, align fyne.TextAlign) fyne.CanvasObject {
+	if b.view.MeetingTitle == "" {
+		return o
+	}
+	style := widget.StyleSecondary.Colored(theme.SecondaryTextColor)
+	style.Align = align
+	return widget.Column(2, widget.NewText(display.MeetingAndItem(b.view.MeetingTitle, b.view.Item.Number), style), o)
 }
 
 // isNarrowerThan reports whether the window is narrower than the given width (at 100 % scale).
@@ -378,7 +389,7 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 	if help != "" {
 		objects = append(objects, widget.NewText(help, widget.StyleBody.Centered()))
 	}
-	objects = append(objects, widget.NewText(v.Question, widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))
+	objects = append(objects, b.withOrigin(widget.NewText(v.Question, widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)), fyne.TextAlignCenter))
 	if v.OwnBallot != nil && v.BallotState != votes.BallotOnOtherDevice && (v.Mode != poll.Secret || v.BallotState != votes.BallotCounted) {
 		objects = append(objects, widget.NewText(i18n.T("vote.yours", b.selectionText(v.OwnBallot.Marks)), widget.StyleStrong.Centered()))
 	}
@@ -421,7 +432,7 @@ func statusIcon(icon icons.Name, color fyne.ThemeColorName) fyne.CanvasObject {
 // resultPage shows the announced result and whether the user's secret ballot is in the published list.
 func (b *Ballot) resultPage() *overlayPage {
 	v := b.view
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.result"), widget.StyleStrong.Colored(theme.AccentColor)), widget.NewText(v.Question, widget.StyleCardTitle)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.result"), widget.StyleStrong.Colored(theme.AccentColor)), b.withOrigin(widget.NewText(v.Question, widget.StyleCardTitle), fyne.TextAlignLeading)}
 	objects = append(objects, buildVoteResultContent(*v.Result, false, false)...)
 	objects = append(objects, buildBallotListByVoter(b.voterList, *v.Result, nil)...)
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
@@ -473,6 +484,6 @@ func (b *Ballot) buildMinimizedBanner() *overlayPage {
 	if !v.MayVote {
 		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.ButtonOutlined, b.dismiss))
 	}
-	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), widget.NewText(text, widget.StyleStrong))
+	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), b.withOrigin(widget.NewText(text, widget.StyleStrong), fyne.TextAlignLeading))
 	return &overlayPage{widget.Column(8, line, widget.NewWrappingRow(10, buttons...)), nil, widePageWidth}
 }

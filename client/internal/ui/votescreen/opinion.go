@@ -153,9 +153,9 @@ func (b *Ballot) ballotsByPriority() []votes.BallotView {
 	all := slices.Clone(b.actions.ActiveBallots())
 	slices.SortStableFunc(all, func(x, y votes.BallotView) int {
 		switch {
-		case x.IsWrittenOpinion == y.IsWrittenOpinion:
+		case opensAsBanner(x) == opensAsBanner(y):
 			return 0
-		case y.IsWrittenOpinion:
+		case opensAsBanner(y):
 			return -1
 		}
 		return 1
@@ -170,8 +170,8 @@ func (b *Ballot) shouldShowOtherVote() bool {
 	if over && b.minimized && b.updates.hasUnseenUpdate() && b.updates.voteWithUnseenUpdate != b.view.VoteRef {
 		return true // there is a newer result
 	}
-	if !over && !(b.view.IsWrittenOpinion && b.minimized) {
+	if !over && !(opensAsBanner(b.view) && b.minimized) {
 		return false
 	}
-	return slices.ContainsFunc(b.actions.ActiveBallots(), func(v votes.BallotView) bool { return v.MayVote && !v.IsWrittenOpinion && v.VoteRef != b.view.VoteRef })
+	return slices.ContainsFunc(b.actions.ActiveBallots(), func(v votes.BallotView) bool { return v.MayVote && !opensAsBanner(v) && v.VoteRef != b.view.VoteRef })
 }

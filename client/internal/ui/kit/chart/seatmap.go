@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -62,6 +63,7 @@ type SeatMap struct {
 	seats            []Seat
 	focusedSeatIndex int // index of the seat with keyboard focus
 	fitHeight        bool
+	numbersOnly      bool
 }
 
 // These are seat widths at 100 % scale: the minimum that shows a full name, the minimum that shows the given name, and
@@ -129,6 +131,18 @@ func (m *SeatMap) FitHeight() *SeatMap {
 	return m
 }
 
+// FitsFullNames reports whether a map made with FitHeight shows every name in full at the given size.
+func (m *SeatMap) FitsFullNames(size fyne.Size) bool {
+	c := m.computeCellLayout(size)
+	return !c.hideNames && !slices.ContainsFunc(m.seats, func(s Seat) bool { return m.nameText(s, c).Text() != s.Name })
+}
+
+// WithNumbersOnly makes the seats show their numbers instead of names, for a map with a list of names beside it.
+func (m *SeatMap) WithNumbersOnly() *SeatMap {
+	m.numbersOnly = true
+	return m
+}
+
 // seatCellLayout is the grid of a map: the seat size and the origin. Small seats show no names.
 type seatCellLayout struct {
 	seatWidth, seatHeight, left, top float32
@@ -149,7 +163,9 @@ func (m *SeatMap) computeCellLayout(size fyne.Size) seatCellLayout {
 			c.seatHeight = max(c.seatHeight, m.headerHeight()+m.nameText(s, c).HeightFor(c.seatWidth-m.namePadding())+theme.Scaled(10))
 		}
 	}
-	if c.hideNames && !m.fitHeight {
+	if m.numbersOnly {
+		c.hideNames, c.seatWidth = true, min(c.seatWidth, 1.5*c.seatHeight)
+	} else if c.hideNames && !m.fitHeight {
 		c.seatHeight = c.seatWidth
 	} else if c.hideNames {
 		c.seatWidth = c.seatHeight
@@ -225,6 +241,9 @@ func (m *SeatMap) CreateRenderer() fyne.WidgetRenderer {
 // buildSeat returns the canvas objects of one seat.
 func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasObject {
 	x, y, w, h := c.left+(s.X-0.5)*c.seatWidth, c.top+(s.Y-0.5)*c.seatHeight, c.seatWidth, c.seatHeight
+	if number := m.numberThatFits(s, c); number != nil {
+		return buildNumberedSeat(s, number, x, y, w, h)
+	}
 	look, box := seatStyles[s.State], render.NewRect()
 	small, few := c.hideNames, len(m.seats) <= maxSeatsWithIcons
 	gap := min(theme.Scaled(4), w*0.1)
@@ -263,4 +282,26 @@ func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasOb
 	render.Place(sign, x+w-m.namePadding()-side, y+theme.Scaled(7), side, side)
 	render.Place(name, x+m.namePadding()/2, y+m.headerHeight(), w-m.namePadding(), name.HeightFor(w-m.namePadding()))
 	return []fyne.CanvasObject{box, number, sign.Raster, name}
+}
+
+// numberThatFits returns the seat's number if the map shows only numbers and the seat is large enough, or else nil.
+func (m *SeatMap) numberThatFits(s Seat, c seatCellLayout) *canvas.Text {
+	if !m.numbersOnly {
+		return nil
+	}
+	number := &canvas.Text{}
+	widget.SetCanvasText(number, strconv.Itoa(s.Number), widget.Style{Size: theme.SmallTextSize, Bold: true, Color: seatStyles[s.State].ink})
+	if size := number.MinSize(); size.Width > c.seatWidth || size.Height > c.seatHeight {
+		return nil
+	}
+	return number
+}
+
+// buildNumberedSeat returns a seat that shows only its number. The state's icon is in the list of names.
+func buildNumberedSeat(s Seat, number *canvas.Text, x, y, w, h float32) []fyne.CanvasObject {
+	look, box, gap, size := seatStyles[s.State], render.NewRect(), theme.Scaled(1.5), number.MinSize()
+	render.StyleRect(box, look.fill, look.border, 1.5, 4)
+	render.Place(box, x+gap, y+gap, w-2*gap, h-2*gap)
+	render.Place(number, x+(w-size.Width)/2, y+(h-size.Height)/2, size.Width, size.Height)
+	return []fyne.CanvasObject{box, number}
 }

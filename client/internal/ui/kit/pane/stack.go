@@ -30,6 +30,9 @@ type Page struct {
 
 // Stack is a navigation stack of pages over a base screen. Only the top page is visible.
 type Stack struct {
+	// OnTopChanged is called after another page has come to the top. It may be nil.
+	OnTopChanged func()
+
 	container *fyne.Container
 	basePage  Page
 	pages     []Page
@@ -143,6 +146,9 @@ func (s *Stack) show() {
 	}
 	top := s.top()
 	s.container.Objects = []fyne.CanvasObject{top.Object}
+	if s.OnTopChanged != nil {
+		s.OnTopChanged()
+	}
 	s.container.Refresh()
 	switch {
 	case top.hadFocus && !fyne.CurrentDevice().IsMobile(): // do not open the on-screen keyboard unasked

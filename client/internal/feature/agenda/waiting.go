@@ -1,0 +1,93 @@
+package agenda
+
+import (
+	"maps"
+	"slices"
+
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+)
+
+// WaitingForChair summarises what needs the chair's attention in a sitting. It is zero unless the user runs the sitting.
+type WaitingForChair struct {
+	Meeting    string
+	ItemNumber string // of the running item, or ""
+	// RequestsToSpeak counts the speaker queue, including its PointsOfOrder. NextSpeaker is the first name in it.
+	RequestsToSpeak, PointsOfOrder int
+	NextSpeaker                    string
+	// Questions counts the unanswered questions, and PresenterRequests the requests to present.
+	Questions, PresenterRequests int
+	// VoteOpen is true while a vote on the running item accepts ballots. VotedCount of VoterCount people have voted.
+	VoteOpen               bool
+	VotedCount, VoterCount int
+}
+
+// HasPeople reports whether anybody would lose their turn if the chair left the running item.
+func (w WaitingForChair) HasPeople() bool {
+	return w.RequestsToSpeak+w.Questions+w.PresenterRequests > 0
+}
+
+// WaitingForChair returns what waits for the user as the chair of this meeting.
+func (c MeetingContext) WaitingForChair() WaitingForChair {
+	s := c.State
+	if !IsSittingInProgress(s.Phase) || !s.MayChair(c.Me) {
+		return WaitingForChair{}
+	}
+	out := WaitingForChair{Meeting: c.ID}
+	if s.Current == "" {
+		return out
+	}
+	content := s.Contents[s.Current]
+	queue := content.Floor.Requests
+	out.ItemNumber, out.RequestsToSpeak = s.ItemNumber(s.Current), len(queue)
+	out.Questions, out.PresenterRequests = content.Floor.CountOpenQuestions(), len(content.PresenterRequests)
+	if len(queue) > 0 {
+		out.NextSpeaker = c.PersonName(queue[0].Person)
+	}
+	for _, r := range queue {
+		if r.Kind == floor.PointOfOrder {
+			out.PointsOfOrder++
+		}
+	}
+	if v, ok := content.ActiveVote(); ok && !v.Plan.InAdvance {
+		out.VoteOpen, out.VotedCount, out.VoterCount = true, v.Voted.Len(), len(v.Roll.Voters)+len(v.Roll.Late)
+	}
+	return out
+}
+
+// WaitingForChair returns what waits for the user in the sitting that they attend, if they run it.
+func (svc *Service) WaitingForChair() WaitingForChair {
+	v := svc.device.SessionView()
+	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
+		if w := NewMeetingContext(v, id, svc.device.Now()).WaitingForChair(); w.Meeting != "" && !svc.IsInOtherSitting(id) {
+			return w
+		}
+	}
+	return WaitingForChair{}
+}
+
+// IsInOtherSitting reports whether the user attends a sitting of a meeting other than the given one, whose prompts must
+// then not interrupt. With the ID "", it reports whether the user attends any sitting. It is false for a meeting that
+// the user has opened on the screen.
+func (svc *Service) IsInOtherSitting(meetingID string) bool {
+	login := svc.device.CurrentLogin()
+	v, now := svc.device.SessionView(), svc.device.Now()
+	return isInOtherSitting(NewMeetingContext(v, meetingID, now), func(id string) bool { return login != nil && login.IsMeetingDisplayed(id) })
+}
+
+func isInOtherSitting(c MeetingContext, isDisplayed func(meetingID string) bool) bool {
+	if isDisplayed(c.ID) {
+		return false
+	}
+	attends := func(s meeting.State) bool {
+		_, invited := s.People[c.Me]
+		return invited && !s.IsAway(c.Me) && len(s.Sittings) > 0 && c.Now.Sub(s.Sittings[len(s.Sittings)-1].Started) < maxSittingDuration
+	}
+	inThisSitting := IsSittingInProgress(c.State.Phase) && attends(c.State)
+	for id, s := range c.View.Meetings {
+		if id != c.ID && IsSittingInProgress(s.Phase) && (isDisplayed(id) || attends(s) && !inThisSitting) {
+			return true
+		}
+	}
+	return false
+}

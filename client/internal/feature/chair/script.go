@@ -1,0 +1,14 @@
+package chair
+
+import "phonghop/shared/domain/meeting"
+
+// Script returns the chair's script for an item, and whether the user may change it.
+func (svc *Service) Script(meetingID string, item meeting.ItemID) (text string, canEdit bool) {
+	c := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	return c.State.Scripts[item], c.WouldAcceptCommand(meeting.SetScript{Item: item})
+}
+
+// SetScript replaces the chair's script for an item. An empty text removes it.
+func (svc *Service) SetScript(meetingID string, item meeting.ItemID, text string) error {
+	return svc.device.Submit(meetingID, item, meeting.SetScript{Item: item, Text: text})
+}

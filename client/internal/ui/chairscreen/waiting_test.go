@@ -1,0 +1,86 @@
+package chairscreen
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+func showsTextContaining(c fyne.Canvas, part string) bool {
+	return slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return strings.Contains(x.Text(), part) })
+}
+
+func TestEveryWayOfLeavingAnItemAsksOnce(t *testing.T) {
+	current := viewOfMeetingInProgress().Items[1].Title
+	for _, c := range []struct {
+		command, card, menu, button string
+		lastItem                    bool
+	}{
+		{command: "do next i3", button: i18n.T("chair.next_item", 3)},
+		{command: "do end i2", button: i18n.T("chair.end_item", 2), lastItem: true},
+		{command: "go back", button: i18n.T("chair.undo")},
+		{command: "start i3", card: longTitle, button: i18n.T("chair.start_item", 3)},
+		{command: "suspend i2", card: current, button: i18n.T("chair.suspend_item")},
+		{command: "end i2", card: current, button: i18n.T("chair.end_item", 2)},
+		{command: "postpone i2: hết giờ", card: current, button: i18n.T("chair.postpone")},
+		{command: "withdraw i2: hết giờ", card: current, button: i18n.T("chair.withdraw")},
+		{command: "end sitting", menu: i18n.T("common.more"), button: i18n.T("chair.end_sitting")},
+		{command: "close", menu: i18n.T("common.more"), button: i18n.T("chair.close_meeting")},
+	} {
+		v := viewAfterMovingToNextItem()
+		v.Waiting = agenda.WaitingForChair{Meeting: "m", ItemNumber: "2", RequestsToSpeak: 1, NextSpeaker: "Lê Thu Hà"}
+		if c.lastItem {
+			v.NextStep = chair.Step{Kind: chair.StepEndLastItem, LabelTranslationKey: "chair.end_item", LabelArgs: []string{"2"}, Item: "i2", Enabled: true}
+		}
+		t.Run(c.command, func(t *testing.T) {
+			runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, on fyne.Canvas) {
+				if c.card != "" {
+					openCard(t, on, c.card)
+				} else if c.menu != "" {
+					pressButton(t, on, c.menu)
+				}
+				pressButton(t, on, c.button)
+				if len(r.recordedCommands) > 0 || !showsTextContaining(on, i18n.T("waiting.in_item", 2)) {
+					t.Fatalf("the chair was not told who waits; commands: %q", r.recordedCommands)
+				}
+				for _, field := range findAll[*input.TextField](on) {
+					field.SetText("hết giờ")
+				}
+				pressButton(t, on, c.button)
+				if !slices.Equal(r.recordedCommands, []string{c.command}) {
+					t.Errorf("commands after one confirmation: %q", r.recordedCommands)
+				}
+			})
+		})
+	}
+}
+
+func TestScriptIsWrittenOnTheItemPageAndShownWhileTheItemRuns(t *testing.T) {
+	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
+		const script = "Mời Sở Tài chính trình bày trong 10 phút."
+		r.scripts, r.err = map[meeting.ItemID]string{}, device.NewError("bad_state")
+		s.openItem("i2")
+		pressButton(t, c, i18n.T("script.write"))
+		findAll[*input.TextField](c)[0].SetText(script)
+		pressButton(t, c, i18n.T("common.save"))
+		if fields := findAll[*input.TextField](c); len(fields) != 1 || fields[0].Text() != script {
+			t.Fatal("the text is lost after a refusal")
+		}
+		r.err = nil
+		pressButton(t, c, i18n.T("common.save"))
+		s.Back()
+		if s.pageStack.Depth() != 0 || !hasExactText(c, script) {
+			t.Error("the console does not show the script of the running item")
+		}
+	})
+}

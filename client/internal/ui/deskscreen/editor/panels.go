@@ -1,0 +1,41 @@
+package editor
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// JoinPanels returns a panel that shows the given panels one below the other.
+func JoinPanels(panels ...VotesPanel) VotesPanel { return joinedPanels(panels) }
+
+type joinedPanels []VotesPanel
+
+func (j joinedPanels) Attach(stack *pane.Stack) {
+	for _, p := range j {
+		p.Attach(stack)
+	}
+}
+
+func (j joinedPanels) Object() fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	for _, p := range j {
+		objects = append(objects, p.Object())
+	}
+	return widget.Column(10, objects...)
+}
+
+func (j joinedPanels) Refresh(meetingID string, item agenda.ItemRow) (rebuilt bool) {
+	for _, p := range j {
+		rebuilt = p.Refresh(meetingID, item) || rebuilt
+	}
+	return rebuilt
+}
+
+func (j joinedPanels) Close() {
+	for _, p := range j {
+		p.Close()
+	}
+}

@@ -1,0 +1,24 @@
+package shell
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+)
+
+// FooterProvider is a Router that shows a row below the top view.
+type FooterProvider interface {
+	// Footer returns the row's model and the function that builds the row, which may return nil. It is called while a
+	// user is signed in.
+	Footer() (model any, build func() fyne.CanvasObject)
+}
+
+func (s *Shell) refreshFooter() {
+	model, build := any(nil), func() fyne.CanvasObject { return nil }
+	if p, ok := s.router.(FooterProvider); ok && s.signInStage == device.StageSignedIn {
+		model, build = p.Footer()
+	}
+	if s.footer.RebuildIfChanged(model, build) {
+		s.contentWithFooter.Layout.Layout(s.contentWithFooter.Objects, s.contentWithFooter.Size())
+	}
+}

@@ -1,0 +1,74 @@
+package speakscreen
+
+import (
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+)
+
+func fakeInDiscussion() *screentest.Fake {
+	f, people := fakeDelegate(viewOfQueuedSpeaker), screentest.SamplePeople()
+	f.FloorView.QueueLength, f.FloorView.Speaker = 2, speakers.Speaker{PersonRow: people[1], Remaining: 200 * time.Second, HasTimeLimit: true}
+	f.FloorView.Queue = []speakers.WaitingSpeaker{{PersonRow: people[2], Kind: floor.PointOfOrder}, {PersonRow: people[3], Kind: floor.NewPoint, Topic: "Vốn đầu tư công"}}
+	f.ParticipantRows = []speakers.Participant{{PersonRow: people[0], Roles: []meeting.Role{meeting.Chair}, Present: true}, {PersonRow: people[1]}}
+	return f
+}
+
+func TestMemberSeesSpeakersParticipantsAndTimeLeft(t *testing.T) {
+	f := fakeInDiscussion()
+	f.MeetingView.Items[1].UsedTime, f.MeetingView.Items[1].PlannedTime = 18*time.Minute, 30*time.Minute
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.Pop()
+	s.OpenAgenda("m")
+	s.AssertScreenshot("overview-card-vi")
+	s.Tap(i18n.T("overview.title"))
+	s.AssertScreenshot("overview-vi")
+	for _, want := range []string{i18n.T("overview.left", 12, 30), i18n.T("floor.left", "3:20"), f.FloorView.Queue[0].Name, "Vốn đầu tư công", f.ParticipantRows[0].Name} {
+		if !s.ShowsText(want) {
+			t.Errorf("%q is not shown", want)
+		}
+	}
+}
+
+func TestOverviewFitsSmallPhone(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	screentest.AssertFitsSmallPhone(t, "overview", fakeInDiscussion, func(s *screentest.Harness) { areaUnderTest(s).openOverview("m") })
+}
+
+func TestTopicAndPointOfOrderAreAddedToARequest(t *testing.T) {
+	f := fakeInDiscussion()
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
+	s.OpenAgenda("m")
+	controls := areaUnderTest(s).NewFloorControls("m").(*floorControls)
+	openOptions := func() {
+		controls.Model()
+		controls.showOptions()
+	}
+	openOptions()
+	s.AssertScreenshot("speak-sheet-vi-phone")
+	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
+		if field, ok := o.(*input.TextField); ok {
+			field.SetText("Vốn đầu tư công")
+		}
+	}
+	s.TapDialogButton(i18n.T("floor.topic_send"))
+	openOptions()
+	s.TapDialogButton(i18n.T("floor.kind.order"))
+	f.FloorView.HasPointOfOrder = true
+	openOptions()
+	s.TapDialogButton(i18n.T("floor.withdraw_order"))
+	for _, want := range []string{"topic Vốn đầu tư công", "speak order", "drop speak order"} {
+		if !s.HasRecordedCommand(want) {
+			t.Errorf("commands %q lack %q", f.RecordedCommands, want)
+		}
+	}
+}

@@ -1,0 +1,231 @@
+// Package waitingbar shows the chair what waits for them: requests to speak and to present, questions, announcements
+// and the progress of a vote. Entries builds the list, and Bar shows it in one touch target's height at any width.
+package waitingbar
+
+import (
+	"fmt"
+	"math"
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/bar"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Kind is the subject of an Entry.
+type Kind int
+
+// Kinds of entry, in display order.
+const (
+	RequestsToSpeak Kind = iota
+	Questions
+	PresenterRequests
+	Announcements
+	Vote
+)
+
+// detail selects how much text an entry shows.
+type detail int
+
+const (
+	withNames detail = iota
+	withWords
+	countsOnly
+)
+
+// Entry is one kind of thing that waits.
+type Entry struct {
+	Kind   Kind
+	icon   icons.Name
+	labels [countsOnly + 1]string
+}
+
+// Label returns the entry's name and count.
+func (e Entry) Label() string { return e.labels[withWords] }
+
+// Entries lists what waits, given the number of unread announcements. It returns nil unless the user runs a sitting.
+func Entries(w agenda.WaitingForChair, announcements int) (out []Entry) {
+	if w.Meeting == "" {
+		return nil
+	}
+	add := func(kind Kind, icon icons.Name, key, count string) {
+		if count != "0" {
+			out = append(out, Entry{kind, icon, [...]string{i18n.T(key, count), i18n.T(key, count), count}})
+		}
+	}
+	add(RequestsToSpeak, icons.Hand, "waiting.hands", strconv.Itoa(w.RequestsToSpeak))
+	if w.PointsOfOrder > 0 {
+		out[0].icon, out[0].labels[withNames] = icons.TriangleAlert, i18n.JoinWithDots(out[0].Label(), i18n.T("waiting.order", w.NextSpeaker))
+	} else if w.RequestsToSpeak > 0 {
+		out[0].labels[withNames] = i18n.JoinWithDots(out[0].Label(), w.NextSpeaker)
+	}
+	add(Questions, icons.Send, "waiting.questions", strconv.Itoa(w.Questions))
+	add(PresenterRequests, icons.Presentation, "waiting.presenters", strconv.Itoa(w.PresenterRequests))
+	add(Announcements, icons.Bell, "waiting.notices", strconv.Itoa(announcements))
+	if w.VoteOpen {
+		add(Vote, icons.Vote, "waiting.vote", fmt.Sprintf("%d/%d", w.VotedCount, w.VoterCount))
+	}
+	return out
+}
+
+// Sizes at 100 % scale.
+const (
+	iconSide   = 18
+	iconGap    = 4
+	entryGap   = 14
+	tightGap   = 6 // between entries that show only counts
+	padding    = 8
+	lineHeight = 22 // two lines fit the bar
+)
+
+var labelStyles = [...]widget.Style{
+	withNames:  {Size: theme.SecondaryTextSize, Bold: true, Color: theme.NoticeColor},
+	withWords:  {Size: theme.SmallTextSize, Bold: true, Color: theme.NoticeColor},
+	countsOnly: {Size: theme.SmallTextSize, Bold: true, Color: theme.NoticeColor},
+}
+
+// Bar shows entries in one or two lines. It uses the most detailed labels that fit its width.
+type Bar struct {
+	widget.Pressable
+	entries []Entry
+	onTap   func(Kind)
+	// naturalDetail and naturalLines determine NaturalWidth.
+	naturalDetail detail
+	naturalLines  int
+}
+
+// New creates a bar for at least one entry. onTap receives the kind of the entry nearest to the tap.
+func New(entries []Entry, onTap func(Kind)) *Bar {
+	b := &Bar{entries: entries, onTap: onTap, naturalDetail: countsOnly, naturalLines: 2}
+	b.OnPress = func() { onTap(entries[0].Kind) }
+	b.ExtendBaseWidget(b)
+	return b
+}
+
+// Row returns a full-width bar with margins, or nil if there are no entries.
+func Row(entries []Entry, onTap func(Kind)) fyne.CanvasObject {
+	if len(entries) == 0 {
+		return nil
+	}
+	return widget.WithPadding(4, 2, New(entries, onTap))
+}
+
+// HeaderItem returns the forms of the bar for a bar.Header, from widest to narrowest. Without entries, the item is
+// empty.
+func HeaderItem(entries []Entry, onTap func()) bar.Item {
+	if len(entries) == 0 {
+		return bar.Item{nil}
+	}
+	form := func(d detail, lines int) fyne.CanvasObject {
+		b := New(entries, func(Kind) { onTap() })
+		b.naturalDetail, b.naturalLines = d, lines
+		return b
+	}
+	return bar.Item{form(withWords, 1), form(withWords, 2), form(countsOnly, 2)}
+}
+
+// cell is the place of an entry: its line, and its offset and width in that line.
+type cell struct {
+	line     int
+	x, width float32
+}
+
+// arrange distributes the entries over lines, with the same number in each, and returns the width that they need.
+func (b *Bar) arrange(d detail, lines int) (cells []cell, width float32) {
+	gap := theme.Scaled(entryGap)
+	if d == countsOnly {
+		gap = theme.Scaled(tightGap)
+	}
+	perLine, x := (len(b.entries)+lines-1)/lines, float32(0)
+	for i, e := range b.entries {
+		if i%perLine == 0 {
+			x = theme.Scaled(padding)
+		}
+		c := cell{i / perLine, x, theme.Scaled(iconSide+iconGap) + labelStyles[d].Measure(e.labels[d]).Width + 1}
+		cells, x, width = append(cells, c), x+c.width+gap, max(width, x+c.width+theme.Scaled(padding))
+	}
+	return cells, max(width, theme.Scaled(theme.MinTouchTarget))
+}
+
+// fit returns the most detailed arrangement that fits a width, or else the narrowest.
+func (b *Bar) fit(width float32) (d detail, cells []cell) {
+	for d = withNames; d <= countsOnly; d++ {
+		for lines := 1; lines <= 2; lines++ {
+			var needed float32
+			if cells, needed = b.arrange(d, lines); needed <= width+0.5 {
+				return d, cells
+			}
+		}
+	}
+	return countsOnly, cells
+}
+
+// lineTop returns the top edge of a line. The lines are centred vertically.
+func (b *Bar) lineTop(cells []cell, line int) float32 {
+	lines := cells[len(cells)-1].line + 1
+	return b.Size().Height/2 + theme.Scaled(lineHeight)*(float32(line)-float32(lines)/2)
+}
+
+// NaturalWidth returns the width that the bar asks for in a header or a corner.
+func (b *Bar) NaturalWidth() float32 {
+	_, width := b.arrange(b.naturalDetail, b.naturalLines)
+	return width
+}
+
+// Tapped implements fyne.Tappable.
+func (b *Bar) Tapped(e *fyne.PointEvent) {
+	nearest := 0
+	if e != nil {
+		_, cells := b.fit(b.Size().Width)
+		best := math.Inf(1)
+		for i, c := range cells {
+			dx := max(c.x-e.Position.X, e.Position.X-c.x-c.width, 0)
+			dy := e.Position.Y - b.lineTop(cells, c.line) - theme.Scaled(lineHeight)/2
+			if distance := math.Hypot(float64(dx), float64(dy)); distance < best {
+				best, nearest = distance, i
+			}
+		}
+	}
+	b.onTap(b.entries[nearest].Kind)
+}
+
+// CreateRenderer implements fyne.Widget.
+func (b *Bar) CreateRenderer() fyne.WidgetRenderer {
+	background, ring := render.NewRect(), render.NewRect()
+	objects := []fyne.CanvasObject{ring, background}
+	var marks []*widget.Icon
+	var labels []*widget.Text
+	for i, e := range b.entries {
+		marks, labels = append(marks, widget.NewIcon(e.icon, theme.NoticeColor, iconSide)), append(labels, widget.NewText("", labelStyles[withNames]))
+		objects = append(objects, marks[i], labels[i])
+	}
+	layout := func(size fyne.Size) {
+		render.Place(background, 0, 0, size.Width, size.Height)
+		widget.PlaceFocusRing(ring, size)
+		d, cells := b.fit(size.Width)
+		side, indent, line := theme.Scaled(iconSide), theme.Scaled(iconSide+iconGap), theme.Scaled(lineHeight)
+		for i, c := range cells {
+			top := b.lineTop(cells, c.line)
+			labels[i].SetStyle(labelStyles[d])
+			labels[i].SetText(b.entries[i].labels[d])
+			height := labels[i].HeightFor(c.width - indent)
+			render.Place(marks[i], c.x, top+(line-side)/2, side, side)
+			render.Place(labels[i], c.x+indent, top+(line-height)/2, c.width-indent, height)
+		}
+	}
+	refresh := func() {
+		render.StyleRect(background, theme.NoticeBackground, theme.NoticeColor, 1, theme.SmallCornerRadius)
+		b.PaintFocusRing(ring, theme.SmallCornerRadius+3)
+	}
+	minSize := func() fyne.Size {
+		_, width := b.arrange(countsOnly, 2)
+		return fyne.NewSize(width, theme.Scaled(theme.MinTouchTarget))
+	}
+	return render.NewRenderer(b, layout, minSize, refresh, objects...)
+}
