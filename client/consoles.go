@@ -17,39 +17,44 @@ import (
 	"phonghop/client/internal/ui/deskscreen/serverstatus"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/floorscreen"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/votescreen"
 	"phonghop/shared/domain/meeting"
 )
 
 // newConsoles returns the factories for the chair's and secretary's screens.
-func newConsoles(ctrl *controller.Controller) shell.ConsoleConstructors {
-	newVotePanel := func(id string, on fyne.Window) *votescreen.ChairPanel {
-		return votescreen.NewChairPanel(ctrl.Votes, ctrl.Annotations, id, votescreen.NewSaver(on))
+func newConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) shell.ConsoleConstructors {
+	newVotePanel := func(id string) *votescreen.ChairPanel {
+		return votescreen.NewChairPanel(ctrl.Votes, ctrl.Annotations, id, files.Save)
+	}
+	printFile := files.Print
+	if render.IsMobileDriver() { // the mobile apps cannot print
+		printFile = nil
 	}
 	return shell.ConsoleConstructors{
-		Ballot: func(on fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
+		Ballot: func(_ fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
 			b := votescreen.NewBallot(ctrl.Votes, ctrl.Annotations)
-			b.OnViewDocument, b.SaveFile = onViewDocument, votescreen.NewSaver(on)
+			b.OnViewDocument, b.SaveFile = onViewDocument, files.Save
 			return b
 		},
-		Chair: func(id string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
+		Chair: func(id string, _ fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			services := chairscreen.Services{Chair: ctrl.Chair, Reader: ctrl.Reader, Conclusions: ctrl.Conclusions,
 				RollCall: ctrl.RollCall, Announcements: ctrl.Requests, Scripts: ctrl.Chair, Drafts: ctrl.Annotations}
 			return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnOpenDocuments: func(item meeting.ItemID) { nav.OpenDocument(id, item, "") },
 				OnOpenAttendance: func() { nav.OpenAttendance(id) },
 				OnOpenConclusion: func(item meeting.ItemID) { nav.OpenConclusion(id, item) },
-				Votes:            newVotePanel(id, on), SpeakerQueue: floorscreen.NewSection(ctrl.Speakers, id)})
+				Votes:            newVotePanel(id), SpeakerQueue: floorscreen.NewSection(ctrl.Speakers, id)})
 		},
 		Secretary: func(id string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
-			desk := deskscreen.New(deskServices(ctrl), id, filepicker.FileDialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
-				Votes: newItemPanel(ctrl, newVotePanel("", on)), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: votescreen.NewPrintSaver(on)})
+			desk := deskscreen.New(deskServices(ctrl), id, files, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
+				Votes: newItemPanel(ctrl, newVotePanel("")), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: files.Save, PrintFile: printFile})
 			target := &fileDropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target
 		},
 		ServerStatus: func(on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
-			screen := serverstatus.New(ctrl.RoomAdmin, nav.Leave, votescreen.NewPrintSaver(on))
+			screen := serverstatus.New(ctrl.RoomAdmin, nav.Leave, files.Save)
 			screen.PickTrustFiles = filepicker.FileDialogs{Window: on, Extensions: admin.TrustFileExtensions}.Pick
 			return screen
 		},
@@ -68,13 +73,8 @@ func deskServices(c *controller.Controller) deskscreen.Services {
 			Invitations:  invitations.Services{Agenda: agenda, RollCall: c.RollCall, RoomAdmin: room}}}
 }
 
-func saveFile(window fyne.Window, name string, data []byte, done func(error)) {
-	votescreen.NewSaver(window)(name, data, done)
-}
-
-func pickFiles(window fyne.Window, onChosen func([]admin.File)) {
-	filepicker.FileDialogs{Window: window}.Pick(onChosen)
-}
+// shellMessages passes messages to a shell that is created later.
+type shellMessages struct{ *shell.Shell }
 
 // fileDropTarget is a meeting editor that accepts files dropped on the window until the editor is closed. Close does
 // not remove the window's drop handler, because the window may already be destroyed when the program exits.

@@ -17,8 +17,11 @@ import (
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/watchdog"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/platform/osfile"
 	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/ui/app"
+	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -76,8 +79,9 @@ func run(settings settings) {
 	}
 	widget.ListenToBrowserPointers()
 	var size windowSize
+	pdfEngine := pdfrender.Start()
 	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), IsResumedTab: hasAlreadyRunInBrowserTab(), SharedDevice: settings.sharedDevice,
-		WindowSize: size.get, PDFEngine: pdfrender.Start(), TabKeyStore: tabKeyStore(),
+		WindowSize: size.get, PDFEngine: pdfEngine, TabKeyStore: tabKeyStore(),
 		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })})
 	defer ctrl.Device.Close()
 
@@ -85,24 +89,26 @@ func run(settings settings) {
 	window := a.NewWindow("phonghop")
 	window.Resize(settings.windowSize)
 	window.SetMaster()
-	var ui *shell.Shell
-	ui = app.New(app.ServicesFromController(ctrl), window, shell.Options{
+	var ui shellMessages
+	files := filepicker.FileDialogs{Window: window, Messages: &ui, PDFEngine: pdfEngine}
+	defer osfile.RemovePrintFiles()
+	ui.Shell = app.New(app.ServicesFromController(ctrl), window, shell.Options{
 		Preferences:            settings.preferences(a.Preferences()),
 		SavePreferences:        func(p shell.Preferences) { settings.savePreferences(a.Preferences(), p) },
 		ShowProjectorView:      settings.Projector,
 		DisableRoomSelection:   settings.homeURL() != "",
 		LastScreenStore:        routeStore(),
-		History:                browserHistory(func() *shell.Shell { return ui }),
+		History:                browserHistory(func() *shell.Shell { return ui.Shell }),
 		QRCodeTarget:           settings.scannedQRCodeTarget,
 		Unencrypted:            strings.HasPrefix(settings.homeURL(), "http://"),
 		ToggleFullScreen:       fullScreenToggler(),
 		ShowSystemNotification: newNotifier(a, func() bool { return !inBackground.Load() }),
-		SaveFile:               saveFile,
-		PickFiles:              pickFiles,
-		Consoles:               newConsoles(ctrl),
+		SaveFile:               func(_ fyne.Window, name string, data []byte, done func(error)) { files.Save(name, data, done) },
+		PickFiles:              func(_ fyne.Window, onChosen func([]admin.File)) { files.Pick(onChosen) },
+		Consoles:               newConsoles(ctrl, files),
 	}).Shell
 	defer ui.Close()
-	stop := forwardControllerUpdatesToUI(ctrl, ui, settings)
+	stop := forwardControllerUpdatesToUI(ctrl, ui.Shell, settings)
 	defer stop()
 	defer ctrl.Device.Subscribe(func() { mainthread.Do(func() { size.update(window) }) })()
 	defer serveUIInspector(window)()
@@ -119,7 +125,7 @@ func run(settings settings) {
 		}
 	})
 	go ui.UpdateEverySecondUntilClosed()
-	defer startWatchdog(settings, ctrl, ui)()
+	defer startWatchdog(settings, ctrl, ui.Shell)()
 	window.ShowAndRun()
 }
 

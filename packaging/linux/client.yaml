@@ -31,5 +31,7 @@ overrides:
   # The X11 and OpenGL libraries are loaded at run time.
   deb:
     depends: ["libc6 (>= ${GLIBC})", libgl1, libx11-6, libxcursor1, libxi6, libxinerama1, libxrandr2, libxrender1, libxxf86vm1]
+    recommends: [zenity, xdg-utils, cups-client]
   rpm:
     depends: ["glibc >= ${GLIBC}", libglvnd-glx, libX11, libXcursor, libXi, libXinerama, libXrandr, libXrender, libXxf86vm]
+    recommends: [zenity, xdg-utils, cups-client]

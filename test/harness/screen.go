@@ -82,7 +82,8 @@ func (s *Screen) Env() []string {
 			env = append(env, v)
 		}
 	}
-	return append(env, "DISPLAY="+s.display, "LIBGL_ALWAYS_SOFTWARE=1", "XDG_SESSION_TYPE=x11")
+	// Tests can read only the client's own window, so it must not open the system's file dialog.
+	return append(env, "PHONGHOP_BUILTIN_FILE_DIALOG=1", "DISPLAY="+s.display, "LIBGL_ALWAYS_SOFTWARE=1", "XDG_SESSION_TYPE=x11")
 }
 
 // Screenshot captures the screen.

@@ -198,7 +198,7 @@ func (d *sessionScenario) checkInAndOpenSitting() {
 // recordPresence has the secretary record a person's attendance.
 func (d *sessionScenario) recordPresence(p meeting.PersonID, presence attendance.Presence) {
 	d.t.Helper()
-	d.mustSucceed(d.secretary.RollCall.RecordPresence(d.meetingID, p, presence))
+	d.mustSucceed(d.secretary.RollCall.RecordPresence(d.meetingID, []meeting.PersonID{p}, presence))
 	d.expectedRecord.attendance[p] = append(d.expectedRecord.attendance[p], presence)
 }
 

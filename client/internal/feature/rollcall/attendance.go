@@ -152,9 +152,9 @@ func (svc *Service) CheckIn(meetingID string) error {
 	return svc.device.Submit(meetingID, "", meeting.RecordPresence{As: attendance.Present, Sitting: svc.Attendance(meetingID).SittingNumber})
 }
 
-// RecordPresence records a person's attendance status.
-func (svc *Service) RecordPresence(meetingID string, person meeting.PersonID, presence attendance.Presence) error {
-	return svc.device.Submit(meetingID, "", meeting.RecordPresence{People: []meeting.PersonID{person}, As: presence, Sitting: svc.Attendance(meetingID).SittingNumber})
+// RecordPresence records one attendance status for the given people. There must be at least one.
+func (svc *Service) RecordPresence(meetingID string, people []meeting.PersonID, presence attendance.Presence) error {
+	return svc.device.Submit(meetingID, "", meeting.RecordPresence{People: people, As: presence, Sitting: svc.Attendance(meetingID).SittingNumber})
 }
 
 // MarkAllPresent records as present everyone who has no attendance entry yet, except the people who declined the

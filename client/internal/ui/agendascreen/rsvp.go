@@ -98,7 +98,7 @@ func (a *Area) submitInvitationReply(meetingID string, reply meeting.GiveRSVP, o
 	if onAnswered != nil {
 		onAnswered()
 	}
-	a.Shell.ShowToast(i18n.T(a.Agenda.Meetings().Status.ConfirmationMessageKey("answer.thanks")))
+	a.Shell.ShowSent(a.Agenda.Meetings().Status, "answer.thanks")
 	a.Shell.Update()
 	return true
 }

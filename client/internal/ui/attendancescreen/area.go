@@ -31,7 +31,7 @@ type RollCallService interface {
 	AcceptGuestCall(call rollcall.RequestForGuestToEnter) error
 	Attendance(meetingID string) rollcall.AttendanceView
 	AttendanceReport(meetingID, format string, done func(session.File, error))
-	RecordPresence(meetingID string, person meeting.PersonID, presence attendance.Presence) error
+	RecordPresence(meetingID string, people []meeting.PersonID, presence attendance.Presence) error
 	MarkAllPresent(meetingID string) error
 	Seats(meetingID string) rollcall.SeatsView
 	SeatCards(meetingID string, done func(data []byte, err error))

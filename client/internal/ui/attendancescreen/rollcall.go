@@ -7,19 +7,23 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/rollcall"
-	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/shared/domain/attendance"
-	"phonghop/shared/domain/meeting"
 )
 
 // Open shows the attendance list of a meeting.
 func (a *Area) Open(meetingID string) {
-	a.Shell.Push(a.withServiceCalls(meetingID, &rollCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}))
+	v := &rollCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), search: input.NewTextField("", i18n.T("desk.find_name")), table: table.New(attendeeColumns()...)}
+	v.search.OnChanged = func(string) { a.Shell.Refresh() }
+	v.search.OnCancelled = a.Shell.GoBack
+	v.search.OnWheel(v.scroll.Scrolled)
+	v.table.SetParentScroll(v.scroll)
+	a.Shell.Push(a.withServiceCalls(meetingID, v))
 }
 
 // rollCallPage is the attendance list. A secretary records presence with a tap; for the chair it is read-only.
@@ -28,17 +32,21 @@ type rollCallPage struct {
 	*Area
 	meetingID      string
 	scroll         *widget.Scroll
+	search         *input.TextField
+	table          *table.Table
 	attendanceView rollcall.AttendanceView
 }
 
 type rollCallModel struct {
-	View     rollcall.AttendanceView
-	Language i18n.Language
+	View      rollcall.AttendanceView
+	Language  i18n.Language
+	Query     string
+	Selection []string
 }
 
 func (v *rollCallPage) Model() any {
 	v.attendanceView = v.RollCall.Attendance(v.meetingID)
-	return rollCallModel{v.attendanceView, i18n.CurrentLanguage()}
+	return rollCallModel{v.attendanceView, i18n.CurrentLanguage(), v.search.Text(), v.table.Selection()}
 }
 
 func (v *rollCallPage) Title() string { return i18n.T("attendance.title") }
@@ -49,12 +57,10 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	if !a.MeetingExists {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
 	}
-	objects := append(v.Shell.StatusBanners(a.Status), v.quorumPanel(), v.seatsCard(v.meetingID))
+	objects := append(v.Shell.StatusBanners(a.Status), v.quorumSummary(), v.toolbar(), v.table)
+	v.updateTable()
 	if a.CanRecordAttendance {
 		objects = append(objects, widget.NewText(i18n.T("attendance.tap"), widget.StyleSecondary))
-	}
-	for _, r := range a.Rows {
-		objects = append(objects, v.attendeeRow(r))
 	}
 	if a.HasSitting && v.Shell.Options.SaveFile != nil {
 		get := func(key, format string) fyne.CanvasObject {
@@ -62,22 +68,27 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 		}
 		objects = append(objects, widget.WithPadding(0, 10, widget.NewWrappingRow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
 	}
-	var foot fyne.CanvasObject
-	if a.CanRecordAttendance && v.countPeopleWithoutRecordedPresence() > 0 {
-		foot = pane.ButtonFooter([]fyne.CanvasObject{widget.NewButton(i18n.T("attendance.all"), widget.ButtonFilled, func() { v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID)) }).
-			WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Users)})
-	}
-	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), foot)
+	pane.SetScrollContent(v.scroll, widget.WithPadding(16, 8, widget.Column(8, objects...)))
+	return widget.NewTopMiddleBottomLayout(top, v.scroll, v.selectionFooter())
 }
 
-// quorumPanel shows how many members are present, how many the quorum requires, and which rule sets the quorum. It also
-// shows the non-members who are present.
-func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
+// toolbar returns the search field and the buttons for the whole list.
+func (v *rollCallPage) toolbar() fyne.CanvasObject {
+	objects := []fyne.CanvasObject{v.search, widget.NewButton(i18n.T("seats.title"), widget.ButtonOutlined, func() { v.openSeatingPlan(v.meetingID) }).WithIcon(icons.LayoutGrid)}
+	if v.attendanceView.CanRecordAttendance && v.countPeopleWithoutRecordedPresence() > 0 {
+		objects = append(objects, widget.NewButton(i18n.T("attendance.all"), widget.ButtonFilled, func() { v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID)) }).WithIcon(icons.Users))
+	}
+	return widget.Row(8, 0, objects...)
+}
+
+// quorumSummary shows how many members are present, how many the quorum requires, and which rule sets the quorum. It
+// also counts the non-members who are present.
+func (v *rollCallPage) quorumSummary() fyne.CanvasObject {
 	q := v.attendanceView.Quorum
 	if q.Members == 0 {
-		return widget.NewPanel(widget.NewText(i18n.T("attendance.present")+": "+strconv.Itoa(v.attendanceView.StandInCount+v.attendanceView.OtherAttendeeCount), widget.StyleTitle))
+		return widget.NewText(i18n.T("attendance.present")+": "+strconv.Itoa(v.attendanceView.StandInCount+v.attendanceView.OtherAttendeeCount), widget.StyleHeading)
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleTitle)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleHeading)}
 	if q.Needed > 0 {
 		chip := widget.NewChip(i18n.T("attendance.met"), widget.ChipInSession).WithIcon(icons.Check)
 		if !q.IsMet() {
@@ -87,12 +98,12 @@ func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
 		if q.RuleCitation != "" {
 			source = i18n.T("attendance.rule", q.RuleCitation)
 		}
-		objects = append(objects, widget.NewWrappingRow(8, chip), widget.NewText(source, widget.StyleSecondary))
+		objects = append(objects, chip, widget.NewText(source, widget.StyleSecondary))
 	}
 	if v.attendanceView.StandInCount+v.attendanceView.OtherAttendeeCount > 0 {
 		objects = append(objects, widget.NewText(i18n.T("attendance.beside", v.attendanceView.StandInCount, v.attendanceView.OtherAttendeeCount), widget.StyleBody))
 	}
-	return widget.NewPanel(widget.Column(8, objects...))
+	return widget.NewWrappingRow(theme.Gap, objects...)
 }
 
 // countPeopleWithoutRecordedPresence returns how many people the "all present" button would record as present.
@@ -103,77 +114,6 @@ func (v *rollCallPage) countPeopleWithoutRecordedPresence() (n int) {
 		}
 	}
 	return n
-}
-
-func (v *rollCallPage) attendeeRow(r rollcall.Attendee) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: r.Presence == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: buildPresenceChips(r)}
-	if r.StandInFor != "" {
-		data.Subtitle = display.JoinWithDots(r.Position, i18n.T("answer.account_for", r.StandInFor))
-	}
-	if r.InvitationResponse.Reason != "" && r.Presence != attendance.Present {
-		data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T("answer.because", r.InvitationResponse.Reason))
-	}
-	if !v.attendanceView.CanRecordAttendance {
-		return widget.NewCard(data, nil)
-	}
-	return widget.NewCard(data, func() {
-		if r.Presence == "" {
-			v.Shell.ShowCommandResult(v.RollCall.RecordPresence(v.meetingID, r.ID, attendance.Present))
-			return
-		}
-		v.showPresenceDialog(r)
-	})
-}
-
-// presenceOptions lists the presence states with their label keys, in display order.
-var presenceOptions = []struct {
-	as   attendance.Presence
-	key  string
-	kind widget.ChipKind
-}{
-	{attendance.Present, "attendance.present", widget.ChipInSession},
-	{attendance.Absent, "attendance.absent", widget.ChipNeutral},
-	{attendance.AttendsByPhone, "attendance.phone", widget.ChipNeutral},
-	{attendance.Left, "attendance.left", widget.ChipNeutral},
-}
-
-func buildPresenceChips(r rollcall.Attendee) []*widget.Chip {
-	for _, p := range presenceOptions {
-		if p.as != r.Presence {
-			continue
-		}
-		word := i18n.T(p.key)
-		if r.Presence != attendance.Absent && !r.Since.IsZero() {
-			word = display.JoinWithDots(word, i18n.FormatTimeOfDay(r.Since.Local()))
-		}
-		out := []*widget.Chip{widget.NewChip(word, p.kind)}
-		if r.ArrivedLate {
-			out = append(out, widget.NewChip(i18n.T("attendance.late"), widget.ChipNotice))
-		}
-		return out
-	}
-	if r.InvitationResponse.Reply == meeting.Absent || r.InvitationResponse.Reply == meeting.SendsSubstitute {
-		return []*widget.Chip{widget.NewChip(i18n.T("attendance.said_absent"), widget.ChipNotice)}
-	}
-	return []*widget.Chip{widget.NewChip(i18n.T("attendance.unknown"), widget.ChipNeutral)}
-}
-
-// showPresenceDialog lets the secretary correct a person's recorded presence.
-func (v *rollCallPage) showPresenceDialog(r rollcall.Attendee) {
-	objects := []fyne.CanvasObject{widget.NewText(r.Name, widget.StyleHeading)}
-	var popup *widget.Dialog
-	for _, p := range presenceOptions {
-		kind := widget.ButtonOutlined
-		if p.as == r.Presence {
-			kind = widget.ButtonFilled
-		}
-		objects = append(objects, widget.NewButton(i18n.T(p.key), kind, func() {
-			popup.Hide()
-			v.Shell.ShowCommandResult(v.RollCall.RecordPresence(v.meetingID, r.ID, p.as))
-		}).WithHeight(widget.ButtonHeightLarge))
-	}
-	popup = widget.NewDialog(widget.Column(theme.Gap, objects...), 420)
-	popup.ShowOn(v.Shell.Window.Canvas())
 }
 
 // exportAttendanceList fetches the attendance list as a file and lets the user save it.

@@ -1,12 +1,18 @@
 package attendancescreen
 
 import (
+	"fmt"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 // The secretary marks one person present with one tap, corrects a record with two taps, and marks everybody else
@@ -23,6 +29,11 @@ func TestRollCall(t *testing.T) {
 	s.ExpectCommands()
 	s.Tap(i18n.T("attendance.phone"))
 	s.ExpectCommands("note m chi phone")
+	for _, name := range []string{"Trần Thị An", "Hoàng Tiến Dũng"} {
+		uitest.TapRowCheckbox(s.Window.Canvas(), name)
+	}
+	s.Tap(i18n.T("attendance.left"))
+	s.ExpectCommands("note m an left", "note m dung left")
 	s.Tap(i18n.T("attendance.all"))
 	s.ExpectCommands("all present m")
 	f.AttendanceView.HasSitting = true
@@ -44,5 +55,30 @@ func TestRollCall(t *testing.T) {
 	s.ExpectCommands()
 	if s.ShowsText(i18n.T("attendance.all")) {
 		t.Error("a read-only user is offered the all-present button")
+	}
+}
+
+// laptopWindowSize is what a 1366x768 screen leaves for a window between its title bar and the task bar.
+var laptopWindowSize = fyne.NewSize(1366, 720)
+
+func fakeWithManyAttendees() *screentest.Fake {
+	f := screentest.FakeWithAttendance(true)
+	for i := range 300 {
+		person := device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: fmt.Sprint("Vũ Thị Mai ", i), Position: "Chuyên viên"}
+		f.AttendanceView.Rows = append(f.AttendanceView.Rows, rollcall.Attendee{PersonRow: person})
+	}
+	return f
+}
+
+func TestAttendanceShowsTwelveRowsOnLaptop(t *testing.T) {
+	uitest.RequireDesktop(t)
+	s := screentest.New(t, fakeWithManyAttendees(), screentest.VietnameseOptions(1), laptopWindowSize)
+	areaUnderTest(s).Open("m")
+	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n < 12 {
+		t.Errorf("%d rows are visible, want at least 12", n)
+	}
+	screentest.FindAll[*input.TextField](s)[0].SetText("tien dung")
+	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n != 1 || !s.ShowsText("Hoàng Tiến Dũng") {
+		t.Errorf("the search shows %d rows, want 1", n)
 	}
 }

@@ -47,11 +47,6 @@ func (a *Area) openSeatingPlan(meetingID string) {
 	a.Shell.Push(&seatingPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()})
 }
 
-// seatsCard returns the card that opens the seating plan.
-func (a *Area) seatsCard(meetingID string) fyne.CanvasObject {
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T("seats.title"), ShowChevron: true}, func() { a.openSeatingPlan(meetingID) })
-}
-
 func (v *seatingPage) Model() any {
 	v.seatsView = v.RollCall.Seats(v.meetingID)
 	if v.zoomedSeatNumber > len(v.seatsView.Seats) {

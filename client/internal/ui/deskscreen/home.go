@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/meetinglist"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -19,10 +20,13 @@ import (
 type homePage struct {
 	screen    *Screen
 	component *pane.Component
+	meetings  *meetinglist.List
 }
 
 func newHomePage(s *Screen) *homePage {
-	return &homePage{screen: s, component: pane.NewSpaceFillingComponent()}
+	h := &homePage{screen: s, component: pane.NewSpaceFillingComponent()}
+	h.meetings = meetinglist.New(s.openEditor, h.refresh)
+	return h
 }
 
 func (h *homePage) object() fyne.CanvasObject { return h.component.Object() }
@@ -30,7 +34,7 @@ func (h *homePage) object() fyne.CanvasObject { return h.component.Object() }
 func (h *homePage) refresh() {
 	v := h.screen.services.Agenda.Meetings()
 	v.Status = agenda.Status{ConnState: v.Status.ConnState, EndErrorCode: v.Status.EndErrorCode}
-	h.component.RebuildIfChanged(v, func() fyne.CanvasObject { return h.build(v) })
+	h.component.RebuildIfChanged([]any{v, h.meetings.Model(h.screen.host.Now())}, func() fyne.CanvasObject { return h.build(v) })
 }
 
 // meetingsWhereUserIsSecretary returns the meetings of this room in which the user is a secretary.
@@ -52,28 +56,15 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 			widget.NewButton(i18n.T("rules.title"), widget.ButtonOutlined, s.rulesPages.Open).WithIcon(icons.Vote), s.emblemButton()))
 	}
 	objects = append(objects, buildMaintenanceBanners(v.Maintenance)...)
-	none := true
-	for _, group := range []struct {
-		title string
-		rows  []agenda.MeetingRow
-	}{{i18n.T("meetings.open"), v.Running}, {i18n.T("meetings.coming"), v.Upcoming}, {i18n.T("meetings.past"), v.Past}} {
-		rows := meetingsWhereUserIsSecretary(group.rows)
-		if len(rows) == 0 {
-			continue
-		}
-		none = false
-		objects = append(objects, widget.NewText(group.title, widget.StyleStrong.Colored(theme.SecondaryTextColor)))
-		for _, m := range rows {
-			objects = append(objects, s.meetingCard(m, func() { s.openEditor(m.ID) }))
-		}
-	}
-	switch {
-	case none && !v.Loaded:
+	switch rows := meetingsWhereUserIsSecretary(slices.Concat(v.Running, v.Upcoming, v.Past)); {
+	case len(rows) > 0:
+		objects = append(objects, h.meetings.Build(rows, s.host.Now())...)
+	case !v.Loaded:
 		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
-	case none:
+	default:
 		objects = append(objects, widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), i18n.T("desk.none_help"), nil))
 	}
-	return pane.FormLayout(i18n.T("desk.title"), s.leave, pane.FooterWithNotices(nil, deskui.ConnectionBanners(v.Status)...), objects...)
+	return pane.WideLayout(i18n.T("desk.title"), s.leave, pane.FooterWithNotices(nil, deskui.ConnectionBanners(v.Status)...), objects...)
 }
 
 func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObject {

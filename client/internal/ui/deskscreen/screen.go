@@ -3,6 +3,7 @@
 //
 //   - editor: one meeting's overview, agenda and publishing. Its parts are documents, participants and invitations,
 //     which share a meetingedit.Session.
+//   - meetinglist: the table and the calendar of meetings.
 //   - meetingform: creating and copying a meeting, and editing its details.
 //   - roomadmin, rules and signinlog: the room's roster and lists, its voting rules and days off, and its sign-in log.
 //   - serverstatus: a separate screen with the server's health and the room's devices.
@@ -53,6 +54,8 @@ type Callbacks struct {
 	OnOpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
 	// SaveFile saves a file on the device; see pane.Host.Save.
 	SaveFile func(name string, data []byte, done func(error))
+	// PrintFile prints a PDF; see pane.Host.Print.
+	PrintFile func(name string, pdf []byte, done func(error))
 	// Votes shows the votes of an item.
 	Votes editor.VotesPanel
 	// OpenEmblem opens the page for the office's emblem.
@@ -81,7 +84,7 @@ type Screen struct {
 func New(services Services, meetingID string, files filepicker.FileChooser, callbacks Callbacks) *Screen {
 	s := &Screen{services: services, callbacks: callbacks}
 	s.host = pane.NewScreenContext(services.Drafts, s.Refresh)
-	s.host.Save = callbacks.SaveFile
+	s.host.Save, s.host.Print = callbacks.SaveFile, callbacks.PrintFile
 	s.filePicker, s.roomAdminPages, s.rulesPages = filepicker.New(s.host, files), roomadmin.New(s.host, services.Room), rules.New(s.host, services.Rules)
 	s.meetingForms = meetingform.New(s.host, services.MeetingForms, func(id string, lastErr error) {
 		s.openEditor(id)

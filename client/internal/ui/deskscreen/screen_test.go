@@ -180,6 +180,23 @@ func TestOnlyOwnMeetingsAreListed(t *testing.T) {
 	})
 }
 
+func TestCalendarOpensMeetings(t *testing.T) {
+	const october, november = "Phiên họp thường kỳ tháng 10", "Phiên họp thường kỳ tháng 11"
+	homeSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		uitest.TapText(b.Canvas, i18n.T("schedule.month"))
+		b.PressButton(i18n.T("schedule.previous"))
+		if b.ShowsText(november) {
+			t.Error("October shows a meeting of late November")
+		}
+		uitest.TapText(b.Canvas, october)
+		b.UI.Back()
+		uitest.TapText(b.Canvas, i18n.T("schedule.week"))
+		b.PressButton(i18n.T("schedule.today"))
+		uitest.TapText(b.Canvas, november)
+		b.AssertCalls("open o", "leave o", "open m")
+	})
+}
+
 func TestConnectionStateIsShown(t *testing.T) {
 	offline := desktest.DraftMeetingView()
 	offline.Status.ConnState = session.ConnOffline

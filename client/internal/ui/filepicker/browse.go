@@ -1,7 +1,11 @@
 package filepicker
 
 import (
+	"cmp"
+	"path/filepath"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -9,6 +13,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/sortable"
 	"phonghop/client/internal/ui/kit/theme"
@@ -39,6 +44,7 @@ type FolderListing struct {
 // FileEntry is a supported file in a FolderListing.
 type FileEntry struct {
 	File       admin.File
+	Path       string
 	ModifiedAt time.Time // time of the last change
 }
 
@@ -48,15 +54,20 @@ type fileBrowserPage struct {
 	browser               FileBrowser
 	multiSelect           bool
 	selectAllOnFolderOpen bool // select all files when a folder is opened
-	onChosen              func([]admin.File)
+	onChosen              func([]FileEntry)
+	// The next four fields are optional. They turn the page into a dialog, for example for saving.
+	title         string
+	onCancel      func()
+	nameField     *input.TextField
+	confirmButton *widget.Button
 
-	listing                   FolderListing
-	loading                   bool
-	loadFailed                bool
-	selectedFileIndexes       map[int]bool // by index in listing.Files
-	latestFolderRequestNumber int          // incremented for each folder opened
-	list                      *sortable.List
-	addButton                 *widget.Button
+	listing                    FolderListing
+	loading                    bool
+	loadFailed                 bool
+	selectedFileIndexes        map[int]bool // by index in listing.Files
+	latestFolderRequestNumber  int          // incremented for each folder opened
+	list                       *sortable.List
+	addButton, selectAllButton *widget.Button
 }
 
 func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
@@ -64,6 +75,7 @@ func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 	x.list = sortable.NewList(fp.host.Lifecycle, nil)
 	x.list.OnTap = x.onTap
 	x.addButton = widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonFilled, x.confirmSelection).WithIcon(icons.Check)
+	x.selectAllButton = widget.NewButton(i18n.T("files.all"), widget.ButtonOutlined, x.toggleSelectAll)
 	folder := fp.LastFolder
 	if places := x.browser.Roots(); folder == "" && len(places) > 0 {
 		folder = places[0].Path
@@ -117,20 +129,52 @@ func (x *fileBrowserPage) build() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("files.failed"), "", nil))
 		fallthrough
 	default:
-		objects = append(objects, widget.NewText(x.listing.Path, widget.StyleStrong), x.list)
-		if len(x.listing.Files) == 0 {
+		objects = append(objects, widget.NewText(displayPath(x.browser.Roots(), x.listing.Path, maxDisplayedFolders), widget.StyleStrong), x.list)
+		if len(x.listing.Files) == 0 && x.confirmButton == nil {
 			objects = append(objects, widget.NewText(i18n.T("files.none"), widget.StyleSecondary))
 		}
 		if x.listing.Truncated {
 			objects = append(objects, widget.NewText(i18n.T("files.more"), widget.StyleSecondary))
 		}
 	}
-	fp := x.picker
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, fp.host.Back)}
-	if x.multiSelect {
-		buttons = append(buttons, widget.NewButton(i18n.T("files.all"), widget.ButtonOutlined, x.toggleSelectAll), x.addButton)
+	cancel := x.onCancel
+	if cancel == nil {
+		cancel = x.picker.host.Back
 	}
-	return pane.FormLayout(i18n.T("files.choose"), fp.host.Back, widget.NewWrappingRow(theme.Gap, buttons...), objects...)
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, cancel))
+	if x.multiSelect {
+		buttons.Objects = append(buttons.Objects, x.selectAllButton, x.addButton)
+	} else if x.confirmButton != nil {
+		buttons.Objects = append(buttons.Objects, x.confirmButton)
+	}
+	footer := buttons
+	if x.nameField != nil {
+		footer = widget.Column(8, x.nameField, buttons)
+	}
+	return pane.FormLayout(cmp.Or(x.title, i18n.T("files.choose")), cancel, footer, objects...)
+}
+
+// maxDisplayedFolders is how many levels of the open folder's path are shown.
+const maxDisplayedFolders = 4
+
+// displayPath names a folder from the nearest of the roots down, such as "Tải xuống › Tháng 11", with at most the last
+// maxLevels names.
+func displayPath(roots []Folder, path string, maxLevels int) string {
+	var names []string
+	for len(names) < maxLevels {
+		if at := slices.IndexFunc(roots, func(f Folder) bool { return filepath.Clean(f.Path) == filepath.Clean(path) }); at >= 0 {
+			names = append(names, roots[at].Name)
+			break
+		}
+		parent := filepath.Dir(path)
+		if parent == path {
+			names = append(names, path)
+			break
+		}
+		names, path = append(names, filepath.Base(path)), parent
+	}
+	slices.Reverse(names)
+	return strings.Join(names, " › ")
 }
 
 // refresh updates the rows and the add button.
@@ -157,6 +201,10 @@ func (x *fileBrowserPage) refresh() {
 	count := min(len(x.selectedFiles()), MaxFiles)
 	x.addButton.SetLabel(i18n.N("desk.files_send", count))
 	x.addButton.SetEnabled(count > 0)
+	x.selectAllButton.SetLabel(i18n.T("files.all"))
+	if count > 0 && len(x.selectedFiles()) == len(x.listing.Files) {
+		x.selectAllButton.SetLabel(i18n.T("files.deselect"))
+	}
 }
 
 func (x *fileBrowserPage) onTap(id string) {
@@ -169,11 +217,11 @@ func (x *fileBrowserPage) onTap(id string) {
 	case id[0] == 'd' && n < len(x.listing.Folders):
 		x.openFolder(x.listing.Folders[n].Path)
 	case id[0] == 'f' && n < len(x.listing.Files):
-		x.selectedFileIndexes[n] = !x.selectedFileIndexes[n]
 		if !x.multiSelect {
-			x.confirmSelection()
+			x.onChosen(x.listing.Files[n : n+1])
 			return
 		}
+		x.selectedFileIndexes[n] = !x.selectedFileIndexes[n]
 		x.refresh()
 	}
 }
@@ -187,18 +235,14 @@ func (x *fileBrowserPage) toggleSelectAll() {
 	x.refresh()
 }
 
-func (x *fileBrowserPage) selectedFiles() []admin.File {
-	var out []admin.File
+func (x *fileBrowserPage) selectedFiles() []FileEntry {
+	var out []FileEntry
 	for n, f := range x.listing.Files {
 		if x.selectedFileIndexes[n] {
-			out = append(out, f.File)
+			out = append(out, f)
 		}
 	}
 	return out
 }
 
-func (x *fileBrowserPage) confirmSelection() {
-	files := x.selectedFiles()
-	x.picker.host.Back()
-	x.onChosen(files)
-}
+func (x *fileBrowserPage) confirmSelection() { x.onChosen(x.selectedFiles()) }

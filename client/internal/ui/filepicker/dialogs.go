@@ -4,47 +4,43 @@ import (
 	"io"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/dialog"
 	"fyne.io/fyne/v2/storage"
 
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/platform/pdfrender"
 )
 
-// FileDialogs implements Files with Fyne dialogs on Window. In a web browser it uses the browser's file dialog.
+// FileDialogs opens, saves and prints files with the dialogs of the operating system or the browser. On a desktop that
+// has none, it shows the built-in chooser over Window. It implements FileChooser. Call its methods on the main
+// goroutine; they also call their callbacks there.
 type FileDialogs struct {
 	Window fyne.Window
 	// Extensions lists the file types that Pick offers, such as ".cer". If it is nil, Pick offers documents.
 	Extensions []string
+	// Messages tells the user where a file went. It is needed only for saving and printing.
+	Messages Messages
+	// PDFEngine renders the pages that a browser prints. It is nil on other platforms.
+	PDFEngine pdfrender.Engine
 }
 
-// CanPickFolder implements Files.
-func (FileDialogs) CanPickFolder() bool {
-	d := fyne.CurrentDevice()
-	return !d.IsMobile() && !d.IsBrowser()
+// Messages is implemented by shell.Shell.
+type Messages interface {
+	ShowSuccess(text string)
+	ShowSuccessWithAction(text, actionLabel string, action func())
+	ShowToast(text string)
 }
 
-// PickFolder implements Files.
-func (d FileDialogs) PickFolder(onChosen func([]admin.File)) {
-	open := dialog.NewFolderOpen(func(folder fyne.ListableURI, err error) {
-		if err != nil || folder == nil {
-			onChosen(nil)
-			return
-		}
-		uris, err := folder.List()
-		if err != nil {
-			onChosen(nil)
-			return
-		}
-		var files []admin.File
-		for _, u := range uris {
-			if IsSupportedFileType(u.Name()) {
-				files = append(files, FileFromURI(u))
-			}
-		}
-		onChosen(files)
-	}, d.Window)
-	open.Resize(d.Window.Canvas().Size())
-	open.Show()
+// CanPickFolder implements FileChooser.
+func (FileDialogs) CanPickFolder() bool { return isDesktop() }
+
+func isDesktop() bool { return !fyne.CurrentDevice().IsMobile() && !fyne.CurrentDevice().IsBrowser() }
+
+// extensions returns the file types that Pick offers.
+func (d FileDialogs) extensions() []string {
+	if d.Extensions != nil {
+		return d.Extensions
+	}
+	return append([]string{".pdf", ".zip"}, admin.ConvertibleExtensions...)
 }
 
 // FileFromURI returns the file that a URI refers to. Its size is -1 if unknown.

@@ -3,17 +3,45 @@
 package filepicker
 
 import (
+	"errors"
 	"os"
+	"path/filepath"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/dialog"
+	"fyne.io/fyne/v2/driver"
 	"fyne.io/fyne/v2/storage"
 
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/platform/osfile"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
 )
 
-// Pick implements Files. Fyne's dialog can select only one file.
+// The state that all dialogs of the program share. It is used only on the main goroutine.
+var (
+	lastFolder         string // where the next dialog starts; "" for the default
+	systemDialogIsOpen bool
+)
+
+// Pick implements FileChooser. A desktop can select several files, and a mobile device only one.
 func (d FileDialogs) Pick(onChosen func([]admin.File)) {
+	if !isDesktop() {
+		d.pickOnMobile(onChosen)
+		return
+	}
+	request := osfile.Dialog{Kind: osfile.OpenMany, Title: i18n.T("files.choose"), Extensions: d.extensions()}
+	d.choose(request, func(paths []string) {
+		var files []admin.File
+		for _, path := range paths {
+			files = append(files, FileFromURI(storage.NewFileURI(path)))
+		}
+		onChosen(files)
+	})
+}
+
+// pickOnMobile uses Fyne's dialog, which on Android and iOS is the system's.
+func (d FileDialogs) pickOnMobile(onChosen func([]admin.File)) {
 	open := dialog.NewFileOpen(func(r fyne.URIReadCloser, err error) {
 		if err != nil || r == nil {
 			onChosen(nil)
@@ -23,33 +51,101 @@ func (d FileDialogs) Pick(onChosen func([]admin.File)) {
 		_ = r.Close() // the file is reopened for each upload attempt
 		onChosen([]admin.File{FileFromURI(uri)})
 	}, d.Window)
-	open.SetFilter(supportedFileFilter{})
-	if d.Extensions != nil {
-		open.SetFilter(storage.NewExtensionFileFilter(d.Extensions))
-	}
-	open.SetView(dialog.ListView) // the grid cuts names off after a few letters
-	open.Resize(d.Window.Canvas().Size())
+	open.SetFilter(extensionFilter(d.extensions()))
 	open.Show()
+}
+
+// PickFolder implements FileChooser.
+func (d FileDialogs) PickFolder(onChosen func([]admin.File)) {
+	d.choose(osfile.Dialog{Kind: osfile.Folder, Title: i18n.T("files.choose_folder")}, func(paths []string) {
+		if len(paths) == 0 {
+			onChosen(nil)
+			return
+		}
+		browser := newDiskBrowser(d.extensions())
+		go func() { // the folder may be on a slow drive
+			listing, _ := browser.List(paths[0]) // an unreadable folder has no files
+			var files []admin.File
+			for _, f := range listing.Files {
+				files = append(files, f.File)
+			}
+			mainthread.Do(func() { onChosen(files) })
+		}()
+	})
 }
 
 // PickKeyFile selects a PKCS #12 file on a desktop, and calls onChosen with its path unless the user cancels.
 func (d FileDialogs) PickKeyFile(onChosen func(path string)) {
-	open := dialog.NewFileOpen(func(r fyne.URIReadCloser, err error) {
-		if err == nil && r != nil {
-			_ = r.Close() // the file is read each time that it signs
-			onChosen(r.URI().Path())
-		}
-	}, d.Window)
-	open.SetFilter(storage.NewExtensionFileFilter([]string{".p12", ".pfx"}))
-	open.SetView(dialog.ListView) // the grid cuts names off after a few letters
-	open.Resize(d.Window.Canvas().Size())
-	open.Show()
+	d.chooseOne(osfile.Dialog{Kind: osfile.OpenOne, Title: i18n.T("files.choose_file"), Extensions: []string{".p12", ".pfx"}}, onChosen)
 }
 
-// supportedFileFilter limits the file dialog to supported files.
-type supportedFileFilter struct{}
+// PickTargetFolder selects a folder on a desktop, and calls onChosen with its path unless the user cancels.
+func (d FileDialogs) PickTargetFolder(onChosen func(path string)) {
+	d.chooseOne(osfile.Dialog{Kind: osfile.Folder, Title: i18n.T("files.choose_folder")}, onChosen)
+}
 
-func (supportedFileFilter) Matches(u fyne.URI) bool { return IsSupportedFileType(u.Name()) }
+func (d FileDialogs) chooseOne(request osfile.Dialog, onChosen func(path string)) {
+	d.choose(request, func(paths []string) {
+		if len(paths) > 0 {
+			onChosen(paths[0])
+		}
+	})
+}
+
+// choose shows a desktop dialog and calls onChosen with the chosen paths, or with none if the user cancels.
+func (d FileDialogs) choose(request osfile.Dialog, onChosen func(paths []string)) {
+	request.Folder, request.FilterName = startFolder(), i18n.T("files.suitable")
+	remember := func(paths []string) {
+		if len(paths) > 0 {
+			lastFolder = filepath.Dir(paths[0])
+		}
+		onChosen(paths)
+	}
+	switch {
+	case !osfile.HasDialogs():
+		d.showBuiltinDialog(request, remember)
+	case systemDialogIsOpen: // not every system blocks the window behind its dialog
+		onChosen(nil)
+	default:
+		systemDialogIsOpen, request.Parent = true, windowHandle(d.Window)
+		go func() {
+			paths, err := request.Show()
+			mainthread.Do(func() {
+				systemDialogIsOpen = false
+				if err != nil && !errors.Is(err, osfile.ErrCancelled) {
+					d.showBuiltinDialog(request, remember)
+					return
+				}
+				remember(paths)
+			})
+		}()
+	}
+}
+
+func startFolder() string {
+	if lastFolder != "" {
+		return lastFolder
+	}
+	if roots := newDiskBrowser(nil).userFolders(); len(roots) > 0 {
+		return roots[0].Path
+	}
+	return ""
+}
+
+// windowHandle returns the value for osfile.Dialog.Parent.
+func windowHandle(w fyne.Window) (handle uintptr) {
+	if native, ok := w.(driver.NativeWindow); ok {
+		native.RunNative(func(context any) {
+			switch c := context.(type) {
+			case driver.WindowsWindowContext:
+				handle = c.HWND
+			case driver.X11WindowContext:
+				handle = c.WindowHandle
+			}
+		})
+	}
+	return handle
+}
 
 // fileSize returns the size of a local file in bytes, or -1 if u is not a local file.
 func fileSize(u fyne.URI) int64 {

@@ -14,6 +14,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/platform/osfile"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/text"
 )
@@ -21,40 +22,64 @@ import (
 // maxFolderEntries limits the number of entries listed for a folder.
 const maxFolderEntries = 5000
 
-// Browser implements Files. Desktops use the built-in file chooser; on mobile devices it returns nil.
-func (FileDialogs) Browser() FileBrowser {
-	if fyne.CurrentDevice().IsMobile() {
+// Browser implements FileChooser. Only desktops without system dialogs use the built-in chooser.
+func (d FileDialogs) Browser() FileBrowser {
+	if !isDesktop() || osfile.HasDialogs() {
 		return nil
 	}
-	home, _ := os.UserHomeDir() // without a home directory, browsing starts at the drives
-	return diskBrowser{home}
+	return newDiskBrowser(d.extensions())
+}
+
+// extensionFilter matches the files with one of its extensions, such as ".pdf", ignoring case.
+type extensionFilter []string
+
+// Matches implements storage.FileFilter.
+func (f extensionFilter) Matches(u fyne.URI) bool { return f.matchesName(u.Name()) }
+
+func (f extensionFilter) matchesName(name string) bool {
+	return slices.ContainsFunc(f, func(extension string) bool { return strings.EqualFold(filepath.Ext(name), extension) })
 }
 
 // diskBrowser is a FileBrowser for the local file system.
-type diskBrowser struct{ homeDir string }
+type diskBrowser struct {
+	homeDir string
+	filter  extensionFilter
+}
+
+func newDiskBrowser(extensions []string) diskBrowser {
+	home, _ := os.UserHomeDir() // without a home directory, browsing starts at the drives
+	return diskBrowser{home, extensions}
+}
+
+func appendIfFolder(folders []Folder, name, path string) []Folder {
+	if info, err := os.Stat(path); err != nil || !info.IsDir() {
+		return folders
+	}
+	return append(folders, Folder{name, path})
+}
+
+// userFolders returns the user's own folders, with translated names.
+func (d diskBrowser) userFolders() (out []Folder) {
+	if d.homeDir == "" {
+		return nil
+	}
+	for _, names := range [][]string{{"files.downloads", "Downloads", "Tải về", "Tải xuống"}, {"files.documents", "Documents", "Tài liệu"},
+		{"files.desktop", "Desktop", "Màn hình nền"}} {
+		for _, name := range names[1:] {
+			out = appendIfFolder(out, i18n.T(names[0]), filepath.Join(d.homeDir, name))
+		}
+	}
+	return appendIfFolder(out, i18n.T("files.home"), d.homeDir)
+}
 
 func (d diskBrowser) Roots() []Folder {
-	var out []Folder
-	add := func(name, path string) {
-		if info, err := os.Stat(path); path != "" && err == nil && info.IsDir() {
-			out = append(out, Folder{name, path})
-		}
-	}
-	if d.homeDir != "" {
-		for _, names := range [][]string{{"files.downloads", "Downloads", "Tải về", "Tải xuống"}, {"files.documents", "Documents", "Tài liệu"},
-			{"files.desktop", "Desktop", "Màn hình nền"}} {
-			for _, name := range names[1:] {
-				add(i18n.T(names[0]), filepath.Join(d.homeDir, name))
-			}
-		}
-		add(i18n.T("files.home"), d.homeDir)
-	}
+	out := d.userFolders()
 	for _, path := range driveMountPoints(filepath.Base(d.homeDir)) {
 		name := filepath.Base(path)
 		if runtime.GOOS == "windows" {
 			name = path
 		}
-		add(name, path)
+		out = appendIfFolder(out, name, path)
 	}
 	return out
 }
@@ -97,8 +122,8 @@ func (d diskBrowser) List(folder string) (FolderListing, error) {
 		case err != nil || strings.HasPrefix(e.Name(), "."):
 		case info.IsDir():
 			l.Folders = append(l.Folders, Folder{e.Name(), path})
-		case info.Mode().IsRegular() && IsSupportedFileType(e.Name()):
-			l.Files = append(l.Files, FileEntry{admin.File{Name: e.Name(), Size: info.Size(), Open: func() (io.ReadCloser, error) { return os.Open(path) }}, info.ModTime()})
+		case info.Mode().IsRegular() && d.filter.matchesName(e.Name()):
+			l.Files = append(l.Files, FileEntry{admin.File{Name: e.Name(), Size: info.Size(), Open: func() (io.ReadCloser, error) { return os.Open(path) }}, path, info.ModTime()})
 		}
 	}
 	slices.SortStableFunc(l.Folders, func(a, b Folder) int {

@@ -18,14 +18,15 @@ func TestDiskBrowserList(t *testing.T) {
 	if err := os.Mkdir(filepath.Join(dir, "Downloads"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	l, err := diskBrowser{dir}.List(dir)
+	browser := diskBrowser{dir, FileDialogs{}.extensions()}
+	l, err := browser.List(dir)
 	if err != nil || len(l.Folders) != 1 || len(l.Files) != 5 || l.Files[0].File.Name != "a.PDF" || l.Files[0].File.Size != 4 || l.ParentPath != filepath.Dir(dir) {
 		t.Errorf("%+v %v", l, err)
 	}
-	if p := (diskBrowser{dir}).Roots(); len(p) < 2 || p[0].Path != filepath.Join(dir, "Downloads") {
+	if p := browser.Roots(); len(p) < 2 || p[0].Path != filepath.Join(dir, "Downloads") {
 		t.Errorf("%+v", p)
 	}
-	if _, err := (diskBrowser{dir}).List(filepath.Join(dir, "none")); err == nil {
+	if _, err := browser.List(filepath.Join(dir, "none")); err == nil {
 		t.Error("no error for a missing folder")
 	}
 }

@@ -1,13 +1,11 @@
-// Package filepicker lets the user choose documents on the device. Picker uses the system's dialog (Dialogs) or, on
-// desktops, a built-in chooser that can select several files. It also unpacks ZIP archives.
+// Package filepicker lets the user choose documents on the device. Picker uses the system's dialogs (FileDialogs) or,
+// on desktops that have none, a built-in chooser. It also unpacks ZIP archives. FileDialogs also saves and prints files.
 package filepicker
 
 import (
 	"path/filepath"
 	"slices"
 	"strings"
-
-	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -27,14 +25,14 @@ func New(host *pane.Host, files FileChooser) *Picker { return &Picker{Chooser: f
 
 // SupportsFileDrop reports whether files can be dropped on the window.
 func SupportsFileDrop() bool {
-	return !fyne.CurrentDevice().IsMobile() && !fyne.CurrentDevice().IsBrowser()
+	return isDesktop()
 }
 
 // PickFiles lets the user choose files, and calls onChosen with the selection, which may be empty. If the user leaves
 // the page first, onChosen is not called.
 func (fp *Picker) PickFiles(multiple bool, onChosen func([]admin.File)) {
 	if b := fp.Chooser.Browser(); b != nil {
-		fp.openFileBrowser(&fileBrowserPage{browser: b, multiSelect: multiple, onChosen: onChosen})
+		fp.openFileBrowser(&fileBrowserPage{browser: b, multiSelect: multiple, onChosen: fp.closeBrowserThen(onChosen)})
 		return
 	}
 	fp.Chooser.Pick(onChosen)
@@ -43,10 +41,21 @@ func (fp *Picker) PickFiles(multiple bool, onChosen func([]admin.File)) {
 // PickFolder is like PickFiles, but selects all files of a folder.
 func (fp *Picker) PickFolder(onChosen func([]admin.File)) {
 	if b := fp.Chooser.Browser(); b != nil {
-		fp.openFileBrowser(&fileBrowserPage{browser: b, multiSelect: true, selectAllOnFolderOpen: true, onChosen: onChosen})
+		fp.openFileBrowser(&fileBrowserPage{browser: b, multiSelect: true, selectAllOnFolderOpen: true, onChosen: fp.closeBrowserThen(onChosen)})
 		return
 	}
 	fp.Chooser.PickFolder(onChosen)
+}
+
+func (fp *Picker) closeBrowserThen(onChosen func([]admin.File)) func([]FileEntry) {
+	return func(entries []FileEntry) {
+		var files []admin.File
+		for _, e := range entries {
+			files = append(files, e.File)
+		}
+		fp.host.Back()
+		onChosen(files)
+	}
 }
 
 // MaxFiles is the maximum number of files accepted at once. The file choosers return all selected files and do not

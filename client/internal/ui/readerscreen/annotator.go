@@ -3,13 +3,13 @@ package readerscreen
 import (
 	"context"
 	"image/color"
+	"io"
 	"net/url"
 	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
-	"fyne.io/fyne/v2/dialog"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
@@ -236,26 +236,9 @@ func (p *annotator) exportPDF(variant session.DownloadVariant) {
 		}
 		return
 	}
-	save := dialog.NewFileSave(func(to fyne.URIWriteCloser, err error) {
-		if err != nil {
-			r.Shell.ShowCommandResult(err)
-			return
-		}
-		if to == nil {
-			return // cancelled
-		}
-		r.Ink.Download(r.meetingID, variant, to, func(err error) {
-			mainthread.Do(func() {
-				if err != nil {
-					r.Shell.ShowCommandResult(err)
-					return
-				}
-				r.Shell.ShowToast(i18n.T("ink.taken_home"))
-			})
-		})
-	}, r.Shell.Window)
-	save.SetFileName(exportFileName(r.readerView.Document.Title, variant))
-	save.Show()
+	r.fileDialogs().SaveStream(exportFileName(r.readerView.Document.Title, variant), func(to io.WriteCloser, written func(error)) {
+		r.Ink.Download(r.meetingID, variant, to, written)
+	}, r.Shell.ShowCommandResult)
 }
 
 func exportFileName(title string, variant session.DownloadVariant) string {

@@ -334,7 +334,7 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 				err := w.do(id)
 				r.Shell.ShowCommandResult(err)
 				if err == nil && w.key == "presenter.ask" {
-					r.Shell.ShowToast(i18n.T(v.Status.ConfirmationMessageKey("presenter.asked")))
+					r.Shell.ShowSent(v.Status, "presenter.asked")
 				}
 				r.Shell.Redraw()
 			}).WithIcon(w.icon))

@@ -2,14 +2,15 @@ package readerscreen
 
 import (
 	"fmt"
+	"path/filepath"
 	"strings"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/dialog"
 	"fyne.io/fyne/v2/storage"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
@@ -30,20 +31,17 @@ func (p *annotator) exportAllButton() fyne.CanvasObject {
 	return b
 }
 
+func (a *Area) fileDialogs() filepicker.FileDialogs {
+	return filepicker.FileDialogs{Window: a.Shell.Window, Messages: a.Shell}
+}
+
 func (p *annotator) chooseFolder() {
-	window := p.reader.Shell.Window
-	open := dialog.NewFolderOpen(func(dir fyne.ListableURI, err error) {
-		if err == nil && dir != nil { // otherwise cancelled
-			p.exportAll(exportFolder{dir})
-		}
-	}, window)
-	open.Resize(window.Canvas().Size())
-	open.Show()
+	p.reader.fileDialogs().PickTargetFolder(func(path string) { p.exportAll(exportFolder{storage.NewFileURI(path)}) })
 }
 
 // exportAll exports the annotated documents to a folder. It continues after the reader closes and reports the result
 // in a toast.
-func (p *annotator) exportAll(folder annotations.DownloadFolder) {
+func (p *annotator) exportAll(folder exportFolder) {
 	if p.exportProgress != nil {
 		return
 	}
@@ -55,19 +53,20 @@ func (p *annotator) exportAll(folder annotations.DownloadFolder) {
 			p.exportProgress = &t
 			if t.Finished {
 				p.exportProgress = nil
-				a.Shell.ShowToast(exportSummary(t))
+				if t.ErrorCode == "" {
+					a.fileDialogs().ShowSavedFolder(t.AttemptedCount, filepath.FromSlash(folder.Path()))
+				} else {
+					a.Shell.ShowToast(exportSummary(t))
+				}
 			}
 			a.Shell.Redraw()
 		})
 	})
 }
 
-// exportSummary returns the message for a finished export.
+// exportSummary returns the message for an export that failed.
 func exportSummary(progress annotations.DownloadProgress) string {
-	switch {
-	case progress.ErrorCode == "":
-		return i18n.T("ink.taken_all", progress.AttemptedCount)
-	case progress.TotalCount == 0:
+	if progress.TotalCount == 0 {
 		return i18n.Refusal(progress.ErrorCode)
 	}
 	const limit = 3
@@ -79,7 +78,7 @@ func exportSummary(progress annotations.DownloadProgress) string {
 }
 
 // exportFolder is a local folder that receives exported files.
-type exportFolder struct{ fyne.ListableURI }
+type exportFolder struct{ fyne.URI }
 
 // maxFileNameAttempts limits the numbered names tried when a file name is taken.
 const maxFileNameAttempts = 1000
@@ -91,7 +90,7 @@ func (d exportFolder) Create(name string) (annotations.OutputFile, error) {
 		if n > 1 {
 			name = fmt.Sprintf("%s (%d)%s", stem, n, extension)
 		}
-		at, err := storage.Child(d.ListableURI, name)
+		at, err := storage.Child(d.URI, name)
 		if err != nil {
 			return nil, err
 		}

@@ -93,9 +93,6 @@ func TestExportNeverOverwrites(t *testing.T) {
 
 func TestExportSummary(t *testing.T) {
 	screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), fyne.NewSize(360, 640))
-	if got := exportSummary(annotations.DownloadProgress{TotalCount: 2, AttemptedCount: 2, Finished: true}); got != i18n.T("ink.taken_all", 2) {
-		t.Error(got)
-	}
 	if got := exportSummary(annotations.DownloadProgress{ErrorCode: "not_found", Finished: true}); got != i18n.Refusal("not_found") {
 		t.Error(got)
 	}

@@ -66,7 +66,7 @@ func (w *textLayer) copySelection() {
 	if r, selected := w.reader, w.selectedText(); selected != "" && r.doc.AllowsCopyingText() {
 		input.CopyText(selected)
 		r.pageView.ClearSelection()
-		r.Shell.ShowToast(i18n.T("reader.copied"))
+		r.Shell.ShowSuccess(i18n.T("reader.copied"))
 	}
 }
 

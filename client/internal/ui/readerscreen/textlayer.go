@@ -147,7 +147,7 @@ func (w *textLayer) linkBar() fyne.CanvasObject {
 	copying := widget.NewButton(i18n.T("reader.copy_link"), widget.ButtonFilled, func() {
 		input.CopyText(address)
 		w.tappedURL = ""
-		w.reader.Shell.ShowToast(i18n.T("reader.copied"))
+		w.reader.Shell.ShowSuccess(i18n.T("reader.copied"))
 		w.reader.Shell.Redraw()
 	}).WithIcon(icons.Copy)
 	return widget.Column(theme.Gap/2, widget.NewText(truncateURL(address), widget.StyleBody),

@@ -75,7 +75,7 @@ func (v *officialPage) approveConclusion(i agenda.ItemRow) {
 		err = v.Official.Return(m.Target, i18n.T("issuing.conclusion_approved_reason", i.Number))
 	}
 	if err == nil {
-		v.Shell.ShowToast(i18n.T(m.Status.ConfirmationMessageKey("issuing.recorded")))
+		v.Shell.ShowSent(m.Status, "issuing.recorded")
 	}
 	v.Shell.ShowCommandResult(err)
 	v.Shell.Update()

@@ -131,7 +131,7 @@ func (v *officialPage) openRemarkForm(titleKey, labelKey, helpKey, submitKey str
 		}
 		err := send(t, text)
 		if err == nil {
-			v.Shell.ShowToast(i18n.T(v.Official.Document(v.meetingID, v.ref).Status.ConfirmationMessageKey("issuing.recorded")))
+			v.Shell.ShowSent(v.Official.Document(v.meetingID, v.ref).Status, "issuing.recorded")
 		}
 		done(err)
 		return true

@@ -61,7 +61,7 @@ func (v *vacancyPage) confirm(p meeting.Participant) {
 		err := v.Official.FillVacancy(v.meetingID, p, v.vacancy.Role)
 		v.Shell.Pop()
 		if err != nil {
-			v.Shell.ShowToast(i18n.ErrorMessage(err))
+			v.Shell.ShowCommandResult(err)
 		}
 	})
 }

@@ -230,7 +230,7 @@ func (v *announcementForm) send() {
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()
-	v.Shell.ShowToast(i18n.T(v.Agenda.Meeting(v.meetingID).Status.ConfirmationMessageKey("notice.sent")))
+	v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "notice.sent")
 }
 
 // recipientPicker is the screen for choosing the recipient of a private announcement.

@@ -235,8 +235,11 @@ func (f *Fake) CheckIn(id string) error { return f.recordCommand("here %s", id) 
 
 func (f *Fake) MarkAllPresent(id string) error { return f.recordCommand("all present %s", id) }
 
-func (f *Fake) RecordPresence(id string, person meeting.PersonID, presence attendance.Presence) error {
-	return f.recordCommand("note %s %s %s", id, person, presence)
+func (f *Fake) RecordPresence(id string, people []meeting.PersonID, presence attendance.Presence) (err error) {
+	for _, person := range people {
+		err = f.recordCommand("note %s %s %s", id, person, presence)
+	}
+	return err
 }
 
 func (f *Fake) Projector() chair.ProjectorView { return f.ProjectorView }

@@ -94,7 +94,7 @@ func (s *Harness) TopViewTypeName() string { return fmt.Sprintf("%T", s.TopView(
 // LastDrawnObject returns the object that the top view drew last.
 func (s *Harness) LastDrawnObject() fyne.CanvasObject {
 	o := s.Window.Content()
-	for range 3 { // the layers, the ballot layout, the content
+	for range 4 { // the toast layout, the layers, the ballot layout, the content
 		o = o.(*fyne.Container).Objects[0]
 	}
 	return o
@@ -171,7 +171,7 @@ func (s *Harness) HasRecordedCommand(command string) bool {
 	return slices.Contains(s.Fake.RecordedCommands, command)
 }
 
-// Tap taps the button or card with the given label.
+// Tap taps the button, card, table cell or menu option with the given label.
 func (s *Harness) Tap(label string) {
 	s.T.Helper()
 	on := s.Window.Canvas().Content()
@@ -192,7 +192,9 @@ func (s *Harness) Tap(label string) {
 			}
 		}
 	}
-	s.T.Fatalf("no button or card is labelled %q", label)
+	if !uitest.TapText(s.Window.Canvas(), label) {
+		s.T.Fatalf("no control is labelled %q", label)
+	}
 }
 
 // ShowsText reports whether the text is on the screen.

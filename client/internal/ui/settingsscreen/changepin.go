@@ -117,7 +117,7 @@ func (v *changePINPage) showPINChangeResult(err error) {
 		return
 	}
 	v.Shell.Pop()
-	v.Shell.ShowToast(i18n.T("signin.pin_changed"))
+	v.Shell.ShowSuccess(i18n.T("signin.pin_changed"))
 }
 
 // ShowPINResetNotices tells the user, after sign-in, who has reset their PIN and when.

@@ -89,6 +89,7 @@ func (s *Shell) refreshBallot() {
 	before := s.isBallotOpen()
 	s.ballotOverlay.Refresh()
 	s.ballotLayout.relayout()
+	s.removeExpiredToast()
 	if s.isBallotOpen() && !before {
 		s.Window.Canvas().Unfocus() // the covered screen must not receive keys
 	}

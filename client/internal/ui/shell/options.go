@@ -31,7 +31,7 @@ type Options struct {
 	ToggleFullScreen func()
 	// ShowSystemNotification shows a system notification. It is nil where that is not supported.
 	ShowSystemNotification func(title, text string)
-	// SaveFile lets the user save a file. done receives the error, or nil on success. It is nil where that is not
+	// SaveFile lets the user save a file and says where it is. done receives the error, or nil on success. It is nil where that is not
 	// supported.
 	SaveFile func(window fyne.Window, name string, data []byte, done func(error))
 	// PickFiles lets the user choose local files; the list is empty if none was chosen. It is nil where there is no

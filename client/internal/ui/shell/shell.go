@@ -91,7 +91,7 @@ func (s *Shell) Start(router Router, ballot BallotOverlay) {
 	for _, p := range s.prompts {
 		layers = append(layers, p.layer)
 	}
-	s.Window.SetContent(s.withUnencryptedWarning(container.New(pane.FillLayout{}, append(layers, s.toast.layer)...)))
+	s.Window.SetContent(s.withUnencryptedWarning(s.toast.below(container.New(pane.FillLayout{}, layers...))))
 	s.unsubscribeLanguage = i18n.OnLanguageChange(func() {
 		s.translateFyneStrings()
 		s.translateUnencryptedWarning()
@@ -106,7 +106,7 @@ func (s *Shell) Start(router Router, ballot BallotOverlay) {
 func (s *Shell) Close() {
 	s.cancel()
 	s.unsubscribeLanguage()
-	s.toast.close()
+	s.toast.stopTimer()
 	s.closeAllViews()
 }
 
@@ -157,16 +157,13 @@ func (s *Shell) Stage() device.SignInStage { return s.signInStage }
 // RoomName returns the name of the current room.
 func (s *Shell) RoomName() string { return s.services.Chair.Projector().RoomName }
 
-// ShowToast shows a temporary message at the bottom edge, replacing the previous one.
-func (s *Shell) ShowToast(text string) { s.toast.show(text) }
-
 // SaveGeneratedFile fetches a generated document, lets the user save it and shows the outcome. Options.SaveFile must
 // not be nil.
 func (s *Shell) SaveGeneratedFile(name string, fetch func(done func(data []byte, err error))) {
 	fetch(func(data []byte, err error) { s.SaveDownload(session.File{Name: name, Data: data}, err) })
 }
 
-// SaveDownload lets the user save a downloaded file and shows the outcome, or shows err if it is not nil. It is safe to
+// SaveDownload lets the user save a downloaded file, or shows err if it is not nil. It is safe to
 // call from any goroutine. Options.SaveFile must not be nil.
 func (s *Shell) SaveDownload(file session.File, err error) {
 	mainthread.Do(func() {
@@ -174,13 +171,7 @@ func (s *Shell) SaveDownload(file session.File, err error) {
 			s.ShowCommandResult(err)
 			return
 		}
-		s.Options.SaveFile(s.Window, file.Name, file.Data, func(err error) {
-			mainthread.Do(func() {
-				if s.ShowCommandResult(err); err == nil {
-					s.ShowToast(i18n.T("vote.chair.saved"))
-				}
-			})
-		})
+		s.Options.SaveFile(s.Window, file.Name, file.Data, s.ShowErrorToast)
 	})
 }
 
@@ -218,7 +209,7 @@ func (s *Shell) UpdateEverySecondUntilClosed() {
 // ShowCommandResult shows a toast for an error, unless it is nil, and updates the screen.
 func (s *Shell) ShowCommandResult(err error) {
 	if err != nil {
-		s.toast.show(i18n.ErrorMessage(err))
+		s.showToast(widget.BannerError, i18n.ErrorMessage(err), "", nil)
 	}
 	s.Update()
 }

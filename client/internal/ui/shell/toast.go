@@ -6,45 +6,126 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// toastDuration is how long a toast stays visible.
-const toastDuration = 6 * time.Second
+// How long a toast stays visible.
+const (
+	toastDuration           = 6 * time.Second
+	toastWithActionDuration = 20 * time.Second
+)
 
-// toast is a temporary message at the bottom edge. It does not receive taps.
+// ShowToast shows a temporary hint or warning below the screen, replacing the previous toast.
+func (s *Shell) ShowToast(text string) { s.showToast(widget.BannerNotice, text, "", nil) }
+
+// ShowSuccess shows a toast that confirms what the user has done.
+func (s *Shell) ShowSuccess(text string) { s.showToast(widget.BannerSuccess, text, "", nil) }
+
+// ShowSuccessWithAction is like ShowSuccess, with a button that closes the toast and calls action.
+func (s *Shell) ShowSuccessWithAction(text, actionLabel string, action func()) {
+	s.showToast(widget.BannerSuccess, text, actionLabel, func() {
+		s.toast.set(nil)
+		action()
+	})
+}
+
+// ShowSent confirms a command with the text of translationKey. Without a connection, it says instead that the command
+// will be sent later.
+func (s *Shell) ShowSent(status agenda.Status, translationKey string, args ...any) {
+	kind := widget.BannerSuccess
+	if status.ConnState != session.ConnLive {
+		kind = widget.BannerOffline
+	}
+	s.showToast(kind, i18n.T(status.ConfirmationMessageKey(translationKey), args...), "", nil)
+}
+
+func (s *Shell) showToast(kind widget.BannerKind, text, actionLabel string, action func()) {
+	banner := widget.NewBanner(kind, text, actionLabel, action)
+	s.toast.set(banner)
+	duration := toastDuration
+	if action != nil {
+		duration = toastWithActionDuration
+	}
+	s.toast.timer = time.AfterFunc(duration, func() {
+		mainthread.Do(func() {
+			if s.toast.banner == banner {
+				s.toast.expired = true
+				s.removeExpiredToast()
+			}
+		})
+	})
+}
+
+// removeExpiredToast waits while a ballot is open, because the ballot would move under the voter's finger.
+func (s *Shell) removeExpiredToast() {
+	if s.toast.expired && !s.isBallotOpen() {
+		s.toast.set(nil)
+	}
+}
+
+// toast is a temporary message at the bottom edge. It is also the layout of the window, and makes the screens above it
+// lower, so that it never covers anything.
 type toast struct {
-	layer *fyne.Container
-	timer *time.Timer
+	box     *fyne.Container // holds the screens and then the banner, if there is one
+	banner  *widget.Banner
+	timer   *time.Timer
+	expired bool
 }
 
 func newToast() *toast {
 	n := &toast{}
-	n.layer = container.New(toastLayout{})
+	n.box = container.New(n, container.NewWithoutLayout())
 	return n
 }
 
-func (n *toast) show(text string) {
-	n.close()
-	n.layer.Objects = []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, text, "", nil)}
-	n.layer.Refresh()
-	n.timer = time.AfterFunc(toastDuration, func() { mainthread.Do(n.hide) })
+// below returns the object that shows the toast below screens.
+func (n *toast) below(screens fyne.CanvasObject) fyne.CanvasObject {
+	n.box.Objects[0] = screens
+	return n.box
 }
 
-func (n *toast) hide() {
-	n.layer.Objects = nil
-	n.layer.Refresh()
+// set replaces the banner; nil removes it.
+func (n *toast) set(banner *widget.Banner) {
+	n.stopTimer()
+	n.expired = false
+	if n.banner == banner {
+		return
+	}
+	n.banner, n.box.Objects = banner, n.box.Objects[:1:1]
+	if banner != nil {
+		n.box.Objects = append(n.box.Objects, banner)
+	}
+	n.Layout(n.box.Objects, n.box.Size())
+	render.Repaint(n.box)
 }
 
-func (n *toast) close() {
+func (n *toast) stopTimer() {
 	if n.timer != nil {
 		n.timer.Stop()
 	}
 }
 
-// toastLayout places a banner near the bottom edge, above the toolbars if there is space.
+// MinSize implements fyne.Layout.
+func (n *toast) MinSize(objects []fyne.CanvasObject) fyne.Size { return objects[0].MinSize() }
+
+// Layout implements fyne.Layout.
+func (n *toast) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	if n.banner != nil && size.Width > 0 {
+		margin := theme.Scaled(4)
+		height := n.banner.HeightFor(size.Width - 2*margin)
+		size.Height = max(size.Height-height-2*margin, 0)
+		render.Place(n.banner, margin, size.Height+margin, size.Width-2*margin, height)
+	}
+	objects[0].Resize(size)
+}
+
+// toastLayout places a prompt near the bottom edge, above the toolbars if there is space.
 type toastLayout struct{}
 
 func (toastLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.Size{} }

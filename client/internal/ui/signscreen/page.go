@@ -264,7 +264,7 @@ func (v *signPage) sign() {
 			if v.Shell.TopView() == shell.View(v) {
 				v.Shell.Pop()
 			}
-			v.Shell.ShowToast(v.textFor("sign.done", "sign.seal_done"))
+			v.Shell.ShowSuccess(v.textFor("sign.done", "sign.seal_done"))
 		})
 	})
 }

@@ -119,7 +119,7 @@ func (s *floorControls) requestToSpeak(kind floor.Kind) {
 	err := s.Speakers.RequestToSpeak(s.meetingID, "", kind)
 	s.Shell.ShowCommandResult(err)
 	if err == nil {
-		s.Shell.ShowToast(i18n.T(s.Agenda.Meeting(s.meetingID).Status.ConfirmationMessageKey("floor.asked")))
+		s.Shell.ShowSent(s.Agenda.Meeting(s.meetingID).Status, "floor.asked")
 	}
 }
 

@@ -105,5 +105,5 @@ func (v *questionForm) send() {
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()
-	v.Shell.ShowToast(i18n.T(v.Agenda.Meeting(v.meetingID).Status.ConfirmationMessageKey("question.thanks")))
+	v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "question.thanks")
 }

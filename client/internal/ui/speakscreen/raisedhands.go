@@ -53,6 +53,6 @@ func (v *raisedHandsPage) addToSpeakerQueue(p device.PersonRow) {
 	err := v.Speakers.RequestToSpeak(v.meetingID, p.ID, floor.NewPoint)
 	v.Shell.ShowCommandResult(err)
 	if err == nil {
-		v.Shell.ShowToast(i18n.T("floor.entered", p.Name))
+		v.Shell.ShowSuccess(i18n.T("floor.entered", p.Name))
 	}
 }

@@ -85,5 +85,5 @@ func (v *taskEditor) save() {
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()
-	v.Shell.ShowToast(i18n.T(v.Agenda.Meetings().Status.ConfirmationMessageKey("task.sent")))
+	v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.sent")
 }

@@ -242,10 +242,7 @@ func (v *assignTaskForm) submit() {
 		return
 	}
 	v.Draft.Discard()
-	caption := i18n.T("task.given_to", v.findCandidate(v.taskDraft.Assignee).Name)
-	if key := v.Agenda.Meetings().Status.ConfirmationMessageKey(""); key != "" {
-		caption = i18n.T(key)
-	}
+	assignee := v.findCandidate(v.taskDraft.Assignee).Name
 	v.Shell.Pop()
-	v.Shell.ShowToast(caption)
+	v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.given_to", assignee)
 }

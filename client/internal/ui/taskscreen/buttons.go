@@ -163,7 +163,7 @@ func (v *taskPage) showMoreActions(actions []taskAction) {
 func (v *taskPage) showCommandResult(err error) {
 	v.Shell.ShowCommandResult(err)
 	if err == nil {
-		v.Shell.ShowToast(i18n.T(v.data.Status.ConfirmationMessageKey("task.sent")))
+		v.Shell.ShowSent(v.data.Status, "task.sent")
 	}
 }
 

@@ -62,7 +62,7 @@ func (v *taskCalendar) handleFeedURLResponse(address string, err error) {
 	if err == nil {
 		v.feedURL, v.isFeedURLLoaded = address, true
 	} else if v.isFeedURLLoaded {
-		v.Shell.ShowToast(i18n.ErrorMessage(err))
+		v.Shell.ShowCommandResult(err)
 	}
 	v.Shell.Update()
 }
@@ -110,7 +110,7 @@ func (v *taskCalendar) buildContent() []fyne.CanvasObject {
 		widget.NewPanel(widget.NewText(v.feedURL, widget.StyleBody)),
 		widget.NewWrappingRow(theme.Gap, button("task.calendar_copy", widget.ButtonFilled, icons.Copy, func() {
 			input.CopyText(v.feedURL)
-			v.Shell.ShowToast(i18n.T("desk.copied"))
+			v.Shell.ShowSuccess(i18n.T("desk.copied"))
 		}).WithHeight(widget.ButtonHeightLarge)),
 		widget.NewText(i18n.T("task.calendar_who"), widget.StyleSecondary),
 		widget.NewWrappingRow(theme.Gap, button("task.calendar_renew", widget.ButtonOutlined, icons.RefreshCw, sure("task.calendar_renew", renew)),

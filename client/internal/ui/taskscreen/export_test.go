@@ -83,7 +83,7 @@ func TestExportTaskList(t *testing.T) {
 	s.Tap(i18n.T("papers.word"))
 	s.RunQueuedWork()
 	s.ExpectCommands("tasks as xlsx, over: false", "tasks as docx, over: false")
-	if want := []string{"danh-sach-viec.xlsx xlsx", "danh-sach-viec.docx docx"}; !slices.Equal(saved, want) || !s.ShowsText(i18n.T("vote.chair.saved")) {
+	if want := []string{"danh-sach-viec.xlsx xlsx", "danh-sach-viec.docx docx"}; !slices.Equal(saved, want) {
 		t.Errorf("saved files: %q", saved)
 	}
 	s.TopView().(*taskExportPage).includeClosed = true

@@ -219,7 +219,7 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 	var notices []fyne.CanvasObject
 	switch {
 	case inv.lastActionMessage != "":
-		notices = append(notices, widget.NewBanner(widget.BannerNotice, inv.lastActionMessage, "", nil))
+		notices = append(notices, lastActionBanner(inv.lastActionMessage))
 	case inv.lastErr != nil:
 		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.lastErr), i18n.T("common.retry"), func() { inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations); inv.host.Refresh() }))
 	case mailError != "":

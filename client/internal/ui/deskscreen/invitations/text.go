@@ -117,7 +117,7 @@ func (p *invitationTextPage) build() fyne.CanvasObject {
 	}
 	var notices []fyne.CanvasObject
 	if p.lastActionMessage != "" {
-		notices = append(notices, widget.NewBanner(widget.BannerNotice, p.lastActionMessage, "", nil))
+		notices = append(notices, lastActionBanner(p.lastActionMessage))
 	}
 	return pane.FormLayout(title, back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, p.buttons()...), notices...),
 		widget.NewText(i18n.T("desk.invitation_help"), widget.StyleSecondary), widget.NewPanel(widget.NewText(p.text, widget.StyleBody)))
@@ -163,6 +163,14 @@ func (inv *Pages) downloadFile(name string, fetch func(meetingID string, done fu
 	fetch(inv.meeting.ID, func(data []byte, err error) { save(session.File{Name: name, Data: data}, err) })
 }
 
+// lastActionBanner shows the result of a page's last action, which is either the confirmation of a copy or an error.
+func lastActionBanner(message string) fyne.CanvasObject {
+	if message == i18n.T("desk.copied") {
+		return widget.NewBanner(widget.BannerSuccess, message, "", nil)
+	}
+	return widget.NewBanner(widget.BannerError, message, "", nil)
+}
+
 // fileSaver returns a callback that saves a download on the device and passes the outcome to notify.
 func (inv *Pages) fileSaver(notify func(text string)) func(session.File, error) {
 	h := inv.host
@@ -171,7 +179,7 @@ func (inv *Pages) fileSaver(notify func(text string)) func(session.File, error) 
 			notify(i18n.ErrorMessage(err))
 			return
 		}
-		notify(i18n.T("vote.chair.saved"))
+		notify("") // Host.Save has said where the file is
 	})
 	return func(file session.File, err error) {
 		if err != nil {

@@ -89,7 +89,7 @@ func TestInvitationIsCopiedAndSaved(t *testing.T) {
 			t.Errorf("copied: %q", got)
 		}
 		b.PressButton(i18n.T("papers.word"))
-		if saved != "giay-moi.docx invitation of m" || !b.ShowsText(i18n.T("vote.chair.saved")) {
+		if saved != "giay-moi.docx invitation of m" {
 			t.Errorf("saved: %q", saved)
 		}
 		b.PressButton(i18n.T("desk.invitation_ics"))

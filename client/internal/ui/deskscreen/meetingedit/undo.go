@@ -122,7 +122,7 @@ func (m *Session) UndoBanner() fyne.CanvasObject {
 	} else if n := len(h.redoStack); n > 0 && h.FooterMessage == i18n.T("desk.undone", h.redoStack[n-1].Description) {
 		action, do = i18n.T("common.redo"), m.Redo
 	}
-	return widget.NewBanner(widget.BannerNotice, h.noticeText(), action, do)
+	return widget.NewBanner(widget.BannerSuccess, h.noticeText(), action, do)
 }
 
 // noticeText returns the text that the footer shows now.

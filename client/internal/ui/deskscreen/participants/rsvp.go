@@ -55,7 +55,7 @@ func (pp *Pages) OpenInvitationReplies() {
 		case pp.meeting.RefusalCode != "":
 			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowCommandResult(nil) }))
 		case done != "":
-			notices = append(notices, widget.NewBanner(widget.BannerNotice, done, "", nil))
+			notices = append(notices, widget.NewBanner(widget.BannerSuccess, done, "", nil))
 		case !v.RemindedAt.IsZero() && v.UnansweredCount > 0:
 			objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.FormatShortDate(v.RemindedAt.Local()), i18n.FormatTimeOfDay(v.RemindedAt.Local())), widget.StyleSecondary))
 		}

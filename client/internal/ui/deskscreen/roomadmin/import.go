@@ -179,7 +179,7 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	case x.isBusy():
 		objects = append(objects, widget.NewText(i18n.T("desk.paste_adding", x.importedCount, len(x.people)), widget.StyleSecondary))
 	case x.pinsCopied:
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.copied"), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("desk.copied"), "", nil))
 	}
 	objects = append(objects, widget.NewText(i18n.T("desk.pin_once"), widget.StyleSecondary))
 	for _, p := range x.addedPeople() {

@@ -51,6 +51,7 @@ type Pages struct {
 	// contactsByPerson maps the ID of each person on the roster to that person's contact details. It is nil until the
 	// details are loaded.
 	contactsByPerson map[meeting.PersonID]roster.Contact
+	contactsVersion  int // changes whenever contactsByPerson does
 	// serverHasOneRoom is set if there are no other rooms from which to suggest people.
 	serverHasOneRoom bool
 }

@@ -27,14 +27,7 @@ func (rp *Pages) openPINReset() {
 	p.MultiSelect = true
 	give := widget.NewButton(i18n.T("pins.choose"), widget.ButtonFilled, nil)
 	give.SetEnabled(false)
-	give.OnTapped = func() {
-		who := p.SelectedIDs()
-		rp.host.Confirm(widget.Confirmation{Title: i18n.N("pins.ask", len(who)), HelpText: i18n.T("pins.ask_help"), YesLabel: i18n.T("pins.give"), NoLabel: i18n.T("common.cancel"), Destructive: true},
-			func() {
-				rp.host.Back()
-				rp.resetPINs(who)
-			})
-	}
+	give.OnTapped = func() { rp.confirmPINReset(p.SelectedIDs(), rp.host.Back) }
 	p.OnChange = func(n int) {
 		give.SetLabel(i18n.N("pins.give_to", n))
 		if n == 0 {
@@ -47,19 +40,43 @@ func (rp *Pages) openPINReset() {
 	rp.host.Stack.Push(p.Page(i18n.T("pins.title"), rp.host.Back, give, i18n.T("desk.roster_empty")))
 }
 
-// resetPINs gives the people new PINs and shows the progress. It warns the user who tries to leave before saving the
-// printable sheets with the new PINs.
+// confirmPINReset asks the user, and then calls onConfirmed and gives the people new PINs.
+func (rp *Pages) confirmPINReset(people []meeting.PersonID, onConfirmed func()) {
+	rp.host.Confirm(widget.Confirmation{Title: i18n.N("pins.ask", len(people)), HelpText: i18n.T("pins.ask_help"), YesLabel: i18n.T("pins.give"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+		func() {
+			onConfirmed()
+			rp.resetPINs(people)
+		})
+}
+
+// handoutButtons returns the buttons that print and save the PIN slips. Each passes its output function to send.
+func (rp *Pages) handoutButtons(send func(output func(name string, pdf []byte, done func(error)))) fyne.CanvasObject {
+	save := widget.NewButton(i18n.T("pins.save"), widget.ButtonFilled, func() { send(rp.host.Save) }).WithIcon(icons.Download).WithHeight(widget.ButtonHeightLarge)
+	if rp.host.Print == nil {
+		return widget.NewWrappingRow(theme.Gap, save)
+	}
+	save.SetKind(widget.ButtonOutlined)
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("pins.print"), widget.ButtonFilled, func() { send(rp.host.Print) }).WithIcon(icons.FileText).WithHeight(widget.ButtonHeightLarge), save)
+}
+
+// resetPINs gives the people new PINs and shows the progress. It warns the user who tries to leave before printing or
+// saving the slips with the new PINs.
 func (rp *Pages) resetPINs(people []meeting.PersonID) {
 	at := admin.BulkPINChangeProgress{TotalCount: len(people)}
 	saved, failed := false, error(nil)
-	var save func()
+	send := func(output func(name string, pdf []byte, done func(error))) {
+		output(i18n.T("pins.file"), at.HandoutPDF, rp.host.Lifecycle.MainThreadCallback(func(err error) {
+			saved, failed = saved || err == nil, err
+			rp.host.Stack.Refresh()
+		}))
+	}
 	onProgress := func(p admin.BulkPINChangeProgress) {
 		rp.host.Lifecycle.RunOnMainThread(func() {
-			ready := at.HandoutPDF == nil && p.HandoutPDF != nil && rp.host.Save != nil
+			ready := at.HandoutPDF == nil && p.HandoutPDF != nil && rp.host.Save != nil && rp.host.Print == nil
 			at = p
 			rp.host.Stack.Refresh()
 			if ready {
-				save() // the user asked for the handouts, so open the save dialog at once
+				send(rp.host.Save) // saving is the only choice, so open its dialog at once
 			}
 		})
 	}
@@ -70,12 +87,6 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 			return
 		}
 		rp.host.Confirm(widget.Confirmation{Title: i18n.T("pins.leave_ask"), HelpText: i18n.T("pins.leave_help"), YesLabel: i18n.T("desk.leave"), NoLabel: i18n.T("desk.stay"), Destructive: true}, rp.host.Back)
-	}
-	save = func() {
-		rp.host.Save(i18n.T("pins.file"), at.HandoutPDF, rp.host.Lifecycle.MainThreadCallback(func(err error) {
-			saved, failed = saved || err == nil, err
-			rp.host.Stack.Refresh()
-		}))
 	}
 	build := func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("pins.done", at.DoneCount, at.TotalCount), widget.StyleHeading)}
@@ -88,7 +99,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 			objects = append(objects, widget.NewText(i18n.T("pins.wait"), widget.StyleSecondary))
 		case at.HandoutPDF != nil && rp.host.Save != nil:
 			objects = append(objects, widget.NewText(i18n.T("pins.once"), widget.StyleBody))
-			footer = widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("pins.save"), widget.ButtonFilled, save).WithIcon(icons.Download).WithHeight(widget.ButtonHeightLarge))
+			footer = rp.handoutButtons(send)
 		case at.DoneCount > 0:
 			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(at.ErrorCode), "", nil))
 			footer = widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.retry"), widget.ButtonFilled, func() { rp.services.RoomAdmin.RetryPINHandouts(at, onProgress) }).WithHeight(widget.ButtonHeightLarge))

@@ -100,3 +100,21 @@ func TestResetPIN(t *testing.T) {
 		}
 	})
 }
+
+// The slips go to the printer without being saved first.
+func TestPINSlipsPrintDirectly(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		printed := ""
+		b.Host.Save = func(string, []byte, func(error)) { t.Error("the save dialog opened") }
+		b.Host.Print = func(_ string, pdf []byte, done func(error)) {
+			printed = string(pdf)
+			done(nil)
+		}
+		b.UI.resetPINs([]meeting.PersonID{"ha"})
+		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{DoneCount: 1, TotalCount: 1, Finished: true, HandoutPDF: []byte("%PDF")})
+		b.PressButton(i18n.T("pins.print"))
+		if b.Host.Stack.HandleEscape(); printed != "%PDF" || b.Host.Stack.Depth() != 0 {
+			t.Errorf("printed %q; %d pages are open", printed, b.Host.Stack.Depth())
+		}
+	})
+}

@@ -30,6 +30,7 @@ func (rp *Pages) fetchContacts(done func(error)) {
 			if err == nil {
 				rp.contactsByPerson = map[meeting.PersonID]roster.Contact{} // non-nil even if nobody has contact details
 				maps.Copy(rp.contactsByPerson, found)
+				rp.contactsVersion++
 			}
 			done(err)
 			rp.host.Refresh()
@@ -60,6 +61,7 @@ func (rp *Pages) setContact(id meeting.PersonID, contact roster.Contact, done fu
 	rp.services.RoomAdmin.SetContact(id, contact, rp.host.Lifecycle.MainThreadCallback(func(err error) {
 		if err == nil && rp.contactsByPerson != nil {
 			rp.contactsByPerson[id] = contact
+			rp.contactsVersion++
 		}
 		done(err)
 	}))

@@ -7,13 +7,9 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
-	"phonghop/client/internal/ui/deskscreen/signinlog"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -21,76 +17,6 @@ import (
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
-
-// OpenRoster opens the page that lists the room's people.
-func (rp *Pages) OpenRoster() {
-	find := input.NewTextField("", i18n.T("desk.find_name"))
-	find.OnCancelled = func() { rp.host.Back() }
-	list := pane.NewComponent()
-	part := pane.NewSpaceFillingComponent()
-	order := input.NewChoice([]string{i18n.T("desk.by_order"), i18n.T("desk.by_name")}, 0, nil)
-	refresh := func() bool {
-		v := rp.roster()
-		link := agenda.Status{ConnState: v.Status.ConnState, EndErrorCode: v.Status.EndErrorCode}
-		v.Status = agenda.Status{}
-		if order.Selected() == 1 {
-			v.People = sortByGivenName(v.People)
-		}
-		built := list.RebuildIfChanged([]any{v, find.Text()}, func() fyne.CanvasObject { return rp.buildRosterList(v, find.Text()) })
-		whole := part.RebuildIfChanged([]any{v.RoomName, v.CanEdit, link, rp.history.buttonsModel()}, func() fyne.CanvasObject {
-			return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, pane.FooterWithNotices(nil, deskui.ConnectionBanners(link)...), rp.buildRosterHeader(v), find, order, list.Object())
-		})
-		if built && !whole {
-			part.Object().Refresh()
-		}
-		return true
-	}
-	find.OnChanged = func(string) { refresh() }
-	order.OnSelected = func(int) { refresh() }
-	rp.pushPage(part.Object(), refresh)
-}
-
-func (rp *Pages) buildRosterHeader(v admin.PeopleView) fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(v.RoomName, widget.StyleHeading)}
-	if v.CanEdit {
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.add_person"), widget.ButtonFilled, rp.addToRoster).WithIcon(icons.Plus),
-			widget.NewButton(i18n.T("desk.paste_people"), widget.ButtonOutlined, rp.OpenPeopleImportPage).WithIcon(icons.Copy),
-			widget.NewButton(i18n.T("pins.title"), widget.ButtonOutlined, rp.openPINReset).WithIcon(icons.KeyRound),
-			widget.NewButton(i18n.T("desk.name_room"), widget.ButtonOutlined, rp.editRoomName).WithIcon(icons.Pencil),
-			widget.NewButton(i18n.T("sign_ins.title"), widget.ButtonOutlined, func() { signinlog.Open(rp.host, rp.services.RoomAdmin) }).WithIcon(icons.LogIn)}
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, append(buttons, rp.history.buttons()...)...))
-	}
-	return widget.Column(theme.Gap, objects...)
-}
-
-func (rp *Pages) buildRosterList(v admin.PeopleView, query string) fyne.CanvasObject {
-	found := deskui.SearchPeople(v.People, query)
-	var objects []fyne.CanvasObject
-	for _, p := range found[:min(len(found), deskui.MaxListRows)] {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.JoinWithDots(p.Position, p.Unit), ShowChevron: v.CanEdit}
-		if p.IsProjector {
-			data.Badge.Icon = icons.Monitor
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T("role.projector"), widget.ChipNeutral))
-		}
-		if p.IsAdmin {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T("desk.room_secretary"), widget.ChipAccent))
-		}
-		var open func()
-		if v.CanEdit {
-			open = func() { rp.openPerson(p.ID) }
-		}
-		objects = append(objects, widget.NewCard(data, open))
-	}
-	switch {
-	case len(v.People) == 0:
-		objects = append(objects, widget.EmptyState(icons.Users, i18n.T("desk.roster_empty"), "", nil))
-	case len(found) == 0:
-		objects = append(objects, widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary))
-	case len(found) > deskui.MaxListRows:
-		objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.FormatNumber(len(found)-deskui.MaxListRows)), widget.StyleSecondary))
-	}
-	return widget.Column(8, objects...)
-}
 
 // openPerson shows the details and actions of a person on the roster.
 func (rp *Pages) openPerson(id meeting.PersonID) {

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )
@@ -144,7 +145,7 @@ func TestEditRosterPerson(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenRoster()
 		b.TextFieldAt(0).SetText("do van hung")
-		if n := len(desktest.FindAll[*widget.Card](b.Canvas)); n != 1 {
+		if n := uitest.CountWholeTableRows(b.Canvas); n != 1 {
 			t.Fatalf("%d people found", n)
 		}
 		b.TapCard("Đỗ Văn Hưng")

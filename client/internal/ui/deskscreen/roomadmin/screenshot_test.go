@@ -20,6 +20,10 @@ func TestScreenshots(t *testing.T) {
 		typeNewPersonName(b, "Nguyễn")
 	})
 	suite.TakeScreenshot(t, "roster", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.OpenRoster() })
+	suite.TakeScreenshot(t, "roster-selection", fakeWithManyPeople, laptopWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
+		b.UI.OpenRoster()
+		uitest.TapRowCheckbox(b.Canvas, "Lê Thu Hà")
+	})
 	suite.TakeScreenshot(t, "roster-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.OpenRoster() })
 	suite.TakeScreenshot(t, "roster-by-name", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
 		b.UI.OpenRoster()
@@ -30,6 +34,7 @@ func TestScreenshots(t *testing.T) {
 	suite.TakeScreenshot(t, "pins-choose", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openPINReset() })
 	suite.TakeScreenshot(t, "pins-done-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) {
 		b.Host.Save = func(string, []byte, func(error)) {}
+		b.Host.Print = b.Host.Save
 		b.UI.resetPINs([]meeting.PersonID{"minh", "ha", "hung"})
 		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{DoneCount: 2, TotalCount: 3, FailedPeople: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true, HandoutPDF: []byte{1}})
 	})

@@ -127,10 +127,10 @@ func (r *undoHistory) buildFooter() fyne.CanvasObject {
 // buttons returns the undo and redo buttons that currently apply.
 func (r *undoHistory) buttons() (out []fyne.CanvasObject) {
 	if len(r.undoStack) > 0 {
-		out = append(out, widget.NewIconButton(icons.Undo2, i18n.T("common.undo"), r.undo))
+		out = append(out, widget.NewIconButton(icons.Undo2, i18n.T("common.undo"), r.undo).WithLabelBeside())
 	}
 	if len(r.redoStack) > 0 {
-		out = append(out, widget.NewIconButton(icons.Redo2, i18n.T("common.redo"), r.redo))
+		out = append(out, widget.NewIconButton(icons.Redo2, i18n.T("common.redo"), r.redo).WithLabelBeside())
 	}
 	return out
 }
@@ -150,7 +150,11 @@ func (r *undoHistory) banners() (out []fyne.CanvasObject) {
 	} else if n := len(r.redoStack); n > 0 && r.footerMessage == i18n.T("desk.undone", r.redoStack[n-1].description) {
 		action, do = i18n.T("common.redo"), r.redo
 	}
-	return append(out, widget.NewBanner(widget.BannerNotice, r.footerMessage, action, do))
+	kind := widget.BannerSuccess
+	if r.lastErr != nil { // the message says what could not be undone
+		kind = widget.BannerNotice
+	}
+	return append(out, widget.NewBanner(kind, r.footerMessage, action, do))
 }
 
 // pushPageWithModel is like pane.Host.Push, but adds the footer of the room's undo history.

@@ -38,7 +38,7 @@ func (s *Screen) openServerLogPage() {
 			}
 			var notices []fyne.CanvasObject
 			if copied {
-				notices = append(notices, widget.NewBanner(widget.BannerNotice, i18n.T("machine.copied"), "", nil))
+				notices = append(notices, widget.NewBanner(widget.BannerSuccess, i18n.T("machine.copied"), "", nil))
 			}
 			footer := pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("machine.copy"), widget.ButtonOutlined, func() {
 				input.CopyText(s.logText())

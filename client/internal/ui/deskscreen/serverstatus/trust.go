@@ -64,7 +64,7 @@ func (p *trustPage) buildResultBanner() []fyne.CanvasObject {
 	case p.changeErr != nil:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Join(": ", p.failedFile, trustErrorText(p.changeErr)), "", nil)}
 	case p.wasSaved:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("trust.saved"), "", nil)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerSuccess, i18n.T("trust.saved"), "", nil)}
 	}
 	return nil
 }

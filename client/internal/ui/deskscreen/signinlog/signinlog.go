@@ -42,7 +42,6 @@ type signInLogPage struct {
 	periodOptions     *form.OptionGroup
 	refusedOnlyOption *form.OptionGroup
 	recordList        *sortable.List
-	header            *pane.Component // shows the result of the export
 	footer            *pane.Component
 	component         *pane.Component
 
@@ -51,12 +50,11 @@ type signInLogPage struct {
 	latestRequestNumber int // used to ignore stale responses
 	requestPending      bool
 	lastErr             error
-	wasExported         bool
 }
 
 // Open shows the sign-in log, initially for the last seven days.
 func Open(h *pane.Host, service Service) {
-	l := &signInLogPage{host: h, service: service, header: pane.NewComponent(), footer: pane.NewComponent(), component: pane.NewSpaceFillingComponent(), recordList: sortable.NewList(h.Lifecycle, nil)}
+	l := &signInLogPage{host: h, service: service, footer: pane.NewComponent(), component: pane.NewSpaceFillingComponent(), recordList: sortable.NewList(h.Lifecycle, nil)}
 	l.periodOptions = form.NewOptionGroup(false, []string{i18n.T("sign_ins.today"), i18n.T("sign_ins.week"), i18n.T("sign_ins.month"), i18n.T("sign_ins.all")}, 1)
 	l.refusedOnlyOption = form.NewOptionGroup(true, []string{i18n.T("sign_ins.only_refused")})
 	l.periodOptions.OnChange, l.refusedOnlyOption.OnChange = l.reload, l.reload
@@ -75,7 +73,7 @@ func (l *signInLogPage) buildQuery() admin.SignInQuery {
 
 // reload fetches the log again, starting from the newest record.
 func (l *signInLogPage) reload() {
-	l.records, l.nextPageCursor, l.wasExported = nil, 0, false
+	l.records, l.nextPageCursor = nil, 0
 	l.fetchNextPage()
 	l.refresh()
 }
@@ -105,7 +103,6 @@ func (l *signInLogPage) refresh() bool {
 		cards[i] = sortable.Row{ID: strconv.FormatInt(r.ID, 10), Card: signInRow(r)}
 	}
 	l.recordList.SetRows(cards, false, true)
-	l.header.RebuildIfChanged(l.wasExported, l.buildHeader)
 	l.footer.RebuildIfChanged([]any{len(l.records), l.latestRequestNumber, l.requestPending, device.ErrorCode(l.lastErr)}, l.buildFooter)
 	whole := l.component.RebuildIfChanged([]any{l.personFilter, i18n.CurrentLanguage()}, func() fyne.CanvasObject {
 		of := i18n.T("sign_ins.everybody")
@@ -117,7 +114,7 @@ func (l *signInLogPage) refresh() bool {
 			footer = widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("sign_ins.save"), widget.ButtonOutlined, l.export).WithIcon(icons.Download))
 		}
 		return pane.FormLayout(i18n.T("sign_ins.title"), l.host.Back, footer, widget.NewText(i18n.T("sign_ins.help"), widget.StyleSecondary),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, ShowChevron: true}, l.pickPerson), l.periodOptions.Object(i18n.T("sign_ins.days")), l.refusedOnlyOption.Object(""), l.header.Object(), l.recordList, l.footer.Object())
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, ShowChevron: true}, l.pickPerson), l.periodOptions.Object(i18n.T("sign_ins.days")), l.refusedOnlyOption.Object(""), l.recordList, l.footer.Object())
 	})
 	if !whole {
 		l.component.Object().Refresh()
@@ -136,13 +133,6 @@ func (l *signInLogPage) pickPerson() {
 	}
 	all := widget.NewButton(i18n.T("sign_ins.everybody"), widget.ButtonOutlined, func() { p.OnPick("") })
 	h.Stack.Push(p.Page(i18n.T("sign_ins.whose"), h.Back, all, i18n.T("desk.roster_empty")))
-}
-
-func (l *signInLogPage) buildHeader() fyne.CanvasObject {
-	if !l.wasExported {
-		return nil
-	}
-	return widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.saved"), "", nil)
 }
 
 // buildFooter builds the "more" button or a loading, error or empty message.
@@ -220,7 +210,7 @@ func (l *signInLogPage) export() {
 				return
 			}
 			l.host.Save(i18n.T("sign_ins.file"), data, l.host.Lifecycle.MainThreadCallback(func(err error) {
-				l.wasExported, l.lastErr = err == nil, err
+				l.lastErr = err
 				l.host.Stack.Refresh()
 			}))
 		})

@@ -18,9 +18,11 @@ type Host struct {
 	Refresh func()
 	// Drafts stores unsaved form input. It may be nil if the screen has no forms.
 	Drafts DraftStore
-	// Save lets the user save a file on the device. It calls done with the result, on any goroutine, but does not call
-	// done if the user cancels. Save is nil if the device cannot save files.
+	// Save lets the user save a file, and says where it is. It calls done with the result, on any goroutine, but not
+	// if the user cancels. Save is nil if the device cannot save files.
 	Save func(name string, data []byte, done func(error))
+	// Print is like Save, but prints a PDF. It is nil if the device cannot print.
+	Print func(name string, pdf []byte, done func(error))
 	// Now returns the device's current time.
 	Now func() time.Time
 	// OpenForm is the open autosaving form, or nil.

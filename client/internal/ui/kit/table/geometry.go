@@ -245,7 +245,7 @@ func (t *Table) layout(size fyne.Size) {
 			headerTop = max(min(top, g.rowTops[len(t.rows)]-g.headerHeight), 0)
 		}
 	}
-	views, children := make(map[string]*rowView, end-first), make([]fyne.CanvasObject, 0, end-first+4)
+	views, children := make(map[string]*rowView, end-first), make([]fyne.CanvasObject, 0, end-first+5)
 	for i := first; i < end; i++ {
 		id := t.rows[i].ID
 		v := t.views[id] // reused, so that a press in progress survives a change of the data
@@ -257,6 +257,12 @@ func (t *Table) layout(size fyne.Size) {
 		views[id], children = v, append(children, v)
 	}
 	t.views, children = views, append(children, t.menuAnchor)
+	if headerTop > 0 { // hides the rows that have scrolled under the header
+		cover := render.NewRect()
+		render.StyleRect(cover, theme.DisabledBackground, "", 0, 0)
+		render.Place(cover, 0, headerTop, size.Width, g.headerHeight)
+		children = append(children, cover)
+	}
 	if g.headerHeight > 0 {
 		t.header.update(g, headerRow)
 		render.Place(t.header, 0, headerTop, size.Width, g.headerHeight)
@@ -265,11 +271,13 @@ func (t *Table) layout(size fyne.Size) {
 	t.renderer.Children = append(children, t.placeEditor(g)...)
 }
 
-// CreateRenderer implements fyne.Widget.
+// CreateRenderer implements fyne.Widget. It always returns the same renderer, because scrolling changes its objects.
 func (t *Table) CreateRenderer() fyne.WidgetRenderer {
-	t.header = newRowView(t, "")
-	t.renderer = &render.Renderer{Size: t.Size, OnLayout: t.layout, OnRefresh: func() {}}
-	t.renderer.OnMinSize = func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, t.HeightFor(t.Size().Width)) }
+	if t.renderer == nil {
+		t.header = newRowView(t, "")
+		t.renderer = &render.Renderer{Size: t.Size, OnLayout: t.layout, OnRefresh: func() {}}
+		t.renderer.OnMinSize = func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, t.HeightFor(t.Size().Width)) }
+	}
 	return t.renderer.Init()
 }
 

@@ -18,6 +18,7 @@ const (
 	BannerNotice                              // information or a request to act
 	BannerReturnToPresenter                   // the user is not following the presenter
 	BannerError                               // something failed
+	BannerSuccess                             // what the user did has succeeded
 )
 
 // Banner is a full-width status message with at most one action button. It is at least 56 units high; the text wraps,
@@ -63,6 +64,8 @@ func (b *Banner) appearance() (fill, foreground fyne.ThemeColorName, icon icons.
 		return theme.NoticeBackground, theme.NoticeColor, icons.Info
 	case BannerReturnToPresenter:
 		return theme.AccentBackground, theme.AccentColor, icons.BookOpen
+	case BannerSuccess:
+		return theme.PositiveBackground, theme.PositiveColor, icons.CircleCheck
 	case BannerError:
 		return theme.NegativeBackground, theme.NegativeColor, icons.TriangleAlert
 	default:

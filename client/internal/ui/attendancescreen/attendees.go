@@ -1,0 +1,129 @@
+package attendancescreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
+)
+
+// presenceOptions lists the presence states in display order.
+var presenceOptions = []struct {
+	as    attendance.Presence
+	key   string
+	icon  icons.Name
+	color fyne.ThemeColorName
+}{
+	{attendance.Present, "attendance.present", icons.CircleCheck, theme.PositiveColor},
+	{attendance.Absent, "attendance.absent", icons.X, theme.NegativeColor},
+	{attendance.AttendsByPhone, "attendance.phone", icons.Wifi, theme.Foreground},
+	{attendance.Left, "attendance.left", icons.LogOut, theme.Foreground},
+}
+
+// presenceColumn is the index of the column with the drop-down.
+const presenceColumn = 2
+
+func attendeeColumns() []table.Column {
+	return []table.Column{
+		{Title: i18n.T("desk.person_name"), Width: 180, Stretch: 2},
+		{Title: i18n.T("desk.person_position"), Width: 160, Stretch: 4},
+		{Title: i18n.T("attendance.title"), Width: 216},
+		{Title: i18n.T("attendance.remark"), Width: 130, Stretch: 3},
+	}
+}
+
+// updateTable shows the attendees that match the search.
+func (v *rollCallPage) updateTable() {
+	found := text.FilterByName(v.attendanceView.Rows, v.search.Text(), func(r rollcall.Attendee) string { return r.Name })
+	rows := make([]table.Row, len(found))
+	for i, r := range found {
+		rows[i] = v.attendeeRow(r)
+	}
+	v.table.OnSelectionChanged = nil
+	if v.attendanceView.CanRecordAttendance {
+		v.table.OnSelectionChanged = v.Shell.Refresh
+	}
+	v.table.SetColumns(attendeeColumns()...)
+	v.table.SetRows(rows)
+}
+
+func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
+	name, presence := table.Cell{Text: r.Name, Bold: true}, presenceCell(r)
+	if v.attendanceView.CanRecordAttendance {
+		name.OnPress = func() {
+			if r.Presence == "" {
+				v.record(attendance.Present, r.ID)
+				return
+			}
+			v.table.Edit(string(r.ID), presenceColumn)
+		}
+		for _, p := range presenceOptions {
+			presence.Options = append(presence.Options, i18n.T(p.key))
+		}
+		presence.OnChoose = func(i int) { v.record(presenceOptions[i].as, r.ID) }
+	}
+	return table.Row{ID: string(r.ID), Cells: []table.Cell{name, {Text: r.Position, Color: theme.SecondaryTextColor}, presence, remarkCell(r)}}
+}
+
+func presenceCell(r rollcall.Attendee) table.Cell {
+	for _, p := range presenceOptions {
+		if p.as == r.Presence {
+			return table.Cell{Text: i18n.T(p.key), Icon: p.icon, Color: p.color, Bold: p.as == attendance.Present}
+		}
+	}
+	if !r.IsExpected() {
+		return table.Cell{Text: i18n.T("attendance.said_absent"), Icon: icons.Info, Color: theme.NoticeColor}
+	}
+	return table.Cell{Text: i18n.T("attendance.unknown"), Icon: icons.Circle, Color: theme.SecondaryTextColor}
+}
+
+// remarkCell says since when the person is present, whom they replace, and why they are absent.
+func remarkCell(r rollcall.Attendee) table.Cell {
+	cell := table.Cell{Color: theme.SecondaryTextColor}
+	var parts []string
+	if r.Presence != "" && r.Presence != attendance.Absent && !r.Since.IsZero() {
+		parts = append(parts, i18n.FormatTimeOfDay(r.Since.Local()))
+	}
+	if r.Presence != "" && r.ArrivedLate {
+		parts, cell.Color = append(parts, i18n.T("attendance.late")), theme.NoticeColor
+	}
+	if r.StandInFor != "" {
+		parts = append(parts, i18n.T("answer.account_for", r.StandInFor))
+	}
+	if r.InvitationResponse.Reason != "" && r.Presence != attendance.Present {
+		parts = append(parts, i18n.T("answer.because", r.InvitationResponse.Reason))
+	}
+	cell.Text = display.JoinWithDots(parts...)
+	return cell
+}
+
+func (v *rollCallPage) record(presence attendance.Presence, people ...meeting.PersonID) {
+	v.Shell.ShowCommandResult(v.RollCall.RecordPresence(v.meetingID, people, presence))
+}
+
+// selectionFooter returns the buttons that record one presence for all selected people, or nil if none is selected.
+func (v *rollCallPage) selectionFooter() fyne.CanvasObject {
+	var people []meeting.PersonID
+	for _, id := range v.table.Selection() {
+		people = append(people, meeting.PersonID(id))
+	}
+	if len(people) == 0 || !v.attendanceView.CanRecordAttendance {
+		return nil
+	}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("table.selected", i18n.FormatNumber(len(people))), widget.StyleStrong)}
+	for _, p := range presenceOptions {
+		objects = append(objects, widget.NewButton(i18n.T(p.key), widget.ButtonOutlined, func() {
+			v.table.SetSelection()
+			v.record(p.as, people...)
+		}))
+	}
+	return widget.Column(0, widget.Divider(), widget.WithPadding(16, 8, widget.NewWrappingRow(8, objects...)))
+}

@@ -1,0 +1,120 @@
+// Package meetinglist shows meetings as a table or as a calendar of a week or a month. List is the main type.
+package meetinglist
+
+import (
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// view is a way to show the meetings. The values are the indexes of the view switch.
+type view int
+
+const (
+	tableView view = iota
+	weekView
+	monthView
+)
+
+// List remembers the chosen view and period across redraws. Use it only on the main goroutine.
+type List struct {
+	onOpen   func(meetingID string)
+	onChange func()
+	table    *table.Table
+	view     view
+	day      time.Time // a day of the displayed period; zero for today
+}
+
+// New creates a list. It calls onChange when it must be built again.
+func New(onOpen func(meetingID string), onChange func()) *List {
+	l := &List{onOpen: onOpen, onChange: onChange, table: table.New(columns()...)}
+	l.table.OnActivated = onOpen
+	return l
+}
+
+// Model returns a value that changes whenever Build would give another result for the same meetings.
+func (l *List) Model(now time.Time) any { return []any{l.view, l.day, startOfDay(now)} }
+
+// Build returns the view switch and the meetings, for a column as wide as the window. The table keeps the order of
+// meetings. Times are shown in the device's time zone.
+func (l *List) Build(meetings []agenda.MeetingRow, now time.Time) []fyne.CanvasObject {
+	views := input.NewChoice([]string{i18n.T("schedule.list"), i18n.T("schedule.week"), i18n.T("schedule.month")}, int(l.view), func(i int) {
+		l.view = view(i)
+		l.onChange()
+	})
+	if l.view == tableView {
+		l.updateTable(meetings)
+		return []fyne.CanvasObject{widget.NewWrappingRow(0, views), l.table}
+	}
+	today, day := startOfDay(now), l.day
+	if day.IsZero() {
+		day = today
+	}
+	p := periodAround(day, l.view)
+	show := func(day time.Time) func() {
+		return func() {
+			l.day = day
+			l.onChange()
+		}
+	}
+	objects := []fyne.CanvasObject{
+		widget.NewWrappingRow(8, views,
+			widget.NewButton(i18n.T("schedule.previous"), widget.ButtonOutlined, show(periodAround(p.first.AddDate(0, 0, -1), l.view).first)).WithIcon(icons.ChevronLeft),
+			widget.NewButton(i18n.T("schedule.today"), widget.ButtonOutlined, show(time.Time{})),
+			widget.NewButton(i18n.T("schedule.next"), widget.ButtonOutlined, show(p.end)).WithIcon(icons.ChevronRight),
+			widget.WithPadding(8, 0, widget.Column(0)), widget.NewText(p.title(), widget.StyleCardTitle)),
+		newCalendar(p, today, meetings, l.onOpen),
+	}
+	if undated := len(slices.DeleteFunc(slices.Clone(meetings), func(m agenda.MeetingRow) bool { return !m.Starts.IsZero() })); undated > 0 {
+		objects = append(objects, widget.NewText(i18n.T("schedule.undated", undated), widget.StyleSecondary))
+	}
+	return objects
+}
+
+func columns() []table.Column {
+	return []table.Column{
+		{Title: i18n.T("schedule.meeting"), Width: 240, Stretch: 3},
+		{Title: i18n.T("schedule.time"), Width: 200, Stretch: 1.5},
+		{Title: i18n.T("schedule.place"), Width: 140, Stretch: 2},
+		{Title: i18n.T("schedule.state"), Width: 170},
+	}
+}
+
+func (l *List) updateTable(meetings []agenda.MeetingRow) {
+	rows := make([]table.Row, len(meetings))
+	for i, m := range meetings {
+		when := table.Cell{Text: i18n.FormatTimeRange(m.Starts, m.Ends)}
+		if when.Text == "" {
+			when = table.Cell{Text: i18n.T("desk.no_time"), Color: theme.SecondaryTextColor}
+		}
+		color, _ := phaseColors(m.Phase)
+		rows[i] = table.Row{ID: m.ID, Cells: []table.Cell{
+			{Text: m.Title, Bold: true, Color: theme.AccentColor}, when, {Text: m.Place}, {Text: i18n.T(m.PhaseKey), Color: color, Bold: true},
+		}}
+	}
+	l.table.SetColumns(columns()...)
+	l.table.SetRows(rows)
+}
+
+func phaseColors(phase meeting.Phase) (text, background fyne.ThemeColorName) {
+	switch phase {
+	case meeting.Draft:
+		return theme.NoticeColor, theme.NoticeBackground
+	case meeting.Published:
+		return theme.AccentColor, theme.AccentBackground
+	case meeting.Open, meeting.Paused:
+		return theme.PositiveColor, theme.PositiveBackground
+	default:
+		return theme.AbstainColor, theme.GreyBackground
+	}
+}

@@ -1,0 +1,78 @@
+package uitest
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// TapText taps the first control that shows exactly text, at the position of that text, and reports whether there was
+// one. Use it for controls that act on the position, such as the rows of a table. If there is an overlay, only it is
+// searched.
+func TapText(c fyne.Canvas, text string) bool {
+	return tapControlWithText(c, text, func(at fyne.Position) fyne.Position { return at })
+}
+
+// TapRowCheckbox is like TapText, but taps the selection checkbox of the table row that shows text.
+func TapRowCheckbox(c fyne.Canvas, text string) bool {
+	return tapControlWithText(c, text, func(at fyne.Position) fyne.Position { return fyne.NewPos(1, at.Y) })
+}
+
+func tapControlWithText(c fyne.Canvas, text string, adjust func(fyne.Position) fyne.Position) bool {
+	root := c.Content()
+	if top := c.Overlays().Top(); top != nil {
+		root = top
+	}
+	control, at := findControlWithText(root, text, nil, fyne.Position{})
+	if control != nil {
+		control.Tapped(&fyne.PointEvent{Position: adjust(at)})
+	}
+	return control != nil
+}
+
+// findControlWithText searches o, which is at the given offset in the enclosing control. It returns the innermost
+// control around the text, and a position in that control.
+func findControlWithText(o fyne.CanvasObject, text string, control fyne.Tappable, offset fyne.Position) (fyne.Tappable, fyne.Position) {
+	if !o.Visible() {
+		return nil, offset
+	}
+	offset = offset.Add(o.Position())
+	if _, isBackdrop := o.(*widget.Dialog); !isBackdrop {
+		if t, ok := o.(fyne.Tappable); ok {
+			control, offset = t, fyne.Position{}
+		}
+	}
+	var children []fyne.CanvasObject
+	switch o := o.(type) {
+	case *widget.Text:
+		if o.Text() == text {
+			return control, offset.AddXY(1, 1)
+		}
+	case *fyne.Container:
+		children = o.Objects
+	case fyne.Widget:
+		children = test.WidgetRenderer(o).Objects()
+	}
+	for _, child := range children {
+		if found, at := findControlWithText(child, text, control, offset); found != nil {
+			return found, at
+		}
+	}
+	return nil, offset
+}
+
+// CountWholeTableRows returns how many table rows are completely visible on c, not counting headers.
+func CountWholeTableRows(c fyne.Canvas) int {
+	const rowHeight = 40
+	n := 0
+	for _, e := range VisibleElements(c) {
+		if e.Kind == "table.Table" {
+			n-- // its header
+		}
+		if e.Kind == "table.rowView" && e.H >= rowHeight {
+			n++
+		}
+	}
+	return n
+}
