@@ -94,7 +94,7 @@ func (s *Harness) TopViewTypeName() string { return fmt.Sprintf("%T", s.TopView(
 // LastDrawnObject returns the object that the top view drew last.
 func (s *Harness) LastDrawnObject() fyne.CanvasObject {
 	o := s.Window.Content()
-	for range 4 { // the toast layout, the layers, the ballot layout, the content
+	for range 5 { // the toast layout, the layers, the ballot layout, the content with the footer, the content
 		o = o.(*fyne.Container).Objects[0]
 	}
 	return o
