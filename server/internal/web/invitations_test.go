@@ -193,6 +193,9 @@ func TestCancelledMeetingNotifiesInvitees(t *testing.T) { // [C38] [H34]
 	if m := list.Meetings[0]; m.Cancelled != "Bão số 9" || m.Phase != string(meeting.Closed) || m.RSVP != "" {
 		t.Errorf("%+v", m)
 	}
+	if page := newNoScriptBrowser(t, r).signIn(servertest.Delegate); !strings.Contains(page, "Phiên họp đã hủy</strong>: Bão số 9") {
+		t.Errorf("the plain list of meetings does not show the cancellation: %s", page)
+	}
 }
 
 // Texts and calendar files are versioned also if no e-mail is ever sent, and across a restart.

@@ -122,6 +122,11 @@ func TestInvitationEmailsCarryTheIssuedFileWhileItIsCurrent(t *testing.T) { // [
 	if sendAndCountScans("second") != 1 {
 		t.Error("the issued invitation is attached, although it has the old time")
 	}
+	var status protocol.Invitations
+	f.secretary.callJSON("GET", invitationsPath, nil, &status)
+	if len(status.Copies) != 1 || !slices.Contains(status.Copies[0].Changes, protocol.ChangedTime) {
+		t.Errorf("the issued invitation is not reported as outdated: %+v", status.Copies)
+	}
 }
 
 func TestMinutesAreIssuedAfterTheOnlyChairLeftTheRoster(t *testing.T) { // [O2]

@@ -162,7 +162,7 @@ func readingProgressText(d agenda.DocumentRow) string {
 // secretaries see the card, and only while the meeting is paused, adjourned or closed.
 func (v *Page) reportsCard() fyne.CanvasObject {
 	held := v.view.Phase == meeting.Paused || v.view.Phase == meeting.Adjourned || v.view.Phase == meeting.Closed
-	if !held || !v.view.IsSecretary && !v.view.IsChair || v.Shell.Options.SaveFile == nil {
+	if !held || v.view.CancellationReason != "" || !v.view.IsSecretary && !v.view.IsChair || v.Shell.Options.SaveFile == nil {
 		return nil
 	}
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.title"), Subtitle: i18n.T("papers.which"), ShowChevron: true},

@@ -88,6 +88,8 @@ func (s *Screen) buildNoRunningItemPanel() fyne.CanvasObject {
 		title, icon = i18n.T("projector.paused"), icons.Pause
 	case v.Phase == meeting.Adjourned:
 		title, help = i18n.T("chair.adjourned"), i18n.T("chair.adjourned_help")
+	case v.CancellationReason != "":
+		title, help, icon = i18n.T("schedule.cancelled"), v.CancellationReason, icons.X
 	case v.Phase == meeting.Closed:
 		title, help, icon = i18n.T("projector.closed"), i18n.T("chair.close_help"), icons.CircleCheck
 	case len(v.Items) == 0:

@@ -85,6 +85,8 @@ func TestRescheduleWarnsOfConflictAndShowsWhoWasNotified(t *testing.T) {
 		if !b.ShowsText(i18n.N("letters.old_count", 1)) || !b.ShowsText(i18n.T("letters.changed", "thời gian, chương trình")) {
 			t.Error("the holder of an old invitation is not shown")
 		}
+		b.UI.Back()
+		b.PressButton(i18n.T("letters.update")) // the editor keeps warning
 	})
 }
 

@@ -104,6 +104,21 @@ func (h *ReportHandler) recordInvitationCopy(w http.ResponseWriter, r *http.Requ
 	return http.StatusOK, h.toProtocolInvitations(inv), nil
 }
 
+// recordIssuedInvitation records that all invitees now have the invitation as a document.
+func (h *ReportHandler) recordIssuedInvitation(r *http.Request, caller httpx.Caller) error {
+	state, err := h.meetingStateFromMainStream(r, caller, r.PathValue("meeting"))
+	if err != nil {
+		return err
+	}
+	h.copiesMu.Lock()
+	defer h.copiesMu.Unlock()
+	inv, err := h.loadInvitationHistory(r, state)
+	if err != nil {
+		return err
+	}
+	return h.saveInvitationCopy(r, caller, &inv, protocol.InvitationAsDocument, "")
+}
+
 // listInvitations reports which participants were invited by email. For each participant who was not invited, it gives
 // the reason.
 func (h *ReportHandler) listInvitations(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {

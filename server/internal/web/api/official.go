@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"log/slog"
 	"net/http"
 	"slices"
 	"strconv"
@@ -181,6 +182,11 @@ func (h *ReportHandler) issueOfficial(r *http.Request, caller httpx.Caller, o of
 	})
 	if err == nil {
 		distribution.Service{Registry: h.Registry, Documents: h.Documents, Mail: h.Mail}.QueueIssued(r.Context())
+	}
+	if err == nil && o.ref.Type == official.Invitation && !body.AcceptOutdated {
+		if err := h.recordIssuedInvitation(r, caller); err != nil { // the document is issued in any case
+			slog.Error("cannot record the version of an issued invitation", "meeting", o.meetingID, "err", err)
+		}
 	}
 	return err
 }

@@ -156,6 +156,7 @@ type meetingsPageData struct {
 
 type meetingRow struct {
 	ID, Title, StartTime string
+	CancellationReason   string
 	Running              bool
 }
 
@@ -171,7 +172,7 @@ func (h *Handler) showNoScriptMeetingList(w http.ResponseWriter, r *http.Request
 		data.PINResets = append(data.PINResets, fill.Replace(data.T("signin.reset_by")))
 	}
 	for _, m := range h.Registry.Meetings(caller.ID()) {
-		row := meetingRow{ID: m.ID, Title: m.Title, Running: m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused)}
+		row := meetingRow{ID: m.ID, Title: m.Title, CancellationReason: m.Cancelled, Running: m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused)}
 		if !m.Starts.IsZero() {
 			row.StartTime = m.Starts.In(workday.VietnamTimeZone).Format("15:04, 02/01/2006")
 		}

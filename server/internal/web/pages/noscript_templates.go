@@ -15,7 +15,7 @@ var errorPage = newPageTemplate("error", `<body><main><h1>{{.Title}}</h1><p clas
 
 var meetingsPage = newPageTemplate("meetings", `<body><main><h1>{{.Title}}</h1><p>{{.Person}}</p>
 {{with .PINResets}}<p class="wrong" role="alert">{{range .}}{{.}} {{end}}{{$.T "signin.reset_help"}}</p>{{end}}{{if .Unencrypted}}<p class="open">{{.T "clear.banner"}}</p>{{end}}<h2>{{.T "plain.meetings"}}</h2>
-<ul>{{range .Meetings}}<li><a href="/read/{{.ID}}">{{.Title}}{{with .StartTime}}<br>{{.}}{{end}}{{if .Running}}<br>{{$.T "plain.running"}}{{end}}</a></li>
+<ul>{{range .Meetings}}<li><a href="/read/{{.ID}}">{{.Title}}{{with .StartTime}}<br>{{.}}{{end}}{{with .CancellationReason}}<br><strong>{{$.T "schedule.cancelled"}}</strong>: {{.}}{{end}}{{if .Running}}<br>{{$.T "plain.running"}}{{end}}</a></li>
 {{else}}<li>{{.T "plain.no_meetings"}}</li>{{end}}</ul>
 <form method="post" action="/read/sign-out"><button class="plain">{{.T "plain.leave"}}</button></form></main></body>`)
 

@@ -114,7 +114,7 @@ func (ed *Editor) Refresh() {
 	ed.taskReview.fetchIfNeeded()
 	ed.readiness.fetchIfDue(time.Now())
 	changed := ed.topBar.RebuildIfChanged([]any{v.Exists, v.UnavailableErrorCode, v.Title, v.PhaseTranslationKey, v.CanPublish, v.CanEdit, v.PublishProblems, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), ed.isWide()}, ed.buildTopBar)
-	changed = ed.summary.RebuildIfChanged([]any{v.Exists, v.UnavailableErrorCode, v.Form, v.CanEdit, v.DraftDeletion, ed.Meeting.ParticipantSummary(), len(v.Items), v.PlannedMinutes, v.DocumentCount, ed.hasWideMainColumn(), ed.detailsForms.ScheduleModel()}, ed.buildSummary) || changed
+	changed = ed.summary.RebuildIfChanged([]any{v.Exists, v.UnavailableErrorCode, v.Form, v.CanEdit, v.DraftDeletion, ed.Meeting.ParticipantSummary(), len(v.Items), v.PlannedMinutes, v.DocumentCount, ed.hasWideMainColumn(), ed.detailsForms.ScheduleModel(), ed.invitationPages.EmailCardModel()}, ed.buildSummary) || changed
 	changed = ed.overview.RebuildIfChanged([]any{v.Exists, v.Form, v.PublishProblems, v.Phase, v.MemberCount, v.DelegateCount, v.GuestCount, v.CanEdit, v.DocumentCount, v.PlannedMinutes, len(v.Items), v.UnavailableErrorCode, v.DocumentDeadline, v.DocumentDeadlinePassed, v.DeadlineUncertain, v.InvitationResponses, v.DraftDeletion, ed.invitationPages.EmailCardModel(), ed.readiness.counts, ed.hasWideMainColumn()}, ed.buildOverview) || changed
 	changed = ed.agenda.RebuildIfChanged([]any{v.Exists, len(v.Items) == 0, v.CanEdit, documents.OverdueOrUnapprovedSubmissions(v), ed.taskReview.model(), ed.isAtLeast(minWidthForTable)}, ed.buildAgenda) || changed
 	changed = ed.refreshAgendaList() || changed

@@ -1,6 +1,8 @@
 package editor
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -52,7 +54,7 @@ func (ed *Editor) buildSummary() fyne.CanvasObject {
 		edit = func() { ed.detailsForms.OpenRescheduleForm(ed.invitationPages.OpenEmails) }
 	}
 	objects = append(objects, header, ed.arrangeCards(widget.NewCard(details, edit), widget.NewCard(people, ed.participantPages.OpenParticipantList)))
-	return widget.Column(8, append(objects, ed.detailsForms.BuildScheduleSection(ed.invitationPages.OpenEmails)...)...)
+	return widget.Column(8, slices.Concat(objects, ed.invitationPages.OutdatedBanner(), ed.detailsForms.BuildScheduleSection(ed.invitationPages.OpenEmails))...)
 }
 
 // arrangeCards stacks objects. In a wide column, it puts neighbouring cards side by side in pairs.

@@ -168,11 +168,7 @@ func (inv *Pages) EmailCard() []fyne.CanvasObject {
 	if !inv.isAvailable() || !inv.emailDeliveryStatus.Mail && len(inv.emailDeliveryStatus.People) == 0 {
 		return nil
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: inv.title(), Subtitle: inv.emailSummary(), ShowChevron: true}
-	if inv.countEmails("old") > 0 || len(inv.outdatedCopyBanners()) > 0 {
-		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("letters.old_chip"), widget.ChipNotice).WithIcon(icons.TriangleAlert)}
-	}
-	return []fyne.CanvasObject{widget.NewCard(data, inv.OpenEmails)}
+	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: inv.title(), Subtitle: inv.emailSummary(), ShowChevron: true}, inv.OpenEmails)}
 }
 
 // EmailCardModel returns the data that the card depends on.

@@ -1,6 +1,7 @@
 package invitations
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -12,7 +13,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// describeChanges names what has changed, such as "time, agenda". It omits changes that this version does not know.
+// describeChanges states what has changed, such as "Changed since: time, agenda". It returns "" if none of the changes
+// has a name, as with a cancellation.
 func describeChanges(changes []string) string {
 	var names []string
 	for _, c := range changes {
@@ -20,7 +22,10 @@ func describeChanges(changes []string) string {
 			names = append(names, i18n.T(key))
 		}
 	}
-	return strings.Join(names, ", ")
+	if len(names) == 0 {
+		return ""
+	}
+	return i18n.T("letters.changed", strings.Join(names, ", "))
 }
 
 // describeHeldVersion states what has changed since the version that a person holds, or returns "" if it is current.
@@ -28,10 +33,20 @@ func describeHeldVersion(invitee protocol.Invitee) string {
 	if !invitee.Outdated {
 		return ""
 	}
-	if changes := describeChanges(invitee.Changes); changes != "" {
-		return i18n.T("letters.changed", changes)
+	return cmp.Or(describeChanges(invitee.Changes), i18n.T("letters.old"))
+}
+
+// OutdatedBanner returns a warning for the top of the editor if anybody holds an old invitation, and nil otherwise. It
+// depends on EmailCardModel.
+func (inv *Pages) OutdatedBanner() []fyne.CanvasObject {
+	message, holders := i18n.T("letters.old"), inv.countEmails("old")
+	if !inv.isAvailable() || holders == 0 && len(inv.outdatedCopyBanners()) == 0 {
+		return nil
 	}
-	return i18n.T("letters.old")
+	if holders > 0 {
+		message = i18n.N("letters.old_count", holders)
+	}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, message, i18n.T("letters.update"), inv.OpenEmails)}
 }
 
 // outdatedCopyBanners returns a warning for each text or file that was taken for all invitees and is out of date.
@@ -46,7 +61,7 @@ func (inv *Pages) outdatedCopyBanners() (out []fyne.CanvasObject) {
 	for _, c := range copies {
 		if key := "letters.old_copy." + c.Form; len(c.Changes) > 0 && i18n.HasTranslation(key) {
 			at := c.At.Local()
-			message := i18n.T(key, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at)) + " " + i18n.T("letters.changed", describeChanges(c.Changes))
+			message := i18n.Join(" ", i18n.T(key, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at)), describeChanges(c.Changes))
 			out = append(out, widget.NewBanner(widget.BannerNotice, message, "", nil))
 		}
 	}

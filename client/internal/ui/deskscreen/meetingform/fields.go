@@ -64,8 +64,10 @@ func addScheduleInputs(mf *Forms, f *form.Form, m admin.MeetingForm) *meetingFie
 	return x
 }
 
-func (x *meetingFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.title.Field, widget.EqualColumnsOrStack(theme.Gap, 320, x.kind.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object(), x.formOfAddress.Object(i18n.T("desk.address"))}
+// objects returns the fields, with the extra objects placed after the times.
+func (x *meetingFields) objects(extra ...fyne.CanvasObject) []fyne.CanvasObject {
+	fields := []fyne.CanvasObject{x.title.Field, widget.EqualColumnsOrStack(theme.Gap, 320, x.kind.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object()}
+	return append(append(fields, extra...), x.formOfAddress.Object(i18n.T("desk.address")))
 }
 
 func (x *meetingFields) timeFields() fyne.CanvasObject {

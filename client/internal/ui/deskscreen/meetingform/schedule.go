@@ -100,6 +100,7 @@ func addReasonInput(f *form.Form) *form.Input {
 
 func (d *DetailsForms) openCancelForm(onCancelled func()) {
 	f := form.New(d.forms.host, "cancel", d.meeting.ID)
+	f.DismissLabel = i18n.T("common.back")
 	reason := addReasonInput(f)
 	f.Save = func() error {
 		d.forms.host.Confirm(widget.Confirmation{Title: i18n.T("schedule.cancel_ask"), HelpText: i18n.T("schedule.cancel_final"), YesLabel: i18n.T("schedule.cancel_submit"), NoLabel: i18n.T("common.back"), Destructive: true},
@@ -116,7 +117,7 @@ func (d *DetailsForms) openCancelForm(onCancelled func()) {
 func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 	old := d.meeting.View.Form
 	f := form.New(d.forms.host, "reschedule", d.meeting.ID)
-	f.UseFullWidth = true
+	f.UseFullWidth, f.DismissLabel = true, i18n.T("common.back")
 	reason := addReasonInput(f)
 	x := addScheduleInputs(d.forms, f, old)
 	f.OnModelChange = x.watchConflicts(d.forms, d.meeting.ID, d.meeting.ID)

@@ -7,6 +7,7 @@
 package form
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 	"strings"
@@ -33,6 +34,8 @@ type Form struct {
 	Save          func() error
 	initialValues []any
 	SubmitButton  *widget.Button
+	// DismissLabel replaces the label "Cancel" of the button that leaves the form, where that would be ambiguous.
+	DismissLabel string
 	// pinInput is the PIN field, or nil.
 	pinInput *Input
 	// FocusedInput is the field that has, or last had, the focus.
@@ -310,7 +313,7 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	f.initialValues = f.currentValues()
 	f.SubmitButton = widget.NewButton(saveLabel, widget.ButtonFilled, f.Submit)
 	f.ShowSaveError(nil)
-	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, f.CloseAfterConfirmingUnsavedInput), f.SubmitButton)
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(cmp.Or(f.DismissLabel, i18n.T("common.cancel")), widget.ButtonOutlined, f.CloseAfterConfirmingUnsavedInput), f.SubmitButton)
 	if f.isAutosaveEnabled() {
 		buttons = widget.NewWrappingRow(theme.Gap, f.SubmitButton, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary))
 	}
