@@ -65,6 +65,7 @@ group_demo() {
     need openbox has openbox
     need imagemagick has import
     need xdotool has xdotool
+    need xclip has xclip
     need libgl1-mesa-dri has_software_gl
 }
 

@@ -97,6 +97,13 @@ func (h *Env) PersonFor(spec WindowSpec) (Person, error) {
 
 // StartServer starts the server and waits until it is healthy. Port 0 selects a free port.
 func (h *Env) StartServer(ctx context.Context, listenAddr string, announce bool) error {
+	if err := h.chooseAddress(ctx, listenAddr, announce); err != nil {
+		return err
+	}
+	return h.RestartServer(ctx)
+}
+
+func (h *Env) chooseAddress(ctx context.Context, listenAddr string, announce bool) error {
 	host, port, err := h.freePort(ctx, listenAddr)
 	if err != nil {
 		return err
@@ -107,19 +114,28 @@ func (h *Env) StartServer(ctx context.Context, listenAddr string, announce bool)
 		return err
 	}
 	h.API = NewClient(discovery.Address{Host: "127.0.0.1", Port: uint16(number)})
-	return h.RestartServer(ctx)
+	return nil
 }
 
 // RestartServer starts the server at its previous address, e.g. after a kill, and waits until it is healthy.
-func (h *Env) RestartServer(ctx context.Context) (err error) {
+func (h *Env) RestartServer(ctx context.Context) error {
+	if err := h.startServerProcess(); err != nil {
+		return err
+	}
+	return h.waitUntilHealthy(ctx)
+}
+
+func (h *Env) startServerProcess(extraArgs ...string) (err error) {
 	args := []string{"serve", "--data", h.DataDir(), "--listen", h.listenAddr, "--backups", "-"} // test data needs no backups
 	if !h.advertiseMDNS {
 		args = append(args, "--no-mdns")
 	}
-	if h.Server, err = h.Start("server", filepath.Join(h.BinDir, "phonghop-server"), args, os.Environ()); err != nil {
-		return err
-	}
-	err = h.WaitFor(ctx, "the server is healthy", func(ctx context.Context) (bool, error) {
+	h.Server, err = h.Start("server", filepath.Join(h.BinDir, "phonghop-server"), append(args, extraArgs...), os.Environ())
+	return err
+}
+
+func (h *Env) waitUntilHealthy(ctx context.Context) error {
+	err := h.WaitFor(ctx, "the server is healthy", func(ctx context.Context) (bool, error) {
 		return h.API.Call(ctx, http.MethodGet, "/healthz", nil, nil) == nil, nil
 	})
 	if err != nil {

@@ -33,7 +33,7 @@ const openboxConfig = `<?xml version="1.0" encoding="UTF-8"?>
 // CheckScreenTools checks that the programs needed for virtual screens are installed. The error names a missing
 // program.
 func CheckScreenTools() error {
-	for _, tool := range []string{"Xvfb", "openbox", "import", "xdotool"} {
+	for _, tool := range []string{"Xvfb", "openbox", "import", "xdotool", "xclip"} {
 		if _, err := exec.LookPath(tool); err != nil {
 			return fmt.Errorf("%s is missing: packaging/debian-packages.sh demo installs it", tool)
 		}
@@ -164,6 +164,11 @@ func DiffRatio(a, b *image.RGBA) float64 {
 // Click clicks a point on the screen.
 func (s *Screen) Click(ctx context.Context, at image.Point) error {
 	return s.xdotool(ctx, "mousemove", strconv.Itoa(at.X), strconv.Itoa(at.Y), "click", "1")
+}
+
+// ShiftClick clicks a point while Shift is held.
+func (s *Screen) ShiftClick(ctx context.Context, at image.Point) error {
+	return s.xdotool(ctx, "mousemove", strconv.Itoa(at.X), strconv.Itoa(at.Y), "keydown", "Shift_L", "click", "1", "keyup", "Shift_L")
 }
 
 // xdotool runs xdotool on the screen.

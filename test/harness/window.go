@@ -183,6 +183,15 @@ func (w *Window) Tap(ctx context.Context, substring string, kind ...string) erro
 	return w.Click(ctx, t.Centre())
 }
 
+// ScrollDownAt turns the mouse wheel by about a screen over the element with the given text.
+func (w *Window) ScrollDownAt(ctx context.Context, substring string) error {
+	t, err := w.Find(ctx, substring)
+	if err != nil {
+		return err
+	}
+	return w.xdotool(ctx, "mousemove", strconv.Itoa(t.Centre().X), strconv.Itoa(t.Centre().Y), "click", "--repeat", "15", "--delay", "20", "5")
+}
+
 // PressKeys presses keys by their X11 names, e.g. "Right" or "ctrl+z".
 func (w *Window) PressKeys(ctx context.Context, names ...string) error {
 	return w.xdotool(ctx, append([]string{"key", "--delay", "60"}, names...)...)

@@ -32,7 +32,7 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 			return runAll(
 				w.tabToAndPressEnter(w.label("desk.add_folder"), send),
 				w.tabToAndPressEnter(send, w.label("desk.files_sort")),
-				w.waitUntilButtonAcceptsInput,
+				waitUntilButtonAcceptsInput,
 				w.tabToAndPressEnter(send, w.label("desk.reading_file")),
 				func() error { c.Server.Kill(); return nil },
 				func() error { return c.RestartServer(c.ctx) },

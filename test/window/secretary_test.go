@@ -115,7 +115,7 @@ func (w *keyboardSession) pressAndWait(want, key string) error {
 
 // waitUntilButtonAcceptsInput waits until an important button accepts input. Such a button ignores presses during its
 // first second on screen.
-func (w *keyboardSession) waitUntilButtonAcceptsInput() error {
+func waitUntilButtonAcceptsInput() error {
 	time.Sleep(1200 * time.Millisecond)
 	return nil
 }
@@ -143,7 +143,7 @@ func (w *keyboardSession) importDocuments() error {
 	return runAll(
 		w.tabToAndPressEnter(w.label("desk.add_folder"), send),
 		w.tabToAndPressEnter(send, w.label("desk.files_sort")),
-		w.waitUntilButtonAcceptsInput,
+		waitUntilButtonAcceptsInput,
 		w.tabToAndPressEnter(send, w.label("desk.did_documents.other", fmt.Sprint(documentCount))),
 		w.waitUntilTextGone(w.window, w.label("desk.upload_waits")),
 		w.waitUntilTextGone(w.window, w.label("desk.reading_file")),
@@ -165,7 +165,7 @@ func (w *keyboardSession) editAndUndo() error {
 func (w *keyboardSession) publish() error {
 	return runAll(
 		w.tabToAndPressEnter(w.label("desk.publish"), w.label("desk.publish_ask")),
-		w.waitUntilButtonAcceptsInput,
+		waitUntilButtonAcceptsInput,
 		w.tabToAndPressEnter(w.label("desk.publish"), w.label("desk.did_publish")),
 	)
 }

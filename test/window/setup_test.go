@@ -25,8 +25,8 @@ func startServerWithAllDocuments(t testing.TB) *harness.Env {
 	return startServerWith(t, fixtures.AllDocuments)
 }
 
-// startServerWith starts a server with the sample data, or skips the test if the X11 tools are missing.
-func startServerWith(t testing.TB, documents fixtures.DocumentSet) *harness.Env {
+// newEnv returns an environment without a server or data, or skips the test if the X11 tools are missing.
+func newEnv(t testing.TB) *harness.Env {
 	t.Helper()
 	if testing.Short() {
 		t.Skip("tests in real windows take minutes")
@@ -40,9 +40,6 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet) *harness.Env 
 	h := &harness.Env{Dir: dir, BinDir: binDir(t), StepTimeout: stepTimeout, Logf: t.Logf}
 	t.Cleanup(func() {
 		h.StopAll()
-		if err := sharedFixtures.SaveRenderedPages(documents, h.DataDir()); err != nil {
-			t.Error(err)
-		}
 		for _, p := range h.CrashedProcesses() {
 			t.Errorf("%s crashed:\n%s", p.Name, p.LogTail())
 		}
@@ -50,6 +47,20 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet) *harness.Env 
 			t.Error(err)
 		}
 	})
+	return h
+}
+
+// startServerWith starts a server with the sample data.
+func startServerWith(t testing.TB, documents fixtures.DocumentSet) *harness.Env {
+	t.Helper()
+	h := newEnv(t)
+	t.Cleanup(func() {
+		h.StopAll()
+		if err := sharedFixtures.SaveRenderedPages(documents, h.DataDir()); err != nil {
+			t.Error(err)
+		}
+	})
+	var err error
 	if h.People, err = sharedFixtures.CopySampleData(t.Context(), documents, h.DataDir()); err != nil {
 		t.Fatal(err)
 	}

@@ -57,6 +57,8 @@ func (v *signInPage) Model() any {
 		v.isLastUserPreselected = true
 		if v.signInView.LastSignedInPerson != "" {
 			v.selectedPersonID = v.signInView.LastSignedInPerson
+		} else if len(v.signInView.People) == 1 { // a new room has only its first secretary
+			v.selectedPersonID = v.signInView.People[0].ID
 		}
 		if who := v.Shell.Options.QRCodeTarget.Person; who != "" && who != v.selectedPersonID {
 			v.selectedPersonID = who

@@ -10,6 +10,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
@@ -27,44 +28,26 @@ func (v *voteForm) document() (d agenda.DocumentRow, ok bool) {
 	return all[i], true
 }
 
-// documentSection shows the selected document and opens the document picker. It returns nil if the item has no
+// documentSection selects the document and the page that the vote is about. It returns nil if the item has no
 // documents.
 func (v *voteForm) documentSection() []fyne.CanvasObject {
-	if len(v.secretaryPanel.item.Documents) == 0 {
+	ids, options := []meeting.DocumentID{""}, dropdown.Labels(i18n.T("vote.desk.no_document"))
+	for _, d := range v.secretaryPanel.item.Documents {
+		ids, options = append(ids, d.ID), append(options, dropdown.Option{Label: d.Title, Detail: i18n.N("agenda.pages", d.PageCount)})
+	}
+	if len(ids) == 1 {
 		return nil
 	}
-	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("vote.desk.no_document"), ShowChevron: true}
-	d, ok := v.document()
-	if ok {
-		card.Title, card.Subtitle = d.Title, i18n.N("agenda.pages", d.PageCount)
-	}
-	out := []fyne.CanvasObject{widget.Column(4, widget.NewText(i18n.T("vote.desk.about"), widget.StyleStrong), widget.NewCard(card, v.pickDocument))}
-	if ok {
+	out := []fyne.CanvasObject{dropdown.New(i18n.T("vote.desk.about"), options, max(slices.Index(ids, v.form.Document), 0), func(i int) {
+		v.form.Document = ids[i]
+		v.pageNumberField.SetText("")
+		v.rebuild()
+	})}
+	if d, ok := v.document(); ok {
 		v.pageNumberField.SetHelp(i18n.T("vote.desk.page_help", d.PageCount))
 		out = append(out, v.pageNumberField)
 	}
 	return out
-}
-
-func (v *voteForm) pickDocument() {
-	stack := v.secretaryPanel.stack
-	leave := func() { stack.Back() }
-	take := func(id meeting.DocumentID) func() {
-		return func() {
-			leave()
-			if id != v.form.Document {
-				v.form.Document = id
-				v.pageNumberField.SetText("")
-			}
-			v.rebuild()
-		}
-	}
-	cards := []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.X, ShowsCheckMark: v.form.Document == ""}, Title: i18n.T("vote.desk.no_document")}, take(""))}
-	for _, d := range v.secretaryPanel.item.Documents {
-		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText, ShowsCheckMark: d.ID == v.form.Document}, Title: d.Title,
-			Subtitle: i18n.N("agenda.pages", d.PageCount)}, take(d.ID)))
-	}
-	stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.desk.about"), leave, nil, widget.Column(8, cards...)), OnBack: leave})
 }
 
 // advancedSection shows the advanced settings: a one-line summary, or all controls once expanded.

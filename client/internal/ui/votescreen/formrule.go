@@ -6,32 +6,46 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/roster"
 )
 
-// ruleSection shows the vote's decision rule and opens the rule picker. It returns nil for votes that decide nothing.
+// ruleSection selects the vote's decision rule. It returns nil for votes that decide nothing.
 func (v *voteForm) ruleSection() []fyne.CanvasObject {
 	if !v.form.Template.AllowsCustomRule() {
 		return nil
 	}
-	card := v.ruleCard(v.form.Rule)
-	card.ShowChevron = true
-	return []fyne.CanvasObject{widget.Column(4, widget.NewText(i18n.T("vote.desk.rule"), widget.StyleStrong), widget.NewCard(card, v.pickRule))}
+	ids := []roster.RuleID{""}
+	for _, r := range v.secretaryPanel.committeeRules().CustomRules {
+		ids = append(ids, r.Rule.ID)
+	}
+	if !slices.Contains(ids, v.form.Rule) {
+		ids = append(ids, v.form.Rule)
+	}
+	options := make([]dropdown.Option, len(ids))
+	for i, id := range ids {
+		options[i] = v.ruleOption(id)
+	}
+	out := []fyne.CanvasObject{explainedDropDown(i18n.T("vote.desk.rule"), options, slices.Index(ids, v.form.Rule), func(i int) {
+		v.form.Rule = ids[i]
+		v.rebuild()
+	})}
+	if len(ids) == 1 {
+		out = append(out, widget.NewText(i18n.T("vote.desk.no_rules"), widget.StyleSecondary))
+	}
+	return out
 }
 
-// ruleCard describes the committee's voting rule with the given ID, including its legal source. For the ID "", it
+// ruleOption describes the committee's voting rule with the given ID, including its legal source. For the ID "", it
 // describes the default rule of the vote's template.
-func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
-	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText, ShowsCheckMark: id == v.form.Rule}}
+func (v *voteForm) ruleOption(id roster.RuleID) (option dropdown.Option) {
 	if id == "" {
-		card.Title, card.Subtitle = i18n.T("vote.desk.rule_of_kind"), i18n.Join("\n", translatePhrase(v.form.Template.Threshold()), translatePhrase(v.form.Template.RuleCitation()))
-		return card
+		option.Label, option.Detail = i18n.T("vote.desk.rule_of_kind"), i18n.Join("\n", translatePhrase(v.form.Template.Threshold()), translatePhrase(v.form.Template.RuleCitation()))
+		return option
 	}
 	own := v.secretaryPanel.committeeRules().CustomRules
 	if i := slices.IndexFunc(own, func(r admin.RuleRow) bool { return r.Rule.ID == id }); i >= 0 {
@@ -40,13 +54,13 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 		for i, e := range r.Examples {
 			parts[i] = translatePhrase(e)
 		}
-		card.Title, card.Subtitle = r.Rule.Name, i18n.Join("\n", translatePhrase(r.SourceCitation), upperFirst(translatePhrase(r.Threshold)), upperFirst(strings.Join(parts, "; ")))
-		return card
+		option.Label, option.Detail = r.Rule.Name, i18n.Join("\n", translatePhrase(r.SourceCitation), upperFirst(translatePhrase(r.Threshold)), upperFirst(strings.Join(parts, "; ")))
+		return option
 	}
 	// The rule was removed from the room, but the vote has its own copy.
 	f := v.form.SavedRule
-	card.Title, card.Subtitle = f.Source, i18n.Join("\n", upperFirst(translatePhrase(f.Need.Phrase(f.Base))), i18n.T("vote.desk.rule_gone"))
-	return card
+	option.Label, option.Detail = f.Source, i18n.Join("\n", upperFirst(translatePhrase(f.Need.Phrase(f.Base))), i18n.T("vote.desk.rule_gone"))
+	return option
 }
 
 // standInVotingRightsLabel explains whether stand-ins vote, which depends on the rule.
@@ -61,29 +75,4 @@ func (v *voteForm) standInVotingRightsLabel(standIns []votes.StandIn) fyne.Canva
 		return widget.NewText(i18n.T("rules.stand_ins"), widget.StyleSecondary)
 	}
 	return buildNonVotingSubstitutesText(standIns)
-}
-
-func (v *voteForm) pickRule() {
-	stack := v.secretaryPanel.stack
-	leave := func() { stack.Back() }
-	ids := []roster.RuleID{""}
-	for _, r := range v.secretaryPanel.committeeRules().CustomRules {
-		ids = append(ids, r.Rule.ID)
-	}
-	if !slices.Contains(ids, v.form.Rule) {
-		ids = append(ids, v.form.Rule)
-	}
-	var cards []fyne.CanvasObject
-	for _, id := range ids {
-		cards = append(cards, widget.NewCard(v.ruleCard(id), func() {
-			leave()
-			v.form.Rule = id
-			v.rebuild()
-		}))
-	}
-	objects := []fyne.CanvasObject{widget.Column(8, cards...)}
-	if len(ids) == 1 {
-		objects = append(objects, widget.NewText(i18n.T("vote.desk.no_rules"), widget.StyleSecondary))
-	}
-	stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.desk.rule"), leave, nil, objects...), OnBack: leave})
 }

@@ -11,6 +11,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -48,7 +49,7 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	stored := d.loadDraft(vote, f)
 	f = stored.Form
 	v := &voteForm{secretaryPanel: d, vote: vote, form: f, voteJSONBeforeEditing: stored.Before, body: pane.NewComponent(), errorBanner: pane.NewComponent()}
-	v.questionField = input.NewTextArea(i18n.T("vote.desk.question"), i18n.T("vote.desk.question_hint"), 3)
+	v.questionField = input.NewTextArea(i18n.T("vote.desk.question"), i18n.T("vote.desk.question_hint"), 2)
 	v.questionField.SetText(f.Question)
 	v.questionField.OnCancelled = v.closeForm
 	v.seatCountField = input.NewTextField(i18n.T("vote.desk.seats"), "")
@@ -71,7 +72,7 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	if vote != "" {
 		title = i18n.T("vote.desk.edit")
 	}
-	v.page = pane.FormLayout(title, v.closeForm, widget.Column(theme.Gap, v.errorBanner.Object(), buttons), v.questionField, v.body.Object())
+	v.page = pane.WideLayout(title, v.closeForm, widget.Column(theme.Gap, v.errorBanner.Object(), buttons), v.questionField, v.body.Object())
 	page := pane.Page{Object: v.page, OnBack: v.closeForm}
 	if !fyne.CurrentDevice().IsMobile() {
 		page.InitialFocus = v.questionField.Focusable()
@@ -113,14 +114,14 @@ func (v *voteForm) rebuild() {
 		if v.form.Template.IsElection() {
 			objects = append(objects, v.seatCountField)
 		}
+		var conduct []fyne.CanvasObject
 		if v.form.Template.IsWrittenOpinion() {
-			objects = append(objects, v.deadlineSection())
+			conduct = append(conduct, v.deadlineSection())
 		} else {
-			objects = append(objects, v.modeSection(), v.timeLimitSection())
+			conduct = append(conduct, v.modeSection(), v.timeLimitSection())
 		}
-		objects = append(objects, v.documentSection()...)
-		objects = append(objects, v.advancedSection()...)
-		return widget.Column(theme.Gap, objects...)
+		conduct = slices.Concat(conduct, v.documentSection(), v.advancedSection())
+		return widget.EqualColumnsOrStack(24, 440, widget.Column(theme.Gap, objects...), widget.Column(theme.Gap, conduct...))
 	})
 	if v.page != nil {
 		v.page.Refresh()
@@ -142,25 +143,22 @@ func radioGroup(label string, labels []string, chosen int, pick func(i int)) fyn
 	return widget.Column(4, widget.NewText(label, widget.StyleStrong), widget.NewWrappingRow(8, objects...))
 }
 
-// templateSection shows the vote's template and opens the template picker.
-func (v *voteForm) templateSection() fyne.CanvasObject {
-	t := v.form.Template
-	return widget.Column(4, widget.NewText(i18n.T("vote.desk.template"), widget.StyleStrong),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: i18n.T("vote.template." + string(t)), Subtitle: translatePhrase(t.Threshold()), ShowChevron: true}, v.pickTemplate))
+// explainedDropDown returns a drop-down with the detail of the selected option below it.
+func explainedDropDown(label string, options []dropdown.Option, selected int, onSelected func(int)) fyne.CanvasObject {
+	column := widget.Column(4, dropdown.New(label, options, selected, onSelected))
+	if selected >= 0 && options[selected].Detail != "" {
+		column.Add(widget.NewText(options[selected].Detail, widget.StyleSecondary))
+	}
+	return column
 }
 
-func (v *voteForm) pickTemplate() {
-	stack := v.secretaryPanel.stack
-	leave := func() { stack.Back() }
-	var cards []fyne.CanvasObject
-	for _, t := range votes.Templates() {
-		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: t == v.form.Template}, Title: i18n.T("vote.template." + string(t)), Subtitle: translatePhrase(t.Threshold())},
-			func() {
-				leave()
-				v.setTemplate(t)
-			}))
+func (v *voteForm) templateSection() fyne.CanvasObject {
+	all := votes.Templates()
+	options := make([]dropdown.Option, len(all))
+	for i, t := range all {
+		options[i] = dropdown.Option{Label: i18n.T("vote.template." + string(t)), Detail: translatePhrase(t.Threshold())}
 	}
-	stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.desk.template"), leave, nil, widget.Column(8, cards...)), OnBack: leave})
+	return explainedDropDown(i18n.T("vote.desk.template"), options, slices.Index(all, v.form.Template), func(i int) { v.setTemplate(all[i]) })
 }
 
 // setTemplate switches to another template and applies its defaults. Voters selected by name are kept.

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
@@ -35,15 +36,28 @@ func testEligibleVoters() (e votes.EligibleVoters) {
 	return e
 }
 
-// pickFromList taps a card to open its picker and then taps a card in the picker.
+// pickFromList opens a drop-down and picks one of its options.
 func pickFromList(t *testing.T, c fyne.Canvas, openerTitle, optionTitle string) {
 	t.Helper()
 	tapCard(t, c, i18n.T(openerTitle))
 	tapCard(t, c, i18n.T(optionTitle))
 }
 
+// tapCard taps the menu option, drop-down or card that shows the title.
 func tapCard(t *testing.T, c fyne.Canvas, title string) {
 	t.Helper()
+	for _, row := range findAll[*dropdown.MenuRow](c) {
+		if row.Label() == title {
+			row.OnPress()
+			return
+		}
+	}
+	for _, field := range findAll[*dropdown.DropDown](c) {
+		if field.Text() == title {
+			field.OnPress()
+			return
+		}
+	}
 	for _, card := range findAll[*widget.Card](c) {
 		if card.Data().Title == title && card.OnTapped != nil {
 			card.OnTapped()

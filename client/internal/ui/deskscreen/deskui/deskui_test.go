@@ -6,6 +6,9 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
 )
 
 func TestSearchWithoutAccents(t *testing.T) {
@@ -35,5 +38,18 @@ func TestRankByUsage(t *testing.T) {
 	people := []device.PersonRow{{Unit: "Sở A"}, {Unit: "Sở Y tế"}, {Unit: "Sở Y tế"}, {}}
 	if got := FieldValuesByFrequency(people, UnitOf, []string{"Sở Nội vụ", "Sở A"}); !slices.Equal(got, []string{"Sở Y tế", "Sở A", "Sở Nội vụ"}) {
 		t.Errorf("%q", got)
+	}
+}
+
+func TestSelectAllNeverDeselects(t *testing.T) {
+	uitest.App(theme.Options{Mode: theme.Light})
+	p := NewPersonPicker([]device.PersonRow{{ID: "an", Name: "An"}, {ID: "ha", Name: "Hà"}}, nil)
+	p.MultiSelect = true
+	p.Page("", func() {}, widget.Column(0), "")
+	p.searchField.SetText("ha")
+	for range 2 {
+		if p.SelectAll(); len(p.SelectedIDs()) != 2 {
+			t.Errorf("selected %q", p.SelectedIDs())
+		}
 	}
 }

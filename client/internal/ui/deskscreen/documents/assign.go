@@ -16,7 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -53,7 +53,7 @@ type fileAssignmentPage struct {
 	rejectedFileNames []string // names of unsupported files
 	filesOverLimit    int      // number of files beyond MaxFiles
 
-	list                  *sortable.List
+	table                 *table.Table
 	showOnlyFilesToReview bool // list only the files that need review
 	manualChangeCount     int  // counts manual changes
 	header                *pane.Component
@@ -70,14 +70,11 @@ type fileAssignmentPage struct {
 func (d *Section) openFileAssignmentPage(files []admin.File, fallbackItem meeting.ItemID, rejectedNames []string) {
 	x := &fileAssignmentPage{section: d, rejectedFileNames: rejectedNames, filesOverLimit: max(len(files)-filepicker.MaxFiles, 0), header: pane.NewComponent(), footer: pane.NewComponent()}
 	x.matchFiles(files[:min(len(files), filepicker.MaxFiles)], fallbackItem)
-	x.list = sortable.NewList(d.host.Lifecycle, nil)
-	x.list.OnTap = func(id string) {
-		if n, err := strconv.Atoi(id); err == nil && n < len(x.files) {
-			x.pickAgendaItemForFile(n)
-		}
-	}
+	x.table = table.New(table.Column{Title: i18n.T("desk.column_file"), Width: 220, Stretch: 2}, table.Column{Title: i18n.T("desk.files_to"), Width: 260, Stretch: 3},
+		table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1})
+	x.table.OnSelectionChanged = func() {}
 	x.refresh()
-	x.page = pane.FormLayout(i18n.T("desk.files_sort"), d.host.Back, x.footer.Object(), x.header.Object(), x.list)
+	x.page = pane.WideLayout(i18n.T("desk.files_sort"), d.host.Back, x.footer.Object(), x.header.Object(), x.table)
 	d.host.Stack.Push(pane.Page{Object: x.page, Refresh: x.refresh, InitialFocus: x.uploadButton})
 }
 
@@ -135,16 +132,10 @@ func (x *fileAssignmentPage) refresh() bool {
 	}
 	sent, uncertain := x.countFilesToUploadAndReview()
 	x.showOnlyFilesToReview = x.showOnlyFilesToReview && uncertain > 0
-	built := x.header.RebuildIfChanged([]any{uncertain, x.showOnlyFilesToReview}, func() fyne.CanvasObject { return x.buildHeader(uncertain) })
-	built = x.footer.RebuildIfChanged(sent, func() fyne.CanvasObject { return x.buildFooter(sent) }) || built
-	var rows []sortable.Row
-	for n, f := range x.files {
-		if !x.showOnlyFilesToReview || f.needsReview() {
-			rows = append(rows, sortable.Row{ID: strconv.Itoa(n), Card: x.card(f)})
-		}
-	}
-	x.list.SetRows(rows, false, false)
-	if x.page != nil && built {
+	x.header.RebuildIfChanged([]any{uncertain, x.showOnlyFilesToReview}, func() fyne.CanvasObject { return x.buildHeader(uncertain) })
+	x.footer.RebuildIfChanged(sent, func() fyne.CanvasObject { return x.buildFooter(sent) })
+	x.table.SetRows(x.rows())
+	if x.page != nil {
 		x.page.Refresh()
 	}
 	return d.meeting.View.CanEdit
@@ -175,36 +166,67 @@ func (x *fileAssignmentPage) buildFooter(uploadCount int) fyne.CanvasObject {
 	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, x.section.host.Back), x.uploadButton)
 }
 
-func (x *fileAssignmentPage) card(f fileAssignment) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: f.file.Name, Subtitle: i18n.T("desk.file_none"), ShowChevron: true}
+// rows returns a row for each listed file, with a drop-down of the agenda items.
+func (x *fileAssignmentPage) rows() (rows []table.Row) {
+	ids, labels := []meeting.ItemID{""}, []string{i18n.T("desk.file_none")}
+	for _, i := range x.section.meeting.View.Items {
+		if i.CanReadDocuments {
+			ids, labels = append(ids, i.ID), append(labels, i18n.T("desk.item_line", i.Number, truncateTitle(meetingedit.ItemTitle(i))))
+		}
+	}
+	for n, f := range x.files {
+		if x.showOnlyFilesToReview && !f.needsReview() {
+			continue
+		}
+		at := max(slices.Index(ids, f.item), 0)
+		item := table.Cell{Text: labels[at], Options: labels, OnChoose: func(option int) { x.assign(n, ids[option]) }}
+		if at == 0 {
+			item.Color = theme.SecondaryTextColor
+		}
+		rows = append(rows, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: f.file.Name}, item, x.notesCell(f)}})
+	}
+	return rows
+}
+
+// notesCell shows what the user should know about a file, or else its kind and size.
+func (x *fileAssignmentPage) notesCell(f fileAssignment) table.Cell {
+	var notes []string
 	if f.hasNoMatchingItem {
-		data.Badge.Icon, data.Subtitle = icons.Info, i18n.T("desk.file_unknown")
+		notes = append(notes, i18n.T("desk.file_unknown"))
+	}
+	if i, ok := x.findItem(f.item); ok && documentWithFileName(i, f.file.Name) != "" {
+		notes = append(notes, i18n.T("desk.file_new_version"))
+	}
+	if f.isDuplicate {
+		notes = append(notes, i18n.T("desk.file_twice"))
+	}
+	if len(notes) > 0 {
+		return table.Cell{Text: i18n.JoinWithDots(notes...), Color: theme.NoticeColor, Bold: true}
 	}
 	size := ""
 	if f.file.Size >= 0 {
 		size = i18n.FormatFileSize(f.file.Size)
 	}
-	chip := func(key string, kind widget.ChipKind) {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T(key), kind))
-	}
-	if i, ok := x.findItem(f.item); ok {
-		data.Badge = widget.Badge{Text: i.Number}
-		data.Subtitle = i18n.Join("\n", i18n.T("desk.item_line", i.Number, truncateTitle(meetingedit.ItemTitle(i))), i18n.JoinWithDots(f.file.Kind, size))
-		if f.hasNoMatchingItem {
-			chip("desk.file_unknown", widget.ChipNotice)
-		}
-		if documentWithFileName(i, f.file.Name) != "" {
-			chip("desk.file_new_version", widget.ChipAccent)
-		}
-	}
-	if f.isDuplicate {
-		chip("desk.file_twice", widget.ChipNotice)
-	}
-	return data
+	return table.Cell{Text: i18n.JoinWithDots(f.file.Kind, size), Color: theme.SecondaryTextColor}
 }
 
-// truncateTitle shortens a long title, so that hundreds of files are easy to scan. The item picker shows the full
-// title.
+// assign sets the item of a file. If the file is ticked, it sets the item of all ticked files.
+func (x *fileAssignmentPage) assign(fileIndex int, item meeting.ItemID) {
+	rows := x.table.Selection()
+	if id := strconv.Itoa(fileIndex); slices.Contains(rows, id) {
+		x.table.SetSelection()
+	} else {
+		rows = []string{id}
+	}
+	for _, id := range rows {
+		n, _ := strconv.Atoi(id)
+		x.files[n].item, x.files[n].hasNoMatchingItem, x.files[n].isItemChosenByUser = item, false, true
+	}
+	x.manualChangeCount++
+	x.section.host.Refresh()
+}
+
+// truncateTitle shortens a long title, so that hundreds of files are easy to scan.
 func truncateTitle(title string) string {
 	const limit = 120
 	letters := []rune(title)
@@ -226,38 +248,6 @@ func documentWithFileName(i agenda.ItemRow, name string) meeting.DocumentID {
 		return ""
 	}
 	return i.Documents[at].ID
-}
-
-// pickAgendaItemForFile lets the user select the item for one file.
-func (x *fileAssignmentPage) pickAgendaItemForFile(fileIndex int) {
-	d, h := x.section, x.section.host
-	take := func(item meeting.ItemID) {
-		x.files[fileIndex].item, x.files[fileIndex].hasNoMatchingItem, x.files[fileIndex].isItemChosenByUser = item, false, true
-		x.manualChangeCount++
-		h.Back()
-		h.Refresh()
-	}
-	list := sortable.NewList(h.Lifecycle, nil)
-	list.OnTap = func(id string) { take(meeting.ItemID(strings.TrimPrefix(id, "-"))) }
-	show := func() {
-		rows := []sortable.Row{{ID: "-", Card: widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: i18n.T("desk.file_none"), Selected: x.files[fileIndex].item == "", Compact: true}}}
-		for _, i := range d.meeting.View.Items {
-			if i.CanReadDocuments {
-				rows = append(rows, sortable.Row{ID: string(i.ID), Card: widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), Selected: i.ID == x.files[fileIndex].item, Compact: true}})
-			}
-		}
-		list.SetRows(rows, false, false)
-	}
-	shown := agendaItemSummaries(d.meeting.View)
-	show()
-	page := pane.FormLayout(i18n.T("desk.files_to"), h.Back, nil, widget.NewText(x.files[fileIndex].file.Name, widget.StyleHeading), list)
-	h.Stack.Push(pane.Page{Object: page, Refresh: func() bool {
-		if now := agendaItemSummaries(d.meeting.View); !slices.Equal(now, shown) {
-			shown = now
-			show()
-		}
-		return d.meeting.View.CanEdit
-	}})
 }
 
 // agendaItemSummary holds the fields of an item that the assignment page depends on.

@@ -12,8 +12,9 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 )
 
@@ -21,12 +22,12 @@ func TestAssignFilesByKeyboard(t *testing.T) {
 	uitest.RequireDesktop(t)
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.openFileAssignmentPage(append(desktest.FiveSampleFiles[:5:5], admin.File{Name: "scan0002.pdf", Size: -1}), "", nil)
-		b.FocusCard("scan0001.pdf")
-		b.PressEnter()
-		b.FocusCard("Công tác nhân sự")
-		b.PressEnter()
-		if b.FocusedCardTitle() != "scan0001.pdf" {
-			t.Errorf("the focus is on %q", b.FocusedCardTitle())
+		files, id := b.FindRow("scan0001.pdf")
+		b.Canvas.Focus(files)
+		files.SetCursor(id)
+		b.PressKeys(fyne.KeyRight, fyne.KeyReturn, fyne.KeyDown, fyne.KeyReturn)
+		if b.Canvas.Focused() != fyne.Focusable(files) {
+			t.Errorf("the focus is on %T", b.Canvas.Focused())
 		}
 		b.PressButton(i18n.N("desk.files_send", 5))
 		if n := len(b.Fake.RecordedCalls); n != 5 {
@@ -51,17 +52,17 @@ func BenchmarkManyFiles(b *testing.B) {
 		host.Back()
 	})
 	ui.openFileAssignmentPage(files, "", rejected)
-	list := desktest.FindAll[*sortable.List](w.Canvas())[0]
+	list, scroll := desktest.FindAll[*table.Table](w.Canvas())[0], desktest.FindAll[*widget.Scroll](w.Canvas())[0]
 	desktest.BenchmarkUIBlockTime(b, "scroll a screen", desktest.MaxUIBlockTime, func(n int) {
 		step := float32(-700)
 		if n%100 >= 50 {
 			step = 700
 		}
-		list.Scroll().Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, step)})
+		scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, step)})
 	})
 	desktest.BenchmarkUIBlockTime(b, "open the item picker", desktest.MaxUIBlockTime, func(int) {
-		list.OnTap("3")
-		host.Back()
+		list.Edit("3", 1)
+		desktest.Driver{Canvas: w.Canvas()}.CloseMenu()
 	})
 }
 
@@ -73,10 +74,10 @@ func TestAssignFilesToAgendaItems(t *testing.T) {
 	suite.Run(t, view, func(b harness) {
 		b.UI.openFileAssignmentPage(desktest.FiveSampleFiles, "i6", nil)
 		b.AssertCalls()
-		b.TapCard("scan0001.pdf")
-		b.TapCard("Công tác nhân sự")
-		b.TapCard("De an chuyen doi so.pdf")
-		b.TapCard(i18n.T("desk.file_none"))
+		b.PressCell("scan0001.pdf", 1)
+		b.PickOption("5. Công tác nhân sự")
+		b.PressCell("De an chuyen doi so.pdf", 1)
+		b.PickOption(i18n.T("desk.file_none"))
 		b.PressButton(i18n.N("desk.files_send", 4))
 		b.AssertCalls("attach 1. Báo cáo KTXH tháng 11.pdf to i1", "attach 02_Phụ lục 1 Thu ngân sách.pdf to i2",
 			"replace d of i3 by Mục 3 - Tờ trình quy hoạch.pdf", "attach scan0001.pdf to i5")
@@ -99,9 +100,9 @@ func TestManyFilesAtOnce(t *testing.T) {
 			files, rejected := desktest.GenerateManyFiles(200)
 			files[17] = files[16] // a duplicate: same name and size
 			b.UI.openFileAssignmentPage(files, "", rejected)
-			list := desktest.FindAll[*sortable.List](b.Canvas)[0]
-			if len(list.Rows()) != 500 || desktest.CountRenderedRows(list) > 60 {
-				t.Errorf("%v: %d of %d rows are rendered", size, desktest.CountRenderedRows(list), len(list.Rows()))
+			list := desktest.FindAll[*table.Table](b.Canvas)[0]
+			if len(list.Rows()) != 500 || len(test.WidgetRenderer(list).Objects()) > 60 {
+				t.Errorf("%v: %d of %d rows are rendered", size, len(test.WidgetRenderer(list).Objects()), len(list.Rows()))
 			}
 			if cut := uitest.HorizontalOverflows(b.Canvas); len(cut) > 0 {
 				t.Errorf("%v: cut off: %q", size, cut[:min(len(cut), 3)])
@@ -127,11 +128,11 @@ func TestManyFilesAtOnce(t *testing.T) {
 func TestManuallyAssignedFileNeedsNoReview(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.openFileAssignmentPage(append(desktest.FiveSampleFiles[:4:4], admin.File{Name: "scan.pdf", Size: 5}, admin.File{Name: "scan.pdf", Size: 6}), "", nil)
-		list := desktest.FindAll[*sortable.List](b.Canvas)[0]
+		list := desktest.FindAll[*table.Table](b.Canvas)[0]
 		desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(1)
 		for _, left := range []int{1, 6} {
-			list.OnTap(list.Rows()[0].ID)
-			b.TapCard("Công tác nhân sự")
+			list.Edit(list.Rows()[0].ID, 1)
+			b.PickOption("5. Công tác nhân sự")
 			if len(list.Rows()) != left {
 				t.Errorf("%d rows, want %d", len(list.Rows()), left)
 			}
@@ -150,5 +151,16 @@ func TestTooManyFiles(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), "3")) {
 			t.Error("no notice about the files over the limit")
 		}
+	})
+}
+
+func TestAssignTickedFilesTogether(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.openFileAssignmentPage([]admin.File{{Name: "a.pdf"}, {Name: "b.pdf"}, {Name: "c.pdf"}}, "", nil)
+		b.TickRows("a.pdf", "c.pdf")
+		b.PressCell("c.pdf", 1)
+		b.PickOption("5. Công tác nhân sự")
+		b.PressButton(i18n.N("desk.files_send", 2))
+		b.AssertCalls("attach a.pdf to i5", "attach c.pdf to i5")
 	})
 }

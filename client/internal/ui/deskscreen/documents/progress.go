@@ -27,6 +27,8 @@ type uploadTracker struct {
 	// queued since the upload list was last empty. totalProgressRow shows the combined progress of these files.
 	fileSizesByUploadID map[string]int64
 	totalProgressRow    *widget.ProgressRow
+	// cancelled holds the IDs of the uploads that the user cancelled or dismissed.
+	cancelled []string
 }
 
 // uploadModel holds some fields of an upload. When one of these fields changes, the rows of the upload's agenda item
@@ -79,9 +81,23 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload admin.Upload) 
 	}
 }
 
+// notice returns the text about an upload for the editor's footer: success once it has succeeded, and "" if it has
+// failed or was cancelled.
+func (u *uploadTracker) notice(id, success string) string {
+	at := slices.IndexFunc(u.uploads, func(x admin.Upload) bool { return x.ID == id })
+	switch {
+	case slices.Contains(u.cancelled, id), at >= 0 && u.uploads[at].Stage == admin.UploadFailed:
+		return ""
+	case at >= 0 && u.uploads[at].Stage != admin.UploadDone:
+		return i18n.T("desk.adding_documents")
+	}
+	return success
+}
+
 // cancel cancels an upload and removes it from the list.
 func (u *uploadTracker) cancel(id string) {
 	delete(u.fileSizesByUploadID, id)
+	u.cancelled = append(u.cancelled, id)
 	u.service.CancelUpload(id)
 	u.host.Refresh()
 }

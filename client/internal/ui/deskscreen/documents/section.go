@@ -147,6 +147,11 @@ func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 			d.unpackAndUploadFiles(files, nil, item)
 			return
 		}
+		// Never propose another item for files that the user picked for a restricted one.
+		if len(files) > 1 && d.meeting.View.CanEdit && !i.Restricted && d.anyNamesAnotherItem(files, item) {
+			d.openFileAssignmentPage(files, item, nil)
+			return
+		}
 		d.attachFiles(item, files)
 	}
 	d.AddFilesButton = widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonOutlined, func() { d.options.FilePicker.PickFiles(true, attach) }).WithIcon(icons.Upload)
@@ -173,4 +178,13 @@ func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 		objects = append(objects, widget.NewPanel(widget.NewText(i18n.T("desk.drop_here"), widget.StyleSecondary.Centered())).WithColors(theme.Background, theme.BorderColor))
 	}
 	return widget.Column(10, objects...)
+}
+
+// anyNamesAnotherItem reports whether the name of a file points to an agenda item other than the given one.
+func (d *Section) anyNamesAnotherItem(files []admin.File, item meeting.ItemID) bool {
+	matcher := newFileToItemMatcher(d.meeting.View.Items, nil)
+	return slices.ContainsFunc(files, func(f admin.File) bool {
+		named := matcher.itemForFileName(f.Name)
+		return named != "" && named != item
+	})
 }

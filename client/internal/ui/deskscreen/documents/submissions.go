@@ -140,30 +140,11 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 	f := form.New(d.host, "papers", d.meeting.ID, string(i.ID))
 	until := f.AddInput(i18n.T("approving.due"), i18n.T("desk.date_hint"), due, true, 20)
 	f.ConfigureAsDateInput(until)
-	card := widget.NewCard(widget.CardData{}, nil)
-	paint := func() {
-		name, sub := i18n.T("desk.nobody_chosen"), ""
-		if p, ok := d.meeting.Participant(from); ok {
-			name, sub = p.Name, i18n.JoinWithDots(p.Position, p.Unit)
-		}
-		card.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, ShowChevron: true})
-	}
-	card.OnTapped = func() {
-		p := deskui.NewPersonPicker(d.meeting.PresenterOrAudienceCandidates(false), []meeting.PersonID{from})
-		p.OnPick = func(id meeting.PersonID) {
-			from = id
-			paint()
-			f.ScheduleAutosave()
-			d.host.Back()
-		}
-		none := widget.NewButton(i18n.T("desk.nobody_chosen"), widget.ButtonOutlined, func() { p.OnPick("") })
-		d.host.Stack.Push(p.Page(i18n.T("approving.who"), d.host.Back, none, i18n.T("desk.nobody_yet")))
-	}
-	paint()
-	f.NonTextControlValues = func() any { return from }
+	who := deskui.NewPersonDropDown(i18n.T("approving.who"), i18n.T("desk.nobody_chosen"), d.meeting.PresenterOrAudienceCandidates(false), from)
+	f.NonTextControlValues = func() any { return who.Selected() }
 	f.Save = func() error {
 		day, _ := form.ParseDate(until.Value(), d.host.Now())
-		err := d.services.MeetingAdmin.RequestSubmission(d.meeting.ID, i.ID, from, day.AtMinuteOfDay(12*60).Format(time.DateOnly))
+		err := d.services.MeetingAdmin.RequestSubmission(d.meeting.ID, i.ID, who.Selected(), day.AtMinuteOfDay(12*60).Format(time.DateOnly))
 		if err == nil {
 			f.Close()
 			d.meeting.ShowCommandResult(nil)
@@ -171,5 +152,5 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 		return err
 	}
 	f.Open(i18n.T("approving.ask"), i18n.T("common.done"), widget.NewText(meetingedit.ItemTitle(i), widget.StyleHeading),
-		widget.Column(4, form.NewControlLabel(i18n.T("approving.who")), card), until.Field, widget.NewText(i18n.T("approving.help"), widget.StyleSecondary))
+		who.Field, until.Field, widget.NewText(i18n.T("approving.help"), widget.StyleSecondary))
 }

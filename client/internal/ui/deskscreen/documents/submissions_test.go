@@ -43,8 +43,8 @@ func TestSubmissionActions(t *testing.T) {
 		b.PressButton(i18n.T("common.done"))
 		b.UI.options.OnSelectItem("i5") // the item has no presenter, so a person must be chosen
 		b.PressButton(i18n.T("approving.ask"))
-		b.TapCard(i18n.T("desk.nobody_chosen"))
-		b.TapCard("Trần Anh Tuấn")
+		b.OpenDropDown(i18n.T("approving.who"))
+		b.PickOption("Trần Anh Tuấn")
 		b.PressButton(i18n.T("common.done"))
 		b.AssertCalls("remind submitter of i4", "accept h1 of i2: Tờ trình 12.TTr-STC|Tờ trình", "page 1 of h of i2", "page 2 of h of i2", "return h1 of i2: Thiếu phụ lục 2",
 			"submission for i2 from ha until 2026-11-18", "submission for i5 from tuan until 2026-11-18")

@@ -29,7 +29,7 @@ func (d *Section) startNewVersionUpload(item meeting.ItemID, id meeting.Document
 	before, known := svc.FindDocument(d.meeting.ID, item, id)
 	upload := send()
 	var after meeting.Version
-	s := &meetingedit.UndoStep{Description: description}
+	s := &meetingedit.UndoStep{Description: description, Notice: func() string { return d.uploads.notice(upload, description) }}
 	if !known {
 		return s
 	}
@@ -68,13 +68,14 @@ func (d *Section) uploadFiles(files []fileAssignment) {
 			continue
 		}
 		if doc := f.replacedDocument; doc != "" {
-			sent = append(sent, d.startNewVersionUpload(i.ID, doc, "", func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, i.ID, doc, f.file) }))
+			sent = append(sent, d.startNewVersionUpload(i.ID, doc, f.file.Name, func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, i.ID, doc, f.file) }))
 			continue
 		}
 		sent = append(sent, d.startNewDocumentUpload(i.ID, f.file))
 	}
 	if len(sent) > 0 {
 		s := meetingedit.UndoStep{Description: i18n.N("desk.did_documents", len(sent))}
+		s.Notice = func() string { return combinedNotice(sent, s.Description) }
 		s.Undo = func() error {
 			return undoOrRedoAllSteps(sent, func(x *meetingedit.UndoStep) func() error { return x.Undo })
 		}
@@ -86,13 +87,23 @@ func (d *Section) uploadFiles(files []fileAssignment) {
 	d.meeting.ShowCommandResult(nil)
 }
 
+// combinedNotice returns the notice for several uploads: success only if all have succeeded.
+func combinedNotice(uploads []*meetingedit.UndoStep, success string) string {
+	for _, s := range uploads {
+		if notice := s.Notice(); notice == "" || notice == i18n.T("desk.adding_documents") {
+			return notice
+		}
+	}
+	return success
+}
+
 // startNewDocumentUpload uploads a file as a new document and returns the undo step.
 func (d *Section) startNewDocumentUpload(item meeting.ItemID, f admin.File) *meetingedit.UndoStep {
 	svc := d.services.MeetingAdmin
 	upload := svc.AttachFile(d.meeting.ID, item, f)
 	var whole meeting.Document
 	var uploaded bool
-	return &meetingedit.UndoStep{Undo: func() error {
+	return &meetingedit.UndoStep{Notice: func() string { return d.uploads.notice(upload, f.Name) }, Undo: func() error {
 		id := meeting.DocumentID(upload) // a document has the ID of its upload
 		whole, uploaded = svc.FindDocument(d.meeting.ID, item, id)
 		svc.CancelUpload(upload)

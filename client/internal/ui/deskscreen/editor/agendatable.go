@@ -27,8 +27,8 @@ import (
 // has a column of its own.
 const (
 	minWidthForTable          = 1020
-	minWidthForUnitColumn     = 1240
-	minWidthForOverviewColumn = 1640
+	minWidthForUnitColumn     = 1500
+	minWidthForOverviewColumn = 1800
 )
 
 // presenterColumn is the index of the presenter's column in the agenda table.
@@ -49,7 +49,7 @@ func (ed *Editor) newAgendaTable() *table.Table {
 // fillAgendaTable shows the agenda in the table.
 func (ed *Editor) fillAgendaTable(model agendaModel) {
 	t := ed.agendaTable
-	columns := []table.Column{{Title: i18n.T("desk.column_number"), Width: 48}, {Title: i18n.T("desk.item_title"), Width: 170, Stretch: 5},
+	columns := []table.Column{{Title: i18n.T("desk.column_number"), Width: 56}, {Title: i18n.T("desk.item_title"), Width: 170, Stretch: 5},
 		{Title: i18n.T("desk.item_presenter"), Width: 150, Stretch: 1}, {Title: i18n.T("desk.column_minutes"), Width: 60}, {Title: i18n.T("desk.column_documents"), Width: 92}}
 	if model.hasUnitColumn {
 		columns = append(columns, table.Column{Title: i18n.T("desk.item_unit"), Width: 140, Stretch: 1})
@@ -136,7 +136,7 @@ func (c presenterChoices) cell(name string, onChosen func(meeting.PersonID)) tab
 }
 
 func (r agendaRow) titleCell() table.Cell {
-	c := table.Cell{Text: r.Title, Bold: r.Parent == ""}
+	c := table.Cell{Text: r.Title}
 	if r.Restricted {
 		c.Icon = icons.Lock
 	}

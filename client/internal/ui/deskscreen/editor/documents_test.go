@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 )
@@ -148,5 +149,39 @@ func TestAddDocumentsToClosedMeeting(t *testing.T) {
 		b.PressButton(i18n.T("common.remove"))
 		b.PressButton(i18n.T("common.remove"))
 		b.AssertCalls("remove scan of " + string(closed.Items[0].ID))
+	})
+}
+
+// The footer reports added documents only once every upload has succeeded.
+func TestAddedNoticeWaitsForUploads(t *testing.T) {
+	suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
+		b.UI.selectItem("i2")
+		b.PressButton(i18n.T("desk.add_documents"))
+		b.Fake.View.Uploads = []admin.Upload{{ID: "up2", Item: "i2", Stage: admin.UploadSending}}
+		b.Host.Refresh()
+		desktest.AdvanceTime(3 * pane.NoticeDuration) // a slow upload
+		for stage, want := range map[admin.UploadStage]bool{admin.UploadWaiting: false, admin.UploadSending: false, admin.UploadFailed: false, admin.UploadDone: true} {
+			b.Fake.View.Uploads = []admin.Upload{{ID: "up1", Item: "i2", Stage: admin.UploadDone}, {ID: "up2", Item: "i2", Stage: stage, ErrorCode: "network"}}
+			b.Host.Refresh()
+			if got := b.ShowsText(i18n.N("desk.did_documents", 2)); got != want {
+				t.Errorf("stage %v: the notice is shown: %t", stage, got)
+			}
+		}
+	})
+}
+
+func TestFilesPickedForRestrictedItemStayThere(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.options.FilePicker.Chooser = desktest.FakeFileDialogWithBrowser{}
+		b.UI.selectItem("i5")
+		b.PressButton(i18n.T("desk.add_documents"))
+		synctest.Wait()
+		b.TapCard("Kỳ họp tháng 11")
+		synctest.Wait()
+		const first, second = "1. Tờ trình về dự toán ngân sách năm 2027.pdf", "3. Tờ trình về dự toán ngân sách năm 2027.pdf"
+		b.TapCard(first)
+		b.TapCard(second)
+		b.PressButton(i18n.N("desk.files_send", 2))
+		b.AssertCalls("attach "+first+" to i5", "attach "+second+" to i5")
 	})
 }

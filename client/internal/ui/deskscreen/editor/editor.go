@@ -78,8 +78,9 @@ func New(host *pane.Host, id string, services Services, options Options) *Editor
 	summary, overview, agenda, item := ed.summary.Object(), ed.overview.Object(), ed.agenda.Object(), ed.item.Object()
 	twoColumns := [][]fyne.CanvasObject{{summary, agenda, overview}, {item}}
 	ed.columns = pane.NewColumns(
-		pane.Breakpoint{MinWidth: minWidthForOverviewColumn, Columns: [][]fyne.CanvasObject{{summary, overview}, {agenda}, {item}}, Widths: []float32{340, 0, 440}},
-		pane.Breakpoint{MinWidth: minWidthForUnitColumn, Columns: twoColumns, Widths: []float32{0, 420}},
+		pane.Breakpoint{MinWidth: minWidthForOverviewColumn, Columns: [][]fyne.CanvasObject{{summary, overview}, {agenda}, {item}}, Widths: []float32{360, 0, 460}},
+		pane.Breakpoint{MinWidth: minWidthForUnitColumn, Columns: twoColumns, Widths: []float32{0, 460}},
+		pane.Breakpoint{MinWidth: 1240, Columns: twoColumns, Widths: []float32{0, 460}},
 		pane.Breakpoint{MinWidth: minWidthForTable, Columns: twoColumns, Widths: []float32{0, 380}},
 		pane.Breakpoint{MinWidth: 780, Columns: twoColumns, Widths: []float32{0, 400}},
 		pane.Breakpoint{Columns: [][]fyne.CanvasObject{{summary, overview, agenda}}, Widths: []float32{0}},

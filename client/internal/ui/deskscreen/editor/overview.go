@@ -45,7 +45,7 @@ func (ed *Editor) buildSummary() fyne.CanvasObject {
 	if !v.DraftDeletion.At.IsZero() {
 		objects = append(objects, ed.detailsForms.BuildDiscardedDraftPanel())
 	}
-	header := widget.Row(theme.Gap, 0, widget.NewText(contents, widget.StyleSecondary))
+	header := widget.NewWrappingRow(0, widget.NewText(contents, widget.StyleSecondary))
 	if v.CanEdit {
 		header.Add(widget.NewButton(i18n.T("desk.edit_details"), widget.ButtonBorderless, edit).WithIcon(icons.Pencil))
 	}

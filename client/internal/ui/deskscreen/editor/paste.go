@@ -3,6 +3,7 @@ package editor
 import (
 	"cmp"
 	"strconv"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -95,7 +96,7 @@ type pastePage struct {
 
 // openPastePage opens the page, filled from the clipboard if that seems to hold an agenda.
 func (ed *Editor) openPastePage() {
-	p := &pastePage{Editor: ed, text: input.NewTextArea("", i18n.T("desk.paste_agenda_hint"), 3), problems: pane.NewComponent(),
+	p := &pastePage{Editor: ed, text: input.NewTextArea("", i18n.T("desk.paste_agenda_hint"), 5), problems: pane.NewComponent(),
 		preview: table.New(table.Column{Title: i18n.T("desk.item_title"), Width: 220, Stretch: 4}, table.Column{Title: i18n.T("desk.item_presenter"), Width: 170, Stretch: 1},
 			table.Column{Title: i18n.T("desk.column_minutes"), Width: 70}, table.Column{Title: i18n.T("desk.item_unit"), Width: 150, Stretch: 1})}
 	p.addButton = widget.NewButton("", widget.ButtonFilled, p.add).WithIcon(icons.Plus)
@@ -111,7 +112,7 @@ func (ed *Editor) openPastePage() {
 	}
 	ed.host.Stack.Push(page)
 	if copied := input.ClipboardText(); len(copied) <= agendatext.MaxBytes && len(agendatext.Parse(copied)) > 1 {
-		p.text.SetTextAndSelectAll(copied)
+		p.text.SetTextAndSelectAll(strings.TrimRight(copied, "\r\n"))
 	}
 }
 

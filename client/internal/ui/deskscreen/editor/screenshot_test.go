@@ -61,6 +61,7 @@ func TestPagesFitSmallPhone(t *testing.T) {
 		"editor":      nil,
 		"item":        func(b harness) { b.UI.selectItem("i1"); b.UI.selectItem("i2") },
 		"add item":    func(b harness) { b.UI.openNewItem() },
+		"paste":       pasteSampleAgenda,
 		"publish":     func(b harness) { b.UI.openPublishPage() },
 		"audience":    func(b harness) { b.UI.chooseAudience("i5") },
 		"invitations": func(b harness) { b.UI.openGuestInvitations() },

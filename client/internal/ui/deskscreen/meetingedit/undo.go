@@ -51,10 +51,20 @@ func (m *Session) ShowUndoNotice(message string) {
 	h := &m.History
 	h.FooterMessage = message
 	h.latestMessageNumber++
-	seq := h.latestMessageNumber
+	m.expireNotice(h.latestMessageNumber, h.stepWithOwnNotice() != nil)
+}
+
+// expireNotice clears the notice with the given number after NoticeDuration. The notice of a step that is running, or
+// was at the start of that period, stays for another period, so that the user sees the outcome.
+func (m *Session) expireNotice(number int, wasRunning bool) {
+	h := &m.History
 	time.AfterFunc(pane.NoticeDuration, func() {
 		m.Host.Lifecycle.RunOnMainThread(func() {
-			if h.latestMessageNumber == seq {
+			switch text := h.noticeText(); {
+			case h.latestMessageNumber != number:
+			case wasRunning:
+				m.expireNotice(number, text != "" && text != h.FooterMessage)
+			default:
 				h.FooterMessage = ""
 				m.Host.Refresh()
 			}
@@ -122,15 +132,26 @@ func (m *Session) UndoBanner() fyne.CanvasObject {
 	} else if n := len(h.redoStack); n > 0 && h.FooterMessage == i18n.T("desk.undone", h.redoStack[n-1].Description) {
 		action, do = i18n.T("common.redo"), m.Redo
 	}
-	return widget.NewBanner(widget.BannerSuccess, h.noticeText(), action, do)
+	if text := h.noticeText(); text != h.FooterMessage { // the step is still running
+		return widget.NewBanner(widget.BannerNotice, text, action, do)
+	}
+	return widget.NewBanner(widget.BannerSuccess, h.FooterMessage, action, do)
 }
 
 // noticeText returns the text that the footer shows now.
 func (h *UndoHistory) noticeText() string {
-	if n := len(h.undoStack); n > 0 && h.undoStack[n-1].Notice != nil && h.FooterMessage == h.undoStack[n-1].Description {
-		return h.undoStack[n-1].Notice()
+	if s := h.stepWithOwnNotice(); s != nil {
+		return s.Notice()
 	}
 	return h.FooterMessage
+}
+
+// stepWithOwnNotice returns the step that the footer describes if that step has a Notice function, or else nil.
+func (h *UndoHistory) stepWithOwnNotice() *UndoStep {
+	if n := len(h.undoStack); n > 0 && h.undoStack[n-1].Notice != nil && h.FooterMessage == h.undoStack[n-1].Description {
+		return h.undoStack[n-1]
+	}
+	return nil
 }
 
 // isNextToUndo reports whether s is the next step to undo.

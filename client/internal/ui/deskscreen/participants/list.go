@@ -16,7 +16,7 @@ import (
 )
 
 // rosterPanelWidth is the width of the roster beside the participants, at 100 % scale.
-const rosterPanelWidth = 450
+const rosterPanelWidth = 460
 
 // listPage is the table of a meeting's participants. On a wide screen, the roster from which to add people is beside
 // it.
@@ -57,7 +57,11 @@ func (l *listPage) build(wide bool) fyne.CanvasObject {
 	l.table.OnSelectionChanged, l.table.OnActivated, l.table.OnDelete, l.roster = nil, nil, nil, nil
 	if l.meeting.View.CanEdit {
 		l.table.OnSelectionChanged, l.table.OnDelete = l.host.Refresh, l.confirmRemove
-		l.table.OnActivated = func(id string) { l.editParticipant(l.participants([]string{id})[0]) }
+		l.table.OnActivated = func(id string) {
+			if p, ok := l.meeting.Participant(meeting.PersonID(id)); ok {
+				l.editParticipant(p)
+			}
+		}
 		if wide {
 			l.roster = l.newRosterPanel(nil)
 		}

@@ -29,7 +29,7 @@ func TestParticipants(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenParticipantList()
 		b.TickRows("Phạm Thị Ngọc Ánh", "Đỗ Văn Hưng")
-		b.PressButton(i18n.N("desk.add_count", 2))
+		b.PressButton(i18n.T("desk.other_role"))
 		b.PickOption(i18n.T("role.item_guest"))
 		b.TapCard("Trần Anh Tuấn")
 		b.TapIconButton(i18n.T("role.chair"))
@@ -108,8 +108,7 @@ func TestAddChairmanOnPhone(t *testing.T) {
 		b.TapCard("Phạm Thị Ngọc Ánh")
 		b.TextFieldAt(0).SetText("hung")
 		b.TextFieldAt(0).OnSubmitted("hung")
-		b.PressButton(i18n.N("desk.add_count", 2))
-		b.PickOption(i18n.T("role.member"))
+		b.PressButton(i18n.T("role.member"))
 		b.AssertCalls("participant anh [] true ", "participant hung [chair] true ")
 		if b.Host.Stack.Depth() != 1 {
 			t.Error("the roster is still open")

@@ -25,7 +25,8 @@ type rosterPanel struct {
 	search             *input.TextField
 	table              *table.Table
 	buttons, emptyNote *pane.Component
-	add                *widget.Button
+	addLabel           *widget.Text
+	addButtons         []*widget.Button
 	onAdding           func() // may be nil
 }
 
@@ -33,19 +34,27 @@ type rosterPanel struct {
 func (pp *Pages) newRosterPanel(onAdding func()) *rosterPanel {
 	r := &rosterPanel{Pages: pp, onAdding: onAdding, search: input.NewTextField("", i18n.T("desk.find_name")), buttons: pane.NewComponent(), emptyNote: pane.NewComponent(),
 		table: table.New(table.Column{Title: i18n.T("desk.not_participants"), Width: 170, Stretch: 1}, table.Column{Title: i18n.T("desk.column_position"), Width: 170, Stretch: 1})}
-	r.table.OnSelectionChanged = func() { r.refresh() }
+	r.table.OnSelectionChanged = func() { r.refresh(); r.object.Refresh() }
 	r.search.OnChanged = func(string) { r.refresh(); r.object.Refresh() }
 	r.search.OnCancelled = pp.host.Back
 	r.search.OnSubmitted = r.selectFirstMatch
-	r.add = widget.NewButton("", widget.ButtonFilled, func() {
-		dropdown.Menu{Options: rolePresetOptions(), OnPicked: func(i int) { r.addToMeeting(r.withPreset(r.table.Selection(), rolePresets[i])) }}.ShowBelow(r.add)
-	}).WithIcon(icons.Plus)
 	scroll := widget.NewScroll(widget.WithPadding(16, 12, widget.Column(8, r.buttons.Object(), r.search, r.table, r.emptyNote.Object())))
 	r.table.SetParentScroll(scroll)
 	r.search.OnWheel(scroll.Scrolled)
-	r.object = widget.NewTopMiddleBottomLayout(nil, scroll, widget.WithPadding(16, 10, r.add))
+	r.object = widget.NewTopMiddleBottomLayout(nil, scroll, widget.WithPadding(16, 10, r.buildAddControls()))
 	r.refresh()
 	return r
+}
+
+// buildAddControls builds a button for each of the two most common roles, and one for the menu of all roles.
+func (r *rosterPanel) buildAddControls() fyne.CanvasObject {
+	addAs := func(preset int) { r.addToMeeting(r.withPreset(r.table.Selection(), rolePresets[preset])) }
+	other := widget.NewButton(i18n.T("desk.other_role"), widget.ButtonOutlined, nil).WithIcon(icons.ChevronDown)
+	other.OnTapped = func() { dropdown.Menu{Options: rolePresetOptions(), OnPicked: addAs}.ShowBelow(other) }
+	member := widget.NewButton(i18n.T(rolePresets[0].labelKey), widget.ButtonFilled, func() { addAs(0) })
+	guest := widget.NewButton(i18n.T(rolePresets[1].labelKey), widget.ButtonOutlined, func() { addAs(1) })
+	r.addLabel, r.addButtons = widget.NewText("", widget.StyleStrong), []*widget.Button{member, guest, other}
+	return widget.Column(8, widget.Row(8, 0, r.addLabel, other), widget.NewWrappingRow(8, member, guest))
 }
 
 // addPeople opens the roster on a page of its own, for narrow screens.
@@ -87,11 +96,13 @@ func (r *rosterPanel) refresh() bool {
 		return widget.NewText(i18n.T("desk.roster_empty"), widget.StyleSecondary)
 	})
 	count := len(r.table.Selection())
-	r.add.SetEnabled(count > 0)
+	for _, b := range r.addButtons {
+		b.SetEnabled(count > 0)
+	}
 	if count == 0 {
-		r.add.SetLabel(i18n.T("desk.select_people"))
+		r.addLabel.SetText(i18n.T("desk.select_people"))
 	} else {
-		r.add.SetLabel(i18n.N("desk.add_count", count))
+		r.addLabel.SetText(i18n.N("desk.add_count_as", count))
 	}
 	return r.buttons.RebuildIfChanged([]any{len(r.services.RoomAdmin.Groups()) > 0, r.services.RoomAdmin.People().CanEdit}, r.buildButtons) || changed
 }

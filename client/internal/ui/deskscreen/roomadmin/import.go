@@ -3,6 +3,7 @@ package roomadmin
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -13,7 +14,9 @@ import (
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/roster"
@@ -50,9 +53,15 @@ func (rp *Pages) OpenPeopleImportPage() {
 	entry.OnChanged = func(string) { refresh() }
 	refresh()
 	page.Refresh = refresh
-	page.Object = pane.FormLayout(i18n.T("desk.paste_people"), rp.host.Back, footer.Object(), widget.NewText(i18n.T("desk.paste_help"), widget.StyleSecondary),
+	page.Object = pane.WideLayout(i18n.T("desk.paste_people"), rp.host.Back, footer.Object(), widget.NewText(i18n.T("desk.paste_help"), widget.StyleSecondary),
 		widget.Column(4, form.NewControlLabel(i18n.T("desk.paste_label")), entry), list.Object())
 	rp.host.Stack.Push(page)
+	// Take a table from the clipboard only if it has a header, because any text parses as a list of names.
+	if rows := splitCells(input.ClipboardText()); len(rows) > 1 {
+		if _, hasHeader := parseHeader(rows[0]); hasHeader {
+			entry.SetText(input.ClipboardText())
+		}
+	}
 }
 
 // validRows returns the rows that can be imported.
@@ -73,22 +82,28 @@ func countContactUpdates(rows []importRow) (n int) {
 
 // buildImportPreview shows the rows parsed from a pasted table.
 func buildImportPreview(rows []importRow) fyne.CanvasObject {
-	var objects []fyne.CanvasObject
-	for _, r := range rows[:min(len(rows), deskui.MaxListRows)] {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.person.Name, Subtitle: i18n.Join("\n", i18n.JoinWithDots(r.person.Position, r.person.Unit, i18n.FormatNumber(r.person.Order)), i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)), Compact: true}
-		if r.person.ID != "" {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T("desk.paste_contact_new"), widget.ChipAccent))
-		}
-		if r.errorTranslationKey != "" {
-			data.Badge.Icon = icons.TriangleAlert
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T(r.errorTranslationKey), widget.ChipNotice))
-		}
-		objects = append(objects, widget.NewCard(data, nil))
+	if len(rows) == 0 {
+		return nil
 	}
+	var cells []table.Row
+	for n, r := range rows[:min(len(rows), deskui.MaxListRows)] {
+		note := table.Cell{}
+		switch {
+		case r.errorTranslationKey != "":
+			note = table.Cell{Text: i18n.T(r.errorTranslationKey), Color: theme.NoticeColor, Icon: icons.TriangleAlert}
+		case r.person.ID != "":
+			note = table.Cell{Text: i18n.T("desk.paste_contact_new"), Color: theme.AccentColor}
+		}
+		cells = append(cells, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: r.person.Name},
+			{Text: i18n.JoinWithDots(r.person.Position, r.person.Unit, i18n.FormatNumber(r.person.Order))}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)}, note}})
+	}
+	preview := table.New(table.Column{Title: i18n.T("desk.column_name"), Width: 180, Stretch: 1}, table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2},
+		table.Column{Title: i18n.T("desk.column_contact"), Width: 200, Stretch: 1}, table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1})
+	preview.SetRows(cells)
 	if len(rows) > deskui.MaxListRows {
-		objects = append(objects, widget.NewText(i18n.T("desk.paste_more", i18n.FormatNumber(len(rows)-deskui.MaxListRows)), widget.StyleSecondary))
+		return widget.Column(8, preview, widget.NewText(i18n.T("desk.paste_more", i18n.FormatNumber(len(rows)-deskui.MaxListRows)), widget.StyleSecondary))
 	}
-	return widget.Column(8, objects...)
+	return preview
 }
 
 // importedPerson is a person being imported, with a generated PIN. The PIN is not used for people already on the
@@ -193,7 +208,7 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	list.SetEnabled(len(x.addedPeople()) > 0)
 	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, x.closePage)
 	done.SetEnabled(!x.isBusy())
-	return pane.FormLayout(i18n.T("desk.paste_pins"), x.closePage, widget.NewWrappingRow(theme.Gap, list, done), objects...)
+	return pane.WideLayout(i18n.T("desk.paste_pins"), x.closePage, widget.NewWrappingRow(theme.Gap, list, done), objects...)
 }
 
 // namesAndPINsAsText returns the imported names and their PINs as tab-separated text. Each PIN contains a space, so

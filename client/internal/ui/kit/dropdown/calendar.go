@@ -56,7 +56,7 @@ func (c *calendar) moveTo(day time.Time) {
 	c.title.SetText(i18n.T("finding.month", first.Format("01/2006")))
 	c.grid.Objects = []fyne.CanvasObject{month}
 	c.popup.Refresh()
-	c.popup.canvas.Focus(month.Day(day.Day()))
+	focus(c.popup.canvas, month.Day(day.Day()))
 }
 
 // moveByMonths keeps the day of the month, or uses the last day of a shorter month.

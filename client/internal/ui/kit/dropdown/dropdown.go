@@ -64,9 +64,7 @@ func (d *DropDown) TypedKey(e *fyne.KeyEvent) {
 }
 
 func (d *DropDown) open() {
-	if c := fyne.CurrentApp().Driver().CanvasForObject(d); c != nil {
-		c.Focus(d) // Tab continues from here after the menu closes
-	}
+	focus(fyne.CurrentApp().Driver().CanvasForObject(d), d) // Tab continues from here after the menu closes
 	Menu{Options: d.options, Selected: []int{d.selected}, OnPicked: func(index int) {
 		if index == d.selected {
 			return

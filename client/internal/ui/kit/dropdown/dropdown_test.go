@@ -38,6 +38,7 @@ func people() []dropdown.Option {
 }
 
 func TestDropDownWithKeyboard(t *testing.T) {
+	uitest.RequireDesktop(t)
 	var picked []int
 	d := dropdown.New("Loại", dropdown.Labels("Báo cáo", "Thảo luận", "Biểu quyết"), 1, func(i int) { picked = append(picked, i) })
 	c := show(t, 1, fyne.NewSize(800, 600), d)
@@ -67,6 +68,7 @@ func TestMenuSearchesWithoutAccents(t *testing.T) {
 }
 
 func TestMultipleMenuStaysOpenUntilTapOutside(t *testing.T) {
+	uitest.RequireDesktop(t)
 	anchor := widget.NewText("Khách mời", widget.StyleBody)
 	c := show(t, 1, fyne.NewSize(800, 600), anchor)
 	var selected []int
@@ -79,6 +81,7 @@ func TestMultipleMenuStaysOpenUntilTapOutside(t *testing.T) {
 }
 
 func TestCalendarWithKeyboard(t *testing.T) {
+	uitest.RequireDesktop(t)
 	anchor := widget.NewText("Ngày họp", widget.StyleBody)
 	c := show(t, 1, fyne.NewSize(800, 600), anchor)
 	var picked time.Time
@@ -101,7 +104,7 @@ func TestPopupsFitSmallWindows(t *testing.T) {
 			for _, problem := range uitest.LayoutProblems(c) {
 				t.Errorf("%s at %.0f %%: %s", name, 100*scale, problem)
 			}
-			press(c, fyne.KeyEscape)
+			c.OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})
 		}
 	}
 }

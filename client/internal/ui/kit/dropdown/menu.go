@@ -159,7 +159,7 @@ func (m *openMenu) pick(row *MenuRow) {
 // focusRow focuses the row that is nearest to the given position.
 func (m *openMenu) focusRow(position int) {
 	if len(m.rows) > 0 {
-		m.popup.canvas.Focus(m.rows[min(max(position, 0), len(m.rows)-1)])
+		focus(m.popup.canvas, m.rows[min(max(position, 0), len(m.rows)-1)])
 	}
 }
 

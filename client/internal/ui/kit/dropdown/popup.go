@@ -88,6 +88,13 @@ func (p *popup) close() {
 	render.CallIfSet(p.onClosed)
 }
 
+// focus focuses f, except on a phone or tablet, where Fyne opens the on-screen keyboard for any focused widget.
+func focus(c fyne.Canvas, f fyne.Focusable) {
+	if c != nil && !render.IsMobileDriver() {
+		c.Focus(f)
+	}
+}
+
 // Tapped implements fyne.Tappable. A tap outside the panel closes the popup.
 func (p *popup) Tapped(e *fyne.PointEvent) {
 	at, size := p.panelBounds(p.Size())

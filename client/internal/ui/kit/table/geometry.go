@@ -35,6 +35,15 @@ type geometry struct {
 	headerHeight float32
 	rowTops      []float32 // has one more entry, which is the table's height
 	runeWidths   map[rune]float32
+	// textHeights caches the texts that were shaped, and previousTextHeights those of the geometry before this one.
+	textHeights, previousTextHeights map[shapedText]float32
+}
+
+// shapedText is everything that the height of a wrapped text depends on.
+type shapedText struct {
+	text         string
+	width, scale float32
+	bold         bool
 }
 
 // placedCell is a cell as it is displayed, with its bounds in the row.
@@ -75,7 +84,8 @@ func (t *Table) geometryFor(width float32) *geometry {
 	if g := t.geometry; g != nil && g.width == width && g.scale == theme.Scale() {
 		return g
 	}
-	g := &geometry{width: width, scale: theme.Scale(), runeWidths: map[rune]float32{}}
+	g := &geometry{width: width, scale: theme.Scale(), runeWidths: map[rune]float32{}, textHeights: map[shapedText]float32{}, previousTextHeights: t.textHeights}
+	t.textHeights = g.textHeights
 	if t.isSelectable() {
 		g.checkWidth = theme.Scaled(checkColumnWidth)
 	}
@@ -185,7 +195,13 @@ func (g *geometry) textHeight(c *placedCell) float32 {
 	if estimate <= width && !strings.Contains(c.Text, "\n") {
 		return c.style().Measure("Ặg").Height
 	}
-	return widget.NewText(c.Text, c.style()).HeightFor(width)
+	key := shapedText{c.Text, width, g.scale, c.Bold}
+	height := max(g.textHeights[key], g.previousTextHeights[key])
+	if height == 0 {
+		height = widget.NewText(c.Text, c.style()).HeightFor(width)
+	}
+	g.textHeights[key] = height
+	return height
 }
 
 // rowAt returns the index of the row at y, or the number of rows if y is below the table.

@@ -87,10 +87,12 @@ type Table struct {
 
 	scroll   *widget.Scroll
 	geometry *geometry // nil if it must be computed again
-	header   *rowView
-	views    map[string]*rowView // the rows that are built, by ID
-	editor   *editor             // nil unless a cell is being edited
-	renderer *render.Renderer
+	// textHeights outlives the geometry, so that SetRows shapes only the texts that changed.
+	textHeights map[shapedText]float32
+	header      *rowView
+	views       map[string]*rowView // the rows that are built, by ID
+	editor      *editor             // nil unless a cell is being edited
+	renderer    *render.Renderer
 	// menuAnchor is invisible. It is moved onto a cell to position the cell's drop-down.
 	menuAnchor fyne.CanvasObject
 }
