@@ -30,19 +30,16 @@ type meter struct {
 	eventsMu   sync.Mutex
 	frameHash  uint32
 	lastChange time.Time // when the middle of the screen last changed
-	requests   []*documentRequest
-	pending    map[network.RequestID]*documentRequest
+	requests   []documentRequest
+	pending    map[network.RequestID]bool
 }
 
 // documentRequest is a request for a PDF, a page image or a page's text.
-type documentRequest struct {
-	path, byteRange string
-	bytes           float64 // received, with headers
-}
+type documentRequest struct{ path, byteRange string }
 
 // newMeter starts recording the tab's requests.
 func newMeter(tab *browserTab) *meter {
-	m := &meter{browserTab: tab, slowdown: 1, pending: map[network.RequestID]*documentRequest{}}
+	m := &meter{browserTab: tab, slowdown: 1, pending: map[network.RequestID]bool{}}
 	check(tab.t, chromedp.Listen(tab.ctx, m.onMeterEvent))
 	return m
 }
@@ -53,13 +50,10 @@ func (m *meter) onMeterEvent(e any) {
 	switch e := e.(type) {
 	case *network.EventRequestWillBeSent:
 		if parts := strings.SplitN(e.Request.URL, "/", 4); strings.Contains(e.Request.URL, "/documents/") {
-			r := &documentRequest{path: "/" + parts[3], byteRange: rangeHeader(e.Request.Headers)}
-			m.requests, m.pending[e.RequestID] = append(m.requests, r), r
+			r := documentRequest{path: "/" + parts[3], byteRange: rangeHeader(e.Request.Headers)}
+			m.requests, m.pending[e.RequestID] = append(m.requests, r), true
 		}
 	case *network.EventLoadingFinished:
-		if r := m.pending[e.RequestID]; r != nil {
-			r.bytes = e.EncodedDataLength
-		}
 		delete(m.pending, e.RequestID)
 	case *network.EventLoadingFailed:
 		delete(m.pending, e.RequestID)
@@ -109,6 +103,7 @@ func (m *meter) attach() {
 	callCDP(m.browserTab, performance.Disable, cdp.Empty{})
 	callCDP(m.browserTab, performance.Enable, performance.EnableParams{TimeDomain: "threadTicks"})
 	callCDP(m.browserTab, page.Enable, page.EnableParams{})
+	callCDP(m.browserTab, page.StopScreencast, cdp.Empty{}) // of an earlier call
 	callCDP(m.browserTab, page.StartScreencast, page.StartScreencastParams{Format: "png", MaxWidth: 320, MaxHeight: 320})
 	m.settle()
 }
@@ -123,10 +118,7 @@ func (m *meter) throttle(slowdown float64) {
 func (m *meter) traffic() (all []documentRequest, pending int) {
 	m.eventsMu.Lock()
 	defer m.eventsMu.Unlock()
-	for _, r := range m.requests {
-		all = append(all, *r)
-	}
-	return all, len(m.pending)
+	return slices.Clone(m.requests), len(m.pending)
 }
 
 func (m *meter) changedAt() time.Time {

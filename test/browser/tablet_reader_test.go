@@ -61,7 +61,7 @@ func (r *readerBench) open(b *testing.B) []documentRequest {
 	requests := r.waitForPack(pages)
 	r.enterReader()
 	r.attach()
-	r.reportPack(totalBytes(requests), len(requests))
+	r.reportPack(r.srv.responseBytes(requests), len(requests))
 	return requests
 }
 
@@ -71,13 +71,6 @@ func (r *readerBench) reportPack(size float64, requests int) {
 		r.report(rowPackBytes, size/1e6)
 		r.report(rowPackRequests, float64(requests))
 	}
-}
-
-func totalBytes(requests []documentRequest) (sum float64) {
-	for _, r := range requests {
-		sum += r.bytes
-	}
-	return sum
 }
 
 // signInByCookie starts the client with a delegate's session on a personal device.

@@ -44,6 +44,7 @@ func measureRoom(b *testing.B, srv *testServer, downloads []documentRequest, s s
 		tokens = append(tokens, session.Token)
 		srv.followPresenter(ctx, session.Token, turned)
 	}
+	packBytes := srv.responseBytes(downloads)
 	srv.proxy.setSharedBandwidth(roomBitsPerSecond / 8)
 	defer srv.proxy.setSharedBandwidth(0)
 	from := time.Now()
@@ -69,7 +70,7 @@ func measureRoom(b *testing.B, srv *testServer, downloads []documentRequest, s s
 	}
 	seconds := time.Since(from).Seconds()
 	if finished.Load() < roomDevices {
-		seconds += (roomDevices*totalBytes(downloads) - float64(received.Load())) * 8 / roomBitsPerSecond
+		seconds += (roomDevices*packBytes - float64(received.Load())) * 8 / roomBitsPerSecond
 		results.note = fmt.Sprintf("%s was stopped after %v. Its time assumes that the remaining bytes arrive at the link's full speed.", s.title(), baselineRoomTime)
 	}
 	cancel()
@@ -115,6 +116,15 @@ func (srv *testServer) followPresenter(ctx context.Context, token string, turned
 			}
 		}
 	}()
+}
+
+// responseBytes returns the size of the response bodies as they are sent. It repeats the requests, because the browser
+// reports no size for a response that the page closes.
+func (srv *testServer) responseBytes(downloads []documentRequest) float64 {
+	srv.t.Helper()
+	var received atomic.Int64
+	check(srv.t, repeatDownloads(srv.t.Context(), srv.url, srv.sessionToken, downloads, &received))
+	return float64(received.Load())
 }
 
 // repeatDownloads sends the requests one at a time, as the client does, and adds the size of each response to received.

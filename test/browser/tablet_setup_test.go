@@ -172,9 +172,9 @@ func servePrepared(t testing.TB, program, dir string) *testServer {
 // replaceDocuments replaces the documents of the published meeting with the pack.
 func (srv *testServer) replaceDocuments(files pack, s subject) {
 	srv.t.Helper()
-	prefetchedParts := []string{"/text"}
+	prefetchedParts := []string{"/text", "?width=2400"} // the image is for the native client
 	if s == baseline {
-		prefetchedParts = append(prefetchedParts, "?width=800", "?width=1600")
+		prefetchedParts = []string{"/text", "?width=800", "?width=1600"}
 	}
 	srv.signInAs("secretary")
 	state := srv.meetingState()
