@@ -121,6 +121,7 @@ func TestReporterIsOfferedFirst(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.MustExecute("tuong", meeting.GivePresenter{Item: "1", To: "tuong"}) // the item starts with its reporter
 	v := consoleView(m.View("tuong"), "m", agendatest.CommandTime)
 	if len(v.PresenterCandidates) < 2 || v.PresenterCandidates[0].ID != "ngan" {
 		t.Errorf("offered: %+v", v.PresenterCandidates)

@@ -28,7 +28,7 @@ func TestFloorViewByRole(t *testing.T) {
 		t.Errorf("a delegate: %+v", v)
 	}
 	m.MustExecute("ngan", meeting.RequestFloor{Item: "1", Type: floor.NewPoint})
-	if v := see("ngan"); v.QueuePosition != 1 || v.CanRequestToSpeak || v.Queue != nil {
+	if v := see("ngan"); v.QueuePosition != 1 || v.CanRequestToSpeak || len(v.Queue) != 1 {
 		t.Errorf("who waits: %+v", v)
 	}
 	if v := see("van"); !v.CanAddSpeakers || v.CanGiveFloor || len(v.Queue) != 1 {
