@@ -366,7 +366,10 @@ func (v *PageView) scheduleRender(immediate bool) {
 		v.requestRender()
 		return
 	}
-	const pause = 120 * time.Millisecond
+	v.requestRenderAfter(120 * time.Millisecond)
+}
+
+func (v *PageView) requestRenderAfter(pause time.Duration) {
 	if v.renderTimer != nil {
 		v.renderTimer.Stop()
 	}

@@ -38,7 +38,7 @@ type PageView struct {
 	OnViewportMoved func(visible PageRect)
 	// OnSelectionChanged is called when the text selection changes or is cleared.
 	OnSelectionChanged func()
-	// OnLoadFailed is called when a page cannot be fetched and there is nothing to show. The view itself displays an
+	// OnLoadFailed is called each time a page cannot be fetched and nothing is shown. The view itself displays an
 	// error and a retry button.
 	OnLoadFailed func(page int, err error)
 
@@ -348,6 +348,9 @@ func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
 	v.placeObjects()
 }
 
+// failedPageRetryDelay is the pause between attempts to load a page while its error is shown.
+var failedPageRetryDelay = 3 * time.Second
+
 func (v *PageView) onRenderFailed(renderer *pageRenderer, page int, err error) {
 	if renderer != v.renderer || page != v.page || errors.Is(err, context.Canceled) {
 		return
@@ -355,6 +358,7 @@ func (v *PageView) onRenderFailed(renderer *pageRenderer, page int, err error) {
 	if v.fullResolutionRender.page != page && v.previewsByPage[page] == nil {
 		v.loadErr = err
 		v.placeObjects()
+		v.requestRenderAfter(failedPageRetryDelay) // the network may return, or the PDF may arrive
 		if v.OnLoadFailed != nil {
 			v.OnLoadFailed(page, err)
 		}

@@ -260,6 +260,19 @@ func TestFailureIsReportedAndRetried(t *testing.T) {
 	}
 }
 
+func TestFailedPageLoadsWithoutUserAction(t *testing.T) {
+	defer func(delay time.Duration) { failedPageRetryDelay = delay }(failedPageRetryDelay)
+	failedPageRetryDelay = time.Millisecond
+	s := &gradientSource{pages: 2, w: 595, h: 842}
+	s.failRequests.Store(true)
+	d := newViewFixture(t, s, fyne.NewSize(700, 500))
+	failures := 0
+	d.OnLoadFailed = func(int, error) { failures++ }
+	d.runUntil("several attempts have failed", func() bool { return failures >= 5 })
+	s.failRequests.Store(false)
+	d.runUntil("the page replaces the error", func() bool { return d.isFullyRendered() && d.objects.errorPanel.Hidden })
+}
+
 func TestCloseStopsRenderer(t *testing.T) {
 	s := &gradientSource{pages: 2, w: 595, h: 842, unblockFetch: make(chan struct{})}
 	d := newViewFixture(t, s, fyne.NewSize(700, 500))
