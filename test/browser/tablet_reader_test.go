@@ -336,7 +336,11 @@ func (r *readerBench) measureScrolling() {
 			for i := 1.0; i <= movesPerDrag; i++ {
 				from := time.Now()
 				r.touch(input.DispatchTouchEventTypeTouchMove, point{x, bottom - i*move})
-				if r.waitForChange(from, time.Duration(r.slowdown)*time.Second) {
+				timeout := retryInterval
+				if i == 1 { // it may only begin the gesture
+					timeout = time.Duration(r.slowdown) * time.Second
+				}
+				if r.waitForChange(from, timeout) {
 					frames++
 				}
 			}
