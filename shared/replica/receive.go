@@ -1,7 +1,6 @@
 package replica
 
 import (
-	"cmp"
 	"encoding/json"
 	"slices"
 	"time"
@@ -336,7 +335,7 @@ func (r *Replica) markStreamDenied(streamSub *subscription, sub *meetingSubscrip
 	switch {
 	case name.Private:
 		if len(sub.notes.confirmedNotes.LayerIDs()) > 0 { // a server that has the notes serves them even to former participants
-			effects.LostByServerRestore = append(effects.LostByServerRestore, cmp.Or(sub.confirmedState.Title, sub.title))
+			effects.LostByServerRestore = append(effects.LostByServerRestore, r.MeetingTitle(sub.id))
 		}
 		r.evictNotes(sub, effects)
 	case isRestrictedStream(name):

@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -84,6 +85,15 @@ func lostItemChanges(before, after meeting.Content) (out []string) {
 		}
 	}
 	return out
+}
+
+// MeetingTitle returns the last known title of a meeting, also after the server has denied its stream, or "".
+func (r *Replica) MeetingTitle(meetingID string) string {
+	sub, ok := r.meetings[meetingID]
+	if !ok {
+		return ""
+	}
+	return cmp.Or(sub.confirmedState.Title, sub.title)
 }
 
 // TakeCommandsToResubmit removes and returns, in order, up to n commands that re-create notes lost by the server. The

@@ -46,9 +46,9 @@ func (s *Session) recordLostMeetings(current protocol.Meetings) {
 			}
 		}
 		for id := range s.knownMeetingIDs {
-			written, _ := s.replica.Notes(id)
-			if m, ok := s.replica.ConfirmedMeeting(id); ok && !exists[id] && len(written.LayerIDs()) > 0 {
-				s.recordLostTitles(m.Title)
+			// The meeting's state may already be gone, if the server denied its stream before the list arrived.
+			if written, _ := s.replica.Notes(id); !exists[id] && len(written.LayerIDs()) > 0 {
+				s.recordLostTitles(s.replica.MeetingTitle(id))
 			}
 		}
 	}
