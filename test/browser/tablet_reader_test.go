@@ -332,7 +332,14 @@ func (r *readerBench) measureScrolling() {
 	recorded := r.recordRow("scroll", func() {
 		scrolling.from = time.Now()
 		for range drags {
-			r.touch(input.DispatchTouchEventTypeTouchStart, point{x, bottom})
+			// Waiting for a busy page to confirm the touch would turn it into a long press.
+			pressed := make(chan error, 1)
+			go func() { pressed <- r.driver.touch(r.ctx, input.DispatchTouchEventTypeTouchStart, []point{{x, bottom}}) }()
+			select {
+			case err := <-pressed:
+				check(r.t, err)
+			case <-time.After(100 * time.Millisecond):
+			}
 			for i := 1.0; i <= movesPerDrag; i++ {
 				from := time.Now()
 				r.touch(input.DispatchTouchEventTypeTouchMove, point{x, bottom - i*move})
