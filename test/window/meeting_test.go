@@ -23,7 +23,7 @@ func (c *scenario) addItem() (err error) {
 		c.tap(s, c.meetingTitle),
 		c.tap(s, c.label("desk.title")),
 		c.tap(s, c.label("desk.add_item")),
-		c.waitForText(s, c.label("desk.item_title")),
+		c.waitForText(s, c.label("desk.item_minutes")),
 		c.typeText(s, addedItemTitle),
 		func() error { return s.Tap(c.ctx, c.label("common.add"), "widget.Button") },
 		c.waitForText(s, addedItemTitle),
