@@ -5,6 +5,7 @@ package main
 import (
 	"fmt"
 	"os"
+	"runtime/debug"
 
 	"fyne.io/fyne/v2"
 	"github.com/alecthomas/kong"
@@ -44,5 +45,6 @@ func roomPageOpener(func() shell.Preferences) func(baseURL, meetingID string, sh
 	return nil
 }
 
-// limitMemory does nothing outside browsers.
-func limitMemory() {}
+// limitMemory makes garbage collection more frequent. That is cheap, because most of the heap is page pixels, which the
+// collector does not scan. By default, discarded pages could double the heap.
+func limitMemory() { debug.SetGCPercent(20) }

@@ -6,4 +6,4 @@ cd "$(dirname "$0")/../.."
 trap 'rm -f client/*.syso' EXIT
 packaging/windows/resources.sh client "$version"
 CGO_ENABLED=1 GOOS=windows GOARCH=amd64 CC=x86_64-w64-mingw32-gcc CGO_CFLAGS="-O2 -include $(pwd)/packaging/windows/cgo-speedup.h" \
-    ${GO:-go} build -trimpath -ldflags "-s -w -X main.version=$version -H windowsgui" -o "$program" ./client
+    packaging/client.sh "$program" -trimpath -ldflags "-s -w -X main.version=$version -H windowsgui"

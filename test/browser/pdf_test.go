@@ -27,7 +27,15 @@ const hangingPDFWorkerScript = `const post = Worker.prototype.postMessage;
 // sets window.result to the corner pixel of a document that is already open.
 const compareScript = `(() => {
 	const config = document.body.dataset, worker = new Worker(config.pdfWorker), decode = text => Uint8Array.from(atob(text), c => c.charCodeAt(0));
-	const call = message => new Promise(done => { worker.onmessage = e => done(e.data); worker.postMessage(message) });
+	const call = message => new Promise(done => {
+		let pixels;
+		worker.onmessage = ({data: m}) => {
+			if (!m.band) return done({pixels, ...m});
+			(pixels ??= new Uint8Array(4 * m.width * m.height)).set(m.band.subarray(0, 4 * m.width * m.rows), 4 * m.width * m.top);
+			worker.postMessage({op: "recycle", band: m.band}, [m.band.buffer]);
+		};
+		worker.postMessage(message);
+	});
 	const started = call({op: "start", pdfium: config.pdfium, fonts: config.pdfFonts});
 	window.mapWhite = async (id, colors) => {
 		window.result = "";
@@ -42,6 +50,7 @@ const compareScript = `(() => {
 		const want = context.getImageData(0, 0, width, height).data;
 		const reply = await call({op: "render", id, file: decode(pdf), page: 1, pageWidth: width, pageHeight: height, turns: 0, x: 0, y: 0, width, height});
 		if (reply.error) return window.result = reply.error;
+		if (reply.pixels.length !== want.length) return window.result = "wrong size";
 		const differences = Int16Array.from(reply.pixels, (v, i) => v - want[i]);
 		if (decode(image)[0] !== 0xff) return window.result = String(differences.filter(d => Math.abs(d) > 28).length);
 		const side = 16, columns = Math.ceil(width / side), sums = new Float32Array(columns * Math.ceil(height / side)), luma = [0.299, 0.587, 0.114, 0];

@@ -12,12 +12,17 @@ var webGL = sync.OnceValue(func() js.Value {
 	return js.Global().Get("document").Call("querySelector", "body > canvas").Call("getContext", "webgl")
 })
 
-// bitmap holds its pixels first in a JavaScript array and then only in a texture.
+// bitmap holds its pixels in a texture. Until it is uploaded, a small bitmap holds them in a JavaScript array.
 type bitmap struct {
 	size    image.Point
 	array   js.Value // a Uint8Array in RGBA order
 	texture js.Value // a WebGLTexture
 	copied  *image.RGBA
+}
+
+// newBitmap takes the array or the texture from a reply of the worker.
+func newBitmap(reply js.Value, size image.Point) *bitmap {
+	return &bitmap{size: size, array: reply.Get("pixels"), texture: reply.Get("texture")}
 }
 
 // ColorModel implements image.Image.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"image"
 	"image/color"
 	"io"
 	"sync"
@@ -67,8 +68,9 @@ func (e *workerEngine) startWorker() {
 		onStarted(Unsupported)
 		return nil
 	}))
-	w.handle.Set("onmessage", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		switch message := args[0].Get("data"); {
+	// boot.js defines this function.
+	js.Global().Call("phonghopReceivePages", w.handle, js.FuncOf(func(_ js.Value, args []js.Value) any {
+		switch message := args[0]; {
 		case message.Get("supported").IsUndefined():
 			w.replies <- message // never blocks, because there is one call at a time
 		case message.Get("supported").Bool():
@@ -112,7 +114,7 @@ func (e *workerEngine) Render(ctx context.Context, doc Document, r Request) (Bit
 	if err != nil {
 		return nil, err
 	}
-	return &bitmap{size: r.Region.Size(), array: reply.Get("pixels")}, nil
+	return newBitmap(reply, r.Region.Size()), nil
 }
 
 // Check implements Engine. Each call to the worker checks only a few pages, so that rendering does not wait long.
@@ -174,7 +176,7 @@ func (e *workerEngine) call(ctx context.Context, message map[string]any) (js.Val
 		case done <- result{reply, err}:
 		case <-ctx.Done():
 			if err == nil {
-				freeArray(reply.Get("pixels"))
+				newBitmap(reply, image.Point{}).Release()
 			}
 		}
 	}()

@@ -20,6 +20,7 @@ type toolbarCache struct {
 	toolbar          *bar.Toolbar    // part of bottom; built on first use
 	layouts          []toolbarLayout // the variants of toolbar
 	pageTurnControls []pageTurnButtons
+	surroundOnlyPage bool // the last Draw put nothing but the page view between the bars
 }
 
 // pageTurnButtons contains the page buttons of one toolbar variant. pageNumberButton shows the page number. It is nil
@@ -40,19 +41,38 @@ func (t pageTurnButtons) update(r *Page) {
 // drawBars returns the top and bottom bars, either of which may be nil. It reuses the cached bars if only the page has
 // changed.
 func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
-	m, digits := modelForToolbars(r.lastModel), len(r.pageNumberLabel())
-	if r.openSidePanel == noPanel && digits == r.cachedToolbars.pageNumberLength && len(r.cachedToolbars.pageTurnControls) > 0 && reflect.DeepEqual(m, r.cachedToolbars.model) {
-		for _, t := range r.cachedToolbars.pageTurnControls {
-			t.update(r)
-		}
+	if r.reuseBars() {
 		return r.cachedToolbars.top, r.cachedToolbars.bottom
 	}
-	r.cachedToolbars = toolbarCache{model: m, pageNumberLength: digits}
+	r.cachedToolbars = toolbarCache{model: modelForToolbars(r.lastModel), pageNumberLength: len(r.pageNumberLabel())}
 	if !r.barsHidden {
 		r.cachedToolbars.top = r.topBar()
 	}
 	r.cachedToolbars.bottom = r.footer()
 	return r.cachedToolbars.top, r.cachedToolbars.bottom
+}
+
+// reuseBars updates the cached bars and returns true if nothing but the page has changed since they were built.
+func (r *Page) reuseBars() bool {
+	c := &r.cachedToolbars
+	if r.openSidePanel != noPanel || len(r.pageNumberLabel()) != c.pageNumberLength || len(c.pageTurnControls) == 0 || !reflect.DeepEqual(modelForToolbars(r.lastModel), c.model) {
+		return false
+	}
+	for _, t := range c.pageTurnControls {
+		t.update(r)
+	}
+	return true
+}
+
+// UpdateInPlace implements shell.InPlaceUpdater for page turns.
+func (r *Page) UpdateInPlace() bool {
+	text := r.lastModel.TextLayer
+	hasActionBar := text != textLayerState{Loaded: text.Loaded}
+	if !r.cachedToolbars.surroundOnlyPage || hasActionBar || !r.reuseBars() {
+		return false
+	}
+	r.showPage()
+	return true
 }
 
 // modelForToolbars returns a copy of m with only the state that requires the toolbars to be rebuilt. The page number

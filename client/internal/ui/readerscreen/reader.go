@@ -4,7 +4,6 @@ import (
 	"unicode"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
@@ -309,8 +308,9 @@ func (r *Page) Draw() fyne.CanvasObject {
 	if r.openSidePanel != noPanel {
 		middle = r.withPanel(middle)
 	} else if r.barsHidden {
-		middle = container.NewStack(middle, container.New(cornerLayout{}, r.cornerIndicators()...))
+		middle = pane.WithCornerObjects(middle, r.cornerIndicators()...)
 	}
+	r.cachedToolbars.surroundOnlyPage = middle == fyne.CanvasObject(r.pageView)
 	return widget.NewTopMiddleBottomLayout(top, middle, bottom)
 }
 
@@ -382,25 +382,6 @@ func (r *Page) cornerIndicators() []fyne.CanvasObject {
 		out = append(out, forms[len(forms)-1])
 	}
 	return out
-}
-
-// cornerLayout stacks objects in the top right corner.
-type cornerLayout struct{}
-
-func (cornerLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.Size{} }
-
-func (cornerLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	gap := theme.Scaled(8)
-	y := gap
-	for _, o := range objects {
-		m := o.MinSize()
-		if c, ok := o.(*widget.Chip); ok {
-			m.Width = c.NaturalWidth()
-		}
-		o.Resize(m)
-		o.Move(fyne.NewPos(size.Width-m.Width-gap, y))
-		y += m.Height + gap
-	}
 }
 
 // sendViewportIfMoved sends the page area that the user is viewing to the other participants. It does so when the user

@@ -5,13 +5,13 @@ import (
 	"strings"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -196,30 +196,7 @@ func (w *textLayer) withActionBar(page fyne.CanvasObject) fyne.CanvasObject {
 	if bar == nil {
 		return page
 	}
-	return container.New(bottomOverlayLayout{}, page, widget.NewPanel(bar))
-}
-
-// bottomOverlayLayout places the second object over the bottom edge of the first.
-type bottomOverlayLayout struct{}
-
-func (bottomOverlayLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
-	return objects[0].MinSize()
-}
-
-func (bottomOverlayLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	objects[0].Move(fyne.NewPos(0, 0))
-	objects[0].Resize(size)
-	const widest = 480
-	gap := theme.Scaled(8)
-	bar := objects[1]
-	w := min(size.Width-2*gap, theme.Scaled(widest))
-	h := bar.MinSize().Height
-	if b, ok := bar.(widget.HeightForWidthProvider); ok {
-		h = b.HeightFor(w)
-	}
-	h = min(h, size.Height-2*gap)
-	bar.Resize(fyne.NewSize(w, h))
-	bar.Move(fyne.NewPos((size.Width-w)/2, size.Height-h-gap))
+	return pane.WithBottomPanel(page, bar)
 }
 
 // handleTap handles a tap on a link and reports whether there was one.

@@ -32,6 +32,14 @@ type View interface {
 	Close()
 }
 
+// InPlaceUpdater is a View that can show some changes of its model without a new Draw, after which the whole window is
+// laid out and refreshed.
+type InPlaceUpdater interface {
+	// UpdateInPlace updates the objects of the last Draw from the data that Model last loaded. It returns false if the
+	// change, or a new title, needs a Draw.
+	UpdateInPlace() bool
+}
+
 // BaseView provides the optional methods of a View, for views to embed.
 type BaseView struct{}
 
@@ -138,7 +146,11 @@ func (s *Shell) Refresh() {
 	if s.lastDrawnModel != nil && reflect.DeepEqual(m, s.lastDrawnModel) {
 		return
 	}
+	isOnScreen := s.lastDrawnModel != nil
 	s.lastDrawnModel = m
+	if u, ok := s.TopView().(InPlaceUpdater); ok && isOnScreen && u.UpdateInPlace() {
+		return
+	}
 	s.content.Objects = []fyne.CanvasObject{s.TopView().Draw()}
 	s.content.Refresh()
 	s.Window.SetTitle(s.title())

@@ -371,6 +371,33 @@
     } });
   }
 
+  // phonghopReceivePages calls onReply with each reply of pdf-worker.js. It copies the bands that precede a reply to a
+  // texture, which becomes the reply's "texture". Package pdfrender calls it; doing this in Go would take several times longer.
+  window.phonghopReceivePages = function (worker, onReply) {
+    var gl, texture;
+    worker.onmessage = function (event) {
+      var m = event.data;
+      if (!m.band) {
+        if (texture && m.error) gl.deleteTexture(texture);
+        else m.texture = texture;
+        texture = undefined;
+        onReply(m);
+        return;
+      }
+      gl = gl || document.querySelector("body > canvas").getContext("webgl");
+      if (m.top === 0) texture = gl.createTexture();
+      gl.bindTexture(gl.TEXTURE_2D, texture);
+      if (m.top === 0) {
+        gl.texParameteri(gl.TEXTURE_2D, gl.TEXTURE_MIN_FILTER, gl.LINEAR);
+        gl.texParameteri(gl.TEXTURE_2D, gl.TEXTURE_WRAP_S, gl.CLAMP_TO_EDGE);
+        gl.texParameteri(gl.TEXTURE_2D, gl.TEXTURE_WRAP_T, gl.CLAMP_TO_EDGE);
+        gl.texImage2D(gl.TEXTURE_2D, 0, gl.RGBA, m.width, m.height, 0, gl.RGBA, gl.UNSIGNED_BYTE, null);
+      }
+      gl.texSubImage2D(gl.TEXTURE_2D, 0, 0, m.top, m.width, m.rows, gl.RGBA, gl.UNSIGNED_BYTE, m.band);
+      worker.postMessage({ op: "recycle", band: m.band }, [m.band.buffer]);
+    };
+  };
+
   // Disable the browser's own gestures and context menu, which would interfere with the client.
   ["gesturestart", "gesturechange", "dblclick", "dragstart", "selectstart", "contextmenu"].forEach(function (name) {
     document.addEventListener(name, function (e) { if (e.target.id !== "keyboard" && e.target.id !== "keyboard-lines") e.preventDefault(); }, { passive: false });

@@ -3,8 +3,13 @@
 //
 //   {op: "start", pdfium, fonts}   URLs; replies {supported}
 //   {op: "render", id, page, pageWidth, pageHeight, turns, x, y, width, height, colors}   replies {pixels}, in RGBA order
+//   {op: "recycle", band}          returns the array of a band; no reply
 //   {op: "check", id, page, last}  loads some pages; replies {next}, the first page that was not checked
 //   {op: "close"}                  drops all documents; no reply
+//
+// A region of more than bandPixels is sent in horizontal bands instead, as {band, top, rows, width, height}, followed by an
+// empty reply. The caller must recycle each band. A whole page on a tablet has 30 MB, and would otherwise be held in pdfium,
+// in an array and in the browser's upload buffer. boot.js copies the bands to a texture.
 //
 // "render" and "check" reply {needsFile} if document id is not open, and are then repeated with the PDF as "file". They
 // reply {error} if the document cannot be rendered here.
@@ -16,17 +21,26 @@ const maxMemoryBytes = 384 << 20; // per document
 const maxOpenDocuments = 3; // two side by side, and one that is being checked
 const idleMillis = 30000; // after this time, only the last document stays open
 const checkMillis = 20; // per "check" call
+const bandPixels = 1 << 20;
 
 let pdfium; // the compiled module
 let fonts; // Map from path to bytes
 const documents = new Map(); // by id, least recently used first
 let idleTimer;
+let closeCount = 0;
+const freeBands = [new Uint8Array(4 * bandPixels), new Uint8Array(4 * bandPixels)]; // one is filled while one is uploaded
+let onBandRecycled = () => {};
 
-onmessage = ({ data: m }) => {
+onmessage = async ({ data: m }) => {
   if (m.op === "start") start(m);
-  else if (m.op === "close") documents.clear();
-  else {
-    const reply = handle(m);
+  else if (m.op === "close") {
+    documents.clear();
+    closeCount++;
+  } else if (m.op === "recycle") {
+    freeBands.push(m.band);
+    onBandRecycled();
+  } else {
+    const reply = await handle(m);
     postMessage(reply, reply.pixels ? [reply.pixels.buffer] : []);
   }
 };
@@ -89,7 +103,8 @@ function unpackFonts(buffer) {
   return files;
 }
 
-function handle(m) {
+async function handle(m) {
+  const closeCountBefore = closeCount;
   let doc = documents.get(m.id);
   if (!doc && !m.file) return { needsFile: true };
   documents.delete(m.id); // a document that fails is not put back, because its instance may be corrupt
@@ -98,8 +113,8 @@ function handle(m) {
       keepNewest(maxOpenDocuments - 1);
       doc = new PDFDocument(m.file);
     }
-    const reply = m.op === "render" ? doc.render(m) : doc.check(m);
-    if (doc.wasRendered || reply.next <= m.last) documents.set(m.id, doc);
+    const reply = m.op === "render" ? await doc.render(m) : doc.check(m);
+    if (closeCount === closeCountBefore && (doc.wasRendered || reply.next <= m.last)) documents.set(m.id, doc);
     clearTimeout(idleTimer);
     idleTimer = setTimeout(keepNewest, idleMillis, 1);
     return reply;
@@ -176,19 +191,33 @@ class PDFDocument {
     return { next: page };
   }
 
-  render({ page, pageWidth, pageHeight, turns, x, y, width, height, colors }) {
-    const api = this.api;
+  async render(m) {
+    const { width, height } = m;
     this.wasRendered = true;
-    this.loadPage(page);
+    this.loadPage(m.page);
+    if (width * height <= bandPixels) return { pixels: this.draw(m, new Uint8Array(4 * width * height)) };
+    for (let top = 0, rows; top < height; top += rows) {
+      rows = Math.min(Math.floor(bandPixels / width), height - top);
+      if (!freeBands.length) await new Promise((resolve) => { onBandRecycled = resolve; });
+      this.draw({ ...m, y: m.y + top, height: rows }, freeBands[0]);
+      const band = freeBands.shift(); // only now, so that an error does not lose it
+      postMessage({ band, top, rows, width, height }, [band.buffer]);
+    }
+    return {};
+  }
+
+  // draw renders a region of the current page into the start of pixels, and returns pixels.
+  draw({ pageWidth, pageHeight, turns, x, y, width, height, colors }, pixels) {
+    const api = this.api;
     const bitmap = required(api.FPDFBitmap_Create(width, height, 0), "allocate the bitmap");
     const at = api.FPDFBitmap_GetBuffer(bitmap), view = () => new Uint8Array(api.memory.buffer, at, 4 * width * height);
     view().fill(255); // white; pdfium does not change the fourth byte, so it serves as alpha
     api.FPDF_RenderPageBitmap(bitmap, this.page, -x, -y, pageWidth, pageHeight, turns, renderFlags);
     if (this.hasAnnotations && this.form) api.FPDF_FFLDraw(this.form, bitmap, this.page, -x, -y, pageWidth, pageHeight, turns, renderFlags);
-    const pixels = view().slice();
+    pixels.set(view());
     api.FPDFBitmap_Destroy(bitmap);
-    if (colors) mapColors(new Int32Array(pixels.buffer), colors);
-    return { pixels };
+    if (colors) mapColors(new Int32Array(pixels.buffer, 0, width * height), colors);
+    return pixels;
   }
 }
 

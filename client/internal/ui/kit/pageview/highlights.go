@@ -29,6 +29,9 @@ var (
 
 // SetHighlights replaces all highlights. The new highlights are visible only while the view shows the given page.
 func (v *PageView) SetHighlights(page int, highlights []Highlight) {
+	if len(v.highlights) == 0 && len(highlights) == 0 {
+		return
+	}
 	v.highlightPage, v.highlights = page, highlights[:min(len(highlights), maxHighlights)]
 	v.placeObjects()
 }

@@ -17,7 +17,7 @@ type pageLinks struct {
 // SetLinks replaces the link areas of a page. OnTappedAt is responsible for handling taps on them.
 func (v *PageView) SetLinks(page int, areas []PageRect) {
 	l := &v.links
-	if l.page == page && len(l.rects) == 0 && len(areas) == 0 {
+	if len(l.rects) == 0 && len(areas) == 0 {
 		return
 	}
 	l.page, l.rects = page, areas

@@ -385,11 +385,14 @@ func (v *PageView) CreateRenderer() fyne.WidgetRenderer {
 
 // placeObjects positions all canvas objects according to the geometry.
 func (v *PageView) placeObjects() {
-	p := &v.objects
-	if !p.built {
-		return
+	if v.objects.built {
+		render.WithoutLayout(v.root(), v.placePage)
+		v.placeAdjacentViews()
 	}
-	scale := v.scale()
+}
+
+func (v *PageView) placePage() {
+	p, scale := &v.objects, v.scale()
 	if v.requestedScale != 0 && v.requestedScale != scale {
 		v.requestRender() // the window appeared, or moved to a screen with another scale
 	}
@@ -422,7 +425,6 @@ func (v *PageView) placeObjects() {
 		v.overlay.SetPlacement(v.placement(shown && v.loadErr == nil, x, y, scale))
 	}
 	render.Repaint(p.background)
-	v.placeAdjacentViews()
 }
 
 // placeLoadingOrErrorMessage shows the loading text or the error panel.

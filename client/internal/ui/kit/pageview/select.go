@@ -88,7 +88,6 @@ func (v *PageView) SetWords(page int, words []PageWord) {
 	if had {
 		v.selectionChanged()
 	}
-	v.placeObjects()
 }
 
 // Selection returns the indexes of the first and last selected word; ok is false if nothing is selected.

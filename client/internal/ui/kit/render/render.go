@@ -81,7 +81,7 @@ type iconStyle struct {
 // NewIconRaster creates an IconRaster that is empty until Set is called.
 func NewIconRaster() IconRaster {
 	look := &iconStyle{}
-	raster := canvas.NewRaster(func(w, h int) image.Image { return theme.DrawIcon(look.name, theme.Color(look.color), w, h) })
+	raster := canvas.NewRaster(func(w, h int) image.Image { return cachedIcon(look.name, theme.Color(look.color), w, h) })
 	return IconRaster{raster, look}
 }
 

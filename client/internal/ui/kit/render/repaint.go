@@ -18,3 +18,14 @@ func Repaint(o fyne.CanvasObject) {
 		w.Canvas().Refresh(o)
 	}
 }
+
+// WithoutLayout calls change, which may move, resize, show and hide parts of o but must not change any minimum size.
+// The next frame then does not measure the whole window again. This needs packaging/patches/fyne/minsize.patch; without
+// the patch, change is simply called.
+func WithoutLayout(o fyne.CanvasObject, change func()) {
+	if c, ok := fyne.CurrentApp().Driver().CanvasForObject(o).(interface{ WithoutLayout(change func()) }); ok {
+		c.WithoutLayout(change)
+		return
+	}
+	change()
+}
