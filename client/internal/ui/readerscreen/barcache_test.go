@@ -97,3 +97,49 @@ func TestTitleAdaptsToWidth(t *testing.T) {
 		}
 	}
 }
+
+// A page turn keeps the screen's objects, unless the action bar of a selection appears or disappears.
+func TestPageTurnDoesNotRebuildTheScreen(t *testing.T) {
+	uitest.RequireDesktop(t)
+	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	waitForTextLayer(s, r)
+	counter := &drawCounter{Page: r}
+	s.Push(counter)
+	turn := func() {
+		v := &s.Fake.ReaderView
+		v.Page++
+		v.Position.Place.Page = v.Page
+		if !v.IsAwayFromPresentedPage {
+			v.Presenting.Position.Place.Page = v.Page
+		}
+		waitForTextLayer(s, r)
+		if r.pageView.Page() != v.Page {
+			t.Fatalf("page %d is shown, want %d", r.pageView.Page(), v.Page)
+		}
+	}
+	selectWords(s, r, 9, 12)
+	if counter.draws < 2 {
+		t.Fatal("the selection's action bar was not drawn")
+	}
+	turn()
+	if !r.cachedToolbars.surroundOnlyPage {
+		t.Fatal("the action bar is still shown on the next page")
+	}
+	counter.draws = 0
+	if turn(); counter.draws != 0 {
+		t.Errorf("a page turn drew the screen %d times", counter.draws)
+	}
+}
+
+// drawCounter counts the calls of Draw.
+type drawCounter struct {
+	*Page
+	draws int
+}
+
+func (c *drawCounter) Draw() fyne.CanvasObject {
+	c.draws++
+	return c.Page.Draw()
+}
+
+func (c *drawCounter) Close() {} // the Page is on the stack too

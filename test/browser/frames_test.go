@@ -1,0 +1,69 @@
+package browser
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// workCounterScript counts in window.work the animation frames that the client asks for, the frames that it draws, its
+// short timers and its uploads of textures, and records the largest upload in pixels.
+const workCounterScript = `(() => {
+	window.resetWork = () => (window.work = {frameRequests: 0, frames: 0, shortTimers: 0, uploads: 0, largestUpload: 0}, 0);
+	resetWork();
+	const watch = (owner, name, count) => {
+		const real = owner[name];
+		owner[name] = function (...args) { count(...args); return real.apply(this, args) };
+	};
+	const upload = (pixels, data) => { if (data) { work.uploads++; work.largestUpload = Math.max(work.largestUpload, pixels) } };
+	const gl = WebGLRenderingContext.prototype, wait = setTimeout.bind(window);
+	window.finishAfter = millis => (window.finished = false, wait(() => { window.finished = true }, millis), 0);
+	watch(window, "requestAnimationFrame", () => work.frameRequests++);
+	watch(window, "setTimeout", (f, delay) => { if (delay > 5 && delay < 20) work.shortTimers++ });
+	watch(gl, "clear", () => work.frames++);
+	watch(gl, "texImage2D", (...a) => upload(a[3] * a[4], a[8]));
+	watch(gl, "texSubImage2D", (...a) => upload(a[4] * a[5], a[8]));
+})()`
+
+type workCounts struct{ FrameRequests, Frames, ShortTimers, Uploads, LargestUpload int }
+
+// waitUntilIdle waits for two seconds without a frame, and without the timers of a loop that polls at the frame rate.
+// It returns the work that was done until then.
+func (b *browserTab) waitUntilIdle() (work workCounts) {
+	b.t.Helper()
+	b.waitFor("the client is idle", func() bool {
+		before := eval[workCounts](b, `(finishAfter(2000), work)`)
+		b.waitFor("two seconds have passed", func() bool { return eval[bool](b, `window.finished`) })
+		work = eval[workCounts](b, `work`)
+		return work.FrameRequests == before.FrameRequests && work.Frames == before.Frames && work.ShortTimers < before.ShortTimers+5
+	})
+	return work
+}
+
+func TestReaderSleepsAndTurnsPagesCheaply(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	b.addInitScript(workCounterScript)
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("delegate"))
+	b.tapPrimaryButtonUntilPage(all, 1)
+	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", pageTextKeyPattern) >= referencePageCount })
+	turnTo := func(page int) workCounts {
+		eval[int](b, `resetWork()`)
+		b.pressKeys(kb.ArrowRight)
+		b.waitForPage(all, page)
+		return b.waitUntilIdle()
+	}
+	turnTo(2) // ends following the presenter, which changes the bars
+	turnTo(3)
+	// The uploads are the page number and the two bands of each page that was not rendered ahead. Refreshing the
+	// screen would add a dozen icons.
+	if work := turnTo(4); work.Frames > 3 || work.Uploads > 8 || work.LargestUpload > 1<<20 {
+		t.Errorf("a page turn did too much work: %+v", work)
+	}
+	b.assertNoConsoleErrors()
+}
