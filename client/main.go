@@ -124,7 +124,7 @@ func run(settings settings) {
 			window.SetFullScreen(true)
 		}
 	})
-	go ui.UpdateEverySecondUntilClosed()
+	go ui.UpdateClocksUntilClosed()
 	defer startWatchdog(settings, ctrl, ui.Shell)()
 	window.ShowAndRun()
 }

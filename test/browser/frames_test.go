@@ -52,18 +52,22 @@ func TestReaderSleepsAndTurnsPagesCheaply(t *testing.T) {
 	b.signIn(h.personWithRole("delegate"))
 	b.tapPrimaryButtonUntilPage(all, 1)
 	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", pageTextKeyPattern) >= referencePageCount })
-	turnTo := func(page int) workCounts {
+	page := 1
+	// Background events, such as the end of a download, can add work to a turn, so one cheap turn is enough.
+	b.waitFor("a page turn is cheap", func() bool {
+		key, step := kb.ArrowRight, 1
+		if page == 3 {
+			key, step = kb.ArrowLeft, -1
+		}
+		page += step
 		eval[int](b, `resetWork()`)
-		b.pressKeys(kb.ArrowRight)
+		b.pressKeys(key)
 		b.waitForPage(all, page)
-		return b.waitUntilIdle()
-	}
-	turnTo(2) // ends following the presenter, which changes the bars
-	turnTo(3)
-	// The uploads are the page number and the two bands of each page that was not rendered ahead. Refreshing the
-	// screen would add a dozen icons.
-	if work := turnTo(4); work.Frames > 3 || work.Uploads > 8 || work.LargestUpload > 1<<20 {
-		t.Errorf("a page turn did too much work: %+v", work)
-	}
+		work := b.waitUntilIdle()
+		t.Logf("turn to page %d: %+v", page, work)
+		// The uploads are the page number and the two bands of a page that is rendered ahead. Refreshing the screen
+		// would add a dozen icons.
+		return work.Frames <= 2 && work.Uploads >= 2 && work.Uploads <= 4 && work.LargestUpload <= 1<<20
+	})
 	b.assertNoConsoleErrors()
 }

@@ -21,9 +21,9 @@ type ResponsivenessProbe struct {
 }
 
 const (
-	probeInterval            = time.Second
-	maxUnansweredProbeRounds = 15 // counted in rounds, so that device sleep does not count
-	maxDumpFiles             = 5  // maximum number of files in the report directory
+	probeInterval            = 5 * time.Second // each round wakes an idle client
+	maxUnansweredProbeRounds = 3               // counted in rounds, so that device sleep does not count
+	maxDumpFiles             = 5               // maximum number of files in the report directory
 	maxDumpBytes             = 4 << 20
 )
 
@@ -35,7 +35,7 @@ type probeState struct {
 	hangReported    bool
 }
 
-// Watch runs the probes every second until ctx ends. It calls the report callback once when a component has not
+// Watch runs the probes every five seconds until ctx ends. It calls the report callback once when a component has not
 // answered for maxUnansweredProbeRounds rounds, and once more when that component answers again.
 func Watch(ctx context.Context, probes []ResponsivenessProbe, report func(component string, hung bool)) {
 	all := make([]*probeState, len(probes))

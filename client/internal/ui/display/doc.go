@@ -27,6 +27,8 @@ type Section struct {
 
 // RequestToSpeakControls are the controls with which the user asks to speak in one meeting.
 type RequestToSpeakControls interface {
+	// IsSpeaking reports whether the user had the floor at the last call of Model.
+	IsSpeaking() bool
 	// Model loads and returns the state that the controls display. The other methods use the state from the last call
 	// of Model.
 	Model() any

@@ -195,6 +195,9 @@ func (r *Page) retry() {
 	r.Shell.Redraw()
 }
 
+// ShowsTimer implements shell.TimerReporter. The only timer is the user's own speaking time.
+func (r *Page) ShowsTimer() bool { return r.speakerControls.IsSpeaking() }
+
 // Title implements shell.View.
 func (r *Page) Title() string { return r.readerView.Document.Title }
 

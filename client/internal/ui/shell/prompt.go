@@ -31,6 +31,7 @@ func AddPrompt[T comparable](s *Shell, current func() T, panel func(value T, pos
 		if now == shown && !force {
 			return
 		}
+		s.keepClocksFast()
 		shown, p.layer.Objects = now, nil
 		if now != zero {
 			p.layer.Objects = []fyne.CanvasObject{panel(now, func() {

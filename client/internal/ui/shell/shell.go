@@ -10,7 +10,6 @@ package shell
 import (
 	"context"
 	"sync/atomic"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -64,6 +63,7 @@ type Shell struct {
 	cancel              context.CancelFunc
 	updateScheduled     atomic.Bool
 	afterUpdateCallback chan func() // callback to run after the next Update
+	timerShown          chan struct{}
 	unsubscribeLanguage func()
 	appliedTheme        theme.Options
 }
@@ -71,7 +71,7 @@ type Shell struct {
 // New creates the Shell for a window and applies the preferences. Call Start next, and Close to release it.
 func New(services Services, window fyne.Window, options Options) *Shell {
 	s := &Shell{Window: window, Options: options, Drafts: services.Drafts, services: services, prefs: options.Preferences,
-		content: container.New(pane.FillLayout{}), toast: newToast(), afterUpdateCallback: make(chan func(), 1)}
+		content: container.New(pane.FillLayout{}), toast: newToast(), afterUpdateCallback: make(chan func(), 1), timerShown: make(chan struct{}, 1)}
 	s.footer = pane.NewComponent()
 	s.contentWithFooter = widget.WithNotices(s.content, s.footer.Object())
 	s.ctx, s.cancel = context.WithCancel(context.Background())
@@ -138,6 +138,9 @@ func (s *Shell) Update() {
 	s.Refresh()
 	s.refreshBallot()
 	s.updatePrompts(false)
+	if s.mayShowTimer() {
+		s.keepClocksFast()
+	}
 	if s.signInStage == device.StageSignedIn {
 		s.router.AfterDraw()
 	}
@@ -188,21 +191,6 @@ func (s *Shell) RunAfterNextUpdate(f func()) {
 	select {
 	case s.afterUpdateCallback <- f:
 	default:
-	}
-}
-
-// UpdateEverySecondUntilClosed triggers an update every second until the Shell is closed, to keep clocks current. Run
-// it in its own goroutine.
-func (s *Shell) UpdateEverySecondUntilClosed() {
-	tick := time.NewTicker(time.Second)
-	defer tick.Stop()
-	for {
-		select {
-		case <-s.ctx.Done():
-			return
-		case <-tick.C:
-			s.ScheduleUpdate()
-		}
 	}
 }
 

@@ -22,7 +22,7 @@ func TestClockUpdatesStopOnClose(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	ended := make(chan struct{})
 	go func() {
-		s.UpdateEverySecondUntilClosed()
+		s.UpdateClocksUntilClosed()
 		close(ended)
 	}()
 	s.Close()

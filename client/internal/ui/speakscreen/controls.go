@@ -39,6 +39,9 @@ func (s *floorControls) Model() any {
 	return floorControlsModel{HasRequestToSpeakButton: s.hasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(), IsLastSpeakingMinute: s.floorView.Speaker.InLastMinute(), QueuePosition: s.floorView.QueuePosition, Kind: s.floorView.RequestKind, SpeakingTurnText: s.speakingTurnText()}
 }
 
+// IsSpeaking implements display.RequestToSpeakControls.
+func (s *floorControls) IsSpeaking() bool { return s.floorView.IsSpeaking }
+
 // hasRequestToSpeakButton reports whether the user is in the speaker queue or may ask to speak.
 func (s *floorControls) hasRequestToSpeakButton() bool {
 	return s.floorView.CanRequestToSpeak || s.floorView.CanRaisePointOfOrder || s.floorView.CanWithdrawRequest

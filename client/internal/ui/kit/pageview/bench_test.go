@@ -64,7 +64,7 @@ func BenchmarkMemoryWhileReading(b *testing.B) {
 				b.ReportMetric(first, "MB-after-60")
 				b.ReportMetric(last, "MB-after-300")
 				b.ReportMetric(last/first, "after-300/after-60")
-				b.ReportMetric(last/(float64(defaultCacheLimitBytes()+maxAdjacentPageViews*adjacentViewCacheBytes)/(1<<20)), "share-of-bound")
+				b.ReportMetric(last/(float64(defaultCacheLimitBytes+maxAdjacentPageViews*adjacentViewCacheBytes)/(1<<20)), "share-of-bound")
 				d.Close()
 			}
 		})

@@ -1,9 +1,6 @@
 package pageview
 
-import (
-	"image"
-	"runtime"
-)
+import "image"
 
 type imageKey struct {
 	page, width int
@@ -25,13 +22,8 @@ type cacheEntry struct {
 	lastAccessSequenceNumber int
 }
 
-// defaultCacheLimitBytes returns the default cache limit in bytes: about six large pages, or half that in a browser.
-func defaultCacheLimitBytes() int {
-	if runtime.GOOS == "js" {
-		return 48 << 20
-	}
-	return 96 << 20
-}
+// defaultCacheLimitBytes holds three large page images, or one for a high-density screen.
+const defaultCacheLimitBytes = 48 << 20
 
 func (c *imageCache) has(k imageKey) bool {
 	_, ok := c.entries[k]
@@ -76,7 +68,7 @@ func (c *imageCache) store(k imageKey, entry *cacheEntry) {
 	c.usedBytes += entry.sizeBytes
 	limit := c.maxBytes
 	if limit == 0 {
-		limit = defaultCacheLimitBytes()
+		limit = defaultCacheLimitBytes
 	}
 	for c.usedBytes > limit && len(c.entries) > 2 { // a large page image and its preview must not evict each other
 		oldest := k

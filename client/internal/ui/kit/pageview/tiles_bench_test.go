@@ -138,6 +138,6 @@ func panDrawing(b *testing.B, zoom float32) {
 	b.ReportMetric(float64(device)/float64(time.Since(began)), "crisp/decoding")
 	b.ReportMetric(float64(coming)/float64(rests)/float64(frame), "step/frame")
 	b.ReportMetric(limit, "MB")
-	b.ReportMetric(limit*(1<<20)/(float64(defaultCacheLimitBytes())+3*picture), "share-of-bound")
+	b.ReportMetric(limit*(1<<20)/(float64(defaultCacheLimitBytes)+3*picture), "share-of-bound")
 	d.Close()
 }
