@@ -85,7 +85,7 @@ func (p *mailPage) buildTestResult() []fyne.CanvasObject {
 	case !p.test.loaded:
 		return nil
 	case result.Code == "":
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("mail.test_sent", p.testTo), "", nil)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerSuccess, i18n.T("mail.test_sent", p.testTo), "", nil)}
 	}
 	if !i18n.HasTranslation("mail.failure." + result.Code) {
 		result.Code = protocol.MailRefused
