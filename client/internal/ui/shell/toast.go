@@ -21,6 +21,13 @@ const (
 	toastWithActionDuration = 20 * time.Second
 )
 
+// A toast that needs more than maxToastShare of the window's height scrolls, so that the screen stays usable on a small
+// phone with large text. minToastHeight is not scaled.
+const (
+	maxToastShare  = 0.18
+	minToastHeight = 64
+)
+
 // ShowToast shows a temporary hint or warning below the screen, replacing the previous toast.
 func (s *Shell) ShowToast(text string) { s.showToast(widget.BannerNotice, text, "", nil) }
 
@@ -74,6 +81,7 @@ func (s *Shell) removeExpiredToast() {
 type toast struct {
 	box     *fyne.Container // holds the screens and then the banner, if there is one
 	banner  *widget.Banner
+	scroll  *widget.Scroll // holds the banner while that is too high
 	timer   *time.Timer
 	expired bool
 }
@@ -93,7 +101,7 @@ func (n *toast) below(screens fyne.CanvasObject) fyne.CanvasObject {
 // set replaces the banner; nil removes it.
 func (n *toast) set(banner *widget.Banner) {
 	n.stopTimer()
-	n.expired = false
+	n.expired, n.scroll = false, nil
 	if n.banner == banner {
 		return
 	}
@@ -119,8 +127,15 @@ func (n *toast) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	if n.banner != nil && size.Width > 0 {
 		margin := theme.Scaled(4)
 		height := n.banner.HeightFor(size.Width - 2*margin)
+		objects[1] = n.banner
+		if limit := max(size.Height*maxToastShare, minToastHeight); height > limit {
+			if n.scroll == nil {
+				n.scroll = widget.NewScroll(n.banner)
+			}
+			objects[1], height = n.scroll, limit
+		}
 		size.Height = max(size.Height-height-2*margin, 0)
-		render.Place(n.banner, margin, size.Height+margin, size.Width-2*margin, height)
+		render.Place(objects[1], margin, size.Height+margin, size.Width-2*margin, height)
 	}
 	objects[0].Resize(size)
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
@@ -17,8 +19,9 @@ func TestToastCoversNothing(t *testing.T) {
 		s.ShowSuccessWithAction("Đã lưu.", "Mở tệp", func() { opened = true })
 		banners := screentest.FindAll[*widget.Banner](s)
 		toast := banners[len(banners)-1]
-		if bottom := s.LastDrawnObject().Size().Height; bottom > toast.Position().Y || toast.Position().Y+toast.Size().Height > screentest.PhoneSize.Height {
-			t.Errorf("scale %v: the screen ends at %.0f, and the toast is %v at %v", scale, bottom, toast.Size(), toast.Position())
+		top := fyne.CurrentApp().Driver().AbsolutePositionForObject(toast).Y
+		if bottom := s.LastDrawnObject().Size().Height; bottom > top || top+60 > screentest.PhoneSize.Height || bottom < 0.75*screentest.PhoneSize.Height {
+			t.Errorf("scale %v: the screen ends at %.0f, and the toast starts at %.0f", scale, bottom, top)
 		}
 		if problems := uitest.LayoutProblems(s.Window.Canvas()); len(problems) > 0 {
 			t.Errorf("scale %v: %q", scale, problems)
