@@ -116,7 +116,7 @@ ifeq ($(TIER),quick)
 	@echo '  - tests that need an outside server: PostgreSQL, nginx, Postfix, LibreOffice'
 	@echo '  - tests that need root: network namespaces, full disks, failover'
 	@echo '  - end-to-end tests that need browsers, an X server or package tools; chaos tests and fuzzing'
-	@for tool in age bwrap heif-convert pdftotext; do command -v $$tool >/dev/null || echo "  - tests that need $$tool, which is not installed"; done
+	@for tool in age bwrap heif-convert pdftotext tesseract; do command -v $$tool >/dev/null || echo "  - tests that need $$tool, which is not installed"; done
 endif
 
 .PHONY: snapshots
@@ -212,6 +212,11 @@ microbench: build-packages ## run the Go benchmarks of single packages
 compare: ## compare uploads with LibreOffice and Poppler (FILES: files and folders)
 	@$(DEBIAN) bench
 	$(GO) run ./server/compare -images '$(BIN)/compare' $(FILES) $(PDFS)
+
+.PHONY: bench-ocr
+bench-ocr: ## compare text recognition with plain Tesseract (SCANS: a folder with NAME.pdf and NAME.txt)
+	@$(DEBIAN) office
+	$(GO) run ./server/ocrbench $(SCANS)
 
 .PHONY: chaos
 chaos: ## kill and pause the server and fill its disk during a meeting; check that nothing is lost

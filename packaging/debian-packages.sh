@@ -94,6 +94,8 @@ group_office() {
     need faketime has faketime
     need fonts-crosextra-carlito [ -e /usr/share/fonts/truetype/crosextra/Carlito-Regular.ttf ]
     need libheif-examples has heif-convert
+    need tesseract-ocr has tesseract
+    need tesseract-ocr-vie [ -e /usr/share/tesseract-ocr/5/tessdata/vie.traineddata ]
     need poppler-utils has pdftotext
     need python3-icalendar /usr/bin/python3 -c 'import icalendar'
     need libnss3-tools has certutil

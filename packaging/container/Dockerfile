@@ -7,11 +7,14 @@
 #
 # Clients discover the server by multicast DNS, which requires host networking.
 # To convert Word, Excel and PowerPoint files, add LibreOffice with --build-arg OFFICE=yes.
+# To search scanned documents, add Tesseract with --build-arg OCR=yes.
 FROM debian:12-slim
 ARG OFFICE=no
+ARG OCR=no
 RUN apt-get update \
     && apt-get install -y --no-install-recommends ca-certificates tzdata $([ "$OFFICE" = no ] || echo \
         libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui bubblewrap faketime fonts-crosextra-carlito libheif-examples) \
+        $([ "$OCR" = no ] || echo tesseract-ocr tesseract-ocr-vie bubblewrap) \
     && rm -rf /var/lib/apt/lists/* \
     && install -d -m 0700 -o 8443 -g 8443 /var/lib/phonghop
 COPY phonghop-server /usr/bin/

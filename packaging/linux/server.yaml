@@ -35,7 +35,7 @@ scripts:
   postremove: server/after-remove.sh
 overrides:
   deb:
-    # These convert Word, Excel and PowerPoint files, and iPhone photos.
-    recommends: [libreoffice-writer-nogui, libreoffice-calc-nogui, libreoffice-impress-nogui, bubblewrap, faketime, fonts-crosextra-carlito, libheif-examples]
+    # These convert Word, Excel and PowerPoint files, and iPhone photos, and read scans.
+    recommends: [libreoffice-writer-nogui, libreoffice-calc-nogui, libreoffice-impress-nogui, bubblewrap, faketime, fonts-crosextra-carlito, libheif-examples, tesseract-ocr, tesseract-ocr-vie]
   rpm:
-    recommends: [libreoffice-writer, libreoffice-calc, libreoffice-impress, bubblewrap, libfaketime, google-carlito-fonts, libheif-tools]
+    recommends: [libreoffice-writer, libreoffice-calc, libreoffice-impress, bubblewrap, libfaketime, google-carlito-fonts, libheif-tools, tesseract, tesseract-langpack-vie]

@@ -225,6 +225,16 @@ func (Renderer) Text(_ context.Context, file string, page int) (document.Text, e
 	return document.Text{Lines: []document.Line{{Words: words}}}, nil
 }
 
+// RecognizedText is the text that recognition finds on every scanned page.
+const RecognizedText = "ngân sách nhà nước"
+
+// recognizer implements document.Recognizer.
+type recognizer struct{}
+
+func (recognizer) Recognize(context.Context, document.Size, func(int) (document.Image, error)) ([]document.Line, error) {
+	return []document.Line{{Words: []document.Word{{Text: RecognizedText, Box: document.Box{X: 72, Y: 72, W: 100, H: 12}}}}}, nil
+}
+
 // pageTextAbout returns a page of ten lines that mention topic.
 func pageTextAbout(topic string) (out document.Text) {
 	for i := range 10 {

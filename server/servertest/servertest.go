@@ -10,6 +10,7 @@ import (
 	"net/mail"
 	"net/netip"
 	"path/filepath"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -57,6 +58,8 @@ type Room struct {
 	// Start.
 	SMTPServer  smtptest.Server
 	WithoutMail bool
+	// WithOCR makes the room find RecognizedText on scanned pages after the next Start.
+	WithOCR bool
 
 	t           testing.TB
 	deps        app.Dependencies
@@ -67,7 +70,7 @@ type Room struct {
 	http        *http.Server
 	listener    *trackingListener
 	serveDone   chan struct{}
-	stopMail    func()
+	stopJobs    func()
 	clockOffset atomic.Int64 // nanoseconds ahead of the system clock
 	settings    memorySettings
 }
@@ -163,7 +166,11 @@ func newRoom(t testing.TB, dir string, log engine.Log, accounts account.Store, r
 func (r *Room) Start() {
 	r.t.Helper()
 	var err error
-	if r.services, err = app.NewServices(context.Background(), r.deps); err != nil {
+	deps := r.deps
+	if r.WithOCR {
+		deps.Recognizer = recognizer{}
+	}
+	if r.services, err = app.NewServices(context.Background(), deps); err != nil {
 		r.t.Fatal(err)
 	}
 	identity, err := pki.Open(filepath.Join(r.dir, "tls"), time.Now(), []string{"localhost", "127.0.0.1"})
@@ -179,10 +186,11 @@ func (r *Room) Start() {
 		r.t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	done := make(chan struct{})
+	var jobs sync.WaitGroup
 	distribution.Service{Registry: r.services.Registry, Documents: r.services.Documents, Mail: mailQueue}.QueueIssued(ctx)
-	go func() { mailQueue.Run(ctx); close(done) }()
-	r.stopMail = func() { cancel(); <-done }
+	jobs.Go(func() { mailQueue.Run(ctx) })
+	jobs.Go(func() { r.services.Documents.RunRecognition(ctx, r.services.Registry.UrgentFiles) })
+	r.stopJobs = func() { cancel(); jobs.Wait() }
 	r.web, err = web.New(web.Config{
 		Registry: r.services.Registry, Accounts: r.services.Accounts, AuditLog: r.services.AuditLog, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: Renderer{BeforeAnnotate: r.runAnnotateHook}, Ballots: r.services.Ballots, RoomID: r.ID, ProgramVersion: "test",
 		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.ShortFingerprint(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
@@ -247,7 +255,7 @@ func (r *Room) Stop() {
 		r.t.Errorf("close the HTTP server: %v", err)
 	}
 	<-r.serveDone
-	r.stopMail()
+	r.stopJobs()
 	if err := r.services.Close(); err != nil {
 		r.t.Errorf("close: %v", err)
 	}

@@ -407,6 +407,18 @@ type (
 		Page  int        `json:"page"`
 		Lines []TextLine `json:"lines"`
 		Links []PageLink `json:"links,omitempty"` // at most 500
+		// Pending is true for a scan whose text has not been recognised yet. The response will change when it is.
+		Pending bool `json:"pending,omitempty"`
+		// Recognized is true if the words were read from a scan by a machine (OCR), and may be wrong.
+		Recognized bool `json:"recognized,omitempty"`
+	}
+
+	// Recognition is the response of …/documents/{hash}/recognition: the progress of reading a document's scanned pages.
+	Recognition struct {
+		Pending    []int `json:"pending,omitempty"` // the pages whose PageText is pending, ascending
+		Recognized int   `json:"recognized"`        // the number of pages whose PageText is recognised
+		// Running is true while the server works on the document. Otherwise nothing changes until the server restarts.
+		Running bool `json:"running,omitempty"`
 	}
 
 	// PageLink is an area of a page that links to another page or to a URI.

@@ -48,6 +48,8 @@ type (
 		Boxes  [][4]float64 `json:"boxes"`
 		// Near is true for a near miss; see text.Query.
 		Near bool `json:"near,omitempty"`
+		// Recognized is true if the page's text was read from a scan; see PageText.
+		Recognized bool `json:"recognized,omitempty"`
 	}
 
 	// UnsearchedDocument is a document with pages that have no text (scans) or are not indexed yet.
@@ -57,7 +59,7 @@ type (
 		Hash     string `json:"hash"`
 		Pages    int    `json:"pages"`            // total pages
 		Scanned  int    `json:"scanned"`          // pages without text
-		Unread   int    `json:"unread,omitempty"` // pages not indexed yet
+		Unread   int    `json:"unread,omitempty"` // pages not indexed or recognised yet
 	}
 )
 
@@ -93,7 +95,7 @@ func (p PageText) Find(q text.Query, limit int) []PageMatch {
 }
 
 func (p PageText) matchAt(s text.WordRange) (out PageMatch) {
-	out.Near = s.Near
+	out.Near, out.Recognized = s.Near, p.Recognized
 	begin := 0 // page-wide index of the line's first word
 	for _, line := range p.Lines {
 		end := begin + len(line.Words)

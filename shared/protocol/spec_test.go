@@ -130,6 +130,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"UploadPart":           reflect.TypeFor[protocol.UploadProgress](),
 	"DocumentInfo":         reflect.TypeFor[protocol.DocumentInfo](),
 	"Carried":              reflect.TypeFor[reanchor.Map](),
+	"Recognition":          reflect.TypeFor[protocol.Recognition](),
 	"PageText":             reflect.TypeFor[protocol.PageText](),
 	"FoundMeetings":        reflect.TypeFor[protocol.MeetingSearchResponse](),
 	"Found":                reflect.TypeFor[protocol.SearchResponse](),

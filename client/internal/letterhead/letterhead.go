@@ -73,8 +73,12 @@ var (
 	bodyPattern  = lazyPattern(`^(?:kinh gui|can cu|dieu \d|chuong (?:[ivx]+|\d+)\b|phan thu|(?:[ivx]+|\d) )`)
 )
 
-// Read finds the letterhead on the first page of a document.
+// Read finds the letterhead on the first page of a document. It finds none on a scan, because text recognition misreads
+// handwritten numbers in ways that look right.
 func Read(page protocol.PageText) (out Letterhead) {
+	if page.Recognized || page.Pending {
+		return out
+	}
 	rows, isDraft := withoutDraftMarks(rowsOf(page))
 	for i, r := range rows[:min(len(rows), maxHeadingRow)] {
 		line := r.text()

@@ -69,3 +69,14 @@ func TestTitleIsBounded(t *testing.T) {
 		t.Errorf("the title has %d runes, want %d", n, meeting.MaxTitle)
 	}
 }
+
+func TestScanHasNoLetterhead(t *testing.T) {
+	page := layOut("Số: 15/TTr-STC|An Phú, ngày 5 tháng 12 năm 2026\nTỜ TRÌNH\nVề dự toán ngân sách")
+	if letterhead.Read(page).Title() == "" {
+		t.Fatal("the typed page has no letterhead")
+	}
+	page.Recognized = true
+	if got := letterhead.Read(page); got.Title() != "" {
+		t.Errorf("recognised text gives %+v", got)
+	}
+}

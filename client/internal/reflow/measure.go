@@ -100,6 +100,9 @@ func (p *page) markUnreliableLines() {
 	for i := range p.lines {
 		l := &p.lines[i]
 		l.hasUnreliableText = l.hasUnreliableText || hasUnreliableText(*l)
+		if p.isScan { // the boxes of skewed lines overlap
+			continue
+		}
 		for k := range i {
 			o := &p.lines[k]
 			if small := min(area(l.box), area(o.box)); small > 0 && positiveArea(intersect(l.box, o.box)) > 0.4*small {

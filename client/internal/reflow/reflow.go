@@ -45,7 +45,7 @@ const MaxLinesPerPage = 1500
 // Page reflows a page. width and height are in points. figures is the result of FindFigures, or nil if there is no
 // page image.
 func Page(t protocol.PageText, width, height float64, figures []Box) []Block {
-	p := &page{width: width, height: height, figures: figures}
+	p := &page{width: width, height: height, figures: figures, isScan: t.Recognized}
 	p.measureLines(t)
 	if len(p.lines) == 0 {
 		return nil
@@ -60,10 +60,10 @@ func Page(t protocol.PageText, width, height float64, figures []Box) []Block {
 	return p.buildBlocks()
 }
 
-// CanReflow reports whether a page has any text that can be reflowed.
+// CanReflow reports whether a page has any text that can be reflowed. The stamp on a pending scan does not count.
 func CanReflow(t protocol.PageText) bool {
 	for _, l := range t.Lines {
-		if len(l.Words) > 0 && !l.CustomEncoding {
+		if len(l.Words) > 0 && !l.CustomEncoding && !t.Pending {
 			return true
 		}
 	}
@@ -74,6 +74,7 @@ func CanReflow(t protocol.PageText) bool {
 type page struct {
 	width, height  float64
 	figures        []Box
+	isScan         bool
 	lines          []line
 	bodyLineHeight float64 // median line height
 	lineSpacing    float64 // median line distance, in line heights

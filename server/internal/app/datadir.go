@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/document/convert/office"
+	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/ops/verifylog"
 	"phonghop/server/internal/store/sqlite/ballots"
@@ -39,10 +40,11 @@ type DataDir struct {
 	ownsDocumentTools bool // close the tools with the directory
 }
 
-// DocumentTools holds the PDF renderer pool and the office converter. Several rooms may share it.
+// DocumentTools holds the PDF renderer pool, the office converter and the OCR engine. Several rooms may share it.
 type DocumentTools struct {
 	pdfPool   *pdf.Pool
 	converter *office.Converter
+	ocr       *ocr.Engine
 	trustDir  string
 }
 
@@ -52,6 +54,9 @@ func OpenDocumentTools(folder string, log *slog.Logger) (t *DocumentTools, err e
 	t.pdfPool, err = pdf.NewPool(pdf.Config{CacheDir: filepath.Join(folder, "cache", "code")})
 	if err != nil {
 		return nil, err
+	}
+	if t.ocr, err = ocr.Open(filepath.Join(folder, "cache", "ocr"), log); err != nil {
+		return nil, errors.Join(fmt.Errorf("prepare text recognition: %w", err), t.pdfPool.Close())
 	}
 	if t.converter, err = office.Open(filepath.Join(folder, "cache", "office"), t.pdfPool, log); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the office converter: %w", err), t.pdfPool.Close())
@@ -121,6 +126,9 @@ func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps D
 		f.ownsDocumentTools = true
 	}
 	deps.Blobs, deps.Renderer, deps.Converter = blobs, f.documentTools.pdfPool, f.documentTools.converter
+	if f.documentTools.ocr.IsAvailable() {
+		deps.Recognizer = f.documentTools.ocr
+	}
 	deps.TrustDir = f.documentTools.trustDir
 	deps.ImageCacheDir, deps.Now, deps.Logger = filepath.Join(f.Path, "cache", "pages"), time.Now, log
 	if f.Services, err = NewServices(ctx, deps); err != nil {

@@ -26,6 +26,7 @@ func (s *Server) runHealthChecks(ctx context.Context, language string) (protocol
 func (s *Server) doctorConfig() doctor.Config {
 	inner := &doctor.RunningServerState{
 		OfficeCapabilities: s.dataDir.documentTools.converter.Capabilities,
+		OCRCapabilities:    s.dataDir.documentTools.ocr.Capabilities(),
 		PingDB:             func(ctx context.Context) error { _, err := s.dataDir.db.RoomID(ctx); return err },
 		DamagedDocuments:   func() int { return len(s.dataDir.Documents.DamagedHashes()) },
 		Mail:               s.mail,

@@ -225,6 +225,7 @@ func (s *Server) Run(ctx context.Context) error {
 	wait.Go(func() {
 		distribution.Service{Registry: s.dataDir.Registry, Documents: s.dataDir.Documents, Mail: s.mail}.Run(ctx)
 	})
+	wait.Go(func() { s.dataDir.Documents.RunRecognition(ctx, s.dataDir.Registry.UrgentFiles) })
 	wait.Go(func() { s.watchCertificate(ctx) })
 	if s.acmeRenewer != nil {
 		wait.Go(func() { s.acmeRenewer.Run(ctx) })

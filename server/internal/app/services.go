@@ -37,6 +37,8 @@ type Dependencies struct {
 	Renderer   document.Renderer
 	// Converter converts other formats to PDF. If it is nil, only PDF files are accepted.
 	Converter document.Converter
+	// Recognizer reads scanned pages. It may be nil.
+	Recognizer document.Recognizer
 
 	TrustDir      string             // optional files with certificates and revocation lists for signatures
 	ImageCacheDir string             // for rendered pages
@@ -64,7 +66,7 @@ type Services struct {
 func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	docs, err := document.New(document.Config{
 		Store: deps.Documents, Blobs: deps.Blobs, Renderer: deps.Renderer, Converter: deps.Converter, Log: deps.Logger, CacheDir: deps.ImageCacheDir,
-		Trust: trust.NewStore(deps.KV, deps.TrustDir),
+		Recognizer: deps.Recognizer, Trust: trust.NewStore(deps.KV, deps.TrustDir),
 	})
 	if err != nil {
 		return nil, fmt.Errorf("open the documents: %w", err)

@@ -63,6 +63,11 @@ type Store interface {
 	ListPendingText(ctx context.Context) ([]PendingText, error)
 	// ListOutdatedText returns the documents that have text from an older renderer version, newest document first.
 	ListOutdatedText(ctx context.Context, rendererVersion int) ([]PendingText, error)
+	// ListPendingScans returns the hashes of the documents that have a page with ScanPending, oldest document first.
+	ListPendingScans(ctx context.Context) ([]string, error)
+	// ScannedPages returns a document's pages with ScanPending, ascending, and the number of its pages with
+	// ScanRecognized. An unknown document has none.
+	ScannedPages(ctx context.Context, hash string) (pending []int, recognized int, err error)
 	// Search passes each page that matches q to the found callback, until the callback returns false. It visits the
 	// documents in the order of the hashes argument, and their pages in page order. The skip argument is the number of
 	// initial matches to omit. Unknown documents are ignored.
@@ -94,6 +99,13 @@ type Converter interface {
 	Convert(ctx context.Context, file, name string, use func(Conversion) error) error
 	// ToDOCX converts a Word 97-2003 file to DOCX. It refuses other formats with CodeNotPDF.
 	ToDOCX(ctx context.Context, data []byte) ([]byte, error)
+}
+
+// Recognizer reads the text of scanned pages (OCR).
+type Recognizer interface {
+	// Recognize returns the lines of a page of the given size, in reading order. It calls render for an image of the
+	// whole page at a width in pixels, and returns an error from render unchanged.
+	Recognize(ctx context.Context, size Size, render func(width int) (Image, error)) ([]Line, error)
 }
 
 // Renderer reads PDF files. If the PDF file causes a failure, the methods return a *Refusal. Page numbers start at 1.

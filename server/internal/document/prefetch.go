@@ -85,6 +85,13 @@ func (p *prefetcher) remove(hash string) {
 	p.tasks = slices.DeleteFunc(p.tasks, func(t *prefetchTask) bool { return t.hash == hash })
 }
 
+// isExtracting reports whether some text of a document is still to be extracted.
+func (p *prefetcher) isExtracting(hash string) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return slices.ContainsFunc(p.tasks, func(t *prefetchTask) bool { return t.hash == hash && t.stage != stageOtherPages })
+}
+
 // nextTask returns the task with the earliest stage, or nil.
 func (p *prefetcher) nextTask() *prefetchTask {
 	p.mu.Lock()

@@ -50,10 +50,15 @@ func (c *pageMapCache) put(key [2]string, m reanchor.Map) {
 }
 
 // ReanchorMap maps positions in the document with oldHash to positions in the document with newHash. It extracts
-// missing text first. It returns a *Refusal if either document does not exist.
+// missing text first. The map is provisional while scanned pages of either document are being recognised. It returns a
+// *Refusal if either document does not exist.
 func (s *Service) ReanchorMap(ctx context.Context, oldHash, newHash string) (reanchor.Map, error) {
 	key := [2]string{oldHash, newHash}
-	if m, ok := s.pageMaps.get(key); ok {
+	cached := func() (reanchor.Map, bool) {
+		m, ok := s.pageMaps.get(key)
+		return m, ok && (!m.Provisional || s.IsRecognizing(oldHash) || s.IsRecognizing(newHash))
+	}
+	if m, ok := cached(); ok {
 		return m, nil
 	}
 	select {
@@ -62,56 +67,64 @@ func (s *Service) ReanchorMap(ctx context.Context, oldHash, newHash string) (rea
 	case <-ctx.Done():
 		return reanchor.Map{}, context.Cause(ctx)
 	}
-	if m, ok := s.pageMaps.get(key); ok { // computed while this call waited
+	if m, ok := cached(); ok { // computed while this call waited
 		return m, nil
 	}
-	from, err := s.pageLayouts(ctx, oldHash)
+	from, err := s.loadPageLayouts(ctx, oldHash)
 	if err != nil {
 		return reanchor.Map{}, err
 	}
-	m := reanchor.IdentityMap(from)
+	m := reanchor.IdentityMap(from.pages)
 	if oldHash != newHash {
-		to, err := s.pageLayouts(ctx, newHash)
+		to, err := s.loadPageLayouts(ctx, newHash)
 		if err != nil {
 			return reanchor.Map{}, err
 		}
-		m = reanchor.MapBetweenVersions(from, to)
+		m = reanchor.MapBetweenVersions(from.pages, to.pages)
+		m.Provisional = from.hasPendingScans || to.hasPendingScans
 	}
 	s.pageMaps.put(key, m)
 	return m, nil
 }
 
-// pageLayouts returns the pages of a document with their text lines.
-func (s *Service) pageLayouts(ctx context.Context, hash string) ([]reanchor.Page, error) {
+// pageLayouts holds the pages of a document with their text lines.
+type pageLayouts struct {
+	pages           []reanchor.Page
+	hasPendingScans bool // some pages are going to be recognised
+}
+
+func (s *Service) loadPageLayouts(ctx context.Context, hash string) (out pageLayouts, err error) {
 	record, err := s.loadRecord(ctx, hash)
 	if err != nil {
-		return nil, err
+		return out, err
 	}
-	out := make([]reanchor.Page, record.Info.PageCount())
+	wasRecognizing := s.IsRecognizing(hash)
 	for i, size := range record.Info.PageSizes {
 		pageText, err := s.getOrExtractText(ctx, hash, i+1, true)
 		if err != nil {
-			return nil, err
+			return out, err
 		}
-		out[i] = reanchor.Page{Width: float64(size.W), Height: float64(size.H), Lines: linesForPageMatching(pageText)}
-		if len(out[i].Lines) == 0 {
-			if out[i].ImageHash, err = s.pageFingerprint(ctx, hash, i+1); err != nil {
-				return nil, err
+		out.hasPendingScans = out.hasPendingScans || pageText.Scan == ScanPending && (wasRecognizing || s.IsRecognizing(hash))
+		page := reanchor.Page{Width: float64(size.W), Height: float64(size.H), Lines: linesForPageMatching(pageText), IsScan: pageText.Scan != NotScanned}
+		if len(page.Lines) == 0 || page.IsScan {
+			if page.ImageHash, err = s.pageFingerprint(ctx, hash, i+1); err != nil {
+				return out, err
 			}
 		}
+		out.pages = append(out.pages, page)
 	}
 	return out, nil
 }
 
 // minPageTextBytes is the minimum amount of text for matching a page to another document version by its words. A page
-// with less text may be a scan whose only text is a signature stamp.
+// with less text may be a drawing whose only text is a caption.
 const minPageTextBytes = 100
 
 // linesForPageMatching returns the text lines that are used to match a page to another document version. It returns
-// nil if the page's text is too short or illegible.
+// nil if the page's text is too short or illegible, or only that of a stamp.
 func linesForPageMatching(t Text) []reanchor.Line {
 	content := t.String()
-	if len(content) < minPageTextBytes || !text.IsLegible(content) {
+	if len(content) < minPageTextBytes || !text.IsLegible(content) || t.Scan == ScanPending && !isMostlyLegacyEncoded(t.Lines) {
 		return nil
 	}
 	out := make([]reanchor.Line, 0, len(t.Lines))
@@ -121,6 +134,9 @@ func linesForPageMatching(t Text) []reanchor.Line {
 			words[i] = w.Text
 		}
 		b := l.Box()
+		if t.Scan == ScanRecognized && len(l.Words) > 0 && b.W > b.H { // the box of a skewed line overlaps its neighbours
+			b.Y, b.H = b.Y+(b.H-l.Words[0].Box.H)/2, l.Words[0].Box.H
+		}
 		out = append(out, reanchor.Line{Text: strings.Join(words, " "), Box: ink.Box{MinX: float64(b.X), MinY: float64(b.Y), MaxX: float64(b.X + b.W), MaxY: float64(b.Y + b.H)}})
 	}
 	return out

@@ -138,7 +138,7 @@ func withETag(img Image) RenderedImage {
 }
 
 // Text returns the text of a page (1-based), extracting it first if it is missing or from an older RendererVersion. An
-// unreadable page has no words and Truncated set.
+// unreadable page has no words and Truncated set. The text of a page with ScanPending may be replaced later.
 func (s *Service) Text(ctx context.Context, hash string, page int) (Text, error) {
 	return s.getOrExtractText(ctx, hash, page, false)
 }
@@ -157,7 +157,7 @@ func (s *Service) getOrExtractText(ctx context.Context, hash string, page int, b
 		return previous, err
 	}
 	text, err := runJob(ctx, s.jobs, fmt.Sprintf("%s/p%d-text", hash, page), background, func(ctx context.Context) (Text, error) {
-		return s.extractText(ctx, hash, page, previous)
+		return s.extractText(ctx, hash, page, record.Info.PageSizes[page-1], previous)
 	})
 	var saveErr *textSaveError
 	switch {
@@ -184,7 +184,7 @@ func (e *textSaveError) Unwrap() error { return e.err }
 
 // extractText extracts and saves the text of a page, falling back to the previous text if the page is unreadable. It
 // returns a *textSaveError if only saving failed.
-func (s *Service) extractText(ctx context.Context, hash string, page int, previous Text) (Text, error) {
+func (s *Service) extractText(ctx context.Context, hash string, page int, size Size, previous Text) (Text, error) {
 	path, err := s.blobPath(hash)
 	if errors.Is(err, &Refusal{Code: CodeDamaged}) && previous.RendererVersion > 0 {
 		return previous, nil
@@ -196,17 +196,21 @@ func (s *Service) extractText(ctx context.Context, hash string, page int, previo
 	var refusal *Refusal
 	if errors.As(err, &refusal) {
 		s.config.Log.Info("cannot extract page text", "page", page, "code", refusal.Code)
-		text, err = previous, nil
+		text = previous
 		if previous.RendererVersion == 0 {
 			text = Text{Truncated: true}
 		}
-	}
-	if err != nil {
+	} else if err != nil {
 		return Text{}, err
+	} else if text = classifyPage(text, size); text.Scan == ScanPending && previous.Scan == ScanRecognized {
+		text.Lines, text.Scan = previous.Lines, ScanRecognized // a new renderer is no reason to recognise it again
 	}
 	text.RendererVersion = RendererVersion
 	if err := s.config.Store.PutText(ctx, hash, page, text); err != nil {
 		return Text{}, &textSaveError{text, err}
+	}
+	if text.Scan == ScanPending {
+		s.queueRecognition(hash)
 	}
 	return text, nil
 }

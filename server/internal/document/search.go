@@ -10,7 +10,8 @@ import (
 type TextCoverage struct {
 	TotalPages     int // total
 	ExtractedPages int // pages whose text has been extracted
-	BlankPages     int // extracted pages without text, such as scans
+	BlankPages     int // extracted pages without text, except those in PendingScans
+	PendingScans   int // extracted pages with ScanPending
 }
 
 // Search passes each page that matches q to the found callback, until the callback returns false. The callback must not

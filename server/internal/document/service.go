@@ -1,5 +1,5 @@
 // Package document stores uploaded meeting documents and serves their pages. [Service] stores each file once by its
-// hash, inspects it, renders pages on demand and in the background, and extracts their text.
+// hash, inspects it, renders pages on demand and in the background, and extracts or recognises their text.
 package document
 
 import (
@@ -23,8 +23,10 @@ type Config struct {
 	Renderer Renderer
 	// Converter converts non-PDF uploads. It is optional.
 	Converter Converter
-	Trust     *trust.Store // for signatures; nil trusts nobody
-	Log       *slog.Logger // for background work; nil disables logging
+	// Recognizer reads scanned pages; see RunRecognition. It is optional.
+	Recognizer Recognizer
+	Trust      *trust.Store // for signatures; nil trusts nobody
+	Log        *slog.Logger // for background work; nil disables logging
 
 	CacheDir       string // directory for rendered images
 	MaxCacheBytes  int64  // image cache size; default 2 GiB
@@ -72,6 +74,7 @@ type Service struct {
 	jobs            *jobQueue
 	conversionQueue *jobQueue // runs one conversion at a time
 	prefetcher      *prefetcher
+	recognitions    recognitionQueue
 	pageMaps        *pageMapCache
 
 	replaceMu sync.Mutex // keeps replaceRecord from restoring a record that Delete removes
@@ -92,6 +95,7 @@ func New(config Config) (*Service, error) {
 	}
 	s := &Service{config: config, imageCache: cache, jobs: newJobQueue(config.Workers), conversionQueue: newJobQueue(1), pageMaps: newPageMapCache(), cachedRecordsByHash: map[string]Record{},
 		uploadCountByHash: map[string]int{}, fileDeletionDoneByHash: map[string]chan struct{}{}, damagedHashes: map[string]struct{}{}}
+	s.recognitions.taskAdded = make(chan struct{}, 1)
 	s.prefetcher = newPrefetcher(s)
 	return s, nil
 }
@@ -162,6 +166,7 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.HashAndSize, war
 	if record, err := s.loadRecord(ctx, file.Hash); err == nil {
 		if s.clearDamaged(file.Hash) {
 			s.prefetcher.add(file.Hash) // redo work that failed while the file was damaged
+			s.queueRecognition(file.Hash)
 		}
 		return s.withCurrentSignatures(ctx, record), nil
 	} else if !errors.Is(err, &Refusal{Code: CodeNotFound}) {

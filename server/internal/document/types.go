@@ -108,6 +108,9 @@ type Text struct {
 	Links     []Link `json:"links,omitempty"` // at most MaxLinks
 	// RendererVersion is the version that extracted the text. The Service sets it, not the Renderer.
 	RendererVersion int `json:"-"`
+	// Content is set by the Renderer, and is not stored. The Service derives Scan from it.
+	Content PageContent `json:"content,omitzero"`
+	Scan    ScanState   `json:"-"`
 }
 
 // String returns the text with words separated by spaces and one line per page line.

@@ -25,6 +25,7 @@ var contentRoutes = []struct {
 }{
 	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}", "", "", [5]int{200, 404, 404, 404, 401}},
 	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/info", "", "", [5]int{200, 404, 404, 404, 401}},
+	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/recognition", "", "", [5]int{200, 404, 404, 404, 401}},
 	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/original", "", "", [5]int{403, 403, 404, 403, 401}},
 	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/annotated", "?layer=shared", "", [5]int{200, 404, 404, 404, 401}},
 	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/carried", "?from={hash}", "", [5]int{200, 404, 404, 404, 401}},
@@ -34,6 +35,7 @@ var contentRoutes = []struct {
 	{"POST /v1/meetings/{meeting}/items/{item}/documents/{hash}/turned", "", `{"degrees":90}`, [5]int{403, 403, 404, 403, 401}},
 	{"GET /v1/tasks/{task}/documents/{hash}", "", "", [5]int{200, 404, 404, 404, 401}},
 	{"GET /v1/tasks/{task}/documents/{hash}/info", "", "", [5]int{200, 404, 404, 404, 401}},
+	{"GET /v1/tasks/{task}/documents/{hash}/recognition", "", "", [5]int{200, 404, 404, 404, 401}},
 	{"GET /v1/tasks/{task}/documents/{hash}/original", "", "", [5]int{403, 403, 404, 403, 401}},
 	{"GET /v1/tasks/{task}/documents/{hash}/pages/{page}", "?width=800", "", [5]int{200, 404, 404, 404, 401}},
 	{"GET /v1/tasks/{task}/documents/{hash}/pages/{page}/tile", "?width=3200&x=0&y=0", "", [5]int{200, 404, 404, 404, 401}},

@@ -117,6 +117,7 @@ var routeCases = []routeCase{
 	{"POST " + documentPath + "/turned", "H17b", allowIfBoth(allowUploaders, allowItemViewers), "{}"},
 	{"GET " + documentPath, "H18", allowItemViewers, ""},
 	{"GET " + documentPath + "/info", "H19", allowItemViewers, ""},
+	{"GET " + documentPath + "/recognition", "H22a", allowItemViewers, ""},
 	{"GET " + documentPath + "/original", "H18a", allowIfBoth(allowIfBoth(allowUploaders, allowItemViewers), denyAsNotFound), ""},
 	{"GET " + documentPath + "/annotated", "W8", allowItemViewers, ""},
 	{"GET " + documentPath + "/carried", "W10", allowItemViewers, ""},
@@ -125,6 +126,7 @@ var routeCases = []routeCase{
 	{"GET " + documentPath + "/pages/{page}/text", "H22", allowItemViewers, ""},
 	{"GET " + taskDocumentPath, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""}, // no task exists
 	{"GET " + taskDocumentPath + "/info", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
+	{"GET " + taskDocumentPath + "/recognition", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
 	{"GET " + taskDocumentPath + "/original", "Z7", allowIfBoth(allowUploaders, denyAsNotFound), ""},
 	{"GET " + taskDocumentPath + "/pages/{page}", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
 	{"GET " + taskDocumentPath + "/pages/{page}/tile", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},

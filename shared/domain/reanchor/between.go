@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/text"
 )
 
 const (
@@ -21,6 +22,10 @@ const (
 	headerFooterRowCount = 2
 	// tolerancePoints is the largest difference, in points, at which two offsets or sizes count as equal.
 	tolerancePoints = 0.6
+	// scanTolerancePoints replaces tolerancePoints for the lines of a scan. Their widths may also differ by the fraction
+	// scanWidthTolerance, because printers and scanners scale a page.
+	scanTolerancePoints = 3
+	scanWidthTolerance  = 0.02
 )
 
 // MapBetweenVersions returns the Map from the pages of an old document version to the pages of a new one.
@@ -29,7 +34,9 @@ const (
 // across page breaks (Heckel, "A technique for isolating differences between files", 1978). Headers, footers and page
 // numbers are skipped, since they stay with the page and not with the text. Whole pages may have been reordered.
 func MapBetweenVersions(oldPages, newPages []Page) Map {
-	a, b := newDocument(oldPages), newDocument(newPages)
+	oldPages, newPages = withoutTextOfEqualScans(oldPages, newPages), withoutTextOfEqualScans(newPages, oldPages)
+	hasScannedText := slices.ContainsFunc(slices.Concat(oldPages, newPages), func(p Page) bool { return p.IsScan && len(p.Lines) > 0 })
+	a, b := newDocument(oldPages, hasScannedText), newDocument(newPages, hasScannedText)
 	to := matchLines(a, b)
 	dropWeakMatches(a, b, to)
 	out := Map{Pages: make([]int, len(oldPages)), Areas: []Area{}}
@@ -38,6 +45,22 @@ func MapBetweenVersions(oldPages, newPages []Page) Map {
 		out.Areas = append(out.Areas, matchedAreas(a, b, to, p)...)
 	}
 	return out
+}
+
+// withoutTextOfEqualScans removes the lines of the scans that the other version also has. These are then matched as
+// whole pages, whether or not their text has been recognised yet.
+func withoutTextOfEqualScans(pages, other []Page) []Page {
+	inOther := map[string]bool{}
+	for _, p := range other {
+		inOther[p.ImageHash] = true
+	}
+	pages = slices.Clone(pages)
+	for i, p := range pages {
+		if p.IsScan && p.ImageHash != "" && inOther[p.ImageHash] {
+			pages[i].Lines = nil
+		}
+	}
+	return pages
 }
 
 // document holds all lines of one version, in order.
@@ -53,12 +76,14 @@ type line struct {
 	Line
 	page                int // 0-based
 	matchKey            string
+	isScanned           bool // recognised from a scan
 	letterCount         int
 	rowIndex            int
 	indexAmongBodyLines int // index in document.bodyLineIndexes, or -1 for a header or footer
 }
 
-func newDocument(pages []Page) document {
+// newDocument indexes the lines of pages. If foldKeys is set, their match keys omit accents and punctuation.
+func newDocument(pages []Page, foldKeys bool) document {
 	r := document{pages: pages}
 	for n, p := range pages {
 		r.firstLineByPage = append(r.firstLineByPage, len(r.lines))
@@ -70,7 +95,10 @@ func newDocument(pages []Page) document {
 			r.lines = append(r.lines, l)
 		}
 		for _, of := range p.Lines {
-			l := line{Line: of, page: n, matchKey: of.Text}
+			l := line{Line: of, page: n, matchKey: of.Text, isScanned: p.IsScan}
+			if foldKeys {
+				l.matchKey = text.FoldedForm(of.Text)
+			}
 			_, l.letterCount = maskNumbers(of.Text)
 			r.lines = append(r.lines, l)
 		}
@@ -243,6 +271,9 @@ func matchByUniqueKey(countA, countB int, keyA, keyB func(int) string, onMatch f
 
 // sameTextAndSize reports whether lines a and b have equal text and equal size.
 func sameTextAndSize(a, b line) bool {
+	if width := a.Box.MaxX - a.Box.MinX; a.isScanned || b.isScanned {
+		return math.Abs(width-b.Box.MaxX+b.Box.MinX) < scanTolerancePoints+scanWidthTolerance*width && text.FoldedForm(a.Text) == text.FoldedForm(b.Text)
+	}
 	return a.Text == b.Text && math.Abs(a.Box.MaxX-a.Box.MinX-b.Box.MaxX+b.Box.MinX) < tolerancePoints && math.Abs(a.Box.MaxY-a.Box.MinY-b.Box.MaxY+b.Box.MinY) < tolerancePoints
 }
 
@@ -332,16 +363,21 @@ func groupRows(lines []line, firstLine int) []row {
 
 // displacement describes where a line or row moved: the target page and the offset on that page.
 type displacement struct {
-	page int // 0-based
-	x, y float64
+	page      int // 0-based
+	x, y      float64
+	tolerance float64 // in points
 }
 
 func (shift displacement) approxEqual(o displacement) bool {
-	return shift.page == o.page && math.Abs(shift.x-o.x) < tolerancePoints && math.Abs(shift.y-o.y) < tolerancePoints
+	return shift.page == o.page && math.Abs(shift.x-o.x) < shift.tolerance && math.Abs(shift.y-o.y) < shift.tolerance
 }
 
 func displacementOf(a, b line) displacement {
-	return displacement{b.page, b.Box.MinX - a.Box.MinX, b.Box.MinY - a.Box.MinY}
+	shift := displacement{b.page, b.Box.MinX - a.Box.MinX, b.Box.MinY - a.Box.MinY, tolerancePoints}
+	if a.isScanned || b.isScanned {
+		shift.tolerance = scanTolerancePoints
+	}
+	return shift
 }
 
 // matchedAreas returns the parts of a page that also appear in the new version. Consecutive unchanged rows form one

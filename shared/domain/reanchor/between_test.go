@@ -3,6 +3,7 @@ package reanchor_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -302,5 +303,24 @@ func TestIdentityMap(t *testing.T) {
 	got, ok := reanchor.IdentityMap(paginate(uniqueLines(2*linesPerPage))).MapStroke(s, 3)
 	if s.Version = 3; !ok || got != s {
 		t.Errorf("%+v, %v", got, ok)
+	}
+}
+
+// A scan's lines are shifted, slightly scaled, and have some wrong accents.
+func TestHighlightFollowsTextToAScan(t *testing.T) {
+	typed, scanned := paginate(uniqueLines(10)), paginate(uniqueLines(10))
+	scanned[0].IsScan, scanned[0].ImageHash = true, "scan"
+	for i := range scanned[0].Lines {
+		l, jitter := &scanned[0].Lines[i], float64(i%2)
+		l.Text = strings.ReplaceAll(l.Text, "phố", "phô")
+		l.Box = ink.Box{MinX: l.Box.MinX + 9 + jitter, MinY: l.Box.MinY + 30 + jitter, MaxX: l.Box.MaxX + 13, MaxY: l.Box.MaxY + 32}
+	}
+	s, ok := reanchor.MapBetweenVersions(typed, scanned).MapStroke(highlightStroke(t, 1, typed[0].Lines[4]), 2)
+	if !ok || textUnderHighlight(scanned, s) != scanned[0].Lines[4].Text {
+		t.Errorf("the highlight was not moved to its line: %v", ok)
+	}
+	pending := []reanchor.Page{{Width: width, Height: height, IsScan: true, ImageHash: "scan"}}
+	if m := reanchor.MapBetweenVersions(scanned, pending); m.MapPage(1) != 1 {
+		t.Error("a recognised scan does not match the same image that is not recognised yet")
 	}
 }

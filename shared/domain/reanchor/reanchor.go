@@ -17,8 +17,10 @@ import (
 type Page struct {
 	Width, Height float64
 	Lines         []Line // in reading order
-	// ImageHash identifies the appearance of a page without text. It is empty if unknown.
+	// ImageHash identifies the appearance of a scan, or of a page without text. It is empty if unknown.
 	ImageHash string
+	// IsScan means that Lines were recognised from an image, so their accents and boxes are inexact.
+	IsScan bool
 }
 
 // Line is a line of text with its bounding box.
@@ -35,6 +37,8 @@ type Map struct {
 	Pages []int `json:"pages"`
 	// Areas are sorted by Page.
 	Areas []Area `json:"areas"`
+	// Provisional means that scanned pages are still being recognised, so a later map may cover more.
+	Provisional bool `json:"pending,omitempty"`
 }
 
 // Area is a part of a page in the old document version that appears unchanged in the new version.

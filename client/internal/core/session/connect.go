@@ -274,6 +274,7 @@ func (s *Session) readOneMessage(c *serverConnection) error {
 		if err == nil && m.Type == protocol.TypeWelcome {
 			s.address, s.standbyAddress = m.Address, m.StandbyAddress
 			s.documentDownloads.resetPrefetchAttempts() // parts that failed earlier may be available now
+			s.resumeRecognitionPolling()
 			trySignal(s.wakeMeetingListLoop)
 			trySignal(s.wakePrefetchLoop)
 		}

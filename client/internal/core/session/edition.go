@@ -81,10 +81,15 @@ func (s *Session) readDocumentPartOfCurrentRenderer(p documentPart) ([]byte, boo
 }
 
 // readCachedDocumentPart reads a document part from the cache. If the part is not cached for the current version of
-// the server's page renderer, it reads the copy from the previous renderer version.
+// the server's page renderer, it reads the provisional copy or the copy from the previous renderer version.
 func (s *Session) readCachedDocumentPart(p documentPart) ([]byte, bool) {
 	if data, ok := s.readDocumentPartOfCurrentRenderer(p); ok {
 		return data, true
+	}
+	if p.mayBeProvisional {
+		if data, ok := s.readDocumentPartOfCurrentRenderer(p.provisionalCopy()); ok {
+			return data, true
+		}
 	}
 	return s.opt.UserCache.GetDocumentPart(p.ref.Hash, p.cacheName(s.rendererVersions.previous.Load()))
 }

@@ -50,13 +50,14 @@ type fakeServer struct {
 	helloPositions          []protocol.Position
 	requestedPaths          []string
 	reports                 []protocol.DeviceReport
-	receivedMessages        []protocol.Message // commands, in order
-	ignoreCommands          bool               // commands are not answered
-	errorCodeForAllCommands string             // rejects every command with this code
-	bodyOverrides           map[string][]byte  // response bodies, by path
-	unblockPageResponses    chan struct{}      // page requests block until it is closed
-	wipeScope               string             // wipe instruction sent on sign-out
-	rendererVersion         int                // also added to the width of rendered pages
+	receivedMessages        []protocol.Message    // commands, in order
+	ignoreCommands          bool                  // commands are not answered
+	errorCodeForAllCommands string                // rejects every command with this code
+	bodyOverrides           map[string][]byte     // response bodies, by path
+	unblockPageResponses    chan struct{}         // page requests block until it is closed
+	wipeScope               string                // wipe instruction sent on sign-out
+	recognition             *protocol.Recognition // if set, every page is a scan
+	rendererVersion         int                   // also added to the width of rendered pages
 }
 
 func newFakeServer(pageCounts ...int) *fakeServer {
@@ -354,6 +355,9 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 		f.requestedPaths = append(f.requestedPaths, path)
 		body = f.bodyOverrides[path]
 		delete(f.bodyOverrides, path)
+	case f.scanResponse(r.URL.Path) != nil:
+		f.requestedPaths = append(f.requestedPaths, path)
+		body = f.scanResponse(r.URL.Path)
 	case strings.HasSuffix(r.URL.Path, "/info"):
 		f.requestedPaths = append(f.requestedPaths, path)
 		body = f.documentInfo(path)

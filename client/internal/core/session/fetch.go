@@ -41,7 +41,13 @@ type documentPart struct {
 	validate      func([]byte) error
 	// byteRange is the Range header for a piece of the PDF. Such a part does not depend on the renderer version.
 	byteRange string
+	// mayBeProvisional is set for page texts and anchor maps; see recognitionLoop. page is set for page texts.
+	mayBeProvisional bool
+	page             int
 }
+
+// key identifies the part among those of all documents.
+func (p documentPart) key() string { return p.ref.Hash + "/" + p.cacheBaseName }
 
 // maxImageSidePixels is the largest accepted image width or height, in pixels.
 const maxImageSidePixels = 20000
@@ -80,7 +86,7 @@ func tilePart(r DocumentRef, page, width, x, y int) documentPart {
 }
 
 func pageTextPart(r DocumentRef, page int) documentPart {
-	return documentPart{ref: r, cacheBaseName: "x" + strconv.Itoa(page), path: fmt.Sprintf("%s/pages/%d/text", r.path(), page), validate: func(data []byte) error {
+	return documentPart{ref: r, cacheBaseName: "x" + strconv.Itoa(page), mayBeProvisional: true, page: page, path: fmt.Sprintf("%s/pages/%d/text", r.path(), page), validate: func(data []byte) error {
 		return json.Unmarshal(data, new(protocol.PageText))
 	}}
 }
@@ -88,7 +94,7 @@ func pageTextPart(r DocumentRef, page int) documentPart {
 // anchorMapPart returns the document part that contains an anchor map. The map converts positions in an earlier
 // document version (earlierVersionHash) to positions in version r.
 func anchorMapPart(r DocumentRef, oldHash string) documentPart {
-	return documentPart{ref: r, cacheBaseName: "c-" + oldHash, path: r.path() + "/carried?from=" + url.QueryEscape(oldHash), validate: func(data []byte) error {
+	return documentPart{ref: r, cacheBaseName: "c-" + oldHash, mayBeProvisional: true, path: r.path() + "/carried?from=" + url.QueryEscape(oldHash), validate: func(data []byte) error {
 		return json.Unmarshal(data, new(reanchor.Map))
 	}}
 }
@@ -217,7 +223,7 @@ type inflightFetch struct {
 }
 
 // loadDocumentPart returns a document part that the user is waiting for, from the cache or the server. If the download
-// fails, it falls back to a cached copy that the previous version of the server's page renderer produced.
+// fails, it falls back to a provisional copy, or to one from the previous version of the server's page renderer.
 func (s *Session) loadDocumentPart(ctx context.Context, p documentPart) ([]byte, error) {
 	if data, ok := s.readDocumentPartOfCurrentRenderer(p); ok {
 		return data, nil
@@ -251,7 +257,7 @@ func (s *Session) downloadAndPausePrefetching(ctx context.Context, p documentPar
 
 // downloadDocumentPart downloads a part. Concurrent callers share one request.
 func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]byte, error) {
-	key := p.ref.Hash + "/" + p.cacheBaseName
+	key := p.key()
 	s.mu.Lock()
 	if s.ctx.Err() != nil {
 		s.mu.Unlock()
@@ -296,7 +302,7 @@ func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p 
 		}
 	}
 	if err == nil {
-		s.onDocumentPartStored(p, s.cacheDocumentPart(p, edition, data))
+		s.storeDocumentPart(p, edition, data)
 	} else if CodeOf(err) == protocol.CodeSignInRequired {
 		s.onUnauthorized()
 	}

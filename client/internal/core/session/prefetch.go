@@ -33,6 +33,10 @@ type documentDownloadState struct {
 	needsWidthXL, serverLacksWidthXL bool
 	// failedPDFs is the set of hashes of the documents that could not be downloaded or rendered as a PDF.
 	failedPDFs map[string]bool
+	// provisionalDocuments holds the parts that wait for text recognition. replacedParts is the set of the keys of those
+	// that have become final.
+	provisionalDocuments map[DocumentRef]*provisionalDocument
+	replacedParts        map[string]bool
 }
 
 // documentAndImageWidth identifies the series of all page images of a document at one width in pixels. Width 0 stands
@@ -43,7 +47,8 @@ type documentAndImageWidth struct {
 }
 
 func newDocumentDownloadState() documentDownloadState {
-	return documentDownloadState{failedPDFs: map[string]bool{}, runningFetchByKey: map[string]*inflightFetch{}, cachedPagesByHash: map[string]map[int]bool{}, prefetchAttemptedParts: map[string]bool{}, nextPageToPrefetch: map[documentAndImageWidth]int{}}
+	return documentDownloadState{provisionalDocuments: map[DocumentRef]*provisionalDocument{}, replacedParts: map[string]bool{},
+		failedPDFs: map[string]bool{}, runningFetchByKey: map[string]*inflightFetch{}, cachedPagesByHash: map[string]map[int]bool{}, prefetchAttemptedParts: map[string]bool{}, nextPageToPrefetch: map[documentAndImageWidth]int{}}
 }
 
 func (f *documentDownloadState) firstUntriedPage(ref DocumentRef, width int) int {
@@ -197,7 +202,7 @@ func (s *Session) shouldSkipFailedPrefetch(item prefetchItem, err error) bool {
 // codeUnsupportedWidth is the server's error code for an image width that it does not render.
 const codeUnsupportedWidth = "pdf_bad_request"
 
-func (w prefetchItem) key() string { return w.ref.Hash + "/" + w.toDocumentPart().cacheBaseName }
+func (w prefetchItem) key() string { return w.toDocumentPart().key() }
 
 // nextPrefetch returns the next part to prefetch, or false if there is none or prefetching is paused.
 func (s *Session) nextPrefetch() (prefetchItem, bool) {
@@ -214,12 +219,18 @@ func (s *Session) nextPrefetch() (prefetchItem, bool) {
 	return prefetchItem{}, false
 }
 
-// hasPrefetchItem reports whether the item is cached. A wider image of a page replaces a narrower one.
+// hasPrefetchItem reports whether the item is cached. A wider image of a page replaces a narrower one. A
+// provisional copy counts, and is left to recognitionLoop. The caller holds s.mu.
 func (s *Session) hasPrefetchItem(w prefetchItem) bool {
 	if w.width > 0 {
 		return s.CachedImageWidth(w.ref, w.page) >= w.width
 	}
-	return s.isDocumentPartCached(w.toDocumentPart())
+	p := w.toDocumentPart()
+	if p.mayBeProvisional && s.isDocumentPartCached(p.provisionalCopy()) {
+		s.trackProvisionalPart(p)
+		return true
+	}
+	return s.isDocumentPartCached(p)
 }
 
 // prefetchImageWidth returns the only width in which page images are prefetched. The caller holds s.mu.
@@ -280,6 +291,7 @@ func (s *Session) updateDownloadProgress() {
 // removeDocument discards the download counters of a document that no longer belongs to a subscribed meeting.
 func (f *documentDownloadState) removeDocument(hash string) {
 	delete(f.cachedPagesByHash, hash)
+	maps.DeleteFunc(f.provisionalDocuments, func(ref DocumentRef, _ *provisionalDocument) bool { return ref.Hash == hash })
 	maps.DeleteFunc(f.nextPageToPrefetch, func(at documentAndImageWidth, _ int) bool { return at.hash == hash })
 	maps.DeleteFunc(f.prefetchAttemptedParts, func(key string, _ bool) bool { return strings.HasPrefix(key, hash+"/") })
 }

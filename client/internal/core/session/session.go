@@ -60,7 +60,7 @@ type Session struct {
 	wg     sync.WaitGroup
 
 	// These channels wake the background loops. Each has a buffer of one.
-	wakeConnectLoop, wakePersistLoop, wakePrefetchLoop, wakeMeetingListLoop, wakeOrphanedOutboxLoop chan struct{}
+	wakeConnectLoop, wakePersistLoop, wakePrefetchLoop, wakeMeetingListLoop, wakeOrphanedOutboxLoop, wakeRecognitionLoop chan struct{}
 
 	pruneMu, claimMu sync.Mutex // lock these before mu
 
@@ -111,7 +111,7 @@ func Start(o Options) *Session {
 	signal := func() chan struct{} { return make(chan struct{}, 1) }
 	s := &Session{
 		opt: o, ctx: ctx, cancel: cancel, connState: ConnConnecting,
-		wakeConnectLoop: signal(), wakePersistLoop: signal(), wakePrefetchLoop: signal(), wakeMeetingListLoop: signal(), wakeOrphanedOutboxLoop: signal(),
+		wakeConnectLoop: signal(), wakePersistLoop: signal(), wakePrefetchLoop: signal(), wakeMeetingListLoop: signal(), wakeOrphanedOutboxLoop: signal(), wakeRecognitionLoop: signal(),
 		replica:         replica.New(replica.Options{Person: o.Me.ID, Client: o.DeviceID, Program: o.ClientVersion}),
 		knownMeetingIDs: map[string]bool{}, subscribedMeetingIDs: map[string]bool{}, followerCountsByStream: map[string]FollowerCounts{}, viewportByStream: map[string]Viewport{},
 		isFollowingByStream: map[string]bool{}, cacheSaveState: newUnsavedChanges(), documentDownloads: newDocumentDownloadState(), ink: newLiveAnnotationState(),
@@ -123,6 +123,7 @@ func Start(o Options) *Session {
 	s.wg.Go(s.connectLoop)
 	s.wg.Go(s.persistLoop)
 	s.wg.Go(s.prefetchLoop)
+	s.wg.Go(s.recognitionLoop)
 	s.wg.Go(s.meetingListLoop)
 	s.wg.Go(s.watchNetwork)
 	s.wg.Go(s.deviceReportLoop)

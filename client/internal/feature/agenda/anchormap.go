@@ -20,7 +20,7 @@ type cachedAnchorMap struct {
 const anchorMapRetryDelay = 5 * time.Second
 
 // AnchorMap returns the map of positions between two versions of a document. If it is not cached, it starts a download
-// and returns known == false.
+// and returns known == false. A provisional map is replaced once the device has the final one.
 func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, oldVersion, newVersion int) (m reanchor.Map, known bool) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
@@ -34,9 +34,12 @@ func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, oldVers
 	key := [2]string{old.Hash, now.Hash}
 	k := svc.anchorMapsByVersionHashes[key]
 	ref := session.DocumentRef{Meeting: meetingID, Item: layerID.Item, Hash: now.Hash}
-	if k == nil {
+	isNew := k == nil
+	if isNew {
 		k = &cachedAnchorMap{}
 		svc.anchorMapsByVersionHashes[key] = k
+	}
+	if isNew || k.Provisional && login.Session.HasFinalAnchorMap(ref, old.Hash) {
 		if k.Map, k.loaded = login.Session.CachedAnchorMap(ref, old.Hash); k.loaded {
 			svc.anchorMapCount++
 		}

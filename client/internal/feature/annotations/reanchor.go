@@ -77,7 +77,7 @@ func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerI
 			one.source = s
 			one.remapped, one.isCertainMatch = m.MapStroke(s, version)
 		}
-		if m.loaded {
+		if m.loaded && !m.Provisional {
 			now.remappedStrokesByID[s.ID] = one
 		}
 		if !one.isCertainMatch {

@@ -186,6 +186,10 @@ func (d *Document) Text(ctx context.Context, page int) (Text, error) {
 	return d.session.PageText(ctx, d.ref, page)
 }
 
+// WasTextReplaced reports whether recognised text has replaced a page's pending text since the user signed in. When
+// the result changes, the device notifies its subscribers, and Text returns the new text.
+func (d *Document) WasTextReplaced(page int) bool { return d.session.WasPageTextReplaced(d.ref, page) }
+
 // CachedImageWidth returns the width in pixels of the largest image of a page that needs no download, or 0.
 func (d *Document) CachedImageWidth(page int) int { return d.session.CachedImageWidth(d.ref, page) }
 

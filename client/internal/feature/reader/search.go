@@ -33,6 +33,7 @@ type SearchHit struct {
 	Hash                               string
 	TextBefore, MatchedText, TextAfter string
 	IsNearMiss                         bool
+	IsMachineRead                      bool // the text was recognised from a scan
 	// LineRectangles holds one rectangle per text line: left, top, right, bottom in points.
 	LineRectangles [][4]float64
 	// Official is set for a hit in an issued document. Position then has no document.
@@ -232,7 +233,7 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 			search.view.Own = append(search.view.Own, found.Own...)
 			for _, h := range found.Hits {
 				search.addHit(SearchHit{Position: agenda.Position{Item: meeting.ItemID(h.Item), Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
-					Hash: h.Hash, TextBefore: h.Before, MatchedText: h.Match, TextAfter: h.After, LineRectangles: h.Boxes, IsNearMiss: h.Near})
+					Hash: h.Hash, TextBefore: h.Before, MatchedText: h.Match, TextAfter: h.After, LineRectangles: h.Boxes, IsNearMiss: h.Near, IsMachineRead: h.Recognized})
 			}
 			for _, u := range found.Unsearched {
 				search.view.UnindexedPageCount += u.Unread
@@ -312,7 +313,7 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 		}
 		pos.Place.Page = page
 		for _, p := range places {
-			h := SearchHit{Position: pos, Hash: v.Hash, TextBefore: p.Before, MatchedText: p.Match, TextAfter: p.After, LineRectangles: p.Boxes, IsNearMiss: p.Near}
+			h := SearchHit{Position: pos, Hash: v.Hash, TextBefore: p.Before, MatchedText: p.Match, TextAfter: p.After, LineRectangles: p.Boxes, IsNearMiss: p.Near, IsMachineRead: p.Recognized}
 			if !p.Near {
 				hits = append(hits, h)
 			} else if len(search.cachedNearMisses) <= MaxSearchHits {
@@ -361,12 +362,12 @@ func isUnreadableRune(r rune) bool { return r == unicode.ReplacementChar || unic
 // on the raw JSON, so that most pages without a match need not be decoded.
 func searchPageText(data []byte, q text.Query) (matches []protocol.PageMatch, blank bool) {
 	raw := string(data)
-	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, isUnreadableRune) && !q.MayOccurIn(raw) {
+	if strings.Contains(raw, `"words":[{`) && !strings.Contains(raw, `"pending":true`) && !strings.ContainsFunc(raw, isUnreadableRune) && !q.MayOccurIn(raw) {
 		return nil, false
 	}
 	var page protocol.PageText
 	if json.Unmarshal(data, &page) != nil {
 		return nil, false
 	}
-	return page.Find(q, protocol.MaxHits), !page.HasLegibleText()
+	return page.Find(q, protocol.MaxHits), page.Pending || !page.HasLegibleText()
 }

@@ -22,6 +22,7 @@ type Service struct {
 	subscribedLayerByMeeting map[string]meeting.LayerID      // subscribed shared layer, by meeting
 	documentLoads            map[string]*documentLoadResult
 	letterheadsByHash        map[string]*letterheadLoad
+	recognitionsByHash       map[string]*recognitionLoad
 	searchByMeeting          map[string]*documentSearch // keyed by meeting ID
 	meetingSearch            *meetingSearch             // nil if there is none
 	navigationByMeeting      map[string]*navigationState
@@ -45,6 +46,7 @@ func (svc *Service) onLoginStart(login *device.Login) {
 	svc.login = login
 	svc.followStateByMeeting, svc.subscribedLayerByMeeting, svc.documentLoads = map[string]PresenterFollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoadResult{}
 	svc.meetingSearch, svc.letterheadsByHash = nil, map[string]*letterheadLoad{}
+	svc.recognitionsByHash = map[string]*recognitionLoad{}
 	svc.searchByMeeting, svc.navigationByMeeting, svc.positionsMigratedByMeeting = map[string]*documentSearch{}, map[string]*navigationState{}, map[string]bool{}
 }
 

@@ -58,6 +58,8 @@ type Document interface {
 	Signatures() []protocol.Signature
 	// Text returns the words of a page with their positions. It may block on the network.
 	Text(ctx context.Context, page int) (protocol.PageText, error)
+	// WasTextReplaced changes from false to true when Text has the recognised text of a page that was pending.
+	WasTextReplaced(page int) bool
 }
 
 var _ pageview.HighResSource = (*reader.Document)(nil)

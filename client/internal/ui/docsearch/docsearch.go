@@ -2,6 +2,7 @@
 package docsearch
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
@@ -202,6 +203,9 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 // hitCountText returns the number of hits in a group. They are either all exact or all near misses.
 func hitCountText(hits []reader.SearchHit) string {
 	count := i18n.N("search.hits", len(hits))
+	if slices.ContainsFunc(hits, func(h reader.SearchHit) bool { return h.IsMachineRead }) {
+		count = display.JoinWithDots(count, i18n.T("search.machine_read"))
+	}
 	if len(hits) > 0 && hits[0].IsNearMiss {
 		return display.JoinWithDots(i18n.T("search.near"), count)
 	}

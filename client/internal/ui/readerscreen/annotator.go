@@ -31,24 +31,28 @@ type annotator struct {
 	inkState                        annotations.InkView
 	lastDocumentHashCheckedForDraft string // hash of the document last checked for a note draft
 
-	textByPage          map[documentPageID]protocol.PageText
-	isTextLoadingByPage map[documentPageID]bool
-	exportProgress      *annotations.DownloadProgress // progress of the running export, or nil
-	cancel              context.CancelFunc
-	ctx                 context.Context
+	exportProgress *annotations.DownloadProgress // progress of the running export, or nil
+	cancel         context.CancelFunc
+	ctx            context.Context
 }
 
 // documentPageID identifies a page by document hash and page number.
 type documentPageID struct {
 	documentHash string
 	page         int
+	textReplaced bool // see display.Document; a change makes the holders of the page's text load it again
 }
 
-// maxCachedPageTexts limits the page texts cached for text highlighting.
-const maxCachedPageTexts = 20
+// currentPageID returns the ID of the shown page, or the zero value if no document is loaded.
+func (r *Page) currentPageID() documentPageID {
+	if r.doc == nil {
+		return documentPageID{}
+	}
+	return documentPageID{r.documentHash, r.readerView.Page, r.doc.WasTextReplaced(r.readerView.Page)}
+}
 
 func newAnnotator(r *Page) *annotator {
-	p := &annotator{reader: r, textByPage: map[documentPageID]protocol.PageText{}, isTextLoadingByPage: map[documentPageID]bool{}}
+	p := &annotator{reader: r}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	a, id := r.Area, r.meetingID
 	p.view = inkview.New(r.pageView, inkview.Callbacks{
@@ -152,32 +156,10 @@ func (p *annotator) applySettings(settings annotations.PenSettings) {
 	p.reader.Shell.Redraw()
 }
 
-// pageText returns the text of the current page. On a cache miss it starts a background fetch and returns false.
+// pageText returns the text of the current page, or false if it has none or is not loaded yet.
 func (p *annotator) pageText() (protocol.PageText, bool) {
-	r := p.reader
-	key := documentPageID{r.documentHash, r.readerView.Page}
-	if t, ok := p.textByPage[key]; ok {
-		return t, len(t.Lines) > 0
-	}
-	doc := r.doc
-	if doc == nil || p.isTextLoadingByPage[key] {
-		return protocol.PageText{}, false
-	}
-	p.isTextLoadingByPage[key] = true
-	go func() {
-		t, err := doc.Text(p.ctx, key.page)
-		mainthread.Do(func() {
-			delete(p.isTextLoadingByPage, key)
-			if err != nil {
-				return
-			}
-			if len(p.textByPage) >= maxCachedPageTexts {
-				clear(p.textByPage)
-			}
-			p.textByPage[key] = t
-		})
-	}()
-	return protocol.PageText{}, false
+	layer := p.reader.textLayer
+	return layer.text, layer.loadedPage == p.reader.currentPageID() && len(layer.words) > 0
 }
 
 // noteRunesPerLine estimates how many runes of a text note fit in a width given in points.

@@ -42,9 +42,10 @@ type reflowView struct {
 
 // reflowedPage is the reflowed content of a page.
 type reflowedPage struct {
-	blocks        []reflow.Block
-	croppedImages []*pageview.CroppedImage // one per block; nil for text blocks
-	err           error                    // set if loading failed
+	blocks                   []reflow.Block
+	croppedImages            []*pageview.CroppedImage // one per block; nil for text blocks
+	err                      error                    // set if loading failed
+	isPending, isMachineRead bool                     // see protocol.PageText
 }
 
 // isBlank reports whether the page has no text to reflow.
@@ -125,7 +126,7 @@ func (v *reflowView) changeTextSize(delta int) {
 // load starts loading the current page unless it is already loading or loaded.
 func (v *reflowView) load() {
 	r := v.reader
-	want := documentPageID{r.documentHash, r.readerView.Page}
+	want := r.currentPageID()
 	if r.doc == nil || want == v.loadedPage && v.colorMode == r.Shell.Preferences().Paper {
 		return
 	}
@@ -158,23 +159,23 @@ func loadReflowedPage(ctx context.Context, doc display.Document, page int, color
 	case err != nil:
 		return &reflowedPage{err: err}
 	case img == nil:
-		return &reflowedPage{}
+		return &reflowedPage{isPending: t.Pending}
 	}
 	w, h := doc.PageSize(page)
 	return reflowPage(t, img, w, h, colorMode)
 }
 
 func reflowPage(t protocol.PageText, img *image.RGBA, w, h float32, colorMode pageview.ColorMode) *reflowedPage {
-	b := img.Bounds()
-	figures := reflow.FindFigures(reflow.Image{Pix: img.Pix, Stride: img.Stride, W: b.Dx(), H: b.Dy()}, t, float64(w), float64(h))
-	out := &reflowedPage{blocks: reflow.Page(t, float64(w), float64(h), figures)}
+	t, upright, width, height := reflow.Upright(t, reflow.Image{Pix: img.Pix, Stride: img.Stride, W: img.Rect.Dx(), H: img.Rect.Dy()}, float64(w), float64(h))
+	img = &image.RGBA{Pix: upright.Pix, Stride: upright.Stride, Rect: image.Rect(0, 0, upright.W, upright.H)}
+	out := &reflowedPage{blocks: reflow.Page(t, width, height, reflow.FindFigures(upright, t, width, height)), isMachineRead: t.Recognized}
 	out.croppedImages = make([]*pageview.CroppedImage, len(out.blocks))
 	if out.isBlank() {
 		return out // the page is shown instead
 	}
 	for i, k := range out.blocks {
 		if k.Kind == reflow.ImageRegion {
-			out.croppedImages[i] = pageview.NewCroppedImage(img, boxToRect(k.Box), w, h, colorMode)
+			out.croppedImages[i] = pageview.NewCroppedImage(img, boxToRect(k.Box), float32(width), float32(height), colorMode)
 		}
 	}
 	return out
@@ -187,6 +188,8 @@ func (v *reflowView) draw(page fyne.CanvasObject) fyne.CanvasObject {
 		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.ScanText, i18n.T("reader.text_loading"), "", nil))
 	case v.page.err != nil:
 		return widget.NewTopMiddleBottomLayout(v.header(i18n.T("reader.text_failed"), v.retryButton()), page, nil)
+	case v.page.isPending:
+		return widget.NewTopMiddleBottomLayout(v.header(i18n.T("reader.text_pending")), page, nil)
 	case v.page.isBlank():
 		return widget.NewTopMiddleBottomLayout(v.header(i18n.T("reader.text_none")), page, nil)
 	}
@@ -194,7 +197,11 @@ func (v *reflowView) draw(page fyne.CanvasObject) fyne.CanvasObject {
 		v.content = v.buildBlocks()
 	}
 	column := widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 16, widget.Column(theme.Gap, v.content...)))
-	strip := v.header(i18n.T("reader.text_notice"), v.textSizeButtons()...)
+	notice := i18n.T("reader.text_notice")
+	if v.page.isMachineRead {
+		notice = i18n.T("reader.machine_read")
+	}
+	strip := v.header(notice, v.textSizeButtons()...)
 	if v.reader.isTinyWindow { // scroll the header with the text to save space
 		column, strip = widget.Column(0, strip, column), nil
 	}

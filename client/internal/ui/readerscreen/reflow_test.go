@@ -105,6 +105,8 @@ func TestReflowScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	none := sampleTextDocument()
 	none.PageText.Lines = nil
+	scan := sampleTextDocument()
+	scan.PageText.Recognized = true
 	tinted := screentest.VietnameseOptions(1)
 	tinted.Preferences.Paper = pageview.ColorModeNight
 	for _, c := range []struct {
@@ -119,6 +121,7 @@ func TestReflowScreenshots(t *testing.T) {
 		{"text-en-dark-phone", sampleTextDocument(), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, nil},
 		{"text-vi-phone-200", sampleTextDocument(), screentest.VietnameseOptions(2), screentest.PhoneSize, nil},
 		{"text-night-vi", sampleTextDocument(), tinted, screentest.TabletSize, func(r *Page) { r.reflow.changeTextSize(2) }},
+		{"text-scan-vi-phone", scan, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"text-none-vi-phone", none, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -130,6 +133,26 @@ func TestReflowScreenshots(t *testing.T) {
 			}
 			s.AssertScreenshot(c.name)
 		})
+	}
+}
+
+func TestOpenPageGetsRecognizedText(t *testing.T) {
+	doc := sampleTextDocument()
+	doc.PageText.Pending = true
+	s, r := newReflowHarness(t, doc, screentest.VietnameseOptions(1), screentest.PhoneSize)
+	enableReflow(s, r)
+	waitForTextLayer(s, r)
+	if s.Update(); r.reflow.isShowing() || !r.reflow.page.isPending {
+		t.Fatal("the stamp of a pending scan is shown as its text")
+	}
+	doc.PageText.Pending, doc.PageText.Recognized, doc.TextReplaced = false, true, true
+	s.Update()
+	waitForTextLayer(s, r)
+	for i := 0; i < 200 && r.reflow.page == nil; i++ {
+		s.RunOneQueuedFunc(100 * time.Millisecond)
+	}
+	if got, ok := r.annotator.pageText(); !ok || !got.Recognized || r.reflow.page == nil || !r.reflow.page.isMachineRead {
+		t.Error("the highlighter or the text view still has the pending text")
 	}
 }
 

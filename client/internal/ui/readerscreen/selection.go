@@ -47,6 +47,9 @@ func (w *textLayer) selectionBar() fyne.CanvasObject {
 	if !r.doc.AllowsCopyingText() {
 		return widget.Column(4, widget.NewText(i18n.T("reader.no_copy"), widget.StyleSecondary), bar.NewGrid(cellWidth, buttons...))
 	}
+	if w.text.Recognized {
+		return widget.Column(4, widget.NewText(i18n.T("reader.machine_read"), widget.StyleSecondary), bar.NewGrid(cellWidth, buttons...))
+	}
 	return bar.NewGrid(cellWidth, buttons...)
 }
 

@@ -2,7 +2,6 @@ package readerscreen
 
 import (
 	"context"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -15,7 +14,6 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
-	"phonghop/shared/text"
 )
 
 // textLayer holds the words and links of the current page, for text selection, copying and link navigation.
@@ -41,19 +39,16 @@ func (w *textLayer) close() { w.cancelFetch() }
 
 // textLayerState is the visible state of the text layer.
 type textLayerState struct {
-	Loaded, HasSelection bool
-	TappedURL            string
-	LinkSourcePage       int
+	Loaded, IsPending, HasSelection bool
+	TappedURL                       string
+	LinkSourcePage                  int
 }
 
 // snapshot starts fetching the text of the current page and returns the state that the screen shows. The page can be
 // read without this text, so a failed fetch is retried only when the user opens the page again.
 func (w *textLayer) snapshot() textLayerState {
 	r := w.reader
-	want := documentPageID{r.documentHash, r.readerView.Page}
-	if r.doc == nil {
-		want = documentPageID{}
-	}
+	want := r.currentPageID()
 	if want != w.loadedPage {
 		w.cancelFetch()
 		w.loadedPage, w.loaded, w.text, w.words, w.tappedURL, w.cancelFetch = want, false, protocol.PageText{}, nil, "", func() {}
@@ -65,7 +60,7 @@ func (w *textLayer) snapshot() textLayerState {
 		w.linkSourcePage, w.linkTargetPage = 0, 0
 	}
 	_, _, chosen := r.pageView.Selection()
-	return textLayerState{w.loaded, chosen, w.tappedURL, w.linkSourcePage}
+	return textLayerState{w.loaded, w.text.Pending, chosen, w.tappedURL, w.linkSourcePage}
 }
 
 func (w *textLayer) fetch(want documentPageID) {
@@ -88,13 +83,7 @@ func (w *textLayer) fetch(want documentPageID) {
 // setText stores the page text. Its words are selectable only if the text is legible.
 func (w *textLayer) setText(t protocol.PageText) {
 	w.loaded, w.text = true, t
-	var caption strings.Builder
-	for _, l := range t.Lines {
-		for _, word := range l.Words {
-			caption.WriteString(word.Text)
-		}
-	}
-	if !text.IsLegible(caption.String()) {
+	if !t.HasLegibleText() {
 		return
 	}
 	for i, l := range t.Lines {

@@ -146,6 +146,8 @@ func TestTextSelectionScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	locked := sampleTextDocument()
 	locked.CopyForbidden = true
+	scan := sampleTextDocument()
+	scan.PageText.Recognized = true
 	for _, c := range []struct {
 		name    string
 		paper   *fakeTextDocument
@@ -154,6 +156,7 @@ func TestTextSelectionScreenshots(t *testing.T) {
 		then    func(*screentest.Harness, *Page)
 	}{
 		{"choose-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
+		{"choose-scan-vi-phone-200", scan, screentest.VietnameseOptions(2), screentest.PhoneSize, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
 		{"choose-locked-en-dark", locked, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
 		{"choose-vi-phone-200", sampleTextDocument(), screentest.VietnameseOptions(2), screentest.PhoneSize, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
 		{"link-vi", documentWithLinks(), screentest.VietnameseOptions(1), screentest.TabletSize, func(_ *screentest.Harness, r *Page) { r.textLayer.handleTap(130, 240) }},

@@ -20,11 +20,14 @@ type FakeDocument struct {
 	FailRendering  bool
 	CopyForbidden  bool // copying is forbidden
 	PageText       protocol.PageText
+	TextReplaced   bool
 	SignatureList  []protocol.Signature
 	mu             sync.Mutex
 }
 
 func (p *FakeDocument) Text(context.Context, int) (protocol.PageText, error) { return p.PageText, nil }
+
+func (p *FakeDocument) WasTextReplaced(int) bool { return p.TextReplaced }
 
 func (p *FakeDocument) Hash() string { return p.ContentHash }
 

@@ -30,6 +30,10 @@ func (e *engine) extractText(path string, number int) (*document.Text, error) {
 		if err != nil {
 			return err
 		}
+		content, err := o.surveyContent(page, frame)
+		if err != nil {
+			return err
+		}
 		var contentChars int
 		if contentChars, merged, err = o.flattenAnnotationText(&page); err != nil {
 			return err
@@ -44,7 +48,7 @@ func (e *engine) extractText(path string, number int) (*document.Text, error) {
 		if _, closeErr := o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
 			err = closeErr
 		}
-		text.Links = links
+		text.Links, text.Content = links, content
 		return err
 	})
 	if merged {

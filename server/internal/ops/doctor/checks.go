@@ -54,6 +54,7 @@ func (c Config) checks() []check {
 			return checkClock(c.Now(), c.lastDBWrite(), synced, known)
 		}, timeoutUnknown},
 		{"office", func(context.Context) Finding { return checkConverters(c.converterCapabilities()) }, timeoutUnknown},
+		{"ocr", func(context.Context) Finding { return checkOCR(c.ocrCapabilities()) }, timeoutUnknown},
 		{"mail", c.checkMail, protocol.HealthCheckWarning},
 	}
 }

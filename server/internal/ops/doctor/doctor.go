@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/document/convert/office"
+	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/shared/protocol"
 )
@@ -43,8 +44,10 @@ type Config struct {
 type RunningServerState struct {
 	BackupStatus       func() (last time.Time, problem backup.Problem) // nil if backups are off
 	OfficeCapabilities func() office.Capabilities
-	PingDB             func(context.Context) error
-	DamagedDocuments   func() int
+	// OCRCapabilities holds what the server found for text recognition when it started.
+	OCRCapabilities  ocr.Capabilities
+	PingDB           func(context.Context) error
+	DamagedDocuments func() int
 	// InstitutionCert returns the institution's certificate (nil if there is none) and whether that certificate is
 	// renewed automatically. The field is nil if this information is not available.
 	InstitutionCert func() (cert *x509.Certificate, renews bool)

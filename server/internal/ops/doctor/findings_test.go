@@ -23,6 +23,7 @@ import (
 
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/document/convert/office"
+	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/shared/protocol"
@@ -41,6 +42,7 @@ var (
 	virtualAddr   = pki.LocalAddr{Addr: netip.MustParseAddr("172.17.0.1"), IsVirtual: true}
 	linkLocalAddr = pki.LocalAddr{Addr: netip.MustParseAddr("169.254.7.9")}
 	roomProbe     = portProbeResult{addr: "127.0.0.1:8443", server: protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1", Program: "phonghop-server 1.0"}}
+	allOCRTools   = ocr.Capabilities{Tesseract: true, HasVietnamese: true, HasSandbox: true}
 	allConverters = office.Capabilities{LibreOffice: true, HasHEICDecoder: true, HasSandbox: true, HasFaketime: true, HasCarlitoFont: true}
 )
 
@@ -168,6 +170,11 @@ func findingCases() []struct {
 		{checkConverters(office.Capabilities{HasSandbox: true}), stateWarning, "none"},
 		{checkConverters(office.Capabilities{LibreOffice: true}), stateWarning, "open"},
 		{checkConverters(office.Capabilities{LibreOffice: true, HasSandbox: true, HasFaketime: true, HasCarlitoFont: true}), stateWarning, "lacks"},
+
+		{checkOCR(allOCRTools), stateGood, "ready"},
+		{checkOCR(ocr.Capabilities{}), stateWarning, "missing"},
+		{checkOCR(ocr.Capabilities{Tesseract: true, HasSandbox: true}), stateWarning, "no_vietnamese"},
+		{checkOCR(ocr.Capabilities{Tesseract: true, HasVietnamese: true}), stateWarning, "no_sandbox"},
 	}
 }
 

@@ -12,12 +12,18 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// Page text is stored deflated: a format byte, a truncation flag, then the lines, words and boxes, each list prefixed
+// Page text is stored deflated: a format byte, a byte of page flags, then the lines, words and boxes, each list prefixed
 // with its length. This decodes ten times faster than the legacy JSON format (which starts with "{"), and a search
 // reads many pages. Version 2 adds a flags byte after each line and the page's links at the end.
 const (
 	textFormatV1 = 1
 	textFormatV2 = 2
+)
+
+// The page flags hold Truncated in the lowest bit, and the ScanState above it.
+const (
+	flagTruncated  = 1
+	scanStateShift = 1
 )
 
 // Flags of a text line.
@@ -31,9 +37,9 @@ var errCorruptText = errors.New("stored page text is corrupt")
 
 // EncodePageText returns the storage encoding of a page's text.
 func EncodePageText(text document.Text) ([]byte, error) {
-	raw := []byte{textFormatV2, 0}
+	raw := []byte{textFormatV2, byte(text.Scan) << scanStateShift} //nolint:gosec // 0 to 2
 	if text.Truncated {
-		raw[1] = 1
+		raw[1] |= flagTruncated
 	}
 	raw = binary.AppendUvarint(raw, uint64(len(text.Lines)))
 	for _, line := range text.Lines {
@@ -97,7 +103,7 @@ func DecodePageText(packed []byte) (text document.Text, err error) {
 		return document.Text{}, errCorruptText
 	}
 	r := textDecoder{unread: raw[2:]}
-	text.Truncated = raw[1] == 1
+	text.Truncated, text.Scan = raw[1]&flagTruncated != 0, document.ScanState(raw[1]>>scanStateShift)
 	for range r.readCount() {
 		line := document.Line{Words: r.readWords()}
 		if raw[0] == textFormatV2 {
@@ -109,7 +115,7 @@ func DecodePageText(packed []byte) (text document.Text, err error) {
 	if raw[0] == textFormatV2 {
 		text.Links = r.readLinks()
 	}
-	if r.failed || len(r.unread) > 0 {
+	if r.failed || len(r.unread) > 0 || text.Scan > document.ScanRecognized {
 		return document.Text{}, errCorruptText
 	}
 	return text, nil

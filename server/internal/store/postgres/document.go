@@ -38,9 +38,9 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	plain := text.String()
 	err = d.db.submitWrite(ctx, func(c *txn) error {
 		return sqlcommon.TrackRecords(c, codec.SelectPageText(hash, page), func() error {
-			saved, err := c.Exec(`INSERT INTO page (document, number, blank, words, edition) SELECT id, $1, $2, $3, $4 FROM document WHERE hash = $5
-				ON CONFLICT (document, number) DO UPDATE SET blank = excluded.blank, words = excluded.words, edition = excluded.edition`,
-				page, plain == "", encoded, text.RendererVersion, hash)
+			saved, err := c.Exec(`INSERT INTO page (document, number, blank, words, edition, scan) SELECT id, $1, $2, $3, $4, $5 FROM document WHERE hash = $6
+				ON CONFLICT (document, number) DO UPDATE SET blank = excluded.blank, words = excluded.words, edition = excluded.edition, scan = excluded.scan`,
+				page, plain == "", encoded, text.RendererVersion, int(text.Scan), hash)
 			if err != nil || saved == 0 {
 				return cmp.Or(err, document.ErrNotFound)
 			}

@@ -53,7 +53,7 @@ var importTables = []tableImport{
 	{source: "document", columns: []string{"id", "hash", "bytes", "pages", "info"}, hasSequence: true},
 	{source: "upload", columns: []string{"document", "person"}},
 	{source: "original", columns: []string{"document", "hash", "name", "bytes"}},
-	{source: "page", columns: []string{"document", "number", "words", "edition", "text"}, convert: convertPageRow},
+	{source: "page", columns: []string{"document", "number", "words", "edition", "text", "scan"}, convert: convertPageRow},
 	{source: "page", target: "page_text", columns: []string{"document", "number", "text"}, convert: convertSearchRow},
 	{source: "inherited", columns: []string{"person", "stream", "seq"}},
 	{source: "setting", columns: []string{"name", "value"}},
@@ -102,7 +102,7 @@ func (table tableImport) targetTable() string {
 func (table tableImport) targetColumns() []string {
 	switch table.targetTable() {
 	case "page":
-		return []string{"document", "number", "words", "edition", "blank"}
+		return []string{"document", "number", "words", "edition", "blank", "scan"}
 	case "page_text":
 		return []string{"document", "number", "exact", "folded", "loose", "words"}
 	}

@@ -157,10 +157,13 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 		hash string
 		document.TextCoverage
 	}
-	rows, _ := d.db.reader.Query(ctx, `SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank)
+	rows, _ := d.db.reader.Query(ctx, `SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank AND p.scan <> 1),
+		count(p.number) FILTER (WHERE p.scan = 1)
 		FROM document d LEFT JOIN page p ON p.document = d.id WHERE d.hash = ANY ($1) GROUP BY d.id`, hashes)
 	out := make(map[string]document.TextCoverage, len(hashes))
-	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.hash, &r.TotalPages, &r.ExtractedPages, &r.BlankPages} }, func(r row) error { out[r.hash] = r.TextCoverage; return nil })
+	err := sqlcommon.ForEach(rows, func(r *row) []any {
+		return []any{&r.hash, &r.TotalPages, &r.ExtractedPages, &r.BlankPages, &r.PendingScans}
+	}, func(r row) error { out[r.hash] = r.TextCoverage; return nil })
 	if err != nil {
 		return nil, fmt.Errorf("count pages: %w", d.db.mapError(err))
 	}

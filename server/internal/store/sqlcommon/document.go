@@ -117,6 +117,27 @@ func (d Documents) ListOutdatedText(ctx context.Context, rendererVersion int) ([
 	return outdated, wrapError("list documents with outdated text", err)
 }
 
+// ListPendingScans implements document.Store.
+func (d Documents) ListPendingScans(ctx context.Context) ([]string, error) {
+	// The condition scan > 0 lets SQLite use the partial index.
+	hashes, err := Collect(d.db.Query(ctx, `SELECT hash FROM document WHERE id IN (SELECT document FROM page WHERE scan > 0 AND scan = $1) ORDER BY id`,
+		int(document.ScanPending)), func(hash *string) []any { return []any{hash} })
+	return hashes, wrapError("list documents with pending scans", err)
+}
+
+// ScannedPages implements document.Store.
+func (d Documents) ScannedPages(ctx context.Context, hash string) (pending []int, recognized int, err error) {
+	type row struct{ page, state int }
+	rows, err := Collect(d.db.Query(ctx, `SELECT p.number, p.scan FROM document d JOIN page p ON p.document = d.id
+		WHERE d.hash = $1 AND p.scan > 0 ORDER BY p.scan, p.number`, hash), func(r *row) []any { return []any{&r.page, &r.state} })
+	for _, r := range rows {
+		if document.ScanState(r.state) == document.ScanPending {
+			pending = append(pending, r.page)
+		}
+	}
+	return pending, len(rows) - len(pending), wrapError("list scanned pages of "+hash, err)
+}
+
 func pendingTextScanFields(p *document.PendingText) []any { return []any{&p.Hash, &p.NextPage} }
 
 // ForEachMatchingPage reads rows that contain a document hash, a page number and encoded page text. It calls the

@@ -39,7 +39,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	plain := text.String()
 	err = d.db.update(ctx, func(c *txn) error {
 		return sqlcommon.TrackRecords(c, codec.SelectPageText(hash, page), func() error {
-			saved, err := rowsAffected(c.execStmt(c.writer.putTextStmt, page, plain, encoded, text.RendererVersion, hash))
+			saved, err := rowsAffected(c.execStmt(c.writer.putTextStmt, page, plain, encoded, text.RendererVersion, int(text.Scan), hash))
 			if saved == 0 {
 				return cmp.Or(err, document.ErrNotFound)
 			}

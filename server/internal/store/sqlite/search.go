@@ -108,9 +108,12 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 	rows := queryRows(ctx, d.db.readDB, `
 		SELECT d.hash, d.pages,
 			(SELECT count(*) FROM page WHERE document = d.id),
-			(SELECT count(*) FROM page INDEXED BY page_blank WHERE document = d.id AND text = '')
+			(SELECT count(*) FROM page INDEXED BY page_blank WHERE document = d.id AND text = '' AND scan <> 1),
+			(SELECT count(*) FROM page WHERE document = d.id AND scan > 0 AND scan = 1)
 		FROM json_each(?) wanted CROSS JOIN document d ON d.hash = wanted.value`, string(list))
-	all, err := sqlcommon.Collect(rows, func(r *row) []any { return []any{&r.hash, &r.TotalPages, &r.ExtractedPages, &r.BlankPages} })
+	all, err := sqlcommon.Collect(rows, func(r *row) []any {
+		return []any{&r.hash, &r.TotalPages, &r.ExtractedPages, &r.BlankPages, &r.PendingScans}
+	})
 	if err != nil {
 		return nil, fmt.Errorf("count pages: %w", err)
 	}

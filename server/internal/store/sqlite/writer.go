@@ -54,8 +54,8 @@ func newWriter(ctx context.Context, db *sql.Conn, interruptReaders func()) (*wri
 		{&w.addReceiptStmt, `INSERT INTO receipt (owner, person, client, command, positions) VALUES (?, ?, ?, ?, ?)`},
 		{&w.putSummaryStmt, `INSERT INTO summary (meeting, changed, body) VALUES (?, ?, ?)
 			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`},
-		{&w.putTextStmt, `INSERT INTO page (document, number, text, words, edition) SELECT id, ?, ?, ?, ? FROM document WHERE hash = ?
-			ON CONFLICT (document, number) DO UPDATE SET text = excluded.text, words = excluded.words, edition = excluded.edition`},
+		{&w.putTextStmt, `INSERT INTO page (document, number, text, words, edition, scan) SELECT id, ?, ?, ?, ?, ? FROM document WHERE hash = ?
+			ON CONFLICT (document, number) DO UPDATE SET text = excluded.text, words = excluded.words, edition = excluded.edition, scan = excluded.scan`},
 	} {
 		var err error
 		if *s.to, err = db.PrepareContext(ctx, s.text); err != nil {

@@ -21,6 +21,7 @@ func RunDocumentStoreTests(t *testing.T, setup func(t *testing.T) (open func() d
 		{"Texts", testDocumentTexts},
 		{"PendingText", testDocumentPendingText},
 		{"Outdated", testDocumentOutdatedText},
+		{"Scans", testDocumentScannedPages},
 		{"Uploaders", testDocumentUploaders},
 		{"Originals", testDocumentOriginalFiles},
 		{"Delete", testDocumentDelete},
@@ -187,6 +188,44 @@ func testDocumentOutdatedText(t *testing.T, open func() document.Store) {
 	putVersion("a", 2, 3)
 	putVersion("b", 1, 3)
 	check(3, document.PendingText{Hash: fakeHash("a"), NextPage: 3}, document.PendingText{Hash: fakeHash("b"), NextPage: 2})
+}
+
+func testDocumentScannedPages(t *testing.T, open func() document.Store) {
+	s := open()
+	for _, digit := range []string{"b", "c", "a"} {
+		putDocument(t, s, newDocument(digit, 5))
+	}
+	a, b := fakeHash("a"), fakeHash("b")
+	put := func(hash string, page int, state document.ScanState, words ...string) {
+		text := document.Text{Truncated: true}
+		if len(words) > 0 {
+			text = pageText(words...)
+		}
+		text.Scan = state
+		putText(t, s, hash, page, text)
+		if got, err := s.Text(t.Context(), hash, page); err != nil || !reflect.DeepEqual(got, text) {
+			t.Errorf("Text: %v, %v, want %v", got, err, text)
+		}
+	}
+	check := func(wantHashes []string, wantPages string, wantCoverage document.TextCoverage) {
+		t.Helper()
+		hashes, listErr := s.ListPendingScans(t.Context())
+		pending, recognized, pagesErr := s.ScannedPages(t.Context(), a)
+		coverage, err := s.Coverage(t.Context(), []string{a})
+		if err := errors.Join(listErr, pagesErr, err); err != nil || fmt.Sprint(hashes) != fmt.Sprint(wantHashes) || fmt.Sprint(pending, recognized) != wantPages || coverage[a] != wantCoverage {
+			t.Errorf("documents %v, pending %v, recognised %d, coverage %+v, error %v", hashes, pending, recognized, coverage[a], err)
+		}
+	}
+	put(a, 4, document.ScanPending, "stamp")
+	put(a, 2, document.ScanPending)
+	put(a, 1, document.NotScanned)
+	put(a, 3, document.ScanRecognized, "read")
+	put(b, 1, document.ScanPending)
+	s = open()
+	check([]string{b, a}, "[2 4] 1", document.TextCoverage{TotalPages: 5, ExtractedPages: 4, BlankPages: 1, PendingScans: 2})
+	put(a, 2, document.NotScanned)
+	put(a, 4, document.ScanRecognized, "stamp", "read")
+	check([]string{b}, "[] 2", document.TextCoverage{TotalPages: 5, ExtractedPages: 4, BlankPages: 2})
 }
 
 func testDocumentOriginalFiles(t *testing.T, open func() document.Store) {

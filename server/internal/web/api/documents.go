@@ -193,8 +193,22 @@ func (h *DocumentHandler) servePageText(w http.ResponseWriter, r *http.Request, 
 	if err != nil {
 		return 0, nil, err
 	}
-	setImmutableCacheHeaders(w, r)
+	if found.Scan != document.ScanPending {
+		setImmutableCacheHeaders(w, r)
+	}
 	return sendCompressedJSON(w, r, toPageText(page, found))
+}
+
+func (h *DocumentHandler) serveRecognition(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	hash, _, err := h.authorizeDocument(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	p, err := h.Documents.RecognitionProgress(r.Context(), hash)
+	if err != nil {
+		return 0, nil, err
+	}
+	return http.StatusOK, protocol.Recognition{Pending: p.PendingPages, Recognized: p.RecognizedCount, Running: p.IsRunning}, nil
 }
 
 // sendCompressedJSON sends body with gzip if the client accepts that. Use it only for responses that hold no data from

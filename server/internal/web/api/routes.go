@@ -76,6 +76,7 @@ func (h *DocumentHandler) Register(r *httpx.Router) {
 	const doc = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}"
 	r.HandleSignedIn(doc, h.serveDocumentFile)
 	r.HandleSignedIn(doc+"/info", h.serveDocumentInfo)
+	r.HandleSignedIn(doc+"/recognition", h.serveRecognition)
 	r.HandleSignedIn(doc+"/original", h.serveOriginalFile)
 	r.HandleSignedIn("POST /v1/meetings/{meeting}/items/{item}/documents/{hash}/turned", h.rotatePages)
 	r.HandleSignedIn(doc+"/annotated", h.exportAnnotated)
@@ -86,6 +87,7 @@ func (h *DocumentHandler) Register(r *httpx.Router) {
 	const taskDoc = "GET /v1/tasks/{task}/documents/{hash}" // the same routes for a task's files
 	r.HandleSignedIn(taskDoc, h.serveDocumentFile)
 	r.HandleSignedIn(taskDoc+"/info", h.serveDocumentInfo)
+	r.HandleSignedIn(taskDoc+"/recognition", h.serveRecognition)
 	r.HandleSignedIn(taskDoc+"/original", h.serveOriginalFile)
 	r.HandleSignedIn(taskDoc+"/pages/{page}", h.servePageImage)
 	r.HandleSignedIn(taskDoc+"/pages/{page}/tile", h.servePageTile)

@@ -139,9 +139,15 @@ func (h *DocumentHandler) listUnsearchableDocuments(r *http.Request, files []eng
 	}
 	for _, file := range files {
 		c, ok := coverage[file.Hash]
-		if ok && (c.BlankPages > 0 || c.ExtractedPages < c.TotalPages) {
+		scanned, unread := c.BlankPages, max(c.TotalPages-c.ExtractedPages, 0)
+		if h.Documents.IsRecognizing(file.Hash) {
+			unread += c.PendingScans
+		} else {
+			scanned += c.PendingScans
+		}
+		if ok && scanned+unread > 0 {
 			out = append(out, protocol.UnsearchedDocument{Item: string(file.Item), Document: string(file.Document), Hash: file.Hash,
-				Pages: c.TotalPages, Scanned: c.BlankPages, Unread: max(c.TotalPages-c.ExtractedPages, 0)})
+				Pages: c.TotalPages, Scanned: scanned, Unread: unread})
 		}
 	}
 	return out, nil
@@ -149,7 +155,8 @@ func (h *DocumentHandler) listUnsearchableDocuments(r *http.Request, files []eng
 
 // toPageText converts a page's text to its wire format.
 func toPageText(page int, pageText document.Text) protocol.PageText {
-	out := protocol.PageText{Page: page, Lines: make([]protocol.TextLine, 0, len(pageText.Lines))}
+	out := protocol.PageText{Page: page, Lines: make([]protocol.TextLine, 0, len(pageText.Lines)),
+		Pending: pageText.Scan == document.ScanPending, Recognized: pageText.Scan == document.ScanRecognized}
 	for _, line := range pageText.Lines {
 		words := make([]protocol.TextWord, 0, len(line.Words))
 		for _, word := range line.Words {

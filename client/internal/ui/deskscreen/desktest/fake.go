@@ -54,6 +54,8 @@ type Fake struct {
 	ContactsByPerson   map[meeting.PersonID]roster.Contact
 	// FirstPage is the letterhead of every document.
 	FirstPage letterhead.Letterhead
+	// Scans is the progress of text recognition in every document.
+	Scans protocol.Recognition
 	// SignatureList and SignaturesErr are returned for every document.
 	SignatureList      []protocol.Signature
 	SignaturesErr      error
@@ -191,6 +193,9 @@ func (r *Fake) GeneratedDocument(id, kind, format string, _ meeting.ItemID, done
 }
 
 func (r *Fake) Letterhead(string, meeting.ItemID, string) letterhead.Letterhead { return r.FirstPage }
+
+// Recognition returns Scans.
+func (r *Fake) Recognition(string, meeting.ItemID, string) protocol.Recognition { return r.Scans }
 
 func (r *Fake) Signatures(string, meeting.ItemID, string) ([]protocol.Signature, error) {
 	r.SignatureCallCount++

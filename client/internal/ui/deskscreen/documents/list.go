@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/sortable"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // documentListModel holds everything that the selected item's document rows depend on.
@@ -31,7 +32,8 @@ func (d *Section) RefreshList() bool {
 	i, _ := d.meeting.FindItem(d.meeting.SelectedItemID)
 	now := documentListModel{item: i.ID, canReorder: d.meeting.View.CanEdit && len(i.Documents) > 1, displaySettings: pane.CurrentDisplaySettings()}
 	for _, doc := range i.Documents {
-		now.rows = append(now.rows, documentRow{doc.ID, doc.Title, documentDetailsText(doc)})
+		scan := recognitionText(d.services.Reader.Recognition(d.meeting.ID, i.ID, doc.Hash))
+		now.rows = append(now.rows, documentRow{doc.ID, doc.Title, i18n.JoinWithDots(documentDetailsText(doc), scan)})
 	}
 	if reflect.DeepEqual(now, d.shownDocuments) {
 		return false
@@ -43,6 +45,19 @@ func (d *Section) RefreshList() bool {
 	}
 	d.DocumentList.SetRows(rows, now.canReorder, true)
 	return true
+}
+
+// recognitionText describes the scanned pages of a document. It returns "" if there are none.
+func recognitionText(r protocol.Recognition) string {
+	switch {
+	case len(r.Pending) > 0 && r.Running:
+		return i18n.T("desk.recognizing", r.Recognized, r.Recognized+len(r.Pending))
+	case len(r.Pending) > 0:
+		return i18n.N("desk.scans_unread", len(r.Pending))
+	case r.Recognized > 0:
+		return i18n.T("desk.recognized")
+	}
+	return ""
 }
 
 func documentListNodes(docs []agenda.DocumentRow) []sortable.TreeRow {

@@ -56,6 +56,7 @@ type MeetingAdmin interface {
 type Reader interface {
 	Signatures(meetingID string, item meeting.ItemID, hash string) (signatures []protocol.Signature, err error)
 	Letterhead(meetingID string, item meeting.ItemID, hash string) letterhead.Letterhead
+	Recognition(meetingID string, item meeting.ItemID, hash string) protocol.Recognition
 }
 
 // RoomAdmin is implemented by admin.RoomService.

@@ -25,7 +25,7 @@ func (c *Converter) Capabilities() Capabilities {
 
 // DetectCapabilities returns the tools that a converter would find on this machine.
 func DetectCapabilities() Capabilities {
-	c := &Converter{libreOfficePath: findLibreOffice(), heicDecoderPath: findHEICDecoder(), sandbox: newSandbox(os.TempDir(), slog.New(slog.DiscardHandler))}
+	c := &Converter{libreOfficePath: findLibreOffice(), heicDecoderPath: findHEICDecoder(), sandbox: newRunner(os.TempDir(), slog.New(slog.DiscardHandler))}
 	c.installedFonts = listFontFamilies(exec.Command("fc-list", ":", "family")) //nolint:noctx // exits immediately
 	return c.Capabilities()
 }

@@ -4,12 +4,14 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+
+	"phonghop/server/internal/document/sandbox"
 )
 
 // listInstalledFonts returns the lower-case font families available to LibreOffice, or nil if unknown.
-func (c sandbox) listInstalledFonts() map[string]bool {
+func (c runner) listInstalledFonts() map[string]bool {
 	cmd := exec.Command("fc-list", ":", "family") //nolint:noctx // exits immediately
-	cmd.Env = c.environment(c.dir)
+	cmd.Env = sandbox.Environment(c.dir, c.environment()...)
 	return listFontFamilies(cmd)
 }
 

@@ -27,7 +27,7 @@ var vietnamZone = time.FixedZone("+07", 7*60*60)
 type Converter struct {
 	libreOfficePath string // path of LibreOffice; "" if not installed
 	heicDecoderPath string // path of the HEIC decoder; "" if not installed
-	sandbox         sandbox
+	sandbox         runner
 	installedFonts  map[string]bool // installed families in lower case; nil if unknown
 	dir             string
 	imageConverter  ImageConverter
@@ -58,7 +58,7 @@ func Open(dir string, photos ImageConverter, log *slog.Logger) (*Converter, erro
 		log.Warn("LibreOffice is not installed: Word, Excel and PowerPoint files are rejected; PDF files still work. On Debian: " + InstallCommand)
 	}
 	if c.libreOfficePath != "" || c.heicDecoderPath != "" {
-		c.sandbox = newSandbox(dir, log)
+		c.sandbox = newRunner(dir, log)
 	}
 	if c.libreOfficePath == "" {
 		return c, nil

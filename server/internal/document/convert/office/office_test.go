@@ -21,6 +21,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/sandbox"
 	"phonghop/test/prereq"
 )
 
@@ -120,8 +121,8 @@ func plainTextRunXML(text string) string {
 // entry, which stands for running without a sandbox.
 func availableSandboxes(c *Converter) [][]string {
 	out := [][]string{nil}
-	for _, isolation := range isolationLevels {
-		if bwrap := bwrapCommand(c.dir, isolation); canSandbox(bwrap) {
+	for _, isolation := range sandbox.IsolationLevels {
+		if bwrap := sandbox.BubblewrapWith(c.dir, isolation); bwrap != nil {
 			out = append(out, bwrap)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 // No child process outlives a killed server, whether the sandbox is fully running or only starting.
 func TestNothingOutlivesTheServer(t *testing.T) {
 	if command := os.Getenv("PHONGHOP_TEST_COMMAND"); command != "" { // child process acting as the server
-		cmd, err := sandbox{dir: t.TempDir()}.buildCommand(t.Context(), ".", strings.Split(command, "\n"))
+		cmd, err := runner{dir: t.TempDir()}.buildCommand(t.Context(), ".", strings.Split(command, "\n"))
 		if err != nil {
 			t.Fatal(err)
 		}

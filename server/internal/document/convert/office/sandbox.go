@@ -12,6 +12,8 @@ import (
 	"runtime"
 	"strings"
 	"time"
+
+	"phonghop/server/internal/document/sandbox"
 )
 
 var errTimeout = errors.New("conversion timed out")
@@ -33,8 +35,8 @@ func findLibreOffice() string {
 	return ""
 }
 
-// sandbox holds the command prefixes that confine LibreOffice and libheif.
-type sandbox struct {
+// runner holds the command prefixes that confine LibreOffice and libheif.
+type runner struct {
 	bwrapPrefix   []string // bubblewrap command prefix; nil if unavailable
 	prlimitPrefix []string // resource limit command prefix; nil if unavailable
 	faketimePath  string   // path; empty if not installed
@@ -44,57 +46,23 @@ type sandbox struct {
 // addressSpaceLimit is the virtual memory limit of LibreOffice, in bytes. LibreOffice reserves about 2 GB for any file.
 const addressSpaceLimit = "8589934592"
 
-// newSandbox detects the isolation that this system supports.
-func newSandbox(dir string, log *slog.Logger) sandbox {
-	c := sandbox{dir: dir}
+// newRunner detects the isolation that this system supports.
+func newRunner(dir string, log *slog.Logger) runner {
+	c := runner{dir: dir}
 	if path, err := exec.LookPath("faketime"); err == nil {
 		c.faketimePath = path
 	}
-	if path, err := exec.LookPath("prlimit"); err == nil {
-		c.prlimitPrefix = []string{path, "--as=" + addressSpaceLimit, "--core=0", "--fsize=1073741824"}
-	}
-	for _, isolation := range isolationLevels {
-		if bwrap := bwrapCommand(dir, isolation); canSandbox(bwrap) {
-			c.bwrapPrefix = bwrap
-			return c
-		}
+	c.prlimitPrefix = sandbox.ResourceLimits("--as="+addressSpaceLimit, "--core=0", "--fsize=1073741824")
+	if c.bwrapPrefix = sandbox.Bubblewrap(dir); c.bwrapPrefix != nil {
+		return c
 	}
 	log.Warn("office conversion is running without a sandbox, so it can reach the network and read this server's files; " +
 		"install bubblewrap and allow user namespaces")
 	return c
 }
 
-// canSandbox reports whether the bubblewrap command works on this system.
-func canSandbox(bwrap []string) bool {
-	return len(bwrap) > 0 && exec.Command(bwrap[0], append(bwrap[1:], "true")...).Run() == nil //nolint:gosec,noctx // exits immediately
-}
-
-// isolationLevels lists the sets of bubblewrap namespace options to try, in order. The first set gives full isolation.
-// The second is a fallback for a server that runs as a systemd service without access to kernel settings.
-var isolationLevels = [][]string{
-	{"--unshare-all", "--proc", "/proc"},
-	{"--unshare-user", "--unshare-net", "--unshare-ipc", "--unshare-uts", "--ro-bind", "/proc", "/proc"},
-}
-
-// bwrapCommand returns a command prefix that exposes only system programs, fonts and dir, with no network. It returns
-// nil if bubblewrap is not installed.
-func bwrapCommand(dir string, isolation []string) []string {
-	path, err := exec.LookPath("bwrap")
-	if err != nil {
-		return nil
-	}
-	bwrap := append([]string{path, "--die-with-parent", "--dev", "/dev", "--tmpfs", "/tmp"}, isolation...)
-	for _, visible := range []string{
-		"/usr", "/bin", "/lib", "/lib64", "/opt", "/etc/alternatives", "/etc/fonts", "/etc/ld.so.cache", "/etc/libreoffice", "/etc/passwd", "/var/lib/libreoffice",
-		"/var/cache/fontconfig",
-	} {
-		bwrap = append(bwrap, "--ro-bind-try", visible, visible)
-	}
-	return append(bwrap, "--bind", dir, dir, "--chdir", dir)
-}
-
 // run runs one conversion step in LibreOffice and returns its output.
-func (c sandbox) run(ctx context.Context, r *conversion, args []string) (output string, err error) {
+func (c runner) run(ctx context.Context, r *conversion, args []string) (output string, err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, runTimeout, errTimeout)
 	defer cancel()
 	if !r.usesCurrentDate {
@@ -119,7 +87,7 @@ func (c sandbox) run(ctx context.Context, r *conversion, args []string) (output 
 
 // buildLibreOfficeCommand builds a sandboxed LibreOffice command with a fresh profile in dir. If savedAt is not zero,
 // LibreOffice sees it as the current time.
-func (c sandbox) buildLibreOfficeCommand(ctx context.Context, program, dir string, bwrap []string, savedAt time.Time, args []string) (*exec.Cmd, error) {
+func (c runner) buildLibreOfficeCommand(ctx context.Context, program, dir string, bwrap []string, savedAt time.Time, args []string) (*exec.Cmd, error) {
 	profile := filepath.Join(dir, "profile")
 	if err := os.RemoveAll(profile); err != nil {
 		return nil, err
@@ -137,11 +105,8 @@ func (c sandbox) buildLibreOfficeCommand(ctx context.Context, program, dir strin
 }
 
 // buildCommand builds a command that runs in dir and is killed when ctx is done or the server exits.
-func (c sandbox) buildCommand(ctx context.Context, dir string, command []string) (*exec.Cmd, error) {
-	cmd := exec.CommandContext(ctx, command[0], command[1:]...) //nolint:gosec // system programs and file names chosen by this package
-	cmd.Dir, cmd.Env = dir, c.environment(dir)
-	cmd.WaitDelay = 5 * time.Second
-	return cmd, useProcessGroup(cmd)
+func (c runner) buildCommand(ctx context.Context, dir string, command []string) (*exec.Cmd, error) {
+	return sandbox.Command(ctx, dir, command, c.environment()...)
 }
 
 // fileURL returns the file URL of a directory.
@@ -153,13 +118,7 @@ func fileURL(folder string) string {
 	return (&url.URL{Scheme: "file", Path: path}).String()
 }
 
-// environment returns a minimal environment without secrets.
-func (c sandbox) environment(dir string) []string {
-	env := []string{"HOME=" + dir, "TMPDIR=" + dir, "LANG=C.UTF-8", "TZ=<+07>-7", "SAL_USE_VCLPLUGIN=svp", "FONTCONFIG_FILE=" + filepath.Join(c.dir, "fonts", "fonts.conf")}
-	for _, name := range []string{"PATH", "SYSTEMROOT", "TEMP", "TMP"} {
-		if value, ok := os.LookupEnv(name); ok {
-			env = append(env, name+"="+value)
-		}
-	}
-	return env
+// environment returns the environment variables that LibreOffice needs besides sandbox.Environment.
+func (c runner) environment() []string {
+	return []string{"TZ=<+07>-7", "SAL_USE_VCLPLUGIN=svp", "FONTCONFIG_FILE=" + filepath.Join(c.dir, "fonts", "fonts.conf")}
 }

@@ -178,6 +178,34 @@ func (m *Documents) ListOutdatedText(_ context.Context, rendererVersion int) ([]
 	return out, nil
 }
 
+// ListPendingScans implements document.Store.
+func (m *Documents) ListPendingScans(context.Context) (hashes []string, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for hash, pages := range m.pageTextsByHash {
+		if slices.ContainsFunc(slices.Collect(maps.Values(pages)), func(t document.Text) bool { return t.Scan == document.ScanPending }) {
+			hashes = append(hashes, hash)
+		}
+	}
+	slices.SortFunc(hashes, func(a, b string) int { return cmp.Compare(m.insertionOrderByHash[a], m.insertionOrderByHash[b]) })
+	return hashes, nil
+}
+
+// ScannedPages implements document.Store.
+func (m *Documents) ScannedPages(_ context.Context, hash string) (pending []int, recognized int, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for page, t := range m.pageTextsByHash[hash] {
+		if t.Scan == document.ScanPending {
+			pending = append(pending, page)
+		} else if t.Scan == document.ScanRecognized {
+			recognized++
+		}
+	}
+	slices.Sort(pending)
+	return pending, recognized, nil
+}
+
 // Search implements document.Store.
 func (m *Documents) Search(_ context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text document.Text) bool) error {
 	for _, hash := range hashes {
@@ -223,7 +251,9 @@ func (m *Documents) Coverage(_ context.Context, hashes []string) (map[string]doc
 		}
 		c := document.TextCoverage{TotalPages: r.Info.PageCount(), ExtractedPages: len(m.pageTextsByHash[hash])}
 		for _, t := range m.pageTextsByHash[hash] {
-			if len(t.Lines) == 0 {
+			if t.Scan == document.ScanPending {
+				c.PendingScans++
+			} else if len(t.Lines) == 0 {
 				c.BlankPages++
 			}
 		}

@@ -1,6 +1,6 @@
 //go:build unix
 
-package office
+package sandbox
 
 import (
 	"os/exec"
@@ -20,4 +20,11 @@ func useProcessGroup(cmd *exec.Cmd) error {
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	_, err := cmd.StdinPipe() // never written; stays open until the command exits
 	return err
+}
+
+// LowerPriority makes a command from Command use only the CPU time that other processes leave.
+func LowerPriority(cmd *exec.Cmd) {
+	if path, err := exec.LookPath("nice"); err == nil {
+		cmd.Path, cmd.Args = path, append([]string{path, "-n", "19"}, cmd.Args...)
+	}
 }

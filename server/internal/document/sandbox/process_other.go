@@ -1,8 +1,11 @@
-//go:build !unix
+//go:build !unix && !windows
 
-package office
+package sandbox
 
 import "os/exec"
 
 // useProcessGroup does nothing on this platform: the program is started and killed directly.
 func useProcessGroup(*exec.Cmd) error { return nil }
+
+// LowerPriority does nothing on this platform.
+func LowerPriority(*exec.Cmd) {}

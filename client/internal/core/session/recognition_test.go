@@ -1,0 +1,81 @@
+package session
+
+import (
+	"encoding/json"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/client/internal/core/cache"
+	"phonghop/shared/protocol"
+)
+
+// scanResponse answers a request about a scanned document, or returns nil. The caller holds f.mu.
+func (f *fakeServer) scanResponse(path string) []byte {
+	if f.recognition == nil {
+		return nil
+	}
+	if strings.HasSuffix(path, "/recognition") {
+		return must(json.Marshal(f.recognition))
+	}
+	before, ok := strings.CutSuffix(path, "/text")
+	if !ok {
+		return nil
+	}
+	page := must(strconv.Atoi(before[strings.LastIndex(before, "/")+1:]))
+	pending := slices.Contains(f.recognition.Pending, page)
+	return must(json.Marshal(protocol.PageText{Page: page, Pending: pending, Recognized: !pending}))
+}
+
+func TestPendingTextIsReplacedInTheCache(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, area := newFakeServer(3), cache.NewMemory(1<<20).Area("a")
+		ref := DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
+		var s *Session
+		// step waits a minute, and checks which cached pages are recognised and how many texts were downloaded.
+		step := func(when string, progress protocol.Recognition, want string, wantDownloads int) (requests int) {
+			t.Helper()
+			f.configure(func() { f.recognition, f.requestedPaths = &progress, nil })
+			if s == nil {
+				s = startSession(t, f, area, nil)
+				s.SubscribeMeetings(testMeetingID)
+			}
+			time.Sleep(time.Minute + time.Second)
+			got := ""
+			for page := 1; page <= 3; page++ {
+				data, ok := s.CachedPageText(ref, page)
+				got += map[bool]string{true: "r", false: "p"}[ok && strings.Contains(string(data), "recognized")] + map[bool]string{false: "?"}[ok]
+			}
+			paths := f.requestedDocumentPaths()
+			if downloads := strings.Count(strings.Join(paths, " "), "/text"); got != want || downloads != wantDownloads {
+				t.Errorf("%s: pages %s after %d downloads, want %s after %d", when, got, downloads, want, wantDownloads)
+			}
+			return len(paths)
+		}
+		step("without Tesseract", protocol.Recognition{Pending: []int{1, 2, 3}}, "ppp", 3)
+		if n := step("later", protocol.Recognition{Pending: []int{1, 2, 3}}, "ppp", 0); n > 0 {
+			t.Errorf("%d requests to a server that recognises nothing", n)
+		}
+		f.dropConnections(0)
+		step("after the server restarted", protocol.Recognition{Pending: []int{1, 3}, Running: true}, "prp", 1)
+		step("while it runs", protocol.Recognition{Pending: []int{3}, Running: true}, "rrp", 1)
+		if !s.WasPageTextReplaced(ref, 1) || s.WasPageTextReplaced(ref, 3) {
+			t.Error("want the text of page 1 reported as replaced, and not that of page 3")
+		}
+		f.configure(func() { f.unreachable = true })
+		f.dropConnections(0)
+		if got, err := s.PageText(t.Context(), ref, 3); err != nil || !got.Pending {
+			t.Errorf("offline: %+v, %v", got, err)
+		}
+		s.Close()
+		s = nil
+		f.configure(func() { f.unreachable = false })
+		step("after the device restarted", protocol.Recognition{Recognized: 3}, "rrr", 1)
+		if n := step("at the end", protocol.Recognition{Recognized: 3}, "rrr", 0); n > 0 || area.HasDocumentPart(ref.Hash, "x3-pending") {
+			t.Errorf("%d requests, or the pending text is still cached", n)
+		}
+	})
+}

@@ -1,0 +1,231 @@
+// Package ocr recognises the text of scanned pages with Tesseract, if it is installed. [Engine] removes seals and ruled
+// lines from a page, straightens it and cuts it into lines itself, because Tesseract's own layout analysis cuts off
+// stacked Vietnamese accents and loses table cells. Tesseract runs in a sandbox, at the lowest priority.
+package ocr
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"image"
+	_ "image/jpeg" // register the decoders for page images
+	_ "image/png"
+	"log/slog"
+	"math"
+	"os"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"phonghop/server/internal/document"
+)
+
+// Pages are rendered at dotsPerInch, but with a longer side within these limits in pixels. The page size of a photo
+// says nothing about the size of its letters.
+const (
+	dotsPerInch   = 240
+	minSidePixels = 2_400
+	maxSidePixels = 4_000
+)
+
+// Thresholds for Tesseract's confidence, which ranges from 0 to 100.
+const (
+	minLineConfidence    = 45 // a line below it is handwriting, a drawing or noise
+	minUprightConfidence = 75 // text that is sideways or upside down stays below it
+)
+
+// sampleLineCount is the number of lines that are read to find a page's orientation.
+const sampleLineCount = 5
+
+// Engine implements document.Recognizer. It is safe for concurrent use, and reads one page at a time.
+type Engine struct {
+	tesseract tesseract
+	turn      chan struct{} // semaphore
+}
+
+// Open creates an Engine that works in dir. It deletes any previous contents of dir. Check IsAvailable before use.
+func Open(dir string, log *slog.Logger) (*Engine, error) {
+	if err := os.RemoveAll(dir); err != nil {
+		return nil, err
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return nil, err
+	}
+	e := &Engine{tesseract: findTesseract(dir), turn: make(chan struct{}, 1)}
+	if !e.IsAvailable() {
+		log.Warn("Tesseract with Vietnamese is not installed: scanned pages cannot be searched. On Debian: " + InstallCommand)
+	} else if !e.tesseract.HasSandbox {
+		log.Warn("text recognition is running without a sandbox; install bubblewrap and allow user namespaces")
+	}
+	return e, nil
+}
+
+// IsAvailable reports whether Tesseract and its Vietnamese data are installed.
+func (e *Engine) IsAvailable() bool { return e.tesseract.HasVietnamese }
+
+// Capabilities returns what the engine found when it was opened.
+func (e *Engine) Capabilities() Capabilities { return e.tesseract.Capabilities }
+
+// DetectCapabilities returns what an engine would find on this machine.
+func DetectCapabilities() Capabilities { return findTesseract(os.TempDir()).Capabilities }
+
+// ImageWidth returns the width in pixels at which a page of the given size is read.
+func ImageWidth(size document.Size) int {
+	const minWidth = 16
+	long := float64(max(size.W, size.H))
+	return max(int(min(max(long*dotsPerInch/72, minSidePixels), maxSidePixels)*float64(size.W)/long), minWidth)
+}
+
+// Recognize implements document.Recognizer.
+func (e *Engine) Recognize(ctx context.Context, size document.Size, render func(width int) (document.Image, error)) ([]document.Line, error) {
+	select {
+	case e.turn <- struct{}{}:
+		defer func() { <-e.turn }()
+	case <-ctx.Done():
+		return nil, context.Cause(ctx)
+	}
+	rendered, err := render(ImageWidth(size))
+	if err != nil {
+		return nil, err
+	}
+	page, err := decode(rendered.Data)
+	if err != nil {
+		return nil, err
+	}
+	whiten(page)
+	l, err := e.findUprightLayout(ctx, page)
+	if err != nil {
+		return nil, err
+	}
+	if err := e.readLines(ctx, l, l.lines[len(l.sample()):]); err != nil {
+		return nil, err
+	}
+	return l.result(size), nil
+}
+
+func decode(data []byte) (*image.Gray, error) {
+	config, _, err := image.DecodeConfig(bytes.NewReader(data))
+	if err != nil {
+		return nil, fmt.Errorf("decode page image: %w", err)
+	}
+	if max(config.Width, config.Height) > maxSidePixels*5/4 { // the width was rounded
+		return nil, document.Refuse(document.CodeBadRequest, "an image of %dx%d pixels", config.Width, config.Height)
+	}
+	img, _, err := image.Decode(bytes.NewReader(data))
+	if err != nil {
+		return nil, fmt.Errorf("decode page image: %w", err)
+	}
+	return toGray(img), nil
+}
+
+// findUprightLayout returns the layout in the orientation whose sample Tesseract reads best. The sample has been read.
+// For an upright page this costs almost nothing, whereas Tesseract's orientation detection takes a second.
+func (e *Engine) findUprightLayout(ctx context.Context, page *image.Gray) (best *layout, err error) {
+	bestScore := -1.0
+	for _, quarterTurns := range []int{0, 3, 1, 2} {
+		l := newLayout(page, float64(quarterTurns)*math.Pi/2+findSkew(page, quarterTurns%2 == 1))
+		if err := e.readLines(ctx, l, l.sample()); err != nil {
+			return nil, err
+		}
+		var words []word
+		for _, line := range l.sample() {
+			words = append(words, line.words...)
+		}
+		confidence, runes := meanConfidence(words)
+		// A few characters, such as 0, 8 and H, are legible in any orientation.
+		const minRunes = 30
+		score := confidence * min(float64(runes)/minRunes, 1)
+		if score > bestScore {
+			best, bestScore = l, score
+		}
+		if score >= minUprightConfidence || l.letterHeight == 0 {
+			break
+		}
+	}
+	return best, nil
+}
+
+func (l *layout) sample() []*textLine { return l.lines[:min(len(l.lines), sampleLineCount)] }
+
+// readLines sets the words of the given lines.
+func (e *Engine) readLines(ctx context.Context, l *layout, lines []*textLine) error {
+	var images []*image.Gray
+	pixelsLeft := 2 * len(l.image.Pix) // the boxes of a drawing can overlap many times
+	for _, line := range lines {
+		if pixelsLeft -= line.box.Dx() * line.box.Dy(); pixelsLeft < 0 {
+			break
+		}
+		images = append(images, l.crop(line))
+	}
+	if len(images) == 0 {
+		return nil
+	}
+	words, err := e.tesseract.read(ctx, images)
+	for i := range words {
+		lines[i].words = words[i]
+	}
+	return err
+}
+
+// meanConfidence returns the mean confidence of the words' letters and digits, and their number.
+func meanConfidence(words []word) (mean float64, runes int) {
+	for _, w := range words {
+		for _, r := range w.text {
+			if unicode.IsLetter(r) || unicode.IsDigit(r) {
+				mean, runes = mean+w.confidence, runes+1
+			}
+		}
+	}
+	return mean / float64(max(runes, 1)), runes
+}
+
+// result returns the legible lines with their boxes on a page of the given size, within the limits of document.Text.
+func (l *layout) result(size document.Size) (out []document.Line) {
+	const boldStrokeRatio = 1.25
+	lines := slices.DeleteFunc(slices.Clone(l.lines), func(line *textLine) bool {
+		line.words = slices.DeleteFunc(line.words, func(w word) bool { return strings.Trim(w.text, "|_") == "" }) // remains of rules
+		confidence, _ := meanConfidence(line.words)
+		return confidence < minLineConfidence
+	})
+	usualStroke, words, runes := medianStrokeWidth(lines), 0, 0
+	for _, line := range l.inReadingOrder(lines) {
+		converted := document.Line{Bold: line.strokeWidth > boldStrokeRatio*usualStroke}
+		for _, w := range line.words {
+			words, runes = words+1, runes+utf8.RuneCountInString(w.text)
+			converted.Words = append(converted.Words, document.Word{Text: w.text, Box: l.boxOnPage(line, w, size)})
+		}
+		if words > document.MaxWordsPerPage || runes > document.MaxRunesPerPage {
+			break
+		}
+		out = append(out, converted)
+	}
+	return out
+}
+
+func medianStrokeWidth(lines []*textLine) float64 {
+	var widths []float64
+	for _, line := range lines {
+		widths = append(widths, slices.Repeat([]float64{line.strokeWidth}, len(line.words))...)
+	}
+	if len(widths) == 0 {
+		return 0
+	}
+	slices.Sort(widths)
+	return widths[len(widths)/2]
+}
+
+// boxOnPage returns the box of a word in points. As in typed text, all words of a line have the height of the font.
+func (l *layout) boxOnPage(line *textLine, w word, size document.Size) document.Box {
+	left, top, right, bottom := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
+	for _, x := range []int{w.left, w.right} {
+		x = line.box.Min.X + min(max(x-cropMargin, 0), line.box.Dx())
+		for _, y := range []int{line.baseline - line.capHeight*13/10, line.baseline + line.capHeight*3/10} {
+			sourceX, sourceY := l.rotation.toSource(float64(x), float64(y))
+			pageX := min(max(sourceX/float64(l.rotation.source.X), 0), 1) * float64(size.W)
+			pageY := min(max(sourceY/float64(l.rotation.source.Y), 0), 1) * float64(size.H)
+			left, top, right, bottom = min(left, pageX), min(top, pageY), max(right, pageX), max(bottom, pageY)
+		}
+	}
+	return document.Box{X: float32(left), Y: float32(top), W: float32(right - left), H: float32(bottom - top)}
+}

@@ -1,0 +1,194 @@
+package ocr
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"image"
+	"image/color"
+	"image/draw"
+	"image/png"
+	"log/slog"
+	"math"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+
+	"golang.org/x/image/font"
+	"golang.org/x/image/font/gofont/goregular"
+	"golang.org/x/image/font/opentype"
+	"golang.org/x/image/math/fixed"
+
+	"phonghop/server/internal/document"
+	"phonghop/test/prereq"
+)
+
+// drawText writes 12-point text as it appears at dotsPerInch.
+func drawText(t *testing.T, img draw.Image, ink color.Color, x, baseline int, s string) {
+	t.Helper()
+	parsed, err := opentype.Parse(goregular.TTF)
+	if err != nil {
+		t.Fatal(err)
+	}
+	face, err := opentype.NewFace(parsed, &opentype.FaceOptions{Size: 12, DPI: dotsPerInch})
+	if err != nil {
+		t.Fatal(err)
+	}
+	(&font.Drawer{Dst: img, Src: image.NewUniform(ink), Face: face, Dot: fixed.P(x, baseline)}).DrawString(s)
+}
+
+// skewedTable returns a ruled table on gray paper, skewed clockwise, and its cells in reading order.
+func skewedTable(t *testing.T, degrees float64) (page *image.Gray, cells []string) {
+	t.Helper()
+	const rows, columns, width, height = 4, 4, 220, 70
+	page = newWhiteImage(1200, 600)
+	for i := range rows * columns {
+		x, y := 150+i%columns*width, 150+i/columns*height
+		cells = append(cells, fmt.Sprintf("%d.%03d.%03d", 35+i*4, 417+i*31, 986-i*53))
+		drawText(t, page, color.Black, x+10, y+48, cells[i])
+		for _, rule := range []image.Rectangle{image.Rect(0, 0, width, 2), image.Rect(0, 0, 2, height), image.Rect(0, height, width, height+2), image.Rect(width, 0, width+2, height)} {
+			fill(page, rule.Add(image.Pt(x, y)), 0)
+		}
+	}
+	page = newRotation(page.Rect.Size(), -degrees*math.Pi/180).apply(page)
+	for i, v := range page.Pix {
+		page.Pix[i] = 60 + v/2
+	}
+	return page, cells
+}
+
+func TestSkewedTableIsSplitIntoCells(t *testing.T) {
+	for _, degrees := range []float64{-2, 0, 0.7, 4} {
+		page, cells := skewedTable(t, degrees)
+		whiten(page)
+		angle := findSkew(page, false)
+		if got := angle * 180 / math.Pi; math.Abs(got-degrees) > 0.15 {
+			t.Errorf("skew = %.2f°, want %.2f°", got, degrees)
+		}
+		if got := newLayout(page, angle).lines; len(got) != len(cells) {
+			t.Errorf("%.1f°: %d lines, want %d", degrees, len(got), len(cells))
+		}
+	}
+}
+
+func TestSealIsRemovedButRedTextIsKept(t *testing.T) {
+	red := color.RGBA{R: 230, G: 40, B: 50, A: 255}
+	page := image.NewRGBA(image.Rect(0, 0, 1000, 1400))
+	for y := range 1400 {
+		for x := range 1000 {
+			page.Set(x, y, color.White)
+			if math.Abs(math.Hypot(float64(x-500), float64(y-900))-150) < 4 {
+				page.Set(x, y, red)
+			}
+		}
+	}
+	drawText(t, page, red, 100, 100, "Red heading")
+	drawText(t, page, color.Black, 450, 900, "Name")
+	gray := toGray(page)
+	heading, name, ring := hasInk(gray, image.Rect(0, 0, 1000, 200)), hasInk(gray, image.Rect(450, 860, 550, 900)), hasInk(gray, image.Rect(0, 920, 1000, 1100))
+	if !heading || !name || ring {
+		t.Errorf("ink of the heading: %v, of the name: %v, of the seal: %v", heading, name, ring)
+	}
+}
+
+func TestColumnsAreReadOneAfterTheOther(t *testing.T) {
+	page := newWhiteImage(1400, 500)
+	for i, x := range []int{100, 800, 100, 800} {
+		drawText(t, page, color.Black, x, 100+50*(i/2), "letterhead column")
+	}
+	drawText(t, page, color.Black, 100, 200, "the body of the letter runs across both of the columns")
+	l := newLayout(page, 0)
+	for _, line := range l.lines {
+		line.words = make([]word, 2)
+	}
+	got := ""
+	for _, line := range l.inReadingOrder(l.lines) {
+		got += fmt.Sprintf("%d,%d ", line.box.Min.X/100, (line.baseline+10)/50)
+	}
+	if want := "1,2 1,3 8,2 8,3 1,4 "; got != want {
+		t.Errorf("order = %s, want %s", got, want)
+	}
+}
+
+func TestWorkOnNoiseIsBounded(t *testing.T) {
+	page, random := newWhiteImage(2000, 2000), rand.New(rand.NewPCG(1, 2))
+	for y := 0; y < 2000; y += 24 {
+		for x := 0; x < 2000; x += 50 {
+			fill(page, image.Rect(x, y, x+3, y+9+random.IntN(3)), 0)
+		}
+	}
+	if got := len(newLayout(page, 0).lines); got != maxLines {
+		t.Errorf("%d lines, want the limit of %d", got, maxLines)
+	}
+}
+
+func TestParseTSVSkipsMalformedRows(t *testing.T) {
+	row := func(page int, text string) string {
+		return fmt.Sprintf("5\t%d\t1\t1\t1\t1\t10\t0\t30\t9\t91.5\t%s\r\n", page, text)
+	}
+	got := parseTSV("level\tpage_num\n"+row(2, "\u00d0ie\u0302\u0300u")+row(3, "x")+row(0, "x")+row(1, " ")+row(1, strings.Repeat("x", 200)), 2)
+	if want := "[[] [{Điều 10 40 91.5}]]"; fmt.Sprint(got) != want {
+		t.Errorf("got %v, want %s", got, want)
+	}
+}
+
+func recognize(t *testing.T, e *Engine, page *image.Gray) (document.Text, error) {
+	t.Helper()
+	var encoded bytes.Buffer
+	if err := png.Encode(&encoded, page); err != nil {
+		t.Fatal(err)
+	}
+	lines, err := e.Recognize(t.Context(), document.Size{W: 360, H: 180}, func(int) (document.Image, error) { return document.Image{Data: encoded.Bytes()}, nil })
+	return document.Text{Lines: lines}, err
+}
+
+func openEngine(t *testing.T) *Engine {
+	t.Helper()
+	e, err := Open(t.TempDir(), slog.New(slog.DiscardHandler))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return e
+}
+
+func TestNumbersOfSkewedTableAreRead(t *testing.T) {
+	e := openEngine(t)
+	if !e.IsAvailable() {
+		prereq.SkipOrFailIfMissing(t, errors.New("tesseract-ocr-vie"))
+	}
+	page, cells := skewedTable(t, 2)
+	if got, err := recognize(t, e, page); err != nil || fmt.Sprint(got.WordTexts()) != fmt.Sprint(cells) {
+		t.Errorf("got %v, %v, want %v", got.WordTexts(), err, cells)
+	}
+}
+
+func TestWithoutTesseract(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	e := openEngine(t)
+	if runtime.GOOS == "linux" && e.Capabilities() != (Capabilities{}) {
+		t.Errorf("capabilities = %+v", e.Capabilities())
+	}
+	if got, err := recognize(t, e, newWhiteImage(300, 200)); err != nil || len(got.Lines) > 0 {
+		t.Errorf("a blank page: %q, %v", got.String(), err)
+	}
+}
+
+func TestProgramIsConfinedAndHasLowPriority(t *testing.T) {
+	e := openEngine(t)
+	if !e.Capabilities().HasSandbox {
+		prereq.SkipOrFailIfMissing(t, errors.New("tesseract-ocr and a working bubblewrap"))
+	}
+	secret := filepath.Join(t.TempDir(), "secret")
+	if err := os.WriteFile(secret, []byte("file"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PHONGHOP_SECRET", "variable")
+	e.tesseract.path = "/bin/sh"
+	got, err := e.tesseract.run(t.Context(), true, "-c", "cat "+secret+"; echo $PHONGHOP_SECRET $OMP_THREAD_LIMIT $(nice) $(ulimit -t)")
+	if want := "1 19 120\n"; err != nil || got != want {
+		t.Errorf("got %q, %v, want %q", got, err, want)
+	}
+}

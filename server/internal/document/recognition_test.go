@@ -1,0 +1,143 @@
+package document
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/shared/text"
+)
+
+// scanRenderer treats every page as a scan. Its images hold the last word of the file and the page number.
+type scanRenderer struct{ *fakeRenderer }
+
+func (scanRenderer) Text(context.Context, string, int) (Text, error) { return Text{}, nil }
+
+func (scanRenderer) Draw(_ context.Context, file string, page, _ int, _ Rect) (Image, error) {
+	data, err := os.ReadFile(file)
+	words := strings.Fields(string(data))
+	return Image{Data: fmt.Appendf(nil, "%s%d", words[len(words)-1], page)}, err
+}
+
+// fakeRecognizer takes a minute per page. It records the images, and fails on those that start with "bad".
+type fakeRecognizer struct{ images []string }
+
+func (r *fakeRecognizer) Recognize(ctx context.Context, _ Size, render func(int) (Image, error)) ([]Line, error) {
+	img, err := render(2000)
+	if err != nil {
+		return nil, err
+	}
+	select {
+	case <-time.After(time.Minute):
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+	if r.images = append(r.images, string(img.Data)); string(img.Data) == "bad1" {
+		return nil, errors.New("crashed")
+	}
+	return textOf(100, "Dự toán ngân sách nhà nước của thành phố năm sau", "được Hội đồng nhân dân quyết định tại kỳ họp cuối năm").Lines, nil
+}
+
+func newScanService(t *testing.T, from *fixture) (fixture, *fakeRecognizer) {
+	t.Helper()
+	recognizer := &fakeRecognizer{}
+	return newService(t, func(c *Config) {
+		c.Renderer, c.Recognizer = scanRenderer{newFakeRenderer()}, recognizer
+		if from != nil {
+			c.Store, c.Blobs = from.store, from.config.Blobs
+		}
+	}), recognizer
+}
+
+func (f fixture) uploadScan(t *testing.T, content string) string {
+	t.Helper()
+	hash := f.upload(t, content).Hash
+	synctest.Wait()
+	return hash
+}
+
+// recognizeFor runs recognition for the given number of minutes and a half.
+func (f fixture) recognizeFor(t *testing.T, minutes time.Duration, urgent ...string) {
+	ctx, cancel := context.WithTimeout(t.Context(), minutes*time.Minute+30*time.Second)
+	defer cancel()
+	f.RunRecognition(ctx, func(context.Context) []string { return urgent })
+}
+
+func (f fixture) assertProgress(t *testing.T, hash, want string) {
+	t.Helper()
+	if got, err := f.RecognitionProgress(t.Context(), hash); err != nil || fmt.Sprint(got) != want {
+		t.Errorf("progress = %v, %v, want %s", got, err, want)
+	}
+}
+
+func TestRecognitionTakesUrgentDocumentsFirstAndResumes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, first := newScanService(t, nil)
+		old, current, newest := f.uploadScan(t, "1 pages old"), f.uploadScan(t, "3 pages current"), f.uploadScan(t, "1 pages new")
+		f.recognizeFor(t, 2, hashOf("typed"), current)
+		f.assertProgress(t, current, "{[3] 2 true}")
+
+		restarted, second := newScanService(t, &f)
+		restarted.recognizeFor(t, 10, current)
+		if got := slices.Concat(first.images, second.images); fmt.Sprint(got) != "[current1 current2 current3 new1 old1]" {
+			t.Errorf("order = %v", got)
+		}
+		restarted.assertProgress(t, current, "{[] 3 false}")
+		q, _ := text.ParseQuery("nhà nước")
+		if found, err := restarted.SearchAll(t.Context(), q); err != nil || found[old] != 1 || found[current] != 3 || found[newest] != 1 {
+			t.Errorf("pages found = %v, %v", found, err)
+		}
+	})
+}
+
+func TestFailingPageIsSkippedUntilRestart(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, recognizer := newScanService(t, nil)
+		hash := f.uploadScan(t, "2 pages bad")
+		f.recognizeFor(t, 60)
+		if got := fmt.Sprint(recognizer.images); got != "[bad1 bad1 bad2]" {
+			t.Errorf("attempts = %s", got)
+		}
+		f.assertProgress(t, hash, "{[1] 1 false}")
+		restarted, _ := newScanService(t, &f)
+		restarted.assertProgress(t, hash, "{[1] 1 true}")
+	})
+}
+
+func TestStoredScansAreRecognizedOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, _ := newScanService(t, nil)
+		hash := f.uploadScan(t, "2 pages stored")
+		garbage, recognized := textOf(100, "Di6u 1"), textOf(100, "Điều 2")
+		garbage.RendererVersion, recognized.RendererVersion, recognized.Scan = RendererVersion-1, RendererVersion-1, ScanRecognized
+		if err := errors.Join(f.store.PutText(t.Context(), hash, 1, garbage), f.store.PutText(t.Context(), hash, 2, recognized)); err != nil {
+			t.Fatal(err)
+		}
+		upgraded, recognizer := newScanService(t, &f)
+		upgraded.recognizeFor(t, 10)
+		upgraded.assertProgress(t, hash, "{[] 2 false}")
+		if got, err := upgraded.Text(t.Context(), hash, 2); err != nil || got.String() != "Điều 2\n" || fmt.Sprint(recognizer.images) != "[stored1]" {
+			t.Errorf("page 2 = %q, %v; recognised %v", got.String(), err, recognizer.images)
+		}
+	})
+}
+
+func TestReanchorMapIsProvisionalUntilScansAreRecognized(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, _ := newScanService(t, nil)
+		first, rescanned := f.uploadScan(t, "1 pages first"), f.uploadScan(t, "1 pages again")
+		if m, err := f.ReanchorMap(t.Context(), first, rescanned); err != nil || !m.Provisional || m.MapPage(1) != 0 {
+			t.Errorf("before recognition: %+v, %v", m, err)
+		}
+		f.recognizeFor(t, 10)
+		if m, err := f.ReanchorMap(t.Context(), first, rescanned); err != nil || m.Provisional || m.MapPage(1) != 1 {
+			t.Errorf("after recognition: %+v, %v", m, err)
+		}
+	})
+}

@@ -1,0 +1,77 @@
+// Package sandbox confines the outside programs that read uploaded files: LibreOffice, libheif and Tesseract.
+// [Bubblewrap] and [ResourceLimits] return prefixes for a command line, and [Command] prepares it to run.
+package sandbox
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"time"
+)
+
+// IsolationLevels lists the sets of bubblewrap namespace options to try, in order. The first set gives full isolation.
+// The second is a fallback for a server that runs as a systemd service without access to kernel settings.
+var IsolationLevels = [][]string{
+	{"--unshare-all", "--proc", "/proc"},
+	{"--unshare-user", "--unshare-net", "--unshare-ipc", "--unshare-uts", "--ro-bind", "/proc", "/proc"},
+}
+
+// Bubblewrap returns the result of BubblewrapWith for the strongest isolation level that works, or nil.
+func Bubblewrap(dir string) []string {
+	for _, isolation := range IsolationLevels {
+		if bwrap := BubblewrapWith(dir, isolation); bwrap != nil {
+			return bwrap
+		}
+	}
+	return nil
+}
+
+// BubblewrapWith returns a command prefix that exposes only system programs, fonts and dir, with no network. It returns
+// nil if bubblewrap is not installed, or if the isolation level does not work on this system.
+func BubblewrapWith(dir string, isolation []string) []string {
+	path, err := exec.LookPath("bwrap")
+	if err != nil {
+		return nil
+	}
+	bwrap := append([]string{path, "--die-with-parent", "--dev", "/dev", "--tmpfs", "/tmp"}, isolation...)
+	for _, visible := range []string{
+		"/usr", "/bin", "/lib", "/lib64", "/opt", "/etc/alternatives", "/etc/fonts", "/etc/ld.so.cache", "/etc/libreoffice", "/etc/passwd", "/var/lib/libreoffice",
+		"/var/cache/fontconfig",
+	} {
+		bwrap = append(bwrap, "--ro-bind-try", visible, visible)
+	}
+	bwrap = append(bwrap, "--bind", dir, dir, "--chdir", dir)
+	if exec.Command(path, append(bwrap[1:], "true")...).Run() != nil { //nolint:gosec,noctx // exits immediately
+		return nil
+	}
+	return bwrap
+}
+
+// ResourceLimits returns a command prefix that applies options of prlimit, or nil if prlimit is not installed.
+func ResourceLimits(options ...string) []string {
+	path, err := exec.LookPath("prlimit")
+	if err != nil {
+		return nil
+	}
+	return append([]string{path}, options...)
+}
+
+// Command builds a command that runs in dir with Environment(dir, env...). It is killed when ctx is done or the server
+// exits.
+func Command(ctx context.Context, dir string, command []string, env ...string) (*exec.Cmd, error) {
+	cmd := exec.CommandContext(ctx, command[0], command[1:]...) //nolint:gosec // system programs and file names chosen by the server
+	cmd.Dir, cmd.Env = dir, Environment(dir, env...)
+	cmd.WaitDelay = 5 * time.Second
+	return cmd, useProcessGroup(cmd)
+}
+
+// Environment returns a minimal environment without secrets for a program that runs in dir, followed by extra.
+func Environment(dir string, extra ...string) []string {
+	env := []string{"HOME=" + dir, "TMPDIR=" + dir, "LANG=C.UTF-8"}
+	for _, name := range []string{"PATH", "SYSTEMROOT", "TEMP", "TMP"} {
+		if value, ok := os.LookupEnv(name); ok {
+			env = append(env, name+"="+value)
+		}
+	}
+	return append(env, extra...)
+}
