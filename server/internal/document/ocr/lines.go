@@ -186,8 +186,9 @@ func (l *layout) componentsNear(r image.Rectangle) []*component {
 	return l.components[index(r.Min.Y-3*l.letterHeight):index(r.Max.Y)]
 }
 
-// cropMargin is the white space, in pixels, on the left and right of the image of a line.
-const cropMargin = 10
+// cropMargin is the white space, in pixels, on the left and right of the image of a line. Tesseract reads
+// a wider margin as punctuation.
+const cropMargin = 4
 
 // crop returns the image of a line, without the parts of the lines above and below that reach into its box.
 func (l *layout) crop(line *textLine) *image.Gray {

@@ -31,7 +31,7 @@ const (
 
 // Thresholds for Tesseract's confidence, which ranges from 0 to 100.
 const (
-	minLineConfidence    = 45 // a line below it is handwriting, a drawing or noise
+	minLineConfidence    = 33 // a line below it is handwriting, a drawing or noise
 	minUprightConfidence = 75 // text that is sideways or upside down stays below it
 )
 
@@ -101,6 +101,9 @@ func (e *Engine) Recognize(ctx context.Context, size document.Size, render func(
 	if err := e.readLines(ctx, l, l.lines[len(l.sample()):]); err != nil {
 		return nil, err
 	}
+	if err := e.rereadNumbers(ctx, l); err != nil {
+		return nil, err
+	}
 	return l.result(size), nil
 }
 
@@ -150,22 +153,24 @@ func (l *layout) sample() []*textLine { return l.lines[:min(len(l.lines), sample
 
 // readLines sets the words of the given lines.
 func (e *Engine) readLines(ctx context.Context, l *layout, lines []*textLine) error {
-	var images []*image.Gray
-	pixelsLeft := 2 * len(l.image.Pix) // the boxes of a drawing can overlap many times
+	words, err := e.tesseract.read(ctx, l.cropAll(lines), lineOptions)
+	for i := range words {
+		lines[i].words = words[i]
+	}
+	return err
+}
+
+// cropAll returns the images of the first lines, up to twice the area of the page. The boxes in a drawing can overlap
+// many times.
+func (l *layout) cropAll(lines []*textLine) (images []*image.Gray) {
+	pixelsLeft := 2 * len(l.image.Pix)
 	for _, line := range lines {
 		if pixelsLeft -= line.box.Dx() * line.box.Dy(); pixelsLeft < 0 {
 			break
 		}
 		images = append(images, l.crop(line))
 	}
-	if len(images) == 0 {
-		return nil
-	}
-	words, err := e.tesseract.read(ctx, images)
-	for i := range words {
-		lines[i].words = words[i]
-	}
-	return err
+	return images
 }
 
 // meanConfidence returns the mean confidence of the words' letters and digits, and their number.

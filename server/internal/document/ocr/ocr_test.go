@@ -135,6 +135,14 @@ func TestParseTSVSkipsMalformedRows(t *testing.T) {
 	}
 }
 
+func TestIsDoubtfulNumber(t *testing.T) {
+	for content, want := range map[string]bool{"l6": true, "§": true, "25333-77-I": true, "'1.250": true, "1.250,5": false, "II": false, "I.1": false, "1a": false, "-": false} {
+		if got := isDoubtfulNumber(&textLine{words: []word{{text: content, confidence: 90}}}); got != want {
+			t.Errorf("%q: got %v", content, got)
+		}
+	}
+}
+
 func recognize(t *testing.T, e *Engine, page *image.Gray) (document.Text, error) {
 	t.Helper()
 	var encoded bytes.Buffer

@@ -97,17 +97,22 @@ type word struct {
 	confidence  float64 // 0 to 100
 }
 
+// lineOptions make Tesseract read an image as one line. Its other modes crop the line again, and lose stacked accents.
+var lineOptions = []string{"--psm", "13"}
+
 // read returns the words of each image, which must show one line of text.
-func (t tesseract) read(ctx context.Context, lines []*image.Gray) ([][]word, error) {
-	// The other modes crop the line again, and cut off stacked accents.
-	const input, rawLineMode = "lines.tif", "13"
+func (t tesseract) read(ctx context.Context, lines []*image.Gray, options []string) ([][]word, error) {
+	if len(lines) == 0 {
+		return nil, nil
+	}
+	const input = "lines.tif"
 	path := filepath.Join(t.dir, input)
 	defer func() { _ = os.Remove(path) }() // the next startup removes a leftover
 	if err := os.WriteFile(path, encodeTIFF(lines), 0o600); err != nil {
 		return nil, err
 	}
-	output, err := t.run(ctx, true, input, "stdout", "-l", "vie", "--psm", rawLineMode, "--dpi", strconv.Itoa(dotsPerInch),
-		"-c", "tessedit_create_tsv=1", "-c", "tessedit_do_invert=0")
+	args := []string{input, "stdout", "-l", "vie", "--dpi", strconv.Itoa(dotsPerInch), "-c", "tessedit_create_tsv=1", "-c", "tessedit_do_invert=0"}
+	output, err := t.run(ctx, true, append(args, options...)...)
 	return parseTSV(output, len(lines)), err
 }
 
@@ -126,6 +131,9 @@ func parseTSV(output string, pages int) [][]word {
 		}
 		content, ok := text.CleanLine(text.RepairLetters(norm.NFC.String(fields[textColumn])), 1, maxWordRunes)
 		if page := int(number(pageColumn)); ok && page >= 1 && page <= pages {
+			if content == "~" { // a dash at the start of a line
+				content = "-"
+			}
 			left := int(number(leftColumn))
 			out[page-1] = append(out[page-1], word{content, left, left + int(number(widthColumn)), number(confidenceColumn)})
 		}
