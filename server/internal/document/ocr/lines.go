@@ -186,15 +186,16 @@ func (l *layout) componentsNear(r image.Rectangle) []*component {
 	return l.components[index(r.Min.Y-3*l.letterHeight):index(r.Max.Y)]
 }
 
-// cropMargin is the white space, in pixels, on the left and right of the image of a line. Tesseract reads
-// a wider margin as punctuation.
-const cropMargin = 4
+// cropBox returns the line's box with a white margin. With a smaller margin, Tesseract loses accents and first letters.
+// It reads a wider one as punctuation.
+func (t *textLine) cropBox() image.Rectangle {
+	margin := image.Pt(t.capHeight/4+1, t.capHeight/3+1)
+	return image.Rectangle{Min: t.box.Min.Sub(margin), Max: t.box.Max.Add(margin)}
+}
 
 // crop returns the image of a line, without the parts of the lines above and below that reach into its box.
 func (l *layout) crop(line *textLine) *image.Gray {
-	margin := line.capHeight/3 + 1 // Tesseract misreads more accents with less or much more
-	origin := line.box.Min.Sub(image.Pt(cropMargin, margin))
-	out := newWhiteImage(line.box.Dx()+2*cropMargin, line.box.Dy()+2*margin)
+	origin, out := line.cropBox().Min, newWhiteImage(line.cropBox().Dx(), line.cropBox().Dy())
 	r := line.box.Inset(-1).Intersect(l.image.Rect)
 	for y := r.Min.Y; y < r.Max.Y; y++ {
 		copy(rowOf(out, y-origin.Y)[r.Min.X-origin.X:], rowOf(l.image, y)[r.Min.X:r.Max.X])

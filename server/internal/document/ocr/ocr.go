@@ -224,7 +224,7 @@ func medianStrokeWidth(lines []*textLine) float64 {
 func (l *layout) boxOnPage(line *textLine, w word, size document.Size) document.Box {
 	left, top, right, bottom := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
 	for _, x := range []int{w.left, w.right} {
-		x = line.box.Min.X + min(max(x-cropMargin, 0), line.box.Dx())
+		x = min(max(line.cropBox().Min.X+x, line.box.Min.X), line.box.Max.X)
 		for _, y := range []int{line.baseline - line.capHeight*13/10, line.baseline + line.capHeight*3/10} {
 			sourceX, sourceY := l.rotation.toSource(float64(x), float64(y))
 			pageX := min(max(sourceX/float64(l.rotation.source.X), 0), 1) * float64(size.W)
