@@ -90,6 +90,7 @@ func (b *benchmark) run(ctx context.Context, pages int, seed uint64, folder stri
 	if b.engine, err = ocr.Open(filepath.Join(b.dir, "ocr"), slog.Default()); err != nil || !b.engine.IsAvailable() {
 		return errors.Join(err, errors.New("cannot run Tesseract"))
 	}
+	b.engine.UseNormalPriority()
 	sets, err := loadScans(ctx, b.dir, pages, seed, folder)
 	if err != nil {
 		return err

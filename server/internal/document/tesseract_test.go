@@ -44,6 +44,7 @@ func TestTesseractReadsScanInEveryOrientation(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = pool.Close() }()
+	engine.UseNormalPriority()
 	file, size := filepath.Join("testdata", "scan-read-as-english.pdf"), document.Size{W: 595, H: 842}
 	var want document.Box // of the first word
 	for turns := range 4 {

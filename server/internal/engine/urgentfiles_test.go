@@ -11,7 +11,7 @@ func TestUrgentFilesStartWithTheCurrentItem(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		for id, startsIn := range map[string]time.Duration{"c": 48 * time.Hour, "d": time.Hour, "e": -72 * time.Hour} {
 			fx.files[fakeHash(id)] = fx.files[fakeHash("a")]
-			fx.mustSubmit("desk", id, meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now().Add(startsIn)}})
+			fx.mustSubmit("desk", id, meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now().Add(startsIn), Ends: time.Now().Add(startsIn + time.Hour)}})
 			fx.mustSubmit("desk", id, meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}})
 			fx.mustSubmit("desk", id, meeting.AttachDocument{Item: "i1", Document: "d1", Hash: fakeHash(id), Name: "a.pdf"})
 		}

@@ -61,6 +61,9 @@ func Open(dir string, log *slog.Logger) (*Engine, error) {
 	return e, nil
 }
 
+// UseNormalPriority is for benchmarks and tests, which would hardly advance on a busy machine. Call it before Recognize.
+func (e *Engine) UseNormalPriority() { e.tesseract.lowPriority = false }
+
 // IsAvailable reports whether Tesseract and its Vietnamese data are installed.
 func (e *Engine) IsAvailable() bool { return e.tesseract.HasVietnamese }
 

@@ -167,6 +167,7 @@ func TestNumbersOfSkewedTableAreRead(t *testing.T) {
 	if !e.IsAvailable() {
 		prereq.SkipOrFailIfMissing(t, errors.New("tesseract-ocr-vie"))
 	}
+	e.UseNormalPriority()
 	page, cells := skewedTable(t, 2)
 	if got, err := recognize(t, e, page); err != nil || fmt.Sprint(got.WordTexts()) != fmt.Sprint(cells) {
 		t.Errorf("got %v, %v, want %v", got.WordTexts(), err, cells)
@@ -195,7 +196,7 @@ func TestProgramIsConfinedAndHasLowPriority(t *testing.T) {
 	}
 	t.Setenv("PHONGHOP_SECRET", "variable")
 	e.tesseract.path = "/bin/sh"
-	got, err := e.tesseract.run(t.Context(), true, "-c", "cat "+secret+"; echo $PHONGHOP_SECRET $OMP_THREAD_LIMIT $(nice) $(ulimit -t)")
+	got, err := e.tesseract.run(t.Context(), "-c", "cat "+secret+"; echo $PHONGHOP_SECRET $OMP_THREAD_LIMIT $(nice) $(ulimit -t)")
 	if want := "1 19 120\n"; err != nil || got != want {
 		t.Errorf("got %q, %v, want %q", got, err, want)
 	}

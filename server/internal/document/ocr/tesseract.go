@@ -41,8 +41,9 @@ type Capabilities struct {
 
 // tesseract runs the program of that name.
 type tesseract struct {
-	path, dir string
-	prefix    []string // the commands that confine it
+	path, dir   string
+	prefix      []string // the commands that confine it
+	lowPriority bool
 	Capabilities
 }
 
@@ -60,9 +61,10 @@ func findTesseract(dir string) tesseract {
 			bwrap := sandbox.Bubblewrap(dir)
 			t := tesseract{path: path, dir: dir, prefix: slices.Concat(bwrap, sandbox.ResourceLimits(resourceLimits...))}
 			ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-			languages, _ := t.run(ctx, false, "--list-langs") // a broken installation lists none
+			languages, _ := t.run(ctx, "--list-langs") // a broken installation lists none
 			cancel()
 			t.Capabilities = Capabilities{Tesseract: true, HasVietnamese: slices.Contains(strings.Fields(languages), "vie"), HasSandbox: bwrap != nil}
+			t.lowPriority = true // not before, because the server waits for the list
 			return t
 		}
 	}
@@ -70,7 +72,7 @@ func findTesseract(dir string) tesseract {
 }
 
 // run runs Tesseract and returns its standard output.
-func (t tesseract) run(ctx context.Context, lowPriority bool, args ...string) (string, error) {
+func (t tesseract) run(ctx context.Context, args ...string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, runTimeout)
 	defer cancel()
 	command := slices.Concat(t.prefix, []string{t.path}, args)
@@ -79,12 +81,13 @@ func (t tesseract) run(ctx context.Context, lowPriority bool, args ...string) (s
 	if err != nil {
 		return "", err
 	}
-	if lowPriority {
-		sandbox.LowerPriority(cmd)
+	run := (*exec.Cmd).Run
+	if t.lowPriority {
+		run = sandbox.RunAtLowPriority
 	}
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
-	if err := cmd.Run(); err != nil {
+	if err := run(cmd); err != nil {
 		return "", fmt.Errorf("run Tesseract: %w: %s", err, stderr.Bytes()[max(stderr.Len()-300, 0):])
 	}
 	return stdout.String(), nil
@@ -112,7 +115,7 @@ func (t tesseract) read(ctx context.Context, lines []*image.Gray, options []stri
 		return nil, err
 	}
 	args := []string{input, "stdout", "-l", "vie", "--dpi", strconv.Itoa(dotsPerInch), "-c", "tessedit_create_tsv=1", "-c", "tessedit_do_invert=0"}
-	output, err := t.run(ctx, true, append(args, options...)...)
+	output, err := t.run(ctx, append(args, options...)...)
 	return parseTSV(output, len(lines)), err
 }
 

@@ -22,9 +22,10 @@ func useProcessGroup(cmd *exec.Cmd) error {
 	return err
 }
 
-// LowerPriority makes a command from Command use only the CPU time that other processes leave.
-func LowerPriority(cmd *exec.Cmd) {
+// RunAtLowPriority runs a command from Command with only the CPU time that other processes leave.
+func RunAtLowPriority(cmd *exec.Cmd) error {
 	if path, err := exec.LookPath("nice"); err == nil {
 		cmd.Path, cmd.Args = path, append([]string{path, "-n", "19"}, cmd.Args...)
 	}
+	return cmd.Run()
 }
