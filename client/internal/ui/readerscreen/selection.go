@@ -47,8 +47,11 @@ func (w *textLayer) selectionBar() fyne.CanvasObject {
 	if !r.doc.AllowsCopyingText() {
 		return widget.Column(4, widget.NewText(i18n.T("reader.no_copy"), widget.StyleSecondary), bar.NewGrid(cellWidth, buttons...))
 	}
-	if w.text.Recognized {
-		return widget.Column(4, widget.NewText(i18n.T("reader.machine_read"), widget.StyleSecondary), bar.NewGrid(cellWidth, buttons...))
+	if notice := i18n.T("reader.machine_read"); w.text.Recognized {
+		if r.isTinyWindow {
+			notice = i18n.T("search.machine_read")
+		}
+		return widget.Column(4, widget.NewText(notice, widget.StyleSecondary), bar.NewGrid(cellWidth, buttons...))
 	}
 	return bar.NewGrid(cellWidth, buttons...)
 }
