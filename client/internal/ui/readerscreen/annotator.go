@@ -17,7 +17,6 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/ui/inkview"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/ink"
