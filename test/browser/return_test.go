@@ -19,8 +19,15 @@ func (b *browserTab) waitForAddress(want string) {
 	b.waitFor("the address is #"+strings.ReplaceAll(want, "/", " "), func() bool { return eval[string](b, `location.hash.slice(1)`) == want })
 }
 
+// watchPDFWorkerScript sets window.pdfWorkerStarted when the worker has loaded pdfium and the fonts.
+const watchPDFWorkerScript = `window.Worker = new Proxy(Worker, {construct(real, [url]) {
+	const worker = new real(url);
+	worker.addEventListener("message", e => { window.pdfWorkerStarted ||= e.data?.supported });
+	return worker;
+}})`
+
 // A delegate passes the certificate warning by hand and opens a bookmark on a shared device. After closing the browser,
-// the delegate returns and downloads neither the client nor the documents again.
+// the delegate returns and downloads neither the client, nor pdfium and its fonts, nor the documents again.
 func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
@@ -33,6 +40,7 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 		ctx, end := launchWithProfile(t, chromiumPath(t), profile, wasmBaselineCompilerFlags...)
 		t.Cleanup(end)
 		b = newTab(t, ctx, portraitTablet)
+		b.addInitScript(watchPDFWorkerScript)
 		_ = chromedp.Do(b.ctx, chromedp.Navigate(h.proxyURL+"/#"+document+"4")) // fails with the certificate warning
 		b.waitFor("the warning is passed", func() bool {
 			return eval[bool](b, `(document.getElementById("proceed-link")?.click(), !!document.getElementById("boot"))`)
@@ -40,6 +48,7 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 		b.waitForClient()
 		b.signIn(h.personWithRole("delegate"))
 		b.waitForPage(pages, 4)
+		b.waitUntilPresentedDocumentIsCached()                                        // which needs pdfium
 		for before := -1.0; b.receivedBytes() != before; b.waitStableThreeSeconds() { // until the downloads have ended
 			before = b.receivedBytes()
 		}
@@ -47,7 +56,7 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 	}
 
 	b, closeBrowser := visit()
-	first := b.receivedBytes()
+	first := h.proxy.bytesToClients.Load() // unlike the tab, the proxy also sees the worker's downloads
 	b.pressKeys(kb.ArrowRight)
 	b.waitForAddress(document + "5")
 	b.goBack()
@@ -67,9 +76,12 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 	b.assertNoConsoleErrors()
 	closeBrowser()
 
+	h.proxy.bytesToClients.Store(0)
 	b, _ = visit()
-	t.Logf("first visit %.2f MB, return %.2f MB", first/1e6, b.receivedBytes()/1e6)
-	if b.receivedBytes() > first/20 {
+	b.waitFor("the PDF worker has started", func() bool { return eval[bool](b, `!!window.pdfWorkerStarted`) })
+	second := h.proxy.bytesToClients.Load()
+	t.Logf("first visit %d bytes, return %d bytes", first, second)
+	if second > first/20 {
 		t.Error("the return downloads more than a twentieth of the first visit")
 	}
 	b.assertNoConsoleErrors()
