@@ -112,6 +112,9 @@ func (svc *Service) EligibleVoters(meetingID string, item meeting.ItemID) Eligib
 }
 
 func (c meetingContext) eligibleVoters(item meeting.ItemID) (out EligibleVoters) {
+	if c.State.Phase == meeting.Draft { // only secretaries see a draft, but the vote takes place after it is published
+		c.State.Phase = meeting.Published
+	}
 	var all []meeting.PersonID
 	for who, p := range c.State.People {
 		if !p.HasRole(meeting.Projector) && c.State.MaySeeItem(who, item) {
