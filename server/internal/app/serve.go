@@ -1,7 +1,6 @@
 package app
 
 import (
-	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -118,9 +117,8 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	}, func() float64 { return float64(dataDir.Stats.CommittedEvents.Load()) }))
 	dataDir.setUpMaintenance(reg, options.Backups)
 	s.registerCertificateMetrics(reg)
-	from := options.MailFrom
-	from.Name = cmp.Or(from.Name, dataDir.Registry.Roster().State().Name)
-	s.mail = mailqueue.New(mailqueue.Config{Store: dataDir.Mail, KV: dataDir.KV, Fixed: options.MailServer, From: from, Now: time.Now, Log: options.Log})
+	roomName := func() string { return dataDir.Registry.Roster().State().Name }
+	s.mail = mailqueue.New(mailqueue.Config{Store: dataDir.Mail, KV: dataDir.KV, Fixed: options.MailServer, From: options.MailFrom, RoomName: roomName, Now: time.Now, Log: options.Log})
 	if err := s.mail.LoadSettings(ctx); err != nil {
 		return nil, err
 	}

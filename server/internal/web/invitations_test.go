@@ -271,3 +271,26 @@ func TestBookingsAreForThoseWhoPrepareMeetings(t *testing.T) { // [H14b]
 		t.Errorf("after cancelling: %+v", got)
 	}
 }
+
+func TestInvitationToCancelledMeetingIsNotGenerated(t *testing.T) { // [C38]
+	f := newPublishedFixture(t)
+	f.secretary.runCommand(testMeetingID, meeting.Cancel{Reason: "Bão"})
+	path := "/v1/meetings/" + testMeetingID + "/papers/invitation"
+	f.secretary.expectError("GET", path+".docx", nil, http.StatusConflict, string(meeting.BadState))
+	f.delegate.expectError("GET", path+".pdf", nil, http.StatusConflict, string(meeting.BadState))
+}
+
+func TestQueuedIssuedInvitationIsDroppedWhenTheScheduleChanges(t *testing.T) { // [O8]
+	for _, change := range []meeting.Command{meeting.Cancel{Reason: "Bão"}, meeting.Reschedule{Reason: "Bão"}} {
+		f := newPublishedFixture(t)
+		f.setAddresses()
+		f.room.SMTPServer.Set(func(s *smtptest.Server) { s.RefusesConnections = true })
+		f.issue(invitationRef, 1)
+		f.secretary.runCommand(testMeetingID, change)
+		f.secretary.callJSON("POST", invitationsPath, protocol.SendInvitations{ID: "s1"}, nil)
+		pending, err := f.room.Services().Mail.ListPending(t.Context())
+		if err != nil || len(pending) != 1 || pending[0].ID != "s1" {
+			t.Errorf("%s: %d mailings are queued, want only the notice; %v", change.Kind(), len(pending), err)
+		}
+	}
+}

@@ -123,3 +123,71 @@ func TestGuestWhoGetsFloorIsPresent(t *testing.T) { // [C23]
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
 	wantGuestHistory(t, w, "alpha", invitedPerson, attendance.Present, attendance.Left)
 }
+
+func TestInvitationToCancelledMeetingTakesNoFurtherStep(t *testing.T) { // [C38]
+	ref := meeting.OfficialRef{Type: official.Invitation}
+	for _, step := range []official.Step{official.StepApprove, official.StepNumber, official.StepIssue, official.StepRead} {
+		w := newPublishedMeeting(t)
+		who := secretary
+		for range 20 {
+			if who = secretary; !w.state.NextOfficialStep(who, ref, w.now).NeedsAction() {
+				who = chair
+			}
+			next := w.state.NextOfficialStep(who, ref, w.now)
+			if next == step {
+				break
+			}
+			w.mustDoTrusted(t, who, w.officialCommandFor(who, ref, next))
+		}
+		w.mustDo(t, secretary, meeting.Cancel{Reason: "Bão"})
+		if got := w.state.NextOfficialStep(who, ref, w.now); got != official.StepNone {
+			t.Errorf("before %s: the next step is %s", step, got)
+		}
+		if step == official.StepRead {
+			continue
+		}
+		if _, err := w.doTrusted(who, w.officialCommandFor(who, ref, step)); refusalCode(err) != meeting.BadState {
+			t.Errorf("%s: %v", step, err)
+		}
+	}
+}
+
+func TestRescheduleDropsCheckInsForTheOldTime(t *testing.T) { // [C39]
+	for name, c := range map[string]struct {
+		starts time.Time
+		stays  bool
+	}{"an hour later": {meetingStartTime.Add(time.Hour), true}, "next week": {meetingStartTime.AddDate(0, 0, 7), false}, "no date": {}} {
+		w := newPublishedMeeting(t)
+		w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime, Place: "Hội trường", Reason: "Sửa phòng"})
+		w.mustDo(t, member, meeting.RecordPresence{As: attendance.Present})
+		w.mustDo(t, secretary, meeting.Reschedule{Starts: c.starts, Reason: "Thiếu thành viên"})
+		if got := len(w.state.Attendance[member]) > 0; got != c.stays {
+			t.Errorf("%s: still checked in = %t", name, got)
+		}
+		if c.stays || c.starts.IsZero() {
+			continue
+		}
+		w.now = c.starts
+		w.mustDo(t, member, meeting.RecordPresence{As: attendance.Present})
+		w.mustDo(t, chair, meeting.OpenSitting{})
+		if got := w.state.Attendance[member]; len(got) != 1 || got[0].At.Before(c.starts) {
+			t.Errorf("%s: attendance = %+v", name, got)
+		}
+	}
+}
+
+func TestNewDateAfterPostponementMovesAwaitedSubmissions(t *testing.T) { // [C39]
+	for name, c := range map[string]struct{ dueMeanwhile, want string }{"unchanged": {"", "2026-12-04"}, "set meanwhile": {"2026-12-02", "2026-12-02"}} {
+		w := newPublishedMeeting(t)
+		w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 7), Reason: "Bão"})
+		w.mustDo(t, secretary, meeting.RequestSubmission{Item: "gamma", From: member, Due: "2026-11-27"})
+		w.mustDo(t, secretary, meeting.Reschedule{Reason: "Bão"})
+		if c.dueMeanwhile != "" {
+			w.mustDo(t, secretary, meeting.RequestSubmission{Item: "gamma", From: member, Due: c.dueMeanwhile})
+		}
+		w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 14), Reason: "Hết bão"})
+		if got := w.state.Secretariat["gamma"].SubmissionRequest.Due; got != c.want {
+			t.Errorf("%s: due %s, want %s", name, got, c.want)
+		}
+	}
+}

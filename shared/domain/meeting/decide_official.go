@@ -71,6 +71,8 @@ func (d *decision) decideOfficialCommand(c officialCommand) error {
 		return newRefusal(NotFound, "paper")
 	case !c.isAllowedFor(o.viewer):
 		return newRefusal(NotAllowed, c.Kind())
+	case d.state.IsCancelled(): // commands from HTTP handlers do not pass checkPreconditions
+		return newRefusal(BadState, "cancelled")
 	}
 	if _, submits := c.(SubmitOfficial); o.version.Version == 0 && (!submits || number != 1) {
 		return newRefusal(NotFound, "version")

@@ -182,6 +182,9 @@ func (s State) AcceptsOfficialSubmission(kind official.Kind) bool {
 
 // NextOfficialStep returns what a person should do next with a document.
 func (s State) NextOfficialStep(who PersonID, ref OfficialRef, now time.Time) official.Step {
+	if s.IsCancelled() {
+		return official.StepNone
+	}
 	doc, viewer := s.OfficialDocument(ref), s.OfficialViewer(who, ref)
 	if !s.AcceptsOfficialSubmission(ref.Type) { // too early, or an invitation to a meeting that is over
 		viewer = official.Viewer{IsReader: viewer.IsReader}

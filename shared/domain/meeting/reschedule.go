@@ -10,7 +10,7 @@ import (
 
 // Reschedule changes the time or venue of a published or adjourned meeting, and gives the participants a reason. Only
 // the meeting's secretaries may send it. A new start withdraws the replies to the invitation, and moves the deadlines
-// of the documents that are still awaited by the same number of days.
+// of the documents that are still awaited by the same number of days. Check-ins for the old time are dropped.
 type Reschedule struct {
 	Place  string    `json:"place,omitempty"`
 	Starts time.Time `json:"starts,omitzero"` // zero postpones the meeting until further notice
@@ -65,19 +65,27 @@ func (d *decision) describe(desc Description, reason string) error {
 	for _, who := range slices.Sorted(maps.Keys(d.state.RSVPs)) {
 		d.emit("", RSVPGiven{Person: who})
 	}
-	d.moveSubmissionDeadlines(d.state.Starts, desc.Starts)
+	d.moveSubmissionDeadlines(desc.Starts)
 	return nil
 }
 
 // moveSubmissionDeadlines moves the deadline of each awaited submission by as many days as the meeting moved, but not
-// into the past. An overdue deadline stays if the meeting is brought forward.
-func (d *decision) moveSubmissionDeadlines(oldStart, newStart time.Time) {
+// into the past. An overdue deadline stays if the meeting is brought forward. After a postponement without a date, the
+// days count from the last date, and deadlines that were set meanwhile stay.
+func (d *decision) moveSubmissionDeadlines(newStart time.Time) {
+	oldStart, wasPostponed := d.state.Starts, d.state.Starts.IsZero()
+	if wasPostponed {
+		oldStart = d.state.Rescheduled.Starts
+	}
 	if oldStart.IsZero() || newStart.IsZero() {
 		return
 	}
 	shift, today := dateInVietnam(newStart).Sub(dateInVietnam(oldStart)), dateInVietnam(d.now)
 	for _, id := range d.state.Agenda {
 		request := d.state.Secretariat[id].SubmissionRequest
+		if wasPostponed && request.At.After(d.state.Rescheduled.At) {
+			continue
+		}
 		due, err := time.Parse(time.DateOnly, request.Due)
 		if err != nil || !d.state.AwaitsSubmission(id) || shift == 0 || shift < 0 && !due.After(today) {
 			continue
@@ -96,10 +104,17 @@ func dateInVietnam(t time.Time) time.Time {
 }
 
 // applyNewDescription replaces the meeting's description. If the time or venue of a published meeting changes, it also
-// stores the previous values in Rescheduled, so that invitees can see the change.
+// stores the previous values in Rescheduled, so that invitees can see the change. It drops check-ins that are too
+// early for the new start, because those people would otherwise appear as present and could not check in again.
 func (s State) applyNewDescription(b Described, at time.Time) State {
 	if old := s.Description; s.Exists() && s.Phase != Draft && !old.hasSameSchedule(b.Description) {
 		s.Rescheduled = RescheduleRecord{At: at, Starts: old.Starts, Ends: old.Ends, Place: old.Place, Reason: b.Reason}
+	}
+	if b.Reason != "" && !b.Starts.Equal(s.Starts) { // events without a reason may be old, and must replay as before
+		s.Attendance = s.recentAttendance(b.Starts)
+		if b.Starts.IsZero() {
+			s.Attendance = nil
+		}
 	}
 	s.Description = b.Description
 	return s

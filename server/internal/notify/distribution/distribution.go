@@ -53,8 +53,9 @@ func (s Service) Run(ctx context.Context) {
 	}
 }
 
-// QueueIssued queues the e-mails of recently issued documents that have not been queued yet. It only logs failures,
-// because Run tries again.
+// QueueIssued queues the e-mails of recently issued documents that have not been queued yet. It drops the unsent
+// e-mails of an invitation if the meeting has since been cancelled or moved. It only logs failures, because Run tries
+// again.
 func (s Service) QueueIssued(ctx context.Context) {
 	if !s.Mail.Enabled() {
 		return
@@ -73,7 +74,9 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 	out := mailqueue.Mailing{MeetingID: fmt.Sprintf("official-%x", sum[:16])}
 	out.ID = fmt.Sprint(out.MeetingID, "-", issued.Version)
 	queued, err := s.Mail.Store.Deliveries(ctx, out.MeetingID)
-	if err != nil || slices.ContainsFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID == out.ID }) {
+	wasQueued := slices.ContainsFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID == out.ID })
+	unsent := slices.DeleteFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID != out.ID || d.State != mailqueue.Pending })
+	if err != nil || wasQueued && len(unsent) == 0 {
 		return err
 	}
 	state, err := s.Registry.UnfilteredState(ctx, issued.Meeting)
@@ -82,6 +85,12 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 	}
 	version, _ := state.OfficialDocument(issued.OfficialRef).Version(issued.Version)
 	v := meeting.OfficialVersion{Ref: issued.OfficialRef, Version: version}
+	if v.Ref.Type == official.Invitation && (state.IsCancelled() || state.Rescheduled.At.After(v.Issued.At)) {
+		return s.drop(ctx, unsent)
+	}
+	if wasQueued {
+		return nil
+	}
 	out.QueuedAt, out.Expires = s.Mail.Now(), v.Issued.At.Add(deliveryPeriod)
 	if out.Emails, err = s.emails(ctx, state, v); err != nil {
 		return err
@@ -96,6 +105,17 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 		}
 	}
 	return s.Mail.Send(ctx, out)
+}
+
+// drop removes unsent e-mails from the queue.
+func (s Service) drop(ctx context.Context, unsent []mailqueue.Delivery) error {
+	for _, d := range unsent {
+		d.State, d.At = mailqueue.Replaced, s.Mail.Now()
+		if err := s.Mail.Store.SaveOutcome(ctx, d); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // isAttached is false for the minutes of a restricted item, because e-mail passes through external servers.

@@ -29,11 +29,13 @@ func (all Copies) With(inv Invitation, form string, person roster.PersonID) Copi
 	return append(all, Copy{Form: form, Person: person, At: inv.At, Revision: revision.inForm(form)})
 }
 
-// Latest returns the revision with the highest sequence number among the copies and lastEmailed.
+// Latest returns the revision with the highest sequence number among the copies and lastEmailed. Among equals, it
+// prefers one that has the agenda, so that Next notices a change of the agenda.
 func (all Copies) Latest(lastEmailed Revision) Revision {
 	latest := lastEmailed
 	for _, c := range all {
-		if c.Revision.Sequence > latest.Sequence {
+		addsAgenda := c.Revision.Sequence == latest.Sequence && latest.Agenda == "" && c.Revision.Agenda != ""
+		if c.Revision.Sequence > latest.Sequence || addsAgenda {
 			latest = c.Revision
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 	"phonghop/test/prereq"
 )
 
@@ -189,5 +190,17 @@ CANCEL m@phonghop 8 CANCELLED 2026-12-08 mailto:noreply@phonghop.invalid None
 `
 	if got := strings.ReplaceAll(string(out), " mailto:vanphong@hailam.gov.vn mailto:moi@hailam.gov.vn", ""); err != nil || got != want {
 		t.Errorf("%v:\n%s", err, out)
+	}
+}
+
+func TestSequenceGrowsWithAgendaAfterTextCopy(t *testing.T) {
+	f := &sendingFixture{t: t, state: sampleMeeting()}
+	var copies Copies
+	for _, form := range []string{protocol.InvitationAsText, protocol.InvitationAsCalendar} {
+		copies = copies.With(newInvitation(f.state, copies.Latest(Revision{})), form, "")
+	}
+	f.changeItem("a", func(i *meeting.AgendaItem) { i.Details.Title = "Khác" })
+	if held, got := copies[1].Revision, copies.Latest(Revision{}).Next(f.state, false); got.Sequence <= held.Sequence {
+		t.Errorf("sequence %d after %d", got.Sequence, held.Sequence)
 	}
 }

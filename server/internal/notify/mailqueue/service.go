@@ -50,8 +50,10 @@ type Config struct {
 	// Fixed is the mail server from the server's configuration, or nil. From has an address only if Fixed is set.
 	Fixed *SMTP
 	From  mail.Address
-	Now   func() time.Time
-	Log   *slog.Logger
+	// RoomName returns the sender's name if From has none. It may be nil.
+	RoomName func() string
+	Now      func() time.Time
+	Log      *slog.Logger
 }
 
 // Service sends the e-mails in its store. After a crash or a broken connection, the service may not know whether the

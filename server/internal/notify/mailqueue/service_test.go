@@ -387,3 +387,12 @@ func TestEmailIsReplacedWhileQueueIsBeingSent(t *testing.T) {
 		fx.wantRecipients(address(0), address(0), address(1))
 	})
 }
+
+func TestSenderHasCurrentRoomName(t *testing.T) {
+	name := ""
+	s := mailqueue.New(mailqueue.Config{RoomName: func() string { return name }})
+	name = "UBND xã Hải Lâm" // the room is set up after the server has started
+	if got := s.Sender().Name; got != name {
+		t.Errorf("sender name = %q", got)
+	}
+}

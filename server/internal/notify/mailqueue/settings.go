@@ -159,7 +159,11 @@ func (s *Service) Enabled() bool { return s.mailServer() != nil }
 
 // Sender returns the From address of all e-mails.
 func (s *Service) Sender() mail.Address {
-	return mail.Address{Name: s.From.Name, Address: cmp.Or(s.From.Address, s.savedSettings().From)}
+	from := mail.Address{Name: s.From.Name, Address: cmp.Or(s.From.Address, s.savedSettings().From)}
+	if from.Name == "" && s.RoomName != nil {
+		from.Name = s.RoomName()
+	}
+	return from
 }
 
 // Check asks the mail server whether it would accept an e-mail to the sender's own address, and sends nothing. It returns

@@ -8,6 +8,7 @@ import (
 
 	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/invite"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/store/kvstore"
@@ -169,6 +170,8 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 	case slices.ContainsFunc(inv.emails, func(email mailqueue.Delivery) bool { return email.MailingID == body.ID }):
 		return http.StatusOK, h.toProtocolInvitations(inv), nil // a retry of the same request
 	}
+	// An issued invitation with the old schedule must not arrive after this mailing.
+	distribution.Service{Registry: h.Registry, Documents: h.Documents, Mail: h.Mail}.QueueIssued(r.Context())
 	if body.Withdraw {
 		inv.Revision = inv.Previous.Next(inv.State, true)
 	}

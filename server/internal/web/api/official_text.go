@@ -96,6 +96,9 @@ func (h *ReportHandler) issuedInvitation(r *http.Request, caller httpx.Caller) (
 // serveInvitationToInvitee sends the generated invitation to a participant who does not prepare the meeting. It
 // contains only what every participant can read in the meeting's stream, and the secretary's edits.
 func (h *ReportHandler) serveInvitationToInvitee(w http.ResponseWriter, r *http.Request, state meeting.State) error {
+	if state.IsCancelled() {
+		return errMeetingCancelled
+	}
 	data := h.toMeetingReportData(record.BuildPlannedMeeting(state))
 	invitation, err := data.Invitation()
 	if err != nil {

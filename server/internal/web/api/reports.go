@@ -122,6 +122,9 @@ func (h *ReportHandler) acquireRenderSlot(r *http.Request) (release func(), err 
 	}
 }
 
+// errMeetingCancelled refuses to generate an invitation to a meeting that will not be held.
+var errMeetingCancelled = httpx.NewError(http.StatusConflict, string(meeting.BadState), "cancelled")
+
 // serveMeetingReport sends a generated meeting document. The formats are PDF, standard DOCX, and DOCX filled into the
 // room's custom template.
 func (h *ReportHandler) serveMeetingReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
@@ -141,6 +144,9 @@ func (h *ReportHandler) serveMeetingReport(w http.ResponseWriter, r *http.Reques
 	requested, err := h.buildReport(r, caller, kind)
 	if err != nil {
 		return 0, nil, err
+	}
+	if requested.meetingState.IsCancelled() {
+		return 0, nil, errMeetingCancelled
 	}
 	edits, _, err := h.splitEditsByVisibility(r, requested)
 	if err != nil {
