@@ -335,7 +335,6 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 		"github.com/tetratelabs/wazero":   {"server/internal/document/pdf"},
 		"github.com/pdfcpu/pdfcpu":        {"server/internal/document/annotate", "server/internal/document/signature", "server/internal/document/pades", "server/internal/document/pdffont"},
 		"github.com/ebitengine/purego":    {"client/internal/platform/signkey"},
-		"github.com/ncruces/zenity":       {"client/internal/platform/osfile"},
 		"github.com/arran4/golang-ical":   {"server/internal/notify/invite"},
 		"github.com/wneessen/go-mail":     {"server/internal/notify/mailqueue"},
 		"github.com/grandcat/zeroconf":    {"shared/discovery"},

@@ -3,62 +3,22 @@
 package osfile
 
 import (
-	"errors"
 	"os"
 	"path/filepath"
-	"runtime"
 	"sync"
 	"time"
-
-	"github.com/ncruces/zenity"
 )
 
-// HasDialogs reports whether Dialog.Show can work. Linux needs one of the programs zenity, qarma and matedialog.
-func HasDialogs() bool { return os.Getenv(BuiltinDialogEnvVar) == "" && zenity.IsAvailable() }
+// HasDialogs reports whether Dialog.Show can work. Linux needs the program zenity.
+func HasDialogs() bool { return os.Getenv(BuiltinDialogEnvVar) == "" && canShowDialogs() }
 
 // Show blocks until the user closes the dialog, and returns at least one path or an error, such as ErrCancelled.
-func (d Dialog) Show() (paths []string, err error) {
-	var path string
-	switch options := d.options(); d.Kind {
-	case OpenMany:
-		paths, err = zenity.SelectFileMultiple(options...)
-	case Save:
-		path, err = zenity.SelectFileSave(append(options, zenity.ConfirmOverwrite())...)
-	case Folder:
-		path, err = zenity.SelectFile(append(options, zenity.Directory())...)
-	default:
-		path, err = zenity.SelectFile(options...)
-	}
-	if path != "" {
-		paths = []string{path}
-	}
-	if errors.Is(err, zenity.ErrCanceled) || err == nil && len(paths) == 0 {
+func (d Dialog) Show() ([]string, error) {
+	paths, err := d.show()
+	if err == nil && len(paths) == 0 {
 		return nil, ErrCancelled
 	}
 	return paths, err
-}
-
-func (d Dialog) options() []zenity.Option {
-	start := d.Name
-	if d.Folder != "" { // without a name, the trailing separator marks a folder
-		start = filepath.Clean(d.Folder) + string(filepath.Separator) + d.Name
-	}
-	options := []zenity.Option{zenity.Title(d.Title), zenity.Filename(start)}
-	if len(d.Extensions) > 0 {
-		filter := zenity.FileFilter{Name: d.FilterName, CaseFold: true}
-		for _, extension := range d.Extensions {
-			filter.Patterns = append(filter.Patterns, "*"+extension)
-		}
-		options = append(options, filter)
-	}
-	switch {
-	case d.Parent == 0:
-	case runtime.GOOS == "windows":
-		options = append(options, zenity.Attach(d.Parent))
-	default:
-		options = append(options, zenity.Attach(int(d.Parent)), zenity.Modal()) //nolint:gosec // X11 window IDs have 29 bits
-	}
-	return options
 }
 
 // printFileLifetime is how long another program has to read a file that it was asked to print or show.
