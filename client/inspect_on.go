@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"sync"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -41,8 +42,18 @@ func serveUIInspector(w fyne.Window) (stop func()) {
 
 func sendElements(c net.Conn, w fyne.Window) {
 	defer func() { _ = c.Close() }()
-	_ = c.SetDeadline(time.Now().Add(10 * time.Second))
+	_ = c.SetDeadline(time.Now().Add(time.Minute))
+	waitForFrame()
 	var elements []uitest.Element
 	fyne.DoAndWait(func() { elements = uitest.VisibleElements(w.Canvas()) })
 	_ = json.NewEncoder(c).Encode(elements)
+}
+
+// waitForFrame returns once the window has handled all earlier input. Fyne polls for input at the start of a frame, and
+// then ticks the animations.
+func waitForFrame() {
+	ticked := make(chan struct{})
+	signal := sync.OnceFunc(func() { close(ticked) })
+	fyne.Do(fyne.NewAnimation(time.Nanosecond, func(float32) { signal() }).Start)
+	<-ticked
 }

@@ -80,7 +80,7 @@ func (w *Window) Restart(args ...string) (err error) {
 	return err
 }
 
-// Elements returns the elements that are visible now.
+// Elements returns the elements that are visible after the window has handled all earlier input.
 func (w *Window) Elements(ctx context.Context) ([]VisibleElement, error) {
 	var d net.Dialer
 	c, err := d.DialContext(ctx, "unix", w.inspectSocket)
@@ -88,7 +88,7 @@ func (w *Window) Elements(ctx context.Context) ([]VisibleElement, error) {
 		return nil, err
 	}
 	defer func() { _ = c.Close() }()
-	_ = c.SetDeadline(time.Now().Add(10 * time.Second))
+	_ = c.SetDeadline(time.Now().Add(time.Minute))
 	text, err := io.ReadAll(io.LimitReader(c, 16<<20))
 	if err != nil {
 		return nil, err
@@ -212,7 +212,8 @@ func (w *Window) PressTabUntilFocused(ctx context.Context, substring string) (pr
 		if err := w.PressKeys(ctx, "Tab"); err != nil {
 			return presses, err
 		}
-		for range 40 { // wait for the focus to move
+		// The window has handled the key before it answers, but may still have to scroll the focus into view.
+		for deadline := time.Now().Add(time.Second); time.Now().Before(deadline); {
 			now, err := w.focusedElement(ctx)
 			if err == nil && now != before {
 				break
