@@ -424,13 +424,12 @@ func (b *browserTab) swipe(from, to point) {
 		part := float64(step) / steps
 		return point{from.x + (to.x-from.x)*part, from.y + (to.y-from.y)*part}
 	}
-	if f, ok := b.driver.(*firefox); ok { // Firefox sets the timestamps itself, so send all steps at once
+	if f, ok := b.driver.(*firefox); ok {
 		all := pointerSteps(input.DispatchTouchEventTypeTouchStart, from)
 		for i := range steps {
 			all = append(all, pointerSteps(input.DispatchTouchEventTypeTouchMove, at(i+1))...)
 		}
-		all = append(all, pointerSteps(input.DispatchTouchEventTypeTouchEnd, to)...)
-		b.runDriver("swipe", func(ctx context.Context) error { return f.performActions(ctx, []any{touchInputSource(0, all)}) })
+		b.performQuickGesture(f, append(all, pointerSteps(input.DispatchTouchEventTypeTouchEnd, to)...))
 		return
 	}
 	id, began := 0.0, time.Now()

@@ -203,7 +203,9 @@ func (f *firefox) readLoop() {
 			var entry struct{ Type, Level, Text string }
 			if json.Unmarshal(a.Params, &entry) == nil {
 				kind := entry.Level
-				if entry.Type == "javascript" && entry.Level == "error" {
+				// Firefox reports a failed or interrupted WebSocket like an uncaught exception.
+				isSocketError := strings.Contains(entry.Text, "connection to") && strings.Contains(entry.Text, " wss://")
+				if entry.Type == "javascript" && entry.Level == "error" && !isSocketError {
 					kind = "exception"
 				}
 				f.onConsole(kind + ": " + entry.Text)
@@ -295,4 +297,24 @@ func (f *firefox) typeText(ctx context.Context, text string) error { return f.pr
 func (f *firefox) performActions(ctx context.Context, actions []any) error {
 	_, err := f.call(ctx, "input.performActions", map[string]any{"context": f.tabID, "actions": actions})
 	return err
+}
+
+// performQuickGesture performs the steps of one finger. Firefox sets the timestamps itself, and a busy machine spreads
+// them too far for a swipe, so the page sees at most 16 ms between two events.
+func (b *browserTab) performQuickGesture(f *firefox, steps []map[string]any) {
+	b.t.Helper()
+	eval[int](b, `(() => {
+		const real = Object.getOwnPropertyDescriptor(Event.prototype, "timeStamp").get;
+		let previous, time;
+		Object.defineProperty(UIEvent.prototype, "timeStamp", {configurable: true, get() {
+			const now = real.call(this);
+			time = time === undefined ? now : time + Math.min(now - previous, 16);
+			previous = now;
+			return time;
+		}});
+		return 0;
+	})()`)
+	b.runDriver("move a finger", func(ctx context.Context) error { return f.performActions(ctx, []any{touchInputSource(0, steps)}) })
+	b.waitFrames()
+	eval[bool](b, `delete UIEvent.prototype.timeStamp`)
 }

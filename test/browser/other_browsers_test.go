@@ -5,7 +5,7 @@ import "testing"
 // A delegate signs in, follows the presenter, turns pages offline and reloads in browsers other than Chromium. Lifting
 // two fingers together must leave no stale touch.
 //
-// The test is not parallel: these browsers do not accept event timestamps, so under load a swipe is too slow to count.
+// The test is not parallel: these browsers do not accept event timestamps, so under load a double tap is too slow.
 func TestOtherBrowsers(t *testing.T) {
 	h := startServer(t)
 	h.signInChair()
