@@ -37,7 +37,7 @@ const (
 // classifyPage decides whether the text that a Renderer extracted is usable. It sets Scan, and removes garbage.
 func classifyPage(t Text, size Size) Text {
 	content, words := t.Content, t.WordTexts()
-	t.Content = PageContent{}
+	t.Content, t.Lines = PageContent{}, withUnicodeLinesUnmarked(t.Lines)
 	switch {
 	case len(words) == 0 && !t.Truncated, isMostlyLegacyEncoded(t.Lines):
 		t.Scan = ScanPending
@@ -50,6 +50,18 @@ func classifyPage(t Text, size Size) Text {
 		t.Scan = ScanPending
 	}
 	return t
+}
+
+// withUnicodeLinesUnmarked clears LegacyEncoded on lines with letters that no legacy encoding has. Unicode text is often
+// set in a font that still has a name such as .VnTime.
+func withUnicodeLinesUnmarked(lines []Line) []Line {
+	lines = slices.Clone(lines)
+	for i, l := range lines {
+		lines[i].LegacyEncoded = l.LegacyEncoded && !slices.ContainsFunc(l.Words, func(w Word) bool {
+			return strings.ContainsFunc(w.Text, func(r rune) bool { return r >= 'Ạ' && r <= 'ỹ' })
+		})
+	}
+	return lines
 }
 
 func isMostlyLegacyEncoded(lines []Line) bool {
@@ -79,8 +91,8 @@ func isSlide(lines []Line, size Size) bool {
 var commonEnglishWords = strings.Fields("of and is are was were be for with that this from by as or not on at it shall will which has have")
 
 // isGarbage reports whether words are what OCR for another language makes of Vietnamese: "Di6u 1. Ph6 duyQt". In such
-// text, up to 2 % of the words have a letter that only Vietnamese has; in real text, at least 14 %. Visible text may be
-// typed in any language, so it is garbage only if many words are also malformed.
+// text, up to 2 % of the words have a letter that only Vietnamese has, and a signature stamp adds a few; in real text, at
+// least 14 %. Visible text may be typed in any language, so it is garbage only if many words are also malformed.
 func isGarbage(words []string, invisible bool) bool {
 	var total, vietnamese, english, malformed int
 	for _, w := range words {
@@ -102,7 +114,7 @@ func isGarbage(words []string, invisible bool) bool {
 		return false
 	}
 	const minMalformed = 4 // a stamp may have an address or a file name
-	return invisible && 100*vietnamese < 5*total || malformed >= minMalformed && 100*malformed >= 10*total
+	return invisible || malformed >= minMalformed && 100*malformed >= 10*total
 }
 
 func isVietnameseLetter(r rune) bool {

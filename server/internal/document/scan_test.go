@@ -41,6 +41,7 @@ func TestClassifyPage(t *testing.T) {
 		"landscape scan with a stamp":       {stamp, picture, landscape, ScanPending, false},
 		"invisible garbage":                 {garbage, textLayer, portrait, ScanPending, true},
 		"invisible garbage and a stamp":     {stamp + strings.Repeat(garbage, 5), textLayer, portrait, ScanPending, true},
+		"little garbage and a stamp":        {stamp + strings.Repeat(unaccented, 3), textLayer, portrait, ScanPending, true},
 		"garbage under the image":           {garbage, picture, portrait, ScanPending, true},
 		"text layer without accents":        {unaccented, textLayer, portrait, ScanPending, true},
 		"Vietnamese text layer":             {vietnamese, textLayer, portrait, ScanRecognized, false},
@@ -77,5 +78,16 @@ func TestRecognizedLinesAreMergedWithThePagesOwn(t *testing.T) {
 	}
 	if got := withRecognizedLines(legacy, textOf(100, "Quyết định").Lines); got.String() != "Quyết định\n" {
 		t.Errorf("a page in a legacy encoding became %q", got.String())
+	}
+}
+
+func TestUnicodeTextInALegacyFontIsNotAScan(t *testing.T) {
+	page := textOf(100, "Quyết định về việc sửa chữa chợ", "Công tác", "QuyÕt ®Þnh")
+	for i := range page.Lines {
+		page.Lines[i].LegacyEncoded = true
+	}
+	got := classifyPage(page, Size{W: 595, H: 842})
+	if got.Scan != NotScanned || got.Lines[0].LegacyEncoded || !got.Lines[2].LegacyEncoded {
+		t.Errorf("state %d with lines %+v, want a typed page whose first line is Unicode", got.Scan, got.Lines)
 	}
 }
