@@ -4,19 +4,20 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime/debug"
 	"slices"
 	"sync"
 	"time"
 )
 
-// recognitionAttempts is how often the recognition of a page may fail before the page is skipped until the next start.
+// recognitionAttempts is how often a page is tried before it is skipped until the next start.
 const recognitionAttempts = 2
 
 // recognitionTask is a document with pages that may wait for recognition.
 type recognitionTask struct {
 	hash     string
 	hasNews  bool        // a page became pending since the task last listed its pages; guarded by recognitionQueue.mu
-	failures map[int]int // by page
+	attempts map[int]int // by page
 }
 
 // recognitionQueue lists the documents to recognise, the next one first. The store holds the state of their pages, so
@@ -33,7 +34,7 @@ func (q *recognitionQueue) add(hash string) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if q.indexOf(hash) < 0 {
-		q.tasks = slices.Insert(q.tasks, 0, &recognitionTask{hash: hash, failures: map[int]int{}})
+		q.tasks = slices.Insert(q.tasks, 0, &recognitionTask{hash: hash, attempts: map[int]int{}})
 	}
 	q.tasks[q.indexOf(hash)].hasNews = true
 	select {
@@ -133,24 +134,29 @@ func (s *Service) recognizeNextPage(ctx context.Context, task *recognitionTask) 
 	if err != nil {
 		return err
 	}
-	at := slices.IndexFunc(pending, func(page int) bool { return task.failures[page] < recognitionAttempts })
+	at := slices.IndexFunc(pending, func(page int) bool { return task.attempts[page] < recognitionAttempts })
 	if at < 0 {
 		s.recognitions.finish(task)
 		return nil
 	}
+	task.attempts[pending[at]]++ // also if it succeeds, in case the store still lists the page
 	err = s.recognizePage(ctx, task.hash, pending[at])
 	if errors.Is(err, &Refusal{Code: CodeDamaged}) { // no other page can be read either
 		s.recognitions.finish(task)
 	}
 	if err != nil {
-		task.failures[pending[at]]++
 		return fmt.Errorf("page %d of document %s: %w", pending[at], task.hash, err)
 	}
 	return nil
 }
 
 // recognizePage saves the final text of a pending page. A page that cannot be rendered keeps the text that it has.
-func (s *Service) recognizePage(ctx context.Context, hash string, page int) error {
+func (s *Service) recognizePage(ctx context.Context, hash string, page int) (err error) {
+	defer func() { // the page stays pending, so a panic would otherwise stop the server again after every restart
+		if v := recover(); v != nil {
+			err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
+		}
+	}()
 	record, err := s.loadRecord(ctx, hash)
 	if err != nil {
 		return err

@@ -25,7 +25,7 @@ func (scanRenderer) Draw(_ context.Context, file string, page, _ int, _ Rect) (I
 	return Image{Data: fmt.Appendf(nil, "%s%d", words[len(words)-1], page)}, err
 }
 
-// fakeRecognizer takes a minute per page. It records the images, and fails on those that start with "bad".
+// fakeRecognizer takes a minute per page. It records the images, fails on "bad1" and panics on "panic1".
 type fakeRecognizer struct{ images []string }
 
 func (r *fakeRecognizer) Recognize(ctx context.Context, _ Size, render func(int) (Image, error)) ([]Line, error) {
@@ -40,6 +40,9 @@ func (r *fakeRecognizer) Recognize(ctx context.Context, _ Size, render func(int)
 	}
 	if r.images = append(r.images, string(img.Data)); string(img.Data) == "bad1" {
 		return nil, errors.New("crashed")
+	}
+	if string(img.Data) == "panic1" {
+		panic("index out of range")
 	}
 	return textOf(100, "Dự toán ngân sách nhà nước của thành phố năm sau", "được Hội đồng nhân dân quyết định tại kỳ họp cuối năm").Lines, nil
 }
@@ -107,6 +110,43 @@ func TestFailingPageIsSkippedUntilRestart(t *testing.T) {
 		f.assertProgress(t, hash, "{[1] 1 false}")
 		restarted, _ := newScanService(t, &f)
 		restarted.assertProgress(t, hash, "{[1] 1 true}")
+	})
+}
+
+func TestPanicInRecognitionFailsOnlyItsPage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, _ := newScanService(t, nil)
+		hash := f.uploadScan(t, "2 pages panic")
+		f.recognizeFor(t, 60)
+		f.assertProgress(t, hash, "{[1] 1 false}")
+	})
+}
+
+// staleIndexStore lists page 1 of every document as pending, whatever its text says.
+type staleIndexStore struct {
+	Store
+	listings int
+}
+
+func (s *staleIndexStore) ScannedPages(context.Context, string) (pending []int, recognized int, err error) {
+	if s.listings++; s.listings > 100 {
+		return nil, 0, nil // ends a busy loop
+	}
+	return []int{1}, 0, nil
+}
+
+func TestPageThatStaysListedAsPendingIsSkipped(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		store := &staleIndexStore{}
+		f := newService(t, func(c *Config) {
+			store.Store = c.Store
+			c.Store, c.Renderer, c.Recognizer = store, scanRenderer{newFakeRenderer()}, &fakeRecognizer{}
+		})
+		f.uploadScan(t, "1 pages stale")
+		f.recognizeFor(t, 60)
+		if store.listings > recognitionAttempts+1 {
+			t.Errorf("the pending pages were listed %d times", store.listings)
+		}
 	})
 }
 
