@@ -83,6 +83,25 @@ func TestNewStartWithdrawsReplies(t *testing.T) { // [C39]
 	wantRefusalCode(t, newPublishedMeeting(t), secretary, meeting.Reschedule{Starts: nextWeek}, meeting.NeedsReason)
 }
 
+func TestNewStartReleasesStandIns(t *testing.T) { // [C39]
+	w := newPublishedMeeting(t)
+	deputy := meeting.Participant{Person: "deputy", Name: "Phó phòng", StandInFor: member}
+	clerk := meeting.Participant{Person: "clerk", Name: "Chuyên viên", Roles: []meeting.Role{meeting.Secretary}, StandInFor: chair}
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: deputy})
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: clerk})
+	w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime, Place: "Hội trường", Reason: "Sửa phòng"})
+	if _, ok := w.state.StandInOf(member); !ok {
+		t.Error("another venue released the stand-in")
+	}
+	w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 7), Reason: "Bão"})
+	if p, ok := w.state.People[deputy.Person]; ok {
+		t.Errorf("the stand-in for the old date is still a participant: %+v", p)
+	}
+	if p := w.state.People[clerk.Person]; !p.HasRole(meeting.Secretary) || p.StandInFor != "" {
+		t.Errorf("a secretary who stood in = %+v, want a secretary who represents nobody", p)
+	}
+}
+
 func TestRescheduleMovesAwaitedSubmissions(t *testing.T) { // [C39]
 	w := newPublishedMeeting(t)
 	w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 7), Reason: "Bão"})

@@ -10,7 +10,8 @@ import (
 
 // Reschedule changes the time or venue of a published or adjourned meeting, and gives the participants a reason. Only
 // the meeting's secretaries may send it. A new start withdraws the replies to the invitation, and moves the deadlines
-// of the documents that are still awaited by the same number of days. Check-ins for the old time are dropped.
+// of the documents that are still awaited by the same number of days. Check-ins and stand-ins for the old time are
+// dropped.
 type Reschedule struct {
 	Place  string    `json:"place,omitempty"`
 	Starts time.Time `json:"starts,omitzero"` // zero postpones the meeting until further notice
@@ -65,8 +66,29 @@ func (d *decision) describe(desc Description, reason string) error {
 	for _, who := range slices.Sorted(maps.Keys(d.state.RSVPs)) {
 		d.emit("", RSVPGiven{Person: who})
 	}
+	d.releaseStandIns()
 	d.moveSubmissionDeadlines(desc.Starts)
 	return nil
+}
+
+// releaseStandIns ends every substitution, because it was arranged for the old date and could cost the member the vote.
+// A stand-in leaves the meeting, unless they have another role or cannot be removed. After a sitting nothing changes,
+// because the minutes must say whom the stand-in represented.
+func (d *decision) releaseStandIns() {
+	if d.state.Phase != Published {
+		return
+	}
+	for _, who := range slices.Sorted(maps.Keys(d.state.People)) {
+		p := d.state.People[who]
+		if p.StandInFor == "" {
+			continue
+		}
+		hasOwnRole := slices.ContainsFunc(p.Roles, func(r Role) bool { return r != Guest })
+		if hasOwnRole || d.removeParticipant(who) != nil {
+			p.StandInFor = ""
+			d.emit("", ParticipantSet{p})
+		}
+	}
 }
 
 // moveSubmissionDeadlines moves the deadline of each awaited submission by as many days as the meeting moved, but not
