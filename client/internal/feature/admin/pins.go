@@ -23,8 +23,8 @@ type BulkPINChangeProgress struct {
 	// Finished means that no more progress updates follow. If DoneCount > 0 but HandoutPDF is nil, generating the
 	// handouts failed, and the caller can try again with RetryPINHandouts.
 	Finished bool
-
-	handouts []protocol.PINHandout
+	// Handouts has the PINs that were set.
+	Handouts []protocol.PINHandout
 }
 
 // Limits on the attempts to set one person's PIN. If the server rejects a PIN as weak, the next attempt uses a newly
@@ -47,7 +47,7 @@ func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string,
 				p.FailedPeople, p.ErrorCode = append(p.FailedPeople, who), device.ErrorCode(err)
 			} else {
 				p.DoneCount++
-				p.handouts = append(p.handouts, protocol.PINHandout{Person: string(who), PIN: pin})
+				p.Handouts = append(p.Handouts, protocol.PINHandout{Person: string(who), PIN: pin})
 			}
 			if ctx.Err() != nil {
 				return
@@ -78,7 +78,7 @@ func setPIN(ctx context.Context, s *session.Server, person meeting.PersonID, new
 	}
 }
 
-// RetryPINHandouts retries generating the handouts.
+// RetryPINHandouts generates the handouts for the PINs of a batch, which are already set.
 func (svc *RoomService) RetryPINHandouts(batch BulkPINChangeProgress, onProgress func(BulkPINChangeProgress)) {
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) { svc.generateHandouts(ctx, s, batch, onProgress) },
 		func(err error) {
@@ -90,7 +90,7 @@ func (svc *RoomService) RetryPINHandouts(batch BulkPINChangeProgress, onProgress
 func (svc *RoomService) generateHandouts(ctx context.Context, s *session.Server, batch BulkPINChangeProgress, onProgress func(BulkPINChangeProgress)) {
 	batch.Finished = true
 	if batch.DoneCount > 0 {
-		pdf, err := s.PINHandouts(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"), Handouts: batch.handouts})
+		pdf, err := s.PINHandouts(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"), Handouts: batch.Handouts})
 		if err != nil {
 			batch.ErrorCode = device.ErrorCode(err)
 		} else {

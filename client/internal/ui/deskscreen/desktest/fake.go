@@ -456,8 +456,9 @@ func (r *Fake) SetPINs(people []meeting.PersonID, newPIN func() string, onProgre
 	r.record("pins %v %d digits", people, len(newPIN()))
 }
 
-func (r *Fake) RetryPINHandouts(_ admin.BulkPINChangeProgress, onProgress func(admin.BulkPINChangeProgress)) {
+func (r *Fake) RetryPINHandouts(batch admin.BulkPINChangeProgress, onProgress func(admin.BulkPINChangeProgress)) {
 	r.OnPINProgress = onProgress
+	r.record("handouts %v", batch.Handouts)
 }
 
 func (r *Fake) SetRoomName(name string, done func(error)) {

@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -64,13 +65,14 @@ func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 			objects = append(objects, deskui.TextLineWithIcon(icons.FileText, doc.FileName))
 		}
 		if len(signed) > 0 {
-			objects = append(objects, widget.NewButton(pane.SignatureSummary(signed), widget.ButtonBorderless, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed)))
+			details := widget.NewButton(pane.SignatureSummary(signed), widget.ButtonBorderless, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed))
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, details))
 		}
 		if p, ok := d.proposeName(item, doc); ok {
 			objects = append(objects, d.proposalPanel(item, p))
 		}
-		objects = append(objects, d.documentButtons(i, doc)...)
-		return pane.FormLayout(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), i18n.T("desk.documents")), h.Back, nil, objects...)
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, d.documentButtons(i, doc)...))
+		return pane.WideLayout(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), i18n.T("desk.documents")), h.Back, nil, objects...)
 	})
 }
 

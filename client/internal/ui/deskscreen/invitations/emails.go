@@ -8,6 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -221,7 +222,8 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 	case mailError != "":
 		notices = append(notices, widget.NewBanner(widget.BannerOffline, i18n.T("letters.why."+mailError), "", nil))
 	}
-	return pane.FormLayout(inv.title(), inv.leaveEmailPage, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, inv.mainButtons()...), notices...), append(objects, inv.secondaryButtons()...)...)
+	objects = append(deskui.CardsInTwoColumns(objects...), inv.secondaryButtons()...)
+	return pane.WideLayout(inv.title(), inv.leaveEmailPage, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, inv.mainButtons()...), notices...), objects...)
 }
 
 // mainButtons returns the buttons below the list that copy the short text and send the e-mails that are due.

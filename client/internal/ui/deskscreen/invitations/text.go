@@ -119,7 +119,7 @@ func (p *invitationTextPage) build() fyne.CanvasObject {
 	if p.lastActionMessage != "" {
 		notices = append(notices, lastActionBanner(p.lastActionMessage))
 	}
-	return pane.FormLayout(title, back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, p.buttons()...), notices...),
+	return pane.WideLayout(title, back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, p.buttons()...), notices...),
 		widget.NewText(i18n.T("desk.invitation_help"), widget.StyleSecondary), widget.NewPanel(widget.NewText(p.text, widget.StyleBody)))
 }
 

@@ -78,7 +78,7 @@ func (pp *Pages) OpenInvitationReplies() {
 					pp.meeting.ShowCommandResult(err)
 				}).WithIcon(icons.Bell))
 		}
-		return pane.FormLayout(i18n.T("answer.list"), h.Back, pane.FooterWithNotices(footer, notices...), objects...)
+		return pane.WideLayout(i18n.T("answer.list"), h.Back, pane.FooterWithNotices(footer, notices...), deskui.CardsInTwoColumns(objects...)...)
 	})
 }
 
@@ -223,7 +223,7 @@ func (pp *Pages) openReplyForm(row admin.InviteeResponseRow, r meeting.RSVPReply
 }
 
 // openStandInForm creates an account for a stand-in from a name and a position, adds it to the meeting and shows its
-// PIN once.
+// PIN once. A stand-in who already has an account, for example from before a rescheduling, keeps it and its PIN.
 func (pp *Pages) openStandInForm(row admin.InviteeResponseRow) {
 	h := pp.host
 	f := form.New(h, "stand-in", pp.meeting.ID, string(row.ID))
@@ -232,6 +232,14 @@ func (pp *Pages) openStandInForm(row admin.InviteeResponseRow) {
 	pin := deskui.GeneratePIN()
 	f.Save = func() error {
 		p := roster.Person{Kind: roster.KindPerson, Name: name.Value(), Position: position.Value(), Unit: row.Unit, Order: row.Precedence}
+		for _, known := range pp.meeting.View.NonParticipants {
+			if known.Name == p.Name && known.Position == p.Position && known.Unit == p.Unit {
+				p.ID, p.Order = known.ID, known.Precedence
+				f.Close()
+				pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, row.ID, p))
+				return nil
+			}
+		}
 		p.ID = pp.services.RoomAdmin.AddPerson(p, pin, roster.Contact{}, f.BeginRequest(func() {
 			pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, row.ID, p))
 			deskui.ShowPIN(h, p.Name, pin)

@@ -3,6 +3,7 @@ package participants
 import (
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 )
@@ -36,6 +37,18 @@ func TestCreateStandInAccount(t *testing.T) {
 		if !b.ShowsText(i18n.T("signin.pin_of", "Phạm Thị Chi")) {
 			t.Error("the PIN is not shown")
 		}
+	})
+}
+
+func TestStandInKeepsExistingAccount(t *testing.T) {
+	v := desktest.ViewWithInvitationReplies()
+	v.NonParticipants = []device.PersonRow{{ID: "chi", Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Unit: "Ủy ban nhân dân thành phố"}}
+	suite.Run(t, v, func(b harness) {
+		b.UI.OpenInvitationReplies()
+		b.TapCard("Trần Anh Tuấn")
+		b.PressButton(i18n.T("answer.make_account"))
+		b.PressButton(i18n.T("common.add"))
+		b.AssertCalls("chi (Phạm Thị Chi) stands in for tuan")
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -20,6 +21,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // OpenPeopleImportPage opens the page for pasting a table of people, with a live preview.
@@ -95,10 +97,10 @@ func buildImportPreview(rows []importRow) fyne.CanvasObject {
 			note = table.Cell{Text: i18n.T("desk.paste_contact_new"), Color: theme.AccentColor}
 		}
 		cells = append(cells, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: r.person.Name},
-			{Text: i18n.JoinWithDots(r.person.Position, r.person.Unit, i18n.FormatNumber(r.person.Order))}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)}, note}})
+			{Text: i18n.JoinWithDots(r.person.Position, r.person.Unit)}, {Text: i18n.FormatNumber(r.person.Order)}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)}, note}})
 	}
 	preview := table.New(table.Column{Title: i18n.T("desk.column_name"), Width: 180, Stretch: 1}, table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2},
-		table.Column{Title: i18n.T("desk.column_contact"), Width: 200, Stretch: 1}, table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1})
+		table.Column{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, table.Column{Title: i18n.T("desk.column_contact"), Width: 200, Stretch: 1}, table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1})
 	preview.SetRows(cells)
 	if len(rows) > deskui.MaxListRows {
 		return widget.Column(8, preview, widget.NewText(i18n.T("desk.paste_more", i18n.FormatNumber(len(rows)-deskui.MaxListRows)), widget.StyleSecondary))
@@ -122,6 +124,8 @@ type rosterImport struct {
 	importedCount int
 	lastErr       error // error of importing people[importedCount]
 	pinsCopied    bool
+	slipsDone     bool  // the PIN slips were printed or saved
+	slipsErr      error // error of generating, printing or saving the PIN slips
 }
 
 // importPeople adds people with generated PINs and shows the PINs.
@@ -132,7 +136,7 @@ func (rp *Pages) importPeople(rows []importRow) {
 	}
 	part := pane.NewSpaceFillingComponent()
 	refresh := func() bool {
-		part.RebuildIfChanged([]any{x.importedCount, device.ErrorCode(x.lastErr), x.pinsCopied}, x.build)
+		part.RebuildIfChanged([]any{x.importedCount, device.ErrorCode(x.lastErr), x.pinsCopied, x.slipsDone, device.ErrorCode(x.slipsErr)}, x.build)
 		return true
 	}
 	refresh()
@@ -193,6 +197,10 @@ func (x *rosterImport) build() fyne.CanvasObject {
 		}))
 	case x.isBusy():
 		objects = append(objects, widget.NewText(i18n.T("desk.paste_adding", x.importedCount, len(x.people)), widget.StyleSecondary))
+	case x.slipsErr != nil:
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(x.slipsErr), "", nil))
+	case x.slipsDone:
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("pins.saved"), "", nil))
 	case x.pinsCopied:
 		objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("desk.copied"), "", nil))
 	}
@@ -208,7 +216,43 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	list.SetEnabled(len(x.addedPeople()) > 0)
 	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, x.closePage)
 	done.SetEnabled(!x.isBusy())
-	return pane.WideLayout(i18n.T("desk.paste_pins"), x.closePage, widget.NewWrappingRow(theme.Gap, list, done), objects...)
+	buttons := append(x.slipButton(), list, done)
+	return pane.WideLayout(i18n.T("desk.paste_pins"), x.closePage, widget.NewWrappingRow(theme.Gap, buttons...), deskui.CardsInTwoColumns(objects...)...)
+}
+
+// slipButton returns the button that prints the PIN slips, or saves them on a device that cannot print. It returns
+// nothing if the device can do neither.
+func (x *rosterImport) slipButton() []fyne.CanvasObject {
+	label, icon, output := i18n.T("pins.print"), icons.FileText, x.pages.host.Print
+	if output == nil {
+		label, icon, output = i18n.T("pins.save"), icons.Download, x.pages.host.Save
+	}
+	if output == nil {
+		return nil
+	}
+	button := widget.NewButton(label, widget.ButtonOutlined, func() { x.outputSlips(output) }).WithIcon(icon)
+	button.SetEnabled(!x.isBusy() && len(x.addedPeople()) > 0)
+	return []fyne.CanvasObject{button}
+}
+
+// outputSlips has the server generate the slips for the new PINs, and passes the file to output.
+func (x *rosterImport) outputSlips(output func(name string, pdf []byte, done func(error))) {
+	host := x.pages.host
+	batch := admin.BulkPINChangeProgress{DoneCount: len(x.addedPeople())}
+	for _, p := range x.addedPeople() {
+		batch.Handouts = append(batch.Handouts, protocol.PINHandout{Person: string(p.person.ID), PIN: p.pin})
+	}
+	done := host.Lifecycle.MainThreadCallback(func(err error) {
+		x.slipsDone, x.slipsErr = x.slipsDone || err == nil, err
+		host.Refresh()
+	})
+	x.pages.services.RoomAdmin.RetryPINHandouts(batch, func(result admin.BulkPINChangeProgress) {
+		if result.HandoutPDF == nil {
+			done(device.NewError(result.ErrorCode))
+			return
+		}
+		host.Lifecycle.RunOnMainThread(func() { output(i18n.T("pins.file"), result.HandoutPDF, done) })
+	})
 }
 
 // namesAndPINsAsText returns the imported names and their PINs as tab-separated text. Each PIN contains a space, so
@@ -221,11 +265,11 @@ func (x *rosterImport) namesAndPINsAsText() string {
 	return b.String()
 }
 
-// closePage closes the page, asking first if it shows PINs that were not copied.
+// closePage closes the page, asking first if it shows PINs that were not copied, printed or saved.
 func (x *rosterImport) closePage() {
 	switch {
 	case x.isBusy():
-	case x.pinsCopied || len(x.addedPeople()) == 0:
+	case x.pinsCopied || x.slipsDone || len(x.addedPeople()) == 0:
 		x.pages.host.Back()
 	default:
 		x.pages.host.Confirm(widget.Confirmation{Title: i18n.T("desk.paste_leave_ask"), HelpText: i18n.T("desk.pin_once"), YesLabel: i18n.T("common.yes"), NoLabel: i18n.T("common.no")}, func() { x.pages.host.Back() })

@@ -10,7 +10,9 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -129,6 +131,36 @@ func TestImportPeopleFromPastedTable(t *testing.T) {
 		b.PressButton(i18n.T("common.done"))
 		if b.Host.Stack.Depth() != 1 {
 			t.Errorf("%d pages", b.Host.Stack.Depth())
+		}
+	})
+}
+
+func TestImportPrintsPINSlips(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		var printed []byte
+		b.Host.Print = func(_ string, pdf []byte, done func(error)) {
+			printed = pdf
+			done(nil)
+		}
+		b.UI.OpenRoster()
+		b.PressButton(i18n.T("desk.paste_people"))
+		findPasteField(b).SetText("Vũ Thị Mai\tTrưởng phòng\n")
+		b.PressButton(i18n.N("desk.paste_add", 1))
+		b.Fake.PendingCallbacks[0](nil)
+		b.PressButton(i18n.T("pins.print"))
+		pin, _ := strings.CutPrefix(b.Fake.RecordedCalls[1], "handouts [{new ")
+		if !b.ShowsText(deskui.FormatPIN(strings.TrimSuffix(pin, "}]"))) {
+			t.Errorf("the slip does not have the PIN on screen: %q", b.Fake.RecordedCalls)
+		}
+		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{ErrorCode: "network"})
+		if !b.ShowsText(i18n.Refusal("network")) {
+			t.Error("the failure is not shown")
+		}
+		b.PressButton(i18n.T("pins.print"))
+		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{HandoutPDF: []byte("%PDF")})
+		b.PressButton(i18n.T("common.done")) // printed, so no confirmation
+		if string(printed) != "%PDF" || b.Host.Stack.Depth() != 1 {
+			t.Errorf("printed %q, %d pages", printed, b.Host.Stack.Depth())
 		}
 	})
 }
