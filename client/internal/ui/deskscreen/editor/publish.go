@@ -47,7 +47,7 @@ func (ed *Editor) openPublishPage() {
 		objects = append(objects, form.NewControlLabel(i18n.T("desk.who_gets")))
 		for _, i := range v.Items {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i),
-				Subtitle: i18n.JoinWithDots(i18n.N("agenda.documents", len(i.Documents)), audienceText(i)), Compact: true}, nil))
+				Subtitle: i18n.JoinWithDots(i18n.N("agenda.documents", len(i.Documents)), ed.audienceText(i)), Compact: true}, nil))
 		}
 		objects = append(objects, ed.guestAccessCards()...)
 		return pane.WideLayout(i18n.T("desk.publish"), h.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, h.Back).WithHeight(widget.ButtonHeightLarge), send), ed.arrangeCards(objects...))
@@ -64,13 +64,19 @@ func audiencesOfItems(v admin.MeetingEditorView) [][]meeting.PersonID {
 }
 
 // audienceText describes who receives an agenda item. The text "Members" means all participants except guests. A guest
-// receives only the items to which the guest is invited.
-func audienceText(i agenda.ItemRow) string {
+// receives the items to which the guest is invited; a guest of the whole meeting receives all that are not restricted.
+func (ed *Editor) audienceText(i agenda.ItemRow) string {
+	guests := len(i.Audience)
+	for _, p := range ed.Meeting.View.People {
+		if p.WholeMeetingGuest && !slices.Contains(i.Audience, p.Person) {
+			guests++
+		}
+	}
 	switch {
 	case i.Restricted:
 		return i18n.T("desk.only_for", len(i.Audience))
-	case len(i.Audience) > 0:
-		return i18n.T("desk.for_all_and_guests", i18n.N("desk.invited_count", len(i.Audience)))
+	case guests > 0:
+		return i18n.T("desk.for_all_and_guests", i18n.N("desk.invited_count", guests))
 	}
 	return i18n.T("desk.for_all")
 }
@@ -122,7 +128,7 @@ func (ed *Editor) openGuestInvitations() {
 		var objects []fyne.CanvasObject
 		for _, i := range ed.Meeting.View.Items {
 			if i.CanReadDocuments {
-				objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), Subtitle: audienceText(i), ShowChevron: true},
+				objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), Subtitle: ed.audienceText(i), ShowChevron: true},
 					func() { ed.chooseAudience(i.ID) }))
 			}
 		}

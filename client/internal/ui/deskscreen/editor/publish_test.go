@@ -32,6 +32,22 @@ func TestPublishPreviewListsGuestAccess(t *testing.T) {
 	})
 }
 
+func TestPublishPreviewCountsGuestsOfWholeMeeting(t *testing.T) {
+	view := desktest.ReadyToPublishView()
+	for n := range view.People {
+		view.People[n].WholeMeetingGuest = view.People[n].Person == "bao"
+	}
+	for n := range view.Items {
+		view.Items[n].Audience = nil
+	}
+	suite.Run(t, view, func(b harness) {
+		b.PressButton(i18n.T("desk.publish"))
+		if !b.ShowsText(i18n.T("desk.for_all_and_guests", i18n.N("desk.invited_count", 1))) {
+			t.Error("the preview does not say that the guest receives the items")
+		}
+	})
+}
+
 func TestTapOnPublishProblemOpensPersonPicker(t *testing.T) {
 	view := desktest.DraftMeetingView()
 	view.PublishProblems = append(view.PublishProblems, admin.PublishProblem{MessageKey: "desk.lacking_invitation", Count: 1})
