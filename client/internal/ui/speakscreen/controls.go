@@ -178,7 +178,7 @@ func (s *floorControls) topicField(onSent, onRefused func()) fyne.CanvasObject {
 			return
 		}
 		onSent()
-		s.Shell.ShowToast(i18n.T(s.Agenda.Meeting(s.meetingID).Status.ConfirmationMessageKey("floor.topic_sent")))
+		s.Shell.ShowSent(s.Agenda.Meeting(s.meetingID).Status, "floor.topic_sent")
 	}
 	topic.Field.OnSubmitted = func(string) { send() }
 	return widget.Column(8, topic.Field, widget.NewButton(i18n.T("floor.topic_send"), widget.ButtonFilled, send).WithIcon(icons.Send), widget.Divider())

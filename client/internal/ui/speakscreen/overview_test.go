@@ -61,6 +61,7 @@ func TestTopicAndPointOfOrderAreAddedToARequest(t *testing.T) {
 		}
 	}
 	s.TapDialogButton(i18n.T("floor.topic_send"))
+	s.AssertScreenshot("topic-sent-vi-phone")
 	openOptions()
 	s.TapDialogButton(i18n.T("floor.kind.order"))
 	f.FloorView.HasPointOfOrder = true
