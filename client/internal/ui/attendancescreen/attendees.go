@@ -33,10 +33,10 @@ const presenceColumn = 2
 
 func attendeeColumns() []table.Column {
 	return []table.Column{
-		{Title: i18n.T("desk.person_name"), Width: 180, Stretch: 2},
-		{Title: i18n.T("desk.person_position"), Width: 160, Stretch: 4},
+		{Title: i18n.T("desk.person_name"), Width: 160, Stretch: 2},
+		{Title: i18n.T("desk.person_position"), Width: 130, Stretch: 4},
 		{Title: i18n.T("attendance.title"), Width: 216},
-		{Title: i18n.T("attendance.remark"), Width: 130, Stretch: 3},
+		{Title: i18n.T("attendance.remark"), Width: 96, Stretch: 3},
 	}
 }
 

@@ -82,3 +82,13 @@ func TestAttendanceShowsTwelveRowsOnLaptop(t *testing.T) {
 		t.Errorf("the search shows %d rows, want 1", n)
 	}
 }
+
+func TestAttendanceKeepsColumnsOnLaptopWithLargeText(t *testing.T) {
+	uitest.RequireDesktop(t)
+	s := screentest.New(t, screentest.FakeWithAttendance(true), screentest.VietnameseOptions(2), laptopWindowSize)
+	areaUnderTest(s).Open("m")
+	if !s.ShowsText(i18n.T("attendance.remark")) {
+		t.Error("the table has no column titles, so its cells are stacked")
+	}
+	s.AssertScreenshot("attendance-laptop-200")
+}
