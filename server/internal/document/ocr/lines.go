@@ -22,6 +22,7 @@ type layout struct {
 	components   []*component
 	letterHeight int         // the median on the page, which is a little more than the height of an x
 	lines        []*textLine // the longest first
+	linesRead    int         // how many of the first lines Tesseract has read
 }
 
 // textLine is a line of text, or the part of a line within one column or table cell.

@@ -101,12 +101,16 @@ func (e *Engine) Recognize(ctx context.Context, size document.Size, render func(
 	if err != nil {
 		return nil, err
 	}
-	if err := e.readLines(ctx, l, l.lines[len(l.sample()):]); err != nil {
+	if err := e.readLines(ctx, l, l.lines[l.linesRead:]); err != nil {
 		return nil, err
 	}
 	if err := e.rereadNumbers(ctx, l); err != nil {
 		return nil, err
 	}
+	if err := e.rereadAccents(ctx, l); err != nil {
+		return nil, err
+	}
+	l.restoreDots()
 	return l.result(size), nil
 }
 
@@ -131,7 +135,11 @@ func (e *Engine) findUprightLayout(ctx context.Context, page *image.Gray) (best 
 	bestScore := -1.0
 	for _, quarterTurns := range []int{0, 3, 1, 2} {
 		l := newLayout(page, float64(quarterTurns)*math.Pi/2+findSkew(page, quarterTurns%2 == 1))
-		if err := e.readLines(ctx, l, l.sample()); err != nil {
+		first := l.sample()
+		if quarterTurns == 0 && l.hasLongLines() { // rarely upside down, so save a start of Tesseract
+			first = l.lines
+		}
+		if err := e.readLines(ctx, l, first); err != nil {
 			return nil, err
 		}
 		var words []word
@@ -154,9 +162,16 @@ func (e *Engine) findUprightLayout(ctx context.Context, page *image.Gray) (best 
 
 func (l *layout) sample() []*textLine { return l.lines[:min(len(l.lines), sampleLineCount)] }
 
-// readLines sets the words of the given lines.
+// hasLongLines reports whether the page has running text, which a page that lies on its side does not seem to have.
+func (l *layout) hasLongLines() bool {
+	const minLetters = 40
+	return len(l.lines) > 0 && len(l.lines[0].letters) >= minLetters && len(l.lines) < maxLines/10
+}
+
+// readLines sets the words of the given lines, which must be the next unread ones of l.
 func (e *Engine) readLines(ctx context.Context, l *layout, lines []*textLine) error {
 	words, err := e.tesseract.read(ctx, l.cropAll(lines), lineOptions)
+	l.linesRead += len(lines)
 	for i := range words {
 		lines[i].words = words[i]
 	}

@@ -201,3 +201,46 @@ func TestProgramIsConfinedAndHasLowPriority(t *testing.T) {
 		t.Errorf("got %q, %v, want %q", got, err, want)
 	}
 }
+
+func TestHookAboveIIsKeptOnlyWhereThePageHasOne(t *testing.T) {
+	for _, c := range []struct {
+		markHeight int
+		want       string
+	}{{4, "chi,"}, {8, "chỉ,"}} {
+		page := newWhiteImage(600, 200)
+		drawText(t, page, color.Black, 100, 100, "chı, thanh bank") // the i has no dot
+		fill(page, image.Rect(145, 75-c.markHeight, 150, 75), 0)
+		l := newLayout(page, 0)
+		line := l.lines[0]
+		line.words = []word{{text: "chỉ,", right: 165 - line.cropBox().Min.X}}
+		if l.restoreDots(); line.words[0].text != c.want {
+			t.Errorf("with a mark of %d pixels: %q, want %q", c.markHeight, line.words[0].text, c.want)
+		}
+	}
+}
+
+func TestSecondReadingMayOnlyImproveAccents(t *testing.T) {
+	first := word{text: "đối,", confidence: 75}
+	for second, want := range map[word]bool{
+		{text: "đổi,", confidence: 93}: true,
+		{text: "đổi,", confidence: 78}: false,
+		{text: "đôi,", confidence: 97}: false, // the upper accent was cut off
+		{text: "đổi.", confidence: 97}: false,
+		{text: "đồng", confidence: 97}: false,
+	} {
+		if got := hasBetterAccents(second, first); got != want {
+			t.Errorf("%v replaces %v: %v, want %v", second, first, got, want)
+		}
+	}
+}
+
+func TestOnlyAFewDoubtfulWordsAreReadAgain(t *testing.T) {
+	line := &textLine{words: []word{{text: "từ"}, {text: "từ"}, {text: "ban"}, {text: "đế", confidence: 80}, {text: "thấm", confidence: 70}, {text: "khấu", confidence: 90}}}
+	for len(line.words) < 50 {
+		line.words = append(line.words, word{text: "được", confidence: 96})
+	}
+	got := (&layout{lines: []*textLine{line}}).doubtfulWords()
+	if len(got) != 2 || got[0].word().text != "thấm" || got[1].word().text != "đế" {
+		t.Errorf("doubtful words = %v, want those at 4 and 3", got)
+	}
+}
