@@ -2,6 +2,7 @@ package ocr
 
 import (
 	"context"
+	"image"
 	"regexp"
 	"slices"
 	"strings"
@@ -32,10 +33,22 @@ func isDoubtfulNumber(line *textLine) bool {
 	return misreadNumberPattern.MatchString(content) && strings.ContainsAny(content, "0123456789l§ố") && !romanNumberPattern.MatchString(content)
 }
 
+// lacksSeparator reports whether a line was read as digits only, although it has a mark at the baseline between them.
+// Tesseract can be sure that "61,4" is "614".
+func (l *layout) lacksSeparator(line *textLine) bool {
+	if len(line.words) != 1 || strings.Trim(line.words[0].text, "0123456789") != "" {
+		return false
+	}
+	low := image.Rect(line.letters[0].Min.X, line.baseline-line.capHeight/3, line.right, line.box.Max.Y)
+	return slices.ContainsFunc(l.componentsNear(low), func(c *component) bool {
+		return c.Min.In(low) && c.Dy() >= l.letterHeight/10
+	})
+}
+
 // rereadNumbers reads the doubtful numbers of a page again, allowing only digits and separators. Without words around
 // it, Tesseract often takes 1 for l, and 8 for §.
 func (e *Engine) rereadNumbers(ctx context.Context, l *layout) error {
-	lines := slices.DeleteFunc(slices.Clone(l.lines), func(line *textLine) bool { return !isDoubtfulNumber(line) })
+	lines := slices.DeleteFunc(slices.Clone(l.lines), func(line *textLine) bool { return !isDoubtfulNumber(line) && !l.lacksSeparator(line) })
 	all, err := e.tesseract.read(ctx, l.cropAll(lines), numberOptions)
 	for i, words := range all {
 		before, _ := meanConfidence(lines[i].words)

@@ -244,3 +244,15 @@ func TestOnlyAFewDoubtfulWordsAreReadAgain(t *testing.T) {
 		t.Errorf("doubtful words = %v, want those at 4 and 3", got)
 	}
 }
+
+func TestNumberThatLostItsSeparatorIsNoticed(t *testing.T) {
+	for printed, want := range map[string]bool{"61,45": true, "6.145": true, "6145": false} {
+		page := newWhiteImage(400, 200)
+		drawText(t, page, color.Black, 100, 100, printed)
+		l := newLayout(page, 0)
+		l.lines[0].words = []word{{text: "6145", confidence: 96}}
+		if got := l.lacksSeparator(l.lines[0]); got != want {
+			t.Errorf("%s read as 6145: lacks a separator: %v, want %v", printed, got, want)
+		}
+	}
+}
