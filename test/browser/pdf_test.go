@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -185,6 +186,41 @@ func TestPageImagesReplaceFailingPDFWorker(t *testing.T) {
 			b.assertNoConsoleErrors()
 		})
 	}
+}
+
+// stallPDFWorkerScript delays the next request to render until the client gives up on the worker. No other worker can
+// start, as on an offline device without a service worker.
+const stallPDFWorkerScript = `(() => {
+	const prototype = Worker.prototype, post = prototype.postMessage;
+	let resume;
+	prototype.postMessage = function (m, transfer) {
+		if (m.op === "render" && !resume) resume = () => post.call(this, m, transfer);
+		else post.call(this, m, transfer);
+	};
+	window.Worker = function () {
+		if (!window.resumed) resume();
+		window.resumed = true;
+		throw new Error("offline");
+	};
+	return 0;
+})()`
+
+func TestLatePDFWorkerIsKeptWhileOffline(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), portraitTablet)
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("delegate"))
+	b.tapPrimaryButtonUntilPage(all, 1)
+	b.waitFor("the PDF is cached", func() bool { return b.countStoredKeys("pages", checkedPDFKeyPattern) > 0 })
+	h.proxy.setDisconnected(true)
+	eval[int](b, stallPDFWorkerScript)
+	b.pressKeys(strings.Repeat(kb.ArrowRight, 5))
+	b.waitFor("the worker is late", func() bool { return eval[bool](b, `!!window.resumed`) })
+	b.waitForPage(all, 6)
 }
 
 // The highlighter is blended with the page's pixels, which the client must first read back from the GPU.

@@ -24,12 +24,14 @@ type workerEngine struct {
 	loaded  chan struct{} // closed when state leaves Loading
 	busy    chan struct{} // holds a token while a call is running
 	current atomic.Pointer[worker]
+	usable  chan struct{} // closed when the current worker can take a call; guarded by busy
 }
 
 // worker is one web worker.
 type worker struct {
 	handle  js.Value
 	started chan struct{} // closed when pdfium is compiled, or cannot be
+	isReady bool          // pdfium is compiled; valid once started is closed
 	replies chan js.Value
 }
 
@@ -41,16 +43,18 @@ func Start() Engine {
 		return nil
 	}
 	e := &workerEngine{config: config, loaded: make(chan struct{}), busy: make(chan struct{}, 1)}
-	e.startWorker()
+	w := e.startWorker()
+	e.current.Store(w)
+	e.usable = w.started
 	return e
 }
 
-func (e *workerEngine) startWorker() {
-	w := &worker{started: make(chan struct{}), replies: make(chan js.Value, 1)}
-	e.current.Store(w)
+func (e *workerEngine) startWorker() (w *worker) {
+	w = &worker{started: make(chan struct{}), replies: make(chan js.Value, 1)}
 	var once sync.Once
 	onStarted := func(state State) {
 		once.Do(func() {
+			w.isReady = state == Ready
 			close(w.started)
 			if e.state.CompareAndSwap(int64(Loading), int64(state)) {
 				close(e.loaded)
@@ -81,6 +85,13 @@ func (e *workerEngine) startWorker() {
 		return nil
 	}))
 	w.post(map[string]any{"op": "start", "pdfium": e.config.Get("pdfium"), "fonts": e.config.Get("pdfFonts")})
+	return w
+}
+
+func (w *worker) terminate() {
+	if w.handle.Truthy() {
+		w.handle.Call("terminate")
+	}
 }
 
 func (w *worker) post(message map[string]any) {
@@ -190,21 +201,48 @@ func (e *workerEngine) call(ctx context.Context, message map[string]any) (js.Val
 
 // exchange posts a message and waits for the reply. It replaces a worker that does not reply in time.
 func (e *workerEngine) exchange(ctx context.Context, message map[string]any) (js.Value, error) {
-	w := e.current.Load()
-	if _, ok := receiveInTime(w.started); !ok || e.State() != Ready || !w.handle.Truthy() {
+	if _, ok := receiveInTime(e.usable); !ok || e.State() != Ready {
 		return js.Undefined(), ErrUnavailable
 	}
 	if err := ctx.Err(); err != nil { // after a sign-out, the file must not reach the worker
 		return js.Undefined(), err
 	}
+	w := e.current.Load()
 	w.post(message)
 	reply, ok := receiveInTime(w.replies)
 	if !ok {
-		w.handle.Call("terminate")
-		e.startWorker()
+		e.usable = make(chan struct{})
+		go e.replaceWorker(w, e.usable)
 		return js.Undefined(), errors.Join(ErrFailed, context.DeadlineExceeded)
 	}
 	return reply, nil
+}
+
+// replaceWorker replaces a worker that is late with its reply, and then closes done. It keeps the worker if the reply
+// arrives first, because a new worker cannot load its script while the device is offline and has no service worker.
+func (e *workerEngine) replaceWorker(late *worker, done chan<- struct{}) {
+	defer close(done)
+	next := e.startWorker()
+	started, retry := next.started, (<-chan time.Time)(nil)
+	for {
+		select {
+		case reply := <-late.replies:
+			newBitmap(reply, image.Point{}).Release()
+			next.terminate()
+			return
+		case <-started:
+			if next.isReady {
+				late.terminate()
+				e.current.Store(next)
+				return
+			}
+			next.terminate()
+			started, retry = nil, time.After(timeoutSeconds*time.Second)
+		case <-retry:
+			next = e.startWorker()
+			started = next.started
+		}
+	}
 }
 
 // receiveInTime waits timeoutSeconds for a value. It counts single seconds, so that the time for which a tab was frozen
