@@ -325,14 +325,7 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 			if !sub.predictedState.MayReceive(r.options.Person, ev) {
 				continue // addressed to someone else
 			}
-			stream = protocol.InboxStream(sub.id, string(ev.To))
-			if ev.Secretariat {
-				stream = protocol.SecretariatStream(sub.id, string(ev.Item))
-			} else if ev.Script {
-				stream = protocol.ScriptStream(sub.id, string(ev.Item))
-			} else if ev.Absence {
-				stream = protocol.AbsenceStream(sub.id)
-			}
+			stream = restrictedStreamOf(sub.id, ev)
 		} else if ev.Item != "" {
 			stream = protocol.ItemStream(sub.id, string(ev.Item))
 			if ev.Document != "" {
@@ -381,4 +374,17 @@ func (r *Replica) withRosterNames(c meeting.Command) meeting.Command {
 func withRosterData(p meeting.Participant, from roster.Person) meeting.Participant {
 	p.Person, p.Name, p.Position, p.Unit, p.Order = from.ID, from.Name, from.Position, from.Unit, from.Order
 	return p
+}
+
+// restrictedStreamOf returns the stream of an event that only some participants receive.
+func restrictedStreamOf(meetingID string, ev meeting.Event) string {
+	switch {
+	case ev.Secretariat:
+		return protocol.SecretariatStream(meetingID, string(ev.Item))
+	case ev.Script:
+		return protocol.ScriptStream(meetingID, string(ev.Item))
+	case ev.Absence:
+		return protocol.AbsenceStream(meetingID)
+	}
+	return protocol.InboxStream(meetingID, string(ev.To))
 }

@@ -176,8 +176,7 @@ func subjectBelow(heading row, rows []row) string {
 			maxDistance *= 2
 		}
 		isPlaced := r.isBoldOrCentredUnder(heading) || i == 0 && letterSubjectPattern().MatchString(line)
-		startsBlock := line != strings.ToLower(line) && (bodyPattern().MatchString(folded) && startsUpperOrDigit(line) || line[0] == '(' || i > 0 && isUpper(line) && !isUpper(lines[0]) && len(r.words) > 1)
-		if folded == "" || !isPlaced || startsBlock || r.middle()-previous.middle() > maxDistance || i > 0 && previous.bold && !r.bold || len(r.columns()) > 1 {
+		if folded == "" || !isPlaced || startsNewBlock(r, lines) || r.middle()-previous.middle() > maxDistance || i > 0 && previous.bold && !r.bold || len(r.columns()) > 1 {
 			break
 		}
 		lines, previous = append(lines, line), r
@@ -223,4 +222,10 @@ func letterSubject(rows []row) string {
 		lines, previous = append(lines, c.text()), c
 	}
 	return strings.Join(lines, " ")
+}
+
+// startsNewBlock reports whether a row begins something other than the subject, whose lines so far are given.
+func startsNewBlock(r row, lines []string) bool {
+	line := r.text()
+	return line != strings.ToLower(line) && (bodyPattern().MatchString(text.FoldedForm(line)) && startsUpperOrDigit(line) || line[0] == '(' || len(lines) > 0 && isUpper(line) && !isUpper(lines[0]) && len(r.words) > 1)
 }

@@ -27,6 +27,10 @@ func Apply(s State, e Event) State {
 		}
 		return s
 	}
+	return s.applyMeetingStreamEvent(e)
+}
+
+func (s State) applyMeetingStreamEvent(e Event) State {
 	switch b := e.Body.(type) {
 	case Created:
 		return s.applyCreatedEvent(b)

@@ -70,6 +70,10 @@ func (d *decision) decide(c Command) error {
 	if handled, err := d.checkPreconditions(c); handled {
 		return err
 	}
+	return d.decideByCommandType(c)
+}
+
+func (d *decision) decideByCommandType(c Command) error {
 	switch c := c.(type) {
 	case OpenSitting, PauseSitting, ResumeSitting, EndSitting, Close, PassChair, SetItemState, SetProjectorView, SetSpeakerClock:
 		return d.decideSittingCommand(c)

@@ -28,17 +28,7 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	for _, p := range agenda.ParticipantsByPrecedence(s) {
 		_, known := v.Roster.People[p.Person]
 		out.People = append(out.People, ParticipantRow{Participant: p, RoleMessageKey: roleMessageKey(p), InRoster: known})
-		switch {
-		case p.HasRole(meeting.Projector):
-		case p.IsGuest():
-			out.GuestCount++
-		case p.Member:
-			out.MemberCount++
-		case p.HasRole(meeting.Secretary):
-			// secretaries do not count as delegates
-		default:
-			out.DelegateCount++
-		}
+		out.countParticipant(p)
 	}
 	for _, p := range v.Roster.SortedPeople() {
 		if _, in := s.People[p.ID]; !in {
@@ -204,4 +194,18 @@ func ItemFormOf(i agenda.ItemRow) ItemForm {
 // MeetingEditorView returns the view model of the secretary's screen for one meeting.
 func (svc *MeetingService) MeetingEditorView(meetingID string) MeetingEditorView {
 	return buildEditorView(svc.device.SessionView(), meetingID, svc.uploadsOf(meetingID, false), svc.device.Now())
+}
+
+func (out *MeetingEditorView) countParticipant(p meeting.Participant) {
+	switch {
+	case p.HasRole(meeting.Projector):
+	case p.IsGuest():
+		out.GuestCount++
+	case p.Member:
+		out.MemberCount++
+	case p.HasRole(meeting.Secretary):
+		// secretaries do not count as delegates
+	default:
+		out.DelegateCount++
+	}
 }

@@ -128,7 +128,7 @@ func (m *openMenu) filter(query string) {
 		row := newMenuRow(m, i)
 		m.rows, m.list.Objects = append(m.rows, row), append(m.list.Objects, row)
 	}
-	note := ""
+	var note string
 	switch {
 	case len(found) == 0:
 		note = i18n.T("menu.no_match")

@@ -199,6 +199,14 @@ func (r *wordTextReader) onStart(e xmlToken) {
 		if e.attr("val") != "restart" { // covered by the merged cell
 			r.skipEnclosing("tc")
 		}
+	default:
+		r.onNoteStart(e)
+	}
+}
+
+// onNoteStart skips the footnotes and endnotes that no visible text refers to.
+func (r *wordTextReader) onNoteStart(e xmlToken) {
+	switch name := e.start.Name.Local; name {
 	case "footnoteReference", "endnoteReference":
 		r.usedNotes[strings.TrimSuffix(name, "Reference")+e.attr("id")] = r.skipDepth == 0
 	case "footnote", "endnote":

@@ -196,9 +196,10 @@ func (m *Documents) ScannedPages(_ context.Context, hash string) (pending []int,
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for page, t := range m.pageTextsByHash[hash] {
-		if t.Scan == document.ScanPending {
+		switch t.Scan {
+		case document.ScanPending:
 			pending = append(pending, page)
-		} else if t.Scan == document.ScanRecognized {
+		case document.ScanRecognized:
 			recognized++
 		}
 	}
