@@ -26,6 +26,8 @@ type testDevice struct {
 	token        string
 	http         *http.Client
 	commandCount int
+
+	lastServices atomic.Value // a *app.Services, which identifies the server run that got the last request
 }
 
 func newSignedInDevice(t testing.TB, r *servertest.Room, person string) *testDevice {
@@ -60,6 +62,10 @@ func (d *testDevice) do(method, path string, body io.Reader, header map[string]s
 	}
 	for k, v := range header {
 		req.Header.Set(k, v)
+	}
+	// After a restart, the transport may not yet have noticed that its connections are closed, and it never retries a POST.
+	if now := d.room.Services(); d.lastServices.Swap(now) != any(now) {
+		d.http.CloseIdleConnections()
 	}
 	resp, err := d.http.Do(req)
 	if err != nil {
