@@ -2,8 +2,8 @@ package browser
 
 import "testing"
 
-// A delegate signs in, follows the presenter, turns pages offline and reloads in browsers other than Chromium. Lifting
-// two fingers together must leave no stale touch.
+// A delegate signs in, follows the presenter, turns pages offline and reloads in browsers other than Chromium. After
+// two simultaneous touch-end events, the client must track no active pointer.
 //
 // The test is not parallel: these browsers do not accept event timestamps, so under load a double tap is too slow.
 func TestOtherBrowsers(t *testing.T) {

@@ -167,8 +167,8 @@ func (s *floorControls) showOptions() {
 	popup.ShowOn(s.Shell.Window.Canvas())
 }
 
-// topicField returns the field and the button with which the user says what they want to speak about. onRefused is
-// called after an error has been put under the field.
+// topicField returns the text field and the send button for the topic of a request to speak. onRefused is called
+// after an error is shown under the field.
 func (s *floorControls) topicField(onSent, onRefused func()) fyne.CanvasObject {
 	topic := shell.TextFieldWithDraft{Field: input.NewTextField(i18n.T("floor.topic"), i18n.T("floor.topic_hint"))}
 	topic.Field.SetText(s.floorView.Topic)

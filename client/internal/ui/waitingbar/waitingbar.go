@@ -39,7 +39,7 @@ const (
 	countsOnly
 )
 
-// Entry is one kind of thing that waits.
+// Entry summarises the pending requests of one kind, such as raised hands.
 type Entry struct {
 	Kind   Kind
 	icon   icons.Name

@@ -479,23 +479,3 @@ func applyOnSuccessBeforeDone(done func(error), apply func()) func(error) {
 func NewFake(view admin.MeetingEditorView) *Fake {
 	return &Fake{MeetingList: meetingsView(), View: view, Roster: SampleRosterView(), ContactsByPerson: map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}}
 }
-
-// TaskStatistics returns sample statistics only if the meeting kind in the filter equals the kind of the sample
-// meeting.
-func (r *Fake) TaskStatistics(filter session.TaskFilter, done func([]task.Stats, error)) {
-	if !filter.ForReview || filter.MeetingKind != r.View.Form.Kind {
-		done(nil, nil)
-		return
-	}
-	done(r.TaskStats, nil)
-}
-
-// AddTaskReviewItem starts a fake request for the agenda item that reviews open tasks. The item is added only when the
-// test completes the request.
-func (r *Fake) AddTaskReviewItem(id string, done func(meeting.ItemID, error)) {
-	r.recordAsync(applyOnSuccessBeforeDone(func(err error) { done("review", err) }, func() {
-		if r.View.Items[0].ID != "review" {
-			r.View.Items = slices.Concat([]agenda.ItemRow{SampleItem("review", "1", task.TaskReviewItemTitle, "", 0)}, r.View.Items)
-		}
-	}), "review tasks in %s", id)
-}

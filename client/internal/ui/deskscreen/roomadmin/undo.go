@@ -151,7 +151,7 @@ func (r *undoHistory) banners() (out []fyne.CanvasObject) {
 		action, do = i18n.T("common.redo"), r.redo
 	}
 	kind := widget.BannerSuccess
-	if r.lastErr != nil { // the message says what could not be undone
+	if r.lastErr != nil { // undo failed, so the message is a warning
 		kind = widget.BannerNotice
 	}
 	return append(out, widget.NewBanner(kind, r.footerMessage, action, do))

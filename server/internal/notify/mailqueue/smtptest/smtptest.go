@@ -135,6 +135,10 @@ func (t *session) handleCommand(line string) bool {
 	verb, rest, _ := strings.Cut(line, " ")
 	switch strings.ToUpper(verb) {
 	case "EHLO":
+		if !strings.ContainsAny(rest, ".[") { // as strict servers do
+			t.reply("504 5.5.2 Helo command rejected: need fully-qualified hostname")
+			break
+		}
 		t.handleEHLO()
 	case "STARTTLS":
 		t.reply("220 go ahead")
