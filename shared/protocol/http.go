@@ -193,6 +193,9 @@ type (
 		Meetings           []MeetingSummary    `json:"meetings"`
 		SubmissionRequests []SubmissionRequest `json:"to_hand_in,omitempty"`
 		TakeoverCandidates []TakeoverCandidate `json:"others,omitempty"`
+		// NonMeetings lists the entries that have a Purpose. They are separate so that older clients do not show them as
+		// meetings.
+		NonMeetings []MeetingSummary `json:"non_meetings,omitempty"`
 		// Bookings is sent only to people who prepare meetings.
 		Bookings []Booking `json:"bookings,omitempty"`
 		// OtherRooms lists the caller's unfinished meetings in the installation's other rooms, earliest first. It has
@@ -269,6 +272,8 @@ type (
 		Kind  string `json:"kind,omitempty"`
 		Place string `json:"place,omitempty"`
 		Phase string `json:"phase"`
+		// Purpose is a meeting.Purpose. It is empty for a meeting.
+		Purpose string `json:"purpose,omitempty"`
 		// Discarded is the reason why the draft was deleted, or empty.
 		Discarded string `json:"discarded,omitempty"`
 		// Cancelled is the reason why the meeting was called off, or empty. Phase is then "closed".

@@ -23,7 +23,7 @@ func (reg *Registry) Bookings(person string) (out []protocol.Booking) {
 	defer reg.mu.Unlock()
 	for id, s := range reg.summaryByMeeting {
 		b := protocol.Booking{Meeting: id, Place: s.body.Place, Starts: s.body.Starts, Ends: s.body.Ends}
-		if isClosed(s.body.Phase) || s.body.Discarded != "" || b.EndOrDefault().Before(now) {
+		if !s.body.isMeeting() || isClosed(s.body.Phase) || s.body.Discarded != "" || b.EndOrDefault().Before(now) {
 			continue
 		}
 		if _, visible := s.body.summaryForPerson(person, s.StoredMeetingSummary); visible || isAdmin {

@@ -32,7 +32,8 @@ func (l MeetingListEntry) ParticipantIDs() []string {
 	return slices.Sorted(maps.Keys(l.body.RolesByPerson))
 }
 
-// SummaryFor returns the list entry for person, and whether they may see it.
+// SummaryFor returns the list entry for person, and whether they may see it. Only meetings are listed in other rooms.
 func (l MeetingListEntry) SummaryFor(person string) (protocol.MeetingSummary, bool) {
-	return l.body.summaryForPerson(person, l.summary)
+	summary, ok := l.body.summaryForPerson(person, l.summary)
+	return summary, ok && l.body.isMeeting()
 }

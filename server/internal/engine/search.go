@@ -13,11 +13,12 @@ import (
 	"phonghop/shared/text"
 )
 
-// MeetingFilter selects meetings to search. The zero value matches all.
+// MeetingFilter selects meetings to search. The zero value matches all meetings, and nothing with another purpose.
 type MeetingFilter struct {
-	After, Before time.Time  // planned start in [After, Before)
-	Kind          string     // meeting kind, matched exactly
-	Unit          text.Query // matched against the unit of an agenda item
+	After, Before time.Time       // planned start in [After, Before)
+	Kind          string          // meeting kind, matched exactly
+	Unit          text.Query      // matched against the unit of an agenda item
+	Purpose       meeting.Purpose // matched exactly
 }
 
 func (f MeetingFilter) matches(m protocol.MeetingSummary) bool {
@@ -34,7 +35,7 @@ type SearchableMeeting struct {
 // Search calls visit for each meeting that matches filter and that person may see, latest first, until visit returns false.
 // Meetings that cannot be loaded are logged and skipped.
 func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFilter, visit func(SearchableMeeting) bool) error {
-	for _, summary := range reg.Meetings(person) {
+	for _, summary := range reg.List(person, filter.Purpose) {
 		if !filter.matches(summary) {
 			continue
 		}

@@ -38,7 +38,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 	b := meetingSummaryBody{
 		MeetingSummary: protocol.MeetingSummary{
 			ID: id, Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Phase: string(s.Phase), Discarded: s.Discarded.Reason, Cancelled: s.Cancelled.Reason,
-			Starts: s.Starts, Ends: s.Ends, Items: len(s.Agenda),
+			Starts: s.Starts, Ends: s.Ends, Items: len(s.Agenda), Purpose: string(s.Purpose),
 			TakenOver: protocol.TakenOver{By: string(s.TakenOver.By), At: s.TakenOver.At},
 		},
 		RolesByPerson:  make(map[string][]string, len(s.People)),
@@ -90,6 +90,8 @@ func affectsSummary(e meeting.Event) bool {
 	return true
 }
 
+func (b meetingSummaryBody) isMeeting() bool { return b.Purpose == string(meeting.ForMeeting) }
+
 // summaryForPerson returns the list entry for person, and whether they may see it.
 func (b meetingSummaryBody) summaryForPerson(person string, stored StoredMeetingSummary) (protocol.MeetingSummary, bool) {
 	roles, ok := b.RolesByPerson[person]
@@ -108,14 +110,22 @@ func (b meetingSummaryBody) summaryForPerson(person string, stored StoredMeeting
 
 // Meetings lists person's meetings, latest first. For a projector it lists all meetings that it may show.
 func (reg *Registry) Meetings(person string) []protocol.MeetingSummary {
+	return reg.List(person, meeting.ForMeeting)
+}
+
+// List is like Meetings, but lists the entries that have one of the given purposes.
+func (reg *Registry) List(person string, purposes ...meeting.Purpose) []protocol.MeetingSummary {
 	isProjector := slices.Contains(reg.rosterActor.Projectors(), roster.PersonID(person))
 	now := reg.Now()
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	out := []protocol.MeetingSummary{}
 	for _, s := range reg.summaryByMeeting {
+		if !slices.Contains(purposes, meeting.Purpose(s.body.Purpose)) {
+			continue
+		}
 		summary, ok := s.body.summaryForPerson(person, s.StoredMeetingSummary)
-		if _, isParticipant := s.body.RolesByPerson[person]; isProjector && !isParticipant {
+		if _, isParticipant := s.body.RolesByPerson[person]; isProjector && !isParticipant && s.body.isMeeting() {
 			summary, ok = s.body.summaryForProjector(s.StoredMeetingSummary, now)
 		}
 		if ok {
@@ -141,6 +151,9 @@ func (reg *Registry) TakeoverCandidates(person string) (out []protocol.TakeoverC
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for id, s := range reg.summaryByMeeting {
+		if !s.body.isMeeting() {
+			continue
+		}
 		secretaries := []string{}
 		for who, roles := range s.body.RolesByPerson {
 			if slices.Contains(roles, string(meeting.Secretary)) {

@@ -23,6 +23,9 @@ func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task
 	}
 	reg.mu.Lock()
 	for _, s := range reg.summaryByMeeting {
+		if !s.body.isMeeting() {
+			continue
+		}
 		ownRoles := s.body.RolesByPerson[string(person.ID)]
 		a.MayAssign = a.MayAssign || slices.Contains(ownRoles, string(meeting.Chair))
 		if !slices.Contains(ownRoles, string(meeting.Secretary)) {

@@ -10,7 +10,7 @@ import (
 func (s State) MaySeeMeeting(who PersonID) bool {
 	p, ok := s.People[who]
 	if !ok {
-		return s.isRoomProjector(who) && s.Exists() && s.Phase != Draft
+		return s.isRoomProjector(who) && s.Exists() && s.Phase != Draft && s.Purpose == ForMeeting
 	}
 	return s.Phase != Draft || p.HasRole(Secretary)
 }

@@ -118,6 +118,9 @@ func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
 	if d.isHiddenFromActor(c) {
 		return true, newRefusal(NotFound, "meeting")
 	}
+	if !d.state.Purpose.allows(c) {
+		return true, newRefusal(BadState, "purpose")
+	}
 	if d.state.IsCancelled() {
 		_, isRetry := c.(Cancel)
 		return !isRetry, newRefusal(BadState, "cancelled")
@@ -344,6 +347,9 @@ func (desc Description) normalize() (Description, error) {
 	if !isPlausibleTime(desc.Starts) || !isPlausibleTime(desc.Ends) ||
 		(!desc.Ends.IsZero() && desc.Ends.Before(desc.Starts)) {
 		return desc, newRefusal(Invalid, "starts, ends")
+	}
+	if !desc.Purpose.isValid() {
+		return desc, newRefusal(Invalid, "purpose")
 	}
 	desc.Starts, desc.Ends = desc.Starts.UTC(), desc.Ends.UTC()
 	switch desc.Address {

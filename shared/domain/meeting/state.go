@@ -101,6 +101,8 @@ type Description struct {
 	Starts  time.Time     `json:"starts,omitzero"` // planned, UTC
 	Ends    time.Time     `json:"ends,omitzero"`   // planned, UTC
 	Address FormOfAddress `json:"address,omitempty"`
+	// Purpose is set by Create. Describe ignores it.
+	Purpose Purpose `json:"purpose,omitempty"`
 }
 
 // Participant is a person's membership in one meeting. Names are copied from the roster when the participant is set,
@@ -372,7 +374,7 @@ func (s State) ItemDetails(id ItemID) ItemDetails {
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 15
+const ReducerVersion = 16
 
 // Snapshot encodes the state of the meeting stream.
 func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }

@@ -2,6 +2,7 @@ package session
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"phonghop/shared/protocol"
@@ -45,14 +46,14 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 		return err
 	}
 	exists := map[string]bool{}
-	for _, m := range list.Meetings {
+	for _, m := range slices.Concat(list.Meetings, list.NonMeetings) {
 		exists[m.ID] = true
 	}
 	s.update(func(e *followUpActions) {
 		s.recordLostMeetings(list)
 		s.meetingList, s.meetingListLoaded, s.cacheSaveState.meetingListDirty, s.maintenanceAlerts = list.Meetings, true, true, list.Maintenance
 		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, list.TakeoverCandidates, list.OtherRooms
-		s.bookings = list.Bookings
+		s.bookings, s.nonMeetings = list.Bookings, list.NonMeetings
 		trySignal(s.wakePersistLoop)
 		for id := range s.knownMeetingIDs {
 			// Skip subscribed meetings here, because the server sends their changes through the subscription.

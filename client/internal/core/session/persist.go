@@ -24,6 +24,7 @@ const (
 	roomRecordName           = "room"
 	meetingListRecordName    = "list"
 	submissionsDueRecordName = "hand-in"
+	nonMeetingsRecordName    = "non-meetings"
 	otherRoomsRecordName     = "elsewhere"
 	restoreReportRecordName  = "restored"
 	meetingRecordPrefix      = "meeting/" // followed by the meeting ID
@@ -114,6 +115,9 @@ func (s *Session) loadFromCache() {
 	}
 	if data, ok := s.opt.UserCache.LoadRecord(submissionsDueRecordName); ok {
 		_ = json.Unmarshal(data, &s.submissionsDue) // errors are ignored, because the server sends this list again
+	}
+	if data, ok := s.opt.UserCache.LoadRecord(nonMeetingsRecordName); ok {
+		_ = json.Unmarshal(data, &s.nonMeetings) // the server sends this list again too
 	}
 	if data, ok := s.opt.UserCache.LoadRecord(otherRoomsRecordName); ok {
 		_ = json.Unmarshal(data, &s.otherRoomMeetings) // the server sends this list again too
@@ -247,6 +251,9 @@ func (s *Session) saveStates() {
 		records[meetingListRecordName] = data
 		if records[submissionsDueRecordName] = nil; len(s.submissionsDue) > 0 {
 			records[submissionsDueRecordName], _ = json.Marshal(s.submissionsDue) // only strings and times, so it cannot fail
+		}
+		if records[nonMeetingsRecordName] = nil; len(s.nonMeetings) > 0 {
+			records[nonMeetingsRecordName], _ = json.Marshal(s.nonMeetings)
 		}
 		if records[otherRoomsRecordName] = nil; len(s.otherRoomMeetings) > 0 {
 			records[otherRoomsRecordName], _ = json.Marshal(s.otherRoomMeetings)

@@ -37,10 +37,10 @@ func (s *Session) recordLostTitles(titles ...string) {
 func (s *Session) recordLostMeetings(current protocol.Meetings) {
 	if s.meetingListEpoch != "" && current.Epoch != "" && s.meetingListEpoch != current.Epoch {
 		exists := map[string]bool{}
-		for _, m := range current.Meetings {
+		for _, m := range slices.Concat(current.Meetings, current.NonMeetings) {
 			exists[m.ID] = true
 		}
-		for _, m := range s.meetingList {
+		for _, m := range slices.Concat(s.meetingList, s.nonMeetings) {
 			if !exists[m.ID] && slices.Contains(m.Roles, string(meeting.Secretary)) {
 				s.recordLostTitles(m.Title)
 			}

@@ -75,6 +75,7 @@ type Session struct {
 	sessionEndReason       *Error
 	view                   View
 	meetingList            []protocol.MeetingSummary
+	nonMeetings            []protocol.MeetingSummary
 	submissionsDue         []protocol.SubmissionRequest
 	takeoverCandidates     []protocol.TakeoverCandidate
 	bookings               []protocol.Booking

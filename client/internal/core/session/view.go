@@ -61,6 +61,8 @@ type View struct {
 	// or the cache.
 	MeetingList       []protocol.MeetingSummary
 	MeetingListLoaded bool
+	// NonMeetings lists the written opinions and libraries; see meeting.Purpose.
+	NonMeetings []protocol.MeetingSummary
 	// SubmissionsDue lists the agenda items for which the user must submit documents.
 	SubmissionsDue []protocol.SubmissionRequest
 	// TakeoverCandidates lists the meetings that a secretary of the room can take over.

@@ -204,7 +204,7 @@ func (h *ReportHandler) serveNumberRegister(_ http.ResponseWriter, r *http.Reque
 		}
 	}
 	takesPart := map[string]bool{}
-	for _, m := range h.Registry.Meetings(caller.ID()) {
+	for _, m := range h.Registry.List(caller.ID(), meeting.ForMeeting, meeting.ForOpinions) {
 		takesPart[m.ID] = true
 	}
 	out := protocol.NumberRegister{Year: year, Entries: []protocol.RegisterEntry{}}

@@ -1,0 +1,26 @@
+package meeting
+
+// Purpose is what a State is used for. Other work of the office reuses the items, documents, audiences and official
+// documents of a meeting, but has no sittings. The purpose is set by Create and never changes.
+type Purpose string
+
+// Purposes.
+const (
+	ForMeeting  Purpose = ""
+	ForOpinions Purpose = "opinion" // written opinions without a meeting (phiếu lấy ý kiến)
+	ForLibrary  Purpose = "library" // a library of standing documents
+)
+
+func (p Purpose) isValid() bool { return p == ForMeeting || p == ForOpinions || p == ForLibrary }
+
+// allows reports whether a client's command makes sense for the purpose.
+func (p Purpose) allows(c Command) bool {
+	switch c.(type) {
+	case Describe, SetParticipant, RemoveParticipant, Discard,
+		AddItem, ChangeItem, AttachDocument, ReplaceDocument, RetitleDocument, MoveDocument, RemoveDocument:
+		return true
+	case Publish, MoveItem, RemoveItem, RestoreItem, SetAudience:
+		return p != ForOpinions
+	}
+	return p == ForMeeting
+}

@@ -1,0 +1,39 @@
+package meeting_test
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+)
+
+func TestPurposeIsFixedAndLimitsCommands(t *testing.T) {
+	var s meeting.State
+	send := func(c meeting.Command) meeting.Code {
+		events, err := meeting.Decide(s, meeting.Actor{Person: "vp", IsAdmin: true}, c, time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC))
+		if refusal := (*meeting.Refusal)(nil); errors.As(err, &refusal) {
+			return refusal.Code
+		}
+		for _, e := range events {
+			s = meeting.Apply(s, e)
+		}
+		return ""
+	}
+	create := func(p meeting.Purpose) meeting.Command {
+		return meeting.Create{Description: meeting.Description{Title: "Thư viện", Purpose: p}, Creator: meeting.Participant{Name: "Vân"}}
+	}
+	if code := send(create("party")); code != meeting.Invalid {
+		t.Errorf("unknown purpose: %q", code)
+	}
+	send(create(meeting.ForLibrary))
+	if code := send(meeting.Describe{Description: meeting.Description{Title: "Văn bản"}}); code != "" || s.Title != "Văn bản" || s.Purpose != meeting.ForLibrary {
+		t.Errorf("after Describe: %q, %+v", code, s.Description)
+	}
+	if code := send(meeting.OpenSitting{}); code != meeting.BadState {
+		t.Errorf("OpenSitting: %q", code)
+	}
+	if s.Phase, s.RoomProjectors = meeting.Published, []meeting.PersonID{"wall"}; s.MaySeeMeeting("wall") {
+		t.Error("a projector sees the library")
+	}
+}
