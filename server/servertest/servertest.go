@@ -99,13 +99,13 @@ func People() []roster.Person {
 // New starts a server that stops when the test ends.
 func New(t testing.TB) *Room {
 	t.Helper()
-	return newRoom(t, t.TempDir(), memlog.New("test-epoch"), memstore.NewAccounts(), memstore.NewDocuments(), memstore.NewNotes(), memstore.NewAuditLog(), memstore.NewMailQueue(), memstore.NewKVStore())
+	return newRoom(t, t.TempDir(), time.Time{}, memlog.New("test-epoch"), memstore.NewAccounts(), memstore.NewDocuments(), memstore.NewNotes(), memstore.NewAuditLog(), memstore.NewMailQueue(), memstore.NewKVStore())
 }
 
 // NewRoomSharingAccounts starts a second room that uses the same accounts and sessions as r.
 func (r *Room) NewRoomSharingAccounts() *Room {
 	r.t.Helper()
-	return newRoom(r.t, r.t.TempDir(), memlog.New("epoch-beside"), r.deps.Accounts, memstore.NewDocuments(), memstore.NewNotes(), memstore.NewAuditLog(), memstore.NewMailQueue(), memstore.NewKVStore())
+	return newRoom(r.t, r.t.TempDir(), time.Time{}, memlog.New("epoch-beside"), r.deps.Accounts, memstore.NewDocuments(), memstore.NewNotes(), memstore.NewAuditLog(), memstore.NewMailQueue(), memstore.NewKVStore())
 }
 
 // Port returns the server's port.
@@ -114,7 +114,13 @@ func (r *Room) Port() uint16 { return netip.MustParseAddrPort(r.address).Port() 
 // NewWithSQLite is like New, but uses SQLite on disk.
 func NewWithSQLite(t testing.TB) *Room {
 	t.Helper()
-	dir := t.TempDir()
+	return OpenSQLite(t, t.TempDir(), time.Time{})
+}
+
+// OpenSQLite starts a server on the data in dir, and creates the room if there is none. The server's clock starts at
+// now; the zero time means the system clock.
+func OpenSQLite(t testing.TB, dir string, now time.Time) *Room {
+	t.Helper()
 	db, err := sqlite.Open(context.Background(), dir)
 	if err != nil {
 		t.Fatal(err)
@@ -124,10 +130,10 @@ func NewWithSQLite(t testing.TB) *Room {
 			t.Error(err)
 		}
 	})
-	return newRoom(t, dir, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.AuditLog(), db.MailQueue(), db.KVStore())
+	return newRoom(t, dir, now, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.AuditLog(), db.MailQueue(), db.KVStore())
 }
 
-func newRoom(t testing.TB, dir string, log engine.Log, accounts account.Store, records document.Store, notes privatenotes.Store, signIns audit.Store, mailQueue mailqueue.Store, kv kvstore.Store) *Room {
+func newRoom(t testing.TB, dir string, now time.Time, log engine.Log, accounts account.Store, records document.Store, notes privatenotes.Store, signIns audit.Store, mailQueue mailqueue.Store, kv kvstore.Store) *Room {
 	t.Helper()
 	blobs, err := blob.Open(filepath.Join(dir, "documents"))
 	if err != nil {
@@ -148,8 +154,14 @@ func newRoom(t testing.TB, dir string, log engine.Log, accounts account.Store, r
 		HashParams: account.HashParams{MemoryKiB: 64, Iterations: 1}, Logger: slog.New(slog.DiscardHandler),
 	}}
 	r.deps.Now = r.Now
+	if !now.IsZero() {
+		r.AdvanceClock(time.Until(now))
+	}
 	r.Start()
 	t.Cleanup(r.Stop)
+	if r.services.HasRoom() {
+		return r
+	}
 	ctx := context.Background()
 	if err := r.services.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.SetRoomName{Name: "Phòng họp số 1"}); err != nil {
 		t.Fatal(err)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -194,8 +195,8 @@ type FollowerWatcher struct {
 	wg    sync.WaitGroup
 }
 
-// WatchFollowers opens a socket and subscribes to the item's stream.
-func (r *Client) WatchFollowers(ctx context.Context, meetingID, item string) (*FollowerWatcher, error) {
+// dial opens a socket and subscribes to the streams.
+func (r *Client) dial(ctx context.Context, streams ...protocol.Position) (*websocket.Conn, error) {
 	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(r.keyPin), HandshakeTimeout: protocol.HelloTimeout}
 	ws, res, err := d.DialContext(ctx, strings.Replace(r.Address.URL(), "https:", "wss:", 1)+"/v1/socket",
 		http.Header{"Authorization": {"Bearer " + r.sessionToken}})
@@ -205,12 +206,41 @@ func (r *Client) WatchFollowers(ctx context.Context, meetingID, item string) (*F
 	if err != nil {
 		return nil, fmt.Errorf("socket: %w", err)
 	}
+	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: r.clientID, Program: programName, StreamPositions: streams}
+	if err := ws.WriteJSON(hello); err != nil {
+		return nil, fmt.Errorf("socket: %w", errors.Join(err, ws.Close()))
+	}
+	return ws, nil
+}
+
+// SendOverSocket sends an encoded command to a stream that has no HTTP route for commands, such as a person's tasks.
+// It returns nil once the server has stored the command's effect.
+func (r *Client) SendOverSocket(ctx context.Context, stream string, command []byte) error {
+	ws, err := r.dial(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = ws.Close() }()
+	err = errors.Join(ws.SetReadDeadline(time.Now().Add(r.http.Timeout)),
+		ws.WriteJSON(protocol.Message{Type: protocol.TypeCommand, Stream: stream, Command: uuid.NewString(), Body: command}))
+	for err == nil {
+		var m protocol.Message
+		switch err = ws.ReadJSON(&m); m.Type {
+		case protocol.TypeCommandDone:
+			return nil
+		case protocol.TypeCommandRefused:
+			return fmt.Errorf("command to %s: %s %s", stream, m.Code, m.What)
+		}
+	}
+	return fmt.Errorf("socket: %w", err)
+}
+
+// WatchFollowers opens a socket and subscribes to the item's stream.
+func (r *Client) WatchFollowers(ctx context.Context, meetingID, item string) (*FollowerWatcher, error) {
 	stream := protocol.ItemStream(meetingID, item)
-	if err := ws.WriteJSON(protocol.Message{
-		Type: protocol.TypeHello, Version: protocol.Version, ClientID: r.clientID, Program: programName,
-		StreamPositions: []protocol.Position{{Stream: protocol.MeetingStream(meetingID)}, {Stream: stream}},
-	}); err != nil {
-		return nil, fmt.Errorf("socket: %w", err)
+	ws, err := r.dial(ctx, protocol.Position{Stream: protocol.MeetingStream(meetingID)}, protocol.Position{Stream: stream})
+	if err != nil {
+		return nil, err
 	}
 	f := &FollowerWatcher{ws: ws}
 	f.wg.Go(func() { f.readFollowerCounts(stream) })
