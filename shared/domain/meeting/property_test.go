@@ -188,6 +188,15 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 				rt.Fatal(err)
 			}
 		}
+		for id := range s.Scripts {
+			script, err := s.ScriptSnapshot(id)
+			if err != nil {
+				rt.Fatal(err)
+			}
+			if restored, err = restored.RestoreScript(id, script); err != nil {
+				rt.Fatal(err)
+			}
+		}
 		for _, e := range w.events[cut:] {
 			restored = meeting.Apply(restored, e)
 		}
