@@ -56,6 +56,7 @@ linters:
             - "**/shared/protocol/*.go"
             - "**/shared/replica/*.go"
             - "**/shared/domain/roster/*.go"
+            - "**/shared/domain/org/*.go"
             - "**/shared/domain/task/*.go"
             - "**/shared/text/*.go"
             - "!$test"

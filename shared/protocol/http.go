@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"time"
 
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 )
 
@@ -196,6 +197,8 @@ type (
 		// NonMeetings lists the entries that have a Purpose. They are separate so that older clients do not show them as
 		// meetings.
 		NonMeetings []MeetingSummary `json:"non_meetings,omitempty"`
+		// UnitInvitations counts the upcoming invitations for which the caller's units have named nobody.
+		UnitInvitations int `json:"unit_invitations,omitempty"`
 		// Bookings is sent only to people who prepare meetings.
 		Bookings []Booking `json:"bookings,omitempty"`
 		// OtherRooms lists the caller's unfinished meetings in the installation's other rooms, earliest first. It has
@@ -274,6 +277,9 @@ type (
 		Phase string `json:"phase"`
 		// Purpose is a meeting.Purpose. It is empty for a meeting.
 		Purpose string `json:"purpose,omitempty"`
+		// Body is the standing body that meets, and HostUnit the unit that hosts the meeting. Both may be empty.
+		Body     org.BodyID `json:"body,omitempty"`
+		HostUnit org.UnitID `json:"host_unit,omitempty"`
 		// Discarded is the reason why the draft was deleted, or empty.
 		Discarded string `json:"discarded,omitempty"`
 		// Cancelled is the reason why the meeting was called off, or empty. Phase is then "closed".

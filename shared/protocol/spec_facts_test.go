@@ -21,6 +21,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
 	"phonghop/shared/domain/secretariat"
@@ -177,6 +178,8 @@ func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 		"MaxTitle": meeting.MaxTitle, "MaxName": roster.MaxName, "MaxPosition": roster.MaxPosition, "MaxUnit": roster.MaxUnit, "MaxMail": roster.MaxMail, "MaxPhone": roster.MaxPhone,
 		"MaxOrder": roster.MaxOrder, "MaxPeople": roster.MaxPeople, "MaxKind": meeting.MaxKind, "MaxPlace": meeting.MaxPlace,
 		"MaxRules": roster.MaxRules, "MaxRuleName": roster.MaxRuleName, "MaxRuleSource": roster.MaxRuleSource, "MaxYears": roster.MaxYears, "MaxDaysOff": roster.MaxDaysOff,
+		"MaxUnits": org.MaxUnits, "MaxUnitDepth": org.MaxUnitDepth, "MaxUnitAdmins": org.MaxUnitAdmins, "MaxPositions": org.MaxPositions, "MaxBodies": org.MaxBodies, "MaxMemberships": org.MaxMemberships, "MaxHalls": roster.MaxHalls,
+		"MaxInvitedUnits": meeting.MaxInvitedUnits, "MaxUnitAttendees": meeting.MaxUnitAttendees, "MaxImportBytes": protocol.MaxImportBytes, "MaxImportRows": protocol.MaxImportRows,
 		"MaxGroups": roster.MaxGroups, "MaxGroupMembers": roster.MaxGroupMembers,
 		"MaxReason": meeting.MaxReason, "MaxRSVPReasonLen": meeting.MaxRSVPReasonLen, "MaxPresences": attendance.MaxPresences, "MaxSpans": attendance.MaxSpans, "MaxCorrections": secretariat.MaxCorrections, "MaxCorrectionReason": secretariat.MaxCorrectionReason, "MaxEntries": roster.MaxEntries, "MaxTemplate": protocol.MaxTemplate, "MaxTemplateNameLen": protocol.MaxTemplateNameLen, "MaxPassage": protocol.MaxPassage, "MaxPassages": protocol.MaxPassages, "MaxEditedTextBytes": protocol.MaxEditedTextBytes, "MaxPINHandouts": protocol.MaxPINHandouts, "MaxDevices": protocol.MaxDevices, "MaxReported": protocol.MaxReported, "MaxLogEntries": protocol.MaxLogEntries, "MaxOtherRoomMeetings": protocol.MaxOtherRoomMeetings, "MaxDirectory": protocol.MaxDirectory, "MaxEntry": roster.MaxEntry, "MaxItems": meeting.MaxItems, "MaxParticipants": meeting.MaxParticipants, "MaxSeats": seating.MaxSeats,
 		"MaxDocuments": meeting.MaxDocuments, "MaxVersions": meeting.MaxVersions, "MaxMinutes": meeting.MaxMinutes,
@@ -230,7 +233,7 @@ func TestSpecFieldsMatchCode(t *testing.T) { // [C1] [E1]
 	for _, b := range privateEvents {
 		types["Event "+b.Kind()] = reflect.TypeOf(b)
 	}
-	for _, e := range []roster.Event{roster.RoomNamed{}, roster.PersonSet{}, roster.PersonRemoved{}, roster.ListSet{}, roster.EmblemSet{}, roster.GroupSet{}, roster.GroupRemoved{}, roster.RuleSet{}, roster.RuleRemoved{}, roster.DaysOffSet{}, roster.DaysOffRemoved{}} {
+	for _, e := range []roster.Event{roster.RoomNamed{}, roster.PersonSet{}, roster.PersonRemoved{}, roster.ListSet{}, roster.EmblemSet{}, roster.GroupSet{}, roster.GroupRemoved{}, roster.OrgChanged{}, roster.PersonLocked{}, roster.HallSet{}, roster.RuleSet{}, roster.RuleRemoved{}, roster.DaysOffSet{}, roster.DaysOffRemoved{}} {
 		types["Event "+e.Kind()] = reflect.TypeOf(e)
 	}
 	var seen, all []string

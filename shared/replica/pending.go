@@ -312,7 +312,7 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 		r.predictNotesCommand(sub, p)
 		return
 	}
-	events, err := meeting.Decide(sub.predictedState, r.actor(), r.withRosterNames(p.command), p.submittedAt)
+	events, err := meeting.Decide(sub.predictedState, r.actor(), r.withRosterNames(sub.predictedState, p.command, p.submittedAt), p.submittedAt)
 	if err != nil {
 		return
 	}
@@ -347,12 +347,12 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 }
 
 func (r *Replica) actor() meeting.Actor {
-	return meeting.Actor{Person: r.options.Person, IsAdmin: r.roster.People[r.options.Person].Admin, RemovedFromRoster: r.roster.RemovedPersonIDs, VotingRules: r.roster.VotingRules}
+	return meeting.Actor{Person: r.options.Person, IsAdmin: r.roster.People[r.options.Person].Admin, RemovedFromRoster: r.roster.RemovedPersonIDs, Roster: r.roster}
 }
 
 // withRosterNames returns c with the people's details filled in from the cached roster, as the server does when it
 // receives the command.
-func (r *Replica) withRosterNames(c meeting.Command) meeting.Command {
+func (r *Replica) withRosterNames(s meeting.State, c meeting.Command, now time.Time) meeting.Command {
 	switch c := c.(type) {
 	case meeting.Create:
 		if p, ok := r.roster.People[r.options.Person]; ok {
@@ -360,10 +360,10 @@ func (r *Replica) withRosterNames(c meeting.Command) meeting.Command {
 		}
 		return c
 	case meeting.OpenSitting:
-		c.Rule = poll.SittingQuorumRule(r.roster.SortedVotingRules())
+		c.Rule = poll.SittingQuorumRule(r.roster.SortedRulesFor(s.Body))
 		return c
 	case meeting.SetParticipant:
-		if p, ok := r.roster.People[c.Participant.Person]; ok {
+		if p := r.roster.PersonOn(c.Participant.Person, s.Day(now)); p.ID != "" {
 			c.Participant = withRosterData(c.Participant, p)
 		}
 		return c

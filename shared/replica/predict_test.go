@@ -19,7 +19,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"item.changed", "item.moved", "item.reasoned", "item.removed", "item.state_set", "meeting.cancelled", "meeting.closed", "meeting.created", "meeting.described", "meeting.discarded", "meeting.published", "meeting.taken_over",
 		"page.shown", "seat.given", "seats.arranged", "participant.removed", "participant.set", "presence.noted", "presenter.asked", "presenter.dropped", "presenter.set", "sitting.ended", "sitting.paused",
 		"sitting.resumed", "sitting.started", "stroke.added", "strokes.erased", "strokes.replaced", "vote.admitted", "vote.cancelled", "vote.cast", "vote.extended",
-		"vote.prepared", "vote.removed", "vote.sealed", "vote.taken", "wall.chosen",
+		"vote.prepared", "vote.removed", "vote.sealed", "vote.taken", "wall.chosen", "unit.invited",
 		"official.comments_requested", "official.commented", "official.returned", "official.correction_started", "official.remark_added",
 		"script.written", "speaker_clock.shown", "attendance.corrected", "attendance.explained", "speaker.corrected"}
 	for _, kind := range meeting.EventKinds() {

@@ -319,7 +319,7 @@ func (r *Replica) CheckCommand(localNow time.Time, meetingID string, c meeting.C
 	if f, ok := r.meetings[meetingID]; ok {
 		s = f.predictedState
 	}
-	_, err := meeting.Decide(s, r.actor(), r.withRosterNames(c), r.ServerTime(localNow))
+	_, err := meeting.Decide(s, r.actor(), r.withRosterNames(s, c, r.ServerTime(localNow)), r.ServerTime(localNow))
 	return err
 }
 

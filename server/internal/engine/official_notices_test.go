@@ -82,7 +82,10 @@ func TestChairIsToldOfUnapprovedConclusions(t *testing.T) {
 
 	replayer := MeetingReplayer{ID: "m", State: s}
 	current, _ := replayer.Summary()
-	old, _ := reencodeWithoutConclusionNotices(current)
+	var earlier meetingSummaryBody
+	_ = json.Unmarshal(current, &earlier)
+	earlier.ConclusionNotices, earlier.Preparers = nil, preparers{}
+	old, _ := json.Marshal(earlier)
 	if errOld, errCurrent := replayer.CheckSummary(old), replayer.CheckSummary(current); errOld != nil || errCurrent != nil {
 		t.Errorf("an entry without the notices: %v; with them: %v", errOld, errCurrent)
 	}

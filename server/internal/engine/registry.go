@@ -264,7 +264,7 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 
 // submit fills in the command's fields that only the server may set, and queues the command.
 func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command, person roster.Person) error {
-	cmd, err := reg.fillTrustedFields(ctx, c.Payload, person)
+	cmd, err := reg.fillTrustedFields(ctx, c.Payload, person, actor.lastCommittedState.get().Description)
 	if open, ok := cmd.(meeting.OpenVote); ok {
 		cmd, err = reg.fillSecretVoteKey(ctx, actor, open, person.ID)
 	}
@@ -280,13 +280,13 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 		return err
 	}
 	room := reg.rosterActor.State()
-	c.Payload, c.Actor.RemovedFromRoster, c.Actor.VotingRules = cmd, room.RemovedPersonIDs, room.VotingRules
+	c.Payload, c.Actor.RemovedFromRoster, c.Actor.Roster = cmd, room.RemovedPersonIDs, room
 	return actor.enqueueRequest(ctx, &c)
 }
 
 // fillTrustedFields overwrites the command fields for which the server does not trust the client's values. It takes
 // people's names from the roster, and page counts and file sizes from the uploaded file.
-func (reg *Registry) fillTrustedFields(ctx context.Context, c meeting.Command, actor roster.Person) (meeting.Command, error) {
+func (reg *Registry) fillTrustedFields(ctx context.Context, c meeting.Command, actor roster.Person, desc meeting.Description) (meeting.Command, error) {
 	switch c := c.(type) {
 	case meeting.Create:
 		c.Creator = withRosterDetails(c.Creator, actor)
@@ -295,11 +295,11 @@ func (reg *Registry) fillTrustedFields(ctx context.Context, c meeting.Command, a
 		c.By = withRosterDetails(c.By, actor)
 		return c, nil
 	case meeting.OpenSitting:
-		c.Rule = poll.SittingQuorumRule(reg.rosterActor.State().SortedVotingRules())
+		c.Rule = poll.SittingQuorumRule(reg.rosterActor.State().SortedRulesFor(desc.Body))
 		return c, nil
 	case meeting.SetParticipant:
-		p, ok := reg.rosterActor.State().People[c.Participant.Person]
-		if !ok {
+		p := reg.rosterActor.State().PersonOn(c.Participant.Person, desc.Day(reg.Now()))
+		if p.ID == "" {
 			return nil, &meeting.Refusal{Code: meeting.NotFound, What: "person"}
 		}
 		c.Participant = withRosterDetails(c.Participant, p)

@@ -91,19 +91,24 @@ func (r *MeetingReplayer) CheckSummary(body []byte) error {
 	if err != nil {
 		return err
 	}
-	if bytes.Contains(body, []byte(`"conclusion_notices":`)) {
-		return checkSameState(body, want, reencode[meetingSummaryBody])
-	}
-	return checkSameState(body, want, reencodeWithoutConclusionNotices)
+	return checkSameSummary(body, want)
 }
 
-func reencodeWithoutConclusionNotices(data []byte) ([]byte, error) {
-	var b meetingSummaryBody
-	if err := json.Unmarshal(data, &b); err != nil {
-		return nil, err
-	}
-	b.ConclusionNotices = nil
-	return json.Marshal(b)
+// checkSameSummary compares two summaries, without the fields that earlier versions did not store.
+func checkSameSummary(stored, want []byte) error {
+	return checkSameState(stored, want, func(data []byte) ([]byte, error) {
+		var b meetingSummaryBody
+		if err := json.Unmarshal(data, &b); err != nil {
+			return nil, err
+		}
+		if !bytes.Contains(stored, []byte(`"conclusion_notices":`)) {
+			b.ConclusionNotices = nil
+		}
+		if !bytes.Contains(stored, []byte(`"preparers":`)) {
+			b.Preparers = preparers{}
+		}
+		return json.Marshal(b)
+	})
 }
 
 // TasksReplayer replays a top-level task with its subtasks, or the tasks of one person.

@@ -8,13 +8,14 @@ import (
 	"sync/atomic"
 	"time"
 
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
 const (
 	rosterLogOwner       = protocol.RoomStream
-	rosterReducerVersion = 4
+	rosterReducerVersion = 5
 	// meetingListNotifyInterval is the minimum interval between notifications that the meeting list changed.
 	meetingListNotifyInterval = 300 * time.Millisecond
 )
@@ -162,6 +163,7 @@ func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command
 }
 
 func (ra *RosterActor) do(by roster.Actor, c roster.Command) error {
+	by.Today = org.DateOf(ra.options.clock.now())
 	events, err := roster.Decide(ra.state, by, c)
 	if err != nil || len(events) == 0 {
 		return err

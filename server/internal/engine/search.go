@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/search"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -19,10 +20,17 @@ type MeetingFilter struct {
 	Kind          string          // meeting kind, matched exactly
 	Unit          text.Query      // matched against the unit of an agenda item
 	Purpose       meeting.Purpose // matched exactly
+	Body          org.BodyID
+	// The remaining fields apply only to FindMeetings. UnitID selects the meetings in which that unit, or a unit below
+	// it, has UnitRole. Person selects those of one participant.
+	UnitID   org.UnitID
+	UnitRole protocol.UnitRole
+	Person   string
 }
 
 func (f MeetingFilter) matches(m protocol.MeetingSummary) bool {
-	return (f.After.IsZero() || !m.Starts.Before(f.After)) && (f.Before.IsZero() || m.Starts.Before(f.Before)) && (f.Kind == "" || f.Kind == m.Kind)
+	return (f.After.IsZero() || !m.Starts.Before(f.After)) && (f.Before.IsZero() || m.Starts.Before(f.Before)) && (f.Kind == "" || f.Kind == m.Kind) &&
+		(f.Body == "" || f.Body == m.Body)
 }
 
 // SearchableMeeting is the part of a meeting that one person is currently allowed to search.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -32,19 +33,24 @@ type meetingSummaryBody struct {
 	Official []officialSummary `json:"official,omitempty"`
 	// OfficialAtByPerson maps a person's ID to that person's OfficialAt.
 	OfficialAtByPerson map[string]time.Time `json:"official_times,omitempty"`
+	// UnitInvitations maps each invited unit to the people whom it has named.
+	UnitInvitations map[org.UnitID][]roster.PersonID `json:"unit_invitations,omitempty"`
+	// Preparers is missing from entries that earlier versions stored, and CheckSummary accepts that.
+	Preparers preparers `json:"preparers,omitzero"`
 }
 
 func summaryOf(id string, s meeting.State) ([]byte, error) {
 	b := meetingSummaryBody{
 		MeetingSummary: protocol.MeetingSummary{
 			ID: id, Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Phase: string(s.Phase), Discarded: s.Discarded.Reason, Cancelled: s.Cancelled.Reason,
-			Starts: s.Starts, Ends: s.Ends, Items: len(s.Agenda), Purpose: string(s.Purpose),
+			Starts: s.Starts, Ends: s.Ends, Items: len(s.Agenda), Body: s.Body, HostUnit: s.HostUnit, Purpose: string(s.Purpose),
 			TakenOver: protocol.TakenOver{By: string(s.TakenOver.By), At: s.TakenOver.At},
 		},
 		RolesByPerson:  make(map[string][]string, len(s.People)),
 		RSVPByPerson:   map[string]string{},
 		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s),
 		Official: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
+		UnitInvitations: unitInvitationsOf(s), Preparers: preparersOf(s),
 	}
 	b.OfficialNotices = officialNoticesOf(s)
 	if n := len(s.Sittings); n > 0 {

@@ -42,6 +42,8 @@ func (s State) applyMeetingStreamEvent(e Event) State {
 		return s.withoutParticipant(b.Person)
 	case RSVPGiven, InvitedReminded:
 		return s.applyRSVP(e)
+	case UnitInvited:
+		return s.applyUnitInvitation(b)
 	case PresenceRecorded:
 		return s.applyPresence(b, e)
 	case AttendanceCorrected:
@@ -177,7 +179,7 @@ func (s State) withoutParticipant(who PersonID) State {
 	s.People = maps.Clone(s.People)
 	delete(s.People, who)
 	s = s.withoutActingSecretary(who)
-	s = s.withoutRSVP(who)
+	s = s.withoutRSVP(who).withoutUnitAttendee(who)
 	s.Seating = s.Seating.Assign(who, 0)
 	for _, i := range s.Items {
 		if slices.Contains(i.Audience, who) {

@@ -23,7 +23,7 @@ var eventTypeByKind = indexByKind(append(slices.Concat(inkEventBodies(), floorEv
 	SittingEnded{}, MeetingClosed{}, MeetingDiscarded{}, MeetingCancelled{}, MeetingTakenOver{}, ChairPassed{}, ChairDisconnected{}, ChairReconnected{}, ActingAllowed{}, ActingTaken{}, ActingEnded{}, ItemStateSet{}, ItemDetailsSet{},
 	ItemReasonSet{}, ConclusionRecorded{}, ConclusionApproved{}, DocumentAttached{}, DocumentReplaced{}, DocumentRetitled{}, DocumentMoved{}, DocumentRemoved{},
 	PresenterSet{}, PresenterRequested{}, PresenterRequestCancelled{}, PageShown{}, FollowersRecalled{}, FollowersHeld{},
-	RSVPGiven{}, AbsenceExplained{}, InvitedReminded{}, PresenceRecorded{}, GuestPresenceSet{}, SeatsArranged{}, SeatAssigned{}, ProjectorViewSet{},
+	RSVPGiven{}, AbsenceExplained{}, InvitedReminded{}, UnitInvited{}, PresenceRecorded{}, GuestPresenceSet{}, SeatsArranged{}, SeatAssigned{}, ProjectorViewSet{},
 	VotePrepared{}, VoteRemoved{}, VotePosed{}, VoteOpened{}, VoterAdmitted{}, VoterParticipated{}, VoteCast{}, VotersReminded{},
 	VoteExtended{}, VoteHeldOpen{}, VoteClosed{}, VoteTallied{}, VoteCancelled{}, VoteAnnounced{}, VoteCorrected{}, BallotSealed{}, VoteCounted{},
 ))
@@ -33,7 +33,7 @@ var commandTypeByKind = indexByKind(append(slices.Concat(floorCommands(), secret
 	SetAudience{}, AttachDocument{}, ReplaceDocument{}, RetitleDocument{}, MoveDocument{}, RemoveDocument{}, Publish{},
 	AllowActing{}, OpenSitting{}, PauseSitting{}, ResumeSitting{}, EndSitting{}, Close{}, PassChair{}, SetItemState{},
 	RecordConclusion{}, ApproveConclusion{}, RecallFollowers{}, HoldFollowers{}, GivePresenter{}, RequestPresenter{}, CancelPresenterRequest{}, ShowPage{},
-	GiveRSVP{}, RemindInvited{}, RecordPresence{}, SetGuestPresence{}, ArrangeSeats{}, AssignSeat{}, SetProjectorView{},
+	GiveRSVP{}, RemindInvited{}, InviteUnit{}, NameAttendees{}, RecordPresence{}, SetGuestPresence{}, ArrangeSeats{}, AssignSeat{}, SetProjectorView{},
 	AddStroke{}, EraseStrokes{}, ReplaceStrokes{}, ClearLayer{}, LockLayer{}, HideLayer{}, OpenInk{}, CloseInk{},
 	SaveReadingPosition{}, BookmarkPage{}, MarkMeetingSeen{},
 	PrepareVote{}, RemoveVote{}, PoseVote{}, OpenVote{}, CastVote{}, TakeBallot{}, RemindVoters{}, ExtendVote{}, CloseVote{},

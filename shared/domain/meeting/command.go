@@ -22,14 +22,15 @@ type Actor struct {
 	RoomName string
 	// RemovedFromRoster is the set of people who were removed from the room's roster. It is never modified.
 	RemovedFromRoster map[PersonID]bool
-	// VotingRules are the committee's current voting rules. The map is never modified.
-	VotingRules map[roster.RuleID]roster.Rule
+	// Roster provides the current voting rules, units, standing bodies and seat maps.
+	Roster roster.State
 }
 
 // Commands that prepare a meeting. Only the meeting's secretaries may send them.
 type (
 	// Create creates the meeting as a draft. The person in Creator becomes the meeting's first secretary. The server
-	// fills in Creator from the room's list of people.
+	// fills in Creator from the room's list of people. If the meeting has a body, its members on the day of the meeting
+	// become participants.
 	Create struct {
 		Description
 		Creator Participant `json:"creator,omitzero"`

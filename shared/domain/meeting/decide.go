@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/seating"
 	"phonghop/shared/text"
 )
 
@@ -94,7 +95,7 @@ func (d *decision) decideByCommandType(c Command) error {
 		return d.setScript(c)
 	case AllowActing:
 		return d.allowActingForChair(c)
-	case GiveRSVP, RemindInvited:
+	case GiveRSVP, RemindInvited, NameAttendees:
 		return d.decideRSVP(c)
 	case RecordPresence, SetGuestPresence:
 		return d.decidePresenceCommand(c)
@@ -139,7 +140,7 @@ func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
 
 // isHiddenFromActor reports whether the meeting does not exist or the actor may not see it.
 func (d *decision) isHiddenFromActor(c Command) bool {
-	return !d.state.Exists() || !d.state.MaySeeMeeting(d.actor.Person) && !d.isSubmitterCommand(c)
+	return !d.state.Exists() || !d.state.MaySeeMeeting(d.actor.Person) && !d.isSubmitterCommand(c) && !d.isInvitedUnitCommand(c)
 }
 
 // decideIfMeetingClosed refuses commands on a closed meeting, except commands on conclusions, on official documents and
@@ -177,7 +178,7 @@ func (d *decision) createMeeting(c Create) error {
 	if !d.actor.IsAdmin {
 		return newRefusal(NotAllowed, "meeting.create")
 	}
-	desc, err := c.Description.normalize()
+	desc, err := d.normalizeDescription(c.Description)
 	if err != nil {
 		return err
 	}
@@ -195,6 +196,7 @@ func (d *decision) createMeeting(c Create) error {
 	}
 	d.emit("", Created{desc})
 	d.emit("", ParticipantSet{who})
+	d.addBodyMembers(desc, who)
 	return nil
 }
 
@@ -215,6 +217,8 @@ func (d *decision) decidePreparationCommand(c Command) error {
 		return d.setParticipant(c.Participant)
 	case RemoveParticipant:
 		return d.removeParticipant(c.Person)
+	case InviteUnit:
+		return d.inviteUnit(c)
 	case Publish:
 		return d.publishMeeting()
 	case Discard:
@@ -319,6 +323,9 @@ func (d *decision) publishMeeting() error {
 	}
 	if d.state.defaultChair() == "" {
 		return newRefusal(NoChair, "participants")
+	}
+	if plan, ok := d.hallSeating(); ok && d.state.Seating.Shape == seating.NoSeatingPlan {
+		d.emit("", SeatsArranged{plan})
 	}
 	d.emit("", MeetingPublished{d.state.ItemNumbers()})
 	return nil

@@ -107,7 +107,7 @@ func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) 
 		return p, err
 	}
 	p.Named = sortedPeople(p.Named)
-	p.KeepDefaultRule = p.Poll.Rule.Set == poll.RuleSetCommittee && len(d.actor.VotingRules) > 0
+	p.KeepDefaultRule = p.Poll.Rule.Set == poll.RuleSetCommittee && len(d.actor.Roster.RulesFor(d.state.Body)) > 0
 	if p.Seconds < 0 || p.Seconds > int(MaxVoteDuration.Seconds()) || !isPlausibleTime(p.Until) || p.Seconds > 0 && !p.Until.IsZero() {
 		return p, newRefusal(Invalid, "seconds")
 	}

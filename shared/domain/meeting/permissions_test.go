@@ -61,6 +61,8 @@ func sampleCommands() []meeting.Command {
 		meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 3}},
 		meeting.GiveRSVP{Person: invitedPerson, Reply: meeting.Absent, Reason: "Đi công tác"},
 		meeting.RemindInvited{},
+		meeting.InviteUnit{Unit: "health"},
+		meeting.NameAttendees{Unit: "finance", People: []meeting.PersonID{"clerk"}},
 		meeting.RecordPresence{People: []meeting.PersonID{invitedPerson}, As: attendance.Present},
 		meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true},
 		meeting.AssignSeat{Person: invitedPerson},
@@ -119,6 +121,7 @@ func statesByPhase(t *testing.T) (names []string, states map[string]meeting.Stat
 	note("none", meeting.State{})
 	w := newDraftMeeting(t)
 	requestSubmissions(t, w)
+	w.mustDo(t, secretary, meeting.InviteUnit{Unit: "finance"})
 	note("draft", w.state)
 	w.mustDo(t, secretary, meeting.Publish{})
 	w.mustDo(t, secretary, meeting.AllowActing{Person: secondSecretary, On: true})

@@ -56,7 +56,7 @@ func (d *decision) reschedule(c Reschedule) error {
 // describe decides both Describe and Reschedule, so that a new start has the same effects whichever command sets it.
 func (d *decision) describe(desc Description, reason string) error {
 	desc.Purpose = d.state.Purpose
-	desc, err := desc.normalize()
+	desc, err := d.normalizeDescription(desc)
 	if err != nil || desc.equal(d.state.Description) {
 		return err
 	}

@@ -117,6 +117,8 @@ func (d *decision) decideRSVP(c Command) error {
 	switch c := c.(type) {
 	case GiveRSVP:
 		return d.giveRSVP(c, secretary)
+	case NameAttendees:
+		return d.nameAttendees(c)
 	case RemindInvited:
 		switch {
 		case !secretary:

@@ -11,10 +11,12 @@ import (
 type (
 	// ArrangeSeats sets the seating layout. People keep their seat numbers, unless ByPrecedence is true: then everyone
 	// is seated again by rank. If Seats is 0, there is one seat per participant. An empty Shape removes the plan.
+	// FromHall applies the saved seat map of the meeting's place instead, and the other fields are ignored.
 	ArrangeSeats struct {
 		Shape        seating.Shape `json:"shape,omitempty"`
 		Seats        int           `json:"seats,omitempty"`
 		ByPrecedence bool          `json:"by_precedence,omitempty"`
+		FromHall     bool          `json:"from_hall,omitempty"`
 	}
 	// AssignSeat assigns a seat to Person; seat 0 leaves Person without a seat. ExpectedOccupant is the person whom the
 	// sender saw in the target seat. That person moves to Person's former seat. The command is refused if the seat now
@@ -94,14 +96,38 @@ func (s State) PeopleInSeatOrder() []PersonID {
 	return out
 }
 
+// hallSeating returns the plan that the seat map of the meeting's place gives. Participants keep their saved seats, and
+// the others fill the free seats by precedence. ok is false if the place has no seat map.
+func (d *decision) hallSeating() (plan seating.Plan, ok bool) {
+	hall, ok := d.actor.Roster.SeatMap(d.state.Place)
+	participants := d.state.PeopleByPrecedence()
+	unseated := slices.DeleteFunc(slices.Clone(participants), func(who PersonID) bool { return hall.SeatOf(who) > 0 })
+	people := make([]PersonID, hall.Seats)
+	for i := range people {
+		if who := hall.Occupant(i + 1); slices.Contains(participants, who) {
+			people[i] = who
+		} else if len(unseated) > 0 {
+			people[i], unseated = unseated[0], unseated[1:]
+		}
+	}
+	return seating.New(hall.Shape, hall.Seats, people), ok
+}
+
 func (d *decision) arrangeSeats(c ArrangeSeats) error {
 	now := d.state.Seating
+	people := now.People
+	if c.FromHall {
+		plan, ok := d.hallSeating()
+		if !ok {
+			return newRefusal(NotFound, "hall")
+		}
+		c, people = ArrangeSeats{Shape: plan.Shape, Seats: plan.Seats}, plan.People
+	}
 	if c.Shape == seating.NoSeatingPlan {
 		c.Seats = 0
 	} else if c.Shape.MaxSeatCount() == 0 {
 		return newRefusal(Invalid, "shape")
 	}
-	people := now.People
 	if c.ByPrecedence {
 		people = d.state.PeopleByPrecedence()
 	}

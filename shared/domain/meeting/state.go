@@ -18,6 +18,7 @@ import (
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
@@ -103,6 +104,10 @@ type Description struct {
 	Address FormOfAddress `json:"address,omitempty"`
 	// Purpose is set by Create. Describe ignores it.
 	Purpose Purpose `json:"purpose,omitempty"`
+	// Body is the standing body that meets, and HostUnit the unit that hosts the meeting. Both may be empty, but once
+	// set they can only be replaced.
+	Body     org.BodyID `json:"body,omitempty"`
+	HostUnit org.UnitID `json:"host_unit,omitempty"`
 }
 
 // Participant is a person's membership in one meeting. Names are copied from the roster when the participant is set,
@@ -317,6 +322,8 @@ type State struct {
 	// RSVPs holds the responses received so far. RemindedAt is the time of the last reminder.
 	RSVPs      map[PersonID]RSVP `json:"answers,omitempty"`
 	RemindedAt time.Time         `json:"reminded,omitzero"`
+	// InvitedUnits holds the invitations to units.
+	InvitedUnits map[org.UnitID]UnitInvitation `json:"invited_units,omitempty"`
 	// Attendance is the register of the current or next sitting.
 	Attendance attendance.Register `json:"attendance,omitempty"`
 	// Seating is the seating plan.
@@ -374,7 +381,7 @@ func (s State) ItemDetails(id ItemID) ItemDetails {
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 16
+const ReducerVersion = 17
 
 // Snapshot encodes the state of the meeting stream.
 func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }

@@ -42,7 +42,7 @@ func replacementForDefaultRule(rules map[roster.RuleID]roster.Rule, defaultRule 
 
 // updateVoteRule records the current rule in a vote that is about to be shown or opened, and returns the updated vote.
 func (d *decision) updateVoteRule(item ItemID, v Voting) Voting {
-	current := v.WithCurrentRule(d.actor.VotingRules)
+	current := v.WithCurrentRule(d.actor.Roster.RulesFor(d.state.Body))
 	if !current.Plan.equal(v.Plan) {
 		d.emit(item, VotePrepared{Vote: v.ID, Plan: current.Plan})
 	}

@@ -31,7 +31,7 @@ func TestVoteOpensUnderCurrentRule(t *testing.T) { // [T5]
 		t.Run(name, func(t *testing.T) {
 			s := newOpenMeeting(t).state
 			do := func(current rules, command meeting.Command) {
-				events, err := meeting.Decide(s, meeting.Actor{Person: chair, VotingRules: current}, command, meetingStartTime)
+				events, err := meeting.Decide(s, meeting.Actor{Person: chair, Roster: roster.State{VotingRules: current}}, command, meetingStartTime)
 				if err != nil {
 					t.Fatal(err)
 				}

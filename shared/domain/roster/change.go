@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 
+	"phonghop/shared/domain/org"
 	"phonghop/shared/text"
 )
 
@@ -20,6 +21,8 @@ type Actor struct {
 	Person PersonID
 	// IsOwner is true if the server itself sends the command, for example during its first start.
 	IsOwner bool
+	// Today decides which positions have ended. The roster's actor sets it.
+	Today org.Date
 }
 
 // Command is a request to change the roster.
@@ -36,6 +39,8 @@ type SetPerson struct {
 	// Returning allows the ID of a removed person to be used again. The server sets Returning only if the cluster's
 	// directory confirms that the person being added is the one who was removed.
 	Returning bool `json:"-"`
+	// Positions are the first positions of a new person. A unit's administrator must give at least one.
+	Positions []org.Position `json:"-"`
 }
 
 // RemovePerson removes a person from the roster. Meetings keep their copy of the name.
@@ -78,19 +83,18 @@ func (PersonRemoved) Kind() string { return "person.removed" }
 // Decide returns the events that a command produces, or a *Refusal. It returns no events if the roster is already in
 // the state that the command asks for.
 func Decide(s State, a Actor, c Command) ([]Event, error) {
-	if !a.IsOwner && !s.People[a.Person].Admin {
+	if !a.IsOwner && !s.People[a.Person].Admin && !s.mayActForUnit(a, c) {
 		return nil, &Refusal{"not_allowed", "only the room's secretaries keep the roster"}
 	}
 	switch c := c.(type) {
 	case SetRoomName:
-		name, err := cleanLine("name", c.Name, 1, MaxName)
-		if err != nil {
-			return nil, err
-		}
-		if name == s.Name {
-			return nil, nil
-		}
-		return []Event{RoomNamed{name}}, nil
+		return decideSetRoomName(s, c)
+	case ChangeOrg:
+		return decideChangeOrg(s, a, c)
+	case LockPerson:
+		return decideLockPerson(s, a, c)
+	case SetHall:
+		return decideSetHall(s, c)
 	case SetPerson:
 		return decideSetPerson(s, c)
 	case SetEmblem:
@@ -106,10 +110,7 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 	case SetRule:
 		return decideSetRule(s, c.Rule)
 	case RemoveRule:
-		if _, ok := s.VotingRules[c.Rule]; !ok {
-			return nil, nil
-		}
-		return []Event{RuleRemoved(c)}, nil
+		return decideRemoveRule(s, c)
 	case SetDaysOff:
 		return decideSetDaysOff(s, c)
 	case RemoveDaysOff:
@@ -122,33 +123,18 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 	}
 }
 
+func decideSetRoomName(s State, c SetRoomName) ([]Event, error) {
+	name, err := cleanLine("name", c.Name, 1, MaxName)
+	if err != nil || name == s.Name {
+		return nil, err
+	}
+	return []Event{RoomNamed{name}}, nil
+}
+
 func decideSetPerson(s State, c SetPerson) ([]Event, error) {
-	p := c.Person
-	if !text.ValidID(string(p.ID)) {
-		return nil, &Refusal{"invalid", "person.id"}
-	}
-	var err error
-	if p.Name, err = cleanLine("person.name", p.Name, 1, MaxName); err != nil {
+	p, err := c.Person.Normalize()
+	if err != nil {
 		return nil, err
-	}
-	if p.Position, err = cleanLine("person.position", p.Position, 0, MaxPosition); err != nil {
-		return nil, err
-	}
-	if p.Unit, err = cleanLine("person.unit", p.Unit, 0, MaxUnit); err != nil {
-		return nil, err
-	}
-	if p.Order < 0 || p.Order > MaxOrder {
-		return nil, &Refusal{"invalid", "person.order"}
-	}
-	switch p.Kind {
-	case "":
-		p.Kind = KindPerson
-	case KindPerson, KindProjector:
-	default:
-		return nil, &Refusal{"invalid", "person.kind"}
-	}
-	if p.Kind == KindProjector {
-		p.Admin = false
 	}
 	old, exists := s.People[p.ID]
 	if old == p {
@@ -158,11 +144,47 @@ func decideSetPerson(s State, c SetPerson) ([]Event, error) {
 		if err := s.checkNewPersonID(p.ID, c.Returning); err != nil {
 			return nil, err
 		}
+		placed, err := decideFirstPositions(s, p.ID, c.Positions)
+		if err != nil {
+			return nil, err
+		}
+		return append([]Event{PersonSet{p}}, placed...), nil
 	}
-	if old.Admin && !p.Admin && s.countAdmins() == 1 {
+	if !p.Admin && s.isLastAdmin(old) {
 		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
 	}
 	return []Event{PersonSet{p}}, nil
+}
+
+// Normalize validates the person and returns their stored form. The error is a *Refusal.
+func (p Person) Normalize() (Person, error) {
+	if !text.ValidID(string(p.ID)) {
+		return p, &Refusal{"invalid", "person.id"}
+	}
+	var err error
+	if p.Name, err = cleanLine("person.name", p.Name, 1, MaxName); err != nil {
+		return p, err
+	}
+	if p.Position, err = cleanLine("person.position", p.Position, 0, MaxPosition); err != nil {
+		return p, err
+	}
+	if p.Unit, err = cleanLine("person.unit", p.Unit, 0, MaxUnit); err != nil {
+		return p, err
+	}
+	if p.Order < 0 || p.Order > MaxOrder {
+		return p, &Refusal{"invalid", "person.order"}
+	}
+	switch p.Kind {
+	case "":
+		p.Kind = KindPerson
+	case KindPerson, KindProjector:
+	default:
+		return p, &Refusal{"invalid", "person.kind"}
+	}
+	if p.Kind == KindProjector {
+		p.Admin = false
+	}
+	return p, nil
 }
 
 func decideRemovePerson(s State, c RemovePerson) ([]Event, error) {
@@ -170,7 +192,7 @@ func decideRemovePerson(s State, c RemovePerson) ([]Event, error) {
 	if !ok {
 		return nil, nil // already removed
 	}
-	if p.Admin && s.countAdmins() == 1 {
+	if s.isLastAdmin(p) {
 		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
 	}
 	return []Event{PersonRemoved(c)}, nil
@@ -220,6 +242,13 @@ func Apply(s State, e Event) State {
 		removed := map[PersonID]bool{e.Person: true}
 		maps.Copy(removed, s.RemovedPersonIDs)
 		s.RemovedPersonIDs = removed
+		return s.withLock(e.Person, false)
+	case PersonLocked:
+		return s.withLock(e.Person, e.On)
+	case OrgChanged:
+		s.Org = org.Apply(s.Org, e.Change)
+	case HallSet:
+		return s.withHall(e)
 	case GroupSet:
 		return s.withGroup(e.Group)
 	case GroupRemoved:

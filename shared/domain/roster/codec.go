@@ -53,6 +53,12 @@ func DecodeEvent(b []byte) (Event, error) {
 		return decode[GroupSet](e)
 	case GroupRemoved{}.Kind():
 		return decode[GroupRemoved](e)
+	case OrgChanged{}.Kind():
+		return decode[OrgChanged](e)
+	case PersonLocked{}.Kind():
+		return decode[PersonLocked](e)
+	case HallSet{}.Kind():
+		return decode[HallSet](e)
 	case RuleSet{}.Kind():
 		return decode[RuleSet](e)
 	case RuleRemoved{}.Kind():

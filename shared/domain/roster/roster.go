@@ -1,5 +1,5 @@
 // Package roster holds the room-wide data: the room's name, its people, autocomplete lists, the committee's voting
-// rules, holiday schedules and saved groups of participants.
+// rules, holiday schedules, saved groups of participants, units and standing bodies, and the seat maps of halls.
 //
 // It is the state machine behind the "room" stream. It never holds secrets such as PINs or sessions: every signed-in
 // device can read it, and names and positions are shown before sign-in so that people can pick their own.
@@ -11,12 +11,14 @@ import (
 	"maps"
 	"slices"
 
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/seating"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/text"
 )
 
 // PersonID identifies a person on the roster: 1 to 64 characters from [A-Za-z0-9_-].
-type PersonID string
+type PersonID = org.PersonID
 
 // Limits on roster data, in runes unless noted.
 const (
@@ -67,6 +69,12 @@ type State struct {
 	Emblem []byte `json:"emblem,omitempty"`
 	// Groups are the saved groups of participants.
 	Groups map[GroupID]Group `json:"groups,omitempty"`
+	// Org holds the units, positions and standing bodies.
+	Org org.State `json:"org,omitzero"`
+	// Locked is the set of people whose accounts are locked.
+	Locked map[PersonID]bool `json:"locked,omitempty"`
+	// Halls maps a hall's name, in the form of org.NameKey, to its seat map.
+	Halls map[string]seating.Plan `json:"halls,omitempty"`
 }
 
 // SortedPeople returns the people ordered by precedence, then name, then ID.
@@ -88,12 +96,15 @@ func (s State) Projectors() []PersonID {
 	return out
 }
 
-func (s State) countAdmins() int {
-	n := 0
-	for _, p := range s.People {
-		if p.Admin {
-			n++
+// isLastAdmin reports whether p is the only administrator who can sign in.
+func (s State) isLastAdmin(p Person) bool {
+	if !p.Admin {
+		return false
+	}
+	for id, other := range s.People {
+		if other.Admin && id != p.ID && !s.Locked[id] {
+			return false
 		}
 	}
-	return n
+	return true
 }

@@ -116,6 +116,16 @@ func decideSetRule(s State, r Rule) ([]Event, error) {
 	return []Event{RuleSet{r}}, nil
 }
 
+func decideRemoveRule(s State, c RemoveRule) ([]Event, error) {
+	if _, ok := s.VotingRules[c.Rule]; !ok {
+		return nil, nil
+	}
+	if s.belongsToBody(c.Rule) {
+		return nil, &Refusal{"in_use", "rule"}
+	}
+	return []Event{RuleRemoved(c)}, nil
+}
+
 func (r Rule) normalize() (Rule, error) {
 	if !text.ValidID(string(r.ID)) || len(r.ID) > maxRuleIDLen {
 		return r, &Refusal{"invalid", "rule.id"}

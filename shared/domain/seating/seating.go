@@ -5,7 +5,7 @@ package seating
 import (
 	"slices"
 
-	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/org"
 )
 
 // Shape is the arrangement of a room's seats.
@@ -36,16 +36,16 @@ type Plan struct {
 	Shape Shape `json:"shape,omitempty"`
 	Seats int   `json:"seats,omitempty"`
 	// People holds the occupant of each seat, from seat 1. Empty entries and seats beyond the end are free.
-	People []roster.PersonID `json:"people,omitempty"`
+	People []org.PersonID `json:"people,omitempty"`
 }
 
 // New creates a plan that seats the people in order. Duplicates and people beyond the last seat are left out.
-func New(shape Shape, seats int, people []roster.PersonID) Plan {
+func New(shape Shape, seats int, people []org.PersonID) Plan {
 	p := Plan{Shape: shape, Seats: min(max(seats, 0), shape.MaxSeatCount())}
 	if p.Seats == 0 {
 		return Plan{}
 	}
-	sits := make(map[roster.PersonID]bool, len(people))
+	sits := make(map[org.PersonID]bool, len(people))
 	for _, who := range people[:min(len(people), p.Seats)] {
 		if sits[who] {
 			who = ""
@@ -57,7 +57,7 @@ func New(shape Shape, seats int, people []roster.PersonID) Plan {
 }
 
 // Occupant returns who sits on the seat, or "".
-func (p Plan) Occupant(seat int) roster.PersonID {
+func (p Plan) Occupant(seat int) org.PersonID {
 	if seat < 1 || seat > len(p.People) {
 		return ""
 	}
@@ -65,7 +65,7 @@ func (p Plan) Occupant(seat int) roster.PersonID {
 }
 
 // SeatOf returns the person's seat number, or 0 if they have none.
-func (p Plan) SeatOf(who roster.PersonID) int {
+func (p Plan) SeatOf(who org.PersonID) int {
 	if who == "" {
 		return 0
 	}
@@ -74,11 +74,11 @@ func (p Plan) SeatOf(who roster.PersonID) int {
 
 // Assign returns a plan in which the person has the given seat. The previous occupant of that seat gets the person's
 // former seat, or no seat if the person had none. Seat 0 removes the person from the plan.
-func (p Plan) Assign(who roster.PersonID, seat int) Plan {
+func (p Plan) Assign(who org.PersonID, seat int) Plan {
 	if who == "" || seat < 0 || seat > p.Seats || p.SeatOf(who) == seat {
 		return p
 	}
-	people := make([]roster.PersonID, p.Seats)
+	people := make([]org.PersonID, p.Seats)
 	copy(people, p.People)
 	before, other := p.SeatOf(who), p.Occupant(seat)
 	if before > 0 {

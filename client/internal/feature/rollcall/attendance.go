@@ -66,7 +66,7 @@ func New(d device.Host) *Service { return &Service{d} }
 
 // QuorumOf returns the quorum of the current or next sitting.
 func QuorumOf(c agenda.MeetingContext) Quorum {
-	rule := poll.SittingQuorumRule(c.View.Roster.SortedVotingRules())
+	rule := poll.SittingQuorumRule(c.View.Roster.SortedRulesFor(c.State.Body))
 	out := Quorum{Quorum: c.State.Quorum(rule)}
 	if rule.Confirmed {
 		out.RuleCitation = rule.Source
@@ -79,7 +79,7 @@ func QuorumOf(c agenda.MeetingContext) Quorum {
 func QuorumForAttendanceList(c agenda.MeetingContext) Quorum {
 	out := QuorumOf(c)
 	if showsAttendanceOfEndedSitting(c) {
-		out.Quorum = c.State.QuorumOf(c.State.EffectiveAttendance(len(c.State.Sittings)), poll.SittingQuorumRule(c.View.Roster.SortedVotingRules()))
+		out.Quorum = c.State.QuorumOf(c.State.EffectiveAttendance(len(c.State.Sittings)), poll.SittingQuorumRule(c.View.Roster.SortedRulesFor(c.State.Body)))
 	}
 	return out
 }

@@ -61,7 +61,7 @@ func (c meetingContext) findVote(ref agenda.VoteRef) (meeting.Voting, bool) {
 		return meeting.Voting{}, false
 	}
 	v, ok := c.State.Contents[ref.Item].FindVote(ref.Vote)
-	return v.WithCurrentRule(c.View.Roster.VotingRules), ok
+	return v.WithCurrentRule(c.View.Roster.RulesFor(c.State.Body)), ok
 }
 
 func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, remaining time.Duration) {

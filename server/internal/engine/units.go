@@ -1,0 +1,156 @@
+package engine
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// preparers records who prepares the documents of a meeting's unrestricted items. Its lists are sorted.
+type preparers struct {
+	People []roster.PersonID `json:"people,omitempty"`
+	// Units holds the items' units, which are free text, in the form of org.NameKey.
+	Units []string `json:"units,omitempty"`
+}
+
+func preparersOf(s meeting.State) (out preparers) {
+	for id, item := range s.Items {
+		if item.Restricted {
+			continue
+		}
+		if from := s.Secretariat[id].SubmissionRequest.From; from != "" {
+			out.People = append(out.People, from)
+		}
+		if item.Details.Unit != "" {
+			out.Units = append(out.Units, org.NameKey(item.Details.Unit))
+		}
+	}
+	return preparers{sortedSet(out.People), sortedSet(out.Units)}
+}
+
+func sortedSet[T cmp.Ordered](all []T) []T {
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+func unitInvitationsOf(s meeting.State) map[org.UnitID][]roster.PersonID {
+	out := map[org.UnitID][]roster.PersonID{}
+	for id, u := range s.InvitedUnits {
+		out[id] = u.Attendees
+	}
+	return out
+}
+
+// FindMeetings lists the meetings that match filter, latest first, without deleted drafts. It ignores filter.Unit. It
+// checks no permissions and includes drafts: Visible tells whether viewer may open each meeting, and only then does the
+// summary have the viewer's roles.
+func (reg *Registry) FindMeetings(viewer string, filter MeetingFilter) []protocol.UnitMeeting {
+	reg.mu.Lock()
+	summaries := slices.Collect(maps.Values(reg.summaryByMeeting))
+	reg.mu.Unlock()
+	structure := reg.rosterActor.State().Org
+	unitsByName := map[string][]org.UnitID{}
+	for id, u := range structure.Units {
+		key := org.NameKey(u.Name)
+		unitsByName[key] = append(unitsByName[key], id)
+	}
+	out := []protocol.UnitMeeting{}
+	for _, s := range summaries {
+		_, takesPart := s.body.RolesByPerson[filter.Person]
+		if s.body.Discarded != "" || s.body.Purpose != string(filter.Purpose) || !filter.matches(s.body.MeetingSummary) || filter.Person != "" && !takesPart {
+			continue
+		}
+		m := s.withUnits(viewer, structure, unitsByName)
+		if filter.matchesUnits(structure, m) {
+			out = append(out, m)
+		}
+	}
+	slices.SortFunc(out, func(a, b protocol.UnitMeeting) int {
+		return cmp.Or(b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
+	})
+	return out
+}
+
+// withUnits adds the attending and preparing units to a summary. They are not stored, because positions can be entered
+// after the meeting.
+func (s cachedMeetingSummary) withUnits(viewer string, structure org.State, unitsByName map[string][]org.UnitID) protocol.UnitMeeting {
+	m := protocol.UnitMeeting{Invitations: maps.Clone(s.body.UnitInvitations), AttendingUnits: slices.Collect(maps.Keys(s.body.UnitInvitations))}
+	if m.MeetingSummary, m.Visible = s.body.summaryForPerson(viewer, s.StoredMeetingSummary); !m.Visible {
+		m.MeetingSummary = s.body.MeetingSummary
+		m.Changed, m.TakenOver = s.ChangedAt, protocol.TakenOver{}
+	}
+	day := meeting.Description{Starts: m.Starts}.Day(s.ChangedAt)
+	for person := range s.body.RolesByPerson {
+		m.AttendingUnits = append(m.AttendingUnits, structure.UnitsOf(roster.PersonID(person), day)...)
+	}
+	for _, person := range s.body.Preparers.People {
+		m.PreparingUnits = append(m.PreparingUnits, structure.UnitsOf(person, day)...)
+	}
+	for _, name := range s.body.Preparers.Units {
+		if units := unitsByName[name]; len(units) == 1 { // a name that several units share identifies none of them
+			m.PreparingUnits = append(m.PreparingUnits, units[0])
+		}
+	}
+	m.AttendingUnits, m.PreparingUnits = sortedSet(m.AttendingUnits), sortedSet(m.PreparingUnits)
+	return m
+}
+
+func (f MeetingFilter) matchesUnits(structure org.State, m protocol.UnitMeeting) bool {
+	has := func(role protocol.UnitRole, units ...org.UnitID) bool {
+		return (f.UnitRole == "" || f.UnitRole == role) && slices.ContainsFunc(units, func(u org.UnitID) bool { return structure.IsWithin(u, f.UnitID) })
+	}
+	return f.UnitID == "" || has(protocol.UnitHosts, m.HostUnit) || has(protocol.UnitAttends, m.AttendingUnits...) || has(protocol.UnitPrepares, m.PreparingUnits...)
+}
+
+// UnitMeetings is like FindMeetings, but lists only what viewer may know: their own meetings and, for an administrator
+// of the room or of filter.UnitID, all published ones. Only the invitations within filter.UnitID are included, and only
+// for those administrators.
+func (reg *Registry) UnitMeetings(viewer string, filter MeetingFilter) []protocol.UnitMeeting {
+	room := reg.rosterActor.State()
+	isAdmin := room.Org.MayManage(room.ScopeOf(roster.Actor{Person: roster.PersonID(viewer)}), filter.UnitID)
+	out := slices.DeleteFunc(reg.FindMeetings(viewer, filter), func(m protocol.UnitMeeting) bool {
+		return !m.Visible && (!isAdmin || m.Phase == string(meeting.Draft))
+	})
+	for _, m := range out {
+		maps.DeleteFunc(m.Invitations, func(unit org.UnitID, _ []roster.PersonID) bool {
+			return !isAdmin || !room.Org.IsWithin(unit, filter.UnitID)
+		})
+	}
+	return out
+}
+
+// UnansweredUnitInvitations counts the invitations to upcoming meetings for which units that person administers have
+// named nobody.
+func (reg *Registry) UnansweredUnitInvitations(person string) (n int) {
+	structure, today := reg.rosterActor.State().Org, org.DateOf(reg.Now())
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for _, s := range reg.summaryByMeeting {
+		for unit, named := range s.body.UnitInvitations {
+			isUpcoming := s.body.Phase == string(meeting.Published) && (s.body.Starts.IsZero() || org.DateOf(s.body.Starts) >= today)
+			if isUpcoming && len(named) == 0 && structure.Administers(roster.PersonID(person), unit) {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// NewOrgChange returns the roster command for a change, with the units and bodies that meetings refer to.
+func (reg *Registry) NewOrgChange(change org.Change) roster.ChangeOrg {
+	c := roster.ChangeOrg{Change: change, UsedUnits: map[org.UnitID]bool{}, UsedBodies: map[org.BodyID]bool{}}
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for _, s := range reg.summaryByMeeting {
+		c.UsedUnits[s.body.HostUnit], c.UsedBodies[s.body.Body] = true, true
+		for unit := range s.body.UnitInvitations {
+			c.UsedUnits[unit] = true
+		}
+	}
+	return c
+}

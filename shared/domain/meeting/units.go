@@ -1,0 +1,211 @@
+package meeting
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/org"
+)
+
+// Limits on invitations to units.
+const (
+	MaxInvitedUnits  = 200 // per meeting
+	MaxUnitAttendees = 50  // people whom one unit names
+)
+
+// UnitInvitation is an invitation to a unit, which names who attends.
+type UnitInvitation struct {
+	// Name is the unit's name when it was invited.
+	Name string `json:"name"`
+	// Attendees are the participants whom the unit has named. Sorted.
+	Attendees []PersonID `json:"people,omitempty"`
+	// Added lists the attendees who are participants only because the unit named them. Sorted.
+	Added []PersonID `json:"added,omitempty"`
+}
+
+// Commands for invitations to units.
+type (
+	// InviteUnit invites a unit. With Withdraw, it withdraws the invitation, and the people whom the unit has named
+	// stay in the meeting. Only the meeting's secretaries may send it.
+	InviteUnit struct {
+		Unit     org.UnitID `json:"unit"`
+		Withdraw bool       `json:"withdraw,omitempty"`
+	}
+	// NameAttendees replaces the people who attend for an invited unit. They must belong to the unit on the day of the
+	// meeting, and join as guests of the whole meeting. The meeting's secretaries may send it, and after publication
+	// also the unit's administrators, who need not be participants.
+	NameAttendees struct {
+		Unit   org.UnitID `json:"unit"`
+		People []PersonID `json:"people,omitempty"`
+	}
+)
+
+// UnitInvited is the event that adds or replaces the invitation to a unit. An empty Name withdraws it.
+type UnitInvited struct {
+	Unit org.UnitID `json:"unit"`
+	UnitInvitation
+}
+
+// Kind implements Command.
+func (InviteUnit) Kind() string { return "unit.invite" }
+
+// Kind implements Command.
+func (NameAttendees) Kind() string { return "unit.name_attendees" }
+
+// Kind implements Body. The value is persisted and must never change.
+func (UnitInvited) Kind() string { return "unit.invited" }
+
+// Day returns the day on which membership and positions are looked up for the meeting: its planned start, or now if it
+// has none.
+func (desc Description) Day(now time.Time) org.Date {
+	if desc.Starts.IsZero() {
+		return org.DateOf(now)
+	}
+	return org.DateOf(desc.Starts)
+}
+
+// normalizeDescription validates a description. An empty body or host unit keeps the current one, because older
+// clients do not send these fields. The body's unit is the default host.
+func (d *decision) normalizeDescription(desc Description) (Description, error) {
+	old, structure := d.state.Description, d.actor.Roster.Org
+	desc.Body = cmp.Or(desc.Body, old.Body)
+	desc.HostUnit = cmp.Or(desc.HostUnit, old.HostUnit, structure.Bodies[desc.Body].Unit)
+	switch {
+	case desc.Body != old.Body && structure.Bodies[desc.Body].ID == "":
+		return desc, newRefusal(NotFound, "body")
+	case desc.Body != old.Body && len(d.state.Sittings) > 0:
+		return desc, newRefusal(BadState, "body")
+	case desc.HostUnit != old.HostUnit && structure.Units[desc.HostUnit].ID == "":
+		return desc, newRefusal(NotFound, "host_unit")
+	}
+	return desc.normalize()
+}
+
+// participantOn returns a person on the roster as a participant without roles. ok is false if there is no such person.
+func (a Actor) participantOn(who PersonID, day org.Date) (p Participant, ok bool) {
+	r := a.Roster.PersonOn(who, day)
+	return Participant{Person: who, Name: r.Name, Position: r.Position, Unit: r.Unit, Order: r.Order}, r.ID != ""
+}
+
+// WithMembership returns the participant with the rights of a member of a standing body.
+func (p Participant) WithMembership(m org.Membership) Participant {
+	p.Person, p.Member, p.Chairman, p.WholeMeetingGuest, p.StandInFor = m.Person, true, m.Role == org.Chairman, false, ""
+	p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r Role) bool { return r == Guest })
+	if m.Role != org.OrdinaryMember && !p.HasRole(Chair) {
+		p.Roles = append([]Role{Chair}, p.Roles...)
+	}
+	return p
+}
+
+// addBodyMembers adds the members of a new meeting's body as participants.
+func (d *decision) addBodyMembers(desc Description, creator Participant) {
+	day := desc.Day(d.now)
+	for _, m := range d.actor.Roster.Org.MembersOn(desc.Body, day) {
+		if m.Person == creator.Person {
+			d.emit("", ParticipantSet{creator.WithMembership(m)})
+		} else if p, ok := d.actor.participantOn(m.Person, day); ok {
+			d.emit("", ParticipantSet{p.WithMembership(m)})
+		}
+	}
+}
+
+func (d *decision) inviteUnit(c InviteUnit) error {
+	_, isInvited := d.state.InvitedUnits[c.Unit]
+	unit, exists := d.actor.Roster.Org.Units[c.Unit]
+	switch {
+	case c.Withdraw != isInvited:
+	case c.Withdraw:
+		d.emit("", UnitInvited{Unit: c.Unit})
+	case !exists || unit.Dissolved:
+		return newRefusal(NotFound, "unit")
+	case len(d.state.InvitedUnits) >= MaxInvitedUnits:
+		return newRefusal(TooMany, "units")
+	default:
+		d.emit("", UnitInvited{c.Unit, UnitInvitation{Name: unit.Name}})
+	}
+	return nil
+}
+
+// isInvitedUnitCommand reports whether c comes from an administrator of a unit that knows of its invitation.
+func (d *decision) isInvitedUnitCommand(c Command) bool {
+	name, ok := c.(NameAttendees)
+	_, isInvited := d.state.InvitedUnits[name.Unit]
+	return ok && isInvited && d.state.Phase != Draft && (d.actor.IsAdmin || d.actor.Roster.Org.Administers(d.actor.Person, name.Unit))
+}
+
+func (d *decision) nameAttendees(c NameAttendees) error {
+	old, isInvited := d.state.InvitedUnits[c.Unit]
+	next := UnitInvitation{Name: old.Name, Attendees: sortedPeople(c.People)}
+	switch {
+	case !d.isInvitedUnitCommand(c) && !d.state.People[d.actor.Person].HasRole(Secretary):
+		return newRefusal(NotAllowed, c.Kind())
+	case !isInvited:
+		return newRefusal(NotFound, "unit")
+	case slices.Equal(next.Attendees, old.Attendees):
+		return nil
+	case len(next.Attendees) > MaxUnitAttendees || len(d.state.People)+len(next.Attendees)-len(old.Attendees) > MaxParticipants:
+		return newRefusal(TooMany, "participants")
+	}
+	day := d.state.Day(d.now)
+	for _, who := range next.Attendees {
+		p, ok := d.actor.participantOn(who, day)
+		if !slices.Contains(old.Attendees, who) && (!ok || !d.actor.Roster.Org.BelongsTo(who, c.Unit, day)) {
+			return newRefusal(NotFound, "person")
+		}
+		if _, takesPart := d.state.People[who]; !takesPart {
+			p.WholeMeetingGuest = true
+			d.emit("", ParticipantSet{p})
+			next.Added = append(next.Added, who)
+		} else if slices.Contains(old.Added, who) {
+			next.Added = append(next.Added, who)
+		}
+	}
+	d.emit("", UnitInvited{c.Unit, next})
+	return d.removeReplacedAttendees(c.Unit, old.Added, next.Attendees)
+}
+
+// removeReplacedAttendees removes the guests whom a unit had added and no longer names. A guest stays if they have
+// checked in, if a sitting has been held, if another unit names them, or if a secretary has changed their role.
+func (d *decision) removeReplacedAttendees(unit org.UnitID, added, named []PersonID) error {
+	for id, other := range d.state.InvitedUnits {
+		if id != unit {
+			named = slices.Concat(named, other.Attendees)
+		}
+	}
+	for _, who := range added {
+		_, checkedIn := d.state.Attendance[who]
+		if !slices.Contains(named, who) && d.state.People[who].WholeMeetingGuest && !checkedIn && len(d.state.Sittings) == 0 {
+			if err := d.removeParticipant(who); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (s State) applyUnitInvitation(b UnitInvited) State {
+	units := map[org.UnitID]UnitInvitation{}
+	maps.Copy(units, s.InvitedUnits)
+	if units[b.Unit] = b.UnitInvitation; b.Name == "" {
+		delete(units, b.Unit)
+	}
+	if s.InvitedUnits = units; len(units) == 0 {
+		s.InvitedUnits = nil // as after RestoreMeeting
+	}
+	return s
+}
+
+// withoutUnitAttendee takes a person who has left the meeting out of the units' answers.
+func (s State) withoutUnitAttendee(who PersonID) State {
+	without := func(people []PersonID) []PersonID {
+		return sortedPeople(slices.DeleteFunc(slices.Clone(people), func(id PersonID) bool { return id == who }))
+	}
+	for id, u := range s.InvitedUnits {
+		if slices.Contains(u.Attendees, who) {
+			s = s.applyUnitInvitation(UnitInvited{id, UnitInvitation{u.Name, without(u.Attendees), without(u.Added)}})
+		}
+	}
+	return s
+}

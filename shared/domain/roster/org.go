@@ -1,0 +1,239 @@
+package roster
+
+import (
+	"errors"
+	"maps"
+	"slices"
+
+	"phonghop/shared/domain/org"
+)
+
+// ChangeOrg is the command to edit the units, positions and standing bodies.
+type ChangeOrg struct {
+	org.Change
+	// UsedUnits and UsedBodies are those that meetings refer to. The server sets them.
+	UsedUnits  map[org.UnitID]bool
+	UsedBodies map[org.BodyID]bool
+}
+
+// LockPerson is the command to lock or unlock an account. A locked person stays on the roster and in meetings, but
+// cannot sign in or use a session.
+type LockPerson struct {
+	Person PersonID
+	On     bool
+}
+
+func (ChangeOrg) isCommand()  {}
+func (LockPerson) isCommand() {}
+
+// OrgChanged is the event that edits the units, positions and standing bodies.
+type OrgChanged struct{ org.Change }
+
+// PersonLocked is the event that locks or unlocks an account.
+type PersonLocked struct {
+	Person PersonID `json:"person"`
+	On     bool     `json:"on,omitempty"`
+}
+
+// Kind implements Event.
+func (OrgChanged) Kind() string { return "org.changed" }
+
+// Kind implements Event.
+func (PersonLocked) Kind() string { return "person.locked" }
+
+// ScopeOf returns the part of the organization that an actor may change.
+func (s State) ScopeOf(a Actor) org.Scope {
+	return org.Scope{Person: a.Person, Everything: a.IsOwner || s.People[a.Person].Admin, Today: a.Today}
+}
+
+// MayManageAccount reports whether an actor may edit a person's details, set their PIN and lock their account. A unit's
+// administrator may do so only for people whose rights lie wholly within the administered units. This excludes the
+// room's administrators and the members of standing bodies, in whose name they could otherwise vote.
+func (s State) MayManageAccount(a Actor, person PersonID) bool {
+	by := s.ScopeOf(a)
+	if by.Everything {
+		return true
+	}
+	ok := !s.People[person].Admin && s.Org.MayPlace(by, person)
+	for _, p := range s.Org.PositionsOf(person) {
+		ok = ok && (p.EndedBefore(a.Today) || s.Org.MayManage(by, p.Unit))
+	}
+	for _, u := range s.Org.Units {
+		ok = ok && (!slices.Contains(u.Admins, person) || s.Org.MayManage(by, u.Parent))
+	}
+	for _, b := range s.Org.Bodies {
+		ok = ok && !slices.ContainsFunc(b.Members, func(m org.Membership) bool { return m.Person == person && !m.EndedBefore(a.Today) })
+	}
+	return ok
+}
+
+// mayActForUnit reports whether a command is open to an actor who does not administer the room.
+func (s State) mayActForUnit(a Actor, c Command) bool {
+	by := s.ScopeOf(a)
+	switch c := c.(type) {
+	case ChangeOrg:
+		return true // org.Decide checks the scope
+	case LockPerson:
+		return s.MayManageAccount(a, c.Person)
+	case SetPerson:
+		if c.Person.Admin || c.Person.Kind == KindProjector {
+			return false
+		}
+		if _, exists := s.People[c.Person.ID]; exists {
+			return s.MayManageAccount(a, c.Person.ID)
+		}
+		return len(c.Positions) > 0 && !slices.ContainsFunc(c.Positions, func(p org.Position) bool { return !s.Org.MayManage(by, p.Unit) })
+	}
+	return false
+}
+
+// decideFirstPositions returns the event that gives a new person their positions. mayActForUnit has checked the scope.
+func decideFirstPositions(s State, person PersonID, positions []org.Position) ([]Event, error) {
+	positions = slices.Clone(positions)
+	for i := range positions {
+		positions[i].Person = person
+	}
+	change, err := org.Decide(s.Org, org.Scope{Everything: true}, org.Change{Positions: positions})
+	if err != nil || change.IsEmpty() {
+		return nil, asRefusal(err)
+	}
+	return []Event{OrgChanged{change}}, nil
+}
+
+func decideChangeOrg(s State, a Actor, c ChangeOrg) ([]Event, error) {
+	change, err := org.Decide(s.Org, s.ScopeOf(a), c.Change)
+	switch {
+	case err != nil || change.IsEmpty():
+		return nil, asRefusal(err)
+	case slices.ContainsFunc(change.RemovedUnits, func(id org.UnitID) bool { return c.UsedUnits[id] }):
+		return nil, &Refusal{"in_use", "unit"}
+	case slices.ContainsFunc(change.RemovedBodies, func(id org.BodyID) bool { return c.UsedBodies[id] }):
+		return nil, &Refusal{"in_use", "body"}
+	}
+	if err := s.checkReferences(change); err != nil {
+		return nil, err
+	}
+	return append([]Event{OrgChanged{change}}, s.updateShownPositions(change, a.Today)...), nil
+}
+
+func asRefusal(err error) error {
+	var refusal *org.Refusal
+	if errors.As(err, &refusal) {
+		return &Refusal{refusal.Code, refusal.What}
+	}
+	return err
+}
+
+// checkReferences checks that a change names only existing rules, and only present or former people.
+func (s State) checkReferences(c org.Change) error {
+	var people []PersonID
+	for _, u := range c.Units {
+		people = append(people, u.Admins...)
+	}
+	for _, p := range c.Positions {
+		people = append(people, p.Person)
+	}
+	for _, b := range c.Bodies {
+		for _, m := range b.Members {
+			people = append(people, m.Person)
+		}
+		if slices.ContainsFunc(b.Rules, func(id string) bool { return s.VotingRules[RuleID(id)].ID == "" }) {
+			return &Refusal{"not_found", "body.rules"}
+		}
+	}
+	if slices.ContainsFunc(people, func(id PersonID) bool { return s.People[id].Kind != KindPerson && !s.RemovedPersonIDs[id] }) {
+		return &Refusal{"not_found", "person"}
+	}
+	return nil
+}
+
+// updateShownPositions returns the events that keep Person.Position and Person.Unit in line with a change.
+func (s State) updateShownPositions(c org.Change, today org.Date) (events []Event) {
+	next, seen := org.Apply(s.Org, c), map[PersonID]bool{}
+	for _, changed := range slices.Concat(c.Positions, c.RemovedPositions) {
+		p, ok := s.People[changed.Person]
+		if ok && !seen[p.ID] {
+			if updated := withShownPosition(p, s.Org.PositionsOf(p.ID), next, today); updated != p {
+				events = append(events, PersonSet{updated})
+			}
+		}
+		seen[p.ID] = true
+	}
+	return events
+}
+
+// PersonOn returns a person with the title and unit that apply on a day.
+func (s State) PersonOn(person PersonID, day org.Date) Person {
+	return withShownPosition(s.People[person], s.Org.PositionsOf(person), s.Org, day)
+}
+
+// withShownPosition gives p the title and unit of their newest position on a day. It does so only if p has no title and
+// unit, or has those of one of the known positions that does not apply on that day. Text that was typed by hand stays.
+func withShownPosition(p Person, known []org.Position, structure org.State, day org.Date) Person {
+	isShown := func(x org.Position) bool { return x.Title == p.Position && structure.Units[x.Unit].Name == p.Unit }
+	current := slices.DeleteFunc(slices.Clone(structure.PositionsOf(p.ID)), func(x org.Position) bool { return !x.Contains(day) })
+	if len(current) > 0 && !slices.ContainsFunc(current, isShown) && (p.Position+p.Unit == "" || slices.ContainsFunc(known, isShown)) {
+		newest := current[len(current)-1]
+		p.Position, p.Unit = newest.Title, structure.Units[newest.Unit].Name
+	}
+	return p
+}
+
+func decideLockPerson(s State, a Actor, c LockPerson) ([]Event, error) {
+	p, ok := s.People[c.Person]
+	switch {
+	case !ok:
+		return nil, &Refusal{"not_found", "person"}
+	case s.Locked[c.Person] == c.On:
+		return nil, nil
+	case c.On && s.isLastAdmin(p):
+		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
+	case c.Person == a.Person:
+		return nil, &Refusal{"not_allowed", "own account"}
+	}
+	return []Event{PersonLocked(c)}, nil
+}
+
+func (s State) withLock(person PersonID, on bool) State {
+	locked := map[PersonID]bool{person: true}
+	maps.Copy(locked, s.Locked)
+	if !on {
+		delete(locked, person)
+	}
+	if s.Locked = locked; len(locked) == 0 {
+		s.Locked = nil // as after Restore
+	}
+	return s
+}
+
+// RulesFor returns the voting rules that apply to the meetings of a body. A body without rules of its own gets the
+// rules that belong to no body. So does a meeting without a body, unless that would leave it without any rule.
+func (s State) RulesFor(body org.BodyID) map[RuleID]Rule {
+	if len(s.Org.Bodies) == 0 {
+		return s.VotingRules
+	}
+	own, out := s.Org.Bodies[body].Rules, map[RuleID]Rule{}
+	for id, r := range s.VotingRules {
+		if slices.Contains(own, string(id)) || len(own) == 0 && !s.belongsToBody(id) {
+			out[id] = r
+		}
+	}
+	if body == "" && len(out) == 0 {
+		return s.VotingRules
+	}
+	return out
+}
+
+// SortedRulesFor is like RulesFor, but returns the rules ordered by name, then ID.
+func (s State) SortedRulesFor(body org.BodyID) []Rule {
+	return State{VotingRules: s.RulesFor(body)}.SortedVotingRules()
+}
+
+func (s State) belongsToBody(rule RuleID) bool {
+	for _, b := range s.Org.Bodies {
+		if slices.Contains(b.Rules, string(rule)) {
+			return true
+		}
+	}
+	return false
+}
