@@ -14,6 +14,7 @@ var steps = []struct {
 	play func(*office) (check func())
 }{
 	// 4 January: units and bodies.
+	{"units", setUpUnits},
 
 	// 5 January: the library.
 

@@ -64,6 +64,8 @@ type (
 		PIN    string        `json:"pin"`
 		// Contact holds the person's e-mail address and phone number, if known.
 		Contact roster.Contact `json:"contact,omitzero"`
+		// Positions place the person in units. A unit's administrator must give at least one.
+		Positions []org.Position `json:"positions,omitempty"`
 	}
 
 	// SuggestionList is the body of PUT /v1/lists/{list}. It sets the entries of an autocomplete list. If Defaults is

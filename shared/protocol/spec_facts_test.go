@@ -141,6 +141,7 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 	codes := append(constantValues(t, "codes.go", "Code"), constantValues(t, "../../server/internal/document/refusal.go", "Code")...)
 	codes = append(codes, constantValues(t, "signin.go", "Code")...)
 	codes = append(codes, constantValues(t, "signing.go", "Code")...)
+	codes = append(codes, constantValues(t, "units.go", "Code")...)
 	codes = append(codes, "last_secretary") // defined by package roster
 	for _, c := range constantValues(t, "../domain/meeting/refusal.go", "") {
 		if !slices.Contains(codes, c) {

@@ -15,6 +15,7 @@ import (
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat"
@@ -92,6 +93,11 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"Invitations":          reflect.TypeFor[protocol.Invitations](),
 	"Slips":                reflect.TypeFor[protocol.PINHandoutRequest](),
 	"SignIns":              reflect.TypeFor[protocol.SignInLog](),
+	"OrgChange":            reflect.TypeFor[org.Change](),
+	"Hall":                 reflect.TypeFor[roster.SetHall](),
+	"AccountLock":          reflect.TypeFor[protocol.AccountLock](),
+	"ImportPreview":        reflect.TypeFor[protocol.ImportPreview](),
+	"UnitMeetings":         reflect.TypeFor[protocol.UnitMeetings](),
 	"Group":                reflect.TypeFor[roster.Group](),
 	"WordList":             reflect.TypeFor[protocol.SuggestionList](),
 	"PaperText":            reflect.TypeFor[protocol.ReportText](),

@@ -64,8 +64,8 @@ type ImportPreview struct {
 type ImportRow struct {
 	// Number is the row's number in the sheet, from 1.
 	Number int `json:"row"`
-	// Person has the name, title and unit as written in the row. Its ID is that of the person on the roster, or a new
-	// one, or empty if the row names nobody.
+	// Person is the person to add if NewPerson is set. Otherwise it has the name, title and unit as written in the row,
+	// and the ID of the person, if any, whom a valid row names.
 	Person roster.Person `json:"person,omitzero"`
 	// NewPerson is true in the first row of a person who is not on the roster.
 	NewPerson bool `json:"new_person,omitempty"`
@@ -76,7 +76,7 @@ type ImportRow struct {
 	// Position is set only if the row adds a position. Replaces is the stored position whose last day the row changes.
 	Position org.Position `json:"position,omitzero"`
 	Replaces org.Position `json:"replaces,omitzero"`
-	// Error is why the row is skipped: name, title, unit, order, contact, dates, overlap, ambiguous, unknown_id,
-	// not_allowed or too_many.
+	// Error is why the row is skipped: name, title, unit, order, contact, dates, overlap, id, ambiguous_person,
+	// ambiguous_unit, not_allowed or too_many.
 	Error string `json:"error,omitempty"`
 }

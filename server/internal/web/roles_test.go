@@ -106,6 +106,12 @@ var routeCases = []routeCase{
 	{"DELETE /v1/days-off/{year}", "T6", allowAdminsOnly, ""},
 	{"PUT /v1/groups/{group}", "T8", allowAdminsOnly, "{}"},
 	{"DELETE /v1/groups/{group}", "T8", allowAdminsOnly, ""},
+	{"POST /v1/organization/changes", "U1 U3", allowAdminsOnly, "{}"},
+	{"GET /v1/organization/export", "U8", allowAdminsOnly, ""},
+	{"POST /v1/organization/import", "U9", allowAdminsOnly, "no workbook"},
+	{"PUT /v1/people/{person}/lock", "U4", allowAdminsOnly, "{}"},
+	{"GET /v1/units/{unit}/meetings", "U10", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""}, // no unit exists
+	{"PUT /v1/halls", "U7", allowAdminsOnly, "{}"},
 	{"PUT /v1/rules/{rule}", "T5", allowAdminsOnly, "{}"},
 	{"DELETE /v1/rules/{rule}", "T5", allowAdminsOnly, ""},
 	{"GET /v1/meetings", "H14", allowAnySignedIn, ""},

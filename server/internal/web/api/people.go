@@ -31,10 +31,15 @@ type PeopleHandler struct {
 	ProgramVersion string
 	Now            func() time.Time
 	Log            *slog.Logger
+
+	workbookSemaphore chan struct{}
 }
 
 // addPerson creates a person. It stores the PIN first, so that a crash never leaves a person without a PIN.
 func (h *PeopleHandler) addPerson(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	if !administersRoomOrUnit(h.Registry, caller) {
+		return 0, nil, httpx.ErrNotAllowed
+	}
 	body, err := httpx.ReadJSON[protocol.CreatePersonRequest](w, r)
 	if err != nil {
 		return 0, nil, err
@@ -42,11 +47,11 @@ func (h *PeopleHandler) addPerson(w http.ResponseWriter, r *http.Request, caller
 	if body.Contact, err = body.Contact.Normalize(); err != nil {
 		return 0, nil, err
 	}
-	if h.Directory != nil && body.PIN == "" {
+	if h.Directory != nil && body.PIN == "" && caller.Person.Admin {
 		return h.addFromDirectory(r, caller, body.Person)
 	}
-	state := h.Registry.Roster().State()
-	events, err := roster.Decide(state, roster.Actor{Person: caller.Person.ID}, roster.SetPerson{Person: body.Person})
+	state, add := h.Registry.Roster().State(), roster.SetPerson{Person: body.Person, Positions: body.Positions}
+	events, err := roster.Decide(state, h.rosterActor(caller), add)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -62,7 +67,7 @@ func (h *PeopleHandler) addPerson(w http.ResponseWriter, r *http.Request, caller
 	if err := h.Accounts.SetSecret(r.Context(), body.Person.ID, body.PIN); err != nil {
 		return 0, nil, err
 	}
-	status, added, err := h.savePerson(r, caller, roster.SetPerson{Person: body.Person}, http.StatusCreated)
+	status, added, err := h.savePerson(r, caller, add, http.StatusCreated)
 	if err == nil {
 		err = h.saveNewContact(r, body)
 	}
@@ -136,7 +141,7 @@ func (h *PeopleHandler) setPIN(w http.ResponseWriter, r *http.Request, caller ht
 	if person == caller.Person.ID {
 		return http.StatusNoContent, nil, h.changeOwnPIN(r, caller, body)
 	}
-	if !caller.Person.Admin {
+	if !h.Registry.Roster().State().MayManageAccount(h.rosterActor(caller), person) {
 		return 0, nil, httpx.ErrNotAllowed
 	}
 	p, ok := h.Registry.Roster().State().People[person]

@@ -67,7 +67,10 @@ func (h *ReportHandler) serveSeatCards(w http.ResponseWriter, r *http.Request, c
 
 // servePINHandouts generates a PDF with one printable handout per person. Each handout shows the PIN that an
 // administrator has just set for that person. The server does not store the PDF.
-func (h *ReportHandler) servePINHandouts(w http.ResponseWriter, r *http.Request, _ httpx.Caller) (int, any, error) {
+func (h *ReportHandler) servePINHandouts(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	if !administersRoomOrUnit(h.Registry, caller) {
+		return 0, nil, httpx.ErrNotAllowed
+	}
 	if httpx.IsPlainHTTP(r) {
 		return 0, nil, httpx.ErrNotAllowed // an eavesdropper would learn every PIN
 	}

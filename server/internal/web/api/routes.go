@@ -17,6 +17,7 @@ func (h *RoomHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("PUT /v1/emblem", h.setEmblem)
 	r.HandleSignedIn("PUT /v1/groups/{group}", h.setGroup)
 	r.HandleSignedIn("DELETE /v1/groups/{group}", h.removeGroup)
+	r.HandleSignedIn("PUT /v1/halls", h.setHall)
 	r.HandleSignedIn("PUT /v1/rules/{rule}", h.setVotingRule)
 	r.HandleSignedIn("DELETE /v1/rules/{rule}", h.removeVotingRule)
 	r.HandleSignedIn("PUT /v1/days-off/{year}", h.setDaysOff)
@@ -28,14 +29,19 @@ func (h *RoomHandler) Register(r *httpx.Router) {
 	r.HandleAdmin("POST /v1/mail/test", h.sendTestMail)
 }
 
-// Register adds the routes for people, sessions and devices.
+// Register initializes h and adds the routes for people, units, sessions and devices.
 func (h *PeopleHandler) Register(r *httpx.Router) {
+	h.workbookSemaphore = make(chan struct{}, 1)
 	r.HandlePublic("POST /v1/sessions", h.signIn)
 	r.HandlePublic("DELETE /v1/sessions/current", h.signOut)
 	r.HandleSignedIn("POST /v1/sessions/current/cache-key", h.issueCacheKey)
 	r.HandleSignedIn("GET /v1/me", h.getCurrentPerson)
 	r.HandleAdmin("GET /v1/directory", h.searchDirectory)
-	r.HandleAdmin("POST /v1/people", h.addPerson)
+	r.HandleSignedIn("POST /v1/organization/changes", h.changeOrg)
+	r.HandleSignedIn("GET /v1/organization/export", h.exportOrg)
+	r.HandleSignedIn("POST /v1/organization/import", h.previewOrgImport)
+	r.HandleSignedIn("POST /v1/people", h.addPerson)
+	r.HandleSignedIn("PUT /v1/people/{person}/lock", h.lockPerson)
 	r.HandleSignedIn("PUT /v1/people/{person}", h.setPerson)
 	r.HandleSignedIn("DELETE /v1/people/{person}", h.removePerson)
 	r.HandleSignedIn("PUT /v1/people/{person}/pin", h.setPIN)
@@ -54,6 +60,7 @@ func (h *PeopleHandler) Register(r *httpx.Router) {
 func (h *MeetingHandler) Register(r *httpx.Router) {
 	h.ballotSemaphore = make(chan struct{}, maxConcurrentBallots)
 	r.HandleSignedIn("GET /v1/meetings", h.listMeetings)
+	r.HandleSignedIn("GET /v1/units/{unit}/meetings", h.listUnitMeetings)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}", h.serveMeetingView)
 	r.HandleSignedIn("POST /v1/meetings/{meeting}/commands", h.executeCommand)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/items/{item}/votes/{vote}", h.serveVoteView)
@@ -97,7 +104,7 @@ func (h *DocumentHandler) Register(r *httpx.Router) {
 // Register initializes h and adds the routes for generated documents.
 func (h *ReportHandler) Register(r *httpx.Router) {
 	h.renderSemaphore = make(chan struct{}, 1)
-	r.HandleAdmin("POST /v1/slips", h.servePINHandouts)
+	r.HandleSignedIn("POST /v1/slips", h.servePINHandouts)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/invitations", h.listInvitations)
 	r.HandleSignedIn("POST /v1/meetings/{meeting}/invitations", h.sendInvitations)
 	r.HandleSignedIn("POST /v1/meetings/{meeting}/invitations/copies", h.recordInvitationCopy)

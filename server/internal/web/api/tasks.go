@@ -112,7 +112,7 @@ func (h *TaskHandler) serveCalendarFeed(w http.ResponseWriter, r *http.Request) 
 	if err != nil {
 		return 0, nil, err
 	}
-	if _, inRoster := state.People[person]; !inRoster || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
+	if _, inRoster := state.People[person]; !inRoster || state.Locked[person] || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
 		return 0, nil, httpx.ErrNotFound
 	}
 	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), person, engine.TaskQuery{OnlyOwn: true})

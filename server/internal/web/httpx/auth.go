@@ -95,9 +95,13 @@ func (a *Authenticator) AuthenticateToken(ctx context.Context, token string) (Ca
 // callerFor resolves a session's person. It rejects a person removed from the roster, even if their sessions are not
 // yet revoked.
 func (a *Authenticator) callerFor(token string, session account.Session) (Caller, error) {
-	p, ok := a.Registry.Roster().State().People[session.Person]
+	room := a.Registry.Roster().State()
+	p, ok := room.People[session.Person]
 	if !ok {
 		return Caller{}, errPersonRemoved
+	}
+	if room.Locked[p.ID] {
+		return Caller{}, errSessionOfLockedAccount
 	}
 	if a.Directory != nil && a.Directory.HasIDConflict(session.Person) {
 		return Caller{}, errSignInRequired
@@ -129,7 +133,9 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 	token, session, err := a.Accounts.SignInWithKey(r.Context(), req, HostWithoutPort(r.RemoteAddr))
 	var caller Caller
 	if err == nil {
-		if caller, err = a.callerFor(token, session); err != nil {
+		if caller, err = a.callerFor(token, session); errors.Is(err, errSessionOfLockedAccount) {
+			err = errors.Join(errAccountLocked, a.Accounts.SignOut(context.WithoutCancel(r.Context()), token))
+		} else if err != nil {
 			err = account.ErrInvalidCredentials // the PIN of a removed person
 		}
 	}
@@ -144,8 +150,8 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 	return caller, nil
 }
 
-// LogRefusedSignIn logs a wrong PIN, a rate limit or a used admission code, and ignores other errors. It does not log
-// an unknown person ID, because users sometimes type their PIN into that field.
+// LogRefusedSignIn logs a wrong PIN, a lock, a rate limit or a used admission code, and ignores other errors. It does
+// not log an unknown person ID, because users sometimes type their PIN into that field.
 func (a *Authenticator) LogRefusedSignIn(r *http.Request, person string, device protocol.Device, err error) {
 	record := protocol.SignInRecord{Device: device, Unencrypted: IsPlainHTTP(r)}
 	record.Device.Name, _ = text.CleanLine(device.Name, 0, account.MaxDeviceNameRunes)
@@ -160,7 +166,7 @@ func (a *Authenticator) LogRefusedSignIn(r *http.Request, person string, device 
 	case errors.Is(err, account.ErrAdmissionCodeAccepted):
 		record.What = protocol.DeviceAdmitted
 		err = a.AuditLog.Record(ctx, record, r.RemoteAddr)
-	case errors.Is(err, account.ErrInvalidCredentials), errors.As(err, &rateLimited):
+	case errors.Is(err, account.ErrInvalidCredentials), errors.Is(err, errAccountLocked), errors.As(err, &rateLimited):
 		record.Code = a.ToClientError(r, err).Code
 		err = a.AuditLog.RecordRefusal(ctx, record, r.RemoteAddr)
 	default:

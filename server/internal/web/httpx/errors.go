@@ -49,6 +49,9 @@ var (
 	errSignInRequired = NewError(http.StatusUnauthorized, protocol.CodeSignInRequired, "")
 	// errPersonRemoved tells the device of a removed person to wipe the room's data.
 	errPersonRemoved = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignInRequired, What: protocol.RemovedFromRoom, Wipe: protocol.WipeModeKeepUnsentCommands}}
+	// errSessionOfLockedAccount does the same for a locked account. errAccountLocked refuses its sign-in.
+	errSessionOfLockedAccount = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignInRequired, What: protocol.CodeAccountLocked, Wipe: protocol.WipeModeKeepUnsentCommands}}
+	errAccountLocked          = NewError(http.StatusUnauthorized, protocol.CodeAccountLocked, "")
 	// ErrSocketTicketUnavailable means that the one-time ticket for opening a WebSocket is unknown or expired. This
 	// does not mean that the client's session has ended: a server pause or restart also invalidates tickets.
 	ErrSocketTicketUnavailable = NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "ticket")

@@ -1,0 +1,283 @@
+package orgsheet
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// rowError is a value of protocol.ImportRow.Error.
+type rowError string
+
+// planner compares the rows of a workbook with the office. Only valid rows change it.
+type planner struct {
+	Office
+	uses1904 bool
+	preview  protocol.ImportPreview
+	// The maps and counts include what earlier rows add. Names are in the form of org.NameKey.
+	unitsByName   map[string][]org.Unit
+	peopleByName  map[string][]roster.Person
+	newPeople     map[string]roster.Person // by the cell of the ID column
+	positions     map[roster.PersonID][]org.Position
+	depthByUnit   map[org.UnitID]int // has only the units in scope
+	personCount   int
+	positionCount int
+	lastOrder     int
+}
+
+// Preview reports what importing a workbook would change. An import adds units, people and positions, and sets contact
+// details and the last days of positions. It removes nothing. An invalid row gets an error and is otherwise ignored.
+// The returned error wraps ErrUnreadable, ErrNoHeader or ErrTooManyRows.
+func (o Office) Preview(workbook []byte) (protocol.ImportPreview, error) {
+	rows, uses1904, err := readRows(workbook)
+	if err != nil {
+		return protocol.ImportPreview{}, err
+	}
+	p := newPlanner(o)
+	p.uses1904, p.preview.Rows = uses1904, make([]protocol.ImportRow, len(rows))
+	for i, row := range rows {
+		planned, problem := p.planRow(row.cells)
+		if problem != "" {
+			planned = protocol.ImportRow{Error: string(problem)}
+		}
+		planned.Number = row.number
+		if !planned.NewPerson {
+			planned.Person.Name, planned.Person.Position, planned.Person.Unit = shorten(row.cells[nameColumn]), shorten(row.cells[titleColumn]), shorten(row.cells[unitColumn])
+		}
+		p.preview.Rows[i] = planned
+	}
+	return p.preview, nil
+}
+
+func shorten(cell string) string {
+	runes := []rune(cell[:min(len(cell), 4*org.MaxText)])
+	return string(runes[:min(len(runes), org.MaxText)])
+}
+
+func newPlanner(o Office) *planner {
+	structure := o.Roster.Org
+	p := &planner{Office: o, unitsByName: map[string][]org.Unit{}, peopleByName: map[string][]roster.Person{}, newPeople: map[string]roster.Person{},
+		positions: map[roster.PersonID][]org.Position{}, depthByUnit: map[org.UnitID]int{}, personCount: len(o.Roster.People), positionCount: len(structure.Positions)}
+	for _, id := range append(structure.Descendants(""), "") {
+		if structure.MayManage(o.Scope, id) {
+			p.depthByUnit[id] = len(structure.Path(id))
+		}
+		if u, ok := structure.Units[id]; ok {
+			p.unitsByName[org.NameKey(u.Name)] = append(p.unitsByName[org.NameKey(u.Name)], u)
+		}
+	}
+	for id, person := range o.Roster.People {
+		if person.Kind == roster.KindPerson {
+			p.peopleByName[org.NameKey(person.Name)] = append(p.peopleByName[org.NameKey(person.Name)], person)
+			p.positions[id], p.lastOrder = slices.Clone(structure.PositionsOf(id)), max(p.lastOrder, person.Order)
+		}
+	}
+	return p
+}
+
+// planRow validates a row completely, and only then records its effects.
+func (p *planner) planRow(cells [columnCount]string) (row protocol.ImportRow, problem rowError) {
+	unit, newUnits, problem := p.resolveUnit(cells[unitColumn])
+	if problem != "" {
+		return row, problem
+	}
+	if cells[nameColumn] != "" {
+		row, problem = p.planPerson(cells, unit)
+	} else if unit.ID == "" || cells[titleColumn] != "" {
+		problem = "name"
+	}
+	if problem != "" {
+		return row, problem
+	}
+	for _, u := range newUnits {
+		p.unitsByName[org.NameKey(u.Name)] = append(p.unitsByName[org.NameKey(u.Name)], u)
+		p.depthByUnit[u.ID] = p.depthByUnit[u.Parent] + 1
+	}
+	p.preview.Units, row.NewUnit = append(p.preview.Units, newUnits...), len(newUnits) > 0
+	who := row.Person
+	if row.NewPerson {
+		p.peopleByName[org.NameKey(who.Name)] = append(p.peopleByName[org.NameKey(who.Name)], who)
+		p.newPeople[cells[idColumn]], p.lastOrder = who, max(p.lastOrder, who.Order)
+		p.personCount++
+	}
+	if row.Position.Unit != "" {
+		p.positions[who.ID] = append(slices.DeleteFunc(p.positions[who.ID], func(x org.Position) bool { return x == row.Replaces }), row.Position)
+		p.positionCount++
+	}
+	return row, ""
+}
+
+// resolveUnit finds the unit of a path, and returns the units that must be added for it. The first level may name any
+// unit whose name is unique. An empty path gives the zero unit.
+func (p *planner) resolveUnit(path string) (unit org.Unit, added []org.Unit, problem rowError) {
+	depth, inScope := p.depthByUnit[""]
+	for level, name := range p.splitPath(path) {
+		name, ok := text.CleanLine(name, 1, org.MaxText)
+		if !ok {
+			return unit, nil, "unit"
+		}
+		found := p.findUnits(name, unit.ID, level == 0)
+		switch {
+		case len(found) > 1:
+			return unit, nil, "ambiguous_unit"
+		case len(found) == 1:
+			unit = found[0]
+			depth, inScope = p.depthByUnit[unit.ID]
+		case depth >= org.MaxUnitDepth || len(p.Roster.Org.Units)+len(p.preview.Units)+len(added) >= org.MaxUnits:
+			return unit, nil, "too_many"
+		default:
+			unit = org.Unit{ID: org.UnitID(uuid.NewString()), Parent: unit.ID, Name: name}
+			added, depth = append(added, unit), depth+1
+		}
+	}
+	if !inScope {
+		return unit, nil, "not_allowed"
+	}
+	return unit, added, ""
+}
+
+// splitPath splits a path into names, but not within the name of an existing unit.
+func (p *planner) splitPath(path string) (names []string) {
+	if path == "" {
+		return nil
+	}
+	parts := strings.SplitN(path, pathSeparator, 2*org.MaxUnitDepth)
+	for len(parts) > 0 {
+		n := len(parts)
+		for n > 1 && p.unitsByName[org.NameKey(strings.Join(parts[:n], pathSeparator))] == nil {
+			n--
+		}
+		names, parts = append(names, strings.Join(parts[:n], pathSeparator)), parts[n:]
+	}
+	return names
+}
+
+// findUnits returns the parent's units with a name. If there are none and anywhere is set, it returns all units with
+// that name. Dissolved units count only if there are no others.
+func (p *planner) findUnits(name string, parent org.UnitID, anywhere bool) []org.Unit {
+	all := p.unitsByName[org.NameKey(name)]
+	found := slices.DeleteFunc(slices.Clone(all), func(u org.Unit) bool { return u.Parent != parent })
+	if len(found) == 0 && anywhere {
+		found = slices.Clone(all)
+	}
+	if slices.ContainsFunc(found, func(u org.Unit) bool { return !u.Dissolved }) {
+		return slices.DeleteFunc(found, func(u org.Unit) bool { return u.Dissolved })
+	}
+	return found
+}
+
+func (p *planner) planPerson(cells [columnCount]string, unit org.Unit) (row protocol.ImportRow, problem rowError) {
+	written, problem := p.parsePerson(cells, unit)
+	if problem != "" {
+		return row, problem
+	}
+	contact, err := roster.Contact{Mail: cells[mailColumn], Phone: cells[phoneColumn]}.Normalize()
+	if err != nil {
+		return row, "contact"
+	}
+	if row.Person, problem = p.findPerson(written, cells[idColumn], unit); problem != "" {
+		return row, problem
+	}
+	_, onRoster := p.Roster.People[row.Person.ID]
+	old := p.Contacts[row.Person.ID]
+	switch merged := (roster.Contact{Mail: cmp.Or(contact.Mail, old.Mail), Phone: cmp.Or(contact.Phone, old.Phone)}); {
+	case row.Person.ID == "" && p.personCount >= roster.MaxPeople:
+		return row, "too_many"
+	case row.Person.ID == "":
+		row.Person, row.NewPerson, row.Contact = written, true, contact
+	case onRoster && p.Scope.Everything && merged != old:
+		row.Contact = merged
+	}
+	from, okFrom := parseDate(cells[fromColumn], p.uses1904)
+	until, okUntil := parseDate(cells[untilColumn], p.uses1904)
+	position := org.Position{Person: row.Person.ID, Unit: unit.ID, Title: written.Position, Period: org.Period{From: from, Until: until}}
+	if !okFrom || !okUntil || !position.IsValid() {
+		return row, "dates"
+	}
+	if unit.ID != "" {
+		row.Position, row.Replaces, problem = p.planPosition(position, onRoster)
+	}
+	return row, problem
+}
+
+// parsePerson returns the person as written in the row, with a new ID.
+func (p *planner) parsePerson(cells [columnCount]string, unit org.Unit) (person roster.Person, problem rowError) {
+	person = roster.Person{ID: roster.PersonID(uuid.NewString()), Kind: roster.KindPerson, Unit: unit.Name, Order: min(p.lastOrder+10, roster.MaxOrder)}
+	var ok bool
+	if person.Name, ok = text.CleanLine(cells[nameColumn], 1, roster.MaxName); !ok {
+		return person, "name"
+	}
+	if person.Position, ok = text.CleanLine(cells[titleColumn], 0, roster.MaxPosition); !ok {
+		return person, "title"
+	}
+	if cells[orderColumn] != "" {
+		var err error
+		if person.Order, err = strconv.Atoi(cells[orderColumn]); err != nil || person.Order < 0 || person.Order > roster.MaxOrder {
+			return person, "order"
+		}
+	}
+	return person, ""
+}
+
+// findPerson returns the person whom a row names, or the zero value for a new person. Many people share a name, so a
+// row without a known ID must also agree in the unit. An unknown ID marks the rows of one new person.
+func (p *planner) findPerson(written roster.Person, id string, unit org.Unit) (roster.Person, rowError) {
+	if known := cmp.Or(p.Roster.People[roster.PersonID(id)], p.newPeople[id]); id != "" && known.ID != "" {
+		if org.NameKey(known.Name) != org.NameKey(written.Name) || known.Kind != roster.KindPerson {
+			return known, "id"
+		}
+		return known, ""
+	}
+	var matches []roster.Person
+	hasNamesake := false
+	for _, other := range p.peopleByName[org.NameKey(written.Name)] {
+		_, onRoster := p.Roster.People[other.ID]
+		sameUnit := org.NameKey(other.Unit) == org.NameKey(unit.Name) && len(p.positions[other.ID]) == 0 ||
+			slices.ContainsFunc(p.positions[other.ID], func(x org.Position) bool { return x.Unit == unit.ID })
+		if sameUnit && (onRoster || id == "") {
+			matches = append(matches, other)
+		}
+		hasNamesake = hasNamesake || onRoster
+	}
+	switch {
+	case len(matches) == 1:
+		return matches[0], ""
+	case len(matches) > 1 || hasNamesake && id == "":
+		return roster.Person{}, "ambiguous_person"
+	}
+	return roster.Person{}, ""
+}
+
+// planPosition returns the position to add, which is zero if the person already holds it, and the one that it replaces.
+func (p *planner) planPosition(want org.Position, onRoster bool) (add, replaced org.Position, problem rowError) {
+	held, path := p.positions[want.Person], p.path(want.Unit)
+	if slices.ContainsFunc(held, func(x org.Position) bool { // a dissolved unit may have the same path
+		return x.Title == want.Title && x.Period == want.Period && (x.Unit == want.Unit || path != "" && p.path(x.Unit) == path)
+	}) {
+		return add, replaced, ""
+	}
+	for _, x := range held {
+		switch {
+		case !x.ConflictsWith(want):
+		case x.From == want.From && want.Until != "" && slices.Contains(p.Roster.Org.PositionsOf(want.Person), x):
+			replaced = x
+		default:
+			return add, replaced, "overlap"
+		}
+	}
+	switch {
+	case onRoster && !p.Roster.Org.MayPlace(p.Scope, want.Person):
+		problem = "not_allowed"
+	case p.positionCount >= org.MaxPositions:
+		problem = "too_many"
+	}
+	return want, replaced, problem
+}

@@ -1,0 +1,112 @@
+package web_test
+
+import (
+	"net/http"
+	"testing"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// newUnits creates the unit "finance" with its unit "audit" and the person "auditor", and the unit "health". It returns
+// the devices of the room's administrator and of the administrator of "finance".
+func newUnits(t *testing.T, r *servertest.Room) (admin, head *testDevice) {
+	admin, head = newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Guest)
+	admin.expectStatus("POST", "/v1/organization/changes", org.Change{
+		Units: []org.Unit{{ID: "finance", Name: "Phòng Tài chính", Admins: []org.PersonID{servertest.Guest}}, {ID: "health", Name: "Trạm Y tế"}}}, http.StatusNoContent)
+	head.expectStatus("POST", "/v1/organization/changes", org.Change{Units: []org.Unit{{ID: "audit", Parent: "finance", Name: "Thanh tra"}}}, http.StatusNoContent)
+	head.expectStatus("POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "auditor", Name: "Vũ Thị Chi"}, PIN: servertest.PIN,
+		Positions: []org.Position{{Unit: "audit"}}}, http.StatusCreated)
+	return admin, head
+}
+
+func (d *testDevice) expectStatus(method, path string, body any, want int) {
+	d.t.Helper()
+	if got := d.callJSON(method, path, body, nil); got != want {
+		d.t.Fatalf("%s %s: status %d, want %d", method, path, got, want)
+	}
+}
+
+func TestUnitAdministratorManagesOnlyOwnAccounts(t *testing.T) { // [U3] [U4]
+	r := servertest.New(t)
+	admin, head := newUnits(t, r)
+	head.expectStatus("POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "x", Name: "X"}, PIN: servertest.PIN}, http.StatusForbidden)
+	head.expectStatus("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: servertest.PIN}, http.StatusForbidden)
+	head.expectStatus("PUT", "/v1/people/"+servertest.Chair+"/lock", protocol.AccountLock{On: true}, http.StatusForbidden)
+	head.expectStatus("PUT", "/v1/people/auditor/pin", protocol.ChangePINRequest{New: servertest.PIN}, http.StatusNoContent)
+
+	auditor := newSignedInDevice(t, r, "auditor")
+	socket := auditor.connect()
+	head.expectStatus("PUT", "/v1/people/auditor/lock", protocol.AccountLock{On: true}, http.StatusNoContent)
+	if code := socket.waitForClose(); code != protocol.CloseSignInRequired {
+		t.Errorf("close code %d", code)
+	}
+	auditor.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
+	signIn := protocol.SignInRequest{Person: "auditor", PIN: servertest.PIN, Device: protocol.Device{ID: "locked-device", Name: "Tablet"}}
+	auditor.expectError("POST", "/v1/sessions", signIn, http.StatusUnauthorized, protocol.CodeAccountLocked)
+	var log protocol.SignInLog
+	if admin.callJSON("GET", "/v1/sign-ins?person=auditor", nil, &log); len(log.SignIns) < 2 || log.SignIns[0].Code != protocol.CodeAccountLocked || log.SignIns[1].What != protocol.AccountLocked {
+		t.Errorf("sign-in log: %+v", log.SignIns)
+	}
+	admin.expectStatus("PUT", "/v1/people/auditor/lock", protocol.AccountLock{}, http.StatusNoContent)
+	auditor.expectStatus("POST", "/v1/sessions", signIn, http.StatusCreated)
+}
+
+func TestUnitMeetingsByRoleAndViewer(t *testing.T) { // [U10] [U6] [U1]
+	r := servertest.New(t)
+	admin, head := newUnits(t, r)
+	create := func(id string, host org.UnitID, commands ...meeting.Command) {
+		admin.runCommand(id, meeting.Create{Description: meeting.Description{Title: id, HostUnit: host}})
+		admin.runCommand(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
+		for _, c := range commands {
+			admin.runCommand(id, c)
+		}
+	}
+	item := meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", Unit: "thanh tra"}}
+	restricted := item
+	restricted.Restricted = true
+	create("draft", "finance")
+	create("hosted", "audit", meeting.Publish{})
+	create("invited", "health", meeting.InviteUnit{Unit: "finance"}, meeting.InviteUnit{Unit: "health"}, meeting.Publish{})
+	create("joined", "", meeting.SetParticipant{Participant: meeting.Participant{Person: "auditor"}}, meeting.Publish{})
+	create("prepared", "", item, meeting.Publish{})
+	create("restricted", "", restricted, meeting.Publish{})
+	expect := func(d *testDevice, query, want string) {
+		t.Helper()
+		var list protocol.UnitMeetings
+		d.callJSON("GET", "/v1/units/finance/meetings"+query, nil, &list)
+		got := ""
+		for _, m := range list.Meetings {
+			got += " " + m.ID
+			for unit := range m.Invitations {
+				got += "(" + string(unit) + ")"
+			}
+		}
+		if got != want {
+			t.Errorf("%q: got %q, want %q", query, got, want)
+		}
+	}
+	expect(admin, "?role=hosts", " draft hosted")
+	expect(head, "", " hosted invited(finance) joined prepared")
+	expect(head, "?role=attends", " invited(finance) joined")
+	expect(head, "?role=prepares", " prepared")
+	expect(head, "?from=2026-01-01", "")
+	expect(newSignedInDevice(t, r, "auditor"), "", " joined")
+
+	unanswered := func() int {
+		var list protocol.Meetings
+		head.callJSON("GET", "/v1/meetings", nil, &list)
+		return list.UnitInvitations
+	}
+	before := unanswered()
+	head.runCommand("invited", meeting.NameAttendees{Unit: "finance", People: []meeting.PersonID{"auditor"}})
+	if before != 1 || unanswered() != 0 {
+		t.Errorf("unanswered invitations: %d, then %d", before, unanswered())
+	}
+	head.expectStatus("GET", "/v1/meetings/invited", nil, http.StatusNotFound)
+	newSignedInDevice(t, r, "auditor").expectStatus("GET", "/v1/meetings/invited", nil, http.StatusOK)
+	admin.expectError("POST", "/v1/organization/changes", org.Change{RemovedUnits: []org.UnitID{"health"}}, http.StatusConflict, "in_use")
+}
