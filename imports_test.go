@@ -338,6 +338,8 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 		"github.com/arran4/golang-ical":   {"server/internal/notify/invite"},
 		"github.com/wneessen/go-mail":     {"server/internal/notify/mailqueue"},
 		"github.com/grandcat/zeroconf":    {"shared/discovery"},
+		"github.com/danielgtaylor/huma":   {"server/internal/openapi"},
+		"github.com/oapi-codegen":         {"server/internal/openapi/testclient"},
 		"rsc.io/qr":                       {"shared/discovery"},
 		"codeberg.org/go-pdf/fpdf":        {"shared/typeset", "server/internal/app/demodata"},
 		"github.com/cloudflare/circl":     {"shared/ballot", "server/internal/vote/ballotbox"},

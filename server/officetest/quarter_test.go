@@ -24,6 +24,7 @@ var steps = []struct {
 	// 22 to 26 March: written opinions.
 
 	// 29 March: another system uses the API.
+	{"api", useAPI},
 
 	// 30 March: statistics.
 

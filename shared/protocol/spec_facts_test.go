@@ -142,6 +142,7 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 	codes = append(codes, constantValues(t, "signin.go", "Code")...)
 	codes = append(codes, constantValues(t, "signing.go", "Code")...)
 	codes = append(codes, constantValues(t, "units.go", "Code")...)
+	codes = append(codes, constantValues(t, "integration.go", "Code")...)
 	codes = append(codes, "last_secretary") // defined by package roster
 	for _, c := range constantValues(t, "../domain/meeting/refusal.go", "") {
 		if !slices.Contains(codes, c) {
@@ -193,6 +194,7 @@ func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 		"MaxTopic": floor.MaxTopic, "MaxScript": meeting.MaxScript, "MaxEmblemBytes": roster.MaxEmblemBytes, "MaxEmblemSide": roster.MaxEmblemSide,
 		"MaxRequestsToSpeak": floor.MaxRequestsToSpeak, "MaxPastSpeeches": floor.MaxPastSpeeches, "MaxSeconds": floor.MaxSeconds, "MaxQuestions": floor.MaxQuestions, "MaxQuestionsPerPerson": floor.MaxQuestionsPerPerson, "MaxQuestionText": floor.MaxQuestionText, "MaxNotes": secretariat.MaxNotes, "MaxNoteText": secretariat.MaxNoteText, "MaxNotesSize": secretariat.MaxNotesSize, "MaxServiceRequests": secretariat.MaxServiceRequests, "MaxServiceTextLen": secretariat.MaxServiceTextLen, "MaxAnnouncements": secretariat.MaxAnnouncements, "MaxAnnouncementTextLen": secretariat.MaxAnnouncementTextLen, "MaxRecent": secretariat.MaxRecent, "MaxSubmissions": secretariat.MaxSubmissions, "MaxReturnText": secretariat.MaxReturnText, "MaxConclusion": meeting.MaxConclusion, "MaxConclusions": meeting.MaxConclusions, "MaxConclusionsSize": meeting.MaxConclusionsSize, "MaxReadingPositions": notes.MaxReadingPositions, "MaxBookmarks": notes.MaxBookmarks,
 		"MaxOfficialVersions": official.MaxVersions, "MaxSerial": official.MaxSerial, "MaxSymbol": official.MaxSymbol, "MaxRemarkText": official.MaxRemarkText, "MaxRemarksSize": official.MaxRemarksSize, "MaxCommentsPerPerson": official.MaxCommentsPerPerson,
+		"MaxServiceAccounts": protocol.MaxServiceAccounts, "MaxAPIKeys": protocol.MaxAPIKeys, "MaxWebhooks": protocol.MaxWebhooks, "MaxWebhookURL": protocol.MaxWebhookURL,
 		"MaxSignatureImage": protocol.MaxSignatureImage, "MaxSignedFile": protocol.MaxSignedFile, "SigningTimeout": protocol.SigningTimeout,
 		"MaxText": task.MaxText, "MaxSourceTitleLen": task.MaxSourceTitleLen, "MaxHelpers": task.MaxHelpers, "MaxFiles": task.MaxFiles, "MaxDepth": task.MaxDepth, "MaxTasksInTree": task.MaxTasksInTree, "MaxFormerAssignees": task.MaxFormerAssignees,
 		"MaxOpen": task.MaxOpen, "MaxRecentSteps": task.MaxRecentSteps, "MaxSteps": task.MaxSteps, "MaxStepsSize": task.MaxStepsSize, "MaxListSize": task.MaxListSize, "MaxAdvanceReminders": task.MaxAdvanceReminders, "MaxReminderDays": task.MaxReminderDays,

@@ -41,6 +41,7 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 		t.Fatal(err)
 	}
 	createMeeting(t, f, who.ID)
+	checkIntegrations := addIntegrations(t, f, who.ID)
 	mustClose(t, f)
 	hash := addDocument(t, folder)
 	// Simulate an event log from an older version, in which only the last entry has a hash.
@@ -68,6 +69,7 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer mustClose(t, f)
+	checkIntegrations(f)
 	now := takeRoomSnapshot(t, f, who.ID)
 	if now.roomID != was.roomID || now.key != was.key || now.searchHitCount == 0 || now.searchHitCount != was.searchHitCount || !reflect.DeepEqual(now.meetings, was.meetings) {
 		t.Errorf("the room was\n%+v\nand is\n%+v", was, now)
@@ -90,6 +92,31 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 	}
 	if found, err := postgres.VerifyChains(t.Context(), url, "old", nil); err != nil || found.Events.FirstBreak != nil || found.Events.EntryCount == 0 {
 		t.Errorf("the chain: %+v, %v", found, err)
+	}
+}
+
+// addIntegrations adds an API key and a webhook, and returns a function that checks that a room has them.
+func addIntegrations(t *testing.T, f *app.DataDir, owner roster.PersonID) (check func(*app.DataDir)) {
+	t.Helper()
+	log := slog.New(slog.DiscardHandler)
+	keys, webhooks, err := f.OpenIntegrations(t.Context(), f.RoomID, log)
+	if err != nil {
+		t.Fatal(err)
+	}
+	accountErr := keys.Save(t.Context(), "a", protocol.ServiceAccountSettings{Name: "Lịch", Scopes: protocol.Scopes()}, owner)
+	_, key, keyErr := keys.IssueKey(t.Context(), "a")
+	_, webhookErr := webhooks.Save(t.Context(), "w", protocol.WebhookSettings{URL: "https://example.vn", Events: protocol.WebhookEventTypes()})
+	if err := errors.Join(accountErr, keyErr, webhookErr); err != nil {
+		t.Fatal(err)
+	}
+	return func(f *app.DataDir) {
+		keys, webhooks, err := f.OpenIntegrations(t.Context(), f.RoomID, log)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := keys.Authenticate(t.Context(), key); err != nil || len(webhooks.Webhooks()) != 1 {
+			t.Errorf("the API key: %v; the webhooks: %v", err, webhooks.Webhooks())
+		}
 	}
 }
 

@@ -26,6 +26,7 @@ import (
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/reminder"
+	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/ops/doctor"
 	"phonghop/server/internal/ops/logbuffer"
@@ -91,6 +92,7 @@ type Server struct {
 	http                     *http.Server
 	localAddressCache        addressCache
 	mail                     *mailqueue.Service
+	webhooks                 *webhook.Service
 	reminders                []*reminder.Service
 	doctor                   *doctor.Doctor
 	hasRemoteClientConnected atomic.Bool // another machine has connected
@@ -141,6 +143,10 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Alerts:         func() *protocol.MaintenanceAlerts { return s.maintenanceAlerts(time.Now()) },
 		RecentLogs:     func() []protocol.LogEntry { return logbuffer.Entries(options.Log) },
 	}
+	if handler.APIKeys, handler.Webhooks, err = dataDir.OpenIntegrations(ctx, dataDir.RoomID, options.Log); err != nil {
+		return nil, err
+	}
+	s.webhooks = handler.Webhooks
 	s.web, err = web.New(handler)
 	if err != nil {
 		return nil, err
@@ -220,6 +226,7 @@ func (s *Server) Run(ctx context.Context) error {
 	}
 	wait.Go(func() { s.dataDir.Registry.WarmSearchCache(ctx) })
 	wait.Go(func() { s.mail.Run(ctx) })
+	wait.Go(func() { s.webhooks.Run(ctx) })
 	wait.Go(func() {
 		distribution.Service{Registry: s.dataDir.Registry, Documents: s.dataDir.Documents, Mail: s.mail}.Run(ctx)
 	})

@@ -195,6 +195,10 @@ func (reg *Registry) NotifyListChanged() { reg.rosterActor.notifyMeetingListChan
 func (reg *Registry) onSummary(s StoredMeetingSummary) {
 	if err := reg.cacheSummary(s); err == nil {
 		reg.rosterActor.notifyMeetingListChanged()
+		select {
+		case reg.summaryChanged <- struct{}{}:
+		default:
+		}
 	}
 }
 

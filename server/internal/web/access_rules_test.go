@@ -19,6 +19,9 @@ func denyAsFeatureDisabled(string, meeting.Phase) string { return protocol.CodeN
 // denyAsUnknownName is the access rule for a sign-in request with an unknown user name. It rejects every role [G4].
 func denyAsUnknownName(string, meeting.Phase) string { return protocol.CodeSignInRequired }
 
+// denySessions is the rule for the API for other systems, which accepts only API keys [I3].
+func denySessions(string, meeting.Phase) string { return protocol.CodeSignInRequired }
+
 // denyAsNotFound is the rule for resources that do not exist.
 func denyAsNotFound(string, meeting.Phase) string { return protocol.CodeNotFound }
 

@@ -41,8 +41,9 @@ var contentRoutes = []struct {
 	{"GET /v1/tasks/{task}/documents/{hash}/pages/{page}/tile", "?width=3200&x=0&y=0", "", [5]int{200, 404, 404, 404, 401}},
 	{"GET /v1/tasks/{task}/documents/{hash}/pages/{page}/text", "", "", [5]int{200, 404, 404, 404, 401}},
 	{"GET /v1/meetings/{meeting}/search", "?q=trang&hash={hash}", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/meetings/{meeting}/search", "?q=trang", "", [5]int{200, 200, 404, 404, 401}}, // only the items that the user may see
-	{"GET /read/{meeting}", "", "", [5]int{200, 200, 404, 404, 200}},                       // anonymous users get the sign-in page
+	{"GET /v1/meetings/{meeting}/search", "?q=trang", "", [5]int{200, 200, 404, 404, 401}},   // only the items that the user may see
+	{"GET /api/v1/meetings/{meeting}/files/{hash}", "", "", [5]int{401, 401, 401, 401, 401}}, // needs an API key
+	{"GET /read/{meeting}", "", "", [5]int{200, 200, 404, 404, 200}},                         // anonymous users get the sign-in page
 	{"GET /read/{meeting}/now", "", "", [5]int{200, 200, 404, 404, 200}},
 	{"GET /read/{meeting}/{item}/{hash}", "", "", [5]int{200, 404, 404, 404, 200}},
 	{"GET /v1/meetings/{meeting}", "", "", [5]int{200, 200, 404, 404, 401}},

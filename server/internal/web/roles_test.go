@@ -93,6 +93,28 @@ var routeCases = []routeCase{
 	{"GET /v1/mail", "H34b", allowAdminsOnly, ""},
 	{"PUT /v1/mail", "H34b", allowAdminsOnly, "{}"},
 	{"POST /v1/mail/test", "H34b", allowAdminsOnly, "{}"},
+	{"GET /v1/integrations", "I2", allowAdminsOnly, ""},
+	{"PUT /v1/service-accounts/{account}", "I2", allowAdminsOnly, "{}"},
+	{"DELETE /v1/service-accounts/{account}", "I2", allowAdminsOnly, ""},
+	{"POST /v1/service-accounts/{account}/keys", "I2", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
+	{"DELETE /v1/service-accounts/{account}/keys/{key}", "I2", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
+	{"PUT /v1/webhooks/{webhook}", "I10", allowAdminsOnly, "{}"},
+	{"DELETE /v1/webhooks/{webhook}", "I10", allowAdminsOnly, ""},
+	{"POST /v1/webhooks/{webhook}/secret", "I10", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
+	{"POST /v1/webhooks/{webhook}/test", "I10", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
+	{"GET /api/docs", "I12", allowEveryone, ""},
+	{"GET /api/openapi.json", "I12", allowEveryone, ""},
+	{"GET /api/v1/openapi.json", "I12", allowEveryone, ""},
+	{"GET /api/v1/meetings", "I3", denySessions, ""},
+	{"POST /api/v1/meetings", "I3", denySessions, "{}"},
+	{"GET /api/v1/meetings/{meeting}", "I3", denySessions, ""},
+	{"GET /api/v1/meetings/{meeting}/documents", "I3", denySessions, ""},
+	{"GET /api/v1/meetings/{meeting}/files/{hash}", "I3", denySessions, ""},
+	{"PUT /api/v1/meetings/{meeting}/items/{item}/documents/{document}", "I3", denySessions, ""},
+	{"GET /api/v1/meetings/{meeting}/decisions", "I3", denySessions, ""},
+	{"GET /api/v1/tasks", "I3", denySessions, ""},
+	{"GET /api/v1/units", "I3", denySessions, ""},
+	{"GET /api/v1/people", "I3", denySessions, ""},
 	{"GET /v1/signature-trust", "H19a", allowAdminsOnly, ""},
 	{"POST /v1/signature-trust", "H19a", allowAdminsOnly, "no certificate"},
 	{"DELETE /v1/signature-trust/{entry}", "H19a", allowAdminsOnly, ""},
@@ -291,6 +313,7 @@ func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) st
 	}
 	resp := httptest.NewRecorder()
 	p.room.Handler().ServeHTTP(resp, r)
+	checkAgainstOpenAPI(t, r, resp.Code, resp.Header(), resp.Body.Bytes())
 	switch resp.Code {
 	case http.StatusUnauthorized:
 		return protocol.CodeSignInRequired

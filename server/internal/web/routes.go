@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"time"
 
+	"phonghop/server/internal/integration"
+	"phonghop/server/internal/openapi"
 	"phonghop/server/internal/web/api"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/internal/web/pages"
@@ -26,8 +28,13 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 		Mail: c.Mail, CheckHealth: c.CheckHealth, RecentLogs: c.RecentLogs, StartedAt: c.Now().UTC().Truncate(time.Second), Now: c.Now,
 	}).Register(router)
 	(&api.MeetingHandler{Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
-	(&api.DocumentHandler{
+	documents := &api.DocumentHandler{
 		Auth: auth, Registry: c.Registry, Documents: c.Documents, Notes: c.Notes, Annotator: c.Annotator, MaxConcurrentUploads: c.MaxConcurrentUploads, Log: c.Log, Now: c.Now,
+	}
+	documents.Register(router)
+	(&api.IntegrationHandler{
+		Service: &integration.Service{Registry: c.Registry, KV: c.KV, Translate: responder.Translator.FormatVietnamese},
+		Keys:    c.APIKeys, Webhooks: c.Webhooks, Documents: documents, AuditLog: c.AuditLog, Responder: responder,
 	}).Register(router)
 	reports := &api.ReportHandler{
 		Registry: c.Registry, KV: c.KV, Documents: c.Documents, Mail: c.Mail, Translator: responder.Translator, Room: c.RoomID, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, Now: c.Now,
@@ -40,6 +47,9 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 		Recovery: c.Recovery, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
 	}).Register(mux)
 
+	mux.HandleFunc("GET /api/docs", openapi.ServeReference)
+	mux.HandleFunc("GET /api/openapi.json", openapi.ServeAllRoutes)
+	mux.HandleFunc("GET /api/v1/openapi.json", openapi.ServeIntegrationRoutes)
 	router.HandleSignedIn("POST /v1/socket-ticket", s.sockets.IssueTicket)
 	mux.Handle("GET /v1/socket", s.sockets)
 	notFound := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { responder.WriteError(w, r, httpx.ErrNoRoute) })

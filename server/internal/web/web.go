@@ -15,10 +15,12 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/privatenotes"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/vote/ballotbox"
@@ -40,6 +42,8 @@ type Config struct {
 	Notes     *privatenotes.Service
 	Mail      *mailqueue.Service
 	Annotator api.Annotator
+	APIKeys   *apikey.Service
+	Webhooks  *webhook.Service
 
 	// Directory gives access to the people of all rooms in a cluster. It is nil on a standalone server.
 	Directory api.Directory

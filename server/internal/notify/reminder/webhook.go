@@ -1,22 +1,16 @@
 package reminder
 
 import (
-	"bytes"
 	"context"
-	"crypto/hmac"
-	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
-	"net/netip"
-	"net/url"
-	"strconv"
 	"strings"
 	"time"
 
+	"phonghop/server/internal/notify/webhook"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 )
@@ -39,31 +33,20 @@ type Webhook struct {
 
 // Webhook limits.
 const (
-	webhookTimeout = 10 * time.Second
 	minSecretBytes = 24 // per Standard Webhooks
 	maxSecretBytes = 64
 )
 
 // NewWebhook validates the service URL and the shared secret ("whsec_" followed by base64).
 func NewWebhook(address, secret string) (*Webhook, error) {
-	u, err := url.Parse(address)
-	if err != nil || u.Host == "" || u.User != nil || u.Scheme != "https" && (u.Scheme != "http" || !isLoopback(u.Hostname())) {
+	if !webhook.IsAllowedURL(address) {
 		return nil, fmt.Errorf("%q is not a URL such as https://tin-nhan.example.vn/nhac-viec; plain HTTP is allowed only for localhost", address)
 	}
-	key, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, "whsec_"))
+	key, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, webhook.SecretPrefix))
 	if err != nil || len(key) < minSecretBytes || len(key) > maxSecretBytes {
 		return nil, fmt.Errorf("the secret must be whsec_ and %d to %d random bytes as base64: echo whsec_$(openssl rand -base64 32)", minSecretBytes, maxSecretBytes)
 	}
-	return &Webhook{URL: address, Secret: key, Now: time.Now, Client: &http.Client{
-		Timeout: webhookTimeout,
-		// Redirects are not followed, because personal data must go only to the configured URL.
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-	}}, nil
-}
-
-func isLoopback(host string) bool {
-	ip, err := netip.ParseAddr(host)
-	return host == "localhost" || err == nil && ip.IsLoopback()
+	return &Webhook{URL: address, Secret: key, Now: time.Now, Client: webhook.NewClient()}, nil
 }
 
 // webhookPayload is the JSON body for one person.
@@ -131,29 +114,11 @@ func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (postOu
 	if err != nil {
 		return outcomeNoRetryNeeded, err
 	}
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, w.URL, bytes.NewReader(body))
-	if err != nil {
-		return outcomeNoRetryNeeded, err
-	}
-	timestamp := strconv.FormatInt(w.Now().Unix(), 10)
-	r.Header.Set("Content-Type", "application/json")
-	r.Header.Set("Webhook-Id", id)
-	r.Header.Set("Webhook-Timestamp", timestamp)
-	r.Header.Set("Webhook-Signature", sign(w.Secret, id, timestamp, body))
-	resp, err := w.Client.Do(r)
-	if e := (*url.Error)(nil); errors.As(err, &e) {
-		err = e.Err // omit the URL, which may contain an API key
-	}
-	if err != nil {
-		return outcomeServiceDown, fmt.Errorf("messaging service: %w", err)
-	}
-	_, _ = io.CopyN(io.Discard, resp.Body, 64<<10) // allows connection reuse
-	_ = resp.Body.Close()
-	code := resp.StatusCode
-	if code >= 200 && code < 300 {
+	code, err := webhook.Post(ctx, w.Client, webhook.Message{URL: w.URL, Secret: w.Secret, ID: id, SentAt: w.Now(), Body: body})
+	if err == nil {
 		return outcomeNoRetryNeeded, nil
 	}
-	err = fmt.Errorf("messaging service returned %s", resp.Status)
+	err = fmt.Errorf("messaging service: %w", err)
 	switch code {
 	case http.StatusBadRequest, http.StatusUnprocessableEntity:
 		return outcomeNoRetryNeeded, err
@@ -161,11 +126,4 @@ func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (postOu
 		return outcomeMessageFailed, err
 	}
 	return outcomeServiceDown, err
-}
-
-// sign returns the Standard Webhooks signature of a message.
-func sign(secret []byte, id, timestamp string, body []byte) string {
-	h := hmac.New(sha256.New, secret)
-	_, _ = fmt.Fprintf(h, "%s.%s.%s", id, timestamp, body)
-	return "v1," + base64.StdEncoding.EncodeToString(h.Sum(nil))
 }

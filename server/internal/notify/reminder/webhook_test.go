@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/server/internal/notify/webhook"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 )
@@ -23,7 +24,7 @@ func TestSignatureMatchesStandardWebhooks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := sign(w.Secret, "msg_p5jXN8AQM9LWM0D4loKWxJek", "1614265330", []byte(`{"test": 2432232314}`))
+	got := webhook.Sign(w.Secret, "msg_p5jXN8AQM9LWM0D4loKWxJek", "1614265330", []byte(`{"test": 2432232314}`))
 	if got != "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=" {
 		t.Error(got)
 	}
@@ -52,7 +53,7 @@ func (s *fakeMessagingService) ServeHTTP(w http.ResponseWriter, r *http.Request)
 	body, _ := io.ReadAll(r.Body)
 	key, _ := NewWebhook("https://a.vn", webhookSecret)
 	h := r.Header
-	if h.Get("Webhook-Signature") != sign(key.Secret, h.Get("Webhook-Id"), h.Get("Webhook-Timestamp"), body) || strings.Contains(string(body), "BÍ MẬT") {
+	if h.Get("Webhook-Signature") != webhook.Sign(key.Secret, h.Get("Webhook-Id"), h.Get("Webhook-Timestamp"), body) || strings.Contains(string(body), "BÍ MẬT") {
 		s.invalid = append(s.invalid, string(body))
 	}
 	s.webhookIDs = append(s.webhookIDs, h.Get("Webhook-Id"))

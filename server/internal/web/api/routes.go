@@ -1,11 +1,13 @@
 // Package api serves the REST API of shared/protocol/SPEC.md, with one handler type per resource: RoomHandler,
-// PeopleHandler, MeetingHandler, DocumentHandler, ReportHandler, SigningHandler and TaskHandler. Set a handler's
+// PeopleHandler, MeetingHandler, DocumentHandler, ReportHandler, SigningHandler, TaskHandler and IntegrationHandler.
+// Set a handler's
 // exported fields, which web.Config describes, and call Register once. It is then safe for concurrent use.
 package api
 
 import (
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // Register adds the routes for the room's settings and health.
@@ -141,6 +143,30 @@ func (h *SigningHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/sign-service", h.createSignServiceURLs)
 	r.HandlePublic("GET /v1/sign-service/{token}/{file}", h.serveSignServiceDownload)
 	r.HandlePublic("POST /v1/sign-service/{token}", h.acceptSignServiceUpload)
+}
+
+// Register adds the API for other systems, and the routes that manage its service accounts and webhooks.
+func (h *IntegrationHandler) Register(r *httpx.Router) {
+	r.HandlePublic("GET /api/v1/meetings", h.requireScope(protocol.ScopeMeetingsRead, serveQuery(h.Service.ListMeetings)))
+	r.HandlePublic("POST /api/v1/meetings", h.requireScope(protocol.ScopeMeetingsWrite, h.createMeeting))
+	r.HandlePublic("GET /api/v1/meetings/{meeting}", h.requireScope(protocol.ScopeMeetingsRead, serveMeetingPart(h.Service.Meeting)))
+	r.HandlePublic("GET /api/v1/meetings/{meeting}/documents", h.requireScope(protocol.ScopeDocumentsRead, serveMeetingPart(h.Service.Documents)))
+	r.HandlePublic("GET /api/v1/meetings/{meeting}/files/{hash}", h.requireScope(protocol.ScopeDocumentsRead, h.serveFile))
+	r.HandlePublic("PUT /api/v1/meetings/{meeting}/items/{item}/documents/{document}", h.requireScope(protocol.ScopeDocumentsWrite, h.putDocument))
+	r.HandlePublic("GET /api/v1/meetings/{meeting}/decisions", h.requireScope(protocol.ScopeDecisionsRead, serveMeetingPart(h.Service.Decisions)))
+	r.HandlePublic("GET /api/v1/tasks", h.requireScope(protocol.ScopeTasksRead, serveQuery(h.Service.ListTasks)))
+	r.HandlePublic("GET /api/v1/people", h.requireScope(protocol.ScopeMeetingsRead, serveQuery(h.Service.ListPeople)))
+	r.HandlePublic("GET /api/v1/units", h.requireScope(protocol.ScopeMeetingsRead, serveQuery(h.Service.Units)))
+
+	r.HandleAdmin("GET /v1/integrations", h.listIntegrations)
+	r.HandleAdmin("PUT /v1/service-accounts/{account}", h.saveAccount)
+	r.HandleAdmin("DELETE /v1/service-accounts/{account}", h.deleteAccount)
+	r.HandleAdmin("POST /v1/service-accounts/{account}/keys", h.issueKey)
+	r.HandleAdmin("DELETE /v1/service-accounts/{account}/keys/{key}", h.revokeKey)
+	r.HandleAdmin("PUT /v1/webhooks/{webhook}", h.saveWebhook)
+	r.HandleAdmin("DELETE /v1/webhooks/{webhook}", h.deleteWebhook)
+	r.HandleAdmin("POST /v1/webhooks/{webhook}/secret", h.replaceWebhookSecret)
+	r.HandleAdmin("POST /v1/webhooks/{webhook}/test", h.testWebhook)
 }
 
 // Register adds the routes for tasks.

@@ -17,14 +17,11 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 	if !h.Registry.MayUpload(caller.ID()) {
 		return 0, nil, httpx.ErrNotAllowed
 	}
-	select {
-	case h.uploadSemaphore <- struct{}{}:
-		defer func() { <-h.uploadSemaphore }()
-	default:
-		p := httpx.NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "too many uploads at a time")
-		p.RetryAfter = 5
-		return 0, nil, p
+	release, err := h.acquireUploadSlot()
+	if err != nil {
+		return 0, nil, err
 	}
+	defer release()
 	body := &idleTimeoutReader{body: r.Body, controller: http.NewResponseController(w)}
 	d, err := h.receiveUpload(r, caller, body)
 	if errors.Is(err, document.ErrUploadOffsetMismatch) {
@@ -49,6 +46,18 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 		response.MissingText = append(response.MissingText, protocol.MissingText{Place: string(loss.Place), Ref: loss.Ref, Start: loss.Start, Words: loss.Words})
 	}
 	return http.StatusCreated, response, nil
+}
+
+// acquireUploadSlot limits the number of concurrent uploads. It fails at once if all slots are taken.
+func (h *DocumentHandler) acquireUploadSlot() (release func(), err error) {
+	select {
+	case h.uploadSemaphore <- struct{}{}:
+		return func() { <-h.uploadSemaphore }, nil
+	default:
+		p := httpx.NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "too many uploads at a time")
+		p.RetryAfter = 5
+		return nil, p
+	}
 }
 
 // receiveUpload stores an uploaded file. A request without an upload ID must contain the whole file. A request with an

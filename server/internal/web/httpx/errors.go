@@ -199,13 +199,13 @@ func mapAccountError(err error) *Error {
 // error code can use the status instead.
 func HTTPStatusForCode(code string) int {
 	switch code {
-	case protocol.CodeNotAllowed:
+	case protocol.CodeNotAllowed, protocol.CodeAPIOwnerNotAllowed:
 		return http.StatusForbidden
 	case protocol.CodeNotFound, string(document.CodeNotFound), string(document.CodeNoSuchPage):
 		return http.StatusNotFound
 	case protocol.CodeInvalid, string(document.CodeBadRequest), string(meeting.UnknownKind):
 		return http.StatusBadRequest
-	case string(meeting.IDAlreadyUsed), string(meeting.BadState), string(meeting.InUse):
+	case string(meeting.IDAlreadyUsed), string(meeting.BadState), string(meeting.InUse), protocol.CodeIdempotencyConflict:
 		return http.StatusConflict
 	case protocol.CodeTooLarge, string(document.CodeTooLarge):
 		return http.StatusRequestEntityTooLarge

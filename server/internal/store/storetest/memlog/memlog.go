@@ -50,7 +50,7 @@ func New(epoch string) *Log {
 }
 
 // FailNext makes the next call of Append write nothing and return an error that wraps err. Each call of FailNext makes
-// one more Append fail.
+// one more Append fail. A nil err lets one Append succeed before the next failure.
 func (l *Log) FailNext(err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -74,7 +74,9 @@ func (l *Log) Append(ctx context.Context, b engine.LogWriteBatch) error {
 	if len(l.injectedErrors) > 0 {
 		err := l.injectedErrors[0]
 		l.injectedErrors = l.injectedErrors[1:]
-		return fmt.Errorf("append to %s: %w", b.Owner, err)
+		if err != nil {
+			return fmt.Errorf("append to %s: %w", b.Owner, err)
+		}
 	}
 	all := append([]engine.LogWriteBatch{b}, b.OtherOwners...)
 	for _, b := range all {

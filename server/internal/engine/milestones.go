@@ -1,0 +1,46 @@
+package engine
+
+import (
+	"context"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+)
+
+// Milestones is how far a published meeting has got.
+type Milestones struct {
+	MeetingID string
+	IsClosed  bool
+	// IssuedCount is the number of versions of official documents that were issued, including restricted ones.
+	IssuedCount int
+}
+
+// MilestonesChangedSince lists, in no order, the published meetings whose list entry changed at or after a time. It
+// checks no permissions.
+func (reg *Registry) MilestonesChangedSince(since time.Time) (out []Milestones) {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for id, s := range reg.summaryByMeeting {
+		if !s.body.isMeeting() || s.body.Phase == string(meeting.Draft) || s.ChangedAt.Before(since) {
+			continue
+		}
+		m := Milestones{MeetingID: id, IsClosed: isClosed(s.body.Phase)}
+		for _, v := range s.body.Official {
+			if (official.Version{State: v.State}).WasIssued() {
+				m.IssuedCount++
+			}
+		}
+		out = append(out, m)
+	}
+	return out
+}
+
+// SummaryChanged receives a value after a commit has changed a meeting's list entry. Several changes may give one
+// value. Only one goroutine may receive from it.
+func (reg *Registry) SummaryChanged() <-chan struct{} { return reg.summaryChanged }
+
+// UnfilteredRows returns the stored rows of the tasks that match filter. It checks no permissions.
+func (t *Tasks) UnfilteredRows(ctx context.Context, filter TaskFilter) ([]TaskRow, error) {
+	return t.registry.options.Log.Tasks(ctx, filter)
+}

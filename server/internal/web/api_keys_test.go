@@ -1,0 +1,101 @@
+package web_test
+
+import (
+	"bytes"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/server/internal/openapi"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/server/servertest"
+	"phonghop/shared/protocol"
+)
+
+func TestEachRouteNeedsTheScopeThatOpenAPINames(t *testing.T) { // [I2] [I3]
+	admin := newSignedInDevice(t, servertest.New(t), servertest.Secretary)
+	for i, scope := range protocol.Scopes() {
+		s := newOtherSystem(admin, commandID(i), scope)
+		for _, route := range openapi.Routes() {
+			method, path, _ := strings.Cut(route.Pattern, " ")
+			if route.Public || !strings.Contains(path, "/v1/") || path == "/v1/socket" || route.Scope == "" && i > 0 {
+				continue
+			}
+			var problem protocol.Problem
+			s.callJSON(method, path, nil, &problem)
+			if route.Scope == "" && problem.Code != protocol.CodeSignInRequired {
+				t.Errorf("%s with an API key: %q", route.Pattern, problem.Code)
+			}
+			if route.Scope != "" && (problem.Code == protocol.CodeAPIScopeMissing) == (route.Scope == scope) {
+				t.Errorf("%s with the scope %s: %q", route.Pattern, scope, problem.Code)
+			}
+		}
+	}
+}
+
+func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
+	r := servertest.NewWithSQLite(t)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	old := newOtherSystem(admin, "a", protocol.ScopeMeetingsRead, protocol.ScopeMeetingsWrite)
+	issued := admin.manage("POST", "/v1/service-accounts/a/keys", nil)
+	s, oldID := withAPIKey(admin, issued.Secret), issued.Accounts[0].Keys[0].ID
+	id := old.create("1", sampleNewMeeting()).JSON201.Id
+	admin.manage("DELETE", "/v1/service-accounts/a/keys/"+oldID, nil)
+	s.expectError("GET", "/api/v1/tasks", nil, http.StatusForbidden, protocol.CodeAPIScopeMissing)
+
+	r.RestoreBackup(r.Backup())
+	admin = newSignedInDevice(t, r, servertest.Secretary)
+	old.expectError("GET", "/api/v1/meetings", nil, http.StatusUnauthorized, protocol.CodeAPIKeyRevoked)
+	if got := s.meetingIDs(""); got != id {
+		t.Errorf("the new key lists %q, want the account's draft", got)
+	}
+	var log protocol.SignInLog
+	admin.callJSON("GET", "/v1/sign-ins?person=api:a", nil, &log)
+	var got []string
+	for _, record := range slices.Backward(log.SignIns) {
+		got = append(got, strings.TrimSpace(record.What+" "+record.Code))
+	}
+	const want = "api_account_saved, api_key_issued, api_key_issued, api_write, api_key_revoked, refused api_scope, refused api_key_revoked, api_read"
+	if strings.Join(got, ", ") != want || log.SignIns[4].Device != (protocol.Device{ID: oldID, Name: "POST /api/v1/meetings"}) {
+		t.Errorf("log: %+v", log.SignIns)
+	}
+
+	list := admin.manage("GET", "/v1/integrations", nil)
+	stored, _, err := r.Services().KV.Open(t.Context(), "api/account/a")
+	if secret := s.token[strings.LastIndexByte(s.token, '_')+1:]; err != nil || len(stored.Data) == 0 || bytes.Contains(stored.Data, []byte(secret)) || list.Secret != "" {
+		t.Errorf("the key is stored or sent again: %s, %v", stored.Data, err)
+	}
+	if list.Accounts[0].Keys[1].LastUsed.IsZero() {
+		t.Error("the key's use was not recorded")
+	}
+	admin.manage("DELETE", "/v1/service-accounts/a", nil)
+	s.expectError("GET", "/api/v1/meetings", nil, http.StatusUnauthorized, protocol.CodeAPIKeyInvalid)
+}
+
+func TestKeysWorkOnlyInTheHeaderAndOverTLS(t *testing.T) { // [I3]
+	r := servertest.New(t)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	key := newOtherSystem(admin, "a").token
+	for _, c := range []struct {
+		plain               bool
+		route, header, text string
+		want                int
+	}{
+		{false, "GET /api/v1/people", "Authorization", "Bearer " + key, 200},
+		{false, "GET /api/v1/people", "Authorization", "Bearer " + key[:len(key)-1], 401},
+		{false, "GET /api/v1/people", "Cookie", "__Host-phonghop=" + key, 401},
+		{true, "GET /api/v1/people", "Authorization", "Bearer " + key, 403},
+		{true, "POST /v1/service-accounts/a/keys", "Authorization", "Bearer " + admin.token, 403},
+	} {
+		method, path, _ := strings.Cut(c.route, " ")
+		req, w, handler := httptest.NewRequestWithContext(t.Context(), method, path, nil), httptest.NewRecorder(), r.Handler()
+		if req.Header.Set(c.header, c.text); c.plain {
+			handler = httpx.MarkPlainHTTP(handler)
+		}
+		if handler.ServeHTTP(w, req); w.Code != c.want {
+			t.Errorf("%+v: status %d", c, w.Code)
+		}
+	}
+}

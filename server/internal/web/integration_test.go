@@ -1,0 +1,366 @@
+package web_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/engine"
+	api "phonghop/server/internal/openapi/testclient"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// otherSystem is a service account. It calls the server through the generated client, or through the testDevice for
+// requests that the client cannot make.
+type otherSystem struct {
+	*testDevice
+	*api.ClientWithResponses
+	ctx context.Context
+}
+
+// newOtherSystem creates a service account with a key. Without scopes, it has all.
+func newOtherSystem(admin *testDevice, id string, scopes ...protocol.Scope) otherSystem {
+	admin.t.Helper()
+	if len(scopes) == 0 {
+		scopes = protocol.Scopes()
+	}
+	admin.manage("PUT", "/v1/service-accounts/"+id, protocol.ServiceAccountSettings{Name: "Hệ thống " + id, Scopes: scopes})
+	return withAPIKey(admin, admin.manage("POST", "/v1/service-accounts/"+id+"/keys", nil).Secret)
+}
+
+func withAPIKey(admin *testDevice, key string) otherSystem {
+	d := newSignedInDevice(admin.t, admin.room, "")
+	d.token = key
+	c, err := api.NewClientWithResponses(d.room.URL, api.WithHTTPClient(d.http), api.WithRequestEditorFn(func(_ context.Context, r *http.Request) error {
+		if now := d.room.Services(); d.lastServices.Swap(now) != any(now) {
+			d.http.CloseIdleConnections() // see testDevice.do
+		}
+		r.Header.Set("Authorization", "Bearer "+key)
+		return nil
+	}))
+	if err != nil {
+		admin.t.Fatal(err)
+	}
+	return otherSystem{d, c, admin.t.Context()}
+}
+
+// manage calls a route that manages service accounts or webhooks.
+func (d *testDevice) manage(method, path string, body any) (out protocol.Integrations) {
+	d.t.Helper()
+	if status := d.callJSON(method, path, body, &out); status != http.StatusOK {
+		d.t.Fatalf("%s %s: status %d", method, path, status)
+	}
+	return out
+}
+
+// received returns the response of the generated client. It panics if there was none.
+func received[T any](response *T, err error) *T {
+	if err != nil {
+		panic(err)
+	}
+	return response
+}
+
+func wantProblem(t *testing.T, got *api.Problem, code, what string) {
+	t.Helper()
+	if got == nil || got.Code != code || what != "" && (got.What == nil || *got.What != what) {
+		text, _ := json.Marshal(got)
+		t.Errorf("got the error %s, want %s (%s)", text, code, what)
+	}
+}
+
+func (s otherSystem) create(key string, m api.NewMeeting) *api.CreateMeetingResponse {
+	return received(s.CreateMeetingWithResponse(s.ctx, &api.CreateMeetingParams{IdempotencyKey: key}, m))
+}
+
+func (s otherSystem) put(meetingID, item string, file []byte) *api.UploadDocumentResponse {
+	params := &api.UploadDocumentParams{Name: "tờ trình.pdf", Title: new("Tờ trình số 12")}
+	return received(s.UploadDocumentWithBodyWithResponse(s.ctx, meetingID, item, "vb-12", params, "application/octet-stream", bytes.NewReader(file)))
+}
+
+// meetingIDs returns the IDs on all pages of a meeting list.
+func (s otherSystem) meetingIDs(query string) string {
+	s.t.Helper()
+	var ids []string
+	for cursor := ""; ; {
+		var page api.MeetingPage
+		if status := s.callJSON("GET", "/api/v1/meetings?limit=2&cursor="+cursor+"&"+query, nil, &page); status != http.StatusOK || len(page.Meetings) > 2 {
+			s.t.Fatalf("%s: status %d, %d meetings", query, status, len(page.Meetings))
+		}
+		for _, m := range page.Meetings {
+			ids = append(ids, m.Id)
+		}
+		if page.NextCursor == nil {
+			return strings.Join(ids, " ")
+		}
+		cursor = *page.NextCursor
+	}
+}
+
+func sampleNewMeeting() api.NewMeeting {
+	return api.NewMeeting{Title: "Phiên họp tháng 11", StartsAt: new(time.Date(2040, 11, 23, 8, 0, 0, 0, time.FixedZone("", 7*3600))),
+		Participants: &[]api.NewParticipant{
+			{Person: servertest.Chair, Role: new(api.NewParticipantRole("chair")), Member: new(true), Chairman: new(true)},
+			{Person: servertest.Delegate, Member: new(true)}, {Person: servertest.Guest, Role: new(api.NewParticipantRole("guest"))}},
+		Agenda: &[]api.NewAgendaItem{{Id: "budget", Title: "Dự toán", Reporter: new(servertest.Delegate)}, {Id: "annex", Parent: new("budget"), Title: "Phân bổ"}}}
+}
+
+func TestGeneratedClientPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
+	r := servertest.NewWithSQLite(t)
+	secretary := newSignedInDevice(t, r, servertest.Secretary)
+	s, other := newOtherSystem(secretary, "a"), newOtherSystem(secretary, "b")
+	created := s.create("lịch/11", sampleNewMeeting())
+	m := created.JSON201
+	if m == nil || m.Status != "draft" || len(m.Participants) != 4 || m.Participants[3].Roles[0] != "guest" || len(m.Agenda) != 2 || *m.Agenda[1].Parent != "budget" {
+		t.Fatalf("created: %s", created.Body)
+	}
+	first, second := servertest.PDF("first", 2), servertest.PDF("second", 3)
+	for i, step := range []struct {
+		file            []byte
+		status, version int
+	}{{first, 201, 1}, {first, 200, 1}, {second, 201, 2}, {first, 200, 2}} { // the last is a late retry
+		got := s.put(m.Id, "budget", step.file)
+		if got.StatusCode() != step.status || !strings.Contains(string(got.Body), fmt.Sprintf(`"version":%d`, step.version)) {
+			t.Errorf("upload %d: %d %s", i, got.StatusCode(), got.Body)
+		}
+	}
+	wantProblem(t, s.put(m.Id, "budget", []byte("not a document")).JSONDefault, "pdf_not_pdf", "")
+	wantProblem(t, s.put(m.Id, "missing", first).JSONDefault, protocol.CodeNotFound, "item")
+	wantProblem(t, other.put(m.Id, "budget", first).JSONDefault, protocol.CodeNotFound, "meeting")
+	if own, foreign := s.meetingIDs(""), other.meetingIDs(""); own != m.Id || foreign != "" {
+		t.Errorf("its creator lists the draft as %q, another account as %q", own, foreign)
+	}
+
+	secretary.runCommand(m.Id, meeting.ChangeItem{ID: "annex", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Phân bổ chi tiết"}})
+	secretary.runCommand(m.Id, meeting.Publish{})
+	r.Stop()
+	r.Start()
+	if again := s.create("lịch/11", sampleNewMeeting()); again.JSON200 == nil || again.JSON200.Id != m.Id || again.JSON200.Agenda[1].Title != "Phân bổ chi tiết" {
+		t.Errorf("repeated after a restart: %d %s", again.StatusCode(), again.Body)
+	}
+	wantProblem(t, s.create("lịch/11", api.NewMeeting{Title: m.Title}).JSONDefault, protocol.CodeIdempotencyConflict, "")
+	if same := other.create("lịch/11", sampleNewMeeting()).JSON201; same == nil || same.Id == m.Id {
+		t.Error("two accounts share an idempotency key")
+	}
+	d := received(other.ListDocumentsWithResponse(s.ctx, m.Id)).JSON200.Documents[0]
+	if file := received(other.DownloadFileWithResponse(s.ctx, m.Id, d.File.Sha256)); d.Title != "Tờ trình số 12" || d.File.Pages != 3 || !bytes.Equal(file.Body, second) {
+		t.Errorf("document %+v, download status %d", d, file.StatusCode())
+	}
+	path := "/v1/meetings/" + m.Id + "/items/budget/documents/" + d.File.Sha256
+	if status := newSignedInDevice(t, r, servertest.Delegate).callJSON("GET", path, nil, nil); status != http.StatusOK {
+		t.Errorf("a delegate opens the document: status %d", status)
+	}
+}
+
+func TestInvalidNewMeetingCreatesNothing(t *testing.T) { // [I8]
+	r := servertest.New(t)
+	s := newOtherSystem(newSignedInDevice(t, r, servertest.Secretary), "a")
+	for body, what := range map[string]string{
+		`{"title":" "}`: "title", `{"title":7}`: "title", `[]`: "body", `{"title":"a","starts_at":"23/11/2026"}`: "body",
+		`{"title":"a","starts_at":"2040-01-02T00:00:00Z","ends_at":"2040-01-01T00:00:00Z"}`:      "starts_at, ends_at",
+		`{"title":"a","host_unit":"nowhere"}`:                                                    "host_unit",
+		`{"title":"a","participants":[{"person":"nobody"}]}`:                                     "participants[0].person",
+		`{"title":"a","participants":[{"person":"screen"}]}`:                                     "participants[0].person",
+		`{"title":"a","participants":[{"person":"chair"},{"person":"chair"}]}`:                   "participants[1].person",
+		`{"title":"a","participants":[{"person":"chair","role":"projector"}]}`:                   "participants[0].role",
+		`{"title":"a","participants":[{"person":"chair","chairman":true}]}`:                      "participants[0].chairman",
+		`{"title":"a","agenda":[{"id":"1","title":"a"},{"id":"1","title":"a"}]}`:                 "agenda[1].id",
+		`{"title":"a","agenda":[{"id":"1","title":"a"},{"id":"2","title":"b","kind":"party"}]}`:  "agenda[1].kind",
+		`{"title":"a","agenda":[{"id":"1","title":"a"},{"id":"2","title":"b","parent":"none"}]}`: "agenda[1].parent",
+		`{"title":"a","agenda":[{"id":"1","title":"a","restricted":true}]}`:                      "restricted",
+	} {
+		got := received(s.CreateMeetingWithBodyWithResponse(s.ctx, &api.CreateMeetingParams{IdempotencyKey: "k"}, "application/json", strings.NewReader(body)))
+		wantProblem(t, got.JSONDefault, protocol.CodeInvalid, what)
+	}
+	wantProblem(t, s.create("", sampleNewMeeting()).JSONDefault, protocol.CodeInvalid, "Idempotency-Key")
+	if left := r.Services().Registry.Meetings(servertest.Secretary); len(left) > 0 || s.create("k", sampleNewMeeting()).JSON201 == nil {
+		t.Errorf("refused requests left %v, or used up their key", left)
+	}
+}
+
+func TestRepeatedRequestCompletesInterruptedMeeting(t *testing.T) { // [I8]
+	r := servertest.New(t)
+	s := newOtherSystem(newSignedInDevice(t, r, servertest.Secretary), "a")
+	for commits := range 6 { // the meeting, three participants and two items
+		key := fmt.Sprint(commits)
+		for range commits {
+			r.MemoryEventLog().FailNext(nil)
+		}
+		r.MemoryEventLog().FailNext(engine.ErrStorageFull)
+		wantProblem(t, s.create(key, sampleNewMeeting()).JSONDefault, protocol.CodeStorageFull, "")
+		if got := s.create(key, sampleNewMeeting()); got.JSON201 == nil || len(got.JSON201.Participants) != 4 || len(got.JSON201.Agenda) != 2 {
+			t.Errorf("interrupted after %d commits: %s", commits, got.Body)
+		}
+	}
+	if got := strings.Fields(s.meetingIDs("")); len(got) != 6 {
+		t.Errorf("meetings: %v", got)
+	}
+}
+
+func TestWritesNeedTheOwnersPermissions(t *testing.T) { // [I7]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	officer := roster.Person{ID: "officer", Kind: roster.KindPerson, Name: "Lê Văn Tin", Admin: true}
+	if err := r.Services().AddPerson(t.Context(), officer, servertest.PIN); err != nil {
+		t.Fatal(err)
+	}
+	s, file := newOtherSystem(newSignedInDevice(t, r, "officer"), "a"), servertest.PDF("a", 1)
+	wantProblem(t, s.put(testMeetingID, "open", file).JSONDefault, protocol.CodeAPIOwnerNotAllowed, "")
+	own := s.create("1", sampleNewMeeting()).JSON201.Id
+	secretary.callJSON("DELETE", "/v1/people/officer", nil, nil)
+	wantProblem(t, s.create("2", sampleNewMeeting()).JSONDefault, protocol.CodeAPIOwnerNotAllowed, "")
+	wantProblem(t, s.put(own, "budget", file).JSONDefault, protocol.CodeAPIOwnerNotAllowed, "")
+
+	secretary.manage("PUT", "/v1/service-accounts/a", protocol.ServiceAccountSettings{Name: "a", Scopes: protocol.Scopes()})
+	if s.create("2", sampleNewMeeting()).JSON201 == nil || s.put(testMeetingID, "open", file).JSON201 == nil {
+		t.Error("the account cannot write after it got a new owner")
+	}
+}
+
+func TestMeetingListFiltersAndPages(t *testing.T) { // [I6]
+	r := servertest.New(t)
+	secretary := newSignedInDevice(t, r, servertest.Secretary)
+	change := org.Change{Units: []org.Unit{{ID: "office", Name: "Văn phòng"}, {ID: "records", Parent: "office", Name: "Văn thư"}},
+		Positions: []org.Position{{Person: servertest.Delegate, Unit: "records"}}}
+	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.NewOrgChange(change)); err != nil {
+		t.Fatal(err)
+	}
+	day := func(n int) time.Time { return r.Now().Truncate(time.Hour).AddDate(0, 0, n).UTC() }
+	starts := map[string]time.Time{"a": day(-9), "b": day(-2), "c": day(3), "d": day(3), "e": day(8), "draft": day(4)}
+	for id, at := range starts {
+		secretary.runCommand(id, meeting.Create{Description: meeting.Description{Title: id, Starts: at, HostUnit: map[string]org.UnitID{"a": "records"}[id]}})
+		secretary.runCommand(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
+		if id == "b" || id == "e" {
+			secretary.runCommand(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate}})
+		}
+		if id != "draft" {
+			secretary.runCommand(id, meeting.Publish{})
+		}
+	}
+	secretary.runCommand("d", meeting.Cancel{Reason: "Hoãn"})
+	s := newOtherSystem(secretary, "a")
+	for query, want := range map[string]string{
+		"": "e d c b a", "when=upcoming": "c e", "when=past": "d b a", "status=cancelled": "d", "status=draft": "", "person=delegate": "e b", "person=nobody": "",
+		"person=delegate&when=upcoming": "e", "unit=office": "e b a", "unit=office&unit_role=hosts": "a", "unit=records&when=past": "b a",
+		"from=" + starts["b"].Format(time.RFC3339) + "&until=" + starts["e"].In(time.FixedZone("", 7*3600)).Format(time.RFC3339): "d c b",
+	} {
+		if got := s.meetingIDs(query); got != want {
+			t.Errorf("%q lists %q, want %q", query, got, want)
+		}
+	}
+	for query, what := range map[string]string{"limit=0": "limit", "limit=201": "limit", "limit=x": "limit", "cursor=abc": "cursor", "when=soon": "when",
+		"from=2026-11-23": "from", "persn=chair": "persn", "person=a&person=b": "person", "unit_role=hosts": "unit", "a=%": "query"} {
+		var problem api.Problem
+		s.callJSON("GET", "/api/v1/meetings?"+query, nil, &problem)
+		wantProblem(t, &problem, protocol.CodeInvalid, what)
+	}
+	if units := received(s.ListUnitsWithResponse(s.ctx)).JSON200.Units; len(units) != 2 || *units[1].Parent != "office" {
+		t.Errorf("units: %+v", units)
+	}
+	if page := received(s.ListPeopleWithResponse(s.ctx, &api.ListPeopleParams{Limit: new(int64(4))})).JSON200; len(page.People) != 4 || page.NextCursor != nil {
+		t.Errorf("people, without the projector: %+v", page)
+	}
+}
+
+// hidden marks every text that must never reach another system.
+const hidden = "BÍ MẬT"
+
+// holdMeetingWithSecrets holds the meeting of prepareMeeting. Both items get a vote, a conclusion, a task and issued
+// minutes. It returns the hashes of the files that must stay hidden.
+func holdMeetingWithSecrets(t *testing.T, r *servertest.Room) (f *officialFixture, hiddenHashes []string) {
+	h := newVoteFixture(t, r, 1)
+	secretary, chair, socket := h.secretary, h.chair, h.chair.connect()
+	secretary.runCommand(testMeetingID, meeting.ChangeItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: hidden}})
+	secretary.runCommand(testMeetingID, meeting.AddItem{ID: "closed-part", Parent: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: hidden}})
+	secretary.runCommand(testMeetingID, meeting.AddItem{ID: "wider", Parent: "closed", Wider: true, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Công khai"}})
+	secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "wider", Text: hidden}) // never approved
+	assign := func(id task.ID, text string, source task.Source) {
+		c := task.Assign{Ref: task.Ref{Task: id}, Description: text, Due: "2040-01-31", Assignee: task.Party{Person: servertest.Secretary}, Source: source}
+		if m := socket.taskCommand(servertest.Chair, string(id), c); m.Type != protocol.TypeCommandDone {
+			t.Fatalf("assign %s: %+v", id, m)
+		}
+	}
+	for _, c := range []struct {
+		item meeting.ItemID
+		text string
+	}{{"open", "Thống nhất"}, {"closed", hidden}} {
+		plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+		chair.runCommand(testMeetingID, meeting.SetItemState{Item: c.item, To: meeting.Running})
+		plan.Question = hidden
+		secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: c.item, Vote: "unannounced", Plan: plan})
+		plan.Question = c.text
+		secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: c.item, Vote: "v", Plan: plan})
+		for _, command := range []meeting.Command{meeting.OpenVote{Item: c.item, Vote: "v"}, meeting.CastVote{Item: c.item, Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}},
+			meeting.CloseVote{Item: c.item, Vote: "v"}, meeting.AnnounceVote{Item: c.item, Vote: "v"},
+			meeting.RecordConclusion{Item: c.item, Text: c.text}, meeting.ApproveConclusion{Item: c.item, Number: 1}} {
+			chair.runCommand(testMeetingID, command)
+		}
+		assign(task.ID("t-"+c.item), c.text, task.Source{Meeting: testMeetingID, Item: c.item})
+	}
+	assign("t-personal", hidden, task.Source{})
+	chair.runCommand(testMeetingID, meeting.Close{})
+	f = &officialFixture{t: t, room: r, meetingID: testMeetingID, secretary: secretary, chair: chair}
+	state, err := r.Services().Registry.UnfilteredState(t.Context(), testMeetingID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f, []string{state.Contents["closed"].Documents[0].LatestVersion().Hash, f.issue(restrictedMinutesRef, 1).Scan.Hash}
+}
+
+func TestOtherSystemsSeeNothingRestricted(t *testing.T) { // [I5]
+	r := servertest.New(t)
+	f, hiddenHashes := holdMeetingWithSecrets(t, r)
+	f.secretary.runCommand("draft", meeting.Create{Description: meeting.Description{Title: hidden}})
+	f.secretary.runCommand("library", meeting.Create{Description: meeting.Description{Title: hidden, Purpose: meeting.ForLibrary}})
+	hiddenHashes = append(hiddenHashes, f.approve(meeting.OfficialRef{Type: "attendance"}, 1).File.Hash) // not issued
+	s := newOtherSystem(f.secretary, "a")
+
+	const base = "/api/v1/meetings/" + testMeetingID
+	for _, path := range []string{"/api/v1/meetings", "/api/v1/tasks", "/api/v1/tasks?limit=1", base, base + "/documents", base + "/decisions"} {
+		resp := s.do("GET", path, nil, nil)
+		body, err := io.ReadAll(resp.Body)
+		if _ = resp.Body.Close(); err != nil || resp.StatusCode != http.StatusOK {
+			t.Fatalf("%s: %d, %v", path, resp.StatusCode, err)
+		}
+		for _, secret := range append(slices.Clone(hiddenHashes), hidden, "nhan-su", `"parent"`, `"item":"closed`, `"id":"closed`, "next_cursor") {
+			if bytes.Contains(body, []byte(secret)) {
+				t.Errorf("%s reveals %s: %s", path, secret, body)
+			}
+		}
+	}
+	for _, hash := range hiddenHashes {
+		s.expectError("GET", base+"/files/"+hash, nil, http.StatusNotFound, protocol.CodeNotFound)
+	}
+	for _, id := range []string{"draft", "library", "missing"} {
+		wantProblem(t, received(s.GetMeetingWithResponse(s.ctx, id)).JSONDefault, protocol.CodeNotFound, "meeting")
+	}
+	wantProblem(t, s.put(testMeetingID, "closed", servertest.PDF("a", 1)).JSONDefault, protocol.CodeNotFound, "item")
+
+	if agenda := received(s.GetMeetingWithResponse(s.ctx, testMeetingID)).JSON200.Agenda; len(agenda) != 2 || agenda[1].Title != "Công khai" {
+		t.Errorf("agenda: %+v", agenda)
+	}
+	decisions := received(s.ListDecisionsWithResponse(s.ctx, testMeetingID))
+	if d := decisions.JSON200.Decisions; len(d) != 1 || d[0].Conclusion.Text != "Thống nhất" || len(d[0].Votes) != 1 || d[0].Votes[0].Options[0].Count != 1 ||
+		strings.Contains(string(decisions.Body), "vote.") { // an untranslated key
+		t.Errorf("decisions: %s", decisions.Body)
+	}
+	for query, want := range map[string]int{"": 1, "meeting=m1&assignee=secretary&status=assigned": 1, "assignee=chair": 0, "status=confirmed": 0, "updated_since=2099-01-01T00:00:00Z": 0} {
+		var page api.TaskPage
+		if s.callJSON("GET", "/api/v1/tasks?"+query, nil, &page); len(page.Tasks) != want || want > 0 && page.Tasks[0].Due.String() != "2040-01-31" {
+			t.Errorf("tasks for %q: %+v", query, page)
+		}
+	}
+}

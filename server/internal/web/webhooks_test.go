@@ -1,0 +1,113 @@
+package web_test
+
+import (
+	"encoding/json"
+	"errors"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
+
+	api "phonghop/server/internal/openapi/testclient"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// webhookReceiver checks messages with the reference library of Standard Webhooks and against the OpenAPI document.
+type webhookReceiver struct {
+	t        *testing.T
+	accepted chan api.WebhookEvent
+
+	mu     sync.Mutex
+	secret string
+	isDown bool
+	seen   map[string]bool
+}
+
+func newWebhookReceiver(t *testing.T, admin *testDevice) *webhookReceiver {
+	w := &webhookReceiver{t: t, accepted: make(chan api.WebhookEvent, 20), seen: map[string]bool{}}
+	server := httptest.NewServer(w)
+	t.Cleanup(server.Close)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.secret = admin.manage("PUT", "/v1/webhooks/w", protocol.WebhookSettings{URL: server.URL, Events: protocol.WebhookEventTypes()}).Secret
+	return w
+}
+
+func (w *webhookReceiver) setDown(down bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.isDown = down
+}
+
+func (w *webhookReceiver) ServeHTTP(resp http.ResponseWriter, r *http.Request) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	body, err := io.ReadAll(r.Body)
+	if err != nil || w.isDown {
+		resp.WriteHeader(http.StatusServiceUnavailable)
+		return
+	}
+	var event api.WebhookEvent
+	var untyped any
+	verifier, _ := standardwebhooks.NewWebhook(w.secret)
+	err = errors.Join(verifier.Verify(body, r.Header), json.Unmarshal(body, &event), json.Unmarshal(body, &untyped))
+	if err = errors.Join(err, strictOpenAPI().Components.Schemas["WebhookEvent"].Value.VisitJSON(untyped)); err != nil || strings.Contains(string(body), hidden) {
+		w.t.Errorf("message %s: %v", body, err)
+	}
+	if id := r.Header.Get("Webhook-Id"); !w.seen[id] {
+		w.seen[id] = true
+		w.accepted <- event
+	}
+}
+
+// next waits for the next new message, and checks its type.
+func (w *webhookReceiver) next(want protocol.WebhookEventType) api.WebhookData {
+	w.t.Helper()
+	select {
+	case event := <-w.accepted:
+		if string(event.Type) != string(want) {
+			w.t.Fatalf("got %s, want %s", event.Type, want)
+		}
+		return event.Data
+	case <-time.After(time.Minute):
+		w.t.Fatalf("no %s arrived", want)
+		return api.WebhookData{}
+	}
+}
+
+func TestWebhooksReportPublicMilestones(t *testing.T) { // [I10] [I11]
+	r := servertest.NewWithSQLite(t)
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	w := newWebhookReceiver(t, admin)
+	if list := admin.manage("POST", "/v1/webhooks/w/test", nil); w.next(protocol.EventWebhookTest).Room != r.ID || list.Webhooks[0].LastAttempt.At.IsZero() {
+		t.Errorf("after the test: %+v", list)
+	}
+	f, _ := holdMeetingWithSecrets(t, r) // also issues the minutes of the restricted item
+	if m := w.next(protocol.EventMeetingPublished).Meeting; m.Id != testMeetingID || m.Status != "published" {
+		t.Errorf("published: %+v", m)
+	}
+	w.next(protocol.EventMeetingClosed)
+
+	w.setDown(true)
+	issued := f.issue(meeting.OfficialRef{Type: "attendance"}, 1)
+	r.Stop()
+	w.setDown(false)
+	r.Start()
+	d, s := w.next(protocol.EventDocumentIssued).Document, newOtherSystem(f.secretary, "a")
+	if d.Kind != "attendance" || d.File.Sha256 != issued.Scan.Hash || s.callJSON("GET", d.File.Path, nil, nil) != http.StatusOK {
+		t.Errorf("issued: %+v", d)
+	}
+
+	id := s.create("1", sampleNewMeeting()).JSON201.Id
+	f.secretary.runCommand(id, meeting.Publish{})
+	w.next(protocol.EventMeetingPublished)
+	f.secretary.runCommand(id, meeting.Cancel{Reason: "Hoãn"})
+	w.next(protocol.EventMeetingCancelled)
+}
