@@ -38,6 +38,7 @@ type Fake struct {
 	ServerLogResult  protocol.ServerLog
 	Trust            protocol.SignatureTrust
 	Mail             protocol.MailSettings
+	IntegrationList  protocol.Integrations
 	MailTest         protocol.MailTestResult
 	Health           protocol.HealthReport
 	PageImage        []byte // page image of a submission

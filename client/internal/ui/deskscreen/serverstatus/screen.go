@@ -12,6 +12,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/integrations"
 	"phonghop/client/internal/ui/deskscreen/signinlog"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -24,7 +25,7 @@ import (
 
 // Service is implemented by admin.RoomService.
 type Service interface {
-	signinlog.Service
+	integrations.Service
 	MailService
 	ReportDeviceLost(person meeting.PersonID, device string, done func(error))
 	AllDevices(done func(found protocol.AllDevices, err error))
@@ -154,6 +155,8 @@ func (s *Screen) build() fyne.CanvasObject {
 			func() { signinlog.Open(h, s.service) }),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: i18n.T("trust.title"), Subtitle: i18n.T("trust.summary"), ShowChevron: true}, s.openTrustPage),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: i18n.T("mail.title"), Subtitle: i18n.T("mail.summary"), ShowChevron: true}, s.openMailPage),
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: i18n.T("integrations.title"), Subtitle: i18n.T("integrations.summary"), ShowChevron: true},
+			func() { integrations.Open(h, s.service) }),
 	}, s.logCard())
 	if s.devices.loaded {
 		objects = append(objects, widget.NewText(i18n.T("machine.version", parseProgramVersion(s.devices.value.Program)), widget.StyleSecondary))

@@ -2,6 +2,7 @@
 package signinlog
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -39,6 +40,7 @@ type signInLogPage struct {
 	host              *pane.Host
 	service           Service
 	personFilter      meeting.PersonID
+	filterName        string // for a personFilter that is not on the roster
 	periodOptions     *form.OptionGroup
 	refusedOnlyOption *form.OptionGroup
 	recordList        *sortable.List
@@ -53,8 +55,11 @@ type signInLogPage struct {
 }
 
 // Open shows the sign-in log, initially for the last seven days.
-func Open(h *pane.Host, service Service) {
-	l := &signInLogPage{host: h, service: service, footer: pane.NewComponent(), component: pane.NewSpaceFillingComponent(), recordList: sortable.NewList(h.Lifecycle, nil)}
+func Open(h *pane.Host, service Service) { OpenFor(h, service, "", "") }
+
+// OpenFor is like Open, but starts with the records whose Person field is id. name is shown as the filter.
+func OpenFor(h *pane.Host, service Service, id, name string) {
+	l := &signInLogPage{host: h, service: service, personFilter: meeting.PersonID(id), filterName: name, footer: pane.NewComponent(), component: pane.NewSpaceFillingComponent(), recordList: sortable.NewList(h.Lifecycle, nil)}
 	l.periodOptions = form.NewOptionGroup(false, []string{i18n.T("sign_ins.today"), i18n.T("sign_ins.week"), i18n.T("sign_ins.month"), i18n.T("sign_ins.all")}, 1)
 	l.refusedOnlyOption = form.NewOptionGroup(true, []string{i18n.T("sign_ins.only_refused")})
 	l.periodOptions.OnChange, l.refusedOnlyOption.OnChange = l.reload, l.reload
@@ -105,7 +110,7 @@ func (l *signInLogPage) refresh() bool {
 	l.recordList.SetRows(cards, false, true)
 	l.footer.RebuildIfChanged([]any{len(l.records), l.latestRequestNumber, l.requestPending, device.ErrorCode(l.lastErr)}, l.buildFooter)
 	whole := l.component.RebuildIfChanged([]any{l.personFilter, i18n.CurrentLanguage()}, func() fyne.CanvasObject {
-		of := i18n.T("sign_ins.everybody")
+		of := cmp.Or(l.filterName, i18n.T("sign_ins.everybody"))
 		if p, ok := l.service.People().Person(l.personFilter); ok {
 			of = p.Name
 		}
@@ -127,7 +132,7 @@ func (l *signInLogPage) pickPerson() {
 	h := l.host
 	p := deskui.NewPersonPicker(l.service.People().People, []meeting.PersonID{l.personFilter})
 	p.OnPick = func(id meeting.PersonID) {
-		l.personFilter = id
+		l.personFilter, l.filterName = id, ""
 		h.Back()
 		l.reload()
 	}

@@ -1,0 +1,120 @@
+package integrations
+
+import (
+	"cmp"
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"github.com/google/uuid"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/deskscreen/signinlog"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+const scopeKeyPrefix = "integrations.scope."
+
+// needsOwner reports whether an account may write, but its owner no longer may.
+func (p *pages) needsOwner(a protocol.ServiceAccount) bool {
+	owner, _ := p.service.People().Person(roster.PersonID(a.Owner))
+	return !owner.IsAdmin && (slices.Contains(a.Scopes, protocol.ScopeMeetingsWrite) || owner.ID == "" && slices.Contains(a.Scopes, protocol.ScopeDocumentsWrite))
+}
+
+func (p *pages) accountCard(a protocol.ServiceAccount) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: a.Name, ShowChevron: true}
+	if len(a.Keys) > 0 {
+		data.Subtitle = lastUse(slices.MaxFunc(a.Keys, func(a, b protocol.APIKey) int { return a.LastUsed.Compare(b.LastUsed) }))
+	}
+	if !slices.ContainsFunc(a.Keys, func(k protocol.APIKey) bool { return k.Revoked.IsZero() }) {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("integrations.no_key"), widget.ChipNotice))
+	}
+	if p.needsOwner(a) {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("integrations.needs_owner"), widget.ChipNotice))
+	}
+	return data
+}
+
+func lastUse(k protocol.APIKey) string {
+	if k.LastUsed.IsZero() {
+		return i18n.T("integrations.key_unused")
+	}
+	return i18n.T("integrations.key_used", formatTime(k.LastUsed))
+}
+
+func (p *pages) openAccount(id string) {
+	find := func() int {
+		return slices.IndexFunc(p.all.Accounts, func(a protocol.ServiceAccount) bool { return a.ID == id })
+	}
+	p.host.Push(func() (any, bool) { return p.revision, find() >= 0 }, func() fyne.CanvasObject { return p.buildAccount(p.all.Accounts[find()]) })
+}
+
+func (p *pages) buildAccount(a protocol.ServiceAccount) fyne.CanvasObject {
+	objects := []fyne.CanvasObject{heading(a.Name)}
+	if p.needsOwner(a) {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("integrations.owner_invalid"), "", nil))
+	}
+	if owner, ok := p.service.People().Person(roster.PersonID(a.Owner)); ok {
+		objects = append(objects, secondary(i18n.T("integrations.owner", owner.Name)))
+	}
+	objects = append(objects, checkedLines(labels(scopeKeyPrefix, a.Scopes))...)
+	objects = append(objects, row(button("common.edit", icons.Pencil, func() { p.openAccountForm(a) }),
+		button("integrations.log", icons.List, func() { signinlog.OpenFor(p.host, p.service, protocol.ServiceAccountLogPrefix+a.ID, a.Name) }),
+		p.deleteButton(a.Name, i18n.T("integrations.delete_account_help"), session.DeleteServiceAccount(a.ID))),
+		widget.Divider(), heading(i18n.T("integrations.keys")))
+	for _, k := range slices.Backward(a.Keys) {
+		objects = append(objects, p.buildKey(a.ID, k)...)
+	}
+	if len(a.Keys) == 0 {
+		objects = append(objects, secondary(i18n.T("integrations.no_key")))
+	}
+	return p.layout(i18n.T("integrations.account"), []fyne.CanvasObject{button("integrations.issue_key", icons.KeyRound, func() { p.issueKey(a.ID) })}, objects...)
+}
+
+func (p *pages) buildKey(account string, k protocol.APIKey) []fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: protocol.APIKeyPrefix + k.ID + "_…",
+		Subtitle: i18n.Join("\n", i18n.T("integrations.key_created", formatTime(k.Created)), lastUse(k))}
+	if !k.Revoked.IsZero() {
+		data.Badge.Icon, data.Subtitle = icons.X, i18n.Join("\n", i18n.T("integrations.key_revoked", formatTime(k.Revoked)), lastUse(k))
+		return []fyne.CanvasObject{widget.NewCard(data, nil)}
+	}
+	revoke := widget.NewButton(i18n.T("integrations.revoke"), widget.ButtonDestructive, func() {
+		p.confirm(i18n.T("integrations.revoke_ask", data.Title), i18n.T("integrations.revoke_help"), i18n.T("integrations.revoke_key"), func() {
+			p.send(session.RevokeAPIKey(account, k.ID), nil)
+		})
+	})
+	return []fyne.CanvasObject{widget.NewCard(data, nil), row(revoke)}
+}
+
+func (p *pages) issueKey(account string) {
+	p.send(session.IssueAPIKey(account), func(key string) { p.showSecret(i18n.T("integrations.new_key"), key) })
+}
+
+// errNothingSelected is shown if no scope or event type is selected.
+var errNothingSelected = device.NewError("nothing_selected")
+
+// openAccountForm edits an account. For the zero account, it creates one and issues its first key.
+func (p *pages) openAccountForm(old protocol.ServiceAccount) {
+	id, f := cmp.Or(old.ID, uuid.NewString()), form.New(p.host, "service-account", old.ID)
+	name := f.AddInput(i18n.T("integrations.name"), i18n.T("integrations.name_hint"), old.Name, true, roster.MaxName)
+	scopes := newChoices(f, scopeKeyPrefix, protocol.Scopes(), old.Scopes)
+	f.Save = func() error {
+		settings := protocol.ServiceAccountSettings{Name: name.Value(), Scopes: scopes.values()}
+		if len(settings.Scopes) == 0 {
+			return errNothingSelected
+		}
+		p.submit(f, session.SaveServiceAccount(id, settings), nil, func(string) {
+			if old.ID == "" {
+				p.openAccount(id)
+				p.issueKey(id)
+			}
+		})
+		return nil
+	}
+	f.Open(i18n.T("integrations.account"), i18n.T("common.save"), name.Field, scopes.Object(i18n.T("integrations.scopes")), secondary(i18n.T("integrations.scopes_help")))
+}

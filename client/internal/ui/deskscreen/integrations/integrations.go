@@ -1,0 +1,225 @@
+// Package integrations is the administrator's page for other systems: service accounts with their API keys, and
+// webhooks. Open shows it.
+package integrations
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/signinlog"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// Service is implemented by admin.RoomService.
+type Service interface {
+	signinlog.Service
+	Integrations(r session.IntegrationRequest, done func(protocol.Integrations, error))
+}
+
+// pages holds what the list and the pages above it share.
+type pages struct {
+	host    *pane.Host
+	service Service
+
+	all      protocol.Integrations // without a secret
+	loaded   bool
+	pending  map[string]bool // the methods and paths of the requests in progress
+	lastErr  error
+	revision int // grows with every change of the fields above, to redraw
+}
+
+// Open shows the list of service accounts and webhooks.
+func Open(h *pane.Host, service Service) { open(h, service) }
+
+func open(h *pane.Host, service Service) *pages {
+	p := &pages{host: h, service: service, pending: map[string]bool{}}
+	p.reload()
+	p.push(p.buildList)
+	return p
+}
+
+func (p *pages) push(build func() fyne.CanvasObject) {
+	p.host.Push(func() (any, bool) { return p.revision, true }, build)
+}
+
+func (p *pages) reload() { p.send(session.ListIntegrations(), nil) }
+
+// send sends a request unless the same one is in progress. onSuccess, which may be nil, gets the secret of the response.
+func (p *pages) send(r session.IntegrationRequest, onSuccess func(secret string)) {
+	name := r.Method + r.Path
+	if p.pending[name] {
+		return
+	}
+	p.pending[name], p.lastErr = true, nil
+	p.redraw()
+	p.service.Integrations(r, func(all protocol.Integrations, err error) {
+		p.host.Lifecycle.RunOnMainThread(func() {
+			if delete(p.pending, name); err == nil {
+				p.store(all)
+			} else {
+				p.lastErr = err
+			}
+			if p.redraw(); err == nil && onSuccess != nil {
+				onSuccess(all.Secret)
+			}
+		})
+	})
+}
+
+// submit sends a form's request, and closes the form if it succeeds. onFailure reports whether it has shown the error.
+func (p *pages) submit(f *form.Form, r session.IntegrationRequest, onFailure func(error) bool, onSuccess func(secret string)) {
+	var response protocol.Integrations
+	done := f.BeginRequest(func() {
+		p.store(response)
+		p.redraw()
+		onSuccess(response.Secret)
+	})
+	p.service.Integrations(r, func(all protocol.Integrations, err error) {
+		p.host.Lifecycle.RunOnMainThread(func() {
+			if response = all; err == nil || onFailure == nil || !onFailure(err) {
+				done(err)
+			}
+		})
+	})
+}
+
+func (p *pages) store(all protocol.Integrations) {
+	all.Secret = ""
+	p.all, p.loaded = all, true
+}
+
+func (p *pages) redraw() {
+	p.revision++
+	p.host.Refresh()
+}
+
+// layout returns a page. The state of the latest request is shown above the buttons, where it is always in view.
+func (p *pages) layout(title string, buttons []fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
+	var notices []fyne.CanvasObject
+	if len(p.pending) > 0 {
+		notices = append(notices, widget.NewBanner(widget.BannerNotice, i18n.T("integrations.working"), "", nil))
+	} else if p.lastErr != nil {
+		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.lastErr), i18n.T("integrations.reload"), p.reload))
+	}
+	var footer fyne.CanvasObject
+	if len(buttons) > 0 {
+		footer = row(buttons...)
+	}
+	return pane.FormLayout(title, p.host.Back, pane.FooterWithNotices(footer, notices...), objects...)
+}
+
+func (p *pages) buildList() fyne.CanvasObject {
+	if !p.loaded {
+		return p.layout(i18n.T("integrations.title"), nil)
+	}
+	objects := []fyne.CanvasObject{heading(i18n.T("integrations.accounts")), secondary(i18n.T("integrations.accounts_help"))}
+	for _, a := range p.all.Accounts {
+		objects = append(objects, widget.NewCard(p.accountCard(a), func() { p.openAccount(a.ID) }))
+	}
+	objects = append(objects, row(button("integrations.add_account", icons.Plus, func() { p.openAccountForm(protocol.ServiceAccount{}) })),
+		widget.Divider(), heading(i18n.T("integrations.webhooks")), secondary(i18n.T("integrations.webhooks_help")))
+	for _, w := range p.all.Webhooks {
+		objects = append(objects, widget.NewCard(webhookCard(w), func() { p.openWebhook(w.ID) }))
+	}
+	objects = append(objects, row(button("integrations.add_webhook", icons.Plus, func() { p.openWebhookForm(protocol.Webhook{}) })),
+		widget.Divider(), secondary(i18n.T("integrations.reference")))
+	return p.layout(i18n.T("integrations.title"), nil, objects...)
+}
+
+// showSecret shows a key or a signing secret, which the server never sends again.
+func (p *pages) showSecret(title, secret string) {
+	h, copied := p.host, false
+	h.Push(func() (any, bool) { return copied, true }, func() fyne.CanvasObject {
+		objects := []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("integrations.secret_help"), "", nil), heading(secret)}
+		if copied {
+			objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("integrations.copied"), "", nil))
+		}
+		copySecret := widget.NewButton(i18n.T("integrations.copy"), widget.ButtonFilled, func() {
+			input.CopyText(secret)
+			copied = true
+			h.Refresh()
+		}).WithIcon(icons.Copy)
+		return pane.FormLayout(title, h.Back, row(copySecret, widget.NewButton(i18n.T("common.done"), widget.ButtonOutlined, h.Back)), objects...)
+	})
+}
+
+// confirm asks before a change that cannot be undone.
+func (p *pages) confirm(title, help, yes string, onYes func()) {
+	p.host.Confirm(widget.Confirmation{Title: title, HelpText: help, YesLabel: yes, NoLabel: i18n.T("common.cancel"), Destructive: true}, onYes)
+}
+
+// deleteButton returns a button that deletes what the page shows. The page then closes, because its model is gone.
+func (p *pages) deleteButton(name, help string, r session.IntegrationRequest) fyne.CanvasObject {
+	return widget.NewButton(i18n.T("common.delete"), widget.ButtonDestructive, func() {
+		p.confirm(i18n.T("integrations.delete_ask", name), help, i18n.T("integrations.delete_forever"), func() { p.send(r, nil) })
+	}).WithIcon(icons.Trash2)
+}
+
+// choices is a group of check boxes for scopes or event types.
+type choices[T ~string] struct {
+	*form.OptionGroup
+	all []T
+}
+
+func newChoices[T ~string](f *form.Form, keyPrefix string, all, selected []T) *choices[T] {
+	c := &choices[T]{OptionGroup: form.NewOptionGroup(true, labels(keyPrefix, all)), all: all}
+	for i, value := range all {
+		c.Set(i, slices.Contains(selected, value))
+	}
+	f.NonTextControlValues = func() any { return c.values() }
+	return c
+}
+
+func (c *choices[T]) values() (out []T) {
+	for i, value := range c.all {
+		if c.Selected[i] {
+			out = append(out, value)
+		}
+	}
+	return out
+}
+
+// labels translates scopes or event types. The key of "tasks:read" is the prefix and "tasks_read".
+func labels[T ~string](keyPrefix string, values []T) (out []string) {
+	for _, value := range values {
+		out = append(out, i18n.T(keyPrefix+strings.NewReplacer(":", "_", ".", "_").Replace(string(value))))
+	}
+	return out
+}
+
+func checkedLines(lines []string) (out []fyne.CanvasObject) {
+	for _, line := range lines {
+		out = append(out, deskui.TextLineWithIcon(icons.Check, line))
+	}
+	return out
+}
+
+func heading(text string) fyne.CanvasObject { return widget.NewText(text, widget.StyleHeading) }
+
+func secondary(text string) fyne.CanvasObject { return widget.NewText(text, widget.StyleSecondary) }
+
+func row(objects ...fyne.CanvasObject) fyne.CanvasObject {
+	return widget.NewWrappingRow(theme.Gap, objects...)
+}
+
+func button(labelKey string, icon icons.Name, onTapped func()) fyne.CanvasObject {
+	return widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, onTapped).WithIcon(icon)
+}
+
+func formatTime(t time.Time) string {
+	t = t.In(workday.VietnamTimeZone)
+	return i18n.FormatTimeOfDay(t) + ", " + i18n.FormatShortDate(t)
+}
