@@ -27,6 +27,9 @@ type Options struct {
 	// ExpireAfter is how long a room stays listed after it was last seen. The default is 40 s. The room is removed at
 	// most about a second after that.
 	ExpireAfter time.Duration
+	// IdleAfter saves battery and airtime: when Rooms has not been called for this long, the search stops and the list is
+	// emptied. The next call starts it again. The default is to search all the time.
+	IdleAfter time.Duration
 }
 
 func (o Options) withDefaults() Options {
@@ -63,6 +66,7 @@ type Browser struct {
 	localNetwork func() network
 
 	updateSignals chan struct{}
+	demand        chan struct{} // signals a call of Rooms
 	announcements chan announcement
 	probeResults  chan probeResult
 	cancel        context.CancelFunc
@@ -87,17 +91,41 @@ func browse(ctx context.Context, o Options, src announcementSource, local func()
 		source:        src,
 		localNetwork:  local,
 		updateSignals: make(chan struct{}, 1),
+		demand:        make(chan struct{}, 1),
 		announcements: make(chan announcement),
 		probeResults:  make(chan probeResult),
 		cancel:        cancel,
 	}
-	b.wg.Go(func() { b.run(ctx) })
-	b.wg.Go(func() { b.source(ctx, func(a announcement) { b.handleAnnouncement(ctx, a) }, b.setError) })
+	b.wg.Go(func() {
+		for b.search(ctx); ctx.Err() == nil; {
+			b.table = newRoomTable(o.ExpireAfter)
+			b.publishRooms()
+			select {
+			case <-ctx.Done():
+			case <-b.demand:
+				b.search(ctx)
+			}
+		}
+	})
 	return b
+}
+
+// search looks for rooms until ctx ends or the browser becomes idle.
+func (b *Browser) search(ctx context.Context) {
+	var running sync.WaitGroup
+	defer running.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	running.Go(func() { b.source(ctx, func(a announcement) { b.handleAnnouncement(ctx, a) }, b.setError) })
+	b.run(ctx, &running)
 }
 
 // Rooms returns a copy of the current list of rooms, sorted by name.
 func (b *Browser) Rooms() []Room {
+	select {
+	case b.demand <- struct{}{}:
+	default:
+	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	out := make([]Room, len(b.rooms))
@@ -148,11 +176,11 @@ func (b *Browser) notifyUpdate() {
 }
 
 // run is the browser's event loop. Only this goroutine accesses b.table.
-func (b *Browser) run(ctx context.Context) {
+func (b *Browser) run(ctx context.Context, probes *sync.WaitGroup) {
 	tick := time.NewTicker(min(time.Second, b.opts.ProbeInterval))
 	defer tick.Stop()
 	var interfacesAt time.Time
-	for {
+	for demandAt := time.Now(); b.opts.IdleAfter == 0 || time.Since(demandAt) < b.opts.IdleAfter; {
 		now := time.Now()
 		if interfacesAt.IsZero() || now.Sub(interfacesAt) >= b.opts.ProbeInterval {
 			b.table.localNetwork, interfacesAt = b.localNetwork(), now
@@ -161,6 +189,8 @@ func (b *Browser) run(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
+		case <-b.demand:
+			demandAt = time.Now()
 		case a := <-b.announcements:
 			changed = b.table.recordAnnouncement(a, time.Now())
 		case o := <-b.probeResults:
@@ -173,7 +203,7 @@ func (b *Browser) run(ctx context.Context) {
 			b.publishRooms()
 		}
 		for _, p := range b.table.startDueProbes(time.Now(), maxConcurrentProbes) {
-			b.wg.Go(func() { b.probe(ctx, p) })
+			probes.Go(func() { b.probe(ctx, p) })
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"net/netip"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -281,6 +282,33 @@ func TestErrReportsSourceFailure(t *testing.T) {
 		<-b.Updates()
 		if b.Err() != nil {
 			t.Errorf("Err() = %v", b.Err())
+		}
+	})
+}
+
+func TestIdleBrowserStopsUntilItIsAskedAgain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := &fakeNetwork{rooms: map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
+		var probes atomic.Int32
+		o := Options{IdleAfter: 30 * time.Second, Probe: func(ctx context.Context, r Room, at netip.AddrPort) error {
+			probes.Add(1)
+			return w.probe(ctx, r, at)
+		}}
+		b := browse(t.Context(), o.withDefaults(), w.reportAnnouncements, func() network { return homeNetwork })
+		defer b.Stop()
+		isListed := func(r []Room) bool { return len(r) == 1 && r[0].Status == Reachable }
+		for range 2 {
+			waitForRooms(t, b, 2*time.Second, "A answers", isListed)
+			for range 10 {
+				if time.Sleep(20 * time.Second); !isListed(b.Rooms()) {
+					t.Fatal("the search stopped although the list is in use")
+				}
+			}
+			time.Sleep(time.Minute)
+			before := probes.Load()
+			if time.Sleep(time.Hour); probes.Load() != before {
+				t.Fatalf("%d probes while idle", probes.Load()-before)
+			}
 		}
 	})
 }

@@ -37,7 +37,7 @@ func (d *Device) startDiscovery() {
 }
 
 func startMDNSBrowser(prober discovery.RoomProbeFunc) RoomFinder {
-	return discovery.Browse(context.Background(), discovery.Options{Probe: prober})
+	return discovery.Browse(context.Background(), discovery.Options{Probe: prober, IdleAfter: 30 * time.Second})
 }
 
 func roomURL(r discovery.Room) string { return strings.TrimSuffix(r.URL(), "/") }
@@ -60,7 +60,7 @@ func (d *Device) switchToNewRoomAddress() {
 	d.mu.Lock()
 	login, connState := d.login, d.view.ConnState
 	d.mu.Unlock()
-	if login == nil || login.Session == nil || connState == session.ConnLive {
+	if login == nil || login.Session == nil || connState == session.ConnLive || d.roomFinder == nil {
 		return
 	}
 	for _, r := range d.roomFinder.Rooms() {
@@ -108,6 +108,7 @@ func (d *Device) probeLoop() {
 		if lost {
 			d.beginHomeSignIn()
 		}
+		d.switchToNewRoomAddress() // also restarts discovery, which is idle while the session is connected
 		d.tryStandbyServer()
 		if d.Stage() == StageRoomList {
 			d.mu.Lock()
