@@ -1,6 +1,11 @@
 package pageview
 
-import "image"
+import (
+	"cmp"
+	"image"
+	"maps"
+	"slices"
+)
 
 type imageKey struct {
 	page, width int
@@ -66,17 +71,17 @@ func (c *imageCache) store(k imageKey, entry *cacheEntry) {
 	entry.lastAccessSequenceNumber = c.accessCount
 	c.entries[k] = entry
 	c.usedBytes += entry.sizeBytes
-	limit := c.maxBytes
-	if limit == 0 {
-		limit = defaultCacheLimitBytes
-	}
-	for c.usedBytes > limit && len(c.entries) > 2 { // a large page image and its preview must not evict each other
-		oldest := k
-		for key, e := range c.entries {
-			if e.lastAccessSequenceNumber < c.entries[oldest].lastAccessSequenceNumber {
-				oldest = key
-			}
-		}
+	c.evictOldest(0, 2) // a large page image and its preview must not evict each other
+}
+
+// evictFor makes room for an image of the given size in bytes. It keeps the newest entry, usually a preview.
+func (c *imageCache) evictFor(bytes int) { c.evictOldest(bytes, 1) }
+
+func (c *imageCache) evictOldest(freeBytes, minEntries int) {
+	for c.usedBytes+freeBytes > cmp.Or(c.maxBytes, defaultCacheLimitBytes) && len(c.entries) > minEntries {
+		oldest := slices.MinFunc(slices.Collect(maps.Keys(c.entries)), func(a, b imageKey) int {
+			return cmp.Compare(c.entries[a].lastAccessSequenceNumber, c.entries[b].lastAccessSequenceNumber)
+		})
 		c.usedBytes -= c.entries[oldest].sizeBytes
 		delete(c.entries, oldest)
 	}

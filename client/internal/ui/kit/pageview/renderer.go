@@ -49,8 +49,9 @@ func (p renderedPage) covers(plan renderPlan, region image.Rectangle) bool {
 type renderRequest struct {
 	current  renderPlan
 	prefetch []renderPlan
-	// hasCurrentBitmap means that the view already has the current page from a DeviceSource.
-	hasCurrentBitmap bool
+	// hasCurrentBitmap means that the view already has the current page from a DeviceSource, and hasCurrentImage that it
+	// has the final rendering from page images.
+	hasCurrentBitmap, hasCurrentImage bool
 }
 
 // pageRenderer fetches and scales page images on its own goroutine until it is closed. The newest request takes
@@ -170,9 +171,11 @@ func (p *pageRenderer) handleRequest(request renderRequest) {
 	for i := range request.prefetch {
 		request.prefetch[i] = p.rotation.unrotatePlan(request.prefetch[i])
 	}
-	if err := p.render(request.current); err != nil && !p.isRequestSuperseded() {
-		p.onFailed(request.current.page, err)
-		return
+	if !request.hasCurrentImage {
+		if err := p.render(request.current); err != nil && !p.isRequestSuperseded() {
+			p.onFailed(request.current.page, err)
+			return
+		}
 	}
 	for _, plan := range request.prefetch {
 		if p.isRequestSuperseded() {
@@ -312,6 +315,7 @@ func (p *pageRenderer) loadImage(k imageKey) (*image.RGBA, error) {
 		return nil, context.Canceled
 	}
 	defer p.endFetch()
+	p.images.evictFor(6 * k.width * k.width) // A4 in RGBA; freed first, so that two large images never coexist
 	img, err := p.source.PageImage(ctx, k.page, k.width)
 	if err == nil && (img == nil || img.Bounds().Empty()) {
 		err = errNoImage
