@@ -2,16 +2,13 @@ package api
 
 import (
 	"bytes"
-	"compress/gzip"
 	"context"
-	"encoding/json"
 	"errors"
 	"log/slog"
 	"math"
 	"net/http"
 	"net/url"
 	"strconv"
-	"sync"
 	"time"
 
 	"phonghop/server/internal/document"
@@ -35,6 +32,7 @@ type DocumentHandler struct {
 
 	uploadSemaphore chan struct{} // semaphore for uploads in progress
 	exportSemaphore chan struct{} // one export at a time: exports share workers with page rendering
+	compressedTexts compressedTextCache
 }
 
 // authorizeDocument returns the hash and name of the document that the URL path identifies. It returns ErrNotFound if
@@ -184,21 +182,6 @@ func sendImage(w http.ResponseWriter, r *http.Request, image document.RenderedIm
 	return 0, nil, nil
 }
 
-func (h *DocumentHandler) servePageText(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	hash, page, err := h.authorizePage(r, caller)
-	if err != nil {
-		return 0, nil, err
-	}
-	found, err := h.Documents.Text(r.Context(), hash, page)
-	if err != nil {
-		return 0, nil, err
-	}
-	if found.Scan != document.ScanPending {
-		setImmutableCacheHeaders(w, r)
-	}
-	return sendCompressedJSON(w, r, toPageText(page, found))
-}
-
 func (h *DocumentHandler) serveRecognition(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	hash, _, err := h.authorizeDocument(r, caller)
 	if err != nil {
@@ -210,31 +193,6 @@ func (h *DocumentHandler) serveRecognition(_ http.ResponseWriter, r *http.Reques
 	}
 	return http.StatusOK, protocol.Recognition{Pending: p.PendingPages, Recognized: p.RecognizedCount, Running: p.IsRunning}, nil
 }
-
-// sendCompressedJSON sends body with gzip if the client accepts that. Use it only for responses that hold no data from
-// the request, because the compressed size could otherwise reveal their content.
-func sendCompressedJSON(w http.ResponseWriter, r *http.Request, body any) (int, any, error) {
-	w.Header().Add("Vary", "Accept-Encoding")
-	if !acceptsGzip(r) {
-		return http.StatusOK, body, nil
-	}
-	var out bytes.Buffer
-	compressor := gzipWriters.Get().(*gzip.Writer)
-	defer gzipWriters.Put(compressor)
-	compressor.Reset(&out)
-	if err := errors.Join(json.NewEncoder(compressor).Encode(body), compressor.Close()); err != nil {
-		return 0, nil, err
-	}
-	h := w.Header()
-	h.Set("Content-Type", "application/json")
-	h.Set("Content-Encoding", "gzip")
-	h.Set("Content-Length", strconv.Itoa(out.Len()))
-	_, _ = w.Write(out.Bytes()) // a disconnected client will retry
-	return 0, nil, nil
-}
-
-// gzipWriters reuses compressors, because each allocates about 1 MB.
-var gzipWriters = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
 
 func (h *DocumentHandler) authorizePage(r *http.Request, caller httpx.Caller) (hash string, page int, err error) {
 	if hash, _, err = h.authorizeDocument(r, caller); err != nil {
