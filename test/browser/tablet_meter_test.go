@@ -40,6 +40,8 @@ type documentRequest struct{ path, byteRange string }
 // newMeter starts recording the tab's requests.
 func newMeter(tab *browserTab) *meter {
 	m := &meter{browserTab: tab, slowdown: 1, pending: map[network.RequestID]bool{}}
+	// By default the DevTools keep a copy of every response in the tab, which would count as the program's memory.
+	callCDP(tab, network.Enable, network.EnableParams{MaxTotalBufferSize: new(int64(1)), MaxResourceBufferSize: new(int64(1))})
 	check(tab.t, chromedp.Listen(tab.ctx, m.onMeterEvent))
 	return m
 }

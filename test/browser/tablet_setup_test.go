@@ -197,6 +197,11 @@ func (srv *testServer) replaceDocuments(files pack, s subject) {
 				srv.call("GET", path+part, nil, nil)
 			}
 		}
+		// Text recognition has the lowest priority, so on a busy machine the server would look idle before it has finished.
+		for progress := (protocol.Recognition{Running: s == ours}); progress.Running; time.Sleep(time.Second) {
+			progress = protocol.Recognition{}
+			srv.call("GET", "/v1/meetings/"+srv.meetingID+"/items/"+string(items[d.Item])+"/documents/"+file.Hash+"/recognition", nil, &progress)
+		}
 	}
 }
 
