@@ -1,3 +1,5 @@
+//go:build !no_desk
+
 package main
 
 import (
@@ -5,8 +7,6 @@ import (
 
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/chairscreen"
 	"phonghop/client/internal/ui/deskscreen"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/editor"
@@ -16,39 +16,20 @@ import (
 	"phonghop/client/internal/ui/deskscreen/roomadmin"
 	"phonghop/client/internal/ui/deskscreen/serverstatus"
 	"phonghop/client/internal/ui/filepicker"
-	"phonghop/client/internal/ui/floorscreen"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/votescreen"
-	"phonghop/shared/domain/meeting"
 )
 
-// newConsoles returns the factories for the chair's and secretary's screens.
-func newConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) shell.ConsoleConstructors {
-	newVotePanel := func(id string) *votescreen.ChairPanel {
-		return votescreen.NewChairPanel(ctrl.Votes, ctrl.Annotations, id, files.Save)
-	}
+// deskConsoles returns the factories for the secretary's and administrator's screens.
+func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) shell.ConsoleConstructors {
 	printFile := files.Print
 	if render.IsMobileDriver() { // the mobile apps cannot print
 		printFile = nil
 	}
 	return shell.ConsoleConstructors{
-		Ballot: func(_ fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
-			b := votescreen.NewBallot(ctrl.Votes, ctrl.Annotations)
-			b.OnViewDocument, b.SaveFile = onViewDocument, files.Save
-			return b
-		},
-		Chair: func(id string, _ fyne.Window, nav shell.NavigationCallbacks) shell.Console {
-			services := chairscreen.Services{Chair: ctrl.Chair, Reader: ctrl.Reader, Conclusions: ctrl.Conclusions,
-				RollCall: ctrl.RollCall, Announcements: ctrl.Requests, Scripts: ctrl.Chair, Drafts: ctrl.Annotations}
-			return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnOpenDocuments: func(item meeting.ItemID) { nav.OpenDocument(id, item, "") },
-				OnOpenAttendance: func() { nav.OpenAttendance(id) },
-				OnOpenConclusion: func(item meeting.ItemID) { nav.OpenConclusion(id, item) },
-				Votes:            newVotePanel(id), SpeakerQueue: floorscreen.NewSection(ctrl.Speakers, id)})
-		},
 		Secretary: func(id string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			desk := deskscreen.New(deskServices(ctrl), id, files, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
-				Votes: newItemPanel(ctrl, newVotePanel("")), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: files.Save, PrintFile: printFile})
+				Votes: newItemPanel(ctrl, newVotePanel(ctrl, files, "")), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: files.Save, PrintFile: printFile})
 			target := &fileDropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target
@@ -72,9 +53,6 @@ func deskServices(c *controller.Controller) deskscreen.Services {
 			Participants: participants.Services{Agenda: agenda, MeetingAdmin: meetings, RoomAdmin: room},
 			Invitations:  invitations.Services{Agenda: agenda, RollCall: c.RollCall, RoomAdmin: room}}}
 }
-
-// shellMessages passes messages to a shell that is created later.
-type shellMessages struct{ *shell.Shell }
 
 // fileDropTarget is a meeting editor that accepts files dropped on the window until the editor is closed. Close does
 // not remove the window's drop handler, because the window may already be destroyed when the program exits.

@@ -16,9 +16,13 @@ trap 'rm -rf "$work"' EXIT
 echo "building the browser client (the first build takes a few minutes)"
 GO=$go packaging/patch-fyne.sh "$work/go.mod"
 # Screens and features have no hot loops, so inlining there only makes the program larger.
-GOOS=js GOARCH=wasm $go build -trimpath -modfile "$work/go.mod" -tags no_emoji,no_metadata \
-    -gcflags 'phonghop/client/internal/ui/...screen...=-l' -gcflags 'phonghop/client/internal/feature/...=-l' \
-    -ldflags "-s -w -X main.version=$version" -o "$work/phonghop.wasm" ./client
+build() {
+    GOOS=js GOARCH=wasm $go build -trimpath -modfile "$work/go.mod" -tags "no_emoji,no_metadata$2" \
+        -gcflags 'phonghop/client/internal/ui/...screen...=-l' -gcflags 'phonghop/client/internal/feature/...=-l' \
+        -ldflags "-s -w -X main.version=$version" -o "$work/$1" ./client
+}
+build phonghop.wasm ,no_desk
+build phonghop-desk.wasm ''
 
 # Browsers get the build of pdfium that the server uses. go.sum pins it.
 $go mod download github.com/klippa-app/go-pdfium
@@ -26,4 +30,4 @@ pdfium=$($go list -m -f '{{.Dir}}' github.com/klippa-app/go-pdfium)/internal/pdf
 
 runtime=$($go env GOROOT)/lib/wasm/wasm_exec.js
 [ -f "$runtime" ] || runtime=$($go env GOROOT)/misc/wasm/wasm_exec.js
-$go run ./packaging/browser -quality "${BROTLI:-11}" -pdfium "$pdfium" "$work/phonghop.wasm" "$runtime" "$into"
+$go run ./packaging/browser -quality "${BROTLI:-11}" -pdfium "$pdfium" -desk "$work/phonghop-desk.wasm" "$work/phonghop.wasm" "$runtime" "$into"

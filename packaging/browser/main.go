@@ -1,7 +1,8 @@
 // Command browser copies the built web client to the directory that the server embeds. It compresses the client with
-// brotli and gzip, and records its hash in built.json. With -pdfium, it does the same for pdfium and its fonts.
+// brotli and gzip, and records its hash in built.json. With -pdfium, it does the same for pdfium and its fonts, and
+// with -desk for the program that includes the secretary's and administrator's screens.
 //
-//	browser [-quality N] [-pdfium PDFIUM.wasm] PROGRAM.wasm WASM_EXEC.js FOLDER
+//	browser [-quality N] [-pdfium PDFIUM.wasm] [-desk DESK.wasm] PROGRAM.wasm WASM_EXEC.js FOLDER
 package main
 
 import (
@@ -23,20 +24,21 @@ import (
 	"phonghop/assets/fonts/pdffonts"
 )
 
-// maxWasmBytes limits the uncompressed size of the client, because a device must load and compile all of it. If you
-// raise the limit, write the reason here. The client grew beyond 35 MB through new features, not new libraries: e-mail,
-// search across meetings, editing documents in place, and tasks; and beyond 39 MB through the desk's tables and calendar.
-const maxWasmBytes = 41e6
+// maxWasmBytes limits the uncompressed size of the members' program, because a tablet must load and compile all of it. If
+// you raise the limit, write the reason here. The client grew beyond 35 MB through new features, not new libraries: e-mail,
+// search across meetings, editing documents in place, and tasks.
+const maxWasmBytes = 39e6
 
 func main() {
 	quality := flag.Int("quality", brotli.BestCompression, "brotli compression level, 0 to 11")
 	pdfium := flag.String("pdfium", "", "pdfium as WebAssembly; without it, browsers show the server's page images")
+	desk := flag.String("desk", "", "the program with the desk, if PROGRAM was built with the tag no_desk")
 	flag.Parse()
 	if flag.NArg() != 3 {
-		fmt.Fprintln(os.Stderr, "browser [-quality N] [-pdfium PDFIUM.wasm] PROGRAM.wasm WASM_EXEC.js FOLDER")
+		fmt.Fprintln(os.Stderr, "browser [-quality N] [-pdfium PDFIUM.wasm] [-desk DESK.wasm] PROGRAM.wasm WASM_EXEC.js FOLDER")
 		os.Exit(2)
 	}
-	if err := writeWebClientFiles(flag.Arg(0), flag.Arg(1), *pdfium, flag.Arg(2), *quality); err != nil {
+	if err := writeWebClientFiles(flag.Arg(0), flag.Arg(1), *pdfium, *desk, flag.Arg(2), *quality); err != nil {
 		fmt.Fprintln(os.Stderr, "browser:", err)
 		os.Exit(1)
 	}
@@ -52,13 +54,14 @@ type fileInfo struct {
 // buildInfo is the content of built.json.
 type buildInfo struct {
 	fileInfo          // the program
+	Desk     fileInfo `json:"desk,omitzero"`
 	PDFium   fileInfo `json:"pdfium,omitzero"`
 	PDFFonts fileInfo `json:"pdf_fonts,omitzero"`
 }
 
 // writeWebClientFiles writes the files of the web client to outputDir. It writes built.json last, so that an
 // interrupted build does not look complete.
-func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, outputDir string, quality int) error {
+func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, deskPath, outputDir string, quality int) error {
 	data, err := os.ReadFile(wasmPath) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
@@ -81,6 +84,11 @@ func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, outputDir string, q
 	if built.fileInfo, err = writeCompressed(filepath.Join(outputDir, "phonghop.wasm"), data, quality, previous.fileInfo); err != nil {
 		return err
 	}
+	if deskPath != "" {
+		if built.Desk, err = copyCompressed(deskPath, filepath.Join(outputDir, "phonghop-desk.wasm"), quality, previous.Desk); err != nil {
+			return err
+		}
+	}
 	if pdfiumPath != "" {
 		if built.PDFium, built.PDFFonts, err = writePDFEngine(pdfiumPath, outputDir, quality, previous); err != nil {
 			return err
@@ -97,15 +105,19 @@ func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, outputDir string, q
 }
 
 func writePDFEngine(pdfiumPath, outputDir string, quality int, previous buildInfo) (pdfium, fonts fileInfo, err error) {
-	data, err := os.ReadFile(pdfiumPath) //nolint:gosec // the path comes from the command line
-	if err != nil {
-		return pdfium, fonts, err
-	}
-	if pdfium, err = writeCompressed(filepath.Join(outputDir, "pdfium.wasm"), data, quality, previous.PDFium); err != nil {
+	if pdfium, err = copyCompressed(pdfiumPath, filepath.Join(outputDir, "pdfium.wasm"), quality, previous.PDFium); err != nil {
 		return pdfium, fonts, err
 	}
 	fonts, err = writeCompressed(filepath.Join(outputDir, "pdf-fonts.bin"), pdffonts.Bundle(), quality, previous.PDFFonts)
 	return pdfium, fonts, err
+}
+
+func copyCompressed(from, to string, quality int, previous fileInfo) (fileInfo, error) {
+	data, err := os.ReadFile(from) //nolint:gosec // the path comes from the command line
+	if err != nil {
+		return fileInfo{}, err
+	}
+	return writeCompressed(to, data, quality, previous)
 }
 
 // writeCompressed writes data to path.br and path.gz, unless the previous build wrote the same.

@@ -26,7 +26,9 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 <meta name="apple-mobile-web-app-title" content="{{.Room}}"><meta name="apple-mobile-web-app-status-bar-style" content="default"><meta name="color-scheme" content="light dark">
 <link rel="stylesheet" href="{{.Assets.Style}}">
 <script defer src="{{.Assets.Runtime}}"></script><script defer src="{{.Assets.Script "boot.js"}}"></script>
-</head><body data-program="{{.Assets.Program}}" data-hash="{{.Assets.ProgramHash}}" data-bytes="{{.Assets.Bytes}}" data-wire="{{.Assets.CompressedBytes}}" data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}" data-lang="{{.T "language.code"}}"
+</head><body {{with .Assets.Program}}data-program="{{.URL}}" data-hash="{{.Hash}}" data-bytes="{{.Bytes}}" data-wire="{{.CompressedBytes}}"{{end}}
+ {{with .Assets.Desk}}data-desk-program="{{.URL}}" data-desk-hash="{{.Hash}}" data-desk-bytes="{{.Bytes}}" data-desk-wire="{{.CompressedBytes}}"{{end}}
+ data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}" data-lang="{{.T "language.code"}}"
  data-pdf-worker="{{.Assets.Script "pdf-worker.js"}}" data-pdfium="{{.Assets.PDFium}}" data-pdf-fonts="{{.Assets.PDFFonts}}"
  data-loading="{{.T "browser.loading"}}" data-starting="{{.T "browser.starting"}}" data-network="{{.T "browser.network"}}" data-broken="{{.T "browser.broken"}}"
  data-no-wasm="{{.T "browser.no_wasm"}}" data-no-webgl="{{.T "browser.no_webgl"}}" data-again="{{.T "browser.again"}}"
@@ -52,11 +54,9 @@ func (d pageData) T(key string) string { return d.texts[key] }
 // assetLinks gives the template the URLs and sizes of the client's files.
 type assetLinks struct{ client *Client }
 
-func (l assetLinks) Program() string           { return l.client.wasmAsset.url }
-func (l assetLinks) ProgramHash() string       { return l.client.wasmAsset.hash }
-func (l assetLinks) Bytes() int64              { return l.client.wasmAsset.uncompressedSize }
+func (l assetLinks) Program() programLink      { return newProgramLink(l.client.wasmAsset) }
+func (l assetLinks) Desk() programLink         { return newProgramLink(l.client.deskAsset) }
 func (l assetLinks) Worker() string            { return PathPrefix + serviceWorkerFile }
-func (l assetLinks) CompressedBytes() int      { return len(l.client.wasmAsset.brotliContent) }
 func (l assetLinks) Runtime() string           { return l.client.wasmExecScriptURL }
 func (l assetLinks) Script(name string) string { return l.client.scriptURLs[name] }
 func (l assetLinks) PDFium() string            { return l.client.pdfiumURL }
@@ -64,6 +64,17 @@ func (l assetLinks) PDFFonts() string          { return l.client.pdfFontsURL }
 func (l assetLinks) Style() string             { return l.client.styleURL }
 func (l assetLinks) Manifest() string          { return l.client.manifestURL }
 func (l assetLinks) Icon(name string) string   { return l.client.iconURLs[name] }
+
+// programLink describes a WebAssembly program to boot.js.
+type programLink struct {
+	URL, Hash       string
+	Bytes           int64
+	CompressedBytes int
+}
+
+func newProgramLink(f *asset) programLink {
+	return programLink{f.url, f.hash, f.uncompressedSize, len(f.brotliContent)}
+}
 
 // safeHostPattern matches a Host header that is safe to embed in a content security policy.
 var safeHostPattern = regexp.MustCompile(`^[A-Za-z0-9.\-]{1,253}(:[0-9]{1,5})?$|^\[[0-9A-Fa-f:]{2,45}\](:[0-9]{1,5})?$`)

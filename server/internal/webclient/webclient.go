@@ -28,11 +28,12 @@ var pageFS embed.FS
 // ErrClientNotBuilt means that the server was built without the browser client.
 var ErrClientNotBuilt = errors.New("this server has no browser client; build it with make browser")
 
-// Names of the build outputs. The program, pdfium and its fonts are stored only in compressed form, with the further
+// Names of the build outputs. The programs, pdfium and its fonts are stored only in compressed form, with the further
 // extensions .br and .gz.
 const (
 	buildInfoFile = "built.json"
 	programFile   = "phonghop.wasm"
+	deskFile      = "phonghop-desk.wasm" // the program with the secretary's and administrator's screens
 	pdfiumFile    = "pdfium.wasm"
 	pdfFontsFile  = "pdf-fonts.bin"
 	wasmExecFile  = "wasm_exec.js"
@@ -41,6 +42,7 @@ const (
 // buildInfo describes the build outputs. A build without pdfium shows the server's page images.
 type buildInfo struct {
 	fileInfo           // the program
+	Desk     *fileInfo `json:"desk"` // nil if the program includes the desk
 	PDFium   *fileInfo `json:"pdfium"`
 	PDFFonts *fileInfo `json:"pdf_fonts"`
 }
@@ -54,7 +56,7 @@ type fileInfo struct {
 // Client serves the files of the browser client. It is safe for concurrent use.
 type Client struct {
 	assetsByHashedName     map[string]*asset // by hashed file name
-	wasmAsset              *asset
+	wasmAsset, deskAsset   *asset
 	wasmExecScriptURL      string
 	pdfiumURL, pdfFontsURL string            // empty if the build has no pdfium
 	scriptURLs             map[string]string // URLs by source file name
@@ -100,6 +102,11 @@ func load(files fs.FS) (*Client, error) {
 	c := &Client{assetsByHashedName: map[string]*asset{}, iconURLs: map[string]string{}, scriptURLs: map[string]string{}}
 	if c.wasmAsset, err = c.addCompressedFile(files, programFile, &info.fileInfo); err != nil {
 		return nil, err
+	}
+	if c.deskAsset = c.wasmAsset; info.Desk != nil {
+		if c.deskAsset, err = c.addCompressedFile(files, deskFile, info.Desk); err != nil {
+			return nil, err
+		}
 	}
 	if info.PDFium != nil {
 		pdfium, pdfiumErr := c.addCompressedFile(files, pdfiumFile, info.PDFium)

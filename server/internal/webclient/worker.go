@@ -42,7 +42,8 @@ func (c *Client) buildServiceWorker() error {
 	}
 	sum := sha256.Sum256(slices.Concat(list, rendered.Bytes(), text))
 	c.allFilesHash = hex.EncodeToString(sum[:8])
-	c.serviceWorker = []byte(strings.NewReplacer("{{version}}", c.allFilesHash, "{{files}}", string(list)).Replace(string(text)))
+	c.serviceWorker = []byte(strings.NewReplacer("{{version}}", c.allFilesHash, "{{files}}", string(list),
+		"{{program}}", c.wasmAsset.url, "{{deskProgram}}", c.deskAsset.url).Replace(string(text)))
 	return nil
 }
 

@@ -19,6 +19,11 @@ import (
 //	/meeting/MEETING
 //	/meeting/MEETING/item/ITEM/document/DOCUMENT[/version/N][/page/N]
 //
+// The client itself requests these, when it has loaded the program that includes the desk:
+//
+//	/console/desk[/meeting/MEETING]
+//	/console/server
+//
 // Without a version it means the newest one. An address holds only IDs and grants no access.
 
 // Address implements shell.Router.
@@ -46,18 +51,18 @@ func formatAddress(meetingID string, v reader.View) string {
 	return address + "/page/" + strconv.Itoa(at.Place.Page)
 }
 
-// parseAddress returns the meeting and the page that an address names. The meeting is "" if the address is invalid.
-func parseAddress(address string) (meetingID string, at protocol.MeetingHit) {
+// parseAddress returns the console, the meeting and the page that an address names. All are zero if it is invalid.
+func parseAddress(address string) (console, meetingID string, at protocol.MeetingHit) {
 	values := map[string]string{}
 	for pair := range slices.Chunk(strings.Split(strings.Trim(address, "/"), "/"), 2) {
 		if len(pair) < 2 || !text.ValidID(pair[1]) {
-			return "", at
+			return "", "", at
 		}
 		values[pair[0]] = pair[1]
 	}
 	version, _ := strconv.Atoi(values["version"]) // 0 if it is absent
 	page, _ := strconv.Atoi(values["page"])
-	return values["meeting"], protocol.MeetingHit{Item: values["item"], Document: values["document"], Version: max(version, 0), Page: max(page, 1)}
+	return values["console"], values["meeting"], protocol.MeetingHit{Item: values["item"], Document: values["document"], Version: max(version, 0), Page: max(page, 1)}
 }
 
 // openRequestedAddress opens the address that the user has asked for, above the meeting list.
@@ -65,16 +70,23 @@ func (a *App) openRequestedAddress() {
 	if _, home := a.Shell.Views()[0].(*homescreen.Page); !home || a.Shell.Options.History == nil {
 		return
 	}
-	meetingID, at := parseAddress(a.Shell.Options.History.TakeRequest())
-	if meetingID == "" {
+	console, meetingID, at := parseAddress(a.Shell.Options.History.TakeRequest())
+	if console == "" && meetingID == "" {
 		return
 	}
 	for len(a.Shell.Views()) > 1 {
 		a.Shell.Pop()
 	}
 	a.routeLoaded, a.routeToRestore, a.skipAutoOpen = true, nil, true
-	a.Agenda.Open(meetingID)
-	if at.Item != "" {
+	if meetingID != "" {
+		a.Agenda.Open(meetingID)
+	}
+	switch consoles := a.Shell.Options.Consoles; {
+	case console == "desk" && consoles.Secretary != nil:
+		a.Home.OpenSecretaryConsole(meetingID)
+	case console == "server" && consoles.ServerStatus != nil:
+		a.Settings.OpenServerConsole()
+	case at.Item != "":
 		a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"fyne.io/fyne/v2/driver/mobile"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
@@ -53,7 +55,7 @@ func TestBookmarkOpensItsPageAfterSignIn(t *testing.T) {
 
 func TestInvalidAddressesNameNoMeeting(t *testing.T) {
 	for _, address := range []string{"", "/", "/meeting", "/meeting/a b", "/page/3", "/meeting/m/item", "/meeting/" + strings.Repeat("a", 500)} {
-		if id, _ := parseAddress(address); id != "" {
+		if _, id, _ := parseAddress(address); id != "" {
 			t.Errorf("%q names the meeting %q", address, id)
 		}
 	}
@@ -79,5 +81,21 @@ func TestBackClosesADialogFirst(t *testing.T) {
 				t.Errorf("%d screens after going back again", len(s.Views()))
 			}
 		})
+	}
+}
+
+func TestProgramWithoutDeskLoadsItOnlyWhileConnected(t *testing.T) {
+	f, o := fakeWithoutAutoOpen(), screentest.VietnameseOptions(1)
+	var loaded []string
+	o.Consoles.LoadDesk = func(address string) { loaded = append(loaded, address) }
+	f.MeetingsView.CanCreate = true
+	s := screentest.New(t, f, o, screentest.TabletSize)
+	for _, state := range []session.ConnState{session.ConnOffline, session.ConnLive} {
+		f.MeetingsView.Status.ConnState = state
+		s.Update()
+		s.Tap(i18n.T("desk.title"))
+	}
+	if len(loaded) != 1 || loaded[0] != "/console/desk" {
+		t.Errorf("loaded %q", loaded)
 	}
 }

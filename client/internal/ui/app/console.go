@@ -3,6 +3,7 @@ package app
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/readerscreen"
@@ -36,11 +37,33 @@ func (a *App) connectConsoleCallbacks() {
 		}
 		a.Home.OpenSecretaryConsole, a.Agenda.OpenSecretaryConsole = open, open
 	}
+	if consoles.LoadDesk != nil {
+		a.connectDeskLoader(consoles.LoadDesk)
+	}
 	if consoles.ServerStatus != nil {
 		a.Settings.OpenServerConsole = func() {
 			a.Shell.Push(&consoleView{console: consoles.ServerStatus(window, links), titleTranslationKey: "machine.title"})
 		}
 	}
+}
+
+// connectDeskLoader makes the buttons of the desk's consoles load the program that has them.
+func (a *App) connectDeskLoader(load func(address string)) {
+	open := func(address string) {
+		if a.agenda.Meetings().Status.ConnState != session.ConnLive {
+			a.Shell.ShowToast(i18n.T("desk.needs_download"))
+			return
+		}
+		load(address)
+	}
+	a.Home.OpenSecretaryConsole = func(id string) {
+		if id != "" {
+			id = "/meeting/" + id
+		}
+		open("/console/desk" + id)
+	}
+	a.Agenda.OpenSecretaryConsole = a.Home.OpenSecretaryConsole
+	a.Settings.OpenServerConsole = func() { open("/console/server") }
 }
 
 // openDocumentPageOfVote opens the document page that a vote refers to.

@@ -50,6 +50,16 @@
     try { localStorage.setItem(lastProgramKey, config.program); } catch (e) { /* storage is unavailable in private browsing */ }
   }
 
+  // chooseProgram selects the program that includes the desk if the client asks for it, or if this browser has used it before.
+  function chooseProgram() {
+    if (!/[?&]desk(=|&|$)/.test(location.search) && !/\/phonghop-desk-/.test(lastProgramURL())) return;
+    config.program = config.deskProgram;
+    config.hash = config.deskHash;
+    config.bytes = config.deskBytes;
+    config.wire = config.deskWire;
+    config.worker += "?desk";
+  }
+
   function hasWebGL() {
     try {
       var canvas = document.createElement("canvas");
@@ -316,6 +326,7 @@
   function start() {
     if (typeof WebAssembly !== "object" || typeof Go !== "function" || typeof Promise !== "function" || !window.fetch) { fail(config.noWasm, false, true); return; }
     mark("boot");
+    chooseProgram();
     patchIndexedDB();
     var go = new Go(), loading = loadWithRetry(go.importObject, 0); // downloads while WebGL is checked
     var checked = false, running = false;

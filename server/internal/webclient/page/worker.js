@@ -3,6 +3,9 @@
 "use strict";
 const version = "{{version}}";
 const files = {{files}};
+// Only one of the two programs is cached. boot.js adds the query on a device that uses the desk.
+const programs = ["{{program}}", "{{deskProgram}}"];
+const neededFiles = files.filter((f) => !programs.includes(f)).concat(programs[location.search === "?desk" ? 1 : 0]);
 const cacheName = "phonghop-client-" + version;
 const pageTimeout = 4000; // ms to wait for the page on a stalled network
 
@@ -20,7 +23,7 @@ async function install() {
   const cache = await caches.open(cacheName);
   const response = await fetch("/", { cache: "no-cache", credentials: "omit" });
   if (!isThisVersion(response)) throw new Error("the server has another version");
-  await Promise.all([cache.put("/", response), ...files.map((f) => cache.match(f).then((cached) => cached || cache.add(f)))]);
+  await Promise.all([cache.put("/", response), ...neededFiles.map((f) => cache.match(f).then((cached) => cached || cache.add(f)))]);
   await self.skipWaiting();
 }
 
