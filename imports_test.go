@@ -261,6 +261,7 @@ var featureImports = map[string][]string{
 	"client/internal/feature/votes":        {"client/internal/core/device", "client/internal/feature/agenda"},
 	"client/internal/feature/signing":      {"client/internal/core/device"},
 	"client/internal/feature/tasks":        {"client/internal/core/device", "client/internal/feature/admin"},
+	"client/internal/feature/library":      {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/admin"},
 	"client/internal/feature/rollcall":     {"client/internal/core/device", "client/internal/feature/agenda"},
 	"client/internal/feature/requests":     {"client/internal/core/device", "client/internal/feature/agenda"},
 	"client/internal/feature/conclusions":  {"client/internal/core/device", "client/internal/feature/agenda"},

@@ -17,6 +17,7 @@ var steps = []struct {
 	{"units", setUpUnits},
 
 	// 5 January: the library.
+	{"library", fillLibrary},
 
 	// 11 January to 19 March: the regular meetings.
 	{"meetings", holdRegularMeetings},

@@ -17,6 +17,7 @@ const (
 	CodeVersionMismatch   = "version"
 	CodeOtherRoom         = "other_room"    // the person belongs to another room of the installation
 	CodeWrongUploadOffset = "upload_offset" // the offset is beyond what has been uploaded
+	CodeUploadLimit       = "upload_limit"  // the person has used up the day's uploads for their private shelf
 	CodeUnreviewedEdits   = "unreviewed"    // a fact has changed under an edited passage
 )
 

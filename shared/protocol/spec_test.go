@@ -141,6 +141,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"Carried":              reflect.TypeFor[reanchor.Map](),
 	"Recognition":          reflect.TypeFor[protocol.Recognition](),
 	"PageText":             reflect.TypeFor[protocol.PageText](),
+	"NoteList":             reflect.TypeFor[protocol.NoteList](),
 	"FoundMeetings":        reflect.TypeFor[protocol.MeetingSearchResponse](),
 	"Found":                reflect.TypeFor[protocol.SearchResponse](),
 	"VoteView":             reflect.TypeFor[protocol.VoteView](),

@@ -21,6 +21,7 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/feature/library"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
@@ -48,6 +49,7 @@ type Controller struct {
 	Conclusions  *conclusions.Service
 	Official     *officialdocs.Service
 	Requests     *requests.Service
+	Library      *library.Service
 	MeetingAdmin *admin.MeetingService
 	RoomAdmin    *admin.RoomService
 }
@@ -72,6 +74,7 @@ func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *C
 	c.Official = officialdocs.New(c.Device)
 	c.Requests = requests.New(c.Device)
 	c.MeetingAdmin = admin.NewMeetingService(c.Device)
+	c.Library = library.New(c.Device, c.MeetingAdmin)
 	c.Tasks = tasks.New(c.Device, c.MeetingAdmin)
 	c.RoomAdmin = admin.NewRoomService(c.Device)
 	c.Device.Start()

@@ -167,7 +167,8 @@ func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting
 	}
 	var earlier *meeting.Refusal
 	_, err := meeting.Decide(a.batch.state, c.Actor, c.Payload, at)
-	if errors.As(err, &earlier) && earlier.Code != meeting.Invalid { // ignore validation of client-supplied facts
+	// Ignore refusals that depend on facts about the file, because they would reveal that it exists.
+	if errors.As(err, &earlier) && earlier.Code != meeting.Invalid && earlier.Code != meeting.QuotaExceeded {
 		return earlier
 	}
 	return refusal

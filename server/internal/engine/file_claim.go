@@ -40,6 +40,12 @@ func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person mee
 	switch wish := cmd.(type) {
 	case meeting.AttachDocument:
 		c.hash = wish.Hash
+		if reg.isParticipant(string(person), wish.Source) {
+			_, ok, err := reg.MayReadFile(ctx, string(person), wish.Source, "", c.hash)
+			if c.isUploadedOrReadableElsewhere = ok; ok || err != nil {
+				return c, err
+			}
+		}
 	case meeting.ReplaceDocument:
 		c.hash = wish.Hash
 	case meeting.Submit:
@@ -61,7 +67,7 @@ func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person mee
 			c.itemsWithFile = append(c.itemsWithFile, meeting.ItemID(name.Item))
 			continue
 		}
-		if !reg.isParticipant(string(person), name.Meeting) {
+		if name.Meeting != meeting.SharedShelfID && !reg.isParticipant(string(person), name.Meeting) {
 			continue
 		}
 		if _, c.isUploadedOrReadableElsewhere, err = reg.MayReadFile(ctx, string(person), name.Meeting, name.Item, c.hash); err != nil || c.isUploadedOrReadableElsewhere {

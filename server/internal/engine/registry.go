@@ -252,8 +252,13 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 		return nil
 	}
 	c.Actor.IsAdmin, c.Actor.IsServer = who.Admin, false
-	_, create := c.Payload.(meeting.Create)
-	err := reg.withActor(ctx, id, create && who.Admin, func(actor *MeetingActor) error { return reg.submit(ctx, actor, c, who) })
+	creation, create := c.Payload.(meeting.Create)
+	mayStart := create && mayCreate(who, creation.Purpose, id)
+	if create && !mayStart && (creation.Purpose.IsShelf() || meeting.IsShelfID(id)) { // the actor may be running already
+		c.OnResult(CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: c.Payload.Kind()})
+		return nil
+	}
+	err := reg.withActor(ctx, id, mayStart, func(actor *MeetingActor) error { return reg.submit(ctx, actor, c, who) })
 	if err == error(errNotFound) { //nolint:errorlint // sentinel, never wrapped
 		res := CommandResult{Code: protocol.CodeNotFound, RefusalSubject: errNotFound.What}
 		if create && text.ValidID(id) {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/search"
 	"phonghop/shared/protocol"
@@ -20,6 +21,7 @@ type MeetingFilter struct {
 	Kind          string          // meeting kind, matched exactly
 	Unit          text.Query      // matched against the unit of an agenda item
 	Purpose       meeting.Purpose // matched exactly
+	WithShelves   bool            // Search covers the library too, first
 	Body          org.BodyID
 	// The remaining fields apply only to FindMeetings. UnitID selects the meetings in which that unit, or a unit below
 	// it, has UnitRole. Person selects those of one participant.
@@ -43,7 +45,11 @@ type SearchableMeeting struct {
 // Search calls visit for each meeting that matches filter and that person may see, latest first, until visit returns false.
 // Meetings that cannot be loaded are logged and skipped.
 func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFilter, visit func(SearchableMeeting) bool) error {
-	for _, summary := range reg.List(person, filter.Purpose) {
+	candidates := reg.List(person, filter.Purpose)
+	if filter.WithShelves {
+		candidates = append(reg.Shelves(person), candidates...)
+	}
+	for _, summary := range candidates {
 		if !filter.matches(summary) {
 			continue
 		}
@@ -84,6 +90,11 @@ func (m SearchableMeeting) FindText(q text.Query, limit int) []protocol.MeetingH
 func (m SearchableMeeting) FindOwn(author search.Author, q text.Query, limit int) []protocol.MeetingHit {
 	author.Person = m.viewer
 	return m.indexedMeeting.index.FindOwn(m.indexedMeeting.state, author, q, limit)
+}
+
+// NotedPages lists the pages on which the searching person has the given private notes.
+func (m SearchableMeeting) NotedPages(own notes.State) []protocol.NotedPage {
+	return search.NotedPages(m.indexedMeeting.state, m.viewer, own)
 }
 
 // Documents lists the documents that the person may read.

@@ -75,7 +75,7 @@ func (reg *Registry) MayPrepareMeetings(person string) bool {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for _, s := range reg.summaryByMeeting {
-		if s.body.Purpose != string(meeting.ForLibrary) && slices.Contains(s.body.RolesByPerson[person], string(meeting.Secretary)) {
+		if slices.Contains(s.body.RolesByPerson[person], string(meeting.Secretary)) {
 			return true
 		}
 	}

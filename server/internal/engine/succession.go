@@ -66,10 +66,14 @@ func (reg *Registry) ReassignOrphanedMeetings(ctx context.Context, successor ros
 // meeting that still has a secretary is repaired only if one of its participants was removed from the roster and the
 // include callback returns true for it.
 func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, successor roster.Person, include func(meetingSummaryBody) bool) error {
-	people := reg.rosterActor.State().People
+	room := reg.rosterActor.State()
+	people := room.People
 	removedByMeeting := map[string][]meeting.PersonID{}
 	reg.mu.Lock()
 	for id, s := range reg.summaryByMeeting {
+		if s.body.Purpose == string(meeting.ForPrivateLibrary) {
+			continue
+		}
 		var removed []meeting.PersonID
 		hasSecretary := false
 		for who, roles := range s.body.RolesByPerson {
@@ -87,7 +91,7 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, successor ros
 	for id, removed := range removedByMeeting {
 		err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
 			return actor.runOnActorGoroutine(ctx, func() {
-				actor.issueServerCommand(fmt.Sprintf("inherit-%d", actor.eventTime().UnixMilli()), meeting.Actor{Person: successor.ID, IsServer: true},
+				actor.issueServerCommand(fmt.Sprintf("inherit-%d", actor.eventTime().UnixMilli()), meeting.Actor{Person: successor.ID, IsServer: true, RemovedFromRoster: room.RemovedPersonIDs},
 					meeting.Reassign{Successor: withRosterDetails(meeting.Participant{}, successor), Removed: removed})
 				actor.commit()
 			})

@@ -52,6 +52,9 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		Official: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
 		UnitInvitations: unitInvitationsOf(s), Preparers: preparersOf(s),
 	}
+	if s.Purpose.IsShelf() {
+		b.Items = 0 // otherwise each new folder would make all devices fetch the list again
+	}
 	b.OfficialNotices = officialNoticesOf(s)
 	if n := len(s.Sittings); n > 0 {
 		b.Since = s.Sittings[n-1].Ended

@@ -167,6 +167,7 @@ var routeCases = []routeCase{
 	{"GET /v1/calendars/{person}/{key}", "Z9", denyAsNotFound, ""}, // nobody has the key
 	{"GET /v1/meetings/{meeting}/search", "H23", allowParticipants, ""},
 	{"GET /v1/search", "H24a", allowAnySignedIn, ""},
+	{"GET /v1/notes", "H24b", allowAnySignedIn, ""},
 	{"GET /v1/meetings/{meeting}/attendance", "H29", allowChairOrSecretary, ""},
 	{"GET /v1/meetings/{meeting}/seat-cards", "H30", allowChairOrSecretary, ""},
 	{"GET /v1/meetings/{meeting}/papers/{paper}", "H31", allowChairOrSecretary, ""},

@@ -8,6 +8,9 @@ import (
 // MaySeeMeeting reports whether the person may read the meeting stream. Only secretaries may read a draft. After
 // publication, all participants and the room's projectors may.
 func (s State) MaySeeMeeting(who PersonID) bool {
+	if s.Purpose.IsShelf() {
+		return s.maySeeShelf(who)
+	}
 	p, ok := s.People[who]
 	if !ok {
 		return s.isRoomProjector(who) && s.Exists() && s.Phase != Draft && s.Purpose == ForMeeting

@@ -107,6 +107,9 @@ type (
 		Name     string     `json:"name,omitempty"`
 		Pages    int        `json:"pages,omitempty"`
 		Bytes    int64      `json:"bytes,omitempty"`
+		// Source is the ID of the meeting that has the file as an official document, if any. The server needs it to check
+		// that the sender may read such a file.
+		Source string `json:"source,omitempty"`
 	}
 	// ReplaceDocument adds a version to a document.
 	ReplaceDocument struct {

@@ -62,6 +62,9 @@ func (d *decision) decide(c Command) error {
 	if c, ok := c.(Create); ok {
 		return d.createMeeting(c)
 	}
+	if d.state.Purpose.IsShelf() {
+		return d.decideShelfCommand(c)
+	}
 	if c, ok := c.(TakeOver); ok {
 		return d.takeOver(c)
 	}
@@ -175,6 +178,9 @@ func (d *decision) decideIfMeetingClosed(c Command) (handled bool, err error) {
 }
 
 func (d *decision) createMeeting(c Create) error {
+	if c.Purpose.IsShelf() {
+		return d.createShelf(c)
+	}
 	if !d.actor.IsAdmin {
 		return newRefusal(NotAllowed, "meeting.create")
 	}

@@ -101,7 +101,11 @@ func (d *decision) normalizeAudience(restricted bool, who []PersonID, reporter P
 		return nil, newRefusal(TooMany, "audience")
 	}
 	for _, id := range who {
-		if _, ok := d.state.People[id]; !ok {
+		_, ok := d.state.People[id]
+		if d.state.Purpose == ForLibrary { // the shared shelf has no participants
+			ok = text.ValidID(string(id))
+		}
+		if !ok {
 			return nil, newRefusal(NotFound, "audience")
 		}
 	}

@@ -8,19 +8,19 @@ type Purpose string
 const (
 	ForMeeting  Purpose = ""
 	ForOpinions Purpose = "opinion" // written opinions without a meeting (phiếu lấy ý kiến)
-	ForLibrary  Purpose = "library" // a library of standing documents
+	ForLibrary  Purpose = "library" // the shared shelf of the library
+	// ForPrivateLibrary is one person's private shelf.
+	ForPrivateLibrary Purpose = "private_library"
 )
 
-func (p Purpose) isValid() bool { return p == ForMeeting || p == ForOpinions || p == ForLibrary }
+func (p Purpose) isValid() bool { return p == ForMeeting || p == ForOpinions || p.IsShelf() }
 
-// allows reports whether a client's command makes sense for the purpose.
+// allows reports whether a client's command makes sense for the purpose. Shelves have their own rules.
 func (p Purpose) allows(c Command) bool {
 	switch c.(type) {
 	case Describe, SetParticipant, RemoveParticipant, Discard,
 		AddItem, ChangeItem, AttachDocument, ReplaceDocument, RetitleDocument, MoveDocument, RemoveDocument:
 		return true
-	case Publish, MoveItem, RemoveItem, RestoreItem, SetAudience:
-		return p != ForOpinions
 	}
 	return p == ForMeeting
 }

@@ -21,19 +21,19 @@ func TestPurposeIsFixedAndLimitsCommands(t *testing.T) {
 		return ""
 	}
 	create := func(p meeting.Purpose) meeting.Command {
-		return meeting.Create{Description: meeting.Description{Title: "Thư viện", Purpose: p}, Creator: meeting.Participant{Name: "Vân"}}
+		return meeting.Create{Description: meeting.Description{Title: "Phiếu lấy ý kiến", Purpose: p}, Creator: meeting.Participant{Name: "Vân"}}
 	}
 	if code := send(create("party")); code != meeting.Invalid {
 		t.Errorf("unknown purpose: %q", code)
 	}
-	send(create(meeting.ForLibrary))
-	if code := send(meeting.Describe{Description: meeting.Description{Title: "Văn bản"}}); code != "" || s.Title != "Văn bản" || s.Purpose != meeting.ForLibrary {
+	send(create(meeting.ForOpinions))
+	if code := send(meeting.Describe{Description: meeting.Description{Title: "Văn bản"}}); code != "" || s.Title != "Văn bản" || s.Purpose != meeting.ForOpinions {
 		t.Errorf("after Describe: %q, %+v", code, s.Description)
 	}
 	if code := send(meeting.OpenSitting{}); code != meeting.BadState {
 		t.Errorf("OpenSitting: %q", code)
 	}
 	if s.Phase, s.RoomProjectors = meeting.Published, []meeting.PersonID{"wall"}; s.MaySeeMeeting("wall") {
-		t.Error("a projector sees the library")
+		t.Error("a projector sees written opinions")
 	}
 }

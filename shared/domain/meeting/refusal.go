@@ -23,6 +23,12 @@ const (
 	UnknownKind             Code = "unknown_kind" // unknown command kind
 )
 
+// Refusal codes of the library.
+const (
+	QuotaExceeded  Code = "quota"     // the file does not fit on the shelf
+	FolderNotEmpty Code = "not_empty" // the folder has documents or subfolders
+)
+
 // Refusal codes of a correction that contradicts the record of the meeting.
 const (
 	MinutesApproved  Code = "minutes_approved" // the minutes must first get a new version

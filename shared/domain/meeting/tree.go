@@ -67,10 +67,10 @@ func (s State) agendaWithItemPlaced(id, parent, before ItemID) []ItemID {
 }
 
 // ItemNumber returns the item's display number. After publication the number is fixed; before that it is derived from
-// the item's position.
+// the item's position. The folders of a shelf have no numbers.
 func (s State) ItemNumber(id ItemID) string {
 	item, ok := s.Items[id]
-	if !ok || item.Number != "" {
+	if !ok || item.Number != "" || s.Purpose.IsShelf() {
 		return item.Number
 	}
 	n := slices.Index(s.siblings(item.Parent), id)
@@ -91,7 +91,7 @@ func (s State) ItemNumbers() map[ItemID]string {
 		item := s.Items[id]
 		count[item.Parent]++
 		switch {
-		case item.Number != "":
+		case item.Number != "" || s.Purpose.IsShelf():
 			out[id] = item.Number
 		case item.Parent != "":
 			out[id] = out[item.Parent] + "." + itoa(count[item.Parent])

@@ -63,6 +63,9 @@ func (s State) Bookmarks(id meeting.LayerID) []Position {
 	})
 }
 
+// HasAnnotationsOrBookmarks reports whether there is anything besides reading positions.
+func (s State) HasAnnotationsOrBookmarks() bool { return len(s.layers) > 0 || s.bookmarkCount() > 0 }
+
 // IsBookmarked reports whether the page of that version is bookmarked.
 func (s State) IsBookmarked(id meeting.LayerID, version, page int) bool {
 	_, ok := s.bookmarks[id][pageKey{version, page}]

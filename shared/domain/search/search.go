@@ -34,7 +34,9 @@ func New(s meeting.State) (out Index) {
 		}
 	}
 	for _, content := range []string{s.Title, s.Description.Kind, s.Place} {
-		add(&out.texts, protocol.MeetingHit{In: protocol.HitInMeeting}, content)
+		if !s.Purpose.IsShelf() {
+			add(&out.texts, protocol.MeetingHit{In: protocol.HitInMeeting}, content)
+		}
 	}
 	numbers := s.ItemNumbers()
 	for _, id := range s.Agenda {

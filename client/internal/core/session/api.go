@@ -86,10 +86,10 @@ type MeetingSearchQuery struct {
 	After, Before      time.Time
 }
 
-// FindMeetings searches all meetings. Results come in batches: offset is 0 for the first batch, and otherwise the Next
+// FindMeetings searches the library and all meetings. Results come in batches: offset is 0 for the first batch, and otherwise the Next
 // value of the previous response.
 func (s *Server) FindMeetings(ctx context.Context, search MeetingSearchQuery, offset int) (found protocol.MeetingSearchResponse, err error) {
-	query := url.Values{}
+	query := url.Values{"library": {"1"}}
 	for name, word := range map[string]string{"q": search.Phrase, "kind": search.Kind, "unit": search.Unit} {
 		if word != "" {
 			query.Set(name, word)

@@ -128,6 +128,9 @@ func (s *Session) loadFromCache() {
 			s.meetingListEpoch, s.restoreReport = saved.Epoch, saved.RestoreReport
 		}
 	}
+	if data, ok := s.opt.UserCache.LoadRecord(offlineFoldersRecordName); ok {
+		_ = json.Unmarshal(data, &s.offlineFolders) // if it is unreadable, the user can choose again
+	}
 	if data, ok := s.opt.UserCache.LoadRecord(rendererVersionRecordName); ok {
 		s.rendererVersions.restore(data)
 	}
@@ -337,9 +340,12 @@ func (s *Session) documentsToRetain() (docs documentHashes) {
 		for _, m := range []meeting.State{confirmed, predicted} {
 			hashes := fileHashes(m, s.opt.Me.ID)
 			docs.all = append(docs.all, hashes...)
-			if s.subscribedMeetingIDs[id] {
+			if s.subscribedMeetingIDs[id] && !meeting.IsShelfID(id) {
 				docs.open = append(docs.open, hashes...)
 			}
+		}
+		if meeting.IsShelfID(id) {
+			docs.open = append(docs.open, fileHashes(s.prefetchedPartOfShelf(id), s.opt.Me.ID)...)
 		}
 	}
 	return docs

@@ -257,7 +257,7 @@ func (s *Session) updateDownloadProgress() {
 		clear(s.documentDownloads.cachedPagesByHash)
 		s.documentDownloads.lastEvictionCount = evictions
 	}
-	for w := range documentsByPriority(s.replica.ConfirmedMeeting, s.opt.Me.ID, s.subscribedMeetingIDs) {
+	for w := range documentsByPriority(s.prefetchLookup(), s.opt.Me.ID, s.subscribedMeetingIDs) {
 		hash, pages := w.ref.Hash, w.page
 		have, counted := s.documentDownloads.cachedPagesByHash[hash]
 		if !counted {
@@ -300,12 +300,15 @@ func (f *documentDownloadState) removeDocument(hash string) {
 // command may add a document, and the server cannot serve that document until it has executed the command.
 type meetingLookup func(id string) (meeting.State, bool)
 
-// meetingsByPriority lists the subscribed meetings: those in progress first, then by start time.
+// meetingsByPriority lists the subscribed meetings: those in progress first, then by start time, then the shelves.
 func meetingsByPriority(lookup meetingLookup, subscribed map[string]bool) []string {
-	running := func(id string) int {
+	rank := func(id string) int {
 		m, _ := lookup(id)
 		if m.Phase == meeting.Open || m.Phase == meeting.Paused {
 			return 0
+		}
+		if m.Purpose.IsShelf() {
+			return 2
 		}
 		return 1
 	}
@@ -316,7 +319,7 @@ func meetingsByPriority(lookup meetingLookup, subscribed map[string]bool) []stri
 	slices.SortFunc(ids, func(a, b string) int {
 		x, _ := lookup(a)
 		y, _ := lookup(b)
-		return cmp.Or(cmp.Compare(running(a), running(b)), x.Starts.Compare(y.Starts), cmp.Compare(a, b))
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), x.Starts.Compare(y.Starts), cmp.Compare(a, b))
 	})
 	return ids
 }
@@ -387,7 +390,7 @@ func presentedPage(meetingID string, m meeting.State) (ref DocumentRef, page, pa
 //
 // The caller holds s.mu.
 func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
-	lookup, subscribed, imageWidth := s.replica.ConfirmedMeeting, s.subscribedMeetingIDs, s.prefetchImageWidth()
+	lookup, subscribed, imageWidth := s.prefetchLookup(), s.subscribedMeetingIDs, s.prefetchImageWidth()
 	return func(yield func(prefetchItem) bool) {
 		for _, id := range meetingsByPriority(lookup, subscribed) {
 			m, _ := lookup(id)

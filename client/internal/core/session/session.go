@@ -94,6 +94,7 @@ type Session struct {
 	documentDownloads      documentDownloadState
 	rendererVersions       rendererVersions
 	ink                    liveAnnotationState
+	offlineFolders         map[string]bool // immutable; see View.OfflineFolders
 	tasksSubscribed        bool
 }
 

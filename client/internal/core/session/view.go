@@ -107,8 +107,10 @@ type View struct {
 	// while online.
 	CacheFailing bool
 
+	// OfflineFolders is the set of the streams of the library folders that this device keeps offline.
+	OfflineFolders map[string]bool
 	// DownloadProgressByHash maps the hash of each document in the subscribed meetings to that document's download
-	// progress.
+	// progress. Of a library shelf, it has only the documents that are prefetched.
 	DownloadProgressByHash map[string]DownloadProgress
 }
 

@@ -63,8 +63,11 @@ func (c MeetingContext) Status() Status {
 	st := SyncStatusOf(c.View)
 	for _, content := range c.State.Contents {
 		for _, d := range content.Documents {
-			st.TotalDocuments++
-			if c.View.DownloadProgressByHash[d.LatestVersion().Hash].IsComplete() {
+			progress, isPrefetched := c.View.DownloadProgressByHash[d.LatestVersion().Hash]
+			if isPrefetched || !c.State.Purpose.IsShelf() {
+				st.TotalDocuments++
+			}
+			if progress.IsComplete() {
 				st.CachedDocuments++
 			}
 		}

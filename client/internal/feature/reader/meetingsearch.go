@@ -122,7 +122,7 @@ func (svc *Service) MeetingSearchResults() MeetingSearchView {
 	v, view := svc.meetingSearch.view, svc.device.SessionView()
 	var left []protocol.MeetingMatch
 	listed := make(map[string]bool, len(view.MeetingList))
-	for _, m := range view.MeetingList {
+	for _, m := range slices.Concat(view.NonMeetings, view.MeetingList) {
 		listed[m.ID] = true
 	}
 	for _, m := range v.Meetings {
@@ -227,7 +227,7 @@ func (svc *Service) updateMeetingSearch(ctx context.Context, search *meetingSear
 func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session, search *meetingSearch) {
 	svc.updateMeetingSearch(ctx, search, func() { search.view.SearchedCacheOnly, search.view.Meetings = true, nil })
 	view := svc.device.SessionView()
-	for _, line := range view.MeetingList {
+	for _, line := range slices.Concat(view.Shelves(), view.MeetingList) {
 		if ctx.Err() != nil {
 			return
 		}

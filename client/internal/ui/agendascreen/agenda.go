@@ -238,7 +238,7 @@ func (v *Page) buildAgendaList(indent float32) []fyne.CanvasObject {
 		}
 		if i.IsCurrent && len(i.Documents) > 1 {
 			for _, d := range i.Documents {
-				out = append(out, widget.WithPadding(indent, 0, documentCard(d, func() { v.openDocument(d) })))
+				out = append(out, widget.WithPadding(indent, 0, display.DocumentCard(d, func() { v.openDocument(d) })))
 			}
 		}
 	}

@@ -2,7 +2,6 @@ package agendascreen
 
 import (
 	"slices"
-	"strconv"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -80,26 +79,6 @@ func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 	return out
 }
 
-// documentCard builds the card of a document, including its download progress.
-func documentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.PageCount), readingProgressText(d)), ShowChevron: true}
-	data.Chips = display.ReadingStatusChips(d, false)
-	if d.PresentedPage > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
-		data.Selected = true
-	}
-	if d.AddedAfterClose {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.afterwards"), widget.ChipNotice))
-	}
-	switch {
-	case d.Progress.IsComplete():
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.on_device"), widget.ChipNeutral).WithIcon(icons.Check))
-	case d.Progress.CachedPages > 0:
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.loading_pages", strconv.Itoa(d.Progress.CachedPages), strconv.Itoa(d.Progress.TotalPages)), widget.ChipNeutral).WithIcon(icons.Download))
-	}
-	return widget.NewCard(data, onTap)
-}
-
 // checkInPanel asks the user to check in, or confirms the check-in. It returns nil if neither applies.
 func (v *Page) checkInPanel() fyne.CanvasObject {
 	in := v.view.CheckIn
@@ -145,17 +124,6 @@ func (v *Page) buildServiceCallAndMinutesCards() []fyne.CanvasObject {
 	}
 	return append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("noting.title"), Subtitle: i18n.T("noting.lead"), ShowChevron: true, Compact: true},
 		func() { v.OpenMinutes(v.MeetingID) }))
-}
-
-// readingProgressText describes how much of a document the user has read. It returns "" for an unread document.
-func readingProgressText(d agenda.DocumentRow) string {
-	switch {
-	case d.HasUnreadVersion():
-		return i18n.T("toread.read_old", d.LastReadPage)
-	case d.LastReadPage > 0:
-		return i18n.T("toread.read_to", d.LastReadPage)
-	}
-	return ""
 }
 
 // reportsCard returns the card that opens the meeting's generated documents, such as the minutes. Only the chair and

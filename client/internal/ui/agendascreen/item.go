@@ -73,7 +73,7 @@ func (v *itemPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("agenda.no_documents"), "", nil))
 	}
 	for _, d := range v.row.Documents {
-		objects = append(objects, documentCard(d, func() { v.OpenDocument(v.meetingID, d) }))
+		objects = append(objects, display.DocumentCard(d, func() { v.OpenDocument(v.meetingID, d) }))
 	}
 	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), foot), nil)
 }

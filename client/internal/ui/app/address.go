@@ -79,7 +79,7 @@ func (a *App) openRequestedAddress() {
 	}
 	a.routeLoaded, a.routeToRestore, a.skipAutoOpen = true, nil, true
 	if meetingID != "" {
-		a.Agenda.Open(meetingID)
+		a.openMeetingOrShelf(meetingID)
 	}
 	switch consoles := a.Shell.Options.Consoles; {
 	case console == "desk" && consoles.Secretary != nil:

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/comparescreen"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/libraryscreen"
 	"phonghop/client/internal/ui/minutesscreen"
 	"phonghop/client/internal/ui/projectorscreen"
 	"phonghop/client/internal/ui/readerscreen"
@@ -43,6 +44,7 @@ type App struct {
 	Projector         projectorscreen.Area
 	Tasks             taskscreen.Area
 	Signing           signscreen.Area
+	Library           libraryscreen.Area
 
 	device DeviceService
 	agenda AgendaService
@@ -79,9 +81,9 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.SignIn = signinscreen.Area{Shell: s, Services: services.SignIn, SettingsButton: a.Settings.SettingsButton}
 	a.Settings = settingsscreen.Area{Shell: s, Services: services.Settings}
 	a.Home = homescreen.Area{Shell: s, Services: services.Home,
-		OpenAgenda: a.Agenda.Open, OpenSearchHit: a.openSearchHit, OpenAllSearchHits: a.openAllSearchHits, OpenReadingListEntry: a.openReadingListEntry,
+		OpenAgenda: a.openMeetingOrShelf, OpenSearchHit: a.openSearchHit, OpenAllSearchHits: a.openAllSearchHits, OpenReadingListEntry: a.openReadingListEntry,
 		UserButton: a.Settings.UserButton, BuildInvitationReplyButtons: a.Agenda.BuildInvitationReplyButtons, TaskSection: a.Tasks.HomeSection,
-		OfficialSection: a.Reports.HomeSection}
+		OfficialSection: a.Reports.HomeSection, OpenLibrary: a.openLibrary, OpenNotes: a.Library.OpenNotes}
 	a.Agenda = agendascreen.Area{Shell: s, Services: services.Agenda,
 		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
 		OpenAttendance: a.Attendance.Open, OpenQuestions: a.SpeakingScreens.OpenQuestions, OpenMinutes: a.Minutes.OpenMinutes, OpenReports: a.Reports.Open,
@@ -91,11 +93,12 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, ServiceCallCard: a.Requests.ServiceCallCard, TaskSection: a.Tasks.ConclusionSection}
-	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenAgenda: a.Agenda.Open, OpenConclusion: a.Minutes.OpenConclusion}
-	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader, OpenItem: a.Agenda.OpenItem,
+	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenAgenda: a.Agenda.Open, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary}
+	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader, OpenItem: a.openItemOrFolder,
 		OpenVersionComparison: a.VersionComparison.Open, OpenSideBySide: a.VersionComparison.OpenSideBySide,
 		OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Reports.OpenOfficial, OpenHelp: a.OpenHelp,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
+	a.Library = libraryscreen.Area{Shell: s, Services: services.Library, OpenDocument: a.Reader.OpenDocument, OpenSearch: a.Reader.OpenSearch, OpenPage: a.openPage}
 	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison}
 	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}
 	a.Signing = signscreen.Area{Shell: s, Services: services.Signing, PickKeyFile: filepicker.FileDialogs{Window: s.Window}.PickKeyFile}

@@ -95,7 +95,7 @@ func (a *App) openTaskOrigin(o tasks.Origin) {
 
 // openAllSearchHits opens the agenda and then the list of all hits for a phrase in the meeting's documents.
 func (a *App) openAllSearchHits(meetingID, phrase string) {
-	a.Agenda.Open(meetingID)
+	a.openMeetingOrShelf(meetingID)
 	_ = a.reader.Search(meetingID, reader.SearchScope{}, phrase) // cannot fail: the search across meetings has accepted this phrase
 	a.Reader.OpenSearchResults(meetingID)
 }
@@ -117,9 +117,14 @@ func (a *App) openSearchHit(meetingID string, hit protocol.MeetingHit, phrase st
 		a.Reports.OpenOfficial(meetingID, meeting.OfficialRef{Type: hit.Official, Item: meeting.ItemID(hit.Item)}, hit.Page)
 		return
 	}
-	a.pendingSearchHit = &selectedSearchHit{meetingID, hit, time.Now().Add(searchHitLoadTimeout)}
 	_ = a.reader.Search(meetingID, reader.SearchScope{}, phrase) // cannot fail: the search across meetings has accepted this phrase
-	a.Agenda.Open(meetingID)
+	a.openPage(meetingID, hit)
+}
+
+// openPage opens the agenda or the shelf, and then the page or item on top of it.
+func (a *App) openPage(meetingID string, at protocol.MeetingHit) {
+	a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
+	a.openMeetingOrShelf(meetingID)
 	a.openPendingSearchHit()
 }
 
@@ -130,17 +135,16 @@ func (a *App) openPendingSearchHit() {
 	if t == nil {
 		return
 	}
-	top, onAgenda := a.Shell.TopView().(*agendascreen.Page)
 	item, doc := meeting.ItemID(t.hit.Item), meeting.DocumentID(t.hit.Document)
 	switch {
-	case !onAgenda || top.MeetingID != t.meetingID:
+	case meetingOrShelfOf(a.Shell.TopView()) != t.meetingID:
 		a.pendingSearchHit = nil
 	case doc != "" && a.reader.OpenDocument(t.meetingID, item, doc, t.hit.Version, t.hit.Page) == nil:
 		a.pendingSearchHit = nil
 		a.Reader.Open(t.meetingID)
 	case doc == "" && a.findItem(t.meetingID, item).CanReadDocuments:
 		a.pendingSearchHit = nil
-		a.Agenda.OpenItem(t.meetingID, item)
+		a.openItemOrFolder(t.meetingID, item)
 	case a.agenda.Meeting(t.meetingID).Status.ConnState != session.ConnLive:
 		t.deadline = time.Now().Add(searchHitLoadTimeout)
 	case time.Now().After(t.deadline):

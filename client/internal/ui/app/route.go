@@ -65,10 +65,9 @@ func (a *App) restoreRoute() {
 			return
 		}
 		a.isAgendaRestored = true
-		a.Agenda.Open(at.Meeting)
+		a.openMeetingOrShelf(at.Meeting)
 	}
-	v, ok := a.Shell.TopView().(*agendascreen.Page)
-	if !ok || v.MeetingID != at.Meeting || !at.ReaderOpen {
+	if meetingOrShelfOf(a.Shell.TopView()) != at.Meeting || !at.ReaderOpen {
 		a.routeToRestore = nil
 		return
 	}

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/comparescreen"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/libraryscreen"
 	"phonghop/client/internal/ui/minutesscreen"
 	"phonghop/client/internal/ui/projectorscreen"
 	"phonghop/client/internal/ui/readerscreen"
@@ -42,6 +43,7 @@ type Services struct {
 	Projector         projectorscreen.Services
 	Tasks             taskscreen.Services
 	Signing           signscreen.Services
+	Library           libraryscreen.Services
 
 	Device    DeviceService
 	Meetings  AgendaService
@@ -93,6 +95,7 @@ func ServicesFromController(c *controller.Controller) Services {
 			Ink: c.Annotations, Requests: c.Requests, LoadDocument: loadDocument},
 		VersionComparison: comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader, Ink: c.Annotations, LoadDocument: loadDocument},
 		Projector:         projectorscreen.Services{Chair: c.Chair, LoadDocument: loadDocument},
+		Library:           libraryscreen.Services{Library: c.Library, Documents: c.MeetingAdmin},
 		Signing:           signscreen.Services{Signing: c.Signing},
 		Tasks: taskscreen.Services{Agenda: c.Agenda, Admin: c.MeetingAdmin, Tasks: c.Tasks, Assign: c.Tasks,
 			Steps: c.Tasks, Export: c.Tasks, LoadDocument: loadTaskDocument},

@@ -9,7 +9,7 @@ import (
 func SearchHitLabel(h protocol.MeetingHit) string {
 	var item, place, near string
 	if h.Item != "" && h.Official == "" {
-		item = i18n.T("agenda.item", h.Number)
+		item = ItemLabel(h.Number)
 	}
 	switch h.In {
 	case protocol.HitInPage:

@@ -176,7 +176,7 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 		}
 		title := g.Title
 		if g.Item != "" {
-			title = display.JoinWithDots(i18n.T("agenda.item", g.ItemNumber), title)
+			title = display.JoinWithDots(display.ItemLabel(g.ItemNumber), title)
 		}
 		out = append(out, widget.WithPadding(0, 4, widget.Column(2, widget.NewText(title, widget.StyleStrong),
 			widget.NewText(hitCountText(g.Hits), widget.StyleSecondary))))

@@ -26,6 +26,7 @@ type Area struct {
 	OpenSearchHit               func(meetingID string, hit protocol.MeetingHit, phrase string)
 	OpenAllSearchHits           func(meetingID, phrase string)
 	OpenReadingListEntry        func(e agenda.ReadingListEntry)
+	OpenLibrary, OpenNotes      func()
 	OpenSecretaryConsole        func(meetingID string) // nil if that console is not available
 	UserButton                  func() fyne.CanvasObject
 	BuildInvitationReplyButtons func(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject

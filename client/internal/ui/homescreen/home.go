@@ -128,6 +128,9 @@ func (v *Page) Draw() fyne.CanvasObject {
 		}
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
 	}
+	objects = append(objects, widget.NewWrappingRow(theme.Gap,
+		widget.NewButton(i18n.T("library.title"), widget.ButtonOutlined, v.OpenLibrary).WithIcon(icons.BookOpen),
+		widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonOutlined, v.OpenNotes).WithIcon(icons.Pencil)))
 	objects = append(objects, v.buildPastMeetingsSection()...)
 	if len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past)+len(v.submissionsDue) == 0 {
 		objects = append(objects, v.emptyState())

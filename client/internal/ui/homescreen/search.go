@@ -20,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -162,7 +163,11 @@ func (f *meetingSearch) buildResultList() []fyne.CanvasObject {
 	v := f.resultsView
 	out := f.statusMessages()
 	for _, m := range v.Meetings {
-		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Meeting.Title,
+		icon, title := icons.Calendar, m.Meeting.Title
+		if meeting.IsShelfID(m.Meeting.ID) {
+			icon, title = icons.BookOpen, display.ShelfTitle(m.Meeting.ID != meeting.SharedShelfID)
+		}
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title,
 			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Meeting.Starts, m.Meeting.Ends), m.Meeting.Place), ShowChevron: true}, func() { f.OpenAgenda(m.Meeting.ID) }))
 		var rows []fyne.CanvasObject
 		pages, caption := 0, ""

@@ -32,7 +32,7 @@ func (r *Page) topBar() fyne.CanvasObject {
 	middle := r.tabs.buildStrip()
 	switch {
 	case r.annotator.usesCompactToolbar():
-		return bar.NewHeader(bar.CompactHeight, i18n.T("agenda.title"), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()), bar.NewItem(display.ConnectionChip(r.readerView.Status)), r.waitingForChair())
+		return bar.NewHeader(bar.CompactHeight, display.ReaderBackLabel(r.meetingID), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()), bar.NewItem(display.ConnectionChip(r.readerView.Status)), r.waitingForChair())
 	case r.annotator.usesPenBars():
 		return bar.NewHeader(bar.CompactHeight, "", r.leaveReader, nil, append(r.annotator.topBarItems(), r.waitingForChair())...).WithLeadingItems(2)
 	case middle != nil || r.barTitle() == "":
@@ -47,7 +47,7 @@ func (r *Page) topBar() fyne.CanvasObject {
 	for _, o := range r.statusChips() {
 		items = append(items, bar.NewItem(o))
 	}
-	return bar.NewHeader(bar.CompactHeight, i18n.T("agenda.title"), r.leaveReader, middle, append(items, r.waitingForChair())...)
+	return bar.NewHeader(bar.CompactHeight, display.ReaderBackLabel(r.meetingID), r.leaveReader, middle, append(items, r.waitingForChair())...)
 }
 
 // panelCoversPage reports whether an open panel replaces the page.

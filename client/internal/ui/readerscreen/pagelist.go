@@ -237,9 +237,9 @@ func (l *pageList) buildBookmarkRows() []fyne.CanvasObject {
 // bookmarkSubtitle names the item of a bookmark, and its version if that is not the newest.
 func bookmarkSubtitle(b reader.Bookmark) string {
 	if b.OnOldVersion {
-		return display.JoinWithDots(i18n.T("agenda.item", b.ItemNumber), i18n.T("reader.marked_old", b.Position.Place.Version))
+		return display.JoinWithDots(display.ItemLabel(b.ItemNumber), i18n.T("reader.marked_old", b.Position.Place.Version))
 	}
-	return i18n.T("agenda.item", b.ItemNumber)
+	return display.ItemLabel(b.ItemNumber)
 }
 
 // buildDocumentRows lists the documents of the item, if it has several.

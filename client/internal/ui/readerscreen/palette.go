@@ -274,7 +274,7 @@ func (p *annotator) buildAnnotatedPageList() []fyne.CanvasObject {
 	}
 	for _, n := range rows {
 		at := n.Position.Place
-		sub := display.JoinWithDots(i18n.T("agenda.item", n.ItemNumber), i18n.N("ink.strokes", n.StrokeCount))
+		sub := display.JoinWithDots(display.ItemLabel(n.ItemNumber), i18n.N("ink.strokes", n.StrokeCount))
 		if n.Text != "" {
 			sub = display.JoinWithDots(sub, n.Text)
 		}

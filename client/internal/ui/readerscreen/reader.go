@@ -359,7 +359,7 @@ func (r *Page) chooseInitialFitMode() {
 
 func (r *Page) emptyState() fyne.CanvasObject {
 	if ended := meetingEndedLabel(r.readerView.Phase); ended != "" {
-		agenda := widget.NewButton(i18n.T("agenda.title"), widget.ButtonFilled, r.leaveReader).WithIcon(icons.List)
+		agenda := widget.NewButton(display.ReaderBackLabel(r.meetingID), widget.ButtonFilled, r.leaveReader).WithIcon(icons.List)
 		return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
 	}
 	title, help := i18n.T("reader.no_document"), ""

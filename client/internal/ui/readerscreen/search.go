@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/docsearch"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
@@ -17,12 +18,13 @@ import (
 type searchScreen struct {
 	*Area
 	shell.BaseView
-	finder *docsearch.SearchPanel
-	scroll *widget.Scroll
+	finder    *docsearch.SearchPanel
+	scroll    *widget.Scroll
+	meetingID string
 }
 
 func newSearchScreen(a *Area, meetingID string) *searchScreen {
-	v := &searchScreen{Area: a, scroll: pane.NewScroll()}
+	v := &searchScreen{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}
 	v.finder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return "" }, func(index int, h reader.SearchHit) {
 		at := h.Position.Place
 		if h.Official.Type != "" {
@@ -60,7 +62,7 @@ func (v *searchScreen) TypedRune(r rune) {
 }
 
 func (v *searchScreen) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("agenda.title"), v.Shell.Pop, i18n.T("search.title"))
+	top := widget.NewTopBar(display.ReaderBackLabel(v.meetingID), v.Shell.Pop, i18n.T("search.title"))
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.finder.Draw()...), nil)
 }
 

@@ -27,6 +27,7 @@ type Area struct {
 	// These callbacks lead to the screens of other packages. Package app sets them.
 	OpenAgenda     func(meetingID string)
 	OpenConclusion func(meetingID string, item meeting.ItemID)
+	AddToLibrary   func(t officialdocs.Target)
 	// OpenSignDialog signs a file in a role with a key on this device. It is nil if the device cannot sign. The
 	// document's screen updates itself when the signature is recorded.
 	OpenSignDialog func(t officialdocs.Target, role official.SignerRole, title string)

@@ -204,7 +204,11 @@ func (v *officialPage) buildDetails(withReadButton bool) []fyne.CanvasObject {
 	out = append(out, v.buildOpenConclusions()...)
 	out = append(out, v.buildProgress()...)
 	out = append(out, titled("issuing.other_versions", v.buildOtherVersions())...)
-	if buttons := v.buildButtons(v.view.OtherActions, false); len(buttons) > 0 {
+	buttons := v.buildButtons(v.view.OtherActions, false)
+	if v.view.State == official.Issued {
+		buttons = append(buttons, widget.NewButton(i18n.T("library.add_official"), widget.ButtonOutlined, func() { v.AddToLibrary(v.view.Target) }).WithIcon(icons.FolderOpen))
+	}
+	if len(buttons) > 0 {
 		out = append(out, titled("common.more_actions", []fyne.CanvasObject{widget.NewWrappingRow(8, buttons...)})...)
 	}
 	return out

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/feature/library/librarytest"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/requests"
@@ -81,6 +82,7 @@ type Fake struct {
 	RequestsView          requests.View
 	AnnouncementRows      []requests.Announcement
 	Official              FakeOfficial
+	Library               librarytest.Fake
 	FakeTasks
 	FakeSigning
 }

@@ -30,6 +30,7 @@ type DocumentHandler struct {
 	Log                  *slog.Logger
 	Now                  func() time.Time
 
+	allowance       uploadAllowance
 	uploadSemaphore chan struct{} // semaphore for uploads in progress
 	exportSemaphore chan struct{} // one export at a time: exports share workers with page rendering
 	compressedTexts compressedTextCache

@@ -45,8 +45,8 @@ func (h *MeetingHandler) addPINGuessingAlerts(alerts *protocol.MaintenanceAlerts
 
 func (h *MeetingHandler) listMeetings(_ http.ResponseWriter, _ *http.Request, caller httpx.Caller) (int, any, error) {
 	out := protocol.Meetings{Meetings: h.Registry.Meetings(caller.ID()), SubmissionRequests: h.Registry.SubmissionRequests(caller.ID()), Epoch: h.Registry.Epoch().Name()}
-	out.NonMeetings = h.Registry.List(caller.ID(), meeting.ForOpinions, meeting.ForLibrary)
 	out.Bookings, out.UnitInvitations = h.Registry.Bookings(caller.ID()), h.Registry.UnansweredUnitInvitations(caller.ID())
+	out.NonMeetings = append(h.Registry.List(caller.ID(), meeting.ForOpinions), h.Registry.Shelves(caller.ID())...)
 	if h.Directory != nil {
 		out.OtherRooms = h.Directory.RemoteMeetings(caller.Person.ID)
 	}

@@ -76,6 +76,7 @@ func (h *DocumentHandler) Register(r *httpx.Router) {
 	h.uploadSemaphore, h.exportSemaphore = make(chan struct{}, h.MaxConcurrentUploads), make(chan struct{}, 1)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/search", h.search)
 	r.HandleSignedIn("GET /v1/search", h.searchAllMeetings)
+	r.HandleSignedIn("GET /v1/notes", h.listNotes)
 	r.HandleSignedIn("POST /v1/documents", h.upload)
 	r.HandleSignedIn("GET /v1/uploads/{upload}", h.serveUploadProgress)
 	r.HandleSignedIn("DELETE /v1/uploads/{upload}", h.cancelUpload)

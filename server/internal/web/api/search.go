@@ -254,7 +254,7 @@ func (h *DocumentHandler) findMeetings(ctx context.Context, person string, q tex
 
 // parseSearchQuery parses the phrase, filter and offset of a search.
 func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFilter, offset int, err error) {
-	filter.Kind = params.Get("kind")
+	filter.Kind, filter.WithShelves = params.Get("kind"), params.Get("library") == "1"
 	hasCriteria := filter.Kind != ""
 	for name, phrase := range map[string]*text.Query{"q": &q, "unit": &filter.Unit} {
 		if value := params.Get(name); value != "" {

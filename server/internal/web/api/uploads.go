@@ -14,15 +14,16 @@ import (
 // upload streams an uploaded file to storage, buffering only a few kilobytes. A slow client is not cut off while it
 // keeps sending.
 func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if !h.Registry.MayUpload(caller.ID()) {
-		return 0, nil, httpx.ErrNotAllowed
+	source, err := h.uploadBody(r, caller)
+	if err != nil {
+		return 0, nil, err
 	}
 	release, err := h.acquireUploadSlot()
 	if err != nil {
 		return 0, nil, err
 	}
 	defer release()
-	body := &idleTimeoutReader{body: r.Body, controller: http.NewResponseController(w)}
+	body := &idleTimeoutReader{body: source, controller: http.NewResponseController(w)}
 	d, err := h.receiveUpload(r, caller, body)
 	if errors.Is(err, document.ErrUploadOffsetMismatch) {
 		return 0, nil, httpx.NewError(http.StatusConflict, protocol.CodeWrongUploadOffset, "from")
@@ -85,7 +86,7 @@ func uploadKey(caller httpx.Caller, id string) string { return caller.ID() + "/"
 // serveUploadProgress reports how much of a resumable upload has arrived.
 func (h *DocumentHandler) serveUploadProgress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	id := r.PathValue("upload")
-	if !h.Registry.MayUpload(caller.ID()) {
+	if !h.mayUpload(caller) {
 		return 0, nil, httpx.ErrNotAllowed
 	}
 	if !text.ValidID(id) {
@@ -98,7 +99,7 @@ func (h *DocumentHandler) serveUploadProgress(_ http.ResponseWriter, r *http.Req
 // cancelUpload discards a partial upload.
 func (h *DocumentHandler) cancelUpload(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	id := r.PathValue("upload")
-	if !h.Registry.MayUpload(caller.ID()) {
+	if !h.mayUpload(caller) {
 		return 0, nil, httpx.ErrNotAllowed
 	}
 	if !text.ValidID(id) {

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/attendancescreen"
 	"phonghop/client/internal/ui/comparescreen"
 	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/libraryscreen"
 	"phonghop/client/internal/ui/minutesscreen"
 	"phonghop/client/internal/ui/projectorscreen"
 	"phonghop/client/internal/ui/readerscreen"
@@ -36,7 +37,7 @@ func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 	a := app.New(servicesFromFake(h.Fake), w, o)
 	h.Shell, h.OpenAgenda, h.OpenReader, h.OpenSettings = a.Shell, a.Agenda.Open, a.Reader.Open, a.Settings.Open
 	h.ScreenGroups = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Signing, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
-		&a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.VersionComparison, &a.Projector, &a.Tasks}
+		&a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.VersionComparison, &a.Projector, &a.Library, &a.Tasks}
 }
 
 func servicesFromFake(f *screentest.Fake) app.Services {
@@ -54,6 +55,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		Reader:            readerscreen.Services{Agenda: f, Search: f, Reader: f, Chair: f, Ink: f, Requests: f, LoadDocument: f.Document},
 		VersionComparison: comparescreen.Services{Agenda: f, Reader: f, Ink: f, LoadDocument: f.Document},
 		Projector:         projectorscreen.Services{Chair: f, LoadDocument: f.Document},
+		Library:           libraryscreen.Services{Library: &f.Library, Documents: &f.Library},
 		Signing:           signscreen.Services{Signing: f},
 		Tasks:             taskscreen.Services{Agenda: f, Admin: f, Tasks: f, Assign: f, Steps: f, Export: f, LoadDocument: f.TaskDocument},
 		Device:            f, Meetings: f, Documents: f,

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/library/librarytest"
 	"phonghop/client/internal/letterhead"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
@@ -26,6 +27,7 @@ import (
 // Fake stands in for all feature services. It returns fixed views, records calls and responds with Err.
 type Fake struct {
 	uitest.FakeDraftStore
+	Library          librarytest.Fake
 	MeetingList      agenda.MeetingsView
 	View             admin.MeetingEditorView
 	Roster           admin.PeopleView

@@ -29,6 +29,7 @@ type Services struct {
 	MeetingAdmin MeetingAdmin
 	Reader       Reader
 	RoomAdmin    RoomAdmin
+	Library      Library
 }
 
 // MeetingAdmin is implemented by admin.MeetingService.
@@ -112,7 +113,7 @@ func (d *Section) TotalProgressRow() fyne.CanvasObject {
 
 // Model returns the uploads, submissions and proposed names of an item. When this data changes, the caller must call Objects again.
 func (d *Section) Model(item meeting.ItemID) any {
-	return []any{d.uploads.model(item), d.submissionsOf(item), d.nameProposals(item)}
+	return []any{d.uploads.model(item), d.submissionsOf(item), d.nameProposals(item), d.services.Library.HasShelves()}
 }
 
 // BuildItemDocumentWidgets builds the submissions, documents and uploads of the selected item i, and the controls that
@@ -167,6 +168,9 @@ func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 				})
 			})
 		}).WithIcon(icons.FolderOpen))
+	}
+	if d.services.Library.HasShelves() {
+		buttons = append(buttons, widget.NewButton(i18n.T("library.attach"), widget.ButtonOutlined, func() { d.openLibraryPicker(i) }).WithIcon(icons.BookOpen))
 	}
 	if d.meeting.View.CanEdit {
 		buttons = append(buttons, widget.NewButton(i18n.T("approving.ask"), widget.ButtonOutlined, func() { d.openDocumentRequestForm(i) }).WithIcon(icons.UserCheck))

@@ -1,0 +1,97 @@
+package session
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"net/http"
+	"slices"
+	"strconv"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// A library shelf may hold far more than a device's cache. The session therefore prefetches only the folders that the
+// user keeps offline on this device, and the documents that the user read last.
+
+const (
+	offlineFoldersRecordName = "offline-folders"
+	// recentShelfDocuments is the number of recently read documents of a shelf that are prefetched.
+	recentShelfDocuments = 10
+)
+
+// KeepFolderOffline sets whether this device downloads all documents of a library folder and its subfolders.
+func (s *Session) KeepFolderOffline(shelfID string, folder meeting.ItemID, keep bool) error {
+	var folders map[string]bool
+	s.update(func(*followUpActions) {
+		folders = copyMapWithEntry(s.offlineFolders, protocol.ItemStream(shelfID, string(folder)), keep)
+		maps.DeleteFunc(folders, func(_ string, kept bool) bool { return !kept })
+		s.offlineFolders = folders
+	})
+	trySignal(s.wakePrefetchLoop)
+	trySignal(s.wakePersistLoop) // protects the documents from eviction
+	data, err := json.Marshal(folders)
+	if err != nil {
+		return err
+	}
+	return s.opt.UserCache.SaveRecord(offlineFoldersRecordName, data)
+}
+
+// prefetchLookup returns a lookup in which the shelves have only the documents to prefetch. The caller holds s.mu.
+func (s *Session) prefetchLookup() meetingLookup {
+	shelves := map[string]meeting.State{}
+	for id := range s.subscribedMeetingIDs {
+		if meeting.IsShelfID(id) {
+			shelves[id] = s.prefetchedPartOfShelf(id)
+		}
+	}
+	return func(id string) (meeting.State, bool) {
+		if shelf, ok := shelves[id]; ok {
+			return shelf, shelf.Exists()
+		}
+		return s.replica.ConfirmedMeeting(id)
+	}
+}
+
+// prefetchedPartOfShelf returns a shelf without the documents that are not prefetched. The caller holds s.mu.
+func (s *Session) prefetchedPartOfShelf(id string) meeting.State {
+	shelf, _ := s.replica.ConfirmedMeeting(id)
+	own, _ := s.replica.Notes(id)
+	contents := make(map[meeting.ItemID]meeting.Content, len(shelf.Contents))
+	type readDocument struct {
+		folder   meeting.ItemID
+		document meeting.Document
+		at       time.Time
+	}
+	var read []readDocument
+	for _, folder := range shelf.Agenda {
+		if s.offlineFolders[protocol.ItemStream(id, string(folder))] || s.offlineFolders[protocol.ItemStream(id, string(shelf.Items[folder].Parent))] {
+			contents[folder] = shelf.Contents[folder]
+			continue
+		}
+		for _, d := range shelf.Contents[folder].Documents {
+			if p, ok := own.ReadingPosition(meeting.LayerID{Item: folder, Document: d.ID}); ok {
+				read = append(read, readDocument{folder, d, p.At})
+			}
+		}
+	}
+	slices.SortStableFunc(read, func(a, b readDocument) int { return b.at.Compare(a.at) })
+	for _, r := range read[:min(len(read), recentShelfDocuments)] {
+		contents[r.folder] = meeting.Content{Documents: append(contents[r.folder].Documents, r.document)}
+	}
+	shelf.Contents = contents
+	return shelf
+}
+
+// Shelves lists the library shelves that exist and that the user may read.
+func (v View) Shelves() []protocol.MeetingSummary {
+	return slices.DeleteFunc(slices.Clone(v.NonMeetings), func(m protocol.MeetingSummary) bool { return !meeting.Purpose(m.Purpose).IsShelf() })
+}
+
+// Notes lists the user's private notes. offset is 0 for the first batch, and otherwise the Next value of the previous
+// response.
+func (s *Server) Notes(ctx context.Context, offset int) (out protocol.NoteList, err error) {
+	return out, s.callJSON(ctx, http.MethodGet, "/v1/notes?from="+strconv.Itoa(offset), nil, &out)
+}

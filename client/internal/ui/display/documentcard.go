@@ -1,0 +1,43 @@
+package display
+
+import (
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// DocumentCard builds the card of a document, including its download progress.
+func DocumentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: JoinWithDots(d.Kind, i18n.N("agenda.pages", d.PageCount), readingProgressText(d)), ShowChevron: true}
+	data.Chips = ReadingStatusChips(d, false)
+	if d.PresentedPage > 0 {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
+		data.Selected = true
+	}
+	if d.AddedAfterClose {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.afterwards"), widget.ChipNotice))
+	}
+	switch {
+	case d.Progress.IsComplete():
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.on_device"), widget.ChipNeutral).WithIcon(icons.Check))
+	case d.Progress.CachedPages > 0:
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.loading_pages", strconv.Itoa(d.Progress.CachedPages), strconv.Itoa(d.Progress.TotalPages)), widget.ChipNeutral).WithIcon(icons.Download))
+	}
+	return widget.NewCard(data, onTap)
+}
+
+// readingProgressText describes how much of a document the user has read. It returns "" for an unread document.
+func readingProgressText(d agenda.DocumentRow) string {
+	switch {
+	case d.HasUnreadVersion():
+		return i18n.T("toread.read_old", d.LastReadPage)
+	case d.LastReadPage > 0:
+		return i18n.T("toread.read_to", d.LastReadPage)
+	}
+	return ""
+}

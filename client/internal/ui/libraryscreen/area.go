@@ -1,0 +1,86 @@
+// Package libraryscreen implements the screens of the library: the shared and the private shelf (Page), their folders,
+// and the list of all the user's notes. Documents open in the ordinary reader.
+package libraryscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/library"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
+type Area struct {
+	Shell *shell.Shell
+	Services
+
+	// These callbacks lead to the screens of other packages. Package app sets them.
+	OpenDocument func(shelfID string, d agenda.DocumentRow)
+	OpenSearch   func(shelfID string)
+	OpenPage     func(meetingID string, at protocol.MeetingHit)
+}
+
+// Services holds the feature services that this package uses. No method blocks on the network.
+type Services struct {
+	Library   LibraryService
+	Documents DocumentService
+}
+
+// LibraryService is the part of library.Service that this package uses.
+type LibraryService interface {
+	Open()
+	Shelves() (shared, private library.Shelf)
+	AddFolder(shelfID string, parent meeting.ItemID, title string, audience library.Audience) (meeting.ItemID, error)
+	RenameFolder(shelfID string, folder meeting.ItemID, title string) error
+	SetFolderAudience(folder meeting.ItemID, audience library.Audience) error
+	RemoveFolder(shelfID string, folder meeting.ItemID) error
+	KeepOffline(shelfID string, folder meeting.ItemID, keep bool) error
+	AudienceChoices() (people []device.PersonRow, groups []library.PeopleGroup)
+	Exposure(from library.Source, to library.Place) library.Exposure
+	Copy(from library.Source, to library.Place) (meeting.DocumentID, error)
+	Notes(offset int, done func(library.NoteList, error))
+}
+
+// DocumentService is the part of admin.MeetingService that this package uses.
+type DocumentService interface {
+	AttachFile(meetingID string, item meeting.ItemID, f admin.File) (uploadID string)
+	ReplaceFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, f admin.File) (uploadID string)
+	CancelUpload(uploadID string)
+	RetryUpload(uploadID string)
+	RenameDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) error
+	RemoveDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID) error
+}
+
+// Open shows the folders of a shelf.
+func (a *Area) Open(shelfID string) {
+	a.Library.Open()
+	a.Shell.Push(&Page{Area: a, ShelfID: shelfID, scroll: pane.NewScroll()})
+}
+
+// OpenFolder shows the documents of a folder.
+func (a *Area) OpenFolder(shelfID string, folder meeting.ItemID) {
+	a.Shell.Push(&folderPage{Area: a, place: library.Place{MeetingID: shelfID, Item: folder}, scroll: pane.NewScroll()})
+}
+
+// shelf returns the shelf with the given ID.
+func (a *Area) shelf(id string) library.Shelf {
+	shared, private := a.Library.Shelves()
+	if id == shared.ID {
+		return shared
+	}
+	return private
+}
+
+// layout returns a screen with a back button, the status banners and a scrolling column.
+func (a *Area) layout(title string, status agenda.Status, scroll *widget.Scroll, objects ...fyne.CanvasObject) fyne.CanvasObject {
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), a.Shell.Pop, title),
+		widget.WithNotices(pane.FillScrollWithColumn(scroll, pane.ListWidth, objects...), pane.BannerStack(a.Shell.StatusBanners(status))), nil)
+}

@@ -1,0 +1,155 @@
+package libraryscreen
+
+import (
+	"slices"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/library"
+	"phonghop/client/internal/feature/library/librarytest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+const lawsFolder = "Văn bản pháp luật"
+
+func sampleFake() *screentest.Fake {
+	f := &screentest.Fake{CurrentSignInStage: device.StageSignedIn, Library: librarytest.Sample()}
+	f.MeetingsView.Loaded = true
+	return f
+}
+
+func memberFake() *screentest.Fake {
+	f := sampleFake()
+	f.Library.Shared.CanEdit, f.Library.Shared.CanUpload, f.Library.Private.Folders = false, false, nil
+	return f
+}
+
+// taps returns a setup that opens the library and taps the labels, which may be translation keys.
+func taps(labels ...string) func(*screentest.Harness) {
+	return func(s *screentest.Harness) {
+		s.Tap(i18n.T("library.title"))
+		tap(s, labels...)
+	}
+}
+
+func tap(s *screentest.Harness, labels ...string) {
+	s.T.Helper()
+	for _, label := range labels {
+		if i18n.HasTranslation(label) {
+			label = i18n.T(label)
+		}
+		if !s.TapIcon(label) {
+			s.Tap(label)
+		}
+		s.RunQueuedWork()
+	}
+}
+
+// withPickedFiles returns options whose file picker returns a file of 3 MB and one of 1 MB.
+func withPickedFiles() shell.Options {
+	o := screentest.VietnameseOptions(1)
+	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) {
+		chosen([]admin.File{{Name: "Báo cáo.pdf", Size: 3_000_000}, {Name: "Phụ lục.pdf", Size: 1_000_000}})
+	}
+	return o
+}
+
+func cases() []screentest.Case {
+	vi, small := screentest.VietnameseOptions(1), fyne.NewSize(1024, 768)
+	return []screentest.Case{
+		{"shelf", sampleFake, vi, small, taps()},
+		{"private-empty-phone", memberFake, vi, screentest.PhoneSize, taps("library.private")},
+		{"folder-phone-large", memberFake, screentest.VietnameseOptions(2), screentest.PhoneSize, taps(lawsFolder)},
+		{"folder-edit-en-dark", sampleFake, screentest.EnglishOptions(theme.Dark), small, taps(lawsFolder, "common.edit")},
+		{"audience", sampleFake, vi, small, taps("Công tác cán bộ", "common.edit", "library.edit_folder")},
+		{"quota-phone", sampleFake, withPickedFiles(), screentest.PhoneSize, taps("library.private", "Bài phát biểu", "desk.add_documents")},
+		{"copy-phone", sampleFake, vi, screentest.PhoneSize, taps(lawsFolder, "common.edit", "library.copy")},
+		{"notes", sampleFake, vi, small, func(s *screentest.Harness) { tap(s, "ink.my_notes") }},
+	}
+}
+
+func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, cases()) }
+
+func TestNothingIsClipped(t *testing.T) { screentest.AssertNotClipped(t, cases()) }
+
+func start(t *testing.T, f *screentest.Fake, labels ...string) *screentest.Harness {
+	s := screentest.New(t, f, withPickedFiles(), screentest.TabletSize)
+	tap(s, labels...)
+	return s
+}
+
+func expectActions(s *screentest.Harness, want ...string) {
+	s.T.Helper()
+	if got := s.Fake.Library.Actions; !slices.Equal(got, want) {
+		s.T.Errorf("got actions %q, want %q", got, want)
+	}
+}
+
+func TestMemberKeepsAFolderButCannotEditIt(t *testing.T) {
+	s := start(t, memberFake(), "library.title", "Công tác cán bộ", "library.keep")
+	expectActions(s, "keep staff true")
+	if s.ShowsText(i18n.T("common.edit")) || s.ShowsText(i18n.T("desk.add_documents")) {
+		t.Error("a member is offered to edit the shared shelf")
+	}
+	s.Fake.Library.Shared.Folders = nil
+	if s.Update(); !s.ShowsText(i18n.T("library.folder_gone")) {
+		t.Error("a folder stays open after it was hidden")
+	}
+}
+
+func TestAddRestrictedFolder(t *testing.T) {
+	s := start(t, sampleFake(), "library.title", "library.new_folder", "common.save")
+	expectActions(s)
+	s.Window.Canvas().Focus(s.TopView().(*titleForm).Field.Focusable())
+	s.TypeText("Mật")
+	tap(s, "library.chosen", "Lãnh đạo", "Nguyễn Văn An")
+	s.Window.Canvas().Focus(s.TopView().(*titleForm).audience.query.Focusable())
+	if s.TypeText("cong an"); s.ShowsText("Lê Thị Vân") {
+		t.Error("the search does not narrow the list")
+	}
+	tap(s, "Phạm Văn Dũng", "common.save")
+	expectActions(s, `add "Mật" to library/ {true [binh dung]}`)
+}
+
+func TestFileThatDoesNotFitIsNotUploaded(t *testing.T) {
+	s := start(t, sampleFake(), "library.title", "library.private", "Bài phát biểu", "desk.add_documents")
+	expectActions(s, "upload Phụ lục.pdf to drafts")
+	if s.TopView().(*folderPage).data.Problem == "" {
+		t.Error("no message about the quota")
+	}
+}
+
+func TestCopyToMoreReadersNeedsConfirmation(t *testing.T) {
+	f := sampleFake()
+	f.Library.Exposes = library.Exposure{Widens: true, Names: []string{"Trần Thị Bình"}}
+	s := start(t, f, "library.title", "Công tác cán bộ", "common.edit", "library.copy", lawsFolder)
+	if expectActions(s); !s.DialogShowsText(i18n.N("library.widens_names", 1, "Trần Thị Bình")) {
+		t.Fatal("the new reader is not named")
+	}
+	s.TapDialogButton(i18n.T("library.add_anyway"))
+	expectActions(s, "copy plan to laws")
+}
+
+func TestNotesAreLoadedInBatchesAndOpenTheirPage(t *testing.T) {
+	f := sampleFake()
+	first := f.Library.NotesByOffset[0]
+	first.Next = 5
+	f.Library.NotesByOffset = map[int]library.NoteList{0: first, 5: {NoteList: protocol.NoteList{Meetings: []protocol.MeetingNotes{
+		{Meeting: protocol.MeetingSummary{ID: "older", Title: "Phiên họp cũ"}, Pages: first.Meetings[1].Pages}}}}}
+	s := start(t, f, "ink.my_notes", "library.more_notes")
+	if !s.ShowsText("Phiên họp cũ") || s.ShowsText(i18n.T("library.more_notes")) {
+		t.Error("the second batch is not the last one listed")
+	}
+	tap(s, first.Meetings[0].Pages[0].Title+" · trang 12")
+	if shelf, ok := s.Views()[2].(*Page); !ok || shelf.ShelfID != meeting.SharedShelfID || s.TopViewTypeName() != "*readerscreen.Page" || !s.ShowsText(i18n.T("library.title")) {
+		t.Errorf("a note in the library opened %s", s.TopViewTypeName())
+	}
+}

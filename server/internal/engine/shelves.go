@@ -1,0 +1,36 @@
+package engine
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Shelves lists the library shelves that exist and that person may read: the shared one, then their own.
+func (reg *Registry) Shelves(person string) (out []protocol.MeetingSummary) {
+	if slices.Contains(reg.rosterActor.Projectors(), roster.PersonID(person)) {
+		return nil
+	}
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for _, id := range []string{meeting.SharedShelfID, meeting.PrivateShelfID(meeting.PersonID(person))} {
+		if s := reg.summaryByMeeting[id].body; s.isShelf() {
+			out = append(out, s.MeetingSummary)
+		}
+	}
+	return out
+}
+
+// HasPrivateShelf reports whether person has created their private shelf.
+func (reg *Registry) HasPrivateShelf(person string) bool {
+	return slices.ContainsFunc(reg.Shelves(person), func(s protocol.MeetingSummary) bool { return s.ID != meeting.SharedShelfID })
+}
+
+func (b meetingSummaryBody) isShelf() bool { return meeting.Purpose(b.Purpose).IsShelf() }
+
+// mayCreate reports whether a person may create a meeting or shelf with this purpose and ID.
+func mayCreate(who roster.Person, purpose meeting.Purpose, id string) bool {
+	return purpose.FitsID(id, who.ID) && (who.Admin || purpose == meeting.ForPrivateLibrary && who.Kind != roster.KindProjector)
+}
