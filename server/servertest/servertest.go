@@ -200,7 +200,6 @@ func (r *Room) Start() {
 	ctx, cancel := context.WithCancel(context.Background())
 	var jobs sync.WaitGroup
 	distribution.Service{Registry: r.services.Registry, Documents: r.services.Documents, Mail: mailQueue}.QueueIssued(ctx)
-	jobs.Go(func() { mailQueue.Run(ctx) })
 	jobs.Go(func() { r.services.Documents.RunRecognition(ctx, r.services.Registry.UrgentFiles) })
 	apiKeys, webhooks, err := r.services.OpenIntegrations(ctx, r.ID, r.deps.Logger)
 	if err != nil {
@@ -219,6 +218,7 @@ func (r *Room) Start() {
 	if err != nil {
 		r.t.Fatal(err)
 	}
+	jobs.Go(func() { mailQueue.Run(ctx) })
 	if r.Fingerprint, err = keypin.Parse(identity.Fingerprint()); err != nil {
 		r.t.Fatal(err)
 	}
@@ -243,6 +243,9 @@ func (r *Room) health(_ context.Context, language string) (protocol.HealthReport
 	}
 	return r.Health(language), nil
 }
+
+// StopBackgroundJobs stops the mail queue and text recognition until the next Start. The server keeps serving.
+func (r *Room) StopBackgroundJobs() { r.stopJobs() }
 
 // RestartAtFallbackAddress stops the server and restarts it at FallbackAddr.
 func (r *Room) RestartAtFallbackAddress() {

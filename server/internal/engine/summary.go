@@ -215,6 +215,12 @@ func (reg *Registry) cacheSummary(s StoredMeetingSummary) error {
 	if previous := reg.summaryByMeeting[s.MeetingID].body.Phase; previous != e.body.Phase && previous != "" && isSittingInterrupted(e.body.Phase) {
 		reg.sittingBreakCount++
 	}
+	if previous := reg.summaryByMeeting[s.MeetingID].body; previous.Phase != string(meeting.Draft) && previous.schedule() != e.body.schedule() {
+		select {
+		case reg.scheduleChanged <- struct{}{}:
+		default:
+		}
+	}
 	reg.summaryByMeeting[s.MeetingID] = e
 	return nil
 }

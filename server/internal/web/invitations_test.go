@@ -201,6 +201,9 @@ func TestCancelledMeetingNotifiesInvitees(t *testing.T) { // [C38] [H34]
 // Texts and calendar files are versioned also if no e-mail is ever sent, and across a restart.
 func TestCopiesOfInvitationsBecomeOutdated(t *testing.T) { // [H34a] [H35]
 	r := servertest.New(t)
+	r.Stop()
+	r.WithoutMail = true
+	r.Start()
 	d := setUpInvitations(t, r)
 	d.runCommand(testMeetingID, meeting.Publish{})
 	wantCalendar := func(lines ...string) {
@@ -289,8 +292,54 @@ func TestQueuedIssuedInvitationIsDroppedWhenTheScheduleChanges(t *testing.T) { /
 		f.secretary.runCommand(testMeetingID, change)
 		f.secretary.callJSON("POST", invitationsPath, protocol.SendInvitations{ID: "s1"}, nil)
 		pending, err := f.room.Services().Mail.ListPending(t.Context())
-		if err != nil || len(pending) != 1 || pending[0].ID != "s1" {
+		if err != nil || len(pending) != 1 || pending[0].MeetingID != testMeetingID {
 			t.Errorf("%s: %d mailings are queued, want only the notice; %v", change.Kind(), len(pending), err)
+		}
+	}
+}
+
+// No request follows the command. In a crash, the server stops between the command and its e-mails.
+func TestServerAnnouncesScheduleChangesByItself(t *testing.T) { // [C38] [C39] [H34]
+	for subject, change := range map[string]meeting.Command{
+		"Hủy cuộc họp": meeting.Cancel{Reason: "Bão"},
+		"Giấy mời":     meeting.Reschedule{Starts: descriptionWithStartHour(14).Starts, Reason: "Bão"},
+	} {
+		for _, crashes := range []bool{false, true} {
+			r := servertest.New(t)
+			d := setUpInvitations(t, r)
+			d.runCommand(testMeetingID, meeting.Publish{})
+			r.SMTPServer.Set(func(s *smtptest.Server) { s.RefusesConnections = true })
+			d.callJSON("POST", invitationsPath, protocol.SendInvitations{ID: "s1"}, nil)
+			d.callJSON("PUT", "/v1/people/"+servertest.Delegate+"/contact", roster.Contact{}, nil)
+			if crashes {
+				r.StopBackgroundJobs()
+			}
+			d.runCommand(testMeetingID, change)
+			if crashes {
+				r.Stop()
+				r.Start()
+			}
+			for deadline := time.Now().Add(emailWaitTimeout); ; time.Sleep(5 * time.Millisecond) {
+				pending, err := r.Services().Mail.ListPending(t.Context())
+				if len(pending) == 1 && pending[0].ID != "s1" {
+					break
+				}
+				if err != nil || time.Now().After(deadline) {
+					t.Fatalf("%s: the notices did not replace the invitations; %v", change.Kind(), err)
+				}
+			}
+			r.Stop()
+			r.Start()
+			newSignedInDevice(t, r, servertest.Secretary).callJSON("GET", invitationsPath, nil, nil)
+			pending, err := r.Services().Mail.ListPending(t.Context())
+			if err != nil || len(pending) != 1 {
+				t.Fatalf("%s: %d mailings after a restart; %v", change.Kind(), len(pending), err)
+			}
+			for _, email := range pending[0].Emails {
+				if !strings.HasPrefix(email.Subject, subject) || !strings.Contains(email.Text, "Lý do: Bão.") {
+					t.Errorf("%s: %s\n%s", change.Kind(), email.Subject, email.Text)
+				}
+			}
 		}
 	}
 }

@@ -62,6 +62,9 @@ type Config struct {
 type Service struct {
 	Config
 	wakeUpSignal chan struct{}
+	// update and updateNeeded are the arguments of UpdateBeforeSending.
+	update       func(context.Context) (ok bool)
+	updateNeeded <-chan struct{}
 
 	saveMu sync.Mutex // orders calls of SaveSettings
 
@@ -86,7 +89,15 @@ type retryState struct {
 
 // New creates a Service. Call Run to start sending.
 func New(c Config) *Service {
-	return &Service{Config: c, wakeUpSignal: make(chan struct{}, 1), retryByEmail: map[emailKey]*retryState{}}
+	return &Service{Config: c, wakeUpSignal: make(chan struct{}, 1), retryByEmail: map[emailKey]*retryState{},
+		update: func(context.Context) bool { return true }}
+}
+
+// UpdateBeforeSending makes Run call update when it starts, before each e-mail, and whenever needed receives a value.
+// update may queue and replace e-mails, so that an e-mail that has become untrue is not sent. If it returns false, Run
+// calls it again within a minute. Call UpdateBeforeSending before Run.
+func (s *Service) UpdateBeforeSending(update func(context.Context) (ok bool), needed <-chan struct{}) {
+	s.update, s.updateNeeded = update, needed
 }
 
 // Send queues a mailing. It is stored durably when Send returns.
@@ -136,17 +147,23 @@ func (s *Service) lastFailure(k emailKey) *SendFailure {
 // Run sends e-mails until ctx is done. An e-mail that is being sent at that moment gets a few more seconds to finish.
 func (s *Service) Run(ctx context.Context) {
 	for {
+		updated := s.update(ctx)
 		select {
 		case <-s.wakeUpSignal: // the round below sees that mailing
 		default:
 		}
 		next := s.sendDueEmails(ctx)
+		if !updated {
+			next = min(next, minRetryDelay)
+		}
 		timer := time.NewTimer(next)
 		select {
 		case <-ctx.Done():
 			timer.Stop()
 			return
 		case <-s.wakeUpSignal:
+			timer.Stop()
+		case <-s.updateNeeded:
 			timer.Stop()
 		case <-timer.C:
 		}
@@ -217,6 +234,7 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 			conn, err = s.connect(ctx)
 		}
 		if err == nil {
+			s.update(ctx)
 			pending, readErr := s.Store.IsPending(ctx, d.emailKey.mailingID, d.person)
 			if readErr != nil {
 				s.Log.Error("cannot read mail queue", "err", readErr)

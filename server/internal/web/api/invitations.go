@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"net/http"
 	"slices"
@@ -38,29 +39,33 @@ func (h *ReportHandler) loadInvitationWithDeliveries(r *http.Request, caller htt
 	if !state.People[caller.Person.ID].HasRole(meeting.Secretary) {
 		return inv, httpx.ErrNotAllowed
 	}
-	if inv, err = h.loadInvitationHistory(r, state); err != nil {
+	return h.loadEditedInvitation(r.Context(), id, state)
+}
+
+// loadEditedInvitation is like loadInvitationHistory, and adds the passages that were edited by hand.
+func (h *ReportHandler) loadEditedInvitation(ctx context.Context, id string, state meeting.State) (inv invitationWithDeliveries, err error) {
+	if inv, err = h.loadInvitationHistory(ctx, id, state); err != nil {
 		return inv, err
 	}
-	inv.Edits, err = h.loadEditedInvitationTexts(r, state)
+	inv.Edits, err = h.loadEditedInvitationTexts(ctx, id, state)
 	inv.Revision = inv.Revision.WithEdits(inv.Edits)
 	return inv, err
 }
 
 // loadInvitationHistory loads the emails and copies of a meeting's invitation, and derives its current revision. It
 // checks no permissions.
-func (h *ReportHandler) loadInvitationHistory(r *http.Request, state meeting.State) (inv invitationWithDeliveries, err error) {
-	id := r.PathValue("meeting")
+func (h *ReportHandler) loadInvitationHistory(ctx context.Context, id string, state meeting.State) (inv invitationWithDeliveries, err error) {
 	inv.Invitation = invite.Invitation{Data: h.toMeetingReportData(record.BuildPlannedMeeting(state)), State: state, Meeting: id, At: h.Now()}
-	if inv.emails, err = h.Mail.Deliveries(r.Context(), id); err != nil {
+	if inv.emails, err = h.Mail.Deliveries(ctx, id); err != nil {
 		return inv, err
 	}
-	if inv.contacts, err = h.Mail.Store.Contacts(r.Context()); err != nil {
+	if inv.contacts, err = h.Mail.Store.Contacts(ctx); err != nil {
 		return inv, err
 	}
 	if inv.people, inv.Previous, err = invite.RecipientStatuses(state, inv.contacts, inv.emails); err != nil {
 		return inv, err
 	}
-	stored, found, err := h.KV.Open(r.Context(), invitationCopiesKeyPrefix+id)
+	stored, found, err := h.KV.Open(ctx, invitationCopiesKeyPrefix+id)
 	if found {
 		err = json.Unmarshal(stored.Data, &inv.copies)
 	}
@@ -113,7 +118,7 @@ func (h *ReportHandler) recordIssuedInvitation(r *http.Request, caller httpx.Cal
 	}
 	h.copiesMu.Lock()
 	defer h.copiesMu.Unlock()
-	inv, err := h.loadInvitationHistory(r, state)
+	inv, err := h.loadInvitationHistory(r.Context(), r.PathValue("meeting"), state)
 	if err != nil {
 		return err
 	}
@@ -123,6 +128,11 @@ func (h *ReportHandler) recordIssuedInvitation(r *http.Request, caller httpx.Cal
 // listInvitations reports which participants were invited by email. For each participant who was not invited, it gives
 // the reason.
 func (h *ReportHandler) listInvitations(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	h.schedules.announceChanges(r.Context()) // the desk asks right after a change, possibly before the mail queue woke up
+	return h.invitationStatus(r, caller)
+}
+
+func (h *ReportHandler) invitationStatus(r *http.Request, caller httpx.Caller) (int, any, error) {
 	inv, err := h.loadInvitationWithDeliveries(r, caller)
 	if err != nil {
 		return 0, nil, err
@@ -191,7 +201,7 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 			return 0, nil, err
 		}
 	}
-	return h.listInvitations(w, r, caller)
+	return h.invitationStatus(r, caller)
 }
 
 // recipients returns the people who should get an invitation email. These are the people whose IDs are in selected. If
@@ -242,7 +252,7 @@ func (h *ReportHandler) serveMeetingCalendar(w http.ResponseWriter, r *http.Requ
 func (h *ReportHandler) buildAndRecordCalendarFile(r *http.Request, caller httpx.Caller, state meeting.State) ([]byte, error) {
 	h.copiesMu.Lock()
 	defer h.copiesMu.Unlock()
-	inv, err := h.loadInvitationHistory(r, state)
+	inv, err := h.loadInvitationHistory(r.Context(), r.PathValue("meeting"), state)
 	if err != nil {
 		return nil, err
 	}

@@ -104,7 +104,7 @@ func (h *ReportHandler) serveInvitationToInvitee(w http.ResponseWriter, r *http.
 	if err != nil {
 		return err
 	}
-	edits, err := h.loadEditedInvitationTexts(r, state)
+	edits, err := h.loadEditedInvitationTexts(r.Context(), r.PathValue("meeting"), state)
 	if err != nil {
 		return err
 	}

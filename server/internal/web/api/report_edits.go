@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -49,8 +50,8 @@ func editsStorageKey(meetingID, kind string, item meeting.ItemID) string {
 	return kvstore.EditedPassageKeyPrefix + meetingID + "/" + kind + "/" + string(item)
 }
 
-func (h *ReportHandler) loadEdits(r *http.Request, kind string, item meeting.ItemID) (passageEdits, error) {
-	f, ok, err := h.KV.Open(r.Context(), editsStorageKey(r.PathValue("meeting"), kind, item))
+func (h *ReportHandler) loadEdits(ctx context.Context, meetingID, kind string, item meeting.ItemID) (passageEdits, error) {
+	f, ok, err := h.KV.Open(ctx, editsStorageKey(meetingID, kind, item))
 	if err != nil || !ok {
 		return passageEdits{}, err
 	}
@@ -194,19 +195,21 @@ func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, calle
 // splitEditsByVisibility splits a document's manual edits into the edits that the caller may see and the edits that are
 // hidden from the caller. The visible edits are keyed by the current IDs of their passages.
 func (h *ReportHandler) splitEditsByVisibility(r *http.Request, doc requestedReport) (visible, hidden passageEdits, err error) {
-	edits, err := h.loadEdits(r, doc.kind, doc.item)
-	if err != nil {
-		return nil, nil, err
-	}
+	edits, err := h.loadEdits(r.Context(), r.PathValue("meeting"), doc.kind, doc.item)
+	visible, hidden = doc.splitEdits(edits)
+	return visible, hidden, err
+}
+
+func (d requestedReport) splitEdits(edits passageEdits) (visible, hidden passageEdits) {
 	visible, hidden = passageEdits{}, passageEdits{}
 	for id, edit := range edits {
-		if doc.isPassageVisible(id) {
+		if d.isPassageVisible(id) {
 			visible[id] = edit
 		} else {
 			hidden[id] = edit
 		}
 	}
-	return visible.moveToCurrentPassages(doc.Passages()), hidden, nil
+	return visible.moveToCurrentPassages(d.Passages()), hidden
 }
 
 // isPassageVisible reports whether this document may show the edit of the passage with the given ID. Text about a
@@ -280,12 +283,13 @@ func (e passageEdits) withoutOutdatedEdits(passages []decree30.Passage) passageE
 // loadEditedInvitationTexts returns the manual edits for the invitation that is attached to emails. It omits an edit
 // if the passage's generated text has changed since the edit. Otherwise the attachment could state a different time or
 // place than the email.
-func (h *ReportHandler) loadEditedInvitationTexts(r *http.Request, state meeting.State) (map[string]string, error) {
+func (h *ReportHandler) loadEditedInvitationTexts(ctx context.Context, meetingID string, state meeting.State) (map[string]string, error) {
 	invitation, err := h.toMeetingReportData(record.BuildPlannedMeeting(state)).Invitation()
 	if err != nil {
 		return nil, err
 	}
 	doc := requestedReport{Document: invitation, meetingState: state, kind: protocol.ReportInvitation}
-	edits, _, err := h.splitEditsByVisibility(r, doc)
+	edits, err := h.loadEdits(ctx, meetingID, doc.kind, doc.item)
+	edits, _ = doc.splitEdits(edits)
 	return edits.withoutOutdatedEdits(invitation.Passages()).textByPassageID(), err
 }

@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"io"
 	"net/http"
@@ -41,8 +42,9 @@ type ReportHandler struct {
 	Now                     func() time.Time
 
 	renderSemaphore chan struct{} // one large document is rendered at a time
-	editMu          sync.Mutex    // held while a generated document is edited
-	copiesMu        sync.Mutex    // held while a copy of an invitation is recorded
+	schedules       *scheduleAnnouncer
+	editMu          sync.Mutex // held while a generated document is edited
+	copiesMu        sync.Mutex // held while a copy of an invitation is recorded
 }
 
 // reportKinds lists the generated documents of a meeting, with their file names.
@@ -114,11 +116,15 @@ func (h *ReportHandler) buildReport(r *http.Request, caller httpx.Caller, kind s
 
 // acquireRenderSlot waits until no other large document is being generated. Call release when finished.
 func (h *ReportHandler) acquireRenderSlot(r *http.Request) (release func(), err error) {
+	return h.waitForRenderSlot(r.Context())
+}
+
+func (h *ReportHandler) waitForRenderSlot(ctx context.Context) (release func(), err error) {
 	select {
 	case h.renderSemaphore <- struct{}{}:
 		return func() { <-h.renderSemaphore }, nil
-	case <-r.Context().Done():
-		return nil, r.Context().Err()
+	case <-ctx.Done():
+		return nil, ctx.Err()
 	}
 }
 

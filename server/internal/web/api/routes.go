@@ -107,6 +107,8 @@ func (h *DocumentHandler) Register(r *httpx.Router) {
 // Register initializes h and adds the routes for generated documents.
 func (h *ReportHandler) Register(r *httpx.Router) {
 	h.renderSemaphore = make(chan struct{}, 1)
+	h.schedules = &scheduleAnnouncer{handler: h}
+	h.Mail.UpdateBeforeSending(h.schedules.announceChanges, h.Registry.ScheduleChanged())
 	r.HandleSignedIn("POST /v1/slips", h.servePINHandouts)
 	r.HandleSignedIn("GET /v1/meetings/{meeting}/invitations", h.listInvitations)
 	r.HandleSignedIn("POST /v1/meetings/{meeting}/invitations", h.sendInvitations)

@@ -1,0 +1,41 @@
+package engine
+
+import (
+	"time"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// Schedule is a meeting's time and venue, and whether it is cancelled. Its only use is comparison with ==.
+type Schedule struct {
+	starts, ends int64 // Unix seconds
+	place        string
+	cancelled    bool
+}
+
+func (b meetingSummaryBody) schedule() Schedule {
+	return Schedule{b.Starts.Unix(), b.Ends.Unix(), b.Place, b.Cancelled != ""}
+}
+
+// recentChangePeriod limits Schedules, so that its caller need not load years of meetings after each restart.
+const recentChangePeriod = 30 * 24 * time.Hour
+
+// Schedules returns, by meeting ID, the schedules of the meetings that are cancelled or await a sitting. It omits
+// meetings that have not changed for 30 days.
+func (reg *Registry) Schedules() map[string]Schedule {
+	now := reg.Now()
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	out := map[string]Schedule{}
+	for id, s := range reg.summaryByMeeting {
+		awaitsSitting := s.body.Phase == string(meeting.Published) || s.body.Phase == string(meeting.Adjourned)
+		if s.body.isMeeting() && (awaitsSitting || s.body.Cancelled != "") && now.Sub(s.ChangedAt) < recentChangePeriod {
+			out[id] = s.body.schedule()
+		}
+	}
+	return out
+}
+
+// ScheduleChanged returns a channel that receives a value after the schedule of a meeting has changed. Several changes
+// may result in one value. There must be only one receiver.
+func (reg *Registry) ScheduleChanged() <-chan struct{} { return reg.scheduleChanged }
