@@ -347,3 +347,40 @@ func TestHelloFitsIntoAMessage(t *testing.T) { // [L1]
 		t.Errorf("%d streams are asked for", streams)
 	}
 }
+
+func TestLargestMeetingLeavesStreamsForTheItemOnScreen(t *testing.T) { // [S7]
+	c := newClient(t, "member")
+	s := newRunningMeetingState()
+	s.People["member"] = meeting.Participant{Person: "member", Name: "Thư ký", Roles: []meeting.Role{meeting.Secretary}}
+	for i := 2; i <= meeting.MaxItems; i++ {
+		id := meeting.ItemID(fmt.Sprint("i", i))
+		s.Agenda, s.Items[id] = append(s.Agenda, id), meeting.AgendaItem{ID: id, State: meeting.Waiting}
+	}
+	subscribed := map[string]bool{}
+	var record func(e replica.Effects)
+	record = func(e replica.Effects) {
+		for _, m := range e.MessagesToSend {
+			for _, p := range m.StreamPositions {
+				if delete(subscribed, p.Stream); m.Type == protocol.TypeSubscribe {
+					subscribed[p.Stream] = true
+					defer func() { record(c.receive(snapshotMessage(p.Stream, "e", 1, struct{}{}))) }()
+				}
+			}
+		}
+	}
+	c.OpenMeeting("m1")
+	c.receiveWelcome()
+	record(c.receive(snapshotMessage("meeting/m1", "e", 5, s)))
+	for _, id := range s.Agenda[meeting.MaxItems-40:] {
+		record(c.PreferItem("m1", id))
+		for _, item := range []string{"i1", string(id)} {
+			notes := protocol.StreamName{Meeting: "m1", Item: item, Secretariat: true}.String()
+			if !subscribed[protocol.ScriptStream("m1", item)] || !subscribed[notes] || len(subscribed) > protocol.MaxStreams-10 {
+				t.Fatalf("with %s on screen, %s lacks a stream, or %d streams are too many", id, item, len(subscribed))
+			}
+		}
+	}
+	if e := c.OpenLayer("m1", meeting.LayerID{Item: "i1", Document: "d1"}); len(e.MessagesToSend) != 1 {
+		t.Error("no stream is left for annotations")
+	}
+}

@@ -192,6 +192,7 @@ type meetingSubscription struct {
 	items             map[meeting.ItemID]*subscription
 	layers            map[meeting.LayerID]*layerSubscription
 	restrictedStreams map[protocol.StreamName]*subscription // see isRestrictedStream
+	preferredItems    []meeting.ItemID                      // see PreferItem; oldest first
 	locallyAddedItems map[meeting.ItemID]bool               // items that start empty, even before their streams arrive
 	notes             notesSubscription
 	confirmedState    meeting.State

@@ -17,7 +17,8 @@ func isRestrictedStream(name protocol.StreamName) bool {
 }
 
 // restrictedStreamsToSubscribe returns the secretariat streams (the secretaries' private data) and inbox streams that
-// the user may read. The stream of the agenda item in progress comes before the streams of the other items.
+// the user may read. The stream of the agenda item in progress comes before the streams of the other items. In a very
+// large meeting, the list is cut to leave reservedStreams free.
 func (r *Replica) restrictedStreamsToSubscribe(sub *meetingSubscription) []protocol.StreamName {
 	s := sub.confirmedState
 	var out []protocol.StreamName
@@ -30,17 +31,75 @@ func (r *Replica) restrictedStreamsToSubscribe(sub *meetingSubscription) []proto
 	if s.MaySeeAbsences(r.options.Person) {
 		out = append(out, protocol.StreamName{Meeting: sub.id, Absence: true})
 	}
-	for _, id := range r.itemsToSubscribe(sub) {
-		if s.MaySeeSecretariatStream(r.options.Person, id) {
-			out = append(out, protocol.StreamName{Meeting: sub.id, Item: string(id), Secretariat: true})
+	items := r.itemsToSubscribe(sub)
+	limit := len(out) + max(protocol.MaxStreams-reservedStreams-len(items), 0)
+	first, others := sub.splitItemsByPriority(items)
+	for _, group := range [][]meeting.ItemID{first, others} {
+		for _, id := range group {
+			if s.MaySeeSecretariatStream(r.options.Person, id) {
+				out = append(out, protocol.StreamName{Meeting: sub.id, Item: string(id), Secretariat: true})
+			}
+		}
+		for _, id := range group {
+			if s.MaySeeScript(r.options.Person, id) {
+				out = append(out, protocol.StreamName{Meeting: sub.id, Item: string(id), Script: true})
+			}
 		}
 	}
-	for _, id := range r.itemsToSubscribe(sub) {
-		if s.MaySeeScript(r.options.Person, id) {
-			out = append(out, protocol.StreamName{Meeting: sub.id, Item: string(id), Script: true})
+	return out[:min(len(out), limit)]
+}
+
+const (
+	// reservedStreams is the part of protocol.MaxStreams that the restricted streams of a meeting's items leave to
+	// annotations, notes, tasks and other meetings.
+	reservedStreams = 48
+	// maxPreferredItems limits the items that PreferItem remembers, and the postponed items that get priority.
+	maxPreferredItems = 32
+)
+
+// splitItemsByPriority separates the running item, the preferred items and the first postponed items, which the next
+// meeting copies, from the others. It changes nothing if the restricted streams of all items fit.
+func (sub *meetingSubscription) splitItemsByPriority(items []meeting.ItemID) (first, others []meeting.ItemID) {
+	if fitsWithRestrictedStreams(len(items)) {
+		return nil, items
+	}
+	s, postponed := sub.confirmedState, 0
+	for _, id := range items {
+		isPostponed := s.Items[id].State == meeting.Postponed
+		if isPostponed {
+			postponed++
+		}
+		if id == s.Current || slices.Contains(sub.preferredItems, id) || isPostponed && postponed <= maxPreferredItems {
+			first = append(first, id)
+		} else {
+			others = append(others, id)
 		}
 	}
-	return out
+	return first, others
+}
+
+// fitsWithRestrictedStreams reports whether a connection can hold each item's own, secretariat and script stream.
+func fitsWithRestrictedStreams(itemCount int) bool {
+	return 3*itemCount <= protocol.MaxStreams-reservedStreams
+}
+
+// NeedsPreferItem reports whether PreferItem would have an effect.
+func (r *Replica) NeedsPreferItem(meetingID string, item meeting.ItemID) bool {
+	sub, ok := r.meetings[meetingID]
+	return ok && item != "" && !fitsWithRestrictedStreams(len(sub.confirmedState.Agenda)) && !slices.Contains(sub.preferredItems, item)
+}
+
+// PreferItem subscribes to the secretariat and script streams of an item that is on screen, in a meeting that has too
+// many items to subscribe to all of them. The streams of another item are dropped if necessary.
+func (r *Replica) PreferItem(meetingID string, item meeting.ItemID) (e Effects) {
+	if !r.NeedsPreferItem(meetingID, item) {
+		return e
+	}
+	sub := r.meetings[meetingID]
+	sub.preferredItems = append(sub.preferredItems[max(len(sub.preferredItems)+1-maxPreferredItems, 0):], item)
+	r.reconcileRestrictedStreams(sub, &e)
+	r.recomputePrediction(sub, &e)
+	return e
 }
 
 func (sub *meetingSubscription) restrictedStream(name protocol.StreamName) *subscription {

@@ -72,3 +72,10 @@ func (d *Device) Go(f func()) {
 		d.wg.Go(f)
 	}
 }
+
+// PreferItem calls session.Session.PreferItem if the user is signed in.
+func PreferItem(d Host, meetingID string, item meeting.ItemID) {
+	if login := d.CurrentLogin(); login != nil && login.Session != nil {
+		login.Session.PreferItem(meetingID, item)
+	}
+}

@@ -85,6 +85,17 @@ func (s *Session) SubscribeLayer(meetingID string, layerID meeting.LayerID) {
 	})
 }
 
+// PreferItem loads the secretaries' data and the chair's script of an item that is on screen, also in a meeting that is
+// too large to load them for all items. It is cheap to repeat.
+func (s *Session) PreferItem(meetingID string, item meeting.ItemID) {
+	s.mu.Lock()
+	needed := s.replica.NeedsPreferItem(meetingID, item)
+	s.mu.Unlock()
+	if needed {
+		s.update(func(e *followUpActions) { e.add(s.replica.PreferItem(meetingID, item)) })
+	}
+}
+
 // SubmitInk is like Submit for an annotation command. The command applies to the document's shared annotation layer or,
 // if private is set, to the user's private notes.
 func (s *Session) SubmitInk(meetingID string, layerID meeting.LayerID, private bool, c meeting.Command) error {

@@ -81,6 +81,7 @@ func New(d device.Host) *Service {
 
 // NotesView returns up to limit notes of an item, or of the whole meeting if itemID is "".
 func (svc *Service) NotesView(meetingID string, itemID meeting.ItemID, limit int) View {
+	device.PreferItem(svc.device, meetingID, itemID)
 	svc.mu.Lock()
 	draft := svc.draftsByMeeting[meetingID]
 	svc.mu.Unlock()
