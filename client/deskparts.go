@@ -23,6 +23,6 @@ func newItemPanel(ctrl *controller.Controller, votes *votescreen.ChairPanel) edi
 // emblemPageOpener returns the function that opens the page for the office's emblem.
 func emblemPageOpener(ctrl *controller.Controller, on fyne.Window) func(*pane.Host) {
 	return func(host *pane.Host) {
-		emblem.Open(host, ctrl.RoomAdmin, filepicker.FileDialogs{Window: on, Extensions: admin.EmblemExtensions}.Pick)
+		emblem.Open(host, ctrl.RoomAdmin, filepicker.FileDialogs{Window: on, Extensions: admin.EmblemExtensions, OneFile: true}.Pick)
 	}
 }

@@ -44,8 +44,7 @@ func (c *scenario) openMeeting() (err error) {
 		c.tapUntilGone(w, c.label("chair.open_meeting")),
 		c.tapUntilGone(w, c.label("attendance.open_anyway")),
 		c.tapUntilGone(w, c.label("chair.start_item", "1")),
-		c.waitForText(w, c.label("chair.screen_shows")),
-		func() error { return w.ScrollDownAt(c.ctx, c.label("chair.screen_shows")) },
+		c.waitForText(w, c.label("presenter.take")),
 		c.tapUntilGone(w, c.label("presenter.take")), // the item starts with its reporter
 	)
 }

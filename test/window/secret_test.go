@@ -185,9 +185,9 @@ func (s *secretVote) restartServerAndWaitForBallots() error {
 		s.waitForText(s.secondDelegate, s.label("vote.counted")),
 		s.waitForText(s.chair, s.label("vote.counted")),
 		func() error { s.maybeSaveScreenshots("counted"); return nil },
-		s.tap(s.delegate, s.label("vote.to_document")),
-		s.tap(s.secondDelegate, s.label("vote.to_document")),
-		s.tap(s.chair, s.label("vote.to_document")),
+		s.tap(s.delegate, s.label("vote.dismiss")),
+		s.tap(s.secondDelegate, s.label("vote.dismiss")),
+		s.tap(s.chair, s.label("vote.dismiss")),
 	)
 }
 

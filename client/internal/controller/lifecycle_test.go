@@ -70,6 +70,7 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 	_, err := desk.AddItem(m.id, admin.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemReport}, "")
 	d.mustSucceed(err)
 	for _, c := range []meeting.Command{
+		meeting.SetScript{Item: m.item, Text: "Mời Sở trình bày"},
 		meeting.SetItemState{Item: m.item, To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"},
 		meeting.ArrangeSeats{Shape: seating.UShape, Seats: 9}, meeting.AssignSeat{Person: servertest.Delegate, Seat: 7},
 	} {
@@ -78,6 +79,7 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 	assign := task.Assign{Ref: task.Ref{Task: "t-1"}, Description: "Rà soát", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: m.id, Item: m.item}}
 	d.waitFor("the commands", func() bool { return desk.MeetingEditorView(m.id).Status.PendingCommands == 0 })
 	d.mustSucceed(d.Device.SubmitTask(assign))
+	d.waitFor("the old script", func() bool { script, _ := d.Chair.Script(m.id, m.item); return script != "" })
 	d.waitFor("the task", func() bool { row, ok := d.Tasks.Task("t-1"); return ok && !row.HasUnsentCommand })
 	preview, _ := desk.PreviewCopy(m.id)
 	if want := []admin.UnfinishedItem{{ID: m.item, Title: "Báo cáo kinh tế - xã hội", DocumentCount: 1}}; !slices.Equal(preview.Unfinished, want) || !preview.HasSeatPlan {
@@ -93,4 +95,5 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 	if len(items) != 2 || items[0].Title != task.TaskReviewItemTitle || items[1].Title != "Báo cáo kinh tế - xã hội" || seats.Seats != 9 || seats.Occupant(7) != servertest.Delegate {
 		t.Errorf("items = %+v, seats = %+v", items, seats)
 	}
+	d.waitFor("the script", func() bool { script, _ := d.Chair.Script(id, items[1].ID); return script == "Mời Sở trình bày" })
 }

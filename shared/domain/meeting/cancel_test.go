@@ -117,6 +117,46 @@ func TestRescheduleMovesAwaitedSubmissions(t *testing.T) { // [C39]
 	}
 }
 
+func TestRescheduleMovesDeadlinesOfAdvanceVotes(t *testing.T) { // [C39]
+	day := func(n int) time.Time { return meetingStartTime.AddDate(0, 0, n) }
+	w := newPublishedMeeting(t)
+	w.mustDo(t, secretary, meeting.Reschedule{Starts: day(10), Reason: "Bão"})
+	plan := w.state.Contents["alpha"].Votes[0].Plan
+	plan.InAdvance, plan.Seconds, plan.AutoClose = true, 0, false
+	for id, until := range map[meeting.VoteID]time.Time{"prepared": day(8), "open": day(8), "afterwards": day(12)} {
+		plan.Until = until
+		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan})
+	}
+	w.mustDo(t, secretary, meeting.OpenVote{Item: "alpha", Vote: "open"})
+	for _, step := range []struct{ start, prepared, open int }{{11, 9, 9}, {5, 3, 9}, {1, 3, 9}} {
+		w.mustDo(t, secretary, meeting.Reschedule{Starts: day(step.start), Reason: "Bão"})
+		vote := func(id meeting.VoteID) meeting.Voting { v, _ := w.state.Contents["alpha"].FindVote(id); return v }
+		prepared, open, afterwards := vote("prepared").Plan.Until, vote("open").Deadline, vote("afterwards").Plan.Until
+		if !prepared.Equal(day(step.prepared)) || !open.Equal(day(step.open)) || !afterwards.Equal(day(12)) {
+			t.Errorf("%+v: deadlines are %v, %v and %v", step, prepared, open, afterwards)
+		}
+	}
+}
+
+func TestOlderClientKeepsWholeMeetingGuest(t *testing.T) { // [C40]
+	w := newPublishedMeeting(t)
+	plain := meeting.Participant{Person: guest, Name: "Khách", Position: "Giám đốc"}
+	for _, c := range []struct {
+		command meeting.SetParticipant
+		stays   bool
+	}{
+		{meeting.SetParticipant{Participant: plain}, true},
+		{meeting.SetParticipant{Participant: plain, AsDelegate: true}, false},
+		{meeting.SetParticipant{Participant: plain.WithRole(meeting.Secretary)}, false},
+	} {
+		w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: guest, Name: "Khách", WholeMeetingGuest: true}})
+		w.mustDo(t, secretary, c.command)
+		if got := w.state.People[guest]; got.WholeMeetingGuest != c.stays || got.Position != plain.Position {
+			t.Errorf("%+v: participant = %+v", c.command, got)
+		}
+	}
+}
+
 func TestWholeMeetingGuest(t *testing.T) { // [C40]
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: guest, Name: "Khách", WholeMeetingGuest: true}})

@@ -43,6 +43,9 @@ type (
 	// roster. In a closed meeting it can only fill a Vacancy.
 	SetParticipant struct {
 		Participant Participant `json:"participant"`
+		// AsDelegate turns a guest of the whole meeting into a delegate. Without it, such a guest who is given no role
+		// stays a guest, because older clients omit Participant.WholeMeetingGuest.
+		AsDelegate bool `json:"as_delegate,omitempty"`
 	}
 	// RemoveParticipant removes a participant from the meeting.
 	RemoveParticipant struct {

@@ -220,7 +220,7 @@ func (d *decision) decidePreparationCommand(c Command) error {
 	case Cancel:
 		return d.cancelMeeting(c)
 	case SetParticipant:
-		return d.setParticipant(c.Participant)
+		return d.setParticipant(c)
 	case RemoveParticipant:
 		return d.removeParticipant(c.Person)
 	case InviteUnit:
@@ -242,7 +242,9 @@ func (d *decision) decidePreparationCommand(c Command) error {
 	}
 }
 
-func (d *decision) setParticipant(p Participant) error {
+func (d *decision) setParticipant(c SetParticipant) error {
+	p := c.Participant
+	p.WholeMeetingGuest = p.WholeMeetingGuest || !c.AsDelegate && d.state.People[p.Person].WholeMeetingGuest
 	p, err := p.normalize()
 	if err != nil {
 		return err

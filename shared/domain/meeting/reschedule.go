@@ -69,6 +69,7 @@ func (d *decision) describe(desc Description, reason string) error {
 	}
 	d.releaseStandIns()
 	d.moveSubmissionDeadlines(desc.Starts)
+	d.moveAdvanceVoteDeadlines(desc.Starts)
 	return nil
 }
 
@@ -117,6 +118,36 @@ func (d *decision) moveSubmissionDeadlines(newStart time.Time) {
 			due = today
 		}
 		d.emitToSecretariatStream(id, SubmissionRequested{request.From, due.Format(time.DateOnly)})
+	}
+}
+
+// moveAdvanceVoteDeadlines moves the deadline of each advance vote that was to end before the meeting, by as many days
+// as the meeting moved. A deadline never moves into the past, and that of an open vote never moves earlier, because
+// the voters rely on it.
+func (d *decision) moveAdvanceVoteDeadlines(newStart time.Time) {
+	oldStart := d.state.Starts
+	if oldStart.IsZero() {
+		oldStart = d.state.Rescheduled.Starts
+	}
+	if oldStart.IsZero() || newStart.IsZero() {
+		return
+	}
+	shift := dateInVietnam(newStart).Sub(dateInVietnam(oldStart))
+	canMove := func(deadline time.Time) bool {
+		moved := deadline.Add(shift)
+		return shift != 0 && !deadline.IsZero() && !deadline.After(oldStart) && moved.After(d.now) && isPlausibleTime(moved)
+	}
+	for _, id := range d.state.Agenda {
+		for _, v := range d.state.Contents[id].Votes {
+			switch {
+			case !v.Plan.InAdvance:
+			case v.State == Prepared && canMove(v.Plan.Until):
+				v.Plan.Until = v.Plan.Until.Add(shift)
+				d.emit(id, VotePrepared{Vote: v.ID, Plan: v.Plan})
+			case v.State == AcceptingBallots && shift > 0 && canMove(v.Deadline) && v.Deadline.After(d.now) && v.Deadline.Add(shift).Sub(d.now) <= MaxVoteDuration:
+				d.emit(id, VoteExtended{v.ID, v.Deadline.Add(shift)})
+			}
+		}
 	}
 }
 

@@ -107,7 +107,18 @@ func (p Poll) DescribeRequiredVotes(roll VoterRoll) Phrase {
 	if base == 0 {
 		return phrase("vote.needs.share", p.inFavourLabelInSentence(), r.Need.Phrase(r.Base))
 	}
-	return phrase("vote.needs.count", r.Need.MinimumCountOutOf(base), base, r.Base.unitPhrase(), p.inFavourLabelInSentence(), r.Need.Phrase(r.Base))
+	return phrase("vote.needs.count", minimumOutOf(r.Need.MinimumCountOutOf(base), base), r.Base.unitPhrase(), p.inFavourLabelInSentence(), r.Need.Phrase(r.Base))
+}
+
+// maxFractionDenominator is the largest total for which a count such as "3/4" reads as a fraction.
+const maxFractionDenominator = 10
+
+// minimumOutOf returns a required number of people: "10/19", but "3 of 4", because rules also require fractions.
+func minimumOutOf(needed, total int) Phrase {
+	if total <= maxFractionDenominator {
+		return phrase("vote.out_of_few", needed, total)
+	}
+	return phrase("vote.out_of", needed, total)
 }
 
 // VerdictHeadline returns the verdict in one or two words.
@@ -166,7 +177,7 @@ func (r Result) approvalSentence(p Poll) Phrase {
 	case r.Verdict == Passed:
 		return phrase("vote.result.passed", r.For, r.Base, r.Rule.Base.unitPhrase(), p.inFavourLabelInSentence(), share)
 	}
-	return phrase("vote.result.failed", r.For, r.Base, r.Rule.Base.unitPhrase(), p.inFavourLabelInSentence(), r.Needed, share)
+	return phrase("vote.result.failed", r.For, r.Base, r.Rule.Base.unitPhrase(), p.inFavourLabelInSentence(), minimumOutOf(r.Needed, r.Base), share)
 }
 
 func (r Result) electionSentence(p Poll) Phrase {

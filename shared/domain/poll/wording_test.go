@@ -36,8 +36,8 @@ func TestApprovalWording(t *testing.T) {
 		want    string
 	}{
 		{majority, poll.Passed, poll.Majority, "passed[7 19 unit.members within.agree " + share + "]"},
-		{majority, poll.Failed, poll.TooFewVotes, "failed[7 19 unit.members within.agree 10 " + share + "]"},
-		{majority, poll.Failed, poll.Tied, "failed[7 19 unit.members within.agree 10 " + share + "]"},
+		{majority, poll.Failed, poll.TooFewVotes, "failed[7 19 unit.members within.agree out_of[10 19] " + share + "]"},
+		{majority, poll.Failed, poll.Tied, "failed[7 19 unit.members within.agree out_of[10 19] " + share + "]"},
 		{majority, poll.Undecided, poll.Tied, "equal[7 5]"},
 		{majority, poll.Passed, poll.ChairmanVotedFor, "chairman_for_confirmed[7 5]"},
 		{majority, poll.Failed, poll.ChairmanVotedAgainst, "chairman_against_confirmed[7 5]"},
@@ -106,13 +106,15 @@ func TestRequirementWording(t *testing.T) {
 		{poll.Approve, poll.Rule{}, "nothing"},
 		{poll.Approve, poll.Rule{Plurality: true}, "most"},
 		{poll.ChooseOne, of(poll.OfMembers), "elect[share.more_half[base.members]]"},
-		{poll.Approve, of(poll.OfMembers), "count[10 19 unit.members Yes share.more_half[base.members]]"},
-		{poll.Approve, of(poll.OfPresent), "count[8 15 unit.present Yes share.more_half[base.present]]"},
+		{poll.Approve, of(poll.OfMembers), "count[out_of[10 19] unit.members Yes share.more_half[base.members]]"},
+		{poll.Approve, of(poll.OfPresent), "count[out_of[8 15] unit.present Yes share.more_half[base.present]]"},
 		{poll.Approve, of(poll.OfBallotsCast), "share[Yes share.more_half[base.cast]]"},
 	} {
 		p := poll.Poll{Method: c.method, Rule: c.rule, Options: []poll.Option{{Label: "No", Side: poll.Against}, {Label: "Yes", Side: poll.For}}}
 		wantPhrase(t, p.DescribeRequiredVotes(newVoterRoll(19, 4)), "needs."+c.want)
 	}
+	small := poll.Poll{Method: poll.Approve, Rule: of(poll.OfMembers), Options: []poll.Option{{Label: "Yes", Side: poll.For}}}
+	wantPhrase(t, small.DescribeRequiredVotes(newVoterRoll(4, 0)), "needs.count[out_of_few[3 4] unit.members Yes share.more_half[base.members]]")
 }
 
 func TestRuleSourceWording(t *testing.T) {

@@ -34,12 +34,14 @@ type UnfinishedItem struct {
 
 // CopyOptions selects what CopyMeeting copies besides the participants and the seating plan.
 type CopyOptions struct {
-	// Unfinished lists the unfinished items to copy. They always keep their documents.
+	// Unfinished lists the unfinished items to copy. They always keep their documents and the chair's script.
 	Unfinished []meeting.ItemID
 	// OtherItems copies the remaining items, and OtherDocuments also their documents.
 	OtherItems, OtherDocuments bool
 	// ReviewTasks adds the item of AddTaskReviewItem in the background, if there are tasks to review.
 	ReviewTasks bool
+	// ItemsOnly omits the seating plan, and the participants who are not a reporter or in the audience of a copied item.
+	ItemsOnly bool
 }
 
 func isUnfinished(s meeting.State, id meeting.ItemID) bool {
@@ -100,7 +102,7 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, options C
 		chosen := slices.Contains(options.Unfinished, item) || options.OtherItems && !isUnfinished(s, item)
 		return !chosen || !readable || isNeverCopied(s, item)
 	})
-	included, err := svc.copyParticipants(id, v, s, items)
+	included, err := svc.copyParticipants(id, v, s, items, options.ItemsOnly)
 	if err != nil {
 		return id, err
 	}
@@ -115,16 +117,21 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, options C
 	if options.ReviewTasks {
 		svc.addTaskReviewIfNeeded(id, f.Kind)
 	}
+	if options.ItemsOnly {
+		return id, nil
+	}
 	return id, svc.copySeats(id, s.Seating, included)
 }
 
 // copyParticipants returns the set of the new meeting's participants. items are the items that will be copied.
-func (svc *MeetingService) copyParticipants(meetingID string, v session.View, s meeting.State, items []meeting.ItemID) (map[meeting.PersonID]bool, error) {
+func (svc *MeetingService) copyParticipants(meetingID string, v session.View, s meeting.State, items []meeting.ItemID, itemsOnly bool) (map[meeting.PersonID]bool, error) {
 	included := map[meeting.PersonID]bool{v.Me.ID: true}
 	for _, p := range agenda.ParticipantsByPrecedence(s) {
 		invited := func(item meeting.ItemID) bool { return slices.Contains(s.Items[item].Audience, p.Person) }
 		isGuestOfOmittedItems := p.HasRole(meeting.Guest) && slices.ContainsFunc(s.Agenda, invited) && !slices.ContainsFunc(items, invited)
-		if _, known := v.Roster.People[p.Person]; !known || p.StandInFor != "" || isGuestOfOmittedItems {
+		takesPart := func(item meeting.ItemID) bool { return invited(item) || s.ItemDetails(item).Reporter == p.Person }
+		isUnneeded := itemsOnly && !slices.ContainsFunc(items, takesPart)
+		if _, known := v.Roster.People[p.Person]; !known || p.StandInFor != "" || isGuestOfOmittedItems || isUnneeded {
 			continue
 		}
 		if p.Person == v.Me.ID && !p.HasRole(meeting.Secretary) {
@@ -176,6 +183,9 @@ func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original,
 	item := meeting.ItemID(uuid.NewString())
 	err := svc.device.Submit(meetingID, "", meeting.AddItem{ID: item, Parent: parent, Type: i.Kind, Details: details, Minutes: i.Minutes,
 		Restricted: i.Restricted, Audience: audience, Wider: i.Wider})
+	if script := s.Scripts[original]; err == nil && script != "" && isUnfinished(s, original) {
+		err = svc.device.Submit(meetingID, item, meeting.SetScript{Item: item, Text: script})
+	}
 	if err != nil || !withDocuments {
 		return item, err
 	}

@@ -2,6 +2,7 @@ package admin
 
 import (
 	"context"
+	"time"
 
 	"github.com/google/uuid"
 
@@ -10,28 +11,21 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// CancelMeeting calls off a published meeting and e-mails the invitees. It needs a connection. done is called once, on
-// any goroutine.
+// CancelMeeting calls off a published meeting; the server then e-mails the invitees. It needs a connection. done is
+// called once, on any goroutine.
 func (svc *MeetingService) CancelMeeting(meetingID, reason string, done func(error)) {
-	svc.sendCommandAndEmails(meetingID, meeting.Cancel{Reason: reason}, done)
+	svc.sendCommandNow(meetingID, meeting.Cancel{Reason: reason}, done)
 }
 
-// RescheduleMeeting moves a published meeting to the form's time and place, and e-mails the invitees. It needs a
-// connection. done is called once, on any goroutine.
+// RescheduleMeeting moves a published meeting to the form's time and place; the server then e-mails the invitees. It
+// needs a connection. done is called once, on any goroutine.
 func (svc *MeetingService) RescheduleMeeting(meetingID string, f MeetingForm, reason string, done func(error)) {
-	svc.sendCommandAndEmails(meetingID, meeting.Reschedule{Place: f.Place, Starts: f.Starts, Ends: f.Ends, Reason: reason}, done)
+	svc.sendCommandNow(meetingID, meeting.Reschedule{Place: f.Place, Starts: f.Starts, Ends: f.Ends, Reason: reason}, done)
 }
 
-func (svc *MeetingService) sendCommandAndEmails(meetingID string, c meeting.Command, done func(error)) {
+func (svc *MeetingService) sendCommandNow(meetingID string, c meeting.Command, done func(error)) {
 	id := uuid.NewString()
-	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		err := s.SendCommand(ctx, meetingID, id, c)
-		if err == nil {
-			// This fails if the room has no mail server. In any case, the invitation status lists who was not notified.
-			_, _ = s.SendInvitations(ctx, meetingID, protocol.SendInvitations{ID: id})
-		}
-		done(err)
-	}, done)
+	svc.device.RunRequest(func(ctx context.Context, s *session.Server) { done(s.SendCommand(ctx, meetingID, id, c)) }, done)
 }
 
 func (out *MeetingEditorView) addScheduleActionsAndConflicts(v session.View, s meeting.State) {
@@ -39,6 +33,33 @@ func (out *MeetingEditorView) addScheduleActionsAndConflicts(v session.View, s m
 	if out.CanDiscard || out.CanReschedule {
 		out.Conflicts = scheduleConflicts(v, out.ID, s, out.Form)
 	}
+	if out.CanReschedule {
+		out.LateAdvanceVotes = lateAdvanceVotes(s)
+	}
+}
+
+// LateAdvanceVote is an advance vote whose deadline is after the start of the meeting, because the meeting was moved.
+type LateAdvanceVote struct {
+	ItemNumber string
+	Deadline   time.Time
+}
+
+func lateAdvanceVotes(s meeting.State) (out []LateAdvanceVote) {
+	if s.Starts.IsZero() || s.Rescheduled.At.IsZero() {
+		return nil
+	}
+	for _, id := range s.Agenda {
+		for _, v := range s.Contents[id].Votes {
+			deadline := v.Deadline
+			if v.State == meeting.Prepared {
+				deadline = v.Plan.Until
+			}
+			if v.Plan.InAdvance && (v.State == meeting.Prepared || v.State == meeting.AcceptingBallots) && deadline.After(s.Starts) {
+				out = append(out, LateAdvanceVote{s.ItemNumber(id), deadline})
+			}
+		}
+	}
+	return out
 }
 
 // ScheduleConflict is another meeting that needs the same venue or a same chair at the same time.

@@ -29,7 +29,8 @@ func (s *Screen) currentItem() (agenda.ItemRow, bool) {
 func (s *Screen) currentItemModel() any {
 	item, ok := s.currentItem()
 	return []any{ok, item.Number, item.Title, item.TitleTranslationKey, item.ReporterName, item.Unit, item.Restricted, item.State, wholeMinutes(item.UsedTime), item.PlannedTime,
-		s.view.Phase, s.view.NextStep.Kind == chair.StepCloseMeeting, s.view.Exists, s.view.UnavailableErrorCode, len(s.view.Items), s.view.Starts, s.view.Place}
+		s.view.Phase, s.view.NextStep.Kind == chair.StepCloseMeeting, s.view.Exists, s.view.UnavailableErrorCode, len(s.view.Items), s.view.Starts, s.view.Place,
+		containsPerson(s.view.PresenterCandidates, s.view.Me.Person), s.view.UserPresentedInCurrentItem, s.isVoteOnProjector()}
 }
 
 // buildCurrentItem shows the number, title, reporter and elapsed time of the running item.
@@ -46,7 +47,12 @@ func (s *Screen) buildCurrentItem() fyne.CanvasObject {
 	if by := reporterText(item); by != "" {
 		objects = append(objects, widget.NewText(by, widget.StyleSecondary))
 	}
-	return widget.NewPanel(widget.Column(8, append(objects, s.buildItemElapsedTime(item)...)...)).WithColors(theme.CardBackground, theme.AccentColor)
+	objects = append(objects, s.buildItemElapsedTime(item)...)
+	// During a vote the space is needed for its progress, and the presentation panel has this button.
+	if take := s.takePresenterRoleButton(); take != nil && !s.isVoteOnProjector() {
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, take...))
+	}
+	return widget.NewPanel(widget.Column(8, objects...)).WithColors(theme.CardBackground, theme.AccentColor)
 }
 
 // buildItemElapsedTime shows the elapsed minutes in large type, with the planned minutes and a progress bar.
@@ -286,17 +292,26 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 	if !v.CurrentItemHidden {
 		buttons = append(buttons, widget.NewButton(i18n.T("chair.read"), widget.ButtonOutlined, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
 	}
-	if containsPerson(v.PresenterCandidates, v.Me.Person) {
-		take := i18n.T("presenter.take")
-		if v.UserPresentedInCurrentItem {
-			take = i18n.T("presenter.take_back")
-		}
-		buttons = append(buttons, widget.NewButton(take, widget.ButtonOutlined, func() { s.showCommandResult(s.services.Chair.AssignPresenterRole(s.meetingID, s.view.Me.Person)) }).WithIcon(icons.Presentation))
+	if s.isVoteOnProjector() {
+		buttons = append(buttons, s.takePresenterRoleButton()...)
 	}
 	if len(v.PresenterCandidates) > 0 {
 		buttons = append(buttons, widget.NewButton(i18n.T("presenter.give"), widget.ButtonOutlined, s.pickPresenter).WithIcon(icons.Users))
 	}
 	return widget.NewWrappingRow(10, buttons...)
+}
+
+// takePresenterRoleButton returns the button that makes the user the presenter, or nothing if that is not possible.
+func (s *Screen) takePresenterRoleButton() []fyne.CanvasObject {
+	if !containsPerson(s.view.PresenterCandidates, s.view.Me.Person) {
+		return nil
+	}
+	label := i18n.T("presenter.take")
+	if s.view.UserPresentedInCurrentItem {
+		label = i18n.T("presenter.take_back")
+	}
+	take := func() { s.showCommandResult(s.services.Chair.AssignPresenterRole(s.meetingID, s.view.Me.Person)) }
+	return []fyne.CanvasObject{widget.NewButton(label, widget.ButtonOutlined, take).WithIcon(icons.Presentation)}
 }
 
 func containsPerson(people []device.PersonRow, id meeting.PersonID) bool {

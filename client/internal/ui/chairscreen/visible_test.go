@@ -89,6 +89,14 @@ func TestWhateverWaitsIsVisibleWithoutScrolling(t *testing.T) {
 	}
 }
 
+func TestTakingThePresenterRoleNeedsNoScrolling(t *testing.T) {
+	for _, size := range []fyne.Size{{Width: 1024, Height: 768}, {Width: 800, Height: 1280}, {Width: 1280, Height: 800}} {
+		if _, c := showBusyConsole(t, theme.Options{Mode: theme.Light}, size); !isTextInView(c, i18n.T("presenter.take")) {
+			t.Errorf("%v: the button is not in view", size)
+		}
+	}
+}
+
 func TestTapOnTheWaitingBarShowsTheDetails(t *testing.T) {
 	for _, size := range []fyne.Size{{Width: 1024, Height: 768}, {Width: 800, Height: 1280}, {Width: 360, Height: 640}} {
 		s, c := showBusyConsole(t, theme.Options{Mode: theme.Light}, size)

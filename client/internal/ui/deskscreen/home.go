@@ -49,7 +49,7 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.CanCreate {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap,
-			widget.NewButton(i18n.T("desk.new_meeting"), widget.ButtonFilled, s.meetingForms.OpenNewMeetingForm).WithIcon(icons.Plus),
+			widget.NewButton(i18n.T("desk.new_meeting"), widget.ButtonFilled, func() { s.meetingForms.OpenNewMeetingForm(meetingsWhereUserIsSecretary(v.Past)) }).WithIcon(icons.Plus),
 			widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonOutlined, s.openCopySourceList).WithIcon(icons.Copy),
 			widget.NewButton(i18n.T("desk.roster"), widget.ButtonOutlined, s.roomAdminPages.OpenRoster).WithIcon(icons.Users),
 			widget.NewButton(i18n.T("lists.title"), widget.ButtonOutlined, s.roomAdminPages.OpenSuggestionLists).WithIcon(icons.List),
@@ -98,6 +98,6 @@ func (s *Screen) openCopySourceList() {
 		if len(rows) == 0 {
 			objects = append(objects, widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), "", nil))
 		}
-		return pane.FormLayout(i18n.T("desk.copy_from"), s.host.Back, nil, objects...)
+		return pane.WideLayout(i18n.T("desk.copy_from"), s.host.Back, nil, deskui.CardsInTwoColumns(objects...)...)
 	})
 }

@@ -27,10 +27,21 @@ func TestNextMeetingWithPostponedItemsTakesAtMostSixClicks(t *testing.T) {
 		click(b.PressButton, i18n.T("desk.create"))
 		click(b.PressButton, i18n.T("desk.publish"))
 		click(b.PressButton, i18n.T("desk.publish"))
-		b.AssertCalls("open o", "copy o as Phiên họp thường kỳ tháng 11||08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[land market] false false true}", "leave o", "open new", "publish")
+		b.AssertCalls("open o", "copy o as Phiên họp thường kỳ tháng 11||08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[land market] false false true false}", "leave o", "open new", "publish")
 		if clicks > 6 {
 			t.Errorf("%d clicks", clicks)
 		}
+	})
+}
+
+func TestBlankMeetingOffersPostponedItems(t *testing.T) {
+	homeSuite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
+		b.Fake.UnfinishedItems = desktest.SampleUnfinishedItems()
+		b.PressButton(i18n.T("desk.new_meeting"))
+		b.TextFieldAt(0).SetText("Họp đột xuất")
+		b.TapIconButton(i18n.T("next.unfinished", "Sắp xếp chợ trung tâm"))
+		b.PressButton(i18n.T("desk.create"))
+		b.AssertCalls("open o", "copy o as Họp đột xuất|||{[market] false false false true}", "leave o", "open new")
 	})
 }
 
@@ -46,7 +57,7 @@ func TestNextMeetingCopiesOnlyTickedItems(t *testing.T) {
 		b.TapIconButton(i18n.T("next.review_tasks"))
 		b.TapIconButton(i18n.N("next.other_items", 5))
 		b.PressButton(i18n.T("desk.create"))
-		b.AssertCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[land] true false false}", "open new")
+		b.AssertCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[land] true false false false}", "open new")
 	})
 }
 
@@ -144,10 +155,15 @@ func TestLifecycleScreenshots(t *testing.T) {
 		f := published()
 		f.InvitationEmails = desktest.SampleInvitations()
 		f.View.Conflicts = []admin.ScheduleConflict{{Other: desktest.SampleBooking(), ChairNames: []string{"Nguyễn Văn Minh"}}}
+		f.View.LateAdvanceVotes = []admin.LateAdvanceVote{{ItemNumber: "2", Deadline: desktest.SampleMeetingStartTime.AddDate(0, 0, 2)}}
 		return f
 	}
 	wide, phone, light := desktest.WideWindowSize, desktest.PhoneWindowSize, desktest.LightTheme
 	meetingSuite.TakeScreenshot(t, "conflict", conflicting, wide, i18n.Vietnamese, light, nil)
+	homeSuite.TakeScreenshot(t, "new-meeting-unfinished", published, wide, i18n.Vietnamese, light, func(b harness) {
+		b.Fake.UnfinishedItems = desktest.SampleUnfinishedItems()
+		tapButtonAtOnce(b, i18n.T("desk.new_meeting"))
+	})
 	meetingSuite.TakeScreenshot(t, "reschedule", published, wide, i18n.Vietnamese, light, moveIntoBookedHall)
 	meetingSuite.TakeScreenshot(t, "next-meeting", published, wide, i18n.Vietnamese, light, openNextMeetingForm)
 	meetingSuite.TakeScreenshot(t, "next-meeting-phone-en-dark", published, phone, i18n.English, desktest.DarkTheme, openNextMeetingForm)

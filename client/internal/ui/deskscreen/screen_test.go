@@ -30,7 +30,7 @@ func TestCopyMeetingFromList(t *testing.T) {
 		b.TapIconButton(i18n.N("desk.copy_documents", 4))
 		b.TextFieldAt(1).SetText("Phiên họp thường kỳ")
 		b.PressButton(i18n.T("desk.create"))
-		b.AssertCalls("open o", "copy o as Phiên họp thường kỳ tháng 11|Phiên họp thường kỳ|08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[] true true true}", "leave o", "open new")
+		b.AssertCalls("open o", "copy o as Phiên họp thường kỳ tháng 11|Phiên họp thường kỳ|08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[] true true true false}", "leave o", "open new")
 		if b.UI.topEditor == nil || b.UI.topEditor.Meeting.ID != "new" || b.Host.Stack.Depth() != 1 {
 			t.Errorf("the new meeting's editor is not open: %d pages", b.Host.Stack.Depth())
 		}
@@ -43,7 +43,7 @@ func TestCopyThisMeeting(t *testing.T) {
 	meetingSuite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
 		b.TapCard(i18n.T("desk.copy_this"))
 		b.PressButton(i18n.T("desk.create"))
-		b.AssertCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[] true false true}", "open new")
+		b.AssertCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[] true false true false}", "open new")
 		b.UI.Back()
 		if b.UI.topEditor != b.UI.rootEditor {
 			t.Error("the source editor is not active after going back")
@@ -144,7 +144,7 @@ func TestNewMeetingByKeyboard(t *testing.T) {
 		}
 		b.Canvas.Focus(b.TextFieldAt(0).Focusable())
 		b.Canvas.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-		b.AssertCalls("create Giao ban tuần 49 08:30 - 11:00 · Thứ Hai, 30/11/2026", "open new")
+		b.AssertCalls("open o", "create Giao ban tuần 49 08:30 - 11:00 · Thứ Hai, 30/11/2026", "leave o", "open new")
 		if b.UI.topEditor == nil || b.Host.Stack.Depth() != 1 {
 			t.Errorf("the new meeting's editor is not open: %d pages", b.Host.Stack.Depth())
 		}

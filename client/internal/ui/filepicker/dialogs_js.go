@@ -18,11 +18,11 @@ import (
 // blobChunkSize is the number of bytes of a file read into memory at a time.
 const blobChunkSize = 1 << 20
 
-// Pick implements Files with the browser's file dialog, which allows multiple selection.
+// Pick implements Files with the browser's file dialog.
 func (d FileDialogs) Pick(onChosen func([]admin.File)) {
 	input := js.Global().Get("document").Call("createElement", "input")
 	input.Set("type", "file")
-	input.Set("multiple", true)
+	input.Set("multiple", !d.OneFile)
 	accepted := d.Extensions
 	if accepted == nil {
 		accepted = acceptedFileTypes()

@@ -31,6 +31,9 @@ func (d FileDialogs) Pick(onChosen func([]admin.File)) {
 		return
 	}
 	request := osfile.Dialog{Kind: osfile.OpenMany, Title: i18n.T("files.choose"), Extensions: d.extensions()}
+	if d.OneFile {
+		request.Kind, request.Title = osfile.OpenOne, i18n.T("files.choose_file")
+	}
 	d.choose(request, func(paths []string) {
 		var files []admin.File
 		for _, path := range paths {

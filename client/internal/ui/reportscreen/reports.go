@@ -57,6 +57,7 @@ func (v *reportsPage) Draw() fyne.CanvasObject {
 			objects = append(objects, v.buildVacancyBanner(v.meetingID, vacancy))
 		}
 	}
+	headerLen := len(objects)
 	for _, report := range protocol.ReportKinds() {
 		objects = append(objects, v.buildReportRow(report, agenda.ItemRow{}))
 		if report != protocol.ReportMinutes {
@@ -76,7 +77,17 @@ func (v *reportsPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.own"), Subtitle: i18n.T("papers.own_what"), ShowChevron: true},
 			func() { v.Shell.Push(&templatesPage{Area: v.Area, reports: v, scroll: pane.NewScroll()}) }))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	objects = append(objects[:headerLen:headerLen], inRowsOfTwo(objects[headerLen:])...)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 2*pane.ListWidth, objects...), nil)
+}
+
+// inRowsOfTwo puts objects side by side in pairs, which are stacked again in a narrow window.
+func inRowsOfTwo(objects []fyne.CanvasObject) (rows []fyne.CanvasObject) {
+	const minWidth = 480
+	for pair := range slices.Chunk(objects, 2) {
+		rows = append(rows, widget.EqualColumnsOrStack(theme.Gap, minWidth, pair...))
+	}
+	return rows
 }
 
 // loadTemplates fetches the custom templates. If the request fails, only the default templates are offered.

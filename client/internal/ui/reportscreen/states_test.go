@@ -19,6 +19,7 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 func screenCases() []screentest.Case {
 	return append(officialCases(), []screentest.Case{
 		{"papers-vi", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openReports},
+		{"papers-laptop", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(1366, 768), openReports},
 		{"papers-en-phone", fakeClosedMeeting, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, openReports},
 		{"papers-text", fakeWithMinutesText, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openMinutesEditor},
 		{"papers-text-en-phone-200", fakeWithMinutesText, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.PhoneSize, openMinutesEditor},

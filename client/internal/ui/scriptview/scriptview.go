@@ -121,5 +121,5 @@ func (p *Panel) openEditor(meetingID string, item agenda.ItemRow, onSaved func()
 	}
 	footer := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { draft.Discard(); p.closePage() }),
 		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, save))
-	p.stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("script.title"), p.closePage, footer, itemHeading(item), field), InitialFocus: field.Focusable()})
+	p.stack.Push(pane.Page{Object: pane.WideLayout(i18n.T("script.title"), p.closePage, footer, itemHeading(item), field), InitialFocus: field.Focusable()})
 }

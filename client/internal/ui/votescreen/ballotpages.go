@@ -398,7 +398,7 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 		objects = append(objects, b.turnoutText)
 	}
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
-	back := widget.NewButton(i18n.T("vote.to_document"), widget.ButtonFilled, b.dismiss).WithHeight(widget.ButtonHeightLarge)
+	back := widget.NewButton(i18n.T("vote.dismiss"), widget.ButtonFilled, b.dismiss).WithHeight(widget.ButtonHeightLarge)
 	buttons := []fyne.CanvasObject{back}
 	if v.MayChangeBallot {
 		buttons = []fyne.CanvasObject{widget.NewButton(i18n.T("vote.change"), widget.ButtonOutlined, b.changeBallot).WithHeight(widget.ButtonHeightLarge), back}
@@ -443,7 +443,7 @@ func (b *Ballot) resultPage() *overlayPage {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("vote.check."+string(v.BallotListCheck)), "", nil))
 	case votes.BallotListUnchecked:
 	}
-	footer := widget.NewButton(i18n.T("vote.to_document"), widget.ButtonFilled, b.dismiss).WithHeight(widget.ButtonHeightLarge)
+	footer := widget.NewButton(i18n.T("vote.dismiss"), widget.ButtonFilled, b.dismiss).WithHeight(widget.ButtonHeightLarge)
 	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, footer), widePageWidth}
 }
 

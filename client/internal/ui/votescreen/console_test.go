@@ -283,7 +283,7 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 		if !showsText(canvas, i18n.T("vote.counted")) {
 			t.Error("nothing says that it was counted")
 		}
-		tapButton(t, canvas, "vote.to_document")
+		tapButton(t, canvas, "vote.dismiss")
 		if b.IsModal() {
 			t.Error("it stays in the way")
 		}

@@ -136,6 +136,8 @@ func attendanceAtOpeningText(sitting record.Sitting) string {
 	switch {
 	case q.Needed == 0:
 		return text + "."
+	case q.IsMet() && q.Members <= 10: // "tối thiểu 3/4" would read as three quarters
+		return text + fmt.Sprintf(", đủ điều kiện tiến hành phiên họp (tối thiểu %d trong %d thành viên).", q.Needed, q.Members)
 	case q.IsMet():
 		return text + fmt.Sprintf(", đủ điều kiện tiến hành phiên họp (tối thiểu %d/%d thành viên).", q.Needed, q.Members)
 	}

@@ -30,3 +30,8 @@ func CardsInTwoColumns(objects ...fyne.CanvasObject) []fyne.CanvasObject {
 	}
 	return out
 }
+
+// PanelsSideBySide puts two groups of objects into panels of equal width, which are stacked in a narrow window.
+func PanelsSideBySide(left, right []fyne.CanvasObject) fyne.CanvasObject {
+	return widget.EqualColumnsOrStack(theme.Gap, minCardWidth, widget.NewPanel(widget.Column(theme.Gap, left...)), widget.NewPanel(widget.Column(theme.Gap, right...)))
+}

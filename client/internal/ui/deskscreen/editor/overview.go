@@ -22,7 +22,8 @@ func (ed *Editor) copyMeeting() {
 	ed.options.MeetingForms.OpenCopyMeetingForm(agenda.MeetingRow{ID: ed.Meeting.ID, Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends}, true)
 }
 
-// buildSummary builds the meeting's details and the card that opens its participants.
+// buildSummary builds the meeting's details, the card that opens its participants, and what must be seen without
+// scrolling.
 func (ed *Editor) buildSummary() fyne.CanvasObject {
 	v := ed.Meeting.View
 	switch {
@@ -54,7 +55,7 @@ func (ed *Editor) buildSummary() fyne.CanvasObject {
 		edit = func() { ed.detailsForms.OpenRescheduleForm(ed.invitationPages.OpenEmails) }
 	}
 	objects = append(objects, header, ed.arrangeCards(widget.NewCard(details, edit), widget.NewCard(people, ed.participantPages.OpenParticipantList)))
-	return widget.Column(8, slices.Concat(objects, ed.invitationPages.OutdatedBanner(), ed.detailsForms.BuildScheduleSection(ed.invitationPages.OpenEmails))...)
+	return widget.Column(8, slices.Concat(objects, ed.readiness.build(), ed.invitationPages.OutdatedBanner(), ed.detailsForms.BuildScheduleSection(ed.invitationPages.OpenEmails))...)
 }
 
 // arrangeCards stacks objects. In a wide column, it puts neighbouring cards side by side in pairs.
@@ -78,8 +79,8 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 	if !v.Exists {
 		return nil
 	}
-	objects := ed.readiness.build()
-	if v.Phase != meeting.Draft && v.InvitationResponses.InviteeCount() > 0 {
+	var objects []fyne.CanvasObject
+	if v.Phase != meeting.Draft && v.CancellationReason == "" && v.InvitationResponses.InviteeCount() > 0 {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.InvitationReplySummary(v.InvitationResponses), ShowChevron: true}, ed.participantPages.OpenInvitationReplies))
 	}
 	objects = append(objects, ed.invitationPages.EmailCard()...)

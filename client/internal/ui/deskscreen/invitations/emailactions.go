@@ -1,6 +1,7 @@
 package invitations
 
 import (
+	"cmp"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -56,7 +57,7 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 	}
 	h.Push(func() (any, bool) {
 		p, ok := find()
-		return []any{p, inv.requestPending, device.ErrorCode(inv.lastErr)}, ok
+		return []any{p, inv.emailDeliveryStatus.Text, inv.requestPending, device.ErrorCode(inv.lastErr)}, ok
 	}, func() fyne.CanvasObject {
 		p, _ := find()
 		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinWithDots(p.Mail, p.Phone), widget.StyleBody),
@@ -86,7 +87,8 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		if inv.lastErr != nil {
 			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.lastErr), "", nil))
 		}
-		return pane.FormLayout(inv.title(), h.Back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, buttons...), notices...), objects...)
+		message := []fyne.CanvasObject{widget.NewText(i18n.T("letters.message"), widget.StyleStrong), widget.NewText(cmp.Or(p.Text, inv.emailDeliveryStatus.Text), widget.StyleBody)}
+		return pane.WideLayout(inv.title(), h.Back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, buttons...), notices...), deskui.PanelsSideBySide(objects, message))
 	})
 }
 

@@ -138,11 +138,7 @@ func (x *copyPreviewPanel) build() fyne.CanvasObject {
 		return box
 	}
 	for _, i := range n.Unfinished {
-		label := i18n.T("next.unfinished", i.Title)
-		if i.DocumentCount > 0 {
-			label = i18n.JoinWithDots(label, i18n.N("agenda.documents", i.DocumentCount))
-		}
-		addCheckBox(label, slices.Contains(selected.Unfinished, i.ID), func(on bool) { x.chosenItems[i.ID] = on })
+		addCheckBox(unfinishedItemLabel(i), slices.Contains(selected.Unfinished, i.ID), func(on bool) { x.chosenItems[i.ID] = on })
 	}
 	addCheckBox(i18n.T("next.review_tasks"), selected.ReviewTasks, func(on bool) { x.chosenOptions[copyReviewTasks] = on })
 	var items, documents *form.OptionGroup

@@ -5,6 +5,7 @@ package meetingform
 
 import (
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 )
@@ -52,21 +53,29 @@ func New(host *pane.Host, services Services, onCreated func(id string, lastErr e
 	return &Forms{host: host, services: services, onCreated: onCreated}
 }
 
-// OpenNewMeetingForm opens the form for a new meeting.
-func (mf *Forms) OpenNewMeetingForm() {
+// OpenNewMeetingForm opens the form for a new meeting. earlier lists the user's past meetings, latest first; the form
+// offers the unfinished items of one of them.
+func (mf *Forms) OpenNewMeetingForm(earlier []agenda.MeetingRow) {
 	x := newMeetingFields(mf, "new", admin.MeetingForm{})
-	x.form.OnModelChange = x.watchConflicts(mf, "", "")
+	unfinished, updateConflicts := newUnfinishedItemsPanel(mf, x, earlier), x.watchConflicts(mf, "", "")
+	x.form.OnModelChange = func() {
+		updateConflicts()
+		unfinished.refresh()
+	}
+	x.form.OnClosed = unfinished.close
 	x.form.Save = func() error {
 		m, ok := x.readFormValues()
 		if !ok {
 			return nil
 		}
-		id, err := mf.services.MeetingAdmin.CreateMeeting(m)
-		if err == nil {
-			x.form.Close()
-			mf.onCreated(id, nil)
+		id, err := unfinished.createMeeting(m)
+		if id == "" {
+			return err
 		}
-		return err
+		x.form.Close()
+		mf.onCreated(id, err)
+		return nil
 	}
-	x.form.Open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), x.objects()...)
+	x.form.Open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), x.objects(unfinished.component.Object())...)
+	unfinished.refresh()
 }

@@ -18,7 +18,7 @@ import (
 
 func TestInvalidFieldsShowErrors(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.forms.OpenNewMeetingForm()
+		b.UI.forms.OpenNewMeetingForm(nil)
 		submitInvalidMeeting(b)
 		b.AssertCalls()
 		for _, key := range []string{"desk.needed", "desk.date_bad", "desk.time_bad"} {
@@ -113,7 +113,7 @@ func visibleSuggestions(b harness) []string {
 // skips the suggestions.
 func TestSuggestionsAppearOnlyForFocusedField(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.forms.OpenNewMeetingForm()
+		b.UI.forms.OpenNewMeetingForm(nil)
 		if got := visibleSuggestions(b); got != nil {
 			t.Fatalf("suggestions while the title has the focus: %q", got)
 		}
@@ -150,7 +150,7 @@ func TestFieldsSuggestRoomLists(t *testing.T) {
 			t.Error("a room without own lists does not use the built-in entries")
 		}
 		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfMeetingKinds: {"Họp giao ban Đảng ủy"}, roster.ListOfPlaces: {}}
-		b.UI.forms.OpenNewMeetingForm()
+		b.UI.forms.OpenNewMeetingForm(nil)
 		b.TextFieldAt(1).Focusable().FocusGained()
 		b.TextFieldAt(1).SetText("họp")
 		if !b.ShowsText("Họp giao ban Đảng ủy") || b.ShowsText("Họp Ban Chỉ đạo") {

@@ -17,7 +17,7 @@ import (
 // ScheduleModel returns the data that BuildScheduleSection depends on.
 func (d *DetailsForms) ScheduleModel() any {
 	v := d.meeting.View
-	return []any{v.CancellationReason, v.Conflicts, v.CanCancel, v.CanReschedule}
+	return []any{v.CancellationReason, v.Conflicts, v.LateAdvanceVotes, v.CanCancel, v.CanReschedule}
 }
 
 // BuildScheduleSection returns why the meeting was cancelled, its conflicts, and the buttons that reschedule or cancel
@@ -29,6 +29,10 @@ func (d *DetailsForms) BuildScheduleSection(onChanged func()) (objects []fyne.Ca
 			widget.NewText(i18n.T("answer.because", v.CancellationReason), widget.StyleBody))).WithColors(theme.CardBackground, theme.NegativeColor))
 	}
 	objects = append(objects, ConflictBanners(v.Conflicts)...)
+	for _, vote := range v.LateAdvanceVotes[:min(len(v.LateAdvanceVotes), maxConflictBanners)] {
+		deadline := vote.Deadline.Local()
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("schedule.vote_late", vote.ItemNumber, i18n.FormatTimeOfDay(deadline), i18n.FormatShortDate(deadline)), "", nil))
+	}
 	var buttons []fyne.CanvasObject
 	if v.CanReschedule {
 		buttons = append(buttons, widget.NewButton(i18n.T("schedule.move"), widget.ButtonOutlined, func() { d.OpenRescheduleForm(onChanged) }).WithIcon(icons.Calendar))
@@ -100,7 +104,7 @@ func addReasonInput(f *form.Form) *form.Input {
 
 func (d *DetailsForms) openCancelForm(onCancelled func()) {
 	f := form.New(d.forms.host, "cancel", d.meeting.ID)
-	f.DismissLabel = i18n.T("common.back")
+	f.UseFullWidth, f.DismissLabel = true, i18n.T("common.back")
 	reason := addReasonInput(f)
 	f.Save = func() error {
 		d.forms.host.Confirm(widget.Confirmation{Title: i18n.T("schedule.cancel_ask"), HelpText: i18n.T("schedule.cancel_final"), YesLabel: i18n.T("schedule.cancel_submit"), NoLabel: i18n.T("common.back"), Destructive: true},

@@ -171,11 +171,11 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 			}
 		}
 		note := func(a meeting.GiveRSVP) { _ = pp.recordReplyForPerson(row, a) } // recordReplyForPerson shows the error
-		objects = append(objects, form.NewControlLabel(i18n.T("answer.note_down")), widget.NewWrappingRow(theme.Gap,
+		actions := []fyne.CanvasObject{form.NewControlLabel(i18n.T("answer.note_down")), widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T("answer.coming"), widget.ButtonOutlined, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
 			widget.NewButton(i18n.T("answer.absent"), widget.ButtonOutlined, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X),
-			widget.NewButton(i18n.T("answer.stand_in"), widget.ButtonOutlined, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).WithIcon(icons.Users)))
-		return pane.FormLayout(i18n.T("answer.list"), h.Back, pane.FooterWithNotices(nil, notices...), objects...)
+			widget.NewButton(i18n.T("answer.stand_in"), widget.ButtonOutlined, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).WithIcon(icons.Users))}
+		return pane.WideLayout(i18n.T("answer.list"), h.Back, pane.FooterWithNotices(nil, notices...), deskui.PanelsSideBySide(objects, actions))
 	})
 }
 
