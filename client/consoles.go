@@ -45,7 +45,7 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 // deskServices gives each area of the secretary's screen the services that it uses.
 func deskServices(c *controller.Controller) deskscreen.Services {
 	agenda, meetings, room := c.Agenda, c.MeetingAdmin, c.RoomAdmin
-	return deskscreen.Services{Agenda: agenda, Device: c.Device, Drafts: c.Annotations, Rules: room,
+	return deskscreen.Services{Agenda: agenda, Device: c.Device, Drafts: c.Annotations, Rules: room, Units: room,
 		MeetingForms: meetingform.Services{Device: c.Device, MeetingAdmin: meetings, RoomAdmin: room},
 		Room:         roomadmin.Services{Agenda: agenda, RoomAdmin: room},
 		Editor: editor.Services{Agenda: agenda, Chair: c.Chair, MeetingAdmin: meetings, RoomAdmin: room, Tasks: c.Tasks,

@@ -54,6 +54,7 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 		s.meetingList, s.meetingListLoaded, s.cacheSaveState.meetingListDirty, s.maintenanceAlerts = list.Meetings, true, true, list.Maintenance
 		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, list.TakeoverCandidates, list.OtherRooms
 		s.bookings, s.nonMeetings = list.Bookings, list.NonMeetings
+		s.unitInvitations = list.UnitInvitations
 		trySignal(s.wakePersistLoop)
 		for id := range s.knownMeetingIDs {
 			// Skip subscribed meetings here, because the server sends their changes through the subscription.

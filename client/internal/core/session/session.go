@@ -77,6 +77,7 @@ type Session struct {
 	meetingList            []protocol.MeetingSummary
 	nonMeetings            []protocol.MeetingSummary
 	submissionsDue         []protocol.SubmissionRequest
+	unitInvitations        int
 	takeoverCandidates     []protocol.TakeoverCandidate
 	bookings               []protocol.Booking
 	otherRoomMeetings      []protocol.OtherRoomMeeting

@@ -65,6 +65,8 @@ type View struct {
 	NonMeetings []protocol.MeetingSummary
 	// SubmissionsDue lists the agenda items for which the user must submit documents.
 	SubmissionsDue []protocol.SubmissionRequest
+	// UnitInvitations counts the invitations for which the user's units have named nobody.
+	UnitInvitations int
 	// TakeoverCandidates lists the meetings that a secretary of the room can take over.
 	TakeoverCandidates []protocol.TakeoverCandidate
 	// Bookings lists the times, venues and chairs of the room's coming meetings, if the user prepares meetings.

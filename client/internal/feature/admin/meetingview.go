@@ -17,9 +17,10 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 		return out
 	}
 	s := c.State
-	out.Form = MeetingForm{Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Starts: s.Starts, Ends: s.Ends, FormOfAddress: s.Address}
+	out.Form = MeetingForm{Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Starts: s.Starts, Ends: s.Ends, FormOfAddress: s.Address, Body: s.Body, HostUnit: s.HostUnit}
 	out.CanAttachDocuments = out.IsSecretary && !s.IsDiscarded() && !s.IsCancelled()
 	out.CanEdit = out.IsSecretary && s.Phase != meeting.Closed && !s.IsDiscarded()
+	out.InvitedUnits, out.MemberUpdates = s.InvitedUnits, memberUpdates(s, v.Roster, s.Day(c.Now))
 	out.CanDiscard = out.CanEdit && s.Phase == meeting.Draft
 	out.addScheduleActionsAndConflicts(v, s)
 	if d := s.Discarded; s.IsDiscarded() {
@@ -96,7 +97,8 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 	}
 	busy, failed := checkUploads(v.Uploads)
 	noDocuments, tinyAudience := checkItemDocumentsAndAudiences(v.Items)
-	for _, k := range []PublishProblem{busy, failed, noDocuments, tinyAudience, c.checkGuestsWithoutItems(v), checkMissingReporters(v), c.checkLateDocuments(v)} {
+	for _, k := range []PublishProblem{busy, failed, noDocuments, tinyAudience, c.checkGuestsWithoutItems(v), checkMissingReporters(v), c.checkLateDocuments(v),
+		{MessageKey: "desk.lacking_members", Count: len(v.MemberUpdates)}} {
 		if k.Count > 0 {
 			out = append(out, k)
 		}
@@ -107,7 +109,7 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 	if v.MemberCount > 0 && !slices.ContainsFunc(v.People, func(p ParticipantRow) bool { return p.Chairman }) {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_chairman"})
 	}
-	if v.MemberCount > 0 && len(c.View.Roster.VotingRules) == 0 && c.View.Me.Admin {
+	if v.MemberCount > 0 && len(c.View.Roster.RulesFor(c.State.Body)) == 0 && c.View.Me.Admin {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_rules"})
 	}
 	if !c.hasDelegates() {
@@ -178,7 +180,7 @@ func (c meetingContext) hasDelegates() bool {
 }
 
 func (f MeetingForm) description() meeting.Description {
-	return meeting.Description{Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends, Address: f.FormOfAddress}
+	return meeting.Description{Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends, Address: f.FormOfAddress, Body: f.Body, HostUnit: f.HostUnit}
 }
 
 func (f ItemForm) details() meeting.ItemDetails {

@@ -6,6 +6,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 )
 
 // PublishProblem is a problem found before a meeting is published.
@@ -34,6 +35,9 @@ type MeetingEditorView struct {
 	NonParticipants []device.PersonRow // on the roster, not in the meeting
 	PublishProblems []PublishProblem
 	Uploads         []Upload
+	InvitedUnits    map[org.UnitID]meeting.UnitInvitation
+	// MemberUpdates lists the participants to set so that the members are those of the meeting's body on its day.
+	MemberUpdates []meeting.Participant
 	// CanPublish means that the meeting is a draft and no check blocks it.
 	CanPublish bool
 	// CanEdit means that the user is a secretary of the meeting and it is neither closed nor deleted.
@@ -81,6 +85,8 @@ type MeetingForm struct {
 	Starts        time.Time
 	Ends          time.Time
 	FormOfAddress meeting.FormOfAddress
+	Body          org.BodyID
+	HostUnit      org.UnitID
 }
 
 // ItemForm holds the editable fields of an agenda item.

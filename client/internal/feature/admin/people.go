@@ -23,12 +23,14 @@ type PeopleView struct {
 	// SuggestionLists holds the suggestion lists that the room has customised.
 	SuggestionLists map[roster.ListName][]string
 	CanEdit         bool
+	// Locked is the set of locked accounts.
+	Locked map[meeting.PersonID]bool
 }
 
 // People returns the view model of the roster.
 func (svc *RoomService) People() PeopleView {
 	v := svc.device.SessionView()
-	out := PeopleView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, SuggestionLists: v.Roster.AutocompleteLists, CanEdit: v.Me.Admin}
+	out := PeopleView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, SuggestionLists: v.Roster.AutocompleteLists, CanEdit: v.Me.Admin, Locked: v.Roster.Locked}
 	for _, p := range v.Roster.SortedPeople() {
 		out.People = append(out.People, device.NewPersonRow(p))
 	}
@@ -39,13 +41,16 @@ func (svc *RoomService) People() PeopleView {
 // generating one if it is empty. done is called once, on any goroutine. If done is nil, a failure is posted as a
 // notice.
 func (svc *RoomService) AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) (id meeting.PersonID) {
-	if p.ID == "" {
-		p.ID = meeting.PersonID(uuid.NewString())
+	return svc.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: pin, Contact: contact}, done)
+}
+
+// CreatePerson is like AddPerson, and can also give the person positions in units.
+func (svc *RoomService) CreatePerson(request protocol.CreatePersonRequest, done func(error)) meeting.PersonID {
+	if request.Person.ID == "" {
+		request.Person.ID = meeting.PersonID(uuid.NewString())
 	}
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
-		return s.AddPerson(ctx, protocol.CreatePersonRequest{Person: p, PIN: pin, Contact: contact})
-	})
-	return p.ID
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return explainOrgError(s.AddPerson(ctx, request)) })
+	return request.Person.ID
 }
 
 // FindPeople searches for people in all rooms of the installation. It fails with protocol.CodeNotFound on a single-room

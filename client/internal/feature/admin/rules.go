@@ -83,6 +83,14 @@ func (svc *RoomService) Rules() RulesView {
 	return out
 }
 
+// MeetingRules is like Rules, but has only the custom rules that apply to a meeting's body.
+func (svc *RoomService) MeetingRules(meetingID string) RulesView {
+	v, out := svc.device.SessionView(), svc.Rules()
+	rules := v.Roster.RulesFor(v.Meetings[meetingID].Body)
+	out.CustomRules = slices.DeleteFunc(out.CustomRules, func(r RuleRow) bool { return rules[r.Rule.ID].ID == "" })
+	return out
+}
+
 // RuleRowOf returns the display row of a voting rule. It also accepts a rule that is still being edited and has not
 // been saved.
 func RuleRowOf(r roster.Rule) RuleRow {
@@ -100,7 +108,7 @@ func (svc *RoomService) SetRule(r roster.Rule, done func(error)) {
 
 // RemoveRule deletes a rule. Existing votes are not affected.
 func (svc *RoomService) RemoveRule(id roster.RuleID, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.RemoveRule(ctx, id) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return explainOrgError(s.RemoveRule(ctx, id)) })
 }
 
 // SetDaysOff stores the official list of days off for a year.

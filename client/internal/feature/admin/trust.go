@@ -24,7 +24,7 @@ func (svc *RoomService) SignatureTrust(done func(protocol.SignatureTrust, error)
 // entries. If the server rejects the file, the error is a *session.Error whose Detail is a protocol.TrustRejected constant.
 func (svc *RoomService) AddSignatureTrust(file File, done func(protocol.SignatureTrust, error)) {
 	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.SignatureTrust, error) {
-		data, err := readTrustFile(file)
+		data, err := readSmallFile(file, protocol.MaxTrustFileBytes, protocol.CodeTooLarge)
 		if err != nil {
 			return protocol.SignatureTrust{}, err
 		}
@@ -40,18 +40,19 @@ func (svc *RoomService) RemoveSignatureTrust(id string, done func(protocol.Signa
 	})
 }
 
-func readTrustFile(file File) ([]byte, error) {
+// readSmallFile reads a whole file. It fails with tooLargeCode if the file has more than maxBytes.
+func readSmallFile(file File, maxBytes int, tooLargeCode string) ([]byte, error) {
 	in, err := file.Open()
 	if err != nil {
 		return nil, &session.Error{Code: session.CodeFileUnreadable, Err: err}
 	}
 	defer func() { _ = in.Close() }() // read-only
-	data, err := io.ReadAll(io.LimitReader(in, protocol.MaxTrustFileBytes+1))
+	data, err := io.ReadAll(io.LimitReader(in, int64(maxBytes)+1))
 	switch {
 	case err != nil:
 		return nil, &session.Error{Code: session.CodeFileUnreadable, Err: err}
-	case len(data) > protocol.MaxTrustFileBytes:
-		return nil, device.NewError(protocol.CodeTooLarge)
+	case len(data) > maxBytes:
+		return nil, device.NewError(tooLargeCode)
 	}
 	return data, nil
 }

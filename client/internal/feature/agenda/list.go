@@ -16,6 +16,7 @@ import (
 func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	now := v.Now(deviceTime)
 	out := MeetingsView{Status: SyncStatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.MeetingListLoaded, CanCreate: v.Me.Admin, Maintenance: maintenanceAlerts(v)}
+	out.AdministersUnit, out.UnitInvitations = v.Roster.Org.AdministersAny(v.Me.ID), v.UnitInvitations
 	for _, row := range meetingRows(v, deviceTime) {
 		switch {
 		case row.PhaseKey == discardedMessageKey:
@@ -48,14 +49,14 @@ func meetingRows(v session.View, deviceTime time.Time) []MeetingRow {
 	out := make([]MeetingRow, 0, len(v.MeetingList)+len(v.OtherRoomMeetings))
 	now := v.Now(deviceTime)
 	for _, m := range v.MeetingList {
-		row, at := meetingRow(m, now), NewMeetingContext(v, m.ID, deviceTime)
+		row, at := NewMeetingRow(m, now), NewMeetingContext(v, m.ID, deviceTime)
 		row.PendingOpinions, row.Invitation = at.countPendingOpinions(), invitationForMeetingRow(v, m, deviceTime)
 		row.TakenOver = recentTakeover(v, m, now)
 		row.Unseen = v.NotesLoaded[row.ID] && at.isUpcoming() && at.lastViewedAt().IsZero()
 		out = append(out, row)
 	}
 	for _, e := range v.OtherRoomMeetings {
-		row := meetingRow(e.Meeting, now)
+		row := NewMeetingRow(e.Meeting, now)
 		row.OtherRoom, row.Invitation = e.Room, invitationFromSummary(e.Meeting)
 		if !strings.Contains(row.Place, e.Room.Name) {
 			row.Place = strings.TrimPrefix(row.Place+", "+e.Room.Name, ", ")
@@ -92,9 +93,10 @@ func meetingIDToAutoOpen(v MeetingsView) string {
 	return at[0].ID
 }
 
-func meetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
+// NewMeetingRow returns the row of a list entry.
+func NewMeetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 	row := MeetingRow{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: meeting.Phase(m.Phase),
-		PhaseKey: MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, ItemCount: m.Items,
+		PhaseKey: MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, ItemCount: m.Items, Body: m.Body, HostUnit: m.HostUnit,
 		StartsToday: sameDay(m.Starts, now), StaleSitting: IsSittingLeftOpen(m, now)}
 	if m.Discarded != "" {
 		row.PhaseKey = discardedMessageKey

@@ -6,6 +6,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
 )
 
@@ -72,6 +73,9 @@ type MeetingRow struct {
 	// OtherRoom identifies the meeting's room if that is not the current room. The Place field then includes the room's
 	// name. Pass OtherRoom to Device.SwitchRoom to enter that room.
 	OtherRoom protocol.OtherRoom
+	// Body and HostUnit may be empty.
+	Body     org.BodyID
+	HostUnit org.UnitID
 }
 
 // IsInCurrentRoom reports whether the meeting belongs to the room that the user is signed in to.
@@ -98,6 +102,9 @@ type MeetingsView struct {
 	AutoOpenID  string
 	CanCreate   bool
 	Maintenance MaintenanceAlerts
+	// AdministersUnit is true for a unit's administrator. UnitInvitations counts the invitations that they must answer.
+	AdministersUnit bool
+	UnitInvitations int
 }
 
 // ItemRow is one row of the agenda.

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
 )
 
@@ -35,11 +36,25 @@ type SeatsView struct {
 	Seats             []SeatRow
 	PeopleWithoutSeat []SeatRow // participants without a seat; their Number is 0
 	CanAssignSeats    bool
+	// Hall is the meeting's place and plan. It is set only if the user may save the plan as the seat map of that place.
+	Hall roster.SetHall
+	// HallHasSeatMap is true if the meeting's place has a saved seat map.
+	HallHasSeatMap bool
 }
 
 // Seats returns a meeting's seating plan.
 func (svc *Service) Seats(meetingID string) SeatsView {
-	return BuildSeatsView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
+	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	out := BuildSeatsView(c)
+	if _, out.HallHasSeatMap = c.View.Roster.SeatMap(c.State.Place); c.View.Me.Admin {
+		out.Hall = roster.SetHall{Place: c.State.Place, Plan: c.State.Seating}
+	}
+	return out
+}
+
+// SetHall saves or deletes the seat map of a hall. done is called once, on any goroutine.
+func (svc *Service) SetHall(hall roster.SetHall, done func(error)) {
+	svc.device.RunRequest(func(ctx context.Context, s *session.Server) { done(s.SetHall(ctx, hall)) }, done)
 }
 
 // BuildSeatsView builds the seating plan from a meeting context.

@@ -4,6 +4,7 @@ package attendancescreen
 
 import (
 	"phonghop/client/internal/ui/display"
+	"phonghop/shared/domain/roster"
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/rollcall"
@@ -36,5 +37,6 @@ type RollCallService interface {
 	Seats(meetingID string) rollcall.SeatsView
 	SeatCards(meetingID string, done func(data []byte, err error))
 	ArrangeSeats(meetingID string, layout meeting.ArrangeSeats) error
+	SetHall(hall roster.SetHall, done func(error))
 	AssignSeat(meetingID string, seat meeting.AssignSeat) error
 }

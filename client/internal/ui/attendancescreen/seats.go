@@ -11,11 +11,13 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
 )
 
@@ -119,6 +121,12 @@ func (v *seatingPage) buildLayoutChoices() []fyne.CanvasObject {
 		help = "seats.choose"
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T(help), widget.StyleBody)}
+	if v.seatsView.HallHasSeatMap {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.MapPin}, Title: i18n.T("seats.hall_use")}, func() {
+			v.isChoosingLayout, v.zoomedSeatNumber = false, 0
+			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{FromHall: true}))
+		}))
+	}
 	for _, shape := range seating.Shapes() {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T(translationKeysBySeatingShape[shape]), Subtitle: i18n.T("seats.most", i18n.FormatNumber(shape.MaxSeatCount())), Selected: shape == v.seatsView.Shape}
 		objects = append(objects, widget.NewCard(data, func() {
@@ -126,7 +134,31 @@ func (v *seatingPage) buildLayoutChoices() []fyne.CanvasObject {
 			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
 		}))
 	}
-	return append(objects, widget.NewWrappingRow(theme.Gap, v.exportQRCodesButton()...)) // the door has a QR code even without a seating plan
+	buttons := v.exportQRCodesButton() // the door has a QR code even without a seating plan
+	if v.seatsView.HallHasSeatMap {
+		buttons = append(buttons, v.hallButton("seats.hall_delete", icons.Trash2, seating.Plan{})...)
+	}
+	return append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
+}
+
+// hallButton returns the button that replaces the seat map of the meeting's place with plan, if the user may do so.
+func (v *seatingPage) hallButton(labelKey string, icon icons.Name, plan seating.Plan) []fyne.CanvasObject {
+	hall := roster.SetHall{Place: v.seatsView.Hall.Place, Plan: plan}
+	if hall.Place == "" {
+		return nil
+	}
+	ask := widget.Confirmation{Title: i18n.JoinWithDots(i18n.T(labelKey), hall.Place), HelpText: i18n.T("seats.hall_help"), YesLabel: i18n.T("common.yes"), NoLabel: i18n.T("common.cancel")}
+	return []fyne.CanvasObject{widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, func() {
+		v.Shell.Confirm(ask, func() {
+			v.RollCall.SetHall(hall, func(err error) {
+				mainthread.Do(func() {
+					if v.Shell.ShowCommandResult(err); err == nil {
+						v.Shell.ShowSuccess(i18n.T("seats.hall_done"))
+					}
+				})
+			})
+		})
+	}).WithIcon(icon)}
 }
 
 // buildLegend explains the seat symbols and shows how many people are in each attendance state. The numbers must match
@@ -230,7 +262,7 @@ func (v *seatingPage) buildSeatingPlanButtons() fyne.CanvasObject {
 	button := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
 		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, do).WithIcon(icon)
 	}
-	return widget.NewWrappingRow(theme.Gap, append(v.exportQRCodesButton(),
+	return widget.NewWrappingRow(theme.Gap, append(slices.Concat(v.exportQRCodesButton(), v.hallButton("seats.hall_save", icons.MapPin, v.seatsView.Hall.Plan)),
 		button("seats.more", icons.Plus, func() {
 			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, Seats: len(v.seatsView.Seats) + max(1, len(v.seatsView.PeopleWithoutSeat))}))
 		}),

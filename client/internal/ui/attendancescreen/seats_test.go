@@ -191,3 +191,17 @@ func TestLegendCountsSpeakerAndUnseatedAsPresent(t *testing.T) {
 		}
 	})
 }
+
+func TestSaveTheSeatMapOfTheHall(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := fakeWithSeating(seating.UShape, 19, true)()
+		f.SeatsView.Hall.Place, f.SeatsView.Hall.Plan.Seats = "Hội trường", 19
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+		areaUnderTest(s).openSeatingPlan("m")
+		f.RecordedCommands = nil
+		s.Tap(i18n.T("seats.hall_save"))
+		time.Sleep(2 * widget.DoubleTapGuardDelay)
+		s.Tap(i18n.T("common.yes"))
+		s.ExpectCommands("seat map of Hội trường 19")
+	})
+}

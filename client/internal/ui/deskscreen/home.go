@@ -52,6 +52,7 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 			widget.NewButton(i18n.T("desk.new_meeting"), widget.ButtonFilled, func() { s.meetingForms.OpenNewMeetingForm(meetingsWhereUserIsSecretary(v.Past)) }).WithIcon(icons.Plus),
 			widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonOutlined, s.openCopySourceList).WithIcon(icons.Copy),
 			widget.NewButton(i18n.T("desk.roster"), widget.ButtonOutlined, s.roomAdminPages.OpenRoster).WithIcon(icons.Users),
+			widget.NewButton(i18n.T("units.title"), widget.ButtonOutlined, func() { s.unitPages.Open(s.host.Back) }).WithIcon(icons.ListIndent),
 			widget.NewButton(i18n.T("lists.title"), widget.ButtonOutlined, s.roomAdminPages.OpenSuggestionLists).WithIcon(icons.List),
 			widget.NewButton(i18n.T("rules.title"), widget.ButtonOutlined, s.rulesPages.Open).WithIcon(icons.Vote), s.emblemButton()))
 	}

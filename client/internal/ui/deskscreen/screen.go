@@ -6,6 +6,7 @@
 //   - meetinglist: the table and the calendar of meetings.
 //   - meetingform: creating and copying a meeting, and editing its details.
 //   - roomadmin, rules and signinlog: the room's roster and lists, its voting rules and days off, and its sign-in log.
+//   - units: the units with their people and calendars, and the standing bodies.
 //   - serverstatus: a separate screen with the server's health and the room's devices.
 //
 // Each package declares the methods that it needs from the feature services. Their done callbacks are called later, on
@@ -15,11 +16,13 @@ package deskscreen
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/editor"
 	"phonghop/client/internal/ui/deskscreen/meetingform"
 	"phonghop/client/internal/ui/deskscreen/roomadmin"
 	"phonghop/client/internal/ui/deskscreen/rules"
+	"phonghop/client/internal/ui/deskscreen/units"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/shared/domain/meeting"
@@ -35,6 +38,7 @@ type Services struct {
 	MeetingForms meetingform.Services
 	Room         roomadmin.Services
 	Rules        rules.Service
+	Units        units.Service
 }
 
 // AgendaService is implemented by agenda.Service.
@@ -71,6 +75,7 @@ type Screen struct {
 	meetingForms   *meetingform.Forms
 	roomAdminPages *roomadmin.Pages
 	rulesPages     *rules.Pages
+	unitPages      *units.Pages
 	// The bottom page of the page stack is either the meeting list (home) or a meeting editor (rootEditor). Only one of
 	// these two fields is set.
 	home       *homePage
@@ -90,6 +95,8 @@ func New(services Services, meetingID string, files filepicker.FileChooser, call
 		s.openEditor(id)
 		s.topEditor.Meeting.ShowCommandResult(lastErr)
 	})
+	s.unitPages = units.New(s.host, services.Units, units.Links{AddPeople: s.roomAdminPages.AddPeople, OpenEditor: s.openEditor,
+		PickWorkbook: func(onChosen func([]admin.File)) { s.filePicker.PickFiles(false, onChosen) }})
 	if meetingID == "" {
 		s.home = newHomePage(s)
 		s.host.Stack = pane.NewStack(s.home.object())
@@ -102,6 +109,9 @@ func New(services Services, meetingID string, files filepicker.FileChooser, call
 		callbacks.Votes.Attach(s.host.Stack)
 	}
 	s.Refresh()
+	if v := services.Agenda.Meetings(); meetingID == "" && v.AdministersUnit && (!v.CanCreate || v.UnitInvitations > 0) {
+		s.unitPages.Open(map[bool]func(){true: s.host.Back, false: s.leave}[v.CanCreate])
+	}
 	return s
 }
 

@@ -17,7 +17,7 @@ var homeSuite, meetingSuite = newSuite(""), newSuite("m")
 
 func newSuite(meetingID string) desktest.Suite[*Screen] {
 	return func(f *desktest.Fake) (*Screen, *pane.Host) {
-		s := New(Services{Agenda: f, Device: f, Drafts: f, Rules: f,
+		s := New(Services{Agenda: f, Device: f, Drafts: f, Rules: f, Units: f,
 			MeetingForms: meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f},
 			Room:         roomadmin.Services{Agenda: f, RoomAdmin: f},
 			Editor: editor.Services{Agenda: f, Chair: f, MeetingAdmin: f, RoomAdmin: f, Tasks: f,

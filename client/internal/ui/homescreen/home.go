@@ -104,6 +104,9 @@ func (v *Page) Draw() fyne.CanvasObject {
 		objects = append(objects, v.buildRunningMeetingPanel(m))
 	}
 	objects = slices.Concat(objects, v.officialSection.Draw(), v.taskSection.Draw())
+	if n := v.meetingsView.UnitInvitations; n > 0 && v.OpenSecretaryConsole != nil {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.N("units.unanswered", n), i18n.T("units.name_attendees"), func() { v.OpenSecretaryConsole("") }))
+	}
 	objects = append(objects, v.submissionPanels(v.submissionsDue)...)
 	today, later := []agenda.MeetingRow{}, []agenda.MeetingRow{}
 	for _, m := range v.meetingsView.Upcoming {
@@ -127,6 +130,8 @@ func (v *Page) Draw() fyne.CanvasObject {
 			}))
 		}
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
+	} else if v.meetingsView.AdministersUnit && v.OpenSecretaryConsole != nil {
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("units.title"), widget.ButtonOutlined, func() { v.OpenSecretaryConsole("") }).WithIcon(icons.Users)))
 	}
 	objects = append(objects, widget.NewWrappingRow(theme.Gap,
 		widget.NewButton(i18n.T("library.title"), widget.ButtonOutlined, v.OpenLibrary).WithIcon(icons.BookOpen),

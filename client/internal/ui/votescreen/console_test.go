@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -45,7 +46,7 @@ func chairWindow(t testing.TB, c *ChairPanel, size fyne.Size) fyne.Window {
 func showSecretaryPanel(t *testing.T, actions *fakeVotePanelActions, opt theme.Options, size fyne.Size) (*SecretaryPanel, fyne.Canvas) {
 	t.Helper()
 	uitest.App(opt)
-	d := NewSecretaryPanel(actions, NewChairPanel(actions, actions, "", nil), actions.Rules)
+	d := NewSecretaryPanel(actions, NewChairPanel(actions, actions, "", nil), func(string) admin.RulesView { return actions.Rules() })
 	t.Cleanup(d.Close)
 	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(12, d.Object()))))
 	d.Attach(stack)

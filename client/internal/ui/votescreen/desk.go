@@ -42,9 +42,11 @@ type SecretaryPanel struct {
 }
 
 // NewSecretaryPanel creates the panel. It takes ownership of chair and sets its meeting ID. rules returns the
-// committee's voting rules.
-func NewSecretaryPanel(actions SecretaryActions, chair *ChairPanel, rules func() admin.RulesView) *SecretaryPanel {
-	return &SecretaryPanel{actions: actions, chairPanel: chair, committeeRules: rules, component: pane.NewComponent()}
+// voting rules of a meeting's body.
+func NewSecretaryPanel(actions SecretaryActions, chair *ChairPanel, rules func(meetingID string) admin.RulesView) *SecretaryPanel {
+	d := &SecretaryPanel{actions: actions, chairPanel: chair, component: pane.NewComponent()}
+	d.committeeRules = func() admin.RulesView { return rules(d.meetingID) }
+	return d
 }
 
 // Attach sets the stack on which the panel opens its pages.

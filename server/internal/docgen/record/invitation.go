@@ -1,6 +1,13 @@
 package record
 
-import "phonghop/shared/domain/meeting"
+import (
+	"cmp"
+	"slices"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/text"
+)
 
 // Invitation describes the meeting as it is planned. For a closed meeting, it describes the plan as it was when the
 // first sitting opened or, if the meeting was rescheduled, the first sitting at the new time.
@@ -10,8 +17,16 @@ type Invitation struct {
 	Chair Person
 	// Invitees are the other people who are expected to reply, in order of precedence.
 	Invitees []Person
+	// Units are the invited units, sorted by name.
+	Units []InvitedUnit
 	// Agenda omits postponed and withdrawn items.
 	Agenda []PlannedItem
+}
+
+// InvitedUnit is a unit that is invited to name who attends.
+type InvitedUnit struct {
+	ID org.UnitID
+	meeting.UnitInvitation
 }
 
 // PlannedItem is an agenda item in an invitation. A restricted item has no title and no unit.
@@ -39,6 +54,12 @@ func invitationOf(s, latest meeting.State) Invitation {
 			out.Invitees = append(out.Invitees, p)
 		}
 	}
+	for id, u := range s.InvitedUnits {
+		out.Units = append(out.Units, InvitedUnit{id, u})
+	}
+	slices.SortFunc(out.Units, func(a, b InvitedUnit) int {
+		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.ID, b.ID))
+	})
 	numbers := s.ItemNumbers()
 	for _, id := range s.Agenda {
 		item := s.Items[id]

@@ -218,8 +218,15 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 		Head: decree30.Head{Issuer: issuerLines(who), Number: s.documentNumber("GM"), PlaceAndDate: s.placeAndDate(time.Time{})},
 		Kind: "GIẤY MỜI", Subject: []string{"Dự " + lowerFirst(plan.Title)}, Right: s.officeSignature(), Recipients: []string{"Như thành phần", "Lưu: VT"}}
 	var invitees, agenda []decree30.Block
-	for n, p := range plan.Invitees {
-		invitees = append(invitees, paragraphPart("person "+string(p.Person), "- "+withPosition(s.capitalizedNameWithHonorific(p), unitUnlessImplied(p))+listPunctuation(n, len(plan.Invitees))))
+	// A unit stands for the people whom it adds, so that its answer does not change an invitation that has been issued.
+	people := slices.DeleteFunc(slices.Clone(plan.Invitees), func(p record.Person) bool {
+		return slices.ContainsFunc(plan.Units, func(u record.InvitedUnit) bool { return slices.Contains(u.Added, p.Person) })
+	})
+	for n, p := range people {
+		invitees = append(invitees, paragraphPart("person "+string(p.Person), "- "+withPosition(s.capitalizedNameWithHonorific(p), unitUnlessImplied(p))+listPunctuation(n, len(people)+len(plan.Units))))
+	}
+	for n, u := range plan.Units {
+		invitees = append(invitees, paragraphPart("unit "+string(u.ID), "- Đại diện "+u.Name+listPunctuation(n, len(plan.Units))))
 	}
 	for _, item := range plan.Agenda {
 		agenda = append(agenda, agendaLine(item))

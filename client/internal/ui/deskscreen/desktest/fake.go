@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	desks "phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/task"
@@ -31,6 +32,9 @@ type Fake struct {
 	MeetingList      agenda.MeetingsView
 	View             admin.MeetingEditorView
 	Roster           admin.PeopleView
+	Units            admin.OrgView
+	OrgChanges       []org.Change
+	ImportPreview    protocol.ImportPreview
 	SavedGroups      []admin.Group
 	TaskStats        []task.Stats
 	RoomRules        admin.RulesView

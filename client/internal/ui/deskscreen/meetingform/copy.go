@@ -26,7 +26,7 @@ import (
 // which must then stay loaded after the form closes.
 func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool) {
 	mf.services.Device.OpenMeeting(source.ID)
-	m := admin.MeetingForm{Kind: source.Kind, Place: source.Place, FormOfAddress: mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress}
+	m := admin.MeetingForm{Kind: source.Kind, Place: source.Place, Body: source.Body, HostUnit: source.HostUnit, FormOfAddress: mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress}
 	m.Title, m.Starts = guessNextTitleAndStart(source.Title, source.Starts, mf.host.Now())
 	if !source.Ends.IsZero() {
 		m.Ends = source.Ends.AddDate(0, 0, daysBetween(source.Starts, m.Starts))

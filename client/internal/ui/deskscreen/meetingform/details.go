@@ -47,7 +47,8 @@ func (d *DetailsForms) BuildDiscardedDraftPanel() fyne.CanvasObject {
 }
 
 func sameMeeting(a, b admin.MeetingForm) bool {
-	return a.Title == b.Title && a.Kind == b.Kind && a.Place == b.Place && a.FormOfAddress == b.FormOfAddress && a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
+	return a.Title == b.Title && a.Kind == b.Kind && a.Place == b.Place && a.FormOfAddress == b.FormOfAddress &&
+		a.Body == b.Body && a.HostUnit == b.HostUnit && a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
 }
 
 func mergeMeeting(current, from, to admin.MeetingForm, ifUnchanged bool) admin.MeetingForm {
@@ -55,6 +56,8 @@ func mergeMeeting(current, from, to admin.MeetingForm, ifUnchanged bool) admin.M
 	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
 	form.MergeField(&current.Place, from.Place, to.Place, ifUnchanged)
 	form.MergeField(&current.FormOfAddress, from.FormOfAddress, to.FormOfAddress, ifUnchanged)
+	form.MergeField(&current.Body, from.Body, to.Body, ifUnchanged)
+	form.MergeField(&current.HostUnit, from.HostUnit, to.HostUnit, ifUnchanged)
 	// Treat the start and end times as one field. If the edit changed either time, both times are copied together.
 	times := !from.Starts.Equal(to.Starts) || !from.Ends.Equal(to.Ends)
 	if times && (!ifUnchanged || current.Starts.Equal(from.Starts) && current.Ends.Equal(from.Ends)) {
@@ -66,6 +69,7 @@ func mergeMeeting(current, from, to admin.MeetingForm, ifUnchanged bool) admin.M
 // Open opens the autosaving form with the meeting's details.
 func (d *DetailsForms) Open() {
 	x := newMeetingFields(d.forms, d.meeting.ID, d.meeting.View.Form)
+	x.addOrganizerFields(d.forms.services.RoomAdmin.Org().Room.Org, d.meeting.View.Form, false)
 	e := &meetingedit.FormEditTracker[admin.MeetingForm]{Session: d.meeting, BaseValue: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
 		Current: func() (admin.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
 		Set: func(_, want admin.MeetingForm) error {
@@ -86,7 +90,7 @@ func (d *DetailsForms) Open() {
 	}
 	objects := x.objects()
 	if v := d.meeting.View; v.CanReschedule && !v.Form.Starts.IsZero() { // autosaving a half-typed date would withdraw all replies
-		objects = []fyne.CanvasObject{x.title.Field, x.kind.Object(), x.formOfAddress.Object(i18n.T("desk.address")), widget.NewText(i18n.T("schedule.move_elsewhere"), widget.StyleSecondary)}
+		objects = append(x.organizerFields(), x.title.Field, x.kind.Object(), x.formOfAddress.Object(i18n.T("desk.address")), widget.NewText(i18n.T("schedule.move_elsewhere"), widget.StyleSecondary))
 	}
 	if d.meeting.View.CanDiscard {
 		objects = append(objects, widget.WithPadding(0, 16, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("discard.title"), widget.ButtonDestructive, func() {

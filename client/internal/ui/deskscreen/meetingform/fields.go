@@ -1,18 +1,21 @@
 package meetingform
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 )
 
@@ -29,6 +32,8 @@ type meetingFields struct {
 	firstDay, startTime *form.Input
 	lastDay, endTime    *form.Input
 	formOfAddress       *form.OptionGroup
+	body                *deskui.IDDropDown[org.BodyID]
+	hostUnit            *deskui.IDDropDown[org.UnitID]
 	conflicts           *pane.Component // see watchConflicts
 }
 
@@ -43,7 +48,8 @@ func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFi
 	x := addScheduleInputs(mf, f, m)
 	x.title, x.kind = title, kind
 	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.FormOfAddress), 0))
-	f.NonTextControlValues = func() any { return x.formOfAddress.SelectedIndex() }
+	x.addOrganizerFields(mf.services.RoomAdmin.Org().Room.Org, m, true)
+	f.NonTextControlValues = func() any { return []any{x.formOfAddress.SelectedIndex(), x.body.Selected(), x.hostUnit.Selected()} }
 	return x
 }
 
@@ -66,7 +72,7 @@ func addScheduleInputs(mf *Forms, f *form.Form, m admin.MeetingForm) *meetingFie
 
 // objects returns the fields, with the extra objects placed after the times.
 func (x *meetingFields) objects(extra ...fyne.CanvasObject) []fyne.CanvasObject {
-	fields := []fyne.CanvasObject{x.title.Field, widget.EqualColumnsOrStack(theme.Gap, 320, x.kind.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object()}
+	fields := append(x.organizerFields(), x.title.Field, widget.EqualColumnsOrStack(theme.Gap, 320, x.kind.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object())
 	return append(append(fields, extra...), x.formOfAddress.Object(i18n.T("desk.address")))
 }
 
@@ -79,6 +85,7 @@ func (x *meetingFields) timeFields() fyne.CanvasObject {
 func (x *meetingFields) readFormValues() (admin.MeetingForm, bool) {
 	m, ok := x.readSchedule()
 	m.Title, m.Kind, m.FormOfAddress = x.title.Value(), x.kind.Value(), formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)]
+	m.Body, m.HostUnit = x.body.Selected(), x.hostUnit.Selected()
 	return m, ok
 }
 
@@ -127,7 +134,7 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 // not report inconsistent start and end times; that happens only when the form is closed.
 func (x *meetingFields) readValidValues(base admin.MeetingForm) admin.MeetingForm {
 	m := admin.MeetingForm{Title: x.title.ValueOr(base.Title), Kind: x.kind.ValueOr(base.Kind), Place: x.place.ValueOr(base.Place), FormOfAddress: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)],
-		Starts: base.Starts, Ends: base.Ends}
+		Starts: base.Starts, Ends: base.Ends, Body: cmp.Or(x.body.Selected(), base.Body), HostUnit: cmp.Or(x.hostUnit.Selected(), base.HostUnit)}
 	for _, in := range []*form.Input{x.firstDay, x.startTime, x.lastDay, x.endTime} {
 		if in.ErrorText() != "" {
 			return m
@@ -148,6 +155,12 @@ func (x *meetingFields) applyRemoteChanges(base, current admin.MeetingForm) {
 	x.startTime.ApplyRemoteChange(form.FormatTimeOfDay(base.Starts), form.FormatTimeOfDay(current.Starts))
 	x.lastDay.ApplyRemoteChange(lastDayText(base), lastDayText(current))
 	x.endTime.ApplyRemoteChange(form.FormatTimeOfDay(base.Ends), form.FormatTimeOfDay(current.Ends))
+	if x.body.Selected() == base.Body {
+		x.body.Select(current.Body)
+	}
+	if x.hostUnit.Selected() == base.HostUnit {
+		x.hostUnit.Select(current.HostUnit)
+	}
 	if formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)] == base.FormOfAddress {
 		x.formOfAddress.Set(max(slices.Index(formsOfAddress, current.FormOfAddress), 0), true)
 	}

@@ -38,7 +38,10 @@ type MeetingAdmin interface {
 }
 
 // RoomAdmin is implemented by admin.RoomService.
-type RoomAdmin interface{ People() admin.PeopleView }
+type RoomAdmin interface {
+	People() admin.PeopleView
+	Org() admin.OrgView
+}
 
 // Forms opens the forms that create a meeting.
 type Forms struct {

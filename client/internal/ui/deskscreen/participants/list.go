@@ -79,15 +79,18 @@ func (l *listPage) build(wide bool) fyne.CanvasObject {
 // refreshList updates the participants' half of the page and reports whether it changed.
 func (l *listPage) refreshList() bool {
 	v := l.meeting.View
-	changed := l.header.RebuildIfChanged([]any{v.People, v.CanEdit, l.roster == nil}, func() fyne.CanvasObject {
+	changed := l.header.RebuildIfChanged([]any{v.People, v.CanEdit, l.roster == nil, v.MemberUpdates}, func() fyne.CanvasObject {
 		l.table.SetRows(l.rows())
 		header := widget.Row(theme.Gap, 0, widget.WithPadding(0, 8, widget.NewText(l.meeting.ParticipantSummary(), widget.StyleStrong)))
 		if v.CanEdit && l.roster == nil {
 			header.Add(widget.NewButton(i18n.T("desk.add_person"), widget.ButtonFilled, l.addPeople).WithIcon(icons.Plus))
 		}
+		if banner := l.memberUpdateBanner(); banner != nil {
+			return widget.Column(8, banner, header)
+		}
 		return header
 	})
-	return l.actions.RebuildIfChanged([]any{len(l.table.Selection()) > 0, v.CanEdit, l.services.RoomAdmin.People().CanEdit}, l.buildActions) || changed
+	return l.actions.RebuildIfChanged([]any{len(l.table.Selection()) > 0, v.CanEdit, l.services.RoomAdmin.People().CanEdit, len(v.InvitedUnits)}, l.buildActions) || changed
 }
 
 func (l *listPage) rows() []table.Row {
@@ -146,6 +149,9 @@ func (l *listPage) buildActions() fyne.CanvasObject {
 	}
 	if l.services.RoomAdmin.People().CanEdit {
 		buttons = append(buttons, widget.NewButton(i18n.T("groups.save"), widget.ButtonOutlined, l.saveSelectionAsGroup))
+	}
+	if len(l.services.RoomAdmin.Org().Room.Org.Units) > 0 {
+		buttons = append(buttons, widget.NewButton(i18n.T("units.invited_count", len(l.meeting.View.InvitedUnits)), widget.ButtonOutlined, l.openInvitedUnits))
 	}
 	if len(buttons) == 0 {
 		return nil

@@ -29,6 +29,8 @@ type MeetingAdmin interface {
 	SetAudience(meetingID string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, widerThanParent bool) error
 	SetParticipant(meetingID string, p meeting.Participant) error
 	RemoveParticipant(meetingID string, person meeting.PersonID) error
+	InviteUnit(meetingID string, c meeting.InviteUnit) error
+	NameAttendees(meetingID string, c meeting.NameAttendees) error
 	RemindUnansweredInvitees(meetingID string) error
 	AddStandIn(meetingID string, principal meeting.PersonID, account roster.Person) error
 }
@@ -36,6 +38,7 @@ type MeetingAdmin interface {
 // RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface {
 	People() admin.PeopleView
+	Org() admin.OrgView
 	Groups() []admin.Group
 	SaveGroup(name string, participants []meeting.Participant, done func(error))
 	RemoveGroup(id roster.GroupID, done func(error))

@@ -20,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -114,6 +115,7 @@ type importedPerson struct {
 	importRow
 	pin             string
 	alreadyOnRoster bool
+	positions       []org.Position
 }
 
 // rosterImport adds people to the roster one at a time and lists their new PINs. The PINs cannot be retrieved after the
@@ -134,13 +136,26 @@ func (rp *Pages) importPeople(rows []importRow) {
 	for _, r := range rows {
 		x.people = append(x.people, importedPerson{importRow: r, pin: deskui.GeneratePIN(), alreadyOnRoster: r.person.ID != ""})
 	}
+	x.start()
+}
+
+// AddPeople adds people with their positions and generated PINs, and shows the PINs.
+func (rp *Pages) AddPeople(people []protocol.CreatePersonRequest) {
+	x := &rosterImport{pages: rp}
+	for _, p := range people {
+		x.people = append(x.people, importedPerson{importRow: importRow{person: p.Person, contact: p.Contact}, pin: deskui.GeneratePIN(), positions: p.Positions})
+	}
+	x.start()
+}
+
+func (x *rosterImport) start() {
 	part := pane.NewSpaceFillingComponent()
 	refresh := func() bool {
 		part.RebuildIfChanged([]any{x.importedCount, device.ErrorCode(x.lastErr), x.pinsCopied, x.slipsDone, device.ErrorCode(x.slipsErr)}, x.build)
 		return true
 	}
 	refresh()
-	rp.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: x.closePage, Refresh: refresh})
+	x.pages.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: x.closePage, Refresh: refresh})
 	x.importNext()
 }
 
@@ -165,7 +180,7 @@ func (x *rosterImport) importNext() {
 	p := &x.people[x.importedCount]
 	switch {
 	case !p.alreadyOnRoster: // a retry reuses the ID, because the response may have been lost
-		p.person.ID = rp.services.RoomAdmin.AddPerson(p.person, p.pin, p.contact, onResult)
+		p.person.ID = rp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p.person, PIN: p.pin, Contact: p.contact, Positions: p.positions}, onResult)
 	case rp.contactsByPerson == nil:
 		rp.fetchContacts(func(err error) {
 			if x.lastErr = err; err == nil {

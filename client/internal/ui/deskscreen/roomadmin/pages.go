@@ -27,6 +27,8 @@ type RoomAdmin interface {
 	Contacts(done func(found map[meeting.PersonID]roster.Contact, err error))
 	SetContact(person meeting.PersonID, contact roster.Contact, done func(error))
 	AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) meeting.PersonID
+	CreatePerson(request protocol.CreatePersonRequest, done func(error)) meeting.PersonID
+	LockPerson(id meeting.PersonID, on bool, done func(error))
 	// FindPeople searches for people on the rosters of all rooms. It fails with the error code protocol.CodeNotFound if
 	// the server has no other rooms.
 	FindPeople(query string, done func(found []protocol.DirectoryPerson, err error))

@@ -22,7 +22,10 @@ import (
 func (rp *Pages) openPerson(id meeting.PersonID) {
 	failure := pane.NewComponent()
 	rp.fetchContacts(func(error) {})
-	rp.pushPageWithModel(func() (any, bool) { p, ok := rp.roster().Person(id); return []any{p, rp.contactsByPerson[id]}, ok }, func() fyne.CanvasObject {
+	rp.pushPageWithModel(func() (any, bool) {
+		p, ok := rp.roster().Person(id)
+		return []any{p, rp.contactsByPerson[id], rp.roster().Locked[id]}, ok
+	}, func() fyne.CanvasObject {
 		p, _ := rp.roster().Person(id)
 		onResult := func(then func()) func(error) {
 			return rp.host.Lifecycle.MainThreadCallback(func(err error) {
@@ -40,6 +43,7 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 			})
 		}
 		remove := func() { rp.services.RoomAdmin.RemovePerson(id, onResult(func() {})) }
+		locked := rp.roster().Locked[id]
 		reset := func() {
 			pin := deskui.GeneratePIN()
 			rp.services.RoomAdmin.SetPIN(id, "", pin, onResult(func() { deskui.ShowPIN(rp.host, p.Name, pin) }))
@@ -56,6 +60,7 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 			widget.NewButton(i18n.T("desk.choose_pin"), widget.ButtonOutlined, func() { rp.openPINForm(p) }).WithIcon(icons.Pencil),
 			widget.NewButton(i18n.T("desk.admit"), widget.ButtonOutlined, admit).WithIcon(icons.UserCheck), widget.NewText(i18n.T("desk.admit_help"), widget.StyleSecondary),
 			widget.NewButton(i18n.T("lost.title"), widget.ButtonOutlined, func() { rp.openLostDevice(p.ID) }).WithIcon(icons.Lock),
+			deskui.LockButton(rp.host, p.Name, locked, func() { rp.services.RoomAdmin.LockPerson(id, !locked, onResult(func() {})) }),
 			widget.NewButton(i18n.T("desk.remove_person"), widget.ButtonDestructive, func() {
 				rp.host.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_person_ask", p.Name), HelpText: i18n.T("desk.remove_person_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}, remove)
 			}).WithIcon(icons.Trash2))

@@ -128,6 +128,9 @@ func (x *rosterPage) updateTable(v admin.PeopleView) fyne.CanvasObject {
 	rows := make([]table.Row, len(found))
 	for i, p := range found {
 		rows[i] = table.Row{ID: string(p.ID), Cells: x.cells(p, v.CanEdit)}
+		if v.Locked[p.ID] {
+			rows[i].Cells[0].Text, rows[i].Cells[0].Icon = i18n.JoinWithDots(p.Name, i18n.T("accounts.locked")), icons.Lock
+		}
 	}
 	x.table.OnSelectionChanged, x.table.OnActivated, x.table.OnDelete = nil, nil, nil
 	if v.CanEdit {

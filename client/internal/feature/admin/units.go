@@ -1,0 +1,228 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// OrgView is the view model of the room's units and standing bodies.
+type OrgView struct {
+	Room roster.State
+	// Me is the user, with today's date.
+	Me roster.Actor
+	// UnitInvitations counts the invitations for which the user's units have named nobody.
+	UnitInvitations int
+}
+
+// Scope returns what the user may change.
+func (v OrgView) Scope() org.Scope { return v.Room.ScopeOf(v.Me) }
+
+// MayManage reports whether the user administers a unit. For the empty ID, it reports whether they administer the room.
+func (v OrgView) MayManage(unit org.UnitID) bool { return v.Room.Org.MayManage(v.Scope(), unit) }
+
+// Org returns the view model of the units and standing bodies.
+func (svc *RoomService) Org() OrgView {
+	v := svc.device.SessionView()
+	return OrgView{Room: v.Roster, Me: roster.Actor{Person: v.Me.ID, Today: org.DateOf(v.Now(svc.device.Now()))}, UnitInvitations: v.UnitInvitations}
+}
+
+// orgErrorCodes maps a refusal's code and field to a code whose text explains the case.
+var orgErrorCodes = map[[2]string]string{
+	{"circle", "unit.parent"}: "unit_cycle", {"exists", "unit.name"}: "unit_name_taken", {"too_many", "unit.levels"}: "unit_too_deep",
+	{"in_use", "unit"}: "org_in_use", {"in_use", "body"}: "org_in_use", {"in_use", "rule"}: "rule_of_body",
+	{"exists", "position"}: "period_overlap", {"exists", "member"}: "period_overlap", {"exists", "member.chairman"}: "two_chairmen",
+	{"invalid", "period"}: "period_order", {"invalid", "workbook"}: "workbook", {"invalid", "workbook.header"}: "workbook_header",
+	{"too_many", "workbook.rows"}: "workbook_too_large",
+}
+
+func explainOrgError(err error) error {
+	var refusal *session.Error
+	if errors.As(err, &refusal) {
+		if code, ok := orgErrorCodes[[2]string{refusal.Code, refusal.Detail}]; ok {
+			return &session.Error{Code: code, Err: err}
+		}
+	}
+	return err
+}
+
+// ChangeOrg edits the units, positions and standing bodies. Like the methods below, it calls done once, on any
+// goroutine.
+func (svc *RoomService) ChangeOrg(c org.Change, done func(error)) {
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return explainOrgError(s.ChangeOrg(ctx, c)) })
+}
+
+// LockPerson locks or unlocks an account.
+func (svc *RoomService) LockPerson(id meeting.PersonID, on bool, done func(error)) {
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.LockPerson(ctx, id, on) })
+}
+
+// ExportOrg fetches the XLSX workbook of the user's units and their people.
+func (svc *RoomService) ExportOrg(done func([]byte, error)) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) { return s.ExportOrg(ctx) })
+}
+
+// PreviewImport reports what importing an XLSX workbook would change.
+func (svc *RoomService) PreviewImport(file File, done func(protocol.ImportPreview, error)) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.ImportPreview, error) {
+		data, err := readSmallFile(file, protocol.MaxImportBytes, "workbook_too_large")
+		if err != nil {
+			return protocol.ImportPreview{}, err
+		}
+		preview, err := s.PreviewOrgImport(ctx, data)
+		return preview, explainOrgError(err)
+	})
+}
+
+// importBatchSize keeps a change with the longest names within the server's limit for a request.
+const importBatchSize = 64
+
+// ApplyImport applies a preview, except for its new people; see NewPeopleOf. After an error, it is safe to call it again.
+func (svc *RoomService) ApplyImport(preview protocol.ImportPreview, done func(error)) {
+	var changes []org.Change
+	for units := range slices.Chunk(preview.Units, importBatchSize) {
+		changes = append(changes, org.Change{Units: units})
+	}
+	isNew := map[roster.PersonID]bool{}
+	for _, p := range NewPeopleOf(preview) {
+		isNew[p.Person.ID] = true
+	}
+	rows := slices.DeleteFunc(slices.Clone(preview.Rows), func(r protocol.ImportRow) bool { return isNew[r.Person.ID] })
+	placed := slices.DeleteFunc(slices.Clone(rows), func(r protocol.ImportRow) bool { return r.Position.Unit == "" })
+	for batch := range slices.Chunk(placed, importBatchSize) {
+		var c org.Change
+		for _, r := range batch {
+			c.Positions, c.RemovedPositions = append(c.Positions, r.Position), append(c.RemovedPositions, r.Replaces)
+		}
+		changes = append(changes, c)
+	}
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
+		for _, c := range changes {
+			if err := s.ChangeOrg(ctx, c); err != nil {
+				return explainOrgError(err)
+			}
+		}
+		for _, r := range rows {
+			if r.Contact == (roster.Contact{}) {
+				continue
+			}
+			if err := s.SetContact(ctx, r.Person.ID, r.Contact); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// NewPeopleOf returns the requests that add a preview's new people with all their positions. The PINs are empty.
+func NewPeopleOf(preview protocol.ImportPreview) (out []protocol.CreatePersonRequest) {
+	indexByPerson := map[roster.PersonID]int{}
+	for _, r := range preview.Rows {
+		if r.NewPerson {
+			indexByPerson[r.Person.ID] = len(out)
+			out = append(out, protocol.CreatePersonRequest{Person: r.Person, Contact: r.Contact})
+		}
+		if i, ok := indexByPerson[r.Person.ID]; ok && r.Position.Unit != "" {
+			out[i].Positions = append(out[i].Positions, r.Position)
+		}
+	}
+	return out
+}
+
+// UnitMeeting is a meeting in a unit's calendar.
+type UnitMeeting struct {
+	agenda.MeetingRow
+	AttendingUnits, PreparingUnits []org.UnitID
+	// Invitations maps each invited unit that the user may answer for to the people whom it has named.
+	Invitations map[org.UnitID][]meeting.PersonID
+}
+
+// UnitMeetings fetches the meetings in which a unit, or a unit below it, has a role, latest first.
+func (svc *RoomService) UnitMeetings(unit org.UnitID, role protocol.UnitRole, done func([]UnitMeeting, error)) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (out []UnitMeeting, err error) {
+		list, err := s.UnitMeetings(ctx, unit, role)
+		for _, m := range list.Meetings {
+			out = append(out, UnitMeeting{agenda.NewMeetingRow(m.MeetingSummary, svc.device.Now()), m.AttendingUnits, m.PreparingUnits, m.Invitations})
+		}
+		return out, err
+	})
+}
+
+// AnswerUnitInvitation names who attends a meeting for a unit. The user need not be a participant, so it needs the
+// server.
+func (svc *RoomService) AnswerUnitInvitation(meetingID string, c meeting.NameAttendees, done func(error)) {
+	command := uuid.NewString()
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SendCommand(ctx, meetingID, command, c) })
+}
+
+// InviteUnit invites a unit to a meeting, or withdraws the invitation.
+func (svc *MeetingService) InviteUnit(meetingID string, c meeting.InviteUnit) error {
+	return svc.device.Submit(meetingID, "", c)
+}
+
+// NameAttendees names who attends for an invited unit, on the unit's behalf.
+func (svc *MeetingService) NameAttendees(meetingID string, c meeting.NameAttendees) error {
+	return svc.device.Submit(meetingID, "", c)
+}
+
+// memberUpdates returns the participants to set so that a meeting's members are those of its body on the day of the
+// meeting. Whoever loses a right comes first, because a meeting has only one chairman at a time.
+func memberUpdates(s meeting.State, room roster.State, day org.Date) (out []meeting.Participant) {
+	if s.Body == "" || s.Phase == meeting.Closed || len(s.Sittings) > 0 {
+		return nil
+	}
+	isMember := map[meeting.PersonID]bool{}
+	for _, m := range room.Org.MembersOn(s.Body, day) {
+		old, name := s.People[m.Person], room.People[m.Person].Name
+		if want := old.WithMembership(m); name != "" && (!old.Member || old.Chairman != want.Chairman) {
+			want.Name = name
+			out = append(out, want)
+		}
+		isMember[m.Person] = true
+	}
+	for _, p := range agenda.ParticipantsByPrecedence(s) {
+		if p.Member && !isMember[p.Person] && room.People[p.Person].ID != "" {
+			out = append(out, withoutMembership(p))
+		}
+	}
+	if i := slices.IndexFunc(out, func(p meeting.Participant) bool { return p.Chairman }); i >= 0 {
+		out[i], out[len(out)-1] = out[len(out)-1], out[i]
+	}
+	return out
+}
+
+func withoutMembership(p meeting.Participant) meeting.Participant {
+	p.Member, p.Chairman = false, false
+	p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r meeting.Role) bool { return r == meeting.Chair })
+	return p
+}
+
+// withCurrentMembers adapts copied participants to the body of the new meeting. It omits former members, unless they
+// are secretaries.
+func withCurrentMembers(people map[meeting.PersonID]meeting.Participant, room roster.State, desc meeting.Description, now time.Time) map[meeting.PersonID]meeting.Participant {
+	out := map[meeting.PersonID]meeting.Participant{}
+	for id, p := range people {
+		if desc.Body == "" || !p.Member {
+			out[id] = p
+		} else if p.HasRole(meeting.Secretary) {
+			out[id] = withoutMembership(p)
+		}
+	}
+	for _, m := range room.Org.MembersOn(desc.Body, desc.Day(now)) {
+		if p, ok := people[m.Person]; ok {
+			out[m.Person] = p.WithMembership(m)
+		}
+	}
+	return out
+}

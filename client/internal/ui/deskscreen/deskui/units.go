@@ -1,0 +1,110 @@
+package deskui
+
+import (
+	"slices"
+	"strings"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+)
+
+// IDDropDown selects one of a list of IDs.
+type IDDropDown[ID comparable] struct {
+	// Field is the widget to show.
+	Field *dropdown.DropDown
+	// OnChanged is called after the user has picked another option. It may be nil.
+	OnChanged func()
+
+	ids []ID
+}
+
+// NewIDDropDown creates a drop-down with an option for each ID. It selects the first if selected is not among them.
+func NewIDDropDown[ID comparable](label string, ids []ID, selected ID, option func(ID) dropdown.Option) *IDDropDown[ID] {
+	d := &IDDropDown[ID]{ids: ids}
+	options := make([]dropdown.Option, len(ids))
+	for i, id := range ids {
+		options[i] = option(id)
+	}
+	d.Field = dropdown.New(label, options, max(0, slices.Index(ids, selected)), func(int) {
+		if d.OnChanged != nil {
+			d.OnChanged()
+		}
+	})
+	return d
+}
+
+// Selected returns the selected ID.
+func (d *IDDropDown[ID]) Selected() ID { return d.ids[max(0, d.Field.Selected())] }
+
+// Select selects an ID without calling OnChanged.
+func (d *IDDropDown[ID]) Select(id ID) { d.Field.SetSelected(max(0, slices.Index(d.ids, id))) }
+
+// HasChoice reports whether there is more than one option.
+func (d *IDDropDown[ID]) HasChoice() bool { return len(d.ids) > 1 }
+
+// ActiveUnits returns the units that are not dissolved, and also keep, in the order of the tree.
+func ActiveUnits(s org.State, keep org.UnitID) []org.UnitID {
+	return slices.DeleteFunc(s.Descendants(""), func(id org.UnitID) bool { return s.Units[id].Dissolved && id != keep })
+}
+
+// UnitPath returns the names of a unit and the units above it, from the top down.
+func UnitPath(s org.State, unit org.UnitID) string {
+	var names []string
+	for _, u := range s.Path(unit) {
+		names = append(names, u.Name)
+	}
+	return strings.Join(names, " > ")
+}
+
+// UnitOption returns a function that gives the menu option of a unit. The empty ID gets noneLabel.
+func UnitOption(s org.State, noneLabel string) func(org.UnitID) dropdown.Option {
+	return func(id org.UnitID) dropdown.Option {
+		if id == "" {
+			return dropdown.Option{Label: noneLabel}
+		}
+		return dropdown.Option{Label: s.Units[id].Name, Detail: UnitPath(s, s.Units[id].Parent)}
+	}
+}
+
+// PersonNames joins the names of those people who are on the roster.
+func PersonNames(room roster.State, people []meeting.PersonID) string {
+	var names []string
+	for _, id := range people {
+		names = append(names, room.People[id].Name)
+	}
+	return i18n.Join(", ", names...)
+}
+
+// PickPeople opens a page on which the user selects among the people for whom offer is true. Those in chosen are
+// always offered, and selected. The page closes before onPicked is called.
+func PickPeople(h *pane.Host, title string, room roster.State, offer func(meeting.PersonID) bool, chosen []meeting.PersonID, onPicked func([]meeting.PersonID)) {
+	var people []device.PersonRow
+	for _, p := range room.SortedPeople() {
+		if p.Kind == roster.KindPerson && (slices.Contains(chosen, p.ID) || offer(p.ID)) {
+			people = append(people, device.NewPersonRow(p))
+		}
+	}
+	picker := NewPersonPicker(people, chosen)
+	picker.MultiSelect = true
+	h.Stack.Push(picker.Page(title, h.Back, widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, func() {
+		h.Back()
+		onPicked(picker.SelectedIDs())
+	}), i18n.T("units.nobody")))
+}
+
+// LockButton returns the button that locks an account after a confirmation, or unlocks it.
+func LockButton(h *pane.Host, name string, locked bool, toggle func()) *widget.Button {
+	if locked {
+		return widget.NewButton(i18n.T("accounts.unlock"), widget.ButtonOutlined, toggle).WithIcon(icons.LogIn)
+	}
+	return widget.NewButton(i18n.T("accounts.lock"), widget.ButtonOutlined, func() {
+		h.Confirm(widget.Confirmation{Title: i18n.T("accounts.lock_ask", name), HelpText: i18n.T("accounts.lock_help"), YesLabel: i18n.T("accounts.lock"), NoLabel: i18n.T("common.cancel"), Destructive: true}, toggle)
+	}).WithIcon(icons.Lock)
+}

@@ -1,0 +1,59 @@
+package meetingform
+
+import (
+	"cmp"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/org"
+)
+
+// addOrganizerFields creates the drop-downs for the body and the host unit. Once a meeting has one, it can only be
+// replaced, so the empty option is offered only if mayClear is set or the value is empty.
+func (x *meetingFields) addOrganizerFields(structure org.State, m admin.MeetingForm, mayClear bool) {
+	var bodies []org.BodyID
+	var units []org.UnitID
+	if mayClear || structure.Bodies[m.Body].ID == "" {
+		bodies = append(bodies, "")
+	}
+	if mayClear || structure.Units[m.HostUnit].ID == "" {
+		units = append(units, "")
+	}
+	for _, b := range structure.SortedBodies() {
+		if !b.Dissolved || b.ID == m.Body {
+			bodies = append(bodies, b.ID)
+		}
+	}
+	none := i18n.T("units.not_chosen")
+	x.body = deskui.NewIDDropDown(i18n.T("bodies.title"), bodies, m.Body, func(id org.BodyID) dropdown.Option {
+		return dropdown.Option{Label: cmp.Or(structure.Bodies[id].Name, none)}
+	})
+	x.hostUnit = deskui.NewIDDropDown(i18n.T("units.host"), append(units, deskui.ActiveUnits(structure, m.HostUnit)...), m.HostUnit, deskui.UnitOption(structure, none))
+	x.hostUnit.OnChanged, x.body.OnChanged = x.form.ScheduleAutosave, func() {
+		if unit := structure.Bodies[x.body.Selected()].Unit; unit != "" {
+			x.hostUnit.Select(unit)
+		}
+		x.form.ScheduleAutosave()
+	}
+}
+
+// organizerFields returns a row with those drop-downs that offer a choice. An office without units and bodies gets none.
+func (x *meetingFields) organizerFields() []fyne.CanvasObject {
+	var fields []fyne.CanvasObject
+	if x.body.HasChoice() || x.body.Selected() != "" {
+		fields = append(fields, x.body.Field)
+	}
+	if x.hostUnit.HasChoice() || x.hostUnit.Selected() != "" {
+		fields = append(fields, x.hostUnit.Field)
+	}
+	if len(fields) == 0 {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.EqualColumnsOrStack(theme.Gap, 320, fields...)}
+}

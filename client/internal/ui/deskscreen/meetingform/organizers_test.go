@@ -1,0 +1,31 @@
+package meetingform
+
+import (
+	"testing"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+)
+
+func TestChoosingABodyProposesItsUnit(t *testing.T) {
+	open := func(b harness) *meetingFields {
+		x := newMeetingFields(b.UI.forms, "new", admin.MeetingForm{})
+		x.form.Open("", i18n.T("desk.create"), x.objects()...)
+		return x
+	}
+	suite.RunWithFake(t, desktest.FakeWithUnits(), desktest.WideWindowSize, func(b harness) {
+		x := open(b)
+		b.OpenDropDown(i18n.T("bodies.title"))
+		b.PickOption("Ủy ban nhân dân xã")
+		if m, _ := x.readFormValues(); m.Body != "committee" || m.HostUnit != "office" {
+			t.Errorf("%+v", m)
+		}
+	})
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		if open(b).organizerFields() != nil {
+			t.Error("an office without units has additional fields")
+		}
+	})
+	suite.TakeScreenshot(t, "details-with-body", desktest.FakeWithUnits, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.Open() })
+}

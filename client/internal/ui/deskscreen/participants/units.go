@@ -1,0 +1,98 @@
+package participants
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+)
+
+// memberUpdateBanner offers to make the meeting's members those of its body. It returns nil if they already are.
+func (pp *Pages) memberUpdateBanner() fyne.CanvasObject {
+	updates := pp.meeting.View.MemberUpdates
+	if len(updates) == 0 || !pp.meeting.View.CanEdit {
+		return nil
+	}
+	var names []string
+	for _, p := range updates {
+		names = append(names, p.Name)
+	}
+	return widget.NewBanner(widget.BannerNotice, i18n.T("bodies.members_differ", i18n.Join(", ", names...)), i18n.T("bodies.update_members"), func() {
+		var err error
+		for _, p := range updates {
+			err = cmp.Or(err, pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, p))
+		}
+		pp.meeting.ShowCommandResult(err)
+	})
+}
+
+// openInvitedUnits lists the invited units with the people whom they have named.
+func (pp *Pages) openInvitedUnits() {
+	pp.host.Push(func() (any, bool) {
+		return []any{pp.meeting.View.InvitedUnits, pp.meeting.NoticesModel()}, pp.meeting.View.CanEdit
+	}, func() fyne.CanvasObject {
+		invite := widget.NewButton(i18n.T("units.invite"), widget.ButtonFilled, nil).WithIcon(icons.Plus)
+		invite.OnTapped = func() { pp.showUnitsToInvite(invite) }
+		return pane.WideLayout(i18n.T("units.invited_units"), pp.host.Back, pane.FooterWithNotices(nil, pp.meeting.Notices()...),
+			widget.NewText(i18n.T("units.invite_help"), widget.StyleSecondary), widget.NewWrappingRow(0, invite), pp.invitedUnitTable())
+	})
+}
+
+func (pp *Pages) showUnitsToInvite(anchor fyne.CanvasObject) {
+	structure := pp.services.RoomAdmin.Org().Room.Org
+	units := slices.DeleteFunc(deskui.ActiveUnits(structure, ""), func(id org.UnitID) bool { return pp.meeting.View.InvitedUnits[id].Name != "" })
+	menu := dropdown.Menu{Multiple: true, OnPicked: func(int) {}, OnClosed: func(selected []int) {
+		var err error
+		for _, i := range selected {
+			err = cmp.Or(err, pp.services.MeetingAdmin.InviteUnit(pp.meeting.ID, meeting.InviteUnit{Unit: units[i]}))
+		}
+		pp.meeting.ShowCommandResult(err)
+	}}
+	for _, id := range units {
+		menu.Options = append(menu.Options, deskui.UnitOption(structure, "")(id))
+	}
+	menu.ShowBelow(anchor)
+}
+
+func (pp *Pages) invitedUnitTable() fyne.CanvasObject {
+	room, invited := pp.services.RoomAdmin.Org().Room, pp.meeting.View.InvitedUnits
+	var rows []table.Row
+	for _, id := range slices.SortedFunc(maps.Keys(invited), func(a, b org.UnitID) int {
+		return cmp.Or(cmp.Compare(invited[a].Name, invited[b].Name), cmp.Compare(a, b))
+	}) {
+		named := table.Cell{Text: deskui.PersonNames(room, invited[id].Attendees)}
+		if named.Text == "" {
+			named = table.Cell{Text: i18n.T("units.not_named"), Color: theme.NoticeColor}
+			if !slices.ContainsFunc(room.Org.Path(id), func(u org.Unit) bool { return deskui.PersonNames(room, u.Admins) != "" }) {
+				named.Text = i18n.T("units.no_admin")
+			}
+		}
+		withdraw := func() {
+			pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.InviteUnit(pp.meeting.ID, meeting.InviteUnit{Unit: id, Withdraw: true}))
+		}
+		rows = append(rows, table.Row{ID: string(id), Cells: []table.Cell{{Text: invited[id].Name, Bold: true, Color: theme.AccentColor}, named,
+			{Text: i18n.T("units.withdraw"), Icon: icons.X, Color: theme.NegativeColor, OnPress: withdraw}}})
+	}
+	t := table.New(table.Column{Title: i18n.T("desk.person_unit"), Width: 200, Stretch: 1}, table.Column{Title: i18n.T("units.named"), Width: 200, Stretch: 2}, table.Column{Width: 160})
+	t.SetRows(rows)
+	t.OnActivated = func(id string) {
+		unit, day := org.UnitID(id), meeting.Description{Starts: pp.meeting.View.Form.Starts}.Day(pp.host.Now())
+		belongs := func(person meeting.PersonID) bool { return room.Org.BelongsTo(person, unit, day) }
+		deskui.PickPeople(pp.host, i18n.T("units.name_attendees"), room, belongs, invited[unit].Attendees, func(people []meeting.PersonID) {
+			pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.NameAttendees(pp.meeting.ID, meeting.NameAttendees{Unit: unit, People: people}))
+		})
+	}
+	return t
+}

@@ -1,0 +1,32 @@
+package participants
+
+import (
+	"testing"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+)
+
+func fakeWithInvitedUnit() *desktest.Fake {
+	f := desktest.FakeWithUnits()
+	f.View.InvitedUnits = map[org.UnitID]meeting.UnitInvitation{"economy": {Name: "Phòng Kinh tế"}}
+	return f
+}
+
+func TestInviteUnits(t *testing.T) {
+	suite.RunWithFake(t, fakeWithInvitedUnit(), desktest.WideWindowSize, func(b harness) {
+		b.UI.OpenParticipantList()
+		b.PressButton(i18n.T("units.invited_count", 1))
+		b.PressButton(i18n.T("units.invite"))
+		b.PickOption("Văn phòng HĐND và UBND")
+		b.CloseMenu()
+		b.PressCell("Phòng Kinh tế", 0)
+		b.TickRows("Vũ Thị Chi")
+		b.PressButton(i18n.T("common.done"))
+		b.PressCell("Phòng Kinh tế", 2)
+		b.AssertCalls("invite office withdraw false", "name for economy at m: [chi]", "invite economy withdraw true")
+	})
+	suite.TakeScreenshot(t, "invited-units", fakeWithInvitedUnit, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openInvitedUnits() })
+}

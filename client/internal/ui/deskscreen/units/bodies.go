@@ -1,0 +1,153 @@
+package units
+
+import (
+	"cmp"
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"github.com/google/uuid"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+)
+
+var roleKeys = map[org.Role]string{org.Chairman: "bodies.chairman", org.ViceChairman: "bodies.vice", org.OrdinaryMember: "bodies.member"}
+
+// openBodies lists the standing bodies.
+func (up *Pages) openBodies() {
+	up.push(nil, func(p *page, v admin.OrgView) fyne.CanvasObject {
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("bodies.help"), widget.StyleSecondary),
+			widget.NewWrappingRow(theme.Gap, button("bodies.add", icons.Plus, func() { up.editBody(org.Body{}) }))}
+		for _, b := range v.Room.Org.SortedBodies() {
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: nameCell(b.Name, b.Dissolved).Text, Subtitle: bodySummary(v, b), ShowChevron: true},
+				func() { up.openBody(b.ID) }))
+		}
+		return p.layout(i18n.T("bodies.title"), up.host.Back, nil, objects...)
+	})
+}
+
+func bodySummary(v admin.OrgView, b org.Body) string {
+	members := slices.DeleteFunc(v.Room.Org.MembersOn(b.ID, v.Me.Today), func(m org.Membership) bool { return v.Room.People[m.Person].ID == "" })
+	parts := []string{i18n.N("bodies.members", len(members)), v.Room.Org.Units[b.Unit].Name}
+	for _, id := range b.Rules {
+		parts = append(parts, v.Room.VotingRules[roster.RuleID(id)].Name)
+	}
+	return i18n.JoinWithDots(parts...)
+}
+
+// changeBody returns the change that edits the current version of a body.
+func (up *Pages) changeBody(id org.BodyID, edit func(*org.Body)) org.Change {
+	b := up.service.Org().Room.Org.Bodies[id]
+	b.ID, b.Members = id, slices.Clone(b.Members)
+	edit(&b)
+	return org.Change{Bodies: []org.Body{b}}
+}
+
+// openBody shows a body with its members by precedence. Memberships that have ended come last.
+func (up *Pages) openBody(id org.BodyID) {
+	up.push(func(s org.State) bool { return s.Bodies[id].ID != "" }, func(p *page, v admin.OrgView) fyne.CanvasObject {
+		b := v.Room.Org.Bodies[id]
+		rank := func(m org.Membership) int {
+			if m.EndedBefore(v.Me.Today) {
+				return roster.MaxOrder + 1
+			}
+			return v.Room.People[m.Person].Order
+		}
+		members := slices.SortedStableFunc(slices.Values(b.Members), func(a, b org.Membership) int { return cmp.Compare(rank(a), rank(b)) })
+		rows := make([]table.Row, len(members))
+		for i, m := range members {
+			rows[i] = personRow(v, i, m.Person, i18n.T(roleKeys[m.Role]), m.Period)
+		}
+		return p.layout(b.Name, up.host.Back, nil, widget.NewText(bodySummary(v, b), widget.StyleSecondary),
+			widget.NewWrappingRow(theme.Gap, button("bodies.add_members", icons.Plus, func() { p.addMembers(v, id) }), button("common.edit", icons.Pencil, func() { up.editBody(b) })),
+			personTable(rows, func(i int) { up.editMembership(v, id, members[i]) }))
+	})
+}
+
+// addMembers adds the chosen people as ordinary members from today. It offers those whose memberships all have an end.
+func (p *page) addMembers(v admin.OrgView, id org.BodyID) {
+	held := map[meeting.PersonID][]org.Membership{}
+	for _, m := range v.Room.Org.Bodies[id].Members {
+		held[m.Person] = append(held[m.Person], m)
+	}
+	offer := func(person meeting.PersonID) bool {
+		return !slices.ContainsFunc(held[person], func(m org.Membership) bool { return m.Until == "" })
+	}
+	deskui.PickPeople(p.host, i18n.T("bodies.add_members"), v.Room, offer, nil, func(people []meeting.PersonID) {
+		p.service.ChangeOrg(p.changeBody(id, func(b *org.Body) {
+			for _, person := range people {
+				next := org.Membership{Person: person, Period: org.Period{From: v.Me.Today}}
+				for _, m := range held[person] {
+					next.From = max(next.From, dayAfter(m.Until))
+				}
+				b.Members = append(b.Members, next)
+			}
+		}), p.onResult(nil))
+	})
+}
+
+func (up *Pages) editMembership(v admin.OrgView, id org.BodyID, m org.Membership) {
+	name := cmp.Or(v.Room.People[m.Person].Name, i18n.T("desk.not_in_roster"))
+	f := form.New(up.host, "member", string(id), string(m.Person), string(m.From))
+	role := deskui.NewIDDropDown(i18n.T("desk.column_role"), []org.Role{org.Chairman, org.ViceChairman, org.OrdinaryMember}, m.Role,
+		func(r org.Role) dropdown.Option { return dropdown.Option{Label: i18n.T(roleKeys[r])} })
+	dates, readPeriod := addPeriodInputs(f, m.Period)
+	replace := func(with ...org.Membership) org.Change {
+		return up.changeBody(id, func(b *org.Body) {
+			b.Members = append(slices.DeleteFunc(b.Members, func(x org.Membership) bool { return x == m || slices.Contains(with, x) }), with...)
+		})
+	}
+	f.NonTextControlValues = func() any { return role.Selected() }
+	f.Save = func() error {
+		up.service.ChangeOrg(replace(org.Membership{Person: m.Person, Role: role.Selected(), Period: readPeriod()}), f.BeginRequest(nil))
+		return nil
+	}
+	f.Open(v.Room.Org.Bodies[id].Name, i18n.T("common.save"), widget.NewText(name, widget.StyleHeading), role.Field, dates, up.deleteButton(f, name, func() org.Change { return replace() }))
+}
+
+// editBody opens the form for a body, which is new if it has no ID.
+func (up *Pages) editBody(b org.Body) {
+	room, id := up.service.Org().Room, cmp.Or(b.ID, org.BodyID(uuid.NewString()))
+	f := form.New(up.host, "body", string(b.ID))
+	name := f.AddInput(i18n.T("bodies.name"), i18n.T("bodies.name_hint"), b.Name, true, org.MaxText)
+	unit := deskui.NewIDDropDown(i18n.T("units.host"), append([]org.UnitID{""}, deskui.ActiveUnits(room.Org, b.Unit)...), b.Unit, deskui.UnitOption(room.Org, i18n.T("units.not_chosen")))
+	objects, dissolved := []fyne.CanvasObject{name.Object(), unit.Field, form.NewControlLabel(i18n.T("bodies.rules"))}, dissolvedOption(b.Dissolved)
+	rules, boxes := room.SortedVotingRules(), map[roster.RuleID]*form.OptionGroup{}
+	for _, r := range rules {
+		boxes[r.ID] = form.NewOptionGroup(true, []string{r.Name}, map[bool]int{true: 0, false: -1}[slices.Contains(b.Rules, string(r.ID))])
+		objects = append(objects, widget.NewWrappingRow(0, boxes[r.ID].Buttons[0]))
+	}
+	objects = append(objects, widget.NewText(i18n.T("bodies.rules_help"), widget.StyleSecondary))
+	chosenRules := func() (out []string) {
+		for _, r := range rules {
+			if boxes[r.ID].SelectedIndex() == 0 {
+				out = append(out, string(r.ID))
+			}
+		}
+		return out
+	}
+	f.NonTextControlValues = func() any { return []any{unit.Selected(), chosenRules(), dissolved.SelectedIndex()} }
+	f.Save = func() error {
+		up.service.ChangeOrg(up.changeBody(id, func(b *org.Body) {
+			b.Name, b.Unit, b.Rules, b.Dissolved = name.Value(), unit.Selected(), chosenRules(), dissolved.SelectedIndex() == 0
+		}), f.BeginRequest(nil))
+		return nil
+	}
+	if b.ID == "" {
+		f.Open(i18n.T("bodies.add"), i18n.T("common.add"), objects...)
+		return
+	}
+	f.Open(b.Name, i18n.T("common.save"), append(objects, dissolved.Object(i18n.T("schedule.state")), up.deleteButton(f, b.Name, func() org.Change {
+		return org.Change{RemovedBodies: []org.BodyID{id}}
+	}))...)
+}

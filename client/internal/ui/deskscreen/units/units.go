@@ -1,0 +1,204 @@
+// Package units has the pages for the office's structure: the tree of units, the positions and accounts of their
+// people, the standing bodies, each unit's calendar with its invitations, and the import and export as XLSX. A unit's
+// administrator sees only their own units. Pages is the main type.
+package units
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"github.com/google/uuid"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/protocol"
+)
+
+// Service is implemented by admin.RoomService.
+type Service interface {
+	Org() admin.OrgView
+	ChangeOrg(c org.Change, done func(error))
+	LockPerson(id meeting.PersonID, on bool, done func(error))
+	SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
+	CreatePerson(request protocol.CreatePersonRequest, done func(error)) meeting.PersonID
+	ExportOrg(done func([]byte, error))
+	PreviewImport(file admin.File, done func(protocol.ImportPreview, error))
+	ApplyImport(preview protocol.ImportPreview, done func(error))
+	UnitMeetings(unit org.UnitID, role protocol.UnitRole, done func([]admin.UnitMeeting, error))
+	AnswerUnitInvitation(meetingID string, c meeting.NameAttendees, done func(error))
+}
+
+// Links connects the pages to the rest of the secretary's screen.
+type Links struct {
+	// PickWorkbook lets the user choose an XLSX file.
+	PickWorkbook func(onChosen func([]admin.File))
+	// AddPeople adds people to the roster and shows their new PINs.
+	AddPeople func([]protocol.CreatePersonRequest)
+	// OpenEditor opens a meeting of which the user is a secretary.
+	OpenEditor func(meetingID string)
+}
+
+// Pages opens the pages. Use it only on the main goroutine.
+type Pages struct {
+	host    *pane.Host
+	service Service
+	links   Links
+}
+
+// New creates the pages.
+func New(host *pane.Host, service Service, links Links) *Pages {
+	return &Pages{host: host, service: service, links: links}
+}
+
+// page is an open page that is built from the OrgView, and shows the error of its last request.
+type page struct {
+	*Pages
+	errorCode string
+	// version is increased when the page must be built again for another reason.
+	version int
+}
+
+// push opens a page that stays open as long as exists is true. exists may be nil.
+func (up *Pages) push(exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) *page {
+	p := &page{Pages: up}
+	up.host.Push(func() (any, bool) {
+		v := up.service.Org()
+		return []any{v, p.errorCode, p.version}, exists == nil || exists(v.Room.Org)
+	}, func() fyne.CanvasObject { return build(p, up.service.Org()) })
+	return p
+}
+
+func (p *page) rebuild() {
+	p.version++
+	p.host.Refresh()
+}
+
+// onResult returns a request's callback, which shows the error or calls onSuccess. onSuccess may be nil.
+func (p *page) onResult(onSuccess func()) func(error) {
+	return p.host.Lifecycle.MainThreadCallback(func(err error) {
+		if p.errorCode = device.ErrorCode(err); err == nil && onSuccess != nil {
+			onSuccess()
+		}
+		p.rebuild()
+	})
+}
+
+func (p *page) layout(title string, onBack func(), footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
+	var notices []fyne.CanvasObject
+	if p.errorCode != "" {
+		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(p.errorCode), "", nil))
+	}
+	return pane.WideLayout(title, onBack, pane.FooterWithNotices(footer, notices...), objects...)
+}
+
+func button(key string, icon icons.Name, onTapped func()) *widget.Button {
+	return widget.NewButton(i18n.T(key), widget.ButtonOutlined, onTapped).WithIcon(icon)
+}
+
+func nameCell(name string, dissolved bool) table.Cell {
+	if dissolved {
+		return table.Cell{Text: i18n.JoinWithDots(name, i18n.T("units.dissolved")), Color: theme.SecondaryTextColor}
+	}
+	return table.Cell{Text: name, Bold: true, Color: theme.AccentColor}
+}
+
+// Open shows the tree of the units that the user administers. onBack is called by the page's back button. If the
+// user's only unit has an invitation to answer, its calendar opens on top.
+func (up *Pages) Open(onBack func()) {
+	up.push(nil, func(p *page, v admin.OrgView) fyne.CanvasObject {
+		units := slices.DeleteFunc(v.Room.Org.Descendants(""), func(id org.UnitID) bool { return !v.MayManage(id) })
+		var buttons, objects []fyne.CanvasObject
+		if v.MayManage("") {
+			buttons = append(buttons, button("units.add", icons.Plus, func() { up.editUnit(org.Unit{}) }), button("bodies.title", icons.Vote, up.openBodies))
+		}
+		buttons = append(buttons, button("units.import", icons.Upload, p.importWorkbook))
+		if up.host.Save != nil {
+			buttons = append(buttons, button("units.export", icons.Download, p.exportWorkbook))
+		}
+		if v.UnitInvitations > 0 {
+			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.N("units.unanswered", v.UnitInvitations)+" "+i18n.T("units.unanswered_help"), "", nil))
+		}
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
+		if len(units) == 0 {
+			return p.layout(i18n.T("units.title"), onBack, nil, append(objects, widget.EmptyState(icons.Users, i18n.T("units.none"), i18n.T("units.none_help"), nil))...)
+		}
+		return p.layout(i18n.T("units.title"), onBack, nil, append(objects, up.unitTable(v, units))...)
+	})
+	v := up.service.Org()
+	roots := slices.DeleteFunc(v.Room.Org.Descendants(""), func(id org.UnitID) bool { return !v.MayManage(id) || v.MayManage(v.Room.Org.Units[id].Parent) })
+	if v.UnitInvitations > 0 && len(roots) == 1 {
+		up.openCalendar(roots[0])
+	}
+}
+
+func (up *Pages) unitTable(v admin.OrgView, units []org.UnitID) fyne.CanvasObject {
+	structure, staff := v.Room.Org, map[org.UnitID]int{}
+	for id := range v.Room.People {
+		for _, unit := range structure.UnitsOf(id, v.Me.Today) {
+			staff[unit]++
+		}
+	}
+	rows := make([]table.Row, len(units))
+	for i, id := range units {
+		u := structure.Units[id]
+		level := len(slices.DeleteFunc(structure.Path(u.Parent), func(above org.Unit) bool { return !v.MayManage(above.ID) }))
+		rows[i] = table.Row{ID: string(id), Cells: []table.Cell{nameCell(strings.Repeat("– ", level)+u.Name, u.Dissolved), {Text: i18n.N("desk.audience_count", staff[id])},
+			{Text: deskui.PersonNames(v.Room, u.Admins)}, {Text: i18n.T("units.calendar"), Icon: icons.Calendar, Color: theme.AccentColor, OnPress: func() { up.openCalendar(id) }}}}
+	}
+	t := table.New(table.Column{Title: i18n.T("desk.person_unit"), Width: 240, Stretch: 2}, table.Column{Title: i18n.T("units.staff"), Width: 120},
+		table.Column{Title: i18n.T("units.admins"), Width: 160, Stretch: 1}, table.Column{Width: 140})
+	t.SetRows(rows)
+	t.OnActivated = func(id string) { up.openUnit(org.UnitID(id)) }
+	return t
+}
+
+// editUnit opens the form for a unit, which is new if it has no ID.
+func (up *Pages) editUnit(u org.Unit) {
+	v, isNew := up.service.Org(), u.ID == ""
+	f := form.New(up.host, "unit", string(u.ID))
+	if isNew {
+		u.ID = org.UnitID(uuid.NewString()) // the same for every attempt, because a response may be lost
+	}
+	name := f.AddInput(i18n.T("units.name"), "", u.Name, true, org.MaxText)
+	parents := slices.DeleteFunc(append([]org.UnitID{""}, deskui.ActiveUnits(v.Room.Org, u.Parent)...), func(id org.UnitID) bool {
+		return !v.MayManage(id) || v.Room.Org.IsWithin(id, u.ID)
+	})
+	parent := deskui.NewIDDropDown(i18n.T("units.parent"), parents, u.Parent, deskui.UnitOption(v.Room.Org, i18n.T("units.no_parent")))
+	dissolved := dissolvedOption(u.Dissolved)
+	f.NonTextControlValues = func() any { return []any{parent.Selected(), dissolved.SelectedIndex()} }
+	f.Save = func() error {
+		u.Name, u.Parent, u.Dissolved, u.Admins = name.Value(), parent.Selected(), dissolved.SelectedIndex() == 0, up.service.Org().Room.Org.Units[u.ID].Admins
+		up.service.ChangeOrg(org.Change{Units: []org.Unit{u}}, f.BeginRequest(nil))
+		return nil
+	}
+	if isNew {
+		f.Open(i18n.T("units.add"), i18n.T("common.add"), name.Object(), parent.Field)
+		return
+	}
+	f.Open(u.Name, i18n.T("common.save"), name.Object(), parent.Field, dissolved.Object(i18n.T("schedule.state")), up.deleteButton(f, u.Name, func() org.Change {
+		return org.Change{RemovedUnits: []org.UnitID{u.ID}}
+	}))
+}
+
+func dissolvedOption(dissolved bool) *form.OptionGroup {
+	return form.NewOptionGroup(true, []string{i18n.T("units.dissolved")}, map[bool]int{true: 0, false: -1}[dissolved])
+}
+
+// deleteButton returns a button for a form. After a confirmation, it sends the change and closes the form.
+func (up *Pages) deleteButton(f *form.Form, what string, change func() org.Change) fyne.CanvasObject {
+	ask := widget.Confirmation{Title: i18n.T("units.delete_ask", what), HelpText: i18n.T("units.delete_help"), YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true}
+	return widget.WithPadding(0, 16, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.delete"), widget.ButtonDestructive, func() {
+		up.host.Confirm(ask, func() { up.service.ChangeOrg(change(), f.BeginRequest(nil)) })
+	}).WithIcon(icons.Trash2)))
+}

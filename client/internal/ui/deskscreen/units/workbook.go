@@ -1,0 +1,103 @@
+package units
+
+import (
+	"slices"
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+func (p *page) exportWorkbook() {
+	p.service.ExportOrg(func(data []byte, err error) {
+		p.onResult(func() { p.host.Save(i18n.T("units.file"), data, p.onResult(nil)) })(err)
+	})
+}
+
+func (p *page) importWorkbook() {
+	p.links.PickWorkbook(func(files []admin.File) {
+		if len(files) > 0 {
+			p.service.PreviewImport(files[0], func(preview protocol.ImportPreview, err error) {
+				p.onResult(func() { p.openPreview(preview) })(err)
+			})
+		}
+	})
+}
+
+// openPreview shows what each row of a workbook would change, with the invalid rows first. New people are added in
+// batches, because one file of PIN slips has a limited size.
+func (up *Pages) openPreview(preview protocol.ImportPreview) {
+	rows, invalid, changing := previewRows(preview)
+	people, applied, busy := admin.NewPeopleOf(preview), false, false
+	summary := i18n.T("units.import_summary", len(preview.Units), len(people), changing, invalid)
+	t := table.New(table.Column{Title: i18n.T("units.row"), Width: 70}, table.Column{Title: i18n.T("desk.person_name"), Width: 160, Stretch: 1},
+		table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2}, table.Column{Title: i18n.T("desk.column_notes"), Width: 220, Stretch: 2})
+	t.SetRows(rows)
+	depth, help := up.host.Stack.Depth()+1, i18n.T("units.import_help")
+	addNextPeople := func() {
+		batch := people[:min(len(people), protocol.MaxPINHandouts)]
+		applied, people, help = true, people[len(batch):], ""
+		if len(people) == 0 && up.host.Stack.Depth() == depth { // the user may have left the page
+			up.host.Back()
+		}
+		if len(batch) > 0 {
+			up.links.AddPeople(batch)
+		}
+	}
+	up.push(nil, func(p *page, _ admin.OrgView) fyne.CanvasObject {
+		start := widget.NewButton(i18n.N("units.import_rows", changing), widget.ButtonFilled, func() {
+			busy, p.errorCode = true, ""
+			p.rebuild()
+			up.service.ApplyImport(preview, p.onResult(addNextPeople))
+		})
+		if applied {
+			start = widget.NewButton(i18n.N("units.import_more", len(people)), widget.ButtonFilled, func() {
+				addNextPeople()
+				p.rebuild()
+			})
+		}
+		start.SetEnabled(changing > 0 && (!busy || applied || p.errorCode != ""))
+		return p.layout(i18n.T("units.import"), up.host.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, up.host.Back), start),
+			widget.NewText(summary, widget.StyleStrong), widget.NewText(help, widget.StyleSecondary), t)
+	})
+}
+
+// previewRows returns the table's rows, and counts those with an error and those with an effect.
+func previewRows(preview protocol.ImportPreview) (rows []table.Row, invalidCount, changingCount int) {
+	var invalid, changing, unchanged []table.Row
+	for _, r := range preview.Rows {
+		note, group := table.Cell{Text: rowEffects(r), Color: theme.AccentColor}, &changing
+		switch {
+		case r.Error != "":
+			note, group = table.Cell{Text: i18n.T("units.error." + r.Error), Color: theme.NoticeColor, Icon: icons.TriangleAlert}, &invalid
+		case note.Text == "":
+			note, group = table.Cell{Text: i18n.T("units.unchanged"), Color: theme.SecondaryTextColor}, &unchanged
+		}
+		number := strconv.Itoa(r.Number)
+		*group = append(*group, table.Row{ID: number, Cells: []table.Cell{{Text: number}, {Text: r.Person.Name}, {Text: i18n.JoinWithDots(r.Person.Position, r.Person.Unit)}, note}})
+	}
+	return slices.Concat(invalid, changing, unchanged), len(invalid), len(changing)
+}
+
+func rowEffects(r protocol.ImportRow) string {
+	var effects []string
+	add := func(has bool, key string) {
+		if has {
+			effects = append(effects, i18n.T(key))
+		}
+	}
+	add(r.NewUnit, "units.add")
+	add(r.NewPerson, "units.new_person")
+	add(!r.NewPerson && r.Position.Unit != "" && r.Replaces.Unit == "", "units.new_position")
+	add(r.Replaces.Unit != "", "units.new_last_day")
+	add(!r.NewPerson && r.Contact != roster.Contact{}, "units.new_contact")
+	return i18n.JoinWithDots(effects...)
+}
