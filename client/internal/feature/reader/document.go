@@ -1,8 +1,11 @@
 package reader
 
 import (
+	"bytes"
 	"context"
 	"image"
+	"image/color"
+	"image/png"
 	"slices"
 	"sync"
 	"time"
@@ -237,6 +240,18 @@ func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA,
 		}
 	}
 	return nil, err
+}
+
+// PalettedImage returns the cached image of a page in a width, or nil if there is none or it is not a paletted PNG.
+func (d *Document) PalettedImage(page, width int) *image.Paletted {
+	data, _ := d.session.CachedPageImage(d.ref, page, width)
+	config, err := png.DecodeConfig(bytes.NewReader(data))
+	if _, hasPalette := config.ColorModel.(color.Palette); err != nil || !hasPalette {
+		return nil
+	}
+	img, _ := png.Decode(bytes.NewReader(data)) // PageImage reports and evicts a damaged image
+	paletted, _ := img.(*image.Paletted)
+	return paletted
 }
 
 // bestCachedImage returns the largest cached image of a page, excluding the given width.

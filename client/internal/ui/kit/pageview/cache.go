@@ -5,6 +5,8 @@ import (
 	"image"
 	"maps"
 	"slices"
+
+	"phonghop/client/internal/ui/kit/resample"
 )
 
 type imageKey struct {
@@ -22,7 +24,7 @@ type imageCache struct {
 
 type cacheEntry struct {
 	img                      *image.RGBA
-	tile                     *pageTile
+	tile                     *resample.Tile
 	sizeBytes                int
 	lastAccessSequenceNumber int
 }
@@ -45,7 +47,7 @@ func (c *imageCache) get(k imageKey) (*image.RGBA, bool) {
 	return e.img, true
 }
 
-func (c *imageCache) getTile(k imageKey) (*pageTile, bool) {
+func (c *imageCache) getTile(k imageKey) (*resample.Tile, bool) {
 	if _, ok := c.get(k); !ok {
 		return nil, false
 	}
@@ -56,8 +58,8 @@ func (c *imageCache) put(k imageKey, img *image.RGBA) {
 	c.store(k, &cacheEntry{img: img, sizeBytes: len(img.Pix)})
 }
 
-func (c *imageCache) putTile(k imageKey, t *pageTile) {
-	c.store(k, &cacheEntry{tile: t, sizeBytes: t.sizeBytes()})
+func (c *imageCache) putTile(k imageKey, t *resample.Tile) {
+	c.store(k, &cacheEntry{tile: t, sizeBytes: t.SizeBytes()})
 }
 
 func (c *imageCache) store(k imageKey, entry *cacheEntry) {

@@ -69,7 +69,9 @@ type pageRenderer struct {
 	wakeSignal chan struct{}
 	// The following fields are used only by the renderer's goroutine.
 	images         imageCache
-	devicePreviews imageCache   // rotated, unlike images
+	devicePreviews imageCache             // rotated, unlike images
+	paletted       *resample.PalettedRows // the most recently decoded paletted image
+	palettedKey    imageKey
 	lastRender     renderedPage // last unrotated tile rendering; the next one usually overlaps it
 
 	mu                sync.Mutex
@@ -285,6 +287,9 @@ func (p *pageRenderer) render(plan renderPlan) error {
 
 // renderFromImage renders plan from a whole-page image.
 func (p *pageRenderer) renderFromImage(plan renderPlan, width int) (renderedPage, error) {
+	if p.loadPaletted(imageKey{page: plan.page, width: width}) {
+		return p.renderFromPaletted(plan, width)
+	}
 	img, err := p.loadImage(imageKey{page: plan.page, width: width})
 	if err != nil {
 		return renderedPage{}, err
@@ -302,6 +307,39 @@ func (p *pageRenderer) renderFromImage(plan renderPlan, width int) (renderedPage
 	return out, nil
 }
 
+// loadPaletted loads a large page image into p.paletted, and reports whether the source has it in that form. Browsers
+// decode images themselves, to RGBA.
+func (p *pageRenderer) loadPaletted(k imageKey) bool {
+	source, ok := p.source.(PalettedSource)
+	if !ok || runtime.GOOS == "js" || k.width < ImageWidthLarge || p.images.has(k) {
+		return false
+	}
+	if p.paletted == nil || p.palettedKey != k {
+		p.paletted, p.palettedKey = nil, k
+		p.images.evictFor(bytesOfA4Image(k.width)) // the cache would otherwise fill up with previews
+		if img := source.PalettedImage(k.page, k.width); img != nil {
+			p.paletted = resample.NewPalettedRows(img, p.colorMode.MapColor)
+		}
+	}
+	return p.paletted != nil
+}
+
+func bytesOfA4Image(width int) int { return 6 * width * width }
+
+func (p *pageRenderer) renderFromPaletted(plan renderPlan, width int) (renderedPage, error) {
+	dst := image.NewRGBA(image.Rectangle{Max: plan.region.Size()})
+	if !resample.ScaleRegion(p.paletted, plan.size(), plan.region, dst, plan.region.Min, func() func() bool { return p.newShouldContinueFunc(plan.page) }) {
+		return renderedPage{}, context.Canceled
+	}
+	small := imageKey{page: plan.page, width: ImageWidthSmall}
+	preview, ok := p.images.get(small)
+	if !ok {
+		preview = p.paletted.Shrink(width / ImageWidthSmall)
+		p.images.put(small, preview)
+	}
+	return renderedPage{renderPlan: plan, sourceWidth: width, isBestQuality: !needsTiles(plan, width), img: dst, preview: preview}, nil
+}
+
 // errNoImage is used when a source returns neither an image nor an error.
 var errNoImage = errors.New("no picture")
 
@@ -315,7 +353,7 @@ func (p *pageRenderer) loadImage(k imageKey) (*image.RGBA, error) {
 		return nil, context.Canceled
 	}
 	defer p.endFetch()
-	p.images.evictFor(6 * k.width * k.width) // A4 in RGBA; freed first, so that two large images never coexist
+	p.images.evictFor(bytesOfA4Image(k.width)) // first, so that two large images never coexist
 	img, err := p.source.PageImage(ctx, k.page, k.width)
 	if err == nil && (img == nil || img.Bounds().Empty()) {
 		err = errNoImage

@@ -36,13 +36,13 @@ func noiseImage(w, h int) *image.RGBA {
 }
 
 func splitIntoTiles(img *image.RGBA) tiledRowSource {
-	s := tiledRowSource{w: img.Rect.Dx(), h: img.Rect.Dy(), tiles: map[image.Point]*pageTile{}}
+	s := tiledRowSource{w: img.Rect.Dx(), h: img.Rect.Dy(), tiles: map[image.Point]*resample.Tile{}}
 	for y := 0; y < s.h; y += TileSize {
 		for x := 0; x < s.w; x += TileSize {
 			r := image.Rect(x, y, x+TileSize, y+TileSize).Intersect(img.Rect)
 			cut := image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))
 			ximage.Draw(cut, cut.Rect, img, r.Min, ximage.Src)
-			s.tiles[image.Pt(x/TileSize, y/TileSize)] = newPageTile(cut)
+			s.tiles[image.Pt(x/TileSize, y/TileSize)] = resample.NewTile(cut)
 		}
 	}
 	return s
@@ -61,7 +61,7 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 		resample.ScaleRegion(resample.ImageRows{Image: page}, plan.size(), plan.region, whole, image.Point{}, neverCancel)
 		x, y := rapid.IntRange(0, plan.pageWidth-1).Draw(t, "x"), rapid.IntRange(0, plan.pageHeight-1).Draw(t, "y")
 		part := image.Rect(x, y, rapid.IntRange(x+1, plan.pageWidth).Draw(t, "right"), rapid.IntRange(y+1, plan.pageHeight).Draw(t, "bottom"))
-		need := tiledRowSource{w: tiles.w, h: tiles.h, tiles: map[image.Point]*pageTile{}}
+		need := tiledRowSource{w: tiles.w, h: tiles.h, tiles: map[image.Point]*resample.Tile{}}
 		g := need.tilesFor(plan, part)
 		for at, tile := range tiles.tiles {
 			if at.In(g) {
@@ -110,12 +110,12 @@ func TestTilesTakeLittleMemory(t *testing.T) {
 		img  *image.RGBA
 		most int
 	}{{white, 100}, {writing, len(white.Pix)/4 + 100}, {stamp, len(white.Pix)}} {
-		tile := newPageTile(c.img)
-		if tile.sizeBytes() > c.most {
-			t.Errorf("%d bytes, at most %d", tile.sizeBytes(), c.most)
+		tile := resample.NewTile(c.img)
+		if tile.SizeBytes() > c.most {
+			t.Errorf("%d bytes, at most %d", tile.SizeBytes(), c.most)
 		}
 		row := make([]uint32, 20)
-		tile.readRow(8, 0, row)
+		tile.Row(8, 0, row)
 		for x, c2 := range row {
 			got := color.RGBA{byte(c2), byte(c2 >> 8), byte(c2 >> 16), byte(c2 >> 24)}
 			if want := c.img.RGBAAt(x, 8); got != want {

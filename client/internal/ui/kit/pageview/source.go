@@ -51,6 +51,12 @@ type CachingSource interface {
 	CachedImageWidth(page int) int
 }
 
+// PalettedSource is a CachingSource that can return a stored image without expanding it to RGBA.
+type PalettedSource interface {
+	// PalettedImage returns the stored image of a page in a width, or nil if there is none or it has no palette.
+	PalettedImage(page, width int) *image.Paletted
+}
+
 // DeviceSource is a Source that may be able to render pages on the device. The view always tries that first.
 type DeviceSource interface {
 	// RenderPage renders part of a page. The view releases the result. After an error it uses page images and tiles.

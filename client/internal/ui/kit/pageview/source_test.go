@@ -1,6 +1,8 @@
 package pageview
 
 import (
+	"image"
+	"image/color"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -29,5 +31,34 @@ func TestPageTurnsUseOnlyTheCachedWidth(t *testing.T) {
 				t.Errorf("view width %v: requested %+v", viewWidth, k)
 			}
 		}
+	}
+}
+
+// palettedSource has white pages with a black left half.
+type palettedSource struct{ cachingGradientSource }
+
+func (s *palettedSource) PalettedImage(_, width int) *image.Paletted {
+	img := image.NewPaletted(image.Rect(0, 0, width, width/8), color.Palette{color.Black, color.White})
+	for i := range img.Pix {
+		if i%width >= width/2 {
+			img.Pix[i] = 1
+		}
+	}
+	return img
+}
+
+func TestPalettedPagesAreShownInTheColorModeWithoutAnRGBACopy(t *testing.T) {
+	source := &palettedSource{cachingGradientSource{gradientSource{pages: 2, w: 800, h: 100}, 2400}}
+	f := newViewFixture(t, source, fyne.NewSize(2000, 400))
+	f.SetColorMode(ColorModeNight)
+	f.runUntil("both pages are rendered", func() bool { return f.isFullyRendered() && f.areAdjacentPagesPrefetched() })
+	for _, img := range []*image.RGBA{f.fullResolutionRender.img, f.previewsByPage[1]} {
+		w, lastRow := img.Rect.Dx(), img.Rect.Dy()-1
+		if left, right := img.RGBAAt(w/4, lastRow).R, img.RGBAAt(w*3/4, 0).R; left != nightWhiteLevel || right != nightBlackLevel {
+			t.Errorf("the image of width %d has the levels %d and %d", w, left, right)
+		}
+	}
+	if f.Close(); len(source.requestCounts) > 0 {
+		t.Errorf("requested %v", source.requestCounts)
 	}
 }

@@ -1,78 +1,16 @@
 package pageview
 
 import (
-	"encoding/binary"
 	"image"
 
 	"phonghop/client/internal/ui/kit/resample"
 )
 
-// pageTile stores a tile compactly. A single-colour tile needs almost no memory, and a greyscale tile needs a quarter
-// as much as RGBA.
-type pageTile struct {
-	w, h       int
-	solidColor uint32      // colour of the whole tile (R, G, B, A from the lowest byte) if grayPixels and img are nil
-	grayPixels []byte      // one byte per pixel
-	img        *image.RGBA // set for colour tiles
-}
-
-// newPageTile creates a compact tile from img. It may retain img, which must not be modified afterwards.
-func newPageTile(img *image.RGBA) *pageTile {
-	b := img.Bounds()
-	t := &pageTile{w: b.Dx(), h: b.Dy()}
-	gray := make([]byte, 0, t.w*t.h)
-	flat := true
-	t.solidColor = binary.LittleEndian.Uint32(img.Pix)
-	for y := range t.h {
-		line := img.Pix[y*img.Stride : y*img.Stride+4*t.w]
-		for i := 0; i < len(line); i += 4 {
-			c := binary.LittleEndian.Uint32(line[i:])
-			if c&0xff != c>>8&0xff || c&0xff != c>>16&0xff || c>>24 != 0xff {
-				t.img = img
-				return t
-			}
-			flat = flat && c == t.solidColor
-			gray = append(gray, byte(c)) //nolint:gosec // the lowest byte
-		}
-	}
-	if !flat {
-		t.grayPixels = gray
-	}
-	return t
-}
-
-// sizeBytes returns the tile's memory use.
-func (t *pageTile) sizeBytes() int {
-	if t.img != nil {
-		return len(t.img.Pix)
-	}
-	return cap(t.grayPixels) + 64
-}
-
-// readRow fills row with the pixels of row y from column x.
-func (t *pageTile) readRow(y, x int, row []uint32) {
-	switch {
-	case t.img != nil:
-		pix := t.img.Pix[y*t.img.Stride+4*x:]
-		for i := range row {
-			row[i] = binary.LittleEndian.Uint32(pix[4*i:])
-		}
-	case t.grayPixels != nil:
-		for i, v := range t.grayPixels[y*t.w+x : y*t.w+x+len(row)] {
-			row[i] = uint32(v)*0x010101 | 0xff<<24
-		}
-	default:
-		for i := range row {
-			row[i] = t.solidColor
-		}
-	}
-}
-
 // tiledRowSource is a resample.Source backed by a sparse set of tiles. Missing tiles are white.
 type tiledRowSource struct {
 	w, h      int
 	colorMode ColorMode
-	tiles     map[image.Point]*pageTile // by column and row
+	tiles     map[image.Point]*resample.Tile // by column and row
 }
 
 func (s tiledRowSource) Size() (w, h int) { return s.w, s.h }
@@ -97,8 +35,12 @@ func (s tiledRowSource) rawRow(y, x int, row []uint32) {
 	for len(row) > 0 {
 		n := min(TileSize-x%TileSize, len(row))
 		t := s.tiles[image.Pt(x/TileSize, y/TileSize)]
-		if t != nil && y%TileSize < t.h && x%TileSize+n <= t.w {
-			t.readRow(y%TileSize, x%TileSize, row[:n])
+		var w, h int
+		if t != nil {
+			w, h = t.Size()
+		}
+		if y%TileSize < h && x%TileSize+n <= w {
+			t.Row(y%TileSize, x%TileSize, row[:n])
 		} else {
 			for i := range row[:n] {
 				row[i] = 0xffffffff

@@ -68,7 +68,7 @@ type tileJob struct {
 
 func (p *pageRenderer) newTileJob(plan renderPlan, width int) *tileJob {
 	pw, ph := p.source.PageSize(plan.page)
-	j := &tileJob{renderer: p, plan: plan, source: tiledRowSource{w: width, h: max(round(float32(width)*ph/pw), 1), colorMode: p.colorMode, tiles: map[image.Point]*pageTile{}}}
+	j := &tileJob{renderer: p, plan: plan, source: tiledRowSource{w: width, h: max(round(float32(width)*ph/pw), 1), colorMode: p.colorMode, tiles: map[image.Point]*resample.Tile{}}}
 	if g := j.source.tilesFor(plan, plan.region); g.Dx()*g.Dy() > maxTiles && !plan.visible.Empty() {
 		j.plan.region = plan.visible
 	}
@@ -236,7 +236,7 @@ func (j *tileJob) addTile(result tileResult) error {
 		}
 		return fmt.Errorf("page %d at %d: %w", j.plan.page, j.source.w, result.err)
 	}
-	t := newPageTile(result.img)
+	t := resample.NewTile(result.img)
 	j.source.tiles[result.tileCoord] = t
 	j.hasPlaceholders = j.hasPlaceholders || result.err != nil
 	if result.err == nil {
