@@ -8,6 +8,7 @@ import (
 	imagedraw "image/draw"
 	"math"
 	"runtime"
+	"runtime/debug"
 	"sync"
 	"time"
 
@@ -136,6 +137,9 @@ func (p *pageRenderer) run() {
 				break
 			}
 			p.handleRequest(*o)
+		}
+		if p.paletted != nil {
+			debug.FreeOSMemory() // each page turn discards about 30 MB, which the runtime would keep for minutes
 		}
 	}
 }
