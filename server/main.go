@@ -17,6 +17,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"phonghop/server/internal/app/service"
+	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/ops/logbuffer"
 )
@@ -57,6 +58,9 @@ func (versionCommand) Run(out io.Writer) error {
 func main() {
 	if pdf.IsWorker(os.Args) {
 		os.Exit(pdf.WorkerMain())
+	}
+	if ocr.IsWorker(os.Args) {
+		os.Exit(ocr.WorkerMain())
 	}
 	os.Exit(run(os.Args[1:], os.Stdout, os.Stderr))
 }

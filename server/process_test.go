@@ -19,6 +19,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/store/postgres/pgtest"
 	"phonghop/shared/domain/meeting"
@@ -32,6 +33,9 @@ const envRunAsServer = "PHONGHOP_TEST_AS_PROGRAM"
 func TestMain(m *testing.M) {
 	if pdf.IsWorker(os.Args) {
 		os.Exit(pdf.WorkerMain())
+	}
+	if ocr.IsWorker(os.Args) {
+		os.Exit(ocr.WorkerMain())
 	}
 	if os.Getenv(envRunAsServer) != "" {
 		os.Exit(run(os.Args[1:], os.Stdout, os.Stderr))

@@ -64,6 +64,9 @@ func main() {
 	if pdf.IsWorker(os.Args) {
 		os.Exit(pdf.WorkerMain())
 	}
+	if ocr.IsWorker(os.Args) {
+		os.Exit(ocr.WorkerMain())
+	}
 	var b benchmark
 	pages := flag.Int("pages", 4, "number of pages of each simulated kind, and of each real scan")
 	seed := flag.Uint64("seed", 0, "selects the simulated scans; 0 picks new ones")

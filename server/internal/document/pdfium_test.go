@@ -15,6 +15,7 @@ import (
 	"codeberg.org/go-pdf/fpdf"
 
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/document/pdf/pdftest"
 	"phonghop/server/internal/store/blob"
@@ -24,6 +25,9 @@ import (
 func TestMain(m *testing.M) {
 	if pdf.IsWorker(os.Args) {
 		os.Exit(pdf.WorkerMain())
+	}
+	if ocr.IsWorker(os.Args) {
+		os.Exit(ocr.WorkerMain())
 	}
 	document.NewTestStore = func() document.Store { return memstore.NewDocuments() }
 	os.Exit(m.Run())

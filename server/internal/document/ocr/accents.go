@@ -25,13 +25,13 @@ type wordRef struct {
 func (r wordRef) word() *word { return &r.line.words[r.index] }
 
 // rereadAccents reads the doubtful words of a page again with accentOptions, and takes the better reading of each.
-func (e *Engine) rereadAccents(ctx context.Context, l *layout) error {
+func (t tesseract) rereadAccents(ctx context.Context, l *layout) error {
 	doubtful := l.doubtfulWords()
 	var images []*image.Gray
 	for _, r := range doubtful {
 		images = append(images, l.cropWithNeighbours(r))
 	}
-	all, err := e.tesseract.read(ctx, images, accentOptions)
+	all, err := t.read(ctx, images, accentOptions)
 	for i, words := range all {
 		first := doubtful[i].word()
 		if at := slices.IndexFunc(words, func(second word) bool { return hasBetterAccents(second, *first) }); at >= 0 {

@@ -34,7 +34,7 @@ type textLine struct {
 	capHeight   int             // of capitals, digits and letters such as h
 	box         image.Rectangle // with room for two accents above and a dot below
 	strokeWidth float64
-	words       []word // set by Engine.readLines
+	words       []word // set by tesseract.readLines
 }
 
 // newLayout rotates a whitened page so that text at angle, in radians clockwise, is horizontal, and finds its lines.
@@ -114,14 +114,17 @@ func (l *layout) withoutNestedLines(lines []*textLine) (kept []*textLine) {
 	covered := newWhiteImage(l.image.Rect.Dx(), l.image.Rect.Dy())
 	slices.SortStableFunc(lines, func(a, b *textLine) int { return b.inkHeight() - a.inkHeight() })
 	for _, line := range lines {
+		if len(line.letters) == 1 && l.isSpeck(line) {
+			line.letters[0] = l.withBrokenOffParts(line.letters[0])
+			line.right = line.letters[0].Max.X
+		}
 		nested := 0
 		for _, c := range line.letters {
 			if covered.GrayAt(c.center().X, c.center().Y).Y == 0 {
 				nested++
 			}
 		}
-		isSpeck := len(line.letters) <= 2 && line.inkHeight() < len(line.letters)*l.letterHeight*9/10
-		if isSpeck || 2*nested > len(line.letters) || len(kept) == maxLines {
+		if l.isSpeck(line) || 2*nested > len(line.letters) || len(kept) == maxLines {
 			continue
 		}
 		kept = append(kept, line)
@@ -132,6 +135,24 @@ func (l *layout) withoutNestedLines(lines []*textLine) (kept []*textLine) {
 		}
 	}
 	return kept
+}
+
+func (l *layout) isSpeck(line *textLine) bool {
+	return len(line.letters) <= 2 && line.inkHeight() < len(line.letters)*l.letterHeight*9/10
+}
+
+// withBrokenOffParts returns c together with the parts directly above and below it that belong to no line. A scanner
+// often breaks the thin stroke of a digit, and a digit that is alone in its cell would then count as two specks.
+func (l *layout) withBrokenOffParts(c *component) *component {
+	const maxGapPixels = 2
+	reach := image.Rect(c.Min.X, c.Min.Y-maxGapPixels-1, c.Max.X, c.Max.Y+maxGapPixels+1)
+	whole := &component{Rectangle: c.Rectangle, runs: slices.Clone(c.runs)}
+	for _, part := range l.componentsNear(reach) {
+		if part != c && part.line == nil && part.Overlaps(reach) && max(part.Dx(), part.Dy()) < l.letterHeight {
+			whole.Rectangle, whole.runs = whole.Union(part.Rectangle), append(whole.runs, part.runs...)
+		}
+	}
+	return whole
 }
 
 // inkHeight returns the sum of the letters' heights.

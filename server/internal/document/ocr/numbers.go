@@ -19,18 +19,28 @@ var (
 	romanNumberPattern = regexp.MustCompile(`^I[Il]*(?:\.|$)`)
 )
 
-// isDoubtfulNumber reports whether a line, typically a table cell, is a number that may have been misread.
-func isDoubtfulNumber(line *textLine) bool {
-	const minSureConfidence = 85
-	var texts []string
-	for _, w := range line.words {
-		texts = append(texts, w.text)
-	}
-	content := strings.Join(texts, " ")
+// Thresholds for Tesseract's confidence in a well-formed number.
+const (
+	minSureNumberConfidence   = 95 // below it, the number is read again
+	minLikelyNumberConfidence = 85 // below it, the second reading wins whatever its confidence
+)
+
+// isDoubtfulNumber reports whether a line, typically a table cell, is a malformed number, or a well-formed one with less
+// than minConfidence.
+func isDoubtfulNumber(line *textLine, minConfidence float64) bool {
+	content := joinWords(line.words, " ")
 	if confidence, _ := meanConfidence(line.words); cleanNumberPattern.MatchString(content) {
-		return confidence < minSureConfidence
+		return confidence < minConfidence
 	}
 	return misreadNumberPattern.MatchString(content) && strings.ContainsAny(content, "0123456789l§ố") && !romanNumberPattern.MatchString(content)
+}
+
+func joinWords(words []word, separator string) string {
+	var texts []string
+	for _, w := range words {
+		texts = append(texts, w.text)
+	}
+	return strings.Join(texts, separator)
 }
 
 // lacksSeparator reports whether a line was read as digits only, although it has a mark at the baseline between them.
@@ -46,19 +56,59 @@ func (l *layout) lacksSeparator(line *textLine) bool {
 }
 
 // rereadNumbers reads the doubtful numbers of a page again, allowing only digits and separators. Without words around
-// it, Tesseract often takes 1 for l, and 8 for §.
-func (e *Engine) rereadNumbers(ctx context.Context, l *layout) error {
-	lines := slices.DeleteFunc(slices.Clone(l.lines), func(line *textLine) bool { return !isDoubtfulNumber(line) && !l.lacksSeparator(line) })
-	all, err := e.tesseract.read(ctx, l.cropAll(lines), numberOptions)
+// it, Tesseract often takes 1 for l, and 8 for §. It also loses narrow characters that stand close together, as in "7,1"
+// and "11", so the characters are moved apart first.
+func (t tesseract) rereadNumbers(ctx context.Context, l *layout) error {
+	lines := slices.DeleteFunc(slices.Clone(l.lines), func(line *textLine) bool {
+		return !isDoubtfulNumber(line, minSureNumberConfidence) && !l.lacksSeparator(line)
+	})
+	images := l.cropAll(lines)
+	for i, img := range images {
+		if len(lines[i].words) == 1 { // otherwise the added gaps could not be told from spaces
+			images[i] = spreadCharacters(img, lines[i].capHeight/7)
+		}
+	}
+	all, err := t.read(ctx, images, numberOptions)
 	for i, words := range all {
-		before, _ := meanConfidence(lines[i].words)
-		if _, digits := meanConfidence(words); digits == 0 {
-			continue
-		}
-		for k := range words {
-			words[k].confidence = max(words[k].confidence, before) // it is often 0 when characters are excluded
-		}
-		lines[i].words = words
+		l.takeSecondReading(lines[i], words)
 	}
 	return err
+}
+
+// takeSecondReading replaces the words of a number unless its first reading is the better one.
+func (l *layout) takeSecondReading(line *textLine, words []word) {
+	before, _ := meanConfidence(line.words)
+	after, digits := meanConfidence(words)
+	if digits == 0 || after < before && !isDoubtfulNumber(line, minLikelyNumberConfidence) && !l.lacksSeparator(line) {
+		return
+	}
+	if len(line.words) == 1 {
+		words = []word{{text: joinWords(words, ""), left: line.words[0].left, right: line.words[0].right, confidence: after}}
+	}
+	for k := range words {
+		words[k].confidence = max(words[k].confidence, before) // it is often 0 when characters are excluded
+	}
+	line.words = words
+}
+
+// spreadCharacters returns a copy of a line's image in which every gap between characters is wider by extra pixels.
+func spreadCharacters(g *image.Gray, extra int) *image.Gray {
+	w, h := g.Rect.Dx(), g.Rect.Dy()
+	cuts, inkEnd := []int{0}, 0
+	for x := range w {
+		if hasInk(g, image.Rect(x, 0, x+1, h)) {
+			if inkEnd > 0 && x > inkEnd {
+				cuts = append(cuts, (inkEnd+x)/2)
+			}
+			inkEnd = x + 1
+		}
+	}
+	out := newWhiteImage(w+extra*(len(cuts)-1), h)
+	cuts = append(cuts, w)
+	for y := range h {
+		for i, left := range cuts[:len(cuts)-1] {
+			copy(rowOf(out, y)[left+i*extra:], rowOf(g, y)[left:cuts[i+1]])
+		}
+	}
+	return out
 }

@@ -1,18 +1,19 @@
 // Package ocr recognises the text of scanned pages with Tesseract, if it is installed. [Engine] removes seals and ruled
 // lines from a page, straightens it and cuts it into lines itself, because Tesseract's own layout analysis cuts off
-// stacked Vietnamese accents and loses table cells. Tesseract runs in a sandbox, at the lowest priority.
+// stacked Vietnamese accents and loses table cells. All of this happens in a worker process at the lowest priority, which
+// runs Tesseract in a sandbox. The worker is the same binary, so the program's main function must start with:
+//
+//	if ocr.IsWorker(os.Args) {
+//		os.Exit(ocr.WorkerMain())
+//	}
 package ocr
 
 import (
-	"bytes"
 	"context"
-	"fmt"
 	"image"
 	_ "image/jpeg" // register the decoders for page images
 	_ "image/png"
-	"log/slog"
 	"math"
-	"os"
 	"slices"
 	"strings"
 	"unicode"
@@ -38,41 +39,6 @@ const (
 // sampleLineCount is the number of lines that are read to find a page's orientation.
 const sampleLineCount = 5
 
-// Engine implements document.Recognizer. It is safe for concurrent use, and reads one page at a time.
-type Engine struct {
-	tesseract tesseract
-	turn      chan struct{} // semaphore
-}
-
-// Open creates an Engine that works in dir. It deletes any previous contents of dir. Check IsAvailable before use.
-func Open(dir string, log *slog.Logger) (*Engine, error) {
-	if err := os.RemoveAll(dir); err != nil {
-		return nil, err
-	}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return nil, err
-	}
-	e := &Engine{tesseract: findTesseract(dir), turn: make(chan struct{}, 1)}
-	if !e.IsAvailable() {
-		log.Warn("Tesseract with Vietnamese is not installed: scanned pages cannot be searched. On Debian: " + InstallCommand)
-	} else if !e.tesseract.HasSandbox {
-		log.Warn("text recognition is running without a sandbox; install bubblewrap and allow user namespaces")
-	}
-	return e, nil
-}
-
-// UseNormalPriority is for benchmarks and tests, which would hardly advance on a busy machine. Call it before Recognize.
-func (e *Engine) UseNormalPriority() { e.tesseract.lowPriority = false }
-
-// IsAvailable reports whether Tesseract and its Vietnamese data are installed.
-func (e *Engine) IsAvailable() bool { return e.tesseract.HasVietnamese }
-
-// Capabilities returns what the engine found when it was opened.
-func (e *Engine) Capabilities() Capabilities { return e.tesseract.Capabilities }
-
-// DetectCapabilities returns what an engine would find on this machine.
-func DetectCapabilities() Capabilities { return findTesseract(os.TempDir()).Capabilities }
-
 // ImageWidth returns the width in pixels at which a page of the given size is read.
 func ImageWidth(size document.Size) int {
 	const minWidth = 16
@@ -80,66 +46,37 @@ func ImageWidth(size document.Size) int {
 	return max(int(min(max(long*dotsPerInch/72, minSidePixels), maxSidePixels)*float64(size.W)/long), minWidth)
 }
 
-// Recognize implements document.Recognizer.
-func (e *Engine) Recognize(ctx context.Context, size document.Size, render func(width int) (document.Image, error)) ([]document.Line, error) {
-	select {
-	case e.turn <- struct{}{}:
-		defer func() { <-e.turn }()
-	case <-ctx.Done():
-		return nil, context.Cause(ctx)
-	}
-	rendered, err := render(ImageWidth(size))
-	if err != nil {
-		return nil, err
-	}
-	page, err := decode(rendered.Data)
-	if err != nil {
-		return nil, err
-	}
+// readPage returns the lines of a page of the given size. It changes the image.
+func (t tesseract) readPage(ctx context.Context, page *image.Gray, size document.Size) ([]document.Line, error) {
 	whiten(page)
-	l, err := e.findUprightLayout(ctx, page)
+	l, err := t.findUprightLayout(ctx, page)
 	if err != nil {
 		return nil, err
 	}
-	if err := e.readLines(ctx, l, l.lines[l.linesRead:]); err != nil {
+	if err := t.readLines(ctx, l, l.lines[l.linesRead:]); err != nil {
 		return nil, err
 	}
-	if err := e.rereadNumbers(ctx, l); err != nil {
+	if err := t.rereadNumbers(ctx, l); err != nil {
 		return nil, err
 	}
-	if err := e.rereadAccents(ctx, l); err != nil {
+	if err := t.rereadAccents(ctx, l); err != nil {
 		return nil, err
 	}
 	l.restoreDots()
 	return l.result(size), nil
 }
 
-func decode(data []byte) (*image.Gray, error) {
-	config, _, err := image.DecodeConfig(bytes.NewReader(data))
-	if err != nil {
-		return nil, fmt.Errorf("decode page image: %w", err)
-	}
-	if max(config.Width, config.Height) > maxSidePixels*5/4 { // the width was rounded
-		return nil, document.Refuse(document.CodeBadRequest, "an image of %dx%d pixels", config.Width, config.Height)
-	}
-	img, _, err := image.Decode(bytes.NewReader(data))
-	if err != nil {
-		return nil, fmt.Errorf("decode page image: %w", err)
-	}
-	return toGray(img), nil
-}
-
 // findUprightLayout returns the layout in the orientation whose sample Tesseract reads best. The sample has been read.
 // For an upright page this costs almost nothing, whereas Tesseract's orientation detection takes a second.
-func (e *Engine) findUprightLayout(ctx context.Context, page *image.Gray) (best *layout, err error) {
+func (t tesseract) findUprightLayout(ctx context.Context, page *image.Gray) (best *layout, err error) {
 	bestScore := -1.0
 	for _, quarterTurns := range []int{0, 3, 1, 2} {
 		l := newLayout(page, float64(quarterTurns)*math.Pi/2+findSkew(page, quarterTurns%2 == 1))
 		first := l.sample()
-		if quarterTurns == 0 && l.hasLongLines() { // rarely upside down, so save a start of Tesseract
+		if quarterTurns == 0 && l.hasHorizontalText() { // rarely upside down, so save a start of Tesseract
 			first = l.lines
 		}
-		if err := e.readLines(ctx, l, first); err != nil {
+		if err := t.readLines(ctx, l, first); err != nil {
 			return nil, err
 		}
 		var words []word
@@ -162,15 +99,24 @@ func (e *Engine) findUprightLayout(ctx context.Context, page *image.Gray) (best 
 
 func (l *layout) sample() []*textLine { return l.lines[:min(len(l.lines), sampleLineCount)] }
 
-// hasLongLines reports whether the page has running text, which a page that lies on its side does not seem to have.
-func (l *layout) hasLongLines() bool {
-	const minLetters = 40
-	return len(l.lines) > 0 && len(l.lines[0].letters) >= minLetters && len(l.lines) < maxLines/10
+// hasHorizontalText reports whether the letters of the longest lines stand close together. On a page that lies on its
+// side, those lines run across the text, and their gaps are the space between its lines.
+func (l *layout) hasHorizontalText() bool {
+	const minGaps = 30
+	gaps, narrowGaps := 0, 0
+	for _, line := range l.sample() {
+		for i, c := range line.letters[1:] {
+			if gaps++; c.Min.X-line.letters[i].Max.X < l.letterHeight/3 {
+				narrowGaps++
+			}
+		}
+	}
+	return gaps >= minGaps && 2*narrowGaps > gaps && len(l.lines) < maxLines/4
 }
 
 // readLines sets the words of the given lines, which must be the next unread ones of l.
-func (e *Engine) readLines(ctx context.Context, l *layout, lines []*textLine) error {
-	words, err := e.tesseract.read(ctx, l.cropAll(lines), lineOptions)
+func (t tesseract) readLines(ctx context.Context, l *layout, lines []*textLine) error {
+	words, err := t.read(ctx, l.cropAll(lines), lineOptions)
 	l.linesRead += len(lines)
 	for i := range words {
 		lines[i].words = words[i]

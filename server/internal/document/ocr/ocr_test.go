@@ -12,6 +12,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strings"
@@ -25,6 +26,13 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/test/prereq"
 )
+
+func TestMain(m *testing.M) {
+	if IsWorker(os.Args) {
+		os.Exit(WorkerMain())
+	}
+	os.Exit(m.Run())
+}
 
 // drawText writes 12-point text as it appears at dotsPerInch.
 func drawText(t *testing.T, img draw.Image, ink color.Color, x, baseline int, s string) {
@@ -137,7 +145,7 @@ func TestParseTSVSkipsMalformedRows(t *testing.T) {
 
 func TestIsDoubtfulNumber(t *testing.T) {
 	for content, want := range map[string]bool{"l6": true, "§": true, "25333-77-I": true, "'1.250": true, "1.250,5": false, "II": false, "I.1": false, "1a": false, "-": false} {
-		if got := isDoubtfulNumber(&textLine{words: []word{{text: content, confidence: 90}}}); got != want {
+		if got := isDoubtfulNumber(&textLine{words: []word{{text: content, confidence: 90}}}, minLikelyNumberConfidence); got != want {
 			t.Errorf("%q: got %v", content, got)
 		}
 	}
@@ -177,6 +185,7 @@ func TestNumbersOfSkewedTableAreRead(t *testing.T) {
 func TestWithoutTesseract(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
 	e := openEngine(t)
+	e.UseNormalPriority()
 	if runtime.GOOS == "linux" && e.Capabilities() != (Capabilities{}) {
 		t.Errorf("capabilities = %+v", e.Capabilities())
 	}
@@ -185,7 +194,28 @@ func TestWithoutTesseract(t *testing.T) {
 	}
 }
 
-func TestProgramIsConfinedAndHasLowPriority(t *testing.T) {
+func TestImageIsProcessedOnlyByAWorkerWithLowPriority(t *testing.T) {
+	if _, err := exec.LookPath("nice"); err != nil || runtime.GOOS != "linux" {
+		t.Skip("the test needs the nice program of Linux")
+	}
+	e := openEngine(t)
+	e.workerCommand = []string{"/bin/sh", "-c", `printf '[{"words":[{"t":"%s"}]}]' $(nice)`}
+	if got, err := recognize(t, e, newWhiteImage(300, 200)); err != nil || fmt.Sprint(got.WordTexts()) != "[19]" {
+		t.Errorf("niceness of the worker = %v, %v, want 19", got.WordTexts(), err)
+	}
+}
+
+func TestFailureOfTesseractIsReported(t *testing.T) {
+	e := openEngine(t)
+	e.UseNormalPriority()
+	e.tesseract.Path, e.tesseract.Prefix = "no-such-program", nil
+	page, _ := skewedTable(t, 0)
+	if _, err := recognize(t, e, page); err == nil || !strings.Contains(err.Error(), "no-such-program") {
+		t.Errorf("error = %v, want the worker's message", err)
+	}
+}
+
+func TestProgramIsConfined(t *testing.T) {
 	e := openEngine(t)
 	if !e.Capabilities().HasSandbox {
 		prereq.SkipOrFailIfMissing(t, errors.New("tesseract-ocr and a working bubblewrap"))
@@ -195,9 +225,9 @@ func TestProgramIsConfinedAndHasLowPriority(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Setenv("PHONGHOP_SECRET", "variable")
-	e.tesseract.path = "/bin/sh"
-	got, err := e.tesseract.run(t.Context(), "-c", "cat "+secret+"; echo $PHONGHOP_SECRET $OMP_THREAD_LIMIT $(nice) $(ulimit -t)")
-	if want := "1 19 120\n"; err != nil || got != want {
+	e.tesseract.Path = "/bin/sh"
+	got, err := e.tesseract.run(t.Context(), "-c", "cat "+secret+"; echo $PHONGHOP_SECRET $OMP_THREAD_LIMIT $(ulimit -t)")
+	if want := "1 120\n"; err != nil || got != want {
 		t.Errorf("got %q, %v, want %q", got, err, want)
 	}
 }
@@ -253,6 +283,57 @@ func TestNumberThatLostItsSeparatorIsNoticed(t *testing.T) {
 		l.lines[0].words = []word{{text: "6145", confidence: 96}}
 		if got := l.lacksSeparator(l.lines[0]); got != want {
 			t.Errorf("%s read as 6145: lacks a separator: %v, want %v", printed, got, want)
+		}
+	}
+}
+
+func TestBrokenDigitAloneInItsCellIsKept(t *testing.T) {
+	page := newWhiteImage(900, 200)
+	drawText(t, page, color.Black, 100, 100, "5")
+	drawText(t, page, color.Black, 400, 100, "879.762.422")
+	fill(page, image.Rect(90, 81, 130, 83), white)
+	fill(page, image.Rect(250, 80, 256, 97), 0) // a speck
+	l := newLayout(page, 0)
+	if len(l.lines) != 2 || l.lines[1].box.Min.X > 110 || l.lines[1].baseline < 99 {
+		t.Errorf("%d lines, want the long number and the whole digit", len(l.lines))
+	}
+}
+
+func TestSpreadCharactersWidensOnlyInnerGaps(t *testing.T) {
+	line := &image.Gray{Pix: []uint8{white, 0, 1, white, 200, 2, white}, Stride: 7, Rect: image.Rect(0, 0, 7, 1)}
+	if got, want := spreadCharacters(line, 2).Pix, []uint8{white, 0, 1, white, white, white, 200, 2, white}; !bytes.Equal(got, want) {
+		t.Errorf("pixels = %v, want %v", got, want)
+	}
+}
+
+func TestSecondReadingOfANumber(t *testing.T) {
+	for _, c := range []struct {
+		first  word
+		second []word
+		want   string
+	}{
+		{word{text: "108,9", confidence: 90}, []word{{text: "103,", confidence: 96}, {text: "9", confidence: 96}}, "103,9"},
+		{word{text: "50,2", confidence: 93}, []word{{text: "90,2", confidence: 86}}, "50,2"},
+		{word{text: "l,6", confidence: 93}, []word{{text: "1,6"}}, "1,6"},
+		{word{text: "4,1", confidence: 60}, nil, "4,1"},
+	} {
+		line := &textLine{words: []word{c.first}}
+		if (&layout{}).takeSecondReading(line, c.second); joinWords(line.words, " ") != c.want {
+			t.Errorf("%v, then %v: got %v, want %s", c.first, c.second, line.words, c.want)
+		}
+	}
+}
+
+func TestHorizontalTextIsToldFromSidewaysText(t *testing.T) {
+	table, _ := skewedTable(t, 0)
+	whiten(table)
+	prose := newWhiteImage(1000, 1000)
+	for y := 60; y < 1000; y += 48 {
+		drawText(t, prose, color.Black, 50+y%7, y, "the body of the letter runs across both of the columns")
+	}
+	for name, page := range map[string]*image.Gray{"table": table, "prose": prose} {
+		if upright, sideways := newLayout(page, 0).hasHorizontalText(), newLayout(page, math.Pi/2).hasHorizontalText(); !upright || sideways {
+			t.Errorf("%s: horizontal when upright: %v, when sideways: %v", name, upright, sideways)
 		}
 	}
 }

@@ -24,12 +24,9 @@ import (
 // InstallCommand is the Debian command that installs the required tools.
 const InstallCommand = "apt install --no-install-recommends tesseract-ocr tesseract-ocr-vie bubblewrap"
 
-// Limits on one run of Tesseract. The timeout is long, because a busy server leaves it little CPU time.
-const (
-	runTimeout   = 10 * time.Minute
-	maxWordRunes = 100
-)
+const maxWordRunes = 100
 
+// resourceLimits apply to one run of Tesseract.
 var resourceLimits = []string{"--as=2147483648", "--cpu=120", "--core=0", "--fsize=33554432"}
 
 // Capabilities reports what text recognition needs and this machine has.
@@ -39,11 +36,10 @@ type Capabilities struct {
 	HasSandbox    bool // bubblewrap: no network and no access to tenant files
 }
 
-// tesseract runs the program of that name.
+// tesseract runs the program of that name. Its fields are exported because it is sent to the worker as JSON.
 type tesseract struct {
-	path, dir   string
-	prefix      []string // the commands that confine it
-	lowPriority bool
+	Path, Dir string
+	Prefix    []string // the commands that confine it
 	Capabilities
 }
 
@@ -59,35 +55,28 @@ func findTesseract(dir string) tesseract {
 	for _, name := range candidates {
 		if path, err := exec.LookPath(name); err == nil {
 			bwrap := sandbox.Bubblewrap(dir)
-			t := tesseract{path: path, dir: dir, prefix: slices.Concat(bwrap, sandbox.ResourceLimits(resourceLimits...))}
+			t := tesseract{Path: path, Dir: dir, Prefix: slices.Concat(bwrap, sandbox.ResourceLimits(resourceLimits...))}
 			ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 			languages, _ := t.run(ctx, "--list-langs") // a broken installation lists none
 			cancel()
 			t.Capabilities = Capabilities{Tesseract: true, HasVietnamese: slices.Contains(strings.Fields(languages), "vie"), HasSandbox: bwrap != nil}
-			t.lowPriority = true // not before, because the server waits for the list
 			return t
 		}
 	}
-	return tesseract{}
+	return tesseract{Dir: dir}
 }
 
 // run runs Tesseract and returns its standard output.
 func (t tesseract) run(ctx context.Context, args ...string) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, runTimeout)
-	defer cancel()
-	command := slices.Concat(t.prefix, []string{t.path}, args)
+	command := slices.Concat(t.Prefix, []string{t.Path}, args)
 	// Tesseract's threads wait actively for each other, which is very slow on a busy machine.
-	cmd, err := sandbox.Command(ctx, t.dir, command, "OMP_THREAD_LIMIT=1")
+	cmd, err := sandbox.Command(ctx, t.Dir, command, "OMP_THREAD_LIMIT=1")
 	if err != nil {
 		return "", err
 	}
-	run := (*exec.Cmd).Run
-	if t.lowPriority {
-		run = sandbox.RunAtLowPriority
-	}
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
-	if err := run(cmd); err != nil {
+	if err := cmd.Run(); err != nil {
 		return "", fmt.Errorf("run Tesseract: %w: %s", err, stderr.Bytes()[max(stderr.Len()-300, 0):])
 	}
 	return stdout.String(), nil
@@ -109,7 +98,7 @@ func (t tesseract) read(ctx context.Context, lines []*image.Gray, options []stri
 		return nil, nil
 	}
 	const input = "lines.tif"
-	path := filepath.Join(t.dir, input)
+	path := filepath.Join(t.Dir, input)
 	defer func() { _ = os.Remove(path) }() // the next startup removes a leftover
 	if err := os.WriteFile(path, encodeTIFF(lines), 0o600); err != nil {
 		return nil, err
