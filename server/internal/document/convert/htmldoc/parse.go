@@ -39,7 +39,7 @@ var (
 // Detect reports whether head, the beginning of a file, is in a format that Parse reads. isWhole is true if head is the
 // whole file.
 func Detect(head []byte, isWhole bool) bool {
-	text := decodeText(head, "")
+	text := DecodeText(head, "")
 	if htmlPattern.MatchString(text) || mhtmlPattern.MatchString(text) {
 		return true
 	}
@@ -56,7 +56,7 @@ var errTooManyTags = errors.New("the file has too many elements")
 
 // Parse reads a file that Detect accepts.
 func Parse(data []byte) (*Document, error) {
-	text := decodeText(data, "")
+	text := DecodeText(data, "")
 	var images map[string]string
 	switch head := text[:min(len(text), 64<<10)]; {
 	case mhtmlPattern.MatchString(head):
@@ -126,8 +126,9 @@ func (b *limitedBuffer) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// decodeText converts data to UTF-8. Exports often declare no encoding or a wrong one, so valid UTF-8 is taken as such.
-func decodeText(data []byte, contentType string) string {
+// DecodeText converts data to UTF-8. contentType is a MIME type with a charset, or empty. Exports often declare no
+// encoding or a wrong one, so valid UTF-8 is taken as such.
+func DecodeText(data []byte, contentType string) string {
 	encoding, name, _ := charset.DetermineEncoding(data, contentType)
 	whole := data[:max(0, len(data)-utf8.UTFMax)] // the last character may be cut
 	for len(whole) > 0 && !utf8.RuneStart(data[len(whole)]) {
@@ -171,9 +172,9 @@ func readMHTML(data []byte) (page string, images map[string]string, err error) {
 			images[name] = "data:" + kind + ";base64," + base64.StdEncoding.EncodeToString(content)
 		case !strings.HasPrefix(kind, "text/html"):
 		case page == "":
-			page = decodeText(content, kind)
+			page = DecodeText(content, kind)
 		case strings.HasPrefix(name, "sheet"):
-			sheets.WriteString(decodeText(content, kind))
+			sheets.WriteString(DecodeText(content, kind))
 		}
 	}
 	if sheets.Len() > 0 {

@@ -33,6 +33,7 @@ const (
 	formatHTML      fileFormat = "html"          // also MHTML and delimited text, which programs export under Word and Excel names
 	wordXML         fileFormat = "wordml"        // Word 2003 XML
 	excelXML        fileFormat = "spreadsheetml" // Excel 2003 XML
+	flatOPC         fileFormat = "flatopc"       // the parts of a DOCX, XLSX or PPTX file in one XML file
 	formatPhoto     fileFormat = "photo"
 	heic            fileFormat = "heic" // iPhone photo
 )
@@ -90,7 +91,7 @@ func detectFormat(file string) (fileFormat, error) {
 	default:
 		return formatPhoto, nil
 	}
-	isHTML := htmldoc.Detect(head[:n], n < len(head))
+	isHTML, xmlFormat := htmldoc.Detect(head[:n], n < len(head)), detectXMLFormat(head[:n])
 	head = bytes.TrimLeft(bytes.TrimPrefix(head[:n], []byte("\xef\xbb\xbf")), " \t\r\n")
 	switch {
 	case bytes.HasPrefix(head, []byte("PK")):
@@ -99,10 +100,8 @@ func detectFormat(file string) (fileFormat, error) {
 		return detectCFBFormat(f), nil
 	case bytes.HasPrefix(head, []byte(`{\rtf`)):
 		return rtf, nil
-	case bytes.HasPrefix(head, []byte("<?xml")) && bytes.Contains(head, []byte("wordDocument")) && bytes.Contains(head, []byte("/word/2003/wordml")):
-		return wordXML, nil
-	case bytes.HasPrefix(head, []byte("<?xml")) && bytes.Contains(head, []byte("Workbook")) && bytes.Contains(head, []byte("urn:schemas-microsoft-com:office:spreadsheet")) && !bytes.Contains(head, []byte("<html")):
-		return excelXML, nil
+	case xmlFormat != formatUnknown:
+		return xmlFormat, nil
 	case isHTML:
 		return formatHTML, nil
 	}
@@ -117,12 +116,8 @@ func detectZipFormat(file string) fileFormat {
 	}
 	defer func() { _ = z.Close() }() // read-only
 	types, _ := readPart(&z.Reader, "[Content_Types].xml")
-	for _, m := range ooxmlContentTypes {
-		for _, t := range m.types {
-			if bytes.Contains(types, []byte(t)) {
-				return m.format
-			}
-		}
+	if format := detectOOXMLFormat(types); format != formatUnknown {
+		return format
 	}
 	mimetype, _ := readPart(&z.Reader, "mimetype")
 	found := odfMIMETypes[strings.TrimSuffix(strings.TrimSpace(string(mimetype)), "-template")]
@@ -130,6 +125,18 @@ func detectZipFormat(file string) fileFormat {
 		return formatEncrypted
 	}
 	return found
+}
+
+// detectOOXMLFormat detects a format from the content of [Content_Types].xml.
+func detectOOXMLFormat(contentTypes []byte) fileFormat {
+	for _, m := range ooxmlContentTypes {
+		for _, t := range m.types {
+			if bytes.Contains(contentTypes, []byte(t)) {
+				return m.format
+			}
+		}
+	}
+	return formatUnknown
 }
 
 // detectCFBFormat detects an Office 97-2003 format ([MS-CFB]) by the name of the file's main stream. Password-protected

@@ -2,7 +2,6 @@ package office
 
 import (
 	"archive/zip"
-	"errors"
 	"os"
 	"slices"
 
@@ -12,10 +11,7 @@ import (
 
 // prepareHTML rewrites the current file as UTF-8 HTML whose tables fit the page.
 func (r *conversion) prepareHTML() error {
-	data, err := readFileUpTo(r.currentFilePath(), maxPartBytes)
-	if errors.Is(err, errPartTooLarge) {
-		return document.Refuse(document.CodeNeedsTooMuchMemory, "more than %d bytes of HTML", maxPartBytes)
-	}
+	data, err := r.readTextFile()
 	if err != nil {
 		return err
 	}
@@ -58,15 +54,10 @@ func (r *conversion) rewriteHTML(data []byte) error {
 	}
 	page.FitPage()
 	r.sourceText = page.Passages()
-	path, err := r.nextPath(formatHTML)
-	if err != nil {
-		return err
-	}
 	if data, err = page.Bytes(); err != nil {
 		return document.Refuse(document.CodeBroken, "%v", err)
 	}
-	r.advanceStep(formatHTML)
-	return os.WriteFile(path, data, 0o600)
+	return r.writeNextFile(formatHTML, data)
 }
 
 func transcodeHTML(page *htmldoc.Document, decoder *textDecoder) {
@@ -79,10 +70,10 @@ func transcodeHTML(page *htmldoc.Document, decoder *textDecoder) {
 	}
 }
 
-// readFileUpTo returns errPartTooLarge if the file has more than limit bytes.
-func readFileUpTo(file string, limit int64) ([]byte, error) {
-	if info, err := os.Stat(file); err == nil && info.Size() > limit {
-		return nil, errPartTooLarge
+// readTextFile returns the content of the current file, which is HTML or XML. It refuses more than maxPartBytes.
+func (r *conversion) readTextFile() ([]byte, error) {
+	if info, err := os.Stat(r.currentFilePath()); err == nil && info.Size() > maxPartBytes {
+		return nil, document.Refuse(document.CodeNeedsTooMuchMemory, "more than %d bytes of %s", maxPartBytes, r.format)
 	}
-	return os.ReadFile(file) //nolint:gosec // private work directory
+	return os.ReadFile(r.currentFilePath())
 }

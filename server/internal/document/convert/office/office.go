@@ -124,6 +124,9 @@ func (c *Converter) Convert(ctx context.Context, file, name string, use func(doc
 	if err := r.copyInputFile(file); err != nil {
 		return err
 	}
+	if err := r.prepareXML(); err != nil {
+		return err
+	}
 	if err := r.toPDF(ctx); err != nil {
 		return err
 	}

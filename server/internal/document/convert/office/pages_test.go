@@ -3,6 +3,7 @@ package office
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -71,7 +72,7 @@ var sampleSaveTime = time.Date(2026, 5, 8, 18, 30, 0, 0, vietnamZone)
 func TestFilesFromDifferentProducers(t *testing.T) {
 	c := newTestConverter(t)
 	prereq.RequirePrograms(t, "faketime")
-	samples := slices.Concat(wordSamples(t), excelSamples(t), powerPointSamples(t), damageSamples(t))
+	samples := slices.Concat(wordSamples(t), excelSamples(t), powerPointSamples(t), damageSamples(t), xmlSamples(t))
 	if len(samples) < 20 {
 		t.Errorf("%d files", len(samples))
 	}
@@ -83,7 +84,7 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 			t.Fatalf("%s: %q, %v", s.name, format, err)
 		}
 		runs[n] = &conversion{converter: c, dir: filepath.Join(c.dir, fmt.Sprintf("run-%d", n)), format: format, decoder: newTextDecoder(), fileName: fileNameField{name: "5 Tờ trình & phụ lục.doc"}}
-		if err := runs[n].copyInputFile(s.file); err != nil {
+		if err := errors.Join(runs[n].copyInputFile(s.file), runs[n].prepareXML()); err != nil {
 			t.Fatal(err)
 		}
 		if s.saveAs != "" {

@@ -120,5 +120,10 @@ func fileURL(folder string) string {
 
 // environment returns the environment variables that LibreOffice needs besides sandbox.Environment.
 func (c runner) environment() []string {
-	return []string{"TZ=<+07>-7", "SAL_USE_VCLPLUGIN=svp", "FONTCONFIG_FILE=" + filepath.Join(c.dir, "fonts", "fonts.conf")}
+	return []string{"TZ=<+07>-7", "SAL_USE_VCLPLUGIN=svp", FontEnvironment(c.dir)}
+}
+
+// FontEnvironment returns the environment variable that gives a program the fonts of the Converter that works in dir.
+func FontEnvironment(dir string) string {
+	return "FONTCONFIG_FILE=" + filepath.Join(dir, "fonts", "fonts.conf")
 }

@@ -4,11 +4,12 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"phonghop/server/internal/document"
 )
 
-// ToDOCX implements document.Converter. It also accepts RTF and HTML, which programs often save with a .doc extension.
+// ToDOCX implements document.Converter. It also accepts RTF, HTML and XML, which programs often save with a .doc extension.
 func (c *Converter) ToDOCX(ctx context.Context, data []byte) ([]byte, error) {
 	work, err := os.MkdirTemp(c.dir, "run-")
 	if err != nil {
@@ -23,7 +24,7 @@ func (c *Converter) ToDOCX(ctx context.Context, data []byte) ([]byte, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case format != formatDOC && format != rtf && format != formatHTML && format != wordXML:
+	case !slices.Contains([]fileFormat{formatDOC, rtf, formatHTML, wordXML, flatOPC}, format):
 		return nil, document.Refuse(document.CodeNotPDF, "not a readable Word 97-2003 file")
 	case c.libreOfficePath == "":
 		return nil, document.Refuse(document.CodeLibreOfficeMissing, "LibreOffice is not installed")
@@ -32,13 +33,25 @@ func (c *Converter) ToDOCX(ctx context.Context, data []byte) ([]byte, error) {
 	if err := r.copyInputFile(file); err != nil {
 		return nil, err
 	}
-	if format == formatHTML {
-		if err := r.prepareHTML(); err != nil {
-			return nil, err
-		}
-	}
-	if err := r.convertToEditable(ctx, docx); err != nil {
+	if err := r.toDOCX(ctx); err != nil {
 		return nil, err
 	}
 	return os.ReadFile(r.currentFilePath())
+}
+
+func (r *conversion) toDOCX(ctx context.Context) error {
+	if err := r.prepareXML(); err != nil {
+		return err
+	}
+	switch r.format {
+	case docx:
+		return nil
+	case xlsx, pptx:
+		return document.Refuse(document.CodeNotPDF, "not a Word file")
+	case formatHTML:
+		if err := r.prepareHTML(); err != nil {
+			return err
+		}
+	}
+	return r.convertToEditable(ctx, docx)
 }

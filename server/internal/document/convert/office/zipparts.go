@@ -78,9 +78,13 @@ func copyPart(w *zip.Writer, f *zip.File, edit func([]byte) []byte) error {
 	if err != nil {
 		return err
 	}
-	part, err := w.Create(f.Name)
+	return addArchivePart(w, f.Name, edit(data))
+}
+
+func addArchivePart(w *zip.Writer, name string, data []byte) error {
+	part, err := w.Create(name)
 	if err == nil {
-		_, err = part.Write(edit(data))
+		_, err = part.Write(data)
 	}
 	return err
 }
