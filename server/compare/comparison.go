@@ -78,12 +78,31 @@ func (c *comparison) compareFile(ctx context.Context, path string) ([]difference
 	case ours.refusal != "":
 		return []difference{{kind: kindRefused, detail: string(ours.refusal)}}, nil
 	}
-	out := compareContent(ours, theirs, strings.HasPrefix(extension, ".xls") || extension == ".ods")
-	if !isConverted {
-		more, err := c.comparePDF(ctx, path, ours.info)
-		return append(out, more...), err
+	if isConverted {
+		return c.compareConversion(ctx, path, ours, reference, theirs)
 	}
-	if len(out) == 0 {
+	more, err := c.comparePDF(ctx, path, ours.info)
+	return append(compareContent(ours, theirs, false), more...), err
+}
+
+// compareConversion compares the server's PDF of an office file with LibreOffice's. If the page counts of a text
+// differ, it runs LibreOffice again with the server's fonts, to find out whether fonts are the only cause.
+func (c *comparison) compareConversion(ctx context.Context, path string, ours uploadResult, reference string, theirs referenceText) (out []difference, err error) {
+	ours.scans = nil // a converted page without text is a loss, not a scan
+	extension := strings.ToLower(filepath.Ext(path))
+	isWorkbook := strings.HasPrefix(extension, ".xls") || extension == ".ods"
+	if before := len(theirs.pages); !isWorkbook && before != len(ours.pages) {
+		if reference, err = convertWithLibreOffice(ctx, c.dir, path, c.uploader.fontEnv); err != nil {
+			return nil, err
+		}
+		if theirs, err = c.popplerRenderer.extractFileText(ctx, reference); err != nil {
+			return nil, err
+		}
+		if len(theirs.pages) == len(ours.pages) {
+			out = append(out, difference{kindPages, fmt.Sprintf("%d, reference %d", len(ours.pages), before), "with the server's fonts, LibreOffice has the same page count"})
+		}
+	}
+	if out = append(out, compareContent(ours, theirs, isWorkbook)...); len(out) == 0 {
 		return nil, nil
 	}
 	return out, errors.Join(c.savePDF(path, "server", ours.pdf), c.savePDF(path, "libreoffice", reference))

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 	"unicode"
@@ -43,6 +44,9 @@ func compareContent(ours uploadResult, theirs referenceText, isWorkbook bool) (o
 		}
 		out = append(out, d)
 	}
+	if samePages {
+		theirs, out = withoutScannedPages(ours, theirs)
+	}
 	// Headers and page numbers repeat on each page, so repetitions count only if the pages are the same.
 	words, numbers := findMissing(strings.Join(ours.pages, "\n"), theirs, samePages)
 	if len(words) > 0 {
@@ -60,9 +64,29 @@ func compareContent(ours uploadResult, theirs referenceText, isWorkbook bool) (o
 		for _, loss := range ours.info.MissingText {
 			detail += fmt.Sprintf("\n    %s %s %q: %s", loss.Place, loss.Ref, loss.Start, loss.Words)
 		}
-		out = append(out, difference{kind: kindWarning, detail: detail})
+		d := difference{kind: kindWarning, detail: detail}
+		if len(words)+len(numbers) == 0 {
+			d.reason = "the reference lacks this text too"
+		}
+		out = append(out, d)
 	}
 	return out
+}
+
+// withoutScannedPages empties the reference's pages that the server takes for scans. It returns a difference if the
+// server dropped text there.
+func withoutScannedPages(ours uploadResult, theirs referenceText) (_ referenceText, out []difference) {
+	theirs.pages = slices.Clone(theirs.pages)
+	var dropped []string
+	for _, i := range ours.scans {
+		if strings.TrimSpace(ours.pages[i]) == "" && strings.TrimSpace(theirs.pages[i]) != "" {
+			dropped, theirs.pages[i] = append(dropped, strconv.Itoa(i+1)), ""
+		}
+	}
+	if len(dropped) > 0 {
+		out = append(out, difference{kindWords, "all on pages " + formatFirstWords(dropped), "the server drops the garbled text of a scan, and recognises it again"})
+	}
+	return theirs, out
 }
 
 var wordOrNumberPattern = regexp.MustCompile(`\pL+|\d+(?:[.,]\d+)*`)

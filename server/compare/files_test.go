@@ -40,6 +40,29 @@ func TestCompareContent(t *testing.T) {
 	}
 }
 
+func TestOnlyTheDroppedTextOfScansIsExcused(t *testing.T) {
+	theirs := referenceText{[]string{"thu chi", "Di6u 37"}, "thu chi Di6u 37"}
+	for want, ours := range map[string]uploadResult{
+		"missing words: known":                       {pages: []string{"thu chi", ""}, scans: []int{1}},
+		"missing words: known; missing words: chi":   {pages: []string{"thu", ""}, scans: []int{1}},
+		"missing words: di u; missing numbers: 6 37": {pages: []string{"thu chi", ""}},
+	} {
+		if got := summarize(compareContent(ours, theirs, false)); got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}
+
+func TestWarningIsExcusedOnlyIfTheReferenceLacksTheTextToo(t *testing.T) {
+	ours := uploadResult{pages: []string{"thu"}}
+	ours.info.MissingTextCount = 1
+	for theirs, isKnown := range map[string]bool{"thu": true, "thu chi": false} {
+		if got := summarize(compareContent(ours, referenceText{[]string{theirs}, theirs}, true)); strings.Contains(got, "warning: known") != isKnown {
+			t.Errorf("reference %q: %q", theirs, got)
+		}
+	}
+}
+
 func TestCompareSignatures(t *testing.T) {
 	const block = "\nSignature #1:\n  - Signing Time: Dec 01 2026 %d:30:00\n  - Signed Ranges: [0 - 10], [20 - %d]\n  - Signature Validation: %s\n"
 	theirs := parsePdfsig(fmt.Sprintf(block, 18, 900, validVerdict) + "\nSignature #2:\n  The signature form field is not signed.\n" + fmt.Sprintf(block, 10, 500, "Digest Mismatch."))

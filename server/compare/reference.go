@@ -20,8 +20,8 @@ import (
 const fileTimeout = 5 * time.Minute
 
 // convertWithLibreOffice converts a file with LibreOffice's default settings and returns the path of the PDF, which the
-// next call replaces. It returns errUnreadable if LibreOffice writes nothing.
-func convertWithLibreOffice(ctx context.Context, dir, file string) (string, error) {
+// next call replaces. It returns errUnreadable if LibreOffice writes nothing. env adds environment variables.
+func convertWithLibreOffice(ctx context.Context, dir, file string, env ...string) (string, error) {
 	out := filepath.Join(dir, "libreoffice")
 	if err := os.RemoveAll(out); err != nil {
 		return "", err
@@ -34,6 +34,7 @@ func convertWithLibreOffice(ctx context.Context, dir, file string) (string, erro
 	defer cancel()
 	profile := url.URL{Scheme: "file", Path: filepath.ToSlash(filepath.Join(dir, "profile"))}
 	cmd := exec.CommandContext(ctx, "soffice", "-env:UserInstallation="+profile.String(), "--headless", "--convert-to", "pdf", "--outdir", out, file) //nolint:gosec // a tool for developers
+	cmd.Env = append(os.Environ(), env...)
 	if err := cmd.Run(); errors.Is(err, exec.ErrNotFound) {
 		return "", fmt.Errorf("%w (Debian: packaging/debian-packages.sh office)", err)
 	}

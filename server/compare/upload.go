@@ -20,6 +20,7 @@ type uploader struct {
 	service   *document.Service
 	converter *office.Converter
 	blobs     *blob.Store
+	fontEnv   string // gives LibreOffice the server's fonts
 }
 
 func newUploader(dir string, pool *pdf.Pool) (*uploader, error) {
@@ -27,7 +28,8 @@ func newUploader(dir string, pool *pdf.Pool) (*uploader, error) {
 	if err != nil {
 		return nil, err
 	}
-	converter, err := office.Open(filepath.Join(dir, "office"), pool, slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn})))
+	officeDir := filepath.Join(dir, "office")
+	converter, err := office.Open(officeDir, pool, slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn})))
 	if err != nil {
 		return nil, err
 	}
@@ -38,7 +40,7 @@ func newUploader(dir string, pool *pdf.Pool) (*uploader, error) {
 		converter.Close()
 		return nil, err
 	}
-	return &uploader{service: service, converter: converter, blobs: blobs}, nil
+	return &uploader{service: service, converter: converter, blobs: blobs, fontEnv: office.FontEnvironment(officeDir)}, nil
 }
 
 func (u *uploader) close() error {
@@ -52,6 +54,7 @@ type uploadResult struct {
 	pdf     string        // path of the stored PDF
 	info    document.Info
 	pages   []string // text
+	scans   []int    // 0-based pages whose text the server would replace by recognition
 }
 
 func (u *uploader) upload(ctx context.Context, path string) (out uploadResult, err error) {
@@ -74,6 +77,9 @@ func (u *uploader) upload(ctx context.Context, path string) (out uploadResult, e
 			return out, fmt.Errorf("page %d: %w", page, err)
 		}
 		out.pages = append(out.pages, text.String())
+		if text.Scan == document.ScanPending {
+			out.scans = append(out.scans, page-1)
+		}
 	}
 	out.pdf, err = u.blobs.Path(d.Hash)
 	return out, err
