@@ -194,6 +194,10 @@ bench-tablet: dev-browser-client client-program ## what reading costs a tablet, 
 	$(MAKE) server-program
 	$(GO) test -vet=off -run '^$$' -bench '^BenchmarkTablet$$' -benchtime 1x -timeout 0 ./test/browser -args -programs '$(abspath $(BIN))' $(TABLET)
 
+.PHONY: bench-office
+bench-office: ## lists, calendars and statistics with five years of data, compared with bare SQL
+	$(GO) test -vet=off -run '^$$' -bench '^BenchmarkFiveYears$$' -benchtime 1x -timeout 60m ./server/officetest
+
 .PHONY: soak
 soak: load-program ## run a 200-client meeting for SOAK and check for leaks
 	$(BIN)/phonghop-load -programs $(BIN) -out $(BIN)/soak -soak $(SOAK) $(LOAD)

@@ -260,6 +260,7 @@ var featureImports = map[string][]string{
 	"client/internal/feature/annotations":  {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/reader"},
 	"client/internal/feature/votes":        {"client/internal/core/device", "client/internal/feature/agenda"},
 	"client/internal/feature/signing":      {"client/internal/core/device"},
+	"client/internal/feature/statistics":   {"client/internal/core/device"},
 	"client/internal/feature/tasks":        {"client/internal/core/device", "client/internal/feature/admin"},
 	"client/internal/feature/library":      {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/admin"},
 	"client/internal/feature/rollcall":     {"client/internal/core/device", "client/internal/feature/agenda"},

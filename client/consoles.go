@@ -7,6 +7,7 @@ import (
 
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/statistics"
 	"phonghop/client/internal/ui/deskscreen"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/editor"
@@ -15,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/participants"
 	"phonghop/client/internal/ui/deskscreen/roomadmin"
 	"phonghop/client/internal/ui/deskscreen/serverstatus"
+	"phonghop/client/internal/ui/deskscreen/statsscreen"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/shell"
@@ -33,6 +35,9 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 			target := &fileDropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target
+		},
+		Statistics: func(nav shell.NavigationCallbacks) shell.Console {
+			return statsscreen.New(statistics.New(ctrl.Device), nav.Leave, files.Save)
 		},
 		ServerStatus: func(on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			screen := serverstatus.New(ctrl.RoomAdmin, nav.Leave, files.Save)

@@ -46,18 +46,11 @@ func holdRegularMeetings(o *office) (check func()) {
 	}
 }
 
-// prepareMeeting publishes a meeting with the item "economy" and the item "staff", which only the chair and the
-// secretary may see. The second item has a document of 4 pages.
+// prepareMeeting publishes a meeting of the committee with the item "economy" and the item "staff", which only the
+// chair and the secretary may see. The second item has a document of 4 pages.
 func prepareMeeting(o *office, id string, starts time.Time) {
 	o.send(secretary, id, meeting.Create{Description: meeting.Description{
-		Title: fmt.Sprintf("Phiên họp thường kỳ tháng %d", starts.Month()), Place: "Phòng họp số 1", Starts: starts.UTC()}})
-	for _, person := range members {
-		p := meeting.Participant{Person: person, Member: true}
-		if person == chair {
-			p.Chairman, p.Roles = true, []meeting.Role{meeting.Chair}
-		}
-		o.send(secretary, id, meeting.SetParticipant{Participant: p})
-	}
+		Title: fmt.Sprintf("Phiên họp thường kỳ tháng %d", starts.Month()), Place: "Phòng họp số 1", Starts: starts.UTC(), Body: committee}})
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	plan.Question = "Thông qua nhiệm vụ trọng tâm tháng tới"
 	o.send(secretary, id,

@@ -28,6 +28,7 @@ var steps = []struct {
 	{"api", useAPI},
 
 	// 30 March: statistics.
+	{"statistics", reportOnQuarter},
 
 	// 31 March: exports.
 }

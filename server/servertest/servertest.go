@@ -28,6 +28,7 @@ import (
 	"phonghop/server/internal/notify/mailqueue/smtptest"
 	"phonghop/server/internal/privatenotes"
 	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
@@ -60,6 +61,8 @@ type Room struct {
 	WithoutMail bool
 	// WithOCR makes the room find RecognizedText on scanned pages after the next Start.
 	WithOCR bool
+	// Query runs SQL on the database that the room was opened with. It is nil for a room in memory.
+	Query codec.Query
 
 	t           testing.TB
 	deps        app.Dependencies
@@ -130,7 +133,9 @@ func OpenSQLite(t testing.TB, dir string, now time.Time) *Room {
 			t.Error(err)
 		}
 	})
-	return newRoom(t, dir, now, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.AuditLog(), db.MailQueue(), db.KVStore())
+	r := newRoom(t, dir, now, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.AuditLog(), db.MailQueue(), db.KVStore())
+	r.Query = db.Query(context.Background())
+	return r
 }
 
 func newRoom(t testing.TB, dir string, now time.Time, log engine.Log, accounts account.Store, records document.Store, notes privatenotes.Store, signIns audit.Store, mailQueue mailqueue.Store, kv kvstore.Store) *Room {
@@ -210,7 +215,7 @@ func (r *Room) Start() {
 	r.web, err = web.New(web.Config{
 		Registry: r.services.Registry, Accounts: r.services.Accounts, AuditLog: r.services.AuditLog, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: Renderer{BeforeAnnotate: r.runAnnotateHook}, Ballots: r.services.Ballots, RoomID: r.ID, ProgramVersion: "test",
 		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.ShortFingerprint(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
-		Metrics: metrics, Gatherer: metrics, APIKeys: apiKeys, Webhooks: webhooks,
+		Metrics: metrics, Gatherer: metrics, APIKeys: apiKeys, Webhooks: webhooks, Statistics: r.services.Statistics,
 		CheckHealth:       r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
 		FallbackAddr:      func() string { return r.FallbackAddr },

@@ -150,6 +150,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"SecretBallot":         reflect.TypeFor[protocol.SecretBallot](),
 	"BallotAnswer":         reflect.TypeFor[protocol.BallotResponse](),
 	"BallotList":           reflect.TypeFor[protocol.BallotList](),
+	"Statistics":           reflect.TypeFor[protocol.Statistics](),
 	"TaskFigures":          reflect.TypeFor[protocol.TaskStats](),
 	"TaskCalendar":         reflect.TypeFor[protocol.TaskCalendar](),
 	"Problem":              reflect.TypeFor[protocol.Problem](),

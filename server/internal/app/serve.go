@@ -133,6 +133,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Registry: dataDir.Registry, Accounts: dataDir.Accounts, AuditLog: dataDir.AuditLog, KV: dataDir.KV, Documents: dataDir.Documents, Ballots: dataDir.Ballots, Notes: dataDir.Notes, Mail: s.mail, Annotator: dataDir.documentTools.pdfPool, RoomID: dataDir.RoomID, ProgramVersion: options.ProgramVersion, Directory: s.clusterDirectoryForAPI(),
 		Fingerprint: s.tlsIdentity.Fingerprint(), FingerprintCode: s.tlsIdentity.ShortFingerprint(), CACertPEM: s.tlsIdentity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
 		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Now: time.Now, Log: options.Log, Metrics: reg, Gatherer: reg,
+		Statistics:     dataDir.Statistics,
 		Certificates:   s.certificateStore(),
 		FallbackAddr:   options.FallbackAddr,
 		TrustedProxies: options.TrustedProxies,
@@ -224,7 +225,10 @@ func (s *Server) Run(ctx context.Context) error {
 	if s.options.AnnounceMDNS && !s.options.Cluster.HostOnly { // mDNS announces IP addresses
 		wait.Go(func() { s.announceOverMDNS(ctx) })
 	}
-	wait.Go(func() { s.dataDir.Registry.WarmSearchCache(ctx) })
+	wait.Go(func() {
+		s.dataDir.Registry.WarmSearchCache(ctx)
+		s.dataDir.Statistics.WarmCache(ctx)
+	})
 	wait.Go(func() { s.mail.Run(ctx) })
 	wait.Go(func() { s.webhooks.Run(ctx) })
 	wait.Go(func() {

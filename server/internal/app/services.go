@@ -16,6 +16,7 @@ import (
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/ws"
@@ -58,6 +59,8 @@ type Services struct {
 	Ballots   *ballotbox.Service
 	Mail      mailqueue.Store
 	Stats     *engine.Stats
+	// Statistics computes the figures of meetings, whereas Stats counts the work of the server.
+	Statistics *statistics.Service
 
 	directory Directory // nil on a single server
 }
@@ -82,7 +85,8 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 		return nil, errors.Join(fmt.Errorf("open the room: %w", err), docs.Close())
 	}
 	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
-	return &Services{Registry: registry, Accounts: accounts, AuditLog: audit.New(deps.AuditStore, deps.Now), KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats, directory: deps.Directory}, nil
+	return &Services{Registry: registry, Accounts: accounts, AuditLog: audit.New(deps.AuditStore, deps.Now), KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
+		Statistics: statistics.New(registry), directory: deps.Directory}, nil
 }
 
 // Close stops the meetings and then the document service. No data is lost, because every change is stored before it is

@@ -95,6 +95,14 @@ func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, er
 	return events, nil
 }
 
+// Revision returns a number that changes with every commit to a meeting, before the command is acknowledged. It is
+// valid only for this Registry. To cache something that is derived from Events, call Revision first.
+func (reg *Registry) Revision(id string) uint64 {
+	stored, _ := reg.options.revisionByMeeting.Load(id)
+	revision, _ := stored.(uint64) // 0 before the first commit
+	return revision
+}
+
 // MayReadFile reports whether the person may read a file, and returns the file's name. The file must be a version of a
 // document in an agenda item that the person may see. A file that the person submitted, or that was submitted to the
 // person, is also readable. So are the files of official documents, under the rules of official.Viewer.

@@ -342,6 +342,7 @@ func (a *MeetingActor) deliverBatchToSubscribers(b pendingBatch) {
 	a.state = b.state
 	a.lastCommittedState.set(b.state)
 	a.stateVersion = a.options.stateVersionCounter.Add(1)
+	a.options.revisionByMeeting.Store(a.id, a.stateVersion)
 	a.snapshotSaver.eventsSinceCheck += len(b.entries)
 	a.options.Stats.CommittedEvents.Add(int64(len(b.entries)))
 	ballots := areAllBallotEvents(b.events)

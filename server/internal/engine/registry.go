@@ -61,6 +61,7 @@ type Options struct {
 	onPersonRemoved     func(roster.PersonID)
 	onEvicted           func(*MeetingActor) // called after an actor was evicted
 	stateVersionCounter *atomic.Uint64      // version counter shared by all meetings
+	revisionByMeeting   *sync.Map           // see Registry.Revision
 }
 
 // Stats holds counters since the server started.
@@ -115,6 +116,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	options.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }
 	options.storedSummary = reg.storedSummary
 	options.onEvicted, options.stateVersionCounter = reg.removeEvicted, &atomic.Uint64{}
+	options.revisionByMeeting = &sync.Map{}
 	reg.options = options
 	var err error
 	if reg.epoch, err = openEpoch(ctx, options.Log); err != nil {

@@ -76,6 +76,15 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 	return tasks, err
 }
 
+// OfMeeting lists the tasks that come from a meeting, without their progress history. It checks no permissions.
+func (t *Tasks) OfMeeting(ctx context.Context, id string) ([]task.Task, error) {
+	rows, err := t.registry.options.Log.Tasks(ctx, TaskFilter{Meeting: id})
+	if err != nil {
+		return nil, err
+	}
+	return DecodeTasks(rows)
+}
+
 // isUnrestrictedTaskSource reports whether a task comes from an unrestricted part of a meeting of this kind.
 func (reg *Registry) isUnrestrictedTaskSource(ctx context.Context, source task.Source, kind string) bool {
 	if source.Meeting == "" {

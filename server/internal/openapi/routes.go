@@ -225,6 +225,10 @@ var deviceRoutes = []Route{
 	{Pattern: "POST " + officialPath + "/issue", Summary: "Issue a document", Query: "item", Body: protocol.IssueOfficial{}, Reply: protocol.OfficialStatus{}},
 	{Pattern: "GET /v1/register", Summary: "Read the register of document numbers", Query: "year paper", Reply: protocol.NumberRegister{}},
 
+	// Statistics.
+	{Pattern: "GET /v1/statistics", Summary: "Get the statistics of a period", Query: "from until body unit", Reply: protocol.Statistics{}},
+	{Pattern: "GET /v1/statistics/report", Summary: "Export the statistics of a period", Query: "from until body unit form", Reply: File(xlsx, pdf, docx)},
+
 	// Tasks.
 	{Pattern: "GET /v1/tasks", Summary: "Export the task list", Query: "meeting over review kind form", Reply: File(xlsx, pdf, docx)},
 	{Pattern: "GET /v1/task-figures", Summary: "Count tasks", Query: "meeting review kind", Reply: protocol.TaskStats{}},

@@ -161,6 +161,8 @@ var routeCases = []routeCase{
 	{"GET " + taskDocumentPath + "/pages/{page}/text", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
 	{"GET /v1/tasks", "Z8", allowAnySignedIn, ""},
 	{"GET /v1/task-figures", "Z8", allowAnySignedIn, ""},
+	{"GET /v1/statistics", "H41", allowAnySignedIn, ""},
+	{"GET /v1/statistics/report", "H42", allowAnySignedIn, ""},
 	{"GET /v1/task-calendar", "Z9", allowAnySignedIn, ""},
 	{"POST /v1/task-calendar", "Z9", allowAnySignedIn, ""},
 	{"DELETE /v1/task-calendar", "Z9", allowAnySignedIn, ""},

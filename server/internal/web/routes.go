@@ -40,6 +40,7 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 		Registry: c.Registry, KV: c.KV, Documents: c.Documents, Mail: c.Mail, Translator: responder.Translator, Room: c.RoomID, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, Now: c.Now,
 	}
 	reports.Register(router)
+	(&api.StatisticsHandler{Statistics: c.Statistics, Reports: reports}).Register(router)
 	(&api.SigningHandler{Reports: reports, Auth: auth, Worker: c.Annotator}).Register(router)
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Now: c.Now}).Register(router)
 	(&pages.Handler{

@@ -22,6 +22,7 @@ import (
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/api"
@@ -44,6 +45,9 @@ type Config struct {
 	Annotator api.Annotator
 	APIKeys   *apikey.Service
 	Webhooks  *webhook.Service
+
+	// Statistics computes the figures of meetings.
+	Statistics *statistics.Service
 
 	// Directory gives access to the people of all rooms in a cluster. It is nil on a standalone server.
 	Directory api.Directory

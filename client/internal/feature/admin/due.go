@@ -1,17 +1,10 @@
 package admin
 
 import (
-	"strings"
 	"time"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/workday"
-)
-
-// Documents are due this many working days before a regular or an extraordinary meeting.
-const (
-	workingDaysFromDeadlineToMeeting              = 3
-	workingDaysFromDeadlineToExtraordinaryMeeting = 1
 )
 
 // documentDeadline returns the day by which a meeting's documents are due, and the number of working days from that day
@@ -21,10 +14,7 @@ func documentDeadline(calendar workday.Calendar, kind string, starts time.Time) 
 	if starts.IsZero() {
 		return day, 0
 	}
-	days = workingDaysFromDeadlineToMeeting
-	if k := strings.ToLower(kind); strings.Contains(k, "đột xuất") || strings.Contains(k, "bất thường") {
-		days = workingDaysFromDeadlineToExtraordinaryMeeting
-	}
+	days = meeting.DocumentLeadDays(kind)
 	y, m, d := starts.Date()
 	for n := days; n > 0; {
 		d--

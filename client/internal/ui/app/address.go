@@ -23,6 +23,7 @@ import (
 //
 //	/console/desk[/meeting/MEETING]
 //	/console/server
+//	/console/statistics
 //
 // Without a version it means the newest one. An address holds only IDs and grants no access.
 
@@ -86,6 +87,8 @@ func (a *App) openRequestedAddress() {
 		a.Home.OpenSecretaryConsole(meetingID)
 	case console == "server" && consoles.ServerStatus != nil:
 		a.Settings.OpenServerConsole()
+	case console == "statistics" && consoles.Statistics != nil:
+		a.Home.OpenStatistics()
 	case at.Item != "":
 		a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
 	}

@@ -37,6 +37,11 @@ func (a *App) connectConsoleCallbacks() {
 		}
 		a.Home.OpenSecretaryConsole, a.Agenda.OpenSecretaryConsole = open, open
 	}
+	if consoles.Statistics != nil {
+		a.Home.OpenStatistics = func() {
+			a.Shell.Push(&consoleView{console: consoles.Statistics(links), titleTranslationKey: "stats.title"})
+		}
+	}
 	if consoles.LoadDesk != nil {
 		a.connectDeskLoader(consoles.LoadDesk)
 	}
@@ -64,6 +69,7 @@ func (a *App) connectDeskLoader(load func(address string)) {
 	}
 	a.Agenda.OpenSecretaryConsole = a.Home.OpenSecretaryConsole
 	a.Settings.OpenServerConsole = func() { open("/console/server") }
+	a.Home.OpenStatistics = func() { open("/console/statistics") }
 }
 
 // openDocumentPageOfVote opens the document page that a vote refers to.

@@ -7,6 +7,7 @@
 //   - meetingform: creating and copying a meeting, and editing its details.
 //   - roomadmin, rules and signinlog: the room's roster and lists, its voting rules and days off, and its sign-in log.
 //   - units: the units with their people and calendars, and the standing bodies.
+//   - statsscreen: a separate screen with the statistics of meetings.
 //   - serverstatus: a separate screen with the server's health and the room's devices.
 //
 // Each package declares the methods that it needs from the feature services. Their done callbacks are called later, on

@@ -136,7 +136,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 	objects = append(objects, widget.NewWrappingRow(theme.Gap,
 		widget.NewButton(i18n.T("library.title"), widget.ButtonOutlined, v.OpenLibrary).WithIcon(icons.BookOpen),
 		widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonOutlined, v.OpenNotes).WithIcon(icons.Pencil)))
-	objects = append(objects, v.buildPastMeetingsSection()...)
+	objects = slices.Concat(objects, v.statisticsButton(), v.buildPastMeetingsSection())
 	if len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past)+len(v.submissionsDue) == 0 {
 		objects = append(objects, v.emptyState())
 	}
@@ -221,6 +221,17 @@ func (v *Page) buildPastMeetingsSection() []fyne.CanvasObject {
 		out = append(out, widget.NewText(i18n.T("finding.none"), widget.StyleSecondary))
 	}
 	return out
+}
+
+// statisticsButton returns the button for the statistics, if the user has chaired or prepared a meeting in this room.
+func (v *Page) statisticsButton() []fyne.CanvasObject {
+	hasFigures := slices.ContainsFunc(v.meetingsView.Past, func(m agenda.MeetingRow) bool {
+		return m.IsInCurrentRoom() && (slices.Contains(m.Roles, meeting.Chair) || slices.Contains(m.Roles, meeting.Secretary))
+	})
+	if !hasFigures || v.OpenStatistics == nil {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("stats.title"), widget.ButtonOutlined, v.OpenStatistics).WithIcon(icons.ChartColumn))}
 }
 
 // monthLabel returns the month heading for a planned start time.

@@ -7,6 +7,8 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
 )
 
 // If the meeting list is empty and the user may create meetings, the screen explains how to create one. It does not
@@ -22,5 +24,16 @@ func TestEmptyListExplainsHowToCreateMeeting(t *testing.T) {
 	s.Update()
 	if !s.ShowsText(i18n.T("meetings.none_help")) {
 		t.Error("a delegate is not told to wait for an invitation")
+	}
+}
+
+func TestStatisticsAreOfferedToChairsAndSecretaries(t *testing.T) {
+	for role, want := range map[meeting.Role]bool{meeting.Chair: true, meeting.Secretary: true, meeting.Guest: false} {
+		f, options := screentest.SignedInFake(), screentest.VietnameseOptions(1)
+		f.MeetingsView = agenda.MeetingsView{Me: screentest.SampleUser, Loaded: true, Past: []agenda.MeetingRow{{ID: "m", Title: "Phiên họp", PhaseKey: "phase.closed", Roles: []meeting.Role{role}}}}
+		options.Consoles.Statistics = func(shell.NavigationCallbacks) shell.Console { return nil }
+		if got := screentest.New(t, f, options, screentest.TabletSize).ShowsText(i18n.T("stats.title")); got != want {
+			t.Errorf("%s: the button is shown: %v", role, got)
+		}
 	}
 }

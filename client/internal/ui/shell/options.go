@@ -82,8 +82,10 @@ type ConsoleConstructors struct {
 	Secretary func(meetingID string, window fyne.Window, nav NavigationCallbacks) Console
 	// ServerStatus creates the administration page for the server and the devices.
 	ServerStatus func(window fyne.Window, nav NavigationCallbacks) Console
-	// LoadDesk is set instead of Secretary and ServerStatus in a program that lacks them. It replaces the running
-	// program with one that has them, which then opens the address.
+	// Statistics creates the screen with the statistics of the user's meetings.
+	Statistics func(nav NavigationCallbacks) Console
+	// LoadDesk is set instead of Secretary, ServerStatus and Statistics in a program that lacks them. It replaces the
+	// running program with one that has them, which then opens the address.
 	LoadDesk func(address string)
 	// Ballot creates the overlay that covers all screens while the user is asked to vote. onViewDocument opens the
 	// page that the vote refers to.

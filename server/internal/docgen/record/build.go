@@ -56,7 +56,7 @@ func (b *meetingRecordBuilder) currentSittingNumber() int {
 // trackSitting records the start and end of each sitting, and the changes of membership that happen during a sitting.
 func (b *meetingRecordBuilder) trackSitting(e meeting.Event) {
 	if _, starts := e.Body.(meeting.SittingStarted); starts {
-		b.endSitting()
+		b.endSitting(e.At)
 		b.sittings = append(b.sittings, newSittingHistory(b.state))
 		return
 	}
@@ -73,7 +73,11 @@ func (b *meetingRecordBuilder) trackSitting(e meeting.Event) {
 	}
 	switch body := e.Body.(type) {
 	case meeting.SittingEnded, meeting.MeetingClosed:
-		b.endSitting()
+		b.endSitting(e.At)
+	case meeting.SittingPaused:
+		sitting.pausedAt = cmp.Or(sitting.pausedAt, e.At) // a second event only changes the planned end
+	case meeting.SittingResumed:
+		sitting.endBreak(e.At)
 	case meeting.ParticipantSet:
 		sitting.setParticipant(body.Participant, e.At)
 	case meeting.ParticipantRemoved:
@@ -81,8 +85,9 @@ func (b *meetingRecordBuilder) trackSitting(e meeting.Event) {
 	}
 }
 
-func (b *meetingRecordBuilder) endSitting() {
+func (b *meetingRecordBuilder) endSitting(at time.Time) {
 	if sitting := b.currentSitting(); sitting != nil {
+		sitting.endBreak(at)
 		sitting.ended, sitting.atEnd = true, b.state
 	}
 }

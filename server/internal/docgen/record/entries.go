@@ -32,7 +32,7 @@ func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item m
 		entry := Entry{At: e.at, Sitting: e.sitting, Change: e.change}
 		switch {
 		case e.speaker != "" && (!e.continuesInterruptedSpeech || len(notes[i]) > 0):
-			entry.Speech = &Speech{Speaker: b.personAt(e.sitting, e.speaker), IsAnswer: e.isAnswer, Notes: notes[i]}
+			entry.Speech = &Speech{Speaker: b.personAt(e.sitting, e.speaker), IsAnswer: e.isAnswer, Duration: e.duration, Notes: notes[i]}
 		case e.question != "":
 			entry.Question = b.question(item, e)
 		case e.vote != "":

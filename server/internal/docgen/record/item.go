@@ -36,6 +36,9 @@ type itemEvent struct {
 
 	speaker  meeting.PersonID
 	isAnswer bool
+	// hasFloor is true until the speech ends, which sets duration.
+	hasFloor bool
+	duration time.Duration
 	// continuesInterruptedSpeech is true if this entry is the second part of a speech that was interrupted by a
 	// question to the speaker.
 	continuesInterruptedSpeech bool
@@ -67,8 +70,12 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 		}
 	case meeting.FloorGiven:
 		h := b.item(e.Item)
-		next.speaker, next.isAnswer = body.Person, h.calledToAnswer == body.Person
+		h.endSpeech(e.At)
+		next.speaker, next.isAnswer, next.hasFloor = body.Person, h.calledToAnswer == body.Person, true
 		h.entries, h.calledToAnswer = append(h.entries, next), ""
+	case meeting.SpeechEnded, meeting.FloorCleared:
+		b.item(e.Item).endSpeech(e.At)
+		return
 	case meeting.QuestionAsked:
 		b.placeQuestion(e.Item, body.Question, next)
 	case meeting.QuestionStateSet:
@@ -89,6 +96,18 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 		return
 	}
 	b.trackRunningItem(e)
+}
+
+// endSpeech ends the speech in progress, if there is one.
+func (h *itemHistory) endSpeech(at time.Time) {
+	for i, e := range slices.Backward(h.entries) {
+		if e.speaker != "" && !e.continuesInterruptedSpeech {
+			if e.hasFloor {
+				h.entries[i].hasFloor, h.entries[i].duration = false, at.Sub(e.at)
+			}
+			return
+		}
+	}
 }
 
 // trackItemEnd records whether an item was ended by another action. The log has no flag for that, but
@@ -234,7 +253,7 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 		out.Audience = b.state.Items[id].Audience
 	}
 	out.Entries = b.buildEntriesWithNotes(h.entries, id, sittings)
-	out.Outcome = b.outcome(id)
+	out.Outcome, out.Documents = b.outcome(id), b.state.Contents[id].Documents
 	out.VoteSettings = b.voteSettings(id, sittings)
 	if out.Outcome == NotOpened || (out.Outcome == Postponed || out.Outcome == Withdrawn) && !b.wasTreated(id) {
 		out.Sittings, out.Chair = nil, Person{}

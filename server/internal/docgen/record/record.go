@@ -49,6 +49,8 @@ type Sitting struct {
 	Place  string
 	// Ended is zero while the sitting is in progress.
 	Started, Ended time.Time
+	// Breaks is the total length of the breaks that are over.
+	Breaks time.Duration
 	// Chairs are the people who presided, in order; there is at least one. A person who took the chair back is listed
 	// again.
 	Chairs []Person
@@ -154,6 +156,8 @@ type Item struct {
 	// Reporter presented the item. It is zero if the item was not opened, or if the planned reporter was absent, had
 	// left or had not yet arrived.
 	Reporter Person
+	// Documents are the item's current documents.
+	Documents []meeting.Document
 	// Entries is everything that happened to the item, oldest first.
 	Entries    []Entry
 	Conclusion Conclusion
@@ -189,6 +193,9 @@ type Speech struct {
 	Speaker Person
 	// IsAnswer is true if the speaker was called to answer a question.
 	IsAnswer bool
+	// Duration is how long the speaker had the floor. It is zero for a speech in progress, for a note on its own, and
+	// for the rest of a speech after a question, which is included in the first part.
+	Duration time.Duration
 	Notes    []string
 }
 

@@ -13,6 +13,8 @@ import (
 type sittingHistory struct {
 	atStart, atEnd meeting.State
 	ended          bool
+	pausedAt       time.Time // zero unless a break is in progress
+	breaks         time.Duration
 	// stateWithLatestReplies is a state of the meeting from after the sitting, if there is one. The reasons for
 	// absence in its invitation replies also apply to this sitting.
 	stateWithLatestReplies meeting.State
@@ -46,6 +48,12 @@ func (h *sittingHistory) started() time.Time {
 	return h.atStart.Sittings[len(h.atStart.Sittings)-1].Started
 }
 
+func (h *sittingHistory) endBreak(at time.Time) {
+	if !h.pausedAt.IsZero() {
+		h.breaks, h.pausedAt = h.breaks+at.Sub(h.pausedAt), time.Time{}
+	}
+}
+
 func (h *sittingHistory) setParticipant(p Person, at time.Time) {
 	if !p.HasRole(meeting.Projector) { // a person who is turned into a projector has still attended as a person
 		h.people[p.Person] = p
@@ -68,7 +76,7 @@ func (h *sittingHistory) setMembership(who meeting.PersonID, isMember bool, at t
 // finish returns the record of the sitting. register is its attendance register, including later corrections.
 func (h *sittingHistory) finish(number int, register attendance.Register) Sitting {
 	stored := h.atEnd.Sittings[number-1]
-	out := Sitting{Number: number, Place: h.atEnd.Place, Started: stored.Started, Ended: stored.Ended}
+	out := Sitting{Number: number, Place: h.atEnd.Place, Started: stored.Started, Ended: stored.Ended, Breaks: h.breaks}
 	if h.atEnd.Starts.After(h.atStart.ArrivalDeadline()) { // it was rescheduled meanwhile, so a new place is for the next sitting
 		out.Place = h.atStart.Place
 	}

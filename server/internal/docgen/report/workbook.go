@@ -9,7 +9,7 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// workbook builds an Excel file with one sheet, row by row. The printed sheet is as wide as one A4 landscape page. A
+// workbook builds an Excel file, sheet by sheet and row by row. A printed sheet is as wide as one A4 landscape page. A
 // workbook remembers the first error that occurs.
 type workbook struct {
 	f         *excelize.File
@@ -21,9 +21,18 @@ type workbook struct {
 
 // newWorkbook creates a workbook with one sheet and columns of the given widths, in characters.
 func newWorkbook(sheet string, widths ...float64) *workbook {
-	const a4 = 9 // paper size in ECMA-376
-	b := &workbook{f: excelize.NewFile(), sheetName: sheet, widths: widths}
+	b := &workbook{f: excelize.NewFile()}
 	b.recordErr(b.f.SetSheetName("Sheet1", sheet))
+	b.addSheet(sheet, widths...)
+	return b
+}
+
+// addSheet starts a sheet, to which all further rows are added.
+func (b *workbook) addSheet(sheet string, widths ...float64) {
+	const a4 = 9 // paper size in ECMA-376
+	b.sheetName, b.widths, b.rows = sheet, widths, 0
+	_, err := b.f.NewSheet(sheet) // does nothing if the sheet exists
+	b.recordErr(err)
 	for i, width := range widths {
 		column, _ := excelize.ColumnNumberToName(i + 1) // cannot fail for a positive number
 		b.recordErr(b.f.SetColWidth(sheet, column, column, width))
@@ -31,7 +40,6 @@ func newWorkbook(sheet string, widths ...float64) *workbook {
 	size, orientation, pagesWide, pagesTall, fit := a4, "landscape", 1, 0, true // 0 means as many as needed
 	b.recordErr(b.f.SetSheetProps(sheet, &excelize.SheetPropsOptions{FitToPage: &fit}))
 	b.recordErr(b.f.SetPageLayout(sheet, &excelize.PageLayoutOptions{Size: &size, Orientation: &orientation, FitToWidth: &pagesWide, FitToHeight: &pagesTall}))
-	return b
 }
 
 // write writes the workbook to w and releases the workbook's resources. If an earlier step failed, write returns the
@@ -114,6 +122,11 @@ func (b *workbook) addHeader(titles []string) {
 	style := tableStyle()
 	style.Font = sheetFont(true)
 	b.setStyle(1, len(b.widths), style)
+	lines := 1
+	for i, title := range titles {
+		lines = max(lines, wrappedLines(title, b.widths[i]))
+	}
+	b.setHeight(lines)
 }
 
 // timeOfDay is a cell value in the form "15:04", or "" for an empty cell.
@@ -135,6 +148,8 @@ func (b *workbook) addRow(cells ...any) {
 			if t, err := time.Parse("15:04", string(value)); err == nil {
 				b.setFormatted(i+1, float64(t.Hour()*60+t.Minute())/(24*60), "hh:mm") // a fraction of a day
 			}
+		case percent:
+			b.setFormatted(i+1, float64(value)/100, "0.0%")
 		case string:
 			lines = max(lines, wrappedLines(value, b.widths[i]))
 			b.recordErr(b.f.SetCellStr(b.sheetName, b.cell(i+1), value))

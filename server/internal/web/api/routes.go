@@ -172,6 +172,12 @@ func (h *IntegrationHandler) Register(r *httpx.Router) {
 	r.HandleAdmin("POST /v1/webhooks/{webhook}/test", h.testWebhook)
 }
 
+// Register adds the routes for statistics.
+func (h *StatisticsHandler) Register(r *httpx.Router) {
+	r.HandleSignedIn("GET /v1/statistics", h.serveStatistics)
+	r.HandleSignedIn("GET /v1/statistics/report", h.serveReport)
+}
+
 // Register adds the routes for tasks.
 func (h *TaskHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("GET /v1/task-figures", h.serveTaskStats)

@@ -1,0 +1,126 @@
+package statsscreen
+
+import (
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+const monthsPerYear = 12
+
+// presetPeriods are the periods that need no dates; see calendarPeriod.
+var presetPeriods = []struct {
+	labelKey       string
+	months, offset int
+}{
+	{"stats.this_month", 1, 0}, {"stats.last_month", 1, -1}, {"stats.this_quarter", 3, 0}, {"stats.last_quarter", 3, -1},
+	{"stats.this_year", monthsPerYear, 0}, {"stats.last_year", monthsPerYear, -1},
+}
+
+// calendarPeriod returns the month, quarter or year that contains now, moved by offset such periods.
+func calendarPeriod(now time.Time, months, offset int) org.Period {
+	year, month, _ := now.In(workday.VietnamTimeZone).Date()
+	first := time.Date(year, time.Month(((int(month)-1)/months+offset)*months+1), 1, 0, 0, 0, 0, workday.VietnamTimeZone)
+	return org.Period{From: org.DateOf(first), Until: org.DateOf(first.AddDate(0, months, -1))}
+}
+
+func formatDay(day org.Date) string {
+	t, _ := time.Parse(time.DateOnly, string(day))
+	return i18n.FormatShortDate(t)
+}
+
+func formatPeriod(p org.Period) string { return formatDay(p.From) + " - " + formatDay(p.Until) }
+
+// filters returns the choice of period, and of body and unit if the room has any.
+func (s *Screen) filters() []fyne.CanvasObject {
+	structure := s.service.Organization()
+	out := []fyne.CanvasObject{s.periodFilter()}
+	var bodies []org.BodyID
+	for _, body := range structure.SortedBodies() {
+		bodies = append(bodies, body.ID)
+	}
+	if len(bodies) > 0 {
+		out = append(out, idFilter(i18n.T("stats.body"), bodies, &s.query.Body, s.fetch, func(id org.BodyID) dropdown.Option {
+			return dropdown.Option{Label: structure.Bodies[id].Name}
+		}))
+	}
+	if units := structure.Descendants(""); len(units) > 0 {
+		out = append(out, idFilter(i18n.T("stats.unit"), units, &s.query.Unit, s.fetch, func(id org.UnitID) dropdown.Option {
+			return dropdown.Option{Label: structure.Units[id].Name, Detail: structure.Units[structure.Units[id].Parent].Name}
+		}))
+	}
+	return out
+}
+
+// idFilter returns a drop-down that sets *selected to one of ids, or to "" for all of them.
+func idFilter[ID ~string](label string, ids []ID, selected *ID, onChanged func(), option func(ID) dropdown.Option) fyne.CanvasObject {
+	options := dropdown.Labels(i18n.T("stats.all"))
+	for _, id := range ids {
+		options = append(options, option(id))
+	}
+	ids = append([]ID{""}, ids...)
+	return dropdown.New(label, options, slices.Index(ids, *selected), func(i int) {
+		*selected = ids[i]
+		onChanged()
+	})
+}
+
+func (s *Screen) periodFilter() fyne.CanvasObject {
+	var periods []org.Period
+	var options []dropdown.Option
+	for _, p := range presetPeriods {
+		period := calendarPeriod(s.host.Now(), p.months, p.offset)
+		periods, options = append(periods, period), append(options, dropdown.Option{Label: i18n.T(p.labelKey), Detail: formatPeriod(period)})
+	}
+	options = append(options, dropdown.Option{Label: i18n.T("stats.other_period")})
+	field := dropdown.New(i18n.T("stats.period"), options, slices.Index(periods, s.query.Period), func(i int) {
+		if i == len(periods) {
+			s.redraw() // restores the selection, in case the user leaves the form
+			s.openPeriodForm()
+			return
+		}
+		s.query.Period = periods[i]
+		s.fetch()
+	})
+	field.Placeholder = formatPeriod(s.query.Period)
+	return field
+}
+
+// openPeriodForm lets the user enter the first and last day of the period.
+func (s *Screen) openPeriodForm() {
+	const maxDateRunes = 20
+	f := form.New(s.host, "statistics-period")
+	from := f.AddInput(i18n.T("stats.from"), "", formatDay(s.query.From), true, maxDateRunes)
+	until := f.AddInput(i18n.T("stats.until"), "", formatDay(s.query.Until), true, maxDateRunes)
+	f.ConfigureAsDateInput(from)
+	f.ConfigureAsDateInput(until)
+	period := func() org.Period {
+		day := func(in *form.Input) org.Date {
+			date, _ := form.ParseDate(in.Value(), f.Now()) // the field has validated it
+			return org.Date(date.AtMinuteOfDay(12 * 60).Format(time.DateOnly))
+		}
+		return org.Period{From: day(from), Until: day(until)}
+	}
+	validateDate := until.Validate
+	until.Validate = func(typed string) string {
+		if problem := validateDate(typed); problem != "" || from.ErrorText() != "" || protocol.IsStatisticsPeriod(period()) {
+			return problem
+		}
+		return i18n.T("stats.bad_period", protocol.MaxStatisticsYears)
+	}
+	f.Save = func() error {
+		s.query.Period = period()
+		f.Close()
+		s.fetch()
+		return nil
+	}
+	f.Open(i18n.T("stats.period"), i18n.T("stats.show"), from.Object(), until.Object())
+}

@@ -1,0 +1,183 @@
+// Package statsscreen is the screen on which chairs and secretaries see the statistics of their meetings as charts, and
+// save them as a workbook or a report. Screen is the main type.
+package statsscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/protocol"
+)
+
+// Service is implemented by statistics.Service.
+type Service interface {
+	Organization() org.State
+	Fetch(q protocol.StatisticsQuery, done func(protocol.Statistics, error))
+	FetchFile(q protocol.StatisticsQuery, format string, done func([]byte, error))
+}
+
+// Sizes at 100 % scale.
+const pageWidth, minFilterWidth, minTileWidth = 1100, 230, 130
+
+// Screen shows the statistics of a period. All methods must be called on the main goroutine.
+type Screen struct {
+	host      *pane.Host
+	service   Service
+	onLeave   func()
+	component *pane.Component
+	scroll    *widget.Scroll
+
+	query    protocol.StatisticsQuery
+	topic    int // index into topics
+	rowLimit int
+	// figures is nil while they are loading, and after fetchErr.
+	figures           *protocol.Statistics
+	fetchErr, saveErr error
+	isSaving          bool
+	requestNumber     int // used to ignore stale responses
+	version           int // increases whenever the page must be rebuilt
+}
+
+// New creates the screen, which starts with the current year. onLeave is called when the user leaves it. save may be
+// nil; see pane.Host.Save. The caller must call Close.
+func New(service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
+	s := &Screen{service: service, onLeave: onLeave, component: pane.NewSpaceFillingComponent(), scroll: pane.NewScroll()}
+	s.host = pane.NewScreenContext(nil, s.Refresh)
+	s.host.Stack, s.host.Save = pane.NewStack(s.component.Object()), save
+	s.query.Period = calendarPeriod(s.host.Now(), monthsPerYear, 0)
+	s.fetch()
+	return s
+}
+
+// Object returns the root object to put in the window.
+func (s *Screen) Object() fyne.CanvasObject { return s.host.Stack.Object() }
+
+// Back closes the top page and reports whether there was one.
+func (s *Screen) Back() bool { return s.host.Stack.HandleEscape() }
+
+// Close makes the screen ignore server responses that arrive afterwards.
+func (s *Screen) Close() { s.host.Close() }
+
+// Refresh applies a change of language or text size.
+func (s *Screen) Refresh() {
+	s.component.RebuildIfChanged(s.version, s.build)
+	s.host.Stack.Refresh()
+}
+
+func (s *Screen) redraw() {
+	s.version++
+	s.Refresh()
+}
+
+// fetch loads the figures for the current query. It hides the old ones, which would not match the filters.
+func (s *Screen) fetch() {
+	s.requestNumber++
+	number := s.requestNumber
+	s.figures, s.fetchErr, s.saveErr, s.rowLimit = nil, nil, nil, rowsPerPage
+	s.redraw()
+	s.service.Fetch(s.query, func(figures protocol.Statistics, err error) {
+		s.host.Lifecycle.RunOnMainThread(func() {
+			if number != s.requestNumber {
+				return
+			}
+			if s.fetchErr = err; err == nil {
+				s.figures = &figures
+			}
+			s.redraw()
+		})
+	})
+}
+
+func (s *Screen) save(format string) {
+	if s.isSaving {
+		return
+	}
+	name := s.query.FileName(format)
+	finish := func(err error) {
+		s.isSaving, s.saveErr = false, err
+		s.redraw()
+	}
+	s.isSaving, s.saveErr = true, nil
+	s.redraw()
+	s.service.FetchFile(s.query, format, func(data []byte, err error) {
+		s.host.Lifecycle.RunOnMainThread(func() {
+			if finish(err); err == nil {
+				s.host.Save(name, data, s.host.Lifecycle.MainThreadCallback(finish))
+			}
+		})
+	})
+}
+
+func (s *Screen) build() fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.EqualColumnsOrStack(theme.Gap, minFilterWidth, s.filters()...)}
+	switch f := s.figures; {
+	case s.fetchErr != nil:
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.fetchErr), i18n.T("common.retry"), s.fetch))
+	case f == nil:
+		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
+	case len(f.Meetings) == 0 && f.Opinions == protocol.VoteCounts{}:
+		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("stats.none"), scopeText(f), nil))
+	default:
+		objects = append(objects, summaryTiles(f), widget.NewText(scopeText(f), widget.StyleSecondary), s.topicRow())
+		objects = append(objects, topics[s.topic].draw(f, s.rowLimit, func() { s.rowLimit += rowsPerPage; s.redraw() })...)
+	}
+	var notice fyne.CanvasObject
+	if s.saveErr != nil {
+		notice = widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.saveErr), "", nil)
+	} else if s.isSaving {
+		notice = widget.NewBanner(widget.BannerNotice, i18n.T("stats.saving"), "", nil)
+	}
+	return pane.PageLayout(i18n.T("stats.title"), s.onLeave, nil, widget.WithNotices(pane.FillScrollWithColumn(s.scroll, pageWidth, objects...), notice))
+}
+
+// topicRow returns the choice of chart, with the export button beside it.
+func (s *Screen) topicRow() fyne.CanvasObject {
+	options := make([]dropdown.Option, len(topics))
+	for i, t := range topics {
+		options[i].Label = i18n.T(t.titleKey)
+	}
+	choice := dropdown.New("", options, s.topic, func(i int) {
+		s.topic, s.rowLimit = i, rowsPerPage
+		s.redraw()
+	})
+	if s.host.Save == nil {
+		return choice
+	}
+	var export *widget.Button
+	export = widget.NewButton(i18n.T("stats.export"), widget.ButtonOutlined, func() {
+		dropdown.Menu{Options: dropdown.Labels(i18n.T("stats.xlsx"), i18n.T("stats.pdf"), i18n.T("stats.docx")),
+			OnPicked: func(i int) { s.save([]string{"xlsx", "pdf", "docx"}[i]) }}.ShowBelow(export)
+	}).WithIcon(icons.Download)
+	return widget.EqualColumnsOrStack(theme.Gap, minFilterWidth, choice, export)
+}
+
+// scopeText says which meetings the figures cover, and what they leave out.
+func scopeText(f *protocol.Statistics) string {
+	note := func(key string, n int) string {
+		if n == 0 {
+			return ""
+		}
+		return i18n.T(key, i18n.FormatNumber(n))
+	}
+	return i18n.Join(" ", i18n.T("stats.scope", formatPeriod(f.Period)), note("stats.unfinished", f.Unfinished), note("stats.cancelled", f.Cancelled), note("stats.restricted", f.RestrictedItems))
+}
+
+func summaryTiles(f *protocol.Statistics) fyne.CanvasObject {
+	tile := func(labelKey, value string) fyne.CanvasObject {
+		return widget.Column(2, widget.NewText(value, widget.StyleHeading), widget.NewText(i18n.T(labelKey), widget.StyleSecondary))
+	}
+	t, u := f.Total, f.UnitTotal
+	pair := func(a, b fyne.CanvasObject) fyne.CanvasObject {
+		return widget.EqualColumnsOrStack(theme.Gap, minTileWidth, a, b)
+	}
+	return widget.NewPanel(widget.EqualColumnsOrStack(theme.Gap, 2*minTileWidth+theme.Gap,
+		pair(tile("stats.meetings", i18n.FormatNumber(t.Meetings)), tile("stats.time", formatMinutes(t.Minutes))),
+		pair(tile("stats.attended", formatShare(t.Attended, t.Expected)), tile("stats.late_documents", formatShare(u.LateDocuments, u.Documents))),
+		pair(tile("stats.tasks_on_time", formatShare(u.TasksOnTime, u.Tasks())), tile("stats.not_printed", i18n.FormatNumber(t.PagesNotPrinted)))))
+}

@@ -1,0 +1,174 @@
+package statistics
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/server/internal/docgen/record"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// figures is what the record of one meeting, or one request for written opinions, adds to the statistics. It depends
+// on nothing but the record, so it can be cached, and it is immutable once built.
+type figures struct {
+	totals          protocol.MeetingFigures // zero for written opinions
+	kind            string
+	started         time.Time // of the first sitting
+	lastVoteClosed  time.Time // among the announced votes, including those of restricted items
+	votes, opinions protocol.VoteCounts
+	people          map[meeting.PersonID]*personFigures
+	documents       []document
+	openItems       []meeting.ItemID // the items that are not restricted
+	restrictedItems int
+}
+
+type personFigures struct {
+	protocol.PersonFigures
+	order int
+}
+
+// document is a document of a meeting. Whether it was late depends on the room's holidays, which can change.
+type document struct {
+	unit     string
+	attached time.Time
+}
+
+// figuresOf derives the figures from the record of a closed meeting, or of written opinions.
+func figuresOf(m record.Meeting) *figures {
+	f := &figures{kind: m.Kind, people: map[meeting.PersonID]*personFigures{}}
+	attendees := f.addSittings(m.Sittings)
+	for _, item := range m.Items {
+		for _, v := range item.Votes() {
+			if v.Closed.After(f.lastVoteClosed) {
+				f.lastVoteClosed = v.Closed
+			}
+		}
+		if item.Restricted {
+			f.restrictedItems++
+			continue
+		}
+		f.openItems = append(f.openItems, item.ID)
+		if len(m.Sittings) > 0 {
+			f.addDocuments(item, attendees)
+		}
+		for _, e := range item.Entries {
+			if e.Speech != nil && e.Speech.Duration > 0 && e.Sitting > 0 {
+				p := f.person(e.Speech.Speaker)
+				p.Speeches++
+				p.SpeakingSeconds += int(e.Speech.Duration.Round(time.Second) / time.Second)
+			}
+		}
+		for _, v := range item.Votes() {
+			f.addVote(v, item.VoteSettings[v.ID].People)
+		}
+	}
+	return f
+}
+
+func (f *figures) person(p record.Person) *personFigures {
+	if f.people[p.Person] == nil {
+		f.people[p.Person] = &personFigures{protocol.PersonFigures{Person: string(p.Person), Name: p.Name, Position: p.Position}, p.Order}
+	}
+	return f.people[p.Person]
+}
+
+// addSittings adds the length of the sittings and the members' attendance. It returns everyone who attended.
+func (f *figures) addSittings(sittings []record.Sitting) map[meeting.PersonID]record.Person {
+	attendees := map[meeting.PersonID]record.Person{}
+	var length time.Duration
+	for _, s := range sittings {
+		length += max(0, s.Ended.Sub(s.Started)-s.Breaks)
+		f.totals.Expected += s.MemberCount
+		f.totals.Attended += s.MembersAttending
+		for _, a := range s.Attendees {
+			if a.Attended {
+				attendees[a.Person] = a.Participant
+			}
+			if a.Member {
+				f.person(a.Participant).addAttendance(a)
+			}
+		}
+	}
+	if len(sittings) > 0 {
+		f.started = sittings[0].Started
+		f.totals.Meetings, f.totals.Sittings, f.totals.Minutes = 1, len(sittings), int(length.Round(time.Minute)/time.Minute)
+	}
+	return attendees
+}
+
+func (p *personFigures) addAttendance(a record.Attendee) {
+	p.Sittings++
+	switch {
+	case a.Attended && a.Late:
+		p.Attended++
+		p.Late++
+	case a.Attended:
+		p.Attended++
+	case a.AbsenceReason != "":
+		p.Excused++
+	}
+}
+
+func (f *figures) addDocuments(item record.Item, attendees map[meeting.PersonID]record.Person) {
+	readers := 0
+	for id, p := range attendees {
+		if !p.HasRole(meeting.Guest) || slices.Contains(item.Audience, id) {
+			readers++
+		}
+	}
+	for _, d := range item.Documents {
+		if first, ok := d.Version(1); ok && !d.AddedAfterClose {
+			f.documents = append(f.documents, document{item.Unit, first.At})
+			f.totals.Pages += d.LatestVersion().Pages
+			f.totals.PagesNotPrinted += d.LatestVersion().Pages * readers
+		}
+	}
+}
+
+func (f *figures) addVote(v record.Vote, people map[meeting.PersonID]record.Person) {
+	counts := &f.votes
+	if v.Plan.InAdvance {
+		counts = &f.opinions
+	}
+	switch {
+	case v.Repeated:
+		return
+	case v.Plan.Poll.Mode == poll.Secret:
+		counts.Secret++
+		return // not even who took part is used
+	case v.Result.Verdict == poll.Passed:
+		counts.Passed++
+	case v.Result.Verdict.IsNotAdopted():
+		counts.NotPassed++
+	default:
+		counts.NonBinding++
+	}
+	if v.Plan.Poll.Method != poll.Approve || v.Cause == meeting.ClosedByManualTally {
+		return
+	}
+	for _, id := range slices.Concat(v.Roll.Voters, v.Roll.Late) {
+		voter := people[id]
+		voter.Person = id
+		ballots := &f.person(voter).Votes
+		if v.Plan.InAdvance {
+			ballots = &f.person(voter).Opinions
+		}
+		ballot, _ := v.Choices.Get(id)
+		countBallot(ballots, v.Plan.Poll.Options, ballot)
+	}
+}
+
+func countBallot(counts *protocol.BallotCounts, options []poll.Option, ballot poll.Ballot) {
+	switch {
+	case len(ballot.Marks) != 1 || ballot.Marks[0] < 0 || ballot.Marks[0] >= len(options):
+		counts.NotCast++
+	case options[ballot.Marks[0]].Side == poll.For:
+		counts.For++
+	case options[ballot.Marks[0]].Side == poll.Against:
+		counts.Against++
+	default:
+		counts.Other++
+	}
+}

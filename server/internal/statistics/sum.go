@@ -1,0 +1,147 @@
+package statistics
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+const monthLayout = "2006-01"
+
+// sum adds up the figures of meetings, which must be added oldest first.
+type sum struct {
+	out      protocol.Statistics
+	calendar workday.Calendar
+	people   map[meeting.PersonID]*personFigures
+	units    map[string]*protocol.UnitFigures // by org.NameKey
+	tasks    []task.Task
+}
+
+// newSum starts the statistics for a valid query, with an empty entry for each month.
+func newSum(q protocol.StatisticsQuery, calendar workday.Calendar, now time.Time) *sum {
+	s := &sum{out: protocol.Statistics{StatisticsQuery: q, At: now.UTC().Truncate(time.Second)}, calendar: calendar,
+		people: map[meeting.PersonID]*personFigures{}, units: map[string]*protocol.UnitFigures{}}
+	month, _ := time.Parse(monthLayout, string(q.From[:len(monthLayout)]))
+	for last := string(min(q.Until, org.DateOf(now))); month.Format(monthLayout) <= last; month = month.AddDate(0, 1, 0) {
+		s.out.Months = append(s.out.Months, protocol.MonthFigures{Month: month.Format(monthLayout)})
+	}
+	return s
+}
+
+// add adds a meeting or a request for written opinions, with the tasks that come from it.
+func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
+	s.out.RestrictedItems += f.restrictedItems
+	addVoteCounts(&s.out.Votes, f.votes)
+	addVoteCounts(&s.out.Opinions, f.opinions)
+	for id, p := range f.people {
+		if s.people[id] == nil {
+			s.people[id] = &personFigures{}
+		}
+		s.people[id].add(p)
+	}
+	for _, t := range tasks {
+		if t.Parent == "" && (t.Source.Item == "" || slices.Contains(f.openItems, t.Source.Item)) {
+			s.tasks = append(s.tasks, t)
+		}
+	}
+	if f.totals.Meetings == 0 {
+		return
+	}
+	s.out.Meetings = append(s.out.Meetings, protocol.MeetingStatistics{ID: m.ID, Title: m.Title, Ended: m.Since, MeetingFigures: f.totals})
+	addMeetingFigures(&s.out.Total, f.totals)
+	month := m.Since.In(workday.VietnamTimeZone).Format(monthLayout)
+	if i := slices.IndexFunc(s.out.Months, func(x protocol.MonthFigures) bool { return x.Month == month }); i >= 0 {
+		addMeetingFigures(&s.out.Months[i].MeetingFigures, f.totals)
+	}
+	deadline := org.DateOf(s.calendar.SubtractWorkdays(f.started, meeting.DocumentLeadDays(f.kind)))
+	for _, d := range f.documents {
+		counts := protocol.UnitFigures{Unit: d.unit, Documents: 1}
+		if org.DateOf(d.attached) > deadline {
+			counts.LateDocuments = 1
+		}
+		s.addToUnit(counts)
+	}
+}
+
+// addToUnit adds to a unit and to the total. Names that differ only in case or spacing are the same unit.
+func (s *sum) addToUnit(u protocol.UnitFigures) {
+	key := org.NameKey(u.Unit)
+	if s.units[key] == nil {
+		s.units[key] = &protocol.UnitFigures{Unit: u.Unit}
+	}
+	for _, total := range []*protocol.UnitFigures{s.units[key], &s.out.UnitTotal} {
+		total.Documents += u.Documents
+		total.LateDocuments += u.LateDocuments
+		total.TasksOnTime += u.TasksOnTime
+		total.TasksLate += u.TasksLate
+		total.TasksOverdue += u.TasksOverdue
+		total.TasksOpen += u.TasksOpen
+	}
+}
+
+func (s *sum) finish() protocol.Statistics {
+	for _, t := range task.ComputeStats(s.tasks, s.calendar, s.out.At) {
+		s.addToUnit(protocol.UnitFigures{Unit: t.Unit, TasksOnTime: t.CompletedOnTimeCount, TasksLate: t.CompletedLateCount, TasksOverdue: t.OverdueCount, TasksOpen: t.OpenCount})
+	}
+	sortKeys := map[string]string{"": "\U0010FFFF"} // the entry without a name comes last
+	for _, u := range s.units {
+		s.out.Units = append(s.out.Units, *u)
+		if u.Unit != "" {
+			sortKeys[u.Unit] = text.SortKey(u.Unit)
+		}
+	}
+	slices.SortFunc(s.out.Units, func(a, b protocol.UnitFigures) int {
+		return cmp.Or(cmp.Compare(sortKeys[a.Unit], sortKeys[b.Unit]), cmp.Compare(a.Unit, b.Unit))
+	})
+	people := slices.Collect(maps.Values(s.people))
+	text.SortPeople(people, func(p *personFigures) (int, string, string) { return p.order, p.Name, p.Person })
+	for _, p := range people {
+		s.out.People = append(s.out.People, p.PersonFigures)
+	}
+	return s.out
+}
+
+// add adds the figures of a later meeting, and takes the person's details from it.
+func (p *personFigures) add(later *personFigures) {
+	p.Person, p.Name, p.Position, p.order = later.Person, later.Name, later.Position, later.order
+	p.Sittings += later.Sittings
+	p.Attended += later.Attended
+	p.Late += later.Late
+	p.Excused += later.Excused
+	p.Speeches += later.Speeches
+	p.SpeakingSeconds += later.SpeakingSeconds
+	addBallotCounts(&p.Votes, later.Votes)
+	addBallotCounts(&p.Opinions, later.Opinions)
+}
+
+func addBallotCounts(total *protocol.BallotCounts, c protocol.BallotCounts) {
+	total.For += c.For
+	total.Against += c.Against
+	total.Other += c.Other
+	total.NotCast += c.NotCast
+}
+
+func addVoteCounts(total *protocol.VoteCounts, c protocol.VoteCounts) {
+	total.Passed += c.Passed
+	total.NotPassed += c.NotPassed
+	total.NonBinding += c.NonBinding
+	total.Secret += c.Secret
+}
+
+func addMeetingFigures(total *protocol.MeetingFigures, f protocol.MeetingFigures) {
+	total.Meetings += f.Meetings
+	total.Sittings += f.Sittings
+	total.Minutes += f.Minutes
+	total.Expected += f.Expected
+	total.Attended += f.Attended
+	total.Pages += f.Pages
+	total.PagesNotPrinted += f.PagesNotPrinted
+}
