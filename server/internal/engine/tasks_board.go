@@ -85,14 +85,25 @@ func (t *Tasks) OfMeeting(ctx context.Context, id string) ([]task.Task, error) {
 	return DecodeTasks(rows)
 }
 
+// stateForTaskList returns the description, people and agenda of a meeting, or an empty state if it cannot be loaded.
+// It uses the search cache, because a list may have tasks from a thousand meetings, and starting an actor for each of
+// them would take seconds.
+func (reg *Registry) stateForTaskList(ctx context.Context, id string) meeting.State {
+	entry, err := reg.indexedMeetingFor(ctx, id)
+	if err != nil {
+		return meeting.State{}
+	}
+	return entry.state
+}
+
 // isUnrestrictedTaskSource reports whether a task comes from an unrestricted part of a meeting of this kind.
 func (reg *Registry) isUnrestrictedTaskSource(ctx context.Context, source task.Source, kind string) bool {
 	if source.Meeting == "" {
 		return false
 	}
-	s, err := reg.committedStateOf(ctx, source.Meeting)
+	s := reg.stateForTaskList(ctx, source.Meeting)
 	item, exists := s.Items[source.Item]
-	return err == nil && s.Exists() && s.Kind == kind && (source.Item == "" || exists && !item.Restricted)
+	return s.Exists() && s.Kind == kind && (source.Item == "" || exists && !item.Restricted)
 }
 
 // taskRowsPerGoroutine is how many task rows one goroutine decodes.
@@ -133,14 +144,9 @@ func (reg *Registry) meetingsManagedBy(person roster.PersonID) (out []string) {
 // visibleTaskSourceFilter returns a function that reports whether the person may see the part of a meeting that a task
 // comes from. The meeting is loaded only on the first call, because most meetings have no tasks.
 func (reg *Registry) visibleTaskSourceFilter(ctx context.Context, person roster.PersonID, id string) func(task.Source) bool {
-	known := map[meeting.ItemID]bool{}
+	state := sync.OnceValue(func() meeting.State { return reg.stateForTaskList(ctx, id) })
 	return func(source task.Source) bool {
-		visible, cached := known[source.Item]
-		if !cached {
-			visible = reg.checkTaskSourceVisible(ctx, person, task.Source{Meeting: id, Item: source.Item}) == nil
-			known[source.Item] = visible
-		}
-		return visible
+		return state().MaySeeMeeting(person) && (source.Item == "" || state().MaySeeItem(person, source.Item))
 	}
 }
 
