@@ -271,7 +271,10 @@ var featureImports = map[string][]string{
 	"client/internal/feature/chair":        {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/annotations", "client/internal/feature/votes", "client/internal/feature/rollcall"},
 	"client/internal/feature/admin":        {"client/internal/core/device", "client/internal/feature/agenda"},
 	"client/internal/feature/officialdocs": {"client/internal/core/device", "client/internal/feature/agenda"},
-	"client/internal/controller":           {"client/internal"},
+
+	"client/internal/feature/consultations": {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/admin"},
+
+	"client/internal/controller": {"client/internal"},
 }
 
 func TestFeatureImportsAreAllowed(t *testing.T) {

@@ -3,12 +3,16 @@
 package main
 
 import (
+	"strings"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/statistics"
 	"phonghop/client/internal/ui/deskscreen"
+	"phonghop/client/internal/ui/deskscreen/consultation"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/editor"
 	"phonghop/client/internal/ui/deskscreen/invitations"
@@ -30,6 +34,12 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 	}
 	return shell.ConsoleConstructors{
 		Secretary: func(id string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
+			if id, ok := strings.CutPrefix(id, consultations.ConsolePrefix); ok {
+				screen := consultation.New(consultation.Services{Desk: consultations.Desk{Service: ctrl.Consultations}, Device: ctrl.Device,
+					People: ctrl.RoomAdmin, Uploads: ctrl.MeetingAdmin, Drafts: ctrl.Annotations}, id, files, nav.Leave)
+				screen.OpenDocument = nav.OpenDocument
+				return screen
+			}
 			desk := deskscreen.New(deskServices(ctrl), id, files, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
 				Votes: newItemPanel(ctrl, newVotePanel(ctrl, files, "")), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: files.Save, PrintFile: printFile})
 			target := &fileDropTarget{Screen: desk}
@@ -54,6 +64,7 @@ func deskServices(c *controller.Controller) deskscreen.Services {
 		MeetingForms: meetingform.Services{Device: c.Device, MeetingAdmin: meetings, RoomAdmin: room},
 		Room:         roomadmin.Services{Agenda: agenda, RoomAdmin: room},
 		Editor: editor.Services{Agenda: agenda, Chair: c.Chair, MeetingAdmin: meetings, RoomAdmin: room, Tasks: c.Tasks,
+			Offers:       &consultation.Offers{Service: consultations.Desk{Service: c.Consultations}},
 			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.Reader, RoomAdmin: room, Library: c.Library},
 			Participants: participants.Services{Agenda: agenda, MeetingAdmin: meetings, RoomAdmin: room},
 			Invitations:  invitations.Services{Agenda: agenda, RollCall: c.RollCall, RoomAdmin: room}}}

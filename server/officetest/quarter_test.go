@@ -23,6 +23,7 @@ var steps = []struct {
 	{"meetings", holdRegularMeetings},
 
 	// 22 to 26 March: written opinions.
+	{"written opinions", askForWrittenOpinions},
 
 	// 29 March: another system uses the API.
 	{"api", useAPI},

@@ -204,7 +204,9 @@ func (r *Room) Start() {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	var jobs sync.WaitGroup
-	distribution.Service{Registry: r.services.Registry, Documents: r.services.Documents, Mail: mailQueue}.QueueIssued(ctx)
+	mailings := distribution.Service{Registry: r.services.Registry, Documents: r.services.Documents, Mail: mailQueue}
+	mailings.QueueIssued(ctx)
+	mailings.QueueConsultations(ctx)
 	jobs.Go(func() { r.services.Documents.RunRecognition(ctx, r.services.Registry.UrgentFiles) })
 	apiKeys, webhooks, err := r.services.OpenIntegrations(ctx, r.ID, r.deps.Logger)
 	if err != nil {

@@ -302,6 +302,8 @@ type (
 		TakenOver TakenOver `json:"taken_over,omitzero"`
 		// OfficialAt is when an official document that the caller may read was last submitted, approved or issued.
 		OfficialAt time.Time `json:"official_at,omitzero"`
+		// Consultation is set if the purpose is "opinion".
+		Consultation ConsultationStatus `json:"consultation,omitzero"`
 		// Official lists the meeting's official documents that wait for the caller or were issued recently.
 		Official []OfficialNotice `json:"official,omitempty"`
 	}

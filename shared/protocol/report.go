@@ -9,9 +9,10 @@ const (
 	ReportResolution  = "resolution" // draft resolution from the votes that passed
 	ReportInvitation  = "invitation"
 	ReportAttendance  = "attendance"
+	ReportOpinions    = "opinions" // summary of a consultation, which has no other report
 )
 
-// ReportKinds returns the report kinds in the order in which a secretary needs them after a meeting.
+// ReportKinds returns the report kinds of a meeting in the order in which a secretary needs them after a meeting.
 func ReportKinds() []string {
 	return []string{ReportMinutes, ReportConclusions, ReportResolution, ReportAttendance, ReportInvitation}
 }

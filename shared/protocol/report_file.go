@@ -24,7 +24,7 @@ type ReportFile struct {
 
 var fileStemByReportKind = map[string]string{
 	ReportMinutes: "bien-ban", ReportConclusions: "thong-bao-ket-luan", ReportResolution: "nghi-quyet",
-	ReportInvitation: "giay-moi", ReportAttendance: "danh-sach-diem-danh",
+	ReportInvitation: "giay-moi", ReportAttendance: "danh-sach-diem-danh", ReportOpinions: "bao-cao-tong-hop-y-kien",
 }
 
 // Name returns a file name such as "bien-ban_07-BB-UBND_2026-11-24.pdf". The extension has no dot. The name has only

@@ -15,6 +15,8 @@ func isPredictable(b meeting.Body) bool {
 		return false
 	case meeting.VotersReminded, meeting.InvitedReminded, meeting.SubmitterReminded, meeting.FollowersRecalled, meeting.ChairDisconnected, meeting.ChairReconnected:
 		return false
+	case meeting.ConsultationSent:
+		return false
 	case official.VersionSubmitted, official.VersionApproved, official.VersionSigned, official.VersionScanned, official.VersionNumbered, official.VersionIssued:
 		return false
 	}

@@ -11,7 +11,7 @@ import (
 // confirms it. Other people's actions, tallies and notifications are never predictable.
 func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 	server := []string{"vote.posed", "vote.opened", "vote.held", "vote.closed", "vote.counted", "vote.tallied", "vote.announced", "vote.corrected",
-		"vote.reminded", "answer.reminded", "papers.reminded", "followers.recalled", "chair.cut_off", "chair.back",
+		"vote.reminded", "consultation.sent", "answer.reminded", "papers.reminded", "followers.recalled", "chair.cut_off", "chair.back",
 		"official.submitted", "official.approved", "official.signed", "official.scanned", "official.numbered", "official.issued"}
 	tap := []string{"absence.explained", "acting.allowed", "acting.taken", "acting.ended", "answer.given", "chair.passed", "document.attached", "document.moved", "document.removed", "document.replaced",
 		"document.retitled", "floor.asked", "floor.cleared", "floor.closed", "floor.dropped", "floor.ended", "floor.given", "floor.limited", "floor.moved", "floor.sorted", "question.asked", "question.marked", "questions.used",
@@ -21,6 +21,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"sitting.resumed", "sitting.started", "stroke.added", "strokes.erased", "strokes.replaced", "vote.admitted", "vote.cancelled", "vote.cast", "vote.extended",
 		"vote.prepared", "vote.removed", "vote.sealed", "vote.taken", "wall.chosen", "unit.invited",
 		"official.comments_requested", "official.commented", "official.returned", "official.correction_started", "official.remark_added",
+		"consultation.planned", "consultation.submitted", "consultation.returned", "consultation.reported", "consultation.answered",
 		"script.written", "speaker_clock.shown", "attendance.corrected", "attendance.explained", "speaker.corrected"}
 	for _, kind := range meeting.EventKinds() {
 		body, err := meeting.DecodeBody([]byte(`{"kind":"` + kind + `","v":1,"data":{}}`))

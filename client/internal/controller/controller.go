@@ -21,6 +21,7 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/library"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/officialdocs"
@@ -52,6 +53,8 @@ type Controller struct {
 	Library      *library.Service
 	MeetingAdmin *admin.MeetingService
 	RoomAdmin    *admin.RoomService
+
+	Consultations *consultations.Service
 }
 
 // New creates and starts a controller, which re-enters the last room if the user is still signed in. The caller must
@@ -76,6 +79,7 @@ func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *C
 	c.MeetingAdmin = admin.NewMeetingService(c.Device)
 	c.Library = library.New(c.Device, c.MeetingAdmin)
 	c.Tasks = tasks.New(c.Device, c.MeetingAdmin)
+	c.Consultations = consultations.New(c.Device, c.MeetingAdmin)
 	c.RoomAdmin = admin.NewRoomService(c.Device)
 	c.Device.Start()
 	return c

@@ -120,6 +120,9 @@ func (reg *Registry) MayReadFile(ctx context.Context, person, id, item, hash str
 	if submission, ok := s.FindSubmission(who, itemID, hash); ok && submission.Hash != "" {
 		return submission.Name, true, nil
 	}
+	if name, ok := s.AnswerFileName(who, hash); ok && itemID == meeting.ConsultationItem {
+		return name, true, nil
+	}
 	if v, ok := findOfficialFile(s, who, itemID, hash); ok {
 		return protocol.OfficialFileName(s, v), true, nil
 	}

@@ -50,8 +50,14 @@ func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person mee
 		c.hash = wish.Hash
 	case meeting.Submit:
 		c.hash = wish.Hash
-	default:
+	case meeting.AnswerConsultation:
+		c.hash = wish.File.Hash
+	}
+	if c.hash == "" {
 		return nil, nil //nolint:nilnil // the command names no file
+	}
+	if c.isUploadedOrReadableElsewhere = reg.isIssuedSummaryOf(string(person), c.hash); c.isUploadedOrReadableElsewhere {
+		return c, nil
 	}
 	var err error
 	if c.isUploadedOrReadableElsewhere, err = reg.options.Files.WasUploadedBy(ctx, c.hash, string(person)); err != nil || c.isUploadedOrReadableElsewhere {

@@ -188,7 +188,7 @@ func (reg *Registry) NumberRegister(year int) []protocol.RegisterEntry {
 			}
 		}
 	}
-	kinds := official.Kinds()
+	kinds := official.AllKinds()
 	slices.SortFunc(out, func(a, b protocol.RegisterEntry) int {
 		return cmp.Or(cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind)), cmp.Compare(a.Serial, b.Serial))
 	})

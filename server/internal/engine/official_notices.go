@@ -84,9 +84,12 @@ func newOfficialNotice(ref meeting.OfficialRef, doc official.Document, step offi
 
 // officialNoticesFor returns the notices that a person has at the given time.
 func (b meetingSummaryBody) officialNoticesFor(person string, now time.Time) (out []protocol.OfficialNotice) {
-	hasMinutes, groups := false, slices.Clip(b.ConclusionNotices)
+	hasMinutes, groups, minutes := false, slices.Clip(b.ConclusionNotices), official.Minutes
+	if b.Purpose == string(meeting.ForOpinions) {
+		minutes = official.OpinionSummary // it takes the place of the minutes
+	}
 	for _, doc := range b.OfficialNotices {
-		hasMinutes = hasMinutes || doc.OfficialRef == meeting.OfficialRef{Type: official.Minutes}
+		hasMinutes = hasMinutes || doc.OfficialRef == meeting.OfficialRef{Type: minutes}
 		groups = append(groups, doc.Groups...)
 	}
 	for _, g := range groups {
@@ -95,7 +98,7 @@ func (b meetingSummaryBody) officialNoticesFor(person string, now time.Time) (ou
 		}
 	}
 	if !hasMinutes && isClosed(b.Phase) && !b.Since.IsZero() && slices.Contains(b.RolesByPerson[person], string(meeting.Secretary)) {
-		out = slices.Insert(out, 0, protocol.OfficialNotice{Kind: official.Minutes, Step: official.StepSubmit, Until: b.Since.Add(unsubmittedNoticePeriod)})
+		out = slices.Insert(out, 0, protocol.OfficialNotice{Kind: minutes, Step: official.StepSubmit, Until: b.Since.Add(unsubmittedNoticePeriod)})
 	}
 	return slices.DeleteFunc(out, func(n protocol.OfficialNotice) bool { return n.HasExpired(now) })
 }

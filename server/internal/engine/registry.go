@@ -323,6 +323,12 @@ func (reg *Registry) fillTrustedFields(ctx context.Context, c meeting.Command, a
 		f, err := reg.lookUpFileInfo(ctx, c.Hash)
 		c.Pages, c.Bytes = f.PageCount, f.SizeBytes
 		return c, err
+	case meeting.AnswerConsultation:
+		if c.File.Hash != "" {
+			f, err := reg.lookUpFileInfo(ctx, c.File.Hash)
+			c.File.Pages, c.File.Bytes = f.PageCount, f.SizeBytes
+			return c, err
+		}
 	case meeting.Submit:
 		f, err := reg.lookUpFileInfo(ctx, c.Hash)
 		c.Pages, c.Bytes = f.PageCount, f.SizeBytes

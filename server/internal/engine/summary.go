@@ -25,6 +25,10 @@ type meetingSummaryBody struct {
 	OfficialNotices []officialNotices `json:"official_notices,omitempty"`
 	// ConclusionNotices is missing from entries that earlier versions stored, and CheckSummary accepts that.
 	ConclusionNotices []officialNoticeGroup `json:"conclusion_notices,omitempty"`
+	// AnswerByPerson maps the ID of a member who was asked in a consultation to that member's Consultation.Answer.
+	AnswerByPerson map[string]string `json:"consulted,omitempty"`
+	// WasSubmitted is true for a consultation that its leaders may see although it may be a draft.
+	WasSubmitted bool `json:"submitted,omitempty"`
 	// HasPendingVote is true if the meeting's actor must be running so that it can close or count a vote.
 	HasPendingVote bool `json:"due,omitempty"`
 	// SubmissionRequests maps a person's ID to the open requests for that person to submit documents.
@@ -75,6 +79,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 			b.RSVPByPerson[string(id)] = protocol.RSVPPending
 		}
 	}
+	b.addConsultation(s)
 	out, err := json.Marshal(b)
 	if err != nil {
 		return nil, fmt.Errorf("summary of %s: %w", id, err)
@@ -109,12 +114,12 @@ func (b meetingSummaryBody) summaryForPerson(person string, stored StoredMeeting
 	}
 	out := b.MeetingSummary
 	out.Roles, out.RSVP, out.OfficialAt = roles, b.RSVPByPerson[person], b.OfficialAtByPerson[person]
-	out.Changed = stored.ChangedAt
+	out.Changed, out.Consultation.Answer = stored.ChangedAt, b.AnswerByPerson[person]
 	if slices.Contains(roles, string(meeting.Secretary)) {
 		return out, true
 	}
 	out.TakenOver = protocol.TakenOver{}
-	return out, out.Phase != string(meeting.Draft)
+	return out, out.Phase != string(meeting.Draft) || b.WasSubmitted && slices.Contains(roles, string(meeting.Chair))
 }
 
 // Meetings lists person's meetings, latest first. For a projector it lists all meetings that it may show.

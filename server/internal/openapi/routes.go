@@ -223,6 +223,7 @@ var deviceRoutes = []Route{
 	{Pattern: "GET /v1/sign-service/{token}/{file}", Summary: "Download the file to sign", Public: true, Reply: File(pdf)},
 	{Pattern: "POST /v1/sign-service/{token}", Summary: "Upload the signed file", Public: true, Body: File(formData), Reply: protocol.SignServiceReceipt{}},
 	{Pattern: "POST " + officialPath + "/issue", Summary: "Issue a document", Query: "item", Body: protocol.IssueOfficial{}, Reply: protocol.OfficialStatus{}},
+	{Pattern: "POST /v1/meetings/{meeting}/answer-form", Summary: "Generate the form of one's written opinion for signing", Reply: protocol.SigningTarget{}},
 	{Pattern: "GET /v1/register", Summary: "Read the register of document numbers", Query: "year paper", Reply: protocol.NumberRegister{}},
 
 	// Statistics.

@@ -188,6 +188,7 @@ var routeCases = []routeCase{
 	{"GET /v1/sign-service/{token}/{file}", "O13", denyAsNotFound, ""}, // nobody has the token
 	{"POST /v1/sign-service/{token}", "O13", allowEveryone, ""},        // the refusal is in the body
 	{"POST " + officialPath + "/issue", "O8", allowSecretaryOnly, "no JSON"},
+	{"POST /v1/meetings/{meeting}/answer-form", "Y6", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""}, // a meeting has no answers
 	{"GET /v1/register", "O6", allowUploaders, ""},
 	{"PUT /v1/forms/{paper}", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), "no DOCX"},
 	{"GET /v1/forms/{paper}/sample", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},

@@ -69,6 +69,7 @@ func (s State) applyMeetingStreamEvent(e Event) State {
 	case MeetingPublished, SittingStarted, SittingPaused, SittingResumed, SittingEnded, MeetingClosed, ChairPassed:
 		return s.applyPhaseEvent(e)
 	default:
+		s.Consultation = s.Consultation.apply(e)
 		return s.applyAgenda(e)
 	}
 	return s

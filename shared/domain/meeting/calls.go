@@ -130,6 +130,8 @@ func (s State) applyInboxEvent(e Event) State {
 		box.ServiceRequests = e.applyToServiceRequests(box.ServiceRequests)
 	case AbsenceExplained:
 		box.AbsenceReason = b.Reason
+	case AnswerRecorded:
+		box.Answers = box.Answers.With(b.Answer)
 	default:
 		return s
 	}

@@ -17,7 +17,7 @@ type Envelope struct {
 
 // eventTypeByKind maps each event kind (version 1) to its Go type. If a kind gets a new version, convert the older
 // versions to it here.
-var eventTypeByKind = indexByKind(append(slices.Concat(inkEventBodies(), floorEventBodies(), secretariatEventBodies(), officialEventBodies()),
+var eventTypeByKind = indexByKind(append(slices.Concat(inkEventBodies(), floorEventBodies(), secretariatEventBodies(), officialEventBodies(), consultationEventBodies()),
 	Created{}, Described{}, ParticipantSet{}, ParticipantRemoved{}, ItemAdded{}, ItemChanged{}, ItemMoved{},
 	ItemRemoved{}, AudienceSet{}, MeetingPublished{}, SittingStarted{}, SittingPaused{}, SittingResumed{},
 	SittingEnded{}, MeetingClosed{}, MeetingDiscarded{}, MeetingCancelled{}, MeetingTakenOver{}, ChairPassed{}, ChairDisconnected{}, ChairReconnected{}, ActingAllowed{}, ActingTaken{}, ActingEnded{}, ItemStateSet{}, ItemDetailsSet{},
@@ -28,7 +28,7 @@ var eventTypeByKind = indexByKind(append(slices.Concat(inkEventBodies(), floorEv
 	VoteExtended{}, VoteHeldOpen{}, VoteClosed{}, VoteTallied{}, VoteCancelled{}, VoteAnnounced{}, VoteCorrected{}, BallotSealed{}, VoteCounted{},
 ))
 
-var commandTypeByKind = indexByKind(append(slices.Concat(floorCommands(), secretariatCommands(), officialCommands()),
+var commandTypeByKind = indexByKind(append(slices.Concat(floorCommands(), secretariatCommands(), officialCommands(), consultationCommands()),
 	Create{}, TakeOver{}, Discard{}, Cancel{}, Reschedule{}, Describe{}, SetParticipant{}, RemoveParticipant{}, AddItem{}, ChangeItem{}, MoveItem{}, RemoveItem{}, RestoreItem{},
 	SetAudience{}, AttachDocument{}, ReplaceDocument{}, RetitleDocument{}, MoveDocument{}, RemoveDocument{}, Publish{},
 	AllowActing{}, OpenSitting{}, PauseSitting{}, ResumeSitting{}, EndSitting{}, Close{}, PassChair{}, SetItemState{},

@@ -125,6 +125,11 @@ func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
 	if !d.state.Purpose.allows(c) {
 		return true, newRefusal(BadState, "purpose")
 	}
+	if d.state.Purpose == ForOpinions {
+		if handled, err := d.decideConsultationCommand(c); handled {
+			return true, err
+		}
+	}
 	if d.state.IsCancelled() {
 		_, isRetry := c.(Cancel)
 		return !isRetry, newRefusal(BadState, "cancelled")
@@ -202,6 +207,7 @@ func (d *decision) createMeeting(c Create) error {
 	}
 	d.emit("", Created{desc})
 	d.emit("", ParticipantSet{who})
+	d.addConsultationItem(desc)
 	d.addBodyMembers(desc, who)
 	return nil
 }

@@ -131,6 +131,11 @@ func (d *decision) announceVote(c AnnounceVote) error {
 }
 
 func (d *decision) decideServerCommand(c Command) error {
+	if d.state.Purpose == ForOpinions {
+		if handled, err := d.decideConsultationServerCommand(c); handled {
+			return err
+		}
+	}
 	switch c := c.(type) {
 	case EndVote:
 		return d.endVote(c)

@@ -139,6 +139,8 @@ func (s State) applySecretariatEvent(e Event) State {
 		d.ServiceRequests = e.applyToServiceRequests(d.ServiceRequests)
 	case SubmissionRequested, SubmitterReminded, Submitted, SubmissionResolved:
 		d = e.applySubmission(d)
+	case AnswerRecorded:
+		d.Answers = d.Answers.With(b.Answer)
 	case official.RemarkAdded:
 		d.Remarks = append(slices.Clip(d.Remarks), official.Remark{RemarkAdded: b, Action: e.action()})
 	default:

@@ -144,8 +144,11 @@ func (s State) OfficialDocument(ref OfficialRef) official.Document {
 }
 
 // OfficialRefs lists the documents that the meeting can have: one of each kind, then the minutes of each restricted
-// item in agenda order.
+// item in agenda order. A consultation has only its summary.
 func (s State) OfficialRefs() (out []OfficialRef) {
+	if s.Purpose == ForOpinions {
+		return []OfficialRef{{Type: official.OpinionSummary}}
+	}
 	for _, kind := range official.Kinds() {
 		out = append(out, OfficialRef{Type: kind})
 	}
@@ -162,7 +165,7 @@ func (s State) OfficialRefs() (out []OfficialRef) {
 func (s State) OfficialViewer(who PersonID, ref OfficialRef) official.Viewer {
 	p, takesPart := s.People[who]
 	switch {
-	case !takesPart, !s.MaySeeMeeting(who), p.HasRole(Projector), !slices.Contains(official.Kinds(), ref.Type):
+	case !takesPart, !s.MaySeeMeeting(who), p.HasRole(Projector), !slices.Contains(official.AllKinds(), ref.Type):
 		return official.Viewer{}
 	case ref.Item != "" && (ref.Type != official.Minutes || !s.Items[ref.Item].Restricted || !s.MaySeeItem(who, ref.Item)):
 		return official.Viewer{}
@@ -176,6 +179,9 @@ func (s State) OfficialViewer(who PersonID, ref OfficialRef) official.Viewer {
 func (s State) AcceptsOfficialSubmission(kind official.Kind) bool {
 	if kind == official.Invitation {
 		return s.Phase != Draft && s.Phase != Closed
+	}
+	if kind == official.OpinionSummary {
+		return s.Purpose == ForOpinions && s.ConsultationStage() == StageClosed
 	}
 	return s.Phase == Closed && len(s.Sittings) > 0
 }

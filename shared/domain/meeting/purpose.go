@@ -18,9 +18,12 @@ func (p Purpose) isValid() bool { return p == ForMeeting || p == ForOpinions || 
 // allows reports whether a client's command makes sense for the purpose. Shelves have their own rules.
 func (p Purpose) allows(c Command) bool {
 	switch c.(type) {
-	case Describe, SetParticipant, RemoveParticipant, Discard,
-		AddItem, ChangeItem, AttachDocument, ReplaceDocument, RetitleDocument, MoveDocument, RemoveDocument:
+	case SetParticipant, RemoveParticipant, Discard, Cancel, officialCommand,
+		AttachDocument, ReplaceDocument, RetitleDocument, MoveDocument, RemoveDocument:
 		return true
+	case PlanConsultation, SubmitConsultation, ReturnConsultation, SendConsultation, AnswerConsultation,
+		RemindConsulted, ExtendConsultation, CloseConsultation, ReportConsultation:
+		return p == ForOpinions
 	}
 	return p == ForMeeting
 }

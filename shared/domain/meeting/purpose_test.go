@@ -26,14 +26,16 @@ func TestPurposeIsFixedAndLimitsCommands(t *testing.T) {
 	if code := send(create("party")); code != meeting.Invalid {
 		t.Errorf("unknown purpose: %q", code)
 	}
-	send(create(meeting.ForOpinions))
-	if code := send(meeting.Describe{Description: meeting.Description{Title: "Văn bản"}}); code != "" || s.Title != "Văn bản" || s.Purpose != meeting.ForOpinions {
+	send(create(meeting.ForMeeting))
+	if code := send(meeting.Describe{Description: meeting.Description{Title: "Văn bản", Purpose: meeting.ForOpinions}}); code != "" || s.Title != "Văn bản" || s.Purpose != meeting.ForMeeting {
 		t.Errorf("after Describe: %q, %+v", code, s.Description)
 	}
+	s = meeting.State{}
+	send(create(meeting.ForOpinions))
 	if code := send(meeting.OpenSitting{}); code != meeting.BadState {
 		t.Errorf("OpenSitting: %q", code)
 	}
 	if s.Phase, s.RoomProjectors = meeting.Published, []meeting.PersonID{"wall"}; s.MaySeeMeeting("wall") {
-		t.Error("a projector sees written opinions")
+		t.Error("a projector sees a consultation")
 	}
 }

@@ -40,6 +40,15 @@ const (
 	SpeakerWasAbsent Code = "speaker_absent"   // the new speaker was not attending at the time of the note
 )
 
+// Refusal codes of a consultation.
+const (
+	ConsultationIncomplete Code = "consultation_incomplete" // it has no question, no member or no leader
+	ConsultationFrozen     Code = "consultation_frozen"     // it has been submitted or sent, so it cannot be changed
+	ConsultationCancelled  Code = "consultation_cancelled"
+	AnswerTooLate          Code = "answer_late"     // the deadline has passed, or the consultation was closed
+	AnswersMissing         Code = "answers_missing" // closing early would take time from a member who has not answered
+)
+
 // Refusal is the error for a rejected command. A rejected command has no effect.
 type Refusal struct {
 	Code Code

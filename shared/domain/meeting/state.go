@@ -345,6 +345,8 @@ type State struct {
 	FormerParticipants map[PersonID]Participant `json:"former,omitempty"`
 	// Official holds the official documents of the whole meeting that have been submitted.
 	Official official.Documents `json:"official,omitempty"`
+	// Consultation is set if the purpose is ForOpinions.
+	Consultation Consultation `json:"consultation,omitzero"`
 	// RoomProjectors are the projectors on the room's roster. They show every meeting and are not part of its event
 	// log.
 	RoomProjectors []PersonID `json:"-"`
@@ -381,7 +383,7 @@ func (s State) ItemDetails(id ItemID) ItemDetails {
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 17
+const ReducerVersion = 18
 
 // Snapshot encodes the state of the meeting stream.
 func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }

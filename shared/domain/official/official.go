@@ -39,15 +39,22 @@ const (
 	Resolution     Kind = "resolution"
 	AttendanceList Kind = "attendance"
 	Invitation     Kind = "invitation"
+	// OpinionSummary is the report on written opinions that were given without a meeting.
+	OpinionSummary Kind = "opinions"
+	// Answer is a member's form with their written opinion. It is only signed, by that member as ChairSigner.
+	Answer Kind = "answer"
 )
 
-// Kinds returns all kinds, in the order in which a secretary needs them after a meeting.
+// Kinds returns the kinds that a meeting has, in the order in which a secretary needs them after a meeting.
 func Kinds() []Kind { return []Kind{Minutes, Notice, Resolution, AttendanceList, Invitation} }
+
+// AllKinds returns all kinds that are approved and issued.
+func AllKinds() []Kind { return append(Kinds(), OpinionSummary) }
 
 // Title returns the Vietnamese name of the kind, or "" for an unknown kind.
 func (k Kind) Title() string {
 	return map[Kind]string{Minutes: "Biên bản", Notice: "Thông báo kết luận", Resolution: "Nghị quyết",
-		AttendanceList: "Danh sách điểm danh", Invitation: "Giấy mời"}[k]
+		AttendanceList: "Danh sách điểm danh", Invitation: "Giấy mời", OpinionSummary: "Báo cáo tổng hợp ý kiến", Answer: "Phiếu ghi ý kiến"}[k]
 }
 
 // IsNumbered reports whether documents of this kind get a number from the register.
@@ -61,6 +68,8 @@ func (k Kind) SignerRoles() []SignerRole {
 		return []SignerRole{SecretarySigner, ChairSigner, Seal}
 	case AttendanceList:
 		return []SignerRole{SecretarySigner, ChairSigner}
+	case Answer:
+		return []SignerRole{ChairSigner}
 	}
 	return []SignerRole{ChairSigner, Seal}
 }

@@ -65,6 +65,8 @@ type State struct {
 	// Corrections lists the corrections of the notes' speakers, oldest first. In the State of the whole meeting, it
 	// also lists the corrections of attendance.
 	Corrections []Correction `json:"corrections,omitempty"`
+	// Answers holds all answers to a request for written opinions.
+	Answers Answers `json:"answers,omitempty"`
 }
 
 // Note returns the note with the given ID.

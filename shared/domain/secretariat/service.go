@@ -175,4 +175,6 @@ type Inbox struct {
 	Announcements   Announcements   `json:"notices,omitempty"`
 	// AbsenceReason is the reason why the participant who owns this inbox is absent.
 	AbsenceReason string `json:"absence,omitempty"`
+	// Answers holds the owner's answers to a request for written opinions.
+	Answers Answers `json:"answers,omitempty"`
 }

@@ -256,13 +256,15 @@ func (d *Device) updateSubscriptions(login *Login, v session.View) {
 }
 
 // selectBackgroundMeetingIDs lists the meetings to subscribe to even if no screen shows them: the meetings that are in
-// progress, start soon or have a new official document. It also lists meetings whose cached state is out of date.
+// progress, start soon or have a new official document, and the consultations that wait for approval or answers. It
+// also lists meetings whose cached state is out of date.
 // Subscribing updates that state, and the device then deletes content that the user may no longer read.
 func selectBackgroundMeetingIDs(v session.View, cachedPhases map[string]meeting.Phase, now time.Time) []string {
 	var run, next, old, official []string
 	// The meeting list is sorted by start time, latest first. Iterate backwards, so that meetings that start earlier
 	// are selected first.
-	for _, m := range slices.Backward(v.MeetingList) {
+	consultations := slices.DeleteFunc(slices.Clone(v.NonMeetings), func(m protocol.MeetingSummary) bool { return m.Purpose != string(meeting.ForOpinions) })
+	for _, m := range slices.Backward(slices.Concat(consultations, v.MeetingList)) {
 		phase := meeting.Phase(m.Phase)
 		begins := m.Starts.Sub(now)
 		near := begins < subscribeWindowBeforeMeeting && begins > -subscribeWindowAfterMeetingStart
@@ -270,7 +272,8 @@ func selectBackgroundMeetingIDs(v session.View, cachedPhases map[string]meeting.
 		switch {
 		case phase == meeting.Open || phase == meeting.Paused:
 			run = append(run, m.ID)
-		case near && (phase == meeting.Published || phase == meeting.Adjourned):
+		case near && (phase == meeting.Published || phase == meeting.Adjourned),
+			m.Consultation.Stage == string(meeting.StageSubmitted), m.Consultation.Stage == string(meeting.StageOpen):
 			next = append(next, m.ID)
 		case here && have != phase:
 			old = append(old, m.ID)

@@ -27,3 +27,8 @@ func (s *Server) ContinueSigning(ctx context.Context, meetingID string, ref meet
 func (s *Server) SignServiceURLs(ctx context.Context, meetingID string, ref meeting.OfficialRef, t protocol.SigningTarget) (u protocol.SignServiceURLs, err error) {
 	return u, s.callJSON(ctx, http.MethodPost, signingPath(meetingID, ref, "/sign-service"), t, &u)
 }
+
+// CreateAnswerForm makes the server generate the form with the user's answer to a consultation. It can be repeated.
+func (s *Server) CreateAnswerForm(ctx context.Context, meetingID string) (t protocol.SigningTarget, err error) {
+	return t, s.callJSON(ctx, http.MethodPost, "/v1/meetings/"+url.PathEscape(meetingID)+"/answer-form", nil, &t)
+}

@@ -24,7 +24,7 @@ func (svc *Service) Inbox() []InboxEntry {
 
 func buildInbox(v session.View, now time.Time) []InboxEntry {
 	var waiting, issued []InboxEntry
-	for _, m := range v.MeetingList {
+	for _, m := range slices.Concat(v.MeetingList, v.NonMeetings) {
 		for _, n := range m.Official {
 			e := InboxEntry{MeetingTitle: m.Title, Row: Row{Target: Target{Meeting: m.ID, Ref: meeting.OfficialRef{Type: n.Kind, Item: meeting.ItemID(n.Item)}},
 				State: n.State, Step: n.Step, Returned: n.Returned, Number: n.Number.Text(n.Symbol), Date: n.Number.Day()}}

@@ -19,7 +19,7 @@ func (svc *Service) ActiveBallots() []BallotView {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		mc := newMeetingContext(v, id, svc.device.Now())
 		for _, item := range mc.State.Agenda {
-			if !mc.State.MaySeeItem(mc.Me, item) {
+			if !mc.State.MaySeeItem(mc.Me, item) || mc.State.Purpose != meeting.ForMeeting { // a consultation has its own screen
 				continue
 			}
 			for _, vote := range mc.State.Contents[item].Votes {

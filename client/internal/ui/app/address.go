@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/homescreen"
@@ -34,7 +35,9 @@ func (a *App) Address() (address string) {
 		case *agendascreen.Page:
 			address = "/meeting/" + v.MeetingID
 		case *readerscreen.Page:
-			address = formatAddress(v.MeetingID(), a.reader.View(v.MeetingID()))
+			if !a.Consultations.IsConsultation(v.MeetingID()) { // it has no agenda to open
+				address = formatAddress(v.MeetingID(), a.reader.View(v.MeetingID()))
+			}
 		}
 	}
 	return address
@@ -79,7 +82,11 @@ func (a *App) openRequestedAddress() {
 		a.Shell.Pop()
 	}
 	a.routeLoaded, a.routeToRestore, a.skipAutoOpen = true, nil, true
-	if meetingID != "" {
+	if id, isConsultation := strings.CutPrefix(meetingID, consultations.ConsolePrefix); isConsultation {
+		if a.Consultations.OpenRegister(); id != "" {
+			a.Consultations.Open(id)
+		}
+	} else if meetingID != "" {
 		a.openMeetingOrShelf(meetingID)
 	}
 	switch consoles := a.Shell.Options.Consoles; {

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/attendancescreen"
 	"phonghop/client/internal/ui/comparescreen"
+	"phonghop/client/internal/ui/consultationscreen"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/libraryscreen"
@@ -45,6 +46,7 @@ type App struct {
 	Tasks             taskscreen.Area
 	Signing           signscreen.Area
 	Library           libraryscreen.Area
+	Consultations     consultationscreen.Area
 
 	device DeviceService
 	agenda AgendaService
@@ -65,6 +67,7 @@ func New(services Services, window fyne.Window, options shell.Options) *App {
 	a := &App{Shell: shell.New(services.Shell, window, options), device: services.Device, agenda: services.Meetings, reader: services.Documents}
 	a.connectScreenCallbacks(services)
 	a.connectConsoleCallbacks()
+	a.connectConsultations(services.Consultations)
 	a.Agenda.AddAbsentChairPrompt()
 	a.Attendance.AddGuestCallPrompt()
 	var ballot shell.BallotOverlay

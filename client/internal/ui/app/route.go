@@ -30,6 +30,9 @@ func (a *App) currentRoute() (route shell.SavedScreenLocation) {
 		case *agendascreen.Page:
 			route.Meeting = v.MeetingID
 		case *readerscreen.Page:
+			if a.Consultations.IsConsultation(v.MeetingID()) { // it has no agenda to restore
+				continue
+			}
 			route.Meeting, route.ReaderOpen = v.MeetingID(), true
 			if own := v.OwnPosition(); !own.IsZero() {
 				route.IsReadingIndependently, route.Position = true, own

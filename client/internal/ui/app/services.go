@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/attendancescreen"
 	"phonghop/client/internal/ui/comparescreen"
+	"phonghop/client/internal/ui/consultationscreen"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/libraryscreen"
@@ -44,6 +45,7 @@ type Services struct {
 	Tasks             taskscreen.Services
 	Signing           signscreen.Services
 	Library           libraryscreen.Services
+	Consultations     consultationscreen.Services
 
 	Device    DeviceService
 	Meetings  AgendaService
@@ -96,6 +98,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		VersionComparison: comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader, Ink: c.Annotations, LoadDocument: loadDocument},
 		Projector:         projectorscreen.Services{Chair: c.Chair, LoadDocument: loadDocument},
 		Library:           libraryscreen.Services{Library: c.Library, Documents: c.MeetingAdmin},
+		Consultations:     consultationscreen.Services{Device: c.Device, Consultations: c.Consultations, Uploads: c.MeetingAdmin, LoadDocument: loadDocument},
 		Signing:           signscreen.Services{Signing: c.Signing},
 		Tasks: taskscreen.Services{Agenda: c.Agenda, Admin: c.MeetingAdmin, Tasks: c.Tasks, Assign: c.Tasks,
 			Steps: c.Tasks, Export: c.Tasks, LoadDocument: loadTaskDocument},

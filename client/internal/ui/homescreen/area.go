@@ -33,6 +33,8 @@ type Area struct {
 	BuildInvitationReplyButtons func(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject
 	TaskSection                 func() display.Section
 	OfficialSection             func() display.Section
+	ConsultationSection         func() display.Section
+	ConsultationButtons         func() []fyne.CanvasObject
 
 	openingMeetingID string // ID of the meeting being opened in another room
 }

@@ -29,6 +29,7 @@ type Page struct {
 	submissionsDue         []admin.SubmissionDueRow
 	taskSection            display.Section
 	officialSection        display.Section
+	consultationSection    display.Section
 	takeoverCandidateCount int
 	scroll                 *widget.Scroll
 	meetingSearch          *meetingSearch
@@ -39,8 +40,8 @@ func (v *Page) Model() any {
 	v.meetingsView, v.readingList, v.submissionsDue = v.Agenda.Meetings(), v.Agenda.ReadingList(), v.requestedSubmissions()
 	v.readingList.Updates, v.readingList.PriorityDocuments = roundReadingListProgress(v.readingList.Updates), roundReadingListProgress(v.readingList.PriorityDocuments)
 	v.taskSection, v.takeoverCandidateCount = v.TaskSection(), len(v.Admin.TakeoverCandidates())
-	v.officialSection = v.OfficialSection()
-	return meetingsModel{v.meetingsView, v.readingList, v.submissionsDue, v.taskSection.Model, v.officialSection.Model, v.takeoverCandidateCount, v.meetingSearch.snapshot()}
+	v.officialSection, v.consultationSection = v.OfficialSection(), v.ConsultationSection()
+	return meetingsModel{v.meetingsView, v.readingList, v.submissionsDue, v.taskSection.Model, v.officialSection.Model, v.consultationSection.Model, v.takeoverCandidateCount, v.meetingSearch.snapshot()}
 }
 
 type meetingsModel struct {
@@ -49,6 +50,7 @@ type meetingsModel struct {
 	Submissions            []admin.SubmissionDueRow
 	Tasks                  any
 	OfficialDocuments      any
+	Consultations          any
 	TakeoverCandidateCount int
 	SearchResults          reader.MeetingSearchView
 }
@@ -103,7 +105,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 	for _, m := range v.meetingsView.Running {
 		objects = append(objects, v.buildRunningMeetingPanel(m))
 	}
-	objects = slices.Concat(objects, v.officialSection.Draw(), v.taskSection.Draw())
+	objects = slices.Concat(objects, v.consultationSection.Draw(), v.officialSection.Draw(), v.taskSection.Draw())
 	if n := v.meetingsView.UnitInvitations; n > 0 && v.OpenSecretaryConsole != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.N("units.unanswered", n), i18n.T("units.name_attendees"), func() { v.OpenSecretaryConsole("") }))
 	}
@@ -133,9 +135,9 @@ func (v *Page) Draw() fyne.CanvasObject {
 	} else if v.meetingsView.AdministersUnit && v.OpenSecretaryConsole != nil {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("units.title"), widget.ButtonOutlined, func() { v.OpenSecretaryConsole("") }).WithIcon(icons.Users)))
 	}
-	objects = append(objects, widget.NewWrappingRow(theme.Gap,
+	objects = append(objects, widget.NewWrappingRow(theme.Gap, append(v.ConsultationButtons(),
 		widget.NewButton(i18n.T("library.title"), widget.ButtonOutlined, v.OpenLibrary).WithIcon(icons.BookOpen),
-		widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonOutlined, v.OpenNotes).WithIcon(icons.Pencil)))
+		widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonOutlined, v.OpenNotes).WithIcon(icons.Pencil))...))
 	objects = slices.Concat(objects, v.statisticsButton(), v.buildPastMeetingsSection())
 	if len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past)+len(v.submissionsDue) == 0 {
 		objects = append(objects, v.emptyState())

@@ -67,3 +67,14 @@ func (a *Area) MeetingSection(m agenda.MeetingView) display.Section {
 		return out
 	}}
 }
+
+// ConsultationSection shows the summary of a consultation, once the user has something to do with it or can read it.
+func (a *Area) ConsultationSection(id string) display.Section {
+	rows := slices.DeleteFunc(a.Official.Rows(id), func(r officialdocs.Row) bool { return r.State == "" && !r.Step.NeedsAction() })
+	return display.Section{Model: rows, Draw: func() (out []fyne.CanvasObject) {
+		for _, r := range rows {
+			out = append(out, widget.NewCard(documentCard(r), func() { a.OpenOfficial(r.Meeting, r.Ref, 0) }))
+		}
+		return out
+	}}
+}

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/feature/consultations/consultationtest"
 	"phonghop/client/internal/feature/library/librarytest"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/reader"
@@ -83,6 +84,7 @@ type Fake struct {
 	AnnouncementRows      []requests.Announcement
 	Official              FakeOfficial
 	Library               librarytest.Fake
+	Consultation          consultationtest.Host
 	FakeTasks
 	FakeSigning
 }

@@ -81,7 +81,11 @@ func (v *signPage) Draw() fyne.CanvasObject {
 	if v.state.problem != "" {
 		objects = append(objects, widget.NewBanner(widget.BannerError, v.state.problem, "", nil))
 	}
-	objects = append(objects, widget.NewText(v.title, widget.StyleHeading), helpText(i18n.T(roleTextKeys[v.document.Role])))
+	helpKey := roleTextKeys[v.document.Role]
+	if v.document.Ref.Type == official.Answer {
+		helpKey = "consultation.sign_help"
+	}
+	objects = append(objects, widget.NewText(v.title, widget.StyleHeading), helpText(i18n.T(helpKey)))
 	label := v.textFor("sign.sign", "sign.seal")
 	if v.state.signing {
 		label = i18n.T("sign.busy")

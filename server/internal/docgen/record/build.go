@@ -18,6 +18,8 @@ type meetingRecordBuilder struct {
 	// doneItems are the items that were most recently marked as done, all at the time doneAt.
 	doneItems []*itemHistory
 	doneAt    time.Time
+
+	consultation consultationHistory
 }
 
 // Build returns the record of a meeting from all its events, in log order. Events of annotation layers and inboxes may
@@ -33,6 +35,7 @@ func Build(events []meeting.Event) Meeting {
 		b.recordAttendanceFromAction(e)
 		b.trackItem(e)
 		b.trackCorrection(e)
+		b.trackConsultation(e)
 	}
 	return b.finish()
 }
@@ -140,6 +143,7 @@ func (b *meetingRecordBuilder) voterIfVoteHeldInRoom(item meeting.ItemID, id mee
 func (b *meetingRecordBuilder) finish() Meeting {
 	s := b.state
 	out := BuildPlannedMeeting(s)
+	out.Consultation = b.finishConsultation(out.Invitation.Chair)
 	if sitting := b.currentSitting(); sitting != nil {
 		sitting.atEnd = s
 	}

@@ -31,6 +31,8 @@ type Meeting struct {
 	Items []Item
 	// Notes are the secretaries' notes that belong to no item, oldest first.
 	Notes []Entry
+	// Consultation is set if the purpose is meeting.ForOpinions.
+	Consultation Consultation
 }
 
 // Item returns the item with the given ID.

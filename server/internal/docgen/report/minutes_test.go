@@ -20,7 +20,7 @@ var update = flag.Bool("update", false, "rewrite the golden texts")
 func TestDocumentsMatchGoldenFiles(t *testing.T) {
 	s := sampleMeeting(t)
 	for name, write := range map[string]func() (decree30.Document, error){"minutes": s.Minutes, "notice": s.ConclusionNotice, "resolution": s.Resolution, "invitation": s.Invitation,
-		"statistics": sampleStatisticsReport} {
+		"statistics": sampleStatisticsReport, "opinions": sampleConsultation(t).OpinionSummary, "answer": func() (decree30.Document, error) { return sampleAnswerForm(t) }} {
 		t.Run(name, func(t *testing.T) {
 			paper, err := write()
 			if err != nil {

@@ -1,4 +1,5 @@
-// Package distribution sends issued official documents to their readers by e-mail.
+// Package distribution sends issued official documents to their readers by e-mail. It also asks members by e-mail
+// for their written opinions.
 //
 // The event that issues a document records that it is to be mailed. [Service] derives one mailing from each such event,
 // with an ID that depends only on the version. The mail queue ignores an ID that it has seen, so each reader's e-mail
@@ -42,13 +43,15 @@ type Service struct {
 }
 
 // Run calls QueueIssued at once and then periodically, until ctx is done.
-func (s Service) Run(ctx context.Context) {
+func (s Service) Run(ctx context.Context) { repeat(ctx, retryInterval, s.QueueIssued) }
+
+func repeat(ctx context.Context, interval time.Duration, f func(context.Context)) {
 	for {
-		s.QueueIssued(ctx)
+		f(ctx)
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(retryInterval):
+		case <-time.After(interval):
 		}
 	}
 }
@@ -163,7 +166,11 @@ func announcement(state meeting.State, v meeting.OfficialVersion) string {
 		}
 		return title
 	}
-	lines := []string{describe(v.Version) + " đã được ban hành.", "Cuộc họp: " + state.Title + "."}
+	subject := "Cuộc họp: "
+	if state.Purpose == meeting.ForOpinions {
+		subject = "Nội dung lấy ý kiến: "
+	}
+	lines := []string{describe(v.Version) + " đã được ban hành.", subject + state.Title + "."}
 	earlier := official.Document{Versions: state.OfficialDocument(v.Ref).Versions[:v.Version.Version]}
 	if old, ok := earlier.Predecessor(); ok && old.WasIssued() {
 		lines = append(lines, "Văn bản này thay thế "+describe(old)+" đã ban hành trước đây.")

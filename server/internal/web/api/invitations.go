@@ -36,6 +36,9 @@ func (h *ReportHandler) loadInvitationWithDeliveries(r *http.Request, caller htt
 	if err != nil {
 		return inv, err
 	}
+	if state.Purpose != meeting.ForMeeting {
+		return inv, httpx.ErrNotFound
+	}
 	if !state.People[caller.Person.ID].HasRole(meeting.Secretary) {
 		return inv, httpx.ErrNotAllowed
 	}

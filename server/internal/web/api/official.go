@@ -36,6 +36,9 @@ func (h *ReportHandler) findOfficial(ctx context.Context, caller httpx.Caller, m
 		return officialRequest{}, err
 	}
 	who := caller.Person.ID
+	if ref == meeting.AnswerRef && state.Purpose == meeting.ForOpinions && state.MaySeeMeeting(who) {
+		return officialRequest{meetingID, ref, state.AnswerDocument(who), official.Viewer{Person: who}, state}, nil
+	}
 	if !state.MaySeeMeeting(who) || !slices.Contains(state.OfficialRefs(), ref) || ref.Item != "" && !state.MaySeeItem(who, ref.Item) {
 		return officialRequest{}, httpx.ErrNotFound
 	}

@@ -15,6 +15,9 @@ import (
 // all official documents, it is in Vietnamese.
 func (h *ReportHandler) serveAttendanceList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	state, err := h.loadMeetingForSecretaryOrChair(r, caller)
+	if err == nil && state.Purpose != meeting.ForMeeting {
+		err = httpx.ErrNotFound
+	}
 	if err != nil {
 		return 0, nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -57,6 +58,7 @@ var reportKinds = map[string]struct {
 	protocol.ReportResolution:  {"Dự thảo nghị quyết", report.MeetingData.Resolution},
 	protocol.ReportInvitation:  {"Giấy mời", report.MeetingData.Invitation},
 	protocol.ReportAttendance:  {"Danh sách điểm danh", report.MeetingData.AttendanceList},
+	protocol.ReportOpinions:    {"Báo cáo tổng hợp ý kiến", report.MeetingData.OpinionSummary},
 }
 
 // loadMeetingForSecretaryOrChair returns the meeting that the URL path identifies. The caller must be a secretary or
@@ -97,6 +99,7 @@ func (h *ReportHandler) buildReport(r *http.Request, caller httpx.Caller, kind s
 		return requestedReport{}, err
 	}
 	generator, known := reportKinds[kind]
+	known = known && slices.Contains(state.OfficialRefs(), meeting.OfficialRef{Type: official.Kind(kind)})
 	out := requestedReport{meetingState: state, kind: kind, fileName: generator.fileName, item: meeting.ItemID(r.URL.Query().Get("item"))}
 	if !known || out.item != "" && (kind != protocol.ReportMinutes || !state.MaySeeItem(meeting.PersonID(caller.ID()), out.item)) {
 		return out, httpx.ErrNotFound
@@ -140,7 +143,7 @@ func (h *ReportHandler) serveMeetingReport(w http.ResponseWriter, r *http.Reques
 		if err != nil {
 			return 0, nil, err
 		}
-		if who := state.OfficialViewer(caller.Person.ID, meeting.OfficialRef{Type: official.Invitation}); who.IsReader && !who.IsSecretary && !who.IsChair {
+		if who := state.OfficialViewer(caller.Person.ID, meeting.OfficialRef{Type: official.Invitation}); state.Purpose == meeting.ForMeeting && who.IsReader && !who.IsSecretary && !who.IsChair {
 			return 0, nil, h.serveInvitationToInvitee(w, r, state)
 		}
 	}
@@ -285,7 +288,7 @@ func (h *ReportHandler) deleteTemplate(_ http.ResponseWriter, r *http.Request, c
 }
 
 // meetingStateFromMainStream returns the meeting state that is built from the meeting's main event stream. It fails if
-// the caller may not read the meeting.
+// the caller may not read the meeting, or if it has another purpose.
 func (h *ReportHandler) meetingStateFromMainStream(r *http.Request, caller httpx.Caller, id string) (meeting.State, error) {
 	views, err := h.Registry.View(r.Context(), caller.ID(), id)
 	if err != nil {
@@ -293,7 +296,9 @@ func (h *ReportHandler) meetingStateFromMainStream(r *http.Request, caller httpx
 	}
 	for _, v := range views {
 		if v.Stream == protocol.MeetingStream(id) {
-			return meeting.State{}.RestoreMeeting(v.Snapshot)
+			if state, err := (meeting.State{}).RestoreMeeting(v.Snapshot); err != nil || state.Purpose == meeting.ForMeeting {
+				return state, err
+			}
 		}
 	}
 	return meeting.State{}, httpx.ErrNotFound

@@ -130,6 +130,7 @@ func (h *ReportHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/number", officialStep(h, meeting.Secretary, h.numberOfficial))
 	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/scan", officialStep(h, meeting.Secretary, h.attachOfficialScan))
 	r.HandleSignedIn("POST /v1/meetings/{meeting}/official/{paper}/issue", officialStep(h, meeting.Secretary, h.issueOfficial))
+	r.HandleSignedIn("POST /v1/meetings/{meeting}/answer-form", h.createAnswerForm)
 	r.HandleSignedIn("GET /v1/register", h.serveNumberRegister)
 	r.HandleSignedIn("PUT /v1/forms/{paper}", h.saveTemplate)
 	r.HandleSignedIn("GET /v1/forms/{paper}/sample", h.serveSampleTemplate)

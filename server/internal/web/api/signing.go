@@ -83,18 +83,22 @@ func (h *SigningHandler) findAttempt(matches func(meeting.PersonID, *signingAtte
 	return nil, errSigningExpired
 }
 
-// loadForSigner returns the document that the URL identifies. The caller must be one of its secretaries or chairs.
+// loadForSigner returns the document that the URL identifies. The caller must be one of its secretaries or chairs,
+// unless it is their own answer to a consultation.
 func (h *SigningHandler) loadForSigner(r *http.Request, caller httpx.Caller) (officialRequest, error) {
 	o, err := h.Reports.loadOfficial(r, caller)
-	if err == nil && !o.viewer.IsSecretary && !o.viewer.IsChair {
+	if err == nil && !o.viewer.IsSecretary && !o.viewer.IsChair && o.ref != meeting.AnswerRef {
 		err = httpx.ErrNotAllowed
 	}
 	return o, err
 }
 
+// placeholderFile stands for a file that is not stored yet, when a command is tried out.
+var placeholderFile = official.File{Hash: strings.Repeat("0", 2*sha256.Size), Pages: 1, Bytes: meeting.MaxBytes}
+
 // checkCommand returns the refusal that the meeting would give if a file with these signatures were appended now.
 func (h *SigningHandler) checkCommand(o officialRequest, cmd meeting.SignOfficial) error {
-	cmd.OfficialRef, cmd.File = o.ref, official.File{Hash: strings.Repeat("0", 2*sha256.Size), Pages: 1, Bytes: meeting.MaxBytes}
+	cmd.OfficialRef, cmd.File = o.ref, placeholderFile
 	_, err := meeting.Decide(o.state, meeting.Actor{Person: o.viewer.Person, IsServer: true}, cmd, h.Reports.Registry.Now())
 	return reportChangeAsOutdated(err)
 }

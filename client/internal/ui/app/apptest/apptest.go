@@ -7,10 +7,12 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/attendancescreen"
 	"phonghop/client/internal/ui/comparescreen"
+	"phonghop/client/internal/ui/consultationscreen"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/libraryscreen"
 	"phonghop/client/internal/ui/minutesscreen"
@@ -37,7 +39,7 @@ func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 	a := app.New(servicesFromFake(h.Fake), w, o)
 	h.Shell, h.OpenAgenda, h.OpenReader, h.OpenSettings = a.Shell, a.Agenda.Open, a.Reader.Open, a.Settings.Open
 	h.ScreenGroups = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Signing, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
-		&a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.VersionComparison, &a.Projector, &a.Library, &a.Tasks}
+		&a.Consultations, &a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.VersionComparison, &a.Projector, &a.Library, &a.Tasks}
 }
 
 func servicesFromFake(f *screentest.Fake) app.Services {
@@ -56,6 +58,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		VersionComparison: comparescreen.Services{Agenda: f, Reader: f, Ink: f, LoadDocument: f.Document},
 		Projector:         projectorscreen.Services{Chair: f, LoadDocument: f.Document},
 		Library:           libraryscreen.Services{Library: &f.Library, Documents: &f.Library},
+		Consultations:     consultationscreen.Services{Device: f, Consultations: consultations.New(&f.Consultation, &f.Consultation), Uploads: f, LoadDocument: f.Document},
 		Signing:           signscreen.Services{Signing: f},
 		Tasks:             taskscreen.Services{Agenda: f, Admin: f, Tasks: f, Assign: f, Steps: f, Export: f, LoadDocument: f.TaskDocument},
 		Device:            f, Meetings: f, Documents: f,

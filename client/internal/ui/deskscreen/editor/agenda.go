@@ -70,6 +70,7 @@ func (ed *Editor) buildAgenda() fyne.CanvasObject {
 		head.Add(widget.NewButton(i18n.T("desk.add_item"), widget.ButtonOutlined, ed.openNewItem).WithIcon(icons.Plus))
 	}
 	objects := append([]fyne.CanvasObject{head}, ed.taskReview.button()...)
+	objects = append(objects, ed.buildOffers()...)
 	if len(v.Items) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("desk.agenda_empty_help"), widget.StyleSecondary))
 	} else {

@@ -18,6 +18,8 @@ type Services struct {
 	MeetingAdmin MeetingAdmin
 	RoomAdmin    RoomAdmin
 	Tasks        Tasks
+	// Offers proposes further items for the agenda. It may be nil.
+	Offers AgendaOffers
 
 	Documents    documents.Services
 	Participants participants.Services

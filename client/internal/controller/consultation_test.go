@@ -1,0 +1,147 @@
+//go:build !js
+
+package controller
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/feature/signing"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/protocol"
+	"phonghop/test/signtest"
+)
+
+func (d *testDevice) waitForConsultation(id, description string, condition func(consultations.View) bool) (v consultations.View) {
+	d.t.Helper()
+	d.waitFor(description, func() bool {
+		v = d.Consultations.Consultation(id)
+		return v.Loaded && condition(v)
+	})
+	return v
+}
+
+// sendConsultation asks the chair, the delegate and the guest two questions. It returns once the request is open on the
+// member's device, which has not opened it.
+func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, chair, member *testDevice) {
+	secretary, chair, member = startDevice(t, t.TempDir()), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	chair.signIn(r, servertest.Chair, false)
+	member.signIn(r, servertest.Delegate, false)
+	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.RoomAdmin.SetRoomName("Ủy ban nhân dân xã Tân Minh", done) }))
+	desk := consultations.Desk{Service: secretary.Consultations}
+	id, err := desk.Save("", consultations.Draft{Leader: servertest.Chair, Chairman: servertest.Chair, PlanConsultation: meeting.PlanConsultation{
+		Title: "Kế hoạch phòng, chống thiên tai", Questions: []string{"Thông qua dự thảo Kế hoạch", "Bố trí 350 triệu đồng"}, Workdays: 2}})
+	secretary.mustSucceed(err)
+	secretary.mustSucceed(desk.SetMembers(id, []meeting.PersonID{servertest.Chair, servertest.Delegate, servertest.Guest}))
+	secretary.MeetingAdmin.AttachFile(id, meeting.ConsultationItem, samplePDF("Tờ trình", 2))
+	secretary.waitForConsultation(id, "the document", func(v consultations.View) bool { return len(v.Documents) == 1 })
+	secretary.mustSucceed(desk.Send(id, meeting.SubmitConsultation{}))
+	v := chair.waitForConsultation(id, "the submission", func(v consultations.View) bool { return v.Stage == meeting.StageSubmitted })
+	chair.mustSucceed(chair.Consultations.Send(id, meeting.SendConsultation{Submission: v.Submissions}))
+	for _, d := range []*testDevice{secretary, chair, member} {
+		d.waitForConsultation(id, "the request", func(v consultations.View) bool { return v.AcceptsAnswers && v.Stage == meeting.StageOpen })
+	}
+	if len(member.Votes.ActiveBallots())+len(member.Device.SessionView().MeetingList) > 0 {
+		t.Error("the consultation appears as a meeting or as a vote")
+	}
+	return id, secretary, chair, member
+}
+
+func (d *testDevice) signWithKey(doc signing.Document, name string) error {
+	choice := signing.Choice{Method: signing.KeyFile, FilePath: signtest.New(name, signtest.ECDSA()).WritePKCS12(d.t)}
+	return awaitError(func(done func(error)) { d.Signing.Sign(doc, choice, signtest.Password, done) })
+}
+
+func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6]
+	r := servertest.New(t)
+	id, secretary, chair, member := sendConsultation(t, r)
+	uploaded := make(chan secretariat.AnswerFile, 1)
+	member.Consultations.UploadAnswerFile(id, samplePDF("Góp ý", 1), func(f secretariat.AnswerFile) { uploaded <- f })
+	member.waitFor("the upload", func() bool { return len(uploaded) > 0 })
+	member.mustSucceed(member.Consultations.Answer(id, []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị 300 triệu đồng."}}, <-uploaded))
+	member.waitForConsultation(id, "the acknowledgement", func(v consultations.View) bool { return !v.IsUnsent })
+	form := signing.Document{MeetingID: id, Ref: meeting.AnswerRef, SigningTarget: awaitResult(t, func(done func(protocol.SigningTarget, error)) { member.Consultations.PrepareSigning(id, done) })}
+	expectErrorCode(t, member.signWithKey(form, "Đỗ Khắc Tường"), protocol.CodeCertificateReused)
+	member.mustSucceed(member.signWithKey(form, "Lưu Thị Hoài Ngân"))
+
+	chair.mustSucceed(chair.Consultations.Answer(id, []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}, secretariat.AnswerFile{}))
+	secretary.mustSucceed(secretary.Consultations.Send(id, meeting.RemoveParticipant{Person: servertest.Guest}))
+	secretary.waitForConsultation(id, "all answers", func(v consultations.View) bool { return v.CanClose && v.Members[1].Answer.IsSigned() })
+	secretary.mustSucceed(secretary.Consultations.Send(id, meeting.CloseConsultation{}))
+	chair.Device.OpenMeeting(id)
+	v := chair.waitForConsultation(id, "the result", func(v consultations.View) bool { return len(v.AnswerDocuments) == 2 })
+	if v.Questions[0].Result.Verdict != poll.Passed || v.Questions[1].Result.Verdict != poll.Failed {
+		t.Errorf("%+v", v.Questions)
+	}
+	signedForm := chair.readOfficial(t, officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Item: meeting.ConsultationItem}, Hash: v.AnswerDocuments[0].Hash})
+	issueSummary(t, id, secretary, chair)
+
+	desk := consultations.Desk{Service: secretary.Consultations}
+	next, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng sau"})
+	secretary.mustSucceed(err)
+	secretary.waitFor("the offer", func() bool {
+		offers := desk.Offers(next)
+		return len(offers) == 1 && offers[0].SummaryHash != "" && secretary.Device.SessionView().PendingCommandCount == 0
+	})
+	secretary.mustSucceed(awaitError(func(done func(error)) { desk.AddToAgenda(next, desk.Offers(next)[0], done) }))
+	secretary.waitFor("the item with the summary", func() bool {
+		items := secretary.Agenda.Meeting(next).Items
+		return len(items) == 1 && len(items[0].Documents) == 1 && strings.HasSuffix(items[0].Documents[0].Title, "số 01/BC-UBND") && len(desk.Offers("another")) == 0
+	})
+	signtest.CheckWithPdfsig(t, signedForm, 1)
+}
+
+// issueSummary takes the summary through the steps that the home screen lists.
+func issueSummary(t *testing.T, id string, secretary, chair *testDevice) {
+	ref := meeting.OfficialRef{Type: official.OpinionSummary}
+	await := func(d *testDevice, step official.Step) (v officialdocs.View) {
+		d.waitFor("the step "+string(step), func() bool {
+			v = d.Official.Document(id, ref)
+			return v.InSync && v.Step == step && slices.ContainsFunc(d.Official.Inbox(), func(e officialdocs.InboxEntry) bool { return e.Ref == ref && e.Step == step })
+		})
+		return v
+	}
+	sign := func(d *testDevice, step official.Step, name string) {
+		v := await(d, step)
+		d.mustSucceed(d.signWithKey(signing.Document{MeetingID: id, Ref: ref, SigningTarget: protocol.SigningTarget{Version: 1, Hash: v.Hash, Role: v.SignerRole}}, name))
+	}
+	secretary.mustSucceed(awaitError(func(done func(error)) {
+		secretary.Official.Submit(await(secretary, official.StepSubmit).Target, time.Time{}, done)
+	}))
+	chair.mustSucceed(awaitError(func(done func(error)) { chair.Official.Approve(await(chair, official.StepApprove).Target, done) }))
+	sign(chair, official.StepSign, "Đỗ Khắc Tường")
+	secretary.mustSucceed(awaitError(func(done func(error)) {
+		secretary.Official.SetNumber(await(secretary, official.StepNumber).Target, official.Number{}, done)
+	}))
+	sign(secretary, official.StepSeal, "Ủy ban nhân dân xã Tân Minh")
+	secretary.mustSucceed(awaitError(func(done func(error)) {
+		secretary.Official.Issue(await(secretary, official.StepIssue).Target, false, false, done)
+	}))
+	chair.readOfficial(t, await(chair, official.StepRead).Target)
+}
+
+func TestAnswerGivenOfflineIsDelivered(t *testing.T) { // [Y3]
+	r := servertest.New(t)
+	id, secretary, _, member := sendConsultation(t, r)
+	ballots := []poll.Ballot{{Marks: []int{1}, Remark: "Chưa rõ nguồn"}, {Marks: []int{0}}}
+	r.Stop()
+	member.mustSucceed(member.Consultations.Answer(id, ballots, secretariat.AnswerFile{}))
+	if v := member.Consultations.Consultation(id); !v.IsUnsent || !v.HasAnswered || !slices.EqualFunc(v.Answer.Ballots, ballots, poll.Ballot.Equal) {
+		t.Fatalf("offline: %+v", v)
+	}
+	r.Start()
+	secretary.waitForConsultation(id, "the answer", func(v consultations.View) bool {
+		return slices.EqualFunc(v.Members[1].Answer.Ballots, ballots, poll.Ballot.Equal)
+	})
+	member.waitForConsultation(id, "the acknowledgement", func(v consultations.View) bool { return !v.IsUnsent && v.HasAnswered })
+}

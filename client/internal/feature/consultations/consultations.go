@@ -1,0 +1,88 @@
+// Package consultations handles requests for written opinions without a meeting (phiếu lấy ý kiến). [Service] has the
+// register, and the actions of members and leaders. [Desk] has the secretary's actions: drafting a request, and putting
+// its result on the agenda of a meeting.
+package consultations
+
+import (
+	"context"
+
+	"github.com/google/uuid"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/protocol"
+)
+
+// ConsolePrefix, followed by a consultation's ID, takes the place of a meeting's ID when the secretary's screen is
+// opened. Without an ID it stands for a new consultation.
+const ConsolePrefix = "consultation-"
+
+// Service provides the views of consultations, and the actions of members and leaders. It is safe for concurrent use.
+type Service struct {
+	device  device.Host
+	uploads Uploader
+}
+
+// Uploader is the part of admin.MeetingService that this package uses.
+type Uploader interface {
+	UploadFile(uploadID, purpose string, f admin.File, onDone func(protocol.UploadResponse) error)
+	UploadsFor(purpose string) []admin.Upload
+}
+
+// New creates the service.
+func New(d device.Host, uploads Uploader) *Service { return &Service{d, uploads} }
+
+// Register returns the user's consultations.
+func (svc *Service) Register() Register {
+	v := svc.device.SessionView()
+	return BuildRegister(v, v.Now(svc.device.Now()))
+}
+
+// Consultation returns the view of one consultation. The caller keeps it subscribed.
+func (svc *Service) Consultation(id string) View {
+	return BuildView(agenda.NewMeetingContext(svc.device.SessionView(), id, svc.device.Now()))
+}
+
+// Answer gives or replaces the user's answer. If it reaches the server after the end, it is not counted but passed to
+// the secretaries, and appears as View.LateAnswer.
+func (svc *Service) Answer(id string, ballots []poll.Ballot, file secretariat.AnswerFile) error {
+	return svc.device.Submit(id, meeting.ConsultationItem, meeting.AnswerConsultation{Ballots: ballots, File: file, Late: true})
+}
+
+// Send queues a leader's or a secretary's command, such as meeting.SendConsultation.
+func (svc *Service) Send(id string, cmd meeting.Command) error { return svc.device.Submit(id, "", cmd) }
+
+// Extend moves the deadline to the given number of working days after the current one.
+func (svc *Service) Extend(id string, workdays int) error {
+	v := svc.device.SessionView()
+	return svc.Send(id, meeting.ExtendConsultation{Until: meeting.ConsultationDeadline(v.Roster.DaysOff, v.Meetings[id].Ends, workdays)})
+}
+
+// UploadAnswerFile uploads a file for the user's answer. done is called on success, on any goroutine. Until then, and
+// after a failure, AnswerUploads lists the upload.
+func (svc *Service) UploadAnswerFile(id string, f admin.File, done func(secretariat.AnswerFile)) {
+	svc.uploads.UploadFile(uuid.NewString(), uploadPurpose(id), f, func(r protocol.UploadResponse) error {
+		done(secretariat.AnswerFile{File: official.File{Hash: r.Hash, Pages: r.Pages, Bytes: r.Bytes}, Name: r.Name})
+		return nil
+	})
+}
+
+// AnswerUploads lists the unfinished uploads of UploadAnswerFile.
+func (svc *Service) AnswerUploads(id string) []admin.Upload {
+	return svc.uploads.UploadsFor(uploadPurpose(id))
+}
+
+func uploadPurpose(id string) string { return "answer/" + id }
+
+// PrepareSigning makes the server generate the form with the user's answer, and returns what to sign.
+func (svc *Service) PrepareSigning(id string, done func(protocol.SigningTarget, error)) {
+	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.SigningTarget, error) {
+		return s.CreateAnswerForm(ctx, id)
+	})
+}

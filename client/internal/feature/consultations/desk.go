@@ -1,0 +1,184 @@
+package consultations
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// DefaultWorkdays is the time to answer that a new draft proposes.
+const DefaultWorkdays = 3
+
+// offerPeriod is how long after its end a result is offered for an agenda.
+const offerPeriod = 120 * 24 * time.Hour
+
+// Desk provides the secretary's actions. It is safe for concurrent use.
+type Desk struct{ *Service }
+
+// Draft is the editable content of a consultation.
+type Draft struct {
+	meeting.PlanConsultation
+	// Body is the standing body whose members are asked, or empty. It can be set only for a new draft.
+	Body org.BodyID
+	// Leader approves the sending and the summary. Chairman is the member whose answer breaks a tie, or empty.
+	Leader, Chairman meeting.PersonID
+}
+
+// Draft returns the content of a consultation, or the defaults if id is "".
+func (d Desk) Draft(id string) Draft {
+	s := d.device.SessionView().Meetings[id]
+	out := Draft{Body: s.Body, PlanConsultation: meeting.PlanConsultation{Title: s.Title, Note: s.Consultation.Note, Workdays: cmp.Or(s.Consultation.Workdays, DefaultWorkdays)}}
+	for _, v := range s.ConsultationQuestions() {
+		out.Questions, out.Rule = append(out.Questions, v.Plan.Question), v.Plan.Poll.Rule
+	}
+	for _, who := range slices.Sorted(maps.Keys(s.People)) {
+		if s.People[who].HasRole(meeting.Chair) {
+			out.Leader = who
+		}
+		if s.People[who].Chairman {
+			out.Chairman = who
+		}
+	}
+	return out
+}
+
+// Bodies lists the standing bodies that can be asked.
+func (d Desk) Bodies() []org.Body {
+	return slices.DeleteFunc(d.device.SessionView().Roster.Org.SortedBodies(), func(b org.Body) bool { return b.Dissolved })
+}
+
+// Rules lists the rules that a consultation of a body can use besides the default: the body's own, and the non-binding
+// one.
+func (d Desk) Rules(body org.BodyID) (out []poll.Rule) {
+	for _, r := range d.device.SessionView().Roster.SortedRulesFor(body) {
+		out = append(out, poll.RuleFromRoster(r))
+	}
+	advisory, _ := poll.BuiltinRule(poll.RuleSetStrawPoll)
+	return append(out, advisory)
+}
+
+// Save replaces the content of a draft, or creates one if id is "". It returns the draft's ID, also if it fails after
+// creating it. A new draft of a body keeps the body's Chairman unless f names one.
+func (d Desk) Save(id string, f Draft) (string, error) {
+	if id == "" {
+		id = uuid.NewString()
+		if err := d.Send(id, meeting.Create{Description: meeting.Description{Title: f.Title, Purpose: meeting.ForOpinions, Body: f.Body}}); err != nil {
+			return "", err
+		}
+		d.device.OpenMeeting(id)
+		f.Chairman = cmp.Or(f.Chairman, d.Draft(id).Chairman)
+	}
+	if err := d.Send(id, f.PlanConsultation); err != nil {
+		return id, err
+	}
+	return id, d.changePeople(id, []meeting.PersonID{f.Leader, f.Chairman}, func(p meeting.Participant) meeting.Participant {
+		p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r meeting.Role) bool { return r == meeting.Chair })
+		if p.Chairman = p.Person == f.Chairman; p.Chairman {
+			p.Member = true
+		}
+		if p.Person == f.Leader {
+			p = p.WithRole(meeting.Chair)
+		}
+		return p
+	})
+}
+
+// SetMembers sets who is asked in a draft.
+func (d Desk) SetMembers(id string, members []meeting.PersonID) error {
+	return d.changePeople(id, members, func(p meeting.Participant) meeting.Participant {
+		p.Member = slices.Contains(members, p.Person)
+		p.Chairman = p.Chairman && p.Member
+		return p
+	})
+}
+
+// changePeople applies change to every participant and to the added people. Someone who is then neither a member nor
+// has a role is removed.
+func (d Desk) changePeople(id string, added []meeting.PersonID, change func(meeting.Participant) meeting.Participant) error {
+	people := d.device.SessionView().Meetings[id].People
+	var commands []meeting.Command
+	for _, who := range slices.Compact(slices.Sorted(slices.Values(slices.AppendSeq(slices.Clone(added), maps.Keys(people))))) {
+		old := people[who]
+		old.Person = who
+		switch p := change(old); {
+		case who == "" || p.Member == old.Member && p.Chairman == old.Chairman && slices.Equal(p.Roles, old.Roles):
+		case !p.Member && len(p.Roles) == 0:
+			commands = slices.Insert(commands, 0, meeting.Command(meeting.RemoveParticipant{Person: who}))
+		case p.Chairman: // after the previous Chairman has lost the title
+			commands = append(commands, meeting.SetParticipant{Participant: p})
+		default:
+			commands = slices.Insert(commands, 0, meeting.Command(meeting.SetParticipant{Participant: p}))
+		}
+	}
+	for _, cmd := range commands {
+		if err := d.Send(id, cmd); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// RemoveDocument removes a document from a draft.
+func (d Desk) RemoveDocument(id string, document meeting.DocumentID) error {
+	return d.device.Submit(id, meeting.ConsultationItem, meeting.RemoveDocument{Item: meeting.ConsultationItem, Document: document})
+}
+
+// Offers lists the user's finished consultations whose result has yet to be announced at a meeting, for the agenda of
+// the given meeting. A result is offered again if its meeting was called off, or its item was removed from this one.
+func (d Desk) Offers(meetingID string) (out []Row) {
+	v := d.device.SessionView()
+	now, target := v.Now(d.device.Now()), v.Meetings[meetingID]
+	for _, m := range v.NonMeetings {
+		status := m.Consultation
+		isCalledOff := slices.ContainsFunc(v.MeetingList, func(o protocol.MeetingSummary) bool {
+			return o.ID == status.ReportedIn && o.Cancelled+o.Discarded != ""
+		})
+		isOnAgenda := slices.ContainsFunc(target.Agenda, func(item meeting.ItemID) bool { return target.ItemDetails(item).Title == announcementTitle(m.Title) })
+		wasTakenOff := status.ReportedIn == meetingID && !slices.ContainsFunc(target.Agenda, isAnnouncement)
+		if status.Stage == string(meeting.StageClosed) && slices.Contains(m.Roles, string(meeting.Secretary)) && now.Sub(m.Since) < offerPeriod &&
+			!isOnAgenda && (status.ReportedIn == "" || isCalledOff || wasTakenOff) {
+			out = append(out, buildRow(m, false, now))
+		}
+	}
+	return out
+}
+
+// announcementItemPrefix starts the ID of an agenda item that announces a result.
+const announcementItemPrefix = "opinions-"
+
+func isAnnouncement(item meeting.ItemID) bool {
+	return strings.HasPrefix(string(item), announcementItemPrefix)
+}
+
+func announcementTitle(title string) string {
+	runes := []rune("Thông báo kết quả lấy ý kiến bằng văn bản: " + title)
+	return strings.TrimSpace(string(runes[:min(len(runes), meeting.MaxTitle)]))
+}
+
+// AddToAgenda adds an item that announces the result to a meeting, with the issued summary if there is one. It needs
+// the server. done is called once, on any goroutine.
+func (d Desk) AddToAgenda(meetingID string, offer Row, done func(error)) {
+	item := meeting.ItemID(announcementItemPrefix + uuid.NewString())
+	d.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		err := s.SendCommand(ctx, meetingID, uuid.NewString(), meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: announcementTitle(offer.Title)}})
+		if err == nil {
+			err = s.SendCommand(ctx, offer.ID, uuid.NewString(), meeting.ReportConsultation{Meeting: meetingID})
+		}
+		if err == nil && offer.SummaryHash != "" {
+			err = s.SendCommand(ctx, meetingID, uuid.NewString(), meeting.AttachDocument{Item: item, Document: "summary", Title: offer.SummaryTitle, Type: "Báo cáo",
+				Hash: offer.SummaryHash, Name: protocol.ReportFile{Kind: protocol.ReportOpinions}.Name("pdf")})
+		}
+		done(err)
+	}, done)
+}

@@ -1,0 +1,61 @@
+// Package consultationscreen implements the screens for written opinions without a meeting (phiếu lấy ý kiến): the
+// register, and the page on which a leader approves a request, a member answers it, and everybody reads the result.
+// Secretaries draft a request in package deskscreen/consultation.
+package consultationscreen
+
+import (
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/protocol"
+)
+
+// Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
+type Area struct {
+	Shell *shell.Shell
+	Services
+
+	// These callbacks lead to the screens of other packages. Package app sets them.
+	OpenDocument    func(id string, d agenda.DocumentRow)
+	OfficialSection func(id string) display.Section
+	// OpenSecretaryConsole and OpenSignDialog are nil if this device lacks that screen.
+	OpenSecretaryConsole func(id string)
+	OpenSignDialog       func(id string, target protocol.SigningTarget, title string)
+}
+
+// Services holds the feature services that this package uses. No method blocks on the network or the disk.
+type Services struct {
+	Device        DeviceService
+	Consultations ConsultationService
+	Uploads       UploadService
+	LoadDocument  display.DocumentLoader
+}
+
+// DeviceService is the part of device.Device that this package uses.
+type DeviceService interface {
+	OpenMeeting(id string)
+	LeaveMeeting(id string)
+}
+
+// ConsultationService is implemented by consultations.Service.
+type ConsultationService interface {
+	Register() consultations.Register
+	Consultation(id string) consultations.View
+	Answer(id string, ballots []poll.Ballot, file secretariat.AnswerFile) error
+	Send(id string, cmd meeting.Command) error
+	Extend(id string, workdays int) error
+	UploadAnswerFile(id string, f admin.File, done func(secretariat.AnswerFile))
+	AnswerUploads(id string) []admin.Upload
+	PrepareSigning(id string, done func(protocol.SigningTarget, error))
+}
+
+// UploadService is the part of admin.MeetingService that this package uses.
+type UploadService interface {
+	CancelUpload(uploadID string)
+	RetryUpload(uploadID string)
+}

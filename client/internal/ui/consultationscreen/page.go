@@ -1,0 +1,217 @@
+package consultationscreen
+
+import (
+	"fmt"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// Open shows a consultation.
+func (a *Area) Open(id string) {
+	a.Device.OpenMeeting(id)
+	a.Shell.Push(&page{Area: a, id: id, scroll: pane.NewScroll()})
+}
+
+// page shows one consultation, with the actions that the user has at its stage.
+type page struct {
+	shell.BaseView
+	*Area
+	id       string
+	view     consultations.View
+	official display.Section
+	uploads  []admin.Upload
+	form     *answerForm // nil unless the user is writing an answer
+	scroll   *widget.Scroll
+}
+
+func (v *page) Title() string { return i18n.T("consultation.title") }
+
+func (v *page) Close() { v.Device.LeaveMeeting(v.id) }
+
+func (v *page) Model() any {
+	v.view, v.official, v.uploads = v.Consultations.Consultation(v.id), v.OfficialSection(v.id), v.Consultations.AnswerUploads(v.id)
+	v.view.Documents, v.view.AnswerDocuments = display.RoundDownloadProgress(v.view.Documents), display.RoundDownloadProgress(v.view.AnswerDocuments)
+	for i := range v.uploads {
+		display.RoundUploadProgress(&v.uploads[i])
+	}
+	switch {
+	case !v.view.IsAsked || v.view.Stage == meeting.StageCancelled:
+		v.form = nil
+	case v.form == nil && v.view.AcceptsAnswers && !v.view.HasAnswered:
+		v.form = newAnswerForm(v, v.view.Answer)
+	}
+	return []any{v.view, v.official.Model, v.uploads, v.form.model(), i18n.CurrentLanguage()}
+}
+
+func (v *page) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	if !v.view.Loaded {
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()), nil)
+	}
+	objects := slices.Concat(v.buildHeader(), v.buildStateBanners(), v.buildActions(), v.official.Draw(), v.buildDocuments("consultation.documents", v.view.Documents))
+	footer := v.buildApprovalFooter()
+	if v.form != nil {
+		objects, footer = append(objects, v.form.build()...), v.form.buildFooter()
+	} else {
+		objects = slices.Concat(objects, v.buildQuestions(), v.buildOwnAnswers(), v.buildDocuments("consultation.answer_files", v.view.AnswerDocuments))
+	}
+	objects = append(objects, v.buildMembers()...)
+	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.view.Status))), footer)
+}
+
+func (v *page) buildPlaceholder() fyne.CanvasObject {
+	switch code := v.view.UnavailableErrorCode; {
+	case code == protocol.CodeNotFound || code == protocol.CodeNotAllowed:
+		return widget.EmptyState(icons.Info, i18n.T("consultation.not_listed"), i18n.T("consultation.not_listed_help"), nil)
+	case code != "":
+		return widget.EmptyState(icons.Info, i18n.Refusal(code), "", nil)
+	case v.view.Status.ConnState == session.ConnOffline:
+		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil)
+	}
+	return widget.EmptyState(icons.Vote, i18n.T("common.loading"), "", nil)
+}
+
+func (v *page) buildHeader() []fyne.CanvasObject {
+	c := v.view
+	out := []fyne.CanvasObject{widget.NewWrappingRow(8, stageChip(c.Stage)), widget.NewText(c.Title, widget.StyleHeading)}
+	switch {
+	case c.Stage == meeting.StageCancelled:
+	case c.Sent.At.IsZero():
+		out = append(out, widget.NewText(i18n.T("consultation.deadline_if_sent", c.Workdays, display.FormatDateTime(c.Deadline)), widget.StyleStrong))
+	default:
+		out = append(out, widget.NewText(i18n.T("consultation.deadline", display.FormatDateTime(c.Deadline)), widget.StyleStrong),
+			secondaryText(i18n.T("consultation.sent_by", c.ApproverName, display.FormatDateTime(c.Sent.At))))
+	}
+	if c.Note != "" {
+		out = append(out, pane.Paragraphs(c.Note, widget.StyleBody))
+	}
+	return out
+}
+
+// buildStateBanners says what happened to the request, and to the user's answer or approval.
+func (v *page) buildStateBanners() []fyne.CanvasObject {
+	banner := func(kind widget.BannerKind, key string, args ...any) []fyne.CanvasObject {
+		return []fyne.CanvasObject{widget.NewBanner(kind, i18n.T(key, args...), "", nil)}
+	}
+	switch c := v.view; {
+	case c.Stage == meeting.StageCancelled:
+		return banner(widget.BannerNotice, "consultation.cancelled_because", c.CancelReason)
+	case c.Stage == meeting.StageReturned:
+		return banner(widget.BannerNotice, "consultation.returned_because", c.ReturnReason)
+	case c.IsUnsent && c.Sent.At.IsZero():
+		return banner(widget.BannerOffline, "consultation.approval_unsent")
+	case c.IsUnsent:
+		return banner(widget.BannerOffline, "consultation.answer_unsent")
+	case len(c.LateAnswer.Ballots) > 0 && !c.AcceptsAnswers:
+		return banner(widget.BannerError, "consultation.answer_late", display.FormatDateTime(c.LateAnswer.At))
+	case len(c.Answer.Ballots) > 0:
+		return banner(widget.BannerSuccess, "consultation.answer_received", display.FormatDateTime(c.Answer.At))
+	case c.IsAsked && c.AcceptsAnswers && !c.Reminded.IsZero():
+		return banner(widget.BannerNotice, "consultation.reminded_at", display.FormatDateTime(c.Reminded))
+	}
+	return nil
+}
+
+func (v *page) buildDocuments(titleKey string, documents []agenda.DocumentRow) (out []fyne.CanvasObject) {
+	if len(documents) > 0 {
+		out = append(out, heading(i18n.T(titleKey)))
+	}
+	for _, d := range documents {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: i18n.T("consultation.pages", d.PageCount), ShowChevron: true}
+		out = append(out, widget.NewCard(data, func() { v.OpenDocument(v.id, d) }))
+	}
+	return out
+}
+
+func questionText(n int, q consultations.Question) fyne.CanvasObject {
+	return pane.Paragraphs(fmt.Sprintf("%d. %s", n+1, q.Text), widget.StyleStrong)
+}
+
+// buildQuestions lists the questions and, once they are counted, the results with everybody's choice.
+func (v *page) buildQuestions() []fyne.CanvasObject {
+	out := []fyne.CanvasObject{heading(i18n.T("consultation.questions"))}
+	for n, q := range v.view.Questions {
+		objects := []fyne.CanvasObject{questionText(n, q)}
+		if r := q.Result; r.Verdict != "" {
+			kind := widget.BannerNotice
+			if r.Verdict == poll.Passed {
+				kind = widget.BannerSuccess
+			}
+			objects = append(objects, widget.NewBanner(kind, meeting.ConsultationVerdict(r).Render(i18n.T), "", nil),
+				secondaryText(i18n.T("consultation.counts", r.For, r.Against, r.Neutral, r.Voters-r.Cast)))
+		} else if own := v.view.Answer.Ballots; n < len(own) {
+			objects = append(objects, ballotText(i18n.T("consultation.your_answer"), own[n]))
+		}
+		for _, o := range q.Opinions {
+			objects = append(objects, ballotText(o.Name, o.Ballot))
+		}
+		out = append(out, widget.NewPanel(widget.Column(8, objects...)))
+	}
+	if r := v.view.Rule; r.IsBinding() && r.Source != "" {
+		out = append(out, secondaryText(r.SourcePhrase().Render(i18n.T)))
+	} else if r.Set != "" && !r.IsBinding() {
+		out = append(out, secondaryText(i18n.T("vote.needs.nothing")))
+	}
+	return out
+}
+
+// ballotText shows a choice and its remark after a label.
+func ballotText(label string, b poll.Ballot) fyne.CanvasObject {
+	text := label + ": " + choices[b.Marks[0]].LabelPhrase().Render(i18n.T)
+	if b.Remark != "" {
+		text += ". " + b.Remark
+	}
+	return pane.Paragraphs(text, widget.StyleBody)
+}
+
+// buildMembers lists who has and has not answered. A secretary also sees the answers that are not published.
+func (v *page) buildMembers() []fyne.CanvasObject {
+	c, answered := v.view, 0
+	var rows []fyne.CanvasObject
+	for _, m := range c.Members {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: m.Name, Subtitle: m.Position, Compact: true, Chips: v.memberChips(m)}
+		var open func()
+		if len(m.Answer.Ballots)+len(m.LateAnswer.Ballots) > 0 {
+			data.ShowChevron, open = true, func() { v.Shell.Push(&memberPage{Area: v.Area, id: v.id, person: m.ID, scroll: pane.NewScroll()}) }
+		}
+		if m.HasAnswered {
+			answered++
+		}
+		rows = append(rows, widget.NewCard(data, open))
+	}
+	title := i18n.T("consultation.answered_count", answered, len(c.Members))
+	if c.Sent.At.IsZero() {
+		title = i18n.T("consultation.members_count", len(c.Members))
+	}
+	return []fyne.CanvasObject{heading(title), widget.Column(theme.Gap/2, rows...)}
+}
+
+func (v *page) memberChips(m consultations.Member) (chips []*widget.Chip) {
+	add := func(condition bool, key string, kind widget.ChipKind) {
+		if condition {
+			chips = append(chips, widget.NewChip(i18n.T(key), kind))
+		}
+	}
+	add(m.HasAnswered, "consultation.answered", widget.ChipAccent)
+	add(!m.HasAnswered && !v.view.Sent.At.IsZero() && len(m.LateAnswer.Ballots) == 0, "consultation.not_answered", widget.ChipNotice)
+	add(m.Answer.IsSigned(), "consultation.signed", widget.ChipNeutral)
+	add(len(m.LateAnswer.Ballots) > 0, "consultation.late", widget.ChipNotice)
+	add(m.HasLeft, "consultation.left", widget.ChipNeutral)
+	return chips
+}

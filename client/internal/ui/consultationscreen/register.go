@@ -1,0 +1,169 @@
+package consultationscreen
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// maxRegisterRows is how many consultations the register shows at a time. The user searches for the others.
+const maxRegisterRows = 50
+
+var stageKeys = map[meeting.ConsultationStage]string{
+	meeting.StageDraft: "consultation.stage_draft", meeting.StageReturned: "consultation.stage_returned", meeting.StageSubmitted: "consultation.stage_submitted",
+	meeting.StageOpen: "consultation.stage_open", meeting.StageClosed: "consultation.stage_closed", meeting.StageCancelled: "consultation.stage_cancelled",
+}
+
+func stageChip(stage meeting.ConsultationStage) *widget.Chip {
+	kind := widget.ChipNeutral
+	switch stage {
+	case meeting.StageOpen:
+		kind = widget.ChipInSession
+	case meeting.StageSubmitted, meeting.StageReturned:
+		kind = widget.ChipNotice
+	}
+	return widget.NewChip(i18n.T(stageKeys[stage]), kind)
+}
+
+func heading(text string) fyne.CanvasObject {
+	return widget.WithPadding(0, 6, widget.NewText(text, widget.StyleHeading))
+}
+
+func secondaryText(text string) fyne.CanvasObject {
+	return widget.NewText(text, widget.StyleSecondary.Colored(theme.SecondaryTextColor))
+}
+
+// IsConsultation reports whether an ID is that of one of the user's consultations.
+func (a *Area) IsConsultation(id string) bool {
+	return slices.ContainsFunc(a.Consultations.Register().Rows, func(r consultations.Row) bool { return r.ID == id })
+}
+
+// HomeSection lists, for the home screen, the consultations that concern the user now.
+func (a *Area) HomeSection() display.Section {
+	register := a.Consultations.Register()
+	rows := slices.DeleteFunc(slices.Clone(register.Rows), func(r consultations.Row) bool { return !r.IsCurrent })
+	return display.Section{Model: []any{rows, a.hasRegister(register)}, Draw: func() (out []fyne.CanvasObject) {
+		if len(rows) > 0 {
+			out = append(out, heading(i18n.T("consultation.title")))
+		}
+		for _, r := range rows {
+			out = append(out, a.buildCard(r))
+		}
+		return out
+	}}
+}
+
+func (a *Area) hasRegister(r consultations.Register) bool {
+	return len(r.Rows) > 0 || r.CanCreate && a.OpenSecretaryConsole != nil
+}
+
+// RegisterButtons returns the button that opens the register, or nothing if the user has no use for it.
+func (a *Area) RegisterButtons() []fyne.CanvasObject {
+	if !a.hasRegister(a.Consultations.Register()) {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.register"), widget.ButtonOutlined, a.OpenRegister).WithIcon(icons.Vote)}
+}
+
+func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
+	stage := meeting.ConsultationStage(r.Stage)
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, IsCurrent: r.NeedsAction}, Title: r.Title, Chips: []*widget.Chip{stageChip(stage)}, ShowChevron: true}
+	switch stage {
+	case meeting.StageOpen:
+		data.Subtitle = display.JoinWithDots(i18n.T("consultation.deadline", display.FormatDateTime(r.Deadline)), i18n.T("consultation.answered_count", r.Answered, r.Asked))
+	case meeting.StageClosed:
+		data.Subtitle = display.JoinWithDots(i18n.T("consultation.sent_on", i18n.FormatShortDate(r.Sent.Local())),
+			i18n.T("consultation.answered_count", r.Answered, r.Asked), i18n.T("consultation.passed_count", r.Passed, r.Questions))
+	}
+	switch {
+	case r.Answer == protocol.AnswerGiven:
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.answered"), widget.ChipNeutral).WithIcon(icons.Check))
+	case r.Answer == protocol.AnswerLate:
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.late"), widget.ChipNotice))
+	case r.NeedsAction && stage == meeting.StageOpen && !r.Reminded.IsZero():
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.reminded_you"), widget.ChipNotice).WithIcon(icons.Bell))
+	case r.NeedsAction && stage == meeting.StageOpen:
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.needs_answer"), widget.ChipNotice))
+	}
+	return widget.NewCard(data, func() { a.Open(r.ID) })
+}
+
+// OpenRegister shows all of the user's consultations.
+func (a *Area) OpenRegister() {
+	v := &registerPage{Area: a, scroll: pane.NewScroll(), search: input.NewTextField("", i18n.T("consultation.search"))}
+	v.search.OnChanged, v.search.OnCancelled = func(string) { a.Shell.Update() }, a.Shell.GoBack
+	a.Shell.Push(v)
+}
+
+// registerPage lists consultations, with a search by title and a filter by stage.
+type registerPage struct {
+	shell.BaseView
+	*Area
+	register consultations.Register
+	filter   int // index into registerFilters
+	search   *input.TextField
+	scroll   *widget.Scroll
+}
+
+var registerFilters = []struct {
+	labelKey string
+	stages   []meeting.ConsultationStage // nil means all
+}{
+	{"consultation.filter_all", nil},
+	{"consultation.stage_open", []meeting.ConsultationStage{meeting.StageOpen}},
+	{"consultation.stage_closed", []meeting.ConsultationStage{meeting.StageClosed, meeting.StageCancelled}},
+}
+
+func (v *registerPage) Title() string { return i18n.T("consultation.register") }
+
+func (v *registerPage) Model() any {
+	v.register = v.Consultations.Register()
+	stages := registerFilters[v.filter].stages
+	v.register.Rows = slices.DeleteFunc(text.FilterByName(v.register.Rows, v.search.Text(), func(r consultations.Row) string { return r.Title }),
+		func(r consultations.Row) bool {
+			return stages != nil && !slices.Contains(stages, meeting.ConsultationStage(r.Stage))
+		})
+	return []any{v.register, v.filter}
+}
+
+// StartSearch implements shell.SearchShortcutHandler.
+func (v *registerPage) StartSearch() { v.Shell.Window.Canvas().Focus(v.search.Focusable()) }
+
+func (v *registerPage) Draw() fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	if v.register.CanCreate && v.OpenSecretaryConsole != nil {
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.new"), widget.ButtonFilled, func() {
+			v.OpenSecretaryConsole(consultations.ConsolePrefix)
+		}).WithIcon(icons.Plus)))
+	}
+	var labels []string
+	for _, f := range registerFilters {
+		labels = append(labels, i18n.T(f.labelKey))
+	}
+	objects = append(objects, v.search, input.NewChoice(labels, v.filter, func(i int) { v.filter = i; v.Shell.Update() }))
+	rows := v.register.Rows
+	for _, r := range rows[:min(len(rows), maxRegisterRows)] {
+		objects = append(objects, v.buildCard(r))
+	}
+	switch {
+	case len(rows) == 0:
+		objects = append(objects, widget.EmptyState(icons.Vote, i18n.T("consultation.none"), "", nil))
+	case len(rows) > maxRegisterRows:
+		objects = append(objects, secondaryText(i18n.T("consultation.more", len(rows)-maxRegisterRows)))
+	}
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()),
+		widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.register.Status))), nil)
+}

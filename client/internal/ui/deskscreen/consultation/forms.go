@@ -1,0 +1,156 @@
+package consultation
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+func (s *Screen) people() []device.PersonRow {
+	return slices.DeleteFunc(slices.Clone(s.People.People().People), func(p device.PersonRow) bool { return p.IsProjector })
+}
+
+// contentForm edits everything of a draft except its documents and members.
+type contentForm struct {
+	*form.Form
+	screen                *Screen
+	draft                 consultations.Draft
+	title, note, workdays *form.Input
+	leader, chairman      *deskui.PersonDropDown
+	rule                  *dropdown.DropDown
+	rules                 []poll.Rule // by option; the first is zero, for the default
+}
+
+func (s *Screen) openContentForm() {
+	f := &contentForm{Form: form.New(s.host, "consultation", s.id), screen: s, draft: s.Desk.Draft(s.id)}
+	f.title = f.AddInput(i18n.T("consultation.subject"), i18n.T("consultation.subject_hint"), f.draft.Title, true, meeting.MaxTitle)
+	f.note = f.AddInput(i18n.T("consultation.note"), "", f.draft.Note, false, meeting.MaxConsultationText)
+	f.workdays = f.AddInput(i18n.T("consultation.workdays"), "", strconv.Itoa(f.draft.Workdays), true, 2)
+	f.TextArea = input.NewTextArea(i18n.T("consultation.questions_field"), i18n.T("consultation.questions_hint"), 4)
+	f.TextArea.SetText(strings.Join(f.draft.Questions, "\n"))
+	f.leader = deskui.NewPersonDropDown(i18n.T("consultation.leader"), i18n.T("consultation.nobody"), s.people(), f.draft.Leader)
+	f.chairman = deskui.NewPersonDropDown(i18n.T("consultation.chairman"), i18n.T("consultation.nobody"), s.people(), f.draft.Chairman)
+	f.rule = dropdown.New(i18n.T("consultation.rule"), dropdown.Labels(""), 0, func(int) {})
+	f.loadRules()
+	f.NonTextControlValues = func() any {
+		return []any{f.TextArea.Text(), f.leader.Selected(), f.chairman.Selected(), f.rule.Selected()}
+	}
+	f.Save, f.OnClosed = f.save, func() {
+		if s.id == "" {
+			s.leave()
+		}
+	}
+	f.Open(i18n.T("consultation.content"), i18n.T("common.save"), slices.Concat([]fyne.CanvasObject{f.title.Object(), f.TextArea, f.note.Object(), f.workdays.Object()},
+		f.buildBodyChoice(), []fyne.CanvasObject{f.leader.Field, f.chairman.Field, f.rule})...)
+}
+
+// buildBodyChoice lets a new draft start from a standing body, if the office has any.
+func (f *contentForm) buildBodyChoice() []fyne.CanvasObject {
+	bodies := f.screen.Desk.Bodies()
+	if f.screen.id != "" || len(bodies) == 0 {
+		return nil
+	}
+	var names []string
+	for _, b := range bodies {
+		names = append(names, b.Name)
+	}
+	choose := func(i int) {
+		if f.draft.Body = ""; i < len(bodies) {
+			f.draft.Body = bodies[i].ID
+		}
+		f.loadRules()
+	}
+	choose(0)
+	return []fyne.CanvasObject{dropdown.New(i18n.T("consultation.body"), dropdown.Labels(append(names, i18n.T("consultation.no_body"))...), 0, choose)}
+}
+
+func (f *contentForm) loadRules() {
+	f.rules = append([]poll.Rule{{}}, f.screen.Desk.Rules(f.draft.Body)...)
+	labels := []string{i18n.T("consultation.default_rule")}
+	for _, r := range f.rules[1:] {
+		label := i18n.T("vote.needs.nothing")
+		if r.IsBinding() {
+			label = i18n.JoinWithDots(r.Source, r.Need.Phrase(r.Base).Render(i18n.T))
+		}
+		labels = append(labels, label)
+	}
+	f.rule.SetOptions(dropdown.Labels(labels...), max(0, slices.IndexFunc(f.rules, func(r poll.Rule) bool { return r.Set == f.draft.Rule.Set })))
+}
+
+// questions returns the non-empty lines of the text area, or false if they are not a valid list.
+func (f *contentForm) questions() (out []string, ok bool) {
+	for line := range strings.Lines(f.TextArea.Text()) {
+		if line = strings.TrimSpace(line); utf8.RuneCountInString(line) > meeting.MaxConsultationText {
+			return nil, false
+		} else if line != "" {
+			out = append(out, line)
+		}
+	}
+	return out, len(out) > 0 && len(out) <= meeting.MaxConsultationQuestions
+}
+
+func (f *contentForm) save() error {
+	d, s := f.draft, f.screen
+	var ok bool
+	d.Title, d.Note, d.Leader, d.Chairman, d.Rule = f.title.Value(), f.note.Value(), f.leader.Selected(), f.chairman.Selected(), f.rules[f.rule.Selected()]
+	f.TextArea.SetError("")
+	if d.Questions, ok = f.questions(); !ok {
+		f.TextArea.SetError(i18n.T("consultation.questions_error", meeting.MaxConsultationQuestions, meeting.MaxConsultationText))
+		f.Refresh()
+		return nil
+	}
+	if d.Workdays, _ = strconv.Atoi(f.workdays.Value()); d.Workdays < 1 || d.Workdays > meeting.MaxConsultationWorkdays {
+		f.ShowFieldError(f.workdays, i18n.T("consultation.workdays_error", meeting.MaxConsultationWorkdays))
+		return nil
+	}
+	var err error
+	if s.id, err = s.Desk.Save(s.id, d); err == nil {
+		f.Close()
+		s.showResult(nil)
+	}
+	return err
+}
+
+func (s *Screen) openMemberPicker(v consultations.View) {
+	var chosen []meeting.PersonID
+	for _, m := range v.Members {
+		chosen = append(chosen, m.ID)
+	}
+	picker := deskui.NewPersonPicker(s.people(), chosen)
+	picker.MultiSelect = true
+	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, func() {
+		s.host.Back()
+		s.showResult(s.Desk.SetMembers(s.id, picker.SelectedIDs()))
+	})
+	s.host.Stack.Push(picker.Page(i18n.T("consultation.members"), s.host.Back, save, ""))
+}
+
+// openReasonForm asks for the reason of a command that ends the consultation, and then leaves the screen.
+func (s *Screen) openReasonForm(titleKey string, command func(reason string) meeting.Command) {
+	f := form.New(s.host, "consultation", titleKey, s.id)
+	reason := f.AddInput(i18n.T("consultation.reason"), "", "", true, meeting.MaxScheduleReason)
+	f.DismissLabel = i18n.T("common.back")
+	f.Save = func() error {
+		err := s.Desk.Send(s.id, command(reason.Value()))
+		if err == nil {
+			f.Close()
+			s.leave()
+		}
+		return err
+	}
+	f.Open(i18n.T(titleKey), i18n.T(titleKey), reason.Object())
+}

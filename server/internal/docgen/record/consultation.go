@@ -1,0 +1,78 @@
+package record
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/text"
+)
+
+// Consultation is the record of a request for written opinions. It is zero until the request is sent.
+type Consultation struct {
+	Note string
+	// Approver is the leader who approved the sending. Signer is that leader while they have the role, and otherwise
+	// the first leader.
+	Approver, Signer Person
+	// Sent is the time of sending. FirstDeadline was set then, and Deadline includes extensions.
+	Sent, FirstDeadline, Deadline time.Time
+	// Documents are those that were sent with the request.
+	Documents []meeting.Document
+	// Questions holds one vote per question. They have results once the consultation is closed.
+	Questions []meeting.Voting
+	// Members are those who were asked, in order of precedence.
+	Members []ConsultedMember
+}
+
+// ConsultedMember is a member who was asked for a written opinion.
+type ConsultedMember struct {
+	meeting.Participant
+	// Answer is the answer that counts. It has no ballots if there is none.
+	Answer secretariat.Answer
+	// Left is when the member was removed from the consultation, or zero.
+	Left time.Time
+}
+
+// consultationHistory holds what meeting.State does not keep about a consultation.
+type consultationHistory struct {
+	firstDeadline time.Time
+	// people holds the participants' details at the time of sending.
+	people map[meeting.PersonID]Person
+	left   map[meeting.PersonID]time.Time
+}
+
+func (b *meetingRecordBuilder) trackConsultation(e meeting.Event) {
+	h := &b.consultation
+	switch body := e.Body.(type) {
+	case meeting.ConsultationSent:
+		*h = consultationHistory{firstDeadline: b.state.Ends, people: b.state.People, left: map[meeting.PersonID]time.Time{}}
+	case meeting.ParticipantRemoved:
+		if h.left != nil {
+			h.left[body.Person] = e.At
+		}
+	case meeting.ParticipantSet:
+		delete(h.left, body.Participant.Person)
+	}
+}
+
+// finishConsultation builds the record. firstLeader is the participant with the role Chair who ranks highest.
+func (b *meetingRecordBuilder) finishConsultation(firstLeader Person) Consultation {
+	s, h := b.state, b.consultation
+	sent := s.Consultation.Sent
+	if sent.At.IsZero() {
+		return Consultation{}
+	}
+	out := Consultation{Note: s.Consultation.Note, Approver: h.people[sent.By], Signer: firstLeader, Sent: sent.At,
+		FirstDeadline: h.firstDeadline, Deadline: s.Ends, Questions: s.ConsultationQuestions()}
+	if s.People[sent.By].HasRole(meeting.Chair) {
+		out.Signer = s.People[sent.By]
+	}
+	out.Documents = slices.DeleteFunc(slices.Clone(s.Contents[meeting.ConsultationItem].Documents), func(d meeting.Document) bool { return d.AddedAfterClose })
+	for _, who := range s.ConsultedMembers() {
+		answer, _ := s.Secretariat[meeting.ConsultationItem].Answers.Find(who, false)
+		out.Members = append(out.Members, ConsultedMember{h.people[who], answer, h.left[who]})
+	}
+	text.SortPeople(out.Members, func(m ConsultedMember) (int, string, string) { return m.Order, m.Name, string(m.Person) })
+	return out
+}

@@ -1,0 +1,80 @@
+package engine
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// lateAnswerUploadPeriod is how long after the deadline a member may still upload the file of a late answer.
+const lateAnswerUploadPeriod = 14 * 24 * time.Hour
+
+// addConsultation fills in the parts of a list entry that only a consultation has.
+func (b *meetingSummaryBody) addConsultation(s meeting.State) {
+	if s.Purpose != meeting.ForOpinions {
+		return
+	}
+	members, questions := s.ConsultedMembers(), s.ConsultationQuestions()
+	status := protocol.ConsultationStatus{Stage: string(s.ConsultationStage()), Asked: len(members), Questions: len(questions),
+		Reminded: s.RemindedAt, ReportedIn: s.Consultation.ReportedIn}
+	b.RSVPByPerson, b.AnswerByPerson = nil, map[string]string{}
+	for _, who := range members {
+		switch _, isLate := s.Inboxes[who].Answers.Find(who, true); {
+		case s.HasAnswered(who):
+			b.AnswerByPerson[string(who)] = protocol.AnswerGiven
+			status.Answered++
+		case isLate && s.Phase == meeting.Closed:
+			b.AnswerByPerson[string(who)] = protocol.AnswerLate
+		case s.Phase != meeting.Draft:
+			b.AnswerByPerson[string(who)] = protocol.AnswerAwaited
+		}
+	}
+	for _, v := range questions {
+		if v.Result.Verdict == poll.Passed {
+			status.Passed++
+		}
+	}
+	ref := meeting.OfficialRef{Type: official.OpinionSummary}
+	if v, ok := s.OfficialDocument(ref).InForce(); ok {
+		status.SummaryHash, status.SummaryTitle = v.LatestFile().Hash, s.OfficialTitle(meeting.OfficialVersion{Ref: ref, Version: v})
+	}
+	b.Consultation, b.WasSubmitted = status, s.Consultation.Submissions > 0
+	if status.Stage == string(meeting.StageClosed) && len(questions) > 0 {
+		b.Since = questions[0].Closed
+	}
+}
+
+// OpenConsultations returns the sorted IDs of the consultations that wait for answers. It checks no permissions.
+func (reg *Registry) OpenConsultations() (ids []string) {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for id, s := range reg.summaryByMeeting {
+		if s.body.Consultation.Stage == string(meeting.StageOpen) {
+			ids = append(ids, id)
+		}
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+// awaitsAnswerFile reports whether the person may upload a file for an answer to this consultation.
+func (b meetingSummaryBody) awaitsAnswerFile(person string, now time.Time) bool {
+	_, takesPart := b.RolesByPerson[person]
+	return takesPart && b.AnswerByPerson[person] != "" && now.Sub(b.Ends) < lateAnswerUploadPeriod
+}
+
+// isIssuedSummaryOf reports whether a file is the issued summary of a consultation in which the person takes part.
+func (reg *Registry) isIssuedSummaryOf(person, hash string) bool {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for _, s := range reg.summaryByMeeting {
+		if _, takesPart := s.body.RolesByPerson[person]; takesPart && s.body.Consultation.SummaryHash == hash {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,90 @@
+package distribution
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/mail"
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/reminder"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/typeset"
+)
+
+// consultationCheckInterval is the longest delay of an e-mail about a consultation.
+const consultationCheckInterval = time.Minute
+
+// RunConsultations calls QueueConsultations at once and then periodically, until ctx is done.
+func (s Service) RunConsultations(ctx context.Context) {
+	repeat(ctx, consultationCheckInterval, s.QueueConsultations)
+}
+
+// QueueConsultations queues e-mails to the members who have not answered an open consultation: when it is sent, at
+// each reminder, and on the morning of the deadline. Each occasion is queued once, also across restarts. It only logs
+// failures, because RunConsultations tries again.
+func (s Service) QueueConsultations(ctx context.Context) {
+	if !s.Mail.Enabled() {
+		return
+	}
+	for _, id := range s.Registry.OpenConsultations() {
+		if err := s.queueConsultation(ctx, id); err != nil && ctx.Err() == nil && !errors.Is(err, engine.ErrClosed) {
+			slog.Error("cannot queue e-mails for a consultation; will retry", "meeting", id, "err", err)
+		}
+	}
+}
+
+// lastOccasion returns the time of the latest reason to write to the members.
+func lastOccasion(state meeting.State, now time.Time) time.Time {
+	year, month, day := state.Ends.In(workday.VietnamTimeZone).Date()
+	lastMorning := time.Date(year, month, day, 0, 0, 0, 0, workday.VietnamTimeZone).Add(reminder.DailySendTime)
+	occasions := []time.Time{state.Consultation.Sent.At, state.RemindedAt}
+	if !now.Before(lastMorning) {
+		occasions = append(occasions, lastMorning)
+	}
+	return slices.MaxFunc(occasions, time.Time.Compare)
+}
+
+func (s Service) queueConsultation(ctx context.Context, id string) error {
+	state, err := s.Registry.UnfilteredState(ctx, id)
+	now := s.Registry.Now()
+	if err != nil || !now.Before(state.Ends) {
+		return err
+	}
+	occasion, sum := lastOccasion(state, now), sha256.Sum256([]byte(id))
+	out := mailqueue.Mailing{MeetingID: fmt.Sprintf("consultation-%x", sum[:16]), QueuedAt: s.Mail.Now(), Expires: state.Ends}
+	out.ID = fmt.Sprint(out.MeetingID, "-", occasion.UnixMilli())
+	queued, err := s.Mail.Store.Deliveries(ctx, out.MeetingID)
+	if err != nil || slices.ContainsFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID == out.ID }) {
+		return err
+	}
+	contacts, err := s.Mail.Store.Contacts(ctx)
+	if err != nil {
+		return fmt.Errorf("read contacts: %w", err)
+	}
+	subject, room, deadline := "Lấy ý kiến bằng văn bản: ", s.Registry.Roster().State(), state.Ends.In(workday.VietnamTimeZone)
+	if occasion.After(state.Consultation.Sent.At) {
+		subject = "Nhắc trả lời phiếu lấy ý kiến: "
+	}
+	// E-mail passes through external servers, so it has neither the questions nor the documents.
+	request := "Đề nghị cho ý kiến về: " + state.Title + ".\nHạn trả lời: " + deadline.Format("15 giờ 04, ") + typeset.LongDate(deadline) +
+		".\nTài liệu và phiếu có trong ứng dụng Phòng họp không giấy."
+	for _, who := range state.AwaitedMembers(room.RemovedPersonIDs) {
+		if p, address := room.People[who], contacts[who].Mail; address != "" {
+			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.Position, ", ")
+			out.Emails = append(out.Emails, mailqueue.Email{Person: who, To: mail.Address{Name: p.Name, Address: address},
+				Subject: subject + state.Title, Text: greeting + "\n\n" + request + "\n\n" + room.Name})
+		}
+	}
+	if len(out.Emails) == 0 {
+		return nil
+	}
+	return s.Mail.Send(ctx, out)
+}

@@ -1,0 +1,52 @@
+package api
+
+import (
+	"net/http"
+	"time"
+
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/protocol"
+)
+
+// createAnswerForm generates the PDF of the caller's answer to a consultation, unless it exists. It returns the
+// protocol.SigningTarget with which the caller signs that file.
+func (h *ReportHandler) createAnswerForm(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	id, who := r.PathValue("meeting"), caller.Person.ID
+	o, err := h.findOfficial(r.Context(), caller, id, meeting.AnswerRef)
+	if err == nil && len(o.document.Versions) == 0 {
+		if err = h.storeAnswerForm(r, o); err == nil {
+			o.state, err = h.Registry.UnfilteredState(r.Context(), id)
+		}
+	}
+	if err != nil {
+		return 0, nil, err
+	}
+	return http.StatusOK, protocol.SigningTarget{Version: 1, Hash: o.state.AnswerDocument(who).Latest().File.Hash, Role: official.ChairSigner}, nil
+}
+
+func (h *ReportHandler) storeAnswerForm(r *http.Request, o officialRequest) error {
+	who := o.viewer.Person
+	command := func(answeredAt time.Time, file official.File, anchor official.Anchor) meeting.Command {
+		return meeting.AttachAnswerForm{AnsweredAt: answeredAt, Form: secretariat.AnswerForm{File: file, Anchor: anchor}}
+	}
+	data, err := h.loadMeetingReportData(r)
+	if err != nil {
+		return err
+	}
+	form, answeredAt, err := data.AnswerForm(who)
+	if err != nil {
+		return httpx.ErrNotFound
+	}
+	// Stored files are never deleted, so do not store one for a command that will be refused.
+	if _, err := meeting.Decide(o.state, meeting.Actor{Person: who, IsServer: true}, command(answeredAt, placeholderFile, official.Anchor{}), h.Registry.Now()); err != nil {
+		return err
+	}
+	file, anchors, err := h.storeOfficialPDF(r, form)
+	if err != nil {
+		return err
+	}
+	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, who, command(answeredAt, file, anchors.Chair))
+}

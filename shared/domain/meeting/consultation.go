@@ -1,0 +1,301 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/workday"
+)
+
+// A consultation asks the members for written opinions without a meeting (phiếu lấy ý kiến). It is a State with the
+// purpose ForOpinions. Its only item, ConsultationItem, holds the documents and one advance vote per question. The
+// leaders who approve it have the role Chair. Once it is sent, Starts is the time of sending and Ends is the deadline.
+
+// ConsultationItem is the ID of a consultation's only item.
+const ConsultationItem ItemID = "opinion"
+
+// Limits on a consultation. Together they keep its streams below the size limit of a message.
+const (
+	MaxConsultationQuestions = 20
+	MaxConsultationMembers   = 200
+	MaxConsultationWorkdays  = 30
+	MaxConsultationText      = 2000 // runes of the note, and of each question
+	MaxAnswerText            = 3000 // runes of all remarks of one answer
+)
+
+// ConsultationStage is a stage in the life cycle of a consultation.
+type ConsultationStage string
+
+// The stages of a consultation.
+const (
+	StageDraft     ConsultationStage = "draft"
+	StageReturned  ConsultationStage = "returned" // a draft that a leader has sent back
+	StageSubmitted ConsultationStage = "submitted"
+	StageOpen      ConsultationStage = "open"
+	StageClosed    ConsultationStage = "closed"
+	StageCancelled ConsultationStage = "cancelled" // also a deleted draft
+)
+
+// Consultation is the part of a consultation's state that a meeting does not have.
+type Consultation struct {
+	// Note explains the request to the members.
+	Note string `json:"note,omitempty"`
+	// Workdays is the time to answer, counted from the day after sending.
+	Workdays int `json:"workdays,omitempty"`
+	// Submissions counts how often the draft was submitted. IsSubmitted is true while it waits for a leader.
+	Submissions int  `json:"submissions,omitempty"`
+	IsSubmitted bool `json:"submitted,omitempty"`
+	// ReturnReason is set from a leader's return until the next submission.
+	ReturnReason string `json:"return_reason,omitempty"`
+	// Sent records the leader's approval, which sends the request.
+	Sent official.Action `json:"sent,omitzero"`
+	// ReportedIn is the ID of the meeting on whose agenda the result was put last.
+	ReportedIn string `json:"reported_in,omitempty"`
+}
+
+// Commands of a consultation.
+type (
+	// PlanConsultation replaces the content of a draft. A zero Rule means the committee's rule. Only secretaries may
+	// send it.
+	PlanConsultation struct {
+		Title     string    `json:"title"`
+		Note      string    `json:"note,omitempty"`
+		Questions []string  `json:"questions"`
+		Workdays  int       `json:"workdays"`
+		Rule      poll.Rule `json:"rule,omitzero"`
+	}
+	// SubmitConsultation asks the leaders to approve a draft, and freezes it. Only secretaries may send it.
+	SubmitConsultation struct{}
+	// ReturnConsultation makes a submitted draft editable again. A leader must give a reason; a secretary withdraws it
+	// without one. Submission is the value of Consultation.Submissions that the sender saw.
+	ReturnConsultation struct {
+		Submission int    `json:"submission"`
+		Reason     string `json:"reason,omitempty"`
+	}
+	// SendConsultation is a leader's approval. It fixes the members, the rule and the deadline, and opens the votes.
+	SendConsultation struct {
+		Submission int `json:"submission"`
+	}
+	// AnswerConsultation gives or replaces the sender's answer to all questions. With Late, an answer that can no
+	// longer be counted is passed to the secretaries instead of being refused.
+	AnswerConsultation struct {
+		Ballots []poll.Ballot          `json:"ballots"`
+		File    secretariat.AnswerFile `json:"file,omitzero"`
+		Late    bool                   `json:"late,omitempty"`
+	}
+	// RemindConsulted reminds the members who have not answered. Secretaries and leaders may send it.
+	RemindConsulted struct{}
+	// ExtendConsultation moves the deadline to a later time. Secretaries and leaders may send it.
+	ExtendConsultation struct {
+		Until time.Time `json:"until"`
+	}
+	// CloseConsultation counts the answers before the deadline, if everyone who still can has answered. Secretaries
+	// and leaders may send it.
+	CloseConsultation struct{}
+	// ReportConsultation records that a secretary has put the result on the agenda of a meeting.
+	ReportConsultation struct {
+		Meeting string `json:"meeting"`
+	}
+	// AttachAnswerForm stores the PDF that the server generated from the actor's answer of the given time. Only the
+	// server gives it. The member signs that file with SignOfficial and the kind official.Answer.
+	AttachAnswerForm struct {
+		AnsweredAt time.Time
+		Form       secretariat.AnswerForm
+	}
+)
+
+// Events of a consultation. All but AnswerRecorded belong to the meeting stream.
+type (
+	// ConsultationPlanned sets the note and the time to answer.
+	ConsultationPlanned struct {
+		Note     string `json:"note,omitempty"`
+		Workdays int    `json:"workdays"`
+	}
+	// ConsultationSubmitted records that the draft waits for a leader.
+	ConsultationSubmitted struct{}
+	// ConsultationReturned makes the draft editable again. Reason is empty if a secretary withdrew it.
+	ConsultationReturned struct {
+		Reason string `json:"reason,omitempty"`
+	}
+	// ConsultationSent records the leader's approval.
+	ConsultationSent struct{}
+	// ConsultationReported records the meeting at which the result is announced.
+	ConsultationReported struct {
+		Meeting string `json:"meeting"`
+	}
+	// AnswerRecorded adds or replaces an answer. It goes to the member's inbox and to the item's stream for
+	// secretaries.
+	AnswerRecorded struct {
+		Answer secretariat.Answer `json:"answer"`
+	}
+)
+
+// Kind implements Command.
+func (PlanConsultation) Kind() string   { return "consultation.plan" }
+func (SubmitConsultation) Kind() string { return "consultation.submit" }
+func (ReturnConsultation) Kind() string { return "consultation.return" }
+func (SendConsultation) Kind() string   { return "consultation.send" }
+func (AnswerConsultation) Kind() string { return "consultation.answer" }
+func (RemindConsulted) Kind() string    { return "consultation.remind" }
+func (ExtendConsultation) Kind() string { return "consultation.extend" }
+func (CloseConsultation) Kind() string  { return "consultation.close" }
+func (ReportConsultation) Kind() string { return "consultation.report" }
+func (AttachAnswerForm) Kind() string   { return "consultation.attach_form" }
+
+// Kind implements Body. Event kinds are persisted.
+func (ConsultationPlanned) Kind() string   { return "consultation.planned" }
+func (ConsultationSubmitted) Kind() string { return "consultation.submitted" }
+func (ConsultationReturned) Kind() string  { return "consultation.returned" }
+func (ConsultationSent) Kind() string      { return "consultation.sent" }
+func (ConsultationReported) Kind() string  { return "consultation.reported" }
+func (AnswerRecorded) Kind() string        { return "consultation.answered" }
+
+func consultationCommands() []Command {
+	return []Command{PlanConsultation{}, SubmitConsultation{}, ReturnConsultation{}, SendConsultation{}, AnswerConsultation{},
+		RemindConsulted{}, ExtendConsultation{}, CloseConsultation{}, ReportConsultation{}}
+}
+
+func consultationEventBodies() []Body {
+	return []Body{ConsultationPlanned{}, ConsultationSubmitted{}, ConsultationReturned{}, ConsultationSent{}, ConsultationReported{}, AnswerRecorded{}}
+}
+
+func (c Consultation) apply(e Event) Consultation {
+	switch b := e.Body.(type) {
+	case ConsultationPlanned:
+		c.Note, c.Workdays = b.Note, b.Workdays
+	case ConsultationSubmitted:
+		c.Submissions, c.IsSubmitted, c.ReturnReason = c.Submissions+1, true, ""
+	case ConsultationReturned:
+		c.IsSubmitted, c.ReturnReason = false, b.Reason
+	case ConsultationSent:
+		c.IsSubmitted, c.Sent = false, e.action()
+	case ConsultationReported:
+		c.ReportedIn = b.Meeting
+	}
+	return c
+}
+
+// ConsultationStage returns the stage of a consultation.
+func (s State) ConsultationStage() ConsultationStage {
+	switch c := s.Consultation; {
+	case s.IsCancelled() || s.IsDiscarded():
+		return StageCancelled
+	case s.Phase == Closed:
+		return StageClosed
+	case !c.Sent.At.IsZero():
+		return StageOpen
+	case c.IsSubmitted:
+		return StageSubmitted
+	case c.ReturnReason != "":
+		return StageReturned
+	}
+	return StageDraft
+}
+
+// ConsultationQuestions returns the votes of a consultation, one per question. It is empty unless the item is loaded.
+func (s State) ConsultationQuestions() []Voting { return s.Contents[ConsultationItem].Votes }
+
+// firstQuestion returns the first vote, or the zero Voting. All votes have the same roll, voters, rule and times.
+func (s State) firstQuestion() Voting {
+	if all := s.ConsultationQuestions(); len(all) > 0 {
+		return all[0]
+	}
+	return Voting{}
+}
+
+// ConsultedMembers returns the sorted IDs of the members who are or will be asked. Members who left after the request
+// was sent are included, because they still count towards the majority.
+func (s State) ConsultedMembers() []PersonID {
+	if v := s.firstQuestion(); !v.Opened.IsZero() {
+		return v.Roll.Voters
+	}
+	return s.CurrentVoterRoll(ConsultationItem, VotePlan{}).Members
+}
+
+// HasAnswered reports whether a member has given an answer that counts.
+func (s State) HasAnswered(who PersonID) bool { return s.firstQuestion().Voted.Has(who) }
+
+// AwaitedMembers returns the sorted IDs of the members who have not answered and still take part. removed is the set of
+// people who were removed from the roster.
+func (s State) AwaitedMembers(removed map[PersonID]bool) []PersonID {
+	return slices.DeleteFunc(s.firstQuestion().PendingVoters(), func(who PersonID) bool { return !s.People[who].Member || removed[who] })
+}
+
+// AcceptsAnswers reports whether an answer that arrives now is counted. After an outage of the server, that may be the
+// case for a few minutes after Ends.
+func (s State) AcceptsAnswers(now time.Time) bool {
+	v := s.firstQuestion()
+	return v.State == AcceptingBallots && now.Before(v.Deadline)
+}
+
+// ConsultationDeadline returns 17:00 in Vietnam on the last of n working days after the day of from.
+func ConsultationDeadline(daysOff workday.Calendar, from time.Time, n int) time.Time {
+	const endOfWorkday = 17
+	year, month, day := daysOff.AddWorkdays(from, n).In(workday.VietnamTimeZone).Date()
+	return time.Date(year, month, day, endOfWorkday, 0, 0, 0, workday.VietnamTimeZone).UTC()
+}
+
+// AnswerFileName returns the name of a file that belongs to an answer which the person may read: their own or, for a
+// secretary, anybody's.
+func (s State) AnswerFileName(who PersonID, hash string) (name string, ok bool) {
+	if hash == "" || !s.MaySeeItem(who, ConsultationItem) {
+		return "", false
+	}
+	answers := s.Inboxes[who].Answers
+	if s.MaySeeSecretariatStream(who, ConsultationItem) {
+		answers = s.Secretariat[ConsultationItem].Answers
+	}
+	for _, a := range answers {
+		switch hash {
+		case a.File.Hash:
+			return a.File.Name, true
+		case a.Form.File.Hash, a.Form.Signed.Hash:
+			return answerFormFileName, true
+		}
+	}
+	return "", false
+}
+
+const answerFormFileName = "phieu-y-kien.pdf"
+
+// AnswerDocument presents the form of a member's own answer as an approved document, so that it is signed in the same
+// way. It has no version until the form has been generated.
+func (s State) AnswerDocument(who PersonID) official.Document {
+	a, _ := s.Inboxes[who].Answers.Find(who, false)
+	doc := official.Document{Kind: official.Answer}
+	if a.Form.File.Hash == "" {
+		return doc
+	}
+	v := official.Version{Version: 1, State: official.Approved, File: a.Form.File, Anchors: official.Anchors{Chair: a.Form.Anchor},
+		Signers: official.Signers{Chair: s.People[who].Name}}
+	if a.IsSigned() {
+		v.Revisions = []official.Revision{{File: a.Form.Signed, Signatures: []official.Signature{a.Form.Signature}}}
+	}
+	doc.Versions = []official.Version{v}
+	return doc
+}
+
+// ConsultationVerdict returns the sentence that states the outcome of a question and the figures that decided it.
+// Unlike Voting.VerdictSentence, it does not speak of people being present or absent.
+func ConsultationVerdict(r poll.Result) poll.Phrase {
+	phrase := func(key string, args ...any) poll.Phrase { return poll.Phrase{Key: key, Args: args} }
+	figures := phrase("consultation.figures.sides", r.For, r.Against)
+	isDecidedByMajority := r.Needed > 0 && (r.Verdict == poll.Passed || r.Verdict == poll.Failed && r.For < r.Needed)
+	switch {
+	case r.Reason == poll.NoQuorum:
+		figures = phrase("consultation.figures.too_few", r.Cast, r.Members, r.Quorum)
+	case r.Reason == poll.ChairmanVotedFor:
+		figures = phrase("consultation.figures.chairman_for", r.For)
+	case r.Reason == poll.ChairmanVotedAgainst:
+		figures = phrase("consultation.figures.chairman_against", r.For)
+	case isDecidedByMajority && r.Rule.Base == poll.OfMembers:
+		figures = phrase("consultation.figures.of_members", r.For, r.Base, r.Needed)
+	case isDecidedByMajority:
+		figures = phrase("consultation.figures.of_answers", r.For, r.Base, r.Needed)
+	}
+	return phrase(map[poll.Verdict]string{poll.Passed: "consultation.verdict.passed", poll.Failed: "consultation.verdict.failed",
+		poll.Undecided: "consultation.verdict.undecided", poll.NonBinding: "consultation.verdict.noted"}[r.Verdict], figures)
+}

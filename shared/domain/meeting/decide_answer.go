@@ -1,0 +1,146 @@
+package meeting
+
+import (
+	"slices"
+	"unicode/utf8"
+
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat"
+)
+
+// AnswerRef identifies the form of the actor's own answer in SignOfficial and in the signing routes.
+var AnswerRef = OfficialRef{Type: official.Answer}
+
+func (d *decision) answerConsultation(c AnswerConsultation) error {
+	who := d.actor.Person
+	switch {
+	case d.state.ConsultationStage() == StageCancelled:
+		return newRefusal(ConsultationCancelled, c.Kind())
+	case !d.state.firstQuestion().Roll.MayVote(who):
+		return newRefusal(NotAllowed, "roll")
+	}
+	answer, err := d.normalizeAnswer(c)
+	if err != nil {
+		return err
+	}
+	repeats := func(late bool) bool {
+		old, ok := d.state.Inboxes[who].Answers.Find(who, late)
+		return ok && old.File == answer.File && slices.EqualFunc(old.Ballots, answer.Ballots, poll.Ballot.Equal)
+	}
+	switch {
+	case repeats(false), c.Late && repeats(true):
+		return nil
+	case answer.Late && !c.Late:
+		return newRefusal(AnswerTooLate, "deadline")
+	}
+	d.recordAnswer(answer)
+	if answer.Late {
+		return nil
+	}
+	for n, v := range d.state.ConsultationQuestions() {
+		if !v.Voted.Has(who) {
+			d.emit(ConsultationItem, VoterParticipated{v.ID, who})
+		}
+		d.emitToSealedStream(ConsultationItem, BallotSealed{v.ID, who, answer.Ballots[n]})
+	}
+	return nil
+}
+
+func (d *decision) normalizeAnswer(c AnswerConsultation) (secretariat.Answer, error) {
+	out := secretariat.Answer{Person: d.actor.Person, At: d.now.UTC(), Late: !d.state.AcceptsAnswers(d.now)}
+	questions, textLength := d.state.ConsultationQuestions(), 0
+	if len(c.Ballots) != len(questions) {
+		return out, newRefusal(Invalid, "ballots")
+	}
+	for n, v := range questions {
+		ballot, what := v.Plan.Poll.NormalizeBallot(c.Ballots[n])
+		if what != "" {
+			return out, newRefusal(Invalid, what)
+		}
+		if v.Plan.Poll.Options[ballot.Marks[0]].Side == poll.Neutral && ballot.Remark == "" && c.File.Hash == "" {
+			return out, newRefusal(NeedsReason, "remark") // another opinion must be stated somewhere
+		}
+		out.Ballots, textLength = append(out.Ballots, ballot), textLength+utf8.RuneCountInString(ballot.Remark)
+	}
+	if textLength > MaxAnswerText {
+		return out, newRefusal(Invalid, "remark")
+	}
+	var err error
+	if c.File.Hash != "" {
+		out.File = c.File
+		out.File.Name, err = checkFile(c.File.Hash, c.File.Name, c.File.Pages, c.File.Bytes)
+	}
+	return out, err
+}
+
+func (d *decision) recordAnswer(a secretariat.Answer) {
+	d.emitToSecretariatStream(ConsultationItem, AnswerRecorded{a})
+	d.emit("", AnswerRecorded{a})
+	d.events[len(d.events)-1].To = a.Person
+}
+
+// findAnswerToSign returns the actor's counted answer. It can be signed only while it can be changed, because the
+// summary states how many answers are signed.
+func (d *decision) findAnswerToSign() (secretariat.Answer, error) {
+	a, ok := d.state.Inboxes[d.actor.Person].Answers.Find(d.actor.Person, false)
+	switch {
+	case !ok || !d.state.MaySeeMeeting(d.actor.Person):
+		return a, newRefusal(NotFound, "answer")
+	case d.state.IsCancelled():
+		return a, newRefusal(ConsultationCancelled, "answer")
+	case !d.state.AcceptsAnswers(d.now):
+		return a, newRefusal(BadState, "deadline")
+	}
+	return a, nil
+}
+
+func (d *decision) attachAnswerForm(c AttachAnswerForm) error {
+	a, err := d.findAnswerToSign()
+	switch {
+	case err != nil:
+		return err
+	case !a.At.Equal(c.AnsweredAt):
+		return newRefusal(ChangedSinceRead, "answer")
+	case a.Form.File.Hash != "":
+		return nil
+	}
+	a.Form = secretariat.AnswerForm{File: c.Form.File, Anchor: c.Form.Anchor}
+	d.recordAnswer(a)
+	return checkOfficialFile(a.Form.File)
+}
+
+func (d *decision) signAnswer(c SignOfficial) error {
+	a, err := d.findAnswerToSign()
+	switch {
+	case a.IsSigned() && a.Form.Signed == c.File:
+		return nil
+	case err != nil:
+		return err
+	case a.IsSigned() || c.PreviousHash == "" || c.PreviousHash != a.Form.File.Hash:
+		return newRefusal(ChangedSinceRead, "hash")
+	case len(c.Signatures) != 1 || c.Signatures[0].Role != official.ChairSigner:
+		return newRefusal(Invalid, "signatures")
+	}
+	a.Form.Signed, a.Form.Signature = c.File, c.Signatures[0]
+	a.Form.Signature.Name, a.Form.Signature.Issuer = cleanSignerName(a.Form.Signature.Name), cleanSignerName(a.Form.Signature.Issuer)
+	d.recordAnswer(a)
+	return checkOfficialFile(c.File)
+}
+
+// publishAnswerFiles attaches the files and signed forms of the counted answers to the item, so that all participants
+// can read them like its other documents. They are marked as added afterwards.
+func (d *decision) publishAnswerFiles() {
+	for n, a := range d.state.Secretariat[ConsultationItem].Answers {
+		member, _ := d.state.Person(a.Person)
+		attach := func(title, name string, f official.File) {
+			if f.Hash == "" || a.Late {
+				return
+			}
+			id := DocumentID("answer-" + itoa(n+1) + "-" + f.Hash[:16])
+			d.emit(ConsultationItem, DocumentAttached{Document: id, Title: title + member.Name, Hash: f.Hash, Name: name, Pages: f.Pages, Bytes: f.Bytes, Afterwards: true})
+		}
+		attach("Phiếu ký số của ", answerFormFileName, a.Form.Signed)
+		attach("Tệp kèm ý kiến của ", a.File.Name, a.File.File)
+	}
+}

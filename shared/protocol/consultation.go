@@ -1,0 +1,31 @@
+package protocol
+
+import "time"
+
+// ConsultationStatus describes a request for written opinions in the meeting list. Once it is sent, the entry's Starts
+// is the time of sending and its Ends is the deadline.
+type ConsultationStatus struct {
+	// Stage is a meeting.ConsultationStage.
+	Stage string `json:"stage"`
+	// Asked and Answered count members. Questions and Passed count questions; Passed is 0 until the end.
+	Asked     int `json:"asked,omitempty"`
+	Answered  int `json:"answered,omitempty"`
+	Questions int `json:"questions,omitempty"`
+	Passed    int `json:"passed,omitempty"`
+	// Answer is AnswerAwaited, AnswerGiven or AnswerLate if the caller was asked, and otherwise empty.
+	Answer string `json:"answer,omitempty"`
+	// Reminded is the time of the last reminder.
+	Reminded time.Time `json:"reminded,omitzero"`
+	// ReportedIn is the ID of the meeting on whose agenda the result was put.
+	ReportedIn string `json:"reported_in,omitempty"`
+	// SummaryHash and SummaryTitle identify the issued summary that is in force, if any.
+	SummaryHash  string `json:"summary,omitempty"`
+	SummaryTitle string `json:"summary_title,omitempty"`
+}
+
+// Values of ConsultationStatus.Answer.
+const (
+	AnswerAwaited = "awaited"
+	AnswerGiven   = "given"
+	AnswerLate    = "late" // the only answer arrived after the end
+)
