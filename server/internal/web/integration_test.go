@@ -210,6 +210,21 @@ func TestRepeatedRequestCompletesInterruptedMeeting(t *testing.T) { // [I8]
 	}
 }
 
+func TestNewMeetingStartsFromABody(t *testing.T) { // [I8]
+	r := servertest.New(t)
+	change := org.Change{Units: []org.Unit{{ID: "office", Name: "Văn phòng"}},
+		Bodies: []org.Body{{ID: "committee", Name: "UBND xã", Unit: "office", Members: []org.Membership{{Person: servertest.Chair, Role: org.Chairman}}}}}
+	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.NewOrgChange(change)); err != nil {
+		t.Fatal(err)
+	}
+	s := newOtherSystem(newSignedInDevice(t, r, servertest.Secretary), "a")
+	s.create("other", sampleNewMeeting())
+	got := s.create("1", api.NewMeeting{Title: "Họp", Body: new("committee"), Agenda: &[]api.NewAgendaItem{{Id: "1", Title: "Báo cáo", Reporter: new(servertest.Chair)}}})
+	if m := got.JSON201; m == nil || *m.HostUnit != "office" || len(m.Participants) != 2 || !m.Participants[0].Member || s.meetingIDs("body=committee") != m.Id {
+		t.Errorf("created: %s", got.Body)
+	}
+}
+
 func TestWritesNeedTheOwnersPermissions(t *testing.T) { // [I7]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
@@ -220,9 +235,13 @@ func TestWritesNeedTheOwnersPermissions(t *testing.T) { // [I7]
 	s, file := newOtherSystem(newSignedInDevice(t, r, "officer"), "a"), servertest.PDF("a", 1)
 	wantProblem(t, s.put(testMeetingID, "open", file).JSONDefault, protocol.CodeAPIOwnerNotAllowed, "")
 	own := s.create("1", sampleNewMeeting()).JSON201.Id
-	secretary.callJSON("DELETE", "/v1/people/officer", nil, nil)
-	wantProblem(t, s.create("2", sampleNewMeeting()).JSONDefault, protocol.CodeAPIOwnerNotAllowed, "")
-	wantProblem(t, s.put(own, "budget", file).JSONDefault, protocol.CodeAPIOwnerNotAllowed, "")
+	for _, route := range [][2]string{{"PUT", "/v1/people/officer/lock"}, {"DELETE", "/v1/people/officer"}} {
+		if status := secretary.callJSON(route[0], route[1], protocol.AccountLock{On: true}, nil); status != http.StatusNoContent {
+			t.Fatalf("%s: status %d", route, status)
+		}
+		wantProblem(t, s.create("2", sampleNewMeeting()).JSONDefault, protocol.CodeAPIOwnerNotAllowed, "")
+		wantProblem(t, s.put(own, "budget", file).JSONDefault, protocol.CodeAPIOwnerNotAllowed, "")
+	}
 
 	secretary.manage("PUT", "/v1/service-accounts/a", protocol.ServiceAccountSettings{Name: "a", Scopes: protocol.Scopes()})
 	if s.create("2", sampleNewMeeting()).JSON201 == nil || s.put(testMeetingID, "open", file).JSON201 == nil {

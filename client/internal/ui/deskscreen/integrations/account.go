@@ -116,5 +116,5 @@ func (p *pages) openAccountForm(old protocol.ServiceAccount) {
 		})
 		return nil
 	}
-	f.Open(i18n.T("integrations.account"), i18n.T("common.save"), name.Field, scopes.Object(i18n.T("integrations.scopes")), secondary(i18n.T("integrations.scopes_help")))
+	f.Open(i18n.T("integrations.account"), i18n.T("common.save"), name.Field, scopes.column(i18n.T("integrations.scopes")), secondary(i18n.T("integrations.scopes_help")))
 }

@@ -183,6 +183,15 @@ func newChoices[T ~string](f *form.Form, keyPrefix string, all, selected []T) *c
 	return c
 }
 
+// column shows one check box per line, so that none is overlooked.
+func (c *choices[T]) column(label string) fyne.CanvasObject {
+	objects := []fyne.CanvasObject{form.NewControlLabel(label)}
+	for _, b := range c.Buttons {
+		objects = append(objects, row(b))
+	}
+	return widget.Column(4, objects...)
+}
+
 func (c *choices[T]) values() (out []T) {
 	for i, value := range c.all {
 		if c.Selected[i] {

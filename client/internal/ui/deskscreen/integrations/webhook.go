@@ -124,5 +124,5 @@ func (p *pages) openWebhookForm(old protocol.Webhook) {
 		})
 		return nil
 	}
-	f.Open(i18n.T("integrations.webhook"), i18n.T("common.save"), address.Field, events.Object(i18n.T("integrations.events")))
+	f.Open(i18n.T("integrations.webhook"), i18n.T("common.save"), address.Field, events.column(i18n.T("integrations.events")))
 }
