@@ -22,7 +22,7 @@ const (
 
 // areaPackages are the parts of the participant's UI. Only package app may import them, and connects them.
 var areaPackages = []string{
-	"agendascreen", "attendancescreen", "comparescreen", "consultationscreen", "homescreen", "libraryscreen", "minutesscreen", "projectorscreen", "readerscreen",
+	"agendascreen", "attendancescreen", "comparescreen", "consultationscreen", "exportscreen", "homescreen", "libraryscreen", "minutesscreen", "projectorscreen", "readerscreen",
 	"reportscreen", "requestscreen", "settingsscreen", "signinscreen", "signscreen", "speakscreen", "taskscreen",
 }
 

@@ -104,6 +104,8 @@ func run(settings settings) {
 		ToggleFullScreen:       fullScreenToggler(),
 		ShowSystemNotification: newNotifier(a, func() bool { return !inBackground.Load() }),
 		SaveFile:               func(_ fyne.Window, name string, data []byte, done func(error)) { files.Save(name, data, done) },
+		SaveStream:             files.SaveStream,
+		DownloadURL:            filepicker.DownloadURL,
 		PickFiles:              func(_ fyne.Window, onChosen func([]admin.File)) { files.Pick(onChosen) },
 		Consoles:               newConsoles(ctrl, files),
 	}).Shell

@@ -32,6 +32,7 @@ var steps = []struct {
 	{"statistics", reportOnQuarter},
 
 	// 31 March: exports.
+	{"exports", exportTheQuarter},
 }
 
 // TestQuarter plays the first quarter of 2027 in a commune. After each step it kills the server, starts it again and

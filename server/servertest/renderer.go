@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"image"
 	"image/color"
@@ -21,8 +22,10 @@ import (
 	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/document/pades"
 	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/document/pdfjoin"
 	"phonghop/server/internal/document/signature/signaturetest"
 	"phonghop/shared/protocol"
+	"phonghop/shared/typeset"
 )
 
 // TitlePrefixNoText is the title prefix for documents whose pages have no text.
@@ -42,6 +45,9 @@ const TitlePrefixTopicPerPage = "paged"
 
 // TitlePrefixMissingGlyphs is the title prefix for documents with glyphs that cannot be rendered.
 const TitlePrefixMissingGlyphs = "unset"
+
+// TitlePrefixCannotJoin is the title prefix for documents that cannot be copied into a meeting pack.
+const TitlePrefixCannotJoin = "unjoinable"
 
 // If the title of a fake document contains TitleSigned, the fake renderer reports that SignerName has digitally signed
 // the document.
@@ -142,6 +148,33 @@ func (r Renderer) Annotate(_ context.Context, file, out string, strokes []annota
 		return err
 	}
 	return os.WriteFile(out, append(append(data, '\n'), more...), 0o600) //nolint:gosec // a test file
+}
+
+// WriteFragment implements api.Annotator. A fake document becomes pages that show its title and its annotations as text.
+func (Renderer) WriteFragment(_ context.Context, file, out string, part pdfjoin.Part) (pdfjoin.Fragment, error) {
+	data, err := os.ReadFile(file) //nolint:gosec // a test file
+	if err != nil {
+		return pdfjoin.Fragment{}, err
+	}
+	if bytes.HasPrefix(data, []byte("%PDF-test")) {
+		title, pages, err := parseFakePDF(file)
+		if err != nil || strings.HasPrefix(title, TitlePrefixCannotJoin) {
+			return pdfjoin.Fragment{}, document.Refuse(document.CodeBroken, "%v", err)
+		}
+		d := typeset.New(typeset.Options{Unnumbered: true})
+		d.Text(typeset.Sanitize(title, 30))
+		for d.Pages() < pages {
+			d.NewPage()
+		}
+		var typesetPDF bytes.Buffer
+		if err := d.Write(&typesetPDF); err != nil {
+			return pdfjoin.Fragment{}, err
+		}
+		data = typesetPDF.Bytes()
+	}
+	var objects bytes.Buffer
+	fragment, err := pdfjoin.WriteFragment(bytes.NewReader(data), &objects, 0, part)
+	return fragment, errors.Join(err, os.WriteFile(out, objects.Bytes(), 0o600)) //nolint:gosec // a test file
 }
 
 // Rotate implements api.Annotator. The output is the input file followed by a comment that describes the rotation.

@@ -34,9 +34,9 @@ func (f ReportFile) Name(extension string) string {
 	if !known {
 		kind = f.Kind
 	}
-	parts := []string{fileNamePart(kind + " " + f.Part)}
+	parts := []string{FileNamePart(kind + " " + f.Part)}
 	if number := strings.TrimSpace(f.Number); number != "" && number[0] >= '0' && number[0] <= '9' {
-		parts = append(parts, strings.ToUpper(fileNamePart(number)))
+		parts = append(parts, strings.ToUpper(FileNamePart(number)))
 	}
 	if !f.Date.IsZero() {
 		parts = append(parts, f.Date.In(workday.VietnamTimeZone).Format(time.DateOnly))
@@ -44,8 +44,8 @@ func (f ReportFile) Name(extension string) string {
 	return strings.Join(parts, "_") + "." + extension
 }
 
-// fileNamePart returns the words of s in lower case, without accents and joined by hyphens, in at most 80 bytes.
-func fileNamePart(s string) string {
+// FileNamePart returns the words of s in lower case, without accents and joined by hyphens, in at most 80 bytes.
+func FileNamePart(s string) string {
 	const maxBytes = 80
 	words := strings.FieldsFunc(text.LowerWithoutAccents(s), func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
 	name := strings.Join(words, "-")

@@ -114,6 +114,8 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"SigningTarget":        reflect.TypeFor[protocol.SigningTarget](),
 	"SignServiceURLs":      reflect.TypeFor[protocol.SignServiceURLs](),
 	"SignServiceReceipt":   reflect.TypeFor[protocol.SignServiceReceipt](),
+	"ExportRequest":        reflect.TypeFor[protocol.ExportRequest](),
+	"ExportStatus":         reflect.TypeFor[protocol.ExportStatus](),
 	"NumberRegister":       reflect.TypeFor[protocol.NumberRegister](),
 	"Integrations":         reflect.TypeFor[protocol.Integrations](),
 	"WebhookSettings":      reflect.TypeFor[protocol.WebhookSettings](),

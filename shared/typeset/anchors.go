@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Anchor is a rectangle that a digital signature may draw in. Page starts at 1. Unlike the other lengths in this
+// Anchor is a rectangle for a digital signature or a link. Page starts at 1. Unlike the other lengths in this
 // package, X, Y, Width and Height are in PDF points, measured from the bottom left corner of the page. The zero Anchor
 // means that the document has no such place.
 type Anchor struct {
@@ -35,6 +35,15 @@ const (
 func (d *Doc) Anchors() Anchors {
 	d.drawDeferredContent()
 	return d.anchors
+}
+
+// LocatedParagraph writes a paragraph that fits on one page, and returns the rectangle that it covers.
+func (d *Doc) LocatedParagraph(text string, p ParagraphStyle) Anchor {
+	height := d.paragraphHeight(text, p)
+	d.EnsureSpace(height)
+	place := d.anchorAt(d.LeftMargin(), d.y, d.ContentWidth(), height)
+	d.Paragraph(text, p)
+	return place
 }
 
 // anchorAt converts a rectangle on the current page, given by its top left corner in millimetres.

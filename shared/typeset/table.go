@@ -31,6 +31,7 @@ type Table struct {
 	Size          float64    // font size; 0 means 12
 	Zebra         bool       // lightly fills every second row
 	PlainHeader   bool       // no shading in the header
+	MinRowHeight  float64    // leaves room for handwriting
 }
 
 const cellPad = 1.1
@@ -244,7 +245,7 @@ func (s *TableWriter) WriteRow(r Row) {
 		return
 	}
 	cells := make([][][]word, len(widths))
-	height := 0.0
+	height := s.t.MinRowHeight
 	for i, text := range r.Cells {
 		cells[i] = s.wrap(text, r.Style, widths[i])
 		height = max(height, float64(len(cells[i]))*LineHeight(s.t.Size)+2*cellPad)

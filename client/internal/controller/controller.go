@@ -22,6 +22,7 @@ import (
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/conclusions"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/exports"
 	"phonghop/client/internal/feature/library"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/officialdocs"
@@ -47,6 +48,7 @@ type Controller struct {
 	Signing      *signing.Service
 	Speakers     *speakers.Service
 	Minutes      *minutes.Service
+	Exports      *exports.Service
 	Conclusions  *conclusions.Service
 	Official     *officialdocs.Service
 	Requests     *requests.Service
@@ -73,6 +75,7 @@ func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *C
 	c.Signing = signing.New(c.Device)
 	c.Speakers = speakers.New(c.Device)
 	c.Minutes = minutes.New(c.Device)
+	c.Exports = exports.New(c.Device)
 	c.Conclusions = conclusions.New(c.Device)
 	c.Official = officialdocs.New(c.Device)
 	c.Requests = requests.New(c.Device)

@@ -76,7 +76,6 @@ func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visib
 // scripts, which are not part of the record. It checks no permissions, and includes restricted and server-only streams.
 // An unknown meeting has no events.
 func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, error) {
-	const noSnapshots = -1 // no snapshot has this reducer version, so Load returns every entry
 	saved, err := reg.options.Log.Load(ctx, logOwnerOf(id), noSnapshots)
 	if err != nil {
 		return nil, err

@@ -224,6 +224,9 @@ var deviceRoutes = []Route{
 	{Pattern: "POST /v1/sign-service/{token}", Summary: "Upload the signed file", Public: true, Body: File(formData), Reply: protocol.SignServiceReceipt{}},
 	{Pattern: "POST " + officialPath + "/issue", Summary: "Issue a document", Query: "item", Body: protocol.IssueOfficial{}, Reply: protocol.OfficialStatus{}},
 	{Pattern: "POST /v1/meetings/{meeting}/answer-form", Summary: "Generate the form of one's written opinion for signing", Reply: protocol.SigningTarget{}},
+	{Pattern: "POST /v1/exports", Summary: "Request an export", Body: protocol.ExportRequest{}, Reply: protocol.ExportStatus{}, Status: 201},
+	{Pattern: "GET /v1/exports/{export}", Summary: "Get the progress of an export", Reply: protocol.ExportStatus{}},
+	{Pattern: "GET /v1/exports/{export}/file", Summary: "Download an export", Reply: File(pdf, "application/zip")},
 	{Pattern: "GET /v1/register", Summary: "Read the register of document numbers", Query: "year paper", Reply: protocol.NumberRegister{}},
 
 	// Statistics.

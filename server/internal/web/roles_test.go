@@ -205,6 +205,9 @@ var routeCases = []routeCase{
 	{"GET " + votePath + "/opinions", "Q14", allowItemViewers, ""},
 	{"GET " + votePath + "/opinions/{person}", "Q14", allowItemViewers, ""},
 	{"POST /v1/ballots", "Q9", allowEveryone, "{}"},
+	{"POST /v1/exports", "X1", allowIfBoth(allowAnyPerson, allowParticipants), `{"kind":"pack","meeting":"m1"}`},
+	{"GET /v1/exports/{export}", "X2", allowOnly(protocol.CodeNotFound), ""}, // nobody has that export
+	{"GET /v1/exports/{export}/file", "X2", allowOnly(protocol.CodeNotFound), ""},
 	{"POST /v1/socket-ticket", "M2", allowAnySignedIn, ""},
 	{"GET /v1/socket", "M2", allowEveryone, ""},
 }

@@ -42,6 +42,7 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 	reports.Register(router)
 	(&api.StatisticsHandler{Statistics: c.Statistics, Reports: reports}).Register(router)
 	(&api.SigningHandler{Reports: reports, Auth: auth, Worker: c.Annotator}).Register(router)
+	(&api.ExportHandler{Auth: auth, Documents: documents, Reports: reports, Ballots: c.Ballots, ProgramVersion: c.ProgramVersion}).Register(router)
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Now: c.Now}).Register(router)
 	(&pages.Handler{
 		Responder: responder, Auth: auth, Registry: c.Registry, Accounts: c.Accounts, WebClient: c.WebClient, Certificates: c.Certificates,

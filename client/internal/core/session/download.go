@@ -2,8 +2,11 @@ package session
 
 import (
 	"context"
+	"errors"
 	"io"
 	"net/http"
+	"runtime"
+	"syscall"
 )
 
 // DownloadVariant selects which form of a document to download.
@@ -18,7 +21,32 @@ const (
 
 // Download writes a document to the writer as a PDF.
 func (s *Server) Download(ctx context.Context, r DocumentRef, variant DownloadVariant, w io.Writer) error {
-	req, err := s.newRequest(ctx, http.MethodGet, variant.path(r), nil)
+	return s.download(ctx, variant.path(r), w)
+}
+
+// SaveError converts a failure to write a file on this device. It returns nil for nil.
+func SaveError(err error) error {
+	const errorHandleDiskFull, errorDiskFull = syscall.Errno(39), syscall.Errno(112) // of Windows
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, syscall.ENOSPC), runtime.GOOS == "windows" && (errors.Is(err, errorDiskFull) || errors.Is(err, errorHandleDiskFull)):
+		return &Error{Code: "device_disk_full", Err: err}
+	}
+	return &Error{Code: "save_failed", Err: err}
+}
+
+// fileWriter marks write errors, so that a full disk is not reported as a network failure.
+type fileWriter struct{ io.Writer }
+
+func (w fileWriter) Write(p []byte) (int, error) {
+	n, err := w.Writer.Write(p)
+	return n, SaveError(err)
+}
+
+// download streams the body of a GET response to w.
+func (s *Server) download(ctx context.Context, path string, w io.Writer) error {
+	req, err := s.newRequest(ctx, http.MethodGet, path, nil)
 	if err != nil {
 		return err
 	}
@@ -30,7 +58,7 @@ func (s *Server) Download(ctx context.Context, r DocumentRef, variant DownloadVa
 	if resp.StatusCode != http.StatusOK {
 		return errorFromResponse(resp)
 	}
-	n, err := io.Copy(w, resp.Body)
+	n, err := io.Copy(fileWriter{w}, resp.Body)
 	if err == nil && resp.ContentLength >= 0 && n != resp.ContentLength {
 		err = io.ErrUnexpectedEOF
 	}

@@ -243,7 +243,7 @@ func (v *Page) buildAgendaList(indent float32) []fyne.CanvasObject {
 		}
 	}
 	v.cachedCardsByItem = cards
-	return out
+	return append(out, v.exportButton()...)
 }
 
 // buildBanners returns the banners that show the connection state, the user's turn to speak, and announcements. Another

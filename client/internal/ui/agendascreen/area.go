@@ -30,6 +30,7 @@ type Area struct {
 	OpenQuestions        func(meetingID string)
 	OpenMinutes          func(meetingID string)
 	OpenReports          func(meetingID string)
+	OpenExports          func(meetingID string) // nil if the device cannot save files
 	OpenChairConsole     func(meetingID string) // nil if that console is not available
 	OpenSecretaryConsole func(meetingID string) // nil if that console is not available
 	UserButton           func() fyne.CanvasObject

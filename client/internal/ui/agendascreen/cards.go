@@ -136,3 +136,11 @@ func (v *Page) reportsCard() fyne.CanvasObject {
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.title"), Subtitle: i18n.T("papers.which"), ShowChevron: true},
 		func() { v.OpenReports(v.MeetingID) })
 }
+
+// exportButton returns the button below the agenda that leads to printing and exporting, if the user can do that.
+func (v *Page) exportButton() []fyne.CanvasObject {
+	if v.OpenExports == nil || v.view.IsProjector {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewWrappingRow(0, widget.NewButton(i18n.T("export.title"), widget.ButtonOutlined, func() { v.OpenExports(v.MeetingID) }).WithIcon(icons.Download))}
+}

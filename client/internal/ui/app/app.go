@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/attendancescreen"
 	"phonghop/client/internal/ui/comparescreen"
 	"phonghop/client/internal/ui/consultationscreen"
+	"phonghop/client/internal/ui/exportscreen"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/libraryscreen"
@@ -42,6 +43,7 @@ type App struct {
 	Reports           reportscreen.Area
 	Reader            readerscreen.Area
 	VersionComparison comparescreen.Area
+	Exports           exportscreen.Area
 	Projector         projectorscreen.Area
 	Tasks             taskscreen.Area
 	Signing           signscreen.Area
@@ -103,6 +105,10 @@ func (a *App) connectScreenCallbacks(services Services) {
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
 	a.Library = libraryscreen.Area{Shell: s, Services: services.Library, OpenDocument: a.Reader.OpenDocument, OpenSearch: a.Reader.OpenSearch, OpenPage: a.openPage}
 	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison}
+	a.Exports = exportscreen.Area{Shell: s, Services: services.Exports}
+	if s.Options.SaveStream != nil {
+		a.Agenda.OpenExports, a.Settings.OpenExports = a.Exports.Open, func() { a.Exports.Open("") }
+	}
 	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}
 	a.Signing = signscreen.Area{Shell: s, Services: services.Signing, PickKeyFile: filepicker.FileDialogs{Window: s.Window}.PickKeyFile}
 	if a.Signing.CanSign() {

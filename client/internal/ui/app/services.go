@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/comparescreen"
 	"phonghop/client/internal/ui/consultationscreen"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/exportscreen"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/libraryscreen"
 	"phonghop/client/internal/ui/minutesscreen"
@@ -41,6 +42,7 @@ type Services struct {
 	Reports           reportscreen.Services
 	Reader            readerscreen.Services
 	VersionComparison comparescreen.Services
+	Exports           exportscreen.Services
 	Projector         projectorscreen.Services
 	Tasks             taskscreen.Services
 	Signing           signscreen.Services
@@ -96,6 +98,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		Reader: readerscreen.Services{Agenda: c.Agenda, Search: c.Reader, Reader: c.Reader, Chair: c.Chair,
 			Ink: c.Annotations, Requests: c.Requests, LoadDocument: loadDocument},
 		VersionComparison: comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader, Ink: c.Annotations, LoadDocument: loadDocument},
+		Exports:           exportscreen.Services{Agenda: c.Agenda, Exports: c.Exports},
 		Projector:         projectorscreen.Services{Chair: c.Chair, LoadDocument: loadDocument},
 		Library:           libraryscreen.Services{Library: c.Library, Documents: c.MeetingAdmin},
 		Consultations:     consultationscreen.Services{Device: c.Device, Consultations: c.Consultations, Uploads: c.MeetingAdmin, LoadDocument: loadDocument},

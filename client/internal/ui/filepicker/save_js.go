@@ -12,15 +12,20 @@ import (
 	"phonghop/client/internal/ui/kit/mainthread"
 )
 
+// DownloadURL makes the browser download a file straight to its disk.
+func DownloadURL(name, url string) {
+	a := js.Global().Get("document").Call("createElement", "a")
+	a.Set("href", url)
+	a.Set("download", name)
+	a.Call("click")
+}
+
 // Save makes the browser download data, and calls done. The browser offers to open the file.
 func (d FileDialogs) Save(name string, data []byte, done func(error)) {
 	array := js.Global().Get("Uint8Array").New(len(data))
 	js.CopyBytesToJS(array, data)
 	url := js.Global().Get("URL").Call("createObjectURL", js.Global().Get("Blob").New([]any{array}))
-	a := js.Global().Get("document").Call("createElement", "a")
-	a.Set("href", url)
-	a.Set("download", name)
-	a.Call("click")
+	DownloadURL(name, url.String())
 	js.Global().Get("URL").Call("revokeObjectURL", url)
 	d.Messages.ShowSuccess(i18n.T("files.downloaded", name))
 	done(nil)

@@ -18,12 +18,8 @@ import (
 	"phonghop/client/internal/ui/kit/mainthread"
 )
 
-func saveError(err error) error {
-	if err == nil {
-		return nil
-	}
-	return &session.Error{Code: "save_failed", Err: err}
-}
+// DownloadURL is nil, because only a browser downloads files by itself.
+var DownloadURL func(name, url string)
 
 // Save asks where to save data, saves it, and tells the user where it is. It calls done with the result, unless the
 // user cancels.
@@ -31,7 +27,7 @@ func (d FileDialogs) Save(name string, data []byte, done func(error)) {
 	d.SaveStream(name, func(w io.WriteCloser, written func(error)) {
 		go func() {
 			_, err := w.Write(data)
-			written(saveError(errors.Join(err, w.Close())))
+			written(session.SaveError(errors.Join(err, w.Close())))
 		}()
 	}, done)
 }
@@ -51,12 +47,12 @@ func (d FileDialogs) SaveStream(name string, write func(w io.WriteCloser, writte
 		path = withExtension(path, filepath.Ext(name))
 		partial, err := os.Create(filepath.Clean(filepath.Join(filepath.Dir(path), rand.Text()+".part")))
 		if err != nil {
-			done(saveError(err))
+			done(session.SaveError(err))
 			return
 		}
 		write(partial, func(err error) {
 			if err == nil {
-				err = saveError(os.Rename(partial.Name(), path))
+				err = session.SaveError(os.Rename(partial.Name(), path))
 			}
 			_ = os.Remove(partial.Name()) // it is gone after a successful rename
 			mainthread.Do(func() {
@@ -82,7 +78,7 @@ func (d FileDialogs) saveOnMobile(name string, write func(io.WriteCloser, func(e
 	save := dialog.NewFileSave(func(w fyne.URIWriteCloser, err error) {
 		switch {
 		case err != nil:
-			done(saveError(err))
+			done(session.SaveError(err))
 		case w != nil: // otherwise cancelled
 			write(w, func(err error) {
 				mainthread.Do(func() {

@@ -85,6 +85,7 @@ type Fake struct {
 	Official              FakeOfficial
 	Library               librarytest.Fake
 	Consultation          consultationtest.Host
+	FakeExports
 	FakeTasks
 	FakeSigning
 }

@@ -71,6 +71,9 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 	} else {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, help,
 			widget.NewButton(i18n.T("signin.change_pin"), widget.ButtonOutlined, func() { v.Shell.Push(newChangePINPage(v.Area)) }).WithIcon(icons.KeyRound)))
+		if v.OpenExports != nil && !v.currentUser.IsProjector {
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("export.all"), widget.ButtonOutlined, v.OpenExports).WithIcon(icons.Download)))
+		}
 		out := widget.NewButton(i18n.T("signin.sign_out"), widget.ButtonDestructive, v.confirmSignOut).WithIcon(icons.LogOut)
 		objects = append(objects, widget.WithPadding(0, 8, widget.Divider()), widget.NewWrappingRow(theme.Gap, out))
 	}

@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"io"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/admin"
@@ -34,6 +36,10 @@ type Options struct {
 	// SaveFile lets the user save a file and says where it is. done receives the error, or nil on success. It is nil where that is not
 	// supported.
 	SaveFile func(window fyne.Window, name string, data []byte, done func(error))
+	// SaveStream is like SaveFile, for content that is not in memory; see filepicker.FileDialogs.SaveStream. If it is
+	// nil, no exports are offered. A browser uses DownloadURL instead, which is nil elsewhere.
+	SaveStream  func(name string, write func(w io.WriteCloser, written func(error)), done func(error))
+	DownloadURL func(name, url string)
 	// PickFiles lets the user choose local files; the list is empty if none was chosen. It is nil where there is no
 	// file picker.
 	PickFiles func(window fyne.Window, onChosen func([]admin.File))

@@ -16,6 +16,12 @@ const (
 // PDF writes the document for printing.
 func (p Document) PDF(w io.Writer) error { return p.layOut(false).Write(w) }
 
+// PDFWithPageCount is like PDF, and also returns the number of pages.
+func (p Document) PDFWithPageCount(w io.Writer) (int, error) {
+	d := p.layOut(false)
+	return d.Pages(), d.Write(w)
+}
+
 // PDFForSigning writes the document as it is approved and signed: without the draft label, and with empty spaces
 // instead of the dots that stand for the number and the date. It returns the places of these blanks, of the signatures
 // and of the seal. A number or date that the document already states has no anchor.

@@ -16,9 +16,9 @@ import (
 // b*x + d*y + f.
 type pageTransform struct{ a, b, c, d, e, f float64 }
 
-// newPageTransform returns the transform for a page's boxes and rotation.
-func newPageTransform(p *model.InheritedPageAttrs) pageTransform {
-	x0, y0, x1, y1 := 0.0, 0.0, 612.0, 792.0 // US Letter, the viewers' default
+// visibleBox returns the part of the media box that lies within the crop box.
+func visibleBox(p *model.InheritedPageAttrs) (x0, y0, x1, y1 float64) {
+	x0, y0, x1, y1 = 0.0, 0.0, 612.0, 792.0 // US Letter, the viewers' default
 	if m := p.MediaBox; m != nil {
 		x0, y0, x1, y1 = normalizeRect(m)
 	}
@@ -28,6 +28,12 @@ func newPageTransform(p *model.InheritedPageAttrs) pageTransform {
 			x0, y0, x1, y1 = cx0, cy0, cx1, cy1
 		}
 	}
+	return x0, y0, x1, y1
+}
+
+// newPageTransform returns the transform for a page's boxes and rotation.
+func newPageTransform(p *model.InheritedPageAttrs) pageTransform {
+	x0, y0, x1, y1 := visibleBox(p)
 	switch ((p.Rotate%360 + 360) % 360) / 90 {
 	case 1:
 		return pageTransform{0, 1, 1, 0, x0, y0}
@@ -37,6 +43,17 @@ func newPageTransform(p *model.InheritedPageAttrs) pageTransform {
 		return pageTransform{0, -1, -1, 0, x1, y1}
 	}
 	return pageTransform{1, 0, 0, -1, x0, y1}
+}
+
+// PageMatrix returns the matrix that maps displayed page coordinates (origin top left, y down) to PDF user space, and the
+// displayed size of the page in points.
+func PageMatrix(p *model.InheritedPageAttrs) (matrix [6]float64, width, height float64) {
+	v := newPageTransform(p)
+	x0, y0, x1, y1 := visibleBox(p)
+	if width, height = x1-x0, y1-y0; v.a == 0 {
+		width, height = height, width
+	}
+	return [6]float64{v.a, v.b, v.c, v.d, v.e, v.f}, width, height
 }
 
 func normalizeRect(r *types.Rectangle) (x0, y0, x1, y1 float64) {

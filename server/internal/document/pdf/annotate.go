@@ -39,8 +39,10 @@ func (e *engine) annotateFile(req request) error {
 	}
 	rebuilt := req.OutputFile + ".pages"
 	defer func() { _ = os.Remove(rebuilt) }() // the directory is removed later anyway
-	if flags, readErr := chooseSaveFlags(req.File); readErr == nil && flags != requests.SaveFlagIncremental && e.rebuildFile(req.File, rebuilt) == nil {
-		err = writeAnnotations(rebuilt, req.OutputFile, req.Strokes)
+	if flags, readErr := chooseSaveFlags(req.File); readErr == nil && flags != requests.SaveFlagIncremental {
+		if _, saveErr := e.saveCopy(req.File, rebuilt, (*openFile).savePages); saveErr == nil {
+			err = writeAnnotations(rebuilt, req.OutputFile, req.Strokes)
+		}
 	}
 	if errors.Is(err, annotate.ErrCannotAnnotate) {
 		return document.Refuse(document.CodeCannotExportAnnotations, "%v", firstLine(err))
@@ -71,22 +73,4 @@ func writeFile(path string, fill func(io.Writer) error) (err error) {
 		return fmt.Errorf("write the annotated file: %w", err)
 	}
 	return nil
-}
-
-// rebuildFile copies the pages of file into a new document at outFile.
-func (e *engine) rebuildFile(file, outFile string) error {
-	return e.withOpenFile(file, func(o *openFile) error {
-		created, err := o.pdfium.FPDF_CreateNewDocument(&requests.FPDF_CreateNewDocument{})
-		if err != nil {
-			return err
-		}
-		_, err = o.pdfium.FPDF_ImportPages(&requests.FPDF_ImportPages{Source: o.doc, Destination: created.Document})
-		if err != nil {
-			return err
-		}
-		return writeFile(outFile, func(w io.Writer) error {
-			_, err := o.pdfium.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: created.Document, FileWriter: w})
-			return err
-		})
-	})
 }

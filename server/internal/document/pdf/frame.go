@@ -10,6 +10,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/document/pades"
+	"phonghop/server/internal/document/pdfjoin"
 	"phonghop/server/internal/document/signature"
 )
 
@@ -37,6 +38,8 @@ const (
 	opRotate    workerOperation = "turn"    // copy with pages rotated
 	opFromImage workerOperation = "picture" // convert a photo or scan to PDF
 
+	opFragment workerOperation = "fragment" // copy the pages as a part of a joined file
+
 	opSignatures       workerOperation = "signatures"
 	opPrepareSignature workerOperation = "prepare signature"
 	opAddedSignatures  workerOperation = "added signatures"
@@ -55,6 +58,8 @@ type request struct {
 	Pages      []int             `json:"pages,omitempty"`
 	Degrees    int               `json:"degrees,omitempty"`
 
+	Part *pdfjoin.Part `json:"part,omitempty"`
+
 	Field      *pades.Field `json:"field,omitempty"`
 	KnownBytes int64        `json:"known,omitempty"`
 }
@@ -69,6 +74,8 @@ type response struct {
 	Info    *document.Info `json:"info,omitempty"`
 	Text    *document.Text `json:"text,omitempty"`
 	Picture *imageHeader   `json:"picture,omitempty"`
+
+	Fragment *pdfjoin.Fragment `json:"fragment,omitempty"`
 
 	Signatures []document.Signature `json:"signatures,omitempty"`
 	Added      []signature.Added    `json:"added,omitempty"`

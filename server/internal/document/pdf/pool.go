@@ -280,9 +280,9 @@ func (p *Pool) runOnce(s *workerSlot, req request) (response, []byte, error) {
 	return res, body, nil
 }
 
-// timeoutFor returns the timeout of a request. Multi-page scans get more time.
+// timeoutFor returns the timeout of a request. Requests that process every page get more time.
 func (p *Pool) timeoutFor(req request) time.Duration {
-	if req.Op == opFromImage {
+	if req.Op == opFromImage || req.Op == opFragment {
 		return 4 * p.config.Timeout
 	}
 	return p.config.Timeout

@@ -10,6 +10,7 @@ import (
 	"runtime/debug"
 
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/store/blob"
 )
 
 // WorkerMain runs a worker process. It serves requests from standard input until that is closed, and returns the exit
@@ -71,6 +72,8 @@ func (e *engine) handle(req request) (response, []byte) {
 		res.Added, err = verifyAddedSignatures(req)
 	case opAnnotate:
 		err = e.annotateFile(req)
+	case opFragment:
+		res.Fragment, err = e.writeFragment(req)
 	case opRotate:
 		err = e.rotate(req)
 	case opFromImage:
@@ -90,6 +93,8 @@ func (e *engine) handle(req request) (response, []byte) {
 	switch {
 	case errors.As(err, &refusal):
 		return response{Code: refusal.Code, Detail: refusal.Detail}, nil
+	case blob.IsDiskFull(err):
+		return response{Code: document.CodeNoSpace, Detail: err.Error()}, nil
 	case err != nil:
 		return response{Failure: err.Error()}, nil
 	}

@@ -1,8 +1,6 @@
 package verifylog
 
 import (
-	"encoding/base64"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"maps"
@@ -16,7 +14,6 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/protocol"
 )
 
 // uncheckedMeetingAndTaskRows holds the stored rows of the meeting list and the task list that have not yet been
@@ -178,15 +175,9 @@ func (a *verifier) checkBallots(r *engine.MeetingReplayer) {
 }
 
 func recountBallots(name string, v meeting.Voting, stored []ballotbox.Ballot) error {
-	key, err := base64.StdEncoding.DecodeString(v.Key)
+	list, err := ballotbox.PublicList(name, v, stored)
 	if err != nil {
 		return err
-	}
-	list := protocol.BallotList{
-		Format: protocol.BallotFormat, Vote: name, Key: key, Poll: v.Plan.Poll, Roll: v.Roll, Taken: v.Voted.Len(), Digest: v.Digest, Result: v.Result,
-	}
-	for _, b := range stored {
-		list.Ballots = append(list.Ballots, protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: b.Signature, Marks: b.Marks})
 	}
 	_, err = ballot.Recount(list)
 	return err

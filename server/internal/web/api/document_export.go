@@ -16,6 +16,7 @@ import (
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
+	"phonghop/server/internal/export"
 	"phonghop/server/internal/signing"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/ink"
@@ -29,7 +30,7 @@ import (
 // *document.Refusal if the file cannot be rewritten.
 type Annotator interface {
 	signing.Worker
-	Annotate(ctx context.Context, file, out string, strokes []annotate.Stroke) error
+	export.Worker
 	// Rotate rotates pages (1-based; empty means all) clockwise.
 	Rotate(ctx context.Context, file, out string, pages []int, degrees int) error
 }
@@ -79,7 +80,7 @@ func (h *DocumentHandler) exportAnnotated(w http.ResponseWriter, r *http.Request
 	if err != nil {
 		return 0, nil, err
 	}
-	strokes, err := h.strokesForExport(r, caller, hash)
+	strokes, err := h.strokesForExport(r.Context(), caller, r.PathValue("meeting"), r.PathValue("item"), hash, r.URL.Query().Get("layer"))
 	if err != nil {
 		return 0, nil, err
 	}
@@ -108,11 +109,10 @@ func exportFileName(name, change string) string {
 	return name + copyMarker + change + ").pdf"
 }
 
-// strokesForExport returns the pen strokes to export and the names of their authors. The request's "layer" parameter
-// selects the caller's private annotations or the shared annotations.
-func (h *DocumentHandler) strokesForExport(r *http.Request, caller httpx.Caller, hash string) ([]annotate.Stroke, error) {
-	meetingID, item := r.PathValue("meeting"), r.PathValue("item")
-	annotations, ok, err := h.Registry.SharedAnnotations(r.Context(), caller.ID(), meetingID, item, hash)
+// strokesForExport returns the pen strokes to export and the names of their authors. layer is "mine" for the
+// caller's private annotations, or "shared".
+func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Caller, meetingID, item, hash, layer string) ([]annotate.Stroke, error) {
+	annotations, ok, err := h.Registry.SharedAnnotations(ctx, caller.ID(), meetingID, item, hash)
 	if err != nil {
 		return nil, err
 	}
@@ -121,11 +121,11 @@ func (h *DocumentHandler) strokesForExport(r *http.Request, caller httpx.Caller,
 	}
 	var privateNotes notes.State
 	shared := false
-	switch r.URL.Query().Get("layer") {
+	switch layer {
 	case "shared":
 		shared = true
 	case "mine":
-		if privateNotes, err = h.Notes.Notes(r.Context(), caller.ID(), meetingID); err != nil {
+		if privateNotes, err = h.Notes.Notes(ctx, caller.ID(), meetingID); err != nil {
 			return nil, err
 		}
 	default:
@@ -137,7 +137,7 @@ func (h *DocumentHandler) strokesForExport(r *http.Request, caller httpx.Caller,
 		if !shared {
 			strokes = privateNotes.Layer(meeting.LayerID{Item: meeting.ItemID(item), Document: documentID}).StrokesOnPage(0)
 		}
-		placed, err := h.mapStrokesToVersion(r.Context(), strokes, annotations.HashesByVersion[documentID], annotations.VersionByDocument[documentID])
+		placed, err := h.mapStrokesToVersion(ctx, strokes, annotations.HashesByVersion[documentID], annotations.VersionByDocument[documentID])
 		if err != nil {
 			return nil, err
 		}

@@ -179,6 +179,15 @@ func (h *StatisticsHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("GET /v1/statistics/report", h.serveReport)
 }
 
+// Register initializes h and adds the routes for exports.
+func (h *ExportHandler) Register(r *httpx.Router) {
+	h.jobsByPerson = map[string][]*exportJob{}
+	h.slots = map[bool]chan struct{}{true: make(chan struct{}, maxRunningPDFExports), false: make(chan struct{}, maxRunningZIPExports)}
+	r.HandleSignedIn("POST /v1/exports", h.createExport)
+	r.HandleSignedIn("GET /v1/exports/{export}", h.serveExportStatus)
+	r.HandleSignedIn("GET /v1/exports/{export}/file", h.serveExportFile)
+}
+
 // Register adds the routes for tasks.
 func (h *TaskHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("GET /v1/task-figures", h.serveTaskStats)

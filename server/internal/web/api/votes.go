@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"crypto/rand"
-	"encoding/base64"
 	"encoding/hex"
 	"errors"
 	"net/http"
@@ -184,17 +183,8 @@ func (h *MeetingHandler) serveBallotList(_ http.ResponseWriter, r *http.Request,
 	if err != nil {
 		return 0, nil, mapBallotBoxError(err)
 	}
-	out := protocol.BallotList{
-		Format: protocol.BallotFormat, Vote: name, Question: v.Plan.Question, Poll: v.Plan.Poll, Roll: v.Roll,
-		Taken: v.Voted.Len(), Ballots: make([]protocol.SecretBallot, len(ballots)), Digest: v.Digest, Result: v.Result,
-	}
-	if out.Key, err = base64.StdEncoding.DecodeString(v.Key); err != nil {
-		return 0, nil, err
-	}
-	for i, b := range ballots {
-		out.Ballots[i] = protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: b.Signature, Marks: b.Marks}
-	}
-	return http.StatusOK, out, nil
+	out, err := ballotbox.PublicList(name, v, ballots)
+	return http.StatusOK, out, err
 }
 
 // mapBallotBoxError maps a ballot box error to a client error.

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/attendancescreen"
 	"phonghop/client/internal/ui/comparescreen"
 	"phonghop/client/internal/ui/consultationscreen"
+	"phonghop/client/internal/ui/exportscreen"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/libraryscreen"
 	"phonghop/client/internal/ui/minutesscreen"
@@ -38,7 +39,7 @@ func Main(m *testing.M) {
 func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 	a := app.New(servicesFromFake(h.Fake), w, o)
 	h.Shell, h.OpenAgenda, h.OpenReader, h.OpenSettings = a.Shell, a.Agenda.Open, a.Reader.Open, a.Settings.Open
-	h.ScreenGroups = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Signing, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
+	h.ScreenGroups = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Exports, &a.Signing, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
 		&a.Consultations, &a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.VersionComparison, &a.Projector, &a.Library, &a.Tasks}
 }
 
@@ -56,6 +57,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		Reports:           reportscreen.Services{Agenda: f, Reports: f, Corrections: f, Official: &f.Official, LoadDocument: f.Document},
 		Reader:            readerscreen.Services{Agenda: f, Search: f, Reader: f, Chair: f, Ink: f, Requests: f, LoadDocument: f.Document},
 		VersionComparison: comparescreen.Services{Agenda: f, Reader: f, Ink: f, LoadDocument: f.Document},
+		Exports:           exportscreen.Services{Agenda: f, Exports: f},
 		Projector:         projectorscreen.Services{Chair: f, LoadDocument: f.Document},
 		Library:           libraryscreen.Services{Library: &f.Library, Documents: &f.Library},
 		Consultations:     consultationscreen.Services{Device: f, Consultations: consultations.New(&f.Consultation, &f.Consultation), Uploads: f, LoadDocument: f.Document},

@@ -1,0 +1,245 @@
+// Package exportscreen implements the screen on which a user saves a meeting pack, paper forms, an archive package or a
+// data export.
+package exportscreen
+
+import (
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/exports"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Area opens the screen of this package and holds its dependencies.
+type Area struct {
+	Shell *shell.Shell
+	Services
+}
+
+// Services holds the feature services that this package uses. No method blocks on the network or the disk.
+type Services struct {
+	Agenda  AgendaService
+	Exports ExportService
+}
+
+// AgendaService is the part of agenda.Service that this package uses.
+type AgendaService interface {
+	Meeting(meetingID string) agenda.MeetingView
+}
+
+// ExportService is the part of exports.Service that this package uses.
+type ExportService interface {
+	CurrentExport() exports.View
+	LastDossier() protocol.Dossier
+	CreateExport(request protocol.ExportRequest, done func(protocol.ExportStatus, error))
+	SaveExport(export protocol.ExportStatus, out io.WriteCloser, done func(error))
+	WatchExport(export protocol.ExportStatus, download func(url string))
+	CancelExport()
+}
+
+// Open shows the exports of a meeting, or the export of everything if meetingID is "".
+func (a *Area) Open(meetingID string) {
+	last := a.Exports.LastDossier()
+	v := &page{Area: a, scroll: pane.NewScroll(), request: protocol.ExportRequest{Meeting: meetingID, Dossier: last},
+		office: input.NewTextField(i18n.T("export.office"), "H26.12.34"), number: input.NewTextField(i18n.T("export.number"), "07.VP")}
+	if old := a.Exports.CurrentExport(); !old.IsActive() {
+		v.dismissedID = old.ID
+	}
+	v.office.SetText(last.Office)
+	a.Shell.Push(v)
+}
+
+type page struct {
+	shell.BaseView
+	*Area
+	scroll         *widget.Scroll
+	request        protocol.ExportRequest // holds the options
+	office, number *input.TextField
+	dismissedID    string // an export that ended before the page was opened
+	isCreating     bool
+	model          model
+}
+
+type model struct {
+	Title                                        string
+	Manages, IsClosed, HasRestricted, IsCreating bool
+	Export                                       exports.View
+	Language                                     i18n.Language
+}
+
+func (v *page) Title() string {
+	if v.request.Meeting == "" {
+		return i18n.T("export.all")
+	}
+	return i18n.T("export.title")
+}
+
+func (v *page) Model() any {
+	v.model = model{IsCreating: v.isCreating, Language: i18n.CurrentLanguage()}
+	if export := v.Exports.CurrentExport(); export.ID != v.dismissedID {
+		v.model.Export = export
+	}
+	if v.request.Meeting != "" {
+		m := v.Agenda.Meeting(v.request.Meeting)
+		v.model.Title, v.model.Manages = m.Title, m.IsSecretary || m.Me.HasRole(meeting.Chair)
+		v.model.IsClosed = m.Phase == meeting.Closed && m.CancellationReason == ""
+		v.model.HasRestricted = slices.ContainsFunc(m.Items, func(i agenda.ItemRow) bool { return i.Restricted && i.CanReadDocuments })
+	}
+	return v.model
+}
+
+func (v *page) Draw() fyne.CanvasObject {
+	objects := []fyne.CanvasObject{v.section(protocol.ExportData, "export.all", "export.all_help", "export.save_zip")}
+	if v.request.Meeting != "" {
+		objects = v.meetingSections()
+	}
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()),
+		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, append(v.warnings(), objects...)...), v.progress())
+}
+
+func (v *page) meetingSections() []fyne.CanvasObject {
+	out := []fyne.CanvasObject{widget.NewText(v.model.Title, widget.StyleHeading)}
+	if v.model.HasRestricted {
+		out = append(out, checkbox("export.restricted", &v.request.Restricted))
+	}
+	options := []fyne.CanvasObject{checkbox("export.notes", &v.request.Notes)}
+	offersForms := v.model.Manages && !v.model.IsClosed
+	if offersForms {
+		options = append(options, checkbox("export.with_forms", &v.request.Forms))
+	}
+	out = append(out, v.section(protocol.ExportPack, "export.pack", "export.pack_help", "export.save_pack", options...))
+	if offersForms {
+		out = append(out, v.section(protocol.ExportForms, "export.forms", "export.forms_help", "export.save_forms"))
+	}
+	if v.model.Manages && v.model.IsClosed {
+		out = append(out, v.section(protocol.ExportArchive, "export.archive", "export.archive_help", "export.save_archive", v.office, v.number, v.retentionChoice()))
+	}
+	return append(out, v.section(protocol.ExportData, "export.data", "export.data_help", "export.save_zip"))
+}
+
+func checkbox(key string, value *bool) fyne.CanvasObject {
+	box := form.NewOptionGroup(true, []string{i18n.T(key)})
+	box.Set(0, *value)
+	box.OnChange = func() { *value = box.Selected[0] }
+	return box.Object("")
+}
+
+func (v *page) retentionChoice() fyne.CanvasObject {
+	labels := []string{i18n.T("export.permanent")}
+	for _, years := range []int{70, 50, 30, 20, 10} {
+		labels = append(labels, i18n.T("export.years", years))
+	}
+	v.request.Dossier.Retention = min(max(v.request.Dossier.Retention, 1), protocol.MaxRetention)
+	choice := form.NewOptionGroup(false, labels, v.request.Dossier.Retention-1)
+	choice.OnChange = func() { v.request.Dossier.Retention = choice.SelectedIndex() + 1 }
+	return choice.Object(i18n.T("export.retention"))
+}
+
+func (v *page) section(kind protocol.ExportKind, titleKey, helpKey, buttonKey string, options ...fyne.CanvasObject) fyne.CanvasObject {
+	button := widget.NewButton(i18n.T(buttonKey), widget.ButtonOutlined, func() { v.start(kind) }).WithIcon(icons.Download)
+	button.SetEnabled(!v.model.IsCreating && !v.model.Export.IsActive())
+	heading := []fyne.CanvasObject{widget.NewText(i18n.T(titleKey), widget.StyleHeading), widget.NewText(i18n.T(helpKey), widget.StyleSecondary)}
+	return widget.NewPanel(widget.Column(theme.Gap, append(append(heading, options...), widget.NewWrappingRow(theme.Gap, button))...))
+}
+
+// progress returns the bar at the foot of the page, or nil if there is no export.
+func (v *page) progress() fyne.CanvasObject {
+	e := v.model.Export
+	if e.ID == "" {
+		return nil
+	}
+	row, size := widget.NewProgressRow(icons.Download, e.Name), i18n.FormatFileSize(e.Bytes)
+	if e.CanCancel {
+		row.OnCancel = v.Exports.CancelExport
+	}
+	switch {
+	case e.State == protocol.ExportFailed:
+		row.Set(widget.Failed, float32(e.Percent)/100, i18n.Refusal(e.Code))
+	case e.State == protocol.ExportDone && len(e.Warnings) > 0:
+		row.Set(widget.Warning, 1, i18n.T("export.done_with_warnings", size))
+	case e.State == protocol.ExportDone:
+		row.Set(widget.Done, 1, i18n.T("export.done", size))
+	case e.State == protocol.ExportWaiting:
+		row.Set(widget.Running, 0, i18n.T("export.waiting"))
+	default:
+		row.Set(widget.Running, float32(e.Percent)/100, i18n.JoinWithDots(strconv.Itoa(e.Percent)+"%", size))
+	}
+	return widget.WithPadding(theme.Gap, theme.Gap, row)
+}
+
+// warnings returns a banner for each kind of warning of an export that has ended.
+func (v *page) warnings() (out []fyne.CanvasObject) {
+	var codes []string
+	subjects := map[string][]string{}
+	for _, w := range v.model.Export.Warnings {
+		if subjects[w.Code] == nil && i18n.HasTranslation("export.warning."+w.Code) && !v.model.Export.IsActive() {
+			codes = append(codes, w.Code)
+		}
+		subjects[w.Code] = append(subjects[w.Code], w.What)
+	}
+	for _, code := range codes {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("export.warning."+code, strings.Join(subjects[code], "; ")), "", nil))
+	}
+	return out
+}
+
+// readDossier fills in the request's dossier, or shows what is wrong with it.
+func (v *page) readDossier() bool {
+	d, ok := &v.request.Dossier, true
+	for field, value := range map[*input.TextField]*string{v.office: &d.Office, v.number: &d.Number} {
+		field.SetError("")
+		if *value = strings.TrimSpace(field.Text()); !protocol.ValidDossierCode(*value) {
+			field.SetError(i18n.T("export.bad_code", protocol.MaxDossierCode))
+			ok = false
+		}
+	}
+	return ok
+}
+
+func (v *page) start(kind protocol.ExportKind) {
+	if kind == protocol.ExportArchive && !v.readDossier() {
+		v.Shell.Redraw()
+		return
+	}
+	v.request.Kind, v.isCreating = kind, true
+	v.Exports.CreateExport(v.request, func(export protocol.ExportStatus, err error) {
+		mainthread.Do(func() {
+			v.isCreating = false
+			if v.Shell.ShowErrorToast(err); err == nil {
+				v.save(export)
+			}
+			v.Shell.Update()
+		})
+	})
+	v.Shell.Update()
+}
+
+// save streams the file to where the user chooses. A browser downloads it by itself.
+func (v *page) save(export protocol.ExportStatus) {
+	if download := v.Shell.Options.DownloadURL; download != nil {
+		v.Exports.WatchExport(export, func(url string) { mainthread.Do(func() { download(export.Name, url) }) })
+		return
+	}
+	v.Shell.Options.SaveStream(export.Name, func(w io.WriteCloser, written func(error)) { v.Exports.SaveExport(export, w, written) }, func(err error) {
+		if !errors.Is(err, context.Canceled) {
+			v.Shell.ShowErrorToast(err)
+		}
+	})
+}

@@ -1,0 +1,116 @@
+package engine
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// noSnapshots is a reducer version that no snapshot has, so that Log.Load returns every entry.
+const noSnapshots = -1
+
+// History is the part of a meeting that one person may read, with the events that led to it.
+type History struct {
+	// State is the whole state. Read it only through the methods that take the person, such as MaySeeItem.
+	State meeting.State
+	// Snapshots maps the name of each stream that the person may read to its state.
+	Snapshots map[string]json.RawMessage
+	// Entries holds the events of these streams in log order, except for Withheld many that the person may not read.
+	Entries  []LogEntry
+	Withheld int
+}
+
+// History replays a meeting for an export. It does not start the meeting's actor, so exporting all meetings needs only
+// the memory of one. ok is false if the person may not see the meeting.
+//
+// A stream's past can hold more than its present. These events are withheld: those of the draft, except from secretaries;
+// those of the meeting stream before an item was hidden from the person; those from before a hidden annotation layer
+// was shown, except from chairs; and answers to the invitation that hold a private reason.
+func (reg *Registry) History(ctx context.Context, person, id string) (h History, ok bool, err error) {
+	saved, err := reg.options.Log.Load(ctx, logOwnerOf(id), noSnapshots)
+	if err != nil {
+		return h, false, err
+	}
+	var s meeting.State
+	events, draftEnd := make([]meeting.Event, len(saved.Entries)), 0
+	for i, e := range saved.Entries {
+		if events[i], err = decodeEntry(e); err != nil {
+			return h, false, err
+		}
+		if s = meeting.Apply(s, events[i]); s.Phase == meeting.Draft {
+			draftEnd = i + 1
+		}
+	}
+	who := meeting.PersonID(person)
+	if !s.MaySeeMeeting(who) {
+		return h, false, nil
+	}
+	if s.People[who].HasRole(meeting.Secretary) || s.Purpose.IsShelf() { // a shelf is always a draft
+		draftEnd = 0
+	}
+	h.State = s
+	if h.Snapshots, err = readableSnapshots(s, id, who); err != nil {
+		return History{}, false, err
+	}
+	pastIsHidden := map[string]bool{} // by stream
+	for i, e := range slices.Backward(saved.Entries) {
+		if h.Snapshots[e.Stream] == nil {
+			continue
+		}
+		rsvp, _ := events[i].Body.(meeting.RSVPGiven)
+		if i < draftEnd || pastIsHidden[e.Stream] || rsvp.Reason != "" && !s.MaySeeAbsences(who) {
+			h.Withheld++
+			continue
+		}
+		h.Entries, pastIsHidden[e.Stream] = append(h.Entries, e), hidesPastFrom(s, who, events[i])
+	}
+	slices.Reverse(h.Entries)
+	return h, true, nil
+}
+
+// hidesPastFrom reports whether the events before e in its stream may hold what the person must not read. It is the
+// counterpart of the limits in keepEntryForReconnectingSubscribers.
+func hidesPastFrom(s meeting.State, who meeting.PersonID, e meeting.Event) bool {
+	switch body := e.Body.(type) {
+	case meeting.AudienceSet:
+		return body.Restricted && !s.MaySeeItem(who, body.ID)
+	case ink.LayerHidden:
+		return !body.On && !s.MayChair(who)
+	}
+	return false
+}
+
+// readableSnapshots returns the snapshots of the streams that the person may read, including annotation layers.
+func readableSnapshots(s meeting.State, id string, who meeting.PersonID) (map[string]json.RawMessage, error) {
+	names := readableStreams(s, id, who)
+	for layerID, layer := range s.Layers {
+		name := protocol.StreamName{Meeting: id, Item: string(layerID.Item), Document: string(layerID.Document)}
+		if mayRead(s, who, name) && (!layer.Hidden || s.MayChair(who)) {
+			names = append(names, name)
+		}
+	}
+	out := map[string]json.RawMessage{}
+	for _, name := range names {
+		snapshot, err := snapshotOf(s, name.String())
+		if err != nil {
+			return nil, err
+		}
+		out[name.String()] = snapshot
+	}
+	return out, nil
+}
+
+// History returns the events of a person's task stream, and the tasks that result from them.
+func (t *Tasks) History(ctx context.Context, person string) ([]LogEntry, []task.Task, error) {
+	saved, err := t.registry.options.Log.Load(ctx, protocol.TasksStream(person), noSnapshots)
+	var replay TasksReplayer
+	for i := 0; i < len(saved.Entries) && err == nil; i++ {
+		err = replay.Apply(saved.Entries[i])
+	}
+	return saved.Entries, replay.currentTaskList().All(), err
+}

@@ -1,0 +1,214 @@
+package bundle
+
+import (
+	"bytes"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/export/hashzip"
+	"phonghop/shared/ballot"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+type verifier struct {
+	*hashzip.Archive
+	manifest Manifest
+	paths    []string // sorted
+}
+
+// Verify checks the checksums of an export and the hash chain of each log. It compares the documents, the states and the
+// recounted secret ballots with the logs. It adds the result to a.Report, and returns false if a is not a data export.
+func Verify(a *hashzip.Archive) bool {
+	if _, ok := a.Entries[manifestName]; !ok {
+		return false
+	}
+	a.Format = "data export (" + Format + ")"
+	v := &verifier{Archive: a, paths: slices.Sorted(maps.Keys(a.Entries))}
+	list, _ := a.Read(checksumsName)
+	sums := map[string]string{}
+	for line := range strings.Lines(string(list)) {
+		sum, name, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "  ")
+		sums[name] = sum
+	}
+	a.Compare(checksumsName, sums)
+	if !v.readJSON(manifestName, &v.manifest) {
+		return true
+	}
+	if v.manifest.Format != Format {
+		a.AddProblem("the format is %q; use a newer phonghop-server", v.manifest.Format)
+		return true
+	}
+	for _, name := range v.manifest.Omitted {
+		a.Unchecked = append(a.Unchecked, fmt.Sprintf("%q: the server could not read it", name))
+	}
+	v.checkLogs()
+	return true
+}
+
+func (v *verifier) readJSON(name string, into any) bool {
+	data, ok := v.Read(name)
+	if ok && json.Unmarshal(data, into) != nil {
+		v.AddProblem("%q is not the expected JSON", name)
+		return false
+	}
+	return ok
+}
+
+func (v *verifier) checkLogs() {
+	listed, partial := map[string]bool{}, 0
+	for _, log := range v.manifest.Logs {
+		listed[log.Folder] = true
+		entries, ok := v.readLog(log)
+		if ok && log.Folder != TasksFolder && !v.checkMeeting(log, entries) {
+			partial++
+		}
+	}
+	if partial > 0 {
+		v.Unchecked = append(v.Unchecked, fmt.Sprintf("%s against the events, in %d of %d logs: events were withheld, or another program version wrote it", StateName, partial, len(listed)))
+	}
+	for _, name := range v.paths {
+		if base := path.Base(name); (base == StateName || base == eventsName) && strings.Count(name, "/") <= 2 && !listed[path.Dir(name)] {
+			v.AddProblem("%q belongs to no log in the manifest", name)
+		}
+	}
+}
+
+// readLog returns the events of a log, or false if its chain is broken.
+func (v *verifier) readLog(log Log) (entries []engine.LogEntry, ok bool) {
+	name := log.Folder + "/" + eventsName
+	data, ok := v.Read(name)
+	head, lastSeq := "", map[string]uint64{}
+	for text := range bytes.Lines(data) {
+		var line logLine
+		var e loggedEvent
+		if json.Unmarshal(text, &line) != nil || line.Hash != chainHash(head, line.Event) || json.Unmarshal(line.Event, &e) != nil {
+			v.AddProblem("%q: line %d was modified, or the line before it is missing", name, len(entries)+1)
+			return nil, false
+		}
+		if e.Seq <= lastSeq[e.Stream] || log.Withheld == 0 && e.Seq != lastSeq[e.Stream]+1 {
+			v.AddProblem("%q: line %d does not continue its stream", name, len(entries)+1)
+			return nil, false
+		}
+		head, lastSeq[e.Stream] = line.Hash, e.Seq
+		entries = append(entries, engine.LogEntry{Stream: e.Stream, Seq: e.Seq, At: e.At, By: e.By, For: e.For, Body: e.Body})
+	}
+	if ok && (head != log.Head || len(entries) != log.Events) {
+		v.AddProblem("%q does not end where the manifest says", name)
+		return nil, false
+	}
+	v.Logs, v.Events = v.Logs+1, v.Events+len(entries)
+	return entries, ok
+}
+
+// checkMeeting compares the files of a meeting with its events. It returns false if it could not check the state.
+func (v *verifier) checkMeeting(log Log, entries []engine.LogEntry) (stateChecked bool) {
+	defer func() {
+		if recover() != nil { // Apply trusts that Decide produced the events
+			v.AddProblem("%q: the events cannot be replayed", log.Folder)
+		}
+	}()
+	var state State
+	if !v.readJSON(log.Folder+"/"+StateName, &state) {
+		return true
+	}
+	v.checkDocuments(log, state, entries)
+	v.checkBallots(log.Folder, state.ID, entries)
+	if log.Withheld > 0 || state.Reducer != meeting.ReducerVersion {
+		return false
+	}
+	replay := &engine.MeetingReplayer{ID: state.ID}
+	for _, e := range entries {
+		if err := replay.Apply(e); err != nil {
+			return false // an event of a newer program
+		}
+		if state.Streams[e.Stream] == nil {
+			state.Streams[e.Stream] = json.RawMessage("null")
+		}
+	}
+	for _, stream := range slices.Sorted(maps.Keys(state.Streams)) {
+		if replay.Check(engine.Snapshot{Stream: stream, State: state.Streams[stream]}) != nil {
+			v.AddProblem("%q: the state of %q differs from its events", log.Folder, stream)
+		}
+	}
+	return true
+}
+
+// filesIn returns the paths below a folder.
+func (v *verifier) filesIn(folder string) []string {
+	from, _ := slices.BinarySearch(v.paths, folder+"/")
+	to, _ := slices.BinarySearch(v.paths, folder+"0") // "0" follows "/"
+	return v.paths[from:to]
+}
+
+var hashPattern = regexp.MustCompile(`"[0-9a-f]{64}"`)
+
+// checkDocuments requires that an event has the hash of each PDF. If events were withheld, the state may have it instead.
+func (v *verifier) checkDocuments(log Log, state State, entries []engine.LogEntry) {
+	known := map[string]bool{}
+	collect := func(data []byte) {
+		for _, quoted := range hashPattern.FindAll(data, -1) {
+			known[string(quoted[1:len(quoted)-1])] = true
+		}
+	}
+	for _, e := range entries {
+		collect(e.Body)
+	}
+	for _, snapshot := range state.Streams {
+		if log.Withheld > 0 {
+			collect(snapshot)
+		}
+	}
+	for _, name := range v.filesIn(log.Folder) {
+		if path.Ext(name) == ".pdf" && !strings.HasPrefix(name, log.Folder+"/"+OriginalsFolder+"/") && !known[v.Entries[name].SHA256] {
+			v.AddProblem("%q is not a file of this meeting", name)
+		}
+	}
+}
+
+// BallotListPath returns the path of a secret vote's ballots.
+func BallotListPath(folder string, item meeting.ItemID, vote meeting.VoteID) string {
+	return fmt.Sprintf("%s/%s/%s.%s.json", folder, BallotsFolder, item, vote)
+}
+
+// checkBallots recounts each announced secret vote, and compares the key, the digest and the result with its events.
+func (v *verifier) checkBallots(folder, meetingID string, entries []engine.LogEntry) {
+	keys, checked := map[string]string{}, map[string]bool{}
+	for _, e := range entries {
+		stream, _ := protocol.ParseStream(e.Stream)
+		item := meeting.ItemID(stream.Item)
+		switch body, _ := meeting.DecodeBody(e.Body); body := body.(type) {
+		case meeting.VoteOpened:
+			keys[BallotListPath(folder, item, body.Vote)] = body.Key
+		case meeting.VoteAnnounced:
+			name := BallotListPath(folder, item, body.Vote)
+			var list protocol.BallotList
+			if body.Digest == "" || slices.Contains(v.manifest.Omitted, name) {
+				continue
+			}
+			if checked[name] = true; !v.readJSON(name, &list) {
+				continue
+			}
+			v.BallotLists++
+			if list.Vote != engine.VoteNameInBallotBox(meetingID, item, body.Vote) || list.Digest != body.Digest || base64.StdEncoding.EncodeToString(list.Key) != keys[name] {
+				v.AddProblem("%q: these are not the ballots that the events name", name)
+			}
+			list.Result = body.Result
+			if _, err := ballot.Recount(list); err != nil {
+				v.AddProblem("%q: %q", name, err)
+			}
+		}
+	}
+	for _, name := range v.filesIn(folder + "/" + BallotsFolder) {
+		if !checked[name] {
+			v.AddProblem("%q: no event announces this vote", name)
+		}
+	}
+}

@@ -1,0 +1,252 @@
+package export
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"path"
+	"slices"
+	"strings"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/export/bundle"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// storedFile is a document and its place in a data export. name has no extension.
+type storedFile struct{ folder, name, hash string }
+
+// dataWriter writes a data export.
+type dataWriter struct {
+	*Job
+	out         *bundle.Writer
+	step, steps int // each meeting is one step, and the tasks are the last
+}
+
+func (j *Job) writeData(ctx context.Context, w io.Writer) error {
+	room := j.Registry.Roster().State()
+	d := &dataWriter{Job: j, out: bundle.NewWriter(w, bundle.Manifest{Program: j.Program, Room: room.Name, ExportedBy: string(j.Person.ID), ExportedAt: j.Now})}
+	ids := []string{j.Meeting}
+	if j.Meeting == "" {
+		ids = nil
+		for _, m := range append(j.Registry.List(string(j.Person.ID), meeting.ForMeeting, meeting.ForOpinions), j.Registry.Shelves(string(j.Person.ID))...) {
+			ids = append(ids, m.ID)
+		}
+		snapshot, err := room.Snapshot()
+		if err != nil {
+			return err
+		}
+		if err := d.out.AddJSON("room.json", json.RawMessage(snapshot)); err != nil {
+			return err
+		}
+	}
+	for d.steps = len(ids) + 1; d.step < len(ids); d.step++ {
+		if err := d.addMeeting(ctx, ids[d.step]); err != nil {
+			return err
+		}
+	}
+	if err := d.addTasks(ctx); err != nil {
+		return err
+	}
+	return d.out.Close()
+}
+
+// shortName returns a title for use in a path. It is short, because Windows limits a whole path to 260 characters.
+func shortName(title string) string {
+	const maxBytes = 32
+	name := protocol.FileNamePart(title)
+	return strings.TrimSuffix(name[:min(len(name), maxBytes)], "-")
+}
+
+func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
+	if err := d.Progress(float64(d.step) / float64(d.steps)); err != nil {
+		return err
+	}
+	h, ok, err := d.Registry.History(ctx, string(d.Person.ID), id)
+	if err != nil || !ok { // the person may have been removed from it meanwhile
+		return err
+	}
+	s, day := h.State, ""
+	if !s.Starts.IsZero() {
+		day = s.Starts.In(d.Now.Location()).Format("2006-01-02_")
+	}
+	group, known := map[meeting.Purpose]string{meeting.ForMeeting: "meetings", meeting.ForOpinions: "opinions"}[s.Purpose]
+	if !known {
+		group = "library"
+	}
+	folder := group + "/" + day + shortName(s.Title) + "_" + id
+	if err := d.out.AddJSON(folder+"/"+bundle.StateName, bundle.State{ID: id, Reducer: meeting.ReducerVersion, Streams: h.Snapshots}); err != nil {
+		return err
+	}
+	if err := d.out.AddLog(folder, h.Entries, h.Withheld); err != nil {
+		return err
+	}
+	if err := d.addOwnNotes(ctx, folder, id); err != nil {
+		return err
+	}
+	if err := d.addBallots(ctx, folder, id, s); err != nil {
+		return err
+	}
+	return d.addFiles(ctx, folder, readableFiles(s, d.Person.ID))
+}
+
+func (d *dataWriter) addOwnNotes(ctx context.Context, folder, id string) error {
+	notes, err := d.Notebooks.Notes(ctx, string(d.Person.ID), id)
+	if err != nil || len(notes.LayerIDs()) == 0 && len(notes.TypedNotes()) == 0 {
+		return err
+	}
+	snapshot, err := notes.Snapshot()
+	if err != nil {
+		return err
+	}
+	return d.out.AddJSON(folder+"/my-notes.json", json.RawMessage(snapshot))
+}
+
+func (d *dataWriter) addBallots(ctx context.Context, folder, id string, s meeting.State) error {
+	for _, item := range s.Agenda {
+		for _, v := range s.Contents[item].Votes {
+			if !s.MaySeeItem(d.Person.ID, item) || v.State != meeting.Announced || v.Digest == "" {
+				continue
+			}
+			if err := d.addBallotList(ctx, bundle.BallotListPath(folder, item, v.ID), engine.VoteNameInBallotBox(id, item, v.ID), v); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (d *dataWriter) addBallotList(ctx context.Context, file, name string, v meeting.Voting) error {
+	ballots, err := []ballotbox.Ballot(nil), ballotbox.ErrNoVote
+	if d.Ballots != nil {
+		ballots, err = d.Ballots.Ballots(ctx, name)
+	}
+	if errors.Is(err, ballotbox.ErrNoVote) { // a restored room can lack them
+		d.omit(protocol.WarningBallotsOmitted, file)
+		return nil
+	} else if err != nil {
+		return err
+	}
+	list, err := ballotbox.PublicList(name, v, ballots)
+	if err != nil {
+		return err
+	}
+	return d.out.AddJSON(file, list)
+}
+
+func (d *dataWriter) omit(warning, file string) {
+	d.Warn(warning, file)
+	d.out.Manifest.Omitted = append(d.out.Manifest.Omitted, file)
+}
+
+// readableFiles lists the files of a meeting that the person may read. The numbers in their names keep these unique.
+func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
+	for n, id := range s.Agenda {
+		item := fmt.Sprintf("%02d_", n+1)
+		if s.MaySeeItem(who, id) {
+			item += shortName(s.ItemDetails(id).Title)
+			for i, doc := range s.Contents[id].Documents {
+				for _, v := range doc.Versions {
+					files = append(files, storedFile{"documents", fmt.Sprintf("%s/%02d_%s_v%d", item, i+1, shortName(doc.Title), v.Number), v.Hash})
+				}
+			}
+		}
+		for i, p := range s.Secretariat[id].Submissions {
+			if readable, ok := s.FindSubmission(who, id, p.Hash); ok && readable.ID == p.ID {
+				files = append(files, storedFile{"submissions", fmt.Sprintf("%s/s%02d_%s", item, i+1, nameWithoutExtension(p.Name)), p.Hash})
+			}
+		}
+	}
+	for _, v := range s.ReadableOfficialVersions(who) {
+		name := fmt.Sprintf("%s_v%d", strings.TrimSuffix(protocol.OfficialFileName(s, v), ".pdf"), v.Version.Version)
+		files = append(files, storedFile{"official", name, v.LatestFile().Hash})
+		if v.Scan.Hash != "" && v.SearchableFile().Hash != v.Scan.Hash {
+			files = append(files, storedFile{"official", name + "_ban-dien-tu", v.SearchableFile().Hash})
+		}
+	}
+	return files
+}
+
+func nameWithoutExtension(name string) string {
+	return shortName(strings.TrimSuffix(name, path.Ext(name)))
+}
+
+// addFiles writes each document, and the file that it was converted from.
+func (d *dataWriter) addFiles(ctx context.Context, folder string, files []storedFile) error {
+	for n, file := range files {
+		if err := d.Progress((float64(d.step) + float64(n)/float64(len(files))) / float64(d.steps)); err != nil {
+			return err
+		}
+		f, err := d.Documents.Open(ctx, file.hash)
+		if err := d.addFile(path.Join(folder, file.folder, file.name+".pdf"), f, err); err != nil {
+			return err
+		}
+		f, name, err := d.Documents.OpenOriginal(ctx, file.hash)
+		if errors.Is(err, &document.Refusal{Code: document.CodeNotFound}) {
+			continue // it was uploaded as a PDF
+		}
+		extension := strings.TrimSuffix("."+shortName(path.Ext(name)), ".")
+		if err := d.addFile(path.Join(folder, bundle.OriginalsFolder, file.name+extension), f, err); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addFile writes and closes a file, given the result of opening it. It omits a damaged file.
+func (d *dataWriter) addFile(name string, f *document.File, openErr error) error {
+	if isFaultOfFile(openErr) {
+		d.omit(protocol.WarningFileOmitted, name)
+		return nil
+	} else if openErr != nil {
+		return openErr
+	}
+	defer func() { _ = f.Close() }() // read-only
+	_, err := d.out.Add(name, d.copyVerified(f))
+	return err
+}
+
+// addTasks writes the tasks that the person may browse. Only their own have a history and files.
+func (d *dataWriter) addTasks(ctx context.Context) error {
+	const folder = bundle.TasksFolder
+	all, err := d.Registry.Tasks().ListForBoard(ctx, d.Person.ID, engine.TaskQuery{MeetingID: d.Meeting, IncludeFinished: true})
+	if err != nil || len(all) == 0 {
+		return err
+	}
+	entries, own, err := d.Registry.Tasks().History(ctx, string(d.Person.ID))
+	if err != nil {
+		return err
+	}
+	var files []storedFile
+	for _, t := range own {
+		if at := slices.IndexFunc(all, func(listed task.Task) bool { return listed.ID == t.ID }); at >= 0 {
+			all[at], files = t, append(files, taskFiles(t)...)
+		}
+	}
+	if err := d.out.AddJSON(folder+"/tasks.json", all); err != nil {
+		return err
+	}
+	if d.Meeting == "" { // the stream has the tasks of all meetings
+		if err := d.out.AddLog(folder, entries, 0); err != nil {
+			return err
+		}
+	}
+	return d.addFiles(ctx, folder, files)
+}
+
+func taskFiles(t task.Task) (files []storedFile) {
+	for _, step := range append(slices.Clone(t.Steps), t.Result) {
+		for _, f := range step.Files {
+			if !slices.ContainsFunc(files, func(old storedFile) bool { return old.hash == f.Hash }) {
+				files = append(files, storedFile{"files", fmt.Sprintf("%s/%02d_%s", t.ID, len(files)+1, nameWithoutExtension(f.Name)), f.Hash})
+			}
+		}
+	}
+	return files
+}

@@ -1,0 +1,189 @@
+// Package export takes a person's data out of a room: a meeting pack, paper forms, an archive package, or everything
+// in open formats. A [Job] checks the request and then streams one file, holding one document or meeting at a time.
+// [Verify] checks an exported ZIP file offline.
+package export
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"time"
+
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/annotate"
+	"phonghop/server/internal/document/pdfjoin"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/export/bundle"
+	"phonghop/server/internal/export/hashzip"
+	"phonghop/server/internal/export/sip"
+	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Worker rewrites untrusted PDF files outside the server's process. Its methods write to the file out, and return a
+// *document.Refusal if the input cannot be rewritten or the disk is full.
+type Worker interface {
+	Annotate(ctx context.Context, file, out string, strokes []annotate.Stroke) error
+	WriteFragment(ctx context.Context, file, out string, part pdfjoin.Part) (pdfjoin.Fragment, error)
+}
+
+// Job is one export for one person. Set all fields; only Ballots may be nil. It is not safe for concurrent use.
+type Job struct {
+	protocol.ExportRequest
+	Person  roster.Person
+	Now     time.Time // in the room's time zone
+	Program string    // name and version
+
+	Registry  *engine.Registry
+	Documents *document.Service
+	Notebooks *privatenotes.Service
+	Ballots   *ballotbox.Service
+	Worker    Worker
+	// Record returns the data for generated documents, including what the person may not see.
+	Record func(ctx context.Context) (report.MeetingData, error)
+	// Strokes returns the person's private annotations on a file.
+	Strokes func(ctx context.Context, item meeting.ItemID, hash string) ([]annotate.Stroke, error)
+	// Progress is called before each file with the finished share, from 0 to 1. An error ends the export.
+	Progress func(share float64) error
+	// Warn is called with a protocol.Warning... code for each thing that the export lacks.
+	Warn func(code, what string)
+}
+
+// Check returns the name of the file, or a *meeting.Refusal if the request is invalid or not allowed.
+func (j *Job) Check(ctx context.Context) (name string, err error) {
+	s, err := j.authorize(ctx)
+	file := protocol.ReportFile{Part: s.Title, Date: s.Starts}
+	switch j.Kind {
+	case protocol.ExportPack:
+		file.Kind = "Tài liệu họp"
+	case protocol.ExportForms:
+		file.Kind = "Biểu mẫu giấy"
+	case protocol.ExportArchive:
+		return "SIP_" + j.fileCode(s) + ".zip", err
+	default:
+		return protocol.ReportFile{Kind: "Dữ liệu", Part: s.Title, Date: j.Now}.Name("zip"), err
+	}
+	return file.Name("pdf"), err
+}
+
+// IsPDF reports whether the export is a PDF file. Otherwise it is a ZIP file.
+func (j *Job) IsPDF() bool { return j.Kind == protocol.ExportPack || j.Kind == protocol.ExportForms }
+
+// Write checks the request again, and writes the file. After an error, what was written is not a usable file.
+func (j *Job) Write(ctx context.Context, w io.Writer) error {
+	s, err := j.authorize(ctx)
+	switch {
+	case err != nil:
+		return err
+	case j.Kind == protocol.ExportData:
+		return j.writeData(ctx, w)
+	}
+	data, err := j.Record(ctx)
+	switch {
+	case err != nil:
+		return err
+	case j.Kind == protocol.ExportPack:
+		return j.writePack(ctx, w, s, data)
+	case j.Kind == protocol.ExportForms:
+		return data.PaperForms(w, j.paperVotes(s), j.Now)
+	}
+	return j.writeArchive(ctx, w, s, data)
+}
+
+func refuse(code meeting.Code, what string) error { return &meeting.Refusal{Code: code, What: what} }
+
+// authorize returns the part of the meeting that the person may see. It is empty for an export of everything.
+func (j *Job) authorize(ctx context.Context) (s meeting.State, err error) {
+	switch {
+	case !j.IsPDF() && j.Kind != protocol.ExportArchive && j.Kind != protocol.ExportData:
+		return s, refuse(meeting.Invalid, "kind")
+	case j.Person.Kind == roster.KindProjector:
+		return s, refuse(meeting.NotAllowed, "projector")
+	case j.Kind == protocol.ExportData && j.Meeting == "":
+		return s, nil
+	}
+	s, ok, err := j.Registry.VisibleState(ctx, string(j.Person.ID), j.Meeting)
+	me := s.People[j.Person.ID]
+	needsRole := j.Forms || j.Kind == protocol.ExportForms || j.Kind == protocol.ExportArchive
+	switch {
+	case err != nil:
+		return s, err
+	case !ok:
+		return s, refuse(meeting.NotFound, "meeting")
+	case needsRole && !me.HasRole(meeting.Secretary) && !me.HasRole(meeting.Chair):
+		return s, refuse(meeting.NotAllowed, "role")
+	case j.Kind == protocol.ExportArchive:
+		return s, j.checkDossier(s)
+	}
+	return s, nil
+}
+
+// includesItem reports whether a pack, the forms or an archive package has an item's content.
+func (j *Job) includesItem(s meeting.State, id meeting.ItemID) bool {
+	return s.MaySeeItem(j.Person.ID, id) && (j.Restricted || !s.Items[id].Restricted)
+}
+
+// checkStillReadable fails if the person has lost access to a file since the export started.
+func (j *Job) checkStillReadable(ctx context.Context, item meeting.ItemID, hash string) error {
+	_, ok, err := j.Registry.MayReadFile(ctx, string(j.Person.ID), j.Meeting, string(item), hash)
+	if err == nil && !ok {
+		return refuse(meeting.ChangedSinceRead, "document")
+	}
+	return err
+}
+
+// isFaultOfFile reports whether err concerns one document, so that the export can go on without it.
+func isFaultOfFile(err error) bool {
+	refusal, ok := errors.AsType[*document.Refusal](err)
+	return ok && refusal.Code != document.CodeNoSpace
+}
+
+// copyVerified returns a function that copies a file and fails if it no longer has its hash. The store checks a file
+// only once a day.
+func (j *Job) copyVerified(f *document.File) func(io.Writer) error {
+	return func(w io.Writer) error {
+		sum, hash := sha256.New(), f.ETag[1:len(f.ETag)-1]
+		if _, err := io.Copy(io.MultiWriter(w, sum), f); err != nil || hex.EncodeToString(sum.Sum(nil)) == hash {
+			return err
+		}
+		j.Documents.Reverify(hash)
+		return document.Refuse(document.CodeDamaged, "%s", hash)
+	}
+}
+
+// Report is the result of Verify.
+type Report struct {
+	hashzip.Report
+	SHA256 string // of the whole file
+}
+
+// Verify checks a data export or an archive package. Differences are listed in the report, and the error is non-nil only
+// if the file cannot be read or is neither of the two.
+func Verify(path string) (Report, error) {
+	f, err := os.Open(path) //nolint:gosec // the operator names the file
+	if err != nil {
+		return Report{}, err
+	}
+	defer func() { _ = f.Close() }() // read-only
+	sum := sha256.New()
+	size, err := io.Copy(sum, f)
+	if err != nil {
+		return Report{}, err
+	}
+	a, err := hashzip.Open(f, size)
+	if err != nil {
+		return Report{}, fmt.Errorf("%s is not a whole ZIP file; if its download was interrupted, export it again: %w", path, err)
+	}
+	if !bundle.Verify(a) && !sip.Verify(a) {
+		return Report{}, fmt.Errorf("%s is neither a data export nor an archive package; check a backup with verify-log", path)
+	}
+	return Report{a.Report, hex.EncodeToString(sum.Sum(nil))}, nil
+}

@@ -1,0 +1,240 @@
+package export
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/pdfjoin"
+	"phonghop/server/internal/store/blob"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// packWriter streams the documents of a pack first and its cover last, when it is known which of them could be copied.
+type packWriter struct {
+	*Job
+	joined *pdfjoin.Writer
+	folder string // for the temporary files of one document
+
+	sections  []pdfjoin.Section
+	entries   []report.PackEntry
+	targets   []int // the first page of each entry, or 0
+	bookmarks []pdfjoin.Bookmark
+}
+
+func (j *Job) writePack(ctx context.Context, w io.Writer, s meeting.State, data report.MeetingData) error {
+	folder, err := os.MkdirTemp("", "phonghop-export-")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(folder) }() // the system cleans up leftovers
+	p := &packWriter{Job: j, joined: pdfjoin.NewWriter(w), folder: folder}
+	for n, id := range s.Agenda {
+		if err := p.addItem(ctx, s, id, func(share float64) error { return j.Progress((float64(n) + share) / float64(len(s.Agenda))) }); err != nil {
+			return err
+		}
+	}
+	if j.Forms {
+		if err := p.addForms(ctx, s, data); err != nil {
+			return err
+		}
+	}
+	return p.finish(ctx, s, data)
+}
+
+// addEntry adds a line to the agenda and, if it has a first page, a bookmark.
+func (p *packWriter) addEntry(e report.PackEntry, firstPage int) {
+	p.entries, p.targets = append(p.entries, e), append(p.targets, firstPage)
+	p.bookmarks = append(p.bookmarks, pdfjoin.Bookmark{Title: e.Title, Level: e.Level, Page: firstPage})
+}
+
+func (p *packWriter) addItem(ctx context.Context, s meeting.State, id meeting.ItemID, progress func(float64) error) error {
+	item, number := s.Items[id], s.ItemNumber(id)
+	entry := report.PackEntry{Title: number + ". " + s.ItemDetails(id).Title, IsItem: true}
+	if item.Parent != "" {
+		entry.Level = 1
+	}
+	documents := s.Contents[id].Documents
+	switch included := p.includesItem(s, id); {
+	case item.Restricted && !included:
+		entry.Title, documents = number+". Nội dung hạn chế", nil
+	case !included:
+		documents = nil
+	case item.State == meeting.Withdrawn, item.State == meeting.Postponed:
+		entry.Note, documents = map[meeting.ItemState]string{meeting.Withdrawn: "đã rút", meeting.Postponed: "đã hoãn"}[item.State], nil
+	case item.Restricted:
+		entry.Note = "hạn chế"
+	}
+	at, bookmark, firstSection := len(p.entries), len(p.bookmarks), len(p.sections)
+	p.addEntry(entry, 0)
+	for n, d := range documents {
+		if err := progress(float64(n) / float64(len(documents))); err != nil {
+			return err
+		}
+		if err := p.addDocument(ctx, item, d, fmt.Sprintf("%s-%d", number, n+1), entry.Level+1); err != nil {
+			return err
+		}
+	}
+	if len(p.sections) > firstSection {
+		p.targets[at], p.bookmarks[bookmark].Page = p.sections[firstSection].FirstPage, p.sections[firstSection].FirstPage
+	}
+	return nil
+}
+
+// addDocument adds the latest version of a document. If it cannot be copied, the agenda says so.
+func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, d meeting.Document, label string, level int) error {
+	const maxFooterTitle = 70 // runes
+	version, title := d.LatestVersion(), []rune(d.Title)
+	if len(title) > maxFooterTitle {
+		title = append(title[:maxFooterTitle], '…')
+	}
+	entry := report.PackEntry{Title: "Tài liệu " + label + ": " + d.Title, Note: fmt.Sprintf("%d\u00a0trang", version.Pages), Level: level}
+	footer := "Tài liệu " + label + ": " + string(title)
+	if version.Number > 1 {
+		entry.Note, footer = fmt.Sprintf("bản %d, %s", version.Number, entry.Note), fmt.Sprintf("%s (bản %d)", footer, version.Number)
+	}
+	if item.Restricted {
+		footer = "HẠN CHẾ · " + footer
+	}
+	section, err := p.copyDocument(ctx, item.ID, d, footer)
+	if isFaultOfFile(err) {
+		p.Warn(protocol.WarningFileOmitted, d.Title)
+		entry.Note = "không đưa được vào tập này, cần in riêng"
+		p.addEntry(entry, 0)
+		return nil
+	} else if err != nil {
+		return err
+	}
+	section.LabelPrefix = label + ": "
+	p.sections = append(p.sections, section)
+	p.addEntry(entry, section.FirstPage)
+	record, err := p.Documents.Document(ctx, version.Hash)
+	for _, o := range record.Info.Outline {
+		if o.Page >= 1 && o.Page <= section.Pages {
+			p.bookmarks = append(p.bookmarks, pdfjoin.Bookmark{Title: o.Title, Level: level + 1 + o.Level, Page: section.FirstPage + o.Page - 1})
+		}
+	}
+	return err
+}
+
+func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, d meeting.Document, footer string) (pdfjoin.Section, error) {
+	const temporaryCopies = 3 // annotated, saved by pdfium, and the fragment
+	hash := d.LatestVersion().Hash
+	if err := p.checkStillReadable(ctx, item, hash); err != nil {
+		return pdfjoin.Section{}, err
+	}
+	f, err := p.Documents.Open(ctx, hash)
+	if err != nil {
+		return pdfjoin.Section{}, err
+	}
+	defer func() { _ = f.Close() }() // read-only
+	// The temporary folder may share a disk with the event log, which must keep its reserve.
+	if free, _, known := blob.DiskSpace(p.folder); !blob.HasFreeSpace(p.folder) || known && free/temporaryCopies < uint64(f.SizeBytes) { //nolint:gosec // a size is not negative
+		return pdfjoin.Section{}, document.Refuse(document.CodeNoSpace, "%s", p.folder)
+	}
+	file := f.Name()
+	if p.Notes {
+		annotated := filepath.Join(p.folder, "annotated.pdf")
+		strokes, err := p.Strokes(ctx, item, hash)
+		if err == nil && len(strokes) > 0 {
+			if err = p.Worker.Annotate(ctx, file, annotated, strokes); err == nil {
+				file = annotated
+			}
+		}
+		if isFaultOfFile(err) {
+			p.Warn(protocol.WarningNotesOmitted, d.Title)
+		} else if err != nil {
+			return pdfjoin.Section{}, err
+		}
+	}
+	return p.join(ctx, file, pdfjoin.Part{Footer: footer})
+}
+
+// join appends the pages of a file.
+func (p *packWriter) join(ctx context.Context, file string, part pdfjoin.Part) (pdfjoin.Section, error) {
+	out := filepath.Join(p.folder, "fragment")
+	part.FirstObject = p.joined.NextObject()
+	fragment, err := p.Worker.WriteFragment(ctx, file, out, part)
+	if err != nil {
+		return pdfjoin.Section{}, err
+	}
+	objects, err := os.Open(out) //nolint:gosec // in our own temporary directory
+	if err != nil {
+		return pdfjoin.Section{}, err
+	}
+	defer func() { _ = objects.Close() }() // read-only
+	return p.joined.Add(fragment, objects)
+}
+
+func (p *packWriter) joinGenerated(ctx context.Context, pdf []byte, part pdfjoin.Part) (pdfjoin.Section, error) {
+	file := filepath.Join(p.folder, "generated.pdf")
+	if err := os.WriteFile(file, pdf, 0o600); err != nil {
+		return pdfjoin.Section{}, err
+	}
+	return p.join(ctx, file, part)
+}
+
+// paperVotes lists the votes that have no result yet.
+func (j *Job) paperVotes(s meeting.State) (votes []report.PaperVote) {
+	for _, id := range s.Agenda {
+		if state := s.Items[id].State; !j.includesItem(s, id) || state == meeting.Withdrawn || state == meeting.Postponed {
+			continue
+		}
+		for _, v := range s.Contents[id].Votes {
+			if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed || v.State == meeting.AcceptingBallots {
+				votes = append(votes, report.PaperVote{ItemNumber: s.ItemNumber(id), Plan: v.Plan, Voters: len(s.VoterRollWithAbsent(id, v.Plan, nil).Voters)})
+			}
+		}
+	}
+	return votes
+}
+
+func (p *packWriter) addForms(ctx context.Context, s meeting.State, data report.MeetingData) error {
+	var pdf bytes.Buffer
+	if err := data.PaperForms(&pdf, p.paperVotes(s), p.Now); err != nil {
+		return err
+	}
+	section, err := p.joinGenerated(ctx, pdf.Bytes(), pdfjoin.Part{})
+	section.LabelPrefix = "Biểu mẫu: "
+	p.sections = append(p.sections, section)
+	p.addEntry(report.PackEntry{Title: "Biểu mẫu giấy", Note: "điểm danh, ghi kết quả, phiếu biểu quyết", IsItem: true}, section.FirstPage)
+	return err
+}
+
+// finish adds the cover and the agenda with its links, and ends the file.
+func (p *packWriter) finish(ctx context.Context, s meeting.State, data report.MeetingData) error {
+	var pdf bytes.Buffer
+	places, err := data.PackCover(&pdf, p.entries, p.Person.Name, p.Now)
+	if err != nil {
+		return err
+	}
+	var part pdfjoin.Part
+	for i, a := range places {
+		if p.targets[i] != 0 {
+			part.Links = append(part.Links, pdfjoin.Link{Page: a.Page, Rect: [4]float64{a.X, a.Y, a.X + a.Width, a.Y + a.Height}, Target: p.targets[i]})
+		}
+	}
+	cover, err := p.joinGenerated(ctx, pdf.Bytes(), part)
+	if err != nil {
+		return err
+	}
+	cover.LabelPrefix = "Mục lục: "
+	agendaPage := cover.FirstPage + cover.Pages - 1
+	if len(places) > 0 {
+		agendaPage = cover.FirstPage + places[0].Page - 1
+	}
+	bookmarks := slices.Insert(p.bookmarks, 0, pdfjoin.Bookmark{Title: "Chương trình và tài liệu"})
+	for i := range bookmarks {
+		if bookmarks[i].Page == 0 { // an entry without pages leads to the agenda
+			bookmarks[i].Page = agendaPage
+		}
+	}
+	return p.joined.Finish("Tài liệu họp: "+s.Title, slices.Insert(p.sections, 0, cover), bookmarks)
+}

@@ -1,0 +1,242 @@
+package api
+
+import (
+	"bufio"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"hash"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/docgen/record"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/annotate"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/export"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// Limits on exports.
+const (
+	maxRunningPDFExports = 1 // leaves a PDF worker free for the pages of a meeting
+	maxRunningZIPExports = 2
+	maxExportsPerPerson  = 4 // finished ones are forgotten first
+)
+
+// ExportHandler serves meeting packs, archive packages and data exports. An export is only a request and its progress,
+// in memory. Its file is produced while it is downloaded, so nothing is left to clean up.
+type ExportHandler struct {
+	Auth           *httpx.Authenticator
+	Documents      *DocumentHandler
+	Reports        *ReportHandler
+	Ballots        *ballotbox.Service // nil disables secret votes
+	ProgramVersion string
+
+	slots        map[bool]chan struct{} // semaphores, by export.Job.IsPDF
+	mu           sync.Mutex             // guards jobsByPerson and each status
+	jobsByPerson map[string][]*exportJob
+}
+
+type exportJob struct {
+	request protocol.ExportRequest
+	status  protocol.ExportStatus
+}
+
+func (j *exportJob) isActive() bool {
+	return j.status.State == protocol.ExportWaiting || j.status.State == protocol.ExportRunning
+}
+
+var errTooManyExports = httpx.NewError(http.StatusTooManyRequests, protocol.CodeTooManyAttempts, "exports")
+
+// newJob returns an export for the caller, without its Progress and Warn functions.
+func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportRequest) *export.Job {
+	d := h.Documents
+	return &export.Job{ExportRequest: request, Person: caller.Person, Now: d.Now().In(workday.VietnamTimeZone).Truncate(time.Second), Program: h.ProgramVersion,
+		Registry: d.Registry, Documents: d.Documents, Notebooks: d.Notes, Ballots: h.Ballots, Worker: d.Annotator,
+		Record: func(ctx context.Context) (report.MeetingData, error) {
+			events, err := d.Registry.Events(ctx, request.Meeting)
+			return h.Reports.toMeetingReportData(record.Build(events)), err
+		},
+		Strokes: func(ctx context.Context, item meeting.ItemID, hash string) ([]annotate.Stroke, error) {
+			return d.strokesForExport(ctx, caller, request.Meeting, string(item), hash, "mine")
+		},
+	}
+}
+
+// createExport checks a request and remembers it.
+func (h *ExportHandler) createExport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	request, err := httpx.ReadJSON[protocol.ExportRequest](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	name, err := h.newJob(caller, request).Check(r.Context())
+	if err != nil {
+		return 0, nil, err
+	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	jobs := h.jobsByPerson[caller.ID()]
+	if len(jobs) >= maxExportsPerPerson {
+		oldest := slices.IndexFunc(jobs, func(j *exportJob) bool { return !j.isActive() })
+		if oldest < 0 {
+			return 0, nil, errTooManyExports
+		}
+		jobs = slices.Delete(jobs, oldest, oldest+1)
+	}
+	job := &exportJob{request, protocol.ExportStatus{ID: rand.Text(), Name: name, State: protocol.ExportReady}}
+	h.jobsByPerson[caller.ID()] = append(jobs, job)
+	return http.StatusCreated, job.status, nil
+}
+
+// findExport returns the caller's export that the URL path identifies. The caller must hold h.mu.
+func (h *ExportHandler) findExport(r *http.Request, caller httpx.Caller) (*exportJob, error) {
+	for _, job := range h.jobsByPerson[caller.ID()] {
+		if job.status.ID == r.PathValue("export") {
+			return job, nil
+		}
+	}
+	return nil, httpx.ErrNotFound
+}
+
+func (h *ExportHandler) serveExportStatus(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	job, err := h.findExport(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	return http.StatusOK, job.status, nil
+}
+
+// claimExport starts an export from the beginning, unless it is being downloaded.
+func (h *ExportHandler) claimExport(r *http.Request, caller httpx.Caller) (*exportJob, error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	job, err := h.findExport(r, caller)
+	switch {
+	case err != nil:
+		return nil, err
+	case job.isActive():
+		return nil, httpx.NewError(http.StatusConflict, string(meeting.InUse), "export")
+	}
+	job.status = protocol.ExportStatus{ID: job.status.ID, Name: job.status.Name, State: protocol.ExportWaiting}
+	return job, nil
+}
+
+func (h *ExportHandler) update(job *exportJob, change func(*protocol.ExportStatus)) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	change(&job.status)
+}
+
+// serveExportFile produces and sends the file. If that fails after the first byte, it aborts the connection, so that the
+// client cannot take the part for the whole.
+func (h *ExportHandler) serveExportFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	job, err := h.claimExport(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	end := protocol.ExportStatus{State: protocol.ExportFailed, Code: protocol.CodeUnavailable} // stays so after a panic
+	defer h.update(job, func(s *protocol.ExportStatus) { s.State, s.Code, s.SHA256 = end.State, end.Code, end.SHA256 })
+	out := &exportResponse{handler: h, job: job, response: w, controller: http.NewResponseController(w), sum: sha256.New()}
+	_, _ = out.controller.SetReadDeadline(time.Time{}), out.controller.SetWriteDeadline(time.Time{})
+	err = h.writeExport(r, caller, out)
+	if blob.IsDiskFull(err) || errors.Is(err, &document.Refusal{Code: document.CodeNoSpace}) {
+		err = engine.ErrStorageFull
+	}
+	attributes := []any{"person", caller.ID(), "kind", job.request.Kind, "meeting", job.request.Meeting}
+	if err == nil {
+		end = protocol.ExportStatus{State: protocol.ExportDone, SHA256: hex.EncodeToString(out.sum.Sum(nil))}
+		h.Auth.Log.Info("export finished", append(attributes, "sha256", end.SHA256)...)
+		return 0, nil, nil
+	}
+	problem := h.Auth.ToClientError(r, err)
+	end.Code = problem.Code
+	h.Auth.Log.Info("export stopped", append(attributes, "err", err)...)
+	if out.started {
+		panic(http.ErrAbortHandler)
+	}
+	return 0, nil, &problem
+}
+
+// writeExport waits for a free slot, and writes the file to out.
+func (h *ExportHandler) writeExport(r *http.Request, caller httpx.Caller, out *exportResponse) error {
+	job := h.newJob(caller, out.job.request)
+	select {
+	case h.slots[job.IsPDF()] <- struct{}{}:
+		defer func() { <-h.slots[job.IsPDF()] }()
+	case <-r.Context().Done():
+		return r.Context().Err()
+	}
+	job.Progress = func(share float64) error {
+		h.update(out.job, func(s *protocol.ExportStatus) { s.State, s.Percent = protocol.ExportRunning, int(100*share) })
+		_, err := h.Auth.Authenticate(r) // the device may have been reported lost meanwhile
+		return err
+	}
+	job.Warn = func(code, what string) {
+		h.update(out.job, func(s *protocol.ExportStatus) {
+			if len(s.Warnings) < protocol.MaxExportWarnings {
+				s.Warnings = append(slices.Clip(s.Warnings), protocol.ExportWarning{Code: code, What: what})
+			}
+		})
+	}
+	out.contentType = map[bool]string{true: "application/pdf", false: "application/zip"}[job.IsPDF()]
+	const bufferBytes = 64 << 10
+	buffered := bufio.NewWriterSize(out, bufferBytes)
+	if err := job.Progress(0); err != nil {
+		return err
+	}
+	if err := job.Write(r.Context(), buffered); err != nil {
+		return err
+	}
+	if err := buffered.Flush(); err != nil {
+		return err
+	}
+	h.update(out.job, func(s *protocol.ExportStatus) { s.Percent = 100 })
+	return nil
+}
+
+// exportResponse sends the headers with the first bytes, so that an early error can still be answered as one.
+type exportResponse struct {
+	handler     *ExportHandler
+	job         *exportJob
+	response    http.ResponseWriter
+	controller  *http.ResponseController
+	contentType string
+	sum         hash.Hash
+	started     bool
+}
+
+func (e *exportResponse) Write(p []byte) (total int, err error) {
+	const chunkBytes = 256 << 10
+	for chunk := range slices.Chunk(p, chunkBytes) {
+		e.handler.update(e.job, func(s *protocol.ExportStatus) {
+			if s.Bytes += int64(len(chunk)); !e.started {
+				e.started = true
+				e.response.Header().Set("Content-Type", e.contentType)
+				e.response.Header().Set("Content-Disposition", `attachment; filename="`+s.Name+`"`)
+				e.response.Header().Set("X-Accel-Buffering", "no") // nginx would store the whole file on its disk
+			}
+		})
+		// The deadline covers only the write: over HTTP/2 it would also expire while the next document is prepared.
+		_ = e.controller.SetWriteDeadline(time.Now().Add(bodyIdleTimeout))
+		n, err := e.response.Write(chunk)
+		_ = e.controller.SetWriteDeadline(time.Time{})
+		if total += n; err != nil {
+			return total, err
+		}
+		e.sum.Write(chunk)
+	}
+	return total, nil
+}

@@ -1,0 +1,39 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"phonghop/server/internal/export"
+)
+
+type verifyArchiveCommand struct {
+	File string `name:"file" arg:"" help:"A data export or an archive package, as saved from the client." type:"existingfile"`
+}
+
+// Run checks an exported ZIP file. It needs no server and no network.
+func (c verifyArchiveCommand) Run(out io.Writer) error {
+	report, err := export.Verify(c.File)
+	if err != nil {
+		return err
+	}
+	var text strings.Builder
+	fmt.Fprintf(&text, "%s\nchecked: %d files\n", report.Format, report.Files)
+	if report.Logs > 0 {
+		fmt.Fprintf(&text, "checked: %d events in %d logs, and %d secret votes\n", report.Events, report.Logs, report.BallotLists)
+	}
+	for _, line := range report.Unchecked {
+		fmt.Fprintln(&text, "not checked:", line)
+	}
+	for _, line := range report.Problems {
+		fmt.Fprintln(&text, "MISMATCH:", line)
+	}
+	if len(report.Problems) == 0 {
+		fmt.Fprintf(&text, "The file is consistent.\nSHA-256 %s\nCompare it with the SHA-256 that was noted at the export: only then is this the file that the server wrote.\n", report.SHA256)
+	}
+	if _, err := io.WriteString(out, text.String()); err != nil || len(report.Problems) == 0 {
+		return err
+	}
+	return errChecksFailed
+}

@@ -1,0 +1,94 @@
+package protocol
+
+import "strings"
+
+// ExportKind is what an export contains (SPEC section X).
+type ExportKind string
+
+// Kinds of export.
+const (
+	ExportPack    ExportKind = "pack"    // a meeting's agenda and documents as one PDF
+	ExportForms   ExportKind = "forms"   // the paper attendance sheet and ballots of a meeting, as one PDF
+	ExportArchive ExportKind = "archive" // a closed meeting as an archive package after Circular 05/2025/TT-BNV
+	ExportData    ExportKind = "data"    // everything that the caller may read, of one meeting or of all, as a ZIP file
+)
+
+// ExportRequest is the body of POST /v1/exports.
+type ExportRequest struct {
+	Kind ExportKind `json:"kind"`
+	// Meeting may be empty only for ExportData, which then covers all of the caller's meetings.
+	Meeting string `json:"meeting,omitempty"`
+	// Notes adds the caller's private annotations to a pack, and Forms adds the paper forms.
+	Notes bool `json:"notes,omitempty"`
+	Forms bool `json:"forms,omitempty"`
+	// Restricted includes the restricted items that the caller may see. Packs, forms and archive packages are handed to
+	// other people, so they omit these items by default. ExportData always includes them.
+	Restricted bool    `json:"restricted,omitempty"`
+	Dossier    Dossier `json:"dossier,omitzero"`
+}
+
+// Dossier holds the facts about an archive package that only the office knows.
+type Dossier struct {
+	// Office is the office's identification code, such as "H26.12.34". Number is the dossier's number in the office's
+	// file plan, such as "07.VP". See ValidDossierCode.
+	Office string `json:"office"`
+	Number string `json:"number"`
+	// Retention is the Circular's code for the retention period: 1 is permanent, and 2 to MaxRetention are 70, 50, 30,
+	// 20 and 10 years.
+	Retention int `json:"retention"`
+}
+
+// Limits of a Dossier.
+const (
+	MaxDossierCode = 30 // bytes
+	MaxRetention   = 6
+)
+
+// ValidDossierCode reports whether s is 1 to MaxDossierCode ASCII letters, digits, dots and hyphens.
+func ValidDossierCode(s string) bool {
+	const allowed = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789.-"
+	return s != "" && len(s) <= MaxDossierCode && strings.Trim(s, allowed) == ""
+}
+
+// ExportState is the state of an export.
+type ExportState string
+
+// States of an export.
+const (
+	ExportReady   ExportState = "ready"   // its file has not been requested yet
+	ExportWaiting ExportState = "waiting" // other exports are being written
+	ExportRunning ExportState = "running"
+	ExportDone    ExportState = "done"
+	ExportFailed  ExportState = "failed"
+)
+
+// ExportStatus describes an export and its progress.
+type ExportStatus struct {
+	ID      string      `json:"id"`
+	Name    string      `json:"name"` // file name, in ASCII
+	State   ExportState `json:"state"`
+	Percent int         `json:"percent"`          // 0 to 100; an estimate
+	Bytes   int64       `json:"bytes"`            // sent so far
+	Code    string      `json:"code,omitempty"`   // the error code of a failed export
+	SHA256  string      `json:"sha256,omitempty"` // of a finished file
+	// Warnings holds the first MaxExportWarnings warnings.
+	Warnings []ExportWarning `json:"warnings,omitempty"`
+}
+
+// MaxExportWarnings limits ExportStatus.Warnings.
+const MaxExportWarnings = 20
+
+// ExportWarning says what a finished export lacks. What names the document or vote, and may be empty.
+type ExportWarning struct {
+	Code string `json:"code"`
+	What string `json:"what,omitempty"`
+}
+
+// Codes of an ExportWarning.
+const (
+	WarningFileOmitted      = "file_omitted"       // a file is damaged or cannot be copied
+	WarningNotesOmitted     = "notes_omitted"      // a document is included without the caller's annotations
+	WarningBallotsOmitted   = "ballots_omitted"    // the server no longer has the ballots of a secret vote
+	WarningNotPDFA          = "not_pdfa"           // an archived document does not declare itself as PDF/A
+	WarningMinutesNotIssued = "minutes_not_issued" // the archive package has no minutes
+)
