@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// reportOnQuarter checks the statistics against what holdRegularMeetings did, and reads the report.
+// reportOnQuarter checks the statistics against the earlier steps, and reads the report.
 func reportOnQuarter(o *office) (check func()) {
 	const quarter = "from=2027-01-01&until=2027-03-31&body=" + committee
 	o.setTime(date(time.March, 30, 8, 0))
@@ -23,6 +23,11 @@ func reportOnQuarter(o *office) (check func()) {
 		}
 		if want := (protocol.UnitFigures{Documents: 3, LateDocuments: 1, TasksOnTime: 1, TasksLate: 1, TasksOpen: 1}); got.UnitTotal != want || got.RestrictedItems != 3 {
 			o.t.Errorf("%d restricted items and %+v, want 3 and %+v", got.RestrictedItems, got.UnitTotal, want)
+		}
+		var all protocol.Statistics
+		if o.call(chair, http.MethodGet, "/v1/statistics?from=2027-03-22&until=2027-03-22", nil, &all); all.Opinions.Passed != 1 || len(all.People) != len(members) ||
+			all.People[2].Opinions != (protocol.BallotCounts{Against: 1}) {
+			o.t.Errorf("written opinions: %+v", all)
 		}
 		o.call(police, http.MethodGet, "/v1/statistics?"+quarter, nil, &forMember)
 		if len(forMember.People) > 0 {

@@ -32,6 +32,9 @@ type TaskQuery struct {
 // meetings.
 const finishedTaskReviewPeriod = 40 * 24 * time.Hour
 
+// maxTaskQueries is the number of meetings above which one scan of all tasks is faster than one query per meeting.
+const maxTaskQueries = 100
+
 // ListForBoard lists the tasks that person may browse, in order of assignment and without their progress history. It
 // includes the tasks that involve person, and the tasks from visible items of meetings in which person is a secretary
 // or chair.
@@ -57,11 +60,21 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 	if err := add(TaskFilter{Person: string(person), Meeting: query.MeetingID, OnlyOpen: !query.IncludeFinished}, nil); err != nil {
 		return nil, err
 	}
+	visible := map[string]func(task.Source) bool{}
 	for _, id := range t.registry.meetingsManagedBy(person) {
-		if query.OnlyOwn || query.MeetingID != "" && id != query.MeetingID {
-			continue
+		if !query.OnlyOwn && (query.MeetingID == "" || id == query.MeetingID) {
+			visible[id] = t.registry.visibleTaskSourceFilter(ctx, person, id)
 		}
-		if err := add(TaskFilter{Meeting: id, OnlyOpen: !query.IncludeFinished}, t.registry.visibleTaskSourceFilter(ctx, person, id)); err != nil {
+	}
+	meetingIDs := slices.Collect(maps.Keys(visible))
+	if len(meetingIDs) > maxTaskQueries {
+		meetingIDs = []string{""} // matches all tasks
+	}
+	isVisible := func(source task.Source) bool {
+		return visible[source.Meeting] != nil && visible[source.Meeting](source)
+	}
+	for _, id := range meetingIDs {
+		if err := add(TaskFilter{Meeting: id, OnlyOpen: !query.IncludeFinished}, isVisible); err != nil {
 			return nil, err
 		}
 	}
