@@ -66,6 +66,10 @@ func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
 					}
 					called := slices.Contains(serviceEventKinds, kind)
 					switch {
+					case kind == meeting.AnswerRecorded{}.Kind():
+						if e.Secretariat || e.To != "" {
+							continue
+						}
 					case kind == scriptEventKind && e.Script && item != "":
 						continue
 					case kind == scriptEventKind || e.Script:
