@@ -57,6 +57,7 @@ linters:
             - "**/shared/replica/*.go"
             - "**/shared/domain/roster/*.go"
             - "**/shared/domain/org/*.go"
+            - "**/shared/domain/security/*.go"
             - "**/shared/domain/task/*.go"
             - "**/shared/text/*.go"
             - "!$test"

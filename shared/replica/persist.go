@@ -17,7 +17,7 @@ import (
 const storageFormatVersion = 1
 
 // rosterReducerVersion is the version of roster.Apply, like meeting.ReducerVersion for meeting.Apply.
-const rosterReducerVersion = 4
+const rosterReducerVersion = 5
 
 type savedOutbox struct {
 	FormatVersion int              `json:"format"`

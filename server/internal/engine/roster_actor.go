@@ -15,7 +15,7 @@ import (
 
 const (
 	rosterLogOwner       = protocol.RoomStream
-	rosterReducerVersion = 5
+	rosterReducerVersion = 6
 	// meetingListNotifyInterval is the minimum interval between notifications that the meeting list changed.
 	meetingListNotifyInterval = 300 * time.Millisecond
 )

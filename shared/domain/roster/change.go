@@ -99,6 +99,8 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 		return decideSetPerson(s, c)
 	case SetEmblem:
 		return decideSetEmblem(s, c)
+	case SetProfile:
+		return decideSetProfile(s, c)
 	case SetList:
 		return decideSetList(s, c)
 	case RemovePerson:
@@ -234,6 +236,8 @@ func Apply(s State, e Event) State {
 		}
 	case EmblemSet:
 		s.Emblem = e.PNG
+	case ProfileSet:
+		s.Profile = e.Profile
 	case ListSet:
 		return s.withList(e)
 	case PersonRemoved:

@@ -47,6 +47,8 @@ func DecodeEvent(b []byte) (Event, error) {
 		return decode[PersonRemoved](e)
 	case EmblemSet{}.Kind():
 		return decode[EmblemSet](e)
+	case ProfileSet{}.Kind():
+		return decode[ProfileSet](e)
 	case ListSet{}.Kind():
 		return decode[ListSet](e)
 	case GroupSet{}.Kind():

@@ -13,6 +13,7 @@ import (
 
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/seating"
+	"phonghop/shared/domain/security"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/text"
 )
@@ -75,6 +76,8 @@ type State struct {
 	Locked map[PersonID]bool `json:"locked,omitempty"`
 	// Halls maps a hall's name, in the form of org.NameKey, to its seat map.
 	Halls map[string]seating.Plan `json:"halls,omitempty"`
+	// Profile is the room's security profile.
+	Profile security.Profile `json:"profile,omitempty"`
 }
 
 // SortedPeople returns the people ordered by precedence, then name, then ID.
