@@ -140,10 +140,10 @@ linters:
             - { pkg: github.com/tetratelabs/wazero, desc: use pdfium only in server/internal/document/pdf }
         one-annotator:
           files: ["$all", "!**/server/internal/document/annotate/*.go", "!**/server/internal/document/signature/**/*.go", "!**/server/internal/document/signature/*.go",
-            "!**/server/internal/document/pades/*.go", "!**/server/internal/document/pdffont/*.go",
+            "!**/server/internal/document/pades/*.go", "!**/server/internal/document/pdffont/*.go", "!**/server/internal/document/pdfjoin/*.go",
             "!**/test/fixtures/*.go"] # shortens a PDF for tests
           deny:
-            - { pkg: github.com/pdfcpu/pdfcpu, desc: use pdfcpu only in server/internal/document/annotate and signature and pades and pdffont }
+            - { pkg: github.com/pdfcpu/pdfcpu, desc: "use pdfcpu only in server/internal/document/{annotate,signature,pades,pdffont,pdfjoin}" }
         one-discovery:
           files: ["$all", "!**/shared/discovery/*.go", "!**/server/internal/auth/pki/acme_test.go"] # the test CA needs a DNS server
           deny:

@@ -229,7 +229,13 @@ func (r *Room) Start() {
 	if r.Fingerprint, err = keypin.Parse(identity.Fingerprint()); err != nil {
 		r.t.Fatal(err)
 	}
-	r.http = app.NewHTTPServer(r.web, identity, r.deps.Logger)
+	r.serve(app.NewHTTPServer(r.web, identity, r.deps.Logger))
+}
+
+func (r *Room) serve(server *http.Server) {
+	r.t.Helper()
+	r.http = server
+	var err error
 	if r.listener, err = listen(r.address); err != nil {
 		r.t.Fatal(err)
 	}

@@ -23,7 +23,7 @@ const (
 const (
 	ServiceAccountSaved   = "api_account_saved"
 	ServiceAccountDeleted = "api_account_deleted"
-	APIKeyIssued          = "api_key_issued"
+	APIKeyIssued          = "api_key_issued" //nolint:gosec // the name of an action
 	APIKeyRevoked         = "api_key_revoked"
 	APIReadRequested      = "api_read"
 	APIWriteRequested     = "api_write"

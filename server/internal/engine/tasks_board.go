@@ -80,13 +80,18 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 	}
 	tasks, err := DecodeTasks(slices.Collect(maps.Values(found)))
 	if query.ForPublicReview {
-		since := t.registry.Now().Add(-finishedTaskReviewPeriod)
-		tasks = slices.DeleteFunc(tasks, func(candidate task.Task) bool {
-			old := candidate.IsFinished() && (candidate.State == task.Withdrawn || candidate.Since.Before(since))
-			return old || candidate.Parent != "" || !t.registry.isUnrestrictedTaskSource(ctx, candidate.Source, query.MeetingKind)
-		})
+		tasks = t.keepForPublicReview(ctx, tasks, query)
 	}
 	return tasks, err
+}
+
+// keepForPublicReview keeps the top-level tasks from unrestricted items that are open or were finished recently.
+func (t *Tasks) keepForPublicReview(ctx context.Context, tasks []task.Task, query TaskQuery) []task.Task {
+	since := t.registry.Now().Add(-finishedTaskReviewPeriod)
+	return slices.DeleteFunc(tasks, func(candidate task.Task) bool {
+		old := candidate.IsFinished() && (candidate.State == task.Withdrawn || candidate.Since.Before(since))
+		return old || candidate.Parent != "" || !t.registry.isUnrestrictedTaskSource(ctx, candidate.Source, query.MeetingKind)
+	})
 }
 
 // OfMeeting lists the tasks that come from a meeting, without their progress history. It checks no permissions.

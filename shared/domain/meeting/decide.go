@@ -262,10 +262,8 @@ func (d *decision) setParticipant(c SetParticipant) error {
 	if !exists && len(d.state.People) >= MaxParticipants {
 		return newRefusal(TooMany, "participants")
 	}
-	if p.StandInFor != "" {
-		if principal := d.state.People[p.StandInFor]; !principal.ExpectsRSVP() || p.StandInFor == p.Person || principal.Person == "" {
-			return newRefusal(Invalid, "stand_in_for")
-		}
+	if p.StandInFor != "" && !d.state.People[p.StandInFor].canBeRepresentedBy(p.Person) {
+		return newRefusal(Invalid, "stand_in_for")
 	}
 	if p.Chairman && d.state.firstByPrecedence(func(q Participant) bool { return q.Chairman && q.Person != p.Person }) != "" {
 		return newRefusal(IDAlreadyUsed, "chairman")
@@ -281,6 +279,10 @@ func (d *decision) setParticipant(c SetParticipant) error {
 	}
 	d.emit("", ParticipantSet{p})
 	return nil
+}
+
+func (p Participant) canBeRepresentedBy(standIn PersonID) bool {
+	return p.Person != "" && p.Person != standIn && p.ExpectsRSVP()
 }
 
 func (d *decision) removeParticipant(who PersonID) error {

@@ -19,8 +19,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// ConsolePrefix, followed by a consultation's ID, takes the place of a meeting's ID when the secretary's screen is
-// opened. Without an ID it stands for a new consultation.
+// ConsolePrefix is put before a consultation's ID to open the secretary's screen for it instead of for a meeting.
+// Without an ID it stands for a new consultation.
 const ConsolePrefix = "consultation-"
 
 // Service provides the views of consultations, and the actions of members and leaders. It is safe for concurrent use.

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -70,12 +71,13 @@ func formatMinutes(minutes int) string {
 
 // sentence is like fmt.Sprintf, but formats each int with formatNumber, for the verb %s.
 func sentence(format string, values ...any) string {
+	formatted := slices.Clone(values)
 	for i, v := range values {
 		if n, ok := v.(int); ok {
-			values[i] = formatNumber(n)
+			formatted[i] = formatNumber(n)
 		}
 	}
-	return fmt.Sprintf(format, values...)
+	return fmt.Sprintf(format, formatted...)
 }
 
 func (s Statistics) periodText() string {

@@ -99,8 +99,8 @@ func (t tesseract) read(ctx context.Context, lines []*image.Gray, options []stri
 	}
 	const input = "lines.tif"
 	path := filepath.Join(t.Dir, input)
-	defer func() { _ = os.Remove(path) }() // the next startup removes a leftover
-	if err := os.WriteFile(path, encodeTIFF(lines), 0o600); err != nil {
+	defer func() { _ = os.Remove(path) }()                               // the next startup removes a leftover
+	if err := os.WriteFile(path, encodeTIFF(lines), 0o600); err != nil { //nolint:gosec // the server creates the directory
 		return nil, err
 	}
 	args := []string{input, "stdout", "-l", "vie", "--dpi", strconv.Itoa(dotsPerInch), "-c", "tessedit_create_tsv=1", "-c", "tessedit_do_invert=0"}

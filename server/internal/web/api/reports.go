@@ -143,7 +143,7 @@ func (h *ReportHandler) serveMeetingReport(w http.ResponseWriter, r *http.Reques
 		if err != nil {
 			return 0, nil, err
 		}
-		if who := state.OfficialViewer(caller.Person.ID, meeting.OfficialRef{Type: official.Invitation}); state.Purpose == meeting.ForMeeting && who.IsReader && !who.IsSecretary && !who.IsChair {
+		if isOrdinaryInvitee(state, caller.Person.ID) {
 			return 0, nil, h.serveInvitationToInvitee(w, r, state)
 		}
 	}
@@ -189,6 +189,12 @@ func (h *ReportHandler) serveMeetingReport(w http.ResponseWriter, r *http.Reques
 	}
 	sendDownload(w, contentType, requested.file(doc).Name(format), out.Bytes())
 	return 0, nil, nil
+}
+
+// isOrdinaryInvitee reports whether person may read a meeting's invitation, but is neither its secretary nor a chair.
+func isOrdinaryInvitee(state meeting.State, person meeting.PersonID) bool {
+	who := state.OfficialViewer(person, meeting.OfficialRef{Type: official.Invitation})
+	return state.Purpose == meeting.ForMeeting && who.IsReader && !who.IsSecretary && !who.IsChair
 }
 
 // templateKeyPrefix starts the storage key of every custom DOCX template. The rest of the key is the document kind.

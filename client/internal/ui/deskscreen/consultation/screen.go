@@ -114,7 +114,7 @@ func (s *Screen) showResult(err error) bool {
 	return err == nil
 }
 
-func (s *Screen) send(cmd meeting.Command) bool { return s.showResult(s.Desk.Send(s.id, cmd)) }
+func (s *Screen) send(cmd meeting.Command) { s.showResult(s.Desk.Send(s.id, cmd)) }
 
 func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads []admin.Upload) fyne.CanvasObject {
 	title, notices := i18n.T("consultation.manage"), deskui.ConnectionBanners(v.Status)

@@ -70,13 +70,12 @@ type page struct {
 }
 
 // push opens a page that stays open as long as exists is true. exists may be nil.
-func (up *Pages) push(exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) *page {
+func (up *Pages) push(exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) {
 	p := &page{Pages: up}
 	up.host.Push(func() (any, bool) {
 		v := up.service.Org()
 		return []any{v, p.errorCode, p.version}, exists == nil || exists(v.Room.Org)
 	}, func() fyne.CanvasObject { return build(p, up.service.Org()) })
-	return p
 }
 
 func (p *page) rebuild() {
