@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"os"
 	"slices"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -72,6 +74,17 @@ var submissionSteps = []string{"p-vp EXAMPLE papers.ask", "p-binh EXAMPLE paper.
 
 // submitMinutesSteps close the meeting and submit the first document as its minutes.
 var submitMinutesSteps = []string{`p-an {"kind":"meeting.close"}`, "p-vp SUBMIT"}
+
+// consultationSteps take a consultation from its creation to its result.
+var consultationSteps = []string{
+	`p-vp {"kind":"meeting.create","data":{"title":"Lấy ý kiến","purpose":"opinion"}}`,
+	`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-an","functions":["chair"]}}}`,
+	`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-binh","member":true}}}`,
+	`p-vp {"kind":"document.attach","data":{"item":"opinion","document":"d-1","hash":"FIRST","name":"a.pdf"}}`,
+	"p-vp EXAMPLE consultation.plan", "p-vp EXAMPLE consultation.submit", "p-an EXAMPLE consultation.return",
+	"p-vp EXAMPLE consultation.submit", "p-an EXAMPLE consultation.send", "p-binh EXAMPLE consultation.answer",
+	"p-vp EXAMPLE consultation.close",
+}
 
 // specExampleSetupsByCommandKind maps a command kind to the setup for its SPEC.md example: the sender, the setup stage
 // and the steps to run first. If a kind has two examples, the key of the second has the suffix "2".
@@ -184,6 +197,17 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"paper.take_back":           {personBinh, "open", submissionSteps},
 	"paper.accept":              {personOffice, "open", submissionSteps},
 	"paper.return":              {personOffice, "open", submissionSteps},
+	"unit.invite":               {personOffice, "documents", nil},
+	"unit.name_attendees":       {personOffice, "published", []string{"p-vp EXAMPLE unit.invite"}},
+	"consultation.plan":         {personOffice, "nothing", consultationSteps[:4]},
+	"consultation.submit":       {personOffice, "nothing", consultationSteps[:5]},
+	"consultation.return":       {personAn, "nothing", consultationSteps[:6]},
+	"consultation.send":         {personAn, "nothing", consultationSteps[:8]},
+	"consultation.answer":       {personBinh, "nothing", consultationSteps[:9]},
+	"consultation.remind":       {personOffice, "nothing", consultationSteps[:9]},
+	"consultation.extend":       {personOffice, "nothing", consultationSteps[:9]},
+	"consultation.close":        {personOffice, "nothing", consultationSteps[:10]},
+	"consultation.report":       {personOffice, "nothing", consultationSteps},
 	"meeting.publish 2":         {personOffice, "documents", nil},
 }
 
@@ -314,6 +338,15 @@ func (s *specExampleRunner) serverCommand(step string) (meeting.Command, bool) {
 	return cmd, ok
 }
 
+// addSpecUnit creates the unit of the examples, with one person in it.
+func addSpecUnit(admin *testDevice, staff org.PersonID) {
+	admin.t.Helper()
+	change := org.Change{Units: []org.Unit{{ID: "u-tc", Name: "Phòng Tài chính"}}, Positions: []org.Position{{Person: staff, Unit: "u-tc"}}}
+	if code := admin.callJSON("POST", "/v1/organization/changes", change, nil); code != http.StatusNoContent {
+		admin.t.Fatalf("creating the unit: %d", code)
+	}
+}
+
 // newSpecExampleRunner makes a room with the people of the examples.
 func newSpecExampleRunner(t *testing.T) *specExampleRunner {
 	t.Helper()
@@ -326,10 +359,11 @@ func newSpecExampleRunner(t *testing.T) *specExampleRunner {
 		}
 	}
 	admin := newSignedInDevice(t, r, personOffice)
+	addSpecUnit(admin, personBinh)
 	first, second := admin.upload("a.pdf", servertest.PDF("first", 20)).Hash, admin.upload("b.pdf", servertest.PDF("second", 20)).Hash
 	s.replacer = strings.NewReplacer("FIRST", first, "SECOND", second, // substitute existing files and a future date
 		"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08", first, "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752", second,
-		"2026-11-26T", time.Now().AddDate(0, 0, 3).Format("2006-01-02T"), "2026-11-24T", time.Now().AddDate(0, 0, 1).Format("2006-01-02T"))
+		"2026-11-27T", time.Now().AddDate(0, 0, 25).Format("2006-01-02T"), "2026-11-26T", time.Now().AddDate(0, 0, 3).Format("2006-01-02T"), "2026-11-24T", time.Now().AddDate(0, 0, 1).Format("2006-01-02T"))
 	for _, e := range commandExamples(t) {
 		s.exampleBodyByKey[e.key] = e.body
 	}

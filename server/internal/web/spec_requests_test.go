@@ -35,6 +35,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		}
 	}
 	admin := newSignedInDevice(t, r, personOffice)
+	addSpecUnit(admin, personAn)
 	hash := admin.upload("a.pdf", servertest.PDF("turned", 3)).Hash
 	admin.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
 	admin.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: personAn, Roles: []meeting.Role{meeting.Chair}}})
@@ -51,6 +52,9 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		route, body, want := m[1], m[2], m[3]
 		if body == "CredentialRequest" || body == "SecretBallot" {
 			continue // the examples belong to another vote's key; see votes_test.go
+		}
+		if body == "XLSX" {
+			continue // not JSON; see units_test.go
 		}
 		if body == "MailSettings" {
 			continue // this room's mail server is fixed; see TestMailPasswordStaysOnServer
