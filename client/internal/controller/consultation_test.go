@@ -44,7 +44,10 @@ func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, c
 	secretary.mustSucceed(err)
 	secretary.mustSucceed(desk.SetMembers(id, []meeting.PersonID{servertest.Chair, servertest.Delegate, servertest.Guest}))
 	secretary.MeetingAdmin.AttachFile(id, meeting.ConsultationItem, samplePDF("Tờ trình", 2))
-	secretary.waitForConsultation(id, "the document", func(v consultations.View) bool { return len(v.Documents) == 1 })
+	// The questions are in the item's stream, which arrives one round trip after the consultation's own.
+	secretary.waitForConsultation(id, "the stored draft", func(v consultations.View) bool {
+		return len(v.Documents) == 1 && len(v.Questions) == 2 && secretary.Device.SessionView().PendingCommandCount == 0
+	})
 	secretary.mustSucceed(desk.Send(id, meeting.SubmitConsultation{}))
 	v := chair.waitForConsultation(id, "the submission", func(v consultations.View) bool { return v.Stage == meeting.StageSubmitted })
 	chair.mustSucceed(chair.Consultations.Send(id, meeting.SendConsultation{Submission: v.Submissions}))
