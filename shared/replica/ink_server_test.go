@@ -69,7 +69,7 @@ func (d *inkServer) appendEvent(stream, by, id string, body []byte) {
 
 // execute executes a command on the meeting.
 func (d *inkServer) execute(by, id string, c meeting.Command) string {
-	events, err := meeting.Decide(d.state, meeting.Actor{Person: meeting.PersonID(by), IsAdmin: by == "desk"}, c, midday)
+	events, err := meeting.Decide(d.state, meeting.Actor{Person: meeting.PersonID(by), IsRoomSecretary: by == "desk"}, c, midday)
 	var r *meeting.Refusal
 	if errors.As(err, &r) {
 		return string(r.Code)

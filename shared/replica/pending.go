@@ -347,7 +347,7 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 }
 
 func (r *Replica) actor() meeting.Actor {
-	return meeting.Actor{Person: r.options.Person, IsAdmin: r.roster.People[r.options.Person].Admin, RemovedFromRoster: r.roster.RemovedPersonIDs, Roster: r.roster}
+	return meeting.Actor{Person: r.options.Person, IsRoomSecretary: r.roster.People[r.options.Person].IsSecretary(), RemovedFromRoster: r.roster.RemovedPersonIDs, Roster: r.roster}
 }
 
 // withRosterNames returns c with the people's details filled in from the cached roster, as the server does when it

@@ -330,7 +330,7 @@ func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *unsentBatch) 
 		err = r
 	}
 	if err == nil {
-		actor := meeting.Actor{Person: c.device.person, IsAdmin: s.roster.People[c.device.person].Admin}
+		actor := meeting.Actor{Person: c.device.person, IsRoomSecretary: s.roster.People[c.device.person].IsSecretary()}
 		events, err = meeting.Decide(s.state(name.Meeting), actor, s.withRosterNames(cmd, c.device.person), s.now)
 	}
 	if err != nil {

@@ -65,7 +65,7 @@ func (r *Replica) CheckTaskCommand(localNow time.Time, c task.Command) error {
 }
 
 func (r *Replica) decideTask(c task.Command, at time.Time) ([]task.Event, error) {
-	a := task.Actor{Person: r.options.Person, IsAdmin: r.roster.People[r.options.Person].Admin, MayAssign: true}
+	a := task.Actor{Person: r.options.Person, IsRoomSecretary: r.roster.People[r.options.Person].IsSecretary(), MayAssign: true}
 	switch w := c.(type) {
 	case task.Assign:
 		if w.Assigner.IsZero() {

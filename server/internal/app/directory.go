@@ -189,7 +189,7 @@ func (f *DataDir) syncGuests(ctx context.Context) error {
 	}
 	for _, p := range guests {
 		here, ok := f.Registry.Roster().State().People[p.ID]
-		p.Order, p.Admin, p.Kind = here.Order, here.Admin, here.Kind // these are local to each room
+		p.Order, p.Admin, p.Roles, p.Kind = here.Order, here.Admin, here.Roles, here.Kind // these are local to each room
 		if !ok || p == here || f.directory.HasIDConflict(p.ID) {
 			continue
 		}

@@ -13,12 +13,12 @@ import (
 const maxBookings = 500
 
 // Bookings lists the time, venue and chairs of the unfinished meetings that have not ended, earliest first. It returns
-// nil unless the person prepares meetings. Only administrators get the titles of meetings that they may not see.
+// nil unless the person prepares meetings. Only room secretaries get the titles of meetings that they may not see.
 func (reg *Registry) Bookings(person string) (out []protocol.Booking) {
 	if !reg.MayPrepareMeetings(person) {
 		return nil
 	}
-	now, isAdmin := reg.Now(), reg.rosterActor.State().People[roster.PersonID(person)].Admin
+	now, isRoomSecretary := reg.Now(), reg.rosterActor.State().People[roster.PersonID(person)].IsSecretary()
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for id, s := range reg.summaryByMeeting {
@@ -26,7 +26,7 @@ func (reg *Registry) Bookings(person string) (out []protocol.Booking) {
 		if !s.body.isMeeting() || isClosed(s.body.Phase) || s.body.Discarded != "" || b.EndOrDefault().Before(now) {
 			continue
 		}
-		if _, visible := s.body.summaryForPerson(person, s.StoredMeetingSummary); visible || isAdmin {
+		if _, visible := s.body.summaryForPerson(person, s.StoredMeetingSummary); visible || isRoomSecretary {
 			b.Title = s.body.Title
 		}
 		for who, roles := range s.body.RolesByPerson {

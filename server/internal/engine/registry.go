@@ -254,7 +254,7 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 		c.OnResult(CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: "person"})
 		return nil
 	}
-	c.Actor.IsAdmin, c.Actor.IsServer = who.Admin, false
+	c.Actor.IsRoomSecretary, c.Actor.IsServer = who.IsSecretary(), false
 	creation, create := c.Payload.(meeting.Create)
 	mayStart := create && mayCreate(who, creation.Purpose, id)
 	if create && !mayStart && (creation.Purpose.IsShelf() || meeting.IsShelfID(id)) { // the actor may be running already

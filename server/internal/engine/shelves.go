@@ -32,5 +32,5 @@ func (b meetingSummaryBody) isShelf() bool { return meeting.Purpose(b.Purpose).I
 
 // mayCreate reports whether a person may create a meeting or shelf with this purpose and ID.
 func mayCreate(who roster.Person, purpose meeting.Purpose, id string) bool {
-	return purpose.FitsID(id, who.ID) && (who.Admin || purpose == meeting.ForPrivateLibrary && who.Kind != roster.KindProjector)
+	return purpose.FitsID(id, who.ID) && (who.IsSecretary() || purpose == meeting.ForPrivateLibrary && who.Kind != roster.KindProjector)
 }

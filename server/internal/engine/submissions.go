@@ -68,9 +68,9 @@ func (reg *Registry) MayUpload(person string) bool {
 	return reg.tasks.hasOpenTask(person)
 }
 
-// MayPrepareMeetings reports whether person is a room administrator or a secretary of any meeting.
+// MayPrepareMeetings reports whether person is a room secretary or a secretary of any meeting.
 func (reg *Registry) MayPrepareMeetings(person string) bool {
-	if reg.rosterActor.State().People[roster.PersonID(person)].Admin {
+	if reg.rosterActor.State().People[roster.PersonID(person)].IsSecretary() {
 		return true
 	}
 	reg.mu.Lock()

@@ -55,18 +55,24 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 	return true, false
 }
 
-// ReassignOrphanedMeetings repairs meetings after people were removed from the roster. It makes successor the
-// secretary of each meeting that has no secretary. If nobody can read a restricted item, it gives a participant of
+// ReassignOrphanedMeetings repairs meetings after people were removed from the roster. It makes a room secretary the
+// secretary of each meeting that has none: remover, if they hold that role, or else the first by precedence. If nobody can read a restricted item, it gives a participant of
 // that meeting access. It is idempotent.
-func (reg *Registry) ReassignOrphanedMeetings(ctx context.Context, successor roster.Person) error {
-	return reg.reassignOrphanedMeetings(ctx, successor, func(meetingSummaryBody) bool { return true })
+func (reg *Registry) ReassignOrphanedMeetings(ctx context.Context, remover roster.Person) error {
+	return reg.reassignOrphanedMeetings(ctx, remover, func(meetingSummaryBody) bool { return true })
 }
 
 // reassignOrphanedMeetings implements ReassignOrphanedMeetings. It repairs every meeting that has no secretary. A
 // meeting that still has a secretary is repaired only if one of its participants was removed from the roster and the
 // include callback returns true for it.
-func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, successor roster.Person, include func(meetingSummaryBody) bool) error {
+func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roster.Person, include func(meetingSummaryBody) bool) error {
 	room := reg.rosterActor.State()
+	candidates := append([]roster.Person{room.People[remover.ID]}, room.SortedPeople()...)
+	i := slices.IndexFunc(candidates, roster.Person.IsSecretary)
+	if i < 0 {
+		return nil // the next room secretary can take the meetings over
+	}
+	successor := candidates[i]
 	people := room.People
 	removedByMeeting := map[string][]meeting.PersonID{}
 	reg.mu.Lock()
@@ -104,16 +110,10 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, successor ros
 }
 
 // reassignOrphanedMeetingsAtStart repairs meetings that lost their secretaries or readers, in case a shutdown
-// interrupted the repair. The first administrator becomes the secretary of each meeting that has none. A closed meeting
+// interrupted the repair. The first room secretary becomes the secretary of each meeting that has none. A closed meeting
 // is repaired only if it has no secretary.
 func (reg *Registry) reassignOrphanedMeetingsAtStart(ctx context.Context) {
-	for _, p := range reg.rosterActor.State().SortedPeople() {
-		if !p.Admin {
-			continue
-		}
-		if err := reg.reassignOrphanedMeetings(ctx, p, func(b meetingSummaryBody) bool { return b.Phase != string(meeting.Closed) }); err != nil {
-			slog.Error("cannot reassign orphaned meetings", "err", err)
-		}
-		return
+	if err := reg.reassignOrphanedMeetings(ctx, roster.Person{}, func(b meetingSummaryBody) bool { return b.Phase != string(meeting.Closed) }); err != nil {
+		slog.Error("cannot reassign orphaned meetings", "err", err)
 	}
 }

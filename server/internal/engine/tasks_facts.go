@@ -13,10 +13,10 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// taskActor returns a person's task permissions. Chairs and administrators may assign tasks on their own behalf. A
+// taskActor returns a person's task permissions. Chairs and room secretaries may assign tasks on their own behalf. A
 // meeting's secretary may assign tasks on behalf of that meeting's chairs.
 func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task.Command) (task.Actor, error) {
-	a := task.Actor{Person: person.ID, IsAdmin: person.Admin, MayAssign: person.Admin}
+	a := task.Actor{Person: person.ID, IsRoomSecretary: person.IsSecretary(), MayAssign: person.IsSecretary()}
 	assign, ok := c.(task.Assign)
 	if !ok {
 		return a, nil

@@ -107,18 +107,18 @@ func (f MeetingFilter) matchesUnits(structure org.State, m protocol.UnitMeeting)
 	return f.UnitID == "" || has(protocol.UnitHosts, m.HostUnit) || has(protocol.UnitAttends, m.AttendingUnits...) || has(protocol.UnitPrepares, m.PreparingUnits...)
 }
 
-// UnitMeetings is like FindMeetings, but lists only what viewer may know: their own meetings and, for an administrator
-// of the room or of filter.UnitID, all published ones. Only the invitations within filter.UnitID are included, and only
-// for those administrators.
+// UnitMeetings is like FindMeetings, but lists only what viewer may know: their own meetings and, for a room secretary
+// or an administrator of filter.UnitID, all published ones. Only the invitations within filter.UnitID are included, and only
+// for those people.
 func (reg *Registry) UnitMeetings(viewer string, filter MeetingFilter) []protocol.UnitMeeting {
 	room := reg.rosterActor.State()
-	isAdmin := room.Org.MayManage(room.ScopeOf(roster.Actor{Person: roster.PersonID(viewer)}), filter.UnitID)
+	seesAll := room.People[roster.PersonID(viewer)].IsSecretary() || room.Org.Administers(roster.PersonID(viewer), filter.UnitID)
 	out := slices.DeleteFunc(reg.FindMeetings(viewer, filter), func(m protocol.UnitMeeting) bool {
-		return !m.Visible && (!isAdmin || m.Phase == string(meeting.Draft))
+		return !m.Visible && (!seesAll || m.Phase == string(meeting.Draft))
 	})
 	for _, m := range out {
 		maps.DeleteFunc(m.Invitations, func(unit org.UnitID, _ []roster.PersonID) bool {
-			return !isAdmin || !room.Org.IsWithin(unit, filter.UnitID)
+			return !seesAll || !room.Org.IsWithin(unit, filter.UnitID)
 		})
 	}
 	return out

@@ -134,7 +134,7 @@ func (st step) describeRefusal(err error) error {
 func (s *Service) plan(caller apikey.Caller, request NewMeeting) ([]step, error) {
 	room := s.Registry.Roster().State()
 	owner := room.People[caller.Owner]
-	if !owner.Admin || room.Locked[owner.ID] {
+	if !owner.IsSecretary() || room.Locked[owner.ID] {
 		return nil, errOwnerNotAllowed
 	}
 	steps, err := stepsFor(request, owner, room)
@@ -143,7 +143,7 @@ func (s *Service) plan(caller apikey.Caller, request NewMeeting) ([]step, error)
 	}
 	var state meeting.State
 	for _, st := range steps {
-		events, err := meeting.Decide(state, meeting.Actor{Person: owner.ID, IsAdmin: true, Roster: room}, st.command, s.Registry.Now())
+		events, err := meeting.Decide(state, meeting.Actor{Person: owner.ID, IsRoomSecretary: true, Roster: room}, st.command, s.Registry.Now())
 		if err != nil {
 			return nil, st.describeRefusal(err)
 		}

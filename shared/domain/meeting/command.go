@@ -13,8 +13,8 @@ type Command interface{ Kind() string }
 // Actor is the sender of a command. The server fills it in from the session.
 type Actor struct {
 	Person PersonID
-	// IsAdmin is true if the person may create meetings in this room.
-	IsAdmin bool
+	// IsRoomSecretary is true if the person holds the role roster.Secretary, and so may create and take over meetings.
+	IsRoomSecretary bool
 	// IsServer is true for commands that the server itself issues, for example at a vote's deadline. It is never true
 	// for a client's command.
 	IsServer bool

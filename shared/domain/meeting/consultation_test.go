@@ -46,7 +46,7 @@ type consultation struct {
 
 // try gives a command as a person, or as the server if who is empty.
 func (c *consultation) try(who meeting.PersonID, cmd meeting.Command) meeting.Code {
-	actor := meeting.Actor{Person: who, IsAdmin: who == secretary, IsServer: who == "", RemovedFromRoster: c.removed}
+	actor := meeting.Actor{Person: who, IsRoomSecretary: who == secretary, IsServer: who == "", RemovedFromRoster: c.removed}
 	switch cmd.(type) {
 	case meeting.AttachAnswerForm, meeting.SignOfficial:
 		actor.IsServer = true

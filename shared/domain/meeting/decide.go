@@ -186,7 +186,7 @@ func (d *decision) createMeeting(c Create) error {
 	if c.Purpose.IsShelf() {
 		return d.createShelf(c)
 	}
-	if !d.actor.IsAdmin {
+	if !d.actor.IsRoomSecretary {
 		return newRefusal(NotAllowed, "meeting.create")
 	}
 	desc, err := d.normalizeDescription(c.Description)

@@ -86,7 +86,7 @@ func (w *meetingFixture) mustDo(t testing.TB, who meeting.PersonID, c meeting.Co
 }
 
 func actor(who meeting.PersonID) meeting.Actor {
-	return meeting.Actor{Person: who, IsAdmin: who == secretary, Roster: officeRoster}
+	return meeting.Actor{Person: who, IsRoomSecretary: who == secretary, Roster: officeRoster}
 }
 
 // newDraftMeeting returns a draft meeting with participants and three agenda items. Item "alpha" is visible to all

@@ -11,7 +11,7 @@ import (
 func TestPurposeIsFixedAndLimitsCommands(t *testing.T) {
 	var s meeting.State
 	send := func(c meeting.Command) meeting.Code {
-		events, err := meeting.Decide(s, meeting.Actor{Person: "vp", IsAdmin: true}, c, time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC))
+		events, err := meeting.Decide(s, meeting.Actor{Person: "vp", IsRoomSecretary: true}, c, time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC))
 		if refusal := (*meeting.Refusal)(nil); errors.As(err, &refusal) {
 			return refusal.Code
 		}

@@ -96,7 +96,7 @@ func (s State) maySeeShelf(who PersonID) bool {
 
 // createShelf decides Create for a shelf. Several devices may send it, so it succeeds if the shelf exists.
 func (d *decision) createShelf(c Create) error {
-	if c.Purpose == ForLibrary && !d.actor.IsAdmin {
+	if c.Purpose == ForLibrary && !d.actor.IsRoomSecretary {
 		return newRefusal(NotAllowed, c.Kind())
 	}
 	if d.state.Exists() {
@@ -130,7 +130,7 @@ func (d *decision) decideShelfCommand(c Command) error {
 	if !d.state.MaySeeMeeting(d.actor.Person) {
 		return newRefusal(NotFound, "meeting")
 	}
-	if d.state.Purpose == ForLibrary && !d.actor.IsAdmin {
+	if d.state.Purpose == ForLibrary && !d.actor.IsRoomSecretary {
 		return newRefusal(NotAllowed, c.Kind())
 	}
 	switch c := c.(type) {

@@ -10,8 +10,8 @@ import (
 )
 
 var (
-	librarian      = meeting.Actor{Person: "librarian", IsAdmin: true}
-	otherLibrarian = meeting.Actor{Person: "other-librarian", IsAdmin: true}
+	librarian      = meeting.Actor{Person: "librarian", IsRoomSecretary: true}
+	otherLibrarian = meeting.Actor{Person: "other-librarian", IsRoomSecretary: true}
 	shelfOwner     = meeting.Actor{Person: "owner"}
 )
 

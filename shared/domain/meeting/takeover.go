@@ -5,14 +5,14 @@ import (
 	"time"
 )
 
-// TakeOver makes a room administrator a secretary of the meeting, even if the administrator is not a participant. This
+// TakeOver makes a room secretary a secretary of the meeting, even if they are not a participant. This
 // lets work continue when the meeting's secretary is absent. It grants no access to restricted items.
 type TakeOver struct {
 	// By is who takes over. The server fills it in from the roster.
 	By Participant `json:"by,omitzero"`
 }
 
-// MeetingTakenOver records that an administrator made themselves a secretary of the meeting. The event informs the
+// MeetingTakenOver records that a room secretary made themselves a secretary of the meeting. The event informs the
 // meeting's other secretaries.
 type MeetingTakenOver struct{}
 
@@ -22,7 +22,7 @@ func (TakeOver) Kind() string { return "meeting.take_over" }
 // Kind implements Body. The value is persisted and must never change.
 func (MeetingTakenOver) Kind() string { return "meeting.taken_over" }
 
-// AdminTakeoverRecord records which administrator last made themselves a secretary of the meeting, and when.
+// AdminTakeoverRecord records which room secretary last made themselves a secretary of the meeting, and when.
 type AdminTakeoverRecord struct {
 	By PersonID  `json:"by"`
 	At time.Time `json:"at"`
@@ -32,10 +32,10 @@ type AdminTakeoverRecord struct {
 // Secretary role. This also works after the meeting is closed, because conclusions and documents can still be added
 // then.
 func (d *decision) takeOver(c TakeOver) error {
-	if !d.state.Exists() || !d.actor.IsAdmin && !d.state.MaySeeMeeting(d.actor.Person) {
+	if !d.state.Exists() || !d.actor.IsRoomSecretary && !d.state.MaySeeMeeting(d.actor.Person) {
 		return newRefusal(NotFound, "meeting")
 	}
-	if !d.actor.IsAdmin {
+	if !d.actor.IsRoomSecretary {
 		return newRefusal(NotAllowed, c.Kind())
 	}
 	who, takesPart := d.state.People[d.actor.Person]

@@ -13,7 +13,7 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
 	take := meeting.TakeOver{By: meeting.Participant{Name: "Văn phòng", Position: "Chuyên viên"}}
 	for phase, s := range states {
 		for _, who := range []meeting.PersonID{outsider, member, invitedPerson} {
-			events, err := meeting.Decide(s, meeting.Actor{Person: who, IsAdmin: true}, take, meetingStartTime)
+			events, err := meeting.Decide(s, meeting.Actor{Person: who, IsRoomSecretary: true}, take, meetingStartTime)
 			if phase == "none" {
 				if refusalCode(err) != meeting.NotFound {
 					t.Errorf("a meeting that is not there: %v", err)
@@ -38,7 +38,7 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
 			if who == outsider && (p.Name != "Văn phòng" || after.MaySeeItem(who, "beta")) {
 				t.Errorf("%s: %+v sees the restricted item: %v", phase, p, after.MaySeeItem(who, "beta"))
 			}
-			if again, err := meeting.Decide(after, meeting.Actor{Person: who, IsAdmin: true}, take, meetingStartTime); err != nil || len(again) > 0 {
+			if again, err := meeting.Decide(after, meeting.Actor{Person: who, IsRoomSecretary: true}, take, meetingStartTime); err != nil || len(again) > 0 {
 				t.Errorf("%s: once more: %v, %v", phase, again, err)
 			}
 		}

@@ -33,7 +33,7 @@ type SetRoomName struct {
 	Name string `json:"name"`
 }
 
-// SetPerson adds or updates a person.
+// SetPerson adds or updates a person. Their roles stay as they are if Person.Roles is empty and Person.Admin is unchanged.
 type SetPerson struct {
 	Person Person `json:"person"`
 	// Returning allows the ID of a removed person to be used again. The server sets Returning only if the cluster's
@@ -83,8 +83,8 @@ func (PersonRemoved) Kind() string { return "person.removed" }
 // Decide returns the events that a command produces, or a *Refusal. It returns no events if the roster is already in
 // the state that the command asks for.
 func Decide(s State, a Actor, c Command) ([]Event, error) {
-	if !a.IsOwner && !s.People[a.Person].Admin && !s.mayActForUnit(a, c) {
-		return nil, &Refusal{"not_allowed", "only the room's secretaries keep the roster"}
+	if !a.IsOwner && !s.People[a.Person].Has(requiredRole(c)) && !s.mayActForUnit(a, c) {
+		return nil, &Refusal{"not_allowed", "needs the role " + string(requiredRole(c))}
 	}
 	switch c := c.(type) {
 	case SetRoomName:
@@ -139,6 +139,9 @@ func decideSetPerson(s State, c SetPerson) ([]Event, error) {
 		return nil, err
 	}
 	old, exists := s.People[p.ID]
+	if c.Person.Roles == "" && p.Admin == old.Admin && p.Kind != KindProjector {
+		p.Roles = old.Roles // an older client does not know the field
+	}
 	if old == p {
 		return nil, nil
 	}
@@ -183,10 +186,7 @@ func (p Person) Normalize() (Person, error) {
 	default:
 		return p, &Refusal{"invalid", "person.kind"}
 	}
-	if p.Kind == KindProjector {
-		p.Admin = false
-	}
-	return p, nil
+	return p.normalizeRoles()
 }
 
 func decideRemovePerson(s State, c RemovePerson) ([]Event, error) {

@@ -48,13 +48,13 @@ func (s State) ScopeOf(a Actor) org.Scope {
 
 // MayManageAccount reports whether an actor may edit a person's details, set their PIN and lock their account. A unit's
 // administrator may do so only for people whose rights lie wholly within the administered units. This excludes the
-// room's administrators and the members of standing bodies, in whose name they could otherwise vote.
+// holders of a role in the room and the members of standing bodies, in whose name they could otherwise vote.
 func (s State) MayManageAccount(a Actor, person PersonID) bool {
 	by := s.ScopeOf(a)
 	if by.Everything {
 		return true
 	}
-	ok := !s.People[person].Admin && s.Org.MayPlace(by, person)
+	ok := !s.People[person].HasAnyRole() && s.Org.MayPlace(by, person)
 	for _, p := range s.Org.PositionsOf(person) {
 		ok = ok && (p.EndedBefore(a.Today) || s.Org.MayManage(by, p.Unit))
 	}
@@ -76,7 +76,7 @@ func (s State) mayActForUnit(a Actor, c Command) bool {
 	case LockPerson:
 		return s.MayManageAccount(a, c.Person)
 	case SetPerson:
-		if c.Person.Admin || c.Person.Kind == KindProjector {
+		if c.Person.HasAnyRole() || c.Person.Kind == KindProjector {
 			return false
 		}
 		if _, exists := s.People[c.Person.ID]; exists {
@@ -109,11 +109,30 @@ func decideChangeOrg(s State, a Actor, c ChangeOrg) ([]Event, error) {
 		return nil, &Refusal{"in_use", "unit"}
 	case slices.ContainsFunc(change.RemovedBodies, func(id org.BodyID) bool { return c.UsedBodies[id] }):
 		return nil, &Refusal{"in_use", "body"}
+	case s.joinsMeetings(a.Person, change):
+		return nil, &Refusal{"own_access", "person"}
 	}
 	if err := s.checkReferences(change); err != nil {
 		return nil, err
 	}
 	return append([]Event{OrgChanged{change}}, s.updateShownPositions(change, a.Today)...), nil
+}
+
+// joinsMeetings reports whether a change would give its sender, an administrator without the role Secretary, a way into
+// meetings. Members of a body are added to its meetings, and a unit's administrator names those who attend for it.
+func (s State) joinsMeetings(sender PersonID, c org.Change) bool {
+	if p := s.People[sender]; !p.IsAdmin() || p.IsSecretary() {
+		return false
+	}
+	next := org.Apply(s.Org, c)
+	return slices.ContainsFunc(c.Units, func(u org.Unit) bool {
+		_, existed := s.Org.Units[u.ID]
+		return next.Administers(sender, u.ID) && !s.Org.Administers(sender, u.ID) && (existed || !s.Org.Administers(sender, u.Parent))
+	}) || slices.ContainsFunc(c.Bodies, func(b org.Body) bool {
+		return slices.ContainsFunc(b.Members, func(m org.Membership) bool {
+			return m.Person == sender && !slices.Contains(s.Org.Bodies[b.ID].Members, m)
+		})
+	})
 }
 
 func asRefusal(err error) error {

@@ -31,8 +31,8 @@ type Actor struct {
 	// the actor may assign tasks.
 	MayAssign    bool
 	MayAssignFor []PersonID
-	// IsAdmin is true if the actor manages the roster and may take over from an assigner who was removed.
-	IsAdmin bool
+	// IsRoomSecretary is true if the actor holds the role roster.Secretary. They may take over from an assigner who was removed.
+	IsRoomSecretary bool
 	// IsServer is true if the server, not a user, issues the command. The server does so to report that a person was
 	// removed from the roster.
 	IsServer bool

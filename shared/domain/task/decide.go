@@ -46,7 +46,7 @@ func (d *decision) decide(c Command) error {
 	if c, ok := c.(RemovePerson); ok && d.actor.IsServer {
 		return d.removePerson(c)
 	}
-	if c, ok := c.(TakeOver); ok && there && d.actor.IsAdmin && !t.Assigner.RemovedAt.IsZero() {
+	if c, ok := c.(TakeOver); ok && there && d.actor.IsRoomSecretary && !t.Assigner.RemovedAt.IsZero() {
 		return d.takeOver(c)
 	}
 	if !there || !t.Involves(d.actor.Person) {
@@ -66,7 +66,7 @@ func (d *decision) decide(c Command) error {
 		d.actForAssigner()
 		return d.decideAssignerCommand(c)
 	case TakeOver:
-		if d.actor.IsAdmin && t.Assigner.Person == d.actor.Person {
+		if d.actor.IsRoomSecretary && t.Assigner.Person == d.actor.Person {
 			return nil
 		}
 		return newRefusal(meeting.NotAllowed, c.Kind())

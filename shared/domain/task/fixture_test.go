@@ -42,7 +42,7 @@ func newParty(who task.PersonID) task.Party {
 }
 
 func actor(who task.PersonID) task.Actor {
-	a := task.Actor{Person: who, MayAssign: who == chair, IsAdmin: who == admin, IsServer: who == ""}
+	a := task.Actor{Person: who, MayAssign: who == chair, IsRoomSecretary: who == admin, IsServer: who == ""}
 	if who == clerk {
 		a.MayAssignFor = []task.PersonID{chair}
 	}

@@ -61,10 +61,17 @@ type PersonRow struct {
 	Unit     string
 	// IsProjector is true for the room's projector account.
 	IsProjector bool
-	// IsAdmin is true for an administrator, who may edit the roster and create meetings.
+	// IsAdmin is true for an administrator, who manages accounts and the server.
 	IsAdmin bool
+	// Roles is roster.Person.Roles. Read it with Has.
+	Roles roster.RoleList
 	// Precedence is the rank in the order of precedence; lower values come first.
 	Precedence int
+}
+
+// Has reports whether the person holds a role in the room.
+func (p PersonRow) Has(role roster.Role) bool {
+	return roster.Person{Admin: p.IsAdmin, Roles: p.Roles}.Has(role)
 }
 
 // SignInView is the view model of the sign-in screen.
@@ -89,5 +96,5 @@ type SignInView struct {
 
 // NewPersonRow converts a roster entry to a PersonRow.
 func NewPersonRow(p roster.Person) PersonRow {
-	return PersonRow{ID: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.Kind == roster.KindProjector, IsAdmin: p.Admin, Precedence: p.Order}
+	return PersonRow{ID: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.Kind == roster.KindProjector, IsAdmin: p.Admin, Roles: p.Roles, Precedence: p.Order}
 }

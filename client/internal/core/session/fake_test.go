@@ -66,7 +66,7 @@ func newFakeServer(pageCounts ...int) *fakeServer {
 		"van":    {ID: "van", Kind: roster.KindPerson, Name: "Trần Thu Vân", Admin: true},
 	}
 	f := &fakeServer{epoch: "e1", roomID: testRoomID, lastSeqByStream: map[string]uint64{}, roster: roster.State{Name: "Phòng 1", People: people}, bodyOverrides: map[string][]byte{}}
-	van := meeting.Actor{Person: "van", IsAdmin: true}
+	van := meeting.Actor{Person: "van", IsRoomSecretary: true}
 	f.execute(van, meeting.Create{Description: meeting.Description{Title: "Họp"}, Creator: meeting.Participant{Person: "van", Name: "Trần Thu Vân"}})
 	f.execute(van, meeting.SetParticipant{Participant: meeting.Participant{Person: testUser, Name: "Lưu Thị Hoài Ngân", Roles: []meeting.Role{meeting.Chair}}})
 	for i, pages := range pageCounts {
@@ -320,7 +320,7 @@ func (f *fakeServer) broadcastEvents(events []meeting.Event, actor, commandID st
 func (f *fakeServer) executeAsSecretary(c meeting.Command) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.broadcastEvents(f.executeLocked(meeting.Actor{Person: "van", IsAdmin: true}, c), "van", "")
+	f.broadcastEvents(f.executeLocked(meeting.Actor{Person: "van", IsRoomSecretary: true}, c), "van", "")
 }
 
 // RoundTrip implements http.RoundTripper.

@@ -154,7 +154,7 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		s.Close()
 
 		// Restrict the other item while the device is offline.
-		f.execute(meeting.Actor{Person: "van", IsAdmin: true}, meeting.SetAudience{ID: "item-2", Restricted: true})
+		f.execute(meeting.Actor{Person: "van", IsRoomSecretary: true}, meeting.SetAudience{ID: "item-2", Restricted: true})
 		s = startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Second)

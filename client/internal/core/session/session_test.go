@@ -43,7 +43,7 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 		if v := s.View(); v.ConnState != ConnOffline || len(v.Meetings[testMeetingID].Agenda) != 1 {
 			t.Fatalf("without a network: %s", v.ConnState)
 		}
-		f.execute(meeting.Actor{Person: "van", IsAdmin: true}, meeting.AddItem{ID: "item-9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Khác"}})
+		f.execute(meeting.Actor{Person: "van", IsRoomSecretary: true}, meeting.AddItem{ID: "item-9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Khác"}})
 		f.configure(func() { f.unreachable = false })
 		time.Sleep(maxBackoff)
 		synctest.Wait()

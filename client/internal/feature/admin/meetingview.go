@@ -109,7 +109,7 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 	if v.MemberCount > 0 && !slices.ContainsFunc(v.People, func(p ParticipantRow) bool { return p.Chairman }) {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_chairman"})
 	}
-	if v.MemberCount > 0 && len(c.View.Roster.RulesFor(c.State.Body)) == 0 && c.View.Me.Admin {
+	if v.MemberCount > 0 && len(c.View.Roster.RulesFor(c.State.Body)) == 0 && c.View.Me.IsSecretary() {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_rules"})
 	}
 	if !c.hasDelegates() {

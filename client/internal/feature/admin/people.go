@@ -22,7 +22,8 @@ type PeopleView struct {
 	People   []device.PersonRow // sorted by order of precedence
 	// SuggestionLists holds the suggestion lists that the room has customised.
 	SuggestionLists map[roster.ListName][]string
-	CanEdit         bool
+	// CanEdit is true if the user may edit people, and CanEditLists if they may edit suggestion lists and groups.
+	CanEdit, CanEditLists bool
 	// Locked is the set of locked accounts.
 	Locked map[meeting.PersonID]bool
 }
@@ -30,7 +31,7 @@ type PeopleView struct {
 // People returns the view model of the roster.
 func (svc *RoomService) People() PeopleView {
 	v := svc.device.SessionView()
-	out := PeopleView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, SuggestionLists: v.Roster.AutocompleteLists, CanEdit: v.Me.Admin, Locked: v.Roster.Locked}
+	out := PeopleView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, SuggestionLists: v.Roster.AutocompleteLists, CanEdit: v.Me.Admin, CanEditLists: v.Me.IsSecretary(), Locked: v.Roster.Locked}
 	for _, p := range v.Roster.SortedPeople() {
 		out.People = append(out.People, device.NewPersonRow(p))
 	}
@@ -63,7 +64,7 @@ func (svc *RoomService) FindPeople(query string, done func(found []protocol.Dire
 
 // SetPerson updates a person's roster entry.
 func (svc *RoomService) SetPerson(p roster.Person, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetPerson(ctx, p) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetPerson(ctx, p.WithExplicitRoles()) })
 }
 
 // RemovePerson removes a person from the roster.

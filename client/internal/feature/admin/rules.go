@@ -70,7 +70,7 @@ var exampleCommitteeSizes = []int{19, 20}
 // Rules returns the view model of the voting rules and days off.
 func (svc *RoomService) Rules() RulesView {
 	v := svc.device.SessionView()
-	out := RulesView{Status: agenda.SyncStatusOf(v), CanEdit: v.Me.Admin}
+	out := RulesView{Status: agenda.SyncStatusOf(v), CanEdit: v.Me.IsSecretary()}
 	out.DaysOffByYear = yearRows(v.Roster.DaysOff, v.Now(svc.device.Now()))
 	for _, r := range v.Roster.SortedVotingRules() {
 		out.CustomRules = append(out.CustomRules, RuleRowOf(r))

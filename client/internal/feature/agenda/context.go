@@ -47,14 +47,14 @@ func NewMeetingContext(v session.View, meetingID string, deviceTime time.Time) M
 
 // WouldAcceptCommand reports whether the command would be accepted.
 func (c MeetingContext) WouldAcceptCommand(cmd meeting.Command) bool {
-	_, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsAdmin: c.View.Me.Admin}, cmd, c.Now)
+	_, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsRoomSecretary: c.View.Me.IsSecretary()}, cmd, c.Now)
 	return err == nil
 }
 
 // WouldCommandChangeState reports whether the command would be accepted and would change the meeting's state, that is,
 // produce at least one event.
 func (c MeetingContext) WouldCommandChangeState(cmd meeting.Command) bool {
-	events, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsAdmin: c.View.Me.Admin}, cmd, c.Now)
+	events, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsRoomSecretary: c.View.Me.IsSecretary()}, cmd, c.Now)
 	return err == nil && len(events) > 0
 }
 

@@ -15,7 +15,8 @@ import (
 
 func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	now := v.Now(deviceTime)
-	out := MeetingsView{Status: SyncStatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.MeetingListLoaded, CanCreate: v.Me.Admin, Maintenance: maintenanceAlerts(v)}
+	out := MeetingsView{Status: SyncStatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.MeetingListLoaded, CanCreate: v.Me.IsSecretary(), Maintenance: maintenanceAlerts(v)}
+	out.CanAdminister = v.Me.Admin
 	out.AdministersUnit, out.UnitInvitations = v.Roster.Org.AdministersAny(v.Me.ID), v.UnitInvitations
 	for _, row := range meetingRows(v, deviceTime) {
 		switch {

@@ -99,9 +99,10 @@ type MeetingsView struct {
 	Loaded bool
 	// AutoOpenID is the ID of the meeting to open automatically: the running one, or else today's only one. It is ""
 	// if there is none.
-	AutoOpenID  string
-	CanCreate   bool
-	Maintenance MaintenanceAlerts
+	AutoOpenID string
+	// CanCreate is true for a room secretary, and CanAdminister for an administrator.
+	CanCreate, CanAdminister bool
+	Maintenance              MaintenanceAlerts
 	// AdministersUnit is true for a unit's administrator. UnitInvitations counts the invitations that they must answer.
 	AdministersUnit bool
 	UnitInvitations int

@@ -38,7 +38,7 @@ type Register struct {
 
 // BuildRegister returns the register. It uses the meeting list, so the consultations need not be subscribed.
 func BuildRegister(v session.View, now time.Time) Register {
-	out := Register{Status: agenda.SyncStatusOf(v), CanCreate: v.Me.Admin}
+	out := Register{Status: agenda.SyncStatusOf(v), CanCreate: v.Me.IsSecretary()}
 	for _, m := range v.NonMeetings {
 		if m.Purpose == string(meeting.ForOpinions) && m.Discarded == "" {
 			out.Rows = append(out.Rows, buildRow(m, v.Meetings[m.ID].HasAnswered(v.Me.ID), now))

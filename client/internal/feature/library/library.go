@@ -120,7 +120,7 @@ func (svc *Service) buildShelf(v session.View, id string, purpose meeting.Purpos
 	isListed := slices.ContainsFunc(v.NonMeetings, func(m protocol.MeetingSummary) bool { return m.ID == id })
 	out := Shelf{Status: agenda.SyncStatusOf(v), ID: id, IsPrivate: purpose == meeting.ForPrivateLibrary,
 		Loaded: c.State.Exists() || v.MeetingListLoaded && !isListed, UsedBytes: c.State.UsedBytes(), QuotaBytes: purpose.QuotaBytes()}
-	out.CanEdit = out.Loaded && (out.IsPrivate || v.Me.Admin)
+	out.CanEdit = out.Loaded && (out.IsPrivate || v.Me.IsSecretary())
 	out.CanUpload = out.CanEdit && isListed
 	byParent, uploads := map[meeting.ItemID][]Folder{}, svc.uploader.UploadsFor(id)
 	for _, item := range c.State.Agenda {

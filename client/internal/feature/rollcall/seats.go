@@ -46,7 +46,7 @@ type SeatsView struct {
 func (svc *Service) Seats(meetingID string) SeatsView {
 	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := BuildSeatsView(c)
-	if _, out.HallHasSeatMap = c.View.Roster.SeatMap(c.State.Place); c.View.Me.Admin {
+	if _, out.HallHasSeatMap = c.View.Roster.SeatMap(c.State.Place); c.View.Me.IsSecretary() {
 		out.Hall = roster.SetHall{Place: c.State.Place, Plan: c.State.Seating}
 	}
 	return out

@@ -60,7 +60,7 @@ func (svc *Service) TaskAssignOptions() AssignOptions {
 // canAssignInOwnName reports whether the user may assign tasks as the assigner. As on the server, the user must chair
 // one of the room's meetings or be a secretary of the room.
 func canAssignInOwnName(v session.View) bool {
-	return v.Me.Admin || slices.ContainsFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Chair)) })
+	return v.Me.IsSecretary() || slices.ContainsFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Chair)) })
 }
 
 func chairsUserMayAssignFor(v session.View) (out []device.PersonRow) {

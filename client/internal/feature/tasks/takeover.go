@@ -8,7 +8,7 @@ import (
 // canTakeOver reports whether a person may become the new assigner of a task. The assigner approves the result, so the
 // assignee may not take this role: nobody may approve their own work.
 func canTakeOver(t task.Task, who roster.Person) bool {
-	return who.Admin && !t.Assigner.RemovedAt.IsZero() && t.Assignee.Person != who.ID
+	return who.IsSecretary() && !t.Assigner.RemovedAt.IsZero() && t.Assignee.Person != who.ID
 }
 
 // TakeOverTask makes the user the assigner of a task whose assigner was removed from the room's roster.

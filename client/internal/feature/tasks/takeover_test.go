@@ -26,7 +26,7 @@ func TestCanTakeOver(t *testing.T) {
 		a := New(devicetest.New(t, v, now), nil)
 		for _, x := range all.All() {
 			r, _ := a.Task(x.ID)
-			_, err := task.Decide(all, task.Actor{Person: "ngan", IsAdmin: desk}, task.TakeOver{Ref: task.Ref{Task: x.ID}, By: me}, now.Add(time.Hour))
+			_, err := task.Decide(all, task.Actor{Person: "ngan", IsRoomSecretary: desk}, task.TakeOver{Ref: task.Ref{Task: x.ID}, By: me}, now.Add(time.Hour))
 			if r.CanTakeOver != (err == nil) || r.CanTakeOver && !r.NeedsAction {
 				t.Errorf("%s, admin %t: offered %t, needs action %t, %v", x.ID, desk, r.CanTakeOver, r.NeedsAction, err)
 			}

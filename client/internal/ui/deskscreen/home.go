@@ -44,17 +44,32 @@ func meetingsWhereUserIsSecretary(rows []agenda.MeetingRow) []agenda.MeetingRow 
 	})
 }
 
+// buttons returns the actions that the user's roles in the room allow.
+func (h *homePage) buttons(v agenda.MeetingsView) (out []fyne.CanvasObject) {
+	s := h.screen
+	if v.CanCreate {
+		out = append(out,
+			widget.NewButton(i18n.T("desk.new_meeting"), widget.ButtonFilled, func() { s.meetingForms.OpenNewMeetingForm(meetingsWhereUserIsSecretary(v.Past)) }).WithIcon(icons.Plus),
+			widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonOutlined, s.openCopySourceList).WithIcon(icons.Copy))
+	}
+	if v.CanCreate || v.CanAdminister {
+		out = append(out,
+			widget.NewButton(i18n.T("desk.roster"), widget.ButtonOutlined, s.roomAdminPages.OpenRoster).WithIcon(icons.Users),
+			widget.NewButton(i18n.T("units.title"), widget.ButtonOutlined, func() { s.unitPages.Open(s.host.Back) }).WithIcon(icons.ListIndent))
+	}
+	if v.CanCreate {
+		out = append(out,
+			widget.NewButton(i18n.T("lists.title"), widget.ButtonOutlined, s.roomAdminPages.OpenSuggestionLists).WithIcon(icons.List),
+			widget.NewButton(i18n.T("rules.title"), widget.ButtonOutlined, s.rulesPages.Open).WithIcon(icons.Vote), s.emblemButton())
+	}
+	return out
+}
+
 func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 	s := h.screen
 	var objects []fyne.CanvasObject
-	if v.CanCreate {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap,
-			widget.NewButton(i18n.T("desk.new_meeting"), widget.ButtonFilled, func() { s.meetingForms.OpenNewMeetingForm(meetingsWhereUserIsSecretary(v.Past)) }).WithIcon(icons.Plus),
-			widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonOutlined, s.openCopySourceList).WithIcon(icons.Copy),
-			widget.NewButton(i18n.T("desk.roster"), widget.ButtonOutlined, s.roomAdminPages.OpenRoster).WithIcon(icons.Users),
-			widget.NewButton(i18n.T("units.title"), widget.ButtonOutlined, func() { s.unitPages.Open(s.host.Back) }).WithIcon(icons.ListIndent),
-			widget.NewButton(i18n.T("lists.title"), widget.ButtonOutlined, s.roomAdminPages.OpenSuggestionLists).WithIcon(icons.List),
-			widget.NewButton(i18n.T("rules.title"), widget.ButtonOutlined, s.rulesPages.Open).WithIcon(icons.Vote), s.emblemButton()))
+	if buttons := h.buttons(v); len(buttons) > 0 {
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
 	}
 	objects = append(objects, buildMaintenanceBanners(v.Maintenance)...)
 	switch rows := meetingsWhereUserIsSecretary(slices.Concat(v.Running, v.Upcoming, v.Past)); {
@@ -62,10 +77,12 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 		objects = append(objects, h.meetings.Build(rows, s.host.Now())...)
 	case !v.Loaded:
 		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
+	case v.CanAdminister && !v.CanCreate:
+		objects = append(objects, widget.NewText(i18n.T("roles.administrator_only"), widget.StyleSecondary))
 	default:
 		objects = append(objects, widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), i18n.T("desk.none_help"), nil))
 	}
-	return pane.WideLayout(i18n.T("desk.title"), s.leave, pane.FooterWithNotices(nil, deskui.ConnectionBanners(v.Status)...), objects...)
+	return pane.WideLayout(i18n.T(map[bool]string{true: "roles.console", false: "desk.title"}[v.CanAdminister && !v.CanCreate]), s.leave, pane.FooterWithNotices(nil, deskui.ConnectionBanners(v.Status)...), objects...)
 }
 
 func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObject {

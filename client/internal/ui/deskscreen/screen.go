@@ -110,8 +110,8 @@ func New(services Services, meetingID string, files filepicker.FileChooser, call
 		callbacks.Votes.Attach(s.host.Stack)
 	}
 	s.Refresh()
-	if v := services.Agenda.Meetings(); meetingID == "" && v.AdministersUnit && (!v.CanCreate || v.UnitInvitations > 0) {
-		s.unitPages.Open(map[bool]func(){true: s.host.Back, false: s.leave}[v.CanCreate])
+	if v := services.Agenda.Meetings(); meetingID == "" && v.AdministersUnit && (!v.CanCreate && !v.CanAdminister || v.UnitInvitations > 0) {
+		s.unitPages.Open(map[bool]func(){true: s.host.Back, false: s.leave}[v.CanCreate || v.CanAdminister])
 	}
 	return s
 }

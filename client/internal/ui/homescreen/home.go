@@ -132,6 +132,8 @@ func (v *Page) Draw() fyne.CanvasObject {
 			}))
 		}
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
+	} else if v.meetingsView.CanAdminister && v.OpenSecretaryConsole != nil {
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("roles.console"), widget.ButtonOutlined, func() { v.OpenSecretaryConsole("") }).WithIcon(icons.Users)))
 	} else if v.meetingsView.AdministersUnit && v.OpenSecretaryConsole != nil {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("units.title"), widget.ButtonOutlined, func() { v.OpenSecretaryConsole("") }).WithIcon(icons.Users)))
 	}

@@ -35,7 +35,7 @@ func fakeFile(content string, bytes int64) official.File {
 
 // Execute applies a command as the given person, with the server's authority.
 func (f *FakeOfficial) Execute(person meeting.PersonID, cmd meeting.Command) error {
-	actor := meeting.Actor{Person: person, IsAdmin: true, RemovedFromRoster: f.Roster.RemovedPersonIDs}
+	actor := meeting.Actor{Person: person, IsRoomSecretary: true, RemovedFromRoster: f.Roster.RemovedPersonIDs}
 	switch cmd.(type) {
 	case meeting.SubmitOfficial, meeting.ApproveOfficial, meeting.SignOfficial, meeting.NumberOfficial, meeting.AttachOfficialScan, meeting.IssueOfficial:
 		actor.IsServer = true

@@ -72,7 +72,7 @@ func (v *helpPage) roles() []string {
 	if has(meeting.Chair) {
 		out = append(out, "role.chair")
 	}
-	if m.Me.IsAdmin || has(meeting.Secretary) {
+	if m.Me.IsAdmin || m.Me.Roles != "" || has(meeting.Secretary) {
 		out = append(out, "role.secretary", "role.projector")
 	}
 	return out

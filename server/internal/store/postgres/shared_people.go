@@ -66,7 +66,7 @@ func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.
 	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.entryJSON, &r.room} }, func(r row) error {
 		found := protocol.DirectoryPerson{Room: r.room}
 		err := json.Unmarshal([]byte(r.entryJSON), &found.Person)
-		found.Person.Admin = false // the admin role is per room
+		found.Person = found.Person.WithRoles() // roles are per room
 		out = append(out, found)
 		return err
 	})

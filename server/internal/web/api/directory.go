@@ -66,7 +66,7 @@ func (h *PeopleHandler) addFromDirectory(r *http.Request, caller httpx.Caller, r
 	if !ok {
 		return 0, nil, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "person.id")
 	}
-	p.Admin = requested.Admin
+	p.Admin, p.Roles = requested.Admin, requested.Roles
 	if requested.Order != 0 {
 		p.Order = requested.Order
 	}

@@ -50,8 +50,10 @@ func (h *MeetingHandler) listMeetings(_ http.ResponseWriter, _ *http.Request, ca
 	if h.Directory != nil {
 		out.OtherRooms = h.Directory.RemoteMeetings(caller.Person.ID)
 	}
-	if caller.Person.Admin {
+	if caller.Person.IsSecretary() {
 		out.TakeoverCandidates = h.Registry.TakeoverCandidates(caller.ID())
+	}
+	if caller.Person.Admin {
 		if h.Alerts != nil {
 			out.Maintenance = h.Alerts()
 		}

@@ -92,7 +92,7 @@ func (h *PeopleHandler) setPerson(w http.ResponseWriter, r *http.Request, caller
 	if !ok {
 		return 0, nil, httpx.ErrNotFound
 	}
-	existing.Order, existing.Admin = body.Order, body.Admin // these are local to each room
+	existing.Order, existing.Admin, existing.Roles = body.Order, body.Admin, body.Roles // these are local to each room
 	if existing != body {
 		if err := h.requirePersonBelongsToThisRoom(r, body.ID); err != nil {
 			return 0, nil, err
@@ -110,7 +110,7 @@ func (h *PeopleHandler) savePerson(r *http.Request, caller httpx.Caller, c roste
 }
 
 // removePerson removes a person from the roster, which revokes all access. It then closes the person's connections and
-// deletes the person's PIN and sessions. If a meeting is left without a secretary, the caller becomes its secretary.
+// deletes the person's PIN and sessions. If a meeting is left without a secretary, a room secretary becomes its secretary.
 func (h *PeopleHandler) removePerson(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	person := roster.PersonID(r.PathValue("person"))
 	if !text.ValidID(string(person)) {

@@ -217,9 +217,9 @@ func (h *ReportHandler) listTemplates(_ http.ResponseWriter, r *http.Request, ca
 }
 
 // templateStorageKey returns the storage key of the custom template that the URL path identifies. The caller must be
-// an administrator.
+// a room secretary.
 func templateStorageKey(r *http.Request, caller httpx.Caller) (string, error) {
-	if !caller.Person.Admin {
+	if !caller.Person.IsSecretary() {
 		return "", httpx.ErrNotAllowed
 	}
 	kind := r.PathValue("paper")

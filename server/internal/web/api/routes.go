@@ -7,6 +7,7 @@ package api
 import (
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -162,12 +163,13 @@ func (h *IntegrationHandler) Register(r *httpx.Router) {
 	r.HandlePublic("GET /api/v1/people", h.requireScope(protocol.ScopeMeetingsRead, serveQuery(h.Service.ListPeople)))
 	r.HandlePublic("GET /api/v1/units", h.requireScope(protocol.ScopeMeetingsRead, serveQuery(h.Service.Units)))
 
+	// Keys and webhooks deliver the content of meetings, so an administrator also needs the role Secretary to set them up.
 	r.HandleAdmin("GET /v1/integrations", h.listIntegrations)
-	r.HandleAdmin("PUT /v1/service-accounts/{account}", h.saveAccount)
+	r.HandleAdmin("PUT /v1/service-accounts/{account}", httpx.RequireRole(roster.Secretary, h.saveAccount))
 	r.HandleAdmin("DELETE /v1/service-accounts/{account}", h.deleteAccount)
-	r.HandleAdmin("POST /v1/service-accounts/{account}/keys", h.issueKey)
+	r.HandleAdmin("POST /v1/service-accounts/{account}/keys", httpx.RequireRole(roster.Secretary, h.issueKey))
 	r.HandleAdmin("DELETE /v1/service-accounts/{account}/keys/{key}", h.revokeKey)
-	r.HandleAdmin("PUT /v1/webhooks/{webhook}", h.saveWebhook)
+	r.HandleAdmin("PUT /v1/webhooks/{webhook}", httpx.RequireRole(roster.Secretary, h.saveWebhook))
 	r.HandleAdmin("DELETE /v1/webhooks/{webhook}", h.deleteWebhook)
 	r.HandleAdmin("POST /v1/webhooks/{webhook}/secret", h.replaceWebhookSecret)
 	r.HandleAdmin("POST /v1/webhooks/{webhook}/test", h.testWebhook)

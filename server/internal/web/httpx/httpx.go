@@ -9,6 +9,7 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 // Router registers JSON handlers on Mux. For each request, it sets the deadlines, authenticates the caller if needed,
@@ -58,12 +59,17 @@ func (rt *Router) HandleSignedIn(pattern string, handle SignedInHandlerFunc) {
 
 // HandleAdmin registers a handler for the room's administrators. Other signed-in users get status 403.
 func (rt *Router) HandleAdmin(pattern string, handle SignedInHandlerFunc) {
-	rt.HandleSignedIn(pattern, func(w http.ResponseWriter, r *http.Request, caller Caller) (int, any, error) {
-		if !caller.Person.Admin {
+	rt.HandleSignedIn(pattern, RequireRole(roster.Administrator, handle))
+}
+
+// RequireRole wraps a handler so that callers without a role in the room get status 403.
+func RequireRole(role roster.Role, handle SignedInHandlerFunc) SignedInHandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request, caller Caller) (int, any, error) {
+		if !caller.Person.Has(role) {
 			return 0, nil, ErrNotAllowed
 		}
 		return handle(w, r, caller)
-	})
+	}
 }
 
 // SetDeadlines sets the connection's read deadline to now+read and its write deadline to now+read+write. Over HTTP/1.1

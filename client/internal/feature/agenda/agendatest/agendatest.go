@@ -31,7 +31,7 @@ func New(t testing.TB) *Meeting {
 // MustExecute applies a command as the given person, and fails the test if it is rejected.
 func (m *Meeting) MustExecute(person meeting.PersonID, c meeting.Command) {
 	m.t.Helper()
-	events, err := meeting.Decide(m.State, meeting.Actor{Person: person, IsAdmin: person == "van"}, c, CommandTime)
+	events, err := meeting.Decide(m.State, meeting.Actor{Person: person, IsRoomSecretary: person == "van"}, c, CommandTime)
 	if err != nil {
 		m.t.Fatalf("%s: %v", c.Kind(), err)
 	}

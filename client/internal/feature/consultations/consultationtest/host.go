@@ -58,7 +58,7 @@ func (h *Host) Execute(who meeting.PersonID, cmd meeting.Command) error {
 	case meeting.SetParticipant:
 		cmd = meeting.SetParticipant{Participant: named(c.Participant, c.Participant.Person)}
 	}
-	events, err := meeting.Decide(h.State, meeting.Actor{Person: who, IsAdmin: people[who].Admin, IsServer: who == ""}, cmd, h.Clock)
+	events, err := meeting.Decide(h.State, meeting.Actor{Person: who, IsRoomSecretary: people[who].IsSecretary(), IsServer: who == ""}, cmd, h.Clock)
 	for _, e := range events {
 		h.State = meeting.Apply(h.State, e)
 	}

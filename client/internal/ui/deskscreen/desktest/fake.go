@@ -330,6 +330,7 @@ func (r *Fake) SetPerson(p roster.Person, done func(error)) {
 		for n, q := range r.Roster.People {
 			if q.ID == p.ID {
 				q.Name, q.Position, q.Unit, q.Precedence, q.IsAdmin, q.IsProjector = p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind == roster.KindProjector
+				q.Roles = p.Roles
 				r.Roster.People[n] = q
 			}
 		}

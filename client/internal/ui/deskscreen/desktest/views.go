@@ -181,7 +181,7 @@ func meetingsView() agenda.MeetingsView {
 	row := func(id, title string, phase meeting.Phase, key string, at time.Time) agenda.MeetingRow {
 		return agenda.MeetingRow{ID: id, Title: title, Phase: phase, PhaseKey: key, Starts: at, Ends: at.Add(3 * time.Hour), Place: "Phòng họp A", Roles: secretary}
 	}
-	return agenda.MeetingsView{Loaded: true, CanCreate: true,
+	return agenda.MeetingsView{Loaded: true, CanCreate: true, CanAdminister: true,
 		Running: []agenda.MeetingRow{row("r", "Giao ban tuần 48", meeting.Open, "meetings.open", SampleMeetingStartTime)},
 		Upcoming: []agenda.MeetingRow{row("m", "Phiên họp thường kỳ tháng 11", meeting.Draft, "meetings.draft", SampleMeetingStartTime.AddDate(0, 0, 3)),
 			row("n", "Phiên họp chuyên đề về đầu tư công", meeting.Published, "meetings.published", SampleMeetingStartTime.AddDate(0, 0, 5)), {ID: "x", Title: "Không phải thư ký ở đây"}},
@@ -190,7 +190,7 @@ func meetingsView() agenda.MeetingsView {
 
 // SampleRosterView returns four people and a projector account.
 func SampleRosterView() admin.PeopleView {
-	return admin.PeopleView{RoomName: "Phòng họp A, Ủy ban nhân dân thành phố", CanEdit: true, People: []device.PersonRow{
+	return admin.PeopleView{RoomName: "Phòng họp A, Ủy ban nhân dân thành phố", CanEdit: true, CanEditLists: true, People: []device.PersonRow{
 		{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Unit: "Ủy ban nhân dân thành phố", Precedence: 1},
 		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Precedence: 20},
 		{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên", Unit: "Văn phòng Ủy ban nhân dân", Precedence: 50, IsAdmin: true},

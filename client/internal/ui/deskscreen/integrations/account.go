@@ -23,7 +23,7 @@ const scopeKeyPrefix = "integrations.scope."
 // needsOwner reports whether an account may write, but its owner no longer may.
 func (p *pages) needsOwner(a protocol.ServiceAccount) bool {
 	owner, _ := p.service.People().Person(roster.PersonID(a.Owner))
-	return !owner.IsAdmin && (slices.Contains(a.Scopes, protocol.ScopeMeetingsWrite) || owner.ID == "" && slices.Contains(a.Scopes, protocol.ScopeDocumentsWrite))
+	return !owner.Has(roster.Secretary) && (slices.Contains(a.Scopes, protocol.ScopeMeetingsWrite) || owner.ID == "" && slices.Contains(a.Scopes, protocol.ScopeDocumentsWrite))
 }
 
 func (p *pages) accountCard(a protocol.ServiceAccount) widget.CardData {

@@ -80,7 +80,7 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		if inv.emailDeliveryStatus.Mail && (p.Mail != "" || p.State != "") {
 			buttons = append(buttons, again)
 		}
-		if inv.services.Agenda.Meetings().CanCreate { // room administrators only
+		if inv.services.Agenda.Meetings().CanAdminister {
 			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("letters.contact"), widget.ButtonOutlined, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
 		}
 		var notices []fyne.CanvasObject

@@ -286,7 +286,7 @@ func (inv *Pages) emailRow(invitee protocol.Invitee, icon icons.Name, mailError 
 	data := widget.CardData{Badge: widget.Badge{Icon: icon}, Title: invitee.Name, Subtitle: i18n.Join("\n", i18n.JoinWithDots(invitee.Mail, invitee.Phone), why), Compact: true}
 	open := func() { inv.openInviteeDeliveryStatus(invitee.Person) }
 	if inv.deliveryState(invitee) == "missing" && invitee.Text == "" {
-		if !inv.services.Agenda.Meetings().CanCreate {
+		if !inv.services.Agenda.Meetings().CanAdminister {
 			return widget.NewCard(data, nil)
 		}
 		open = func() { inv.editContact(invitee) }

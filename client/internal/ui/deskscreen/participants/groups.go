@@ -24,7 +24,7 @@ func groupOptions(groups []admin.Group) (options []dropdown.Option) {
 func (pp *Pages) showGroups(anchor fyne.CanvasObject, add func([]meeting.Participant)) {
 	groups := pp.services.RoomAdmin.Groups()
 	options := groupOptions(groups)
-	if pp.services.RoomAdmin.People().CanEdit {
+	if pp.services.RoomAdmin.People().CanEditLists {
 		options = append(options, dropdown.Option{Label: i18n.T("groups.delete")})
 	}
 	dropdown.Menu{Options: options, OnPicked: func(i int) {

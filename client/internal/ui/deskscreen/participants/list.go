@@ -90,7 +90,7 @@ func (l *listPage) refreshList() bool {
 		}
 		return header
 	})
-	return l.actions.RebuildIfChanged([]any{len(l.table.Selection()) > 0, v.CanEdit, l.services.RoomAdmin.People().CanEdit, len(v.InvitedUnits)}, l.buildActions) || changed
+	return l.actions.RebuildIfChanged([]any{len(l.table.Selection()) > 0, v.CanEdit, l.services.RoomAdmin.People().CanEditLists, len(v.InvitedUnits)}, l.buildActions) || changed
 }
 
 func (l *listPage) rows() []table.Row {
@@ -147,7 +147,7 @@ func (l *listPage) buildActions() fyne.CanvasObject {
 		}
 		buttons = append(buttons, roles, widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, func() { l.confirmRemove(l.table.Selection()) }))
 	}
-	if l.services.RoomAdmin.People().CanEdit {
+	if l.services.RoomAdmin.People().CanEditLists {
 		buttons = append(buttons, widget.NewButton(i18n.T("groups.save"), widget.ButtonOutlined, l.saveSelectionAsGroup))
 	}
 	if len(l.services.RoomAdmin.Org().Room.Org.Units) > 0 {

@@ -164,7 +164,7 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 		if row.Answer.Reply == meeting.SendsSubstitute {
 			if row.StandInName != "" {
 				objects = append(objects, widget.NewText(i18n.T("role.stand_in_for", row.StandInName, row.Name), widget.StyleBody))
-			} else if pp.services.Agenda.Meetings().CanCreate {
+			} else if pp.services.Agenda.Meetings().CanAdminister {
 				objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("answer.make_account"), widget.ButtonFilled, func() { pp.openStandInForm(row) }).WithIcon(icons.Plus)))
 			} else {
 				objects = append(objects, widget.NewText(i18n.T("answer.account_by_desk"), widget.StyleSecondary))

@@ -82,6 +82,6 @@ func (d *otherRoomPeopleSearch) buildPersonCards(people []protocol.DirectoryPers
 // taken from the form.
 func (d *otherRoomPeopleSearch) addPersonToRoster(p roster.Person) {
 	here := d.fields.readPerson(p.ID)
-	p.Order, p.Admin = here.Order, here.Admin
+	p.Order, p.Admin, p.Roles = here.Order, here.Admin, here.Roles
 	d.pages.services.RoomAdmin.AddPerson(p, "", roster.Contact{}, d.fields.form.BeginRequest(nil))
 }

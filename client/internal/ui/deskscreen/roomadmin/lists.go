@@ -36,7 +36,7 @@ func isListCustomised(v admin.PeopleView, list roster.ListName) bool {
 
 // OpenSuggestionLists shows the room's lists of values that form fields offer as suggestions.
 func (rp *Pages) OpenSuggestionLists() {
-	rp.host.Push(func() (any, bool) { v := rp.roster(); return []any{v.SuggestionLists, v.CanEdit}, true }, func() fyne.CanvasObject {
+	rp.host.Push(func() (any, bool) { v := rp.roster(); return []any{v.SuggestionLists, v.CanEditLists}, true }, func() fyne.CanvasObject {
 		v := rp.roster()
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("lists.help"), widget.StyleSecondary)}
 		for _, list := range roster.ListNames() {
@@ -60,15 +60,15 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 		entries, own := v.SuggestionEntries(list), isListCustomised(v, list)
 		cards := make([]sortable.Row, len(entries))
 		for n, e := range entries {
-			cards[n] = sortable.Row{ID: e, Card: widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(n + 1)}, Title: e, ShowChevron: v.CanEdit, Compact: true}}
+			cards[n] = sortable.Row{ID: e, Card: widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(n + 1)}, Title: e, ShowChevron: v.CanEditLists, Compact: true}}
 		}
-		rows.SetRows(cards, v.CanEdit && len(entries) > 1, true)
-		return []any{len(entries), own, v.CanEdit, rp.history.buttonsModel()}, true
+		rows.SetRows(cards, v.CanEditLists && len(entries) > 1, true)
+		return []any{len(entries), own, v.CanEditLists, rp.history.buttonsModel()}, true
 	}, func() fyne.CanvasObject {
 		v := rp.roster()
 		entries, own := v.SuggestionEntries(list), isListCustomised(v, list)
 		objects := []fyne.CanvasObject{widget.NewText(suggestionListSummary(v, list), widget.StyleSecondary)}
-		if v.CanEdit {
+		if v.CanEditLists {
 			buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("lists.add"), widget.ButtonFilled, func() { rp.openAddSuggestionsForm(list) }).WithIcon(icons.Plus)}
 			if own {
 				buttons = append(buttons, widget.NewButton(i18n.T("lists.back"), widget.ButtonOutlined, func() { rp.resetSuggestionList(list) }).WithIcon(icons.List))

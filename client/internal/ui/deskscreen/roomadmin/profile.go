@@ -2,6 +2,7 @@ package roomadmin
 
 import (
 	"maps"
+	"slices"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/form"
@@ -104,7 +105,7 @@ func (x *personFields) applyRemoteChanges(base, current profile, contactsLoaded 
 	x.phone.ApplyRemoteChange(base.contact.Phone, current.contact.Phone)
 	shown := mergePerson(edited, base.person, current.person, true)
 	x.accountKind.Set(map[bool]int{true: 1}[shown.Kind == roster.KindProjector], true)
-	x.adminRight.Set(0, shown.Admin)
+	x.roles.show(shown)
 	if x.updateVisibility(contactsLoaded) {
 		x.form.Refresh()
 	}
@@ -133,6 +134,9 @@ func mergePerson(current, from, to roster.Person, ifUnchanged bool) roster.Perso
 	form.MergeField(&current.Unit, from.Unit, to.Unit, ifUnchanged)
 	form.MergeField(&current.Order, from.Order, to.Order, ifUnchanged)
 	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
-	form.MergeField(&current.Admin, from.Admin, to.Admin, ifUnchanged)
-	return current
+	return current.WithRoles(slices.DeleteFunc(roster.AllRoles(), func(r roster.Role) bool {
+		held := current.Has(r)
+		form.MergeField(&held, from.Has(r), to.Has(r), ifUnchanged)
+		return !held
+	})...)
 }

@@ -72,7 +72,8 @@ type personFields struct {
 	form                          *form.Form
 	name, position, unit          *form.Input
 	sortOrder                     *form.Input
-	accountKind, adminRight       *form.OptionGroup
+	accountKind                   *form.OptionGroup
+	roles                         *roleField
 	mail, phone                   *form.Input
 	contactSection, rightsSection *fyne.Container
 }
@@ -95,8 +96,11 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 	f.AddSuggestions(x.position, deskui.FieldValuesByFrequency(people, deskui.JobTitleOf, rp.roster().SuggestionEntries(roster.ListOfPositions)))
 	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(people, deskui.UnitOf, rp.roster().SuggestionEntries(roster.ListOfUnits)))
 	x.accountKind = form.NewOptionGroup(false, []string{i18n.T("desk.kind_person"), i18n.T("role.projector")}, map[bool]int{true: 1}[p.IsProjector])
-	x.adminRight = form.NewOptionGroup(true, []string{i18n.T("desk.room_secretary")}, map[bool]int{true: 0, false: -1}[p.IsAdmin])
-	x.rightsSection = widget.Column(theme.Gap, x.adminRight.Object(i18n.T("desk.rights")), widget.NewText(i18n.T("desk.room_secretary_help"), widget.StyleSecondary))
+	x.roles = newRoleField(rosterPersonFromRow(p), func() {
+		f.Refresh()
+		f.ScheduleAutosave()
+	})
+	x.rightsSection = x.roles.object
 	x.mail, x.phone = deskui.AddContactInputs(f, rp.contactsByPerson[p.ID])
 	x.contactSection = widget.Column(theme.Gap, x.mail.Field, x.phone.Field)
 	x.updateVisibility(p.ID == "" || rp.contactsByPerson != nil)
@@ -105,8 +109,7 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 		f.Refresh()
 		f.ScheduleAutosave()
 	}
-	x.adminRight.OnChange = f.ScheduleAutosave
-	f.NonTextControlValues = func() any { return []any{x.accountKind.SelectedIndex(), x.adminRight.SelectedIndex()} }
+	f.NonTextControlValues = func() any { return []any{x.accountKind.SelectedIndex(), x.roles.selected()} }
 	return x
 }
 
@@ -126,9 +129,9 @@ func (x *personFields) objects() []fyne.CanvasObject {
 
 func (x *personFields) readPerson(id meeting.PersonID) roster.Person {
 	order, _ := strconv.Atoi(x.sortOrder.Value())
-	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.Value(), Position: x.position.Value(), Unit: x.unit.Value(), Order: order, Admin: x.adminRight.SelectedIndex() >= 0}
+	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.Value(), Position: x.position.Value(), Unit: x.unit.Value(), Order: order}.WithRoles(x.roles.selected()...)
 	if x.accountKind.SelectedIndex() == 1 {
-		p.Kind, p.Admin = roster.KindProjector, false
+		p.Kind, p.Admin, p.Roles = roster.KindProjector, false, ""
 	}
 	return p
 }
@@ -142,9 +145,9 @@ func formatSortOrder(order int) string {
 
 // rosterPersonFromRow converts a list row to a roster.Person.
 func rosterPersonFromRow(p device.PersonRow) roster.Person {
-	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Precedence, Admin: p.IsAdmin}
+	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Precedence, Admin: p.IsAdmin, Roles: p.Roles}
 	if p.IsProjector {
-		out.Kind, out.Admin = roster.KindProjector, false
+		out.Kind, out.Admin, out.Roles = roster.KindProjector, false, ""
 	}
 	return out
 }

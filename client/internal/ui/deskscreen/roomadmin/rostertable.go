@@ -182,10 +182,13 @@ func (x *rosterPage) rightsCell(p roster.Person, canEdit bool) table.Cell {
 	if p.Kind == roster.KindProjector {
 		return table.Cell{Text: i18n.T("role.projector"), Color: theme.SecondaryTextColor}
 	}
-	options := []string{i18n.T("roster.staff"), i18n.T("desk.room_secretary")}
-	cell := table.Cell{Text: options[map[bool]int{true: 1}[p.Admin]], Bold: p.Admin}
+	cell := table.Cell{Text: describeRoles(p.HeldRoles()), Bold: p.HasAnyRole()}
 	if canEdit {
-		cell.Options, cell.OnChoose = options, func(i int) { x.edit(p.ID, func(p *profile) { p.person.Admin = i == 1 }) }
+		choices := [][]roster.Role{nil, roster.AllRoles(), {roster.Administrator}, {roster.Secretary}, {roster.Auditor}}
+		for _, roles := range choices {
+			cell.Options = append(cell.Options, describeRoles(roles))
+		}
+		cell.OnChoose = func(i int) { x.edit(p.ID, func(p *profile) { p.person = p.person.WithRoles(choices[i]...) }) }
 	}
 	return cell
 }
