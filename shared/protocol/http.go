@@ -161,21 +161,6 @@ type (
 		Head    string         `json:"head,omitempty"` // identifies the log's content up to its newest record
 	}
 
-	// SignInRecord is one record of the sign-in audit log.
-	SignInRecord struct {
-		ID          int64     `json:"id"`
-		At          time.Time `json:"at"`
-		What        string    `json:"what"`             // event type, such as SignedIn
-		Person      string    `json:"person,omitempty"` // empty if the name is unknown
-		Name        string    `json:"name,omitempty"`   // the name at that time
-		Device      Device    `json:"device,omitzero"`
-		From        string    `json:"from,omitempty"`  // network location, such as SignInFromLocalNetwork
-		Unencrypted bool      `json:"clear,omitempty"` // the connection was plain HTTP
-		Code        string    `json:"code,omitempty"`  // refusal code
-		Times       int       `json:"times,omitempty"` // how many occurrences this line stands for; 0 means 1
-		By          string    `json:"by,omitempty"`    // name of the actor, if it was someone else
-	}
-
 	// HealthReport is the response of GET /v1/health-report.
 	HealthReport struct {
 		Checked time.Time     `json:"checked"` // at most a few seconds ago

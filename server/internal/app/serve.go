@@ -231,6 +231,9 @@ func (s *Server) Run(ctx context.Context) error {
 	})
 	wait.Go(func() { s.mail.Run(ctx) })
 	wait.Go(func() { s.webhooks.Run(ctx) })
+	wait.Go(func() {
+		s.dataDir.AuditLog.RunRetention(ctx, func() time.Duration { return s.dataDir.Registry.Roster().State().Profile.Policy().AuditRetention })
+	})
 	mailings := distribution.Service{Registry: s.dataDir.Registry, Documents: s.dataDir.Documents, Mail: s.mail}
 	wait.Go(func() { mailings.Run(ctx) })
 	wait.Go(func() { mailings.RunConsultations(ctx) })

@@ -3,6 +3,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,6 +21,7 @@ import (
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/ws"
+	"phonghop/shared/domain/roster"
 )
 
 // Dependencies holds the stores and tools that Services are built from.
@@ -78,14 +80,17 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open the accounts: %w", err), docs.Close())
 	}
+	auditLog := audit.New(deps.AuditStore, deps.Now)
+	auditLog.Logger = cmp.Or(deps.Logger, auditLog.Logger)
 	stats, box := &engine.Stats{}, ballotbox.Open(deps.Ballots)
 	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFileStore{docs}, BallotBox: box, Now: deps.Now, PrepareFrame: ws.PrepareMessage, Stats: stats})
 	if err != nil {
 		box.Close()
 		return nil, errors.Join(fmt.Errorf("open the room: %w", err), docs.Close())
 	}
+	auditLog.NameOf = func(id string) string { return registry.Roster().State().People[roster.PersonID(id)].Name }
 	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
-	return &Services{Registry: registry, Accounts: accounts, AuditLog: audit.New(deps.AuditStore, deps.Now), KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
+	return &Services{Registry: registry, Accounts: accounts, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
 		Statistics: statistics.New(registry), directory: deps.Directory}, nil
 }
 
@@ -95,7 +100,7 @@ func (s *Services) Close() error {
 	s.Notes.Close()
 	s.Registry.Close()
 	s.Ballots.Close()
-	return errors.Join(s.AuditLog.Flush(context.Background()), s.Documents.Close())
+	return errors.Join(s.AuditLog.Close(), s.Documents.Close())
 }
 
 // documentFileStore adapts the document service to engine.FileStore.

@@ -23,6 +23,8 @@ const day = 24 * time.Hour
 
 // Policy holds the rules of a profile. A zero value switches its rule off.
 type Policy struct {
+	// AuditRetention is how long the audit log keeps a record. It is limited because records are personal data.
+	AuditRetention time.Duration
 	// AdminSecondFactor requires administrators to sign in with a password and a TOTP code instead of a PIN.
 	AdminSecondFactor bool
 	// AdminPasswordLifetime is the age at which an administrator must replace the password.
@@ -44,7 +46,7 @@ type Policy struct {
 
 // Policy returns the rules of the profile. A profile that only a newer version knows gets the strictest rules.
 func (p Profile) Policy() Policy {
-	var policy Policy
+	policy := Policy{AuditRetention: 365 * day}
 	if p == Standard {
 		return policy
 	}
@@ -57,6 +59,7 @@ func (p Profile) Policy() Policy {
 	if p == Level2 {
 		return policy
 	}
+	policy.AuditRetention = 730 * day
 	policy.DeviceApproval = true
 	return policy
 }

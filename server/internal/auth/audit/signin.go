@@ -1,40 +1,12 @@
-// Package audit is the log of sign-ins, refused sign-ins and credential changes, which the room's secretaries can
-// read. It never stores a PIN or an address, only the kind of address.
-//
-// Entries are deleted by age only, so an attacker cannot push one out. To bound the size, frequent entries are
-// aggregated into one entry with a count.
 package audit
 
 import (
 	"context"
 	"net/netip"
-	"sync"
 	"time"
 
 	"phonghop/shared/protocol"
 )
-
-// EntryRetention is how long audit entries are kept. The period is limited because the entries contain personal data.
-const EntryRetention = 365 * 24 * time.Hour
-
-// Query selects entries. Zero filter fields match everything; Limit is the maximum number of results.
-type Query struct {
-	PersonID    string
-	OnlyRefused bool // only refusals
-	From, Until time.Time
-	BeforeID    int64 // only entries with smaller IDs, for paging
-	Limit       int
-}
-
-// Store persists the entries in a hash chain.
-type Store interface {
-	// Add durably appends entries, assigns their IDs, and deletes entries older than EntryRetention.
-	Add(ctx context.Context, entries ...protocol.SignInRecord) error
-	// Find returns the matching entries, newest first.
-	Find(ctx context.Context, q Query) ([]protocol.SignInRecord, error)
-	// Head returns the hash of the newest entry, or "" if there is none.
-	Head(ctx context.Context) (string, error)
-}
 
 const (
 	aggregationWindow = time.Hour // of aggregation
@@ -45,15 +17,6 @@ const (
 	// are no longer grouped by network, because an attacker can use any number of networks.
 	maxAggregationGroups = 200
 )
-
-// Log writes and reads audit entries. It is safe for concurrent use.
-type Log struct {
-	store Store
-	now   func() time.Time
-
-	mu     sync.Mutex
-	groups map[similarEntryKey]*similarEntryCounter
-}
 
 type similarEntryKey struct {
 	kind, person, code string
@@ -67,16 +30,16 @@ type similarEntryCounter struct {
 	unwrittenEntry protocol.SignInRecord // the latest unwritten entry; Times holds the count
 }
 
-// New returns a Log.
-func New(store Store, now func() time.Time) *Log {
-	return &Log{store: store, now: now, groups: map[similarEntryKey]*similarEntryCounter{}}
-}
-
-// Record writes an entry other than a refused sign-in; remoteAddr is the client's address. A secretary's action (By is
+// RecordSignIn writes a sign-in record other than a refusal; remoteAddr is the client's address. A secretary's action (By is
 // set) is always written immediately. For other entries, the first 30 per hour, kind and person are written
 // immediately, and the rest are aggregated into one entry.
-func (l *Log) Record(ctx context.Context, entry protocol.SignInRecord, remoteAddr string) error {
-	entry.At, entry.From = l.timestamp(), addressKind(parseAddress(remoteAddr))
+func (l *Log) RecordSignIn(ctx context.Context, entry protocol.SignInRecord, remoteAddr string) error {
+	SourceOf(ctx).recorded.Store(true)
+	entry.At = l.timestamp()
+	setAddress(&entry, parseAddress(remoteAddr))
+	if entry.What == protocol.PINGuessingDetected {
+		entry.Category = protocol.AuditGuessing
+	}
 	if entry.By != "" {
 		return l.store.Add(ctx, entry)
 	}
@@ -87,7 +50,8 @@ func (l *Log) Record(ctx context.Context, entry protocol.SignInRecord, remoteAdd
 // within an hour are aggregated into one entry.
 func (l *Log) RecordRefusal(ctx context.Context, entry protocol.SignInRecord, remoteAddr string) error {
 	address := parseAddress(remoteAddr)
-	entry.What, entry.At, entry.From, entry.Times = protocol.SignInRefused, l.timestamp(), addressKind(address), 1
+	entry.What, entry.At, entry.Times = protocol.SignInRefused, l.timestamp(), 1
+	setAddress(&entry, address)
 	return l.writeOrAggregate(ctx, similarEntryKey{entry.What, entry.Person, entry.Code, networkPrefixOf(address)}, entry, 1)
 }
 
@@ -118,20 +82,8 @@ func (l *Log) writeOrAggregate(ctx context.Context, key similarEntryKey, entry p
 	return l.store.Add(ctx, toWrite...)
 }
 
-// Find returns the matching entries, newest first. Before searching, it writes the aggregated entries that so far exist
-// only in memory.
-func (l *Log) Find(ctx context.Context, q Query) ([]protocol.SignInRecord, error) {
-	if err := l.Flush(ctx); err != nil {
-		return nil, err
-	}
-	return l.store.Find(ctx, q)
-}
-
-// Head returns the hash of the newest entry, or "" if there is none.
-func (l *Log) Head(ctx context.Context) (string, error) { return l.store.Head(ctx) }
-
-// Flush writes the aggregated entries that so far exist only as counts in memory.
-func (l *Log) Flush(ctx context.Context) error {
+// writeAggregatedCounts writes the aggregated entries that so far exist only as counts in memory.
+func (l *Log) writeAggregatedCounts(ctx context.Context) error {
 	l.mu.Lock()
 	var counted []protocol.SignInRecord
 	for _, g := range l.groups {
@@ -161,7 +113,11 @@ func (l *Log) removeExpiredGroups(now time.Time) (entries []protocol.SignInRecor
 	return entries
 }
 
-func (l *Log) timestamp() time.Time { return l.now().UTC().Truncate(time.Millisecond) }
+func setAddress(r *protocol.AuditRecord, a netip.Addr) {
+	if a.IsValid() {
+		r.Address, r.From = a.String(), addressKind(a)
+	}
+}
 
 func parseAddress(remoteAddr string) netip.Addr {
 	if p, err := netip.ParseAddrPort(remoteAddr); err == nil {
@@ -186,8 +142,6 @@ func networkPrefixOf(a netip.Addr) netip.Prefix {
 
 func addressKind(a netip.Addr) string {
 	switch {
-	case !a.IsValid():
-		return ""
 	case a.IsLoopback():
 		return protocol.SignInFromServer
 	case a.IsPrivate(), a.IsLinkLocalUnicast():

@@ -68,7 +68,7 @@ func TestKindsOfAddresses(t *testing.T) {
 		"127.0.0.1:4000": protocol.SignInFromServer, "[::1]:4000": protocol.SignInFromServer, "192.168.1.20:4000": protocol.SignInFromLocalNetwork, "[fe80::1%eth0]:4000": protocol.SignInFromLocalNetwork,
 		"[::ffff:10.0.0.9]:4000": protocol.SignInFromLocalNetwork, "[fd00::7]:4000": protocol.SignInFromLocalNetwork, "203.0.113.9:4000": protocol.SignInFromOutside, "": "", "pipe": "",
 	} {
-		if err := fx.log.Record(t.Context(), protocol.SignInRecord{What: protocol.SignedIn}, from); err != nil {
+		if err := fx.log.RecordSignIn(t.Context(), protocol.SignInRecord{What: protocol.SignedIn}, from); err != nil {
 			t.Fatal(err)
 		}
 		if got := fx.entries()[0].From; got != want {
@@ -84,12 +84,12 @@ func TestFloodsAreAggregated(t *testing.T) {
 		from := fmt.Sprintf("10.0.%d.%d", i/250, i%250)
 		fx.recordRefusals("victim", from, 1)
 		for _, what := range []string{protocol.SignedIn, protocol.SignedOut} {
-			if err := fx.log.Record(t.Context(), protocol.SignInRecord{What: what, Person: "attacker"}, from); err != nil {
+			if err := fx.log.RecordSignIn(t.Context(), protocol.SignInRecord{What: what, Person: "attacker"}, from); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
-	if err := fx.log.Record(t.Context(), protocol.SignInRecord{What: protocol.SignedIn, Person: "honest"}, ""); err != nil {
+	if err := fx.log.RecordSignIn(t.Context(), protocol.SignInRecord{What: protocol.SignedIn, Person: "honest"}, ""); err != nil {
 		t.Fatal(err)
 	}
 	found, count := fx.entries(), 0

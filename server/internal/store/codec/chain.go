@@ -3,6 +3,7 @@ package codec
 import (
 	"crypto/sha256"
 	"encoding/binary"
+	"encoding/hex"
 	"encoding/json"
 	"time"
 
@@ -59,17 +60,19 @@ func (e *EventRow) ComputeHash(previous ChainHash, c *ChainHasher) ChainHash {
 	return c.sum(e.Body)
 }
 
-// AuditRow is the database row of a sign-in audit record.
+// AuditRow is the database row of an audit record.
 type AuditRow struct {
 	ID, At     int64
 	Person     string
 	Refused    bool
 	Body, Hash []byte
+
+	Category, Search, Report string // empty in rows of earlier versions
 }
 
-// ScanDestinations returns the scan destinations: id, at, person, refused, body, hash.
+// ScanDestinations returns the scan destinations: id, at, person, refused, body, hash, category, search, report.
 func (row *AuditRow) ScanDestinations() []any {
-	return []any{&row.ID, &row.At, &row.Person, &row.Refused, &row.Body, &row.Hash}
+	return []any{&row.ID, &row.At, &row.Person, &row.Refused, &row.Body, &row.Hash, &row.Category, &row.Search, &row.Report}
 }
 
 // ComputeHash returns the chain hash of the row, given the previous hash.
@@ -79,21 +82,26 @@ func (row *AuditRow) ComputeHash(previous ChainHash, c *ChainHasher) ChainHash {
 	c.writeInt(row.At)
 	c.writeString(row.Person)
 	c.writeInt(map[bool]int64{true: 1}[row.Refused])
+	if row.Category != "" || row.Search != "" || row.Report != "" {
+		c.writeString(row.Category)
+		c.writeString(row.Search)
+		c.writeString(row.Report)
+	}
 	return c.sum(row.Body)
 }
 
-// NewAuditRow converts a record to a row, leaving ID and Hash unset.
-func NewAuditRow(r protocol.SignInRecord) (AuditRow, error) {
-	row := AuditRow{At: r.At.UnixMilli(), Person: r.Person, Refused: r.What == protocol.SignInRefused}
-	r.ID, r.At, r.Person = 0, time.Time{}, ""
+// NewAuditRow converts a record to a row, leaving ID, Hash and Search unset.
+func NewAuditRow(r protocol.AuditRecord) (AuditRow, error) {
+	row := AuditRow{At: r.At.UnixMilli(), Person: r.Person, Refused: r.What == protocol.SignInRefused, Category: string(r.Category), Report: r.ReportID}
+	r.ID, r.At, r.Person, r.Hash = 0, time.Time{}, "", ""
 	var err error
 	row.Body, err = json.Marshal(r)
 	return row, err
 }
 
 // Record decodes the row.
-func (row *AuditRow) Record() (r protocol.SignInRecord, err error) {
+func (row *AuditRow) Record() (r protocol.AuditRecord, err error) {
 	err = json.Unmarshal(row.Body, &r)
-	r.ID, r.At, r.Person = row.ID, time.UnixMilli(row.At).UTC(), row.Person
+	r.ID, r.At, r.Person, r.Hash = row.ID, time.UnixMilli(row.At).UTC(), row.Person, hex.EncodeToString(row.Hash)
 	return r, err
 }

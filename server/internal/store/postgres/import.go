@@ -43,7 +43,7 @@ var importTables = []tableImport{
 	{source: "task", columns: []string{"id", "top", "giver", "meeting", "due", "changed", "body", "over", "people"}, convert: convertTaskRow},
 	{source: "secret", columns: []string{"person", "hash", "generation", "state"}},
 	{source: "session", columns: []string{"id", "token", "name", "person", "device", "device_name", "started", "expires", "wipe", "shared"}, convert: lastColumnToBool, hasSequence: true},
-	{source: "sign_in", columns: []string{"id", "at", "person", "body", "hash", "refused"}, convert: lastColumnToBool},
+	{source: "sign_in", columns: []string{"id", "at", "person", "body", "hash", "category", "search", "report", "refused"}, convert: lastColumnToBool},
 	{source: "note_book", columns: []string{"id", "person", "meeting"}, hasSequence: true},
 	{source: "note_entry", columns: []string{"book", "seq", "client", "command", "at", "body"}},
 	{source: "contact", columns: []string{"person", "mail", "phone"}},

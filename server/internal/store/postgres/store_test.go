@@ -68,10 +68,13 @@ func TestAuditLogChain(t *testing.T) {
 	db := openAt(t, address)
 	noon := time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)
 	for i := range 6 {
-		record := protocol.SignInRecord{At: noon.Add(audit.EntryRetention / 4 * time.Duration(i)), What: protocol.SignedIn, Person: "p1"}
+		record := protocol.SignInRecord{At: noon.AddDate(0, 3*i, 0), What: protocol.SignedIn, Person: "p1"}
 		if err := db.AuditLog().Add(t.Context(), record); err != nil {
 			t.Fatal(err)
 		}
+	}
+	if n, err := db.AuditLog().Prune(t.Context(), noon.AddDate(0, 1, 0)); n != 1 || err != nil {
+		t.Fatal(n, err)
 	}
 	head, err := db.AuditLog().Head(t.Context())
 	if err != nil {

@@ -30,7 +30,8 @@ func VerifyChains(ctx context.Context, url, room string, knownHeads []string, in
 		if out.Events, err = verifyEvents(ctx, tx, knownHeads); err != nil {
 			return fmt.Errorf("read the log: %w", err)
 		}
-		if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
+		const categoryColumnSQL = `SELECT 1 FROM pg_attribute WHERE attrelid = 'sign_in'::regclass AND attname = 'category'`
+		if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads, categoryColumnSQL); err != nil {
 			return fmt.Errorf("read audit log: %w", err)
 		}
 		for _, f := range inspect {

@@ -86,6 +86,7 @@ func TestDataFolderNameMayHaveSpecialCharacters(t *testing.T) {
 
 // downMigrations maps a schema version to the SQL that reverts the database from that version to the previous one.
 var downMigrations = map[int]string{
+	20: `DROP INDEX sign_in_category; DROP INDEX sign_in_report; ALTER TABLE sign_in DROP COLUMN category; ALTER TABLE sign_in DROP COLUMN search; ALTER TABLE sign_in DROP COLUMN report`,
 	19: `DROP INDEX page_scan; ALTER TABLE page DROP COLUMN scan`,
 	18: `DROP TABLE page_text; CREATE VIRTUAL TABLE page_text USING fts5 (exact, folded, content = '', contentless_delete = 1)`,
 	17: `ALTER TABLE secret DROP COLUMN generation; ALTER TABLE secret DROP COLUMN state`,

@@ -51,7 +51,7 @@ func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect
 	if out.Events, err = verifyEvents(ctx, tx, knownHeads); err != nil {
 		return out, fmt.Errorf("read the log: %w", wrapCorruptionError(err))
 	}
-	if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
+	if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads, `SELECT 1 FROM pragma_table_info('sign_in') WHERE name = 'category'`); err != nil {
 		return out, fmt.Errorf("read audit log: %w", wrapCorruptionError(err))
 	}
 	for _, f := range inspect {

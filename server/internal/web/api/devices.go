@@ -67,7 +67,7 @@ func (h *PeopleHandler) reportLostDevice(_ http.ResponseWriter, r *http.Request,
 		return http.StatusNoContent, nil, err
 	}
 	record := protocol.SignInRecord{What: protocol.DeviceLost, Person: string(p.ID), Name: p.Name, Device: session.Device, By: caller.Person.Name}
-	return http.StatusNoContent, nil, h.AuditLog.Record(r.Context(), record, r.RemoteAddr)
+	return http.StatusNoContent, nil, h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }
 
 // logWipeConfirmation records in the sign-in log that a lost device has erased its data.
@@ -77,7 +77,7 @@ func (h *PeopleHandler) logWipeConfirmation(r *http.Request, lost account.Sessio
 	}
 	record := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Unencrypted: httpx.IsPlainHTTP(r)}
 	record.Name = h.Registry.Roster().State().People[lost.Person].Name
-	return h.AuditLog.Record(r.Context(), record, r.RemoteAddr)
+	return h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }
 
 // listAllDevices lists all signed-in devices for administrators: connected ones first, then by last contact.
@@ -146,7 +146,7 @@ func (h *PeopleHandler) signOutDevice(_ http.ResponseWriter, r *http.Request, ca
 		return 0, nil, err
 	}
 	record := protocol.SignInRecord{What: protocol.SignedOut, Person: string(p.ID), Name: p.Name, Device: session.Device, By: caller.Person.Name}
-	return http.StatusNoContent, nil, h.AuditLog.Record(r.Context(), record, r.RemoteAddr)
+	return http.StatusNoContent, nil, h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }
 
 // saveDeviceReport handles a request in which a device tells the server about the documents that it has downloaded, and

@@ -62,7 +62,7 @@ func (h *IntegrationHandler) requireScope(scope protocol.Scope, handle keyHandle
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
 			record.What, record.By = protocol.APIWriteRequested, caller.Name // an entry with By is never aggregated
 		}
-		if err := h.AuditLog.Record(ctx, record, r.RemoteAddr); err != nil {
+		if err := h.AuditLog.RecordSignIn(ctx, record, r.RemoteAddr); err != nil {
 			return 0, nil, err
 		}
 		h.Responder.Log.Info("API request", "account", caller.AccountID, "key", caller.KeyID, "request", request)

@@ -27,7 +27,7 @@ func (h *IntegrationHandler) logChange(r *http.Request, caller httpx.Caller, rec
 	record.By, record.Unencrypted = caller.Person.Name, httpx.IsPlainHTTP(r)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.CommandTimeout)
 	defer cancel()
-	return http.StatusOK, h.integrations(secret), h.AuditLog.Record(ctx, record, r.RemoteAddr)
+	return http.StatusOK, h.integrations(secret), h.AuditLog.RecordSignIn(ctx, record, r.RemoteAddr)
 }
 
 // accountRecord returns an audit record about the account in the URL path. It names the key, or else the scopes.

@@ -170,7 +170,7 @@ func (h *PeopleHandler) changeOwnPIN(r *http.Request, caller httpx.Caller, body 
 func (h *PeopleHandler) writeAuditEntryIgnoringCancel(r *http.Request, record protocol.SignInRecord) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.CommandTimeout)
 	defer cancel()
-	return h.AuditLog.Record(ctx, record, r.RemoteAddr)
+	return h.AuditLog.RecordSignIn(ctx, record, r.RemoteAddr)
 }
 
 // listContacts returns everyone's contact details to administrators.

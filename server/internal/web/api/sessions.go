@@ -119,6 +119,7 @@ func (h *PeopleHandler) listSignIns(w http.ResponseWriter, r *http.Request, _ ht
 // parseSignInQuery parses the filter. Days are in the room's time zone, and the last day is inclusive.
 func parseSignInQuery(query url.Values) (q audit.Query, err error) {
 	q = audit.Query{PersonID: query.Get("person"), OnlyRefused: query.Get("refused") == "1", Limit: signInsPageSize}
+	q.Categories = []protocol.AuditCategory{protocol.AuditSignIns, protocol.AuditGuessing}
 	if before := query.Get("before"); before != "" {
 		if q.BeforeID, err = strconv.ParseInt(before, 10, 64); err != nil || q.BeforeID <= 0 {
 			return q, httpx.NewBadRequestError("before")
@@ -155,7 +156,7 @@ func (h *PeopleHandler) ReportPINGuessing(person roster.PersonID) {
 	} else {
 		h.Log.Warn("many wrong PINs for one account; somebody may be guessing, see the sign-in log", "person", name)
 	}
-	if err := h.AuditLog.Record(ctx, protocol.SignInRecord{What: protocol.PINGuessingDetected, Person: string(person), Name: name}, ""); err != nil {
+	if err := h.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{What: protocol.PINGuessingDetected, Person: string(person), Name: name}, ""); err != nil {
 		h.Log.Error("cannot write a guessing alert to the sign-in log", "err", err)
 	}
 	h.Registry.NotifyListChanged()
@@ -179,5 +180,5 @@ func (h *PeopleHandler) issueAdmissionCode(_ http.ResponseWriter, r *http.Reques
 		return 0, nil, err
 	}
 	record := protocol.SignInRecord{What: protocol.AdmissionIssued, Person: string(p.ID), Name: p.Name, By: caller.Person.Name}
-	return http.StatusCreated, admission, h.AuditLog.Record(r.Context(), record, r.RemoteAddr)
+	return http.StatusCreated, admission, h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }

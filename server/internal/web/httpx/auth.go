@@ -123,7 +123,7 @@ func (a *Authenticator) LogSignOut(r *http.Request, caller Caller) {
 		return // a wiped device: its session had already ended
 	}
 	record := protocol.SignInRecord{What: protocol.SignedOut, Person: caller.ID(), Name: caller.Person.Name, Device: caller.Session.Device, Unencrypted: IsPlainHTTP(r)}
-	if err := a.AuditLog.Record(r.Context(), record, r.RemoteAddr); err != nil {
+	if err := a.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr); err != nil {
 		a.Log.Error("cannot write a sign-out to the sign-in log", "err", err)
 	}
 }
@@ -144,7 +144,7 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 		return Caller{}, err
 	}
 	record := protocol.SignInRecord{What: protocol.SignedIn, Person: req.Person, Name: caller.Person.Name, Device: session.Device, Unencrypted: IsPlainHTTP(r)}
-	if err := a.AuditLog.Record(r.Context(), record, r.RemoteAddr); err != nil {
+	if err := a.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr); err != nil {
 		return Caller{}, errors.Join(err, a.Accounts.SignOut(context.WithoutCancel(r.Context()), token))
 	}
 	return caller, nil
@@ -165,7 +165,7 @@ func (a *Authenticator) LogRefusedSignIn(r *http.Request, person string, device 
 	switch {
 	case errors.Is(err, account.ErrAdmissionCodeAccepted):
 		record.What = protocol.DeviceAdmitted
-		err = a.AuditLog.Record(ctx, record, r.RemoteAddr)
+		err = a.AuditLog.RecordSignIn(ctx, record, r.RemoteAddr)
 	case errors.Is(err, account.ErrInvalidCredentials), errors.Is(err, errAccountLocked), errors.As(err, &rateLimited):
 		record.Code = a.ToClientError(r, err).Code
 		err = a.AuditLog.RecordRefusal(ctx, record, r.RemoteAddr)

@@ -1,0 +1,123 @@
+package protocol
+
+import "time"
+
+// AuditRecord is one record of the audit log. The first group of fields is also used by the sign-in log.
+type AuditRecord struct {
+	ID          int64     `json:"id"`
+	At          time.Time `json:"at"`
+	What        string    `json:"what"`             // the action, such as SignedIn or AuditOpened
+	Person      string    `json:"person,omitempty"` // empty if the name is unknown, or if the server acted
+	Name        string    `json:"name,omitempty"`   // the name at that time
+	Device      Device    `json:"device,omitzero"`
+	From        string    `json:"from,omitempty"`  // network location, such as SignInFromLocalNetwork
+	Unencrypted bool      `json:"clear,omitempty"` // the connection was plain HTTP
+	Code        string    `json:"code,omitempty"`  // refusal code
+	Times       int       `json:"times,omitempty"` // how many occurrences this line stands for; 0 means 1
+	By          string    `json:"by,omitempty"`    // name of the actor, if it was someone else
+
+	Address  string        `json:"address,omitempty"` // the client's IP address
+	Category AuditCategory `json:"category,omitempty"`
+	Object   string        `json:"object,omitempty"`  // what the action concerned: a file's SHA-256, an ID or a URL path
+	Title    string        `json:"title,omitempty"`   // the object's name at that time
+	Meeting  string        `json:"meeting,omitempty"` // meeting ID
+	Detail   string        `json:"detail,omitempty"`
+	// ReportID and DeviceTime are set if a device reported the action. DeviceTime is from the device's clock.
+	ReportID   string    `json:"report,omitempty"`
+	DeviceTime time.Time `json:"device_time,omitzero"`
+	// Hash is the head of the hash chain after this record, in hexadecimal.
+	Hash string `json:"hash,omitempty"`
+}
+
+// SignInRecord is an audit record of the categories AuditSignIns and AuditGuessing. In such a record, Person is the
+// account concerned, and By names the actor.
+type SignInRecord = AuditRecord
+
+// AuditCategory groups the actions of the audit log for filtering.
+type AuditCategory string
+
+// Categories of audit records.
+const (
+	AuditSignIns    AuditCategory = "" // sign-ins, credentials, devices and API keys
+	AuditGuessing   AuditCategory = "guessing"
+	AuditAlerts     AuditCategory = "alert"
+	AuditDocuments  AuditCategory = "document"
+	AuditDeliveries AuditCategory = "delivery"
+	AuditRights     AuditCategory = "rights"
+	AuditSettings   AuditCategory = "setting"
+	AuditLogAccess  AuditCategory = "log"
+)
+
+// AuditSignInsFilter selects the category AuditSignIns in a query, where an empty value selects all categories.
+const AuditSignInsFilter = "sign_in"
+
+// Actions in the audit log, besides those of the sign-in log. SPEC rule [H70] lists their fields.
+const (
+	AuditUploaded   = "uploaded"
+	AuditAttached   = "attached"  // a file became a document of a meeting, or its new version
+	AuditDetached   = "detached"  // a document was removed from a meeting
+	AuditDelivered  = "delivered" // a device fetched a document; this does not mean that someone read it
+	AuditOpened     = "opened"
+	AuditDownloaded = "downloaded" // the server sent a stored document as a file
+	AuditExported   = "exported"   // the server sent a generated file
+	AuditSaved      = "saved"      // a device saved or shared a file
+	AuditPrinted    = "printed"
+	AuditMailed     = "mailed"
+
+	AuditRightGranted       = "right_granted"
+	AuditRightRevoked       = "right_revoked"
+	AuditPersonAdded        = "person_added"
+	AuditPersonRemoved      = "person_removed"
+	AuditParticipantSet     = "participant_set"
+	AuditParticipantRemoved = "participant_removed"
+	AuditAudienceSet        = "audience_set"
+	AuditSettingChanged     = "setting_changed"
+	AuditRecoveryKeyShown   = "recovery_key_shown"
+
+	AuditLogRead     = "log_read"
+	AuditLogExported = "log_exported"
+	AuditLogPruned   = "log_pruned"
+
+	AuditBulkDownload = "bulk_download"
+	AuditRecordsLost  = "records_lost" // the database could not be written for so long that the queue overflowed
+)
+
+// AuditLog is the response of GET /v1/audit.
+type AuditLog struct {
+	Records []AuditRecord `json:"records"`        // newest first
+	Next    int64         `json:"next,omitempty"` // the "before" value for the next page, or 0 if there is none
+	Head    string        `json:"head,omitempty"` // identifies the log's content up to its newest record
+	// RetentionDays is how long records are kept.
+	RetentionDays int `json:"retention_days"`
+	// Alerts counts the alerts of the last seven days, up to 200.
+	Alerts int `json:"alerts,omitempty"`
+	// Forwarding is nil unless the log is forwarded to a syslog server.
+	Forwarding *AuditForwarding `json:"forwarding,omitempty"`
+}
+
+// AuditForwarding is the state of forwarding to a syslog server.
+type AuditForwarding struct {
+	Server string `json:"server"`          // host:port
+	Error  string `json:"error,omitempty"` // why the last attempt failed, in English
+}
+
+// DocumentActivities is the body of POST /v1/audit/activities.
+type DocumentActivities struct {
+	Activities []DocumentActivity `json:"activities"` // at most MaxDocumentActivities
+}
+
+// MaxDocumentActivities limits the activities in one request.
+const MaxDocumentActivities = 100
+
+// DocumentActivity is a device's report that its user opened, saved or printed a file.
+type DocumentActivity struct {
+	ID     string    `json:"id"`     // chosen by the device; the server records each ID of a person once
+	Action string    `json:"action"` // AuditOpened, AuditSaved or AuditPrinted
+	At     time.Time `json:"at"`     // by the device's clock
+	Hash   string    `json:"hash"`   // the file's SHA-256
+	// Meeting and Item, or Task, locate a stored document. A generated file has a Name instead.
+	Meeting string `json:"meeting,omitempty"`
+	Item    string `json:"item,omitempty"`
+	Task    string `json:"task,omitempty"`
+	Name    string `json:"name,omitempty"`
+}
