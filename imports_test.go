@@ -259,6 +259,7 @@ var featureImports = map[string][]string{
 	"client/internal/feature/reader":       {"client/internal/core/device", "client/internal/feature/agenda"},
 	"client/internal/feature/annotations":  {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/reader"},
 	"client/internal/feature/votes":        {"client/internal/core/device", "client/internal/feature/agenda"},
+	"client/internal/feature/erasures":     {"client/internal/core/device"},
 	"client/internal/feature/exports":      {"client/internal/core/device"},
 	"client/internal/feature/signing":      {"client/internal/core/device"},
 	"client/internal/feature/statistics":   {"client/internal/core/device"},

@@ -10,11 +10,13 @@ import (
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/erasures"
 	"phonghop/client/internal/feature/statistics"
 	"phonghop/client/internal/ui/deskscreen"
 	"phonghop/client/internal/ui/deskscreen/consultation"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/editor"
+	"phonghop/client/internal/ui/deskscreen/erasefiles"
 	"phonghop/client/internal/ui/deskscreen/invitations"
 	"phonghop/client/internal/ui/deskscreen/meetingform"
 	"phonghop/client/internal/ui/deskscreen/participants"
@@ -41,7 +43,8 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 				return screen
 			}
 			desk := deskscreen.New(deskServices(ctrl), id, files, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
-				Votes: newItemPanel(ctrl, newVotePanel(ctrl, files, "")), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: files.Save, PrintFile: printFile})
+				Votes: newItemPanel(ctrl, newVotePanel(ctrl, files, "")), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: files.Save, PrintFile: printFile,
+				OpenErasures: erasefiles.Opener(erasures.New(ctrl.Device))})
 			target := &fileDropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target

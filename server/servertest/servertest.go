@@ -213,11 +213,13 @@ func (r *Room) Start() {
 		r.t.Fatal(err)
 	}
 	jobs.Go(func() { webhooks.Run(ctx) })
+	jobs.Go(func() { r.services.Erasure.Run(ctx) })
 	r.stopJobs = func() { cancel(); jobs.Wait() }
 	r.web, err = web.New(web.Config{
 		Registry: r.services.Registry, Accounts: r.services.Accounts, AuditLog: r.services.AuditLog, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: Renderer{BeforeAnnotate: r.runAnnotateHook}, Ballots: r.services.Ballots, RoomID: r.ID, ProgramVersion: "test",
 		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.ShortFingerprint(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
 		Metrics: metrics, Gatherer: metrics, APIKeys: apiKeys, Webhooks: webhooks, Statistics: r.services.Statistics,
+		Erasure:           r.services.Erasure,
 		CheckHealth:       r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
 		FallbackAddr:      func() string { return r.FallbackAddr },

@@ -141,6 +141,7 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 	codes := append(constantValues(t, "codes.go", "Code"), constantValues(t, "../../server/internal/document/refusal.go", "Code")...)
 	codes = append(codes, constantValues(t, "signin.go", "Code")...)
 	codes = append(codes, constantValues(t, "signing.go", "Code")...)
+	codes = append(codes, constantValues(t, "erasure.go", "Code")...)
 	codes = append(codes, constantValues(t, "units.go", "Code")...)
 	codes = append(codes, constantValues(t, "integration.go", "Code")...)
 	codes = append(codes, "last_secretary", "own_access") // defined by package roster
@@ -238,7 +239,7 @@ func TestSpecFieldsMatchCode(t *testing.T) { // [C1] [E1]
 	for _, b := range privateEvents {
 		types["Event "+b.Kind()] = reflect.TypeOf(b)
 	}
-	for _, e := range []roster.Event{roster.RoomNamed{}, roster.PersonSet{}, roster.PersonRemoved{}, roster.ListSet{}, roster.EmblemSet{}, roster.ProfileSet{}, roster.GroupSet{}, roster.GroupRemoved{}, roster.OrgChanged{}, roster.PersonLocked{}, roster.HallSet{}, roster.RuleSet{}, roster.RuleRemoved{}, roster.DaysOffSet{}, roster.DaysOffRemoved{}} {
+	for _, e := range []roster.Event{roster.RoomNamed{}, roster.PersonSet{}, roster.PersonRemoved{}, roster.ListSet{}, roster.EmblemSet{}, roster.FileErased{}, roster.ProfileSet{}, roster.GroupSet{}, roster.GroupRemoved{}, roster.OrgChanged{}, roster.PersonLocked{}, roster.HallSet{}, roster.RuleSet{}, roster.RuleRemoved{}, roster.DaysOffSet{}, roster.DaysOffRemoved{}} {
 		types["Event "+e.Kind()] = reflect.TypeOf(e)
 	}
 	var seen, all []string

@@ -17,7 +17,7 @@ import (
 const storageFormatVersion = 1
 
 // rosterReducerVersion is the version of roster.Apply, like meeting.ReducerVersion for meeting.Apply.
-const rosterReducerVersion = 5
+const rosterReducerVersion = 6
 
 type savedOutbox struct {
 	FormatVersion int              `json:"format"`

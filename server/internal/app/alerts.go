@@ -41,6 +41,7 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 		return
 	}
 	backups.RoomID, backups.SittingStatus = f.RoomID, f.Registry.SittingStatus
+	f.Erasure.ListBackups = backups.ListContents
 	backups.OnChange, backups.OnDamaged = f.Registry.NotifyListChanged, f.Documents.Reverify
 	gauge("phonghop_backup_last_timestamp_seconds", "Unix time of the last successful backup, or 0 if there is none.", func() float64 {
 		last, _ := backups.Status()

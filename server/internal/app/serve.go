@@ -134,6 +134,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Fingerprint: s.tlsIdentity.Fingerprint(), FingerprintCode: s.tlsIdentity.ShortFingerprint(), CACertPEM: s.tlsIdentity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
 		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Now: time.Now, Log: options.Log, Metrics: reg, Gatherer: reg,
 		Statistics:     dataDir.Statistics,
+		Erasure:        dataDir.Erasure,
 		Certificates:   s.certificateStore(),
 		FallbackAddr:   options.FallbackAddr,
 		TrustedProxies: options.TrustedProxies,
@@ -231,6 +232,7 @@ func (s *Server) Run(ctx context.Context) error {
 	})
 	wait.Go(func() { s.mail.Run(ctx) })
 	wait.Go(func() { s.webhooks.Run(ctx) })
+	wait.Go(func() { s.dataDir.Erasure.Run(ctx) })
 	wait.Go(func() {
 		s.dataDir.AuditLog.RunRetention(ctx, func() time.Duration { return s.dataDir.Registry.Roster().State().Profile.Policy().AuditRetention })
 	})

@@ -15,6 +15,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/trust"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/erasure"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/privatenotes"
 	"phonghop/server/internal/statistics"
@@ -63,6 +64,7 @@ type Services struct {
 	Stats     *engine.Stats
 	// Statistics computes the figures of meetings, whereas Stats counts the work of the server.
 	Statistics *statistics.Service
+	Erasure    *erasure.Service
 
 	directory Directory // nil on a single server
 }
@@ -90,8 +92,9 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	}
 	auditLog.NameOf = func(id string) string { return registry.Roster().State().People[roster.PersonID(id)].Name }
 	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
+	eraser := erasure.New(erasure.Config{Registry: registry, Documents: docs, KV: deps.KV, Notes: deps.Notes, Mail: deps.Mail, AuditLog: auditLog, Now: deps.Now, Log: auditLog.Logger})
 	return &Services{Registry: registry, Accounts: accounts, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
-		Statistics: statistics.New(registry), directory: deps.Directory}, nil
+		Statistics: statistics.New(registry), Erasure: eraser, directory: deps.Directory}, nil
 }
 
 // Close stops the meetings and then the document service. No data is lost, because every change is stored before it is

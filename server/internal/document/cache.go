@@ -249,17 +249,15 @@ func (c *imageCache) remove(key string) {
 }
 
 // removeDocument removes all cached images of a document.
-func (c *imageCache) removeDocument(hash string) {
+func (c *imageCache) removeDocument(hash string) error {
 	c.mu.Lock()
-	var keys []string
 	for key, element := range c.entries {
 		if strings.HasPrefix(key, hash+"/") {
-			keys = append(keys, key)
 			c.removeFromIndex(element)
 		}
 	}
 	c.mu.Unlock()
-	c.deleteFiles(keys)
+	return os.RemoveAll(c.path(hash))
 }
 
 // A cache file is a 20-byte header followed by the image. The header holds "php1", the CRC-32C of the key and all

@@ -25,6 +25,9 @@ func (s *Service) updateDamagedMark(hash string, err error) error {
 	if !errors.Is(err, blob.ErrDamaged) && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
+	if err := s.CheckNotErased(hash); err != nil {
+		return err
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if _, known := s.damagedHashes[hash]; !known {

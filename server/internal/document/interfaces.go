@@ -54,6 +54,11 @@ type Store interface {
 	ConvertedFrom(ctx context.Context, original string) (hash string, err error)
 	// DeleteDocument removes a record with its texts and uploaders, if it exists.
 	DeleteDocument(ctx context.Context, hash string) error
+	// ListHashes returns the hashes of all documents, sorted.
+	ListHashes(ctx context.Context) ([]string, error)
+	// Scrub removes what is left of deleted rows from the database's files, as far as the database allows. It may be
+	// slow, and may block other writes.
+	Scrub(ctx context.Context) error
 	// PutText saves and indexes the text of a page (1-based), even if empty. It returns ErrNotFound if the document
 	// does not exist.
 	PutText(ctx context.Context, hash string, page int, text Text) error

@@ -81,6 +81,9 @@ func (s *Service) storeConverted(ctx context.Context, c Conversion) (Record, err
 // OpenOriginal opens the file that a document was converted from and returns its name. It returns a *Refusal with
 // CodeNotFound if the document was uploaded as a PDF.
 func (s *Service) OpenOriginal(ctx context.Context, hash string) (f *File, name string, err error) {
+	if err := s.CheckNotErased(hash); err != nil {
+		return nil, "", err
+	}
 	o, err := s.config.Store.Original(ctx, hash)
 	if errors.Is(err, ErrNotFound) {
 		return nil, "", Refuse(CodeNotFound, "%s came as a PDF", hash)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"strings"
 	"sync"
 
@@ -47,6 +48,12 @@ func (c *pageMapCache) put(key [2]string, m reanchor.Map) {
 		delete(c.mapsByHashPair, other)
 	}
 	c.mapsByHashPair[key] = m
+}
+
+func (c *pageMapCache) removeDocument(hash string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	maps.DeleteFunc(c.mapsByHashPair, func(key [2]string, _ reanchor.Map) bool { return key[0] == hash || key[1] == hash })
 }
 
 // ReanchorMap maps positions in the document with oldHash to positions in the document with newHash. It extracts

@@ -21,6 +21,7 @@ const (
 	CodeNoSpace                 Code = "upload_no_space"    // the server's disk is full
 	CodeNotFound                Code = "document_not_found" // no document with this hash
 	CodeDamaged                 Code = "document_damaged"   // corrupt or missing on the server's disk: upload the same file again
+	CodeErased                  Code = "document_erased"    // erased for good; the same bytes cannot be uploaded again
 	CodeLibreOfficeMissing      Code = "office_missing"     // LibreOffice is not installed: convert the file to PDF
 	CodeHEICDecoderMissing      Code = "pdf_heic"           // iPhone photo, and libheif is not installed: upload it as JPG
 	CodeCannotExportAnnotations Code = "document_no_export" // cannot be exported with annotations

@@ -129,6 +129,9 @@ func (s *Service) renderAndCache(ctx context.Context, req imageRequest, tileRect
 	if err := s.imageCache.put(key, img); err != nil {
 		s.config.Log.Warn("cannot cache page image", "error", err)
 	}
+	if err := s.CheckNotErased(req.hash); err != nil { // erased during the rendering
+		return Image{}, errors.Join(err, s.imageCache.removeDocument(req.hash))
+	}
 	return img, nil
 }
 

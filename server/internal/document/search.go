@@ -2,6 +2,7 @@ package document
 
 import (
 	"context"
+	"maps"
 
 	"phonghop/shared/text"
 )
@@ -18,16 +19,18 @@ type TextCoverage struct {
 // block. Search visits the documents in the order of the hashes argument, and their pages in page order. The skip
 // argument is the number of initial matches to omit. Only pages with extracted text are searched; see Coverage.
 func (s *Service) Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text Text) bool) error {
-	return s.config.Store.Search(ctx, hashes, q, skip, found)
+	return s.config.Store.Search(ctx, s.withoutErased(hashes), q, skip, found)
 }
 
 // SearchAll searches all documents and returns a map from document hash to the number of pages that match q. The caller
 // must check access rights.
 func (s *Service) SearchAll(ctx context.Context, q text.Query) (pages map[string]int, err error) {
-	return s.config.Store.SearchAll(ctx, q)
+	pages, err = s.config.Store.SearchAll(ctx, q)
+	maps.DeleteFunc(pages, func(hash string, _ int) bool { return s.isErased(hash) })
+	return pages, err
 }
 
 // Coverage returns how much of each document is searchable. Unknown documents are omitted.
 func (s *Service) Coverage(ctx context.Context, hashes []string) (map[string]TextCoverage, error) {
-	return s.config.Store.Coverage(ctx, hashes)
+	return s.config.Store.Coverage(ctx, s.withoutErased(hashes))
 }

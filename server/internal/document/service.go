@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"log/slog"
 	"os"
 	"sync"
@@ -84,6 +83,8 @@ type Service struct {
 	uploadCountByHash      map[string]int           // received uploads being inspected, by hash
 	fileDeletionDoneByHash map[string]chan struct{} // closed once a refused upload's file is deleted
 	damagedHashes          map[string]struct{}      // hashes of corrupt or missing files
+
+	erasedHashes, usedHashes, unusedHashesBeingDeleted map[string]bool // guarded by mu; see erase.go
 }
 
 // New creates a Service and resumes unfinished background work.
@@ -95,6 +96,7 @@ func New(config Config) (*Service, error) {
 	}
 	s := &Service{config: config, imageCache: cache, jobs: newJobQueue(config.Workers), conversionQueue: newJobQueue(1), pageMaps: newPageMapCache(), cachedRecordsByHash: map[string]Record{},
 		uploadCountByHash: map[string]int{}, fileDeletionDoneByHash: map[string]chan struct{}{}, damagedHashes: map[string]struct{}{}}
+	s.erasedHashes, s.usedHashes, s.unusedHashesBeingDeleted = map[string]bool{}, map[string]bool{}, map[string]bool{}
 	s.recognitions.taskAdded = make(chan struct{}, 1)
 	s.prefetcher = newPrefetcher(s)
 	return s, nil
@@ -249,18 +251,16 @@ func (s *Service) deleteRefusedFile(ctx context.Context, hash string) error {
 // maxCachedRecords limits the records held in memory. A record takes at most 100 kB, plus MaxChainBytes per signature.
 const maxCachedRecords = 200
 
-// loadRecord returns a document's record, or a refusal with CodeNotFound.
+// loadRecord returns a document's record, or a refusal with CodeNotFound or CodeErased.
 func (s *Service) loadRecord(ctx context.Context, hash string) (Record, error) {
-	s.mu.Lock()
-	r, ok := s.cachedRecordsByHash[hash]
-	s.mu.Unlock()
-	if ok {
-		return r, nil
-	}
 	if !blob.ValidHash(hash) {
 		return Record{}, Refuse(CodeNotFound, "not a hash")
 	}
-	r, err := s.config.Store.Document(ctx, hash)
+	r, cached, err := s.recordUse(hash)
+	if err != nil || cached {
+		return r, err
+	}
+	r, err = s.config.Store.Document(ctx, hash)
 	if errors.Is(err, ErrNotFound) {
 		return Record{}, Refuse(CodeNotFound, "%s", hash)
 	}
@@ -312,30 +312,4 @@ func (s *Service) Open(ctx context.Context, hash string) (*File, error) {
 		return nil, s.updateDamagedMark(hash, err)
 	}
 	return &File{File: f, SizeBytes: record.SizeBytes, ETag: `"` + hash + `"`}, nil
-}
-
-// Delete removes a document with its texts and cached images. A missing document is not an error.
-func (s *Service) Delete(ctx context.Context, hash string) error {
-	if !blob.ValidHash(hash) {
-		return nil
-	}
-	s.prefetcher.remove(hash)
-	s.replaceMu.Lock()
-	defer s.replaceMu.Unlock()
-	original, _ := s.config.Store.Original(ctx, hash)
-	if err := s.config.Store.DeleteDocument(ctx, hash); err != nil {
-		return fmt.Errorf("cannot delete document: %w", err)
-	}
-	if _, err := s.config.Store.ConvertedFrom(ctx, original.Hash); original.Hash != "" && errors.Is(err, ErrNotFound) {
-		_ = s.config.Blobs.Delete(original.Hash) // an orphaned file is harmless
-	}
-	s.mu.Lock()
-	delete(s.cachedRecordsByHash, hash)
-	s.mu.Unlock()
-	s.imageCache.removeDocument(hash)
-	if err := s.config.Blobs.Delete(hash); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("cannot delete document: %w", err)
-	}
-	s.clearDamaged(hash)
-	return nil
 }

@@ -36,6 +36,10 @@ type Log interface {
 	// document or a document version. The latest comes first.
 	StreamsWithFile(ctx context.Context, hash string) (streams []string, err error)
 
+	// EntriesContaining returns the events whose body contains text, oldest first within each group of streams. It omits
+	// the digests of database records. It reads the whole log.
+	EntriesContaining(ctx context.Context, text string) ([]LogEntry, error)
+
 	// SaveSnapshots replaces the snapshots of the given streams. The other snapshots in the stream group (owner) are
 	// not changed. Snapshots are only a cache.
 	SaveSnapshots(ctx context.Context, owner string, reducerVersion int, snapshots []Snapshot) error

@@ -15,7 +15,7 @@ import (
 
 const (
 	rosterLogOwner       = protocol.RoomStream
-	rosterReducerVersion = 6
+	rosterReducerVersion = 7
 	// meetingListNotifyInterval is the minimum interval between notifications that the meeting list changed.
 	meetingListNotifyInterval = 300 * time.Millisecond
 )

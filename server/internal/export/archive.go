@@ -135,6 +135,10 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.Meet
 	restricted, remark := s.Items[id].Restricted, "nội dung "+s.ItemNumber(id)
 	for _, d := range s.Contents[id].Documents {
 		v := d.LatestVersion()
+		if j.Documents.CheckNotErased(v.Hash) != nil {
+			j.Warn(protocol.WarningFileOmitted, d.Title)
+			continue
+		}
 		out = append(out, dossierEntry{at: v.At, item: id, hash: v.Hash,
 			Document: sip.Document{Kind: cmp.Or(d.Kind, d.Title), Subject: d.Title, Remark: remark, Pages: v.Pages, Restricted: restricted}})
 	}

@@ -107,6 +107,9 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, d
 	if isFaultOfFile(err) {
 		p.Warn(protocol.WarningFileOmitted, d.Title)
 		entry.Note = "không đưa được vào tập này, cần in riêng"
+		if p.Documents.CheckNotErased(version.Hash) != nil {
+			entry.Note = "tệp đã bị xóa vĩnh viễn"
+		}
 		p.addEntry(entry, 0)
 		return nil
 	} else if err != nil {

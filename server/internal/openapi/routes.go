@@ -229,6 +229,13 @@ var deviceRoutes = []Route{
 	{Pattern: "GET /v1/exports/{export}/file", Summary: "Download an export", Reply: File(pdf, "application/zip")},
 	{Pattern: "GET /v1/register", Summary: "Read the register of document numbers", Query: "year paper", Reply: protocol.NumberRegister{}},
 
+	// Erasing files.
+	{Pattern: "GET /v1/erasable-files", Summary: "Find the files that the caller may erase", Query: "q", Reply: protocol.ErasableFiles{}},
+	{Pattern: "GET /v1/erasures", Summary: "List erasures", Reply: protocol.Erasures{}},
+	{Pattern: "PUT /v1/erasures/{hash}", Summary: "Erase a file, or ask for that", Body: protocol.EraseFileRequest{}, Reply: protocol.Erasures{}},
+	{Pattern: "POST /v1/erasures/{hash}/approval", Summary: "Approve an erasure", Reply: protocol.Erasures{}},
+	{Pattern: "DELETE /v1/erasures/{hash}", Summary: "Withdraw a request to erase a file", Reply: protocol.Erasures{}},
+
 	// Statistics.
 	{Pattern: "GET /v1/statistics", Summary: "Get the statistics of a period", Query: "from until body unit", Reply: protocol.Statistics{}},
 	{Pattern: "GET /v1/statistics/report", Summary: "Export the statistics of a period", Query: "from until body unit form", Reply: File(xlsx, pdf, docx)},

@@ -60,4 +60,6 @@ type Store interface {
 	// exist. It always keeps the newest entry, which holds the last sequence number. It also keeps the results of all
 	// commands, so that a repeated command does not run again and overwrite later changes.
 	Compact(ctx context.Context, notebook NotebookID, seqs []uint64) error
+	// DeletePerson deletes all notebooks of a person who can no longer sign in.
+	DeletePerson(ctx context.Context, person string) error
 }

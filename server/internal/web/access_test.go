@@ -118,7 +118,8 @@ func TestContentRoutesTableIsComplete(t *testing.T) {
 	}
 	routes := regexp.MustCompile("(?m)^\\| `((?:GET|POST|PUT|DELETE) [^`]*\\{hash\\}[^`]*)` \\|").FindAllStringSubmatch(string(spec), -1)
 	for _, m := range routes {
-		if !tested[m[1]] {
+		// The routes for erasures serve no content. TestOnlyManagedFilesCanBeErased tests who may use them.
+		if !tested[m[1]] && !strings.Contains(m[1], " /v1/erasures/") {
 			t.Errorf("%s is not tested for who may use it", m[1])
 		}
 	}

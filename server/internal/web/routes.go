@@ -32,6 +32,7 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 		Auth: auth, Registry: c.Registry, Documents: c.Documents, Notes: c.Notes, Annotator: c.Annotator, MaxConcurrentUploads: c.MaxConcurrentUploads, Log: c.Log, Now: c.Now,
 	}
 	documents.Register(router)
+	(&api.ErasureHandler{Service: c.Erasure}).Register(router)
 	(&api.IntegrationHandler{
 		Service: &integration.Service{Registry: c.Registry, KV: c.KV, Translate: responder.Translator.FormatVietnamese},
 		Keys:    c.APIKeys, Webhooks: c.Webhooks, Documents: documents, AuditLog: c.AuditLog, Responder: responder,

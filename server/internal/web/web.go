@@ -19,6 +19,7 @@ import (
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/erasure"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/privatenotes"
@@ -48,6 +49,7 @@ type Config struct {
 
 	// Statistics computes the figures of meetings.
 	Statistics *statistics.Service
+	Erasure    *erasure.Service
 
 	// Directory gives access to the people of all rooms in a cluster. It is nil on a standalone server.
 	Directory api.Directory

@@ -93,6 +93,8 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 		return decideChangeOrg(s, a, c)
 	case LockPerson:
 		return decideLockPerson(s, a, c)
+	case EraseFile:
+		return decideEraseFile(s, a, c)
 	case SetHall:
 		return decideSetHall(s, c)
 	case SetPerson:
@@ -251,6 +253,8 @@ func Apply(s State, e Event) State {
 		return s.withLock(e.Person, e.On)
 	case OrgChanged:
 		s.Org = org.Apply(s.Org, e.Change)
+	case FileErased:
+		return s.withErasedFile(e)
 	case HallSet:
 		return s.withHall(e)
 	case GroupSet:

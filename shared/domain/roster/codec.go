@@ -59,6 +59,8 @@ func DecodeEvent(b []byte) (Event, error) {
 		return decode[OrgChanged](e)
 	case PersonLocked{}.Kind():
 		return decode[PersonLocked](e)
+	case FileErased{}.Kind():
+		return decode[FileErased](e)
 	case HallSet{}.Kind():
 		return decode[HallSet](e)
 	case RuleSet{}.Kind():

@@ -37,6 +37,11 @@ type Policy struct {
 	ShortIdleLock time.Duration
 	// UnusedAccountLimit is the time without use after which an account is locked.
 	UnusedAccountLimit time.Duration
+	// SecondPersonForErasing requires another person to approve the erasure of a file.
+	SecondPersonForErasing bool
+	// PersonalDataRetention is how long the private notes, private files and e-mail addresses of a person are kept after
+	// the person was removed from the roster.
+	PersonalDataRetention time.Duration
 	// HideNames shows the list of names before sign-in only to approved devices.
 	HideNames bool
 	// DeviceApproval requires an administrator to approve each new device. Without it, the first successful sign-in on
@@ -55,11 +60,13 @@ func (p Profile) Policy() Policy {
 	policy.ChangeAtFirstSignIn = true
 	policy.IdleLock, policy.ShortIdleLock = 15*time.Minute, 5*time.Minute
 	policy.UnusedAccountLimit = 45 * day
+	policy.SecondPersonForErasing, policy.PersonalDataRetention = true, 365*day
 	policy.HideNames = true
 	if p == Level2 {
 		return policy
 	}
 	policy.AuditRetention = 730 * day
+	policy.PersonalDataRetention = 90 * day
 	policy.DeviceApproval = true
 	return policy
 }

@@ -264,6 +264,10 @@ func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]b
 		s.mu.Unlock()
 		return nil, s.ctx.Err()
 	}
+	if s.isErased(p.ref.Hash) {
+		s.mu.Unlock()
+		return nil, &Error{Code: codeErased}
+	}
 	f, ok := s.documentDownloads.runningFetchByKey[key]
 	if !ok {
 		f = &inflightFetch{done: make(chan struct{})}

@@ -377,6 +377,7 @@ func (s *Session) pruneDocuments() {
 	defer s.pruneMu.Unlock()
 	s.mu.Lock()
 	docs := s.documentsToRetain()
+	docs.all = slices.DeleteFunc(docs.all, s.isErased)
 	s.mu.Unlock()
 	slices.Sort(docs.all)
 	err := s.opt.UserCache.RetainOnlyDocuments(slices.Compact(docs.all))

@@ -259,6 +259,9 @@ func (s *Session) updateDownloadProgress() {
 	}
 	for w := range documentsByPriority(s.prefetchLookup(), s.opt.Me.ID, s.subscribedMeetingIDs) {
 		hash, pages := w.ref.Hash, w.page
+		if s.isErased(hash) {
+			continue
+		}
 		have, counted := s.documentDownloads.cachedPagesByHash[hash]
 		if !counted {
 			have = map[int]bool{}

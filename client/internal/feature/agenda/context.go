@@ -105,7 +105,7 @@ func (c MeetingContext) BuildDocumentRow(item meeting.ItemID, d meeting.Document
 	row := DocumentRow{Item: item, ID: d.ID, Title: d.Title, Kind: d.Kind, FileName: v.Name, Hash: v.Hash, Version: v.Number,
 		PageCount: v.Pages, SizeBytes: v.Bytes, Progress: c.View.DownloadProgressByHash[v.Hash]}
 	row.Progress.TotalPages = v.Pages
-	row.UploadedAt, row.AddedAfterClose = v.At, d.AddedAfterClose
+	row.UploadedAt, row.AddedAfterClose, row.IsErased = v.At, d.AddedAfterClose, c.View.Roster.ErasedFiles[v.Hash]
 	if p, ok := c.View.Notes[c.ID].ReadingPosition(meeting.LayerID{Item: item, Document: d.ID}); ok {
 		row.LastReadPage, row.LastReadVersion = p.Page, p.Version
 	}

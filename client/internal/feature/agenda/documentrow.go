@@ -27,6 +27,8 @@ type DocumentRow struct {
 	// UploadedAt is when the latest version was added.
 	UploadedAt      time.Time
 	AddedAfterClose bool
+	// IsErased is true if the file of the latest version was erased.
+	IsErased bool
 }
 
 // HasOpenedLatest reports whether the user has opened the latest version.

@@ -62,6 +62,9 @@ func (h *homePage) buttons(v agenda.MeetingsView) (out []fyne.CanvasObject) {
 			widget.NewButton(i18n.T("lists.title"), widget.ButtonOutlined, s.roomAdminPages.OpenSuggestionLists).WithIcon(icons.List),
 			widget.NewButton(i18n.T("rules.title"), widget.ButtonOutlined, s.rulesPages.Open).WithIcon(icons.Vote), s.emblemButton())
 	}
+	if (v.CanCreate || v.CanAdminister) && s.callbacks.OpenErasures != nil {
+		out = append(out, widget.NewButton(i18n.T("erase.title"), widget.ButtonOutlined, func() { s.callbacks.OpenErasures(s.host) }).WithIcon(icons.Trash2))
+	}
 	return out
 }
 

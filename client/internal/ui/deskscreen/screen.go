@@ -65,6 +65,8 @@ type Callbacks struct {
 	Votes editor.VotesPanel
 	// OpenEmblem opens the page for the office's emblem.
 	OpenEmblem func(*pane.Host)
+	// OpenErasures opens the page on which files are erased.
+	OpenErasures func(*pane.Host)
 }
 
 // Screen is the secretary's screen. All methods must be called on the main goroutine.

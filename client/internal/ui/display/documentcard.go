@@ -23,6 +23,8 @@ func DocumentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.afterwards"), widget.ChipNotice))
 	}
 	switch {
+	case d.IsErased:
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("erase.chip"), widget.ChipNotice)}
 	case d.Progress.IsComplete():
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.on_device"), widget.ChipNeutral).WithIcon(icons.Check))
 	case d.Progress.CachedPages > 0:

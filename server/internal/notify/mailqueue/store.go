@@ -79,6 +79,9 @@ type Store interface {
 	// Deliveries returns the status of all e-mails about a meeting, oldest mailing first and then by person.
 	Deliveries(ctx context.Context, meeting string) ([]Delivery, error)
 
+	// ForgetAddresses clears the address and the mail server's reply in a person's deliveries that are not pending.
+	ForgetAddresses(ctx context.Context, person roster.PersonID) error
+
 	// SetContact saves a person's contact details. An empty Contact deletes them.
 	SetContact(ctx context.Context, person roster.PersonID, c roster.Contact) error
 	// Contacts returns the contact details of everyone who has any.

@@ -19,6 +19,10 @@ type Documents struct {
 // Documents returns the store for document metadata and page text.
 func (db *DB) Documents() *Documents { return &Documents{sqlcommon.NewDocuments(backend{db}), db} }
 
+// Scrub implements document.Store, and does nothing. Deleted rows stay in PostgreSQL's files and WAL archives, which
+// only the database's administrator can rewrite; see docs/admin/erasing.md.
+func (*Documents) Scrub(context.Context) error { return nil }
+
 // UploadedBy implements document.Store.
 func (d *Documents) UploadedBy(ctx context.Context, hash, person string) (uploaded bool, err error) {
 	err = d.db.reader.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM document d JOIN upload u ON u.document = d.id

@@ -234,6 +234,11 @@ const lastEntryTimeSQL = `
 	CROSS JOIN LATERAL (SELECT at FROM entry WHERE stream = s.id ORDER BY seq DESC LIMIT 1) e
 	WHERE o.name = $1`
 
+// EntriesContaining implements engine.Log.
+func (l *Log) EntriesContaining(ctx context.Context, text string) ([]engine.LogEntry, error) {
+	return l.EntriesWhere(ctx, `position($1::bytea IN e.body) > 0`, text)
+}
+
 // StreamsWithFile implements engine.Log.
 func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
 	rows, _ := l.db.reader.Query(ctx, `SELECT s.name FROM entry e JOIN stream s ON s.id = e.stream

@@ -80,6 +80,12 @@ func (d Documents) DeleteDocument(ctx context.Context, hash string) error {
 	return wrapError("delete document "+hash, updateRecords(ctx, d.db, codec.SelectAllRecordsOfDocument(hash), nil, statement(`DELETE FROM document WHERE hash = $1`, hash)))
 }
 
+// ListHashes implements document.Store.
+func (d Documents) ListHashes(ctx context.Context) ([]string, error) {
+	hashes, err := Collect(d.db.Query(ctx, `SELECT hash FROM document ORDER BY hash`), func(hash *string) []any { return []any{hash} })
+	return hashes, wrapError("list documents", err)
+}
+
 // Text implements document.Store.
 func (d Documents) Text(ctx context.Context, hash string, page int) (text document.Text, err error) {
 	var encoded []byte

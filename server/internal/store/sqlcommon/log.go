@@ -88,3 +88,14 @@ func (l Log) PreviousEpoch(ctx context.Context, person, stream string) (protocol
 	_, err := scanOptional(rows, &position.Epoch, &position.Seq)
 	return position, wrapError("read previous epoch", err)
 }
+
+// EntriesWhere returns the events that match an SQL condition on e.body, in which $1 is text as bytes. It implements
+// engine.Log.EntriesContaining, for which the two databases have different functions.
+func (l Log) EntriesWhere(ctx context.Context, condition, text string) ([]engine.LogEntry, error) {
+	rows := l.db.Query(ctx, `SELECT s.name, e.seq, e.command, e.at, e.by, e."for", e.body FROM entry e JOIN stream s ON s.id = e.stream
+		WHERE `+condition+` AND s.name NOT IN ($2, $3) ORDER BY e.id`, []byte(text), codec.InitialRecordDigestsStream, codec.RecordChangesStream)
+	entries, err := Collect(rows, func(e *engine.LogEntry) []any {
+		return []any{&e.Stream, &e.Seq, &e.CommandID, (*UnixMillisTime)(&e.At), &e.By, &e.For, &e.Body}
+	})
+	return entries, wrapError("search the log", err)
+}

@@ -107,6 +107,14 @@ func (q *MailQueue) Deliveries(ctx context.Context, meeting string) ([]mailqueue
 	return deliveries, wrapError("read e-mail delivery status", err)
 }
 
+// ForgetAddresses implements mailqueue.Store.
+func (q *MailQueue) ForgetAddresses(ctx context.Context, person roster.PersonID) error {
+	return wrapError("delete e-mail addresses", q.db.Update(ctx, func(tx Tx) error {
+		_, err := tx.Exec(`UPDATE letter SET address = '', said = '' WHERE person = $1 AND state <> 'waiting'`, person)
+		return err
+	}))
+}
+
 // SetContact implements mailqueue.Store.
 func (q *MailQueue) SetContact(ctx context.Context, person roster.PersonID, contact roster.Contact) error {
 	return wrapError("save contact details", q.db.Update(ctx, func(tx Tx) error {

@@ -158,3 +158,16 @@ func (n *Notes) Compact(ctx context.Context, notebook privatenotes.NotebookID, s
 		return saveNoteResults(tx, notebook, results)
 	}))
 }
+
+// DeletePerson implements privatenotes.Store.
+func (n *Notes) DeletePerson(ctx context.Context, person string) error {
+	const books = `(SELECT id FROM note_book WHERE person = $1)`
+	return wrapError("delete notes", n.db.Update(ctx, func(tx Tx) error {
+		return tx.ExecBatch([]Statement{
+			statement(`DELETE FROM note_snapshot WHERE book IN `+books, person),
+			statement(`DELETE FROM note_entry WHERE book IN `+books, person),
+			statement(`DELETE FROM note_book WHERE person = $1`, person),
+			statement(`DELETE FROM inherited WHERE person = $1`, person),
+		})
+	}))
+}

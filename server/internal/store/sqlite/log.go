@@ -163,6 +163,11 @@ const findStreamsWithFileSQL = `
 	AND json_extract(CAST(e.body AS TEXT), '$.data.hash') = ?
 	GROUP BY s.id ORDER BY max(e.id) DESC`
 
+// EntriesContaining implements engine.Log.
+func (l *Log) EntriesContaining(ctx context.Context, text string) ([]engine.LogEntry, error) {
+	return l.EntriesWhere(ctx, `instr(e.body, $1) > 0`, text)
+}
+
 // StreamsWithFile implements engine.Log.
 func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
 	out, err := collectStrings(queryRows(ctx, l.db.readDB, findStreamsWithFileSQL, hash))

@@ -25,6 +25,7 @@ func RunDocumentStoreTests(t *testing.T, setup func(t *testing.T) (open func() d
 		{"Uploaders", testDocumentUploaders},
 		{"Originals", testDocumentOriginalFiles},
 		{"Delete", testDocumentDelete},
+		{"ListHashes", testDocumentHashesAfterScrub},
 		{"Search", testDocumentSearch},
 		{"SearchAll", testDocumentSearchAll},
 		{"Coverage", testDocumentTextCoverage},

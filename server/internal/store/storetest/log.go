@@ -36,6 +36,7 @@ func RunEventLogTests(t *testing.T, setup func(t *testing.T) (open func() engine
 		{"SnapshotAhead", testLogRejectsSnapshotAheadOfStream},
 		{"SnapshotLarge", testLogSnapshotLarge},
 		{"StreamsWithFile", testLogFindsStreamsThatAttachFile},
+		{"EntriesContaining", testLogFindsEntriesByText},
 		{"Summaries", testLogSummaries},
 		{"MultiOwnerBatch", testLogAppendsBatchForSeveralOwners},
 		{"Tasks", testLogTasks},

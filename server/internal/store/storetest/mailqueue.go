@@ -87,6 +87,7 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 		t.Errorf("%v, %+v\nwant\n%+v", err, records, want)
 	}
 	wantPendingMailings(t, s, other, second)
+	wantAddressForgotten(t, s, want)
 }
 
 // wantPendingMailings checks the pending mailings.

@@ -19,7 +19,7 @@ func RunNotesStoreTests(t *testing.T, setup func(t *testing.T) (open func() priv
 		test func(t *testing.T, open func() privatenotes.Store)
 	}{
 		{"Order", testNotesOrder}, {"Conflict", testNotesConflict}, {"FindCommand", testNotesFindCommand}, {"ResultsWithoutEntries", testNotesStoreSavesResultOfNoOpCommand}, {"Isolation", testNotebooksAreKeptSeparate},
-		{"Snapshots", testNotesSnapshots}, {"Reopen", testNotesReopen}, {"Concurrent", testNotesConcurrent}, {"Compact", testNotesCompact},
+		{"Snapshots", testNotesSnapshots}, {"Reopen", testNotesReopen}, {"Concurrent", testNotesConcurrent}, {"Compact", testNotesCompact}, {"DeletePerson", testNotesDeletePerson},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}

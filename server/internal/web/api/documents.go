@@ -49,6 +49,9 @@ func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller
 	if err == nil && !ok {
 		err = httpx.ErrNotFound
 	}
+	if err == nil {
+		err = h.Documents.CheckNotErased(hash) // before any cache of responses
+	}
 	return hash, name, err
 }
 

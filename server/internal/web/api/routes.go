@@ -175,6 +175,15 @@ func (h *IntegrationHandler) Register(r *httpx.Router) {
 	r.HandleAdmin("POST /v1/webhooks/{webhook}/test", h.testWebhook)
 }
 
+// Register adds the routes for erasing files.
+func (h *ErasureHandler) Register(r *httpx.Router) {
+	r.HandleSignedIn("GET /v1/erasable-files", h.findFiles)
+	r.HandleSignedIn("GET /v1/erasures", h.list)
+	r.HandleSignedIn("PUT /v1/erasures/{hash}", h.request)
+	r.HandleSignedIn("POST /v1/erasures/{hash}/approval", h.review(h.Service.Approve))
+	r.HandleSignedIn("DELETE /v1/erasures/{hash}", h.review(h.Service.Withdraw))
+}
+
 // Register adds the routes for statistics.
 func (h *StatisticsHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("GET /v1/statistics", h.serveStatistics)

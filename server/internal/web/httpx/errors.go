@@ -207,6 +207,8 @@ func HTTPStatusForCode(code string) int {
 		return http.StatusBadRequest
 	case string(meeting.IDAlreadyUsed), string(meeting.BadState), string(meeting.InUse), protocol.CodeIdempotencyConflict:
 		return http.StatusConflict
+	case string(document.CodeErased):
+		return http.StatusGone
 	case protocol.CodeTooLarge, string(document.CodeTooLarge):
 		return http.StatusRequestEntityTooLarge
 	case protocol.CodeStorageFull, string(document.CodeNoSpace):

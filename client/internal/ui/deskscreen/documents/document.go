@@ -32,6 +32,9 @@ func documentDetailsText(doc agenda.DocumentRow) string {
 	if doc.AddedAfterClose {
 		after = i18n.T("agenda.afterwards")
 	}
+	if doc.IsErased {
+		after = i18n.T("erase.chip")
+	}
 	return i18n.JoinWithDots(after, doc.Kind, i18n.T("desk.pages_size", i18n.FormatNumber(doc.PageCount), i18n.FormatFileSize(doc.SizeBytes)), version)
 }
 

@@ -13,8 +13,9 @@ import (
 )
 
 func roleLabels(roles []roster.Role) (labels []string) {
+	keyByRole := map[roster.Role]string{roster.Administrator: "roles.name.administrator", roster.Secretary: "roles.name.secretary", roster.Auditor: "roles.name.auditor"}
 	for _, r := range roles {
-		labels = append(labels, i18n.T("roles.name."+string(r)))
+		labels = append(labels, i18n.T(keyByRole[r]))
 	}
 	return labels
 }

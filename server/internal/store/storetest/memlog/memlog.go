@@ -223,6 +223,20 @@ func (l *Log) Receipt(ctx context.Context, name string, k engine.CommandKey) (en
 	return r, ok, nil
 }
 
+// EntriesContaining implements engine.Log.
+func (l *Log) EntriesContaining(ctx context.Context, text string) (out []engine.LogEntry, err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, o := range l.logByOwner {
+		for _, e := range o.entries {
+			if bytes.Contains(e.Body, []byte(text)) {
+				out = append(out, e)
+			}
+		}
+	}
+	return out, ctx.Err()
+}
+
 // StreamsWithFile implements engine.Log.
 func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
 	l.mu.Lock()

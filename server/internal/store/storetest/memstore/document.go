@@ -83,6 +83,16 @@ func (m *Documents) DeleteDocument(_ context.Context, hash string) error {
 	return nil
 }
 
+// ListHashes implements document.Store.
+func (m *Documents) ListHashes(context.Context) ([]string, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return slices.Sorted(maps.Keys(m.records)), nil
+}
+
+// Scrub implements document.Store.
+func (*Documents) Scrub(context.Context) error { return nil }
+
 // PutOriginal implements document.Store.
 func (m *Documents) PutOriginal(_ context.Context, hash string, o document.OriginalFile) error {
 	m.mu.Lock()

@@ -128,3 +128,17 @@ func (s *MailQueue) Contacts(context.Context) (map[roster.PersonID]roster.Contac
 	defer s.mu.Unlock()
 	return maps.Clone(s.contacts), nil
 }
+
+// ForgetAddresses implements mailqueue.Store.
+func (m *MailQueue) ForgetAddresses(_ context.Context, person roster.PersonID) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, deliveries := range m.deliveries {
+		for i, d := range deliveries {
+			if d.Person == person && d.State != mailqueue.Pending {
+				deliveries[i].Address, deliveries[i].ServerReply = "", ""
+			}
+		}
+	}
+	return nil
+}

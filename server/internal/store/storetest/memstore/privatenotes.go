@@ -3,6 +3,7 @@ package memstore
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 
@@ -179,5 +180,13 @@ func (m *Notes) Compact(ctx context.Context, id privatenotes.NotebookID, seqs []
 			return true
 		})
 	}
+	return nil
+}
+
+// DeletePerson implements privatenotes.Store.
+func (m *Notes) DeletePerson(_ context.Context, person string) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	maps.DeleteFunc(m.notebooks, func(id privatenotes.NotebookID, _ *notebook) bool { return id.Person == person })
 	return nil
 }

@@ -1,0 +1,118 @@
+package erasefiles
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+type harness = desktest.Harness[*pages]
+
+// fakeService answers at once, and records the changes.
+type fakeService struct {
+	all   protocol.Erasures
+	err   error
+	calls []string
+}
+
+var sampleFile = protocol.ErasableFile{Hash: "new", Name: "Bảng lương tháng 11.xlsx", At: desktest.SampleMeetingStartTime, Meetings: []string{"Phiên họp thường kỳ tháng 11"}, Places: 2}
+
+func (*fakeService) Me() roster.Person { return roster.Person{ID: "lan", Admin: true} }
+
+func (*fakeService) NameOf(id string) string {
+	return map[string]string{"lan": "Đỗ Thị Lan", "ha": "Lê Thu Hà"}[id]
+}
+
+func (*fakeService) FindFiles(_ string, done func(protocol.ErasableFiles, error)) {
+	done(protocol.ErasableFiles{Files: []protocol.ErasableFile{sampleFile}}, nil)
+}
+
+func (f *fakeService) List(done func(protocol.Erasures, error)) { done(f.all, nil) }
+
+func (f *fakeService) Request(file protocol.ErasableFile, reason string, done func(protocol.Erasures, error)) {
+	f.calls = append(f.calls, fmt.Sprint("erase ", file.Hash, " ", reason))
+	done(protocol.Erasures{Erasures: []protocol.Erasure{{Hash: file.Hash, Name: file.Name, Reason: reason, State: protocol.ErasureDone}}}, f.err)
+}
+
+func (f *fakeService) Review(hash string, approve bool, done func(protocol.Erasures, error)) {
+	f.calls = append(f.calls, fmt.Sprint("review ", hash, " ", approve))
+	done(f.all, nil)
+}
+
+var suite = desktest.Suite[*pages](func(f *desktest.Fake) (*pages, *pane.Host) {
+	at, h := desktest.SampleMeetingStartTime, desktest.NewHost(f)
+	return open(h, &fakeService{all: protocol.Erasures{BackupsListed: true, Erasures: []protocol.Erasure{
+		{Hash: "theirs", Reason: "Tệp có thông tin cá nhân", Places: 3, State: protocol.ErasureWaiting, RequestedBy: "ha", RequestedAt: at},
+		{Hash: "mine", Name: "Dự thảo.docx", Reason: "Tải nhầm", Places: 1, State: protocol.ErasureWaiting, RequestedBy: "lan", RequestedAt: at},
+		{Hash: "done", Name: "Hồ sơ cán bộ.pdf", Reason: "Tải nhầm", State: protocol.ErasureDone, RequestedBy: "lan", ApprovedBy: "ha", RequestedAt: at,
+			Backups: []protocol.BackupWithFile{{Name: "room-4tq/20261124-013000.json", Created: at.Add(-time.Hour)}, {Name: "room-4tq/20261123-013000.json", Created: at.AddDate(0, 0, -1)}}},
+	}}}), h
+})
+
+func run(t *testing.T, test func(harness, *fakeService)) {
+	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.PortraitWindowSize, func(b harness) { test(b, b.UI.service.(*fakeService)) })
+}
+
+func TestErasingNeedsAReasonAndShowsTheResult(t *testing.T) {
+	run(t, func(b harness, f *fakeService) {
+		b.PressButton(i18n.T("erase.choose"))
+		b.TapCard(sampleFile.Name)
+		b.PressButton(i18n.T("erase.yes"))
+		if len(f.calls) > 0 || !b.ShowsText(i18n.T("erase.places", 2)) {
+			t.Fatalf("no reason is needed, or the other place is not mentioned: %q", f.calls)
+		}
+		b.TextFieldAt(0).SetText("Nhầm")
+		f.err = device.NewError(protocol.CodeUsedElsewhere)
+		b.PressButton(i18n.T("erase.yes"))
+		if !b.ShowsText(i18n.Refusal(protocol.CodeUsedElsewhere)) {
+			t.Error("the refusal is not shown")
+		}
+		f.err = nil
+		b.PressButton(i18n.T("erase.yes"))
+		if !slices.Equal(f.calls, []string{"erase new Nhầm", "erase new Nhầm"}) || !b.ShowsText(i18n.T("erase.backups_unknown")) {
+			t.Errorf("calls: %q, or the result is not shown", f.calls)
+		}
+		b.Host.Back()
+		if !b.ShowsText(i18n.T("erase.help")) {
+			t.Error("going back does not lead to the list")
+		}
+	})
+}
+
+func TestOnlyAnotherPersonsRequestCanBeApproved(t *testing.T) {
+	run(t, func(b harness, f *fakeService) {
+		b.TapCard("Dự thảo.docx")
+		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("erase.approve")) {
+			t.Error("the requester is offered to approve")
+		}
+		b.PressButton(i18n.T("erase.withdraw"))
+		b.Host.Back()
+		b.TapCard(i18n.T("erase.hidden_name"))
+		b.PressButton(i18n.T("erase.approve"))
+		b.PressButton(i18n.T("erase.yes"))
+		if want := []string{"review mine false", "review theirs true"}; !slices.Equal(f.calls, want) {
+			t.Errorf("calls: %q, want %q", f.calls, want)
+		}
+	})
+}
+
+func TestScreenshots(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	fake, small, phone, vi := desktest.FakeWithDraftMeeting, fyne.NewSize(1024, 768), desktest.PhoneWindowSize, i18n.Vietnamese
+	suite.TakeScreenshot(t, "erase-list", fake, small, vi, desktest.LightTheme, nil)
+	suite.TakeScreenshot(t, "erase-choose-phone", fake, phone, vi, desktest.LightTheme, func(b harness) { b.UI.openFileChoice() })
+	suite.TakeScreenshot(t, "erase-form", fake, small, vi, desktest.LightTheme, func(b harness) { b.UI.openForm(sampleFile) })
+	suite.TakeScreenshot(t, "erase-backups-phone-dark", fake, phone, vi, desktest.DarkTheme, func(b harness) { b.UI.openErasure("done") })
+	suite.TakeScreenshot(t, "erase-waiting-en-200", fake, small, i18n.English, desktest.LargeTextTheme, func(b harness) { b.UI.openErasure("theirs") })
+}

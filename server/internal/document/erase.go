@@ -1,0 +1,143 @@
+package document
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"phonghop/server/internal/store/blob"
+)
+
+// MarkErased makes every later use or upload of these files fail with CodeErased. Purge then removes their data. The
+// marks are kept in memory, so the caller must repeat them after a restart.
+func (s *Service) MarkErased(hashes ...string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, hash := range hashes {
+		s.erasedHashes[hash] = true
+	}
+}
+
+// CheckNotErased returns a *Refusal with CodeErased if MarkErased was called for a file.
+func (s *Service) CheckNotErased(hash string) error {
+	if s.isErased(hash) {
+		return Refuse(CodeErased, "%s", hash)
+	}
+	return nil
+}
+
+func (s *Service) isErased(hash string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.erasedHashes[hash]
+}
+
+func (s *Service) withoutErased(hashes []string) []string {
+	return slices.DeleteFunc(slices.Clone(hashes), s.isErased)
+}
+
+// Purge deletes a file, whether it is a document or an original, and every document that was converted from it. It is
+// idempotent, and a repeated call completes an interrupted one. Deleted text may stay in the database until Scrub.
+func (s *Service) Purge(ctx context.Context, hash string) error {
+	for {
+		converted, err := s.config.Store.ConvertedFrom(ctx, hash)
+		if errors.Is(err, ErrNotFound) {
+			return s.Delete(ctx, hash)
+		}
+		if err == nil {
+			err = s.Delete(ctx, converted)
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// Scrub removes what is left of deleted rows from the database's files; see Store.Scrub.
+func (s *Service) Scrub(ctx context.Context) error { return s.config.Store.Scrub(ctx) }
+
+// OriginalHash returns the hash of the file that a document was converted from, or "" if there is none.
+func (s *Service) OriginalHash(ctx context.Context, hash string) (string, error) {
+	o, err := s.config.Store.Original(ctx, hash)
+	if errors.Is(err, ErrNotFound) {
+		return "", nil
+	}
+	return o.Hash, err
+}
+
+// ListHashes returns the hashes of all documents, sorted.
+func (s *Service) ListHashes(ctx context.Context) ([]string, error) {
+	return s.config.Store.ListHashes(ctx)
+}
+
+// TakeRecentlyUsed returns the set of documents that were uploaded, looked up or read since the previous call.
+func (s *Service) TakeRecentlyUsed() map[string]bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	used := s.usedHashes
+	s.usedHashes = map[string]bool{}
+	return used
+}
+
+// DeleteIfUnused is like Delete, but keeps a document that was used since the last call of TakeRecentlyUsed. A lookup
+// either prevents the deletion or does not find the document, so a command never adds a file that is being deleted.
+func (s *Service) DeleteIfUnused(ctx context.Context, hash string) (deleted bool, err error) {
+	s.mu.Lock()
+	if s.usedHashes[hash] || s.uploadCountByHash[hash] > 0 || s.fileDeletionDoneByHash[hash] != nil {
+		s.mu.Unlock()
+		return false, nil
+	}
+	done := make(chan struct{})
+	s.fileDeletionDoneByHash[hash], s.unusedHashesBeingDeleted[hash] = done, true
+	s.mu.Unlock()
+	defer func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		delete(s.fileDeletionDoneByHash, hash)
+		delete(s.unusedHashesBeingDeleted, hash)
+		close(done)
+	}()
+	return true, s.Delete(ctx, hash)
+}
+
+// recordUse notes that a document is being used, and returns its cached record if there is one.
+func (s *Service) recordUse(hash string) (r Record, cached bool, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch {
+	case s.erasedHashes[hash]:
+		return r, false, Refuse(CodeErased, "%s", hash)
+	case s.unusedHashesBeingDeleted[hash]:
+		return r, false, Refuse(CodeNotFound, "%s", hash)
+	}
+	s.usedHashes[hash] = true
+	r, cached = s.cachedRecordsByHash[hash]
+	return r, cached, nil
+}
+
+// Delete removes a document with its original, texts and cached images. A missing document is not an error.
+func (s *Service) Delete(ctx context.Context, hash string) error {
+	if !blob.ValidHash(hash) {
+		return nil
+	}
+	s.prefetcher.remove(hash)
+	s.replaceMu.Lock()
+	defer s.replaceMu.Unlock()
+	original, _ := s.config.Store.Original(ctx, hash)
+	if err := s.config.Store.DeleteDocument(ctx, hash); err != nil {
+		return fmt.Errorf("cannot delete document: %w", err)
+	}
+	if _, err := s.config.Store.ConvertedFrom(ctx, original.Hash); original.Hash != "" && errors.Is(err, ErrNotFound) {
+		_ = s.config.Blobs.Delete(original.Hash) // an erasure calls Purge for the original too, which reports errors
+	}
+	s.mu.Lock()
+	delete(s.cachedRecordsByHash, hash)
+	s.mu.Unlock()
+	s.pageMaps.removeDocument(hash)
+	if err := errors.Join(s.imageCache.removeDocument(hash), s.config.Blobs.Delete(hash)); err != nil {
+		return fmt.Errorf("cannot delete document: %w", err)
+	}
+	s.clearDamaged(hash)
+	return nil
+}

@@ -1,0 +1,107 @@
+package engine
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// FileUse is an event that added a file to a meeting, a shelf or a task. The file may have been removed since.
+type FileUse struct {
+	Hash, Name string
+	Stream     protocol.StreamName
+	By         string
+	At         time.Time
+	IsTask     bool
+	// IsRecord is true for a file of an official document or of a member's answer, and for any unknown kind of use.
+	IsRecord bool
+}
+
+// FileUses returns the uses of all files, oldest first. It reads the whole log, so it is for rare requests only.
+func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
+	entries, err := reg.options.Log.EntriesContaining(ctx, `"hash":"`)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range entries {
+		if e.Stream == protocol.RoomStream {
+			continue // it names only erased files
+		}
+		var body struct {
+			Kind string `json:"kind"`
+			Data any    `json:"data"`
+		}
+		if err := json.Unmarshal(e.Body, &body); err != nil {
+			return nil, fmt.Errorf("event %d of %s: %w", e.Seq, e.Stream, err)
+		}
+		topic, _, _ := strings.Cut(body.Kind, ".")
+		use := FileUse{By: e.By, At: e.At, IsTask: topic == "task", IsRecord: topic != "task" && topic != "document" && topic != "paper"}
+		use.Stream, _, _ = parseLogStream(e.Stream)
+		forEachFile(body.Data, func(hash, name string) {
+			use.Hash, use.Name = hash, name
+			uses = append(uses, use)
+		})
+	}
+	return uses, nil
+}
+
+// forEachFile visits every object with a field "hash" in decoded JSON. It does not depend on the kinds of event, so it
+// also finds the files of kinds that are added later.
+func forEachFile(value any, visit func(hash, name string)) {
+	switch value := value.(type) {
+	case []any:
+		for _, v := range value {
+			forEachFile(v, visit)
+		}
+	case map[string]any:
+		if hash, _ := value["hash"].(string); hash != "" {
+			name, _ := value["name"].(string)
+			visit(hash, name)
+		}
+		for _, v := range value {
+			forEachFile(v, visit)
+		}
+	}
+}
+
+// IsMentioned reports whether any event contains a text, in whatever field. It reads the whole log.
+func (reg *Registry) IsMentioned(ctx context.Context, text string) (bool, error) {
+	entries, err := reg.options.Log.EntriesContaining(ctx, text)
+	return len(entries) > 0, err
+}
+
+// ManagesFileUse reports whether a person is a secretary of the meeting or shelf of a use and sees its item, or is
+// involved in its task. Of a removed item, only the person who added the file counts. title is that of the meeting.
+func (reg *Registry) ManagesFileUse(ctx context.Context, person roster.Person, use FileUse) (title string, ok bool, err error) {
+	id := use.Stream.Meeting
+	if use.IsTask || id == "" {
+		return "", use.Stream.IsTasks() && use.Stream.Person == string(person.ID), nil
+	}
+	if id != meeting.SharedShelfID && !reg.isParticipant(string(person.ID), id) {
+		return "", false, nil
+	}
+	s, err := reg.committedStateOf(ctx, id)
+	item := meeting.ItemID(use.Stream.Item)
+	_, itemExists := s.Items[item]
+	isSecretary := s.People[person.ID].HasRole(meeting.Secretary) || id == meeting.SharedShelfID && person.IsSecretary()
+	return s.Title, isSecretary && (s.MaySeeItem(person.ID, item) || !itemExists && use.By == string(person.ID)), err
+}
+
+// RemovalTimes returns when each person who is no longer on the roster was removed. It reads the whole log.
+func (reg *Registry) RemovalTimes(ctx context.Context) (map[roster.PersonID]time.Time, error) {
+	entries, err := reg.options.Log.EntriesContaining(ctx, `"`+roster.PersonRemoved{}.Kind()+`"`)
+	times, removed := map[roster.PersonID]time.Time{}, reg.rosterActor.State().RemovedPersonIDs
+	for _, e := range entries {
+		event, _ := roster.DecodeEvent(e.Body) // other streams may contain the same text
+		if r, ok := event.(roster.PersonRemoved); ok && e.Stream == protocol.RoomStream && removed[r.Person] {
+			times[r.Person] = e.At
+		}
+	}
+	return times, err
+}

@@ -1,0 +1,226 @@
+package erasure
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+const (
+	finishInterval  = time.Minute
+	retryInterval   = 15 * time.Minute // after a failure, because a failed scrub can be expensive
+	collectInterval = 24 * time.Hour
+	// firstCollectDelay keeps the collection away from the start, when many devices connect.
+	firstCollectDelay = time.Hour
+	// maxRequestWait is how long a request waits for its erasure to finish, which is enough in a small room.
+	maxRequestWait = 3 * time.Second
+	// maxScrubDelay is how long a sitting may postpone the scrub. A sitting that nobody ended must not do so for ever.
+	maxScrubDelay = 12 * time.Hour
+
+	// UnusedUploadLifetime is how long an upload that nothing refers to is kept after its last use. A device that went
+	// offline after an upload has this long to send the command that adds the file.
+	UnusedUploadLifetime = 14 * 24 * time.Hour
+)
+
+// These are prefixes of keys in the key-value store. The entries have a time and no data.
+const (
+	unusedKeyPrefix       = "unused-upload/" // since when nothing has used the upload with this hash
+	personalDataKeyPrefix = "personal-data/" // when the data of this former person was deleted
+)
+
+// Run calls Finish after each erasure and periodically, and Collect once a day outside sittings, until ctx ends.
+func (s *Service) Run(ctx context.Context) {
+	nextCollection := time.Now().Add(firstCollectDelay)
+	for done := make(chan struct{}); ; {
+		err := s.Finish(ctx)
+		close(done)
+		if inSitting, _ := s.config.Registry.SittingStatus(); !inSitting && time.Now().After(nextCollection) {
+			err, nextCollection = errors.Join(err, s.Collect(ctx)), time.Now().Add(collectInterval)
+		}
+		wait := finishInterval
+		if err != nil && ctx.Err() == nil {
+			s.config.Log.Error("cannot delete erased or expired data; the server will try again", "err", err)
+			wait = retryInterval
+		}
+		select {
+		case done = <-s.wake:
+		case <-time.After(wait):
+			done = make(chan struct{})
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+func (s *Service) waitBrieflyForRun(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, maxRequestWait)
+	defer cancel()
+	done := make(chan struct{})
+	select {
+	case s.wake <- done:
+	case <-ctx.Done():
+	}
+	select {
+	case <-done:
+	case <-ctx.Done():
+	}
+}
+
+// Finish deletes the data of erased files. After a start it does so for all of them, because this machine's caches may
+// be older than an erasure. It then scrubs the database, unless a sitting is in progress: that blocks all writes.
+func (s *Service) Finish(ctx context.Context) error {
+	s.workMu.Lock()
+	defer s.workMu.Unlock()
+	var errs []error
+	for hash := range s.room().ErasedFiles {
+		if !s.purgedHashes[hash] {
+			s.config.Documents.MarkErased(hash)
+			err := s.config.Documents.Purge(ctx, hash)
+			s.purgedHashes[hash], errs = err == nil, append(errs, err)
+		}
+	}
+	all, err := s.loadRequests(ctx)
+	purged := slices.DeleteFunc(all, func(r request) bool {
+		return r.State != protocol.ErasureRunning || !s.purgedHashes[r.Hash] || r.Original != "" && !s.purgedHashes[r.Original]
+	})
+	return errors.Join(append(errs, err, s.scrub(ctx, purged))...)
+}
+
+// scrub removes what is left of purged files from the database, and marks their erasures as finished.
+func (s *Service) scrub(ctx context.Context, purged []request) error {
+	inSitting, _ := s.config.Registry.SittingStatus()
+	if !slices.ContainsFunc(purged, func(r request) bool { return !inSitting || s.config.Now().Sub(r.ErasedAt) > maxScrubDelay }) {
+		return nil
+	}
+	err := s.config.Documents.Scrub(ctx)
+	for _, r := range purged {
+		if r.FinishedAt = s.config.Now().UTC(); err == nil {
+			err = s.save(ctx, r)
+		}
+	}
+	return err
+}
+
+// Collect deletes the uploads that nothing has referred to or used for UnusedUploadLifetime, and the personal data of
+// people who were removed longer ago than the security profile's retention period.
+func (s *Service) Collect(ctx context.Context) error {
+	s.workMu.Lock()
+	defer s.workMu.Unlock()
+	// In this order, a command that is not in the log yet has either marked its file as used, or will do so.
+	recentlyUsed := s.config.Documents.TakeRecentlyUsed()
+	usesByHash, err := s.usesByHash(ctx)
+	if err != nil {
+		return err
+	}
+	return errors.Join(s.collectUploads(ctx, usesByHash, recentlyUsed), s.expirePersonalData(ctx, usesByHash, recentlyUsed))
+}
+
+func (s *Service) collectUploads(ctx context.Context, usesByHash map[string][]engine.FileUse, recentlyUsed map[string]bool) error {
+	hashes, err := s.config.Documents.ListHashes(ctx)
+	if err != nil {
+		return err
+	}
+	unusedSince, err := s.timesByKey(ctx, unusedKeyPrefix)
+	if err != nil {
+		return err
+	}
+	var errs []error
+	for _, hash := range hashes {
+		since, marked := unusedSince[hash]
+		if len(usesByHash[hash]) > 0 {
+			continue
+		}
+		delete(unusedSince, hash)
+		if !marked || recentlyUsed[hash] {
+			errs = append(errs, s.config.KV.Put(ctx, kvstore.File{Name: unusedKeyPrefix + hash, At: s.config.Now()}))
+		} else if s.config.Now().Sub(since) >= UnusedUploadLifetime {
+			errs = append(errs, s.deleteUpload(ctx, hash))
+		}
+	}
+	for hash := range unusedSince { // now referred to, or deleted
+		errs = append(errs, s.config.KV.Delete(ctx, unusedKeyPrefix+hash))
+	}
+	return errors.Join(errs...)
+}
+
+func (s *Service) deleteUpload(ctx context.Context, hash string) error {
+	if mentioned, err := s.config.Registry.IsMentioned(ctx, hash); err != nil || mentioned {
+		return err
+	}
+	if deleted, err := s.config.Documents.DeleteIfUnused(ctx, hash); err != nil || !deleted {
+		return err
+	}
+	return s.config.AuditLog.Record(ctx, audit.Entry{Action: actionCollected, Category: protocol.AuditDocuments, Object: hash})
+}
+
+func (s *Service) timesByKey(ctx context.Context, prefix string) (map[string]time.Time, error) {
+	files, err := s.config.KV.List(ctx, prefix)
+	times := map[string]time.Time{}
+	for _, f := range files {
+		times[f.Name[len(prefix):]] = f.At
+	}
+	return times, err
+}
+
+func (s *Service) expirePersonalData(ctx context.Context, usesByHash map[string][]engine.FileUse, recentlyUsed map[string]bool) error {
+	retention := s.room().Profile.Policy().PersonalDataRetention
+	if retention == 0 {
+		return nil
+	}
+	removedAt, err := s.config.Registry.RemovalTimes(ctx)
+	if err != nil {
+		return err
+	}
+	deletedAt, err := s.timesByKey(ctx, personalDataKeyPrefix)
+	if err != nil {
+		return err
+	}
+	var cleared []roster.PersonID
+	for person, at := range removedAt {
+		if s.config.Now().Sub(at) < retention || deletedAt[string(person)].After(at) {
+			continue
+		}
+		if complete, err := s.deletePersonalData(ctx, person, usesByHash, recentlyUsed); err != nil {
+			return err
+		} else if complete {
+			cleared = append(cleared, person)
+		}
+	}
+	if len(cleared) > 0 {
+		err = s.config.Documents.Scrub(ctx)
+	}
+	for _, person := range cleared {
+		if err == nil {
+			err = errors.Join(s.config.AuditLog.Record(ctx, audit.Entry{Action: actionPersonalData, Category: protocol.AuditRights, Object: string(person)}),
+				s.config.KV.Put(ctx, kvstore.File{Name: personalDataKeyPrefix + string(person), At: s.config.Now()}))
+		}
+	}
+	return err
+}
+
+// deletePersonalData deletes a former person's private notes, their addresses in the mail log, and the files that only
+// their private shelf has. complete is false if somebody else has just used such a file, and may be adding it somewhere.
+func (s *Service) deletePersonalData(ctx context.Context, person roster.PersonID, usesByHash map[string][]engine.FileUse, recentlyUsed map[string]bool) (complete bool, err error) {
+	complete = true
+	for hash, uses := range usesByHash {
+		if slices.ContainsFunc(uses, func(u engine.FileUse) bool { return u.Stream.Meeting != meeting.PrivateShelfID(person) }) {
+			continue
+		}
+		deleted := false
+		if !recentlyUsed[hash] {
+			if deleted, err = s.config.Documents.DeleteIfUnused(ctx, hash); err != nil {
+				return false, err
+			}
+		}
+		complete = complete && deleted
+	}
+	return complete, errors.Join(s.config.Notes.DeletePerson(ctx, string(person)), s.config.Mail.ForgetAddresses(ctx, person))
+}

@@ -1,0 +1,45 @@
+package roster
+
+import "maps"
+
+// MaxErasedFiles limits State.ErasedFiles, which every device receives.
+const MaxErasedFiles = 10_000
+
+// FileErased is the event that erases a file everywhere in the room. Devices delete their copies when they receive it.
+type FileErased struct {
+	Hash string `json:"hash"`
+	// Original is the hash of the uploaded file that the PDF was converted from, if any. It is erased too.
+	Original string `json:"original,omitempty"`
+	// RequestedBy is who asked for the erasure. The event's sender is who approved it, or the same person.
+	RequestedBy PersonID `json:"requested_by"`
+}
+
+// Kind implements Event.
+func (FileErased) Kind() string { return "file.erased" }
+
+// EraseFile is the command to record an erasure. Only the server sends it, after it has checked the sender's rights.
+type EraseFile FileErased
+
+func (EraseFile) isCommand() {}
+
+func decideEraseFile(s State, a Actor, c EraseFile) ([]Event, error) {
+	switch {
+	case !a.IsOwner:
+		return nil, &Refusal{"not_allowed", "file"}
+	case s.ErasedFiles[c.Hash]:
+		return nil, nil
+	case len(s.ErasedFiles) >= MaxErasedFiles:
+		return nil, &Refusal{"too_many", "erased files"}
+	}
+	return []Event{FileErased(c)}, nil
+}
+
+func (s State) withErasedFile(e FileErased) State {
+	erased := map[string]bool{e.Hash: true}
+	if e.Original != "" {
+		erased[e.Original] = true
+	}
+	maps.Copy(erased, s.ErasedFiles)
+	s.ErasedFiles = erased
+	return s
+}

@@ -1,0 +1,83 @@
+package protocol
+
+import "time"
+
+// Limits on erasures; see SPEC.md, [H60].
+const (
+	// ErasureListLength is the greatest number of entries in ErasableFiles, and of finished erasures in Erasures.
+	ErasureListLength = 50
+	// ErasureReasonLength is the greatest length of EraseFileRequest.Reason, in runes.
+	ErasureReasonLength = 300
+)
+
+// Error codes of erasures.
+const (
+	CodeOfficialRecord = "official_record" // the file is part of an official document or of a member's answer
+	CodeUsedElsewhere  = "used_elsewhere"  // the file is used in more places than the request confirms
+	CodeSecondPerson   = "second_person"   // the person who asked for an erasure cannot approve it
+)
+
+// ErasableFiles is the response of GET /v1/erasable-files.
+type ErasableFiles struct {
+	Files []ErasableFile `json:"files"` // the most recently added first
+	// SecondPerson is true if an erasure needs another person's approval.
+	SecondPerson bool `json:"second_person,omitempty"`
+}
+
+// ErasableFile is a file that the caller may ask to erase.
+type ErasableFile struct {
+	Hash string    `json:"hash"`
+	Name string    `json:"name"`
+	At   time.Time `json:"at"` // when it was last added
+	// Meetings are the titles of the caller's meetings and shelves that have or once had the file.
+	Meetings []string `json:"meetings,omitempty"`
+	// Places counts all agenda items and folders that have or once had the file, also those that the caller cannot see.
+	// All tasks together count as one.
+	Places int `json:"places"`
+}
+
+// EraseFileRequest is the body of PUT /v1/erasures/{hash}.
+type EraseFileRequest struct {
+	Reason string `json:"reason"`
+	// Places confirms ErasableFile.Places. Zero means one.
+	Places int `json:"places,omitempty"`
+}
+
+// ErasureState is the progress of an erasure.
+type ErasureState string
+
+// The states of an erasure, in order.
+const (
+	ErasureWaiting ErasureState = "waiting" // for a second person; the file can still be read
+	ErasureRunning ErasureState = "erasing" // the file cannot be read, but the server's disk may still hold parts of it
+	ErasureDone    ErasureState = "erased"
+)
+
+// Erasures is the response of the routes under /v1/erasures.
+type Erasures struct {
+	Erasures []Erasure `json:"erasures"` // the unfinished ones, then the finished ones; each group newest first
+	// BackupsListed is false if the server makes no backups itself, or cannot read their folder.
+	BackupsListed bool `json:"backups_listed,omitempty"`
+}
+
+// Erasure is a request to erase a file, and its progress.
+type Erasure struct {
+	Hash string `json:"hash"`
+	// Name is the file's name. It is sent only to those who may see the file in a meeting, and to the requester.
+	Name        string       `json:"name,omitempty"`
+	Reason      string       `json:"reason"`
+	Places      int          `json:"places"`
+	State       ErasureState `json:"state"`
+	RequestedBy string       `json:"requested_by"`
+	RequestedAt time.Time    `json:"requested_at"`
+	ApprovedBy  string       `json:"approved_by,omitempty"`
+	FinishedAt  time.Time    `json:"finished_at,omitzero"`
+	// Backups are the server's scheduled backups that still hold the file or its text, newest first.
+	Backups []BackupWithFile `json:"backups,omitempty"`
+}
+
+// BackupWithFile identifies a backup.
+type BackupWithFile struct {
+	Name    string    `json:"name"` // the path of its manifest within the backup folder, with slashes
+	Created time.Time `json:"created"`
+}
