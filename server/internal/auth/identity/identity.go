@@ -1,0 +1,221 @@
+// Package identity connects a room to the office's identity provider: an LDAP or Active Directory server, an OpenID
+// provider, or both. Service implements account.IdentityProvider. It also imports people and units from the directory,
+// and locks the people who are disabled there.
+//
+// The provider is contacted only to sign in and by a background check, so an outage affects no existing session. The
+// settings and the links between people and accounts are in the key-value store.
+package identity
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Names in the key-value store.
+const (
+	settingsKey   = "identity/settings"
+	linkKeyPrefix = "identity/link/" // followed by the person's ID
+)
+
+// Roster is the room's roster. engine.RosterActor implements it.
+type Roster interface {
+	State() roster.State
+	Do(ctx context.Context, by roster.Actor, c roster.Command) error
+}
+
+// ContactStore holds people's contact details. mailqueue.Store implements it.
+type ContactStore interface {
+	Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error)
+	SetContact(ctx context.Context, person roster.PersonID, c roster.Contact) error
+}
+
+// Cluster is the part of api.Directory that this package uses.
+type Cluster interface {
+	Claim(ctx context.Context, person roster.PersonID) (bool, error)
+	HomeRoom(ctx context.Context, person roster.PersonID) (room string, isOtherRoom bool, err error)
+}
+
+// Config holds a Service's dependencies.
+type Config struct {
+	Roster   Roster
+	Accounts *account.Service
+	Contacts ContactStore
+	KV       kvstore.Store
+	Cluster  Cluster // nil on a single server
+	// Audit records that the settings or a link changed. by is empty if no administrator made the change.
+	Audit func(ctx context.Context, by roster.PersonID, object, detail string) error
+	Now   func() time.Time
+	Log   *slog.Logger
+}
+
+// link connects a person to their accounts at the provider.
+type link struct {
+	Account string `json:"account,omitempty"` // ID in the directory
+	Login   string `json:"login,omitempty"`   // for display
+	Subject string `json:"subject,omitempty"` // issuer and subject at the OpenID provider
+	// Locked is true if the person was locked because the account is disabled. Only such a lock is lifted automatically.
+	Locked bool `json:"locked,omitempty"`
+}
+
+// Service signs people in through the identity provider, and keeps the roster in line with the directory. It is safe
+// for concurrent use.
+type Service struct {
+	config        Config
+	openDirectory func(protocol.LDAPSettings) directory // replaced in tests
+
+	changeMu sync.Mutex // serializes changes of the settings, the links and the roster; never held during network I/O
+
+	mu        sync.Mutex
+	settings  protocol.IdentitySettings
+	links     map[roster.PersonID]link
+	directory directory   // nil without LDAP
+	oidc      *oidcClient // nil without OpenID Connect
+	entries   []entry     // from the last successful search
+	codes     map[roster.PersonID]signInCode
+	ldapCheck protocol.IdentityCheck
+	oidcCheck protocol.IdentityCheck
+	onLocked  func(roster.PersonID)
+
+	checksStarted, lastCheckApplied int // so that a slow check cannot undo a later one
+}
+
+// Open loads the settings and the links, and registers the Service with c.Accounts. It contacts no provider.
+func Open(ctx context.Context, c Config) (*Service, error) {
+	s := &Service{config: c, openDirectory: newLDAPDirectory, links: map[roster.PersonID]link{}, onLocked: func(roster.PersonID) {}}
+	links, err := kvstore.LoadJSON[link](ctx, c.KV, linkKeyPrefix)
+	if err != nil {
+		return nil, fmt.Errorf("load the links to the identity provider: %w", err)
+	}
+	for person, l := range links {
+		s.links[roster.PersonID(person)] = l
+	}
+	settings, err := kvstore.LoadJSON[protocol.IdentitySettings](ctx, c.KV, settingsKey)
+	if err != nil {
+		return nil, fmt.Errorf("load the identity provider's settings: %w", err)
+	}
+	s.useSettings(settings[""])
+	c.Accounts.SetIdentityProvider(s)
+	return s, nil
+}
+
+// OnLocked sets the function that is called after the Service has locked a person.
+func (s *Service) OnLocked(f func(roster.PersonID)) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.onLocked = f
+}
+
+func (s *Service) useSettings(settings protocol.IdentitySettings) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.settings, s.directory, s.oidc, s.entries, s.codes = settings, nil, nil, nil, map[roster.PersonID]signInCode{}
+	s.ldapCheck, s.oidcCheck, s.lastCheckApplied = protocol.IdentityCheck{}, protocol.IdentityCheck{}, s.checksStarted
+	if settings.LDAP.URL != "" {
+		s.directory = s.openDirectory(settings.LDAP)
+	}
+	if settings.OIDC.Issuer != "" {
+		s.oidc = newOIDCClient(settings.OIDC)
+	}
+}
+
+// SaveSettings stores and applies new settings. Links and locks are kept. An invalid setting gives a *roster.Refusal
+// that names it.
+func (s *Service) SaveSettings(ctx context.Context, in protocol.IdentitySettings, by roster.PersonID) error {
+	s.changeMu.Lock()
+	defer s.changeMu.Unlock()
+	in, err := normalizeSettings(in, s.currentSettings())
+	if err != nil {
+		return err
+	}
+	detail := fmt.Sprintf("ldap=%s base=%s group=%s oidc=%s", in.LDAP.URL, in.LDAP.BaseDN, in.LDAP.Group, in.OIDC.Issuer)
+	if err := s.config.Audit(ctx, by, "settings", detail); err != nil {
+		return err
+	}
+	if err := s.put(ctx, settingsKey, in); err != nil {
+		return err
+	}
+	s.useSettings(in)
+	return nil
+}
+
+func (s *Service) currentSettings() protocol.IdentitySettings {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.settings
+}
+
+func (s *Service) put(ctx context.Context, key string, value any) error {
+	data, err := json.Marshal(value)
+	if err == nil {
+		err = s.config.KV.Put(ctx, kvstore.File{Name: key, At: s.config.Now(), Data: data})
+	}
+	if err != nil {
+		return fmt.Errorf("save %s: %w", key, err)
+	}
+	return nil
+}
+
+func (s *Service) linkOf(person roster.PersonID) link {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.links[person]
+}
+
+// saveLink stores a person's link, or deletes it if it is zero. The caller holds changeMu.
+func (s *Service) saveLink(ctx context.Context, person roster.PersonID, l link) (err error) {
+	if key := linkKeyPrefix + string(person); l == (link{}) {
+		err = s.config.KV.Delete(ctx, key)
+	} else {
+		err = s.put(ctx, key, l)
+	}
+	if err != nil {
+		return err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.links[person] = l; l == (link{}) {
+		delete(s.links, person)
+	}
+	return nil
+}
+
+// Method returns how people sign in through the provider. It is zero if there is none.
+func (s *Service) Method() protocol.IdentityMethod {
+	switch settings := s.currentSettings(); {
+	case settings.OIDC.Issuer != "":
+		return protocol.IdentityMethod{Kind: protocol.IdentityOIDC, URL: settings.OIDC.RoomURL + protocol.OIDCStartPath}
+	case settings.LDAP.URL != "":
+		return protocol.IdentityMethod{Kind: protocol.IdentityLDAP}
+	}
+	return protocol.IdentityMethod{}
+}
+
+// Verify implements account.IdentityProvider. With OpenID Connect it accepts only the code from FinishOIDC, because a
+// directory password would bypass the provider's second factor.
+func (s *Service) Verify(ctx context.Context, person roster.PersonID, secret string) error {
+	s.mu.Lock()
+	dir, id, usesOIDC, code := s.directory, s.links[person].Account, s.oidc != nil, s.codes[person]
+	s.mu.Unlock()
+	switch {
+	case usesOIDC && code.matches(secret, s.config.Now()):
+		return nil
+	// An LDAP server treats an empty password as an anonymous bind, which succeeds (RFC 4513, 5.1.2).
+	case usesOIDC, dir == nil, id == "", secret == "", len(secret) > protocol.MaxPINBytes:
+		return account.ErrInvalidCredentials
+	}
+	err := dir.checkPassword(ctx, id, secret, s.config.Now())
+	if err == nil || errors.Is(err, account.ErrInvalidCredentials) || errors.Is(err, account.ErrExternalPasswordExpired) {
+		return err
+	}
+	return fmt.Errorf("%w: %w", account.ErrProviderUnavailable, err) // the next check reports the cause
+}

@@ -1,0 +1,243 @@
+package identity
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+const (
+	maxCandidates = 10
+	orderStep     = 10 // leaves room between imported people in the order of precedence
+)
+
+// Status returns the settings without their secrets, the results of the last check, and the accounts.
+func (s *Service) Status(ctx context.Context) (protocol.IdentityProvider, error) {
+	contacts, err := s.config.Contacts.Contacts(ctx)
+	if err != nil {
+		return protocol.IdentityProvider{}, err
+	}
+	s.mu.Lock()
+	out, entries := protocol.IdentityProvider{Settings: s.settings, LDAPCheck: s.ldapCheck, OIDCCheck: s.oidcCheck}, s.entries
+	s.mu.Unlock()
+	out.Settings.LDAP.Password, out.Settings.OIDC.ClientSecret = "", ""
+	out.Accounts = listAccounts(entries, s.copyLinks(), s.config.Roster.State(), contacts)
+	return out, nil
+}
+
+// listAccounts returns the directory's accounts, and a row for each link that none of them has.
+func listAccounts(entries []entry, links map[roster.PersonID]link, state roster.State, contacts map[roster.PersonID]roster.Contact) (out []protocol.DirectoryAccount) {
+	personByAccount, unlinkedByKey := map[string]roster.PersonID{}, map[string][]roster.Person{}
+	for _, p := range state.SortedPeople() {
+		if id := links[p.ID].Account; id != "" {
+			personByAccount[id] = p.ID
+		} else if p.Kind == roster.KindPerson {
+			for _, key := range matchKeys(p.Name, contacts[p.ID].Mail) {
+				unlinkedByKey[key] = append(unlinkedByKey[key], p)
+			}
+		}
+	}
+	for _, e := range entries {
+		row := e.DirectoryAccount
+		if row.Person = personByAccount[e.ID]; row.Person != "" {
+			delete(links, row.Person)
+		} else {
+			for _, key := range matchKeys(e.Name, e.contact.Mail) {
+				for _, p := range unlinkedByKey[key] {
+					if len(row.Candidates) < maxCandidates && !slices.Contains(row.Candidates, p) {
+						row.Candidates = append(row.Candidates, p)
+					}
+				}
+			}
+		}
+		out = append(out, row)
+	}
+	for person, l := range links {
+		if p, ok := state.People[person]; ok {
+			out = append(out, protocol.DirectoryAccount{ID: cmp.Or(l.Account, string(person)), Login: l.Login, Name: p.Name, Person: person, Disabled: l.Locked})
+		}
+	}
+	text.SortPeople(out, func(a protocol.DirectoryAccount) (int, string, string) { return 0, a.Name, a.ID })
+	return out
+}
+
+// matchKeys returns the keys by which an account is matched with people. Directories often hold names without accents.
+func matchKeys(name, mail string) []string {
+	if mail == "" {
+		return []string{text.LowerWithoutAccents(name)}
+	}
+	return []string{strings.ToLower(mail), text.LowerWithoutAccents(name)}
+}
+
+// ChangeLinks imports, links or unlinks people on behalf of an administrator. It applies the changes in order and stops
+// at the first error, which is a *roster.Refusal for an invalid change. Repeating a request is harmless.
+func (s *Service) ChangeLinks(ctx context.Context, changes []protocol.IdentityLink, by roster.PersonID) error {
+	if len(changes) > protocol.MaxIdentityLinks {
+		return &roster.Refusal{Code: protocol.CodeTooMany, What: "links"}
+	}
+	s.changeMu.Lock()
+	defer s.changeMu.Unlock()
+	ctx = context.WithoutCancel(ctx) // an import has several writes
+	for _, c := range changes {
+		change := s.link
+		if c.Account == "" {
+			change = s.unlink
+		}
+		if err := change(ctx, c, by); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// unlink removes a person's links. The person keeps their PIN, sessions and lock.
+func (s *Service) unlink(ctx context.Context, c protocol.IdentityLink, by roster.PersonID) error {
+	l := s.linkOf(c.Person)
+	if l == (link{}) {
+		return nil
+	}
+	if err := s.config.Audit(ctx, by, string(c.Person), "unlinked from "+l.Login); err != nil {
+		return err
+	}
+	s.ForgetCode(c.Person)
+	return s.saveLink(ctx, c.Person, link{})
+}
+
+func (s *Service) link(ctx context.Context, c protocol.IdentityLink, by roster.PersonID) error {
+	e, linked := s.findEntry(c.Account)
+	l := s.linkOf(c.Person)
+	switch {
+	case e.ID == "":
+		return &roster.Refusal{Code: protocol.CodeNotFound, What: "account"}
+	case linked != "" && (c.Person == "" || c.Person == linked):
+		return nil
+	case linked != "" || l.Account != "":
+		return &roster.Refusal{Code: "exists", What: "link"}
+	case e.Disabled:
+		return &roster.Refusal{Code: "bad_state", What: "account"}
+	}
+	person := cmp.Or(c.Person, roster.PersonID(uuid.NewString()))
+	var err error
+	if c.Person != "" {
+		err = s.checkLinkable(ctx, person)
+	} else if s.config.Cluster != nil {
+		_, err = s.config.Cluster.Claim(ctx, person) // a random ID is free
+	}
+	if err != nil {
+		return err
+	}
+	// The link is stored before a new person, so that no imported person escapes being disabled. A link without a person
+	// has no effect, and the next check deletes it.
+	l.Account, l.Login = e.ID, e.Login
+	if err := s.storeNewLink(ctx, person, l, by); err != nil {
+		return err
+	}
+	if c.Person == "" {
+		if err := s.addPerson(ctx, person, e, by); err != nil {
+			return errors.Join(err, s.config.Accounts.RemoveSecret(ctx, person))
+		}
+	}
+	return s.completeContact(ctx, person, e.contact)
+}
+
+// findEntry returns an account from the last search, and the person who is linked to it.
+func (s *Service) findEntry(id string) (e entry, linked roster.PersonID) {
+	people := s.config.Roster.State().People
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if i := slices.IndexFunc(s.entries, func(e entry) bool { return e.ID == id }); i >= 0 {
+		e = s.entries[i]
+	}
+	for person, l := range s.links {
+		if l.Account == id && people[person].ID != "" {
+			return e, person
+		}
+	}
+	return e, ""
+}
+
+// checkLinkable refuses projectors and the guests from other rooms. Sessions are valid in all rooms of a cluster, so a
+// link to a guest would give this room's provider access to the guest's home room.
+func (s *Service) checkLinkable(ctx context.Context, person roster.PersonID) error {
+	if s.config.Roster.State().People[person].Kind != roster.KindPerson {
+		return &roster.Refusal{Code: protocol.CodeNotFound, What: "person"}
+	}
+	if s.config.Cluster == nil {
+		return nil
+	}
+	home, isGuest, err := s.config.Cluster.HomeRoom(ctx, person)
+	if err == nil && isGuest {
+		return &roster.Refusal{Code: protocol.CodeOtherRoom, What: home}
+	}
+	return err
+}
+
+func (s *Service) storeNewLink(ctx context.Context, person roster.PersonID, l link, by roster.PersonID) error {
+	if err := s.config.Audit(ctx, by, string(person), "linked to "+l.Login); err != nil {
+		return err
+	}
+	if err := s.config.Accounts.EnsureAccount(ctx, person); err != nil {
+		return err
+	}
+	return s.saveLink(ctx, person, l)
+}
+
+// addPerson adds an account's person, last in the order of precedence and without any rights, and their missing units.
+func (s *Service) addPerson(ctx context.Context, id roster.PersonID, e entry, by roster.PersonID) error {
+	state, actor := s.config.Roster.State(), roster.Actor{Person: by}
+	add := roster.SetPerson{Person: roster.Person{ID: id, Kind: roster.KindPerson, Name: e.Name, Position: e.Position}}
+	for _, p := range state.People {
+		add.Person.Order = min(max(add.Person.Order, p.Order+orderStep), roster.MaxOrder)
+	}
+	unit, newUnits := resolveUnit(state.Org, e.UnitPath)
+	if len(newUnits) > 0 {
+		if err := s.config.Roster.Do(ctx, actor, roster.ChangeOrg{Change: org.Change{Units: newUnits}}); err != nil {
+			return err
+		}
+	}
+	if unit.ID != "" {
+		add.Person.Unit, add.Positions = unit.Name, []org.Position{{Unit: unit.ID, Title: e.Position}}
+	}
+	return s.config.Roster.Do(ctx, actor, add)
+}
+
+// resolveUnit returns the unit at the end of a path, and the units that must be added for it. The first name may match
+// a unit at any level if it is unique, because a department attribute has no path.
+func resolveUnit(structure org.State, path []string) (unit org.Unit, added []org.Unit) {
+	for level, name := range path {
+		var namesakes []org.Unit
+		for _, u := range structure.Units {
+			if !u.Dissolved && org.NameKey(u.Name) == org.NameKey(name) {
+				namesakes = append(namesakes, u)
+			}
+		}
+		if i := slices.IndexFunc(namesakes, func(u org.Unit) bool { return u.Parent == unit.ID }); i >= 0 {
+			unit = namesakes[i]
+		} else if level == 0 && len(namesakes) == 1 {
+			unit = namesakes[0]
+		} else {
+			unit = org.Unit{ID: org.UnitID(uuid.NewString()), Parent: unit.ID, Name: name}
+			added = append(added, unit)
+		}
+	}
+	return unit, added
+}
+
+// completeContact fills in the contact details that a person lacks.
+func (s *Service) completeContact(ctx context.Context, person roster.PersonID, c roster.Contact) error {
+	contacts, err := s.config.Contacts.Contacts(ctx)
+	old := contacts[person]
+	if merged := (roster.Contact{Mail: cmp.Or(old.Mail, c.Mail), Phone: cmp.Or(old.Phone, c.Phone)}); err == nil && merged != old {
+		return s.config.Contacts.SetContact(ctx, person, merged)
+	}
+	return err
+}
