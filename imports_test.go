@@ -344,6 +344,8 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 		"github.com/ebitengine/purego":    {"client/internal/platform/signkey"},
 		"github.com/arran4/golang-ical":   {"server/internal/notify/invite"},
 		"github.com/wneessen/go-mail":     {"server/internal/notify/mailqueue"},
+		"github.com/go-ldap/ldap":         {"server/internal/auth/identity"},
+		"github.com/coreos/go-oidc":       {"server/internal/auth/identity"},
 		"github.com/grandcat/zeroconf":    {"shared/discovery"},
 		"github.com/danielgtaylor/huma":   {"server/internal/openapi"},
 		"github.com/oapi-codegen":         {"server/internal/openapi/testclient"},

@@ -215,7 +215,12 @@ func (r *Room) Start() {
 	jobs.Go(func() { webhooks.Run(ctx) })
 	jobs.Go(func() { r.services.Erasure.Run(ctx) })
 	r.stopJobs = func() { cancel(); jobs.Wait() }
+	provider, err := r.services.OpenIdentityProvider(ctx, r.Now, r.deps.Logger)
+	if err != nil {
+		r.t.Fatal(err)
+	}
 	r.web, err = web.New(web.Config{
+		Identity: provider,
 		Registry: r.services.Registry, Accounts: r.services.Accounts, AuditLog: r.services.AuditLog, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: Renderer{BeforeAnnotate: r.runAnnotateHook}, Ballots: r.services.Ballots, RoomID: r.ID, ProgramVersion: "test",
 		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.ShortFingerprint(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
 		Metrics: metrics, Gatherer: metrics, APIKeys: apiKeys, Webhooks: webhooks, Statistics: r.services.Statistics,

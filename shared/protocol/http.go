@@ -27,6 +27,7 @@ type (
 		Program     string          `json:"program"`
 		Fingerprint string          `json:"fingerprint"`
 		Now         time.Time       `json:"now"`
+		Identity    IdentityMethod  `json:"identity,omitzero"`
 		People      []roster.Person `json:"people"` // by precedence
 	}
 
@@ -38,6 +39,8 @@ type (
 		// DeviceKey is a random secret of the device, at most MaxPINBytes bytes. Unlike Device.ID it is never shown or
 		// logged, so nobody else can pose as the device.
 		DeviceKey string `json:"device_key,omitempty"`
+		// External means that PIN holds the directory password or the code of an OpenID Connect sign-in.
+		External bool `json:"external,omitempty"`
 	}
 
 	// Device describes a client device at sign-in.

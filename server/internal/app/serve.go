@@ -22,6 +22,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
+	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/mailqueue"
@@ -93,6 +94,7 @@ type Server struct {
 	localAddressCache        addressCache
 	mail                     *mailqueue.Service
 	webhooks                 *webhook.Service
+	identityProvider         *identity.Service
 	reminders                []*reminder.Service
 	doctor                   *doctor.Doctor
 	hasRemoteClientConnected atomic.Bool // another machine has connected
@@ -148,7 +150,10 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	if handler.APIKeys, handler.Webhooks, err = dataDir.OpenIntegrations(ctx, dataDir.RoomID, options.Log); err != nil {
 		return nil, err
 	}
-	s.webhooks = handler.Webhooks
+	if handler.Identity, err = dataDir.OpenIdentityProvider(ctx, time.Now, options.Log); err != nil {
+		return nil, err
+	}
+	s.webhooks, s.identityProvider = handler.Webhooks, handler.Identity
 	s.web, err = web.New(handler)
 	if err != nil {
 		return nil, err
@@ -206,10 +211,10 @@ func (s *Server) loadTLSIdentity() (err error) {
 }
 
 // NewHTTPServer returns a TLS server for handler, with timeouts set.
-func NewHTTPServer(handler http.Handler, identity TLSIdentity, log *slog.Logger) *http.Server {
+func NewHTTPServer(handler http.Handler, tlsIdentity TLSIdentity, log *slog.Logger) *http.Server {
 	s := &http.Server{} //nolint:gosec // configureHTTP sets the timeouts
 	configureHTTP(s, handler, log)
-	s.TLSConfig = identity.TLSConfig(time.Now)
+	s.TLSConfig = tlsIdentity.TLSConfig(time.Now)
 	return s
 }
 
@@ -236,6 +241,7 @@ func (s *Server) Run(ctx context.Context) error {
 	wait.Go(func() {
 		s.dataDir.AuditLog.RunRetention(ctx, func() time.Duration { return s.dataDir.Registry.Roster().State().Profile.Policy().AuditRetention })
 	})
+	wait.Go(func() { s.identityProvider.Run(ctx) })
 	mailings := distribution.Service{Registry: s.dataDir.Registry, Documents: s.dataDir.Documents, Mail: s.mail}
 	wait.Go(func() { mailings.Run(ctx) })
 	wait.Go(func() { mailings.RunConsultations(ctx) })

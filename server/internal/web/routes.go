@@ -18,13 +18,15 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 	router := &httpx.Router{Mux: mux, Responder: responder, Auth: auth}
 
 	people := &api.PeopleHandler{
-		Auth: auth, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Mail: c.Mail, Directory: c.Directory,
+		Identity: c.Identity,
+		Auth:     auth, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Mail: c.Mail, Directory: c.Directory,
 		Hub: s.hub, Devices: s.sockets.Devices, Translator: responder.Translator, ProgramVersion: c.ProgramVersion, Now: c.Now, Log: c.Log,
 	}
 	people.Register(router)
 	c.Accounts.OnPINGuessing(people.ReportPINGuessing)
 	(&api.RoomHandler{
-		Auth: auth, Registry: c.Registry, Translator: responder.Translator, RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, Fingerprint: c.Fingerprint,
+		Identity: c.Identity,
+		Auth:     auth, Registry: c.Registry, Translator: responder.Translator, RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, Fingerprint: c.Fingerprint,
 		Mail: c.Mail, CheckHealth: c.CheckHealth, RecentLogs: c.RecentLogs, StartedAt: c.Now().UTC().Truncate(time.Second), Now: c.Now,
 	}).Register(router)
 	(&api.MeetingHandler{Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
@@ -46,6 +48,7 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 	(&api.ExportHandler{Auth: auth, Documents: documents, Reports: reports, Ballots: c.Ballots, ProgramVersion: c.ProgramVersion}).Register(router)
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Now: c.Now}).Register(router)
 	(&pages.Handler{
+		Identity:  c.Identity,
 		Responder: responder, Auth: auth, Registry: c.Registry, Accounts: c.Accounts, WebClient: c.WebClient, Certificates: c.Certificates,
 		Recovery: c.Recovery, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
 	}).Register(mux)

@@ -59,6 +59,9 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if body == "MailSettings" {
 			continue // this room's mail server is fixed; see TestMailPasswordStaysOnServer
 		}
+		if body == "IdentitySettings" || body == "IdentityLinks" {
+			continue // they need a directory; see TestSpecExamplesAreAccepted in package identity
+		}
 		if body == "PassageChange" {
 			continue // needs a current ETag; see report_text_test.go
 		}

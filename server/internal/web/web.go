@@ -17,6 +17,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/erasure"
@@ -30,6 +31,7 @@ import (
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/internal/web/pages"
 	"phonghop/server/internal/web/ws"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -46,6 +48,7 @@ type Config struct {
 	Annotator api.Annotator
 	APIKeys   *apikey.Service
 	Webhooks  *webhook.Service
+	Identity  *identity.Service
 
 	// Statistics computes the figures of meetings.
 	Statistics *statistics.Service
@@ -143,6 +146,7 @@ func New(c Config) (*Server, error) {
 		RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, AdvertisedAddress: c.AdvertisedAddress, FallbackAddr: c.FallbackAddr, Now: c.Now,
 	}, responder)
 	c.Accounts.OnRevoked(s.hub.DisconnectSession)
+	c.Identity.OnLocked(func(person roster.PersonID) { s.hub.DisconnectPerson(string(person)) })
 	c.Registry.Epoch().OnNewEpoch(s.hub.DisconnectAll)
 
 	metrics := newHTTPMetrics(c.Metrics, s.hub.ConnCount)

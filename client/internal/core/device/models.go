@@ -5,6 +5,7 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // RoomStatus is the reachability of a room's server.
@@ -92,6 +93,8 @@ type SignInView struct {
 	ErrorCode string
 	// RetryAllowedAt is when the next PIN may be tried; zero means now.
 	RetryAllowedAt time.Time
+	// Identity is how to sign in with an office account. It is zero if the room has no identity provider.
+	Identity protocol.IdentityMethod
 }
 
 // NewPersonRow converts a roster entry to a PersonRow.

@@ -152,6 +152,7 @@ func (d *Device) SignIn() SignInView {
 	defer d.mu.Unlock()
 	e := d.signIn
 	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsServerKeyConfirmation, Busy: e.busy, ErrorCode: e.errorCode, RetryAllowedAt: e.retryAllowedAt, Usage: d.usage(e.room)}
+	out.Identity = e.info.Identity
 	if !e.room.ServerKeyFingerprint.IsZero() {
 		out.KeyCode = e.room.ServerKeyFingerprint.ShortCode()
 	}
@@ -179,6 +180,15 @@ func (d *Device) ConfirmKeyCode() {
 // SignInAs starts signing a user in with a PIN. The result appears in SignIn (Busy, ErrorCode, RetryAllowedAt) and
 // Stage. On a shared device the token is not saved. A successful sign-in saves the choice; see SignInView.Usage.
 func (d *Device) SignInAs(person meeting.PersonID, pin string, sharedDevice bool) {
+	d.startSignIn(person, pin, sharedDevice, false)
+}
+
+// SignInWithOfficeAccount is like SignInAs, with the secret that SignInView.Identity asks for instead of a PIN.
+func (d *Device) SignInWithOfficeAccount(person meeting.PersonID, secret string, sharedDevice bool) {
+	d.startSignIn(person, secret, sharedDevice, true)
+}
+
+func (d *Device) startSignIn(person meeting.PersonID, pin string, sharedDevice, external bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	e := &d.signIn
@@ -189,7 +199,7 @@ func (d *Device) SignInAs(person meeting.PersonID, pin string, sharedDevice bool
 	server := e.server
 	ctx, cancel := context.WithCancel(d.ctx)
 	e.cancel = cancel
-	login := protocol.SignInRequest{Person: string(person), PIN: pin, Device: protocol.Device{ID: d.id, Name: d.opt.DeviceName, Shared: sharedDevice}, DeviceKey: d.secretKey}
+	login := protocol.SignInRequest{Person: string(person), PIN: pin, Device: protocol.Device{ID: d.id, Name: d.opt.DeviceName, Shared: sharedDevice}, DeviceKey: d.secretKey, External: external}
 	d.wg.Go(func() {
 		defer cancel()
 		d.performSignIn(ctx, server, login)

@@ -286,6 +286,10 @@ func (f *Fake) SignInAs(p meeting.PersonID, pin string, sharedDevice bool) {
 	f.record("sign in %s %s %t", p, pin, sharedDevice)
 }
 
+func (f *Fake) SignInWithOfficeAccount(p meeting.PersonID, secret string, sharedDevice bool) {
+	f.record("office sign-in %s %s %t", p, secret, sharedDevice)
+}
+
 func (f *Fake) LastReadPage(string, meeting.ItemID, meeting.DocumentID) int {
 	return max(f.LastPageRead, 1)
 }

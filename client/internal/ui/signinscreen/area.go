@@ -42,4 +42,5 @@ type DeviceService interface {
 	SignIn() device.SignInView
 	ConfirmKeyCode()
 	SignInAs(person meeting.PersonID, pin string, sharedDevice bool)
+	SignInWithOfficeAccount(person meeting.PersonID, secret string, sharedDevice bool)
 }

@@ -38,6 +38,7 @@ type signInPage struct {
 	namesScroll           *widget.Scroll
 	searchField           *input.TextField
 	pinPad                *input.PINPad
+	office                officeAccountForm
 	language              i18n.Language
 	// isWrongPINCleared is true once the digits of a failed attempt have been cleared.
 	isWrongPINCleared bool
@@ -123,7 +124,7 @@ func (v *signInPage) Back() bool {
 
 // selectPerson selects a person and shows the PIN pad, after the question about the device if that is unanswered.
 func (v *signInPage) selectPerson(person meeting.PersonID) {
-	v.selectedPersonID, v.pinPad = person, nil
+	v.selectedPersonID, v.pinPad, v.office = person, nil, officeAccountForm{}
 	v.Shell.Window.Canvas().Unfocus()
 	v.Shell.Redraw()
 }
@@ -271,7 +272,7 @@ func (v *signInPage) drawPINEntry(p device.PersonRow) fyne.CanvasObject {
 		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))
 	}
 	objects = append(objects, v.errorBanner()...)
-	objects = append(objects, widget.MaxWidth(340, v.pinPad), v.drawSharedDeviceChoice())
+	objects = append(objects, v.withOfficeAccount(p, widget.MaxWidth(340, v.pinPad)), v.drawSharedDeviceChoice())
 	return pane.FillScrollWithColumn(v.scroll, formWidth, objects...)
 }
 

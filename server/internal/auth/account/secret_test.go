@@ -137,7 +137,7 @@ var testTime = time.Date(2026, 9, 14, 8, 0, 0, 0, time.UTC)
 func TestBlockedAddressStaysBlockedWhenTableIsFull(t *testing.T) {
 	th := newSignInRateLimiter()
 	from := func(i int, address string) error {
-		return th.countFailedGuess(signInAttempt{roster.PersonID(fmt.Sprint("p", i)), deviceIdentity{ID: fmt.Sprint("d", i)}, address}, accountGuessLimit, testTime)
+		return th.countFailedGuess(signInAttempt{roster.PersonID(fmt.Sprint("p", i)), deviceIdentity{ID: fmt.Sprint("d", i)}, address, false}, accountGuessLimit, testTime)
 	}
 	for i := 0; from(i, "192.168.1.20") == nil; i++ {
 	}

@@ -51,6 +51,7 @@ type Service struct {
 	signInRateLimiter *signInRateLimiter
 	alerts            guessingAlerts
 	cache             *sessionCache
+	provider          IdentityProvider // may be nil
 
 	mu        sync.RWMutex
 	onRevoked []func(sessionID string)
@@ -221,7 +222,7 @@ func (s *Service) SignInWithKey(ctx context.Context, req protocol.SignInRequest,
 	if err != nil || len(req.DeviceKey) > protocol.MaxPINBytes {
 		return "", Session{}, ErrInvalidDevice
 	}
-	a := signInAttempt{personIDOrEmptyIfInvalid(roster.PersonID(req.Person)), deviceIdentity{device.ID, sha256Hex(req.DeviceKey)}, cmp.Or(address, "unknown")}
+	a := signInAttempt{personIDOrEmptyIfInvalid(roster.PersonID(req.Person)), deviceIdentity{device.ID, sha256Hex(req.DeviceKey)}, cmp.Or(address, "unknown"), req.External}
 	if err := s.redeemAdmissionCode(ctx, a, req.PIN); err != nil {
 		return "", Session{}, err
 	}
@@ -233,7 +234,10 @@ func (s *Service) SignInWithKey(ctx context.Context, req protocol.SignInRequest,
 		if err != nil {
 			return "", Session{}, err
 		}
-		token, session, err := s.startSession(ctx, a.person, device, s.rehashIfNeeded(ctx, a.person, req.PIN, stored))
+		if !a.external { // an external secret must never become the PIN
+			stored = s.rehashIfNeeded(ctx, a.person, req.PIN, stored)
+		}
+		token, session, err := s.startSession(ctx, a.person, device, stored)
 		if !errors.Is(err, ErrConcurrentChange) {
 			return token, session, err
 		}

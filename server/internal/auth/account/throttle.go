@@ -80,6 +80,8 @@ type signInAttempt struct {
 	person  roster.PersonID // "" if the id is not valid
 	device  deviceIdentity
 	address string // with or without port; "" for a signed-in caller, who can try one account only
+	// external is true if the IdentityProvider checks the secret.
+	external bool
 }
 
 type personAndDevice struct {

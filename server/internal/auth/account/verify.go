@@ -63,6 +63,9 @@ func (s *Service) verifyPIN(ctx context.Context, attempt signInAttempt, pin stri
 // address limits only after a hashing slot is free. Otherwise many users who wait to sign in from one address would
 // use up that address's limit.
 func (s *Service) comparePIN(ctx context.Context, attempt signInAttempt, budget guessLimitKind, pin string) (string, error) {
+	if attempt.external {
+		return s.verifyExternally(ctx, attempt, budget, pin)
+	}
 	if err := s.hasher.acquireSlot(ctx); err != nil {
 		return "", err
 	}

@@ -8,6 +8,7 @@ import (
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/web/httpx"
@@ -24,6 +25,7 @@ type PeopleHandler struct {
 	Accounts       *account.Service
 	AuditLog       *audit.Log
 	Mail           *mailqueue.Service
+	Identity       *identity.Service
 	Directory      Directory // nil on a single server
 	Hub            *ws.Hub
 	Devices        *ws.DeviceTracker

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/web/httpx"
@@ -17,6 +18,7 @@ import (
 
 // RoomHandler serves the room's details, settings and health.
 type RoomHandler struct {
+	Identity                            *identity.Service
 	Auth                                *httpx.Authenticator
 	Registry                            *engine.Registry
 	Mail                                *mailqueue.Service

@@ -104,6 +104,7 @@ func (h *RoomHandler) serveRoomInfo(w http.ResponseWriter, r *http.Request) (int
 	}
 	head, err := json.Marshal(protocol.RoomInfo{
 		Room: h.RoomID, Name: state.Name, Protocol: protocol.Version, Program: h.ProgramVersion, Fingerprint: h.Fingerprint, Now: h.Now(),
+		Identity: h.Identity.Method(),
 	})
 	if err != nil {
 		return 0, nil, err

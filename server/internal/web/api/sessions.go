@@ -27,6 +27,9 @@ func (h *PeopleHandler) signIn(w http.ResponseWriter, r *http.Request) (int, any
 	if err != nil {
 		return 0, nil, err
 	}
+	if body.External {
+		h.Identity.ForgetCode(caller.Person.ID)
+	}
 	resets, err := h.Accounts.PINResets(r.Context(), caller.Person.ID)
 	if err != nil {
 		return 0, nil, err

@@ -177,6 +177,10 @@ func mapAccountError(err error) *Error {
 		return p
 	case errors.Is(err, account.ErrAdmissionCodeAccepted):
 		return NewError(http.StatusUnauthorized, protocol.CodeAdmissionAccepted, "")
+	case errors.Is(err, account.ErrProviderUnavailable):
+		return NewError(http.StatusServiceUnavailable, protocol.CodeProviderUnavailable, "")
+	case errors.Is(err, account.ErrExternalPasswordExpired):
+		return NewError(http.StatusUnauthorized, protocol.CodePasswordExpired, "")
 	case errors.As(err, &weak):
 		return NewError(http.StatusUnprocessableEntity, protocol.CodeWeakPIN, "pin")
 	case errors.Is(err, account.ErrInvalidCredentials):

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/web/httpx"
 )
@@ -18,6 +19,7 @@ type Handler struct {
 	Auth              *httpx.Authenticator
 	Registry          *engine.Registry
 	Accounts          *account.Service
+	Identity          *identity.Service
 	WebClient         WebClient        // may be nil
 	Certificates      CertificateStore // may be nil
 	Recovery          RecoveryKeyStore // may be nil
@@ -44,6 +46,8 @@ func (h *Handler) Register(m *http.ServeMux) {
 	m.HandleFunc("POST /certificate/drop", h.requireAdminForPage(h.removeCertificate))
 	m.HandleFunc("GET /recovery", h.requireAdminForPage(h.showRecovery))
 	m.HandleFunc("POST /recovery", h.requireAdminForPage(h.confirmRecovery))
+	m.HandleFunc("GET /sign-in/office", h.beginOIDC)
+	m.HandleFunc("GET /sign-in/office/callback", h.finishOIDC)
 	m.HandleFunc("GET /read", h.requireSignInForPage(h.showNoScriptMeetingList))
 	m.HandleFunc("POST /read/sign-in", h.noScriptSignIn)
 	m.HandleFunc("POST /read/sign-out", h.noScriptSignOut)

@@ -45,6 +45,7 @@ type Fake struct {
 	Trust            protocol.SignatureTrust
 	Mail             protocol.MailSettings
 	IntegrationList  protocol.Integrations
+	Identity         protocol.IdentityProvider
 	MailTest         protocol.MailTestResult
 	Health           protocol.HealthReport
 	PageImage        []byte // page image of a submission

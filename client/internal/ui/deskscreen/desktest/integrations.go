@@ -16,3 +16,12 @@ func (r *Fake) Integrations(request session.IntegrationRequest, done func(protoc
 	}
 	r.recordAsync(func(err error) { done(r.IntegrationList, err) }, "%s %s %v", request.Method, request.Path, request.Body)
 }
+
+// IdentityProvider responds with the fake's Identity, in the same way as Integrations.
+func (r *Fake) IdentityProvider(request session.IdentityRequest, done func(protocol.IdentityProvider, error)) {
+	if request.Method == http.MethodGet {
+		done(r.Identity, r.ErrToReturn)
+		return
+	}
+	r.recordAsync(func(err error) { done(r.Identity, err) }, "%s %s %v", request.Method, request.Path, request.Body)
+}

@@ -10,6 +10,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -96,7 +97,7 @@ func (p *mailPage) buildTestResult() []fyne.CanvasObject {
 	}
 	if trusting := p.settings.value; result.Certificate != "" && !trusting.Fixed {
 		trusting.Certificate = result.Certificate
-		out = append(out, widget.NewText(i18n.T("mail.trust_help", formatFingerprint(result.Certificate)), widget.StyleBody),
+		out = append(out, widget.NewText(i18n.T("mail.trust_help", deskui.FormatFingerprint(result.Certificate)), widget.StyleBody),
 			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("mail.trust"), widget.ButtonOutlined, func() { p.saveAndTest(trusting) }).WithIcon(icons.ShieldCheck)))
 	}
 	return append(out, widget.Divider())

@@ -12,6 +12,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/identityscreen"
 	"phonghop/client/internal/ui/deskscreen/integrations"
 	"phonghop/client/internal/ui/deskscreen/signinlog"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -26,6 +27,7 @@ import (
 // Service is implemented by admin.RoomService.
 type Service interface {
 	integrations.Service
+	identityscreen.Service
 	MailService
 	ReportDeviceLost(person meeting.PersonID, device string, done func(error))
 	AllDevices(done func(found protocol.AllDevices, err error))
@@ -157,6 +159,8 @@ func (s *Screen) build() fyne.CanvasObject {
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: i18n.T("mail.title"), Subtitle: i18n.T("mail.summary"), ShowChevron: true}, s.openMailPage),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: i18n.T("integrations.title"), Subtitle: i18n.T("integrations.summary"), ShowChevron: true},
 			func() { integrations.Open(h, s.service) }),
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("identity.title"), Subtitle: i18n.T("identity.summary"), ShowChevron: true},
+			func() { identityscreen.Open(h, s.service) }),
 	}, s.logCard())
 	if s.devices.loaded {
 		objects = append(objects, widget.NewText(i18n.T("machine.version", parseProgramVersion(s.devices.value.Program)), widget.StyleSecondary))

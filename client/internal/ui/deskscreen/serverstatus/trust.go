@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -128,7 +129,7 @@ func (p *trustPage) openEntry(e protocol.TrustEntry) {
 		if e.Kind == protocol.TrustCertificate {
 			title, effect = i18n.T("trust.certificates"), i18n.T("trust.remove_certificate_help")
 			objects = append(objects, widget.NewText(i18n.T("trust.issuer", e.Issuer), widget.StyleBody),
-				widget.NewText(i18n.T("trust.fingerprint"), widget.StyleSecondary), widget.NewText(formatFingerprint(e.ID), widget.StyleBody))
+				widget.NewText(i18n.T("trust.fingerprint"), widget.StyleSecondary), widget.NewText(deskui.FormatFingerprint(e.ID), widget.StyleBody))
 		} else if !e.ValidUntil.IsZero() {
 			objects = append(objects, widget.NewText(i18n.T("trust.next_list", formatDate(e.ValidUntil)), widget.StyleBody))
 		}
@@ -143,15 +144,6 @@ func (p *trustPage) openEntry(e protocol.TrustEntry) {
 		}).WithIcon(icons.Trash2)
 		return pane.FormLayout(title, h.Back, widget.NewWrappingRow(theme.Gap, remove), objects...)
 	})
-}
-
-// formatFingerprint splits hexadecimal digits into groups of four, which are easier to compare.
-func formatFingerprint(digits string) string {
-	var groups []string
-	for group := range slices.Chunk([]byte(strings.ToUpper(digits)), 4) {
-		groups = append(groups, string(group))
-	}
-	return strings.Join(groups, " ")
 }
 
 // addFiles uploads files one after the other, and stops at the first error. Revocation lists go last, because the server
