@@ -92,3 +92,27 @@ func TestDocumentedMakeTargetsExist(t *testing.T) {
 		}
 	}
 }
+
+// The two languages of the security requirements have the same rows with the same tests, and a row without a test states
+// a gap. TestDocumentedTestsExist checks the names.
+func TestSecurityRequirementsAgreeInBothLanguages(t *testing.T) {
+	const id, tests, gaps = 1, 5, 6 // columns
+	pages, testsByPage := readFiles(t, ".md"), map[string]string{}
+	const english, vietnamese = "docs/admin/security-requirements.md", "docs/admin/security-requirements.vi.md"
+	for _, path := range []string{english, vietnamese} {
+		for _, row := range regexp.MustCompile(`(?m)^\| [A-Z]\d+ \|.*`).FindAllString(pages[path], -1) {
+			cells := strings.Split(row, "|")
+			if len(cells) != gaps+2 {
+				t.Fatalf("%s: wrong number of columns: %s", path, row)
+			}
+			names := regexp.MustCompile(`Test[A-Z]\w+`).FindAllString(cells[tests], -1)
+			if len(names) == 0 && strings.Trim(cells[gaps], " –") == "" {
+				t.Errorf("%s: row%snames neither a test nor a gap", path, cells[id])
+			}
+			testsByPage[path] += cells[id] + strings.Join(names, " ") + "\n"
+		}
+	}
+	if testsByPage[english] == "" || testsByPage[english] != testsByPage[vietnamese] {
+		t.Errorf("the rows differ.\nEnglish:\n%sVietnamese:\n%s", testsByPage[english], testsByPage[vietnamese])
+	}
+}

@@ -11,6 +11,7 @@
 #   debian-packages.sh database     to test with PostgreSQL
 #   debian-packages.sh proxy        to test the nginx configuration
 #   debian-packages.sh mail         to test with Postfix
+#   debian-packages.sh directory    to test sign-in with Samba, OpenLDAP and the OpenID provider Glewlwyd
 #   debian-packages.sh backup       to test that the age program opens backups
 #   debian-packages.sh failover     to test the recipes of packaging/ha in network namespaces
 #   debian-packages.sh rpm          to test the RPM packages
@@ -119,6 +120,15 @@ group_mail() {
     need libsasl2-modules sh -c 'ls /usr/lib*/sasl2/libplain.so* || ls /usr/lib/*/sasl2/libplain.so*'
 }
 
+group_directory() {
+    need samba-ad-dc [ -e /usr/share/doc/samba-ad-dc ]
+    need samba-ad-provision [ -d /usr/share/samba/setup ]
+    need slapd [ -x /usr/sbin/slapd ]
+    need glewlwyd has glewlwyd
+    need sqlite3 has sqlite3
+    case " $missing " in *" glewlwyd "*) need dbconfig-no-thanks [ -e /usr/share/doc/dbconfig-no-thanks ] ;; esac
+}
+
 group_backup() {
     need age has age
 }
@@ -180,9 +190,9 @@ has_chromium() {
 [ $# -gt 0 ] || set -- build
 for group in "$@"; do
     case $group in
-    build | demo | bench | browser | typing | package | office | backup | database | failover | proxy | mail | rpm) "group_$group" ;;
+    build | demo | bench | browser | typing | package | office | backup | database | failover | proxy | mail | directory | rpm) "group_$group" ;;
     *)
-        echo "debian-packages.sh: unknown group \"$group\"; use build, demo, bench, browser, typing, package, office, backup, proxy, mail, database, failover or rpm" >&2
+        echo "debian-packages.sh: unknown group \"$group\"; use build, demo, bench, browser, typing, package, office, backup, proxy, mail, directory, database, failover or rpm" >&2
         exit 2
         ;;
     esac
@@ -214,19 +224,27 @@ install() {
 
 # The package lists may be missing or outdated. Update them, and continue if that fails.
 $sudo apt-get update -q || echo "Cannot update the package lists; using the existing ones." >&2
+# Without these answers, Glewlwyd's installation fails for lack of a database, and slapd creates one.
+case "$missing " in *" glewlwyd "*) echo 'glewlwyd glewlwyd/config_type select No configuration' | $sudo debconf-set-selections ;; esac
+case "$missing " in *" slapd "*) echo 'slapd slapd/no_configuration boolean true' | $sudo debconf-set-selections ;; esac
 install
 
-# These packages enable a service that listens on a port. The tests start their own instances,
-# so a service that this run has installed is stopped and disabled.
-for package in $missing; do
-    case $package in
-    postgresql | patroni | etcd-server) service=${package%-server} ;;
-    *) continue ;;
-    esac
+disable_service() {
     if has systemctl >/dev/null && $sudo systemctl --quiet disable "$service"; then
         [ ! -d /run/systemd/system ] || $sudo systemctl stop "$service"
         echo "The new service $service is disabled; the tests do not need it. To use it: systemctl enable --now $service"
     else
         echo "The package $package may have started the service $service. The tests do not need it." >&2
     fi
+}
+
+# These packages enable a service that listens on a port. The tests start their own instances,
+# so a service that this run has installed is stopped and disabled.
+for package in $missing; do
+    case $package in
+    postgresql | patroni | etcd-server | glewlwyd | slapd) services=${package%-server} ;;
+    samba-ad-dc) services='smbd nmbd winbind samba-ad-dc' ;;
+    *) continue ;;
+    esac
+    for service in $services; do disable_service; done
 done

@@ -4,7 +4,7 @@
 #   package.sh VERSION FOLDER
 #
 # It builds the browser client, the server for every supported platform, the native
-# clients (host, linux/arm64 and Windows), installers, packages and licence notices.
+# clients (host, linux/arm64 and Windows), installers, packages, licence notices, an SBOM and checksums.
 # NFPM is the nfpm command. Unchanged artifacts are not rebuilt.
 set -eu
 version=${1:-unknown}
@@ -14,7 +14,7 @@ go=${GO:-go}
 flags="-s -w -X main.version=$version"
 stage=$(mktemp -d)
 trap 'rm -rf "$stage" server/*.syso' EXIT
-export GO="$go" NOTICES="$dist/phonghop-notices.txt"
+export GO="$go" NOTICES="$dist/phonghop-notices.txt" SBOM="$dist/phonghop.cdx.json"
 
 mkdir -p "$dist"
 packaging/browser.sh "$version"
@@ -40,8 +40,8 @@ fi
 echo "client for windows-amd64 (the first build takes a few minutes)"
 packaging/windows/client.sh "$dist/phonghop-windows-amd64.exe" "$version"
 
-echo "licence notices"
-$go run ./packaging/notices "$NOTICES"
+echo "licence notices and SBOM"
+$go run ./packaging/notices "$NOTICES" "$SBOM" "$version"
 
 # Packaging is slow, so skip it if the inputs have not changed.
 recipe=$(find packaging LICENSE CHANGELOG.md -type f | LC_ALL=C sort | xargs sha256sum | sha256sum)
@@ -60,6 +60,9 @@ for arch in amd64 arm64; do
     cp -r packaging/ha "$folder/"
     cp docs/admin/high-availability.md "$folder/ha/"
     cp "$NOTICES" "$folder/NOTICES.txt"
+    cp "$SBOM" "$folder/"
+    (cd "$folder" && find . -type f | LC_ALL=C sort | xargs sha256sum) >"$stage/SHA256SUMS"
+    mv "$stage/SHA256SUMS" "$folder/"
     tar -C "$stage" --owner=0 --group=0 -czf "$dist/phonghop-server-linux-$arch.tar.gz" "phonghop-$version"
     rm -rf "$folder"
 done

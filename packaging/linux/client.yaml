@@ -27,6 +27,9 @@ contents:
   - src: copyright
     dst: /usr/share/doc/phonghop/copyright
     file_info: {mode: 0644}
+  - src: phonghop.cdx.json
+    dst: /usr/share/doc/phonghop/phonghop.cdx.json
+    file_info: {mode: 0644}
 overrides:
   # The X11 and OpenGL libraries are loaded at run time.
   deb:

@@ -4,7 +4,7 @@
 #   packages.sh server|client PROGRAM ARCH VERSION FOLDER [deb|rpm]...
 #
 # ARCH is a GOARCH value and FOLDER is the output directory.
-# NFPM is the nfpm command, and NOTICES is the licence notices file.
+# NFPM is the nfpm command. NOTICES and SBOM are the files from packaging/notices; tests may omit them.
 set -eu
 what=$1 program=$2 arch=$3 version=$4 folder=$5
 shift 5
@@ -18,6 +18,7 @@ nfpm=$(cd "$(dirname "$nfpm")" && pwd)/$(basename "$nfpm")
 stage=$(mktemp -d)
 trap 'rm -rf "$stage"' EXIT
 cat "$top/LICENSE" "${NOTICES:-/dev/null}" >"$stage/copyright"
+cat "${SBOM:-/dev/null}" >"$stage/phonghop.cdx.json"
 glibc=''
 if [ "$what" = server ]; then
     cp "$program" "$stage/phonghop-server"

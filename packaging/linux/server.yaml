@@ -28,6 +28,9 @@ contents:
   - src: copyright
     dst: /usr/share/doc/phonghop-server/copyright
     file_info: {mode: 0644}
+  - src: phonghop.cdx.json
+    dst: /usr/share/doc/phonghop-server/phonghop.cdx.json
+    file_info: {mode: 0644}
 scripts:
   preinstall: server/before-install.sh
   postinstall: server/after-install.sh

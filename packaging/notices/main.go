@@ -1,7 +1,7 @@
 // Command notices writes the copyright notices and licences of everything in the released programs to one file, and
-// fails if a licence is missing:
+// the same components to a CycloneDX software bill of materials (SBOM). It fails if a licence is missing:
 //
-//	notices FILE
+//	notices NOTICES SBOM VERSION
 //
 // It asks go list what is linked on each platform and reads the texts from the modules. Fonts provide their own.
 // Embedded binaries without a notice have one in the texts directory.
@@ -22,26 +22,29 @@ import (
 )
 
 func main() {
-	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "notices FILE")
+	if len(os.Args) != 4 {
+		fmt.Fprintln(os.Stderr, "notices NOTICES SBOM VERSION")
 		os.Exit(2)
 	}
-	if err := writeNoticesFile(os.Args[1]); err != nil {
+	if err := writeFiles(os.Args[1], os.Args[2], os.Args[3]); err != nil {
 		fmt.Fprintln(os.Stderr, "notices:", err)
 		os.Exit(1)
 	}
 }
 
-func writeNoticesFile(file string) error {
+func writeFiles(noticesFile, sbomFile, version string) error {
 	linked, err := allLinkedPackages()
 	if err != nil {
 		return err
 	}
-	var out bytes.Buffer
-	if err := writeNotices(&out, linked); err != nil {
+	var notices, sbom bytes.Buffer
+	if err := writeNotices(&notices, linked); err != nil {
 		return err
 	}
-	return os.WriteFile(file, out.Bytes(), 0o644) //nolint:gosec // the file is public
+	if err := writeSBOM(&sbom, version, linked); err != nil {
+		return err
+	}
+	return errors.Join(os.WriteFile(noticesFile, notices.Bytes(), 0o644), os.WriteFile(sbomFile, sbom.Bytes(), 0o644)) //nolint:gosec // the files are public
 }
 
 // goListPackage is a package as reported by go list.
@@ -65,7 +68,7 @@ func allLinkedPackages() ([]goListPackage, error) {
 	var all []goListPackage
 	for _, program := range []struct{ system, folder string }{
 		{"linux/amd64", "server"}, {"linux/arm64", "server"}, {"windows/amd64", "server"}, {"darwin/arm64", "server"},
-		{"js/wasm", "client"}, {runtime.GOOS + "/" + runtime.GOARCH, "client"},
+		{"js/wasm", "client"}, {"windows/amd64", "client"}, {runtime.GOOS + "/" + runtime.GOARCH, "client"},
 	} {
 		packages, err := listDeps(program.system, "phonghop/"+program.folder)
 		if err != nil {

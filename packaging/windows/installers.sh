@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the Windows installers from the binaries and licence notices in FOLDER.
+# Builds the Windows installers from the binaries, licence notices and SBOM in FOLDER.
 #
 #   installers.sh VERSION FOLDER
 #
@@ -27,7 +27,7 @@ makensis -V2 -INPUTCHARSET UTF8 "-DVERSION=$(packaging/format-version.sh "$versi
 # Group Policy accepts only MSI packages. MSI compares only three version fields.
 cp "$dist/phonghop-windows-amd64.exe" "$work/phonghop.exe"
 cp "$dist/phonghop-notices.txt" "$work/NOTICES.txt"
-cp $here/client.wxs "$work/"
+cp $here/client.wxs "$dist/phonghop.cdx.json" "$work/"
 three=$(echo "$numbers" | awk -F. '{ print $1 "." $2 "." $3 * 1000 + $4 }')
 (cd "$work" && wixl -a x64 -D "VERSION=$three" -o "$dist/phonghop-windows.msi" client.wxs)
 

@@ -14,6 +14,12 @@ const (
 	CodePasswordExpired = "directory_password_expired"
 )
 
+// Actions in the audit log. The object is the person, and the detail is the account's login name.
+const (
+	AuditAccountLinked   = "account_linked"
+	AuditAccountUnlinked = "account_unlinked"
+)
+
 // Values of IdentityMethod.Kind.
 const (
 	IdentityLDAP = "ldap" // the user types the directory password

@@ -6,17 +6,12 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/identity"
-	"phonghop/shared/domain/roster"
 )
 
 // OpenIdentityProvider enables sign-in through the office's directory or OpenID provider, if an administrator has
 // configured one. The caller must call Run on the result.
 func (s *Services) OpenIdentityProvider(ctx context.Context, now func() time.Time, log *slog.Logger) (*identity.Service, error) {
-	record := func(_ context.Context, by roster.PersonID, object, detail string) error {
-		log.Info("identity provider changed", "by", by, "object", object, "detail", detail)
-		return nil
-	}
 	return identity.Open(ctx, identity.Config{
-		Roster: s.Registry.Roster(), Accounts: s.Accounts, Contacts: s.Mail, KV: s.KV, Cluster: s.directory, Audit: record, Now: now, Log: log,
+		Roster: s.Registry.Roster(), Accounts: s.Accounts, Contacts: s.Mail, KV: s.KV, Cluster: s.directory, AuditLog: s.AuditLog, Now: now, Log: log,
 	})
 }

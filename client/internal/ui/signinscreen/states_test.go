@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/protocol"
 )
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
@@ -44,6 +45,8 @@ func screenCases() []screentest.Case {
 		{"names-vi", names, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"names-en-phone", names, screentest.EnglishOptions(theme.Light), screentest.PhoneSize, nil},
 		{"pin-en", names, screentest.EnglishOptions(theme.Light), screentest.TabletSize, func(s *screentest.Harness) { s.TopView().(*signInPage).selectPerson("hoa") }},
+		{"office-password-vi", fakeWithProvider(protocol.IdentityLDAP), screentest.VietnameseOptions(1), screentest.TabletSize, chooseOfficeAccount},
+		{"office-code-en-phone", fakeWithProvider(protocol.IdentityOIDC), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, chooseOfficeAccount},
 		{"pin-blocked-vi-phone", func() *screentest.Fake {
 			f := names()
 			f.SignInView.ErrorCode, f.SignInView.LastSignedInPerson = "blocked", "hoa"

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -52,10 +53,9 @@ type Config struct {
 	Contacts ContactStore
 	KV       kvstore.Store
 	Cluster  Cluster // nil on a single server
-	// Audit records that the settings or a link changed. by is empty if no administrator made the change.
-	Audit func(ctx context.Context, by roster.PersonID, object, detail string) error
-	Now   func() time.Time
-	Log   *slog.Logger
+	AuditLog *audit.Log
+	Now      func() time.Time
+	Log      *slog.Logger
 }
 
 // link connects a person to their accounts at the provider.
@@ -138,7 +138,7 @@ func (s *Service) SaveSettings(ctx context.Context, in protocol.IdentitySettings
 		return err
 	}
 	detail := fmt.Sprintf("ldap=%s base=%s group=%s oidc=%s", in.LDAP.URL, in.LDAP.BaseDN, in.LDAP.Group, in.OIDC.Issuer)
-	if err := s.config.Audit(ctx, by, "settings", detail); err != nil {
+	if err := s.config.AuditLog.Record(ctx, audit.Entry{Action: protocol.AuditSettingChanged, Account: string(by), Object: "/v1/identity-provider", Detail: detail}); err != nil {
 		return err
 	}
 	if err := s.put(ctx, settingsKey, in); err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"phonghop/server/internal/auth/audit"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -105,7 +106,7 @@ func (s *Service) unlink(ctx context.Context, c protocol.IdentityLink, by roster
 	if l == (link{}) {
 		return nil
 	}
-	if err := s.config.Audit(ctx, by, string(c.Person), "unlinked from "+l.Login); err != nil {
+	if err := s.recordLink(ctx, protocol.AuditAccountUnlinked, c.Person, l, by); err != nil {
 		return err
 	}
 	s.ForgetCode(c.Person)
@@ -181,8 +182,14 @@ func (s *Service) checkLinkable(ctx context.Context, person roster.PersonID) err
 	return err
 }
 
+// recordLink writes a change of a link to the audit log. by is empty for a link that a first sign-in made.
+func (s *Service) recordLink(ctx context.Context, action string, person roster.PersonID, l link, by roster.PersonID) error {
+	return s.config.AuditLog.Record(ctx, audit.Entry{Action: action, Category: protocol.AuditRights, Account: string(by),
+		Object: string(person), Title: s.config.Roster.State().People[person].Name, Detail: l.Login})
+}
+
 func (s *Service) storeNewLink(ctx context.Context, person roster.PersonID, l link, by roster.PersonID) error {
-	if err := s.config.Audit(ctx, by, string(person), "linked to "+l.Login); err != nil {
+	if err := s.recordLink(ctx, protocol.AuditAccountLinked, person, l, by); err != nil {
 		return err
 	}
 	if err := s.config.Accounts.EnsureAccount(ctx, person); err != nil {

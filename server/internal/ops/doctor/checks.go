@@ -42,6 +42,7 @@ func (c Config) checks() []check {
 			elapsed, err := measureWriteLatency(c.DataDir)
 			return checkWriteLatency(elapsed, err, c.Live != nil)
 		}, timeoutBad},
+		{"encryption", func(ctx context.Context) Finding { return checkEncryption(detectEncryption(ctx, c.DataDir)) }, timeoutUnknown},
 		{"database", func(ctx context.Context) Finding { return checkDatabase(c.readDBState(ctx), c.countDamagedDocuments()) }, timeoutBad},
 		{"backup", func(ctx context.Context) Finding { return checkBackups(c.readBackupState(ctx)) }, timeoutBad},
 		{"recovery_sheet", func(context.Context) Finding { return checkRecoverySheet(backup.IsKeyUnconfirmed(c.DataDir)) }, timeoutUnknown},

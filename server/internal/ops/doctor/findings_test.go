@@ -73,6 +73,9 @@ func findingCases() []struct {
 		key   string
 	}{
 		{checkPort(roomProbe), stateGood, "answers"},
+		{checkEncryption(encryptionOn), stateGood, "on"},
+		{checkEncryption(encryptionOff), stateWarning, "off"},
+		{checkEncryption(encryptionUnknown), stateUnknown, "unknown"},
 		{checkPort(portProbeResult{addr: "127.0.0.1:8443", awaitingSetup: true}), stateWarning, "waits"},
 		{checkPort(portProbeResult{addr: "127.0.0.1:8443", isFree: true}), stateWarning, "free"},
 		{checkPort(portProbeResult{addr: "127.0.0.1:443", bindDenied: true}), stateBad, "denied"},

@@ -1,0 +1,162 @@
+package identity_test
+
+import (
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/rand"
+	"encoding/json"
+	"io"
+	"log"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"regexp"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/coreos/go-oidc/v3/oidc"
+	"github.com/coreos/go-oidc/v3/oidc/oidctest"
+	"golang.org/x/oauth2"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+const chairMail = "tuong@ubnd.test"
+
+// fakeProvider signs in every visitor, and lets a test falsify the ID token.
+type fakeProvider struct {
+	*httptest.Server
+	mu      sync.Mutex
+	request url.Values     // the last authorization request
+	claims  map[string]any // replace the correct claims
+	key     *ecdsa.PrivateKey
+}
+
+func newKey() *ecdsa.PrivateKey {
+	key, _ := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+	return key
+}
+
+func newTLSServer(t *testing.T, handler http.Handler) *httptest.Server {
+	s := httptest.NewUnstartedServer(handler)
+	s.Config.ErrorLog = log.New(io.Discard, "", 0) // the room rejects the certificate until it is pinned
+	t.Cleanup(s.Close)
+	return s
+}
+
+func newRoomWithFakeProvider(t *testing.T) (room, *fakeProvider) {
+	p, mux := &fakeProvider{key: newKey()}, http.NewServeMux()
+	metadata := &oidctest.Server{PublicKeys: []oidctest.PublicKey{{PublicKey: p.key.Public(), KeyID: "k", Algorithm: oidc.ES256}}, Algorithms: []string{oidc.ES256}}
+	mux.Handle("/", metadata)
+	mux.HandleFunc("/auth", p.authorize)
+	mux.HandleFunc("/token", p.issueToken)
+	p.Server = newTLSServer(t, mux)
+	metadata.SetIssuer("https://" + p.Listener.Addr().String())
+	p.StartTLS()
+	r := newRoom(t)
+	r.call("PUT", "/v1/people/chair/contact", roster.Contact{Mail: chairMail}, nil)
+	r.configure(protocol.IdentitySettings{OIDC: protocol.OIDCSettings{Issuer: p.URL, ClientID: "room", ClientSecret: "secret", RoomURL: r.URL}})
+	return r, p
+}
+
+func (p *fakeProvider) authorize(w http.ResponseWriter, r *http.Request) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.request = r.URL.Query()
+	http.Redirect(w, r, p.request.Get("redirect_uri")+"?code=c&state="+p.request.Get("state"), http.StatusFound)
+}
+
+func (p *fakeProvider) issueToken(w http.ResponseWriter, r *http.Request) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if oauth2.S256ChallengeFromVerifier(r.FormValue("code_verifier")) != p.request.Get("code_challenge") {
+		http.Error(w, "wrong verifier", http.StatusBadRequest)
+		return
+	}
+	claims := map[string]any{"iss": p.URL, "aud": "room", "sub": "1", "exp": time.Now().Add(time.Hour).Unix(), "nonce": p.request.Get("nonce"), "email": chairMail, "email_verified": true}
+	maps.Copy(claims, p.claims)
+	payload, _ := json.Marshal(claims)
+	w.Header().Set("Content-Type", "application/json")
+	_ = json.NewEncoder(w).Encode(map[string]string{"access_token": "a", "id_token": oidctest.SignIDToken(p.key, "k", oidc.ES256, string(payload))})
+}
+
+// visit signs in with a new browser, and returns the code that the page shows, or "".
+func (p *fakeProvider) visit(r room, claims map[string]any) string {
+	p.mu.Lock()
+	p.claims = claims
+	p.mu.Unlock()
+	_, page := newClient(r.t, r.URL).do("GET", protocol.OIDCStartPath, nil)
+	return codeOnPage(page)
+}
+
+func codeOnPage(page string) string {
+	if m := regexp.MustCompile(`<code>(\d{4} \d{4})</code>`).FindStringSubmatch(page); m != nil {
+		return m[1]
+	}
+	return ""
+}
+
+func TestCodeIsForOnePersonOneSessionAndThreeMinutes(t *testing.T) { // [G21]
+	r, p := newRoomWithFakeProvider(t)
+	r.signIn(servertest.Chair, "", protocol.CodeWrongPIN)
+	code := p.visit(r, nil)
+	r.signIn(servertest.Delegate, code, protocol.CodeWrongPIN)
+	device := r.signIn(servertest.Chair, code, "")
+	r.signIn(servertest.Chair, code, protocol.CodeWrongPIN)
+
+	code = p.visit(r, nil)
+	r.AdvanceClock(3 * time.Minute)
+	r.signIn(servertest.Chair, code, protocol.CodeWrongPIN)
+
+	p.Close()
+	if got := r.provider("POST", "/check", nil); got.OIDCCheck.Problem != protocol.IdentityUnreachable {
+		t.Errorf("check during an outage: %+v", got.OIDCCheck)
+	}
+	device.call("GET", "/v1/meetings", nil, nil)
+}
+
+func TestInvalidIDTokensGiveNoCode(t *testing.T) { // [G21]
+	r, p := newRoomWithFakeProvider(t)
+	for _, claims := range []map[string]any{{"iss": "https://other.test"}, {"aud": "other"}, {"exp": 1}, {"nonce": "other"}, {"sub": ""},
+		{"email_verified": false}, {"email_verified": nil}, {"email": "other@ubnd.test"}} {
+		if p.visit(r, claims) != "" {
+			t.Errorf("a token with %v is accepted", claims)
+		}
+	}
+	if p.visit(r, nil) == "" {
+		t.Fatal("a valid token is refused")
+	}
+	p.mu.Lock()
+	callback := protocol.OIDCCallbackPath + "?code=c&state=" + p.request.Get("state")
+	p.mu.Unlock()
+	if _, page := newClient(t, r.URL).do("GET", callback, nil); codeOnPage(page) != "" {
+		t.Error("another browser can use the callback")
+	}
+	p.mu.Lock()
+	p.key = newKey()
+	p.mu.Unlock()
+	if p.visit(r, nil) != "" {
+		t.Error("a token with a wrong signature is accepted")
+	}
+}
+
+func TestAddressLinksOnlyTheFirstSubject(t *testing.T) { // [G21]
+	r, p := newRoomWithFakeProvider(t)
+	p.visit(r, nil)
+	r.signIn(servertest.Chair, p.visit(r, map[string]any{"email": "new@ubnd.test"}), "")
+	successor := map[string]any{"sub": "2"}
+	if p.visit(r, successor) != "" {
+		t.Error("a second account with the same address is accepted")
+	}
+	r.provider("POST", "/links", protocol.IdentityLinks{Links: []protocol.IdentityLink{{Person: servertest.Chair}}})
+	r.call("PUT", "/v1/people/guest/contact", roster.Contact{Mail: chairMail}, nil)
+	if p.visit(r, successor) != "" {
+		t.Error("an address that two people share is accepted")
+	}
+	r.call("PUT", "/v1/people/guest/contact", roster.Contact{}, nil)
+	r.signIn(servertest.Chair, p.visit(r, successor), "")
+}
