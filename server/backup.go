@@ -159,10 +159,10 @@ const restoreWarning = `
 Everything done after that time is lost. In particular:
   - people who were removed since then are back; remove them again
   - PINs that were changed since then are the old ones again; change them again
-  - API keys that were revoked since then work again; revoke them again
+  - webhooks that were deleted or changed since then are the old ones again; check them
   - devices reported lost since then are no longer told to erase their data
-All sign-ins and calendar-feed addresses end. Devices keep their private notes and
-unsent work, and send them after signing in again.
+All sign-ins and calendar-feed addresses end, and all API keys are revoked. Devices
+keep their private notes and unsent work, and send them after signing in again.
 `
 
 // Run restores a room from a backup, or only verifies the backup.

@@ -27,6 +27,7 @@ import (
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/mailqueue/smtptest"
 	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/kvstore"
@@ -61,6 +62,8 @@ type Room struct {
 	WithoutMail bool
 	// WithOCR makes the room find RecognizedText on scanned pages after the next Start.
 	WithOCR bool
+	// WithConverter makes the room accept any file after the next Start, and convert it to a PDF with one page.
+	WithConverter bool
 	// Query runs SQL on the database that the room was opened with. It is nil for a room in memory.
 	Query codec.Query
 
@@ -187,6 +190,9 @@ func (r *Room) Start() {
 	if r.WithOCR {
 		deps.Recognizer = recognizer{}
 	}
+	if r.WithConverter {
+		deps.Converter = converter{r.t.TempDir()}
+	}
 	if r.services, err = app.NewServices(context.Background(), deps); err != nil {
 		r.t.Fatal(err)
 	}
@@ -214,6 +220,8 @@ func (r *Room) Start() {
 	}
 	jobs.Go(func() { webhooks.Run(ctx) })
 	jobs.Go(func() { r.services.Erasure.Run(ctx) })
+	figures := statistics.New(r.services.Registry, r.services.KV, "test")
+	jobs.Go(func() { figures.Run(ctx) })
 	r.stopJobs = func() { cancel(); jobs.Wait() }
 	provider, err := r.services.OpenIdentityProvider(ctx, r.Now, r.deps.Logger)
 	if err != nil {
@@ -223,7 +231,7 @@ func (r *Room) Start() {
 		Identity: provider,
 		Registry: r.services.Registry, Accounts: r.services.Accounts, AuditLog: r.services.AuditLog, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: Renderer{BeforeAnnotate: r.runAnnotateHook}, Ballots: r.services.Ballots, RoomID: r.ID, ProgramVersion: "test",
 		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.ShortFingerprint(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
-		Metrics: metrics, Gatherer: metrics, APIKeys: apiKeys, Webhooks: webhooks, Statistics: r.services.Statistics,
+		Metrics: metrics, Gatherer: metrics, APIKeys: apiKeys, Webhooks: webhooks, Statistics: figures,
 		Erasure:           r.services.Erasure,
 		CheckHealth:       r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },

@@ -31,6 +31,7 @@ import (
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/ops/doctor"
 	"phonghop/server/internal/ops/logbuffer"
+	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/web"
@@ -95,6 +96,7 @@ type Server struct {
 	mail                     *mailqueue.Service
 	webhooks                 *webhook.Service
 	identityProvider         *identity.Service
+	statistics               *statistics.Service
 	reminders                []*reminder.Service
 	doctor                   *doctor.Doctor
 	hasRemoteClientConnected atomic.Bool // another machine has connected
@@ -110,7 +112,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	if !dataDir.HasRoom() {
 		return nil, ErrNoRoom
 	}
-	s := &Server{dataDir: dataDir, options: options}
+	s := &Server{dataDir: dataDir, options: options, statistics: statistics.New(dataDir.Registry, dataDir.KV, options.ProgramVersion)}
 	if err := s.loadTLSIdentity(); err != nil {
 		return nil, fmt.Errorf("the room's certificate: %w", err)
 	}
@@ -135,7 +137,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Registry: dataDir.Registry, Accounts: dataDir.Accounts, AuditLog: dataDir.AuditLog, KV: dataDir.KV, Documents: dataDir.Documents, Ballots: dataDir.Ballots, Notes: dataDir.Notes, Mail: s.mail, Annotator: dataDir.documentTools.pdfPool, RoomID: dataDir.RoomID, ProgramVersion: options.ProgramVersion, Directory: s.clusterDirectoryForAPI(),
 		Fingerprint: s.tlsIdentity.Fingerprint(), FingerprintCode: s.tlsIdentity.ShortFingerprint(), CACertPEM: s.tlsIdentity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
 		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Now: time.Now, Log: options.Log, Metrics: reg, Gatherer: reg,
-		Statistics:     dataDir.Statistics,
+		Statistics:     s.statistics,
 		Erasure:        dataDir.Erasure,
 		Certificates:   s.certificateStore(),
 		FallbackAddr:   options.FallbackAddr,
@@ -233,7 +235,7 @@ func (s *Server) Run(ctx context.Context) error {
 	}
 	wait.Go(func() {
 		s.dataDir.Registry.WarmSearchCache(ctx)
-		s.dataDir.Statistics.WarmCache(ctx)
+		s.statistics.Run(ctx)
 	})
 	wait.Go(func() { s.mail.Run(ctx) })
 	wait.Go(func() { s.webhooks.Run(ctx) })

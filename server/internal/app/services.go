@@ -18,7 +18,6 @@ import (
 	"phonghop/server/internal/erasure"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/privatenotes"
-	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/ws"
@@ -62,9 +61,7 @@ type Services struct {
 	Ballots   *ballotbox.Service
 	Mail      mailqueue.Store
 	Stats     *engine.Stats
-	// Statistics computes the figures of meetings, whereas Stats counts the work of the server.
-	Statistics *statistics.Service
-	Erasure    *erasure.Service
+	Erasure   *erasure.Service
 
 	directory Directory // nil on a single server
 }
@@ -94,7 +91,7 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
 	eraser := erasure.New(erasure.Config{Registry: registry, Documents: docs, KV: deps.KV, Notes: deps.Notes, Mail: deps.Mail, AuditLog: auditLog, Now: deps.Now, Log: auditLog.Logger})
 	return &Services{Registry: registry, Accounts: accounts, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
-		Statistics: statistics.New(registry), Erasure: eraser, directory: deps.Directory}, nil
+		Erasure: eraser, directory: deps.Directory}, nil
 }
 
 // Close stops the meetings and then the document service. No data is lost, because every change is stored before it is

@@ -102,6 +102,12 @@ func (reg *Registry) Revision(id string) uint64 {
 	return revision
 }
 
+// EventCount returns the number of a meeting's committed events in all its streams. Unlike Revision it is valid across
+// restarts, but needs a query. To store something that is derived from Events, call EventCount first.
+func (reg *Registry) EventCount(ctx context.Context, id string) (int64, error) {
+	return reg.options.Log.Length(ctx, logOwnerOf(id))
+}
+
 // MayReadFile reports whether the person may read a file, and returns the file's name. The file must be a version of a
 // document in an agenda item that the person may see. A file that the person submitted, or that was submitted to the
 // person, is also readable. So are the files of official documents, under the rules of official.Viewer.

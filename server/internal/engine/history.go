@@ -29,7 +29,8 @@ type History struct {
 // the memory of one. ok is false if the person may not see the meeting.
 //
 // A stream's past can hold more than its present. These events are withheld: those of the draft, except from secretaries;
-// those of the meeting stream before an item was hidden from the person; those from before a hidden annotation layer
+// those of the meeting stream before an item was hidden from the person; those of an item that was restricted
+// without the person at the time and is open now, except from secretaries; those from before a hidden annotation layer
 // was shown, except from chairs; and answers to the invitation that hold a private reason.
 func (reg *Registry) History(ctx context.Context, person, id string) (h History, ok bool, err error) {
 	saved, err := reg.options.Log.Load(ctx, logOwnerOf(id), noSnapshots)
@@ -37,7 +38,9 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 		return h, false, err
 	}
 	var s meeting.State
+	who := meeting.PersonID(person)
 	events, draftEnd := make([]meeting.Event, len(saved.Entries)), 0
+	wasOutsideAudience := make([]bool, len(saved.Entries))
 	for i, e := range saved.Entries {
 		if events[i], err = decodeEntry(e); err != nil {
 			return h, false, err
@@ -45,12 +48,14 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 		if s = meeting.Apply(s, events[i]); s.Phase == meeting.Draft {
 			draftEnd = i + 1
 		}
+		item := s.Items[events[i].Item]
+		wasOutsideAudience[i] = item.Restricted && !slices.Contains(item.Audience, who)
 	}
-	who := meeting.PersonID(person)
 	if !s.MaySeeMeeting(who) {
 		return h, false, nil
 	}
-	if s.People[who].HasRole(meeting.Secretary) || s.Purpose.IsShelf() { // a shelf is always a draft
+	isSecretary := s.People[who].HasRole(meeting.Secretary)
+	if isSecretary || s.Purpose.IsShelf() { // a shelf is always a draft
 		draftEnd = 0
 	}
 	h.State = s
@@ -63,7 +68,8 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 			continue
 		}
 		rsvp, _ := events[i].Body.(meeting.RSVPGiven)
-		if i < draftEnd || pastIsHidden[e.Stream] || rsvp.Reason != "" && !s.MaySeeAbsences(who) {
+		wasRestricted := wasOutsideAudience[i] && !s.Items[events[i].Item].Restricted && !isSecretary
+		if i < draftEnd || wasRestricted || pastIsHidden[e.Stream] || rsvp.Reason != "" && !s.MaySeeAbsences(who) {
 			h.Withheld++
 			continue
 		}

@@ -25,6 +25,10 @@ type Log interface {
 	// were appended. An unknown group gives an empty result.
 	Load(ctx context.Context, owner string, reducerVersion int) (LoadResult, error)
 
+	// Length returns the number of entries in the group of event streams that has the name owner. Entries are only
+	// appended, so it identifies the group's version, also across restarts.
+	Length(ctx context.Context, owner string) (int64, error)
+
 	// Append writes b and b.OtherOwners atomically and durably. On success all of it survives a power cut; on error none of
 	// it is written. A stream's entries must continue its sequence without gaps, or Append returns ErrConflict.
 	Append(ctx context.Context, b LogWriteBatch) error

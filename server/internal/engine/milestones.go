@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"phonghop/shared/domain/meeting"
@@ -39,6 +40,24 @@ func (reg *Registry) MilestonesChangedSince(since time.Time) (out []Milestones) 
 // SummaryChanged receives a value after a commit has changed a meeting's list entry. Several changes may give one
 // value. Only one goroutine may receive from it.
 func (reg *Registry) SummaryChanged() <-chan struct{} { return reg.summaryChanged }
+
+// ClosedMeetings returns the IDs of the closed meetings and consultations, the most recently changed first. It checks no
+// permissions.
+func (reg *Registry) ClosedMeetings() (ids []string) {
+	reg.mu.Lock()
+	changedAt := map[string]time.Time{}
+	for id, s := range reg.summaryByMeeting {
+		if isClosed(s.body.Phase) {
+			ids, changedAt[id] = append(ids, id), s.ChangedAt
+		}
+	}
+	reg.mu.Unlock()
+	slices.SortFunc(ids, func(a, b string) int { return changedAt[b].Compare(changedAt[a]) })
+	return ids
+}
+
+// ClosedMeetingChanged is like SummaryChanged, but only for meetings and consultations that are closed after the commit.
+func (reg *Registry) ClosedMeetingChanged() <-chan struct{} { return reg.closedMeetingChanged }
 
 // UnfilteredRows returns the stored rows of the tasks that match filter. It checks no permissions.
 func (t *Tasks) UnfilteredRows(ctx context.Context, filter TaskFilter) ([]TaskRow, error) {

@@ -77,8 +77,9 @@ type Registry struct {
 	rosterActor *RosterActor
 	tasks       *Tasks
 
-	summaryChanged  chan struct{} // see SummaryChanged
-	scheduleChanged chan struct{} // see ScheduleChanged
+	summaryChanged       chan struct{} // see SummaryChanged
+	scheduleChanged      chan struct{} // see ScheduleChanged
+	closedMeetingChanged chan struct{} // see ClosedMeetingChanged
 
 	searchCache searchCache
 	numberMu    sync.Mutex // held while a document number is chosen and committed; taken before mu
@@ -108,7 +109,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 		options.Stats = &Stats{}
 	}
 	reg := &Registry{actorByMeeting: map[string]*loadingActor{}, summaryByMeeting: map[string]cachedMeetingSummary{}, searchCache: newSearchCache()}
-	reg.summaryChanged, reg.scheduleChanged = make(chan struct{}, 1), make(chan struct{}, 1)
+	reg.summaryChanged, reg.scheduleChanged, reg.closedMeetingChanged = make(chan struct{}, 1), make(chan struct{}, 1), make(chan struct{}, 1)
 	options.onSummary, options.clock = reg.onSummary, newClock(options.Now)
 	options.roomName = func() string { return reg.rosterActor.State().Name }
 	options.projectors = func() []roster.PersonID { return reg.rosterActor.Projectors() }

@@ -226,6 +226,12 @@ func (reg *Registry) cacheSummary(s StoredMeetingSummary) error {
 		default:
 		}
 	}
+	if isClosed(e.body.Phase) {
+		select {
+		case reg.closedMeetingChanged <- struct{}{}:
+		default:
+		}
+	}
 	reg.summaryByMeeting[s.MeetingID] = e
 	return nil
 }

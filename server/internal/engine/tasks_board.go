@@ -103,15 +103,24 @@ func (t *Tasks) OfMeeting(ctx context.Context, id string) ([]task.Task, error) {
 	return DecodeTasks(rows)
 }
 
-// stateForTaskList returns the description, people and agenda of a meeting, or an empty state if it cannot be loaded.
-// It uses the search cache, because a list may have tasks from a thousand meetings, and starting an actor for each of
-// them would take seconds.
-func (reg *Registry) stateForTaskList(ctx context.Context, id string) meeting.State {
+// UnfilteredOutline returns the description, phase, people and agenda of a meeting. It checks no permissions, and the
+// state of an unknown meeting is empty. It uses the search cache, because a list may have tasks from a thousand
+// meetings, and starting an actor for each of them would take seconds.
+func (reg *Registry) UnfilteredOutline(ctx context.Context, id string) (meeting.State, error) {
+	if reg.storedSummary(id) == nil {
+		return meeting.State{}, nil
+	}
 	entry, err := reg.indexedMeetingFor(ctx, id)
 	if err != nil {
-		return meeting.State{}
+		return meeting.State{}, err
 	}
-	return entry.state
+	return entry.state, nil
+}
+
+// stateForTaskList is like UnfilteredOutline, but a meeting that cannot be loaded has an empty state.
+func (reg *Registry) stateForTaskList(ctx context.Context, id string) meeting.State {
+	s, _ := reg.UnfilteredOutline(ctx, id) // its tasks are then left out
+	return s
 }
 
 // isUnrestrictedTaskSource reports whether a task comes from an unrestricted part of a meeting of this kind.

@@ -27,11 +27,14 @@ type dataWriter struct {
 	*Job
 	out         *bundle.Writer
 	step, steps int // each meeting is one step, and the tasks are the last
+	// withOriginals is set for people who prepare meetings. An original may hold deleted text or a photo's location.
+	withOriginals bool
 }
 
 func (j *Job) writeData(ctx context.Context, w io.Writer) error {
 	room := j.Registry.Roster().State()
 	d := &dataWriter{Job: j, out: bundle.NewWriter(w, bundle.Manifest{Program: j.Program, Room: room.Name, ExportedBy: string(j.Person.ID), ExportedAt: j.Now})}
+	d.withOriginals = j.Registry.MayPrepareMeetings(string(j.Person.ID))
 	ids := []string{j.Meeting}
 	if j.Meeting == "" {
 		ids = nil
@@ -98,7 +101,7 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 
 func (d *dataWriter) addOwnNotes(ctx context.Context, folder, id string) error {
 	notes, err := d.Notebooks.Notes(ctx, string(d.Person.ID), id)
-	if err != nil || len(notes.LayerIDs()) == 0 && len(notes.TypedNotes()) == 0 {
+	if err != nil || !notes.HasAnnotationsOrBookmarks() {
 		return err
 	}
 	snapshot, err := notes.Snapshot()
@@ -153,7 +156,7 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 			item += shortName(s.ItemDetails(id).Title)
 			for i, doc := range s.Contents[id].Documents {
 				for _, v := range doc.Versions {
-					files = append(files, storedFile{"documents", fmt.Sprintf("%s/%02d_%s_v%d", item, i+1, shortName(doc.Title), v.Number), v.Hash})
+					files = append(files, storedFile{bundle.DocumentsFolder, fmt.Sprintf("%s/%02d_%s_v%d", item, i+1, shortName(doc.Title), v.Number), v.Hash})
 				}
 			}
 		}
@@ -170,6 +173,25 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 			files = append(files, storedFile{"official", name + "_ban-dien-tu", v.SearchableFile().Hash})
 		}
 	}
+	return append(files, answerFiles(s, who, files)...)
+}
+
+// answerFiles lists the files and signed forms of the written opinions that the person may read. It leaves out those
+// in listed, which has the files of counted answers once they are attached to the item.
+func answerFiles(s meeting.State, who meeting.PersonID, listed []storedFile) (files []storedFile) {
+	for _, a := range slices.Concat(s.Inboxes[who].Answers, s.Secretariat[meeting.ConsultationItem].Answers) {
+		prefix := string(a.Person)
+		if a.Late {
+			prefix += "_late"
+		}
+		for _, f := range []storedFile{{"answers", prefix + "_" + nameWithoutExtension(a.File.Name), a.File.Hash}, {"answers", prefix + ".signed", a.Form.Signed.Hash}} {
+			_, readable := s.AnswerFileName(who, f.hash)
+			isAttached := !a.Late && slices.ContainsFunc(listed, func(old storedFile) bool { return old.hash == f.hash })
+			if readable && !isAttached && !slices.Contains(files, f) {
+				files = append(files, f)
+			}
+		}
+	}
 	return files
 }
 
@@ -177,7 +199,7 @@ func nameWithoutExtension(name string) string {
 	return shortName(strings.TrimSuffix(name, path.Ext(name)))
 }
 
-// addFiles writes each document, and the file that it was converted from.
+// addFiles writes each document and, if the person may get it, the file that it was converted from.
 func (d *dataWriter) addFiles(ctx context.Context, folder string, files []storedFile) error {
 	for n, file := range files {
 		if err := d.Progress((float64(d.step) + float64(n)/float64(len(files))) / float64(d.steps)); err != nil {
@@ -186,6 +208,9 @@ func (d *dataWriter) addFiles(ctx context.Context, folder string, files []stored
 		f, err := d.Documents.Open(ctx, file.hash)
 		if err := d.addFile(path.Join(folder, file.folder, file.name+".pdf"), f, err); err != nil {
 			return err
+		}
+		if !d.withOriginals {
+			continue
 		}
 		f, name, err := d.Documents.OpenOriginal(ctx, file.hash)
 		if errors.Is(err, &document.Refusal{Code: document.CodeNotFound}) {

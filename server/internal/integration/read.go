@@ -3,14 +3,13 @@
 // for webhooks.
 //
 // A service account sees a published meeting as a delegate who is in no restricted item's audience would. All reads go
-// through Service.visibleState, which removes everything else. Refusals are of type *meeting.Refusal.
+// through visiblePart, which removes everything else. Refusals are of type *meeting.Refusal.
 package integration
 
 import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -19,6 +18,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/apikey"
+	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
@@ -56,12 +56,17 @@ type visibleMeeting struct {
 	itemNumbers map[meeting.ItemID]string
 }
 
-// visibleState loads a meeting. A meeting that the caller may not see is reported like a missing one.
+// visibleState loads the part of a meeting that the caller may see.
 func (s *Service) visibleState(ctx context.Context, caller apikey.Caller, id string) (visibleMeeting, error) {
 	all, err := s.Registry.UnfilteredState(ctx, id)
 	if err != nil {
 		return visibleMeeting{}, err
 	}
+	return visiblePart(caller, id, all)
+}
+
+// visiblePart removes what the caller may not see. A meeting that the caller may not see is reported like a missing one.
+func visiblePart(caller apikey.Caller, id string, all meeting.State) (visibleMeeting, error) {
 	if !maySee(caller, id, all.Phase) || all.Purpose != meeting.ForMeeting {
 		return visibleMeeting{}, notFound("meeting")
 	}
@@ -233,7 +238,7 @@ func (s *Service) Decisions(ctx context.Context, caller apikey.Caller, id string
 		}
 		for _, v := range m.Contents[item].Votes {
 			if v.State == meeting.Announced {
-				d.Votes = append(d.Votes, s.vote(v))
+				d.Votes = append(d.Votes, s.vote(m.Contents[item], v))
 			}
 		}
 		if d.Conclusion != nil || len(d.Votes) > 0 {
@@ -243,10 +248,10 @@ func (s *Service) Decisions(ctx context.Context, caller apikey.Caller, id string
 	return out, nil
 }
 
-func (s *Service) vote(v meeting.Voting) Vote {
+func (s *Service) vote(content meeting.Content, v meeting.Voting) Vote {
 	p, r := v.Plan.Poll, v.Result
 	out := Vote{ID: string(v.ID), Question: v.Plan.Question, Secret: p.Mode == poll.Secret, ClosedAt: v.Closed, Verdict: string(r.Verdict),
-		Summary: v.VerdictSentence(r).Render(s.Translate), Voters: r.Voters, Cast: r.Cast, Options: []VoteOption{}}
+		Replaced: record.WasRepeated(content, v), Summary: v.VerdictSentence(r).Render(s.Translate), Voters: r.Voters, Cast: r.Cast, Options: []VoteOption{}}
 	for i, result := range r.Options[:min(len(r.Options), len(p.Options))] {
 		option := VoteOption{Label: p.Options[i].LabelPhrase().Render(s.Translate), Count: result.Count, Won: result.Won, Grades: map[string]int{}}
 		for g, count := range result.Grades[:min(len(result.Grades), len(p.Grades))] {
@@ -285,12 +290,13 @@ func (s *Service) ListTasks(ctx context.Context, caller apikey.Caller, q TaskQue
 }
 
 func (s *Service) maySeeTaskSource(ctx context.Context, caller apikey.Caller, source task.Source) (bool, error) {
-	m, err := s.visibleState(ctx, caller, source.Meeting)
-	if _, hidden := errors.AsType[*meeting.Refusal](err); hidden {
-		return false, nil
+	outline, err := s.Registry.UnfilteredOutline(ctx, source.Meeting)
+	if err != nil {
+		return false, err
 	}
+	m, refusal := visiblePart(caller, source.Meeting, outline)
 	_, hasItem := m.Items[source.Item]
-	return err == nil && (source.Item == "" || hasItem), err
+	return refusal == nil && (source.Item == "" || hasItem), nil
 }
 
 func taskResource(t task.Task) Task {

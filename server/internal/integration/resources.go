@@ -159,6 +159,7 @@ type Vote struct {
 	Secret   bool         `json:"secret"`
 	ClosedAt time.Time    `json:"closed_at,omitzero"`
 	Verdict  string       `json:"verdict" enum:"passed,failed,undecided,noted" doc:"\"noted\" is the verdict of a vote that is not binding."`
+	Replaced bool         `json:"replaced,omitempty" doc:"The question was put to the vote again, and the later result counts instead of this one."`
 	Summary  string       `json:"summary" doc:"The outcome in Vietnamese, as in the minutes."`
 	Voters   int          `json:"voters" doc:"People who were entitled to vote."`
 	Cast     int          `json:"cast"`

@@ -11,45 +11,47 @@ import (
 )
 
 // figures is what the record of one meeting, or one request for written opinions, adds to the statistics. It depends
-// on nothing but the record, so it can be cached, and it is immutable once built.
+// on nothing but the record, so it can be cached and stored, and it is immutable once built.
 type figures struct {
-	totals          protocol.MeetingFigures // zero for written opinions
-	kind            string
-	started         time.Time // of the first sitting
-	lastVoteClosed  time.Time // among the announced votes, including those of restricted items
-	votes, opinions protocol.VoteCounts
-	people          map[meeting.PersonID]*personFigures
-	documents       []document
-	openItems       []meeting.ItemID // the items that are not restricted
-	restrictedItems int
+	Totals  protocol.MeetingFigures `json:"totals"` // zero for written opinions
+	Kind    string                  `json:"kind"`
+	Started time.Time               `json:"started"` // of the first sitting
+	// LastVoteClosed is the latest among the announced votes, including those of restricted items.
+	LastVoteClosed  time.Time                           `json:"last_vote_closed"`
+	Votes           protocol.VoteCounts                 `json:"votes"`
+	Opinions        protocol.VoteCounts                 `json:"opinions"`
+	People          map[meeting.PersonID]*personFigures `json:"people"`
+	Documents       []document                          `json:"documents"`
+	OpenItems       []meeting.ItemID                    `json:"open_items"` // the items that are not restricted
+	RestrictedItems int                                 `json:"restricted_items"`
 }
 
 type personFigures struct {
 	protocol.PersonFigures
-	order int
+	Order int `json:"order,omitempty"`
 }
 
 // document is a document of a meeting. Whether it was late depends on the room's holidays, which can change.
 type document struct {
-	unit     string
-	attached time.Time
+	Unit     string    `json:"unit"`
+	Attached time.Time `json:"attached"`
 }
 
 // figuresOf derives the figures from the record of a closed meeting, or of written opinions.
 func figuresOf(m record.Meeting) *figures {
-	f := &figures{kind: m.Kind, people: map[meeting.PersonID]*personFigures{}}
+	f := &figures{Kind: m.Kind, People: map[meeting.PersonID]*personFigures{}}
 	attendees := f.addSittings(m.Sittings)
 	for _, item := range m.Items {
 		for _, v := range item.Votes() {
-			if v.Closed.After(f.lastVoteClosed) {
-				f.lastVoteClosed = v.Closed
+			if v.Closed.After(f.LastVoteClosed) {
+				f.LastVoteClosed = v.Closed
 			}
 		}
 		if item.Restricted {
-			f.restrictedItems++
+			f.RestrictedItems++
 			continue
 		}
-		f.openItems = append(f.openItems, item.ID)
+		f.OpenItems = append(f.OpenItems, item.ID)
 		if len(m.Sittings) > 0 {
 			f.addDocuments(item, attendees)
 		}
@@ -68,10 +70,10 @@ func figuresOf(m record.Meeting) *figures {
 }
 
 func (f *figures) person(p record.Person) *personFigures {
-	if f.people[p.Person] == nil {
-		f.people[p.Person] = &personFigures{protocol.PersonFigures{Person: string(p.Person), Name: p.Name, Position: p.Position}, p.Order}
+	if f.People[p.Person] == nil {
+		f.People[p.Person] = &personFigures{protocol.PersonFigures{Person: string(p.Person), Name: p.Name, Position: p.Position}, p.Order}
 	}
-	return f.people[p.Person]
+	return f.People[p.Person]
 }
 
 // addSittings adds the length of the sittings and the members' attendance. It returns everyone who attended.
@@ -80,8 +82,8 @@ func (f *figures) addSittings(sittings []record.Sitting) map[meeting.PersonID]re
 	var length time.Duration
 	for _, s := range sittings {
 		length += max(0, s.Ended.Sub(s.Started)-s.Breaks)
-		f.totals.Expected += s.MemberCount
-		f.totals.Attended += s.MembersAttending
+		f.Totals.Expected += s.MemberCount
+		f.Totals.Attended += s.MembersAttending
 		for _, a := range s.Attendees {
 			if a.Attended {
 				attendees[a.Person] = a.Participant
@@ -92,8 +94,8 @@ func (f *figures) addSittings(sittings []record.Sitting) map[meeting.PersonID]re
 		}
 	}
 	if len(sittings) > 0 {
-		f.started = sittings[0].Started
-		f.totals.Meetings, f.totals.Sittings, f.totals.Minutes = 1, len(sittings), int(length.Round(time.Minute)/time.Minute)
+		f.Started = sittings[0].Started
+		f.Totals.Meetings, f.Totals.Sittings, f.Totals.Minutes = 1, len(sittings), int(length.Round(time.Minute)/time.Minute)
 	}
 	return attendees
 }
@@ -120,17 +122,17 @@ func (f *figures) addDocuments(item record.Item, attendees map[meeting.PersonID]
 	}
 	for _, d := range item.Documents {
 		if first, ok := d.Version(1); ok && !d.AddedAfterClose {
-			f.documents = append(f.documents, document{item.Unit, first.At})
-			f.totals.Pages += d.LatestVersion().Pages
-			f.totals.PagesNotPrinted += d.LatestVersion().Pages * readers
+			f.Documents = append(f.Documents, document{item.Unit, first.At})
+			f.Totals.Pages += d.LatestVersion().Pages
+			f.Totals.PagesNotPrinted += d.LatestVersion().Pages * readers
 		}
 	}
 }
 
 func (f *figures) addVote(v record.Vote, people map[meeting.PersonID]record.Person) {
-	counts := &f.votes
+	counts := &f.Votes
 	if v.Plan.InAdvance {
-		counts = &f.opinions
+		counts = &f.Opinions
 	}
 	switch {
 	case v.Repeated:

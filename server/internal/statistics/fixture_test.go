@@ -11,7 +11,9 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/store/storetest/memlog"
+	"phonghop/server/internal/store/storetest/memstore"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
@@ -31,6 +33,7 @@ type room struct {
 	registry *engine.Registry
 	service  *Service
 	log      *countingLog
+	kv       *failingKV
 	now      atomic.Int64 // Unix seconds
 	meeting  string       // receives the commands of do
 }
@@ -51,6 +54,19 @@ func (l *countingLog) Load(ctx context.Context, owner string, reducerVersion int
 	return l.Log.Load(ctx, owner, reducerVersion)
 }
 
+// failingKV is a key-value store whose disk can be full.
+type failingKV struct {
+	kvstore.Store
+	isFull atomic.Bool
+}
+
+func (s *failingKV) Put(ctx context.Context, f kvstore.File) error {
+	if s.isFull.Load() {
+		return engine.ErrStorageFull
+	}
+	return s.Store.Put(ctx, f)
+}
+
 // hashFiles has a file for every hash. The hash, read as a decimal number, is the page count.
 type hashFiles struct{}
 
@@ -64,7 +80,7 @@ func (hashFiles) WasUploadedBy(context.Context, string, string) (bool, error) { 
 func fileWithPages(n int) string { return fmt.Sprintf("%064d", n) }
 
 func newRoom(t *testing.T) *room {
-	r := &room{t: t, log: &countingLog{Log: memlog.New("epoch")}}
+	r := &room{t: t, log: &countingLog{Log: memlog.New("epoch")}, kv: &failingKV{Store: memstore.NewKVStore()}}
 	r.at("03-01 08:00").start()
 	for i, id := range []meeting.PersonID{chair, an, binh, guest, secretary, admin} {
 		r.changeRoster(roster.SetPerson{Person: roster.Person{ID: id, Kind: roster.KindPerson, Name: strings.ToUpper(string(id)), Unit: "Phòng " + string(id),
@@ -78,7 +94,7 @@ func (r *room) start() {
 	r.registry, err = engine.Open(r.t.Context(), engine.Options{Log: r.log, Files: hashFiles{}, Now: func() time.Time { return time.Unix(r.now.Load(), 0) }})
 	r.must(err)
 	r.t.Cleanup(r.registry.Close)
-	r.service = New(r.registry)
+	r.service = New(r.registry, r.kv, "1.0")
 }
 
 func (r *room) must(err error) {
@@ -176,6 +192,9 @@ func (r *room) compute(who meeting.PersonID, q protocol.StatisticsQuery) protoco
 	r.t.Helper()
 	out, err := r.service.Compute(r.t.Context(), string(who), q)
 	r.must(err)
+	stored, err := New(r.registry, r.kv, "1.0").Compute(r.t.Context(), string(who), q)
+	r.must(err)
+	assertEqual(r.t, "statistics from the stored figures", stored, out)
 	return out
 }
 

@@ -1,31 +1,31 @@
 // Package statistics adds up the records of meetings and written opinions over a period. Service is the main type.
 //
-// The figures of each meeting come from package record, so they agree with its minutes. They are cached in memory, and
-// rebuilt from the event log when the meeting changes or the server restarts. They contain nothing from restricted
-// items, and of secret ballots only their number, so they are the same for every person who may request them.
+// The figures of each meeting come from package record, so they agree with its minutes. They are stored when the meeting
+// closes, cached in memory, and rebuilt from the event log when the meeting or the program has changed. They contain
+// nothing from restricted items, and of secret ballots only their number, so they are the same for every person who may
+// request them.
 package statistics
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"sync"
 	"time"
 
-	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
-	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
 // Service computes the statistics of one room. It is safe for concurrent use.
 type Service struct {
-	registry      *engine.Registry
-	loadSemaphore chan struct{} // one event log is replayed at a time, so that running meetings stay responsive
+	registry        *engine.Registry
+	kv              kvstore.Store
+	program         string
+	replaySemaphore chan struct{} // one event log is replayed at a time, so that running meetings stay responsive
 
 	mu    sync.Mutex
 	cache map[string]cachedFigures // by meeting ID
@@ -36,9 +36,10 @@ type cachedFigures struct {
 	revision uint64 // see engine.Registry.Revision
 }
 
-// New returns a Service with an empty cache.
-func New(registry *engine.Registry) *Service {
-	return &Service{registry: registry, loadSemaphore: make(chan struct{}, 1), cache: map[string]cachedFigures{}}
+// New returns a Service with an empty cache. It ignores the figures in kv that another program version stored. Call Run
+// to store figures ahead of the requests.
+func New(registry *engine.Registry, kv kvstore.Store, programVersion string) *Service {
+	return &Service{registry: registry, kv: kv, program: programVersion, replaySemaphore: make(chan struct{}, 1), cache: map[string]cachedFigures{}}
 }
 
 // Compute returns the statistics of the meetings and written opinions that match q and in which person is a secretary
@@ -82,7 +83,7 @@ func (s *Service) addIfInPeriod(ctx context.Context, total *sum, m protocol.Meet
 	isOpinion := m.Purpose == string(meeting.ForOpinions)
 	switch {
 	case isOpinion:
-		if org.DateOf(m.Changed) < total.out.From { // the end of a vote changes the summary
+		if m.Phase != string(meeting.Closed) || org.DateOf(m.Changed) < total.out.From { // the end changes the summary
 			return nil
 		}
 	case m.Cancelled != "" && inPeriod(m.Starts):
@@ -95,7 +96,7 @@ func (s *Service) addIfInPeriod(ctx context.Context, total *sum, m protocol.Meet
 		return nil
 	}
 	f, err := s.figuresOf(ctx, m.ID)
-	if err != nil || isOpinion && !inPeriod(f.lastVoteClosed) {
+	if err != nil || isOpinion && !inPeriod(f.LastVoteClosed) {
 		return err
 	}
 	tasks, err := s.registry.Tasks().OfMeeting(ctx, m.ID)
@@ -105,54 +106,21 @@ func (s *Service) addIfInPeriod(ctx context.Context, total *sum, m protocol.Meet
 	return err
 }
 
-func (s *Service) cached(id string, revision uint64) *figures {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if entry := s.cache[id]; entry.revision == revision {
-		return entry.figures
-	}
-	return nil
-}
-
 // figuresOf returns the current figures of a meeting, from the cache if possible.
 func (s *Service) figuresOf(ctx context.Context, id string) (*figures, error) {
-	if f := s.cached(id, s.registry.Revision(id)); f != nil {
-		return f, nil
-	}
-	select {
-	case s.loadSemaphore <- struct{}{}:
-		defer func() { <-s.loadSemaphore }()
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
 	revision := s.registry.Revision(id)
-	if f := s.cached(id, revision); f != nil { // another request has loaded it
-		return f, nil
+	s.mu.Lock()
+	entry := s.cache[id]
+	s.mu.Unlock()
+	if entry.figures != nil && entry.revision == revision {
+		return entry.figures, nil
 	}
-	events, err := s.registry.Events(ctx, id)
+	f, err := s.loadOrBuild(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	f := figuresOf(record.Build(events))
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.cache[id] = cachedFigures{f, revision}
 	return f, nil
-}
-
-// WarmCache computes the figures of this year and last year, newest first, so that the first request after a start is
-// fast. It returns when it has finished or ctx is done. A meeting that cannot be read is skipped; Compute reports it.
-func (s *Service) WarmCache(ctx context.Context) {
-	lastYear := s.registry.Now().In(workday.VietnamTimeZone).Year() - 1
-	for _, purpose := range []meeting.Purpose{meeting.ForMeeting, meeting.ForOpinions} {
-		for _, m := range s.registry.FindMeetings("", engine.MeetingFilter{Purpose: purpose}) {
-			isFinished := m.Phase == string(meeting.Closed) || purpose == meeting.ForOpinions
-			if !isFinished || cmp.Or(m.Since, m.Changed).In(workday.VietnamTimeZone).Year() < lastYear {
-				continue
-			}
-			if _, err := s.figuresOf(ctx, m.ID); ctx.Err() != nil || errors.Is(err, engine.ErrClosed) {
-				return
-			}
-		}
-	}
 }

@@ -3,9 +3,11 @@ package statistics
 import (
 	"errors"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"phonghop/server/internal/docgen/record"
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
@@ -89,8 +91,8 @@ func TestSecretBallotIsOnlyCounted(t *testing.T) {
 		plan, _ := meeting.VoteTemplate(meeting.TemplatePersonnel)
 		vote := &record.Vote{Voting: meeting.Voting{Plan: plan, State: meeting.Announced, Roll: poll.VoterRoll{Voters: []meeting.PersonID{an, binh}}, Result: poll.Result{Verdict: verdict}}}
 		got := figuresOf(record.Meeting{Items: []record.Item{{Entries: []record.Entry{{Vote: vote}}}}})
-		if got.votes != (protocol.VoteCounts{Secret: 1}) || len(got.people) > 0 {
-			t.Errorf("a secret vote that %s gives %+v and figures for %d people", verdict, got.votes, len(got.people))
+		if got.Votes != (protocol.VoteCounts{Secret: 1}) || len(got.People) > 0 {
+			t.Errorf("a secret vote that %s gives %+v and figures for %d people", verdict, got.Votes, len(got.People))
 		}
 	}
 }
@@ -198,7 +200,7 @@ func TestFilters(t *testing.T) {
 	}
 }
 
-func TestCacheIsRebuiltAfterChangeAndRestart(t *testing.T) {
+func TestFiguresAreRebuiltOnlyAfterAChange(t *testing.T) {
 	r := newRoom(t).publish("m", meeting.Description{})
 	r.at("03-10 08:00").open("fee", chair)
 	r.at("03-10 09:00").do(chair, meeting.Close{})
@@ -213,13 +215,44 @@ func TestCacheIsRebuiltAfterChangeAndRestart(t *testing.T) {
 
 	r.registry.Close()
 	r.start()
-	broken := errors.New("unreadable")
+	check("after a restart", 2, 0)
+	r.do(secretary, meeting.CorrectAttendance{Sitting: 1, Person: binh, As: attendance.Present, Reason: "Quên điểm danh"})
+	r.registry.Close()
+	r.start()
+	check("after a correction and a restart", 3, 1)
+	r.must(r.kv.Put(t.Context(), kvstore.File{Name: kvstore.FiguresKeyPrefix + "m", Title: storedTitle(r), Data: []byte("{")}))
+	r.service = New(r.registry, r.kv, "1.0")
+	check("with damaged figures", 3, 1)
+
+	upgraded, broken := New(r.registry, r.kv, "1.1"), errors.New("unreadable")
 	r.log.err.Store(&broken)
-	if _, err := r.service.Compute(t.Context(), string(chair), march); !errors.Is(err, broken) {
-		t.Errorf("an unreadable meeting gives the error %v", err)
+	if _, err := upgraded.Compute(t.Context(), string(chair), march); !errors.Is(err, broken) {
+		t.Errorf("after an upgrade, an unreadable meeting gives the error %v", err)
 	}
 	r.log.err.Store(nil)
-	r.service.WarmCache(t.Context())
-	r.log.replays.Store(0)
-	check("after a restart", 2, 0)
+	r.kv.isFull.Store(true)
+	if got, err := upgraded.Compute(t.Context(), string(chair), march); err != nil || got.Total.Attended != 3 {
+		t.Errorf("with a full disk: %+v, %v", got.Total, err)
+	}
+}
+
+// storedTitle returns the title of the stored figures of the meeting "m", or "" if there are none.
+func storedTitle(r *room) string {
+	f, _, err := r.kv.Open(r.t.Context(), kvstore.FiguresKeyPrefix+"m")
+	r.must(err)
+	return f.Title
+}
+
+func TestRunStoresFiguresWhenAMeetingCloses(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRoom(t).publish("m", meeting.Description{})
+		go r.service.Run(t.Context())
+		r.at("03-10 08:00").open("fee", chair)
+		synctest.Wait()
+		assertEqual(t, "stored during the meeting", storedTitle(r), "")
+		r.at("03-10 09:00").do(chair, meeting.Close{})
+		synctest.Wait()
+		assertEqual(t, "replays at the closing", r.log.replays.Swap(0), 1)
+		assertEqual(t, "meetings, and replays for the request", []any{r.compute(chair, march).Total.Meetings, r.log.replays.Load()}, []any{1, 0})
+	})
 }

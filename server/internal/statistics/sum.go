@@ -38,33 +38,33 @@ func newSum(q protocol.StatisticsQuery, calendar workday.Calendar, now time.Time
 
 // add adds a meeting or a request for written opinions, with the tasks that come from it.
 func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
-	s.out.RestrictedItems += f.restrictedItems
-	addVoteCounts(&s.out.Votes, f.votes)
-	addVoteCounts(&s.out.Opinions, f.opinions)
-	for id, p := range f.people {
+	s.out.RestrictedItems += f.RestrictedItems
+	addVoteCounts(&s.out.Votes, f.Votes)
+	addVoteCounts(&s.out.Opinions, f.Opinions)
+	for id, p := range f.People {
 		if s.people[id] == nil {
 			s.people[id] = &personFigures{}
 		}
 		s.people[id].add(p)
 	}
 	for _, t := range tasks {
-		if t.Parent == "" && (t.Source.Item == "" || slices.Contains(f.openItems, t.Source.Item)) {
+		if t.Parent == "" && (t.Source.Item == "" || slices.Contains(f.OpenItems, t.Source.Item)) {
 			s.tasks = append(s.tasks, t)
 		}
 	}
-	if f.totals.Meetings == 0 {
+	if f.Totals.Meetings == 0 {
 		return
 	}
-	s.out.Meetings = append(s.out.Meetings, protocol.MeetingStatistics{ID: m.ID, Title: m.Title, Ended: m.Since, MeetingFigures: f.totals})
-	addMeetingFigures(&s.out.Total, f.totals)
+	s.out.Meetings = append(s.out.Meetings, protocol.MeetingStatistics{ID: m.ID, Title: m.Title, Ended: m.Since, MeetingFigures: f.Totals})
+	addMeetingFigures(&s.out.Total, f.Totals)
 	month := m.Since.In(workday.VietnamTimeZone).Format(monthLayout)
 	if i := slices.IndexFunc(s.out.Months, func(x protocol.MonthFigures) bool { return x.Month == month }); i >= 0 {
-		addMeetingFigures(&s.out.Months[i].MeetingFigures, f.totals)
+		addMeetingFigures(&s.out.Months[i].MeetingFigures, f.Totals)
 	}
-	deadline := org.DateOf(s.calendar.SubtractWorkdays(f.started, meeting.DocumentLeadDays(f.kind)))
-	for _, d := range f.documents {
-		counts := protocol.UnitFigures{Unit: d.unit, Documents: 1}
-		if org.DateOf(d.attached) > deadline {
+	deadline := org.DateOf(s.calendar.SubtractWorkdays(f.Started, meeting.DocumentLeadDays(f.Kind)))
+	for _, d := range f.Documents {
+		counts := protocol.UnitFigures{Unit: d.Unit, Documents: 1}
+		if org.DateOf(d.Attached) > deadline {
 			counts.LateDocuments = 1
 		}
 		s.addToUnit(counts)
@@ -102,7 +102,7 @@ func (s *sum) finish() protocol.Statistics {
 		return cmp.Or(cmp.Compare(sortKeys[a.Unit], sortKeys[b.Unit]), cmp.Compare(a.Unit, b.Unit))
 	})
 	people := slices.Collect(maps.Values(s.people))
-	text.SortPeople(people, func(p *personFigures) (int, string, string) { return p.order, p.Name, p.Person })
+	text.SortPeople(people, func(p *personFigures) (int, string, string) { return p.Order, p.Name, p.Person })
 	for _, p := range people {
 		s.out.People = append(s.out.People, p.PersonFigures)
 	}
@@ -111,7 +111,7 @@ func (s *sum) finish() protocol.Statistics {
 
 // add adds the figures of a later meeting, and takes the person's details from it.
 func (p *personFigures) add(later *personFigures) {
-	p.Person, p.Name, p.Position, p.order = later.Person, later.Name, later.Position, later.order
+	p.Person, p.Name, p.Position, p.Order = later.Person, later.Name, later.Position, later.Order
 	p.Sittings += later.Sittings
 	p.Attended += later.Attended
 	p.Late += later.Late

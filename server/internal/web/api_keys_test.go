@@ -44,10 +44,14 @@ func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
 	id := old.create("1", sampleNewMeeting()).JSON201.Id
 	admin.manage("DELETE", "/v1/service-accounts/a/keys/"+oldID, nil)
 	s.expectError("GET", "/api/v1/tasks", nil, http.StatusForbidden, protocol.CodeAPIScopeMissing)
-
-	r.RestoreBackup(r.Backup())
-	admin = newSignedInDevice(t, r, servertest.Secretary)
 	old.expectError("GET", "/api/v1/meetings", nil, http.StatusUnauthorized, protocol.CodeAPIKeyRevoked)
+
+	backup := r.Backup()
+	admin.manage("DELETE", "/v1/service-accounts/a/keys/"+issued.Accounts[0].Keys[1].ID, nil) // the backup does not know that
+	r.RestoreBackup(backup)
+	admin = newSignedInDevice(t, r, servertest.Secretary)
+	s.expectError("GET", "/api/v1/meetings", nil, http.StatusUnauthorized, protocol.CodeAPIKeyRevoked)
+	s = withAPIKey(admin, admin.manage("POST", "/v1/service-accounts/a/keys", nil).Secret)
 	if got := s.meetingIDs(""); got != id {
 		t.Errorf("the new key lists %q, want the account's draft", got)
 	}
@@ -57,8 +61,8 @@ func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
 	for _, record := range slices.Backward(log.SignIns) {
 		got = append(got, strings.TrimSpace(record.What+" "+record.Code))
 	}
-	const want = "api_account_saved, api_key_issued, api_key_issued, api_write, api_key_revoked, refused api_scope, refused api_key_revoked, api_read"
-	if strings.Join(got, ", ") != want || log.SignIns[4].Device != (protocol.Device{ID: oldID, Name: "POST /api/v1/meetings"}) {
+	const want = "api_account_saved, api_key_issued, api_key_issued, api_write, api_key_revoked, refused api_scope, refused api_key_revoked, refused api_key_revoked, api_key_issued, api_read"
+	if strings.Join(got, ", ") != want || log.SignIns[6].Device != (protocol.Device{ID: oldID, Name: "POST /api/v1/meetings"}) {
 		t.Errorf("log: %+v", log.SignIns)
 	}
 
@@ -67,7 +71,7 @@ func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
 	if secret := s.token[strings.LastIndexByte(s.token, '_')+1:]; err != nil || len(stored.Data) == 0 || bytes.Contains(stored.Data, []byte(secret)) || list.Secret != "" {
 		t.Errorf("the key is stored or sent again: %s, %v", stored.Data, err)
 	}
-	if list.Accounts[0].Keys[1].LastUsed.IsZero() {
+	if list.Accounts[0].Keys[2].LastUsed.IsZero() {
 		t.Error("the key's use was not recorded")
 	}
 	admin.manage("DELETE", "/v1/service-accounts/a", nil)

@@ -159,6 +159,7 @@ func TestVerifyFindsChanges(t *testing.T) { // [X6]
 		want   string
 	}{
 		{".pdf", replace("report", "forged"), "is not a file of this meeting"},
+		{".pdf", nil, "lacks the document"},
 		{"events.jsonl", replace("Báo cáo", "Bản khác"), "was modified"},
 		{"events.jsonl", func(s string) string { return s[strings.Index(s, "\n")+1:] }, "was modified"},
 		{"events.jsonl", withoutLastLine, "does not end where"},

@@ -383,3 +383,33 @@ func TestOtherSystemsSeeNothingRestricted(t *testing.T) { // [I5]
 		}
 	}
 }
+
+func TestDecisionsMarkAVoteThatWasRepeated(t *testing.T) { // [I5]
+	h := newVoteFixture(t, servertest.New(t), 1)
+	finish := func(id meeting.VoteID, mark int) {
+		for _, d := range []*testDevice{h.chair, h.members[0]} {
+			d.runCommand(testMeetingID, meeting.CastVote{Item: "open", Vote: id, Ballot: poll.Ballot{Marks: []int{mark}}})
+		}
+		h.closeVote(id)
+		h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: id})
+	}
+	h.openVote("first", poll.NamesShownWhileVoting)
+	finish("first", 0)
+	h.room.AdvanceClock(time.Minute)
+	h.chair.runCommand(testMeetingID, meeting.RepeatVote{Item: "open", Vote: "first", NewID: "again"})
+	h.chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: "again"})
+	finish("again", 1)
+
+	var got struct {
+		Decisions []struct {
+			Votes []struct {
+				Verdict  string
+				Replaced bool
+			}
+		}
+	}
+	newOtherSystem(h.secretary, "a").callJSON("GET", "/api/v1/meetings/"+testMeetingID+"/decisions", nil, &got)
+	if text := fmt.Sprint(got); text != "{[{[{passed true} {failed false}]}]}" {
+		t.Errorf("verdicts, and whether they were replaced: %s", text)
+	}
+}

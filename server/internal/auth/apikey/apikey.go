@@ -169,6 +169,22 @@ func (s *Service) RevokeKey(ctx context.Context, accountID, keyID string) error 
 	return s.store(ctx, a)
 }
 
+// RevokeAll revokes every key in a store that no Service is using. The accounts and their scopes stay.
+func RevokeAll(ctx context.Context, kv kvstore.Store, now func() time.Time) error {
+	s, err := Open(ctx, kv, now)
+	if err != nil {
+		return err
+	}
+	for _, a := range s.Accounts() {
+		for _, key := range a.Keys {
+			if err := s.RevokeKey(ctx, a.ID, key.ID); err != nil {
+				return fmt.Errorf("revoke API keys: %w", err)
+			}
+		}
+	}
+	return nil
+}
+
 // Authenticate returns the account of a key, and records that the key was used. With ErrRevokedKey and ErrRateLimited
 // it also returns the account, so that the refusal can be logged.
 func (s *Service) Authenticate(ctx context.Context, keyText string) (Caller, error) {

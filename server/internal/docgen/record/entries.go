@@ -78,7 +78,7 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 	if v.State != meeting.Announced && v.State != meeting.Cancelled {
 		return nil
 	}
-	out := &Vote{Voting: v, Repeated: wasRepeated(content, v)}
+	out := &Vote{Voting: v, Repeated: WasRepeated(content, v)}
 	if v.State != meeting.Announced || v.Plan.InAdvance || e.sitting == 0 {
 		return out
 	}
@@ -102,10 +102,10 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 	return out
 }
 
-// wasRepeated reports whether a later vote decided the question of vote v again. The later vote is either a copy of the
+// WasRepeated reports whether a later vote decided the question of vote v again. The later vote is either a copy of the
 // same original vote as v, or a vote in the room that followed a written poll. A further election round with different
 // candidates is not a repetition. A non-binding vote is not a repetition either.
-func wasRepeated(c meeting.Content, v meeting.Voting) bool {
+func WasRepeated(c meeting.Content, v meeting.Voting) bool {
 	return slices.ContainsFunc(c.Votes, func(other meeting.Voting) bool {
 		if other.State != meeting.Announced || !other.Opened.After(v.Opened) || other.Plan.Question != v.Plan.Question {
 			return false

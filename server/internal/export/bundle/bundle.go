@@ -25,9 +25,10 @@ const (
 	manifestName  = "manifest.json"
 	eventsName    = "events.jsonl"
 
-	StateName     = "meeting.json"
-	TasksFolder   = "tasks"
-	BallotsFolder = "ballots"
+	StateName       = "meeting.json"
+	TasksFolder     = "tasks"
+	BallotsFolder   = "ballots"
+	DocumentsFolder = "documents"
 	// OriginalsFolder holds the uploads that were converted to PDF. Events have only the hash of the PDF.
 	OriginalsFolder = "originals"
 )

@@ -119,8 +119,10 @@ func (v *verifier) checkMeeting(log Log, entries []engine.LogEntry) (stateChecke
 	if !v.readJSON(log.Folder+"/"+StateName, &state) {
 		return true
 	}
+	contents := v.readContents(log.Folder, state)
 	v.checkDocuments(log, state, entries)
-	v.checkBallots(log.Folder, state.ID, entries)
+	v.checkNoDocumentIsMissing(log.Folder, contents)
+	v.checkBallots(log.Folder, state.ID, secretVotes(log, contents, entries))
 	if log.Withheld > 0 || state.Reducer != meeting.ReducerVersion {
 		return false
 	}
@@ -139,6 +141,24 @@ func (v *verifier) checkMeeting(log Log, entries []engine.LogEntry) (stateChecke
 		}
 	}
 	return true
+}
+
+// readContents returns the content of each item that state has.
+func (v *verifier) readContents(folder string, state State) map[meeting.ItemID]meeting.Content {
+	out := map[meeting.ItemID]meeting.Content{}
+	for stream, snapshot := range state.Streams {
+		name, _ := protocol.ParseStream(stream)
+		if name.Item == "" || stream != protocol.ItemStream(state.ID, name.Item) {
+			continue
+		}
+		item := meeting.ItemID(name.Item)
+		s, err := meeting.State{}.RestoreItem(item, snapshot)
+		if err != nil {
+			v.AddProblem("%q: the state of %q cannot be read", folder, stream)
+		}
+		out[item] = s.Contents[item]
+	}
+	return out
 }
 
 // filesIn returns the paths below a folder.
@@ -173,41 +193,91 @@ func (v *verifier) checkDocuments(log Log, state State, entries []engine.LogEntr
 	}
 }
 
+// checkNoDocumentIsMissing requires a file for each version of each item's documents, unless the manifest lists it as
+// omitted.
+func (v *verifier) checkNoDocumentIsMissing(folder string, contents map[meeting.ItemID]meeting.Content) {
+	documents, present, omitted := folder+"/"+DocumentsFolder, map[string]bool{}, 0
+	for _, name := range v.filesIn(documents) {
+		present[v.Entries[name].SHA256] = true
+	}
+	for _, name := range v.manifest.Omitted {
+		if strings.HasPrefix(name, documents+"/") {
+			omitted++
+		}
+	}
+	var missing []string
+	for _, item := range slices.Sorted(maps.Keys(contents)) {
+		for _, d := range contents[item].Documents {
+			for _, version := range d.Versions {
+				if !present[version.Hash] {
+					missing = append(missing, fmt.Sprintf("%s (version %d)", d.Title, version.Number))
+				}
+			}
+		}
+	}
+	if len(missing) > omitted {
+		v.AddProblem("%q lacks the documents %q", folder, missing)
+	}
+}
+
 // BallotListPath returns the path of a secret vote's ballots.
 func BallotListPath(folder string, item meeting.ItemID, vote meeting.VoteID) string {
 	return fmt.Sprintf("%s/%s/%s.%s.json", folder, BallotsFolder, item, vote)
 }
 
-// checkBallots recounts each announced secret vote, and compares the key, the digest and the result with its events.
-func (v *verifier) checkBallots(folder, meetingID string, entries []engine.LogEntry) {
-	keys, checked := map[string]string{}, map[string]bool{}
+// secretVote is what a meeting says about an announced secret vote.
+type secretVote struct {
+	item meeting.ItemID
+	meeting.Voting
+}
+
+// secretVotes returns the announced secret votes by the path of their ballots. It takes their ID, key, digest and result
+// from the events, and from the contents only where events may have been withheld.
+func secretVotes(log Log, contents map[meeting.ItemID]meeting.Content, entries []engine.LogEntry) map[string]secretVote {
+	out := map[string]secretVote{}
+	for item, content := range contents {
+		for _, vote := range content.Votes {
+			if log.Withheld > 0 && vote.State == meeting.Announced {
+				out[BallotListPath(log.Folder, item, vote.ID)] = secretVote{item, vote}
+			}
+		}
+	}
 	for _, e := range entries {
 		stream, _ := protocol.ParseStream(e.Stream)
 		item := meeting.ItemID(stream.Item)
 		switch body, _ := meeting.DecodeBody(e.Body); body := body.(type) {
 		case meeting.VoteOpened:
-			keys[BallotListPath(folder, item, body.Vote)] = body.Key
+			vote := out[BallotListPath(log.Folder, item, body.Vote)]
+			vote.Key = body.Key
+			out[BallotListPath(log.Folder, item, body.Vote)] = vote
 		case meeting.VoteAnnounced:
-			name := BallotListPath(folder, item, body.Vote)
-			var list protocol.BallotList
-			if body.Digest == "" || slices.Contains(v.manifest.Omitted, name) {
-				continue
-			}
-			if checked[name] = true; !v.readJSON(name, &list) {
-				continue
-			}
-			v.BallotLists++
-			if list.Vote != engine.VoteNameInBallotBox(meetingID, item, body.Vote) || list.Digest != body.Digest || base64.StdEncoding.EncodeToString(list.Key) != keys[name] {
-				v.AddProblem("%q: these are not the ballots that the events name", name)
-			}
-			list.Result = body.Result
-			if _, err := ballot.Recount(list); err != nil {
-				v.AddProblem("%q: %q", name, err)
-			}
+			name := BallotListPath(log.Folder, item, body.Vote)
+			out[name] = secretVote{item, meeting.Voting{ID: body.Vote, Key: out[name].Key, Digest: body.Digest, Result: body.Result}}
+		}
+	}
+	maps.DeleteFunc(out, func(_ string, vote secretVote) bool { return vote.Digest == "" })
+	return out
+}
+
+// checkBallots recounts each announced secret vote, and compares the key, the digest and the result.
+func (v *verifier) checkBallots(folder, meetingID string, votes map[string]secretVote) {
+	for _, name := range slices.Sorted(maps.Keys(votes)) {
+		var list protocol.BallotList
+		if slices.Contains(v.manifest.Omitted, name) && v.Entries[name].Path == "" || !v.readJSON(name, &list) {
+			continue
+		}
+		v.BallotLists++
+		vote := votes[name]
+		if list.Vote != engine.VoteNameInBallotBox(meetingID, vote.item, vote.ID) || list.Digest != vote.Digest || base64.StdEncoding.EncodeToString(list.Key) != vote.Key {
+			v.AddProblem("%q: these are not the ballots that the events name", name)
+		}
+		list.Result = vote.Result
+		if _, err := ballot.Recount(list); err != nil {
+			v.AddProblem("%q: %q", name, err)
 		}
 	}
 	for _, name := range v.filesIn(folder + "/" + BallotsFolder) {
-		if !checked[name] {
+		if _, announced := votes[name]; !announced {
 			v.AddProblem("%q: no event announces this vote", name)
 		}
 	}

@@ -725,7 +725,10 @@ type Vote struct {
 	Id       string       `json:"id"`
 	Options  []VoteOption `json:"options"`
 	Question string       `json:"question"`
-	Secret   bool         `json:"secret"`
+
+	// Replaced The question was put to the vote again, and the later result counts instead of this one.
+	Replaced *bool `json:"replaced,omitempty"`
+	Secret   bool  `json:"secret"`
 
 	// Summary The outcome in Vietnamese, as in the minutes.
 	Summary string `json:"summary"`

@@ -13,10 +13,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"filippo.io/age"
 	"github.com/klauspost/compress/gzip"
 
+	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
 )
@@ -77,8 +79,9 @@ func (b *Backup) withExtracted(ctx context.Context, databaseOnly bool, use func(
 	return use(temp)
 }
 
-// Restore copies the backup into a data folder that has no database yet, and signs all users out. Later backups use the
-// same recovery key. After an error, the folder still has no database.
+// Restore copies the backup into a data folder that has no database yet, signs all users out and revokes all API keys,
+// because the backup does not know what was revoked after it. Later backups use the same recovery key.
+// After an error, the folder still has no database.
 func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
 	if err := CheckDataDirEmpty(dataDir); err != nil {
 		return err
@@ -100,7 +103,7 @@ func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(db.RevokeAllSessions(ctx), db.Close(), b.saveKey(temp)); err != nil {
+	if err := errors.Join(db.RevokeAllSessions(ctx), apikey.RevokeAll(ctx, db.KVStore(), time.Now), db.Close(), b.saveKey(temp)); err != nil {
 		return err
 	}
 	if err := chownToDataDirOwner(dataDir, temp); err != nil {

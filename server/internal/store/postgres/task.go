@@ -47,7 +47,8 @@ func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 		{` AND people @> ARRAY[$%d]`, filter.Person},
 	} {
 		if f.value != "" {
-			args = append(args, f.value)
+			// A filter may come from a URL. No ID has U+FFFD, so text that PostgreSQL would refuse matches nothing.
+			args = append(args, sanitizeText(strings.ReplaceAll(f.value, "\x00", "\uFFFD")))
 			fmt.Fprintf(&b, f.text, len(args))
 		}
 	}

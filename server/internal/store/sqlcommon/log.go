@@ -32,6 +32,13 @@ func (l Log) Receipt(ctx context.Context, owner string, key engine.CommandKey) (
 	return receipt, true, nil
 }
 
+// Length implements engine.Log. A stream has no gaps, so its last sequence number is its length.
+func (l Log) Length(ctx context.Context, owner string) (n int64, err error) {
+	_, err = scanOptional(l.db.Query(ctx, `SELECT CAST(coalesce(sum((SELECT max(e.seq) FROM entry e WHERE e.stream = s.id)), 0) AS bigint)
+		FROM stream s WHERE s.owner = (SELECT id FROM owner WHERE name = $1)`, owner), &n)
+	return n, wrapError("length of "+owner, err)
+}
+
 // Summaries implements engine.Log. The summaries are ordered by meeting ID.
 func (l Log) Summaries(ctx context.Context) ([]engine.StoredMeetingSummary, error) {
 	rows := l.db.Query(ctx, `SELECT meeting, changed, body FROM summary ORDER BY meeting`)

@@ -40,6 +40,7 @@ func RunEventLogTests(t *testing.T, setup func(t *testing.T) (open func() engine
 		{"Summaries", testLogSummaries},
 		{"MultiOwnerBatch", testLogAppendsBatchForSeveralOwners},
 		{"Tasks", testLogTasks},
+		{"Length", testLogLength},
 		{"Reopen", testLogReopen},
 		{"Owners", testLogKeepsStreamOwnersSeparate},
 		{"Cancelled", testLogCancelledContext},

@@ -316,3 +316,19 @@ func (m *inMemoryLogModel) compare(r *rapid.T, ctx context.Context, l engine.Log
 		r.Fatalf("%d snapshots, want %d", len(saved.Snapshots), len(m.snapshotSeqByStream))
 	}
 }
+
+// testLogLength checks that the length counts the entries of all streams of one owner, including those that a snapshot
+// covers.
+func testLogLength(t *testing.T, open func() engine.Log) {
+	l := open()
+	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(meetingStream, 2), newEntry(agendaItemStream, 1)))
+	mustAppend(t, l, engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{newEntry("room", 1)}})
+	if err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{{Stream: meetingStream, Seq: 2, State: []byte("s")}}); err != nil {
+		t.Fatal(err)
+	}
+	for owner, want := range map[string]int64{testStreamOwner: 3, "room": 1, "meeting/unknown": 0} {
+		if got, err := l.Length(t.Context(), owner); got != want || err != nil {
+			t.Errorf("the length of %s is %d, %v; want %d", owner, got, err, want)
+		}
+	}
+}

@@ -64,6 +64,16 @@ func (l *Log) AppendCount() int {
 	return l.appendCount
 }
 
+// Length implements engine.Log.
+func (l *Log) Length(ctx context.Context, owner string) (n int64, err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if o := l.logByOwner[owner]; o != nil {
+		n = int64(len(o.entries))
+	}
+	return n, ctx.Err()
+}
+
 // Append implements engine.Log.
 func (l *Log) Append(ctx context.Context, b engine.LogWriteBatch) error {
 	if err := ctx.Err(); err != nil {

@@ -1,0 +1,88 @@
+package statistics
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+
+	"phonghop/server/internal/docgen/record"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/shared/domain/meeting"
+)
+
+// load returns a meeting's stored figures, or nil if they are missing or outdated. version names everything that the
+// current figures depend on, and is the title of their entry in the key-value store.
+func (s *Service) load(ctx context.Context, id string) (f *figures, version string, err error) {
+	count, err := s.registry.EventCount(ctx, id)
+	if err != nil {
+		return nil, "", err
+	}
+	version = fmt.Sprintf("%s, reducer %d, %d events", s.program, meeting.ReducerVersion, count)
+	stored, _, err := s.kv.Open(ctx, kvstore.FiguresKeyPrefix+id)
+	if err != nil || stored.Title != version || json.Unmarshal(stored.Data, &f) != nil {
+		return nil, version, err
+	}
+	return f, version, nil
+}
+
+// loadOrBuild returns the current figures of a meeting. If they are not stored, it replays the meeting and stores them.
+func (s *Service) loadOrBuild(ctx context.Context, id string) (*figures, error) {
+	if f, _, err := s.load(ctx, id); f != nil || err != nil {
+		return f, err
+	}
+	select {
+	case s.replaySemaphore <- struct{}{}:
+		defer func() { <-s.replaySemaphore }()
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+	f, version, err := s.load(ctx, id) // another goroutine may have stored them meanwhile
+	if f != nil || err != nil {
+		return f, err
+	}
+	events, err := s.registry.Events(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	f = figuresOf(record.Build(events))
+	data, err := json.Marshal(f)
+	if err == nil {
+		err = s.kv.Put(ctx, kvstore.File{Name: kvstore.FiguresKeyPrefix + id, Title: version, At: s.registry.Now(), Data: data})
+	}
+	if err != nil && ctx.Err() == nil { // statistics must work with a full disk too
+		slog.Warn("cannot store the statistics of a meeting", "meeting", id, "err", err)
+	}
+	return f, nil
+}
+
+// Run stores the figures of all closed meetings, and then those of each meeting that closes, until ctx is done. Requests
+// are correct without it, but slower.
+func (s *Service) Run(ctx context.Context) {
+	checkedRevisions := map[string]uint64{}
+	for {
+		s.storeChanged(ctx, checkedRevisions)
+		select {
+		case <-ctx.Done():
+			return
+		case <-s.registry.ClosedMeetingChanged():
+		}
+	}
+}
+
+// storeChanged updates the stored figures of the closed meetings whose revision is not in checkedRevisions, and adds it.
+// A meeting that cannot be read is skipped; Compute reports it.
+func (s *Service) storeChanged(ctx context.Context, checkedRevisions map[string]uint64) {
+	for _, id := range s.registry.ClosedMeetings() {
+		revision := s.registry.Revision(id)
+		if checked, ok := checkedRevisions[id]; ok && checked == revision {
+			continue
+		}
+		if _, err := s.loadOrBuild(ctx, id); ctx.Err() != nil || errors.Is(err, engine.ErrClosed) {
+			return
+		}
+		checkedRevisions[id] = revision
+	}
+}

@@ -1,0 +1,41 @@
+package servertest
+
+import (
+	"context"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/postgres"
+)
+
+// NewWithPostgreSQL is like New, but uses the empty database at url. The documents are in the database too, as in a
+// cluster, and the directory DocumentCacheDir below Dir has their local copies.
+func NewWithPostgreSQL(t testing.TB, url string) *Room {
+	t.Helper()
+	ctx := context.Background()
+	db, err := postgres.Open(ctx, url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := db.Close(); err != nil {
+			t.Error(err)
+		}
+	})
+	r := newRoom(t, t.TempDir(), time.Time{}, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.AuditLog(), db.MailQueue(), db.KVStore())
+	r.Stop()
+	remote, err := db.Blobs(ctx)
+	if err == nil {
+		r.deps.Blobs, err = blob.OpenCache(filepath.Join(r.dir, DocumentCacheDir), remote)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.Start()
+	return r
+}
+
+// DocumentCacheDir is the name of the directory with the local copies of documents that are stored in PostgreSQL.
+const DocumentCacheDir = "document-cache"
