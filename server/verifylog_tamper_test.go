@@ -90,6 +90,7 @@ func tamperingTestCases(replace string) []tamperingTestCase {
 		{"UPDATE drawer SET by = 'other'", `"drawer/text/m/minutes/" differs`},
 		{"DELETE FROM drawer", `"drawer/text/m/minutes/" is missing`},
 		{"UPDATE drawer SET name = 'form/dropped' WHERE name LIKE 'calendar/%'", `"drawer/form/dropped" is not in the log`},
+		{"UPDATE drawer SET name = 'figures/forged' WHERE name LIKE 'calendar/%'", `"drawer/figures/forged" is not in the log`},
 		{nine("document", "info"), `record "document/`},
 		{"UPDATE document SET hash = (SELECT hash FROM original)", `record "document/`},
 		{"UPDATE original SET hash = (SELECT hash FROM document)", `record "original/`},
