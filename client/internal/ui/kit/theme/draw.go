@@ -18,7 +18,7 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 		return img
 	}
 	left, top := (float64(width)-icons.GridSize*scale)/2, (float64(height)-icons.GridSize*scale)/2
-	distances := make([]float64, width*height)
+	distances := make([]float64, width*height) // squared
 	for i := range distances {
 		distances[i] = math.Inf(1)
 	}
@@ -32,8 +32,8 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 	}
 	n, _ := color.NRGBAModel.Convert(c).(color.NRGBA)
 	for i, d := range distances {
-		if cover := min(max(reach-d+0.5, 0), 1); cover > 0 {
-			a := cover * float64(n.A)
+		if d < (reach+0.5)*(reach+0.5) {
+			a := clampToUnit(reach-math.Sqrt(d)+0.5) * float64(n.A)
 			img.Pix[4*i], img.Pix[4*i+1] = multiplyByAlpha(n.R, a), multiplyByAlpha(n.G, a)
 			img.Pix[4*i+2], img.Pix[4*i+3] = multiplyByAlpha(n.B, a), uint8(a+0.5)
 		}
@@ -43,8 +43,19 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 
 func multiplyByAlpha(v uint8, a float64) uint8 { return uint8(float64(v)*a/255 + 0.5) }
 
-// updatePixelDistancesToSegment computes the distance from each pixel to the line segment (x1, y1)-(x2, y2). It stores
-// the result in distances if the result is smaller than the pixel's current entry.
+// clampToUnit avoids the built-in min and max, which are function calls for floats in WebAssembly.
+func clampToUnit(v float64) float64 {
+	switch {
+	case v < 0:
+		return 0
+	case v > 1:
+		return 1
+	}
+	return v
+}
+
+// updatePixelDistancesToSegment computes the squared distance from each pixel to the line segment (x1, y1)-(x2, y2). It
+// stores the result in distances if the result is smaller than the pixel's current entry.
 func updatePixelDistancesToSegment(distances []float64, width, height int, maxDistance, x1, y1, x2, y2 float64) {
 	fromX, toX := max(int(min(x1, x2)-maxDistance), 0), min(int(max(x1, x2)+maxDistance)+1, width)
 	fromY, toY := max(int(min(y1, y2)-maxDistance), 0), min(int(max(y1, y2)+maxDistance)+1, height)
@@ -55,10 +66,10 @@ func updatePixelDistancesToSegment(distances []float64, width, height int, maxDi
 			px, py := float64(x)+0.5-x1, float64(y)+0.5-y1
 			t := 0.0
 			if length > 0 {
-				t = min(max((px*dx+py*dy)/length, 0), 1)
+				t = clampToUnit((px*dx + py*dy) / length)
 			}
-			d := math.Hypot(px-t*dx, py-t*dy)
-			if i := y*width + x; d < distances[i] {
+			px, py = px-t*dx, py-t*dy
+			if i, d := y*width+x, px*px+py*py; d < distances[i] {
 				distances[i] = d
 			}
 		}
