@@ -53,6 +53,20 @@ func (svc *Service) Meetings() MeetingsView {
 	return meetingsView(svc.device.SessionView(), svc.device.Now())
 }
 
+// CurrentUser returns the signed-in user. Unlike Meetings, it is cheap enough to call on every update of a screen.
+func (svc *Service) CurrentUser() device.PersonRow { return device.NewPersonRow(svc.device.SessionView().Me) }
+
+// ListedMeeting returns the basic fields of one entry of this room's list, or the zero value. It builds no other rows.
+func (svc *Service) ListedMeeting(id string) MeetingRow {
+	v := svc.device.SessionView()
+	for i := range v.MeetingList {
+		if v.MeetingList[i].ID == id {
+			return NewMeetingRow(v.MeetingList[i], v.Now(svc.device.Now()))
+		}
+	}
+	return MeetingRow{}
+}
+
 // RefreshMeetings reloads the meeting list from the server. The list also reloads automatically on changes.
 func (svc *Service) RefreshMeetings() {
 	if login := svc.device.CurrentLogin(); login != nil {

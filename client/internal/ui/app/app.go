@@ -128,7 +128,7 @@ func (a *App) FirstView(stage device.SignInStage) shell.View {
 		return a.SignIn.NewSignInPage()
 	case stage != device.StageSignedIn:
 		return a.SignIn.NewJoinPage()
-	case a.Shell.Options.ShowProjectorView || a.agenda.Meetings().Me.IsProjector:
+	case a.Shell.Options.ShowProjectorView || a.agenda.CurrentUser().IsProjector:
 		return a.Projector.NewPage()
 	}
 	return a.Home.NewPage()

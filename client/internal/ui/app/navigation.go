@@ -47,15 +47,12 @@ func (a *App) openReportsAfterClosing() {
 		a.servedMeetingID = ""
 		return
 	}
-	meetings := a.agenda.Meetings()
-	isServed := func(m agenda.MeetingRow) bool {
-		return m.ID == page.MeetingID && slices.Contains(m.Roles, meeting.Secretary)
-	}
-	isClosed := func(m agenda.MeetingRow) bool { return isServed(m) && m.Phase == meeting.Closed }
+	m := a.agenda.ListedMeeting(page.MeetingID)
 	switch top := a.Shell.TopView(); {
-	case slices.ContainsFunc(meetings.Running, isServed):
+	case !slices.Contains(m.Roles, meeting.Secretary):
+	case agenda.IsSittingInProgress(m.Phase):
 		a.servedMeetingID = page.MeetingID
-	case a.servedMeetingID == page.MeetingID && slices.ContainsFunc(meetings.Past, isClosed) && (top == shell.View(page) || isChairConsole(top)):
+	case a.servedMeetingID == page.MeetingID && m.Phase == meeting.Closed && (top == shell.View(page) || isChairConsole(top)):
 		a.servedMeetingID = ""
 		a.Reports.Open(page.MeetingID)
 	}

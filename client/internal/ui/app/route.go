@@ -24,7 +24,7 @@ func (a *App) saveRoute() {
 // currentRoute returns the user's current location in the app. A route describes only the agenda screen and the
 // document reader; other screens are not recorded.
 func (a *App) currentRoute() (route shell.SavedScreenLocation) {
-	route.Person = a.agenda.Meetings().Me.ID
+	route.Person = a.agenda.CurrentUser().ID
 	for _, v := range a.Shell.Views() {
 		switch v := v.(type) {
 		case *agendascreen.Page:
@@ -48,7 +48,7 @@ func (a *App) loadRoute() {
 		return
 	}
 	a.routeLoaded = true
-	if at, ok := a.Shell.Options.LastScreenStore.Load(); ok && at.Meeting != "" && at.Person == a.agenda.Meetings().Me.ID {
+	if at, ok := a.Shell.Options.LastScreenStore.Load(); ok && at.Meeting != "" && at.Person == a.agenda.CurrentUser().ID {
 		a.routeToRestore = &at
 		a.autoOpenedMeetingID = at.Meeting // prevents autoOpenMeeting from opening it too
 	}

@@ -2,6 +2,7 @@ package app
 
 import (
 	"phonghop/client/internal/controller"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/agendascreen"
@@ -62,6 +63,8 @@ type DeviceService interface {
 // AgendaService is the part of agenda.Service that navigation uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
+	CurrentUser() device.PersonRow
+	ListedMeeting(meetingID string) agenda.MeetingRow
 	Meeting(meetingID string) agenda.MeetingView
 	WaitingForChair() agenda.WaitingForChair
 	IsInOtherSitting(meetingID string) bool

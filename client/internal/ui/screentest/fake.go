@@ -140,6 +140,19 @@ func (f *Fake) DismissRestoreReport() { f.record("understood") }
 
 func (f *Fake) Meetings() agenda.MeetingsView { return f.MeetingsView }
 
+// CurrentUser returns the user of MeetingsView.
+func (f *Fake) CurrentUser() device.PersonRow { return f.MeetingsView.Me }
+
+// ListedMeeting returns a row of MeetingsView.
+func (f *Fake) ListedMeeting(id string) agenda.MeetingRow {
+	for _, row := range slices.Concat(f.MeetingsView.Running, f.MeetingsView.Upcoming, f.MeetingsView.Past) {
+		if row.ID == id {
+			return row
+		}
+	}
+	return agenda.MeetingRow{}
+}
+
 func (f *Fake) SetPIN(person meeting.PersonID, oldPIN, pin string, done func(error)) {
 	f.RequestedPINChanges, f.OnPINResult = append(f.RequestedPINChanges, string(person)+" "+oldPIN+" "+pin), done
 }

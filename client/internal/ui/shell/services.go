@@ -2,7 +2,6 @@ package shell
 
 import (
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/kit/pane"
 )
@@ -25,7 +24,7 @@ type DeviceService interface {
 
 // AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
-	Meetings() agenda.MeetingsView
+	CurrentUser() device.PersonRow
 	DismissRestoreReport()
 }
 

@@ -93,7 +93,7 @@ func (s *Shell) NeedsFullRedraw() bool { return s.lastDrawnModel == nil }
 func (s *Shell) title() string {
 	parts := []string{s.TopView().Title()}
 	if s.signInStage == device.StageSignedIn {
-		parts = append(parts, s.services.Agenda.Meetings().Me.Name)
+		parts = append(parts, s.services.Agenda.CurrentUser().Name)
 	}
 	if s.signInStage != device.StageRoomList {
 		parts = append(parts, s.RoomName())
