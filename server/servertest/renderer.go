@@ -24,6 +24,7 @@ import (
 	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/document/pdfjoin"
 	"phonghop/server/internal/document/signature/signaturetest"
+	"phonghop/server/internal/orgsheet"
 	"phonghop/shared/protocol"
 	"phonghop/shared/typeset"
 )
@@ -278,3 +279,8 @@ func pageTextAbout(topic string) (out document.Text) {
 }
 
 func device(person string) protocol.Device { return protocol.Device{ID: "device-of-" + person} }
+
+// ReadWorkbook implements orgsheet.Worker in the test's process.
+func (Renderer) ReadWorkbook(_ context.Context, data []byte) (orgsheet.Sheet, error) {
+	return orgsheet.Read(data)
+}

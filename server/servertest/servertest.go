@@ -212,7 +212,7 @@ func (r *Room) Start() {
 	var jobs sync.WaitGroup
 	mailings := distribution.Service{Registry: r.services.Registry, Documents: r.services.Documents, Mail: mailQueue}
 	mailings.QueueIssued(ctx)
-	mailings.QueueConsultations(ctx)
+	mailings.QueueRequests(ctx)
 	jobs.Go(func() { r.services.Documents.RunRecognition(ctx, r.services.Registry.UrgentFiles) })
 	apiKeys, webhooks, err := r.services.OpenIntegrations(ctx, r.ID, r.deps.Logger)
 	if err != nil {

@@ -184,6 +184,8 @@ type (
 		Meetings           []MeetingSummary    `json:"meetings"`
 		SubmissionRequests []SubmissionRequest `json:"to_hand_in,omitempty"`
 		TakeoverCandidates []TakeoverCandidate `json:"others,omitempty"`
+		// OthersConsultations is like TakeoverCandidates. It is separate, because older clients would open them as meetings.
+		OthersConsultations []TakeoverCandidate `json:"others_consultations,omitempty"`
 		// NonMeetings lists the entries that have a Purpose. They are separate so that older clients do not show them as
 		// meetings.
 		NonMeetings []MeetingSummary `json:"non_meetings,omitempty"`
@@ -225,6 +227,8 @@ type (
 		Phase       string    `json:"phase"`
 		Starts      time.Time `json:"starts,omitzero"`
 		Secretaries []string  `json:"secretaries"` // person IDs
+		// Purpose is a meeting.Purpose.
+		Purpose string `json:"purpose,omitempty"`
 	}
 
 	// MaintenanceAlerts lists the problems that the room's administrators must attend to. It is omitted if there are

@@ -41,6 +41,9 @@ type AccountLock struct {
 // CodeAccountLocked refuses a sign-in with the correct PIN, because an administrator has locked the account.
 const CodeAccountLocked = "account_locked"
 
+// CodeAccountProtected is the code of roster.ErrAccountProtected.
+const CodeAccountProtected = "account_protected"
+
 // Event types in the sign-in log.
 const (
 	AccountLocked   = "locked"

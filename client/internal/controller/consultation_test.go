@@ -15,7 +15,9 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/protocol"
 	"phonghop/test/signtest"
@@ -147,4 +149,39 @@ func TestAnswerGivenOfflineIsDelivered(t *testing.T) { // [Y3]
 		return slices.EqualFunc(v.Members[1].Answer.Ballots, ballots, poll.Ballot.Equal)
 	})
 	member.waitForConsultation(id, "the acknowledgement", func(v consultations.View) bool { return !v.IsUnsent && v.HasAnswered })
+}
+
+func TestDraftOfABodyIsUpdatedAndTakenOver(t *testing.T) { // [Y2] [Y8]
+	r, secretary, other := servertest.New(t), startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	secretary.mustSucceed(secretary.changeOrg(org.Change{Bodies: []org.Body{{ID: "b", Name: "Ủy ban",
+		Members: []org.Membership{{Person: servertest.Chair, Role: org.Chairman}, {Person: servertest.Delegate}}}}}))
+	secretary.waitFor("the body", func() bool { return len(secretary.RoomAdmin.Org().Room.Org.Bodies) == 1 })
+	desk := consultations.Desk{Service: secretary.Consultations}
+	id, err := desk.Save("", consultations.Draft{Body: "b", PlanConsultation: meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua"}, Workdays: 2}})
+	secretary.mustSucceed(err)
+	awaitDraft := func(differs bool) {
+		secretary.waitForConsultation(id, "the members", func(v consultations.View) bool {
+			return v.DiffersFromBody == differs && len(v.Questions) == 1 && secretary.Device.SessionView().PendingCommandCount == 0
+		})
+	}
+	awaitDraft(false)
+	secretary.mustSucceed(desk.SetMembers(id, []meeting.PersonID{servertest.Guest}))
+	awaitDraft(true)
+	secretary.mustSucceed(desk.UseBodyMembers(id))
+	awaitDraft(false)
+	if d := desk.Draft(id); d.Leader != servertest.Chair || d.Chairman != servertest.Chair {
+		t.Errorf("%+v", d)
+	}
+
+	person := roster.Person{ID: "other", Name: "Vũ Thị Chi", Admin: true}
+	secretary.mustSucceed(await(func(done func(error)) {
+		secretary.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: person, PIN: servertest.PIN}, done)
+	}))
+	other.signIn(r, person.ID, false)
+	if list := other.MeetingAdmin.TakeoverCandidates(); len(list) != 1 || !list[0].IsConsultation {
+		t.Fatalf("%+v", list)
+	}
+	other.mustSucceed(await(func(done func(error)) { other.MeetingAdmin.TakeOverMeeting(id, done) }))
+	secretary.waitForConsultation(id, "the notice", func(v consultations.View) bool { return v.TakenOverBy == person.Name })
 }

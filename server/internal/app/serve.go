@@ -246,7 +246,7 @@ func (s *Server) Run(ctx context.Context) error {
 	wait.Go(func() { s.identityProvider.Run(ctx) })
 	mailings := distribution.Service{Registry: s.dataDir.Registry, Documents: s.dataDir.Documents, Mail: s.mail}
 	wait.Go(func() { mailings.Run(ctx) })
-	wait.Go(func() { mailings.RunConsultations(ctx) })
+	wait.Go(func() { mailings.RunRequests(ctx) })
 	wait.Go(func() { s.dataDir.Documents.RunRecognition(ctx, s.dataDir.Registry.UrgentFiles) })
 	wait.Go(func() { s.watchCertificate(ctx) })
 	if s.acmeRenewer != nil {

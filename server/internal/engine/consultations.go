@@ -61,10 +61,17 @@ func (reg *Registry) OpenConsultations() (ids []string) {
 	return ids
 }
 
-// awaitsAnswerFile reports whether the person may upload a file for an answer to this consultation.
-func (b meetingSummaryBody) awaitsAnswerFile(person string, now time.Time) bool {
-	_, takesPart := b.RolesByPerson[person]
-	return takesPart && b.AnswerByPerson[person] != "" && now.Sub(b.Ends) < lateAnswerUploadPeriod
+// AwaitsAnswerFile reports whether the person may upload a file for an answer to any consultation.
+func (reg *Registry) AwaitsAnswerFile(person string) bool {
+	now := reg.Now()
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for _, s := range reg.summaryByMeeting {
+		if _, takesPart := s.body.RolesByPerson[person]; takesPart && s.body.AnswerByPerson[person] != "" && now.Sub(s.body.Ends) < lateAnswerUploadPeriod {
+			return true
+		}
+	}
+	return false
 }
 
 // isIssuedSummaryOf reports whether a file is the issued summary of a consultation in which the person takes part.

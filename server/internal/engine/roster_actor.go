@@ -15,9 +15,11 @@ import (
 
 const (
 	rosterLogOwner       = protocol.RoomStream
-	rosterReducerVersion = 7
+	rosterReducerVersion = 8
 	// meetingListNotifyInterval is the minimum interval between notifications that the meeting list changed.
 	meetingListNotifyInterval = 300 * time.Millisecond
+	// dayCheckInterval is how soon after midnight the positions of the new day are shown.
+	dayCheckInterval = 10 * time.Minute
 )
 
 // RosterActor applies changes to the room's name and list of people, one change at a time. It is safe for concurrent
@@ -35,6 +37,8 @@ type RosterActor struct {
 	// The fields below are owned by the actor's goroutine.
 	state roster.State
 	feed  *streamFeed
+	// positionsShownFor is the last day on which updateShownPositions succeeded.
+	positionsShownFor org.Date
 }
 
 func openRosterActor(ctx context.Context, epoch *LogEpochTracker, options Options) (*RosterActor, error) {
@@ -62,6 +66,7 @@ func openRosterActor(ctx context.Context, epoch *LogEpochTracker, options Option
 		ra.feed.addRecentEvent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, Body: e.Body})
 	}
 	ra.publishState()
+	ra.updateShownPositions()
 	go ra.run()
 	return ra, nil
 }
@@ -90,9 +95,13 @@ func (ra *RosterActor) run() {
 	timer := time.NewTimer(time.Hour)
 	timer.Stop()
 	defer timer.Stop()
+	dayCheck := time.NewTicker(dayCheckInterval)
+	defer dayCheck.Stop()
 	dirty := ra.meetingListChanged
 	for {
 		select {
+		case <-dayCheck.C:
+			ra.updateShownPositions()
 		case f := <-ra.inbox:
 			f()
 		case <-dirty:
@@ -117,6 +126,19 @@ func (ra *RosterActor) run() {
 			}
 		}
 	}
+}
+
+// updateShownPositions applies the transfers that were entered in advance, once per day.
+func (ra *RosterActor) updateShownPositions() {
+	today := org.DateOf(ra.options.clock.now())
+	if today == ra.positionsShownFor {
+		return
+	}
+	if err := ra.do(roster.Actor{IsOwner: true}, roster.UpdateShownPositions{}); err != nil {
+		slog.Error("cannot update the people's titles; will retry", "err", err)
+		return
+	}
+	ra.positionsShownFor = today
 }
 
 func (ra *RosterActor) close() {

@@ -50,16 +50,15 @@ func (reg *Registry) SubmissionRequests(person string) []protocol.SubmissionRequ
 	return out
 }
 
-// MayUpload reports whether person may upload files: they prepare a meeting, are asked to submit documents or to
-// give a written opinion, or have an open task.
+// MayUpload reports whether person may upload files: they prepare a meeting, are asked to submit documents, or have
+// an open task.
 func (reg *Registry) MayUpload(person string) bool {
 	if reg.MayPrepareMeetings(person) {
 		return true
 	}
-	now := reg.Now()
 	reg.mu.Lock()
 	for _, s := range reg.summaryByMeeting {
-		if len(s.body.SubmissionRequests[person]) > 0 || s.body.awaitsAnswerFile(person, now) {
+		if len(s.body.SubmissionRequests[person]) > 0 {
 			reg.mu.Unlock()
 			return true
 		}

@@ -160,12 +160,21 @@ const closedMeetingTakeoverPeriod = 90 * 24 * time.Hour
 // TakeoverCandidates lists the meetings that the person could take over, which are those where the person is not yet a
 // secretary. Each entry lists the meeting's current secretaries. Unfinished meetings come first, by start time.
 // Recently closed meetings follow, latest first.
-func (reg *Registry) TakeoverCandidates(person string) (out []protocol.TakeoverCandidate) {
+func (reg *Registry) TakeoverCandidates(person string) []protocol.TakeoverCandidate {
+	return reg.takeoverCandidates(person, meeting.ForMeeting)
+}
+
+// ConsultationTakeoverCandidates is like TakeoverCandidates, but lists consultations.
+func (reg *Registry) ConsultationTakeoverCandidates(person string) []protocol.TakeoverCandidate {
+	return reg.takeoverCandidates(person, meeting.ForOpinions)
+}
+
+func (reg *Registry) takeoverCandidates(person string, purpose meeting.Purpose) (out []protocol.TakeoverCandidate) {
 	now := reg.Now()
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for id, s := range reg.summaryByMeeting {
-		if !s.body.isMeeting() {
+		if s.body.Purpose != string(purpose) {
 			continue
 		}
 		secretaries := []string{}
@@ -178,7 +187,7 @@ func (reg *Registry) TakeoverCandidates(person string) (out []protocol.TakeoverC
 			continue
 		}
 		slices.Sort(secretaries)
-		out = append(out, protocol.TakeoverCandidate{ID: id, Title: s.body.Title, Phase: s.body.Phase, Starts: s.body.Starts, Secretaries: secretaries})
+		out = append(out, protocol.TakeoverCandidate{ID: id, Title: s.body.Title, Phase: s.body.Phase, Starts: s.body.Starts, Secretaries: secretaries, Purpose: s.body.Purpose})
 	}
 	slices.SortFunc(out, func(a, b protocol.TakeoverCandidate) int {
 		if closed := isClosed(a.Phase); closed != isClosed(b.Phase) {

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"cmp"
+	"context"
 	"maps"
 	"slices"
 
@@ -124,21 +125,56 @@ func (reg *Registry) UnitMeetings(viewer string, filter MeetingFilter) []protoco
 	return out
 }
 
-// UnansweredUnitInvitations counts the invitations to upcoming meetings for which units that person administers have
-// named nobody.
-func (reg *Registry) UnansweredUnitInvitations(person string) (n int) {
-	structure, today := reg.rosterActor.State().Org, org.DateOf(reg.Now())
+// OpenUnitInvitation is an invitation to a published, upcoming meeting for which a unit has named nobody.
+type OpenUnitInvitation struct {
+	Meeting protocol.MeetingSummary
+	Unit    org.UnitID
+}
+
+// OpenUnitInvitations lists the invitations of all units, in no particular order. It checks no permissions.
+func (reg *Registry) OpenUnitInvitations() (out []OpenUnitInvitation) {
+	today := org.DateOf(reg.Now())
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for _, s := range reg.summaryByMeeting {
 		for unit, named := range s.body.UnitInvitations {
-			isUpcoming := s.body.Phase == string(meeting.Published) && (s.body.Starts.IsZero() || org.DateOf(s.body.Starts) >= today)
-			if isUpcoming && len(named) == 0 && structure.Administers(roster.PersonID(person), unit) {
-				n++
+			if len(named) == 0 && s.body.Phase == string(meeting.Published) && (s.body.Starts.IsZero() || org.DateOf(s.body.Starts) >= today) {
+				out = append(out, OpenUnitInvitation{s.body.MeetingSummary, unit})
 			}
 		}
 	}
-	return n
+	return out
+}
+
+// UnansweredUnitInvitations counts the open invitations to the units that person administers.
+func (reg *Registry) UnansweredUnitInvitations(person string) int {
+	structure := reg.rosterActor.State().Org
+	return len(slices.DeleteFunc(reg.OpenUnitInvitations(), func(i OpenUnitInvitation) bool { return !structure.Administers(roster.PersonID(person), i.Unit) }))
+}
+
+// HasMeetingRights reports whether a person may do or read more than a guest whom a unit has named: they take part in
+// a meeting or consultation in another way, or are in the audience of a restricted item or library folder.
+func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonID) (bool, error) {
+	ids, hasRights := []string{meeting.SharedShelfID}, false
+	reg.mu.Lock()
+	for id, s := range reg.summaryByMeeting {
+		if _, takesPart := s.body.RolesByPerson[string(person)]; takesPart && !s.body.isShelf() {
+			named := slices.Concat(slices.Collect(maps.Values(s.body.UnitInvitations))...)
+			ids, hasRights = append(ids, id), hasRights || !slices.Contains(named, person)
+		}
+	}
+	reg.mu.Unlock()
+	for i := 0; i < len(ids) && !hasRights; i++ {
+		s, err := reg.committedStateOf(ctx, ids[i])
+		if err != nil {
+			return false, err
+		}
+		p, takesPart := s.People[person]
+		hasRights = takesPart && (!p.WholeMeetingGuest || p.StandInFor != "") || slices.ContainsFunc(s.Agenda, func(id meeting.ItemID) bool {
+			return s.Items[id].Restricted && slices.Contains(s.Items[id].Audience, person)
+		})
+	}
+	return hasRights, nil
 }
 
 // NewOrgChange returns the roster command for a change, with the units and bodies that meetings refer to.

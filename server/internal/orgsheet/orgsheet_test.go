@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -30,6 +31,11 @@ func testOffice() Office {
 			{Person: "an", Unit: "old", Title: "Phó phòng", Period: org.Period{Until: "2025-06-30"}}, {Person: "binh", Unit: "top"}},
 	})
 	return Office{Roster: s, Scope: org.Scope{Everything: true, Today: "2026-12-01"}, Contacts: map[roster.PersonID]roster.Contact{"an": {Phone: "0912345678"}}}
+}
+
+func (o Office) previewFile(data []byte) (protocol.ImportPreview, error) {
+	sheet, err := Read(data)
+	return o.Preview(sheet), err
 }
 
 func workbook(t testing.TB, rows ...[]any) []byte {
@@ -66,7 +72,7 @@ func describe(r protocol.ImportRow) string {
 func checkRows(t *testing.T, o Office, rows ...[]any) protocol.ImportPreview {
 	t.Helper()
 	head := [][]any{{"DANH SÁCH CÁN BỘ"}, {}, {"Ghi chú", "HỌ VÀ TÊN", "Chức vụ", "Don vi", "Từ ngày", "Đến ngày", "Mã", "Điện thoại", "Thứ tự"}}
-	got, err := o.Preview(workbook(t, append(head, rows...)...))
+	got, err := o.previewFile(workbook(t, append(head, rows...)...))
 	if err != nil || len(got.Rows) != len(rows) {
 		t.Fatalf("%+v, %v", got, err)
 	}
@@ -136,7 +142,7 @@ func TestImportingAnExportChangesNothing(t *testing.T) { // [U8]
 	if err := testOffice().Export(&file); err != nil {
 		t.Fatal(err)
 	}
-	same, err := testOffice().Preview(file.Bytes())
+	same, err := testOffice().previewFile(file.Bytes())
 	if err != nil || len(same.Rows) != 6 {
 		t.Fatalf("%+v, %v", same, err)
 	}
@@ -145,7 +151,7 @@ func TestImportingAnExportChangesNothing(t *testing.T) { // [U8]
 			t.Errorf("%+v", r)
 		}
 	}
-	empty, _ := Office{Scope: org.Scope{Everything: true}}.Preview(file.Bytes())
+	empty, _ := Office{Scope: org.Scope{Everything: true}}.previewFile(file.Bytes())
 	if r := empty.Rows[0]; r.Person.Name != "=Bình" || r.Person.Order != 2 || !r.NewPerson {
 		t.Errorf("into an empty office: %+v", r)
 	}
@@ -155,9 +161,17 @@ func TestUnusableWorkbooks(t *testing.T) {
 	long := make([][]any, protocol.MaxImportRows+1)
 	long[0], long[protocol.MaxImportRows] = []any{"Họ và tên"}, []any{"An"}
 	for want, data := range map[error][]byte{ErrUnreadable: []byte("a,b"), ErrNoHeader: workbook(t, []any{"An"}), ErrTooManyRows: workbook(t, long...)} {
-		if _, err := testOffice().Preview(data); !errors.Is(err, want) {
+		if _, err := testOffice().previewFile(data); !errors.Is(err, want) {
 			t.Errorf("got %v, want %v", err, want)
 		}
+	}
+}
+
+func TestTotalTextIsLimited(t *testing.T) {
+	const cellBytes = 30_000
+	rows := append([][]any{{"Họ và tên"}}, slices.Repeat([][]any{{strings.Repeat("a", cellBytes)}}, maxTextBytes/cellBytes+1)...)
+	if _, err := Read(workbook(t, rows...)); !errors.Is(err, ErrTooManyRows) {
+		t.Errorf("got %v", err)
 	}
 }
 
@@ -175,7 +189,7 @@ func BenchmarkExportAndPreview(b *testing.B) {
 	for b.Loop() {
 		var file bytes.Buffer
 		err := o.Export(&file)
-		if _, errPreview := o.Preview(file.Bytes()); err != nil || errPreview != nil {
+		if _, errPreview := o.previewFile(file.Bytes()); err != nil || errPreview != nil {
 			b.Fatal(err, errPreview)
 		}
 	}

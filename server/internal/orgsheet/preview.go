@@ -35,26 +35,21 @@ type planner struct {
 
 // Preview reports what importing a workbook would change. An import adds units, people and positions, and sets contact
 // details and the last days of positions. It removes nothing. An invalid row gets an error and is otherwise ignored.
-// The returned error wraps ErrUnreadable, ErrNoHeader or ErrTooManyRows.
-func (o Office) Preview(workbook []byte) (protocol.ImportPreview, error) {
-	rows, uses1904, err := readRows(workbook)
-	if err != nil {
-		return protocol.ImportPreview{}, err
-	}
+func (o Office) Preview(sheet Sheet) protocol.ImportPreview {
 	p := newPlanner(o)
-	p.uses1904, p.preview.Rows = uses1904, make([]protocol.ImportRow, len(rows))
-	for i, row := range rows {
-		planned, problem := p.planRow(row.cells)
+	p.uses1904, p.preview.Rows = sheet.Uses1904, make([]protocol.ImportRow, len(sheet.Rows))
+	for i, row := range sheet.Rows {
+		planned, problem := p.planRow(row.Cells)
 		if problem != "" {
 			planned = protocol.ImportRow{Error: string(problem)}
 		}
-		planned.Number = row.number
+		planned.Number = row.Number
 		if !planned.NewPerson {
-			planned.Person.Name, planned.Person.Position, planned.Person.Unit = shorten(row.cells[nameColumn]), shorten(row.cells[titleColumn]), shorten(row.cells[unitColumn])
+			planned.Person.Name, planned.Person.Position, planned.Person.Unit = shorten(row.Cells[nameColumn]), shorten(row.Cells[titleColumn]), shorten(row.Cells[unitColumn])
 		}
 		p.preview.Rows[i] = planned
 	}
-	return p.preview, nil
+	return p.preview
 }
 
 func shorten(cell string) string {

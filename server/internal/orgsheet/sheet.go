@@ -1,11 +1,12 @@
 // Package orgsheet exchanges a room's units, people and positions with an XLSX workbook that has one row per position.
 //
-// Export writes the workbook. Preview reads one and reports what it would change; it changes nothing itself. The client
-// applies a preview with the ordinary commands, which check every permission again.
+// Export writes the workbook. Read parses one, and Preview reports what it would change without changing anything. The
+// client applies a preview with the ordinary commands, which check every permission again.
 package orgsheet
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -63,6 +64,7 @@ const (
 	pathSeparator    = ">" // between the levels of a unit's path
 	maxHeaderRow     = 20  // titles may precede the header
 	maxUnpackedBytes = 40 << 20
+	maxTextBytes     = 10 << 20 // of all rows; many cells can refer to one long text
 )
 
 // Office is the data that a workbook is made from or compared with.
@@ -148,14 +150,26 @@ func (o Office) Export(w io.Writer) error {
 	return f.Write(w)
 }
 
-// sheetRow is a row that is not empty, with its cells in the order of columns.
-type sheetRow struct {
-	number int
-	cells  [columnCount]string
+// Sheet holds the rows below the header of a workbook's first sheet that has one.
+type Sheet struct {
+	Rows     []Row
+	Uses1904 bool // dates count from 1904
 }
 
-// readRows returns the rows below the header of the first sheet that has one, and whether dates count from 1904.
-func readRows(data []byte) (rows []sheetRow, uses1904 bool, err error) {
+// Row is a row that is not empty, with its cells in the order of the export's columns.
+type Row struct {
+	Number int
+	Cells  [columnCount]string
+}
+
+// Worker runs Read in a process with limited memory and time.
+type Worker interface {
+	ReadWorkbook(ctx context.Context, data []byte) (Sheet, error)
+}
+
+// Read parses a workbook. The error wraps ErrUnreadable, ErrNoHeader or ErrTooManyRows. A small file can take any
+// amount of memory and time, so the server calls it only through a Worker.
+func Read(data []byte) (out Sheet, err error) {
 	defer func() {
 		if cause := recover(); cause != nil { // the file is untrusted
 			err = fmt.Errorf("%w: %v", ErrUnreadable, cause)
@@ -163,27 +177,28 @@ func readRows(data []byte) (rows []sheetRow, uses1904 bool, err error) {
 	}()
 	f, err := excelize.OpenReader(bytes.NewReader(data), excelize.Options{UnzipSizeLimit: maxUnpackedBytes, UnzipXMLSizeLimit: maxUnpackedBytes})
 	if err != nil {
-		return nil, false, fmt.Errorf("%w: %w", ErrUnreadable, err)
+		return out, fmt.Errorf("%w: %w", ErrUnreadable, err)
 	}
 	defer func() { _ = f.Close() }() // read-only
 	if props, err := f.GetWorkbookProps(); err == nil && props.Date1904 != nil {
-		uses1904 = *props.Date1904
+		out.Uses1904 = *props.Date1904
 	}
 	for _, sheet := range f.GetSheetList() {
-		if rows, err = readSheet(f, sheet); !errors.Is(err, ErrNoHeader) {
-			return rows, uses1904, err
+		if out.Rows, err = readSheet(f, sheet); !errors.Is(err, ErrNoHeader) {
+			return out, err
 		}
 	}
-	return nil, false, ErrNoHeader
+	return out, ErrNoHeader
 }
 
-func readSheet(f *excelize.File, sheet string) (out []sheetRow, err error) {
+func readSheet(f *excelize.File, sheet string) (out []Row, err error) {
 	rows, err := f.Rows(sheet)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrUnreadable, err)
 	}
 	defer func() { _ = rows.Close() }() // read-only
 	var indexByColumn map[int]int
+	textBytes := 0
 	for number := 1; rows.Next() && number <= excelize.TotalRows && (indexByColumn != nil || number <= maxHeaderRow); number++ {
 		cells, err := rows.Columns(excelize.Options{RawCellValue: true})
 		switch {
@@ -195,13 +210,16 @@ func readSheet(f *excelize.File, sheet string) (out []sheetRow, err error) {
 			indexByColumn = parseHeader(cells)
 			continue
 		}
-		row := sheetRow{number: number}
+		row := Row{Number: number}
 		for column, i := range indexByColumn {
 			if i < len(cells) {
-				row.cells[column] = strings.Join(strings.Fields(cells[i]), " ")
+				row.Cells[column], textBytes = strings.Join(strings.Fields(cells[i]), " "), textBytes+len(cells[i])
 			}
 		}
-		if row.cells != [columnCount]string{} {
+		if textBytes > maxTextBytes {
+			return nil, ErrTooManyRows
+		}
+		if row.Cells != [columnCount]string{} {
 			out = append(out, row)
 		}
 	}

@@ -2,6 +2,8 @@ package web_test
 
 import (
 	"net/http"
+	"net/http/httptest"
+	"strings"
 	"testing"
 	"time"
 
@@ -31,6 +33,13 @@ func TestConsultationIsMailedOncePerOccasion(t *testing.T) { // [Y2]
 		if code := f.secretary.callJSON("GET", "/v1/meetings/"+id+"/"+path, nil, nil); code != http.StatusNotFound {
 			t.Errorf("%s: %d", path, code)
 		}
+	}
+	delegate, response := newSignedInDevice(t, r, servertest.Delegate), httptest.NewRecorder()
+	request := httptest.NewRequestWithContext(t.Context(), "POST", r.URL+"/v1/documents?name=a.pdf", http.NoBody)
+	request.Header.Set("Authorization", "Bearer "+delegate.token)
+	request.ContentLength = meeting.MaxPrivateShelfBytes + 1
+	if r.Handler().ServeHTTP(response, request); !strings.Contains(response.Body.String(), protocol.CodeUploadLimit) {
+		t.Errorf("a member who is asked has no daily upload limit: %d %s", response.Code, response.Body)
 	}
 	entry := func() protocol.MeetingSummary {
 		return r.Services().Registry.List(servertest.Delegate, meeting.ForOpinions)[0]

@@ -22,6 +22,7 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 		Auth:     auth, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Mail: c.Mail, Directory: c.Directory,
 		Hub: s.hub, Devices: s.sockets.Devices, Translator: responder.Translator, ProgramVersion: c.ProgramVersion, Now: c.Now, Log: c.Log,
 	}
+	people.Workbooks = c.Annotator
 	people.Register(router)
 	c.Accounts.OnPINGuessing(people.ReportPINGuessing)
 	(&api.RoomHandler{

@@ -110,3 +110,70 @@ func TestUnitMeetingsByRoleAndViewer(t *testing.T) { // [U10] [U6] [U1]
 	newSignedInDevice(t, r, "auditor").expectStatus("GET", "/v1/meetings/invited", nil, http.StatusOK)
 	admin.expectError("POST", "/v1/organization/changes", org.Change{RemovedUnits: []org.UnitID{"health"}}, http.StatusConflict, "in_use")
 }
+
+func TestUnitAdministratorCannotTakeOverPrivilegedAccounts(t *testing.T) { // [U3]
+	auditorAs := func(p meeting.Participant) meeting.Command {
+		p.Person = "auditor"
+		return meeting.SetParticipant{Participant: p}
+	}
+	named := meeting.NameAttendees{Unit: "finance", People: []meeting.PersonID{"auditor"}}
+	restricted := meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự"}, Restricted: true, Audience: named.People}
+	for name, test := range map[string]struct {
+		inMeeting, inLibrary []meeting.Command
+		isManageable         bool
+	}{
+		"named by the unit":         {inMeeting: []meeting.Command{named}, isManageable: true},
+		"chair":                     {inMeeting: []meeting.Command{auditorAs(meeting.Participant{Roles: []meeting.Role{meeting.Chair}})}},
+		"member":                    {inMeeting: []meeting.Command{auditorAs(meeting.Participant{Member: true})}},
+		"member who is named":       {inMeeting: []meeting.Command{auditorAs(meeting.Participant{Member: true}), named}},
+		"reads a restricted item":   {inMeeting: []meeting.Command{named, restricted}},
+		"reads a restricted folder": {inLibrary: []meeting.Command{createShelfCommand(meeting.ForLibrary), restricted}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := servertest.New(t)
+			admin, head := newUnits(t, r)
+			for _, c := range append([]meeting.Command{meeting.Create{Description: meeting.Description{Title: "Họp"}}, meeting.InviteUnit{Unit: "finance"}}, test.inMeeting...) {
+				admin.runCommand("m", c)
+			}
+			for _, c := range test.inLibrary {
+				admin.runCommand(meeting.SharedShelfID, c)
+			}
+			auditor := r.Services().Registry.Roster().State().People["auditor"]
+			for _, request := range []struct {
+				method, path string
+				body         any
+			}{
+				{"POST", "/v1/people", protocol.CreatePersonRequest{Person: auditor, Contact: roster.Contact{Mail: "head@example.org"}}},
+				{"PUT", "/v1/people/auditor/pin", protocol.ChangePINRequest{New: servertest.PIN}},
+				{"PUT", "/v1/people/auditor/lock", protocol.AccountLock{On: true}},
+				{"PUT", "/v1/people/auditor", roster.Person{Name: "Tên khác"}},
+			} {
+				if status := head.callJSON(request.method, request.path, request.body, nil); (status != http.StatusForbidden) != test.isManageable {
+					t.Errorf("%s %s: status %d", request.method, request.path, status)
+				}
+			}
+		})
+	}
+}
+
+// The test server looks for e-mails to send when it starts.
+func TestInvitedUnitIsMailedOnce(t *testing.T) { // [U6]
+	r := servertest.New(t)
+	admin, _ := newUnits(t, r)
+	f := &officialFixture{t: t, room: r, secretary: admin}
+	f.setAddresses()
+	restartAfter := func(commands ...meeting.Command) {
+		for _, c := range commands {
+			admin.runCommand("m", c)
+		}
+		r.Stop()
+		r.Start()
+	}
+	restartAfter(meeting.Create{Description: meeting.Description{Title: "Họp"}}, meeting.InviteUnit{Unit: "audit"}, meeting.InviteUnit{Unit: "health"},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
+	f.wantEmails()
+	restartAfter(meeting.Publish{})
+	f.wantEmails(servertest.Guest)
+	restartAfter()
+	f.wantEmails(servertest.Guest)
+}

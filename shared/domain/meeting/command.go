@@ -130,11 +130,13 @@ type (
 		Title    string     `json:"title"`
 		Type     string     `json:"type,omitempty"`
 	}
-	// MoveDocument changes the order of an item's documents.
+	// MoveDocument changes the order of an item's documents. On a shelf, it instead moves a document with all its
+	// versions to the folder To. Private notes belong to the folder, so they appear again only if it is moved back.
 	MoveDocument struct {
 		Item     ItemID     `json:"item"`
 		Document DocumentID `json:"document"`
 		Before   DocumentID `json:"before,omitempty"`
+		To       ItemID     `json:"to,omitempty"`
 	}
 	// RemoveDocument removes a document from an item. It is refused while the document is being presented.
 	RemoveDocument struct {

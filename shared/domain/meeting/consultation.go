@@ -5,7 +5,9 @@ import (
 	"time"
 
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/workday"
 )
@@ -215,6 +217,24 @@ func (s State) ConsultedMembers() []PersonID {
 	return s.CurrentVoterRoll(ConsultationItem, VotePlan{}).Members
 }
 
+// BodyMembers returns the current memberships of a consultation's body, without people who have left the roster.
+func (s State) BodyMembers(room roster.State, now time.Time) []org.Membership {
+	return slices.DeleteFunc(room.Org.MembersOn(s.Body, org.DateOf(now)), func(m org.Membership) bool { return room.People[m.Person].ID == "" })
+}
+
+// DiffersFromBody reports whether a draft with a binding rule has other members, or another Chairman, than its body has
+// now. Its result would not be a decision of that body. A body without members or without a Chairman accepts any.
+func (s State) DiffersFromBody(room roster.State, now time.Time) bool {
+	members := s.BodyMembers(room, now)
+	if len(members) == 0 || s.Phase != Draft || !s.firstQuestion().WithCurrentRule(room.RulesFor(s.Body)).Plan.Poll.Rule.IsBinding() {
+		return false
+	}
+	asked := slices.DeleteFunc(s.ConsultedMembers(), func(who PersonID) bool { return room.RemovedPersonIDs[who] })
+	return len(asked) != len(members) || slices.ContainsFunc(members, func(m org.Membership) bool {
+		return !s.People[m.Person].Member || m.Role == org.Chairman && !s.People[m.Person].Chairman
+	})
+}
+
 // HasAnswered reports whether a member has given an answer that counts.
 func (s State) HasAnswered(who PersonID) bool { return s.firstQuestion().Voted.Has(who) }
 
@@ -291,6 +311,8 @@ func ConsultationVerdict(r poll.Result) poll.Phrase {
 		figures = phrase("consultation.figures.chairman_for", r.For)
 	case r.Reason == poll.ChairmanVotedAgainst:
 		figures = phrase("consultation.figures.chairman_against", r.For)
+	case r.Reason == poll.TiedChairmanAbsent || r.Reason == poll.TiedChairmanDidNotVote || r.Reason == poll.TiedChairmanNeutral:
+		figures = phrase("consultation.figures.chairman_neither", r.For)
 	case isDecidedByMajority && r.Rule.Base == poll.OfMembers:
 		figures = phrase("consultation.figures.of_members", r.For, r.Base, r.Needed)
 	case isDecidedByMajority:

@@ -8,7 +8,9 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/workday"
 )
@@ -42,11 +44,12 @@ type consultation struct {
 	meeting.State
 	now     time.Time
 	removed map[meeting.PersonID]bool
+	room    roster.State
 }
 
 // try gives a command as a person, or as the server if who is empty.
 func (c *consultation) try(who meeting.PersonID, cmd meeting.Command) meeting.Code {
-	actor := meeting.Actor{Person: who, IsRoomSecretary: who == secretary, IsServer: who == "", RemovedFromRoster: c.removed}
+	actor := meeting.Actor{Person: who, IsRoomSecretary: who == secretary, IsServer: who == "", RemovedFromRoster: c.removed, Roster: c.room}
 	switch cmd.(type) {
 	case meeting.AttachAnswerForm, meeting.SignOfficial:
 		actor.IsServer = true
@@ -194,6 +197,7 @@ func TestFewAnswersDecideNothing(t *testing.T) { // [Y4]
 	}{
 		{poll.Rule{}, []int{agree, disagree}, poll.Undecided, "too_few"},
 		{poll.Rule{}, []int{agree, disagree, agree, disagree}, poll.Passed, "chairman_for"},
+		{poll.Rule{}, []int{otherOpinion, agree, disagree, otherOpinion}, poll.Undecided, "chairman_neither"},
 		{poll.Rule{}, []int{agree, agree}, poll.Failed, "of_members"},
 		{poll.Rule{}, nil, poll.Failed, "of_members"},
 		{ofPresent, []int{agree}, poll.Undecided, "too_few"},
@@ -203,7 +207,9 @@ func TestFewAnswersDecideNothing(t *testing.T) { // [Y4]
 		plan.Rule = test.rule
 		c := openConsultation(t, plan)
 		for n, mark := range test.marks {
-			c.want("", []meeting.PersonID{chair, viceChair, member, delegate}[n], answerWith(mark, mark))
+			answer := answerWith(mark, agree)
+			answer.Ballots[0].Remark = "Góp ý"
+			c.want("", []meeting.PersonID{chair, viceChair, member, delegate}[n], answer)
 		}
 		c.reachDeadline()
 		r := c.ConsultationQuestions()[0].Result
@@ -238,4 +244,27 @@ func TestSignatureBelongsToOneAnswer(t *testing.T) { // [Y6]
 	if documents := c.Contents[meeting.ConsultationItem].Documents; len(documents) != 1 || documents[0].LatestVersion().Hash != fakeHash("d") {
 		t.Errorf("published: %+v", documents)
 	}
+}
+
+func TestBindingConsultationAsksTheWholeBody(t *testing.T) { // [Y2]
+	c := &consultation{t: t, now: consultationStart}
+	c.room.People = map[meeting.PersonID]roster.Person{chair: {ID: chair, Name: "An"}, member: {ID: member, Name: "Bình"}, delegate: {ID: delegate, Name: "Chi"}}
+	c.room.Org.Bodies = map[org.BodyID]org.Body{"b": {ID: "b", Members: []org.Membership{{Person: chair, Role: org.Chairman}, {Person: "removed"},
+		{Person: member, Period: org.Period{Until: org.DateOf(c.now)}}, {Person: delegate}}}}
+	plan := sampleConsultationPlan()
+	c.want("", secretary, meeting.Create{Description: meeting.Description{Title: "Phiếu", Purpose: meeting.ForOpinions, Body: "b"}, Creator: meeting.Participant{Name: "Vân"}}, plan)
+	withoutChairman := meeting.SetParticipant{Participant: c.People[chair]}
+	withoutChairman.Participant.Chairman = false
+	for _, edit := range []meeting.Command{meeting.RemoveParticipant{Person: delegate}, setMember(guest), withoutChairman} {
+		trial, advisory := *c, plan
+		trial.want("", secretary, edit)
+		trial.want(meeting.BodyMembersDiffer, secretary, meeting.SubmitConsultation{})
+		advisory.Rule, _ = poll.BuiltinRule(poll.RuleSetStrawPoll)
+		trial.want("", secretary, advisory, meeting.SubmitConsultation{})
+	}
+	c.want("", secretary, meeting.SubmitConsultation{})
+	c.now = c.now.AddDate(0, 0, 1) // a term ends while the draft waits
+	c.want(meeting.BodyMembersDiffer, chair, meeting.SendConsultation{Submission: 1})
+	c.want("", secretary, meeting.ReturnConsultation{Submission: 1}, meeting.RemoveParticipant{Person: member}, meeting.SubmitConsultation{})
+	c.want("", chair, meeting.SendConsultation{Submission: 2})
 }

@@ -144,6 +144,8 @@ func (d *decision) submitConsultation() error {
 		return newRefusal(ConsultationIncomplete, "questions, members, leader")
 	case len(members) > MaxConsultationMembers:
 		return newRefusal(TooMany, "members")
+	case d.state.DiffersFromBody(d.actor.Roster, d.now):
+		return newRefusal(BodyMembersDiffer, "members")
 	}
 	d.emit("", ConsultationSubmitted{})
 	return nil
@@ -178,6 +180,8 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 		return nil
 	case !s.Consultation.IsSubmitted || c.Submission != s.Consultation.Submissions:
 		return newRefusal(ChangedSinceRead, "submission")
+	case s.DiffersFromBody(d.actor.Roster, d.now):
+		return newRefusal(BodyMembersDiffer, "members")
 	}
 	desc := s.Description
 	desc.Starts, desc.Ends = d.now.UTC(), ConsultationDeadline(d.actor.Roster.DaysOff, d.now, s.Consultation.Workdays)

@@ -20,6 +20,9 @@ func (d *decision) decideDocumentCommand(c Command) error {
 		}
 		return d.retitleDocument(c, content, doc)
 	case MoveDocument:
+		if c.To != "" {
+			return newRefusal(Invalid, "to")
+		}
 		content, _, err := d.findDocument(c.Item, c.Document)
 		if err != nil {
 			return err

@@ -146,6 +146,8 @@ func (d *decision) decideShelfCommand(c Command) error {
 		return d.addFileWithinQuota(c, c.Hash, c.Bytes)
 	case ReplaceDocument:
 		return d.addFileWithinQuota(c, c.Hash, c.Bytes)
+	case MoveDocument:
+		return d.moveToFolder(c)
 	case RetitleDocument, RemoveDocument:
 		return d.decideDocumentCommand(c)
 	}
@@ -210,6 +212,37 @@ func (d *decision) setFolderAudience(c SetAudience) error {
 		}
 		d.emit("", e)
 	}
+	return nil
+}
+
+// moveToFolder moves a document in one step, so that a refusal cannot leave it in neither folder.
+func (d *decision) moveToFolder(c MoveDocument) error {
+	if c.To == "" {
+		return newRefusal(BadState, "purpose") // a folder has no order
+	}
+	if _, err := d.findItemVisibleToActor(c.To); err != nil {
+		return err
+	}
+	_, doc, err := d.findDocument(c.Item, c.Document)
+	_, isThere := d.state.Contents[c.To].Document(c.Document)
+	switch {
+	case isThere && (err != nil || c.To == c.Item):
+		return nil
+	case err != nil:
+		return err
+	case isThere:
+		return newRefusal(IDAlreadyUsed, "document")
+	case len(d.state.Contents[c.To].Documents) >= MaxDocuments:
+		return newRefusal(TooMany, "documents")
+	}
+	for n, v := range doc.Versions {
+		if n == 0 {
+			d.emit(c.To, DocumentAttached{Document: doc.ID, Title: doc.Title, Type: doc.Kind, Hash: v.Hash, Name: v.Name, Pages: v.Pages, Bytes: v.Bytes})
+		} else {
+			d.emit(c.To, DocumentReplaced{doc.ID, v.Hash, v.Name, v.Pages, v.Bytes})
+		}
+	}
+	d.emit(c.Item, DocumentRemoved{doc.ID})
 	return nil
 }
 

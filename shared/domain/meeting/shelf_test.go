@@ -132,3 +132,20 @@ func TestShelfLimits(t *testing.T) { // [C41c]
 	s.want("", shelfOwner, folder("last", "1"))
 	s.want(meeting.FolderNotEmpty, shelfOwner, meeting.RemoveItem{ID: "1"})
 }
+
+func TestDocumentMovesToAnotherFolder(t *testing.T) { // [C41c]
+	s, hidden := newTestShelf(t, meeting.ForLibrary, librarian), folder("hidden", "")
+	hidden.Restricted = true
+	s.want("", librarian, hidden)
+	s.want("", librarian, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("c"), Name: "b.pdf", Pages: 1, Bytes: 5})
+	move := meeting.MoveDocument{Item: "alpha", Document: "report", To: "hidden"}
+	s.want(meeting.NotAllowed, shelfOwner, move)
+	s.want(meeting.NotFound, otherLibrarian, move)
+	s.want("", librarian, move)
+	s.want("", librarian, move) // a retry
+	s.want(meeting.NotFound, otherLibrarian, meeting.MoveDocument{Item: "hidden", Document: "report", To: "alpha"})
+	moved, _ := s.Contents["hidden"].Document("report")
+	if len(moved.Versions) != 2 || moved.LatestVersion().Hash != fakeHash("c") || len(s.Contents["alpha"].Documents) != 1 || s.UsedBytes() != 25 {
+		t.Errorf("%+v", s.Contents)
+	}
+}

@@ -53,6 +53,19 @@ func (s State) MayPlace(by Scope, person PersonID) bool {
 	})
 }
 
+// HighestManagedUnit returns the highest unit in the scope that contains a current or future position of a person, or
+// the empty ID if there is none.
+func (s State) HighestManagedUnit(by Scope, person PersonID) UnitID {
+	for _, p := range s.PositionsOf(person) {
+		for _, u := range s.Path(p.Unit) {
+			if !p.EndedBefore(by.Today) && s.MayManage(by, u.ID) {
+				return u.ID
+			}
+		}
+	}
+	return ""
+}
+
 // Decide validates a change. It returns the change in its stored form, without the edits that have no effect, or a
 // *Refusal. The caller must check that the people and rules exist, and that no meeting uses what is removed.
 func Decide(s State, by Scope, c Change) (Change, error) {

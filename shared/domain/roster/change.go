@@ -91,6 +91,8 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 		return decideSetRoomName(s, c)
 	case ChangeOrg:
 		return decideChangeOrg(s, a, c)
+	case UpdateShownPositions:
+		return s.updateShownPositions(s.Org, a.Today), nil
 	case LockPerson:
 		return decideLockPerson(s, a, c)
 	case EraseFile:
@@ -248,9 +250,9 @@ func Apply(s State, e Event) State {
 		removed := map[PersonID]bool{e.Person: true}
 		maps.Copy(removed, s.RemovedPersonIDs)
 		s.RemovedPersonIDs = removed
-		return s.withLock(e.Person, false)
+		return s.withLock(PersonLocked{Person: e.Person})
 	case PersonLocked:
-		return s.withLock(e.Person, e.On)
+		return s.withLock(e)
 	case OrgChanged:
 		s.Org = org.Apply(s.Org, e.Change)
 	case FileErased:

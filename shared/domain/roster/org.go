@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"slices"
@@ -23,8 +24,15 @@ type LockPerson struct {
 	On     bool
 }
 
-func (ChangeOrg) isCommand()  {}
-func (LockPerson) isCommand() {}
+// UpdateShownPositions is the server's daily command to show the titles and units of the positions that apply today.
+type UpdateShownPositions struct{}
+
+// ErrAccountProtected refuses a unit's administrator an account that only somebody above them may manage.
+var ErrAccountProtected = &Refusal{"account_protected", "person"}
+
+func (UpdateShownPositions) isCommand() {}
+func (ChangeOrg) isCommand()            {}
+func (LockPerson) isCommand()           {}
 
 // OrgChanged is the event that edits the units, positions and standing bodies.
 type OrgChanged struct{ org.Change }
@@ -33,6 +41,8 @@ type OrgChanged struct{ org.Change }
 type PersonLocked struct {
 	Person PersonID `json:"person"`
 	On     bool     `json:"on,omitempty"`
+	// Unit is the unit whose administrator set the lock. It is empty if an administrator of the room did.
+	Unit org.UnitID `json:"unit,omitempty"`
 }
 
 // Kind implements Event.
@@ -48,7 +58,8 @@ func (s State) ScopeOf(a Actor) org.Scope {
 
 // MayManageAccount reports whether an actor may edit a person's details, set their PIN and lock their account. A unit's
 // administrator may do so only for people whose rights lie wholly within the administered units. This excludes the
-// holders of a role in the room and the members of standing bodies, in whose name they could otherwise vote.
+// holders of a role in the room and the members of standing bodies, in whose name they could otherwise vote. The server
+// also excludes people who have rights in meetings, which the roster does not know.
 func (s State) MayManageAccount(a Actor, person PersonID) bool {
 	by := s.ScopeOf(a)
 	if by.Everything {
@@ -115,7 +126,7 @@ func decideChangeOrg(s State, a Actor, c ChangeOrg) ([]Event, error) {
 	if err := s.checkReferences(change); err != nil {
 		return nil, err
 	}
-	return append([]Event{OrgChanged{change}}, s.updateShownPositions(change, a.Today)...), nil
+	return append([]Event{OrgChanged{change}}, s.updateShownPositions(org.Apply(s.Org, change), a.Today)...), nil
 }
 
 // joinsMeetings reports whether a change would give its sender, an administrator without the role Secretary, a way into
@@ -166,63 +177,83 @@ func (s State) checkReferences(c org.Change) error {
 	return nil
 }
 
-// updateShownPositions returns the events that keep Person.Position and Person.Unit in line with a change.
-func (s State) updateShownPositions(c org.Change, today org.Date) (events []Event) {
-	next, seen := org.Apply(s.Org, c), map[PersonID]bool{}
-	for _, changed := range slices.Concat(c.Positions, c.RemovedPositions) {
-		p, ok := s.People[changed.Person]
-		if ok && !seen[p.ID] {
-			if updated := withShownPosition(p, s.Org.PositionsOf(p.ID), next, today); updated != p {
+// updateShownPositions returns the events that keep Person.Position and Person.Unit in line with the structure next.
+func (s State) updateShownPositions(next org.State, today org.Date) (events []Event) {
+	for i, x := range next.Positions {
+		if p, ok := s.People[x.Person]; ok && (i == 0 || next.Positions[i-1].Person != p.ID) {
+			if updated := withShownPosition(p, s.Org, next, today); updated != p {
 				events = append(events, PersonSet{updated})
 			}
 		}
-		seen[p.ID] = true
 	}
 	return events
 }
 
 // PersonOn returns a person with the title and unit that apply on a day.
 func (s State) PersonOn(person PersonID, day org.Date) Person {
-	return withShownPosition(s.People[person], s.Org.PositionsOf(person), s.Org, day)
+	return withShownPosition(s.People[person], s.Org, s.Org, day)
 }
 
-// withShownPosition gives p the title and unit of their newest position on a day. It does so only if p has no title and
-// unit, or has those of one of the known positions that does not apply on that day. Text that was typed by hand stays.
-func withShownPosition(p Person, known []org.Position, structure org.State, day org.Date) Person {
-	isShown := func(x org.Position) bool { return x.Title == p.Position && structure.Units[x.Unit].Name == p.Unit }
-	current := slices.DeleteFunc(slices.Clone(structure.PositionsOf(p.ID)), func(x org.Position) bool { return !x.Contains(day) })
-	if len(current) > 0 && !slices.ContainsFunc(current, isShown) && (p.Position+p.Unit == "" || slices.ContainsFunc(known, isShown)) {
+// withShownPosition gives p the title and unit of their newest position in next on a day. It does so only if p has no
+// title and unit, or has those of a position in old that does not apply on that day. Text that was typed by hand stays.
+// A renamed unit gets its new name.
+func withShownPosition(p Person, old, next org.State, day org.Date) Person {
+	isShownIn := func(structure org.State) func(org.Position) bool {
+		return func(x org.Position) bool {
+			return x.Title == p.Position && (structure.Units[x.Unit].Name == p.Unit || p.Unit == "" && p.Position != "")
+		}
+	}
+	known := old.PositionsOf(p.ID)
+	at := slices.IndexFunc(known, isShownIn(old))
+	if at >= 0 && p.Unit != "" {
+		p.Unit = cmp.Or(next.Units[known[at].Unit].Name, p.Unit)
+	}
+	current := slices.DeleteFunc(slices.Clone(next.PositionsOf(p.ID)), func(x org.Position) bool { return !x.Contains(day) })
+	if len(current) > 0 && !slices.ContainsFunc(current, isShownIn(next)) && (p.Position+p.Unit == "" || at >= 0) {
 		newest := current[len(current)-1]
-		p.Position, p.Unit = newest.Title, structure.Units[newest.Unit].Name
+		p.Position, p.Unit = newest.Title, next.Units[newest.Unit].Name
 	}
 	return p
 }
 
 func decideLockPerson(s State, a Actor, c LockPerson) ([]Event, error) {
 	p, ok := s.People[c.Person]
+	by, event := s.ScopeOf(a), PersonLocked{Person: c.Person, On: c.On}
+	if c.On && !by.Everything {
+		event.Unit = s.Org.HighestManagedUnit(by, c.Person)
+	}
+	isLocked, mayUndo := s.Locked[c.Person], s.Org.MayManage(by, s.LockedByUnit[c.Person])
 	switch {
 	case !ok:
 		return nil, &Refusal{"not_found", "person"}
-	case s.Locked[c.Person] == c.On:
+	case isLocked == c.On && (!mayUndo || event.Unit == s.LockedByUnit[c.Person]):
 		return nil, nil
+	case isLocked && !mayUndo:
+		return nil, ErrAccountProtected
 	case c.On && s.isLastAdmin(p):
 		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
 	case c.Person == a.Person:
 		return nil, &Refusal{"not_allowed", "own account"}
 	}
-	return []Event{PersonLocked(c)}, nil
+	return []Event{event}, nil
 }
 
-func (s State) withLock(person PersonID, on bool) State {
-	locked := map[PersonID]bool{person: true}
-	maps.Copy(locked, s.Locked)
-	if !on {
-		delete(locked, person)
-	}
-	if s.Locked = locked; len(locked) == 0 {
-		s.Locked = nil // as after Restore
-	}
+func (s State) withLock(e PersonLocked) State {
+	s.Locked, s.LockedByUnit = withEntry(s.Locked, e.Person, e.On), withEntry(s.LockedByUnit, e.Person, e.Unit)
 	return s
+}
+
+// withEntry returns a copy of m with a value set, or removed if it is zero. An empty result is nil, as after Restore.
+func withEntry[V comparable](m map[PersonID]V, key PersonID, value V) map[PersonID]V {
+	out := map[PersonID]V{}
+	maps.Copy(out, m)
+	if out[key] = value; value == *new(V) {
+		delete(out, key)
+	}
+	if len(out) == 0 {
+		return nil
+	}
+	return out
 }
 
 // RulesFor returns the voting rules that apply to the meetings of a body. A body without rules of its own gets the

@@ -181,6 +181,10 @@ func TestShownPositionFollowsATransfer(t *testing.T) { // [U2]
 	if got := later.Org.UnitsOf("clerk", "2026-07-31"); !slices.Equal(got, []org.UnitID{"audit"}) {
 		t.Errorf("units on the last day: %v", got)
 	}
+	s = Apply(s, PersonSet{Person{ID: "clerk", Kind: KindPerson, Name: "clerk", Position: old.Title}}) // entered before there were units
+	if p := transfer("2026-06-30", testDay).People["clerk"]; p.Position != "Trưởng phòng" {
+		t.Errorf("%+v", p)
+	}
 	s = Apply(s, PersonSet{Person{ID: "clerk", Kind: KindPerson, Name: "clerk", Position: "Typed by hand"}})
 	if p := transfer("2026-06-30", testDay).People["clerk"]; p.Position != "Typed by hand" {
 		t.Errorf("%+v", p)
@@ -222,5 +226,29 @@ func TestHallKeepsItsSeatMap(t *testing.T) { // [U7]
 	}
 	if s = applyAs(t, s, "admin", SetHall{Place: "hội trường a"}); s.Halls != nil {
 		t.Errorf("%+v", s.Halls)
+	}
+}
+
+func TestLockCannotBeUndoneFromBelow(t *testing.T) { // [U4]
+	s := applyAs(t, office(t), "admin", setUnit(org.Unit{ID: "audit", Parent: "finance", Name: "Thanh tra", Admins: []PersonID{"nurse"}}))
+	lock, unlock := LockPerson{"clerk", true}, LockPerson{"clerk", false}
+	ranks := []PersonID{"nurse", "head", "admin"}
+	for i, locker := range ranks {
+		s = applyAs(t, s, locker, lock) // each lock replaces the one from below
+		for _, lower := range ranks[:i] {
+			if events, _ := Decide(s, Actor{Person: lower, Today: testDay}, lock); len(events) > 0 || refusalOf(s, lower, unlock).Code != "account_protected" {
+				t.Errorf("%s can undo the lock of %s", lower, locker)
+			}
+		}
+		for _, higher := range ranks[i:] {
+			applyAs(t, s, higher, unlock)
+		}
+	}
+}
+
+func TestShownUnitFollowsARename(t *testing.T) { // [U2]
+	s := applyAs(t, office(t), "admin", setUnit(org.Unit{ID: "audit", Parent: "finance", Name: "Kiểm tra"}))
+	if p := s.People["clerk"]; p.Position != "Chuyên viên" || p.Unit != "Kiểm tra" {
+		t.Errorf("%+v", p)
 	}
 }

@@ -77,6 +77,8 @@ type State struct {
 	Org org.State `json:"org,omitzero"`
 	// Locked is the set of people whose accounts are locked.
 	Locked map[PersonID]bool `json:"locked,omitempty"`
+	// LockedByUnit has the PersonLocked.Unit of the locks that a unit's administrator has set.
+	LockedByUnit map[PersonID]org.UnitID `json:"locked_by_unit,omitempty"`
 	// ErasedFiles is the set of the hashes of erased files. They can be neither read nor uploaded again.
 	ErasedFiles map[string]bool `json:"erased,omitempty"`
 	// Halls maps a hall's name, in the form of org.NameKey, to its seat map.

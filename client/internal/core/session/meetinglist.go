@@ -52,7 +52,7 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 	s.update(func(e *followUpActions) {
 		s.recordLostMeetings(list)
 		s.meetingList, s.meetingListLoaded, s.cacheSaveState.meetingListDirty, s.maintenanceAlerts = list.Meetings, true, true, list.Maintenance
-		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, list.TakeoverCandidates, list.OtherRooms
+		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, slices.Concat(list.TakeoverCandidates, list.OthersConsultations), list.OtherRooms
 		s.bookings, s.nonMeetings = list.Bookings, list.NonMeetings
 		s.unitInvitations = list.UnitInvitations
 		trySignal(s.wakePersistLoop)

@@ -20,6 +20,8 @@ type MeetingToTakeOver struct {
 	Starts              time.Time // zero if not scheduled
 	// SecretaryNames holds the names of the meeting's current secretaries.
 	SecretaryNames []string
+	// IsConsultation is true for a request for written opinions.
+	IsConsultation bool
 }
 
 // TakeoverCandidates lists the meetings that a room secretary can take over, by start time and with finished ones
@@ -28,6 +30,9 @@ func (svc *MeetingService) TakeoverCandidates() (out []MeetingToTakeOver) {
 	v := svc.device.SessionView()
 	for _, m := range v.TakeoverCandidates {
 		row := MeetingToTakeOver{ID: m.ID, Title: m.Title, PhaseTranslationKey: agenda.MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts}
+		if m.Purpose == string(meeting.ForOpinions) {
+			row.IsConsultation, row.PhaseTranslationKey = true, "consultation.title"
+		}
 		for _, id := range m.Secretaries {
 			if p, ok := v.Roster.People[roster.PersonID(id)]; ok {
 				row.SecretaryNames = append(row.SecretaryNames, p.Name)

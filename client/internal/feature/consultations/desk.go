@@ -69,7 +69,8 @@ func (d Desk) Rules(body org.BodyID) (out []poll.Rule) {
 }
 
 // Save replaces the content of a draft, or creates one if id is "". It returns the draft's ID, also if it fails after
-// creating it. A new draft of a body keeps the body's Chairman unless f names one.
+// creating it. A new draft of a body keeps the body's Chairman unless f names one. The Chairman is the
+// default leader.
 func (d Desk) Save(id string, f Draft) (string, error) {
 	if id == "" {
 		id = uuid.NewString()
@@ -78,6 +79,7 @@ func (d Desk) Save(id string, f Draft) (string, error) {
 		}
 		d.device.OpenMeeting(id)
 		f.Chairman = cmp.Or(f.Chairman, d.Draft(id).Chairman)
+		f.Leader = cmp.Or(f.Leader, f.Chairman)
 	}
 	if err := d.Send(id, f.PlanConsultation); err != nil {
 		return id, err
@@ -99,6 +101,19 @@ func (d Desk) SetMembers(id string, members []meeting.PersonID) error {
 	return d.changePeople(id, members, func(p meeting.Participant) meeting.Participant {
 		p.Member = slices.Contains(members, p.Person)
 		p.Chairman = p.Chairman && p.Member
+		return p
+	})
+}
+
+// UseBodyMembers makes the current members and Chairman of a draft's body those of the draft.
+func (d Desk) UseBodyMembers(id string) error {
+	v, roles := d.device.SessionView(), map[meeting.PersonID]org.Role{}
+	for _, m := range v.Meetings[id].BodyMembers(v.Roster, v.Now(d.device.Now())) {
+		roles[m.Person] = m.Role
+	}
+	return d.changePeople(id, slices.Collect(maps.Keys(roles)), func(p meeting.Participant) meeting.Participant {
+		role, isMember := roles[p.Person]
+		p.Member, p.Chairman = isMember, role == org.Chairman
 		return p
 	})
 }

@@ -119,6 +119,11 @@ type View struct {
 	IsUnsent bool
 	// CanClose is true if the user may end it before the deadline.
 	CanClose bool
+	// DiffersFromBody is meeting.State.DiffersFromBody.
+	DiffersFromBody bool
+	// TakenOverBy and TakenOverAt tell a secretary that somebody else has made themselves a secretary too.
+	TakenOverBy string
+	TakenOverAt time.Time
 }
 
 // BuildView returns the view of the consultation in c.
@@ -138,7 +143,10 @@ func BuildView(c agenda.MeetingContext) View {
 	out.AcceptsAnswers, out.HasAnswered, out.IsUnsent = s.AcceptsAnswers(c.Now), s.HasAnswered(c.Me), hasUnsentCommand(c)
 	out.Answer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, false)
 	out.LateAnswer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, true)
-	out.Members = buildMembers(c)
+	out.Members, out.DiffersFromBody = buildMembers(c), s.DiffersFromBody(c.View.Roster, c.Now)
+	if by := s.TakenOver.By; out.IsSecretary && by != "" && by != c.Me {
+		out.TakenOverBy, out.TakenOverAt = c.PersonName(by), s.TakenOver.At
+	}
 	out.CanClose = (out.IsSecretary || out.IsLeader) && out.Stage == meeting.StageOpen && len(s.AwaitedMembers(c.View.Roster.RemovedPersonIDs)) == 0
 	for _, d := range content.Documents {
 		if row := c.BuildDocumentRow(meeting.ConsultationItem, d); d.AddedAfterClose {

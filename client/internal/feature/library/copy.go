@@ -53,6 +53,11 @@ func (svc *Service) Copy(from Source, to Place) (meeting.DocumentID, error) {
 	return id, svc.device.Submit(to.MeetingID, to.Item, c)
 }
 
+// Move moves a document with all its versions to another folder of its shelf. Nobody's notes move with it.
+func (svc *Service) Move(from Source, to meeting.ItemID) error {
+	return svc.device.Submit(from.MeetingID, from.Item, meeting.MoveDocument{Item: from.Item, Document: from.Document, To: to})
+}
+
 func findIssued(s meeting.State, who meeting.PersonID, hash string) (meeting.OfficialVersion, bool) {
 	for _, v := range s.ReadableOfficialVersions(who) {
 		if v.State == official.Issued && v.LatestFile().Hash == hash {

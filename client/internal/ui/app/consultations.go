@@ -17,7 +17,7 @@ func (a *App) connectConsultations(services consultationscreen.Services) {
 			a.Signing.Open(signing.Document{MeetingID: id, Ref: meeting.AnswerRef, SigningTarget: target}, title)
 		}
 	}
-	a.Home.ConsultationSection, a.Home.ConsultationButtons = c.HomeSection, c.RegisterButtons
+	a.Home.ConsultationSection, a.Home.ConsultationButtons, a.Home.OpenConsultation = c.HomeSection, c.RegisterButtons, c.Open
 	openAgenda, openItem := a.Reports.OpenAgenda, a.Reader.OpenItem
 	a.Reports.OpenAgenda = func(id string) {
 		if c.IsConsultation(id) {

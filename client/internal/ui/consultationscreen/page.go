@@ -98,6 +98,9 @@ func (v *page) buildHeader() []fyne.CanvasObject {
 		out = append(out, widget.NewText(i18n.T("consultation.deadline", display.FormatDateTime(c.Deadline)), widget.StyleStrong),
 			secondaryText(i18n.T("consultation.sent_by", c.ApproverName, display.FormatDateTime(c.Sent.At))))
 	}
+	if c.TakenOverBy != "" {
+		out = append(out, secondaryText(i18n.T("takeover.told", c.TakenOverBy, i18n.FormatShortDate(c.TakenOverAt.Local()))))
+	}
 	if c.Note != "" {
 		out = append(out, pane.Paragraphs(c.Note, widget.StyleBody))
 	}

@@ -26,6 +26,7 @@ type Area struct {
 	OpenSearchHit               func(meetingID string, hit protocol.MeetingHit, phrase string)
 	OpenAllSearchHits           func(meetingID, phrase string)
 	OpenReadingListEntry        func(e agenda.ReadingListEntry)
+	OpenConsultation            func(id string)
 	OpenLibrary, OpenNotes      func()
 	OpenSecretaryConsole        func(meetingID string) // nil if that console is not available
 	OpenStatistics              func()                 // nil if that screen is not available

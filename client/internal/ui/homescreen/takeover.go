@@ -68,18 +68,22 @@ func (v *takeoverPage) confirmTakeover(m admin.MeetingToTakeOver) {
 	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("takeover.ask", m.Title), HelpText: i18n.T("takeover.ask_help"), YesLabel: i18n.T("takeover.yes"), NoLabel: i18n.T("common.cancel")}, func() {
 		v.requestPending = true
 		v.Admin.TakeOverMeeting(m.ID, func(err error) {
-			mainthread.Do(func() { v.showTakeoverResult(m.ID, err) })
+			mainthread.Do(func() { v.showTakeoverResult(m, err) })
 		})
 	})
 }
 
 // showTakeoverResult opens the secretary's console after a successful takeover, or shows the refusal.
-func (v *takeoverPage) showTakeoverResult(meetingID string, err error) {
+func (v *takeoverPage) showTakeoverResult(m admin.MeetingToTakeOver, err error) {
 	v.requestPending = false
 	if err != nil || v.Shell.TopView() != shell.View(v) {
 		v.Shell.ShowCommandResult(err)
 		return
 	}
 	v.Shell.Pop()
-	v.OpenSecretaryConsole(meetingID)
+	if m.IsConsultation {
+		v.OpenConsultation(m.ID)
+	} else {
+		v.OpenSecretaryConsole(m.ID)
+	}
 }

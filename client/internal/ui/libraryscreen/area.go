@@ -46,6 +46,7 @@ type LibraryService interface {
 	AudienceChoices() (people []device.PersonRow, groups []library.PeopleGroup)
 	Exposure(from library.Source, to library.Place) library.Exposure
 	Copy(from library.Source, to library.Place) (meeting.DocumentID, error)
+	Move(from library.Source, to meeting.ItemID) error
 	Notes(offset int, done func(library.NoteList, error))
 }
 

@@ -13,11 +13,12 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-// copyPage lets the user choose the folder to which a file is copied.
+// copyPage lets the user choose the folder to which a file is copied or moved.
 type copyPage struct {
 	shell.BaseView
 	*Area
 	source  library.Source
+	isMove  bool
 	shelves [2]library.Shelf
 	scroll  *widget.Scroll
 }
@@ -37,12 +38,18 @@ func (v *copyPage) Title() string { return i18n.T("library.choose_folder") }
 
 func (v *copyPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
+	if v.isMove {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("library.move_help"), "", nil))
+	}
 	for _, s := range v.shelves {
-		if !s.CanEdit {
+		if !s.CanEdit || v.isMove && s.ID != v.source.MeetingID {
 			continue
 		}
 		objects = append(objects, widget.NewText(display.ShelfTitle(s.IsPrivate), widget.StyleHeading))
 		for _, f := range s.Folders {
+			if v.isMove && f.ID == v.source.Item {
+				continue
+			}
 			data := widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: s.Path(f), Compact: true}
 			if f.Audience.Restricted {
 				data.Chips = append(data.Chips, audienceChip(f.Audience))
@@ -59,11 +66,18 @@ func (v *copyPage) Draw() fyne.CanvasObject {
 
 func (v *copyPage) copyTo(to library.Place) {
 	display.ConfirmExposure(v.Library.Exposure(v.source, to), v.Shell.Confirm, func() {
-		if _, err := v.Library.Copy(v.source, to); err != nil {
+		var err error
+		messageKey := "library.copied"
+		if v.isMove {
+			messageKey, err = "library.moved", v.Library.Move(v.source, to.Item)
+		} else {
+			_, err = v.Library.Copy(v.source, to)
+		}
+		if err != nil {
 			v.Shell.ShowCommandResult(err)
 			return
 		}
 		v.Shell.Pop()
-		v.Shell.ShowSent(v.shelves[0].Status, "library.copied")
+		v.Shell.ShowSent(v.shelves[0].Status, messageKey)
 	})
 }

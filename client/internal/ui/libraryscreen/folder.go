@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -132,6 +133,9 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) fyne.CanvasObject {
 			}))
 		}),
 		button(icons.Copy, "library.copy", func() { v.OpenCopy(library.Source{Place: v.place, Document: d.ID}) }),
+		button(icons.FolderOpen, "library.move", func() {
+			v.Shell.Push(&copyPage{Area: v.Area, source: library.Source{Place: v.place, Document: d.ID}, isMove: true, scroll: pane.NewScroll()})
+		}),
 	}
 	if v.data.Shelf.CanUpload && v.Shell.Options.PickFiles != nil {
 		buttons = append(buttons, button(icons.Upload, "library.replace", func() { v.upload(d.ID) }))

@@ -127,6 +127,15 @@ func TestFileThatDoesNotFitIsNotUploaded(t *testing.T) {
 	}
 }
 
+func TestMoveStaysOnItsShelf(t *testing.T) {
+	s := start(t, sampleFake(), "library.title", "Công tác cán bộ", "common.edit", "library.move")
+	if s.ShowsText("Bài phát biểu") {
+		t.Error("a folder of the other shelf is offered")
+	}
+	tap(s, lawsFolder)
+	expectActions(s, "move plan to laws")
+}
+
 func TestCopyToMoreReadersNeedsConfirmation(t *testing.T) {
 	f := sampleFake()
 	f.Library.Exposes = library.Exposure{Widens: true, Names: []string{"Trần Thị Bình"}}

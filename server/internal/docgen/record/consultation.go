@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/text"
 )
@@ -12,6 +13,8 @@ import (
 // Consultation is the record of a request for written opinions. It is zero until the request is sent.
 type Consultation struct {
 	Note string
+	// Body is the standing body whose members were asked, or empty.
+	Body org.BodyID
 	// Approver is the leader who approved the sending. Signer is that leader while they have the role, and otherwise
 	// the first leader.
 	Approver, Signer Person
@@ -63,7 +66,7 @@ func (b *meetingRecordBuilder) finishConsultation(firstLeader Person) Consultati
 	if sent.At.IsZero() {
 		return Consultation{}
 	}
-	out := Consultation{Note: s.Consultation.Note, Approver: h.people[sent.By], Signer: firstLeader, Sent: sent.At,
+	out := Consultation{Note: s.Consultation.Note, Body: s.Body, Approver: h.people[sent.By], Signer: firstLeader, Sent: sent.At,
 		FirstDeadline: h.firstDeadline, Deadline: s.Ends, Questions: s.ConsultationQuestions()}
 	if s.People[sent.By].HasRole(meeting.Chair) {
 		out.Signer = s.People[sent.By]

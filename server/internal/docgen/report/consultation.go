@@ -62,6 +62,9 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	}
 	out := []decree30.Block{paragraphPart("sent", fmt.Sprintf("Phiếu lấy ý kiến được gửi qua hệ thống phòng họp không giấy lúc %s. Người duyệt gửi: %s.",
 		s.formatDateTime(c.Sent), s.nameWithHonorific(c.Approver)))}
+	if s.BodyName != "" {
+		out = append(out, paragraphPart("body", "Cơ quan có thành viên được lấy ý kiến: "+s.BodyName+"."))
+	}
 	return append(append(out, s.consultationDocuments()...), paragraphPart("deadline", deadline+"."), paragraphPart("counts", counts+"."))
 }
 
@@ -91,8 +94,15 @@ func (s MeetingData) consultationRule() string {
 	default:
 		text = "Nội dung được thông qua khi " + r.Need.Phrase(poll.OfBallotsCast).Render(s.Translate) + " nhận được là đồng ý."
 	}
-	if slices.ContainsFunc(s.Meeting.Consultation.Questions, func(v meeting.Voting) bool { return v.Result.NeedsConfirmation }) {
+	if slices.ContainsFunc(s.Meeting.Consultation.Questions, func(v meeting.Voting) bool { return v.Result.For > 0 && v.Result.For == v.Result.Against }) &&
+		r.Tie == poll.TieChairmanDecides {
 		text += " Khi số phiếu đồng ý và không đồng ý ngang nhau thì quyết định theo ý kiến của Chủ tịch."
+	}
+	for _, v := range s.Meeting.Consultation.Questions {
+		if v.Result.Reason == poll.NoQuorum && r.Base == poll.OfMembers {
+			text += fmt.Sprintf(" Việc quyết định theo ý kiến của Chủ tịch cần có ít nhất %d thành viên trả lời.", v.Result.Quorum)
+			break
+		}
 	}
 	if r.Source != "" {
 		text += " " + r.SourcePhrase().Render(s.Translate) + "."

@@ -48,3 +48,21 @@ func sampleAnswerForm(t *testing.T) (decree30.Document, error) {
 	form, _, err := sampleConsultation(t).AnswerForm("m3")
 	return form, err
 }
+
+func TestSummaryNamesTheBodyAndExplainsAnUndecidedTie(t *testing.T) {
+	for want, result := range map[string]poll.Result{
+		"không có phiếu đồng ý hay không đồng ý của Chủ tịch":     {Reason: poll.TiedChairmanDidNotVote},
+		"ý kiến của Chủ tịch cần có ít nhất 5 thành viên trả lời": {Reason: poll.NoQuorum, Quorum: 5},
+	} {
+		data := sampleConsultation(t)
+		tied := &data.Meeting.Consultation.Questions[1].Result
+		result.Rule, result.Verdict, result.For, result.Against = tied.Rule, poll.Undecided, 2, 2
+		*tied, data.BodyName = result, "Ban Pháp chế"
+		doc, err := data.OpinionSummary()
+		for _, part := range []string{want, "Ban Pháp chế", "ngang nhau thì quyết định theo ý kiến của Chủ tịch"} {
+			if err != nil || !strings.Contains(plainText(doc), part) {
+				t.Errorf("the summary lacks %q (error: %v)", part, err)
+			}
+		}
+	}
+}

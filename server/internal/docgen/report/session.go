@@ -22,6 +22,8 @@ type MeetingData struct {
 	Issuers, Recipients []string
 	Meeting             record.Meeting
 	Zone                *time.Location
+	// BodyName is the name of the standing body whose members were asked for written opinions, or empty.
+	BodyName string
 	// Item limits the minutes to one item. Empty means the whole meeting.
 	Item meeting.ItemID
 	// OmitAbsenceReasons makes the attendance list say only that an absence is excused, as the other documents do.

@@ -40,6 +40,8 @@ const (
 
 	opFragment workerOperation = "fragment" // copy the pages as a part of a joined file
 
+	opWorkbook workerOperation = "workbook" // read the units and people in an XLSX file
+
 	opSignatures       workerOperation = "signatures"
 	opPrepareSignature workerOperation = "prepare signature"
 	opAddedSignatures  workerOperation = "added signatures"

@@ -70,6 +70,8 @@ func (e *engine) handle(req request) (response, []byte) {
 		body, err = prepareSignature(req)
 	case opAddedSignatures:
 		res.Added, err = verifyAddedSignatures(req)
+	case opWorkbook:
+		body, err = readWorkbook(req)
 	case opAnnotate:
 		err = e.annotateFile(req)
 	case opFragment:

@@ -19,21 +19,22 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// consultationCheckInterval is the longest delay of an e-mail about a consultation.
-const consultationCheckInterval = time.Minute
+// requestCheckInterval is the longest delay of an e-mail about a consultation or an invitation to a unit.
+const requestCheckInterval = time.Minute
 
-// RunConsultations calls QueueConsultations at once and then periodically, until ctx is done.
-func (s Service) RunConsultations(ctx context.Context) {
-	repeat(ctx, consultationCheckInterval, s.QueueConsultations)
+// RunRequests calls QueueRequests at once and then periodically, until ctx is done.
+func (s Service) RunRequests(ctx context.Context) {
+	repeat(ctx, requestCheckInterval, s.QueueRequests)
 }
 
-// QueueConsultations queues e-mails to the members who have not answered an open consultation: when it is sent, at
-// each reminder, and on the morning of the deadline. Each occasion is queued once, also across restarts. It only logs
-// failures, because RunConsultations tries again.
-func (s Service) QueueConsultations(ctx context.Context) {
+// QueueRequests queues e-mails to the members who have not answered an open consultation: when it is sent, at
+// each reminder, and on the morning of the deadline. It also asks invited units to name who attends. Each occasion is
+// queued once, also across restarts. It only logs failures, because RunRequests tries again.
+func (s Service) QueueRequests(ctx context.Context) {
 	if !s.Mail.Enabled() {
 		return
 	}
+	s.queueUnitInvitations(ctx)
 	for _, id := range s.Registry.OpenConsultations() {
 		if err := s.queueConsultation(ctx, id); err != nil && ctx.Err() == nil && !errors.Is(err, engine.ErrClosed) {
 			slog.Error("cannot queue e-mails for a consultation; will retry", "meeting", id, "err", err)
@@ -61,6 +62,22 @@ func (s Service) queueConsultation(ctx context.Context, id string) error {
 	occasion, sum := lastOccasion(state, now), sha256.Sum256([]byte(id))
 	out := mailqueue.Mailing{MeetingID: fmt.Sprintf("consultation-%x", sum[:16]), QueuedAt: s.Mail.Now(), Expires: state.Ends}
 	out.ID = fmt.Sprint(out.MeetingID, "-", occasion.UnixMilli())
+	subject := "Lấy ý kiến bằng văn bản: "
+	if occasion.After(state.Consultation.Sent.At) {
+		subject = "Nhắc trả lời phiếu lấy ý kiến: "
+	}
+	// E-mail passes through external servers, so it has neither the questions nor the documents.
+	return s.sendOnce(ctx, out, state.AwaitedMembers(s.Registry.Roster().State().RemovedPersonIDs), subject+state.Title,
+		"Đề nghị cho ý kiến về: "+state.Title+".\nHạn trả lời: "+formatDateTime(state.Ends)+".\nTài liệu và phiếu có trong ứng dụng Phòng họp không giấy.")
+}
+
+func formatDateTime(t time.Time) string {
+	t = t.In(workday.VietnamTimeZone)
+	return t.Format("15 giờ 04, ") + typeset.LongDate(t)
+}
+
+// sendOnce queues a mailing to those of the people who have an address, unless it has been queued before.
+func (s Service) sendOnce(ctx context.Context, out mailqueue.Mailing, people []meeting.PersonID, subject, text string) error {
 	queued, err := s.Mail.Store.Deliveries(ctx, out.MeetingID)
 	if err != nil || slices.ContainsFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID == out.ID }) {
 		return err
@@ -69,18 +86,12 @@ func (s Service) queueConsultation(ctx context.Context, id string) error {
 	if err != nil {
 		return fmt.Errorf("read contacts: %w", err)
 	}
-	subject, room, deadline := "Lấy ý kiến bằng văn bản: ", s.Registry.Roster().State(), state.Ends.In(workday.VietnamTimeZone)
-	if occasion.After(state.Consultation.Sent.At) {
-		subject = "Nhắc trả lời phiếu lấy ý kiến: "
-	}
-	// E-mail passes through external servers, so it has neither the questions nor the documents.
-	request := "Đề nghị cho ý kiến về: " + state.Title + ".\nHạn trả lời: " + deadline.Format("15 giờ 04, ") + typeset.LongDate(deadline) +
-		".\nTài liệu và phiếu có trong ứng dụng Phòng họp không giấy."
-	for _, who := range state.AwaitedMembers(room.RemovedPersonIDs) {
+	room := s.Registry.Roster().State()
+	for _, who := range people {
 		if p, address := room.People[who], contacts[who].Mail; address != "" {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.Position, ", ")
 			out.Emails = append(out.Emails, mailqueue.Email{Person: who, To: mail.Address{Name: p.Name, Address: address},
-				Subject: subject + state.Title, Text: greeting + "\n\n" + request + "\n\n" + room.Name})
+				Subject: subject, Text: greeting + "\n\n" + text + "\n\n" + room.Name})
 		}
 	}
 	if len(out.Emails) == 0 {

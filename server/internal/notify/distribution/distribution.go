@@ -1,5 +1,5 @@
 // Package distribution sends issued official documents to their readers by e-mail. It also asks members by e-mail
-// for their written opinions.
+// for their written opinions, and invited units for the names of their attendees.
 //
 // The event that issues a document records that it is to be mailed. [Service] derives one mailing from each such event,
 // with an ID that depends only on the version. The mail queue ignores an ID that it has seen, so each reader's e-mail

@@ -17,6 +17,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/export"
+	"phonghop/server/internal/orgsheet"
 	"phonghop/server/internal/signing"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/ink"
@@ -31,6 +32,7 @@ import (
 type Annotator interface {
 	signing.Worker
 	export.Worker
+	orgsheet.Worker
 	// Rotate rotates pages (1-based; empty means all) clockwise.
 	Rotate(ctx context.Context, file, out string, pages []int, degrees int) error
 }

@@ -52,6 +52,7 @@ func (h *MeetingHandler) listMeetings(_ http.ResponseWriter, _ *http.Request, ca
 	}
 	if caller.Person.IsSecretary() {
 		out.TakeoverCandidates = h.Registry.TakeoverCandidates(caller.ID())
+		out.OthersConsultations = h.Registry.ConsultationTakeoverCandidates(caller.ID())
 	}
 	if caller.Person.Admin {
 		if h.Alerts != nil {

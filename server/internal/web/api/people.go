@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/orgsheet"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/internal/web/ws"
 	"phonghop/shared/domain/roster"
@@ -27,6 +28,7 @@ type PeopleHandler struct {
 	Mail           *mailqueue.Service
 	Identity       *identity.Service
 	Directory      Directory // nil on a single server
+	Workbooks      orgsheet.Worker
 	Hub            *ws.Hub
 	Devices        *ws.DeviceTracker
 	Translator     *httpx.Translator
@@ -54,6 +56,9 @@ func (h *PeopleHandler) addPerson(w http.ResponseWriter, r *http.Request, caller
 	}
 	state, add := h.Registry.Roster().State(), roster.SetPerson{Person: body.Person, Positions: body.Positions}
 	events, err := roster.Decide(state, h.rosterActor(caller), add)
+	if err == nil {
+		err = h.checkAccountProtection(r, caller, body.Person.ID)
+	}
 	if err != nil {
 		return 0, nil, err
 	}
@@ -93,6 +98,9 @@ func (h *PeopleHandler) setPerson(w http.ResponseWriter, r *http.Request, caller
 	existing, ok := h.Registry.Roster().State().People[body.ID]
 	if !ok {
 		return 0, nil, httpx.ErrNotFound
+	}
+	if err := h.checkAccountProtection(r, caller, body.ID); err != nil {
+		return 0, nil, err
 	}
 	existing.Order, existing.Admin, existing.Roles = body.Order, body.Admin, body.Roles // these are local to each room
 	if existing != body {
@@ -143,8 +151,8 @@ func (h *PeopleHandler) setPIN(w http.ResponseWriter, r *http.Request, caller ht
 	if person == caller.Person.ID {
 		return http.StatusNoContent, nil, h.changeOwnPIN(r, caller, body)
 	}
-	if !h.Registry.Roster().State().MayManageAccount(h.rosterActor(caller), person) {
-		return 0, nil, httpx.ErrNotAllowed
+	if err := h.checkPINReset(r, caller, person); err != nil {
+		return 0, nil, err
 	}
 	p, ok := h.Registry.Roster().State().People[person]
 	if !ok {

@@ -334,7 +334,8 @@ func (h *ReportHandler) toMeetingReportData(m record.Meeting) report.MeetingData
 	if !customized {
 		recipients = lists.Recipients()
 	}
-	return report.MeetingData{Room: room.Name, Issuers: room.AutocompleteLists[roster.ListOfIssuers], Recipients: recipients, Meeting: m, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
+	return report.MeetingData{Room: room.Name, Issuers: room.AutocompleteLists[roster.ListOfIssuers], Recipients: recipients, Meeting: m,
+		BodyName: room.Org.Bodies[m.Consultation.Body].Name, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
 }
 
 // serveTaskList sends the tasks that the caller may browse, as PDF, DOCX or XLSX.

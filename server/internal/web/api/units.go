@@ -24,6 +24,32 @@ func (h *PeopleHandler) rosterActor(caller httpx.Caller) roster.Actor {
 	return roster.Actor{Person: caller.Person.ID, Today: org.DateOf(h.Registry.Now())}
 }
 
+// checkAccountProtection refuses a unit's administrator an account that has rights in meetings. With its PIN or its
+// e-mail address, they could vote, approve or read in that person's name. The roster checks all other permissions.
+func (h *PeopleHandler) checkAccountProtection(r *http.Request, caller httpx.Caller, person roster.PersonID) error {
+	room, actor := h.Registry.Roster().State(), h.rosterActor(caller)
+	if room.ScopeOf(actor).Everything || !room.MayManageAccount(actor, person) {
+		return nil
+	}
+	isProtected, err := h.Registry.HasMeetingRights(r.Context(), person)
+	if isProtected {
+		return roster.ErrAccountProtected
+	}
+	return err
+}
+
+// checkPINReset checks that the caller may set another person's PIN.
+func (h *PeopleHandler) checkPINReset(r *http.Request, caller httpx.Caller, person roster.PersonID) error {
+	room, actor := h.Registry.Roster().State(), h.rosterActor(caller)
+	switch {
+	case !room.MayManageAccount(actor, person):
+		return httpx.ErrNotAllowed
+	case h.Directory != nil && !room.ScopeOf(actor).Everything: // the account may have rights in the cluster's other rooms
+		return roster.ErrAccountProtected
+	}
+	return h.checkAccountProtection(r, caller, person)
+}
+
 // changeOrg edits the units, positions and standing bodies.
 func (h *PeopleHandler) changeOrg(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	change, err := httpx.ReadJSON[org.Change](w, r)
@@ -40,6 +66,11 @@ func (h *PeopleHandler) lockPerson(w http.ResponseWriter, r *http.Request, calle
 		return 0, nil, err
 	}
 	person, before := roster.PersonID(r.PathValue("person")), h.Registry.Roster().State()
+	if body.On {
+		if err := h.checkAccountProtection(r, caller, person); err != nil {
+			return 0, nil, err
+		}
+	}
 	if err := h.Registry.Roster().Do(r.Context(), h.rosterActor(caller), roster.LockPerson{Person: person, On: body.On}); err != nil {
 		return 0, nil, err
 	}
@@ -95,8 +126,9 @@ func (h *PeopleHandler) previewOrgImport(w http.ResponseWriter, r *http.Request,
 		return 0, nil, err
 	}
 	var preview protocol.ImportPreview
-	err = h.withOffice(r, caller, func(o orgsheet.Office) (err error) {
-		preview, err = o.Preview(data)
+	err = h.withOffice(r, caller, func(o orgsheet.Office) error {
+		sheet, err := h.Workbooks.ReadWorkbook(r.Context(), data)
+		preview = o.Preview(sheet)
 		return err
 	})
 	switch {

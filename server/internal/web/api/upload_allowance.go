@@ -11,8 +11,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// dailyUploadBytes is how much a person may upload per day if their only reason to upload is their private shelf. The
-// shelf's quota alone would not protect the disk, because the server keeps files that were removed or never attached.
+// dailyUploadBytes is how much a person may upload per day if their only reason to upload is their private shelf or a
+// written opinion. The shelf's quota alone would not protect the disk, because the server keeps files that were
+// removed or never attached.
 const dailyUploadBytes = meeting.MaxPrivateShelfBytes
 
 var errUploadLimit = httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeUploadLimit, "bytes per day")
@@ -51,7 +52,7 @@ func (r countingReader) Read(b []byte) (int, error) {
 
 // mayUpload reports whether the caller has any reason to upload files.
 func (h *DocumentHandler) mayUpload(caller httpx.Caller) bool {
-	return h.Registry.HasPrivateShelf(caller.ID()) || h.Registry.MayUpload(caller.ID())
+	return h.Registry.HasPrivateShelf(caller.ID()) || h.Registry.AwaitsAnswerFile(caller.ID()) || h.Registry.MayUpload(caller.ID())
 }
 
 // uploadBody returns the body of an upload, or an error if the caller may not upload now. A body of unknown length may
@@ -60,7 +61,7 @@ func (h *DocumentHandler) uploadBody(r *http.Request, caller httpx.Caller) (io.R
 	if h.Registry.MayUpload(caller.ID()) {
 		return r.Body, nil
 	}
-	if !h.Registry.HasPrivateShelf(caller.ID()) {
+	if !h.mayUpload(caller) {
 		return nil, httpx.ErrNotAllowed
 	}
 	if max(r.ContentLength, 1) > dailyUploadBytes-h.allowance.add(caller.ID(), 0, h.Now()) {

@@ -203,7 +203,7 @@ func mapAccountError(err error) *Error {
 // error code can use the status instead.
 func HTTPStatusForCode(code string) int {
 	switch code {
-	case protocol.CodeNotAllowed, protocol.CodeAPIOwnerNotAllowed:
+	case protocol.CodeNotAllowed, protocol.CodeAPIOwnerNotAllowed, protocol.CodeAccountProtected:
 		return http.StatusForbidden
 	case protocol.CodeNotFound, string(document.CodeNotFound), string(document.CodeNoSuchPage):
 		return http.StatusNotFound

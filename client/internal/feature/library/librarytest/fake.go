@@ -107,6 +107,11 @@ func (f *Fake) Copy(from library.Source, to library.Place) (meeting.DocumentID, 
 	return "copy", f.record("copy %s%s to %s", from.Document, from.OfficialHash, to.Item)
 }
 
+// Move records the action.
+func (f *Fake) Move(from library.Source, to meeting.ItemID) error {
+	return f.record("move %s to %s", from.Document, to)
+}
+
 // AttachFile records the action.
 func (f *Fake) AttachFile(_ string, folder meeting.ItemID, file admin.File) string {
 	_ = f.record("upload %s to %s", file.Name, folder)

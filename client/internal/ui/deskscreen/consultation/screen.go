@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/ui/deskscreen/deskui"
@@ -40,6 +41,7 @@ type DeskService interface {
 	Rules(body org.BodyID) []poll.Rule
 	Save(id string, f consultations.Draft) (string, error)
 	SetMembers(id string, members []meeting.PersonID) error
+	UseBodyMembers(id string) error
 	RemoveDocument(id string, document meeting.DocumentID) error
 	Send(id string, cmd meeting.Command) error
 }
@@ -147,6 +149,12 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 	if v.ReturnReason != "" {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.returned_because", v.ReturnReason), "", nil))
 	}
+	if draft.Leader == "" {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.leader_missing"), "", nil))
+	}
+	if v.DiffersFromBody {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.differs_from_body"), i18n.T("consultation.use_body"), func() { s.showResult(s.Desk.UseBodyMembers(s.id)) }))
+	}
 	var names []string
 	for _, m := range v.Members {
 		names = append(names, m.Name)
@@ -199,18 +207,26 @@ func (s *Screen) draftButtons(uploads []admin.Upload) []fyne.CanvasObject {
 	}), submit}
 }
 
-// buildOpen lists the members of a consultation that has been sent, each with a button to remove them.
+// buildOpen lists the members of a consultation that has been sent, each with a button to remove them or to add them
+// again.
 func (s *Screen) buildOpen(v consultations.View) []fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("consultation.leave_help"), widget.StyleBody)}
 	for _, m := range v.Members {
-		if m.HasLeft {
-			continue
-		}
-		remove := widget.NewButton(i18n.T("consultation.leave"), widget.ButtonOutlined, func() {
+		button := widget.NewButton(i18n.T("consultation.leave"), widget.ButtonOutlined, func() {
 			s.host.Confirm(widget.Confirmation{Title: i18n.T("consultation.leave_ask", m.Name), HelpText: i18n.T("consultation.leave_help"),
 				YesLabel: i18n.T("consultation.leave"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() { s.send(meeting.RemoveParticipant{Person: m.ID}) })
 		})
-		out = append(out, widget.EqualColumnsOrStack(theme.Gap, 240, widget.NewText(i18n.Join("\n", m.Name, m.Position), widget.StyleBody), widget.NewWrappingRow(0, remove)))
+		if m.HasLeft {
+			if !slices.ContainsFunc(s.people(), func(p device.PersonRow) bool { return p.ID == m.ID }) {
+				continue
+			}
+			p := meeting.Participant{Person: m.ID, Name: m.Name, Member: true}
+			if m.ID == v.Sent.By {
+				p = p.WithRole(meeting.Chair)
+			}
+			button = widget.NewButton(i18n.T("consultation.rejoin"), widget.ButtonOutlined, func() { s.send(meeting.SetParticipant{Participant: p}) }).WithIcon(icons.Undo2)
+		}
+		out = append(out, widget.EqualColumnsOrStack(theme.Gap, 240, widget.NewText(i18n.Join("\n", m.Name, m.Position), widget.StyleBody), widget.NewWrappingRow(0, button)))
 	}
 	return out
 }

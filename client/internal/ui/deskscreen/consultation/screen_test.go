@@ -75,6 +75,18 @@ func draftAndSubmit(t *testing.T) {
 	}
 }
 
+func TestRemovedLeaderCanBeAddedAgain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h := consultationtest.Submitted(consultationtest.Secretary)
+		h.MustExecute(consultationtest.Leader, meeting.SendConsultation{Submission: 1})
+		h.MustExecute(consultationtest.Secretary, meeting.RemoveParticipant{Person: consultationtest.Leader})
+		show(t, &h, light, desktop).PressButton("Tham gia lại")
+		if p := h.State.People[consultationtest.Leader]; !p.Member || !p.HasRole(meeting.Chair) {
+			t.Errorf("%+v", p)
+		}
+	})
+}
+
 func TestOffersOnlyResultsThatWereNotAnnounced(t *testing.T) {
 	h := &consultationtest.Host{User: consultationtest.Secretary}
 	for _, status := range []protocol.ConsultationStatus{{Stage: "open"}, {Stage: "closed"}, {Stage: "closed", ReportedIn: "earlier"}, {Stage: "closed", ReportedIn: "next"}} {

@@ -1,0 +1,47 @@
+package distribution
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"log/slog"
+	"slices"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/domain/roster"
+)
+
+// unitInvitationDeliveryPeriod is short, because a queued e-mail is not withdrawn if the meeting is moved or cancelled.
+const unitInvitationDeliveryPeriod = 24 * time.Hour
+
+// queueUnitInvitations asks the administrators of each invited unit, once per meeting and date, to name who attends.
+func (s Service) queueUnitInvitations(ctx context.Context) {
+	for _, invitation := range s.Registry.OpenUnitInvitations() {
+		if err := s.queueUnitInvitation(ctx, invitation); err != nil && ctx.Err() == nil {
+			slog.Error("cannot queue e-mails for an invited unit; will retry", "meeting", invitation.Meeting.ID, "err", err)
+		}
+	}
+}
+
+func (s Service) queueUnitInvitation(ctx context.Context, invitation engine.OpenUnitInvitation) error {
+	m, room := invitation.Meeting, s.Registry.Roster().State()
+	var admins []roster.PersonID // of the closest unit that has any
+	for _, u := range room.Org.Path(invitation.Unit) {
+		if active := slices.DeleteFunc(slices.Clone(u.Admins), func(id roster.PersonID) bool { return room.RemovedPersonIDs[id] || room.Locked[id] }); len(active) > 0 {
+			admins = active
+		}
+	}
+	sum := sha256.Sum256([]byte(m.ID + "/" + string(invitation.Unit)))
+	out := mailqueue.Mailing{MeetingID: fmt.Sprintf("unit-%x", sum[:16]), QueuedAt: s.Mail.Now(), Expires: s.Mail.Now().Add(unitInvitationDeliveryPeriod)}
+	out.ID = fmt.Sprint(out.MeetingID, "-", m.Starts.Unix())
+	request := room.Org.Units[invitation.Unit].Name + " được mời dự: " + m.Title + ".\n"
+	if !m.Starts.IsZero() {
+		request += "Thời gian: " + formatDateTime(m.Starts) + ".\n"
+	}
+	if m.Place != "" {
+		request += "Địa điểm: " + m.Place + ".\n"
+	}
+	return s.sendOnce(ctx, out, admins, "Đề nghị cử người dự họp: "+m.Title, request+"Đề nghị cử người dự trong ứng dụng Phòng họp không giấy.")
+}
