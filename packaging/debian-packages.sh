@@ -99,6 +99,7 @@ group_office() {
     need tesseract-ocr-vie [ -e /usr/share/tesseract-ocr/5/tessdata/vie.traineddata ]
     need poppler-utils has pdftotext
     need qpdf has qpdf
+    need oathtool has oathtool
     need libxml2-utils has xmllint
     need python3-icalendar /usr/bin/python3 -c 'import icalendar'
     need libnss3-tools has certutil

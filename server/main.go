@@ -33,6 +33,7 @@ type cli struct {
 	Serve         serveCommand         `cmd:"" help:"Run the server. The first start on an empty data folder creates the room."`
 	Demo          demoCommand          `cmd:"" help:"Create a sample room in a new data folder, and print its PINs."`
 	Setup         setupCommand         `cmd:"" help:"Create the room and its first secretary on a newly installed server."`
+	Unlock        unlockCommand        `cmd:"" help:"Give a locked-out administrator a temporary PIN, while the server runs."`
 	AddRoom       addRoomCommand       `cmd:"" name:"add-room" help:"Add a room to a cluster's PostgreSQL database."`
 	SetHost       setHostCommand       `cmd:"" name:"set-host" help:"Set or remove the host name by which clients reach a room of a cluster."`
 	Backup        backupCommand        `cmd:"" help:"Write an encrypted backup into one file, also while the server runs."`

@@ -233,6 +233,7 @@ func (r *Room) Start() {
 		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.ShortFingerprint(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
 		Metrics: metrics, Gatherer: metrics, APIKeys: apiKeys, Webhooks: webhooks, Statistics: figures,
 		Erasure:           r.services.Erasure,
+		Approvals:         r.services.Approvals,
 		CheckHealth:       r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
 		FallbackAddr:      func() string { return r.FallbackAddr },

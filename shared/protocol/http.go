@@ -6,6 +6,7 @@ import (
 
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/security"
 )
 
 // Bodies of the HTTP API; see SPEC.md, section H. Everything under /v1 is JSON, except documents and images.
@@ -21,14 +22,17 @@ type (
 
 	// RoomInfo is the response of GET /v1/room. It needs no sign-in.
 	RoomInfo struct {
-		Room        string          `json:"room"`
-		Name        string          `json:"name"`
-		Protocol    int             `json:"protocol"`
-		Program     string          `json:"program"`
-		Fingerprint string          `json:"fingerprint"`
-		Now         time.Time       `json:"now"`
-		Identity    IdentityMethod  `json:"identity,omitzero"`
-		People      []roster.Person `json:"people"` // by precedence
+		Room        string         `json:"room"`
+		Name        string         `json:"name"`
+		Protocol    int            `json:"protocol"`
+		Program     string         `json:"program"`
+		Fingerprint string         `json:"fingerprint"`
+		Now         time.Time      `json:"now"`
+		Identity    IdentityMethod `json:"identity,omitzero"`
+		// Profile is the room's security profile. NamesHidden is true if it keeps People empty for this device.
+		Profile     security.Profile `json:"profile,omitempty"`
+		NamesHidden bool             `json:"names_hidden,omitempty"`
+		People      []roster.Person  `json:"people"` // by precedence, without roles
 	}
 
 	// SignInRequest is the body of POST /v1/sessions.
@@ -41,6 +45,14 @@ type (
 		DeviceKey string `json:"device_key,omitempty"`
 		// External means that PIN holds the directory password or the code of an OpenID Connect sign-in.
 		External bool `json:"external,omitempty"`
+		// Name is the person's full name, typed by the user. It replaces Person if the room hides its names.
+		Name string `json:"name,omitempty"`
+		// NewPIN replaces the PIN or password, if the server has asked for that.
+		NewPIN string `json:"new_pin,omitempty"`
+		// Code is an administrator's TOTP code or recovery code.
+		Code string `json:"code,omitempty"`
+		// SecondFactor asks for an administrator's sign-in with a password and TOTP, even if the profile does not.
+		SecondFactor bool `json:"second_factor,omitempty"`
 	}
 
 	// Device describes a client device at sign-in.
@@ -58,6 +70,8 @@ type (
 		// PINResets lists the times a secretary reset the person's PIN, oldest first. The client shows them to the
 		// person.
 		PINResets []PINReset `json:"pin_resets,omitempty"`
+		// RecoveryCodes are set once, by the sign-in that sets up TOTP. Each replaces a TOTP code one time.
+		RecoveryCodes []string `json:"recovery_codes,omitempty"`
 	}
 
 	// CreatePersonRequest is the body of POST /v1/people. The client chooses the ID, which makes the request

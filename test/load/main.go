@@ -54,7 +54,7 @@ func main() {
 	}
 	o := options{}
 	flag.StringVar(&o.binDir, "programs", "bin", "`folder` that contains the phonghop-server to measure")
-	flag.StringVar(&o.serverAddr, "at", "", "`address` of a running local server to measure, with its secretary's PIN in PHONGHOP_PIN. This adds people and meetings: never use a real room")
+	flag.StringVar(&o.serverAddr, "at", "", "`address` of a running local server to measure, with its secretary's name in PHONGHOP_SECRETARY and PIN in PHONGHOP_PIN. This adds people and meetings: never use a real room")
 	flag.StringVar(&o.benchmarkFilter, "only", "", "run only these `benchmarks`: "+strings.Join(names, ","))
 	flag.StringVar(&o.outputDir, "out", "", "also write the results to this `folder`")
 	flag.IntVar(&o.devices, "devices", 0, "maximum number of devices (default 1000; 200 with -soak; 40 per room with -cluster)")

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -52,7 +53,7 @@ const (
 	pageCount       = 20
 )
 
-// newTestRoom signs in as the room's secretary.
+// newTestRoom signs in as the room's secretary, whose name is in PHONGHOP_SECRETARY.
 func newTestRoom(ctx context.Context, env *harness.Env, room *harness.Client, secretaryPIN string) (*testRoom, error) {
 	c := &testRoom{env: env, api: room, keyPin: keypin.New(keypin.Fingerprint{}), signInPIN: secretaryPIN, newDocument: blankPDF}
 	c.client = &http.Client{Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(c.keyPin), MaxIdleConnsPerHost: 4}}
@@ -60,9 +61,9 @@ func newTestRoom(ctx context.Context, env *harness.Env, room *harness.Client, se
 	if err := room.Call(ctx, http.MethodGet, "/v1/room", nil, &info); err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(info.People, func(p roster.Person) bool { return p.Admin })
+	i := slices.IndexFunc(info.People, func(p roster.Person) bool { return p.Name == os.Getenv("PHONGHOP_SECRETARY") })
 	if i < 0 {
-		return nil, errors.New("the room has no secretary")
+		return nil, errors.New("PHONGHOP_SECRETARY is not the name of a person in the room")
 	}
 	c.id = info.Room
 	id := string(info.People[i].ID)

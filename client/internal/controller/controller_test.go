@@ -417,7 +417,7 @@ func TestManageRoster(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	errs := make(chan error, 1)
 	done := func(err error) { errs <- err }
-	id := secretary.RoomAdmin.AddPerson(newPerson("Hồ Minh"), "731905", roster.Contact{}, done)
+	id := secretary.RoomAdmin.AddPerson(newPerson("Hồ Minh"), "735905", roster.Contact{}, done)
 	if err := <-errs; err != nil {
 		t.Fatalf("add: %s", err)
 	}

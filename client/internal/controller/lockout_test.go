@@ -21,7 +21,7 @@ func TestLockedOutUserIsAdmittedAndNotifiedOfReset(t *testing.T) {
 	d.Device.SignOut()
 	d.waitFor("the names", func() bool { return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 })
 	accounts := r.Services().Accounts
-	if err := accounts.ResetSecret(t.Context(), servertest.Chair, "860214", roster.Person{ID: "van", Name: "Vân"}); err != nil {
+	if err := accounts.ResetSecret(t.Context(), servertest.Chair, "865214", roster.Person{ID: "van", Name: "Vân"}); err != nil {
 		t.Fatal(err)
 	}
 	attack := func() {
@@ -42,11 +42,11 @@ func TestLockedOutUserIsAdmittedAndNotifiedOfReset(t *testing.T) {
 			return !v.Busy && v.ErrorCode == want && v.RetryAllowedAt.IsZero()
 		})
 	}
-	enter("860214", protocol.SignInBlocked)
+	enter("865214", protocol.SignInBlocked)
 	codes := make(chan string, 1)
 	secretary.RoomAdmin.RequestAdmissionCode(servertest.Chair, func(a protocol.SignInUnblockCode, _ error) { codes <- a.Code })
 	enter(<-codes, protocol.CodeAdmissionAccepted)
-	d.Device.SignInAs(servertest.Chair, "860214", true)
+	d.Device.SignInAs(servertest.Chair, "865214", true)
 	d.waitFor("the sign-in", func() bool { return d.Device.Stage() == device.StageSignedIn })
 	if first, second := d.Device.TakePINResetNotices(), d.Device.TakePINResetNotices(); len(first) != 1 || first[0].Name != "Vân" || len(second) > 0 {
 		t.Errorf("resets: %+v, then %+v", first, second)

@@ -17,7 +17,7 @@ func TestSetPINsInBulk(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	pins := []string{"123456", "731904", "629305", "840217"}
+	pins := []string{"123456", "735904", "629305", "845217"}
 	next := func() string {
 		p := pins[0]
 		pins = pins[1:]
@@ -41,7 +41,7 @@ func TestSetPINsInBulk(t *testing.T) {
 	d.mustSucceed(d.Device.JoinRoomAtAddress(r.URL))
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
 	d.Device.ConfirmKeyCode()
-	d.Device.SignInAs(servertest.Delegate, "840217", false)
+	d.Device.SignInAs(servertest.Delegate, "845217", false)
 	d.waitFor("inside with the new PIN", func() bool { return d.Device.Stage() == device.StageSignedIn })
 	d.RoomAdmin.SetPINs([]meeting.PersonID{servertest.Chair}, func() string { return "519402" }, func(p admin.BulkPINChangeProgress) { told <- p })
 	for last = <-told; !last.Finished; {

@@ -134,7 +134,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		return nil, err
 	}
 	handler := web.Config{
-		Registry: dataDir.Registry, Accounts: dataDir.Accounts, AuditLog: dataDir.AuditLog, KV: dataDir.KV, Documents: dataDir.Documents, Ballots: dataDir.Ballots, Notes: dataDir.Notes, Mail: s.mail, Annotator: dataDir.documentTools.pdfPool, RoomID: dataDir.RoomID, ProgramVersion: options.ProgramVersion, Directory: s.clusterDirectoryForAPI(),
+		Registry: dataDir.Registry, Accounts: dataDir.Accounts, Approvals: dataDir.Approvals, AuditLog: dataDir.AuditLog, KV: dataDir.KV, Documents: dataDir.Documents, Ballots: dataDir.Ballots, Notes: dataDir.Notes, Mail: s.mail, Annotator: dataDir.documentTools.pdfPool, RoomID: dataDir.RoomID, ProgramVersion: options.ProgramVersion, Directory: s.clusterDirectoryForAPI(),
 		Fingerprint: s.tlsIdentity.Fingerprint(), FingerprintCode: s.tlsIdentity.ShortFingerprint(), CACertPEM: s.tlsIdentity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
 		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Now: time.Now, Log: options.Log, Metrics: reg, Gatherer: reg,
 		Statistics:     s.statistics,
@@ -238,6 +238,7 @@ func (s *Server) Run(ctx context.Context) error {
 		s.statistics.Run(ctx)
 	})
 	wait.Go(func() { s.mail.Run(ctx) })
+	wait.Go(func() { s.maintainAccounts(ctx) })
 	wait.Go(func() { s.webhooks.Run(ctx) })
 	wait.Go(func() { s.dataDir.Erasure.Run(ctx) })
 	wait.Go(func() {

@@ -12,6 +12,7 @@ import (
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/auth/deviceapproval"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/trust"
 	"phonghop/server/internal/engine"
@@ -54,6 +55,7 @@ type Dependencies struct {
 type Services struct {
 	Registry  *engine.Registry
 	Accounts  *account.Service
+	Approvals *deviceapproval.List
 	AuditLog  *audit.Log
 	KV        kvstore.Store
 	Documents *document.Service
@@ -68,6 +70,10 @@ type Services struct {
 
 // NewServices opens a room's services.
 func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
+	approvals, err := deviceapproval.Open(ctx, deps.KV, deps.Now)
+	if err != nil {
+		return nil, err
+	}
 	docs, err := document.New(document.Config{
 		Store: deps.Documents, Blobs: deps.Blobs, Renderer: deps.Renderer, Converter: deps.Converter, Log: deps.Logger, CacheDir: deps.ImageCacheDir,
 		Recognizer: deps.Recognizer, Trust: trust.NewStore(deps.KV, deps.TrustDir),
@@ -90,7 +96,7 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	auditLog.NameOf = func(id string) string { return registry.Roster().State().People[roster.PersonID(id)].Name }
 	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
 	eraser := erasure.New(erasure.Config{Registry: registry, Documents: docs, KV: deps.KV, Notes: deps.Notes, Mail: deps.Mail, AuditLog: auditLog, Now: deps.Now, Log: auditLog.Logger})
-	return &Services{Registry: registry, Accounts: accounts, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
+	return &Services{Registry: registry, Accounts: accounts, Approvals: approvals, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
 		Erasure: eraser, directory: deps.Directory}, nil
 }
 

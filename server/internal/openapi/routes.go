@@ -141,6 +141,13 @@ var deviceRoutes = []Route{
 
 	// Sessions, people and devices.
 	{Pattern: "POST /v1/sessions", Summary: "Sign in", Public: true, Body: protocol.SignInRequest{}, Reply: protocol.Session{}, Status: 201},
+	{Pattern: "POST /v1/sessions/current/unlock", Summary: "Check the PIN to lift the idle lock", Body: protocol.UnlockRequest{}},
+	{Pattern: "GET /v1/security", Summary: "Get the security profile and the approved devices", Reply: protocol.Security{}},
+	{Pattern: "PUT /v1/security", Summary: "Choose the security profile", Body: roster.SetProfile{}, Reply: protocol.Security{}},
+	{Pattern: "POST /v1/security/recovery-codes", Summary: "Replace the caller's recovery codes", Reply: protocol.Security{}},
+	{Pattern: "PUT /v1/security/devices/{device}", Summary: "Approve a device", Reply: protocol.Security{}},
+	{Pattern: "DELETE /v1/security/devices/{device}", Summary: "Reject a device or withdraw its approval", Reply: protocol.Security{}},
+	{Pattern: "GET /v1/accounts", Summary: "List all accounts", Query: "form", Reply: File(csv).OrJSON(protocol.AccountList{})},
 	{Pattern: "DELETE /v1/sessions/current", Summary: "Sign out"},
 	{Pattern: "POST /v1/sessions/current/cache-key", Summary: "Get the key for a shared device's cache", Reply: protocol.CacheKey{}},
 	{Pattern: "POST /v1/socket-ticket", Summary: "Get a ticket for the WebSocket", Reply: socketTicket{}, Status: 201},

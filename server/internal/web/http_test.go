@@ -30,7 +30,7 @@ func TestPublicRoutes(t *testing.T) {
 		t.Errorf("room: %+v", info)
 	}
 	for i, p := range servertest.People() {
-		if info.People[i] != p {
+		if info.People[i] != p.WithRoles() { // roles are not public
 			t.Errorf("person %d: %+v", i, info.People[i])
 		}
 	}

@@ -60,9 +60,9 @@ func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
 		t.Fatal(status)
 	}
 	for range 2 {
-		again := protocol.CreatePersonRequest{Person: roster.Person{ID: servertest.Delegate, Name: "Người khác"}, PIN: "860214"}
+		again := protocol.CreatePersonRequest{Person: roster.Person{ID: servertest.Delegate, Name: "Người khác"}, PIN: "865214"}
 		admin.expectError("POST", "/v1/people", again, http.StatusConflict, "exists")
-		if code := admin.tryPIN(servertest.Delegate, "860214", "d"); code != protocol.CodeWrongPIN {
+		if code := admin.tryPIN(servertest.Delegate, "865214", "d"); code != protocol.CodeWrongPIN {
 			t.Errorf("signing in under the removed id: %q", code)
 		}
 		r.Stop()
@@ -80,7 +80,7 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 		if !bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
 			t.Fatal("there is no calendar")
 		}
-		if status := newSignedInDevice(t, otherRoom, by).callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "860214"}, nil); status != http.StatusNoContent {
+		if status := newSignedInDevice(t, otherRoom, by).callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "865214"}, nil); status != http.StatusNoContent {
 			t.Fatal(status)
 		}
 		if bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
@@ -90,7 +90,7 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 		owner.expectError("POST", "/v1/task-calendar", nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 
 		var session protocol.Session
-		reader.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)
+		reader.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "865214", Device: protocol.Device{ID: "d"}}, &session)
 		owner.token = session.Token
 		if owner.callJSON("GET", "/v1/task-calendar", nil, &shown); shown.Path != "" {
 			t.Errorf("the ended address is still shown: %s", shown.Path)
@@ -105,15 +105,15 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 	r := servertest.NewWithSQLite(t)
 	admin, d := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
-	admin.callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "860214"}, nil)
+	admin.callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "865214"}, nil)
 	var session struct {
 		Token  string
 		Resets []struct{ Name string } `json:"pin_resets"`
 	}
 	// The administrator signs in as the person, and changes the PIN once more.
-	d.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)
+	d.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "865214", Device: protocol.Device{ID: "d"}}, &session)
 	d.token, session.Resets = session.Token, nil
-	d.callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: "860214", New: servertest.PIN}, nil)
+	d.callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: "865214", New: servertest.PIN}, nil)
 	r.Stop()
 	r.Start()
 	d.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, &session)

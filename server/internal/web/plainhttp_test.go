@@ -136,7 +136,7 @@ func TestPlainHTTPRejectsSecretBallots(t *testing.T) {
 func TestPlainHTTPRejectsPINHandouts(t *testing.T) {
 	r := servertest.New(t)
 	s, c := servePlainHTTPAs(t, r, servertest.Secretary)
-	body, err := json.Marshal(protocol.PINHandoutRequest{Address: "192.168.1.10:8443", Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "480217"}}})
+	body, err := json.Marshal(protocol.PINHandoutRequest{Address: "192.168.1.10:8443", Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "485217"}}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -75,6 +75,13 @@ var routeCases = []routeCase{
 	{"POST /v1/sessions", "H6", allowEveryone, "{}"},
 	{"DELETE /v1/sessions/current", "G5", allowAnySignedIn, ""},
 	{"POST /v1/sessions/current/cache-key", "G5", allowAnySignedIn, ""},
+	{"POST /v1/sessions/current/unlock", "G35", allowAnySignedIn, `{"pin":"` + servertest.PIN + `"}`},
+	{"GET /v1/security", "G30", allowAdminsOnly, ""},
+	{"PUT /v1/security", "G30", allowAdminsOnly, "{}"},
+	{"POST /v1/security/recovery-codes", "G32", allowOnly(protocol.CodeNotAllowed), ""}, // also refused without a second factor
+	{"PUT /v1/security/devices/{device}", "G33", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
+	{"DELETE /v1/security/devices/{device}", "G33", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
+	{"GET /v1/accounts", "G36", allowAdminsOnly, ""},
 	{"GET /v1/me", "H1", allowAnySignedIn, ""},
 	{"PUT /v1/room", "H12", allowAdminsOnly, "{}"},
 	{"PUT /v1/lists/{list}", "H25", allowAdminsOnly, "{}"},

@@ -24,6 +24,7 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 	}
 	people.Workbooks = c.Annotator
 	people.Register(router)
+	(&api.SecurityHandler{PeopleHandler: people, Keys: c.APIKeys}).Register(router)
 	c.Accounts.OnPINGuessing(people.ReportPINGuessing)
 	(&api.RoomHandler{
 		Identity: c.Identity,

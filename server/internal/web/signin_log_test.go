@@ -34,7 +34,7 @@ func TestSignInAuditLog(t *testing.T) {
 	try(servertest.Chair, "730165", http.StatusUnauthorized)
 	try("730164", "730164", http.StatusUnauthorized) // a PIN where the name belongs
 	try(servertest.Chair, servertest.PIN, http.StatusCreated)
-	if status := admin.callJSON("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "860214"}, nil); status != http.StatusNoContent {
+	if status := admin.callJSON("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "865214"}, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
 
@@ -68,7 +68,7 @@ func TestSignInAuditLog(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, pin := range []string{"730164", "730165", servertest.PIN, "860214"} {
+	for _, pin := range []string{"730164", "730165", servertest.PIN, "865214"} {
 		if strings.Contains(string(data), pin) {
 			t.Errorf("the table has the PIN %s", pin)
 		}

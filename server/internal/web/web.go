@@ -17,6 +17,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/auth/deviceapproval"
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
@@ -40,6 +41,7 @@ type Config struct {
 	Registry  *engine.Registry
 	Accounts  *account.Service
 	AuditLog  *audit.Log
+	Approvals *deviceapproval.List
 	KV        kvstore.Store
 	Documents *document.Service
 	Ballots   *ballotbox.Service // nil disables secret votes
@@ -139,7 +141,7 @@ func New(c Config) (*Server, error) {
 		return nil, err
 	}
 	responder := &httpx.Responder{Log: c.Log, Translator: translator}
-	auth := &httpx.Authenticator{Responder: responder, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Directory: c.Directory}
+	auth := &httpx.Authenticator{Responder: responder, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Approvals: c.Approvals, Directory: c.Directory}
 	s := &Server{hub: ws.NewHub(c.MaxSockets), accounts: c.Accounts, gatherer: c.Gatherer}
 	s.sockets = ws.NewHandler(ws.Config{
 		Auth: auth, Hub: s.hub, Devices: ws.NewDeviceTracker(c.KV, c.Now), Registry: c.Registry, Notes: c.Notes,

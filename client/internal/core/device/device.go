@@ -27,6 +27,7 @@ const (
 	StageRoomList SignInStage = "rooms"   // show the room list
 	StageSignIn   SignInStage = "sign_in" // show the sign-in screen
 	StageSignedIn SignInStage = "inside"  // show the meeting list and its screens
+	StageLocked   SignInStage = "locked"  // signed in, but idle: show only the screen that asks for the PIN
 )
 
 // RoomFinder lists the rooms on the network. *discovery.Browser implements it.
@@ -148,6 +149,7 @@ type Login struct {
 	// displayedMeetings holds the IDs of the meetings that a screen shows. subscribedMeetings holds the IDs of the
 	// meetings that the session is subscribed to.
 	displayedMeetings, subscribedMeetings map[string]bool
+	idle                                  idleLock // guarded by the device's mu
 }
 
 // New creates a device. Features must call AddHooks before Start is called.
@@ -238,6 +240,8 @@ func (d *Device) Stage() SignInStage {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	switch {
+	case d.login != nil && d.login.idle.Locked:
+		return StageLocked
 	case d.login != nil || d.switchingRooms:
 		return StageSignedIn
 	case d.signIn.roomInfoReceived || d.opt.HomeURL != "":

@@ -36,6 +36,7 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 		return
 	}
 	login.UserCache = d.openUserCache(room)
+	login.loadIdleLock()
 	for _, hooks := range d.hooks {
 		if hooks.OnLoginStart != nil {
 			hooks.OnLoginStart(login)
@@ -46,6 +47,12 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 	if d.closed {
 		login.cancel()
 		return
+	}
+	if fresh := d.signIn.idleLock; fresh != nil && server == d.signIn.server {
+		hadRecord := !login.idle.LastInput.IsZero()
+		if login.idle = *fresh; hadRecord || len(fresh.PIN.Hash) > 0 || fresh.Method.External {
+			login.saveIdleLock()
+		}
 	}
 	d.signIn.cancelPendingRequest()
 	d.signIn = signInState{}

@@ -95,6 +95,12 @@ type SignInView struct {
 	RetryAllowedAt time.Time
 	// Identity is how to sign in with an office account. It is zero if the room has no identity provider.
 	Identity protocol.IdentityMethod
+	// NamesHidden means that People is empty because the device is not approved. The user types a name instead.
+	NamesHidden bool
+	// Step is what the user must do after a correct PIN; see ContinueSignIn.
+	Step SignInStep
+	// SetsProfile is true if this sign-in completes a change of the security profile.
+	SetsProfile bool
 }
 
 // NewPersonRow converts a roster entry to a PersonRow.

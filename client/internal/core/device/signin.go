@@ -1,9 +1,12 @@
 package device
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"reflect"
+	"slices"
+	"strings"
 	"time"
 
 	"phonghop/client/internal/core/session"
@@ -37,6 +40,11 @@ type signInState struct {
 	errorCode                        string
 	rowKeyOfRoomWithChangedServerKey string // key of the remembered room whose server key changed
 	retryAllowedAt                   time.Time
+	step                             SignInStep
+	request                          protocol.SignInRequest // the last one, which a step completes
+	finish                           func()                 // enters the room after StepRecoveryCodes
+	idleLock                         *idleLock              // of the session that this sign-in has started
+	profileChange                    profileChange
 }
 
 func (e *signInState) cancelPendingRequest() {
@@ -67,6 +75,9 @@ func (d *Device) beginHomeSignIn() {
 func (d *Device) beginSignIn(target connectionTarget, errorCode string) {
 	ctx, cancel := context.WithCancel(d.ctx)
 	server := session.NewServer(target.baseURL, keypin.New(target.keyFingerprint))
+	if target.room.ID != "" || d.opt.HomeURL != "" { // an unknown server must not learn the key
+		server.DeviceKey = d.secretKey
+	}
 	d.mu.Lock()
 	if d.closed {
 		d.mu.Unlock()
@@ -153,6 +164,7 @@ func (d *Device) SignIn() SignInView {
 	e := d.signIn
 	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsServerKeyConfirmation, Busy: e.busy, ErrorCode: e.errorCode, RetryAllowedAt: e.retryAllowedAt, Usage: d.usage(e.room)}
 	out.Identity = e.info.Identity
+	out.NamesHidden, out.Step, out.SetsProfile = e.info.NamesHidden, e.step, e.profileChange.by != ""
 	if !e.room.ServerKeyFingerprint.IsZero() {
 		out.KeyCode = e.room.ServerKeyFingerprint.ShortCode()
 	}
@@ -180,15 +192,26 @@ func (d *Device) ConfirmKeyCode() {
 // SignInAs starts signing a user in with a PIN. The result appears in SignIn (Busy, ErrorCode, RetryAllowedAt) and
 // Stage. On a shared device the token is not saved. A successful sign-in saves the choice; see SignInView.Usage.
 func (d *Device) SignInAs(person meeting.PersonID, pin string, sharedDevice bool) {
-	d.startSignIn(person, pin, sharedDevice, false)
+	d.startSignIn(protocol.SignInRequest{Person: string(person), PIN: pin}, sharedDevice)
 }
 
-// SignInWithOfficeAccount is like SignInAs, with the secret that SignInView.Identity asks for instead of a PIN.
+// SignInWithName is like SignInAs, for a room that hides its names.
+func (d *Device) SignInWithName(name, pin string, sharedDevice bool) {
+	d.startSignIn(protocol.SignInRequest{Name: name, PIN: pin}, sharedDevice)
+}
+
+// SignInWithOfficeAccount is like SignInAs, with the secret that SignInView.Identity asks for instead of a PIN. If the
+// person is not listed in SignInView.People, it is taken as a typed name.
 func (d *Device) SignInWithOfficeAccount(person meeting.PersonID, secret string, sharedDevice bool) {
-	d.startSignIn(person, secret, sharedDevice, true)
+	request := protocol.SignInRequest{Name: string(person), PIN: secret, External: true}
+	if slices.ContainsFunc(d.SignIn().People, func(p PersonRow) bool { return p.ID == person }) {
+		request.Person, request.Name = request.Name, ""
+	}
+	d.startSignIn(request, sharedDevice)
 }
 
-func (d *Device) startSignIn(person meeting.PersonID, pin string, sharedDevice, external bool) {
+// startSignIn adds the device's details to a request, and sends it in the background.
+func (d *Device) startSignIn(login protocol.SignInRequest, sharedDevice bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	e := &d.signIn
@@ -199,7 +222,9 @@ func (d *Device) startSignIn(person meeting.PersonID, pin string, sharedDevice, 
 	server := e.server
 	ctx, cancel := context.WithCancel(d.ctx)
 	e.cancel = cancel
-	login := protocol.SignInRequest{Person: string(person), PIN: pin, Device: protocol.Device{ID: d.id, Name: d.opt.DeviceName, Shared: sharedDevice}, DeviceKey: d.secretKey, External: external}
+	login.Device, login.DeviceKey = protocol.Device{ID: d.id, Name: d.opt.DeviceName, Shared: sharedDevice}, d.secretKey
+	login.SecondFactor = e.profileChange.by != ""
+	e.request = login
 	d.wg.Go(func() {
 		defer cancel()
 		d.performSignIn(ctx, server, login)
@@ -219,15 +244,8 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 		d.mu.Unlock()
 		return
 	}
-	e.busy = false
 	if err != nil {
-		e.errorCode = ErrorCode(err)
-		var p *session.Error
-		if errors.As(err, &p) && p.Code == protocol.CodeTooManyAttempts && p.Detail == protocol.SignInBlocked {
-			e.errorCode = protocol.SignInBlocked // no wait: the keypad is needed for an admission code
-		} else if p != nil && p.RetryAfter > 0 {
-			e.retryAllowedAt = d.Now().Add(p.RetryAfter)
-		}
+		e.recordRefusal(err, d.Now())
 		d.mu.Unlock()
 		d.MarkChanged()
 		return
@@ -239,9 +257,28 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 	if record, ok := loadCacheKeyRecord(d.userCacheNamespace(room, got.Person.ID)); ok && !record.matches(key.secret[:]) && record.matches(d.keyOfEndedSignIn.secret[:]) {
 		room.cacheKey = d.keyOfEndedSignIn
 	}
+	change, hasIdleLock := e.profileChange, e.info.Profile.Policy().IdleLock > 0 || login.SecondFactor
+	lock := &idleLock{Method: unlockMethod{External: login.External}}
+	if login.External {
+		lock.Method.ProviderURL = e.info.Identity.URL
+	}
+	finish := func() {
+		d.applyProfileChange(server, change, got.Person.ID)
+		if lock.LastInput = d.Now(); hasIdleLock {
+			lock.PIN = lock.Method.verifierOf(cmp.Or(login.NewPIN, login.PIN))
+		}
+		d.mu.Lock()
+		d.signIn.idleLock = lock
+		d.mu.Unlock()
+		d.rememberUsage(room)
+		d.startLogin(room, server)
+	}
+	if len(got.RecoveryCodes) > 0 {
+		e.busy, e.finish, e.step = false, finish, SignInStep{StepRecoveryCodes, strings.Join(got.RecoveryCodes, "\n")}
+		finish = d.MarkChanged
+	}
 	d.mu.Unlock()
-	d.rememberUsage(room)
-	d.startLogin(room, server)
+	finish()
 }
 
 // TakePINResetNotices returns the PIN resets that the server reported at the last sign-in, and then forgets them.

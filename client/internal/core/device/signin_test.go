@@ -38,7 +38,7 @@ func TestSignInListShowsNewPeople(t *testing.T) {
 		<-changed
 	}
 	before := len(d.SignIn().People)
-	if err := desk.AddPerson(t.Context(), protocol.CreatePersonRequest{Person: roster.Person{ID: "p-ho-minh", Name: "Hồ Minh", Kind: roster.KindPerson}, PIN: "731905"}); err != nil {
+	if err := desk.AddPerson(t.Context(), protocol.CreatePersonRequest{Person: roster.Person{ID: "p-ho-minh", Name: "Hồ Minh", Kind: roster.KindPerson}, PIN: "735905"}); err != nil {
 		t.Fatal(err)
 	}
 	d.mu.Lock()

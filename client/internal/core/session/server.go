@@ -28,6 +28,9 @@ const (
 // Server is the HTTP client for one room's server. It holds the address, the pinned key and the sign-in token, and is
 // safe for concurrent use. Its methods return *Error, or the context's error if the caller cancels.
 type Server struct {
+	// DeviceKey is sent with RoomInfo, so that an approved device gets the names. Set it before the first request.
+	DeviceKey string
+
 	keyPin         *keypin.Pin
 	client         httpDoer
 	transferClient httpDoer // longer timeout, for uploads and downloads
@@ -169,6 +172,9 @@ func (s *Server) callOnce(ctx, reqCtx context.Context, method, path string, requ
 	}
 	if path == "/v1/sessions" {
 		requestSessionCookie(r)
+	}
+	if path == "/v1/room" && s.DeviceKey != "" {
+		r.Header.Set(protocol.DeviceKeyHeader, s.DeviceKey)
 	}
 	resp, err := s.client.Do(r)
 	if err != nil {

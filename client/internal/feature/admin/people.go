@@ -74,7 +74,13 @@ func (svc *RoomService) RemovePerson(id meeting.PersonID, done func(error)) {
 
 // SetPIN sets a person's PIN. oldPIN is the current PIN when users change their own, and "" otherwise.
 func (svc *RoomService) SetPIN(id meeting.PersonID, oldPIN, newPIN string, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetPIN(ctx, id, oldPIN, newPIN) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
+		err := s.SetPIN(ctx, id, oldPIN, newPIN)
+		if login := svc.device.CurrentLogin(); err == nil && oldPIN != "" && login != nil {
+			login.NotePINChanged(id, newPIN)
+		}
+		return err
+	})
 }
 
 // SetRoomName renames the room.

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/exportscreen"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/libraryscreen"
 	"phonghop/client/internal/ui/minutesscreen"
 	"phonghop/client/internal/ui/projectorscreen"
@@ -120,6 +121,10 @@ func (a *App) connectScreenCallbacks(services Services) {
 // FirstView implements shell.Router.
 func (a *App) FirstView(stage device.SignInStage) shell.View {
 	a.autoOpenedMeetingID = ""
+	if stage == device.StageLocked {
+		a.routeLoaded, a.isAgendaRestored = false, false // unlocking reopens the meeting and the page
+		return a.SignIn.NewLockPage()
+	}
 	if stage != device.StageSignedIn {
 		a.Reader.CloseTabs() // the next user has other documents
 	}
@@ -136,6 +141,10 @@ func (a *App) FirstView(stage device.SignInStage) shell.View {
 
 // BeforeDraw implements shell.Router. It continues navigation that was waiting for data.
 func (a *App) BeforeDraw() {
+	if a.device.CheckIdle(render.TakeInput(), fyne.CurrentDevice().IsMobile()) {
+		a.Shell.ResetToFirstView()
+		return
+	}
 	a.openRequestedAddress()
 	a.restoreRoute()
 	a.autoOpenMeeting()

@@ -58,6 +58,7 @@ type Services struct {
 // DeviceService is the part of device.Device that navigation uses.
 type DeviceService interface {
 	OpenMeeting(meetingID string)
+	CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool)
 }
 
 // AgendaService is the part of agenda.Service that navigation uses.

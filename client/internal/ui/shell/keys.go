@@ -4,6 +4,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/driver/mobile"
+
+	"phonghop/client/internal/ui/kit/render"
 )
 
 // SearchShortcutHandler is a View that responds to Ctrl+F.
@@ -30,6 +32,7 @@ type HistoryNavigator interface {
 func (s *Shell) bindKeyboardHandlers() {
 	c := s.Window.Canvas()
 	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
+		render.NoteInput()
 		switch {
 		case c.Overlays().Top() != nil && e.Name != mobile.KeyBack:
 		case e.Name == fyne.KeyEscape, e.Name == mobile.KeyBack:

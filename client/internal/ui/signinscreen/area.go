@@ -1,5 +1,5 @@
-// Package signinscreen implements the screens before sign-in: choosing a room, verifying its key, and entering a name
-// and PIN.
+// Package signinscreen implements the screens before sign-in: choosing a room, verifying its key, entering a name
+// and PIN, and the further steps of the stricter security profiles. It also has the screen of the idle lock.
 package signinscreen
 
 import (
@@ -43,4 +43,10 @@ type DeviceService interface {
 	ConfirmKeyCode()
 	SignInAs(person meeting.PersonID, pin string, sharedDevice bool)
 	SignInWithOfficeAccount(person meeting.PersonID, secret string, sharedDevice bool)
+	SignInWithName(name, pin string, sharedDevice bool)
+	ContinueSignIn(value string)
+	CancelSignInStep()
+	IdleLock() device.LockView
+	Unlock(pin string)
+	SignOut()
 }

@@ -1,6 +1,7 @@
 package signinscreen
 
 import (
+	"cmp"
 	"net/url"
 
 	"fyne.io/fyne/v2"
@@ -10,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -47,8 +49,7 @@ func (v *signInPage) drawOfficeAccountForm(kind string) fyne.CanvasObject {
 	newField, labelKey, wrongKey := input.NewPasswordField, "identity.password", "identity.wrong_password"
 	if kind == protocol.IdentityOIDC {
 		newField, labelKey, wrongKey = input.NewTextField, "identity.code", "identity.wrong_code"
-		objects = append(objects, widget.NewText(i18n.T("identity.browser_help"), widget.StyleSecondary),
-			widget.NewButton(i18n.T("identity.open_browser"), widget.ButtonOutlined, v.openProviderPage).WithHeight(widget.ButtonHeightLarge))
+		objects = providerPageControls(v.signInView.Identity.URL)
 	}
 	if v.office.field == nil || v.office.language != i18n.CurrentLanguage() {
 		v.office.field, v.office.language = newField(i18n.T(labelKey), ""), i18n.CurrentLanguage()
@@ -75,14 +76,20 @@ func (v *signInPage) submitOfficeAccount() {
 	if secret := v.office.field.Text(); secret != "" && !v.signInView.Busy && v.lockoutTimeText() == "" {
 		v.office.submitted = true
 		v.office.field.SetText("")
-		v.Device.SignInWithOfficeAccount(v.selectedPersonID, secret, v.deviceUsage() == device.UsageShared)
+		v.Device.SignInWithOfficeAccount(cmp.Or(meeting.PersonID(v.typedName), v.selectedPersonID), secret, v.deviceUsage() == device.UsageShared)
 		v.Shell.Update()
 	}
 }
 
+// providerPageControls returns the help and the button for getting a code from the OpenID Connect page.
+func providerPageControls(address string) []fyne.CanvasObject {
+	return []fyne.CanvasObject{widget.NewText(i18n.T("identity.browser_help"), widget.StyleSecondary),
+		widget.NewButton(i18n.T("identity.open_browser"), widget.ButtonOutlined, func() { openProviderPage(address) }).WithHeight(widget.ButtonHeightLarge)}
+}
+
 // openProviderPage opens only HTTPS addresses, because the system would start a program for any other scheme.
-func (v *signInPage) openProviderPage() {
-	if page, err := url.Parse(v.signInView.Identity.URL); err == nil && page.Scheme == "https" {
+func openProviderPage(address string) {
+	if page, err := url.Parse(address); err == nil && page.Scheme == "https" {
 		_ = fyne.CurrentApp().OpenURL(page) // the browser reports its own errors
 	}
 }

@@ -42,6 +42,9 @@ type signInPage struct {
 	language              i18n.Language
 	// isWrongPINCleared is true once the digits of a failed attempt have been cleared.
 	isWrongPINCleared bool
+	typedName         string // replaces selectedPersonID if the room hides its names
+	form              entryForm
+	usesPassword      bool // the password field replaces the PIN pad
 }
 
 type signInModel struct {
@@ -64,6 +67,9 @@ func (v *signInPage) Model() any {
 		if who := v.Shell.Options.QRCodeTarget.Person; who != "" && who != v.selectedPersonID {
 			v.selectedPersonID = who
 		}
+	}
+	if v.signInView.NamesHidden && !v.isLastUserPreselected { // a seat card names its person by ID, which the server accepts as a name
+		v.isLastUserPreselected, v.typedName = true, string(v.Shell.Options.QRCodeTarget.Person)
 	}
 	if _, ok := v.selectedPerson(); !ok && len(v.signInView.People) > 0 {
 		v.selectedPersonID = ""
@@ -102,6 +108,9 @@ func (v *signInPage) deviceUsage() device.Usage {
 func (v *signInPage) Close() {}
 
 func (v *signInPage) selectedPerson() (device.PersonRow, bool) {
+	if v.typedName != "" {
+		return device.PersonRow{Name: v.typedName}, true
+	}
 	for _, p := range v.signInView.People {
 		if p.ID == v.selectedPersonID {
 			return p, true
@@ -111,7 +120,11 @@ func (v *signInPage) selectedPerson() (device.PersonRow, bool) {
 }
 
 func (v *signInPage) Back() bool {
-	if v.selectedPersonID != "" && !v.signInView.IsFirstVisit {
+	if v.signInView.Step.Kind != "" {
+		v.cancelStep()
+		return true
+	}
+	if _, ok := v.selectedPerson(); ok && !v.signInView.IsFirstVisit {
 		v.selectPerson("")
 		return true
 	}
@@ -124,7 +137,8 @@ func (v *signInPage) Back() bool {
 
 // selectPerson selects a person and shows the PIN pad, after the question about the device if that is unanswered.
 func (v *signInPage) selectPerson(person meeting.PersonID) {
-	v.selectedPersonID, v.pinPad, v.office = person, nil, officeAccountForm{}
+	v.selectedPersonID, v.pinPad, v.typedName, v.usesPassword, v.form = person, nil, "", false, entryForm{}
+	v.office = officeAccountForm{}
 	v.Shell.Window.Canvas().Unfocus()
 	v.Shell.Redraw()
 }
@@ -154,6 +168,9 @@ func (v *signInPage) Draw() fyne.CanvasObject {
 		top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
 		return widget.NewTopMiddleBottomLayout(top, v.drawFingerprintCheck(), nil)
 	}
+	if v.signInView.Step.Kind != "" {
+		return v.drawStep()
+	}
 	if p, ok := v.selectedPerson(); ok {
 		top := widget.NewTopBar(i18n.T("signin.not_me"), func() { v.selectPerson("") }, "", settings)
 		if v.deviceUsage() == "" {
@@ -163,6 +180,9 @@ func (v *signInPage) Draw() fyne.CanvasObject {
 	}
 	v.pinPad = nil
 	top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
+	if v.signInView.NamesHidden {
+		return widget.NewTopMiddleBottomLayout(top, v.drawNameField(), nil)
+	}
 	return widget.NewTopMiddleBottomLayout(top, v.drawNameList(), nil)
 }
 
@@ -205,7 +225,9 @@ func (v *signInPage) drawNameList() fyne.CanvasObject {
 // errorBanner shows why the last attempt failed, unless the error is about the PIN.
 func (v *signInPage) errorBanner() []fyne.CanvasObject {
 	switch {
-	case v.signInView.ErrorCode == "", v.signInView.ErrorCode == "wrong_pin", v.signInView.ErrorCode == "slow_down", len(v.signInView.People) == 0:
+	case v.signInView.ErrorCode == "" && v.signInView.SetsProfile:
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("signin.sets_profile"), "", nil)}
+	case v.signInView.ErrorCode == "", v.signInView.ErrorCode == "wrong_pin", v.signInView.ErrorCode == "slow_down", len(v.signInView.People) == 0 && !v.signInView.NamesHidden:
 		return nil
 	case v.signInView.ErrorCode == "admitted":
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.Refusal(v.signInView.ErrorCode), "", nil)}
@@ -257,13 +279,12 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 }
 
 func (v *signInPage) drawPINEntry(p device.PersonRow) fyne.CanvasObject {
+	if v.usesPassword {
+		return v.drawPasswordEntry(p)
+	}
 	if v.pinPad == nil || v.language != i18n.CurrentLanguage() {
 		v.language = i18n.CurrentLanguage()
-		v.pinPad = input.NewPINPad(func(pin string) {
-			v.isWrongPINCleared = false
-			v.Device.SignInAs(v.selectedPersonID, pin, v.deviceUsage() == device.UsageShared)
-			v.Shell.Update()
-		})
+		v.pinPad = input.NewPINPad(v.submitSecret)
 		v.searchField = nil
 	}
 	v.updatePINMessage()
@@ -273,7 +294,21 @@ func (v *signInPage) drawPINEntry(p device.PersonRow) fyne.CanvasObject {
 	}
 	objects = append(objects, v.errorBanner()...)
 	objects = append(objects, v.withOfficeAccount(p, widget.MaxWidth(340, v.pinPad)), v.drawSharedDeviceChoice())
+	if !v.office.chosen {
+		objects = append(objects, v.secretKindButton(&v.usesPassword))
+	}
 	return pane.FillScrollWithColumn(v.scroll, formWidth, objects...)
+}
+
+// submitSecret signs the selected person in with a PIN or a password.
+func (v *signInPage) submitSecret(secret string) {
+	v.isWrongPINCleared = false
+	if shared := v.deviceUsage() == device.UsageShared; v.typedName != "" {
+		v.Device.SignInWithName(v.typedName, secret, shared)
+	} else {
+		v.Device.SignInAs(v.selectedPersonID, secret, shared)
+	}
+	v.Shell.Update()
 }
 
 // updatePINMessage shows the outcome of the last attempt on the PIN pad.
@@ -296,6 +331,8 @@ func (v *signInPage) updatePINMessage() {
 		v.pinPad.SetMessage(i18n.Refusal(v.signInView.ErrorCode)+" "+i18n.T("signin.wait", left), true)
 	case left != "":
 		v.pinPad.SetMessage(i18n.T("signin.wait", left), true)
+	case wrong && v.typedName != "":
+		v.pinPad.SetMessage(i18n.T("signin.wrong_name_or_pin"), true)
 	case wrong:
 		v.pinPad.SetMessage(i18n.Refusal(v.signInView.ErrorCode), true)
 	default:

@@ -1,6 +1,7 @@
 package signinscreen
 
 import (
+	"strings"
 	"testing"
 
 	"phonghop/client/internal/core/device"
@@ -35,7 +36,23 @@ func screenCases() []screentest.Case {
 		f.SignInView.IsFirstVisit, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
 		return f
 	}
+	step := func(kind, detail, errorCode string) func() *screentest.Fake {
+		return func() *screentest.Fake {
+			f := names()
+			f.SignInView.Step, f.SignInView.ErrorCode = device.SignInStep{Kind: kind, Detail: detail}, errorCode
+			return f
+		}
+	}
+	const totpURI = "otpauth://totp/Room:Name?algorithm=SHA1&digits=6&issuer=Room&period=30&secret=EXAMPLEEXAMPLEEXAMPLEEXAMPLE2345"
 	return []screentest.Case{
+		{"typed-name-vi-phone", fakeWithHiddenNames, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
+		{"new-pin-vi", step("new_pin_required", "", "weak_pin"), screentest.VietnameseOptions(2), screentest.TabletSize, nil},
+		{"totp-setup-vi-phone", step("totp_setup", totpURI, ""), screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
+		{"recovery-codes-en", step(device.StepRecoveryCodes, strings.Repeat("K7QM-2XRD-W4HT-6BNA\n", 9)+"K7QM-2XRD-W4HT-6BNA", ""), screentest.EnglishOptions(theme.Dark), screentest.TabletSize, nil},
+		{"device-pending-vi-phone", step("device_pending", "3F9A61C0", ""), screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
+		{"locked-vi-phone", func() *screentest.Fake {
+			return &screentest.Fake{CurrentSignInStage: device.StageLocked, MeetingsView: screentest.SampleMeetings()}
+		}, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"join-vi", rooms, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"join-en-phone", rooms, screentest.EnglishOptions(theme.Light), screentest.PhoneSize, nil},
 		{"join-none-vi-phone", noRooms, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},

@@ -2,6 +2,7 @@
 //
 // Secrets are stored as argon2id hashes and tokens as SHA-256 hashes, so reading the database is not enough to sign in
 // or to use a session. Guesses are rate limited per account and per source; no account is locked permanently.
+// SignInRules add the steps of the stricter security profiles: replacing the secret, and a TOTP code.
 package account
 
 import (
@@ -69,6 +70,7 @@ const (
 	TooShort    WeakSecretReason = "too_short"  // fewer than 6 digits, or fewer than 8 characters if not all are digits
 	TooLong     WeakSecretReason = "too_long"   // more than 128 bytes
 	TooCommon   WeakSecretReason = "too_common" // easy to guess: common, sequential or repeating
+	IsDate      WeakSecretReason = "date"       // such as a birthday
 	InvalidText WeakSecretReason = "unreadable" // control characters, or not UTF-8
 )
 

@@ -122,10 +122,10 @@ func TestNewPINClearsBackoff(t *testing.T) {
 	for range 9 {
 		fx.guessWrongPIN("p1", unknownDevice, clientAddr)
 	}
-	if err := fx.SetSecret(t.Context(), "p1", "860214"); err != nil {
+	if err := fx.SetSecret(t.Context(), "p1", "865214"); err != nil {
 		t.Fatal(err)
 	}
-	if _, _, err := fx.SignIn(t.Context(), "p1", "860214", unknownDevice, clientAddr); err != nil {
+	if _, _, err := fx.SignIn(t.Context(), "p1", "865214", unknownDevice, clientAddr); err != nil {
 		t.Errorf("with the new PIN: %v", err)
 	}
 }
@@ -277,7 +277,7 @@ func TestSecretThatChangesDuringSignIn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := fx.SetSecret(t.Context(), "p3", "860214"); err != nil {
+	if err := fx.SetSecret(t.Context(), "p3", "865214"); err != nil {
 		t.Fatal(err)
 	}
 	other, err := fx.store.Secret(t.Context(), "p3")

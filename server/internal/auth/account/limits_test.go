@@ -160,10 +160,10 @@ func TestPINChangeCountsTowardsGuessLimit(t *testing.T) {
 	fx := newFixture(t, "p1")
 	token, _ := fx.signIn("p1")
 	fx.exhaustGuessLimits("p1")
-	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "860214", ""); !isBlockedError(err) {
+	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "865214", ""); !isBlockedError(err) {
 		t.Errorf("from an unknown device: %v", err)
 	}
-	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "860214", token); err != nil {
+	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "865214", token); err != nil {
 		t.Errorf("from the own device: %v", err)
 	}
 }

@@ -14,7 +14,9 @@ import (
 func TestValidateSecret(t *testing.T) {
 	for secret, want := range map[string]WeakSecretReason{
 		"493817": "", "49381720": "", "493817204915": "", "4938172049158": "",
-		"mật mã riêng": "", "Thanh7hai": "", "mùa xuân": "", "135792": "", "100200": "",
+		"mật mã riêng": "", "Thanh7hai": "", "mùa xuân": "", "135792": "", "700200": "",
+
+		"100200": IsDate, "300475": IsDate, "02091945": IsDate,
 
 		"": TooShort, "1": TooShort, "49381": TooShort, "abc1234": TooShort, "ếếếếế": TooShort, "49381a": TooShort,
 		strings.Repeat("4938", 33): TooLong, strings.Repeat("ếử", 22): TooLong, strings.Repeat("ế9u", 100_000): TooLong,

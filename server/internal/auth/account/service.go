@@ -53,6 +53,8 @@ type Service struct {
 	cache             *sessionCache
 	provider          IdentityProvider // may be nil
 
+	useRecordedAt sync.Map // from roster.PersonID to time.Time; see RecordUse
+
 	mu        sync.RWMutex
 	onRevoked []func(sessionID string)
 }
@@ -98,12 +100,14 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 	if err != nil {
 		return err
 	}
+	_, err = s.store.Account(ctx, person)
+	isNew := errors.Is(err, ErrNoPINOrPassword)
 	same, err := s.isCurrentSecret(ctx, person, secret)
 	if err != nil {
 		return err
 	}
 	if same {
-		return s.resetGuessLimits(ctx, person)
+		return s.resetState(ctx, person, isNew)
 	}
 	hashed, err := s.hasher.hashSecret(ctx, secret)
 	if err != nil {
@@ -114,16 +118,19 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 		return fmt.Errorf("set a PIN: %w", err)
 	}
 	s.evictSessionsAndNotifyRevoked(ended...)
-	return s.resetGuessLimits(ctx, person)
+	return s.resetState(ctx, person, isNew)
 }
 
-// resetGuessLimits lifts the limits that earlier failures have put on an account, after its PIN was set. It also
-// deletes the cache keys, so that what shared devices have kept becomes unreadable.
-func (s *Service) resetGuessLimits(ctx context.Context, person roster.PersonID) error {
+// resetState lifts the limits that earlier failures have put on an account, after its PIN was set. It also deletes
+// the second factor, and the cache keys, so that what shared devices have kept becomes unreadable.
+func (s *Service) resetState(ctx context.Context, person roster.PersonID, isNew bool) error {
 	s.signInRateLimiter.clearBackoffs(person)
 	return s.updateState(ctx, person, func(st *accountSignInState) error {
 		st.refillBuckets()
-		st.CacheKeys = nil
+		st.CacheKeys, st.TOTP, st.ConsoleResetAt = nil, totpState{}, time.Time{}
+		if st.SecretSetAt, st.OwnSecret = s.timestamp(), false; isNew {
+			st.CreatedAt = st.SecretSetAt
+		}
 		return nil
 	})
 }
@@ -172,23 +179,33 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, oldS
 	if err != nil {
 		return err
 	}
-	hashed, err := s.hasher.hashSecret(ctx, secret)
-	if err != nil {
-		return err
-	}
 	var keep TokenHash
 	if keepToken != "" {
 		keep = sha256.Sum256([]byte(keepToken))
 	}
+	_, err = s.replaceSecret(ctx, person, stored, secret, keep)
+	if err != nil || isSameSecret(oldSecret, secret) {
+		return err
+	}
+	return s.markOwnSecret(ctx, person)
+}
+
+// replaceSecret replaces the hash stored by that of a normalised secret, and returns the new hash. It ends all of the
+// person's sessions except keep.
+func (s *Service) replaceSecret(ctx context.Context, person roster.PersonID, stored, secret string, keep TokenHash) (string, error) {
+	hashed, err := s.hasher.hashSecret(ctx, secret)
+	if err != nil {
+		return "", err
+	}
 	ended, err := s.store.ChangeSecret(ctx, person, stored, hashed, keep)
 	if errors.Is(err, ErrConcurrentChange) {
-		return ErrInvalidCredentials // old is no longer the current secret
+		return "", ErrInvalidCredentials // the old secret is no longer the current one
 	}
 	if err != nil {
-		return fmt.Errorf("change a PIN: %w", err)
+		return "", fmt.Errorf("change a PIN: %w", err)
 	}
 	s.evictSessionsAndNotifyRevoked(ended...)
-	return nil
+	return hashed, nil
 }
 
 // deviceOfSession returns the device that a session belongs to. The result includes the device's stored key: the caller
@@ -214,35 +231,45 @@ func (s *Service) SignIn(ctx context.Context, person roster.PersonID, pin string
 	return s.SignInWithKey(ctx, protocol.SignInRequest{Person: string(person), PIN: pin, Device: device}, address)
 }
 
-// SignInWithKey starts a session. address is the client's address, with or without a port. The errors are
-// ErrInvalidCredentials, *RateLimitError, ErrAdmissionCodeAccepted and ErrInvalidDevice. The token is 43 characters of
-// base64url and is not stored.
+// SignInWithKey is like SignInWithRules, for the standard security profile.
 func (s *Service) SignInWithKey(ctx context.Context, req protocol.SignInRequest, address string) (token string, _ Session, err error) {
+	result, err := s.SignInWithRules(ctx, req, address, SignInRules{})
+	return result.Token, result.Session, err
+}
+
+// SignInWithRules starts a session. address is the client's address, with or without a port. The errors are
+// ErrInvalidCredentials, *RateLimitError, ErrAdmissionCodeAccepted and ErrInvalidDevice. After a correct PIN, they are
+// also *StepError, *WeakSecretError and the error of rules.Admit.
+func (s *Service) SignInWithRules(ctx context.Context, req protocol.SignInRequest, address string, rules SignInRules) (SignInResult, error) {
 	device, err := checkDevice(req.Device)
 	if err != nil || len(req.DeviceKey) > protocol.MaxPINBytes {
-		return "", Session{}, ErrInvalidDevice
+		return SignInResult{}, ErrInvalidDevice
 	}
-	a := signInAttempt{personIDOrEmptyIfInvalid(roster.PersonID(req.Person)), deviceIdentity{device.ID, sha256Hex(req.DeviceKey)}, cmp.Or(address, "unknown"), req.External}
+	req.Device = device
+	a := signInAttempt{personIDOrEmptyIfInvalid(roster.PersonID(req.Person)), deviceIdentity{device.ID, DeviceKeyDigest(req.DeviceKey)}, cmp.Or(address, "unknown"), req.External}
 	if err := s.redeemAdmissionCode(ctx, a, req.PIN); err != nil {
-		return "", Session{}, err
+		return SignInResult{}, err
 	}
 	for range maxSignInTries {
+		var state accountSignInState
 		stored, err := s.verifyPIN(ctx, a, req.PIN, func(st *accountSignInState) {
 			st.rememberDevice(a.device, device.Shared)
 			st.expirePINResetNotices(s.now())
+			st.LastUsedAt = s.timestamp()
+			state = *st
 		})
 		if err != nil {
-			return "", Session{}, err
+			return SignInResult{}, err
 		}
 		if !a.external { // an external secret must never become the PIN
 			stored = s.rehashIfNeeded(ctx, a.person, req.PIN, stored)
 		}
-		token, session, err := s.startSession(ctx, a.person, device, stored)
+		result, err := s.completeSignIn(ctx, req, rules, state, stored)
 		if !errors.Is(err, ErrConcurrentChange) {
-			return token, session, err
+			return result, err
 		}
 	}
-	return "", Session{}, fmt.Errorf("sign in: %w", ErrConcurrentChange)
+	return SignInResult{}, fmt.Errorf("sign in: %w", ErrConcurrentChange)
 }
 
 // personIDOrEmptyIfInvalid returns person, or "" if it is not a valid person ID.
@@ -297,20 +324,20 @@ func (s *Service) rehashIfNeeded(ctx context.Context, person roster.PersonID, pi
 	return hashed
 }
 
-// startSession creates a session if the person's secret still equals storedHash.
-func (s *Service) startSession(ctx context.Context, person roster.PersonID, device protocol.Device, storedHash string) (string, Session, error) {
+// startSession creates a session if the person's secret still equals storedHash. Its ID starts with idPrefix, and it
+// lasts at most ttl.
+func (s *Service) startSession(ctx context.Context, person roster.PersonID, device protocol.Device, storedHash, idPrefix string, ttl time.Duration) (string, Session, error) {
 	var random [tokenBytes + sessionIDBytes]byte
 	if _, err := io.ReadFull(s.rand, random[:]); err != nil {
 		return "", Session{}, fmt.Errorf("get random bytes: %w", err)
 	}
 	token := base64.RawURLEncoding.EncodeToString(random[:tokenBytes])
 	now := s.now().UTC().Truncate(time.Millisecond)
-	ttl := OwnDeviceSessionTTL
 	if device.Shared {
 		ttl = SharedDeviceSessionTTL
 	}
 	r := StoredSession{TokenHash: sha256.Sum256([]byte(token)), Session: Session{
-		ID:     base64.RawURLEncoding.EncodeToString(random[tokenBytes:]),
+		ID:     idPrefix + base64.RawURLEncoding.EncodeToString(random[tokenBytes:]),
 		Person: person, Device: device, StartedAt: now, ExpiresAt: now.Add(ttl),
 	}}
 	_, _, evictions := s.cache.get(r.TokenHash)

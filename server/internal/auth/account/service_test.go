@@ -269,7 +269,7 @@ func TestSetSecretEndsSessions(t *testing.T) {
 		t.Fatal(err)
 	}
 	fx.wantSignedIn(token, s) // a repeat changes nothing
-	if err := fx.SetSecret(t.Context(), "p1", "860214"); err != nil {
+	if err := fx.SetSecret(t.Context(), "p1", "865214"); err != nil {
 		t.Fatal(err)
 	}
 	fx.wantSignedOut(token)
@@ -282,7 +282,7 @@ func TestSetSecretEndsSessions(t *testing.T) {
 	if _, _, err := fx.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrInvalidCredentials) {
 		t.Errorf("the old PIN: %v", err)
 	}
-	if _, _, err := fx.SignIn(t.Context(), "p1", "860214", tablet, clientAddr); err != nil {
+	if _, _, err := fx.SignIn(t.Context(), "p1", "865214", tablet, clientAddr); err != nil {
 		t.Errorf("the new PIN: %v", err)
 	}
 }
@@ -308,7 +308,7 @@ func TestChangeSecret(t *testing.T) {
 	fx := newFixture(t, "p1")
 	t1, s1 := fx.signIn("p1")
 	t2, s2 := fx.signIn("p1")
-	if err := fx.ChangeSecret(t.Context(), "p1", wrongPIN, "860214", t2); !errors.Is(err, account.ErrInvalidCredentials) {
+	if err := fx.ChangeSecret(t.Context(), "p1", wrongPIN, "865214", t2); !errors.Is(err, account.ErrInvalidCredentials) {
 		t.Errorf("from a wrong PIN: %v", err)
 	}
 	var weak *account.WeakSecretError
@@ -316,22 +316,22 @@ func TestChangeSecret(t *testing.T) {
 		t.Errorf("to a weak PIN: %v", err)
 	}
 	fx.wantSignedIn(t1, s1)
-	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "860214", t2); err != nil {
+	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "865214", t2); err != nil {
 		t.Fatal(err)
 	}
 	fx.wantSignedOut(t1)
 	fx.wantSignedIn(t2, s2)
-	if _, _, err := fx.SignIn(t.Context(), "p1", "860214", tablet, clientAddr); err != nil {
+	if _, _, err := fx.SignIn(t.Context(), "p1", "865214", tablet, clientAddr); err != nil {
 		t.Errorf("the new PIN: %v", err)
 	}
-	if err := fx.ChangeSecret(t.Context(), "nobody", goodPIN, "860214", ""); !errors.Is(err, account.ErrInvalidCredentials) {
+	if err := fx.ChangeSecret(t.Context(), "nobody", goodPIN, "865214", ""); !errors.Is(err, account.ErrInvalidCredentials) {
 		t.Errorf("of nobody: %v", err)
 	}
 	for range 5 {
-		_ = fx.ChangeSecret(t.Context(), "p1", wrongPIN, "970325", t2)
+		_ = fx.ChangeSecret(t.Context(), "p1", wrongPIN, "975325", t2)
 	}
 	var rateLimited *account.RateLimitError
-	if err := fx.ChangeSecret(t.Context(), "p1", "860214", "970325", t2); !errors.As(err, &rateLimited) {
+	if err := fx.ChangeSecret(t.Context(), "p1", "865214", "975325", t2); !errors.As(err, &rateLimited) {
 		t.Errorf("error after wrong PINs = %v, want a RateLimitError", err)
 	}
 }

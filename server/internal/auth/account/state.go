@@ -47,6 +47,15 @@ type accountSignInState struct {
 	Admission       extraPINAttemptsGrant `json:"admission,omitzero"`
 	Resets          []pinResetNotice      `json:"resets,omitempty"`
 	CacheKeys       []cacheKey            `json:"cache_keys,omitempty"` // the most recently used last
+	TOTP            totpState             `json:"totp,omitzero"`
+	// The times are zero if they precede the version that introduced them.
+	CreatedAt   time.Time `json:"created,omitzero"`
+	LastUsedAt  time.Time `json:"used,omitzero"`
+	SecretSetAt time.Time `json:"secret_set,omitzero"`
+	// OwnSecret is true if the person chose the secret, and false if somebody else did.
+	OwnSecret bool `json:"own_secret,omitempty"`
+	// ConsoleResetAt is when the server's operator last reset the account.
+	ConsoleResetAt time.Time `json:"console_reset,omitzero"`
 }
 
 // deviceIdentity identifies a device. Key is the digest of its secret key; older clients have none.

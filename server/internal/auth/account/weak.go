@@ -6,6 +6,8 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"phonghop/shared/domain/security"
 )
 
 const (
@@ -52,14 +54,15 @@ func normaliseAndValidate(secret string) (string, error) {
 	}
 	out, ok := normaliseSecret(secret)
 	n := utf8.RuneCountInString(out)
-	digits := !strings.ContainsFunc(out, func(r rune) bool { return r < '0' || r > '9' })
 	switch {
 	case !ok && secret != "":
 		return "", &WeakSecretError{TooLong}
-	case n < minPINDigits || n < minPasswordRunes && !digits:
+	case n < minPINDigits || n < minPasswordRunes && IsPassword(out):
 		return "", &WeakSecretError{TooShort}
 	case commonPINsAndPasswords[strings.ToLower(out)] || hasConstantStep([]rune(out), 1) || hasConstantStep([]rune(out), -1) || isRepeatedPattern([]rune(out)):
 		return "", &WeakSecretError{TooCommon}
+	case security.IsDate(out):
+		return "", &WeakSecretError{IsDate}
 	}
 	return out, nil
 }
@@ -94,4 +97,9 @@ func isRepeatedPattern(s []rune) bool {
 		}
 	}
 	return false
+}
+
+// IsPassword reports whether a secret is a password rather than a PIN, which has only digits.
+func IsPassword(secret string) bool {
+	return strings.ContainsFunc(secret, func(r rune) bool { return r < '0' || r > '9' })
 }

@@ -63,6 +63,9 @@ func (h *PeopleHandler) reportLostDevice(_ http.ResponseWriter, r *http.Request,
 	if errors.Is(err, account.ErrNoSession) {
 		return 0, nil, httpx.ErrNotFound
 	}
+	if err == nil {
+		err = h.Auth.Approvals.Remove(r.Context(), session.Device.ID)
+	}
 	if err != nil || session.PendingWipe == protocol.WipeModeDeleteEverything {
 		return http.StatusNoContent, nil, err
 	}

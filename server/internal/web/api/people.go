@@ -112,9 +112,13 @@ func (h *PeopleHandler) setPerson(w http.ResponseWriter, r *http.Request, caller
 }
 
 func (h *PeopleHandler) savePerson(r *http.Request, caller httpx.Caller, c roster.SetPerson, status int) (int, any, error) {
+	before := h.Registry.Roster().State()
 	err := h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, c)
 	if err != nil {
 		return 0, nil, err
+	}
+	if before.Profile.Policy().AdminSecondFactor && c.Person.Admin && !before.People[c.Person.ID].Admin {
+		h.Hub.DisconnectPerson(string(c.Person.ID)) // a new administrator must sign in with a second factor
 	}
 	return status, h.Registry.Roster().State().People[c.Person.ID], nil
 }
@@ -169,6 +173,9 @@ func (h *PeopleHandler) setPIN(w http.ResponseWriter, r *http.Request, caller ht
 }
 
 func (h *PeopleHandler) changeOwnPIN(r *http.Request, caller httpx.Caller, body protocol.ChangePINRequest) error {
+	if caller.Person.Admin && h.Registry.Roster().State().Profile.Policy().AdminSecondFactor && (!account.IsPassword(body.New) || account.ValidateSecret(body.New) != nil) {
+		return &account.StepError{Code: protocol.CodeWeakPassword}
+	}
 	if err := h.Accounts.ChangeSecret(r.Context(), caller.Person.ID, body.Old, body.New, caller.Token); err != nil {
 		h.Auth.LogRefusedSignIn(r, caller.ID(), caller.Session.Device, err)
 		return err

@@ -83,7 +83,11 @@ func (p *peopleCache) get(state *roster.State) (precompressedResponseEnd, error)
 	if p.state == state {
 		return p.precompressedResponseEnd, nil
 	}
-	list, err := json.Marshal(state.SortedPeople())
+	people := state.SortedPeople()
+	for i, p := range people { // only these fields are public; roles are not
+		people[i] = roster.Person{ID: p.ID, Kind: p.Kind, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Order}
+	}
+	list, err := json.Marshal(people)
 	if err != nil {
 		return precompressedResponseEnd{}, err
 	}
@@ -98,14 +102,19 @@ func (p *peopleCache) get(state *roster.State) (precompressedResponseEnd, error)
 // serveRoomInfo returns the room's details and people. Every device calls it when connecting, so it must be cheap.
 func (h *RoomHandler) serveRoomInfo(w http.ResponseWriter, r *http.Request) (int, any, error) {
 	state := h.Registry.Roster().StatePointer()
+	info := protocol.RoomInfo{
+		Room: h.RoomID, Name: state.Name, Protocol: protocol.Version, Program: h.ProgramVersion, Fingerprint: h.Fingerprint, Now: h.Now(),
+		Profile: state.Profile, Identity: h.Identity.Method(),
+	}
+	if !h.Auth.MaySeeNames(r, r.Header.Get(protocol.DeviceKeyHeader)) {
+		info.NamesHidden, info.People = true, []roster.Person{}
+		return http.StatusOK, info, nil
+	}
 	suffix, err := h.peopleListCache.get(state)
 	if err != nil {
 		return 0, nil, err
 	}
-	head, err := json.Marshal(protocol.RoomInfo{
-		Room: h.RoomID, Name: state.Name, Protocol: protocol.Version, Program: h.ProgramVersion, Fingerprint: h.Fingerprint, Now: h.Now(),
-		Identity: h.Identity.Method(),
-	})
+	head, err := json.Marshal(info)
 	if err != nil {
 		return 0, nil, err
 	}

@@ -63,6 +63,17 @@ func (h *PeopleHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("PUT /v1/devices/current", h.saveDeviceReport)
 }
 
+// Register adds the routes for the security profile, approved devices and the account list.
+func (h *SecurityHandler) Register(r *httpx.Router) {
+	r.HandleAdmin("GET /v1/security", h.serveSecurity)
+	r.HandleAdmin("PUT /v1/security", h.setProfile)
+	r.HandleAdmin("POST /v1/security/recovery-codes", h.replaceRecoveryCodes)
+	r.HandleAdmin("PUT /v1/security/devices/{device}", h.decideDevice)
+	r.HandleAdmin("DELETE /v1/security/devices/{device}", h.decideDevice)
+	r.HandleSignedIn("GET /v1/accounts", h.listAccounts)
+	r.HandleSignedIn("POST /v1/sessions/current/unlock", h.checkPIN)
+}
+
 // Register initializes h and adds the routes for meetings and votes.
 func (h *MeetingHandler) Register(r *httpx.Router) {
 	h.ballotSemaphore = make(chan struct{}, maxConcurrentBallots)

@@ -43,7 +43,7 @@ func (h *PeopleHandler) signIn(w http.ResponseWriter, r *http.Request) (int, any
 		httpx.SetSessionCookie(w, r, token, expires)
 		token = "" // keep the token away from scripts
 	}
-	return http.StatusCreated, protocol.Session{Token: token, Person: caller.Person, Expires: session.ExpiresAt, PINResets: resets}, nil
+	return http.StatusCreated, protocol.Session{Token: token, Person: caller.Person, Expires: session.ExpiresAt, PINResets: resets, RecoveryCodes: caller.RecoveryCodes}, nil
 }
 
 // signOut ends a session. A device that was ordered to erase its data also signs out afterwards, and the server treats

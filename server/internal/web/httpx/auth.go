@@ -9,6 +9,7 @@ import (
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/auth/deviceapproval"
 	"phonghop/server/internal/engine"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -22,6 +23,7 @@ type Authenticator struct {
 	Registry  *engine.Registry
 	Accounts  *account.Service
 	AuditLog  *audit.Log
+	Approvals *deviceapproval.List
 	Directory interface{ HasIDConflict(roster.PersonID) bool } // nil on a single server
 }
 
@@ -41,6 +43,8 @@ type Caller struct {
 	Token   string
 	Session account.Session
 	Person  roster.Person
+	// RecoveryCodes is set only by the SignIn that sets up TOTP.
+	RecoveryCodes []string
 }
 
 // ID returns the person's ID.
@@ -80,7 +84,11 @@ func (a *Authenticator) Authenticate(r *http.Request) (Caller, error) {
 	if err != nil {
 		return Caller{}, err
 	}
-	return a.callerFor(token, session)
+	caller, err := a.callerFor(token, session)
+	if err == nil {
+		a.recordUse(r.Context(), caller.Person.ID)
+	}
+	return caller, err
 }
 
 // AuthenticateToken is like Authenticate, for a session token that did not come in a request header.
@@ -103,7 +111,7 @@ func (a *Authenticator) callerFor(token string, session account.Session) (Caller
 	if room.Locked[p.ID] {
 		return Caller{}, errSessionOfLockedAccount
 	}
-	if a.Directory != nil && a.Directory.HasIDConflict(session.Person) {
+	if a.Directory != nil && a.Directory.HasIDConflict(session.Person) || !a.meetsPolicy(room.Profile.Policy(), p, session) {
 		return Caller{}, errSignInRequired
 	}
 	return Caller{Token: token, Session: session, Person: p}, nil
@@ -130,7 +138,8 @@ func (a *Authenticator) LogSignOut(r *http.Request, caller Caller) {
 
 // SignIn signs a person in. The sign-in or the refusal is logged before the client gets its answer.
 func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Caller, error) {
-	token, session, err := a.Accounts.SignInWithKey(r.Context(), req, HostWithoutPort(r.RemoteAddr))
+	result, err := a.signInUnderPolicy(r, &req)
+	token, session := result.Token, result.Session
 	var caller Caller
 	if err == nil {
 		if caller, err = a.callerFor(token, session); errors.Is(err, errSessionOfLockedAccount) {
@@ -147,11 +156,12 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 	if err := a.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr); err != nil {
 		return Caller{}, errors.Join(err, a.Accounts.SignOut(context.WithoutCancel(r.Context()), token))
 	}
+	caller.RecoveryCodes = result.RecoveryCodes
 	return caller, nil
 }
 
-// LogRefusedSignIn logs a wrong PIN, a lock, a rate limit or a used admission code, and ignores other errors. It does
-// not log an unknown person ID, because users sometimes type their PIN into that field.
+// LogRefusedSignIn logs a wrong PIN or code, a lock, a pending device, a rate limit or a used admission code, and
+// ignores other errors. It does not log an unknown person ID, because users sometimes type their PIN into that field.
 func (a *Authenticator) LogRefusedSignIn(r *http.Request, person string, device protocol.Device, err error) {
 	record := protocol.SignInRecord{Device: device, Unencrypted: IsPlainHTTP(r)}
 	record.Device.Name, _ = text.CleanLine(device.Name, 0, account.MaxDeviceNameRunes)
@@ -166,7 +176,7 @@ func (a *Authenticator) LogRefusedSignIn(r *http.Request, person string, device 
 	case errors.Is(err, account.ErrAdmissionCodeAccepted):
 		record.What = protocol.DeviceAdmitted
 		err = a.AuditLog.RecordSignIn(ctx, record, r.RemoteAddr)
-	case errors.Is(err, account.ErrInvalidCredentials), errors.Is(err, errAccountLocked), errors.As(err, &rateLimited):
+	case errors.Is(err, account.ErrInvalidCredentials), errors.Is(err, errAccountLocked), errors.As(err, &rateLimited), isRefusedStep(err):
 		record.Code = a.ToClientError(r, err).Code
 		err = a.AuditLog.RecordRefusal(ctx, record, r.RemoteAddr)
 	default:

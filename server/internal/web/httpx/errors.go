@@ -167,8 +167,11 @@ func mapAccountError(err error) *Error {
 		rateLimited *account.RateLimitError
 		revoked     *account.SessionRevokedError
 		weak        *account.WeakSecretError
+		step        *account.StepError
 	)
 	switch {
+	case errors.As(err, &step):
+		return NewError(http.StatusForbidden, step.Code, step.What)
 	case errors.As(err, &rateLimited):
 		p := NewError(http.StatusTooManyRequests, protocol.CodeTooManyAttempts, "")
 		if p.RetryAfter = RoundUpToSeconds(rateLimited.RetryAfter); rateLimited.SharedLimitReached {

@@ -31,7 +31,7 @@ func (h *Handler) requireSignInForPage(handle signedInPageFunc) http.HandlerFunc
 		caller, err := h.Auth.Authenticate(r)
 		switch {
 		case err != nil && h.IsSignInRequired(r, err):
-			h.showSignInPage(w, r, http.StatusOK, "", "")
+			h.showSignInPage(w, r, httpx.Error{Status: http.StatusOK})
 			return
 		case err == nil:
 			err = handle(w, r, caller)
@@ -44,22 +44,39 @@ func (h *Handler) requireSignInForPage(handle signedInPageFunc) http.HandlerFunc
 
 type signInPageData struct {
 	commonPageData
-	People     []roster.Person
-	Selected   roster.PersonID
-	ErrorText  string
-	ReturnPath string // page to open after signing in; "" for the meeting list
+	People    []roster.Person
+	Selected  roster.PersonID
+	ErrorText string
+	// NamesHidden asks for a typed name instead of listing People. AsksCode and AsksNewPIN add the fields that a
+	// stricter security profile needs.
+	NamesHidden, AsksCode, AsksNewPIN bool
+	TypedName                         string
+	ReturnPath                        string // page to open after signing in; "" for the meeting list
 }
 
-// showSignInPage shows the sign-in form. errorText is the error message of the previous attempt.
-func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, status int, chosen roster.PersonID, errorText string) {
-	data := signInPageData{commonPageData: h.commonPageDataFor(r), Selected: chosen, ErrorText: errorText}
+// showSignInPage shows the sign-in form. refusal is the outcome of the previous attempt, or only a status.
+func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, refusal httpx.Error) {
+	_, deviceKey := browserDeviceIDAndKey(r)
+	data := signInPageData{commonPageData: h.commonPageDataFor(r), Selected: roster.PersonID(r.PostForm.Get("person")), TypedName: r.PostForm.Get("name"),
+		NamesHidden: !h.Auth.MaySeeNames(r, deviceKey), AsksCode: r.PostForm.Has("code"), AsksNewPIN: r.PostForm.Has("new_pin")}
+	if refusal.Code != "" {
+		data.ErrorText = h.Message(r, refusal)
+	}
+	switch refusal.Code {
+	case protocol.CodeTOTPRequired:
+		data.AsksCode = true
+	case protocol.CodeNewPINRequired, protocol.CodeNewPasswordRequired:
+		data.AsksNewPIN = true
+	case protocol.CodeDevicePending:
+		data.ErrorText += " " + data.T("signin.device_code") + ": " + refusal.What
+	}
 	data.ReturnPath = adminPagePathAfterSignIn(r)
 	for _, p := range h.Registry.Roster().State().SortedPeople() {
-		if p.Kind != roster.KindProjector {
+		if p.Kind != roster.KindProjector && !data.NamesHidden {
 			data.People = append(data.People, p)
 		}
 	}
-	h.renderPage(w, r, status, signInPage, data)
+	h.renderPage(w, r, refusal.Status, signInPage, data)
 }
 
 // maxFormBytes limits the size of a submitted form.
@@ -72,9 +89,13 @@ func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 		h.showErrorPage(w, r, httpx.NewBadRequestError("form"))
 		return
 	}
-	person := roster.PersonID(r.PostForm.Get("person"))
+	if r.PostForm.Get("new_pin") != r.PostForm.Get("again") {
+		h.showSignInPage(w, r, *httpx.NewError(http.StatusUnprocessableEntity, "pins_differ", ""))
+		return
+	}
 	id, key := browserDeviceIDAndKey(r)
-	caller, err := h.Auth.SignIn(r, protocol.SignInRequest{Person: string(person), PIN: strings.TrimSpace(r.PostForm.Get("pin")),
+	caller, err := h.Auth.SignIn(r, protocol.SignInRequest{Person: r.PostForm.Get("person"), Name: r.PostForm.Get("name"),
+		PIN: strings.TrimSpace(r.PostForm.Get("pin")), NewPIN: strings.TrimSpace(r.PostForm.Get("new_pin")), Code: r.PostForm.Get("code"),
 		Device: protocol.Device{ID: id, Name: "HTML", Shared: true}, DeviceKey: key})
 	if err != nil {
 		p := h.ToClientError(r, err)
@@ -82,7 +103,7 @@ func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Retry-After", strconv.Itoa(p.RetryAfter))
 		}
 		setDeviceCookie(w, r, key)
-		h.showSignInPage(w, r, p.Status, person, h.Message(r, p))
+		h.showSignInPage(w, r, p)
 		return
 	}
 	httpx.SetSessionCookie(w, r, caller.Token, time.Time{}) // ends with the browser

@@ -3,11 +3,14 @@ package pages
 var signInPage = newPageTemplate("sign-in", `<body><main><h1>{{.Title}}</h1><p>{{if .ReturnPath}}{{.T "certificate.who"}}{{else}}{{.T "plain.what"}}{{end}}</p>
 {{if .Unencrypted}}<p class="open">{{.T "clear.banner"}}</p>{{end}}{{with .ErrorText}}<p class="wrong" role="alert">{{.}}</p>{{end}}
 <form method="post" action="/read/sign-in" autocomplete="off">
-<label for="person">{{.T "plain.who"}}</label><select id="person" name="person" required>{{$chosen := .Selected}}<option value=""></option>
+<label for="person">{{.T "plain.who"}}</label>{{if .NamesHidden}}<input id="person" name="name" required maxlength="120" value="{{.TypedName}}">{{else}}<select id="person" name="person" required>{{$chosen := .Selected}}<option value=""></option>
 {{range .People}}<option value="{{.ID}}"{{if eq .ID $chosen}} selected{{end}}>{{.Name}}{{with .Position}}, {{.}}{{end}}</option>
-{{end}}</select>
-<label for="pin">{{.T "signin.pin"}}</label><input id="pin" name="pin" type="password" autocomplete="off" required maxlength="64">
-{{with .ReturnPath}}<input type="hidden" name="then" value="{{.}}">{{end}}<button>{{.T "signin.enter"}}</button></form>
+{{end}}</select>{{end}}
+<label for="pin">{{.T "signin.pin"}}</label><input id="pin" name="pin" type="password" autocomplete="off" required maxlength="128">
+{{if .AsksNewPIN}}<label for="new_pin">{{.T "signin.new_pin"}}</label><input id="new_pin" name="new_pin" type="password" autocomplete="new-password" required maxlength="128">
+<label for="again">{{.T "signin.new_pin_again"}}</label><input id="again" name="again" type="password" autocomplete="new-password" required maxlength="128">
+{{end}}{{if .AsksCode}}<label for="code">{{.T "signin.code"}}</label><input id="code" name="code" autocomplete="one-time-code" required maxlength="32">
+{{end}}{{with .ReturnPath}}<input type="hidden" name="then" value="{{.}}">{{end}}<button>{{.T "signin.enter"}}</button></form>
 <p class="help"><a href="/">{{.T "plain.full"}}</a></p></main></body>`)
 
 var errorPage = newPageTemplate("error", `<body><main><h1>{{.Title}}</h1><p class="wrong" role="alert">{{.Message}}</p>

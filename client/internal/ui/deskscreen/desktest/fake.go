@@ -44,6 +44,7 @@ type Fake struct {
 	ServerLogResult  protocol.ServerLog
 	Trust            protocol.SignatureTrust
 	Mail             protocol.MailSettings
+	SecuritySettings protocol.Security
 	IntegrationList  protocol.Integrations
 	Identity         protocol.IdentityProvider
 	MailTest         protocol.MailTestResult

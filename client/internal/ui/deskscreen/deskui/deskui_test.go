@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/security"
 )
 
 func TestSearchWithoutAccents(t *testing.T) {
@@ -24,6 +25,9 @@ func TestGeneratePIN(t *testing.T) {
 	seen := map[string]bool{}
 	for range 200 {
 		p := GeneratePIN()
+		if security.IsDate(p) {
+			t.Fatalf("%s is a date", p)
+		}
 		if len(p) != 6 || strings.Trim(p, "0123456789") != "" {
 			t.Fatalf("%q", p)
 		}

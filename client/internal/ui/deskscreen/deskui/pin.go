@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/security"
 )
 
 // ShowPIN shows a person's PIN once, in large digits, so that the secretary can pass it on to that person.
@@ -36,8 +37,8 @@ func FormatPIN(pin string) string {
 	return out
 }
 
-// GeneratePIN returns a random PIN of MinPINLength digits, at least four of them distinct. It returns "" if no randomness is
-// available.
+// GeneratePIN returns a random PIN of MinPINLength digits, at least four of them distinct, that is not a date. It
+// returns "" if no randomness is available.
 func GeneratePIN() string {
 	for range 100 {
 		n, err := rand.Int(rand.Reader, big.NewInt(1_000_000))
@@ -47,7 +48,7 @@ func GeneratePIN() string {
 		digits := strconv.Itoa(1_000_000 + int(n.Int64()))[1:]
 		sorted := []byte(digits)
 		slices.Sort(sorted)
-		if len(slices.Compact(sorted)) >= 4 {
+		if len(slices.Compact(sorted)) >= 4 && !security.IsDate(digits) {
 			return digits
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/identityscreen"
 	"phonghop/client/internal/ui/deskscreen/integrations"
+	"phonghop/client/internal/ui/deskscreen/securityprofile"
 	"phonghop/client/internal/ui/deskscreen/signinlog"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -28,6 +29,7 @@ import (
 type Service interface {
 	integrations.Service
 	identityscreen.Service
+	securityprofile.Service
 	MailService
 	ReportDeviceLost(person meeting.PersonID, device string, done func(error))
 	AllDevices(done func(found protocol.AllDevices, err error))
@@ -161,6 +163,8 @@ func (s *Screen) build() fyne.CanvasObject {
 			func() { integrations.Open(h, s.service) }),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("identity.title"), Subtitle: i18n.T("identity.summary"), ShowChevron: true},
 			func() { identityscreen.Open(h, s.service) }),
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Lock}, Title: i18n.T("security.title"), Subtitle: i18n.T("security.summary"), ShowChevron: true},
+			func() { securityprofile.Open(h, s.service) }),
 	}, s.logCard())
 	if s.devices.loaded {
 		objects = append(objects, widget.NewText(i18n.T("machine.version", parseProgramVersion(s.devices.value.Program)), widget.StyleSecondary))

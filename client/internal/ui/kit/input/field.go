@@ -139,6 +139,9 @@ func newField(entry *textEntry, label, hint string) *TextField {
 	entry.PlaceHolder = hint
 	entry.Scroll = fyne.ScrollHorizontalOnly
 	entry.OnChanged = func(s string) {
+		if entry.hasFocus {
+			render.NoteInput()
+		}
 		f.SetError("")
 		render.CallIfSet(f.onEdited)
 		if f.OnChanged != nil {

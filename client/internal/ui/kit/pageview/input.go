@@ -45,6 +45,7 @@ func (in *pageInput) release() {
 func (in *pageInput) handleEvents(events []pointer.Event) {
 	for _, e := range events {
 		if e.Phase == pointer.Down {
+			render.NoteInput()
 			in.stopInertialScroll()
 		}
 		if in.turnPageIfStrokeStartsOnAdjacentPage(e) {
@@ -250,6 +251,7 @@ const (
 // handleWheel scrolls the page. Past the top or bottom edge it turns the page, at most once per
 // minWheelPageTurnInterval.
 func (v *PageView) handleWheel(w pointer.WheelEvent) {
+	render.NoteInput()
 	if v.source == nil {
 		return
 	}
@@ -314,6 +316,7 @@ func (v *PageView) scrollOrTurnPage(step int) {
 // its edge. Up and Down scroll. Home and End go to the first and last page. The enclosing screen may also call TypedKey
 // when no widget has the focus.
 func (v *PageView) TypedKey(e *fyne.KeyEvent) {
+	render.NoteInput()
 	step := v.geometry.viewHeight * 0.2
 	switch e.Name {
 	case fyne.KeyRight:

@@ -127,6 +127,7 @@ func (t *Table) TypedRune(rune) {}
 
 // TypedKey implements fyne.Focusable. Keys that the table does not use go to the canvas.
 func (t *Table) TypedKey(e *fyne.KeyEvent) {
+	render.NoteInput()
 	if len(t.rows) == 0 || !t.moveCursor(e.Name) && !t.runKeyAction(e.Name) {
 		widget.ForwardKey(t, e)
 	}

@@ -76,6 +76,7 @@ func (v *rowView) cellAt(p fyne.Position) int {
 
 // Tapped implements fyne.Tappable.
 func (v *rowView) Tapped(e *fyne.PointEvent) {
+	render.NoteInput()
 	t, modifier, column := v.table, v.modifier, 0
 	v.modifier = 0
 	if i := v.cellAt(e.Position); i >= 0 {

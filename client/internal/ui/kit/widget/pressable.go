@@ -36,6 +36,7 @@ func (p *Pressable) canBePressed() bool { return p.OnPress != nil && !p.disabled
 
 // Tapped implements fyne.Tappable.
 func (p *Pressable) Tapped(*fyne.PointEvent) {
+	render.NoteInput()
 	if p.canBePressed() {
 		p.OnPress()
 	}

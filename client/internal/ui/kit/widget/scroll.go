@@ -94,8 +94,12 @@ func (s *Scroll) Resize(size fyne.Size) {
 	}
 }
 
+// Scrolled implements fyne.Scrollable.
+func (s *Scroll) Scrolled(e *fyne.ScrollEvent) { render.NoteInput(); s.Scroll.Scrolled(e) }
+
 // Dragged implements fyne.Draggable.
 func (s *Scroll) Dragged(e *fyne.DragEvent) {
+	render.NoteInput()
 	if fyne.CurrentDevice().IsMobile() {
 		s.Scroll.Dragged(e)
 		return

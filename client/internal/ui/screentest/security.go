@@ -1,0 +1,19 @@
+package screentest
+
+import "phonghop/client/internal/core/device"
+
+func (f *Fake) SignInWithName(name, pin string, sharedDevice bool) {
+	f.record("sign in by name %s %s %t", name, pin, sharedDevice)
+}
+
+func (f *Fake) ContinueSignIn(value string) { f.record("continue sign-in %s", value) }
+
+func (f *Fake) CancelSignInStep() { f.SignInView.Step = device.SignInStep{} }
+
+func (f *Fake) CheckIdle(bool, bool) bool { return false }
+
+func (f *Fake) IdleLock() device.LockView {
+	return device.LockView{Name: f.MeetingsView.Me.Name, ErrorCode: f.SignInView.ErrorCode}
+}
+
+func (f *Fake) Unlock(pin string) { f.record("unlock %s", pin) }

@@ -1,0 +1,127 @@
+package account
+
+import (
+	"context"
+	"encoding/base32"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/pquerna/otp/hotp"
+	"github.com/pquerna/otp/totp"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// TOTP uses the defaults of RFC 6238, which every authenticator app supports: SHA-1, six digits and 30 seconds.
+const (
+	totpStepSeconds   = 30
+	recoveryCodeCount = 10
+	recoveryCodeBytes = 10 // 80 bits, so a fast hash is safe and guesses need no limit
+)
+
+// totpGuessRate limits the wrong TOTP codes of one account. Only somebody who knows the password can use them up.
+var totpGuessRate = tokenBucketRate{5, 15 * time.Minute}
+
+// totpState is an account's second factor.
+type totpState struct {
+	Secret          string      `json:"secret,omitempty"`  // base32; "" until the person has confirmed it with a code
+	PendingSecret   string      `json:"pending,omitempty"` // offered, but not yet confirmed
+	LastStep        uint64      `json:"step,omitempty"`    // of the last accepted code, which is not accepted again
+	RecoveryDigests []string    `json:"recovery,omitempty"`
+	GuessBucket     tokenBucket `json:"guesses,omitempty"`
+}
+
+// checkSecondFactor consumes a TOTP code or a recovery code. If the account has no second factor, a call without a
+// code offers a new secret, and a call with a matching code confirms it and returns the recovery codes.
+func (s *Service) checkSecondFactor(ctx context.Context, person roster.PersonID, code string, rules SignInRules) (recoveryCodes []string, err error) {
+	// A colon separates the two names in the URI.
+	offer, err := totp.Generate(totp.GenerateOpts{Issuer: strings.ReplaceAll(rules.Issuer, ":", " "), AccountName: strings.ReplaceAll(rules.AccountName, ":", " "), Rand: s.rand})
+	if err != nil {
+		return nil, fmt.Errorf("create a TOTP secret: %w", err)
+	}
+	codes, digests, err := s.newRecoveryCodes()
+	if err != nil {
+		return nil, err
+	}
+	code = normaliseCode(code)
+	var refusal error // not returned from the callback, because a wrong guess must be stored
+	err = s.updateState(ctx, person, func(st *accountSignInState) error {
+		t := &st.TOTP
+		recoveryCodes = nil
+		switch {
+		case t.Secret != "" && code == "":
+			refusal = &StepError{Code: protocol.CodeTOTPRequired}
+		case t.Secret != "":
+			refusal = t.consumeCode(t.Secret, code, s.now())
+		case code == "" || t.PendingSecret == "":
+			t.PendingSecret, refusal = offer.Secret(), &StepError{protocol.CodeTOTPSetup, offer.URL()}
+		default:
+			if refusal = t.consumeCode(t.PendingSecret, code, s.now()); refusal == nil {
+				t.Secret, t.PendingSecret, t.RecoveryDigests, recoveryCodes = t.PendingSecret, "", digests, codes
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return recoveryCodes, refusal
+}
+
+// consumeCode accepts an unused recovery code, or the TOTP code of the current, the previous or the next time step.
+func (t *totpState) consumeCode(secret, code string, now time.Time) error {
+	if i := slices.Index(t.RecoveryDigests, sha256Hex(code)); i >= 0 {
+		t.RecoveryDigests = slices.Delete(t.RecoveryDigests, i, i+1)
+		return nil
+	}
+	if !t.GuessBucket.takeToken(totpGuessRate, now) {
+		return newRateLimitError(t.GuessBucket.timeUntilNextToken(totpGuessRate, now), false)
+	}
+	current := uint64(max(now.Unix()/totpStepSeconds, 1)) //nolint:gosec // positive
+	for step := current - 1; step <= current+1; step++ {
+		isUsed := step <= t.LastStep && t.LastStep <= current+1 // a later LastStep means that the clock was set back
+		if !isUsed && hotp.Validate(code, step, secret) {
+			t.LastStep = step
+			t.GuessBucket.returnToken(totpGuessRate)
+			return nil
+		}
+	}
+	return &StepError{Code: protocol.CodeWrongTOTP}
+}
+
+// ReplaceRecoveryCodes returns new recovery codes for a person, and invalidates the old ones. It returns a *StepError
+// if the person has not set up TOTP.
+func (s *Service) ReplaceRecoveryCodes(ctx context.Context, person roster.PersonID) ([]string, error) {
+	codes, digests, err := s.newRecoveryCodes()
+	if err != nil {
+		return nil, err
+	}
+	return codes, s.updateState(ctx, person, func(st *accountSignInState) error {
+		if st.TOTP.Secret == "" {
+			return &StepError{Code: protocol.CodeSecondFactorRequired}
+		}
+		st.TOTP.RecoveryDigests = digests
+		return nil
+	})
+}
+
+// newRecoveryCodes returns codes such as "K7QM-2XRD-W4HT-6BNA", and their digests.
+func (s *Service) newRecoveryCodes() (codes, digests []string, err error) {
+	var random [recoveryCodeCount * recoveryCodeBytes]byte
+	if _, err := io.ReadFull(s.rand, random[:]); err != nil {
+		return nil, nil, fmt.Errorf("get random bytes: %w", err)
+	}
+	for chunk := range slices.Chunk(random[:], recoveryCodeBytes) {
+		c := base32.StdEncoding.EncodeToString(chunk)
+		codes, digests = append(codes, c[:4]+"-"+c[4:8]+"-"+c[8:12]+"-"+c[12:]), append(digests, sha256Hex(c))
+	}
+	return codes, digests, nil
+}
+
+func normaliseCode(code string) string {
+	return strings.ToUpper(strings.NewReplacer(" ", "", "-", "").Replace(code))
+}
