@@ -19,11 +19,12 @@ import (
 
 type harness = desktest.Harness[*pages]
 
-// fakeService answers at once, and records the changes.
+// fakeService records the changes. It answers at once, except for Request.
 type fakeService struct {
-	all   protocol.Erasures
-	err   error
-	calls []string
+	all protocol.Erasures
+	// respond answers the latest Request.
+	respond func(error)
+	calls   []string
 }
 
 var sampleFile = protocol.ErasableFile{Hash: "new", Name: "Bảng lương tháng 11.xlsx", At: desktest.SampleMeetingStartTime, Meetings: []string{"Phiên họp thường kỳ tháng 11"}, Places: 2}
@@ -42,7 +43,9 @@ func (f *fakeService) List(done func(protocol.Erasures, error)) { done(f.all, ni
 
 func (f *fakeService) Request(file protocol.ErasableFile, reason string, done func(protocol.Erasures, error)) {
 	f.calls = append(f.calls, fmt.Sprint("erase ", file.Hash, " ", reason))
-	done(protocol.Erasures{Erasures: []protocol.Erasure{{Hash: file.Hash, Name: file.Name, Reason: reason, State: protocol.ErasureDone}}}, f.err)
+	f.respond = func(err error) {
+		done(protocol.Erasures{Erasures: []protocol.Erasure{{Hash: file.Hash, Name: file.Name, Reason: reason, State: protocol.ErasureDone}}}, err)
+	}
 }
 
 func (f *fakeService) Review(hash string, approve bool, done func(protocol.Erasures, error)) {
@@ -73,13 +76,13 @@ func TestErasingNeedsAReasonAndShowsTheResult(t *testing.T) {
 			t.Fatalf("no reason is needed, or the other place is not mentioned: %q", f.calls)
 		}
 		b.TextFieldAt(0).SetText("Nhầm")
-		f.err = device.NewError(protocol.CodeUsedElsewhere)
 		b.PressButton(i18n.T("erase.yes"))
+		f.respond(device.NewError(protocol.CodeUsedElsewhere))
 		if !b.ShowsText(i18n.Refusal(protocol.CodeUsedElsewhere)) {
 			t.Error("the refusal is not shown")
 		}
-		f.err = nil
 		b.PressButton(i18n.T("erase.yes"))
+		f.respond(nil)
 		if !slices.Equal(f.calls, []string{"erase new Nhầm", "erase new Nhầm"}) || !b.ShowsText(i18n.T("erase.backups_unknown")) {
 			t.Errorf("calls: %q, or the result is not shown", f.calls)
 		}
