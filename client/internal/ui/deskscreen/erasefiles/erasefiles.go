@@ -215,7 +215,7 @@ func describeFile(f protocol.ErasableFile) string {
 func (p *pages) openForm(file protocol.ErasableFile) {
 	f := form.New(p.host, "erase", file.Hash)
 	reason := f.AddInput(i18n.T("erase.reason"), i18n.T("erase.reason_hint"), "", true, protocol.ErasureReasonLength)
-	f.Save = func() error {
+	send := func() {
 		done := f.BeginRequest(func() {
 			p.host.Back()
 			p.redraw()
@@ -229,9 +229,16 @@ func (p *pages) openForm(file protocol.ErasableFile) {
 				done(err)
 			})
 		})
+	}
+	f.Save = func() error {
+		if p.found.SecondPerson {
+			send()
+		} else {
+			p.confirm(file.Name, send) // the Enter key submits the form, and must not erase a file
+		}
 		return nil
 	}
-	label, help := i18n.T("erase.yes"), i18n.T("erase.ask_help")
+	label, help := i18n.T("erase.continue"), i18n.T("erase.ask_help")
 	if p.found.SecondPerson {
 		label, help = i18n.T("erase.send_request"), i18n.T("erase.waiting_help")
 	}

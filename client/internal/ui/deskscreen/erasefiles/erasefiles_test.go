@@ -71,16 +71,18 @@ func TestErasingNeedsAReasonAndShowsTheResult(t *testing.T) {
 	run(t, func(b harness, f *fakeService) {
 		b.PressButton(i18n.T("erase.choose"))
 		b.TapCard(sampleFile.Name)
-		b.PressButton(i18n.T("erase.yes"))
-		if len(f.calls) > 0 || !b.ShowsText(i18n.T("erase.places", 2)) {
+		b.PressButton(i18n.T("erase.continue"))
+		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("erase.yes")) || !b.ShowsText(i18n.T("erase.places", 2)) {
 			t.Fatalf("no reason is needed, or the other place is not mentioned: %q", f.calls)
 		}
 		b.TextFieldAt(0).SetText("Nhầm")
+		b.PressButton(i18n.T("erase.continue"))
 		b.PressButton(i18n.T("erase.yes"))
 		f.respond(device.NewError(protocol.CodeUsedElsewhere))
 		if !b.ShowsText(i18n.Refusal(protocol.CodeUsedElsewhere)) {
 			t.Error("the refusal is not shown")
 		}
+		b.PressButton(i18n.T("erase.continue"))
 		b.PressButton(i18n.T("erase.yes"))
 		f.respond(nil)
 		if !slices.Equal(f.calls, []string{"erase new Nhầm", "erase new Nhầm"}) || !b.ShowsText(i18n.T("erase.backups_unknown")) {
