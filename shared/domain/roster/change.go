@@ -109,6 +109,13 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 		return decideSetList(s, c)
 	case RemovePerson:
 		return decideRemovePerson(s, c)
+	}
+	return decideMeetingSetting(s, c)
+}
+
+// decideMeetingSetting decides the commands for groups, voting rules and days off.
+func decideMeetingSetting(s State, c Command) ([]Event, error) {
+	switch c := c.(type) {
 	case SetGroup:
 		return decideSetGroup(s, c.Group)
 	case RemoveGroup:

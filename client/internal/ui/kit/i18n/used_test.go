@@ -14,7 +14,7 @@ import (
 
 // dynamicKeyPrefixes lists the prefixes of the translation keys that are built at run time by appending a suffix.
 var dynamicKeyPrefixes = []string{
-	"call.kind.", "call.state.", "export.warning.", "floor.kind.", "help.", "letters.kind.", "letters.why.", "lists.", "machine.system.", "mail.failure.", "papers.kind.", "refusal.", "rules.share.", "rules.tie.", "sign_ins.code.", "sign_ins.did.", "sign_ins.from.", "toolkit.", "toread.", "vote.base.", "vote.check.", "vote.desk.mode_help.",
+	"audit.did.", "call.kind.", "call.state.", "export.warning.", "floor.kind.", "help.", "letters.kind.", "letters.why.", "lists.", "machine.system.", "mail.failure.", "papers.kind.", "refusal.", "rules.share.", "rules.tie.", "sign_ins.code.", "sign_ins.did.", "sign_ins.from.", "toolkit.", "toread.", "vote.base.", "vote.check.", "vote.desk.mode_help.",
 	"vote.electors.", "vote.head.", "vote.mark.", "vote.mode.", "vote.option.", "vote.result.", "vote.set.", "vote.share.", "vote.state.",
 	"units.error.",
 	"account_list.column.", "account_list.kind.",
