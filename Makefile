@@ -113,7 +113,7 @@ test: build-packages ## run the tests of every package, except those that need r
 	PHONGHOP_TEST_TIER=$(TIER) $(GO) test -vet=off -p $(TEST_JOBS) -timeout 30m $(TESTFLAGS) $(TESTED)
 ifeq ($(TIER),quick)
 	@echo 'Skipped, and run by make test-all:'
-	@echo '  - tests that need an outside server: PostgreSQL, nginx, Postfix, Samba, Glewlwyd, LibreOffice'
+	@echo '  - tests that need an outside server: PostgreSQL, nginx, Postfix, rsyslog, Samba, Glewlwyd, LibreOffice'
 	@echo '  - tests that need root: network namespaces, full disks, failover'
 	@echo '  - end-to-end tests that need browsers, an X server or package tools; chaos tests and fuzzing'
 	@for tool in age bwrap heif-convert pdftotext tesseract; do command -v $$tool >/dev/null || echo "  - tests that need $$tool, which is not installed"; done

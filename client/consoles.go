@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/erasures"
 	"phonghop/client/internal/feature/statistics"
 	"phonghop/client/internal/ui/deskscreen"
+	"phonghop/client/internal/ui/deskscreen/auditscreen"
 	"phonghop/client/internal/ui/deskscreen/consultation"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/editor"
@@ -30,7 +31,10 @@ import (
 
 // deskConsoles returns the factories for the secretary's and administrator's screens.
 func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) shell.ConsoleConstructors {
-	printFile := files.Print
+	printFile := func(name string, pdf []byte, done func(error)) {
+		ctrl.RoomAdmin.ReportPrinted(name, pdf)
+		files.Print(name, pdf, done)
+	}
 	if render.IsMobileDriver() { // the mobile apps cannot print
 		printFile = nil
 	}
@@ -48,6 +52,9 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 			target := &fileDropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target
+		},
+		AuditLog: func(nav shell.NavigationCallbacks) shell.Console {
+			return auditscreen.New(ctrl.RoomAdmin, nav.Leave, files.Save)
 		},
 		Statistics: func(nav shell.NavigationCallbacks) shell.Console {
 			return statsscreen.New(statistics.New(ctrl.Device), nav.Leave, files.Save)

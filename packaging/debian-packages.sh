@@ -10,7 +10,7 @@
 #   debian-packages.sh office       to convert Word, Excel and PowerPoint files
 #   debian-packages.sh database     to test with PostgreSQL
 #   debian-packages.sh proxy        to test the nginx configuration
-#   debian-packages.sh mail         to test with Postfix
+#   debian-packages.sh mail         to test with Postfix and rsyslog
 #   debian-packages.sh directory    to test sign-in with Samba, OpenLDAP and the OpenID provider Glewlwyd
 #   debian-packages.sh backup       to test that the age program opens backups
 #   debian-packages.sh failover     to test the recipes of packaging/ha in network namespaces
@@ -117,6 +117,8 @@ group_proxy() {
 
 group_mail() {
     need postfix [ -x /usr/sbin/postfix ]
+    need rsyslog [ -x /usr/sbin/rsyslogd ]
+    need rsyslog-gnutls [ -d /usr/share/doc/rsyslog-gnutls ]
     need sasl2-bin [ -x /usr/sbin/saslpasswd2 ]
     need libsasl2-modules sh -c 'ls /usr/lib*/sasl2/libplain.so* || ls /usr/lib/*/sasl2/libplain.so*'
 }

@@ -90,6 +90,7 @@ func runWithContext(ctx context.Context, args []string, out, errOut io.Writer) (
 			{Key: "net", Title: "Network"},
 			{Key: "cluster", Title: "Cluster timeouts (nodes may use different values)"},
 			{Key: "acme", Title: "ACME certificates"},
+			{Key: "audit", Title: "Audit log (optional)"},
 			{Key: "mail", Title: "E-mail and webhooks (optional)"},
 		}),
 	)

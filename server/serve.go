@@ -57,6 +57,8 @@ type serveCommand struct {
 	WebhookURL    string `name:"hook" help:"Webhook URL that receives the morning task reminders, signed in the Standard Webhooks format." placeholder:"URL" env:"PHONGHOP_HOOK" group:"mail" and:"hook"`
 	WebhookSecret string `name:"hook-secret" help:"Webhook secret: whsec_ followed by 24 to 64 random bytes in base64. Prefer the environment variable." placeholder:"SECRET" env:"PHONGHOP_HOOK_SECRET" group:"mail" and:"hook"`
 
+	syslogFlags `embed:""`
+
 	ServeSetupPage bool   `name:"first-page" help:"Do not prompt in the terminal. Wait for setup at http://127.0.0.1:8443 (the port of --listen) or by phonghop-server setup. For services." env:"PHONGHOP_FIRST_PAGE" group:"first"`
 	RoomName       string `name:"room" help:"The room's name." placeholder:"NAME" env:"PHONGHOP_ROOM" group:"first"`
 	SecretaryName  string `name:"secretary" help:"The full name of the first secretary." placeholder:"NAME" env:"PHONGHOP_SECRETARY" group:"first"`
@@ -103,6 +105,9 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 		ListenAddr: c.ListenAddr, PlainHTTPAddr: c.PlainHTTPAddr, MetricsAddr: c.MetricsAddr, HostNames: c.HostNames, CertFile: c.CertFile, KeyFile: c.KeyFile, ACME: issuer, ACMEListenAddr: c.acmeFlags.ChallengeAddr, AnnounceMDNS: c.MDNS, MailServer: sender, MailFrom: from, ReminderWebhook: hook, ProgramVersion: programVersion(), Log: log,
 	}
 	if opt.TrustedProxies, err = parseTrustedProxies(c.TrustedProxy); err != nil {
+		return err
+	}
+	if opt.Syslog, err = c.syslogConfig(); err != nil {
 		return err
 	}
 	if c.ClusterAddr != "" {

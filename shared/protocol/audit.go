@@ -1,6 +1,9 @@
 package protocol
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // AuditRecord is one record of the audit log. The first group of fields is also used by the sign-in log.
 type AuditRecord struct {
@@ -28,6 +31,45 @@ type AuditRecord struct {
 	// Hash is the head of the hash chain after this record, in hexadecimal.
 	Hash string `json:"hash,omitempty"`
 }
+
+// HasRoleList reports whether Detail is a list of role names, separated by spaces.
+func (r AuditRecord) HasRoleList() bool {
+	return r.What == AuditRightGranted || r.What == AuditRightRevoked || r.What == AuditParticipantSet
+}
+
+// Describe returns the action, its object and its detail as texts for people. translate must return the key of a text
+// that it does not have; the record's own names are then used.
+func (r AuditRecord) Describe(translate func(key string, values ...any) string) (action, object, detail string) {
+	text := func(prefix, name string, values ...any) string {
+		if s := translate(prefix+name, values...); s != prefix+name {
+			return s
+		}
+		return name
+	}
+	action, object, detail = text("audit.did.", r.What, r.Detail), r.Title, r.Detail
+	if action == r.What {
+		action = text("sign_ins.did.", r.What)
+	}
+	switch {
+	case r.Code != "":
+		detail = text("sign_ins.code.", r.Code)
+	case r.What == AuditBulkDownload:
+		detail = "" // the action's text contains it
+	case r.HasRoleList():
+		roles := strings.Fields(r.Detail)
+		for i, role := range roles {
+			roles[i] = text("audit.role.", role)
+		}
+		detail = strings.Join(roles, ", ")
+	}
+	if object == "" {
+		object = r.Object
+	}
+	return action, object, detail
+}
+
+// PrefetchParam is the query parameter with which a device marks a request for a PDF file that it only puts in its cache.
+const PrefetchParam = "prefetch"
 
 // SignInRecord is an audit record of the categories AuditSignIns and AuditGuessing. In such a record, Person is the
 // account concerned, and By names the actor.
@@ -60,7 +102,7 @@ const (
 	AuditOpened     = "opened"
 	AuditDownloaded = "downloaded" // the server sent a stored document as a file
 	AuditExported   = "exported"   // the server sent a generated file
-	AuditSaved      = "saved"      // a device saved or shared a file
+	AuditIncluded   = "included"   // a stored document was put into an exported pack, archive or data export
 	AuditPrinted    = "printed"
 	AuditMailed     = "mailed"
 
@@ -68,6 +110,9 @@ const (
 	AuditRightRevoked       = "right_revoked"
 	AuditPersonAdded        = "person_added"
 	AuditPersonRemoved      = "person_removed"
+	AuditPersonLocked       = "person_locked"
+	AuditPersonUnlocked     = "person_unlocked"
+	AuditItemRestricted     = "item_restricted"
 	AuditParticipantSet     = "participant_set"
 	AuditParticipantRemoved = "participant_removed"
 	AuditAudienceSet        = "audience_set"
@@ -109,10 +154,10 @@ type DocumentActivities struct {
 // MaxDocumentActivities limits the activities in one request.
 const MaxDocumentActivities = 100
 
-// DocumentActivity is a device's report that its user opened, saved or printed a file.
+// DocumentActivity is a device's report that its user opened or printed a file.
 type DocumentActivity struct {
 	ID     string    `json:"id"`     // chosen by the device; the server records each ID of a person once
-	Action string    `json:"action"` // AuditOpened, AuditSaved or AuditPrinted
+	Action string    `json:"action"` // AuditOpened or AuditPrinted
 	At     time.Time `json:"at"`     // by the device's clock
 	Hash   string    `json:"hash"`   // the file's SHA-256
 	// Meeting and Item, or Task, locate a stored document. A generated file has a Name instead.

@@ -96,6 +96,8 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"RecordInvitationCopy": reflect.TypeFor[protocol.RecordInvitationCopy](),
 	"Invitations":          reflect.TypeFor[protocol.Invitations](),
 	"Slips":                reflect.TypeFor[protocol.PINHandoutRequest](),
+	"AuditLog":             reflect.TypeFor[protocol.AuditLog](),
+	"DocumentActivities":   reflect.TypeFor[protocol.DocumentActivities](),
 	"SignIns":              reflect.TypeFor[protocol.SignInLog](),
 	"OrgChange":            reflect.TypeFor[org.Change](),
 	"Hall":                 reflect.TypeFor[roster.SetHall](),

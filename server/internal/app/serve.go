@@ -22,6 +22,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
+	"phonghop/server/internal/auth/audit/syslog"
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/notify/distribution"
@@ -58,6 +59,7 @@ type Options struct {
 	MailServer        *mailqueue.SMTP   // nil lets an administrator enter a mail server
 	MailFrom          mail.Address      // the name defaults to the room's
 	ReminderWebhook   *reminder.Webhook // webhook for reminders; may be nil
+	Syslog            *syslog.Config    // receives the audit log; may be nil
 	Backups           *backup.Scheduler // started by the caller after New; nil disables scheduled backups
 	ProgramVersion    string            // the server's name and version
 	Log               *slog.Logger
@@ -101,7 +103,8 @@ type Server struct {
 	doctor                   *doctor.Doctor
 	hasRemoteClientConnected atomic.Bool // another machine has connected
 
-	acmeRenewer *pki.ACMERenewer // nil without ACME
+	syslog      *syslog.Forwarder // nil unless the audit log is forwarded
+	acmeRenewer *pki.ACMERenewer  // nil without ACME
 
 	plainHTTP, metrics, acme *plainHTTPServer // nil if disabled
 }
@@ -156,6 +159,8 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		return nil, err
 	}
 	s.webhooks, s.identityProvider = handler.Webhooks, handler.Identity
+	s.syslog = newSyslogForwarder(dataDir, options)
+	handler.AuditForwarding = s.syslog.Status
 	s.web, err = web.New(handler)
 	if err != nil {
 		return nil, err
@@ -241,9 +246,7 @@ func (s *Server) Run(ctx context.Context) error {
 	wait.Go(func() { s.maintainAccounts(ctx) })
 	wait.Go(func() { s.webhooks.Run(ctx) })
 	wait.Go(func() { s.dataDir.Erasure.Run(ctx) })
-	wait.Go(func() {
-		s.dataDir.AuditLog.RunRetention(ctx, func() time.Duration { return s.dataDir.Registry.Roster().State().Profile.Policy().AuditRetention })
-	})
+	s.startAuditJobs(ctx, &wait)
 	wait.Go(func() { s.identityProvider.Run(ctx) })
 	mailings := distribution.Service{Registry: s.dataDir.Registry, Documents: s.dataDir.Documents, Mail: s.mail}
 	wait.Go(func() { mailings.Run(ctx) })

@@ -12,6 +12,7 @@ import (
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/auth/audit/changes"
 	"phonghop/server/internal/auth/deviceapproval"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/trust"
@@ -88,12 +89,14 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	auditLog := audit.New(deps.AuditStore, deps.Now)
 	auditLog.Logger = cmp.Or(deps.Logger, auditLog.Logger)
 	stats, box := &engine.Stats{}, ballotbox.Open(deps.Ballots)
-	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFileStore{docs}, BallotBox: box, Now: deps.Now, PrepareFrame: ws.PrepareMessage, Stats: stats})
+	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFileStore{docs}, BallotBox: box, Now: deps.Now, PrepareFrame: ws.PrepareMessage, Stats: stats,
+		Observer: changes.Recorder{Log: auditLog}})
 	if err != nil {
 		box.Close()
 		return nil, errors.Join(fmt.Errorf("open the room: %w", err), docs.Close())
 	}
 	auditLog.NameOf = func(id string) string { return registry.Roster().State().People[roster.PersonID(id)].Name }
+	auditLog.OnAlert = registry.NotifyListChanged
 	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
 	eraser := erasure.New(erasure.Config{Registry: registry, Documents: docs, KV: deps.KV, Notes: deps.Notes, Mail: deps.Mail, AuditLog: auditLog, Now: deps.Now, Log: auditLog.Logger})
 	return &Services{Registry: registry, Accounts: accounts, Approvals: approvals, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,

@@ -32,6 +32,7 @@ type Command struct {
 	// OnResult is called once, on the actor's goroutine, after the events have been delivered. It must not block.
 	OnResult func(CommandResult)
 
+	requestContext  context.Context  // for ChangeObserver; nil if the server issued the command
 	refusal         *meeting.Refusal // validation failure; ignored if the command already has a receipt
 	fileAccessProof *fileAccessProof // nil if the command names no uploaded file
 }
@@ -148,6 +149,7 @@ func (a *MeetingActor) addEventsToBatch(c *Command, events []meeting.Event) {
 	if len(events) > 0 || !c.Actor.IsServer {
 		b.receipts = append(b.receipts, receipt)
 	}
+	a.observeAfterCommit(c, events)
 	a.replyAfterCommit(c, receipt.result(a.epoch.Name()))
 }
 

@@ -48,6 +48,8 @@ type Options struct {
 	PrepareFrame func([]byte) any
 	// Stats receives counters. It may be nil.
 	Stats *Stats
+	// Observer is told about committed changes. It may be nil.
+	Observer ChangeObserver
 
 	onSummary     func(StoredMeetingSummary)
 	storedSummary func(id string) []byte // returns the stored summary body
@@ -250,6 +252,7 @@ func (reg *Registry) queryActor(ctx context.Context, id string, f func(*MeetingA
 // Submit queues a command for its meeting. The result arrives through c.OnResult. An error means that the command was
 // not accepted and may be sent again.
 func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
+	c.requestContext = ctx
 	who := reg.rosterActor.State().People[c.Actor.Person]
 	if who.ID == "" {
 		c.OnResult(CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: "person"})

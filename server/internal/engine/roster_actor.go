@@ -134,7 +134,7 @@ func (ra *RosterActor) updateShownPositions() {
 	if today == ra.positionsShownFor {
 		return
 	}
-	if err := ra.do(roster.Actor{IsOwner: true}, roster.UpdateShownPositions{}); err != nil {
+	if err := ra.do(context.Background(), roster.Actor{IsOwner: true}, roster.UpdateShownPositions{}); err != nil {
 		slog.Error("cannot update the people's titles; will retry", "err", err)
 		return
 	}
@@ -175,7 +175,7 @@ func (ra *RosterActor) runOnActorGoroutine(ctx context.Context, f func()) error 
 // context error or ErrClosed the outcome is unknown, and the command may be retried.
 func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command) error {
 	var result error
-	if err := ra.runOnActorGoroutine(ctx, func() { result = ra.do(by, c) }); err != nil {
+	if err := ra.runOnActorGoroutine(ctx, func() { result = ra.do(ctx, by, c) }); err != nil {
 		return err // the command may still run, so failed must not be read
 	}
 	if c, ok := c.(roster.RemovePerson); ok && result == nil {
@@ -184,7 +184,7 @@ func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command
 	return result
 }
 
-func (ra *RosterActor) do(by roster.Actor, c roster.Command) error {
+func (ra *RosterActor) do(requestCtx context.Context, by roster.Actor, c roster.Command) error {
 	by.Today = org.DateOf(ra.options.clock.now())
 	events, err := roster.Decide(ra.state, by, c)
 	if err != nil || len(events) == 0 {
@@ -208,11 +208,15 @@ func (ra *RosterActor) do(by roster.Actor, c roster.Command) error {
 	if err := ra.options.Log.Append(ctx, batch); err != nil {
 		return fmt.Errorf("save roster: %w", err)
 	}
+	before := ra.state
 	ra.state = next
 	ra.publishState()
 	ra.options.Stats.CommittedEvents.Add(int64(len(events)))
 	for _, e := range batch.Entries {
 		ra.broadcast(e)
+	}
+	if ra.options.Observer != nil {
+		ra.options.Observer.RosterChanged(requestCtx, by.Person, before, events)
 	}
 	return nil
 }

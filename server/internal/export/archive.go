@@ -172,7 +172,7 @@ func (j *Job) addToArchive(ctx context.Context, out *sip.Writer, e *dossierEntry
 	if err := j.checkStillReadable(ctx, e.item, e.hash); err != nil {
 		return err
 	}
-	f, err := j.Documents.Open(ctx, e.hash)
+	f, err := j.openFile(ctx, e.hash, e.Subject)
 	if err != nil {
 		if isFaultOfFile(err) {
 			j.Warn(protocol.WarningFileOmitted, e.Subject)

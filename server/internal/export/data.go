@@ -205,7 +205,7 @@ func (d *dataWriter) addFiles(ctx context.Context, folder string, files []stored
 		if err := d.Progress((float64(d.step) + float64(n)/float64(len(files))) / float64(d.steps)); err != nil {
 			return err
 		}
-		f, err := d.Documents.Open(ctx, file.hash)
+		f, err := d.openFile(ctx, file.hash, file.name)
 		if err := d.addFile(path.Join(folder, file.folder, file.name+".pdf"), f, err); err != nil {
 			return err
 		}

@@ -55,6 +55,8 @@ type Job struct {
 	Progress func(share float64) error
 	// Warn is called with a protocol.Warning... code for each thing that the export lacks.
 	Warn func(code, what string)
+	// OnFile is called before a stored file is written to the export. It may be nil.
+	OnFile func(hash, name string)
 }
 
 // Check returns the name of the file, or a *meeting.Refusal if the request is invalid or not allowed.
@@ -186,4 +188,13 @@ func Verify(path string) (Report, error) {
 		return Report{}, fmt.Errorf("%s is neither a data export nor an archive package; check a backup with verify-log", path)
 	}
 	return Report{a.Report, hex.EncodeToString(sum.Sum(nil))}, nil
+}
+
+// openFile opens a stored file for the export.
+func (j *Job) openFile(ctx context.Context, hash, name string) (*document.File, error) {
+	f, err := j.Documents.Open(ctx, hash)
+	if err == nil && j.OnFile != nil {
+		j.OnFile(hash, name)
+	}
+	return f, err
 }

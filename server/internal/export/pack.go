@@ -133,7 +133,7 @@ func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, d me
 	if err := p.checkStillReadable(ctx, item, hash); err != nil {
 		return pdfjoin.Section{}, err
 	}
-	f, err := p.Documents.Open(ctx, hash)
+	f, err := p.openFile(ctx, hash, d.LatestVersion().Name)
 	if err != nil {
 		return pdfjoin.Section{}, err
 	}

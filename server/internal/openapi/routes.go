@@ -162,6 +162,8 @@ var deviceRoutes = []Route{
 	{Pattern: "GET /v1/contacts", Summary: "List contact details", Reply: protocol.Contacts{}},
 	{Pattern: "PUT /v1/people/{person}/contact", Summary: "Save a person's contact details", Body: roster.Contact{}, Reply: roster.Contact{}},
 	{Pattern: "POST /v1/slips", Summary: "Print PIN handouts", Body: protocol.PINHandoutRequest{}, Reply: File(pdf)},
+	{Pattern: "GET /v1/audit", Summary: "Read the audit log", Query: "person category text refused from to before form", Reply: File(csv).OrJSON(protocol.AuditLog{})},
+	{Pattern: "POST /v1/audit/activities", Summary: "Report the documents opened or printed on this device", Body: protocol.DocumentActivities{}},
 	{Pattern: "GET /v1/sign-ins", Summary: "Read the sign-in log", Query: "person refused from to before form", Reply: File(csv).OrJSON(protocol.SignInLog{})},
 	{Pattern: "GET /v1/people/{person}/devices", Summary: "List a person's devices", Reply: protocol.Devices{}},
 	{Pattern: "DELETE /v1/people/{person}/devices/{device}", Summary: "Report a device as lost"},

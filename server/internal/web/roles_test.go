@@ -135,6 +135,8 @@ var routeCases = []routeCase{
 	{"GET /v1/directory", "H40", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
 	{"PUT /v1/people/{person}/contact", "H33", allowAdminsOnly, "{}"},
 	{"POST /v1/slips", "H26", allowAdminsOnly, "{}"},
+	{"GET /v1/audit", "H71", allowAdminsOnly, ""},
+	{"POST /v1/audit/activities", "H73", allowAnySignedIn, `{"activities":[]}`},
 	{"GET /v1/sign-ins", "H27", allowAdminsOnly, ""},
 	{"GET /v1/health-report", "H27a", allowAdminsOnly, ""},
 	{"PUT /v1/days-off/{year}", "T6", allowAdminsOnly, "{}"},

@@ -7,13 +7,14 @@ import (
 	"phonghop/server/internal/integration"
 	"phonghop/server/internal/openapi"
 	"phonghop/server/internal/web/api"
+	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/internal/web/pages"
 )
 
 // newServeMux creates the handlers and registers their routes. The route tables are in api/routes.go and
 // pages/routes.go.
-func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux {
+func (s *Server) newServeMux(c Config, auth *httpx.Authenticator, trail *audittrail.Trail) *http.ServeMux {
 	mux, responder := http.NewServeMux(), auth.Responder
 	router := &httpx.Router{Mux: mux, Responder: responder, Auth: auth}
 
@@ -31,7 +32,9 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 		Auth:     auth, Registry: c.Registry, Translator: responder.Translator, RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, Fingerprint: c.Fingerprint,
 		Mail: c.Mail, CheckHealth: c.CheckHealth, RecentLogs: c.RecentLogs, StartedAt: c.Now().UTC().Truncate(time.Second), Now: c.Now,
 	}).Register(router)
-	(&api.MeetingHandler{Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
+	(&api.AuditHandler{Trail: trail, Forwarding: c.AuditForwarding, Translator: responder.Translator, Now: c.Now}).Register(router)
+	c.Mail.OnQueued(trail.RecordMailing)
+	(&api.MeetingHandler{AuditLog: c.AuditLog, Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
 	documents := &api.DocumentHandler{
 		Auth: auth, Registry: c.Registry, Documents: c.Documents, Notes: c.Notes, Annotator: c.Annotator, MaxConcurrentUploads: c.MaxConcurrentUploads, Log: c.Log, Now: c.Now,
 	}
@@ -51,7 +54,7 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator) *http.ServeMux
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Now: c.Now}).Register(router)
 	(&pages.Handler{
 		Identity:  c.Identity,
-		Responder: responder, Auth: auth, Registry: c.Registry, Accounts: c.Accounts, WebClient: c.WebClient, Certificates: c.Certificates,
+		Responder: responder, Auth: auth, Audit: trail, Registry: c.Registry, Accounts: c.Accounts, WebClient: c.WebClient, Certificates: c.Certificates,
 		Recovery: c.Recovery, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
 	}).Register(mux)
 

@@ -29,6 +29,7 @@ import (
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/api"
+	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/internal/web/pages"
 	"phonghop/server/internal/web/ws"
@@ -102,6 +103,9 @@ type Config struct {
 	// RecentLogs returns the latest warnings and errors, newest first. It may be nil.
 	RecentLogs func() []protocol.LogEntry
 
+	// AuditForwarding returns the state of forwarding the audit log, or nil. It may be nil.
+	AuditForwarding func() *protocol.AuditForwarding
+
 	// PlainHTTPEnabled is true if another port serves plain HTTP; see PlainHTTPHandler.
 	PlainHTTPEnabled bool
 
@@ -119,6 +123,7 @@ type Config struct {
 // Server is the HTTP handler of one room. It is safe for concurrent use.
 type Server struct {
 	handler  http.Handler
+	routes   http.Handler // handler without the audit trail and the handling of proxies
 	hub      *ws.Hub
 	sockets  *ws.Handler
 	accounts *account.Service
@@ -152,10 +157,11 @@ func New(c Config) (*Server, error) {
 	c.Registry.Epoch().OnNewEpoch(s.hub.DisconnectAll)
 
 	metrics := newHTTPMetrics(c.Metrics, s.hub.ConnCount)
-	handler := requireLease(s.newServeMux(c, auth), c.Lease, c.IsMisdirected, responder)
+	trail := &audittrail.Trail{Log: c.AuditLog, Registry: c.Registry}
+	handler := requireLease(s.newServeMux(c, auth, trail), c.Lease, c.IsMisdirected, responder)
 	handler = withCSRFAndRecovery(handler, responder, metrics.panics)
-	handler = metrics.instrument(withSecurityHeaders(handler, c.PlainHTTPEnabled))
-	s.handler = httpx.WithClientAddress(handler, c.TrustedProxies, c.Log)
+	s.routes = metrics.instrument(withSecurityHeaders(handler, c.PlainHTTPEnabled))
+	s.handler = httpx.WithClientAddress(trail.Middleware(s.routes), c.TrustedProxies, c.Log)
 	return s, nil
 }
 

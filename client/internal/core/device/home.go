@@ -110,6 +110,7 @@ func (d *Device) unsentRecordNames(r knownRoom) []string {
 		outbox, ok := area.LoadRecord(name)
 		return ok && !replica.HasUnacknowledgedCommands(outbox)
 	})
+	names = append(names, area.RecordNames(session.ActivityRecordPrefix)...) // signing out must not hide what was read offline
 	for _, hooks := range d.hooks {
 		if hooks.UnsentRecords != nil {
 			names = append(names, hooks.UnsentRecords(area)...)

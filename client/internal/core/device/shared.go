@@ -115,7 +115,7 @@ func (d *Device) saveTabKey(secret []byte) {
 
 // unsentRecordPrefixes returns the name prefixes of the records that can hold unsent work.
 func (d *Device) unsentRecordPrefixes() []string {
-	prefixes := []string{session.OutboxRecordName}
+	prefixes := []string{session.OutboxRecordName, session.ActivityRecordPrefix}
 	for _, hooks := range d.hooks {
 		if hooks.UnsentRecordPrefix != "" {
 			prefixes = append(prefixes, hooks.UnsentRecordPrefix)

@@ -61,6 +61,7 @@ type Session struct {
 
 	// These channels wake the background loops. Each has a buffer of one.
 	wakeConnectLoop, wakePersistLoop, wakePrefetchLoop, wakeMeetingListLoop, wakeOrphanedOutboxLoop, wakeRecognitionLoop chan struct{}
+	wakeActivityLoop                                                                                                     chan struct{}
 
 	pruneMu, claimMu sync.Mutex // lock these before mu
 
@@ -95,7 +96,8 @@ type Session struct {
 	documentDownloads      documentDownloadState
 	rendererVersions       rendererVersions
 	ink                    liveAnnotationState
-	offlineFolders         map[string]bool // immutable; see View.OfflineFolders
+	offlineFolders         map[string]bool             // immutable; see View.OfflineFolders
+	unsavedActivities      []protocol.DocumentActivity // those that the cache could not store
 	tasksSubscribed        bool
 }
 
@@ -113,7 +115,7 @@ func Start(o Options) *Session {
 	ctx, cancel := context.WithCancel(context.Background())
 	signal := func() chan struct{} { return make(chan struct{}, 1) }
 	s := &Session{
-		opt: o, ctx: ctx, cancel: cancel, connState: ConnConnecting,
+		opt: o, ctx: ctx, cancel: cancel, connState: ConnConnecting, wakeActivityLoop: signal(),
 		wakeConnectLoop: signal(), wakePersistLoop: signal(), wakePrefetchLoop: signal(), wakeMeetingListLoop: signal(), wakeOrphanedOutboxLoop: signal(), wakeRecognitionLoop: signal(),
 		replica:         replica.New(replica.Options{Person: o.Me.ID, Client: o.DeviceID, Program: o.ClientVersion}),
 		knownMeetingIDs: map[string]bool{}, subscribedMeetingIDs: map[string]bool{}, followerCountsByStream: map[string]FollowerCounts{}, viewportByStream: map[string]Viewport{},
@@ -130,6 +132,7 @@ func Start(o Options) *Session {
 	s.wg.Go(s.meetingListLoop)
 	s.wg.Go(s.watchNetwork)
 	s.wg.Go(s.deviceReportLoop)
+	s.wg.Go(s.activityLoop)
 	if o.ClaimOutbox != nil {
 		s.wg.Go(s.orphanedOutboxLoop)
 	}

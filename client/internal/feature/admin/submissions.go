@@ -174,6 +174,10 @@ func (svc *MeetingService) ReturnSubmission(meetingID string, item meeting.ItemI
 // SubmissionPageImage fetches a page of a submission as PNG or JPEG. done is called once, on any goroutine.
 func (svc *MeetingService) SubmissionPageImage(meetingID string, item meeting.ItemID, hash string, page int, done func(image []byte, err error)) {
 	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
-		return s.PageImage(ctx, session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, page, protocol.WidthLarge)
+		ref := session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}
+		if login := svc.device.CurrentLogin(); login != nil && page == 1 {
+			login.Session.ReportOpened(ref)
+		}
+		return s.PageImage(ctx, ref, page, protocol.WidthLarge)
 	})
 }

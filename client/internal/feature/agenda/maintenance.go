@@ -19,6 +19,7 @@ type MaintenanceAlerts struct {
 	RecoveryURL         string    // URL of the recovery sheet that must be printed or saved, or ""
 	PINGuessing         bool      // PINs are being guessed
 	PINGuessingTargets  []string  // names of the people whose PINs are guessed most, if any
+	AuditAlert          bool      // the audit log has an alert that this auditor has not read
 	LostTitles          []string  // titles of items lost in a server restore
 }
 
@@ -32,7 +33,7 @@ func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
 	if u == nil {
 		return out
 	}
-	out.PINGuessing = u.Guessing
+	out.PINGuessing, out.AuditAlert = u.Guessing, u.AuditAlert
 	for _, id := range u.Guessed {
 		if p, ok := v.Roster.People[meeting.PersonID(id)]; ok {
 			out.PINGuessingTargets = append(out.PINGuessingTargets, p.Name)

@@ -29,6 +29,7 @@ type Document struct {
 
 	mu                 sync.Mutex
 	maxTileWidthByPage map[int]int // by page; set after the server rejected finer tiles
+	lastShownAt        time.Time   // when a screen last asked for a page
 	signaturesAskedAt  time.Time   // when the server was last asked for the signatures
 }
 
@@ -184,8 +185,25 @@ func (d *Document) refreshSignatures() {
 	d.device.MarkChanged()
 }
 
+// reopenAfter is the time without a page request after which showing a document counts as opening it again.
+const reopenAfter = 10 * time.Minute
+
+// noteShown reports the opening of the document to the audit log. Only screens request pages from a Document, whereas
+// prefetching uses the session.
+func (d *Document) noteShown() {
+	now := d.device.Now()
+	d.mu.Lock()
+	isOpening := now.Sub(d.lastShownAt).Abs() >= reopenAfter
+	d.lastShownAt = now
+	d.mu.Unlock()
+	if isOpening {
+		d.device.Go(func() { d.session.ReportOpened(d.ref) })
+	}
+}
+
 // Text returns a page's words and their positions.
 func (d *Document) Text(ctx context.Context, page int) (Text, error) {
+	d.noteShown()
 	return d.session.PageText(ctx, d.ref, page)
 }
 
@@ -198,6 +216,7 @@ func (d *Document) CachedImageWidth(page int) int { return d.session.CachedImage
 
 // RenderPage renders part of a page on the device. After an error, use PageImage and Tile instead.
 func (d *Document) RenderPage(ctx context.Context, request pdfrender.Request) (pdfrender.Bitmap, error) {
+	d.noteShown()
 	return d.session.RenderPage(ctx, d.ref, request)
 }
 
@@ -244,6 +263,7 @@ func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA,
 
 // PalettedImage returns the cached image of a page in a width, or nil if there is none or it is not a paletted PNG.
 func (d *Document) PalettedImage(page, width int) *image.Paletted {
+	d.noteShown()
 	data, _ := d.session.CachedPageImage(d.ref, page, width)
 	config, err := png.DecodeConfig(bytes.NewReader(data))
 	if _, hasPalette := config.ColorModel.(color.Palette); err != nil || !hasPalette {

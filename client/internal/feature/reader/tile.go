@@ -14,6 +14,7 @@ import (
 // is the width of the whole rendered page in pixels; it must be 3200 times a power of two, and at most MaxTileWidth. On
 // failure, Tile may return a low-resolution substitute image together with the error.
 func (d *Document) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
+	d.noteShown()
 	data, err := d.session.Tile(ctx, d.ref, page, width, x, y)
 	if err == nil {
 		img, bad := decodeImage(data)

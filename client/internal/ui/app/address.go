@@ -25,6 +25,7 @@ import (
 //	/console/desk[/meeting/MEETING]
 //	/console/server
 //	/console/statistics
+//	/console/audit
 //
 // Without a version it means the newest one. An address holds only IDs and grants no access.
 
@@ -96,6 +97,8 @@ func (a *App) openRequestedAddress() {
 		a.Settings.OpenServerConsole()
 	case console == "statistics" && consoles.Statistics != nil:
 		a.Home.OpenStatistics()
+	case console == "audit" && consoles.AuditLog != nil:
+		a.Home.OpenAuditLog()
 	case at.Item != "":
 		a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
 	}

@@ -42,6 +42,12 @@ func (a *App) connectConsoleCallbacks() {
 			a.Shell.Push(&consoleView{console: consoles.Statistics(links), titleTranslationKey: "stats.title"})
 		}
 	}
+	if consoles.AuditLog != nil {
+		a.Home.OpenAuditLog = func() {
+			a.Shell.Push(&consoleView{console: consoles.AuditLog(links), titleTranslationKey: "audit.title"})
+		}
+		a.Settings.OpenAuditLog = a.Home.OpenAuditLog
+	}
 	if consoles.LoadDesk != nil {
 		a.connectDeskLoader(consoles.LoadDesk)
 	}
@@ -70,6 +76,8 @@ func (a *App) connectDeskLoader(load func(address string)) {
 	a.Agenda.OpenSecretaryConsole = a.Home.OpenSecretaryConsole
 	a.Settings.OpenServerConsole = func() { open("/console/server") }
 	a.Home.OpenStatistics = func() { open("/console/statistics") }
+	a.Home.OpenAuditLog = func() { open("/console/audit") }
+	a.Settings.OpenAuditLog = a.Home.OpenAuditLog
 }
 
 // openDocumentPageOfVote opens the document page that a vote refers to.

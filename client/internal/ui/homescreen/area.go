@@ -30,6 +30,7 @@ type Area struct {
 	OpenLibrary, OpenNotes      func()
 	OpenSecretaryConsole        func(meetingID string) // nil if that console is not available
 	OpenStatistics              func()                 // nil if that screen is not available
+	OpenAuditLog                func()                 // nil if that screen is not available
 	UserButton                  func() fyne.CanvasObject
 	BuildInvitationReplyButtons func(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject
 	TaskSection                 func() display.Section

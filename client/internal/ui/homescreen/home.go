@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 // Page is the home screen, which lists the user's meetings.
@@ -105,7 +106,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 	for _, m := range v.meetingsView.Running {
 		objects = append(objects, v.buildRunningMeetingPanel(m))
 	}
-	objects = slices.Concat(objects, v.consultationSection.Draw(), v.officialSection.Draw(), v.taskSection.Draw())
+	objects = slices.Concat(objects, v.auditSection(), v.consultationSection.Draw(), v.officialSection.Draw(), v.taskSection.Draw())
 	if n := v.meetingsView.UnitInvitations; n > 0 && v.OpenSecretaryConsole != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.N("units.unanswered", n), i18n.T("units.name_attendees"), func() { v.OpenSecretaryConsole("") }))
 	}
@@ -236,6 +237,20 @@ func (v *Page) statisticsButton() []fyne.CanvasObject {
 		return nil
 	}
 	return []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("stats.title"), widget.ButtonOutlined, v.OpenStatistics).WithIcon(icons.ChartColumn))}
+}
+
+// auditSection shows an auditor the current alert. An auditor who has no other role also gets a button for the log.
+func (v *Page) auditSection() []fyne.CanvasObject {
+	me, alerts := v.meetingsView.Me, v.meetingsView.Maintenance
+	switch {
+	case !me.Has(roster.Auditor) || v.OpenAuditLog == nil:
+		return nil
+	case alerts.AuditAlert || alerts.PINGuessing:
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("audit.new_alert"), i18n.T("audit.title"), v.OpenAuditLog)}
+	case me.Has(roster.Administrator) || me.Has(roster.Secretary):
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("audit.title"), widget.ButtonOutlined, v.OpenAuditLog).WithIcon(icons.Eye))}
 }
 
 // monthLabel returns the month heading for a planned start time.

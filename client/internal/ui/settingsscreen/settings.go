@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/roster"
 )
 
 // settingsPage shows the signed-in user and the display settings.
@@ -53,6 +54,9 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 			widget.NewText(display.JoinWithDots(v.currentUser.Position, v.currentUser.Unit, v.roomName), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 		if v.currentUser.IsAdmin && v.OpenServerConsole != nil {
 			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("machine.title"), widget.ButtonOutlined, v.OpenServerConsole).WithIcon(icons.Monitor)))
+		}
+		if v.currentUser.Has(roster.Auditor) && v.OpenAuditLog != nil {
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("audit.title"), widget.ButtonOutlined, v.OpenAuditLog).WithIcon(icons.Eye)))
 		}
 	}
 	objects = append(objects,

@@ -90,7 +90,9 @@ type ConsoleConstructors struct {
 	ServerStatus func(window fyne.Window, nav NavigationCallbacks) Console
 	// Statistics creates the screen with the statistics of the user's meetings.
 	Statistics func(nav NavigationCallbacks) Console
-	// LoadDesk is set instead of Secretary, ServerStatus and Statistics in a program that lacks them. It replaces the
+	// AuditLog creates the auditor's screen.
+	AuditLog func(nav NavigationCallbacks) Console
+	// LoadDesk is set instead of Secretary, ServerStatus, Statistics and AuditLog in a program that lacks them. It replaces the
 	// running program with one that has them, which then opens the address.
 	LoadDesk func(address string)
 	// Ballot creates the overlay that covers all screens while the user is asked to vote. onViewDocument opens the

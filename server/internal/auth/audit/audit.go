@@ -55,28 +55,31 @@ const (
 
 // Log writes and reads audit records. It is safe for concurrent use.
 type Log struct {
-	// NameOf returns the name of a person or "". Logger receives alerts and write errors. Set both before the first use.
-	NameOf func(personID string) string
-	Logger *slog.Logger
+	// NameOf returns the name of a person or "". Logger receives alerts and write errors. OnAlert is called when a
+	// result of HasUnreadAlert may have changed. Set these fields before the first use.
+	NameOf  func(personID string) string
+	Logger  *slog.Logger
+	OnAlert func()
 
 	store     Store
 	now       func() time.Time
 	writeLock chan struct{} // held while the queue is written
 
-	mu          sync.Mutex
-	groups      map[similarEntryKey]*similarEntryCounter
-	queue       []protocol.AuditRecord
-	lostCount   int         // records that did not fit into the queue
-	queueTimer  *time.Timer // nil unless a write is scheduled
-	closed      bool
-	repeatUntil map[RepeatKey]time.Time
-	bulk        bulkDetector
+	mu           sync.Mutex
+	groups       map[similarEntryKey]*similarEntryCounter
+	queue        []protocol.AuditRecord
+	lostCount    int         // records that did not fit into the queue
+	queueTimer   *time.Timer // nil unless a write is scheduled
+	closed       bool
+	repeatUntil  map[RepeatKey]time.Time
+	bulk         bulkDetector
+	alertReaders map[string]bool // who has seen the latest alert; nil before the first
 }
 
 // New returns a Log.
 func New(store Store, now func() time.Time) *Log {
 	return &Log{
-		NameOf: func(string) string { return "" }, Logger: slog.New(slog.DiscardHandler),
+		NameOf: func(string) string { return "" }, Logger: slog.New(slog.DiscardHandler), OnAlert: func() {},
 		store: store, now: now, writeLock: make(chan struct{}, 1),
 		groups: map[similarEntryKey]*similarEntryCounter{}, repeatUntil: map[RepeatKey]time.Time{}, bulk: bulkDetector{},
 	}
@@ -88,7 +91,7 @@ func (l *Log) Record(ctx context.Context, entries ...Entry) error {
 	l.Enqueue(ctx, entries...)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 	defer cancel()
-	return l.writeQueue(ctx)
+	return l.WriteQueue(ctx)
 }
 
 // Enqueue is like Record, but returns at once and writes the entries within about a second. Use it where waiting for
@@ -105,6 +108,9 @@ func (l *Log) Enqueue(ctx context.Context, entries ...Entry) {
 		l.mu.Unlock()
 		if isBulk {
 			l.Logger.Warn("one account took many documents in a short time; see the audit log", "account", alert.Person)
+		}
+		if isBulk || record.Category == protocol.AuditAlerts {
+			l.noteAlert()
 		}
 	}
 }
@@ -127,7 +133,7 @@ func (l *Log) scheduleWrite() {
 	l.queueTimer = time.AfterFunc(queueDelay, func() {
 		ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 		defer cancel()
-		if err := l.writeQueue(ctx); err != nil {
+		if err := l.WriteQueue(ctx); err != nil {
 			l.Logger.Error("cannot write the audit log; trying again", "err", err)
 		}
 		l.mu.Lock()
@@ -138,8 +144,8 @@ func (l *Log) scheduleWrite() {
 	})
 }
 
-// writeQueue writes the records that are queued now. Those that it cannot write stay in the queue.
-func (l *Log) writeQueue(ctx context.Context) error {
+// WriteQueue writes the records that are queued now. Those that it cannot write stay in the queue.
+func (l *Log) WriteQueue(ctx context.Context) error {
 	select {
 	case l.writeLock <- struct{}{}:
 		defer func() { <-l.writeLock }()
@@ -168,7 +174,7 @@ func (l *Log) writeQueue(ctx context.Context) error {
 
 // Flush writes the records that so far exist only in memory.
 func (l *Log) Flush(ctx context.Context) error {
-	return errors.Join(l.writeQueue(ctx), l.writeAggregatedCounts(ctx))
+	return errors.Join(l.WriteQueue(ctx), l.writeAggregatedCounts(ctx))
 }
 
 // Close writes the records that so far exist only in memory, and stops writing in the background.

@@ -11,8 +11,10 @@ import (
 
 // An account causes a bulk download alert when it reaches one of these numbers of different files within bulkWindow.
 const (
-	// BulkDownloadFiles counts files that were downloaded, exported, saved or printed.
+	// BulkDownloadFiles counts files that were downloaded, exported or printed one by one.
 	BulkDownloadFiles = 30
+	// BulkExportFiles counts the files inside packs and other exports. One pack stays below it.
+	BulkExportFiles = 100
 	// BulkDeliveryFiles counts delivered files. It is higher, because a new device prefetches all current meetings.
 	BulkDeliveryFiles = 500
 
@@ -39,7 +41,9 @@ func (d bulkDetector) observe(r protocol.AuditRecord) (alert protocol.AuditRecor
 	switch r.What {
 	case protocol.AuditDelivered:
 		key.limit = BulkDeliveryFiles
-	case protocol.AuditDownloaded, protocol.AuditExported, protocol.AuditSaved, protocol.AuditPrinted:
+	case protocol.AuditIncluded:
+		key.limit = BulkExportFiles
+	case protocol.AuditDownloaded, protocol.AuditExported, protocol.AuditPrinted:
 	default:
 		return alert, false
 	}
@@ -64,4 +68,31 @@ func (d bulkDetector) observe(r protocol.AuditRecord) (alert protocol.AuditRecor
 		At: r.At, What: protocol.AuditBulkDownload, Category: protocol.AuditAlerts, Person: r.Person, Name: r.Name,
 		Device: r.Device, Address: r.Address, From: r.From, Detail: strconv.Itoa(key.limit),
 	}, true
+}
+
+// noteAlert makes an alert unread for everyone. The caller must not hold l.mu.
+func (l *Log) noteAlert() {
+	l.mu.Lock()
+	l.alertReaders = map[string]bool{}
+	l.mu.Unlock()
+	l.OnAlert()
+}
+
+// HasUnreadAlert reports whether there was an alert since the server started and since the person's last call of
+// MarkAlertsRead.
+func (l *Log) HasUnreadAlert(personID string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.alertReaders != nil && !l.alertReaders[personID]
+}
+
+// MarkAlertsRead notes that a person has seen the alerts so far.
+func (l *Log) MarkAlertsRead(personID string) {
+	if !l.HasUnreadAlert(personID) {
+		return
+	}
+	l.mu.Lock()
+	l.alertReaders[personID] = true
+	l.mu.Unlock()
+	l.OnAlert()
 }

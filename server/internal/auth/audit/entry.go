@@ -35,11 +35,12 @@ const maxFieldRunes = 2000
 var categoryByAction = map[string]protocol.AuditCategory{
 	protocol.AuditUploaded: protocol.AuditDocuments, protocol.AuditAttached: protocol.AuditDocuments, protocol.AuditDetached: protocol.AuditDocuments,
 	protocol.AuditOpened: protocol.AuditDocuments, protocol.AuditDownloaded: protocol.AuditDocuments, protocol.AuditExported: protocol.AuditDocuments,
-	protocol.AuditSaved: protocol.AuditDocuments, protocol.AuditPrinted: protocol.AuditDocuments, protocol.AuditMailed: protocol.AuditDocuments,
+	protocol.AuditIncluded: protocol.AuditDocuments, protocol.AuditPrinted: protocol.AuditDocuments, protocol.AuditMailed: protocol.AuditDocuments,
 	protocol.AuditDelivered:    protocol.AuditDeliveries,
 	protocol.AuditRightGranted: protocol.AuditRights, protocol.AuditRightRevoked: protocol.AuditRights,
 	protocol.AuditPersonAdded: protocol.AuditRights, protocol.AuditPersonRemoved: protocol.AuditRights,
 	protocol.AuditParticipantSet: protocol.AuditRights, protocol.AuditParticipantRemoved: protocol.AuditRights, protocol.AuditAudienceSet: protocol.AuditRights,
+	protocol.AuditPersonLocked: protocol.AuditRights, protocol.AuditPersonUnlocked: protocol.AuditRights, protocol.AuditItemRestricted: protocol.AuditRights,
 	protocol.AuditLogRead: protocol.AuditLogAccess, protocol.AuditLogExported: protocol.AuditLogAccess, protocol.AuditLogPruned: protocol.AuditLogAccess,
 	protocol.AuditBulkDownload: protocol.AuditAlerts,
 }
@@ -68,6 +69,13 @@ func SourceOf(ctx context.Context) *Source {
 		return s
 	}
 	return &Source{}
+}
+
+// SetAccount sets the account, its name and the device, unless they are set already.
+func (s *Source) SetAccount(id, name string, device protocol.Device) {
+	if s.Account == "" {
+		s.Account, s.Name, s.Device = id, name, device
+	}
 }
 
 // WasRecorded reports whether anything was recorded for this request.

@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// SignIns contains the entries of the sign-in audit log that a user asked to export.
+// SignIns contains the entries of the sign-in log or the audit log that a user asked to export.
 type SignIns struct {
 	Room      string
 	Made      time.Time
@@ -19,8 +19,8 @@ type SignIns struct {
 	Translate func(key string, values ...any) string
 }
 
-// CSV writes the log with a byte order mark, so that spreadsheets read it as UTF-8.
-func (l SignIns) CSV(w io.Writer) error {
+// writeCSV writes a heading and then the rows, with a byte order mark, so that spreadsheets read them as UTF-8.
+func (l SignIns) writeCSV(w io.Writer, title string, writeRows func(row func(cells ...string))) error {
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return err
 	}
@@ -32,10 +32,40 @@ func (l SignIns) CSV(w io.Writer) error {
 		}
 		_ = out.Write(cells) // reported by Error
 	}
-	row(l.Translate("sign_ins.title"), l.Room)
+	row(title, l.Room)
 	row(l.Translate("sign_ins.made"), l.time(l.Made))
 	row(l.Translate("sign_ins.head"), l.Head)
 	row("")
+	writeRows(row)
+	out.Flush()
+	return out.Error()
+}
+
+// AuditCSV writes the records with the columns of the audit log.
+func (l SignIns) AuditCSV(w io.Writer) error {
+	return l.writeCSV(w, l.Translate("audit.title"), func(row func(...string)) {
+		t := l.Translate
+		row(t("audit.column.number"), t("sign_ins.when"), t("sign_ins.name"), t("audit.column.account"), t("audit.column.action"), t("audit.column.object"), t("audit.column.detail"),
+			t("sign_ins.times"), t("sign_ins.by"), t("audit.column.address"), t("sign_ins.device"), t("sign_ins.device_id"), t("audit.column.device_time"),
+			t("audit.column.object_id"), t("audit.column.meeting"), t("sign_ins.head"))
+		for _, r := range l.Lines {
+			action, object, detail := r.Describe(t)
+			deviceTime := ""
+			if !r.DeviceTime.IsZero() {
+				deviceTime = l.time(r.DeviceTime)
+			}
+			row(strconv.FormatInt(r.ID, 10), l.time(r.At), r.Name, r.Person, action, object, detail,
+				strconv.Itoa(max(r.Times, 1)), r.By, r.Address, r.Device.Name, r.Device.ID, deviceTime, r.Object, r.Meeting, r.Hash)
+		}
+	})
+}
+
+// CSV writes the records with the columns of the sign-in log.
+func (l SignIns) CSV(w io.Writer) error {
+	return l.writeCSV(w, l.Translate("sign_ins.title"), l.writeSignInRows)
+}
+
+func (l SignIns) writeSignInRows(row func(...string)) {
 	row(l.Translate("sign_ins.when"), l.Translate("sign_ins.name"), l.Translate("sign_ins.what"), l.Translate("sign_ins.times"), l.Translate("sign_ins.device"), l.Translate("sign_ins.device_id"), l.Translate("sign_ins.from"), l.Translate("sign_ins.by"))
 	for _, s := range l.Lines {
 		times, what := "", l.Translate("sign_ins.did."+s.What)
@@ -57,8 +87,6 @@ func (l SignIns) CSV(w io.Writer) error {
 		}
 		row(l.time(s.At), name, what, times, s.Device.Name, s.Device.ID, from, s.By)
 	}
-	out.Flush()
-	return out.Error()
 }
 
 func (l SignIns) time(t time.Time) string { return t.In(l.Zone).Format("02/01/2006 15:04:05") }

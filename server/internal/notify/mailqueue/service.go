@@ -65,6 +65,7 @@ type Service struct {
 	// update and updateNeeded are the arguments of UpdateBeforeSending.
 	update       func(context.Context) (ok bool)
 	updateNeeded <-chan struct{}
+	onQueued     func(context.Context, Mailing)
 
 	saveMu sync.Mutex // orders calls of SaveSettings
 
@@ -90,8 +91,11 @@ type retryState struct {
 // New creates a Service. Call Run to start sending.
 func New(c Config) *Service {
 	return &Service{Config: c, wakeUpSignal: make(chan struct{}, 1), retryByEmail: map[emailKey]*retryState{},
-		update: func(context.Context) bool { return true }}
+		update: func(context.Context) bool { return true }, onQueued: func(context.Context, Mailing) {}}
 }
+
+// OnQueued makes Send call f with each mailing that it has stored. Call OnQueued before Send.
+func (s *Service) OnQueued(f func(context.Context, Mailing)) { s.onQueued = f }
 
 // UpdateBeforeSending makes Run call update when it starts, before each e-mail, and whenever needed receives a value.
 // update may queue and replace e-mails, so that an e-mail that has become untrue is not sent. If it returns false, Run
@@ -105,6 +109,7 @@ func (s *Service) Send(ctx context.Context, m Mailing) error {
 	if err := s.Store.Add(ctx, m); err != nil {
 		return err
 	}
+	s.onQueued(ctx, m)
 	s.wakeUp()
 	return nil
 }

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/document"
@@ -149,7 +150,7 @@ func (h *ExportHandler) serveExportFile(w http.ResponseWriter, r *http.Request, 
 	}
 	end := protocol.ExportStatus{State: protocol.ExportFailed, Code: protocol.CodeUnavailable} // stays so after a panic
 	defer h.update(job, func(s *protocol.ExportStatus) { s.State, s.Code, s.SHA256 = end.State, end.Code, end.SHA256 })
-	out := &exportResponse{handler: h, job: job, response: w, controller: http.NewResponseController(w), sum: sha256.New()}
+	out := &exportResponse{handler: h, job: job, name: job.status.Name, response: w, controller: http.NewResponseController(w), sum: sha256.New()}
 	_, _ = out.controller.SetReadDeadline(time.Time{}), out.controller.SetWriteDeadline(time.Time{})
 	err = h.writeExport(r, caller, out)
 	if blob.IsDiskFull(err) || errors.Is(err, &document.Refusal{Code: document.CodeNoSpace}) {
@@ -191,6 +192,7 @@ func (h *ExportHandler) writeExport(r *http.Request, caller httpx.Caller, out *e
 			}
 		})
 	}
+	h.recordExport(r.Context(), job, out.name)
 	out.contentType = map[bool]string{true: "application/pdf", false: "application/zip"}[job.IsPDF()]
 	const bufferBytes = 64 << 10
 	buffered := bufio.NewWriterSize(out, bufferBytes)
@@ -207,10 +209,21 @@ func (h *ExportHandler) writeExport(r *http.Request, caller httpx.Caller, out *e
 	return nil
 }
 
+// recordExport writes the start of an export to the audit log, and makes the job record each document that it includes.
+func (h *ExportHandler) recordExport(ctx context.Context, job *export.Job, fileName string) {
+	log := h.Auth.AuditLog
+	// After an error, the log tries again and reports it.
+	_ = log.Record(ctx, audit.Entry{Action: protocol.AuditExported, Object: string(job.Kind), Title: fileName, Meeting: job.Meeting, Detail: job.Registry.MeetingTitle(ctx, job.Meeting)})
+	job.OnFile = func(hash, name string) {
+		log.Enqueue(ctx, audit.Entry{Action: protocol.AuditIncluded, Object: hash, Title: name, Meeting: job.Meeting, Detail: fileName})
+	}
+}
+
 // exportResponse sends the headers with the first bytes, so that an early error can still be answered as one.
 type exportResponse struct {
 	handler     *ExportHandler
 	job         *exportJob
+	name        string // of the file
 	response    http.ResponseWriter
 	controller  *http.ResponseController
 	contentType string

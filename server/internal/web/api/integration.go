@@ -65,6 +65,7 @@ func (h *IntegrationHandler) requireScope(scope protocol.Scope, handle keyHandle
 		if err := h.AuditLog.RecordSignIn(ctx, record, r.RemoteAddr); err != nil {
 			return 0, nil, err
 		}
+		audit.SourceOf(ctx).SetAccount(record.Person, caller.Name, protocol.Device{ID: caller.KeyID})
 		h.Responder.Log.Info("API request", "account", caller.AccountID, "key", caller.KeyID, "request", request)
 		return handle(w, r, caller)
 	}
@@ -197,6 +198,7 @@ func (h *IntegrationHandler) putDocument(w http.ResponseWriter, r *http.Request,
 	if err := h.Documents.Documents.RecordUploader(ctx, d.Hash, string(caller.Owner)); err != nil {
 		return 0, nil, err
 	}
+	h.Documents.recordUpload(ctx, d.Hash, d.Name)
 	q.Name = d.Name
 	stored, created, err := h.Service.PutDocument(ctx, caller, ref, q, d.Hash)
 	return statusForCreation(created), integration.UploadResult{Document: stored, MissingGlyphs: d.Info.MissingGlyphs, MissingTextCount: d.Info.MissingTextCount}, err

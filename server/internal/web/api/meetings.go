@@ -1,10 +1,12 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 
 	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/httpx"
@@ -16,6 +18,7 @@ import (
 // MeetingHandler serves meetings, their commands and their votes.
 type MeetingHandler struct {
 	Registry  *engine.Registry
+	AuditLog  *audit.Log
 	Accounts  *account.Service
 	Ballots   *ballotbox.Service                 // nil disables secret votes
 	Directory Directory                          // nil on a single server
@@ -58,7 +61,13 @@ func (h *MeetingHandler) listMeetings(_ http.ResponseWriter, _ *http.Request, ca
 		if h.Alerts != nil {
 			out.Maintenance = h.Alerts()
 		}
+	}
+	if caller.Person.Admin || caller.Person.IsAuditor() {
 		out.Maintenance = h.addPINGuessingAlerts(out.Maintenance)
+	}
+	if caller.Person.IsAuditor() && h.AuditLog.HasUnreadAlert(caller.ID()) {
+		alerts := *cmp.Or(out.Maintenance, &protocol.MaintenanceAlerts{})
+		alerts.AuditAlert, out.Maintenance = true, &alerts
 	}
 	return http.StatusOK, out, nil
 }

@@ -199,6 +199,12 @@ func (h *ErasureHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("DELETE /v1/erasures/{hash}", h.review(h.Service.Withdraw))
 }
 
+// Register adds the routes for the audit log.
+func (h *AuditHandler) Register(r *httpx.Router) {
+	r.HandleSignedIn("GET /v1/audit", httpx.RequireRole(roster.Auditor, h.listRecords))
+	r.HandleSignedIn("POST /v1/audit/activities", h.recordActivities)
+}
+
 // Register adds the routes for statistics.
 func (h *StatisticsHandler) Register(r *httpx.Router) {
 	r.HandleSignedIn("GET /v1/statistics", h.serveStatistics)

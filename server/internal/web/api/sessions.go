@@ -86,24 +86,11 @@ func (h *PeopleHandler) listSignIns(w http.ResponseWriter, r *http.Request, _ ht
 	if err != nil {
 		return 0, nil, err
 	}
-	format := r.URL.Query().Get("form")
-	if format == "csv" {
-		q.BeforeID, q.Limit = 0, maxExportedSignIns+1
-	} else if format != "" && format != "json" {
-		return 0, nil, httpx.NewBadRequestError("form")
-	}
-	records, err := h.AuditLog.Find(r.Context(), q)
+	records, chainHead, err := readAuditLog(r, h.AuditLog, q)
 	if err != nil {
 		return 0, nil, err
 	}
-	if len(records) > maxExportedSignIns {
-		return 0, nil, httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "lines: choose fewer days or one person")
-	}
-	chainHead, err := h.AuditLog.Head(r.Context())
-	if err != nil {
-		return 0, nil, err
-	}
-	if format == "csv" {
+	if r.URL.Query().Get("form") == "csv" {
 		var out bytes.Buffer
 		table := report.SignIns{Room: h.Registry.Roster().State().Name, Made: h.Now(), Lines: records, Head: chainHead, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
 		if err := table.CSV(&out); err != nil {

@@ -1,10 +1,12 @@
 package api
 
 import (
+	"context"
 	"errors"
 	"net/http"
 	"strconv"
 
+	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/protocol"
@@ -38,6 +40,7 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 	if err := h.Documents.RecordUploader(r.Context(), d.Hash, caller.ID()); err != nil {
 		return 0, nil, err
 	}
+	h.recordUpload(r.Context(), d.Hash, d.Name)
 	response := protocol.UploadResponse{
 		Hash: d.Hash, Name: d.Name, Pages: d.Info.PageCount(), Bytes: d.SizeBytes,
 		MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts,
@@ -47,6 +50,10 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 		response.MissingText = append(response.MissingText, protocol.MissingText{Place: string(loss.Place), Ref: loss.Ref, Start: loss.Start, Words: loss.Words})
 	}
 	return http.StatusCreated, response, nil
+}
+
+func (h *DocumentHandler) recordUpload(ctx context.Context, hash, name string) {
+	_ = h.Auth.AuditLog.Record(ctx, audit.Entry{Action: protocol.AuditUploaded, Object: hash, Title: name}) // the log tries again, and reports the error
 }
 
 // acquireUploadSlot limits the number of concurrent uploads. It fails at once if all slots are taken.

@@ -84,7 +84,7 @@ func (a *Authenticator) Authenticate(r *http.Request) (Caller, error) {
 	if err != nil {
 		return Caller{}, err
 	}
-	caller, err := a.callerFor(token, session)
+	caller, err := a.identify(r.Context(), token, session)
 	if err == nil {
 		a.recordUse(r.Context(), caller.Person.ID)
 	}
@@ -97,7 +97,16 @@ func (a *Authenticator) AuthenticateToken(ctx context.Context, token string) (Ca
 	if err != nil {
 		return Caller{}, err
 	}
-	return a.callerFor(token, session)
+	return a.identify(ctx, token, session)
+}
+
+// identify is like callerFor, and also attributes the request's audit entries to the caller.
+func (a *Authenticator) identify(ctx context.Context, token string, session account.Session) (Caller, error) {
+	caller, err := a.callerFor(token, session)
+	if err == nil {
+		audit.SourceOf(ctx).SetAccount(caller.ID(), caller.Person.Name, session.Device)
+	}
+	return caller, err
 }
 
 // callerFor resolves a session's person. It rejects a person removed from the roster, even if their sessions are not

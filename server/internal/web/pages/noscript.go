@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -281,6 +282,7 @@ func (h *Handler) showNoScriptDocument(w http.ResponseWriter, r *http.Request, c
 			if err != nil {
 				page = 1
 			}
+			h.Audit.RecordOpened(r, audittrail.File{Meeting: id, Item: string(item), Hash: hash})
 			h.renderPage(w, r, http.StatusOK, documentPage, documentPageData{
 				commonPageData: h.commonPageDataFor(r), ID: id, Item: string(item), Hash: hash, Document: d.Title, Page: max(1, min(page, v.Pages)), Pages: v.Pages,
 			})
@@ -306,6 +308,7 @@ func (h *Handler) showNoScriptPresentedPage(w http.ResponseWriter, r *http.Reque
 	if d, ok := content.Document(content.Shown.Document); ok && content.Shown.Page > 0 {
 		if v, ok := d.Version(content.Shown.Version); ok {
 			data.Hash, data.Document, data.Page, data.Pages = v.Hash, d.Title, content.Shown.Page, v.Pages
+			h.Audit.RecordOpened(r, audittrail.File{Meeting: id, Item: data.Item, Hash: v.Hash})
 		}
 	}
 	h.renderPage(w, r, http.StatusOK, documentPage, data)

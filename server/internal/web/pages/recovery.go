@@ -4,8 +4,10 @@ import (
 	"html/template"
 	"net/http"
 
+	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/ops/backup/sheet"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/protocol"
 )
 
 // RecoveryKeyStore gives access to the key that decrypts the backups, for as long as the server still holds it.
@@ -55,6 +57,7 @@ func (h *Handler) renderRecovery(w http.ResponseWriter, r *http.Request, caller 
 			return err
 		}
 		h.Log.Info("the recovery sheet was shown", "person", caller.ID())
+		h.Audit.Log.Enqueue(r.Context(), audit.Entry{Action: protocol.AuditRecoveryKeyShown})
 	}
 	status := http.StatusOK
 	if wrongCode && pending != nil {

@@ -10,6 +10,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 )
 
@@ -17,6 +18,7 @@ import (
 type Handler struct {
 	*httpx.Responder
 	Auth              *httpx.Authenticator
+	Audit             *audittrail.Trail
 	Registry          *engine.Registry
 	Accounts          *account.Service
 	Identity          *identity.Service

@@ -14,6 +14,7 @@ import (
 	"github.com/gorilla/websocket"
 	"golang.org/x/time/rate"
 
+	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/privatenotes"
 	"phonghop/server/internal/web/httpx"
@@ -144,7 +145,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if _, err := h.Auth.AuthenticateToken(r.Context(), caller.Token); err != nil && h.IsSignInRequired(r, err) {
 		c.closeWith(protocol.CloseSignInRequired)
 	}
-	h.readLoop(c)
+	h.readLoop(c, audit.SourceOf(r.Context()))
 	close(c.readDone)
 	h.Registry.UnsubscribeAll(c)
 	h.Notes.UnsubscribeAll(c)
@@ -178,8 +179,8 @@ func (h *Handler) authenticateSocket(r *http.Request) (httpx.Caller, error) {
 }
 
 // readLoop handles incoming messages until the connection ends.
-func (h *Handler) readLoop(c *conn) {
-	ctx := c.ctx // cancelled when the connection closes
+func (h *Handler) readLoop(c *conn, source *audit.Source) {
+	ctx := audit.WithSource(c.ctx, source) // cancelled when the connection closes
 	session := newSocketSession(h, c)
 	limit := rate.NewLimiter(messagesPerSecond, messageBurst)
 	c.ws.SetPongHandler(func(string) error { return c.extendReadDeadline() })

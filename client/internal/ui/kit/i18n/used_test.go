@@ -16,6 +16,7 @@ import (
 var dynamicKeyPrefixes = []string{
 	"audit.did.", "call.kind.", "call.state.", "export.warning.", "floor.kind.", "help.", "letters.kind.", "letters.why.", "lists.", "machine.system.", "mail.failure.", "papers.kind.", "refusal.", "rules.share.", "rules.tie.", "sign_ins.code.", "sign_ins.did.", "sign_ins.from.", "toolkit.", "toread.", "vote.base.", "vote.check.", "vote.desk.mode_help.",
 	"vote.electors.", "vote.head.", "vote.mark.", "vote.mode.", "vote.option.", "vote.result.", "vote.set.", "vote.share.", "vote.state.",
+	"audit.role.",
 	"units.error.",
 	"account_list.column.", "account_list.kind.",
 	"vote.template.", "vote.unit.", "vote.within.",

@@ -1,0 +1,70 @@
+//go:build !js
+
+package controller
+
+import (
+	"testing"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/server/servertest"
+	"phonghop/shared/protocol"
+)
+
+// auditRecords returns a person's records of the given categories, newest first.
+func (d *testDevice) auditRecords(t *testing.T, person, categories string) []protocol.AuditRecord {
+	t.Helper()
+	pages := make(chan protocol.AuditLog, 1)
+	d.RoomAdmin.AuditLog(admin.AuditQuery{Person: person, Categories: categories}, func(page protocol.AuditLog, _ error) { pages <- page })
+	return (<-pages).Records
+}
+
+func TestOfflineReadingIsReportedAfterARestart(t *testing.T) {
+	r := servertest.New(t)
+	auditor := startDevice(t, t.TempDir())
+	auditor.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(auditor, 4)
+	dir := t.TempDir()
+	d := startDevice(t, dir)
+	d.signIn(r, servertest.Delegate, false)
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("the document on the device", func() bool {
+		s := d.Agenda.Meeting(m.id).Status
+		return s.TotalDocuments == 1 && s.CachedDocuments == 1
+	})
+	if got := auditor.auditRecords(t, servertest.Delegate, "document,delivery"); len(got) != 1 || got[0].What != protocol.AuditDelivered {
+		t.Fatalf("prefetching was recorded as %+v, want one delivery", got)
+	}
+
+	r.Stop()
+	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1))
+	hash := d.Reader.View(m.id).DocumentHash
+	doc, err := d.Reader.Document(m.id, m.item, hash)
+	if doc == nil {
+		t.Fatal("no document without the server:", err)
+	}
+	for page := 1; page <= 3; page++ {
+		_, _ = doc.PageImage(t.Context(), page, protocol.WidthSmall) // only the request matters
+	}
+	d.RoomAdmin.ReportPrinted("giay-moi.pdf", []byte("%PDF"))
+	d.Device.Close()
+
+	r.Start()
+	d = startDevice(t, dir)
+	d.waitFor("the reports to be sent", func() bool {
+		login := d.Device.CurrentLogin()
+		return login != nil && len(login.UserCache.RecordNames(session.ActivityRecordPrefix)) == 0
+	})
+	var got []protocol.AuditRecord
+	auditor.waitFor("the log", func() bool {
+		got = auditor.auditRecords(t, servertest.Delegate, "document")
+		return len(got) > 0
+	})
+	byAction := map[string]protocol.AuditRecord{}
+	for _, record := range got {
+		byAction[record.What] = record
+	}
+	if opened := byAction[protocol.AuditOpened]; len(got) != 2 || opened.Object != hash || opened.DeviceTime.IsZero() || byAction[protocol.AuditPrinted].Title != "giay-moi.pdf" {
+		t.Errorf("recorded %+v, want one opening and one print", got)
+	}
+}

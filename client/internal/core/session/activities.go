@@ -1,0 +1,139 @@
+package session
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"phonghop/shared/protocol"
+)
+
+// ActivityRecordPrefix starts the name of each cache record with an activity that the server has not stored yet. Each
+// activity has its own record, so that browser tabs do not overwrite each other's.
+const ActivityRecordPrefix = "activity-"
+
+// Delays before the next attempt to send activities.
+const (
+	activityOfflineDelay = time.Second // costs no request
+	activityRetryDelay   = 10 * time.Second
+)
+
+// ReportOpened reports to the audit log that the device showed a document to the user. It saves the report before it
+// returns, and sends it when the server is reachable.
+func (s *Session) ReportOpened(r DocumentRef) {
+	s.saveActivity(protocol.DocumentActivity{Action: protocol.AuditOpened, Hash: r.Hash, Meeting: r.Meeting, Item: string(r.Item), Task: string(r.Task)})
+}
+
+// ReportPrinted is like ReportOpened, for a file that the user sent to a printer.
+func (s *Session) ReportPrinted(name string, file []byte) {
+	const maxNameRunes = 200
+	hash, runes := sha256.Sum256(file), []rune(name)
+	s.saveActivity(protocol.DocumentActivity{Action: protocol.AuditPrinted, Hash: hex.EncodeToString(hash[:]), Name: string(runes[:min(len(runes), maxNameRunes)])})
+}
+
+func (s *Session) saveActivity(a protocol.DocumentActivity) {
+	a.ID, a.At = rand.Text(), s.opt.Now()
+	data, err := json.Marshal(a)
+	if err == nil {
+		err = s.opt.UserCache.SaveRecord(ActivityRecordPrefix+a.ID, data)
+	}
+	if err != nil { // the disk is full, which the session reports elsewhere
+		s.mu.Lock()
+		s.unsavedActivities = append(s.unsavedActivities, a)
+		s.mu.Unlock()
+	}
+	trySignal(s.wakeActivityLoop)
+}
+
+// activityLoop sends the saved activities whenever there are some and the session is connected.
+func (s *Session) activityLoop() {
+	for {
+		var retry <-chan time.Time
+		if delay := s.sendActivities(); delay > 0 {
+			retry = time.After(delay)
+		}
+		select {
+		case <-s.ctx.Done():
+			return
+		case <-s.wakeActivityLoop:
+		case <-retry:
+		}
+	}
+}
+
+// sendActivities sends all activities and deletes them. It returns the delay before the next attempt, or 0 if none is
+// needed.
+func (s *Session) sendActivities() time.Duration {
+	for {
+		names := s.opt.UserCache.RecordNames(ActivityRecordPrefix)
+		s.mu.Lock()
+		batch, isLive := slices.Clone(s.unsavedActivities[:min(len(s.unsavedActivities), protocol.MaxDocumentActivities)]), s.replica.IsReady()
+		s.mu.Unlock()
+		unsavedCount := len(batch)
+		if names = names[:min(len(names), protocol.MaxDocumentActivities-unsavedCount)]; len(names)+unsavedCount == 0 {
+			return 0
+		}
+		if !isLive {
+			return activityOfflineDelay
+		}
+		for _, name := range names {
+			var a protocol.DocumentActivity
+			if data, ok := s.opt.UserCache.LoadRecord(name); ok && json.Unmarshal(data, &a) == nil {
+				batch = append(batch, a)
+			}
+		}
+		err := s.opt.Server.callJSON(s.ctx, http.MethodPost, "/v1/audit/activities", protocol.DocumentActivities{Activities: batch}, nil)
+		// An older server lacks the route. Sending an invalid batch again would only block the later ones.
+		if code := CodeOf(err); err != nil && code != protocol.CodeNotFound && code != protocol.CodeInvalid {
+			return activityRetryDelay
+		}
+		s.mu.Lock()
+		s.unsavedActivities = s.unsavedActivities[unsavedCount:]
+		s.mu.Unlock()
+		for _, name := range names {
+			if s.opt.UserCache.DeleteRecord(name) != nil {
+				return activityRetryDelay // the server ignores a repeated activity
+			}
+		}
+	}
+}
+
+// AuditQuery filters the audit log. Zero fields match everything.
+type AuditQuery struct {
+	Person     string
+	Categories string // separated by commas
+	Text       string
+	From, To   string // inclusive dates in the format 2006-01-02
+	Before     int64  // Next value of the previous page
+}
+
+func (q AuditQuery) path(format string) string {
+	query := url.Values{"form": {format}}
+	for name, value := range map[string]string{"person": q.Person, "category": q.Categories, "text": q.Text, "from": q.From, "to": q.To} {
+		if value != "" {
+			query.Set(name, value)
+		}
+	}
+	if q.Before > 0 {
+		query.Set("before", strconv.FormatInt(q.Before, 10))
+	}
+	return "/v1/audit?" + query.Encode()
+}
+
+// AuditLog returns one page of the audit log, newest first.
+func (s *Server) AuditLog(ctx context.Context, q AuditQuery) (out protocol.AuditLog, err error) {
+	return out, s.callJSON(ctx, http.MethodGet, q.path("json"), nil, &out)
+}
+
+// AuditLogCSV returns all matching records of the audit log as CSV.
+func (s *Server) AuditLogCSV(ctx context.Context, q AuditQuery) ([]byte, error) {
+	const maxBytes = 256 << 20 // the server sends at most 200,000 records
+	return s.fetch(ctx, q.path("csv"), maxBytes)
+}

@@ -1,0 +1,26 @@
+package app
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/auth/audit/syslog"
+)
+
+// newSyslogForwarder returns nil unless the options name a syslog server.
+func newSyslogForwarder(dataDir *DataDir, options Options) *syslog.Forwarder {
+	if options.Syslog == nil {
+		return nil
+	}
+	return &syslog.Forwarder{Config: *options.Syslog, Log: dataDir.AuditLog, KV: dataDir.KV, RoomID: dataDir.RoomID, Logger: options.Log}
+}
+
+// startAuditJobs deletes expired audit records and forwards new ones, until ctx is done.
+func (s *Server) startAuditJobs(ctx context.Context, wait *sync.WaitGroup) {
+	retention := func() time.Duration { return s.dataDir.Registry.Roster().State().Profile.Policy().AuditRetention }
+	wait.Go(func() { s.dataDir.AuditLog.RunRetention(ctx, retention) })
+	if s.syslog != nil {
+		wait.Go(func() { s.syslog.Run(ctx) })
+	}
+}

@@ -1,0 +1,171 @@
+// Package changes writes committed roster and meeting events to the audit log, whichever route or job caused them.
+// Recorder is the main type.
+package changes
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"phonghop/server/internal/auth/audit"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Recorder implements engine.ChangeObserver.
+type Recorder struct{ Log *audit.Log }
+
+// maxDetailBytes is the largest event whose content is recorded. It keeps out images and seat maps.
+const maxDetailBytes = 500
+
+// RosterChanged records every roster event. A change of rights is stored before RosterChanged returns.
+func (r Recorder) RosterChanged(ctx context.Context, by roster.PersonID, state roster.State, events []roster.Event) {
+	var entries []audit.Entry
+	for _, e := range events {
+		entries = append(entries, rosterEntries(state, e)...)
+		state = roster.Apply(state, e)
+	}
+	changesRights := false
+	for i, e := range entries {
+		entries[i].Account = string(by)
+		changesRights = changesRights || e.Action == protocol.AuditRightGranted || e.Action == protocol.AuditRightRevoked
+	}
+	if changesRights {
+		_ = r.Log.Record(ctx, entries...) // the log tries again, and reports the error
+	} else {
+		r.Log.Enqueue(ctx, entries...)
+	}
+}
+
+// rosterEntries describes an event, given the state before it.
+func rosterEntries(before roster.State, event roster.Event) []audit.Entry {
+	setting := audit.Entry{Action: protocol.AuditSettingChanged, Object: event.Kind()}
+	if data, err := json.Marshal(event); err == nil && len(data) <= maxDetailBytes {
+		setting.Detail = string(data)
+	}
+	switch e := event.(type) {
+	case roster.PersonSet:
+		old, existed := before.People[e.Person.ID]
+		rights := roleEntries(old, e.Person, e.Person)
+		if !existed {
+			return append([]audit.Entry{personEntry(protocol.AuditPersonAdded, e.Person, "")}, rights...)
+		}
+		if old.WithRoles() == e.Person.WithRoles() {
+			return rights
+		}
+		setting.Title = e.Person.Name
+		return append(rights, setting)
+	case roster.PersonRemoved:
+		old := before.People[e.Person]
+		return append(roleEntries(old, roster.Person{}, old), personEntry(protocol.AuditPersonRemoved, old, ""))
+	case roster.PersonLocked:
+		action := protocol.AuditPersonUnlocked
+		if e.On {
+			action = protocol.AuditPersonLocked
+		}
+		return []audit.Entry{personEntry(action, before.People[e.Person], "")}
+	case roster.OrgChanged:
+		return append(unitAdminEntries(before, roster.Apply(before, e), e), setting)
+	}
+	return []audit.Entry{setting}
+}
+
+func personEntry(action string, p roster.Person, detail string) audit.Entry {
+	return audit.Entry{Action: action, Object: string(p.ID), Title: p.Name, Detail: detail}
+}
+
+func rightAction(granted bool) string {
+	if granted {
+		return protocol.AuditRightGranted
+	}
+	return protocol.AuditRightRevoked
+}
+
+// roleEntries returns an entry about subject for each role that only one of before and after holds.
+func roleEntries(before, after, subject roster.Person) (out []audit.Entry) {
+	for _, role := range roster.AllRoles() {
+		if before.Has(role) != after.Has(role) {
+			out = append(out, personEntry(rightAction(after.Has(role)), subject, string(role)))
+		}
+	}
+	return out
+}
+
+// unitAdminEntries returns an entry for each person who became, or stopped being, the administrator of a unit.
+func unitAdminEntries(before, after roster.State, e roster.OrgChanged) (out []audit.Entry) {
+	units := slices.Clone(e.RemovedUnits)
+	for _, u := range e.Units {
+		units = append(units, u.ID)
+	}
+	for _, id := range units {
+		old, now := before.Org.Units[id], after.Org.Units[id]
+		for _, person := range slices.Concat(old.Admins, now.Admins) {
+			if granted := slices.Contains(now.Admins, person); granted != slices.Contains(old.Admins, person) {
+				unit := old
+				if granted {
+					unit = now
+				}
+				out = append(out, audit.Entry{Action: rightAction(granted), Object: string(person), Title: after.People[person].Name + " · " + unit.Name, Detail: "unit_admin"})
+			}
+		}
+	}
+	return out
+}
+
+// MeetingChanged records the events that give access to a meeting or change its documents. It records only the listed
+// kinds of event, and therefore nothing about votes. It does not block.
+func (r Recorder) MeetingChanged(ctx context.Context, id string, after meeting.State, events []meeting.Event) {
+	for _, event := range events {
+		if e, ok := r.meetingEntry(after, event); ok {
+			// An API request acts in the name of the service account's owner, but the record names the service account.
+			e.Account, e.Meeting = cmp.Or(audit.SourceOf(ctx).Account, string(event.By)), id
+			r.Log.Enqueue(ctx, e)
+		}
+	}
+}
+
+func (r Recorder) meetingEntry(s meeting.State, event meeting.Event) (entry audit.Entry, ok bool) {
+	switch e := event.Body.(type) {
+	case meeting.ParticipantSet:
+		p, roles := e.Participant, []string{"participant"}
+		for _, role := range p.Roles {
+			roles = append(roles, "meeting_"+string(role))
+		}
+		if p.Member {
+			roles = append(roles, "voting_member")
+		}
+		return audit.Entry{Action: protocol.AuditParticipantSet, Object: string(p.Person), Title: p.Name + " · " + s.Title, Detail: strings.Join(roles, " ")}, true
+	case meeting.ParticipantRemoved:
+		return audit.Entry{Action: protocol.AuditParticipantRemoved, Object: string(e.Person), Title: r.Log.NameOf(string(e.Person)) + " · " + s.Title}, true
+	case meeting.ItemAdded:
+		return r.audienceEntry(s, e.ID, e.Restricted, e.Audience), e.Restricted || len(e.Audience) > 0
+	case meeting.AudienceSet:
+		return r.audienceEntry(s, e.ID, e.Restricted, e.Audience), true
+	case meeting.MeetingPublished, meeting.ChairPassed, meeting.ActingAllowed, meeting.ActingTaken:
+		data, _ := json.Marshal(e) // the event log has encoded it already
+		return audit.Entry{Action: protocol.AuditSettingChanged, Category: protocol.AuditRights, Object: e.Kind(), Title: s.Title, Detail: string(data)}, true
+	case meeting.DocumentAttached:
+		return audit.Entry{Action: protocol.AuditAttached, Object: e.Hash, Title: e.Name, Detail: s.Title}, true
+	case meeting.DocumentReplaced:
+		return audit.Entry{Action: protocol.AuditAttached, Object: e.Hash, Title: e.Name, Detail: s.Title}, true
+	case meeting.DocumentRemoved:
+		return audit.Entry{Action: protocol.AuditDetached, Object: string(e.Document), Detail: s.Title}, true
+	}
+	return entry, false
+}
+
+// audienceEntry names the people who may see an item. It omits the item's title, which may itself be restricted.
+func (r Recorder) audienceEntry(s meeting.State, item meeting.ItemID, restricted bool, audience []meeting.PersonID) audit.Entry {
+	names := make([]string, len(audience))
+	for i, person := range audience {
+		names[i] = r.Log.NameOf(string(person))
+	}
+	action := protocol.AuditAudienceSet
+	if restricted {
+		action = protocol.AuditItemRestricted
+	}
+	return audit.Entry{Action: action, Object: string(item), Title: s.Title, Detail: strings.Join(names, ", ")}
+}

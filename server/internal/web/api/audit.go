@@ -1,0 +1,165 @@
+package api
+
+import (
+	"bytes"
+	"context"
+	"encoding/hex"
+	"net/http"
+	"net/url"
+	"strings"
+	"sync"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/web/audittrail"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// AuditHandler serves the audit log to auditors, and accepts the reports of devices.
+type AuditHandler struct {
+	*audittrail.Trail
+	Forwarding func() *protocol.AuditForwarding // may be nil
+	Translator *httpx.Translator
+	Now        func() time.Time
+
+	limiterByPerson sync.Map // of *rate.Limiter
+}
+
+const (
+	maxAuditSearchBytes = 200
+	maxAuditCategories  = 10
+	recentAlertDays     = 7
+	// A person's devices may report this many activities at once, and then one per second.
+	activityBurst = 5000
+)
+
+// listRecords returns the audit log, as paged JSON or as one CSV file. A request that cannot be recorded is refused.
+func (h *AuditHandler) listRecords(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	q, err := parseAuditQuery(r.URL.Query())
+	if err != nil {
+		return 0, nil, err
+	}
+	records, head, err := readAuditLog(r, h.Log, q)
+	if err != nil {
+		return 0, nil, err
+	}
+	h.Log.MarkAlertsRead(caller.ID())
+	room := h.Registry.Roster().State()
+	if r.URL.Query().Get("form") == "csv" {
+		var out bytes.Buffer
+		table := report.SignIns{Room: room.Name, Made: h.Now(), Lines: records, Head: head, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
+		if err := table.AuditCSV(&out); err != nil {
+			return 0, nil, err
+		}
+		sendDownload(w, "text/csv; charset=utf-8", "Nhật ký giám sát.csv", out.Bytes())
+		return 0, nil, nil
+	}
+	page := protocol.AuditLog{Records: append([]protocol.AuditRecord{}, records...), Head: head, RetentionDays: int(room.Profile.Policy().AuditRetention / (24 * time.Hour))}
+	if len(records) == q.Limit {
+		page.Next = records[len(records)-1].ID
+	}
+	if h.Forwarding != nil {
+		page.Forwarding = h.Forwarding()
+	}
+	alerts, err := h.Log.Find(r.Context(), audit.Query{
+		Categories: []protocol.AuditCategory{protocol.AuditAlerts, protocol.AuditGuessing}, From: h.Now().AddDate(0, 0, -recentAlertDays), Limit: signInsPageSize,
+	})
+	page.Alerts = len(alerts)
+	return http.StatusOK, page, err
+}
+
+// readAuditLog records that the caller reads the log, and then returns the matching records and the head of the chain.
+// If the request asks for CSV, it returns all matching records instead of one page.
+func readAuditLog(r *http.Request, log *audit.Log, q audit.Query) (records []protocol.AuditRecord, head string, err error) {
+	filters := r.URL.Query()
+	entry := audit.Entry{Action: protocol.AuditLogRead, Object: r.URL.Path}
+	switch filters.Get("form") {
+	case "csv":
+		entry.Action, q.BeforeID, q.Limit = protocol.AuditLogExported, 0, maxExportedSignIns+1
+	case "", "json":
+	default:
+		return nil, "", httpx.NewBadRequestError("form")
+	}
+	filters.Del("form")
+	entry.Detail, _ = url.QueryUnescape(filters.Encode()) // cannot fail on the result of Encode
+	if err := log.Record(r.Context(), entry); err != nil {
+		return nil, "", err
+	}
+	if records, err = log.Find(r.Context(), q); err != nil {
+		return nil, "", err
+	}
+	if len(records) > maxExportedSignIns {
+		return nil, "", httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "lines: choose fewer days or one person")
+	}
+	head, err = log.Head(r.Context())
+	return records, head, err
+}
+
+func parseAuditQuery(query url.Values) (audit.Query, error) {
+	q, err := parseSignInQuery(query)
+	q.Categories, q.Text = nil, query.Get("text")
+	if len(q.Text) > maxAuditSearchBytes {
+		return q, httpx.NewBadRequestError("text")
+	}
+	for name := range strings.FieldsFuncSeq(query.Get("category"), func(r rune) bool { return r == ',' }) {
+		if !text.ValidID(name) || len(q.Categories) == maxAuditCategories {
+			return q, httpx.NewBadRequestError("category")
+		}
+		if name == protocol.AuditSignInsFilter {
+			name = string(protocol.AuditSignIns)
+		}
+		q.Categories = append(q.Categories, protocol.AuditCategory(name))
+	}
+	return q, err
+}
+
+// recordActivities stores what a device reports about its user. It accepts a report about a document that the person
+// may no longer read, because the device may have been offline since then.
+func (h *AuditHandler) recordActivities(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	body, err := httpx.ReadJSON[protocol.DocumentActivities](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	if len(body.Activities) > protocol.MaxDocumentActivities {
+		return 0, nil, httpx.NewBadRequestError("activities")
+	}
+	stored, _ := h.limiterByPerson.LoadOrStore(caller.ID(), rate.NewLimiter(1, activityBurst))
+	if limiter, _ := stored.(*rate.Limiter); !limiter.AllowN(h.Now(), len(body.Activities)) {
+		refusal := httpx.NewError(http.StatusTooManyRequests, protocol.CodeTooManyAttempts, "activities")
+		refusal.RetryAfter = protocol.MaxDocumentActivities
+		return 0, nil, refusal
+	}
+	entries := make([]audit.Entry, len(body.Activities))
+	for i, a := range body.Activities {
+		if !isValidActivity(a) {
+			return 0, nil, httpx.NewBadRequestError("activities")
+		}
+		entries[i] = h.activityEntry(r.Context(), caller, a)
+	}
+	return http.StatusNoContent, nil, h.Log.Record(r.Context(), entries...)
+}
+
+func (h *AuditHandler) activityEntry(ctx context.Context, caller httpx.Caller, a protocol.DocumentActivity) audit.Entry {
+	e := audit.Entry{Action: a.Action, Object: a.Hash, Title: a.Name}
+	if a.Meeting != "" || a.Task != "" {
+		e = h.FileEntry(ctx, a.Action, caller.ID(), audittrail.File{Meeting: a.Meeting, Item: a.Item, Task: a.Task, Hash: a.Hash})
+	}
+	e.ReportID = a.ID
+	if year := a.At.UTC().Year(); year >= 1970 && year <= 9999 { // JSON cannot hold other years
+		e.DeviceTime = a.At.UTC().Truncate(time.Second)
+	}
+	return e
+}
+
+func isValidActivity(a protocol.DocumentActivity) bool {
+	const hashBytes, maxNameBytes = 32, 1000
+	hash, err := hex.DecodeString(a.Hash)
+	return (a.Action == protocol.AuditOpened || a.Action == protocol.AuditPrinted) && text.ValidID(a.ID) && err == nil && len(hash) == hashBytes &&
+		max(len(a.Meeting), len(a.Item), len(a.Task)) <= 2*text.MaxID && len(a.Name) <= maxNameBytes
+}
