@@ -20,6 +20,7 @@ import (
 
 	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
+	"golang.org/x/time/rate"
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/shared/domain/roster"
@@ -58,6 +59,8 @@ type oidcClient struct {
 	settings protocol.OIDCSettings
 	http     *http.Client
 	provider atomic.Pointer[oidc.Provider] // from the last successful discovery
+	// failureLog limits the warnings, because an anonymous visitor can cause them.
+	failureLog rate.Sometimes
 }
 
 func newOIDCClient(settings protocol.OIDCSettings) *oidcClient {
@@ -69,7 +72,7 @@ func newOIDCClient(settings protocol.OIDCSettings) *oidcClient {
 		return nil, fmt.Errorf("%w: the provider's endpoints must use HTTPS", errBadResponse)
 	}
 	transport := &http.Transport{DialTLSContext: dial, DialContext: refusePlainHTTP, DisableKeepAlives: true}
-	return &oidcClient{settings: settings, http: &http.Client{Transport: transport, Timeout: oidcRequestTimeout}}
+	return &oidcClient{settings: settings, http: &http.Client{Transport: transport, Timeout: oidcRequestTimeout}, failureLog: rate.Sometimes{Interval: time.Minute}}
 }
 
 // discover fetches the provider's metadata.
@@ -148,6 +151,9 @@ func (s *Service) FinishOIDC(ctx context.Context, browserSecret string, response
 	if isNetworkError(err) {
 		return roster.Person{}, "", fmt.Errorf("%w: %w", account.ErrProviderUnavailable, err)
 	} else if err != nil {
+		f.failureLog.Do(func() {
+			s.config.Log.Warn("an OpenID Connect sign-in failed; if all do, check the client secret and the clock", "err", fmt.Sprintf("%.*s", maxDetailRunes, err))
+		})
 		return roster.Person{}, "", fmt.Errorf("%w: %w", ErrOIDCRefused, err)
 	}
 	n, err := rand.Int(rand.Reader, big.NewInt(int64(math.Pow10(protocol.IdentityCodeDigits))))
