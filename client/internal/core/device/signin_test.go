@@ -52,3 +52,37 @@ func TestSignInListShowsNewPeople(t *testing.T) {
 		t.Error("the list is still polled after it was closed")
 	}
 }
+
+// The secret of an office sign-in goes to the provider, so a correct PIN is refused there.
+func TestOfficeSignInIsNotAPINSignIn(t *testing.T) { // [G20]
+	r := servertest.New(t)
+	desk := session.NewServer(r.URL, keypin.New(r.Fingerprint))
+	desk.SetToken(r.SignIn(servertest.Secretary))
+	settings := protocol.IdentitySettings{LDAP: protocol.LDAPSettings{URL: "ldaps://127.0.0.1:1", User: "reader", Password: "secret", BaseDN: "DC=test"}}
+	if state, err := desk.IdentityProvider(t.Context(), session.SaveIdentitySettings(settings)); err != nil || state.LDAPCheck.Problem != protocol.IdentityUnreachable {
+		t.Fatalf("%+v, %v", state, err)
+	}
+	d := New(Options{FindRooms: func(discovery.RoomProbeFunc) RoomFinder { return nil }})
+	d.Start()
+	t.Cleanup(d.Close)
+	changed := make(chan struct{}, 1)
+	d.Subscribe(func() {
+		select {
+		case changed <- struct{}{}:
+		default:
+		}
+	})
+	if err := d.JoinRoomAtAddress(r.URL); err != nil {
+		t.Fatal(err)
+	}
+	for d.SignIn().Identity.Kind != protocol.IdentityLDAP {
+		<-changed
+	}
+	d.ConfirmKeyCode()
+	for d.SignInWithOfficeAccount(servertest.Chair, servertest.PIN, false); d.SignIn().Busy; {
+		<-changed
+	}
+	if got := d.SignIn().ErrorCode; got != protocol.CodeWrongPIN {
+		t.Errorf("error code %q", got)
+	}
+}

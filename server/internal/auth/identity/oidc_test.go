@@ -22,6 +22,7 @@ import (
 
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/security"
 	"phonghop/shared/protocol"
 )
 
@@ -159,4 +160,12 @@ func TestAddressLinksOnlyTheFirstSubject(t *testing.T) { // [G21]
 	}
 	r.call("PUT", "/v1/people/guest/contact", roster.Contact{}, nil)
 	r.signIn(servertest.Chair, p.visit(r, successor), "")
+}
+
+func TestStricterProfileAsksForNoNewPINButForTheAdministratorsSecondFactor(t *testing.T) { // [G21]
+	r, p := newRoomWithFakeProvider(t)
+	r.call("PUT", "/v1/people/secretary/contact", roster.Contact{Mail: "van@ubnd.test"}, nil)
+	must(t, r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: security.Level2}))
+	r.signIn(servertest.Chair, p.visit(r, nil), "").call("GET", "/v1/meetings", nil, nil)
+	r.signIn(servertest.Secretary, p.visit(r, map[string]any{"sub": "2", "email": "van@ubnd.test"}), protocol.CodeTOTPSetup)
 }
