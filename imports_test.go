@@ -262,6 +262,7 @@ var featureImports = map[string][]string{
 	"client/internal/feature/erasures":     {"client/internal/core/device"},
 	"client/internal/feature/exports":      {"client/internal/core/device"},
 	"client/internal/feature/signing":      {"client/internal/core/device"},
+	"client/internal/feature/confidential": {"client/internal/core/device"},
 	"client/internal/feature/statistics":   {"client/internal/core/device"},
 	"client/internal/feature/tasks":        {"client/internal/core/device", "client/internal/feature/admin"},
 	"client/internal/feature/library":      {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/admin"},

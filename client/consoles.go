@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/confidential"
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/erasures"
 	"phonghop/client/internal/feature/statistics"
@@ -61,6 +62,7 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 		},
 		ServerStatus: func(on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			screen := serverstatus.New(ctrl.RoomAdmin, nav.Leave, files.Save)
+			screen.Handling = confidential.Service{Device: ctrl.Device}
 			screen.PickTrustFiles = filepicker.FileDialogs{Window: on, Extensions: admin.TrustFileExtensions}.Pick
 			return screen
 		},
@@ -75,7 +77,7 @@ func deskServices(c *controller.Controller) deskscreen.Services {
 		Room:         roomadmin.Services{Agenda: agenda, RoomAdmin: room},
 		Editor: editor.Services{Agenda: agenda, Chair: c.Chair, MeetingAdmin: meetings, RoomAdmin: room, Tasks: c.Tasks,
 			Offers:       &consultation.Offers{Service: consultations.Desk{Service: c.Consultations}},
-			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.Reader, RoomAdmin: room, Library: c.Library},
+			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.Reader, RoomAdmin: room, Library: c.Library, Handling: confidential.Service{Device: c.Device}},
 			Participants: participants.Services{Agenda: agenda, MeetingAdmin: meetings, RoomAdmin: room},
 			Invitations:  invitations.Services{Agenda: agenda, RollCall: c.RollCall, RoomAdmin: room}}}
 }

@@ -47,6 +47,9 @@ const TitlePrefixTopicPerPage = "paged"
 // TitlePrefixMissingGlyphs is the title prefix for documents with glyphs that cannot be rendered.
 const TitlePrefixMissingGlyphs = "unset"
 
+// TitleSecretStamp is the title of a document whose text is a secrecy stamp.
+const TitleSecretStamp = "MẬT"
+
 // TitlePrefixCannotJoin is the title prefix for documents that cannot be copied into a meeting pack.
 const TitlePrefixCannotJoin = "unjoinable"
 
@@ -256,6 +259,9 @@ func (Renderer) Text(_ context.Context, file string, page int) (document.Text, e
 	}
 	words := []document.Word{{Text: title, Box: document.Box{X: 72, Y: 72, W: 100, H: 12}},
 		{Text: strconv.Itoa(page), Box: document.Box{X: 180, Y: 72, W: 20, H: 12}}}
+	if title == TitleSecretStamp {
+		words = words[:1]
+	}
 	return document.Text{Lines: []document.Line{{Words: words}}}, nil
 }
 

@@ -64,6 +64,8 @@ type Room struct {
 	WithOCR bool
 	// WithConverter makes the room accept any file after the next Start, and convert it to a PDF with one page.
 	WithConverter bool
+	// NetworkProblems holds the []string that the check for an independent LAN finds. It finds none by default.
+	NetworkProblems atomic.Value
 	// Query runs SQL on the database that the room was opened with. It is nil for a room in memory.
 	Query codec.Query
 
@@ -162,6 +164,7 @@ func newRoom(t testing.TB, dir string, now time.Time, log engine.Log, accounts a
 		HashParams: account.HashParams{MemoryKiB: 64, Iterations: 1}, Logger: slog.New(slog.DiscardHandler),
 	}}
 	r.deps.Now = r.Now
+	r.deps.CheckNetwork = func(context.Context) []string { problems, _ := r.NetworkProblems.Load().([]string); return problems }
 	if !now.IsZero() {
 		r.AdvanceClock(time.Until(now))
 	}
@@ -234,6 +237,8 @@ func (r *Room) Start() {
 		Metrics: metrics, Gatherer: metrics, APIKeys: apiKeys, Webhooks: webhooks, Statistics: figures,
 		Erasure:           r.services.Erasure,
 		Approvals:         r.services.Approvals,
+		Confidential:      r.services.Confidential,
+		Log:               r.deps.Logger,
 		CheckHealth:       r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
 		FallbackAddr:      func() string { return r.FallbackAddr },
@@ -310,6 +315,9 @@ func (r *Room) Stop() {
 	}
 	r.services = nil
 }
+
+// SetLogger makes the server log to log after the next Start.
+func (r *Room) SetLogger(log *slog.Logger) { r.deps.Logger = log }
 
 // Now returns the server's time.
 func (r *Room) Now() time.Time { return time.Now().Add(time.Duration(r.clockOffset.Load())) }

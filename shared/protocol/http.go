@@ -212,6 +212,8 @@ type (
 		OtherRooms  []OtherRoomMeeting `json:"elsewhere,omitempty"`
 		Epoch       string             `json:"epoch,omitempty"`
 		Maintenance *MaintenanceAlerts `json:"upkeep,omitempty"`
+		// Recalled lists the hashes of the files that this device must delete, and then confirm.
+		Recalled []string `json:"recalled,omitempty"`
 	}
 
 	// OtherRoomMeeting describes a meeting that takes place in another room of the installation. The data comes from
@@ -364,6 +366,8 @@ type (
 		// document. MissingTextCount is the number of all such places.
 		MissingText      []MissingText `json:"missing_text,omitempty"`
 		MissingTextCount int           `json:"missing_text_count,omitempty"`
+		// SecrecyStamp is the meeting.Grade of a stamp such as "MẬT" in the text of the first pages, or empty.
+		SecrecyStamp string `json:"secrecy_stamp,omitempty"`
 	}
 
 	// MissingText is a place of an uploaded file that lost text in conversion. Each string has at most 60 characters.

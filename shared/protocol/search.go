@@ -60,6 +60,8 @@ type (
 		Pages    int    `json:"pages"`            // total pages
 		Scanned  int    `json:"scanned"`          // pages without text
 		Unread   int    `json:"unread,omitempty"` // pages not indexed or recognised yet
+		// Confidential is true for a document whose text is withheld. The page counts are then 0.
+		Confidential bool `json:"confidential,omitempty"`
 	}
 )
 

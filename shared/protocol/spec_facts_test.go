@@ -145,6 +145,7 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 	codes = append(codes, constantValues(t, "signing.go", "Code")...)
 	codes = append(codes, constantValues(t, "erasure.go", "Code")...)
 	codes = append(codes, constantValues(t, "units.go", "Code")...)
+	codes = append(codes, constantValues(t, "confidential.go", "Code")...)
 	codes = append(codes, constantValues(t, "integration.go", "Code")...)
 	codes = append(codes, "last_secretary", "own_access") // defined by package roster
 	for _, c := range constantValues(t, "../domain/meeting/refusal.go", "") {

@@ -14,7 +14,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"vote.reminded", "consultation.sent", "answer.reminded", "papers.reminded", "followers.recalled", "chair.cut_off", "chair.back",
 		"official.submitted", "official.approved", "official.signed", "official.scanned", "official.numbered", "official.issued"}
 	tap := []string{"absence.explained", "acting.allowed", "acting.taken", "acting.ended", "answer.given", "chair.passed", "document.attached", "document.moved", "document.removed", "document.replaced",
-		"document.retitled", "floor.asked", "floor.cleared", "floor.closed", "floor.dropped", "floor.ended", "floor.given", "floor.limited", "floor.moved", "floor.sorted", "question.asked", "question.marked", "questions.used",
+		"document.retitled", "document.handling_set", "floor.asked", "floor.cleared", "floor.closed", "floor.dropped", "floor.ended", "floor.given", "floor.limited", "floor.moved", "floor.sorted", "question.asked", "question.marked", "questions.used",
 		"followers.held", "guests.noted", "ink.closed", "layer.cleared", "layer.hidden", "layer.locked", "ink.opened", "call.made", "conclusion.recorded", "conclusion.approved", "call.marked", "notice.given", "note.mended", "note.removed", "note.taken", "papers.asked", "paper.handed_in", "paper.settled", "item.added", "item.audience_set", "item.briefed",
 		"item.changed", "item.moved", "item.reasoned", "item.removed", "item.state_set", "meeting.cancelled", "meeting.closed", "meeting.created", "meeting.described", "meeting.discarded", "meeting.published", "meeting.taken_over",
 		"page.shown", "seat.given", "seats.arranged", "participant.removed", "participant.set", "presence.noted", "presenter.asked", "presenter.dropped", "presenter.set", "sitting.ended", "sitting.paused",

@@ -142,6 +142,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Now: time.Now, Log: options.Log, Metrics: reg, Gatherer: reg,
 		Statistics:     s.statistics,
 		Erasure:        dataDir.Erasure,
+		Confidential:   dataDir.Confidential,
 		Certificates:   s.certificateStore(),
 		FallbackAddr:   options.FallbackAddr,
 		TrustedProxies: options.TrustedProxies,

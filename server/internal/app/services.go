@@ -14,6 +14,7 @@ import (
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/auth/audit/changes"
 	"phonghop/server/internal/auth/deviceapproval"
+	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/trust"
 	"phonghop/server/internal/engine"
@@ -42,6 +43,8 @@ type Dependencies struct {
 	Renderer   document.Renderer
 	// Converter converts other formats to PDF. If it is nil, only PDF files are accepted.
 	Converter document.Converter
+	// CheckNetwork checks for independent LAN mode. If it is nil, this host is checked.
+	CheckNetwork confidential.NetworkCheck
 	// Recognizer reads scanned pages. It may be nil.
 	Recognizer document.Recognizer
 
@@ -65,6 +68,8 @@ type Services struct {
 	Mail      mailqueue.Store
 	Stats     *engine.Stats
 	Erasure   *erasure.Service
+	// Confidential enforces the rules of confidential documents.
+	Confidential *confidential.Service
 
 	directory Directory // nil on a single server
 }
@@ -88,24 +93,35 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	}
 	auditLog := audit.New(deps.AuditStore, deps.Now)
 	auditLog.Logger = cmp.Or(deps.Logger, auditLog.Logger)
+	lan, err := confidential.OpenLAN(ctx, deps.KV, deps.CheckNetwork, deps.Now, cmp.Or(deps.Logger, slog.Default()))
+	if err != nil {
+		return nil, errors.Join(err, docs.Close())
+	}
 	stats, box := &engine.Stats{}, ballotbox.Open(deps.Ballots)
 	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFileStore{docs}, BallotBox: box, Now: deps.Now, PrepareFrame: ws.PrepareMessage, Stats: stats,
-		Observer: changes.Recorder{Log: auditLog}})
+		IsIndependentLAN: lan.IsActive, Observer: changes.Recorder{Log: auditLog}})
 	if err != nil {
 		box.Close()
+		lan.Close()
 		return nil, errors.Join(fmt.Errorf("open the room: %w", err), docs.Close())
 	}
 	auditLog.NameOf = func(id string) string { return registry.Roster().State().People[roster.PersonID(id)].Name }
 	auditLog.OnAlert = registry.NotifyListChanged
 	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
 	eraser := erasure.New(erasure.Config{Registry: registry, Documents: docs, KV: deps.KV, Notes: deps.Notes, Mail: deps.Mail, AuditLog: auditLog, Now: deps.Now, Log: auditLog.Logger})
-	return &Services{Registry: registry, Accounts: accounts, Approvals: approvals, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
-		Erasure: eraser, directory: deps.Directory}, nil
+	s := &Services{Registry: registry, Accounts: accounts, Approvals: approvals, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
+		Erasure: eraser, directory: deps.Directory}
+	s.Confidential = confidential.New(registry, docs, deps.KV, lan, deps.Now)
+	if err := s.Confidential.LoadDeliveries(ctx); err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return s, nil
 }
 
 // Close stops the meetings and then the document service. No data is lost, because every change is stored before it is
 // acknowledged.
 func (s *Services) Close() error {
+	s.Confidential.LAN.Close()
 	s.Notes.Close()
 	s.Registry.Close()
 	s.Ballots.Close()

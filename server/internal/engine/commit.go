@@ -170,7 +170,7 @@ func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting
 	var earlier *meeting.Refusal
 	_, err := meeting.Decide(a.batch.state, c.Actor, c.Payload, at)
 	// Ignore refusals that depend on facts about the file, because they would reveal that it exists.
-	if errors.As(err, &earlier) && earlier.Code != meeting.Invalid && earlier.Code != meeting.QuotaExceeded {
+	if errors.As(err, &earlier) && !slices.Contains([]meeting.Code{meeting.Invalid, meeting.QuotaExceeded, meeting.ConfidentialElsewhere, meeting.NeedsIndependentLAN}, earlier.Code) {
 		return earlier
 	}
 	return refusal

@@ -40,7 +40,7 @@ func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person mee
 	switch wish := cmd.(type) {
 	case meeting.AttachDocument:
 		c.hash = wish.Hash
-		if reg.isParticipant(string(person), wish.Source) {
+		if reg.isParticipant(string(person), wish.Source) && reg.mayCopyFrom(string(person), wish.Source, c.hash) {
 			_, ok, err := reg.MayReadFile(ctx, string(person), wish.Source, "", c.hash)
 			if c.isUploadedOrReadableElsewhere = ok; ok || err != nil {
 				return c, err
@@ -73,7 +73,7 @@ func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person mee
 			c.itemsWithFile = append(c.itemsWithFile, meeting.ItemID(name.Item))
 			continue
 		}
-		if name.Meeting != meeting.SharedShelfID && !reg.isParticipant(string(person), name.Meeting) {
+		if name.Meeting != meeting.SharedShelfID && !reg.isParticipant(string(person), name.Meeting) || !reg.mayCopyFrom(string(person), name.Meeting, c.hash) {
 			continue
 		}
 		if _, c.isUploadedOrReadableElsewhere, err = reg.MayReadFile(ctx, string(person), name.Meeting, name.Item, c.hash); err != nil || c.isUploadedOrReadableElsewhere {

@@ -46,6 +46,8 @@ type Options struct {
 	BallotBox BallotBox
 	// PrepareFrame optionally converts an encoded message into a form that is cheap to send many times.
 	PrepareFrame func([]byte) any
+	// IsIndependentLAN reports whether the server may hold state secrets now. It must not block. Nil means never.
+	IsIndependentLAN func() bool
 	// Stats receives counters. It may be nil.
 	Stats *Stats
 	// Observer is told about committed changes. It may be nil.
@@ -86,11 +88,12 @@ type Registry struct {
 	searchCache searchCache
 	numberMu    sync.Mutex // held while a document number is chosen and committed; taken before mu
 
-	mu                sync.Mutex
-	actorByMeeting    map[string]*loadingActor
-	summaryByMeeting  map[string]cachedMeetingSummary
-	sittingBreakCount uint64 // see SittingStatus
-	closed            bool
+	mu                 sync.Mutex
+	actorByMeeting     map[string]*loadingActor
+	summaryByMeeting   map[string]cachedMeetingSummary
+	confidentialByHash map[string][]ConfidentialFile // the slices are never modified
+	sittingBreakCount  uint64                        // see SittingStatus
+	closed             bool
 }
 
 // loadingActor is a meeting actor that may still be loading. actor and err are valid once ready is closed.
@@ -112,6 +115,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	}
 	reg := &Registry{actorByMeeting: map[string]*loadingActor{}, summaryByMeeting: map[string]cachedMeetingSummary{}, searchCache: newSearchCache()}
 	reg.summaryChanged, reg.scheduleChanged, reg.closedMeetingChanged = make(chan struct{}, 1), make(chan struct{}, 1), make(chan struct{}, 1)
+	reg.confidentialByHash = map[string][]ConfidentialFile{}
 	options.onSummary, options.clock = reg.onSummary, newClock(options.Now)
 	options.roomName = func() string { return reg.rosterActor.State().Name }
 	options.projectors = func() []roster.PersonID { return reg.rosterActor.Projectors() }
@@ -259,6 +263,7 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 		return nil
 	}
 	c.Actor.IsRoomSecretary, c.Actor.IsServer = who.IsSecretary(), false
+	c.Actor.IsOutsideIndependentLAN = reg.options.IsIndependentLAN == nil || !reg.options.IsIndependentLAN()
 	creation, create := c.Payload.(meeting.Create)
 	mayStart := create && mayCreate(who, creation.Purpose, id)
 	if create && !mayStart && (creation.Purpose.IsShelf() || meeting.IsShelfID(id)) { // the actor may be running already
@@ -321,7 +326,7 @@ func (reg *Registry) fillTrustedFields(ctx context.Context, c meeting.Command, a
 		return c, nil
 	case meeting.AttachDocument:
 		f, err := reg.lookUpFileInfo(ctx, c.Hash)
-		c.Pages, c.Bytes = f.PageCount, f.SizeBytes
+		c.Pages, c.Bytes, c.Handling = f.PageCount, f.SizeBytes, reg.inheritHandling(c.Handling, c.Hash)
 		return c, err
 	case meeting.ReplaceDocument:
 		f, err := reg.lookUpFileInfo(ctx, c.Hash)

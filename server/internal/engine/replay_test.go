@@ -194,6 +194,7 @@ func generateRandomCommand(t *rapid.T) issuedCommand {
 		meeting.AttachDocument{Item: item, Document: document, Hash: content, Name: "x.pdf"},
 		meeting.ReplaceDocument{Item: item, Document: document, Hash: content, Name: "y.pdf"},
 		meeting.RetitleDocument{Item: item, Document: document, Title: details.Title}, meeting.MoveDocument{Item: item, Document: document},
+		meeting.SetDocumentHandling{Item: item, Document: document, Handling: meeting.Handling{NoOffline: yes}},
 		meeting.RemoveDocument{Item: item, Document: document}, meeting.Publish{}, meeting.AllowActing{Person: someone, On: yes},
 		meeting.OpenSitting{}, meeting.PauseSitting{}, meeting.ResumeSitting{}, meeting.EndSitting{}, meeting.PassChair{To: someone},
 		meeting.SetItemState{Item: item, To: state, Reason: details.Title}, meeting.RecallFollowers{Item: item}, meeting.GivePresenter{Item: item, To: someone},

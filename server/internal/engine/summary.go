@@ -41,6 +41,8 @@ type meetingSummaryBody struct {
 	UnitInvitations map[org.UnitID][]roster.PersonID `json:"unit_invitations,omitempty"`
 	// Preparers is missing from entries that earlier versions stored, and CheckSummary accepts that.
 	Preparers preparers `json:"preparers,omitzero"`
+	// Confidential lists the files that have handling rules.
+	Confidential []ConfidentialFile `json:"confidential,omitempty"`
 }
 
 func summaryOf(id string, s meeting.State) ([]byte, error) {
@@ -54,7 +56,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		RSVPByPerson:   map[string]string{},
 		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s),
 		Official: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
-		UnitInvitations: unitInvitationsOf(s), Preparers: preparersOf(s),
+		UnitInvitations: unitInvitationsOf(s), Preparers: preparersOf(s), Confidential: confidentialFilesOf(id, s),
 	}
 	if s.Purpose.IsShelf() {
 		b.Items = 0 // otherwise each new folder would make all devices fetch the list again
@@ -241,6 +243,7 @@ func (reg *Registry) cacheSummary(s StoredMeetingSummary) error {
 		default:
 		}
 	}
+	reg.indexConfidentialFiles(s.MeetingID, e.body.Confidential)
 	reg.summaryByMeeting[s.MeetingID] = e
 	return nil
 }

@@ -63,6 +63,13 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 		}
 		entries = append(entries, ofItem...)
 	}
+	entries = slices.DeleteFunc(entries, func(e dossierEntry) bool {
+		isOmitted := j.Registry.IsConfidential(e.hash)
+		if isOmitted {
+			j.Warn(protocol.WarningConfidentialOmitted, e.Subject)
+		}
+		return isOmitted
+	})
 	dossier := sip.Dossier{FileCode: j.fileCode(s), Title: "Hồ sơ " + s.Title, Office: data.Issuer(), OfficeCode: j.Dossier.Office,
 		Retention: j.Dossier.Retention, Start: j.heldAt(s), End: j.heldAt(s), Software: j.Program, Created: j.Now}
 	for _, e := range entries {
@@ -171,6 +178,9 @@ func (j *Job) addToArchive(ctx context.Context, out *sip.Writer, e *dossierEntry
 	}
 	if err := j.checkStillReadable(ctx, e.item, e.hash); err != nil {
 		return err
+	}
+	if j.Registry.IsConfidential(e.hash) { // since the export started
+		return refuse(meeting.ChangedSinceRead, "document")
 	}
 	f, err := j.openFile(ctx, e.hash, e.Subject)
 	if err != nil {

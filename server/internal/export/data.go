@@ -205,6 +205,10 @@ func (d *dataWriter) addFiles(ctx context.Context, folder string, files []stored
 		if err := d.Progress((float64(d.step) + float64(n)/float64(len(files))) / float64(d.steps)); err != nil {
 			return err
 		}
+		if d.Registry.IsConfidential(file.hash) {
+			d.omit(protocol.WarningConfidentialOmitted, path.Join(folder, file.folder, file.name+".pdf"))
+			continue
+		}
 		f, err := d.openFile(ctx, file.hash, file.name)
 		if err := d.addFile(path.Join(folder, file.folder, file.name+".pdf"), f, err); err != nil {
 			return err

@@ -13,6 +13,7 @@ import (
 	"os"
 	"time"
 
+	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
@@ -39,14 +40,16 @@ type Worker interface {
 type Job struct {
 	protocol.ExportRequest
 	Person  roster.Person
-	Now     time.Time // in the room's time zone
-	Program string    // name and version
+	Device  protocol.Device // the one that gets the file
+	Now     time.Time       // in the room's time zone
+	Program string          // name and version
 
-	Registry  *engine.Registry
-	Documents *document.Service
-	Notebooks *privatenotes.Service
-	Ballots   *ballotbox.Service
-	Worker    Worker
+	Registry     *engine.Registry
+	Documents    *document.Service
+	Confidential *confidential.Service
+	Notebooks    *privatenotes.Service
+	Ballots      *ballotbox.Service
+	Worker       Worker
 	// Record returns the data for generated documents, including what the person may not see.
 	Record func(ctx context.Context) (report.MeetingData, error)
 	// Strokes returns the person's private annotations on a file.

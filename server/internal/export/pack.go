@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/pdfjoin"
@@ -103,7 +104,13 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, d
 	if item.Restricted {
 		footer = "HẠN CHẾ · " + footer
 	}
-	section, err := p.copyDocument(ctx, item.ID, d, footer)
+	rules, err := p.Confidential.Check(p.copyRequest(item.ID, version.Hash))
+	if err != nil {
+		p.Warn(protocol.WarningConfidentialOmitted, d.Title)
+		p.addEntry(report.PackEntry{Title: "Tài liệu " + label, Note: "tài liệu bảo mật, không đưa vào tập này", Level: level}, 0)
+		return nil //nolint:nilerr // the rules forbid a copy, and the pack says so
+	}
+	section, err := p.copyDocument(ctx, item.ID, d, rules, footer)
 	if isFaultOfFile(err) {
 		p.Warn(protocol.WarningFileOmitted, d.Title)
 		entry.Note = "không đưa được vào tập này, cần in riêng"
@@ -118,6 +125,9 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, d
 	section.LabelPrefix = label + ": "
 	p.sections = append(p.sections, section)
 	p.addEntry(entry, section.FirstPage)
+	if rules.IsConfidential() {
+		return nil // the outline is part of the text
+	}
 	record, err := p.Documents.Document(ctx, version.Hash)
 	for _, o := range record.Info.Outline {
 		if o.Page >= 1 && o.Page <= section.Pages {
@@ -127,7 +137,20 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, d
 	return err
 }
 
-func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, d meeting.Document, footer string) (pdfjoin.Section, error) {
+func (p *packWriter) copyRequest(item meeting.ItemID, hash string) confidential.Request {
+	return confidential.Request{Meeting: p.Meeting, Item: item, Hash: hash, Form: confidential.FormCopy}
+}
+
+// writeMarkedCopy writes the watermarked pages of a confidential file, and returns their path.
+func (p *packWriter) writeMarkedCopy(ctx context.Context, item meeting.ItemID, hash string, rules meeting.Handling) (string, error) {
+	if err := p.Confidential.RecordDelivery(ctx, p.copyRequest(item, hash), p.Person, p.Device); err != nil {
+		return "", err
+	}
+	path := filepath.Join(p.folder, "marked.pdf")
+	return path, p.Confidential.WriteMarkedCopy(ctx, path, hash, p.Person.Name, rules)
+}
+
+func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, d meeting.Document, rules meeting.Handling, footer string) (pdfjoin.Section, error) {
 	const temporaryCopies = 3 // annotated, saved by pdfium, and the fragment
 	hash := d.LatestVersion().Hash
 	if err := p.checkStillReadable(ctx, item, hash); err != nil {
@@ -143,6 +166,11 @@ func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, d me
 		return pdfjoin.Section{}, document.Refuse(document.CodeNoSpace, "%s", p.folder)
 	}
 	file := f.Name()
+	if rules.IsConfidential() {
+		if file, err = p.writeMarkedCopy(ctx, item, hash, rules); err != nil {
+			return pdfjoin.Section{}, err
+		}
+	}
 	if p.Notes {
 		annotated := filepath.Join(p.folder, "annotated.pdf")
 		strokes, err := p.Strokes(ctx, item, hash)

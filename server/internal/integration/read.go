@@ -190,7 +190,7 @@ func issuedDocuments(id string, s meeting.State) []IssuedDocument {
 	return out
 }
 
-// Documents returns the documents of a meeting's agenda, and its issued official documents.
+// Documents returns the documents of a meeting's agenda that are not confidential, and its issued official documents.
 func (s *Service) Documents(ctx context.Context, caller apikey.Caller, id string) (DocumentList, error) {
 	m, err := s.visibleState(ctx, caller, id)
 	if err != nil {
@@ -199,7 +199,9 @@ func (s *Service) Documents(ctx context.Context, caller apikey.Caller, id string
 	out := DocumentList{Documents: []Document{}, Issued: issuedDocuments(id, m.State)}
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
-			out.Documents = append(out.Documents, m.document(item, d))
+			if !s.Registry.IsConfidential(d.LatestVersion().Hash) {
+				out.Documents = append(out.Documents, m.document(item, d))
+			}
 		}
 	}
 	return out, nil
@@ -212,7 +214,7 @@ func (s *Service) File(ctx context.Context, caller apikey.Caller, id, hash strin
 		return File{}, err
 	}
 	for _, d := range list.Issued {
-		if d.File.SHA256 == hash {
+		if d.File.SHA256 == hash && !s.Registry.IsConfidential(hash) {
 			return d.File, nil
 		}
 	}

@@ -96,6 +96,11 @@ var routeCases = []routeCase{
 	{"DELETE /v1/people/{person}/devices/{device}/sign-in", "H37", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
 	{"GET /v1/devices", "H37", allowAdminsOnly, ""},
 	{"PUT /v1/devices/current", "H38", allowAnySignedIn, "{}"},
+	{"GET " + itemPath + "/deliveries/{document}", "A25", allowIfBoth(allowItemViewers, allowChairOrSecretary), ""},
+	{"POST /v1/recalls/confirmations", "A25", allowAnySignedIn, "{}"},
+	{"GET /v1/secret-register", "A27", allowUploaders, ""},
+	{"GET /v1/independent-lan", "A26", allowUploaders, ""},
+	{"PUT /v1/independent-lan", "A26", allowAdminsOnly, "{}"},
 	{"GET /v1/server-log", "H39", allowAdminsOnly, ""},
 	{"GET /v1/identity-provider", "G22", allowAdminsOnly, ""},
 	{"PUT /v1/identity-provider", "G22", allowAdminsOnly, "{}"},
@@ -324,7 +329,7 @@ func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) st
 			break
 		}
 	}
-	path = strings.NewReplacer("{meeting}", testMeetingID, "{item}", item, "{hash}", p.documentHashByItemID[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "{list}", "places",
+	path = strings.NewReplacer("{meeting}", testMeetingID, "{item}", item, "{hash}", p.documentHashByItemID[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "deliveries/{document}", "deliveries/d", "{list}", "places",
 		"{person}", map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete], "{rule}", "r", "{entry}", strings.Repeat("0", 64), "{year}", "2040", "{upload}", "u", "{task}", "t", "official/{paper}", "official/minutes", "{paper}", "minutes.docx").Replace(path)
 	p.requestCount++
 	body := strings.NewReplacer("COMMAND", fmt.Sprint("k", p.requestCount), "ROLE", role).Replace(row.body)

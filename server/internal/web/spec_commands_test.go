@@ -110,6 +110,7 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"document.attach":           {personOffice, "items", nil},
 	"document.replace":          {personOffice, "documents", nil},
 	"document.retitle":          {personOffice, "documents", nil},
+	"document.set_handling":     {personOffice, "documents", nil},
 	"document.move":             {personOffice, "documents", nil},
 	"document.remove":           {personOffice, "documents", nil},
 	"meeting.publish":           {personOffice, "documents", nil},
@@ -389,6 +390,9 @@ func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 		}
 		if m := s.mustSendCommand(id, f.who, e.body); m.Type != protocol.TypeCommandDone || len(m.PositionsAfterCommand) == 0 && !commandsWithEventsHiddenFromSender[e.key] {
 			t.Errorf("SPEC.md, line %d: the server answers %s with %s %s %s", e.lineNumber, e.body, m.Type, m.Code, m.What)
+		}
+		if e.key == "document.set_handling" { // the rules would apply to the same file in the other examples
+			s.mustSendCommand(id, f.who, `{"kind":"document.set_handling","data":{"item":"i-03","document":"d-1"}}`)
 		}
 	}
 	if len(all) < len(specExampleSetupsByCommandKind) {

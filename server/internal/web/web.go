@@ -19,6 +19,7 @@ import (
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/auth/deviceapproval"
 	"phonghop/server/internal/auth/identity"
+	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/erasure"
@@ -53,6 +54,8 @@ type Config struct {
 	Webhooks  *webhook.Service
 	Identity  *identity.Service
 
+	// Confidential enforces the rules of confidential documents.
+	Confidential *confidential.Service
 	// Statistics computes the figures of meetings.
 	Statistics *statistics.Service
 	Erasure    *erasure.Service

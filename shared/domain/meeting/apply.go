@@ -357,10 +357,14 @@ func (c Content) applyDocument(e Event) (Content, bool) {
 		v := Version{Number: 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}
 		c.Documents = append(slices.Clip(c.Documents), Document{ID: b.Document, Title: b.Title, Kind: b.Type, Versions: []Version{v}, AddedAfterClose: b.Afterwards})
 	case DocumentReplaced:
-		return c.withDocument(b.Document, func(d *Document) {
+		c, ok := c.withDocument(b.Document, func(d *Document) {
 			v := Version{Number: d.LatestVersion().Number + 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}
 			d.Versions = append(slices.Clip(d.Versions), v)
 		})
+		return c.withSecretsRegistered(b.Document, e), ok
+	case DocumentHandlingSet:
+		c, ok := c.withDocument(b.Document, func(d *Document) { d.Handling = b.Handling })
+		return c.withSecretsRegistered(b.Document, e), ok
 	case DocumentRetitled:
 		return c.withDocument(b.Document, func(d *Document) { d.Title, d.Kind = b.Title, b.Type })
 	case DocumentMoved:

@@ -19,7 +19,7 @@ import (
 var itemEventKinds = append(floorEventKinds,
 	meeting.ConclusionRecorded{}.Kind(), meeting.ConclusionApproved{}.Kind(), meeting.ItemDetailsSet{}.Kind(), meeting.ItemReasonSet{}.Kind(), meeting.DocumentAttached{}.Kind(),
 	meeting.DocumentReplaced{}.Kind(), meeting.DocumentRetitled{}.Kind(), meeting.DocumentMoved{}.Kind(),
-	meeting.DocumentRemoved{}.Kind(), meeting.PresenterSet{}.Kind(), meeting.PresenterRequested{}.Kind(),
+	meeting.DocumentRemoved{}.Kind(), meeting.DocumentHandlingSet{}.Kind(), meeting.PresenterSet{}.Kind(), meeting.PresenterRequested{}.Kind(),
 	meeting.PresenterRequestCancelled{}.Kind(), meeting.PageShown{}.Kind(), meeting.FollowersRecalled{}.Kind(), meeting.FollowersHeld{}.Kind(),
 	meeting.InkOpened{}.Kind(), meeting.InkClosed{}.Kind(),
 	meeting.VotePrepared{}.Kind(), meeting.VoteRemoved{}.Kind(), meeting.VotePosed{}.Kind(), meeting.VoteOpened{}.Kind(),

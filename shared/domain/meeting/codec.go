@@ -21,7 +21,7 @@ var eventTypeByKind = indexByKind(append(slices.Concat(inkEventBodies(), floorEv
 	Created{}, Described{}, ParticipantSet{}, ParticipantRemoved{}, ItemAdded{}, ItemChanged{}, ItemMoved{},
 	ItemRemoved{}, AudienceSet{}, MeetingPublished{}, SittingStarted{}, SittingPaused{}, SittingResumed{},
 	SittingEnded{}, MeetingClosed{}, MeetingDiscarded{}, MeetingCancelled{}, MeetingTakenOver{}, ChairPassed{}, ChairDisconnected{}, ChairReconnected{}, ActingAllowed{}, ActingTaken{}, ActingEnded{}, ItemStateSet{}, ItemDetailsSet{},
-	ItemReasonSet{}, ConclusionRecorded{}, ConclusionApproved{}, DocumentAttached{}, DocumentReplaced{}, DocumentRetitled{}, DocumentMoved{}, DocumentRemoved{},
+	ItemReasonSet{}, ConclusionRecorded{}, ConclusionApproved{}, DocumentAttached{}, DocumentReplaced{}, DocumentRetitled{}, DocumentMoved{}, DocumentRemoved{}, DocumentHandlingSet{},
 	PresenterSet{}, PresenterRequested{}, PresenterRequestCancelled{}, PageShown{}, FollowersRecalled{}, FollowersHeld{},
 	RSVPGiven{}, AbsenceExplained{}, InvitedReminded{}, UnitInvited{}, PresenceRecorded{}, GuestPresenceSet{}, SeatsArranged{}, SeatAssigned{}, ProjectorViewSet{},
 	VotePrepared{}, VoteRemoved{}, VotePosed{}, VoteOpened{}, VoterAdmitted{}, VoterParticipated{}, VoteCast{}, VotersReminded{},
@@ -30,7 +30,7 @@ var eventTypeByKind = indexByKind(append(slices.Concat(inkEventBodies(), floorEv
 
 var commandTypeByKind = indexByKind(append(slices.Concat(floorCommands(), secretariatCommands(), officialCommands(), consultationCommands()),
 	Create{}, TakeOver{}, Discard{}, Cancel{}, Reschedule{}, Describe{}, SetParticipant{}, RemoveParticipant{}, AddItem{}, ChangeItem{}, MoveItem{}, RemoveItem{}, RestoreItem{},
-	SetAudience{}, AttachDocument{}, ReplaceDocument{}, RetitleDocument{}, MoveDocument{}, RemoveDocument{}, Publish{},
+	SetAudience{}, AttachDocument{}, ReplaceDocument{}, RetitleDocument{}, MoveDocument{}, RemoveDocument{}, SetDocumentHandling{}, Publish{},
 	AllowActing{}, OpenSitting{}, PauseSitting{}, ResumeSitting{}, EndSitting{}, Close{}, PassChair{}, SetItemState{},
 	RecordConclusion{}, ApproveConclusion{}, RecallFollowers{}, HoldFollowers{}, GivePresenter{}, RequestPresenter{}, CancelPresenterRequest{}, ShowPage{},
 	GiveRSVP{}, RemindInvited{}, InviteUnit{}, NameAttendees{}, RecordPresence{}, SetGuestPresence{}, ArrangeSeats{}, AssignSeat{}, SetProjectorView{},

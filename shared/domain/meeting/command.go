@@ -18,6 +18,8 @@ type Actor struct {
 	// IsServer is true for commands that the server itself issues, for example at a vote's deadline. It is never true
 	// for a client's command.
 	IsServer bool
+	// IsOutsideIndependentLAN is true if the server may not hold state secrets now. Only the server sets it.
+	IsOutsideIndependentLAN bool
 	// RoomName is the room's current name, recorded with the result of a vote. Only the server sets it.
 	RoomName string
 	// RemovedFromRoster is the set of people who were removed from the room's roster. It is never modified.
@@ -113,6 +115,9 @@ type (
 		// Source is the ID of the meeting that has the file as an official document, if any. The server needs it to check
 		// that the sender may read such a file.
 		Source string `json:"source,omitempty"`
+		// Handling makes the document confidential from the start. The server adds the rules that the file has in other
+		// documents.
+		Handling Handling `json:"handling,omitzero"`
 	}
 	// ReplaceDocument adds a version to a document.
 	ReplaceDocument struct {

@@ -71,6 +71,9 @@ func (d *decision) decide(c Command) error {
 	if d.actor.IsServer && d.state.Exists() {
 		return d.decideServerCommand(c)
 	}
+	if c, ok := c.(SetDocumentHandling); ok {
+		return d.setDocumentHandling(c)
+	}
 	if handled, err := d.checkPreconditions(c); handled {
 		return err
 	}

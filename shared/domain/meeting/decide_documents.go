@@ -87,7 +87,7 @@ func (d *decision) attachDocument(c AttachDocument) error {
 	}
 	d.emit(c.Item, DocumentAttached{c.Document, c.Title, c.Type, c.Hash, name, c.Pages, c.Bytes, d.state.Phase == Closed})
 	d.moveSubmissionBeforeAnnex(c.Item, append(slices.Clip(content.Documents), Document{ID: c.Document, Kind: c.Type}), c.Document)
-	return nil
+	return d.changeHandling(c.Item, Document{ID: c.Document}, c.Handling)
 }
 
 // moveSubmissionBeforeAnnex moves an item's first submission (tờ trình) before its first annex (phụ lục), if the
@@ -127,6 +127,9 @@ func (d *decision) replaceDocument(c ReplaceDocument) error {
 	}
 	if len(doc.Versions) >= MaxVersions {
 		return newRefusal(TooMany, "versions")
+	}
+	if doc.Handling.Grade != "" && d.actor.IsOutsideIndependentLAN {
+		return newRefusal(NeedsIndependentLAN, "grade")
 	}
 	d.emit(c.Item, DocumentReplaced{c.Document, c.Hash, name, c.Pages, c.Bytes})
 	return nil

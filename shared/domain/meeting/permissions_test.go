@@ -39,6 +39,7 @@ func sampleCommands() []meeting.Command {
 		file("alpha"),
 		meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10},
 		meeting.RetitleDocument{Item: "alpha", Document: "report", Title: "Tờ trình"},
+		meeting.SetDocumentHandling{Item: "alpha", Document: "report", Handling: meeting.Handling{NoDownload: true}},
 		meeting.MoveDocument{Item: "alpha", Document: "report"},
 		meeting.RemoveDocument{Item: "alpha", Document: "annex"},
 		meeting.Publish{},
@@ -79,6 +80,7 @@ func sampleRestrictedItemCommands() []meeting.Command {
 		meeting.SetAudience{ID: "beta"},
 		meeting.AttachDocument{Item: "beta", Document: "draft", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10},
 		meeting.RetitleDocument{Item: "beta", Document: "report", Title: "Tờ trình"},
+		meeting.SetDocumentHandling{Item: "beta", Document: "report", Handling: meeting.Handling{NoDownload: true}},
 		meeting.RemoveDocument{Item: "beta", Document: "annex"},
 		meeting.SetItemState{Item: "beta", To: meeting.Suspended},
 		meeting.SetItemState{Item: "beta", To: meeting.Withdrawn, Reason: "Chưa đủ hồ sơ"},
@@ -253,6 +255,8 @@ func generalRuleOutcome(who meeting.PersonID, phase string, c meeting.Command) (
 		return "", "[C30]"
 	case phase == "closed" && slices.Contains(commandKindsAllowedAfterClose, c.Kind()):
 		return "", "[C33]"
+	case phase == "closed" && c.Kind() == meeting.SetDocumentHandling{}.Kind():
+		return "", "[A20]"
 	case phase == "closed" && strings.HasPrefix(c.Kind(), "official."):
 		return "", "[O3]"
 	case phase == "closed":

@@ -50,6 +50,14 @@ const (
 	AnswersMissing         Code = "answers_missing" // closing early would take time from a member who has not answered
 )
 
+// Refusal codes of confidential documents.
+const (
+	NeedsIndependentLAN   Code = "secret_needs_lan"       // a state secret outside independent LAN mode
+	GradeTooHigh          Code = "secret_grade"           // a grade above GradeSecret
+	GradeIsFinal          Code = "secret_final"           // a grade cannot be removed
+	ConfidentialElsewhere Code = "confidential_elsewhere" // the file has stricter rules in another document
+)
+
 // Refusal is the error for a rejected command. A rejected command has no effect.
 type Refusal struct {
 	Code Code

@@ -220,6 +220,8 @@ type Document struct {
 	Versions []Version  `json:"versions"`
 	// AddedAfterClose is true if the document was added after the meeting closed.
 	AddedAfterClose bool `json:"afterwards,omitempty"`
+	// Handling holds the rules of a confidential document. They apply to all its versions.
+	Handling Handling `json:"handling,omitzero"`
 }
 
 // LatestVersion returns the latest version, or the zero Version if there is none, which only a corrupt snapshot can
@@ -280,6 +282,8 @@ type Content struct {
 	Conclusions []Conclusion `json:"conclusions,omitempty"`
 	// Official holds a restricted item's own minutes.
 	Official official.Documents `json:"official,omitempty"`
+	// Secrets is the item's part of the register of state secrets, oldest first.
+	Secrets []SecretRecord `json:"secrets,omitempty"`
 }
 
 // Document returns the document with the given ID.
@@ -383,7 +387,7 @@ func (s State) ItemDetails(id ItemID) ItemDetails {
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 18
+const ReducerVersion = 19
 
 // Snapshot encodes the state of the meeting stream.
 func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }

@@ -169,6 +169,26 @@ func (a *Area) DeleteDocumentPart(doc, name string) error {
 	return a.store.remove(a.pagePath(doc, name))
 }
 
+// DeleteDocuments removes all parts of the given documents, including those that other browser tabs stored.
+func (a *Area) DeleteDocuments(docs ...string) error {
+	unwanted := setOfHashedNames(docs)
+	a.store.mu.Lock()
+	var victims []string
+	for name := range a.store.indexByFileName {
+		if area, doc := splitPageFileName(name); area == a.dir && unwanted[doc] {
+			victims = append(victims, name)
+		}
+	}
+	a.store.mu.Unlock()
+	err := a.removeAll(victims)
+	if shared, ok := a.store.backend.(sharedBackend); ok {
+		for _, doc := range docs {
+			err = errors.Join(err, shared.removePrefix(a.pagePath(doc, ""), nil))
+		}
+	}
+	return err
+}
+
 // RetainOnlyDocuments limits the area to the given documents. It deletes all others and makes PutDocumentPart reject them.
 func (a *Area) RetainOnlyDocuments(docs []string) error {
 	wanted := setOfHashedNames(docs)

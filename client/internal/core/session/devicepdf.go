@@ -53,14 +53,14 @@ func pdfChunkPart(r DocumentRef, sizeBytes int64, number int) documentPart {
 // pdfCheckPart returns the empty cache entry which records that the engine can render all pages of a document.
 func pdfCheckPart(r DocumentRef) documentPart { return documentPart{ref: r, cacheBaseName: "checked"} }
 
-// renderableVersion returns a document's version if this device may render it. Restricted agenda items are excluded,
-// so that their files are not stored on devices. The caller holds s.mu.
+// renderableVersion returns a document's version if this device may render it. Restricted agenda items and confidential
+// documents are excluded, so that their files are not stored on devices. The caller holds s.mu.
 func (s *Session) renderableVersion(r DocumentRef) (meeting.Version, bool) {
 	if s.opt.PDFEngine == nil || s.opt.PDFEngine.State() == pdfrender.Unsupported {
 		return meeting.Version{}, false
 	}
 	m, ok := s.replica.ConfirmedMeeting(r.Meeting)
-	if !ok || m.Items[r.Item].Restricted {
+	if !ok || m.Items[r.Item].Restricted || s.rulesOf(r.Hash).isConfidential {
 		return meeting.Version{}, false
 	}
 	for _, d := range m.Contents[r.Item].Documents {

@@ -75,7 +75,7 @@ func (s *Server) DownloadURL(r DocumentRef, variant DownloadVariant) string {
 
 func (c DownloadVariant) path(r DocumentRef) string {
 	if c == OriginalDocument {
-		return r.path()
+		return withHandlingParam(r.path())
 	}
-	return r.path() + "/annotated?layer=" + string(c)
+	return withHandlingParam(r.path() + "/annotated?layer=" + string(c))
 }

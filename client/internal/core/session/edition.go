@@ -60,6 +60,9 @@ func (p documentPart) cacheName(edition int64) string {
 
 // urlPath returns the URL path of the part for a renderer version.
 func (p documentPart) urlPath(edition int64) string {
+	if p.rules.isConfidential {
+		p.path = withHandlingParam(p.path)
+	}
 	if edition == 0 || p.byteRange != "" {
 		return p.path
 	}
@@ -72,12 +75,12 @@ func (p documentPart) urlPath(edition int64) string {
 
 // isDocumentPartCached reports whether the cache has the document part from the current renderer version.
 func (s *Session) isDocumentPartCached(p documentPart) bool {
-	return s.opt.UserCache.HasDocumentPart(p.ref.Hash, p.cacheName(s.rendererVersions.current.Load()))
+	return s.opt.UserCache.HasDocumentPart(s.cacheKey(p.ref.Hash), p.cacheName(s.rendererVersions.current.Load()))
 }
 
 // readDocumentPartOfCurrentRenderer reads a document part from the cache, if the current renderer version produced it.
 func (s *Session) readDocumentPartOfCurrentRenderer(p documentPart) ([]byte, bool) {
-	return s.opt.UserCache.GetDocumentPart(p.ref.Hash, p.cacheName(s.rendererVersions.current.Load()))
+	return s.opt.UserCache.GetDocumentPart(s.cacheKey(p.ref.Hash), p.cacheName(s.rendererVersions.current.Load()))
 }
 
 // readCachedDocumentPart reads a document part from the cache. If the part is not cached for the current version of
@@ -91,12 +94,12 @@ func (s *Session) readCachedDocumentPart(p documentPart) ([]byte, bool) {
 			return data, true
 		}
 	}
-	return s.opt.UserCache.GetDocumentPart(p.ref.Hash, p.cacheName(s.rendererVersions.previous.Load()))
+	return s.opt.UserCache.GetDocumentPart(s.cacheKey(p.ref.Hash), p.cacheName(s.rendererVersions.previous.Load()))
 }
 
 // evictDocumentPart removes a corrupt part from the cache.
 func (s *Session) evictDocumentPart(p documentPart) {
 	for _, e := range []int64{s.rendererVersions.current.Load(), s.rendererVersions.previous.Load()} {
-		_ = s.opt.UserCache.DeleteDocumentPart(p.ref.Hash, p.cacheName(e))
+		_ = s.opt.UserCache.DeleteDocumentPart(s.cacheKey(p.ref.Hash), p.cacheName(e))
 	}
 }

@@ -44,6 +44,8 @@ type documentPart struct {
 	// mayBeProvisional is set for page texts and anchor maps; see recognitionLoop. page is set for page texts.
 	mayBeProvisional bool
 	page             int
+	// rules is set when the download starts. It decides the request and how the response is cached.
+	rules fileRules
 }
 
 // key identifies the part among those of all documents.
@@ -134,8 +136,11 @@ func (s *Session) CachedDocumentInfo(r DocumentRef) (info protocol.DocumentInfo,
 	return info, documentInfoPart(r).validate(data) == nil && json.Unmarshal(data, &info) == nil
 }
 
-// PageText returns a page's words and their positions.
+// PageText returns a page's words and their positions. A confidential document has none.
 func (s *Session) PageText(ctx context.Context, r DocumentRef, page int) (t protocol.PageText, err error) {
+	if s.rulesOf(r.Hash).isConfidential {
+		return protocol.PageText{Page: page}, nil
+	}
 	data, err := s.loadDocumentPart(ctx, pageTextPart(r, page))
 	if err != nil {
 		return t, err
@@ -258,7 +263,8 @@ func (s *Session) downloadAndPausePrefetching(ctx context.Context, p documentPar
 
 // downloadDocumentPart downloads a part. Concurrent callers share one request.
 func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]byte, error) {
-	key := p.key()
+	p.rules = s.rulesOf(p.ref.Hash)
+	key := p.rules.cacheKey(p.key()) // a download under earlier rules is not shared
 	s.mu.Lock()
 	if s.ctx.Err() != nil {
 		s.mu.Unlock()
@@ -306,7 +312,7 @@ func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p 
 			data, err = nil, &Error{Code: CodeBadResponse, Detail: p.cacheBaseName, Err: bad}
 		}
 	}
-	if err == nil {
+	if err == nil && !p.rules.mustNotStore {
 		s.storeDocumentPart(p, edition, data)
 	} else if CodeOf(err) == protocol.CodeSignInRequired {
 		s.onUnauthorized()

@@ -65,5 +65,5 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 			}
 		}
 	})
-	return nil
+	return s.deleteRecalledFiles(ctx, list.Recalled)
 }

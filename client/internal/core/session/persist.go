@@ -378,6 +378,7 @@ func (s *Session) pruneDocuments() {
 	s.mu.Lock()
 	docs := s.documentsToRetain()
 	docs.all = slices.DeleteFunc(docs.all, s.isErased)
+	docs.all, docs.open = s.cacheKeys(docs.all), s.cacheKeys(docs.open)
 	s.mu.Unlock()
 	slices.Sort(docs.all)
 	err := s.opt.UserCache.RetainOnlyDocuments(slices.Compact(docs.all))
@@ -392,13 +393,13 @@ func (s *Session) pruneDocuments() {
 // cacheDocumentPart caches a document part. If the cache rejects the document as unknown, cacheDocumentPart updates
 // the cache's list of allowed documents and retries.
 func (s *Session) cacheDocumentPart(p documentPart, edition int64, data []byte) error {
-	err := s.opt.UserCache.PutDocumentPart(p.ref.Hash, p.cacheName(edition), data)
+	err := s.opt.UserCache.PutDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(edition), data)
 	if errors.Is(err, cache.ErrNotRetained) {
 		s.pruneDocuments()
-		err = s.opt.UserCache.PutDocumentPart(p.ref.Hash, p.cacheName(edition), data)
+		err = s.opt.UserCache.PutDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(edition), data)
 	}
 	if before := s.rendererVersions.previous.Load(); err == nil && p.cacheName(before) != p.cacheName(edition) {
-		_ = s.opt.UserCache.DeleteDocumentPart(p.ref.Hash, p.cacheName(before)) // the part from the new renderer version replaces this one
+		_ = s.opt.UserCache.DeleteDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(before)) // the part from the new renderer version replaces this one
 	}
 	return err
 }

@@ -220,8 +220,12 @@ func (s *Session) nextPrefetch() (prefetchItem, bool) {
 }
 
 // hasPrefetchItem reports whether the item is cached. A wider image of a page replaces a narrower one. A
-// provisional copy counts, and is left to recognitionLoop. The caller holds s.mu.
+// provisional copy counts, and is left to recognitionLoop. So does a part that the rules of a confidential document
+// exclude. The caller holds s.mu.
 func (s *Session) hasPrefetchItem(w prefetchItem) bool {
+	if rules := s.rulesOf(w.ref.Hash); rules.mustNotStore || rules.isConfidential && w.page > 0 && w.width == 0 {
+		return true
+	}
 	if w.width > 0 {
 		return s.CachedImageWidth(w.ref, w.page) >= w.width
 	}
@@ -259,7 +263,7 @@ func (s *Session) updateDownloadProgress() {
 	}
 	for w := range documentsByPriority(s.prefetchLookup(), s.opt.Me.ID, s.subscribedMeetingIDs) {
 		hash, pages := w.ref.Hash, w.page
-		if s.isErased(hash) {
+		if s.isErased(hash) || s.rulesOf(hash).mustNotStore {
 			continue
 		}
 		have, counted := s.documentDownloads.cachedPagesByHash[hash]

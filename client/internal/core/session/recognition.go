@@ -104,7 +104,7 @@ func (s *Session) HasFinalAnchorMap(r DocumentRef, oldHash string) bool {
 
 // Recognition returns how far the server is with the scanned pages of a document.
 func (s *Server) Recognition(ctx context.Context, r DocumentRef) (progress protocol.Recognition, err error) {
-	return progress, s.callJSON(ctx, http.MethodGet, r.path()+"/recognition", nil, &progress)
+	return progress, s.callJSON(ctx, http.MethodGet, withHandlingParam(r.path()+"/recognition"), nil, &progress)
 }
 
 // recognitionLoop downloads the final versions of provisional parts as the server finishes them.

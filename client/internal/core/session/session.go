@@ -6,6 +6,7 @@ package session
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"phonghop/client/internal/core/cache"
@@ -95,6 +96,7 @@ type Session struct {
 	retry                  commandRetryState
 	documentDownloads      documentDownloadState
 	rendererVersions       rendererVersions
+	rulesByHash            atomic.Pointer[map[string]fileRules] // only confidential files; the map is never modified
 	ink                    liveAnnotationState
 	offlineFolders         map[string]bool             // immutable; see View.OfflineFolders
 	unsavedActivities      []protocol.DocumentActivity // those that the cache could not store
@@ -123,6 +125,7 @@ func Start(o Options) *Session {
 	}
 	s.loadFromCache()
 	s.mu.Lock()
+	s.updateFileRules()
 	s.rebuildView()
 	s.mu.Unlock()
 	s.wg.Go(s.connectLoop)
@@ -359,6 +362,7 @@ func (s *Session) applyEffects(e replica.Effects) {
 		s.cacheSaveState.markOutboxDirty()
 	}
 	if len(e.ChangedStreams)+len(e.LostStreams)+len(e.DoneCommandIDs)+len(e.RefusedCommands) > 0 {
+		s.updateFileRules()
 		trySignal(s.wakePersistLoop)
 		trySignal(s.wakePrefetchLoop)
 	}

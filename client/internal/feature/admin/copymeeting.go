@@ -191,7 +191,7 @@ func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original,
 		return item, err
 	}
 	for _, d := range s.Contents[original].Documents {
-		last := d.LatestVersion()
+		last := d.LatestVersion() // the server adds the rules of a confidential file
 		err := svc.device.Submit(meetingID, item, meeting.AttachDocument{Item: item, Document: meeting.DocumentID(uuid.NewString()), Title: d.Title, Type: d.Kind,
 			Hash: last.Hash, Name: last.Name, Pages: last.Pages, Bytes: last.Bytes})
 		if err != nil {

@@ -119,7 +119,7 @@ func (svc *MeetingService) RestoreDocument(meetingID string, item meeting.ItemID
 	for n, v := range doc.Versions {
 		var cmd meeting.Command = meeting.ReplaceDocument{Item: item, Document: doc.ID, Hash: v.Hash, Name: v.Name, Pages: v.Pages, Bytes: v.Bytes}
 		if n == 0 {
-			cmd = meeting.AttachDocument{Item: item, Document: doc.ID, Title: doc.Title, Type: doc.Kind, Hash: v.Hash, Name: v.Name, Pages: v.Pages, Bytes: v.Bytes}
+			cmd = meeting.AttachDocument{Item: item, Document: doc.ID, Title: doc.Title, Type: doc.Kind, Handling: doc.Handling, Hash: v.Hash, Name: v.Name, Pages: v.Pages, Bytes: v.Bytes}
 		}
 		if err := svc.device.Submit(meetingID, item, cmd); err != nil {
 			return err

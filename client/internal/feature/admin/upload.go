@@ -32,8 +32,10 @@ type File struct {
 	FolderInArchive string
 	// Title and Kind describe the new document. An empty Title is derived from Name.
 	Title, Kind string
-	Size        int64 // in bytes, or -1 if unknown
-	Open        func() (io.ReadCloser, error)
+	// Handling makes the new document confidential.
+	Handling meeting.Handling
+	Size     int64 // in bytes, or -1 if unknown
+	Open     func() (io.ReadCloser, error)
 }
 
 // uploadJob is a queued or running upload.
@@ -211,6 +213,9 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 	case err == nil:
 		u.Stage, u.MissingGlyphs, u.Pages, u.SubstitutedFonts = UploadDone, response.MissingGlyphs, response.Pages, response.SubstitutedFonts
 		u.LegacyTextConverted, u.MissingText, u.MissingTextCount = response.LegacyTextConverted, response.MissingText, response.MissingTextCount
+		if stamp := meeting.Grade(response.SecrecyStamp); stamp != u.file.Handling.Grade {
+			u.SecrecyStamp = stamp
+		}
 		if !u.HasWarnings() || u.onDone != nil {
 			svc.uploads = slices.DeleteFunc(svc.uploads, func(o *uploadJob) bool { return o == u })
 		}
@@ -257,7 +262,7 @@ func (svc *MeetingService) attachUploadedFile(login *device.Login, u *uploadJob,
 	if title == "" {
 		title = titleFromFileName(response.Name)
 	}
-	return svc.device.Submit(u.meetingID, u.Item, meeting.AttachDocument{Item: u.Item, Document: u.document, Title: title, Type: u.file.Kind, Hash: response.Hash,
+	return svc.device.Submit(u.meetingID, u.Item, meeting.AttachDocument{Item: u.Item, Document: u.document, Title: title, Type: u.file.Kind, Handling: u.file.Handling, Hash: response.Hash,
 		Name: response.Name, Pages: response.Pages, Bytes: response.Bytes})
 }
 

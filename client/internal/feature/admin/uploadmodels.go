@@ -26,11 +26,13 @@ type Upload struct {
 	LegacyTextConverted bool
 	MissingText         []protocol.MissingText
 	MissingTextCount    int
+	// SecrecyStamp is the grade of a stamp in the text, if the document was not given that grade.
+	SecrecyStamp meeting.Grade
 }
 
 // HasWarnings reports whether a successful upload has warnings for the user.
 func (u Upload) HasWarnings() bool {
-	return u.MissingGlyphs || len(u.SubstitutedFonts) > 0 || u.LegacyTextConverted || len(u.MissingText) > 0
+	return u.SecrecyStamp != "" || u.MissingGlyphs || len(u.SubstitutedFonts) > 0 || u.LegacyTextConverted || len(u.MissingText) > 0
 }
 
 // UploadStage is the state of an upload.

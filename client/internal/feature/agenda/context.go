@@ -64,7 +64,7 @@ func (c MeetingContext) Status() Status {
 	for _, content := range c.State.Contents {
 		for _, d := range content.Documents {
 			progress, isPrefetched := c.View.DownloadProgressByHash[d.LatestVersion().Hash]
-			if isPrefetched || !c.State.Purpose.IsShelf() {
+			if isPrefetched || !c.State.Purpose.IsShelf() && !d.Handling.IsConfidential() {
 				st.TotalDocuments++
 			}
 			if progress.IsComplete() {
@@ -106,6 +106,7 @@ func (c MeetingContext) BuildDocumentRow(item meeting.ItemID, d meeting.Document
 		PageCount: v.Pages, SizeBytes: v.Bytes, Progress: c.View.DownloadProgressByHash[v.Hash]}
 	row.Progress.TotalPages = v.Pages
 	row.UploadedAt, row.AddedAfterClose, row.IsErased = v.At, d.AddedAfterClose, c.View.Roster.ErasedFiles[v.Hash]
+	row.Handling, row.BlockedCode = d.Handling, c.View.BlockedCode(c.ID, item, d.Handling)
 	if p, ok := c.View.Notes[c.ID].ReadingPosition(meeting.LayerID{Item: item, Document: d.ID}); ok {
 		row.LastReadPage, row.LastReadVersion = p.Page, p.Version
 	}

@@ -29,7 +29,13 @@ type DocumentRow struct {
 	AddedAfterClose bool
 	// IsErased is true if the file of the latest version was erased.
 	IsErased bool
+	// Handling holds the rules of a confidential document. BlockedCode is the error code if they forbid showing it now.
+	Handling    meeting.Handling
+	BlockedCode string
 }
+
+// MayBeStored reports whether the device may download the document for offline reading.
+func (d DocumentRow) MayBeStored() bool { return !d.Handling.NoOffline && d.BlockedCode == "" }
 
 // HasOpenedLatest reports whether the user has opened the latest version.
 func (d DocumentRow) HasOpenedLatest() bool {

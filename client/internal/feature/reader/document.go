@@ -33,10 +33,11 @@ type Document struct {
 	signaturesAskedAt  time.Time   // when the server was last asked for the signatures
 }
 
-// documentLoadResult is the state of loading a document's info. Both fields are zero while it is in progress.
+// documentLoadResult is the state of loading a document's info. doc and err are nil while it is in progress.
 type documentLoadResult struct {
-	doc *Document
-	err error
+	doc   *Document
+	err   error
+	rules meeting.Handling
 }
 
 // Document returns the source of a document's pages. If the document's info is not cached, it starts a download and
@@ -44,11 +45,15 @@ type documentLoadResult struct {
 // returns the error, and the call after that starts a new download.
 func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string) (d *Document, err error) {
 	view := svc.device.SessionView()
+	rules := handlingOf(view.Meetings[meetingID], item, hash)
+	if code := view.BlockedCode(meetingID, item, rules); code != "" {
+		return nil, device.NewError(code)
+	}
 	allowed := hasVersion(view.Meetings[meetingID], item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash) ||
 		slices.ContainsFunc(view.Meetings[meetingID].ReadableOfficialVersions(view.Me.ID), func(v meeting.OfficialVersion) bool {
 			return v.Ref.RouteItem() == item && v.LatestFile().Hash == hash
 		})
-	return svc.getOrLoadDocument(session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, allowed)
+	return svc.getOrLoadDocument(session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, rules, allowed)
 }
 
 // TaskDocument is like Document for a file attached to a task step.
@@ -57,10 +62,11 @@ func (svc *Service) TaskDocument(id task.ID, hash string) (d *Document, err erro
 	allowed := slices.ContainsFunc(append(slices.Clip(x.Steps), x.Result), func(s task.HistoryStep) bool {
 		return slices.ContainsFunc(s.Files, func(f task.File) bool { return f.Hash == hash })
 	})
-	return svc.getOrLoadDocument(session.DocumentRef{Task: id, Hash: hash}, allowed)
+	return svc.getOrLoadDocument(session.DocumentRef{Task: id, Hash: hash}, meeting.Handling{}, allowed)
 }
 
-func (svc *Service) getOrLoadDocument(ref session.DocumentRef, allowed bool) (d *Document, err error) {
+// getOrLoadDocument returns a new Document when the rules change, so that screens drop the pages that they hold.
+func (svc *Service) getOrLoadDocument(ref session.DocumentRef, rules meeting.Handling, allowed bool) (d *Document, err error) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	login, key := svc.device.CurrentLogin(), string(ref.Item)+"/"+string(ref.Task)+"/"+ref.Hash
@@ -69,7 +75,7 @@ func (svc *Service) getOrLoadDocument(ref session.DocumentRef, allowed bool) (d 
 		return nil, device.NewError(protocol.CodeNotFound)
 	}
 	o, ok := svc.documentLoads[key]
-	switch {
+	switch ok = ok && o.rules == rules; {
 	case ok && o.doc != nil:
 		return o.doc, nil
 	case ok && o.err != nil:
@@ -78,7 +84,7 @@ func (svc *Service) getOrLoadDocument(ref session.DocumentRef, allowed bool) (d 
 	case ok:
 		return nil, nil
 	}
-	o = &documentLoadResult{}
+	o = &documentLoadResult{rules: rules}
 	svc.documentLoads[key] = o
 	if info, cached := login.Session.CachedDocumentInfo(ref); cached {
 		o.doc = svc.newDocument(login, ref, info)
@@ -123,6 +129,16 @@ func hasVersion(s meeting.State, item meeting.ItemID, hash string) bool {
 		}
 	}
 	return false
+}
+
+// handlingOf returns the rules of a file in an agenda item.
+func handlingOf(s meeting.State, item meeting.ItemID, hash string) (rules meeting.Handling) {
+	for _, d := range s.Contents[item].Documents {
+		if d.Handling.IsConfidential() && slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == hash }) {
+			rules = d.Handling.Merge(rules)
+		}
+	}
+	return rules
 }
 
 // isOwnSubmission reports whether the user submitted the file for an agenda item. A user may read a file that they

@@ -14,7 +14,7 @@ type View struct {
 	Position             agenda.Position
 	ItemRow              agenda.ItemRow
 	Document             agenda.DocumentRow
-	DocumentHash         string // hash of the displayed version
+	DocumentHash         string // hash of the displayed version; empty while Document.BlockedCode is set
 	Page                 int    // 1-based
 	PageCount            int
 	IsFollowingPresenter bool

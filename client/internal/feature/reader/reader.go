@@ -24,6 +24,9 @@ func readerView(v session.View, meetingID string, f PresenterFollowState, device
 	shown, _ := d.Version(pos.Place.Version)
 	out.Document = c.BuildDocumentRow(pos.Item, d)
 	out.DocumentHash, out.Page, out.PageCount = shown.Hash, pos.Place.Page, shown.Pages
+	if out.Document.BlockedCode != "" {
+		out.DocumentHash = ""
+	}
 	out.HasNewerVersion = d.LatestVersion().Number > shown.Number
 	out.HasPreviousPage, out.HasNextPage = out.Page > 1, out.Page < out.PageCount
 	out.IsInPresentedDocument = pos.Item == f.PresentedPosition().Item && pos.Place.Document == f.PresentedPosition().Place.Document && pos.Place.Version == f.PresentedPosition().Place.Version

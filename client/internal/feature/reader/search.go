@@ -50,7 +50,7 @@ type DocumentSearchHits struct {
 	Hits       []SearchHit
 }
 
-// UnsearchableDocument is a document with scanned pages that have no searchable text.
+// UnsearchableDocument is a document that is confidential, or has scanned pages without searchable text.
 type UnsearchableDocument struct {
 	Item     meeting.ItemID
 	Document meeting.DocumentID
@@ -58,6 +58,8 @@ type UnsearchableDocument struct {
 	// AllPagesAreScans means that no page has text. ScannedPageCount counts the pages without text.
 	AllPagesAreScans bool
 	ScannedPageCount int
+	// IsConfidential means that the server withholds the text.
+	IsConfidential bool
 }
 
 // SearchView holds the results so far of a search within a meeting.
@@ -237,8 +239,8 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 			}
 			for _, u := range found.Unsearched {
 				search.view.UnindexedPageCount += u.Unread
-				if u.Scanned > 0 {
-					search.unsearchable = append(search.unsearchable, UnsearchableDocument{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), AllPagesAreScans: u.Scan(), ScannedPageCount: u.Scanned})
+				if u.Scanned > 0 || u.Confidential {
+					search.unsearchable = append(search.unsearchable, UnsearchableDocument{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), AllPagesAreScans: u.Scan(), ScannedPageCount: u.Scanned, IsConfidential: u.Confidential})
 				}
 			}
 			search.view.HasMore = search.view.HasMore || found.Next > 0 && total >= MaxSearchHits
@@ -277,7 +279,11 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 				}
 				seen[v.Hash] = true
 				pos := agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: v.Number}}
-				if !svc.searchCachedDocument(ctx, s, meetingID, search, pos, v) {
+				if d.Handling.IsConfidential() {
+					svc.updateSearch(ctx, meetingID, search, func() {
+						search.unsearchable = append(search.unsearchable, UnsearchableDocument{Item: item, Document: d.ID, IsConfidential: true})
+					})
+				} else if !svc.searchCachedDocument(ctx, s, meetingID, search, pos, v) {
 					return
 				}
 			}

@@ -67,13 +67,16 @@ func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 	case meeting.Suspended, meeting.Postponed, meeting.Withdrawn:
 		out = append(out, widget.NewChip(i18n.T(i.StateTranslationKey), widget.ChipNeutral))
 	}
-	ready := 0
+	ready, n := 0, 0
 	for _, d := range i.Documents {
+		if d.MayBeStored() {
+			n++
+		}
 		if d.Progress.IsComplete() {
 			ready++
 		}
 	}
-	if n := len(i.Documents); i.CanReadDocuments && n > 0 && ready < n && !(i.IsCurrent && n > 1) {
+	if i.CanReadDocuments && n > 0 && ready < n && !(i.IsCurrent && n > 1) {
 		out = append(out, widget.NewChip(i18n.T("agenda.loaded_of", ready, n), widget.ChipNeutral).WithIcon(icons.Download))
 	}
 	return out

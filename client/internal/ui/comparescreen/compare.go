@@ -123,9 +123,10 @@ func (s *comparedVersion) model() comparedVersionModel {
 	return out
 }
 
-// load loads the document of one compared version. It does not retry after a failure until the user asks.
+// load loads the document of one compared version. It asks again for a loaded one, because that may have been recalled.
+// It does not retry after a failure until the user asks.
 func (s *comparedVersion) load(a *Area, meetingID string, item meeting.ItemID) {
-	if s.version.Hash == "" || s.err != nil || s.doc != nil && s.doc.Hash() == s.version.Hash {
+	if s.version.Hash == "" || s.err != nil {
 		return
 	}
 	s.doc, s.err = a.LoadDocument(meetingID, item, s.version.Hash)

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
 )
 
 // DocumentCard builds the card of a document, including its download progress.
@@ -18,6 +19,9 @@ func DocumentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
 	if d.PresentedPage > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
 		data.Selected = true
+	}
+	if label := ConfidentialLabel(d); label != "" {
+		data.Chips = append(data.Chips, widget.NewChip(label, widget.ChipNotice).WithIcon(icons.Lock))
 	}
 	if d.AddedAfterClose {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.afterwards"), widget.ChipNotice))
@@ -31,6 +35,21 @@ func DocumentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.loading_pages", strconv.Itoa(d.Progress.CachedPages), strconv.Itoa(d.Progress.TotalPages)), widget.ChipNeutral).WithIcon(icons.Download))
 	}
 	return widget.NewCard(data, onTap)
+}
+
+// ConfidentialLabel returns the short label of a confidential document, or "" for an ordinary one.
+func ConfidentialLabel(d agenda.DocumentRow) string {
+	switch {
+	case d.BlockedCode == protocol.CodeRecalled:
+		return i18n.T("handling.recalled")
+	case d.Handling.Grade != "":
+		return i18n.T("handling.label_secret")
+	case d.Handling.NoOffline:
+		return i18n.T("handling.label_online")
+	case d.Handling.IsConfidential():
+		return i18n.T("handling.title")
+	}
+	return ""
 }
 
 // readingProgressText describes how much of a document the user has read. It returns "" for an unread document.

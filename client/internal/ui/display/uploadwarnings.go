@@ -5,12 +5,18 @@ import (
 
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
 // UploadWarnings returns the warnings of a finished upload, one per line, the most serious first.
 func UploadWarnings(upload admin.Upload) string {
 	var lines []string
+	if upload.SecrecyStamp == meeting.GradeSecret {
+		lines = append(lines, i18n.T("handling.stamp"))
+	} else if upload.SecrecyStamp != "" {
+		lines = append(lines, i18n.T("handling.stamp_too_high"))
+	}
 	if len(upload.MissingText) > 0 {
 		lines = append(lines, i18n.T("desk.missing_text"))
 		for _, missing := range upload.MissingText {

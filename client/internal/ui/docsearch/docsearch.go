@@ -279,7 +279,9 @@ func (f *SearchPanel) statusMessages() []fyne.CanvasObject {
 			break
 		}
 		text := i18n.T("search.scan", s.Title)
-		if !s.AllPagesAreScans {
+		if s.IsConfidential {
+			text = i18n.T("handling.not_searched", s.Title)
+		} else if !s.AllPagesAreScans {
 			text = i18n.N("search.scanned_pages", s.ScannedPageCount, s.Title)
 		}
 		out = append(out, widget.Row(8, 1, widget.NewIcon(icons.ScanText, theme.NoticeColor, 24), widget.NewText(text, widget.StyleSecondary)))

@@ -37,6 +37,7 @@ type Page struct {
 	doc               display.Document
 	shownDoc          display.Document
 	documentHash      string
+	documentRules     meeting.Handling // the rules under which doc was loaded
 	lastLoadFailureAt time.Time
 	joinURL           string
 	qrImage           image.Image
@@ -119,6 +120,9 @@ func (p *Page) Model() any {
 func (p *Page) loadDocument() {
 	const again = 3 * time.Second
 	want := p.projectorView.DocumentHash
+	if rules := p.projectorView.Document.Handling; rules != p.documentRules {
+		p.documentRules, p.doc, p.documentHash = rules, nil, ""
+	}
 	if want == "" {
 		p.doc, p.documentHash = nil, ""
 		return

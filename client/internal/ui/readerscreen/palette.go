@@ -261,10 +261,10 @@ func (p *annotator) buildAnnotatedPageList() []fyne.CanvasObject {
 	r := p.reader
 	rows := r.Ink.MyNotes(r.meetingID)
 	out := []fyne.CanvasObject{}
-	if r.doc != nil {
+	if r.doc != nil && !r.documentRules.NoDownload {
 		out = append(out, widget.NewButton(i18n.T("ink.take_mine"), widget.ButtonOutlined, func() { p.exportPDF(session.WithPrivateNotes) }).WithIcon(icons.Download),
 			widget.NewButton(i18n.T("ink.take_shared"), widget.ButtonOutlined, func() { p.exportPDF(session.WithSharedNotes) }).WithIcon(icons.Download),
-			widget.NewButton(i18n.T("ink.take_original"), widget.ButtonOutlined, func() { p.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download))
+			widget.NewButton(r.saveFileLabel(), widget.ButtonOutlined, func() { p.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download))
 	}
 	if len(rows) == 0 {
 		return append(out, widget.NewText(i18n.T("ink.no_notes"), widget.StyleSecondary))

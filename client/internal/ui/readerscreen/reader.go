@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -70,9 +71,10 @@ type Page struct {
 	tabs       *tabStrip
 
 	doc                display.Document
-	documentHash       string // hash of doc
-	loadErr            error  // set if the document failed to load
-	failedDocumentHash string // hash of the document that failed to load
+	documentHash       string           // hash of doc
+	documentRules      meeting.Handling // the rules under which doc was loaded
+	loadErr            error            // set if the document failed to load
+	failedDocumentHash string           // hash of the document that failed to load
 	viewport           session.Viewport
 	lastSentPosition   agenda.Position // the presented position for which the viewport was last sent
 	meetingChanges     meetingChangeTracker
@@ -171,6 +173,9 @@ func (r *Page) Model() any {
 // loadDocument loads the document of the page to show.
 func (r *Page) loadDocument() {
 	want := r.readerView.DocumentHash
+	if rules := r.readerView.Document.Handling; rules != r.documentRules {
+		r.documentRules, r.documentHash, r.failedDocumentHash = rules, "", ""
+	}
 	switch {
 	case want == "":
 		r.doc, r.documentHash, r.loadErr, r.failedDocumentHash = nil, "", nil, ""
@@ -300,6 +305,8 @@ func (r *Page) Draw() fyne.CanvasObject {
 	switch {
 	case r.readerView.Position.IsZero():
 		middle = r.emptyState()
+	case r.readerView.Document.BlockedCode != "":
+		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, display.ConfidentialLabel(r.readerView.Document), i18n.Refusal(r.readerView.Document.BlockedCode), nil))
 	case r.loadErr != nil:
 		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, r.retry).WithIcon(icons.RefreshCw)
 		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.loadErr), again))

@@ -67,12 +67,22 @@ func (r *Page) signatureButton() fyne.CanvasObject {
 	return widget.NewButton(pane.SignatureSummary(all), widget.ButtonBorderless, func() { r.togglePanel(signaturesPanel) }).WithIcon(pane.SignatureIcon(all))
 }
 
+func (r *Page) saveFileLabel() string {
+	if r.documentRules.IsConfidential() {
+		return i18n.T("handling.save_copy")
+	}
+	return i18n.T("ink.take_original")
+}
+
 // signaturePanelContent describes the signatures and offers the signed original for download.
 func (r *Page) signaturePanelContent() []fyne.CanvasObject {
 	if r.doc == nil {
 		return nil
 	}
-	all, label := r.doc.Signatures(), i18n.T("ink.take_original")
+	all, label := r.doc.Signatures(), r.saveFileLabel()
+	if r.documentRules.IsConfidential() { // a watermarked copy has no signatures
+		return pane.SignatureDetails(all)
+	}
 	if slices.ContainsFunc(all, func(s protocol.Signature) bool { return s.State == protocol.SignatureRewritten }) {
 		label = i18n.T("signed.save_file") // the room does not have the signed original
 	}

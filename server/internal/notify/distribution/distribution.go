@@ -121,14 +121,15 @@ func (s Service) drop(ctx context.Context, unsent []mailqueue.Delivery) error {
 	return nil
 }
 
-// isAttached is false for the minutes of a restricted item, because e-mail passes through external servers.
-func isAttached(v meeting.OfficialVersion) bool {
-	return v.Ref.Item == "" && v.LatestFile().Bytes <= maxAttachmentBytes
+// isAttached is false for the minutes of a restricted item and for a confidential file, because e-mail passes through
+// external servers.
+func (s Service) isAttached(v meeting.OfficialVersion) bool {
+	return v.Ref.Item == "" && v.LatestFile().Bytes <= maxAttachmentBytes && !s.Registry.IsConfidential(v.LatestFile().Hash)
 }
 
 // Attachment returns the latest file of a version, or nil if it is restricted or too large for e-mail.
 func (s Service) Attachment(ctx context.Context, state meeting.State, v meeting.OfficialVersion) (*mailqueue.Attachment, error) {
-	if !isAttached(v) {
+	if !s.isAttached(v) {
 		return nil, nil
 	}
 	f, err := s.Documents.Open(ctx, v.LatestFile().Hash)
@@ -151,14 +152,14 @@ func (s Service) emails(ctx context.Context, state meeting.State, v meeting.Offi
 		if address := contacts[p.ID].Mail; address != "" && state.OfficialViewer(p.ID, v.Ref).IsReader {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.Position, ", ")
 			out = append(out, mailqueue.Email{Person: p.ID, To: mail.Address{Name: p.Name, Address: address},
-				Subject: state.OfficialTitle(v) + ": " + state.Title, Text: greeting + "\n\n" + announcement(state, v) + "\n\n" + room.Name})
+				Subject: state.OfficialTitle(v) + ": " + state.Title, Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + room.Name})
 		}
 	}
 	return out, nil
 }
 
 // announcement states what was issued, what it replaces and where to find it.
-func announcement(state meeting.State, v meeting.OfficialVersion) string {
+func (s Service) announcement(state meeting.State, v meeting.OfficialVersion) string {
 	describe := func(version official.Version) string {
 		title := state.OfficialTitle(meeting.OfficialVersion{Ref: v.Ref, Version: version})
 		if version.Number.Serial > 0 {
@@ -175,7 +176,7 @@ func announcement(state meeting.State, v meeting.OfficialVersion) string {
 	if old, ok := earlier.Predecessor(); ok && old.WasIssued() {
 		lines = append(lines, "Văn bản này thay thế "+describe(old)+" đã ban hành trước đây.")
 	}
-	if isAttached(v) {
+	if s.isAttached(v) {
 		return strings.Join(append(lines, "Văn bản được gửi kèm thư này và có trong ứng dụng Phòng họp không giấy."), "\n")
 	}
 	return strings.Join(append(lines, "Đề nghị đọc văn bản trong ứng dụng Phòng họp không giấy."), "\n")

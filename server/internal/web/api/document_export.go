@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/export"
@@ -78,27 +79,43 @@ func (h *DocumentHandler) withModifiedDocumentCopy(w http.ResponseWriter, r *htt
 // exportAnnotated sends a document with the caller's private annotations (layer=mine) or the shared ones
 // (layer=shared).
 func (h *DocumentHandler) exportAnnotated(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	hash, name, err := h.authorizeDocument(r, caller)
+	file, err := h.authorizeDocument(r, caller, confidential.FormCopy)
 	if err != nil {
 		return 0, nil, err
 	}
-	strokes, err := h.strokesForExport(r.Context(), caller, r.PathValue("meeting"), r.PathValue("item"), hash, r.URL.Query().Get("layer"))
+	strokes, err := h.strokesForExport(r.Context(), caller, r.PathValue("meeting"), r.PathValue("item"), file.hash, r.URL.Query().Get("layer"))
 	if err != nil {
 		return 0, nil, err
 	}
-	return 0, nil, h.withModifiedDocumentCopy(w, r, hash, func(ctx context.Context, file, out string) error {
-		return h.Annotator.Annotate(ctx, file, out, strokes)
+	return 0, nil, h.sendCopy(w, r, caller, file, exportFileName(file.name, "kèm ghi chú"), strokes)
+}
+
+// sendCopy sends a copy of a document with annotations, and with the watermark if it is confidential.
+func (h *DocumentHandler) sendCopy(w http.ResponseWriter, r *http.Request, caller httpx.Caller, file readableFile, name string, strokes []annotate.Stroke) error {
+	return h.withModifiedDocumentCopy(w, r, file.hash, func(ctx context.Context, path, out string) error {
+		if file.rules.IsConfidential() {
+			if path = out; len(strokes) > 0 {
+				path += ".marked"
+			}
+			if err := h.Confidential.WriteMarkedCopy(ctx, path, file.hash, caller.Person.Name, file.rules); err != nil || path == out {
+				return err
+			}
+		}
+		return h.Annotator.Annotate(ctx, path, out, strokes)
 	}, func(_ context.Context, result *os.File) error {
 		// The export may have taken minutes, and the caller may have lost access during that time. Check access again.
-		if caller, err = h.Auth.Authenticate(r); err != nil {
+		caller, err := h.Auth.Authenticate(r)
+		if err != nil {
 			return err
 		}
-		if _, _, err := h.authorizeDocument(r, caller); err != nil {
+		if now, err := h.authorizeDocument(r, caller, confidential.FormCopy); err != nil {
 			return err
+		} else if now.rules != file.rules {
+			return &meeting.Refusal{Code: meeting.ChangedSinceRead, What: "document"}
 		}
 		header := w.Header()
 		header.Set("Content-Type", "application/pdf")
-		header.Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(exportFileName(name, "kèm ghi chú")))
+		header.Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(name))
 		http.ServeContent(&idleTimeoutWriter{ResponseWriter: w, controller: http.NewResponseController(w)}, r, "", time.Time{}, result)
 		return nil
 	})
@@ -227,11 +244,11 @@ func (h *DocumentHandler) rotatePages(w http.ResponseWriter, r *http.Request, ca
 	if !h.Registry.MayPrepareMeetings(caller.ID()) {
 		return 0, nil, httpx.ErrNotAllowed
 	}
-	hash, name, err := h.authorizeDocument(r, caller)
+	source, err := h.authorizeDocument(r, caller, confidential.FormExact)
 	if err != nil {
 		return 0, nil, err
 	}
-	name = document.PDFName(name) // the result is always a PDF
+	name := document.PDFName(source.name) // the result is always a PDF
 	body, err := httpx.ReadJSON[protocol.RotatePagesRequest](w, r)
 	if err != nil {
 		return 0, nil, err
@@ -240,7 +257,7 @@ func (h *DocumentHandler) rotatePages(w http.ResponseWriter, r *http.Request, ca
 		return 0, nil, httpx.NewError(http.StatusBadRequest, protocol.CodeInvalid, "degrees, pages")
 	}
 	var d document.Document
-	err = h.withModifiedDocumentCopy(w, r, hash, func(ctx context.Context, file, out string) error {
+	err = h.withModifiedDocumentCopy(w, r, source.hash, func(ctx context.Context, file, out string) error {
 		return h.Annotator.Rotate(ctx, file, out, body.Pages, body.Degrees)
 	}, func(ctx context.Context, result *os.File) error {
 		signed, err := annotate.IsSigned(result)

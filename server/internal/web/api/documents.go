@@ -2,8 +2,10 @@ package api
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
+	"image"
 	"log/slog"
 	"math"
 	"net/http"
@@ -11,10 +13,12 @@ import (
 	"strconv"
 	"time"
 
+	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/privatenotes"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
@@ -24,6 +28,7 @@ type DocumentHandler struct {
 	Auth                 *httpx.Authenticator
 	Registry             *engine.Registry
 	Documents            *document.Service
+	Confidential         *confidential.Service
 	Notes                *privatenotes.Service
 	Annotator            Annotator
 	MaxConcurrentUploads int // concurrent uploads
@@ -36,23 +41,34 @@ type DocumentHandler struct {
 	compressedTexts compressedTextCache
 }
 
-// authorizeDocument returns the hash and name of the document that the URL path identifies. It returns ErrNotFound if
-// the caller may not read the document.
-func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller) (hash, name string, err error) {
-	hash = r.PathValue("hash")
+// readableFile is a file that the caller may get. If rules is confidential, they may get only watermarked pages of it.
+type readableFile struct {
+	hash, name string
+	rules      meeting.Handling
+}
+
+// authorizeDocument returns the file that the URL path identifies. It returns ErrNotFound if the caller may not read it,
+// and a refusal if it is confidential and not available in this form. It records the delivery of a confidential file.
+func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller, form confidential.Form) (f readableFile, err error) {
+	f.hash = r.PathValue("hash")
 	var ok bool
 	if id := r.PathValue("task"); id != "" {
-		name, ok, err = h.Registry.Tasks().MayReadFile(r.Context(), caller.ID(), task.ID(id), hash)
+		f.name, ok, err = h.Registry.Tasks().MayReadFile(r.Context(), caller.ID(), task.ID(id), f.hash)
 	} else {
-		name, ok, err = h.Registry.MayReadFile(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), hash)
+		f.name, ok, err = h.Registry.MayReadFile(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), f.hash)
 	}
-	if err == nil && !ok {
-		err = httpx.ErrNotFound
+	if err != nil || !ok {
+		return f, cmp.Or(err, error(httpx.ErrNotFound))
 	}
-	if err == nil {
-		err = h.Documents.CheckNotErased(hash) // before any cache of responses
+	if err := h.Documents.CheckNotErased(f.hash); err != nil { // before any cache of responses
+		return f, err
 	}
-	return hash, name, err
+	request := confidential.Request{Meeting: r.PathValue("meeting"), Item: meeting.ItemID(r.PathValue("item")), Hash: f.hash, Form: form,
+		IsOldClient: form != confidential.FormExact && r.URL.Query().Get(protocol.HandlingParam) != "1"}
+	if f.rules, err = h.Confidential.Check(request); err == nil && f.rules.IsConfidential() {
+		err = h.Confidential.RecordDelivery(r.Context(), request, caller.Person, caller.Session.Device)
+	}
+	return f, err
 }
 
 // setImmutableCacheHeaders lets native clients cache a response forever; the URL contains the content's hash, so the
@@ -69,15 +85,18 @@ func setImmutableCacheHeaders(w http.ResponseWriter, r *http.Request) {
 }
 
 func (h *DocumentHandler) serveDocumentFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	hash, name, err := h.authorizeDocument(r, caller)
+	file, err := h.authorizeDocument(r, caller, confidential.FormCopy)
 	if err != nil {
 		return 0, nil, err
 	}
-	f, err := h.Documents.Open(r.Context(), hash)
+	if file.rules.IsConfidential() {
+		return 0, nil, h.sendCopy(w, r, caller, file, exportFileName(file.name, "có tên người nhận"), nil)
+	}
+	f, err := h.Documents.Open(r.Context(), file.hash)
 	if err != nil {
 		return 0, nil, err
 	}
-	sendFile(w, r, f, "application/pdf", "inline", document.PDFName(name))
+	sendFile(w, r, f, "application/pdf", "inline", document.PDFName(file.name))
 	return 0, nil, nil
 }
 
@@ -87,11 +106,11 @@ func (h *DocumentHandler) serveOriginalFile(w http.ResponseWriter, r *http.Reque
 	if !h.Registry.MayPrepareMeetings(caller.ID()) {
 		return 0, nil, httpx.ErrNotAllowed
 	}
-	hash, _, err := h.authorizeDocument(r, caller)
+	file, err := h.authorizeDocument(r, caller, confidential.FormExact)
 	if err != nil {
 		return 0, nil, err
 	}
-	f, name, err := h.Documents.OpenOriginal(r.Context(), hash)
+	f, name, err := h.Documents.OpenOriginal(r.Context(), file.hash)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -111,22 +130,26 @@ func sendFile(w http.ResponseWriter, r *http.Request, f *document.File, contentT
 }
 
 func (h *DocumentHandler) serveDocumentInfo(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	hash, _, err := h.authorizeDocument(r, caller)
+	file, err := h.authorizeDocument(r, caller, confidential.FormPages)
 	if err != nil {
 		return 0, nil, err
 	}
-	record, err := h.Documents.Document(r.Context(), hash)
+	record, err := h.Documents.Document(r.Context(), file.hash)
 	if err != nil {
 		return 0, nil, err
 	}
-	signatures, err := h.Documents.Signatures(r.Context(), hash)
+	signatures, err := h.Documents.Signatures(r.Context(), file.hash)
 	if err != nil {
 		return 0, nil, err
 	}
-	out := protocol.DocumentInfo{Hash: hash, Pages: record.Info.PageCount(), Sizes: make([][2]float64, 0, record.Info.PageCount()), NoCopy: record.Info.NoCopy,
+	out := protocol.DocumentInfo{Hash: file.hash, Pages: record.Info.PageCount(), Sizes: make([][2]float64, 0, record.Info.PageCount()), NoCopy: record.Info.NoCopy,
 		Signatures: toProtocolSignatures(signatures)}
 	for _, size := range record.Info.PageSizes {
 		out.Sizes = append(out.Sizes, [2]float64{roundToHundredthOfPoint(size.W), roundToHundredthOfPoint(size.H)})
+	}
+	if file.rules.IsConfidential() { // the outline is part of the text
+		out.NoCopy = true
+		return http.StatusOK, out, nil
 	}
 	for _, o := range record.Info.Outline {
 		out.Outline = append(out.Outline, protocol.OutlineEntry{Title: o.Title, Page: o.Page, Level: o.Level})
@@ -147,7 +170,7 @@ func toProtocolSignatures(all []document.Signature) []protocol.Signature {
 }
 
 func (h *DocumentHandler) servePageImage(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	hash, page, err := h.authorizePage(r, caller)
+	file, page, err := h.authorizePage(r, caller, confidential.FormPages)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -155,12 +178,15 @@ func (h *DocumentHandler) servePageImage(w http.ResponseWriter, r *http.Request,
 	if err != nil {
 		return 0, nil, err
 	}
-	image, err := h.Documents.Page(r.Context(), hash, page, width)
-	return sendImage(w, r, image, err)
+	img, err := h.Documents.Page(r.Context(), file.hash, page, width)
+	if err == nil && file.rules.IsConfidential() {
+		img, err = h.Confidential.MarkImage(r.Context(), img.Image, confidential.Tile{}, caller.Person.Name, file.rules)
+	}
+	return sendImage(w, r, img, err)
 }
 
 func (h *DocumentHandler) servePageTile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	hash, page, err := h.authorizePage(r, caller)
+	file, page, err := h.authorizePage(r, caller, confidential.FormPages)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -170,43 +196,56 @@ func (h *DocumentHandler) servePageTile(w http.ResponseWriter, r *http.Request, 
 			return 0, nil, err
 		}
 	}
-	image, err := h.Documents.Tile(r.Context(), hash, page, params[0], params[1], params[2])
-	return sendImage(w, r, image, err)
+	width, x, y := params[0], params[1], params[2]
+	img, err := h.Documents.Tile(r.Context(), file.hash, page, width, x, y)
+	if err != nil || !file.rules.IsConfidential() {
+		return sendImage(w, r, img, err)
+	}
+	record, err := h.Documents.Document(r.Context(), file.hash)
+	if err != nil {
+		return 0, nil, err
+	}
+	tile := confidential.Tile{PageSize: image.Pt(document.PixelSize(record.Info.PageSizes[page-1], width)), Origin: image.Pt(x, y).Mul(document.TileSize)}
+	img, err = h.Confidential.MarkImage(r.Context(), img.Image, tile, caller.Person.Name, file.rules)
+	return sendImage(w, r, img, err)
 }
 
-func sendImage(w http.ResponseWriter, r *http.Request, image document.RenderedImage, err error) (int, any, error) {
+// sendImage sends an image, or returns err. An image without an ETag is made for one viewer, and must not be cached.
+func sendImage(w http.ResponseWriter, r *http.Request, img document.RenderedImage, err error) (int, any, error) {
 	if err != nil {
 		return 0, nil, err
 	}
 	httpx.SetDeadlines(w, httpx.ResponseTimeout, 0) // rendering used up part of the deadline
-	setImmutableCacheHeaders(w, r)
-	w.Header().Set("Content-Type", image.ContentType)
-	w.Header().Set("ETag", image.ETag)
-	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(image.Data))
+	if img.ETag != "" {
+		setImmutableCacheHeaders(w, r)
+		w.Header().Set("ETag", img.ETag)
+	}
+	w.Header().Set("Content-Type", img.ContentType)
+	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(img.Data))
 	return 0, nil, nil
 }
 
 func (h *DocumentHandler) serveRecognition(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	hash, _, err := h.authorizeDocument(r, caller)
+	file, err := h.authorizeDocument(r, caller, confidential.FormPages)
 	if err != nil {
 		return 0, nil, err
 	}
-	p, err := h.Documents.RecognitionProgress(r.Context(), hash)
+	p, err := h.Documents.RecognitionProgress(r.Context(), file.hash)
 	if err != nil {
 		return 0, nil, err
 	}
 	return http.StatusOK, protocol.Recognition{Pending: p.PendingPages, Recognized: p.RecognizedCount, Running: p.IsRunning}, nil
 }
 
-func (h *DocumentHandler) authorizePage(r *http.Request, caller httpx.Caller) (hash string, page int, err error) {
-	if hash, _, err = h.authorizeDocument(r, caller); err != nil {
-		return "", 0, err
+func (h *DocumentHandler) authorizePage(r *http.Request, caller httpx.Caller, form confidential.Form) (file readableFile, page int, err error) {
+	if file, err = h.authorizeDocument(r, caller, form); err != nil {
+		return file, 0, err
 	}
 	page, err = strconv.Atoi(r.PathValue("page"))
 	if err != nil {
-		return "", 0, httpx.NewBadRequestError("page")
+		return file, 0, httpx.NewBadRequestError("page")
 	}
-	return hash, page, nil
+	return file, page, nil
 }
 
 func intParam(r *http.Request, name string) (int, error) {
@@ -227,7 +266,7 @@ const positionMapTimeout = 10 * time.Second
 // servePositionMap returns the data that converts positions in one version of a document to positions in the version
 // that the URL path identifies.
 func (h *DocumentHandler) servePositionMap(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	hash, _, err := h.authorizeDocument(r, caller)
+	file, err := h.authorizeDocument(r, caller, confidential.FormPages)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -242,7 +281,7 @@ func (h *DocumentHandler) servePositionMap(w http.ResponseWriter, r *http.Reques
 	httpx.SetDeadlines(w, positionMapTimeout+httpx.ResponseTimeout, 0)
 	ctx, cancel := context.WithTimeout(r.Context(), positionMapTimeout)
 	defer cancel()
-	m, err := h.Documents.ReanchorMap(ctx, from, hash)
+	m, err := h.Documents.ReanchorMap(ctx, from, file.hash)
 	if errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil {
 		p := httpx.NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "the pages are still being read")
 		p.RetryAfter = 5

@@ -64,7 +64,7 @@ var errTooManyExports = httpx.NewError(http.StatusTooManyRequests, protocol.Code
 func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportRequest) *export.Job {
 	d := h.Documents
 	return &export.Job{ExportRequest: request, Person: caller.Person, Now: d.Now().In(workday.VietnamTimeZone).Truncate(time.Second), Program: h.ProgramVersion,
-		Registry: d.Registry, Documents: d.Documents, Notebooks: d.Notes, Ballots: h.Ballots, Worker: d.Annotator,
+		Registry: d.Registry, Documents: d.Documents, Confidential: d.Confidential, Device: caller.Session.Device, Notebooks: d.Notes, Ballots: h.Ballots, Worker: d.Annotator,
 		Record: func(ctx context.Context) (report.MeetingData, error) {
 			events, err := d.Registry.Events(ctx, request.Meeting)
 			return h.Reports.toMeetingReportData(record.Build(events)), err

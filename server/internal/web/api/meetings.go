@@ -7,6 +7,7 @@ import (
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/httpx"
@@ -17,12 +18,13 @@ import (
 
 // MeetingHandler serves meetings, their commands and their votes.
 type MeetingHandler struct {
-	Registry  *engine.Registry
-	AuditLog  *audit.Log
-	Accounts  *account.Service
-	Ballots   *ballotbox.Service                 // nil disables secret votes
-	Directory Directory                          // nil on a single server
-	Alerts    func() *protocol.MaintenanceAlerts // may be nil
+	Registry     *engine.Registry
+	AuditLog     *audit.Log
+	Accounts     *account.Service
+	Ballots      *ballotbox.Service                 // nil disables secret votes
+	Directory    Directory                          // nil on a single server
+	Alerts       func() *protocol.MaintenanceAlerts // may be nil
+	Confidential *confidential.Service
 
 	ballotSemaphore chan struct{} // semaphore for secret ballots in progress
 }
@@ -50,6 +52,7 @@ func (h *MeetingHandler) listMeetings(_ http.ResponseWriter, _ *http.Request, ca
 	out := protocol.Meetings{Meetings: h.Registry.Meetings(caller.ID()), SubmissionRequests: h.Registry.SubmissionRequests(caller.ID()), Epoch: h.Registry.Epoch().Name()}
 	out.Bookings, out.UnitInvitations = h.Registry.Bookings(caller.ID()), h.Registry.UnansweredUnitInvitations(caller.ID())
 	out.NonMeetings = append(h.Registry.List(caller.ID(), meeting.ForOpinions), h.Registry.Shelves(caller.ID())...)
+	out.Recalled = h.Confidential.RecalledFiles(caller.ID(), caller.Session.Device.ID)
 	if h.Directory != nil {
 		out.OtherRooms = h.Directory.RemoteMeetings(caller.Person.ID)
 	}

@@ -90,7 +90,7 @@ func (h *ReportHandler) issuedInvitation(r *http.Request, caller httpx.Caller) (
 	if err != nil || text.digest != v.TextDigest {
 		return nil, err
 	}
-	return distribution.Service{Documents: h.Documents}.Attachment(r.Context(), o.state, meeting.OfficialVersion{Ref: o.ref, Version: v})
+	return distribution.Service{Registry: h.Registry, Documents: h.Documents}.Attachment(r.Context(), o.state, meeting.OfficialVersion{Ref: o.ref, Version: v})
 }
 
 // serveInvitationToInvitee sends the generated invitation to a participant who does not prepare the meeting. It

@@ -9,22 +9,23 @@ import (
 	"strconv"
 	"sync"
 
+	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/web/httpx"
 )
 
 func (h *DocumentHandler) servePageText(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	hash, page, err := h.authorizePage(r, caller)
+	file, page, err := h.authorizePage(r, caller, confidential.FormExact)
 	if err != nil {
 		return 0, nil, err
 	}
 	w.Header().Add("Vary", "Accept-Encoding")
-	key := pageKey{hash, page}
+	key := pageKey{file.hash, page}
 	if body := h.compressedTexts.get(key); body != nil && acceptsGzip(r) {
 		setImmutableCacheHeaders(w, r)
 		return sendCompressedJSON(w, body)
 	}
-	found, err := h.Documents.Text(r.Context(), hash, page)
+	found, err := h.Documents.Text(r.Context(), file.hash, page)
 	if err != nil {
 		return 0, nil, err
 	}

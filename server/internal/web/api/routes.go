@@ -99,6 +99,11 @@ func (h *DocumentHandler) Register(r *httpx.Router) {
 	r.HandleAdmin("GET /v1/signature-trust", h.listSignatureTrust)
 	r.HandleAdmin("POST /v1/signature-trust", h.addSignatureTrust)
 	r.HandleAdmin("DELETE /v1/signature-trust/{entry}", h.removeSignatureTrust)
+	r.HandleSignedIn("GET /v1/meetings/{meeting}/items/{item}/deliveries/{document}", h.listDeliveries)
+	r.HandleSignedIn("POST /v1/recalls/confirmations", h.confirmRecall)
+	r.HandleSignedIn("GET /v1/secret-register", h.requireStaff(h.serveSecretRegister))
+	r.HandleSignedIn("GET /v1/independent-lan", h.requireStaff(h.serveIndependentLAN))
+	r.HandleAdmin("PUT /v1/independent-lan", h.declareIndependentLAN)
 	const doc = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}"
 	r.HandleSignedIn(doc, h.serveDocumentFile)
 	r.HandleSignedIn(doc+"/info", h.serveDocumentInfo)

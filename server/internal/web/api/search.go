@@ -44,12 +44,13 @@ func (h *DocumentHandler) search(_ http.ResponseWriter, r *http.Request, caller 
 	if err != nil {
 		return 0, nil, err
 	}
+	searchable := h.withoutConfidential(files)
 	out := protocol.SearchResponse{Exact: q.IsAccentSensitive(), Hits: []protocol.Hit{}}
 	if offset < firstNearMissOffset {
-		err = h.addHits(r.Context(), &out, files, q, offset)
+		err = h.addHits(r.Context(), &out, searchable, q, offset)
 	}
 	if err == nil && out.Next == 0 {
-		err = h.addHits(r.Context(), &out, files, q.WithNearMisses(), max(offset, firstNearMissOffset))
+		err = h.addHits(r.Context(), &out, searchable, q.WithNearMisses(), max(offset, firstNearMissOffset))
 	}
 	if err == nil && offset == 0 {
 		out.Unsearched, err = h.listUnsearchableDocuments(r, files)
@@ -61,6 +62,11 @@ func (h *DocumentHandler) search(_ http.ResponseWriter, r *http.Request, caller 
 		return 0, nil, err
 	}
 	return http.StatusOK, out, nil
+}
+
+// withoutConfidential removes the files whose text must not leave the server. Even a count of hits would reveal it.
+func (h *DocumentHandler) withoutConfidential(files []engine.ReadableFile) []engine.ReadableFile {
+	return slices.DeleteFunc(slices.Clone(files), func(f engine.ReadableFile) bool { return h.Registry.IsConfidential(f.Hash) })
 }
 
 // addHits adds the hits from the given offset on, and sets out.Next when the response is full. It adds only exact
@@ -130,14 +136,18 @@ func parseOffset(query url.Values) (int, error) {
 	return n, nil
 }
 
-// listUnsearchableDocuments lists the documents that cannot be searched completely, because some of their pages are
-// scanned images or are not yet indexed.
+// listUnsearchableDocuments lists the documents that cannot be searched completely, because they are confidential, or
+// some of their pages are scanned images or are not yet indexed.
 func (h *DocumentHandler) listUnsearchableDocuments(r *http.Request, files []engine.ReadableFile) (out []protocol.UnsearchedDocument, err error) {
 	coverage, err := h.Documents.Coverage(r.Context(), hashesOf(files))
 	if err != nil {
 		return nil, err
 	}
 	for _, file := range files {
+		if h.Registry.IsConfidential(file.Hash) {
+			out = append(out, protocol.UnsearchedDocument{Item: string(file.Item), Document: string(file.Document), Hash: file.Hash, Confidential: true})
+			continue
+		}
 		c, ok := coverage[file.Hash]
 		scanned, unread := c.BlankPages, max(c.TotalPages-c.ExtractedPages, 0)
 		if h.Documents.IsRecognizing(file.Hash) {
@@ -237,7 +247,7 @@ func (h *DocumentHandler) findMeetings(ctx context.Context, person string, q tex
 		author.Notes, notesErr = h.Notes.TypedNotes(ctx, person, m.Summary.ID)
 		f := foundMeeting{SearchableMeeting: m, textHits: append(m.FindText(q, protocol.MaxMeetingHits), m.FindOwn(author, q, protocol.MaxMeetingHits)...)}
 		for _, d := range m.Documents() {
-			if n := pagesByHash[d.Hash]; n > 0 {
+			if n := pagesByHash[d.Hash]; n > 0 && !h.Registry.IsConfidential(d.Hash) {
 				f.files, f.pages, f.exactPages = append(f.files, d), f.pages+n, f.exactPages+exactPagesByHash[d.Hash]
 			}
 		}

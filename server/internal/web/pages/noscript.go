@@ -233,7 +233,7 @@ func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, cal
 		content, known := state.Contents[i]
 		item := agendaRow{ID: string(i), Number: state.ItemNumber(i), Title: state.ItemDetails(i).Title, Hidden: !known}
 		for _, d := range content.Documents {
-			if v := d.LatestVersion(); v.Hash != "" {
+			if v := d.LatestVersion(); v.Hash != "" && !state.IsRecalled(i, d.Handling) {
 				item.Documents = append(item.Documents, documentRow{v.Hash, d.Title, v.Pages})
 			}
 		}
@@ -261,10 +261,11 @@ func (d documentPageData) Next() int {
 	return d.Page + 1
 }
 
-// ImageURL returns the URL of the page image. The template appends the width.
+// ImageURL returns the URL of the page image. The template appends the width. These pages store nothing, so they
+// meet the rules of a confidential document.
 func (d documentPageData) ImageURL() string {
 	return "/v1/meetings/" + d.ID + "/items/" + d.Item + "/documents/" + d.Hash + "/pages/" + strconv.Itoa(d.Page) +
-		"?edition=" + strconv.Itoa(document.RendererVersion) + "&width="
+		"?edition=" + strconv.Itoa(document.RendererVersion) + "&" + protocol.HandlingParam + "=1&width="
 }
 
 func (h *Handler) showNoScriptDocument(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {

@@ -27,6 +27,7 @@ import (
 
 // Fake stands in for all feature services. It returns fixed views, records calls and responds with Err.
 type Fake struct {
+	Handling FakeHandling
 	uitest.FakeDraftStore
 	Library          librarytest.Fake
 	MeetingList      agenda.MeetingsView

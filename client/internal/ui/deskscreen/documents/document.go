@@ -11,7 +11,9 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/handling"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -35,7 +37,7 @@ func documentDetailsText(doc agenda.DocumentRow) string {
 	if doc.IsErased {
 		after = i18n.T("erase.chip")
 	}
-	return i18n.JoinWithDots(after, doc.Kind, i18n.T("desk.pages_size", i18n.FormatNumber(doc.PageCount), i18n.FormatFileSize(doc.SizeBytes)), version)
+	return i18n.JoinWithDots(display.ConfidentialLabel(doc), after, doc.Kind, i18n.T("desk.pages_size", i18n.FormatNumber(doc.PageCount), i18n.FormatFileSize(doc.SizeBytes)), version)
 }
 
 func (d *Section) findDocument(item meeting.ItemID, id meeting.DocumentID) (agenda.ItemRow, agenda.DocumentRow, bool) {
@@ -66,6 +68,9 @@ func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 		objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleHeading), widget.NewText(documentDetailsText(doc), widget.StyleSecondary)}
 		if doc.FileName != "" && doc.FileName != doc.Title {
 			objects = append(objects, deskui.TextLineWithIcon(icons.FileText, doc.FileName))
+		}
+		if rules := handling.Summary(doc.Handling); rules != "" {
+			objects = append(objects, deskui.TextLineWithIcon(icons.Lock, rules))
 		}
 		if len(signed) > 0 {
 			details := widget.NewButton(pane.SignatureSummary(signed), widget.ButtonBorderless, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed))
@@ -98,6 +103,9 @@ func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fy
 	if d.options.OnOpenDocument != nil {
 		add(i18n.T("chair.read"), widget.ButtonOutlined, icons.BookOpen, true, func() { d.options.OnOpenDocument(d.meeting.ID, i.ID, doc.ID) })
 	}
+	if d.meeting.View.CanAttachDocuments {
+		out = append(out, d.handlingButtons(doc)...)
+	}
 	if !d.meeting.View.CanEdit && !(d.meeting.View.CanAttachDocuments && doc.AddedAfterClose) {
 		return out
 	}
@@ -126,11 +134,11 @@ func (d *Section) addDocumentEditButtons(i agenda.ItemRow, doc agenda.DocumentRo
 			}
 		})
 	})
-	if admin.IsConvertible(doc.FileName) && h.Save != nil {
+	if admin.IsConvertible(doc.FileName) && h.Save != nil && !doc.Handling.IsConfidential() {
 		kind := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))
 		add(i18n.T("desk.original", kind), widget.ButtonOutlined, icons.Download, true, func() { d.downloadOriginalFile(i.ID, doc) })
 	}
-	add(i18n.T("desk.turn"), widget.ButtonOutlined, icons.RotateCw, true, func() { d.openRotateForm(i.ID, doc) })
+	add(i18n.T("desk.turn"), widget.ButtonOutlined, icons.RotateCw, !doc.Handling.IsConfidential(), func() { d.openRotateForm(i.ID, doc) })
 	for _, m := range []struct {
 		n    sortable.Direction
 		word string

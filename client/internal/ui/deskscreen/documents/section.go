@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/letterhead"
+	"phonghop/client/internal/ui/deskscreen/handling"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -30,6 +31,7 @@ type Services struct {
 	Reader       Reader
 	RoomAdmin    RoomAdmin
 	Library      Library
+	Handling     handling.Service
 }
 
 // MeetingAdmin is implemented by admin.MeetingService.
@@ -175,6 +177,7 @@ func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 	if d.meeting.View.CanEdit {
 		buttons = append(buttons, widget.NewButton(i18n.T("approving.ask"), widget.ButtonOutlined, func() { d.openDocumentRequestForm(i) }).WithIcon(icons.UserCheck))
 	}
+	buttons = append(buttons, widget.NewButton(i18n.T("handling.add"), widget.ButtonOutlined, func() { d.addConfidentialFiles(item) }).WithIcon(icons.Lock))
 	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, buttons...)}
 	if !d.meeting.View.CanEdit {
 		objects = append(objects, widget.NewText(i18n.T("desk.add_afterwards"), widget.StyleSecondary))

@@ -16,7 +16,7 @@ type harness = desktest.Harness[*Section]
 var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Host) {
 	m := meetingedit.New(pane.NewScreenContext(f, nil), "m", f.MeetingEditorView)
 	m.SelectedItemID = "i1"
-	d := New(m, Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library}, Options{FilePicker: filepicker.New(m.Host, desktest.DialogWithTwoFiles), OnSelectItem: func(id meeting.ItemID) { m.SelectedItemID = id; m.Host.Refresh() }})
+	d := New(m, Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library, Handling: &f.Handling}, Options{FilePicker: filepicker.New(m.Host, desktest.DialogWithTwoFiles), OnSelectItem: func(id meeting.ItemID) { m.SelectedItemID = id; m.Host.Refresh() }})
 	base := pane.NewSpaceFillingComponent()
 	m.Host.Stack = pane.NewStack(base.Object())
 	m.Host.Refresh = func() {

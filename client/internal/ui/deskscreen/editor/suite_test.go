@@ -17,7 +17,7 @@ var suite = desktest.Suite[*Editor](func(f *desktest.Fake) (*Editor, *pane.Host)
 	host := pane.NewScreenContext(f, nil)
 	host.Refresh = func() { ed.Refresh(); host.Stack.Refresh() }
 	services := Services{Agenda: f, Chair: f, MeetingAdmin: f, RoomAdmin: f, Tasks: f,
-		Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library},
+		Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library, Handling: &f.Handling},
 		Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
 		Invitations:  invitations.Services{Agenda: f, RollCall: f, RoomAdmin: f}}
 	forms := meetingform.New(host, meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f}, nil)

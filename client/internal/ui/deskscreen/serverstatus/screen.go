@@ -12,6 +12,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/handling"
 	"phonghop/client/internal/ui/deskscreen/identityscreen"
 	"phonghop/client/internal/ui/deskscreen/integrations"
 	"phonghop/client/internal/ui/deskscreen/securityprofile"
@@ -91,6 +92,8 @@ func (a *asyncResult[T]) buildLoadingOrErrorView(retry func()) []fyne.CanvasObje
 type Screen struct {
 	// PickTrustFiles lets the user choose certificates and revocation lists. The caller of New must set it.
 	PickTrustFiles func(onChosen func([]admin.File))
+	// Handling serves the page for the independent LAN mode. The caller of New must set it.
+	Handling handling.Service
 
 	host             *pane.Host
 	service          Service
@@ -165,6 +168,8 @@ func (s *Screen) build() fyne.CanvasObject {
 			func() { identityscreen.Open(h, s.service) }),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Lock}, Title: i18n.T("security.title"), Subtitle: i18n.T("security.summary"), ShowChevron: true},
 			func() { securityprofile.Open(h, s.service) }),
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.WifiOff}, Title: i18n.T("handling.lan"), Subtitle: i18n.T("handling.lan_summary"), ShowChevron: true},
+			func() { handling.Pages{Host: h, Service: s.Handling}.OpenIndependentLAN() }),
 	}, s.logCard())
 	if s.devices.loaded {
 		objects = append(objects, widget.NewText(i18n.T("machine.version", parseProgramVersion(s.devices.value.Program)), widget.StyleSecondary))

@@ -3,6 +3,7 @@ package imagepdf
 import (
 	"bytes"
 	"compress/zlib"
+	"errors"
 	"fmt"
 	"image"
 	"image/color"
@@ -49,6 +50,26 @@ func encodeImage(s sourceImage) (pdfImage, error) {
 		return jpegImage(s.image, s.jpegData), nil
 	}
 	return jpegImage(scaled, out.Bytes()), nil
+}
+
+// encodeRenderedPage compresses an opaque page image quickly, without scaling it or analysing its colours.
+func encodeRenderedPage(img image.Image) (pdfImage, error) {
+	var out bytes.Buffer
+	p, ok := img.(*image.Paletted)
+	if !ok || p.Stride != p.Rect.Dx() {
+		err := jpeg.Encode(&out, img, &jpeg.Options{Quality: jpegQuality})
+		return jpegImage(img, out.Bytes()), err
+	}
+	var colors []byte
+	for _, c := range p.Palette {
+		rgb := color.RGBAModel.Convert(c).(color.RGBA)
+		colors = append(colors, rgb.R, rgb.G, rgb.B)
+	}
+	z, _ := zlib.NewWriterLevel(&out, zlib.BestSpeed) // the level is valid
+	_, err := z.Write(p.Pix)
+	err = errors.Join(err, z.Close())
+	dict := fmt.Sprintf("/ColorSpace [/Indexed /DeviceRGB %d <%x>] /BitsPerComponent 8 /Filter /FlateDecode", len(p.Palette)-1, colors)
+	return pdfImage{p.Rect.Dx(), p.Rect.Dy(), dict, out.Bytes()}, err
 }
 
 // hasPortableColors reports whether a JPEG with the colour model of i shows the same colours in every PDF viewer.

@@ -2,8 +2,11 @@ package imagepdf
 
 import (
 	"fmt"
+	"image"
 	"io"
 	"strings"
+
+	"phonghop/server/internal/document"
 )
 
 // A4 size in points.
@@ -50,9 +53,34 @@ func (w *pdfWriter) addPage(s sourceImage) error {
 	if err != nil {
 		return err
 	}
+	page, matrix := layoutPage(s)
+	return w.writePage(p, page, matrix)
+}
+
+// WritePages writes a PDF whose pages have the given sizes, and are each filled by one image. It calls render for each
+// page in turn, numbered from 1.
+func WritePages(out io.Writer, sizes []document.Size, render func(page int) (image.Image, error)) error {
+	w := &pdfWriter{out: out}
+	for i, size := range sizes {
+		img, err := render(i + 1)
+		if err != nil {
+			return err
+		}
+		p, err := encodeRenderedPage(img)
+		if err == nil {
+			err = w.writePage(p, [2]float64{float64(size.W), float64(size.H)}, fmt.Sprintf("%.2f 0 0 %.2f 0 0", size.W, size.H))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return w.close()
+}
+
+// writePage writes a page of a size in points, on which matrix places the image.
+func (w *pdfWriter) writePage(p pdfImage, page [2]float64, matrix string) error {
 	imageObject := w.beginObject()
 	w.print("<</Type /XObject /Subtype /Image /Width %d /Height %d %s /Length %d>>\nstream\n%s\nendstream\nendobj\n", p.width, p.height, p.extraDictEntries, len(p.data), p.data)
-	page, matrix := layoutPage(s)
 	content := fmt.Sprintf("q %s cm /P Do Q", matrix)
 	contentObject := w.beginObject()
 	w.print("<</Length %d>>\nstream\n%s\nendstream\nendobj\n", len(content), content)

@@ -1,0 +1,107 @@
+//go:build !js
+
+package controller
+
+import (
+	"bytes"
+	"path/filepath"
+	"testing"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/confidential"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// cachedParts counts the stored document parts of a device. They are encrypted, so their content cannot be searched.
+func cachedParts(t *testing.T, dir string) int {
+	t.Helper()
+	count := 0
+	for _, pattern := range []string{"*/page/*/*", "*/*/page/*/*"} {
+		files, err := filepath.Glob(filepath.Join(dir, pattern))
+		if err != nil {
+			t.Fatal(err)
+		}
+		count += len(files)
+	}
+	return count
+}
+
+func (d *testDevice) waitForConfirmation(m testMeeting, person string) {
+	d.t.Helper()
+	d.waitFor("the confirmation of "+person, func() bool {
+		got, _ := d.Device.CurrentLogin().Session.Server().Deliveries(d.t.Context(), m.id, m.item, m.doc)
+		for _, delivery := range got.Devices {
+			if delivery.Person == person {
+				return !delivery.Deleted.IsZero()
+			}
+		}
+		return false
+	})
+}
+
+func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
+	r, dir := servertest.New(t), t.TempDir()
+	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, dir)
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 2)
+	reader.signIn(r, servertest.Delegate, false)
+	reader.Device.OpenMeeting(m.id)
+	s, ref := reader.Device.CurrentLogin().Session, session.DocumentRef{Meeting: m.id, Item: m.item, Hash: m.documentHash}
+	reader.waitFor("the info, and the image and text of both pages", func() bool { return cachedParts(t, dir) == 5 && s.CachedImageWidth(ref, 1) > 0 })
+	clean, _ := s.CachedPageImage(ref, 1, protocol.WidthLarge)
+
+	rules := confidential.Service{Device: secretary.Device}
+	secretary.mustSucceed(rules.SetHandling(m.id, m.item, m.doc, meeting.Handling{Recall: meeting.RecallAfterItem}))
+	reader.waitFor("only watermarked pages", func() bool {
+		marked, ok := s.CachedPageImage(ref, 1, protocol.WidthLarge)
+		return ok && !bytes.Equal(marked, clean) && s.CachedImageWidth(ref, 2) > 0 && cachedParts(t, dir) <= 4 // with the small image of the presented page
+	})
+	if _, ok := s.CachedPageText(ref, 1); ok {
+		t.Error("the device still has the text")
+	}
+
+	reader.Device.Close() // the device misses the recall
+	secretary.mustSucceed(secretary.Device.Submit(m.id, "", meeting.SetItemState{Item: m.item, To: meeting.Done}))
+	secretary.waitFor("the recall", func() bool {
+		_, err := secretary.Reader.Document(m.id, m.item, m.documentHash)
+		return device.ErrorCode(err) == protocol.CodeRecalled && secretary.Agenda.Meeting(m.id).Status.PendingCommands == 0
+	})
+	startDevice(t, dir)
+	secretary.waitForConfirmation(m, servertest.Delegate)
+	if n := cachedParts(t, dir); n != 0 {
+		t.Errorf("%d parts remain after the confirmation", n)
+	}
+}
+
+func TestOnlineOnlyDocumentIsNeverStored(t *testing.T) {
+	r, dir := servertest.New(t), t.TempDir()
+	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, dir)
+	secretary.signIn(r, servertest.Secretary, false)
+	file := samplePDF("Báo cáo", 2)
+	file.Handling.NoOffline = true
+	m := openTestMeetingWith(secretary, file)
+	reader.signIn(r, servertest.Delegate, false)
+	reader.Device.OpenMeeting(m.id)
+	reader.waitFor("the document", func() bool {
+		doc, _ := reader.Reader.Document(m.id, m.item, m.documentHash)
+		return doc != nil && reader.Reader.View(m.id).DocumentHash != ""
+	})
+	doc, _ := reader.Reader.Document(m.id, m.item, m.documentHash)
+	if _, err := doc.PageImage(t.Context(), 2, protocol.WidthSmall); err != nil {
+		t.Fatal(err)
+	}
+	if n, status := cachedParts(t, dir), reader.Agenda.Meeting(m.id).Status; n != 0 || status.TotalDocuments != 0 {
+		t.Errorf("%d parts are stored, and %d documents wait for their download", n, status.TotalDocuments)
+	}
+	r.Stop()
+	reader.waitFor("the document to close", func() bool {
+		v := reader.Reader.View(m.id)
+		return v.DocumentHash == "" && v.Document.BlockedCode == session.CodeOnlineOnly
+	})
+	r.Start()
+	reader.Device.CurrentLogin().Session.Redial()
+	reader.waitFor("the document to return", func() bool { return reader.Reader.View(m.id).DocumentHash != "" })
+}

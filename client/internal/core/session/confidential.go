@@ -1,0 +1,142 @@
+package session
+
+import (
+	"context"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// CodeOnlineOnly means that a document may be shown only while the device is connected.
+const CodeOnlineOnly = "online_only"
+
+// fileRules says how the device treats a file. The zero value is for an ordinary file.
+type fileRules struct {
+	isConfidential bool
+	mustNotStore   bool // it may not be kept offline, or has been recalled
+}
+
+// rulesOf returns the rules of a file, as the server has confirmed them. It does not block.
+func (s *Session) rulesOf(hash string) fileRules {
+	if all := s.rulesByHash.Load(); all != nil {
+		return (*all)[hash]
+	}
+	return fileRules{}
+}
+
+// cacheKey returns the name under which a file's parts are cached. Watermarked parts have their own name, so the clean
+// ones are deleted when a document becomes confidential.
+func (r fileRules) cacheKey(hash string) string {
+	if r.isConfidential {
+		return hash + "-marked"
+	}
+	return hash
+}
+
+func (s *Session) cacheKey(hash string) string { return s.rulesOf(hash).cacheKey(hash) }
+
+// cacheKeys returns the cache names of the files that may be stored.
+func (s *Session) cacheKeys(hashes []string) (keys []string) {
+	for _, hash := range hashes {
+		if rules := s.rulesOf(hash); !rules.mustNotStore {
+			keys = append(keys, rules.cacheKey(hash))
+		}
+	}
+	return keys
+}
+
+// updateFileRules derives the rules from all known meetings. If a file has different rules in several documents, the
+// strictest apply. The caller holds s.mu.
+func (s *Session) updateFileRules() {
+	all := map[string]fileRules{}
+	for id := range s.knownMeetingIDs {
+		m, _ := s.replica.ConfirmedMeeting(id)
+		for item, content := range m.Contents {
+			for _, d := range content.Documents {
+				if !d.Handling.IsConfidential() {
+					continue
+				}
+				for _, v := range d.Versions {
+					all[v.Hash] = fileRules{true, all[v.Hash].mustNotStore || d.Handling.NoOffline || m.IsRecalled(item, d.Handling)}
+				}
+			}
+		}
+	}
+	old := s.rulesByHash.Swap(&all)
+	if old == nil || maps.Equal(*old, all) {
+		return
+	}
+	for _, hash := range slices.AppendSeq(slices.Collect(maps.Keys(all)), maps.Keys(*old)) {
+		if all[hash] != (*old)[hash] {
+			s.documentDownloads.removeDocument(hash)
+			delete(s.documentDownloads.failedPDFs, hash)
+		}
+	}
+	s.cacheSaveState.saveImmediately = true // so that the rules hold after a restart without a connection
+	s.closePDFs()
+}
+
+// withHandlingParam adds the statement that this client enforces a confidential document's rules.
+func withHandlingParam(path string) string {
+	if strings.Contains(path, "?") {
+		return path + "&" + protocol.HandlingParam + "=1"
+	}
+	return path + "?" + protocol.HandlingParam + "=1"
+}
+
+// deleteRecalledFiles deletes files from the cache, and then confirms that to the server. It also works for meetings
+// that the device is not subscribed to.
+func (s *Session) deleteRecalledFiles(ctx context.Context, hashes []string) error {
+	if len(hashes) == 0 {
+		return nil
+	}
+	for _, hash := range hashes {
+		if err := s.opt.UserCache.DeleteDocuments(hash, fileRules{isConfidential: true}.cacheKey(hash)); err != nil {
+			return err
+		}
+		s.mu.Lock()
+		s.documentDownloads.removeDocument(hash)
+		s.mu.Unlock()
+	}
+	trySignal(s.wakePrefetchLoop)
+	return s.opt.Server.callJSON(ctx, http.MethodPost, "/v1/recalls/confirmations", protocol.RecallConfirmation{Hashes: hashes}, nil)
+}
+
+// BlockedCode returns why a document with these rules cannot be shown now: protocol.CodeRecalled or CodeOnlineOnly. It
+// returns "" if it can be shown.
+func (v View) BlockedCode(meetingID string, item meeting.ItemID, rules meeting.Handling) string {
+	switch {
+	case !rules.IsConfidential():
+	case v.Meetings[meetingID].IsRecalled(item, rules):
+		return protocol.CodeRecalled
+	case rules.NoOffline && (v.ConnState == ConnOffline || v.ConnState == ConnEnded):
+		return CodeOnlineOnly
+	}
+	return ""
+}
+
+// Deliveries lists the devices that received a confidential document.
+func (s *Server) Deliveries(ctx context.Context, meetingID string, item meeting.ItemID, doc meeting.DocumentID) (out protocol.Deliveries, err error) {
+	path := "/v1/meetings/" + url.PathEscape(meetingID) + "/items/" + url.PathEscape(string(item)) + "/deliveries/" + url.PathEscape(string(doc))
+	return out, s.callJSON(ctx, http.MethodGet, path, nil, &out)
+}
+
+// SecretRegister returns the register of state secrets.
+func (s *Server) SecretRegister(ctx context.Context) (out protocol.SecretRegister, err error) {
+	return out, s.callJSON(ctx, http.MethodGet, "/v1/secret-register", nil, &out)
+}
+
+// IndependentLAN lets the server check its network, and returns the state of the independent LAN mode.
+func (s *Server) IndependentLAN(ctx context.Context) (out protocol.IndependentLAN, err error) {
+	return out, s.callJSON(ctx, http.MethodGet, "/v1/independent-lan", nil, &out)
+}
+
+// DeclareIndependentLAN switches the independent LAN mode on or off.
+func (s *Server) DeclareIndependentLAN(ctx context.Context, declared bool) (out protocol.IndependentLAN, err error) {
+	return out, s.callJSON(ctx, http.MethodPut, "/v1/independent-lan", protocol.LANDeclaration{Declared: declared}, &out)
+}

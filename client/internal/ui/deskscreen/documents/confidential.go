@@ -1,0 +1,50 @@
+package documents
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/handling"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+func (d *Section) handlingPages() handling.Pages {
+	return handling.Pages{Host: d.host, Service: d.services.Handling}
+}
+
+// addConfidentialFiles asks for the rules before the files, so that no device ever gets them without the rules.
+func (d *Section) addConfidentialFiles(item meeting.ItemID) {
+	d.handlingPages().ChooseRules(func(rules meeting.Handling) {
+		d.options.FilePicker.PickFiles(true, func(files []admin.File) {
+			for i := range files {
+				files[i].Handling = rules
+			}
+			d.attachFiles(item, files)
+		})
+	})
+}
+
+// handlingButtons returns the buttons for a document's rules. They also work after the meeting has closed.
+func (d *Section) handlingButtons(doc agenda.DocumentRow) []fyne.CanvasObject {
+	pages := d.handlingPages()
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("handling.title"), widget.ButtonOutlined, func() {
+		pages.EditRules(d.meeting.ID, doc.Item, doc.ID, doc.Title, doc.Handling)
+	}).WithIcon(icons.Lock)}
+	if doc.Handling.IsConfidential() {
+		buttons = append(buttons, widget.NewButton(i18n.T("handling.deliveries"), widget.ButtonOutlined, func() {
+			pages.OpenDeliveries(d.meeting.ID, doc.Item, doc.ID, doc.Title, func() bool {
+				_, now, _ := d.findDocument(doc.Item, doc.ID)
+				return now.BlockedCode == protocol.CodeRecalled
+			})
+		}).WithIcon(icons.Monitor))
+	}
+	if doc.Handling.Grade != "" {
+		buttons = append(buttons, widget.NewButton(i18n.T("handling.register"), widget.ButtonOutlined, pages.OpenRegister).WithIcon(icons.List))
+	}
+	return buttons
+}

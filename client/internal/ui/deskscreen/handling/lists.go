@@ -1,0 +1,126 @@
+package handling
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// openFetched opens a page that shows the answer to a request, with a button that repeats the request.
+func openFetched[T any](h *pane.Host, titleKey string, request func(done func(T, error)), build func(r *response[T]) []fyne.CanvasObject) {
+	r := &response[T]{}
+	r.fetch(h, request)
+	h.Push(func() (any, bool) { return r.changes, true }, func() fyne.CanvasObject {
+		objects := r.status()
+		if r.isLoaded {
+			objects = append(objects, build(r)...)
+		}
+		again := widget.NewButton(i18n.T("machine.check_again"), widget.ButtonOutlined, func() { r.fetch(h, request) }).WithIcon(icons.RefreshCw)
+		return pane.FormLayout(i18n.T(titleKey), h.Back, widget.NewWrappingRow(theme.Gap, again), objects...)
+	})
+}
+
+// OpenDeliveries opens the list of the devices that received a document. isRecalled reports whether they should have
+// deleted it by now.
+func (p Pages) OpenDeliveries(meetingID string, item meeting.ItemID, doc meeting.DocumentID, title string, isRecalled func() bool) {
+	request := func(done func(protocol.Deliveries, error)) { p.Service.Deliveries(meetingID, item, doc, done) }
+	openFetched(p.Host, "handling.deliveries", request, func(r *response[protocol.Deliveries]) []fyne.CanvasObject {
+		all := r.value.Devices
+		objects := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading)}
+		deleted := len(slices.DeleteFunc(slices.Clone(all), func(d protocol.Delivery) bool { return d.Deleted.IsZero() }))
+		switch {
+		case len(all) == 0:
+			objects = append(objects, help("handling.no_deliveries"))
+		case isRecalled() && deleted == len(all):
+			objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("handling.confirmed", deleted, len(all)), "", nil))
+		case isRecalled():
+			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("handling.confirmed", deleted, len(all)), "", nil), help("handling.unconfirmed_help"))
+		}
+		for _, d := range all {
+			objects = append(objects, deliveryCard(d, isRecalled()))
+		}
+		return objects
+	})
+}
+
+func deliveryCard(d protocol.Delivery, isRecalled bool) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: d.Name, Subtitle: i18n.JoinWithDots(d.Device.Name, i18n.T("handling.received", formatDateTime(d.At)))}
+	if !d.Deleted.IsZero() {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.deleted", formatDateTime(d.Deleted)), widget.ChipNeutral).WithIcon(icons.Check))
+	} else if isRecalled {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.unconfirmed"), widget.ChipNotice))
+	}
+	if d.Downloaded {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.downloaded"), widget.ChipNotice).WithIcon(icons.Download))
+	}
+	return widget.NewCard(data, nil)
+}
+
+// OpenRegister opens the register of state secrets, newest entry first.
+func (p Pages) OpenRegister() {
+	openFetched(p.Host, "handling.register", p.Service.SecretRegister, func(r *response[protocol.SecretRegister]) (objects []fyne.CanvasObject) {
+		if len(r.value.Entries) == 0 {
+			objects = append(objects, help("handling.register_empty"))
+		}
+		for _, e := range slices.Backward(r.value.Entries) {
+			title := e.Title
+			if title == "" {
+				title = i18n.T("plain.hidden")
+			}
+			lines := []fyne.CanvasObject{widget.NewText(i18n.T("handling.register_entry", e.Number, title), widget.StyleStrong),
+				widget.NewText(i18n.JoinWithDots(formatDateTime(e.At), e.By, i18n.N("agenda.pages", e.Pages), e.Meeting), widget.StyleSecondary)}
+			if len(e.Recipients) > 0 {
+				lines = append(lines, help("handling.recipients", strings.Join(e.Recipients, ", ")))
+			}
+			if e.Recalled {
+				lines = append(lines, help("handling.recalled"))
+			}
+			objects = append(objects, widget.NewPanel(widget.Column(4, lines...)))
+		}
+		return objects
+	})
+}
+
+var problemKeys = map[string]string{protocol.LANDefaultRoute: "handling.lan_default_route", protocol.LANNameServer: "handling.lan_name_server",
+	protocol.LANInterfaces: "handling.lan_interfaces", protocol.LANPublicAddress: "handling.lan_public_address"}
+
+// OpenIndependentLAN opens the administrator's page for the independent LAN mode.
+func (p Pages) OpenIndependentLAN() {
+	openFetched(p.Host, "handling.lan", p.Service.IndependentLAN, func(r *response[protocol.IndependentLAN]) []fyne.CanvasObject {
+		status := r.value
+		declare := func() {
+			r.fetch(p.Host, func(done func(protocol.IndependentLAN, error)) {
+				p.Service.DeclareIndependentLAN(!status.Declared, done)
+			})
+		}
+		banner, label, effect := widget.NewBanner(widget.BannerNotice, i18n.T("handling.lan_off"), "", nil), i18n.T("handling.lan_declare"), i18n.T("handling.lan_declare_help")
+		if status.Declared {
+			banner, label, effect = widget.NewBanner(widget.BannerError, i18n.T("handling.lan_failed"), "", nil), i18n.T("handling.lan_end"), i18n.T("handling.lan_end_help")
+		}
+		if status.IsActive() {
+			banner = widget.NewBanner(widget.BannerSuccess, i18n.T("handling.lan_on"), "", nil)
+		}
+		objects := []fyne.CanvasObject{banner}
+		for _, problem := range status.Problems {
+			if key, ok := problemKeys[problem]; ok {
+				objects = append(objects, widget.NewText("• "+i18n.T(key), widget.StyleBody))
+			}
+		}
+		if status.Declared {
+			objects = append(objects, help("handling.lan_declared_by", status.By, formatDateTime(status.At)))
+		}
+		return append(objects, help("handling.lan_help"), widget.NewWrappingRow(theme.Gap,
+			widget.NewButton(label, widget.ButtonOutlined, func() {
+				p.Host.Confirm(widget.Confirmation{Title: label + "?", HelpText: effect, YesLabel: i18n.T("handling.lan_yes"), NoLabel: i18n.T("common.cancel")}, declare)
+			}), widget.NewButton(i18n.T("handling.register"), widget.ButtonOutlined, p.OpenRegister).WithIcon(icons.List)))
+	})
+}

@@ -1,0 +1,76 @@
+package meeting_test
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+)
+
+func TestHandlingIsValidated(t *testing.T) { // [A20] [A26]
+	w := newOpenMeeting(t)
+	refusal := func(c meeting.Command, outsideLAN bool) meeting.Code {
+		_, err := meeting.Decide(w.state, meeting.Actor{Person: secretary, IsOutsideIndependentLAN: outsideLAN}, c, time.Now())
+		if r, ok := errors.AsType[*meeting.Refusal](err); ok {
+			return r.Code
+		}
+		return ""
+	}
+	for _, c := range []struct {
+		rules      meeting.Handling
+		outsideLAN bool
+		want       meeting.Code
+	}{
+		{meeting.Handling{NoDownload: true}, true, ""},
+		{meeting.Handling{Grade: meeting.GradeSecret}, false, ""},
+		{meeting.Handling{Grade: meeting.GradeSecret}, true, meeting.NeedsIndependentLAN},
+		{meeting.Handling{Grade: meeting.GradeTopSecret}, false, meeting.GradeTooHigh},
+		{meeting.Handling{Grade: meeting.GradeAbsoluteSecret}, false, meeting.GradeTooHigh},
+		{meeting.Handling{Grade: "Mật"}, false, meeting.Invalid},
+		{meeting.Handling{Recall: "tomorrow"}, false, meeting.Invalid},
+	} {
+		for _, command := range []meeting.Command{
+			meeting.SetDocumentHandling{Item: "alpha", Document: "report", Handling: c.rules},
+			meeting.AttachDocument{Item: "alpha", Document: "new", Hash: fakeHash("c"), Name: "c.pdf", Pages: 1, Bytes: 9, Handling: c.rules},
+		} {
+			if got := refusal(command, c.outsideLAN); got != c.want {
+				t.Errorf("%+v: got %q, want %q", command, got, c.want)
+			}
+		}
+	}
+
+	w.mustDo(t, secretary, meeting.SetDocumentHandling{Item: "alpha", Document: "report", Handling: meeting.Handling{Grade: meeting.GradeSecret}})
+	doc, _ := w.state.Contents["alpha"].Document("report")
+	if want := (meeting.Handling{Watermark: true, NoDownload: true, NoOffline: true, Recall: meeting.RecallAfterMeeting, Grade: meeting.GradeSecret}); doc.Handling != want {
+		t.Errorf("a grade gives the rules %+v, want %+v", doc.Handling, want)
+	}
+	replace := meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("d"), Name: "d.pdf", Pages: 1, Bytes: 9}
+	if got := refusal(replace, true); got != meeting.NeedsIndependentLAN {
+		t.Errorf("a new version outside the LAN: %q", got)
+	}
+	if got := refusal(meeting.SetDocumentHandling{Item: "alpha", Document: "report"}, false); got != meeting.GradeIsFinal {
+		t.Errorf("removing the grade: %q", got)
+	}
+	if got := refusal(meeting.SetDocumentHandling{Item: "alpha", Document: "report", Handling: meeting.Handling{Grade: meeting.GradeSecret, Recall: meeting.RecallNow}}, true); got != "" {
+		t.Errorf("recalling a secret outside the LAN: %q", got)
+	}
+	w.mustDo(t, secretary, replace)
+	if got := len(w.state.Contents["alpha"].Secrets); got != len(doc.Versions)+1 {
+		t.Errorf("the register has %d entries for %d versions", got, len(doc.Versions)+1)
+	}
+}
+
+func TestRecallTimes(t *testing.T) { // [A24]
+	for recall, want := range map[meeting.RecallTime][3]bool{
+		"": {}, meeting.RecallAfterMeeting: {false, false, true}, meeting.RecallAfterItem: {false, true, true}, meeting.RecallNow: {true, true, true},
+	} {
+		isRecalled := func(phase meeting.Phase, item meeting.ItemState) bool {
+			s := meeting.State{Phase: phase, Items: map[meeting.ItemID]meeting.AgendaItem{"i": {State: item}}}
+			return s.IsRecalled("i", meeting.Handling{Watermark: true, Recall: recall})
+		}
+		if got := [3]bool{isRecalled(meeting.Adjourned, meeting.Suspended), isRecalled(meeting.Open, meeting.Done), isRecalled(meeting.Closed, meeting.Waiting)}; got != want {
+			t.Errorf("%q: recalled between sittings, after the item, after the meeting = %v, want %v", recall, got, want)
+		}
+	}
+}
