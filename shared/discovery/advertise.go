@@ -25,7 +25,7 @@ const (
 // Advertise announces the room until ctx ends, then sends a goodbye and returns nil. It returns an error immediately
 // if the service is invalid. Network errors are retried and passed to onError, which must not be nil, on this
 // goroutine; consecutive identical errors are reported once. The room is announced again when the interfaces or their
-// addresses change.
+// addresses change. It also answers one-shot queries (RFC 6762, 6.7) and queries for HostName.
 //
 // The instance name is the room's name. On a conflict, a prefix of the ID is appended, because zeroconf merges
 // services with the same instance name.
@@ -56,8 +56,9 @@ type announcer struct {
 	onError               func(error)
 	hasNameConflict       bool // another room has the same name
 	server                *zeroconf.Server
-	lastInterfacesSummary string // the interfaces when server started
-	lastError             string // last reported error
+	responder             *responder // runs while server does
+	lastInterfacesSummary string     // the interfaces when server started
+	lastError             string     // last reported error
 }
 
 // refresh updates the announcement to match the current interfaces.
@@ -88,11 +89,13 @@ func (a *announcer) startAnnouncing(ifaces []net.Interface, ifacesKey string) bo
 		return false
 	}
 	a.server, a.lastInterfacesSummary, a.lastError = server, ifacesKey, ""
+	a.responder = startResponder(a.service, a.service.instanceName(a.hasNameConflict), ifaces)
 	return true
 }
 
 func (a *announcer) stopAnnouncing() {
 	if a.server != nil {
+		a.responder.stop()
 		a.server.Shutdown()
 		a.server = nil
 	}
@@ -169,14 +172,8 @@ func summarizeInterfaces(ifaces []net.Interface) string {
 func interfaceAddresses(ifaces []net.Interface) []string {
 	var out []string
 	for _, ifi := range ifaces {
-		addrs, err := ifi.Addrs()
-		if err != nil {
-			continue
-		}
-		for _, addr := range addrs {
-			if n, ok := addr.(*net.IPNet); ok {
-				out = append(out, n.IP.String())
-			}
+		for _, p := range interfacePrefixes(ifi) {
+			out = append(out, p.Addr().String())
 		}
 	}
 	slices.Sort(out)

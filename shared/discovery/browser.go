@@ -30,6 +30,9 @@ type Options struct {
 	// IdleAfter saves battery and airtime: when Rooms has not been called for this long, the search stops and the list is
 	// emptied. The next call starts it again. The default is to search all the time.
 	IdleAfter time.Duration
+	// AllowMulticast is called when a search starts, and its result when the search stops. Android delivers multicast
+	// only to apps that hold a lock. It may be nil.
+	AllowMulticast func() (release func())
 }
 
 func (o Options) withDefaults() Options {
@@ -112,6 +115,9 @@ func browse(ctx context.Context, o Options, src announcementSource, local func()
 
 // search looks for rooms until ctx ends or the browser becomes idle.
 func (b *Browser) search(ctx context.Context) {
+	if b.opts.AllowMulticast != nil {
+		defer b.opts.AllowMulticast()()
+	}
 	var running sync.WaitGroup
 	defer running.Wait()
 	ctx, cancel := context.WithCancel(ctx)

@@ -294,20 +294,22 @@ func TestIdleBrowserStopsUntilItIsAskedAgain(t *testing.T) {
 			probes.Add(1)
 			return w.probe(ctx, r, at)
 		}}
+		var locks atomic.Int32
+		o.AllowMulticast = func() func() { locks.Add(1); return func() { locks.Add(-1) } }
 		b := browse(t.Context(), o.withDefaults(), w.reportAnnouncements, func() network { return homeNetwork })
 		defer b.Stop()
 		isListed := func(r []Room) bool { return len(r) == 1 && r[0].Status == Reachable }
 		for range 2 {
 			waitForRooms(t, b, 2*time.Second, "A answers", isListed)
 			for range 10 {
-				if time.Sleep(20 * time.Second); !isListed(b.Rooms()) {
-					t.Fatal("the search stopped although the list is in use")
+				if time.Sleep(20 * time.Second); !isListed(b.Rooms()) || locks.Load() != 1 {
+					t.Fatal("the search stopped or holds no multicast lock although the list is in use")
 				}
 			}
 			time.Sleep(time.Minute)
 			before := probes.Load()
-			if time.Sleep(time.Hour); probes.Load() != before {
-				t.Fatalf("%d probes while idle", probes.Load()-before)
+			if time.Sleep(time.Hour); probes.Load() != before || locks.Load() != 0 {
+				t.Fatalf("%d probes and %d multicast locks while idle", probes.Load()-before, locks.Load())
 			}
 		}
 	})

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"net"
 	"net/netip"
-	"runtime"
 	"sync"
 	"time"
 
@@ -27,7 +26,8 @@ var errNoInterface = errors.New("no active multicast network interface")
 //     one is enough.
 //   - It keeps sending results after the context ends. So they are drained until it closes the channel, just before
 //     its sockets close.
-//   - On Windows it sends on one interface only. So the query is also sent on each interface there.
+//   - It needs inbound multicast and a list of interfaces, and on Windows it sends on one interface only. So each round
+//     also calls queryUnicast.
 func multicastSource(interval time.Duration) announcementSource {
 	return func(ctx context.Context, found func(announcement), report func(error)) {
 		var rounds sync.WaitGroup
@@ -49,16 +49,10 @@ func runQueryRound(ctx context.Context, rounds *sync.WaitGroup, wait time.Durati
 	ifaces := multicastInterfaces()
 	err4 := queryAndListen(limited, rounds, zeroconf.IPv4, ifaces, onAdvert)
 	err6 := queryAndListen(limited, rounds, zeroconf.IPv6, ifaces, onAdvert)
-	switch {
-	case len(ifaces) == 0:
-		onError(errNoInterface)
-	case err4 != nil && err6 != nil:
-		onError(errors.Join(err4, err6))
-	default:
+	if err := queryUnicast(limited, rounds, ifaces, onAdvert); err != nil && err4 != nil && err6 != nil {
+		onError(err)
+	} else {
 		onError(nil)
-		if runtime.GOOS == "windows" {
-			queryEachInterface(ifaces)
-		}
 	}
 	rounds.Go(func() {
 		<-limited.Done()

@@ -4,9 +4,9 @@ package discovery
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
-	"net"
 	"net/netip"
 	"os"
 	"os/exec"
@@ -84,7 +84,7 @@ func leakedGoroutines(timeout time.Duration) string {
 	for begin := time.Now(); ; time.Sleep(20 * time.Millisecond) {
 		buf := make([]byte, 1<<20)
 		stacks := string(buf[:runtime.Stack(buf, true)])
-		if !strings.Contains(stacks, "zeroconf") {
+		if !strings.Contains(stacks, "zeroconf") && !strings.Contains(stacks, "readMessages") {
 			return ""
 		}
 		if time.Since(begin) > timeout {
@@ -98,7 +98,7 @@ func createNamespaces(t *testing.T) (a, b string) {
 	t.Helper()
 	prereq.SkipInQuickTier(t, "root")
 	prereq.RequirePrograms(t, "ip")
-	suffix := time.Now().Format("150405.000")[4:]
+	suffix := rand.Text()[:8]
 	a, b = "phA"+suffix, "phB"+suffix
 	run := func(args ...string) error {
 		out, err := exec.Command("ip", args...).CombinedOutput()
@@ -249,13 +249,8 @@ func TestEncodeDNSQuery(t *testing.T) {
 	if err := m.Unpack(b); err != nil || len(m.Questions) != 1 {
 		t.Fatalf("%+v, %v", m, err)
 	}
-	if q := m.Questions[0]; q.Name.String() != "_phonghop._tcp.local." || q.Type != dnsmessage.TypePTR || m.Response {
+	if q := m.Questions[0]; q.Name.String() != "_phonghop._tcp.local." || q.Type != dnsmessage.TypePTR || q.Class != 0x8001 || m.Response {
 		t.Errorf("%+v", m)
-	}
-	if ifaces := multicastInterfaces(); len(ifaces) > 0 && ifaces[0].Flags&net.FlagLoopback == 0 {
-		if err := sendQuery(ifaces[0], b); err != nil {
-			t.Logf("not sent: %v", err) // the interface may lack IPv4
-		}
 	}
 }
 

@@ -3,46 +3,94 @@
 package discovery
 
 import (
+	"context"
+	"errors"
 	"net"
+	"strings"
+	"sync"
 
-	"golang.org/x/net/dns/dnsmessage"
-	"golang.org/x/net/ipv4"
+	"github.com/grandcat/zeroconf"
+	"github.com/miekg/dns"
 )
 
-// queryEachInterface sends the mDNS query over IPv4 on every interface, using one socket per interface. It ignores send
-// errors. It does not read responses; they arrive at the sockets that have joined the multicast group.
-func queryEachInterface(ifaces []net.Interface) {
+// maxGuessedInterfaceIndex is the highest interface index that is tried when the system refuses to list its interfaces.
+// Android devices have a few dozen interfaces.
+const maxGuessedInterfaceIndex = 255
+
+// queryUnicast sends an mDNS query that asks for unicast responses (RFC 6762, 5.4), and reports the responses until ctx
+// ends. It finds rooms on devices and networks that drop inbound multicast. It fails if no query could be sent.
+//
+// If ifaces is empty it tries every interface index, because Android 11 and later do not let apps list interfaces. The
+// default route would not be enough: a room's Wi-Fi may have no gateway.
+func queryUnicast(ctx context.Context, running *sync.WaitGroup, ifaces []net.Interface, found func(announcement)) error {
 	packet, err := encodeDNSQuery()
 	if err != nil {
-		return
+		return err
 	}
-	for _, ifi := range ifaces {
-		_ = sendQuery(ifi, packet)
+	if len(ifaces) == 0 {
+		for index := range maxGuessedInterfaceIndex {
+			ifaces = append(ifaces, net.Interface{Index: index + 1})
+		}
 	}
+	sent := false
+	for _, group := range mdnsGroups {
+		conn, listenErr := listenUDP(group, &net.UDPAddr{})
+		if listenErr != nil {
+			err = errors.Join(err, listenErr)
+			continue
+		}
+		for _, ifi := range ifaces {
+			sent = conn.multicast(packet, ifi) == nil || sent
+		}
+		context.AfterFunc(ctx, func() { _ = conn.Close() })
+		running.Go(func() {
+			conn.readMessages(func(m *dns.Msg, _ *net.UDPAddr) {
+				if a, ok := parseResponse(m); ok {
+					found(a)
+				}
+			})
+		})
+	}
+	if !sent {
+		return errors.Join(errNoInterface, err)
+	}
+	return nil
 }
 
-// encodeDNSQuery returns the DNS PTR query for ServiceType.
+// encodeDNSQuery returns the DNS PTR query for ServiceType, with the unicast-response bit.
 func encodeDNSQuery() ([]byte, error) {
-	name, err := dnsmessage.NewName(ServiceType + "." + mdnsDomain + ".")
-	if err != nil {
-		return nil, err
-	}
-	m := dnsmessage.Message{Questions: []dnsmessage.Question{{
-		Name: name, Type: dnsmessage.TypePTR, Class: dnsmessage.ClassINET,
-	}}}
+	m := dns.Msg{Question: []dns.Question{{Name: serviceDomainName, Qtype: dns.TypePTR, Qclass: dns.ClassINET | unicastResponseBit}}}
 	return m.Pack()
 }
 
-func sendQuery(ifi net.Interface, packet []byte) error {
-	conn, err := net.ListenUDP("udp4", &net.UDPAddr{})
-	if err != nil {
-		return err
+// parseResponse returns the room that an mDNS response describes. A server sends one response for each room.
+func parseResponse(m *dns.Msg) (announcement, bool) {
+	var (
+		entry zeroconf.ServiceEntry
+		name  string
+	)
+	records := append(m.Answer, m.Extra...) //nolint:gocritic // m is not used again
+	for _, record := range records {
+		if srv, ok := record.(*dns.SRV); ok && strings.HasSuffix(srv.Hdr.Name, "."+serviceDomainName) && srv.Hdr.Ttl > 0 {
+			name, entry.HostName, entry.Port = srv.Hdr.Name, srv.Target, int(srv.Port)
+		}
 	}
-	defer func() { _ = conn.Close() }()
-	p := ipv4.NewPacketConn(conn)
-	if err := p.SetMulticastInterface(&ifi); err != nil {
-		return err
+	if !m.Response || name == "" {
+		return announcement{}, false
 	}
-	_, err = conn.WriteToUDP(packet, &net.UDPAddr{IP: net.IPv4(224, 0, 0, 251), Port: 5353})
-	return err
+	entry.Instance = strings.TrimSuffix(name, "."+serviceDomainName)
+	for _, record := range records {
+		if owner := record.Header().Name; owner != name && owner != entry.HostName {
+			continue
+		}
+		switch r := record.(type) {
+		case *dns.TXT:
+			entry.Text = r.Txt
+		case *dns.A:
+			entry.AddrIPv4 = append(entry.AddrIPv4, r.A)
+		case *dns.AAAA:
+			entry.AddrIPv6 = append(entry.AddrIPv6, r.AAAA)
+		}
+	}
+	return parseMDNSServiceEntry(&entry)
 }
