@@ -239,6 +239,7 @@ func (r *Room) Start() {
 		Approvals:         r.services.Approvals,
 		Confidential:      r.services.Confidential,
 		Log:               r.deps.Logger,
+		Installers:        r.services.Installers,
 		CheckHealth:       r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
 		FallbackAddr:      func() string { return r.FallbackAddr },

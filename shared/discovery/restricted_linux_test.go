@@ -65,7 +65,7 @@ func waitForOutput(t *testing.T, ns string, command []string, want ...string) {
 }
 
 // The device receives no multicast, cannot list its interfaces and has no default route.
-func TestRestrictedTabletFindsRooms(t *testing.T) {
+func TestRestrictedTabletFindsRooms(t *testing.T) { // [D6]
 	a, b := createNamespaces(t)
 	prereq.RequirePrograms(t, "nft")
 	if out, err := runInNamespace(b, "nft", `add table inet tablet; add chain inet tablet input { type filter hook input priority 0; };

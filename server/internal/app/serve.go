@@ -143,6 +143,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Statistics:     s.statistics,
 		Erasure:        dataDir.Erasure,
 		Confidential:   dataDir.Confidential,
+		Installers:     dataDir.Installers,
 		Certificates:   s.certificateStore(),
 		FallbackAddr:   options.FallbackAddr,
 		TrustedProxies: options.TrustedProxies,

@@ -19,6 +19,7 @@ import (
 	"phonghop/server/internal/document/trust"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/erasure"
+	"phonghop/server/internal/installers"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/privatenotes"
 	"phonghop/server/internal/store/kvstore"
@@ -70,6 +71,7 @@ type Services struct {
 	Erasure   *erasure.Service
 	// Confidential enforces the rules of confidential documents.
 	Confidential *confidential.Service
+	Installers   *installers.Store
 
 	directory Directory // nil on a single server
 }
@@ -110,7 +112,7 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
 	eraser := erasure.New(erasure.Config{Registry: registry, Documents: docs, KV: deps.KV, Notes: deps.Notes, Mail: deps.Mail, AuditLog: auditLog, Now: deps.Now, Log: auditLog.Logger})
 	s := &Services{Registry: registry, Accounts: accounts, Approvals: approvals, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
-		Erasure: eraser, directory: deps.Directory}
+		Erasure: eraser, Installers: installers.NewStore(deps.KV, deps.Blobs), directory: deps.Directory}
 	s.Confidential = confidential.New(registry, docs, deps.KV, lan, deps.Now)
 	if err := s.Confidential.LoadDeliveries(ctx); err != nil {
 		return nil, errors.Join(err, s.Close())

@@ -55,7 +55,7 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator, trail *audittr
 	(&pages.Handler{
 		Identity:  c.Identity,
 		Responder: responder, Auth: auth, Audit: trail, Registry: c.Registry, Accounts: c.Accounts, WebClient: c.WebClient, Certificates: c.Certificates,
-		Recovery: c.Recovery, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
+		Installers: c.Installers, Recovery: c.Recovery, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
 	}).Register(mux)
 
 	mux.HandleFunc("GET /api/docs", openapi.ServeReference)

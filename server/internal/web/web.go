@@ -23,6 +23,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/erasure"
+	"phonghop/server/internal/installers"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/privatenotes"
@@ -53,6 +54,9 @@ type Config struct {
 	APIKeys   *apikey.Service
 	Webhooks  *webhook.Service
 	Identity  *identity.Service
+
+	// Installers holds the native clients that the join page offers.
+	Installers *installers.Store
 
 	// Confidential enforces the rules of confidential documents.
 	Confidential *confidential.Service

@@ -69,6 +69,8 @@ type Options struct {
 	PDFEngine pdfrender.Engine
 	// FindRooms starts room discovery. If nil, multicast DNS is used where the platform supports it.
 	FindRooms func(probe discovery.RoomProbeFunc) RoomFinder
+	// AllowMulticast is passed to multicast DNS discovery; see discovery.Options. It may be nil.
+	AllowMulticast func() (release func())
 }
 
 // UserNotice is a one-time message for the user about a rejected command or a background failure.

@@ -52,6 +52,8 @@ type RoomsView struct {
 	// MismatchedRoom is the RoomRow.Key of the remembered room whose server key changed; pass it to ForgetRoom. It is
 	// set only if ErrorCode is key_changed.
 	MismatchedRoom string
+	// UpdateURL is the page that offers a newer app, if ErrorCode calls for one.
+	UpdateURL string
 }
 
 // PersonRow is one row in a list of people.
@@ -101,6 +103,8 @@ type SignInView struct {
 	Step SignInStep
 	// SetsProfile is true if this sign-in completes a change of the security profile.
 	SetsProfile bool
+	// UpdateURL is the page that offers a newer app, if this one is older than the server.
+	UpdateURL string
 }
 
 // NewPersonRow converts a roster entry to a PersonRow.

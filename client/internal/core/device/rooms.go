@@ -28,7 +28,7 @@ func (d *Device) startDiscovery() {
 	}
 	find := d.opt.FindRooms
 	if find == nil {
-		find = startMDNSBrowser
+		find = d.startMDNSBrowser
 	}
 	d.roomFinder = find(probeRoomAddress)
 	if d.roomFinder != nil {
@@ -36,8 +36,8 @@ func (d *Device) startDiscovery() {
 	}
 }
 
-func startMDNSBrowser(prober discovery.RoomProbeFunc) RoomFinder {
-	return discovery.Browse(context.Background(), discovery.Options{Probe: prober, IdleAfter: 30 * time.Second})
+func (d *Device) startMDNSBrowser(prober discovery.RoomProbeFunc) RoomFinder {
+	return discovery.Browse(context.Background(), discovery.Options{Probe: prober, IdleAfter: 30 * time.Second, AllowMulticast: d.opt.AllowMulticast})
 }
 
 func roomURL(r discovery.Room) string { return strings.TrimSuffix(r.URL(), "/") }
@@ -154,6 +154,9 @@ func (d *Device) Rooms() RoomsView {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	out := RoomsView{Searching: d.roomFinder != nil, JoiningRowKey: d.signIn.joiningRowKey, ErrorCode: d.signIn.errorCode, MismatchedRoom: d.signIn.rowKeyOfRoomWithChangedServerKey}
+	if d.signIn.server != nil && session.NeedsClientUpdate(out.ErrorCode) {
+		out.UpdateURL = d.signIn.server.UpdateURL()
+	}
 	listed := map[string]bool{}
 	for _, r := range found {
 		key := roomRowKey(r.ID, r.Fingerprint)

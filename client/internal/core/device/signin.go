@@ -171,6 +171,9 @@ func (d *Device) SignIn() SignInView {
 	for _, p := range e.info.People {
 		out.People = append(out.People, NewPersonRow(p))
 	}
+	if e.server != nil && session.IsOlderRelease(d.opt.ClientVersion, e.info.Program) {
+		out.UpdateURL = e.server.UpdateURL()
+	}
 	if !e.room.SharedDevice {
 		out.LastSignedInPerson = e.room.LastUser.ID
 	}

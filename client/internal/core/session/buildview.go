@@ -25,6 +25,9 @@ func (s *Session) rebuildView() {
 	if s.maintenanceAlerts != nil && s.maintenanceAlerts.RecoverySheet {
 		v.RecoverySheetURL = s.opt.Server.BaseURL() + "/recovery"
 	}
+	if v.EndErr != nil && NeedsClientUpdate(v.EndErr.Code) {
+		v.UpdateURL = s.opt.Server.UpdateURL()
+	}
 	v.Tasks, v.TasksLoaded = s.replica.Tasks()
 	v.ClockOffset, _ = s.replica.ClockOffset()
 	if p, ok := v.Roster.People[s.opt.Me.ID]; ok {

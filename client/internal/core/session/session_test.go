@@ -143,6 +143,9 @@ func TestCloseCodeDeterminesRetry(t *testing.T) {
 				if v.ConnState != c.link || v.EndErr == nil != (c.why == "") || v.EndErr != nil && v.EndErr.Code != c.why {
 					t.Fatalf("%s %v, want %s %q", v.ConnState, v.EndErr, c.link, c.why)
 				}
+				if strings.HasSuffix(v.UpdateURL, "/join") != (c.why == protocol.CodeVersionMismatch) {
+					t.Errorf("update URL %q", v.UpdateURL)
+				}
 				before := f.dialCount()
 				time.Sleep(time.Hour)
 				if after := f.dialCount(); c.link == ConnEnded && after != before || c.link != ConnEnded && s.View().ConnState != ConnLive {

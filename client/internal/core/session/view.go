@@ -45,6 +45,8 @@ type View struct {
 	ConnState ConnState
 	// EndErr is the reason when ConnState is Ended.
 	EndErr *Error
+	// UpdateURL is the page that offers a newer app, if EndErr calls for one.
+	UpdateURL string
 	// RoomID is the room's ID. Me is the signed-in user.
 	RoomID string
 	Me     roster.Person

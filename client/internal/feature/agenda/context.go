@@ -86,7 +86,7 @@ func SyncStatusOf(v session.View) Status {
 	few := min(len(lacks), maxMissingTitlesShown)
 	st.ResentNotes, st.LostTitles, st.MoreLostCount = v.RestoreReport.ResentNoteCount, strings.Join(lacks[:few], "; "), len(lacks)-few
 	if v.EndErr != nil {
-		st.EndErrorCode = device.TranslatableErrorCode(v.EndErr.Code)
+		st.EndErrorCode, st.UpdateURL = device.TranslatableErrorCode(v.EndErr.Code), v.UpdateURL
 	}
 	return st
 }

@@ -17,7 +17,9 @@ import (
 type Status struct {
 	ConnState session.ConnState
 	// EndErrorCode is the error code to show when ConnState is session.ConnEnded.
-	EndErrorCode    string
+	EndErrorCode string
+	// UpdateURL is the page that offers a newer app, if EndErrorCode calls for one.
+	UpdateURL       string
 	PendingCommands int
 	// CacheFailing means that the cache cannot save data, e.g. because the disk is full.
 	CacheFailing bool

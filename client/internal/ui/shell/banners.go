@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"net/url"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -46,6 +47,7 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
 	case session.ConnEnded:
 		out = append(out, s.buildSessionEndedBanner(status.EndErrorCode))
+		out = append(out, UpdateBanners(status.UpdateURL)...)
 	}
 	if status.ResentNotes > 0 || status.LostTitles != "" {
 		text := []string{i18n.T("restored.server")}
@@ -64,6 +66,17 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("state.unkept"), "", nil))
 	}
 	return out
+}
+
+// UpdateBanners returns a banner that leads to the page with a newer app, or nothing if updateURL is empty.
+func UpdateBanners(updateURL string) []fyne.CanvasObject {
+	page, err := url.Parse(updateURL)
+	if updateURL == "" || err != nil {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("update.where", updateURL), i18n.T("update.open"), func() {
+		_ = fyne.CurrentApp().OpenURL(page) // the banner also shows the address
+	})}
 }
 
 // buildOfflineIndicator returns a one-line offline indicator, which saves space on a phone.

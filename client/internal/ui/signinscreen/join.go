@@ -69,6 +69,7 @@ func (j *joinPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("join.connecting"), "", nil))
 	case j.roomsView.ErrorCode != "":
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(j.roomsView.ErrorCode), "", nil))
+		objects = append(objects, shell.UpdateBanners(j.roomsView.UpdateURL)...)
 	}
 	objects = append(objects, j.drawRooms()...)
 	objects = append(objects, widget.WithPadding(0, 8, widget.Divider()), j.addressField(),

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
 )
@@ -218,7 +219,7 @@ func (v *signInPage) drawNameList() fyne.CanvasObject {
 	head := []fyne.CanvasObject{widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.signInView.RoomName, widget.StyleSecondary.Colored(theme.SecondaryTextColor))}
 	head = append(head, v.errorBanner()...)
 	head = append(head, v.searchField)
-	pane.SetScrollContent(v.namesScroll, widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 12, widget.Column(theme.Gap, v.nameCards()...))))
+	pane.SetScrollContent(v.namesScroll, widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 12, widget.Column(theme.Gap, append(shell.UpdateBanners(v.signInView.UpdateURL), v.nameCards()...)...))))
 	return widget.NewTopMiddleBottomLayout(widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 16, widget.Column(theme.Gap, head...))), v.namesScroll, nil)
 }
 

@@ -26,6 +26,7 @@ var helpPage = newPageTemplate("help", `{{define "steps"}}<section id="{{.System
 <h2>{{.T "help.clock.name"}}</h2><p>{{.T "help.clock.steps"}}</p>
 <h2>{{.T "help.wifi.name"}}</h2><p>{{.T "help.wifi.steps"}}</p>
 <h2>{{.T "help.old.name"}}</h2><p>{{.T "help.old.steps"}}</p><p><a class="go plain" href="{{.RoomURL}}read">{{.T "plain.title"}}</a></p>
+{{if not .Unencrypted}}<p class="help"><a href="{{.RoomURL}}installers">{{.T "help.installers"}}</a></p>{{end}}
 <p class="help"><a href="{{.RoomURL}}join">{{.T "plain.back"}}</a></p></main></body>`)
 
 type helpPageData struct {

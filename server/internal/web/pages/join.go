@@ -39,6 +39,9 @@ var joinPage = newPageTemplate("join", `<body><main><h1>{{.Title}}</h1>
 {{if .HasWebClient}}<p><a class="go" href="/">{{.T "web.enter"}}</a></p>{{end}}<p><a class="go plain" href="/read">{{.T "plain.title"}}</a></p>
 {{if not .Unencrypted}}<p>{{if .HasWebClient}}{{.T "web.or_app"}}{{else}}{{.T "web.open"}}{{end}}</p>
 <p><code>https://{{.Host}}</code></p><p>{{.T "web.code"}}</p><p><code>{{.Code}}</code></p>{{end}}
+{{range .Installers}}<p><a class="go plain" href="/app/{{.ID}}">{{$.T "web.get_app"}} {{.Label}}, {{.Size}}</a></p>
+{{if eq .System "android"}}<p class="help">{{$.T "web.install_android"}}</p>{{end}}{{end}}
+{{with .OtherInstallers}}<details><summary>{{$.T "web.other_apps"}}</summary><ul>{{range .}}<li><a href="/app/{{.ID}}">{{.Label}}, {{.Size}}</a></li>{{end}}</ul></details>{{end}}
 {{if .HasCA}}<p class="help"><a href="/help">{{.T "web.help"}}</a></p>{{end}}
 {{if not .HasWebClient}}<p class="help">{{.T "web.no_browser"}}</p>{{end}}
 </main></body>`)
@@ -48,6 +51,8 @@ type joinPageData struct {
 	Host, Code   string
 	HasCA        bool
 	HasWebClient bool // the browser client is available
+	// Installers are for the visitor's device, and OtherInstallers for other systems.
+	Installers, OtherInstallers []installerView
 }
 
 func (h *Handler) showJoin(w http.ResponseWriter, r *http.Request) {
@@ -57,9 +62,9 @@ func (h *Handler) showJoin(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, target.String(), http.StatusFound) // check-in links skip the choice of client
 		return
 	}
-	h.renderPage(w, r, http.StatusOK, joinPage, joinPageData{
-		commonPageData: h.commonPageDataFor(r), Host: r.Host, Code: h.Code, HasCA: h.CACertPEM != nil, HasWebClient: h.WebClient != nil,
-	})
+	data := joinPageData{commonPageData: h.commonPageDataFor(r), Host: r.Host, Code: h.Code, HasCA: h.CACertPEM != nil, HasWebClient: h.WebClient != nil}
+	data.Installers, data.OtherInstallers = h.installerOffers(r)
+	h.renderPage(w, r, http.StatusOK, joinPage, data)
 }
 
 // serveCACertificate serves the room's CA certificate for devices to install.

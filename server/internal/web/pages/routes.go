@@ -1,4 +1,4 @@
-// Package pages serves the HTML pages that work without scripts: the join page, help, certificate management, the
+// Package pages serves the HTML pages that work without scripts: the join page, help, certificates, installers, the
 // backup recovery sheet and a document reader for old browsers. Handler serves the pages of an existing room. Setup
 // serves the first-run page, which creates the room.
 package pages
@@ -10,6 +10,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/installers"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 )
@@ -22,6 +23,7 @@ type Handler struct {
 	Registry          *engine.Registry
 	Accounts          *account.Service
 	Identity          *identity.Service
+	Installers        *installers.Store
 	WebClient         WebClient        // may be nil
 	Certificates      CertificateStore // may be nil
 	Recovery          RecoveryKeyStore // may be nil
@@ -46,6 +48,10 @@ func (h *Handler) Register(m *http.ServeMux) {
 	m.HandleFunc("GET /certificate", h.requireAdminForPage(h.showCertificate))
 	m.HandleFunc("POST /certificate", h.requireAdminForPage(h.installCertificate))
 	m.HandleFunc("POST /certificate/drop", h.requireAdminForPage(h.removeCertificate))
+	m.HandleFunc("GET /app/{installer}", h.serveInstaller)
+	m.HandleFunc("GET /installers", h.requireAdminForPage(h.showInstallers))
+	m.HandleFunc("POST /installers", h.requireAdminForPage(h.uploadInstallers))
+	m.HandleFunc("POST /installers/drop", h.requireAdminForPage(h.removeInstaller))
 	m.HandleFunc("GET /recovery", h.requireAdminForPage(h.showRecovery))
 	m.HandleFunc("POST /recovery", h.requireAdminForPage(h.confirmRecovery))
 	m.HandleFunc("GET /sign-in/office", h.beginOIDC)

@@ -1,0 +1,201 @@
+// Package installers stores the native clients' installation files, so that devices can get them from the room without
+// internet access. Store holds at most one Installer for each file format and processor architecture.
+package installers
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"regexp"
+	"strings"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/kvstore"
+)
+
+// MaxBytes is the maximum size of an installer.
+const MaxBytes = 500 << 20
+
+// ErrNotInstaller means that a file's name or content is not that of a client's installer.
+var ErrNotInstaller = errors.New("not an installer of the client")
+
+const keyPrefix = "installer/"
+
+// saltBytes is the number of random bytes that precede an installer in its blob. Blobs with equal content are shared, so
+// without them removing an installer could delete a document.
+const saltBytes = 16
+
+// formats maps a file name extension to its operating system, media type and first bytes.
+var formats = map[string]struct{ system, mediaType, magic string }{
+	"apk": {"android", "application/vnd.android.package-archive", "PK\x03\x04"},
+	"exe": {"windows", "application/octet-stream", "MZ"},
+	"msi": {"windows", "application/octet-stream", "\xd0\xcf\x11\xe0"},
+	"dmg": {"macos", "application/octet-stream", ""}, // a disk image has no fixed header
+	"deb": {"linux", "application/octet-stream", "!<arch>\n"},
+	"rpm": {"linux", "application/octet-stream", "\xed\xab\xee\xdb"},
+}
+
+var (
+	armPattern        = regexp.MustCompile(`arm64|aarch64`)
+	unsafeNamePattern = regexp.MustCompile(`[^A-Za-z0-9._+~-]+`)
+)
+
+// Installer describes a stored file.
+type Installer struct {
+	// ID is the format, followed by "-arm64" for a Linux package for that architecture: "apk", "deb-arm64".
+	ID string `json:"id"`
+	// System is "android", "windows", "macos" or "linux".
+	System     string    `json:"system"`
+	Name       string    `json:"name"` // file name, in ASCII
+	MediaType  string    `json:"media_type"`
+	SizeBytes  int64     `json:"bytes"`
+	SHA256     string    `json:"sha256"` // of the uploaded file, in hexadecimal
+	UploadedAt time.Time `json:"at"`
+	BlobHash   string    `json:"blob"`
+}
+
+// BlobStore holds the content of the files. *blob.Store and *blob.Cache implement it.
+type BlobStore interface {
+	Put(ctx context.Context, r io.Reader, limit int64) (blob.HashAndSize, error)
+	Open(hash string) (*os.File, error)
+	Delete(hash string) error
+}
+
+// Store holds one room's installers. It is safe for concurrent use.
+type Store struct {
+	kv    kvstore.Store
+	blobs BlobStore
+	mu    sync.Mutex // held while an entry is replaced or removed
+}
+
+// NewStore returns a store that keeps descriptions in kv and content in blobs.
+func NewStore(kv kvstore.Store, blobs BlobStore) *Store { return &Store{kv: kv, blobs: blobs} }
+
+// List returns the installers, sorted by ID.
+func (s *Store) List(ctx context.Context) ([]Installer, error) {
+	files, err := s.kv.List(ctx, keyPrefix)
+	if err != nil {
+		return nil, err
+	}
+	var out []Installer
+	for _, f := range files {
+		in, err := s.load(ctx, strings.TrimPrefix(f.Name, keyPrefix))
+		if err == nil {
+			out = append(out, in)
+		} else if !errors.Is(err, fs.ErrNotExist) {
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
+func (s *Store) load(ctx context.Context, id string) (in Installer, err error) {
+	if _, known := formats[strings.TrimSuffix(id, "-arm64")]; !known {
+		return in, fs.ErrNotExist
+	}
+	f, ok, err := s.kv.Open(ctx, keyPrefix+id)
+	if err != nil {
+		return in, err
+	}
+	if !ok {
+		return in, fs.ErrNotExist
+	}
+	return in, json.Unmarshal(f.Data, &in)
+}
+
+// Put stores a file and replaces the installer with the same ID. by is the ID of the person who uploads it. It returns
+// ErrNotInstaller, blob.ErrTooLarge or blob.ErrNoSpace for a file that it does not accept, and then changes nothing.
+func (s *Store) Put(ctx context.Context, name string, content io.Reader, by string, at time.Time) (Installer, error) {
+	buffered := bufio.NewReader(content)
+	head, err := buffered.Peek(8)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return Installer{}, err
+	}
+	in, ok := identify(name, head)
+	if !ok {
+		return Installer{}, ErrNotInstaller
+	}
+	sum := sha256.New()
+	stored, err := s.blobs.Put(ctx, io.MultiReader(io.LimitReader(rand.Reader, saltBytes), io.TeeReader(buffered, sum)), saltBytes+MaxBytes)
+	if err != nil {
+		return Installer{}, err
+	}
+	in.SizeBytes, in.SHA256, in.BlobHash, in.UploadedAt = stored.SizeBytes-saltBytes, hex.EncodeToString(sum.Sum(nil)), stored.Hash, at
+	data, err := json.Marshal(in)
+	if err != nil {
+		return Installer{}, err
+	}
+	return in, s.replace(ctx, in.ID, func() error {
+		return s.kv.Put(ctx, kvstore.File{Name: keyPrefix + in.ID, Title: in.Name, By: by, At: at, Data: data})
+	})
+}
+
+// identify describes a file by its name and first bytes. ok is false for other formats and for the server's packages.
+func identify(name string, head []byte) (in Installer, ok bool) {
+	lower := strings.ToLower(name)
+	in.ID = strings.TrimPrefix(path.Ext(lower), ".")
+	format, ok := formats[in.ID]
+	if !ok || len(head) == 0 || !bytes.HasPrefix(head, []byte(format.magic)) || strings.Contains(lower, "phonghop-server") {
+		return in, false
+	}
+	if format.system == "linux" && armPattern.MatchString(lower) {
+		in.ID += "-arm64"
+	}
+	name = unsafeNamePattern.ReplaceAllString(name, "_")
+	in.System, in.MediaType, in.Name = format.system, format.mediaType, name[max(0, len(name)-100):]
+	return in, true
+}
+
+// Remove deletes an installer. A missing installer is not an error.
+func (s *Store) Remove(ctx context.Context, id string) error {
+	if _, err := s.load(ctx, id); errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return s.replace(ctx, id, func() error { return s.kv.Delete(ctx, keyPrefix+id) })
+}
+
+// replace runs change, and then deletes the content that the entry had before.
+func (s *Store) replace(ctx context.Context, id string, change func() error) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	old, loadErr := s.load(ctx, id)
+	if err := change(); err != nil {
+		return err
+	}
+	if loadErr == nil {
+		_ = s.blobs.Delete(old.BlobHash) // fails on Windows during a download, which only wastes space
+	}
+	return nil
+}
+
+// File is an open installer. The caller must close it.
+type File struct {
+	Installer
+	io.ReadSeeker
+	io.Closer
+}
+
+// Open opens an installer. The error wraps fs.ErrNotExist if there is none.
+func (s *Store) Open(ctx context.Context, id string) (File, error) {
+	in, err := s.load(ctx, id)
+	if err != nil {
+		return File{}, err
+	}
+	f, err := s.blobs.Open(in.BlobHash)
+	if err != nil {
+		return File{}, fmt.Errorf("open installer %s: %w", in.Name, err)
+	}
+	return File{in, io.NewSectionReader(f, saltBytes, in.SizeBytes), f}, nil
+}
