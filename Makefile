@@ -36,6 +36,7 @@ TOOLS       := $(if $(XDG_CACHE_HOME),$(XDG_CACHE_HOME)/phonghop,$(CURDIR)/.cach
 GOLANGCI    := $(TOOLS)/golangci-lint-v2.15.0
 GOVULNCHECK := $(TOOLS)/govulncheck-v1.9.0
 NFPM        := $(TOOLS)/nfpm-v2.48.0
+ACTIONLINT  := $(TOOLS)/actionlint-v1.7.12
 
 # A copy of the Go vulnerability database (folder or URL). Default: https://vuln.go.dev.
 VULNDB ?=
@@ -164,12 +165,16 @@ race-core: build-packages ## run the race detector on the most concurrent packag
 
 .PHONY: window-test
 window-test: build-packages ## end-to-end tests in real windows, with keyboard and mouse
-	@$(DEBIAN) demo typing
-	$(GO) test -count=1 -timeout 12m ./test/window
+	@$(DEBIAN) demo typing mobile
+	$(GO) test -count=1 -timeout 20m ./test/window
 
 .PHONY: lint
 lint: build-packages $(GOLANGCI) ## check formatting, import rules and linter findings
 	$(GOLANGCI) run ./...
+
+.PHONY: lint-workflows
+lint-workflows: $(ACTIONLINT) ## check the GitHub Actions workflow
+	$(ACTIONLINT) .github/workflows/*.yml
 
 .PHONY: linters
 linters: $(GOLANGCI)
@@ -241,6 +246,17 @@ package: build-packages $(NFPM) ## build packages and installers for all platfor
 	@$(DEBIAN) package
 	@GO='$(GO)' NFPM='$(NFPM)' packaging/package.sh '$(VERSION)' '$(DIST)'
 
+.PHONY: android
+android: ## build the signed Android app into dist (needs the Android SDK and NDK)
+	@GO='$(GO)' packaging/android/build.sh '$(VERSION)' '$(DIST)/phonghop-android.apk'
+
+.PHONY: android-test
+android-test: build-packages ## vet the client for Android and check the APK's build, without the SDK and NDK
+	@$(DEBIAN) android
+	. packaging/android/host-toolchain.sh && GOOS=android GOARCH=amd64 CGO_ENABLED=1 CC=gcc \
+		$(GO) vet -tags netgo ./client ./client/internal/platform/android ./shared/discovery
+	GO='$(GO)' packaging/android/test-build.sh
+
 .PHONY: package-test
 package-test: $(NFPM) ## install, upgrade and remove the server's .deb and .rpm in a chroot
 	@$(DEBIAN) rpm
@@ -262,6 +278,9 @@ $(GOVULNCHECK):
 
 $(NFPM):
 	$(call tool,github.com/goreleaser/nfpm/v2/cmd/nfpm,v2.48.0)
+
+$(ACTIONLINT):
+	$(call tool,github.com/rhysd/actionlint/cmd/actionlint,v1.7.12)
 
 # tool builds a program in a temporary folder and then moves it, so that a failed build leaves no target file.
 define tool

@@ -353,7 +353,7 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 		"rsc.io/qr":                       {"shared/discovery"},
 		"codeberg.org/go-pdf/fpdf":        {"shared/typeset", "server/internal/app/demodata"},
 		"github.com/cloudflare/circl":     {"shared/ballot", "server/internal/vote/ballotbox"},
-		"fyne.io":                         {"client/internal/ui", "client/internal/platform/pointer"},
+		"fyne.io":                         {"client/internal/ui", "client/internal/platform/pointer", "client/internal/platform/android"},
 	}
 	found := map[string]bool{}
 	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"path/filepath"
 	"slices"
 	"testing"
 
@@ -154,5 +155,15 @@ func TestAutoSignInNeedsServer(t *testing.T) {
 	newAutoSignIn(settings{}).performNextStep(d)
 	if d.calls != nil {
 		t.Errorf("%q", d.calls)
+	}
+}
+
+// Without a data directory, the app would lose its unsent strokes and ballots when Android ends the process.
+func TestAndroidAppStoresDataInItsPrivateFolder(t *testing.T) {
+	t.Setenv("HOME", "")
+	t.Setenv("XDG_CONFIG_HOME", "")
+	t.Setenv("FILESDIR", "/data/user/0/vn.phonghop.client/files")
+	if got := filepath.ToSlash(defaultDataDir("android")); got != "/data/user/0/vn.phonghop.client/no_backup/phonghop" {
+		t.Errorf("data directory %q", got)
 	}
 }

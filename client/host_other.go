@@ -5,6 +5,7 @@ package main
 import (
 	"fmt"
 	"os"
+	"runtime"
 	"runtime/debug"
 
 	"fyne.io/fyne/v2"
@@ -20,7 +21,7 @@ const inBrowser = false
 func pageOrigin() string { return "" }
 
 // loadSettings reads the settings from the command line and the environment.
-func loadSettings() (settings, error) { return parseArgs(os.Args[1:]) }
+func loadSettings() (settings, error) { return parseArgs(os.Args[min(1, len(os.Args)):]) } // a shared library may get no os.Args
 
 func parseArgs(args []string) (settings, error) {
 	var s settings
@@ -34,8 +35,12 @@ func parseArgs(args []string) (settings, error) {
 	return s, s.applyDefaults()
 }
 
-// keepScreenAwake disables screen blanking if the system allows it.
-func keepScreenAwake() { fyne.CurrentApp().Driver().SetDisableScreenBlanking(true) }
+// keepScreenAwake disables screen blanking if the system allows it. For Android see android.Screen.
+func keepScreenAwake() {
+	if runtime.GOOS != "android" {
+		fyne.CurrentApp().Driver().SetDisableScreenBlanking(true)
+	}
+}
 
 // fullScreenToggler returns nil, because the window manager provides full screen.
 func fullScreenToggler() func() { return nil }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -18,6 +19,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/watchdog"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/platform/android"
 	"phonghop/client/internal/platform/osfile"
 	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/ui/app"
@@ -25,6 +27,8 @@ import (
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
@@ -81,7 +85,7 @@ func run(settings settings) {
 	var size windowSize
 	pdfEngine := pdfrender.Start()
 	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), IsResumedTab: hasAlreadyRunInBrowserTab(), SharedDevice: settings.sharedDevice,
-		WindowSize: size.get, PDFEngine: pdfEngine, TabKeyStore: tabKeyStore(),
+		WindowSize: size.get, AllowMulticast: android.AllowMulticast, PDFEngine: pdfEngine, TabKeyStore: tabKeyStore(),
 		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })})
 	defer ctrl.Device.Close()
 
@@ -115,11 +119,7 @@ func run(settings settings) {
 	defer ctrl.Device.Subscribe(func() { mainthread.Do(func() { size.update(window) }) })()
 	defer serveUIInspector(window)()
 
-	a.Lifecycle().SetOnExitedForeground(func() { inBackground.Store(true) })
-	a.Lifecycle().SetOnEnteredForeground(func() {
-		inBackground.Store(false)
-		go ctrl.Device.CheckConnection() // browser callbacks must not block
-	})
+	defer followAppLifecycle(a, ctrl.Device, &inBackground, settings.Projector)()
 	a.Lifecycle().SetOnStarted(func() {
 		keepScreenAwake()
 		if settings.Projector && settings.Size == "" {
@@ -129,6 +129,29 @@ func run(settings settings) {
 	go ui.UpdateClocksUntilClosed()
 	defer startWatchdog(settings, ctrl, ui.Shell)()
 	window.ShowAndRun()
+}
+
+// followAppLifecycle records whether the app is in the background, and checks the connection when it returns. On Android
+// it also keeps the screen on during a sitting, and always for a projector.
+func followAppLifecycle(a fyne.App, d *device.Device, inBackground *atomic.Bool, isProjector bool) (stop func()) {
+	screen := android.NewScreen()
+	a.Lifecycle().SetOnExitedForeground(func() {
+		inBackground.Store(true)
+		screen.SetInBackground(true)
+	})
+	a.Lifecycle().SetOnEnteredForeground(func() {
+		inBackground.Store(false)
+		screen.SetInBackground(false)
+		go d.CheckConnection() // browser callbacks must not block
+	})
+	return d.Subscribe(func() {
+		v := d.SessionView()
+		screen.SetNeeded(isProjector || v.Me.Kind == roster.KindProjector || hasOpenSitting(v.MeetingList))
+	})
+}
+
+func hasOpenSitting(meetings []protocol.MeetingSummary) bool {
+	return slices.ContainsFunc(meetings, func(m protocol.MeetingSummary) bool { return m.Phase == string(meeting.Open) })
 }
 
 // startWatchdog starts a watchdog that writes a goroutine dump to the data directory (or stderr) if the client hangs.

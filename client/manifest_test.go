@@ -2,8 +2,6 @@ package main
 
 import (
 	"encoding/xml"
-	"errors"
-	"io"
 	"os"
 	"slices"
 	"strings"
@@ -11,14 +9,14 @@ import (
 )
 
 // The Android manifest must match the app, and must request only the permissions that the app needs.
+// make android-test checks its compiled form.
 func TestAndroidManifest(t *testing.T) {
-	data, err := os.ReadFile("AndroidManifest.xml")
+	data, err := os.ReadFile("../packaging/android/AndroidManifest.xml")
 	if err != nil {
 		t.Fatal(err)
 	}
 	var m struct {
 		Package     string `xml:"package,attr"`
-		VersionName string `xml:"versionName,attr"`
 		Permissions []struct {
 			Name string `xml:"name,attr"`
 		} `xml:"uses-permission"`
@@ -43,8 +41,8 @@ func TestAndroidManifest(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(string(described), `Version = "`+m.VersionName+`"`) || !strings.HasPrefix(version, m.VersionName) {
-		t.Errorf("version %s in the manifest", m.VersionName)
+	if release, _, _ := strings.Cut(version, "-"); !strings.Contains(string(described), `Version = "`+release+`"`) {
+		t.Errorf("version %s is not in FyneApp.toml", release)
 	}
 	if m.Application.Backup != "false" {
 		t.Errorf("backup %q", m.Application.Backup)
@@ -58,34 +56,7 @@ func TestAndroidManifest(t *testing.T) {
 		asked = append(asked, strings.TrimPrefix(p.Name, "android.permission."))
 	}
 	slices.Sort(asked)
-	if !slices.Equal(asked, []string{"ACCESS_NETWORK_STATE", "INTERNET"}) {
+	if !slices.Equal(asked, []string{"ACCESS_NETWORK_STATE", "CHANGE_WIFI_MULTICAST_STATE", "INTERNET", "POST_NOTIFICATIONS", "WAKE_LOCK"}) {
 		t.Errorf("permissions: %v", asked)
-	}
-}
-
-// The Android manifest may use only attributes whose Android resource ID is known to Fyne's packaging tool. The tool
-// rejects any other attribute.
-func TestAndroidManifestUsesSupportedAttributes(t *testing.T) {
-	known := []string{"versionCode", "versionName", "label", "name", "value", "allowBackup", "configChanges", "exported", "launchMode",
-		"theme", "windowSoftInputMode"}
-	f, err := os.Open("AndroidManifest.xml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = f.Close() }()
-	for d := xml.NewDecoder(f); ; {
-		token, err := d.Token()
-		if errors.Is(err, io.EOF) {
-			return
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		start, _ := token.(xml.StartElement)
-		for _, a := range start.Attr {
-			if a.Name.Space == "http://schemas.android.com/apk/res/android" && !slices.Contains(known, a.Name.Local) {
-				t.Errorf("%s has the attribute %s", start.Name.Local, a.Name.Local)
-			}
-		}
 	}
 }

@@ -70,7 +70,7 @@ func (s *settings) applyDefaults() error {
 		s.windowSize = fyne.NewSize(w, h)
 	}
 	if s.Data == "" {
-		s.Data = defaultDataDir()
+		s.Data = defaultDataDir(runtime.GOOS)
 	}
 	if s.Data == "-" {
 		s.Data = ""
@@ -93,10 +93,17 @@ func (s *settings) homeURL() string { return pageOrigin() }
 
 // defaultDataDir returns the user's data directory. It returns "" if there is no such directory, and in that case the
 // client saves nothing to disk.
-func defaultDataDir() string {
+func defaultDataDir(goos string) string {
 	dir, err := os.UserConfigDir()
-	if runtime.GOOS == "windows" { // the config directory roams between computers and would take the documents along
+	switch goos {
+	case "windows": // the config directory roams between computers and would take the documents along
 		dir, err = os.UserCacheDir()
+	case "android":
+		// An app has no home directory. Fyne sets FILESDIR to Context.getFilesDir. Its sibling, getNoBackupFilesDir, is
+		// also left out when Android copies apps to a new device.
+		if files := os.Getenv("FILESDIR"); files != "" {
+			dir, err = filepath.Join(files, "..", "no_backup"), nil
+		}
 	}
 	if err != nil || inBrowser {
 		return ""

@@ -15,6 +15,9 @@
 #   debian-packages.sh backup       to test that the age program opens backups
 #   debian-packages.sh failover     to test the recipes of packaging/ha in network namespaces
 #   debian-packages.sh rpm          to test the RPM packages
+#   debian-packages.sh discovery    to test mDNS with Avahi and dig in network namespaces
+#   debian-packages.sh mobile       to run Fyne's mobile driver in a window
+#   debian-packages.sh android      to check the Android app without the SDK and NDK
 #
 # The script checks for the programs, headers and libraries, not for the packages.
 # If all are present it does nothing, so it also succeeds on other distributions.
@@ -160,6 +163,39 @@ group_rpm() {
     need rpm has rpm
 }
 
+group_discovery() {
+    need avahi-daemon [ -x /usr/sbin/avahi-daemon ]
+    need avahi-utils has avahi-resolve
+    need dbus-daemon has dbus-run-session
+    need bind9-dnsutils has dig
+    need nftables [ -x /usr/sbin/nft ]
+    need iproute2 has ip
+}
+
+group_mobile() {
+    need libegl-dev compiles EGL/egl.h
+    need libgles-dev compiles GLES2/gl2.h
+    need libegl-mesa0 has_library libEGL_mesa.so.0
+}
+
+group_android() {
+    group_mobile
+    need aapt has aapt2
+    need apksigner has apksigner
+    need zipalign has zipalign
+    need zip has zip
+    need unzip has unzip
+    need g++ has g++
+    need default-jdk-headless has javac
+    need android-framework-res [ -e /usr/share/android-framework-res/framework-res.apk ]
+    need android-libandroidfw-dev [ -e /usr/include/android/androidfw/AssetManager2.h ]
+    need android-libbase-dev [ -e /usr/include/android/android-base/macros.h ]
+    need android-libutils-dev [ -e /usr/include/android/utils/String8.h ]
+    need android-liblog-dev [ -e /usr/include/android/android/log.h ]
+    need android-libnativehelper-dev [ -e /usr/include/android/nativehelper/jni.h ]
+    need android-platform-frameworks-native-headers [ -e /usr/include/android/android/native_activity.h ]
+}
+
 group_typing() {
     need dbus-daemon has dbus-daemon
     need x11-utils has xprop
@@ -193,9 +229,9 @@ has_chromium() {
 [ $# -gt 0 ] || set -- build
 for group in "$@"; do
     case $group in
-    build | demo | bench | browser | typing | package | office | backup | database | failover | proxy | mail | directory | rpm) "group_$group" ;;
+    build | demo | bench | browser | typing | package | office | backup | database | failover | proxy | mail | directory | discovery | mobile | android | rpm) "group_$group" ;;
     *)
-        echo "debian-packages.sh: unknown group \"$group\"; use build, demo, bench, browser, typing, package, office, backup, proxy, mail, directory, database, failover or rpm" >&2
+        echo "debian-packages.sh: unknown group \"$group\"; use build, demo, bench, browser, typing, package, office, backup, proxy, mail, directory, database, discovery, mobile, android, failover or rpm" >&2
         exit 2
         ;;
     esac
@@ -245,7 +281,7 @@ disable_service() {
 # so a service that this run has installed is stopped and disabled.
 for package in $missing; do
     case $package in
-    postgresql | patroni | etcd-server | glewlwyd | slapd) services=${package%-server} ;;
+    postgresql | patroni | etcd-server | glewlwyd | slapd | avahi-daemon) services=${package%-server} ;;
     samba-ad-dc) services='smbd nmbd winbind samba-ad-dc' ;;
     *) continue ;;
     esac

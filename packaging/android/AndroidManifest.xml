@@ -1,18 +1,19 @@
 <?xml version="1.0" encoding="utf-8"?>
-<!-- "fyne package" takes this in place of its own, and knows no attributes that came after Android 4. What the device keeps of meetings
-     goes into no backup; the app talks over encrypted connections only, by itself; and it asks for nothing but the network. -->
-<manifest
-	xmlns:android="http://schemas.android.com/apk/res/android"
-	package="vn.phonghop.client"
-	android:versionCode="1"
-	android:versionName="0.1.0">
+<!-- build.sh adds the version and the API levels. Meeting data must not enter Android's backups. -->
+<manifest xmlns:android="http://schemas.android.com/apk/res/android" package="vn.phonghop.client">
+	<uses-permission android:name="android.permission.INTERNET" />
+	<uses-permission android:name="android.permission.ACCESS_NETWORK_STATE" />
+	<uses-permission android:name="android.permission.CHANGE_WIFI_MULTICAST_STATE" />
+	<uses-permission android:name="android.permission.WAKE_LOCK" />
+	<uses-permission android:name="android.permission.POST_NOTIFICATIONS" />
 
 	<application
 		android:label="Phòng họp"
-		android:allowBackup="false">
+		android:icon="@mipmap/icon"
+		android:allowBackup="false"
+		android:usesCleartextTraffic="false">
 		<activity
 			android:name="org.golang.app.GoNativeActivity"
-			android:label="Phòng họp"
 			android:configChanges="orientation|screenSize|smallestScreenSize|screenLayout|keyboard|keyboardHidden|navigation|uiMode|density"
 			android:exported="true"
 			android:launchMode="singleTask"
@@ -25,7 +26,4 @@
 			</intent-filter>
 		</activity>
 	</application>
-
-	<uses-permission android:name="android.permission.INTERNET" />
-	<uses-permission android:name="android.permission.ACCESS_NETWORK_STATE" />
 </manifest>

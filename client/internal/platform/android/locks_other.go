@@ -1,0 +1,5 @@
+//go:build !android
+
+package android
+
+func acquire(lockKind) (release func()) { return func() {} }
