@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"slices"
 	"strings"
 	"sync"
 
@@ -69,7 +70,7 @@ func parseResponse(m *dns.Msg) (announcement, bool) {
 		entry zeroconf.ServiceEntry
 		name  string
 	)
-	records := append(m.Answer, m.Extra...) //nolint:gocritic // m is not used again
+	records := slices.Concat(m.Answer, m.Extra)
 	for _, record := range records {
 		if srv, ok := record.(*dns.SRV); ok && strings.HasSuffix(srv.Hdr.Name, "."+serviceDomainName) && srv.Hdr.Ttl > 0 {
 			name, entry.HostName, entry.Port = srv.Hdr.Name, srv.Target, int(srv.Port)
