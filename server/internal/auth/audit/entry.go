@@ -94,7 +94,7 @@ func (l *Log) newRecord(ctx context.Context, e Entry) protocol.AuditRecord {
 	if r.Person == source.Account {
 		r.Name, r.Device = source.Name, source.Device
 	}
-	if r.Name == "" {
+	if r.Name == "" && r.Person != "" { // the server may act before NameOf is set
 		r.Name = l.NameOf(r.Person)
 	}
 	setAddress(&r, parseAddress(cmp.Or(e.Address, source.Address)))
