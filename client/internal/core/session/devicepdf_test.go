@@ -242,8 +242,9 @@ func TestPresentedPageIsFetchedBeforeLargePDF(t *testing.T) {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Minute)
-		file := "item-1/documents/" + pdfRef.Hash + "?prefetch"
-		if got, want := f.requestedDocumentPaths(), []string{file + "/info", file + "/pages/2?width=800", file, file, file, file}; !slices.Equal(got, want) {
+		file := "item-1/documents/" + pdfRef.Hash
+		chunk := file + "?prefetch"
+		if got, want := f.requestedDocumentPaths(), []string{file + "/info", file + "/pages/2?width=800", chunk, chunk, chunk, chunk}; !slices.Equal(got, want) {
 			t.Errorf("fetched\n%v\nwant\n%v", got, want)
 		}
 	})
