@@ -3,6 +3,7 @@ package identity_test
 import (
 	"bytes"
 	"cmp"
+	"crypto/rand"
 	"crypto/tls"
 	"encoding/json"
 	"io"
@@ -119,7 +120,7 @@ func (r room) configure(settings protocol.IdentitySettings) protocol.IdentityPro
 func (r room) signIn(person, secret, wantCode string) *client {
 	r.t.Helper()
 	device := newClient(r.t, r.URL)
-	_, reply := device.do("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: secret, External: true, Device: protocol.Device{ID: "d" + time.Now().Format("150405_000000")}})
+	_, reply := device.do("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: secret, External: true, Device: protocol.Device{ID: rand.Text()}})
 	var got struct{ Token, Code string }
 	if must(r.t, json.Unmarshal([]byte(reply), &got)); got.Code != wantCode {
 		r.t.Fatalf("sign-in of %s: %s, want the code %q", person, reply, wantCode)
