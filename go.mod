@@ -2,6 +2,9 @@ module phonghop
 
 go 1.26.8
 
+// The certificate that Samba generates for a domain controller often has a negative serial number.
+godebug x509negativeserial=1
+
 require (
 	codeberg.org/go-pdf/fpdf v0.12.0
 	filippo.io/age v1.3.2

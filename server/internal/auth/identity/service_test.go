@@ -1,9 +1,17 @@
 package identity
 
 import (
+	"bytes"
 	"context"
+	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/sha256"
+	"crypto/tls"
+	"crypto/x509"
 	"errors"
+	"fmt"
 	"log/slog"
+	"math/big"
 	"slices"
 	"strings"
 	"testing"
@@ -286,5 +294,23 @@ func TestStoredSecretsStayWithTheirServer(t *testing.T) { // [G22]
 		if want == "" && (err != nil || got != old) || want != "" && (err == nil || err.Error() != invalid(want).Error()) {
 			t.Errorf("got %+v and %v, want the invalid field %q", got, err, want)
 		}
+	}
+}
+
+// Go refuses such a certificate before VerifyConnection is called, unless go.mod sets x509negativeserial.
+func TestCertificateWithNegativeSerialCanBePinned(t *testing.T) {
+	public, private, _ := ed25519.GenerateKey(nil)
+	template := &x509.Certificate{SerialNumber: new(big.Int).SetBytes([]byte("serial"))}
+	der, err := x509.CreateCertificate(rand.Reader, template, template, public, private)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cert, err := x509.ParseCertificate(bytes.Replace(der, []byte("serial"), []byte("\x80erial"), 1))
+	if err != nil || cert.SerialNumber.Sign() >= 0 {
+		t.Fatalf("parsing a negative serial number: %v", err)
+	}
+	config := newTLSConfig("dc1.test", fmt.Sprintf("%x", sha256.Sum256(cert.Raw)))
+	if err := config.VerifyConnection(tls.ConnectionState{PeerCertificates: []*x509.Certificate{cert}}); err != nil {
+		t.Error(err)
 	}
 }
