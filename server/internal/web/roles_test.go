@@ -100,7 +100,7 @@ var routeCases = []routeCase{
 	{"DELETE /v1/people/{person}/devices/{device}/sign-in", "H37", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
 	{"GET /v1/devices", "H37", allowAdminsOnly, ""},
 	{"PUT /v1/devices/current", "H38", allowAnySignedIn, "{}"},
-	{"GET " + itemPath + "/deliveries/{document}", "A25", allowIfBoth(allowItemViewers, allowChairOrSecretary), ""},
+	{"GET " + itemPath + "/deliveries/{document}", "A25", allowChairOrSecretary, ""},
 	{"POST /v1/recalls/confirmations", "A25", allowAnySignedIn, "{}"},
 	{"GET /v1/secret-register", "A27", allowUploaders, ""},
 	{"GET /v1/independent-lan", "A26", allowUploaders, ""},

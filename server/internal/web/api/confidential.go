@@ -16,12 +16,12 @@ func (h *DocumentHandler) listDeliveries(_ http.ResponseWriter, r *http.Request,
 	if err != nil {
 		return 0, nil, err
 	}
+	if me := state.People[caller.Person.ID]; !me.HasRole(meeting.Secretary) && !me.HasRole(meeting.Chair) {
+		return 0, nil, httpx.ErrNotAllowed
+	}
 	doc, ok := state.Contents[item].Document(meeting.DocumentID(r.PathValue("document")))
 	if !ok {
 		return 0, nil, httpx.ErrNotFound
-	}
-	if me := state.People[caller.Person.ID]; !me.HasRole(meeting.Secretary) && !me.HasRole(meeting.Chair) {
-		return 0, nil, httpx.ErrNotAllowed
 	}
 	var hashes []string
 	for _, v := range doc.Versions {
