@@ -59,6 +59,8 @@ type WindowSpec struct {
 	Width, Height int // of its virtual screen, if it gets one
 	// InputMethod is used to type Vietnamese; "" means none.
 	InputMethod InputMethod
+	// Mobile runs the client with Fyne's mobile driver, in a window that Window.Resize can change.
+	Mobile bool
 }
 
 // CreateSampleData creates the sample data directory and sets People. extraArgs holds extra arguments for
@@ -175,7 +177,7 @@ func (h *Env) StartClient(spec WindowSpec, env []string) (*Process, error) {
 	if spec.Role == "projector" {
 		args = append(args, "--projector")
 	}
-	return h.Start(spec.Name, filepath.Join(h.BinDir, "phonghop"), args, append(slices.Clone(env), "PHONGHOP_PIN="+p.PIN))
+	return h.Start(spec.Name, h.clientProgram(spec), args, append(slices.Clone(env), "PHONGHOP_PIN="+p.PIN))
 }
 
 // WaitFor polls a condition until it is true. It returns an error if StepTimeout passes, if the condition returns an

@@ -63,8 +63,11 @@ func (h *Env) NewScreen(ctx context.Context, spec WindowSpec) (*Screen, error) {
 	if err != nil {
 		return nil, err
 	}
-	config := filepath.Join(h.Dir, "openbox.xml")
-	if err := os.WriteFile(config, []byte(openboxConfig), 0o600); err != nil {
+	config, rules := filepath.Join(h.Dir, spec.Name+".openbox.xml"), openboxConfig
+	if spec.Mobile {
+		rules = strings.Replace(rules, "<maximized>yes</maximized>", `<position force="yes"><x>0</x><y>0</y></position>`, 1)
+	}
+	if err := os.WriteFile(config, []byte(rules), 0o600); err != nil {
 		return nil, err
 	}
 	_, err = h.Start("window manager of "+spec.Name, "openbox", []string{"--config-file", config}, sc.Env())

@@ -54,11 +54,12 @@ func (h *Env) OpenWindow(ctx context.Context, spec WindowSpec, args ...string) (
 			return nil, err
 		}
 	}
-	w.env = append(env, "PHONGHOP_INSPECT_SOCKET="+w.inspectSocket, "XDG_CONFIG_HOME="+filepath.Join(h.Dir, spec.Name+".config"))
+	w.env = append(env, "PHONGHOP_INSPECT_SOCKET="+w.inspectSocket, "PHONGHOP_DEVICE_SOCKET="+w.deviceSocket(),
+		"XDG_CONFIG_HOME="+filepath.Join(h.Dir, spec.Name+".config"))
 	if args == nil {
 		w.Client, err = h.StartClient(spec, w.env)
 	} else {
-		w.Client, err = h.Start(spec.Name, filepath.Join(h.BinDir, "phonghop"), args, w.env)
+		w.Client, err = h.Start(spec.Name, h.clientProgram(spec), args, w.env)
 	}
 	if err != nil {
 		return nil, err
@@ -72,11 +73,13 @@ func (h *Env) OpenWindow(ctx context.Context, spec WindowSpec, args ...string) (
 // Restart starts the client again on the window's screen after the client has exited. It passes only args, not the
 // original arguments. It does not wait until the client is ready.
 func (w *Window) Restart(args ...string) (err error) {
-	// A killed client leaves its socket behind.
-	if err := os.Remove(w.inspectSocket); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
+	// A killed client leaves its sockets behind.
+	for _, socket := range []string{w.inspectSocket, w.deviceSocket()} {
+		if err := os.Remove(socket); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
 	}
-	w.Client, err = w.testEnv.Start(w.Spec.Name, filepath.Join(w.testEnv.BinDir, "phonghop"), args, w.env)
+	w.Client, err = w.testEnv.Start(w.Spec.Name, w.testEnv.clientProgram(w.Spec), args, w.env)
 	return err
 }
 
