@@ -54,7 +54,9 @@ func (svc *Service) Meetings() MeetingsView {
 }
 
 // CurrentUser returns the signed-in user. Unlike Meetings, it is cheap enough to call on every update of a screen.
-func (svc *Service) CurrentUser() device.PersonRow { return device.NewPersonRow(svc.device.SessionView().Me) }
+func (svc *Service) CurrentUser() device.PersonRow {
+	return device.NewPersonRow(svc.device.SessionView().Me)
+}
 
 // ListedMeeting returns the basic fields of one entry of this room's list, or the zero value. It builds no other rows.
 func (svc *Service) ListedMeeting(id string) MeetingRow {
