@@ -50,8 +50,11 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
 	s, ref := reader.Device.CurrentLogin().Session, session.DocumentRef{Meeting: m.id, Item: m.item, Hash: m.documentHash}
-	reader.waitFor("the info, and the image and text of both pages", func() bool { return cachedParts(t, dir) == 5 && s.CachedImageWidth(ref, 1) > 0 })
-	clean, _ := s.CachedPageImage(ref, 1, protocol.WidthLarge)
+	var clean []byte
+	reader.waitFor("the info, and the image and text of both pages", func() bool { // the presented page may also have a small image
+		clean, _ = s.CachedPageImage(ref, 1, protocol.WidthLarge)
+		return clean != nil && cachedParts(t, dir) >= 5
+	})
 
 	rules := confidential.Service{Device: secretary.Device}
 	secretary.mustSucceed(rules.SetHandling(m.id, m.item, m.doc, meeting.Handling{Recall: meeting.RecallAfterItem}))
