@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 	"phonghop/test/harness"
 )
 
@@ -43,6 +44,8 @@ func TestMobileDriver(t *testing.T) {
 		step{"the soft keyboard types Vietnamese, and the back key hides it", s.typeOnSoftKeyboard},
 		step{"rotation keeps the page", s.rotate},
 		step{"a vote that opens during a suspension is shown on resume", s.suspendAndResume},
+		step{"the process is killed in the background with an unsent ballot and stroke", s.killInBackground},
+		step{"both reach the server after a restart", s.restart},
 	)
 }
 
@@ -157,4 +160,57 @@ func (s *tabletScenario) openVote() (err error) {
 		meeting.PoseVote{Item: s.itemID, Vote: tabletVoteID},
 		meeting.OpenVote{Item: s.itemID, Vote: tabletVoteID},
 	)
+}
+
+// killInBackground votes and draws while the server is down. The client gets no chance to save on exit, so it must have
+// saved both by itself.
+func (s *tabletScenario) killInBackground() error {
+	d := s.delegate
+	return runAll(
+		s.signInAs("delegate"),
+		func() error {
+			if has, err := s.hasNotesOnServer(s.ctx); has || err != nil {
+				return errors.Join(errors.New("want a meeting without notes"), err)
+			}
+			return nil
+		},
+		func() error { s.Server.Kill(); return nil },
+		s.tap(d, s.label("vote.option.approve")),
+		s.tapUntilGone(d, s.label("vote.send")),
+		s.waitForText(d, s.label("vote.waiting")),
+		s.tap(d, s.label("vote.dismiss")),
+		s.tap(d, s.label("ink.write")),
+		s.waitForText(d, s.label("ink.undo")),
+		func() error { return d.Drag(s.ctx, firstDrawnLine...) },
+		s.waitForLine(d, firstDrawnLine),
+		s.tap(d, s.label("reader.next")), s.waitForText(d, "4/14"), // shows that the client has handled the end of the stroke
+		s.send("suspend"),
+		func() error { d.Client.Kill(); return nil },
+	)
+}
+
+// restart starts the client without a PIN, as the launcher does.
+func (s *tabletScenario) restart() error {
+	d := s.delegate
+	return runAll(
+		func() error { return s.RestartServer(s.ctx) },
+		func() error { return d.Restart("--data", filepath.Join(s.Dir, d.Spec.Name)) },
+		s.signInAs("chair"),
+		func() error {
+			return s.WaitFor(s.ctx, "the ballot is counted", func(ctx context.Context) (bool, error) {
+				state, err := s.API.MeetingState(ctx, s.meetingID)
+				vote, _ := state.Contents[s.itemID].FindVote(tabletVoteID)
+				return vote.Voted.Len() == 1, err
+			})
+		},
+		s.signInAs("delegate"),
+		func() error { return s.WaitFor(s.ctx, "the server has the stroke", s.hasNotesOnServer) },
+	)
+}
+
+// hasNotesOnServer reports whether the signed-in person has private notes in the meeting.
+func (s *tabletScenario) hasNotesOnServer(ctx context.Context) (bool, error) {
+	var list protocol.NoteList
+	err := s.API.Call(ctx, "GET", "/v1/notes", nil, &list)
+	return slices.ContainsFunc(list.Meetings, func(m protocol.MeetingNotes) bool { return m.Meeting.ID == s.meetingID }), err
 }

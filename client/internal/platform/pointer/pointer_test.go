@@ -201,4 +201,12 @@ func TestTouchesDistinguishFingers(t *testing.T) {
 	if g := strings.Join(got, " "); g != "2/0:10,8 2/2:10,8 3/0:10,8 3/3:10,8" {
 		t.Error(g)
 	}
+	got = nil
+	add(s.Down(100, 92, ms(300)))
+	add(s.Drag(140, 102, 20, 5, ms(310))) // the driver adds the first delta to all positions
+	add(s.Drag(150, 102, 10, 0, ms(320)))
+	add(s.Drag(150, 102, 9.2, 0, ms(336)))
+	if g := strings.Join(got, " "); g != "4/0:100,100 4/1:120,105 4/1:130,105 4/2:130,105" {
+		t.Error(g)
+	}
 }

@@ -7,12 +7,16 @@ import (
 )
 
 // TouchEventConverter converts the touch events of Fyne's mobile driver to pointer events. The driver gives no touch
-// IDs, and reports a move only as a drag with a position and a delta. Touches assigns each drag to the finger that
+// IDs, and reports a move only as a drag with a position and a delta. The converter assigns each drag to the finger that
 // matches both values. After a dragging finger lifts, the driver keeps reporting the same position with a shrinking
-// delta. Touches treats the first such report as the lift.
+// delta. The converter treats the first such report as the lift.
+//
+// The driver of Fyne 2.7.1 also shifts all positions of a drag by the drag's first delta. It starts a new drag whenever a
+// finger touches or lifts.
 type TouchEventConverter struct {
-	fingers []finger
-	nextID  int
+	fingers        []finger
+	nextID         int
+	shiftX, shiftY float32 // of the current drag's positions
 }
 
 type finger struct {
@@ -28,6 +32,7 @@ const driverYOffset = 8
 func (t *TouchEventConverter) Down(x, y float32, at time.Duration) []Event {
 	f := finger{id: t.nextID, x: x, y: y + driverYOffset, movedAt: at}
 	t.nextID++
+	t.shiftX, t.shiftY = 0, 0
 	t.fingers = append(t.fingers, f)
 	return []Event{f.newEvent(Down, at)}
 }
@@ -35,27 +40,37 @@ func (t *TouchEventConverter) Down(x, y float32, at time.Duration) []Event {
 // Drag handles a move to (x, y) by (dx, dy).
 func (t *TouchEventConverter) Drag(x, y, dx, dy float32, at time.Duration) []Event {
 	y += driverYOffset
-	best, error2 := -1, float32(math.MaxFloat32)
-	for i, f := range t.fingers {
-		if e := distanceSquared(f.x+dx-x, f.y+dy-y); e < error2 {
-			best, error2 = i, e
-		}
+	if i := t.fingerAt(x-t.shiftX-dx, y-t.shiftY-dy); i >= 0 {
+		return t.move(i, x-t.shiftX, y-t.shiftY, at)
 	}
-	const close2 = 1.5 * 1.5 // positions and deltas are rounded to pixels
-	if best >= 0 && error2 <= close2 {
-		f := &t.fingers[best]
-		if f.x == x && f.y == y {
-			return nil
-		}
-		f.x, f.y, f.movedAt = x, y, at
-		return []Event{f.newEvent(Move, at)}
+	if i := t.fingerAt(x-t.shiftX, y-t.shiftY); i >= 0 {
+		return t.endTouch(i, Up, at)
 	}
-	for i, f := range t.fingers {
-		if distanceSquared(f.x-x, f.y-y) <= close2 {
-			return t.endTouch(i, Up, at)
-		}
+	if i := t.fingerAt(x-2*dx, y-2*dy); i >= 0 { // the first move of a drag
+		t.shiftX, t.shiftY = dx, dy
+		return t.move(i, x-dx, y-dy, at)
 	}
 	return nil
+}
+
+// fingerAt returns the index of the finger at (x, y), or -1.
+func (t *TouchEventConverter) fingerAt(x, y float32) int {
+	best, limit := -1, float32(1.5*1.5) // positions and deltas are rounded to pixels
+	for i, f := range t.fingers {
+		if e := distanceSquared(f.x-x, f.y-y); e <= limit {
+			best, limit = i, e
+		}
+	}
+	return best
+}
+
+func (t *TouchEventConverter) move(i int, x, y float32, at time.Duration) []Event {
+	f := &t.fingers[i]
+	if f.x == x && f.y == y {
+		return nil
+	}
+	f.x, f.y, f.movedAt = x, y, at
+	return []Event{f.newEvent(Move, at)}
 }
 
 // DragEnd handles the driver's drag-end event when Drag has not already detected which finger lifted. The event does
@@ -99,6 +114,7 @@ func (t *TouchEventConverter) endNearestTouch(x, y float32, p EventPhase, at tim
 func (t *TouchEventConverter) endTouch(i int, p EventPhase, at time.Duration) []Event {
 	e := t.fingers[i].newEvent(p, at)
 	t.fingers = slices.Delete(t.fingers, i, i+1)
+	t.shiftX, t.shiftY = 0, 0
 	return []Event{e}
 }
 
