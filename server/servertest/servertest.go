@@ -204,13 +204,7 @@ func (r *Room) Start() {
 		r.t.Fatal(err)
 	}
 	metrics := prometheus.NewRegistry()
-	mailQueue := mailqueue.New(mailqueue.Config{Store: r.services.Mail, KV: r.services.KV, From: mail.Address{Name: "Văn phòng"}, Now: r.Now, Log: r.deps.Logger})
-	if !r.WithoutMail {
-		mailQueue.Fixed, mailQueue.From.Address = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}, "vanphong@hailam.gov.vn"
-	}
-	if err := mailQueue.LoadSettings(context.Background()); err != nil {
-		r.t.Fatal(err)
-	}
+	mailQueue := r.newMailQueue()
 	ctx, cancel := context.WithCancel(context.Background())
 	var jobs sync.WaitGroup
 	mailings := distribution.Service{Registry: r.services.Registry, Documents: r.services.Documents, Mail: mailQueue}
@@ -252,6 +246,18 @@ func (r *Room) Start() {
 		r.t.Fatal(err)
 	}
 	r.serve(app.NewHTTPServer(r.web, identity, r.deps.Logger))
+}
+
+func (r *Room) newMailQueue() *mailqueue.Service {
+	r.t.Helper()
+	mailQueue := mailqueue.New(mailqueue.Config{Store: r.services.Mail, KV: r.services.KV, From: mail.Address{Name: "Văn phòng"}, Now: r.Now, Log: r.deps.Logger})
+	if !r.WithoutMail {
+		mailQueue.Fixed, mailQueue.From.Address = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}, "vanphong@hailam.gov.vn"
+	}
+	if err := mailQueue.LoadSettings(context.Background()); err != nil {
+		r.t.Fatal(err)
+	}
+	return mailQueue
 }
 
 func (r *Room) serve(server *http.Server) {

@@ -19,7 +19,7 @@ import (
 const restrictedDeviceID = "restricted"
 
 // init forbids netlink sockets in a restricted child process, which has the same effect as Android's SELinux policy.
-func init() {
+func init() { //nolint:gochecknoinits // TestMain is shared with other systems
 	if os.Getenv("DISCOVERY_TEST_ID") != restrictedDeviceID {
 		return
 	}

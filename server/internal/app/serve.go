@@ -167,19 +167,27 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	if err != nil {
 		return nil, err
 	}
-	if s.listener = options.Listener; s.listener == nil {
+	if err := s.openListeners(ctx); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// openListeners opens the HTTPS and plain HTTP listeners, and creates the parts that need their addresses.
+func (s *Server) openListeners(ctx context.Context) (err error) {
+	if s.listener = s.options.Listener; s.listener == nil {
 		var lc net.ListenConfig
-		if s.listener, err = lc.Listen(ctx, "tcp", options.ListenAddr); err != nil {
-			return nil, fmt.Errorf("listen on %s: %w", options.ListenAddr, err)
+		if s.listener, err = lc.Listen(ctx, "tcp", s.options.ListenAddr); err != nil {
+			return fmt.Errorf("listen on %s: %w", s.options.ListenAddr, err)
 		}
 	}
-	s.http = NewHTTPServer(s.web, s.tlsIdentity, options.Log)
+	s.http = NewHTTPServer(s.web, s.tlsIdentity, s.options.Log)
 	s.http.ConnState = s.recordIfClientIsRemote
 	s.doctor = doctor.New(s.doctorConfig())
 	if err := s.listenPlainHTTP(ctx); err != nil {
-		return nil, errors.Join(err, s.listener.Close())
+		return errors.Join(err, s.listener.Close())
 	}
-	return s, nil
+	return nil
 }
 
 // loadBrowserClient returns the browser client, or nil if it was not built in.

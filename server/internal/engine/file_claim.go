@@ -73,7 +73,7 @@ func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person mee
 			c.itemsWithFile = append(c.itemsWithFile, meeting.ItemID(name.Item))
 			continue
 		}
-		if name.Meeting != meeting.SharedShelfID && !reg.isParticipant(string(person), name.Meeting) || !reg.mayCopyFrom(string(person), name.Meeting, c.hash) {
+		if !reg.isSharedShelfOrParticipant(string(person), name.Meeting) || !reg.mayCopyFrom(string(person), name.Meeting, c.hash) {
 			continue
 		}
 		if _, c.isUploadedOrReadableElsewhere, err = reg.MayReadFile(ctx, string(person), name.Meeting, name.Item, c.hash); err != nil || c.isUploadedOrReadableElsewhere {
@@ -81,6 +81,10 @@ func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person mee
 		}
 	}
 	return c, nil
+}
+
+func (reg *Registry) isSharedShelfOrParticipant(person, id string) bool {
+	return id == meeting.SharedShelfID || reg.isParticipant(person, id)
 }
 
 // isParticipant reports whether a person is in a meeting, without loading the meeting.

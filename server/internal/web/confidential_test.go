@@ -28,7 +28,13 @@ func filePath(meetingID, item, hash string) string {
 }
 
 // fetch returns the response to a GET request, and its body.
-func (d *testDevice) fetch(path string) (*http.Response, []byte) {
+// responseHead is a response without its body.
+type responseHead struct {
+	StatusCode int
+	Header     http.Header
+}
+
+func (d *testDevice) fetch(path string) (responseHead, []byte) {
 	d.t.Helper()
 	resp := d.do("GET", path, nil, map[string]string{"Cookie": "__Host-phonghop=" + d.token})
 	defer func() { _ = resp.Body.Close() }()
@@ -36,7 +42,7 @@ func (d *testDevice) fetch(path string) (*http.Response, []byte) {
 	if err != nil {
 		d.t.Fatal(err)
 	}
-	return resp, data
+	return responseHead{resp.StatusCode, resp.Header}, data
 }
 
 func (d *testDevice) expectCommandRefused(id string, c meeting.Command, status int, code meeting.Code) {

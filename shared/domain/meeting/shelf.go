@@ -227,7 +227,7 @@ func (d *decision) moveToFolder(c MoveDocument) error {
 	_, isThere := d.state.Contents[c.To].Document(c.Document)
 	switch {
 	case isThere && (err != nil || c.To == c.Item):
-		return nil
+		return nil //nolint:nilerr // the document has already been moved
 	case err != nil:
 		return err
 	case isThere:

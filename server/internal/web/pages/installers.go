@@ -154,7 +154,7 @@ func (h *Handler) uploadInstallers(w http.ResponseWriter, r *http.Request, calle
 		} else if err != nil {
 			return httpx.NewBadRequestError("form")
 		}
-		in, err := h.Installers.Put(r.Context(), part.FileName(), part, string(caller.ID()), h.Now())
+		in, err := h.Installers.Put(r.Context(), part.FileName(), part, caller.ID(), h.Now())
 		switch {
 		case errors.Is(err, installers.ErrNotInstaller), errors.Is(err, blob.ErrTooLarge):
 			data.Errors = append(data.Errors, fillPlaceholders(data.T("installers.rejected"), part.FileName()))

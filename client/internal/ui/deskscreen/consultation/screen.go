@@ -107,13 +107,12 @@ func (s *Screen) Refresh() {
 	s.host.Stack.Refresh()
 }
 
-// showResult shows the error of an action, or clears the last one, and reports whether the action succeeded.
-func (s *Screen) showResult(err error) bool {
+// showResult shows the error of an action, or clears the last one.
+func (s *Screen) showResult(err error) {
 	if s.problem = ""; err != nil {
 		s.problem = i18n.ErrorMessage(err)
 	}
 	s.Refresh()
-	return err == nil
 }
 
 func (s *Screen) send(cmd meeting.Command) { s.showResult(s.Desk.Send(s.id, cmd)) }

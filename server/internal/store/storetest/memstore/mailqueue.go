@@ -130,10 +130,10 @@ func (s *MailQueue) Contacts(context.Context) (map[roster.PersonID]roster.Contac
 }
 
 // ForgetAddresses implements mailqueue.Store.
-func (m *MailQueue) ForgetAddresses(_ context.Context, person roster.PersonID) error {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	for _, deliveries := range m.deliveries {
+func (s *MailQueue) ForgetAddresses(_ context.Context, person roster.PersonID) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, deliveries := range s.deliveries {
 		for i, d := range deliveries {
 			if d.Person == person && d.State != mailqueue.Pending {
 				deliveries[i].Address, deliveries[i].ServerReply = "", ""
