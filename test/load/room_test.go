@@ -70,6 +70,7 @@ func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	t.Setenv("PHONGHOP_SECRETARY", room.Services().Registry.Roster().State().People[servertest.Secretary].Name)
 	ctx := t.Context()
 	c, err := newTestRoom(ctx, nil, harness.NewClient(at), servertest.PIN)
 	if err != nil {

@@ -347,7 +347,9 @@ func TestUpload(t *testing.T) {
 	}()
 	if resp, err := d.http.Do(req); err == nil {
 		_ = resp.Body.Close()
-		t.Errorf("an upload that was cut was answered: %d", resp.StatusCode)
+		if resp.StatusCode < http.StatusBadRequest { // the server's refusal can arrive before the client notices the cancellation
+			t.Errorf("an interrupted upload was accepted: %d", resp.StatusCode)
+		}
 	}
 }
 
