@@ -183,7 +183,7 @@ func (s *tabletScenario) killInBackground() error {
 		s.waitForText(d, s.label("ink.undo")),
 		func() error { return d.Drag(s.ctx, firstDrawnLine...) },
 		s.waitForLine(d, firstDrawnLine),
-		s.tap(d, s.label("reader.next")), s.waitForText(d, "4/14"), // shows that the client has handled the end of the stroke
+		s.tap(d, s.label("ink.read")), s.waitUntilTextGone(d, s.label("ink.undo")), // shows that the client has handled the end of the stroke
 		s.send("suspend"),
 		func() error { d.Client.Kill(); return nil },
 	)
