@@ -333,6 +333,7 @@ func (a *MeetingActor) appendBatchToLog(b pendingBatch) error {
 	}
 	if changed {
 		a.encodedSummary = summary
+		a.lastCommittedState.set(b.state) // the jobs that a new summary wakes read the state at once
 		a.options.onSummary(*out.Summary)
 	}
 	return nil
