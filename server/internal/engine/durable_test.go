@@ -304,3 +304,20 @@ func TestTimeNeverRunsBackwards(t *testing.T) { // [E4]
 		t.Errorf("at %v, want %v", last.At, want)
 	}
 }
+
+// Background jobs wake up when a summary changes, and read the state once. An older state would make them skip the change.
+func TestStateIsVisibleBeforeItsSummary(t *testing.T) {
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		var titles []string
+		fx.registry.AfterSummaryChange(func() {
+			state, err := fx.registry.UnfilteredState(t.Context(), "m1")
+			if err != nil {
+				t.Error(err)
+			}
+			titles = append(titles, state.Title)
+		})
+		fx.mustSubmit("desk", "m1", meeting.Create{Description: meeting.Description{Title: "first"}})
+		fx.mustSubmit("desk", "m1", meeting.Describe{Description: meeting.Description{Title: "second"}})
+		assertEqual(t, "titles", titles, []string{"first", "second"})
+	})
+}

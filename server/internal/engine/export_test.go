@@ -50,3 +50,12 @@ func (a *MeetingActor) evictNow() (retry bool) {
 		return true
 	}
 }
+
+// AfterSummaryChange calls f on a meeting's goroutine right after its new summary is visible. Call it before the meeting
+// is loaded.
+func (reg *Registry) AfterSummaryChange(f func()) {
+	reg.options.onSummary = func(s StoredMeetingSummary) {
+		reg.onSummary(s)
+		f()
+	}
+}
