@@ -54,7 +54,7 @@ func (s *Service) Purge(ctx context.Context, hash string) error {
 	}
 }
 
-// Scrub removes what is left of deleted rows from the database's files; see Store.Scrub.
+// Scrub removes the remaining data of deleted rows from the database's files; see Store.Scrub.
 func (s *Service) Scrub(ctx context.Context) error { return s.config.Store.Scrub(ctx) }
 
 // OriginalHash returns the hash of the file that a document was converted from, or "" if there is none.

@@ -56,7 +56,7 @@ type Store interface {
 	DeleteDocument(ctx context.Context, hash string) error
 	// ListHashes returns the hashes of all documents, sorted.
 	ListHashes(ctx context.Context) ([]string, error)
-	// Scrub removes what is left of deleted rows from the database's files, as far as the database allows. It may be
+	// Scrub removes deleted rows' data from the database's files, as far as the database allows. It may be
 	// slow, and may block other writes.
 	Scrub(ctx context.Context) error
 	// PutText saves and indexes the text of a page (1-based), even if empty. It returns ErrNotFound if the document

@@ -22,7 +22,7 @@ const (
 	firstCollectDelay = time.Hour
 	// maxRequestWait is how long a request waits for its erasure to finish, which is enough in a small room.
 	maxRequestWait = 3 * time.Second
-	// maxScrubDelay is how long a sitting may postpone the scrub. A sitting that nobody ended must not do so for ever.
+	// maxScrubDelay is how long a sitting may postpone the scrub. It applies to a sitting that was left open.
 	maxScrubDelay = 12 * time.Hour
 
 	// UnusedUploadLifetime is how long an upload that nothing refers to is kept after its last use. A device that went
@@ -94,7 +94,7 @@ func (s *Service) Finish(ctx context.Context) error {
 	return errors.Join(append(errs, err, s.scrub(ctx, purged))...)
 }
 
-// scrub removes what is left of purged files from the database, and marks their erasures as finished.
+// scrub removes purged files' remaining data from the database, and marks their erasures as finished.
 func (s *Service) scrub(ctx context.Context, purged []request) error {
 	inSitting, _ := s.config.Registry.SittingStatus()
 	if !slices.ContainsFunc(purged, func(r request) bool { return !inSitting || s.config.Now().Sub(r.ErasedAt) > maxScrubDelay }) {

@@ -121,7 +121,7 @@ type View struct {
 	CanClose bool
 	// DiffersFromBody is meeting.State.DiffersFromBody.
 	DiffersFromBody bool
-	// TakenOverBy and TakenOverAt tell a secretary that somebody else has made themselves a secretary too.
+	// TakenOverBy and TakenOverAt identify the room secretary who took over the consultation, and the time.
 	TakenOverBy string
 	TakenOverAt time.Time
 }

@@ -53,7 +53,7 @@ func (svc *Service) Copy(from Source, to Place) (meeting.DocumentID, error) {
 	return id, svc.device.Submit(to.MeetingID, to.Item, c)
 }
 
-// Move moves a document with all its versions to another folder of its shelf. Nobody's notes move with it.
+// Move moves a document with all its versions to another folder of its shelf. Private notes are not moved.
 func (svc *Service) Move(from Source, to meeting.ItemID) error {
 	return svc.device.Submit(from.MeetingID, from.Item, meeting.MoveDocument{Item: from.Item, Document: from.Document, To: to})
 }

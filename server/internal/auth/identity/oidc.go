@@ -34,7 +34,7 @@ var (
 	// ErrOIDCRefused means that the provider refused, or that its response is invalid or belongs to another browser.
 	ErrOIDCRefused = errors.New("the OpenID Connect sign-in failed")
 	// ErrUnknownAccount means that the user has signed in at the provider, but is not a person of this room.
-	ErrUnknownAccount = errors.New("the account belongs to nobody in this room")
+	ErrUnknownAccount = errors.New("the account is not linked to a person in this room")
 )
 
 const (
@@ -44,7 +44,7 @@ const (
 )
 
 // signInCode is the code that carries a sign-in from the browser to the client. The user types it, rather than the
-// client polling for the result, so that nobody gains a session by sending somebody else a link.
+// client polling for the result, so that an attacker cannot obtain a session by sending the user a sign-in link.
 type signInCode struct {
 	digits  string
 	expires time.Time
@@ -220,7 +220,7 @@ func (f oidcFlow) identify(ctx context.Context, code, browserSecret string) (sub
 }
 
 // personOfSubject returns the person who is linked to a subject. At the first sign-in, it links the only person with the
-// e-mail address. After that the address no longer matters, so whoever inherits it does not inherit the person.
+// e-mail address. Later sign-ins use only the subject, so a reassigned address gives no access to the account.
 func (s *Service) personOfSubject(ctx context.Context, subject, mail string) (roster.PersonID, error) {
 	people, links := s.config.Roster.State().People, s.copyLinks()
 	for person, l := range links {

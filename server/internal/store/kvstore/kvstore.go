@@ -13,7 +13,7 @@ const (
 	TemplateKeyPrefix      = "form/"    // custom DOCX templates
 	EditedPassageKeyPrefix = "text/"    // passages edited by hand
 	TrustKeyPrefix         = "trust/"   // certificates and revocation lists for PDF signatures
-	FiguresKeyPrefix       = "figures/" // what each closed meeting adds to the statistics
+	FiguresKeyPrefix       = "figures/" // the statistics of each closed meeting
 )
 
 // File is a stored file with its metadata.

@@ -236,7 +236,7 @@ var iconByCategory = map[protocol.AuditCategory]icons.Name{
 // lateReport is the delay from which a record also shows the time on the device.
 const lateReport = 2 * time.Minute
 
-// recordCard returns the card of one record: who did what, to what, when and from where.
+// recordCard returns a card with a record's account, action, object, time and address.
 func recordCard(r protocol.AuditRecord) widget.CardData {
 	action, object, detail := r.Describe(i18n.T)
 	if r.What == protocol.AuditSettingChanged || r.Category == protocol.AuditLogAccess {
