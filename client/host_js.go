@@ -2,11 +2,13 @@ package main
 
 import (
 	"fmt"
+	"math"
 	"net/url"
 	"runtime/debug"
 	"syscall/js"
 	"time"
 
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
@@ -114,4 +116,28 @@ func fullScreenToggler() func() {
 		}
 	}
 	return nil
+}
+
+// systemPreferences returns defaultPrefs with the text size, contrast and motion settings of the browser or the system.
+func systemPreferences() shell.Preferences {
+	matches := func(query string) bool { return js.Global().Call("matchMedia", query).Get("matches").Bool() }
+	p := defaultPrefs
+	p.Still = matches("(prefers-reduced-motion: reduce)")
+	p.Contrast = matches("(prefers-contrast: more), (forced-colors: active)")
+	// Safari on iOS reports the system's text size only through its own font keyword.
+	scale := max(fontSizeOf("medium sans-serif")/16, fontSizeOf("-apple-system-body")/17)
+	p.Scale = min(max(float32(math.Round(scale*4)/4), theme.MinScale), theme.MaxScale) // the settings have steps of 25 %
+	return p
+}
+
+// fontSizeOf returns the size of a CSS font in pixels, or 0 if the browser does not know the font.
+func fontSizeOf(font string) float64 {
+	if !js.Global().Get("CSS").Call("supports", "font", font).Bool() {
+		return 0
+	}
+	page := js.Global().Get("document")
+	probe := page.Get("body").Call("appendChild", page.Call("createElement", "span"))
+	defer probe.Call("remove")
+	probe.Get("style").Set("font", font)
+	return js.Global().Call("parseFloat", js.Global().Call("getComputedStyle", probe).Get("fontSize")).Float()
 }

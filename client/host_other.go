@@ -53,3 +53,6 @@ func roomPageOpener(func() shell.Preferences) func(baseURL, meetingID string, sh
 // limitMemory makes garbage collection more frequent. That is cheap, because most of the heap is page pixels, which the
 // collector does not scan. By default, discarded pages could double the heap.
 func limitMemory() { debug.SetGCPercent(20) }
+
+// systemPreferences returns defaultPrefs, because Fyne does not report the system's accessibility settings.
+func systemPreferences() shell.Preferences { return defaultPrefs }

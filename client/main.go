@@ -24,6 +24,7 @@ import (
 	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -114,6 +115,7 @@ func run(settings settings) {
 		Consoles:               newConsoles(ctrl, files),
 	}).Shell
 	defer ui.Close()
+	a11y.Start(window.Canvas(), ui.AccessibleScreen)
 	stop := forwardControllerUpdatesToUI(ctrl, ui.Shell, settings)
 	defer stop()
 	defer ctrl.Device.Subscribe(func() { mainthread.Do(func() { size.update(window) }) })()

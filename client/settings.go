@@ -149,9 +149,9 @@ func (s *settings) preferencesForDataDir(appPrefs fyne.Preferences) perDataDirPr
 
 // preferences loads the saved preferences. A language given at startup overrides the saved language.
 func (s *settings) preferences(appPrefs fyne.Preferences) shell.Preferences {
-	prefs, first := s.preferencesForDataDir(appPrefs), s.initialPrefs
+	prefs, first, system := s.preferencesForDataDir(appPrefs), s.initialPrefs, systemPreferences()
 	if first == (shell.Preferences{}) {
-		first = defaultPrefs
+		first = system
 	}
 	p := shell.Preferences{
 		Language: i18n.ParseLanguage(prefs.StringWithFallback(languagePreferenceKey+prefs.keySuffix, string(first.Language))),
@@ -165,8 +165,8 @@ func (s *settings) preferences(appPrefs fyne.Preferences) shell.Preferences {
 	}
 	p.Cover = prefs.BoolWithFallback(coverPagePreferenceKey+prefs.keySuffix, false)
 	p.LeftHand = prefs.BoolWithFallback(leftHandedPreferenceKey+prefs.keySuffix, false)
-	p.Still = prefs.BoolWithFallback(reduceMotionPreferenceKey+prefs.keySuffix, false)
-	p.Contrast = prefs.BoolWithFallback(contrastPreferenceKey+prefs.keySuffix, false)
+	p.Still = prefs.BoolWithFallback(reduceMotionPreferenceKey+prefs.keySuffix, system.Still)
+	p.Contrast = prefs.BoolWithFallback(contrastPreferenceKey+prefs.keySuffix, system.Contrast)
 	if p.Paper < pageview.ColorModeNormal || p.Paper > pageview.ColorModeNight {
 		p.Paper = pageview.ColorModeNormal
 	}
@@ -191,4 +191,11 @@ func (s *settings) savePreferences(appPrefs fyne.Preferences, p shell.Preference
 	to.SetBool(leftHandedPreferenceKey+to.keySuffix, p.LeftHand)
 	to.SetBool(reduceMotionPreferenceKey+to.keySuffix, p.Still)
 	to.SetBool(contrastPreferenceKey+to.keySuffix, p.Contrast)
+	// A value that equals the system's is not stored, so that it keeps following the system.
+	system := systemPreferences()
+	for key, same := range map[string]bool{fontScalePreferenceKey: p.Scale == system.Scale, reduceMotionPreferenceKey: p.Still == system.Still, contrastPreferenceKey: p.Contrast == system.Contrast} {
+		if same && inBrowser {
+			to.RemoveValue(key + to.keySuffix)
+		}
+	}
 }

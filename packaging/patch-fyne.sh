@@ -44,7 +44,7 @@ rm -r $copy/widget/markdown*.go $copy/internal/repository/http*.go $copy/lang
 mkdir $copy/lang $copy/internal/textcache
 cp packaging/browser/lang/lang.go $copy/lang/
 cp packaging/browser/textcache/textcache.go $copy/internal/textcache/
-apply_patches $copy frames minsize bitmaps fonts markdown http regexp textcache time textures webgl
+apply_patches $copy frames minsize bitmaps fonts markdown http regexp textcache time textures webgl mirror
 
 copy_module github.com/fyne-io/oksvg .cache/oksvg
 apply_patches .cache/oksvg svg

@@ -15,17 +15,17 @@ import (
 
 // indexTemplate is the start page. It has no inline script or style, so that the content security policy can block
 // injected ones. The client's text fields get their input from the page's input element, because tablets open their
-// keyboard only for DOM elements.
+// keyboard only for DOM elements. mirror.js fills the elements after it, for screen readers.
 var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 <html lang="{{.T "language.code"}}"><head><meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1, maximum-scale=1, user-scalable=no, interactive-widget=resizes-content">
+<meta name="viewport" content="width=device-width, initial-scale=1, interactive-widget=resizes-content">
 <title>{{.Room}}</title>
 <meta name="theme-color" content="#f7f5f0" media="(prefers-color-scheme: light)"><meta name="theme-color" content="#16191d" media="(prefers-color-scheme: dark)">
 <meta name="mobile-web-app-capable" content="yes"><meta name="apple-mobile-web-app-capable" content="yes"><meta name="format-detection" content="telephone=no">
 <link rel="manifest" href="{{.Assets.Manifest}}"><link rel="icon" type="image/svg+xml" href="{{.Assets.Icon "icon.svg"}}"><link rel="apple-touch-icon" href="{{.Assets.Icon "icon-touch.png"}}">
 <meta name="apple-mobile-web-app-title" content="{{.Room}}"><meta name="apple-mobile-web-app-status-bar-style" content="default"><meta name="color-scheme" content="light dark">
 <link rel="stylesheet" href="{{.Assets.Style}}">
-<script defer src="{{.Assets.Runtime}}"></script><script defer src="{{.Assets.Script "boot.js"}}"></script>
+<script defer src="{{.Assets.Runtime}}"></script><script defer src="{{.Assets.Script "mirror.js"}}"></script><script defer src="{{.Assets.Script "boot.js"}}"></script>
 </head><body {{with .Assets.Program}}data-program="{{.URL}}" data-hash="{{.Hash}}" data-bytes="{{.Bytes}}" data-wire="{{.CompressedBytes}}"{{end}}
  {{with .Assets.Desk}}data-desk-program="{{.URL}}" data-desk-hash="{{.Hash}}" data-desk-bytes="{{.Bytes}}" data-desk-wire="{{.CompressedBytes}}"{{end}}
  data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}" data-lang="{{.T "language.code"}}"
@@ -38,6 +38,7 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 <noscript><p>{{.T "browser.no_script"}}</p><p><a class="way" href="/read">{{.T "plain.title"}}</a></p></noscript></main>
 <input id="keyboard" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" enterkeyhint="done" tabindex="-1">
 <textarea id="keyboard-lines" autocomplete="off" autocapitalize="sentences" autocorrect="off" spellcheck="false" tabindex="-1"></textarea>
+<main id="mirror" hidden></main><div id="announcements" aria-live="polite"></div><div id="focus-ring" hidden></div>
 </body></html>
 `))
 

@@ -119,17 +119,19 @@ func (p *annotator) styleSwatches() (colours, widths []fyne.CanvasObject, captio
 		return nil, nil, ""
 	}
 	if draws {
+		names := penColourLabelKeys
+		if tool.UsesMultiplyBlend() {
+			names = highlighterColourLabelKeys
+		}
 		for i := range ink.ColourCount {
 			c := ink.Stroke{Tool: tool, Colour: i}.RGB()
-			colours = append(colours, input.NewSwatch(color.NRGBA{c.R, c.G, c.B, 255}, 14, i == colour, func() { p.applySettings(h.WithColour(i)) }))
+			colours = append(colours, input.NewSwatch(color.NRGBA{c.R, c.G, c.B, 255}, 14, i == colour, func() { p.applySettings(h.WithColour(i)) }).WithName(i18n.T(names[i])))
 		}
-		if caption = i18n.T(penColourLabelKeys[colour]); tool.UsesMultiplyBlend() {
-			caption = i18n.T(highlighterColourLabelKeys[colour])
-		}
+		caption = i18n.T(names[colour])
 	}
 	if tool != ink.TextHighlight {
 		for i, r := range []float32{3, 6, 10} {
-			widths = append(widths, input.NewSwatch(theme.Color(theme.Foreground), r, i == width, func() { p.applySettings(h.WithWidth(i)) }))
+			widths = append(widths, input.NewSwatch(theme.Color(theme.Foreground), r, i == width, func() { p.applySettings(h.WithWidth(i)) }).WithName(i18n.T(penWidthLabelKeys[i])))
 		}
 		caption = display.JoinWithDots(caption, i18n.T(penWidthLabelKeys[width]))
 	}

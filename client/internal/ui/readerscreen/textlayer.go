@@ -6,6 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -23,6 +25,7 @@ type textLayer struct {
 	loaded      bool
 	text        protocol.PageText
 	words       []pageview.PageWord
+	description []a11y.Description // of text; built on first use
 	cancelFetch context.CancelFunc
 
 	tappedURL                      string // URL of the tapped link, or "" if none is shown
@@ -31,7 +34,7 @@ type textLayer struct {
 
 func newTextLayer(r *Page) *textLayer {
 	w := &textLayer{reader: r, cancelFetch: func() {}}
-	r.pageView.OnSelectionChanged, r.pageView.OnTappedAt = r.Shell.Refresh, w.handleTap
+	r.pageView.OnSelectionChanged, r.pageView.OnTappedAt, r.pageView.PageText = r.Shell.Refresh, w.handleTap, w.describe
 	return w
 }
 
@@ -82,7 +85,8 @@ func (w *textLayer) fetch(want documentPageID) {
 
 // setText stores the page text. Its words are selectable only if the text is legible.
 func (w *textLayer) setText(t protocol.PageText) {
-	w.loaded, w.text = true, t
+	w.loaded, w.text, w.description = true, t, nil
+	a11y.Invalidate()
 	if !t.HasLegibleText() {
 		return
 	}
@@ -91,6 +95,18 @@ func (w *textLayer) setText(t protocol.PageText) {
 			w.words = append(w.words, pageview.PageWord{Rect: boxToRect(word.Box), LineIndex: i})
 		}
 	}
+}
+
+// describe returns the text of the current page for screen readers, or nil while it is loading.
+func (w *textLayer) describe() []a11y.Description {
+	if !w.loaded || w.reader.doc == nil {
+		return nil
+	}
+	if w.description == nil {
+		width, height := w.reader.doc.PageSize(w.loadedPage.page)
+		w.description = display.DescribePageText(w.text, width, height)
+	}
+	return w.description
 }
 
 // show passes the words and links to the page view. Selection is disabled in annotation mode.

@@ -140,11 +140,10 @@ func (r *Page) setFit(mode pageview.FitMode) {
 
 // buildPageTurnButtons builds the previous and next buttons, optionally with labels and the page number between them.
 func (r *Page) buildPageTurnButtons(withLabels, withNumber bool) fyne.CanvasObject {
-	previous, next := "", ""
-	if withLabels {
-		previous, next = i18n.T("reader.previous"), i18n.T("reader.next")
+	t := pageTurnButtons{previous: widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { r.turnPages(-1) }), next: widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { r.turnPages(1) })}
+	if !withLabels {
+		t.previous, t.next = t.previous.WithoutLabel(), t.next.WithoutLabel()
 	}
-	t := pageTurnButtons{previous: widget.NewIconButton(icons.ChevronLeft, previous, func() { r.turnPages(-1) }), next: widget.NewIconButton(icons.ChevronRight, next, func() { r.turnPages(1) })}
 	row := []fyne.CanvasObject{t.previous, t.next}
 	if withNumber && r.readerView.PageCount > 0 {
 		t.pageNumberButton = widget.NewButton("", widget.ButtonOutlined, func() { r.togglePanel(pagesPanel) })

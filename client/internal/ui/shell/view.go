@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -100,6 +102,14 @@ func (s *Shell) title() string {
 	}
 	parts = append(parts, i18n.T("app.title"))
 	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), " - ")
+}
+
+// AccessibleScreen identifies the top view for an a11y.Mirror.
+func (s *Shell) AccessibleScreen() a11y.Screen {
+	if len(s.viewStack) == 0 {
+		return a11y.Screen{}
+	}
+	return a11y.Screen{ID: fmt.Sprintf("%d %T", len(s.viewStack), s.TopView()), Title: s.TopView().Title()}
 }
 
 // Push shows a view on top of the stack.

@@ -17,6 +17,8 @@ import (
 type Area struct {
 	Shell *shell.Shell
 	Services
+
+	announcedSpeaker meeting.PersonID // "" while nobody has the floor
 }
 
 // NewFloorControls returns the controls with which the user asks to speak. The agenda and the reader show them.

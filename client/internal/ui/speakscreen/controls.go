@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
@@ -36,7 +37,21 @@ type floorControlsModel struct {
 
 func (s *floorControls) Model() any {
 	s.floorView = s.Speakers.Floor(s.meetingID)
+	s.announceSpeaker()
 	return floorControlsModel{HasRequestToSpeakButton: s.hasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(), IsLastSpeakingMinute: s.floorView.Speaker.InLastMinute(), QueuePosition: s.floorView.QueuePosition, Kind: s.floorView.RequestKind, SpeakingTurnText: s.speakingTurnText()}
+}
+
+// announceSpeaker has a screen reader name each new speaker.
+func (s *floorControls) announceSpeaker() {
+	speaker := s.floorView.Speaker
+	switch {
+	case speaker.ID == s.announcedSpeaker || speaker.ID == "":
+	case s.floorView.IsSpeaking:
+		a11y.Announce(i18n.T("a11y.your_turn"))
+	default:
+		a11y.Announce(i18n.T("a11y.speaker", speaker.Name))
+	}
+	s.announcedSpeaker = speaker.ID
 }
 
 // IsSpeaking implements display.RequestToSpeakControls.

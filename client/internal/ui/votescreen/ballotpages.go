@@ -50,6 +50,10 @@ func (b *Ballot) isVoteOpen() bool { return b.view.State == meeting.AcceptingBal
 
 func (b *Ballot) build() *overlayPage {
 	v := b.view
+	b.overlay.status = i18n.T("vote.title") + ": " + v.Question
+	if v.State == meeting.Announced {
+		b.overlay.status = i18n.T("vote.result") + ": " + translatePhrase(v.Result.Sentence)
+	}
 	if b.minimized {
 		return b.buildMinimizedBanner()
 	}
@@ -385,6 +389,7 @@ var backgroundColors = map[fyne.ThemeColorName]fyne.ThemeColorName{theme.Positiv
 // messagePage shows a large icon, a title, a help text and the next actions.
 func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, help string) *overlayPage {
 	v := b.view
+	b.overlay.status = title
 	objects := []fyne.CanvasObject{statusIcon(icon, color), widget.NewText(title, widget.StyleTitle.Centered().Colored(color))}
 	if help != "" {
 		objects = append(objects, widget.NewText(help, widget.StyleBody.Centered()))

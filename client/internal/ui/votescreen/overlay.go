@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	fynewidget "fyne.io/fyne/v2/widget"
 
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
@@ -30,6 +31,7 @@ type overlay struct {
 	width        float32
 	minimized    bool
 	bannerHeight float32 // height of the minimised banner
+	status       string  // what a screen reader announces; never the voter's choice
 }
 
 func newOverlay() *overlay {
@@ -67,6 +69,17 @@ func (l *overlay) show(p *overlayPage, minimized bool) {
 	l.content, l.width, l.minimized = widget.WithPadding(focusRingMargin, focusRingMargin, p.content), p.width, minimized
 	l.scroll.SetContentAndScrollToTop(l.content)
 	l.Refresh()
+}
+
+// Describe implements a11y.Describer.
+func (l *overlay) Describe() a11y.Description {
+	switch {
+	case l.content == nil:
+		return a11y.Description{}
+	case l.minimized:
+		return a11y.Description{Status: l.status}
+	}
+	return a11y.Description{Role: a11y.RoleDialog, Status: l.status}
 }
 
 func (l *overlay) CreateRenderer() fyne.WidgetRenderer { return &overlayRenderer{l} }

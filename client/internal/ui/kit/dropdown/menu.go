@@ -197,6 +197,9 @@ func newMenuRow(m *openMenu, index int) *MenuRow {
 // Label returns the label of the row's option.
 func (r *MenuRow) Label() string { return r.menu.Options[r.index].Label }
 
+// Selected reports whether the row's option is selected.
+func (r *MenuRow) Selected() bool { return slices.Contains(r.menu.Selected, r.index) }
+
 // TypedRune implements fyne.Focusable. Typing continues in the search field, if there is one.
 func (r *MenuRow) TypedRune(typed rune) {
 	if m := r.menu; m.search != nil && m.popup.canvas != nil && typed != ' ' {
@@ -227,7 +230,7 @@ func (r *MenuRow) CreateRenderer() fyne.WidgetRenderer {
 		render.StyleRect(background, theme.AccentBackground, theme.AccentColor, 2, theme.SmallCornerRadius)
 		background.Hidden = !r.HasFocus
 		switch {
-		case slices.Contains(r.menu.Selected, r.index):
+		case r.Selected():
 			mark.Set(icons.Check, theme.AccentColor)
 		case r.menu.Multiple:
 			mark.Set(icons.Square, theme.SecondaryTextColor)

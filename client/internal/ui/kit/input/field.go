@@ -57,6 +57,7 @@ func (w *mouseWheelInterceptor) CreateRenderer() fyne.WidgetRenderer {
 // key events. Package uitest finds this type by its name.
 type textEntry struct {
 	fynewidget.Entry
+	field        *TextField
 	onEscape     func()
 	onFocus      func()
 	onFocusLost  func()
@@ -136,7 +137,7 @@ func NewPasswordField(label, hint string) *TextField {
 
 func newField(entry *textEntry, label, hint string) *TextField {
 	f := &TextField{entry: entry, wheelInterceptor: newMouseWheelInterceptor(), hint: hint, label: widget.NewText(label, widget.Style{Size: theme.SecondaryTextSize, Bold: true}), message: widget.NewText("", widget.StyleSecondary)}
-	entry.PlaceHolder = hint
+	entry.field, entry.PlaceHolder = f, hint
 	entry.Scroll = fyne.ScrollHorizontalOnly
 	entry.OnChanged = func(s string) {
 		if entry.hasFocus {

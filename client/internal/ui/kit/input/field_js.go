@@ -124,6 +124,7 @@ func (l *textEntry) OpenKeyboard() {
 		k.element.Set("type", kind)
 	}
 	k.element.Set("value", l.Text)
+	k.element.Call("setAttribute", "aria-label", l.Describe().Name)
 	k.positionOverEntry()
 	k.element.Call("focus", map[string]any{"preventScroll": true})
 	end := len(utf16.Encode([]rune(l.Text))) // in UTF-16 code units
@@ -186,7 +187,7 @@ func normalizeInput(text string) string {
 func (k *htmlInput) onKeyDown(e js.Value) {
 	key := e.Get("key").String()
 	if key == "Tab" && !k.imeComposing {
-		return // Tab moves the focus as usual
+		return // mirror.js moves the focus
 	}
 	e.Call("stopPropagation")
 	if k.imeComposing || e.Get("isComposing").Truthy() || k.entry == nil {

@@ -17,6 +17,7 @@ type Swatch struct {
 	color    color.Color
 	radius   float32
 	selected bool
+	name     string
 }
 
 // NewSwatch creates a swatch with the given dot radius at 100 % scale, at most 14.

@@ -12,6 +12,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/client/internal/platform/pdfrender"
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
@@ -41,6 +42,8 @@ type PageView struct {
 	// OnLoadFailed is called each time a page cannot be fetched and nothing is shown. The view itself displays an
 	// error and a retry button.
 	OnLoadFailed func(page int, err error)
+	// PageText returns the text of the current page for screen readers. It may be nil.
+	PageText func() []a11y.Description
 
 	source   Source
 	renderer *pageRenderer
@@ -186,6 +189,19 @@ func (v *PageView) Pages() int {
 		return 0
 	}
 	return v.source.Pages()
+}
+
+// Describe implements a11y.Describer.
+func (v *PageView) Describe() (d a11y.Description) {
+	if v.source == nil || v.parent != nil {
+		return d
+	}
+	d = a11y.Description{Role: a11y.RolePage, Name: i18n.T("a11y.page", v.page, v.Pages())}
+	if v.PageText != nil {
+		d.Content = v.PageText()
+	}
+	d.Status = d.Name
+	return d
 }
 
 // SetPage shows a page from its top, keeping the fit or zoom. The page number is clamped to the valid range.

@@ -90,6 +90,9 @@ func (b *BallotButton) SetSelected(selected bool) {
 // Selected reports whether the answer is selected.
 func (b *BallotButton) Selected() bool { return b.selected }
 
+// IsListRow reports whether AsListRow was called.
+func (b *BallotButton) IsListRow() bool { return b.asListRow }
+
 // LabelText returns the answer's label.
 func (b *BallotButton) LabelText() string { return b.label }
 

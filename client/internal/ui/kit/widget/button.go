@@ -111,6 +111,9 @@ func (b *Button) SetKind(kind ButtonKind) {
 // Label returns the button's label.
 func (b *Button) Label() string { return b.label }
 
+// Icon returns the leading icon, if any.
+func (b *Button) Icon() icons.Name { return b.icon }
+
 func (b *Button) tapped() {
 	if b.OnTapped == nil || time.Now().Before(b.ignorePressesUntil) {
 		return

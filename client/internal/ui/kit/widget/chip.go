@@ -1,6 +1,8 @@
 package widget
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	fynewidget "fyne.io/fyne/v2/widget"
@@ -26,9 +28,9 @@ const (
 // Chip is a small rounded status label, 34 units high. It cannot be pressed.
 type Chip struct {
 	fynewidget.BaseWidget
-	text string
-	kind ChipKind
-	icon icons.Name
+	text, name string // name is the text that IconOnly removed
+	kind       ChipKind
+	icon       icons.Name
 }
 
 // NewChip creates a chip. ChipInSession adds a dot and ChipOffline a cloud icon.
@@ -50,8 +52,13 @@ func (c *Chip) IconOnly() *Chip {
 	if c.iconName() == "" {
 		return nil
 	}
-	return NewChip("", c.kind).WithIcon(c.icon)
+	short := NewChip("", c.kind).WithIcon(c.icon)
+	short.name = c.Name()
+	return short
 }
+
+// Name returns the text, even if it was removed to save space.
+func (c *Chip) Name() string { return cmp.Or(c.text, c.name) }
 
 // Set changes the text and kind.
 func (c *Chip) Set(text string, kind ChipKind) {

@@ -1,6 +1,8 @@
 package widget
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -16,7 +18,7 @@ type IconButton struct {
 	OnTapped func()
 
 	icon            icons.Name
-	label           string
+	label, name     string // name is the label before it was removed
 	labelBesideIcon bool
 	selected        bool
 }
@@ -42,6 +44,7 @@ func (b *IconButton) WithLabelBeside() *IconButton {
 
 // WithoutLabel removes the label to save space and returns the button.
 func (b *IconButton) WithoutLabel() *IconButton {
+	b.name = b.Name()
 	b.Set(b.icon, "")
 	return b
 }
@@ -49,7 +52,7 @@ func (b *IconButton) WithoutLabel() *IconButton {
 // IconOnly returns a copy of the button without its label.
 func (b *IconButton) IconOnly() *IconButton {
 	c := NewIconButton(b.icon, "", b.OnTapped)
-	c.selected, c.disabled = b.selected, b.disabled
+	c.selected, c.disabled, c.name = b.selected, b.disabled, b.Name()
 	return c
 }
 
@@ -74,6 +77,12 @@ func (b *IconButton) Set(icon icons.Name, label string) {
 
 // LabelText returns the button's label.
 func (b *IconButton) LabelText() string { return b.label }
+
+// Name returns the label, even if it was removed to save space.
+func (b *IconButton) Name() string { return cmp.Or(b.label, b.name) }
+
+// Icon returns the button's icon.
+func (b *IconButton) Icon() icons.Name { return b.icon }
 
 func (b *IconButton) style() Style {
 	s := Style{Size: theme.SmallTextSize, Bold: b.selected, Align: fyne.TextAlignCenter}

@@ -1,0 +1,41 @@
+package display
+
+import (
+	"strings"
+
+	"phonghop/client/internal/reflow"
+	"phonghop/client/internal/ui/kit/a11y"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/protocol"
+)
+
+// DescribePageText returns the headings and paragraphs of a page in reading order, for screen readers. A table is given
+// line by line. For a page without legible text, the result is one sentence that says so. width and height are in points.
+func DescribePageText(t protocol.PageText, width, height float32) (out []a11y.Description) {
+	add := func(text string) { out = append(out, a11y.Description{Role: a11y.RoleText, Name: text}) }
+	switch {
+	case t.Pending:
+		add(i18n.T("a11y.text_pending"))
+		return out
+	case !t.HasLegibleText():
+		add(i18n.T("a11y.text_none"))
+		return out
+	}
+	for _, b := range reflow.Page(t, float64(width), float64(height), nil) {
+		switch b.Kind {
+		case reflow.Heading:
+			out = append(out, a11y.Description{Role: a11y.RoleHeading, Name: b.Text, Level: 1 + max(b.Level, 1)})
+		case reflow.ImageRegion:
+			for _, i := range b.Lines {
+				var words []string
+				for _, w := range t.Lines[i].Words {
+					words = append(words, w.Text)
+				}
+				add(strings.Join(words, " "))
+			}
+		case reflow.Paragraph, reflow.ListItem, reflow.HeaderOrFooter:
+			add(strings.TrimSpace(b.ListMarker + " " + b.Text))
+		}
+	}
+	return out
+}
