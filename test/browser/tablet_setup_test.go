@@ -2,8 +2,6 @@ package browser
 
 import (
 	"crypto/sha256"
-	"crypto/sha512"
-	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -117,12 +115,7 @@ func (p pack) totals() (bytes, pages int, checksum string) {
 // servePDFJS serves the pack and a page with the pdf.js viewer, and returns the page's URL.
 func servePDFJS(t testing.TB, files pack) string {
 	t.Helper()
-	dir := cachedDir(t, "pdfjs-"+pdfjsVersion, func(dir string) {
-		archive := runShell(t, `cd "$1"; npm pack --silent "pdfjs-dist@$2" >/dev/null; tar -xzf ./*.tgz; cat ./*.tgz; rm ./*.tgz`, dir, pdfjsVersion)
-		if sum := sha512.Sum512(archive); base64.StdEncoding.EncodeToString(sum[:]) != pdfjsSHA512 {
-			t.Fatal("pdfjs-dist does not have the pinned checksum")
-		}
-	})
+	dir := cachedDir(t, "pdfjs-"+pdfjsVersion, func(dir string) { unpackFromNPM(t, dir, "pdfjs-dist@"+pdfjsVersion, pdfjsSHA512) })
 	mux := http.NewServeMux()
 	mux.Handle("/pdfjs/", http.StripPrefix("/pdfjs", http.FileServer(http.Dir(filepath.Join(dir, "package")))))
 	mux.HandleFunc("/documents/{id}", func(w http.ResponseWriter, r *http.Request) { _, _ = w.Write(files[r.PathValue("id")]) })
