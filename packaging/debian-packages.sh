@@ -81,6 +81,7 @@ group_browser() {
     need chromium has_chromium
     need chromium-headless-shell has_shell
     need libnss3-tools has certutil
+    need npm has npm
     need firefox-esr has_firefox
     need webkit2gtk-driver has WebKitWebDriver
     need xvfb has Xvfb
@@ -106,6 +107,7 @@ group_office() {
     need libxml2-utils has xmllint
     need python3-icalendar /usr/bin/python3 -c 'import icalendar'
     need libnss3-tools has certutil
+    need npm has npm
     need softhsm2 has softhsm2-util
     need opensc has pkcs11-tool
 }
