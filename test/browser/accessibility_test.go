@@ -254,16 +254,23 @@ func (b *browserTab) readPagesByKeyboard(h *testServer) {
 	b.waitForFocus("button", label("reader.next"))
 }
 
-// waitForPageText waits until the tree contains all words that the server has extracted from a page, in their order.
+// waitForPageText waits until the tree contains the body text that the server has extracted from a page, in its order.
 func (b *browserTab) waitForPageText(h *testServer, page int) {
 	b.t.Helper()
-	want := h.pageWords(page)
+	want := h.bodyWords(page)
 	if len(want) < 20 {
 		b.t.Fatalf("page %d has only %d words", page, len(want))
 	}
+	var rest []string
+	var tree []axNode
+	defer func() {
+		if len(rest) > 0 {
+			b.t.Logf("missing words: %q\naccessibility tree: %+v", rest, tree)
+		}
+	}()
 	b.waitFor(fmt.Sprintf("the text of page %d is exposed", page), func() bool {
-		rest := want
-		for _, n := range b.accessibilityTree() {
+		rest, tree = want, b.accessibilityTree()
+		for _, n := range tree {
 			for word := range strings.FieldsSeq(n.name) {
 				if n.role == "StaticText" && len(rest) > 0 && word == rest[0] {
 					rest = rest[1:]

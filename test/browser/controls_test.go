@@ -101,8 +101,9 @@ func (srv *testServer) countRequestsToSpeak() int {
 	return len(srv.meetingState().Contents[srv.item].Floor.Requests)
 }
 
-// pageWords returns the words of a page of the presented document.
-func (srv *testServer) pageWords(page int) (words []string) {
+// bodyWords returns the words of the long lines of a page of the presented document. Short lines are left out, because
+// those of a letterhead have no single correct order.
+func (srv *testServer) bodyWords(page int) (words []string) {
 	srv.t.Helper()
 	var text protocol.PageText
 	for _, d := range srv.meetingState().Contents[srv.item].Documents {
@@ -112,7 +113,9 @@ func (srv *testServer) pageWords(page int) (words []string) {
 	}
 	for _, line := range text.Lines {
 		for _, w := range line.Words {
-			words = append(words, w.Text)
+			if len(line.Words) >= 12 {
+				words = append(words, w.Text)
+			}
 		}
 	}
 	return words

@@ -24,7 +24,7 @@ func DescribePageText(t protocol.PageText, width, height float32) (out []a11y.De
 	for _, b := range reflow.Page(t, float64(width), float64(height), nil) {
 		switch b.Kind {
 		case reflow.Heading:
-			out = append(out, a11y.Description{Role: a11y.RoleHeading, Name: b.Text, Level: 1 + max(b.Level, 1)})
+			out = append(out, a11y.Description{Role: a11y.RoleHeading, Name: b.Text, Level: 2})
 		case reflow.ImageRegion:
 			for _, i := range b.Lines {
 				var words []string

@@ -74,6 +74,8 @@ func (m *Mirror) nextFocus(previous []*Node, screenID string, dialog *Node) *Nod
 	switch {
 	case focused != nil && focused.ID != m.canvasFocusID:
 		return focused
+	case dialog == nil && m.dialogID != 0 && screenID == m.screenID:
+		return cmp.Or(focused, m.afterDialog())
 	case idOf(dialog) != m.dialogID || screenID != m.screenID:
 		return cmp.Or(focused, m.start(dialog))
 	case m.focusID == 0:
@@ -92,6 +94,21 @@ func (m *Mirror) start(dialog *Node) *Node {
 		return m.nodes[0]
 	}
 	return cmp.Or(firstHeadingOrText(dialog.Children), dialog)
+}
+
+// afterDialog returns the node from which the user opened the dialog that has now closed, or else the title. The screen
+// may have been rebuilt in the meantime.
+func (m *Mirror) afterDialog() *Node {
+	old := m.beforeDialog
+	if old == nil || m.focusID == 0 || old.Role != RoleButton && old.focusable() != nil { // a field would open the keyboard
+		return m.nodes[0]
+	}
+	for _, n := range m.nodes {
+		if n.Role == old.Role && (n.Name == old.Name || old.object != nil && n.object == old.object) {
+			return n
+		}
+	}
+	return m.nodes[0]
 }
 
 // replacement returns the button that has taken the place of the focused one between the same neighbours, or nil. This

@@ -30,9 +30,10 @@ type Mirror struct {
 	nodes         []*Node // of the last Tree, in reading order
 	lastID        int
 	screenID      string
-	dialogID      int // 0 if no dialog is open
-	focusID       int // the node with the browser's focus, or 0
-	canvasFocusID int // the node that had the canvas's focus after the last update, or 0
+	dialogID      int   // 0 if no dialog is open
+	focusID       int   // the node with the browser's focus, or 0
+	canvasFocusID int   // the node that had the canvas's focus after the last update, or 0
+	beforeDialog  *Node // the node that had the focus when the dialog opened, or nil
 	statusKeys    map[string]bool
 	announcements []string
 }
@@ -75,6 +76,9 @@ func (m *Mirror) Update() {
 	m.nodes = flatten(nil, roots)
 	m.assignIDs(previous)
 	tree := Tree{Language: i18n.T("language.code"), Nodes: roots, Announcements: m.takeAnnouncements(b.statuses)}
+	if b.dialog != nil && m.dialogID == 0 {
+		m.beforeDialog = find(previous, m.focusID)
+	}
 	if target := m.nextFocus(previous, screen.ID, b.dialog); target != nil {
 		m.setFocus(target, previous)
 		tree.MoveFocusTo = target.ID

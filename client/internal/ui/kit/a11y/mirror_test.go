@@ -121,7 +121,7 @@ func TestPointerUsersGetNoFocusRing(t *testing.T) {
 
 func TestDialogIsModalAndReturnsTheFocus(t *testing.T) {
 	presses := 0
-	r, c, _ := show(t, func() fyne.CanvasObject { return button("Delete", func() { presses++ }) })
+	r, c, redraw := show(t, func() fyne.CanvasObject { return button("Delete", func() { presses++ }) })
 	r.MoveTo("button Delete")
 	covered := r.Find("button Delete").ID
 	widget.NewConfirmDialog(widget.Confirmation{Title: "Sure?", YesLabel: "Yes", NoLabel: "No"}, nil).ShowOn(c)
@@ -132,6 +132,7 @@ func TestDialogIsModalAndReturnsTheFocus(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	assertFocus(t, r, "heading Sure?")
+	redraw()
 	r.PressButton("No")
 	assertFocus(t, r, "button Delete")
 }
