@@ -50,6 +50,7 @@ var (
 	stepsFlag     = flag.Int("steps", 5, "page turns or jumps per median")
 	pagesFlag     = flag.Int("pages", 300, "pages to read before memory is measured")
 	wholeRoomFlag = flag.Bool("whole-room", false, "let the old version finish the row \"room\", which takes over ten minutes")
+	noMirrorFlag  = flag.Bool("no-mirror", false, "switch the accessibility mirror off, to measure its cost")
 	profileFlag   = flag.Bool("profiles", false, "save a CPU profile of each row in PHONGHOP_PICTURES; this distorts the results")
 
 	browserRows = []string{"pack", "jump", "scan", "turn", "pen", "memory", "idle", "scroll"}

@@ -57,6 +57,9 @@ func (r *readerBench) open(b *testing.B) []documentRequest {
 	}
 	r.show(typedDocument, 1)
 	r.meter = newMeter(newTab(b, startFullBrowser(b, r.srv), benchDevices[r.deviceName]))
+	if *noMirrorFlag {
+		r.addInitScript(`Object.defineProperty(window, "phonghopMirror", {get() {}, set() {}})`)
+	}
 	r.signInByCookie()
 	requests := r.waitForPack(pages)
 	r.enterReader()
