@@ -1,13 +1,37 @@
 package display
 
 import (
+	"context"
 	"strings"
+	"time"
 
 	"phonghop/client/internal/reflow"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/protocol"
 )
+
+// A failed request for a page's text is repeated after 5, 10, 20, 40 and 80 seconds.
+const (
+	firstTextRetryDelay = 5 * time.Second
+	lastTextRetryDelay  = 80 * time.Second
+)
+
+// FetchPageText is like Document.Text, but retries after an error, because the text is all that the user of a screen
+// reader gets. It blocks until it succeeds, gives up, or ctx is done.
+func FetchPageText(ctx context.Context, doc Document, page int) (protocol.PageText, error) {
+	for delay := firstTextRetryDelay; ; delay *= 2 {
+		t, err := doc.Text(ctx, page)
+		if err == nil || delay > lastTextRetryDelay {
+			return t, err
+		}
+		select {
+		case <-ctx.Done():
+			return t, err
+		case <-time.After(delay):
+		}
+	}
+}
 
 // DescribePageText returns the headings and paragraphs of a page in reading order, for screen readers. A table is given
 // line by line. For a page without legible text, the result is one sentence that says so. width and height are in points.

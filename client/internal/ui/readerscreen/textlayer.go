@@ -47,8 +47,7 @@ type textLayerState struct {
 	LinkSourcePage                  int
 }
 
-// snapshot starts fetching the text of the current page and returns the state that the screen shows. The page can be
-// read without this text, so a failed fetch is retried only when the user opens the page again.
+// snapshot starts fetching the text of the current page and returns the state that the screen shows.
 func (w *textLayer) snapshot() textLayerState {
 	r := w.reader
 	want := r.currentPageID()
@@ -73,7 +72,7 @@ func (w *textLayer) fetch(want documentPageID) {
 	doc := r.doc
 	go func() {
 		defer cancel()
-		t, err := doc.Text(ctx, want.page)
+		t, err := display.FetchPageText(ctx, doc, want.page)
 		mainthread.Do(func() {
 			if err == nil && w.loadedPage == want {
 				w.setText(t)
