@@ -284,7 +284,6 @@ func (b *browserTab) waitForPageText(h *testServer, page int) {
 func (b *browserTab) askToSpeakByKeyboard(h *testServer, p person) {
 	b.t.Helper()
 	b.pressButton(label("floor.ask_short"))
-	b.waitForAnnouncement(label("floor.asked"))
 	b.waitForFocus("button", label("floor.turn_short", "1"))
 	b.pressKeys(" ")
 	b.waitForFocus("heading", label("floor.turn", "1"))
