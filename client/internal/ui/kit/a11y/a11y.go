@@ -61,6 +61,11 @@ type Describer interface {
 	Describe() Description
 }
 
+// Loader is a widget with RolePage. Updates are postponed while it is loading, so that they do not delay a page turn.
+type Loader interface {
+	IsLoading() bool
+}
+
 // active is the open Mirror, or nil.
 var active *Mirror
 

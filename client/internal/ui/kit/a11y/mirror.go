@@ -57,6 +57,16 @@ func (m *Mirror) requestUpdate() {
 	}
 }
 
+func (m *Mirror) isPageLoading() bool {
+	return slices.ContainsFunc(m.nodes, func(n *Node) bool {
+		if n.Role != RolePage {
+			return false
+		}
+		l, ok := n.object.(Loader)
+		return ok && l.IsLoading()
+	})
+}
+
 // Update builds the Tree and passes it to Options.Show.
 func (m *Mirror) Update() {
 	c, screen := m.options.Canvas, m.options.Screen()

@@ -4,25 +4,17 @@ import (
 	"bytes"
 	"encoding/json"
 	"syscall/js"
-	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/mainthread"
 )
 
-// An update runs once nothing has been painted for settleDelay, so that it never delays a page turn or a gesture. A
-// blinking cursor paints without pause, so an update waits at most maxUpdateDelay.
-const (
-	settleDelay    = 100 * time.Millisecond
-	checkInterval  = 150 * time.Millisecond
-	maxUpdateDelay = time.Second
-)
-
 // patchedCanvas is Fyne's canvas with packaging/patches/fyne/mirror.patch.
 type patchedCanvas interface {
 	ChildrenOf(fyne.Widget) []fyne.CanvasObject
 	SetOnPainted(func())
+	IsDirty() bool
 }
 
 // Start mirrors the canvas into the web page for as long as the page is open. It does nothing if Fyne is not patched.
@@ -42,9 +34,9 @@ func Start(c fyne.Canvas, screen func() Screen) {
 			render.Invoke(string(data))
 		}
 	}})
-	updates.run = m.Update
+	updates.run, updates.isBusy = m.Update, func() bool { return patched.IsDirty() || m.isPageLoading() }
 	flush := func(int) {
-		if updates.pending {
+		if updates.isPending {
 			m.Update()
 		}
 	}
@@ -58,33 +50,5 @@ func callback(f func(id int)) js.Func {
 		id := args[0].Int()
 		mainthread.Do(func() { f(id) })
 		return nil
-	})
-}
-
-// debouncer calls run after a series of requests. It has no timer while nothing is requested.
-type debouncer struct {
-	run         func()
-	pending     bool
-	first, last time.Time
-}
-
-func (d *debouncer) request() {
-	d.last = time.Now()
-	if !d.pending {
-		d.pending, d.first = true, d.last
-		d.checkLater()
-	}
-}
-
-func (d *debouncer) checkLater() {
-	time.AfterFunc(checkInterval, func() {
-		mainthread.Do(func() {
-			if time.Since(d.last) < settleDelay && time.Since(d.first) < maxUpdateDelay {
-				d.checkLater()
-				return
-			}
-			d.pending = false
-			d.run()
-		})
 	})
 }

@@ -204,6 +204,11 @@ func (v *PageView) Describe() (d a11y.Description) {
 	return d
 }
 
+// IsLoading implements a11y.Loader.
+func (v *PageView) IsLoading() bool {
+	return v.source != nil && v.loadErr == nil && v.fullResolutionRender.picture() == nil
+}
+
 // SetPage shows a page from its top, keeping the fit or zoom. The page number is clamped to the valid range.
 func (v *PageView) SetPage(page int) {
 	if v.source == nil {
