@@ -4,6 +4,7 @@ import (
 	"crypto/sha512"
 	"encoding/base64"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -334,7 +335,7 @@ func TestBrowserKeysAndSystemSettings(t *testing.T) {
 	h := startServer(t)
 	b := newTab(t, startBrowser(t, h), laptop)
 	b.visit(h.proxyURL + "/")
-	normal := b.waitForControl(label("signin.search_name"))
+	normal := b.waitForControl(textBox("signin.search_name"))
 	for key, wantCancelled := range map[string]bool{
 		`key: "F5"`: false, `key: "F11"`: false, `key: "r", ctrlKey: true`: false, `key: "r", metaKey: true`: false,
 		`key: "+", ctrlKey: true`: false, `key: "-", ctrlKey: true`: false, `key: "0", ctrlKey: true`: false, `key: "f", ctrlKey: true`: true,
@@ -352,15 +353,44 @@ func TestBrowserKeysAndSystemSettings(t *testing.T) {
 		{Name: "prefers-contrast", Value: "more"}, {Name: "prefers-reduced-motion", Value: "reduce"},
 	}})
 	b.reload()
-	if large := b.waitForControl(label("signin.search_name")); large.h < 1.4*normal.h {
+	if large := b.waitForControl(textBox("signin.search_name")); large.h < 1.4*normal.h {
 		t.Errorf("with a font size of 150 %%, a field is %v high instead of %v", large.h, 1.5*normal.h)
 	}
-	b.tapControlUntilShown(label("common.settings"), "150%")
+	b.tapUntilShown(button("common.settings"), control{"button", "150%"})
 	pressed := eval[[]string](b, `Array.from(document.querySelectorAll("#mirror [aria-pressed=true]"), e => e.textContent)`)
 	for _, want := range []string{"150%", label("settings.contrast_high"), label("settings.motion_off")} {
 		if !slices.Contains(pressed, want) {
 			t.Errorf("the selected settings are %q, want %q among them", pressed, want)
 		}
+	}
+	b.assertNoConsoleErrors()
+}
+
+// A browser zooms by changing the pixel ratio and the size of the viewport. At every level, the client must fill the
+// window, and the mirror must lie where the canvas takes the pointer.
+func TestBrowserZoom(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	pages := h.renderReferencePages()
+	zoomed := func(zoom float64) device {
+		return device{width: int64(1400 / zoom), height: int64(875 / zoom), scale: zoom}
+	}
+	b := newTab(t, startBrowser(t, h), zoomed(1.25))
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("delegate"))
+	b.followPresenter(pages, 1)
+	for i, zoom := range []float64{1.25, 1.75, 1} {
+		b.device = zoomed(zoom)
+		callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: b.width, Height: b.height, DeviceScaleFactor: zoom})
+		b.waitFor("the page view is as wide as the window", func() bool {
+			at, _ := b.findStillControl(pageRegion(i + 1))
+			return math.Abs(at.w-float64(b.width)) <= 1
+		})
+		b.tapUntilShown(button("reader.next"), pageRegion(i+2))
+		b.waitForPage(pages, i+2)
+		b.saveScreenshot(fmt.Sprint("zoom-", zoom))
 	}
 	b.assertNoConsoleErrors()
 }

@@ -33,11 +33,11 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	s.waitBothTabsShowPage(3)
 	s.sendAsChair(meeting.PrepareVote{Item: s.item, Vote: "v1", Plan: s.newTestVotePlan(electors)})
 
-	s.tapUntilGone(s.label("vote.chair.pose"))
-	s.tapUntilGone(s.label("vote.chair.open"))
+	s.tapUntilGone(label("vote.chair.pose"))
+	s.tapUntilGone(label("vote.chair.open"))
 	s.portraitTab.voteYes("chairvote-portrait", func() bool { return s.ballotCount("v1") == 1 })
 	s.landscapeTab.voteYes("chairvote-landscape", func() bool { return s.ballotCount("v1") == 2 })
-	closeLabel, announceLabel := s.label("vote.chair.close"), s.label("vote.chair.announce")
+	closeLabel, announceLabel := label("vote.chair.close"), label("vote.chair.announce")
 	s.tapUntilShown(closeLabel, announceLabel)
 	s.tapUntilShown(announceLabel, announceLabel+"?")
 	portraitBefore, landscapeBefore := s.portraitTab.screenshot(), s.landscapeTab.screenshot()
@@ -51,7 +51,7 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	if v.Result.Cast != 2 || v.Result.For != 2 {
 		t.Errorf("the result is %+v", v.Result)
 	}
-	s.waitForText(s.label("vote.state.announced"))
+	s.waitForText(label("vote.state.announced"))
 	s.portraitTab.waitFor("the delegates see it", func() bool {
 		return changedPixelRatio(portraitBefore, s.portraitTab.screenshot()) > 0.01 && changedPixelRatio(landscapeBefore, s.landscapeTab.screenshot()) > 0.01
 	})

@@ -35,7 +35,7 @@ func TestClientWorksWithClockOffByAYear(t *testing.T) {
 			t.Fatal("the page's clock was not skewed")
 		}
 		b.signIn(electors[i])
-		b.tapPrimaryButtonUntilPage(all, 1)
+		b.followPresenter(all, 1)
 	}
 	h.proxy.setDisconnected(true)
 	h.presentPage(2)

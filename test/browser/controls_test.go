@@ -2,6 +2,7 @@ package browser
 
 import (
 	"encoding/json"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -31,64 +32,97 @@ func label(key string, values ...string) string {
 	return text
 }
 
-// findControl returns the position of an enabled button, field or page in the client's accessibility mirror. Its name is
-// name, or starts with name and a comma or a space. It works in every browser.
-func (b *browserTab) findControl(name string) (at rect, ok bool) {
+// control identifies an element of the client's accessibility mirror. The element's name is name, or starts with name and
+// a comma or a space.
+type control struct{ role, name string }
+
+func button(key string, values ...string) control { return control{"button", label(key, values...)} }
+
+func textBox(key string) control { return control{"textbox", label(key)} }
+
+func pageRegion(number int) control {
+	return control{"region", label("a11y.page", strconv.Itoa(number), "")}
+}
+
+var tagsByRole = map[string]string{"button": "button", "textbox": "input", "region": "section"}
+
+// element returns a JavaScript expression for the enabled element, which is undefined if there is none.
+func (c control) element() string {
+	return `((name) => {
+		const all = Array.from(document.querySelectorAll('#mirror ` + tagsByRole[c.role] + `[tabindex="0"]'));
+		const find = end => all.find(e => ((e.getAttribute("aria-label") || e.textContent) + ",").startsWith(name + end));
+		return find(",") || find(" ");
+	})(` + strconv.Quote(strings.TrimSpace(c.name)) + `)`
+}
+
+// findControl returns the position of a control. It works in every browser.
+func (b *browserTab) findControl(c control) (at rect, ok bool) {
 	b.t.Helper()
-	box := eval[[]float64](b, `((name) => {
-		const controls = Array.from(document.querySelectorAll('#mirror [tabindex="0"]')), nameOf = e => e.getAttribute("aria-label") || e.textContent;
-		const found = controls.find(e => nameOf(e) === name) || controls.find(e => nameOf(e).startsWith(name + ",") || nameOf(e).startsWith(name + " "));
-		const r = found && found.getBoundingClientRect();
-		return r ? [r.x, r.y, r.width, r.height] : [];
-	})(`+strconv.Quote(strings.TrimSpace(name))+`)`)
+	box := eval[[]float64](b, `(r => r ? [r.x, r.y, r.width, r.height] : [])(`+c.element()+`?.getBoundingClientRect())`)
 	if len(box) == 0 {
 		return at, false
 	}
 	return rect{box[0], box[1], box[2], box[3]}, true
 }
 
-func (b *browserTab) hasControl(name string) bool {
+func (b *browserTab) hasControl(c control) bool {
 	b.t.Helper()
-	_, ok := b.findControl(name)
+	_, ok := b.findControl(c)
 	return ok
 }
 
-// waitForControl waits until a control exists and has stopped moving. The mirror follows the canvas with a delay.
-func (b *browserTab) waitForControl(name string) (at rect) {
+// findStillControl is like findControl, but fails for a control that is moving or disappearing. The mirror follows the
+// canvas with a delay.
+func (b *browserTab) findStillControl(c control) (rect, bool) {
 	b.t.Helper()
-	b.waitFor("the control "+name+" is shown", func() bool {
-		before, ok := b.findControl(name)
-		if !ok {
-			return false
-		}
-		b.waitFrames()
-		at, ok = b.findControl(name)
-		return ok && at == before
-	})
+	before, ok := b.findControl(c)
+	if !ok {
+		return before, false
+	}
+	b.waitFrames()
+	at, ok := b.findControl(c)
+	return at, ok && at == before
+}
+
+func (b *browserTab) waitForControl(c control) (at rect) {
+	b.t.Helper()
+	b.waitFor("the "+c.role+" "+c.name+" is shown", func() (ok bool) { at, ok = b.findStillControl(c); return ok })
 	return at
 }
 
-// tapControl taps the middle of a control, which must not be scrolled out of view.
-func (b *browserTab) tapControl(name string) {
+// tapUntil taps one of the controls until a condition holds. It retries, because a busy machine may turn a tap into a long
+// press. The controls must not be scrolled out of view.
+func (b *browserTab) tapUntil(done func() bool, controls ...control) {
 	b.t.Helper()
-	at := b.waitForControl(name)
-	b.tap(at.x+at.w/2, at.y+at.h/2)
-}
-
-// tapControlUntil taps a control until a condition holds. A busy machine may turn a tap into a long press, and some
-// buttons ignore taps during their first second.
-func (b *browserTab) tapControlUntil(name string, done func() bool) {
-	b.t.Helper()
-	b.waitFor("a tap on "+name+" takes effect", func() bool {
-		b.tapControl(name)
-		return b.waitUpToRetryInterval(done)
+	b.waitFor("a tap on "+controls[0].name+" takes effect", func() bool {
+		if done() {
+			return true
+		}
+		for _, c := range controls {
+			if at, ok := b.findStillControl(c); ok {
+				b.tap(at.x+at.w/2, at.y+at.h/2)
+				return b.waitUpToRetryInterval(done)
+			}
+		}
+		return false
 	})
 }
 
-// tapControlUntilShown taps a control until another one appears.
-func (b *browserTab) tapControlUntilShown(name, next string) {
+// tapUntilShown taps a control until one of the next controls appears.
+func (b *browserTab) tapUntilShown(c control, next ...control) {
 	b.t.Helper()
-	b.tapControlUntil(name, func() bool { return b.hasControl(next) })
+	b.tapUntil(func() bool { return slices.ContainsFunc(next, b.hasControl) }, c)
+}
+
+// tapUntilSelected taps a toggle button until it is on.
+func (b *browserTab) tapUntilSelected(c control) {
+	b.t.Helper()
+	b.tapUntil(func() bool { return b.isSelected(c) }, c)
+}
+
+func (b *browserTab) isSelected(c control) bool {
+	b.t.Helper()
+	return eval[bool](b, c.element()+`?.getAttribute("aria-pressed") === "true"`)
 }
 
 func (srv *testServer) isPresent(p person) bool {

@@ -28,12 +28,7 @@ func TestDeskIsDownloadedOnlyWhenItIsOpened(t *testing.T) {
 	}
 
 	loads := b.countPageLoads()
-	b.waitFor("the desk's button reloads the page", func() bool {
-		if at, ok := b.findPrimaryButton(b.screenshot()); ok && loads.Load() == 0 {
-			b.tap(at.x, at.y)
-		}
-		return b.waitUpToRetryInterval(func() bool { return loads.Load() > 0 })
-	})
+	b.tapUntil(func() bool { return loads.Load() > 0 }, button("desk.title"))
 	b.waitForClient()
 	waitForDepth(deskDepth)
 	b.waitFor("the desk is cached", isDeskCached)

@@ -226,11 +226,11 @@ func TestInputIsFocusedDuringTouchEvent(t *testing.T) {
 		HTMLElement.prototype.focus = function (o) { if (this.id.startsWith("keyboard")) window.asked.push(window.event ? window.event.type : ""); return focus.call(this, o); }`)
 	b.visit(h.proxyURL + "/")
 	b.waitFor("the name field has the focus", func() bool {
-		y, ok := b.findFirstWhiteRow(b.screenshot())
+		at, ok := b.findControl(textBox("signin.search_name"))
 		if !ok {
 			return false
 		}
-		b.touch(input.DispatchTouchEventTypeTouchStart, point{float64(b.width) / 2, y + 20})
+		b.touch(input.DispatchTouchEventTypeTouchStart, point{at.x + at.w/2, at.y + at.h/2})
 		time.Sleep(time.Second)
 		b.touch(input.DispatchTouchEventTypeTouchEnd)
 		return eval[bool](b, `document.getElementById("keyboard").className === "open"`)
@@ -260,7 +260,7 @@ func TestReadingOverPlainHTTP(t *testing.T) {
 	b.visit(h.plainHTTPURL + "/")
 	b.saveScreenshot("plain-http-names")
 	b.signIn(h.personWithRole("delegate"))
-	b.tapPrimaryButtonUntilPage(all, 1)
+	b.followPresenter(all, 1)
 	b.saveScreenshot("plain-http-page")
 	h.presentPage(3)
 	b.waitForPage(all, 3)
@@ -268,7 +268,7 @@ func TestReadingOverPlainHTTP(t *testing.T) {
 		t.Error("scripts can read the cookie")
 	}
 	b.visit(h.plainHTTPURL + "/") // the cookie persists
-	b.tapPrimaryButtonUntilPage(all, 3)
+	b.followPresenter(all, 3)
 	b.assertNoConsoleErrors()
 	resp, err := http.Get(h.plainHTTPURL + "/healthz") //nolint:noctx // once, at the end
 	if err != nil {

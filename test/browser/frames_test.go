@@ -50,7 +50,7 @@ func TestReaderSleepsAndTurnsPagesCheaply(t *testing.T) {
 	b.addInitScript(workCounterScript)
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
-	b.tapPrimaryButtonUntilPage(all, 1)
+	b.followPresenter(all, 1)
 	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", pageTextKeyPattern) >= referencePageCount })
 	page := 1
 	// Background events, such as the end of a download, can add work to a turn, so one cheap turn is enough.

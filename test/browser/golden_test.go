@@ -266,7 +266,7 @@ func TestDelegateScreensMatchGolden(t *testing.T) {
 		b.visit(h.proxyURL + "/")
 		b.assertMatchesGolden(x.name + "-names")
 		b.signIn(delegates[i])
-		b.tapPrimaryButtonUntilPage(all, 1)
+		b.followPresenter(all, 1)
 		h.presentPage(8)
 		b.waitForPage(all, 8)
 		b.assertMatchesGolden(x.name + "-reader")
@@ -274,7 +274,7 @@ func TestDelegateScreensMatchGolden(t *testing.T) {
 	h.openVote("v1", delegates)
 	for i, x := range goldenDevices {
 		callCDP(tabs[i], page.BringToFront, cdp.Empty{})
-		tabs[i].waitFor("the ballot is shown", func() bool { _, ok := tabs[i].findYesVoteOption(); return ok })
+		tabs[i].waitForControl(button("vote.option.approve"))
 		tabs[i].assertMatchesGolden(x.name + "-ballot")
 		tabs[i].assertNoConsoleErrors()
 	}

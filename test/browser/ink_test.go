@@ -1,7 +1,6 @@
 package browser
 
 import (
-	"image"
 	"net/http"
 	"strings"
 	"testing"
@@ -57,40 +56,6 @@ func (srv *testServer) signInOverAPI(p person) (token string) {
 	var s protocol.Session
 	srv.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "beside", Name: "test"}}, &s)
 	return s.Token
-}
-
-// isDark reports whether a pixel has the colour of text and icons.
-func isDark(img image.Image, x, y int) bool {
-	r, g, b := colourAt(img, x, y)
-	return r < 80 && g < 80 && b < 80
-}
-
-// findPencilButton returns the position of the pencil button, which is the first tool in the bottom bar.
-func (b *browserTab) findPencilButton(img image.Image) (point, bool) {
-	size := img.Bounds().Size()
-	for x := 0; x < size.X/2; x++ {
-		for y := size.Y - int(60*b.scale); y < size.Y-int(10*b.scale); y++ {
-			if isDark(img, x, y) {
-				return point{float64(x)/b.scale + 8, float64(y) / b.scale}, true
-			}
-		}
-	}
-	return point{}, false
-}
-
-// openAnnotationPalette switches to annotating and waits for the pen's bars.
-func (b *browserTab) openAnnotationPalette() {
-	b.t.Helper()
-	b.waitFor("the palette is shown", func() bool {
-		if at, ok := b.findPrimaryButton(b.screenshot()); ok && at.y < 48 { // the layer selector
-			return true
-		}
-		if at, ok := b.findPencilButton(b.screenshot()); ok {
-			b.tap(at.x, at.y)
-			b.waitFrames()
-		}
-		return false
-	})
 }
 
 // sendPenEvent sends a pen event with the given pressure.
@@ -155,9 +120,9 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	writer := h.personWithRole("delegate")
 	b.signIn(writer)
-	b.tapPrimaryButtonUntilPage(all, 1)
+	b.followPresenter(all, 1)
 	b.waitUntilScreenIsStable()
-	b.openAnnotationPalette()
+	b.tapUntilShown(button("ink.write"), button("ink.read"))
 	token := h.signInOverAPI(writer)
 	left, right := float64(b.width)*0.15, float64(b.width)*0.5
 	line := func(y float64) [2]point { return [2]point{{left, y}, {right, y + 20}} }
@@ -226,19 +191,11 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	b.assertNoConsoleErrors()
 }
 
-// penToolAt returns the position of a cell of the pen's toolbar, counted from the first tool.
-func (b *browserTab) penToolAt(index int) point {
-	const left, cellWidth = 80, 76
-	return point{left + cellWidth*(float64(index)+0.5), float64(b.height) - 32}
-}
-
 // writeNote places a text note with the pen, types in it, and taps outside the dialog. The hidden HTML input element
 // must close with the dialog, or it would cover a corner of the screen.
 func (b *browserTab) writeNote(at point, text string) {
 	b.t.Helper()
-	pen, note := b.penToolAt(0), b.penToolAt(3)
-	b.tap(note.x, note.y)
-	b.waitFrames()
+	b.tapUntilSelected(button("ink.note"))
 	b.drawLine(at, at, nil)
 	b.waitFor("the note editor is open", func() bool { return eval[bool](b, `document.activeElement.id === "keyboard-lines"`) })
 	callCDP(b, input.InsertText, input.InsertTextParams{Text: text})
@@ -250,8 +207,7 @@ func (b *browserTab) writeNote(at point, text string) {
 		return b.waitUpToRetryInterval(away)
 	})
 	b.waitUntilScreenIsStable() // the dialog still takes touches while it closes
-	b.tap(pen.x, pen.y)
-	b.waitFrames()
+	b.tapUntilSelected(button("reader.pen"))
 	b.saveScreenshot("ink-noted")
 }
 
@@ -277,32 +233,10 @@ func (b *browserTab) drawWithPalmDown(line func(float64) [2]point) {
 // enablePenPressure taps the pen setting that enables pressure.
 func (b *browserTab) enablePenPressure() {
 	b.t.Helper()
-	more, x := b.penToolAt(8), float64(b.width)-100 // follows the eight tools that fit on the landscape tablet
-	b.tap(more.x, more.y)
-	b.waitUntilScreenIsStable()
-	b.drag(8, [2]point{{x, 440}, {x, 100}}) // the setting is at the end of the panel
-	b.waitUntilScreenIsStable()
-	at, ok := b.findLowestPanelButton(b.screenshot())
-	if !ok {
-		b.t.Fatal("the panel with the pen settings is not open")
-	}
-	b.tap(at.x, at.y)
-	b.waitUntilScreenIsStable()
+	enable := button("ink.pressure_on")
+	b.tapUntilShown(button("common.more"), enable)
+	eval[int](b, `(`+enable.element()+`.focus(), 0)`) // scrolls it into view
+	b.waitFor("the setting is visible", func() bool { at, _ := b.findControl(enable); return at.y+at.h < float64(b.height)-64 })
+	b.tapUntil(func() bool { return !b.hasControl(enable) }, enable) // closes the panel
 	b.saveScreenshot("ink-panel")
-}
-
-// findLowestPanelButton finds the lowest wide button of the side panel.
-func (b *browserTab) findLowestPanelButton(img image.Image) (point, bool) {
-	size := img.Bounds().Size()
-	for y := size.Y * 91 / 100; y > size.Y/5; y-- {
-		run := 0
-		for x := size.X * 7 / 10; x < size.X; x++ {
-			if !isWhite(img, x, y) {
-				run = 0
-			} else if run++; float64(run) > 200*b.scale {
-				return point{float64(x)/b.scale - 100, float64(y)/b.scale - 12}, true
-			}
-		}
-	}
-	return point{}, false
 }

@@ -80,19 +80,11 @@ func (b *browserTab) resetZoom(refPages referencePages, pageNumber int) {
 	})
 }
 
-// tapPrimaryButtonUntilPage taps the primary button until the given page is on screen.
-func (b *browserTab) tapPrimaryButtonUntilPage(refPages referencePages, pageNumber int) {
+// followPresenter opens the reader or returns to the presenter, if necessary, until the given page is on screen.
+func (b *browserTab) followPresenter(refPages referencePages, pageNumber int) {
 	b.t.Helper()
-	b.waitFor("the primary button opens the page", func() bool {
-		if n, _ := b.visiblePage(refPages); n == pageNumber {
-			return true
-		}
-		if at, ok := b.findPrimaryButton(b.screenshot()); ok {
-			b.tap(at.x, at.y)
-			b.waitFrames()
-		}
-		return false
-	})
+	b.tapUntil(func() bool { n, _ := b.visiblePage(refPages); return n == pageNumber },
+		button("agenda.enter_presented"), button("reader.back_to_presenter", ""), button("reader.back_short", ""))
 }
 
 // typeText enters text like a Vietnamese input method, if the browser allows that.
@@ -101,48 +93,26 @@ func (b *browserTab) typeText(text string) {
 	b.runDriver("write", func(ctx context.Context) error { return b.driver.typeText(ctx, text) })
 }
 
-// tapNameField taps the name field, which is the topmost white area on screen, and waits until the client has processed
-// the tap.
-func (b *browserTab) tapNameField() bool {
+// openNameField taps the field above the list of names.
+func (b *browserTab) openNameField() {
 	b.t.Helper()
-	y, ok := b.findFirstWhiteRow(b.screenshot())
-	if ok {
-		b.tap(float64(b.width)/2, y+20)
-		b.waitFrames()
-	}
-	return ok
+	b.tapUntil(func() bool { return eval[bool](b, `document.getElementById("keyboard").className === "open"`) }, textBox("signin.search_name"))
 }
 
-// signIn signs a person in through the list of names, by touch and keyboard.
+// signIn signs a person in on a shared device, by touch and keyboard.
 func (b *browserTab) signIn(p person) {
 	b.t.Helper()
-	open := func() bool { return eval[bool](b, `document.getElementById("keyboard").className === "open"`) }
-	b.waitFor("the name field has the focus", func() bool {
-		return b.tapNameField() && open()
-	})
+	b.openNameField()
 	if b.ctx == nil || b.typeNamesLetterByLetter {
 		b.typeText(p.Name)
 	} else { // each letter is a frame
 		callCDP(b, input.InsertText, input.InsertTextParams{Text: p.Name})
 	}
-	b.waitFor("the name is in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == p.Name })
-	below := eval[float64](b, `document.getElementById("keyboard").getBoundingClientRect().bottom`)
+	b.waitFor("the name is in the field", func() bool { return eval[string](b, textBox("signin.search_name").element()+`.value`) == p.Name })
 	b.saveScreenshot("name")
-	b.waitFor("the person is selected", func() bool {
-		b.tap(float64(b.width)/2, below+55)
-		b.waitFrames()
-		return !open()
-	})
-	b.waitFor("the device is declared shared", func() bool {
-		if !strings.Contains(eval[string](b, `document.title`), "?") { // the question is not shown
-			return true
-		}
-		if y, ok := b.findLastWhiteRow(b.screenshot()); ok {
-			b.tap(float64(b.width)/2, y-20)
-			b.waitFrames()
-		}
-		return false
-	})
+	shared, pin := button("signin.shared"), textBox("a11y.pin")
+	b.tapUntilShown(control{"button", p.Name}, shared, pin) // a device is asked only once whether it is shared
+	b.tapUntilShown(shared, pin)
 	b.pressKeys(p.PIN)
 	b.pressKeys("\r")
 }
@@ -176,7 +146,7 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 			b.do("enter the room", chromedp.Click(chromedp.CSS("a.go")))
 			b.waitForClient()
 			b.signIn(h.personWithRole("delegate"))
-			b.tapPrimaryButtonUntilPage(all, 1)
+			b.followPresenter(all, 1)
 			b.saveScreenshot(name + "-following")
 			h.presentPage(7)
 			b.waitForPage(all, 7)
@@ -185,10 +155,10 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 			b.checkPinchZoom(h, at)
 			b.resetZoom(all, 8)
 			h.presentPage(9)
-			b.tapPrimaryButtonUntilPage(all, 9)
+			b.followPresenter(all, 9)
 
 			b.visit(h.proxyURL + "/") // still signed in after the reload
-			b.tapPrimaryButtonUntilPage(all, 9)
+			b.followPresenter(all, 9)
 
 			h.proxy.setDisconnected(true)
 			h.presentPage(11)
@@ -299,9 +269,7 @@ func TestVietnameseTextInput(t *testing.T) {
 	h := startServer(t)
 	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
-	b.waitFor("the field is open", func() bool {
-		return b.tapNameField() && eval[bool](b, `document.getElementById("keyboard").className === "open"`)
-	})
+	b.openNameField()
 	const text = "Nguyễn Thị Phượng, quận Bình Thạnh"
 	field := func(want string) {
 		t.Helper()

@@ -3,7 +3,6 @@ package browser
 import (
 	"context"
 	"crypto/tls"
-	"encoding/json"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -14,7 +13,6 @@ import (
 
 	"github.com/chromedp/cdproto/network"
 
-	"phonghop/assets/translations"
 	"phonghop/shared/discovery"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/keypin"
@@ -27,7 +25,6 @@ type desktopAndBrowserMeeting struct {
 	*testServer
 	chairEnv                  *harness.Env
 	chairWindow               *harness.Window
-	labels                    map[string]string
 	portraitTab, landscapeTab *browserTab
 	referencePages            referencePages
 }
@@ -83,9 +80,6 @@ func newDesktopAndBrowserMeeting(t *testing.T) *desktopAndBrowserMeeting {
 	chromiumPath(t)
 	programs := buildInspectableClient(t)
 	s := &desktopAndBrowserMeeting{testServer: startServer(t)}
-	if err := json.Unmarshal(translations.Vietnamese, &s.labels); err != nil {
-		t.Fatal(err)
-	}
 	dir, err := os.MkdirTemp("", "sitting-") // t.TempDir is too long for socket paths
 	if err != nil {
 		t.Fatal(err)
@@ -136,19 +130,6 @@ func (s *desktopAndBrowserMeeting) saveScreenshot(name string) {
 	}
 }
 
-// label returns the translated UI text for a key of the translation catalogue.
-func (s *desktopAndBrowserMeeting) label(key string, values ...string) string {
-	s.t.Helper()
-	text, ok := s.labels[key]
-	if !ok {
-		s.t.Fatalf("no translation has the key %q", key)
-	}
-	for i, v := range values {
-		text = strings.ReplaceAll(text, "{"+strconv.Itoa(i)+"}", v)
-	}
-	return text
-}
-
 // tap taps a text in the chair's window.
 func (s *desktopAndBrowserMeeting) tap(text string) {
 	s.t.Helper()
@@ -196,7 +177,7 @@ func (s *desktopAndBrowserMeeting) waitBothTabsShowPage(page int) {
 func (s *desktopAndBrowserMeeting) turnPages(from, to int) {
 	s.t.Helper()
 	for n := from + 1; n <= to; n++ {
-		s.tap(s.label("reader.next"))
+		s.tap(label("reader.next"))
 		s.waitUntilPagePresented(s.portraitTab, n)
 	}
 }
@@ -218,15 +199,15 @@ func (s *desktopAndBrowserMeeting) joinAndOpenMeeting() {
 	s.joinByQRLink(s.portraitTab, delegates[0])
 	s.joinByQRLink(s.landscapeTab, delegates[1])
 	s.tap("Phiên họp thường kỳ tháng 11 năm 2026")
-	s.tap(s.label("chair.title"))
-	s.tapUntilGone(s.label("chair.open_meeting"))
-	s.tapUntilGone(s.label("attendance.open_anyway"))
-	s.tapUntilGone(s.label("chair.start_item", "1"))
-	s.waitForText(s.label("chair.screen_shows"))
+	s.tap(label("chair.title"))
+	s.tapUntilGone(label("chair.open_meeting"))
+	s.tapUntilGone(label("attendance.open_anyway"))
+	s.tapUntilGone(label("chair.start_item", "1"))
+	s.waitForText(label("chair.screen_shows"))
 	s.sendAsChair(meeting.GivePresenter{Item: s.item, To: meeting.PersonID(s.personWithRole("chair").ID)}) // the item starts with its reporter
-	s.waitForText(s.label("presenter.you_turn"))
-	s.portraitTab.tapPrimaryButtonUntilPage(s.referencePages, 1)
-	s.landscapeTab.tapPrimaryButtonUntilPage(s.referencePages, 1)
+	s.waitForText(label("presenter.you_turn"))
+	s.portraitTab.followPresenter(s.referencePages, 1)
+	s.landscapeTab.followPresenter(s.referencePages, 1)
 }
 
 func TestMeetingWithDesktopChairAndBrowserDelegates(t *testing.T) {
@@ -257,10 +238,7 @@ func (s *desktopAndBrowserMeeting) checkIndependentReading() {
 	if n, _ := b.visiblePage(s.referencePages); n != 8 {
 		s.t.Errorf("a delegate who reads alone was moved to page %d", n)
 	}
-	var back point
-	b.waitFor("the button to follow again is shown", func() (ok bool) { back, ok = b.findPrimaryButton(b.screenshot()); return ok })
-	b.tap(back.x, back.y)
-	b.waitForPage(s.referencePages, 9)
+	b.followPresenter(s.referencePages, 9)
 }
 
 // checkOfflineAndReload takes one tab offline while the chair turns pages, and reloads the other tab.

@@ -24,7 +24,7 @@ func TestFrozenTabCatchesUpAfterNetworkLoss(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
-	b.tapPrimaryButtonUntilPage(all, 1)
+	b.followPresenter(all, 1)
 	b.waitUntilPresentedDocumentIsCached()
 	for _, to := range []int{5, 7} {
 		callCDP(b, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: page.SetWebLifecycleStateStateFrozen})
@@ -49,7 +49,7 @@ func TestSearchWorksOfflineAfterReload(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), laptop)
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
-	b.tapPrimaryButtonUntilPage(all, 1)
+	b.followPresenter(all, 1)
 	b.waitUntilReadyForOffline()
 	b.waitUntilAllDocumentsAreCached()
 	h.proxy.setDisconnected(true)
@@ -82,25 +82,6 @@ func countHighlightPixels(img image.Image) (n int) {
 	return n
 }
 
-// findYesVoteOption finds a ballot's "yes" option: the first wide green area.
-func (b *browserTab) findYesVoteOption() (point, bool) {
-	img := b.screenshot()
-	size := img.Bounds().Size()
-	minWidth := min(float64(size.X)/4, 150*b.scale)
-	for y := 0; y < size.Y; y += 3 {
-		run, last := 0, 0
-		for x := 0; x < size.X; x++ {
-			if r, g, bl := colourAt(img, x, y); r > 200 && g >= r+5 && g >= bl+3 && g < 250 {
-				run, last = run+1, x
-			}
-		}
-		if float64(run) > minWidth {
-			return point{float64(last-run/2) / b.scale, float64(y)/b.scale + 20}, true
-		}
-	}
-	return point{}, false
-}
-
 // The tab crashes after the server has signed the secret ballot but before the ballot is cast. A new tab casts the
 // ballot, and it counts once.
 func TestSecretBallotSurvivesTabCrash(t *testing.T) {
@@ -117,7 +98,7 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	voter := h.votingDelegate()
 	b.signIn(voter)
-	b.tapPrimaryButtonUntilPage(all, 1)
+	b.followPresenter(all, 1)
 
 	plan, ok := meeting.VoteTemplate(meeting.TemplatePersonnel)
 	if !ok || plan.Poll.Mode != poll.Secret {
@@ -128,16 +109,7 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 	if v, _ := h.meetingState().Contents[h.item].FindVote("v1"); v.State != meeting.AcceptingBallots {
 		t.Fatalf("the vote is %s", v.State)
 	}
-	b.waitFor("the ballot is signed", func() bool {
-		if at, ok := b.findPrimaryButton(b.screenshot()); ok {
-			b.saveScreenshot("secret-chosen")
-			b.tap(at.x, at.y)
-		} else if at, ok := b.findYesVoteOption(); ok {
-			b.tap(at.x, at.y)
-		}
-		b.waitFrames()
-		return b.countRecordsContaining(`"stage":"signed"`) == 1
-	})
+	b.voteYes("secret-chosen", func() bool { return b.countRecordsContaining(`"stage":"signed"`) == 1 })
 	if n := b.countRecordsContaining(`"stage":"counted"`); n != 0 {
 		t.Fatal("the ballot was cast before the crash")
 	}

@@ -41,7 +41,7 @@ func (b *browserTab) joinMeeting(srv *testServer, refPages referencePages) {
 	b.t.Helper()
 	b.visit(srv.proxyURL + "/")
 	b.signIn(srv.personWithRole("delegate"))
-	b.tapPrimaryButtonUntilPage(refPages, 1)
+	b.followPresenter(refPages, 1)
 	b.waitUntilPresentedDocumentIsCached()
 	b.saveScreenshot("other-browser")
 	// A browser that can run pdfium must use it, and any other must fall back to page images.
@@ -63,6 +63,6 @@ func (b *browserTab) swipeUntilPage(refPages referencePages, at rect, last int) 
 func (b *browserTab) reloadAndResume(refPages referencePages) {
 	b.t.Helper()
 	b.reload()
-	b.tapPrimaryButtonUntilPage(refPages, 1)
+	b.followPresenter(refPages, 1)
 	b.assertNoConsoleErrors()
 }

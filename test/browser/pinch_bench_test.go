@@ -83,7 +83,7 @@ func setUpReaderBench(b *testing.B) (tab *browserTab, frameMillis float64) {
 	tab.addInitScript(frameRecorderScript)
 	tab.visit(srv.proxyURL + "/")
 	tab.signIn(srv.personWithRole("delegate"))
-	tab.tapPrimaryButtonUntilPage(refPages, 1)
+	tab.followPresenter(refPages, 1)
 	tab.waitUntilAllDocumentsAreCached()
 	return tab, frameMillis
 }

@@ -6,8 +6,8 @@ import (
 	"math"
 )
 
-// These helpers locate things on screen, such as the white page and the primary button, by their pixel colours. The
-// tests need no fixed coordinates and so keep working when the layout changes.
+// These helpers recognise pages by their pixels, and find the primary button for the benchmarks, which also measure
+// clients without an accessibility mirror. Tests find controls with the helpers in controls_test.go.
 
 // integralImage is a summed-area table of an image's brightness, which gives the mean of any rectangle in constant
 // time.
@@ -149,28 +149,4 @@ func (b *browserTab) findPrimaryButton(img image.Image) (point, bool) {
 		return point{}, false
 	}
 	return point{float64(at.X) / b.scale, float64(at.Y)/b.scale + 8}, true
-}
-
-// findFirstWhiteRow returns the y of the topmost wide white area.
-func (b *browserTab) findFirstWhiteRow(img image.Image) (float64, bool) {
-	return b.findWhiteRow(img, 0, 1)
-}
-
-// findLastWhiteRow returns the bottom edge of the lowest wide white area.
-func (b *browserTab) findLastWhiteRow(img image.Image) (float64, bool) {
-	return b.findWhiteRow(img, img.Bounds().Dy()-1, -1)
-}
-
-func (b *browserTab) findWhiteRow(img image.Image, fromY, step int) (float64, bool) {
-	size := img.Bounds().Size()
-	for y := fromY; y >= 0 && y < size.Y; y += step {
-		run := 0
-		for x := size.X / 4; x < size.X*3/4 && isWhite(img, x, y); x++ {
-			run++
-		}
-		if run >= size.X/2-1 {
-			return float64(y) / b.scale, true
-		}
-	}
-	return 0, false
 }

@@ -31,7 +31,7 @@ func checkSlowLink(t *testing.T, initScript string) {
 	h.proxy.setBandwidth(slowLinkBytesPerSecond)
 	h.proxy.setLatency(slowLinkLatency)
 	b.signIn(h.personWithRole("delegate"))
-	b.tapPrimaryButtonUntilPage(all, 1)
+	b.followPresenter(all, 1)
 	for _, pages := range [][]int{{9}, {3, 4, 5, 6, 10}} {
 		from := time.Now()
 		for _, to := range pages {

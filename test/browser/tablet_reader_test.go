@@ -96,8 +96,19 @@ func (r *readerBench) signInByCookie() {
 	r.visit(r.srv.proxyURL + "/")
 }
 
+// enterReader finds the button by its colour, because the old version and -no-mirror have no accessibility mirror.
 func (r *readerBench) enterReader() {
-	r.tapPrimaryButtonUntilPage(referencePages{1: newIntegralImage(r.srv.renderPage(1, 200))}, 1)
+	first := referencePages{1: newIntegralImage(r.srv.renderPage(1, 200))}
+	r.waitFor("the primary button opens the page", func() bool {
+		if n, _ := r.visiblePage(first); n == 1 {
+			return true
+		}
+		if at, ok := r.findPrimaryButton(r.screenshot()); ok {
+			r.tap(at.x, at.y)
+			r.waitFrames()
+		}
+		return false
+	})
 }
 
 // waitForPack waits until the client has requested the text of every page, which it does after the PDFs, and then has

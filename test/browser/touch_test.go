@@ -36,7 +36,7 @@ func (b *browserTab) waitUntilScreenIsStable() (last image.Image) {
 func (srv *testServer) assertResponsive(b *browserTab, refPages referencePages, page int) {
 	b.t.Helper()
 	srv.presentPage(page)
-	b.tapPrimaryButtonUntilPage(refPages, page)
+	b.followPresenter(refPages, page)
 }
 
 // A flat hand, ten spreading fingers and cancelled touches must not turn pages or draw. The client must stay
@@ -50,7 +50,7 @@ func TestAccidentalTouchesAreIgnored(outer *testing.T) {
 	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
-	b.tapPrimaryButtonUntilPage(all, 1)
+	b.followPresenter(all, 1)
 	h.assertResponsive(b, all, 3)
 	b.waitUntilScreenIsStable()
 
@@ -181,9 +181,7 @@ func TestTelexTyping(t *testing.T) {
 	h := startServer(t)
 	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
-	b.waitFor("the field is open", func() bool {
-		return b.tapNameField() && eval[bool](b, `document.getElementById("keyboard").className === "open"`)
-	})
+	b.openNameField()
 	field := func() string { return eval[string](b, `document.getElementById("keyboard").value`) }
 	written := ""
 	for _, word := range strings.SplitAfter("Nguyễn Thị Phượng, quận Bình Thạnh", " ") {

@@ -190,7 +190,7 @@ func startWithPresenterTab(t *testing.T) (*testServer, *browserTab, referencePag
 	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("chair"))
-	b.tapPrimaryButtonUntilPage(all, 1)
+	b.followPresenter(all, 1)
 	b.waitUntilReadyForOffline()
 	b.reload() // now controlled by the service worker
 	b.waitForPage(all, 1)

@@ -53,7 +53,7 @@ func BenchmarkVisits(b *testing.B) {
 			t := newTab(b, browser, portraitTablet)
 			t.visit(h.proxyURL + "/")
 			t.signIn(h.personWithRole("delegate"))
-			t.tapPrimaryButtonUntilPage(all, 1)
+			t.followPresenter(all, 1)
 			h.presentPage(2)
 			from := time.Now()
 			t.waitForPage(all, 2)

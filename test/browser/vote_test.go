@@ -3,6 +3,7 @@ package browser
 import (
 	"net/url"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 
@@ -53,24 +54,14 @@ func (srv *testServer) ballotCount(vote meeting.VoteID) int {
 	return v.Voted.Len()
 }
 
-// voteYes taps "yes" and confirms, until isCounted reports true.
-func (b *browserTab) voteYes(screenshotName string, isCounted func() bool) {
+// voteYes taps "yes" and confirms, until isDone reports true.
+func (b *browserTab) voteYes(screenshotName string, isDone func() bool) {
 	b.t.Helper()
-	b.waitFor("the ballot is shown", func() bool { _, ok := b.findYesVoteOption(); return ok })
+	send := button("vote.send")
+	b.tapUntilShown(button("vote.option.approve"), send)
+	time.Sleep(time.Second) // the button ignores taps during its first second
 	b.saveScreenshot(screenshotName)
-	b.waitFor("the server has the ballot", func() bool {
-		if isCounted() {
-			return true
-		}
-		if at, ok := b.findPrimaryButton(b.screenshot()); ok { // submits the choice
-			b.saveScreenshot(screenshotName + "-chosen")
-			b.tap(at.x, at.y)
-		} else if at, ok := b.findYesVoteOption(); ok {
-			b.tap(at.x, at.y)
-		}
-		b.waitFrames()
-		return isCounted()
-	})
+	b.tapUntil(isDone, send)
 }
 
 // The delegates join before the meeting opens and vote by touch. Their ballots are counted.
@@ -85,8 +76,8 @@ func TestDelegatesJoinedByQRLinkCanVote(t *testing.T) {
 	h.joinByQRLink(landscapeTab, electors[1])
 	h.openMeeting()
 	all := h.renderReferencePages()
-	portraitTab.tapPrimaryButtonUntilPage(all, 1)
-	landscapeTab.tapPrimaryButtonUntilPage(all, 1)
+	portraitTab.followPresenter(all, 1)
+	landscapeTab.followPresenter(all, 1)
 
 	h.openVote("v1", electors)
 	portraitTab.voteYes("vote-portrait", func() bool { return h.ballotCount("v1") == 1 })
