@@ -23,7 +23,11 @@ func (svc *Service) ActiveBallots() []BallotView {
 				continue
 			}
 			for _, vote := range mc.State.Contents[item].Votes {
-				b := mc.ballotView(item, vote, known[agenda.VoteRef{Meeting: id, Item: item, Vote: vote.ID}])
+				rec, isKnown := known[agenda.VoteRef{Meeting: id, Item: item, Vote: vote.ID}]
+				if vote.State != meeting.AcceptingBallots && !isKnown && !mc.HasPendingBallot(item, vote.ID) {
+					continue // this runs at every page turn, and building the view is slow
+				}
+				b := mc.ballotView(item, vote, rec)
 				svc.fillPageBeingVotedOn(&b, vote.Opened)
 				if b.MayVote || b.BallotState == BallotWaitingForConnection || b.BallotState == BallotSending {
 					b.UserInOtherSitting = svc.agenda.IsInOtherSitting(id)

@@ -2,6 +2,8 @@ package readerscreen
 
 import (
 	"context"
+	"runtime"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -17,6 +19,10 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
+
+// browserTextDelay is how long a browser waits after a page turn before it loads the page's text. Decoding the text costs
+// a quarter of the turn and runs on the thread that draws the page. The delay is shorter than a long press.
+const browserTextDelay = 300 * time.Millisecond
 
 // textLayer holds the words and links of the current page, for text selection, copying and link navigation.
 type textLayer struct {
@@ -53,9 +59,13 @@ func (w *textLayer) snapshot() textLayerState {
 	want := r.currentPageID()
 	if want != w.loadedPage {
 		w.cancelFetch()
+		var delay time.Duration
+		if runtime.GOOS == "js" && want.documentHash == w.loadedPage.documentHash {
+			delay = browserTextDelay
+		}
 		w.loadedPage, w.loaded, w.text, w.words, w.tappedURL, w.cancelFetch = want, false, protocol.PageText{}, nil, "", func() {}
 		if r.doc != nil {
-			w.fetch(want)
+			w.fetch(want, delay)
 		}
 	}
 	if p := r.readerView.Page; p != w.linkTargetPage && p != w.linkSourcePage {
@@ -65,12 +75,16 @@ func (w *textLayer) snapshot() textLayerState {
 	return textLayerState{w.loaded, w.text.Pending, chosen, w.tappedURL, w.linkSourcePage}
 }
 
-func (w *textLayer) fetch(want documentPageID) {
+func (w *textLayer) fetch(want documentPageID, delay time.Duration) {
 	r := w.reader
 	ctx, cancel := context.WithCancel(r.annotator.ctx)
 	w.cancelFetch = cancel
 	doc := r.doc
 	go func() {
+		time.Sleep(delay)
+		if ctx.Err() != nil {
+			return // the user has turned the page again
+		}
 		defer cancel()
 		t, err := display.FetchPageText(ctx, doc, want.page)
 		mainthread.Do(func() {

@@ -3,6 +3,7 @@ package pageview
 import (
 	"context"
 	"image"
+	"image/color"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -142,5 +143,18 @@ func TestOverlayReadsUnrotatedPixelsOfBitmap(t *testing.T) {
 		if p := f.placement(true, 0, 0, 1); p.Image == nil || p.ReadImage != nil {
 			t.Errorf("%d turns: the pixels would be read again", turns)
 		}
+	}
+}
+
+func TestBackgroundIsNotPaintedUnderBitmap(t *testing.T) {
+	f := newViewFixture(t, newDeviceSource(), fyne.NewSize(300, 300))
+	f.runUntil("the page is rendered", f.isFullyRendered)
+	background, border := f.objects.background, f.objects.border[0]
+	if background.FillColor != color.Transparent || background.StrokeWidth != 0 || border.Hidden {
+		t.Error("a rendered page must have a border and no background")
+	}
+	f.SetPage(5)
+	if background.FillColor == color.Transparent || !border.Hidden {
+		t.Error("a page that is still loading must have a background")
 	}
 }

@@ -24,7 +24,9 @@ func (v *PageView) buildObjects() {
 	p.highlights = container.NewWithoutLayout()
 	p.adjacentViews = newAdjacentViewLayer()
 	p.selection, p.links = container.NewWithoutLayout(), container.NewWithoutLayout()
-	p.container = container.NewWithoutLayout(p.adjacentViews, p.background, p.loadingText, p.preview, p.fullResolutionImage, p.links, p.highlights, p.selection)
+	p.border = [4]*canvas.Rectangle{render.NewRect(), render.NewRect(), render.NewRect(), render.NewRect()}
+	p.container = container.NewWithoutLayout(p.adjacentViews, p.background, p.border[0], p.border[1], p.border[2], p.border[3],
+		p.loadingText, p.preview, p.fullResolutionImage, p.links, p.highlights, p.selection)
 	if v.overlay != nil {
 		p.container.Add(v.overlay.Object())
 	}
@@ -40,6 +42,27 @@ func previewScaleMode() canvas.ImageScale {
 		return canvas.ImageScalePixels
 	}
 	return canvas.ImageScaleFastest
+}
+
+// placeBackground places the blank page and its border. Call it after the images are placed. Under a bitmap of the whole
+// page it draws only four lines, because a rectangle would double the GPU's work in each frame, even without a fill.
+func (v *PageView) placeBackground(shown bool, x, y, w, h float32) {
+	p, whole := &v.objects, v.wholePageRender.picture()
+	isCovered := whole != nil && (p.fullResolutionImage.Image == whole || p.preview.Image == whole)
+	// Make the background transparent instead of hiding it. The view requests repaints through the background object,
+	// and Fyne forgets which canvas a hidden object belongs to.
+	render.StyleRect(p.background, "", "", 0, 0)
+	if shown && !isCovered {
+		render.StyleRect(p.background, theme.PageBackground, theme.SeparatorColor, 1, 0)
+		v.updateBackgroundColor()
+	}
+	render.Place(p.background, x-1, y-1, w+2, h+2)
+	for i, at := range [4][4]float32{{x - 1, y - 1, w + 2, 1}, {x - 1, y + h, w + 2, 1}, {x - 1, y, 1, h}, {x + w, y, 1, h}} {
+		if p.border[i].Hidden = !shown || !isCovered; !p.border[i].Hidden {
+			render.StyleRect(p.border[i], theme.SeparatorColor, "", 0, 0)
+			render.Place(p.border[i], at[0], at[1], at[2], at[3])
+		}
+	}
 }
 
 func (v *PageView) placeFullResolutionImage(fits bool, x, y, scale float32) {

@@ -96,6 +96,7 @@ type PageView struct {
 type pageObjects struct {
 	built               bool
 	background          *canvas.Rectangle
+	border              [4]*canvas.Rectangle
 	loadingText         *widget.Text
 	preview             *canvas.Image
 	fullResolutionImage *canvas.Image
@@ -422,14 +423,6 @@ func (v *PageView) placePage() {
 	x, y := snapToPixel(-v.geometry.offsetX, scale), snapToPixel(-v.geometry.offsetY, scale)
 	plan := v.geometry.newRenderPlan(v.page, scale)
 	w, h := float32(plan.pageWidth)/scale, float32(plan.pageHeight)/scale
-	// Make the background transparent instead of hiding it. The view requests repaints through the background object,
-	// and Fyne forgets which canvas a hidden object belongs to.
-	render.StyleRect(p.background, "", "", 0, 0)
-	if shown && v.loadErr == nil {
-		render.StyleRect(p.background, theme.PageBackground, theme.SeparatorColor, 1, 0)
-		v.updateBackgroundColor()
-	}
-	render.Place(p.background, x-1, y-1, w+2, h+2)
 	fits := shown && v.fullResolutionRender.matches(plan)
 	if r := v.fullResolutionRender; r.bitmap != nil && r.region.Size() == r.size() {
 		v.wholePageRender = r
@@ -439,6 +432,7 @@ func (v *PageView) placePage() {
 	}
 	v.placeFullResolutionImage(fits, x, y, scale)
 	v.placePreview(shown && !(fits && v.fullResolutionRender.covers(plan, v.geometry.visiblePixels(scale))), x, y, w, h)
+	v.placeBackground(shown && v.loadErr == nil, x, y, w, h)
 	v.placeHighlights(shown && v.loadErr == nil)
 	v.placeSelection(shown && v.loadErr == nil)
 	v.placeLinks(shown && v.loadErr == nil)
