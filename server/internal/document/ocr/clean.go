@@ -5,6 +5,7 @@ import (
 	"image/color"
 	"image/draw"
 	"math"
+	"slices"
 )
 
 // Gray levels of a page after whiten.
@@ -210,6 +211,22 @@ func eraseRules(g *image.Gray, minLength int) (rules *image.Gray) {
 		fill(g, r.Inset(-2), white)
 	}
 	return rules
+}
+
+// eraseStampFrames removes the frames around stamps such as "MẬT" and "KHẨN". They are too small or too slanted for
+// eraseRules, and would be read as letters.
+func eraseStampFrames(g *image.Gray, components []*component, letterHeight int) {
+	for _, c := range components {
+		w, h := c.Dx(), c.Dy()
+		if h < 2*letterHeight || h > 6*letterHeight || w < 2*h || w > 8*h || len(c.runs) < h*3/2 { // most rows cross two sides
+			continue
+		}
+		if inside := c.Inset(h / 3); hasInk(g, inside) && !slices.ContainsFunc(c.runs, func(r run) bool { return r.rect().Overlaps(inside) }) {
+			for _, r := range c.runs {
+				fill(g, r.rect().Inset(-2), white)
+			}
+		}
+	}
 }
 
 // hasInk reports whether r contains a dark pixel.

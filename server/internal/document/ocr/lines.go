@@ -41,10 +41,11 @@ type textLine struct {
 func newLayout(page *image.Gray, angle float64) *layout {
 	l := &layout{rotation: newRotation(page.Rect.Size(), angle)}
 	l.image = l.rotation.apply(page)
-	l.letterHeight = medianLetterHeight(findComponents(l.image, inkThreshold))
-	if l.letterHeight == 0 {
+	components := findComponents(l.image, inkThreshold)
+	if l.letterHeight = medianLetterHeight(components); l.letterHeight == 0 {
 		return l
 	}
+	eraseStampFrames(l.image, components, l.letterHeight)
 	l.rules = eraseRules(l.image, 4*l.letterHeight)
 	l.components = findComponents(l.image, inkThreshold)
 	l.lines = l.withoutNestedLines(l.groupLetters())
