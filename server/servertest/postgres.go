@@ -37,5 +37,13 @@ func NewWithPostgreSQL(t testing.TB, url string) *Room {
 	return r
 }
 
+// StoreDocumentsIn restarts the server with another store for files. Call it before the first upload.
+func (r *Room) StoreDocumentsIn(store *blob.Cache) {
+	r.t.Helper()
+	r.Stop()
+	r.deps.Blobs = store
+	r.Start()
+}
+
 // DocumentCacheDir is the name of the directory with the local copies of documents that are stored in PostgreSQL.
 const DocumentCacheDir = "document-cache"

@@ -269,10 +269,10 @@ func (Renderer) Text(_ context.Context, file string, page int) (document.Text, e
 const RecognizedText = "ngân sách nhà nước"
 
 // recognizer implements document.Recognizer.
-type recognizer struct{}
+type recognizer struct{ text string }
 
-func (recognizer) Recognize(context.Context, document.Size, func(int) (document.Image, error)) ([]document.Line, error) {
-	return []document.Line{{Words: []document.Word{{Text: RecognizedText, Box: document.Box{X: 72, Y: 72, W: 100, H: 12}}}}}, nil
+func (r recognizer) Recognize(context.Context, document.Size, func(int) (document.Image, error)) ([]document.Line, error) {
+	return []document.Line{{Words: []document.Word{{Text: r.text, Box: document.Box{X: 72, Y: 72, W: 100, H: 12}}}}}, nil
 }
 
 // pageTextAbout returns a page of ten lines that mention topic.

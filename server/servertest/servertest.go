@@ -3,6 +3,7 @@
 package servertest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -62,6 +63,8 @@ type Room struct {
 	WithoutMail bool
 	// WithOCR makes the room find RecognizedText on scanned pages after the next Start.
 	WithOCR bool
+	// OCRText, if set, is found instead of RecognizedText.
+	OCRText string
 	// WithConverter makes the room accept any file after the next Start, and convert it to a PDF with one page.
 	WithConverter bool
 	// NetworkProblems holds the []string that the check for an independent LAN finds. It finds none by default.
@@ -191,7 +194,7 @@ func (r *Room) Start() {
 	var err error
 	deps := r.deps
 	if r.WithOCR {
-		deps.Recognizer = recognizer{}
+		deps.Recognizer = recognizer{cmp.Or(r.OCRText, RecognizedText)}
 	}
 	if r.WithConverter {
 		deps.Converter = converter{r.t.TempDir()}

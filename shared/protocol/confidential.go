@@ -22,6 +22,9 @@ const (
 	LANPublicAddress = "public_address" // the host has a public address
 )
 
+// StampPages is the number of pages in which a secrecy stamp is looked for: the first, and the next in case of a cover.
+const StampPages = 2
+
 // MaxRecalledFiles limits Meetings.Recalled and RecallConfirmation.Hashes.
 const MaxRecalledFiles = 500
 

@@ -368,6 +368,8 @@ type (
 		MissingTextCount int           `json:"missing_text_count,omitempty"`
 		// SecrecyStamp is the meeting.Grade of a stamp such as "MẬT" in the text of the first pages, or empty.
 		SecrecyStamp string `json:"secrecy_stamp,omitempty"`
+		// StampPending means that these pages are scans. Recognition.SecrecyStamp has the result once they are recognised.
+		StampPending bool `json:"stamp_pending,omitempty"`
 	}
 
 	// MissingText is a place of an uploaded file that lost text in conversion. Each string has at most 60 characters.
@@ -446,6 +448,8 @@ type (
 		Recognized int   `json:"recognized"`        // the number of pages whose PageText is recognised
 		// Running is true while the server works on the document. Otherwise nothing changes until the server restarts.
 		Running bool `json:"running,omitempty"`
+		// SecrecyStamp is as in UploadResponse. It is set only if a page has been recognised.
+		SecrecyStamp string `json:"secrecy_stamp,omitempty"`
 	}
 
 	// PageLink is an area of a page that links to another page or to a URI.

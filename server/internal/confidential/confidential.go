@@ -56,6 +56,8 @@ type Request struct {
 	Item    meeting.ItemID
 	Hash    string
 	Form    Form
+	// HasRules is true if the caller found the file in a confidential document; see engine.FoundFile.
+	HasRules bool
 	// IsOldClient is true if the client did not state that it enforces the rules.
 	IsOldClient bool
 }
@@ -65,7 +67,9 @@ type Request struct {
 // is a *meeting.Refusal.
 func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
 	uses := s.registry.ConfidentialUses(r.Hash)
-	if len(uses) == 0 {
+	if len(uses) == 0 && r.HasRules { // it is being added or has just been removed
+		return rules, &meeting.Refusal{Code: meeting.ChangedSinceRead, What: "document"}
+	} else if len(uses) == 0 {
 		return rules, nil
 	}
 	var own engine.ConfidentialFile
@@ -76,7 +80,7 @@ func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
 	}
 	var code meeting.Code
 	switch {
-	case own.Hash == "" || rules.NoOffline != own.Handling.NoOffline: // the device would not know the rules
+	case own.Hash == "" || rules.NoOffline != own.Handling.NoOffline || rules.Grade != own.Handling.Grade: // the device would not know the rules
 		code = meeting.ConfidentialElsewhere
 	case own.Recalled:
 		code = protocol.CodeRecalled

@@ -29,8 +29,13 @@ func TestStampInLine(t *testing.T) { // [A28]
 				words = append(words, document.Word{Text: w, Box: document.Box{X: float32(34 * i), W: 30, H: 13}})
 			}
 		}
-		if got := stampInLine(words); got != want {
+		if got := stampInLine(words, false); got != want {
 			t.Errorf("%q: got %q, want %q", line, got, want)
+		}
+	}
+	for word, want := range map[string]meeting.Grade{"Mật": meeting.GradeSecret, "mật.": ""} {
+		if got := stampInLine([]document.Word{{Text: word}}, true); got != want {
+			t.Errorf("recognised %q: got %q, want %q", word, got, want)
 		}
 	}
 }

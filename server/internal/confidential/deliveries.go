@@ -169,15 +169,25 @@ func (s *Service) Deliveries(meetingID string, item meeting.ItemID, hashes ...st
 	return out
 }
 
-// Register returns the register of state secrets, as the person may see it. Entries are never removed, so their numbers
-// do not change.
-func (s *Service) Register(ctx context.Context, person string) (protocol.SecretRegister, error) {
+// registeredFiles lists the state secrets in the order of their numbers.
+func (s *Service) registeredFiles() []engine.ConfidentialFile {
 	files := s.registry.SecretFiles()
 	slices.SortFunc(files, func(a, b engine.ConfidentialFile) int {
 		return cmp.Or(a.Secret.At.Compare(b.Secret.At), cmp.Compare(a.Meeting, b.Meeting), cmp.Compare(a.Item, b.Item), cmp.Compare(a.Hash, b.Hash))
 	})
+	return files
+}
+
+// registerNumber returns the number of a state secret, or 0 for any other file.
+func (s *Service) registerNumber(at place) int {
+	return 1 + slices.IndexFunc(s.registeredFiles(), func(f engine.ConfidentialFile) bool { return place{f.Meeting, f.Item, f.Hash} == at })
+}
+
+// Register returns the register of state secrets, as the person may see it. Entries are never removed, so their numbers
+// do not change.
+func (s *Service) Register(ctx context.Context, person string) (protocol.SecretRegister, error) {
 	out := protocol.SecretRegister{Entries: []protocol.SecretRegisterEntry{}}
-	for i, f := range files {
+	for i, f := range s.registeredFiles() {
 		state, err := s.registry.UnfilteredState(ctx, f.Meeting)
 		if err != nil {
 			return out, err

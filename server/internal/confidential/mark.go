@@ -9,32 +9,28 @@ import (
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/watermark"
-	"phonghop/shared/domain/meeting"
 )
 
 // Tile locates an image within its page, in pixels. The zero value means the whole page.
 type Tile struct{ PageSize, Origin image.Point }
 
-func (s *Service) mark(viewer string, rules meeting.Handling) watermark.Mark {
-	return watermark.Mark{Viewer: viewer, At: s.now(), IsSecret: rules.Grade != ""}
-}
-
-// MarkImage returns a copy of a rendered image with the viewer's name and the time. The copy has no ETag, and is never
-// cached.
-func (s *Service) MarkImage(ctx context.Context, img document.Image, tile Tile, viewer string, rules meeting.Handling) (out document.RenderedImage, err error) {
+// MarkImage returns a copy of a rendered image with the viewer's name and the time, and with the grade and the register
+// number of a state secret. The copy has no ETag, and is never cached.
+func (s *Service) MarkImage(ctx context.Context, img document.Image, tile Tile, viewer string, r Request) (out document.RenderedImage, err error) {
 	select {
 	case s.markSlots <- struct{}{}:
 		defer func() { <-s.markSlots }()
 	case <-ctx.Done():
 		return out, ctx.Err()
 	}
-	out.Data, out.ContentType, err = s.mark(viewer, rules).Apply(img.Data, tile.PageSize, tile.Origin)
+	mark := watermark.Mark{Viewer: viewer, At: s.now(), SecretNumber: s.registerNumber(place{r.Meeting, r.Item, r.Hash})}
+	out.Data, out.ContentType, err = mark.Apply(img.Data, tile.PageSize, tile.Origin)
 	return out, err
 }
 
 // WriteMarkedCopy writes a new PDF file that consists of a document's page images with the viewer's name and the time.
-// It has the document's page sizes, and none of its text, fonts or attachments.
-func (s *Service) WriteMarkedCopy(ctx context.Context, path, hash, viewer string, rules meeting.Handling) (err error) {
+// It has the document's page sizes, and none of its text, fonts or attachments. Check allows no copy of a state secret.
+func (s *Service) WriteMarkedCopy(ctx context.Context, path, hash, viewer string) (err error) {
 	record, err := s.documents.Document(ctx, hash)
 	if err != nil {
 		return err
@@ -45,7 +41,7 @@ func (s *Service) WriteMarkedCopy(ctx context.Context, path, hash, viewer string
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	w := bufio.NewWriter(f)
-	err = s.mark(viewer, rules).WritePDF(w, record.Info.PageSizes, func(page int) ([]byte, error) {
+	err = watermark.Mark{Viewer: viewer, At: s.now()}.WritePDF(w, record.Info.PageSizes, func(page int) ([]byte, error) {
 		img, err := s.documents.Page(ctx, hash, page, document.WidthLarge)
 		return img.Data, errors.Join(err, ctx.Err())
 	})

@@ -6,33 +6,32 @@ import (
 
 	"phonghop/server/internal/document"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
-
-// stampPages is the number of pages in which a stamp is looked for: the first one, and the next in case of a cover.
-const stampPages = 2
 
 var gradeByStamp = map[string]meeting.Grade{"MẬT": meeting.GradeSecret, "TỐI MẬT": meeting.GradeTopSecret, "TUYỆT MẬT": meeting.GradeAbsoluteSecret}
 
-// FindStamp returns the grade of a secrecy stamp in the text of a document's first pages, or "". It does not wait for
-// text recognition, so it misses the stamp of a newly uploaded scan.
-func (s *Service) FindStamp(ctx context.Context, hash string, pageCount int) meeting.Grade {
-	for page := 1; page <= min(pageCount, stampPages); page++ {
+// FindStamp returns the grade of a secrecy stamp in the text of a document's first pages, or "". isPending is true
+// if it found none, and one of these pages is a scan that has not been recognised yet.
+func (s *Service) FindStamp(ctx context.Context, hash string) (grade meeting.Grade, isPending bool) {
+	for page := 1; page <= protocol.StampPages; page++ {
 		text, err := s.documents.Text(ctx, hash, page)
 		if err != nil {
-			return "" // it is only a warning, so it must not fail an upload
+			break // there is no such page; and a mere warning must not fail an upload
 		}
+		isPending = isPending || text.Scan == document.ScanPending
 		for _, line := range text.Lines {
-			if grade := stampInLine(line.Words); grade != "" {
-				return grade
+			if grade := stampInLine(line.Words, text.Scan == document.ScanRecognized); grade != "" {
+				return grade, false
 			}
 		}
 	}
-	return ""
+	return "", isPending
 }
 
 // stampInLine looks for a grade that stands alone in capitals, or follows "Độ mật:". Words such as "BẢO MẬT" and
-// "MẬT KHẨU" are therefore not stamps.
-func stampInLine(words []document.Word) meeting.Grade {
+// "MẬT KHẨU" are therefore not stamps. Recognition often mistakes the case of a short word, so there one capital is enough.
+func stampInLine(words []document.Word, isRecognized bool) meeting.Grade {
 	var phrase []string
 	for i, w := range words {
 		phrase = append(phrase, w.Text)
@@ -40,7 +39,7 @@ func stampInLine(words []document.Word) meeting.Grade {
 			continue
 		}
 		stamp := strings.Join(phrase, " ")
-		if grade, ok := strings.CutPrefix(strings.ToUpper(stamp), "ĐỘ MẬT:"); ok {
+		if grade, ok := strings.CutPrefix(strings.ToUpper(stamp), "ĐỘ MẬT:"); ok || isRecognized && stamp != strings.ToLower(stamp) {
 			stamp = grade
 		}
 		if grade := gradeByStamp[strings.Trim(stamp, " .()[]")]; grade != "" {

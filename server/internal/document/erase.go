@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 
 	"phonghop/server/internal/store/blob"
@@ -52,6 +53,18 @@ func (s *Service) Purge(ctx context.Context, hash string) error {
 			return err
 		}
 	}
+}
+
+// TempDirName is the directory below Config.CacheDir in which MkdirTemp creates directories.
+const TempDirName = "temp"
+
+// MkdirTemp creates a directory for temporary copies of documents, which the caller must remove. New removes those that
+// a crash has left, so they cannot outlast an erasure. They are on the same, possibly encrypted, disk as the cache.
+func (s *Service) MkdirTemp() (string, error) {
+	if err := os.MkdirAll(s.tempDir, 0o700); err != nil {
+		return "", err
+	}
+	return os.MkdirTemp(s.tempDir, "")
 }
 
 // Scrub removes the remaining data of deleted rows from the database's files; see Store.Scrub.
@@ -116,6 +129,17 @@ func (s *Service) recordUse(hash string) (r Record, cached bool, err error) {
 	return r, cached, nil
 }
 
+// deleteOriginalIfUnused deletes an original that no document refers to. hash may be empty.
+func (s *Service) deleteOriginalIfUnused(ctx context.Context, hash string) error {
+	if hash == "" {
+		return nil
+	}
+	if _, err := s.config.Store.ConvertedFrom(ctx, hash); !errors.Is(err, ErrNotFound) {
+		return err
+	}
+	return s.config.Blobs.Delete(hash)
+}
+
 // Delete removes a document with its original, texts and cached images. A missing document is not an error.
 func (s *Service) Delete(ctx context.Context, hash string) error {
 	if !blob.ValidHash(hash) {
@@ -128,9 +152,7 @@ func (s *Service) Delete(ctx context.Context, hash string) error {
 	if err := s.config.Store.DeleteDocument(ctx, hash); err != nil {
 		return fmt.Errorf("cannot delete document: %w", err)
 	}
-	if _, err := s.config.Store.ConvertedFrom(ctx, original.Hash); original.Hash != "" && errors.Is(err, ErrNotFound) {
-		_ = s.config.Blobs.Delete(original.Hash) // an erasure calls Purge for the original too, which reports errors
-	}
+	_ = s.deleteOriginalIfUnused(ctx, original.Hash) // an erasure calls Purge for the original too, which reports errors
 	s.mu.Lock()
 	delete(s.cachedRecordsByHash, hash)
 	s.mu.Unlock()

@@ -1,8 +1,11 @@
 package document
 
 import (
+	"context"
 	"errors"
 	"io/fs"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -54,5 +57,45 @@ func TestLookupPreventsDeletionOfUnusedDocument(t *testing.T) {
 			t.Errorf("DeleteIfUnused() = %t, %v; want %t", deleted, err, want)
 		}
 		s.TakeRecentlyUsed()
+	}
+}
+
+// sameResultConverter converts every file to the same PDF, as happens with photos that differ only in their metadata.
+type sameResultConverter struct {
+	Converter
+	pdf string
+}
+
+func (c sameResultConverter) Convert(_ context.Context, _, _ string, use func(Conversion) error) error {
+	return errors.Join(os.WriteFile(c.pdf, []byte("3 pages"), 0o600), use(Conversion{PDF: c.pdf}))
+}
+
+func TestPurgeLeavesNoEarlierOriginal(t *testing.T) {
+	t.Parallel()
+	s := newService(t, func(c *Config) { c.Converter = sameResultConverter{pdf: filepath.Join(t.TempDir(), "a.pdf")} })
+	originals := []string{"office first", "office second"}
+	for _, content := range originals {
+		s.upload(t, content)
+	}
+	if err := s.Purge(t.Context(), hashOf("3 pages")); err != nil {
+		t.Fatal(err)
+	}
+	for _, content := range originals {
+		if _, err := s.blobs.Stat(hashOf(content)); !errors.Is(err, fs.ErrNotExist) {
+			t.Errorf("the file %q is left: %v", content, err)
+		}
+	}
+}
+
+func TestStartRemovesTemporaryCopies(t *testing.T) {
+	t.Parallel()
+	s := newService(t, nil)
+	dir, err := s.MkdirTemp()
+	if err != nil {
+		t.Fatal(err)
+	}
+	newService(t, func(c *Config) { c.CacheDir = s.config.CacheDir })
+	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("the directory is left: %v", err)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"io"
 	"log/slog"
 	"os"
+	"path/filepath"
 	"sync"
 
 	"phonghop/server/internal/document/trust"
@@ -69,6 +70,7 @@ type Document struct {
 // Service stores and renders documents. It is safe for concurrent use. The caller must check access rights.
 type Service struct {
 	config          Config
+	tempDir         string
 	imageCache      *imageCache
 	jobs            *jobQueue
 	conversionQueue *jobQueue // runs one conversion at a time
@@ -94,7 +96,14 @@ func New(config Config) (*Service, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Service{config: config, imageCache: cache, jobs: newJobQueue(config.Workers), conversionQueue: newJobQueue(1), pageMaps: newPageMapCache(), cachedRecordsByHash: map[string]Record{},
+	tempDir, err := filepath.Abs(filepath.Join(config.CacheDir, TempDirName))
+	if err != nil {
+		return nil, err
+	}
+	if err := os.RemoveAll(tempDir); err != nil {
+		config.Log.Warn("cannot remove temporary copies of documents", "error", err)
+	}
+	s := &Service{config: config, tempDir: tempDir, imageCache: cache, jobs: newJobQueue(config.Workers), conversionQueue: newJobQueue(1), pageMaps: newPageMapCache(), cachedRecordsByHash: map[string]Record{},
 		uploadCountByHash: map[string]int{}, fileDeletionDoneByHash: map[string]chan struct{}{}, damagedHashes: map[string]struct{}{}}
 	s.erasedHashes, s.usedHashes, s.unusedHashesBeingDeleted = map[string]bool{}, map[string]bool{}, map[string]bool{}
 	s.recognitions.taskAdded = make(chan struct{}, 1)

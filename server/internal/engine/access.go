@@ -112,26 +112,39 @@ func (reg *Registry) EventCount(ctx context.Context, id string) (int64, error) {
 // document in an agenda item that the person may see. A file that the person submitted, or that was submitted to the
 // person, is also readable. So are the files of official documents, under the rules of official.Viewer.
 func (reg *Registry) MayReadFile(ctx context.Context, person, id, item, hash string) (name string, ok bool, err error) {
+	f, ok, err := reg.FindFile(ctx, person, id, item, hash)
+	return f.Name, ok, err
+}
+
+// FoundFile is the result of FindFile.
+type FoundFile struct {
+	Name string
+	// HasRules is true if the file's document is confidential in the state that allowed the access.
+	HasRules bool
+}
+
+// FindFile is like MayReadFile, for callers that send the file's content.
+func (reg *Registry) FindFile(ctx context.Context, person, id, item, hash string) (f FoundFile, ok bool, err error) {
 	s, err := reg.committedStateOf(ctx, id)
 	if err != nil {
-		return "", false, err
+		return f, false, err
 	}
 	who, itemID := meeting.PersonID(person), meeting.ItemID(item)
 	if s.MaySeeItem(who, itemID) {
 		if v := findDocumentVersionByHash(s.Contents[itemID], hash); v.Hash != "" {
-			return v.Name, true, nil
+			return FoundFile{v.Name, hasRules(s.Contents[itemID], hash)}, true, nil
 		}
 	}
 	if submission, ok := s.FindSubmission(who, itemID, hash); ok && submission.Hash != "" {
-		return submission.Name, true, nil
+		return FoundFile{Name: submission.Name}, true, nil
 	}
 	if name, ok := s.AnswerFileName(who, hash); ok && itemID == meeting.ConsultationItem {
-		return name, true, nil
+		return FoundFile{Name: name}, true, nil
 	}
 	if v, ok := findOfficialFile(s, who, itemID, hash); ok {
-		return protocol.OfficialFileName(s, v), true, nil
+		return FoundFile{Name: protocol.OfficialFileName(s, v)}, true, nil
 	}
-	return "", false, nil
+	return f, false, nil
 }
 
 // findDocumentVersionByHash returns the newest document version with the given hash.
@@ -152,6 +165,7 @@ type ReadableFile struct {
 	Document meeting.DocumentID
 	Version  int
 	Hash     string
+	HasRules bool // see FoundFile
 	// Official is set instead of Document for a file of an official document.
 	Official meeting.OfficialRef
 }
@@ -171,10 +185,10 @@ func (reg *Registry) ReadableFiles(ctx context.Context, person, id, item, hash s
 
 func readableFiles(s meeting.State, person meeting.PersonID, item meeting.ItemID, hash string) (out []ReadableFile) {
 	seen := map[string]bool{}
-	add := func(i meeting.ItemID, d meeting.DocumentID, v meeting.Version) {
+	add := func(i meeting.ItemID, d meeting.Document, v meeting.Version) {
 		if v.Hash != "" && !seen[v.Hash] {
 			seen[v.Hash] = true
-			out = append(out, ReadableFile{Item: i, Document: d, Version: v.Number, Hash: v.Hash})
+			out = append(out, ReadableFile{Item: i, Document: d.ID, Version: v.Number, Hash: v.Hash, HasRules: d.Handling.IsConfidential()})
 		}
 	}
 	for _, i := range s.Agenda {
@@ -183,12 +197,12 @@ func readableFiles(s meeting.State, person meeting.PersonID, item meeting.ItemID
 		}
 		for _, d := range s.Contents[i].Documents {
 			if hash == "" {
-				add(i, d.ID, d.LatestVersion())
+				add(i, d, d.LatestVersion())
 				continue
 			}
 			for _, v := range d.Versions {
 				if v.Hash == hash {
-					add(i, d.ID, v)
+					add(i, d, v)
 				}
 			}
 		}

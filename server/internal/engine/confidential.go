@@ -49,6 +49,13 @@ func confidentialFilesOf(id string, s meeting.State) (out []ConfidentialFile) {
 	return out
 }
 
+// hasRules reports whether a file belongs to a confidential document of an item.
+func hasRules(c meeting.Content, hash string) bool {
+	return slices.ContainsFunc(c.Documents, func(d meeting.Document) bool {
+		return d.Handling.IsConfidential() && slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == hash })
+	})
+}
+
 // indexConfidentialFiles replaces the entries of one meeting. The caller holds reg.mu.
 func (reg *Registry) indexConfidentialFiles(id string, files []ConfidentialFile) {
 	for _, old := range reg.summaryByMeeting[id].body.Confidential {
@@ -62,8 +69,8 @@ func (reg *Registry) indexConfidentialFiles(id string, files []ConfidentialFile)
 	}
 }
 
-// ConfidentialUses lists the agenda items, in all meetings, in which a file is confidential. It includes every committed
-// change. The caller must not modify the result.
+// ConfidentialUses lists the agenda items, in all meetings, in which a file is confidential. The caller must not modify
+// the result.
 func (reg *Registry) ConfidentialUses(hash string) []ConfidentialFile {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
@@ -71,7 +78,8 @@ func (reg *Registry) ConfidentialUses(hash string) []ConfidentialFile {
 }
 
 // IsConfidential reports whether a file has handling rules anywhere in the room. Neither such a file nor its text may
-// leave the server.
+// leave the server. The answer may be older or newer than a meeting state that the caller holds, so a caller that finds
+// the file in such a state must also check the rules of its document there.
 func (reg *Registry) IsConfidential(hash string) bool { return len(reg.ConfidentialUses(hash)) > 0 }
 
 // SecretFiles lists the files that have a grade, in no particular order.

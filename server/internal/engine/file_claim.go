@@ -14,6 +14,8 @@ type fileAccessProof struct {
 	hash string
 	// isUploadedOrReadableElsewhere is true if the user uploaded the file or may read it in another meeting.
 	isUploadedOrReadableElsewhere bool
+	// isConfidential is true if the file has handling rules. Then reading it in this meeting is enough only for a secretary.
+	isConfidential bool
 	// itemsWithFile lists the items of this meeting that have or once had the file.
 	itemsWithFile []meeting.ItemID
 }
@@ -24,12 +26,13 @@ func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool
 	if c == nil || c.isUploadedOrReadableElsewhere {
 		return true
 	}
+	isSecretary := s.People[person].HasRole(meeting.Secretary)
 	for _, i := range s.Agenda {
 		if s.MaySeeItem(person, i) && findDocumentVersionByHash(s.Contents[i], c.hash).Hash != "" {
-			return true
+			return isSecretary || !c.isConfidential && !hasRules(s.Contents[i], c.hash)
 		}
 	}
-	return s.People[person].HasRole(meeting.Secretary) && slices.ContainsFunc(c.itemsWithFile, func(i meeting.ItemID) bool { return s.MaySeeItem(person, i) })
+	return isSecretary && slices.ContainsFunc(c.itemsWithFile, func(i meeting.ItemID) bool { return s.MaySeeItem(person, i) })
 }
 
 // findReasonsPersonMayUseFile collects the evidence that the person may use the file that a command refers to. It does
@@ -56,7 +59,8 @@ func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person mee
 	if c.hash == "" {
 		return nil, nil //nolint:nilnil // the command names no file
 	}
-	if c.isUploadedOrReadableElsewhere = reg.isIssuedSummaryOf(string(person), c.hash); c.isUploadedOrReadableElsewhere {
+	c.isConfidential = reg.IsConfidential(c.hash)
+	if c.isUploadedOrReadableElsewhere = !c.isConfidential && reg.isIssuedSummaryOf(string(person), c.hash); c.isUploadedOrReadableElsewhere {
 		return c, nil
 	}
 	var err error

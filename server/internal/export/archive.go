@@ -46,6 +46,7 @@ type dossierEntry struct {
 	at        time.Time // when it came into the meeting
 	item      meeting.ItemID
 	hash      string
+	hasRules  bool // its document was confidential when the export listed it
 	generated decree30.Document
 }
 
@@ -64,7 +65,7 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 		entries = append(entries, ofItem...)
 	}
 	entries = slices.DeleteFunc(entries, func(e dossierEntry) bool {
-		isOmitted := j.Registry.IsConfidential(e.hash)
+		isOmitted := e.hasRules || j.Registry.IsConfidential(e.hash)
 		if isOmitted {
 			j.Warn(protocol.WarningConfidentialOmitted, e.Subject)
 		}
@@ -146,7 +147,7 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.Meet
 			j.Warn(protocol.WarningFileOmitted, d.Title)
 			continue
 		}
-		out = append(out, dossierEntry{at: v.At, item: id, hash: v.Hash,
+		out = append(out, dossierEntry{at: v.At, item: id, hash: v.Hash, hasRules: d.Handling.IsConfidential(),
 			Document: sip.Document{Kind: cmp.Or(d.Kind, d.Title), Subject: d.Title, Remark: remark, Pages: v.Pages, Restricted: restricted}})
 	}
 	for _, v := range s.Contents[id].Votes {

@@ -20,7 +20,10 @@ import (
 )
 
 // storedFile is a document and its place in a data export. name has no extension.
-type storedFile struct{ folder, name, hash string }
+type storedFile struct {
+	folder, name, hash string
+	hasRules           bool // its document was confidential when the export listed it
+}
 
 // dataWriter writes a data export.
 type dataWriter struct {
@@ -156,21 +159,21 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 			item += shortName(s.ItemDetails(id).Title)
 			for i, doc := range s.Contents[id].Documents {
 				for _, v := range doc.Versions {
-					files = append(files, storedFile{bundle.DocumentsFolder, fmt.Sprintf("%s/%02d_%s_v%d", item, i+1, shortName(doc.Title), v.Number), v.Hash})
+					files = append(files, storedFile{bundle.DocumentsFolder, fmt.Sprintf("%s/%02d_%s_v%d", item, i+1, shortName(doc.Title), v.Number), v.Hash, doc.Handling.IsConfidential()})
 				}
 			}
 		}
 		for i, p := range s.Secretariat[id].Submissions {
 			if readable, ok := s.FindSubmission(who, id, p.Hash); ok && readable.ID == p.ID {
-				files = append(files, storedFile{"submissions", fmt.Sprintf("%s/s%02d_%s", item, i+1, nameWithoutExtension(p.Name)), p.Hash})
+				files = append(files, storedFile{"submissions", fmt.Sprintf("%s/s%02d_%s", item, i+1, nameWithoutExtension(p.Name)), p.Hash, false})
 			}
 		}
 	}
 	for _, v := range s.ReadableOfficialVersions(who) {
 		name := fmt.Sprintf("%s_v%d", strings.TrimSuffix(protocol.OfficialFileName(s, v), ".pdf"), v.Version.Version)
-		files = append(files, storedFile{"official", name, v.LatestFile().Hash})
+		files = append(files, storedFile{"official", name, v.LatestFile().Hash, false})
 		if v.Scan.Hash != "" && v.SearchableFile().Hash != v.Scan.Hash {
-			files = append(files, storedFile{"official", name + "_ban-dien-tu", v.SearchableFile().Hash})
+			files = append(files, storedFile{"official", name + "_ban-dien-tu", v.SearchableFile().Hash, false})
 		}
 	}
 	return append(files, answerFiles(s, who, files)...)
@@ -184,7 +187,7 @@ func answerFiles(s meeting.State, who meeting.PersonID, listed []storedFile) (fi
 		if a.Late {
 			prefix += "_late"
 		}
-		for _, f := range []storedFile{{"answers", prefix + "_" + nameWithoutExtension(a.File.Name), a.File.Hash}, {"answers", prefix + ".signed", a.Form.Signed.Hash}} {
+		for _, f := range []storedFile{{"answers", prefix + "_" + nameWithoutExtension(a.File.Name), a.File.Hash, false}, {"answers", prefix + ".signed", a.Form.Signed.Hash, false}} {
 			_, readable := s.AnswerFileName(who, f.hash)
 			isAttached := !a.Late && slices.ContainsFunc(listed, func(old storedFile) bool { return old.hash == f.hash })
 			if readable && !isAttached && !slices.Contains(files, f) {
@@ -205,7 +208,7 @@ func (d *dataWriter) addFiles(ctx context.Context, folder string, files []stored
 		if err := d.Progress((float64(d.step) + float64(n)/float64(len(files))) / float64(d.steps)); err != nil {
 			return err
 		}
-		if d.Registry.IsConfidential(file.hash) {
+		if file.hasRules || d.Registry.IsConfidential(file.hash) {
 			d.omit(protocol.WarningConfidentialOmitted, path.Join(folder, file.folder, file.name+".pdf"))
 			continue
 		}
@@ -273,7 +276,7 @@ func taskFiles(t task.Task) (files []storedFile) {
 	for _, step := range append(slices.Clone(t.Steps), t.Result) {
 		for _, f := range step.Files {
 			if !slices.ContainsFunc(files, func(old storedFile) bool { return old.hash == f.Hash }) {
-				files = append(files, storedFile{"files", fmt.Sprintf("%s/%02d_%s", t.ID, len(files)+1, nameWithoutExtension(f.Name)), f.Hash})
+				files = append(files, storedFile{"files", fmt.Sprintf("%s/%02d_%s", t.ID, len(files)+1, nameWithoutExtension(f.Name)), f.Hash, false})
 			}
 		}
 	}

@@ -31,11 +31,11 @@ type packWriter struct {
 }
 
 func (j *Job) writePack(ctx context.Context, w io.Writer, s meeting.State, data report.MeetingData) error {
-	folder, err := os.MkdirTemp("", "phonghop-export-")
+	folder, err := j.Documents.MkdirTemp()
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.RemoveAll(folder) }() // the system cleans up leftovers
+	defer func() { _ = os.RemoveAll(folder) }() // the next start removes leftovers
 	p := &packWriter{Job: j, joined: pdfjoin.NewWriter(w), folder: folder}
 	for n, id := range s.Agenda {
 		if err := p.addItem(ctx, s, id, func(share float64) error { return j.Progress((float64(n) + share) / float64(len(s.Agenda))) }); err != nil {
@@ -104,7 +104,9 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, d
 	if item.Restricted {
 		footer = "HẠN CHẾ · " + footer
 	}
-	rules, err := p.Confidential.Check(p.copyRequest(item.ID, version.Hash))
+	request := p.copyRequest(item.ID, version.Hash)
+	request.HasRules = d.Handling.IsConfidential()
+	rules, err := p.Confidential.Check(request)
 	if err != nil {
 		p.Warn(protocol.WarningConfidentialOmitted, d.Title)
 		p.addEntry(report.PackEntry{Title: "Tài liệu " + label, Note: "tài liệu bảo mật, không đưa vào tập này", Level: level}, 0)
@@ -142,12 +144,12 @@ func (p *packWriter) copyRequest(item meeting.ItemID, hash string) confidential.
 }
 
 // writeMarkedCopy writes the watermarked pages of a confidential file, and returns their path.
-func (p *packWriter) writeMarkedCopy(ctx context.Context, item meeting.ItemID, hash string, rules meeting.Handling) (string, error) {
+func (p *packWriter) writeMarkedCopy(ctx context.Context, item meeting.ItemID, hash string) (string, error) {
 	if err := p.Confidential.RecordDelivery(ctx, p.copyRequest(item, hash), p.Person, p.Device); err != nil {
 		return "", err
 	}
 	path := filepath.Join(p.folder, "marked.pdf")
-	return path, p.Confidential.WriteMarkedCopy(ctx, path, hash, p.Person.Name, rules)
+	return path, p.Confidential.WriteMarkedCopy(ctx, path, hash, p.Person.Name)
 }
 
 func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, d meeting.Document, rules meeting.Handling, footer string) (pdfjoin.Section, error) {
@@ -167,7 +169,7 @@ func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, d me
 	}
 	file := f.Name()
 	if rules.IsConfidential() {
-		if file, err = p.writeMarkedCopy(ctx, item, hash, rules); err != nil {
+		if file, err = p.writeMarkedCopy(ctx, item, hash); err != nil {
 			return pdfjoin.Section{}, err
 		}
 	}

@@ -199,7 +199,7 @@ func (s *Service) Documents(ctx context.Context, caller apikey.Caller, id string
 	out := DocumentList{Documents: []Document{}, Issued: issuedDocuments(id, m.State)}
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
-			if !s.Registry.IsConfidential(d.LatestVersion().Hash) {
+			if !d.Handling.IsConfidential() && !s.Registry.IsConfidential(d.LatestVersion().Hash) {
 				out.Documents = append(out.Documents, m.document(item, d))
 			}
 		}

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/server/internal/document"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -139,13 +140,12 @@ func TestFullDiskEndsAPackAndLeavesNothing(t *testing.T) { // [X2]
 	if _, err := os.Stat("/dev/full"); err != nil {
 		t.Skip("needs /dev/full")
 	}
-	temporary := t.TempDir()
 	r := servertest.New(t)
+	temporary := filepath.Join(r.Dir(), "pages", document.TempDirName)
 	secretary, _, _ := prepareMeeting(t, r)
 	long := secretary.upload("dai.pdf", servertest.PDF("long", 120)).Hash
 	secretary.runCommand(testMeetingID, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: long, Name: "dai.pdf"})
 	secretary.connect().sendCommand(protocol.PrivateStream(testMeetingID), "n1", privateStrokeCommand(t, "closed", "d2", "mine", 1))
-	t.Setenv("TMPDIR", temporary)
 	r.BeforeAnnotate = func() {
 		folders, err := filepath.Glob(filepath.Join(temporary, "*"))
 		if err := errors.Join(err, os.Symlink("/dev/full", filepath.Join(folders[0], "annotated.pdf"))); err != nil {

@@ -143,15 +143,21 @@ func labelMask(text string, page image.Point, region image.Rectangle) (*image.Al
 	return c.mask(), nil
 }
 
-// gradeMask draws the word "MẬT" in a frame of 20 by 8 mm, in the top left margin, where it covers no text.
-func gradeMask(page image.Point, region image.Rectangle) (*image.Alpha, error) {
+// gradeMask draws the word "MẬT" in a frame of 20 by 8 mm, and the register number beside it. They are in the top
+// left margin, where they cover no text.
+func gradeMask(number int, page image.Point, region image.Rectangle) (*image.Alpha, error) {
 	const sizePoints = 13
 	const left, top, width, height, line = 1.4, 1.2, 4.36, 1.75, 0.1 // ems
 	glyphs, textWidth, err := layOut(gradeFont, "MẬT")
 	if err != nil {
 		return nil, err
 	}
+	numberGlyphs, _, err := layOut(gradeFont, fmt.Sprint("Số đăng ký: ", number))
+	if err != nil {
+		return nil, err
+	}
 	c := newCanvas(region, sizePoints*pointSize(page), 0)
+	c.addText(numberGlyphs, left+width+0.5, top+1.15)
 	c.addRectangle(left, top, left+width, top+height)
 	c.addRectangle(left+width-line, top+line, left+line, top+height-line)
 	c.addText(glyphs, left+(width-textWidth)/2, top+1.15)

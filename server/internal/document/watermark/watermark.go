@@ -20,8 +20,9 @@ import (
 type Mark struct {
 	Viewer string
 	At     time.Time
-	// IsSecret adds the red grade mark "MẬT".
-	IsSecret bool
+	// SecretNumber is the number in the register of state secrets. Unless it is 0, it is drawn next to the red grade
+	// mark "MẬT".
+	SecretNumber int
 }
 
 // Label returns the text that is repeated across the page.
@@ -79,8 +80,8 @@ func (m Mark) decodeAndDraw(data []byte, page, origin image.Point) (img image.Im
 		return nil, "", err
 	}
 	blend(img, label, labelInk)
-	if m.IsSecret {
-		grade, err := gradeMask(page, region)
+	if m.SecretNumber > 0 {
+		grade, err := gradeMask(m.SecretNumber, page, region)
 		if err != nil {
 			return nil, "", err
 		}

@@ -87,7 +87,7 @@ func TestLabelIsInEveryPartOfThePageAndFaint(t *testing.T) {
 }
 
 func TestTileEqualsThatPartOfThePage(t *testing.T) {
-	page, size, m := image.Pt(1000, 1400), image.Pt(512, 512), Mark{Viewer: "An", IsSecret: true}
+	page, size, m := image.Pt(1000, 1400), image.Pt(512, 512), Mark{Viewer: "An", SecretNumber: 1}
 	whole := apply(t, m, plainPNG(t, page, 15), image.Point{}, image.Point{})
 	for _, origin := range []image.Point{{}, {60, 40}, {488, 888}} {
 		tile := apply(t, m, plainPNG(t, size, 15), page, origin)
@@ -104,17 +104,17 @@ func TestTileEqualsThatPartOfThePage(t *testing.T) {
 }
 
 func TestOnlySecretsHaveTheRedMark(t *testing.T) {
-	for _, isSecret := range []bool{false, true} {
-		img := apply(t, Mark{Viewer: "An", IsSecret: isSecret}, plainPNG(t, image.Pt(800, 1132), 15), image.Point{}, image.Point{})
-		red := 0
-		for i := range 150 * 80 {
-			if r, g, _, _ := img.At(i%150, i/150).RGBA(); r > 0xC000 && g < 0x4000 {
+	countRed := func(number int) (red int) {
+		img := apply(t, Mark{Viewer: "An", SecretNumber: number}, plainPNG(t, image.Pt(800, 1132), 15), image.Point{}, image.Point{})
+		for i := range 300 * 80 {
+			if r, g, _, _ := img.At(i%300, i/300).RGBA(); r > 0xC000 && g < 0x4000 {
 				red++
 			}
 		}
-		if isSecret != (red > 0) || red > 1200 {
-			t.Errorf("secret %t: %d red pixels in the corner", isSecret, red)
-		}
+		return red
+	}
+	if none, short, long := countRed(0), countRed(1), countRed(128); none != 0 || short == 0 || short > 1200 || long <= short {
+		t.Errorf("red pixels in the corner: %d without a grade, %d with the number 1, %d with 128", none, short, long)
 	}
 }
 
@@ -132,5 +132,14 @@ func TestPDFHasThePageSizesAndNoText(t *testing.T) {
 	}
 	if fonts, err := exec.CommandContext(t.Context(), "pdffonts", path).CombinedOutput(); err != nil || strings.Count(string(fonts), "\n") != 2 {
 		t.Errorf("pdffonts: %v\n%s", err, fonts)
+	}
+}
+
+func BenchmarkApply(b *testing.B) {
+	page := plainPNG(b, image.Pt(1600, 2264), 15)
+	for b.Loop() {
+		if _, _, err := sampleMark.Apply(page, image.Point{}, image.Point{}); err != nil {
+			b.Fatal(err)
+		}
 	}
 }

@@ -59,11 +59,11 @@ func (h *DocumentHandler) withModifiedDocumentCopy(w http.ResponseWriter, r *htt
 		return err
 	}
 	defer func() { _ = file.Close() }() // read-only
-	folder, err := os.MkdirTemp("", "phonghop-export-")
+	folder, err := h.Documents.MkdirTemp()
 	if err != nil {
 		return fmt.Errorf("create export directory: %w", err)
 	}
-	defer func() { _ = os.RemoveAll(folder) }() // the system cleans up leftovers
+	defer func() { _ = os.RemoveAll(folder) }() // the next start removes leftovers
 	out := filepath.Join(folder, "written.pdf")
 	if err := write(ctx, file.Name(), out); err != nil {
 		return err
@@ -97,7 +97,7 @@ func (h *DocumentHandler) sendCopy(w http.ResponseWriter, r *http.Request, calle
 			if path = out; len(strokes) > 0 {
 				path += ".marked"
 			}
-			if err := h.Confidential.WriteMarkedCopy(ctx, path, file.hash, caller.Person.Name, file.rules); err != nil || path == out {
+			if err := h.Confidential.WriteMarkedCopy(ctx, path, file.hash, caller.Person.Name); err != nil || path == out {
 				return err
 			}
 		}

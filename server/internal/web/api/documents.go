@@ -45,17 +45,19 @@ type DocumentHandler struct {
 type readableFile struct {
 	hash, name string
 	rules      meeting.Handling
+	request    confidential.Request
 }
 
 // authorizeDocument returns the file that the URL path identifies. It returns ErrNotFound if the caller may not read it,
 // and a refusal if it is confidential and not available in this form. It records the delivery of a confidential file.
 func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller, form confidential.Form) (f readableFile, err error) {
 	f.hash = r.PathValue("hash")
+	var found engine.FoundFile
 	var ok bool
 	if id := r.PathValue("task"); id != "" {
-		f.name, ok, err = h.Registry.Tasks().MayReadFile(r.Context(), caller.ID(), task.ID(id), f.hash)
+		found.Name, ok, err = h.Registry.Tasks().MayReadFile(r.Context(), caller.ID(), task.ID(id), f.hash)
 	} else {
-		f.name, ok, err = h.Registry.MayReadFile(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), f.hash)
+		found, ok, err = h.Registry.FindFile(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), f.hash)
 	}
 	if err != nil || !ok {
 		return f, cmp.Or(err, error(httpx.ErrNotFound))
@@ -63,10 +65,11 @@ func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller
 	if err := h.Documents.CheckNotErased(f.hash); err != nil { // before any cache of responses
 		return f, err
 	}
-	request := confidential.Request{Meeting: r.PathValue("meeting"), Item: meeting.ItemID(r.PathValue("item")), Hash: f.hash, Form: form,
-		IsOldClient: form != confidential.FormExact && r.URL.Query().Get(protocol.HandlingParam) != "1"}
-	if f.rules, err = h.Confidential.Check(request); err == nil && f.rules.IsConfidential() {
-		err = h.Confidential.RecordDelivery(r.Context(), request, caller.Person, caller.Session.Device)
+	f.name = found.Name
+	f.request = confidential.Request{Meeting: r.PathValue("meeting"), Item: meeting.ItemID(r.PathValue("item")), Hash: f.hash, Form: form,
+		HasRules: found.HasRules, IsOldClient: form != confidential.FormExact && r.URL.Query().Get(protocol.HandlingParam) != "1"}
+	if f.rules, err = h.Confidential.Check(f.request); err == nil && f.rules.IsConfidential() {
+		err = h.Confidential.RecordDelivery(r.Context(), f.request, caller.Person, caller.Session.Device)
 	}
 	return f, err
 }
@@ -180,7 +183,7 @@ func (h *DocumentHandler) servePageImage(w http.ResponseWriter, r *http.Request,
 	}
 	img, err := h.Documents.Page(r.Context(), file.hash, page, width)
 	if err == nil && file.rules.IsConfidential() {
-		img, err = h.Confidential.MarkImage(r.Context(), img.Image, confidential.Tile{}, caller.Person.Name, file.rules)
+		img, err = h.Confidential.MarkImage(r.Context(), img.Image, confidential.Tile{}, caller.Person.Name, file.request)
 	}
 	return sendImage(w, r, img, err)
 }
@@ -206,7 +209,7 @@ func (h *DocumentHandler) servePageTile(w http.ResponseWriter, r *http.Request, 
 		return 0, nil, err
 	}
 	tile := confidential.Tile{PageSize: image.Pt(document.PixelSize(record.Info.PageSizes[page-1], width)), Origin: image.Pt(x, y).Mul(document.TileSize)}
-	img, err = h.Confidential.MarkImage(r.Context(), img.Image, tile, caller.Person.Name, file.rules)
+	img, err = h.Confidential.MarkImage(r.Context(), img.Image, tile, caller.Person.Name, file.request)
 	return sendImage(w, r, img, err)
 }
 
@@ -234,7 +237,12 @@ func (h *DocumentHandler) serveRecognition(_ http.ResponseWriter, r *http.Reques
 	if err != nil {
 		return 0, nil, err
 	}
-	return http.StatusOK, protocol.Recognition{Pending: p.PendingPages, Recognized: p.RecognizedCount, Running: p.IsRunning}, nil
+	out := protocol.Recognition{Pending: p.PendingPages, Recognized: p.RecognizedCount, Running: p.IsRunning}
+	if p.RecognizedCount > 0 {
+		stamp, _ := h.Confidential.FindStamp(r.Context(), file.hash)
+		out.SecrecyStamp = string(stamp)
+	}
+	return http.StatusOK, out, nil
 }
 
 func (h *DocumentHandler) authorizePage(r *http.Request, caller httpx.Caller, form confidential.Form) (file readableFile, page int, err error) {

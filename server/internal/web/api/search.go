@@ -66,7 +66,11 @@ func (h *DocumentHandler) search(_ http.ResponseWriter, r *http.Request, caller 
 
 // withoutConfidential removes the files whose text must not leave the server. Even a count of hits would reveal it.
 func (h *DocumentHandler) withoutConfidential(files []engine.ReadableFile) []engine.ReadableFile {
-	return slices.DeleteFunc(slices.Clone(files), func(f engine.ReadableFile) bool { return h.Registry.IsConfidential(f.Hash) })
+	return slices.DeleteFunc(slices.Clone(files), h.isConfidential)
+}
+
+func (h *DocumentHandler) isConfidential(f engine.ReadableFile) bool {
+	return f.HasRules || h.Registry.IsConfidential(f.Hash)
 }
 
 // addHits adds the hits from the given offset on, and sets out.Next when the response is full. It adds only exact
@@ -144,7 +148,7 @@ func (h *DocumentHandler) listUnsearchableDocuments(r *http.Request, files []eng
 		return nil, err
 	}
 	for _, file := range files {
-		if h.Registry.IsConfidential(file.Hash) {
+		if h.isConfidential(file) {
 			out = append(out, protocol.UnsearchedDocument{Item: string(file.Item), Document: string(file.Document), Hash: file.Hash, Confidential: true})
 			continue
 		}
@@ -247,7 +251,7 @@ func (h *DocumentHandler) findMeetings(ctx context.Context, person string, q tex
 		author.Notes, notesErr = h.Notes.TypedNotes(ctx, person, m.Summary.ID)
 		f := foundMeeting{SearchableMeeting: m, textHits: append(m.FindText(q, protocol.MaxMeetingHits), m.FindOwn(author, q, protocol.MaxMeetingHits)...)}
 		for _, d := range m.Documents() {
-			if n := pagesByHash[d.Hash]; n > 0 && !h.Registry.IsConfidential(d.Hash) {
+			if n := pagesByHash[d.Hash]; n > 0 && !h.isConfidential(d) {
 				f.files, f.pages, f.exactPages = append(f.files, d), f.pages+n, f.exactPages+exactPagesByHash[d.Hash]
 			}
 		}

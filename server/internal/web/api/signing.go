@@ -122,7 +122,13 @@ func (h *SigningHandler) checkAttempt(o officialRequest, a *signingAttempt) erro
 	if version, _ := o.document.Version(a.Version); version.State == official.Cancelled {
 		return errSigningOutdated
 	}
-	return h.checkCommand(o, a.command(official.Signature{Role: a.Role}))
+	if err := h.checkCommand(o, a.command(official.Signature{Role: a.Role})); err != nil {
+		return err
+	}
+	if h.Reports.Registry.IsConfidential(a.Hash) { // SignService gets the file, and a signed copy would have no rules
+		return &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
+	}
+	return nil
 }
 
 func (a *signingAttempt) command(signatures ...official.Signature) meeting.SignOfficial {

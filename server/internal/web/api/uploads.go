@@ -41,11 +41,12 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 		return 0, nil, err
 	}
 	h.recordUpload(r.Context(), d.Hash, d.Name)
+	stamp, isStampPending := h.Confidential.FindStamp(r.Context(), d.Hash)
 	response := protocol.UploadResponse{
 		Hash: d.Hash, Name: d.Name, Pages: d.Info.PageCount(), Bytes: d.SizeBytes,
 		MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts,
 		LegacyTextConverted: d.Info.LegacyTextConverted, MissingTextCount: d.Info.MissingTextCount,
-		SecrecyStamp: string(h.Confidential.FindStamp(r.Context(), d.Hash, d.Info.PageCount())),
+		SecrecyStamp: string(stamp), StampPending: isStampPending,
 	}
 	for _, loss := range d.Info.MissingText {
 		response.MissingText = append(response.MissingText, protocol.MissingText{Place: string(loss.Place), Ref: loss.Ref, Start: loss.Start, Words: loss.Words})

@@ -50,6 +50,18 @@ func (s *Store) Corrupt(name, content string) {
 	s.objects[name] = []byte(content)
 }
 
+// ObjectsContaining returns the names of the objects whose content includes text.
+func (s *Store) ObjectsContaining(text string) (names []string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for name, data := range s.objects {
+		if strings.Contains(string(data), text) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
 // ServeHTTP implements http.Handler.
 func (s *Store) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
