@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/confidential"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
@@ -107,4 +108,32 @@ func TestOnlineOnlyDocumentIsNeverStored(t *testing.T) {
 	r.Start()
 	reader.Device.CurrentLogin().Session.Redial()
 	reader.waitFor("the document to return", func() bool { return reader.Reader.View(m.id).DocumentHash != "" })
+}
+
+func TestStampOnAScanGivesAWarning(t *testing.T) {
+	r := servertest.New(t)
+	r.Stop()
+	r.WithOCR, r.OCRText = true, servertest.TitleSecretStamp
+	r.Start()
+	d := startDevice(t, t.TempDir())
+	d.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(d, 1)
+	d.MeetingAdmin.AttachFile(m.id, m.item, samplePDF(servertest.TitlePrefixNoText, 3))
+	d.waitFor("the warning", func() bool {
+		uploads := d.MeetingAdmin.MeetingEditorView(m.id).Uploads
+		return len(uploads) == 1 && uploads[0].SecrecyStamp == meeting.GradeSecret
+	})
+}
+
+func TestCopiedMeetingKeepsTheTimeOfRecall(t *testing.T) {
+	r, d := servertest.New(t), startDevice(t, t.TempDir())
+	d.signIn(r, servertest.Secretary, false)
+	file := samplePDF("Báo cáo", 1)
+	file.Handling.Recall = meeting.RecallAfterItem
+	id, err := d.MeetingAdmin.CopyMeeting(openTestMeetingWith(d, file).id, admin.MeetingForm{Title: "Phiên sau"}, admin.CopyOptions{OtherItems: true, OtherDocuments: true})
+	d.mustSucceed(err)
+	d.waitFor("the copy", func() bool {
+		v := d.Agenda.Meeting(id)
+		return v.Status.PendingCommands == 0 && len(v.Items) == 1 && len(v.Items[0].Documents) == 1 && v.Items[0].Documents[0].Handling.Recall == meeting.RecallAfterItem
+	})
 }

@@ -191,9 +191,12 @@ func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original,
 		return item, err
 	}
 	for _, d := range s.Contents[original].Documents {
-		last := d.LatestVersion() // the server adds the rules of a confidential file
+		last, rules := d.LatestVersion(), d.Handling
+		if rules.Recall == meeting.RecallNow {
+			rules.Recall = meeting.RecallAfterMeeting
+		}
 		err := svc.device.Submit(meetingID, item, meeting.AttachDocument{Item: item, Document: meeting.DocumentID(uuid.NewString()), Title: d.Title, Type: d.Kind,
-			Hash: last.Hash, Name: last.Name, Pages: last.Pages, Bytes: last.Bytes})
+			Hash: last.Hash, Name: last.Name, Pages: last.Pages, Bytes: last.Bytes, Handling: rules})
 		if err != nil {
 			return item, err
 		}

@@ -60,6 +60,9 @@ const (
 	uploadRetryDelay = 2 * time.Second
 )
 
+// maxStampPollDelay ends the wait for the text of a scan, after about two hours in total.
+const maxStampPollDelay = 30 * time.Minute
+
 // AttachFile uploads a file and adds it to an item as a new document. It returns the upload's ID, which is also the
 // document's ID. Progress and errors appear in MeetingEditorView(id).Uploads until the upload succeeds. It resumes
 // after a network failure.
@@ -216,6 +219,9 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 		if stamp := meeting.Grade(response.SecrecyStamp); stamp != u.file.Handling.Grade {
 			u.SecrecyStamp = stamp
 		}
+		if response.StampPending && u.onDone == nil && !u.isSubmission {
+			svc.device.Go(func() { svc.warnOfStampOnScan(login, u, response.Hash) })
+		}
 		if !u.HasWarnings() || u.onDone != nil {
 			svc.uploads = slices.DeleteFunc(svc.uploads, func(o *uploadJob) bool { return o == u })
 		}
@@ -230,6 +236,33 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 	svc.startNextUpload()
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
+}
+
+// warnOfStampOnScan waits until the server has recognised the first pages of an uploaded scan. If they have a secrecy
+// stamp, it lists the upload again, with a warning.
+func (svc *MeetingService) warnOfStampOnScan(login *device.Login, u *uploadJob, hash string) {
+	ref := session.DocumentRef{Meeting: u.meetingID, Item: u.Item, Hash: hash}
+	for delay := time.Second; delay < maxStampPollDelay; delay += delay / 4 {
+		select {
+		case <-login.Context.Done():
+			return
+		case <-time.After(delay):
+		}
+		progress, err := login.Session.Server().Recognition(login.Context, ref)
+		if stamp := meeting.Grade(progress.SecrecyStamp); stamp != "" && stamp != u.file.Handling.Grade {
+			svc.mu.Lock()
+			if u.SecrecyStamp = stamp; !slices.Contains(svc.uploads, u) {
+				svc.uploads = append(svc.uploads, u)
+			}
+			svc.mu.Unlock()
+			svc.device.MarkChanged()
+			return
+		}
+		// An error is no reason to stop: the device may be offline, or the document not attached yet.
+		if err == nil && (!progress.Running || len(progress.Pending) == 0 || progress.Pending[0] > protocol.StampPages) {
+			return
+		}
+	}
 }
 
 // retryAfterDelay waits for uploadRetryDelay and then makes the upload eligible again.

@@ -1,13 +1,17 @@
 package documents
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/handling"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -15,6 +19,22 @@ import (
 
 func (d *Section) handlingPages() handling.Pages {
 	return handling.Pages{Host: d.host, Service: d.services.Handling}
+}
+
+// announceSecrecyStamp shows a dialog, once, for an upload with a secrecy stamp. The upload's row is often out of view,
+// and the warning for a scan can come minutes later.
+func (d *Section) announceSecrecyStamp() {
+	for _, u := range d.meeting.View.Uploads {
+		if u.SecrecyStamp == "" || slices.Contains(d.announcedStamps, u.ID) {
+			continue
+		}
+		if canvas := pane.CanvasOf(d.host.Stack.Object()); canvas == nil || canvas.Overlays().Top() != nil {
+			return // until a later refresh
+		}
+		d.announcedStamps = append(d.announcedStamps, u.ID)
+		d.host.Confirm(widget.Confirmation{Title: u.Name, HelpText: display.UploadWarnings(admin.Upload{SecrecyStamp: u.SecrecyStamp}),
+			YesLabel: i18n.T("editor.show"), NoLabel: i18n.T("common.close")}, func() { d.options.OnSelectItem(u.Item) })
+	}
 }
 
 // addConfidentialFiles asks for the rules before the files, so that no device ever gets them without the rules.

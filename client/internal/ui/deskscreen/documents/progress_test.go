@@ -73,6 +73,20 @@ func TestMissingGlyphsWarning(t *testing.T) {
 	})
 }
 
+func TestSecrecyStampInAnotherItemIsAnnouncedOnce(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.Fake.View.Uploads = []admin.Upload{{ID: "1", Item: "i2", Name: "x.pdf", Stage: admin.UploadDone, SecrecyStamp: "mat"}}
+		b.Host.Refresh()
+		if !b.ShowsText(i18n.T("handling.stamp")) {
+			t.Fatal("the warning is not shown")
+		}
+		b.PressButton(i18n.T("common.close"))
+		if b.Host.Refresh(); b.ShowsText(i18n.T("handling.stamp")) {
+			t.Error("the warning is shown again")
+		}
+	})
+}
+
 func showConversionWarnings(b harness) {
 	b.UI.options.OnSelectItem("i2")
 	b.Fake.View.Uploads = []admin.Upload{{

@@ -83,12 +83,13 @@ type Section struct {
 	// AddFilesButton adds files to the selected item. It is nil until an item that accepts files has been shown.
 	AddFilesButton *widget.Button
 
-	host           *pane.Host
-	meeting        *meetingedit.Session
-	services       Services
-	options        Options
-	uploads        *uploadTracker
-	shownDocuments documentListModel // what List currently displays
+	host            *pane.Host
+	meeting         *meetingedit.Session
+	services        Services
+	options         Options
+	uploads         *uploadTracker
+	shownDocuments  documentListModel // what List currently displays
+	announcedStamps []string          // IDs of uploads
 }
 
 // New creates the section for a meeting.
@@ -103,7 +104,10 @@ func New(m *meetingedit.Session, services Services, options Options) *Section {
 }
 
 // UpdateUploads updates the progress rows in place. Call it after the meeting's view was reloaded.
-func (d *Section) UpdateUploads() { d.uploads.update(d.meeting.View.Uploads) }
+func (d *Section) UpdateUploads() {
+	d.uploads.update(d.meeting.View.Uploads)
+	d.announceSecrecyStamp()
+}
 
 // TotalProgressRow returns the row with the combined progress of all uploads, or nil if there are too few to need one.
 func (d *Section) TotalProgressRow() fyne.CanvasObject {
