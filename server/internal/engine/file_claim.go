@@ -39,27 +39,17 @@ func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool
 // not check the person's access to the file in the command's target meeting. That meeting's actor checks this later,
 // when it executes the command.
 func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person meeting.PersonID, id string, cmd meeting.Command) (*fileAccessProof, error) {
-	c := &fileAccessProof{}
-	switch wish := cmd.(type) {
-	case meeting.AttachDocument:
-		c.hash = wish.Hash
-		if reg.isParticipant(string(person), wish.Source) && reg.mayCopyFrom(string(person), wish.Source, c.hash) {
-			_, ok, err := reg.MayReadFile(ctx, string(person), wish.Source, "", c.hash)
-			if c.isUploadedOrReadableElsewhere = ok; ok || err != nil {
-				return c, err
-			}
-		}
-	case meeting.ReplaceDocument:
-		c.hash = wish.Hash
-	case meeting.Submit:
-		c.hash = wish.Hash
-	case meeting.AnswerConsultation:
-		c.hash = wish.File.Hash
-	}
-	if c.hash == "" {
+	hash := hashOfAddedFile(cmd)
+	if hash == "" {
 		return nil, nil //nolint:nilnil // the command names no file
 	}
-	c.isConfidential = reg.IsConfidential(c.hash)
+	c := &fileAccessProof{hash: hash, isConfidential: reg.IsConfidential(hash)}
+	if attach, ok := cmd.(meeting.AttachDocument); ok && reg.isParticipant(string(person), attach.Source) && reg.mayCopyFrom(string(person), attach.Source, hash) {
+		_, ok, err := reg.MayReadFile(ctx, string(person), attach.Source, "", hash)
+		if c.isUploadedOrReadableElsewhere = ok; ok || err != nil {
+			return c, err
+		}
+	}
 	if c.isUploadedOrReadableElsewhere = !c.isConfidential && reg.isIssuedSummaryOf(string(person), c.hash); c.isUploadedOrReadableElsewhere {
 		return c, nil
 	}
@@ -85,6 +75,21 @@ func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person mee
 		}
 	}
 	return c, nil
+}
+
+// hashOfAddedFile returns the hash of the file that a command adds to a meeting, or "".
+func hashOfAddedFile(cmd meeting.Command) string {
+	switch c := cmd.(type) {
+	case meeting.AttachDocument:
+		return c.Hash
+	case meeting.ReplaceDocument:
+		return c.Hash
+	case meeting.Submit:
+		return c.Hash
+	case meeting.AnswerConsultation:
+		return c.File.Hash
+	}
+	return ""
 }
 
 func (reg *Registry) isSharedShelfOrParticipant(person, id string) bool {
