@@ -50,15 +50,12 @@ func (v *PageView) ColorMode() ColorMode { return v.colorMode }
 
 // updateBackgroundColor colours the blank page for the current colour mode.
 func (v *PageView) updateBackgroundColor() {
+	ink := theme.TextOnPage
 	switch v.colorMode {
 	case ColorModeSepia:
 		v.objects.background.FillColor = sepiaBackground
 	case ColorModeNight:
-		v.objects.background.FillColor = nightBackground
-	}
-	ink := theme.TextOnPage
-	if v.colorMode == ColorModeNight {
-		ink = theme.PageBackground
+		v.objects.background.FillColor, ink = nightBackground, theme.PageBackground
 	}
 	v.objects.loadingText.SetStyle(widget.StyleSecondary.Centered().Colored(ink))
 }
@@ -80,7 +77,7 @@ func (p ColorMode) applyCancellable(img *image.RGBA, shouldContinue func() bool)
 	for y := range b.Dy() {
 		from, to := img.Pix[y*img.Stride:y*img.Stride+4*b.Dx()], out.Pix[y*out.Stride:]
 		for i := 0; i+3 < len(from); i += 4 {
-			to[i], to[i+1], to[i+2] = p.mapColor(from[i], from[i+1], from[i+2])
+			to[i], to[i+1], to[i+2] = p.MapColor(from[i], from[i+1], from[i+2])
 			to[i+3] = from[i+3]
 		}
 		if !shouldContinue() {
@@ -92,14 +89,10 @@ func (p ColorMode) applyCancellable(img *image.RGBA, shouldContinue func() bool)
 
 // MapColor converts a document colour to this colour mode.
 func (p ColorMode) MapColor(r, g, b uint8) (uint8, uint8, uint8) {
-	if p == ColorModeNormal {
+	switch p {
+	case ColorModeNormal:
 		return r, g, b
-	}
-	return p.mapColor(r, g, b)
-}
-
-func (p ColorMode) mapColor(r, g, b uint8) (uint8, uint8, uint8) {
-	if p == ColorModeSepia {
+	case ColorModeSepia:
 		return multiplyColorChannels(r, sepiaBackground.R), multiplyColorChannels(g, sepiaBackground.G), multiplyColorChannels(b, sepiaBackground.B)
 	}
 	turn := 255 - int(max(r, g, b)) - int(min(r, g, b))

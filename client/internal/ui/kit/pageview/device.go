@@ -96,7 +96,7 @@ func (p *pageRenderer) renderPreview(source DeviceSource, plan renderPlan) {
 	p.deliver(renderedPage{renderPlan: plan, preview: img})
 }
 
-// colorMap returns the equivalent of mapColor for rendering on the device.
+// colorMap returns the equivalent of MapColor for rendering on the device.
 func (p ColorMode) colorMap() pdfrender.ColorMap {
 	switch p {
 	case ColorModeSepia:

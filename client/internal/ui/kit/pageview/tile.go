@@ -23,7 +23,7 @@ func (s tiledRowSource) Row(y, x int, row []uint32) {
 	last, shown := uint32(0), uint32(0)
 	for i, c := range row {
 		if c != last || i == 0 {
-			r, g, b := s.colorMode.mapColor(byte(c), byte(c>>8), byte(c>>16)) //nolint:gosec // a byte each
+			r, g, b := s.colorMode.MapColor(byte(c), byte(c>>8), byte(c>>16)) //nolint:gosec // a byte each
 			last, shown = c, uint32(r)|uint32(g)<<8|uint32(b)<<16|c&(0xff<<24)
 		}
 		row[i] = shown
