@@ -29,11 +29,7 @@ func (c unlockCommand) Run(ctx context.Context, out io.Writer) error {
 	if err := os.Remove(answer); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	// The server may run as another user than this command, and must not see a partial request.
-	if err := os.WriteFile(request+".tmp", []byte(c.Administrator), 0o600); err != nil {
-		return err
-	}
-	if err := errors.Join(os.Chmod(request+".tmp", 0o644), os.Rename(request+".tmp", request)); err != nil { //nolint:gosec // it holds only a name
+	if err := writeUnlockRequest(request, c.Administrator); err != nil {
 		return err
 	}
 	defer func() { _, _ = os.Remove(request), os.Remove(answer) }()
@@ -56,4 +52,19 @@ func (c unlockCommand) Run(ctx context.Context, out io.Writer) error {
 	_, err := fmt.Fprintf(out, "%s is unlocked. The old password, authenticator and recovery codes no longer work.\nTemporary PIN: %s\n"+
 		"Sign in with it within one hour, and choose a new password.\n", result.Name, result.PIN)
 	return err
+}
+
+// writeUnlockRequest writes a file that the server can read, although it may run as another user, and never sees half
+// written. That user can create links in the folder, so no existing name is opened.
+func writeUnlockRequest(path, administrator string) error {
+	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+"-*")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.Remove(f.Name()) }()
+	_, err = f.WriteString(administrator)
+	if err := errors.Join(err, f.Chmod(0o644), f.Close()); err != nil {
+		return err
+	}
+	return os.Rename(f.Name(), path)
 }

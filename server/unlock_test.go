@@ -1,9 +1,16 @@
 package main
 
 import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"phonghop/server/internal/app"
 )
 
 func TestUnlockPrintsTemporaryPINWhileServerRuns(t *testing.T) {
@@ -18,4 +25,23 @@ func TestUnlockPrintsTemporaryPINWhileServerRuns(t *testing.T) {
 		t.Fatalf("%v: %s", err, output)
 	}
 	p.signIn(firstSecretaryID, string(pin))
+}
+
+// The command runs as root, in a folder to which the server's own user can write.
+func TestUnlockDoesNotWriteThroughSymlinks(t *testing.T) {
+	t.Parallel()
+	dir, victim := t.TempDir(), filepath.Join(t.TempDir(), "victim")
+	for _, name := range []string{app.UnlockRequestFile, app.UnlockRequestFile + ".tmp"} {
+		if err := os.Symlink(victim, filepath.Join(dir, name)); err != nil {
+			t.Skip("no symbolic links:", err)
+		}
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if err := (unlockCommand{Administrator: "x", DataDir: dir}).Run(ctx, io.Discard); !errors.Is(err, errUnlockUnanswered) {
+		t.Error(err)
+	}
+	if _, err := os.Stat(victim); err == nil {
+		t.Error("the command wrote a file outside the data folder")
+	}
 }
