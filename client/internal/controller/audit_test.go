@@ -3,8 +3,10 @@
 package controller
 
 import (
+	"bytes"
 	"testing"
 
+	"phonghop/client/internal/core/cache"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
@@ -66,5 +68,28 @@ func TestOfflineReadingIsReportedAfterARestart(t *testing.T) {
 	}
 	if opened := byAction[protocol.AuditOpened]; len(got) != 2 || opened.Object != hash || opened.DeviceTime.IsZero() || byAction[protocol.AuditPrinted].Title != "giay-moi.pdf" {
 		t.Errorf("recorded %+v, want one opening and one print", got)
+	}
+}
+
+func TestUnsentPrintReportHidesFileNameOnSharedDevice(t *testing.T) {
+	const name = "giay-moi.pdf"
+	r, dir := servertest.New(t), t.TempDir()
+	d := startDevice(t, dir)
+	d.signIn(r, servertest.Delegate, true)
+	d.waitFor("the room", func() bool { return d.Device.SessionView().RoomID != "" })
+	login := d.Device.CurrentLogin()
+	room, key := d.Device.SessionView().RoomID, login.Session.Server().Fingerprint()
+	r.Stop()
+	login.Session.ReportPrinted(name, []byte("%PDF"))
+	d.Device.Close()
+
+	area := cache.Open(dir, 0).Area("person", room, key.String(), string(servertest.Delegate))
+	if len(area.RecordNames(session.ActivityRecordPrefix)) != 1 {
+		t.Fatal("the report is not saved")
+	}
+	for _, record := range area.RecordNames("") {
+		if data, _ := area.LoadRecord(record); bytes.Contains(data, []byte(name)) {
+			t.Errorf("the record %s has the file's name without the user's key", record)
+		}
 	}
 }

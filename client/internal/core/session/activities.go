@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"net/http"
 	"net/url"
 	"slices"
@@ -18,6 +19,10 @@ import (
 // ActivityRecordPrefix starts the name of each cache record with an activity that the server has not stored yet. Each
 // activity has its own record, so that browser tabs do not overwrite each other's.
 const ActivityRecordPrefix = "activity-"
+
+// fileNameRecordPrefix, followed by the name of an activity's record, names the record with that activity's file name.
+// An activity must outlive a sign-out, so a shared device cannot encrypt it. The file name is encrypted like other data.
+const fileNameRecordPrefix = "file-name-of-"
 
 // Delays before the next attempt to send activities.
 const (
@@ -40,9 +45,14 @@ func (s *Session) ReportPrinted(name string, file []byte) {
 
 func (s *Session) saveActivity(a protocol.DocumentActivity) {
 	a.ID, a.At = rand.Text(), s.opt.Now()
-	data, err := json.Marshal(a)
+	record, withoutName := ActivityRecordPrefix+a.ID, a
+	withoutName.Name = ""
+	data, err := json.Marshal(withoutName)
+	if err == nil && a.Name != "" {
+		err = s.opt.UserCache.SaveRecord(fileNameRecordPrefix+record, []byte(a.Name))
+	}
 	if err == nil {
-		err = s.opt.UserCache.SaveRecord(ActivityRecordPrefix+a.ID, data)
+		err = s.opt.UserCache.SaveRecord(record, data)
 	}
 	if err != nil { // the disk is full, which the session reports elsewhere
 		s.mu.Lock()
@@ -86,6 +96,9 @@ func (s *Session) sendActivities() time.Duration {
 		for _, name := range names {
 			var a protocol.DocumentActivity
 			if data, ok := s.opt.UserCache.LoadRecord(name); ok && json.Unmarshal(data, &a) == nil {
+				if fileName, ok := s.opt.UserCache.LoadRecord(fileNameRecordPrefix + name); ok {
+					a.Name = string(fileName)
+				}
 				batch = append(batch, a)
 			}
 		}
@@ -98,7 +111,7 @@ func (s *Session) sendActivities() time.Duration {
 		s.unsavedActivities = s.unsavedActivities[unsavedCount:]
 		s.mu.Unlock()
 		for _, name := range names {
-			if s.opt.UserCache.DeleteRecord(name) != nil {
+			if errors.Join(s.opt.UserCache.DeleteRecord(fileNameRecordPrefix+name), s.opt.UserCache.DeleteRecord(name)) != nil {
 				return activityRetryDelay // the server ignores a repeated activity
 			}
 		}
