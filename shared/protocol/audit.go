@@ -93,6 +93,9 @@ const (
 // AuditSignInsFilter selects the category AuditSignIns in a query, where an empty value selects all categories.
 const AuditSignInsFilter = "sign_in"
 
+// AuditSecretTitle is the AuditRecord.Title that auditors get for a file with the grade "Mật".
+const AuditSecretTitle = "[MẬT]"
+
 // Actions in the audit log, besides those of the sign-in log. SPEC rule [H70] lists their fields.
 const (
 	AuditUploaded   = "uploaded"
@@ -105,6 +108,8 @@ const (
 	AuditIncluded   = "included"   // a stored document was put into an exported pack, archive or data export
 	AuditPrinted    = "printed"
 	AuditMailed     = "mailed"
+	// AuditExcerptShown means that the results of a search quoted a document.
+	AuditExcerptShown = "excerpt_shown"
 
 	AuditRightGranted       = "right_granted"
 	AuditRightRevoked       = "right_revoked"

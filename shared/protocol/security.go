@@ -18,6 +18,9 @@ const (
 	CodeWeakPassword        = "weak_password"
 )
 
+// CodeOfficeAccountRequired refuses the correct PIN of a person who must sign in through the identity provider ([G25]).
+const CodeOfficeAccountRequired = "office_account_required"
+
 // These codes refuse a change of the security settings ([G30]).
 const (
 	CodeSecondFactorRequired = "second_factor_required"
@@ -32,6 +35,7 @@ const (
 	DeviceApproved        = "device_approved"
 	DeviceApprovalRemoved = "device_unapproved"
 	RecoveryCodesIssued   = "recovery_codes"
+	RecoveryCodeUsed      = "recovery_code_used"
 	AccountLockedAsUnused = "locked_unused"
 	ConsoleUnlock         = "console_unlock"
 	AccountListRead       = "account_list"

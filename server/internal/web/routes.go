@@ -36,7 +36,7 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator, trail *audittr
 	c.Mail.OnQueued(trail.RecordMailing)
 	(&api.MeetingHandler{AuditLog: c.AuditLog, Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Confidential: c.Confidential, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
 	documents := &api.DocumentHandler{
-		Auth: auth, Registry: c.Registry, Documents: c.Documents, Confidential: c.Confidential, Notes: c.Notes, Annotator: c.Annotator, MaxConcurrentUploads: c.MaxConcurrentUploads, Log: c.Log, Now: c.Now,
+		Auth: auth, Audit: trail, Registry: c.Registry, Documents: c.Documents, Confidential: c.Confidential, Notes: c.Notes, Annotator: c.Annotator, MaxConcurrentUploads: c.MaxConcurrentUploads, Log: c.Log, Now: c.Now,
 	}
 	documents.Register(router)
 	(&api.ErasureHandler{Service: c.Erasure}).Register(router)

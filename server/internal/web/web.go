@@ -153,7 +153,7 @@ func New(c Config) (*Server, error) {
 		return nil, err
 	}
 	responder := &httpx.Responder{Log: c.Log, Translator: translator}
-	auth := &httpx.Authenticator{Responder: responder, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Approvals: c.Approvals, Directory: c.Directory}
+	auth := &httpx.Authenticator{Responder: responder, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Approvals: c.Approvals, Identity: c.Identity, Directory: c.Directory}
 	s := &Server{hub: ws.NewHub(c.MaxSockets), accounts: c.Accounts, gatherer: c.Gatherer}
 	s.sockets = ws.NewHandler(ws.Config{
 		Auth: auth, Hub: s.hub, Devices: ws.NewDeviceTracker(c.KV, c.Now), Registry: c.Registry, Notes: c.Notes,

@@ -47,6 +47,9 @@ type Policy struct {
 	// DeviceApproval requires an administrator to approve each new device. Without it, the first successful sign-in on
 	// a device approves it.
 	DeviceApproval bool
+	// OfficeAccountOnly refuses the PIN of a person who is linked to the identity provider, unless the provider is down.
+	// Administrators are exempt: they have a second factor, and must be able to repair the provider's settings.
+	OfficeAccountOnly bool
 }
 
 // Policy returns the rules of the profile. A profile that only a newer version knows gets the strictest rules.
@@ -67,6 +70,6 @@ func (p Profile) Policy() Policy {
 	}
 	policy.AuditRetention = 730 * day
 	policy.PersonalDataRetention = 90 * day
-	policy.DeviceApproval = true
+	policy.DeviceApproval, policy.OfficeAccountOnly = true, true
 	return policy
 }

@@ -64,6 +64,11 @@ func screenCases() []screentest.Case {
 		{"pin-en", names, screentest.EnglishOptions(theme.Light), screentest.TabletSize, func(s *screentest.Harness) { s.TopView().(*signInPage).selectPerson("hoa") }},
 		{"office-password-vi", fakeWithProvider(protocol.IdentityLDAP), screentest.VietnameseOptions(1), screentest.TabletSize, chooseOfficeAccount},
 		{"office-code-en-phone", fakeWithProvider(protocol.IdentityOIDC), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, chooseOfficeAccount},
+		{"office-required-vi-phone", func() *screentest.Fake {
+			f := fakeWithProvider(protocol.IdentityLDAP)()
+			f.SignInView.ErrorCode, f.SignInView.LastSignedInPerson = protocol.CodeOfficeAccountRequired, "hoa"
+			return f
+		}, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"pin-blocked-vi-phone", func() *screentest.Fake {
 			f := names()
 			f.SignInView.ErrorCode, f.SignInView.LastSignedInPerson = "blocked", "hoa"

@@ -3,6 +3,7 @@ package account
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -30,6 +31,9 @@ type SignInResult struct {
 	Token         string // 43 characters of base64url; not stored
 	Session       Session
 	RecoveryCodes []string // set only if this sign-in has set up TOTP
+
+	SecretReplaced   bool // the request's new PIN or password was stored
+	UsedRecoveryCode bool // a recovery code took the place of the TOTP code
 }
 
 // StepError reports that the PIN is correct, but that another field of the request is missing or wrong.
@@ -68,11 +72,12 @@ func (s *Service) completeSignIn(ctx context.Context, req protocol.SignInRequest
 		if result.RecoveryCodes, err = s.checkSecondFactor(ctx, person, req.Code, rules); err != nil {
 			return result, err
 		}
+		result.UsedRecoveryCode = slices.Contains(st.TOTP.RecoveryDigests, sha256Hex(normaliseCode(req.Code)))
 		if idPrefix = secondFactorPrefix; newSecret == "" && !req.External { // the session ends with the password, but not during this day's meetings
 			ttl = min(ttl, max(st.SecretSetAt.Add(rules.PasswordLifetime).Sub(now), SharedDeviceSessionTTL))
 		}
 	}
-	if newSecret != "" {
+	if result.SecretReplaced = newSecret != ""; result.SecretReplaced {
 		if storedHash, err = s.replaceSecret(ctx, person, storedHash, newSecret, TokenHash{}); err != nil {
 			return result, err
 		}

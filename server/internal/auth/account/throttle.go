@@ -101,10 +101,13 @@ type signInRateLimiter struct {
 	backoffs        map[personAndDevice]signInFailureHistory
 	bucketByDevice  map[deviceIdentity]tokenBucket
 	bucketByNetwork map[netip.Prefix]tokenBucket
+
+	bucketByUnknownAccount map[roster.PersonID]tokenBucket
 }
 
 func newSignInRateLimiter() *signInRateLimiter {
-	return &signInRateLimiter{backoffs: map[personAndDevice]signInFailureHistory{}, bucketByDevice: map[deviceIdentity]tokenBucket{}, bucketByNetwork: map[netip.Prefix]tokenBucket{}}
+	return &signInRateLimiter{backoffs: map[personAndDevice]signInFailureHistory{}, bucketByDevice: map[deviceIdentity]tokenBucket{}, bucketByNetwork: map[netip.Prefix]tokenBucket{},
+		bucketByUnknownAccount: map[roster.PersonID]tokenBucket{}}
 }
 
 // checkRateLimits returns a *RateLimitError if the attempt must wait. It does not count the attempt.
@@ -112,6 +115,21 @@ func (t *signInRateLimiter) checkRateLimits(attempt signInAttempt, budget guessL
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.checkRateLimitsLocked(attempt, budget, now)
+}
+
+// countGuessAtUnknownAccount is like checkRateLimits, and also applies accountGuessRate to an account that does not
+// exist. Otherwise the answer to the 16th guess would reveal whether it does.
+func (t *signInRateLimiter) countGuessAtUnknownAccount(attempt signInAttempt, now time.Time) error {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if wait := t.bucketByUnknownAccount[attempt.person].timeUntilNextToken(accountGuessRate, now); wait > 0 {
+		return newRateLimitError(wait, true)
+	}
+	err := t.checkRateLimitsLocked(attempt, accountGuessLimit, now)
+	if err == nil && attempt.person != "" { // an invalid ID is known not to exist
+		takeTokenFor(t.bucketByUnknownAccount, attempt.person, accountGuessRate, now)
+	}
+	return err
 }
 
 func (t *signInRateLimiter) checkRateLimitsLocked(attempt signInAttempt, budget guessLimitKind, now time.Time) error {

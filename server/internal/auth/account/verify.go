@@ -29,7 +29,7 @@ func (s *Service) verifyPIN(ctx context.Context, attempt signInAttempt, pin stri
 		return s.signInRateLimiter.checkRateLimits(attempt, c.limitKind, s.now())
 	})
 	if errors.Is(err, ErrNoPINOrPassword) {
-		err = s.signInRateLimiter.checkRateLimits(attempt, c.limitKind, s.now())
+		err = s.signInRateLimiter.countGuessAtUnknownAccount(attempt, s.now())
 	}
 	if err != nil {
 		if c.raisesAlert { // alerts are in memory, and the attack may have begun before a restart

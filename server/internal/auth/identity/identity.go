@@ -12,6 +12,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"strings"
 	"sync"
 	"time"
 
@@ -198,6 +199,19 @@ func (s *Service) Method() protocol.IdentityMethod {
 		return protocol.IdentityMethod{Kind: protocol.IdentityLDAP}
 	}
 	return protocol.IdentityMethod{}
+}
+
+// CanVerify reports whether a person is linked to the provider, and the last check found the provider working.
+func (s *Service) CanVerify(person roster.PersonID) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	l := s.links[person]
+	if s.oidc == nil {
+		return s.directory != nil && l.Account != "" && (s.ldapCheck.Problem == "" || s.ldapCheck.Problem == protocol.IdentityNotLocked)
+	}
+	// A person from the directory gets a subject at the first sign-in. The subject of a former issuer is useless.
+	isLinked := strings.HasPrefix(l.Subject, s.settings.OIDC.Issuer+" ") || l.Subject == "" && l.Account != ""
+	return isLinked && s.oidcCheck.Problem == ""
 }
 
 // Verify implements account.IdentityProvider. With OpenID Connect it accepts only the code from FinishOIDC, because a

@@ -169,3 +169,30 @@ func TestStricterProfileAsksForNoNewPINButForTheAdministratorsSecondFactor(t *te
 	r.signIn(servertest.Chair, p.visit(r, nil), "").call("GET", "/v1/meetings", nil, nil)
 	r.signIn(servertest.Secretary, p.visit(r, map[string]any{"sub": "2", "email": "van@ubnd.test"}), protocol.CodeTOTPSetup)
 }
+
+func TestLevel3RefusesPINOfLinkedPersonUnlessProviderIsDown(t *testing.T) { // [G25]
+	r, p := newRoomWithFakeProvider(t)
+	r.call("PUT", "/v1/people/secretary/contact", roster.Contact{Mail: "van@ubnd.test"}, nil)
+	p.visit(r, nil)
+	p.visit(r, map[string]any{"sub": "2", "email": "van@ubnd.test"})
+	expect := func(profile security.Profile, person, pin, wantCode string) {
+		t.Helper()
+		must(t, r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: profile}))
+		_, reply := newClient(t, r.URL).do("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet"}})
+		var got protocol.Problem
+		if must(t, json.Unmarshal([]byte(reply), &got)); got.Code != wantCode {
+			t.Errorf("%s in the profile %q: %s, want the code %q", person, profile, reply, wantCode)
+		}
+	}
+	expect(security.Standard, servertest.Chair, servertest.PIN, "")
+	expect(security.Level2, servertest.Chair, servertest.PIN, protocol.CodeNewPINRequired)
+	expect(security.Level3, servertest.Chair, servertest.PIN, "office_account_required")
+	expect(security.Level3, servertest.Chair, "730164", protocol.CodeWrongPIN)
+	expect(security.Level3, servertest.Delegate, servertest.PIN, protocol.CodeDevicePending)  // not linked
+	expect(security.Level3, servertest.Secretary, servertest.PIN, protocol.CodeDevicePending) // an administrator
+	r.signIn(servertest.Chair, p.visit(r, nil), protocol.CodeDevicePending)
+	p.Close()
+	expect(security.Standard, servertest.Chair, servertest.PIN, "") // the administrator's session has no second factor
+	r.provider("POST", "/check", nil)
+	expect(security.Level3, servertest.Chair, servertest.PIN, protocol.CodeDevicePending)
+}

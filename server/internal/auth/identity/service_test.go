@@ -314,3 +314,15 @@ func TestCertificateWithNegativeSerialCanBePinned(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestCanVerifyOnlyLinkedPeopleWhileTheDirectoryWorks(t *testing.T) { // [G25]
+	f := newFixture(t)
+	f.must(f.linkAccount("", "binh"))
+	if !f.CanVerify("an") || f.CanVerify("binh") {
+		t.Errorf("linked: %t, unlinked: %t", f.CanVerify("an"), f.CanVerify("binh"))
+	}
+	f.dir.err = errors.New("no route to host")
+	if f.check(protocol.IdentityUnreachable); f.CanVerify("an") {
+		t.Error("a PIN would be refused during an outage")
+	}
+}

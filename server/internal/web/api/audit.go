@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -45,7 +46,7 @@ func (h *AuditHandler) listRecords(w http.ResponseWriter, r *http.Request, calle
 	if err != nil {
 		return 0, nil, err
 	}
-	records, head, err := readAuditLog(r, h.Log, q)
+	records, head, err := readAuditLog(r, h.Log, q, h.findWithoutSecretNames)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -74,9 +75,33 @@ func (h *AuditHandler) listRecords(w http.ResponseWriter, r *http.Request, calle
 	return http.StatusOK, page, err
 }
 
+// findWithoutSecretNames is like audit.Log.Find, but hides the name of each file that has a grade, and skips the records
+// that match only by that name. This cannot be done when a record is written: a file is uploaded before it is graded.
+func (h *AuditHandler) findWithoutSecretNames(ctx context.Context, q audit.Query) (found []protocol.AuditRecord, err error) {
+	isSecret, words := map[string]bool{}, q.SearchWords()
+	for _, f := range h.Registry.SecretFiles() {
+		isSecret[f.Hash] = true
+	}
+	for {
+		records, err := h.Log.Find(ctx, q)
+		for _, record := range records {
+			if q.BeforeID = record.ID; isSecret[record.Object] {
+				record.Title = protocol.AuditSecretTitle
+				if slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(audit.SearchText(record), word) }) {
+					continue
+				}
+			}
+			found = append(found, record)
+		}
+		if err != nil || len(records) < q.Limit || len(found) >= q.Limit {
+			return found[:min(len(found), q.Limit)], err
+		}
+	}
+}
+
 // readAuditLog records that the caller reads the log, and then returns the matching records and the head of the chain.
 // If the request asks for CSV, it returns all matching records instead of one page.
-func readAuditLog(r *http.Request, log *audit.Log, q audit.Query) (records []protocol.AuditRecord, head string, err error) {
+func readAuditLog(r *http.Request, log *audit.Log, q audit.Query, find func(context.Context, audit.Query) ([]protocol.AuditRecord, error)) (records []protocol.AuditRecord, head string, err error) {
 	filters := r.URL.Query()
 	entry := audit.Entry{Action: protocol.AuditLogRead, Object: r.URL.Path}
 	switch filters.Get("form") {
@@ -91,7 +116,7 @@ func readAuditLog(r *http.Request, log *audit.Log, q audit.Query) (records []pro
 	if err := log.Record(r.Context(), entry); err != nil {
 		return nil, "", err
 	}
-	if records, err = log.Find(r.Context(), q); err != nil {
+	if records, err = find(r.Context(), q); err != nil {
 		return nil, "", err
 	}
 	if len(records) > maxExportedSignIns {

@@ -17,6 +17,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
@@ -26,6 +27,7 @@ import (
 // DocumentHandler serves uploaded documents: uploads, downloads, page images, annotated copies and search.
 type DocumentHandler struct {
 	Auth                 *httpx.Authenticator
+	Audit                *audittrail.Trail
 	Registry             *engine.Registry
 	Documents            *document.Service
 	Confidential         *confidential.Service

@@ -11,6 +11,7 @@ import (
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/search"
@@ -60,6 +61,9 @@ func (h *DocumentHandler) search(_ http.ResponseWriter, r *http.Request, caller 
 	}
 	if err != nil {
 		return 0, nil, err
+	}
+	for _, hit := range out.Hits {
+		h.Audit.RecordExcerpt(r, audittrail.File{Meeting: r.PathValue("meeting"), Item: hit.Item, Hash: hit.Hash})
 	}
 	return http.StatusOK, out, nil
 }
@@ -207,7 +211,7 @@ func (h *DocumentHandler) searchAllMeetings(_ http.ResponseWriter, r *http.Reque
 		out.Next = end
 	}
 	for _, m := range found[min(offset, len(found)):min(end, len(found))] {
-		pages, err := h.firstMatchingPages(r.Context(), m, q)
+		pages, err := h.firstMatchingPages(r, m, q)
 		if err != nil {
 			return 0, nil, err
 		}
@@ -295,13 +299,14 @@ func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFil
 }
 
 // firstMatchingPages returns a hit for each of a meeting's first matching pages, those with an exact match first.
-func (h *DocumentHandler) firstMatchingPages(ctx context.Context, m foundMeeting, q text.Query) (hits []protocol.MeetingHit, err error) {
+func (h *DocumentHandler) firstMatchingPages(r *http.Request, m foundMeeting, q text.Query) (hits []protocol.MeetingHit, err error) {
 	add := func(q text.Query, near bool) error {
-		return h.Documents.Search(ctx, hashesOf(m.files), q, 0, func(hash string, page int, pageText document.Text) bool {
+		return h.Documents.Search(r.Context(), hashesOf(m.files), q, 0, func(hash string, page int, pageText document.Text) bool {
 			if best := toPageText(page, pageText).Find(q, 1); len(best) > 0 && best[0].Near == near {
 				hit := m.SearchHitForPage(fileWithHash(m.files, hash), page)
 				hit.Before, hit.Match, hit.After, hit.Near = best[0].Before, best[0].Match, best[0].After, near
 				hits = append(hits, hit)
+				h.Audit.RecordExcerpt(r, audittrail.File{Meeting: m.Summary.ID, Item: hit.Item, Hash: hash})
 			}
 			return len(hits) < protocol.MaxMeetingHits
 		})

@@ -86,7 +86,7 @@ func (h *PeopleHandler) listSignIns(w http.ResponseWriter, r *http.Request, _ ht
 	if err != nil {
 		return 0, nil, err
 	}
-	records, chainHead, err := readAuditLog(r, h.AuditLog, q)
+	records, chainHead, err := readAuditLog(r, h.AuditLog, q, h.AuditLog.Find)
 	if err != nil {
 		return 0, nil, err
 	}

@@ -66,6 +66,12 @@ func (t *Trail) RecordOpened(r *http.Request, f File) {
 	t.enqueueUnlessRepeated(r, protocol.AuditOpened, f, openRepeatWindow)
 }
 
+// RecordExcerpt records that the results of the caller's search quote a document. The phrase is not recorded, because it
+// is part of the document's content.
+func (t *Trail) RecordExcerpt(r *http.Request, f File) {
+	t.enqueueUnlessRepeated(r, protocol.AuditExcerptShown, f, deliveryRepeatWindow)
+}
+
 // RecordMailing records the attachments of queued e-mails, with the names of their recipients.
 func (t *Trail) RecordMailing(ctx context.Context, m mailqueue.Mailing) {
 	var names []string

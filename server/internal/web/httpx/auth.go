@@ -24,7 +24,10 @@ type Authenticator struct {
 	Accounts  *account.Service
 	AuditLog  *audit.Log
 	Approvals *deviceapproval.List
+	Identity  interface{ CanVerify(roster.PersonID) bool }
 	Directory interface{ HasIDConflict(roster.PersonID) bool } // nil on a single server
+
+	pageUse pageUseTimes
 }
 
 // cookieName names the session cookie. The __Host- prefix restricts it to TLS and to this host.
@@ -161,12 +164,28 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 		a.LogRefusedSignIn(r, req.Person, req.Device, err)
 		return Caller{}, err
 	}
-	record := protocol.SignInRecord{What: protocol.SignedIn, Person: req.Person, Name: caller.Person.Name, Device: session.Device, Unencrypted: IsPlainHTTP(r)}
-	if err := a.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr); err != nil {
-		return Caller{}, errors.Join(err, a.Accounts.SignOut(context.WithoutCancel(r.Context()), token))
+	for _, what := range signInActions(result) {
+		record := protocol.SignInRecord{What: what, Person: req.Person, Name: caller.Person.Name, Device: session.Device, Unencrypted: IsPlainHTTP(r)}
+		if err := a.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr); err != nil {
+			return Caller{}, errors.Join(err, a.Accounts.SignOut(context.WithoutCancel(r.Context()), token))
+		}
 	}
 	caller.RecoveryCodes = result.RecoveryCodes
 	return caller, nil
+}
+
+// signInActions returns what the sign-in log records for a successful sign-in.
+func signInActions(result account.SignInResult) (actions []string) {
+	if result.SecretReplaced {
+		actions = append(actions, protocol.PINChanged)
+	}
+	if len(result.RecoveryCodes) > 0 {
+		actions = append(actions, protocol.RecoveryCodesIssued)
+	}
+	if result.UsedRecoveryCode {
+		actions = append(actions, protocol.RecoveryCodeUsed)
+	}
+	return append(actions, protocol.SignedIn)
 }
 
 // LogRefusedSignIn logs a wrong PIN or code, a lock, a pending device, a rate limit or a used admission code, and

@@ -3,6 +3,7 @@ package httpx
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -22,6 +23,9 @@ import (
 // meetsPolicy reports whether a session may be used in this room. Every request is checked, because the session may
 // be older than the profile or the person's role, or may come from another room of the cluster.
 func (a *Authenticator) meetsPolicy(policy security.Policy, p roster.Person, session account.Session) bool {
+	if isPageSession(session) && a.isIdleOnPages(policy, p, session) {
+		return false
+	}
 	if policy.AdminSecondFactor && p.Admin {
 		return session.HasSecondFactor()
 	}
@@ -70,6 +74,10 @@ func (a *Authenticator) signInUnderPolicy(r *http.Request, req *protocol.SignInR
 // maxPeopleWithSameName limits how many accounts one sign-in by name tries.
 const maxPeopleWithSameName = 5
 
+// unknownNameSalt keeps clients from computing the ID that stands for an unknown name. They could otherwise use up the
+// rate limit of that ID, and then see whether the name is blocked.
+var unknownNameSalt = rand.Text()
+
 // signInCandidates returns at least one ID. Names are compared without case and accents.
 func signInCandidates(room roster.State, req protocol.SignInRequest) (ids []roster.PersonID) {
 	name, ok := text.CleanLine(req.Name, 1, roster.MaxName)
@@ -82,8 +90,8 @@ func signInCandidates(room roster.State, req protocol.SignInRequest) (ids []rost
 			ids = append(ids, id)
 		}
 	}
-	if len(ids) == 0 { // an unknown name gets its own backoff, as a known one does
-		sum := sha256.Sum256([]byte(folded))
+	if len(ids) == 0 { // an unknown name gets its own rate limits, as a known one does
+		sum := sha256.Sum256([]byte(unknownNameSalt + folded))
 		return []roster.PersonID{roster.PersonID(hex.EncodeToString(sum[:]))}
 	}
 	slices.Sort(ids)
@@ -106,6 +114,8 @@ func (a *Authenticator) signInRules(ctx context.Context, room roster.State, req 
 				return account.ErrInvalidCredentials
 			case room.Locked[p.ID]:
 				return errAccountLocked
+			case policy.OfficeAccountOnly && !req.External && !p.Admin && a.Identity.CanVerify(p.ID):
+				return &account.StepError{Code: protocol.CodeOfficeAccountRequired}
 			case policy.DeviceApproval && !mayApproveDevice:
 				return a.requireApproval(ctx, deviceOf(req))
 			}
@@ -133,5 +143,5 @@ func deviceOf(req protocol.SignInRequest) deviceapproval.Device {
 // isRefusedStep reports whether a sign-in was refused after a correct PIN. A request for another field is no refusal.
 func isRefusedStep(err error) bool {
 	var step *account.StepError
-	return errors.As(err, &step) && (step.Code == protocol.CodeWrongTOTP || step.Code == protocol.CodeDevicePending)
+	return errors.As(err, &step) && slices.Contains([]string{protocol.CodeWrongTOTP, protocol.CodeDevicePending, protocol.CodeOfficeAccountRequired}, step.Code)
 }

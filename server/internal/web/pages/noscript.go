@@ -29,7 +29,7 @@ type signedInPageFunc func(w http.ResponseWriter, r *http.Request, caller httpx.
 func (h *Handler) requireSignInForPage(handle signedInPageFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
-		caller, err := h.Auth.Authenticate(r)
+		caller, err := h.Auth.AuthenticatePage(r, r.Pattern != presentedPageRoute)
 		switch {
 		case err != nil && h.IsSignInRequired(r, err):
 			h.showSignInPage(w, r, httpx.Error{Status: http.StatusOK})
@@ -135,7 +135,7 @@ func browserDeviceIDAndKey(r *http.Request) (id, key string) {
 		key = c.Value
 	}
 	sum := sha256.Sum256([]byte("id " + key))
-	return "page-" + hex.EncodeToString(sum[:12]), key
+	return httpx.PageDevicePrefix + hex.EncodeToString(sum[:12]), key
 }
 
 func setDeviceCookie(w http.ResponseWriter, r *http.Request, key string) {
@@ -292,6 +292,9 @@ func (h *Handler) showNoScriptDocument(w http.ResponseWriter, r *http.Request, c
 	}
 	return httpx.ErrNotFound
 }
+
+// presentedPageRoute must equal the pattern in Register.
+const presentedPageRoute = "GET /read/{meeting}/now"
 
 // presentedPageRefreshSeconds is how often the page that follows the presenter reloads.
 const presentedPageRefreshSeconds = 4

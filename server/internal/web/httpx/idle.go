@@ -1,0 +1,81 @@
+package httpx
+
+import (
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/security"
+	"phonghop/shared/protocol"
+)
+
+// This file is the idle lock of the HTML pages. An app locks itself, because only the app sees the user's input and
+// because it must also unlock without a network.
+
+// PageDevicePrefix starts the device ID of a session that was started on an HTML page.
+const PageDevicePrefix = "page-"
+
+func isPageSession(s account.Session) bool { return strings.HasPrefix(s.Device.ID, PageDevicePrefix) }
+
+// pageUseTimes holds when each session last opened a page. After a restart, the start of the session counts.
+type pageUseTimes struct {
+	mu          sync.Mutex
+	bySessionID map[string]time.Time
+}
+
+func (t *pageUseTimes) last(s account.Session) time.Time {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if at, ok := t.bySessionID[s.ID]; ok {
+		return at
+	}
+	return s.StartedAt
+}
+
+// record notes a use, and deletes the times that are older than maxAge.
+func (t *pageUseTimes) record(s account.Session, now time.Time, maxAge time.Duration) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.bySessionID == nil {
+		t.bySessionID = map[string]time.Time{}
+	}
+	maps.DeleteFunc(t.bySessionID, func(_ string, at time.Time) bool { return now.Sub(at) > maxAge })
+	t.bySessionID[s.ID] = now
+}
+
+// AuthenticatePage is like Authenticate, and also refuses a session that has opened no page for the profile's idle
+// time. This includes the session of an app, whose cookie would otherwise open the pages while the app is locked.
+// isInput is false for a page that reloads itself.
+func (a *Authenticator) AuthenticatePage(r *http.Request, isInput bool) (Caller, error) {
+	caller, err := a.Authenticate(r)
+	policy := a.Registry.Roster().State().Profile.Policy()
+	switch {
+	case err != nil || policy.IdleLock == 0:
+		return caller, err
+	case a.isIdleOnPages(policy, caller.Person, caller.Session):
+		return Caller{}, errSignInRequired
+	case isInput || a.isInSitting(caller.Person):
+		a.pageUse.record(caller.Session, a.Registry.Now(), policy.IdleLock)
+	}
+	return caller, nil
+}
+
+func (a *Authenticator) isIdleOnPages(policy security.Policy, p roster.Person, s account.Session) bool {
+	limit := policy.IdleLock
+	if p.Admin || !isPageSession(s) { // the app may be on a tablet
+		limit = policy.ShortIdleLock
+	}
+	return limit > 0 && p.Kind != roster.KindProjector && a.Registry.Now().Sub(a.pageUse.last(s)) >= limit && !a.isInSitting(p)
+}
+
+func (a *Authenticator) isInSitting(p roster.Person) bool {
+	return slices.ContainsFunc(a.Registry.Meetings(string(p.ID)), func(m protocol.MeetingSummary) bool {
+		return m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused)
+	})
+}
