@@ -363,6 +363,7 @@ func TestBrowserKeysAndSystemSettings(t *testing.T) {
 			t.Errorf("the selected settings are %q, want %q among them", pressed, want)
 		}
 	}
+	b.tapUntilSelected(control{"button", "100%"}) // the user's choice overrides the system's
 	b.assertNoConsoleErrors()
 }
 

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/render"
@@ -197,8 +198,12 @@ func newMenuRow(m *openMenu, index int) *MenuRow {
 // Label returns the label of the row's option.
 func (r *MenuRow) Label() string { return r.menu.Options[r.index].Label }
 
-// Selected reports whether the row's option is selected.
-func (r *MenuRow) Selected() bool { return slices.Contains(r.menu.Selected, r.index) }
+func (r *MenuRow) isSelected() bool { return slices.Contains(r.menu.Selected, r.index) }
+
+// Describe implements a11y.Describer.
+func (r *MenuRow) Describe() a11y.Description {
+	return a11y.Description{Role: a11y.RoleButton, Pressed: a11y.ToggleOf(r.isSelected())}
+}
 
 // TypedRune implements fyne.Focusable. Typing continues in the search field, if there is one.
 func (r *MenuRow) TypedRune(typed rune) {
@@ -230,7 +235,7 @@ func (r *MenuRow) CreateRenderer() fyne.WidgetRenderer {
 		render.StyleRect(background, theme.AccentBackground, theme.AccentColor, 2, theme.SmallCornerRadius)
 		background.Hidden = !r.HasFocus
 		switch {
-		case r.Selected():
+		case r.isSelected():
 			mark.Set(icons.Check, theme.AccentColor)
 		case r.menu.Multiple:
 			mark.Set(icons.Square, theme.SecondaryTextColor)

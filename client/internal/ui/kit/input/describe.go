@@ -59,5 +59,7 @@ func (b *PickerButton) Describe() a11y.Description {
 	return a11y.Description{Role: a11y.RoleButton, Name: i18n.T("a11y.pick")}
 }
 
-// Selected reports whether the day is selected.
-func (c *dayCell) Selected() bool { return c.day.Selected }
+// Describe implements a11y.Describer.
+func (c *dayCell) Describe() a11y.Description {
+	return a11y.Description{Role: a11y.RoleButton, Pressed: a11y.ToggleOf(c.day.Selected)}
+}
