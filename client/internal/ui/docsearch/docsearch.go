@@ -301,14 +301,15 @@ func (f *SearchPanel) NavigationBar(narrow bool) fyne.CanvasObject {
 	if !narrow {
 		text = "“" + f.View.Phrase + "” · " + text
 	}
-	word := func(key string) string {
+	button := func(icon icons.Name, key string, onTapped func()) fyne.CanvasObject {
+		b := widget.NewIconButton(icon, i18n.T(key), onTapped).WithLabelBeside()
 		if narrow {
-			return ""
+			return b.WithoutLabel()
 		}
-		return i18n.T(key)
+		return b
 	}
 	return widget.Row(4, 1,
-		widget.NewIconButton(icons.ArrowUp, word("search.previous"), func() { f.GoToAdjacentHit(-1) }).WithLabelBeside(), widget.NewText(text, widget.StyleStrong.Centered()),
-		widget.NewIconButton(icons.ArrowDown, word("search.next"), func() { f.GoToAdjacentHit(1) }).WithLabelBeside(),
-		widget.NewIconButton(icons.X, word("search.end"), f.Reset).WithLabelBeside())
+		button(icons.ArrowUp, "search.previous", func() { f.GoToAdjacentHit(-1) }), widget.NewText(text, widget.StyleStrong.Centered()),
+		button(icons.ArrowDown, "search.next", func() { f.GoToAdjacentHit(1) }),
+		button(icons.X, "search.end", f.Reset))
 }

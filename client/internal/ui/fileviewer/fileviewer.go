@@ -2,12 +2,16 @@
 package fileviewer
 
 import (
+	"context"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -44,15 +48,41 @@ type Pages struct {
 	firstPage int
 	doc       display.Document
 	err       error
+
+	textPage    int // the page whose text is loaded or loading, or 0
+	text        []a11y.Description
+	cancelFetch context.CancelFunc
 }
 
 // NewPages creates a viewer that starts at firstPage (1-based). The load function provides the file's pages. It is
 // called on every UI update until it returns a document or an error.
 func NewPages(s *shell.Shell, firstPage int, load func() (display.Document, error)) *Pages {
-	v := &Pages{shell: s, firstPage: firstPage, load: load, scroll: pane.NewScroll(), pageView: pageview.NewPageView()}
+	v := &Pages{shell: s, firstPage: firstPage, load: load, scroll: pane.NewScroll(), pageView: pageview.NewPageView(), cancelFetch: func() {}}
 	v.pageView.SetColorMode(s.Preferences().Paper)
-	v.pageView.OnPageTurn = v.goToPage
+	v.pageView.OnPageTurn, v.pageView.PageText = v.goToPage, v.describePage
 	return v
+}
+
+// describePage returns the text of the current page for screen readers. It returns nil until the text is loaded.
+func (v *Pages) describePage() []a11y.Description {
+	doc, page := v.doc, v.pageView.Page()
+	if page == v.textPage {
+		return v.text
+	}
+	v.cancelFetch()
+	ctx, cancel := context.WithCancel(context.Background())
+	v.textPage, v.text, v.cancelFetch = page, nil, cancel
+	go func() {
+		t, err := display.FetchPageText(ctx, doc, page)
+		mainthread.Do(func() {
+			if err == nil && ctx.Err() == nil {
+				width, height := doc.PageSize(page)
+				v.text = display.DescribePageText(t, width, height)
+				a11y.Invalidate()
+			}
+		})
+	}()
+	return nil
 }
 
 // Model continues loading the file, and returns the data that DrawBelow shows.
@@ -112,4 +142,7 @@ func (v *Pages) TypedKey(e *fyne.KeyEvent) {
 func (v *Pages) TypedRune(r rune) { v.pageView.TypedRune(r) }
 
 // Close releases the page images.
-func (v *Pages) Close() { v.pageView.Close() }
+func (v *Pages) Close() {
+	v.cancelFetch()
+	v.pageView.Close()
+}

@@ -6,6 +6,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
 )
 
 // A person who submitted a file can read it page by page before it is approved. This also works on a phone.
@@ -31,4 +32,16 @@ func TestSubmittedFileCanBeRead(t *testing.T) {
 	if !s.ShowsText(i18n.Refusal("not_found")) {
 		t.Error("the load error is not shown")
 	}
+}
+
+func TestScreenReaderGetsThePageText(t *testing.T) {
+	f := screentest.FakeWithSubmissions()
+	f.Doc = &screentest.FakeDocument{PageCount: 3, PageText: screentest.PageWithText("Budget")}
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
+	s.TapIcon(i18n.T("handin.read"))
+	r := uitest.NewScreenReader(t, s.Window.Canvas(), s.AccessibleScreen)
+	r.WaitFor("Budget", s.RunOneQueuedFunc)
+	f.Doc.PageText = screentest.PageWithText("Annex")
+	r.PressButton(i18n.T("reader.next"))
+	r.WaitFor("Annex", s.RunOneQueuedFunc)
 }

@@ -37,9 +37,10 @@ type annotator struct {
 
 // documentPageID identifies a page by document hash and page number.
 type documentPageID struct {
-	documentHash string
-	page         int
-	textReplaced bool // see display.Document; a change makes the holders of the page's text load it again
+	documentHash   string
+	page           int
+	textReplaced   bool // see display.Document; a change makes the holders of the page's text load it again
+	isConfidential bool // likewise
 }
 
 // currentPageID returns the ID of the shown page, or the zero value if no document is loaded.
@@ -47,7 +48,7 @@ func (r *Page) currentPageID() documentPageID {
 	if r.doc == nil {
 		return documentPageID{}
 	}
-	return documentPageID{r.documentHash, r.readerView.Page, r.doc.WasTextReplaced(r.readerView.Page)}
+	return documentPageID{r.documentHash, r.readerView.Page, r.doc.WasTextReplaced(r.readerView.Page), r.documentRules.IsConfidential()}
 }
 
 func newAnnotator(r *Page) *annotator {

@@ -159,7 +159,7 @@ func (l *pageList) pageNumberField() fyne.CanvasObject {
 
 // bookmarkToggle returns the icon button that toggles the bookmark of the current page.
 func (l *pageList) bookmarkToggle() fyne.CanvasObject {
-	b := widget.NewIconButton(icons.Bookmark, "", l.reader.toggleBookmark)
+	b := widget.NewIconButton(icons.Bookmark, i18n.T("reader.mark_page", l.reader.readerView.Page), l.reader.toggleBookmark).WithoutLabel()
 	b.SetSelected(l.reader.readerView.Bookmarked)
 	return b
 }

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/reflow"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pageview"
@@ -207,6 +208,7 @@ func (v *reflowView) draw(page fyne.CanvasObject) fyne.CanvasObject {
 	}
 	if v.shownPage != v.loadedPage {
 		v.shownPage = v.loadedPage
+		a11y.Announce(i18n.T("a11y.page", v.shownPage.page, v.reader.doc.Pages()))
 		v.scroll.SetContentAndScrollToTop(column)
 	} else {
 		pane.SetScrollContent(v.scroll, column)

@@ -115,6 +115,9 @@ func (w *textLayer) describe() []a11y.Description {
 	if !w.loaded || w.reader.doc == nil {
 		return nil
 	}
+	if w.loadedPage.isConfidential {
+		return []a11y.Description{{Role: a11y.RoleText, Name: i18n.T("a11y.text_confidential")}}
+	}
 	if w.description == nil {
 		width, height := w.reader.doc.PageSize(w.loadedPage.page)
 		w.description = display.DescribePageText(w.text, width, height)

@@ -85,6 +85,7 @@ func TestServiceCallScreenshots(t *testing.T) {
 			s := screentest.New(t, screentest.FakeWithServiceCalls(c.serve), c.look, c.size)
 			s.Push(&serviceRequestPage{Area: screensUnderTest(s), meetingID: "m", scroll: pane.NewScroll()})
 			s.AssertScreenshot(name)
+			uitest.AssertAccessible(t, s.Window.Canvas())
 		})
 	}
 }

@@ -37,13 +37,14 @@ func AssertScreenshots(t *testing.T, cases []Case) {
 }
 
 // AssertNotClipped checks that everything in each case is readable and tappable for every window size, language and
-// text scale.
+// text scale, and that a screen reader finds every control.
 func AssertNotClipped(t *testing.T, cases []Case) {
 	uitest.RequireScreenshots(t)
 	for _, c := range cases {
 		if c.Options.ShowProjectorView {
 			continue // the projector has a fixed size
 		}
+		t.Run(c.Name+" screen reader", func(t *testing.T) { uitest.AssertAccessible(t, startCase(t, c).Window.Canvas()) })
 		for _, d := range uitest.Devices {
 			t.Run(c.Name+" "+d.String(), func(t *testing.T) {
 				c.Options.Preferences.Language, c.Options.Preferences.Scale, c.Size = d.Language, d.Scale, d.Sizes[0]

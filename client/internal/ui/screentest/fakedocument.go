@@ -77,3 +77,8 @@ func (p *FakeDocument) render(page, width int, part image.Rectangle) *image.RGBA
 	}
 	return out
 }
+
+// PageWithText returns the text of a page that has one word in the middle.
+func PageWithText(word string) protocol.PageText {
+	return protocol.PageText{Lines: []protocol.TextLine{{Words: []protocol.TextWord{{Text: word, Box: [4]float64{85, 400, 200, 414}}}}}}
+}

@@ -55,6 +55,7 @@ func TestTopicAndPointOfOrderAreAddedToARequest(t *testing.T) {
 	}
 	openOptions()
 	s.AssertScreenshot("speak-sheet-vi-phone")
+	uitest.AssertAccessible(t, s.Window.Canvas())
 	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
 		if field, ok := o.(*input.TextField); ok {
 			field.SetText("Vốn đầu tư công")

@@ -54,6 +54,7 @@ func TestFloorScreenshots(t *testing.T) {
 			s := screentest.New(t, p.Fake(), p.Options, p.Size)
 			p.Setup(s)
 			s.AssertScreenshot(p.Name)
+			uitest.AssertAccessible(t, s.Window.Canvas())
 		})
 	}
 }
@@ -113,6 +114,7 @@ func TestQuestionScreenshots(t *testing.T) {
 			s := screentest.New(t, p.Fake(), p.Options, p.Size)
 			p.Setup(s)
 			s.AssertScreenshot(p.Name)
+			uitest.AssertAccessible(t, s.Window.Canvas())
 		})
 	}
 }

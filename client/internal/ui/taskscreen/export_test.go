@@ -173,6 +173,7 @@ func TestTaskReportScreenshots(t *testing.T) {
 			c.then(s)
 			s.RunQueuedWork()
 			s.AssertScreenshot(name)
+			uitest.AssertAccessible(t, s.Window.Canvas())
 		})
 	}
 }

@@ -327,6 +327,7 @@ func assertScreenshots(t *testing.T, screens map[string]taskScreenCase) {
 			s := screentest.New(t, c.fake(), c.options, c.size)
 			c.setup(s)
 			s.AssertScreenshot(name)
+			uitest.AssertAccessible(t, s.Window.Canvas())
 		})
 	}
 }

@@ -66,6 +66,10 @@ func New(doc display.Document, current int, goTo func(int)) *Grid {
 			g.bindCellToPage(t, i+1)
 		}
 	})
+	g.OnSelected = func(i int) { // by the Space key; a cell handles taps itself
+		g.Unselect(i)
+		g.goToPage(i + 1)
+	}
 	var ctx context.Context
 	ctx, g.cancel = context.WithCancel(context.Background())
 	for range 2 {

@@ -154,3 +154,15 @@ func BenchmarkThumbs(b *testing.B) {
 	}
 	b.ReportMetric(float64(len(g.cellsByPage)), "places")
 }
+
+func TestSpaceOpensTheFocusedThumbnail(t *testing.T) {
+	_, g := openReaderWithLongDocument(t, 1000)
+	var opened []int
+	g.goToPage = func(page int) { opened = append(opened, page) }
+	for _, key := range []fyne.KeyName{fyne.KeyRight, fyne.KeySpace, fyne.KeySpace} {
+		g.TypedKey(&fyne.KeyEvent{Name: key})
+	}
+	if !slices.Equal(opened, []int{2, 2}) {
+		t.Errorf("opened the pages %v", opened)
+	}
+}

@@ -267,6 +267,7 @@ func (b *Ballot) gradeButtons() []fyne.CanvasObject {
 		objects := make([]fyne.CanvasObject, len(v.Grades))
 		for g, grade := range v.Grades {
 			row[g] = widget.NewBallotButton(widget.VoteAppearancePlain, translatePhrase(grade.Label), nil).AsListRow("")
+			row[g].Subject = translatePhrase(c.Label)
 			row[g].SetSelected(b.selection[i] == g)
 			row[g].OnTapped = func() {
 				b.selection[i] = g

@@ -60,6 +60,7 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 			return canvas
 		},
 	} {
+		t.Run(name+" screen reader", func(t *testing.T) { uitest.AssertAccessible(t, show(t, lightTheme, tabletSize)) })
 		for _, d := range uitest.Devices {
 			t.Run(name+" "+d.String(), func(t *testing.T) {
 				i18n.SetLanguage(d.Language)

@@ -40,3 +40,15 @@ func TestSecretChoiceIsNeverSpokenUnasked(t *testing.T) {
 		}
 	}
 }
+
+// Tab skips the headings, so each grade must name the person to whom it applies.
+func TestGradeButtonsNameTheCandidate(t *testing.T) {
+	view := confidenceBallot()
+	_, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{view}}, lightTheme, tabletSize)
+	r := uitest.NewScreenReader(t, canvas, nil)
+	for _, c := range view.Choices {
+		for _, grade := range view.Grades {
+			r.Find("button " + translatePhrase(c.Label) + ", " + translatePhrase(grade.Label))
+		}
+	}
+}

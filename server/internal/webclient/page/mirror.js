@@ -102,6 +102,7 @@
 
   function render(json) {
     var tree = JSON.parse(json), rendered = new Map(), hadFocus = isInMirror(document.activeElement);
+    var oldTitle = root.firstElementChild && root.firstElementChild.textContent;
     rendering = true;
     if (!elements.size) setAttribute(document.querySelector("body > canvas") || ring, "aria-hidden", true);
     setAttribute(document.documentElement, "lang", tree.language);
@@ -113,7 +114,8 @@
     if (target && target !== active && !isSharedInput(active) && (tree.moveFocusTo || hadFocus && !isInMirror(active))) focusElement(target);
     rendering = false;
     showRing();
-    if (tree.announcements) announce(tree.announcements);
+    // A new screen empties the live region, whose last message could otherwise be read on the lock and sign-in screens.
+    if (tree.announcements || tree.nodes[0].name !== oldTitle) announce(tree.announcements || []);
   }
 
   // isBrowserKey reports whether a key zooms, reloads, toggles full screen, or moves to the browser's own controls.

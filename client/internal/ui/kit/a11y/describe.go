@@ -60,12 +60,9 @@ func describeByType(w fyne.Widget) Description {
 	case *widget.Button:
 		return Description{Role: RoleButton, Name: cmp.Or(w.Label(), iconName(w.Icon()))}
 	case *widget.IconButton:
-		return Description{Role: RoleButton, Name: cmp.Or(w.Name(), iconName(w.Icon())), Pressed: pressedIf(w.Selected())}
+		return describeIconButton(w)
 	case *widget.BallotButton:
-		if w.IsListRow() {
-			return Description{Role: RoleButton, Pressed: ToggleOf(w.Selected())}
-		}
-		return Description{Role: RoleButton}
+		return describeBallotButton(w)
 	case *widget.Card:
 		return describeCard(w.Data())
 	case *widget.DragHandle:
@@ -77,6 +74,25 @@ func describeByType(w fyne.Widget) Description {
 		return Description{Role: RoleKeyboardArea, Name: i18n.T("a11y.keyboard_area")}
 	}
 	return Description{}
+}
+
+func describeBallotButton(b *widget.BallotButton) Description {
+	d := Description{Role: RoleButton}
+	if b.IsListRow() {
+		d.Pressed = ToggleOf(b.Selected())
+	}
+	if b.Subject != "" {
+		d.Name = joinNames([]string{b.Subject, b.LabelText()})
+	}
+	return d
+}
+
+func describeIconButton(b *widget.IconButton) Description {
+	d := Description{Role: RoleButton, Name: cmp.Or(b.Name(), iconName(b.Icon())), Pressed: pressedIf(b.Selected())}
+	if b.Icon() == icons.Circle || b.Icon() == icons.Square { // a radio button or check box
+		d.Pressed = ToggleOf(b.Selected())
+	}
+	return d
 }
 
 // pressedIf is for buttons that are known to be toggles only while they are selected.

@@ -13,6 +13,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/a11y"
+	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
@@ -170,5 +171,16 @@ func TestAnnouncements(t *testing.T) {
 	redraw()
 	if want := []string{"30 s left", "Time is up", "Too long", "Next speaker"}; !slices.Equal(r.Announced, want) {
 		t.Errorf("got %q, want %q", r.Announced, want)
+	}
+}
+
+func TestUncheckedOptionHasAState(t *testing.T) {
+	for _, multiple := range []bool{false, true} {
+		r, _, _ := show(t, func() fyne.CanvasObject {
+			return form.NewOptionGroup(multiple, []string{"On", "Off"}, 0).Object("Label")
+		})
+		if on, off := r.Find("button On").Pressed, r.Find("button Off").Pressed; on != "true" || off != "false" {
+			t.Errorf("the states are %q and %q", on, off)
+		}
 	}
 }

@@ -47,6 +47,9 @@ func flatten(out, nodes []*Node) []*Node {
 	return out
 }
 
+// Object returns the widget that n describes, or nil for the title and for the text of a page.
+func (n *Node) Object() fyne.CanvasObject { return n.object }
+
 func (n *Node) isText() bool { return n.Role == RoleText || n.Role == RoleHeading }
 
 // status is a message that is announced if its key was absent from the previous update.

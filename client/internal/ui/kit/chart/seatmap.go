@@ -9,6 +9,8 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/a11y"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -82,6 +84,14 @@ func NewSeatMap(columns, rows float32, seats []Seat, onSeat func(seatNumber int,
 	}
 	m.ExtendBaseWidget(m)
 	return m
+}
+
+// Describe implements a11y.Describer.
+func (m *SeatMap) Describe() a11y.Description {
+	if m.OnPress == nil {
+		return a11y.Description{}
+	}
+	return a11y.Description{Role: a11y.RoleKeyboardArea, Name: i18n.T("a11y.keyboard_area")}
 }
 
 // Seats returns the seats on the map.

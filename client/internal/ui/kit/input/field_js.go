@@ -156,6 +156,7 @@ func (k *htmlInput) stop() {
 	k.entry.releaseHTMLInput = nil
 	k.entry, k.appliedStyle = nil, ""
 	k.element.Call("removeAttribute", "class")
+	k.element.Set("value", "") // a password or a private note must not stay in the page
 }
 
 // onInput copies the input's value to the entry.

@@ -45,6 +45,8 @@ type BallotButton struct {
 	Pressable
 	// OnTapped is called on a press.
 	OnTapped func()
+	// Subject is spoken before the label, if several rows have the same answers. It is not drawn.
+	Subject string
 
 	appearance      VoteAppearance
 	icon            icons.Name
