@@ -107,7 +107,6 @@ group_office() {
     need libxml2-utils has xmllint
     need python3-icalendar /usr/bin/python3 -c 'import icalendar'
     need libnss3-tools has certutil
-    need npm has npm
     need softhsm2 has softhsm2-util
     need opensc has pkcs11-tool
 }
