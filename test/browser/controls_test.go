@@ -101,7 +101,12 @@ func (b *browserTab) tapUntil(done func() bool, controls ...control) {
 		for _, c := range controls {
 			if at, ok := b.findStillControl(c); ok {
 				b.tap(at.x+at.w/2, at.y+at.h/2)
-				return b.waitUpToRetryInterval(done)
+				if b.waitUpToRetryInterval(done) {
+					return true
+				}
+				b.t.Logf("the tap was on %v at %v", c, at)
+				b.saveScreenshot("no-effect-" + c.name)
+				return false
 			}
 		}
 		return false
