@@ -80,6 +80,7 @@ func (w *textLayer) fetch(want documentPageID, delay time.Duration) {
 	ctx, cancel := context.WithCancel(r.annotator.ctx)
 	w.cancelFetch = cancel
 	doc := r.doc
+	a11y.ExpectPageText(delay)
 	go func() {
 		time.Sleep(delay)
 		if ctx.Err() != nil {

@@ -54,3 +54,17 @@ func TestUpdatesWaitForPaintingAndForThePage(t *testing.T) {
 		})
 	}
 }
+
+func TestPageIsLoadingUntilItsTextIsDue(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m := NewMirror(Options{})
+		defer m.Close()
+		ExpectPageText(time.Second)
+		if time.Sleep(time.Second); !m.isPageLoading() {
+			t.Error("updates do not wait for the text")
+		}
+		if time.Sleep(settleDelay); m.isPageLoading() {
+			t.Error("updates still wait after the text was due")
+		}
+	})
+}

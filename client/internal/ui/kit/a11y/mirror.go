@@ -3,6 +3,7 @@ package a11y
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -36,6 +37,7 @@ type Mirror struct {
 	beforeDialog  *Node // the node that had the focus when the dialog opened, or nil
 	statusKeys    map[string]bool
 	announcements []string
+	pageTextDueAt time.Time // see ExpectPageText
 }
 
 // NewMirror creates the Mirror that Announce and Invalidate use until Close is called.
@@ -57,8 +59,16 @@ func (m *Mirror) requestUpdate() {
 	}
 }
 
+// ExpectPageText postpones updates until the text of a new page, which starts loading after delay, has probably arrived.
+// A page turn then costs one update instead of two.
+func ExpectPageText(delay time.Duration) {
+	if active != nil {
+		active.pageTextDueAt = time.Now().Add(delay + settleDelay)
+	}
+}
+
 func (m *Mirror) isPageLoading() bool {
-	return slices.ContainsFunc(m.nodes, func(n *Node) bool {
+	return time.Now().Before(m.pageTextDueAt) || slices.ContainsFunc(m.nodes, func(n *Node) bool {
 		if n.Role != RolePage {
 			return false
 		}
