@@ -65,7 +65,19 @@ func (s *tabletScenario) openDocument() (err error) {
 		steps = append(steps, s.tap(d, string(digit)))
 	}
 	return runAll(append(steps, s.tap(d, s.label("pin.enter")),
-		s.tap(d, s.meetingTitle), s.tap(d, s.itemTitle), s.tap(d, s.documentTitle), s.waitForText(d, "/14"))...)
+		s.pressSlowly(s.meetingTitle), s.tap(d, s.itemTitle), s.tap(d, s.documentTitle), s.waitForText(d, "/14"))...)
+}
+
+// pressSlowly returns a step that holds a finger on a text for over half a second.
+func (s *tabletScenario) pressSlowly(text string) func() error {
+	return func() error {
+		found, err := s.delegate.Find(s.ctx, text)
+		if err != nil {
+			return err
+		}
+		at := found.Centre()
+		return s.delegate.Drag(s.ctx, at, at, at, at, at)
+	}
 }
 
 func (s *tabletScenario) resize(width, height int) func() error {

@@ -10,6 +10,7 @@ package shell
 import (
 	"context"
 	"sync/atomic"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -19,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -181,8 +183,20 @@ func (s *Shell) SaveDownload(file session.File, err error) {
 // ScheduleUpdate schedules an Update because the models may have changed. It is safe to call from any goroutine.
 func (s *Shell) ScheduleUpdate() {
 	if s.updateScheduled.CompareAndSwap(false, true) {
-		mainthread.Do(s.Update)
+		mainthread.Do(s.updateAfterPress)
 	}
+}
+
+// releasePollInterval is how often a postponed update checks whether the press has ended.
+const releasePollInterval = 30 * time.Millisecond
+
+// updateAfterPress calls Update when no widget is pressed, because replacing that widget would lose the tap.
+func (s *Shell) updateAfterPress() {
+	if render.IsWidgetPressed() {
+		time.AfterFunc(releasePollInterval, func() { mainthread.Do(s.updateAfterPress) })
+		return
+	}
+	s.Update()
 }
 
 // RunAfterNextUpdate arranges for f to be called after the next Update. If a callback is already waiting, f is

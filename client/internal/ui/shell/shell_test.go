@@ -3,8 +3,13 @@ package shell_test
 import (
 	"strings"
 	"testing"
+	"time"
+
+	"fyne.io/fyne/v2/driver/desktop"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 )
 
@@ -45,5 +50,32 @@ func TestScheduledUpdatesAreMergedIntoOne(t *testing.T) {
 	s.ScheduleUpdate()
 	if !s.RunOneQueuedFunc(0) {
 		t.Error("a later change is not shown")
+	}
+}
+
+func TestScheduledUpdateWaitsForEndOfPress(t *testing.T) {
+	for name, isReleased := range map[string]bool{"released": true, "released outside the button": false} {
+		t.Run(name, func(t *testing.T) {
+			s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
+			var button desktop.Mouseable = widget.NewButton("OK", widget.ButtonFilled, func() {})
+			updated := false
+			s.RunAfterNextUpdate(func() { updated = true })
+			s.ScheduleUpdate()
+			button.MouseDown(nil)
+			s.RunOneQueuedFunc(0)
+			if updated && render.IsWidgetPressed() {
+				t.Error("the screen was updated during the press")
+			}
+			if isReleased {
+				if button.MouseUp(nil); render.IsWidgetPressed() {
+					t.Error("the press has not ended")
+				}
+			}
+			for !updated {
+				if !s.RunOneQueuedFunc(time.Minute) {
+					t.Fatal("the update was lost")
+				}
+			}
+		})
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -220,6 +221,7 @@ func (g *Grid) fetchLoop(ctx context.Context) {
 // thumbnailCell is a grid cell with the thumbnail and number of a page.
 type thumbnailCell struct {
 	fynewidget.BaseWidget
+	render.PressTracker
 	grid           *Grid
 	page           int
 	frame          *canvas.Rectangle
@@ -281,6 +283,9 @@ func (t *thumbnailCell) updateAppearance(current bool) {
 }
 
 func (t *thumbnailCell) Tapped(*fyne.PointEvent) { t.grid.goToPage(t.page) }
+
+// TappedSecondary implements fyne.SecondaryTappable.
+func (t *thumbnailCell) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(t, e) }
 
 // Dragged implements fyne.Draggable, so that touch and mouse can scroll the grid on every platform.
 func (t *thumbnailCell) Dragged(e *fyne.DragEvent) { t.grid.scrollByDrag(e.Dragged.DY) }

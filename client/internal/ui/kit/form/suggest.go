@@ -8,6 +8,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/text"
@@ -20,6 +21,7 @@ const MaxSuggestions = 4
 // field.
 type Suggestion struct {
 	fynewidget.BaseWidget
+	render.PressTracker
 	Chip  *widget.Chip
 	onTap func()
 }
@@ -32,6 +34,9 @@ func newSuggestion(text string, onTap func()) *Suggestion {
 
 // Tapped implements fyne.Tappable.
 func (s *Suggestion) Tapped(*fyne.PointEvent) { s.onTap() }
+
+// TappedSecondary implements fyne.SecondaryTappable.
+func (s *Suggestion) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(s, e) }
 
 // NaturalWidth returns the width needed to show the text on one line.
 func (s *Suggestion) NaturalWidth() float32 { return s.Chip.NaturalWidth() }

@@ -13,6 +13,7 @@ import (
 // PickerButton is the button at the end of a text field that opens a picker. It is not a Tab stop.
 type PickerButton struct {
 	fynewidget.BaseWidget
+	render.PressTracker
 	icon icons.Name
 	open func()
 }
@@ -38,6 +39,9 @@ func (f *TextField) pickerWidth() float32 {
 
 // Tapped implements fyne.Tappable.
 func (b *PickerButton) Tapped(*fyne.PointEvent) { b.open() }
+
+// TappedSecondary implements fyne.SecondaryTappable.
+func (b *PickerButton) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(b, e) }
 
 // Cursor implements desktop.Cursorable.
 func (b *PickerButton) Cursor() desktop.Cursor { return desktop.PointerCursor }

@@ -17,6 +17,7 @@ const headerRow = -1
 // rowView displays one row or the header. It receives the presses for all its cells.
 type rowView struct {
 	fynewidget.BaseWidget
+	render.PressTracker
 	table    *Table
 	id       string // "" for the header
 	geometry *geometry
@@ -91,11 +92,14 @@ func (v *rowView) Tapped(e *fyne.PointEvent) {
 	}
 }
 
-// MouseDown implements desktop.Mouseable. A tap event does not say which modifier keys are held.
-func (v *rowView) MouseDown(e *desktop.MouseEvent) { v.modifier = e.Modifier }
+// TappedSecondary implements fyne.SecondaryTappable.
+func (v *rowView) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(v, e) }
 
-// MouseUp implements desktop.Mouseable.
-func (v *rowView) MouseUp(*desktop.MouseEvent) {}
+// MouseDown implements desktop.Mouseable. A tap event does not say which modifier keys are held.
+func (v *rowView) MouseDown(e *desktop.MouseEvent) {
+	v.modifier = e.Modifier
+	v.PressTracker.MouseDown(e)
+}
 
 // MouseIn implements desktop.Hoverable.
 func (v *rowView) MouseIn(e *desktop.MouseEvent) { v.MouseMoved(e) }

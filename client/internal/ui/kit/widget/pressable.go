@@ -14,6 +14,7 @@ import (
 // embeds it, sets OnPress and calls ExtendBaseWidget with itself.
 type Pressable struct {
 	fynewidget.BaseWidget
+	render.PressTracker
 	OnPress  func() // if nil, the widget cannot be pressed and has no focus ring
 	HasFocus bool   // set by Pressable; embedding widgets must only read it
 	disabled bool
@@ -41,6 +42,9 @@ func (p *Pressable) Tapped(*fyne.PointEvent) {
 		p.OnPress()
 	}
 }
+
+// TappedSecondary implements fyne.SecondaryTappable.
+func (p *Pressable) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(p, e) }
 
 // FocusGained implements fyne.Focusable.
 func (p *Pressable) FocusGained() {

@@ -1,0 +1,35 @@
+package render
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+)
+
+// maxPressDuration limits a press, because Fyne does not report a release outside the widget.
+const maxPressDuration = 700 * time.Millisecond
+
+var pressedAt time.Time // zero after a release
+
+// IsWidgetPressed reports whether a finger or the mouse is down on a widget that embeds PressTracker. Fyne drops a tap if
+// the widget is replaced before the release. Call it on the main goroutine.
+func IsWidgetPressed() bool { return !pressedAt.IsZero() && time.Since(pressedAt) < maxPressDuration }
+
+// PressTracker is embedded in tappable widgets for IsWidgetPressed. Fyne's mobile driver does not use it, and taps
+// whichever widget is under the finger at the release.
+type PressTracker struct{}
+
+// MouseDown implements desktop.Mouseable.
+func (PressTracker) MouseDown(*desktop.MouseEvent) { pressedAt = time.Now() }
+
+// MouseUp implements desktop.Mouseable.
+func (PressTracker) MouseUp(*desktop.MouseEvent) { pressedAt = time.Time{} }
+
+// TapOnLongPress handles a secondary tap. Fyne's mobile driver reports every touch of 300 ms or more as one, so a slow
+// press would otherwise do nothing. A right click is ignored.
+func TapOnLongPress(w fyne.Tappable, e *fyne.PointEvent) {
+	if d := fyne.CurrentDevice(); d.IsMobile() && !d.IsBrowser() {
+		w.Tapped(e)
+	}
+}
