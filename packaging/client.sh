@@ -4,8 +4,8 @@
 #   client.sh PROGRAM [GO_BUILD_FLAG]...
 #
 # It builds from patched copies of two modules; see docs/dev/browser-client.md. Fyne is patched to sleep while nothing
-# changes. On Linux, GLFW is patched because it forwards keys that an input method has already consumed and drops the preedit
-# text on a click, so that Vietnamese input loses letters. Tests can add a patch to Fyne with FYNE_TEST_PATCH.
+# changes, and to quit cleanly. On Linux, GLFW is patched because it forwards keys that an input method has already consumed and
+# drops the preedit text on a click, so that Vietnamese input loses letters. Tests can add a patch to Fyne with FYNE_TEST_PATCH.
 set -eu
 program=$1
 shift
@@ -46,7 +46,8 @@ use_patched() {
     $go mod edit -replace "$module=./$copy" "$work/go.mod"
 }
 
-use_patched fyne.io/fyne/v2 fyne packaging/patches/fyne/frames.patch packaging/patches/fyne/minsize.patch ${FYNE_TEST_PATCH:+"$FYNE_TEST_PATCH"}
+patches=packaging/patches/fyne
+use_patched fyne.io/fyne/v2 fyne $patches/frames.patch $patches/minsize.patch $patches/shutdown.patch ${FYNE_TEST_PATCH:+"$FYNE_TEST_PATCH"}
 if [ "$($go env GOOS)" = linux ]; then
     use_patched github.com/go-gl/glfw/v3.3/glfw glfw packaging/patches/glfw/input-method.patch
 fi
