@@ -6,6 +6,7 @@ import (
 	"image/color"
 	"image/draw"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -24,11 +25,14 @@ import (
 // fakeTextDocument is a document with the same text and table on every page. Each word is drawn as a bar.
 type fakeTextDocument struct {
 	screentest.FakeDocument
-	err error
+	isOffline atomic.Bool
 }
 
 func (p *fakeTextDocument) Text(context.Context, int) (protocol.PageText, error) {
-	return p.PageText, p.err
+	if p.isOffline.Load() {
+		return protocol.PageText{}, &session.Error{Code: session.CodeNetwork}
+	}
+	return p.PageText, nil
 }
 
 func (p *fakeTextDocument) PageImage(ctx context.Context, _, width int) (*image.RGBA, error) {
@@ -217,13 +221,13 @@ func TestReflowFollowsPage(t *testing.T) {
 // can retry the load.
 func TestReflowLoadFailure(t *testing.T) {
 	paper := sampleTextDocument()
-	paper.err = &session.Error{Code: session.CodeNetwork}
+	paper.isOffline.Store(true)
 	s, r := newReflowHarness(t, paper, screentest.VietnameseOptions(1), screentest.PhoneSize)
 	enableReflow(s, r)
 	if r.reflow.page.err == nil || r.reflow.isShowing() {
 		t.Fatalf("%+v", r.reflow.page)
 	}
-	paper.err = nil
+	paper.isOffline.Store(false)
 	r.reflow.reset()
 	s.Redraw()
 	for i := 0; i < 100 && r.reflow.page == nil; i++ {
