@@ -30,16 +30,21 @@ func (b *meetingRecordBuilder) trackCorrection(e meeting.Event) {
 		}
 		h := b.sittings[body.Sitting-1]
 		h.corrections[body.Person] = attendanceCorrection{at: e.At, stay: body.Stay()}
-		if _, listed := h.people[body.Person]; !listed { // not a participant at the time, so not a member either
-			p.Member = false
-			h.people[body.Person] = p
-		}
+		h.listIfMissing(p)
 	case meeting.AttendanceCorrectionExplained:
 		if exists(body.Sitting) {
 			c := b.sittings[body.Sitting-1].corrections[body.Person]
 			c.excuse = body.Excuse
 			b.sittings[body.Sitting-1].corrections[body.Person] = c
 		}
+	}
+}
+
+// listIfMissing adds a person who was not a participant at the time of the sitting, and so not a member either.
+func (h *sittingHistory) listIfMissing(p meeting.Participant) {
+	if _, listed := h.people[p.Person]; !listed {
+		p.Member = false
+		h.people[p.Person] = p
 	}
 }
 
@@ -51,6 +56,9 @@ func (b *meetingRecordBuilder) addCorrectedSpeakers() {
 			note, _ := data.Note(id)
 			if n := b.state.SittingOfNote(item, note.At); n > 0 && n <= len(b.sittings) {
 				b.sittings[n-1].correctedSpeakers[note.Speaker] = true
+				if p, known := b.state.Person(note.Speaker); known {
+					b.sittings[n-1].listIfMissing(p)
+				}
 			}
 		}
 	}

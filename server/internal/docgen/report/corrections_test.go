@@ -146,3 +146,14 @@ func TestCorrectionCanBeRepeatedAfterAVote(t *testing.T) {
 		t.Error("a speaker was accepted as absent")
 	}
 }
+
+func TestCorrectedSpeakerIsListedAlthoughRemovedBeforeTheSitting(t *testing.T) {
+	s := newCommune(t)
+	s.at(24, 7, 50).mustExecute(secretary, meeting.RecordPresence{People: []meeting.PersonID{"m7"}, As: attendance.AttendsByPhone}, meeting.RemoveParticipant{Person: "m7"})
+	s.open(sevenMembers[:6]...)
+	s.speak("m3", "Ý một")
+	s.mustExecute(secretary, meeting.CorrectSpeaker{Item: "fee", Note: s.state.Secretariat["fee"].Notes[0].ID, Speaker: "m7", Reason: "Nhầm"})
+	if a := s.data().Meeting.Sittings[0].Attendee("m7"); !a.Attended || a.Member || a.InRoom {
+		t.Errorf("got %+v, want a non-member who attended by telephone", a)
+	}
+}
