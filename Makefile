@@ -188,10 +188,9 @@ bench: load-program ## load test with up to 1,000 clients, compared with limits 
 	$(BIN)/phonghop-load -programs $(BIN) -out $(BIN)/bench $(LOAD)
 
 .PHONY: bench-cluster
-bench-cluster: load-program ## load test of 20 rooms on three nodes, and a capacity simulation for a province
+bench-cluster: load-program ## load test of 20 rooms on three nodes
 	@$(DEBIAN) database
 	$(BIN)/phonghop-load -cluster -programs $(BIN) -out $(BIN)/bench-cluster $(LOAD)
-	@$(BIN)/phonghop-load -simulate
 
 .PHONY: bench-tablet
 bench-tablet: dev-browser-client client-program ## what reading costs a tablet, compared with pdf.js and an earlier version
@@ -220,21 +219,21 @@ microbench: build-packages ## run the Go benchmarks of single packages
 .PHONY: compare
 compare: ## compare uploads with LibreOffice and Poppler (FILES: files and folders)
 	@$(DEBIAN) bench
-	$(GO) run ./server/compare -images '$(BIN)/compare' $(FILES) $(PDFS)
+	$(GO) run ./server/tools/compare -images '$(BIN)/compare' $(FILES) $(PDFS)
 
 .PHONY: bench-ocr
 bench-ocr: ## compare text recognition with plain Tesseract (SCANS: a folder with NAME.pdf and NAME.txt)
 	@$(DEBIAN) office
-	$(GO) run ./server/ocrbench $(SCANS)
+	$(GO) run ./server/tools/ocrbench $(SCANS)
 
 .PHONY: chaos
 chaos: ## kill and pause the server and fill its disk during a meeting; check that nothing is lost
-	$(GO) run ./client/chaos $(CHAOS)
+	$(GO) run ./client/tools/chaos $(CHAOS)
 
 .PHONY: failover
 failover: server-program ## test the packaging/ha recipes with failing hosts and links (needs root)
 	@$(DEBIAN) failover
-	$(BUILD) -o $(BIN)/phonghop-chaos ./client/chaos
+	$(BUILD) -o $(BIN)/phonghop-chaos ./client/tools/chaos
 	$$([ "$$(id -u)" -eq 0 ] || echo sudo) $(BIN)/phonghop-chaos -server $(BIN)/phonghop-server -failover '$(CASES)' $(CHAOS)
 
 .PHONY: fuzz

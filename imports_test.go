@@ -238,7 +238,7 @@ func TestClientServerAndSharedAreIndependent(t *testing.T) {
 		{[]string{"server/internal/web/pages"}, withModulePrefix([]string{"server/internal/web/api", "server/internal/web/ws"})},
 		{[]string{"server/internal/web/api"}, []string{module + "server/internal/web/pages"}},
 		// The ledger must be independent of the code that it checks.
-		{[]string{"client/chaos/ledger"}, []string{module + "server", module + "shared", module + "assets", module + "client/internal"}},
+		{[]string{"client/tools/chaos/ledger"}, []string{module + "server", module + "shared", module + "assets", module + "client/internal"}},
 		{[]string{"assets"}, []string{module + "server", module + "client", module + "shared", "net"}},
 	} {
 		forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
@@ -259,6 +259,8 @@ var featureImports = map[string][]string{
 	"client/internal/feature/reader":       {"client/internal/core/device", "client/internal/feature/agenda"},
 	"client/internal/feature/annotations":  {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/reader"},
 	"client/internal/feature/votes":        {"client/internal/core/device", "client/internal/feature/agenda"},
+	"client/internal/feature/drafts":       {"client/internal/core/device"},
+	"client/internal/feature/reports":      {"client/internal/core/device"},
 	"client/internal/feature/erasures":     {"client/internal/core/device"},
 	"client/internal/feature/exports":      {"client/internal/core/device"},
 	"client/internal/feature/signing":      {"client/internal/core/device"},

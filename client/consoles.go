@@ -17,13 +17,13 @@ import (
 func newConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) shell.ConsoleConstructors {
 	consoles := deskConsoles(ctrl, files)
 	consoles.Ballot = func(_ fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
-		b := votescreen.NewBallot(ctrl.Votes, ctrl.Annotations)
+		b := votescreen.NewBallot(ctrl.Votes, ctrl.Drafts)
 		b.OnViewDocument, b.SaveFile = onViewDocument, files.Save
 		return b
 	}
 	consoles.Chair = func(id string, _ fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 		services := chairscreen.Services{Chair: ctrl.Chair, Reader: ctrl.Reader, Conclusions: ctrl.Conclusions,
-			RollCall: ctrl.RollCall, Announcements: ctrl.Requests, Scripts: ctrl.Chair, Drafts: ctrl.Annotations}
+			RollCall: ctrl.RollCall, Announcements: ctrl.Requests, Scripts: ctrl.Chair, Drafts: ctrl.Drafts}
 		return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnOpenDocuments: func(item meeting.ItemID) { nav.OpenDocument(id, item, "") },
 			OnOpenAttendance: func() { nav.OpenAttendance(id) },
 			OnOpenConclusion: func(item meeting.ItemID) { nav.OpenConclusion(id, item) },
@@ -33,7 +33,7 @@ func newConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) shel
 }
 
 func newVotePanel(ctrl *controller.Controller, files filepicker.FileDialogs, meetingID string) *votescreen.ChairPanel {
-	return votescreen.NewChairPanel(ctrl.Votes, ctrl.Annotations, meetingID, files.Save)
+	return votescreen.NewChairPanel(ctrl.Votes, ctrl.Drafts, meetingID, files.Save)
 }
 
 // shellMessages passes messages to a shell that is created later.

@@ -43,7 +43,7 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 		Secretary: func(id string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			if id, ok := strings.CutPrefix(id, consultations.ConsolePrefix); ok {
 				screen := consultation.New(consultation.Services{Desk: consultations.Desk{Service: ctrl.Consultations}, Device: ctrl.Device,
-					People: ctrl.RoomAdmin, Uploads: ctrl.MeetingAdmin, Drafts: ctrl.Annotations}, id, files, nav.Leave)
+					People: ctrl.RoomAdmin, Uploads: ctrl.MeetingAdmin, Drafts: ctrl.Drafts}, id, files, nav.Leave)
 				screen.OpenDocument = nav.OpenDocument
 				return screen
 			}
@@ -72,14 +72,14 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 // deskServices gives each area of the secretary's screen the services that it uses.
 func deskServices(c *controller.Controller) deskscreen.Services {
 	agenda, meetings, room := c.Agenda, c.MeetingAdmin, c.RoomAdmin
-	return deskscreen.Services{Agenda: agenda, Device: c.Device, Drafts: c.Annotations, Rules: room, Units: room,
+	return deskscreen.Services{Agenda: agenda, Device: c.Device, Drafts: c.Drafts, Rules: room, Units: room,
 		MeetingForms: meetingform.Services{Device: c.Device, MeetingAdmin: meetings, RoomAdmin: room},
 		Room:         roomadmin.Services{Agenda: agenda, RoomAdmin: room},
 		Editor: editor.Services{Agenda: agenda, Chair: c.Chair, MeetingAdmin: meetings, RoomAdmin: room, Tasks: c.Tasks,
 			Offers:       &consultation.Offers{Service: consultations.Desk{Service: c.Consultations}},
 			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.Reader, RoomAdmin: room, Library: c.Library, Handling: confidential.Service{Device: c.Device}},
 			Participants: participants.Services{Agenda: agenda, MeetingAdmin: meetings, RoomAdmin: room},
-			Invitations:  invitations.Services{Agenda: agenda, RollCall: c.RollCall, RoomAdmin: room}}}
+			Invitations:  invitations.Services{Agenda: agenda, Reports: c.Reports, RoomAdmin: room}}}
 }
 
 // fileDropTarget is a meeting editor that accepts files dropped on the window until the editor is closed. Close does

@@ -89,7 +89,7 @@ func TestDeviceRendersLikeServer(t *testing.T) {
 		b.waitFor("the page is compared", func() bool { result = eval[string](b, `window.result`); return result != "" })
 		return result
 	}
-	samples, err := filepath.Glob("../../server/compare/samples/*.pdf")
+	samples, err := filepath.Glob("../../server/tools/compare/samples/*.pdf")
 	if err != nil || len(samples) == 0 {
 		t.Fatalf("no samples: %v", err)
 	}

@@ -1,4 +1,3 @@
-// Command load benchmarks a server. It fills a room with people, drives simulated devices over the real protocol, and
 // prints latencies next to targets, baselines and other programs measured in the same run. In soak mode it runs one
 // long meeting and reports whether the server's resource use grows.
 package main
@@ -19,7 +18,6 @@ import (
 
 	"phonghop/shared/discovery"
 	"phonghop/test/harness"
-	"phonghop/test/load/province"
 )
 
 type options struct {
@@ -29,8 +27,6 @@ type options struct {
 	soakDuration, idleTime                         time.Duration
 	cluster                                        bool
 	rooms                                          int
-	simulate                                       bool
-	cpuCosts                                       string
 }
 
 // testPIN is the PIN of every user.
@@ -65,8 +61,6 @@ func main() {
 	flag.DurationVar(&o.soakDuration, "soak", 0, "run one meeting for this long instead, and check the server for leaks")
 	flag.BoolVar(&o.cluster, "cluster", false, "compare three nodes on PostgreSQL and S3 with one server instead, then kill a node")
 	flag.IntVar(&o.rooms, "rooms", 20, "number of rooms with -cluster")
-	flag.BoolVar(&o.simulate, "simulate", false, "simulate all rooms of a province meeting at once on 2, 4 and 8 machines; measures nothing")
-	flag.StringVar(&o.cpuCosts, "costs", "", "CPU `times` for -simulate (default turn=0.55ms,device=0.013ms,arrival=4ms,pin=30ms)")
 	for former, name := range map[string]string{"old": "old-meetings", "rest": "idle", "alone": "no-peers", "city": "cluster"} {
 		flag.Var(flag.Lookup(name).Value, former, "former name of -"+name)
 	}
@@ -83,13 +77,6 @@ func main() {
 func logf(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }
 
 func (o *options) run(ctx context.Context) error {
-	if o.simulate {
-		costs, err := province.ParseCosts(o.cpuCosts)
-		if err != nil {
-			return err
-		}
-		return province.WriteMarkdownReport(os.Stdout, province.DefaultLoad, costs)
-	}
 	dir, err := os.MkdirTemp("", "phonghop-load-")
 	if err != nil {
 		return err

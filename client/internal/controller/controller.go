@@ -22,11 +22,13 @@ import (
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/conclusions"
 	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/drafts"
 	"phonghop/client/internal/feature/exports"
 	"phonghop/client/internal/feature/library"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/reports"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/feature/signing"
@@ -41,6 +43,8 @@ type Controller struct {
 	Agenda       *agenda.Service
 	Reader       *reader.Service
 	Annotations  *annotations.Service
+	Drafts       *drafts.Service
+	Reports      *reports.Service
 	Votes        *votes.Service
 	Chair        *chair.Service
 	RollCall     *rollcall.Service
@@ -69,6 +73,8 @@ func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *C
 	c.Agenda = agenda.New(c.Device)
 	c.Reader = reader.New(c.Device, c.Agenda)
 	c.Annotations = annotations.New(c.Device, c.Agenda, c.Reader)
+	c.Drafts = drafts.New(c.Device)
+	c.Reports = reports.New(c.Device)
 	c.Votes = votes.New(c.Device, c.Agenda, ballotDelay)
 	c.Chair = chair.New(c.Device, c.Agenda, c.Annotations, c.Votes)
 	c.RollCall = rollcall.New(c.Device)

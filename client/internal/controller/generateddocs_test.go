@@ -42,13 +42,13 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	var text protocol.ReportText
 	secretary.waitFor("the server has the meeting", func() bool {
 		came := make(chan error, 1)
-		secretary.RollCall.GeneratedText(id, paper, "", func(now protocol.ReportText, err error) { text = now; came <- err })
+		secretary.Reports.GeneratedText(id, paper, "", func(now protocol.ReportText, err error) { text = now; came <- err })
 		return <-came == nil
 	})
 	for _, p := range text.Passages {
 		if p.Text == "Địa điểm: Phòng số 1." {
 			text = awaitResult(t, func(done func(protocol.ReportText, error)) {
-				secretary.RollCall.EditGeneratedText(id, paper, "", protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "Địa điểm: Hội trường."}, done)
+				secretary.Reports.EditGeneratedText(id, paper, "", protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "Địa điểm: Hội trường."}, done)
 			})
 		}
 	}
@@ -63,21 +63,21 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	}
 	open := func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(form.Bytes())), nil }
 	awaitResult(t, func(done func(bool, error)) {
-		secretary.RollCall.SaveTemplate(paper, "Mẫu.docx", open, func(err error) { done(true, err) })
+		secretary.Reports.SaveTemplate(paper, "Mẫu.docx", open, func(err error) { done(true, err) })
 	})
-	if forms := awaitResult(t, func(done func([]protocol.ReportTemplate, error)) { secretary.RollCall.Templates(id, done) }); len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
+	if forms := awaitResult(t, func(done func([]protocol.ReportTemplate, error)) { secretary.Reports.Templates(id, done) }); len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
 		t.Errorf("the forms: %+v", forms)
 	}
 	file := awaitResult(t, func(done func(session.File, error)) {
-		secretary.RollCall.GeneratedDocument(id, paper, session.FormatCustomTemplate, "", done)
+		secretary.Reports.GeneratedDocument(id, paper, session.FormatCustomTemplate, "", done)
 	})
 	if text := servertest.DOCXText(t, file.Data); !strings.Contains(text, "Mời họp tại Hội trường") || !strings.HasPrefix(file.Name, "giay-moi") {
 		t.Errorf("%s contains %s", file.Name, text)
 	}
-	if sample := awaitResult(t, func(done func(session.File, error)) { secretary.RollCall.SampleTemplate(paper, done) }); sample.Name != "giay-moi-mau.docx" {
+	if sample := awaitResult(t, func(done func(session.File, error)) { secretary.Reports.SampleTemplate(paper, done) }); sample.Name != "giay-moi-mau.docx" {
 		t.Errorf("the sample template is named %q", sample.Name)
 	}
 	awaitResult(t, func(done func(bool, error)) {
-		secretary.RollCall.DeleteTemplate(paper, func(err error) { done(true, err) })
+		secretary.Reports.DeleteTemplate(paper, func(err error) { done(true, err) })
 	})
 }

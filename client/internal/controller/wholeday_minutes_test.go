@@ -21,7 +21,7 @@ var updateGolden = flag.Bool("update", false, "write the minutes anew: read them
 func (d *sessionScenario) verifyMinutes() {
 	d.t.Helper()
 	got := make(chan []byte, 1)
-	d.secretary.RollCall.GeneratedDocument(d.meetingID, protocol.ReportMinutes, "docx", "", func(file session.File, err error) {
+	d.secretary.Reports.GeneratedDocument(d.meetingID, protocol.ReportMinutes, "docx", "", func(file session.File, err error) {
 		if err != nil {
 			d.t.Errorf("the minutes: %s", err)
 		}

@@ -1,6 +1,5 @@
 // Package annotations is the client side of writing on documents. It handles private and shared strokes, undo, moving
-// annotations to new document versions, and downloading annotated copies. It also saves text that the user has typed
-// but not sent.
+// annotations to new document versions, and downloading annotated copies.
 package annotations
 
 import (
@@ -12,7 +11,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Service provides the annotation views and commands, and stores text drafts.
+// Service provides the annotation views and commands.
 type Service struct {
 	device device.Host
 	agenda *agenda.Service
@@ -25,13 +24,12 @@ type Service struct {
 	sharedLayerPageByMeeting map[string]agenda.Position
 	undoHistories            map[undoHistoryKey]*undoHistory
 	remappedLayers           map[remappedLayerKey]*remappedLayer // cache of re-anchored layers
-	drafts                   *draftStore
 }
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host, agendaService *agenda.Service, readerService *reader.Service) *Service {
 	svc := &Service{device: d, agenda: agendaService, reader: readerService, pen: loadPenSettings(d.DeviceCache())}
-	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange, OnCommandRefused: svc.onCommandRefused, OnLoginEnd: svc.onLoginEnd})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange, OnCommandRefused: svc.onCommandRefused})
 	return svc
 }
 
@@ -39,16 +37,6 @@ func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.sharedLayerPageByMeeting, svc.undoHistories, svc.remappedLayers = map[string]agenda.Position{}, map[undoHistoryKey]*undoHistory{}, map[remappedLayerKey]*remappedLayer{}
-	svc.drafts = &draftStore{area: login.UserCache}
-}
-
-func (svc *Service) onLoginEnd(login *device.Login) {
-	svc.mu.Lock()
-	t := svc.drafts
-	svc.mu.Unlock()
-	if t.area == login.UserCache { // otherwise another user has signed in
-		t.close()
-	}
 }
 
 // onChange switches back to the private layer if the user left the page or lost permission to share.

@@ -1,5 +1,4 @@
-// Package rollcall is the client side of attendance: check-in, roll call, quorum, guests and seating. It also fetches
-// a meeting's generated documents.
+// Package rollcall is the client side of attendance: check-in, roll call, quorum, guests and seating.
 package rollcall
 
 import (

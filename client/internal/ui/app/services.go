@@ -87,7 +87,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		return toDisplayDocument(c.Reader.TaskDocument(id, hash))
 	}
 	return Services{
-		Shell:    shell.Services{Device: c.Device, Agenda: c.Agenda, Chair: c.Chair, Drafts: c.Annotations},
+		Shell:    shell.Services{Device: c.Device, Agenda: c.Agenda, Chair: c.Chair, Drafts: c.Drafts},
 		SignIn:   signinscreen.Services{Device: c.Device},
 		Settings: settingsscreen.Services{Device: c.Device, Agenda: c.Agenda, Accounts: c.RoomAdmin, Votes: c.Votes},
 		Home: homescreen.Services{Device: c.Device, Agenda: c.Agenda, Search: c.Reader, Admin: c.MeetingAdmin,
@@ -98,7 +98,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		SpeakingScreens: speakscreen.Services{Agenda: c.Agenda, Speakers: c.Speakers},
 		Requests:        requestscreen.Services{Agenda: c.Agenda, Requests: c.Requests},
 		Minutes:         minutesscreen.Services{Minutes: c.Minutes, Conclusions: c.Conclusions, Requests: c.Requests},
-		Reports:         reportscreen.Services{Agenda: c.Agenda, Reports: c.RollCall, Corrections: c.Minutes, Official: c.Official, LoadDocument: loadDocument},
+		Reports:         reportscreen.Services{Agenda: c.Agenda, Reports: c.Reports, Corrections: c.Minutes, Official: c.Official, LoadDocument: loadDocument},
 		Reader: readerscreen.Services{Agenda: c.Agenda, Search: c.Reader, Reader: c.Reader, Chair: c.Chair,
 			Ink: c.Annotations, Requests: c.Requests, LoadDocument: loadDocument},
 		VersionComparison: comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader, Ink: c.Annotations, LoadDocument: loadDocument},

@@ -23,7 +23,7 @@ func newSuite(meetingID string) desktest.Suite[*Screen] {
 			Editor: editor.Services{Agenda: f, Chair: f, MeetingAdmin: f, RoomAdmin: f, Tasks: f,
 				Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library, Handling: &f.Handling},
 				Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
-				Invitations:  invitations.Services{Agenda: f, RollCall: f, RoomAdmin: f}}},
+				Invitations:  invitations.Services{Agenda: f, Reports: f, RoomAdmin: f}}},
 			meetingID, desktest.DialogWithTwoFiles, Callbacks{})
 		return s, s.host
 	}

@@ -84,7 +84,7 @@ type OfficialService interface {
 	Register(year int, done func(protocol.NumberRegister, error))
 }
 
-// ReportService is the part of rollcall.Service that generates documents and stores their templates.
+// ReportService is the part of reports.Service that generates documents and stores their templates.
 type ReportService interface {
 	GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(session.File, error))
 	GeneratedText(meetingID, kind string, item meeting.ItemID, done func(t protocol.ReportText, err error))

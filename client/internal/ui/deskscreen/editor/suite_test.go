@@ -19,7 +19,7 @@ var suite = desktest.Suite[*Editor](func(f *desktest.Fake) (*Editor, *pane.Host)
 	services := Services{Agenda: f, Chair: f, MeetingAdmin: f, RoomAdmin: f, Tasks: f,
 		Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library, Handling: &f.Handling},
 		Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
-		Invitations:  invitations.Services{Agenda: f, RollCall: f, RoomAdmin: f}}
+		Invitations:  invitations.Services{Agenda: f, Reports: f, RoomAdmin: f}}
 	forms := meetingform.New(host, meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f}, nil)
 	ed = New(host, "m", services, Options{MeetingForms: forms, FilePicker: filepicker.New(host, desktest.DialogWithTwoFiles), OnLeave: func() {}})
 	host.Stack = pane.NewStack(ed.Object())

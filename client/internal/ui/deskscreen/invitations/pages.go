@@ -15,15 +15,15 @@ import (
 // Services holds the feature services that the package uses.
 type Services struct {
 	Agenda    AgendaService
-	RollCall  RollCallService
+	Reports   ReportService
 	RoomAdmin RoomAdmin
 }
 
 // AgendaService is implemented by agenda.Service.
 type AgendaService interface{ Meetings() agenda.MeetingsView }
 
-// RollCallService is implemented by rollcall.Service.
-type RollCallService interface {
+// ReportService is implemented by reports.Service.
+type ReportService interface {
 	GeneratedText(meetingID, kind string, item meeting.ItemID, done func(t protocol.ReportText, err error))
 	GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(session.File, error))
 }

@@ -60,7 +60,7 @@ func (p *invitationTextPage) load() {
 	p.latestRequestNumber++
 	seq := p.latestRequestNumber
 	p.err = nil
-	p.services.RollCall.GeneratedText(p.meeting.ID, protocol.ReportInvitation, "", func(t protocol.ReportText, err error) {
+	p.services.Reports.GeneratedText(p.meeting.ID, protocol.ReportInvitation, "", func(t protocol.ReportText, err error) {
 		p.host.Lifecycle.RunOnMainThread(func() {
 			if seq == p.latestRequestNumber {
 				p.text, p.err = plainText(t), err
@@ -154,7 +154,7 @@ func (p *invitationTextPage) buttons() []fyne.CanvasObject {
 // downloadInvitationDocument downloads the invitation as a generated document, for signing or editing.
 func (inv *Pages) downloadInvitationDocument(format string, notify func(text string)) {
 	inv.recordDocumentCopy()
-	inv.services.RollCall.GeneratedDocument(inv.meeting.ID, protocol.ReportInvitation, format, "", inv.fileSaver(notify))
+	inv.services.Reports.GeneratedDocument(inv.meeting.ID, protocol.ReportInvitation, format, "", inv.fileSaver(notify))
 }
 
 // downloadFile fetches a file of the meeting and saves it on the device.

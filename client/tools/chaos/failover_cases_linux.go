@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/client/chaos/ledger"
+	"phonghop/client/tools/chaos/ledger"
 	"phonghop/shared/ballot"
 	"phonghop/shared/typeset"
 )

@@ -14,7 +14,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"phonghop/client/chaos/ledger"
+	"phonghop/client/tools/chaos/ledger"
 	"phonghop/shared/keypin"
 	"phonghop/shared/typeset"
 )

@@ -12,7 +12,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"phonghop/client/chaos/ledger"
+	"phonghop/client/tools/chaos/ledger"
 )
 
 // allStreams returns the names of all streams of the test meeting.

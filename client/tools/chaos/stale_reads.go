@@ -8,7 +8,7 @@ import (
 	"net/http"
 	"time"
 
-	"phonghop/client/chaos/ledger"
+	"phonghop/client/tools/chaos/ledger"
 	"phonghop/shared/keypin"
 )
 

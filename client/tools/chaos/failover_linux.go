@@ -16,7 +16,7 @@ import (
 	"syscall"
 	"time"
 
-	"phonghop/client/chaos/ledger"
+	"phonghop/client/tools/chaos/ledger"
 	"phonghop/shared/keypin"
 )
 

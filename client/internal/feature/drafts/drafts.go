@@ -1,10 +1,13 @@
-package annotations
+// Package drafts saves text that the user has typed but not sent, so that the text survives a page reload, a closed tab
+// or an empty battery.
+package drafts
 
 import (
 	"sync"
 	"time"
 
 	"phonghop/client/internal/core/cache"
+	"phonghop/client/internal/core/device"
 )
 
 // draftRecordPrefix is the prefix of the cache records with unsent text.
@@ -13,8 +16,7 @@ const draftRecordPrefix = "typed/"
 // draftSaveDelay is the longest delay before typed text is saved.
 const draftSaveDelay = 200 * time.Millisecond
 
-// draftStore saves text that the user has typed but not sent, so that the text survives a page reload, a closed tab or
-// an empty battery. The drafts are stored in the user's cache area and are deleted when that area is wiped.
+// draftStore holds the drafts of one user. They are stored in the user's cache area and are deleted when it is wiped.
 type draftStore struct {
 	area    *cache.Area
 	writeMu sync.Mutex // held while flushing
@@ -80,6 +82,36 @@ func (t *draftStore) close() {
 	}
 	t.mu.Unlock()
 	t.flush()
+}
+
+// Service stores the drafts of the user who is signed in. It is safe for concurrent use.
+type Service struct {
+	device device.Host
+
+	mu     sync.Mutex
+	drafts *draftStore
+}
+
+// New creates the service and registers its hooks with d.
+func New(d device.Host) *Service {
+	svc := &Service{device: d}
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnLoginEnd: svc.onLoginEnd})
+	return svc
+}
+
+func (svc *Service) onLoginStart(login *device.Login) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	svc.drafts = &draftStore{area: login.UserCache}
+}
+
+func (svc *Service) onLoginEnd(login *device.Login) {
+	svc.mu.Lock()
+	t := svc.drafts
+	svc.mu.Unlock()
+	if t.area == login.UserCache { // otherwise another user has signed in
+		t.close()
+	}
 }
 
 // SaveDraft saves the text of an input field without blocking. The name argument identifies the field. An empty text

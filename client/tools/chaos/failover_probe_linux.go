@@ -12,7 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"phonghop/client/chaos/ledger"
+	"phonghop/client/tools/chaos/ledger"
 )
 
 // probeSchema defines the SQL function probe(id), which inserts a row and returns the PostgreSQL timeline ID in

@@ -1,4 +1,6 @@
-package rollcall
+// Package reports downloads a meeting's generated documents, such as the minutes, and manages their text and templates.
+// It needs a connection.
+package reports
 
 import (
 	"context"
@@ -9,6 +11,12 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
+
+// Service fetches generated documents.
+type Service struct{ device device.Host }
+
+// New creates the service.
+func New(d device.Host) *Service { return &Service{device: d} }
 
 // GeneratedDocument fetches one of a meeting's generated documents (see protocol.ReportKinds) as "pdf", "docx" or
 // session.FormatCustomTemplate. A non-empty item limits the minutes to that item. done is called once, on any

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"phonghop/client/chaos/ledger"
+	"phonghop/client/tools/chaos/ledger"
 )
 
 // config holds the command-line options.
