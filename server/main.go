@@ -20,6 +20,8 @@ import (
 	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/ops/logbuffer"
+	"phonghop/server/internal/orgsheet"
+	"phonghop/server/internal/signing"
 )
 
 // version is set by release builds.
@@ -59,7 +61,7 @@ func (versionCommand) Run(out io.Writer) error {
 
 func main() {
 	if pdf.IsWorker(os.Args) {
-		os.Exit(pdf.WorkerMain())
+		os.Exit(pdf.WorkerMain(signing.PrepareJob, signing.VerifyJob, orgsheet.ReadJob))
 	}
 	if ocr.IsWorker(os.Args) {
 		os.Exit(ocr.WorkerMain())

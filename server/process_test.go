@@ -21,6 +21,8 @@ import (
 
 	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/orgsheet"
+	"phonghop/server/internal/signing"
 	"phonghop/server/internal/store/postgres/pgtest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/keypin"
@@ -32,7 +34,7 @@ const envRunAsServer = "PHONGHOP_TEST_AS_PROGRAM"
 
 func TestMain(m *testing.M) {
 	if pdf.IsWorker(os.Args) {
-		os.Exit(pdf.WorkerMain())
+		os.Exit(pdf.WorkerMain(signing.PrepareJob, signing.VerifyJob, orgsheet.ReadJob))
 	}
 	if ocr.IsWorker(os.Args) {
 		os.Exit(ocr.WorkerMain())

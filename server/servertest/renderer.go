@@ -20,11 +20,9 @@ import (
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
-	"phonghop/server/internal/document/pades"
-	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/document/pdfjoin"
 	"phonghop/server/internal/document/signature/signaturetest"
-	"phonghop/server/internal/orgsheet"
+	"phonghop/server/internal/signing"
 	"phonghop/shared/protocol"
 	"phonghop/shared/typeset"
 )
@@ -80,7 +78,6 @@ func SignedPDF(t testing.TB) (file, caCertificate, revocationList []byte) {
 
 // Renderer is a fake document.Renderer for files made by PDF. It renders each page in its own shade of gray.
 type Renderer struct {
-	pdf.InProcessSigner // only real files are signed
 	// BeforeAnnotate, if set, runs before an annotated file is written or a signature is prepared.
 	BeforeAnnotate func()
 }
@@ -104,12 +101,16 @@ func parseFakePDF(file string) (title string, pages int, err error) {
 	return title, pages, nil
 }
 
-// PrepareSignature implements signing.Worker.
-func (r Renderer) PrepareSignature(ctx context.Context, file []byte, field pades.Field) ([]byte, error) {
-	if r.BeforeAnnotate != nil {
+// RunJob implements document.JobRunner in the test's process.
+func (r Renderer) RunJob(_ context.Context, job document.Job, file []byte, args any) ([]byte, error) {
+	if r.BeforeAnnotate != nil && job.Name == signing.PrepareJob.Name {
 		r.BeforeAnnotate()
 	}
-	return r.InProcessSigner.PrepareSignature(ctx, file, field)
+	encoded, err := json.Marshal(args)
+	if err != nil {
+		return nil, err
+	}
+	return job.Do(file, encoded)
 }
 
 // Inspect implements document.Renderer.
@@ -285,8 +286,3 @@ func pageTextAbout(topic string) (out document.Text) {
 }
 
 func device(person string) protocol.Device { return protocol.Device{ID: "device-of-" + person} }
-
-// ReadWorkbook implements orgsheet.Worker in the test's process.
-func (Renderer) ReadWorkbook(_ context.Context, data []byte) (orgsheet.Sheet, error) {
-	return orgsheet.Read(data)
-}

@@ -6,7 +6,6 @@ package orgsheet
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -162,13 +161,8 @@ type Row struct {
 	Cells  [columnCount]string
 }
 
-// Worker runs Read in a process with limited memory and time.
-type Worker interface {
-	ReadWorkbook(ctx context.Context, data []byte) (Sheet, error)
-}
-
 // Read parses a workbook. The error wraps ErrUnreadable, ErrNoHeader or ErrTooManyRows. A small file can take any
-// amount of memory and time, so the server calls it only through a Worker.
+// amount of memory and time, so the server calls it only through ReadInWorker.
 func Read(data []byte) (out Sheet, err error) {
 	defer func() {
 		if cause := recover(); cause != nil { // the file is untrusted

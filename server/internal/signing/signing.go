@@ -2,7 +2,7 @@
 //
 // A [Session] signs with a key that stays on the signer's computer, and places the signature as Decree 30/2020 says.
 // [Verify] checks a signed file, wherever it was made, and [AssignRoles] decides who signed it in which role. All PDF
-// parsing happens in a [Worker]. Errors that the signer can act on are *document.Refusal values with the signing codes
+// parsing happens in a [document.JobRunner]. Errors that the signer can act on are *document.Refusal values with the signing codes
 // of package protocol.
 package signing
 
@@ -10,6 +10,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/x509"
+	"encoding/json"
 	"errors"
 	"slices"
 	"sync"
@@ -21,12 +22,6 @@ import (
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
-
-// Worker parses PDF files in a sandboxed process. *pdf.Pool implements it.
-type Worker interface {
-	PrepareSignature(ctx context.Context, file []byte, field pades.Field) ([]byte, error)
-	VerifyAddedSignatures(ctx context.Context, file []byte, knownBytes int) ([]signature.Added, error)
-}
 
 func refuse(code document.Code) error { return &document.Refusal{Code: code} }
 
@@ -45,7 +40,7 @@ type Request struct {
 // Session is a signature in progress. A seal takes two digests: one for the number and the date, and one for the seal
 // itself, because a PDF signature draws on only one page. It is safe for concurrent use.
 type Session struct {
-	worker Worker
+	worker document.JobRunner
 	chain  []*x509.Certificate
 
 	mu      sync.Mutex
@@ -55,7 +50,7 @@ type Session struct {
 }
 
 // Begin checks the certificate and prepares the first digest.
-func Begin(ctx context.Context, worker Worker, r Request) (*Session, error) {
+func Begin(ctx context.Context, worker document.JobRunner, r Request) (*Session, error) {
 	chain, err := x509.ParseCertificates(slices.Concat(r.Certificates...))
 	if err != nil || len(chain) == 0 || len(slices.Concat(r.Certificates...)) > pades.MaxChainBytes {
 		return nil, refuse(protocol.CodeCertificateWeak)
@@ -86,7 +81,7 @@ func (s *Session) advance(ctx context.Context, file []byte) error {
 		s.pending, s.signed = nil, file
 		return nil
 	}
-	prepared, err := s.worker.PrepareSignature(ctx, file, s.fields[0])
+	prepared, err := s.worker.RunJob(ctx, PrepareJob, file, s.fields[0])
 	if err != nil {
 		return err
 	}
@@ -124,14 +119,18 @@ func (s *Session) Attach(ctx context.Context, d protocol.SignedDigest) error {
 // Verify returns the signatures that signed adds to current. It refuses the file unless it begins with current, changes
 // nothing but signatures, and all new certificates may sign now. The signer's own clock does not count, so a signature
 // cannot be backdated to before a certificate expired.
-func Verify(ctx context.Context, worker Worker, current, signed []byte, now time.Time) ([]signature.Added, error) {
+func Verify(ctx context.Context, worker document.JobRunner, current, signed []byte, now time.Time) ([]signature.Added, error) {
 	switch {
 	case !bytes.HasPrefix(signed, current):
 		return nil, refuse(protocol.CodeSignedFileDiffers)
 	case len(signed) == len(current):
 		return nil, refuse(protocol.CodeSignatureMissing)
 	}
-	added, err := worker.VerifyAddedSignatures(ctx, signed, len(current))
+	var added []signature.Added
+	result, err := worker.RunJob(ctx, VerifyJob, signed, len(current))
+	if err == nil {
+		err = json.Unmarshal(result, &added)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -16,7 +16,6 @@ import (
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/pades"
 	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/document/pdf/pdftest"
 	"phonghop/shared/domain/official"
@@ -29,7 +28,7 @@ var pool *pdf.Pool
 
 func TestMain(m *testing.M) {
 	if pdf.IsWorker(os.Args) {
-		os.Exit(pdf.WorkerMain())
+		os.Exit(pdf.WorkerMain(PrepareJob, VerifyJob))
 	}
 	var err error
 	if pool, err = pdf.NewPool(pdf.Config{CacheDir: pdftest.CacheDir(), Workers: 1}); err != nil {
@@ -281,10 +280,10 @@ func TestSignatureThatForbidsChangesIsFinal(t *testing.T) {
 }
 
 // certifyingWorker replaces the signer's name in a signature dictionary with an entry that forbids all changes.
-type certifyingWorker struct{ Worker }
+type certifyingWorker struct{ document.JobRunner }
 
-func (w certifyingWorker) PrepareSignature(ctx context.Context, file []byte, field pades.Field) ([]byte, error) {
-	prepared, err := w.Worker.PrepareSignature(ctx, file, field)
+func (w certifyingWorker) RunJob(ctx context.Context, job document.Job, file []byte, args any) ([]byte, error) {
+	prepared, err := w.JobRunner.RunJob(ctx, job, file, args)
 	return regexp.MustCompile(`/Name ?<feff\w+>`).ReplaceAllFunc(prepared, func(old []byte) []byte {
 		return fmt.Appendf(nil, "%-*s", len(old), "/Reference[<</TransformMethod/DocMDP/TransformParams<</P 1>>>>]")
 	}), err

@@ -45,7 +45,7 @@ func (e *engine) annotateFile(req request) error {
 		}
 	}
 	if errors.Is(err, annotate.ErrCannotAnnotate) {
-		return document.Refuse(document.CodeCannotExportAnnotations, "%v", firstLine(err))
+		return document.Refuse(document.CodeCannotExportAnnotations, "%v", document.FirstLine(err))
 	}
 	return err
 }

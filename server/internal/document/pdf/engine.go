@@ -194,7 +194,7 @@ func (e *engine) classifyError(err error) error {
 	case errors.Is(err, pdfiumerr.ErrPassword), errors.Is(err, pdfiumerr.ErrSecurity):
 		return document.Refuse(document.CodeEncrypted, "%v", err)
 	default:
-		return document.Refuse(document.CodeBroken, "%v", firstLine(err))
+		return document.Refuse(document.CodeBroken, "%v", document.FirstLine(err))
 	}
 }
 
@@ -206,11 +206,6 @@ func isWasmTrap(err error) bool {
 	}
 	s := err.Error()
 	return strings.Contains(s, "wasm error") || strings.Contains(s, "panic occurred") || strings.Contains(s, "module closed")
-}
-
-func firstLine(err error) string {
-	line, _, _ := strings.Cut(err.Error(), "\n")
-	return line
 }
 
 // pageRef validates a 1-based page number and returns pdfium's reference to the page.

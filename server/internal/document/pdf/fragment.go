@@ -57,7 +57,7 @@ func (e *engine) writeFragment(req request) (*pdfjoin.Fragment, error) {
 			return &fragment, err
 		}
 	}
-	return nil, document.Refuse(document.CodeBroken, "%v", firstLine(err))
+	return nil, document.Refuse(document.CodeBroken, "%v", document.FirstLine(err))
 }
 
 // saveCopy writes what save produces to outFile, closes the file, and returns its number of pages. A failure to write

@@ -9,9 +9,7 @@ import (
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
-	"phonghop/server/internal/document/pades"
 	"phonghop/server/internal/document/pdfjoin"
-	"phonghop/server/internal/document/signature"
 )
 
 // The server and its workers exchange messages called frames. A frame consists of two big-endian 32-bit lengths, a JSON
@@ -40,11 +38,8 @@ const (
 
 	opFragment workerOperation = "fragment" // copy the pages as a part of a joined file
 
-	opWorkbook workerOperation = "workbook" // read the units and people in an XLSX file
-
-	opSignatures       workerOperation = "signatures"
-	opPrepareSignature workerOperation = "prepare signature"
-	opAddedSignatures  workerOperation = "added signatures"
+	opSignatures workerOperation = "signatures"
+	opJob        workerOperation = "job" // run a document.Job
 )
 
 // request is one operation on one file.
@@ -62,8 +57,8 @@ type request struct {
 
 	Part *pdfjoin.Part `json:"part,omitempty"`
 
-	Field      *pades.Field `json:"field,omitempty"`
-	KnownBytes int64        `json:"known,omitempty"`
+	Job  string          `json:"job,omitempty"`
+	Args json.RawMessage `json:"args,omitempty"`
 }
 
 // response is a message from a worker to the server. A worker sends its first response after it has compiled pdfium,
@@ -80,7 +75,6 @@ type response struct {
 	Fragment *pdfjoin.Fragment `json:"fragment,omitempty"`
 
 	Signatures []document.Signature `json:"signatures,omitempty"`
-	Added      []signature.Added    `json:"added,omitempty"`
 }
 
 // imageHeader describes the image in a frame's body.

@@ -1,12 +1,8 @@
 package pdf
 
 import (
-	"strings"
-	"unicode"
-
 	"github.com/klippa-app/go-pdfium/references"
 	"github.com/klippa-app/go-pdfium/requests"
-	"golang.org/x/text/unicode/norm"
 
 	"phonghop/server/internal/document"
 )
@@ -24,7 +20,7 @@ func (e *engine) inspect(path string) (*document.Info, error) {
 			return err
 		}
 		if title, err := o.pdfium.FPDF_GetMetaText(&requests.FPDF_GetMetaText{Document: o.doc, Tag: "Title"}); err == nil {
-			info.Title = cleanTitle(title.Value)
+			info.Title = document.CleanTitle(title.Value)
 		} else if isWasmTrap(err) {
 			return err
 		}
@@ -112,7 +108,7 @@ func (w *outlineCollector) add(bookmark references.FPDF_BOOKMARK, level int) err
 	if err != nil {
 		return err
 	}
-	entry := document.OutlineEntry{Title: cleanTitle(title.Title), Level: level}
+	entry := document.OutlineEntry{Title: document.CleanTitle(title.Title), Level: level}
 	dest, err := lib.FPDFBookmark_GetDest(&requests.FPDFBookmark_GetDest{Document: doc, Bookmark: bookmark})
 	if err != nil {
 		return err
@@ -128,26 +124,4 @@ func (w *outlineCollector) add(bookmark references.FPDF_BOOKMARK, level int) err
 	}
 	w.entries = append(w.entries, entry)
 	return nil
-}
-
-// cleanTitle normalises s to one line of NFC text, at most document.MaxTitleRunes long.
-func cleanTitle(s string) string {
-	s = strings.Map(func(r rune) rune {
-		switch {
-		case unicode.IsSpace(r):
-			return ' '
-		case unicode.IsControl(r), unicode.Is(unicode.Bidi_Control, r), r == unicode.ReplacementChar:
-			return -1
-		}
-		return r
-	}, s)
-	s = norm.NFC.String(strings.Join(strings.Fields(s), " "))
-	runes := 0
-	for i := range s {
-		if runes == document.MaxTitleRunes {
-			return s[:i]
-		}
-		runes++
-	}
-	return s
 }

@@ -55,8 +55,7 @@ func (e *engine) verifySignatures(req request) ([]document.Signature, error) {
 		return nil, document.Refuse(document.CodeBroken, "%v", err)
 	}
 	for i := range all {
-		s := &all[i]
-		s.SignerName, s.SignerUnit, s.Issuer = cleanTitle(s.SignerName), cleanTitle(s.SignerUnit), cleanTitle(s.Issuer)
+		all[i].CleanNames()
 	}
 	return all, nil
 }

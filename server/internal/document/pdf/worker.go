@@ -14,12 +14,12 @@ import (
 )
 
 // WorkerMain runs a worker process. It serves requests from standard input until that is closed, and returns the exit
-// status.
-func WorkerMain() int {
+// status. jobs are those that Pool.RunJob may ask for.
+func WorkerMain(jobs ...document.Job) int {
 	in, out := os.Stdin, os.Stdout
 	os.Stdout = os.Stderr // keep stray output out of the frame stream
 	raiseOOMScore()
-	if err := serve(context.Background(), bufio.NewReader(in), out); err != nil {
+	if err := serve(context.Background(), bufio.NewReader(in), out, jobs); err != nil {
 		fmt.Fprintln(os.Stderr, "pdf worker:", err)
 		return 1
 	}
@@ -27,7 +27,7 @@ func WorkerMain() int {
 }
 
 // serve answers requests until r ends.
-func serve(ctx context.Context, r io.Reader, w io.Writer) error {
+func serve(ctx context.Context, r io.Reader, w io.Writer, jobs []document.Job) error {
 	var config workerSettings
 	if _, err := readFrame(r, &config); err != nil {
 		return fmt.Errorf("settings: %w", err)
@@ -50,14 +50,14 @@ func serve(ctx context.Context, r io.Reader, w io.Writer) error {
 		} else if err != nil {
 			return err
 		}
-		res, body := e.handle(req)
+		res, body := e.handle(req, jobs)
 		if err := writeFrame(w, res, body); err != nil {
 			return err
 		}
 	}
 }
 
-func (e *engine) handle(req request) (response, []byte) {
+func (e *engine) handle(req request, jobs []document.Job) (response, []byte) {
 	var res response
 	var body []byte
 	var err error
@@ -66,12 +66,8 @@ func (e *engine) handle(req request) (response, []byte) {
 		res.Info, err = e.inspect(req.File)
 	case opSignatures:
 		res.Signatures, err = e.verifySignatures(req)
-	case opPrepareSignature:
-		body, err = prepareSignature(req)
-	case opAddedSignatures:
-		res.Added, err = verifyAddedSignatures(req)
-	case opWorkbook:
-		body, err = readWorkbook(req)
+	case opJob:
+		body, err = runJob(jobs, req)
 	case opAnnotate:
 		err = e.annotateFile(req)
 	case opFragment:

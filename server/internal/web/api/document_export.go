@@ -18,8 +18,6 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/export"
-	"phonghop/server/internal/orgsheet"
-	"phonghop/server/internal/signing"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
@@ -31,9 +29,8 @@ import (
 // Annotator writes a modified copy of a PDF, with annotations or a signature added, or pages rotated. It returns a
 // *document.Refusal if the file cannot be rewritten.
 type Annotator interface {
-	signing.Worker
+	document.JobRunner
 	export.Worker
-	orgsheet.Worker
 	// Rotate rotates pages (1-based; empty means all) clockwise.
 	Rotate(ctx context.Context, file, out string, pages []int, degrees int) error
 }

@@ -9,9 +9,9 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/auth/identity"
+	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/orgsheet"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/internal/web/ws"
 	"phonghop/shared/domain/roster"
@@ -28,7 +28,7 @@ type PeopleHandler struct {
 	Mail           *mailqueue.Service
 	Identity       *identity.Service
 	Directory      Directory // nil on a single server
-	Workbooks      orgsheet.Worker
+	Workbooks      document.JobRunner
 	Hub            *ws.Hub
 	Devices        *ws.DeviceTracker
 	Translator     *httpx.Translator

@@ -17,6 +17,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/signature"
 	"phonghop/server/internal/signing"
 	"phonghop/server/internal/web/httpx"
@@ -30,7 +31,7 @@ import (
 type SigningHandler struct {
 	Reports *ReportHandler
 	Auth    *httpx.Authenticator
-	Worker  signing.Worker
+	Worker  document.JobRunner
 
 	mu              sync.Mutex
 	attemptByPerson map[meeting.PersonID]*signingAttempt

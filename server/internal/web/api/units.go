@@ -127,7 +127,7 @@ func (h *PeopleHandler) previewOrgImport(w http.ResponseWriter, r *http.Request,
 	}
 	var preview protocol.ImportPreview
 	err = h.withOffice(r, caller, func(o orgsheet.Office) error {
-		sheet, err := h.Workbooks.ReadWorkbook(r.Context(), data)
+		sheet, err := orgsheet.ReadInWorker(r.Context(), h.Workbooks, data)
 		preview = o.Preview(sheet)
 		return err
 	})

@@ -5,6 +5,8 @@ import (
 	"os"
 
 	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/orgsheet"
+	"phonghop/server/internal/signing"
 )
 
-func main() { os.Exit(pdf.WorkerMain()) }
+func main() { os.Exit(pdf.WorkerMain(signing.PrepareJob, signing.VerifyJob, orgsheet.ReadJob)) }
