@@ -53,49 +53,4 @@ func (s State) guestsMayEnter() bool {
 	return s.Phase == Published || s.Phase == Open || s.Phase == Paused
 }
 
-func (i ItemState) hasEnded() bool {
-	return i == Done || i == Postponed || i == Withdrawn
-}
-
-// mayActAsChair reports whether the person may send the chair's commands. For a secretary who acts with the chair's
-// consent, onBehalfOf is the presiding chair; in all other cases it is empty. Between sittings, the last presiding
-// person may still send these commands if they have the Chair role.
-func (s State) mayActAsChair(who PersonID) (onBehalf PersonID, ok bool) {
-	if who == s.Presiding && s.People[who].HasRole(Chair) {
-		return "", true
-	}
-	if slices.Contains(s.ActingWithoutConsent, who) {
-		return "", true
-	}
-	if slices.Contains(s.ActingSecretaries, who) {
-		return s.Presiding, true
-	}
-	return "", false
-}
-
-// MayChair reports whether the person may give the chair's commands now.
-func (s State) MayChair(who PersonID) bool {
-	_, ok := s.mayActAsChair(who)
-	return ok
-}
-
-// defaultChair returns the participant who presides by default.
-func (s State) defaultChair() PersonID {
-	return s.firstByPrecedence(func(p Participant) bool { return p.HasRole(Chair) })
-}
-
-// firstByPrecedence returns the matching participant with the highest precedence, or "" if none matches.
-func (s State) firstByPrecedence(match func(Participant) bool) PersonID {
-	var best Participant
-	for _, p := range s.People {
-		if !match(p) {
-			continue
-		}
-		if best.Person == "" || p.Order < best.Order || (p.Order == best.Order && p.Person < best.Person) {
-			best = p
-		}
-	}
-	return best.Person
-}
-
 func itoa(n int) string { return strconv.Itoa(n) }

@@ -8,7 +8,6 @@ import (
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
-	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/workday"
 )
 
@@ -57,103 +56,6 @@ type Consultation struct {
 	// ReportedIn is the ID of the meeting on whose agenda the result was put last.
 	ReportedIn string `json:"reported_in,omitempty"`
 }
-
-// Commands of a consultation.
-type (
-	// PlanConsultation replaces the content of a draft. A zero Rule means the committee's rule. Only secretaries may
-	// send it.
-	PlanConsultation struct {
-		Title     string    `json:"title"`
-		Note      string    `json:"note,omitempty"`
-		Questions []string  `json:"questions"`
-		Workdays  int       `json:"workdays"`
-		Rule      poll.Rule `json:"rule,omitzero"`
-	}
-	// SubmitConsultation asks the leaders to approve a draft, and freezes it. Only secretaries may send it.
-	SubmitConsultation struct{}
-	// ReturnConsultation makes a submitted draft editable again. A leader must give a reason; a secretary withdraws it
-	// without one. Submission is the value of Consultation.Submissions that the sender saw.
-	ReturnConsultation struct {
-		Submission int    `json:"submission"`
-		Reason     string `json:"reason,omitempty"`
-	}
-	// SendConsultation is a leader's approval. It fixes the members, the rule and the deadline, and opens the votes.
-	SendConsultation struct {
-		Submission int `json:"submission"`
-	}
-	// AnswerConsultation gives or replaces the sender's answer to all questions. With Late, an answer that can no
-	// longer be counted is passed to the secretaries instead of being refused.
-	AnswerConsultation struct {
-		Ballots []poll.Ballot          `json:"ballots"`
-		File    secretariat.AnswerFile `json:"file,omitzero"`
-		Late    bool                   `json:"late,omitempty"`
-	}
-	// RemindConsulted reminds the members who have not answered. Secretaries and leaders may send it.
-	RemindConsulted struct{}
-	// ExtendConsultation moves the deadline to a later time. Secretaries and leaders may send it.
-	ExtendConsultation struct {
-		Until time.Time `json:"until"`
-	}
-	// CloseConsultation counts the answers before the deadline, if everyone who still can has answered. Secretaries
-	// and leaders may send it.
-	CloseConsultation struct{}
-	// ReportConsultation records that a secretary has put the result on the agenda of a meeting.
-	ReportConsultation struct {
-		Meeting string `json:"meeting"`
-	}
-	// AttachAnswerForm stores the PDF that the server generated from the actor's answer of the given time. Only the
-	// server gives it. The member signs that file with SignOfficial and the kind official.Answer.
-	AttachAnswerForm struct {
-		AnsweredAt time.Time
-		Form       secretariat.AnswerForm
-	}
-)
-
-// Events of a consultation. All but AnswerRecorded belong to the meeting stream.
-type (
-	// ConsultationPlanned sets the note and the time to answer.
-	ConsultationPlanned struct {
-		Note     string `json:"note,omitempty"`
-		Workdays int    `json:"workdays"`
-	}
-	// ConsultationSubmitted records that the draft waits for a leader.
-	ConsultationSubmitted struct{}
-	// ConsultationReturned makes the draft editable again. Reason is empty if a secretary withdrew it.
-	ConsultationReturned struct {
-		Reason string `json:"reason,omitempty"`
-	}
-	// ConsultationSent records the leader's approval.
-	ConsultationSent struct{}
-	// ConsultationReported records the meeting at which the result is announced.
-	ConsultationReported struct {
-		Meeting string `json:"meeting"`
-	}
-	// AnswerRecorded adds or replaces an answer. It goes to the member's inbox and to the item's stream for
-	// secretaries.
-	AnswerRecorded struct {
-		Answer secretariat.Answer `json:"answer"`
-	}
-)
-
-// Kind implements Command.
-func (PlanConsultation) Kind() string   { return "consultation.plan" }
-func (SubmitConsultation) Kind() string { return "consultation.submit" }
-func (ReturnConsultation) Kind() string { return "consultation.return" }
-func (SendConsultation) Kind() string   { return "consultation.send" }
-func (AnswerConsultation) Kind() string { return "consultation.answer" }
-func (RemindConsulted) Kind() string    { return "consultation.remind" }
-func (ExtendConsultation) Kind() string { return "consultation.extend" }
-func (CloseConsultation) Kind() string  { return "consultation.close" }
-func (ReportConsultation) Kind() string { return "consultation.report" }
-func (AttachAnswerForm) Kind() string   { return "consultation.attach_form" }
-
-// Kind implements Body. Event kinds are persisted.
-func (ConsultationPlanned) Kind() string   { return "consultation.planned" }
-func (ConsultationSubmitted) Kind() string { return "consultation.submitted" }
-func (ConsultationReturned) Kind() string  { return "consultation.returned" }
-func (ConsultationSent) Kind() string      { return "consultation.sent" }
-func (ConsultationReported) Kind() string  { return "consultation.reported" }
-func (AnswerRecorded) Kind() string        { return "consultation.answered" }
 
 func consultationCommands() []Command {
 	return []Command{PlanConsultation{}, SubmitConsultation{}, ReturnConsultation{}, SendConsultation{}, AnswerConsultation{},
@@ -258,46 +160,6 @@ func ConsultationDeadline(daysOff workday.Calendar, from time.Time, n int) time.
 	return time.Date(year, month, day, endOfWorkday, 0, 0, 0, workday.VietnamTimeZone).UTC()
 }
 
-// AnswerFileName returns the name of a file that belongs to an answer which the person may read: their own or, for a
-// secretary, anybody's.
-func (s State) AnswerFileName(who PersonID, hash string) (name string, ok bool) {
-	if hash == "" || !s.MaySeeItem(who, ConsultationItem) {
-		return "", false
-	}
-	answers := s.Inboxes[who].Answers
-	if s.MaySeeSecretariatStream(who, ConsultationItem) {
-		answers = s.Secretariat[ConsultationItem].Answers
-	}
-	for _, a := range answers {
-		switch hash {
-		case a.File.Hash:
-			return a.File.Name, true
-		case a.Form.File.Hash, a.Form.Signed.Hash:
-			return answerFormFileName, true
-		}
-	}
-	return "", false
-}
-
-const answerFormFileName = "phieu-y-kien.pdf"
-
-// AnswerDocument presents the form of a member's own answer as an approved document, so that it is signed in the same
-// way. It has no version until the form has been generated.
-func (s State) AnswerDocument(who PersonID) official.Document {
-	a, _ := s.Inboxes[who].Answers.Find(who, false)
-	doc := official.Document{Kind: official.Answer}
-	if a.Form.File.Hash == "" {
-		return doc
-	}
-	v := official.Version{Version: 1, State: official.Approved, File: a.Form.File, Anchors: official.Anchors{Chair: a.Form.Anchor},
-		Signers: official.Signers{Chair: s.People[who].Name}}
-	if a.IsSigned() {
-		v.Revisions = []official.Revision{{File: a.Form.Signed, Signatures: []official.Signature{a.Form.Signature}}}
-	}
-	doc.Versions = []official.Version{v}
-	return doc
-}
-
 // ConsultationVerdict returns the sentence that states the outcome of a question and the figures that decided it.
 // Unlike Voting.VerdictSentence, it does not speak of people being present or absent.
 func ConsultationVerdict(r poll.Result) poll.Phrase {
@@ -320,4 +182,65 @@ func ConsultationVerdict(r poll.Result) poll.Phrase {
 	}
 	return phrase(map[poll.Verdict]string{poll.Passed: "consultation.verdict.passed", poll.Failed: "consultation.verdict.failed",
 		poll.Undecided: "consultation.verdict.undecided", poll.NonBinding: "consultation.verdict.noted"}[r.Verdict], figures)
+}
+
+// decideConsultationCommand decides a client's command for a consultation. If handled is false, the rules for meetings
+// apply to the command.
+func (d *decision) decideConsultationCommand(c Command) (handled bool, err error) {
+	me := d.state.People[d.actor.Person]
+	switch c := c.(type) {
+	case Cancel, Discard, officialCommand:
+		return false, nil
+	case AnswerConsultation:
+		return true, d.answerConsultation(c)
+	case SendConsultation, ReturnConsultation, RemindConsulted, ExtendConsultation, CloseConsultation:
+		if !me.HasRole(Chair) && !me.HasRole(Secretary) {
+			return true, newRefusal(NotAllowed, c.Kind())
+		}
+	default:
+		if !me.HasRole(Secretary) {
+			return true, newRefusal(NotAllowed, c.Kind())
+		}
+	}
+	if d.state.ConsultationStage() == StageCancelled {
+		return true, newRefusal(ConsultationCancelled, c.Kind())
+	}
+	switch c := c.(type) {
+	case PlanConsultation:
+		return true, d.planConsultation(c)
+	case SubmitConsultation:
+		return true, d.submitConsultation()
+	case ReturnConsultation:
+		return true, d.returnConsultation(c)
+	case SendConsultation:
+		return true, d.sendConsultation(c)
+	case RemindConsulted, ExtendConsultation, CloseConsultation, ReportConsultation:
+		return true, d.manageConsultation(c)
+	}
+	err = d.checkConsultationEdit(c)
+	return err != nil, err
+}
+
+// decideConsultationServerCommand applies the server's commands for one vote to all questions together. If handled is
+// false, the rules for meetings apply to the command.
+func (d *decision) decideConsultationServerCommand(c Command) (handled bool, err error) {
+	switch c := c.(type) {
+	case EndVote:
+		if d.state.ConsultationStage() == StageOpen && !d.state.AcceptsAnswers(d.now) {
+			d.closeConsultation(ClosedByDeadline)
+		}
+		return true, nil
+	case ExtendVote:
+		for _, v := range d.state.ConsultationQuestions() {
+			d.extendAfterOutage(ExtendVote{ConsultationItem, v.ID, c.Until})
+		}
+		return true, nil
+	case AttachAnswerForm:
+		return true, d.attachAnswerForm(c)
+	case SignOfficial:
+		if c.OfficialRef == AnswerRef {
+			return true, d.signAnswer(c)
+		}
+	}
+	return false, nil
 }

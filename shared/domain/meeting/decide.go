@@ -1,12 +1,9 @@
 package meeting
 
 import (
-	"cmp"
-	"slices"
 	"time"
 
 	"phonghop/shared/domain/roster"
-	"phonghop/shared/domain/seating"
 	"phonghop/shared/text"
 )
 
@@ -185,36 +182,6 @@ func (d *decision) decideIfMeetingClosed(c Command) (handled bool, err error) {
 	return d.state.Phase == Closed, newRefusal(BadState, string(Closed))
 }
 
-func (d *decision) createMeeting(c Create) error {
-	if c.Purpose.IsShelf() {
-		return d.createShelf(c)
-	}
-	if !d.actor.IsRoomSecretary {
-		return newRefusal(NotAllowed, "meeting.create")
-	}
-	desc, err := d.normalizeDescription(c.Description)
-	if err != nil {
-		return err
-	}
-	if d.state.Exists() {
-		if d.state.MaySeeMeeting(d.actor.Person) && d.state.Description.equal(desc) {
-			return nil // a retry: already created
-		}
-		return newRefusal(IDAlreadyUsed, "meeting")
-	}
-	c.Creator.Person = d.actor.Person
-	c.Creator.Roles = []Role{Secretary}
-	who, err := c.Creator.normalize()
-	if err != nil {
-		return err
-	}
-	d.emit("", Created{desc})
-	d.emit("", ParticipantSet{who})
-	d.addConsultationItem(desc)
-	d.addBodyMembers(desc, who)
-	return nil
-}
-
 // decidePreparationCommand validates a command that prepares the meeting and emits its events. Only the meeting's
 // secretaries may send these commands.
 func (d *decision) decidePreparationCommand(c Command) error {
@@ -251,204 +218,6 @@ func (d *decision) decidePreparationCommand(c Command) error {
 	}
 }
 
-func (d *decision) setParticipant(c SetParticipant) error {
-	p := c.Participant
-	p.WholeMeetingGuest = p.WholeMeetingGuest || !c.AsDelegate && d.state.People[p.Person].WholeMeetingGuest
-	p, err := p.normalize()
-	if err != nil {
-		return err
-	}
-	old, exists := d.state.People[p.Person]
-	if exists && old.equal(p) {
-		return nil
-	}
-	if !exists && len(d.state.People) >= MaxParticipants {
-		return newRefusal(TooMany, "participants")
-	}
-	if p.StandInFor != "" && !d.state.People[p.StandInFor].canBeRepresentedBy(p.Person) {
-		return newRefusal(Invalid, "stand_in_for")
-	}
-	if p.Chairman && d.state.firstByPrecedence(func(q Participant) bool { return q.Chairman && q.Person != p.Person }) != "" {
-		return newRefusal(IDAlreadyUsed, "chairman")
-	}
-	if old.HasRole(Secretary) && !p.HasRole(Secretary) && d.countSecretaries() == 1 {
-		return newRefusal(InUse, "last secretary")
-	}
-	if d.state.Presiding == p.Person && !p.HasRole(Chair) && d.state.isSittingInProgress() {
-		return newRefusal(InUse, "presiding")
-	}
-	if p.HasRole(Projector) {
-		d.revokePresenterRole(p.Person)
-	}
-	d.emit("", ParticipantSet{p})
-	return nil
-}
-
-func (p Participant) canBeRepresentedBy(standIn PersonID) bool {
-	return p.Person != "" && p.Person != standIn && p.ExpectsRSVP()
-}
-
-func (d *decision) removeParticipant(who PersonID) error {
-	p, ok := d.state.People[who]
-	if !ok {
-		return nil
-	}
-	if p.HasRole(Secretary) && d.countSecretaries() == 1 {
-		return newRefusal(InUse, "last secretary")
-	}
-	if d.state.Presiding == who && d.state.isSittingInProgress() {
-		return newRefusal(InUse, "presiding")
-	}
-	for _, i := range d.state.Items {
-		if i.Restricted && len(i.Audience) == 1 && i.Audience[0] == who {
-			return newRefusal(InUse, "audience")
-		}
-	}
-	d.revokePresenterRole(who)
-	d.emit("", ParticipantRemoved{who})
-	return nil
-}
-
-// revokePresenterRole is called when a participant is removed or becomes a projector. It ends their role as presenter
-// of the running item and cancels their request to present. It emits explicit events to the item's stream, because
-// that stream must be replayable without the meeting's stream.
-func (d *decision) revokePresenterRole(who PersonID) {
-	cur := d.state.Current
-	if cur == "" {
-		return
-	}
-	if d.state.Contents[cur].Presenter == who {
-		d.emit(cur, PresenterSet{})
-	}
-	if slices.Contains(d.state.Contents[cur].PresenterRequests, who) {
-		d.emit(cur, PresenterRequestCancelled{who})
-	}
-}
-
-func (d *decision) countSecretaries() int {
-	n := 0
-	for _, p := range d.state.People {
-		if p.HasRole(Secretary) {
-			n++
-		}
-	}
-	return n
-}
-
-// publishMeeting publishes the draft and fixes the item numbers.
-func (d *decision) publishMeeting() error {
-	if d.state.Phase != Draft {
-		return nil // already published
-	}
-	if d.state.defaultChair() == "" {
-		return newRefusal(NoChair, "participants")
-	}
-	if plan, ok := d.hallSeating(); ok && d.state.Seating.Shape == seating.NoSeatingPlan {
-		d.emit("", SeatsArranged{plan})
-	}
-	d.emit("", MeetingPublished{d.state.ItemNumbers()})
-	return nil
-}
-
-func (s State) isSittingInProgress() bool { return s.Phase == Open || s.Phase == Paused }
-
-// equal reports whether two descriptions are the same. It ignores differences in time zone.
-func (desc Description) equal(o Description) bool {
-	starts, ends := desc.Starts.Equal(o.Starts), desc.Ends.Equal(o.Ends)
-	o.Starts, o.Ends = desc.Starts, desc.Ends
-	return starts && ends && desc == o
-}
-
-func (desc Description) normalize() (Description, error) {
-	var err error
-	if desc.Title, err = cleanLine("title", desc.Title, 1, MaxTitle); err != nil {
-		return desc, err
-	}
-	if desc.Kind, err = cleanLine("kind", desc.Kind, 0, MaxKind); err != nil {
-		return desc, err
-	}
-	if desc.Place, err = cleanLine("place", desc.Place, 0, MaxPlace); err != nil {
-		return desc, err
-	}
-	if !isPlausibleTime(desc.Starts) || !isPlausibleTime(desc.Ends) ||
-		(!desc.Ends.IsZero() && desc.Ends.Before(desc.Starts)) {
-		return desc, newRefusal(Invalid, "starts, ends")
-	}
-	if !desc.Purpose.isValid() {
-		return desc, newRefusal(Invalid, "purpose")
-	}
-	desc.Starts, desc.Ends = desc.Starts.UTC(), desc.Ends.UTC()
-	switch desc.Address {
-	case "":
-		desc.Address = Comrade
-	case Comrade, SirMadam, Deputy:
-	default:
-		return desc, newRefusal(Invalid, "address")
-	}
-	return desc, nil
-}
-
-// isPlausibleTime reports whether t is zero or in the years 2000 to 2199.
-func isPlausibleTime(t time.Time) bool {
-	return t.IsZero() || (t.Year() >= 2000 && t.Year() < 2200)
-}
-
-func (p Participant) normalize() (Participant, error) {
-	if !text.ValidID(string(p.Person)) {
-		return p, newRefusal(Invalid, "person")
-	}
-	var err error
-	if p.Name, err = cleanLine("name", p.Name, 1, MaxName); err != nil {
-		return p, err
-	}
-	if p.Position, err = cleanLine("position", p.Position, 0, roster.MaxPosition); err != nil {
-		return p, err
-	}
-	if p.Unit, err = cleanLine("unit", p.Unit, 0, roster.MaxUnit); err != nil {
-		return p, err
-	}
-	if p.Order < 0 || p.Order > roster.MaxOrder {
-		return p, newRefusal(Invalid, "order")
-	}
-	if p.StandInFor != "" && !text.ValidID(string(p.StandInFor)) {
-		return p, newRefusal(Invalid, "stand_in_for")
-	}
-	p.Roles = slices.Compact(slices.Sorted(slices.Values(p.Roles)))
-	if err := p.checkRoles(); err != nil {
-		return p, err
-	}
-	if len(p.Roles) == 0 {
-		p.Roles = nil
-	}
-	p.WholeMeetingGuest = p.WholeMeetingGuest && p.Roles == nil && !p.Member
-	return p, nil
-}
-
-// checkRoles checks that the participant's roles are valid and compatible.
-func (p Participant) checkRoles() error {
-	for _, f := range p.Roles {
-		if !slices.Contains([]Role{Chair, Secretary, Guest, Projector}, f) {
-			return newRefusal(Invalid, "functions")
-		}
-	}
-	if len(p.Roles) > 1 && (p.HasRole(Projector) || p.HasRole(Guest) && (p.HasRole(Chair) || p.HasRole(Secretary))) {
-		return newRefusal(Invalid, "functions")
-	}
-	if p.Member && (p.HasRole(Projector) || p.HasRole(Guest) || p.StandInFor != "") {
-		return newRefusal(Invalid, "member")
-	}
-	if p.Chairman && !p.Member {
-		return newRefusal(Invalid, "chairman")
-	}
-	return nil
-}
-
-func (p Participant) equal(q Participant) bool {
-	return p.Person == q.Person && p.Name == q.Name && p.Position == q.Position && p.Unit == q.Unit &&
-		p.Order == q.Order && p.Member == q.Member && p.Chairman == q.Chairman &&
-		p.StandInFor == q.StandInFor && p.WholeMeetingGuest == q.WholeMeetingGuest && slices.Equal(p.Roles, q.Roles)
-}
-
 func cleanLine(field, s string, minLen, maxLen int) (string, error) {
 	out, ok := text.CleanLine(s, minLen, maxLen)
 	if !ok {
@@ -457,9 +226,30 @@ func cleanLine(field, s string, minLen, maxLen int) (string, error) {
 	return out, nil
 }
 
-func sortedPeople(who []PersonID) []PersonID {
-	if len(who) == 0 {
+func (d *decision) decideServerCommand(c Command) error {
+	if d.state.Purpose == ForOpinions {
+		if handled, err := d.decideConsultationServerCommand(c); handled {
+			return err
+		}
+	}
+	switch c := c.(type) {
+	case EndVote:
+		return d.endVote(c)
+	case CountVote:
+		return d.countVote(c)
+	case ExtendVote:
+		d.extendAfterOutage(c)
+		return nil
+	case ReportChairConnection:
+		d.reportChairConnection(c)
+		return nil
+	case Reassign:
+		return d.reassignAfterPeopleRemoved(c)
+	case officialCommand:
+		return d.decideOfficialCommand(c)
+	case MigrateReasons:
+		d.migrateLegacyAbsenceReasons()
 		return nil
 	}
-	return slices.Compact(slices.SortedFunc(slices.Values(who), cmp.Compare[PersonID]))
+	return newRefusal(UnknownKind, c.Kind())
 }

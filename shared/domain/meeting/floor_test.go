@@ -221,3 +221,17 @@ func TestTopicCanChangeWithoutLosingPlace(t *testing.T) { // [C19]
 	}
 	wantRefusal(t, w, member, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint, Topic: strings.Repeat("a", floor.MaxTopic+1)}, meeting.Invalid)
 }
+
+// A delayed GiveFloor is refused if the person has already spoken or withdrawn their request.
+func TestStaleGiveFloorIsRefused(t *testing.T) { // [C19]
+	w := newMeetingWithSpeaker(t)
+	w.mustDo(t, secondSecretary, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true})
+	if again := w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true}); len(again) != 0 {
+		t.Errorf("given twice: %v", again)
+	}
+	w.mustDo(t, secondSecretary, meeting.GiveFloor{Item: "alpha", To: invitedPerson, IfWaiting: true})
+	if _, err := w.do(chair, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true}); refusalCode(err) != meeting.BadState {
+		t.Errorf("the speaker is cut off: %v", err)
+	}
+	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member}) // deliberately
+}

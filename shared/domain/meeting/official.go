@@ -22,107 +22,6 @@ func (r OfficialRef) RouteItem() ItemID {
 	return r.Item
 }
 
-// Commands on official documents that clients send. They are accepted even after the meeting is closed. Version is the
-// version that the sender saw.
-type (
-	// RequestOfficialComments asks the members to comment on a submitted version, or moves the deadline. A secretary
-	// or a chair may send it.
-	RequestOfficialComments struct {
-		OfficialRef
-		Version int       `json:"version"`
-		Until   time.Time `json:"until"`
-	}
-	// CommentOnOfficial adds a comment before the deadline. The client chooses the ID.
-	CommentOnOfficial struct {
-		OfficialRef
-		Version int    `json:"version"`
-		ID      string `json:"id"`
-		Text    string `json:"text"`
-	}
-	// ReturnOfficial is a chair's refusal to approve the submitted file with the given hash.
-	ReturnOfficial struct {
-		OfficialRef
-		Version int    `json:"version"`
-		Hash    string `json:"hash"`
-		Reason  string `json:"reason"`
-	}
-	// CorrectOfficial starts a new version after an approved or issued one. A secretary may send it. An issued version
-	// stays in force until the new one is issued.
-	CorrectOfficial struct {
-		OfficialRef
-		Version int    `json:"version"`
-		Reason  string `json:"reason"`
-	}
-)
-
-// Commands on official documents that state facts which only the server knows. An HTTP handler gives them with an
-// Actor that has IsServer set and names the caller, whose permissions apply.
-type (
-	// SubmitOfficial sends a file that the server has rendered to the chair. Until, if set, also asks for comments.
-	SubmitOfficial struct {
-		OfficialRef
-		Version            int
-		File               official.File
-		TextDigest, Symbol string
-		Anchors            official.Anchors
-		Signers            official.Signers
-		Until              time.Time
-	}
-	// ApproveOfficial approves the file with the given hash. TextDigest is the digest of the document's current text.
-	// If either differs from what was submitted, the command is refused with ChangedSinceRead.
-	ApproveOfficial struct {
-		OfficialRef
-		Version          int
-		Hash, TextDigest string
-	}
-	// SignOfficial appends a revision whose new signatures the server has verified. It is refused with
-	// ChangedSinceRead unless PreviousHash is the hash of the version's latest file and, for a seal, Number is the
-	// version's number. A secretary may add signatures in any role, for example from an uploaded file. A chair may add
-	// only the chair's.
-	SignOfficial struct {
-		OfficialRef
-		Version      int
-		PreviousHash string
-		File         official.File
-		Signatures   []official.Signature
-		Number       official.Number
-	}
-	// AttachOfficialScan attaches the scan of the signed paper. The version must have its number, which is on the
-	// paper.
-	AttachOfficialScan struct {
-		OfficialRef
-		Version int
-		File    official.File
-	}
-	// NumberOfficial gives an approved version a number that the server has found free in the register. The date must
-	// be between the day of the approval and today. A number can be changed until the version is sealed or issued.
-	NumberOfficial struct {
-		OfficialRef
-		Version int
-		Number  official.Number
-	}
-	// IssueOfficial issues a version that is completely signed or scanned. Hash is that of its latest file. A
-	// TextDigest, if set, is that of the current text, and must equal the approved one (ChangedSinceRead).
-	IssueOfficial struct {
-		OfficialRef
-		Version          int
-		Hash, TextDigest string
-		Mail             bool
-	}
-)
-
-// Kind implements Command.
-func (RequestOfficialComments) Kind() string { return "official.request_comments" }
-func (CommentOnOfficial) Kind() string       { return "official.comment" }
-func (ReturnOfficial) Kind() string          { return "official.return" }
-func (CorrectOfficial) Kind() string         { return "official.correct" }
-func (SubmitOfficial) Kind() string          { return "official.submit" }
-func (ApproveOfficial) Kind() string         { return "official.approve" }
-func (SignOfficial) Kind() string            { return "official.sign" }
-func (AttachOfficialScan) Kind() string      { return "official.scan" }
-func (NumberOfficial) Kind() string          { return "official.number" }
-func (IssueOfficial) Kind() string           { return "official.issue" }
-
 func officialCommands() []Command {
 	return []Command{RequestOfficialComments{}, CommentOnOfficial{}, ReturnOfficial{}, CorrectOfficial{}}
 }
@@ -269,4 +168,53 @@ func (s State) OfficialTitle(v OfficialVersion) string {
 		title += " số " + v.NumberText()
 	}
 	return title
+}
+
+// officialDecision is a decision about one version of an official document.
+type officialDecision struct {
+	*decision
+	ref      OfficialRef
+	target   official.Target
+	viewer   official.Viewer
+	document official.Document
+	// version is the zero Version if it does not exist.
+	version official.Version
+}
+
+// officialCommand is a command on a version of an official document.
+type officialCommand interface {
+	Command
+	officialTarget() (OfficialRef, int)
+	isAllowedFor(official.Viewer) bool
+	decide(officialDecision) error
+}
+
+func (d *decision) decideOfficialCommand(c officialCommand) error {
+	ref, number := c.officialTarget()
+	o := officialDecision{decision: d, ref: ref, target: official.Target{Type: ref.Type, Version: number},
+		viewer: d.state.OfficialViewer(d.actor.Person, ref), document: d.state.OfficialDocument(ref)}
+	o.version, _ = o.document.Version(number)
+	switch {
+	case !d.state.MaySeeMeeting(d.actor.Person):
+		return newRefusal(NotFound, "meeting")
+	case !slices.Contains(d.state.OfficialRefs(), ref), ref.Item != "" && !d.state.MaySeeItem(d.actor.Person, ref.Item):
+		return newRefusal(NotFound, "paper")
+	case !c.isAllowedFor(o.viewer):
+		return newRefusal(NotAllowed, c.Kind())
+	case d.state.IsCancelled(): // commands from HTTP handlers do not pass checkPreconditions
+		return newRefusal(BadState, "cancelled")
+	}
+	if _, submits := c.(SubmitOfficial); o.version.Version == 0 && (!submits || number != 1) {
+		return newRefusal(NotFound, "version")
+	}
+	return c.decide(o)
+}
+
+func (o officialDecision) record(e official.Event) { o.emit(o.ref.Item, e) }
+
+func (o officialDecision) badState() error { return newRefusal(BadState, string(o.version.State)) }
+
+func checkOfficialFile(f official.File) error {
+	_, err := checkFile(f.Hash, "file", f.Pages, f.Bytes)
+	return err
 }

@@ -38,3 +38,59 @@ func TestReporterPresentsWhenItemStarts(t *testing.T) { // [C13]
 		})
 	}
 }
+
+func TestStartingAnItemShowsItsFirstPage(t *testing.T) {
+	w := newOpenMeeting(t)
+	c := w.state.Contents["alpha"]
+	if want := (meeting.PageRef{Document: "report", Version: 1, Page: 1}); c.Shown != want || c.Presenter != chair {
+		t.Errorf("shown %+v, presented by %s", c.Shown, c.Presenter)
+	}
+	// The presented page is kept when the item resumes.
+	w.mustDo(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "annex", Page: 2}})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running, Previous: meeting.Suspended})
+	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+	if got := w.state.Contents["alpha"].Shown; got.Document != "annex" || got.Page != 2 {
+		t.Errorf("shown %+v", got)
+	}
+}
+
+func TestReplacedDocumentStaysOnTheScreen(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.mustDo(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("c"), Name: "c.pdf", Pages: 1, Bytes: 9})
+	if got := w.state.Contents["alpha"].Shown; got.Version != 1 {
+		t.Errorf("version %d is shown", got.Version)
+	}
+	w.mustDo(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Version: 1, Page: 5}})
+	if _, err := w.do(chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 5}}); refusalCode(err) != meeting.Invalid {
+		t.Errorf("page 5 of the newest version, which has one: %v", err)
+	}
+	if _, err := w.do(secretary, meeting.RemoveDocument{Item: "alpha", Document: "report"}); refusalCode(err) != meeting.InUse {
+		t.Errorf("the presented document was removed: %v", err)
+	}
+}
+
+func TestRemovingParticipantClearsPresenter(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
+	w.mustDo(t, delegate, meeting.RequestPresenter{Item: "alpha"})
+	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member})
+	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: delegate})
+	if c := w.state.Contents["alpha"]; c.Presenter != "" || len(c.PresenterRequests) > 0 {
+		t.Errorf("presented by %q, wished by %v", c.Presenter, c.PresenterRequests)
+	}
+	if w.state.MaySeeItem(member, "beta") {
+		t.Error("a removed person sees a restricted item")
+	}
+}
+
+func TestStateCopiesDoNotSharePresenterRequests(t *testing.T) {
+	ask := func(s meeting.State, who meeting.PersonID) meeting.State {
+		return meeting.Apply(s, meeting.Event{Item: "alpha", Body: meeting.PresenterRequested{Person: who}})
+	}
+	s := ask(ask(ask(newOpenMeeting(t).state, "a"), "b"), "c")
+	predicted := ask(s, member)
+	ask(s, delegate) // the server's event in the meantime
+	if got := predicted.Contents["alpha"].PresenterRequests[3]; got != member {
+		t.Errorf("the predicted wish became %s's", got)
+	}
+}

@@ -45,16 +45,10 @@ type (
 	}
 )
 
-// Kind implements Command.
-func (SetSpeakerClock) Kind() string { return "speaker_clock.show" }
-
-// Kind implements Body. The value is persisted and must never change.
-func (SpeakerClockSet) Kind() string { return "speaker_clock.shown" }
-
-// Kind implements Command.
+// Kind implements Command or Body.
+func (SetSpeakerClock) Kind() string  { return "speaker_clock.show" }
+func (SpeakerClockSet) Kind() string  { return "speaker_clock.shown" }
 func (SetProjectorView) Kind() string { return "wall.choose" }
-
-// Kind implements Body. The value is persisted and must never change.
 func (ProjectorViewSet) Kind() string { return "wall.chosen" }
 
 func (d *decision) setProjectorView(c SetProjectorView) error {
@@ -104,21 +98,4 @@ func (d *decision) resetsProjectorView(e Event) bool {
 		return true
 	}
 	return false
-}
-
-// pauseSitting starts a break or changes its planned end. A planned end that has already passed, because the command
-// was delayed, is ignored.
-func (d *decision) pauseSitting(c PauseSitting) error {
-	if !isPlausibleTime(c.Until) || c.Until.Sub(d.now) > MaxBreakDuration {
-		return newRefusal(Invalid, "until")
-	}
-	paused := SittingPaused{}
-	if c.Until.After(d.now) {
-		paused.Until = c.Until.UTC()
-	}
-	if d.state.Phase == Paused && !paused.Until.IsZero() && !paused.Until.Equal(d.state.ResumesAt) {
-		d.emit("", paused)
-		return nil
-	}
-	return d.changePhase(Open, Paused, paused)
 }

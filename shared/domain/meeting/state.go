@@ -3,6 +3,9 @@
 // Decide turns a command into events or refuses it; Apply applies an event to a state. The server uses them to decide,
 // and the client to predict results and enable buttons. The package is pure: it has no clock, randomness or I/O.
 //
+// Each topic, such as the agenda or the floor, has one file with its commands, events, validation and effects. decide.go
+// and apply.go dispatch to them.
+//
 // A meeting has one stream that all participants may read, and one stream per agenda item that only the item's
 // audience may read. An Event with an empty Item belongs to the meeting stream. A State built without an item's stream
 // lacks that item's Content.
@@ -11,7 +14,6 @@ package meeting
 import (
 	"encoding/json"
 	"maps"
-	"slices"
 	"time"
 
 	"phonghop/shared/domain/attendance"
@@ -19,7 +21,6 @@ import (
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
-	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
 	"phonghop/shared/domain/secretariat"
@@ -47,211 +48,6 @@ const (
 	Adjourned Phase = "adjourned" // between two sittings
 	Closed    Phase = "closed"
 )
-
-// ItemState is the state of an agenda item.
-type ItemState string
-
-// The states of an agenda item.
-const (
-	Waiting   ItemState = "waiting"
-	Running   ItemState = "running"
-	Suspended ItemState = "suspended"
-	Done      ItemState = "done"
-	Postponed ItemState = "postponed" // moved to a later meeting; requires a reason
-	Withdrawn ItemState = "withdrawn" // removed from the agenda, with a reason
-)
-
-// ItemKind is the purpose of an agenda item.
-type ItemKind string
-
-// The kinds of agenda item.
-const (
-	ItemReport     ItemKind = "report"
-	ItemDiscussion ItemKind = "discuss"
-	ItemDecision   ItemKind = "decide"
-	ItemVote       ItemKind = "vote"
-	ItemOther      ItemKind = "other"
-)
-
-// FormOfAddress is how the UI addresses participants.
-type FormOfAddress string
-
-// Forms of address: "đồng chí" (comrade), "ông"/"bà" (Mr/Ms) and "đại biểu" (deputy).
-const (
-	Comrade  FormOfAddress = "comrade"
-	SirMadam FormOfAddress = "sir_madam"
-	Deputy   FormOfAddress = "deputy"
-)
-
-// Role is a participant's role in one meeting. A participant can have several; one without any is a delegate.
-type Role string
-
-// Meeting roles.
-const (
-	Chair     Role = "chair"     // may preside
-	Secretary Role = "secretary" // prepares the meeting and, if authorized, acts for the chair
-	Guest     Role = "guest"     // invited to specific items
-	Projector Role = "projector" // a shared display in the room
-)
-
-// Description holds a meeting's general information, without its agenda and participants.
-type Description struct {
-	Title   string        `json:"title"`
-	Kind    string        `json:"kind,omitempty"` // e.g. "Phiên họp thường kỳ"
-	Place   string        `json:"place,omitempty"`
-	Starts  time.Time     `json:"starts,omitzero"` // planned, UTC
-	Ends    time.Time     `json:"ends,omitzero"`   // planned, UTC
-	Address FormOfAddress `json:"address,omitempty"`
-	// Purpose is set by Create. Describe ignores it.
-	Purpose Purpose `json:"purpose,omitempty"`
-	// Body is the standing body that meets, and HostUnit the unit that hosts the meeting. Both may be empty, but once
-	// set they can only be replaced.
-	Body     org.BodyID `json:"body,omitempty"`
-	HostUnit org.UnitID `json:"host_unit,omitempty"`
-}
-
-// Participant is a person's membership in one meeting. Names are copied from the roster when the participant is set,
-// so later roster changes do not alter the record.
-type Participant struct {
-	Person   PersonID `json:"person"`
-	Name     string   `json:"name"`
-	Position string   `json:"position,omitempty"`
-	Unit     string   `json:"unit,omitempty"`
-	// Order is the rank in the order of precedence; lower values come first.
-	Order int    `json:"order,omitempty"`
-	Roles []Role `json:"functions,omitempty"`
-	// Member is true if the person is a voting member of the committee that holds the meeting.
-	Member bool `json:"member,omitempty"`
-	// Chairman is true for the committee's Chairman, whose vote breaks ties. The Chairman need not be the person who
-	// presides.
-	Chairman bool `json:"chairman,omitempty"`
-	// StandInFor is the absent participant whom this person represents. A stand-in may speak, and votes only if the
-	// vote's rule allows it.
-	StandInFor PersonID `json:"stand_in_for,omitempty"`
-	// WholeMeetingGuest marks a guest who is invited to the whole meeting instead of single items. Such a guest has no
-	// role and is not a member, and so reads documents and checks in like a delegate, also in older programs.
-	WholeMeetingGuest bool `json:"whole_meeting_guest,omitempty"`
-}
-
-// IsGuest reports whether the participant is a guest of single items or of the whole meeting. A guest votes only if
-// named, and reads no official document except the invitation.
-func (p Participant) IsGuest() bool { return p.WholeMeetingGuest || p.HasRole(Guest) }
-
-// HasRole reports whether the participant has the role.
-func (p Participant) HasRole(role Role) bool { return slices.Contains(p.Roles, role) }
-
-// ItemDetails holds an item's title, responsible unit (department) and reporter. For a restricted item it appears only
-// in the item's stream.
-type ItemDetails struct {
-	Title    string   `json:"title"`
-	Unit     string   `json:"unit,omitempty"`
-	Reporter PersonID `json:"reporter,omitempty"`
-}
-
-// AgendaItem is the part of an item that all participants may see.
-type AgendaItem struct {
-	ID ItemID `json:"id"`
-	// Number is the item's display number, such as "1" or "7a". It is assigned when the meeting is published. In a
-	// draft it is empty, and the displayed number comes from the item's position in the agenda.
-	Number string   `json:"number,omitempty"`
-	Kind   ItemKind `json:"kind"`
-	// Parent is the parent item, or empty for a top-level item.
-	Parent ItemID `json:"parent,omitempty"`
-	// Details is empty for a restricted item.
-	Details    ItemDetails `json:"brief,omitzero"`
-	Minutes    int         `json:"minutes,omitempty"` // planned duration
-	Restricted bool        `json:"restricted,omitempty"`
-	// Audience is a sorted list of people. For a restricted item, it lists the only people who may see the item. For an
-	// unrestricted item, it lists the invited guests.
-	Audience []PersonID `json:"audience,omitempty"`
-	// Wider is true if this sub-item's audience may include people who cannot see its restricted parent.
-	Wider bool      `json:"wider,omitempty"`
-	State ItemState `json:"state"`
-	// TimeSpent is the item's running time up to RunningSince, when its timer last started. While the timer is stopped,
-	// TimeSpent is the total running time.
-	TimeSpent    time.Duration `json:"spent,omitempty"`
-	RunningSince time.Time     `json:"running_since,omitzero"`
-	// AddedAt is when the item was added, if that was after publication.
-	AddedAt time.Time `json:"added,omitzero"`
-	// Guests records when the item's guests were called, arrived and left.
-	Guests attendance.Register `json:"guests,omitempty"`
-}
-
-// ElapsedTime returns how long the item has run up to now.
-func (i AgendaItem) ElapsedTime(now time.Time) time.Duration {
-	if i.RunningSince.IsZero() || now.Before(i.RunningSince) {
-		return i.TimeSpent
-	}
-	return i.TimeSpent + now.Sub(i.RunningSince)
-}
-
-// Sitting is one session of a meeting (buổi).
-type Sitting struct {
-	Started time.Time `json:"started"`
-	Ended   time.Time `json:"ended,omitzero"`
-	// Presided lists the people who chaired the sitting, in order.
-	Presided []PersonID `json:"presided"`
-	// Handovers holds the time at which each person in Presided, except the first, took the chair.
-	Handovers []time.Time `json:"handovers,omitempty"`
-	// Quorum holds the numbers of members present and required when the sitting started. Rule is the quorum rule that
-	// applied. Both are zero for sittings recorded by older program versions.
-	Quorum attendance.Quorum `json:"quorum,omitzero"`
-	Rule   poll.Rule         `json:"rule,omitzero"`
-	// Attendance is the sitting's attendance register. It is set when the sitting ends.
-	Attendance attendance.Register `json:"attendance,omitempty"`
-}
-
-// Version is one version of a document. Hash is the SHA-256 of the file in lower-case hexadecimal.
-type Version struct {
-	Number int       `json:"number"` // 1-based
-	Hash   string    `json:"hash"`
-	Name   string    `json:"name"` // file name
-	Pages  int       `json:"pages"`
-	Bytes  int64     `json:"bytes"`
-	At     time.Time `json:"at"`
-	By     PersonID  `json:"by"`
-}
-
-// Document is a file attached to an agenda item, with all its versions, oldest first.
-type Document struct {
-	ID       DocumentID `json:"id"`
-	Title    string     `json:"title"`
-	Kind     string     `json:"kind,omitempty"` // e.g. "Tờ trình"
-	Versions []Version  `json:"versions"`
-	// AddedAfterClose is true if the document was added after the meeting closed.
-	AddedAfterClose bool `json:"afterwards,omitempty"`
-	// Handling holds the rules of a confidential document. They apply to all its versions.
-	Handling Handling `json:"handling,omitzero"`
-}
-
-// LatestVersion returns the latest version, or the zero Version if there is none, which only a corrupt snapshot can
-// cause.
-func (d Document) LatestVersion() Version {
-	if len(d.Versions) == 0 {
-		return Version{}
-	}
-	return d.Versions[len(d.Versions)-1]
-}
-
-// Version returns the version with the given number; 0 means the latest.
-func (d Document) Version(number int) (Version, bool) {
-	if number == 0 && len(d.Versions) > 0 {
-		return d.LatestVersion(), true
-	}
-	for _, v := range d.Versions {
-		if v.Number == number {
-			return v, true
-		}
-	}
-	return Version{}, false
-}
-
-// PageRef identifies a page in one version of a document.
-type PageRef struct {
-	Document DocumentID `json:"document"`
-	Version  int        `json:"version"`
-	Page     int        `json:"page"` // 1-based
-}
 
 // Content is the state of an item's stream, which only the item's audience may read.
 type Content struct {
@@ -284,16 +80,6 @@ type Content struct {
 	Official official.Documents `json:"official,omitempty"`
 	// Secrets is the item's part of the register of state secrets, oldest first.
 	Secrets []SecretRecord `json:"secrets,omitempty"`
-}
-
-// Document returns the document with the given ID.
-func (c Content) Document(id DocumentID) (Document, bool) {
-	for _, d := range c.Documents {
-		if d.ID == id {
-			return d, true
-		}
-	}
-	return Document{}, false
 }
 
 // State is the state of a meeting, built from the events of its loaded streams. It is immutable: Apply never modifies
@@ -376,15 +162,6 @@ type State struct {
 // Exists reports whether the meeting was created.
 func (s State) Exists() bool { return s.Phase != "" }
 
-// ItemDetails returns an agenda item's details. It reads them from the item's Content if that is loaded, and otherwise
-// from the public agenda. The public agenda has no details for a restricted item, so the result may be empty.
-func (s State) ItemDetails(id ItemID) ItemDetails {
-	if c, ok := s.Contents[id]; ok && c.Details.Title != "" {
-		return c.Details
-	}
-	return s.Items[id].Details
-}
-
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
 const ReducerVersion = 19
@@ -450,14 +227,5 @@ func (s State) withContent(id ItemID, c Content) State {
 		s.Contents = map[ItemID]Content{}
 	}
 	s.Contents[id] = c
-	return s
-}
-
-func (s State) withItem(i AgendaItem) State {
-	s.Items = maps.Clone(s.Items)
-	if s.Items == nil {
-		s.Items = map[ItemID]AgendaItem{}
-	}
-	s.Items[i.ID] = i
 	return s
 }

@@ -1,8 +1,6 @@
 package meeting
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 	"time"
 
@@ -182,170 +180,99 @@ func (c Content) ActiveVote() (Voting, bool) {
 	return Voting{}, false
 }
 
-// UnpublishedVoteData is the state of an item's sealed stream. That stream holds data that is not yet public, and it
-// never leaves the server. On a client, Sealed holds only the effects of that client's own commands.
-type UnpublishedVoteData struct {
-	Votes map[VoteID]SealedVote `json:"votes"`
-}
-
-// SealedVote holds the data of a vote that stays hidden until the result is announced.
-type SealedVote struct {
-	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"` // ballots cast in mode poll.NamesShownAfterResult
-	// CastTimes holds when each ballot in Choices was last cast. It is empty for votes recorded by older versions.
-	CastTimes PersonMap[time.Time] `json:"times,omitzero"`
-	Counted   bool                 `json:"counted,omitempty"`
-	Result    poll.Result          `json:"result,omitzero"`
-	Digest    string               `json:"digest,omitempty"`
-	Record    VoteRecord           `json:"record,omitzero"`
-}
-
-func (s State) withSealedVote(item ItemID, vote VoteID, change func(*SealedVote)) State {
-	s.Sealed = maps.Clone(s.Sealed)
-	if s.Sealed == nil {
-		s.Sealed = map[ItemID]UnpublishedVoteData{}
+func (d *decision) decideVoteCommand(c Command) error {
+	switch c := c.(type) {
+	case PrepareVote:
+		return d.prepareVote(c)
+	case RemoveVote:
+		return d.removeVote(c)
+	case RepeatVote:
+		return d.repeatVote(c)
+	case CastVote:
+		return d.castVote(c)
+	case TakeBallot:
+		return d.recordSecretBallotIssued(c)
+	case EnterManualTally:
+		return d.enterManualTally(c)
+	case CorrectManualTally:
+		return d.correctManualTally(c)
+	case PoseVote:
+		return d.showVoteQuestion(c)
+	case OpenVote:
+		return d.openVote(c)
+	default:
+		return d.decideOpenedVoteCommand(c)
 	}
-	votes := maps.Clone(s.Sealed[item].Votes)
-	if votes == nil {
-		votes = map[VoteID]SealedVote{}
-	}
-	v := votes[vote]
-	change(&v)
-	votes[vote] = v
-	s.Sealed[item] = UnpublishedVoteData{votes}
-	return s
 }
 
-// BallotOf returns a person's ballot in a non-secret vote, if this State contains it.
-func (s State) BallotOf(item ItemID, vote VoteID, who PersonID) (poll.Ballot, bool) {
-	if v, ok := s.Contents[item].FindVote(vote); ok {
-		if b, ok := v.Choices.Get(who); ok {
-			return b, true
+// decideOpenedVoteCommand validates a command on a vote that has already been opened, and emits the resulting events.
+func (d *decision) decideOpenedVoteCommand(c Command) error {
+	switch c := c.(type) {
+	case RemindVoters:
+		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+		if err == nil && v.State != AcceptingBallots {
+			err = newRefusal(BadState, string(v.State))
 		}
-	}
-	return s.Sealed[item].Votes[vote].Choices.Get(who)
-}
-
-// MayVote reports whether the person may vote now, either as a listed voter or as a late arrival.
-func (s State) MayVote(who PersonID, item ItemID, v Voting) bool {
-	if !s.MaySeeItem(who, item) {
-		return false
-	}
-	return v.Roll.MayVote(who) || v.Plan.AllowLate && s.isEligibleVoter(who, v.Plan, s.representedMembers(v.Plan)) && !s.isSharedVotingRightUsed(who, v)
-}
-
-// isEligibleVoter reports whether the vote plan lets the person vote. If the plan's rule lets stand-ins (substitutes)
-// vote, a stand-in votes in place of the member they represent, and that member may not vote.
-func (s State) isEligibleVoter(who PersonID, p VotePlan, represented map[PersonID]bool) bool {
-	person, ok := s.People[who]
-	if !ok || person.HasRole(Projector) || represented[who] {
-		return false
-	}
-	if person.StandInFor != "" {
-		if !p.Poll.Rule.StandIns || !represented[person.StandInFor] {
-			return false
+		if err == nil {
+			d.emit(c.Item, VotersReminded{c.Vote})
 		}
-		who = person.StandInFor
-		person = s.People[who]
-	}
-	switch p.Electors {
-	case Members:
-		return person.Member
-	case Everybody:
-		return !person.IsGuest()
-	case NamedElectors:
-		return containsSorted(p.Named, who)
-	}
-	return false
-}
-
-// representedMembers returns the set of members who do not vote themselves, because a stand-in (substitute) votes in
-// their place.
-func (s State) representedMembers(p VotePlan) map[PersonID]bool {
-	if !p.Poll.Rule.StandIns {
+		return err
+	case ExtendVote:
+		return d.extendVote(c)
+	case CloseVote:
+		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+		if err != nil || v.State == PollClosed || v.State == Tallied || v.State == Announced {
+			return err
+		}
+		if v.State != AcceptingBallots {
+			return newRefusal(BadState, string(v.State))
+		}
+		d.closeVote(d.state, c.Item, v, ClosedManually)
 		return nil
+	case CancelVote:
+		return d.cancelVote(c)
+	case AnnounceVote:
+		return d.announceVote(c)
 	}
-	out := map[PersonID]bool{}
-	for _, person := range s.People {
-		if s.People[person.StandInFor].Member {
-			out[person.StandInFor] = true
-		}
-	}
-	return out
+	return newRefusal(UnknownKind, c.Kind())
 }
 
-// isSharedVotingRightUsed reports whether another voter already uses the voting right of a person who arrives late. A
-// member and all of that member's stand-ins (substitutes) share one voting right. The check prevents double voting
-// when the stand-in changes during a vote.
-func (s State) isSharedVotingRightUsed(who PersonID, v Voting) bool {
-	if !v.Plan.Poll.Rule.StandIns {
-		return false
+// requireMayRunVote checks that the actor may control the vote, and returns the vote. Besides the chair, secretaries
+// may control advance votes, which take place while their agenda item is not running.
+func (d *decision) requireMayRunVote(c Command, item ItemID, id VoteID) (Voting, error) {
+	if _, err := d.findItemVisibleToActor(item); err != nil {
+		return Voting{}, err
 	}
-	place := s.representedMemberOrSelf(who)
-	return containsSorted(v.Roll.Members, who) || containsSorted(v.Roll.Members, place) ||
-		slices.ContainsFunc(v.Roll.Late, func(other PersonID) bool { return other != who && s.representedMemberOrSelf(other) == place })
-}
-
-// representedMemberOrSelf returns the member that a stand-in represents. For anyone else it returns who unchanged.
-func (s State) representedMemberOrSelf(who PersonID) PersonID {
-	return cmp.Or(s.People[who].StandInFor, who)
-}
-
-// CurrentVoterRoll returns the voter roll that the vote would have if it opened now with everyone present.
-func (s State) CurrentVoterRoll(item ItemID, p VotePlan) poll.VoterRoll {
-	return s.buildVoterRoll(item, p, nil)
-}
-
-// VoterRollWithAbsent is like CurrentVoterRoll, but counts the given people as absent.
-func (s State) VoterRollWithAbsent(item ItemID, p VotePlan, absent []PersonID) poll.VoterRoll {
-	return s.buildVoterRoll(item, p, absent)
-}
-
-// buildVoterRoll returns the voter roll for a vote. If a stand-in votes for a member, the member counts as present
-// when the stand-in is present.
-func (s State) buildVoterRoll(item ItemID, p VotePlan, absent []PersonID) poll.VoterRoll {
-	r := poll.VoterRoll{Members: []PersonID{}, Voters: []PersonID{}}
-	represented := s.representedMembers(p)
-	away := map[PersonID]bool{}
-	for _, id := range absent {
-		away[id] = true
+	v, ok := d.state.Contents[item].FindVote(id)
+	if !ok {
+		return v, newRefusal(NotFound, "vote")
 	}
-	seated := map[PersonID]PersonID{} // only one stand-in per member votes
-	for _, id := range slices.Sorted(maps.Keys(s.People)) {
-		member := s.People[id].StandInFor
-		if _, taken := seated[member]; represented[member] && !taken {
-			seated[member], away[member] = id, away[id]
-		}
+	if v.Plan.InAdvance && d.state.People[d.actor.Person].HasRole(Secretary) {
+		return v, nil
 	}
-	for _, id := range slices.Sorted(maps.Keys(s.People)) {
-		person := s.People[id]
-		if person.Member {
-			r.Members = append(r.Members, id)
-		}
-		votes := s.isEligibleVoter(id, p, represented) && s.MaySeeItem(id, item)
-		votes = votes && (person.StandInFor == "" || seated[person.StandInFor] == id)
-		if votes {
-			r.Voters = append(r.Voters, id)
-		}
-		if (votes || person.Member) && away[id] {
-			r.Absent = append(r.Absent, id)
-		}
-		if person.Chairman {
-			r.Chairman = id
-		}
-	}
-	return r
+	return v, d.requireChair(c)
 }
 
-func containsSorted(sorted []PersonID, who PersonID) bool {
-	_, ok := slices.BinarySearch(sorted, who)
-	return ok
+// applyVote applies a vote event of the item's stream.
+func (c Content) applyVote(e Event) (Content, bool) {
+	switch e.Body.(type) {
+	case VotePrepared, VoteRemoved:
+		return c.applyVotePreparation(e)
+	case VotePosed, VoteOpened, VotersReminded, VoteExtended:
+		return c.applyVoteOpening(e)
+	case VoterAdmitted, VoterParticipated, VoteCast:
+		return c.applyVoteCasting(e)
+	default:
+		return c.applyVoteEnd(e)
+	}
 }
 
-// insertSorted returns the sorted list with who added, unless it is already there.
-func insertSorted(sorted []PersonID, who PersonID) []PersonID {
-	at, ok := slices.BinarySearch(sorted, who)
-	if ok {
-		return sorted
+func (c Content) withVote(id VoteID, change func(*Voting)) (Content, bool) {
+	at := slices.IndexFunc(c.Votes, func(v Voting) bool { return v.ID == id })
+	if at < 0 {
+		return c, false
 	}
-	return slices.Insert(slices.Clone(sorted), at, who)
+	c.Votes = slices.Clone(c.Votes)
+	change(&c.Votes[at])
+	return c, true
 }

@@ -6,6 +6,75 @@ import (
 	"phonghop/shared/domain/attendance"
 )
 
+// PageRef identifies a page in one version of a document.
+type PageRef struct {
+	Document DocumentID `json:"document"`
+	Version  int        `json:"version"`
+	Page     int        `json:"page"` // 1-based
+}
+
+// Presentation commands. Only the chair may recall the followers.
+type (
+	// GivePresenter assigns the presenter. The chair or the current presenter may pass the role to anyone in the
+	// audience.
+	GivePresenter struct {
+		Item ItemID   `json:"item"`
+		To   PersonID `json:"to"`
+	}
+	// RequestPresenter asks to become the presenter.
+	RequestPresenter struct {
+		Item ItemID `json:"item"`
+	}
+	// CancelPresenterRequest withdraws the actor's own request to present. The chair may decline anyone's.
+	CancelPresenterRequest struct {
+		Item   ItemID   `json:"item"`
+		Person PersonID `json:"person"`
+	}
+	// ShowPage changes the presented page. Version 0 means the latest.
+	ShowPage struct {
+		Item ItemID `json:"item"`
+		PageRef
+	}
+	// RecallFollowers makes every device return to the page that the presenter shows.
+	RecallFollowers struct {
+		Item ItemID `json:"item"`
+	}
+)
+
+// Events of an item's stream.
+type (
+	// PresenterSet sets the presenter. An empty Person means that there is none.
+	PresenterSet struct {
+		Person PersonID `json:"person,omitempty"`
+	}
+	// PresenterRequested adds a request to present.
+	PresenterRequested struct {
+		Person PersonID `json:"person"`
+	}
+	// PresenterRequestCancelled removes a request to present that was withdrawn or declined.
+	PresenterRequestCancelled struct {
+		Person PersonID `json:"person"`
+	}
+	// PageShown changes the presented page.
+	PageShown struct {
+		PageRef
+	}
+	// FollowersRecalled makes every device return to the page that the presenter shows.
+	FollowersRecalled struct{}
+)
+
+// Kind implements Command or Body.
+func (GivePresenter) Kind() string             { return "presenter.give" }
+func (RequestPresenter) Kind() string          { return "presenter.ask" }
+func (CancelPresenterRequest) Kind() string    { return "presenter.drop" }
+func (ShowPage) Kind() string                  { return "page.show" }
+func (RecallFollowers) Kind() string           { return "followers.recall" }
+func (PresenterSet) Kind() string              { return "presenter.set" }
+func (PresenterRequested) Kind() string        { return "presenter.asked" }
+func (PresenterRequestCancelled) Kind() string { return "presenter.dropped" }
+func (PageShown) Kind() string                 { return "page.shown" }
+func (FollowersRecalled) Kind() string         { return "followers.recalled" }
+
 func (d *decision) decidePresentationCommand(c Command) error {
 	switch c := c.(type) {
 	case RecallFollowers:
@@ -148,4 +217,40 @@ func (s State) IsAway(who PersonID) bool {
 		return as != attendance.Present
 	}
 	return s.RSVPs[who].Reply == Absent || s.RSVPs[who].Reply == SendsSubstitute
+}
+
+// revokePresenterRole is called when a participant is removed or becomes a projector. It ends their role as presenter
+// of the running item and cancels their request to present. It emits explicit events to the item's stream, because
+// that stream must be replayable without the meeting's stream.
+func (d *decision) revokePresenterRole(who PersonID) {
+	cur := d.state.Current
+	if cur == "" {
+		return
+	}
+	if d.state.Contents[cur].Presenter == who {
+		d.emit(cur, PresenterSet{})
+	}
+	if slices.Contains(d.state.Contents[cur].PresenterRequests, who) {
+		d.emit(cur, PresenterRequestCancelled{who})
+	}
+}
+
+func (c Content) applyPresentation(e Event) Content {
+	switch b := e.Body.(type) {
+	case PresenterSet:
+		c.Presenter = b.Person
+		c.PresenterRequests = without(c.PresenterRequests, b.Person)
+	case PresenterRequested:
+		c.PresenterRequests = append(slices.Clip(without(c.PresenterRequests, b.Person)), b.Person)
+	case PresenterRequestCancelled:
+		c.PresenterRequests = without(c.PresenterRequests, b.Person)
+	case PageShown:
+		c.Shown = b.PageRef
+		c = c.trackFurthestPage()
+	case FollowersRecalled:
+		c.RecallCount++
+	case FollowersHeld:
+		c = c.withReadAheadLimit(b.On)
+	}
+	return c
 }

@@ -40,3 +40,38 @@ func TestSubmissionIsPlacedBeforeItsAnnex(t *testing.T) {
 		}
 	}
 }
+
+func TestMoveDocumentToSamePosition(t *testing.T) {
+	w := newDraftMeeting(t)
+	for _, c := range []meeting.MoveDocument{
+		{Item: "alpha", Document: "annex"},
+		{Item: "alpha", Document: "report", Before: "annex"},
+		{Item: "alpha", Document: "report", Before: "report"},
+	} {
+		if events := w.mustDo(t, secretary, c); len(events) > 0 {
+			t.Errorf("%+v: %d events", c, len(events))
+		}
+	}
+	if events := w.mustDo(t, secretary, meeting.MoveDocument{Item: "alpha", Document: "annex", Before: "report"}); len(events) != 1 {
+		t.Errorf("a real move: %d events", len(events))
+	}
+}
+
+func TestDocumentWithoutVersionsFromADamagedSnapshot(t *testing.T) {
+	w := newOpenMeeting(t)
+	s, err := w.state.RestoreItem("gamma", []byte(`{"brief":{"title":"Gamma"},"documents":[{"id":"report","title":"x","versions":null}]}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	events, err := meeting.Decide(s, actor(chair), meeting.SetItemState{Item: "gamma", To: meeting.Running}, meetingStartTime)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range events {
+		s = meeting.Apply(s, e)
+	}
+	s = meeting.Apply(s, meeting.Event{Item: "gamma", Body: meeting.DocumentReplaced{Document: "report", Hash: fakeHash("c"), Pages: 2}})
+	if d, _ := s.Contents["gamma"].Document("report"); d.LatestVersion().Number != 1 {
+		t.Errorf("the first version became %d", d.LatestVersion().Number)
+	}
+}

@@ -7,6 +7,40 @@ import (
 
 const maxTallyCorrections = 20 // per vote
 
+// Commands for a vote that is counted by hand.
+type (
+	// EnterManualTally enters the counts of a show of hands or of paper ballots. Absent lists the people who are not
+	// present. The chair confirms the counts by announcing the result.
+	EnterManualTally struct {
+		Item    ItemID           `json:"item"`
+		Vote    VoteID           `json:"vote"`
+		Absent  []PersonID       `json:"absent,omitempty"`
+		Figures poll.ManualTally `json:"figures"`
+	}
+	// CorrectManualTally replaces an announced manual tally and requires a reason. The old result stays in the record.
+	CorrectManualTally struct {
+		Item    ItemID           `json:"item"`
+		Vote    VoteID           `json:"vote"`
+		Figures poll.ManualTally `json:"figures"`
+		Reason  string           `json:"reason"`
+	}
+)
+
+// Events of an item's stream.
+type (
+	// VoteCorrected replaces the result of a manual tally.
+	VoteCorrected struct {
+		Vote   VoteID      `json:"vote"`
+		Result poll.Result `json:"result"`
+		Reason string      `json:"reason"`
+	}
+)
+
+// Kind implements Command or Body.
+func (EnterManualTally) Kind() string   { return "vote.enter_figures" }
+func (CorrectManualTally) Kind() string { return "vote.correct" }
+func (VoteCorrected) Kind() string      { return "vote.corrected" }
+
 // enterManualTally opens, closes and tallies a vote in one step, for a show of hands or paper ballots. The counts may
 // be entered again until the result is announced.
 func (d *decision) enterManualTally(c EnterManualTally) error {

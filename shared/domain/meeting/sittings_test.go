@@ -55,3 +55,25 @@ func TestUndoOpeningRefusedOnceStarted(t *testing.T) {
 		}
 	}
 }
+
+// An offline tablet queues a command to end the morning sitting. When it arrives in the afternoon, it must not end the
+// afternoon sitting.
+func TestStaleEndSittingDoesNotEndNextSitting(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.mustDo(t, secondSecretary, meeting.EndSitting{})
+	w.mustDo(t, viceChair, meeting.OpenSitting{})
+	for _, late := range []meeting.Command{meeting.EndSitting{Sitting: 1}, meeting.PauseSitting{Sitting: 1}} {
+		if events := w.mustDo(t, viceChair, late); len(events) != 0 || w.state.Phase != meeting.Open {
+			t.Errorf("%s came late: %v", late.Kind(), events)
+		}
+	}
+	if _, err := w.do(viceChair, meeting.Close{Sitting: 1}); refusalCode(err) != meeting.BadState {
+		t.Errorf("closed for good by what was said in the morning: %v", err)
+	}
+	w.mustDo(t, viceChair, meeting.PauseSitting{Sitting: 2})
+	w.mustDo(t, viceChair, meeting.EndSitting{Sitting: 2})
+	w.mustDo(t, viceChair, meeting.Close{Sitting: 2})
+	if w.state.Phase != meeting.Closed {
+		t.Errorf("the meeting is %s", w.state.Phase)
+	}
+}

@@ -3,72 +3,91 @@ package meeting
 import (
 	"encoding/hex"
 	"slices"
-	"time"
 
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/text"
 )
 
-const maxVoteKeyLen = 1024 // bytes of a base64 public key
+// Commands that end a vote. The chair may send them, and secretaries too for advance votes.
+type (
+	// CloseVote stops accepting ballots.
+	CloseVote struct {
+		Item ItemID `json:"item"`
+		Vote VoteID `json:"vote"`
+	}
+	// CancelVote ends a vote without a result. It requires a reason.
+	CancelVote struct {
+		Item   ItemID `json:"item"`
+		Vote   VoteID `json:"vote"`
+		Reason string `json:"reason"`
+	}
+	// AnnounceVote shows the result to the item's audience.
+	AnnounceVote struct {
+		Item ItemID `json:"item"`
+		Vote VoteID `json:"vote"`
+	}
+)
 
-func secondsToDuration(n int) time.Duration { return time.Duration(n) * time.Second }
+// Only the server issues these commands. They have no wire format, so clients cannot send them.
+type (
+	// EndVote signals that a vote's deadline has passed. If Full is true, it signals instead that all ballots have been
+	// received. CutOff lists the voters who are offline.
+	EndVote struct {
+		Item   ItemID
+		Vote   VoteID
+		Full   bool
+		CutOff []PersonID
+	}
+	// CountVote supplies the ballots of a closed secret vote. Name is the vote's name in the published ballot list.
+	CountVote struct {
+		Item ItemID
+		Vote VoteID
+		Name string
+		List []poll.ListedBallot
+	}
+)
 
-// emitToSealedStream emits an event to the item's sealed stream, which only the server reads.
-func (d *decision) emitToSealedStream(item ItemID, b Body) {
-	d.emit(item, b)
-	d.events[len(d.events)-1].Sealed = true
-}
+// Events of an item's stream.
+type (
+	// VoteHeldOpen records that the vote stays open past its deadline because the voters in CutOff are disconnected.
+	VoteHeldOpen struct {
+		Vote   VoteID     `json:"vote"`
+		CutOff []PersonID `json:"cut_off"`
+	}
+	// VoteClosed records that the vote no longer accepts ballots.
+	VoteClosed struct {
+		Vote  VoteID     `json:"vote"`
+		Cause CloseCause `json:"cause"`
+	}
+	// VoteTallied records that the result is available to the chair.
+	VoteTallied struct {
+		Vote VoteID `json:"vote"`
+	}
+	// VoteCancelled ends the vote without a result.
+	VoteCancelled struct {
+		Vote   VoteID `json:"vote"`
+		Reason string `json:"reason"`
+	}
+	// VoteAnnounced publishes the result and, in mode poll.NamesShownAfterResult, the ballots.
+	VoteAnnounced struct {
+		Vote    VoteID                   `json:"vote"`
+		Result  poll.Result              `json:"result,omitzero"`
+		Choices map[PersonID]poll.Ballot `json:"choices,omitempty"`
+		Digest  string                   `json:"digest,omitempty"`
+	}
+)
 
-// decideOpenedVoteCommand validates a command on a vote that has already been opened, and emits the resulting events.
-func (d *decision) decideOpenedVoteCommand(c Command) error {
-	switch c := c.(type) {
-	case RemindVoters:
-		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
-		if err == nil && v.State != AcceptingBallots {
-			err = newRefusal(BadState, string(v.State))
-		}
-		if err == nil {
-			d.emit(c.Item, VotersReminded{c.Vote})
-		}
-		return err
-	case ExtendVote:
-		return d.extendVote(c)
-	case CloseVote:
-		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
-		if err != nil || v.State == PollClosed || v.State == Tallied || v.State == Announced {
-			return err
-		}
-		if v.State != AcceptingBallots {
-			return newRefusal(BadState, string(v.State))
-		}
-		d.closeVote(d.state, c.Item, v, ClosedManually)
-		return nil
-	case CancelVote:
-		return d.cancelVote(c)
-	case AnnounceVote:
-		return d.announceVote(c)
-	}
-	return newRefusal(UnknownKind, c.Kind())
-}
-
-func (d *decision) extendVote(c ExtendVote) error {
-	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
-	if err != nil {
-		return err
-	}
-	if v.State != AcceptingBallots {
-		return newRefusal(BadState, string(v.State))
-	}
-	c.Until = c.Until.UTC()
-	if v.Deadline.Equal(c.Until) {
-		return nil
-	}
-	if !c.Until.IsZero() && (!c.Until.After(d.now) || c.Until.Sub(d.now) > MaxVoteDuration) {
-		return newRefusal(Invalid, "until")
-	}
-	d.emit(c.Item, VoteExtended{c.Vote, c.Until})
-	return nil
-}
+// Kind implements Command or Body.
+func (CloseVote) Kind() string     { return "vote.close" }
+func (CancelVote) Kind() string    { return "vote.cancel" }
+func (AnnounceVote) Kind() string  { return "vote.announce" }
+func (EndVote) Kind() string       { return "vote.end" }
+func (CountVote) Kind() string     { return "vote.count" }
+func (VoteHeldOpen) Kind() string  { return "vote.held" }
+func (VoteClosed) Kind() string    { return "vote.closed" }
+func (VoteTallied) Kind() string   { return "vote.tallied" }
+func (VoteCancelled) Kind() string { return "vote.cancelled" }
+func (VoteAnnounced) Kind() string { return "vote.announced" }
 
 // closeVote stops accepting ballots. It also tallies a non-secret vote if s contains all ballots, which is always true
 // on the server. A secret vote is tallied later, by the CountVote command.
@@ -130,43 +149,6 @@ func (d *decision) announceVote(c AnnounceVote) error {
 	return nil
 }
 
-func (d *decision) decideServerCommand(c Command) error {
-	if d.state.Purpose == ForOpinions {
-		if handled, err := d.decideConsultationServerCommand(c); handled {
-			return err
-		}
-	}
-	switch c := c.(type) {
-	case EndVote:
-		return d.endVote(c)
-	case CountVote:
-		return d.countVote(c)
-	case ExtendVote:
-		d.extendAfterOutage(c)
-		return nil
-	case ReportChairConnection:
-		d.reportChairConnection(c)
-		return nil
-	case Reassign:
-		return d.reassignAfterPeopleRemoved(c)
-	case officialCommand:
-		return d.decideOfficialCommand(c)
-	case MigrateReasons:
-		d.migrateLegacyAbsenceReasons()
-		return nil
-	}
-	return newRefusal(UnknownKind, c.Kind())
-}
-
-// extendAfterOutage extends a vote's deadline for voters who could not reach the server. It never moves the deadline
-// earlier.
-func (d *decision) extendAfterOutage(c ExtendVote) {
-	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
-	if ok && v.State == AcceptingBallots && !v.Deadline.IsZero() && v.Deadline.Before(c.Until) {
-		d.emit(c.Item, VoteExtended{c.Vote, c.Until.UTC()})
-	}
-}
-
 func (d *decision) endVote(c EndVote) error {
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok || v.State != AcceptingBallots {
@@ -222,11 +204,28 @@ func (d *decision) checkVotesFinished(item ItemID, inAdvance bool) error {
 	return nil
 }
 
-// cancelPreparedVotes cancels the unopened votes of an item that will not take place.
-func (d *decision) cancelPreparedVotes(item ItemID, reason string) {
-	for _, v := range d.state.Contents[item].Votes {
-		if v.State == Prepared || v.State == QuestionDisplayed {
-			d.emit(item, VoteCancelled{v.ID, reason})
-		}
+func (c Content) applyVoteEnd(e Event) (Content, bool) {
+	switch b := e.Body.(type) {
+	case VoteHeldOpen:
+		return c.withVote(b.Vote, func(v *Voting) { v.OfflineVoters = b.CutOff })
+	case VoteClosed:
+		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Cause, v.Closed, v.OfflineVoters = PollClosed, b.Cause, e.At, nil })
+	case VoteTallied:
+		return c.withVote(b.Vote, func(v *Voting) { v.State = Tallied })
+	case VoteCancelled:
+		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Reason, v.OfflineVoters = Cancelled, b.Reason, nil })
+	case VoteCorrected:
+		return c.withVote(b.Vote, func(v *Voting) {
+			v.Corrections = append(slices.Clip(v.Corrections), ResultCorrection{v.Result, b.Reason, e.At})
+			v.Result = b.Result
+		})
+	case VoteAnnounced:
+		return c.withVote(b.Vote, func(v *Voting) {
+			v.State, v.Result, v.Digest = Announced, b.Result, b.Digest
+			if len(b.Choices) > 0 {
+				v.Choices = NewPersonMap(b.Choices)
+			}
+		})
 	}
+	return c, false
 }

@@ -2,12 +2,84 @@ package meeting
 
 import (
 	"slices"
+	"time"
 	"unicode/utf8"
 
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
 )
+
+// Commands that answer a consultation.
+type (
+	// AnswerConsultation gives or replaces the sender's answer to all questions. With Late, an answer that can no
+	// longer be counted is passed to the secretaries instead of being refused.
+	AnswerConsultation struct {
+		Ballots []poll.Ballot          `json:"ballots"`
+		File    secretariat.AnswerFile `json:"file,omitzero"`
+		Late    bool                   `json:"late,omitempty"`
+	}
+	// AttachAnswerForm stores the PDF that the server generated from the actor's answer of the given time. Only the
+	// server gives it. The member signs that file with SignOfficial and the kind official.Answer.
+	AttachAnswerForm struct {
+		AnsweredAt time.Time
+		Form       secretariat.AnswerForm
+	}
+)
+
+// Events of answers.
+type (
+	// AnswerRecorded adds or replaces an answer. It goes to the member's inbox and to the item's stream for
+	// secretaries.
+	AnswerRecorded struct {
+		Answer secretariat.Answer `json:"answer"`
+	}
+)
+
+// Kind implements Command or Body.
+func (AnswerConsultation) Kind() string { return "consultation.answer" }
+func (AttachAnswerForm) Kind() string   { return "consultation.attach_form" }
+func (AnswerRecorded) Kind() string     { return "consultation.answered" }
+
+// AnswerFileName returns the name of a file that belongs to an answer which the person may read: their own or, for a
+// secretary, anybody's.
+func (s State) AnswerFileName(who PersonID, hash string) (name string, ok bool) {
+	if hash == "" || !s.MaySeeItem(who, ConsultationItem) {
+		return "", false
+	}
+	answers := s.Inboxes[who].Answers
+	if s.MaySeeSecretariatStream(who, ConsultationItem) {
+		answers = s.Secretariat[ConsultationItem].Answers
+	}
+	for _, a := range answers {
+		switch hash {
+		case a.File.Hash:
+			return a.File.Name, true
+		case a.Form.File.Hash, a.Form.Signed.Hash:
+			return answerFormFileName, true
+		}
+	}
+	return "", false
+}
+
+const answerFormFileName = "phieu-y-kien.pdf"
+
+// AnswerDocument presents the form of a member's own answer as an approved document, so that it is signed in the same
+// way. It has no version until the form has been generated.
+func (s State) AnswerDocument(who PersonID) official.Document {
+	a, _ := s.Inboxes[who].Answers.Find(who, false)
+	doc := official.Document{Kind: official.Answer}
+	if a.Form.File.Hash == "" {
+		return doc
+	}
+	v := official.Version{Version: 1, State: official.Approved, File: a.Form.File, Anchors: official.Anchors{Chair: a.Form.Anchor},
+		Signers: official.Signers{Chair: s.People[who].Name}}
+	if a.IsSigned() {
+		v.Revisions = []official.Revision{{File: a.Form.Signed, Signatures: []official.Signature{a.Form.Signature}}}
+	}
+	doc.Versions = []official.Version{v}
+	return doc
+}
 
 // AnswerRef identifies the form of the actor's own answer in SignOfficial and in the signing routes.
 var AnswerRef = OfficialRef{Type: official.Answer}

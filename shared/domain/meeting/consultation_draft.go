@@ -1,48 +1,61 @@
 package meeting
 
 import (
-	"slices"
-
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/text"
 )
 
-// decideConsultationCommand decides a client's command for a consultation. If handled is false, the rules for meetings
-// apply to the command.
-func (d *decision) decideConsultationCommand(c Command) (handled bool, err error) {
-	me := d.state.People[d.actor.Person]
-	switch c := c.(type) {
-	case Cancel, Discard, officialCommand:
-		return false, nil
-	case AnswerConsultation:
-		return true, d.answerConsultation(c)
-	case SendConsultation, ReturnConsultation, RemindConsulted, ExtendConsultation, CloseConsultation:
-		if !me.HasRole(Chair) && !me.HasRole(Secretary) {
-			return true, newRefusal(NotAllowed, c.Kind())
-		}
-	default:
-		if !me.HasRole(Secretary) {
-			return true, newRefusal(NotAllowed, c.Kind())
-		}
+// Commands that draft and send a consultation.
+type (
+	// PlanConsultation replaces the content of a draft. A zero Rule means the committee's rule. Only secretaries may
+	// send it.
+	PlanConsultation struct {
+		Title     string    `json:"title"`
+		Note      string    `json:"note,omitempty"`
+		Questions []string  `json:"questions"`
+		Workdays  int       `json:"workdays"`
+		Rule      poll.Rule `json:"rule,omitzero"`
 	}
-	if d.state.ConsultationStage() == StageCancelled {
-		return true, newRefusal(ConsultationCancelled, c.Kind())
+	// SubmitConsultation asks the leaders to approve a draft, and freezes it. Only secretaries may send it.
+	SubmitConsultation struct{}
+	// ReturnConsultation makes a submitted draft editable again. A leader must give a reason; a secretary withdraws it
+	// without one. Submission is the value of Consultation.Submissions that the sender saw.
+	ReturnConsultation struct {
+		Submission int    `json:"submission"`
+		Reason     string `json:"reason,omitempty"`
 	}
-	switch c := c.(type) {
-	case PlanConsultation:
-		return true, d.planConsultation(c)
-	case SubmitConsultation:
-		return true, d.submitConsultation()
-	case ReturnConsultation:
-		return true, d.returnConsultation(c)
-	case SendConsultation:
-		return true, d.sendConsultation(c)
-	case RemindConsulted, ExtendConsultation, CloseConsultation, ReportConsultation:
-		return true, d.manageConsultation(c)
+	// SendConsultation is a leader's approval. It fixes the members, the rule and the deadline, and opens the votes.
+	SendConsultation struct {
+		Submission int `json:"submission"`
 	}
-	err = d.checkConsultationEdit(c)
-	return err != nil, err
-}
+)
+
+// Events of the meeting stream.
+type (
+	// ConsultationPlanned sets the note and the time to answer.
+	ConsultationPlanned struct {
+		Note     string `json:"note,omitempty"`
+		Workdays int    `json:"workdays"`
+	}
+	// ConsultationSubmitted records that the draft waits for a leader.
+	ConsultationSubmitted struct{}
+	// ConsultationReturned makes the draft editable again. Reason is empty if a secretary withdrew it.
+	ConsultationReturned struct {
+		Reason string `json:"reason,omitempty"`
+	}
+	// ConsultationSent records the leader's approval.
+	ConsultationSent struct{}
+)
+
+// Kind implements Command or Body.
+func (PlanConsultation) Kind() string      { return "consultation.plan" }
+func (SubmitConsultation) Kind() string    { return "consultation.submit" }
+func (ReturnConsultation) Kind() string    { return "consultation.return" }
+func (SendConsultation) Kind() string      { return "consultation.send" }
+func (ConsultationPlanned) Kind() string   { return "consultation.planned" }
+func (ConsultationSubmitted) Kind() string { return "consultation.submitted" }
+func (ConsultationReturned) Kind() string  { return "consultation.returned" }
+func (ConsultationSent) Kind() string      { return "consultation.sent" }
 
 // checkConsultationEdit checks a command on documents or participants. The members must get exactly what the leader
 // approved, so after the submission people can only leave, and roles can only pass to others.
@@ -204,110 +217,4 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 		d.emit(ConsultationItem, VoteOpened{Vote: v.ID, Roll: s.CurrentVoterRoll(ConsultationItem, v.Plan), Deadline: desc.Ends})
 	}
 	return nil
-}
-
-// manageConsultation decides the commands that follow the sending.
-func (d *decision) manageConsultation(c Command) error {
-	stage := d.state.ConsultationStage()
-	if c, ok := c.(ReportConsultation); ok && stage == StageClosed {
-		if !text.ValidID(c.Meeting) {
-			return newRefusal(Invalid, "meeting")
-		}
-		if c.Meeting != d.state.Consultation.ReportedIn {
-			d.emit("", ConsultationReported(c))
-		}
-		return nil
-	}
-	if _, closes := c.(CloseConsultation); closes && stage == StageClosed {
-		return nil
-	}
-	if _, reports := c.(ReportConsultation); reports || stage != StageOpen {
-		return newRefusal(BadState, string(stage))
-	}
-	awaited := d.state.AwaitedMembers(d.actor.RemovedFromRoster)
-	switch c := c.(type) {
-	case ExtendConsultation:
-		return d.extendConsultation(c)
-	case RemindConsulted:
-		if len(awaited) > 0 {
-			d.emit("", InvitedReminded{})
-		}
-	case CloseConsultation:
-		if len(awaited) > 0 {
-			return newRefusal(AnswersMissing, "members")
-		}
-		for _, who := range d.state.firstQuestion().PendingVoters() {
-			if p, ok := d.state.People[who]; ok && !p.HasRole(Secretary) { // so that the summary says why they were not awaited
-				d.emit("", ParticipantRemoved{who})
-			}
-		}
-		d.closeConsultation(ClosedManually)
-	}
-	return nil
-}
-
-func (d *decision) extendConsultation(c ExtendConsultation) error {
-	desc := d.state.Description
-	switch {
-	case c.Until.Equal(desc.Ends):
-		return nil
-	case !c.Until.After(d.state.firstQuestion().Deadline) || !c.Until.After(d.now) || c.Until.Sub(d.now) > MaxVoteDuration:
-		return newRefusal(Invalid, "until")
-	}
-	desc.Ends = c.Until.UTC()
-	d.emit("", Described{Description: desc})
-	for _, v := range d.state.ConsultationQuestions() {
-		d.emit(ConsultationItem, VoteExtended{v.ID, desc.Ends})
-	}
-	return nil
-}
-
-// decideConsultationServerCommand applies the server's commands for one vote to all questions together. If handled is
-// false, the rules for meetings apply to the command.
-func (d *decision) decideConsultationServerCommand(c Command) (handled bool, err error) {
-	switch c := c.(type) {
-	case EndVote:
-		if d.state.ConsultationStage() == StageOpen && !d.state.AcceptsAnswers(d.now) {
-			d.closeConsultation(ClosedByDeadline)
-		}
-		return true, nil
-	case ExtendVote:
-		for _, v := range d.state.ConsultationQuestions() {
-			d.extendAfterOutage(ExtendVote{ConsultationItem, v.ID, c.Until})
-		}
-		return true, nil
-	case AttachAnswerForm:
-		return true, d.attachAnswerForm(c)
-	case SignOfficial:
-		if c.OfficialRef == AnswerRef {
-			return true, d.signAnswer(c)
-		}
-	}
-	return false, nil
-}
-
-// closeConsultation counts and publishes the answers. Their files become documents of the item.
-func (d *decision) closeConsultation(cause CloseCause) {
-	for _, v := range d.state.ConsultationQuestions() {
-		ballots := d.state.Sealed[ConsultationItem].Votes[v.ID].Choices.Map()
-		result := tallyWrittenOpinions(v, ballots)
-		d.emit(ConsultationItem, VoteClosed{v.ID, cause})
-		d.emitVoteResult(ConsultationItem, v, VoteCounted{Vote: v.ID, Result: result})
-		d.emit(ConsultationItem, VoteTallied{v.ID})
-		d.emit(ConsultationItem, VoteAnnounced{Vote: v.ID, Result: result, Choices: ballots})
-	}
-	d.publishAnswerFiles()
-	d.emit("", MeetingClosed{})
-}
-
-// tallyWrittenOpinions counts one question. A majority of all members needs no quorum. An outcome that fewer members
-// can decide (a majority of those present or of the ballots, or a tie that the Chairman breaks) does, and the members
-// who answered count as present.
-func tallyWrittenOpinions(v Voting, ballots map[PersonID]poll.Ballot) poll.Result {
-	r := poll.Tally(v.Plan.Poll, v.Roll, poll.Votes{Named: ballots})
-	if r.Rule.Base == poll.OfMembers && !r.NeedsConfirmation {
-		return r
-	}
-	v.Roll.Absent = slices.DeleteFunc(slices.Clone(v.Roll.Voters), v.Voted.Has)
-	return poll.Tally(v.Plan.Poll, v.Roll, poll.Votes{Named: ballots})
 }

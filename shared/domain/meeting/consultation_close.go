@@ -1,0 +1,123 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/text"
+)
+
+// Commands on a consultation that has been sent.
+type (
+	// RemindConsulted reminds the members who have not answered. Secretaries and leaders may send it.
+	RemindConsulted struct{}
+	// ExtendConsultation moves the deadline to a later time. Secretaries and leaders may send it.
+	ExtendConsultation struct {
+		Until time.Time `json:"until"`
+	}
+	// CloseConsultation counts the answers before the deadline, if everyone who still can has answered. Secretaries
+	// and leaders may send it.
+	CloseConsultation struct{}
+	// ReportConsultation records that a secretary has put the result on the agenda of a meeting.
+	ReportConsultation struct {
+		Meeting string `json:"meeting"`
+	}
+)
+
+// Events of the meeting stream.
+type (
+	// ConsultationReported records the meeting at which the result is announced.
+	ConsultationReported struct {
+		Meeting string `json:"meeting"`
+	}
+)
+
+// Kind implements Command or Body.
+func (RemindConsulted) Kind() string      { return "consultation.remind" }
+func (ExtendConsultation) Kind() string   { return "consultation.extend" }
+func (CloseConsultation) Kind() string    { return "consultation.close" }
+func (ReportConsultation) Kind() string   { return "consultation.report" }
+func (ConsultationReported) Kind() string { return "consultation.reported" }
+
+// manageConsultation decides the commands that follow the sending.
+func (d *decision) manageConsultation(c Command) error {
+	stage := d.state.ConsultationStage()
+	if c, ok := c.(ReportConsultation); ok && stage == StageClosed {
+		if !text.ValidID(c.Meeting) {
+			return newRefusal(Invalid, "meeting")
+		}
+		if c.Meeting != d.state.Consultation.ReportedIn {
+			d.emit("", ConsultationReported(c))
+		}
+		return nil
+	}
+	if _, closes := c.(CloseConsultation); closes && stage == StageClosed {
+		return nil
+	}
+	if _, reports := c.(ReportConsultation); reports || stage != StageOpen {
+		return newRefusal(BadState, string(stage))
+	}
+	awaited := d.state.AwaitedMembers(d.actor.RemovedFromRoster)
+	switch c := c.(type) {
+	case ExtendConsultation:
+		return d.extendConsultation(c)
+	case RemindConsulted:
+		if len(awaited) > 0 {
+			d.emit("", InvitedReminded{})
+		}
+	case CloseConsultation:
+		if len(awaited) > 0 {
+			return newRefusal(AnswersMissing, "members")
+		}
+		for _, who := range d.state.firstQuestion().PendingVoters() {
+			if p, ok := d.state.People[who]; ok && !p.HasRole(Secretary) { // so that the summary says why they were not awaited
+				d.emit("", ParticipantRemoved{who})
+			}
+		}
+		d.closeConsultation(ClosedManually)
+	}
+	return nil
+}
+
+func (d *decision) extendConsultation(c ExtendConsultation) error {
+	desc := d.state.Description
+	switch {
+	case c.Until.Equal(desc.Ends):
+		return nil
+	case !c.Until.After(d.state.firstQuestion().Deadline) || !c.Until.After(d.now) || c.Until.Sub(d.now) > MaxVoteDuration:
+		return newRefusal(Invalid, "until")
+	}
+	desc.Ends = c.Until.UTC()
+	d.emit("", Described{Description: desc})
+	for _, v := range d.state.ConsultationQuestions() {
+		d.emit(ConsultationItem, VoteExtended{v.ID, desc.Ends})
+	}
+	return nil
+}
+
+// closeConsultation counts and publishes the answers. Their files become documents of the item.
+func (d *decision) closeConsultation(cause CloseCause) {
+	for _, v := range d.state.ConsultationQuestions() {
+		ballots := d.state.Sealed[ConsultationItem].Votes[v.ID].Choices.Map()
+		result := tallyWrittenOpinions(v, ballots)
+		d.emit(ConsultationItem, VoteClosed{v.ID, cause})
+		d.emitVoteResult(ConsultationItem, v, VoteCounted{Vote: v.ID, Result: result})
+		d.emit(ConsultationItem, VoteTallied{v.ID})
+		d.emit(ConsultationItem, VoteAnnounced{Vote: v.ID, Result: result, Choices: ballots})
+	}
+	d.publishAnswerFiles()
+	d.emit("", MeetingClosed{})
+}
+
+// tallyWrittenOpinions counts one question. A majority of all members needs no quorum. An outcome that fewer members
+// can decide (a majority of those present or of the ballots, or a tie that the Chairman breaks) does, and the members
+// who answered count as present.
+func tallyWrittenOpinions(v Voting, ballots map[PersonID]poll.Ballot) poll.Result {
+	r := poll.Tally(v.Plan.Poll, v.Roll, poll.Votes{Named: ballots})
+	if r.Rule.Base == poll.OfMembers && !r.NeedsConfirmation {
+		return r
+	}
+	v.Roll.Absent = slices.DeleteFunc(slices.Clone(v.Roll.Voters), v.Voted.Has)
+	return poll.Tally(v.Plan.Poll, v.Roll, poll.Votes{Named: ballots})
+}

@@ -1,0 +1,428 @@
+package meeting
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/shared/text"
+)
+
+// Version is one version of a document. Hash is the SHA-256 of the file in lower-case hexadecimal.
+type Version struct {
+	Number int       `json:"number"` // 1-based
+	Hash   string    `json:"hash"`
+	Name   string    `json:"name"` // file name
+	Pages  int       `json:"pages"`
+	Bytes  int64     `json:"bytes"`
+	At     time.Time `json:"at"`
+	By     PersonID  `json:"by"`
+}
+
+// Document is a file attached to an agenda item, with all its versions, oldest first.
+type Document struct {
+	ID       DocumentID `json:"id"`
+	Title    string     `json:"title"`
+	Kind     string     `json:"kind,omitempty"` // e.g. "Tờ trình"
+	Versions []Version  `json:"versions"`
+	// AddedAfterClose is true if the document was added after the meeting closed.
+	AddedAfterClose bool `json:"afterwards,omitempty"`
+	// Handling holds the rules of a confidential document. They apply to all its versions.
+	Handling Handling `json:"handling,omitzero"`
+}
+
+// LatestVersion returns the latest version, or the zero Version if there is none, which only a corrupt snapshot can
+// cause.
+func (d Document) LatestVersion() Version {
+	if len(d.Versions) == 0 {
+		return Version{}
+	}
+	return d.Versions[len(d.Versions)-1]
+}
+
+// Version returns the version with the given number; 0 means the latest.
+func (d Document) Version(number int) (Version, bool) {
+	if number == 0 && len(d.Versions) > 0 {
+		return d.LatestVersion(), true
+	}
+	for _, v := range d.Versions {
+		if v.Number == number {
+			return v, true
+		}
+	}
+	return Version{}, false
+}
+
+// Document returns the document with the given ID.
+func (c Content) Document(id DocumentID) (Document, bool) {
+	for _, d := range c.Documents {
+		if d.ID == id {
+			return d, true
+		}
+	}
+	return Document{}, false
+}
+
+// Commands on documents. Only the meeting's secretaries may send them.
+type (
+	// AttachDocument adds an uploaded document to an item. The server fills in Name, Pages and Bytes from the file
+	// identified by Hash.
+	AttachDocument struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		Title    string     `json:"title"`
+		Type     string     `json:"type,omitempty"`
+		Hash     string     `json:"hash"`
+		Name     string     `json:"name,omitempty"`
+		Pages    int        `json:"pages,omitempty"`
+		Bytes    int64      `json:"bytes,omitempty"`
+		// Source is the ID of the meeting that has the file as an official document, if any. The server needs it to check
+		// that the sender may read such a file.
+		Source string `json:"source,omitempty"`
+		// Handling makes the document confidential from the start. The server adds the rules that the file has in other
+		// documents.
+		Handling Handling `json:"handling,omitzero"`
+	}
+	// ReplaceDocument adds a version to a document.
+	ReplaceDocument struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		Hash     string     `json:"hash"`
+		Name     string     `json:"name,omitempty"`
+		Pages    int        `json:"pages,omitempty"`
+		Bytes    int64      `json:"bytes,omitempty"`
+	}
+	// RetitleDocument changes the title and type of a document.
+	RetitleDocument struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		Title    string     `json:"title"`
+		Type     string     `json:"type,omitempty"`
+	}
+	// MoveDocument changes the order of an item's documents. On a shelf, it instead moves a document with all its
+	// versions to the folder To. Private notes belong to the folder, so they appear again only if it is moved back.
+	MoveDocument struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		Before   DocumentID `json:"before,omitempty"`
+		To       ItemID     `json:"to,omitempty"`
+	}
+	// RemoveDocument removes a document from an item. It is refused while the document is being presented.
+	RemoveDocument struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+	}
+)
+
+// Events of an item's stream.
+type (
+	// DocumentAttached adds a document with its first version.
+	DocumentAttached struct {
+		Document DocumentID `json:"document"`
+		Title    string     `json:"title"`
+		Type     string     `json:"type,omitempty"`
+		Hash     string     `json:"hash"`
+		Name     string     `json:"name"`
+		Pages    int        `json:"pages"`
+		Bytes    int64      `json:"bytes"`
+		// Afterwards is true if the document was attached after the meeting closed.
+		Afterwards bool `json:"afterwards,omitempty"`
+	}
+	// DocumentReplaced adds a version. The presented page does not change.
+	DocumentReplaced struct {
+		Document DocumentID `json:"document"`
+		Hash     string     `json:"hash"`
+		Name     string     `json:"name"`
+		Pages    int        `json:"pages"`
+		Bytes    int64      `json:"bytes"`
+	}
+	// DocumentRetitled changes a document's title and type.
+	DocumentRetitled struct {
+		Document DocumentID `json:"document"`
+		Title    string     `json:"title"`
+		Type     string     `json:"type,omitempty"`
+	}
+	// DocumentMoved changes the order of the item's documents.
+	DocumentMoved struct {
+		Document DocumentID `json:"document"`
+		Before   DocumentID `json:"before,omitempty"`
+	}
+	// DocumentRemoved removes a document from the item.
+	DocumentRemoved struct {
+		Document DocumentID `json:"document"`
+	}
+)
+
+// Kind implements Command or Body.
+func (AttachDocument) Kind() string   { return "document.attach" }
+func (ReplaceDocument) Kind() string  { return "document.replace" }
+func (RetitleDocument) Kind() string  { return "document.retitle" }
+func (MoveDocument) Kind() string     { return "document.move" }
+func (RemoveDocument) Kind() string   { return "document.remove" }
+func (DocumentAttached) Kind() string { return "document.attached" }
+func (DocumentReplaced) Kind() string { return "document.replaced" }
+func (DocumentRetitled) Kind() string { return "document.retitled" }
+func (DocumentMoved) Kind() string    { return "document.moved" }
+func (DocumentRemoved) Kind() string  { return "document.removed" }
+
+func (d *decision) decideDocumentCommand(c Command) error {
+	switch c := c.(type) {
+	case AttachDocument:
+		return d.attachDocument(c)
+	case ReplaceDocument:
+		return d.replaceDocument(c)
+	case RetitleDocument:
+		content, doc, err := d.findDocument(c.Item, c.Document)
+		if err != nil {
+			return err
+		}
+		return d.retitleDocument(c, content, doc)
+	case MoveDocument:
+		if c.To != "" {
+			return newRefusal(Invalid, "to")
+		}
+		content, _, err := d.findDocument(c.Item, c.Document)
+		if err != nil {
+			return err
+		}
+		if _, ok := content.Document(c.Before); c.Before != "" && !ok {
+			return newRefusal(NotFound, "before")
+		}
+		moved := DocumentMoved{c.Document, c.Before}
+		if next, _ := content.moveDocument(moved); !slices.EqualFunc(next.Documents, content.Documents, sameDocument) {
+			d.emit(c.Item, moved)
+		}
+		return nil
+	case RemoveDocument:
+		return d.removeDocument(c)
+	}
+	return newRefusal(UnknownKind, c.Kind())
+}
+
+func (d *decision) findDocument(item ItemID, id DocumentID) (Content, Document, error) {
+	if _, err := d.findItemVisibleToActor(item); err != nil {
+		return Content{}, Document{}, err
+	}
+	content := d.state.Contents[item]
+	doc, ok := content.Document(id)
+	if !ok {
+		return content, doc, newRefusal(NotFound, "document")
+	}
+	return content, doc, nil
+}
+
+func sameDocument(a, b Document) bool { return a.ID == b.ID }
+
+func (d *decision) attachDocument(c AttachDocument) error {
+	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
+		return err
+	}
+	if !text.ValidID(string(c.Document)) {
+		return newRefusal(Invalid, "document")
+	}
+	content := d.state.Contents[c.Item]
+	if old, ok := content.Document(c.Document); ok {
+		if !slices.ContainsFunc(old.Versions, func(v Version) bool { return v.Hash == c.Hash }) {
+			return newRefusal(IDAlreadyUsed, "document")
+		}
+		return nil // a retry: already attached
+	}
+	if len(content.Documents) >= MaxDocuments {
+		return newRefusal(TooMany, "documents")
+	}
+	name, err := checkFile(c.Hash, c.Name, c.Pages, c.Bytes)
+	if err != nil {
+		return err
+	}
+	if c.Title == "" {
+		c.Title = name
+	}
+	if c.Title, err = cleanLine("title", c.Title, 1, MaxTitle); err != nil {
+		return err
+	}
+	if c.Type, err = cleanLine("type", c.Type, 0, MaxKind); err != nil {
+		return err
+	}
+	d.emit(c.Item, DocumentAttached{c.Document, c.Title, c.Type, c.Hash, name, c.Pages, c.Bytes, d.state.Phase == Closed})
+	d.moveSubmissionBeforeAnnex(c.Item, append(slices.Clip(content.Documents), Document{ID: c.Document, Kind: c.Type}), c.Document)
+	return d.changeHandling(c.Item, Document{ID: c.Document}, c.Handling)
+}
+
+// moveSubmissionBeforeAnnex moves an item's first submission (tờ trình) before its first annex (phụ lục), if the
+// document that was just attached or given a kind is one of these two. Other changes keep the order that the secretary
+// chose. documents is the item's list after the change.
+func (d *decision) moveSubmissionBeforeAnnex(item ItemID, documents []Document, changed DocumentID) {
+	firstOfKind := func(kind string) int {
+		return slices.IndexFunc(documents, func(doc Document) bool {
+			return strings.HasPrefix(strings.TrimPrefix(text.FoldedForm(doc.Kind), "du thao "), kind)
+		})
+	}
+	submission, annex := firstOfKind("to trinh"), firstOfKind("phu luc")
+	if d.state.Phase != Closed && annex >= 0 && submission > annex && (documents[submission].ID == changed || documents[annex].ID == changed) {
+		d.emit(item, DocumentMoved{documents[submission].ID, documents[annex].ID})
+	}
+}
+
+// wasAttachedBeforeClose reports whether the document was attached before the meeting closed. Such a document belongs
+// to the meeting's official record and can no longer be changed. A document attached after closing can still be removed
+// or renamed, to correct a wrong upload.
+func (d *decision) wasAttachedBeforeClose(item ItemID, id DocumentID) bool {
+	doc, ok := d.state.Contents[item].Document(id)
+	return ok && !doc.AddedAfterClose
+}
+
+func (d *decision) replaceDocument(c ReplaceDocument) error {
+	_, doc, err := d.findDocument(c.Item, c.Document)
+	if err != nil {
+		return err
+	}
+	name, err := checkFile(c.Hash, c.Name, c.Pages, c.Bytes)
+	if err != nil {
+		return err
+	}
+	if doc.LatestVersion().Hash == c.Hash {
+		return nil
+	}
+	if len(doc.Versions) >= MaxVersions {
+		return newRefusal(TooMany, "versions")
+	}
+	if doc.Handling.Grade != "" && d.actor.IsOutsideIndependentLAN {
+		return newRefusal(NeedsIndependentLAN, "grade")
+	}
+	d.emit(c.Item, DocumentReplaced{c.Document, c.Hash, name, c.Pages, c.Bytes})
+	return nil
+}
+
+func (d *decision) retitleDocument(c RetitleDocument, content Content, doc Document) error {
+	title, err := cleanLine("title", c.Title, 1, MaxTitle)
+	if err != nil {
+		return err
+	}
+	kind, err := cleanLine("type", c.Type, 0, MaxKind)
+	if err != nil {
+		return err
+	}
+	if doc.Title != title || doc.Kind != kind {
+		d.emit(c.Item, DocumentRetitled{c.Document, title, kind})
+	}
+	if doc.Kind != kind {
+		documents := slices.Clone(content.Documents)
+		documents[slices.IndexFunc(documents, func(x Document) bool { return x.ID == doc.ID })].Kind = kind
+		d.moveSubmissionBeforeAnnex(c.Item, documents, doc.ID)
+	}
+	return nil
+}
+
+func (d *decision) removeDocument(c RemoveDocument) error {
+	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
+		return err
+	}
+	content := d.state.Contents[c.Item]
+	if _, ok := content.Document(c.Document); !ok {
+		return nil
+	}
+	if content.Shown.Document == c.Document && d.state.Current == c.Item && d.state.isSittingInProgress() {
+		return newRefusal(InUse, "presented")
+	}
+	d.emit(c.Item, DocumentRemoved{c.Document})
+	return nil
+}
+
+func checkFile(hash, name string, pages int, bytes int64) (string, error) {
+	if !validHash(hash) {
+		return "", newRefusal(Invalid, "hash")
+	}
+	if pages < 1 || pages > MaxPages {
+		return "", newRefusal(Invalid, "pages")
+	}
+	if bytes < 1 || bytes > MaxBytes {
+		return "", newRefusal(Invalid, "bytes")
+	}
+	return cleanLine("name", name, 1, MaxFileName)
+}
+
+func validHash(s string) bool {
+	if len(s) != 64 {
+		return false
+	}
+	return !slices.ContainsFunc([]byte(s), func(c byte) bool {
+		return (c < '0' || c > '9') && (c < 'a' || c > 'f')
+	})
+}
+
+func (c Content) applyDocument(e Event) (Content, bool) {
+	switch b := e.Body.(type) {
+	case DocumentAttached:
+		if _, ok := c.Document(b.Document); ok {
+			return c, false
+		}
+		v := Version{Number: 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}
+		c.Documents = append(slices.Clip(c.Documents), Document{ID: b.Document, Title: b.Title, Kind: b.Type, Versions: []Version{v}, AddedAfterClose: b.Afterwards})
+	case DocumentReplaced:
+		c, ok := c.withDocument(b.Document, func(d *Document) {
+			v := Version{Number: d.LatestVersion().Number + 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}
+			d.Versions = append(slices.Clip(d.Versions), v)
+		})
+		return c.withSecretsRegistered(b.Document, e), ok
+	case DocumentHandlingSet:
+		c, ok := c.withDocument(b.Document, func(d *Document) { d.Handling = b.Handling })
+		return c.withSecretsRegistered(b.Document, e), ok
+	case DocumentRetitled:
+		return c.withDocument(b.Document, func(d *Document) { d.Title, d.Kind = b.Title, b.Type })
+	case DocumentMoved:
+		return c.moveDocument(b)
+	case DocumentRemoved:
+		if _, ok := c.Document(b.Document); !ok {
+			return c, false
+		}
+		c.Documents = slices.DeleteFunc(slices.Clone(c.Documents), func(d Document) bool { return d.ID == b.Document })
+		if c.Shown.Document == b.Document {
+			c.Shown = PageRef{}
+		}
+	default:
+		return c.applyVote(e)
+	}
+	return c, true
+}
+
+func (c Content) withDocument(id DocumentID, change func(*Document)) (Content, bool) {
+	at := slices.IndexFunc(c.Documents, func(d Document) bool { return d.ID == id })
+	if at < 0 {
+		return c, false
+	}
+	c.Documents = slices.Clone(c.Documents)
+	change(&c.Documents[at])
+	return c, true
+}
+
+func (c Content) moveDocument(b DocumentMoved) (Content, bool) {
+	ids := make([]DocumentID, len(c.Documents))
+	for i, d := range c.Documents {
+		ids[i] = d.ID
+	}
+	if !slices.Contains(ids, b.Document) {
+		return c, false
+	}
+	ids = moveBefore(ids, b.Document, b.Before)
+	docs := make([]Document, len(ids))
+	for i, id := range ids {
+		docs[i], _ = c.Document(id)
+	}
+	c.Documents = docs
+	return c, true
+}
+
+// Documents are due this many working days before a regular or an extraordinary meeting.
+const (
+	RegularDocumentLeadDays       = 3
+	ExtraordinaryDocumentLeadDays = 1
+)
+
+// DocumentLeadDays returns how many working days before a meeting of this kind its documents are due. The kind is free
+// text; see Description.Kind.
+func DocumentLeadDays(kind string) int {
+	if k := strings.ToLower(kind); strings.Contains(k, "đột xuất") || strings.Contains(k, "bất thường") {
+		return ExtraordinaryDocumentLeadDays
+	}
+	return RegularDocumentLeadDays
+}

@@ -1,0 +1,173 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/text"
+)
+
+// Commands that sign and issue an approved document. Like SubmitOfficial, they come from HTTP handlers.
+type (
+	// SignOfficial appends a revision whose new signatures the server has verified. It is refused with
+	// ChangedSinceRead unless PreviousHash is the hash of the version's latest file and, for a seal, Number is the
+	// version's number. A secretary may add signatures in any role, for example from an uploaded file. A chair may add
+	// only the chair's.
+	SignOfficial struct {
+		OfficialRef
+		Version      int
+		PreviousHash string
+		File         official.File
+		Signatures   []official.Signature
+		Number       official.Number
+	}
+	// AttachOfficialScan attaches the scan of the signed paper. The version must have its number, which is on the
+	// paper.
+	AttachOfficialScan struct {
+		OfficialRef
+		Version int
+		File    official.File
+	}
+	// NumberOfficial gives an approved version a number that the server has found free in the register. The date must
+	// be between the day of the approval and today. A number can be changed until the version is sealed or issued.
+	NumberOfficial struct {
+		OfficialRef
+		Version int
+		Number  official.Number
+	}
+	// IssueOfficial issues a version that is completely signed or scanned. Hash is that of its latest file. A
+	// TextDigest, if set, is that of the current text, and must equal the approved one (ChangedSinceRead).
+	IssueOfficial struct {
+		OfficialRef
+		Version          int
+		Hash, TextDigest string
+		Mail             bool
+	}
+)
+
+// Kind implements Command or Body.
+func (SignOfficial) Kind() string       { return "official.sign" }
+func (AttachOfficialScan) Kind() string { return "official.scan" }
+func (NumberOfficial) Kind() string     { return "official.number" }
+func (IssueOfficial) Kind() string      { return "official.issue" }
+
+func (c SignOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
+
+func (c AttachOfficialScan) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
+
+func (c NumberOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
+
+func (c IssueOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
+
+func (AttachOfficialScan) isAllowedFor(w official.Viewer) bool { return w.IsSecretary }
+
+func (NumberOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecretary }
+
+func (IssueOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecretary }
+
+func (c SignOfficial) isAllowedFor(w official.Viewer) bool {
+	return w.IsSecretary || w.IsChair && !slices.ContainsFunc(c.Signatures, func(s official.Signature) bool { return s.Role != official.ChairSigner })
+}
+
+func (c SignOfficial) decide(o officialDecision) error {
+	switch {
+	case slices.ContainsFunc(o.version.Revisions, func(r official.Revision) bool { return r.File == c.File }):
+		return nil
+	case o.version.State != official.Approved:
+		return o.badState()
+	case c.PreviousHash != o.version.LatestFile().Hash:
+		return newRefusal(ChangedSinceRead, "hash")
+	case len(c.Signatures) == 0 || c.File.Bytes <= o.version.LatestFile().Bytes:
+		return newRefusal(Invalid, "signatures")
+	}
+	if err := checkOfficialFile(c.File); err != nil {
+		return err
+	}
+	missing, signatures := o.version.MissingSignatures(c.Type), slices.Clone(c.Signatures)
+	for n, s := range signatures {
+		switch seals := s.Role == official.Seal; {
+		case !slices.Contains(missing, s.Role), seals && len(missing) > 1:
+			return newRefusal(BadState, "role")
+		case seals && o.version.Number.Serial == 0:
+			return newRefusal(BadState, "number")
+		case seals && c.Number != o.version.Number:
+			return newRefusal(ChangedSinceRead, "number")
+		}
+		missing = slices.DeleteFunc(missing, func(r official.SignerRole) bool { return r == s.Role })
+		signatures[n].Name, signatures[n].Issuer = cleanSignerName(s.Name), cleanSignerName(s.Issuer)
+	}
+	o.record(official.VersionSigned{Target: o.target, File: c.File, Signatures: signatures})
+	return nil
+}
+
+// cleanSignerName shortens a long name instead of refusing it, because the signer cannot change the certificate.
+func cleanSignerName(name string) string {
+	runes := []rune(name)
+	out, _ := text.CleanLine(string(runes[:min(len(runes), roster.MaxName)]), 0, MaxTitle)
+	return out
+}
+
+func (c AttachOfficialScan) decide(o officialDecision) error {
+	switch {
+	case c.File.Hash != "" && c.File == o.version.Scan:
+		return nil
+	case o.version.State != official.Approved:
+		return o.badState()
+	case c.Type.IsNumbered() && o.version.Number.Serial == 0:
+		return newRefusal(BadState, "number")
+	case o.state.hasOfficialFile(c.File):
+		return newRefusal(Invalid, "scan") // it is not a scan, or it shows another version or document
+	}
+	if err := checkOfficialFile(c.File); err != nil {
+		return err
+	}
+	o.record(official.VersionScanned{Target: o.target, File: c.File})
+	return nil
+}
+
+// hasOfficialFile reports whether any version of any of the meeting's documents has the file.
+func (s State) hasOfficialFile(file official.File) bool {
+	return slices.ContainsFunc(s.OfficialRefs(), func(ref OfficialRef) bool {
+		return slices.ContainsFunc(s.OfficialDocument(ref).Versions, func(v official.Version) bool { return slices.Contains(v.Files(), file) })
+	})
+}
+
+func (c NumberOfficial) decide(o officialDecision) error {
+	dateOf := func(t time.Time) string { return t.In(workday.VietnamTimeZone).Format(time.DateOnly) }
+	switch {
+	case !c.Type.IsNumbered():
+		return newRefusal(Invalid, "paper")
+	case c.Number.Serial < 1 || c.Number.Serial > official.MaxSerial:
+		return newRefusal(Invalid, "serial")
+	case c.Number == o.version.Number:
+		return nil
+	case o.version.State != official.Approved:
+		return o.badState()
+	case o.version.HasSignature(official.Seal):
+		return newRefusal(BadState, "sealed")
+	case c.Number.Day().IsZero() || c.Number.Date < dateOf(o.version.Approved.At) || c.Number.Date > dateOf(o.now):
+		return newRefusal(Invalid, "date")
+	}
+	o.record(official.VersionNumbered{Target: o.target, Number: c.Number})
+	return nil
+}
+
+func (c IssueOfficial) decide(o officialDecision) error {
+	switch {
+	case c.Hash != o.version.LatestFile().Hash:
+		return newRefusal(ChangedSinceRead, "hash")
+	case o.version.WasIssued():
+		return nil
+	case o.version.State != official.Approved:
+		return o.badState()
+	case len(o.version.MissingSignatures(c.Type)) > 0:
+		return newRefusal(BadState, "signatures")
+	case c.TextDigest != "" && c.TextDigest != o.version.TextDigest:
+		return newRefusal(ChangedSinceRead, "approved_text")
+	}
+	o.record(official.VersionIssued{Target: o.target, Hash: c.Hash, Mail: c.Mail})
+	return nil
+}

@@ -1,0 +1,237 @@
+package meeting
+
+import (
+	"encoding/json"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/official"
+	"phonghop/shared/text"
+)
+
+// Commands on official documents that clients send. They are accepted even after the meeting is closed. Version is the
+// version that the sender saw.
+type (
+	// RequestOfficialComments asks the members to comment on a submitted version, or moves the deadline. A secretary
+	// or a chair may send it.
+	RequestOfficialComments struct {
+		OfficialRef
+		Version int       `json:"version"`
+		Until   time.Time `json:"until"`
+	}
+	// CommentOnOfficial adds a comment before the deadline. The client chooses the ID.
+	CommentOnOfficial struct {
+		OfficialRef
+		Version int    `json:"version"`
+		ID      string `json:"id"`
+		Text    string `json:"text"`
+	}
+	// ReturnOfficial is a chair's refusal to approve the submitted file with the given hash.
+	ReturnOfficial struct {
+		OfficialRef
+		Version int    `json:"version"`
+		Hash    string `json:"hash"`
+		Reason  string `json:"reason"`
+	}
+	// CorrectOfficial starts a new version after an approved or issued one. A secretary may send it. An issued version
+	// stays in force until the new one is issued.
+	CorrectOfficial struct {
+		OfficialRef
+		Version int    `json:"version"`
+		Reason  string `json:"reason"`
+	}
+)
+
+// Commands on official documents that state facts which only the server knows. An HTTP handler gives them with an
+// Actor that has IsServer set and names the caller, whose permissions apply.
+type (
+	// SubmitOfficial sends a file that the server has rendered to the chair. Until, if set, also asks for comments.
+	SubmitOfficial struct {
+		OfficialRef
+		Version            int
+		File               official.File
+		TextDigest, Symbol string
+		Anchors            official.Anchors
+		Signers            official.Signers
+		Until              time.Time
+	}
+	// ApproveOfficial approves the file with the given hash. TextDigest is the digest of the document's current text.
+	// If either differs from what was submitted, the command is refused with ChangedSinceRead.
+	ApproveOfficial struct {
+		OfficialRef
+		Version          int
+		Hash, TextDigest string
+	}
+)
+
+// Kind implements Command or Body.
+func (RequestOfficialComments) Kind() string { return "official.request_comments" }
+func (CommentOnOfficial) Kind() string       { return "official.comment" }
+func (ReturnOfficial) Kind() string          { return "official.return" }
+func (CorrectOfficial) Kind() string         { return "official.correct" }
+func (SubmitOfficial) Kind() string          { return "official.submit" }
+func (ApproveOfficial) Kind() string         { return "official.approve" }
+
+func (c RequestOfficialComments) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
+
+func (c CommentOnOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
+
+func (c ReturnOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
+
+func (c CorrectOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
+
+func (c SubmitOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
+
+func (c ApproveOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
+
+// A secretary who acts for the chair during a sitting may not approve, return or sign for the chair.
+
+func (RequestOfficialComments) isAllowedFor(w official.Viewer) bool {
+	return w.IsSecretary || w.IsChair
+}
+
+func (CommentOnOfficial) isAllowedFor(w official.Viewer) bool { return w.IsMember }
+
+func (ReturnOfficial) isAllowedFor(w official.Viewer) bool { return w.IsChair }
+
+func (CorrectOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecretary }
+
+func (SubmitOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecretary }
+
+func (ApproveOfficial) isAllowedFor(w official.Viewer) bool { return w.IsChair }
+
+func (c SubmitOfficial) decide(o officialDecision) error {
+	unchanged := o.version.TextDigest == c.TextDigest
+	symbol, err := cleanLine("symbol", c.Symbol, 0, official.MaxSymbol)
+	hasChair := o.state.firstByPrecedence(func(p Participant) bool { return o.state.OfficialViewer(p.Person, o.ref).IsChair }) != ""
+	switch {
+	case o.version.IsFrozen() && unchanged:
+		return nil // a late retry
+	case o.version.IsFrozen():
+		return o.badState()
+	case !o.state.AcceptsOfficialSubmission(c.Type):
+		return newRefusal(BadState, string(o.state.Phase))
+	case !hasChair:
+		return newRefusal(NoChair, "audience")
+	case err != nil:
+		return err
+	case !validHash(c.TextDigest):
+		return newRefusal(Invalid, "digest")
+	}
+	if err := checkOfficialFile(c.File); err != nil {
+		return err
+	}
+	if o.version.State != official.Submitted || !unchanged {
+		signers := official.Signers{Secretary: cleanSignerName(c.Signers.Secretary), Chair: cleanSignerName(c.Signers.Chair)}
+		o.record(official.VersionSubmitted{Target: o.target, File: c.File, TextDigest: c.TextDigest, Symbol: symbol, Anchors: c.Anchors, Signers: signers})
+	}
+	if c.Until.IsZero() {
+		return nil
+	}
+	return o.requestComments(c.Until)
+}
+
+func (c RequestOfficialComments) decide(o officialDecision) error {
+	if o.version.State != official.Submitted {
+		return o.badState()
+	}
+	return o.requestComments(c.Until)
+}
+
+func (o officialDecision) requestComments(until time.Time) error {
+	until = until.UTC().Truncate(time.Millisecond)
+	switch {
+	case !until.IsZero() && until.Equal(o.version.CommentsUntil):
+		return nil
+	case !until.After(o.now) || until.Sub(o.now) > official.MaxCommentPeriod:
+		return newRefusal(Invalid, "until")
+	}
+	o.record(official.CommentsRequested{Target: o.target, Until: until})
+	return nil
+}
+
+func (c CommentOnOfficial) decide(o officialDecision) error {
+	body, ok := text.CleanParagraphs(c.Text, 1, official.MaxRemarkText)
+	isRetry := slices.ContainsFunc(o.state.Secretariat[c.Item].Remarks, func(r official.Remark) bool {
+		return r.Target == o.target && r.By == o.actor.Person && r.ID == c.ID
+	})
+	switch {
+	case !text.ValidID(c.ID):
+		return newRefusal(Invalid, "id")
+	case !ok:
+		return newRefusal(Invalid, "text")
+	case isRetry:
+		return nil
+	case !o.version.AcceptsComments(o.now):
+		return newRefusal(BadState, "comments")
+	case len(o.version.Commenters)-len(without(o.version.Commenters, o.actor.Person)) >= official.MaxCommentsPerPerson:
+		return newRefusal(TooMany, "comments")
+	}
+	o.record(official.Commented{Target: o.target})
+	// Comments must leave space for the reasons, which other steps require.
+	return o.addRemark(official.RemarkAdded{Target: o.target, ID: c.ID, Purpose: official.Comment, Text: body}, official.MaxRemarksSize/2)
+}
+
+func (o officialDecision) addRemark(r official.RemarkAdded, maxSize int) error {
+	all := append(slices.Clip(o.state.Secretariat[o.ref.Item].Remarks), official.Remark{RemarkAdded: r, Action: official.Action{By: o.actor.Person, At: o.now}})
+	if encoded, err := json.Marshal(all); err != nil || len(encoded) > maxSize {
+		return newRefusal(TooMany, "remarks")
+	}
+	o.emitToSecretariatStream(o.ref.Item, r)
+	return nil
+}
+
+// recordWithReason records an event together with its mandatory reason.
+func (o officialDecision) recordWithReason(e official.Event, purpose official.RemarkPurpose, reason string) error {
+	body, ok := text.CleanParagraphs(reason, 0, official.MaxRemarkText)
+	switch {
+	case !ok:
+		return newRefusal(Invalid, "reason")
+	case body == "":
+		return newRefusal(NeedsReason, "reason")
+	}
+	o.record(e)
+	return o.addRemark(official.RemarkAdded{Target: o.target, Purpose: purpose, Text: body}, official.MaxRemarksSize)
+}
+
+func (c ReturnOfficial) decide(o officialDecision) error {
+	switch {
+	case c.Hash != o.version.File.Hash:
+		return newRefusal(ChangedSinceRead, "hash")
+	case !o.version.Returned.At.IsZero():
+		return nil
+	case o.version.State != official.Submitted:
+		return o.badState()
+	}
+	return o.recordWithReason(official.VersionReturned{Target: o.target}, official.ReturnReason, c.Reason)
+}
+
+func (c CorrectOfficial) decide(o officialDecision) error {
+	switch {
+	case c.Version < len(o.document.Versions):
+		return nil // already corrected
+	case !o.version.IsFrozen():
+		return o.badState()
+	case !o.state.AcceptsOfficialSubmission(c.Type):
+		return newRefusal(BadState, string(o.state.Phase))
+	case c.Version >= official.MaxVersions:
+		return newRefusal(TooMany, "versions")
+	}
+	o.target.Version++
+	return o.recordWithReason(official.CorrectionStarted{Target: o.target}, official.CorrectionReason, c.Reason)
+}
+
+func (c ApproveOfficial) decide(o officialDecision) error {
+	switch {
+	case c.Hash != o.version.File.Hash:
+		return newRefusal(ChangedSinceRead, "hash")
+	case o.version.IsFrozen():
+		return nil
+	case o.version.State != official.Submitted:
+		return o.badState()
+	case c.TextDigest != o.version.TextDigest:
+		return newRefusal(ChangedSinceRead, "text")
+	}
+	o.record(official.VersionApproved{Target: o.target, Hash: c.Hash})
+	return nil
+}

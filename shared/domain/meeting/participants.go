@@ -1,0 +1,290 @@
+package meeting
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/text"
+)
+
+// Role is a participant's role in one meeting. A participant can have several; one without any is a delegate.
+type Role string
+
+// Meeting roles.
+const (
+	Chair     Role = "chair"     // may preside
+	Secretary Role = "secretary" // prepares the meeting and, if authorized, acts for the chair
+	Guest     Role = "guest"     // invited to specific items
+	Projector Role = "projector" // a shared display in the room
+)
+
+// Participant is a person's membership in one meeting. Names are copied from the roster when the participant is set,
+// so later roster changes do not alter the record.
+type Participant struct {
+	Person   PersonID `json:"person"`
+	Name     string   `json:"name"`
+	Position string   `json:"position,omitempty"`
+	Unit     string   `json:"unit,omitempty"`
+	// Order is the rank in the order of precedence; lower values come first.
+	Order int    `json:"order,omitempty"`
+	Roles []Role `json:"functions,omitempty"`
+	// Member is true if the person is a voting member of the committee that holds the meeting.
+	Member bool `json:"member,omitempty"`
+	// Chairman is true for the committee's Chairman, whose vote breaks ties. The Chairman need not be the person who
+	// presides.
+	Chairman bool `json:"chairman,omitempty"`
+	// StandInFor is the absent participant whom this person represents. A stand-in may speak, and votes only if the
+	// vote's rule allows it.
+	StandInFor PersonID `json:"stand_in_for,omitempty"`
+	// WholeMeetingGuest marks a guest who is invited to the whole meeting instead of single items. Such a guest has no
+	// role and is not a member, and so reads documents and checks in like a delegate, also in older programs.
+	WholeMeetingGuest bool `json:"whole_meeting_guest,omitempty"`
+}
+
+// IsGuest reports whether the participant is a guest of single items or of the whole meeting. A guest votes only if
+// named, and reads no official document except the invitation.
+func (p Participant) IsGuest() bool { return p.WholeMeetingGuest || p.HasRole(Guest) }
+
+// HasRole reports whether the participant has the role.
+func (p Participant) HasRole(role Role) bool { return slices.Contains(p.Roles, role) }
+
+// Commands on participants. Only the meeting's secretaries may send them.
+type (
+	// SetParticipant adds or changes a participant. The server fills in name, position, unit and order from the
+	// roster. In a closed meeting it can only fill a Vacancy.
+	SetParticipant struct {
+		Participant Participant `json:"participant"`
+		// AsDelegate turns a guest of the whole meeting into a delegate. Without it, such a guest who is given no role
+		// stays a guest, because older clients omit Participant.WholeMeetingGuest.
+		AsDelegate bool `json:"as_delegate,omitempty"`
+	}
+	// RemoveParticipant removes a participant from the meeting.
+	RemoveParticipant struct {
+		Person PersonID `json:"person"`
+	}
+)
+
+// Events of the meeting stream.
+type (
+	// ParticipantSet adds or replaces a participant. Someone who loses the Secretary role also stops acting for the
+	// chair.
+	ParticipantSet struct {
+		Participant Participant `json:"participant"`
+	}
+	// ParticipantRemoved removes a participant from the meeting.
+	ParticipantRemoved struct {
+		Person PersonID `json:"person"`
+	}
+)
+
+// Kind implements Command or Body.
+func (SetParticipant) Kind() string     { return "participant.set" }
+func (RemoveParticipant) Kind() string  { return "participant.remove" }
+func (ParticipantSet) Kind() string     { return "participant.set" }
+func (ParticipantRemoved) Kind() string { return "participant.removed" }
+
+func (d *decision) setParticipant(c SetParticipant) error {
+	p := c.Participant
+	p.WholeMeetingGuest = p.WholeMeetingGuest || !c.AsDelegate && d.state.People[p.Person].WholeMeetingGuest
+	p, err := p.normalize()
+	if err != nil {
+		return err
+	}
+	old, exists := d.state.People[p.Person]
+	if exists && old.equal(p) {
+		return nil
+	}
+	if !exists && len(d.state.People) >= MaxParticipants {
+		return newRefusal(TooMany, "participants")
+	}
+	if p.StandInFor != "" && !d.state.People[p.StandInFor].canBeRepresentedBy(p.Person) {
+		return newRefusal(Invalid, "stand_in_for")
+	}
+	if p.Chairman && d.state.firstByPrecedence(func(q Participant) bool { return q.Chairman && q.Person != p.Person }) != "" {
+		return newRefusal(IDAlreadyUsed, "chairman")
+	}
+	if old.HasRole(Secretary) && !p.HasRole(Secretary) && d.countSecretaries() == 1 {
+		return newRefusal(InUse, "last secretary")
+	}
+	if d.state.Presiding == p.Person && !p.HasRole(Chair) && d.state.isSittingInProgress() {
+		return newRefusal(InUse, "presiding")
+	}
+	if p.HasRole(Projector) {
+		d.revokePresenterRole(p.Person)
+	}
+	d.emit("", ParticipantSet{p})
+	return nil
+}
+
+func (p Participant) canBeRepresentedBy(standIn PersonID) bool {
+	return p.Person != "" && p.Person != standIn && p.ExpectsRSVP()
+}
+
+func (d *decision) removeParticipant(who PersonID) error {
+	p, ok := d.state.People[who]
+	if !ok {
+		return nil
+	}
+	if p.HasRole(Secretary) && d.countSecretaries() == 1 {
+		return newRefusal(InUse, "last secretary")
+	}
+	if d.state.Presiding == who && d.state.isSittingInProgress() {
+		return newRefusal(InUse, "presiding")
+	}
+	for _, i := range d.state.Items {
+		if i.Restricted && len(i.Audience) == 1 && i.Audience[0] == who {
+			return newRefusal(InUse, "audience")
+		}
+	}
+	d.revokePresenterRole(who)
+	d.emit("", ParticipantRemoved{who})
+	return nil
+}
+
+func (d *decision) countSecretaries() int {
+	n := 0
+	for _, p := range d.state.People {
+		if p.HasRole(Secretary) {
+			n++
+		}
+	}
+	return n
+}
+
+func (p Participant) normalize() (Participant, error) {
+	if !text.ValidID(string(p.Person)) {
+		return p, newRefusal(Invalid, "person")
+	}
+	var err error
+	if p.Name, err = cleanLine("name", p.Name, 1, MaxName); err != nil {
+		return p, err
+	}
+	if p.Position, err = cleanLine("position", p.Position, 0, roster.MaxPosition); err != nil {
+		return p, err
+	}
+	if p.Unit, err = cleanLine("unit", p.Unit, 0, roster.MaxUnit); err != nil {
+		return p, err
+	}
+	if p.Order < 0 || p.Order > roster.MaxOrder {
+		return p, newRefusal(Invalid, "order")
+	}
+	if p.StandInFor != "" && !text.ValidID(string(p.StandInFor)) {
+		return p, newRefusal(Invalid, "stand_in_for")
+	}
+	p.Roles = slices.Compact(slices.Sorted(slices.Values(p.Roles)))
+	if err := p.checkRoles(); err != nil {
+		return p, err
+	}
+	if len(p.Roles) == 0 {
+		p.Roles = nil
+	}
+	p.WholeMeetingGuest = p.WholeMeetingGuest && p.Roles == nil && !p.Member
+	return p, nil
+}
+
+// checkRoles checks that the participant's roles are valid and compatible.
+func (p Participant) checkRoles() error {
+	for _, f := range p.Roles {
+		if !slices.Contains([]Role{Chair, Secretary, Guest, Projector}, f) {
+			return newRefusal(Invalid, "functions")
+		}
+	}
+	if len(p.Roles) > 1 && (p.HasRole(Projector) || p.HasRole(Guest) && (p.HasRole(Chair) || p.HasRole(Secretary))) {
+		return newRefusal(Invalid, "functions")
+	}
+	if p.Member && (p.HasRole(Projector) || p.HasRole(Guest) || p.StandInFor != "") {
+		return newRefusal(Invalid, "member")
+	}
+	if p.Chairman && !p.Member {
+		return newRefusal(Invalid, "chairman")
+	}
+	return nil
+}
+
+func (p Participant) equal(q Participant) bool {
+	return p.Person == q.Person && p.Name == q.Name && p.Position == q.Position && p.Unit == q.Unit &&
+		p.Order == q.Order && p.Member == q.Member && p.Chairman == q.Chairman &&
+		p.StandInFor == q.StandInFor && p.WholeMeetingGuest == q.WholeMeetingGuest && slices.Equal(p.Roles, q.Roles)
+}
+
+// firstByPrecedence returns the matching participant with the highest precedence, or "" if none matches.
+func (s State) firstByPrecedence(match func(Participant) bool) PersonID {
+	var best Participant
+	for _, p := range s.People {
+		if !match(p) {
+			continue
+		}
+		if best.Person == "" || p.Order < best.Order || (p.Order == best.Order && p.Person < best.Person) {
+			best = p
+		}
+	}
+	return best.Person
+}
+
+func sortedPeople(who []PersonID) []PersonID {
+	if len(who) == 0 {
+		return nil
+	}
+	return slices.Compact(slices.SortedFunc(slices.Values(who), cmp.Compare[PersonID]))
+}
+
+// withParticipant adds or replaces a participant.
+func (s State) withParticipant(p Participant) State {
+	s.People = maps.Clone(s.People)
+	if s.People == nil {
+		s.People = map[PersonID]Participant{}
+	}
+	s.People[p.Person] = p
+	s = s.withFormerParticipant(p.Person, nil)
+	if p.HasRole(Projector) {
+		s.Seating = s.Seating.Assign(p.Person, 0)
+	}
+	if !p.HasRole(Secretary) {
+		s = s.withoutActingSecretary(p.Person)
+	}
+	return s
+}
+
+// withFormerParticipant stores the details of a person who was removed from the meeting in FormerParticipants. If
+// participant is nil, it deletes that person's entry instead.
+func (s State) withFormerParticipant(who PersonID, participant *Participant) State {
+	if _, known := s.FormerParticipants[who]; participant == nil && !known {
+		return s
+	}
+	s.FormerParticipants = maps.Clone(s.FormerParticipants)
+	switch {
+	case participant != nil && s.FormerParticipants == nil:
+		s.FormerParticipants = map[PersonID]Participant{who: *participant}
+	case participant != nil:
+		s.FormerParticipants[who] = *participant
+	case len(s.FormerParticipants) == 1:
+		s.FormerParticipants = nil
+	default:
+		delete(s.FormerParticipants, who)
+	}
+	return s
+}
+
+func (s State) withoutParticipant(who PersonID) State {
+	if was, ok := s.People[who]; ok && s.Phase != Draft {
+		s = s.withFormerParticipant(who, &was)
+	}
+	s.People = maps.Clone(s.People)
+	delete(s.People, who)
+	s = s.withoutActingSecretary(who)
+	s = s.withoutRSVP(who).withoutUnitAttendee(who)
+	s.Seating = s.Seating.Assign(who, 0)
+	for _, i := range s.Items {
+		if slices.Contains(i.Audience, who) {
+			i.Audience = without(i.Audience, who)
+			s = s.withItem(i)
+		}
+	}
+	s.RemovedItems = slices.Clone(s.RemovedItems)
+	for n := range s.RemovedItems {
+		s.RemovedItems[n].Audience = without(s.RemovedItems[n].Audience, who)
+	}
+	return s
+}

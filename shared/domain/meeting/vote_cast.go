@@ -1,0 +1,190 @@
+package meeting
+
+import (
+	"phonghop/shared/domain/poll"
+)
+
+// Commands of voters.
+type (
+	// CastVote casts a non-secret ballot. A secretary may set Person to enter the ballot of someone who votes orally.
+	CastVote struct {
+		Item   ItemID      `json:"item"`
+		Vote   VoteID      `json:"vote"`
+		Person PersonID    `json:"person,omitempty"`
+		Ballot poll.Ballot `json:"ballot"`
+	}
+	// TakeBallot records that the sender receives a ballot for a secret vote.
+	TakeBallot struct {
+		Item ItemID `json:"item"`
+		Vote VoteID `json:"vote"`
+	}
+)
+
+// Events of casting. BallotSealed belongs to the item's sealed stream, the others to the item's stream.
+type (
+	// VoterAdmitted admits a voter who arrived after the opening.
+	VoterAdmitted struct {
+		Vote   VoteID   `json:"vote"`
+		Person PersonID `json:"person"`
+	}
+	// VoterParticipated records that a person took part in a vote. It does not reveal the person's choice.
+	VoterParticipated struct {
+		Vote   VoteID   `json:"vote"`
+		Person PersonID `json:"person"`
+	}
+	// VoteCast records a voter's ballot in mode poll.NamesShownWhileVoting, where ballots are public immediately.
+	VoteCast struct {
+		Vote   VoteID      `json:"vote"`
+		Person PersonID    `json:"person"`
+		Ballot poll.Ballot `json:"ballot"`
+	}
+	// BallotSealed records a voter's ballot in mode poll.NamesShownAfterResult, where ballots stay hidden until the
+	// result is announced.
+	BallotSealed struct {
+		Vote   VoteID      `json:"vote"`
+		Person PersonID    `json:"person"`
+		Ballot poll.Ballot `json:"ballot"`
+	}
+)
+
+// Kind implements Command or Body.
+func (CastVote) Kind() string          { return "vote.cast" }
+func (TakeBallot) Kind() string        { return "vote.take" }
+func (VoterAdmitted) Kind() string     { return "vote.admitted" }
+func (VoterParticipated) Kind() string { return "vote.taken" }
+func (VoteCast) Kind() string          { return "vote.cast" }
+func (BallotSealed) Kind() string      { return "vote.sealed" }
+
+// BallotOf returns a person's ballot in a non-secret vote, if this State contains it.
+func (s State) BallotOf(item ItemID, vote VoteID, who PersonID) (poll.Ballot, bool) {
+	if v, ok := s.Contents[item].FindVote(vote); ok {
+		if b, ok := v.Choices.Get(who); ok {
+			return b, true
+		}
+	}
+	return s.Sealed[item].Votes[vote].Choices.Get(who)
+}
+
+// requireMayCastVote returns the vote after checking that the person may cast a ballot in it now.
+func (d *decision) requireMayCastVote(item ItemID, id VoteID, who PersonID) (Voting, error) {
+	v, ok := d.state.Contents[item].FindVote(id)
+	if !ok {
+		return v, newRefusal(NotFound, "vote")
+	}
+	if v.State != AcceptingBallots {
+		return v, newRefusal(BadState, string(v.State))
+	}
+	if !v.Deadline.IsZero() && !d.now.Before(v.Deadline) && !v.Plan.WaitForOffline {
+		return v, newRefusal(BadState, "late")
+	}
+	if !d.state.MayVote(who, item, v) {
+		return v, newRefusal(NotAllowed, "roll")
+	}
+	return v, nil
+}
+
+func (d *decision) admitLateVoter(item ItemID, v Voting, who PersonID) {
+	if !v.Roll.MayVote(who) {
+		d.emit(item, VoterAdmitted{v.ID, who})
+	}
+}
+
+func (d *decision) castVote(c CastVote) error {
+	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
+		return err
+	}
+	who := d.actor.Person
+	if c.Person != "" && c.Person != who {
+		if !d.state.People[who].HasRole(Secretary) {
+			return newRefusal(NotAllowed, "person")
+		}
+		who, d.onBehalfOf = c.Person, c.Person
+	}
+	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
+	if !ok {
+		return newRefusal(NotFound, "vote")
+	}
+	if v.Plan.Poll.Mode == poll.Secret {
+		return newRefusal(Invalid, "mode")
+	}
+	ballot, what := v.Plan.Poll.NormalizeBallot(c.Ballot)
+	if what != "" {
+		return newRefusal(Invalid, what)
+	}
+	// A ballot that equals the voter's earlier ballot is ignored only if the actor may know that earlier ballot.
+	// Otherwise an actor could guess another person's hidden choice and learn from the response whether the guess was
+	// right.
+	knows := who == d.actor.Person || v.Plan.Poll.Mode == poll.NamesShownWhileVoting || v.State == Announced
+	old, voted := d.state.BallotOf(c.Item, c.Vote, who)
+	if voted && knows && old.Equal(ballot) {
+		return nil
+	}
+	if _, err := d.requireMayCastVote(c.Item, c.Vote, who); err != nil {
+		return err
+	}
+	if v.Voted.Has(who) && !v.Plan.Poll.AllowChanges {
+		return newRefusal(IDAlreadyUsed, "ballot")
+	}
+	d.admitLateVoter(c.Item, v, who)
+	if v.Plan.Poll.Mode == poll.NamesShownWhileVoting {
+		d.emit(c.Item, VoteCast{c.Vote, who, ballot})
+	} else {
+		if !v.Voted.Has(who) {
+			d.emit(c.Item, VoterParticipated{c.Vote, who})
+		}
+		d.emitToSealedStream(c.Item, BallotSealed{c.Vote, who, ballot})
+	}
+	if v.Plan.AutoClose && !v.hasOtherPendingVoter(who) {
+		d.autoCloseVote(c.Item, c.Vote)
+	}
+	return nil
+}
+
+// autoCloseVote closes the vote if the current command cast its last missing ballot.
+func (d *decision) autoCloseVote(item ItemID, id VoteID) {
+	next := d.state
+	for _, e := range d.events {
+		next = Apply(next, e)
+	}
+	v, _ := next.Contents[item].FindVote(id)
+	// Attribute the closing to the server, not to the last voter.
+	by, onBehalf := d.actor.Person, d.onBehalfOf
+	d.actor.Person, d.onBehalfOf = "", ""
+	d.closeVote(next, item, v, ClosedAllVoted)
+	d.actor.Person, d.onBehalfOf = by, onBehalf
+}
+
+// recordSecretBallotIssued records that the actor was issued a ballot for a secret vote. The server cannot know
+// whether the actor later casts that ballot.
+func (d *decision) recordSecretBallotIssued(c TakeBallot) error {
+	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
+		return err
+	}
+	v, err := d.requireMayCastVote(c.Item, c.Vote, d.actor.Person)
+	if err != nil {
+		return err
+	}
+	if v.Plan.Poll.Mode != poll.Secret {
+		return newRefusal(Invalid, "mode")
+	}
+	if !v.Voted.Has(d.actor.Person) {
+		d.admitLateVoter(c.Item, v, d.actor.Person)
+		d.emit(c.Item, VoterParticipated{c.Vote, d.actor.Person})
+	}
+	return nil
+}
+
+func (c Content) applyVoteCasting(e Event) (Content, bool) {
+	switch b := e.Body.(type) {
+	case VoterAdmitted:
+		return c.withVote(b.Vote, func(v *Voting) { v.Roll.Late = insertSorted(v.Roll.Late, b.Person) })
+	case VoterParticipated:
+		return c.withVote(b.Vote, func(v *Voting) { v.Voted = v.Voted.With(b.Person) })
+	case VoteCast:
+		return c.withVote(b.Vote, func(v *Voting) {
+			v.Voted = v.Voted.With(b.Person)
+			v.Choices = v.Choices.With(b.Person, b.Ballot)
+		})
+	}
+	return c, false
+}

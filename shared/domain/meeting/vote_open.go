@@ -1,0 +1,210 @@
+package meeting
+
+import (
+	"time"
+
+	"phonghop/shared/domain/poll"
+)
+
+const maxVoteKeyLen = 1024 // bytes of a base64 public key
+
+// Commands that open a vote and keep it open. The chair may send them, and secretaries too for advance votes.
+type (
+	// PoseVote displays the vote's question to the participants.
+	PoseVote struct {
+		Item ItemID `json:"item"`
+		Vote VoteID `json:"vote"`
+	}
+	// OpenVote fixes the list of voters and starts accepting ballots. Absent lists the people who are not present. The
+	// server fills in Key for a secret vote.
+	OpenVote struct {
+		Item   ItemID     `json:"item"`
+		Vote   VoteID     `json:"vote"`
+		Absent []PersonID `json:"absent,omitempty"`
+		Key    string     `json:"key,omitempty"`
+	}
+	// RemindVoters reminds those who have not voted.
+	RemindVoters struct {
+		Item ItemID `json:"item"`
+		Vote VoteID `json:"vote"`
+	}
+	// ExtendVote moves the deadline. A zero Until removes it.
+	ExtendVote struct {
+		Item  ItemID    `json:"item"`
+		Vote  VoteID    `json:"vote"`
+		Until time.Time `json:"until,omitzero"`
+	}
+)
+
+// Events of an item's stream.
+type (
+	// VotePosed records that the vote's question is shown to the participants.
+	VotePosed struct {
+		Vote VoteID `json:"vote"`
+	}
+	// VoteOpened opens a vote and fixes its list of voters. About is the page being voted on, with an explicit document
+	// version.
+	VoteOpened struct {
+		Vote     VoteID         `json:"vote"`
+		Roll     poll.VoterRoll `json:"roll"`
+		About    PageRef        `json:"about,omitzero"`
+		Deadline time.Time      `json:"deadline,omitzero"`
+		Key      string         `json:"key,omitempty"`
+	}
+	// VotersReminded records a reminder to those who have not voted.
+	VotersReminded struct {
+		Vote VoteID `json:"vote"`
+	}
+	// VoteExtended moves the deadline.
+	VoteExtended struct {
+		Vote  VoteID    `json:"vote"`
+		Until time.Time `json:"until,omitzero"`
+	}
+)
+
+// Kind implements Command or Body.
+func (PoseVote) Kind() string       { return "vote.pose" }
+func (OpenVote) Kind() string       { return "vote.open" }
+func (RemindVoters) Kind() string   { return "vote.remind" }
+func (ExtendVote) Kind() string     { return "vote.extend" }
+func (VotePosed) Kind() string      { return "vote.posed" }
+func (VoteOpened) Kind() string     { return "vote.opened" }
+func (VotersReminded) Kind() string { return "vote.reminded" }
+func (VoteExtended) Kind() string   { return "vote.extended" }
+
+// checkVoteCanOpen checks that the vote's question can be shown, or the vote opened, now.
+func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
+	if v.Plan.InAdvance {
+		if d.state.Phase == Draft {
+			return newRefusal(BadState, string(Draft))
+		}
+	} else {
+		if d.state.Phase != Open {
+			return newRefusal(BadState, string(d.state.Phase))
+		}
+		if d.state.Current != item {
+			return newRefusal(BadState, "item is not running")
+		}
+	}
+	if _, ok := d.state.Contents[item].ActiveVote(); ok {
+		return newRefusal(InUse, "vote")
+	}
+	if !v.Plan.InAdvance && d.state.itemWithOpenRoomVote() != "" {
+		return newRefusal(InUse, "vote")
+	}
+	return nil
+}
+
+// itemWithOpenRoomVote returns the item that has an open vote, or "". It ignores advance votes, which are held while
+// their item is not running.
+func (s State) itemWithOpenRoomVote() ItemID {
+	for id, c := range s.Contents {
+		if v, ok := c.ActiveVote(); ok && !v.Plan.InAdvance {
+			return id
+		}
+	}
+	return ""
+}
+
+func (d *decision) showVoteQuestion(c PoseVote) error {
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+	if err != nil || v.State == QuestionDisplayed {
+		return err
+	}
+	if v.State != Prepared {
+		return newRefusal(BadState, string(v.State))
+	}
+	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
+		return err
+	}
+	d.updateVoteRule(c.Item, v)
+	d.emit(c.Item, VotePosed{c.Vote})
+	return nil
+}
+
+func (d *decision) openVote(c OpenVote) error {
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+	if err != nil || v.State == AcceptingBallots {
+		return err
+	}
+	if v.State != Prepared && v.State != QuestionDisplayed {
+		return newRefusal(BadState, string(v.State))
+	}
+	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
+		return err
+	}
+	if len(c.Absent) > MaxParticipants || len(c.Key) > maxVoteKeyLen {
+		return newRefusal(Invalid, "absent, key")
+	}
+	v = d.updateVoteRule(c.Item, v)
+	e := VoteOpened{Vote: c.Vote, Roll: d.state.buildVoterRoll(c.Item, v.Plan, c.Absent), About: d.resolveDocumentVersion(c.Item, v.Plan.About), Deadline: v.Plan.Until}
+	if len(e.Roll.Voters) == 0 {
+		return newRefusal(NotFound, "voters")
+	}
+	if v.Plan.Seconds > 0 {
+		e.Deadline = d.now.Add(secondsToDuration(v.Plan.Seconds)).UTC()
+	} else if !e.Deadline.IsZero() && !d.now.Before(e.Deadline) {
+		return newRefusal(BadState, "until")
+	}
+	if v.Plan.Poll.Mode == poll.Secret {
+		e.Key = c.Key
+	}
+	d.emit(c.Item, e)
+	return nil
+}
+
+// resolveDocumentVersion replaces version 0 in a page reference with the document's latest version.
+func (d *decision) resolveDocumentVersion(item ItemID, ref PageRef) PageRef {
+	doc, _ := d.state.Contents[item].Document(ref.Document)
+	if v, ok := doc.Version(ref.Version); ok {
+		ref.Version = v.Number
+	}
+	return ref
+}
+
+func secondsToDuration(n int) time.Duration { return time.Duration(n) * time.Second }
+
+func (d *decision) extendVote(c ExtendVote) error {
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+	if err != nil {
+		return err
+	}
+	if v.State != AcceptingBallots {
+		return newRefusal(BadState, string(v.State))
+	}
+	c.Until = c.Until.UTC()
+	if v.Deadline.Equal(c.Until) {
+		return nil
+	}
+	if !c.Until.IsZero() && (!c.Until.After(d.now) || c.Until.Sub(d.now) > MaxVoteDuration) {
+		return newRefusal(Invalid, "until")
+	}
+	d.emit(c.Item, VoteExtended{c.Vote, c.Until})
+	return nil
+}
+
+// extendAfterOutage extends a vote's deadline for voters who could not reach the server. It never moves the deadline
+// earlier.
+func (d *decision) extendAfterOutage(c ExtendVote) {
+	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
+	if ok && v.State == AcceptingBallots && !v.Deadline.IsZero() && v.Deadline.Before(c.Until) {
+		d.emit(c.Item, VoteExtended{c.Vote, c.Until.UTC()})
+	}
+}
+
+func (c Content) applyVoteOpening(e Event) (Content, bool) {
+	switch b := e.Body.(type) {
+	case VotePosed:
+		return c.withVote(b.Vote, func(v *Voting) { v.State = QuestionDisplayed })
+	case VoteOpened:
+		return c.withVote(b.Vote, func(v *Voting) {
+			v.State, v.Roll, v.Opened, v.Deadline, v.Key = AcceptingBallots, b.Roll, e.At, b.Deadline, b.Key
+			v.Plan.About = b.About
+		})
+	case VotersReminded:
+		return c.withVote(b.Vote, func(v *Voting) { v.Reminded++ })
+	case VoteExtended:
+		return c.withVote(b.Vote, func(v *Voting) { v.Deadline, v.OfflineVoters = b.Until, nil })
+	}
+	return c, false
+}

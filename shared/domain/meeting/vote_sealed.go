@@ -1,0 +1,82 @@
+package meeting
+
+import (
+	"maps"
+	"time"
+
+	"phonghop/shared/domain/poll"
+)
+
+// UnpublishedVoteData is the state of an item's sealed stream. That stream holds data that is not yet public, and it
+// never leaves the server. On a client, Sealed holds only the effects of that client's own commands.
+type UnpublishedVoteData struct {
+	Votes map[VoteID]SealedVote `json:"votes"`
+}
+
+// SealedVote holds the data of a vote that stays hidden until the result is announced.
+type SealedVote struct {
+	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"` // ballots cast in mode poll.NamesShownAfterResult
+	// CastTimes holds when each ballot in Choices was last cast. It is empty for votes recorded by older versions.
+	CastTimes PersonMap[time.Time] `json:"times,omitzero"`
+	Counted   bool                 `json:"counted,omitempty"`
+	Result    poll.Result          `json:"result,omitzero"`
+	Digest    string               `json:"digest,omitempty"`
+	Record    VoteRecord           `json:"record,omitzero"`
+}
+
+// What the count writes to the item's sealed stream, which only the server reads.
+type (
+	// VoteCounted records a vote's result. For a secret vote, List holds the ballots sorted by token, and Digest is
+	// their SHA-256. Record holds the meeting details for generated documents; it is empty in old events.
+	VoteCounted struct {
+		Vote   VoteID         `json:"vote"`
+		Result poll.Result    `json:"result"`
+		List   []ListedBallot `json:"list,omitempty"`
+		Digest string         `json:"digest,omitempty"`
+		Record VoteRecord     `json:"record,omitzero"`
+	}
+	// ListedBallot is a secret ballot in its published form.
+	ListedBallot struct {
+		Token string `json:"token"` // lower-case hexadecimal
+		Marks []int  `json:"marks"`
+	}
+)
+
+// Kind implements Command or Body.
+func (VoteCounted) Kind() string { return "vote.counted" }
+
+// emitToSealedStream emits an event to the item's sealed stream, which only the server reads.
+func (d *decision) emitToSealedStream(item ItemID, b Body) {
+	d.emit(item, b)
+	d.events[len(d.events)-1].Sealed = true
+}
+
+// applySealedStreamEvent applies an event of an item's sealed stream, which holds the hidden ballots and results.
+func (s State) applySealedStreamEvent(e Event) State {
+	switch b := e.Body.(type) {
+	case BallotSealed:
+		return s.withSealedVote(e.Item, b.Vote, func(v *SealedVote) {
+			v.Choices = v.Choices.With(b.Person, b.Ballot)
+			v.CastTimes = v.CastTimes.With(b.Person, e.At)
+		})
+	case VoteCounted:
+		return s.withSealedVote(e.Item, b.Vote, func(v *SealedVote) { v.Counted, v.Result, v.Digest, v.Record = true, b.Result, b.Digest, b.Record })
+	}
+	return s
+}
+
+func (s State) withSealedVote(item ItemID, vote VoteID, change func(*SealedVote)) State {
+	s.Sealed = maps.Clone(s.Sealed)
+	if s.Sealed == nil {
+		s.Sealed = map[ItemID]UnpublishedVoteData{}
+	}
+	votes := maps.Clone(s.Sealed[item].Votes)
+	if votes == nil {
+		votes = map[VoteID]SealedVote{}
+	}
+	v := votes[vote]
+	change(&v)
+	votes[vote] = v
+	s.Sealed[item] = UnpublishedVoteData{votes}
+	return s
+}
