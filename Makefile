@@ -1,11 +1,16 @@
 # Build, run and test phonghop. `make` lists the targets.
 
 GO      ?= go
+export GO
+
+# The go command with the patched Fyne and the flags that all builds and tests share. See docs/dev/patches.md.
+PATCHED := packaging/go.sh
+
 BIN     := bin
 DIST    := dist
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
 LDFLAGS := -s -w -X main.version=$(VERSION)
-BUILD   := $(GO) build -trimpath -ldflags '$(LDFLAGS)'
+BUILD   := $(PATCHED) build -ldflags '$(LDFLAGS)'
 DEBIAN  := packaging/debian-packages.sh
 
 # Data folder and listen address of `make run`.
@@ -25,8 +30,11 @@ SOAK ?= 1h
 # Flags for `make bench-tablet`, such as -devices phone -rows turn,jump. See docs/dev/tablet-benchmark.md.
 TABLET ?=
 
-# Flags for `make chaos`, such as -for 10m -clients 100 -seed 4711. FAULTS is the former name.
-CHAOS ?= $(FAULTS)
+# Flags for `make demo`. With -browser, it only serves the browser client.
+DEMO ?=
+
+# Flags for `make chaos`, such as -for 10m -clients 100 -seed 4711.
+CHAOS ?=
 
 # The cases that `make failover` runs: all, or names with commas (`make failover CASES=help` lists them).
 CASES ?= all
@@ -51,12 +59,13 @@ help: ## list the targets
 	@echo 'Settings: DATA=$(DATA) LISTEN=$(LISTEN) FUZZTIME=$(FUZZTIME) BENCH=$(BENCH) BENCHTIME=$(BENCHTIME) SOAK=$(SOAK) VULNDB=$(VULNDB)'
 
 .PHONY: demo
-demo: dev-browser-client ## run a sample meeting in three windows; without a display, save screenshots to demo-pictures
-	@packaging/demo.sh
+demo: ## run a sample meeting for browsers and in three windows; without a display, save screenshots to demo-pictures
+	@VERSION='$(VERSION)' packaging/demo.sh $(DEMO)
 
 .PHONY: run
-run: dev-browser-client ## run a server with the browser client, using DATA and LISTEN
-	$(MAKE) server-program
+run: ## run a server with the browser client, using DATA and LISTEN
+	@echo 'building the browser client and the server (the first time, about 3 minutes on two cores)'
+	@packaging/while-installing.sh documents $(MAKE) --no-print-directory browser BROTLI=5
 	$(BIN)/phonghop-server serve --data '$(DATA)' --listen '$(LISTEN)'
 
 .PHONY: build
@@ -71,8 +80,8 @@ browser: browser-client ## build the browser client and the server that embeds i
 	$(MAKE) server-program
 
 .PHONY: browser-client
-browser-client: build-packages
-	@GO='$(GO)' packaging/browser.sh '$(VERSION)'
+browser-client:
+	@packaging/browser.sh '$(VERSION)'
 
 # Compression level 5 takes seconds; the release level takes minutes.
 .PHONY: dev-browser-client
@@ -82,18 +91,18 @@ dev-browser-client:
 .PHONY: browser-test
 browser-test: browser ## end-to-end tests in Chromium, and smoke tests in Firefox and WebKitGTK
 	@$(DEBIAN) browser
-	$(GO) test -count=1 -timeout 45m ./test/browser
+	$(PATCHED) test -count=1 -timeout 45m ./test/browser
 
 # migrated_fynedo turns off Fyne's main-goroutine check, which its test driver cannot satisfy in a mobile build.
 .PHONY: mobile-test
 mobile-test: build-packages ## test the client with Fyne's mobile driver
-	$(GO) vet -tags mobile,migrated_fynedo ./client/...
-	$(GO) build -tags mobile,migrated_fynedo -ldflags=-w -o /dev/null ./client
-	$(GO) test -vet=off -tags mobile,migrated_fynedo -timeout 40m ./client ./client/internal/platform/pointer ./client/internal/ui/...
+	$(PATCHED) vet -tags mobile,migrated_fynedo ./client/...
+	$(PATCHED) build -tags mobile,migrated_fynedo -ldflags=-w -o /dev/null ./client
+	$(PATCHED) test -vet=off -tags mobile,migrated_fynedo -timeout 40m ./client ./client/internal/platform/pointer ./client/internal/ui/...
 
 .PHONY: client-program
 client-program: build-packages
-	GO='$(GO)' packaging/client.sh $(BIN)/phonghop -trimpath -ldflags '$(LDFLAGS)'
+	$(BUILD) -o $(BIN)/phonghop ./client
 
 .PHONY: build-packages
 build-packages:
@@ -101,7 +110,7 @@ build-packages:
 
 # The end-to-end tests need browsers and an X server, and take 20 minutes.
 SLOW   := -e /test/browser -e /test/window
-TESTED  = $$($(GO) list ./... | grep -v $(SLOW))
+TESTED  = $$($(PATCHED) list ./... | grep -v $(SLOW))
 
 # The tier quick skips the tests that need root or an outside server; all fails if one is missing. See test/prereq.
 TIER ?= quick
@@ -111,7 +120,7 @@ TEST_JOBS ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 
 .PHONY: test
 test: build-packages ## run the tests of every package, except those that need root or outside servers
-	PHONGHOP_TEST_TIER=$(TIER) $(GO) test -vet=off -p $(TEST_JOBS) -timeout 30m $(TESTFLAGS) $(TESTED)
+	PHONGHOP_TEST_TIER=$(TIER) $(PATCHED) test -vet=off -p $(TEST_JOBS) -timeout 30m $(TESTFLAGS) $(TESTED)
 ifeq ($(TIER),quick)
 	@echo 'Skipped, and run by make test-all:'
 	@echo '  - tests that need an outside server: PostgreSQL, nginx, Postfix, rsyslog, Samba, Glewlwyd, LibreOffice'
@@ -127,19 +136,19 @@ snapshots: ui-snapshots browser-snapshots ## update all screen snapshots, golden
 .PHONY: ui-snapshots
 ui-snapshots: build-packages ## the part of make snapshots that needs no browser
 	@mkdir -p $(BIN) && touch $(BIN)/snapshots-started
-	UPDATE_SNAPSHOTS=1 $(GO) test -count=1 -p 4 -timeout 30m ./client/internal/ui/...
+	UPDATE_SNAPSHOTS=1 $(PATCHED) test -count=1 -p 4 -timeout 30m ./client/internal/ui/...
 	@find client/internal/ui docs/images '(' -name '*.snap' -o -name '*.png' ')' ! -newer $(BIN)/snapshots-started \
 		-exec echo 'removing unused' {} ';' -delete
 
 .PHONY: browser-snapshots
 browser-snapshots: browser
 	@$(DEBIAN) browser
-	UPDATE_SNAPSHOTS=1 $(GO) test -count=1 -timeout 20m -run 'Match(es)?Golden' ./test/browser
+	UPDATE_SNAPSHOTS=1 $(PATCHED) test -count=1 -timeout 20m -run 'Match(es)?Golden' ./test/browser
 
 .PHONY: screenshots
 screenshots: build-packages ## save every tested screen as a PNG file in bin/screenshots
 	mkdir -p '$(BIN)/screenshots'
-	SCREENSHOT_DIR='$(abspath $(BIN))/screenshots' $(GO) test -count=1 -p 4 -timeout 30m ./client/internal/ui/...
+	SCREENSHOT_DIR='$(abspath $(BIN))/screenshots' $(PATCHED) test -count=1 -p 4 -timeout 30m ./client/internal/ui/...
 
 .PHONY: test-all
 test-all: ## run every check (about an hour on two cores; needs root)
@@ -152,11 +161,11 @@ WAZEVO    := github.com/tetratelabs/wazero/internal/engine/wazevo
 NO_RACE := $(WAZEVO)/backend/... $(WAZEVO)/frontend $(WAZEVO)/ssa modernc.org/sqlite/lib golang.org/x/image/... \
 	github.com/go-text/typesetting/... github.com/srwiley/... compress/... image/... codeberg.org/go-pdf/fpdf golang.org/x/crypto/argon2
 
-RACE_TEST = PHONGHOP_TEST_TIER=$(TIER) $(GO) test -race $(NO_RACE:%='-gcflags=%=-race=false') -gcflags=modernc.org/libc=-d=checkptr=0 -timeout 30m $(TESTFLAGS)
+RACE_TEST = PHONGHOP_TEST_TIER=$(TIER) $(PATCHED) test -race $(NO_RACE:%='-gcflags=%=-race=false') -gcflags=modernc.org/libc=-d=checkptr=0 -timeout 30m $(TESTFLAGS)
 
 .PHONY: race
 race: build-packages ## run the race detector on every package that uses goroutines
-	$(RACE_TEST) $$($(GO) list ./... | grep -v $(SLOW) | grep -vxF "$$(GO='$(GO)' packaging/list-sequential-packages.sh)")
+	$(RACE_TEST) $$($(PATCHED) list ./... | grep -v $(SLOW) | grep -vxF "$$(packaging/list-sequential-packages.sh)")
 
 .PHONY: race-core
 race-core: build-packages ## run the race detector on the most concurrent packages
@@ -166,11 +175,11 @@ race-core: build-packages ## run the race detector on the most concurrent packag
 .PHONY: window-test
 window-test: build-packages ## end-to-end tests in real windows, with keyboard and mouse
 	@$(DEBIAN) demo typing mobile
-	$(GO) test -count=1 -timeout 20m ./test/window
+	$(PATCHED) test -count=1 -timeout 20m ./test/window
 
 .PHONY: lint
 lint: build-packages $(GOLANGCI) ## check formatting, import rules and linter findings
-	$(GOLANGCI) run ./...
+	GOFLAGS="$$($(PATCHED) env GOFLAGS)" $(GOLANGCI) run ./...
 
 .PHONY: lint-workflows
 lint-workflows: $(ACTIONLINT) ## check the GitHub Actions workflow
@@ -196,11 +205,11 @@ bench-cluster: load-program ## load test of 20 rooms on three nodes
 bench-tablet: dev-browser-client client-program ## what reading costs a tablet, compared with pdf.js and an earlier version
 	@$(DEBIAN) browser demo
 	$(MAKE) server-program
-	$(GO) test -vet=off -run '^$$' -bench '^BenchmarkTablet$$' -benchtime 1x -timeout 0 ./test/browser -args -programs '$(abspath $(BIN))' $(TABLET)
+	$(PATCHED) test -vet=off -run '^$$' -bench '^BenchmarkTablet$$' -benchtime 1x -timeout 0 ./test/browser -args -programs '$(abspath $(BIN))' $(TABLET)
 
 .PHONY: bench-office
 bench-office: ## lists, calendars and statistics with five years of data, compared with bare SQL
-	$(GO) test -vet=off -run '^$$' -bench '^BenchmarkFiveYears$$' -benchtime 1x -timeout 60m ./server/officetest
+	$(PATCHED) test -vet=off -run '^$$' -bench '^BenchmarkFiveYears$$' -benchtime 1x -timeout 60m ./server/officetest
 
 .PHONY: soak
 soak: load-program ## run a 200-client meeting for SOAK and check for leaks
@@ -213,22 +222,22 @@ load-program: server-program
 .PHONY: microbench
 microbench: build-packages ## run the Go benchmarks of single packages
 	@$(DEBIAN) bench
-	$(GO) test -run '^$$' -bench '$(BENCH)' -benchmem -benchtime $(BENCHTIME) -timeout 60m -p 1 \
-		$$($(GO) list ./... | packaging/filter-packages.sh Benchmark)
+	$(PATCHED) test -run '^$$' -bench '$(BENCH)' -benchmem -benchtime $(BENCHTIME) -timeout 60m -p 1 \
+		$$($(PATCHED) list ./... | packaging/filter-packages.sh Benchmark)
 
 .PHONY: compare
 compare: ## compare uploads with LibreOffice and Poppler (FILES: files and folders)
 	@$(DEBIAN) bench
-	$(GO) run ./server/tools/compare -images '$(BIN)/compare' $(FILES) $(PDFS)
+	$(PATCHED) run ./server/tools/compare -images '$(BIN)/compare' $(FILES) $(PDFS)
 
 .PHONY: bench-ocr
 bench-ocr: ## compare text recognition with plain Tesseract (SCANS: a folder with NAME.pdf and NAME.txt)
 	@$(DEBIAN) office
-	$(GO) run ./server/tools/ocrbench $(SCANS)
+	$(PATCHED) run ./server/tools/ocrbench $(SCANS)
 
 .PHONY: chaos
 chaos: ## kill and pause the server and fill its disk during a meeting; check that nothing is lost
-	$(GO) run ./client/tools/chaos $(CHAOS)
+	$(PATCHED) run ./client/tools/chaos $(CHAOS)
 
 .PHONY: failover
 failover: server-program ## test the packaging/ha recipes with failing hosts and links (needs root)
@@ -238,35 +247,29 @@ failover: server-program ## test the packaging/ha recipes with failing hosts and
 
 .PHONY: fuzz
 fuzz: build-packages ## run every fuzz target for FUZZTIME
-	@GO='$(GO)' packaging/fuzz.sh '$(FUZZTIME)'
+	@packaging/fuzz.sh '$(FUZZTIME)'
 
 .PHONY: package
 package: build-packages $(NFPM) ## build packages and installers for all platforms into dist
 	@$(DEBIAN) package
-	@GO='$(GO)' NFPM='$(NFPM)' packaging/package.sh '$(VERSION)' '$(DIST)'
+	@NFPM='$(NFPM)' packaging/package.sh '$(VERSION)' '$(DIST)'
 
 .PHONY: android
 android: ## build the signed Android app into dist (needs the Android SDK and NDK)
-	@GO='$(GO)' packaging/android/build.sh '$(VERSION)' '$(DIST)/phonghop-android.apk'
+	@packaging/android/build.sh '$(VERSION)' '$(DIST)/phonghop-android.apk'
 
 .PHONY: android-test
 android-test: build-packages ## vet the client for Android and check the APK's build, without the SDK and NDK
 	@$(DEBIAN) android
 	. packaging/android/host-toolchain.sh && GOOS=android GOARCH=amd64 CGO_ENABLED=1 CC=gcc \
-		$(GO) vet -tags netgo ./client ./client/internal/platform/android ./shared/discovery
-	GO='$(GO)' packaging/android/test-build.sh
+		$(PATCHED) vet -tags netgo ./client ./client/internal/platform/android ./shared/discovery
+	packaging/android/test-build.sh
 
 .PHONY: package-test
 package-test: $(NFPM) ## install, upgrade and remove the server's .deb and .rpm in a chroot
 	@$(DEBIAN) rpm
-	CGO_ENABLED=0 $(GO) build -ldflags '-s -w' -o $(BIN)/phonghop-server-packed ./server
+	CGO_ENABLED=0 $(PATCHED) build -ldflags '-s -w' -o $(BIN)/phonghop-server-packed ./server
 	@NFPM='$(NFPM)' packaging/linux/test-packages.sh $(BIN)/phonghop-server-packed
-
-# Former target names.
-.PHONY: faults city bench-parts
-faults: chaos
-city: bench-cluster
-bench-parts: microbench
 
 # The tools are built outside the module, so they stay out of go.mod.
 $(GOLANGCI):

@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"io"
 	"os"
 	"runtime"
 	"slices"
@@ -26,6 +27,7 @@ import (
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -63,14 +65,23 @@ func main() {
 	time.Local = workday.VietnamTimeZone
 	if settings.Version {
 		fmt.Println("phonghop", version)
+		warnIfUnpatched(os.Stdout)
 		return
 	}
+	warnIfUnpatched(os.Stderr)
 	if err := checkDisplayIsAvailable(runtime.GOOS, os.Getenv); err != nil {
 		fmt.Fprintln(os.Stderr, "phonghop:", err)
 		os.Exit(1)
 	}
 	limitMemory()
 	run(settings)
+}
+
+// warnIfUnpatched says so if the program was built by plain go build.
+func warnIfUnpatched(w io.Writer) {
+	if !render.FyneIsPatched() {
+		_, _ = fmt.Fprintln(w, "phonghop: built without the patches to Fyne, so touch input is unreliable; build it with make")
+	}
 }
 
 // run shows the window and returns when it is closed.

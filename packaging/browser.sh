@@ -8,17 +8,15 @@
 set -eu
 version=${1:-unknown}
 cd "$(dirname "$0")/.."
-go=${GO:-go}
+go=packaging/go.sh
 into=${INTO:-server/internal/webclient/files}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-echo "building the browser client (the first build takes a few minutes)"
-GO=$go packaging/patch-fyne.sh "$work/go.mod"
 # Screens and features have no hot loops, so inlining there only makes the program larger.
 build() {
-    GOOS=js GOARCH=wasm $go build -trimpath -modfile "$work/go.mod" -tags "no_emoji,no_metadata$2" \
-        -gcflags 'phonghop/client/internal/ui/...screen...=-l' -gcflags 'phonghop/client/internal/feature/...=-l' \
+    GOOS=js GOARCH=wasm $go build -tags "no_emoji,no_metadata$2" \
+        -gcflags 'phonghop/client/internal/ui/...screen...=-l -dwarf=false' -gcflags 'phonghop/client/internal/feature/...=-l -dwarf=false' \
         -ldflags "-s -w -X main.version=$version" -o "$work/$1" ./client
 }
 build phonghop.wasm ,no_desk

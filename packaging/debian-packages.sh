@@ -7,7 +7,8 @@
 #   debian-packages.sh browser      to test the client in browsers
 #   debian-packages.sh typing       to test Vietnamese input methods
 #   debian-packages.sh package      to build installers for Windows, and the client for arm64
-#   debian-packages.sh office       to convert Word, Excel and PowerPoint files
+#   debian-packages.sh documents    to convert Word, Excel and PowerPoint files, and to recognise text in scans
+#   debian-packages.sh office       the same, and the programs that the tests check documents and signatures with
 #   debian-packages.sh database     to test with PostgreSQL
 #   debian-packages.sh proxy        to test the nginx configuration
 #   debian-packages.sh mail         to test with Postfix and rsyslog
@@ -18,6 +19,8 @@
 #   debian-packages.sh discovery    to test mDNS with Avahi and dig in network namespaces
 #   debian-packages.sh mobile       to run Fyne's mobile driver in a window
 #   debian-packages.sh android      to check the Android app without the SDK and NDK
+#
+# With --list before the groups, it only prints the names of the missing packages.
 #
 # The script checks for the programs, headers and libraries, not for the packages.
 # If all are present it does nothing, so it also succeeds on other distributions.
@@ -54,7 +57,6 @@ group_build() {
     need gcc has gcc
     need libc6-dev compiles stdlib.h
     need pkg-config has pkg-config
-    need patch has patch
     need libgl1-mesa-dev pkg-config --exists gl
     for h in $headers; do
         case $h in
@@ -91,16 +93,20 @@ group_browser() {
     need libgles2 has_library libGLESv2.so.2
 }
 
-group_office() {
+group_documents() {
     need libreoffice-writer-nogui [ -e /usr/lib/libreoffice/program/libswlo.so ]
     need libreoffice-calc-nogui [ -e /usr/lib/libreoffice/program/libsclo.so ]
     need libreoffice-impress-nogui [ -e /usr/lib/libreoffice/program/libsdlo.so ]
     need bubblewrap has bwrap
-    need faketime has faketime
     need fonts-crosextra-carlito [ -e /usr/share/fonts/truetype/crosextra/Carlito-Regular.ttf ]
     need libheif-examples has heif-convert
     need tesseract-ocr has tesseract
     need tesseract-ocr-vie [ -e /usr/share/tesseract-ocr/5/tessdata/vie.traineddata ]
+}
+
+group_office() {
+    group_documents
+    need faketime has faketime
     need poppler-utils has pdftotext
     need qpdf has qpdf
     need oathtool has oathtool
@@ -227,18 +233,21 @@ has_chromium() {
     has chromium || has chromium-browser || has google-chrome
 }
 
+only_list=''
+if [ "${1:-}" = --list ]; then only_list=yes && shift; fi
 [ $# -gt 0 ] || set -- build
 for group in "$@"; do
     case $group in
-    build | demo | bench | browser | typing | package | office | backup | database | failover | proxy | mail | directory | discovery | mobile | android | rpm) "group_$group" ;;
+    build | demo | bench | browser | typing | package | documents | office | backup | database | failover | proxy | mail | directory | discovery | mobile | android | rpm) "group_$group" ;;
     *)
-        echo "debian-packages.sh: unknown group \"$group\"; use build, demo, bench, browser, typing, package, office, backup, proxy, mail, directory, database, discovery, mobile, android, failover or rpm" >&2
+        echo "debian-packages.sh: unknown group \"$group\"; use build, demo, bench, browser, typing, package, documents, office, backup, proxy, mail, directory, database, discovery, mobile, android, failover or rpm" >&2
         exit 2
         ;;
     esac
 done
 
 [ -n "$missing" ] || exit 0
+[ -z "$only_list" ] || { echo "$missing" && exit; }
 
 echo "Missing packages:$missing"
 if ! has apt-get >/dev/null; then

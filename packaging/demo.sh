@@ -1,33 +1,26 @@
 #!/bin/sh
-# Runs the sample meeting. With a display, it opens three interactive windows.
-# Without one, it plays a short scripted meeting, saves screenshots in demo-pictures,
-# and fails if a window does not follow. Extra arguments are passed to packaging/demo.
+# Builds and runs the sample meeting. The browser client is served first, because the native client takes longer to build.
+# Arguments are passed to packaging/demo.
 set -eu
 cd "$(dirname "$0")/.."
-go=${GO:-go}
 
 groups=build
 if [ -z "${DISPLAY:-}" ] && [ -z "${WAYLAND_DISPLAY:-}" ]; then
     groups='build demo'
+    # Screenshots show the sample meeting's time zone, from Go's own database.
+    ZONEINFO=$(${GO:-go} env GOROOT)/lib/time/zoneinfo.zip
+    export ZONEINFO TZ=Asia/Ho_Chi_Minh
 fi
-# shellcheck disable=SC2086 # word splitting is intended
-packaging/debian-packages.sh $groups
 
-echo "demo: building the server, the client and the demo driver (the first build takes a few minutes)"
-programs=bin
-CGO_ENABLED=0 $go build -trimpath -ldflags=-w -o "$programs/phonghop-server" ./server
-GO=$go packaging/client.sh "$programs/phonghop" -trimpath -ldflags=-w
-$go build -trimpath -ldflags=-w -o "$programs/phonghop-demo" ./packaging/demo
+echo "demo: the times below are for the first run on two cores; later runs take seconds"
+echo "demo: 1/4 building the browser client (about 1 minute)"
+BROTLI=${BROTLI:-5} packaging/while-installing.sh "$groups" packaging/browser.sh "${VERSION:-unknown}"
 
-# Times are shown in the host's time zone. Headless runs use the sample meeting's
-# zone, from Go's own time zone database.
-case $groups in
-*demo*)
-    export TZ=Asia/Ho_Chi_Minh
-    ZONEINFO=$($go env GOROOT)/lib/time/zoneinfo.zip
-    export ZONEINFO
-    ;;
-esac
+# Unlike a release, this server is built with cgo if there is a C compiler. It then shares its packages with the tests.
+echo "demo: 2/4 building the server (about 2 minutes)"
+mkdir -p bin
+build="packaging/go.sh build -ldflags=-w -o"
+packaging/while-installing.sh documents sh -c "$build bin/phonghop-server ./server && $build bin/phonghop-demo ./packaging/demo"
 
 # The demo driver stops its child processes when it exits or is terminated.
-exec "$programs/phonghop-demo" -programs "$programs" "$@"
+exec bin/phonghop-demo -programs bin -build-client "$build bin/phonghop ./client" "$@"

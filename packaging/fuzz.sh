@@ -3,7 +3,7 @@
 # in parallel, and reports the failures at the end.
 set -eu
 time=${1:-10s}
-go=${GO:-go}
+go=packaging/go.sh
 cd "$(dirname "$0")/.."
 
 # Internal form that runs one target: fuzz.sh TIME FOLDER TARGET PROGRAM CORPUS_DIR.

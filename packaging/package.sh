@@ -25,17 +25,17 @@ for system in linux/amd64 linux/arm64 windows/amd64 darwin/arm64; do
     suffix=''
     [ "$os" != windows ] || suffix=.exe
     echo "server for $system"
-    CGO_ENABLED=0 GOOS=$os GOARCH=$arch $go build -trimpath -ldflags "$flags" \
+    CGO_ENABLED=0 GOOS=$os GOARCH=$arch packaging/go.sh build -ldflags "$flags" \
         -o "$dist/phonghop-server-$os-$arch$suffix" ./server
 done
 
 native=$($go env GOOS)-$($go env GOARCH)
 suffix=$($go env GOEXE)
 echo "client for $native"
-packaging/client.sh "$dist/phonghop-$native$suffix" -trimpath -ldflags "$flags"
+packaging/go.sh build -o "$dist/phonghop-$native$suffix" -ldflags "$flags" ./client
 if [ "$native" = linux-amd64 ]; then
     echo "client for linux-arm64 (the first build takes a few minutes)"
-    packaging/linux/arm64.sh "$dist/phonghop-linux-arm64" -trimpath -ldflags "$flags"
+    packaging/linux/arm64.sh "$dist/phonghop-linux-arm64" -ldflags "$flags"
 fi
 echo "client for windows-amd64 (the first build takes a few minutes)"
 packaging/windows/client.sh "$dist/phonghop-windows-amd64.exe" "$version"

@@ -53,7 +53,7 @@ for abi in $abis; do
     [ -n "$cc" ] || report "the NDK's compiler $triple$min_api-clang: sdkmanager 'ndk;27.2.12479018', or set ANDROID_NDK_HOME"
 done
 command -v javac >/dev/null || report "javac, from JDK 17 or later (Debian: default-jdk-headless)"
-for tool in zip patch; do
+for tool in zip git; do
     command -v $tool >/dev/null || report "$tool (Debian: $tool)"
 done
 if [ -n "${ANDROID_KEYSTORE:-}" ]; then
@@ -91,8 +91,8 @@ for abi in $abis; do
     echo "client for $abi (the first build takes a few minutes)"
     select_abi "$abi"
     # Newer devices have memory pages of 16 KiB.
-    GOOS=android GOARCH=$goarch CGO_ENABLED=1 CC=$cc packaging/client.sh "$work/content/lib/$abi/libphonghop.so" \
-        -buildmode=c-shared -trimpath -ldflags "-s -w -X main.version=$version -extldflags=-Wl,-z,max-page-size=16384"
+    GOOS=android GOARCH=$goarch CGO_ENABLED=1 CC=$cc packaging/go.sh build -o "$work/content/lib/$abi/libphonghop.so" \
+        -buildmode=c-shared -ldflags "-s -w -X main.version=$version -extldflags=-Wl,-z,max-page-size=16384" ./client
     rm -f "$work/content/lib/$abi/libphonghop.h"
 done
 

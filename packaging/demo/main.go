@@ -1,5 +1,5 @@
-// Command demo shows the sample meeting. It creates a new data directory, starts the server, and opens windows for the
-// chair, a delegate and the projector.
+// Command demo shows the sample meeting. It creates a new data directory, starts the server, prints its address and
+// the PINs, builds the native client, and opens windows for the chair, a delegate and the projector.
 //
 // Without a display it creates a virtual screen for each window and runs a short meeting over the server's public API
 // (opening, page turns, a late delegate, closing). It waits until every window shows each step, saves screenshots, and
@@ -12,6 +12,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"os/exec"
 	"os/signal"
 	"path/filepath"
 	"syscall"
@@ -34,18 +35,21 @@ var (
 type options struct {
 	binDir        string // the directory of phonghop-server and phonghop
 	screenshotDir string
-	listenAddr    string        // the server's address when there is a real display
+	listenAddr    string        // the server's address
 	stepTimeout   time.Duration // generous, for slow machines
+	buildClient   string        // a shell command, or "" if the client is built
 	headless      bool
+	browserOnly   bool
 }
 
 func main() {
 	o := options{}
 	flag.StringVar(&o.binDir, "programs", "bin", "folder that contains phonghop-server and phonghop")
 	flag.StringVar(&o.screenshotDir, "pictures", "demo-pictures", "folder for the screenshots")
-	flag.StringVar(&o.listenAddr, "listen", ":8443", "the server's listen address; headless runs use a free loopback port instead")
+	flag.StringVar(&o.listenAddr, "listen", ":8443", "the server's listen address; if its port is taken, another is used")
+	flag.StringVar(&o.buildClient, "build-client", "", "shell command that builds the native client once the server runs")
+	flag.BoolVar(&o.browserOnly, "browser", false, "only serve the browser client, until Ctrl-C")
 	flag.DurationVar(&o.stepTimeout, "timeout", 2*time.Minute, "timeout of each step")
-	flag.DurationVar(&o.stepTimeout, "within", 2*time.Minute, "former name of -timeout")
 	flag.BoolVar(&o.headless, "headless", os.Getenv("DISPLAY") == "" && os.Getenv("WAYLAND_DISPLAY") == "", "run a scripted meeting on virtual displays")
 	flag.Parse()
 
@@ -69,22 +73,63 @@ func run(ctx context.Context, o options) (err error) {
 	// Stop all processes before their directory is removed.
 	defer h.StopAll()
 
-	logf("creating the sample meeting")
+	logf("3/4 creating the sample meeting (a few seconds)")
 	if err := h.CreateSampleData(ctx); err != nil {
 		return err
 	}
-	if o.headless {
+	if err := h.StartServer(ctx, o.listenAddr, true); err != nil {
+		return err
+	}
+	printInvitation(h)
+	if o.browserOnly {
+		return serveUntilInterrupted(ctx, h)
+	}
+	if err := prepareWindows(ctx, o); err != nil && ctx.Err() == nil {
+		logf("cannot open the native client: %v", err)
+		if o.headless && os.Getenv("CI") != "" {
+			return err
+		}
+		return serveUntilInterrupted(ctx, h)
+	}
+	switch {
+	case ctx.Err() != nil:
+		return nil
+	case o.headless:
 		return runHeadless(ctx, h, o)
 	}
-	return runInteractive(ctx, h, o)
+	return runInteractive(ctx, h)
+}
+
+// prepareWindows builds the native client, and checks that there is a screen for it.
+func prepareWindows(ctx context.Context, o options) error {
+	if o.headless {
+		if err := harness.CheckScreenTools(); err != nil {
+			return err
+		}
+	}
+	if o.buildClient == "" {
+		return nil
+	}
+	logf("4/4 building the native client (about 1 minute); the address above works already")
+	build := exec.CommandContext(ctx, "sh", "-c", "exec "+o.buildClient) //nolint:gosec // given by whoever runs the demo
+	build.Stdout, build.Stderr = os.Stdout, os.Stderr
+	return build.Run()
+}
+
+func serveUntilInterrupted(ctx context.Context, testEnv *harness.Env) error {
+	logf("serving the browser client; press Ctrl-C to end the demo")
+	select {
+	case <-testEnv.Server.Done:
+		if ctx.Err() == nil {
+			return fmt.Errorf("the server exited: %w\n%s", testEnv.Server.Err, testEnv.Server.LogTail())
+		}
+	case <-ctx.Done():
+	}
+	return nil
 }
 
 // runInteractive opens the windows on the real display and waits until they are closed.
-func runInteractive(ctx context.Context, testEnv *harness.Env, o options) error {
-	if err := testEnv.StartServer(ctx, o.listenAddr, true); err != nil {
-		return err
-	}
-	printPeople(testEnv)
+func runInteractive(ctx context.Context, testEnv *harness.Env) error {
 	var windows []*harness.Process
 	for _, w := range initialWindows {
 		p, err := testEnv.StartClient(w, os.Environ())
@@ -109,17 +154,12 @@ func runInteractive(ctx context.Context, testEnv *harness.Env, o options) error 
 
 // runHeadless runs the scripted meeting on virtual screens.
 func runHeadless(ctx context.Context, testEnv *harness.Env, o options) error {
-	if err := harness.CheckScreenTools(); err != nil {
-		return err
-	}
+	logf("there is no display, so a script plays the meeting; to try it in a browser instead, run: make demo DEMO=-browser")
 	screenshotDir, err := filepath.Abs(o.screenshotDir)
 	if err != nil {
 		return err
 	}
 	if err := os.MkdirAll(screenshotDir, 0o755); err != nil { //nolint:gosec // screenshots are not secret
-		return err
-	}
-	if err := testEnv.StartServer(ctx, "127.0.0.1:0", false); err != nil {
 		return err
 	}
 	// Delete old screenshots, which could be mistaken for the screenshots of this run.
@@ -137,11 +177,13 @@ func runHeadless(ctx context.Context, testEnv *harness.Env, o options) error {
 
 func logf(format string, args ...any) { fmt.Printf("demo: "+format+"\n", args...) }
 
-// printPeople prints the sample users and their PINs.
-func printPeople(testEnv *harness.Env) {
+// printInvitation prints the sample users, their PINs and the address.
+func printInvitation(testEnv *harness.Env) {
 	fmt.Println()
 	for _, p := range testEnv.People {
 		fmt.Printf("  %-10s PIN %s  %s  %s\n", p.Role, p.PIN, p.Name, p.Position)
 	}
-	fmt.Printf("\n  Other devices on this network can join at port %d of this machine.\n\n", testEnv.API.Address.Port)
+	port := testEnv.API.Address.Port
+	fmt.Printf("\n  Open https://localhost:%d in a browser, and accept the room's own certificate.\n", port)
+	fmt.Printf("  https://localhost:%d/join shows the address for other devices on this network.\n\n", port)
 }

@@ -38,4 +38,4 @@ fi
 
 export CGO_ENABLED=1 GOARCH=arm64 CC="aarch64-linux-gnu-gcc --sysroot=$libraries" PKG_CONFIG_SYSROOT_DIR="$libraries" \
     PKG_CONFIG_LIBDIR="$libraries/usr/lib/aarch64-linux-gnu/pkgconfig:$libraries/usr/share/pkgconfig"
-exec packaging/client.sh "$program" "$@"
+exec packaging/go.sh build -o "$program" "$@" ./client

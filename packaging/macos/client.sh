@@ -15,7 +15,7 @@ contents=$work/image/phonghop.app/Contents
 mkdir -p "$contents/MacOS" "$contents/Resources"
 
 for arch in arm64 amd64; do
-    GOOS=darwin GOARCH=$arch CGO_ENABLED=1 packaging/client.sh "$work/$arch" -trimpath -ldflags "-s -w -X main.version=$version"
+    GOOS=darwin GOARCH=$arch CGO_ENABLED=1 packaging/go.sh build -o "$work/$arch" -ldflags "-s -w -X main.version=$version" ./client
 done
 lipo -create -output "$contents/MacOS/phonghop" "$work/arm64" "$work/amd64"
 sips -s format icns server/internal/webclient/page/icon-512.png --out "$contents/Resources/icon.icns" >/dev/null

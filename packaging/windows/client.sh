@@ -5,5 +5,5 @@ program=$1 version=$2
 cd "$(dirname "$0")/../.."
 trap 'rm -f client/*.syso' EXIT
 packaging/windows/resources.sh client "$version"
-CGO_ENABLED=1 GOOS=windows GOARCH=amd64 CC=x86_64-w64-mingw32-gcc CGO_CFLAGS="-O2 -include $(pwd)/packaging/windows/cgo-speedup.h" \
-    packaging/client.sh "$program" -trimpath -ldflags "-s -w -X main.version=$version -H windowsgui"
+CGO_ENABLED=1 GOOS=windows GOARCH=amd64 CC=x86_64-w64-mingw32-gcc \
+    packaging/go.sh build -o "$program" -ldflags "-s -w -X main.version=$version -H windowsgui" ./client

@@ -82,7 +82,7 @@ func runPackageTestsInBrowser(t *testing.T, pkgPath string, fallback http.Handle
 	t.Helper()
 	program := headlessShellPath(t)
 	folder := t.TempDir()
-	build := exec.Command("go", "test", "-c", "-vet=off", "-o", filepath.Join(folder, "test.wasm"), pkgPath)
+	build := exec.Command("../../packaging/go.sh", "test", "-c", "-vet=off", "-o", filepath.Join(folder, "test.wasm"), pkgPath)
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("build the tests: %v\n%s", err, out)

@@ -73,7 +73,7 @@ func buildBaseline(t testing.TB) string {
 		if exec.Command("git", "cat-file", "-e", baselineCommit).Run() != nil {
 			t.Fatalf("commit %s is not in this clone: run git fetch --unshallow, or leave out the subject \"old\"", baselineCommit)
 		}
-		runShell(t, `mkdir "$1/src"; git -C ../.. archive "$2" | tar -x -C "$1/src"; cd "$1/src"
+		runShell(t, `mkdir "$1/src"; git -C ../.. archive "$2" | tar -x -C "$1/src"; cd "$1/src"; export GOFLAGS=-buildvcs=false
 			BROTLI=5 packaging/browser.sh "$2"
 			CGO_ENABLED=0 go build -buildvcs=false -trimpath -ldflags '-s -w' -o ../phonghop-server ./server
 			packaging/client.sh "$1/phonghop" -buildvcs=false -trimpath -ldflags '-s -w'

@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"sync/atomic"
@@ -55,8 +54,7 @@ func (s buildOverlay) writeFileAndReturnFlag(t testing.TB) string {
 func (s buildOverlay) buildServer(t testing.TB) (program string) {
 	t.Helper()
 	program = filepath.Join(t.TempDir(), "phonghop-server")
-	cmd := exec.Command("go", "build", "-trimpath", fixtures.FastLinkFlag, s.writeFileAndReturnFlag(t), "-o", program, "phonghop/server") //nolint:gosec // a fixed program
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
+	cmd := fixtures.Build(program, s.writeFileAndReturnFlag(t), "phonghop/server")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("build another server: %v\n%s", err, out)
 	}

@@ -12,7 +12,8 @@ import (
 //
 //   - A pointer down is forwarded as a mouse down. The widget that receives it may call AttachReceiver to get that pointer's
 //     full stream in order, with coalesced moves and pressure.
-//   - Any other pointer continues as a mouse, so fingers can press buttons and drag lists.
+//   - Any other pointer continues as a mouse, so fingers can press buttons and drag lists. Only the newest one does, and
+//     a finger never replaces a pen, so a resting hand does not spoil a tap.
 //
 // Positions are CSS pixels, which equal Fyne's canvas units when the canvas scale is the device pixel ratio.
 type Browser struct {
@@ -23,7 +24,9 @@ type Browser struct {
 	stopFling               func(x, y float32) bool
 	target                  js.Value
 	onLeaveTimeout          js.Func
-	onCancelTimeout         js.Func
+	mouseOwner              *pointerContact // the finger or pen that holds Fyne's mouse button down, or nil
+	mouseX, mouseY          float32
+	lastKind                Kind // of the last pointer that went down
 	handlers                []domEventListener
 }
 
@@ -34,9 +37,10 @@ type pointerContact struct {
 	sendToReceiver func(Event)
 	bufferedEvents []Event
 	kind           Kind
-	// stoppedFling is true if this touch stopped inertial scrolling. Such a touch is forwarded to Fyne only if it
-	// starts to drag.
-	stoppedFling bool
+	start          Event
+	// dragsOnly is true if this touch stopped inertial scrolling or is on an HTML text input. Such a touch is forwarded
+	// to Fyne only if it starts to drag vertically.
+	dragsOnly bool
 }
 
 // bufferEvent stores an event until a widget calls AttachReceiver. Of a long path, only the start and the end are kept.
@@ -103,13 +107,13 @@ func ListenToBrowser(stopFling func(x, y float32) bool) *Browser {
 	b.listen("pointercancel", b.pointerUp)
 	// Prevent the default action of touchstart, so that the browser does not emulate mouse events for a touch. Doing
 	// this on pointerdown instead would make Firefox ignore a second finger.
-	b.listen("touchstart", func(event js.Value) { event.Call("preventDefault") })
+	b.listen("touchstart", func(event js.Value) {
+		if !isNativeInput(event) {
+			event.Call("preventDefault")
+		}
+	})
 	b.onLeaveTimeout = js.FuncOf(func(js.Value, []js.Value) any {
 		b.clearHover()
-		return nil
-	})
-	b.onCancelTimeout = js.FuncOf(func(js.Value, []js.Value) any {
-		b.target.Call("dispatchEvent", js.Global().Get("MouseEvent").New("mouseup", map[string]any{"bubbles": true, "clientX": -1, "clientY": -1}))
 		return nil
 	})
 	return b
@@ -124,9 +128,7 @@ func (b *Browser) disableNativeGestures() {
 
 func (b *Browser) listen(name string, f func(event js.Value)) {
 	h := domEventListener{name, js.FuncOf(func(_ js.Value, args []js.Value) any {
-		if !isNativeInput(args[0]) {
-			f(args[0])
-		}
+		f(args[0])
 		return nil
 	})}
 	b.handlers = append(b.handlers, h)
@@ -151,8 +153,10 @@ func (b *Browser) Close() {
 	}
 	b.handlers = nil
 	b.onLeaveTimeout.Release()
-	b.onCancelTimeout.Release()
 }
+
+// IsTouch reports whether the last pointer that went down was a finger or a pen.
+func (b *Browser) IsTouch() bool { return b.lastKind != KindMouse }
 
 // FlingVelocity returns the velocity, in canvas units per second, at which the last pointer lifted. It ignores pointers
 // for which a widget called AttachReceiver. It returns 0 while another pointer is down.
@@ -196,23 +200,14 @@ func (b *Browser) activeReceiver() func(Event) {
 }
 
 func (b *Browser) pointerDown(event js.Value) {
-	e := toEvent(event, Down)
-	b.mu.Lock()
-	c := &pointerContact{kind: e.Kind, sendToReceiver: b.activeReceiver()}
-	b.activeContacts[e.ID] = c
-	if c.sendToReceiver != nil {
-		c.sendToReceiver(e)
-	} else {
-		c.bufferEvent(e)
-		b.contactsWithoutReceiver = slices.DeleteFunc(b.contactsWithoutReceiver, func(old *pointerContact) bool {
-			at, up := old.liftTime()
-			return up && e.Time-at > attachReceiverTimeout // e.g. a tap on a button, which never claims
-		})
-		b.contactsWithoutReceiver = append(b.contactsWithoutReceiver, c)
-		b.contactsWithoutReceiver = b.contactsWithoutReceiver[max(0, len(b.contactsWithoutReceiver)-maxContactsWithoutReceiver):]
+	e, onInput := toEvent(event, Down), isNativeInput(event)
+	if b.lastKind = e.Kind; onInput && e.Kind == KindMouse {
+		return
 	}
-	claimed := c.sendToReceiver != nil
-	b.mu.Unlock()
+	c, claimed := b.addContact(e, onInput)
+	if onInput {
+		return
+	}
 	b.capturePointer(event, e.ID)
 	if e.Kind != KindFinger && (claimed || e.Kind != KindMouse) {
 		// Without preventDefault, the browser would send its own mouse events after the pen lifts.
@@ -221,27 +216,49 @@ func (b *Browser) pointerDown(event js.Value) {
 	switch {
 	case claimed:
 		event.Call("stopPropagation")
-	case e.Kind != KindMouse:
-		if b.stopFling(e.X, e.Y) {
-			c.stoppedFling = true
-			return
-		}
-		b.dispatchMouse("mousemove", event)
-		b.dispatchMouse("mousedown", event)
+	case e.Kind == KindMouse:
+	case b.stopFling(e.X, e.Y):
+		c.dragsOnly = true
+	default:
+		b.pressMouse(c, event)
 	}
 }
 
-// startDragIfMoved handles a finger that stopped inertial scrolling. Once the finger has moved far enough to drag, it
-// forwards the touch to Fyne from the starting point.
-func (b *Browser) startDragIfMoved(c *pointerContact, event js.Value) bool {
-	first := c.bufferedEvents[0]
-	if distanceSquared(float32(event.Get("clientX").Float())-first.X, float32(event.Get("clientY").Float())-first.Y) <= fingerMoveTolerance*fingerMoveTolerance {
-		return false
+// addContact records a pointer that went down. claimed is true if it has joined the pointers of a receiver. A pen never
+// joins, because it may be tapping a button while the hand rests on the page.
+func (b *Browser) addContact(e Event, onInput bool) (c *pointerContact, claimed bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	c = &pointerContact{kind: e.Kind, dragsOnly: onInput, start: e}
+	if e.Kind != KindPen && !onInput {
+		c.sendToReceiver = b.activeReceiver()
 	}
-	c.stoppedFling = false
-	b.dispatchMouseAt("mousemove", event, first.X, first.Y)
-	b.dispatchMouseAt("mousedown", event, first.X, first.Y)
-	return true
+	b.activeContacts[e.ID] = c
+	if c.sendToReceiver != nil {
+		c.sendToReceiver(e)
+		return c, true
+	}
+	c.bufferEvent(e)
+	b.contactsWithoutReceiver = slices.DeleteFunc(b.contactsWithoutReceiver, func(old *pointerContact) bool {
+		at, up := old.liftTime()
+		return up && e.Time-at > attachReceiverTimeout // e.g. a tap on a button, which never claims
+	})
+	b.contactsWithoutReceiver = append(b.contactsWithoutReceiver, c)
+	b.contactsWithoutReceiver = b.contactsWithoutReceiver[max(0, len(b.contactsWithoutReceiver)-maxContactsWithoutReceiver):]
+	return c, false
+}
+
+// pressMouse presses Fyne's mouse button where c went down, unless c is a finger and a pen holds the button.
+func (b *Browser) pressMouse(c *pointerContact, event js.Value) {
+	if b.mouseOwner != nil {
+		if b.mouseOwner.kind == KindPen && c.kind == KindFinger {
+			return
+		}
+		b.cancelPress(event)
+	}
+	b.mouseOwner = c
+	b.moveMouse(event, c.start.X, c.start.Y)
+	b.dispatchMouse("mousedown", event)
 }
 
 func (b *Browser) capturePointer(event js.Value, id int) {
@@ -271,8 +288,15 @@ func (b *Browser) pointerMove(event js.Value) {
 	if claimed {
 		event.Call("preventDefault")
 		event.Call("stopPropagation")
-	} else if c.kind != KindMouse && (!c.stoppedFling || b.startDragIfMoved(c, event)) {
-		b.dispatchMouse("mousemove", event)
+		return
+	}
+	e := toEvent(event, Move)
+	if c.dragsOnly && !isDrift(0, e.Y-c.start.Y) {
+		c.dragsOnly = false
+		b.pressMouse(c, event)
+	}
+	if b.mouseOwner == c {
+		b.moveMouse(event, e.X, e.Y)
 	}
 }
 
@@ -285,7 +309,6 @@ func (b *Browser) pointerUp(event js.Value) {
 	b.mu.Lock()
 	c := b.activeContacts[e.ID]
 	delete(b.activeContacts, e.ID)
-	claimed := c != nil && c.sendToReceiver != nil
 	switch {
 	case c == nil:
 	case c.sendToReceiver != nil:
@@ -295,22 +318,25 @@ func (b *Browser) pointerUp(event js.Value) {
 		b.lastVelocity = c.liftVelocity()
 	}
 	b.mu.Unlock()
-	if c != nil && c.kind != KindMouse && !c.stoppedFling {
-		// Send a mouse-up event even if a widget receives this pointer directly, because Fyne saw the mouse-down event.
-		if phase == Cancel && !claimed {
-			b.cancelPress(event)
-		} else {
-			b.dispatchMouse("mouseup", event)
-		}
-		js.Global().Call("setTimeout", b.onLeaveTimeout, hoverClearDelayMillis)
+	if c == nil || c != b.mouseOwner {
+		return
 	}
+	if phase == Cancel {
+		b.cancelPress(event)
+	} else { // also if a widget receives this pointer directly, because Fyne saw the mouse-down event
+		b.dispatchMouse("mouseup", event)
+	}
+	b.mouseOwner = nil
+	js.Global().Call("setTimeout", b.onLeaveTimeout, hoverClearDelayMillis)
 }
 
-// cancelPress releases Fyne's mouse button outside the screen, so that a cancelled touch activates no button. It moves
-// the mouse horizontally, so that no list scrolls.
+// cancelPress releases Fyne's mouse button outside the screen, so that it activates no button. It moves the mouse
+// horizontally, so that no list scrolls.
 func (b *Browser) cancelPress(event js.Value) {
-	b.dispatchMouseAt("mousemove", event, -1, float32(event.Get("clientY").Float()))
-	js.Global().Call("setTimeout", b.onCancelTimeout, 0)
+	if b.mouseOwner.sendToReceiver == nil {
+		b.moveMouse(event, -2*TapSlop, b.mouseY)
+	}
+	b.dispatchMouse("mouseup", event)
 }
 
 // hoverClearDelayMillis is the delay before the emulated mouse leaves after a finger lifts. Fyne must see the mouse up
@@ -327,14 +353,15 @@ func (b *Browser) clearHover() {
 	}
 }
 
-// dispatchMouse sends Fyne a mouse event at the pointer event's position.
-func (b *Browser) dispatchMouse(name string, event js.Value) {
-	b.dispatchMouseAt(name, event, float32(event.Get("clientX").Float()), float32(event.Get("clientY").Float()))
+func (b *Browser) moveMouse(event js.Value, x, y float32) {
+	b.mouseX, b.mouseY = x, y
+	b.dispatchMouse("mousemove", event)
 }
 
-func (b *Browser) dispatchMouseAt(name string, event js.Value, x, y float32) {
+// dispatchMouse sends Fyne a mouse event with the modifier keys of a pointer event.
+func (b *Browser) dispatchMouse(name string, event js.Value) {
 	init := map[string]any{
-		"bubbles": true, "cancelable": true, "button": 0, "clientX": x, "clientY": y,
+		"bubbles": true, "cancelable": true, "button": 0, "clientX": b.mouseX, "clientY": b.mouseY,
 		"screenX": event.Get("screenX"), "screenY": event.Get("screenY"),
 		"ctrlKey": event.Get("ctrlKey"), "shiftKey": event.Get("shiftKey"),
 		"altKey": event.Get("altKey"), "metaKey": event.Get("metaKey"),

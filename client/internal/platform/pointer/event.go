@@ -1,8 +1,7 @@
 // Package pointer unifies mouse, touch and pen input into one event stream and recognises gestures in it.
 //
 // The stream and the recognisers are pure: they use no UI toolkit, clock or goroutine, and each event carries its
-// time. Sources convert platform events to the stream: Mouse for desktops, Touches for phones and tablets, and Browser
-// for Pointer Events.
+// time. MouseEventConverter and Browser convert platform events to the stream.
 package pointer
 
 import "time"

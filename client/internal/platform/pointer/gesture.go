@@ -43,16 +43,22 @@ type Gesture struct {
 	SwipeDirection Direction
 }
 
+// TapSlop is how far a tap may drift on each axis, in canvas units. It also applies to the mouse, because desktops
+// report a touch screen as one. The patch "touch" gives Fyne's controls the same slop.
+const TapSlop = 16
+
+// isDrift reports whether a move is within TapSlop. A fraction of a unit is an effect of rounding.
+func isDrift(dx, dy float32) bool { return max(abs(dx), abs(dy)) < TapSlop+1 }
+
 // Gesture thresholds, similar to those on phones.
 const (
-	fingerMoveTolerance     = 10 // canvas units of jitter allowed for a finger
-	mouseOrPenMoveTolerance = 4  // canvas units of jitter allowed for a mouse or pen
-	longPressTime           = 500 * time.Millisecond
-	doubleTapTimeout        = 300 * time.Millisecond
-	doubleTapDistance       = 40 // canvas units between the two taps
-	velocitySampleWindow    = 100 * time.Millisecond
-	minSwipeDistance        = 60  // canvas units
-	minSwipeSpeed           = 300 // canvas units per second
+	longPressTime        = 500 * time.Millisecond
+	doubleTapTimeout     = 300 * time.Millisecond
+	doubleTapDistance    = 40 // canvas units between the two taps
+	velocitySampleWindow = 100 * time.Millisecond
+	minSwipeDistance     = 60  // canvas units
+	minSlowSwipeDistance = 250 // canvas units; at any speed, because slow frames distort the speed of native events
+	minSwipeSpeed        = 300 // canvas units per second
 )
 
 // GestureRecognizer detects gestures in one event stream. The zero value is ready to use, with double taps disabled.
@@ -213,11 +219,7 @@ func (r *GestureRecognizer) handleMove(e Event) []Gesture {
 	t.x, t.y = e.X, e.Y
 	switch r.mode {
 	case statePressed:
-		slop := float32(mouseOrPenMoveTolerance)
-		if t.kind == KindFinger {
-			slop = fingerMoveTolerance
-		}
-		if distanceSquared(t.x-t.startX, t.y-t.startY) <= slop*slop {
+		if isDrift(t.x-t.startX, t.y-t.startY) {
 			return nil
 		}
 		gestures := append(r.flushPendingTap(), r.startPan(*t, t.startX, t.startY, t.start)...)
@@ -296,7 +298,9 @@ func (r *GestureRecognizer) endPan(t touch, e Event) Gesture {
 	}
 	g.VX, g.VY = endVelocity(r.panSamples, positionSample{t.x, t.y, e.Time})
 	dx, dy := t.x-t.startX, t.y-t.startY
-	if abs(dx) >= minSwipeDistance && abs(dx) > 2*abs(dy) && abs(g.VX) >= minSwipeSpeed && (g.VX > 0) == (dx > 0) {
+	isFast, isOnward := abs(g.VX) >= minSwipeSpeed, (g.VX > 0) == (dx > 0)
+	isFlick, isLong := abs(dx) >= minSwipeDistance && isFast && isOnward, abs(dx) >= minSlowSwipeDistance && (isOnward || !isFast)
+	if (isFlick || isLong) && abs(dx) > 2*abs(dy) {
 		g.SwipeDirection = Left
 		if dx > 0 {
 			g.SwipeDirection = Right
@@ -306,3 +310,5 @@ func (r *GestureRecognizer) endPan(t touch, e Event) Gesture {
 }
 
 func abs(v float32) float32 { return max(v, -v) }
+
+func distanceSquared(dx, dy float32) float32 { return dx*dx + dy*dy }

@@ -284,9 +284,6 @@ func (t *thumbnailCell) updateAppearance(current bool) {
 
 func (t *thumbnailCell) Tapped(*fyne.PointEvent) { t.grid.goToPage(t.page) }
 
-// TappedSecondary implements fyne.SecondaryTappable.
-func (t *thumbnailCell) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(t, e) }
-
 // Dragged implements fyne.Draggable, so that touch and mouse can scroll the grid on every platform.
 func (t *thumbnailCell) Dragged(e *fyne.DragEvent) { t.grid.scrollByDrag(e.Dragged.DY) }
 

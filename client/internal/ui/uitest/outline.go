@@ -22,10 +22,12 @@ import (
 
 // outline returns the text snapshot of c: one line per visible object, in paint order, indented below the control that
 // contains it. The format is described in docs/dev/testing.md. It contains no Go type names, so that refactoring does
-// not change it.
-func outline(c fyne.Canvas) string {
-	w := &textSnapshotWriter{focused: c.Focused()}
-	fmt.Fprintf(&w.Builder, "window %.0fx%.0f %s\n", c.Size().Width, c.Size().Height, hexColor(theme.Color(fynetheme.ColorNameBackground)))
+// not change it. Without positions, it lists only roles, states and texts.
+func outline(c fyne.Canvas, positions bool) string {
+	w := &textSnapshotWriter{focused: c.Focused(), positions: positions}
+	if positions {
+		fmt.Fprintf(&w.Builder, "window %.0fx%.0f %s\n", c.Size().Width, c.Size().Height, hexColor(theme.Color(fynetheme.ColorNameBackground)))
+	}
 	top := snapshotAncestorContext{clip: rectOf(fyne.Position{}, c.Size())}
 	w.walk(c.Content(), top)
 	for _, o := range c.Overlays().List() {
@@ -37,7 +39,8 @@ func outline(c fyne.Canvas) string {
 
 type textSnapshotWriter struct {
 	strings.Builder
-	focused fyne.Focusable
+	focused   fyne.Focusable
+	positions bool
 }
 
 // snapshotAncestorContext describes an object's ancestors.
@@ -62,6 +65,9 @@ func (w *textSnapshotWriter) walk(o fyne.CanvasObject, parent snapshotAncestorCo
 	case fyne.Widget:
 		label, style = w.describeWidget(o)
 		children = test.WidgetRenderer(o).Objects()
+		if text, ok := o.(*widget.Text); ok && !w.positions && strings.TrimSpace(text.Text()) != "" { // however it wraps
+			label, children = fmt.Sprintf("text %q", text.Text()), nil
+		}
 	case *canvas.Image:
 		if o.Resource != nil {
 			label = "icon " + o.Resource.Name()
@@ -76,8 +82,7 @@ func (w *textSnapshotWriter) walk(o fyne.CanvasObject, parent snapshotAncestorCo
 			label, style = describeShape(o)
 		}
 	}
-	if label != "" && !seen.empty() {
-		line := fmt.Sprintf("%s %d,%d %dx%d %s", label, round(parent.origin.X), round(parent.origin.Y), round(o.Size().Width), round(o.Size().Height), style)
+	if line := w.format(o, parent.origin, label, style); line != "" && !seen.empty() {
 		w.WriteString(strings.Repeat("  ", parent.depth) + strings.TrimSpace(line) + "\n")
 		parent.depth++
 	}
@@ -90,6 +95,23 @@ func (w *textSnapshotWriter) walk(o fyne.CanvasObject, parent snapshotAncestorCo
 	for _, child := range children {
 		w.walk(child, parent)
 	}
+}
+
+// format returns the line for an object, or "" if it has none.
+func (w *textSnapshotWriter) format(o fyne.CanvasObject, at fyne.Position, label, style string) string {
+	if label == "" {
+		return ""
+	}
+	if w.positions {
+		return fmt.Sprintf("%s %d,%d %dx%d %s", label, round(at.X), round(at.Y), round(o.Size().Width), round(o.Size().Height), style)
+	}
+	switch o.(type) {
+	case fyne.Widget:
+		return label + " " + style
+	case *canvas.Text, *canvas.Image, *canvas.Raster:
+		return label
+	}
+	return ""
 }
 
 // describeWidget returns the kind and state of a widget. The kind is empty if the widget only lays out its children.

@@ -1,6 +1,12 @@
 package uitest
 
-import "testing"
+import (
+	"errors"
+	"testing"
+
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/test/prereq"
+)
 
 // RaceDetectorEnabled reports whether the race detector is on. The detector makes drawing fifty times slower, and the
 // slowdown changes how pen strokes look. Screenshots are therefore compared only when the detector is off.
@@ -19,6 +25,14 @@ func RequireScreenshots(t testing.TB) {
 	t.Helper()
 	if !ComparesScreenshots {
 		t.Skip("pictures are compared on desktops, without the race detector")
+	}
+}
+
+// RequirePatchedFyne skips the test under plain go test. See docs/dev/patches.md.
+func RequirePatchedFyne(t testing.TB) {
+	t.Helper()
+	if !render.FyneIsPatched() {
+		prereq.SkipOrFailIfMissing(t, errors.New("the patched Fyne; use make test or packaging/go.sh test"))
 	}
 }
 

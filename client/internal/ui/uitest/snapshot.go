@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/render"
 )
 
 // Environment variables, set by `make snapshots` and `make screenshots`.
@@ -27,6 +29,10 @@ const (
 // imagePathHeaderPrefix starts the optional first line of a snapshot. The rest of the line is the path of the screen's
 // golden image, relative to the module root.
 const imagePathHeaderPrefix = "# image: "
+
+// positionsHeader is the first line of a snapshot that holds positions, sizes and colours. A snapshot with an image
+// holds them too.
+const positionsHeader = "# positions\n"
 
 // These constants limit how long a test waits for background work. The limits apply only to time in which no work is
 // running, so a slow or busy machine cannot make a test fail.
@@ -41,7 +47,7 @@ const (
 // for such a function. The result reports whether a function was run.
 type RunQueuedFunc func(wait time.Duration) bool
 
-// AssertSnapshot compares c with the text snapshot testdata/NAME.snap. It also compares the pixels if testdata/NAME.png
+// AssertSnapshot compares c with the text snapshot testdata/NAME.snap. With the patched Fyne, it also compares the pixels if testdata/NAME.png
 // exists or the snapshot's first line names an image. A mismatch prints a diff and saves testdata/failed/NAME.png.
 //
 // For a screen that loads in the background, pump must run its queued work; otherwise it is nil. If screenshots are not
@@ -95,6 +101,8 @@ func readGolden(name string) goldenSnapshot {
 		g.imageDir, g.imagePath = moduleRoot(), strings.TrimPrefix(first, imagePathHeaderPrefix)
 	} else if _, err := os.Stat(sibling); err == nil {
 		g.imagePath = filepath.ToSlash(sibling)
+	} else if first+"\n" == positionsHeader {
+		g.header, g.text = positionsHeader, rest
 	}
 	data, _ = fs.ReadFile(os.DirFS(g.imageDir), g.imagePath)
 	if img, err := png.Decode(bytes.NewReader(data)); err == nil {
@@ -103,12 +111,17 @@ func readGolden(name string) goldenSnapshot {
 	return g
 }
 
+func (g goldenSnapshot) outline(c fyne.Canvas) string {
+	return outline(c, g.header != "" || g.imagePath != "")
+}
+
 // diff describes how c differs from g, or returns "" if it does not.
 func (g goldenSnapshot) diff(c fyne.Canvas) string {
-	if got := outline(c); got != g.text {
+	if got := g.outline(c); got != g.text {
 		return fmt.Sprintf("the screen differs from %s (- expected, + actual):\n%s", g.path, diffLines(g.text, got))
 	}
-	if g.imagePath != "" && !samePixels(g.image, toNRGBA(c.Capture())) {
+	// The published Fyne draws the edges of letters differently.
+	if g.imagePath != "" && render.FyneIsPatched() && !samePixels(g.image, toNRGBA(c.Capture())) {
 		return "the screen's pixels differ from " + g.imagePath
 	}
 	return ""
@@ -139,7 +152,7 @@ func (g goldenSnapshot) waitForMatch(c fyne.Canvas, pump RunQueuedFunc) string {
 // update rewrites the golden files. It also updates the modification time of an unchanged image, because `make
 // snapshots` deletes the files that no test has written.
 func (g goldenSnapshot) update(c fyne.Canvas) error {
-	if err := writeFile(".", g.path, []byte(g.header+outline(c))); err != nil || g.imagePath == "" {
+	if err := writeFile(".", g.path, []byte(g.header+g.outline(c))); err != nil || g.imagePath == "" || !render.FyneIsPatched() {
 		return err
 	}
 	if got := toNRGBA(c.Capture()); !samePixels(g.image, got) {

@@ -65,6 +65,17 @@ func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 	return s
 }
 
+func withPositions() map[string]string {
+	return map[string]string{"testdata/sample.snap": positionsHeader}
+}
+
+func TestSnapshotWithoutPositionsIgnoresThem(t *testing.T) {
+	s := newSampleScreen(t, map[string]string{})
+	s.text.Move(fyne.NewPos(50, 0))
+	s.text.Color = color.White
+	AssertSnapshot(t, "sample", s.canvas, nil)
+}
+
 func TestSnapshotReportsChanges(t *testing.T) {
 	repaint := func(s *sampleScreen) { s.pixels.Set(0, 0, color.Black); s.canvas.Content().Refresh() }
 	for name, c := range map[string]struct {
@@ -72,15 +83,18 @@ func TestSnapshotReportsChanges(t *testing.T) {
 		change func(*sampleScreen)
 		want   string
 	}{
-		"text":       {map[string]string{}, func(s *sampleScreen) { s.text.Text = "Minutes" }, `+   2 text "Minutes"`},
-		"position":   {map[string]string{}, func(s *sampleScreen) { s.text.Move(fyne.NewPos(50, 0)) }, `-   2 text "Agenda"`},
-		"colour":     {map[string]string{}, func(s *sampleScreen) { s.text.Color = color.NRGBA{R: 0xff, A: 0xff} }, "#ff0000"},
+		"text":       {map[string]string{}, func(s *sampleScreen) { s.text.Text = "Minutes" }, `+   1 text "Minutes"`},
+		"position":   {withPositions(), func(s *sampleScreen) { s.text.Move(fyne.NewPos(50, 0)) }, `-   2 text "Agenda"`},
+		"colour":     {withPositions(), func(s *sampleScreen) { s.text.Color = color.NRGBA{R: 0xff, A: 0xff} }, "#ff0000"},
 		"icon":       {map[string]string{}, func(s *sampleScreen) { s.icon.Set(icons.Eye, theme.AccentColor) }, "icon eye"},
 		"state":      {map[string]string{}, func(s *sampleScreen) { s.button.Disable() }, "disabled"},
 		"pixels":     {map[string]string{"testdata/sample.png": ""}, repaint, "pixels differ"},
 		"docs image": {map[string]string{"testdata/sample.snap": imagePathHeaderPrefix + "docs/guide.png\n"}, repaint, "guide.png"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name == "pixels" || name == "docs image" {
+				RequirePatchedFyne(t)
+			}
 			s := newSampleScreen(t, c.files)
 			c.change(s)
 			r := &failureRecorder{TB: t}

@@ -195,9 +195,6 @@ func (b *Bar) Tapped(e *fyne.PointEvent) {
 	b.onTap(b.entries[nearest].Kind)
 }
 
-// TappedSecondary implements fyne.SecondaryTappable.
-func (b *Bar) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(b, e) }
-
 // CreateRenderer implements fyne.Widget.
 func (b *Bar) CreateRenderer() fyne.WidgetRenderer {
 	background, ring := render.NewRect(), render.NewRect()

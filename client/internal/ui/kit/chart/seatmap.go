@@ -120,9 +120,6 @@ func (m *SeatMap) Tapped(e *fyne.PointEvent) {
 	}
 }
 
-// TappedSecondary implements fyne.SecondaryTappable.
-func (m *SeatMap) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(m, e) }
-
 // TypedKey implements fyne.Focusable. The arrow keys move between seats in number order.
 func (m *SeatMap) TypedKey(e *fyne.KeyEvent) {
 	switch e.Name {

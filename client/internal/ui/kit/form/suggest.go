@@ -35,9 +35,6 @@ func newSuggestion(text string, onTap func()) *Suggestion {
 // Tapped implements fyne.Tappable.
 func (s *Suggestion) Tapped(*fyne.PointEvent) { s.onTap() }
 
-// TappedSecondary implements fyne.SecondaryTappable.
-func (s *Suggestion) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(s, e) }
-
 // NaturalWidth returns the width needed to show the text on one line.
 func (s *Suggestion) NaturalWidth() float32 { return s.Chip.NaturalWidth() }
 

@@ -63,6 +63,7 @@ type textEntry struct {
 	onFocusLost  func()
 	hasFocus     bool
 	onCursorLeft func(step int)
+	press        entryPress
 	caretOffset  int // runes before the cursor; used in browsers
 	// releaseHTMLInput releases the resources that the browser input holds for this entry.
 	releaseHTMLInput func() //nolint:unused // used only in browsers

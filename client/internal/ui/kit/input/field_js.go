@@ -32,15 +32,14 @@ const inputSyncIntervalMs = 80
 
 // htmlInput is an HTML input element together with the Fyne entry that the element currently covers.
 type htmlInput struct {
-	element                       js.Value
-	entry                         *textEntry
-	timer                         js.Value
-	imeComposing                  bool
-	pendingChangeCount            int // changes not yet applied to the entry
-	appliedStyle                  string
-	isRestoringFocus              bool // blur and focus are being called within one touch
-	consecutiveFailedEntryLookups int  // consecutive lookups that did not find the entry
-	keyboardRequested             bool // the keyboard was already requested within a touch for this entry
+	element            js.Value
+	entry              *textEntry
+	timer              js.Value
+	imeComposing       bool
+	pendingChangeCount int // changes not yet applied to the entry
+	appliedStyle       string
+	isRestoringFocus   bool // blur and focus are being called within one touch
+	keyboardRequested  bool // the keyboard was already requested within a touch for this entry
 }
 
 // htmlInputs holds one input per element ID, created on first use.
@@ -108,14 +107,15 @@ func (k *htmlInput) addListener(name string, f func(event js.Value)) {
 	}))
 }
 
-// OpenKeyboard places the HTML input over an entry that gained focus. It runs on the main goroutine.
+// OpenKeyboard places the HTML input over an entry that has the focus, unless it is there already. It runs on the main
+// goroutine.
 func (l *textEntry) OpenKeyboard() {
 	k := htmlInputFor(l)
-	if k == nil || l.Disabled() {
+	if k == nil || l.Disabled() || !l.hasFocus || k.entry == l && k.hasBrowserFocus() {
 		return
 	}
 	k.stop()
-	k.entry, k.imeComposing, k.pendingChangeCount, k.consecutiveFailedEntryLookups, k.keyboardRequested = l, false, 0, 0, false
+	k.entry, k.imeComposing, k.pendingChangeCount, k.keyboardRequested = l, false, 0, false
 	if !l.MultiLine {
 		kind := "text"
 		if l.Password {
@@ -125,7 +125,8 @@ func (l *textEntry) OpenKeyboard() {
 	}
 	k.element.Set("value", l.Text)
 	k.element.Call("setAttribute", "aria-label", l.Describe().Name)
-	k.positionOverEntry()
+	at, _ := locate(l)
+	k.positionOverEntry(at)
 	k.element.Call("focus", map[string]any{"preventScroll": true})
 	end := len(utf16.Encode([]rune(l.Text))) // in UTF-16 code units
 	k.element.Call("setSelectionRange", end, end)
@@ -240,10 +241,46 @@ func (k *htmlInput) onBlur() {
 		return
 	}
 	mainthread.Do(func() {
-		if c := fyne.CurrentApp().Driver().CanvasForObject(l); c != nil && k.entry == l && c.Focused() == fyne.Focusable(l) {
-			c.Unfocus()
+		if k.entry == l && !k.hasBrowserFocus() { // a tap may have focused it again meanwhile
+			k.detach(l)
 		}
 	})
+}
+
+func (k *htmlInput) hasBrowserFocus() bool {
+	return js.Global().Get("document").Get("activeElement").Equal(k.element)
+}
+
+// browserCanvas returns the canvas of the only window.
+func browserCanvas() fyne.Canvas { return fyne.CurrentApp().Driver().AllWindows()[0].Canvas() }
+
+// locate returns an entry's position on the canvas, and whether it is shown. Fyne's AbsolutePositionForObject cannot
+// tell a removed object from one that has not been painted yet, which takes long on a slow tablet.
+func locate(entry *textEntry) (at fyne.Position, shown bool) {
+	c := browserCanvas()
+	tree, isPatched := c.(interface {
+		ChildrenOf(fyne.Widget) []fyne.CanvasObject
+	})
+	if !isPatched {
+		return fyne.CurrentApp().Driver().AbsolutePositionForObject(entry), true
+	}
+	var search func(objects []fyne.CanvasObject, origin fyne.Position)
+	search = func(objects []fyne.CanvasObject, origin fyne.Position) {
+		for _, o := range objects {
+			if shown || o == nil || !o.Visible() {
+				continue
+			}
+			at, shown = origin.Add(o.Position()), o == fyne.CanvasObject(entry)
+			switch o := o.(type) {
+			case *fyne.Container:
+				search(o.Objects, at)
+			case fyne.Widget:
+				search(tree.ChildrenOf(o), at)
+			}
+		}
+	}
+	search(append([]fyne.CanvasObject{c.Content()}, c.Overlays().List()...), fyne.Position{})
+	return at, shown
 }
 
 // syncWithEntry keeps the HTML input positioned over the entry. If the program has changed the entry's text,
@@ -252,35 +289,29 @@ func (k *htmlInput) syncWithEntry(entry *textEntry) {
 	if k.entry != entry {
 		return
 	}
-	if fyne.CurrentApp().Driver().AbsolutePositionForObject(entry).IsZero() { // it is no longer on the screen
-		k.consecutiveFailedEntryLookups++
-		if k.consecutiveFailedEntryLookups > 1 {
-			k.detach(entry)
-		}
+	at, shown := locate(entry)
+	if !shown { // its screen was rebuilt, or its overlay was closed
+		k.detach(entry)
 		return
 	}
-	k.consecutiveFailedEntryLookups = 0
 	if k.pendingChangeCount == 0 && !k.imeComposing && k.element.Get("value").String() != entry.Text {
 		k.element.Set("value", entry.Text)
 	}
-	k.positionOverEntry()
+	k.positionOverEntry(at)
 }
 
-// detach disconnects the HTML input from an entry that disappeared while it had the focus. This happens when the
-// entry's screen is rebuilt or its overlay is closed.
+// detach takes the focus and the HTML input away from an entry.
 func (k *htmlInput) detach(entry *textEntry) {
-	if c := fyne.CurrentApp().Driver().CanvasForObject(entry); c != nil && c.Focused() == fyne.Focusable(entry) {
+	if c := browserCanvas(); c.Focused() == fyne.Focusable(entry) {
 		c.Unfocus()
-		return
 	}
 	entry.CloseKeyboard()
 }
 
 // positionOverEntry positions the HTML input over the entry, inside its border and beside its button.
-func (k *htmlInput) positionOverEntry() {
+func (k *htmlInput) positionOverEntry(at fyne.Position) {
 	const border = 3
 	l := k.entry
-	at := fyne.CurrentApp().Driver().AbsolutePositionForObject(l)
 	size := l.Size()
 	button := float32(0)
 	if l.Password || l.ActionItem != nil {
@@ -290,11 +321,15 @@ func (k *htmlInput) positionOverEntry() {
 	if l.MultiLine {
 		above = fynetheme.SizeForWidget(fynetheme.SizeNameInnerPadding, l) - border
 	}
+	pan := "pan-x" // a vertical drag scrolls the form, unless the text itself can scroll
+	if l.MultiLine && k.element.Get("scrollHeight").Int() > k.element.Get("clientHeight").Int() {
+		pan = "pan-y"
+	}
 	text := fynetheme.SizeForWidget(fynetheme.SizeNameText, l)
-	where := fmt.Sprintf("left:%.1fpx;top:%.1fpx;width:%.1fpx;height:%.1fpx;padding:%.1fpx %.1fpx;font-size:%.1fpx;background:%s;color:%s",
+	where := fmt.Sprintf("left:%.1fpx;top:%.1fpx;width:%.1fpx;height:%.1fpx;padding:%.1fpx %.1fpx;font-size:%.1fpx;background:%s;color:%s;touch-action:%s",
 		at.X+border, at.Y+border, max(size.Width-2*border-button, 1), max(size.Height-2*border, 1),
 		max(above, 0), fynetheme.SizeForWidget(fynetheme.SizeNameInnerPadding, l), max(text, 16),
-		cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameInputBackground, l)), cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameForeground, l)))
+		cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameInputBackground, l)), cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameForeground, l)), pan)
 	if where == k.appliedStyle {
 		return
 	}

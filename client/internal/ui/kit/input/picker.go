@@ -40,9 +40,6 @@ func (f *TextField) pickerWidth() float32 {
 // Tapped implements fyne.Tappable.
 func (b *PickerButton) Tapped(*fyne.PointEvent) { b.open() }
 
-// TappedSecondary implements fyne.SecondaryTappable.
-func (b *PickerButton) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(b, e) }
-
 // Cursor implements desktop.Cursorable.
 func (b *PickerButton) Cursor() desktop.Cursor { return desktop.PointerCursor }
 

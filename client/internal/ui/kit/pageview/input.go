@@ -5,7 +5,6 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
-	"fyne.io/fyne/v2/driver/mobile"
 
 	"phonghop/client/internal/platform/pointer"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -19,7 +18,6 @@ type pageInput struct {
 	view                     *PageView
 	startTime                time.Time
 	mouse                    pointer.MouseEventConverter
-	touches                  pointer.TouchEventConverter
 	recognizer               pointer.GestureRecognizer
 	timer                    *time.Timer
 	lateTimerGracePeriodUsed bool // the grace period after a stall has been granted
@@ -198,39 +196,26 @@ func (v *PageView) MouseMoved(e *desktop.MouseEvent) {
 // MouseOut implements desktop.Hoverable.
 func (v *PageView) MouseOut() {}
 
+// TapSlop tells the patched Fyne to pass on every move, because a tone mark is smaller than the drift of a tap.
+func (v *PageView) TapSlop(fyne.Size) fyne.Size { return fyne.Size{} }
+
 // Dragged implements fyne.Draggable.
 func (v *PageView) Dragged(e *fyne.DragEvent) {
-	in := &v.input
-	if render.IsMobileDriver() {
-		in.handleEvents(in.touches.Drag(e.Position.X, e.Position.Y, e.Dragged.DX, e.Dragged.DY, in.now()))
-		return
-	}
-	in.handleEvents(in.mouse.Motion(e.Position.X, e.Position.Y, in.now()))
+	v.input.handleEvents(v.input.mouse.Motion(e.Position.X, e.Position.Y, v.input.now()))
 }
 
 // DragEnd implements fyne.Draggable.
 func (v *PageView) DragEnd() {
-	in := &v.input
-	if render.IsMobileDriver() {
-		in.handleEvents(in.touches.DragEnd(in.now()))
-		return
-	}
-	in.handleEvents(in.mouse.ReleaseAtLastPosition(in.now()))
+	v.input.handleEvents(v.input.mouse.ReleaseAtLastPosition(v.input.now()))
 }
 
-// TouchDown implements mobile.Touchable.
-func (v *PageView) TouchDown(e *mobile.TouchEvent) {
-	v.input.handleEvents(v.input.touches.Down(e.Position.X, e.Position.Y, v.input.now()))
-}
-
-// TouchUp implements mobile.Touchable.
-func (v *PageView) TouchUp(e *mobile.TouchEvent) {
-	v.input.handleEvents(v.input.touches.Up(e.Position.X, e.Position.Y, v.input.now()))
-}
-
-// TouchCancel implements mobile.Touchable.
-func (v *PageView) TouchCancel(e *mobile.TouchEvent) {
-	v.input.handleEvents(v.input.touches.Cancel(e.Position.X, e.Position.Y, v.input.now()))
+// ReceiveTouch receives the touches of the patched mobile driver, in place of taps and drags. phase is a
+// pointer.EventPhase, and pos is in view coordinates.
+func (v *PageView) ReceiveTouch(id, phase int, pos fyne.Position) {
+	v.input.handleEvents([]pointer.Event{{
+		ID: id, Kind: pointer.KindFinger, Phase: pointer.EventPhase(phase), //nolint:gosec // 0 to 2
+		X: pos.X, Y: pos.Y, Pressure: pointer.DefaultPressure, Time: v.input.now(),
+	}})
 }
 
 // Scrolled implements fyne.Scrollable. With the Control key it zooms around the cursor.

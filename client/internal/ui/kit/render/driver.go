@@ -8,3 +8,10 @@ func IsMobileDriver() bool {
 	d := fyne.CurrentDevice()
 	return d.IsMobile() && !d.IsBrowser()
 }
+
+// FyneIsPatched reports whether the program was built with the patches of docs/dev/patches.md. Without them, a tap that
+// drifts does nothing, and the page view of a mobile app gets no touches.
+func FyneIsPatched() bool {
+	_, ok := any((*fyne.Container)(nil)).(interface{ HasPatches() })
+	return ok
+}

@@ -3,7 +3,6 @@ package render
 import (
 	"time"
 
-	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 )
 
@@ -17,7 +16,7 @@ var pressedAt time.Time // zero after a release
 func IsWidgetPressed() bool { return !pressedAt.IsZero() && time.Since(pressedAt) < maxPressDuration }
 
 // PressTracker is embedded in tappable widgets for IsWidgetPressed. Fyne's mobile driver does not use it, and taps
-// whichever widget is under the finger at the release.
+// the widget that the finger touched.
 type PressTracker struct{}
 
 // MouseDown implements desktop.Mouseable.
@@ -25,11 +24,3 @@ func (PressTracker) MouseDown(*desktop.MouseEvent) { pressedAt = time.Now() }
 
 // MouseUp implements desktop.Mouseable.
 func (PressTracker) MouseUp(*desktop.MouseEvent) { pressedAt = time.Time{} }
-
-// TapOnLongPress handles a secondary tap. Fyne's mobile driver reports every touch of 300 ms or more as one, so a slow
-// press would otherwise do nothing. A right click is ignored.
-func TapOnLongPress(w fyne.Tappable, e *fyne.PointEvent) {
-	if d := fyne.CurrentDevice(); d.IsMobile() && !d.IsBrowser() {
-		w.Tapped(e)
-	}
-}

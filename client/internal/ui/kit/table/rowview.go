@@ -92,9 +92,6 @@ func (v *rowView) Tapped(e *fyne.PointEvent) {
 	}
 }
 
-// TappedSecondary implements fyne.SecondaryTappable.
-func (v *rowView) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(v, e) }
-
 // MouseDown implements desktop.Mouseable. A tap event does not say which modifier keys are held.
 func (v *rowView) MouseDown(e *desktop.MouseEvent) {
 	v.modifier = e.Modifier

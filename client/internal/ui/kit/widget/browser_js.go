@@ -16,3 +16,6 @@ func ListenToBrowserPointers() { BrowserPointers() }
 
 // pointerVelocityAtRelease returns the velocity of the finger that just left a list, in canvas units per second.
 func pointerVelocityAtRelease() (vx, vy float32) { return BrowserPointers().FlingVelocity() }
+
+// IsTouchInput reports whether the latest press came from a finger or a pen.
+func IsTouchInput() bool { return BrowserPointers().IsTouch() }

@@ -20,8 +20,6 @@ type DragHandle struct {
 	OnShortcut func(fyne.Shortcut) bool
 
 	isDragging, cancelled bool
-	// parentPosAtDragStart is the canvas position of the handle's parent when the drag began.
-	parentPosAtDragStart fyne.Position
 }
 
 // NewDragHandle creates a drag handle.
@@ -39,12 +37,11 @@ func (g *DragHandle) Dragged(e *fyne.DragEvent) {
 	}
 	if !g.isDragging {
 		g.isDragging = true
-		g.parentPosAtDragStart = fyne.CurrentApp().Driver().AbsolutePositionForObject(g).Subtract(g.Position())
 		g.takeFocus()
 		g.Refresh()
 	}
 	if g.OnDrag != nil {
-		g.OnDrag(g.dragPosition(e))
+		g.OnDrag(e.AbsolutePosition)
 	}
 }
 
@@ -57,15 +54,6 @@ func (g *DragHandle) takeFocus() {
 	if c := fyne.CurrentApp().Driver().CanvasForObject(g); c != nil {
 		c.Focus(g)
 	}
-}
-
-// dragPosition returns the drag's canvas position. Fyne's mobile driver reports it only relative to where the handle
-// was when the drag began, ignoring later scrolling.
-func (g *DragHandle) dragPosition(e *fyne.DragEvent) fyne.Position {
-	if render.IsMobileDriver() {
-		return g.parentPosAtDragStart.Add(g.Position()).Add(e.Position)
-	}
-	return e.AbsolutePosition
 }
 
 // DragEnd implements fyne.Draggable.

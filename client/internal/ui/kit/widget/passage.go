@@ -34,9 +34,6 @@ func (p *Passage) Tapped(e *fyne.PointEvent) {
 	p.tap = nil
 }
 
-// TappedSecondary implements fyne.SecondaryTappable.
-func (p *Passage) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(p, e) }
-
 // TapPosition returns where the paragraph was tapped. ok is false outside the callback, and for a key press.
 func (p *Passage) TapPosition() (at fyne.Position, ok bool) {
 	if p.tap == nil {

@@ -43,9 +43,6 @@ func (p *Pressable) Tapped(*fyne.PointEvent) {
 	}
 }
 
-// TappedSecondary implements fyne.SecondaryTappable.
-func (p *Pressable) TappedSecondary(e *fyne.PointEvent) { render.TapOnLongPress(p, e) }
-
 // FocusGained implements fyne.Focusable.
 func (p *Pressable) FocusGained() {
 	p.HasFocus = true

@@ -1,6 +1,6 @@
 //go:build go1.22
 
-// Package textcache shapes and draws text in the web client, in place of Fyne's own code. Fyne creates a new shaper for
+// Package textcache shapes and draws text in place of Fyne's own code. Fyne creates a new shaper for
 // every text, and parsing the font tables takes longer than shaping a line. It also shapes each text twice (to measure
 // and to draw) and rasterises every glyph from its outline each time. Screens repeat the same glyphs and scrolling
 // repeats the same texts, so this package keeps both in bounded caches.
@@ -109,7 +109,7 @@ type glyphMaskCacheKey struct {
 }
 
 // Draw draws a shaped run in a colour, starting at x with the baseline at y, in pixels. scale is pixels per unit of
-// the run's size. Bitmap and SVG glyphs are skipped; the client's fonts have none.
+// the run's size. A coloured glyph is drawn as its outline, and a bitmap glyph is skipped.
 func (s *Renderer) Draw(dst draw.Image, run shaping.Output, textColor color.Color, x, y int, scale float32) {
 	src := image.NewUniform(textColor)
 	size := float32(run.Size) / 64 * scale
@@ -141,7 +141,11 @@ func (s *Renderer) glyphMask(glyph glyphMaskCacheKey) *image.Alpha {
 		return out
 	}
 	out = &image.Alpha{}
-	if outline, ok := glyph.face.GlyphData(glyph.id).(font.GlyphOutline); ok {
+	data := glyph.face.GlyphData(glyph.id)
+	if emoji, ok := data.(font.GlyphSVG); ok {
+		data = emoji.Outline
+	}
+	if outline, ok := data.(font.GlyphOutline); ok {
 		out = s.rasterize(outline.Segments, glyph.size/float32(glyph.face.Upem()), float32(glyph.x)/glyphPositionsPerPixel, float32(glyph.y)/glyphPositionsPerPixel)
 	}
 	s.glyphMaskCache.put(glyph, out, estimatedMaskBytes(out))
