@@ -356,14 +356,14 @@ func TestBrowserKeysAndSystemSettings(t *testing.T) {
 	if large := b.waitForControl(textBox("signin.search_name")); large.h < 1.4*normal.h {
 		t.Errorf("with a font size of 150 %%, a field is %v high instead of %v", large.h, 1.5*normal.h)
 	}
-	b.tapUntilShown(button("common.settings"), control{"button", "150%"})
+	b.tapAndExpect(button("common.settings"), control{"button", "150%"})
 	pressed := eval[[]string](b, `Array.from(document.querySelectorAll("#mirror [aria-pressed=true]"), e => e.textContent)`)
 	for _, want := range []string{"150%", label("settings.contrast_high"), label("settings.motion_off")} {
 		if !slices.Contains(pressed, want) {
 			t.Errorf("the selected settings are %q, want %q among them", pressed, want)
 		}
 	}
-	b.tapUntilSelected(control{"button", "100%"}) // the user's choice overrides the system's
+	b.selectButton(control{"button", "100%"}) // the user's choice overrides the system's
 	b.assertNoConsoleErrors()
 }
 
@@ -389,7 +389,7 @@ func TestBrowserZoom(t *testing.T) {
 			at, _ := b.findStillControl(pageRegion(i + 1))
 			return math.Abs(at.w-float64(b.width)) <= 1
 		})
-		b.tapUntilShown(button("reader.next"), pageRegion(i+2))
+		b.tapAndExpect(button("reader.next"), pageRegion(i+2))
 		b.waitForPage(pages, i+2)
 		b.saveScreenshot(fmt.Sprint("zoom-", zoom))
 	}

@@ -16,7 +16,6 @@ import (
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/runtime"
@@ -27,6 +26,7 @@ import (
 
 // browserTab is a browser tab that emulates a device.
 type browserTab struct {
+	taps int // how many so far
 	device
 	t                       testing.TB
 	driver                  browserDriver
@@ -333,136 +333,4 @@ func (b *browserTab) saveScreenshot(name string) {
 	if err := os.WriteFile(filepath.Join(folder, name+".png"), out.Bytes(), 0o600); err != nil {
 		b.t.Fatal(err)
 	}
-}
-
-// point is a position in CSS pixels.
-type point struct{ x, y float64 }
-
-// pressKeys sends key presses.
-func (b *browserTab) pressKeys(keys string) {
-	b.t.Helper()
-	b.runDriver("press keys", func(ctx context.Context) error { return b.driver.pressKeys(ctx, keys) })
-}
-
-// touch sends a touch event that lists all fingers that are down.
-func (b *browserTab) touch(kind input.DispatchTouchEventType, at ...point) {
-	b.t.Helper()
-	b.runDriver("touch", func(ctx context.Context) error { return b.driver.touch(ctx, kind, at) })
-}
-
-// tap touches a position briefly.
-func (b *browserTab) tap(x, y float64) {
-	b.t.Helper()
-	b.touch(input.DispatchTouchEventTypeTouchStart, point{x, y})
-	time.Sleep(60 * time.Millisecond)
-	b.touch(input.DispatchTouchEventTypeTouchEnd)
-}
-
-// waitFrames waits until the client has drawn several frames, so that it has processed earlier input.
-func (b *browserTab) waitFrames() {
-	b.t.Helper()
-	eval[int](b, `(() => { window.toDraw = 12; const drawn = () => { if (--window.toDraw > 0) requestAnimationFrame(drawn) }; requestAnimationFrame(drawn); return 0 })()`)
-	time.Sleep(400 * time.Millisecond)
-	b.waitFor("frames are drawn", func() bool { return eval[int](b, `window.toDraw`) <= 0 })
-}
-
-// retryInterval is how long to wait before repeating an action that had no effect. It is long because a busy machine
-// processes input late but rarely loses it. An early retry would perform the action twice.
-const retryInterval = 20 * time.Second
-
-// waitUpToRetryInterval reports whether a condition becomes true within retryInterval.
-func (b *browserTab) waitUpToRetryInterval(condition func() bool) bool {
-	b.t.Helper()
-	for deadline := time.Now().Add(retryInterval); time.Now().Before(deadline); {
-		from := time.Now()
-		if condition() {
-			return true
-		}
-		time.Sleep(pollDelay(from))
-	}
-	b.t.Logf("no effect within %v", retryInterval)
-	return false
-}
-
-// doubleTap taps twice quickly, without waiting for a busy page to process the first tap.
-func (b *browserTab) doubleTap(x, y float64) {
-	b.t.Helper()
-	if b.ctx == nil { // other browsers set the timestamps themselves
-		for range 2 {
-			b.touch(input.DispatchTouchEventTypeTouchStart, point{x, y})
-			b.touch(input.DispatchTouchEventTypeTouchEnd)
-		}
-		return
-	}
-	id := 0.0
-	down := input.DispatchTouchEventParams{Type: input.DispatchTouchEventTypeTouchStart, TouchPoints: []*input.TouchPoint{{X: x, Y: y, ID: &id}}}
-	up := input.DispatchTouchEventParams{Type: input.DispatchTouchEventTypeTouchEnd, TouchPoints: []*input.TouchPoint{}}
-	ctx, cancel := context.WithTimeout(b.ctx, 3*time.Minute)
-	defer cancel()
-	errs := make(chan error, 4)
-	from := time.Now()
-	for i, p := range []input.DispatchTouchEventParams{down, up, down, up} {
-		p.Timestamp = input.TimeSinceEpoch(from.Add(time.Duration(i)*40*time.Millisecond).UnixMicro()) / 1e6
-		go func() {
-			_, err := chromedp.Call(ctx, input.DispatchTouchEvent, p)
-			errs <- err
-		}()
-		time.Sleep(40 * time.Millisecond)
-	}
-	for range cap(errs) {
-		if err := <-errs; err != nil {
-			b.t.Fatalf("double tap: %v", err)
-		}
-	}
-}
-
-// swipe swipes one finger. The events carry timestamps, so the speed does not depend on how busy the page is.
-func (b *browserTab) swipe(from, to point) {
-	b.t.Helper()
-	const steps = 4
-	at := func(step int) point {
-		part := float64(step) / steps
-		return point{from.x + (to.x-from.x)*part, from.y + (to.y-from.y)*part}
-	}
-	if f, ok := b.driver.(*firefox); ok {
-		all := pointerSteps(input.DispatchTouchEventTypeTouchStart, from)
-		for i := range steps {
-			all = append(all, pointerSteps(input.DispatchTouchEventTypeTouchMove, at(i+1))...)
-		}
-		b.performQuickGesture(f, append(all, pointerSteps(input.DispatchTouchEventTypeTouchEnd, to)...))
-		return
-	}
-	id, began := 0.0, time.Now()
-	for i := range steps + 2 {
-		p := input.DispatchTouchEventParams{
-			Type: input.DispatchTouchEventTypeTouchMove, Timestamp: input.TimeSinceEpoch(began.Add(time.Duration(i)*16*time.Millisecond).UnixMicro()) / 1e6,
-			TouchPoints: []*input.TouchPoint{{X: at(i).x, Y: at(i).y, ID: &id}},
-		}
-		switch i {
-		case 0:
-			p.Type = input.DispatchTouchEventTypeTouchStart
-		case steps + 1:
-			p.Type, p.TouchPoints = input.DispatchTouchEventTypeTouchEnd, p.TouchPoints[:0]
-		}
-		callCDP(b, input.DispatchTouchEvent, p)
-		time.Sleep(16 * time.Millisecond)
-	}
-}
-
-// drag moves several fingers at once, one step per frame. Each element of lines holds the start and end point of one
-// finger.
-func (b *browserTab) drag(steps int, lines ...[2]point) {
-	b.t.Helper()
-	at := func(part float64) (all []point) {
-		for _, l := range lines {
-			all = append(all, point{l[0].x + (l[1].x-l[0].x)*part, l[0].y + (l[1].y-l[0].y)*part})
-		}
-		return all
-	}
-	b.touch(input.DispatchTouchEventTypeTouchStart, at(0)...)
-	for i := 1; i <= steps; i++ {
-		b.touch(input.DispatchTouchEventTypeTouchMove, at(float64(i)/float64(steps))...)
-		time.Sleep(16 * time.Millisecond)
-	}
-	b.touch(input.DispatchTouchEventTypeTouchEnd)
 }

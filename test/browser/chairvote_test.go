@@ -1,26 +1,10 @@
 package browser
 
 import (
-	"context"
 	"testing"
-	"time"
 
 	"phonghop/shared/domain/meeting"
 )
-
-// tapUntilShown taps a button in the chair's window until wantText appears.
-func (s *desktopAndBrowserMeeting) tapUntilShown(text, wantText string) {
-	s.t.Helper()
-	s.waitForText(text)
-	s.must(s.chairEnv.WaitFor(s.t.Context(), "the chair sees "+wantText, func(ctx context.Context) (bool, error) {
-		if s.chairWindow.ShowsText(ctx, wantText) {
-			return true, nil
-		}
-		err := s.chairWindow.Tap(ctx, text, "widget.Button")
-		time.Sleep(300 * time.Millisecond) // the window runs on real time
-		return err == nil && s.chairWindow.ShowsText(ctx, wantText), err
-	}))
-}
 
 // The chair presents and opens a vote in the desktop client, two delegates vote by touch in browsers, and all see the
 // announced result.
@@ -33,15 +17,15 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	s.waitBothTabsShowPage(3)
 	s.sendAsChair(meeting.PrepareVote{Item: s.item, Vote: "v1", Plan: s.newTestVotePlan(electors)})
 
-	s.tapUntilGone(label("vote.chair.pose"))
-	s.tapUntilGone(label("vote.chair.open"))
+	s.press(label("vote.chair.pose"))
+	s.press(label("vote.chair.open"))
 	s.portraitTab.voteYes("chairvote-portrait", func() bool { return s.ballotCount("v1") == 1 })
 	s.landscapeTab.voteYes("chairvote-landscape", func() bool { return s.ballotCount("v1") == 2 })
 	closeLabel, announceLabel := label("vote.chair.close"), label("vote.chair.announce")
-	s.tapUntilShown(closeLabel, announceLabel)
-	s.tapUntilShown(announceLabel, announceLabel+"?")
+	s.press(closeLabel) // everybody has voted, so it does not ask
+	s.waitForText(announceLabel)
 	portraitBefore, landscapeBefore := s.portraitTab.screenshot(), s.landscapeTab.screenshot()
-	s.tapUntilGone(announceLabel)
+	s.must(s.chairWindow.PressAndConfirm(t.Context(), announceLabel))
 
 	s.portraitTab.waitFor("the result is announced", func() bool {
 		v, _ := s.meetingState().Contents[s.item].FindVote("v1")

@@ -90,39 +90,30 @@ func (b *browserTab) waitForControl(c control) (at rect) {
 	return at
 }
 
-// tapUntil taps one of the controls until a condition holds. It retries, because a busy machine may turn a tap into a long
-// press. The controls must not be scrolled out of view.
-func (b *browserTab) tapUntil(done func() bool, controls ...control) {
+// tapControl taps the middle of a control once. The control must not be scrolled out of view.
+func (b *browserTab) tapControl(c control) {
 	b.t.Helper()
-	b.waitFor("a tap on "+controls[0].name+" takes effect", func() bool {
-		if done() {
-			return true
-		}
-		for _, c := range controls {
-			if at, ok := b.findStillControl(c); ok {
-				b.tap(at.x+at.w/2, at.y+at.h/2)
-				if b.waitUpToRetryInterval(done) {
-					return true
-				}
-				b.t.Logf("the tap was on %v at %v", c, at)
-				b.saveScreenshot("no-effect-" + c.name)
-				return false
-			}
-		}
-		return false
-	})
+	at := b.waitForControl(c)
+	b.tap(at.x+at.w/2, at.y+at.h/2)
 }
 
-// tapUntilShown taps a control until one of the next controls appears.
-func (b *browserTab) tapUntilShown(c control, next ...control) {
+// tapAndWait taps a control once. The test fails unless the tap has its effect.
+func (b *browserTab) tapAndWait(c control, hasEffect func() bool) {
 	b.t.Helper()
-	b.tapUntil(func() bool { return slices.ContainsFunc(next, b.hasControl) }, c)
+	b.tapControl(c)
+	b.waitFor("the tap on "+c.name+" takes effect", hasEffect)
 }
 
-// tapUntilSelected taps a toggle button until it is on.
-func (b *browserTab) tapUntilSelected(c control) {
+// tapAndExpect taps a control once, and waits until one of the next controls appears.
+func (b *browserTab) tapAndExpect(c control, next ...control) {
 	b.t.Helper()
-	b.tapUntil(func() bool { return b.isSelected(c) }, c)
+	b.tapAndWait(c, func() bool { return slices.ContainsFunc(next, b.hasControl) })
+}
+
+// selectButton taps a toggle button once, and waits until it is on.
+func (b *browserTab) selectButton(c control) {
+	b.t.Helper()
+	b.tapAndWait(c, func() bool { return b.isSelected(c) })
 }
 
 func (b *browserTab) isSelected(c control) bool {

@@ -28,7 +28,7 @@ func TestDeskIsDownloadedOnlyWhenItIsOpened(t *testing.T) {
 	}
 
 	loads := b.countPageLoads()
-	b.tapUntil(func() bool { return loads.Load() > 0 }, button("desk.title"))
+	b.tapAndWait(button("desk.title"), func() bool { return loads.Load() > 0 })
 	b.waitForClient()
 	waitForDepth(deskDepth)
 	b.waitFor("the desk is cached", isDeskCached)

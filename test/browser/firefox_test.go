@@ -299,22 +299,6 @@ func (f *firefox) performActions(ctx context.Context, actions []any) error {
 	return err
 }
 
-// performQuickGesture performs the steps of one finger. Firefox sets the timestamps itself, and a busy machine spreads
-// them too far for a swipe, so the page sees at most 16 ms between two events.
-func (b *browserTab) performQuickGesture(f *firefox, steps []map[string]any) {
-	b.t.Helper()
-	eval[int](b, `(() => {
-		const real = Object.getOwnPropertyDescriptor(Event.prototype, "timeStamp").get;
-		let previous, time;
-		Object.defineProperty(UIEvent.prototype, "timeStamp", {configurable: true, get() {
-			const now = real.call(this);
-			time = time === undefined ? now : time + Math.min(now - previous, 16);
-			previous = now;
-			return time;
-		}});
-		return 0;
-	})()`)
-	b.runDriver("move a finger", func(ctx context.Context) error { return f.performActions(ctx, []any{touchInputSource(0, steps)}) })
-	b.waitFrames()
-	eval[bool](b, `delete UIEvent.prototype.timeStamp`)
+func (f *firefox) performGesture(ctx context.Context, steps []map[string]any) error {
+	return f.performActions(ctx, []any{touchInputSource(0, steps)})
 }

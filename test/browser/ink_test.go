@@ -122,7 +122,7 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	b.signIn(writer)
 	b.followPresenter(all, 1)
 	b.waitUntilScreenIsStable()
-	b.tapUntilShown(button("ink.write"), button("ink.read"))
+	b.tapAndExpect(button("ink.write"), button("ink.read"))
 	token := h.signInOverAPI(writer)
 	left, right := float64(b.width)*0.15, float64(b.width)*0.5
 	line := func(y float64) [2]point { return [2]point{{left, y}, {right, y + 20}} }
@@ -195,19 +195,16 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 // must close with the dialog, or it would cover a corner of the screen.
 func (b *browserTab) writeNote(at point, text string) {
 	b.t.Helper()
-	b.tapUntilSelected(button("ink.note"))
+	b.selectButton(button("ink.note"))
 	b.drawLine(at, at, nil)
 	b.waitFor("the note editor is open", func() bool { return eval[bool](b, `document.activeElement.id === "keyboard-lines"`) })
 	callCDP(b, input.InsertText, input.InsertTextParams{Text: text})
 	b.waitFrames()
 	b.saveScreenshot("ink-note")
-	away := func() bool { return eval[bool](b, `!document.querySelector("#keyboard-lines.open")`) }
-	b.waitFor("the hidden input is closed", func() bool {
-		b.tap(20, float64(b.height)/2)
-		return b.waitUpToRetryInterval(away)
-	})
+	b.tap(20, float64(b.height)/2)
+	b.waitFor("the hidden input is closed", func() bool { return eval[bool](b, `!document.querySelector("#keyboard-lines.open")`) })
 	b.waitUntilScreenIsStable() // the dialog still takes touches while it closes
-	b.tapUntilSelected(button("reader.pen"))
+	b.selectButton(button("reader.pen"))
 	b.saveScreenshot("ink-noted")
 }
 
@@ -234,9 +231,9 @@ func (b *browserTab) drawWithPalmDown(line func(float64) [2]point) {
 func (b *browserTab) enablePenPressure() {
 	b.t.Helper()
 	enable := button("ink.pressure_on")
-	b.tapUntilShown(button("common.more"), enable)
+	b.tapAndExpect(button("common.more"), enable)
 	eval[int](b, `(`+enable.element()+`.focus(), 0)`) // scrolls it into view
 	b.waitFor("the setting is visible", func() bool { at, _ := b.findControl(enable); return at.y+at.h < float64(b.height)-64 })
-	b.tapUntil(func() bool { return !b.hasControl(enable) }, enable) // closes the panel
+	b.tapAndWait(enable, func() bool { return !b.hasControl(enable) }) // closes the panel
 	b.saveScreenshot("ink-panel")
 }

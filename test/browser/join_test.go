@@ -70,21 +70,31 @@ func (b *browserTab) waitForPage(refPages referencePages, pageNumber int) (at re
 	return at
 }
 
-// resetZoom double-taps until the whole page is visible. It retries because, on a busy machine, two taps may be too far
-// apart in time to be recognised as a double tap.
+// resetZoom double-taps, and waits until the whole page is visible.
 func (b *browserTab) resetZoom(refPages referencePages, pageNumber int) {
 	b.t.Helper()
-	b.waitFor("a double tap shows the whole page", func() bool {
-		b.doubleTap(float64(b.width)/2, float64(b.height)/2)
-		return b.waitUpToRetryInterval(func() bool { n, _ := b.visiblePage(refPages); return n == pageNumber })
-	})
+	b.doubleTap(float64(b.width)/2, float64(b.height)/2)
+	b.waitForPage(refPages, pageNumber)
 }
 
-// followPresenter opens the reader or returns to the presenter, if necessary, until the given page is on screen.
+// followPresenter waits until the presented page is on screen. If a button leads there, it taps that button, once.
 func (b *browserTab) followPresenter(refPages referencePages, pageNumber int) {
 	b.t.Helper()
-	b.tapUntil(func() bool { n, _ := b.visiblePage(refPages); return n == pageNumber },
-		button("agenda.enter_presented"), button("reader.back_to_presenter", ""), button("reader.back_short", ""))
+	ways := []control{button("agenda.enter_presented"), button("reader.back_to_presenter", ""), button("reader.back_short", "")}
+	tapped := false
+	b.waitFor("the presented page is shown", func() bool {
+		if n, _ := b.visiblePage(refPages); n == pageNumber || tapped {
+			return n == pageNumber
+		}
+		for _, c := range ways {
+			if at, ok := b.findStillControl(c); ok {
+				b.tap(at.x+at.w/2, at.y+at.h/2)
+				tapped = true
+				break
+			}
+		}
+		return false
+	})
 }
 
 // typeText enters text like a Vietnamese input method, if the browser allows that.
@@ -96,11 +106,19 @@ func (b *browserTab) typeText(text string) {
 // openNameField taps the field above the list of names.
 func (b *browserTab) openNameField() {
 	b.t.Helper()
-	b.tapUntil(func() bool { return eval[bool](b, `document.getElementById("keyboard").className === "open"`) }, textBox("signin.search_name"))
+	b.tapAndWait(textBox("signin.search_name"), func() bool { return eval[bool](b, `document.getElementById("keyboard").className === "open"`) })
 }
 
 // signIn signs a person in on a shared device, by touch and keyboard.
 func (b *browserTab) signIn(p person) {
+	b.t.Helper()
+	b.choosePerson(p)
+	b.pressKeys(p.PIN)
+	b.pressKeys("\r")
+}
+
+// choosePerson searches for a person and taps their name, which leads to the PIN pad.
+func (b *browserTab) choosePerson(p person) {
 	b.t.Helper()
 	b.openNameField()
 	if b.ctx == nil || b.typeNamesLetterByLetter {
@@ -111,10 +129,10 @@ func (b *browserTab) signIn(p person) {
 	b.waitFor("the name is in the field", func() bool { return eval[string](b, textBox("signin.search_name").element()+`.value`) == p.Name })
 	b.saveScreenshot("name")
 	shared, pin := button("signin.shared"), textBox("a11y.pin")
-	b.tapUntilShown(control{"button", p.Name}, shared, pin) // a device is asked only once whether it is shared
-	b.tapUntilShown(shared, pin)
-	b.pressKeys(p.PIN)
-	b.pressKeys("\r")
+	b.tapAndExpect(control{"button", p.Name}, shared, pin) // a device is asked only once whether it is shared
+	if b.hasControl(shared) {
+		b.tapAndExpect(shared, pin)
+	}
 }
 
 // assertNoConsoleErrors fails the test if the console shows an exception, a CSP violation or a panic.
@@ -171,20 +189,13 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 	}
 }
 
-// swipeToPage swipes to the next page and returns that page's position on screen. It retries because, on a busy
-// machine, a swipe may be too slow to be recognised.
-func (b *browserTab) swipeToPage(refPages referencePages, pageNumber int) (at rect) {
+// swipeToPage swipes from the previous page, and returns the new page's position on screen.
+func (b *browserTab) swipeToPage(refPages referencePages, pageNumber int) rect {
 	b.t.Helper()
 	middle := float64(b.height) / 2
-	b.waitFor("a finger turns the page", func() bool {
-		var n int
-		if n, at = b.visiblePage(refPages); n == pageNumber-1 {
-			b.swipe(point{float64(b.width) * 0.7, middle}, point{float64(b.width) * 0.3, middle + 6})
-			return b.waitUpToRetryInterval(func() bool { n, at = b.visiblePage(refPages); return n == pageNumber })
-		}
-		return n == pageNumber
-	})
-	return at
+	b.waitForPage(refPages, pageNumber-1)
+	b.swipe(point{float64(b.width) * 0.7, middle}, point{float64(b.width) * 0.3, middle + 6})
+	return b.waitForPage(refPages, pageNumber)
 }
 
 // waitForClient waits until the client is displayed.

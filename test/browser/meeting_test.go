@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/cdproto/network"
 
@@ -143,26 +142,10 @@ func (s *desktopAndBrowserMeeting) waitForText(text string) {
 	s.must(err)
 }
 
-// tapUntilGone taps a button repeatedly until it disappears. One tap may not be enough: important buttons ignore taps
-// during their first second on screen, and some buttons ask for confirmation.
-func (s *desktopAndBrowserMeeting) tapUntilGone(text string) {
+// press taps a button in the chair's window once, and waits until it is gone.
+func (s *desktopAndBrowserMeeting) press(label string) {
 	s.t.Helper()
-	s.waitForText(text)
-	s.must(s.chairEnv.WaitFor(s.t.Context(), "the chair's window hides "+text, func(ctx context.Context) (bool, error) {
-		if !s.chairWindow.ShowsText(ctx, text) {
-			return true, nil
-		}
-		if err := s.chairWindow.Tap(ctx, text, "widget.Button"); err != nil {
-			return false, err
-		}
-		for range 10 {
-			if !s.chairWindow.ShowsText(ctx, text) {
-				return true, nil
-			}
-			time.Sleep(100 * time.Millisecond) // the window runs on real time
-		}
-		return false, nil
-	}))
+	s.must(s.chairWindow.PressLastButton(s.t.Context(), label))
 }
 
 // waitBothTabsShowPage waits until both tabs show a page.
@@ -200,9 +183,9 @@ func (s *desktopAndBrowserMeeting) joinAndOpenMeeting() {
 	s.joinByQRLink(s.landscapeTab, delegates[1])
 	s.tap("Phiên họp thường kỳ tháng 11 năm 2026")
 	s.tap(label("chair.title"))
-	s.tapUntilGone(label("chair.open_meeting"))
-	s.tapUntilGone(label("attendance.open_anyway"))
-	s.tapUntilGone(label("chair.start_item", "1"))
+	s.press(label("chair.open_meeting"))
+	s.press(label("attendance.open_anyway"))
+	s.press(label("chair.start_item", "1"))
 	s.waitForText(label("chair.screen_shows"))
 	s.sendAsChair(meeting.GivePresenter{Item: s.item, To: meeting.PersonID(s.personWithRole("chair").ID)}) // the item starts with its reporter
 	s.waitForText(label("presenter.you_turn"))

@@ -17,7 +17,7 @@ func TestOtherBrowsers(t *testing.T) {
 		b.joinMeeting(h, all)
 		h.proxy.setDisconnected(true)
 		at := b.swipeToPage(all, 2)
-		b.checkPinchZoom(h, b.swipeUntilPage(all, at, 8))
+		b.checkPinchZoom(h, b.swipeThroughPages(all, at, 8))
 		h.proxy.setDisconnected(false)
 		b.resetZoom(all, 8)
 		b.swipeToPage(all, 9)
@@ -52,7 +52,7 @@ func (b *browserTab) joinMeeting(srv *testServer, refPages referencePages) {
 	}
 }
 
-func (b *browserTab) swipeUntilPage(refPages referencePages, at rect, last int) rect {
+func (b *browserTab) swipeThroughPages(refPages referencePages, at rect, last int) rect {
 	b.t.Helper()
 	for n := 3; n <= last; n++ {
 		at = b.swipeToPage(refPages, n)

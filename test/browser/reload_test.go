@@ -130,14 +130,9 @@ func (b *browserTab) recordCommands() func() map[string]int {
 // turnPageByKey presses the right arrow key and waits for the next page.
 func (b *browserTab) turnPageByKey(refPages referencePages, pageNumber int) {
 	b.t.Helper()
-	b.waitFor("a key turns the page", func() bool {
-		n, _ := b.visiblePage(refPages)
-		if n != pageNumber-1 {
-			return n == pageNumber
-		}
-		b.pressKeys(kb.ArrowRight)
-		return b.waitUpToRetryInterval(func() bool { n, _ = b.visiblePage(refPages); return n == pageNumber })
-	})
+	b.waitForPage(refPages, pageNumber-1)
+	b.pressKeys(kb.ArrowRight)
+	b.waitForPage(refPages, pageNumber)
 }
 
 // waitUntilPagePresented waits until the server records the given page as the presented page.

@@ -87,19 +87,11 @@ func TestListsScrollWithMomentum(t *testing.T) {
 			}
 			slow := went(distance*0.6, func() { b.fling(from, distance, 40) })
 			far := went(distance*2, func() { b.fling(from, distance, 400) })
-			short, stopped := 0, false
-			for try := 0; try < 5 && !stopped; try++ {
-				if try > 0 { // the machine was so busy that the touch came too late
-					b.visit(h.proxyURL + "/")
-					b.waitUntilScreenIsStable()
-				}
-				short = went(distance*0.6, func() {
-					b.fling(from, distance, 400)
-					time.Sleep(100 * time.Millisecond)
-					b.tap(from.x, from.y-distance)
-				})
-				stopped = short >= 0 && float64(short) <= float64(far)*0.9
-			}
+			short := went(distance*0.6, func() { // at the speed of the fling above
+				end := point{from.x, from.y - distance}
+				b.touchPaths(25*time.Millisecond, linePoints(from, end, 6), linePoints(end, point{end.x + 3, end.y + 2}, 3))
+			})
+			stopped := short >= 0 && float64(short) <= float64(far)*0.9
 			t.Logf("a finger moved %.0f px; the list scrolled %d px when dragged, %d when flung, %d when stopped", distance, slow, far, short)
 			b.saveScreenshot("glide-" + name)
 			if slow < distance*0.6 || slow > distance*1.2 {

@@ -357,7 +357,7 @@ func (r *readerBench) measureScrolling() {
 			for i := 1.0; i <= movesPerDrag; i++ {
 				from := time.Now()
 				r.touch(input.DispatchTouchEventTypeTouchMove, point{x, bottom - i*move})
-				timeout := retryInterval
+				timeout := 20 * time.Second
 				if i == 1 { // it may only begin the gesture
 					timeout = time.Duration(r.slowdown) * time.Second
 				}

@@ -27,7 +27,7 @@ func (b *browserTab) playTour(h *testServer) {
 	delegate, pages := h.personWithRole("delegate"), h.renderReferencePages()
 	b.visit(h.proxyURL + "/")
 	b.signIn(delegate)
-	b.tapUntil(func() bool { return h.isPresent(delegate) }, button("attendance.i_am_here"))
+	b.tapAndWait(button("attendance.i_am_here"), func() bool { return h.isPresent(delegate) })
 	b.followPresenter(pages, 1)
 	h.presentPage(2)
 	b.waitForPage(pages, 2)
@@ -52,25 +52,23 @@ func (b *browserTab) playTour(h *testServer) {
 func (b *browserTab) writeStrokeAndNote(h *testServer, token string) {
 	b.t.Helper()
 	const note = "Số liệu?"
-	b.tapUntilShown(button("ink.write"), button("ink.read"))
+	b.tapAndExpect(button("ink.write"), button("ink.read"))
 	page := b.waitForControl(pageRegion(1))
 	at := func(x, y float64) point { return point{page.x + page.w*x, page.y + page.h*y} }
 	b.drag(10, [2]point{at(0.3, 0.3), at(0.6, 0.35)})
 	b.waitFor("the stroke is saved", func() bool { return len(h.privateStrokes(token)) == 1 })
 
-	b.tapUntilSelected(button("ink.note"))
-	b.waitFor("the note editor is open", func() bool {
-		b.waitFrames()
-		b.tap(at(0.4, 0.5).x, at(0.4, 0.5).y)
-		return b.waitUpToRetryInterval(func() bool { return eval[bool](b, `document.activeElement.id === "keyboard-lines"`) })
-	})
+	b.selectButton(button("ink.note"))
+	b.waitFrames()
+	b.tap(at(0.4, 0.5).x, at(0.4, 0.5).y)
+	b.waitFor("the note editor is open", func() bool { return eval[bool](b, `document.activeElement.id === "keyboard-lines"`) })
 	b.typeText(note)
-	b.tapUntil(func() bool { return len(h.privateStrokes(token)) == 2 }, button("common.save"))
+	b.tapAndWait(button("common.save"), func() bool { return len(h.privateStrokes(token)) == 2 })
 	if got := h.privateStrokes(token)[1].Text; got != note {
 		b.t.Errorf("note text: got %q, want %q", got, note)
 	}
 	b.saveScreenshot("tour-ink")
-	b.tapUntilShown(button("ink.read"), button("ink.write"))
+	b.tapAndExpect(button("ink.read"), button("ink.write"))
 }
 
 // voteAndCloseResult votes in favour. Then the chair announces the result, and the delegate closes it.
@@ -85,5 +83,5 @@ func (b *browserTab) voteAndCloseResult(h *testServer, vote meeting.VoteID) {
 		b.t.Errorf("the result of the vote %q is %+v", vote, result)
 	}
 	b.waitFor("the result is announced", func() bool { return strings.HasPrefix(b.text("#announcements"), label("vote.result")) })
-	b.tapUntilShown(button("vote.dismiss"), button("ink.write"))
+	b.tapAndExpect(button("vote.dismiss"), button("ink.write"))
 }

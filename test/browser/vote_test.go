@@ -9,6 +9,7 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/test/harness"
 )
 
 // joinByQRLink opens the link in the QR code and signs a person in.
@@ -54,14 +55,14 @@ func (srv *testServer) ballotCount(vote meeting.VoteID) int {
 	return v.Voted.Len()
 }
 
-// voteYes taps "yes" and confirms, until isDone reports true.
+// voteYes taps "yes" and confirms, and waits until isDone reports true.
 func (b *browserTab) voteYes(screenshotName string, isDone func() bool) {
 	b.t.Helper()
 	send := button("vote.send")
-	b.tapUntilShown(button("vote.option.approve"), send)
-	time.Sleep(time.Second) // the button ignores taps during its first second
+	b.tapAndExpect(button("vote.option.approve"), send)
+	time.Sleep(harness.ButtonGuardDelay)
 	b.saveScreenshot(screenshotName)
-	b.tapUntil(isDone, send)
+	b.tapAndWait(send, isDone)
 }
 
 // The delegates join before the meeting opens and vote by touch. Their ballots are counted.

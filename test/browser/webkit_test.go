@@ -119,7 +119,11 @@ func (w *webkit) touch(ctx context.Context, kind input.DispatchTouchEventType, a
 	if len(at) == 0 {
 		at = make([]point, 1)
 	}
-	return w.performActions(ctx, []any{inputSource("pointer", "mouse", map[string]any{"parameters": map[string]any{"pointerType": "mouse"}}, pointerSteps(kind, at[0])...)})
+	return w.performGesture(ctx, pointerSteps(kind, at[0]))
+}
+
+func (w *webkit) performGesture(ctx context.Context, steps []map[string]any) error {
+	return w.performActions(ctx, []any{inputSource("pointer", "mouse", map[string]any{"parameters": map[string]any{"pointerType": "mouse"}}, steps...)})
 }
 
 func (w *webkit) pressKeys(ctx context.Context, keys string) error {

@@ -11,8 +11,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // Screen is a virtual X display whose window manager maximises its only window.
@@ -21,6 +23,7 @@ type Screen struct {
 	LastScreenshot *image.RGBA // the latest screenshot
 
 	display string
+	taps    int
 }
 
 // openboxConfig maximises every window and removes its frame.
@@ -164,14 +167,31 @@ func DiffRatio(a, b *image.RGBA) float64 {
 	return float64(n) / float64(len(a.Pix)/4)
 }
 
-// Click clicks a point on the screen.
+// Click presses a point on the screen as a finger does: for TapDuration, and drifting by the next of the TapDrifts.
 func (s *Screen) Click(ctx context.Context, at image.Point) error {
-	return s.xdotool(ctx, "mousemove", strconv.Itoa(at.X), strconv.Itoa(at.Y), "click", "1")
+	s.taps++
+	return s.xdotool(ctx, pressArgs(at, TapDrifts[s.taps%len(TapDrifts)])...)
+}
+
+// TapDrifts are the distances in pixels by which taps drift between the press and the release.
+var TapDrifts = []image.Point{{3, 2}, {-5, 7}, {11, -4}, {-2, -16}, {16, 9}, {0, 4}}
+
+// TapDuration is how long a tap stays down.
+const TapDuration = 120 * time.Millisecond
+
+func pressArgs(at, drift image.Point) []string {
+	const steps = 3
+	args := []string{"mousemove", strconv.Itoa(at.X), strconv.Itoa(at.Y), "mousedown", "1"}
+	for n := 1; n <= steps; n++ {
+		p := at.Add(drift.Mul(n).Div(steps))
+		args = append(args, "sleep", fmt.Sprint((TapDuration / steps).Seconds()), "mousemove", strconv.Itoa(max(p.X, 0)), strconv.Itoa(max(p.Y, 0)))
+	}
+	return append(args, "mouseup", "1")
 }
 
 // ShiftClick clicks a point while Shift is held.
 func (s *Screen) ShiftClick(ctx context.Context, at image.Point) error {
-	return s.xdotool(ctx, "mousemove", strconv.Itoa(at.X), strconv.Itoa(at.Y), "keydown", "Shift_L", "click", "1", "keyup", "Shift_L")
+	return s.xdotool(ctx, slices.Concat([]string{"keydown", "Shift_L"}, pressArgs(at, TapDrifts[0]), []string{"keyup", "Shift_L"})...)
 }
 
 // xdotool runs xdotool on the screen.

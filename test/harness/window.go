@@ -186,6 +186,40 @@ func (w *Window) Tap(ctx context.Context, substring string, kind ...string) erro
 	return w.Click(ctx, t.Centre())
 }
 
+// ButtonGuardDelay is a little longer than the time for which an important button ignores presses after it appears.
+const ButtonGuardDelay = 1100 * time.Millisecond
+
+// PressButton reads a button for ButtonGuardDelay, and then taps it once.
+func (w *Window) PressButton(ctx context.Context, label string) error {
+	if _, err := w.Find(ctx, label, "widget.Button"); err != nil {
+		return err
+	}
+	time.Sleep(ButtonGuardDelay)
+	return w.Tap(ctx, label, "widget.Button")
+}
+
+// PressLastButton is like PressButton, and waits until the label has left the screen.
+func (w *Window) PressLastButton(ctx context.Context, label string) error {
+	if err := w.PressButton(ctx, label); err != nil {
+		return err
+	}
+	if err := w.WaitUntilTextGone(ctx, label); err != nil {
+		return errors.Join(err, w.ErrorWithVisibleText(ctx))
+	}
+	return nil
+}
+
+// PressAndConfirm presses a button that asks for confirmation, and then the dialog's button with the same label.
+func (w *Window) PressAndConfirm(ctx context.Context, label string) error {
+	if err := w.PressButton(ctx, label); err != nil {
+		return err
+	}
+	if _, err := w.Find(ctx, "", "widget.Dialog"); err != nil {
+		return err
+	}
+	return w.PressLastButton(ctx, label)
+}
+
 // ScrollDownAt turns the mouse wheel by about a screen over the element with the given text.
 func (w *Window) ScrollDownAt(ctx context.Context, substring string) error {
 	t, err := w.Find(ctx, substring)

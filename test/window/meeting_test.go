@@ -41,11 +41,11 @@ func (c *scenario) openMeeting() (err error) {
 	return runAll(
 		c.tap(w, c.meetingTitle),
 		c.tap(w, c.label("chair.title")),
-		c.tapUntilGone(w, c.label("chair.open_meeting")),
-		c.tapUntilGone(w, c.label("attendance.open_anyway")),
-		c.tapUntilGone(w, c.label("chair.start_item", "1")),
+		c.press(w, c.label("chair.open_meeting")),
+		c.press(w, c.label("attendance.open_anyway")),
+		c.press(w, c.label("chair.start_item", "1")),
 		c.waitForText(w, c.label("presenter.take")),
-		c.tapUntilGone(w, c.label("presenter.take")), // the item starts with its reporter
+		c.press(w, c.label("presenter.take")), // the item starts with its reporter
 	)
 }
 
@@ -184,7 +184,7 @@ func (c *scenario) closeMeeting() error {
 		c.tap(w, c.label("common.more")),
 		c.tap(w, c.label("chair.close_meeting")),
 		c.waitForText(w, c.label("chair.close_ask")),
-		c.tapUntilGone(w, c.label("chair.close_meeting")),
+		c.press(w, c.label("chair.close_meeting")),
 		c.waitUntilTextGone(w, c.label("chair.close_ask")),
 	)
 }

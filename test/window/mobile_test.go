@@ -188,7 +188,7 @@ func (s *tabletScenario) killInBackground() error {
 		},
 		func() error { s.Server.Kill(); return nil },
 		s.tap(d, s.label("vote.option.approve")),
-		s.tapUntilGone(d, s.label("vote.send")),
+		s.press(d, s.label("vote.send")),
 		s.waitForText(d, s.label("vote.waiting")),
 		s.tap(d, s.label("vote.dismiss")),
 		s.tap(d, s.label("ink.write")),

@@ -100,23 +100,13 @@ func (c *scenario) tap(w *harness.Window, text string) func() error {
 	return func() error { return w.Tap(c.ctx, text) }
 }
 
-// tapUntilGone returns a step that taps a button repeatedly until it disappears. One tap may not be enough, because
-// important buttons ignore taps during their first second on screen.
-func (c *scenario) tapUntilGone(w *harness.Window, text string) func() error {
-	return func() error {
-		return c.WaitFor(c.ctx, w.Spec.Name+" hides "+text, func(ctx context.Context) (bool, error) {
-			if err := w.Tap(ctx, text, "widget.Button"); err != nil {
-				return false, err
-			}
-			for range 10 {
-				if !w.ShowsText(ctx, text) {
-					return true, nil
-				}
-				time.Sleep(100 * time.Millisecond)
-			}
-			return false, nil
-		})
-	}
+// press returns a step that taps a button once, and waits until it is gone.
+func (c *scenario) press(w *harness.Window, label string) func() error {
+	return func() error { return w.PressLastButton(c.ctx, label) }
+}
+
+func (c *scenario) pressAndConfirm(w *harness.Window, label string) func() error {
+	return func() error { return w.PressAndConfirm(c.ctx, label) }
 }
 
 // waitForText returns a step that waits for a text.
@@ -176,7 +166,7 @@ func (c *scenario) readDocument() error {
 		c.waitForText(d, "2/14"),
 		c.tap(d, c.label("reader.next")),
 		c.waitForText(d, "3/14"),
-		c.swipe(d, "3/14", "4/14"),
+		c.swipe(d), c.waitForText(d, "4/14"),
 		c.pressKeys(d, "End"),
 		c.waitForText(d, "14/14"),
 		c.pressKeys(d, "Home"),
@@ -184,25 +174,9 @@ func (c *scenario) readDocument() error {
 	)
 }
 
-// swipe returns a step that turns a page by swiping. The step retries because, on a busy machine, a swipe may be too
-// slow to be recognised.
-func (c *scenario) swipe(w *harness.Window, from, to string) func() error {
-	return func() error {
-		return c.WaitFor(c.ctx, w.Spec.Name+" turns to "+to, func(ctx context.Context) (bool, error) {
-			if w.ShowsText(ctx, from) {
-				if err := w.Drag(ctx, image.Pt(800, 400), image.Pt(300, 410)); err != nil {
-					return false, err
-				}
-			}
-			for range 100 {
-				if w.ShowsText(ctx, to) {
-					return true, nil
-				}
-				time.Sleep(100 * time.Millisecond)
-			}
-			return false, nil
-		})
-	}
+// swipe returns a step that swipes to the next page.
+func (c *scenario) swipe(w *harness.Window) func() error {
+	return func() error { return w.Drag(c.ctx, image.Pt(800, 400), image.Pt(300, 410)) }
 }
 
 func (c *scenario) search() error {

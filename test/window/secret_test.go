@@ -11,7 +11,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -102,11 +101,11 @@ func (s *secretVote) openWindows() (err error) {
 // showQuestion shows the vote's question and opens the vote with the chair's primary button.
 func (s *secretVote) showQuestion() error {
 	return runAll(
-		s.tapUntilGone(s.chair, s.label("vote.chair.pose")),
+		s.press(s.chair, s.label("vote.chair.pose")),
 		s.waitForText(s.chair, s.label("vote.chair.open")),
 		s.captureScreensBeforeVote,
 		func() error { s.maybeSaveScreenshots("posed"); return nil },
-		s.tapUntilGone(s.chair, s.label("vote.chair.open")),
+		s.press(s.chair, s.label("vote.chair.open")),
 		s.waitForText(s.delegate, secretVoteQuestion),
 		s.waitForText(s.secondDelegate, s.label("vote.secret_promise")),
 		s.waitForText(s.chair, s.label("vote.option.approve")), // the chair votes too
@@ -155,7 +154,7 @@ func (s *secretVote) castBallotsDuringCrash() error {
 		s.selectOption(s.delegate, "vote.option.approve"),
 		s.selectOption(s.secondDelegate, "vote.option.disapprove"),
 		func() error { s.maybeSaveScreenshots("confirm"); return nil },
-		s.tapUntilGone(s.chair, s.label("vote.send")),
+		s.press(s.chair, s.label("vote.send")),
 		func() error {
 			return s.WaitFor(s.ctx, "the chair has a credential", func(ctx context.Context) (bool, error) {
 				v, err := s.fetchVoteState(ctx)
@@ -163,8 +162,8 @@ func (s *secretVote) castBallotsDuringCrash() error {
 			})
 		},
 		func() error { s.Server.Kill(); return nil },
-		s.tapUntilGone(s.delegate, s.label("vote.send")),
-		s.tapUntilGone(s.secondDelegate, s.label("vote.send")),
+		s.press(s.delegate, s.label("vote.send")),
+		s.press(s.secondDelegate, s.label("vote.send")),
 		s.waitForText(s.delegate, waits),
 		s.waitForText(s.secondDelegate, waits),
 		func() error { s.maybeSaveScreenshots("killed"); return nil },
@@ -194,9 +193,7 @@ func (s *secretVote) restartServerAndWaitForBallots() error {
 func (s *secretVote) announceResult() error {
 	closeLabel, announceLabel := s.label("vote.chair.close"), s.label("vote.chair.announce")
 	return runAll(
-		s.tap(s.chair, closeLabel),
-		s.waitForText(s.chair, closeLabel+"?"),
-		s.tapUntilGone(s.chair, closeLabel),
+		s.pressAndConfirm(s.chair, closeLabel),
 		s.waitForText(s.chair, announceLabel),
 		func() error { s.maybeSaveScreenshots("closed"); return nil },
 		func() error {
@@ -205,24 +202,8 @@ func (s *secretVote) announceResult() error {
 			}
 			return nil
 		},
-		s.tapUntilShown(s.chair, announceLabel, announceLabel+"?"),
-		s.tapUntilGone(s.chair, announceLabel),
+		s.pressAndConfirm(s.chair, announceLabel),
 	)
-}
-
-// tapUntilShown taps a button repeatedly until wantText appears. The button ignores taps during its first second on
-// screen.
-func (s *secretVote) tapUntilShown(w *harness.Window, text, wantText string) func() error {
-	return func() error {
-		return s.WaitFor(s.ctx, w.Spec.Name+" shows "+wantText, func(ctx context.Context) (bool, error) {
-			if w.ShowsText(ctx, wantText) {
-				return true, nil
-			}
-			err := w.Tap(ctx, text, "widget.Button")
-			time.Sleep(300 * time.Millisecond)
-			return err == nil && w.ShowsText(ctx, wantText), err
-		})
-	}
 }
 
 func (s *secretVote) checkOwnBallots() error {

@@ -116,7 +116,7 @@ func (w *keyboardSession) pressAndWait(want, key string) error {
 // waitUntilButtonAcceptsInput waits until an important button accepts input. Such a button ignores presses during its
 // first second on screen.
 func waitUntilButtonAcceptsInput() error {
-	time.Sleep(1200 * time.Millisecond)
+	time.Sleep(harness.ButtonGuardDelay)
 	return nil
 }
 

@@ -1,0 +1,130 @@
+package browser
+
+import (
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/input"
+
+	"phonghop/test/harness"
+)
+
+// penTap taps with a pen that drifts to another point.
+func (b *browserTab) penTap(from, to point) {
+	b.t.Helper()
+	b.sendPenEvent(input.DispatchMouseEventTypeMousePressed, from, 0.4)
+	for _, at := range linePoints(from, to, 3)[1:] {
+		time.Sleep(harness.TapDuration / 3)
+		b.sendPenEvent(input.DispatchMouseEventTypeMouseMoved, at, 0.4)
+	}
+	b.sendPenEvent(input.DispatchMouseEventTypeMouseReleased, to, 0)
+}
+
+// Signing in proves that each tap on the PIN pad counted exactly once. The taps begin in a corner of their key, so
+// most of them end outside it.
+func TestTapsThatDriftPressTheKeyThatTheyTouched(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	drifts := []point{{3, 0}, {-16, 0}, {0, -16}, {-11, -11}, {16, 16}, {-6, 9}}
+	for name, tap := range map[string]func(b *browserTab, from, to point){
+		"finger":      func(b *browserTab, from, to point) { b.touchPath(40*time.Millisecond, linePoints(from, to, 3)...) },
+		"slow finger": func(b *browserTab, from, to point) { b.touchPath(250*time.Millisecond, linePoints(from, to, 3)...) },
+		"pen":         (*browserTab).penTap,
+		"pen beside a resting hand": func(b *browserTab, from, to point) {
+			b.sendPalmTouch(input.DispatchTouchEventTypeTouchStart, point{float64(b.width) - 30, from.y + 90})
+			b.penTap(from, to)
+			b.sendPalmTouch(input.DispatchTouchEventTypeTouchEnd)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b, p := newTab(t, startBrowser(t, h), portraitTablet.lowDPI()), h.personWithRole("delegate")
+			b.visit(h.proxyURL + "/")
+			b.choosePerson(p)
+			keys := map[rune]rect{}
+			for _, digit := range p.PIN {
+				keys[digit] = b.waitForControl(control{"button", string(digit)})
+			}
+			for i, digit := range p.PIN {
+				from, by := point{keys[digit].x + 6, keys[digit].y + 6}, drifts[i%len(drifts)]
+				tap(b, from, point{from.x + by.x, from.y + by.y})
+			}
+			b.tapAndWait(button("pin.enter"), func() bool { return !b.hasControl(textBox("a11y.pin")) })
+			b.assertNoConsoleErrors()
+		})
+	}
+}
+
+func (b *browserTab) hasKeyboard() bool {
+	b.t.Helper()
+	return eval[bool](b, `document.activeElement.matches("#keyboard.open, #keyboard-lines.open")`)
+}
+
+// dragUp drags a control upwards, and waits until it has scrolled along.
+func (b *browserTab) dragUp(c control) {
+	b.t.Helper()
+	const distance = 40
+	at := b.waitForControl(c)
+	from := point{at.x + at.w/3, at.y + at.h/2}
+	path := linePoints(from, point{from.x + 4, from.y - distance}, 8)
+	for range 6 { // the finger rests, so the list does not glide on
+		path = append(path, path[len(path)-1])
+	}
+	b.touchPath(30*time.Millisecond, path...)
+	b.waitFor("the drag on "+c.name+" scrolls", func() bool { now, ok := b.findControl(c); return ok && now.y <= at.y-distance+2 })
+}
+
+func TestDragThatStartsOnAControlScrolls(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), phone.lowDPI())
+	b.visit(h.proxyURL + "/")
+	b.dragUp(control{"button", h.personWithRole("delegate").Name})
+
+	b.signIn(h.personWithRole("secretary"))
+	loads := b.countPageLoads()
+	b.tapAndWait(button("desk.title"), func() bool { return loads.Load() > 0 })
+	b.waitForClient()
+	field := textBox("desk.place")
+	b.tapAndExpect(button("desk.edit_details"), field)
+	eval[int](b, `(document.activeElement.blur(), 0)`)
+	b.dragUp(field)
+	if b.hasKeyboard() {
+		t.Error("scrolling opened the keyboard")
+	}
+	b.tapAndWait(field, b.hasKeyboard)
+	b.dragUp(field) // now an HTML input covers it
+	b.assertNoConsoleErrors()
+}
+
+// slowFramesScript delays each animation frame by window.frameDelay milliseconds.
+const slowFramesScript = `(() => {
+	const request = requestAnimationFrame.bind(window);
+	window.requestAnimationFrame = f => window.frameDelay ? setTimeout(() => request(f), window.frameDelay) : request(f);
+})()`
+
+func TestTextFieldKeepsTheKeyboardWhileFramesAreSlow(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	b.addInitScript(slowFramesScript)
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("delegate"))
+	b.followPresenter(h.renderReferencePages(), 1)
+
+	find := b.waitForControl(button("reader.find"))
+	eval[int](b, `window.frameDelay = 1500`)
+	b.tap(find.x+find.w/2, find.y+find.h/2) // the new field has the focus long before it is painted
+	b.waitFor("the field has the keyboard", b.hasKeyboard)
+	time.Sleep(2 * time.Second)
+	if !b.hasKeyboard() {
+		t.Fatal("the field lost the keyboard")
+	}
+
+	box := eval[[]float64](b, `(r => [r.x + r.width / 2, r.y + r.height / 2])(document.activeElement.getBoundingClientRect())`)
+	eval[int](b, `(document.activeElement.blur(), 0)`) // as when the user hides the keyboard
+	b.tap(box[0], box[1])
+	b.waitFor("a tap brings the keyboard back", b.hasKeyboard)
+	b.assertNoConsoleErrors()
+}
