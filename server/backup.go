@@ -100,10 +100,10 @@ func (f recoveryKeyFlag) openBackupWithKey(path string, out io.Writer) (b *backu
 		return nil, false, err
 	}
 	b, err = backup.Open(path, key)
-	if key != nil || !isInteractive(out) || err == nil && b.KeyID == "" {
+	if key != nil || !isInteractive(out) {
 		return b, key != nil, err
 	}
-	if errors.Is(err, os.ErrNotExist) || errors.Is(err, backup.ErrDamaged) {
+	if errors.Is(err, os.ErrNotExist) || errors.Is(err, backup.ErrDamaged) || errors.Is(err, backup.ErrPreReleaseFormat) {
 		return nil, false, err
 	}
 	typed, failed := prompt(out, "Khóa khôi phục (recovery key, on one line): ")
@@ -180,15 +180,14 @@ func (c restoreCommand) Run(ctx context.Context, out io.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, b.Close()) }()
-	locked := b.KeyID != "" && !hasKey
-	if locked && !c.CheckOnly {
+	if !hasKey && !c.CheckOnly {
 		return fmt.Errorf("%w with the key %s", backup.ErrKeyRequired, b.KeyID)
 	}
 	b.SkipDamagedDocuments = c.SkipDamaged
 	if err := b.Verify(ctx); err != nil {
 		return fmt.Errorf("%s: %w", b.Path, err)
 	}
-	if _, err := io.WriteString(out, describeBackup(b, locked, time.Now())); err != nil || c.CheckOnly {
+	if _, err := io.WriteString(out, describeBackup(b, !hasKey, time.Now())); err != nil || c.CheckOnly {
 		return err
 	}
 	if err := c.askForConfirmation(out); err != nil {
@@ -223,14 +222,8 @@ func describeBackup(b *backup.Backup, locked bool, now time.Time) string {
 	default:
 		fmt.Fprintf(&s, "%s is intact.\n", b.Path)
 	}
-	when := "It was made"
-	if b.KeyID == "" {
-		s.WriteString("It has the old format: it is neither encrypted nor signed, and does not record when it was made.\n")
-		when = "Its last event happened"
-	}
-	if !b.Created.IsZero() {
-		fmt.Fprintf(&s, "%s at %s. Its age is %s.\n", when, b.Created.In(workday.VietnamTimeZone).Format("2006-01-02 15:04 -07:00"), formatAge(now.Sub(b.Created)))
-	}
+	made := b.Created.In(workday.VietnamTimeZone).Format("2006-01-02 15:04 -07:00")
+	fmt.Fprintf(&s, "It was made at %s. Its age is %s.\n", made, formatAge(now.Sub(b.Created)))
 	return s.String()
 }
 

@@ -1,22 +1,18 @@
 package main
 
 import (
-	"archive/zip"
 	"bufio"
 	"bytes"
-	"crypto/sha256"
 	"fmt"
 	"io"
 	"net/http"
 	"net/url"
-	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 	"time"
 
-	"phonghop/server/internal/store/sqlite"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -170,28 +166,6 @@ func TestBackupRunsAtMeetingBreakAndClose(t *testing.T) {
 	}
 }
 
-// writeBackupInOldFormat writes a backup in the file format that earlier versions of the server used.
-func writeBackupInOldFormat(t *testing.T, dir, file string) {
-	t.Helper()
-	if err := sqlite.Copy(t.Context(), dir, file); err != nil {
-		t.Fatal(err)
-	}
-	db, err := os.ReadFile(file) //nolint:gosec // a test file
-	if err != nil {
-		t.Fatal(err)
-	}
-	var out bytes.Buffer
-	z := zip.NewWriter(&out)
-	for name, content := range map[string][]byte{sqlite.FileName: db, "SHA256SUMS": fmt.Appendf(nil, "%x  %s\n", sha256.Sum256(db), sqlite.FileName)} {
-		w, _ := z.Create(name) // a buffer does not fail
-		_, _ = w.Write(content)
-	}
-	_ = z.Close()
-	if err := os.WriteFile(file, out.Bytes(), 0o600); err != nil {
-		t.Fatal(err)
-	}
-}
-
 func TestRestorePrintsBackupAgeAndRevokesSessions(t *testing.T) {
 	dir, p := newRoom(t)
 	secretary := p.signIn(firstSecretaryID, firstPIN)
@@ -200,31 +174,28 @@ func TestRestorePrintsBackupAgeAndRevokesSessions(t *testing.T) {
 		t.Fatal("no calendar feed", err)
 	}
 	key := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "show", "--data", dir))
-	encrypted, old := filepath.Join(t.TempDir(), "new.backup"), filepath.Join(t.TempDir(), "old.backup")
+	encrypted := filepath.Join(t.TempDir(), "room.backup")
 	runCLI(t, 0, "backup", "--data", dir, encrypted)
-	writeBackupInOldFormat(t, dir, old)
 	checkTextContains(t, runCLI(t, 0, "restore", "--check", encrypted), "origin is not checked")
 	checkTextContains(t, runCLI(t, 0, "restore", "--check", "--recovery-key", key, encrypted), "is intact")
 	checkTextContains(t, runCLI(t, 1, "restore", "--data", t.TempDir(), encrypted), "--recovery-key")
 	if output := runCLI(t, 1, "restore", "--check", "--recovery-key", key[:len(key)-1], encrypted); strings.Contains(output, key[16:40]) {
 		t.Errorf("a mistyped key is echoed: %s", output)
 	}
-	for _, args := range [][]string{{"--recovery-key", key, encrypted}, {old}} {
-		to := filepath.Join(t.TempDir(), "data")
-		output := runCLI(t, 0, append([]string{"restore", "--data", to}, args...)...)
-		if !regexp.MustCompile(`(?s)Its age is \d+ minutes.*people who were removed.*PINs that were changed.*is restored`).MatchString(output) {
-			t.Errorf("restore printed:\n%s", output)
-		}
-		back := startServer(t, to)
-		stale := &apiClient{http: back.anonymousClient(), url: back.url, token: secretary.token}
-		if status, _ := stale.call("GET", "/v1/me", nil, nil); status != http.StatusUnauthorized {
-			t.Errorf("%q: the old token gets %d", args, status)
-		}
-		if status, _ := stale.call("GET", feed.Path, nil, nil); status != http.StatusNotFound {
-			t.Errorf("%q: the old calendar address gets %d", args, status)
-		}
-		if got := back.signIn(firstSecretaryID, firstPIN).maintenanceAlerts(t).RecoverySheet; got != (len(args) == 1) {
-			t.Errorf("%q: a new sheet is needed: %t", args, got)
-		}
+	to := filepath.Join(t.TempDir(), "data")
+	output := runCLI(t, 0, "restore", "--data", to, "--recovery-key", key, encrypted)
+	if !regexp.MustCompile(`(?s)Its age is \d+ minutes.*people who were removed.*PINs that were changed.*is restored`).MatchString(output) {
+		t.Errorf("restore printed:\n%s", output)
+	}
+	back := startServer(t, to)
+	stale := &apiClient{http: back.anonymousClient(), url: back.url, token: secretary.token}
+	if status, _ := stale.call("GET", "/v1/me", nil, nil); status != http.StatusUnauthorized {
+		t.Errorf("the old token gets %d", status)
+	}
+	if status, _ := stale.call("GET", feed.Path, nil, nil); status != http.StatusNotFound {
+		t.Errorf("the old calendar address gets %d", status)
+	}
+	if back.signIn(firstSecretaryID, firstPIN).maintenanceAlerts(t).RecoverySheet {
+		t.Error("the restored room asks for a new recovery sheet")
 	}
 }

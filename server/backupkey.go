@@ -62,6 +62,9 @@ func (f dataDirFlag) findDataDirAndRoomName(ctx context.Context) (dataDir, name 
 	if dataDir == "" {
 		return "", "", errors.New("name the data folder: --data DIR")
 	}
+	if err := checkDataDirFormat(dataDir); err != nil {
+		return "", "", err
+	}
 	name, err = sqlite.RoomName(ctx, dataDir)
 	return dataDir, name, err
 }

@@ -80,16 +80,16 @@ func (c serveCommand) serveCluster(ctx context.Context, options app.Options, out
 	if err != nil {
 		return err
 	}
-	release, err := sqlite.LockDir(c.DataDir)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, release()) }()
 	registry, err := openRegistryWithRetry(ctx, c.DatabaseURL, options.Log)
 	if err != nil {
 		return err
 	}
 	defer registry.Close()
+	release, err := sqlite.LockDir(c.DataDir)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, release()) }()
 	tools, err := app.OpenDocumentTools(c.DataDir, options.Log)
 	if err != nil {
 		return err

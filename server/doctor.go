@@ -39,6 +39,9 @@ var errChecksFailed = errors.New("a check failed")
 func (c doctorCommand) Run(ctx context.Context, out io.Writer) error {
 	if c.DataDir == "" {
 		c.DataDir = service.DefaultDataDir()
+		if err := checkDataDirFormat(c.DataDir); err != nil {
+			return err
+		}
 	}
 	language := doctor.SystemLanguage()
 	if c.Lang != "" {

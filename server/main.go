@@ -22,6 +22,8 @@ import (
 	"phonghop/server/internal/ops/logbuffer"
 	"phonghop/server/internal/orgsheet"
 	"phonghop/server/internal/signing"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/sqlite"
 )
 
 // version is set by release builds.
@@ -110,13 +112,37 @@ func runWithContext(ctx context.Context, args []string, out, errOut io.Writer) (
 	}
 	parsed.BindTo(ctx, (*context.Context)(nil))
 	parsed.Bind(slog.New(logbuffer.New(slog.NewTextHandler(errOut, nil))))
-	if err := parsed.Run(); errors.Is(err, errChecksFailed) {
+	if err = checkDataDirFlags(parsed); err == nil {
+		err = parsed.Run()
+	}
+	if errors.Is(err, errChecksFailed) {
 		return 1
 	} else if err != nil {
 		_, _ = fmt.Fprintf(errOut, "phonghop-server: %s\n", errorWithHint(err))
 		return 1
 	}
 	return 0
+}
+
+// checkDataDirFlags calls checkDataDirFormat for each flag that names a data folder.
+func checkDataDirFlags(parsed *kong.Context) error {
+	for _, flag := range parsed.Flags() {
+		if dir, _ := parsed.FlagValue(flag).(string); flag.Name == "data" || flag.Name == "from" {
+			if err := checkDataDirFormat(dir); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// checkDataDirFormat refuses a data folder of a build before version 0.1.0, without changing it. Call it before the
+// folder is opened. dir may be empty.
+func checkDataDirFormat(dir string) error {
+	if dir != "" && (sqlite.IsPreReleaseFormat(dir) || postgres.HasPreReleaseMarkerFile(dir)) {
+		return fmt.Errorf("%s: %w", dir, sqlite.ErrPreReleaseFormat)
+	}
+	return nil
 }
 
 // loadConfigFile reads a JSON settings file whose keys are flag names. Unlike kong's own loader, it accepts mail-from

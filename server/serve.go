@@ -113,11 +113,6 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 	if c.ClusterAddr != "" {
 		return c.serveCluster(ctx, opt, out)
 	}
-	stale, err := checkDataDirForOldStandbySetup(ctx, c.DataDir, log)
-	if err != nil {
-		return err
-	}
-	opt.AnnounceMDNS = opt.AnnounceMDNS && !stale
 	return c.serve(ctx, opt, out)
 }
 

@@ -85,9 +85,6 @@ func (p *verifyLogPrinter) printLine(format string, args ...any) {
 func (p *verifyLogPrinter) printHashChainReport(name string, c codec.HashChainReport) {
 	if b := c.FirstBreak; b != nil {
 		p.printLine("%s: line %d was modified, or an earlier line is missing: %s, %s\n", name, b.Index, b.Description, b.At.Format("2006-01-02 15:04:05 MST"))
-		if c.LegacyEntries == b.Index {
-			p.printLine("          an earlier version wrote the lines up to this one, and one of them has changed since the upgrade\n")
-		}
 		return
 	}
 	if c.EntryCount == 0 {
@@ -95,9 +92,6 @@ func (p *verifyLogPrinter) printHashChainReport(name string, c codec.HashChainRe
 		return
 	}
 	p.printLine("%s: %d lines, unmodified\n", name, c.EntryCount)
-	if c.LegacyEntries > 0 {
-		p.printLine("          the first %d are from an earlier version, and unchanged since the upgrade\n", c.LegacyEntries)
-	}
 	p.printLine("          head %s\n", c.HeadHash)
 }
 

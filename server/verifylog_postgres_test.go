@@ -72,14 +72,14 @@ func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	registry.Close()
 	checkTamperingIsDetected(t, server, database, postgres.RoomSchemaName("a"), []tamperingTestCase{
 		tamperingTestCases(postgresReplaceSQL)[0],
-		{"UPDATE drawer SET title = 'x'", `"drawer/form/minutes" differs`},
+		{"UPDATE kv_file SET title = 'x'", `"kv/template/minutes" differs`},
 		{"UPDATE ballot_box SET ballots = set_byte(ballots, 40, get_byte(ballots, 40) # 1)", `ballots of "m/i/secret"`},
 		{"UPDATE blob_chunk SET data = set_byte(data, 0, 0)", "does not have that hash"},
 		{"UPDATE blob_chunk SET start = 1", "does not have that hash"},
-		{"UPDATE blob SET bytes = 1", "does not have that hash"},
+		{"UPDATE blob SET size_bytes = 1", "does not have that hash"},
 		{"DELETE FROM blob", "is missing"},
 		{"DELETE FROM blob; DELETE FROM setting WHERE name = 'document_store'", "give --files"},
-		{"UPDATE phonghop.listed SET people = '{other}'", "meeting list of the cluster"},
-		{"UPDATE phonghop.listed SET body = '{}'", "meeting list of the cluster"},
+		{"UPDATE phonghop.meeting_index SET people = '{other}'", "meeting list of the cluster"},
+		{"UPDATE phonghop.meeting_index SET body = '{}'", "meeting list of the cluster"},
 	}, "--room", "a")
 }

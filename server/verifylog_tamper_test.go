@@ -64,7 +64,7 @@ func tamperingTestCases(replace string) []tamperingTestCase {
 	return []tamperingTestCase{
 		snapshot("meeting/m", "2 tỷ", "9 tỷ"),
 		snapshot("meeting/m", `"serial":7`, `"serial":8`),
-		{edit("summary", "body", `"serial":7`, `"serial":8`), `meeting list: "m"`},
+		{edit("meeting_summary", "body", `"serial":7`, `"serial":8`), `meeting list: "m"`},
 		snapshot("item/m/i", "2 tỷ", "9 tỷ"),
 		snapshot("item/m/i", `"verdict":"failed"`, `"verdict":"passed"`),
 		snapshot("item/m/i", `{"brief"`, `garbage`),
@@ -75,29 +75,29 @@ func tamperingTestCases(replace string) []tamperingTestCase {
 		snapshot("tasks/"+firstSecretaryID, "2 tỷ", "9 tỷ"),
 		{"UPDATE snapshot SET seq = seq + 5 WHERE stream = " + stream("item/m/i"), "the log has no event"},
 		{"UPDATE snapshot SET seq = 1 WHERE stream = " + stream("item/m/i"), `snapshot of "item/m/i"`},
-		{"INSERT INTO snapshot SELECT " + stream("task/t1") + ", 1, reducer, state FROM snapshot WHERE stream = " + stream("tasks/"+firstSecretaryID), `snapshot of "task/t1"`},
+		{"INSERT INTO snapshot SELECT " + stream("task/t1") + ", 1, reducer_version, state FROM snapshot WHERE stream = " + stream("tasks/"+firstSecretaryID), `snapshot of "task/t1"`},
 		{fmt.Sprintf("INSERT INTO snapshot SELECT %s, 1, %d, state FROM snapshot WHERE stream = %s", stream("room"), engine.NewEventReplayer("room").ReducerVersion(), stream("meeting/m")), `snapshot of "room"`},
 		{nine("note_snapshot", "state"), "snapshot of the private notes"},
-		{nine("summary", "body"), `meeting list: "m"`},
-		{"UPDATE summary SET changed = 1", `meeting list: "m"`},
-		{"DELETE FROM summary", `meeting list: "m" is missing`},
-		{"INSERT INTO summary SELECT 'fake', changed, body FROM summary", `"fake" is not in the log`},
+		{nine("meeting_summary", "body"), `meeting list: "m"`},
+		{"UPDATE meeting_summary SET changed_at = 1", `meeting list: "m"`},
+		{"DELETE FROM meeting_summary", `meeting list: "m" is missing`},
+		{"INSERT INTO meeting_summary SELECT 'fake', changed_at, body FROM meeting_summary", `"fake" is not in the log`},
 		{nine("task", "body") + " WHERE id = 't1'", `task list: "t1"`},
-		{"UPDATE task SET due = '2030-01-01' WHERE id = 't1'", `task list: "t1"`},
-		{"INSERT INTO task SELECT 'fake', top, giver, meeting, due, over, changed, people, body FROM task WHERE id = 't1'", `"fake" is not in the log`},
-		{nine("drawer", "data") + " WHERE name LIKE 'text/%'", `"drawer/text/m/minutes/" differs`},
-		{nine("drawer", "data") + " WHERE name LIKE 'form/%'", `"drawer/form/minutes" differs`},
-		{"UPDATE drawer SET by = 'other'", `"drawer/text/m/minutes/" differs`},
-		{"DELETE FROM drawer", `"drawer/text/m/minutes/" is missing`},
-		{"UPDATE drawer SET name = 'form/dropped' WHERE name LIKE 'calendar/%'", `"drawer/form/dropped" is not in the log`},
-		{"UPDATE drawer SET name = 'figures/forged' WHERE name LIKE 'calendar/%'", `"drawer/figures/forged" is not in the log`},
+		{"UPDATE task SET due_date = '2030-01-01' WHERE id = 't1'", `task list: "t1"`},
+		{"INSERT INTO task SELECT 'fake', root_task, assigner, meeting, due_date, finished, changed_at, people, body FROM task WHERE id = 't1'", `"fake" is not in the log`},
+		{nine("kv_file", "data") + " WHERE name LIKE 'passages/%'", `"kv/passages/m/minutes/" differs`},
+		{nine("kv_file", "data") + " WHERE name LIKE 'template/%'", `"kv/template/minutes" differs`},
+		{"UPDATE kv_file SET by = 'other'", `"kv/passages/m/minutes/" differs`},
+		{"DELETE FROM kv_file", `"kv/passages/m/minutes/" is missing`},
+		{"UPDATE kv_file SET name = 'template/dropped' WHERE name LIKE 'calendar/%'", `"kv/template/dropped" is not in the log`},
+		{"UPDATE kv_file SET name = 'statistics/forged' WHERE name LIKE 'calendar/%'", `"kv/statistics/forged" is not in the log`},
 		{nine("document", "info"), `record "document/`},
-		{"UPDATE document SET hash = (SELECT hash FROM original)", `record "document/`},
-		{"UPDATE original SET hash = (SELECT hash FROM document)", `record "original/`},
-		{"DELETE FROM original", `record "original/`},
-		{"UPDATE page SET words = (SELECT words FROM page WHERE number = 2)", `record "page/`},
-		{"UPDATE entry SET hash = NULL", "was MODIFIED"},
-		{"DELETE FROM entry WHERE stream = " + stream("records/baseline"), "was MODIFIED"},
+		{"UPDATE document SET hash = (SELECT hash FROM original_file)", `record "document/`},
+		{"UPDATE original_file SET hash = (SELECT hash FROM document)", `record "original/`},
+		{"DELETE FROM original_file", `record "original/`},
+		{"UPDATE page SET encoded_text = (SELECT encoded_text FROM page WHERE number = 2)", `record "page/`},
+		{"UPDATE entry SET hash = body", "was MODIFIED"},
+		{"DELETE FROM entry WHERE stream = " + stream("records/changes"), "was MODIFIED"},
 	}
 }
 
@@ -109,11 +109,11 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 	for _, c := range append(tamperingTestCases(sqliteReplaceSQL),
 		tamperingTestCase{"DELETE FROM task_person WHERE task = 't1'", "wrong people"},
 		tamperingTestCase{"UPDATE task_person SET person = 'other' WHERE task = 't1'", "wrong people"},
-		tamperingTestCase{"INSERT INTO snapshot_part SELECT stream, reducer, seq, 0, x'7b' FROM snapshot", "cannot be decoded"},
-		tamperingTestCase{"DROP TABLE drawer", "is missing"},
+		tamperingTestCase{"INSERT INTO snapshot_chunk SELECT stream, reducer_version, seq, 0, x'7b' FROM snapshot", "cannot be decoded"},
+		tamperingTestCase{"DROP TABLE kv_file", "no such table"},
 		// Without the primary key, the table can have a duplicate row, and the server reads the first of the two.
-		tamperingTestCase{`CREATE TABLE twins AS SELECT name, title, by, at, x'39' AS data FROM drawer UNION ALL SELECT name, title, by, at, data FROM drawer;
-			DROP TABLE drawer; ALTER TABLE twins RENAME TO drawer`, `"drawer/form/minutes" differs`},
+		tamperingTestCase{`CREATE TABLE twins AS SELECT name, title, by, at, x'39' AS data FROM kv_file UNION ALL SELECT name, title, by, at, data FROM kv_file;
+			DROP TABLE kv_file; ALTER TABLE twins RENAME TO kv_file`, `"kv/template/minutes" differs`},
 	) {
 		t.Run(c.sql, func(t *testing.T) {
 			dir := copyFolder(t, original)
@@ -125,13 +125,13 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 		dir := copyFolder(t, original)
 		for _, statement := range []string{
 			"UPDATE snapshot SET state = CAST(' ' || CAST(state AS TEXT) AS BLOB)",
-			fmt.Sprintf("UPDATE snapshot SET reducer = reducer - 1, state = x'00' WHERE reducer = %d", meeting.ReducerVersion),
-			fmt.Sprintf("UPDATE note_snapshot SET reducer = %d, state = x'00'", notes.ReducerVersion-1),
+			fmt.Sprintf("UPDATE snapshot SET reducer_version = reducer_version - 1, state = x'00' WHERE reducer_version = %d", meeting.ReducerVersion),
+			fmt.Sprintf("UPDATE note_snapshot SET reducer_version = %d, state = x'00'", notes.ReducerVersion-1),
 			"DELETE FROM snapshot; DELETE FROM note_snapshot",
 		} {
 			sqlitetest.Alter(t, dir, statement)
 			code, out := verifyLog("--data", dir, "--seen", head)
-			if code != 0 || strings.Contains(out, "another program version") != strings.Contains(statement, "reducer") {
+			if code != 0 || strings.Contains(out, "another program version") != strings.Contains(statement, "reducer_version") {
 				t.Errorf("%s: exit %d: %s", statement, code, out)
 			}
 		}
@@ -152,12 +152,12 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 	})
 	t.Run("neither a restart nor a later edit hides tampering", func(t *testing.T) {
 		dir := copyFolder(t, original)
-		sqlitetest.Alter(t, dir, "UPDATE drawer SET title = 'x'")
+		sqlitetest.Alter(t, dir, "UPDATE kv_file SET title = 'x'")
 		f := &verifyLogFixture{t: t}
 		f.open(app.RoomStorageLocation{Dir: dir})
 		noError(t, errors.Join(f.KV.Put(t.Context(), kvstore.File{Name: editedPassagesKey, At: time.Now()}), f.Close()))
-		wantVerifyLogMismatch(t, `"drawer/form/minutes" differs`, "--data", dir)
-		wantVerifyLogMismatch(t, `"drawer/text/m/minutes/" was changed outside the server`, "--data", dir)
+		wantVerifyLogMismatch(t, `"kv/template/minutes" differs`, "--data", dir)
+		wantVerifyLogMismatch(t, `"kv/passages/m/minutes/" was changed outside the server`, "--data", dir)
 	})
 }
 
@@ -190,25 +190,4 @@ func TestVerifyLogChecksFilesInABucket(t *testing.T) {
 	verifyAndReturnHeadHash(t, "--data", dir, "--files", bucket.Address)
 	bucket.Corrupt(object(files[0]), "cấp 9 tỷ")
 	wantVerifyLogMismatch(t, "does not have that hash", "--data", dir, "--files", bucket.Address)
-}
-
-// A room created by the previous program version has data that the hash chain does not cover, and rows that lack newer
-// fields. The first start of the new version adds that data to the chain.
-func TestFirstStartAddsOldDataToHashChain(t *testing.T) {
-	dir := newRoomWithAllDataKinds(t, "")
-	sqlitetest.Alter(t, dir, `DELETE FROM entry WHERE stream IN (SELECT id FROM stream WHERE name LIKE 'records/%');
-		DELETE FROM stream WHERE name LIKE 'records/%'; UPDATE entry SET hash = NULL;
-		UPDATE summary SET body = CAST(json_remove(CAST(body AS TEXT), '$.items') AS BLOB);
-		UPDATE task SET body = CAST(json_remove(CAST(body AS TEXT), '$.what') AS BLOB)`)
-	f := &verifyLogFixture{t: t}
-	f.open(app.RoomStorageLocation{Dir: dir})
-	noError(t, f.Close())
-	head := verifyAndReturnHeadHash(t, "--data", dir)
-	f.open(app.RoomStorageLocation{Dir: dir})
-	noError(t, f.Close())
-	if again := verifyAndReturnHeadHash(t, "--data", dir); again != head {
-		t.Error("the second start wrote to the log")
-	}
-	sqlitetest.Alter(t, dir, "UPDATE drawer SET title = 'x'")
-	wantVerifyLogMismatch(t, `"drawer/form/minutes" differs`, "--data", dir, "--seen", head)
 }

@@ -28,9 +28,9 @@ const maxRatio, fastEnough = 3, 200 * time.Millisecond
 // The bare SQL reads the rows that an answer is made from, without permissions, decoding or HTTP.
 const (
 	lastYear     = "from=2026-01-01&until=2026-12-31"
-	summariesSQL = `SELECT body FROM summary WHERE json_extract(CAST(body AS TEXT), '$.starts') LIKE '%s%%' ORDER BY json_extract(CAST(body AS TEXT), '$.starts') DESC`
+	summariesSQL = `SELECT body FROM meeting_summary WHERE json_extract(CAST(body AS TEXT), '$.starts') LIKE '%s%%' ORDER BY json_extract(CAST(body AS TEXT), '$.starts') DESC`
 	// eventsOfYear selects the events of the meetings of 2026.
-	eventsOfYear = ` FROM summary m CROSS JOIN owner o ON o.name = 'meeting/' || m.meeting CROSS JOIN stream s ON s.owner = o.id CROSS JOIN entry e ON e.stream = s.id
+	eventsOfYear = ` FROM meeting_summary m CROSS JOIN owner o ON o.name = 'meeting/' || m.meeting CROSS JOIN stream s ON s.owner = o.id CROSS JOIN entry e ON e.stream = s.id
 		WHERE json_extract(CAST(m.body AS TEXT), '$.starts') LIKE '2026%'`
 	countEventsSQL = `SELECT count(*)` + eventsOfYear + ` GROUP BY e.by, json_extract(CAST(e.body AS TEXT), '$.kind')`
 )

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 
 	"phonghop/server/internal/notify/reminder"
-	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/vote/keyring"
@@ -42,7 +41,6 @@ type database interface {
 	reminder.Settings
 	RoomID(ctx context.Context) (string, error)
 	Monitor(ctx context.Context) error
-	Query(ctx context.Context) codec.Query
 	Close() error
 }
 

@@ -11,7 +11,6 @@ import (
 	"phonghop/server/internal/document/convert/office"
 	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/document/pdf"
-	"phonghop/server/internal/ops/verifylog"
 	"phonghop/server/internal/store/sqlite/ballots"
 )
 
@@ -105,9 +104,6 @@ func Open(ctx context.Context, location RoomStorageLocation, log *slog.Logger) (
 func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps Dependencies, log *slog.Logger) (err error) {
 	if f.RoomID, err = f.db.RoomID(ctx); err != nil {
 		return err
-	}
-	if err := verifylog.EnsureInitialRecordDigests(ctx, f.db.Query(ctx), deps.EventLog); err != nil {
-		return fmt.Errorf("add the room's records to the hash chain: %w", err)
 	}
 	blobs, err := f.openDocuments(ctx, location, log)
 	if err != nil {

@@ -63,11 +63,9 @@ const (
 )
 
 // checkDocumentStore detects a wrongly configured document store. It returns an error if the configured store differs
-// from the store recorded in the database and lacks any of the room's newest documents. Older versions recorded no
-// store. In that case, it is enough that the store contains at least one of the newest documents, and an unreachable
-// store postpones the check to the next start.
+// from the store recorded in the database and lacks any of the room's newest documents.
 func checkDocumentStore(ctx context.Context, db *postgres.DB, name string, files document.BlobStore) error {
-	last, recorded, err := db.Setting(ctx, documentStoreSettingName)
+	last, _, err := db.Setting(ctx, documentStoreSettingName)
 	if err != nil || last == name {
 		return err
 	}
@@ -77,11 +75,9 @@ func checkDocumentStore(ctx context.Context, db *postgres.DB, name string, files
 	}
 	missing, err := countMissingDocuments(ctx, files, newest)
 	switch {
-	case err != nil && !recorded:
-		return nil
 	case err != nil:
 		return fmt.Errorf("check the new document store: %w", err)
-	case missing > 0 && (recorded || missing == len(newest)):
+	case missing > 0:
 		return fmt.Errorf("%w: %s lacks %d of the %d newest documents; the room last used %s",
 			ErrDocumentStoreMismatch, name, missing, len(newest), cmp.Or(last, "another value of --files"))
 	}

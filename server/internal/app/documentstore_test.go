@@ -29,8 +29,8 @@ func folderWithDocument(t *testing.T) (folder, hash string) {
 	return folder, addDocument(t, folder)
 }
 
-// A room opens only with the document store that contains its documents. This is true even if an earlier version did
-// not record the store's name.
+// A room opens only with the document store that contains its documents. This is true even at the first start
+// after a move, when no store is recorded yet.
 func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 	server, log := pgtest.Start(t), slog.New(slog.DiscardHandler)
 	for _, home := range []string{"database", "folder", "bucket"} {

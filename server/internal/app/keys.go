@@ -17,7 +17,7 @@ import (
 // devices.
 
 // tlsKeysSettingName is the name of the database setting that stores the files of the tls directory.
-const tlsKeysSettingName = "keys"
+const tlsKeysSettingName = "tls_keys"
 
 const keySaveTimeout = 10 * time.Second
 

@@ -21,7 +21,6 @@ import (
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/postgres/pgtest"
 	"phonghop/server/internal/store/sqlite"
-	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -44,8 +43,6 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 	checkIntegrations := addIntegrations(t, f, who.ID)
 	mustClose(t, f)
 	hash := addDocument(t, folder)
-	// Simulate an event log from an older version, in which only the last entry has a hash.
-	sqlitetest.Alter(t, folder, `UPDATE entry SET hash = NULL WHERE id < (SELECT max(id) FROM entry)`)
 	if f, err = app.OpenDataDir(t.Context(), folder, log); err != nil {
 		t.Fatal(err)
 	}

@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/store/blob/s3"
 	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
 	"phonghop/server/internal/vote/ballotbox"
@@ -42,7 +43,7 @@ func Verify(ctx context.Context, location RoomStorageLocation, room string, know
 		if out.Report, err = verifylog.Verify(view); err != nil {
 			return err
 		}
-		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{roomIDSettingName, documentStoreSettingName}, func(scan codec.ScanFunc) error {
+		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{sqlcommon.SettingRoomID, documentStoreSettingName}, func(scan codec.ScanFunc) error {
 			var name, value string
 			err := scan(&name, &value)
 			settings[name] = value
@@ -60,9 +61,6 @@ func Verify(ctx context.Context, location RoomStorageLocation, room string, know
 	err = verifyDocumentFiles(ctx, location, room, settings, &out.Report)
 	return out, err
 }
-
-// roomIDSettingName is the setting in which both databases keep the room's id.
-const roomIDSettingName = "room"
 
 // verifyDocumentFiles verifies the room's document files. It locates the files in the same way as openDocumentStore,
 // but writes nothing to the server's folders.
@@ -88,7 +86,7 @@ func verifyDocumentFiles(ctx context.Context, location RoomStorageLocation, room
 	case location.DocumentStoreURL == "":
 		root = filepath.Join(location.Dir, "documents")
 	case !filepath.IsAbs(location.DocumentStoreURL):
-		return verifyS3Documents(ctx, location.DocumentStoreURL, settings[roomIDSettingName], report)
+		return verifyS3Documents(ctx, location.DocumentStoreURL, settings[sqlcommon.SettingRoomID], report)
 	}
 	return report.CheckFiles(func(hash string) error { return blob.Verify(root, hash) })
 }

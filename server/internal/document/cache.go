@@ -46,7 +46,7 @@ type cacheEntry struct {
 const modTimeRefreshInterval = time.Hour
 
 func openImageCache(dir string, limit int64) (*imageCache, error) {
-	c := &imageCache{dir: filepath.Join(dir, fmt.Sprintf("v%d-keyed", RendererVersion)), maxBytes: limit, entries: map[string]*list.Element{}, lru: list.New()}
+	c := &imageCache{dir: filepath.Join(dir, fmt.Sprintf("v%d", RendererVersion)), maxBytes: limit, entries: map[string]*list.Element{}, lru: list.New()}
 	c.hasFreeSpace = func() bool { return blob.HasFreeSpace(c.dir) }
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return nil, fmt.Errorf("image cache: %w", err)

@@ -80,16 +80,6 @@ func TestChairIsToldOfUnapprovedConclusions(t *testing.T) {
 	expect("outsider", 0, "[/conclude]")
 	expect("member", 0, "[]")
 
-	replayer := MeetingReplayer{ID: "m", State: s}
-	current, _ := replayer.Summary()
-	var earlier meetingSummaryBody
-	_ = json.Unmarshal(current, &earlier)
-	earlier.ConclusionNotices, earlier.Preparers = nil, preparers{}
-	old, _ := json.Marshal(earlier)
-	if errOld, errCurrent := replayer.CheckSummary(old), replayer.CheckSummary(current); errOld != nil || errCurrent != nil {
-		t.Errorf("an entry without the notices: %v; with them: %v", errOld, errCurrent)
-	}
-
 	s.Official = official.Documents{{Kind: official.Minutes, Versions: []official.Version{{Version: 1, State: official.Submitted}}}}
 	expect("outsider", 0, "[/approve]")
 	s.Official[0].Versions[0].State = official.Draft

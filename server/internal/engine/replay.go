@@ -81,31 +81,16 @@ func (r *MeetingReplayer) Check(s Snapshot) error {
 	})
 }
 
-// Summary returns the body of the meeting's row in the meeting list.
-func (r *MeetingReplayer) Summary() ([]byte, error) { return summaryOf(r.ID, r.State) }
-
-// CheckSummary returns an error if body, a stored row of the meeting list, is not equivalent to the row that the
-// Summary method builds from the replayed events.
+// CheckSummary returns an error if body, a stored row of the meeting list, does not follow from the replayed events.
 func (r *MeetingReplayer) CheckSummary(body []byte) error {
-	want, err := r.Summary()
+	want, err := summaryOf(r.ID, r.State)
 	if err != nil {
 		return err
 	}
-	return checkSameSummary(body, want)
-}
-
-// checkSameSummary compares two summaries, without the fields that earlier versions did not store.
-func checkSameSummary(stored, want []byte) error {
-	return checkSameState(stored, want, func(data []byte) ([]byte, error) {
+	return checkSameState(body, want, func(data []byte) ([]byte, error) {
 		var b meetingSummaryBody
 		if err := json.Unmarshal(data, &b); err != nil {
 			return nil, err
-		}
-		if !bytes.Contains(stored, []byte(`"conclusion_notices":`)) {
-			b.ConclusionNotices = nil
-		}
-		if !bytes.Contains(stored, []byte(`"preparers":`)) {
-			b.Preparers = preparers{}
 		}
 		return json.Marshal(b)
 	})

@@ -14,8 +14,8 @@ import (
 )
 
 // meetingSummaryBody is a meeting's stored entry in the meeting list. The verify-log command compares each stored
-// entry with one rebuilt from the events. After adding a field, the stored entries must be rebuilt, or the comparison
-// fails (see verifylog.EnsureInitialRecordDigests).
+// entry with one rebuilt from the events. After adding a field in a later release, the stored entries must be
+// rebuilt, or the comparison fails.
 type meetingSummaryBody struct {
 	protocol.MeetingSummary
 	RolesByPerson map[string][]string `json:"people"` // roles by person
@@ -23,7 +23,7 @@ type meetingSummaryBody struct {
 	RSVPByPerson map[string]string `json:"answers,omitempty"`
 	// OfficialNotices has the participants' next steps for each official document that has been submitted.
 	OfficialNotices []officialNotices `json:"official_notices,omitempty"`
-	// ConclusionNotices is missing from entries that earlier versions stored, and CheckSummary accepts that.
+	// ConclusionNotices has the next steps for conclusions that await approval.
 	ConclusionNotices []officialNoticeGroup `json:"conclusion_notices,omitempty"`
 	// AnswerByPerson maps the ID of a member who was asked in a consultation to that member's Consultation.Answer.
 	AnswerByPerson map[string]string `json:"consulted,omitempty"`
@@ -39,8 +39,7 @@ type meetingSummaryBody struct {
 	OfficialAtByPerson map[string]time.Time `json:"official_times,omitempty"`
 	// UnitInvitations maps each invited unit to the people whom it has named.
 	UnitInvitations map[org.UnitID][]roster.PersonID `json:"unit_invitations,omitempty"`
-	// Preparers is missing from entries that earlier versions stored, and CheckSummary accepts that.
-	Preparers preparers `json:"preparers,omitzero"`
+	Preparers       preparers                        `json:"preparers,omitzero"`
 	// Confidential lists the files that have handling rules.
 	Confidential []ConfidentialFile `json:"confidential,omitempty"`
 }

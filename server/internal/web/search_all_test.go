@@ -194,7 +194,7 @@ func BenchmarkFind(b *testing.B) {
 				}
 				start = time.Now()
 				hits := 0
-				if err := raw.QueryRow(`SELECT count(*) FROM page_text WHERE page_text MATCH ?`, column+` : "`+c.phrase+`"`).Scan(&hits); err != nil || hits != c.pages {
+				if err := raw.QueryRow(`SELECT count(*) FROM search_index WHERE search_index MATCH ?`, column+` : "`+c.phrase+`"`).Scan(&hits); err != nil || hits != c.pages {
 					b.Fatal(hits, err)
 				}
 				plain += time.Since(start)

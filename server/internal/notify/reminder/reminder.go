@@ -22,7 +22,7 @@ const pollInterval = 5 * time.Minute
 
 // progressSettingPrefix is the name prefix of the settings in which each Service saves its progress. A setting's value
 // is the time up to which reminders were sent. If a batch is being sent, the end time of that batch follows.
-const progressSettingPrefix = "reminded"
+const progressSettingPrefix = "reminder_progress"
 
 // Tasks provides the tenant's tasks.
 type Tasks interface {

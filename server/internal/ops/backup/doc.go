@@ -13,7 +13,7 @@
 //
 // The Scheduler writes a series of backups into one directory, where they share
 // the document files. WriteFile puts one complete backup into a ZIP archive. Open
-// reads both, and the unencrypted archives of earlier versions.
+// reads both.
 package backup
 
 import "errors"
@@ -26,6 +26,9 @@ var (
 	ErrDamaged = errors.New("the backup is damaged")
 	// ErrDocumentDamaged is returned together with ErrDamaged if the damaged file is a document.
 	ErrDocumentDamaged = errors.New("a document cannot be read")
+	// ErrPreReleaseFormat means that a build before version 0.1.0 wrote the backup.
+	ErrPreReleaseFormat = errors.New("this backup was written by a pre-release build and cannot be read by this version: " +
+		"open it with that build, or create a new room")
 	// ErrKeyRequired means that the operation needs the RecoveryKey.
 	ErrKeyRequired = errors.New("the backup is encrypted")
 	// ErrWrongKey means that a backup was not signed with the signing key that belongs to the given RecoveryKey.

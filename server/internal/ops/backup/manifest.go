@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	formatVersion    = 2 // 1 is the unencrypted ZIP archive, which has no manifest
+	formatVersion    = 3 // builds before 0.1.0 wrote lower numbers
 	manifestSuffix   = ".json"
 	snapshotSuffix   = ".tar.gz.age"
 	maxManifestBytes = 64 << 20 // bytes; enough for about 300,000 documents
@@ -98,7 +98,10 @@ func readManifest(fsys fs.FS, name string) (*manifest, error) {
 }
 
 func (m *manifest) validate() error {
-	if m.FormatVersion != formatVersion {
+	if m.FormatVersion < formatVersion {
+		return ErrPreReleaseFormat
+	}
+	if m.FormatVersion > formatVersion {
 		return fmt.Errorf("%w, or was written by a newer version: its format is %d", ErrDamaged, m.FormatVersion)
 	}
 	if !snapshotNamePattern.MatchString(m.Snapshot.Name) {

@@ -7,27 +7,26 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
+
+	"phonghop/server/internal/store/sqlite"
 )
 
 // Backup is an opened backup. It is not safe for concurrent use.
 type Backup struct {
-	Path   string // path of the manifest or archive
-	RoomID string // the room's ID; for the old format it is set by Verify
-	// Created is when the backup was started. Backups in the old format do not store this time. For them, Verify sets
-	// Created to the time of the last event in the backup.
-	Created time.Time
-	// KeyID identifies the backup's recovery key and is printed on that key's recovery sheet. It is empty for a backup
-	// in the old, unencrypted format.
-	KeyID string
+	Path    string // path of the manifest or archive
+	RoomID  string
+	Created time.Time // when the backup was started
+	KeyID   string    // identifies the backup's recovery key, and is printed on that key's recovery sheet
 
-	// SkipDamagedDocuments makes Verify and Restore skip the unreadable documents of an encrypted backup instead of
-	// failing. The skipped documents are listed in Skipped.
+	// SkipDamagedDocuments makes Verify and Restore skip the unreadable documents instead of failing. They are
+	// listed in SkippedDocuments.
 	SkipDamagedDocuments bool
 	SkippedDocuments     []string
 
-	manifest *manifest // nil for the old format
+	manifest *manifest
 	key      *RecoveryKey
 	fsys     fs.FS
 	zip      *zip.ReadCloser // nil for a directory
@@ -37,8 +36,8 @@ type Backup struct {
 // archive, a manifest, the directory of a series (for its newest backup), or a folder
 // that holds exactly one series for the key.
 //
-// key may be nil. Then the signer is not authenticated, and an encrypted backup
-// supports only Verify. Errors wrap ErrDamaged or ErrWrongKey where they apply.
+// key may be nil. Then the signer is not authenticated, and the backup
+// supports only Verify. Errors wrap ErrDamaged, ErrPreReleaseFormat or ErrWrongKey where they apply.
 func Open(path string, key *RecoveryKey) (*Backup, error) {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -68,8 +67,9 @@ func (b *Backup) load() (err error) {
 		} else if err != nil {
 			return fmt.Errorf("%w: %w", ErrDamaged, err)
 		}
-		if b.fsys, name = b.zip, backupNameInsideZip+manifestSuffix; isLegacyBackup(b.zip) {
-			return nil
+		b.fsys, name = b.zip, backupNameInsideZip+manifestSuffix
+		if _, err := fs.Stat(b.zip, sqlite.FileName); err == nil { // an unencrypted database
+			return ErrPreReleaseFormat
 		}
 	}
 	if b.manifest, err = readManifest(b.fsys, name); errors.Is(err, fs.ErrNotExist) || isCorruptZIP(err) {
@@ -118,10 +118,22 @@ func findNewestManifestPath(dir string, key *RecoveryKey) (string, error) {
 	switch {
 	case len(choices) > 1:
 		return "", fmt.Errorf("%s holds the backups of several servers; name one of:\n  %s", dir, strings.Join(choices, "\n  "))
+	case len(choices) == 0 && hasPreReleaseManifest(os.DirFS(dir)):
+		return "", fmt.Errorf("%s: %w", dir, ErrPreReleaseFormat)
 	case len(choices) == 0 && key != nil:
-		return "", fmt.Errorf("%s holds no backup for the key %s; for an unencrypted backup, name its file", dir, keyID(signer))
+		return "", fmt.Errorf("%s holds no backup for the key %s", dir, keyID(signer))
 	case len(choices) == 0:
-		return "", fmt.Errorf("%s holds no encrypted backup; for an unencrypted one, name its file", dir)
+		return "", fmt.Errorf("%s holds no backup", dir)
 	}
 	return path, nil
+}
+
+// hasPreReleaseManifest reports whether fsys or one of its subdirectories has a backup of a pre-release build.
+func hasPreReleaseManifest(fsys fs.FS) bool {
+	own, _ := fs.Glob(fsys, "*"+manifestSuffix) // the patterns are valid
+	nested, _ := fs.Glob(fsys, "*/*"+manifestSuffix)
+	return slices.ContainsFunc(append(own, nested...), func(name string) bool {
+		_, err := readManifest(fsys, name)
+		return errors.Is(err, ErrPreReleaseFormat)
+	})
 }

@@ -45,19 +45,11 @@ func CheckDataDirEmpty(dataDir string) error {
 // only to the system's temporary directory. Without a key it can only compare the
 // files with the hashes in the manifest.
 func (b *Backup) Verify(ctx context.Context) error {
-	if b.manifest != nil && b.key == nil {
+	if b.key == nil {
 		return b.verifyHashes(ctx)
 	}
 	return b.withExtracted(ctx, true, func(dir string) error {
-		db := filepath.Join(dir, sqlite.FileName)
-		if err := sqlite.CheckFileIntegrity(ctx, db); err != nil {
-			return err
-		}
-		contents, err := sqlite.ReadDatabaseSummary(ctx, db)
-		if b.manifest == nil {
-			b.RoomID, b.Created = contents.RoomID, contents.LastEventAt
-		}
-		return err
+		return sqlite.CheckFileIntegrity(ctx, filepath.Join(dir, sqlite.FileName))
 	})
 }
 
@@ -113,10 +105,7 @@ func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
 }
 
 func (b *Backup) saveKey(dataDir string) error {
-	switch {
-	case b.manifest == nil:
-		return nil // the first start creates one
-	case b.key.isUnconfirmed:
+	if b.key.isUnconfirmed {
 		return b.key.saveUnconfirmed(dataDir)
 	}
 	return b.key.serverKey().save(dataDir)
@@ -161,9 +150,6 @@ func (o extractTarget) copy(name string, r io.Reader) error {
 }
 
 func (b *Backup) extract(ctx context.Context, out extractTarget) error {
-	if b.manifest == nil {
-		return extractLegacy(ctx, &b.zip.Reader, out)
-	}
 	if b.key == nil {
 		return ErrKeyRequired
 	}

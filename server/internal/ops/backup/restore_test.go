@@ -3,9 +3,10 @@ package backup
 import (
 	"archive/zip"
 	"bytes"
-	"crypto/sha256"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -79,7 +80,7 @@ func TestBackupReportsMissingDocuments(t *testing.T) {
 
 func TestRestoreKeepsOrdersToWipeALostDevice(t *testing.T) {
 	r := newRoom(t)
-	sqlitetest.Alter(t, r.dataDir, `INSERT INTO session (token, name, person, device, device_name, shared, started, expires, wipe)
+	sqlitetest.Alter(t, r.dataDir, `INSERT INTO session (token_hash, public_id, person, device, device_name, shared, started_at, expires_at, pending_wipe)
 		VALUES (randomblob(32), 'a', 'p', 'in use', '', 0, 1, 1e15, ''), (randomblob(32), 'b', 'p', 'lost', '', 0, 1, 1e15, 'all')`)
 	file, _ := r.writeBackupFile()
 	if left := must(r.restore(file).db.Accounts().Sessions(t.Context(), "p")); len(left) != 1 || left[0].PendingWipe != "all" {
@@ -253,13 +254,10 @@ func TestDamagedOrForgedBackupsAreRefused(t *testing.T) {
 func TestDamagedArchivesAreRefused(t *testing.T) {
 	r := newRoom(t)
 	file, _ := r.writeBackupFile()
-	archive, legacy := string(must(os.ReadFile(file))), string(r.legacyArchive())
+	archive := string(must(os.ReadFile(file)))
 	for caseName, content := range map[string]string{
 		"truncated": archive[:len(archive)/2], "empty": "", "not an archive": "a letter",
-		"changed":             archive[:len(archive)/2] + "changed" + archive[len(archive)/2+7:],
-		"old and changed":     strings.Replace(legacy, documentText, strings.ToUpper(documentText), 1),
-		"old, no database":    string(legacyArchive(map[string][]byte{"letter.txt": nil})),
-		"old, a path outside": string(legacyArchive(map[string][]byte{sqlite.FileName: nil, "tls/..": nil})),
+		"changed": archive[:len(archive)/2] + "changed" + archive[len(archive)/2+7:],
 	} {
 		t.Run(caseName, func(t *testing.T) {
 			path := filepath.Join(t.TempDir(), "b")
@@ -283,39 +281,30 @@ func TestSkipDamagedRestoresTheRest(t *testing.T) {
 	}
 }
 
-func legacyArchive(files map[string][]byte) []byte {
-	var out, sums bytes.Buffer
-	z := zip.NewWriter(&out)
-	for name, content := range files {
-		must(must(z.CreateHeader(&zip.FileHeader{Name: name})).Write(content))
-		fmt.Fprintf(&sums, "%x  %s\n", sha256.Sum256(content), name)
-	}
-	must(must(z.Create("SHA256SUMS")).Write(sums.Bytes()))
-	must(0, z.Close())
-	return out.Bytes()
-}
-
-func (r *testRoom) legacyArchive() []byte {
-	db := filepath.Join(r.t.TempDir(), "copy")
-	noErr(r.t, sqlite.Copy(r.t.Context(), r.dataDir, db))
-	return legacyArchive(map[string][]byte{
-		sqlite.FileName: must(os.ReadFile(db)), "tls/authority.pem": []byte(tlsKey), "documents/" + r.documentHash[:2] + "/" + r.documentHash: []byte(documentText),
-	})
-}
-
-func TestLegacyFormatIsRestoredAndListed(t *testing.T) {
+func TestPreReleaseBackupsAreRefused(t *testing.T) {
 	r, folder := newRoom(t), t.TempDir()
-	legacy := filepath.Join(folder, "phonghop-2026-11-20-0100.backup")
-	writeTestFile(t, legacy, string(r.legacyArchive()))
-	must(WriteFile(t.Context(), r.dataDir, filepath.Join(folder, "phonghop-new.backup")))
-	if got := ListUnencrypted(folder); !slices.Equal(got, []string{legacy}) {
-		t.Errorf("Unencrypted = %q", got)
+	key := r.key.serverKey()
+	body := fmt.Sprintf(`{"format": 2, "name": "b", "signer": %q}`, key.signerPublicKeyHex())
+	signed := fmt.Sprintf(`{"signature": "%x", "manifest": %s}`, ed25519.Sign(key.signingKey(), []byte(signatureContext+body)), body)
+	series := filepath.Join(folder, "series")
+	noErr(t, os.Mkdir(series, 0o700))
+	writeTestFile(t, filepath.Join(series, "b.json"), signed)
+	archive := func(name, content string) string {
+		var out bytes.Buffer
+		z, path := zip.NewWriter(&out), filepath.Join(t.TempDir(), "room.backup")
+		must(io.WriteString(must(z.Create(name)), content))
+		noErr(t, z.Close())
+		writeTestFile(t, path, out.String())
+		return path
 	}
-	r.key = nil
-	restoredRoom := r.restore(legacy)
-	restoredRoom.wantDocument()
-	if restoredRoom.countEvents() != 1 {
-		t.Errorf("%d events", restoredRoom.countEvents())
+	for _, path := range []string{
+		folder, series, filepath.Join(series, "b.json"), archive(backupNameInsideZip+manifestSuffix, signed), archive(sqlite.FileName, ""),
+	} {
+		for _, key := range []*RecoveryKey{nil, r.key} {
+			if _, err := Open(path, key); !errors.Is(err, ErrPreReleaseFormat) {
+				t.Errorf("Open(%s): %v, want ErrPreReleaseFormat", path, err)
+			}
+		}
 	}
 }
 

@@ -202,9 +202,6 @@ func (s *Scheduler) start(ctx context.Context) error {
 		s.backupLateAfter = time.Now()
 		s.mu.Unlock()
 	}
-	if unencrypted := ListUnencrypted(s.BackupDir); len(unencrypted) > 0 {
-		s.Log.Warn("unencrypted backups of an earlier version remain; delete them once the recovery sheet is stored", "folder", s.BackupDir, "count", len(unencrypted))
-	}
 	return nil
 }
 

@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"time"
 
 	"phonghop/server/internal/engine"
@@ -84,25 +83,6 @@ func LatestBackupTime(ctx context.Context, data, folder string) (time.Time, erro
 		return s.backups[i].Created, nil
 	}
 	return time.Time{}, ctx.Err()
-}
-
-// legacyBackupNamePattern matches the daily backups of earlier versions and their temporary directories, and the
-// backup that the Linux packages make before an upgrade.
-var legacyBackupNamePattern = regexp.MustCompile(`^(phonghop-.*\.backup|\.phonghop-backup-.*)$`)
-
-// ListUnencrypted returns the paths of the plain backups that earlier versions left in the folders. They are never
-// deleted automatically, because on a share they may belong to another room.
-func ListUnencrypted(folders ...string) (paths []string) {
-	for _, folder := range folders {
-		entries, _ := os.ReadDir(folder) // a missing folder has none
-		for _, e := range entries {
-			path := filepath.Join(folder, e.Name())
-			if legacyBackupNamePattern.MatchString(e.Name()) && (e.IsDir() || e.Type().IsRegular() && isLegacyFile(path)) {
-				paths = append(paths, path)
-			}
-		}
-	}
-	return paths
 }
 
 // AreOnSameDisk reports whether two folders are on the same file system.

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"io/fs"
-	"path/filepath"
-	"slices"
 	"time"
 
 	"phonghop/server/internal/ops/backup"
@@ -77,25 +75,4 @@ func checkRecoverySheet(unconfirmed bool) Finding {
 		return Finding{}
 	}
 	return warningFinding("recovery_sheet", "unconfirmed")
-}
-
-// checkUnencryptedBackups warns of the unencrypted backups that earlier versions wrote.
-func checkUnencryptedBackups(paths []string) Finding {
-	if len(paths) == 0 {
-		return Finding{}
-	}
-	return warningFinding("plain_backups", "found", len(paths), paths[:min(len(paths), 5)])
-}
-
-// packageDataDir is the data folder that the Linux packages use. Before an upgrade, the packages write a backup of it
-// to preUpgradeBackupDir.
-const packageDataDir, preUpgradeBackupDir = "/var/lib/phonghop", "/var/backups"
-
-// backupFolders lists the folders in which earlier versions may have left backups.
-func (c Config) backupFolders() []string {
-	folders := []string{c.BackupDir, filepath.Join(c.DataDir, "backups")}
-	if c.DataDir == packageDataDir {
-		folders = append(folders, preUpgradeBackupDir)
-	}
-	return slices.Compact(folders)
 }

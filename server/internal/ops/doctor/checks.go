@@ -46,9 +46,6 @@ func (c Config) checks() []check {
 		{"database", func(ctx context.Context) Finding { return checkDatabase(c.readDBState(ctx), c.countDamagedDocuments()) }, timeoutBad},
 		{"backup", func(ctx context.Context) Finding { return checkBackups(c.readBackupState(ctx)) }, timeoutBad},
 		{"recovery_sheet", func(context.Context) Finding { return checkRecoverySheet(backup.IsKeyUnconfirmed(c.DataDir)) }, timeoutUnknown},
-		{"plain_backups", func(context.Context) Finding {
-			return checkUnencryptedBackups(backup.ListUnencrypted(c.backupFolders()...))
-		}, timeoutUnknown},
 		{"certificate", func(context.Context) Finding { return c.checkCertificate(probe()) }, timeoutUnknown},
 		{"clock", func(context.Context) Finding {
 			synced, known := isClockSynced()

@@ -125,7 +125,7 @@ func TestDiagnosePrefersServerResults(t *testing.T) {
 	for _, c := range got.Checks {
 		all[c.ID] = c
 	}
-	const omitted = 3 // recovery_sheet, plain_backups and mail have nothing to report
+	const omitted = 2 // recovery_sheet and mail have nothing to report
 	if len(all) != len(got.Checks) || len(all) != len(Config{}.checks())-omitted {
 		t.Errorf("%d checks, %d different ones", len(got.Checks), len(all))
 	}
@@ -244,7 +244,7 @@ func TestCheckWithNothingToReportIsLeftOut(t *testing.T) {
 	d := New(Config{DataDir: t.TempDir(), Now: time.Now})
 	all := d.checks()
 	d.checks = func() []check {
-		return slices.DeleteFunc(all, func(c check) bool { return c.id != "recovery_sheet" && c.id != "plain_backups" })
+		return slices.DeleteFunc(all, func(c check) bool { return c.id != "recovery_sheet" })
 	}
 	synctest.Test(t, func(t *testing.T) {
 		if found, err := d.RunChecks(t.Context()); err != nil || len(found.Findings) != 0 {

@@ -140,7 +140,6 @@ func findingCases() []struct {
 		{checkBackups(backupState{folder: "/mnt", problem: backup.ProblemFailed}), stateBad, "failed"},
 		{checkBackups(backupState{folder: "/mnt", problem: backup.ProblemStalled}), stateBad, messageKeyCheckStuck},
 		{checkRecoverySheet(true), stateWarning, "unconfirmed"},
-		{checkUnencryptedBackups([]string{"/mnt/phonghop-2026-11-20-0100.backup"}), stateWarning, "found"},
 
 		{checkCertificate(institutionCert(today.Add(-day), today.Add(30*day)), true, nil, nil, today), stateGood, "own"},
 		{checkCertificate(institutionCert(today.Add(-300*day), today.Add(61*day)), false, nil, []string{"hop.example.vn"}, today), stateGood, "institution"},

@@ -25,7 +25,7 @@ type uncheckedMeetingAndTaskRows struct {
 
 func readSummaries(query codec.Query) (map[string]engine.StoredMeetingSummary, error) {
 	out := map[string]engine.StoredMeetingSummary{}
-	err := query(`SELECT meeting, changed, body FROM summary`, nil, func(scan codec.ScanFunc) error {
+	err := query(`SELECT meeting, changed_at, body FROM meeting_summary`, nil, func(scan codec.ScanFunc) error {
 		var s engine.StoredMeetingSummary
 		var changed int64
 		err := scan(&s.MeetingID, &changed, &s.Body)
@@ -191,7 +191,7 @@ func (a *verifier) checkNotes() error {
 		person, meeting string
 	}
 	var all []snapshot
-	const sql = `SELECT b.id, s.seq, b.person, b.meeting FROM note_snapshot s JOIN note_book b ON b.id = s.book WHERE s.reducer = $1 ORDER BY b.id`
+	const sql = `SELECT b.id, s.seq, b.person, b.meeting FROM note_snapshot s JOIN notebook b ON b.id = s.notebook WHERE s.reducer_version = $1 ORDER BY b.id`
 	err := a.Query(sql, []any{notes.ReducerVersion}, func(scan codec.ScanFunc) error {
 		var s snapshot
 		err := scan(&s.book, &s.seq, &s.person, &s.meeting)
@@ -213,7 +213,7 @@ func (a *verifier) checkNotes() error {
 func checkNotebook(query codec.Query, book, seq int64) error {
 	var state notes.State
 	var last int64
-	err := query(`SELECT seq, at, body FROM note_entry WHERE book = $1 AND seq <= $2 ORDER BY seq`, []any{book, seq}, func(scan codec.ScanFunc) error {
+	err := query(`SELECT seq, at, body FROM note_entry WHERE notebook = $1 AND seq <= $2 ORDER BY seq`, []any{book, seq}, func(scan codec.ScanFunc) error {
 		var at int64
 		var body []byte
 		if err := scan(&last, &at, &body); err != nil {
@@ -231,7 +231,7 @@ func checkNotebook(query codec.Query, book, seq int64) error {
 	if last != seq {
 		return fmt.Errorf("there is no entry %d", seq)
 	}
-	return query(`SELECT state FROM note_snapshot WHERE book = $1`, []any{book}, func(scan codec.ScanFunc) error {
+	return query(`SELECT state FROM note_snapshot WHERE notebook = $1`, []any{book}, func(scan codec.ScanFunc) error {
 		var stored []byte
 		if err := scan(&stored); err != nil {
 			return err

@@ -72,12 +72,8 @@ func (a *verifier) checkIndexes() error {
 // checkRecordDigests checks that every database record has a matching digest in the event log, and that every digest
 // in the log has a matching record.
 func (a *verifier) checkRecordDigests() error {
-	logged, covered := codec.RecordDigests{}, false
+	logged := codec.RecordDigests{}
 	err := forEachEntry(a.Query, codec.RecordDigestStreamOwner, func(e engine.LogEntry) error {
-		baseline := e.Stream == codec.InitialRecordDigestsStream
-		if covered = covered || baseline; !covered {
-			return nil // the baseline includes its effect
-		}
 		changes, err := codec.ReadChanges(e.Body)
 		for _, c := range changes {
 			if c.OldDigest != logged[c.Key] {
@@ -89,10 +85,6 @@ func (a *verifier) checkRecordDigests() error {
 	})
 	if err != nil {
 		return err
-	}
-	if !covered {
-		a.Unchecked = append(a.Unchecked, "edited passages, templates and document metadata: an earlier version wrote this room; the next start adds them to the chain")
-		return nil
 	}
 	stored, err := codec.ReadDigests(a.Query, codec.AllRecords())
 	if err != nil {
@@ -119,7 +111,7 @@ func (a *verifier) collectFileHashes() error {
 	if err != nil {
 		return err
 	}
-	originals, err := queryColumn(a.Query, `SELECT DISTINCT hash FROM original ORDER BY hash`)
+	originals, err := queryColumn(a.Query, `SELECT DISTINCT hash FROM original_file ORDER BY hash`)
 	a.fileHashes = slices.Concat(documents, originals)
 	return err
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // SessionColumns lists the columns of a SessionRow.
-const SessionColumns = `token, name, person, device, device_name, shared, started, expires, wipe`
+const SessionColumns = `token_hash, public_id, person, device, device_name, shared, started_at, expires_at, pending_wipe`
 
 // SessionRow is the database row of a session.
 type SessionRow struct {

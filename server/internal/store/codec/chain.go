@@ -10,15 +10,20 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// ChainHash is the hash of an entry in a hash-chained log: the SHA-256 of the previous hash and the entry's fields.
-// Strings are prefixed with their length as an unsigned varint; integers are varints. Changing, removing or inserting
-// an entry breaks the chain at that position.
+// ChainHash is the hash of an entry in a hash-chained log: the SHA-256 of the previous hash, a byte that names the log,
+// and the entry's fields. Strings are prefixed with their length as an unsigned varint; integers are varints. Changing,
+// removing or inserting an entry breaks the chain at that position.
 type ChainHash [sha256.Size]byte
 
 // ChainHasher computes chain hashes, reusing one buffer.
 type ChainHasher struct{ buf []byte }
 
-func (c *ChainHasher) begin(previous ChainHash) { c.buf = append(c.buf[:0], previous[:]...) }
+// Each log has its own tag, so that a forged row of one log cannot have the hash of a row of the other.
+const eventLogTag, auditLogTag = 'E', 'A'
+
+func (c *ChainHasher) begin(previous ChainHash, tag byte) {
+	c.buf = append(append(c.buf[:0], previous[:]...), tag)
+}
 
 func (c *ChainHasher) writeString(s string) {
 	c.buf = binary.AppendUvarint(c.buf, uint64(len(s)))
@@ -39,7 +44,7 @@ type EventRow struct {
 	Owner, Stream    string
 	Seq, At          int64 // At is in Unix milliseconds
 	Command, By, For string
-	Body, Hash       []byte // Hash is nil if the entry predates hash chains
+	Body, Hash       []byte
 }
 
 // ScanDestinations returns the scan destinations: id, owner, stream, seq, command, at, by, for, body, hash.
@@ -49,7 +54,7 @@ func (e *EventRow) ScanDestinations() []any {
 
 // ComputeHash returns the chain hash of the event, given the previous hash.
 func (e *EventRow) ComputeHash(previous ChainHash, c *ChainHasher) ChainHash {
-	c.begin(previous)
+	c.begin(previous, eventLogTag)
 	c.writeString(e.Owner)
 	c.writeString(e.Stream)
 	c.writeInt(e.Seq)
@@ -67,32 +72,30 @@ type AuditRow struct {
 	Refused    bool
 	Body, Hash []byte
 
-	Category, Search, Report string // empty in rows of earlier versions
+	Category, Search, ReportID string // copies of parts of Body, for filtering
 }
 
-// ScanDestinations returns the scan destinations: id, at, person, refused, body, hash, category, search, report.
+// ScanDestinations returns the scan destinations: id, at, person, refused, body, hash, category, search, report_id.
 func (row *AuditRow) ScanDestinations() []any {
-	return []any{&row.ID, &row.At, &row.Person, &row.Refused, &row.Body, &row.Hash, &row.Category, &row.Search, &row.Report}
+	return []any{&row.ID, &row.At, &row.Person, &row.Refused, &row.Body, &row.Hash, &row.Category, &row.Search, &row.ReportID}
 }
 
 // ComputeHash returns the chain hash of the row, given the previous hash.
 func (row *AuditRow) ComputeHash(previous ChainHash, c *ChainHasher) ChainHash {
-	c.begin(previous)
+	c.begin(previous, auditLogTag)
 	c.writeInt(row.ID)
 	c.writeInt(row.At)
 	c.writeString(row.Person)
 	c.writeInt(map[bool]int64{true: 1}[row.Refused])
-	if row.Category != "" || row.Search != "" || row.Report != "" {
-		c.writeString(row.Category)
-		c.writeString(row.Search)
-		c.writeString(row.Report)
-	}
+	c.writeString(row.Category)
+	c.writeString(row.Search)
+	c.writeString(row.ReportID)
 	return c.sum(row.Body)
 }
 
 // NewAuditRow converts a record to a row, leaving ID, Hash and Search unset.
 func NewAuditRow(r protocol.AuditRecord) (AuditRow, error) {
-	row := AuditRow{At: r.At.UnixMilli(), Person: r.Person, Refused: r.What == protocol.SignInRefused, Category: string(r.Category), Report: r.ReportID}
+	row := AuditRow{At: r.At.UnixMilli(), Person: r.Person, Refused: r.What == protocol.SignInRefused, Category: string(r.Category), ReportID: r.ReportID}
 	r.ID, r.At, r.Person, r.Hash = 0, time.Time{}, "", ""
 	var err error
 	row.Body, err = json.Marshal(r)

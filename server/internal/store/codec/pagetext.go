@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"compress/flate"
 	"encoding/binary"
-	"encoding/json"
 	"errors"
 	"io"
 	"math"
@@ -13,12 +12,9 @@ import (
 )
 
 // Page text is stored deflated: a format byte, a byte of page flags, then the lines, words and boxes, each list prefixed
-// with its length. This decodes ten times faster than the legacy JSON format (which starts with "{"), and a search
-// reads many pages. Version 2 adds a flags byte after each line and the page's links at the end.
-const (
-	textFormatV1 = 1
-	textFormatV2 = 2
-)
+// with its length. A flags byte follows each line, and the page's links come last. This decodes ten times faster than
+// JSON, and a search reads many pages.
+const textFormat = 1
 
 // The page flags hold Truncated in the lowest bit, and the ScanState above it.
 const (
@@ -37,7 +33,7 @@ var errCorruptText = errors.New("stored page text is corrupt")
 
 // EncodePageText returns the storage encoding of a page's text.
 func EncodePageText(text document.Text) ([]byte, error) {
-	raw := []byte{textFormatV2, byte(text.Scan) << scanStateShift} //nolint:gosec // 0 to 2
+	raw := []byte{textFormat, byte(text.Scan) << scanStateShift} //nolint:gosec // 0 to 2
 	if text.Truncated {
 		raw[1] |= flagTruncated
 	}
@@ -89,32 +85,24 @@ func lineFlags(l document.Line) (out byte) {
 	return out
 }
 
-// DecodePageText decodes page text in any stored format. It returns an error for corrupt data.
+// DecodePageText decodes the output of EncodePageText. It returns an error for corrupt data.
 func DecodePageText(packed []byte) (text document.Text, err error) {
 	raw, err := io.ReadAll(flate.NewReader(bytes.NewReader(packed)))
 	if err != nil {
 		return document.Text{}, err
 	}
-	if len(raw) > 0 && raw[0] == '{' {
-		err := json.Unmarshal(raw, &text)
-		return text, err
-	}
-	if len(raw) < 2 || raw[0] != textFormatV1 && raw[0] != textFormatV2 {
+	if len(raw) < 2 || raw[0] != textFormat {
 		return document.Text{}, errCorruptText
 	}
 	r := textDecoder{unread: raw[2:]}
 	text.Truncated, text.Scan = raw[1]&flagTruncated != 0, document.ScanState(raw[1]>>scanStateShift)
 	for range r.readCount() {
 		line := document.Line{Words: r.readWords()}
-		if raw[0] == textFormatV2 {
-			s := r.readFlags()
-			line.Bold, line.LegacyEncoded = s&flagBold != 0, s&flagLegacyEncoded != 0
-		}
+		flags := r.readFlags()
+		line.Bold, line.LegacyEncoded = flags&flagBold != 0, flags&flagLegacyEncoded != 0
 		text.Lines = append(text.Lines, line)
 	}
-	if raw[0] == textFormatV2 {
-		text.Links = r.readLinks()
-	}
+	text.Links = r.readLinks()
 	if r.failed || len(r.unread) > 0 || text.Scan > document.ScanRecognized {
 		return document.Text{}, errCorruptText
 	}

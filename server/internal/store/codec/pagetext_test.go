@@ -3,7 +3,6 @@ package codec
 import (
 	"bytes"
 	"compress/flate"
-	"encoding/json"
 	"reflect"
 	"testing"
 
@@ -16,18 +15,6 @@ func samplePageText() document.Text {
 	}
 	return document.Text{Truncated: true, Lines: []document.Line{{Words: []document.Word{word("Ủy", -3), word("", 0), word("\x00\"", 1e30)}, Bold: true}, {}, {Words: []document.Word{word("ban", 2)}, LegacyEncoded: true}},
 		Links: []document.Link{{Box: document.Box{X: 1, W: 20, H: 3}, Page: 5_000}, {URI: "https://example.vn/ủy-ban"}}}
-}
-
-func TestDecodePageTextV1(t *testing.T) {
-	raw := []byte{textFormatV1, 1, 1, 1, 3, 'a', 'b', 'c', 0, 0, 128, 63, 0, 0, 0, 64, 0, 0, 64, 64, 0, 0, 128, 64}
-	want := document.Text{Truncated: true, Lines: []document.Line{{Words: []document.Word{{Text: "abc", Box: document.Box{X: 1, Y: 2, W: 3, H: 4}}}}}}
-	if got, err := DecodePageText(deflated(t, raw)); err != nil || !reflect.DeepEqual(got, want) {
-		t.Errorf("%+v, %v, want %+v", got, err, want)
-	}
-	raw[0] = textFormatV2
-	if _, err := DecodePageText(deflated(t, raw)); err == nil {
-		t.Error("DecodePageText accepted version 2 data without line flags")
-	}
 }
 
 func deflated(t testing.TB, raw []byte) []byte {
@@ -46,7 +33,7 @@ func deflated(t testing.TB, raw []byte) []byte {
 	return out.Bytes()
 }
 
-func TestDecodeBinaryAndJSON(t *testing.T) {
+func TestPageTextRoundTrip(t *testing.T) {
 	for _, want := range []document.Text{samplePageText(), {}, {Truncated: true}} {
 		packed, err := EncodePageText(want)
 		if err != nil {
@@ -54,13 +41,6 @@ func TestDecodeBinaryAndJSON(t *testing.T) {
 		}
 		if got, err := DecodePageText(packed); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%+v, %v, want %+v", got, err, want)
-		}
-		old, err := json.Marshal(want)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got, err := DecodePageText(deflated(t, old)); err != nil || !reflect.DeepEqual(got, want) {
-			t.Errorf("from JSON: %+v, %v, want %+v", got, err, want)
 		}
 	}
 }
@@ -73,7 +53,7 @@ func FuzzDecodePageText(f *testing.F) {
 	}
 	f.Add(packed)
 	f.Add([]byte{})
-	f.Add(deflated(f, []byte{textFormatV1, 0, 0xff, 0xff, 0xff, 0xff, 0x0f}))
+	f.Add(deflated(f, []byte{textFormat, 0, 0xff, 0xff, 0xff, 0xff, 0x0f}))
 	f.Add(deflated(f, []byte{9, 0, 0}))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		text, err := DecodePageText(data)

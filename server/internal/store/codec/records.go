@@ -18,14 +18,11 @@ import (
 // document's metadata or the text of a page. Every change of a record appends its digest to the event log in the same
 // transaction, so the hash chain covers it.
 
-// These are the owner and stream names under which the event log stores record digests. No client can subscribe to
-// these streams.
+// These are the owner and stream name under which the event log stores record digests. No client can subscribe to
+// this stream.
 const (
 	RecordDigestStreamOwner = "records"
-	// InitialRecordDigestsStream lists the records that existed before record digests were added to the event log. It
-	// is written once. If it exists, the hash chain covers all records of the room.
-	InitialRecordDigestsStream = "records/baseline"
-	// RecordChangesStream lists every change of a record after InitialRecordDigestsStream was written.
+	// RecordChangesStream lists every change of a record.
 	RecordChangesStream = "records/changes"
 )
 
@@ -53,10 +50,10 @@ const (
 )
 
 var (
-	kvFileSelector       = RecordSelector{kind: "drawer", contentColumnCount: 4, sql: `SELECT name, title, by, at, data FROM drawer WHERE ` + chainedFilesSQL}
-	documentSelector     = RecordSelector{kind: "document", contentColumnCount: 3, sql: `SELECT d.hash, d.bytes, d.pages, d.info FROM document d WHERE true`}
-	originalFileSelector = RecordSelector{kind: "original", contentColumnCount: 3, sql: `SELECT d.hash, o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE true`}
-	pageTextSelector     = RecordSelector{kind: "page", contentColumnCount: 2, sql: `SELECT ` + pageKeySQL + `, p.edition, p.words FROM document d JOIN page p ON p.document = d.id WHERE true`}
+	kvFileSelector       = RecordSelector{kind: "kv", contentColumnCount: 4, sql: `SELECT name, title, by, at, data FROM kv_file WHERE ` + chainedFilesSQL}
+	documentSelector     = RecordSelector{kind: "document", contentColumnCount: 3, sql: `SELECT d.hash, d.size_bytes, d.pages, d.info FROM document d WHERE true`}
+	originalFileSelector = RecordSelector{kind: "original", contentColumnCount: 3, sql: `SELECT d.hash, o.hash, o.name, o.size_bytes FROM document d JOIN original_file o ON o.document = d.id WHERE true`}
+	pageTextSelector     = RecordSelector{kind: "page", contentColumnCount: 2, sql: `SELECT ` + pageKeySQL + `, p.renderer_version, p.encoded_text FROM document d JOIN page p ON p.document = d.id WHERE true`}
 )
 
 func (s RecordSelector) where(condition string, args ...any) RecordSelector {
@@ -89,7 +86,7 @@ func SelectAllRecordsOfDocument(hash string) []RecordSelector {
 	return append(SelectDocumentMetadata(hash), pageTextSelector.where(`d.hash = $1`, hash))
 }
 
-// RecordDigests maps the key of a record, such as "drawer/form/minutes", to the SHA-256 of its content in hexadecimal.
+// RecordDigests maps the key of a record, such as "kv/template/minutes", to the SHA-256 of its content in hexadecimal.
 type RecordDigests map[string]string
 
 // ReadDigests returns the digests of the records that the selectors in scopes match.
@@ -176,9 +173,9 @@ type recordChangesEventBody struct {
 }
 
 // NewChangesEntry returns the log entry for changes, dated now.
-func NewChangesEntry(stream string, seq uint64, changes []RecordChange) (engine.LogEntry, error) {
+func NewChangesEntry(seq uint64, changes []RecordChange) (engine.LogEntry, error) {
 	body, err := json.Marshal(recordChangesEventBody{"records.changed", 1, changes})
-	return engine.LogEntry{Stream: stream, Seq: seq, At: time.Now().UTC().Truncate(time.Millisecond), Body: body}, err
+	return engine.LogEntry{Stream: RecordChangesStream, Seq: seq, At: time.Now().UTC().Truncate(time.Millisecond), Body: body}, err
 }
 
 // ReadChanges decodes the body of an entry made by NewChangesEntry.

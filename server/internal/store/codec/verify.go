@@ -12,11 +12,8 @@ import (
 // HashChainReport is the result of verifying the hash chain of a log.
 type HashChainReport struct {
 	EntryCount int
-	// LegacyEntries counts the entries that were written before hash chains existed. Verification detects a change to
-	// these entries, but cannot tell which one changed.
-	LegacyEntries int
-	HeadHash      string // hash of the last entry; "" if there is none
-	FirstBreak    *HashChainBreak
+	HeadHash   string // hash of the last entry; "" if there is none
+	FirstBreak *HashChainBreak
 	// EntryCountByFoundHead has a key for each hash that was passed to NewHashChainVerifier and found in the chain.
 	// The value is the number of log entries up to that hash.
 	EntryCountByFoundHead map[string]int
@@ -40,8 +37,6 @@ type HashChainVerifier struct {
 	report          HashChainReport
 	hasher          ChainHasher
 	lastHash        ChainHash
-	lastAt          time.Time
-	chainStarted    bool
 	knownHeadHashes []string
 }
 
@@ -56,7 +51,6 @@ func NewHashChainVerifier(knownHeads []string) *HashChainVerifier {
 // chain.
 func (v *HashChainVerifier) StartAfterPrunedEntry(prunedHash []byte) {
 	copy(v.lastHash[:], prunedHash)
-	v.chainStarted = true
 }
 
 // AddEvent checks the next event log entry. The caller must stop reading on error.
@@ -66,11 +60,6 @@ func (v *HashChainVerifier) AddEvent(e EventRow) error {
 
 // AddAuditRow checks the next audit log entry. The caller must stop reading on error.
 func (v *HashChainVerifier) AddAuditRow(row AuditRow) error {
-	if -64 <= row.At && row.At < 64 {
-		// Reject a timestamp that encodes to one byte, because that byte could also start the owner name of an event. A
-		// forged audit row could then have the same hash as an event, and a rewritten event log would appear valid.
-		row.Hash = nil
-	}
 	return v.addEntry(row.ComputeHash(v.lastHash, &v.hasher), row.Hash, row.At, fmt.Sprintf("number %d", row.ID))
 }
 
@@ -78,23 +67,12 @@ func (v *HashChainVerifier) AddAuditRow(row AuditRow) error {
 func (v *HashChainVerifier) addEntry(want ChainHash, stored []byte, at int64, description string) error {
 	c := &v.report
 	c.EntryCount++
-	v.lastAt = time.UnixMilli(at).UTC()
-	switch {
-	case stored == nil && !v.chainStarted:
-		c.LegacyEntries++
-	case !bytes.Equal(stored, want[:]):
-		c.FirstBreak = &HashChainBreak{Index: c.EntryCount, Description: description, At: v.lastAt}
-		if !v.chainStarted && c.LegacyEntries > 0 {
-			c.LegacyEntries++ // this hash covers all legacy entries
-		}
+	if !bytes.Equal(stored, want[:]) {
+		c.FirstBreak = &HashChainBreak{Index: c.EntryCount, Description: description, At: time.UnixMilli(at).UTC()}
 		return errChainBroken
-	case !v.chainStarted:
-		if v.chainStarted = true; c.LegacyEntries > 0 {
-			c.LegacyEntries++
-		}
 	}
 	v.lastHash = want
-	if len(v.knownHeadHashes) > 0 && v.chainStarted {
+	if len(v.knownHeadHashes) > 0 {
 		if head := hex.EncodeToString(want[:]); slices.Contains(v.knownHeadHashes, head) {
 			v.recordHeadIfKnown(head)
 		}
@@ -114,10 +92,7 @@ func (v *HashChainVerifier) Finish(err error) (HashChainReport, error) {
 	if errors.Is(err, errChainBroken) {
 		return v.report, nil
 	}
-	if !v.chainStarted && v.report.EntryCount > 0 { // the server adds hashes at startup, so they were removed
-		v.report.FirstBreak = &HashChainBreak{Index: v.report.EntryCount, Description: "no line has a hash", At: v.lastAt}
-	}
-	if v.chainStarted && v.report.EntryCount > 0 {
+	if v.report.EntryCount > 0 {
 		v.report.HeadHash = hex.EncodeToString(v.lastHash[:])
 	}
 	return v.report, err

@@ -10,10 +10,10 @@ import (
 // These name prefixes mark the files that affect the text of official documents or how their signatures are shown. The
 // event log's hash chain covers only these files.
 const (
-	TemplateKeyPrefix      = "form/"    // custom DOCX templates
-	EditedPassageKeyPrefix = "text/"    // passages edited by hand
-	TrustKeyPrefix         = "trust/"   // certificates and revocation lists for PDF signatures
-	FiguresKeyPrefix       = "figures/" // the statistics of each closed meeting
+	TemplateKeyPrefix      = "template/"   // custom DOCX templates
+	EditedPassageKeyPrefix = "passages/"   // passages edited by hand
+	TrustKeyPrefix         = "trust/"      // certificates and revocation lists for PDF signatures
+	FiguresKeyPrefix       = "statistics/" // the statistics of each closed meeting
 )
 
 // File is a stored file with its metadata.

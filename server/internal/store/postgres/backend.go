@@ -102,7 +102,7 @@ func (c *txn) LogChanges(changes []codec.RecordChange) error {
 	if err != nil {
 		return err
 	}
-	entry, err := codec.NewChangesEntry(codec.RecordChangesStream, stream.seq+1, changes)
+	entry, err := codec.NewChangesEntry(stream.seq+1, changes)
 	if err != nil {
 		return err
 	}

@@ -52,7 +52,7 @@ type ballotBoxRow struct {
 	ballots        []byte
 }
 
-const ballotBoxColumns = `key, private, public, poll, size, room`
+const ballotBoxColumns = `key_name, private_key, public_key, poll, ballot_size, capacity`
 
 // rowQuerier is a transaction or the read pool.
 type rowQuerier interface {
@@ -65,7 +65,7 @@ const keyWaitTimeout = 3 * time.Second
 
 // WaitForKeys waits up to keyWaitTimeout for the keys of all open votes.
 func (s *BallotStore) WaitForKeys(ctx context.Context) error {
-	rows, _ := s.db.reader.Query(ctx, `SELECT key FROM ballot_box WHERE key <> ''`) // rows carries the error
+	rows, _ := s.db.reader.Query(ctx, `SELECT key_name FROM ballot_box WHERE key_name <> ''`) // rows carries the error
 	names, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	ctx, cancel := context.WithTimeout(ctx, keyWaitTimeout)
 	defer cancel()
@@ -157,7 +157,7 @@ func (s *BallotStore) Allocate(ctx context.Context, vote string, poll []byte, ma
 		if err != nil {
 			return err
 		}
-		_, err = tx.Exec(ctx, `UPDATE ballot_box SET poll = $2, size = $3, room = $4, ballots = $5 WHERE vote = $1`, vote, poll, int(layout), voters, empty)
+		_, err = tx.Exec(ctx, `UPDATE ballot_box SET poll = $2, ballot_size = $3, capacity = $4, ballots = $5 WHERE vote = $1`, vote, poll, int(layout), voters, empty)
 		return err
 	})
 }
@@ -185,7 +185,7 @@ func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []
 	if errors.Is(err, pgx.ErrNoRows) {
 		err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 			// The vote may have been closed meanwhile.
-			tag, err := tx.Exec(ctx, `INSERT INTO ballot_claim (vote, person, blinded) SELECT vote, $2, $3 FROM ballot_box WHERE vote = $1 AND key = $4
+			tag, err := tx.Exec(ctx, `INSERT INTO ballot_claim (vote, person, blinded) SELECT vote, $2, $3 FROM ballot_box WHERE vote = $1 AND key_name = $4
 				ON CONFLICT DO NOTHING`, vote, pseudonym, ciphertext, b.keyName)
 			if err != nil {
 				return err
@@ -318,7 +318,7 @@ func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ba
 		if len(b.PollJSON) > 0 {
 			b.ballots = b.ballots[:b.layout.Len(b.ballots)*int(b.layout)]
 		}
-		if _, err = tx.Exec(ctx, `UPDATE ballot_box SET key = '', private = '', ballots = $2 WHERE vote = $1`, vote, sqlcommon.EmptyIfNil(b.ballots)); err != nil {
+		if _, err = tx.Exec(ctx, `UPDATE ballot_box SET key_name = '', private_key = '', ballots = $2 WHERE vote = $1`, vote, sqlcommon.EmptyIfNil(b.ballots)); err != nil {
 			return err
 		}
 		_, err = tx.Exec(ctx, `DELETE FROM ballot_claim WHERE vote = $1`, vote)
@@ -361,7 +361,7 @@ func readBallotsOfClosedVote(ctx context.Context, q rowQuerier, vote string) ([]
 func (s *BallotStore) Discard(ctx context.Context, vote string) error {
 	var name string
 	err := s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		err := tx.QueryRow(ctx, `DELETE FROM ballot_box WHERE vote = $1 RETURNING key`, vote).Scan(&name)
+		err := tx.QueryRow(ctx, `DELETE FROM ballot_box WHERE vote = $1 RETURNING key_name`, vote).Scan(&name)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return nil
 		}

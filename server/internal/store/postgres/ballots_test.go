@@ -132,7 +132,7 @@ func readBoxRow(t *testing.T, url, room string) (key string, ballots []byte) {
 		t.Fatal(err)
 	}
 	defer func() { _ = conn.Close(context.Background()) }()
-	if err := conn.QueryRow(t.Context(), `SELECT key, ballots FROM room_`+room+`.ballot_box`).Scan(&key, &ballots); err != nil {
+	if err := conn.QueryRow(t.Context(), `SELECT key_name, ballots FROM room_`+room+`.ballot_box`).Scan(&key, &ballots); err != nil {
 		t.Fatal(err)
 	}
 	return key, ballots

@@ -85,7 +85,7 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.HashAndSize) e
 		if err := b.deleteAbandonedUploads(ctx, tx); err != nil {
 			return err
 		}
-		_, err := tx.Exec(ctx, `INSERT INTO blob (hash, bytes) VALUES ($1, $2) ON CONFLICT DO NOTHING`, info.Hash, info.SizeBytes)
+		_, err := tx.Exec(ctx, `INSERT INTO blob (hash, size_bytes) VALUES ($1, $2) ON CONFLICT DO NOTHING`, info.Hash, info.SizeBytes)
 		return err
 	})
 	buffer := make([]byte, min(chunkBytes, info.SizeBytes))
@@ -104,7 +104,7 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.HashAndSize) e
 		return err
 	}
 	return b.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		tag, err := tx.Exec(ctx, `UPDATE blob SET complete = true, bytes = $2
+		tag, err := tx.Exec(ctx, `UPDATE blob SET complete = true, size_bytes = $2
 			WHERE hash = $1 AND (SELECT coalesce(sum(length(data)), 0) FROM blob_chunk WHERE hash = $1) = $2::bigint`, info.Hash, info.SizeBytes)
 		if err == nil && tag.RowsAffected() == 0 {
 			return errDeletedConcurrently
@@ -117,7 +117,7 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.HashAndSize) e
 // connection after each chunk.
 func (b *Blobs) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
 	r := &chunkReader{ctx: ctx, db: b.db, hash: hash}
-	err := b.db.reader.QueryRow(ctx, `SELECT bytes FROM blob WHERE hash = $1 AND complete`, hash).Scan(&r.size)
+	err := b.db.reader.QueryRow(ctx, `SELECT size_bytes FROM blob WHERE hash = $1 AND complete`, hash).Scan(&r.size)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return nil, fs.ErrNotExist
 	}

@@ -79,7 +79,7 @@ func (w *writer) connect(ctx context.Context) error {
 // PostgreSQL process that served the lost connection, because that process may not have noticed the disconnect.
 func (w *writer) verifyOwnershipAfterReconnect(ctx context.Context, conn *pgx.Conn) error {
 	var holder string
-	if err := conn.QueryRow(ctx, `SELECT holder FROM hold`).Scan(&holder); err != nil {
+	if err := conn.QueryRow(ctx, `SELECT fencing_token FROM write_fence`).Scan(&holder); err != nil {
 		return err
 	}
 	if holder != w.db.fencingToken {
@@ -112,13 +112,13 @@ func (w *writer) blockWritesOfPreviousOwner(ctx context.Context, conn *pgx.Conn)
 			return errRoomTaken
 		}
 		if err == nil {
-			err = tx.QueryRow(ctx, `SELECT to_regclass('hold') IS NOT NULL`).Scan(&hasTables)
+			err = tx.QueryRow(ctx, `SELECT to_regclass('write_fence') IS NOT NULL`).Scan(&hasTables)
 		}
 		if err != nil || !hasTables {
 			return err
 		}
 		if _, err = tx.Exec(ctx, terminateLockHolderSQL, lock); err == nil {
-			_, err = tx.Exec(ctx, `UPDATE hold SET holder = $1`, w.db.fencingToken)
+			_, err = tx.Exec(ctx, `UPDATE write_fence SET fencing_token = $1`, w.db.fencingToken)
 		}
 		if err == nil { // it may have reconnected meanwhile
 			_, err = tx.Exec(ctx, terminateLockHolderSQL, lock)
@@ -136,7 +136,7 @@ func (w *writer) reconnect() (writes int64, err error) {
 	if err := w.connect(ctx); err != nil {
 		return 0, err
 	}
-	if err := w.conn.QueryRow(ctx, `SELECT writes FROM hold WHERE holder = $1`, w.db.fencingToken).Scan(&writes); err != nil {
+	if err := w.conn.QueryRow(ctx, `SELECT last_write_number FROM write_fence WHERE fencing_token = $1`, w.db.fencingToken).Scan(&writes); err != nil {
 		return 0, errors.Join(err, w.close())
 	}
 	w.clearCache()

@@ -60,7 +60,7 @@ type DB struct {
 // or migrates its tables. This server owns the room until Close.
 //
 // The error wraps ErrLocked if another server owns the room, ErrForeignDatabase if the database has another program's
-// tables, ErrNewerSchema if a newer version wrote it, and ErrUnavailable if it is unreachable.
+// tables, ErrPreReleaseFormat or ErrNewerSchema if another version wrote it, and ErrUnavailable if it is unreachable.
 func Open(ctx context.Context, url string) (*DB, error) { return Room{}.Open(ctx, url) }
 
 // configureClusterNode configures the database connections of a cluster node, including a timeout for idle
@@ -113,7 +113,7 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 }
 
 // settingInstanceFingerprint is the name of the setting that holds the last instanceFingerprint.
-const settingInstanceFingerprint = "place"
+const settingInstanceFingerprint = "instance_fingerprint"
 
 // initSettings gives a new database its room ID and first epoch (the ID of its event history). It starts a new epoch if
 // the database was restored or a standby was promoted.

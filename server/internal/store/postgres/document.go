@@ -23,16 +23,6 @@ func (db *DB) Documents() *Documents { return &Documents{sqlcommon.NewDocuments(
 // only the database's administrator can rewrite; see docs/admin/erasing.md.
 func (*Documents) Scrub(context.Context) error { return nil }
 
-// UploadedBy implements document.Store.
-func (d *Documents) UploadedBy(ctx context.Context, hash, person string) (uploaded bool, err error) {
-	err = d.db.reader.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM document d JOIN upload u ON u.document = d.id
-		WHERE d.hash = $1 AND u.person = $2)`, hash, person).Scan(&uploaded)
-	if err != nil {
-		return false, fmt.Errorf("look up uploader of %s: %w", hash, d.db.mapError(err))
-	}
-	return uploaded, nil
-}
-
 // PutText implements document.Store.
 func (d *Documents) PutText(ctx context.Context, hash string, page int, text document.Text) error {
 	encoded, err := codec.EncodePageText(text)
@@ -42,8 +32,8 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	plain := text.String()
 	err = d.db.submitWrite(ctx, func(c *txn) error {
 		return sqlcommon.TrackRecords(c, codec.SelectPageText(hash, page), func() error {
-			saved, err := c.Exec(`INSERT INTO page (document, number, blank, words, edition, scan) SELECT id, $1, $2, $3, $4, $5 FROM document WHERE hash = $6
-				ON CONFLICT (document, number) DO UPDATE SET blank = excluded.blank, words = excluded.words, edition = excluded.edition, scan = excluded.scan`,
+			saved, err := c.Exec(`INSERT INTO page (document, number, blank, encoded_text, renderer_version, scan_state) SELECT id, $1, $2, $3, $4, $5 FROM document WHERE hash = $6
+				ON CONFLICT (document, number) DO UPDATE SET blank = excluded.blank, encoded_text = excluded.encoded_text, renderer_version = excluded.renderer_version, scan_state = excluded.scan_state`,
 				page, plain == "", encoded, text.RendererVersion, int(text.Scan), hash)
 			if err != nil || saved == 0 {
 				return cmp.Or(err, document.ErrNotFound)

@@ -21,6 +21,9 @@ var (
 	ErrLocked = errors.New("another server uses this database")
 	// ErrForeignDatabase means that the database belongs to another program.
 	ErrForeignDatabase = errors.New("the database has tables of another program")
+	// ErrPreReleaseFormat means that a build before version 0.1.0 wrote the database.
+	ErrPreReleaseFormat = errors.New("this database was written by a pre-release build and cannot be read by this version: " +
+		"create an empty database, and give it with --database")
 	// ErrNewerSchema means that a newer version of the program wrote the database.
 	ErrNewerSchema = errors.New("the database was written by a newer version of the program: install that version")
 	// ErrUnavailable means that the database or its synchronous standby is unreachable. A write through a DB was not

@@ -2,7 +2,10 @@ package postgres
 
 import (
 	"context"
+	"errors"
+	"io/fs"
 	"net"
+	"testing/fstest"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -64,4 +67,23 @@ func (db *DB) DropConnection(ctx context.Context, pid uint32) error {
 // RunDuringWrite runs f in the middle of a write.
 func (db *DB) RunDuringWrite(ctx context.Context, f func()) error {
 	return db.update(ctx, func(context.Context, pgx.Tx) error { f(); return nil })
+}
+
+// MigrateWithLaterScript migrates an up-to-date room as a later version would that has one more migration.
+func MigrateWithLaterScript(ctx context.Context, url, script string) error {
+	set := roomMigrations
+	files := fstest.MapFS{set.dir + "/9999_later.sql": {Data: []byte(script)}}
+	applied, err := fs.Glob(set.files, set.dir+"/*.sql")
+	if err != nil {
+		return err
+	}
+	for _, name := range applied {
+		files[name] = &fstest.MapFile{Data: []byte("fails if it is applied again")}
+	}
+	set.files = files
+	conn, err := pgx.Connect(ctx, url)
+	if err != nil {
+		return err
+	}
+	return errors.Join(set.migrate(ctx, conn), conn.Close(ctx))
 }

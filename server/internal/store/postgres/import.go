@@ -8,7 +8,6 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"phonghop/server/internal/store/codec"
 	"phonghop/shared/text"
 )
 
@@ -22,7 +21,7 @@ type ImportSource interface {
 var errDatabaseHasRoom = errors.New("the database has a room already")
 
 // settingImportInProgress is the name of a setting that exists only while an import is incomplete.
-const settingImportInProgress = "filling"
+const settingImportInProgress = "import_in_progress"
 
 // tableImport describes how one table is imported. Cache tables are not imported but rebuilt.
 type tableImport struct {
@@ -38,24 +37,24 @@ var importTables = []tableImport{
 	{source: "owner", columns: []string{"id", "name"}, hasSequence: true},
 	{source: "stream", columns: []string{"id", "owner", "name"}, hasSequence: true},
 	{source: "entry", columns: []string{"id", "stream", "seq", "command", "at", "by", "for", "body", "hash"}, extraColumns: []string{"file"}, convert: appendDocumentHashColumn},
-	{source: "receipt", columns: []string{"owner", "person", "client", "command", "positions"}},
-	{source: "summary", columns: []string{"meeting", "changed", "body"}},
-	{source: "task", columns: []string{"id", "top", "giver", "meeting", "due", "changed", "body", "over", "people"}, convert: convertTaskRow},
+	{source: "receipt", columns: []string{"owner", "person", "client", "command", "result"}},
+	{source: "meeting_summary", columns: []string{"meeting", "changed_at", "body"}},
+	{source: "task", columns: []string{"id", "root_task", "assigner", "meeting", "due_date", "changed_at", "body", "finished", "people"}, convert: convertTaskRow},
 	{source: "secret", columns: []string{"person", "hash", "generation", "state"}},
-	{source: "session", columns: []string{"id", "token", "name", "person", "device", "device_name", "started", "expires", "wipe", "shared"}, convert: lastColumnToBool, hasSequence: true},
-	{source: "sign_in", columns: []string{"id", "at", "person", "body", "hash", "category", "search", "report", "refused"}, convert: lastColumnToBool},
-	{source: "note_book", columns: []string{"id", "person", "meeting"}, hasSequence: true},
-	{source: "note_entry", columns: []string{"book", "seq", "client", "command", "at", "body"}},
+	{source: "session", columns: []string{"id", "token_hash", "public_id", "person", "device", "device_name", "started_at", "expires_at", "pending_wipe", "shared"}, convert: lastColumnToBool, hasSequence: true},
+	{source: "audit_log", columns: []string{"id", "at", "person", "body", "hash", "category", "search", "report_id", "refused"}, convert: lastColumnToBool},
+	{source: "notebook", columns: []string{"id", "person", "meeting"}, hasSequence: true},
+	{source: "note_entry", columns: []string{"notebook", "seq", "client", "command", "at", "body"}},
 	{source: "contact", columns: []string{"person", "mail", "phone"}},
-	{source: "mailing", columns: []string{"id", "name", "meeting", "at", "until", "files"}, hasSequence: true},
-	{source: "letter", columns: []string{"mailing", "person", "address", "state", "at", "code", "said", "about", "body"}},
-	{source: "drawer", columns: []string{"name", "title", "by", "at", "data"}},
-	{source: "document", columns: []string{"id", "hash", "bytes", "pages", "info"}, hasSequence: true},
-	{source: "upload", columns: []string{"document", "person"}},
-	{source: "original", columns: []string{"document", "hash", "name", "bytes"}},
-	{source: "page", columns: []string{"document", "number", "words", "edition", "text", "scan"}, convert: convertPageRow},
-	{source: "page", target: "page_text", columns: []string{"document", "number", "text"}, convert: convertSearchRow},
-	{source: "inherited", columns: []string{"person", "stream", "seq"}},
+	{source: "mailing", columns: []string{"id", "name", "meeting", "queued_at", "expires_at", "attachments"}, hasSequence: true},
+	{source: "email", columns: []string{"mailing", "person", "address", "state", "at", "code", "server_reply", "metadata", "body"}},
+	{source: "kv_file", columns: []string{"name", "title", "by", "at", "data"}},
+	{source: "document", columns: []string{"id", "hash", "size_bytes", "pages", "info"}, hasSequence: true},
+	{source: "uploader", columns: []string{"document", "person"}},
+	{source: "original_file", columns: []string{"document", "hash", "name", "size_bytes"}},
+	{source: "page", columns: []string{"document", "number", "encoded_text", "renderer_version", "text", "scan_state"}, convert: convertPageRow},
+	{source: "page", target: "search_index", columns: []string{"document", "number", "text"}, convert: convertSearchRow},
+	{source: "previous_epoch_position", columns: []string{"person", "stream", "seq"}},
 	{source: "setting", columns: []string{"name", "value"}},
 }
 
@@ -102,8 +101,8 @@ func (table tableImport) targetTable() string {
 func (table tableImport) targetColumns() []string {
 	switch table.targetTable() {
 	case "page":
-		return []string{"document", "number", "words", "edition", "blank", "scan"}
-	case "page_text":
+		return []string{"document", "number", "encoded_text", "renderer_version", "blank", "scan_state"}
+	case "search_index":
 		return []string{"document", "number", "exact", "folded", "loose", "words"}
 	}
 	return append(append([]string{}, table.columns...), table.extraColumns...)
@@ -165,10 +164,8 @@ func (db *DB) IsImporting(ctx context.Context) (bool, error) {
 // prepareImport empties the tables for an import. It fails if the database already has a room.
 func prepareImport(ctx context.Context, tx pgx.Tx) error {
 	var hasRoom bool
-	// A server that was started but never set up has written only codec.InitialRecordDigestsStream, so entries of that
-	// stream are ignored.
-	err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM entry e JOIN stream s ON s.id = e.stream WHERE s.name <> $2)
-		AND NOT EXISTS (SELECT 1 FROM setting WHERE name = $1)`, settingImportInProgress, codec.InitialRecordDigestsStream).Scan(&hasRoom)
+	err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM entry) AND NOT EXISTS (SELECT 1 FROM setting WHERE name = $1)`,
+		settingImportInProgress).Scan(&hasRoom)
 	if err == nil && hasRoom {
 		err = errDatabaseHasRoom
 	}

@@ -49,13 +49,13 @@ func (e *KeyExchange) Announce(ctx context.Context, self keyring.Node) (nodes []
 		return nil, nil, err
 	}
 	var batch pgx.Batch
-	batch.Queue(`DELETE FROM keyring_server WHERE at < now() - interval '1 minute'`)
-	batch.Queue(`INSERT INTO keyring_server (id, public) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET public = excluded.public, at = now()`, self.ID, self.PublicKey)
-	batch.Queue(`SELECT id, public FROM keyring_server WHERE at > now() - interval '3 seconds'`).Query(func(rows pgx.Rows) (err error) {
+	batch.Queue(`DELETE FROM keyring_node WHERE at < now() - interval '1 minute'`)
+	batch.Queue(`INSERT INTO keyring_node (id, public_key) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET public_key = excluded.public_key, at = now()`, self.ID, self.PublicKey)
+	batch.Queue(`SELECT id, public_key FROM keyring_node WHERE at > now() - interval '3 seconds'`).Query(func(rows pgx.Rows) (err error) {
 		nodes, err = sqlcommon.Collect(rows, func(s *keyring.Node) []any { return []any{&s.ID, &s.PublicKey} })
 		return err
 	})
-	batch.Queue(`SELECT key, server, closed FROM keyring_copy`).Query(func(rows pgx.Rows) (err error) {
+	batch.Queue(`SELECT key_name, node, ciphertext FROM keyring_copy`).Query(func(rows pgx.Rows) (err error) {
 		copies, err = sqlcommon.Collect(rows, func(c *keyring.EncryptedKeyCopy) []any { return []any{&c.KeyName, &c.NodeID, &c.Ciphertext} })
 		return err
 	})
@@ -65,15 +65,15 @@ func (e *KeyExchange) Announce(ctx context.Context, self keyring.Node) (nodes []
 // Put implements keyring.KeyExchange.
 func (e *KeyExchange) Put(ctx context.Context, copies []keyring.EncryptedKeyCopy) error {
 	return e.applyAndNotify(ctx, copies, func(batch *pgx.Batch, c keyring.EncryptedKeyCopy) {
-		batch.Queue(`INSERT INTO keyring_copy (key, server, closed) SELECT $1, id, $3 FROM keyring_server WHERE id = $2
-			ON CONFLICT (key, server) DO UPDATE SET closed = excluded.closed`, c.KeyName, c.NodeID, sqlcommon.EmptyIfNil(c.Ciphertext))
+		batch.Queue(`INSERT INTO keyring_copy (key_name, node, ciphertext) SELECT $1, id, $3 FROM keyring_node WHERE id = $2
+			ON CONFLICT (key_name, node) DO UPDATE SET ciphertext = excluded.ciphertext`, c.KeyName, c.NodeID, sqlcommon.EmptyIfNil(c.Ciphertext))
 	})
 }
 
 // Delete implements keyring.KeyExchange.
 func (e *KeyExchange) Delete(ctx context.Context, copies []keyring.EncryptedKeyCopy) error {
 	return e.applyAndNotify(ctx, copies, func(batch *pgx.Batch, c keyring.EncryptedKeyCopy) {
-		batch.Queue(`DELETE FROM keyring_copy WHERE key = $1 AND server = $2`, c.KeyName, c.NodeID)
+		batch.Queue(`DELETE FROM keyring_copy WHERE key_name = $1 AND node = $2`, c.KeyName, c.NodeID)
 	})
 }
 
@@ -95,7 +95,7 @@ func (e *KeyExchange) KeysInUse(ctx context.Context, room string, held []string)
 	if err := e.ensureConnected(ctx); err != nil {
 		return nil, err
 	}
-	rows, _ := e.conn.Query(ctx, `SELECT key FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key <> ''`) // a query error is reported through rows
+	rows, _ := e.conn.Query(ctx, `SELECT key_name FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key_name <> ''`) // a query error is reported through rows
 	found, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if c := sqlState(err); c == sqlStateUndefinedTable || c == sqlStateUndefinedSchema { // the room was deleted
 		found, err = nil, nil
@@ -129,7 +129,7 @@ func (e *KeyExchange) Leave(ctx context.Context, id string) error {
 	if err := e.ensureConnected(ctx); err != nil {
 		return err
 	}
-	_, err := e.conn.Exec(ctx, `DELETE FROM keyring_server WHERE id = $1`, id)
+	_, err := e.conn.Exec(ctx, `DELETE FROM keyring_node WHERE id = $1`, id)
 	if err = errors.Join(err, e.conn.Close(ctx)); err != nil {
 		return fmt.Errorf("leave key exchange: %w", err)
 	}

@@ -63,8 +63,8 @@ func (c *txn) queueBatch(batch *pgx.Batch, b engine.LogWriteBatch) error {
 		queueTask(batch, t)
 	}
 	if s := b.Summary; s != nil {
-		batch.Queue(`INSERT INTO summary (meeting, changed, body) VALUES ($1, $2, $3)
-			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`, s.MeetingID, s.ChangedAt.UnixMilli(), sqlcommon.EmptyIfNil(s.Body))
+		batch.Queue(`INSERT INTO meeting_summary (meeting, changed_at, body) VALUES ($1, $2, $3)
+			ON CONFLICT (meeting) DO UPDATE SET changed_at = excluded.changed_at, body = excluded.body`, s.MeetingID, s.ChangedAt.UnixMilli(), sqlcommon.EmptyIfNil(s.Body))
 		if shared := c.writer.db.room.SharedDirectory; shared != nil {
 			return shared.queueIndexUpdate(batch, *s)
 		}
@@ -98,7 +98,7 @@ func (c *txn) queueReceipts(batch *pgx.Batch, owner string, items []engine.Recei
 		if err != nil {
 			return err
 		}
-		batch.Queue(`INSERT INTO receipt (owner, person, client, command, positions) VALUES ($1, $2, $3, $4, $5)`, id, r.PersonID, r.ClientID, r.CommandID, encoded)
+		batch.Queue(`INSERT INTO receipt (owner, person, client, command, result) VALUES ($1, $2, $3, $4, $5)`, id, r.PersonID, r.ClientID, r.CommandID, encoded)
 	}
 	return nil
 }
@@ -217,14 +217,14 @@ func readLoadResults(results pgx.BatchResults) (saved engine.LoadResult, err err
 const loadSnapshotsSQL = `
 	SELECT s.name, p.seq, p.state
 	FROM owner o JOIN stream s ON s.owner = o.id JOIN snapshot p ON p.stream = s.id
-	WHERE o.name = $1 AND p.reducer = $2 ORDER BY s.id`
+	WHERE o.name = $1 AND p.reducer_version = $2 ORDER BY s.id`
 
 // loadEntriesSQL reads the log entries of one owner, such as a meeting. It reads each of the owner's streams
 // separately, so that the query time does not grow with the number of entries of other owners.
 const loadEntriesSQL = `
 	SELECT s.name, e.seq, e.command, e.at, e.by, e."for", e.body
 	FROM owner o JOIN stream s ON s.owner = o.id
-	LEFT JOIN snapshot p ON p.stream = s.id AND p.reducer = $2
+	LEFT JOIN snapshot p ON p.stream = s.id AND p.reducer_version = $2
 	CROSS JOIN LATERAL (SELECT * FROM entry WHERE stream = s.id AND seq > coalesce(p.seq, 0) OFFSET 0) e
 	WHERE o.name = $1 ORDER BY e.id`
 
@@ -265,8 +265,8 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion in
 			if s.Seq > head.seq {
 				return fmt.Errorf("%s is at sequence %d, but the snapshot is at %d", s.Stream, head.seq, s.Seq)
 			}
-			batch.Queue(`INSERT INTO snapshot (stream, seq, reducer, state) VALUES ($1, $2, $3, $4)
-				ON CONFLICT (stream) DO UPDATE SET seq = excluded.seq, reducer = excluded.reducer, state = excluded.state`,
+			batch.Queue(`INSERT INTO snapshot (stream, seq, reducer_version, state) VALUES ($1, $2, $3, $4)
+				ON CONFLICT (stream) DO UPDATE SET seq = excluded.seq, reducer_version = excluded.reducer_version, state = excluded.state`,
 				head.id, int64(s.Seq), reducerVersion, sqlcommon.EmptyIfNil(s.State))
 		}
 		return c.tx.SendBatch(c.ctx, &batch).Close()

@@ -10,10 +10,17 @@ import (
 )
 
 // markerFileName is a file in the data directory of a room stored in PostgreSQL. It contains the room ID.
-const markerFileName = "room-in-postgresql"
+const markerFileName = "postgresql-room-id"
 
 // ErrDataDirOfOtherDatabase means that a data directory and a database belong to different rooms.
 var ErrDataDirOfOtherDatabase = errors.New("this data directory's room is stored in a different database")
+
+// HasPreReleaseMarkerFile reports whether a build before version 0.1.0 used a data directory for a room in PostgreSQL.
+func HasPreReleaseMarkerFile(dir string) bool {
+	found, _ := fs.Glob(os.DirFS(dir), "rooms/*/room-in-postgresql") // the rooms of a cluster node; the pattern is valid
+	_, err := os.Stat(filepath.Join(dir, "room-in-postgresql"))
+	return err == nil || len(found) > 0
+}
 
 // ReadRoomMarkerFile returns the room ID recorded in a data directory, or "" if its room is not in PostgreSQL.
 func ReadRoomMarkerFile(dir string) (id string, err error) {

@@ -14,23 +14,24 @@ import (
 
 // migrations holds the schema migrations, which are applied in name order. Never change a released migration.
 //
-//go:embed migrations/*.sql migrations/register/*.sql
+//go:embed migrations/room/*.sql migrations/registry/*.sql
 var migrations embed.FS
 
 // migrationSet is the set of migrations for one kind of schema.
 type migrationSet struct {
+	files                fs.FS
 	dir                  string
 	identifyingTableName string // a table that identifies this kind of schema
 }
 
 var (
-	roomMigrations     = migrationSet{"migrations", "hold"}
-	registryMigrations = migrationSet{"migrations/register", "server"}
+	roomMigrations     = migrationSet{migrations, "migrations/room", "write_fence"}
+	registryMigrations = migrationSet{migrations, "migrations/registry", "node"}
 )
 
 // migrate applies the pending migrations, each in its own transaction.
 func (m migrationSet) migrate(ctx context.Context, conn *pgx.Conn) error {
-	files, err := fs.Glob(migrations, m.dir+"/*.sql")
+	files, err := fs.Glob(m.files, m.dir+"/*.sql")
 	if err != nil {
 		return err
 	}
@@ -48,7 +49,7 @@ func (m migrationSet) migrate(ctx context.Context, conn *pgx.Conn) error {
 		if slices.Contains(applied, name) {
 			continue
 		}
-		script, err := migrations.ReadFile(file)
+		script, err := fs.ReadFile(m.files, file)
 		if err == nil {
 			err = applyMigration(ctx, conn, name, string(script))
 		}
@@ -59,14 +60,29 @@ func (m migrationSet) migrate(ctx context.Context, conn *pgx.Conn) error {
 	return nil
 }
 
+// createMigrationTableSQL creates the list of applied migrations.
+const createMigrationTableSQL = `CREATE TABLE IF NOT EXISTS schema_migration (name text PRIMARY KEY, at timestamptz NOT NULL DEFAULT now());`
+
 func applyMigration(ctx context.Context, conn *pgx.Conn, name, script string) error {
 	return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, script); err != nil {
+		if _, err := tx.Exec(ctx, createMigrationTableSQL+script); err != nil {
 			return err
 		}
-		_, err := tx.Exec(ctx, `INSERT INTO migration (name) VALUES ($1)`, name)
+		_, err := tx.Exec(ctx, `INSERT INTO schema_migration (name) VALUES ($1)`, name)
 		return err
 	})
+}
+
+// checkNotPreRelease returns ErrPreReleaseFormat if any schema of the database has the tables of a room or a cluster
+// registry from a build before version 0.1.0.
+func checkNotPreRelease(ctx context.Context, conn *pgx.Conn) error {
+	var found bool
+	err := conn.QueryRow(ctx, `SELECT EXISTS (SELECT FROM pg_class a JOIN pg_class b USING (relnamespace)
+		WHERE a.relname = 'migration' AND b.relname IN ('hold', 'keyring_server'))`).Scan(&found)
+	if found {
+		return ErrPreReleaseFormat
+	}
+	return err
 }
 
 // appliedMigrations lists the migrations applied to the schema. It returns ErrForeignDatabase if the schema has
@@ -75,7 +91,7 @@ func (m migrationSet) appliedMigrations(ctx context.Context, conn *pgx.Conn) (ap
 	var encoding string
 	var hasOurTables bool
 	var tables int
-	err = conn.QueryRow(ctx, `SELECT current_setting('server_encoding'), to_regclass('migration') IS NOT NULL AND to_regclass($1) IS NOT NULL,
+	err = conn.QueryRow(ctx, `SELECT current_setting('server_encoding'), to_regclass('schema_migration') IS NOT NULL AND to_regclass($1) IS NOT NULL,
 		(SELECT count(*) FROM pg_class WHERE relnamespace = current_schema()::regnamespace AND relkind = 'r')`, m.identifyingTableName).Scan(&encoding, &hasOurTables, &tables)
 	switch {
 	case err != nil:
@@ -83,7 +99,7 @@ func (m migrationSet) appliedMigrations(ctx context.Context, conn *pgx.Conn) (ap
 	case encoding != "UTF8":
 		return nil, errors.New("the database uses the encoding " + encoding + ": create it with ENCODING 'UTF8'")
 	case hasOurTables:
-		rows, _ := conn.Query(ctx, `SELECT name FROM migration`) // a query error is reported through rows
+		rows, _ := conn.Query(ctx, `SELECT name FROM schema_migration`) // a query error is reported through rows
 		return pgx.CollectRows(rows, pgx.RowTo[string])
 	case tables > 0:
 		return nil, fmt.Errorf("%w: use an empty database", ErrForeignDatabase)

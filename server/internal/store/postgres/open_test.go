@@ -9,7 +9,6 @@ import (
 
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/postgres/pgtest"
-	"phonghop/server/internal/store/storetest"
 	"phonghop/shared/protocol"
 )
 
@@ -35,7 +34,7 @@ func TestRoomIDAndSettingsPersist(t *testing.T) {
 			t.Errorf("Setting: %q, %t, %v, want %q", got, ok, err, want)
 		}
 	}
-	for _, name := range []string{"room", "epoch"} {
+	for _, name := range []string{"room_id", "epoch"} {
 		if err := db.SetSetting(t.Context(), name, "x"); err == nil {
 			t.Errorf("SetSetting changed the read-only setting %s", name)
 		}
@@ -115,7 +114,6 @@ func TestOpenRejectsUnusableDatabases(t *testing.T) {
 		want      error
 	}{
 		"foreign database": {`DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT ALL ON SCHEMA public TO public; CREATE TABLE recipes (name text)`, postgres.ErrForeignDatabase},
-		"newer":            {`INSERT INTO migration VALUES ('9999_later.sql')`, postgres.ErrNewerSchema},
 	} {
 		address := server.Database(t)
 		if err := openAt(t, address).Close(); err != nil {
@@ -131,17 +129,42 @@ func TestOpenRejectsUnusableDatabases(t *testing.T) {
 	}
 }
 
-func TestUpgradeRebuildsSearchIndexForNearMisses(t *testing.T) {
+func TestPreReleaseDatabaseIsRefusedAndUnchanged(t *testing.T) {
+	server := pgtest.Start(t)
+	for name, tables := range map[string]string{
+		"room":    `CREATE TABLE migration (); CREATE TABLE hold ()`,
+		"cluster": `CREATE SCHEMA phonghop CREATE TABLE migration () CREATE TABLE keyring_server ()`,
+	} {
+		address := server.Database(t)
+		server.ExecInDatabaseAtURL(t, address, tables+`; CREATE TABLE before AS SELECT oid FROM pg_class UNION SELECT oid FROM pg_namespace`)
+		_, roomErr := postgres.Open(t.Context(), address)
+		_, registryErr := postgres.OpenRegistry(t.Context(), address)
+		_, verifyErr := postgres.VerifyChains(t.Context(), address, "a", nil)
+		for _, err := range []error{roomErr, registryErr, verifyErr} {
+			if !errors.Is(err, postgres.ErrPreReleaseFormat) {
+				t.Errorf("%s: %v, want ErrPreReleaseFormat", name, err)
+			}
+		}
+		server.ExecInDatabaseAtURL(t, address, `DO $$ BEGIN ASSERT NOT EXISTS (SELECT oid FROM pg_class WHERE relname <> 'before'
+			UNION SELECT oid FROM pg_namespace EXCEPT SELECT oid FROM before), 'a table or schema was created'; END $$`)
+	}
+}
+
+func TestLaterMigrationIsAppliedOnce(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)
-	db := openAt(t, address)
-	storetest.PutNearMissSample(t, db.Documents())
-	if err := db.Close(); err != nil {
+	if err := openAt(t, address).Close(); err != nil {
 		t.Fatal(err)
 	}
-	server.ExecInDatabaseAtURL(t, address, `ALTER TABLE page_text DROP COLUMN loose; UPDATE page_text SET exact = '', folded = '', words = '{}';
-		DELETE FROM migration WHERE name LIKE '%loose_search.sql'`)
-	storetest.CheckNearMissSample(t, openAt(t, address).Documents())
+	for range 2 {
+		if err := postgres.MigrateWithLaterScript(t.Context(), address, `CREATE TABLE later AS SELECT * FROM setting`); err != nil {
+			t.Fatal(err)
+		}
+	}
+	server.ExecInDatabaseAtURL(t, address, `SELECT value FROM later`)
+	if _, err := postgres.Open(t.Context(), address); !errors.Is(err, postgres.ErrNewerSchema) {
+		t.Errorf("Open without the later migration: %v, want ErrNewerSchema", err)
+	}
 }
 
 func TestChainReportsTamperedEntry(t *testing.T) {

@@ -62,7 +62,7 @@ func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error,
 		}
 		var holder string
 		var visible int64
-		err := conn.QueryRow(ctx, `SELECT holder, writes FROM hold`).Scan(&holder, &visible)
+		err := conn.QueryRow(ctx, `SELECT fencing_token, last_write_number FROM write_fence`).Scan(&holder, &visible)
 		conn.Release()
 		if err == nil && holder != r.db.fencingToken {
 			err = errRoomTaken

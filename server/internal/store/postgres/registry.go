@@ -55,13 +55,16 @@ func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
 	}
 	_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, Room{Schema: registrySchema}.lockID()) // only one node migrates at a time
 	if err == nil {
+		err = checkNotPreRelease(ctx, conn)
+	}
+	if err == nil {
 		_, err = conn.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+registrySchema)
 	}
 	if err == nil {
 		err = registryMigrations.migrate(ctx, conn)
 	}
 	if err == nil {
-		_, err = conn.Exec(ctx, `INSERT INTO setting (name, value) VALUES ('secret', $1) ON CONFLICT DO NOTHING`, rand.Text())
+		_, err = conn.Exec(ctx, `INSERT INTO setting (name, value) VALUES ('peer_secret', $1) ON CONFLICT DO NOTHING`, rand.Text())
 	}
 	if err = errors.Join(err, conn.Close(ctx)); err != nil {
 		return nil, fmt.Errorf("open the cluster registry: %w", err)
@@ -99,9 +102,9 @@ func (r *Registry) Close() {
 // in a batch that the database commits without waiting for the client, so a paused node cannot keep the lock.
 const lockMemberSQL = `SELECT pg_advisory_xact_lock(2, hashtext($1))`
 
-const upsertMemberSQL = `INSERT INTO server (address, run, beats, ending, lease) VALUES ($1, $2, $3, $4, $5)
-	ON CONFLICT (address) DO UPDATE SET run = excluded.run, beats = excluded.beats, ending = excluded.ending, lease = excluded.lease, at = now()
-	WHERE server.run = excluded.run OR $6`
+const upsertMemberSQL = `INSERT INTO node (address, run_id, heartbeat_count, shutting_down, lease) VALUES ($1, $2, $3, $4, $5)
+	ON CONFLICT (address) DO UPDATE SET run_id = excluded.run_id, heartbeat_count = excluded.heartbeat_count, shutting_down = excluded.shutting_down, lease = excluded.lease, at = now()
+	WHERE node.run_id = excluded.run_id OR $6`
 
 // Heartbeat implements cluster.Registry.
 func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.RegistrySnapshot, err error) {
@@ -112,7 +115,7 @@ func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.R
 		stored = tag.RowsAffected() == 1
 		return nil
 	})
-	batch.Queue(`SELECT address, run, beats, ending, lease FROM server ORDER BY address`).Query(func(rows pgx.Rows) (err error) {
+	batch.Queue(`SELECT address, run_id, heartbeat_count, shutting_down, lease FROM node ORDER BY address`).Query(func(rows pgx.Rows) (err error) {
 		v.Members, err = sqlcommon.Collect(rows, func(m *cluster.Member) []any {
 			return []any{&m.Address, &m.RunID, &m.HeartbeatCount, &m.IsShuttingDown, &m.LeaseDuration}
 		})
@@ -124,7 +127,7 @@ func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.R
 		})
 		return err
 	})
-	batch.Queue(`SELECT value FROM setting WHERE name = 'secret'`).QueryRow(func(row pgx.Row) error { return row.Scan(&v.PeerSecret) })
+	batch.Queue(`SELECT value FROM setting WHERE name = 'peer_secret'`).QueryRow(func(row pgx.Row) error { return row.Scan(&v.PeerSecret) })
 	if err := r.pool.SendBatch(ctx, &batch).Close(); err != nil {
 		return cluster.RegistrySnapshot{}, err
 	}
@@ -135,7 +138,7 @@ func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.R
 }
 
 const acquireRoomSQL = `UPDATE room SET owner = $3, lease = $4, term = term + 1 WHERE name = $1 AND term = $2
-	AND NOT EXISTS (SELECT FROM server WHERE address = $5 AND run = $6 AND beats <> $7)`
+	AND NOT EXISTS (SELECT FROM node WHERE address = $5 AND run_id = $6 AND heartbeat_count <> $7)`
 
 // Acquire implements cluster.Registry.
 func (r *Registry) Acquire(ctx context.Context, room cluster.Room, lastSeen, owner cluster.Member) (acquired bool, err error) {
@@ -157,7 +160,7 @@ func (r *Registry) Release(ctx context.Context, room cluster.Room) error {
 
 // Deregister implements cluster.Registry. It also removes all nodes that have sent no heartbeat for a day.
 func (r *Registry) Deregister(ctx context.Context, m cluster.Member) error {
-	_, err := r.pool.Exec(ctx, `DELETE FROM server WHERE address = $1 AND run = $2 OR at < now() - interval '1 day'`, m.Address, m.RunID)
+	_, err := r.pool.Exec(ctx, `DELETE FROM node WHERE address = $1 AND run_id = $2 OR at < now() - interval '1 day'`, m.Address, m.RunID)
 	return err
 }
 

@@ -4,12 +4,10 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/jackc/pgx/v5"
 
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/text"
 )
@@ -33,11 +31,11 @@ func searchIndexTokens(folded string) []string {
 // indexPage replaces the search index entry of a page.
 func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, plain string) error {
 	if plain == "" {
-		_, err := tx.Exec(ctx, `DELETE FROM page_text WHERE document = (SELECT id FROM document WHERE hash = $1) AND number = $2`, hash, page)
+		_, err := tx.Exec(ctx, `DELETE FROM search_index WHERE document = (SELECT id FROM document WHERE hash = $1) AND number = $2`, hash, page)
 		return err
 	}
 	forms := text.SearchableForms(plain)
-	_, err := tx.Exec(ctx, `INSERT INTO page_text (document, number, exact, folded, loose, words) SELECT id, $2, $3, $4, $5, $6 FROM document WHERE hash = $1
+	_, err := tx.Exec(ctx, `INSERT INTO search_index (document, number, exact, folded, loose, words) SELECT id, $2, $3, $4, $5, $6 FROM document WHERE hash = $1
 		ON CONFLICT (document, number) DO UPDATE SET exact = excluded.exact, folded = excluded.folded, loose = excluded.loose, words = excluded.words`,
 		hash, page, forms.Exact, forms.Folded, forms.Loose, pageIndexTokens(forms))
 	return err
@@ -46,37 +44,6 @@ func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, plain stri
 // pageIndexTokens returns the words by which the search index finds a page.
 func pageIndexTokens(forms text.Forms) []string {
 	return searchIndexTokens(forms.Folded + " " + forms.Loose)
-}
-
-// reindexBatchSize is the number of pages that upgradeSearchIndex rebuilds per transaction.
-const reindexBatchSize = 200
-
-// upgradeSearchIndex rebuilds the search index entries that an older version wrote. It commits each batch, so an
-// interrupted upgrade continues at the next start.
-func upgradeSearchIndex(ctx context.Context, conn *pgx.Conn) error {
-	type row struct {
-		document int64
-		number   int
-		words    []byte
-	}
-	for {
-		rows, _ := conn.Query(ctx, `SELECT f.document, f.number, p.words FROM page_text f LEFT JOIN page p USING (document, number)
-			WHERE f.loose IS NULL ORDER BY f.document, f.number LIMIT $1`, reindexBatchSize)
-		outdated, err := sqlcommon.Collect(rows, func(r *row) []any { return []any{&r.document, &r.number, &r.words} })
-		if err != nil || len(outdated) == 0 {
-			return err
-		}
-		var batch pgx.Batch
-		for _, r := range outdated {
-			page, _ := codec.DecodePageText(r.words) // a corrupt page is indexed as empty, so that the room still opens
-			forms := text.SearchableForms(strings.Join(page.WordTexts(), " "))
-			batch.Queue(`UPDATE page_text SET exact = $3, folded = $4, loose = $5, words = $6 WHERE document = $1 AND number = $2`,
-				r.document, r.number, forms.Exact, forms.Folded, forms.Loose, pageIndexTokens(forms))
-		}
-		if err := conn.SendBatch(ctx, &batch).Close(); err != nil {
-			return err
-		}
-	}
 }
 
 // searchPhraseSQLCondition returns the SQL condition that matches the pages on which q occurs. In the SQL, f is the
@@ -107,7 +74,7 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 	condition, args := searchPhraseSQLCondition(q)
 	err := d.db.view(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		rows, _ := tx.Query(ctx, `SELECT f.document, f.number
-			FROM unnest($5::text[]) WITH ORDINALITY wanted (hash, place) JOIN document d ON d.hash = wanted.hash JOIN page_text f ON f.document = d.id
+			FROM unnest($5::text[]) WITH ORDINALITY wanted (hash, place) JOIN document d ON d.hash = wanted.hash JOIN search_index f ON f.document = d.id
 			WHERE `+condition+` ORDER BY wanted.place, f.number OFFSET $6`, append(args, hashes, skip)...)
 		matches, err := sqlcommon.Collect(rows, func(p *pageRef) []any { return []any{&p.document, &p.number} })
 		if err != nil {
@@ -118,7 +85,7 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 			for i, p := range chunk {
 				documents[i], numbers[i] = p.document, p.number
 			}
-			rows, _ := tx.Query(ctx, `SELECT d.hash, p.number, p.words
+			rows, _ := tx.Query(ctx, `SELECT d.hash, p.number, p.encoded_text
 				FROM unnest($1::bigint[], $2::integer[]) WITH ORDINALITY wanted (document, number, place)
 				JOIN page p ON p.document = wanted.document AND p.number = wanted.number JOIN document d ON d.id = p.document
 				ORDER BY wanted.place`, documents, numbers)
@@ -142,7 +109,7 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 		hash  string
 		pages int
 	}
-	rows, _ := d.db.reader.Query(ctx, `SELECT d.hash, count(*) FROM page_text f JOIN document d ON d.id = f.document WHERE `+condition+` GROUP BY d.hash`, args...)
+	rows, _ := d.db.reader.Query(ctx, `SELECT d.hash, count(*) FROM search_index f JOIN document d ON d.id = f.document WHERE `+condition+` GROUP BY d.hash`, args...)
 	out := map[string]int{}
 	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.hash, &r.pages} }, func(r row) error { out[r.hash] = r.pages; return nil })
 	if err != nil {
@@ -157,8 +124,8 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 		hash string
 		document.TextCoverage
 	}
-	rows, _ := d.db.reader.Query(ctx, `SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank AND p.scan <> 1),
-		count(p.number) FILTER (WHERE p.scan = 1)
+	rows, _ := d.db.reader.Query(ctx, `SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank AND p.scan_state <> 1),
+		count(p.number) FILTER (WHERE p.scan_state = 1)
 		FROM document d LEFT JOIN page p ON p.document = d.id WHERE d.hash = ANY ($1) GROUP BY d.id`, hashes)
 	out := make(map[string]document.TextCoverage, len(hashes))
 	err := sqlcommon.ForEach(rows, func(r *row) []any {

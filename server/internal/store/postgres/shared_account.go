@@ -129,7 +129,7 @@ func (a SharedAccounts) RemoveSecret(ctx context.Context, person roster.PersonID
 func (a SharedAccounts) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int) ([]account.StoredSession, error) {
 	return a.updateSessions(ctx, "add a session", r.Person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		_, err := tx.Exec(ctx, `DELETE FROM session WHERE id IN (SELECT id FROM session
-			WHERE expires <= $1 AND (wipe = '' OR expires <= $2) FOR UPDATE SKIP LOCKED)`,
+			WHERE expires_at <= $1 AND (pending_wipe = '' OR expires_at <= $2) FOR UPDATE SKIP LOCKED)`,
 			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.RetentionOfSessionsAwaitingWipe).UnixMilli())
 		if err != nil {
 			return nil, err
@@ -141,7 +141,7 @@ func (a SharedAccounts) AddSession(ctx context.Context, r account.StoredSession,
 			return nil, err
 		}
 		return modifySessions(ctx, tx, `DELETE FROM session WHERE id IN
-			(SELECT id FROM session WHERE person = $1 AND wipe = '' ORDER BY id DESC OFFSET $2)`, r.Person, limit)
+			(SELECT id FROM session WHERE person = $1 AND pending_wipe = '' ORDER BY id DESC OFFSET $2)`, r.Person, limit)
 	})
 }
 
@@ -151,12 +151,12 @@ func (a SharedAccounts) AddSession(ctx context.Context, r account.StoredSession,
 func (a SharedAccounts) Session(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
 	var s codec.SessionRow
 	var usedHere bool
-	const find = `SELECT ` + codec.SessionColumns + `, $2 = ANY(rooms) FROM session WHERE token = $1`
+	const find = `SELECT ` + codec.SessionColumns + `, $2 = ANY(rooms) FROM session WHERE token_hash = $1`
 	err := a.pool.QueryRow(ctx, find, token[:], a.room).Scan(append(s.ScanDestinations(), &usedHere)...)
 	if errors.Is(err, pgx.ErrNoRows) || err == nil && (!usedHere || s.Record().PendingWipe != "") {
 		err = a.withPersonLock(ctx, s.Record().Person, func(ctx context.Context, tx pgx.Tx) error {
 			s = codec.SessionRow{}
-			_, err := tx.Exec(ctx, `UPDATE session SET rooms = rooms || $2::text WHERE token = $1 AND wipe = '' AND $2 <> ALL(rooms)`, token[:], a.room)
+			_, err := tx.Exec(ctx, `UPDATE session SET rooms = rooms || $2::text WHERE token_hash = $1 AND pending_wipe = '' AND $2 <> ALL(rooms)`, token[:], a.room)
 			if err != nil {
 				return err
 			}
@@ -174,7 +174,7 @@ func (a SharedAccounts) Session(ctx context.Context, token account.TokenHash) (a
 
 // Sessions implements account.Store.
 func (a SharedAccounts) Sessions(ctx context.Context, person roster.PersonID) ([]account.StoredSession, error) {
-	rows, _ := a.pool.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE person = $1 AND (wipe = '' OR $2 = ANY(rooms)) ORDER BY id DESC`, person, a.room)
+	rows, _ := a.pool.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE person = $1 AND (pending_wipe = '' OR $2 = ANY(rooms)) ORDER BY id DESC`, person, a.room)
 	sessions, err := sqlcommon.CollectSessions(rows)
 	if err != nil {
 		return nil, fmt.Errorf("list the sessions: %w", mapPgError(err))
@@ -186,9 +186,9 @@ func (a SharedAccounts) Sessions(ctx context.Context, person roster.PersonID) ([
 // only for this room. The session remains for the other rooms that the device used.
 func (a SharedAccounts) EndSession(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
 	return sqlcommon.FirstSessionOrError(a.updateSessions(ctx, "end a session", "", func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
-		ended, err := modifySessions(ctx, tx, `UPDATE session SET rooms = array_remove(rooms, $2) WHERE token = $1 AND (wipe = '' OR $2 = ANY(rooms))`, token[:], a.room)
+		ended, err := modifySessions(ctx, tx, `UPDATE session SET rooms = array_remove(rooms, $2) WHERE token_hash = $1 AND (pending_wipe = '' OR $2 = ANY(rooms))`, token[:], a.room)
 		if err == nil {
-			_, err = tx.Exec(ctx, `DELETE FROM session WHERE token = $1 AND (wipe = '' OR rooms = '{}')`, token[:])
+			_, err = tx.Exec(ctx, `DELETE FROM session WHERE token_hash = $1 AND (pending_wipe = '' OR rooms = '{}')`, token[:])
 		}
 		return ended, err
 	}))
@@ -197,13 +197,13 @@ func (a SharedAccounts) EndSession(ctx context.Context, token account.TokenHash)
 // WipeSession implements account.Store.
 func (a SharedAccounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.StoredSession, error) {
 	return sqlcommon.FirstSessionOrError(a.updateSessions(ctx, "revoke session", person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
-		return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND name = $3`, protocol.WipeModeDeleteEverything, person, sanitizeText(id))
+		return modifySessions(ctx, tx, `UPDATE session SET pending_wipe = $1 WHERE person = $2 AND public_id = $3`, protocol.WipeModeDeleteEverything, person, sanitizeText(id))
 	}))
 }
 
 // EndedSessions implements account.SharedStore.
 func (a SharedAccounts) EndedSessions(ctx context.Context, ids []string) ([]string, error) {
-	rows, _ := a.pool.Query(ctx, `SELECT asked FROM unnest($1::text[]) asked WHERE NOT EXISTS (SELECT FROM session WHERE name = asked AND wipe = '')`, ids)
+	rows, _ := a.pool.Query(ctx, `SELECT asked FROM unnest($1::text[]) asked WHERE NOT EXISTS (SELECT FROM session WHERE public_id = asked AND pending_wipe = '')`, ids)
 	ended, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {
 		return nil, fmt.Errorf("find ended sessions: %w", mapPgError(err))
@@ -240,7 +240,7 @@ func requireAffectedRow(tag pgconn.CommandTag, err error) error {
 // endSessions ends all sessions of a person except keepToken, and returns their previous state. The rows stay, flagged for
 // a wipe, so that the devices can be notified.
 func endSessions(ctx context.Context, tx pgx.Tx, person roster.PersonID, keepToken account.TokenHash) ([]account.StoredSession, error) {
-	return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND token <> $3 AND wipe = ''`, protocol.WipeModeKeepUnsentCommands, person, keepToken[:])
+	return modifySessions(ctx, tx, `UPDATE session SET pending_wipe = $1 WHERE person = $2 AND token_hash <> $3 AND pending_wipe = ''`, protocol.WipeModeKeepUnsentCommands, person, keepToken[:])
 }
 
 // modifySessions runs an UPDATE or DELETE on sessions and returns the sessions as they were before the change, oldest

@@ -82,7 +82,7 @@ func (c *SharedDirectory) withPersonLock(ctx context.Context, person roster.Pers
 func (c *SharedDirectory) Claim(ctx context.Context, person roster.PersonID) (claimed bool, err error) {
 	err = c.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) (err error) {
 		var retired bool // the room's own former ids are refused by its roster
-		err = tx.QueryRow(ctx, `SELECT EXISTS (SELECT FROM meant WHERE id = $1 AND room <> $2)
+		err = tx.QueryRow(ctx, `SELECT EXISTS (SELECT FROM id_binding WHERE id = $1 AND room <> $2)
 			AND NOT EXISTS (SELECT FROM person WHERE id = $1)`, person, c.room).Scan(&retired)
 		if err != nil || retired {
 			return err
@@ -105,10 +105,10 @@ func (c *SharedDirectory) claimPersonIDLocked(ctx context.Context, tx pgx.Tx, pe
 		return owner == c.room, err
 	}
 	var batch pgx.Batch
-	batch.Queue(`SELECT have_person($1, $2, '', '')`, c.room, person)
+	batch.Queue(`SELECT upsert_person($1, $2, '', '')`, c.room, person)
 	batch.Queue(`DELETE FROM secret WHERE person = $1`, person)
 	batch.Queue(`DELETE FROM contact WHERE person = $1`, person)
-	batch.Queue(`UPDATE session SET wipe = 'sent' WHERE person = $1 AND wipe = ''`, person)
+	batch.Queue(`UPDATE session SET pending_wipe = 'sent' WHERE person = $1 AND pending_wipe = ''`, person)
 	return true, tx.SendBatch(ctx, &batch).Close()
 }
 
@@ -134,11 +134,11 @@ func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (c
 	// Reserve the IDs of people who were removed before the room joined the cluster. Otherwise a new person could be
 	// given one of these IDs and see the removed person's data.
 	removed := slices.AppendSeq([]roster.PersonID{}, maps.Keys(state.RemovedPersonIDs))
-	_, err = c.pool.Exec(ctx, `INSERT INTO meant SELECT $1, unnest($2::text[]), 0 ON CONFLICT DO NOTHING`, c.room, removed)
+	_, err = c.pool.Exec(ctx, `INSERT INTO id_binding SELECT $1, unnest($2::text[]), 0 ON CONFLICT DO NOTHING`, c.room, removed)
 	if err != nil {
 		return nil, fmt.Errorf("record the ids of removed people: %w", mapPgError(err))
 	}
-	_, err = c.pool.Exec(ctx, `SELECT drop_person(room, person) FROM member WHERE room = $1 AND person <> ALL($2)`, c.room, ids)
+	_, err = c.pool.Exec(ctx, `SELECT remove_member(room, person) FROM member WHERE room = $1 AND person <> ALL($2)`, c.room, ids)
 	if err != nil {
 		return nil, fmt.Errorf("remove former members from the directory: %w", mapPgError(err))
 	}
@@ -158,11 +158,11 @@ func (c *SharedDirectory) importPerson(ctx context.Context, p roster.Person) (cl
 			return err
 		}
 		if !claimed {
-			_, err = tx.Exec(ctx, `INSERT INTO meant VALUES ($1, $2, 0) ON CONFLICT DO NOTHING`, c.room, p.ID)
+			_, err = tx.Exec(ctx, `INSERT INTO id_binding VALUES ($1, $2, 0) ON CONFLICT DO NOTHING`, c.room, p.ID)
 			return err
 		}
 		var batch pgx.Batch
-		batch.Queue(`SELECT have_person($1, $2, $3, $4)`, c.room, p.ID, entryJSON, searchWords)
+		batch.Queue(`SELECT upsert_person($1, $2, $3, $4)`, c.room, p.ID, entryJSON, searchWords)
 		batch.Queue(`INSERT INTO secret SELECT * FROM `+schema+`.secret WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
 		batch.Queue(`INSERT INTO contact SELECT * FROM `+schema+`.contact WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
 		batch.Queue(`INSERT INTO session (`+codec.SessionColumns+`, rooms) SELECT `+codec.SessionColumns+`, ARRAY[$2] FROM `+schema+`.session WHERE person = $1 ORDER BY id ON CONFLICT DO NOTHING`, p.ID, c.room)
@@ -195,9 +195,9 @@ func (c *txn) queueDirectoryUpdate(batch *pgx.Batch, e engine.LogEntry) error {
 		if err != nil {
 			return err
 		}
-		batch.Queue(`SELECT phonghop.have_person($1, $2, $3, $4)`, roomName, e.Person.ID, entryJSON, searchWords)
+		batch.Queue(`SELECT phonghop.upsert_person($1, $2, $3, $4)`, roomName, e.Person.ID, entryJSON, searchWords)
 	case roster.PersonRemoved:
-		batch.Queue(`SELECT phonghop.drop_person($1, $2)`, roomName, e.Person)
+		batch.Queue(`SELECT phonghop.remove_member($1, $2)`, roomName, e.Person)
 	case roster.RoomNamed:
 		batch.Queue(`UPDATE phonghop.room SET title = $2 WHERE name = $1`, roomName, e.Name)
 	}

@@ -28,7 +28,7 @@ func (c *SharedDirectory) HomeRoom(ctx context.Context, person roster.PersonID) 
 }
 
 // noIDConflictSQL is true if room $2 has never used the ID of person p for someone else.
-const noIDConflictSQL = `NOT EXISTS (SELECT FROM meant m WHERE m.room = $2 AND m.id = p.id AND m.number <> p.number)`
+const noIDConflictSQL = `NOT EXISTS (SELECT FROM id_binding m WHERE m.room = $2 AND m.id = p.id AND m.number <> p.number)`
 
 // AdmitGuest admits a person of another room to this room and returns their directory entry. It returns false if there
 // is no such person, or if this room has used the ID for someone else.
@@ -60,8 +60,8 @@ func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID
 func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error) {
 	type row struct{ entryJSON, room string }
 	rows, _ := c.pool.Query(ctx, `SELECT p.body, coalesce(r.title, '') FROM person p LEFT JOIN room r ON r.name = p.room
-		WHERE NOT EXISTS (SELECT FROM unnest($1::text[]) word WHERE strpos(p.words, ' ' || word) = 0) AND p.body <> '' AND p.body::jsonb->>'kind' <> $3
-		AND `+noIDConflictSQL+` ORDER BY p.words COLLATE "C", p.id LIMIT $4`, words, c.room, roster.KindProjector, protocol.MaxDirectory)
+		WHERE NOT EXISTS (SELECT FROM unnest($1::text[]) word WHERE strpos(p.search_words, ' ' || word) = 0) AND p.body <> '' AND p.body::jsonb->>'kind' <> $3
+		AND `+noIDConflictSQL+` ORDER BY p.search_words COLLATE "C", p.id LIMIT $4`, words, c.room, roster.KindProjector, protocol.MaxDirectory)
 	var out []protocol.DirectoryPerson
 	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.entryJSON, &r.room} }, func(r row) error {
 		found := protocol.DirectoryPerson{Room: r.room}

@@ -84,7 +84,7 @@ func TestAuditLogChain(t *testing.T) {
 	if got := found.AuditLog; err != nil || got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.EntryCountByFoundHead[head] != 5 {
 		t.Errorf("%+v, %v", got, err)
 	}
-	server.ExecInDatabaseAtURL(t, address, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
+	server.ExecInDatabaseAtURL(t, address, `UPDATE audit_log SET person = 'p2' WHERE id = 4`)
 	found, err = postgres.VerifyChains(t.Context(), address, "", nil)
 	if got := found.AuditLog.FirstBreak; err != nil || got == nil || got.Index != 3 {
 		t.Errorf("%+v, %v", got, err)

@@ -13,9 +13,9 @@ import (
 
 // queueTask queues the upsert of a task's row.
 func queueTask(batch *pgx.Batch, t engine.TaskRow) {
-	batch.Queue(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
-		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
-			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
+	batch.Queue(`INSERT INTO task (id, root_task, assigner, meeting, due_date, finished, changed_at, people, body) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
+		ON CONFLICT (id) DO UPDATE SET root_task = excluded.root_task, assigner = excluded.assigner, meeting = excluded.meeting, due_date = excluded.due_date,
+			finished = excluded.finished, changed_at = excluded.changed_at, people = excluded.people, body = excluded.body`,
 		t.TaskID, t.RootTaskID, t.AssignerID, t.MeetingID, t.DueDate, t.Finished, t.ChangedAt.UnixMilli(), append([]string{}, t.People...), sqlcommon.EmptyIfNil(t.Body))
 }
 
@@ -39,10 +39,10 @@ func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]
 // tasksQuery builds the SQL query for a task filter.
 func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 	var b strings.Builder
-	b.WriteString(`SELECT id, top, giver, meeting, due, over, changed, people, body FROM task WHERE true`)
+	b.WriteString(`SELECT id, root_task, assigner, meeting, due_date, finished, changed_at, people, body FROM task WHERE true`)
 	for _, f := range []struct{ text, value string }{
 		{` AND id = $%d`, filter.Task},
-		{` AND giver = $%d`, filter.Assigner},
+		{` AND assigner = $%d`, filter.Assigner},
 		{` AND meeting <> '' AND meeting = $%d`, filter.Meeting},
 		{` AND people @> ARRAY[$%d]`, filter.Person},
 	} {
@@ -53,7 +53,7 @@ func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 		}
 	}
 	if filter.OnlyOpen {
-		b.WriteString(` AND NOT over`)
+		b.WriteString(` AND NOT finished`)
 	}
 	b.WriteString(` ORDER BY id`)
 	return b.String(), args

@@ -30,8 +30,7 @@ func VerifyChains(ctx context.Context, url, room string, knownHeads []string, in
 		if out.Events, err = verifyEvents(ctx, tx, knownHeads); err != nil {
 			return fmt.Errorf("read the log: %w", err)
 		}
-		const categoryColumnSQL = `SELECT 1 FROM pg_attribute WHERE attrelid = 'sign_in'::regclass AND attname = 'category'`
-		if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads, categoryColumnSQL); err != nil {
+		if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
 			return fmt.Errorf("read audit log: %w", err)
 		}
 		for _, f := range inspect {
@@ -80,7 +79,7 @@ func verifyBlob(ctx context.Context, conn *pgx.Conn, hash string) error {
 	var size, start, read int64
 	var data []byte
 	sum := sha256.New()
-	rows, _ := conn.Query(ctx, `SELECT b.bytes, c.start, c.data FROM blob b JOIN blob_chunk c USING (hash) WHERE hash = $1 AND b.complete ORDER BY c.start`, hash)
+	rows, _ := conn.Query(ctx, `SELECT b.size_bytes, c.start, c.data FROM blob b JOIN blob_chunk c USING (hash) WHERE hash = $1 AND b.complete ORDER BY c.start`, hash)
 	_, err := pgx.ForEachRow(rows, []any{&size, &start, &data}, func() error {
 		if start != read {
 			return blob.ErrDamaged
@@ -102,6 +101,9 @@ func verifyBlob(ctx context.Context, conn *pgx.Conn, hash string) error {
 
 // setSearchPathToRoom points the connection at a room's schema and checks that the room exists.
 func setSearchPathToRoom(ctx context.Context, conn *pgx.Conn, room string) error {
+	if err := checkNotPreRelease(ctx, conn); err != nil {
+		return err
+	}
 	var isCluster bool
 	err := conn.QueryRow(ctx, `SELECT to_regclass($1) IS NOT NULL`, registrySchema+".room").Scan(&isCluster)
 	if err == nil && room != "" {

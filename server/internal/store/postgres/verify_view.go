@@ -58,8 +58,8 @@ func findWrongMeetingIndexRows(ctx context.Context, tx pgx.Tx, name string) (bad
 	var s engine.StoredMeetingSummary
 	var people []string
 	var same bool
-	rows, _ := tx.Query(ctx, `SELECT l.meeting, l.body, l.people, coalesce(s.body = l.body AND s.changed = l.changed, false)
-		FROM phonghop.listed l LEFT JOIN summary s ON s.meeting = l.meeting WHERE l.room = $1 ORDER BY l.meeting`, name)
+	rows, _ := tx.Query(ctx, `SELECT l.meeting, l.body, l.people, coalesce(s.body = l.body AND s.changed_at = l.changed_at, false)
+		FROM phonghop.meeting_index l LEFT JOIN meeting_summary s ON s.meeting = l.meeting WHERE l.room = $1 ORDER BY l.meeting`, name)
 	_, err = pgx.ForEachRow(rows, []any{&s.MeetingID, &s.Body, &people, &same}, func() error {
 		if l, err := engine.ParseMeetingListEntry(s); err != nil || !same || !slices.Equal(people, l.ParticipantIDs()) {
 			bad = append(bad, fmt.Sprintf("meeting list of the cluster: %q differs from the room's own list", s.MeetingID))

@@ -85,15 +85,15 @@ func newWriter(ctx context.Context, db *DB, config *pgx.ConnConfig) (*writer, er
 }
 
 func (w *writer) takeRoomOwnership(ctx context.Context) error {
+	if err := checkNotPreRelease(ctx, w.conn); err != nil {
+		return err
+	}
 	if err := roomMigrations.migrate(ctx, w.conn); err != nil {
 		return err
 	}
-	if err := upgradeSearchIndex(ctx, w.conn); err != nil {
-		return fmt.Errorf("upgrade the search index: %w", err)
-	}
 	// This commit waits for the standby. Commits are replicated in order, so afterwards the standby also has all
 	// commits of the server that served the room before.
-	err := w.conn.QueryRow(ctx, `UPDATE hold SET holder = $1 RETURNING writes`, w.db.fencingToken).Scan(&w.lastWriteNumber)
+	err := w.conn.QueryRow(ctx, `UPDATE write_fence SET fencing_token = $1 RETURNING last_write_number`, w.db.fencingToken).Scan(&w.lastWriteNumber)
 	if err != nil {
 		return fmt.Errorf("take the room: %w", err)
 	}

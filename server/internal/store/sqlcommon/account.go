@@ -87,7 +87,7 @@ func (a *Accounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]
 // AddSession implements account.Store.
 func (a *Accounts) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int) ([]account.StoredSession, error) {
 	return a.updateSessions(ctx, "add session", func(tx Tx) ([]account.StoredSession, error) {
-		_, err := tx.Exec(`DELETE FROM session WHERE expires <= $1 AND (wipe = '' OR expires <= $2)`,
+		_, err := tx.Exec(`DELETE FROM session WHERE expires_at <= $1 AND (pending_wipe = '' OR expires_at <= $2)`,
 			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.RetentionOfSessionsAwaitingWipe).UnixMilli())
 		if err != nil {
 			return nil, err
@@ -98,14 +98,14 @@ func (a *Accounts) AddSession(ctx context.Context, r account.StoredSession, secr
 		if err != nil {
 			return nil, err
 		}
-		const active = `person = $1 AND wipe = ''`
+		const active = `person = $1 AND pending_wipe = ''`
 		return modifySessions(tx, `DELETE FROM session`, active+` AND id NOT IN (SELECT id FROM session WHERE `+active+` ORDER BY id DESC LIMIT $2)`, r.Person, limit)
 	})
 }
 
 // Session implements account.Store.
 func (a *Accounts) Session(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
-	sessions, err := CollectSessions(a.db.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE token = $1`, token[:]))
+	sessions, err := CollectSessions(a.db.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE token_hash = $1`, token[:]))
 	return FirstSessionOrError(sessions, wrapError("read session", err))
 }
 
@@ -118,14 +118,14 @@ func (a *Accounts) Sessions(ctx context.Context, person roster.PersonID) ([]acco
 // EndSession implements account.Store.
 func (a *Accounts) EndSession(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
 	return FirstSessionOrError(a.updateSessions(ctx, "end session", func(tx Tx) ([]account.StoredSession, error) {
-		return modifySessions(tx, `DELETE FROM session`, `token = $1`, token[:])
+		return modifySessions(tx, `DELETE FROM session`, `token_hash = $1`, token[:])
 	}))
 }
 
 // WipeSession implements account.Store.
 func (a *Accounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.StoredSession, error) {
 	return FirstSessionOrError(a.updateSessions(ctx, "revoke session", func(tx Tx) ([]account.StoredSession, error) {
-		return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeModeDeleteEverything+`'`, `person = $1 AND name = $2`, person, a.db.SanitizeText(id))
+		return modifySessions(tx, `UPDATE session SET pending_wipe = '`+protocol.WipeModeDeleteEverything+`'`, `person = $1 AND public_id = $2`, person, a.db.SanitizeText(id))
 	}))
 }
 
@@ -144,7 +144,7 @@ func (a *Accounts) updateSessions(ctx context.Context, operation string, f func(
 // endSessions ends all sessions of a person except keepToken, and returns their previous state. The rows are kept with
 // a wipe flag, so that the devices can be told to erase their data.
 func endSessions(tx Tx, person roster.PersonID, keepToken account.TokenHash) ([]account.StoredSession, error) {
-	return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeModeKeepUnsentCommands+`'`, `person = $1 AND token <> $2 AND wipe = ''`, person, keepToken[:])
+	return modifySessions(tx, `UPDATE session SET pending_wipe = '`+protocol.WipeModeKeepUnsentCommands+`'`, `person = $1 AND token_hash <> $2 AND pending_wipe = ''`, person, keepToken[:])
 }
 
 // modifySessions runs an UPDATE or DELETE on the sessions that match condition, and returns their previous state,

@@ -19,8 +19,8 @@ type AuditLog struct{ db Backend }
 func (s Stores) AuditLog() *AuditLog { return &AuditLog{s.db} }
 
 const (
-	auditColumns    = `id, at, person, refused, body, hash, category, search, report`
-	lastAuditRowSQL = `SELECT id, hash FROM sign_in ORDER BY id DESC LIMIT 1`
+	auditColumns    = `id, at, person, refused, body, hash, category, search, report_id`
+	lastAuditRowSQL = `SELECT id, hash FROM audit_log ORDER BY id DESC LIMIT 1`
 	// pruneBatchSize is the maximum number of expired rows deleted per write.
 	pruneBatchSize = 200
 )
@@ -45,8 +45,8 @@ func (l *AuditLog) Add(ctx context.Context, records ...protocol.AuditRecord) err
 			}
 			row.ID, row.Search = lastID+1, l.db.SanitizeText(audit.SearchText(record))
 			hash := row.ComputeHash(lastHash, &hasher)
-			inserts = append(inserts, statement(`INSERT INTO sign_in (`+auditColumns+`) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
-				row.ID, row.At, row.Person, row.Refused, row.Body, hash[:], row.Category, row.Search, row.Report))
+			inserts = append(inserts, statement(`INSERT INTO audit_log (`+auditColumns+`) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
+				row.ID, row.At, row.Person, row.Refused, row.Body, hash[:], row.Category, row.Search, row.ReportID))
 			lastID, lastHash = row.ID, hash
 		}
 		return tx.ExecBatch(inserts)
@@ -59,7 +59,7 @@ func withoutStoredReports(tx Tx, records []protocol.AuditRecord) ([]protocol.Aud
 	for _, r := range records {
 		if key := [2]string{r.Person, r.ReportID}; r.ReportID != "" {
 			var id int64
-			stored, err := scanOptional(tx.Query(`SELECT id FROM sign_in WHERE person = $1 AND report = $2 AND report <> '' LIMIT 1`, r.Person, r.ReportID), &id)
+			stored, err := scanOptional(tx.Query(`SELECT id FROM audit_log WHERE person = $1 AND report_id = $2 AND report_id <> '' LIMIT 1`, r.Person, r.ReportID), &id)
 			if err != nil {
 				return nil, err
 			}
@@ -84,7 +84,7 @@ func scanLastAuditRow(rows Rows) (id int64, hash codec.ChainHash, err error) {
 // Prune implements audit.Store. It keeps the hash of the last deleted row, from which verification starts.
 func (l *AuditLog) Prune(ctx context.Context, before time.Time) (expired int, err error) {
 	err = l.db.Update(ctx, func(tx Tx) error {
-		oldest, err := Collect(tx.Query(`SELECT `+auditColumns+` FROM sign_in ORDER BY id LIMIT $1`, pruneBatchSize+1), (*codec.AuditRow).ScanDestinations)
+		oldest, err := Collect(tx.Query(`SELECT `+auditColumns+` FROM audit_log ORDER BY id LIMIT $1`, pruneBatchSize+1), (*codec.AuditRow).ScanDestinations)
 		for expired = 0; expired < len(oldest)-1 && oldest[expired].At < before.UnixMilli(); {
 			expired++
 		}
@@ -93,7 +93,7 @@ func (l *AuditLog) Prune(ctx context.Context, before time.Time) (expired int, er
 		}
 		last := oldest[expired-1]
 		return tx.ExecBatch([]Statement{
-			statement(`DELETE FROM sign_in WHERE id <= $1`, last.ID),
+			statement(`DELETE FROM audit_log WHERE id <= $1`, last.ID),
 			statement(putSettingSQL, settingLastPrunedAuditHash, hex.EncodeToString(last.Hash)),
 		})
 	})
@@ -146,7 +146,7 @@ func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.AuditRec
 	if q.OldestFirst {
 		order = "id"
 	}
-	rows := l.db.Query(ctx, `SELECT `+auditColumns+` FROM sign_in WHERE `+strings.Join(conditions, " AND ")+` ORDER BY `+order+` LIMIT $1`, args...)
+	rows := l.db.Query(ctx, `SELECT `+auditColumns+` FROM audit_log WHERE `+strings.Join(conditions, " AND ")+` ORDER BY `+order+` LIMIT $1`, args...)
 	var out []protocol.AuditRecord
 	err := ForEach(rows, (*codec.AuditRow).ScanDestinations, func(row codec.AuditRow) error {
 		record, err := row.Record()
@@ -169,15 +169,8 @@ func (l *AuditLog) Head(ctx context.Context) (string, error) {
 }
 
 // VerifyAuditLog verifies the hash chain of the audit log. knownHeads lists hashes that were once the last hash of the
-// chain. The report says which of these hashes the chain still contains. categoryColumnSQL must return a row if
-// the table has the column "category"; a database of an earlier version is verified without migration.
-func VerifyAuditLog(tx Querier, knownHeads []string, categoryColumnSQL string) (codec.HashChainReport, error) {
-	columns := auditColumns
-	if found, err := scanOptional(tx.Query(categoryColumnSQL), new(int)); err != nil {
-		return codec.HashChainReport{}, err
-	} else if !found {
-		columns = `id, at, person, refused, body, hash, '', '', ''`
-	}
+// chain. The report says which of these hashes the chain still contains.
+func VerifyAuditLog(tx Querier, knownHeads []string) (codec.HashChainReport, error) {
 	var startHex string
 	if _, err := scanOptional(tx.Query(getSettingSQL, settingLastPrunedAuditHash), &startHex); err != nil {
 		return codec.HashChainReport{}, err
@@ -188,5 +181,5 @@ func VerifyAuditLog(tx Querier, knownHeads []string, categoryColumnSQL string) (
 	}
 	v := codec.NewHashChainVerifier(knownHeads)
 	v.StartAfterPrunedEntry(start)
-	return v.Finish(ForEach(tx.Query(`SELECT `+columns+` FROM sign_in ORDER BY id`), (*codec.AuditRow).ScanDestinations, v.AddAuditRow))
+	return v.Finish(ForEach(tx.Query(`SELECT `+auditColumns+` FROM audit_log ORDER BY id`), (*codec.AuditRow).ScanDestinations, v.AddAuditRow))
 }

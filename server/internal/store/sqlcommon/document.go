@@ -20,8 +20,8 @@ func (d Documents) PutDocument(ctx context.Context, r document.Record) error {
 	info, err := json.Marshal(r.Info)
 	if err == nil {
 		err = updateRecords(ctx, d.db, codec.SelectDocumentMetadata(r.Hash), nil, statement(`
-			INSERT INTO document (hash, bytes, pages, info) VALUES ($1, $2, $3, $4)
-			ON CONFLICT (hash) DO UPDATE SET bytes = excluded.bytes, pages = excluded.pages, info = excluded.info`,
+			INSERT INTO document (hash, size_bytes, pages, info) VALUES ($1, $2, $3, $4)
+			ON CONFLICT (hash) DO UPDATE SET size_bytes = excluded.size_bytes, pages = excluded.pages, info = excluded.info`,
 			r.Hash, r.SizeBytes, r.Info.PageCount(), info))
 	}
 	return wrapError("save document "+r.Hash, err)
@@ -31,7 +31,7 @@ func (d Documents) PutDocument(ctx context.Context, r document.Record) error {
 func (d Documents) Document(ctx context.Context, hash string) (document.Record, error) {
 	r := document.Record{Hash: hash}
 	var info []byte
-	err := scanRequiredRow(d.db.Query(ctx, `SELECT bytes, info FROM document WHERE hash = $1`, hash), document.ErrNotFound, &r.SizeBytes, &info)
+	err := scanRequiredRow(d.db.Query(ctx, `SELECT size_bytes, info FROM document WHERE hash = $1`, hash), document.ErrNotFound, &r.SizeBytes, &info)
 	if err == nil {
 		err = json.Unmarshal(info, &r.Info)
 	}
@@ -44,7 +44,7 @@ func (d Documents) Document(ctx context.Context, hash string) (document.Record, 
 // PutUploader implements document.Store.
 func (d Documents) PutUploader(ctx context.Context, hash, person string) error {
 	return wrapError("record uploader of "+hash, d.db.Update(ctx, func(tx Tx) error {
-		return execRequiringChangedRow(tx, document.ErrNotFound, `INSERT INTO upload (document, person) SELECT id, $1 FROM document WHERE hash = $2
+		return execRequiringChangedRow(tx, document.ErrNotFound, `INSERT INTO uploader (document, person) SELECT id, $1 FROM document WHERE hash = $2
 			ON CONFLICT (document, person) DO UPDATE SET person = excluded.person`, person, hash)
 	}))
 }
@@ -52,14 +52,21 @@ func (d Documents) PutUploader(ctx context.Context, hash, person string) error {
 // PutOriginal implements document.Store.
 func (d Documents) PutOriginal(ctx context.Context, hash string, o document.OriginalFile) error {
 	return wrapError("record original file of "+hash, updateRecords(ctx, d.db, codec.SelectDocumentMetadata(hash), document.ErrNotFound, statement(`
-		INSERT INTO original (document, hash, name, bytes) SELECT id, $1, $2, $3 FROM document WHERE hash = $4
-		ON CONFLICT (document) DO UPDATE SET hash = excluded.hash, name = excluded.name, bytes = excluded.bytes`,
+		INSERT INTO original_file (document, hash, name, size_bytes) SELECT id, $1, $2, $3 FROM document WHERE hash = $4
+		ON CONFLICT (document) DO UPDATE SET hash = excluded.hash, name = excluded.name, size_bytes = excluded.size_bytes`,
 		o.Hash, d.db.SanitizeText(o.Name), o.SizeBytes, hash)))
+}
+
+// UploadedBy implements document.Store.
+func (d Documents) UploadedBy(ctx context.Context, hash, person string) (bool, error) {
+	rows := d.db.Query(ctx, `SELECT 1 FROM document d JOIN uploader u ON u.document = d.id WHERE d.hash = $1 AND u.person = $2`, hash, person)
+	uploaded, err := scanOptional(rows, new(int))
+	return uploaded, wrapError("look up uploader of "+hash, err)
 }
 
 // Original implements document.Store.
 func (d Documents) Original(ctx context.Context, hash string) (o document.OriginalFile, err error) {
-	rows := d.db.Query(ctx, `SELECT o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE d.hash = $1`, hash)
+	rows := d.db.Query(ctx, `SELECT o.hash, o.name, o.size_bytes FROM document d JOIN original_file o ON o.document = d.id WHERE d.hash = $1`, hash)
 	if err := scanRequiredRow(rows, document.ErrNotFound, &o.Hash, &o.Name, &o.SizeBytes); err != nil {
 		return document.OriginalFile{}, wrapError("look up original file of "+hash, err)
 	}
@@ -68,7 +75,7 @@ func (d Documents) Original(ctx context.Context, hash string) (o document.Origin
 
 // ConvertedFrom implements document.Store.
 func (d Documents) ConvertedFrom(ctx context.Context, original string) (hash string, err error) {
-	rows := d.db.Query(ctx, `SELECT d.hash FROM original o JOIN document d ON d.id = o.document WHERE o.hash = $1 ORDER BY d.id DESC LIMIT 1`, original)
+	rows := d.db.Query(ctx, `SELECT d.hash FROM original_file o JOIN document d ON d.id = o.document WHERE o.hash = $1 ORDER BY d.id DESC LIMIT 1`, original)
 	if err := scanRequiredRow(rows, document.ErrNotFound, &hash); err != nil {
 		return "", wrapError("look up document converted from "+original, err)
 	}
@@ -90,7 +97,7 @@ func (d Documents) ListHashes(ctx context.Context) ([]string, error) {
 func (d Documents) Text(ctx context.Context, hash string, page int) (text document.Text, err error) {
 	var encoded []byte
 	var rendererVersion int
-	rows := d.db.Query(ctx, `SELECT p.words, p.edition FROM document d JOIN page p ON p.document = d.id WHERE d.hash = $1 AND p.number = $2`, hash, page)
+	rows := d.db.Query(ctx, `SELECT p.encoded_text, p.renderer_version FROM document d JOIN page p ON p.document = d.id WHERE d.hash = $1 AND p.number = $2`, hash, page)
 	if err = scanRequiredRow(rows, document.ErrNotFound, &encoded, &rendererVersion); err == nil {
 		text, err = codec.DecodePageText(encoded)
 	}
@@ -119,14 +126,14 @@ func (d Documents) ListPendingText(ctx context.Context) ([]document.PendingText,
 func (d Documents) ListOutdatedText(ctx context.Context, rendererVersion int) ([]document.PendingText, error) {
 	outdated, err := Collect(d.db.Query(ctx, `
 		SELECT d.hash, min(p.number) FROM page p JOIN document d ON d.id = p.document
-		WHERE p.edition < $1 GROUP BY d.id ORDER BY d.id DESC`, rendererVersion), pendingTextScanFields)
+		WHERE p.renderer_version < $1 GROUP BY d.id ORDER BY d.id DESC`, rendererVersion), pendingTextScanFields)
 	return outdated, wrapError("list documents with outdated text", err)
 }
 
 // ListPendingScans implements document.Store.
 func (d Documents) ListPendingScans(ctx context.Context) ([]string, error) {
 	// The condition scan > 0 lets SQLite use the partial index.
-	hashes, err := Collect(d.db.Query(ctx, `SELECT hash FROM document WHERE id IN (SELECT document FROM page WHERE scan > 0 AND scan = $1) ORDER BY id`,
+	hashes, err := Collect(d.db.Query(ctx, `SELECT hash FROM document WHERE id IN (SELECT document FROM page WHERE scan_state > 0 AND scan_state = $1) ORDER BY id`,
 		int(document.ScanPending)), func(hash *string) []any { return []any{hash} })
 	return hashes, wrapError("list documents with pending scans", err)
 }
@@ -134,8 +141,8 @@ func (d Documents) ListPendingScans(ctx context.Context) ([]string, error) {
 // ScannedPages implements document.Store.
 func (d Documents) ScannedPages(ctx context.Context, hash string) (pending []int, recognized int, err error) {
 	type row struct{ page, state int }
-	rows, err := Collect(d.db.Query(ctx, `SELECT p.number, p.scan FROM document d JOIN page p ON p.document = d.id
-		WHERE d.hash = $1 AND p.scan > 0 ORDER BY p.scan, p.number`, hash), func(r *row) []any { return []any{&r.page, &r.state} })
+	rows, err := Collect(d.db.Query(ctx, `SELECT p.number, p.scan_state FROM document d JOIN page p ON p.document = d.id
+		WHERE d.hash = $1 AND p.scan_state > 0 ORDER BY p.scan_state, p.number`, hash), func(r *row) []any { return []any{&r.page, &r.state} })
 	for _, r := range rows {
 		if document.ScanState(r.state) == document.ScanPending {
 			pending = append(pending, r.page)

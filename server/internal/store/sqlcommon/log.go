@@ -19,7 +19,7 @@ func NewLog(db Backend) Log { return Log{db} }
 // Receipt implements engine.Log.
 func (l Log) Receipt(ctx context.Context, owner string, key engine.CommandKey) (engine.Receipt, bool, error) {
 	var encoded string
-	found, err := scanOptional(l.db.Query(ctx, `SELECT positions FROM receipt
+	found, err := scanOptional(l.db.Query(ctx, `SELECT result FROM receipt
 		WHERE owner = (SELECT id FROM owner WHERE name = $1) AND person = $2 AND client = $3 AND command = $4`,
 		owner, key.PersonID, key.ClientID, key.CommandID), &encoded)
 	receipt := engine.Receipt{CommandKey: key}
@@ -41,7 +41,7 @@ func (l Log) Length(ctx context.Context, owner string) (n int64, err error) {
 
 // Summaries implements engine.Log. The summaries are ordered by meeting ID.
 func (l Log) Summaries(ctx context.Context) ([]engine.StoredMeetingSummary, error) {
-	rows := l.db.Query(ctx, `SELECT meeting, changed, body FROM summary ORDER BY meeting`)
+	rows := l.db.Query(ctx, `SELECT meeting, changed_at, body FROM meeting_summary ORDER BY meeting`)
 	summaries, err := Collect(rows, func(s *engine.StoredMeetingSummary) []any {
 		return []any{&s.MeetingID, (*UnixMillisTime)(&s.ChangedAt), &s.Body}
 	})
@@ -56,25 +56,25 @@ func (l Log) Epoch(ctx context.Context) (string, error) {
 // lastSeqOfEachStreamSQL selects every stream with its last sequence number.
 const lastSeqOfEachStreamSQL = `SELECT '' AS person, s.name AS stream, max(e.seq) AS seq FROM entry e JOIN stream s ON s.id = e.stream GROUP BY s.id
 	UNION ALL
-	SELECT b.person, 'person/' || b.meeting, max(e.seq) FROM note_entry e JOIN note_book b ON b.id = e.book GROUP BY b.id`
+	SELECT b.person, 'person/' || b.meeting, max(e.seq) FROM note_entry e JOIN notebook b ON b.id = e.notebook GROUP BY b.id`
 
 // RenewEpoch implements engine.Log: it gives the event history a new ID. It saves the last position of each stream in
-// the table "inherited"; data that devices cached earlier stays valid only up to these positions. If nothing was
+// previous_epoch_position; data that devices cached earlier stays valid only up to these positions. If nothing was
 // written in the current epoch, the saved previous epoch is kept.
 func (l Log) RenewEpoch(ctx context.Context) (string, error) {
 	epoch := rand.Text()
 	err := l.db.Update(ctx, func(tx Tx) error {
 		var hasWrites bool
 		_, err := scanOptional(tx.Query(`SELECT EXISTS (SELECT 1 FROM (`+lastSeqOfEachStreamSQL+`) n
-			LEFT JOIN inherited i ON i.person = n.person AND i.stream = n.stream WHERE n.seq > coalesce(i.seq, 0))`), &hasWrites)
+			LEFT JOIN previous_epoch_position i ON i.person = n.person AND i.stream = n.stream WHERE n.seq > coalesce(i.seq, 0))`), &hasWrites)
 		if err != nil {
 			return err
 		}
 		var batch []Statement
 		if hasWrites {
 			batch = []Statement{
-				statement(`DELETE FROM inherited`),
-				statement(`INSERT INTO inherited (person, stream, seq) ` + lastSeqOfEachStreamSQL),
+				statement(`DELETE FROM previous_epoch_position`),
+				statement(`INSERT INTO previous_epoch_position (person, stream, seq) ` + lastSeqOfEachStreamSQL),
 				statement(`INSERT INTO setting (name, value) SELECT $1, value FROM setting WHERE name = $2
 					ON CONFLICT (name) DO UPDATE SET value = excluded.value`, settingPreviousEpoch, settingEpoch),
 			}
@@ -91,7 +91,7 @@ func (l Log) RenewEpoch(ctx context.Context) (string, error) {
 func (l Log) PreviousEpoch(ctx context.Context, person, stream string) (protocol.Position, error) {
 	position := protocol.Position{Stream: stream}
 	rows := l.db.Query(ctx, `SELECT coalesce((`+getSettingSQL+`), ''),
-		coalesce((SELECT seq FROM inherited WHERE person = $2 AND stream = $3), 0)`, settingPreviousEpoch, person, stream)
+		coalesce((SELECT seq FROM previous_epoch_position WHERE person = $2 AND stream = $3), 0)`, settingPreviousEpoch, person, stream)
 	_, err := scanOptional(rows, &position.Epoch, &position.Seq)
 	return position, wrapError("read previous epoch", err)
 }
@@ -100,7 +100,7 @@ func (l Log) PreviousEpoch(ctx context.Context, person, stream string) (protocol
 // engine.Log.EntriesContaining, for which the two databases have different functions.
 func (l Log) EntriesWhere(ctx context.Context, condition, text string) ([]engine.LogEntry, error) {
 	rows := l.db.Query(ctx, `SELECT s.name, e.seq, e.command, e.at, e.by, e."for", e.body FROM entry e JOIN stream s ON s.id = e.stream
-		WHERE `+condition+` AND s.name NOT IN ($2, $3) ORDER BY e.id`, []byte(text), codec.InitialRecordDigestsStream, codec.RecordChangesStream)
+		WHERE `+condition+` AND s.name <> $2 ORDER BY e.id`, []byte(text), codec.RecordChangesStream)
 	entries, err := Collect(rows, func(e *engine.LogEntry) []any {
 		return []any{&e.Stream, &e.Seq, &e.CommandID, (*UnixMillisTime)(&e.At), &e.By, &e.For, &e.Body}
 	})

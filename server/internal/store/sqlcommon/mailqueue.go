@@ -8,15 +8,14 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// MailQueue implements mailqueue.Store. The table "letter" has one row per e-mail. Its column "about" holds the
-// metadata, and its column "said" holds the mail server's reply.
+// MailQueue implements mailqueue.Store.
 type MailQueue struct{ db Backend }
 
 // MailQueue returns the store for outgoing e-mail.
 func (s Stores) MailQueue() *MailQueue { return &MailQueue{s.db} }
 
 // clearAttachmentsSQL clears the attachments of mailings that have no pending e-mail.
-const clearAttachmentsSQL = `UPDATE mailing SET files = '' WHERE files <> '' AND id NOT IN (SELECT mailing FROM letter WHERE state = 'waiting')`
+const clearAttachmentsSQL = `UPDATE mailing SET attachments = '' WHERE attachments <> '' AND id NOT IN (SELECT mailing FROM email WHERE state = 'waiting')`
 
 // Add implements mailqueue.Store.
 func (q *MailQueue) Add(ctx context.Context, m mailqueue.Mailing) error {
@@ -26,7 +25,7 @@ func (q *MailQueue) Add(ctx context.Context, m mailqueue.Mailing) error {
 	}
 	return wrapError("queue e-mails", q.db.Update(ctx, func(tx Tx) error {
 		var rowID int64
-		inserted, err := scanOptional(tx.Query(`INSERT INTO mailing (name, meeting, at, until, files) VALUES ($1, $2, $3, $4, $5)
+		inserted, err := scanOptional(tx.Query(`INSERT INTO mailing (name, meeting, queued_at, expires_at, attachments) VALUES ($1, $2, $3, $4, $5)
 			ON CONFLICT (name) DO NOTHING RETURNING id`, m.ID, m.MeetingID, m.QueuedAt.UnixMilli(), m.Expires.UnixMilli(), string(files)), &rowID)
 		if !inserted {
 			return err // nil if the mailing is already queued
@@ -38,9 +37,9 @@ func (q *MailQueue) Add(ctx context.Context, m mailqueue.Mailing) error {
 				return err
 			}
 			batch = append(batch,
-				statement(`UPDATE letter SET state = 'replaced', at = $1, body = '' WHERE state = 'waiting' AND person = $2
+				statement(`UPDATE email SET state = 'replaced', at = $1, body = '' WHERE state = 'waiting' AND person = $2
 					AND mailing IN (SELECT id FROM mailing WHERE meeting = $3)`, m.QueuedAt.UnixMilli(), email.Person, m.MeetingID),
-				statement(`INSERT INTO letter (mailing, person, address, state, at, about, body) VALUES ($1, $2, $3, 'waiting', $4, $5, $6)`,
+				statement(`INSERT INTO email (mailing, person, address, state, at, metadata, body) VALUES ($1, $2, $3, 'waiting', $4, $5, $6)`,
 					rowID, email.Person, email.To.Address, m.QueuedAt.UnixMilli(), string(email.Metadata), string(body)))
 		}
 		return tx.ExecBatch(append(batch, statement(clearAttachmentsSQL)))
@@ -53,8 +52,8 @@ func (q *MailQueue) ListPending(ctx context.Context) ([]mailqueue.Mailing, error
 		mailqueue.Mailing
 		files, metadata, body string // JSON
 	}
-	rows := q.db.Query(ctx, `SELECT m.name, m.meeting, m.at, m.until, m.files, l.about, l.body
-		FROM letter l JOIN mailing m ON m.id = l.mailing WHERE l.state = 'waiting' ORDER BY m.id, l.person`)
+	rows := q.db.Query(ctx, `SELECT m.name, m.meeting, m.queued_at, m.expires_at, m.attachments, l.metadata, l.body
+		FROM email l JOIN mailing m ON m.id = l.mailing WHERE l.state = 'waiting' ORDER BY m.id, l.person`)
 	var out []mailqueue.Mailing
 	err := ForEach(rows, func(r *row) []any {
 		return []any{&r.ID, &r.MeetingID, (*UnixMillisTime)(&r.QueuedAt), (*UnixMillisTime)(&r.Expires), &r.files, &r.metadata, &r.body}
@@ -80,7 +79,7 @@ func (q *MailQueue) ListPending(ctx context.Context) ([]mailqueue.Mailing, error
 
 // IsPending implements mailqueue.Store.
 func (q *MailQueue) IsPending(ctx context.Context, mailing string, person roster.PersonID) (bool, error) {
-	pending, err := scanOptional(q.db.Query(ctx, `SELECT 1 FROM letter l JOIN mailing m ON m.id = l.mailing
+	pending, err := scanOptional(q.db.Query(ctx, `SELECT 1 FROM email l JOIN mailing m ON m.id = l.mailing
 		WHERE m.name = $1 AND l.person = $2 AND l.state = 'waiting'`, mailing, person), new(int))
 	return pending, wrapError("check for pending e-mail", err)
 }
@@ -89,7 +88,7 @@ func (q *MailQueue) IsPending(ctx context.Context, mailing string, person roster
 func (q *MailQueue) SaveOutcome(ctx context.Context, d mailqueue.Delivery) error {
 	return wrapError("save e-mail delivery status", q.db.Update(ctx, func(tx Tx) error {
 		return tx.ExecBatch([]Statement{
-			statement(`UPDATE letter SET state = $1, at = $2, code = $3, said = $4, body = ''
+			statement(`UPDATE email SET state = $1, at = $2, code = $3, server_reply = $4, body = ''
 				WHERE (state = 'waiting' OR state = 'replaced' AND $1 = 'sent') AND person = $5 AND mailing = (SELECT id FROM mailing WHERE name = $6)`,
 				string(d.State), d.At.UnixMilli(), d.Code, q.db.SanitizeText(d.ServerReply), d.Person, d.MailingID),
 			statement(clearAttachmentsSQL),
@@ -99,8 +98,8 @@ func (q *MailQueue) SaveOutcome(ctx context.Context, d mailqueue.Delivery) error
 
 // Deliveries implements mailqueue.Store.
 func (q *MailQueue) Deliveries(ctx context.Context, meeting string) ([]mailqueue.Delivery, error) {
-	rows := q.db.Query(ctx, `SELECT m.name, l.person, l.address, l.state, l.at, l.code, l.said, l.about
-		FROM letter l JOIN mailing m ON m.id = l.mailing WHERE m.meeting = $1 ORDER BY m.id, l.person`, meeting)
+	rows := q.db.Query(ctx, `SELECT m.name, l.person, l.address, l.state, l.at, l.code, l.server_reply, l.metadata
+		FROM email l JOIN mailing m ON m.id = l.mailing WHERE m.meeting = $1 ORDER BY m.id, l.person`, meeting)
 	deliveries, err := Collect(rows, func(d *mailqueue.Delivery) []any {
 		return []any{&d.MailingID, &d.Person, &d.Address, &d.State, (*UnixMillisTime)(&d.At), &d.Code, &d.ServerReply, (*[]byte)(&d.Metadata)}
 	})
@@ -110,7 +109,7 @@ func (q *MailQueue) Deliveries(ctx context.Context, meeting string) ([]mailqueue
 // ForgetAddresses implements mailqueue.Store.
 func (q *MailQueue) ForgetAddresses(ctx context.Context, person roster.PersonID) error {
 	return wrapError("delete e-mail addresses", q.db.Update(ctx, func(tx Tx) error {
-		_, err := tx.Exec(`UPDATE letter SET address = '', said = '' WHERE person = $1 AND state <> 'waiting'`, person)
+		_, err := tx.Exec(`UPDATE email SET address = '', server_reply = '' WHERE person = $1 AND state <> 'waiting'`, person)
 		return err
 	}))
 }

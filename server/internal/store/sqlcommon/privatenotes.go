@@ -19,10 +19,10 @@ type Notes struct{ db Backend }
 func (s Stores) Notes() *Notes { return &Notes{s.db} }
 
 // notebookIDSQL selects the row ID of the notebook of person $1 in meeting $2.
-const notebookIDSQL = `(SELECT id FROM note_book WHERE person = $1 AND meeting = $2)`
+const notebookIDSQL = `(SELECT id FROM notebook WHERE person = $1 AND meeting = $2)`
 
 // lastNoteSeqSQL selects the last sequence number in the notebook of person $1 in meeting $2, or 0.
-const lastNoteSeqSQL = `coalesce((SELECT max(seq) FROM note_entry WHERE book = ` + notebookIDSQL + `), 0)`
+const lastNoteSeqSQL = `coalesce((SELECT max(seq) FROM note_entry WHERE notebook = ` + notebookIDSQL + `), 0)`
 
 var errSnapshotAhead = errors.New("snapshot is ahead of the last entry")
 
@@ -30,7 +30,7 @@ var errSnapshotAhead = errors.New("snapshot is ahead of the last entry")
 func (n *Notes) Load(ctx context.Context, notebook privatenotes.NotebookID, reducerVersion int) (saved privatenotes.StoredNotebook, err error) {
 	err = n.db.View(ctx, func(tx Querier) error {
 		var snapshot privatenotes.Snapshot
-		rows := tx.Query(`SELECT seq, state FROM note_snapshot WHERE book = `+notebookIDSQL+` AND reducer = $3`, notebook.Person, notebook.Meeting, reducerVersion)
+		rows := tx.Query(`SELECT seq, state FROM note_snapshot WHERE notebook = `+notebookIDSQL+` AND reducer_version = $3`, notebook.Person, notebook.Meeting, reducerVersion)
 		found, err := scanOptional(rows, &snapshot.Seq, &snapshot.State)
 		if err != nil {
 			return err
@@ -38,7 +38,7 @@ func (n *Notes) Load(ctx context.Context, notebook privatenotes.NotebookID, redu
 		if found {
 			saved.Snapshot = &snapshot
 		}
-		rows = tx.Query(`SELECT seq, client, command, at, body FROM note_entry WHERE book = `+notebookIDSQL+` AND seq > $3 ORDER BY seq`,
+		rows = tx.Query(`SELECT seq, client, command, at, body FROM note_entry WHERE notebook = `+notebookIDSQL+` AND seq > $3 ORDER BY seq`,
 			notebook.Person, notebook.Meeting, int64(snapshot.Seq))
 		saved.Entries, err = Collect(rows, func(e *privatenotes.StoredEvent) []any {
 			return []any{&e.Seq, &e.Client, &e.Command, (*UnixMillisTime)(&e.At), &e.Body}
@@ -54,7 +54,7 @@ func (n *Notes) Load(ctx context.Context, notebook privatenotes.NotebookID, redu
 // Append implements privatenotes.Store.
 func (n *Notes) Append(ctx context.Context, notebook privatenotes.NotebookID, e privatenotes.StoredEvent, results ...privatenotes.CommandResult) error {
 	return wrapError("save note", n.db.Update(ctx, func(tx Tx) error {
-		_, err := tx.Exec(`INSERT INTO note_book (person, meeting) VALUES ($1, $2) ON CONFLICT (person, meeting) DO NOTHING`, notebook.Person, notebook.Meeting)
+		_, err := tx.Exec(`INSERT INTO notebook (person, meeting) VALUES ($1, $2) ON CONFLICT (person, meeting) DO NOTHING`, notebook.Person, notebook.Meeting)
 		if err != nil {
 			return err
 		}
@@ -66,7 +66,7 @@ func (n *Notes) Append(ctx context.Context, notebook privatenotes.NotebookID, e 
 		if e.Seq != lastSeq+1 {
 			return fmt.Errorf("%w: at sequence %d, got %d", privatenotes.ErrConflict, lastSeq, e.Seq)
 		}
-		inserted, err := tx.Exec(`INSERT INTO note_entry (book, seq, client, command, at, body) VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING`,
+		inserted, err := tx.Exec(`INSERT INTO note_entry (notebook, seq, client, command, at, body) VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING`,
 			bookID, int64(e.Seq), e.Client, e.Command, e.At.UnixMilli(), EmptyIfNil(e.Body))
 		if err != nil {
 			return err
@@ -105,7 +105,7 @@ func saveNoteResults(tx Tx, notebook privatenotes.NotebookID, results []privaten
 // Find implements privatenotes.Store.
 func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, client, command string) (privatenotes.CommandResult, bool, error) {
 	result := privatenotes.CommandResult{Client: client, Command: command}
-	rows := n.db.Query(ctx, `SELECT seq FROM note_entry WHERE book = `+notebookIDSQL+` AND client = $3 AND command = $4`, notebook.Person, notebook.Meeting, client, command)
+	rows := n.db.Query(ctx, `SELECT seq FROM note_entry WHERE notebook = `+notebookIDSQL+` AND client = $3 AND command = $4`, notebook.Person, notebook.Meeting, client, command)
 	found, err := scanOptional(rows, &result.Seq)
 	if err != nil {
 		return privatenotes.CommandResult{}, false, wrapError("find note", err)
@@ -128,9 +128,9 @@ func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, clie
 // notebook's last entry.
 func (n *Notes) SaveSnapshot(ctx context.Context, notebook privatenotes.NotebookID, reducerVersion int, s privatenotes.Snapshot) error {
 	return wrapError("save notes snapshot", n.db.Update(ctx, func(tx Tx) error {
-		return execRequiringChangedRow(tx, errSnapshotAhead, `INSERT INTO note_snapshot (book, seq, reducer, state)
-			SELECT id, $3, $4, $5 FROM note_book WHERE person = $1 AND meeting = $2 AND $3 <= `+lastNoteSeqSQL+`
-			ON CONFLICT (book) DO UPDATE SET seq = excluded.seq, reducer = excluded.reducer, state = excluded.state`,
+		return execRequiringChangedRow(tx, errSnapshotAhead, `INSERT INTO note_snapshot (notebook, seq, reducer_version, state)
+			SELECT id, $3, $4, $5 FROM notebook WHERE person = $1 AND meeting = $2 AND $3 <= `+lastNoteSeqSQL+`
+			ON CONFLICT (notebook) DO UPDATE SET seq = excluded.seq, reducer_version = excluded.reducer_version, state = excluded.state`,
 			notebook.Person, notebook.Meeting, int64(s.Seq), reducerVersion, EmptyIfNil(s.State))
 	}))
 }
@@ -141,7 +141,7 @@ func (n *Notes) Compact(ctx context.Context, notebook privatenotes.NotebookID, s
 		return ctx.Err()
 	}
 	return wrapError("delete notes", n.db.Update(ctx, func(tx Tx) error {
-		rows := tx.Query(`SELECT seq, client, command FROM note_entry WHERE book = `+notebookIDSQL+` AND seq BETWEEN $3 AND $4 AND seq < `+lastNoteSeqSQL,
+		rows := tx.Query(`SELECT seq, client, command FROM note_entry WHERE notebook = `+notebookIDSQL+` AND seq BETWEEN $3 AND $4 AND seq < `+lastNoteSeqSQL,
 			notebook.Person, notebook.Meeting, int64(slices.Min(seqs)), int64(slices.Max(seqs)))
 		results, err := Collect(rows, func(r *privatenotes.CommandResult) []any { return []any{&r.Seq, &r.Client, &r.Command} })
 		if err != nil {
@@ -150,7 +150,7 @@ func (n *Notes) Compact(ctx context.Context, notebook privatenotes.NotebookID, s
 		results = slices.DeleteFunc(results, func(r privatenotes.CommandResult) bool { return !slices.Contains(seqs, r.Seq) })
 		var deletes []Statement
 		for _, r := range results {
-			deletes = append(deletes, statement(`DELETE FROM note_entry WHERE book = `+notebookIDSQL+` AND seq = $3`, notebook.Person, notebook.Meeting, int64(r.Seq)))
+			deletes = append(deletes, statement(`DELETE FROM note_entry WHERE notebook = `+notebookIDSQL+` AND seq = $3`, notebook.Person, notebook.Meeting, int64(r.Seq)))
 		}
 		if err := tx.ExecBatch(deletes); err != nil {
 			return err
@@ -161,13 +161,13 @@ func (n *Notes) Compact(ctx context.Context, notebook privatenotes.NotebookID, s
 
 // DeletePerson implements privatenotes.Store.
 func (n *Notes) DeletePerson(ctx context.Context, person string) error {
-	const books = `(SELECT id FROM note_book WHERE person = $1)`
+	const books = `(SELECT id FROM notebook WHERE person = $1)`
 	return wrapError("delete notes", n.db.Update(ctx, func(tx Tx) error {
 		return tx.ExecBatch([]Statement{
-			statement(`DELETE FROM note_snapshot WHERE book IN `+books, person),
-			statement(`DELETE FROM note_entry WHERE book IN `+books, person),
-			statement(`DELETE FROM note_book WHERE person = $1`, person),
-			statement(`DELETE FROM inherited WHERE person = $1`, person),
+			statement(`DELETE FROM note_snapshot WHERE notebook IN `+books, person),
+			statement(`DELETE FROM note_entry WHERE notebook IN `+books, person),
+			statement(`DELETE FROM notebook WHERE person = $1`, person),
+			statement(`DELETE FROM previous_epoch_position WHERE person = $1`, person),
 		})
 	}))
 }

@@ -9,13 +9,13 @@ import (
 )
 
 // SettingRoomID is the name of the setting that holds the room's ID.
-const SettingRoomID = "room"
+const SettingRoomID = "room_id"
 
 // Names of the other built-in settings.
 const (
 	settingEpoch               = "epoch"
-	settingPreviousEpoch       = "epoch_before"
-	settingLastPrunedAuditHash = "sign-ins-before" // hash of the last pruned audit row, where the chain now starts
+	settingPreviousEpoch       = "previous_epoch"
+	settingLastPrunedAuditHash = "last_pruned_audit_hash" // hash of the last pruned audit row, where the chain now starts
 )
 
 const (

@@ -1,13 +1,10 @@
 package sqlite_test
 
 import (
-	"errors"
-	"fmt"
 	"testing"
 	"time"
 
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/storetest"
 	"phonghop/server/internal/store/storetest/memstore"
@@ -56,41 +53,13 @@ func TestAuditLogChain(t *testing.T) {
 	if got := verifyChains(t, dir, head).AuditLog; got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.EntryCountByFoundHead[head] != 5 {
 		t.Errorf("%+v", got)
 	}
-	tamperWithDatabase(t, dir, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
+	tamperWithDatabase(t, dir, `UPDATE audit_log SET person = 'p2' WHERE id = 4`)
 	if got := verifyChains(t, dir).AuditLog; got.FirstBreak == nil || got.FirstBreak.Index != 3 {
 		t.Errorf("got.Broken = %+v", got.FirstBreak)
 	}
 	// A changed filter column would hide the row from the auditor's search.
-	tamperWithDatabase(t, dir, `UPDATE sign_in SET category = 'delivery' WHERE id = 3`)
+	tamperWithDatabase(t, dir, `UPDATE audit_log SET category = 'delivery' WHERE id = 3`)
 	if got := verifyChains(t, dir).AuditLog; got.FirstBreak == nil || got.FirstBreak.Index != 2 {
 		t.Errorf("after changing a category, FirstBreak = %+v", got.FirstBreak)
-	}
-}
-
-// A backup of an earlier version lacks the filter columns. Its chain is verified as it is, and continues after the
-// upgrade.
-func TestAuditLogChainOfEarlierVersion(t *testing.T) {
-	dir := t.TempDir()
-	add := func() {
-		t.Helper()
-		db, err := sqlite.Open(t.Context(), dir)
-		if err == nil {
-			err = errors.Join(db.AuditLog().Add(t.Context(), protocol.AuditRecord{At: time.Now(), What: protocol.SignedIn, Name: "An"}), db.Close())
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
-	add()
-	downgrade(t, dir, 19)
-	row := codec.AuditRow{ID: 1, At: 1_800_000_000_000, Person: "p1", Body: []byte(`{}`)}
-	hash := row.ComputeHash(codec.ChainHash{}, &codec.ChainHasher{})
-	execSQL(t, dir, fmt.Sprintf(`UPDATE sign_in SET at = %d, person = 'p1', body = x'7b7d', hash = x'%x'`, row.At, hash))
-	if got := verifyChains(t, dir).AuditLog; got.FirstBreak != nil || got.EntryCount != 1 {
-		t.Errorf("before the upgrade: %+v", got)
-	}
-	add()
-	if got := verifyChains(t, dir).AuditLog; got.FirstBreak != nil || got.EntryCount != 2 {
-		t.Errorf("after the upgrade: %+v", got)
 	}
 }

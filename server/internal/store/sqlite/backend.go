@@ -141,7 +141,7 @@ func (c *txn) LogChanges(changes []codec.RecordChange) error {
 	if err != nil {
 		return err
 	}
-	entry, err := codec.NewChangesEntry(codec.RecordChangesStream, last+1, changes)
+	entry, err := codec.NewChangesEntry(last+1, changes)
 	if err != nil {
 		return err
 	}

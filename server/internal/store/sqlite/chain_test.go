@@ -2,10 +2,7 @@ package sqlite_test
 
 import (
 	"database/sql"
-	"errors"
-	"fmt"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"phonghop/server/internal/store/codec"
@@ -65,7 +62,7 @@ func createLogWithHashChain(t *testing.T) (dir string, heads []string) {
 func TestEventLogChain(t *testing.T) {
 	dir, heads := createLogWithHashChain(t)
 	got := verifyChains(t, dir, heads...).Events
-	if got.FirstBreak != nil || got.EntryCount != 12 || got.LegacyEntries != 0 || got.HeadHash != heads[3] {
+	if got.FirstBreak != nil || got.EntryCount != 12 || got.HeadHash != heads[3] {
 		t.Errorf("%+v", got)
 	}
 	for i, head := range heads {
@@ -80,7 +77,7 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 		`UPDATE entry SET body = CAST(replace(CAST(body AS TEXT), '12', '13') AS BLOB) WHERE id = 5`: 5,
 		`UPDATE entry SET by = 'somebody else' WHERE id = 1`:                                         1,
 		`UPDATE entry SET at = at + 1 WHERE id = 12`:                                                 12,
-		`UPDATE entry SET hash = NULL WHERE id = 7`:                                                  7,
+		`UPDATE entry SET hash = x'' WHERE id = 7`:                                                   7,
 		`DELETE FROM entry WHERE id = 4`:                                                             4, // the entry that replaced it
 		`UPDATE stream SET name = 'meeting/other'`:                                                   1,
 	} {
@@ -105,38 +102,5 @@ func TestChainDetectsTruncation(t *testing.T) {
 	got := verifyChains(t, dir, heads...).Events
 	if got.FirstBreak != nil || len(got.EntryCountByFoundHead) != 3 || got.EntryCountByFoundHead[heads[3]] != 0 {
 		t.Errorf("%+v", got)
-	}
-}
-
-func TestHashChainIsAddedToLegacyLog(t *testing.T) {
-	newLegacyLog := func() string {
-		dir, _ := createLogWithHashChain(t)
-		tamperWithDatabase(t, dir, `UPDATE entry SET hash = NULL`)
-		db, err := sqlite.Open(t.Context(), dir)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := errors.Join(db.Log().Append(t.Context(), commandBatch(13, 2)), db.Close()); err != nil {
-			t.Fatal(err)
-		}
-		return dir
-	}
-	if got := verifyChains(t, newLegacyLog()).Events; got.FirstBreak != nil || got.EntryCount != 14 || got.LegacyEntries != 12 {
-		t.Errorf("%+v", got)
-	}
-	for statement, want := range map[string][]int{
-		`UPDATE entry SET by = 'x' WHERE id = 3`:  {12, 12},
-		`UPDATE entry SET by = 'x' WHERE id = 13`: {13, 12},
-	} {
-		dir := newLegacyLog()
-		tamperWithDatabase(t, dir, statement)
-		if got := verifyChains(t, dir).Events; got.FirstBreak == nil || !slices.Equal([]int{got.FirstBreak.Index, got.LegacyEntries}, want) {
-			t.Errorf("%s: %+v, want %v", statement, got, want)
-		}
-	}
-	dir, _ := createLogWithHashChain(t)
-	tamperWithDatabase(t, dir, fmt.Sprintf("PRAGMA user_version = %d", 6))
-	if _, err := sqlite.VerifyChains(t.Context(), filepath.Join(dir, sqlite.FileName), nil); !errors.Is(err, sqlite.ErrNoChain) {
-		t.Errorf("a log without a chain: %v", err)
 	}
 }

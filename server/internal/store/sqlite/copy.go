@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/domain/roster"
@@ -59,9 +58,8 @@ func CheckFileIntegrity(ctx context.Context, path string) error {
 
 // Contents summarises a database file for a backup.
 type Contents struct {
-	RoomID         string    // see DB.RoomID
-	LastEventAt    time.Time // zero if there are no events
-	DocumentHashes []string  // hashes of all documents and of their original office files
+	RoomID         string   // see DB.RoomID
+	DocumentHashes []string // hashes of all documents and of their original office files
 }
 
 // ReadDatabaseSummary reads the Contents of a database file without migrating it.
@@ -71,20 +69,11 @@ func ReadDatabaseSummary(ctx context.Context, path string) (contents Contents, e
 		return contents, fmt.Errorf("open %s: %w", path, err)
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	var last int64
-	var hasOriginals bool // the table is missing in old databases
-	err = db.QueryRowContext(ctx, `SELECT value, ifnull((SELECT at FROM entry ORDER BY id DESC LIMIT 1), 0),
-		EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'original') FROM setting WHERE name = ?`, sqlcommon.SettingRoomID).Scan(&contents.RoomID, &last, &hasOriginals)
+	err = db.QueryRowContext(ctx, `SELECT value FROM setting WHERE name = ?`, sqlcommon.SettingRoomID).Scan(&contents.RoomID)
 	if err != nil {
 		return contents, fmt.Errorf("inspect %s: %w", path, err)
 	}
-	if last != 0 {
-		contents.LastEventAt = time.UnixMilli(last).UTC()
-	}
-	query := `SELECT hash FROM document`
-	if hasOriginals {
-		query += ` UNION SELECT hash FROM original`
-	}
+	const query = `SELECT hash FROM document UNION SELECT hash FROM original_file`
 	if contents.DocumentHashes, err = collectStrings(queryRows(ctx, db, query)); err != nil {
 		return contents, fmt.Errorf("list the documents of %s: %w", path, err)
 	}
@@ -121,10 +110,10 @@ func RoomName(ctx context.Context, dir string) (name string, err error) {
 // would keep accepting its cached sessions.
 func (db *DB) RevokeAllSessions(ctx context.Context) error {
 	err := db.update(ctx, func(c *txn) error {
-		if _, err := c.Exec(`DELETE FROM session WHERE wipe = ''`); err != nil {
+		if _, err := c.Exec(`DELETE FROM session WHERE pending_wipe = ''`); err != nil {
 			return err
 		}
-		_, err := c.Exec(`DELETE FROM drawer WHERE name GLOB 'calendar/*'`)
+		_, err := c.Exec(`DELETE FROM kv_file WHERE name GLOB 'calendar/*'`)
 		return err
 	})
 	if err != nil {

@@ -29,8 +29,10 @@ import (
 const FileName = "phonghop.db"
 
 const (
-	// applicationID identifies the file format ("PhgH") for this program and for file(1).
-	applicationID = 0x50686748
+	// applicationID identifies the file format ("PhgR") for this program and for file(1).
+	applicationID = 0x50686752
+	// preReleaseApplicationID ("PhgH") marks the files of builds before 0.1.0. Their schema versions mean other schemas.
+	preReleaseApplicationID = 0x50686748
 
 	maxReaders        = 4
 	busyTimeoutMillis = 5_000
@@ -57,11 +59,11 @@ type DB struct {
 }
 
 // Open opens the database in a data directory, creating both if needed, then checks and migrates it. If the file is
-// not the one last used here (a copy or an older version), a new epoch starts.
+// not the one last used here (a copy, or a restored backup), a new epoch starts.
 //
 // The error wraps ErrLocked if another server uses the directory, ErrForeignDatabase if the file is not a phonghop
-// database, ErrNewerSchema if a newer version wrote it, ErrDamaged if it fails SQLite's integrity check, and
-// engine.ErrStorageFull if the disk is full.
+// database, ErrPreReleaseFormat or ErrNewerSchema if another version wrote it, ErrDamaged if it fails SQLite's
+// integrity check, and engine.ErrStorageFull if the disk is full.
 //
 // The file last used here gets only a quick check of the tables needed at startup; Monitor checks the rest.
 func Open(ctx context.Context, dir string) (*DB, error) {
@@ -137,7 +139,7 @@ func (db *DB) migrateAndSetUpConnections(ctx context.Context, path string) error
 	if err != nil {
 		return fmt.Errorf("check %s: %w", path, err)
 	}
-	if err := migrate(ctx, db.writeDB); err != nil {
+	if err := migrate(ctx, db.writeDB, migrations); err != nil {
 		return fmt.Errorf("migrate %s: %w", path, wrapDiskFull(err))
 	}
 	if err := ensureSearchIndex(ctx, db.writeDB); err != nil {

@@ -19,17 +19,6 @@ type Documents struct {
 // Documents returns the store for document metadata and page text.
 func (db *DB) Documents() *Documents { return &Documents{sqlcommon.NewDocuments(backend{db}), db} }
 
-// UploadedBy implements document.Store. Older program versions did not record who uploaded a document. For a document
-// without a recorded uploader, UploadedBy returns true for every person until the document is attached to a meeting.
-func (d *Documents) UploadedBy(ctx context.Context, hash, person string) (uploaded bool, err error) {
-	err = d.db.readDB.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM document d JOIN upload u ON u.document = d.id
-		WHERE d.hash = ? AND u.person IN (?, ''))`, hash, person).Scan(&uploaded)
-	if err != nil {
-		return false, fmt.Errorf("look up uploader of %s: %w", hash, mapError(err))
-	}
-	return uploaded, nil
-}
-
 // PutText implements document.Store.
 func (d *Documents) PutText(ctx context.Context, hash string, page int, text document.Text) error {
 	encoded, err := codec.EncodePageText(text)

@@ -16,6 +16,9 @@ var (
 	ErrLocked = errors.New("the data folder is in use")
 	// ErrForeignDatabase means that the file is not a phonghop database.
 	ErrForeignDatabase = errors.New("not a phonghop database")
+	// ErrPreReleaseFormat means that a build before version 0.1.0 wrote the data folder.
+	ErrPreReleaseFormat = errors.New("this data folder was written by a pre-release build and cannot be read by this version: " +
+		"move it away and start with an empty folder")
 	// ErrNewerSchema means that a newer version of the program wrote the database.
 	ErrNewerSchema = errors.New("the database was written by a newer version of the program: install that version")
 	// ErrDamaged means that the database fails SQLite's integrity check.

@@ -17,7 +17,7 @@ import (
 
 // largeTableNamesSQL lists the tables that grow with every meeting. Only a small part of them is read when a meeting
 // starts.
-const largeTableNamesSQL = `'entry', 'receipt', 'snapshot', 'snapshot_part', 'page', 'note_entry', 'note_snapshot', 'sign_in', 'letter', 'drawer', 'task', 'task_person'`
+const largeTableNamesSQL = `'entry', 'receipt', 'snapshot', 'snapshot_chunk', 'page', 'note_entry', 'note_snapshot', 'audit_log', 'email', 'kv_file', 'task', 'task_person'`
 
 // quickCheck checks the file size and the small tables that are needed at startup.
 func quickCheck(ctx context.Context, db *sql.DB, path string) error {
@@ -37,7 +37,7 @@ func quickCheck(ctx context.Context, db *sql.DB, path string) error {
 	} else if frames == 0 && file.Size() < pages*size {
 		return fmt.Errorf("%w: the file has %d bytes of %d", ErrDamaged, file.Size(), pages*size)
 	}
-	tables, err := collectStrings(queryRows(ctx, db, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'page_text%' AND name NOT IN (`+largeTableNamesSQL+`)`))
+	tables, err := collectStrings(queryRows(ctx, db, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'search_index%' AND name NOT IN (`+largeTableNamesSQL+`)`))
 	if err != nil {
 		return wrapCorruptionError(err)
 	}

@@ -104,7 +104,7 @@ func TestDeferredCheckFindsCorruptIndex(t *testing.T) {
 	}
 	mustClose(t, db)
 	simulatePowerCut(t, dir)
-	if n := corruptPages(t, dir, `name LIKE 'page_text%'`, 3); n < 5 {
+	if n := corruptPages(t, dir, `name LIKE 'search_index%'`, 3); n < 5 {
 		t.Fatalf("only %d pages are damaged", n)
 	}
 	db = openAt(t, dir)

@@ -65,7 +65,7 @@ func LockDir(dir string) (release func() error, err error) {
 const lockFileSize = 80
 
 // corruptionFoundSuffix follows the fingerprint in the lock file when corruption was found.
-const corruptionFoundSuffix = " doubt"
+const corruptionFoundSuffix = " damaged"
 
 // NeedsFullCheck reports whether corruption was found in the database of a data directory, so that the next start runs
 // a full check. It can be called while a server runs.

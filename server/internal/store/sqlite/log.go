@@ -145,7 +145,7 @@ const lastEntryTimeSQL = `
 const loadEntriesSQL = `
 	SELECT s.name, e.seq, e.command, e.at, e.by, e."for", e.body
 	FROM owner o JOIN stream s ON s.owner = o.id
-	LEFT JOIN snapshot p ON p.stream = s.id AND p.reducer = ?
+	LEFT JOIN snapshot p ON p.stream = s.id AND p.reducer_version = ?
 	JOIN entry e ON e.stream = s.id AND e.seq > ifnull(p.seq, 0)
 	WHERE o.name = ? ORDER BY e.id`
 

@@ -4,9 +4,12 @@ import (
 	"context"
 	"database/sql"
 	"embed"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
+	"path/filepath"
 	"strings"
 
 	sqlite3 "modernc.org/sqlite/lib"
@@ -19,8 +22,8 @@ import (
 var migrations embed.FS
 
 // loadMigrations returns the SQL of the migrations in order. The first migration produces schema version 1.
-func loadMigrations() ([]string, error) {
-	names, err := fs.Glob(migrations, "migrations/*.sql")
+func loadMigrations(files fs.FS) ([]string, error) {
+	names, err := fs.Glob(files, "migrations/*.sql")
 	if err != nil {
 		return nil, err
 	}
@@ -29,7 +32,7 @@ func loadMigrations() ([]string, error) {
 		if !strings.HasPrefix(name, fmt.Sprintf("migrations/%04d_", i+1)) {
 			return nil, fmt.Errorf("%s is out of order", name)
 		}
-		script, err := migrations.ReadFile(name)
+		script, err := fs.ReadFile(files, name)
 		if err != nil {
 			return nil, err
 		}
@@ -38,7 +41,30 @@ func loadMigrations() ([]string, error) {
 	return out, nil
 }
 
-// checkCompatible rejects a database of another program or of a newer version.
+// IsPreReleaseFormat reports whether a build before version 0.1.0 wrote the database in a data directory. It reads the
+// file header directly, because SQLite would create files and checkpoint the WAL. The calling process must not have the
+// database open, because closing the file would release SQLite's locks.
+func IsPreReleaseFormat(dir string) bool {
+	const offset = 68 // of the application ID in the first page; https://sqlite.org/fileformat2.html#the_database_header
+	path := filepath.Join(dir, FileName)
+	id := readUint32(path, offset)
+	if id == 0 { // before the first checkpoint, the current first page is the first frame of the WAL
+		id = readUint32(path+"-wal", walHeaderSize+frameHeaderSize+offset)
+	}
+	return id == preReleaseApplicationID
+}
+
+// readUint32 returns the big-endian number at an offset of a file, or 0 if it cannot be read.
+func readUint32(path string, offset int64) uint32 {
+	var b [4]byte
+	if f, err := os.Open(path); err == nil { //nolint:gosec // the operator's own folder
+		_, _ = f.ReadAt(b[:], offset)
+		_ = f.Close() // only read
+	}
+	return binary.BigEndian.Uint32(b[:])
+}
+
+// checkCompatible rejects a database of another program, of a pre-release build or of a newer version.
 func checkCompatible(ctx context.Context, db *sql.DB) error {
 	var id, version, tables int
 	err := db.QueryRowContext(ctx, `SELECT
@@ -53,11 +79,14 @@ func checkCompatible(ctx context.Context, db *sql.DB) error {
 	case err != nil:
 		return wrapDiskFull(err)
 	}
+	if id == preReleaseApplicationID {
+		return ErrPreReleaseFormat
+	}
 	empty := id == 0 && version == 0 && tables == 0
 	if id != applicationID && !empty {
 		return ErrForeignDatabase
 	}
-	steps, err := loadMigrations()
+	steps, err := loadMigrations(migrations)
 	if err != nil {
 		return err
 	}
@@ -74,7 +103,7 @@ func checkIntegrity(ctx context.Context, db *sql.DB) error {
 	if !errors.Is(err, ErrDamaged) {
 		return err
 	}
-	tables, listErr := collectStrings(queryRows(ctx, db, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'page_text%'`))
+	tables, listErr := collectStrings(queryRows(ctx, db, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'search_index%'`))
 	if listErr != nil || len(tables) == 0 {
 		return err
 	}
@@ -109,8 +138,8 @@ func wrapCorruptionError(err error) error {
 }
 
 // migrate applies the pending migrations, each in its own transaction.
-func migrate(ctx context.Context, db *sql.DB) error {
-	steps, err := loadMigrations()
+func migrate(ctx context.Context, db *sql.DB, files fs.FS) error {
+	steps, err := loadMigrations(files)
 	if err != nil {
 		return err
 	}

@@ -63,7 +63,7 @@ func TestRoomIDAndSettingsPersist(t *testing.T) {
 			t.Errorf("Setting: %q, %t, %v, want %q", got, ok, err, want)
 		}
 	}
-	for _, name := range []string{"room", "epoch"} {
+	for _, name := range []string{"room_id", "epoch"} {
 		if err := db.SetSetting(t.Context(), name, "x"); err == nil {
 			t.Errorf("SetSetting changed the read-only setting %s", name)
 		}
@@ -82,41 +82,6 @@ func TestDataFolderNameMayHaveSpecialCharacters(t *testing.T) {
 			t.Errorf("%s: %v, %v", name, info, err)
 		}
 	}
-}
-
-// downMigrations maps a schema version to the SQL that reverts the database from that version to the previous one.
-var downMigrations = map[int]string{
-	20: `DROP INDEX sign_in_category; DROP INDEX sign_in_report; ALTER TABLE sign_in DROP COLUMN category; ALTER TABLE sign_in DROP COLUMN search; ALTER TABLE sign_in DROP COLUMN report`,
-	19: `DROP INDEX page_scan; ALTER TABLE page DROP COLUMN scan`,
-	18: `DROP TABLE page_text; CREATE VIRTUAL TABLE page_text USING fts5 (exact, folded, content = '', contentless_delete = 1)`,
-	17: `ALTER TABLE secret DROP COLUMN generation; ALTER TABLE secret DROP COLUMN state`,
-	16: `SELECT 1`, // it only emptied caches
-	15: `DROP TABLE snapshot_part`,
-	14: `DROP TABLE task_person; DROP TABLE task`,
-	13: `DROP TABLE drawer`,
-	12: `DROP TABLE letter; DROP TABLE mailing; DROP TABLE contact`,
-	11: `DROP TABLE original`,
-	10: `ALTER TABLE session DROP COLUMN wipe`,
-	9:  `DROP TABLE inherited`,
-	8:  `DROP TABLE sign_in; ALTER TABLE entry DROP COLUMN hash`,
-	7:  `DROP TABLE upload; DROP INDEX entry_file`,
-	6:  `DROP INDEX page_edition; ALTER TABLE page DROP COLUMN edition`,
-}
-
-// downgrade reverts a database to an older schema version.
-func downgrade(t *testing.T, dir string, version int) {
-	t.Helper()
-	steps, err := filepath.Glob("migrations/*.sql")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for n := len(steps); n > max(version, 5); n-- {
-		if downMigrations[n] == "" {
-			t.Fatalf("downMigrations has no entry for version %d", n)
-		}
-		execSQL(t, dir, downMigrations[n])
-	}
-	execSQL(t, dir, fmt.Sprintf("PRAGMA user_version = %d", version))
 }
 
 // execSQL runs SQL on a closed database.
@@ -168,6 +133,11 @@ func TestOpenRejectsUnusableFiles(t *testing.T) {
 			execSQL(t, dir, "PRAGMA user_version = 1000")
 			return dir
 		}, sqlite.ErrNewerSchema},
+		{"pre-release format", func(t *testing.T) string {
+			dir := t.TempDir()
+			execSQL(t, dir, "PRAGMA application_id = 0x50686748; PRAGMA user_version = 1")
+			return dir
+		}, sqlite.ErrPreReleaseFormat},
 		{"foreign database", func(t *testing.T) string {
 			dir := t.TempDir()
 			execSQL(t, dir, "CREATE TABLE recipes (name TEXT)")

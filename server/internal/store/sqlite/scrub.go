@@ -20,7 +20,7 @@ func (d *Documents) Scrub(ctx context.Context) error {
 	err := d.db.withWriter(ctx, func(w *writer) error {
 		ctx := context.WithoutCancel(ctx)
 		err := w.update(ctx, func(c *txn) error {
-			_, err := c.Exec(`INSERT INTO page_text (page_text) VALUES ('optimize')`)
+			_, err := c.Exec(`INSERT INTO search_index (search_index) VALUES ('optimize')`)
 			return err
 		})
 		if err == nil {

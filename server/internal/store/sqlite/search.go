@@ -30,11 +30,11 @@ var registerSearchFuncs = sync.OnceFunc(func() {
 
 // indexPage replaces the search index entry of a page.
 func (c *txn) indexPage(hash string, page int, encoded string) error {
-	if _, err := c.Exec(`DELETE FROM page_text WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`, page, hash); err != nil || encoded == "" {
+	if _, err := c.Exec(`DELETE FROM search_index WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`, page, hash); err != nil || encoded == "" {
 		return err
 	}
 	forms := text.SearchableForms(encoded)
-	_, err := c.Exec(`INSERT INTO page_text (rowid, exact, folded, loose) SELECT id << 20 | ?, ?, ?, ? FROM document WHERE hash = ?`, page, forms.Exact, forms.Folded, forms.Loose, hash)
+	_, err := c.Exec(`INSERT INTO search_index (rowid, exact, folded, loose) SELECT id << 20 | ?, ?, ?, ? FROM document WHERE hash = ?`, page, forms.Exact, forms.Folded, forms.Loose, hash)
 	return err
 }
 
@@ -47,12 +47,12 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 		return fmt.Errorf("search: %w", err)
 	}
 	rows := queryRows(ctx, d.db.readDB, `
-		SELECT d.hash, p.number, p.words
+		SELECT d.hash, p.number, p.encoded_text
 		FROM json_each(?) wanted
 		CROSS JOIN document d ON d.hash = wanted.value
-		CROSS JOIN page_text f ON f.rowid BETWEEN d.id << 20 AND d.id << 20 | 1048575
+		CROSS JOIN search_index f ON f.rowid BETWEEN d.id << 20 AND d.id << 20 | 1048575
 		CROSS JOIN page p ON p.document = d.id AND p.number = f.rowid & 1048575
-		WHERE f.page_text MATCH ?
+		WHERE f.search_index MATCH ?
 		LIMIT -1 OFFSET ?`, string(list), fullTextMatchExpression(q), skip)
 	if _, err := sqlcommon.ForEachMatchingPage(rows, found); err != nil {
 		return fmt.Errorf("search: %w", err)
@@ -82,7 +82,7 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 	}
 	rows := queryRows(ctx, d.db.readDB, `
 		SELECT d.hash, found.pages
-		FROM (SELECT rowid >> 20 AS document, count(*) AS pages FROM page_text WHERE page_text MATCH ? GROUP BY 1) found
+		FROM (SELECT rowid >> 20 AS document, count(*) AS pages FROM search_index WHERE search_index MATCH ? GROUP BY 1) found
 		CROSS JOIN document d ON d.id = found.document`, fullTextMatchExpression(q))
 	all, err := sqlcommon.Collect(rows, func(r *row) []any { return []any{&r.hash, &r.pages} })
 	if err != nil {
@@ -108,8 +108,8 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 	rows := queryRows(ctx, d.db.readDB, `
 		SELECT d.hash, d.pages,
 			(SELECT count(*) FROM page WHERE document = d.id),
-			(SELECT count(*) FROM page INDEXED BY page_blank WHERE document = d.id AND text = '' AND scan <> 1),
-			(SELECT count(*) FROM page WHERE document = d.id AND scan > 0 AND scan = 1)
+			(SELECT count(*) FROM page INDEXED BY page_blank WHERE document = d.id AND text = '' AND scan_state <> 1),
+			(SELECT count(*) FROM page WHERE document = d.id AND scan_state > 0 AND scan_state = 1)
 		FROM json_each(?) wanted CROSS JOIN document d ON d.hash = wanted.value`, string(list))
 	all, err := sqlcommon.Collect(rows, func(r *row) []any {
 		return []any{&r.hash, &r.TotalPages, &r.ExtractedPages, &r.BlankPages, &r.PendingScans}

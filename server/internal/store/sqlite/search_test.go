@@ -50,7 +50,7 @@ func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if n := corruptPages(t, dir, `name LIKE 'page_text%'`, 3); n < 5 {
+	if n := corruptPages(t, dir, `name LIKE 'search_index%'`, 3); n < 5 {
 		t.Fatalf("only %d pages are damaged", n)
 	}
 	if err := sqlite.CheckFileIntegrity(t.Context(), filepath.Join(dir, sqlite.FileName)); err != nil {
@@ -115,62 +115,14 @@ func corruptPages(t *testing.T, dir, which string, nth int) (n int) {
 	return n
 }
 
-// Page text that was stored before the search feature existed must be searchable after the migration. Such text is
-// marked as extracted by version 1 of the PDF renderer.
-func TestSearchIndexesTextFromOlderSchema(t *testing.T) {
-	dir := t.TempDir()
-	db := openAt(t, dir)
-	hash := strings.Repeat("a", 64)
-	record := document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, 3)}}
-	if err := db.Documents().PutDocument(t.Context(), record); err != nil {
-		t.Fatal(err)
-	}
-	for page, words := range []string{"Đầu tư", "", "HOÀ bình"} {
-		var line document.Line
-		for _, w := range strings.Fields(words) {
-			line.Words = append(line.Words, document.Word{Text: w})
-		}
-		var text document.Text
-		if line.Words != nil {
-			text.Lines = []document.Line{line}
-		}
-		if err := db.Documents().PutText(t.Context(), hash, page+1, text); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if err := db.Close(); err != nil {
-		t.Fatal(err)
-	}
-	downgrade(t, dir, 5)
-	execSQL(t, dir, `DROP TABLE page_text; DROP TRIGGER page_gone; DROP INDEX page_blank; PRAGMA user_version = 4`)
-	documents := openAt(t, dir).Documents()
-	for input, want := range map[string]string{"đầu tư": "1", "hòa": "3", "binh": "3", "đau": ""} {
-		got := ""
-		err := documents.Search(t.Context(), []string{hash}, parseQuery(t, input), 0, func(_ string, page int, _ document.Text) bool {
-			got += fmt.Sprint(page)
-			return true
-		})
-		if err != nil || got != want {
-			t.Errorf("%q is found on %q, %v, want %q", input, got, err, want)
-		}
-	}
-	old, err := documents.ListOutdatedText(t.Context(), 2)
-	if err != nil || len(old) != 1 || old[0].NextPage != 1 {
-		t.Errorf("outdated: %v, %v", old, err)
-	}
-	if old, err = documents.ListOutdatedText(t.Context(), 1); err != nil || len(old) != 0 {
-		t.Errorf("ListOutdatedText(1) = %v, %v, want none", old, err)
-	}
-}
-
-func TestUpgradeRebuildsSearchIndexForNearMisses(t *testing.T) {
+func TestRebuiltSearchIndexFindsNearMisses(t *testing.T) {
 	dir := t.TempDir()
 	db := openAt(t, dir)
 	storetest.PutNearMissSample(t, db.Documents())
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	downgrade(t, dir, 17)
+	execSQL(t, dir, `DROP TABLE search_index`)
 	storetest.CheckNearMissSample(t, openAt(t, dir).Documents())
 }
 
@@ -224,7 +176,7 @@ func BenchmarkSearch(b *testing.B) {
 					b.Fatal(hits, err)
 				}
 				start, hits = time.Now(), 0
-				if err := raw.QueryRow(`SELECT count(*) FROM page_text WHERE page_text MATCH ?`, column+` : "`+q.Phrase()+`"`).Scan(&hits); err != nil || hits != c.pages {
+				if err := raw.QueryRow(`SELECT count(*) FROM search_index WHERE search_index MATCH ?`, column+` : "`+q.Phrase()+`"`).Scan(&hits); err != nil || hits != c.pages {
 					b.Fatal(hits, err)
 				}
 				plain += time.Since(start)

@@ -14,7 +14,7 @@ var errSearchIndexDamaged = errors.New("the search index is damaged")
 func dropSearchIndex(ctx context.Context, db *sql.DB) error {
 	for _, text := range []string{
 		`PRAGMA writable_schema = ON`,
-		`DELETE FROM sqlite_schema WHERE tbl_name LIKE 'page_text%'`,
+		`DELETE FROM sqlite_schema WHERE tbl_name LIKE 'search_index%'`,
 		`PRAGMA writable_schema = RESET`,
 		`VACUUM`,
 	} {
@@ -25,11 +25,13 @@ func dropSearchIndex(ctx context.Context, db *sql.DB) error {
 	return checkIntegrity(ctx, db)
 }
 
-// ensureSearchIndex rebuilds the search index if the index is missing. It builds the index from the stored page text,
-// as the latest schema migration of the index does.
+// ensureSearchIndex builds the search index from the stored page text if the index is missing. The index has the text
+// with diacritics (exact), without (folded), and in the form that finds near misses (loose). The server tokenizes it,
+// so results do not depend on SQLite's tokenizer. The rowid is the document ID, with the page number in the lower 20
+// bits.
 func ensureSearchIndex(ctx context.Context, db *sql.DB) error {
 	var exists bool
-	err := db.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'page_text')`).Scan(&exists)
+	err := db.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'search_index')`).Scan(&exists)
 	if err != nil || exists {
 		return err
 	}
@@ -38,10 +40,10 @@ func ensureSearchIndex(ctx context.Context, db *sql.DB) error {
 		return err
 	}
 	_, err = tx.ExecContext(ctx, `
-		CREATE VIRTUAL TABLE page_text USING fts5 (
+		CREATE VIRTUAL TABLE search_index USING fts5 (
 			exact, folded, loose, content = '', contentless_delete = 1, tokenize = 'unicode61 remove_diacritics 0'
 		);
-		INSERT INTO page_text (rowid, exact, folded, loose)
+		INSERT INTO search_index (rowid, exact, folded, loose)
 		SELECT document << 20 | number, search_exact(text), search_folded(text), search_loose(text) FROM page WHERE text <> '';`)
 	if err != nil {
 		_ = tx.Rollback() // SQLite may have rolled back already

@@ -15,17 +15,17 @@ const snapshotChunkSize = 256 << 10
 
 func querySnapshots(ctx context.Context, tx *sql.Tx, owner string, reducerVersion int) ([]engine.Snapshot, error) {
 	const from = ` FROM owner o JOIN stream s ON s.owner = o.id JOIN snapshot p ON p.stream = s.id `
-	rows := queryRows(ctx, tx, `SELECT s.name, p.seq, p.state`+from+`WHERE o.name = ? AND p.reducer = ? ORDER BY s.id`, owner, reducerVersion)
+	rows := queryRows(ctx, tx, `SELECT s.name, p.seq, p.state`+from+`WHERE o.name = ? AND p.reducer_version = ? ORDER BY s.id`, owner, reducerVersion)
 	snapshots, err := sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 	if err != nil {
 		return nil, err
 	}
 	rows = queryRows(ctx, tx, `SELECT s.name, t.state`+from+`
-		JOIN snapshot_part t ON t.stream = p.stream AND t.reducer = p.reducer AND t.seq = p.seq
-		WHERE o.name = ? AND p.reducer = ? ORDER BY s.id, t.part`, owner, reducerVersion)
+		JOIN snapshot_chunk t ON t.stream = p.stream AND t.reducer_version = p.reducer_version AND t.seq = p.seq
+		WHERE o.name = ? AND p.reducer_version = ? ORDER BY s.id, t.chunk`, owner, reducerVersion)
 	parts, err := sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.State} })
 	if err != nil || len(parts) == 0 {
-		return snapshots, ignoreMissingTable(err)
+		return snapshots, err
 	}
 	before := map[string][]byte{}
 	for _, p := range parts {
@@ -52,7 +52,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion in
 				if err != nil {
 					return err
 				}
-				_, err = c.Exec(`INSERT OR REPLACE INTO snapshot_part (stream, reducer, seq, part, state) VALUES (?, ?, ?, ?, ?)`,
+				_, err = c.Exec(`INSERT OR REPLACE INTO snapshot_chunk (stream, reducer_version, seq, chunk, state) VALUES (?, ?, ?, ?, ?)`,
 					stream, reducerVersion, int64(s.Seq), part, s.State[:snapshotChunkSize])
 				return err
 			})
@@ -98,10 +98,10 @@ func (c *txn) saveLastSnapshotChunk(owner string, reducerVersion int, s engine.S
 	if err != nil {
 		return err
 	}
-	if _, err := c.Exec(`DELETE FROM snapshot_part WHERE stream = ? AND ((reducer, seq) != (?, ?) OR part >= ?)`, stream, reducerVersion, int64(s.Seq), before); err != nil {
+	if _, err := c.Exec(`DELETE FROM snapshot_chunk WHERE stream = ? AND ((reducer_version, seq) != (?, ?) OR chunk >= ?)`, stream, reducerVersion, int64(s.Seq), before); err != nil {
 		return err
 	}
-	_, err = c.Exec(`INSERT OR REPLACE INTO snapshot (stream, seq, reducer, state) VALUES (?, ?, ?, ?)`,
+	_, err = c.Exec(`INSERT OR REPLACE INTO snapshot (stream, seq, reducer_version, state) VALUES (?, ?, ?, ?)`,
 		stream, int64(s.Seq), reducerVersion, sqlcommon.EmptyIfNil(s.State))
 	return err
 }

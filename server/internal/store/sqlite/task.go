@@ -18,9 +18,9 @@ func (c *txn) saveTask(t engine.TaskRow) error {
 	if err := c.conn.QueryRowContext(c.ctx, `SELECT ifnull((SELECT people FROM task WHERE id = ?), '')`, t.TaskID).Scan(&oldPeople); err != nil {
 		return err
 	}
-	_, err := c.Exec(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
-		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
-			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
+	_, err := c.Exec(`INSERT INTO task (id, root_task, assigner, meeting, due_date, finished, changed_at, people, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+		ON CONFLICT (id) DO UPDATE SET root_task = excluded.root_task, assigner = excluded.assigner, meeting = excluded.meeting, due_date = excluded.due_date,
+			finished = excluded.finished, changed_at = excluded.changed_at, people = excluded.people, body = excluded.body`,
 		t.TaskID, t.RootTaskID, t.AssignerID, t.MeetingID, t.DueDate, t.Finished, t.ChangedAt.UnixMilli(), people, sqlcommon.EmptyIfNil(t.Body))
 	if err != nil || oldPeople == people {
 		return err
@@ -67,10 +67,10 @@ func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]
 // tasksQuery builds the SQL query for a task filter.
 func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 	var b strings.Builder
-	b.WriteString(`SELECT t.id, t.top, t.giver, t.meeting, t.due, t.over, t.changed, t.people, t.body FROM task t WHERE 1`)
+	b.WriteString(`SELECT t.id, t.root_task, t.assigner, t.meeting, t.due_date, t.finished, t.changed_at, t.people, t.body FROM task t WHERE 1`)
 	for _, f := range []struct{ text, value string }{
 		{` AND t.id = ?`, filter.Task},
-		{` AND t.giver = ?`, filter.Assigner},
+		{` AND t.assigner = ?`, filter.Assigner},
 		{` AND t.meeting != '' AND t.meeting = ?`, filter.Meeting},
 		{` AND t.id IN (SELECT task FROM task_person WHERE person = ?)`, filter.Person},
 	} {
@@ -80,7 +80,7 @@ func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 		}
 	}
 	if filter.OnlyOpen {
-		b.WriteString(` AND t.over = 0`)
+		b.WriteString(` AND t.finished = 0`)
 	}
 	return b.String(), args
 }

@@ -64,7 +64,7 @@ func BenchmarkTasks(b *testing.B) {
 			}
 			decodeTasks(b, all)
 			storeTime += time.Since(start)
-			sql += timeRawQuery(b, `t.over = 0 AND t.id IN (SELECT task FROM task_person WHERE person = 'p-7')`)
+			sql += timeRawQuery(b, `t.finished = 0 AND t.id IN (SELECT task FROM task_person WHERE person = 'p-7')`)
 		}
 		reportTimings(b, storeTime, sql, 100*time.Millisecond)
 	})
@@ -85,7 +85,7 @@ func BenchmarkTasks(b *testing.B) {
 				b.Fatal(n, "people are reminded")
 			}
 			storeTime += time.Since(start)
-			sql += timeRawQuery(b, `t.over = 0`)
+			sql += timeRawQuery(b, `t.finished = 0`)
 		}
 		reportTimings(b, storeTime, sql, 2*time.Second)
 	})

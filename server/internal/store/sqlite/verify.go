@@ -6,19 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"strings"
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/server/internal/vote/ballotbox"
 )
-
-// ErrNoChain means that the database was last opened by a version without hash chains.
-var ErrNoChain = errors.New("this log was written by an older version and has no hash chain; it gets one when this version first starts")
-
-// firstSchemaVersionWithHashChain is the first schema version with hash chains.
-const firstSchemaVersionWithHashChain = 8
 
 // VerifyChains verifies the hash chains of the event log and the audit log in the database at path. It can run while a
 // server uses the database. knownHeads lists hashes that were once the last hash of a chain; the report says which were
@@ -36,13 +29,6 @@ func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect
 	if err := checkCompatible(ctx, db); err != nil {
 		return out, fmt.Errorf("open %s: %w", path, err)
 	}
-	var version int
-	if err := db.QueryRowContext(ctx, "PRAGMA user_version").Scan(&version); err != nil {
-		return out, err
-	}
-	if version < firstSchemaVersionWithHashChain {
-		return out, ErrNoChain
-	}
 	tx, err := db.BeginTx(ctx, &sql.TxOptions{ReadOnly: true}) // one snapshot for both logs
 	if err != nil {
 		return out, err
@@ -51,7 +37,7 @@ func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect
 	if out.Events, err = verifyEvents(ctx, tx, knownHeads); err != nil {
 		return out, fmt.Errorf("read the log: %w", wrapCorruptionError(err))
 	}
-	if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads, `SELECT 1 FROM pragma_table_info('sign_in') WHERE name = 'category'`); err != nil {
+	if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
 		return out, fmt.Errorf("read audit log: %w", wrapCorruptionError(err))
 	}
 	for _, f := range inspect {
@@ -62,28 +48,14 @@ func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect
 	return out, nil
 }
 
-// ignoreMissingTable returns nil if err says that a table does not exist, so that the table is treated as empty.
-// Backups of earlier versions are verified without migration and may lack newer tables.
-func ignoreMissingTable(err error) error {
-	if err != nil && strings.Contains(err.Error(), "no such table") {
-		return nil
-	}
-	return err
-}
-
 func newSnapshotForVerification(ctx context.Context, tx *sql.Tx, chains codec.HashChainReports) codec.View {
-	query := func(query string, args []any, row func(codec.ScanFunc) error) error {
-		return ignoreMissingTable(sqlcommon.ToCodecQuery(querier{ctx, tx}.Query)(query, args, row))
-	}
+	query := sqlcommon.ToCodecQuery(querier{ctx, tx}.Query)
 	return codec.View{
 		Chains: chains, Query: query,
 		LoadSnapshots: func(owner string, reducer int) ([]engine.Snapshot, error) {
 			return querySnapshots(ctx, tx, owner, reducer)
 		},
-		Tasks: func() ([]engine.TaskRow, error) {
-			tasks, err := queryTasks(ctx, tx, engine.TaskFilter{})
-			return tasks, ignoreMissingTable(err)
-		},
+		Tasks: func() ([]engine.TaskRow, error) { return queryTasks(ctx, tx, engine.TaskFilter{}) },
 		ListCorruptIndexes: func() (bad []string, err error) {
 			err = query(findTasksWithWrongPersonRowsSQL, nil, func(scan codec.ScanFunc) error {
 				var task string
@@ -110,3 +82,6 @@ func verifyEvents(ctx context.Context, tx *sql.Tx, knownHeads []string) (codec.H
 	v := codec.NewHashChainVerifier(knownHeads)
 	return v.Finish(sqlcommon.ForEach(queryRows(ctx, tx, allEventsSQL), (*codec.EventRow).ScanDestinations, v.AddEvent))
 }
+
+const allEventsSQL = `SELECT e.id, o.name, s.name, e.seq, e.command, e.at, e.by, e."for", e.body, e.hash
+	FROM entry e CROSS JOIN stream s ON s.id = e.stream CROSS JOIN owner o ON o.id = s.owner ORDER BY e.id`

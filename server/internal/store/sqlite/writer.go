@@ -51,11 +51,11 @@ func newWriter(ctx context.Context, db *sql.Conn, interruptReaders func()) (*wri
 		{&w.addStreamStmt, `INSERT INTO stream (owner, name) VALUES (?, ?)`},
 		{&w.selectLastSeqStmt, `SELECT ifnull(max(seq), 0) FROM entry WHERE stream = ?`},
 		{&w.addEntryStmt, `INSERT INTO entry (stream, seq, command, at, by, "for", body, hash) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`},
-		{&w.addReceiptStmt, `INSERT INTO receipt (owner, person, client, command, positions) VALUES (?, ?, ?, ?, ?)`},
-		{&w.putSummaryStmt, `INSERT INTO summary (meeting, changed, body) VALUES (?, ?, ?)
-			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`},
-		{&w.putTextStmt, `INSERT INTO page (document, number, text, words, edition, scan) SELECT id, ?, ?, ?, ?, ? FROM document WHERE hash = ?
-			ON CONFLICT (document, number) DO UPDATE SET text = excluded.text, words = excluded.words, edition = excluded.edition, scan = excluded.scan`},
+		{&w.addReceiptStmt, `INSERT INTO receipt (owner, person, client, command, result) VALUES (?, ?, ?, ?, ?)`},
+		{&w.putSummaryStmt, `INSERT INTO meeting_summary (meeting, changed_at, body) VALUES (?, ?, ?)
+			ON CONFLICT (meeting) DO UPDATE SET changed_at = excluded.changed_at, body = excluded.body`},
+		{&w.putTextStmt, `INSERT INTO page (document, number, text, encoded_text, renderer_version, scan_state) SELECT id, ?, ?, ?, ?, ? FROM document WHERE hash = ?
+			ON CONFLICT (document, number) DO UPDATE SET text = excluded.text, encoded_text = excluded.encoded_text, renderer_version = excluded.renderer_version, scan_state = excluded.scan_state`},
 	} {
 		var err error
 		if *s.to, err = db.PrepareContext(ctx, s.text); err != nil {
@@ -264,4 +264,15 @@ func (c *txn) lastSeq(stream int64) (uint64, error) {
 	}
 	seq, _, err := c.queryID(c.writer.selectLastSeqStmt, stream)
 	return uint64(seq), err
+}
+
+// loadLastChainHash loads the last hash of the event log's chain.
+func (w *writer) loadLastChainHash(ctx context.Context) error {
+	var hash []byte
+	err := w.conn.QueryRowContext(ctx, `SELECT hash FROM entry ORDER BY id DESC LIMIT 1`).Scan(&hash)
+	if errors.Is(err, sql.ErrNoRows) {
+		return nil
+	}
+	copy(w.lastHash[:], hash)
+	return err
 }

@@ -117,7 +117,7 @@ func TestConnectionPragmas(t *testing.T) {
 	defer func() { db.writer <- w }()
 	for name, want := range map[string]string{
 		"journal_mode": "wal", "synchronous": "2", "foreign_keys": "1", "busy_timeout": "5000",
-		"application_id": "1349019464", "query_only": "0",
+		"application_id": "1349019474", "query_only": "0",
 	} {
 		var got string
 		if err := w.conn.QueryRowContext(t.Context(), "PRAGMA "+name).Scan(&got); err != nil || got != want {

@@ -173,8 +173,7 @@ func testDocumentTextCoverage(t *testing.T, open func() document.Store) {
 	}
 }
 
-// nearMissSamplePages is more than one batch of an index upgrade.
-const nearMissSamplePages = 210
+const nearMissSamplePages = 3
 
 // PutNearMissSample stores a document for CheckNearMissSample.
 func PutNearMissSample(t *testing.T, s document.Store) {

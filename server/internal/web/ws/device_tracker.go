@@ -15,9 +15,9 @@ import (
 
 // These constants define how DeviceTracker stores its records, and the limits that apply to them.
 const (
-	deviceRecordsStoreKey = "devices/heard"  // key in the key-value store
-	maxTrackedDevices     = 5_000            // the least recently seen are evicted first
-	deviceSaveInterval    = 10 * time.Minute // a power cut loses at most this much
+	deviceRecordsStoreKey = "devices/last-seen" // key in the key-value store
+	maxTrackedDevices     = 5_000               // the least recently seen are evicted first
+	deviceSaveInterval    = 10 * time.Minute    // a power cut loses at most this much
 )
 
 // DeviceRecord holds what a device reported about itself, and when it was last seen.

@@ -10,6 +10,7 @@ package ballots
 import (
 	"context"
 	"database/sql"
+	_ "embed"
 	"errors"
 	"fmt"
 	"net/url"
@@ -28,39 +29,13 @@ import (
 // FileName is the name of the database file in the data directory.
 const FileName = "ballots.db"
 
-// applicationID identifies the file format ("PhgB").
-const applicationID = 0x50686742
+// applicationID identifies the file format ("PhgV").
+const applicationID = 0x50686756
 
 const schemaVersion = 1
 
-// schema is the SQL for schema version 1. The tables have no row IDs. The column "size" is the number of bytes per
-// ballot, "room" is the initial number of ballots per slot, and "slots" is the number of slots.
-const schema = `
-CREATE TABLE box (
-    vote    TEXT PRIMARY KEY,
-    private BLOB NOT NULL, -- empty when the vote is closed
-    public  BLOB NOT NULL,
-    poll    BLOB NOT NULL, -- empty before the first claim
-    size    INTEGER NOT NULL,
-    room    INTEGER NOT NULL,
-    slots   INTEGER NOT NULL,
-    sealed  INTEGER NOT NULL
-) STRICT, WITHOUT ROWID;
-
-CREATE TABLE claim (
-    vote    TEXT NOT NULL,
-    person  TEXT NOT NULL,
-    blinded BLOB NOT NULL,
-    PRIMARY KEY (vote, person)
-) STRICT, WITHOUT ROWID;
-
-CREATE TABLE slot (
-    vote    TEXT NOT NULL,
-    number  INTEGER NOT NULL,
-    ballots BLOB NOT NULL,
-    PRIMARY KEY (vote, number)
-) STRICT, WITHOUT ROWID;
-`
+//go:embed schema.sql
+var schema string
 
 // ErrDamaged means that the file is corrupt; see Quarantine.
 var ErrDamaged = errors.New("the ballot boxes are damaged")
@@ -188,7 +163,7 @@ func wrapDiskFull(err error) error {
 // Create implements ballotbox.Store.
 func (s *Store) Create(ctx context.Context, b ballotbox.Box) (out ballotbox.Box, err error) {
 	err = s.update(ctx, func(c *txn) error {
-		c.exec(`INSERT INTO box (vote, private, public, poll, size, room, slots, sealed) VALUES (?, ?, ?, x'', 0, 0, 0, 0)
+		c.exec(`INSERT INTO ballot_box (vote, private_key, public_key, poll, ballot_size, ballots_per_slot, slot_count, sealed) VALUES (?, ?, ?, x'', 0, 0, 0, 0)
 			ON CONFLICT (vote) DO NOTHING`, b.Vote, b.PrivateKey, b.PublicKey)
 		if c.err != nil {
 			return c.err
@@ -219,7 +194,7 @@ type querier interface {
 
 func findBox(ctx context.Context, q querier, vote string) (b ballotBox, err error) {
 	b.Vote = vote
-	err = q.QueryRowContext(ctx, `SELECT private, public, poll, size, room, slots, sealed FROM box WHERE vote = ?`, vote).
+	err = q.QueryRowContext(ctx, `SELECT private_key, public_key, poll, ballot_size, ballots_per_slot, slot_count, sealed FROM ballot_box WHERE vote = ?`, vote).
 		Scan(&b.PrivateKey, &b.PublicKey, &b.PollJSON, &b.BallotBlockLayout, &b.ballotsPerSlot, &b.slotCount, &b.Sealed)
 	if errors.Is(err, sql.ErrNoRows) {
 		return b, fmt.Errorf("%s: %w", vote, ballotbox.ErrNoVote)
@@ -235,7 +210,7 @@ func (s *Store) Allocate(ctx context.Context, vote string, poll []byte, marks, v
 			return err
 		}
 		l := newSlotLayout(marks, voters)
-		c.exec(`UPDATE box SET poll = ?, size = ?, room = ?, slots = ? WHERE vote = ?`, poll, int(l.BallotBlockLayout), l.ballotsPerSlot, l.slotCount, vote)
+		c.exec(`UPDATE ballot_box SET poll = ?, ballot_size = ?, ballots_per_slot = ?, slot_count = ? WHERE vote = ?`, poll, int(l.BallotBlockLayout), l.ballotsPerSlot, l.slotCount, vote)
 		empty := make([]byte, int(l.BallotBlockLayout)*l.ballotsPerSlot)
 		for n := range l.slotCount {
 			c.exec(`INSERT INTO slot (vote, number, ballots) VALUES (?, ?, ?)`, vote, n, empty)
@@ -296,7 +271,7 @@ func (s *Store) Seal(ctx context.Context, vote string) ([]ballotbox.Ballot, erro
 		if err != nil || b.Sealed {
 			return err
 		}
-		c.exec(`UPDATE box SET sealed = 1, private = x'' WHERE vote = ?`, vote)
+		c.exec(`UPDATE ballot_box SET sealed = 1, private_key = x'' WHERE vote = ?`, vote)
 		c.exec(`DELETE FROM claim WHERE vote = ?`, vote)
 		return c.err
 	})
@@ -346,7 +321,7 @@ func (s *Store) readBallots(ctx context.Context, vote string) (out []ballotbox.B
 // Discard implements ballotbox.Store.
 func (s *Store) Discard(ctx context.Context, vote string) error {
 	return s.update(ctx, func(c *txn) error {
-		for _, table := range []string{"slot", "claim", "box"} {
+		for _, table := range []string{"slot", "claim", "ballot_box"} {
 			c.exec(`DELETE FROM `+table+` WHERE vote = ?`, vote)
 		}
 		return c.err

@@ -13,7 +13,7 @@ import (
 var ErrVoteInProgress = errors.New("a secret vote is under way")
 
 // voteInProgressSQL tests whether there is an open ballot box that at least one voter has used.
-const voteInProgressSQL = `SELECT EXISTS (SELECT 1 FROM box WHERE sealed = 0 AND length(poll) > 0)`
+const voteInProgressSQL = `SELECT EXISTS (SELECT 1 FROM ballot_box WHERE sealed = 0 AND length(poll) > 0)`
 
 // ClosedVotes lists the closed votes, for moving the room to another store. It returns ErrVoteInProgress during a
 // secret vote.
@@ -25,7 +25,7 @@ func (s *Store) ClosedVotes(ctx context.Context) (votes []string, err error) {
 	if hasOpenVote {
 		return nil, ErrVoteInProgress
 	}
-	rows, err := s.db.QueryContext(ctx, `SELECT vote FROM box WHERE sealed = 1`)
+	rows, err := s.db.QueryContext(ctx, `SELECT vote FROM ballot_box WHERE sealed = 1`)
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +67,7 @@ func CopyClosedVotes(ctx context.Context, dir, to string) (hasOpenVote bool, err
 		_, err = conn.ExecContext(ctx, copyClosedVotesSQL)
 	}
 	if err == nil {
-		err = conn.QueryRowContext(ctx, strings.Replace(voteInProgressSQL, "box", "live.box", 1)).Scan(&hasOpenVote)
+		err = conn.QueryRowContext(ctx, strings.Replace(voteInProgressSQL, "ballot_box", "live.ballot_box", 1)).Scan(&hasOpenVote)
 	}
 	if err != nil {
 		return false, fmt.Errorf("copy %s: %w", from, wrapCorruptionError(wrapDiskFull(err)))
@@ -78,7 +78,7 @@ func CopyClosedVotes(ctx context.Context, dir, to string) (hasOpenVote bool, err
 // copyClosedVotesSQL copies the closed votes to another database. It uses a deferred transaction, which takes only a
 // read lock on the source database.
 const copyClosedVotesSQL = `BEGIN;
-	INSERT INTO main.box SELECT * FROM live.box WHERE sealed = 1;
-	INSERT INTO main.claim SELECT * FROM live.claim WHERE vote IN (SELECT vote FROM main.box);
-	INSERT INTO main.slot SELECT * FROM live.slot WHERE vote IN (SELECT vote FROM main.box);
+	INSERT INTO main.ballot_box SELECT * FROM live.ballot_box WHERE sealed = 1;
+	INSERT INTO main.claim SELECT * FROM live.claim WHERE vote IN (SELECT vote FROM main.ballot_box);
+	INSERT INTO main.slot SELECT * FROM live.slot WHERE vote IN (SELECT vote FROM main.ballot_box);
 	COMMIT`

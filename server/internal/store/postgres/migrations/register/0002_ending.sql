@@ -1,2 +1,0 @@
--- A draining node acquires no more rooms.
-ALTER TABLE server ADD ending boolean NOT NULL DEFAULT false;
