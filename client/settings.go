@@ -122,13 +122,13 @@ func deviceName() string {
 // Preference keys.
 const (
 	languagePreferenceKey     = "language"
-	themeModePreferenceKey    = "mode"
-	fontScalePreferenceKey    = "scale"
-	pageColourPreferenceKey   = "paper"
-	pageLayoutPreferenceKey   = "layout"
-	coverPagePreferenceKey    = "cover"
-	leftHandedPreferenceKey   = "left hand"
-	reduceMotionPreferenceKey = "still"
+	themeModePreferenceKey    = "theme-mode"
+	fontScalePreferenceKey    = "font-scale"
+	pageColourPreferenceKey   = "page-colour"
+	pageLayoutPreferenceKey   = "page-layout"
+	coverPagePreferenceKey    = "cover-page"
+	leftHandedPreferenceKey   = "left-handed"
+	reduceMotionPreferenceKey = "reduce-motion"
 	contrastPreferenceKey     = "contrast"
 )
 

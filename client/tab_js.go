@@ -19,9 +19,9 @@ import (
 // is deleted when the tab closes.
 const (
 	clientStartedStorageKey = "phonghop-tab"
-	routeStorageKey         = "phonghop-stay"
+	routeStorageKey         = "phonghop-route"
 	cacheKeyStorageKey      = "phonghop-cache-key"
-	reloadTimeStorageKey    = "phonghop-loaded"
+	reloadTimeStorageKey    = "phonghop-reload-time"
 )
 
 // readSessionStorage reads a value from the browser's sessionStorage. Like writeSessionStorage, it fails silently if

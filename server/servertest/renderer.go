@@ -35,7 +35,7 @@ const TitlePrefixNoText = "scan"
 const TitlePrefixLargeImages = "dense"
 
 // TitlePrefixLimitedZoom is a title prefix for fake documents. With this prefix, zoomed page tiles are rendered only up
-// to the width protocol.TileWidthXL. Scanned documents and old servers have this limit too.
+// to the width protocol.TileWidthXL. Scanned documents have this limit too.
 const TitlePrefixLimitedZoom = "plain"
 
 // TitlePrefixTopicPerPage is the title prefix for documents in which page n is about word n of the title: "paged cover

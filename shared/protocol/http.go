@@ -198,10 +198,9 @@ type (
 		Meetings           []MeetingSummary    `json:"meetings"`
 		SubmissionRequests []SubmissionRequest `json:"to_hand_in,omitempty"`
 		TakeoverCandidates []TakeoverCandidate `json:"others,omitempty"`
-		// OthersConsultations is like TakeoverCandidates. It is separate, because older clients would open them as meetings.
+		// OthersConsultations is like TakeoverCandidates, for consultations.
 		OthersConsultations []TakeoverCandidate `json:"others_consultations,omitempty"`
-		// NonMeetings lists the entries that have a Purpose. They are separate so that older clients do not show them as
-		// meetings.
+		// NonMeetings lists the entries that have a Purpose.
 		NonMeetings []MeetingSummary `json:"non_meetings,omitempty"`
 		// UnitInvitations counts the upcoming invitations for which the caller's units have named nobody.
 		UnitInvitations int `json:"unit_invitations,omitempty"`

@@ -12,24 +12,8 @@ import (
 )
 
 // Version is the protocol version. A client and a server with different versions cannot communicate; the older one is
-// asked to update.
-//
-// History:
-//
-//	1 2026-11 first version
-const Version = 1
-
-// Revision counts additions to Version that must not be sent to a peer that does not know them. Peers use the lower of
-// their two revisions.
-//
-// History:
-//
-// 0 2026-11 first revision
-// 1 2026-12 RevisionWithEventBatches
-const Revision = 1
-
-// RevisionWithEventBatches is the revision that introduced TypeEvents.
-const RevisionWithEventBatches = 1
+// asked to update. Version 1 was used only by builds before release 0.1.0.
+const Version = 2
 
 // Protocol limits.
 const (
@@ -53,7 +37,7 @@ const (
 	TypeWelcome          = "welcome"     // server: response to hello
 	TypeStream           = "stream"      // server: the state of each requested stream
 	TypeEvent            = "event"       // server
-	TypeEvents           = "events"      // server: several events of one stream; needs RevisionWithEventBatches
+	TypeEvents           = "events"      // server: several events of one stream
 	TypeCommandDone      = "done"        // server: the command is stored durably
 	TypeCommandRefused   = "refused"     // server: the command had no effect
 	TypeStreamAccessLost = "dropped"     // server: the user has lost access to the stream
@@ -63,9 +47,8 @@ const (
 type Message struct {
 	Type string `json:"type"`
 
-	// These fields are set in "hello" and "welcome" messages.
-	Version  int `json:"version,omitempty"`
-	Revision int `json:"revision,omitempty"` // hello: the client's revision; welcome: the negotiated one
+	// Version is set in "hello" and "welcome" messages.
+	Version int `json:"version,omitempty"`
 
 	// These fields are set in "hello" messages.
 	ClientID string `json:"client,omitempty"` // the client's random ID, which persists across restarts

@@ -23,7 +23,7 @@ func TestLostNotesAreResubmitted(t *testing.T) { // [R9]
 		before *protocol.Position
 		want   int
 	}{
-		"an older server":       {nil, 3},
+		"nothing in common":     {nil, 3},
 		"all of it is there":    {&at, 0},
 		"the last one is not":   {&protocol.Position{Epoch: at.Epoch, Seq: at.Seq - 1}, 3},
 		"after two more epochs": {&protocol.Position{Epoch: "e2", Seq: at.Seq}, 3},

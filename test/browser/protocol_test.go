@@ -62,7 +62,7 @@ func TestProtocolChangeReloadsClient(t *testing.T) {
 	h.waitClientUpdated(b, all, 2, before[0], old)
 	b.waitForPage(all, 2)
 
-	eval[int](b, `sessionStorage.removeItem("phonghop-loaded"), 0`) // simulate a minute passing: a page reloads at most once a minute
+	eval[int](b, `sessionStorage.removeItem("phonghop-reload-time"), 0`) // simulate a minute passing: a page reloads at most once a minute
 	since, middle := b.clientCacheNames(), b.clientURL()
 	h.replaceServer(b, all, 3, first)
 	h.waitCommandSent(b, all, 3)

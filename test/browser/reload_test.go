@@ -90,7 +90,7 @@ func (b *browserTab) waitForPageTurnInOutbox(pageNumber int) {
 
 func (b *browserTab) countInDB(storeName, getMethod, jsPredicate string) int {
 	b.t.Helper()
-	eval[int](b, `(() => { window.counted = -1; const open = indexedDB.open("phonghop", 1);
+	eval[int](b, `(() => { window.counted = -1; const open = indexedDB.open("phonghop-store-1", 1);
 		open.onsuccess = () => { const db = open.result, all = db.transaction("`+storeName+`").objectStore("`+storeName+`").`+getMethod+`();
 		all.onsuccess = () => { window.counted = all.result.filter(`+jsPredicate+`).length; db.close(); }; };
 		return 0; })()`)

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"phonghop/shared/domain/floor"
@@ -37,10 +36,6 @@ type benchmark struct {
 	name string
 	run  func(*benchRun, context.Context) ([]ResultRow, error)
 }
-
-// formerBenchmarkNames maps old benchmark names to the current ones, so that the -only flag still accepts the old
-// names.
-var formerBenchmarkNames = strings.NewReplacer("pens", "strokes", "storm", "arrivals")
 
 // benchmarks lists the benchmarks in the order in which they run. The benchmarks that change the room's data the most
 // run last, so that they do not affect the others.

@@ -47,7 +47,7 @@ func (c *testRoom) connect(ctx context.Context, p person, onMessage func([]byte)
 	if err != nil {
 		return nil, err
 	}
-	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Revision: protocol.Revision, ClientID: cmp.Or(p.clientID, uuid.NewString()), Program: "load"}
+	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: cmp.Or(p.clientID, uuid.NewString()), Program: "load"}
 	for _, s := range streams {
 		hello.StreamPositions = append(hello.StreamPositions, protocol.Position{Stream: s})
 	}

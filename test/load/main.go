@@ -61,9 +61,6 @@ func main() {
 	flag.DurationVar(&o.soakDuration, "soak", 0, "run one meeting for this long instead, and check the server for leaks")
 	flag.BoolVar(&o.cluster, "cluster", false, "compare three nodes on PostgreSQL and S3 with one server instead, then kill a node")
 	flag.IntVar(&o.rooms, "rooms", 20, "number of rooms with -cluster")
-	for former, name := range map[string]string{"old": "old-meetings", "rest": "idle", "alone": "no-peers", "city": "cluster"} {
-		flag.Var(flag.Lookup(name).Value, former, "former name of -"+name)
-	}
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	err := o.run(ctx)
@@ -161,7 +158,7 @@ func (o *options) measure(ctx context.Context, r *benchRun) error {
 	t.Versions = r.versions()
 	var failed error
 	for _, w := range benchmarks {
-		if o.benchmarkFilter != "" && !slices.Contains(strings.Split(formerBenchmarkNames.Replace(o.benchmarkFilter), ","), w.name) {
+		if o.benchmarkFilter != "" && !slices.Contains(strings.Split(o.benchmarkFilter, ","), w.name) {
 			continue
 		}
 		if ctx.Err() != nil {

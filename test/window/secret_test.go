@@ -1,7 +1,6 @@
 package window
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -49,7 +48,7 @@ func TestSecretVote(t *testing.T) {
 
 // maybeSaveScreenshots saves a screenshot of each window if PHONGHOP_PICTURES names a directory.
 func (s *secretVote) maybeSaveScreenshots(step string) {
-	if folder := cmp.Or(os.Getenv("PHONGHOP_PICTURES"), os.Getenv("PHONGHOP_SIGHT_PICTURES")); folder != "" { // the second is its former name
+	if folder := os.Getenv("PHONGHOP_PICTURES"); folder != "" {
 		s.scenario.saveScreenshots(folder, step)
 	}
 }

@@ -56,7 +56,7 @@ func TestSharedBrowserStaysSignedInOnlyInSameTab(t *testing.T) {
 	room, dir := servertest.New(t), t.TempDir()
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(true)
-	d.waitFor("something is kept", func() bool { return len(d.Device.CurrentLogin().UserCache.RecordNames("list")) > 0 })
+	d.waitFor("something is kept", func() bool { return len(d.Device.CurrentLogin().UserCache.RecordNames("meeting-list")) > 0 })
 	// The page closes without signing out. A test device has no cookie, so a running server would sign it out.
 	room.Stop()
 	next := startWebDevice(t, dir, room.URL, true)

@@ -166,34 +166,3 @@ func TestOfflineReadingPositionsAreMerged(t *testing.T) {
 		return second.Reader.LastReadPage(m.id, m.item, m.doc) == 38%9+1 && second.Reader.LastReadPage(m.id, m.item, other) == 39%9+1 && len(second.Reader.Bookmarks(m.id)) == 1
 	})
 }
-
-// Reading positions saved in the old format are migrated, and corrupt records in that format are ignored.
-func TestLegacyPositionsAreMigrated(t *testing.T) {
-	r := servertest.New(t)
-	secretary := startDevice(t, t.TempDir())
-	secretary.signIn(r, servertest.Secretary, false)
-	m := openTestMeeting(secretary, 30)
-	for _, kept := range []string{"{", `{"pages":[]}`, `null`, `{"marks":[{"page":-4}]}`,
-		fmt.Sprintf(`{"pages":{"%s/%s":11,"x/y":3},"marks":[{"item":%q,"document":%q,"page":6},{"item":"x","document":"y","page":2},{"item":%q,"document":%q,"page":900}]}`,
-			m.item, m.doc, m.item, m.doc, m.item, m.doc)} {
-		dir := t.TempDir()
-		d := startDevice(t, dir)
-		d.signIn(r, servertest.Delegate, false)
-		if err := d.Device.CurrentLogin().UserCache.SaveRecord("places/"+m.id, []byte(kept)); err != nil {
-			t.Fatal(err)
-		}
-		d.Device.Close()
-		d = startDevice(t, dir)
-		d.Device.OpenMeeting(m.id)
-		d.waitFor("taken over", func() bool { _, there := d.Device.CurrentLogin().UserCache.LoadRecord("places/" + m.id); return !there })
-		if len(kept) < 80 {
-			if len(d.Reader.Bookmarks(m.id)) != 0 || d.Reader.LastReadPage(m.id, m.item, m.doc) != 1 {
-				t.Errorf("%q was accepted", kept)
-			}
-			continue
-		}
-		d.waitFor("the marks", func() bool {
-			return len(d.Reader.Bookmarks(m.id)) == 1 && d.Reader.LastReadPage(m.id, m.item, m.doc) == 11
-		})
-	}
-}

@@ -39,7 +39,7 @@ func TestDocumentRotation(t *testing.T) {
 	for _, kept := range []string{"{", "null", `{"a":-3}`, `{"a":9}`} {
 		dir := t.TempDir()
 		d := startDevice(t, dir)
-		if err := d.Device.DeviceCache().SaveRecord("turns", []byte(kept)); err != nil {
+		if err := d.Device.DeviceCache().SaveRecord("page-rotations", []byte(kept)); err != nil {
 			t.Fatal(err)
 		}
 		d.Device.Close()

@@ -34,7 +34,7 @@ func openDocumentFixture(t *testing.T, title string) (r *servertest.Room, d *tes
 	return r, d, doc
 }
 
-// A server may reject high-resolution tiles, because it runs an older version or because the page has no more detail.
+// A server may reject high-resolution tiles because the page has no more detail.
 func TestMaxTileWidthIsReducedWhenServerRejectsTiles(t *testing.T) {
 	_, _, doc := openDocumentFixture(t, servertest.TitlePrefixLimitedZoom)
 	if got := doc.MaxTileWidth(1); got != protocol.TileWidthFinest {

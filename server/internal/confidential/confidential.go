@@ -58,8 +58,9 @@ type Request struct {
 	Form    Form
 	// HasRules is true if the caller found the file in a confidential document; see engine.FoundFile.
 	HasRules bool
-	// IsOldClient is true if the client did not state that it enforces the rules.
-	IsOldClient bool
+	// LacksHandlingParam is true if the client did not state that it enforces the rules, for example because it has
+	// not yet learned that the document became confidential.
+	LacksHandlingParam bool
 }
 
 // Check decides whether a file may be sent in a form to someone who may read it. It returns the rules that apply, and the
@@ -86,7 +87,7 @@ func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
 		code = protocol.CodeRecalled
 	case rules.Grade != "" && !s.LAN.IsActive():
 		code = meeting.NeedsIndependentLAN
-	case r.IsOldClient:
+	case r.LacksHandlingParam:
 		code = protocol.CodeConfidentialOldClient
 	case r.Form == FormPages, r.Form == FormCopy && !rules.NoDownload:
 		return rules, nil

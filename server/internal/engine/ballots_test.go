@@ -19,15 +19,10 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 				people := fx.openMeetingWithVoters(100)
 				fx.openVote(mode, nil)
 				const stream = "item/m1/i1"
-				subscribe := func(who string, revision int) *fakeSubscriber {
-					r := &fakeSubscriber{personID: who, revision: revision}
-					fx.subscribe(r, protocol.Position{Stream: stream})
-					return r
-				}
-				newClient, oldClient := subscribe("member", protocol.Revision), subscribe("member", 0)
+				observer := fx.newSubscriberTo("member", stream)
 				var voters []*fakeSubscriber
 				for _, who := range people {
-					voters = append(voters, subscribe(who, protocol.Revision))
+					voters = append(voters, fx.newSubscriberTo(who, stream))
 				}
 				startSeq := fx.view("member", "m1")[stream].Seq
 				for i, who := range people {
@@ -40,13 +35,13 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 				}
 				fx.mustSubmit("head", "m1", showPageCommand(2)) // sent at once, after the buffered ballots
 
-				got := withoutPresence(newClient.takeMessages(t))
+				got := withoutPresence(observer.takeFrames(t))
 				if n := len(got) - 1; n > 25 {
 					t.Errorf("%d messages for %d ballots in a second", n, len(people))
 				}
 				all := eventsOf(got)
-				if n := len(eventsOf(oldClient.takeMessages(t))); n != len(all) || n != len(people)+1 {
-					t.Errorf("got %d events, and %d on an old client; want one per command on both", len(all), n)
+				if len(all) != len(people)+1 {
+					t.Errorf("got %d events, want one per command", len(all))
 				}
 				s, err := meeting.State{}.RestoreItem("i1", got[0].Snapshot)
 				must(t, err)
@@ -72,7 +67,7 @@ func TestBallotIntervalGrowsWithAudience(t *testing.T) { // [S3a]
 		fx.openVote(poll.NamesShownWhileVoting, nil)
 		var r *fakeSubscriber
 		for range 1000 {
-			r = &fakeSubscriber{personID: "member", revision: protocol.Revision}
+			r = &fakeSubscriber{personID: "member"}
 			fx.subscribe(r, protocol.Position{Stream: "item/m1/i1"})
 		}
 		r.takeMessages(t)
@@ -81,7 +76,7 @@ func TestBallotIntervalGrowsWithAudience(t *testing.T) { // [S3a]
 			time.Sleep(10 * time.Millisecond)
 		}
 		time.Sleep(201 * time.Millisecond)
-		if got := withoutPresence(r.takeMessages(t)); len(got) > 7 || len(eventsOf(got)) != len(people) {
+		if got := withoutPresence(r.takeFrames(t)); len(got) > 7 || len(eventsOf(got)) != len(people) {
 			t.Errorf("%d ballots of a second came in %d messages", len(eventsOf(got)), len(got))
 		}
 	})
@@ -105,27 +100,6 @@ func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
 		if len(all) != 1 || all[0].Seq != got[0].Seq+1 {
 			t.Errorf("late subscriber at seq %d got %+v, want only the next event", got[0].Seq, all)
 		}
-	})
-}
-
-// Old clients accept only one event per message and have a queue of limited size. A batch of ballots could overflow
-// that queue, so the server sends them each ballot immediately.
-func TestOldClientGetsBallotsUnbuffered(t *testing.T) { // [S3a]
-	withFixture(t, func(t *testing.T, fx *fixture) {
-		people := fx.openMeetingWithVoters(20)
-		fx.openVote(poll.NamesShownWhileVoting, nil)
-		voter, other := fx.newSubscriberTo(people[3], "item/m1/i1"), fx.newSubscriberTo("member", "item/m1/i1")
-		for _, r := range []*fakeSubscriber{voter, other} {
-			r.takeMessages(t)
-		}
-		for _, who := range people { // with no delay between them
-			fx.castBallot(who, 0)
-			expectMessages(t, "the voter", voter.takeMessages(t), "event item/m1/i1 vote.cast")
-			expectMessages(t, "non-voter", other.takeMessages(t), "event item/m1/i1 vote.cast")
-		}
-		time.Sleep(time.Second)
-		expectMessages(t, "the voter, later", withoutPresence(voter.takeMessages(t)))
-		expectMessages(t, "non-voter, later", withoutPresence(other.takeMessages(t)))
 	})
 }
 

@@ -17,11 +17,10 @@ const maxEventGroupBytes = 256 << 10
 // one commit, and no event of another subscribed stream lies between them. With grouping, a thousand ballots need only
 // a few messages per device.
 type eventGroup struct {
-	feed                   *streamFeed
-	events                 []protocol.Event
-	sizeBytes              int
-	hidesAnnotationLayer   bool // the events hide or show an annotation layer
-	eventsSentToOldClients int  // events already sent to old clients that take one event per message
+	feed                 *streamFeed
+	events               []protocol.Event
+	sizeBytes            int
+	hidesAnnotationLayer bool // the events hide or show an annotation layer
 }
 
 func isLayerHiddenEvent(e meeting.Event) bool {
@@ -41,8 +40,7 @@ func (g *eventGroup) add(feed *streamFeed, e LogEntry, event meeting.Event) {
 }
 
 // minBallotBroadcastInterval is the minimum time between two broadcasts of ballots to subscribers other than the
-// voter. Old clients get each ballot immediately, because they need one message per ballot and a burst would overflow
-// their queue.
+// voter.
 const minBallotBroadcastInterval = 50 * time.Millisecond
 
 // ballotBroadcastIntervalPerSubscriber is the time that each subscriber adds to the interval between ballot broadcasts.
@@ -96,7 +94,6 @@ func (a *MeetingActor) broadcastBallots(g eventGroup, newest []meeting.Event) {
 		voters[string(e.By)] = true
 	}
 	a.broadcast(g, voters)
-	g.eventsSentToOldClients = len(g.events)
 	a.unbroadcastBallots.eventGroup = g
 }
 
@@ -114,54 +111,39 @@ func (a *MeetingActor) onBallotTimer() {
 	}
 }
 
-// broadcast sends a group of events to the subscribers of its stream. Old clients get one message per event, and all
-// others get a single message. If onlyPeople is set, only the people in that set and old clients get the events now.
-// The people in the set get the events again in a later broadcast, and their devices skip the duplicates.
+// broadcast sends a group of events to the subscribers of its stream. If onlyPeople is set, only the people in that set
+// get the events now. They get them again in a later broadcast, and their devices skip the duplicates.
 func (a *MeetingActor) broadcast(g eventGroup, onlyPeople map[string]bool) {
 	if len(g.events) == 0 {
 		return
 	}
 	name, _ := protocol.ParseStream(g.feed.name)
-	var batchedFrames, singleFrames []*Frame
+	var frame *Frame
 	for sub := range g.feed.subscribers.all() {
-		isOldClient := sub.Revision() < protocol.RevisionWithEventBatches
-		if onlyPeople != nil && !onlyPeople[sub.Person()] && !isOldClient {
+		if onlyPeople != nil && !onlyPeople[sub.Person()] {
 			continue
 		}
 		if !g.hidesAnnotationLayer && name.Document != "" && a.isLayerHiddenFrom(meeting.PersonID(sub.Person()), name) {
 			continue
 		}
-		frames := &batchedFrames
-		if isOldClient || len(g.events) == 1 && g.eventsSentToOldClients == 0 {
-			frames = &singleFrames
+		if frame == nil {
+			var err error
+			if frame, err = a.encoder.encodeFrame(g.message()); err != nil {
+				slog.Error("cannot encode event message", "stream", g.feed.name, "err", err) // clients detect the gap at the next event
+				return
+			}
 		}
-		if *frames == nil {
-			*frames = a.encodeGroup(g, frames == &batchedFrames)
-		}
-		for _, frame := range *frames {
-			sub.Deliver(frame)
-		}
+		sub.Deliver(frame)
 	}
 }
 
-func (a *MeetingActor) encodeGroup(g eventGroup, batched bool) []*Frame {
-	messages := []protocol.Message{{Type: protocol.TypeEvents, Stream: g.feed.name, Events: g.events}}
-	if !batched {
-		messages = messages[:0]
-		for _, e := range g.events[g.eventsSentToOldClients:] {
-			messages = append(messages, protocol.Message{
-				Type: protocol.TypeEvent, Stream: g.feed.name, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body,
-			})
-		}
+// message returns the group as one "event" or "events" message.
+func (g *eventGroup) message() protocol.Message {
+	if len(g.events) > 1 {
+		return protocol.Message{Type: protocol.TypeEvents, Stream: g.feed.name, Events: g.events}
 	}
-	out := make([]*Frame, 0, len(messages))
-	for _, m := range messages {
-		frame, err := a.encoder.encodeFrame(m)
-		if err != nil {
-			slog.Error("cannot encode event message", "stream", m.Stream, "err", err) // clients detect the gap at the next event
-			continue
-		}
-		out = append(out, frame)
+	e := g.events[0]
+	return protocol.Message{
+		Type: protocol.TypeEvent, Stream: g.feed.name, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body,
 	}
-	return out
 }

@@ -3,6 +3,7 @@ package engine_test
 import (
 	"context"
 	"fmt"
+	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -119,16 +120,12 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 	})
 }
 
-// Events committed together are sent in one message, or one by one to older clients.
+// Events committed together are sent in one message.
 func TestBatchIsSentAsOneMessage(t *testing.T) { // [S3a] [M5]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		newClient, oldClient := &fakeSubscriber{personID: "member", revision: protocol.Revision}, &fakeSubscriber{personID: "member"}
-		for _, r := range []*fakeSubscriber{newClient, oldClient} {
-			fx.subscribe(r, protocol.Position{Stream: "item/m1/i1"})
-			fx.waitIdle("m1")
-			r.takeMessages(t)
-		}
+		subscriber := fx.newSubscriberTo("member", "item/m1/i1")
+		subscriber.takeMessages(t)
 		fx.takeEncodedFrameCount()
 		release := fx.log.blockAppends()
 		results := []<-chan engine.CommandResult{fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))}
@@ -141,17 +138,16 @@ func TestBatchIsSentAsOneMessage(t *testing.T) { // [S3a] [M5]
 		for _, a := range results {
 			<-a
 		}
-		if n := fx.takeEncodedFrameCount(); n != 1+1+pages {
+		if n := fx.takeEncodedFrameCount(); n != 2 {
 			t.Errorf("%d encodings", n)
 		}
-		one, all := withoutPresence(oldClient.takeMessages(t)), withoutPresence(newClient.takeMessages(t))
-		if len(one) != 1+pages || len(all) != 2 || all[1].Type != protocol.TypeEvents {
-			t.Fatalf("one by one %d messages, together %q", len(one), describeMessages(all))
+		all := withoutPresence(subscriber.takeFrames(t))
+		if len(all) != 2 || all[1].Type != protocol.TypeEvents || len(all[1].Events) != pages {
+			t.Fatalf("messages %q", describeMessages(all))
 		}
 		for i, e := range all[1].Events {
-			m := one[1+i]
-			if e.Seq != m.Seq || e.Command != m.Command || !e.At.Equal(m.At) || string(e.Body) != string(m.Body) {
-				t.Errorf("together %+v, alone %+v", e, m)
+			if e.Seq != all[0].Seq+1+uint64(i) || e.Command == "" || e.At.IsZero() || !strings.Contains(string(e.Body), fmt.Sprintf(`"page":%d`, 3+i%2)) {
+				t.Errorf("event %d is %+v", i, e)
 			}
 		}
 	})

@@ -40,8 +40,6 @@ func (f *Frame) QueuedSizeBytes() int64 { return f.queuedSizeBytes }
 
 // Subscriber is a client connection that receives stream messages. Its methods must not block.
 type Subscriber interface {
-	// Revision returns the negotiated protocol revision. It does not change after the first subscription.
-	Revision() int
 	// Deliver queues a frame for sending. If the client reads too slowly, the subscriber closes the connection. The
 	// client later reconnects and resumes from its last stream position, so no event is lost.
 	Deliver(*Frame)

@@ -279,15 +279,12 @@ func showPageCommand(page int) meeting.Command {
 // fakeSubscriber records every frame it receives.
 type fakeSubscriber struct {
 	personID string
-	revision int
 	mu       sync.Mutex
 	frames   []*engine.Frame
 	closed   bool // simulates a slow subscriber that accepts no more frames
 }
 
 func (r *fakeSubscriber) Person() string { return r.personID }
-
-func (r *fakeSubscriber) Revision() int { return r.revision }
 
 func (r *fakeSubscriber) Deliver(f *engine.Frame) {
 	r.mu.Lock()
@@ -297,8 +294,25 @@ func (r *fakeSubscriber) Deliver(f *engine.Frame) {
 	}
 }
 
-// takeMessages returns the messages received since the last call.
-func (r *fakeSubscriber) takeMessages(t testingT) []protocol.Message {
+// takeMessages is like takeFrames, but splits each batch of events into one message per event.
+func (r *fakeSubscriber) takeMessages(t testingT) (out []protocol.Message) {
+	t.Helper()
+	for _, m := range r.takeFrames(t) {
+		if m.Type != protocol.TypeEvents {
+			out = append(out, m)
+			continue
+		}
+		for _, e := range m.Events {
+			out = append(out, protocol.Message{
+				Type: protocol.TypeEvent, Stream: m.Stream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body,
+			})
+		}
+	}
+	return out
+}
+
+// takeFrames returns the messages received since the last call.
+func (r *fakeSubscriber) takeFrames(t testingT) []protocol.Message {
 	t.Helper()
 	r.mu.Lock()
 	frames := r.frames

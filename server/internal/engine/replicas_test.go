@@ -36,7 +36,7 @@ func (fx *fixture) newClient(person string) *testClient {
 }
 
 func (s *testClient) connect() {
-	s.conn = &fakeSubscriber{personID: s.personID, revision: len(s.personID) % 2} // some clients use an older protocol revision
+	s.conn = &fakeSubscriber{personID: s.personID}
 	s.handleClientMessages(s.replica.HandleConnected(time.Now())...)
 }
 

@@ -30,8 +30,6 @@ type fakeSubscriber struct {
 
 func (r *fakeSubscriber) Person() string { return r.person }
 
-func (r *fakeSubscriber) Revision() int { return protocol.Revision }
-
 func (r *fakeSubscriber) Send(m protocol.Message) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

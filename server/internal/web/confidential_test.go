@@ -162,7 +162,7 @@ func TestConfidentialPagesAreMarkedForEachViewer(t *testing.T) { // [A21] [A22]
 		delegate.expectError("GET", base+image, nil, 403, protocol.CodeConfidentialOldClient)
 		resp, clean := delegate.fetch(filePath(testMeetingID, "open", ordinary) + image) // the fake renderer draws all first pages alike
 		if resp.StatusCode != 200 {
-			t.Errorf("an old client gets status %d for an ordinary document", resp.StatusCode)
+			t.Errorf("a request without the parameter gets status %d for an ordinary document", resp.StatusCode)
 		}
 		seen := []string{string(clean)}
 		for _, d := range []*testDevice{delegate, projector, secretary} {

@@ -99,7 +99,7 @@ func TestSharedShelfFollowsAudiences(t *testing.T) { // [C18] [C41b] [H24a]
 	newSignedInDevice(t, r, servertest.Screen).expectError("GET", "/v1/meetings/library", nil, http.StatusNotFound, protocol.CodeNotFound)
 	var found protocol.MeetingSearchResponse
 	if reader.callJSON("GET", "/v1/search?q=rules", nil, &found); len(found.Meetings) > 0 {
-		t.Errorf("an older client finds the shelf: %+v", found)
+		t.Errorf("the shelf is listed as a meeting: %+v", found)
 	}
 	admin.runCommand(meeting.SharedShelfID, meeting.SetAudience{ID: "folder", Restricted: true})
 	reader.expectShelfAccess(false, meeting.SharedShelfID, hash, "rules")

@@ -31,7 +31,6 @@ func main() {
 	}
 	pages := flag.Int("pages", 3, "number of pages of each PDF file whose images are compared")
 	imageDir := flag.String("images", "", "folder for side-by-side images of the pages that differ, and for the converted files that differ")
-	flag.StringVar(imageDir, "pictures", "", "former name of -images")
 	flag.Parse()
 	found, err := run(context.Background(), os.Stdout, *pages, *imageDir, flag.Args())
 	switch {

@@ -166,12 +166,10 @@ func (s State) withBookmark(id meeting.LayerID, p Position) State {
 	return s
 }
 
-// withoutBookmark removes a bookmark. If the given version has no bookmark on that page, it removes the page's
-// bookmarks in all versions. Old events need this, because bookmarks did not always have a version.
+// withoutBookmark removes a bookmark.
 func (s State) withoutBookmark(id meeting.LayerID, key pageKey) State {
-	_, exact := s.bookmarks[id][key]
 	pages := maps.Clone(s.bookmarks[id])
-	maps.DeleteFunc(pages, func(l pageKey, _ Position) bool { return l == key || !exact && l.page == key.page })
+	delete(pages, key)
 	s.bookmarks = cloneMap(s.bookmarks)
 	if s.bookmarks[id] = pages; len(pages) == 0 {
 		delete(s.bookmarks, id)

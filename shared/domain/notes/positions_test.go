@@ -99,8 +99,7 @@ func checkPositionsAndBookmarks(t *rapid.T, name string, got notes.State, lastPa
 	}
 }
 
-// A bookmark belongs to one document version. An old event that removes a bookmark without the right version still
-// removes it.
+// A bookmark belongs to one document version.
 func TestBookmarksArePerVersion(t *testing.T) {
 	sheet := meeting.LayerID{Item: "i", Document: "d"}
 	of := func(version int, bounds bool) meeting.BookmarkPage {
@@ -117,28 +116,6 @@ func TestBookmarksArePerVersion(t *testing.T) {
 	}
 	if s = mustApply(t, s, of(2, false)); s.IsBookmarked(sheet, 2, 4) || !s.IsBookmarked(sheet, 1, 4) {
 		t.Errorf("left are %+v", s.Bookmarks(sheet))
-	}
-	old := notes.Event{Layer: sheet, At: testTime, Body: notes.BookmarkSet{Version: 2, Page: 4}}
-	if s = notes.Apply(s, old); len(s.Bookmarks(sheet)) != 0 {
-		t.Errorf("an old log leaves %+v", s.Bookmarks(sheet))
-	}
-}
-
-func TestInvalidReadingCommandsAreRefused(t *testing.T) {
-	known := ink.PageBounds{Pages: func(v int) (int, bool) { return 5, v == 1 }}
-	old := savePosition("i", 2)
-	old.Version = 2
-	for name, c := range map[string]meeting.Command{
-		"page 0": savePosition("i", 0), "before the first": savePosition("i", -1), "beyond the last": savePosition("i", 6), "another version": old,
-		"no item": savePosition("", 1), "odd item": bookmarkCommand("a/b", 1, true), "a mark beyond": bookmarkCommand("i", 6, true), "page 0 unmarked": bookmarkCommand("i", 0, false),
-	} {
-		if e, err := notes.Decide(notes.State{}, c, known, testTime); refusalCode(err) != meeting.Invalid || e != nil {
-			t.Errorf("%s: %v, %v", name, e, err)
-		}
-	}
-	far := savePosition("i", meeting.MaxPages+1)
-	if _, err := notes.Decide(notes.State{}, far, ink.PageBounds{}, testTime); refusalCode(err) != meeting.Invalid {
-		t.Errorf("beyond every document: %v", err)
 	}
 }
 
@@ -184,8 +161,7 @@ func TestBookmarksAndReadingPositionsAreLimited(t *testing.T) {
 	}
 }
 
-// Logs and snapshots that predate reading positions are still read.
-func TestOldNotesWithoutReadingPositionsLoad(t *testing.T) {
+func TestInvalidPositionEventsChangeNothing(t *testing.T) {
 	s := mustApply(t, notes.State{}, addStrokeCommand("i", "d", "s"))
 	data, err := s.Snapshot()
 	if err != nil || strings.Contains(string(data), "places") || strings.Contains(string(data), "marks") {

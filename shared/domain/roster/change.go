@@ -151,7 +151,7 @@ func decideSetPerson(s State, c SetPerson) ([]Event, error) {
 	}
 	old, exists := s.People[p.ID]
 	if c.Person.Roles == "" && p.Admin == old.Admin && p.Kind != KindProjector {
-		p.Roles = old.Roles // an older client does not know the field
+		p.Roles = old.Roles // the command names no roles
 	}
 	if old == p {
 		return nil, nil
@@ -241,7 +241,7 @@ func Apply(s State, e Event) State {
 			s.People = map[PersonID]Person{}
 		}
 		s.People[e.Person.ID] = e.Person
-		if s.RemovedPersonIDs[e.Person.ID] { // a returning person, or an id that an earlier version reused
+		if s.RemovedPersonIDs[e.Person.ID] { // a returning person
 			s.RemovedPersonIDs = maps.Clone(s.RemovedPersonIDs)
 			delete(s.RemovedPersonIDs, e.Person.ID)
 		}

@@ -16,7 +16,7 @@ func TestRemovedPersonIDIsRefusedInCommandsButAllowedInReplay(t *testing.T) {
 	if _, err := roster.Decide(removed, owner, roster.SetPerson{Person: p, Returning: true}); err != nil {
 		t.Errorf("the same person cannot return: %v", err)
 	}
-	reused := roster.Apply(removed, roster.PersonSet{Person: p}) // as an earlier version logged it
+	reused := roster.Apply(removed, roster.PersonSet{Person: p}) // the person has returned
 	p.Name = "Bình"
 	if events, err := roster.Decide(reused, owner, roster.SetPerson{Person: p}); err != nil || len(events) != 1 {
 		t.Errorf("the present holder of a reused id cannot be edited: %v", err)

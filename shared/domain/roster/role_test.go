@@ -15,7 +15,7 @@ func roomWithSeparateRoles() State {
 	return s
 }
 
-func TestAdministratorOfAnOldLogHoldsAllRoles(t *testing.T) {
+func TestAdminWithoutRoleListHoldsAllRoles(t *testing.T) {
 	e, err := DecodeEvent([]byte(`{"kind":"person.set","v":1,"data":{"person":{"id":"van","kind":"person","name":"Vân","desk":true}}}`))
 	if got := Apply(State{}, e).People["van"].HeldRoles(); err != nil || !slices.Equal(got, AllRoles()) {
 		t.Errorf("roles = %v, err = %v", got, err)
@@ -29,13 +29,13 @@ func TestSetPersonSetsRoles(t *testing.T) {
 		roles  RoleList
 		want   []Role
 	}{
-		"an old client renames an administrator": {"administrator", true, "", []Role{Administrator}},
-		"an old client renames a secretary":      {"secretary", false, "", []Role{Secretary}},
-		"an old client grants its only right":    {"auditor", true, "", AllRoles()},
-		"an old client revokes its only right":   {"all", false, "", nil},
-		"all roles":                              {"administrator", true, "auditor secretary administrator", AllRoles()},
-		"no roles":                               {"secretary", false, NoRoles, nil},
-		"the list overrides the flag":            {"all", true, "auditor", []Role{Auditor}},
+		"renaming an administrator":   {"administrator", true, "", []Role{Administrator}},
+		"renaming a secretary":        {"secretary", false, "", []Role{Secretary}},
+		"setting the flag":            {"auditor", true, "", AllRoles()},
+		"clearing the flag":           {"all", false, "", nil},
+		"all roles":                   {"administrator", true, "auditor secretary administrator", AllRoles()},
+		"no roles":                    {"secretary", false, NoRoles, nil},
+		"the list overrides the flag": {"all", true, "auditor", []Role{Auditor}},
 	} {
 		s := roomWithSeparateRoles()
 		events, err := Decide(s, Actor{Person: "administrator"}, SetPerson{Person: Person{ID: c.person, Name: "New", Admin: c.admin, Roles: c.roles}})

@@ -49,8 +49,7 @@ type Person struct {
 	Unit     string   `json:"unit,omitempty"`
 	// Order is the rank in the order of precedence; lower values come first.
 	Order int `json:"order,omitempty"`
-	// Admin is true if the person holds the role Administrator. If Roles is empty, it stands for all roles, as it did
-	// before the roles were separated.
+	// Admin is true if the person holds the role Administrator. If Roles is empty, it stands for all roles.
 	Admin bool `json:"desk,omitempty"`
 	// Roles lists the roles of a person who holds some but not all. Read it with Has, and set it with WithRoles.
 	Roles RoleList `json:"roles,omitempty"`

@@ -11,7 +11,7 @@ type Profile string
 
 // The profiles, from the least to the most strict.
 const (
-	Standard Profile = ""       // the default, and the profile of upgraded rooms: everyone signs in with a PIN
+	Standard Profile = ""       // the default: everyone signs in with a PIN
 	Level2   Profile = "level2" // an internal system that holds personal data
 	Level3   Profile = "level3" // a system that is shared across a province or holds state secrets
 )

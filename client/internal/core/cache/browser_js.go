@@ -22,12 +22,10 @@ const (
 // openTimeout is how long to wait for the browser's storage before treating it as unavailable.
 const openTimeout = 5 * time.Second
 
-const databaseName = "phonghop"
-
 // Open opens the store in IndexedDB. maxBytes caps the cached pages in bytes; 0 means a share of the browser's quota,
 // at most MaxBrowserBytes. If IndexedDB is unavailable, as in some private windows, the store is in memory and
 // IsPersistent returns false.
-func Open(_ string, maxBytes int64) *Store { return openBrowser(databaseName, maxBytes) }
+func Open(_ string, maxBytes int64) *Store { return openBrowser(storeName, maxBytes) }
 
 func openBrowser(name string, maxBytes int64) *Store {
 	d, err := openDatabase(name)

@@ -19,6 +19,10 @@ import (
 // DefaultDiskBytes is the default limit on the total size of cached document pages on a device with a disk.
 const DefaultDiskBytes = 2 << 30
 
+// storeName names the store's directory or IndexedDB database. Its number is the version of the format of all records,
+// so data in another format is neither read nor changed.
+const storeName = "phonghop-store-1"
+
 // ErrNotRetained is returned by PutDocumentPart for a document that RetainOnlyDocuments did not list.
 var ErrNotRetained = errors.New("cache: document is not retained")
 
@@ -131,14 +135,13 @@ func (s *Store) seal(name string, data []byte) ([]byte, error) {
 	return raw, err
 }
 
-// unseal returns the original content of a stored file by decrypting the file or verifying its checksum. It accepts
-// unencrypted files on every backend, because earlier client versions did not encrypt.
+// unseal returns the original content of a stored file by decrypting the file or verifying its checksum.
 func (s *Store) unseal(name string, raw []byte) ([]byte, error) {
-	if data, ok := verifyChecksum(raw); ok {
-		return data, nil
-	}
 	if m, ok := s.backend.(encryptingBackend); ok {
 		return m.unseal(namespaceDirOfFile(name), name, raw)
+	}
+	if data, ok := verifyChecksum(raw); ok {
+		return data, nil
 	}
 	return nil, errCorrupt
 }

@@ -15,7 +15,7 @@ import (
 // DefaultMemoryBytes is the default limit on the total size of document pages in an in-memory store.
 const DefaultMemoryBytes = 256 << 20
 
-// Open opens the store in dir, creating the directory if needed. maxBytes limits the total size of the cached pages; 0
+// Open opens the store below dir, creating directories if needed. maxBytes limits the total size of the cached pages; 0
 // means DefaultDiskBytes. If dir is empty, the store is in memory. If dir is unusable, Open still returns a store, but
 // writes to that store fail.
 func Open(dir string, maxBytes int64) *Store {
@@ -28,9 +28,8 @@ func Open(dir string, maxBytes int64) *Store {
 	if maxBytes == 0 {
 		maxBytes = DefaultDiskBytes
 	}
-	s := newStore(disk{dir, newKeyStore(dir)}, maxBytes, time.Now)
-	go s.encryptLegacyFiles()
-	return s
+	dir = filepath.Join(dir, storeName)
+	return newStore(disk{dir, newKeyStore(dir)}, maxBytes, time.Now)
 }
 
 // RequestPersistence does nothing, because a disk is always persistent.

@@ -148,32 +148,31 @@ func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	assertReadable(t, b, true, true)
 }
 
-// Files that an earlier client version stored unencrypted stay readable. The store encrypts them and keeps their last
-// use time.
-func TestLegacyFilesAreEncrypted(t *testing.T) {
+// Builds before 0.1.0 kept their store directly in the directory. Its commands and tokens must not reach a server.
+func TestPreReleaseStoreIsIgnoredAndUnchanged(t *testing.T) {
 	dir := t.TempDir()
-	now := newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now).Area("x")
-	old := disk{dir: dir}
-	record, page, used := now.recordPath("r"), now.pagePath("doc", "p1"), time.Unix(1_700_000_000, 0)
-	if err := errors.Join(old.write(record, addChecksum([]byte("r\n"+secretText)), true), old.write(page, addChecksum([]byte(secretText)), true)); err != nil {
+	earlier := newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now).Area("x")
+	if err := errors.Join(earlier.SaveRecord("r", []byte(secretText)), earlier.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
 		t.Fatal(err)
 	}
-	old.touch(page, used)
+	area := Open(dir, 1).Area("x")
+	assertReadable(t, area, false, false)
+	if err := errors.Join(area.SaveRecord("r", []byte("new")), area.DeleteAllExcept()); err != nil {
+		t.Fatal(err)
+	}
+	assertReadable(t, newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now).Area("x"), true, true)
+}
+
+func TestUnencryptedFileOnDiskIsRejected(t *testing.T) {
+	dir := t.TempDir()
 	s := newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now)
-	s.encryptLegacyFiles()
-	for name, data := range readTree(t, dir) {
-		if bytes.Contains(data, []byte(secretText)) {
-			t.Errorf("%s is not encrypted", name)
-		}
-	}
-	if info, err := os.Stat(old.path(page)); err != nil || !info.ModTime().Equal(used) {
-		t.Errorf("%v, %v", info, err)
-	}
-	assertReadable(t, s.Area("x"), true, true)
-	if err := old.write(page, addChecksum([]byte(secretText)), true); err != nil { // later unencrypted files are readable too
+	area := s.Area("x")
+	if err := errors.Join(area.SaveRecord("r", nil), s.backend.write(area.recordPath("r"), addChecksum([]byte("r\nforged")), true)); err != nil {
 		t.Fatal(err)
 	}
-	assertReadable(t, s.Area("x"), true, true)
+	if data, ok := area.LoadRecord("r"); ok {
+		t.Errorf("LoadRecord returned %q", data)
+	}
 }
 
 // BenchmarkEncryption compares the cost of plain and encrypted pages.

@@ -65,12 +65,9 @@ func (d *Device) rememberUsage(room knownRoom) {
 	}
 }
 
-// usage returns the saved answer. Earlier versions saved only the last sign-in, with "shared" as the default.
-func (d *Device) usage(room knownRoom) Usage {
+// usage returns the saved answer.
+func (d *Device) usage() Usage {
 	data, _ := d.deviceCache.LoadRecord(usageRecordName)
-	if len(data) == 0 && room.LastUser.ID != "" && room.LastUser.Kind != roster.KindProjector && !room.SharedDevice {
-		return UsagePersonal
-	}
 	return Usage(data)
 }
 

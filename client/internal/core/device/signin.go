@@ -162,7 +162,7 @@ func (d *Device) SignIn() SignInView {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	e := d.signIn
-	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsServerKeyConfirmation, Busy: e.busy, ErrorCode: e.errorCode, RetryAllowedAt: e.retryAllowedAt, Usage: d.usage(e.room)}
+	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsServerKeyConfirmation, Busy: e.busy, ErrorCode: e.errorCode, RetryAllowedAt: e.retryAllowedAt, Usage: d.usage()}
 	out.Identity = e.info.Identity
 	out.NamesHidden, out.Step, out.SetsProfile = e.info.NamesHidden, e.step, e.profileChange.by != ""
 	if !e.room.ServerKeyFingerprint.IsZero() {

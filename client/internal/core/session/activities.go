@@ -103,8 +103,8 @@ func (s *Session) sendActivities() time.Duration {
 			}
 		}
 		err := s.opt.Server.callJSON(s.ctx, http.MethodPost, "/v1/audit/activities", protocol.DocumentActivities{Activities: batch}, nil)
-		// An older server lacks the route. Sending an invalid batch again would only block the later ones.
-		if code := CodeOf(err); err != nil && code != protocol.CodeNotFound && code != protocol.CodeInvalid {
+		// Sending an invalid batch again would only block the later ones.
+		if err != nil && CodeOf(err) != protocol.CodeInvalid {
 			return activityRetryDelay
 		}
 		s.mu.Lock()

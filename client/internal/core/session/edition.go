@@ -14,7 +14,7 @@ import (
 // their replacements are downloaded.
 type rendererVersions struct{ current, previous atomic.Int64 }
 
-const rendererVersionRecordName = "edition"
+const rendererVersionRecordName = "renderer-versions"
 
 // restore loads the renderer versions that the previous session saved.
 func (e *rendererVersions) restore(data []byte) {
@@ -49,8 +49,8 @@ func (s *Session) updateRendererVersion(m protocol.Message) {
 	trySignal(s.wakePrefetchLoop)
 }
 
-// cacheName returns the name under which the part is cached for a renderer version. Version 0 means an old server that
-// announces no version.
+// cacheName returns the name under which the part is cached for a renderer version. Version 0 means that no welcome
+// message has arrived yet.
 func (p documentPart) cacheName(edition int64) string {
 	if edition == 0 || p.byteRange != "" {
 		return p.cacheBaseName

@@ -33,7 +33,6 @@ const (
 
 // fakeServer is an in-memory room server, so that tests can use a fake clock.
 type fakeServer struct {
-	lacksWidthXL bool  // set before the session starts
 	pdfSize      int64 // size of every PDF; 0 refuses their download
 	pdfBytesSent int64
 
@@ -367,8 +366,6 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 		http.ServeContent(recorder, r, "", time.Time{}, bytes.NewReader(fakePDF(f.pdfSize)))
 		status, body = recorder.Code, recorder.Body.Bytes()
 		f.pdfBytesSent += int64(len(body))
-	case f.lacksWidthXL && strings.Contains(path, "width=2400"):
-		status, body = http.StatusBadRequest, must(json.Marshal(protocol.Problem{Code: codeUnsupportedWidth}))
 	case strings.Contains(path, "width="):
 		f.requestedPaths = append(f.requestedPaths, path)
 		body = pagePNG(40+f.rendererVersion, 56)

@@ -230,8 +230,7 @@ type inflightFetch struct {
 // loadDocumentPart returns a document part that the user is waiting for, from the cache or the server. If the download
 // fails, it falls back to a provisional copy, or to one from the previous version of the server's page renderer.
 func (s *Session) loadDocumentPart(ctx context.Context, p documentPart) ([]byte, error) {
-	// Clients that predate text recognition cached provisional responses as final ones.
-	if data, ok := s.readDocumentPartOfCurrentRenderer(p); ok && !p.isProvisional(data) {
+	if data, ok := s.readDocumentPartOfCurrentRenderer(p); ok {
 		return data, nil
 	}
 	data, err := s.downloadAndPausePrefetching(ctx, p)

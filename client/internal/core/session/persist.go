@@ -22,11 +22,11 @@ const OutboxRecordName = "outbox"
 // Cache record names.
 const (
 	roomRecordName           = "room"
-	meetingListRecordName    = "list"
-	submissionsDueRecordName = "hand-in"
+	meetingListRecordName    = "meeting-list"
+	submissionsDueRecordName = "submissions-due"
 	nonMeetingsRecordName    = "non-meetings"
-	otherRoomsRecordName     = "elsewhere"
-	restoreReportRecordName  = "restored"
+	otherRoomsRecordName     = "other-rooms"
+	restoreReportRecordName  = "restore-report"
 	meetingRecordPrefix      = "meeting/" // followed by the meeting ID
 )
 

@@ -28,9 +28,8 @@ type documentDownloadState struct {
 	// nextPageToPrefetch maps a document and image width to the first page that the session has not tried to prefetch
 	// yet. The search for the next page starts there instead of at page 1.
 	nextPageToPrefetch map[documentAndImageWidth]int
-	// needsWidthXL is set once the window has been too large for images of protocol.WidthLarge. serverLacksWidthXL is
-	// set once the server has refused protocol.WidthXL.
-	needsWidthXL, serverLacksWidthXL bool
+	// needsWidthXL is set once the window has been too large for images of protocol.WidthLarge.
+	needsWidthXL bool
 	// failedPDFs is the set of hashes of the documents that could not be downloaded or rendered as a PDF.
 	failedPDFs map[string]bool
 	// provisionalDocuments holds the parts that wait for text recognition. replacedParts is the set of the keys of those
@@ -193,14 +192,8 @@ func (s *Session) shouldSkipFailedPrefetch(item prefetchItem, err error) bool {
 		s.documentDownloads.unmarkPrefetchAttempted(item)
 		return false
 	}
-	if CodeOf(err) == codeUnsupportedWidth && item.width == protocol.WidthXL {
-		s.documentDownloads.serverLacksWidthXL = true
-	}
 	return true
 }
-
-// codeUnsupportedWidth is the server's error code for an image width that it does not render.
-const codeUnsupportedWidth = "pdf_bad_request"
 
 func (w prefetchItem) key() string { return w.toDocumentPart().key() }
 
@@ -246,7 +239,7 @@ func (s *Session) prefetchImageWidth() int {
 		w, h := s.opt.WindowSize()
 		f.needsWidthXL = f.needsWidthXL || min(max(w, h), min(w, h)*7/5) > protocol.WidthLarge*21/20
 	}
-	if f.needsWidthXL && !f.serverLacksWidthXL {
+	if f.needsWidthXL {
 		return protocol.WidthXL
 	}
 	return protocol.WidthLarge

@@ -54,18 +54,15 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 func TestPrefetchUsesOneWidthThatSuitsTheWindow(t *testing.T) {
 	for name, c := range map[string]struct {
 		width, height int
-		oldServer     bool
 		want          []string
 	}{
-		"phone":           {1080, 2340, false, []string{"1?width=1600", "2?width=1600"}},
-		"laptop":          {1920, 1080, false, []string{"1?width=1600", "2?width=1600"}},
-		"tablet":          {2360, 1640, false, []string{"1?width=2400", "2?width=2400"}},
-		"portrait tablet": {1640, 2360, false, []string{"1?width=2400", "2?width=2400"}},
-		"old server":      {2360, 1640, true, []string{"1?width=1600", "2?width=1600"}},
+		"phone":           {1080, 2340, []string{"1?width=1600", "2?width=1600"}},
+		"laptop":          {1920, 1080, []string{"1?width=1600", "2?width=1600"}},
+		"tablet":          {2360, 1640, []string{"1?width=2400", "2?width=2400"}},
+		"portrait tablet": {1640, 2360, []string{"1?width=2400", "2?width=2400"}},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			f := newFakeServer(2)
-			f.lacksWidthXL = c.oldServer
 			s := startSessionWith(t, f, Options{UserCache: cache.NewMemory(1 << 20).Area("a"), WindowSize: func() (int, int) { return c.width, c.height }})
 			s.SubscribeMeetings(testMeetingID)
 			time.Sleep(time.Minute)

@@ -79,23 +79,3 @@ func TestPendingTextIsReplacedInTheCache(t *testing.T) {
 		}
 	})
 }
-
-func TestPendingTextCachedByAnOlderClientIsNotFinal(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		f, area := newFakeServer(3), cache.NewMemory(1<<20).Area("a")
-		f.recognition = &protocol.Recognition{Recognized: 3}
-		ref := DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
-		s := startSession(t, f, area, nil)
-		s.SubscribeMeetings(testMeetingID)
-		time.Sleep(time.Minute)
-		if err := area.PutDocumentPart(ref.Hash, "x1", must(json.Marshal(protocol.PageText{Page: 1, Pending: true}))); err != nil {
-			t.Fatal(err)
-		}
-		if got, err := s.PageText(t.Context(), ref, 1); err != nil || !got.Recognized {
-			t.Errorf("text = %+v, %v, want the recognised text", got, err)
-		}
-		if data, _ := s.CachedPageText(ref, 1); !strings.Contains(string(data), "recognized") {
-			t.Errorf("the cache still has %s", data)
-		}
-	})
-}

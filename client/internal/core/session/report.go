@@ -33,7 +33,7 @@ func (s *Session) deviceReportLoop() {
 		if reported != nil && r == *reported {
 			continue
 		}
-		if err := s.opt.Server.SendDeviceReport(s.ctx, r); err == nil || CodeOf(err) == protocol.CodeNotFound { // older servers lack this endpoint
+		if err := s.opt.Server.SendDeviceReport(s.ctx, r); err == nil {
 			reported = &r
 		}
 	}

@@ -245,4 +245,4 @@ func (svc *Service) savePenSettings(pen PenSettings) {
 	}
 }
 
-const penSettingsRecordName = "hand"
+const penSettingsRecordName = "pen-settings"

@@ -11,7 +11,7 @@ import (
 )
 
 // draftRecordPrefix is the prefix of the cache records with unsent text.
-const draftRecordPrefix = "typed/"
+const draftRecordPrefix = "draft/"
 
 // draftSaveDelay is the longest delay before typed text is saved.
 const draftSaveDelay = 200 * time.Millisecond

@@ -2,13 +2,11 @@ package reader
 
 import (
 	"cmp"
-	"encoding/json"
 	"maps"
 	"slices"
 	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
@@ -22,9 +20,6 @@ const (
 	timeOnPageBeforeSync    = 4 * time.Second
 	minPositionSyncInterval = 10 * time.Second
 )
-
-// legacyPositionsRecordPrefix is the record prefix under which earlier versions stored reading positions locally.
-const legacyPositionsRecordPrefix = "places/"
 
 // Bookmark is a bookmarked page.
 type Bookmark struct {
@@ -313,74 +308,4 @@ func (svc *Service) addHistoryAndBookmarksToView(meetingID string, v View) View 
 		}
 	}
 	return v
-}
-
-// legacyPositions is the format in which earlier client versions stored reading positions and bookmarks on the device.
-type legacyPositions struct {
-	Pages     map[string]int   `json:"pages,omitempty"` // last page, by item and document
-	Bookmarks []legacyBookmark `json:"marks,omitempty"`
-}
-
-type legacyBookmark struct {
-	Item     meeting.ItemID     `json:"item"`
-	Document meeting.DocumentID `json:"document"`
-	Page     int                `json:"page"`
-}
-
-// migrateLegacyPositions sends to the server the reading positions and bookmarks that earlier client versions stored
-// only on the device. It runs once the meeting is fully loaded, and then deletes the old local record. Corrupt or
-// obsolete entries are ignored.
-func (svc *Service) migrateLegacyPositions(login *device.Login, v session.View) {
-	if v.ConnState != session.ConnLive {
-		return
-	}
-	for id, m := range v.Meetings {
-		if !isFullyLoaded(m, v.Me.ID) || !svc.tryBeginPositionMigration(login, id) {
-			continue
-		}
-		data, ok := login.UserCache.LoadRecord(legacyPositionsRecordPrefix + id)
-		var old legacyPositions
-		if !ok {
-			continue
-		}
-		if json.Unmarshal(data, &old) == nil {
-			submitLegacyPositions(login, id, m, v.Notes[id], old)
-		}
-		_ = login.UserCache.DeleteRecord(legacyPositionsRecordPrefix + id) // on failure the migration repeats, which is harmless
-	}
-}
-
-// tryBeginPositionMigration returns true only on the first call for each meeting.
-func (svc *Service) tryBeginPositionMigration(login *device.Login, meetingID string) bool {
-	svc.mu.Lock()
-	defer svc.mu.Unlock()
-	if svc.login != login || svc.positionsMigratedByMeeting[meetingID] {
-		return false
-	}
-	svc.positionsMigratedByMeeting[meetingID] = true
-	return true
-}
-
-// isFullyLoaded reports whether all items that the person may see are loaded.
-func isFullyLoaded(m meeting.State, person meeting.PersonID) bool {
-	return !slices.ContainsFunc(m.Agenda, func(item meeting.ItemID) bool {
-		_, here := m.Contents[item]
-		return !here && m.MaySeeItem(person, item)
-	})
-}
-
-func submitLegacyPositions(login *device.Login, meetingID string, m meeting.State, known notes.State, legacy legacyPositions) {
-	for _, k := range legacy.Bookmarks[:min(len(legacy.Bookmarks), notes.MaxBookmarks)] {
-		if pos := agenda.ResolvePosition(m, agenda.Position{Item: k.Item, Place: meeting.PageRef{Document: k.Document, Page: k.Page}}); pos.Place.Page == k.Page && !pos.IsZero() {
-			_ = login.Session.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.BookmarkPage{Item: pos.Item, PageRef: pos.Place, On: true})
-		}
-	}
-	for item, content := range maps.All(m.Contents) {
-		for _, d := range content.Documents {
-			pos := agenda.ResolvePosition(m, agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Page: legacy.Pages[string(item)+"/"+string(d.ID)]}})
-			if _, ok := known.ReadingPosition(agenda.LayerAt(pos)); !ok && !pos.IsZero() {
-				_ = login.Session.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.SaveReadingPosition{Item: pos.Item, PageRef: pos.Place})
-			}
-		}
-	}
 }

@@ -6,7 +6,7 @@ import (
 )
 
 // rotationsRecordName is the cache record of the document rotations.
-const rotationsRecordName = "turns"
+const rotationsRecordName = "page-rotations"
 
 // maxSavedRotations limits the number of documents whose rotation is saved. When the limit is reached, all saved
 // rotations are cleared, because the user can easily rotate a document again.

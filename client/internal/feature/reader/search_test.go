@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// A page with unreadable text counts as a scanned page, even if an older server extracted the text. A single bullet
+// A page with unreadable text counts as a scanned page. A single bullet
 // from a symbol font does not make the text unreadable.
 func TestPageWithUnreadableTextCountsAsScanned(t *testing.T) {
 	q, ok := text.ParseQuery("dự toán")

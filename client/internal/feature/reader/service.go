@@ -26,17 +26,14 @@ type Service struct {
 	searchByMeeting          map[string]*documentSearch // keyed by meeting ID
 	meetingSearch            *meetingSearch             // nil if there is none
 	navigationByMeeting      map[string]*navigationState
-	// positionsMigratedByMeeting is the set of IDs of the meetings whose reading positions were already migrated from
-	// the format of earlier client versions.
-	positionsMigratedByMeeting map[string]bool
-	quarterTurnsByHash         map[string]int // by document hash; nil until loaded
+	quarterTurnsByHash       map[string]int // by document hash; nil until loaded
 }
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host, agendaService *agenda.Service) *Service {
 	svc := &Service{device: d, agenda: agendaService}
 	svc.onLoginStart(nil)
-	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange, Reconcile: svc.migrateLegacyPositions, OnLoginEnd: svc.syncAllPositions})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange, OnLoginEnd: svc.syncAllPositions})
 	return svc
 }
 
@@ -47,7 +44,7 @@ func (svc *Service) onLoginStart(login *device.Login) {
 	svc.followStateByMeeting, svc.subscribedLayerByMeeting, svc.documentLoads = map[string]PresenterFollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoadResult{}
 	svc.meetingSearch, svc.letterheadsByHash = nil, map[string]*letterheadLoad{}
 	svc.recognitionsByHash = map[string]*recognitionLoad{}
-	svc.searchByMeeting, svc.navigationByMeeting, svc.positionsMigratedByMeeting = map[string]*documentSearch{}, map[string]*navigationState{}, map[string]bool{}
+	svc.searchByMeeting, svc.navigationByMeeting = map[string]*documentSearch{}, map[string]*navigationState{}
 }
 
 // onChange moves a following reader to the presenter's page. It also updates the annotation layer subscriptions and

@@ -12,7 +12,7 @@ import (
 )
 
 // readStateRecordName is the name of the cache record that stores which task changes the user has seen.
-const readStateRecordName = "tasks-seen"
+const readStateRecordName = "tasks-read-state"
 
 // seenTaskTracker tracks when the user last saw each task on this device.
 type seenTaskTracker struct {

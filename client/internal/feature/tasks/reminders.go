@@ -10,7 +10,7 @@ import (
 const reminderTimeOfDay = 7*time.Hour + 30*time.Minute
 
 // lastReminderRecordName is the cache record with the time of the user's last reminder.
-const lastReminderRecordName = "tasks-reminded"
+const lastReminderRecordName = "tasks-last-reminder"
 
 // Reminder is a task that the user is reminded of, with the reason.
 type Reminder struct {

@@ -84,19 +84,6 @@ func TestGuessingDeviceDoesNotBlockOthers(t *testing.T) {
 	}
 }
 
-// Accounts created by an older server version have no stored list of known devices. For such an account, a device that
-// has a session must count as a known device.
-func TestDeviceWithSessionCountsAsKnownDevice(t *testing.T) {
-	fx := newFixture(t, "p1")
-	fx.signIn("p1")
-	stored, err := fx.store.Account(t.Context(), "p1")
-	if err := errors.Join(err, fx.store.SwapState(t.Context(), "p1", stored.State, "")); err != nil {
-		t.Fatal(err)
-	}
-	fx.exhaustGuessLimits("p1")
-	fx.wantSignInResult("p1", goodPIN, tablet, tabletDeviceKey, nil)
-}
-
 func TestKnownDeviceIsNotBlockedByOthers(t *testing.T) {
 	fx := newFixture(t, "p1")
 	fx.signIn("p1")

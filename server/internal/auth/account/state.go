@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"phonghop/shared/domain/roster"
-	"phonghop/shared/protocol"
 )
 
 // These are the rate limits of one account. Their state is stored with the account, so they apply across devices,
@@ -58,7 +57,7 @@ type accountSignInState struct {
 	ConsoleResetAt time.Time `json:"console_reset,omitzero"`
 }
 
-// deviceIdentity identifies a device. Key is the digest of its secret key; older clients have none.
+// deviceIdentity identifies a device. Key is the digest of its secret key; it is empty if the client sent none.
 type deviceIdentity struct {
 	ID  string `json:"id"`
 	Key string `json:"key,omitempty"`
@@ -172,14 +171,7 @@ func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st acc
 	if account.State != "" {
 		return st, account.State, json.Unmarshal([]byte(account.State), &st)
 	}
-	// An older server version stored no state, so derive the known devices from the sessions.
-	sessions, err := s.store.Sessions(ctx, person)
-	for _, r := range slices.Backward(sessions) {
-		if r.PendingWipe != protocol.WipeModeDeleteEverything {
-			st.rememberDevice(deviceIdentity{ID: r.Device.ID}, r.Device.Shared)
-		}
-	}
-	return st, "", err
+	return st, "", nil
 }
 
 // updateState applies the change function to an account's state atomically. It uses compare-and-swap, so the function

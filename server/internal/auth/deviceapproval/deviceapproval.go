@@ -37,7 +37,7 @@ var (
 // Device is a device on which a person has entered a correct PIN.
 type Device struct {
 	ID        string `json:"device"`
-	KeyDigest string `json:"key,omitempty"` // "" for an old client
+	KeyDigest string `json:"key,omitempty"` // "" if the client sent no key
 	Name      string `json:"name,omitempty"`
 	Person    string `json:"person"`
 }

@@ -105,13 +105,7 @@ func (a *Authority) institutionCertFor(hello *tls.ClientHelloInfo, now time.Time
 		return nil
 	}
 	name := hello.ServerName
-	if name == "" {
-		// A client that connects by IP address sends no server name (SNI). Browsers always send a list of ALPN
-		// protocols. A client without that list is therefore a native app from before keypin.ALPNProtocol, and must get
-		// the room's certificate.
-		if len(hello.SupportedProtos) == 0 {
-			return nil
-		}
+	if name == "" { // a client that connects by IP address sends no server name (SNI)
 		name = localAddrOf(hello).String()
 	}
 	if c.Leaf.VerifyHostname(name) != nil || hello.SupportsCertificate(c) != nil {

@@ -59,10 +59,6 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 		if err != nil || cs.NegotiatedProtocol != "http/1.1" {
 			t.Errorf("an app: %v, speaks %q", err, cs.NegotiatedProtocol)
 		}
-		before := &tls.Config{InsecureSkipVerify: true, VerifyConnection: newKeyPinFor(t, a).VerifyConnection, ServerName: "192.168.1.10"} //nolint:gosec // like older apps
-		if _, err := handshake(t, server, before); err != nil {
-			t.Errorf("an earlier app: %v", err)
-		}
 	}
 	path := filepath.Join(dir, InstitutionCertFile)
 	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o600 {

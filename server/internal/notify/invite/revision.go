@@ -21,7 +21,7 @@ type Revision struct {
 	Place     string    `json:"place,omitempty"`
 	Cancelled bool      `json:"cancelled,omitempty"`
 	// The following fields are digests. An empty digest is never compared: it means that this form of the invitation
-	// lacks the part, or that an earlier program version stored the revision.
+	// lacks the part.
 	Title   string `json:"title,omitempty"`
 	Chair   string `json:"chair,omitempty"`
 	Agenda  string `json:"agenda,omitempty"`

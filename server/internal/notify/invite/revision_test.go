@@ -2,7 +2,6 @@ package invite
 
 import (
 	"bytes"
-	"encoding/json"
 	"net/mail"
 	"os/exec"
 	"slices"
@@ -101,14 +100,6 @@ func TestOnlyAffectedInviteesHoldAnOldVersion(t *testing.T) {
 		if sent := f.sendDue(); len(sent) != strings.Count(c.want, ":") || f.outdated() != "" {
 			t.Errorf("%s: %d e-mails, then outdated = %q", name, len(sent), f.outdated())
 		}
-	}
-}
-
-func TestEmailsOfEarlierVersionsStayCurrent(t *testing.T) {
-	f := &sendingFixture{t: t, state: sampleMeeting(), deliveries: []mailqueue.Delivery{{Person: "an", Address: "an@hailam.gov.vn", State: mailqueue.Sent,
-		Metadata: json.RawMessage(`{"sequence":3,"starts":"2026-11-24T01:00:00Z","ends":"2026-11-24T04:30:00Z","place":"Phòng họp số 1, tầng 2"}`)}}}
-	if _, resent := f.sendDue()["an"]; resent || f.outdated() != "" {
-		t.Errorf("sent again = %t, outdated = %q", resent, f.outdated())
 	}
 }
 

@@ -69,7 +69,7 @@ func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller
 	}
 	f.name = found.Name
 	f.request = confidential.Request{Meeting: r.PathValue("meeting"), Item: meeting.ItemID(r.PathValue("item")), Hash: f.hash, Form: form,
-		HasRules: found.HasRules, IsOldClient: form != confidential.FormExact && r.URL.Query().Get(protocol.HandlingParam) != "1"}
+		HasRules: found.HasRules, LacksHandlingParam: form != confidential.FormExact && r.URL.Query().Get(protocol.HandlingParam) != "1"}
 	if f.rules, err = h.Confidential.Check(f.request); err == nil && f.rules.IsConfidential() {
 		err = h.Confidential.RecordDelivery(r.Context(), f.request, caller.Person, caller.Session.Device)
 	}

@@ -52,16 +52,6 @@ func calendarAddress(person, key string) protocol.TaskCalendar {
 	return protocol.TaskCalendar{Path: "/v1/calendars/" + person + "/" + key}
 }
 
-// formatPINGeneration returns the tag that ties a calendar feed's secret token to the person's current PIN. generation
-// increases with every PIN change. The tag is stored in the Title field of the token's key-value entry. Generation 0
-// gives "", so that entries that earlier versions wrote without a tag stay valid.
-func formatPINGeneration(generation int64) string {
-	if generation == 0 {
-		return ""
-	}
-	return strconv.FormatInt(generation, 10)
-}
-
 // loadCalendarSecret returns the secret part of a person's calendar address. It returns "" if there is none, or if the
 // person's PIN was changed in any room after the secret was created.
 func (h *TaskHandler) loadCalendarSecret(ctx context.Context, person roster.PersonID) (string, error) {
@@ -73,7 +63,7 @@ func (h *TaskHandler) loadCalendarSecret(ctx context.Context, person roster.Pers
 	if errors.Is(err, account.ErrNoPINOrPassword) {
 		return "", nil
 	}
-	if err != nil || f.Title != formatPINGeneration(generation) {
+	if err != nil || f.Title != strconv.FormatInt(generation, 10) {
 		return "", err
 	}
 	return string(f.Data), nil
@@ -95,7 +85,8 @@ func (h *TaskHandler) replaceCalendarAddress(_ http.ResponseWriter, r *http.Requ
 		return 0, nil, err
 	}
 	key := rand.Text()
-	err = h.KV.Put(r.Context(), kvstore.File{Name: calendarStorageKeyPrefix + caller.ID(), Title: formatPINGeneration(generation), By: caller.ID(), At: h.Now(), Data: []byte(key)})
+	// The title ties the token to the current PIN: the generation increases with every change of the PIN.
+	err = h.KV.Put(r.Context(), kvstore.File{Name: calendarStorageKeyPrefix + caller.ID(), Title: strconv.FormatInt(generation, 10), By: caller.ID(), At: h.Now(), Data: []byte(key)})
 	return http.StatusOK, calendarAddress(caller.ID(), key), err
 }
 

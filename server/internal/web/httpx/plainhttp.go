@@ -10,7 +10,7 @@ import (
 
 // plainHTTPCookieName is the name of the session cookie on the plain HTTP port. The HTTPS port uses a different
 // cookie, and each port accepts only its own.
-const plainHTTPCookieName = "phonghop-clear"
+const plainHTTPCookieName = "phonghop-plain-http"
 
 type plainHTTPContextKey struct{}
 

@@ -61,7 +61,6 @@ type conn struct {
 	userAgent         string
 	advertisedAddress string // for join links, see httpx.AdvertisedAddressFunc
 	isBrowser         bool
-	protocolRevision  int           // protocol revision, set by the hello message
 	readDone          chan struct{} // closed when reading has ended
 	removedFromHub    chan struct{} // closed when the hub has released the connection
 	personQuota       *personQuota  // the person's; set by hub.join
@@ -108,9 +107,6 @@ func (c *conn) recordClientInfo(record *DeviceRecord, program string) {
 
 // Person implements engine.Subscriber.
 func (c *conn) Person() string { return c.personID }
-
-// Revision implements engine.Subscriber.
-func (c *conn) Revision() int { return c.protocolRevision }
 
 // Deliver implements engine.Subscriber by queuing f for sending. If the queue is full or the person has too many queued
 // bytes, Deliver closes the connection; the client then reconnects and fetches what it missed. An empty queue accepts a

@@ -78,11 +78,10 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 	}
 	s.helloReceived, s.clientID = true, m.ClientID
 	s.handler.Devices.MarkSeen(s.conn.sessionID, func(c *DeviceRecord) { s.conn.recordClientInfo(c, m.Program) })
-	s.conn.protocolRevision = max(0, min(m.Revision, protocol.Revision))
 	if err := s.conn.extendReadDeadline(); err != nil {
 		return err
 	}
-	s.send(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Revision: s.conn.protocolRevision, Now: s.handler.Registry.Now(),
+	s.send(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Now: s.handler.Registry.Now(),
 		Person: s.conn.personID, Room: s.handler.RoomID, Program: s.handler.ProgramVersion, Address: s.conn.advertisedAddress,
 		StandbyAddress: s.handler.fallbackAddress(), RenderVersion: document.RendererVersion})
 	return s.subscribe(ctx, m.StreamPositions)

@@ -181,8 +181,8 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 	}
 }
 
-// With an older server that lacks finer tiles, the page is rendered from coarser ones without an error.
-func TestUsesLowerResolutionTilesWithOlderServer(t *testing.T) {
+// If the server refuses finer tiles, the page is rendered from coarser ones without an error.
+func TestUsesLowerResolutionTilesIfFinerOnesAreRefused(t *testing.T) {
 	l := newStripedSource(800, 600)
 	l.maxTileWidth.Store(TiledWidthLargest)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
