@@ -21,7 +21,7 @@ import (
 
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/auth/audit/syslog"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/protocol"
 	"phonghop/test/prereq"
 )
@@ -90,13 +90,13 @@ func TestAuditLogReachesRsyslogOverTLS(t *testing.T) {
 	serverCert, serverKey := writeSyslogCertificate(t, "rsyslog")
 	clientCert, clientKey := writeSyslogCertificate(t, "room")
 	address, received := startRsyslog(t, serverCert, serverKey, clientCert)
-	log := audit.New(memstore.NewAuditLog(), time.Now)
+	log := audit.New(sqlitetest.New(t).AuditLog(), time.Now)
 	forward := func(caFile string) *syslog.Forwarder {
 		config, err := syslogFlags{Address: address, CAFile: caFile, CertFile: clientCert, KeyFile: clientKey}.syslogConfig()
 		if err != nil {
 			t.Fatal(err)
 		}
-		f := &syslog.Forwarder{Config: *config, Log: log, KV: memstore.NewKVStore(), RoomID: "room-1", Logger: slog.New(slog.DiscardHandler)}
+		f := &syslog.Forwarder{Config: *config, Log: log, KV: sqlitetest.New(t).KVStore(), RoomID: "room-1", Logger: slog.New(slog.DiscardHandler)}
 		var wait sync.WaitGroup
 		wait.Go(func() { f.Run(t.Context()) })
 		t.Cleanup(wait.Wait)

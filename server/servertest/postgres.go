@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/server/internal/app"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/postgres"
 )
@@ -24,7 +25,9 @@ func NewWithPostgreSQL(t testing.TB, url string) *Room {
 			t.Error(err)
 		}
 	})
-	r := newRoom(t, t.TempDir(), time.Time{}, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.AuditLog(), db.MailQueue(), db.KVStore())
+	r := newRoom(t, t.TempDir(), time.Time{}, app.Dependencies{
+		EventLog: db.Log(), Accounts: db.Accounts(), AuditStore: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue(),
+	})
 	r.Stop()
 	remote, err := db.Blobs(ctx)
 	if err == nil {

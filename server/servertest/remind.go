@@ -23,21 +23,6 @@ func (r *Room) SendReminders() map[string]string {
 	return sent.emailTextByPerson
 }
 
-// memorySettings holds settings that survive restarts.
-type memorySettings map[string]string
-
-// Setting implements reminder.Settings.
-func (m memorySettings) Setting(_ context.Context, name string) (string, bool, error) {
-	value, ok := m[name]
-	return value, ok, nil
-}
-
-// SetSetting implements reminder.Settings.
-func (m memorySettings) SetSetting(_ context.Context, name, value string) error {
-	m[name] = value
-	return nil
-}
-
 type mailRecorder struct {
 	room              *Room
 	emailTextByPerson map[string]string

@@ -7,11 +7,11 @@ import (
 
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/store/blob"
-	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 )
 
-// Backup backs up a running room that was created by NewWithSQLite.
+// Backup backs up a running room in SQLite.
 func (r *Room) Backup() (file string) {
 	r.t.Helper()
 	file = filepath.Join(r.t.TempDir(), "room.backup")
@@ -42,10 +42,7 @@ func (r *Room) RestoreBackup(file string) {
 	if err := r.restore(ctx, file, dir); err != nil {
 		r.t.Fatal(err)
 	}
-	db, err := sqlite.Open(ctx, dir)
-	if err != nil {
-		r.t.Fatal(err)
-	}
+	db := sqlitetest.Open(r.t, dir)
 	ballotStore, err := ballots.Open(ctx, dir)
 	if err != nil {
 		r.t.Fatal(err)
@@ -53,9 +50,6 @@ func (r *Room) RestoreBackup(file string) {
 	r.t.Cleanup(func() {
 		r.Stop()
 		if err := ballotStore.Close(); err != nil {
-			r.t.Error(err)
-		}
-		if err := db.Close(); err != nil {
 			r.t.Error(err)
 		}
 	})

@@ -1,5 +1,5 @@
 // Package servertest runs a complete room server inside a test, with the real handlers and engine, TLS on loopback,
-// and in-memory stores. Only page rendering is faked, because it needs worker processes.
+// and a SQLite database. Only page rendering is faked, because it needs worker processes.
 package servertest
 
 import (
@@ -20,22 +20,18 @@ import (
 
 	"phonghop/server/internal/app"
 	"phonghop/server/internal/auth/account"
-	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/mailqueue/smtptest"
-	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/notify/reminder"
 	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/codec"
-	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
-	"phonghop/server/internal/store/storetest/memlog"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/server/internal/web"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/keypin"
@@ -69,7 +65,7 @@ type Room struct {
 	WithConverter bool
 	// NetworkProblems holds the []string that the check for an independent LAN finds. It finds none by default.
 	NetworkProblems atomic.Value
-	// Query runs SQL on the database that the room was opened with. It is nil for a room in memory.
+	// Query runs SQL on the database that the room was opened with. It is nil for PostgreSQL.
 	Query codec.Query
 
 	t           testing.TB
@@ -83,7 +79,7 @@ type Room struct {
 	serveDone   chan struct{}
 	stopJobs    func()
 	clockOffset atomic.Int64 // nanoseconds ahead of the system clock
-	settings    memorySettings
+	settings    reminder.Settings
 }
 
 // IDs of the people in a new room, and their common PIN.
@@ -110,43 +106,41 @@ func People() []roster.Person {
 // New starts a server that stops when the test ends.
 func New(t testing.TB) *Room {
 	t.Helper()
-	return newRoom(t, t.TempDir(), time.Time{}, memlog.New("test-epoch"), memstore.NewAccounts(), memstore.NewDocuments(), memstore.NewNotes(), memstore.NewAuditLog(), memstore.NewMailQueue(), memstore.NewKVStore())
+	return OpenSQLite(t, t.TempDir(), time.Time{})
 }
 
 // NewRoomSharingAccounts starts a second room that uses the same accounts and sessions as r.
 func (r *Room) NewRoomSharingAccounts() *Room {
 	r.t.Helper()
-	return newRoom(r.t, r.t.TempDir(), time.Time{}, memlog.New("epoch-beside"), r.deps.Accounts, memstore.NewDocuments(), memstore.NewNotes(), memstore.NewAuditLog(), memstore.NewMailQueue(), memstore.NewKVStore())
+	dir := r.t.TempDir()
+	stores := sqliteStores(sqlitetest.Open(r.t, dir))
+	stores.Accounts = r.deps.Accounts
+	return newRoom(r.t, dir, time.Time{}, stores)
 }
 
 // Port returns the server's port.
 func (r *Room) Port() uint16 { return netip.MustParseAddrPort(r.address).Port() }
 
-// NewWithSQLite is like New, but uses SQLite on disk.
-func NewWithSQLite(t testing.TB) *Room {
-	t.Helper()
-	return OpenSQLite(t, t.TempDir(), time.Time{})
-}
-
 // OpenSQLite starts a server on the data in dir, and creates the room if there is none. The server's clock starts at
 // now; the zero time means the system clock.
 func OpenSQLite(t testing.TB, dir string, now time.Time) *Room {
 	t.Helper()
-	db, err := sqlite.Open(context.Background(), dir)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if err := db.Close(); err != nil {
-			t.Error(err)
-		}
-	})
-	r := newRoom(t, dir, now, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.AuditLog(), db.MailQueue(), db.KVStore())
-	r.Query = db.Query(context.Background())
+	db := sqlitetest.Open(t, dir)
+	r := newRoom(t, dir, now, sqliteStores(db))
+	r.Query, r.settings = db.Query(context.Background()), db
 	return r
 }
 
-func newRoom(t testing.TB, dir string, now time.Time, log engine.Log, accounts account.Store, records document.Store, notes privatenotes.Store, signIns audit.Store, mailQueue mailqueue.Store, kv kvstore.Store) *Room {
+// sqliteStores returns the stores of db, some of them wrapped for fault injection.
+func sqliteStores(db *sqlite.DB) app.Dependencies {
+	return app.Dependencies{
+		EventLog: &sqlitetest.FaultyLog{Log: db.Log()}, Accounts: &sqlitetest.FaultyAccounts{Store: db.Accounts()},
+		AuditStore: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue(),
+	}
+}
+
+// newRoom starts a server. deps has the stores of its database; newRoom adds the other dependencies.
+func newRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *Room {
 	t.Helper()
 	blobs, err := blob.Open(filepath.Join(dir, "documents"))
 	if err != nil {
@@ -161,11 +155,9 @@ func newRoom(t testing.TB, dir string, now time.Time, log engine.Log, accounts a
 			t.Error(err)
 		}
 	})
-	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", settings: memorySettings{}, deps: app.Dependencies{
-		EventLog: log, Accounts: accounts, AuditStore: signIns, KV: kv, Documents: records, Notes: notes, Ballots: ballotStore, Mail: mailQueue,
-		Blobs: blobs, Renderer: Renderer{}, ImageCacheDir: filepath.Join(dir, "pages"),
-		HashParams: account.HashParams{MemoryKiB: 64, Iterations: 1}, Logger: slog.New(slog.DiscardHandler),
-	}}
+	deps.Ballots, deps.Blobs, deps.Renderer, deps.ImageCacheDir = ballotStore, blobs, Renderer{}, filepath.Join(dir, "pages")
+	deps.HashParams, deps.Logger = account.HashParams{MemoryKiB: 64, Iterations: 1}, slog.New(slog.DiscardHandler)
+	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", deps: deps}
 	r.deps.Now = r.Now
 	r.deps.CheckNetwork = func(context.Context) []string { problems, _ := r.NetworkProblems.Load().([]string); return problems }
 	if !now.IsZero() {
@@ -341,20 +333,20 @@ func (r *Room) DropConnections() { r.listener.resetAllConns() }
 // Services returns the room's services, for direct calls.
 func (r *Room) Services() *app.Services { return r.services }
 
-// MemoryEventLog returns the in-memory event log, for fault injection.
-func (r *Room) MemoryEventLog() *memlog.Log {
-	l, ok := r.deps.EventLog.(*memlog.Log)
+// EventLog returns the event log of a room in SQLite, for fault injection.
+func (r *Room) EventLog() *sqlitetest.FaultyLog {
+	l, ok := r.deps.EventLog.(*sqlitetest.FaultyLog)
 	if !ok {
-		r.t.Fatal("the room has no in-memory log")
+		r.t.Fatal("the room's log cannot inject faults")
 	}
 	return l
 }
 
-// AccountStore returns the in-memory store of PINs and sessions, for fault injection.
-func (r *Room) AccountStore() *memstore.Accounts {
-	s, ok := r.deps.Accounts.(*memstore.Accounts)
+// AccountStore returns the store of PINs and sessions of a room in SQLite, for fault injection.
+func (r *Room) AccountStore() *sqlitetest.FaultyAccounts {
+	s, ok := r.deps.Accounts.(*sqlitetest.FaultyAccounts)
 	if !ok {
-		r.t.Fatal("the room has no in-memory account store")
+		r.t.Fatal("the room's account store cannot inject faults")
 	}
 	return s
 }

@@ -28,7 +28,7 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 			for range calls {
 				switch rnd.IntN(4) {
 				case 0:
-					h.room.MemoryEventLog().FailNext(context.DeadlineExceeded) // the error a write gets after the maximum wait
+					h.room.EventLog().FailNext(context.DeadlineExceeded) // the error a write gets after the maximum wait
 				case 1:
 					h.room.DropConnections()
 				}

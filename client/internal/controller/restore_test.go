@@ -31,7 +31,7 @@ func (d *testDevice) signInAgain(person meeting.PersonID, sharedDevice bool) {
 func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 	for name, shared := range map[string]bool{"own device": false, "shared device": true} {
 		t.Run(name, func(t *testing.T) {
-			room := servertest.NewWithSQLite(t)
+			room := servertest.New(t)
 			secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 			secretary.signIn(room, servertest.Secretary, false)
 			m := openTestMeeting(secretary, 3)
@@ -58,7 +58,7 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 // After the server is restored from a backup, devices resend the notes and bookmarks that are newer than the backup.
 // This includes devices that were off during the restore. Anything erased before the backup stays erased.
 func TestNotesAreResentAfterServerRestore(t *testing.T) {
-	b := newInkFixtureIn(t, servertest.NewWithSQLite(t))
+	b := newInkFixtureIn(t, servertest.New(t))
 	id, sheet := b.meeting.id, meeting.LayerID{Item: b.meeting.item, Document: b.meeting.doc}
 	to := annotations.StrokeDestination{Layer: sheet, Page: 1, Version: 1}
 	written := func(d *testDevice) (out int) {
@@ -97,7 +97,7 @@ func TestNotesAreResentAfterServerRestore(t *testing.T) {
 // Moving the server to another machine loses no data, so a device that was off must not resend strokes that were
 // erased.
 func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
-	b := newInkFixtureIn(t, servertest.NewWithSQLite(t))
+	b := newInkFixtureIn(t, servertest.New(t))
 	id, dir := b.meeting.id, t.TempDir()
 	to := annotations.StrokeDestination{Layer: meeting.LayerID{Item: b.meeting.item, Document: b.meeting.doc}, Page: 1, Version: 1}
 	gone, stays := penStroke(t, 50, 50), penStroke(t, 90, 90)
@@ -127,7 +127,7 @@ func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 // After a restore from backup, the device reports an agenda item and a meeting that the backup did not contain. The
 // report survives restarts until the user dismisses it.
 func TestRestoreReportListsLostItems(t *testing.T) {
-	room, dir := servertest.NewWithSQLite(t), t.TempDir()
+	room, dir := servertest.New(t), t.TempDir()
 	secretary := startDevice(t, dir)
 	secretary.signIn(room, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
@@ -167,7 +167,7 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 func TestRestoreReportListsLostMeetingWithNotes(t *testing.T) {
 	for name, away := range map[string]bool{"on the screen": false, "off": true} {
 		t.Run(name, func(t *testing.T) {
-			room := servertest.NewWithSQLite(t)
+			room := servertest.New(t)
 			b := newInkFixtureIn(t, room)
 			file := room.Backup()
 			m := openTestMeeting(b.secretary, 3)

@@ -13,7 +13,7 @@ import (
 
 // Task steps made offline, with a restart in between, each arrive exactly once.
 func TestTaskCommandsWorkOffline(t *testing.T) {
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	secretary, dir := startDevice(t, t.TempDir()), t.TempDir()
 	d := startDevice(t, dir)
 	secretary.signIn(r, servertest.Secretary, false)

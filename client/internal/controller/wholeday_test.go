@@ -103,7 +103,7 @@ func (d *sessionScenario) mustSucceed(err error) {
 // votes.
 func newSessionScenario(t *testing.T) *sessionScenario {
 	t.Helper()
-	d := &sessionScenario{t: t, room: servertest.NewWithSQLite(t), secretary: startDevice(t, t.TempDir()), devices: map[meeting.PersonID]*testDevice{}, expectedRecord: expectedSessionRecord{
+	d := &sessionScenario{t: t, room: servertest.New(t), secretary: startDevice(t, t.TempDir()), devices: map[meeting.PersonID]*testDevice{}, expectedRecord: expectedSessionRecord{
 		attendance: map[meeting.PersonID][]attendance.Presence{}, speeches: map[meeting.ItemID][]speech{},
 		answeredQuestionCountByItem: map[meeting.ItemID]int{}, votes: map[meeting.VoteID]*expectedVoteCounts{},
 		guestPresenceByItem: map[meeting.ItemID][]attendance.Presence{}, speakersOfNotesByItem: map[meeting.ItemID][]meeting.PersonID{},

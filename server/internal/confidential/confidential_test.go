@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -62,7 +62,7 @@ func TestCheckInterfaces(t *testing.T) {
 
 func TestLANIsCheckedWhileDeclared(t *testing.T) { // [A26]
 	synctest.Test(t, func(t *testing.T) {
-		kv := memstore.NewKVStore()
+		kv := sqlitetest.New(t).KVStore()
 		var hasGateway atomic.Bool
 		open := func() *LAN {
 			l, err := OpenLAN(t.Context(), kv, func(context.Context) []string {

@@ -101,9 +101,9 @@ func (f *fakeRenderer) callOrder() []string {
 	return append([]string(nil), f.calls...)
 }
 
-// NewTestStore returns an empty in-memory Store. TestMain sets this variable, because importing package memstore in
+// NewTestStore returns an empty Store in SQLite. TestMain sets this variable, because importing package sqlitetest in
 // this file would create an import cycle.
-var NewTestStore func() Store
+var NewTestStore func(testing.TB) Store
 
 type fixture struct {
 	*Service
@@ -119,7 +119,7 @@ func newService(t testing.TB, change func(*Config)) fixture {
 	if err != nil {
 		t.Fatal(err)
 	}
-	fake, store := newFakeRenderer(), NewTestStore()
+	fake, store := newFakeRenderer(), NewTestStore(t)
 	config := Config{Store: store, Blobs: blobs, Renderer: fake, CacheDir: t.TempDir(), PrerenderPages: -1}
 	if change != nil {
 		change(&config)

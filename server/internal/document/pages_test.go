@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -232,19 +231,13 @@ func TestJobWithoutWaitersIsDropped(t *testing.T) {
 }
 
 func TestCloseLeaksNoGoroutines(t *testing.T) {
-	before := runtime.NumGoroutine()
-	s := newService(t, func(c *Config) { c.PrerenderPages = 3 })
-	s.upload(t, "20 pages")
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
-	deadline := time.Now().Add(5 * time.Second)
-	for runtime.NumGoroutine() > before && time.Now().Before(deadline) {
-		time.Sleep(time.Millisecond)
-	}
-	if after := runtime.NumGoroutine(); after > before {
-		t.Errorf("%d goroutines, %d before", after, before)
-	}
+	synctest.Test(t, func(t *testing.T) { // it fails if a goroutine remains after the cleanup
+		s := newService(t, func(c *Config) { c.PrerenderPages = 3 })
+		s.upload(t, "20 pages")
+		if err := s.Close(); err != nil {
+			t.Fatal(err)
+		}
+	})
 }
 
 // fullDiskStore is a Store whose PutText always fails.

@@ -19,7 +19,7 @@ import (
 	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/document/pdf/pdftest"
 	"phonghop/server/internal/store/blob"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 )
 
 func TestMain(m *testing.M) {
@@ -29,7 +29,7 @@ func TestMain(m *testing.M) {
 	if ocr.IsWorker(os.Args) {
 		os.Exit(ocr.WorkerMain())
 	}
-	document.NewTestStore = func() document.Store { return memstore.NewDocuments() }
+	document.NewTestStore = func(t testing.TB) document.Store { return sqlitetest.New(t).Documents() }
 	os.Exit(m.Run())
 }
 
@@ -44,7 +44,7 @@ func newPdfiumService(t testing.TB) *document.Service {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := document.New(document.Config{Store: memstore.NewDocuments(), Blobs: blobs, Renderer: pool, CacheDir: t.TempDir()})
+	s, err := document.New(document.Config{Store: sqlitetest.New(t).Documents(), Blobs: blobs, Renderer: pool, CacheDir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -182,7 +182,7 @@ func TestBackgroundSkipsBadPages(t *testing.T) {
 
 func TestTextExtractionResumesAfterRestart(t *testing.T) {
 	t.Parallel()
-	store := NewTestStore()
+	store := NewTestStore(t)
 	s := newService(t, func(c *Config) { c.Store = store })
 	doc := s.upload(t, "4 pages")
 	if err := s.WaitIdle(t.Context()); err != nil {
@@ -214,7 +214,7 @@ func TestTextExtractionResumesAfterRestart(t *testing.T) {
 // be read, its old text is kept.
 func TestOutdatedTextIsExtractedAgain(t *testing.T) {
 	t.Parallel()
-	store := NewTestStore()
+	store := NewTestStore(t)
 	s := newService(t, func(c *Config) { c.Store = store })
 	doc := s.upload(t, "4 pages")
 	if err := errors.Join(s.WaitIdle(t.Context()), s.Close()); err != nil {

@@ -39,7 +39,7 @@ func TestChangesAreNotVisibleUntilSaved(t *testing.T) { // [C5]
 		got := <-result
 		synctest.Wait()
 		expectMessages(t, "afterwards", withoutPresence(r.takeMessages(t)), "event item/m1/i1 page.shown")
-		want := []protocol.Position{{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: fx.view("head", "m1")["item/m1/i1"].Seq}}
+		want := []protocol.Position{{Stream: "item/m1/i1", Epoch: fx.firstEpoch, Seq: fx.view("head", "m1")["item/m1/i1"].Seq}}
 		assertEqual(t, "positions", got, engine.CommandResult{Positions: want})
 	})
 }

@@ -61,7 +61,7 @@ func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 			old = append(old, at)
 		}
 		seq := fx.view("member", "m1")["item/m1/i1"].Seq
-		resuming = append(resuming, protocol.Position{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: seq - 1})
+		resuming = append(resuming, protocol.Position{Stream: "item/m1/i1", Epoch: fx.firstEpoch, Seq: seq - 1})
 		subscribeMany(fresh...)
 		subscribeMany(resuming...)
 		subscribeMany(old...)

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/store/storetest/memlog"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -28,11 +28,12 @@ type testingT interface {
 	Error(args ...any)
 	Fatalf(format string, args ...any)
 	Fatal(args ...any)
+	Cleanup(func())
 }
 
 // faultyLog is a Log whose writes can be blocked or made to fail.
 type faultyLog struct {
-	*memlog.Log
+	*sqlitetest.FaultyLog
 	mu               sync.Mutex
 	appendsUnblocked chan struct{}
 	dropsSnapshots   bool // if set, snapshots are no longer saved
@@ -51,14 +52,14 @@ func (d *faultyLog) SaveSnapshots(ctx context.Context, owner string, reducerVers
 	if saving != nil {
 		saving(all)
 	}
-	return d.Log.SaveSnapshots(ctx, owner, reducerVersion, all)
+	return d.FaultyLog.SaveSnapshots(ctx, owner, reducerVersion, all)
 }
 
 func (d *faultyLog) Receipt(ctx context.Context, owner string, k engine.CommandKey) (engine.Receipt, bool, error) {
 	d.mu.Lock()
 	d.receiptLookups++
 	d.mu.Unlock()
-	return d.Log.Receipt(ctx, owner, k)
+	return d.FaultyLog.Receipt(ctx, owner, k)
 }
 
 // receiptLookupCount returns the number of receipt lookups in the log.
@@ -99,7 +100,7 @@ func (d *faultyLog) Append(ctx context.Context, b engine.LogWriteBatch) error {
 			return ctx.Err()
 		}
 	}
-	err := d.Log.Append(ctx, b)
+	err := d.FaultyLog.Append(ctx, b)
 	if err != nil && len(b.Entries) == 0 {
 		d.mu.Lock()
 		d.lostReceipts = true
@@ -133,6 +134,7 @@ func fakeHash(c string) string { return strings.Repeat(c, 64) }
 
 // fixture is a room under test: its persistent stores and the registry running on them.
 type fixture struct {
+	firstEpoch   string
 	t            testingT
 	log          *faultyLog
 	files        fakeFiles
@@ -156,10 +158,11 @@ var testPeople = []roster.Person{
 }
 
 func newFixture(t testingT) *fixture {
-	p := &fixture{t: t, log: &faultyLog{Log: memlog.New("epoch-1")}, ballotBox: &fakeBallotBox{}, encodeCountByMessage: map[string]int{}, files: fakeFiles{
+	p := &fixture{t: t, log: &faultyLog{FaultyLog: &sqlitetest.FaultyLog{Log: sqlitetest.New(t).Log()}}, ballotBox: &fakeBallotBox{}, encodeCountByMessage: map[string]int{}, files: fakeFiles{
 		fakeHash("a"): {PageCount: 9, SizeBytes: 900}, fakeHash("b"): {PageCount: 4, SizeBytes: 400},
 	}}
 	p.open()
+	p.firstEpoch = p.registry.Epoch().Name()
 	for _, who := range testPeople {
 		if err := p.registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetPerson{Person: who}); err != nil {
 			t.Fatal(err)

@@ -47,7 +47,7 @@ func TestStrokesUseOnlyLayerStream(t *testing.T) {
 		member.takeMessages(t)
 		unsubscribed.takeMessages(t)
 		res := fx.mustSubmit("head", "m1", addStrokeCommand(t, "s1"))
-		assertEqual(t, "positions", res.Positions, []protocol.Position{{Stream: layerStream, Epoch: "epoch-1", Seq: 1}})
+		assertEqual(t, "positions", res.Positions, []protocol.Position{{Stream: layerStream, Epoch: fx.firstEpoch, Seq: 1}})
 		expectMessages(t, "layer subscriber", withoutPresence(member.takeMessages(t)), "event "+layerStream+" stroke.added")
 		expectMessages(t, "subscriber without the layer", withoutPresence(unsubscribed.takeMessages(t)))
 		for stream, v := range fx.view("member", "m1") {
@@ -138,7 +138,7 @@ func TestStrokesSurviveRestart(t *testing.T) {
 				}
 				key := fx.nextCommandKey("head")
 				first := <-fx.send(key, "m1", addStrokeCommand(t, "last"))
-				at := protocol.Position{Stream: layerStream, Epoch: "epoch-1", Seq: 25}
+				at := protocol.Position{Stream: layerStream, Epoch: fx.firstEpoch, Seq: 25}
 				again(fx)
 				assertEqual(t, "sent again", <-fx.send(key, "m1", addStrokeCommand(t, "last")), first)
 				assertEqual(t, "from somebody else", fx.submitAndWait("member", "m1", addStrokeCommand(t, "last")).Code, string(meeting.IDAlreadyUsed))

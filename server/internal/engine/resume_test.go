@@ -28,7 +28,7 @@ func TestSubscriberGetsSnapshotThenEvents(t *testing.T) { // [S3] [R3]
 		fx.openSitting()
 		r := fx.newSubscriberTo("member", "item/m1/i1")
 		m := takeStreamMessage(t, r)
-		if m.Epoch != "epoch-1" || m.Seq == 0 || len(m.Events) != 0 {
+		if m.Epoch != fx.firstEpoch || m.Seq == 0 || len(m.Events) != 0 {
 			t.Fatalf("%+v", m)
 		}
 		s, err := meeting.State{}.RestoreItem("i1", m.Snapshot)
@@ -72,7 +72,7 @@ func TestResume(t *testing.T) { // [R2]
 				c.position.Stream = "item/m1/i1"
 				fx.subscribe(r, c.position)
 				m := takeStreamMessage(t, r)
-				if m.Seq != last || m.Epoch != "epoch-1" || len(m.Events) != c.wantEvents || (m.Snapshot != nil) != c.wantSnapshot {
+				if m.Seq != last || m.Epoch != fx.firstEpoch || len(m.Events) != c.wantEvents || (m.Snapshot != nil) != c.wantSnapshot {
 					t.Errorf("%s, %s: at %s %d, %d events, snapshot %v", when, name, m.Epoch, m.Seq, len(m.Events), m.Snapshot != nil)
 				}
 				if n := len(m.Events); n > 0 && (m.Events[0].Seq != c.position.Seq+1 || m.Events[n-1].Seq != last) {
@@ -83,11 +83,11 @@ func TestResume(t *testing.T) { // [R2]
 		at := func(epoch string, seq uint64) protocol.Position { return protocol.Position{Epoch: epoch, Seq: seq} }
 		all := map[string]resumeCase{
 			"new":             {at("", 0), 0, true},
-			"from the start":  {at("epoch-1", 0), 0, true},
-			"up to date":      {at("epoch-1", last), 0, false},
-			"one behind":      {at("epoch-1", last-1), 1, false},
-			"far behind":      {at("epoch-1", start), protocol.MaxResume, false},
-			"too far behind":  {at("epoch-1", start-1), 0, true},
+			"from the start":  {at(fx.firstEpoch, 0), 0, true},
+			"up to date":      {at(fx.firstEpoch, last), 0, false},
+			"one behind":      {at(fx.firstEpoch, last-1), 1, false},
+			"far behind":      {at(fx.firstEpoch, start), protocol.MaxResume, false},
+			"too far behind":  {at(fx.firstEpoch, start-1), 0, true},
 			"another history": {at("epoch-0", last), 0, true},
 		}
 		check("live", all)
@@ -118,17 +118,17 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 			return takeStreamMessage(t, r)
 		}
 		for _, m := range []protocol.Message{
-			subscribe("member", item, "epoch-0", seq+1), subscribe("outsider", item, "epoch-1", seq+1), subscribe("member", item, "epoch-1", seq),
+			subscribe("member", item, "epoch-0", seq+1), subscribe("outsider", item, fx.firstEpoch, seq+1), subscribe("member", item, fx.firstEpoch, seq),
 		} {
-			if m.Epoch == "" && m.Code == "" || renewals > 0 || fx.registry.Epoch().Name() != "epoch-1" {
+			if m.Epoch == "" && m.Code == "" || renewals > 0 || fx.registry.Epoch().Name() != fx.firstEpoch {
 				t.Errorf("epoch was renewed by %+v, want no renewal", m)
 			}
 		}
-		m := subscribe("member", item, "epoch-1", seq+1)
-		if m.Snapshot == nil || m.Epoch == "epoch-1" || renewals != 1 {
+		m := subscribe("member", item, fx.firstEpoch, seq+1)
+		if m.Snapshot == nil || m.Epoch == fx.firstEpoch || renewals != 1 {
 			t.Errorf("got %d renewals, want 1; message %+v", renewals, m)
 		}
-		if other := subscribe("head", item, "epoch-1", seq); other.Snapshot == nil || other.Epoch != m.Epoch {
+		if other := subscribe("head", item, fx.firstEpoch, seq); other.Snapshot == nil || other.Epoch != m.Epoch {
 			t.Errorf("got %+v, want a snapshot in the new epoch", other)
 		}
 		if fx.mustSubmit("head", "m1", showPageCommand(3)).Positions[0].Epoch != m.Epoch {
@@ -274,7 +274,7 @@ func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 			fx.mustSubmit("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: ids})
 		}
 		r := &fakeSubscriber{personID: "member"}
-		fx.subscribe(r, protocol.Position{Stream: layerStream, Epoch: "epoch-1", Seq: 1})
+		fx.subscribe(r, protocol.Position{Stream: layerStream, Epoch: fx.firstEpoch, Seq: 1})
 		if m := takeStreamMessage(t, r); m.Snapshot == nil || len(m.Events) > 0 {
 			t.Errorf("%d events", len(m.Events))
 		}
@@ -288,7 +288,7 @@ func TestResumeFrameSizeMatchesEvents(t *testing.T) {
 		fx.mustSubmit("head", "m1", showPageCommand(2))
 		fx.newSubscriberTo("member", "item/m1/i1").takeMessages(t) // the snapshot is encoded, and its size known
 		r := &fakeSubscriber{personID: "member"}
-		fx.subscribe(r, protocol.Position{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: seq + 1})
+		fx.subscribe(r, protocol.Position{Stream: "item/m1/i1", Epoch: fx.firstEpoch, Seq: seq + 1})
 		if n := r.frames[0].QueuedSizeBytes(); n != 0 {
 			t.Errorf("QueuedSizeBytes() = %d for an up-to-date subscriber, want 0", n)
 		}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/store/blob"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 )
 
 func TestIdentify(t *testing.T) {
@@ -40,7 +40,7 @@ func TestReplacingAndRemovingDeleteOnlyTheInstallersContent(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := NewStore(memstore.NewKVStore(), blobs)
+	s := NewStore(sqlitetest.New(t).KVStore(), blobs)
 	var uploads []Installer
 	for range 2 {
 		in, err := s.Put(ctx, "phonghop.apk", strings.NewReader(content), "admin", time.Now())

@@ -9,7 +9,7 @@ import (
 
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/store/storetest/memlog"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
@@ -28,7 +28,7 @@ func (l *countingLog) Load(ctx context.Context, owner string, reducerVersion int
 
 func TestListingTasksStartsNoActor(t *testing.T) {
 	const secretary = "secretary"
-	ctx, log := t.Context(), &countingLog{Log: memlog.New("epoch")}
+	ctx, log := t.Context(), &countingLog{Log: sqlitetest.New(t).Log()}
 	must := func(err error) {
 		if t.Helper(); err != nil {
 			t.Fatal(err)

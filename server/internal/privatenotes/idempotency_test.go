@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/privatenotes"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -14,7 +14,7 @@ import (
 func TestRepeatedClearOfEmptyPageKeepsLaterStroke(t *testing.T) {
 	for name, restart := range map[string]bool{"at once": false, "after a restart": true} {
 		t.Run(name, func(t *testing.T) {
-			store := memstore.NewNotes()
+			store := sqlitetest.New(t).Notes()
 			s := newService(store)
 			clearing := privatenotes.Command{
 				NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "k-clear",
@@ -49,7 +49,7 @@ func TestRepeatedClearOfEmptyPageKeepsLaterStroke(t *testing.T) {
 // Two reading positions are saved, and compaction deletes the earlier one. When the client repeats both commands, the
 // later position must remain.
 func TestRepeatedPositionDoesNotOverwriteLaterOne(t *testing.T) {
-	store := memstore.NewNotes()
+	store := sqlitetest.New(t).Notes()
 	s := newService(store)
 	saveReadingPosition(t, s, "k1", "d", 5)
 	saveReadingPosition(t, s, "k2", "d", 9)
@@ -64,7 +64,7 @@ func TestRepeatedPositionDoesNotOverwriteLaterOne(t *testing.T) {
 
 // If an earlier command of a client is delayed, the client's later command must not run before it.
 func TestNotesKeepTheirOrder(t *testing.T) { // [C6]
-	s := newService(memstore.NewNotes())
+	s := newService(sqlitetest.New(t).Notes())
 	savePage := func(id, after string, page int) error {
 		_, err := s.Submit(t.Context(), privatenotes.Command{
 			NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: id, AfterCommandID: after,

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/privatenotes"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/protocol"
@@ -36,7 +36,7 @@ func lastPage(t testing.TB, s *privatenotes.Service, document string) int {
 // Compaction deletes outdated reading positions from the log without changing the notebook's state. A client that
 // missed deleted entries cannot catch up event by event.
 func TestReadingPositionsAreCompacted(t *testing.T) {
-	store := memstore.NewNotes()
+	store := sqlitetest.New(t).Notes()
 	s := newService(store)
 	const turns = 2600
 	for n := range turns {
@@ -76,8 +76,8 @@ func TestReadingPositionsAreCompacted(t *testing.T) {
 }
 
 // noSnapshotStore ignores all snapshots.
-type noSnapshotStore struct{ *memstore.Notes }
+type noSnapshotStore struct{ privatenotes.Store }
 
 func (b noSnapshotStore) Load(ctx context.Context, book privatenotes.NotebookID, reducerVersion int) (privatenotes.StoredNotebook, error) {
-	return b.Notes.Load(ctx, book, reducerVersion+1000)
+	return b.Store.Load(ctx, book, reducerVersion+1000)
 }

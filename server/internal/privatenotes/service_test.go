@@ -10,7 +10,7 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/privatenotes"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -84,7 +84,7 @@ func subscribe(t testing.TB, s *privatenotes.Service, r *fakeSubscriber, positio
 
 // A note that cannot be stored is neither applied nor sent, and may be submitted again.
 func TestFailedWriteIsNotBroadcast(t *testing.T) {
-	store := memstore.NewNotes()
+	store := &sqlitetest.FaultyNotes{Store: sqlitetest.New(t).Notes()}
 	s := newService(store)
 	r := &fakeSubscriber{person: "an"}
 	subscribe(t, s, r, protocol.Position{})
@@ -108,7 +108,7 @@ func TestFailedWriteIsNotBroadcast(t *testing.T) {
 }
 
 func TestSubscriptionResumesFromPosition(t *testing.T) {
-	store := memstore.NewNotes()
+	store := sqlitetest.New(t).Notes()
 	s := newService(store)
 	const all = 1100 // more than one snapshot interval and the resume limit
 	for n := range all {
@@ -140,7 +140,7 @@ func TestSubscriptionResumesFromPosition(t *testing.T) {
 // Even a few missed events can exceed the message size limit. Sending them in one message would disconnect the client
 // on every reconnect.
 func TestMissedNotesFitIntoAMessage(t *testing.T) {
-	s := newService(memstore.NewNotes())
+	s := newService(sqlitetest.New(t).Notes())
 	var points []ink.Point
 	for i := range ink.MaxStrokePoints {
 		points = append(points, ink.Point{X: float64(i * 7919 % 397), Y: float64(i * 7907 % 397), Millis: i * 100})
@@ -172,7 +172,7 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 
 // A repeated command runs once and gets the same result, even after a restart or after its stroke was erased.
 func TestCommandsAreIdempotent(t *testing.T) {
-	store := memstore.NewNotes()
+	store := sqlitetest.New(t).Notes()
 	s := newService(store)
 	erase := privatenotes.Command{NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "erase",
 		Payload: meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{"s1"}}}
@@ -197,7 +197,7 @@ func TestCommandsAreIdempotent(t *testing.T) {
 }
 
 func TestUnsubscribe(t *testing.T) {
-	s := newService(memstore.NewNotes())
+	s := newService(sqlitetest.New(t).Notes())
 	disconnected, unsubscribed, stays := &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}
 	for _, r := range []*fakeSubscriber{disconnected, unsubscribed, stays} {
 		subscribe(t, s, r, protocol.Position{})
@@ -224,19 +224,19 @@ func TestUnsubscribe(t *testing.T) {
 
 // loadCountingStore counts the calls to Load.
 type loadCountingStore struct {
-	*memstore.Notes
+	privatenotes.Store
 	loads *int
 }
 
 func (c loadCountingStore) Load(ctx context.Context, book privatenotes.NotebookID, reducerVersion int) (privatenotes.StoredNotebook, error) {
 	*c.loads++
-	return c.Notes.Load(ctx, book, reducerVersion)
+	return c.Store.Load(ctx, book, reducerVersion)
 }
 
 func TestNotebooksWithoutSubscribersAreEvicted(t *testing.T) {
 	const people = 1000
 	loads := 0
-	s := newService(loadCountingStore{memstore.NewNotes(), &loads})
+	s := newService(loadCountingStore{sqlitetest.New(t).Notes(), &loads})
 	subscribeAll := func(name string) (all []*fakeSubscriber) {
 		for i := range people {
 			all = append(all, &fakeSubscriber{person: fmt.Sprint(name, i)})
@@ -259,7 +259,7 @@ func TestNotebooksWithoutSubscribersAreEvicted(t *testing.T) {
 }
 
 func TestConcurrentNotebooks(t *testing.T) {
-	store := memstore.NewNotes()
+	store := sqlitetest.New(t).Notes()
 	s := newService(store)
 	var wait sync.WaitGroup
 	for w := range 8 {

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/privatenotes"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 )
@@ -14,7 +14,7 @@ import (
 func TestTypedNotesSurviveEviction(t *testing.T) {
 	const people = 1000
 	loads := 0
-	s := newService(loadCountingStore{memstore.NewNotes(), &loads})
+	s := newService(loadCountingStore{sqlitetest.New(t).Notes(), &loads})
 	at, _ := ink.Pack([]ink.Point{{X: 1, Y: 1}}, false)
 	for round := range 2 {
 		id := fmt.Sprint("n", round)

@@ -12,8 +12,7 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/store/kvstore"
-	"phonghop/server/internal/store/storetest/memlog"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
@@ -80,7 +79,7 @@ func (hashFiles) WasUploadedBy(context.Context, string, string) (bool, error) { 
 func fileWithPages(n int) string { return fmt.Sprintf("%064d", n) }
 
 func newRoom(t *testing.T) *room {
-	r := &room{t: t, log: &countingLog{Log: memlog.New("epoch")}, kv: &failingKV{Store: memstore.NewKVStore()}}
+	r := &room{t: t, log: &countingLog{Log: sqlitetest.New(t).Log()}, kv: &failingKV{Store: sqlitetest.New(t).KVStore()}}
 	r.at("03-01 08:00").start()
 	for i, id := range []meeting.PersonID{chair, an, binh, guest, secretary, admin} {
 		r.changeRoster(roster.SetPerson{Person: roster.Person{ID: id, Kind: roster.KindPerson, Name: strings.ToUpper(string(id)), Unit: "Phòng " + string(id),

@@ -128,7 +128,7 @@ func TestAbsenceReasonOfAnOlderVersionIsPrivateToo(t *testing.T) { // [C17]
 	r.Stop()
 	old := engine.LogEntry{Stream: "meeting/m1", Seq: before.Seq + 1, CommandID: "old", At: r.Now().UTC().Truncate(time.Millisecond), By: servertest.Delegate,
 		Body: json.RawMessage(`{"kind":"answer.given","v":1,"data":{"person":"delegate","reply":"absent","reason":"` + privateAbsenceReason + `"}}`)}
-	if err := r.MemoryEventLog().Append(t.Context(), engine.LogWriteBatch{Owner: "meeting/m1", Entries: []engine.LogEntry{old}}); err != nil {
+	if err := r.EventLog().Append(t.Context(), engine.LogWriteBatch{Owner: "meeting/m1", Entries: []engine.LogEntry{old}}); err != nil {
 		t.Fatal(err)
 	}
 	for range 2 { // from the events, then from the new snapshots

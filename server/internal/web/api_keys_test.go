@@ -36,7 +36,7 @@ func TestEachRouteNeedsTheScopeThatOpenAPINames(t *testing.T) { // [I2] [I3]
 }
 
 func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	old := newOtherSystem(admin, "a", protocol.ScopeMeetingsRead, protocol.ScopeMeetingsWrite)
 	issued := admin.manage("POST", "/v1/service-accounts/a/keys", nil)

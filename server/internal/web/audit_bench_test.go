@@ -23,7 +23,7 @@ import (
 // no network or rendering time hides the cost. The time with auditing includes writing all records to SQLite.
 func BenchmarkAuditOverhead(b *testing.B) {
 	const devices, documents, pages = 100, 8, 12
-	r := servertest.NewWithSQLite(b)
+	r := servertest.New(b)
 	tokens, paths := preparePack(b, r, devices, documents, pages)
 	server, _ := r.Handler().(*web.Server)
 	audited, plain := newPackFetcher(b, server, tokens, paths), newPackFetcher(b, server.HandlerWithoutAudit(), tokens, paths)

@@ -28,7 +28,7 @@ func TestSearchExcerptsAreAudited(t *testing.T) { // [H72]
 
 func TestAuditorDoesNotSeeNamesOfSecretFiles(t *testing.T) { // [H71]
 	const name = "xyzzy.pdf"
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	secretary.callJSON("PUT", "/v1/independent-lan", protocol.LANDeclaration{Declared: true}, nil)
 	hash := secretary.upload(name, markedPDF()).Hash // recorded before the file has a grade

@@ -186,7 +186,7 @@ func TestSecretBallotsAreNotAudited(t *testing.T) { // [H70]
 }
 
 func TestActivitiesAreRecordedOnceAndSurviveRestore(t *testing.T) { // [H73]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	_, hash, restrictedHash := prepareMeeting(t, r)
 	delegate, log := newSignedInDevice(t, r, servertest.Delegate), watchAuditLog(t, r)
 	yesterday := time.Now().Add(-24 * time.Hour).UTC().Truncate(time.Second)
@@ -213,7 +213,7 @@ func TestActivitiesAreRecordedOnceAndSurviveRestore(t *testing.T) { // [H73]
 }
 
 func TestOnlyAuditorsReadTheAuditLog(t *testing.T) { // [H71] [H74]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	_, hash, _ := prepareMeeting(t, r)
 	for id, roles := range map[roster.PersonID][]roster.Role{"auditor": {roster.Auditor}, "others": {roster.Administrator, roster.Secretary}} {
 		if err := r.Services().AddPerson(t.Context(), roster.Person{ID: id, Kind: roster.KindPerson, Name: string(id)}.WithRoles(roles...), servertest.PIN); err != nil {

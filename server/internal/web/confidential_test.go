@@ -244,7 +244,7 @@ func TestCopyOfConfidentialFileKeepsItsRules(t *testing.T) { // [A23]
 }
 
 func TestRecallIsConfirmedPerDevice(t *testing.T) { // [A24] [A25]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.attachMarked(meeting.Handling{Recall: meeting.RecallAfterMeeting})
 	page := filePath(testMeetingID, "open", hash) + "/pages/1?width=200&handling=1"

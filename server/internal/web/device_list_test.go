@@ -28,7 +28,7 @@ func deviceOf(t *testing.T, all []protocol.DeviceState, person string) protocol.
 }
 
 func TestListAllDevices(t *testing.T) { // [H37] [H38]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	admin, chair, delegate := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)
 	socket := chair.connect()
 	if status := chair.callJSON("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 14, Ready: 11}, nil); status != http.StatusNoContent {
@@ -60,7 +60,7 @@ func TestListAllDevices(t *testing.T) { // [H37] [H38]
 
 // When an administrator signs a device out, the sign-out is logged and the device is not ordered to erase its data.
 func TestRemoteSignOut(t *testing.T) { // [H37]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	admin, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
 	socket := chair.connect()
 	id := admin.devicesOf(servertest.Chair)[0].ID

@@ -28,7 +28,7 @@ func (d *testDevice) expectCommandToEraseData(want string) {
 }
 
 func TestLostDevice(t *testing.T) { // [G5a] [H28]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	admin, lost, other := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Chair)
 	socket := lost.connect()
 	all := admin.devicesOf(servertest.Chair)

@@ -51,7 +51,7 @@ func (d *testDevice) wantErasures(r *servertest.Room, want protocol.ErasureState
 }
 
 func TestRecognizedTextAndOriginalsAreErased(t *testing.T) { // [H62]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	secretary, hashes := attachScanAndOfficeFile(t, r)
 	if found := filesWithText(t, r.Dir(), erasedMarkerEnd); len(found) < 2 {
 		t.Fatalf("before the erasure, the marker must be in the original and in the database: %q", found)

@@ -109,7 +109,7 @@ func sourcesWithMarker(served map[string]string) (sources []string) {
 }
 
 func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	secretary, keptHash, _ := prepareMeeting(t, r)
 	content := servertest.PDF(erasedMarker, 2)
 	secretary.fillShelf(meeting.SharedShelfID, meeting.ForLibrary, "library")
@@ -165,7 +165,7 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 }
 
 func TestErasureIsFinishedAfterACrash(t *testing.T) { // [H62] [H63]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.upload("nham.pdf", servertest.PDF(erasedMarker, 1)).Hash
 	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "wrong", Title: "Nhầm", Hash: hash, Name: "nham.pdf"})
@@ -295,7 +295,7 @@ func collectAfter(t *testing.T, r *servertest.Room, d time.Duration) []string {
 }
 
 func TestOnlyUnreferencedUploadsAreCollected(t *testing.T) { // [H64]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	f := newOfficialFixture(t, r)
 	f.issue(minutesRef, 1)
 	addTaskWithFile(t, r, servertest.PDF("progress", 1))
@@ -319,7 +319,7 @@ func TestOnlyUnreferencedUploadsAreCollected(t *testing.T) { // [H64]
 }
 
 func TestPersonalDataOfFormerStaffExpires(t *testing.T) {
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	secretary, shared, _ := prepareMeeting(t, r)
 	delegate, shelf := newSignedInDevice(t, r, servertest.Delegate), meeting.PrivateShelfID(servertest.Delegate)
 	private := delegate.fillShelf(shelf, meeting.ForPrivateLibrary, "private")

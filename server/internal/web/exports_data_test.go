@@ -112,7 +112,7 @@ func newVotedFixture(t *testing.T, r *servertest.Room) *voteFixture {
 }
 
 func TestDataExportHasOnlyWhatThePersonMayRead(t *testing.T) { // [X6] [X7]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	h := newVotedFixture(t, r)
 	member := h.members[0]
 	h.secretary.runCommand(testMeetingID, meeting.AddItem{ID: "late", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Kỷ luật"}})

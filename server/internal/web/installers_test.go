@@ -94,7 +94,7 @@ func TestInstallerUploadDownloadAndRemoval(t *testing.T) { // [J6]
 }
 
 func TestInstallersSurviveRestore(t *testing.T) {
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	uploadSampleInstallers(t, r)
 	r.RestoreBackup(r.Backup())
 	if status, body := newNoScriptBrowser(t, r).open("/app/apk"); status != http.StatusOK || body != sampleAPK {

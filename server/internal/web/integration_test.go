@@ -119,7 +119,7 @@ func sampleNewMeeting() api.NewMeeting {
 }
 
 func TestGeneratedClientPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	secretary := newSignedInDevice(t, r, servertest.Secretary)
 	s, other := newOtherSystem(secretary, "a"), newOtherSystem(secretary, "b")
 	created := s.create("lịch/11", sampleNewMeeting())
@@ -197,9 +197,9 @@ func TestRepeatedRequestCompletesInterruptedMeeting(t *testing.T) { // [I8]
 	for commits := range 6 { // the meeting, three participants and two items
 		key := fmt.Sprint(commits)
 		for range commits {
-			r.MemoryEventLog().FailNext(nil)
+			r.EventLog().FailNext(nil)
 		}
-		r.MemoryEventLog().FailNext(engine.ErrStorageFull)
+		r.EventLog().FailNext(engine.ErrStorageFull)
 		wantProblem(t, s.create(key, sampleNewMeeting()).JSONDefault, protocol.CodeStorageFull, "")
 		if got := s.create(key, sampleNewMeeting()); got.JSON201 == nil || len(got.JSON201.Participants) != 4 || len(got.JSON201.Agenda) != 2 {
 			t.Errorf("interrupted after %d commits: %s", commits, got.Body)

@@ -48,7 +48,7 @@ func (d *testDevice) expectShelfAccess(want bool, id, hash, content string) {
 }
 
 func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	admin, _, _ := prepareMeeting(t, r)
 	owner, id := newSignedInDevice(t, r, servertest.Delegate), meeting.PrivateShelfID(servertest.Delegate)
 	for _, purpose := range []meeting.Purpose{meeting.ForMeeting, meeting.ForLibrary, meeting.ForPrivateLibrary} {
@@ -90,7 +90,7 @@ func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
 }
 
 func TestSharedShelfFollowsAudiences(t *testing.T) { // [C18] [C41b] [H24a]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	admin, _, _ := prepareMeeting(t, r)
 	hash := admin.fillShelf(meeting.SharedShelfID, meeting.ForLibrary, "rules")
 	admin.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})

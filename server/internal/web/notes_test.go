@@ -52,7 +52,7 @@ func decodeNotesFromMessage(t testing.TB, m protocol.Message) notes.State {
 
 // Private notes sync to all of the user's devices, immediately and after a restart.
 func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	prepareMeeting(t, r)
 	d := newSignedInDevice(t, r, servertest.Delegate)
 	first, second := d.connect(protocol.Position{Stream: notesStream}), d.connect(protocol.Position{Stream: notesStream})

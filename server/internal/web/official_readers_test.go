@@ -119,7 +119,7 @@ func (f *officialFixture) wantEmails(want ...string) {
 }
 
 func TestIssuedDocumentsAreMailedOnce(t *testing.T) { // [O8]
-	f := newOfficialFixture(t, servertest.NewWithSQLite(t))
+	f := newOfficialFixture(t, servertest.New(t))
 	f.setAddresses()
 	once := []string{servertest.Chair + "+", servertest.Delegate + "+"}
 	f.issue(minutesRef, 1)

@@ -331,7 +331,7 @@ func TestNumbersAreUniqueUnderConcurrencyAndRestart(t *testing.T) { // [O6]
 }
 
 func TestIssuedDocumentSurvivesBackupAndRestore(t *testing.T) {
-	f := newOfficialFixture(t, servertest.NewWithSQLite(t))
+	f := newOfficialFixture(t, servertest.New(t))
 	v := f.issue(minutesRef, 1)
 	f.room.RestoreBackup(f.room.Backup())
 	f.secretary.token, f.delegate.token = f.room.SignIn(servertest.Secretary), f.room.SignIn(servertest.Delegate)
@@ -359,7 +359,7 @@ func TestSubmissionIsRefusedWhileEditedPassageHasNoSource(t *testing.T) { // [O5
 func TestFailedCommitTakesNoNumber(t *testing.T) { // [O6]
 	f := newOfficialFixture(t, servertest.New(t))
 	f.approve(minutesRef, 1)
-	f.room.MemoryEventLog().FailNext(engine.ErrStorageFull)
+	f.room.EventLog().FailNext(engine.ErrStorageFull)
 	f.secretary.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1}, 507, protocol.CodeStorageFull)
 	if got := f.register(""); got != "" {
 		t.Errorf("register: %s", got)

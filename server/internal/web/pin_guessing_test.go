@@ -23,7 +23,7 @@ func (d *testDevice) tryPIN(person, pin, deviceID string) string {
 }
 
 func TestOwnSignInDoesNotResetGuessLimit(t *testing.T) { // [G4]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	admin, attacker := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
 	start, checked := r.Now(), 0
 	for i := range 60 {
@@ -54,7 +54,7 @@ func TestOwnSignInDoesNotResetGuessLimit(t *testing.T) { // [G4]
 }
 
 func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	if status := admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
@@ -103,7 +103,7 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 }
 
 func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	admin, d := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
 	admin.callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "865214"}, nil)
 	var session struct {

@@ -142,7 +142,7 @@ func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
 // BenchmarkFind measures a search request over 25 meetings with 10,000 pages. It also times a direct query for the same
 // phrase, without the server. The metric x-raw is the ratio of the two times. The target is 100 ms per response.
 func BenchmarkFind(b *testing.B) {
-	r := servertest.NewWithSQLite(b)
+	r := servertest.New(b)
 	s := newSignedInDevice(b, r, servertest.Secretary)
 	records := r.DocumentStore()
 	for doc := range 50 {

@@ -165,7 +165,7 @@ func TestStricterProfileNeedsWorkingSecondFactor(t *testing.T) { // [G30] [G32]
 }
 
 func TestTOTPAndRecoveryCodesWorkOnce(t *testing.T) { // [G32]
-	s := newStrictRoom(t, servertest.NewWithSQLite(t), security.Level2)
+	s := newStrictRoom(t, servertest.New(t), security.Level2)
 	s.refuse(adminSignIn(""), protocol.CodeTOTPRequired)
 	code := s.nextCode()
 	wrongPassword := adminSignIn(code)
@@ -285,7 +285,7 @@ func TestNamesAreHiddenFromUnapprovedDevices(t *testing.T) { // [G33]
 }
 
 func TestLevel3NeedsDeviceApproval(t *testing.T) { // [G33]
-	s := newStrictRoom(t, servertest.NewWithSQLite(t), security.Level3)
+	s := newStrictRoom(t, servertest.New(t), security.Level3)
 	req := signInOn("tablet", servertest.Chair, servertest.PIN)
 	req.NewPIN = ownPIN
 	code := s.refuse(req, protocol.CodeDevicePending)

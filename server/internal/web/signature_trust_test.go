@@ -14,7 +14,7 @@ import (
 
 func TestTrustAppliesToStoredDocuments(t *testing.T) { // [H19] [H19a]
 	const trustPath = "/v1/signature-trust"
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	d, _, _ := prepareMeeting(t, r)
 	pdf, certificate, list := servertest.SignedPDF(t)
 	hash := d.upload("signed.pdf", pdf).Hash

@@ -21,7 +21,7 @@ func (d *testDevice) listSignIns(query string) []protocol.SignInRecord {
 }
 
 func TestSignInAuditLog(t *testing.T) {
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	admin, stranger := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, "")
 	try := func(person, pin string, status int) {
 		t.Helper()

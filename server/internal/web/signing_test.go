@@ -94,7 +94,7 @@ func (f *officialFixture) wantSigned(action, code, wantCode, wantRoles string) {
 }
 
 func TestMinutesAreSignedSealedAndIssued(t *testing.T) { // [O11] [O12]
-	f := newApprovedMinutes(t, servertest.NewWithSQLite(t))
+	f := newApprovedMinutes(t, servertest.New(t))
 	byChair := chairKey.SignWithPdfsig(t, f.latestFile())
 	f.wantSigned("the secretary uploads the chair's file", f.uploadSigned(f.secretary, byChair), "", "chair")
 	f.wantSigned("the same upload again", f.uploadSigned(f.secretary, byChair), "", "chair")

@@ -233,7 +233,7 @@ func TestFailedWriteIsNotAcknowledged(t *testing.T) {
 	s.readUntil(protocol.TypeStream)
 	c := chair.connect()
 	for want, failure := range map[string]error{protocol.CodeStorageFull: engine.ErrStorageFull, protocol.CodeUnavailable: errors.New("the cable is out")} {
-		r.MemoryEventLog().FailNext(failure)
+		r.EventLog().FailNext(failure)
 		c.send(protocol.Message{Type: protocol.TypeCommand, Command: "x" + want, Stream: "meeting/m1", Body: encodeCommand(t, meeting.OpenSitting{})})
 		if m := c.readUntil(protocol.TypeCommandRefused); m.Code != want {
 			t.Errorf("%v: %+v", failure, m)

@@ -26,7 +26,7 @@ func (s *testWebSocket) taskCommand(person, id string, c task.Command) protocol.
 
 // Tasks sync between the chair's and the delegate's devices, over real sockets and across a restart.
 func TestTasksSyncBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	prepareMeeting(t, r)
 	mine := protocol.TasksStream(servertest.Delegate)
 	chair, delegate := newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate)

@@ -65,7 +65,7 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 	slog.SetDefault(slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelDebug})))
 	defer slog.SetDefault(old)
 
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	h := newVoteFixture(t, r, 12)
 	h.openVote("v1", poll.Secret)
 	key := h.votePublicKey("v1")

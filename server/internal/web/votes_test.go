@@ -320,7 +320,7 @@ func TestVoterSeesOnlyOwnBallotBeforeAnnouncement(t *testing.T) { // [Q4] [Q7]
 // Many voters send their ballots concurrently and then send them again. Each ballot is counted once, and the server
 // keeps responding to the chair.
 func TestConcurrentVoters(t *testing.T) {
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	const n = 40
 	h := newVoteFixture(t, r, n)
 	h.openVote("v1", poll.Secret)

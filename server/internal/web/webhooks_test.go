@@ -83,7 +83,7 @@ func (w *webhookReceiver) next(want protocol.WebhookEventType) api.WebhookData {
 }
 
 func TestWebhooksReportPublicMilestones(t *testing.T) { // [I10] [I11]
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	w := newWebhookReceiver(t, admin)
 	if list := admin.manage("POST", "/v1/webhooks/w/test", nil); w.next(protocol.EventWebhookTest).Room != r.ID || list.Webhooks[0].LastAttempt.At.IsZero() {

@@ -12,11 +12,12 @@ import (
 	"phonghop/server/internal/document/convert/office"
 	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/store/blob"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite"
 )
 
 // uploader passes files through the server's document service, as an upload does.
 type uploader struct {
+	db        *sqlite.DB
 	service   *document.Service
 	converter *office.Converter
 	blobs     *blob.Store
@@ -33,19 +34,24 @@ func newUploader(dir string, pool *pdf.Pool) (*uploader, error) {
 	if err != nil {
 		return nil, err
 	}
-	service, err := document.New(document.Config{
-		Store: memstore.NewDocuments(), Blobs: blobs, Renderer: pool, Converter: converter, CacheDir: filepath.Join(dir, "images"), PrerenderPages: -1,
-	})
+	db, err := sqlite.OpenWithoutSync(context.Background(), dir)
 	if err != nil {
 		converter.Close()
 		return nil, err
 	}
-	return &uploader{service: service, converter: converter, blobs: blobs, fontEnv: office.FontEnvironment(officeDir)}, nil
+	service, err := document.New(document.Config{
+		Store: db.Documents(), Blobs: blobs, Renderer: pool, Converter: converter, CacheDir: filepath.Join(dir, "images"), PrerenderPages: -1,
+	})
+	if err != nil {
+		converter.Close()
+		return nil, errors.Join(err, db.Close())
+	}
+	return &uploader{db: db, service: service, converter: converter, blobs: blobs, fontEnv: office.FontEnvironment(officeDir)}, nil
 }
 
 func (u *uploader) close() error {
 	defer u.converter.Close()
-	return u.service.Close()
+	return errors.Join(u.service.Close(), u.db.Close())
 }
 
 // uploadResult is what the server made of a file.

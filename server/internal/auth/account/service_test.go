@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/account"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -40,7 +40,7 @@ type fixture struct {
 
 func newFixture(t *testing.T, people ...roster.PersonID) *fixture {
 	t.Helper()
-	return newFixtureWithStore(t, memstore.NewAccounts(), fastHashParams, people...)
+	return newFixtureWithStore(t, sqlitetest.New(t).Accounts(), fastHashParams, people...)
 }
 
 func newFixtureWithStore(t *testing.T, store account.Store, params account.HashParams, people ...roster.PersonID) *fixture {
@@ -404,11 +404,11 @@ func TestHashCostCanBeRaised(t *testing.T) {
 
 func TestOutOfRangeHashParamsAreRejected(t *testing.T) {
 	for _, p := range []account.HashParams{{MemoryKiB: 1 << 30}, {Iterations: 1000}, {Threads: 200}, {MemoryKiB: 4, Threads: 1}} {
-		if _, err := account.New(account.Config{Store: memstore.NewAccounts(), Params: p}); err == nil {
+		if _, err := account.New(account.Config{Store: sqlitetest.New(t).Accounts(), Params: p}); err == nil {
 			t.Errorf("%+v was accepted", p)
 		}
 	}
-	if _, err := account.New(account.Config{Store: memstore.NewAccounts(), Rand: io.LimitReader(strings.NewReader("x"), 1)}); err == nil {
+	if _, err := account.New(account.Config{Store: sqlitetest.New(t).Accounts(), Rand: io.LimitReader(strings.NewReader("x"), 1)}); err == nil {
 		t.Error("started without randomness")
 	}
 }
@@ -432,7 +432,7 @@ func TestDamagedSecret(t *testing.T) {
 }
 
 func BenchmarkAuthenticate(b *testing.B) {
-	s, err := account.New(account.Config{Store: memstore.NewAccounts(), Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
+	s, err := account.New(account.Config{Store: sqlitetest.New(b).Accounts(), Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
 	if err != nil {
 		b.Fatal(err)
 	}

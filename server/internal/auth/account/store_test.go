@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/auth/account"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 )
 
 // failingStore is a store that returns errDisk for session operations.
@@ -55,7 +55,7 @@ func (storeWithFailingSessionLookup) Session(context.Context, account.TokenHash)
 }
 
 func TestNewSessionIsCached(t *testing.T) {
-	fx := newFixtureWithStore(t, storeWithFailingSessionLookup{memstore.NewAccounts()}, fastHashParams, "an")
+	fx := newFixtureWithStore(t, storeWithFailingSessionLookup{sqlitetest.New(t).Accounts()}, fastHashParams, "an")
 	token, _ := fx.signIn("an")
 	if _, err := fx.Authenticate(t.Context(), token); err != nil {
 		t.Error(err)

@@ -9,7 +9,7 @@ import (
 
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/store/kvstore"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -34,7 +34,7 @@ var settings = protocol.ServiceAccountSettings{Name: "Lịch", Scopes: protocol.
 
 // newFixture returns a service with the account "a", which has one key.
 func newFixture(t *testing.T) *fixture {
-	f := &fixture{Store: memstore.NewKVStore(), now: time.Date(2026, 11, 23, 1, 0, 0, 0, time.UTC)}
+	f := &fixture{Store: sqlitetest.New(t).KVStore(), now: time.Date(2026, 11, 23, 1, 0, 0, 0, time.UTC)}
 	var err error
 	if f.keys, err = apikey.Open(t.Context(), f, func() time.Time { return f.now }); err == nil {
 		err = f.keys.Save(t.Context(), "a", settings, "owner")

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/protocol"
 )
 
@@ -29,7 +29,7 @@ func (s *failingStore) Add(ctx context.Context, records ...protocol.AuditRecord)
 
 func TestQueuedRecordsAreWrittenAfterAnOutage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		store := &failingStore{Store: memstore.NewAuditLog()}
+		store := &failingStore{Store: sqlitetest.New(t).AuditLog()}
 		log := audit.New(store, time.Now)
 		store.isDown.Store(true)
 		if err := log.Record(t.Context(), audit.Entry{Action: protocol.AuditUploaded}); err == nil {
@@ -55,7 +55,7 @@ func TestQueuedRecordsAreWrittenAfterAnOutage(t *testing.T) {
 func TestRetentionDeletesOnlyExpiredRecordsAndSaysSo(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const day = 24 * time.Hour
-		log := audit.New(memstore.NewAuditLog(), time.Now)
+		log := audit.New(sqlitetest.New(t).AuditLog(), time.Now)
 		go log.RunRetention(t.Context(), func() time.Duration { return 30 * day })
 		log.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditUploaded})
 		time.Sleep(20 * day)
@@ -84,7 +84,7 @@ func TestBulkAlertNeedsManyDifferentFilesWithinAnHour(t *testing.T) {
 		"a large export":      {protocol.AuditIncluded, audit.BulkExportFiles, 999, time.Second, 1},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			log := audit.New(memstore.NewAuditLog(), time.Now)
+			log := audit.New(sqlitetest.New(t).AuditLog(), time.Now)
 			for i := range c.count {
 				log.Enqueue(t.Context(), audit.Entry{Action: c.action, Account: "p1", Object: fmt.Sprint(i % c.distinct)})
 				time.Sleep(c.interval)

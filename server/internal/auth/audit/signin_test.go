@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/protocol"
 )
 
@@ -18,7 +18,7 @@ type fixture struct {
 
 func newFixture(t *testing.T) *fixture {
 	fx := &fixture{t: t, now: time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)}
-	fx.log = audit.New(memstore.NewAuditLog(), func() time.Time { return fx.now })
+	fx.log = audit.New(sqlitetest.New(t).AuditLog(), func() time.Time { return fx.now })
 	return fx
 }
 

@@ -89,7 +89,7 @@ type room struct {
 }
 
 func newRoom(t *testing.T) room {
-	r := servertest.NewWithSQLite(t)
+	r := servertest.New(t)
 	admin := newClient(t, r.URL)
 	admin.token = r.SignIn(servertest.Secretary)
 	return room{r, admin}

@@ -19,7 +19,7 @@ import (
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -82,11 +82,11 @@ type fixture struct {
 }
 
 func newFixture(t *testing.T) fixture {
-	accounts, err := account.New(account.Config{Store: memstore.NewAccounts(), Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
+	accounts, err := account.New(account.Config{Store: sqlitetest.New(t).Accounts(), Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
 	f := fixture{t: t, dir: &fakeDirectory{}}
 	f.must(err)
-	f.Service, err = Open(t.Context(), Config{Roster: &memoryRoster{}, Accounts: accounts, Contacts: memstore.NewMailQueue(), KV: memstore.NewKVStore(),
-		AuditLog: audit.New(memstore.NewAuditLog(), time.Now), Now: time.Now, Log: slog.New(slog.DiscardHandler)})
+	f.Service, err = Open(t.Context(), Config{Roster: &memoryRoster{}, Accounts: accounts, Contacts: sqlitetest.New(t).MailQueue(), KV: sqlitetest.New(t).KVStore(),
+		AuditLog: audit.New(sqlitetest.New(t).AuditLog(), time.Now), Now: time.Now, Log: slog.New(slog.DiscardHandler)})
 	f.must(err)
 	f.openDirectory = func(protocol.LDAPSettings) directory { return f.dir }
 	f.must(f.SaveSettings(t.Context(), protocol.IdentitySettings{LDAP: ldapSettings}, "admin"))

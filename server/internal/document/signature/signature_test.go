@@ -13,14 +13,14 @@ import (
 	"phonghop/server/internal/document/signature"
 	"phonghop/server/internal/document/signature/signaturetest"
 	"phonghop/server/internal/document/trust"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 )
 
 var signedAt = time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
 
 func verifyFile(t *testing.T, file []byte, trusted ...*signaturetest.Signer) []document.Signature {
 	t.Helper()
-	store := trust.NewStore(memstore.NewKVStore(), "")
+	store := trust.NewStore(sqlitetest.New(t).KVStore(), "")
 	for _, a := range trusted {
 		if err := store.Add(t.Context(), a.Certificate.Raw, "admin", signedAt); err != nil {
 			t.Fatal(err)

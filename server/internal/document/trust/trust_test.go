@@ -15,7 +15,7 @@ import (
 
 	"phonghop/server/internal/document/signature/signaturetest"
 	"phonghop/server/internal/document/trust"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/protocol"
 )
 
@@ -27,7 +27,7 @@ func toPEM(der []byte) []byte { return pem.EncodeToMemory(&pem.Block{Type: "CERT
 
 func newStore(t *testing.T, files ...[]byte) *trust.Store {
 	t.Helper()
-	s := trust.NewStore(memstore.NewKVStore(), "")
+	s := trust.NewStore(sqlitetest.New(t).KVStore(), "")
 	for _, data := range files {
 		if err := s.Add(t.Context(), data, "admin", signedAt); err != nil {
 			t.Fatal(err)
@@ -134,7 +134,7 @@ func TestAddRejects(t *testing.T) {
 
 func TestDirectoryAndStoredEntries(t *testing.T) {
 	a, b, c, d := signaturetest.NewCA(t, "A"), signaturetest.NewCA(t, "B"), signaturetest.NewCA(t, "C"), signaturetest.NewCA(t, "D")
-	dir, kv := filepath.Join(t.TempDir(), "authorities"), memstore.NewKVStore()
+	dir, kv := filepath.Join(t.TempDir(), "authorities"), sqlitetest.New(t).KVStore()
 	s := trust.NewStore(kv, dir)
 	wantEntries := func(s *trust.Store, want string) {
 		t.Helper()

@@ -16,7 +16,7 @@ import (
 
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/mailqueue/smtptest"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -32,7 +32,7 @@ type fixture struct {
 }
 
 func newFixture(t *testing.T) *fixture {
-	fx := &fixture{t: t, mail: &smtptest.Server{RcptReplies: map[string]string{}}, store: memstore.NewMailQueue()}
+	fx := &fixture{t: t, mail: &smtptest.Server{RcptReplies: map[string]string{}}, store: sqlitetest.New(t).MailQueue()}
 	fx.start()
 	t.Cleanup(func() { fx.stop() })
 	return fx

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/store/kvstore"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -88,7 +88,7 @@ func (f *fixture) start() {
 // run starts a service with the webhook "w" at the host "a", which subscribes to published meetings.
 func run(t *testing.T, test func(*fixture)) {
 	synctest.Test(t, func(t *testing.T) {
-		f := &fixture{Store: memstore.NewKVStore(), t: t, changed: make(chan struct{}, 1), statusByID: map[string]int{}}
+		f := &fixture{Store: sqlitetest.New(t).KVStore(), t: t, changed: make(chan struct{}, 1), statusByID: map[string]int{}}
 		f.start()
 		defer func() { f.stop() }()
 		f.emit("before", protocol.EventMeetingPublished)

@@ -7,20 +7,12 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/storetest"
-	"phonghop/server/internal/store/storetest/memstore"
 )
 
 func TestAccounts(t *testing.T) {
 	storetest.RunAccountStoreTests(t, func(t *testing.T) func() account.Store {
 		open := newDatabaseReopenFunc(t)
 		return func() account.Store { return open().Accounts() }
-	})
-}
-
-func TestAccountsInMemory(t *testing.T) {
-	storetest.RunAccountStoreTests(t, func(*testing.T) func() account.Store {
-		s := memstore.NewAccounts()
-		return func() account.Store { return s }
 	})
 }
 

@@ -7,7 +7,6 @@ import (
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/storetest"
-	"phonghop/server/internal/store/storetest/memstore"
 	"phonghop/shared/protocol"
 )
 
@@ -15,13 +14,6 @@ func TestAuditLog(t *testing.T) {
 	storetest.RunAuditStoreTests(t, func(t *testing.T) func() audit.Store {
 		open := newDatabaseReopenFunc(t)
 		return func() audit.Store { return open().AuditLog() }
-	})
-}
-
-func TestAuditLogInMemory(t *testing.T) {
-	storetest.RunAuditStoreTests(t, func(*testing.T) func() audit.Store {
-		s := memstore.NewAuditLog()
-		return func() audit.Store { return s }
 	})
 }
 

@@ -47,6 +47,7 @@ type DB struct {
 	sqlcommon.Stores
 
 	path    string
+	durable bool // commits are synced
 	lock    *dirLock
 	readDB  *sql.DB
 	writeDB *sql.DB
@@ -66,7 +67,15 @@ type DB struct {
 // integrity check, and engine.ErrStorageFull if the disk is full.
 //
 // The file last used here gets only a quick check of the tables needed at startup; Monitor checks the rest.
-func Open(ctx context.Context, dir string) (*DB, error) {
+func Open(ctx context.Context, dir string) (*DB, error) { return lockAndOpen(ctx, dir, true) }
+
+// OpenWithoutSync is like Open, but does not wait for the disk. Writes survive the end of the process, but a power cut
+// may lose them or corrupt the database. It is for temporary data.
+func OpenWithoutSync(ctx context.Context, dir string) (*DB, error) {
+	return lockAndOpen(ctx, dir, false)
+}
+
+func lockAndOpen(ctx context.Context, dir string, durable bool) (*DB, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", err)
@@ -80,7 +89,7 @@ func Open(ctx context.Context, dir string) (*DB, error) {
 	}
 	path := filepath.Join(dir, FileName)
 	sameFile := matchesFingerprint(lock.prevFingerprint, path)
-	db, err := open(ctx, dir, !sameFile || lock.needsFullCheck)
+	db, err := open(ctx, dir, !sameFile || lock.needsFullCheck, durable)
 	if err != nil {
 		return nil, errors.Join(err, lock.release())
 	}
@@ -97,19 +106,23 @@ func Open(ctx context.Context, dir string) (*DB, error) {
 
 // open opens the database in a data directory that the caller has locked. It runs the full integrity check if fullCheck
 // is true, and the quick check otherwise.
-func open(ctx context.Context, dir string, fullCheck bool) (*DB, error) {
+func open(ctx context.Context, dir string, fullCheck, durable bool) (*DB, error) {
 	path := filepath.Join(dir, FileName)
 	if err := createFile(path); err != nil {
 		return nil, fmt.Errorf("create database: %w", wrapDiskFull(err))
 	}
 	enableFdatasync()
 	registerSearchFuncs()
-	write, err := sql.Open("sqlite", dsn(path, true))
+	name := dsn(path, true)
+	if !durable {
+		name = strings.Replace(name, "_synchronous=FULL", "_synchronous=OFF", 1)
+	}
+	write, err := sql.Open("sqlite", name)
 	if err != nil {
 		return nil, fmt.Errorf("open %s: %w", path, err)
 	}
 	write.SetMaxOpenConns(1)
-	db := &DB{path: path, writeDB: write, writer: make(chan *writer, 1)}
+	db := &DB{path: path, durable: durable, writeDB: write, writer: make(chan *writer, 1)}
 	db.Stores = sqlcommon.NewStores(backend{db})
 	db.integrityCheck.pending = !fullCheck
 	if err := db.migrateAndSetUpConnections(ctx, path); err != nil {

@@ -29,6 +29,9 @@ var zeros [preallocChunkBytes]byte
 // preallocateWAL extends the WAL file beyond the frames in use, up to walLimitBytes. If that fails, commits extend the
 // file as needed.
 func (db *DB) preallocateWAL(ctx context.Context, frames int) {
+	if !db.durable {
+		return
+	}
 	name := db.path + "-wal"
 	want := min(walHeaderSize+int64(frames)*(frameHeaderSize+pageSize)+preallocBytes, walLimitBytes)
 	if info, err := os.Stat(name); err != nil || info.Size() >= want {

@@ -5,19 +5,11 @@ import (
 
 	"phonghop/server/internal/privatenotes"
 	"phonghop/server/internal/store/storetest"
-	"phonghop/server/internal/store/storetest/memstore"
 )
 
 func TestNotes(t *testing.T) {
 	storetest.RunNotesStoreTests(t, func(t *testing.T) func() privatenotes.Store {
 		open := newDatabaseReopenFunc(t)
 		return func() privatenotes.Store { return open().Notes() }
-	})
-}
-
-func TestNotesInMemory(t *testing.T) {
-	storetest.RunNotesStoreTests(t, func(*testing.T) func() privatenotes.Store {
-		s := memstore.NewNotes()
-		return func() privatenotes.Store { return s }
 	})
 }

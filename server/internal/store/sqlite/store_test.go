@@ -8,7 +8,6 @@ import (
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/storetest"
-	"phonghop/server/internal/store/storetest/memstore"
 )
 
 func openAt(t testing.TB, dir string) *sqlite.DB {
@@ -52,13 +51,6 @@ func TestDocuments(t *testing.T) {
 	storetest.RunDocumentStoreTests(t, func(t *testing.T) func() document.Store {
 		open := newDatabaseReopenFunc(t)
 		return func() document.Store { return open().Documents() }
-	})
-}
-
-func TestDocumentsInMemory(t *testing.T) {
-	storetest.RunDocumentStoreTests(t, func(*testing.T) func() document.Store {
-		s := memstore.NewDocuments()
-		return func() document.Store { return s }
 	})
 }
 

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/store/kvstore"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/protocol"
 )
@@ -69,7 +69,7 @@ func TestDeviceSaveTimesOut(t *testing.T) {
 
 // The tracker limits the number of device records and saves them only occasionally. Saved records survive a restart.
 func TestDevicesAreRemembered(t *testing.T) {
-	store := memstore.NewKVStore()
+	store := sqlitetest.New(t).KVStore()
 	now := time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)
 	clock := func() time.Time { return now }
 	h := NewDeviceTracker(store, clock)

@@ -17,12 +17,12 @@ import (
 
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/auth/audit/syslog"
-	"phonghop/server/internal/store/storetest/memstore"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/protocol"
 )
 
-func newForwarder(config syslog.Config) *syslog.Forwarder {
-	return &syslog.Forwarder{Config: config, Log: audit.New(memstore.NewAuditLog(), time.Now), KV: memstore.NewKVStore(), RoomID: "room-1", Logger: slog.New(slog.DiscardHandler)}
+func newForwarder(t *testing.T, config syslog.Config) *syslog.Forwarder {
+	return &syslog.Forwarder{Config: config, Log: audit.New(sqlitetest.New(t).AuditLog(), time.Now), KV: sqlitetest.New(t).KVStore(), RoomID: "room-1", Logger: slog.New(slog.DiscardHandler)}
 }
 
 // receiver is an in-memory syslog server that keeps the IDs of the records it gets.
@@ -67,7 +67,7 @@ func (r *receiver) setDown(isDown bool) {
 func TestForwardingContinuesAfterAnOutage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var server receiver
-		f := newForwarder(syslog.Config{Address: "siem:6514", Dial: server.dial})
+		f := newForwarder(t, syslog.Config{Address: "siem:6514", Dial: server.dial})
 		recordAndWait := func(wait time.Duration) {
 			f.Log.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditOpened})
 			time.Sleep(wait)

@@ -1,7 +1,7 @@
-// Package sqlitetest lets tests modify a room's database directly.
 package sqlitetest
 
 import (
+	"context"
 	"database/sql"
 	"errors"
 	"path/filepath"
@@ -19,12 +19,14 @@ func Alter(t testing.TB, folder, statement string) {
 // AlterFile runs a statement on the SQLite database at path.
 func AlterFile(t testing.TB, path, statement string) {
 	t.Helper()
+	check(t, execute(path, statement))
+}
+
+func execute(path, statement string) error {
 	db, err := sql.Open("sqlite", path) // package sqlite registers the driver
 	if err != nil {
-		t.Fatal(err)
+		return err
 	}
-	_, err = db.ExecContext(t.Context(), statement)
-	if err := errors.Join(err, db.Close()); err != nil {
-		t.Fatal(err)
-	}
+	_, err = db.ExecContext(context.Background(), statement)
+	return errors.Join(err, db.Close())
 }
