@@ -19,15 +19,11 @@ import (
 // cachedParts counts the stored document parts of a device. They are encrypted, so their content cannot be searched.
 func cachedParts(t *testing.T, dir string) int {
 	t.Helper()
-	count := 0
-	for _, pattern := range []string{"*/page/*/*", "*/*/page/*/*"} {
-		files, err := filepath.Glob(filepath.Join(dir, pattern))
-		if err != nil {
-			t.Fatal(err)
-		}
-		count += len(files)
+	files, err := filepath.Glob(filepath.Join(dir, "*/*/page/*/*"))
+	if err != nil {
+		t.Fatal(err)
 	}
-	return count
+	return len(files)
 }
 
 func (d *testDevice) waitForConfirmation(m testMeeting, person string) {

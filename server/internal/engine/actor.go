@@ -69,10 +69,6 @@ func startActor(ctx context.Context, id string, epoch *LogEpochTracker, options 
 		return nil, err
 	}
 	actor.encodedSummary, actor.isSummaryStale = options.storedSummary(id), true
-	if len(actor.state.PeopleWithUnmigratedReasons()) > 0 {
-		actor.issueServerCommand(fmt.Sprintf("reasons-%d", actor.eventTime().UnixMilli()), meeting.Actor{IsServer: true}, meeting.MigrateReasons{})
-		actor.commit() // if it fails, it is tried again at the next load
-	}
 	go actor.run()
 	return actor, nil
 }
@@ -171,9 +167,6 @@ func (a *MeetingActor) keepEntryForReconnectingSubscribers(feed *streamFeed, e L
 	a.voteScheduler.needsCheck = a.voteScheduler.needsCheck || affectsVoteScheduler(event.Body)
 	if body, ok := event.Body.(meeting.AudienceSet); ok && body.Restricted {
 		feed.minResumeSeq = e.Seq
-	}
-	if body, ok := event.Body.(meeting.RSVPGiven); ok && body.Reason != "" {
-		feed.minResumeSeq = e.Seq // an earlier version wrote a private reason into it
 	}
 	if hidden, ok := event.Body.(ink.LayerHidden); ok && !hidden.On {
 		feed.minResumeSeq = e.Seq // strokes added and erased while hidden must not be replayed

@@ -30,8 +30,8 @@ type History struct {
 //
 // A stream's past can hold more than its present. These events are withheld: those of the draft, except from secretaries;
 // those of the meeting stream before an item was hidden from the person; those of an item that was restricted
-// without the person at the time and is open now, except from secretaries; those from before a hidden annotation layer
-// was shown, except from chairs; and answers to the invitation that hold a private reason.
+// without the person at the time and is open now, except from secretaries; and those from before a hidden annotation
+// layer was shown, except from chairs.
 func (reg *Registry) History(ctx context.Context, person, id string) (h History, ok bool, err error) {
 	saved, err := reg.options.Log.Load(ctx, logOwnerOf(id), noSnapshots)
 	if err != nil {
@@ -67,9 +67,8 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 		if h.Snapshots[e.Stream] == nil {
 			continue
 		}
-		rsvp, _ := events[i].Body.(meeting.RSVPGiven)
 		wasRestricted := wasOutsideAudience[i] && !s.Items[events[i].Item].Restricted && !isSecretary
-		if i < draftEnd || wasRestricted || pastIsHidden[e.Stream] || rsvp.Reason != "" && !s.MaySeeAbsences(who) {
+		if i < draftEnd || wasRestricted || pastIsHidden[e.Stream] {
 			h.Withheld++
 			continue
 		}

@@ -88,9 +88,6 @@ func (a *MeetingActor) snapshotsToSave(divisor int64) (out []pendingSnapshot) {
 		if f.seq == f.storedSnapshot.seq || f.storedSnapshot.seq > 0 && f.storedSnapshot.eventBytesSinceSnapshot*divisor < f.snapshotBytes.Load() && divisor > 0 {
 			continue
 		}
-		if name == protocol.MeetingStream(a.id) && len(a.state.PeopleWithUnmigratedReasons()) > 0 {
-			continue // the snapshot has no reasons, so the next load must replay them
-		}
 		out = append(out, pendingSnapshot{name, f.seq, f.cachedSnapshot(a.snapshotEncoder(name))})
 		f.storedSnapshot = storedSnapshot{seq: f.seq}
 	}

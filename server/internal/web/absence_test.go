@@ -2,14 +2,11 @@ package web_test
 
 import (
 	"bytes"
-	"encoding/json"
 	"io"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
-	"phonghop/server/internal/engine"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -114,33 +111,5 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 	secretary.runCommand(testMeetingID, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.SendsSubstitute, Name: "Chi", Reason: "vẫn " + privateAbsenceReason})
 	if got := live[servertest.Chair].readAllPendingBytes(); bytes.Contains(got, []byte(privateAbsenceReason)) {
 		t.Errorf("the former chair receives %s", got)
-	}
-}
-
-// Earlier program versions stored the reason for an absence in the meeting's main event stream and its snapshot. A
-// reason stored there must also stay private.
-func TestAbsenceReasonOfAnOlderVersionIsPrivateToo(t *testing.T) { // [C17]
-	r := servertest.New(t)
-	secretary, _, _ := prepareMeeting(t, r)
-	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
-	newSignedInDevice(t, r, servertest.Chair).runCommand(testMeetingID, meeting.OpenSitting{})
-	before := secretary.meetingPosition()
-	r.Stop()
-	old := engine.LogEntry{Stream: "meeting/m1", Seq: before.Seq + 1, CommandID: "old", At: r.Now().UTC().Truncate(time.Millisecond), By: servertest.Delegate,
-		Body: json.RawMessage(`{"kind":"answer.given","v":1,"data":{"person":"delegate","reply":"absent","reason":"` + privateAbsenceReason + `"}}`)}
-	if err := r.EventLog().Append(t.Context(), engine.LogWriteBatch{Owner: "meeting/m1", Entries: []engine.LogEntry{old}}); err != nil {
-		t.Fatal(err)
-	}
-	for range 2 { // from the events, then from the new snapshots
-		r.Start()
-		checkWhoSeesAbsenceReason(t, r, before)
-		reader := newSignedInDevice(t, r, servertest.Secretary)
-		for kind, want := range map[string]bool{"attendance": true, "minutes": false} {
-			text := servertest.DOCXText(t, reader.rawGet("/v1/meetings/m1/papers/"+kind+".docx"))
-			if strings.Contains(text, privateAbsenceReason) != want {
-				t.Errorf("%s has the reason = %v, want %v: %s", kind, !want, want, text)
-			}
-		}
-		r.Stop()
 	}
 }

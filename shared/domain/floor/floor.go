@@ -179,15 +179,6 @@ func (f Floor) SortedWaitingPeople(compare func(a, b PersonID) int) []PersonID {
 	return out
 }
 
-// AddRequest is like SetRequest, but first removes all the person's requests. Events written before a person could have
-// two requests are applied with it.
-func (f Floor) AddRequest(request RequestToSpeak, before PersonID) Floor {
-	if request.Person == f.Speech.Person {
-		return f
-	}
-	return f.RemoveRequest(request.Person).SetRequest(request, before)
-}
-
 // SetRequest inserts a request in front of the request of the person given as before, or at the end of the queue. If
 // the requester already has a matching request (see PositionOfKind), that request keeps its place and gets the new
 // kind and topic. The current speaker cannot add a request.

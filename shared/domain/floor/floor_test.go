@@ -31,7 +31,7 @@ func applyRandomOperation(t *rapid.T, f floor.Floor, at time.Time) floor.Floor {
 	kind := rapid.SampledFrom([]floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder}).Draw(t, "kind")
 	switch rapid.IntRange(0, 8).Draw(t, "step") {
 	case 0, 1, 2:
-		return f.AddRequest(floor.RequestToSpeak{Person: who, Kind: kind, Since: at}, other)
+		return f.SetRequest(floor.RequestToSpeak{Person: who, Kind: kind, Since: at}, other)
 	case 3:
 		return f.RemoveRequest(who)
 	case 4:
@@ -53,13 +53,10 @@ func TestFloorInvariants(t *testing.T) {
 		for n := range rapid.IntRange(1, 40).Draw(rt, "steps") {
 			f := applyRandomOperation(rt, rapid.SampledFrom(all[max(0, len(all)-3):]).Draw(rt, "from"), noon.Add(time.Duration(n)*time.Minute))
 			all, texts = append(all, f), append(texts, encode(rt, f))
-			seen := []floor.PersonID{f.Speech.Person}
 			for i, w := range f.Requests {
-				if slices.Contains(seen, w.Person) {
-					rt.Fatalf("%s is there twice: %s", w.Person, encode(rt, f))
-				}
-				if seen = append(seen, w.Person); f.QueuePosition(w.Person) != i+1 {
-					rt.Fatalf("%s has turn %d", w.Person, f.QueuePosition(w.Person))
+				// A person may have one point of order and one other request.
+				if turn := f.PositionOfKind(w.Person, w.Kind); turn != i+1 || w.Person == f.Speech.Person {
+					rt.Fatalf("%s is there twice, or has the wrong turn %d: %s", w.Person, turn, encode(rt, f))
 				}
 			}
 			var again floor.Floor
@@ -88,7 +85,7 @@ func TestRequestsAreInsertedInOrder(t *testing.T) {
 		for n, who := range rapid.Permutation(testPeople).Draw(rt, "ask") {
 			kind := rapid.SampledFrom([]floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder}).Draw(rt, "kind")
 			before := f.FindInsertPosition(kind, func(of floor.PersonID) bool { return compare(who, of) < 0 })
-			f = f.AddRequest(floor.RequestToSpeak{Person: who, Kind: kind, Since: noon.Add(time.Duration(n) * time.Second)}, before)
+			f = f.SetRequest(floor.RequestToSpeak{Person: who, Kind: kind, Since: noon.Add(time.Duration(n) * time.Second)}, before)
 		}
 		got := make([]floor.PersonID, len(f.Requests))
 		for i, w := range f.Requests {

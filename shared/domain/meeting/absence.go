@@ -3,7 +3,6 @@ package meeting
 import (
 	"encoding/json"
 	"maps"
-	"slices"
 )
 
 // A reason for absence is private, so it is not stored in the meeting's event stream, which all participants read. It
@@ -16,16 +15,8 @@ type AbsenceExplained struct {
 	Reason string   `json:"reason,omitempty"`
 }
 
-// MigrateReasons is a server-only command. It copies the reasons that earlier
-// versions wrote into the meeting's stream to the private streams. It is
-// idempotent, and also applies to closed meetings.
-type MigrateReasons struct{}
-
 // Kind implements Body.
 func (AbsenceExplained) Kind() string { return "absence.explained" }
-
-// Kind implements Command.
-func (MigrateReasons) Kind() string { return "absence.migrate" }
 
 // MaySeeAbsences reports whether the person may read the event stream that holds the reasons for absence. Once the
 // meeting is published, secretaries and people who may chair the meeting can read it.
@@ -38,7 +29,7 @@ func (s State) MaySeeAbsences(who PersonID) bool {
 // includes the reason for absence only if this State has loaded a stream that contains the reason.
 func (s State) InvitationAnswerOf(who PersonID) RSVP {
 	a, ok := s.RSVPs[who]
-	if ok && a.Reply != Coming && a.Reason == "" {
+	if ok && a.Reply != Coming {
 		a.Reason = s.privateAbsenceReason(who)
 	}
 	return a
@@ -49,18 +40,6 @@ func (s State) privateAbsenceReason(who PersonID) string {
 		return reason
 	}
 	return s.Inboxes[who].AbsenceReason
-}
-
-// PeopleWithUnmigratedReasons returns the sorted IDs of the people whose reason for absence has not yet been copied
-// from the meeting's stream to the private streams. See MigrateReasons.
-func (s State) PeopleWithUnmigratedReasons() (out []PersonID) {
-	for who, a := range s.RSVPs {
-		if _, migrated := s.AbsenceReasons[who]; a.Reason != "" && !migrated {
-			out = append(out, who)
-		}
-	}
-	slices.Sort(out)
-	return out
 }
 
 // absenceSnapshot is the snapshot of the absence stream.
@@ -99,10 +78,4 @@ func (d *decision) explainAbsence(who PersonID, reason string) {
 	d.events[len(d.events)-1].Absence = true
 	d.emit("", AbsenceExplained{who, reason})
 	d.events[len(d.events)-1].To = who
-}
-
-func (d *decision) migrateLegacyAbsenceReasons() {
-	for _, who := range d.state.PeopleWithUnmigratedReasons() {
-		d.explainAbsence(who, d.state.RSVPs[who].Reason)
-	}
 }

@@ -12,8 +12,7 @@ type Cancel struct {
 	Reason string `json:"reason"` // one line; all participants can read it
 }
 
-// MeetingCancelled records why the meeting was called off. MeetingClosed always follows it, so that older programs
-// also treat the meeting as over.
+// MeetingCancelled records why the meeting was called off. MeetingClosed always follows it.
 type MeetingCancelled struct {
 	Reason string `json:"reason"`
 }

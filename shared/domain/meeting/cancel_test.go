@@ -60,7 +60,7 @@ func TestNewStartWithdrawsReplies(t *testing.T) { // [C39]
 	}{
 		{"rescheduled", meeting.Reschedule{Starts: nextWeek, Reason: "Bão"}, true},
 		{"postponed without a date", meeting.Reschedule{Reason: "Bão"}, true},
-		{"described by an older client", meeting.Describe{Description: meeting.Description{Title: "Họp", Starts: nextWeek}}, true},
+		{"described with another start", meeting.Describe{Description: meeting.Description{Title: "Họp", Starts: nextWeek}}, true},
 		{"another venue", meeting.Reschedule{Starts: meetingStartTime, Place: "Hội trường", Reason: "Sửa phòng"}, false},
 		{"another title", meeting.Describe{Description: meeting.Description{Title: "Họp", Starts: meetingStartTime}}, false},
 	} {
@@ -135,25 +135,6 @@ func TestRescheduleMovesDeadlinesOfAdvanceVotes(t *testing.T) { // [C39]
 		prepared, open, afterwards := vote("prepared").Plan.Until, vote("open").Deadline, vote("afterwards").Plan.Until
 		if !prepared.Equal(day(step.prepared)) || !open.Equal(day(step.open)) || !afterwards.Equal(day(12)) {
 			t.Errorf("%+v: deadlines are %v, %v and %v", step, prepared, open, afterwards)
-		}
-	}
-}
-
-func TestOlderClientKeepsWholeMeetingGuest(t *testing.T) { // [C40]
-	w := newPublishedMeeting(t)
-	plain := meeting.Participant{Person: guest, Name: "Khách", Position: "Giám đốc"}
-	for _, c := range []struct {
-		command meeting.SetParticipant
-		stays   bool
-	}{
-		{meeting.SetParticipant{Participant: plain}, true},
-		{meeting.SetParticipant{Participant: plain, AsDelegate: true}, false},
-		{meeting.SetParticipant{Participant: plain.WithRole(meeting.Secretary)}, false},
-	} {
-		w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: guest, Name: "Khách", WholeMeetingGuest: true}})
-		w.mustDo(t, secretary, c.command)
-		if got := w.state.People[guest]; got.WholeMeetingGuest != c.stays || got.Position != plain.Position {
-			t.Errorf("%+v: participant = %+v", c.command, got)
 		}
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -25,12 +24,6 @@ var update = flag.Bool("update", false, "write the golden files anew")
 func sampleValue(typ reflect.Type) reflect.Value { return sampleField(typ, "value") }
 
 func sampleField(typ reflect.Type, field string) reflect.Value {
-	// Sample values are derived from field names. For a field that was renamed, use the former name, so that the sample
-	// value still matches the stored golden files.
-	if old, ok := map[string]string{"Roles": "Functions", "Label": "Words", "MaxChoices": "Most",
-		"NotVoted": "Silent", "InvalidBallots": "Refused"}[field]; ok {
-		field = old
-	}
 	v := reflect.New(typ).Elem()
 	switch {
 	case typ == reflect.TypeFor[time.Time]():
@@ -58,60 +51,11 @@ func sampleField(typ reflect.Type, field string) reflect.Value {
 	return v
 }
 
-// addedFieldsByEventKind maps an event kind to the optional fields that were added after its first golden file was
-// written. Each inner slice lists fields that were added together and has its own golden file. Older golden files are
-// kept.
-var addedFieldsByEventKind = map[string][][]string{
-	"item.added": {{"Parent", "Wider"}}, "item.moved": {{"Parent"}}, "item.audience_set": {{"Wider"}},
-	"document.attached":  {{"Afterwards"}},
-	"sitting.started":    {{"Quorum", "Rule"}},
-	"meeting.created":    {{"Purpose"}, {"Body", "HostUnit"}},
-	"meeting.described":  {{"Reason"}, {"Purpose"}, {"Body", "HostUnit"}},
-	"participant.set":    {{"Participant.WholeMeetingGuest"}},
-	"sitting.paused":     {{"Until"}},
-	"sitting.ended":      {{"Undone"}},
-	"vote.prepared":      {{"Plan.Poll.Rule.Version", "Plan.Poll.Rule.StandIns"}, {"Plan.KeepDefaultRule"}},
-	"floor.asked":        {{"Topic", "KeepPlace"}},
-	"floor.dropped":      {{"Type"}},
-	"vote.counted":       {{"Result.Rule.Version", "Result.Rule.StandIns"}, {"Record"}, {"Record.Room"}, {"Record.People.WholeMeetingGuest"}},
-	"vote.corrected":     {{"Result.Rule.Version", "Result.Rule.StandIns"}},
-	"official.submitted": {{"Signers"}},
-	"vote.announced":     {{"Result.Rule.Version", "Result.Rule.StandIns"}},
-}
-
-// Events written by any earlier version must stay readable. Add a golden file for each new kind or version, and never
-// change one.
+// The golden files pin the stored form of events. From release 0.1.0 on, keep a copy of a file before it changes, so that
+// TestEveryGoldenFileIsStillRead reads both.
 func TestEveryEventKindHasGoldenFile(t *testing.T) {
-	files := []string{"v1", "v1.later", "v1.again", "v1.once-more", "v1.fifth"}
 	for _, kind := range meeting.EventKinds() {
-		for n := range len(addedFieldsByEventKind[kind]) + 1 {
-			checkGoldenEvent(t, kind, files[n], newEventBodyOfKind(kind, sampleValueWithoutFields(slices.Concat(addedFieldsByEventKind[kind][n:]...))))
-		}
-	}
-}
-
-// sampleValueWithoutFields returns a sample generator that leaves the given fields zero.
-func sampleValueWithoutFields(fields []string) func(reflect.Type) reflect.Value {
-	return func(typ reflect.Type) reflect.Value {
-		v := sampleValue(typ)
-		for _, f := range fields {
-			clearField(v, strings.Split(f, "."))
-		}
-		return v
-	}
-}
-
-// clearField zeroes the field at the path. A slice on the path stands for all its elements.
-func clearField(v reflect.Value, path []string) {
-	switch {
-	case len(path) == 0:
-		v.SetZero()
-	case v.Kind() == reflect.Slice:
-		for i := range v.Len() {
-			clearField(v.Index(i), path)
-		}
-	default:
-		clearField(v.FieldByName(path[0]), path[1:])
+		checkGoldenEvent(t, kind, "v1", newEventBodyOfKind(kind, sampleValue))
 	}
 }
 

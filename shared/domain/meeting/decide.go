@@ -247,9 +247,6 @@ func (d *decision) decideServerCommand(c Command) error {
 		return d.reassignAfterPeopleRemoved(c)
 	case officialCommand:
 		return d.decideOfficialCommand(c)
-	case MigrateReasons:
-		d.migrateLegacyAbsenceReasons()
-		return nil
 	}
 	return newRefusal(UnknownKind, c.Kind())
 }

@@ -71,14 +71,13 @@ type (
 
 // Events of the speakers' list, in the item's stream.
 type (
-	// FloorRequested adds a request to speak, before another person's or at the end.
+	// FloorRequested adds a request to speak, before another person's or at the end. If the person already has a
+	// request of that kind, it keeps its place.
 	FloorRequested struct {
 		Person PersonID   `json:"person"`
 		Type   floor.Kind `json:"type"`
 		Before PersonID   `json:"before,omitempty"`
 		Topic  string     `json:"topic,omitempty"`
-		// KeepPlace is true if the person's earlier requests keep their places. Otherwise this request replaces them.
-		KeepPlace bool `json:"keep,omitempty"`
 	}
 	// FloorRequestCancelled removes a person's requests to speak or, if Type is set, one of them.
 	FloorRequestCancelled struct {
@@ -154,12 +153,7 @@ func floorCommands() []Command {
 func (c Content) applyFloor(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
 	case FloorRequested:
-		request := floor.RequestToSpeak{Person: b.Person, Kind: b.Type, Since: e.At, Topic: b.Topic}
-		if b.KeepPlace {
-			c.Floor = c.Floor.SetRequest(request, b.Before)
-		} else {
-			c.Floor = c.Floor.AddRequest(request, b.Before)
-		}
+		c.Floor = c.Floor.SetRequest(floor.RequestToSpeak{Person: b.Person, Kind: b.Type, Since: e.At, Topic: b.Topic}, b.Before)
 	case FloorRequestCancelled:
 		if b.Type != "" {
 			c.Floor = c.Floor.RemoveRequestOfKind(b.Person, b.Type)
@@ -282,21 +276,17 @@ func (d *decision) requestFloor(c RequestFloor) error {
 	case f.QueuePosition(who) == 0 && len(f.Requests) >= floor.MaxRequestsToSpeak:
 		return newRefusal(TooMany, "floor")
 	}
-	d.emit(c.Item, FloorRequested{Person: who, Type: c.Type, Before: d.queueSuccessor(f, who, c.Type), Topic: topic, KeepPlace: f.QueuePosition(who) > 0})
+	d.emit(c.Item, FloorRequested{Person: who, Type: c.Type, Before: d.queueSuccessor(f, who, c.Type), Topic: topic})
 	return nil
 }
 
-// queueSuccessor returns the person before whom a request goes, or "" for the end. For a request that is only changed,
-// it is the person who already follows it, so that clients that ignore KeepPlace also keep the order.
+// queueSuccessor returns the person before whom a request goes, or "" for the end and for a request that is only changed.
 func (d *decision) queueSuccessor(f floor.Floor, who PersonID, kind floor.Kind) PersonID {
-	switch turn := f.PositionOfKind(who, kind); {
-	case turn == 0:
-		ranks := d.speakerComparator(f.Sorted)
-		return f.FindInsertPosition(kind, func(of PersonID) bool { return ranks(who, of) < 0 })
-	case turn < len(f.Requests):
-		return f.Requests[turn].Person
+	if f.PositionOfKind(who, kind) > 0 {
+		return ""
 	}
-	return ""
+	ranks := d.speakerComparator(f.Sorted)
+	return f.FindInsertPosition(kind, func(of PersonID) bool { return ranks(who, of) < 0 })
 }
 
 func (d *decision) cancelFloorRequest(c CancelFloorRequest) error {

@@ -39,7 +39,7 @@ type Participant struct {
 	// vote's rule allows it.
 	StandInFor PersonID `json:"stand_in_for,omitempty"`
 	// WholeMeetingGuest marks a guest who is invited to the whole meeting instead of single items. Such a guest has no
-	// role and is not a member, and so reads documents and checks in like a delegate, also in older programs.
+	// role and is not a member, and so reads documents and checks in like a delegate.
 	WholeMeetingGuest bool `json:"whole_meeting_guest,omitempty"`
 }
 
@@ -56,9 +56,6 @@ type (
 	// roster. In a closed meeting it can only fill a Vacancy.
 	SetParticipant struct {
 		Participant Participant `json:"participant"`
-		// AsDelegate turns a guest of the whole meeting into a delegate. Without it, such a guest who is given no role
-		// stays a guest, because older clients omit Participant.WholeMeetingGuest.
-		AsDelegate bool `json:"as_delegate,omitempty"`
 	}
 	// RemoveParticipant removes a participant from the meeting.
 	RemoveParticipant struct {
@@ -86,9 +83,7 @@ func (ParticipantSet) Kind() string     { return "participant.set" }
 func (ParticipantRemoved) Kind() string { return "participant.removed" }
 
 func (d *decision) setParticipant(c SetParticipant) error {
-	p := c.Participant
-	p.WholeMeetingGuest = p.WholeMeetingGuest || !c.AsDelegate && d.state.People[p.Person].WholeMeetingGuest
-	p, err := p.normalize()
+	p, err := c.Participant.normalize()
 	if err != nil {
 		return err
 	}

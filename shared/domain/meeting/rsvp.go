@@ -29,8 +29,7 @@ const (
 // RSVP is a person's latest response to the invitation. All participants may read it, except for Reason.
 type RSVP struct {
 	Reply RSVPReply `json:"reply"`
-	// Reason is the reason for absence, on one line. It is private and omitted from snapshots; read it with
-	// State.InvitationAnswerOf.
+	// Reason is the reason for absence, on one line. It is private: only State.InvitationAnswerOf fills it in.
 	Reason string `json:"-"`
 	// Name and Position describe the stand-in, the person who attends in place of the invitee.
 	Name     string `json:"name,omitempty"`
@@ -61,13 +60,10 @@ type (
 
 // RSVP events, in the meeting stream.
 type (
-	// RSVPGiven replaces a person's answer to the invitation. An empty Reply withdraws the answer; older programs then
-	// also ask again. Reason is set only in events that older program versions wrote; such events must not be sent to
-	// clients.
+	// RSVPGiven replaces a person's answer to the invitation. An empty Reply withdraws the answer.
 	RSVPGiven struct {
 		Person   PersonID  `json:"person"`
 		Reply    RSVPReply `json:"reply"`
-		Reason   string    `json:"reason,omitempty"`
 		Name     string    `json:"name,omitempty"`
 		Position string    `json:"position,omitempty"`
 	}
@@ -209,7 +205,7 @@ func (s State) applyRSVP(e Event) State {
 		if s.RSVPs == nil {
 			s.RSVPs = map[PersonID]RSVP{}
 		}
-		s.RSVPs[b.Person] = RSVP{Reply: b.Reply, Reason: b.Reason, Name: b.Name, Position: b.Position, At: e.At, By: e.By}
+		s.RSVPs[b.Person] = RSVP{Reply: b.Reply, Name: b.Name, Position: b.Position, At: e.At, By: e.By}
 	case InvitedReminded:
 		s.RemindedAt = e.At
 	}

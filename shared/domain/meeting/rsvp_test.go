@@ -133,17 +133,7 @@ func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
 
 func TestAbsenceReasonIsReplacedAndCleared(t *testing.T) {
 	w := newPublishedMeeting(t)
-	w.state = meeting.Apply(w.state, meeting.Event{Body: meeting.RSVPGiven{Person: member, Reply: meeting.Absent, Reason: "Ốm"}}) // an earlier version
-	for _, want := range []int{2, 0} {
-		events, err := meeting.Decide(w.state, meeting.Actor{IsServer: true}, meeting.MigrateReasons{}, meetingStartTime)
-		if err != nil || len(events) != want {
-			t.Fatalf("migration: %v, %v, want %d events", events, err, want)
-		}
-		for _, e := range events {
-			w.state = meeting.Apply(w.state, e)
-		}
-	}
-	for _, reason := range []string{"Đi công tác", ""} {
+	for _, reason := range []string{"Ốm", "Đi công tác", ""} {
 		w.mustDo(t, secretary, meeting.GiveRSVP{Person: member, Reply: meeting.Absent, Reason: reason})
 		own := w.state
 		own.AbsenceReasons = nil // as on the person's device

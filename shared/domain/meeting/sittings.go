@@ -18,7 +18,7 @@ type Sitting struct {
 	// Handovers holds the time at which each person in Presided, except the first, took the chair.
 	Handovers []time.Time `json:"handovers,omitempty"`
 	// Quorum holds the numbers of members present and required when the sitting started. Rule is the quorum rule that
-	// applied. Both are zero for sittings recorded by older program versions.
+	// applied.
 	Quorum attendance.Quorum `json:"quorum,omitzero"`
 	Rule   poll.Rule         `json:"rule,omitzero"`
 	// Attendance is the sitting's attendance register. It is set when the sitting ends.

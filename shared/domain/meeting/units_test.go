@@ -46,7 +46,7 @@ func TestMeetingStartsWithTheMembersOfItsBody(t *testing.T) { // [U5]
 	if got := commandPermissionOutcome(w.state, secretary, create); got != "=" {
 		t.Errorf("repeated creation: %s", got)
 	}
-	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Sent by an older client"}})
+	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Sent without a body"}})
 	if w.state.Body != "board" || w.state.HostUnit != "health" {
 		t.Errorf("body %q, host %q", w.state.Body, w.state.HostUnit)
 	}

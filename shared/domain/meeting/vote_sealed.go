@@ -16,7 +16,7 @@ type UnpublishedVoteData struct {
 // SealedVote holds the data of a vote that stays hidden until the result is announced.
 type SealedVote struct {
 	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"` // ballots cast in mode poll.NamesShownAfterResult
-	// CastTimes holds when each ballot in Choices was last cast. It is empty for votes recorded by older versions.
+	// CastTimes holds when each ballot in Choices was last cast.
 	CastTimes PersonMap[time.Time] `json:"times,omitzero"`
 	Counted   bool                 `json:"counted,omitempty"`
 	Result    poll.Result          `json:"result,omitzero"`
@@ -27,7 +27,7 @@ type SealedVote struct {
 // What the count writes to the item's sealed stream, which only the server reads.
 type (
 	// VoteCounted records a vote's result. For a secret vote, List holds the ballots sorted by token, and Digest is
-	// their SHA-256. Record holds the meeting details for generated documents; it is empty in old events.
+	// their SHA-256. Record holds the meeting details for generated documents.
 	VoteCounted struct {
 		Vote   VoteID         `json:"vote"`
 		Result poll.Result    `json:"result"`

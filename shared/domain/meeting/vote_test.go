@@ -466,7 +466,7 @@ func TestVoteRecordIsFrozenAtTally(t *testing.T) {
 	if sealed.Presiding != chair || at < 0 || sealed.People[at].Name != was.Name || sealed.People[at].Position != was.Position {
 		t.Errorf("the record has changed: %+v", sealed)
 	}
-	// A vote has no VoteRecord if it is not tallied yet or was stored by an older program version. For such a vote, the
+	// A vote has no VoteRecord if it is not tallied yet. For such a vote, the
 	// person's last known name is used.
 	if p, ok := w.state.Person(member); !ok || p.Name != "Tên Mới" {
 		t.Errorf("who was removed is %+v, %t", p, ok)

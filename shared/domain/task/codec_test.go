@@ -17,12 +17,6 @@ var update = flag.Bool("update", false, "write the golden files anew")
 
 // sampleValue returns a value of the type with every field non-zero.
 func sampleValue(typ reflect.Type, field string) reflect.Value {
-	// Sample values are derived from field names. A renamed field must use its former name, so that the value still
-	// matches the golden files.
-	if old, ok := map[string]string{"Description": "What", "Parent": "Whole", "Root": "Top",
-		"AncestorAssigners": "Above", "FormerAssignees": "Led", "Request": "Wish"}[field]; ok {
-		field = old
-	}
 	v := reflect.New(typ).Elem()
 	switch {
 	case typ == reflect.TypeFor[time.Time]():
@@ -46,8 +40,7 @@ func sampleValue(typ reflect.Type, field string) reflect.Value {
 	return v
 }
 
-// Events written by any earlier version must stay readable. Add a golden file for each new kind or version, and never
-// change one.
+// The golden files pin the stored form of events. From release 0.1.0 on, never change one.
 func TestEveryEventKindHasGoldenFile(t *testing.T) {
 	for _, kind := range task.EventKinds() {
 		want := sampleValue(reflect.TypeOf(task.SampleEventBody(kind)), "value").Interface().(task.Body)

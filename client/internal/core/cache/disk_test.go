@@ -26,11 +26,12 @@ func forEachPersistentBackend(t *testing.T, test func(t *testing.T, newOpener fu
 }
 
 func TestTempFilesAreCleanedUp(t *testing.T) {
-	leftover := filepath.Join(t.TempDir(), "half"+tempSuffix)
-	if err := os.WriteFile(leftover, []byte("half"), 0o600); err != nil {
+	dir := t.TempDir()
+	leftover := filepath.Join(dir, storeName, "half"+tempSuffix)
+	if err := errors.Join(os.Mkdir(filepath.Dir(leftover), 0o700), os.WriteFile(leftover, []byte("half"), 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	Open(filepath.Dir(leftover), 1<<20)
+	Open(dir, 1<<20)
 	if _, err := os.Stat(leftover); !errors.Is(err, fs.ErrNotExist) {
 		t.Error("an incomplete file was not deleted")
 	}
@@ -85,11 +86,11 @@ func TestRenamedRecordIsRejected(t *testing.T) {
 	if err := errors.Join(a.SaveRecord("one", []byte("1")), a.SaveRecord("two", []byte("2"))); err != nil {
 		t.Fatal(err)
 	}
-	data, err := os.ReadFile(filepath.Join(dir, filepath.FromSlash(a.recordPath("one"))))
+	data, err := os.ReadFile(filepath.Join(dir, storeName, filepath.FromSlash(a.recordPath("one"))))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(dir, filepath.FromSlash(a.recordPath("two"))), data, 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, storeName, filepath.FromSlash(a.recordPath("two"))), data, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if got, ok := a.LoadRecord("two"); ok {

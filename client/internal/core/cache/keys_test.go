@@ -70,7 +70,7 @@ func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	files := readTree(t, dir)
+	files := readTree(t, filepath.Join(dir, storeName))
 	if len(files) != 6 {
 		t.Errorf("%d files", len(files))
 	}
@@ -89,7 +89,7 @@ func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 	if err := a.DeleteAllExcept(); err != nil {
 		t.Fatal(err)
 	}
-	restoreFiles(t, dir, files, keysDir) // simulate recovering deleted files
+	restoreFiles(t, filepath.Join(dir, storeName), files, keysDir) // simulate recovering deleted files
 	s = Open(dir, 1<<20)
 	assertReadable(t, s.Area("x"), false, false)
 	assertReadable(t, s.Area("y"), true, true)
@@ -105,7 +105,7 @@ func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	files := readTree(t, dir)
+	files := readTree(t, filepath.Join(dir, storeName))
 	if err := a.DeleteAllExcept("r", "never there"); err != nil {
 		t.Fatal(err)
 	}
@@ -118,7 +118,7 @@ func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 	if got, ok := a.LoadRecord("late"); !ok || string(got) != "wish" {
 		t.Errorf("data that another instance saved after the wipe: %q %v", got, ok)
 	}
-	restoreFiles(t, dir, files, keysDir)
+	restoreFiles(t, filepath.Join(dir, storeName), files, keysDir)
 	assertReadable(t, Open(dir, 1<<20).Area("x"), false, false)
 }
 
@@ -128,7 +128,7 @@ func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	if err := errors.Join(a.SaveRecord("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
 		t.Fatal(err)
 	}
-	place := filepath.Join(dir, keysDir, a.dir)
+	place := filepath.Join(dir, storeName, keysDir, a.dir)
 	found, err := os.ReadDir(place)
 	if err != nil || len(found) != 1 {
 		t.Fatal(found, err)

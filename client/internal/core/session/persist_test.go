@@ -18,7 +18,7 @@ import (
 func stateFile(t *testing.T, dir string) string {
 	t.Helper()
 	name := sha256.Sum256([]byte(meetingRecordPrefix + testMeetingID))
-	found, err := filepath.Glob(filepath.Join(dir, "*", "record", hex.EncodeToString(name[:12])))
+	found, err := filepath.Glob(filepath.Join(dir, "*", "*", "record", hex.EncodeToString(name[:12])))
 	if err != nil || len(found) != 1 {
 		t.Fatalf("the state's file is not found: %v %v", found, err)
 	}

@@ -84,7 +84,7 @@ func (svc *MeetingService) SetAudience(meetingID string, item meeting.ItemID, re
 // SetParticipant adds a person to the meeting or changes their role. Name, position, unit and precedence come from the
 // roster.
 func (svc *MeetingService) SetParticipant(meetingID string, p meeting.Participant) error {
-	return svc.device.Submit(meetingID, "", meeting.SetParticipant{Participant: p, AsDelegate: !p.WholeMeetingGuest && len(p.Roles) == 0 && !p.Member})
+	return svc.device.Submit(meetingID, "", meeting.SetParticipant{Participant: p})
 }
 
 // RemoveParticipant removes a person from the meeting.
