@@ -10,7 +10,9 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -53,6 +55,18 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 			}
 		})
 	}
+}
+
+// On a slow device, the server can confirm a new meeting before the caller gets to open it. The meeting must not vanish
+// from the device in between.
+func TestMeetingCanBeEditedIfItsCreationIsConfirmedBeforeItIsOpened(t *testing.T) {
+	d := startDevice(t, t.TempDir())
+	d.signIn(servertest.New(t), servertest.Secretary, false)
+	const id = "new"
+	d.mustSucceed(d.Device.Submit(id, "", meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now()}}))
+	d.waitFor("the confirmation", func() bool { return d.Agenda.Meeting(id).Status.PendingCommands == 0 })
+	_, err := d.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
+	d.mustSucceed(err)
 }
 
 // A device sends a secret ballot only after a random delay. In this test, the chair closes the vote while a ballot is

@@ -193,12 +193,17 @@ func (s *Session) Redial() {
 func (s *Session) SubscribeMeetings(ids ...string) {
 	s.update(func(e *followUpActions) {
 		for _, id := range ids {
-			s.knownMeetingIDs[id], s.subscribedMeetingIDs[id] = true, true
-			e.add(s.replica.OpenMeeting(id))
-			e.add(s.replica.OpenNotes(id))
+			s.subscribeMeeting(e, id)
 		}
 	})
 	trySignal(s.wakePrefetchLoop) // count the cached pages, which works offline too
+}
+
+// subscribeMeeting subscribes to a meeting and to the user's notes on it. The caller holds s.mu.
+func (s *Session) subscribeMeeting(e *followUpActions, id string) {
+	s.knownMeetingIDs[id], s.subscribedMeetingIDs[id] = true, true
+	e.add(s.replica.OpenMeeting(id))
+	e.add(s.replica.OpenNotes(id))
 }
 
 // UnsubscribeMeeting unsubscribes from a meeting. Its state stays cached.
@@ -241,7 +246,7 @@ func (s *Session) CachedNotes(meetingID string) notes.State {
 }
 
 // Submit validates a command locally and queues it for sending. The command applies to the given agenda item, or to the
-// whole meeting if item is "". The error is a *meeting.Refusal or an *Error.
+// whole meeting if item is "". A meeting.Create also subscribes to the meeting. The error is a *meeting.Refusal or an *Error.
 func (s *Session) Submit(meetingID string, item meeting.ItemID, c meeting.Command) error {
 	stream := protocol.MeetingStream(meetingID)
 	if item != "" {
@@ -254,6 +259,11 @@ func (s *Session) Submit(meetingID string, item meeting.ItemID, c meeting.Comman
 			return
 		}
 		failure = s.enqueueCommand(e, meetingID, stream, c)
+		// The replica drops the prediction of a confirmed command unless it is waiting for the stream. Without a
+		// subscription from this moment on, a quick confirmation would make the new meeting vanish from the device.
+		if _, creates := c.(meeting.Create); creates && failure == nil {
+			s.subscribeMeeting(e, meetingID)
+		}
 	})
 	return failure
 }
