@@ -264,7 +264,7 @@ func (tr *testRoom) dial(p person, client, url string, streams ...string) (*webs
 	for _, s := range streams {
 		at = append(at, jsonObject{"stream": s})
 	}
-	if err := ws.WriteJSON(jsonObject{"type": "hello", "version": 1, "client": client, "program": "faults", "streams": at}); err != nil {
+	if err := ws.WriteJSON(jsonObject{"type": "hello", "version": 2, "client": client, "program": "faults", "streams": at}); err != nil {
 		return nil, errors.Join(err, ws.Close())
 	}
 	return ws, nil

@@ -173,6 +173,9 @@ func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *testDevice, pu
 type testWebSocket struct {
 	t  testing.TB
 	ws *websocket.Conn
+	// unread holds the rest of a batch of events.
+	unread       []protocol.Event
+	unreadStream string
 }
 
 // dial opens a socket without sending a hello.
@@ -197,7 +200,7 @@ func (d *testDevice) tryDial(query string) (*testWebSocket, error) {
 	}
 	_ = resp.Body.Close()
 	d.t.Cleanup(func() { _ = ws.Close() })
-	return &testWebSocket{d.t, ws}, nil
+	return &testWebSocket{t: d.t, ws: ws}, nil
 }
 
 // connect opens a socket, sends the hello and reads the welcome.
@@ -226,13 +229,24 @@ func (s *testWebSocket) send(m protocol.Message) {
 	}
 }
 
+// receive returns the next message. It splits a batch of events into one message per event.
 func (s *testWebSocket) receive() (m protocol.Message) {
 	s.t.Helper()
-	_ = s.ws.SetReadDeadline(time.Now().Add(20 * time.Second))
-	if err := s.ws.ReadJSON(&m); err != nil {
-		s.t.Fatal(err)
+	if len(s.unread) == 0 {
+		_ = s.ws.SetReadDeadline(time.Now().Add(20 * time.Second))
+		if err := s.ws.ReadJSON(&m); err != nil {
+			s.t.Fatal(err)
+		}
+		if m.Type != protocol.TypeEvents {
+			return m
+		}
+		s.unread, s.unreadStream = m.Events, m.Stream
 	}
-	return m
+	e := s.unread[0]
+	s.unread = s.unread[1:]
+	return protocol.Message{
+		Type: protocol.TypeEvent, Stream: s.unreadStream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body,
+	}
 }
 
 // readUntil reads messages until one has the given type, and returns it.

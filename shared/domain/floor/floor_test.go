@@ -55,8 +55,11 @@ func TestFloorInvariants(t *testing.T) {
 			all, texts = append(all, f), append(texts, encode(rt, f))
 			for i, w := range f.Requests {
 				// A person may have one point of order and one other request.
-				if turn := f.PositionOfKind(w.Person, w.Kind); turn != i+1 || w.Person == f.Speech.Person {
+				if turn := f.PositionOfKind(w.Person, w.Kind); turn != i+1 {
 					rt.Fatalf("%s is there twice, or has the wrong turn %d: %s", w.Person, turn, encode(rt, f))
+				}
+				if w.Person == f.Speech.Person && f.QueuePosition(w.Person) != i+1 {
+					rt.Fatalf("the speaker %s still has both requests: %s", w.Person, encode(rt, f))
 				}
 			}
 			var again floor.Floor

@@ -80,10 +80,10 @@ func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 		}
 	}
 	copied := t.TempDir()
-	restoreFiles(t, copied, files, "")
+	restoreFiles(t, filepath.Join(copied, storeName), files, "")
 	assertReadable(t, Open(copied, 1<<20).Area("x"), true, true)
 	copied = t.TempDir()
-	restoreFiles(t, copied, files, keysDir)
+	restoreFiles(t, filepath.Join(copied, storeName), files, keysDir)
 	assertReadable(t, Open(copied, 1<<20).Area("x"), false, false)
 
 	if err := a.DeleteAllExcept(); err != nil {
